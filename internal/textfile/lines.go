@@ -1,0 +1,69 @@
+package textfile
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"iter"
+)
+
+// Line is one line of a text, without its end.
+type Line struct {
+	Number int // from 1
+	Text   string
+	Ended  bool // false for a last line without a line end, which may be cut short
+}
+
+// Lines decodes r and yields its lines one at a time. An error is the last thing yielded. A line of more than limit bytes is one,
+// and is not read to its end.
+func Lines(r io.Reader, limit int) iter.Seq2[Line, error] {
+	return func(yield func(Line, error) bool) {
+		r, err := Decode(r)
+		if err != nil {
+			yield(Line{}, err)
+			return
+		}
+		in, end := bufio.NewReaderSize(r, 64<<10), byte('\n')
+		head, err := in.Peek(in.Size())
+		if err != nil && err != io.EOF {
+			yield(Line{}, err)
+			return
+		}
+		if onlyReturns(head) {
+			end = '\r'
+		}
+		for number := 1; ; number++ {
+			text, ended, err := readLine(in, end, limit)
+			if err != nil {
+				yield(Line{}, fmt.Errorf("line %d: %w", number, err))
+				return
+			}
+			if !ended && text == "" || !yield(Line{number, text, ended}, nil) || !ended {
+				return
+			}
+		}
+	}
+}
+
+func readLine(in *bufio.Reader, end byte, limit int) (text string, ended bool, err error) {
+	var long []byte
+	line, err := in.ReadSlice(end)
+	for errors.Is(err, bufio.ErrBufferFull) && len(long) <= limit {
+		long = append(long, line...)
+		line, err = in.ReadSlice(end)
+	}
+	if long != nil {
+		line = append(long, line...)
+	}
+	line, ended = bytes.CutSuffix(line, []byte{end})
+	line = bytes.TrimSuffix(line, []byte("\r"))
+	switch {
+	case len(line) > limit:
+		return "", false, fmt.Errorf("the line is longer than %d bytes", limit)
+	case err != nil && err != io.EOF:
+		return "", false, err
+	}
+	return string(line), ended, nil
+}

@@ -1,0 +1,143 @@
+// Package textfile turns a text file, as an editor, a spreadsheet or a log shipper saved it, into UTF-8.
+//
+// The problem: the same text comes with a byte order mark, as UTF-16 or packed by gzip, and a parser that meets one of these
+// blames the text. Every reader of users' files starts here. What is not promised: an encoding of one byte a letter, such as
+// Windows-1252, cannot be told from its neighbours, so it is not converted.
+package textfile
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+// MaxUnpacked is the most that is unpacked of a gzip file, whose own size says nothing about the memory that it needs.
+const MaxUnpacked = 1 << 30
+
+// foreign are the first bytes of files that are often taken for text.
+var foreign = []struct{ magic, what string }{
+	{"PK\x03\x04", "a zip archive, such as an .xlsx workbook; save the sheet as CSV"},
+	{"\xd0\xcf\x11\xe0", "an Office file, such as an .xls workbook; save the sheet as CSV"},
+	{"\x1f\x8b", "compressed by gzip twice; unpack it first"},
+	{"\x28\xb5\x2f\xfd", "compressed by zstd; unpack it first"},
+	{"\xfd7zXZ", "compressed by xz; unpack it first"},
+	{"BZh91AY&", "compressed by bzip2; unpack it first"},
+	{"\xff\xfe\x00\x00", "UTF-32; save it as UTF-8"},
+	{"\x00\x00\xfe\xff", "UTF-32; save it as UTF-8"},
+	{"PAR1\x15", "a Parquet file; fence-parquet converts it to CSV"},
+	{"ARROW1\x00", "an Arrow file; fence-parquet converts it to CSV"},
+	{"FLR\x00", "a Java flight recording; give the log of -Xlog:safepoint instead"},
+	{"SQLite f", "an SQLite database; export the table as CSV"},
+	{"%PDF-", "a PDF, not a text"},
+	{"\x89PNG", "a picture, not a text"},
+}
+
+// longestMagic is how many bytes decide what a file is.
+const longestMagic = 8
+
+// Decode returns the text of r without gzip, UTF-16 or a byte order mark. The error names a file of a known kind that is no text.
+// Decoding a second time changes nothing.
+func Decode(r io.Reader) (io.Reader, error) {
+	in, head, err := peek(r)
+	if err == nil && strings.HasPrefix(head, "\x1f\x8b") {
+		var packed *gzip.Reader
+		if packed, err = gzip.NewReader(in); err != nil {
+			return nil, damaged(err)
+		}
+		in, head, err = peek(&unpacker{r: packed})
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range foreign {
+		if strings.HasPrefix(head, f.magic) {
+			return nil, errors.New("the input is " + f.what)
+		}
+	}
+	switch {
+	case strings.HasPrefix(head, "\xff\xfe") || zeroInTurn(head, 1):
+		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
+	case strings.HasPrefix(head, "\xfe\xff") || zeroInTurn(head, 0):
+		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
+	case strings.HasPrefix(head, "\ufeff"):
+		_, err = in.Discard(len("\ufeff"))
+	}
+	return in, err
+}
+
+// peek returns the first bytes of r and a reader that still has them.
+func peek(r io.Reader) (*bufio.Reader, string, error) {
+	in := bufio.NewReader(r)
+	head, err := in.Peek(longestMagic)
+	if err == io.EOF {
+		err = nil
+	}
+	return in, string(head), err
+}
+
+// zeroInTurn reports whether exactly every second byte is zero, from the given one on: Latin letters in UTF-16 without a mark.
+func zeroInTurn(head string, first int) bool {
+	for i := range len(head) {
+		if (head[i] == 0) != (i%2 == first) {
+			return false
+		}
+	}
+	return len(head) == longestMagic
+}
+
+// unpacker keeps gzip to MaxUnpacked, and says whose its errors are.
+type unpacker struct {
+	r    *gzip.Reader
+	size int
+}
+
+func (u *unpacker) Read(p []byte) (int, error) {
+	n, err := u.r.Read(p)
+	if u.size += n; u.size > MaxUnpacked {
+		return 0, fmt.Errorf("the gzip file holds more than %d MiB; unpack it first", MaxUnpacked>>20)
+	}
+	if err != nil && err != io.EOF {
+		err = damaged(err)
+	}
+	return n, err
+}
+
+func damaged(err error) error { return fmt.Errorf("the gzip file is cut short or damaged: %w", err) }
+
+// ReadAll returns the whole text of r, decoded, and refuses one of more than limit bytes without reading the rest. Where all lines
+// end in a carriage return alone, they get line feeds instead.
+func ReadAll(r io.Reader, limit int) ([]byte, error) {
+	r, err := Decode(r)
+	if err != nil {
+		return nil, err
+	}
+	text, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
+	switch {
+	case err != nil:
+		return nil, err
+	case len(text) > limit:
+		return nil, fmt.Errorf("the text is longer than %d bytes", limit)
+	case onlyReturns(text):
+		text = bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
+	}
+	return text, nil
+}
+
+// onlyReturns reports whether lines end in a carriage return alone, as spreadsheets on a Mac may still save them.
+func onlyReturns(text []byte) bool {
+	return bytes.IndexByte(text, '\n') < 0 && bytes.IndexByte(bytes.TrimSuffix(text, []byte("\r")), '\r') >= 0
+}
+
+// Clip shortens a user's text for a message. Print it with %q, so that control characters are shown and not obeyed.
+func Clip(text string) string {
+	if len(text) > 60 {
+		return strings.ToValidUTF8(text[:60], "") + "…"
+	}
+	return text
+}
