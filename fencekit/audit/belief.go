@@ -52,8 +52,8 @@ func (a *auditor) act(e trace.Event, p *party) {
 	if i := slices.IndexFunc(k.acting, func(other *party) bool { return other != p }); i >= 0 {
 		other := k.acting[i]
 		a.find(bothHeld, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s began to act as holder of %s while %s still did; %[3]s had begun at %[4]s ms",
-				e.Actor, k, other.client.name, a.at(other.since)), []int{other.since, e.Seq}
+			return fmt.Sprintf("%s began to act as holder of %s while %s still did; %[3]s had begun at %[4]s",
+				e.Actor, k, other.client.name, a.when(other.since)), []int{other.since, e.Seq}
 		})
 	}
 	if p.beliefs++; p.beliefs > 1 {
@@ -134,7 +134,7 @@ func (a *auditor) alone(k *lock, at time.Duration, by int) {
 		return
 	}
 	a.add(bothHeldTime, lasting(from, at), at, func() (string, []int) {
-		return fmt.Sprintf("two or more clients acted as holders of %s from %s ms to %s ms", k, millis(from), millis(at)),
+		return fmt.Sprintf("two or more clients acted as holders of %s from %s to %s", k, a.log.When(from), a.log.When(at)),
 			witness(k.since, by)
 	})
 }
@@ -147,12 +147,12 @@ func (a *auditor) outlives(b *belief, to time.Duration, by int) {
 		return
 	}
 	a.add(outlived, 1, to, func() (string, []int) {
-		acted := fmt.Sprintf("%s acted as holder of %s from %s ms to %s ms", who, k, millis(b.from), millis(to))
+		acted := fmt.Sprintf("%s acted as holder of %s from %s to %s", who, k, a.log.When(b.from), a.log.When(to))
 		events := witness(b.seq, closed, by)
 		if gap.From == b.from {
 			return acted + " but had no lease when it began", events
 		}
-		return fmt.Sprintf("%s, but its lease ended at %s ms", acted, millis(gap.From)), events
+		return fmt.Sprintf("%s, but its lease ended at %s", acted, a.log.When(gap.From)), events
 	})
 }
 

@@ -18,7 +18,10 @@ import (
 //
 // Kinds that are not about leases are passed over: they are in [Report.Unjudged], and those that no checker knows in
 // [Report.Ignored]. So is a read or a write by nobody where no family is named and nothing is granted.
-func Lease(l *trace.Log) (Report, error) {
+func Lease(l *trace.Log) (Report, error) { return auditLease(l, nil) }
+
+// auditLease is [Lease]. It also fills a history, unless that is nil.
+func auditLease(l *trace.Log, h *history) (Report, error) {
 	t, err := newTally(l, "lease", leaseMeanings, leaseAssumed)
 	if err != nil {
 		return Report{}, err
@@ -38,10 +41,18 @@ func Lease(l *trace.Log) (Report, error) {
 		return Report{}, t.wrap(fmt.Errorf("header: %w", err))
 	}
 	a.cut, a.last = cut, max(t.end(), horizon)
-	if err := t.walk(a.event); err != nil {
+	take := a.event
+	if h != nil {
+		h.start(a)
+		take = h.take
+	}
+	if err := t.walk(take); err != nil {
 		return Report{}, err
 	}
 	a.conclude()
+	if h != nil {
+		h.finish()
+	}
 	return t.report(a.verdicts()...), nil
 }
 
@@ -67,6 +78,8 @@ type auditor struct {
 
 	fullest int // the event at which the most clients acted as holders at once
 	seen
+
+	history *history // nil where only the report is wanted
 }
 
 // seen is what a verdict needs to have been in the log.

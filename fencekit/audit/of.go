@@ -110,15 +110,15 @@ func familyNamed(name string) *Family {
 // families have is their sum. A family that there is no audit for is an error that lists those that there are. A verdict that
 // depends on what a misspelt word means is Unknown.
 func Of(l *trace.Log) (Report, error) {
-	r, err := judge(l)
+	r, err := judge(l, nil)
 	if err == nil {
 		r.doubt(l)
 	}
 	return r, err
 }
 
-// judge audits a log as it is spelt.
-func judge(l *trace.Log) (Report, error) {
+// judge audits a log as it is spelt. The rules of leases fill the history, unless it is nil.
+func judge(l *trace.Log, h *history) (Report, error) {
 	var all Report
 	reads := ""
 	for i, name := range FamiliesOf(l) {
@@ -127,7 +127,11 @@ func judge(l *trace.Log) (Report, error) {
 			return Report{}, fmt.Errorf("audit: header: family is %q, and there is no audit of it: must be one of %s",
 				name, strings.Join(Families(), ", "))
 		}
-		r, err := f.Audit(l)
+		rules := f.Audit
+		if f == &families[0] {
+			rules = func(l *trace.Log) (Report, error) { return auditLease(l, h) }
+		}
+		r, err := rules(l)
 		switch {
 		case err == nil:
 			all.add(r)

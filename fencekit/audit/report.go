@@ -92,7 +92,7 @@ func (c Counter) String() string {
 type Finding struct {
 	Counter  string        // the counter's name
 	At       time.Duration // true time of the event that completed it
-	Sentence string        // what happened, in plain words; times in ms as in the text form of the log
+	Sentence string        // what happened, in plain words; instants as [trace.Log.When] writes them
 	Events   []int         // sequence numbers of the events that show it, ascending; [trace.Log.Places] names them
 }
 

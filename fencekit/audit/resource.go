@@ -47,6 +47,17 @@ func (w *author) order() int {
 	return w.grant.GrantSeq
 }
 
+// precedes reports whether another author has the newer grant.
+func (w *author) precedes(other *author) bool { return w.leased && other.order() > w.order() }
+
+// destroys reports whether a write over the value of another client destroys work: by their tokens, or else by their grants.
+func (w *author) destroys(other *author) bool {
+	if w.hasToken && other.hasToken {
+		return other.token > w.token
+	}
+	return w.precedes(other)
+}
+
 // readKey finds the newest read of an object: by a hold, or, where reads do not name one, by a client.
 type readKey struct {
 	grant  *trace.Grant
@@ -159,6 +170,9 @@ func (a *auditor) write(e trace.Event) error {
 	a.seen.writes = true
 	o := a.objects.get(e.First("obj"), newObject)
 	counted := a.countsFor(w.grant)
+	if a.history != nil {
+		a.history.arrive(e, w, o)
+	}
 	if counted {
 		a.arrived(e, &w)
 	}
@@ -211,7 +225,7 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 	if w.live || w.named && e.At < w.grant.Promised {
 		a.find(refusedLive, e.At, func() (string, []int) {
 			return fmt.Sprintf("the resource refused %s although %s's lease was still valid%s", w.write(e.First("id")),
-				w.client.name, goodUntil(w.grant)), w.witness(e.Seq)
+				w.client.name, a.goodUntil(w.grant)), w.witness(e.Seq)
 		})
 	}
 }
@@ -243,9 +257,9 @@ func (a *auditor) unlocked(e trace.Event, w *author, did string) func() (string,
 			return head + " had never been granted one", []int{e.Seq}
 		case g.ClosedSeq != none:
 			end := a.log.Events[g.ClosedSeq]
-			return fmt.Sprintf("%s's lease %s at %s ms", head, endings[end.Kind], millis(end.At)), []int{g.GrantSeq, g.ClosedSeq, e.Seq}
+			return fmt.Sprintf("%s's lease %s at %s", head, endings[end.Kind], a.log.When(end.At)), []int{g.GrantSeq, g.ClosedSeq, e.Seq}
 		}
-		return fmt.Sprintf("%s's lease expired at %s ms", head, millis(g.To)), []int{g.GrantSeq, e.Seq}
+		return fmt.Sprintf("%s's lease expired at %s", head, a.log.When(g.To)), []int{g.GrantSeq, e.Seq}
 	}
 }
 
@@ -281,15 +295,13 @@ func (a *auditor) replaces(e trace.Event, w *author, over *value) {
 		return fmt.Sprintf("%s overwrote %s in %s", w.write(e.First("id")), over.writer.write(over.id), over.object.name),
 			[]int{over.seq, e.Seq}
 	}
-	newer := w.leased && over.writer.order() > w.order()
-	numbered := w.hasToken && over.writer.hasToken
 	switch {
-	case numbered && over.writer.token > w.token, !numbered && newer:
+	case w.destroys(&over.writer):
 		a.find(workDestroyed, e.At, tell)
-	case numbered && over.writer.token == w.token:
+	case w.hasToken && over.writer.hasToken && over.writer.token == w.token:
 		a.find(sameToken, e.At, tell)
 	}
-	if newer {
+	if w.precedes(&over.writer) {
 		a.find(newerOverwritten, e.At, tell)
 	}
 	if w.unlocked() {
@@ -304,8 +316,8 @@ func (a *auditor) loses(e trace.Event, w *author, over *value) {
 		return
 	}
 	a.find(lostUpdates, e.At, func() (string, []int) {
-		return fmt.Sprintf("%s overwrote %s in %s, which %s had not seen: it last read at %s ms", w.write(e.First("id")),
-			over.writer.write(over.id), over.object.name, w.client.name, a.at(read)), []int{read, over.seq, e.Seq}
+		return fmt.Sprintf("%s overwrote %s in %s, which %s had not seen: it last read at %s", w.write(e.First("id")),
+			over.writer.write(over.id), over.object.name, w.client.name, a.when(read)), []int{read, over.seq, e.Seq}
 	})
 }
 

@@ -29,6 +29,7 @@ type client struct {
 	newest  *trace.Grant      // of any lock
 	parties map[string]*party // by lock
 	leased  bool              // one of them is at a lock that is granted in the log
+	holder                    // only if a history is kept
 }
 
 // party is one client at one lock.
@@ -36,6 +37,7 @@ type party struct {
 	lock   *lock
 	client *client
 	newest *trace.Grant
+	hold   *hold // its newest, if a history is kept
 
 	beliefs int // those in which it acts as holder
 	since   int // the event since which it has one
@@ -90,7 +92,7 @@ func (a *auditor) grant(e trace.Event) error {
 	k := p.lock
 	if old := k.current; cutShort(old, e) && old.Holder != to {
 		a.find(earlyTakeover, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s was granted %s while %s's lease on it was still valid%s", to, k, old.Holder, goodUntil(old)),
+			return fmt.Sprintf("%s was granted %s while %s's lease on it was still valid%s", to, k, old.Holder, a.goodUntil(old)),
 				[]int{old.GrantSeq, e.Seq}
 		})
 	}
@@ -111,11 +113,11 @@ func cutShort(g *trace.Grant, e trace.Event) bool {
 }
 
 // goodUntil gives the end that the holder was promised, if the log has one.
-func goodUntil(g *trace.Grant) string {
+func (a *auditor) goodUntil(g *trace.Grant) string {
 	if g == nil || g.Promised == forever {
 		return ""
 	}
-	return " until " + millis(g.Promised) + " ms"
+	return " until " + a.log.When(g.Promised)
 }
 
 // regress checks that the token of a lock's new grant is above all that were granted before.
@@ -144,8 +146,8 @@ func (a *auditor) overstays(k *lock, to time.Duration) {
 	g := k.current
 	if over := lasting(max(g.Promised, g.From), to); over > 0 {
 		a.add(overstay, over, to, func() (string, []int) {
-			return fmt.Sprintf("%s's lease on %s lasted until %s ms, %s ms longer than %[1]s had last been promised",
-				g.Holder, k, millis(to), millis(time.Duration(over))), witness(g.GrantSeq, g.ClosedSeq)
+			return fmt.Sprintf("%s's lease on %s lasted until %s, %s ms longer than %[1]s had last been promised",
+				g.Holder, k, a.log.When(to), millis(time.Duration(over))), witness(g.GrantSeq, g.ClosedSeq)
 		})
 	}
 }
@@ -163,8 +165,8 @@ func (a *auditor) prolong(e trace.Event, whose string) error {
 	k := a.locks.get(e.First("lock"), newLock)
 	if e.Kind == trace.KindExtend {
 		a.find(unrequestedExtension, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s's lease on %s was extended until %s ms although %s had not asked",
-				who, k, millis(until), who), []int{e.Seq}
+			return fmt.Sprintf("%s's lease on %s was extended until %s although %s had not asked",
+				who, k, a.log.When(until), who), []int{e.Seq}
 		})
 	}
 	// A new promise or a new lease would hide the overstay so far.
@@ -191,7 +193,7 @@ func (a *auditor) ends(e trace.Event) {
 	// Without a promised end, a revocation is early and an expiry is not.
 	if g := k.current; cutShort(g, e) && e.At < g.Promised && (e.Kind == trace.KindRevoke || g.Promised != forever) {
 		a.find(earlyRevoke, e.At, func() (string, []int) {
-			return fmt.Sprintf("the lock service ended %s's lease on %s early: it had been promised%s", g.Holder, k, goodUntil(g)),
+			return fmt.Sprintf("the lock service ended %s's lease on %s early: it had been promised%s", g.Holder, k, a.goodUntil(g)),
 				[]int{g.GrantSeq, e.Seq}
 		})
 	}

@@ -105,7 +105,7 @@ func (r *Report) doubt(l *trace.Log) {
 			r.Remarks = append(r.Remarks, Remark{fmt.Sprintf("the field %s of %s is not %s misspelt", s.field, s.kind, s.meant), s.count, s.first})
 		}
 		events := s.mend(read)
-		again, err := judge(&trace.Log{Header: l.Header, Events: events})
+		again, err := judge(&trace.Log{Header: l.Header, Events: events}, nil)
 		if err != nil {
 			continue
 		}

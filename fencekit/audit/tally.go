@@ -23,6 +23,7 @@ type tally struct {
 	meanings []meaning
 	counts   []int64
 	found    [][]Finding
+	keep     int // how many findings of each counter
 	total    int
 
 	assumed []string // by assumption
@@ -38,7 +39,7 @@ type assumption int
 // newTally refuses a log of another family and one whose events are out of order.
 func newTally(l *trace.Log, family string, meanings []meaning, assumed []string) (*tally, error) {
 	t := &tally{
-		family: family, log: l, meanings: meanings, counts: make([]int64, len(meanings)),
+		family: family, log: l, meanings: meanings, counts: make([]int64, len(meanings)), keep: MaxFindings,
 		found: make([][]Finding, len(meanings)), assumed: assumed, remarks: make([]Remark, len(assumed)),
 	}
 	if f := l.Header.Family; f != "" && f != family {
@@ -76,6 +77,9 @@ func (t *tally) end() time.Duration {
 // at returns the time of an event as sentences give it: in ms, without the unit.
 func (t *tally) at(seq int) string { return millis(t.log.Events[seq].At) }
 
+// when returns the time of an event for a sentence.
+func (t *tally) when(seq int) string { return t.log.When(t.log.Events[seq].At) }
+
 // find counts one thing; tell gives the sentence and the events that show it, if there is still room for its finding.
 func (t *tally) find(c counter, at time.Duration, tell func() (string, []int)) { t.add(c, 1, at, tell) }
 
@@ -83,7 +87,7 @@ func (t *tally) find(c counter, at time.Duration, tell func() (string, []int)) {
 func (t *tally) add(c counter, n int64, at time.Duration, tell func() (string, []int)) {
 	t.counts[c] += min(n, math.MaxInt64-t.counts[c])
 	t.total++
-	if len(t.found[c]) == MaxFindings {
+	if len(t.found[c]) == t.keep {
 		return
 	}
 	sentence, events := tell()
@@ -105,14 +109,14 @@ func (t *tally) assume(e trace.Event, what assumption) {
 
 // verdict judges a property by a counter.
 func (t *tally) verdict(property string, c counter, fine string, needs ...lack) Verdict {
-	return judged(property, t.counts[c], t.found[c], fine, needs...)
+	return t.judged(property, t.counts[c], t.found[c], fine, needs...)
 }
 
 func (t *tally) report(verdicts ...Verdict) Report {
 	r := Report{Found: t.total, Verdicts: verdicts}
 	for c, m := range t.meanings {
 		r.Counters = append(r.Counters, Counter{m.name, t.counts[c], m.unit, m.text})
-		r.Findings = append(r.Findings, t.found[c]...)
+		r.Findings = append(r.Findings, first(t.found[c], MaxFindings)...)
 	}
 	r.Ignored, r.Unjudged = passedOver(t.log, familyNamed(t.family).Reads)
 	for _, x := range t.remarks {
@@ -123,6 +127,9 @@ func (t *tally) report(verdicts ...Verdict) Report {
 	slices.SortStableFunc(r.Findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })
 	return r
 }
+
+// first returns at most n things from the front of a list.
+func first[T any](all []T, n int) []T { return all[:min(len(all), n)] }
 
 // fieldError returns an error about a field of an event: what is wrong with its value.
 func fieldError(e trace.Event, key, what string) error {

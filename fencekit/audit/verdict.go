@@ -71,7 +71,7 @@ type lack struct {
 }
 
 // judged is the verdict on a property that a counter counts the breaches of; fine is said where there is none.
-func judged(property string, count int64, found []Finding, fine string, needs ...lack) Verdict {
+func (t *tally) judged(property string, count int64, found []Finding, fine string, needs ...lack) Verdict {
 	for _, n := range needs {
 		if !n.lacks {
 			continue
@@ -85,5 +85,5 @@ func judged(property string, count int64, found []Finding, fine string, needs ..
 		return Verdict{property, OK, fine, nil}
 	}
 	first := found[0]
-	return Verdict{property, Violated, fmt.Sprintf("at %s ms %s", millis(first.At), first.Sentence), first.Events}
+	return Verdict{property, Violated, fmt.Sprintf("at %s %s", t.log.When(first.At), first.Sentence), first.Events}
 }

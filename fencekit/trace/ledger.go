@@ -34,6 +34,7 @@ type party struct{ client, lock string }
 // cover is a time in which a party had leases without a gap. Joining them keeps the search for a gap short.
 type cover struct {
 	Span
+	last      *Lease
 	closedSeq int // of the last of them
 }
 
@@ -96,8 +97,7 @@ func (d *Ledger) Live(e Event) bool {
 // Gap returns the first time, from an instant on, in which a client has no live lease of a lock. It also returns the event that
 // closed the client's last lease before that, or -1.
 func (d *Ledger) Gap(client, lock string, from time.Duration) (gap Span, closedSeq int) {
-	covers := d.covers[party{client, lock}]
-	next := sort.Search(len(covers), func(i int) bool { return covers[i].From > from })
+	covers, next := d.coversAt(client, lock, from)
 	gap, closedSeq = Span{from, forever}, nothing
 	if next > 0 {
 		gap.From, closedSeq = max(from, covers[next-1].To), covers[next-1].closedSeq
@@ -106,6 +106,20 @@ func (d *Ledger) Gap(client, lock string, from time.Duration) (gap Span, closedS
 		gap.To = covers[next].From
 	}
 	return gap, closedSeq
+}
+
+// BeforeGap returns the client's last lease before the gap that [Ledger.Gap] finds, or nil.
+func (d *Ledger) BeforeGap(client, lock string, from time.Duration) *Lease {
+	if covers, next := d.coversAt(client, lock, from); next > 0 {
+		return covers[next-1].last
+	}
+	return nil
+}
+
+// coversAt returns the covers of a party, and the index of the first that begins after an instant.
+func (d *Ledger) coversAt(client, lock string, at time.Duration) (covers []*cover, next int) {
+	covers = d.covers[party{client, lock}]
+	return covers, sort.Search(len(covers), func(i int) bool { return covers[i].From > at })
 }
 
 // grant replaces the current grant of a lock.
@@ -138,7 +152,7 @@ func (d *Ledger) begin(e Event, g *Grant, x Lease) {
 		g.cover = &cover{Span: Span{From: e.At}}
 		d.covers[p] = append(all, g.cover)
 	}
-	g.ClosedSeq, g.cover.closedSeq = nothing, nothing
+	g.ClosedSeq, g.cover.closedSeq, g.cover.last = nothing, nothing, g.Lease
 }
 
 // prolong moves the end of a live lease. One that is over is not made longer in hindsight: it begins again.

@@ -1,0 +1,312 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// exactly writes a length of time in the unit that people would use.
+func exactly(d time.Duration) string {
+	switch {
+	case d.Abs() < time.Second:
+		return millis(d) + " ms"
+	case d >= 10*time.Minute && d%time.Minute == 0:
+		return fmt.Sprintf("%d min", d/time.Minute)
+	}
+	return strconv.FormatFloat(float64(d)/float64(time.Second), 'f', -1, 64) + " s"
+}
+
+// about is exactly with fewer digits. It rounds up, so that a delay or a lease that is said to be enough is enough.
+func about(d time.Duration) string {
+	if d > 100*time.Millisecond {
+		d = max(d, (d + time.Millisecond - 1).Truncate(time.Millisecond))
+	}
+	return exactly(d)
+}
+
+// summarise says what a history of leases comes to, and how close it was if no work was overwritten.
+func (s *Story) summarise() {
+	h := s.history
+	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
+	if h.counts[grants] > 0 {
+		say("%s of %s went wrong.", frame.Grouped(int64(lists.Count(h.holds, (*hold).failed))), frame.Counted(len(h.holds), "hold"))
+	}
+	if h.counts[bothHeld] > 0 {
+		say("Up to %s acted as holders at once; two or more did for %s.", frame.Counted(h.counts[maxHolders], "client"),
+			about(time.Duration(h.counts[bothHeldTime])))
+	}
+	overwrote := lists.Count(h.writes, func(w write) bool { return w.overwrote() })
+	if len(h.writes) > 0 && h.counts[grants] > 0 {
+		say("Of %s, the resource applied %s without a lease and %s over newer work.", frame.Counted(len(h.writes), "write"),
+			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(overwrote)))
+	}
+	var needed time.Duration
+	for _, x := range h.holds {
+		needed = max(needed, h.needed(x))
+	}
+	if needed > 0 {
+		say("A lease longer than %s would have covered every hold that ran out.", about(needed))
+	}
+	switch {
+	case len(h.writes) == 0 && h.counts[grants] > 0:
+		say("What guards would have done, and how close a write came to harm, cannot be computed, because no write arrives in this log.")
+	case len(h.writes) > 0 && overwrote == 0 && h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
+		s.Closest = h.closest()
+		say("%s", h.sayClosest(s.Closest))
+	}
+	if h.total == 0 && h.tightest != none {
+		say("The least that a lease had left at a write or a renewal was %s, at %s (%s).", about(h.slack), h.when(h.tightest),
+			h.log.Places(h.tightest))
+	}
+}
+
+func (h *history) sayClosest(c *CloseCall) string {
+	switch {
+	case c == nil && h.seen.orderless:
+		return "How close it was cannot be computed, because some writes have neither a token nor a grant."
+	case c == nil:
+		return "No delay of one write would have destroyed work: no newer holder wrote to the same object after it."
+	}
+	w, victim := h.writeAt(c.Event), h.writeAt(c.Victim)
+	said := fmt.Sprintf("Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks tokens (%s).",
+		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
+	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
+		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
+			said += fmt.Sprintf(" A pause that also holds back %s's release must outlast the lease, and takes %s.", g.Holder, about(c.Delay+wait))
+		}
+	}
+	return said
+}
+
+// lost reports whether a hold had a lease and needed it after its end.
+func (x *hold) lost() bool { return x.failed() && x.lease != nil && x.outcome != holdTooEarly }
+
+// needed returns what the lease of a hold that ran out had to exceed, from each grant or renewal; 0 for other holds.
+func (h *history) needed(x *hold) time.Duration {
+	if !x.lost() || x.lease.To < x.lease.Until {
+		return 0
+	}
+	last := h.owner(x)
+	return max(last.longest, apart(x.used, h.time(last.asked)))
+}
+
+// owner returns the hold that was granted a hold's last lease. It is another one where a client is granted a lock again while it acts.
+func (h *history) owner(x *hold) *hold {
+	if other := h.holdAt[x.lease.Seq]; other.grant != x.grant {
+		return other
+	}
+	return x
+}
+
+// ending says how a lease ended.
+func (h *history) ending(l *trace.Lease) string {
+	switch {
+	case l.To > h.last:
+		return "was still live"
+	case l.To == l.Until:
+		return "expired"
+	}
+	switch e := h.log.Events[l.EndSeq]; {
+	case e.Kind == trace.KindGrant && e.First("to") != l.Holder:
+		return "was taken over by " + e.First("to")
+	case e.Kind == trace.KindRelease && l.Early:
+		return "was released by " + e.First("by")
+	default:
+		return endings[e.Kind]
+	}
+}
+
+// toldByHolds are the counters whose findings would repeat what [Story.explain] says.
+var toldByHolds = strings.Fields("both_held max_holders outlived unlocked_arrived unlocked_applied unlocked_overwrote work_destroyed " +
+	"newer_overwritten same_token stale_token_applied early_takeover early_revoke release_refused released_stranger")
+
+// explain tells the holds and writes among the events of a case, and returns further events that show them.
+func (s *Story) explain(c *Case, events []int) (more []int) {
+	h, told := s.history, map[*hold]bool{}
+	var harmful []*write
+	for _, seq := range events {
+		x := h.holdAt[seq]
+		if x != nil && !told[x] {
+			told[x], more = true, append(more, x.begin)
+			if x.grant != nil {
+				more = append(more, x.grant.GrantSeq)
+			}
+			if x.failed() {
+				c.Account, more = append(c.Account, h.sayHold(x)), append(more, x.asked, x.end, x.noticed, x.clue)
+				if h.needed(x) > 0 {
+					c.Prevention = append(c.Prevention, Remedy("ran out"))
+				}
+				if remedy := Remedy(x.outcome); remedy != "" {
+					c.Prevention = append(c.Prevention, remedy)
+				}
+			}
+		}
+		if w := h.writeAt(seq); w != nil && w.harmful() {
+			harmful, more = append(harmful, w), append(more, w.looked)
+		}
+	}
+	if len(harmful) == 0 {
+		return witness(more...)
+	}
+	stoppedBy, worst := ^uint8(0), harmful[0]
+	for _, w := range harmful {
+		if stoppedBy &= w.stoppedBy; w.overwrote() && !worst.overwrote() {
+			worst = w
+		}
+	}
+	said, them := fmt.Sprintf("At %s, %s was %s.", h.when(worst.seq), h.named(worst), h.verdictOn(worst)), h.named(worst)
+	if at, ok := h.opened[tokenKey{client: worst.client.name, token: worst.token}]; ok && at < worst.seq &&
+		(worst.grant == nil || worst.token != worst.grant.TokenNumber) {
+		said += fmt.Sprintf(" No grant gave it that token: it raised the fence itself at %s, by opening the resource.", h.when(at))
+		c.Prevention, more = append(c.Prevention, Remedy("opened")), append(more, at)
+	}
+	if len(harmful) > 1 {
+		said += fmt.Sprintf(" It is one of %s that came too late.", frame.Counted(len(harmful), "write"))
+		them = "all these writes"
+	}
+	c.Account = slices.Insert(c.Account, min(len(c.Account), 2), said) // the damage must not come after a long list of holds
+	said = "No guard would have stopped " + them + "."
+	if names := s.guardsIn(stoppedBy); names != nil {
+		said = fmt.Sprintf("Guards that stop %s: %s.", them, strings.Join(names, ", "))
+	}
+	c.Prevention = slices.Insert(c.Prevention, 0, said)
+	return witness(more...)
+}
+
+// guardsIn names the guards whose bits are set.
+func (s *Story) guardsIn(marks uint8) (names []string) {
+	for i, g := range s.Guards {
+		if i > 0 && marks&(1<<i) != 0 {
+			names = append(names, g.Name)
+		}
+	}
+	return names
+}
+
+func (w *write) overwrote() bool { return w.is(workDestroyed) || w.is(newerOverwritten) }
+
+func (w *write) harmful() bool {
+	return w.overwrote() || w.is(unlockedArrived) || w.is(sameToken) || w.is(staleTokenApplied)
+}
+
+// verdictOn says what became of a write.
+func (h *history) verdictOn(w *write) string {
+	said := string(h.log.Events[w.seq].Kind)
+	if w.is(refusedLive) {
+		said += " despite its lease"
+	} else if w.unlocked() {
+		said += " without a lease"
+	}
+	over := func() string {
+		e := &h.log.Events[w.over]
+		return strings.TrimSpace(e.First("by") + "'s write " + e.First("id"))
+	}
+	switch {
+	case !w.counted:
+		said += "; not counted, as the run ends during its hold"
+	case w.is(workDestroyed):
+		said += " and destroyed " + over()
+	case w.is(sameToken):
+		said += " and overwrote " + over() + ", which has the same token"
+	case w.is(newerOverwritten):
+		said += " and overwrote " + over() + " of a newer grant"
+	case w.is(lostUpdates):
+		said += " and overwrote " + over() + " unseen"
+	case w.is(unlockedOverwrote):
+		said += " and replaced " + over()
+	case w.is(staleTokenApplied):
+		said += " after a higher token"
+	}
+	if _, ok := h.discards[w.seq]; ok {
+		said += "; later discarded"
+	}
+	return said
+}
+
+// sayHold tells a hold that went wrong: how its lease was lost, what its holder did then, and when it noticed.
+func (h *history) sayHold(x *hold) string {
+	who, lock := x.party.client.name, x.party.lock
+	if x.outcome == holdTooEarly {
+		return fmt.Sprintf("%s began to act as holder of %s at %s, %s before it was granted.", who, lock, h.when(x.begin),
+			about(apart(h.time(x.grant.GrantSeq), h.time(x.begin))))
+	}
+	if x.outcome == holdUngranted {
+		said := fmt.Sprintf("%s was never a holder: it acted on %s from %s to %s, and no grant matches that.", who, lock, h.when(x.begin),
+			h.log.When(h.acted(x).To))
+		if x.clue != none {
+			said += fmt.Sprintf(" Its lease had expired %s before it began.", about(apart(h.time(x.begin), h.time(x.clue))))
+		}
+		return said
+	}
+	l, last := x.lease, h.owner(x)
+	since := func(at time.Duration) string { return about(apart(at, l.To)) }
+	said := fmt.Sprintf("%s's lease on %s %s at %s", who, lock, h.ending(l), h.log.When(l.To))
+	if l.To < l.Until && l.Until != forever {
+		said += ", " + since(l.Until) + " early"
+	}
+	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
+		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
+	}
+	said += "." + h.sayRelease(x, last)
+	switch {
+	case x.outcome == holdLateWrite:
+		said += fmt.Sprintf(" Its last write arrived %s after the lease had ended.", since(x.used))
+	case x.outcome == holdTooLate:
+		said += fmt.Sprintf(" %s only began to act %s after the lease had ended.", who, since(h.time(x.begin)))
+	case x.begin != none:
+		gap, _ := h.ledger.Gap(who, lock.key, l.To)
+		until := "it stopped at " + h.log.When(h.acted(x).To)
+		if gap.To < h.acted(x).To {
+			until = "it had one again at " + h.log.When(gap.To)
+		} else if x.end == none {
+			until = "the log ends"
+		}
+		said += fmt.Sprintf(" %s went on without a lease for %s, until %s.", who, since(min(gap.To, h.acted(x).To)), until)
+	}
+	if x.noticed != none && h.time(x.noticed) >= l.To {
+		said += fmt.Sprintf(" It noticed %s after the loss, when %s.", since(h.time(x.noticed)), signs[h.log.Events[x.noticed].Kind])
+	} else if x.begin != none && x.outcome != holdLateWrite {
+		said += " Nothing shows that it noticed while it acted."
+	}
+	if needed := h.needed(x); needed > 0 {
+		said += " It needed a lease longer than " + about(needed)
+		if last.asked != last.grant.GrantSeq {
+			said += " from each renewal"
+		}
+		said += "."
+	}
+	return said
+}
+
+// signs say how a holder notices a loss.
+var signs = map[trace.Kind]string{
+	trace.KindRefused: "its write was refused", trace.KindAbort: "it gave up a write", trace.KindReleaseRefused: "its release was refused",
+}
+
+// sayRelease tells of a release that cut a hold short and was, or may have been, meant for another; last is the hold's owner.
+func (h *history) sayRelease(x, last *hold) string {
+	if x.outcome != holdCutShort {
+		return ""
+	}
+	if last.clue != none {
+		return fmt.Sprintf(" It had token %s, and a release meant for token %s had come at %s.", x.lease.Token,
+			h.log.Events[last.clue].First("token"), h.when(last.clue))
+	}
+	e := h.log.Events[x.lease.EndSeq]
+	if asked := e.Kind == trace.KindRelease || e.Kind == trace.KindRevoke && has(e, "by"); !asked || has(e, "token") {
+		return ""
+	}
+	said := " The log does not say which token that release was meant for"
+	if b := last.before; b != nil && b.grant != nil && b.grant.Token != x.lease.Token && cmp.Or(e.First("by"), x.lease.Holder) == x.lease.Holder {
+		said = fmt.Sprintf(" The release ended token %s and may have been meant for its earlier token %s", x.lease.Token, b.grant.Token)
+	}
+	return said + fmt.Sprintf("; add token= to %s to find out.", e.Place())
+}

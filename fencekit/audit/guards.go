@@ -1,0 +1,238 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+)
+
+// Guard is what one protection would have done with the writes that reached the resource, in place of whatever the resource did.
+// Grants and arrivals stay as they are in the log.
+type Guard struct {
+	Name    string `json:"guard"`
+	*Effect        // nil if it cannot be computed
+	Note    string `json:"note,omitempty"` // why it cannot be computed, or what was assumed
+}
+
+// Effect counts the writes under a guard.
+type Effect struct {
+	Refused          int64 `json:"refused"`      // by the resource or, under a margin, by their own clients
+	RefusedGood      int64 `json:"refused_good"` // those of them that arrived with a live lease
+	UnlockedApplied  int64 `json:"unlocked_applied"`
+	WorkDestroyed    int64 `json:"work_destroyed"`
+	NewerOverwritten int64 `json:"newer_overwritten"`
+}
+
+// Margin is the smallest margin that would have stopped one kind of damage.
+type Margin struct {
+	Against string        `json:"against"` // "overwritten work" or "unlocked writes"
+	Margin  time.Duration `json:"margin_ns"`
+	Cost    int64         `json:"good_writes_refused"`
+	// Helps is false if it stops every good write too, or works only by chance, as a lease ended before its holder expected.
+	Helps    bool   `json:"helps"`
+	Sentence string `json:"sentence"`
+}
+
+// CloseCall is the smallest further delay of one write that would have destroyed work, if all else stays as it is in the log and
+// the resource refuses nothing. The write then arrives just after the newer one of another client.
+type CloseCall struct {
+	Delay  time.Duration `json:"delay_ns"`
+	At     time.Duration `json:"at_ns"` // when the write did arrive
+	Write  string        `json:"write"` // its id
+	Event  int           `json:"event"`
+	Victim int           `json:"victim"` // the event of the write that it would have destroyed
+}
+
+// rule says whether a guard stops a write, given the highest token that it has let through to the write's object.
+type rule func(w *write, highest int64) bool
+
+func marginRule(margin time.Duration) rule {
+	return func(w *write, _ int64) bool { return w.leased && w.left <= margin }
+}
+
+// tokenOf returns the token that a fence would see: the write's, or its grant's. Where there are none, the order of grants stands in.
+func (h *history) tokenOf(w *author) (token int64, ok bool) {
+	switch {
+	case w.hasToken:
+		return w.token, true
+	case w.grant != nil && w.grant.HasToken:
+		return w.grant.TokenNumber, true
+	}
+	return int64(w.order()), w.grant != nil && !h.seen.tokens
+}
+
+// replay counts the writes under a rule, and sets a mark on those that it stops.
+func (h *history) replay(stops rule, mark uint8) *Effect {
+	var sum, uncounted Effect
+	highest := slices.Repeat([]int64{math.MinInt64}, len(h.objectID))
+	current, below := slices.Repeat([]int32{none}, len(h.objectID)), make([]int32, len(h.writes))
+	for i := range h.writes {
+		w, n := &h.writes[i], &sum
+		if !w.counted {
+			n = &uncounted
+		}
+		if stops(w, highest[w.object]) {
+			w.stoppedBy |= mark
+			n.Refused++
+			n.RefusedGood += one(w.live)
+			continue
+		}
+		top := current[w.object]
+		for ; top != none; top = below[top] {
+			if at, ok := h.discards[h.writes[top].seq]; !ok || at > w.seq {
+				break
+			}
+		}
+		n.UnlockedApplied += one(w.unlocked())
+		if top != none && h.writes[top].client != w.client {
+			n.WorkDestroyed += one(w.destroys(&h.writes[top].author))
+			n.NewerOverwritten += one(w.precedes(&h.writes[top].author))
+		}
+		token, _ := h.tokenOf(&w.author)
+		current[w.object], below[i], highest[w.object] = int32(i), top, max(highest[w.object], token)
+	}
+	return &sum
+}
+
+// one counts a condition.
+func one(holds bool) int64 {
+	if holds {
+		return 1
+	}
+	return 0
+}
+
+// ofFirst puts the first write that meets a condition into a text, or returns "".
+func (h *history) ofFirst(text string, meets func(*write) bool) string {
+	for i := range h.writes {
+		if w := &h.writes[i]; meets(w) {
+			return fmt.Sprintf(text, h.named(w)+" in "+h.log.Places(w.seq))
+		}
+	}
+	return ""
+}
+
+func (h *history) named(w *write) string { return w.write(h.log.Events[w.seq].First("id")) }
+
+// guards replays the writes as they were, and under each guard.
+func (h *history) guards(margin time.Duration) (all []Guard) {
+	fence := func(w *write, highest int64) bool { token, _ := h.tokenOf(&w.author); return token < highest }
+	var noGrant, byOrder string
+	if h.counts[grants] == 0 {
+		noGrant = "the log has no grant"
+	}
+	numbered := h.seen.tokens || slices.ContainsFunc(h.writes, func(w write) bool { return w.hasToken })
+	if !numbered {
+		byOrder = "the log has no tokens, so the order of grants stands in"
+	}
+	noToken := h.ofFirst("%s has no token", func(w *write) bool { return !w.hasToken && (w.grant == nil || numbered && !w.grant.HasToken) })
+	noEnd := h.ofFirst("no grant or check says how long the lease was believed to last for %s",
+		func(w *write) bool { return w.leased && w.left == forever })
+	noSend := h.ofFirst("at best; a write with no check or send in the log, such as %s, is checked at the last possible moment",
+		func(w *write) bool { return w.looked == w.seq })
+	for i, g := range []struct {
+		name, lacks, assumes string
+		stops                rule
+	}{
+		{"as it happened", "", "", func(w *write, _ int64) bool { return h.log.Events[w.seq].Kind == trace.KindRefused }},
+		{"margin " + exactly(margin), cmp.Or(noGrant, noEnd), noSend, marginRule(margin)},
+		{"fence on writes", noToken, byOrder, fence},
+		{"fence raised at the grant", cmp.Or(noGrant, noToken), byOrder, func(w *write, top int64) bool { return w.superseded || fence(w, top) }},
+		{"validated at the service", noGrant, "", func(w *write, _ int64) bool { return w.unlocked() }},
+	} {
+		if g.lacks != "" {
+			all = append(all, Guard{g.name, nil, "cannot be computed, because " + g.lacks})
+		} else {
+			all = append(all, Guard{g.name, h.replay(g.stops, 1<<i), g.assumes})
+		}
+	}
+	return all
+}
+
+// margins finds the smallest margin against each kind of damage that the log has.
+func (h *history) margins() (all []Margin) {
+	// The outcome changes only at what some holder saw left.
+	tried, good := []time.Duration{0}, int64(0)
+	for i := range h.writes {
+		w := &h.writes[i]
+		if good += one(w.live && w.counted); w.left > 0 && w.leased {
+			tried = append(tried, w.left)
+		}
+	}
+	slices.Sort(tried)
+	tried = slices.Compact(tried)
+	for _, damage := range []struct {
+		name     string
+		counters uint64
+		under    func(*Effect) int64
+	}{
+		{"overwritten work", 1<<workDestroyed | 1<<newerOverwritten, func(e *Effect) int64 { return e.WorkDestroyed + e.NewerOverwritten }},
+		{"unlocked writes", 1 << unlockedApplied, func(e *Effect) int64 { return e.UnlockedApplied }},
+	} {
+		var worst *write
+		for i := range h.writes {
+			if w := &h.writes[i]; w.leased && w.counters&damage.counters != 0 && (worst == nil || w.left > worst.left) {
+				worst = w
+			}
+		}
+		if worst == nil {
+			continue
+		}
+		i := sort.Search(len(tried)-1, func(i int) bool { return damage.under(h.replay(marginRule(tried[i]), 0)) == 0 })
+		under := h.replay(marginRule(tried[i]), 0)
+		m := Margin{Against: damage.name, Margin: tried[i], Cost: under.RefusedGood}
+		m.Helps = damage.under(under) == 0 && (m.Margin == 0 || !worst.surprised && (m.Cost < good || good == 0))
+		m.Sentence = h.sayMargin(m, worst, good, damage.under(under) == 0)
+		all = append(all, m)
+	}
+	return all
+}
+
+// sayMargin explains a margin by the harmful write whose holder saw the most time left.
+func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) string {
+	cost := fmt.Sprintf("costs %s of %s", frame.Grouped(m.Cost), frame.Counted(good, "good write"))
+	if m.Helps {
+		return fmt.Sprintf("The smallest margin against %s is %s, checked before each write; it %s.", m.Against, exactly(m.Margin), cost)
+	}
+	said := fmt.Sprintf("No margin protects against %s: %s still saw %s left at %s", m.Against, worst.client.name, about(worst.left),
+		h.when(worst.looked))
+	if worst.surprised {
+		said += ", and its lease ended early"
+	}
+	if enough {
+		said += fmt.Sprintf(". This history would take %s, which %s", exactly(m.Margin), cost)
+	}
+	return said + "."
+}
+
+// writeAt returns the write that arrived in an event, or nil.
+func (h *history) writeAt(seq int) *write {
+	if i := sort.Search(len(h.writes), func(i int) bool { return h.writes[i].seq >= seq }); i < len(h.writes) && h.writes[i].seq == seq {
+		return &h.writes[i]
+	}
+	return nil
+}
+
+// closest finds the close call of a history whose values are in the order of their tokens. There it is between two neighbours.
+func (h *history) closest() (c *CloseCall) {
+	for i := range h.writes {
+		victim := &h.writes[i]
+		if victim.over == none || h.log.Events[victim.seq].Kind != trace.KindApplied {
+			continue
+		}
+		delay := apart(h.time(victim.seq), h.time(victim.over))
+		if c != nil && delay >= c.Delay {
+			continue
+		}
+		if w := h.writeAt(victim.over); w.counted && w.client != victim.client && w.destroys(&victim.author) {
+			c = &CloseCall{delay, h.time(w.seq), h.log.Events[w.seq].First("id"), w.seq, victim.seq}
+		}
+	}
+	return c
+}

@@ -1,0 +1,27 @@
+package audit
+
+import (
+	_ "embed"
+	"strings"
+	"sync"
+)
+
+// remedyText has paragraphs: a line of counters and rules with commas between them, then what prevents their findings.
+//
+//go:embed remedies.txt
+var remedyText string
+
+var remedies = sync.OnceValue(func() map[string]string {
+	all := map[string]string{}
+	for paragraph := range strings.SplitSeq(remedyText, "\n\n") {
+		names, remedy, _ := strings.Cut(paragraph, "\n")
+		for name := range strings.SplitSeq(names, ", ") {
+			all[name] = strings.Join(strings.Fields(remedy), " ")
+		}
+	}
+	return all
+})
+
+// Remedy returns the guard that prevents the findings of a counter or a rule, or "". It is the textbook's advice. Only for the
+// writes under leases is the effect computed: see [Guard].
+func Remedy(counter string) string { return remedies()[counter] }

@@ -1,0 +1,76 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+)
+
+// Story is the first page of a post-mortem: what went wrong in a log, case by case, and what would have prevented it.
+type Story struct {
+	Report  Report   `json:"-"`       // as [Of] gives it
+	Summary []string `json:"summary"` // a few sentences on the whole log
+	Cases   []Case   `json:"cases"`   // in order of time
+
+	// The rest is only for leases with writes.
+	Guards  []Guard    `json:"guards,omitempty"` // the first is the log as it happened
+	Margins []Margin   `json:"smallest_margins,omitempty"`
+	Closest *CloseCall `json:"closest,omitempty"` // nil if work was overwritten, or if no delay of one write would destroy any
+
+	log     *trace.Log
+	history *history // empty if the rules of leases do not judge the log
+}
+
+// maxTold is how many findings of each counter of leases go into cases. A log can have several findings for each event.
+const maxTold = 1000
+
+// Tell audits a log of any family, as [Of] does, and tells its story. The margin is that of the guard which lets a holder write only
+// while, by its own clock, more than that is left of its lease. The story reads the log later, so the log must not change.
+func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
+	if margin < 0 {
+		return nil, fmt.Errorf("audit: margin = %v: must be 0 or more", margin)
+	}
+	h := &history{}
+	r, err := judge(l, h)
+	if err != nil {
+		return nil, err
+	}
+	r.doubt(l)
+	s, findings := &Story{Report: r, Summary: []string{}, log: l, history: &history{}}, slices.Clone(r.Findings)
+	if h.finished {
+		s.history = h
+		for _, found := range h.found {
+			findings = append(findings, found[min(len(found), MaxFindings):]...)
+		}
+		slices.SortStableFunc(findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })
+		if len(h.writes) > 0 {
+			if s.Guards = h.guards(margin); s.Guards[1].Effect != nil {
+				s.Margins = h.margins()
+			}
+		}
+		s.summarise()
+	}
+	s.Cases = s.cases(findings)
+	if len(findings) < r.Found {
+		s.Summary = append(s.Summary, fmt.Sprintf("The cases tell %s of the %s, the first ones of each kind.",
+			frame.Grouped(int64(len(findings))), frame.Counted(r.Found, "finding")))
+	}
+	return s, nil
+}
+
+// Worst returns at most n cases, in order of time. It prefers those that lost data, then those with the most kinds of findings.
+func (s *Story) Worst(n int) []Case {
+	lost := func(c Case) int64 {
+		return one(slices.ContainsFunc([]counter{workDestroyed, newerOverwritten, lostUpdates, ackedLost},
+			func(k counter) bool { return slices.Contains(c.Counters, leaseMeanings[k].name) }))
+	}
+	worst := first(slices.SortedStableFunc(slices.Values(s.Cases), func(a, b Case) int {
+		return cmp.Or(cmp.Compare(lost(b), lost(a)), cmp.Compare(len(b.Counters), len(a.Counters)))
+	}), max(n, 0))
+	slices.SortFunc(worst, func(a, b Case) int { return cmp.Compare(a.Number, b.Number) })
+	return worst
+}
