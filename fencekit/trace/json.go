@@ -11,6 +11,9 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"fence/internal/jsonobject"
+	"fence/internal/textfile"
 )
 
 // WriteNDJSON writes l as one JSON value a line: the header, each event, and {"end":N} with the number of events.
@@ -72,10 +75,11 @@ func headerJSON(h Header, members string) ([]byte, error) {
 	if h.Version == 0 {
 		member("imported", []byte("true"))
 	}
-	words := []Field{{"program", h.Program}, {"family", h.Family}, {"posture", h.Posture}, {"command", h.Command}}
+	words := []Field{{"program", h.Program}, {"family", h.Family}, {"posture", h.Posture}, {"command", h.Command},
+		{originKey, h.Origin.String()}}
 	for _, s := range words {
 		if !utf8.ValidString(s.Value) {
-			return nil, fmt.Errorf("header: %s %q is not UTF-8", s.Key, clip(s.Value))
+			return nil, fmt.Errorf("header: %s %q is not UTF-8", s.Key, textfile.Clip(s.Value))
 		}
 		if s.Value != "" {
 			member(s.Key, quote(s.Value))
@@ -108,9 +112,9 @@ func checkActors(names []string) error {
 	for i, name := range names {
 		switch {
 		case name == "" || !utf8.ValidString(name):
-			return fmt.Errorf("actors: name %d is %q; must not be empty, and UTF-8", i, clip(name))
+			return fmt.Errorf("actors: name %d is %q; must not be empty, and UTF-8", i, textfile.Clip(name))
 		case slices.Contains(names[:i], name):
-			return fmt.Errorf("actors: %q stands there twice", clip(name))
+			return fmt.Errorf("actors: %q stands there twice", textfile.Clip(name))
 		}
 	}
 	return nil
@@ -122,7 +126,7 @@ func memberObjects(h Header, member func(string, []byte)) error {
 		if _, err := object(h.Params); err != nil {
 			return fmt.Errorf("header: params: %w", err)
 		}
-		member("params", compact(h.Params))
+		member("params", compact(string(h.Params)))
 	}
 	if len(h.Extra) == 0 {
 		return nil
@@ -141,31 +145,40 @@ func memberObjects(h Header, member func(string, []byte)) error {
 }
 
 // headerKeys are the members that parseHeader knows.
-var headerKeys = []string{"format", "version", "imported", "program", "family", "seed", "posture", "command", "actors", "params"}
+var headerKeys = []string{"format", "version", "imported", "program", "family", "seed", "posture", "command", "actors", "params", originKey}
+
+const originKey = "time_origin"
 
 // pair is one member of a JSON object.
 type pair struct {
 	key   string
-	value json.RawMessage
+	value string // JSON
 }
 
 // object returns the members of a JSON object in their order. A key twice and anything after the object are errors.
-// Values share the memory of the text.
 func object(text []byte) ([]pair, error) {
 	if !utf8.Valid(text) {
 		return nil, errors.New("JSON is not UTF-8")
 	}
-	if pairs, ok := members(text); ok {
-		return distinct(pairs)
+	return members(nil, string(text))
+}
+
+// members is object for a text that is UTF-8. It appends to room, and values share the memory of the text.
+func members(room []pair, text string) ([]pair, error) {
+	if !jsonobject.Valid(text) {
+		return decodeObject([]byte(text))
 	}
-	return decodeObject(text)
+	for key, value := range jsonobject.Members(text) {
+		room = append(room, pair{key, value})
+	}
+	return distinct(room)
 }
 
 // decodeObject is object by the library's decoder, token by token: it is slower and says what is wrong.
 func decodeObject(text []byte) ([]pair, error) {
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	if t, err := decoder.Token(); err != nil || t != json.Delim('{') {
-		return nil, fmt.Errorf("%q is not a JSON object", clip(string(text)))
+		return nil, fmt.Errorf("%q is not a JSON object", textfile.Clip(string(text)))
 	}
 	var pairs []pair
 	for decoder.More() {
@@ -209,79 +222,9 @@ func twice(n int, key func(i int) string) int {
 // distinct returns the members unless one has the key of another.
 func distinct(pairs []pair) ([]pair, error) {
 	if i := twice(len(pairs), func(i int) string { return pairs[i].key }); i >= 0 {
-		return nil, fmt.Errorf("key %q is given twice", clip(pairs[i].key))
+		return nil, fmt.Errorf("key %q is given twice", textfile.Clip(pairs[i].key))
 	}
 	return pairs, nil
-}
-
-// members cuts a JSON object into its members, or reports that the text is none. The library has checked the text
-// before, so that quotes and brackets alone show where a member ends.
-func members(text []byte) (pairs []pair, ok bool) {
-	rest := bytes.Trim(text, jsonBlanks)
-	if !bytes.HasPrefix(rest, []byte("{")) || !json.Valid(rest) {
-		return nil, false
-	}
-	rest = bytes.TrimLeft(rest[1:], jsonBlanks)
-	for rest[0] != '}' {
-		n := stringEnd(rest)
-		key := unquote(rest[:n])
-		rest = bytes.TrimLeft(rest[n:], jsonBlanks)
-		rest = bytes.TrimLeft(rest[1:], jsonBlanks) // the colon
-		n = valueEnd(rest)
-		pairs = append(pairs, pair{key, json.RawMessage(bytes.TrimRight(rest[:n:n], jsonBlanks))})
-		if rest = rest[n:]; rest[0] == ',' {
-			rest = bytes.TrimLeft(rest[1:], jsonBlanks)
-		}
-	}
-	return pairs, true
-}
-
-const jsonBlanks = " \t\r\n"
-
-// stringEnd returns the length of the JSON string that b begins with.
-func stringEnd(b []byte) int {
-	for i := 1; ; i++ {
-		switch b[i] {
-		case '\\':
-			i++
-		case '"':
-			return i + 1
-		}
-	}
-}
-
-// valueEnd returns where the value that b begins with ends: at the next comma or bracket that is not inside it.
-func valueEnd(b []byte) int {
-	depth := 0
-	for i := 0; ; i++ {
-		switch b[i] {
-		case '"':
-			i += stringEnd(b[i:]) - 1
-		case '{', '[':
-			depth++
-		case '}', ']':
-			if depth == 0 {
-				return i
-			}
-			depth--
-		case ',':
-			if depth == 0 {
-				return i
-			}
-		}
-	}
-}
-
-// unquote returns the text of a JSON string that is known to be one.
-func unquote(b []byte) string {
-	if bytes.IndexByte(b, '\\') < 0 {
-		return string(b[1 : len(b)-1])
-	}
-	var s string
-	if err := json.Unmarshal(b, &s); err != nil {
-		panic("trace: a JSON string that was read is none: " + err.Error())
-	}
-	return s
 }
 
 func nextPair(decoder *json.Decoder) (pair, error) {
@@ -295,15 +238,15 @@ func nextPair(decoder *json.Decoder) (pair, error) {
 	}
 	var value json.RawMessage
 	if err := decoder.Decode(&value); err != nil {
-		return pair{}, fmt.Errorf("JSON: key %q: %w", clip(key), err)
+		return pair{}, fmt.Errorf("JSON: key %q: %w", textfile.Clip(key), err)
 	}
-	return pair{key, value}, nil
+	return pair{key, string(value)}, nil
 }
 
 // compact removes the blanks of a text that is known to be JSON.
-func compact(text []byte) []byte {
+func compact(text string) []byte {
 	var buffer bytes.Buffer
-	if err := json.Compact(&buffer, text); err != nil {
+	if err := json.Compact(&buffer, []byte(text)); err != nil {
 		panic("trace: JSON that was read is not JSON: " + err.Error())
 	}
 	return buffer.Bytes()
@@ -343,12 +286,12 @@ func takeFormat(pairs []pair) ([]pair, error) {
 		if i < 0 {
 			return ""
 		}
-		value := string(pairs[i].value)
+		value := pairs[i].value
 		pairs = slices.Delete(pairs, i, i+1)
 		return value
 	}
 	if format := find("format"); format != `"`+formatName+`"` {
-		return nil, fmt.Errorf("header: format is %q, not %q", clip(format), formatName)
+		return nil, fmt.Errorf("header: format is %q, not %q", textfile.Clip(format), formatName)
 	}
 	return pairs, checkVersion(find("version"))
 }
@@ -358,15 +301,21 @@ func (h *Header) set(p pair) error {
 	var to any
 	switch p.key {
 	case "imported":
-		if string(p.value) != "true" {
-			return fmt.Errorf("imported is %s, not true", clip(string(p.value)))
+		if p.value != "true" {
+			return fmt.Errorf("imported is %s, not true", textfile.Clip(p.value))
 		}
 		h.Version = 0
 		return nil
 	case "params":
 		h.Params = compact(p.value)
-		_, err := object(p.value)
+		_, err := members(nil, p.value)
 		return err
+	case originKey:
+		text, _ := word(p.value)
+		if h.Origin, _ = ParseTime(text); h.Origin.IsZero() {
+			return fmt.Errorf("%s is %s, not a time such as 2026-12-24T12:03:04Z", p.key, textfile.Clip(p.value))
+		}
+		return nil
 	case "program":
 		to = &h.Program
 	case "family":
@@ -382,8 +331,8 @@ func (h *Header) set(p pair) error {
 	default:
 		return fmt.Errorf("%q does not belong into the JSON of this line", p.key)
 	}
-	if err := json.Unmarshal(p.value, to); err != nil || string(p.value) == "null" {
-		return fmt.Errorf("%s is %s: wrong type or size", p.key, clip(string(p.value)))
+	if err := json.Unmarshal([]byte(p.value), to); err != nil || p.value == "null" {
+		return fmt.Errorf("%s is %s: wrong type or size", p.key, textfile.Clip(p.value))
 	}
 	if p.key == "actors" {
 		if len(h.Actors) == 0 {
@@ -416,39 +365,24 @@ func noHeader(text string) bool {
 	return err == nil && !slices.ContainsFunc(pairs, func(p pair) bool { return p.key == "format" || p.key == "version" })
 }
 
-// readNDJSON reads the JSON form. Complete says that the last line had its line end.
-func readNDJSON(lines []line, complete bool) (*Log, error) {
-	lines = slices.DeleteFunc(slices.Clone(lines), func(l line) bool { return isBlank(l.text) })
-	header, err := parseHeader([]byte(lines[0].text), true)
-	if noHeader(lines[0].text) {
-		return nil, lines[0].errorf(`is no log: its first line is not a header, {"format":%q,"version":%d,…}`, formatName, Version)
+// jsonLine takes a line of the JSON form.
+func (p *parser) jsonLine(text string) (err error) {
+	if p.pairs, err = members(p.pairs[:0], text); err != nil {
+		return err
 	}
+	if len(p.pairs) == 1 && p.pairs[0].key == "end" {
+		return p.end(p.pairs[0].value)
+	}
+	e, err := eventOf(p.pairs, p.fields[:0])
 	if err != nil {
-		return nil, cutShort(lines[0].errorf("%w", err), lines[0], len(lines) == 1 && !complete)
+		return err
 	}
-	log := &Log{Header: header}
-	for i, l := range lines[1:] {
-		pairs, err := object([]byte(l.text))
-		if err == nil && len(pairs) == 1 && pairs[0].key == "end" {
-			return checkEnd(log, lines[i+1:], string(pairs[0].value), complete)
-		}
-		if err != nil {
-			return nil, cutShort(l.errorf("%w", err), l, i == len(lines)-2 && !complete)
-		}
-		e, err := eventOf(pairs)
-		if err != nil {
-			return nil, l.errorf("%w", err)
-		}
-		if err := log.append(l, e); err != nil {
-			return nil, err
-		}
-	}
-	return nil, truncated(lines[len(lines)-1], len(log.Events), `there is no last line {"end":N}`)
+	return p.add(e)
 }
 
-// eventOf builds an event from the members of its line.
-func eventOf(pairs []pair) (Event, error) {
-	var e Event
+// eventOf builds an event from the members of its line. The fields are appended to room.
+func eventOf(pairs []pair, room []Field) (Event, error) {
+	e := Event{Fields: room}
 	var timed, clocked bool
 	var err error
 	for _, p := range pairs {
@@ -465,14 +399,14 @@ func eventOf(pairs []pair) (Event, error) {
 			kind, fits = word(p.value)
 			e.Kind = Kind(kind)
 		case "fields":
-			if e.Fields, err = fieldsOf(p.value); err != nil {
+			if e.Fields, err = fieldsOf(p.value, room); err != nil {
 				return Event{}, err
 			}
 		default:
-			return Event{}, fmt.Errorf("key %q is unknown; what an event carries goes into fields", clip(p.key))
+			return Event{}, fmt.Errorf("key %q is unknown; what an event carries goes into fields", textfile.Clip(p.key))
 		}
 		if !fits {
-			return Event{}, fmt.Errorf("%s is %s: wrong type or size", p.key, clip(string(p.value)))
+			return Event{}, fmt.Errorf("%s is %s: wrong type or size", p.key, textfile.Clip(p.value))
 		}
 	}
 	if !timed {
@@ -485,41 +419,35 @@ func eventOf(pairs []pair) (Event, error) {
 }
 
 // nanos reads a whole number of nanoseconds. null is as good as nothing.
-func nanos(value json.RawMessage) (d time.Duration, given, fits bool) {
-	if string(value) == "null" {
+func nanos(value string) (d time.Duration, given, fits bool) {
+	if value == "null" {
 		return 0, false, true
 	}
-	n, err := strconv.ParseInt(string(value), 10, 64)
+	n, err := strconv.ParseInt(value, 10, 64)
 	return time.Duration(n), err == nil, err == nil
 }
 
 // word reads a text. null is as good as nothing.
-func word(value json.RawMessage) (s string, fits bool) {
+func word(value string) (s string, fits bool) {
 	if value[0] == '"' {
-		return unquote(value), true
+		return jsonobject.Unquote(value), true
 	}
-	return "", string(value) == "null"
+	return "", value == "null"
 }
 
 // fieldsOf reads the fields of an event. Numbers, true and false become the text they are written as.
-func fieldsOf(value json.RawMessage) ([]Field, error) {
-	pairs, err := object(value)
-	if err != nil {
-		return nil, fmt.Errorf("fields: %w", err)
+func fieldsOf(object string, fields []Field) ([]Field, error) {
+	if object[0] != '{' {
+		return nil, fmt.Errorf("fields: %q is not a JSON object", textfile.Clip(object))
 	}
-	if len(pairs) == 0 {
-		return nil, nil
-	}
-	fields := make([]Field, 0, len(pairs))
-	for _, p := range pairs {
-		text := string(p.value)
+	for key, text := range jsonobject.Members(object) {
 		switch text[0] {
 		case '{', '[', 'n':
-			return nil, fmt.Errorf("field %s is %s, not a text or a number", clip(p.key), clip(text))
+			return nil, fmt.Errorf("field %s is %s, not a text or a number", textfile.Clip(key), textfile.Clip(text))
 		case '"':
-			text = unquote(p.value)
+			text = jsonobject.Unquote(text)
 		}
-		fields = append(fields, Field{p.key, text})
+		fields = append(fields, Field{key, text})
 	}
 	return fields, nil
 }

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/textfile"
 )
 
 // Version is the version of the log format that this package reads and writes.
@@ -155,7 +157,7 @@ func (e Event) Int(key string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return 0, e.errorf("field %s is %q, not a whole number of 64 bits", clip(key), clip(text))
+		return 0, e.errorf("field %s is %q, not a whole number of 64 bits", textfile.Clip(key), textfile.Clip(text))
 	}
 	return n, nil
 }
@@ -167,21 +169,28 @@ func (e Event) Duration(key string) (time.Duration, error) {
 	if !ok {
 		return 0, e.missing(key)
 	}
-	d, err := parseMillis(text)
-	if err == nil {
-		return d, nil
+	d, err := parseLength(text)
+	if err != nil {
+		return 0, e.errorf("field %s: %w", textfile.Clip(key), err)
 	}
-	if d, goErr := time.ParseDuration(text); goErr == nil {
-		return d, nil
-	}
-	return 0, e.errorf("field %s: %w", clip(key), err)
+	return d, nil
 }
 
-func (e Event) missing(key string) error { return e.errorf("field %s is missing", clip(key)) }
+func parseLength(text string) (time.Duration, error) {
+	d, err := parseMillis(text)
+	if err != nil {
+		if d, goErr := time.ParseDuration(text); goErr == nil {
+			return d, nil
+		}
+	}
+	return d, err
+}
+
+func (e Event) missing(key string) error { return e.errorf("field %s is missing", textfile.Clip(key)) }
 
 // errorf returns an error about the event.
 func (e Event) errorf(format string, args ...any) error {
-	return fmt.Errorf("trace: %s (%s %s): %w", e.Place(), clip(e.Actor), clip(string(e.Kind)), fmt.Errorf(format, args...))
+	return fmt.Errorf("trace: %s (%s %s): %w", e.Place(), textfile.Clip(e.Actor), textfile.Clip(string(e.Kind)), fmt.Errorf(format, args...))
 }
 
 // String returns the line of the event in the text form, without a line end:
@@ -208,6 +217,11 @@ type Header struct {
 	// did nothing included; nil where nobody says. Others that have events come behind them.
 	Actors []string
 
+	// Origin is the time of day or the date from which the times of events count; zero if the file has only milliseconds.
+	Origin Time
+	// Remarks say what the reader of the file had to assume. Like Event.Line, they are neither compared nor written.
+	Remarks []string
+
 	// Params are the full parameters: nil, or a JSON object without blanks outside strings, as json.Marshal gives it.
 	Params json.RawMessage
 	// Extra are the fields of a header that this version does not know: nil, or a JSON object ordered by key.
@@ -217,7 +231,8 @@ type Header struct {
 // Equal reports whether h and o are the same header. Params and Extra are compared byte by byte.
 func (h Header) Equal(o Header) bool {
 	return h.Version == o.Version && h.Program == o.Program && h.Family == o.Family && h.Seed == o.Seed &&
-		h.Posture == o.Posture && h.Command == o.Command && slices.Equal(h.Actors, o.Actors) && bytes.Equal(h.Params, o.Params) && bytes.Equal(h.Extra, o.Extra)
+		h.Origin.String() == o.Origin.String() && h.Posture == o.Posture && h.Command == o.Command && slices.Equal(h.Actors, o.Actors) &&
+		bytes.Equal(h.Params, o.Params) && bytes.Equal(h.Extra, o.Extra)
 }
 
 // Log is one run: a header and its events, in order.
@@ -299,10 +314,10 @@ func parseMillis(s string) (time.Duration, error) {
 	}
 	whole, decimals, point := strings.Cut(digits, ".")
 	if !isDigits(whole) || point && !isDigits(decimals) {
-		return 0, fmt.Errorf("%q is not a number of milliseconds", clip(s))
+		return 0, fmt.Errorf("%q is not a number of milliseconds", textfile.Clip(s))
 	}
 	if len(decimals) > 6 {
-		return 0, fmt.Errorf("%q has more than 6 decimals of a millisecond", clip(s))
+		return 0, fmt.Errorf("%q has more than 6 decimals of a millisecond", textfile.Clip(s))
 	}
 	n, err := strconv.ParseUint(whole+(decimals + "000000")[:6], 10, 64)
 	limit := uint64(1<<63 - 1)
@@ -310,7 +325,7 @@ func parseMillis(s string) (time.Duration, error) {
 		limit++
 	}
 	if err != nil || n > limit {
-		return 0, fmt.Errorf("%q milliseconds overflow a duration", clip(s))
+		return 0, fmt.Errorf("%q milliseconds overflow a duration", textfile.Clip(s))
 	}
 	if negative {
 		n = -n
@@ -325,12 +340,4 @@ func isDigits(s string) bool {
 		}
 	}
 	return s != ""
-}
-
-// clip shortens a text that goes into an error message.
-func clip(s string) string {
-	if len(s) > 60 {
-		return strings.ToValidUTF8(s[:60], "") + "…"
-	}
-	return s
 }

@@ -261,7 +261,7 @@ func TestReadErrors(t *testing.T) {
 		{"not UTF-8", "0 | A | end\n0 | A | \xff\n", "line 2: text is not UTF-8"},
 		{"quoted and not UTF-8", "0 | A | end | a=\"\\xff\"\n", "line 1: field a: value \"\\xff\" is not UTF-8"},
 		{"long line", "0 | A | end\n0 | A | note | a=" + strings.Repeat("x", MaxLine) + "\n",
-			"line 2: line of 1048593 bytes is longer than 1048576"},
+			"line 2: the line is longer than 1048576"},
 
 		// header and last line of a text
 		{"version", "# fence-log 2 {}\n# end 0\n", `line 1: log version "2" is unknown; known is 1`},
@@ -291,8 +291,6 @@ func TestReadErrors(t *testing.T) {
 			"line 3: log is truncated: the last line has no line end and cannot be read"},
 		{"cut after a field", head + "0 | A | end | lock=L", "line 2: log is truncated"},
 		{"cut in the last line", head + "0 | A | end\n# en", "line 3: log is truncated"},
-		{"last line has no end", head + "0 | A | end\n# end 1",
-			"line 3: log is truncated: it has 1 events and its last line has no line end"},
 		{"too few events", head + "0 | A | end\n# end 2\n",
 			"line 3: log is truncated: it has 1 events and its last line says 2"},
 		{"huge count", head + "# end 99999999999999999999\n", "line 2: log is truncated"},
@@ -310,7 +308,6 @@ func TestReadErrors(t *testing.T) {
 		{"JSON header cut", "{\"format\":\"fence-log\",\"ver", "line 1: log is truncated: the last line has no line end"},
 		{"JSON cut", jhead + "{\"at_ns\":1,\"act",
 			"line 2: log is truncated: the last line has no line end and cannot be read"},
-		{"JSON end without line end", jhead + "{\"end\":0}", "line 2: log is truncated"},
 		{"JSON end of others", jhead + "{\"end\":1}\n", "line 2: log is truncated: it has 0 events and its last line says 1"},
 		{"JSON end is text", jhead + "{\"end\":\"0\"}\n", "line 2: log is truncated"},
 		{"JSON after the end", jhead + "{\"end\":0}\n{\"end\":0}\n", "line 3: text after the end of the log in line 2"},
@@ -327,7 +324,7 @@ func TestReadErrors(t *testing.T) {
 			"line 2: field a is null"},
 		{"JSON fields list", jhead + "{\"at_ns\":1," + jevent + ",\"fields\":[]}\n{\"end\":1}\n", "line 2: fields:"},
 		{"JSON field twice", jhead + "{\"at_ns\":1," + jevent + ",\"fields\":{\"a\":1,\"a\":2}}\n{\"end\":1}\n",
-			`line 2: fields: key "a" is given twice`},
+			`line 2: field a is given twice`},
 		{"JSON list", jhead + "[]\n{\"end\":0}\n", "line 2: \"[]\" is not a JSON object"},
 		{"JSON time goes back", jhead + "{\"at_ns\":2," + jevent + "}\n{\"at_ns\":1," + jevent + "}\n{\"end\":2}\n",
 			"line 3: time 0.000001 ms is before"},
@@ -336,7 +333,7 @@ func TestReadErrors(t *testing.T) {
 		{"open block", "# Title\n\n```timeline\n0 | A | end\n", "line 3: timeline block is not closed by ```"},
 		{"error inside", "# Title\n\n```timeline\n0 | A | end\nx\n```\n", `line 5: "x" is not`},
 		{"quoted block only", "````\n```timeline\n0 | A | end\n```\n````\n",
-			`no fenced block with the info string "timeline" in 5 lines`},
+			`no fenced block with the info string "timeline"`},
 		{"truncated log in a block", "```timeline\n" + head + "0 | A | end\n```\n", "line 3: log is truncated"},
 	} {
 		l, err := Read(strings.NewReader(tc.text))
@@ -377,7 +374,10 @@ func TestEveryCutIsNoticed(t *testing.T) {
 			t.Fatal(err)
 		}
 		first := bytes.IndexByte(b.Bytes(), '\n')
-		for n := range b.Len() {
+		if !mustRead(t, strings.TrimSuffix(b.String(), "\n")).Equal(awkward()) {
+			t.Error("the log changes without its last line end")
+		}
+		for n := range b.Len() - 1 {
 			_, err := Read(bytes.NewReader(b.Bytes()[:n]))
 			if err == nil {
 				t.Fatalf("a log of %d bytes cut after %d is read: %q", b.Len(), n, b.Bytes()[max(0, n-30):n])

@@ -1,6 +1,42 @@
 package trace
 
-import "time"
+import (
+	"fmt"
+	"time"
+)
 
-// When writes an instant of the log for a sentence, in the way that the log's own file does: "150000 ms".
-func (l *Log) When(at time.Duration) string { return string(appendMillis(nil, at)) + " ms" }
+// When writes an instant of the log for a sentence, in the way that the log's own file does: "150000 ms", "12:02:30" or
+// "2026-12-24T12:02:30Z". A time of day that comes round for the second time says so: "12:02:30 on day 2".
+func (l *Log) When(at time.Duration) string {
+	switch origin := l.Header.Origin; {
+	case origin.IsZero():
+		return string(appendMillis(nil, at)) + " ms"
+	case !origin.HasDate() && at >= day:
+		return fmt.Sprintf("%s on day %d", origin.Add(at), 1+at/day+(at%day+origin.OfDay())/day)
+	default:
+		return origin.Add(at).String()
+	}
+}
+
+// Instant reads an instant of the log as a person gives it: milliseconds or a duration since the start or, if the log has an Origin,
+// a time for [ParseTime]. That is in the log's zone unless it has one; a time of day is the one nearest to the log's first 24 hours.
+func (l *Log) Instant(text string) (time.Duration, error) {
+	origin := l.Header.Origin
+	t, isTime := ParseTime(text)
+	if !isTime || origin.IsZero() {
+		at, err := parseLength(text)
+		if err != nil && !origin.IsZero() {
+			err = fmt.Errorf("%w, nor a time such as %s", err, origin)
+		}
+		return at, err
+	}
+	if !t.zoned {
+		t.zoned, t.offset = origin.zoned, origin.offset
+	}
+	var middle time.Duration
+	if n := len(l.Events); n > 0 {
+		middle = min(l.Events[n-1].At, day-1) / 2
+	}
+	d, err := t.Sub(origin.Add(middle))
+	return middle + d, err
+}
