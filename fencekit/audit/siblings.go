@@ -3,8 +3,6 @@ package audit
 import (
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"fence/fencekit/trace"
 )
@@ -15,6 +13,8 @@ const (
 	falseSibling
 	siblingLost
 	maxSiblings
+	siblingsKept
+	trulyConcurrent
 )
 
 var siblingMeanings = []meaning{
@@ -24,17 +24,22 @@ var siblingMeanings = []meaning{
 	siblingLost: {"acked_write_lost", "values",
 		"a copy no longer had a value that it had been put and that no later writer had read; each value counts once"},
 	maxSiblings: {"max_siblings", "values", "the most values that a copy showed at once"},
+	siblingsKept: {"siblings_kept", "values",
+		"where each ctx is a number: the values left if a put clears others only when its writer had read them all"},
+	trulyConcurrent: {"truly_concurrent", "values", "where each ctx is a number: the values left if a put clears what its writer had read"},
 }
 
 // What [Siblings] takes for granted.
 const (
 	siblingNoObject assumption = iota
 	unknownContext
+	oneCounter
 )
 
 var siblingAssumed = []string{
 	siblingNoObject: leaseAssumed[noObject],
 	unknownContext:  "a context has a value that nobody put: it is passed over",
+	oneCounter:      "the log does not show what a copy holds: it is taken to clear values only when a writer had read them all",
 }
 
 const (
@@ -53,15 +58,19 @@ const (
 // read with at, or a put itself, each with a list in siblings, saw or val (of a put, siblings alone); a discard with val
 // throws a value away. A lost value is looked for at the copy that it was put at. Where no put says at, there is one copy.
 //
+// If every ctx is one number N, the writer had read the first N puts of the copy that it writes to. Such a log need not show what
+// copies hold: false_sibling is then siblings_kept less truly_concurrent.
+//
 // It is an error if a put has no val, or if its ctx gives a copy no number.
 func Siblings(l *trace.Log) (Report, error) {
 	t, err := newTally(l, "siblings", siblingMeanings, siblingAssumed)
 	if err != nil {
 		return Report{}, err
 	}
-	a := &siblings{tally: t, byValue: map[valueKey]*put{}}
+	a := &siblings{tally: t, byValue: map[valueKey]*put{}, isCopy: map[string]bool{}, byCounts: contextsAreCounts(l)}
 	for _, e := range l.Events {
-		if e.Kind == trace.KindPut && has(e, "at") && !slices.Contains(a.copies, e.First("at")) {
+		if e.Kind == trace.KindPut && has(e, "at") && !a.isCopy[e.First("at")] {
+			a.isCopy[e.First("at")] = true
 			a.copies = append(a.copies, e.First("at"))
 		}
 	}
@@ -69,10 +78,13 @@ func Siblings(l *trace.Log) (Report, error) {
 	if err := t.walk(a.event); err != nil {
 		return Report{}, err
 	}
+	if a.byCounts {
+		a.compareStores()
+	}
 	noPut, unseen := lack{t.counts[puts] == 0, "no put"}, lack{!a.shown, "what a copy holds"}
 	return t.report(
 		t.verdict("no false siblings", falseSibling, "no copy kept a value beside one whose writer had read it",
-			noPut, unseen),
+			noPut, lack{!a.shown && t.counts[falseSibling] == 0, unseen.what}),
 		t.verdict("no acknowledged write lost", siblingLost, "no copy lost a value that no later writer had read",
 			noPut, unseen),
 	), nil
@@ -81,24 +93,16 @@ func Siblings(l *trace.Log) (Report, error) {
 // siblings follows the puts and what copies show.
 type siblings struct {
 	*tally
-	copies  []string // that puts name, in their natural order
-	all     []*put
-	byValue map[valueKey]*put
-	shown   bool
+	copies   []string // that puts name, in their natural order
+	isCopy   map[string]bool
+	lists    index[putList]
+	byCounts bool // see contextsAreCounts
+	byValue  map[valueKey]*put
+	shown    bool
 }
 
 // valueKey is a value of an object.
 type valueKey struct{ object, value string }
-
-// put is one value and what its writer had read.
-type put struct {
-	e             trace.Event
-	value, object string
-	copy          string
-	covers        map[*put]bool
-	reads         []*put // the same, in order
-	counted, lost bool
-}
 
 func (a *siblings) event(e trace.Event) error {
 	switch e.Kind {
@@ -134,13 +138,17 @@ func (a *siblings) put(e trace.Event) error {
 	if !has(e, "obj") {
 		a.assume(e, siblingNoObject)
 	}
-	p := &put{e: e, value: value, object: e.First("obj"), copy: a.copyOf(e), covers: map[*put]bool{}}
+	list := a.list(e.First("obj"), a.copyOf(e))
+	p := &put{e: &a.log.Events[e.Seq], value: value, at: list, place: len(list.all)}
 	if err := a.context(e, p); err != nil {
 		return err
 	}
 	a.counts[puts]++
-	a.all = append(a.all, p)
-	a.byValue[valueKey{p.object, value}] = p
+	if list.replaced == p.place {
+		list.keptFrom = p.place
+	}
+	list.all, list.expected = append(list.all, p), append(list.expected, p)
+	a.byValue[valueKey{e.First("obj"), value}] = p
 	return nil
 }
 
@@ -148,7 +156,7 @@ func (a *siblings) put(e trace.Event) error {
 func (a *siblings) values(e trace.Event, list string) []string {
 	return trace.Names(list, func(word string) bool {
 		copy, _, _ := cutLast(word, ":=")
-		return a.byValue[valueKey{e.First("obj"), word}] != nil || copy != word && slices.Contains(a.copies, copy)
+		return a.byValue[valueKey{e.First("obj"), word}] != nil || copy != word && a.isCopy[copy]
 	})
 }
 
@@ -158,73 +166,6 @@ func (a *siblings) copyOf(e trace.Event) string {
 		return at
 	}
 	return e.Actor
-}
-
-// context reads what a put covers.
-func (a *siblings) context(e trace.Event, p *put) error {
-	list := a.values(e, e.First("ctx"))
-	for i, word := range list {
-		if old := a.byValue[valueKey{p.object, word}]; old != nil {
-			p.cover(old)
-			continue
-		}
-		copy, number, dotted := cutLast(word, ":=")
-		if !dotted && len(list) == len(a.copies) && strings.Trim(word, "0123456789") == "" {
-			copy, number, dotted = a.copies[i], word, true
-		}
-		if !dotted {
-			a.assume(e, unknownContext)
-			continue
-		}
-		n, err := strconv.ParseUint(number, 10, 32)
-		if err != nil {
-			return fieldError(e, "ctx", fmt.Sprintf("%s: must be the name of a copy and how many of its puts were read", word))
-		}
-		for _, old := range a.all {
-			if n > 0 && old.copy == copy && old.object == p.object {
-				p.cover(old)
-				n--
-			}
-		}
-	}
-	return nil
-}
-
-// cutLast cuts a text at the last of some characters.
-func cutLast(s, any string) (before, after string, found bool) {
-	i := strings.LastIndexAny(s, any)
-	if i < 0 {
-		return s, "", false
-	}
-	return s[:i], s[i+1:], true
-}
-
-// cover notes that a put's writer had read a value.
-func (p *put) cover(old *put) {
-	if !p.covers[old] {
-		p.covers[old] = true
-		p.reads = append(p.reads, old)
-	}
-}
-
-// replaces reports whether a put covers another one, itself or by what its writer had read.
-func (p *put) replaces(old *put) bool {
-	if p.covers[old] {
-		return true
-	}
-	seen := map[*put]bool{}
-	for todo := slices.Clone(p.reads); len(todo) > 0; {
-		x := todo[len(todo)-1]
-		todo = todo[:len(todo)-1]
-		if x.covers[old] {
-			return true
-		}
-		if !seen[x] {
-			seen[x] = true
-			todo = append(todo, x.reads...)
-		}
-	}
-	return false
 }
 
 // show takes what a copy holds.
@@ -238,22 +179,24 @@ func (a *siblings) show(e trace.Event, values []string) {
 			held = append(held, p)
 		}
 	}
+	holds := map[*put]bool{}
 	for _, old := range held {
-		i := slices.IndexFunc(held, func(p *put) bool { return p.replaces(old) })
-		if i < 0 || old.counted {
+		holds[old] = true
+		if old.counted || old.replacedBy == nil {
 			continue
 		}
-		old.counted = true
-		a.find(falseSibling, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s kept %s beside %s, whose writer %s had read it", a.where(e), old.value, held[i].value,
-				held[i].e.Actor), []int{old.e.Seq, held[i].e.Seq, e.Seq}
-		})
+		if i := slices.IndexFunc(held, func(p *put) bool { return p.replaces(old) }); i >= 0 {
+			old.counted = true
+			a.find(falseSibling, e.At, func() (string, []int) { return a.keptBeside(e, old, held[i]) })
+		}
 	}
-	for _, p := range a.all {
-		if p.object == object && p.copy == a.copyOf(e) && !slices.Contains(held, p) {
+	list := a.list(object, a.copyOf(e))
+	for _, p := range list.expected {
+		if !holds[p] {
 			a.lose(e, p)
 		}
 	}
+	list.expected = slices.DeleteFunc(list.expected, func(p *put) bool { return !holds[p] })
 }
 
 // where names the copy that an event is about.
@@ -266,7 +209,7 @@ func (a *siblings) where(e trace.Event) string {
 
 // lose counts a value that is gone, unless some put has replaced it.
 func (a *siblings) lose(e trace.Event, gone *put) {
-	if gone.lost || slices.ContainsFunc(a.all, func(p *put) bool { return p.replaces(gone) }) {
+	if gone.lost || gone.replacedBy != nil {
 		return
 	}
 	gone.lost = true

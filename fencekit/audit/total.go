@@ -18,7 +18,8 @@ const (
 var totalMeanings = []meaning{
 	totalDeliveries: {"deliveries", "deliveries", "a replica delivered a message that has a number, for the first time"},
 	orderInversion: {"order_inversion", "deliveries",
-		"a replica delivered a message after one that stands later in the order"},
+		"a replica delivered a message after one that stands later in the order, or two replicas delivered two messages of one " +
+			"number in opposite orders"},
 	orderTie:   {"order_tie", "messages", "a message was given the number of another message"},
 	renumbered: {"renumbered", "messages", "a message was given another number than before"},
 }
@@ -40,7 +41,8 @@ var totalAssumed = []string{
 // that are written as a fraction the tenth collides with the first: 5.1 and 5.10 are a tie; with a comma or colon the
 // parts are compared by themselves. Where no message has a number, the order of first deliveries stands in. A number that
 // is given to a message for the second time counts as renumbered if it is another one; the first one holds. What a
-// replica delivers twice counts once, and what it does not deliver is not missed.
+// replica delivers twice counts once, and what it does not deliver is not missed. Of two messages with one number, each pair of
+// replicas that deliver them in opposite orders is an inversion too.
 //
 // It is an error if an order has no msg or num, a deliver no msg, or if a num is no number.
 func Total(l *trace.Log) (Report, error) {
@@ -58,6 +60,7 @@ func Total(l *trace.Log) (Report, error) {
 	for _, e := range l.Events {
 		a.deliver(e)
 	}
+	a.compareTies()
 	return t.report(
 		t.verdict("one order everywhere", orderInversion, "every replica delivered in the order of the numbers",
 			lack{t.counts[totalDeliveries] == 0, "no delivery of a message with a number"}),
@@ -73,6 +76,7 @@ type total struct {
 	taken    map[string]*numbered // by number
 	done     map[arrivedMsg]bool
 	replicas index[follower]
+	ties     []*tie
 	implied  bool // the numbers are those of the first deliveries
 }
 
@@ -82,6 +86,7 @@ type numbered struct {
 	num  rank
 	says string
 	seq  int
+	tie  *tie // nil if the number is its own
 }
 
 // follower is a replica and the highest that it has delivered.
@@ -103,7 +108,7 @@ func (a *total) order(e trace.Event) error {
 	if err != nil {
 		return err
 	}
-	n := &numbered{msg, num, e.First("num"), e.Seq}
+	n := &numbered{msg, num, e.First("num"), e.Seq, nil}
 	if before := a.numbers[msg]; before != nil {
 		if before.num.compare(num) != 0 {
 			a.find(renumbered, e.At, func() (string, []int) {
@@ -115,6 +120,11 @@ func (a *total) order(e trace.Event) error {
 	}
 	a.numbers[msg] = n
 	if other := a.taken[num.key()]; other != nil {
+		if other.tie == nil {
+			other.tie = &tie{}
+			a.ties = append(a.ties, other.tie)
+		}
+		n.tie = other.tie
 		a.find(orderTie, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s was given the number %s, and %s has %s", msg, n.says, other.msg, other.says),
 				[]int{other.seq, e.Seq}
@@ -138,7 +148,7 @@ func (a *total) byFirstDelivery() {
 		a.implied = true
 		says := strconv.Itoa(len(a.numbers) + 1)
 		num, _ := decimal(says)
-		a.numbers[msg] = &numbered{msg, rank{num}, says, e.Seq}
+		a.numbers[msg] = &numbered{msg, rank{num}, says, e.Seq, nil}
 	}
 }
 
@@ -158,6 +168,9 @@ func (a *total) deliver(e trace.Event) {
 	}
 	a.done[arrivedMsg{e.Actor, msg}] = true
 	a.counts[totalDeliveries]++
+	if n.tie != nil {
+		n.tie.deliver(e.Actor, n, e.Seq)
+	}
 	r := a.replicas.get(e.Actor, func(string) *follower { return &follower{} })
 	if r.highest == nil || r.highest.num.compare(n.num) <= 0 {
 		r.highest, r.seq = n, e.Seq

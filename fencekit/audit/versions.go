@@ -33,6 +33,12 @@ var versionMeanings = []meaning{
 		"an object that had no version, or an older one, refused a version"},
 }
 
+const noReason assumption = 0
+
+var versionsAssumed = []string{
+	noReason: "an old version is dropped without a reason: it counts as mistaken for a duplicate; write reason=late if it was not needed",
+}
+
 // Versions audits what becomes of the numbered versions of objects at a store, a replica or a consumer: events of a queue,
 // states from webhooks, plans of a scheduler. Whoever applies them in the order in which they arrive ends with an old one when
 // one is late.
@@ -40,12 +46,12 @@ var versionMeanings = []meaning{
 // The actor of an event-applied is the store, obj the object there and ver its version: a decimal number or, with a comma or
 // colon, a list of whole numbers that are compared from the left. Objects of different stores are different objects. Their
 // versions are whole numbers from 1 without gaps, unless an event of the object has dense=0 or a version is no whole number.
-// event-dropped is a version that the store passed over. One that is older than what is there was rightly dropped, unless the
-// field reason calls it a duplicate. deleted and refused count if they have a ver.
+// event-dropped is a version that the store passed over. One that is older than what is there was rightly dropped if the
+// field reason says why, and does not call it a duplicate. deleted and refused count if they have a ver.
 //
 // It is an error if an event-applied or event-dropped has no ver, if a ver is no number from 0, or if its event has no obj.
 func Versions(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "versions", versionMeanings, nil)
+	t, err := newTally(l, "versions", versionMeanings, versionsAssumed)
 	if err != nil {
 		return Report{}, err
 	}
@@ -240,8 +246,11 @@ func (a *versions) drop(e trace.Event, o *versioned, v *appliedVersion) {
 	_, known := o.applied[v.key()]
 	reason := strings.ToLower(e.First("reason"))
 	late := o.newest != nil && v.compare(o.newest.rank) < 0 && !strings.Contains(reason, "dup") && !strings.Contains(reason, "seen")
-	if known || late {
+	if known || late && reason != "" {
 		return
+	}
+	if late {
+		a.assume(e, noReason)
 	}
 	a.find(uniqueDropped, e.At, func() (string, []int) {
 		return fmt.Sprintf("version %s of %s was dropped and had never been applied", v.text, o), []int{e.Seq}
