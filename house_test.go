@@ -67,8 +67,9 @@ var sameLayer = []string{
 	"fencekit/protocol imports fencekit/sweep",   // and whose costs are counted over many runs
 	"fencekit/txn imports fencekit/txn/workload", // which it shares with the deadlock family
 	"fencekit/txn imports fencekit/txn/history",  // which judges its logs
-	"notebooks/run imports notebooks",            // the command of the package
-	"fencekit/claims imports fencekit",           // a claim is checked on the experiment that a notebook would run
+	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",
+	"notebooks/run imports notebooks",  // the command of the package
+	"fencekit/claims imports fencekit", // a claim is checked on the experiment that a notebook would run
 
 	"fencekit/dist imports fencekit/clocksync/ntplog",  // the log of a time daemon is a recording of steps
 	"fencekit/deadlock imports fencekit/txn/workload",  // one workload for both families

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"fence/fencekit/clock"
+	"fence/internal/textfile"
 )
 
 // scheduleFormat and scheduleVersion open every stored schedule.
@@ -144,7 +145,7 @@ func (j *clientJSON) client() (Client, error) {
 
 // ReadSchedule reads a schedule as JSON. An error names the line.
 func ReadSchedule(r io.Reader) (*Schedule, error) {
-	b, err := io.ReadAll(r)
+	b, err := textfile.ReadAll(r, textfile.MaxUnpacked)
 	if err != nil {
 		return nil, fmt.Errorf("lease: schedule: %w", err)
 	}

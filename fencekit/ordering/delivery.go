@@ -1,13 +1,14 @@
 package ordering
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
+
+	"fence/internal/textfile"
 )
 
 // Delivery is a change as a broker delivers it, perhaps late and more than once.
@@ -28,15 +29,16 @@ func ReadDeliveries(r io.Reader, name string) ([]Delivery, error) {
 	var all []Delivery
 	var errs []error
 	first := map[string]place{} // of each id
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, 2*MaxPayload)
-	line := 0
-	for lines.Scan() {
-		line++
-		if len(bytes.TrimSpace(lines.Bytes())) == 0 {
+	for l, err := range textfile.Lines(r, 2*MaxPayload) {
+		if err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", name, err))
+			break
+		}
+		if strings.TrimSpace(l.Text) == "" {
 			continue
 		}
-		d, err := readDelivery(lines.Bytes())
+		line := l.Number
+		d, err := readDelivery([]byte(l.Text))
 		if before, known := first[d.ID]; err == nil && known && all[before.at] != d {
 			err = fmt.Errorf("id = %q: is that of another change in line %d: must be unique to a change", d.ID, before.line)
 		} else if err == nil && !known {
@@ -47,11 +49,6 @@ func ReadDeliveries(r io.Reader, name string) ([]Delivery, error) {
 			continue
 		}
 		all = append(all, d)
-	}
-	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-		errs = append(errs, fmt.Errorf("%s: line %d: is too long: must have a payload of %d bytes at most", name, line+1, MaxPayload))
-	} else if err != nil {
-		errs = append(errs, fmt.Errorf("%s: line %d: %w", name, line+1, err))
 	}
 	return all, errors.Join(errs...)
 }

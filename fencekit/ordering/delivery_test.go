@@ -16,7 +16,7 @@ func TestBadDeliveries(t *testing.T) {
 		{`{"id":"a","entity":"O-17","version":2,"payload":"paid"}`, `line 2: id = "a": is that of another change in line 1`},
 		{`{"id":"a","entity":"O-17","version":1,"payload":"shipped"}`, `line 2: id = "a": is that of another change in line 1`},
 		{`{"id":"b","entity":"O-17","version":2,"payload":"` + strings.Repeat("x", MaxPayload) + `"}`, "line 2: payload has 65538 bytes: must have 65536 at most"},
-		{strings.Repeat("x", 3*MaxPayload), "line 2: is too long: must have a payload of 65536 bytes at most"},
+		{strings.Repeat("x", 3*MaxPayload), "line 2: the line is longer than 131072 bytes"},
 		{`2,shipped`, "line 2: must be a JSON object with id, entity, version and payload"},
 	} {
 		_, err := ReadDeliveries(strings.NewReader(`{"id":"a","entity":"O-17","version":1,"payload":"paid"}`+"\n"+c.line), "orders.ndjson")

@@ -27,7 +27,7 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"a list", "- P1\n", "line 1: the scenario: is a list; must be a mapping of title, seed, until, max-events, nodes, network, faults, processes, expect"},
 		{"no YAML", "nodes: [P1\n", "line 1: did not find expected ',' or ']'"},
 		{"two documents", head + "---\nnodes: [P1]\n", "line 9: a second document begins; must be one"},
-		{"a long file", "# " + strings.Repeat("x", maxBytes) + "\n", "is longer than 262144 bytes; must be a scenario, which is written by hand"},
+		{"a long file", "# " + strings.Repeat("x", maxBytes) + "\n", "the text is longer than 262144 bytes"},
 		{"an unknown key", head + "netwrok: []\n", `line 9: netwrok: is no key of the scenario, the nearest is "network"; must be one of title, seed, until, max-events, nodes, network, faults, processes, expect`},
 		{"a key that is a list", head + "[a]: 1\n", `line 9: "": is no key of the scenario; must be one of title, seed, until, max-events, nodes, network, faults, processes, expect`},
 		{"a key twice", "nodes: [P2]\n" + head, "line 2: nodes: is given twice, first on line 1; must be given once\nline 4: processes: there is no node \"P1\", the nearest is \"P2\"; must be one of P2\nline 9: to: there is no node \"P3\", the nearest is \"P2\"; must be one of P2"},
@@ -36,7 +36,7 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"no processes", "nodes: [P1]\n", "line 1: processes: is missing; must be a mapping of what each node does"},
 		{"no steps", "nodes: [P1]\nprocesses: {P1: []}\n", "line 2: processes: have no steps; must have one at least"},
 		{"a control character", "nodes: [\"P\x01\"]\n", "is not YAML: control characters are not allowed"},
-		{"no UTF-8", "nodes: [\"P\xff\"]\n", "is not YAML: invalid leading UTF-8 octet"},
+		{"no UTF-8", "nodes: [\"P\xff\"]\n", "line 1: byte 0xff is not UTF-8; save the file as UTF-8"},
 		// Scalars.
 		{"a word as seed", head + "seed: seven\n", `line 9: seed: is "seven"; must be a whole number within [0, 18446744073709551615]`},
 		{"a negative seed", head + "seed: -1\n", `line 9: seed: is "-1"; must be a whole number within [0, 18446744073709551615]`},

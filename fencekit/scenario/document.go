@@ -1,22 +1,22 @@
 package scenario
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // The bounds of a scenario. They are far above what a person writes, and keep what a machine wrote from filling memory.
@@ -71,38 +71,6 @@ func (r *reader) err() error {
 		errs = append(errs, fmt.Errorf("%s: line %d: %s", r.name, p.line, p.text))
 	}
 	return errors.Join(errs...)
-}
-
-// document reads the one document of a file, and returns its top.
-func document(in io.Reader, name string) (*yaml.Node, error) {
-	text, err := io.ReadAll(io.LimitReader(in, maxBytes+1))
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("%s: %w", name, err)
-	case len(text) > maxBytes:
-		return nil, fmt.Errorf("%s: is longer than %d bytes; must be a scenario, which is written by hand", name, maxBytes)
-	}
-	var doc, next yaml.Node
-	d := yaml.NewDecoder(bytes.NewReader(text))
-	switch err := d.Decode(&doc); {
-	case errors.Is(err, io.EOF) || err == nil && len(doc.Content) == 0:
-		return nil, fmt.Errorf("%s: the file is empty; must have nodes and processes", name)
-	case err != nil:
-		return nil, notYAML(name, err)
-	}
-	if err := d.Decode(&next); !errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%s: line %d: a second document begins; must be one", name, max(next.Line, doc.Line))
-	}
-	return doc.Content[0], nil
-}
-
-// notYAML is the error of a text that the library cannot read. It has a line where the library has one.
-func notYAML(name string, err error) error {
-	text := strings.TrimPrefix(err.Error(), "yaml: ")
-	if strings.HasPrefix(text, "line ") {
-		return fmt.Errorf("%s: %s", name, text)
-	}
-	return fmt.Errorf("%s: is not YAML: %s", name, text)
 }
 
 // doubt notes every word of an entry that is wrong, so that what refers to it is not reported on top.
@@ -185,7 +153,7 @@ func (r *reader) entries(n *yaml.Node, what string) *table {
 // shown is a key as an error names it.
 func shown(key *yaml.Node) string {
 	if key.Kind != yaml.ScalarNode || !plainName.MatchString(key.Value) {
-		return strconv.Quote(clip(key.Value))
+		return strconv.Quote(textfile.Clip(key.Value))
 	}
 	return key.Value
 }
@@ -243,7 +211,7 @@ func kindOf(n *yaml.Node) string {
 	case n.Kind == yaml.ScalarNode && n.Tag == "!!null":
 		return "empty"
 	}
-	return strconv.Quote(clip(n.Value))
+	return strconv.Quote(textfile.Clip(n.Value))
 }
 
 // plainName is what names of nodes, threads, messages, types and events are made of.
@@ -264,7 +232,7 @@ func (r *reader) scalar(n *yaml.Node, field, must string) (string, bool) {
 func (r *reader) named(n *yaml.Node, field, of string) (string, bool) {
 	name, ok := r.scalar(n, field, "the name of "+of)
 	if ok && (!plainName.MatchString(name) || utf8.RuneCountInString(name) > maxName) {
-		r.bad(n.Line, field, "%q is no name; must be %s, at most %d", clip(name), nameForm, maxName)
+		r.bad(n.Line, field, "%q is no name; must be %s, at most %d", textfile.Clip(name), nameForm, maxName)
 		return "", false
 	}
 	return name, ok
@@ -304,9 +272,9 @@ func (t *table) oneOf(what string, keys []string) int {
 // text reads the text under a key.
 func (t *table) text(key string) string {
 	text, ok := t.scalar(key, "text")
-	odd := func(c rune) bool { return !strconv.IsPrint(c) }
+	odd := func(c rune) bool { return unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) }
 	if ok && (utf8.RuneCountInString(text) > maxText || strings.ContainsFunc(text, odd)) {
-		t.bad(key, "%q; must be one line of at most %d characters that can be printed", clip(text), maxText)
+		t.bad(key, "%q; must be one line of at most %d characters that can be printed", textfile.Clip(text), maxText)
 	}
 	return text
 }
@@ -320,7 +288,7 @@ func (t *table) duration(key string, signed bool) time.Duration {
 	d, err := time.ParseDuration(text)
 	switch {
 	case err != nil:
-		t.bad(key, "%q is no duration; must be a number with its unit, such as 20ms or 1.5s", clip(text))
+		t.bad(key, "%q is no duration; must be a number with its unit, such as 20ms or 1.5s", textfile.Clip(text))
 	case d < 0 && !signed:
 		t.bad(key, "%v is negative; must be 0 or more", d)
 	case d > longest || d < -longest:
@@ -363,12 +331,4 @@ func nearest(word string, known []string) string {
 		return fmt.Sprintf(", the nearest is %q", near)
 	}
 	return ""
-}
-
-// clip shortens a text for an error.
-func clip(text string) string {
-	if runes := []rune(text); len(runes) > 40 {
-		return string(runes[:40]) + "…"
-	}
-	return text
 }

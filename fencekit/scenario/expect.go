@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // asks is what an expectation is about.
@@ -73,7 +74,7 @@ func (s *Scenario) readExpect(r *reader, t *table) {
 		text = strings.Join(strings.Fields(text), " ")
 		at := slices.IndexFunc(forms, func(f form) bool { return f.pattern.MatchString(text) })
 		if at < 0 {
-			r.bad(n.Line, "expect", "%q cannot be read; must be one of %s", clip(text), expectForms)
+			r.bad(n.Line, "expect", "%q cannot be read; must be one of %s", textfile.Clip(text), expectForms)
 			continue
 		}
 		s.readExpectation(r, n.Line, text, forms[at], sound)
@@ -92,7 +93,7 @@ func (s *Scenario) readExpectation(r *reader, line int, text string, f form, sou
 	case asksVector:
 		var err error
 		if x.vector, err = logical.ParseVector(part[1]); err != nil {
-			r.bad(line, "expect", "%s is no vector; must be whole numbers, such as [2,1,0]", clip(part[1]))
+			r.bad(line, "expect", "%s is no vector; must be whole numbers, such as [2,1,0]", textfile.Clip(part[1]))
 			return
 		}
 		if sound && !s.fitting(r, line, x.vector) {
@@ -101,7 +102,7 @@ func (s *Scenario) readExpectation(r *reader, line int, text string, f form, sou
 	case asksLamport:
 		var err error
 		if x.count, err = strconv.ParseUint(part[1], 10, 64); err != nil {
-			r.bad(line, "expect", "%s is too large; must be a number of events", clip(part[1]))
+			r.bad(line, "expect", "%s is too large; must be a number of events", textfile.Clip(part[1]))
 			return
 		}
 	}

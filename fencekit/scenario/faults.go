@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/sim"
+	"fence/internal/textfile"
 )
 
 // faultKeys are the kinds of faults, and what each has besides at.
@@ -87,7 +88,7 @@ func readStop(t *table) sim.Stop {
 	case text == "timers":
 		return sim.TimersOnly
 	case ok && text != "all":
-		t.bad("what", "is %q; must be all or timers", clip(text))
+		t.bad("what", "is %q; must be all or timers", textfile.Clip(text))
 	}
 	return sim.Everything
 }

@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/textfile"
 )
 
 // maxParams is how long a scenario may be as JSON: a line of a log holds it, and more.
@@ -88,7 +89,7 @@ func FromLog(l *trace.Log, name string) (*Scenario, error) {
 
 // ReadFile reads a scenario: from its file, or from the header of the log of one of its runs.
 func ReadFile(r io.Reader, name string) (*Scenario, error) {
-	text, err := io.ReadAll(r)
+	text, err := textfile.ReadAll(r, textfile.MaxUnpacked)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}

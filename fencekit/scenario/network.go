@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/sim"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // defaultDelay is what a message takes about which no rule decides.
@@ -83,7 +84,7 @@ func (s *Scenario) readRule(r *reader, n *yaml.Node) {
 	kind, ok := t.scalar("rule", "one of "+joined(kinds))
 	at := slices.Index(kinds, kind)
 	if ok && at < 0 {
-		t.bad("rule", "there is no rule %q%s; must be one of %s", clip(kind), nearest(kind, kinds), joined(kinds))
+		t.bad("rule", "there is no rule %q%s; must be one of %s", textfile.Clip(kind), nearest(kind, kinds), joined(kinds))
 	}
 	if at < 0 {
 		return
@@ -182,9 +183,9 @@ func (t *table) dist(key string) dist.Dist {
 	case err != nil:
 		t.bad(key, "%s; must be %s", strings.TrimPrefix(err.Error(), "dist: parse: "), must)
 	case d.IsShare():
-		t.bad(key, "%q has no units; must be %s", clip(text), must)
+		t.bad(key, "%q has no units; must be %s", textfile.Clip(text), must)
 	case d.Min() < 0:
-		t.bad(key, "%q is negative; must be 0 or more", clip(text))
+		t.bad(key, "%q is negative; must be 0 or more", textfile.Clip(text))
 	default:
 		return d
 	}
@@ -199,7 +200,7 @@ func (t *table) probability(key string) float64 {
 	}
 	p, err := strconv.ParseFloat(text, 64)
 	if err != nil || !(p >= 0 && p <= 1) {
-		t.bad(key, "is %q; must be a number within [0, 1]", clip(text))
+		t.bad(key, "is %q; must be a number within [0, 1]", textfile.Clip(text))
 		return 0
 	}
 	return p
@@ -214,7 +215,7 @@ func readDrift(t *table) clock.Rate {
 	ppm, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimSuffix(text, "ppm")), 64)
 	rate, outside := clock.PPM(ppm)
 	if err != nil || outside != nil {
-		t.bad("drift", "is %q; must be parts per million within [-1000000, 1000000], such as 200ppm", clip(text))
+		t.bad("drift", "is %q; must be parts per million within [-1000000, 1000000], such as 200ppm", textfile.Clip(text))
 		return 0
 	}
 	return rate

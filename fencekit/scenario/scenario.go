@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -11,6 +12,8 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/sim"
 	"fence/internal/lists"
+	"fence/internal/textfile"
+	"fence/internal/yamlfile"
 )
 
 // Scenario is one scenario, as its file has it. It is not changed once it is read: [Scenario.Set] returns another.
@@ -54,9 +57,9 @@ type thread struct {
 // Read reads a scenario from YAML, or from JSON, which YAML includes. The name stands in errors. They are given all at
 // once, one line each: "FILE: line N: FIELD: what it is; must be …".
 func Read(r io.Reader, name string) (*Scenario, error) {
-	top, err := document(r, name)
+	top, err := yamlfile.Read(r, maxBytes, "nodes and processes")
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return read(top, name)
 }
@@ -200,14 +203,14 @@ func (r *reader) unknown(line int, field, what, name string, known []string) {
 		return
 	}
 	if len(r.problems) > maxProblems { // it will not be printed, and looking for the nearest takes its time
-		r.bad(line, field, "there is no %s %q", what, clip(name))
+		r.bad(line, field, "there is no %s %q", what, textfile.Clip(name))
 		return
 	}
 	if len(known) == 0 {
-		r.bad(line, field, "there is no %s %q; must be one, and there is none at all", what, clip(name))
+		r.bad(line, field, "there is no %s %q; must be one, and there is none at all", what, textfile.Clip(name))
 		return
 	}
-	r.bad(line, field, "there is no %s %q%s; must be one of %s", what, clip(name), nearest(name, known), short(known))
+	r.bad(line, field, "there is no %s %q%s; must be one of %s", what, textfile.Clip(name), nearest(name, known), short(known))
 }
 
 // Name returns the name that the scenario was read under.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/textfile"
+
 	"go.yaml.in/yaml/v3"
 )
 
@@ -34,12 +36,12 @@ func (s *Scenario) Set(name, value string) (*Scenario, error) {
 		setStep(top, of, what, text)
 	default:
 		return nil, fmt.Errorf("scenario: set: there is nothing %q; must be MESSAGE.delay (%s), NODE.offset, NODE.drift or "+
-			"NODE.start (%s), EVENT.after or EVENT.at (%s), seed, until, max-events or title", clip(name), short(s.Messages()),
+			"NODE.start (%s), EVENT.after or EVENT.at (%s), seed, until, max-events or title", textfile.Clip(name), short(s.Messages()),
 			short(s.Nodes()), short(s.Events()))
 	}
 	next, err := read(top, s.name)
 	if err != nil {
-		return nil, fmt.Errorf("scenario: set %s = %q: %s", name, clip(value), lineOf.ReplaceAllString(err.Error(), ""))
+		return nil, fmt.Errorf("scenario: set %s = %q: %s", name, textfile.Clip(value), lineOf.ReplaceAllString(err.Error(), ""))
 	}
 	return next, nil
 }

@@ -1,31 +1,30 @@
 package sim
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/textfile"
 )
 
 // ReadScript reads the text form of a script. Its first line is "# fence-script 1"; other lines that begin with a number sign, and empty ones, are passed over. The
 // error names every line that is wrong, as "name: line 3: …". Whether nodes exist is checked when the script is run.
 func ReadScript(r io.Reader, name string) (*Script, error) {
 	s := &Script{}
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, 1<<20)
 	var errs []error
 	number := 0
-	for lines.Scan() {
-		number++
-		text := strings.TrimSpace(lines.Text())
-		if number == 1 {
-			text = strings.TrimSpace(strings.TrimPrefix(text, "\ufeff"))
-			if !strings.HasPrefix(text, "# fence-script ") {
-				return nil, noScript(name)
-			}
+	for line, err := range textfile.Lines(r, 1<<20) {
+		if err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", name, err))
+			break
+		}
+		text := strings.TrimSpace(line.Text)
+		if number = line.Number; number == 1 && !strings.HasPrefix(text, "# fence-script ") {
+			return nil, noScript(name)
 		}
 		if text == "" || strings.HasPrefix(text, "#") {
 			if strings.HasPrefix(text, "# fence-script ") && text != scriptHeader {
@@ -37,9 +36,6 @@ func ReadScript(r io.Reader, name string) (*Script, error) {
 		if err := p.read(text); err != nil {
 			errs = append(errs, fmt.Errorf("%s: line %d: %w", name, number, err))
 		}
-	}
-	if err := lines.Err(); err != nil {
-		errs = append(errs, fmt.Errorf("%s: line %d: %w", name, number+1, err))
 	}
 	if number == 0 && len(errs) == 0 {
 		return nil, noScript(name)

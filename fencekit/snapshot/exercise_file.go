@@ -1,20 +1,18 @@
 package snapshot
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/graph"
 	"fence/internal/lists"
+	"fence/internal/yamlfile"
 )
 
 // The largest exercise.
@@ -30,7 +28,7 @@ var nodeName = regexp.MustCompile(`^[\pL\pN][\pL\pN_]{0,15}$`)
 // that no run can reach is an error, except for a spurious token, which is for the solution to find.
 func ReadExercise(r io.Reader, name string) (*Exercise, error) {
 	x := &Exercise{net: graph.Of()}
-	root, err := document(r)
+	root, err := yamlfile.Read(r, maxBytes, "nodes, initiator, saved, running and channels")
 	if err == nil {
 		err = x.read(root)
 	}
@@ -38,30 +36,6 @@ func ReadExercise(r io.Reader, name string) (*Exercise, error) {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return x, nil
-}
-
-func document(r io.Reader) (*yaml.Node, error) {
-	text, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
-	if err != nil {
-		return nil, err
-	}
-	if len(text) > maxBytes {
-		return nil, fmt.Errorf("is too long: an exercise must have %d KiB at most", maxBytes>>10)
-	}
-	var first, second yaml.Node
-	if utf8.Valid(text) { // pasted from a page
-		text = bytes.ReplaceAll(text, []byte("\u00a0"), []byte(" "))
-	}
-	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	if err := decoder.Decode(&first); errors.Is(err, io.EOF) {
-		return nil, errors.New("is empty: must have nodes, initiator, saved, running and channels")
-	} else if err != nil {
-		return nil, err
-	}
-	if err := decoder.Decode(&second); !errors.Is(err, io.EOF) && (err != nil || second.Content[0].Tag != "!!null") {
-		return nil, errors.New("has a second document: must have one exercise")
-	}
-	return first.Content[0], nil
 }
 
 func wrong(at *yaml.Node, format string, args ...any) error {

@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
@@ -125,6 +126,20 @@ func ReadAll(r io.Reader, limit int) ([]byte, error) {
 		return nil, fmt.Errorf("the text is longer than %d bytes", limit)
 	case onlyReturns(text):
 		text = bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
+	}
+	return text, nil
+}
+
+// ReadFile is ReadAll for a file of up to MaxUnpacked bytes. Its errors name the file.
+func ReadFile(name string) ([]byte, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	text, err := ReadAll(file, MaxUnpacked)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return text, nil
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -13,13 +12,14 @@ import (
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 type sample = ntplog.Sample
 
 // ReadDaemon is [OfDaemon] for a file.
 func ReadDaemon(path string) (Report, error) {
-	text, err := os.ReadFile(path)
+	text, err := textfile.ReadFile(path)
 	if err != nil {
 		return Report{}, err
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
+	"fence/internal/textfile"
 	"fence/live/linear"
 )
 
@@ -50,7 +50,7 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 	if o.limit <= 0 {
 		return frame.Frame{}, fmt.Errorf("--limit %v: must be above 0", o.limit)
 	}
-	text, err := os.ReadFile(o.file)
+	text, err := textfile.ReadFile(o.file)
 	if err != nil {
 		return frame.Frame{}, err
 	}

@@ -1,0 +1,66 @@
+// Package yamlfile reads a YAML file that a person wrote by hand.
+//
+// The problem: the usual mistakes, a tab or a blank pasted from a web page, cannot be seen, and the parser's messages do not name
+// them. What is not promised: anything about what the document holds.
+package yamlfile
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"fence/internal/lists"
+	"fence/internal/textfile"
+)
+
+var (
+	tabIndent = regexp.MustCompile(`(?m)^ *\t[ \t]*[^\s#]`)
+	// pastedBlanks are no-break spaces where YAML needs blanks. Elsewhere they are a part of the user's text.
+	pastedBlanks = regexp.MustCompile(`(?m)^[ \x{a0}-]*(?:\w+:[ \x{a0}]+)?`)
+)
+
+// Read returns the top of the one document of a file of at most limit bytes. Needs is what an empty file is said to lack.
+func Read(r io.Reader, limit int, needs string) (*yaml.Node, error) {
+	text, err := textfile.ReadAll(r, limit)
+	if err != nil {
+		return nil, err
+	}
+	text = pastedBlanks.ReplaceAllFunc(text, func(b []byte) []byte { return bytes.ReplaceAll(b, []byte("\u00a0"), []byte(" ")) })
+	var doc, next yaml.Node
+	d := yaml.NewDecoder(bytes.NewReader(text))
+	switch err := d.Decode(&doc); {
+	case errors.Is(err, io.EOF) || err == nil && len(doc.Content) == 0:
+		return nil, errors.New("the file is empty; must have " + needs)
+	case err != nil:
+		return nil, explain(string(text), err)
+	}
+	for {
+		switch err := d.Decode(&next); {
+		case errors.Is(err, io.EOF):
+			return doc.Content[0], nil
+		case err != nil || next.Content[0].Tag != "!!null":
+			return nil, fmt.Errorf("line %d: a second document begins; must be one", max(next.Line, doc.Line))
+		}
+	}
+}
+
+// explain finds the likely cause of the parser's error.
+func explain(text string, err error) error {
+	line := func(offset int) int { return 1 + strings.Count(text[:offset], "\n") }
+	said := strings.TrimPrefix(err.Error(), "yaml: ")
+	if at := lists.NotUTF8(text); at >= 0 {
+		return fmt.Errorf("line %d: byte 0x%02x is not UTF-8; save the file as UTF-8", line(at), text[at])
+	}
+	if at := tabIndent.FindStringIndex(text); at != nil && (strings.Contains(said, "any token") || strings.Contains(said, "tab ")) {
+		return fmt.Errorf("line %d: is indented with a tab; YAML must be indented with spaces", line(at[0]))
+	}
+	if !strings.HasPrefix(said, "line ") {
+		said = "is not YAML: " + said
+	}
+	return errors.New(said)
+}
