@@ -36,12 +36,14 @@ func about(d time.Duration) string {
 func (s *Story) summarise() {
 	h := s.history
 	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
-	if h.counts[grants] > 0 {
-		say("%s of %s went wrong.", frame.Grouped(int64(lists.Count(h.holds, (*hold).failed))), frame.Counted(len(h.holds), "hold"))
+	if failed := lists.Count(h.holds, (*hold).failed); failed > 0 {
+		say("%s of %s went wrong.", frame.Grouped(int64(failed)), frame.Counted(len(h.holds), "hold"))
+	} else if h.counts[grants] > 0 {
+		say("The log has %s, and none lacked its lease.", frame.Counted(len(h.holds), "hold"))
 	}
 	if h.counts[bothHeld] > 0 {
-		say("Up to %s acted as holders at once; two or more did for %s.", frame.Counted(h.counts[maxHolders], "client"),
-			about(time.Duration(h.counts[bothHeldTime])))
+		say("Up to %s acted as holders at once: %s, overlapping for %s.", frame.Counted(h.counts[maxHolders], "client"),
+			frame.Counted(h.counts[bothHeld], "duplicate run"), about(time.Duration(h.counts[bothHeldTime])))
 	}
 	overwrote := lists.Count(h.writes, func(w write) bool { return w.overwrote() })
 	if len(h.writes) > 0 && h.counts[grants] > 0 {
@@ -61,6 +63,9 @@ func (s *Story) summarise() {
 	case len(h.writes) > 0 && overwrote == 0 && h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
 		s.Closest = h.closest()
 		say("%s", h.sayClosest(s.Closest))
+	}
+	if s.Report.Unless != "" {
+		say("All this changes if %s.", s.Report.Unless)
 	}
 	if h.total == 0 && h.tightest != none {
 		say("The least that a lease had left at a write or a renewal was %s, at %s (%s).", about(h.slack), h.when(h.tightest),
@@ -141,11 +146,10 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 			}
 			if x.failed() {
 				c.Account, more = append(c.Account, h.sayHold(x)), append(more, x.asked, x.end, x.noticed, x.clue)
-				if h.needed(x) > 0 {
-					c.Prevention = append(c.Prevention, Remedy("ran out"))
-				}
 				if remedy := Remedy(x.outcome); remedy != "" {
 					c.Prevention = append(c.Prevention, remedy)
+				} else if h.sayRelease(x, h.owner(x)) != "" {
+					c.Prevention = append(c.Prevention, Remedy("released_stranger"))
 				}
 			}
 		}

@@ -61,7 +61,9 @@ func (s *Story) cases(findings []Finding) []Case {
 				continue
 			}
 			c.Counters = append(c.Counters, f.Counter)
-			if !explained || !slices.Contains(toldByHolds, f.Counter) {
+			if f.Counter == leaseMeanings[bothHeldTime].name { // its sentence has its own times
+				c.Account = append(c.Account, lists.Capital(f.Sentence)+".")
+			} else if !explained || !slices.Contains(toldByHolds, f.Counter) {
 				c.Account = append(c.Account, "At "+s.log.When(f.At)+", "+f.Sentence+".")
 			}
 			if remedy := Remedy(f.Counter); remedy != "" {
@@ -142,7 +144,7 @@ type background map[string][]int
 var (
 	faults = []trace.Kind{trace.KindPause, trace.KindClockStep, trace.KindFailover, trace.KindPromoted, trace.KindCrash,
 		trace.KindRestart, trace.KindPartition, trace.KindHeal, trace.KindFenceRaised, trace.KindFenceUndone}
-	circumstances = []trace.Kind{trace.KindClock, trace.KindQueue, trace.KindIntent, trace.KindHold}
+	circumstances = []trace.Kind{trace.KindClock, trace.KindQueue, trace.KindIntent, trace.KindHold, trace.KindFree}
 )
 
 func backgroundOf(l *trace.Log) background {
@@ -150,8 +152,8 @@ func backgroundOf(l *trace.Log) background {
 	for _, e := range l.Events {
 		if !e.Kind.Known() || slices.Contains(faults, e.Kind) || slices.Contains(circumstances, e.Kind) {
 			about := cmp.Or(e.First("of", "obj", "txn"), e.Actor)
-			if e.Kind == trace.KindHold {
-				about = e.First("lock") // it explains why others wait
+			if e.Kind == trace.KindHold || e.Kind == trace.KindFree {
+				about = e.First("lock") // it explains why others wait, and for how long
 			}
 			b[about] = append(b[about], e.Seq)
 		}
@@ -178,8 +180,11 @@ func (b background) around(l *trace.Log, events []int) (more []int) {
 		for _, seq := range first(b[name], start+during)[max(0, start-before):] {
 			e := l.Events[seq]
 			_, ours := slices.BinarySearch(names, e.First("lock"))
-			if seq <= to && (ours || !has(e, "lock")) && (seq >= from || !slices.Contains(faults, e.Kind)) {
+			if (seq <= to || e.Kind == trace.KindFree) && (ours || !has(e, "lock")) && (seq >= from || !slices.Contains(faults, e.Kind)) {
 				more = append(more, seq)
+			}
+			if seq > to {
+				break
 			}
 		}
 	}
@@ -195,7 +200,7 @@ var doings = map[trace.Kind]string{
 	trace.KindRelease:         "releases $of's lease on $lock",
 	trace.KindReleaseRefused:  "refuses $of's release of $lock",
 	trace.KindApplied:         "applies $by's write $id to $obj",
-	trace.KindRefused:         "refuses $by's write to $obj",
+	trace.KindRefused:         "refuses $by's write $id to $obj",
 	trace.KindFenceRaised:     "raises its fence to $token for $by",
 	trace.KindCreate:          "creates $msg",
 	trace.KindState:           "shows $val",
@@ -204,6 +209,7 @@ var doings = map[trace.Kind]string{
 	trace.KindEventDropped:    "drops version $ver of $obj",
 	trace.KindDeleted:         "deletes version $ver of $obj",
 	trace.KindHold:            "holds $lock",
+	trace.KindFree:            "frees $lock",
 	trace.KindWait:            "waits for $lock",
 	trace.KindDeclareDeadlock: "declares a deadlock of $members",
 	trace.KindAbort:           "aborts",
@@ -215,6 +221,9 @@ var doings = map[trace.Kind]string{
 // happened says what happened in an event. Fields that the words leave out follow in brackets.
 func happened(l *trace.Log, e trace.Event) string {
 	rest, doing := slices.Clone(e.Fields), doings[e.Kind]
+	if e.Kind == trace.KindRefused && has(e, "ver") {
+		doing = "refuses version $ver of $obj"
+	}
 	complete := doing != ""
 	said := e.Actor + " " + os.Expand(doing, func(key string) string {
 		complete = complete && has(e, key)

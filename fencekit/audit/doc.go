@@ -21,6 +21,9 @@
 //   - [LWW]: last write wins
 //   - [Versions]: versions that a store applies, in whatever order they come
 //
+// [Tell] adds the [Story] to the report of any family: its findings as cases, each with what would have prevented it. For leases it
+// also has every hold and write, what each guard would have done, and the closest call.
+//
 // # Definitions of the lease
 //
 // A grant is live from its event until its time is up (t < the until of its grant, or of its last renew or extend) or

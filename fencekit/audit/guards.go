@@ -31,7 +31,7 @@ type Effect struct {
 
 // Margin is the smallest margin that would have stopped one kind of damage.
 type Margin struct {
-	Against string        `json:"against"` // "overwritten work" or "unlocked writes"
+	Against string        `json:"against"` // "overwritten work", "unlocked writes", or both with "and"
 	Margin  time.Duration `json:"margin_ns"`
 	Cost    int64         `json:"good_writes_refused"`
 	// Helps is false if it stops every good write too, or works only by chance, as a lease ended before its holder expected.
@@ -134,7 +134,7 @@ func (h *history) guards(margin time.Duration) (all []Guard) {
 	noToken := h.ofFirst("%s has no token", func(w *write) bool { return !w.hasToken && (w.grant == nil || numbered && !w.grant.HasToken) })
 	noEnd := h.ofFirst("no grant or check says how long the lease was believed to last for %s",
 		func(w *write) bool { return w.leased && w.left == forever })
-	noSend := h.ofFirst("at best; a write with no check or send in the log, such as %s, is checked at the last possible moment",
+	noSend := h.ofFirst("this is its best case. The log has no check or send of %s; such writes are checked as late as possible",
 		func(w *write) bool { return w.looked == w.seq })
 	for i, g := range []struct {
 		name, lacks, assumes string
@@ -188,6 +188,9 @@ func (h *history) margins() (all []Margin) {
 		under := h.replay(marginRule(tried[i]), 0)
 		m := Margin{Against: damage.name, Margin: tried[i], Cost: under.RefusedGood}
 		m.Helps = damage.under(under) == 0 && (m.Margin == 0 || !worst.surprised && (m.Cost < good || good == 0))
+		if len(all) > 0 && all[0].Helps == m.Helps && (all[0].Margin == m.Margin || !m.Helps) {
+			all, m.Against = nil, "overwritten work and unlocked writes"
+		}
 		m.Sentence = h.sayMargin(m, worst, good, damage.under(under) == 0)
 		all = append(all, m)
 	}
@@ -197,16 +200,19 @@ func (h *history) margins() (all []Margin) {
 // sayMargin explains a margin by the harmful write whose holder saw the most time left.
 func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) string {
 	cost := fmt.Sprintf("costs %s of %s", frame.Grouped(m.Cost), frame.Counted(good, "good write"))
+	if m.Cost == 0 {
+		cost = "costs no good write"
+	}
 	if m.Helps {
 		return fmt.Sprintf("The smallest margin against %s is %s, checked before each write; it %s.", m.Against, exactly(m.Margin), cost)
 	}
 	said := fmt.Sprintf("No margin protects against %s: %s still saw %s left at %s", m.Against, worst.client.name, about(worst.left),
 		h.when(worst.looked))
 	if worst.surprised {
-		said += ", and its lease ended early"
+		said += " and could not see that the lease was ended before its time"
 	}
 	if enough {
-		said += fmt.Sprintf(". This history would take %s, which %s", exactly(m.Margin), cost)
+		said += fmt.Sprintf(". Even this one history would need %s, which %s", exactly(m.Margin), cost)
 	}
 	return said + "."
 }

@@ -69,7 +69,7 @@ func Versions(l *trace.Log) (Report, error) {
 	}
 	noVersion := lack{!a.applied, "no applied version"}
 	return t.report(
-		v.judged("no old version over a newer one", int64(len(a.older)), a.older, "no version replaced a newer one", noVersion),
+		t.judged("no old version over a newer one", int64(len(a.older)), a.older, "no version replaced a newer one", noVersion),
 		t.verdict("no version skipped", versionGap, "no number before an applied one was left out", noVersion,
 			lack{!a.dense, "no object whose versions have no gaps"}),
 		t.verdict("no version applied twice", versionDuplicate, "every version was applied once", noVersion),

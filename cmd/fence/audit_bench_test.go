@@ -1,0 +1,46 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+)
+
+// BenchmarkAudit runs the whole command on a million events of several shapes. A shape is a few lines that are repeated; their
+// arguments are the time, a later time, a number that rises, and that number below 100,000.
+func BenchmarkAudit(b *testing.B) {
+	const turn = "%[1]d|svc|grant|lock=L to=WHO token=%[3]d until=%[2]d\n%[1]d|WHO|begin|lock=L\n"
+	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"
+	const healthy = turn + writes + "%[1]d|WHO|end|lock=L\n%[1]d|svc|release|lock=L of=WHO\n"
+	b.Chdir(b.TempDir())
+	for _, shape := range []struct{ name, lines string }{
+		{"one-lock", strings.ReplaceAll(healthy, "WHO", "A")},
+		{"clients", healthy},
+		{"locks", strings.ReplaceAll(healthy, "=L", "=L%[4]d")},
+		{"unhealthy", turn + writes + "%[1]d|S|applied|id=z%[3]d by=A obj=x token=0\n"},
+		{"endless", turn},
+		{"renewals", "%[1]d|svc|renew|lock=L by=A until=%[2]d\n"},
+		{"writes", writes},
+		{"failovers", strings.ReplaceAll(turn, "=L", "=L%[4]d") + "%[1]d|svc|failover|counter=%[3]d\n"},
+	} {
+		b.Run(shape.name, func(b *testing.B) {
+			log := []byte("0|svc|grant|lock=L to=A token=0 until=10\n")
+			for i := 1; i <= 1_000_000/strings.Count(shape.lines, "\n"); i++ {
+				log = fmt.Appendf(log, strings.ReplaceAll(shape.lines, "WHO", "C%[4]d"), 10*i, 10*i+15, i, i%100_000)
+			}
+			if err := os.WriteFile("big.log", log, 0o600); err != nil {
+				b.Fatal(err)
+			}
+			for _, format := range []string{"table", "md", "json"} {
+				b.Run(format, func(b *testing.B) {
+					for b.Loop() {
+						if r := fence("audit", "big.log", "-f", format, "--all"); r.code > exitFound {
+							b.Fatal(r.errors)
+						}
+					}
+				})
+			}
+		})
+	}
+}

@@ -1,0 +1,204 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"fence/cmd/shell"
+	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// How much of a story a terminal shows without --all.
+const (
+	mostCases = 3
+	mostSteps = 16
+	mostRows  = 8
+)
+
+// storyPage writes a story for a terminal or as Markdown. All text passes through line or rows, which escape it.
+type storyPage struct {
+	w              *bufio.Writer
+	log            *trace.Log
+	width          int
+	markdown, full bool
+}
+
+func (p storyPage) story(s *audit.Story) {
+	p.paragraph(strings.Join(s.Summary, " "))
+	cases := s.Cases
+	if !p.full && len(cases) > mostCases {
+		cases = s.Worst(mostCases)
+		p.paragraph(fmt.Sprintf("These are the worst %d of %s; --all shows the others.", mostCases, frame.Counted(len(s.Cases), "case")))
+	}
+	for _, c := range cases {
+		p.heading(fmt.Sprintf("Case %d of %d", c.Number, len(s.Cases)))
+		p.oneCase(c)
+	}
+	p.guards(s)
+	when := func(at *time.Duration) string {
+		if at == nil {
+			return "-"
+		}
+		return p.log.When(*at)
+	}
+	storyRows(p, "Who held what", s.Holds(), func(x audit.Hold) bool { return x.Failed },
+		[]string{"line", "client", "lock", "token", "lease from", "to", "acted from", "to", "verdict"}, func(x audit.Hold) []string {
+			return []string{strconv.Itoa(x.Line), x.Client, x.Lock, x.Token, when(x.Granted), when(x.Ended), when(x.Began), when(x.Stopped),
+				x.Verdict}
+		})
+	storyRows(p, "Writes", s.Writes(), func(w audit.Write) bool { return w.Failed },
+		[]string{"line", "at", "write", "client", "object", "token", "verdict"}, func(w audit.Write) []string {
+			return []string{strconv.Itoa(w.Line), p.log.When(w.At), w.ID, w.Client, w.Object, w.Token, w.Verdict}
+		})
+}
+
+func (p storyPage) oneCase(c audit.Case) {
+	if more := len(c.Account) - mostSaid; !p.full && more > 0 {
+		c.Account = append(c.Account[:mostSaid:mostSaid], fmt.Sprintf("And %s more.", frame.Grouped(int64(more))))
+	}
+	p.list(c.Account)
+	storyRows(p, "", slices.Values(c.Steps), func(s audit.Step) bool { return s.Counters != nil },
+		[]string{"line", "at", "what happened"}, func(s audit.Step) []string {
+			return []string{strconv.Itoa(s.Line), p.log.When(s.At), s.Sentence}
+		})
+	p.paragraph("Counts as: " + strings.Join(c.Counters, ", ") + ".")
+	if len(c.Prevention) > 0 {
+		p.line("", "What would have prevented it:")
+		p.list(c.Prevention)
+	}
+}
+
+func (p storyPage) guards(s *audit.Story) {
+	storyRows(p, "What each guard would have done", slices.Values(s.Guards), func(audit.Guard) bool { return false },
+		[]string{"guard", "refused", "of them good", "unlocked let through", "work destroyed", "newer overwritten"},
+		func(g audit.Guard) []string {
+			if g.Effect == nil {
+				return []string{g.Name, "-", "-", "-", "-", "-"}
+			}
+			counts := []int64{g.Refused, g.RefusedGood, g.UnlockedApplied, g.WorkDestroyed, g.NewerOverwritten}
+			return append([]string{g.Name}, lists.Map(counts, frame.Grouped)...)
+		})
+	notes := lists.Map(s.Margins, func(m audit.Margin) string { return m.Sentence })
+	for _, g := range s.Guards {
+		if g.Note != "" {
+			notes = append(notes, lists.Capital(g.Name)+": "+g.Note+".")
+		}
+	}
+	p.list(notes)
+}
+
+// storyRows writes a table, unless it has no rows. Of a long one a terminal shows the first rows that matter, filled up with others.
+func storyRows[Row any](p storyPage, title string, rows iter.Seq[Row], matters func(Row) bool, head []string, cells func(Row) []string) {
+	most, total, mattering := mostRows, 0, 0
+	if title == "" {
+		most = mostSteps
+	}
+	for row := range rows {
+		if total++; p.full {
+			break
+		}
+		if matters(row) {
+			mattering++
+		}
+	}
+	if total == 0 {
+		return
+	}
+	p.heading(title)
+	p.rows(head, func(yield func([]string) bool) {
+		shown, others := 0, most-mattering
+		for row := range rows {
+			if !p.full && !matters(row) {
+				if others--; others < 0 {
+					continue
+				}
+			}
+			if shown++; !yield(cells(row)) || !p.full && shown == most {
+				return
+			}
+		}
+	})
+	if total > most {
+		p.line("  ", fmt.Sprintf("and %s more with --all", frame.Grouped(int64(total-most))))
+	}
+	p.w.WriteByte('\n')
+}
+
+// rows writes a table row by row, which a sheet cannot do. On a terminal the last column wraps.
+func (p storyPage) rows(head []string, rows iter.Seq[[]string]) {
+	if p.markdown {
+		fmt.Fprintf(p.w, "| %s |\n%s|\n", strings.Join(head, " | "), strings.Repeat("| :--- ", len(head)))
+		for row := range rows {
+			p.w.WriteString("| " + strings.Join(lists.Map(row, frame.EscapeMarkdown), " | ") + " |\n")
+		}
+		return
+	}
+	const widest = 40 // a longer cell moves only its own row
+	last := len(head) - 1
+	widths := lists.Map(head[:last], utf8.RuneCountInString)
+	for row := range rows {
+		for i, cell := range row[:last] {
+			widths[i] = max(widths[i], min(widest, utf8.RuneCountInString(cell)))
+		}
+	}
+	var prefix []byte
+	write := func(row []string) bool {
+		prefix = append(prefix[:0], "  "...)
+		for i, cell := range row[:last] {
+			cell = frame.Printable(cmp.Or(cell, "-"), false)
+			prefix = append(append(prefix, cell...), strings.Repeat(" ", 2+max(0, widths[i]-utf8.RuneCountInString(cell)))...)
+		}
+		p.line(string(prefix), row[last])
+		return true
+	}
+	write(head)
+	rows(write)
+}
+
+func (p storyPage) heading(text string) {
+	switch {
+	case text == "":
+	case p.markdown:
+		p.w.WriteString("### " + text + "\n\n")
+	default:
+		p.w.WriteString(text + "\n")
+	}
+}
+
+func (p storyPage) paragraph(text string) {
+	if text != "" {
+		p.line("", text)
+		p.w.WriteByte('\n')
+	}
+}
+
+func (p storyPage) list(items []string) {
+	for _, item := range items {
+		p.line("- ", item)
+	}
+	if len(items) > 0 {
+		p.w.WriteByte('\n')
+	}
+}
+
+// line writes a text that may hold anything behind a prefix that is safe.
+func (p storyPage) line(prefix, text string) {
+	if p.markdown {
+		p.w.WriteString(prefix + frame.EscapeMarkdown(text) + "\n")
+		return
+	}
+	const narrowest = 20
+	var b strings.Builder
+	shell.Hang(&b, max(p.width, utf8.RuneCountInString(prefix)+narrowest), prefix, text)
+	p.w.WriteString(b.String())
+}
