@@ -77,6 +77,7 @@ func HLC(l *trace.Log) (Report, error) {
 type hlc struct {
 	*tally
 	bounds   bounds
+	stamps   readings
 	clocks   index[hybridClock]
 	carries  map[string]*seenStamp // by message, the highest stamp that its sender had seen
 	senders  map[string]string     // of messages
@@ -179,7 +180,7 @@ func (a *hlc) message(e trace.Event) error {
 
 // stamp judges a stamp.
 func (a *hlc) stamp(e trace.Event, c *hybridClock) error {
-	h, err := hybridOf(e, "hlc")
+	h, err := a.stamps.hybrid(e)
 	if err != nil {
 		return err
 	}
@@ -242,7 +243,10 @@ func (a *hlc) lead(e trace.Event, s *seenStamp) error {
 		return err
 	}
 	a.walls = true
-	lead := s.wall.since(wall)
+	lead, err := s.leadOver(wall)
+	if err != nil {
+		return fieldError(e, "hlc", err.Error())
+	}
 	a.raise(maxAhead, int64(lead))
 	b := a.bounds.of(e.Actor)
 	a.bounded = a.bounded || b.set
@@ -254,20 +258,26 @@ func (a *hlc) lead(e trace.Event, s *seenStamp) error {
 }
 
 // wall returns what an actor's own wall clock read at a stamp, and whether the log tells.
-func (a *hlc) wall(e trace.Event) (instant, bool, error) {
+func (a *hlc) wall(e trace.Event) (hybrid, bool, error) {
+	if t, ok := trace.ParseTime(e.First("wall")); ok {
+		return hybrid{time: t}, true, nil
+	}
 	if reading, ok := e.Get("wall"); ok {
 		i, err := parseInstant(reading)
 		if err != nil {
-			return i, false, fieldError(e, "wall", err.Error())
+			return hybrid{}, false, fieldError(e, "wall", err.Error())
 		}
-		return i, true, nil
+		return hybrid{wall: i}, true, nil
 	}
 	if a.log.Header.Version > 0 || e.Clock != e.At {
 		a.assume(e, wallFromClock)
-		return instantOf(e.Clock), true, nil
+		if origin := a.log.Header.Origin; origin.HasDate() || !origin.IsZero() && !a.stamps.numbered {
+			return hybrid{time: origin.Add(e.Clock)}, true, nil
+		}
+		return hybrid{wall: instantOf(e.Clock)}, true, nil
 	}
 	a.assume(e, noWall)
-	return instant{}, false, nil
+	return hybrid{}, false, nil
 }
 
 // tooFar tells of a stamp beyond the bound, and of who was the first to stamp as far ahead.

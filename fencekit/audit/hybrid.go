@@ -66,6 +66,7 @@ func instantOf(d time.Duration) instant {
 type hybrid struct {
 	wall    instant
 	logical uint64
+	time    trace.Time // the wall part, if the log writes it as a time
 }
 
 func (h hybrid) compare(o hybrid) int {
@@ -90,7 +91,7 @@ func hybridOf(e trace.Event, key string) (hybrid, error) {
 func parseHybrid(s string) (hybrid, error) {
 	s = strings.Trim(s, "[](){}<> ")
 	if len(s) > 10 && s[4] == '-' && s[7] == '-' {
-		return hybrid{}, errors.New("is a date: must be a wall clock's milliseconds and a counter, like 1000.0")
+		return hybrid{}, errors.New("is a date: must have a time and then the counter, like 2026-12-24T12:03:04.100Z/2")
 	}
 	if thousands.MatchString(s) {
 		return hybrid{}, errors.New("must have no marks between thousands; before a counter, a colon")

@@ -48,7 +48,7 @@ func LWW(l *trace.Log) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	a := &lww{tally: t}
+	a := &lww{tally: t, times: readingsOf(l, "ts")}
 	if err := t.walk(a.event); err != nil {
 		return Report{}, err
 	}
@@ -64,6 +64,7 @@ func LWW(l *trace.Log) (Report, error) {
 // lww follows the acknowledged writes.
 type lww struct {
 	*tally
+	times   readings
 	objects index[register]
 }
 
@@ -83,7 +84,7 @@ func (a *lww) event(e trace.Event) error {
 	if e.Kind != trace.KindAcked {
 		return nil
 	}
-	ts, err := rankOf(e, "ts")
+	ts, err := a.times.rank(e, "ts")
 	if err != nil {
 		return err
 	}

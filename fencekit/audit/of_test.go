@@ -89,7 +89,7 @@ func TestBadEventsOfEveryFamily(t *testing.T) {
 		{"hlc", "0 | A | stamp | wall=1", "line 1 (A stamp): field hlc is missing"},
 		{"hlc", "0 | A | stamp | hlc=x", `line 1 (A stamp): field hlc is "x": x: must be a wall clock's milliseconds and a counter`},
 		{"hlc", "0 | A | stamp | hlc=1000.z", `field hlc is "1000.z": "z": the counter must be a whole number`},
-		{"hlc", "0 | A | stamp | hlc=2026-12-01T10:00:00Z", "is a date"},
+		{"hlc", "0 | A | stamp | hlc=2026-12-01/3", "is a date"},
 		{"hlc", "0 | A | stamp | hlc=1.0 wall=soon", `field wall is "soon": must be a number of milliseconds`},
 		{"hlc", "0 | A | bound", "field ms is missing"},
 		{"hlc", "0 | A | bound | ms=-1", `field ms is "-1": must not be negative`},

@@ -55,7 +55,7 @@ func Versions(l *trace.Log) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	a := &versions{tally: t, byName: map[storedName]*versioned{}}
+	a := &versions{tally: t, times: readingsOf(l, "ver"), byName: map[storedName]*versioned{}}
 	for _, e := range l.Events {
 		if e.First("dense") == "0" {
 			a.object(e).sparse = true
@@ -86,6 +86,7 @@ func Versions(l *trace.Log) (Report, error) {
 // versions follows the versions of objects.
 type versions struct {
 	*tally
+	times                              readings
 	byName                             map[storedName]*versioned
 	all                                []*versioned
 	applied, dropped, deleted, refused bool      // the log has such an event
@@ -138,7 +139,7 @@ func (a *versions) event(e trace.Event) error {
 	if !applied && !dropped && !deleted && !refused {
 		return nil
 	}
-	r, err := rankOf(e, "ver")
+	r, err := a.times.rank(e, "ver")
 	if err != nil {
 		return err
 	}
