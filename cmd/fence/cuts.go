@@ -84,9 +84,9 @@ func askedCut(l *trace.Log, cuts *snapshot.Cuts, at []string, name string) (snap
 	for _, text := range at {
 		equals := strings.LastIndexByte(text, '=')
 		actor := strings.TrimSpace(text[:max(equals, 0)])
-		t, err := trace.Event{Fields: []trace.Field{trace.S("at", strings.TrimSpace(text[equals+1:]))}}.Duration("at")
+		t, err := l.Instant(strings.TrimSpace(text[equals+1:]))
 		if err != nil {
-			return nil, nil, fmt.Errorf("at = %q: must be a time such as P1=12ms; times of day count from the log's first event", text)
+			return nil, nil, fmt.Errorf("at = %q: must be a time such as P1=12ms: %w", text, err)
 		}
 		if _, twice := times[actor]; twice {
 			return nil, nil, fmt.Errorf("at = %q: must give each process one time", text)

@@ -36,7 +36,7 @@ for a history that is not serialisable.`,
 
 // withHistoryAdvice adds to the errors of the reader of logs, which gets every text that does not begin like a history.
 func withHistoryAdvice(err error) error {
-	if err != nil && strings.Contains(err.Error(), `info string "timeline"`) {
+	if errors.Is(err, trace.ErrNotLog) {
 		return fmt.Errorf("%w; a history in textbook notation must stand alone, without Markdown, "+
 			"and each operation must have its transaction's number, as in r1(x) w2(x) c1 c2", err)
 	}

@@ -47,7 +47,9 @@ type observer struct {
 
 func readJepsen(text string, each func(string, func(int, any) error) error) (*trace.Log, error) {
 	o := &observer{invoked: map[string]*call{}, named: map[string]bool{}}
-	if err := each(text, o.take); err != nil {
+	if err := each(text, o.take); errors.Is(err, errLocks) {
+		return readLocks(text, each)
+	} else if err != nil {
 		return nil, err
 	}
 	calls := slices.DeleteFunc(o.calls, func(c *call) bool { return c.completed })
@@ -156,6 +158,8 @@ func (c *call) notATransaction(f string, value any) error {
 	switch {
 	case f == "txn" || f == "":
 		return fmt.Errorf("%s has %.40s in its value: must be %s", c.name, cmp.Or(textOf(value), "nil"), form)
+	case lockVerb(f) != "":
+		return errLocks
 	case strings.Contains(f, "acquire") || strings.Contains(f, "release") || strings.Contains(f, "lock"):
 		of = "locks"
 	case f == "read" || f == "write" || f == "cas":

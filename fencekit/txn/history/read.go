@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // How the three forms begin.
@@ -19,11 +21,13 @@ var (
 	notationStart = regexp.MustCompile(`(?i)^(?:[\s\pZ]|#[^\r\n]*[\r\n])*(?:items\b|(?:` + label + `)?(?:b\d+\W+)*[a-z]{1,2}_?[\d₀-₉]+ ?[(\[])`)
 )
 
-const byteOrderMark = "\ufeff"
-
 // readerOf returns the reader for the form of a text, or nil.
 func readerOf(text []byte) func(string) (*trace.Log, error) {
-	head := bytes.TrimPrefix(text[:min(len(text), 1<<16)], []byte(byteOrderMark))
+	r, err := textfile.Decode(bytes.NewReader(text))
+	if err != nil {
+		return nil
+	}
+	head, _ := io.ReadAll(io.LimitReader(r, 1<<16)) // the reader of the whole text reports a damaged file
 	switch {
 	case bytes.Contains(head, []byte(`"fence-log"`)):
 		return nil
@@ -41,7 +45,7 @@ func readerOf(text []byte) func(string) (*trace.Log, error) {
 func Recognises(text []byte) bool { return readerOf(text) != nil }
 
 // Read reads a history in the notation of [Parse], or one of Jepsen's list-append and rw-register workloads as EDN or JSON.
-// Errors name the line.
+// A Jepsen history of locks becomes a log of family lease. Errors name the line.
 func Read(text []byte) (*trace.Log, error) {
 	read := readerOf(text)
 	if read == nil {
@@ -70,12 +74,13 @@ func EachEntry(text []byte, take func(line int, entry any) error) error {
 }
 
 func decode(text []byte) (string, error) {
-	s := strings.TrimPrefix(string(text), byteOrderMark)
+	text, err := textfile.ReadAll(bytes.NewReader(text), textfile.MaxUnpacked)
+	if err != nil {
+		return "", err
+	}
+	s := string(text)
 	if at := lists.NotUTF8(s); at >= 0 {
 		return "", fmt.Errorf("line %d: the byte %#x: the text must be UTF-8", (&lines{text: s}).of(at), s[at])
-	}
-	if !strings.Contains(s, "\n") {
-		s = strings.ReplaceAll(s, "\r", "\n")
 	}
 	return s, nil
 }
