@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -246,8 +247,5 @@ func label(e *trace.Event) string {
 	default:
 		name = cmp.Or(name, string(e.Kind))
 	}
-	if r := []rune(name); len(r) > most {
-		name = string(r[:most-1]) + "…"
-	}
-	return name
+	return display.Cut(name, most)
 }

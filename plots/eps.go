@@ -5,22 +5,24 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strconv"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgeps"
 )
 
 // writeEPS writes the figure as EPS, text as outlines. The back-end's own head has the date in it, so that no two runs
 // would be alike, and a first line that no reader takes for PostScript; ours stands in its place.
 func (f *Figure) writeEPS(w io.Writer) error {
-	width, height, err := f.Size()
+	var c *vgeps.Canvas
+	f, err := f.paint(false, func(_ *press, width, height vg.Length) (vg.Canvas, error) {
+		c = vgeps.New(width, height)
+		return c, nil
+	})
 	if err != nil {
 		return err
 	}
-	c := vgeps.New(width, height)
-	f.draw(f.press(), draw.NewCanvas(c, width, height))
 	var b bytes.Buffer
 	if _, err := c.WriteTo(&b); err != nil {
 		return fmt.Errorf("plots: figure: %w", err)
@@ -30,7 +32,7 @@ func (f *Figure) writeEPS(w io.Writer) error {
 	if !found {
 		panic("plots: the EPS back-end wrote no head")
 	}
-	_, err = io.Copy(w, io.MultiReader(strings.NewReader(f.headEPS(width, height)+end), bytes.NewReader(drawing)))
+	_, err = io.Copy(w, io.MultiReader(strings.NewReader(f.headEPS(c.Size())+end), bytes.NewReader(drawing)))
 	return err
 }
 
@@ -57,17 +59,8 @@ func (f *Figure) headEPS(width, height vg.Length) string {
 
 // printable writes text in ASCII, as a comment may have it.
 func printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r == '\n':
-			return ' '
-		case r == '–' || r == '−':
-			return '-'
-		case r < ' ' || r > '~':
-			return '?'
-		}
-		return r
-	}, s)
+	quoted := strconv.QuoteToASCII(s)
+	return strings.NewReplacer(`\n`, " ", `\u2013`, "-", `\u2212`, "-", `\"`, `"`, `\\`, `\`).Replace(quoted[1 : len(quoted)-1])
 }
 
 // folded cuts a text into lines that are not longer than a width.

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -67,18 +66,4 @@ func drawColumns(plots []*plot.Plot, tiles []draw.Canvas) (data []draw.Canvas) {
 		data = append(data, pl.DataCanvas(place))
 	}
 	return data
-}
-
-// elided returns a text cut to a width, with an ellipsis where something is left out.
-func elided(style text.Style, txt string, width vg.Length) string {
-	if style.Width(txt) <= width {
-		return txt
-	}
-	runes := []rune(txt)
-	for n := len(runes) - 1; n > 0; n-- {
-		if cut := string(runes[:n]) + "…"; style.Width(cut) <= width {
-			return cut
-		}
-	}
-	return "…"
 }

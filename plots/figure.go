@@ -36,6 +36,7 @@ type Figure struct {
 	Origin Origin
 
 	body body
+	key  *key // only in the copy that is being drawn
 }
 
 // Origin says what a figure was made from.
@@ -72,6 +73,58 @@ const resolution = 300
 // Size returns the width and height with which the figure is drawn. A width or a height in which texts would lie over one
 // another is an error.
 func (f *Figure) Size() (w, h vg.Length, err error) {
+	if f, err = f.paint(false, nowhere); err != nil {
+		return 0, 0, err
+	}
+	return f.size()
+}
+
+// surface makes a canvas of a size, and sets a press up for it.
+type surface func(p *press, w, h vg.Length) (vg.Canvas, error)
+
+func nowhere(*press, vg.Length, vg.Length) (vg.Canvas, error) { return new(recorder.Canvas), nil }
+
+// withKey returns a copy of the figure with an empty key.
+func (f *Figure) withKey(anyLetter bool) *Figure {
+	g := *f
+	g.key = &key{anyLetter: anyLetter, drawn: map[int]bool{}}
+	return &g
+}
+
+// paint draws the figure on a surface, and returns it with its key. Only drawing shows whether it needs one. The few that do are
+// drawn again with room for it, at first nowhere, so that the numbers are the same in every format.
+func (f *Figure) paint(anyLetter bool, on surface) (*Figure, error) {
+	g := f.withKey(anyLetter)
+	if err := g.drawOn(on); err != nil || g.key.Texts == nil {
+		return g, err
+	}
+	g = f.withKey(anyLetter)
+	for _, on := range []surface{nowhere, on} {
+		for again := true; again; again = g.key.revise() { // this ends, since the legend only grows
+			if err := g.drawOn(on); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return g, nil
+}
+
+func (f *Figure) drawOn(on surface) error {
+	w, h, err := f.size()
+	if err != nil {
+		return err
+	}
+	p := f.press()
+	c, err := on(p, w, h)
+	if err == nil {
+		f.draw(p, draw.NewCanvas(c, w, h))
+	}
+	p.raster = nil // the press may be kept for another drawing, and shall not keep the pixels
+	return err
+}
+
+// size is Size with the key as it is so far.
+func (f *Figure) size() (w, h vg.Length, err error) {
 	if f.body == nil {
 		return 0, 0, errors.New("plots: figure: there is nothing to draw; make one with a chart's Figure")
 	}
@@ -119,7 +172,7 @@ func (f *Figure) crowded(w, h vg.Length) bool {
 func upwards(x vg.Length) float64 { return math.Ceil(float64(x/vg.Inch)*10-1e-9) / 10 }
 
 func (f *Figure) press() *press {
-	p := &press{Theme: f.Theme}
+	p := &press{Theme: f.Theme, typesetter: typesetter{key: f.key}}
 	if p.Ramp == nil {
 		p.Theme = Paper()
 	}
@@ -146,13 +199,17 @@ func (p *press) captionHeight(lines []string) vg.Length {
 	return p.NoteSize/2 + vg.Length(len(lines))*1.3*p.NoteSize
 }
 
-// captionLines returns the caption that is drawn, which ends with how many labels have no room. The height is that for body
-// and caption; 0 is the one that suits them.
+// captionLines returns the key and the caption that is drawn, which ends with how many labels have no room. The height is that
+// for body and caption; 0 is the one that suits them.
 func (f *Figure) captionLines(p *press, w, height vg.Length) []string {
-	if !p.Captioned || f.Caption == "" {
-		return nil
+	var legend []string
+	if f.key != nil {
+		legend = p.wrap(p.NoteSize, f.key.legend, w-2*p.margin())
 	}
-	lines := p.wrap(p.NoteSize, f.Caption, w-2*p.margin())
+	if !p.Captioned || f.Caption == "" {
+		return legend
+	}
+	lines := slices.Concat(legend, p.wrap(p.NoteSize, f.Caption, w-2*p.margin()))
 	for range 2 { // the sentence may take a line from the body, and with it the room of more labels
 		body := vg.Length(0)
 		if height > 0 {
@@ -163,7 +220,7 @@ func (f *Figure) captionLines(p *press, w, height vg.Length) []string {
 			break
 		}
 		before := len(lines)
-		lines = p.wrap(p.NoteSize, f.Caption+" "+missing.count(), w-2*p.margin())
+		lines = slices.Concat(legend, p.wrap(p.NoteSize, f.Caption+" "+missing.count(), w-2*p.margin()))
 		if len(lines) == before || height == 0 {
 			break
 		}
@@ -190,7 +247,7 @@ func (p *press) wrap(size vg.Length, txt string, width vg.Length) []string {
 	var lines []string
 	style := p.bold(size, p.Ink) // the wider of the two
 	line := ""
-	for _, word := range strings.Fields(txt) {
+	for _, word := range strings.Fields(p.key.settable(txt)) {
 		longer := strings.TrimSpace(line + " " + word)
 		if line != "" && style.Width(longer) > width {
 			lines, longer = append(lines, line), word
@@ -256,7 +313,8 @@ func (f *Figure) draw(p *press, c draw.Canvas) {
 
 // Draw draws the figure into a canvas of gonum's, within its rectangle. Text is drawn as outlines.
 func (f *Figure) Draw(c draw.Canvas) error {
-	if _, _, err := f.Size(); err != nil {
+	f, err := f.paint(false, nowhere)
+	if err != nil {
 		return err
 	}
 	f.draw(f.press(), c)
@@ -265,12 +323,12 @@ func (f *Figure) Draw(c draw.Canvas) error {
 
 // Texts returns every text in the figure, in the order in which they are drawn, with the rectangle that its ink takes
 // up, in points from the lower left corner. It is for checking that none lies over another.
-func (f *Figure) Texts() ([]TextBox, error) {
-	w, h, err := f.Size()
-	if err != nil {
-		return nil, err
-	}
-	return f.texts(w, h), nil
+func (f *Figure) Texts() (boxes []TextBox, err error) {
+	_, err = f.paint(false, func(p *press, w, h vg.Length) (vg.Canvas, error) {
+		boxes, p.boxes = nil, &boxes
+		return nowhere(p, w, h)
+	})
+	return boxes, err
 }
 
 // texts returns every text in the figure at a size.
@@ -288,7 +346,7 @@ func (f *Figure) Text() string {
 	if f.Origin.Command != "" {
 		parts = append(parts, "Made by: "+f.Origin.Command)
 	}
-	return strings.Join(parts, "\n\n") + "\n"
+	return clean(strings.Join(parts, "\n\n")) + "\n"
 }
 
 // Words returns the title, the caption and the alternative text as plain text has them, for a page about the figure.
@@ -296,23 +354,23 @@ func (f *Figure) Words() (title, caption, alt string) {
 	return unmarked(f.Title), f.said(), f.Alt
 }
 
-// said returns the caption as plain text, with the labels that have no room in the figure.
+// said returns the caption as plain text, with the labels that have no room in the figure, and its key.
 func (f *Figure) said() string {
-	return strings.TrimSpace(unmarked(f.Caption) + " " + f.omitted().String())
-}
-
-// omitted returns the labels of events that are not whole in the figure, which shows when it is drawn.
-func (f *Figure) omitted() *omissions {
 	var missing omissions
-	if s, ok := f.body.(single); !ok || s.tagged == nil || !s.tagged(f.press()) {
-		return &missing
+	g, err := f.paint(false, func(p *press, w, h vg.Length) (vg.Canvas, error) {
+		if s, ok := f.body.(single); ok && s.tagged != nil && s.tagged(p) {
+			missing, p.omitted = omissions{}, &missing
+		}
+		return nowhere(p, w, h)
+	})
+	if err != nil {
+		return unmarked(f.Caption)
 	}
-	if w, h, err := f.Size(); err == nil {
-		p := f.press()
-		p.omitted = &missing
-		f.draw(p, draw.NewCanvas(new(recorder.Canvas), w, h))
+	text := strings.TrimSpace(unmarked(f.Caption) + " " + missing.String())
+	if list := g.key.list(); list != "" {
+		text += " In PNG, PDF and EPS: " + unmarked(list) + "."
 	}
-	return &missing
+	return g.key.spelled(strings.TrimSpace(text), false)
 }
 
 // String returns what Text does.

@@ -33,7 +33,7 @@ func Graph(graphs ...*graph.Graph) (*Figure, error) {
 		}
 		f := newFigure(b)
 		f.Title, f.Caption, f.Alt = literal(g.Title), literal(g.Caption), graphAlt(g)
-		figures, width = append(figures, f), max(width, b.width(f.press()))
+		figures, width = append(figures, f), max(width, b.width(f.withKey(false).press()))
 	}
 	columns = max(1, min(columns, int(DoubleColumn/max(width, 1))))
 	f, err := Panels(columns, figures...)
@@ -74,7 +74,7 @@ func newGraphBody(g *graph.Graph) (*graphBody, error) {
 	}
 	b := &graphBody{}
 	for _, n := range g.Nodes {
-		b.nodes = append(b.nodes, graph.Node{Name: clipped(n.Name, longestLabel), Note: clipped(n.Note, longestID), Marked: n.Marked})
+		b.nodes = append(b.nodes, graph.Node{Name: n.Name, Note: clipped(n.Note, longestID), Marked: n.Marked})
 	}
 	for _, e := range g.Edges {
 		if min(e.From, e.To) < 0 || max(e.From, e.To) >= len(g.Nodes) || e.From == e.To {
@@ -120,7 +120,7 @@ func (b *graphBody) radii(p *press) (r vg.Point) {
 		if r.Y = max(r.Y, p.TickSize); n.Note != "" {
 			r.Y = 1.6 * p.TickSize
 		}
-		r.X = max(r.X, 0.55*max(style.Width(n.Name), style.Width(n.Note))+0.4*r.Y, r.Y)
+		r.X = max(r.X, 0.55*max(style.Width(p.shortName(n.Name, longestLabel)), style.Width(n.Note))+0.4*r.Y, r.Y)
 	}
 	return r
 }

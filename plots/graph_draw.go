@@ -96,7 +96,7 @@ func drawNode(p *press, c draw.Canvas, n graph.Node, at, r vg.Point) {
 		p.write(c, p.style(p.TickSize, p.Ink), at.Sub(vg.Point{Y: 0.55 * p.TickSize}), centre, n.Note)
 		at.Y += 0.55 * p.TickSize
 	}
-	p.write(c, p.bold(p.TickSize, p.Ink), at, centre, n.Name)
+	p.write(c, p.bold(p.TickSize, p.Ink), at, centre, p.shortName(n.Name, longestLabel))
 }
 
 // clearest returns the place on an edge at which its label covers least: no other words, then no other edge, then near the middle.

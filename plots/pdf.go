@@ -10,18 +10,20 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"gonum.org/v1/plot/vg/draw"
+	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/vgpdf"
 )
 
 // writePDF writes the figure as PDF, text as outlines, so that it embeds no font and every character is right.
 func (f *Figure) writePDF(w io.Writer) error {
-	width, height, err := f.Size()
+	var c *vgpdf.Canvas
+	f, err := f.paint(false, func(_ *press, width, height vg.Length) (vg.Canvas, error) {
+		c = vgpdf.New(width, height)
+		return c, nil
+	})
 	if err != nil {
 		return err
 	}
-	c := vgpdf.New(width, height)
-	f.draw(f.press(), draw.NewCanvas(c, width, height))
 	var b bytes.Buffer
 	if _, err := c.WriteTo(&b); err != nil {
 		return fmt.Errorf("plots: figure: %w", err)

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"bytes"
+	"cmp"
 	"compress/zlib"
 	"encoding/binary"
 	"fmt"
@@ -12,7 +13,6 @@ import (
 	"sync"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
 )
 
@@ -24,27 +24,25 @@ func (f *Figure) writePNG(w io.Writer) error {
 // EncodePNG writes the figure as PNG with so many pixels an inch, 0 meaning 300, and a compression: png.BestSpeed is
 // for a picture that is looked at once. The file carries its resolution, title, caption, alternative text and origin.
 func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) error {
-	width, height, err := f.Size()
+	dpi = cmp.Or(dpi, resolution)
+	var m *image.RGBA
+	f, err := f.paint(false, func(p *press, width, height vg.Length) (vg.Canvas, error) {
+		pixels := float64(width/vg.Inch) * float64(dpi) * float64(height/vg.Inch) * float64(dpi)
+		if dpi < 20 || pixels > mostPixels {
+			return nil, fmt.Errorf("plots: figure: %d dpi at %.3g × %.3g in: must be 20 or more, and not above %d pixels in all",
+				dpi, float64(width/vg.Inch), float64(height/vg.Inch), mostPixels)
+		}
+		p.pixel = vg.Inch / vg.Length(dpi)
+		c := vgimg.NewWith(vgimg.UseWH(width, height), vgimg.UseDPI(dpi), vgimg.UseBackgroundColor(p.Background))
+		m = c.Image().(*image.RGBA)
+		if _, _, _, alpha := p.Background.RGBA(); alpha == 0xffff {
+			p.raster = &raster{m, dpi}
+		}
+		return c, nil
+	})
 	if err != nil {
 		return err
 	}
-	if dpi == 0 {
-		dpi = resolution
-	}
-	pixels := float64(width/vg.Inch) * float64(dpi) * float64(height/vg.Inch) * float64(dpi)
-	if dpi < 20 || pixels > mostPixels {
-		return fmt.Errorf("plots: figure: %d dpi at %.3g × %.3g in: must be 20 or more, and not above %d pixels in all",
-			dpi, float64(width/vg.Inch), float64(height/vg.Inch), mostPixels)
-	}
-	p := f.press()
-	p.pixel = vg.Inch / vg.Length(dpi)
-	c := vgimg.NewWith(vgimg.UseWH(width, height), vgimg.UseDPI(dpi), vgimg.UseBackgroundColor(p.Background))
-	m := c.Image().(*image.RGBA)
-	if _, _, _, alpha := p.Background.RGBA(); alpha == 0xffff {
-		p.raster = &raster{m, dpi}
-	}
-	f.draw(p, draw.NewCanvas(c, width, height))
-	p.raster = nil // what was drawn with may be kept for another drawing, and shall not keep the pixels
 	var b bytes.Buffer
 	if err := encodePNG(&b, m, level); err != nil {
 		return fmt.Errorf("plots: figure: %w", err)
@@ -97,7 +95,7 @@ func (f *Figure) entries() []keyed {
 	for _, e := range []keyed{
 		{"Title", unmarked(f.Title)}, {"Description", f.Alt}, {"Caption", unmarked(f.Caption)},
 		{"Software", f.Origin.Program}, {"Command", f.Origin.Command}, {"Seed", f.Origin.Seed},
-		{"Parameters", f.Origin.Params},
+		{"Parameters", f.Origin.Params}, {"Key", unmarked(f.key.spelled(f.key.list(), false))},
 	} {
 		if e.text = clean(e.text); e.text != "" {
 			out = append(out, e)

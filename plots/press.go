@@ -28,7 +28,7 @@ type press struct {
 // style returns a style of text of a size and colour, from its left end on its baseline.
 func (p *press) style(size vg.Length, col color.Color) text.Style {
 	return text.Style{
-		Color: col, Font: font.From(font.Font{Typeface: "Liberation", Variant: "Sans"}, size), Handler: p.typesetter,
+		Color: col, Font: font.From(sans, size), Handler: p.typesetter,
 	}
 }
 

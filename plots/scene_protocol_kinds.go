@@ -196,12 +196,3 @@ func signed(key string) func(*trace.Event) string {
 		return ""
 	}
 }
-
-// clipped shortens a text that would not fit beside a mark.
-func clipped(s string, runes int) string {
-	r := []rune(s)
-	if len(r) > runes {
-		r = append(r[:runes-1], '…')
-	}
-	return literal(string(r))
-}

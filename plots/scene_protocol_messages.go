@@ -153,12 +153,12 @@ func (m *mail) meets(seq int, y float64) {
 // that the numbers would only crowd, the word is the type.
 func (m *mail) label(e *trace.Event, id string) string {
 	if kind := the("type", "label")(e); kind != "" {
-		return shortName(kind)
+		return m.p.shortName(kind, longestLabel)
 	}
 	if word := stem(id); m.numbered[word] > mostNumbered {
-		return shortName(word)
+		return m.p.shortName(word, longestLabel)
 	}
-	return shortName(id)
+	return m.p.shortName(id, longestLabel)
 }
 
 // mostNumbered is how many messages of one word have their numbers written.
@@ -189,13 +189,4 @@ func stem(id string) string {
 		return id
 	}
 	return word
-}
-
-// shortName shortens a name in its middle, since names of one beginning differ at their ends.
-func shortName(name string) string {
-	r := []rune(name)
-	if len(r) <= longestLabel {
-		return literal(name)
-	}
-	return literal(string(r[:longestLabel/2]) + "…" + string(r[len(r)-longestLabel/2+1:]))
 }

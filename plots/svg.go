@@ -8,7 +8,6 @@ import (
 	"io"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgsvg"
 )
 
@@ -17,15 +16,16 @@ const family = "'Liberation Sans',Arial,Helvetica,sans-serif"
 
 // writeSVG writes the figure as SVG. Text stays text; title, alternative text and origin stand at its head.
 func (f *Figure) writeSVG(w io.Writer) error {
-	width, height, err := f.Size()
+	var c *vgsvg.Canvas
+	var widths []vg.Length
+	f, err := f.paint(true, func(p *press, width, height vg.Length) (vg.Canvas, error) {
+		c, widths = vgsvg.New(width, height), nil
+		p.asText, p.widths = true, &widths
+		return c, nil
+	})
 	if err != nil {
 		return err
 	}
-	c := vgsvg.New(width, height)
-	p := f.press()
-	var widths []vg.Length
-	p.asText, p.widths = true, &widths
-	f.draw(p, draw.NewCanvas(c, width, height))
 	var b bytes.Buffer
 	if _, err := c.WriteTo(&b); err != nil {
 		return fmt.Errorf("plots: figure: %w", err)
@@ -77,6 +77,6 @@ func (f *Figure) annotateSVG(svg []byte, widths []vg.Length) []byte {
 
 func escaped(s string) []byte {
 	var b bytes.Buffer
-	xml.EscapeText(&b, []byte(s)) // a buffer takes everything
+	xml.EscapeText(&b, []byte(clean(s))) // a buffer takes everything
 	return b.Bytes()
 }

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 	"sync"
-	"unicode"
 
 	xfont "golang.org/x/image/font"
 	"golang.org/x/image/font/sfnt"
@@ -14,16 +13,21 @@ import (
 	"gonum.org/v1/plot/font/liberation"
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
+
+	"fence/internal/display"
 )
 
 // fonts are the faces of all figures: Liberation, whose widths are those of Arial, so that an SVG on a machine that has
 // only that one keeps its layout.
 var fonts = font.NewCache(liberation.Collection())
 
+var sans = font.Font{Typeface: "Liberation", Variant: "Sans"}
+
 // typesetter is the text handler of figures. Text has ^{…} for a superscript and _{…} for a subscript. It fills the
 // outlines of glyphs, so that every format shows the same text and none needs a font; for SVG it writes text.
 type typesetter struct {
 	asText bool
+	key    *key
 	// widths collects the width of every text that is written, if it is not nil.
 	widths *[]vg.Length
 	// boxes collects the ink of every text that is drawn, if it is not nil.
@@ -44,13 +48,7 @@ const joiner = '\u2060'
 // literal returns text from elsewhere, such as the name of an actor, so that it is shown as it is: on one line, and
 // with nothing raised or lowered.
 func literal(s string) string {
-	s = strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}, s)
-	return joined.Replace(s)
+	return joined.Replace(display.Line(clean(s)))
 }
 
 var joined = strings.NewReplacer("^{", "^"+string(joiner)+"{", "_{", "_"+string(joiner)+"{")
@@ -67,21 +65,14 @@ func (typesetter) Extents(f font.Font) font.Extents {
 // Lines implements text.Handler.
 func (typesetter) Lines(s string) []string { return strings.Split(strings.TrimRight(s, "\n"), "\n") }
 
-// clean replaces what no format may carry: control characters by blanks, and bytes that are no text by the sign for that.
-func clean(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && r != '\n' {
-			return ' '
-		}
-		return r
-	}, strings.ToValidUTF8(s, "\uFFFD"))
-}
+// clean writes what no format may carry as Go escapes.
+func clean(s string) string { return display.Lines(strings.ReplaceAll(s, string(joiner), "")) }
 
 // Box implements text.Handler.
-func (typesetter) Box(s string, f font.Font) (width, height, depth vg.Length) {
+func (h typesetter) Box(s string, f font.Font) (width, height, depth vg.Length) {
 	face := fonts.Lookup(f, f.Size)
 	extents := face.Extents()
-	for _, p := range pieces(s) {
+	for _, p := range pieces(h.key.spelled(h.key.settable(s), false)) {
 		width += p.width(f)
 	}
 	return width, extents.Ascent, extents.Descent
@@ -169,7 +160,9 @@ func spell(s string, face font.Face, glyph func(*sfnt.Buffer, sfnt.GlyphIndex, f
 		if glyph != nil {
 			glyph(buffer, next, width)
 		}
-		if advance, err := face.Face.GlyphAdvance(buffer, next, em, xfont.HintingNone); err == nil {
+		if next == 0 { // in SVG, where another typeface stands in
+			width += em * fixed.Int26_6(display.Width(string(r))) / 2
+		} else if advance, err := face.Face.GlyphAdvance(buffer, next, em, xfont.HintingNone); err == nil {
 			width += advance
 		}
 		before = next
@@ -187,6 +180,7 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 	if strings.TrimSpace(txt) == "" {
 		return
 	}
+	txt = h.key.spelled(h.key.settable(txt), true)
 	c.SetColor(sty.Color)
 	c.Push()
 	c.Translate(pt)

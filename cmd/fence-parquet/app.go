@@ -33,7 +33,7 @@ func (a *app) exit(err error) int {
 		a.say("interrupted; nothing was written")
 		return exitInterrupted
 	}
-	for line := range strings.SplitSeq(err.Error(), "\n") {
+	for _, line := range shell.Messages(err) {
 		a.say("%s", shell.Unprefixed(rooms, line))
 	}
 	return exitBadInput
@@ -41,7 +41,7 @@ func (a *app) exit(err error) int {
 
 // say writes a line to standard error.
 func (a *app) say(format string, args ...any) {
-	fmt.Fprintf(a.stderr, "fence-parquet: "+format+"\n", args...)
+	fmt.Fprintln(a.stderr, "fence-parquet:", shell.Brief(fmt.Sprintf(format, args...)))
 }
 
 // rooms are the packages, and what they were doing, at the head of an error or of one that it wraps. The error names

@@ -2,13 +2,11 @@ package main
 
 import (
 	"io"
-	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"fence/cmd/shell"
 	"fence/fencekit/frame"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -21,7 +19,7 @@ func (c *conversion) show(name string, t table) error {
 	width := shell.Columns(c.a.stdout, shell.Screen)
 	for _, line := range []string{t.Caption(), name + ": " + sizeOf(t.Frame), t.origin.String()} {
 		if line != "" {
-			b.WriteString(strings.Join(shell.Lines(plainText(line), width), "\n") + "\n")
+			b.WriteString(strings.Join(shell.Lines(display.Line(line), width), "\n") + "\n")
 		}
 	}
 	if len(t.Columns()) > 0 {
@@ -42,7 +40,7 @@ func described(f frame.Frame) [][]string {
 			missing = frame.Grouped(int64(gaps))
 		}
 		row := []string{name, c.Kind().String(), missing, c.Meta.Unit, c.Meta.Meaning, c.Meta.Method}
-		rows = append(rows, lists.Map(row, plainText))
+		rows = append(rows, lists.Map(row, display.Line))
 	}
 	kept := lists.Where(lists.UpTo(len(rows[0])), func(j int) bool { return j < 2 || widest(rows[1:], j) > 0 })
 	return lists.Map(rows, func(row []string) []string { return lists.Map(kept, func(j int) string { return row[j] }) })
@@ -50,7 +48,7 @@ func described(f frame.Frame) [][]string {
 
 func widest(rows [][]string, j int) (most int) {
 	for _, row := range rows {
-		most = max(most, utf8.RuneCountInString(row[j]))
+		most = max(most, display.Width(row[j]))
 	}
 	return most
 }
@@ -80,7 +78,7 @@ func listed(b *strings.Builder, rows [][]string, width int) {
 				if k == 0 {
 					cell = row[j]
 				}
-				pad := strings.Repeat(" ", widths[j]-utf8.RuneCountInString(cell))
+				pad := strings.Repeat(" ", widths[j]-display.Width(cell))
 				if head[j] == "missing" {
 					cell, pad = pad, cell
 				}
@@ -89,13 +87,4 @@ func listed(b *strings.Builder, rows [][]string, width int) {
 			b.WriteString(strings.TrimRight(line.String()+text, " ") + "\n")
 		}
 	}
-}
-
-// plainText is a text in which what does not print is written out.
-func plainText(text string) string {
-	if strings.IndexFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) < 0 {
-		return text
-	}
-	quoted := strconv.Quote(text)
-	return quoted[1 : len(quoted)-1]
 }

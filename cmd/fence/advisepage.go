@@ -120,7 +120,7 @@ func (c *advise) review(w io.Writer, p *renewal.Preset, a *renewal.Advice) error
 		page.paragraph(lists.Capital(r) + ".")
 	}
 	page.paragraph(p.Note + " Defaults from " + p.Source)
-	text := page.markdown(trace.Program + "; `" + c.a.command() + "`")
+	text := page.markdown(trace.Program, c.a.command())
 	if c.o.format == "html" {
 		text = page.html(trace.Program, c.a.command())
 	}

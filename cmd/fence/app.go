@@ -16,6 +16,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -57,7 +58,7 @@ func (a *app) exit(err error) int {
 	case errors.As(err, &stopped), errors.Is(err, context.Canceled), errors.Is(err, outfile.ErrStopped):
 		return exitInterrupted // the command has said how far it came
 	}
-	for line := range strings.SplitSeq(unwritten(err).Error(), "\n") {
+	for _, line := range shell.Messages(unwritten(err)) {
 		a.say("%s", plain(line))
 	}
 	return exitBadInput
@@ -65,7 +66,7 @@ func (a *app) exit(err error) int {
 
 // say writes a line to standard error.
 func (a *app) say(format string, args ...any) {
-	fmt.Fprintf(a.stderr, "fence: "+format+"\n", args...)
+	fmt.Fprintln(a.stderr, "fence:", shell.Brief(fmt.Sprintf(format, args...)))
 }
 
 // plainWord is an argument that a shell reads as it is.
@@ -78,11 +79,14 @@ func (a *app) command() string { return quotedCommand(a.args) }
 func quotedCommand(args []string) string {
 	words := []string{"fence"}
 	for _, arg := range args {
-		if plainWord.MatchString(arg) {
+		switch {
+		case plainWord.MatchString(arg):
 			words = append(words, arg)
-			continue
+		case display.Line(arg) != arg: // within $'…' a shell reads escapes
+			words = append(words, "$'"+display.Line(strings.NewReplacer(`\`, `\\`, "'", `\'`).Replace(arg))+"'")
+		default:
+			words = append(words, "'"+strings.ReplaceAll(arg, "'", `'\''`)+"'")
 		}
-		words = append(words, "'"+strings.ReplaceAll(arg, "'", `'\''`)+"'")
 	}
 	return strings.Join(words, " ")
 }

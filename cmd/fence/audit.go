@@ -294,10 +294,10 @@ func plural(n int, what, ending string) string {
 }
 
 func auditMarkdown(w io.Writer, title, command string, l *trace.Log, r *audit.Report) error {
-	findings := &sheet{caption: []string{"## " + title, "`" + command + "`", findingsTitle(r, len(r.Findings))}, labels: 4,
+	findings := &sheet{title: title, command: command, caption: []string{command, findingsTitle(r, len(r.Findings))}, labels: 4,
 		head: []string{"at", "counter", "what happened", "where"}}
 	if unjudged(l, r) {
-		findings.caption[2], findings.notes, findings.head = nothingJudged, auditNotes(l, r), nil
+		findings.caption[1], findings.notes, findings.head = nothingJudged, auditNotes(l, r), nil
 		return findings.markdown(w)
 	}
 	counters := &sheet{caption: []string{""}, head: []string{"counter", "meaning", "count"}, labels: 2, notes: auditNotes(l, r)}

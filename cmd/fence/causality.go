@@ -311,7 +311,7 @@ func (c *causality) whole() *sheet {
 	if len(s.notes) == 0 {
 		s.notes = []string{"timestamps agree with the order of events, and nothing had to be assumed"}
 	}
-	s.drawing = trace.ASCII(c.log, trace.Lanes{Width: c.width})
+	s.drawing = c.o.textLanes(c.log, c.width)
 	return s
 }
 

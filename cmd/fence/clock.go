@@ -118,7 +118,7 @@ func (o *output) clockReport(r ownclock.Report, err error) error {
 	if err != nil {
 		return err
 	}
-	for _, remark := range printables(r.Remarks) {
+	for _, remark := range r.Remarks {
 		o.remark("%s", remark)
 	}
 	switch {

@@ -378,7 +378,7 @@ func (o *output) sheet(w io.Writer, s *sheet) error {
 		}
 		return f.WriteJSON(w)
 	case "md":
-		s.caption[1] = "`" + s.caption[1] + "`"
+		s.command = s.caption[1]
 		return s.markdown(w)
 	case "html":
 		return s.html(w)

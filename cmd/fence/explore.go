@@ -253,5 +253,5 @@ func (r *scenarioRun) drawn(c *counterexample) string {
 		fmt.Fprintf(&b, "%4d  %s\n", i+1, m)
 	}
 	return b.String() + "\nas a script, a move a millisecond:\n" + c.script.String() + "\n" +
-		trace.ASCII(c.run.log, trace.Lanes{Width: r.width})
+		r.o.textLanes(c.run.log, r.width)
 }

@@ -25,7 +25,7 @@ func (o *output) found(shown bool, total int, findings []string) error {
 		findings = findings[:mostSaid]
 	}
 	for _, f := range findings {
-		o.a.say("%s", frame.Printable(f, false))
+		o.a.say("%s", f)
 	}
 	if more := total - len(findings); more > 0 {
 		o.a.say("and %s more", frame.Grouped(int64(more)))

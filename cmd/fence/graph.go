@@ -54,7 +54,7 @@ func remarkOnReading(o *output, l *trace.Log) {
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}
-	for _, note := range printables(notes) {
+	for _, note := range notes {
 		o.remark("%s", note)
 	}
 }

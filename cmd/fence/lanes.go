@@ -7,7 +7,6 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -17,6 +16,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/plots"
 )
 
@@ -173,12 +173,11 @@ func (l *lanes) write(w io.Writer, e *fencekit.Experiment, log *trace.Log) error
 	if l.window.From > 0 || l.window.To > 0 {
 		about = "in the whole run " + about
 	}
-	fence, command := "", l.a.command()
+	about, command, drawing := wrapped(e.Describe()+"; "+about, l.o.width()), l.a.command(), trace.ASCII(log, l.window)
 	if l.o.format == "md" {
-		fence, command = "```\n", "`"+command+"`"
+		about, command, drawing = display.Paragraphs(about)+"\n", display.Code(command), display.CodeBlock("", drawing)
 	}
-	drawing := strings.TrimRight(trace.ASCII(log, l.window), "\n")
-	_, err := fmt.Fprintf(w, "%s%s\n\n%s%s\n%s", wrapped(e.Describe()+"; "+about, l.o.width()), command, fence, drawing, fence)
+	_, err := fmt.Fprintf(w, "%s%s\n\n%s", about, command, drawing)
 	return err
 }
 

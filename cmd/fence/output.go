@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/plots"
 )
 
@@ -126,7 +128,19 @@ type printer struct{ a *app }
 
 func (p printer) Write(b []byte) (int, error) {
 	p.a.printed.Store(true)
-	return p.a.stdout.Write(b)
+	if !shell.IsTerminal(p.a.stdout) {
+		return p.a.stdout.Write(b)
+	}
+	_, err := io.WriteString(p.a.stdout, controls.ReplaceAllStringFunc(string(b), display.Line))
+	return len(b), err
+}
+
+// controls act on a terminal. Forms for programs, such as CSV, keep them in a file or a pipe.
+var controls = regexp.MustCompile(`[^\P{Cc}\n\t]|[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
+
+// textLanes draws a log as text. LaTeX sets only ASCII verbatim.
+func (o *output) textLanes(l *trace.Log, width int) string {
+	return trace.ASCII(l, trace.Lanes{Width: width, Unicode: o.format != "tex"})
 }
 
 // isFile says whether the output goes to a file that is named.

@@ -175,6 +175,6 @@ func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
 	if r.twiceSentence != "" {
 		s.notes = append(s.notes, r.twiceSentence)
 	}
-	s.drawing += trace.ASCII(run.log, trace.Lanes{Width: r.width})
+	s.drawing += r.o.textLanes(run.log, r.width)
 	return s
 }

@@ -228,7 +228,7 @@ func (r *report) section(ctx context.Context, s *section) error {
 func (r *report) table(name string, from origin, f frame.Frame, t *sheet) error {
 	var csv, json, md bytes.Buffer
 	alone := *t
-	alone.caption = append(slices.Clone(t.caption), "`"+r.a.command()+"`")
+	alone.caption, alone.command = append(slices.Clone(t.caption), r.a.command()), r.a.command()
 	if err := errors.Join(f.WriteCSV(&csv), f.WriteJSON(&json), alone.markdown(&md)); err != nil {
 		return err
 	}
@@ -298,9 +298,8 @@ func (r *report) finish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	about := trace.Program + "; `" + r.a.command() + "`"
 	err = errors.Join(r.folder.WriteFile("report.meta.json", append(b, '\n')),
-		r.folder.WriteFile("report.md", []byte(r.page.markdown(about))),
+		r.folder.WriteFile("report.md", []byte(r.page.markdown(trace.Program, r.a.command()))),
 		r.folder.WriteFile("index.html", []byte(r.page.html(trace.Program, r.a.command()))))
 	if err != nil {
 		return err

@@ -2,9 +2,9 @@ package main
 
 import (
 	"fmt"
-	"html"
 	"strings"
 
+	"fence/internal/display"
 	"fence/plots"
 )
 
@@ -22,8 +22,8 @@ func (p *page) section(title string) {
 		p.web.WriteString("</section>\n")
 	}
 	p.heads = append(p.heads, title)
-	fmt.Fprintf(&p.md, "## %s\n\n", title)
-	fmt.Fprintf(&p.web, "<section id=%q>\n<h2>%s</h2>\n", anchor(title), html.EscapeString(title))
+	p.md.WriteString(display.Heading(2, title) + "\n\n")
+	fmt.Fprintf(&p.web, "<section id=%q>\n<h2>%s</h2>\n", anchor(title), htmlText(title))
 }
 
 // anchor is what a link within the page names a section by.
@@ -41,15 +41,15 @@ func anchor(title string) string {
 
 // paragraph writes a paragraph.
 func (p *page) paragraph(text string) {
-	fmt.Fprintf(&p.md, "%s\n", wrapped(text, screen))
-	fmt.Fprintf(&p.web, "<p>%s</p>\n", html.EscapeString(text))
+	fmt.Fprintf(&p.md, "%s\n\n", display.Paragraphs(wrapped(text, screen)))
+	fmt.Fprintf(&p.web, "<p>%s</p>\n", htmlText(text))
 }
 
 // text writes what is aligned by blanks, in Markdown below a word about it; in HTML its lines are broken where they do
 // not fit. A page of HTML leaves out what it shows otherwise.
 func (p *page) text(about, drawing, story string) {
-	fmt.Fprintf(&p.md, "%s:\n\n```\n%s\n\n%s```\n\n", about, drawing, story)
-	fmt.Fprintf(&p.web, "<h3>%s</h3>\n<pre>%s</pre>\n", html.EscapeString(about), html.EscapeString(story))
+	fmt.Fprintf(&p.md, "%s:\n\n%s\n", paragraph(about), display.CodeBlock("", drawing+"\n\n"+story))
+	fmt.Fprintf(&p.web, "<h3>%s</h3>\n<pre>%s</pre>\n", htmlText(about), htmlText(story))
 }
 
 // table writes a table.
@@ -59,14 +59,14 @@ func (p *page) table(s *sheet) error {
 	}
 	p.md.WriteByte('\n')
 	for _, c := range s.caption {
-		fmt.Fprintf(&p.web, "<p class=\"about\">%s</p>\n", html.EscapeString(c))
+		fmt.Fprintf(&p.web, "<p class=\"about\">%s</p>\n", htmlText(c))
 	}
 	p.web.WriteString("<div class=\"table\" tabindex=\"0\">\n")
 	s.htmlTable(&p.web)
 	p.web.WriteString("</div>\n")
 	for _, n := range append(s.notes[:len(s.notes):len(s.notes)], s.legend) {
 		if n != "" {
-			fmt.Fprintf(&p.web, "<p class=\"about\">%s</p>\n", html.EscapeString(n))
+			fmt.Fprintf(&p.web, "<p class=\"about\">%s</p>\n", htmlText(n))
 		}
 	}
 	return nil
@@ -89,15 +89,16 @@ func (p *page) figure(name string, f *plots.Figure) error {
 		words += title + ". "
 	}
 	words = strings.TrimSpace(words + caption)
-	fmt.Fprintf(&p.md, "![%s](%s)\n\n%s[PNG](%s)\n\n", alternative.Replace(alt), svg, wrapped(words, screen), png)
+	fmt.Fprintf(&p.md, "![%s](%s)\n\n%s\n[PNG](%s)\n\n", alternative.Replace(display.Markdown(alt)), svg,
+		display.Paragraphs(wrapped(words, screen)), png)
 	class := "column"
 	if width > plots.SingleColumn {
 		class = "page"
 	}
-	image := fmt.Sprintf("<img src=%q alt=\"%s\" width=\"%.0f\" height=\"%.0f\">", svg, html.EscapeString(alt),
+	image := fmt.Sprintf("<img src=%q alt=\"%s\" width=\"%.0f\" height=\"%.0f\">", svg, htmlText(alt),
 		pixels(float64(width)), pixels(float64(height)))
 	fmt.Fprintf(&p.web, "<figure class=%q>\n<div tabindex=\"0\"><a href=%q>%s</a></div>\n", class, png, image)
-	fmt.Fprintf(&p.web, "<figcaption>%s <a href=%q>PNG</a></figcaption>\n</figure>\n", html.EscapeString(words), png)
+	fmt.Fprintf(&p.web, "<figcaption>%s <a href=%q>PNG</a></figcaption>\n</figure>\n", htmlText(words), png)
 	return nil
 }
 
@@ -108,23 +109,24 @@ func pixels(points float64) float64 { return points * 96 / 72 }
 var alternative = strings.NewReplacer("[", `\[`, "]", `\]`)
 
 // markdown is the page as Markdown.
-func (p *page) markdown(about string) string {
-	return fmt.Sprintf("# %s\n\n%s\n\n%s\n", p.title, about, strings.TrimRight(p.md.String(), "\n"))
+func (p *page) markdown(program, command string) string {
+	return fmt.Sprintf("%s\n\n%s; %s\n\n%s\n", display.Heading(1, p.title), program, display.Code(command),
+		strings.TrimRight(p.md.String(), "\n"))
 }
 
 // html is the page as HTML: a list of contents, the sections, no script, and a style sheet within.
 func (p *page) html(program, command string) string {
 	var b strings.Builder
-	title := html.EscapeString(p.title)
+	title := htmlText(p.title)
 	fmt.Fprintf(&b, "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"+
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"+
 		"<meta name=\"color-scheme\" content=\"light dark\">\n"+
 		"<link rel=\"icon\" href=\"data:,\">\n<title>%s</title>\n<style>\n%s</style>\n</head>\n<body>\n", title, styleSheet)
-	fmt.Fprintf(&b, "<header>\n<h1>%s</h1>\n<p>%s; <code>%s</code></p>\n</header>\n", title, html.EscapeString(program),
-		html.EscapeString(command))
+	fmt.Fprintf(&b, "<header>\n<h1>%s</h1>\n<p>%s; <code>%s</code></p>\n</header>\n", title, htmlText(program),
+		htmlText(command))
 	b.WriteString("<nav aria-label=\"Contents\">\n<ol>\n")
 	for _, h := range p.heads {
-		fmt.Fprintf(&b, "<li><a href=\"#%s\">%s</a></li>\n", anchor(h), html.EscapeString(h))
+		fmt.Fprintf(&b, "<li><a href=\"#%s\">%s</a></li>\n", anchor(h), htmlText(h))
 	}
 	fmt.Fprintf(&b, "</ol>\n</nav>\n<main>\n%s</section>\n</main>\n</body>\n</html>\n", p.web.String())
 	return b.String()

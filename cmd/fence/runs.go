@@ -12,6 +12,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 )
 
 // single makes a command about one run under one posture. What act writes goes where the output goes, once it is whole.
@@ -161,7 +162,7 @@ func chosen(hold, did string) string {
 func tell(w io.Writer, a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) error {
 	var b strings.Builder
 	if format == "md" {
-		fmt.Fprintf(&b, "## %s\n\n%s; `%s`\n\n", story.Title, e.Describe(), a.command())
+		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), paragraph(e.Describe()), display.Code(a.command()))
 	} else {
 		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, wrapped(e.Describe(), screen), a.command())
 	}
@@ -170,7 +171,7 @@ func tell(w io.Writer, a *app, e *fencekit.Experiment, story fencekit.Story, why
 	}
 	for _, sentence := range story.Sentences {
 		if format == "md" {
-			b.WriteString("- " + strings.TrimSpace(sentence) + "\n")
+			b.WriteString("- " + paragraph(sentence) + "\n")
 			continue
 		}
 		shell.Hang(&b, screen, sentence[:14], sentence[14:])

@@ -7,16 +7,18 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"fence/cmd/shell"
 	"fence/fencekit/frame"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
 // sheet is a table for people: cells are text, labels stand on the left, names may have several words.
 type sheet struct {
+	title   string   // a headline, in Markdown alone; "" for none
 	caption []string // a paragraph each
+	command string   // the caption that Markdown shows as code
 	head    []string
 	rows    [][]string
 	labels  int // columns at the left that say what a row is about, and are repeated when the sheet is cut
@@ -51,7 +53,7 @@ func (s *sheet) lead(name string, cell func(row int) string) {
 func (s *sheet) text(w io.Writer, width int) error {
 	s = s.printable()
 	if s.clip > 0 {
-		s.cut()
+		s.cut(slices.Repeat([]int{s.clip}, len(s.head)))
 	}
 	b := bufio.NewWriter(w)
 	for _, c := range s.caption {
@@ -112,6 +114,7 @@ func (s *sheet) drawn(w io.Writer, width int) error {
 func (s *sheet) printable() *sheet {
 	plain := *s
 	plain.caption, plain.notes, plain.head = printables(s.caption), printables(s.notes), printables(s.head)
+	plain.drawing = display.Lines(s.drawing)
 	plain.rows = make([][]string, len(s.rows))
 	for i, row := range s.rows {
 		plain.rows[i] = printables(row)
@@ -119,18 +122,7 @@ func (s *sheet) printable() *sheet {
 	return &plain
 }
 
-func printables(texts []string) []string {
-	return lists.Map(texts, func(text string) string { return frame.Printable(text, false) })
-}
-
-// cut cuts the cells, and leaves a sign where they are.
-func (s *sheet) cut() {
-	for _, row := range s.rows {
-		for i, cell := range row {
-			row[i] = cutTo(cell, s.clip)
-		}
-	}
-}
+func printables(texts []string) []string { return lists.Map(texts, display.Line) }
 
 // figured is a cell that holds a number, or nothing where a number could be.
 var figured = regexp.MustCompile(`^(?:[<>]?[-−]?[0-9][0-9,]*(?:\.[0-9]+)?(?:e[-+]?[0-9]+)?|[-–]|)$`)
@@ -156,10 +148,10 @@ func (s *sheet) widths() []int {
 	widths := make([]int, len(s.head))
 	for i, name := range s.head {
 		for word := range strings.FieldsSeq(name) {
-			widths[i] = max(widths[i], utf8.RuneCountInString(word))
+			widths[i] = max(widths[i], display.Width(word))
 		}
 		for _, r := range s.rows {
-			widths[i] = max(widths[i], utf8.RuneCountInString(r[i]))
+			widths[i] = max(widths[i], display.Width(r[i]))
 		}
 	}
 	return widths
@@ -198,7 +190,7 @@ func line(b *bufio.Writer, from int, widths []int, right []bool, cols []int, cel
 	l := strings.Repeat(" ", from)
 	for k, i := range cols {
 		text := cell(i)
-		pad := strings.Repeat(" ", max(0, widths[i]-utf8.RuneCountInString(text)))
+		pad := display.Padding(text, widths[i])
 		if k > 0 {
 			l += "  "
 		}
@@ -211,9 +203,9 @@ func line(b *bufio.Writer, from int, widths []int, right []bool, cols []int, cel
 	b.WriteString(strings.TrimRight(l, " ") + "\n")
 }
 
-// wrapped breaks a text between words into lines of at most a width, as far as its words allow.
+// wrapped breaks a text between words into lines of at most a width, as far as its words allow. Control characters are escaped.
 func wrapped(text string, width int) string {
-	return strings.Join(shell.Lines(text, width), "\n") + "\n"
+	return strings.Join(shell.Lines(display.Line(text), width), "\n") + "\n"
 }
 
 // frame is the sheet as a frame of strings, its figures aligned to the right.
@@ -231,11 +223,21 @@ func (s *sheet) frame() (frame.Frame, error) {
 	return frame.New(cols...)
 }
 
+// paragraph returns a text as one paragraph of Markdown.
+func paragraph(text string) string { return display.Paragraphs(display.Line(text)) }
+
 // markdown writes the sheet as a table of Markdown, captions as paragraphs.
 func (s *sheet) markdown(w io.Writer) error {
 	var b strings.Builder
+	if s.title != "" {
+		b.WriteString(display.Heading(2, s.title) + "\n\n")
+	}
 	for _, c := range s.caption {
-		fmt.Fprintf(&b, "%s\n\n", c)
+		if c != "" && c == s.command {
+			b.WriteString(display.Code(c) + "\n\n")
+		} else {
+			b.WriteString(paragraph(c) + "\n\n")
+		}
 	}
 	if len(s.head) > 0 {
 		f, err := s.frame()
@@ -247,13 +249,13 @@ func (s *sheet) markdown(w io.Writer) error {
 		}
 	}
 	for _, n := range s.notes {
-		fmt.Fprintf(&b, "\n%s\n", n)
+		fmt.Fprintf(&b, "\n%s\n", paragraph(n))
 	}
 	if s.legend != "" {
-		b.WriteString("\n" + s.legend + "\n")
+		b.WriteString("\n" + paragraph(s.legend) + "\n")
 	}
 	if s.drawing != "" {
-		b.WriteString("\n```text\n" + s.drawing + "```\n")
+		b.WriteString("\n" + display.CodeBlock("text", s.drawing))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

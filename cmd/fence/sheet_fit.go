@@ -2,9 +2,9 @@ package main
 
 import (
 	"slices"
-	"unicode/utf8"
 
 	"fence/cmd/shell"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -47,12 +47,8 @@ func (s *sheet) fitted(width int) *sheet {
 			squeeze(widths, cols, room)
 		}
 	}
-	out.clip, out.rows = 0, make([][]string, len(s.rows))
-	for k, row := range s.rows {
-		for i, cell := range row {
-			out.rows[k] = append(out.rows[k], cutTo(cell, widths[i]))
-		}
-	}
+	out.clip = 0
+	out.cut(widths)
 	return &out
 }
 
@@ -91,12 +87,30 @@ func across(widths, cols []int) int {
 	return total
 }
 
-// cutTo cuts a text, and leaves a sign where it is cut.
-func cutTo(text string, width int) string {
-	if utf8.RuneCountInString(text) <= width {
-		return text
+// cut cuts the cells to the widths of their columns. Names that would look alike get numbers, which notes explain.
+func (s *sheet) cut(widths []int) {
+	var key display.Key
+	ambiguous := func(cell string, width int) bool {
+		short := display.Cut(cell, width)
+		return short != cell && width >= leastCell && display.IsName(cell) && key.Ambiguous(cell, short)
 	}
-	return string([]rune(text)[:width-1]) + "…"
+	for _, row := range s.rows {
+		for i, cell := range row {
+			ambiguous(cell, widths[i])
+		}
+	}
+	for _, row := range s.rows {
+		for i, cell := range row {
+			number := ""
+			if ambiguous(cell, widths[i]) {
+				number = key.Label(cell)
+			}
+			row[i] = display.Cut(cell, widths[i]-len(number)) + number
+		}
+	}
+	for _, name := range key.Texts {
+		s.notes = append(s.notes, key.Label(name)+" "+display.Cut(name, 2*screen))
+	}
 }
 
 // hung is the sheet with its last column broken into lines, where that is a text beside labels that leave room for it, and

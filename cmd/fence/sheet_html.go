@@ -5,33 +5,39 @@ import (
 	"html"
 	"io"
 	"strings"
+
+	"fence/internal/display"
 )
 
 // html writes the sheet as a page of its own. Figures are aligned by attribute, so that it needs no style sheet.
 func (s *sheet) html(w io.Writer) error {
 	var b strings.Builder
+	s = s.printable()
 	about, command := s.caption[0], s.caption[1]
 	fmt.Fprintf(&b, "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>%s</title>\n</head>\n<body>\n",
-		html.EscapeString(command))
+		htmlText(command))
 	if about != "" {
-		fmt.Fprintf(&b, "<p>%s</p>\n", html.EscapeString(about))
+		fmt.Fprintf(&b, "<p>%s</p>\n", htmlText(about))
 	}
-	fmt.Fprintf(&b, "<p><code>%s</code></p>\n", html.EscapeString(command))
+	fmt.Fprintf(&b, "<p><code>%s</code></p>\n", htmlText(command))
 	if len(s.head) > 0 {
 		s.htmlTable(&b)
 	}
 	for _, n := range append(s.notes[:len(s.notes):len(s.notes)], s.legend) {
 		if n != "" {
-			fmt.Fprintf(&b, "<p>%s</p>\n", html.EscapeString(n))
+			fmt.Fprintf(&b, "<p>%s</p>\n", htmlText(n))
 		}
 	}
 	if s.drawing != "" {
-		fmt.Fprintf(&b, "<pre>\n%s</pre>\n", html.EscapeString(s.drawing))
+		fmt.Fprintf(&b, "<pre>\n%s</pre>\n", htmlText(s.drawing))
 	}
 	b.WriteString("</body>\n</html>\n")
 	_, err := io.WriteString(w, b.String())
 	return err
 }
+
+// htmlText escapes markup, and characters such as those that reverse the rest of a line.
+func htmlText(text string) string { return html.EscapeString(display.Lines(text)) }
 
 func (s *sheet) htmlTable(b *strings.Builder) {
 	right := s.right()
@@ -39,7 +45,7 @@ func (s *sheet) htmlTable(b *strings.Builder) {
 	line := func(tag string, cells []string) {
 		b.WriteString("<tr>")
 		for i, cell := range cells {
-			text := html.EscapeString(strings.TrimLeft(cell, " "))
+			text := htmlText(strings.TrimLeft(cell, " "))
 			indent := strings.Repeat("&nbsp;", len(cell)-len(strings.TrimLeft(cell, " ")))
 			fmt.Fprintf(b, "<%s align=%q>%s%s</%s>", tag, side(i), indent, text, tag)
 		}

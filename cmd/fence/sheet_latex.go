@@ -8,6 +8,7 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit/frame"
+	"fence/internal/display"
 )
 
 // hyphen is the minus of a figure.
@@ -34,7 +35,7 @@ func (s *sheet) latex(w io.Writer) error {
 	}
 	for _, text := range slices.Concat(s.caption, s.notes, []string{s.legend}) {
 		if text != "" {
-			if _, err := io.WriteString(w, "% "+strings.Join(shell.Lines(text, screen-2), "\n% ")+"\n"); err != nil {
+			if _, err := io.WriteString(w, "% "+strings.Join(shell.Lines(display.Line(text), screen-2), "\n% ")+"\n"); err != nil {
 				return err
 			}
 		}
@@ -45,7 +46,8 @@ func (s *sheet) latex(w io.Writer) error {
 	if s.drawing == "" {
 		return nil
 	}
-	_, err = io.WriteString(w, "\n{\\footnotesize\n\\begin{verbatim}\n"+s.drawing+"\\end{verbatim}\n}\n")
+	drawing := strings.ReplaceAll(display.Lines(s.drawing), `\end{verbatim}`, `\end(verbatim)`) // nothing can escape it there
+	_, err = io.WriteString(w, "\n{\\footnotesize\n\\begin{verbatim}\n"+drawing+"\\end{verbatim}\n}\n")
 	return err
 }
 

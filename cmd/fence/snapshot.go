@@ -11,6 +11,7 @@ import (
 
 	"fence/data"
 	"fence/fencekit/snapshot"
+	"fence/internal/display"
 	"fence/plots"
 )
 
@@ -104,12 +105,12 @@ func (o *output) exercise(x *snapshot.Exercise) error {
 	case err != nil:
 		return err
 	case o.format == "md":
-		return o.verbatim(s.Markdown() + "\nMade by `" + o.a.command() + "`.\n")
+		return o.verbatim(s.Markdown() + "\nMade by " + display.Code(o.a.command()) + ".\n")
 	case o.format != "table":
 		return o.table(s.Frame())
 	}
 	var b strings.Builder
-	for _, step := range printables(slices.Insert(s.Steps(), 0, x.Graph().Title)) {
+	for _, step := range slices.Insert(s.Steps(), 0, x.Graph().Title) {
 		b.WriteString(wrapped(step, o.width()) + "\n")
 	}
 	b.WriteString(s.Table(s.Outcomes[0]))

@@ -10,6 +10,7 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -37,19 +38,9 @@ func (v *stepper) screen(width, height int) string {
 		lines = append(lines, foot)
 	}
 	for i, line := range lines {
-		lines[i] = cutTo(visible(line), width)
+		lines[i] = display.Cut(display.Line(line), width)
 	}
 	return strings.Join(lines, "\n") + "\n"
-}
-
-// visible replaces what a terminal would not print.
-func visible(s string) string {
-	return strings.Map(func(r rune) rune {
-		if !strconv.IsPrint(r) {
-			return '?'
-		}
-		return r
-	}, s)
 }
 
 // title says where the viewer stands.
@@ -104,7 +95,7 @@ func (v *stepper) foot() string {
 // the legend is left out, and then lanes, but for those nearest to the event's.
 func (v *stepper) lanes(width, room int) []string {
 	l := v.log()
-	opt := trace.Lanes{Width: min(max(width, narrowest), widest), Happened: v.at + 1}
+	opt := trace.Lanes{Width: min(max(width, narrowest), widest), Happened: v.at + 1, Unicode: true}
 	opt.From, opt.To = v.window()
 	most := len(l.actors)
 	if room > 0 {
@@ -221,7 +212,7 @@ func (v *stepper) eventLines(width int) []string {
 	parts = append(parts, v.stamps()...)
 	var lines []string
 	for _, p := range parts {
-		lines = append(lines, shell.Lines(visible(p), width)...)
+		lines = append(lines, shell.Lines(display.Line(p), width)...)
 	}
 	return lines
 }

@@ -4,11 +4,10 @@ import (
 	"io"
 	"os"
 	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/term"
 
-	"fence/fencekit/frame"
+	"fence/internal/display"
 )
 
 // Screen is how wide text is that nobody gave a width, and Narrowest and Widest are what a width may be, in characters.
@@ -42,7 +41,7 @@ func Lines(text string, width int) []string {
 		switch {
 		case *at == "":
 			*at = word
-		case utf8.RuneCountInString(*at)+1+utf8.RuneCountInString(word) > width:
+		case display.Width(*at)+1+display.Width(word) > width:
 			lines = append(lines, word)
 		default:
 			*at += " " + word
@@ -53,7 +52,7 @@ func Lines(text string, width int) []string {
 
 // Hang writes a text after a prefix, its further lines below the first one's beginning.
 func Hang(b *strings.Builder, width int, prefix, text string) {
-	indent := utf8.RuneCountInString(prefix)
-	lines := Lines(frame.Printable(text, false), width-indent)
+	indent := display.Width(prefix)
+	lines := Lines(display.Line(text), width-indent)
 	b.WriteString(prefix + strings.Join(lines, "\n"+strings.Repeat(" ", indent)) + "\n")
 }

@@ -7,10 +7,10 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -91,7 +91,7 @@ func title(e *trace.Event) string {
 					said += " " + f.Key + "=" + f.Value
 				}
 			}
-			return clip(said, 80) // what was done or said needs no word before it
+			return display.Cut(said, 80) // what was done or said needs no word before it
 		}
 	case trace.KindTimer:
 		what = e.First("name")
@@ -107,17 +107,9 @@ func title(e *trace.Event) string {
 		what = strings.Join(all, " ")
 	}
 	if what == "" {
-		return clip(string(e.Kind), 80)
+		return display.Cut(string(e.Kind), 80)
 	}
-	return clip(string(e.Kind)+" "+what, 80)
-}
-
-// clip cuts a text to a number of characters.
-func clip(s string, most int) string {
-	if utf8.RuneCountInString(s) <= most {
-		return s
-	}
-	return string([]rune(s)[:most-1]) + "…"
+	return display.Cut(string(e.Kind)+" "+what, 80)
 }
 
 // millis writes a time as logs do.

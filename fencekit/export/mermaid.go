@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 )
 
 // MermaidEvents is the most events that [Mermaid] draws. The text is kept below Mermaid's own limit of 50,000
@@ -91,10 +92,10 @@ func (m *mermaid) participants() {
 	h := m.l.Header
 	m.out.WriteString("sequenceDiagram\n")
 	if about := strings.TrimSpace(h.Program + " " + h.Family + " " + h.Posture); about != "" {
-		fmt.Fprintf(&m.out, "%%%% %s, seed %d\n", escape(clip(about, 200)), h.Seed)
+		fmt.Fprintf(&m.out, "%%%% %s, seed %d\n", escape(display.Cut(about, 200)), h.Seed)
 	}
 	if h.Command != "" {
-		fmt.Fprintf(&m.out, "%%%% %s\n", escape(clip(h.Command, 400)))
+		fmt.Fprintf(&m.out, "%%%% %s\n", escape(display.Cut(h.Command, 400)))
 	}
 	takes := map[string]bool{}
 	for i := range m.l.Events {
@@ -124,6 +125,17 @@ func (m *mermaid) participants() {
 	if len(m.order) == 0 {
 		m.participant(m.l.Events[0].Actor)
 	}
+	var key display.Key
+	for _, name := range m.order {
+		key.Ambiguous(name, display.Cut(name, 40))
+	}
+	for _, name := range m.order {
+		short := display.Cut(name, 40)
+		if key.Ambiguous(name, short) {
+			short = display.Cut(name, 200) + " " + key.Label(name)
+		}
+		fmt.Fprintf(&m.out, "participant %s as %s\n", m.ids[name], escape(short))
+	}
 }
 
 func (m *mermaid) participant(name string) {
@@ -132,7 +144,6 @@ func (m *mermaid) participant(name string) {
 	}
 	m.order = append(m.order, name)
 	m.ids[name] = "p" + strconv.Itoa(len(m.order))
-	fmt.Fprintf(&m.out, "participant %s as %s\n", m.ids[name], escape(clip(name, 40)))
 }
 
 // events writes the rows.
@@ -235,7 +246,7 @@ func (m *mermaid) drop(e *trace.Event) {
 		what += " (" + reason + ")"
 	}
 	for _, to := range all {
-		m.row("%s-x%s: %s", m.ids[from], m.ids[to], escape(clip(what, 120)))
+		m.row("%s-x%s: %s", m.ids[from], m.ids[to], escape(display.Cut(what, 120)))
 	}
 }
 
@@ -253,7 +264,7 @@ func (m *mermaid) arrow(send, e *trace.Event) {
 	} else {
 		what += ", " + millis(e) + " ms"
 	}
-	m.row("%s->>%s: %s", m.ids[send.Actor], m.ids[e.Actor], escape(clip(what, 120)))
+	m.row("%s->>%s: %s", m.ids[send.Actor], m.ids[e.Actor], escape(display.Cut(what, 120)))
 }
 
 // called is how a message is called in its row.
@@ -261,7 +272,7 @@ func called(e *trace.Event) string { return cmp.Or(message(e), "message") }
 
 // note writes a note at the actor of an event, or over all when it is no participant.
 func (m *mermaid) note(e *trace.Event, what string) {
-	what = clip(what, 120) + ", " + millis(e) + " ms"
+	what = display.Cut(what, 120) + ", " + millis(e) + " ms"
 	if id := m.ids[e.Actor]; id != "" {
 		m.row("Note over %s: %s", id, escape(what))
 		return
@@ -297,12 +308,10 @@ func escape(s string) string {
 		return fmt.Sprintf("#%d;%s", t[0], t[1:])
 	}
 	var b strings.Builder
-	for _, r := range s {
+	for _, r := range display.Line(s) {
 		switch {
 		case unicode.IsLetter(r), unicode.IsDigit(r), r == ' ', strings.ContainsRune("()[],./=+-*?!_|'→…", r):
 			b.WriteRune(r)
-		case !unicode.IsPrint(r):
-			b.WriteByte(' ')
 		default:
 			fmt.Fprintf(&b, "#%d;", r)
 		}

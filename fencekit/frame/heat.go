@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -307,36 +308,11 @@ func (m *heatmap) cell(l *heatLayout, at [3]int32) string {
 
 // flush fills a text with blanks to some columns.
 func flush(s string, to int, right bool) string {
-	blanks := strings.Repeat(" ", max(0, to-width(s)))
+	blanks := strings.Repeat(" ", max(0, to-display.Width(s)))
 	if right {
 		return blanks + s
 	}
 	return s + blanks
-}
-
-// shortened takes the middle out of a text that is too wide, since long labels often begin alike.
-func shortened(s string, limit int, ellipsis string) string {
-	if width(s) <= limit {
-		return s
-	}
-	r := []rune(s)
-	head, tail := 0, len(r)
-	room := limit - width(ellipsis)
-	for front := true; head < tail; front = !front {
-		next := r[head]
-		if !front {
-			next = r[tail-1]
-		}
-		if room -= runeWidth(next); room < 0 {
-			break
-		}
-		if front {
-			head++
-		} else {
-			tail--
-		}
-	}
-	return string(r[:head]) + ellipsis + string(r[tail:])
 }
 
 // filled joins words into lines no wider than the limit, as far as the words allow.
@@ -344,7 +320,7 @@ func filled(words []string, between string, limit int) string {
 	var b strings.Builder
 	at := 0
 	for _, w := range words {
-		n := width(w)
+		n := display.Width(w)
 		switch {
 		case at == 0:
 		case at+len(between)+n > limit:

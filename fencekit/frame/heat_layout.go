@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"fence/internal/display"
 )
 
 // heatLayout says how wide the parts of a heat map are.
@@ -29,9 +31,9 @@ func (m *heatmap) layout() *heatLayout {
 	l := &heatLayout{maps: min(len(m.facets.labels), heatMaps), rows: min(len(m.down.labels), heatRows),
 		cols: len(m.across.labels)}
 	ellipsis := m.glyphs.ellipsis
-	l.label = width(shortened(m.down.title, longestLabel, ellipsis))
+	l.label = display.Width(display.CutMiddle(m.down.title, longestLabel, ellipsis))
 	for _, s := range m.down.labels[:l.rows] {
-		l.label = max(l.label, width(shortened(s, longestLabel, ellipsis)))
+		l.label = max(l.label, display.Width(display.CutMiddle(s, longestLabel, ellipsis)))
 	}
 	if !m.figured(l) {
 		m.shaded(l)
@@ -41,13 +43,13 @@ func (m *heatmap) layout() *heatLayout {
 
 // figured lays out cells with figures, and reports whether they fit.
 func (m *heatmap) figured(l *heatLayout) bool {
-	heads, digits := 0, width(strconv.Itoa(l.cols))
+	heads, digits := 0, display.Width(strconv.Itoa(l.cols))
 	for _, s := range m.across.labels {
-		heads = max(heads, width(s))
+		heads = max(heads, display.Width(s))
 	}
 	l.figures = 1
 	for _, s := range m.figures {
-		l.figures = max(l.figures, width(s))
+		l.figures = max(l.figures, display.Width(s))
 	}
 	for _, l.titled = range []bool{true, false} {
 		head := digits
@@ -73,7 +75,7 @@ func (m *heatmap) figured(l *heatLayout) bool {
 // heads returns the lines above cells with figures: the title of the axis, and the labels.
 func (m *heatmap) heads(l *heatLayout) string {
 	room := max(m.Width-l.label-2, 8)
-	titles := strings.Repeat(" ", l.label+2) + shortened(m.across.title, room, m.glyphs.ellipsis) + "\n"
+	titles := strings.Repeat(" ", l.label+2) + display.CutMiddle(m.across.title, room, m.glyphs.ellipsis) + "\n"
 	line := m.stub(l, m.down.title)
 	for j := range l.cols {
 		line += flush(m.headOf(l, j), l.cell+2, true)
@@ -90,7 +92,7 @@ func (m *heatmap) headOf(l *heatLayout, j int) string {
 
 // stub is a label at the left, or the title of the labels.
 func (m *heatmap) stub(l *heatLayout, label string) string {
-	return flush(shortened(label, longestLabel, m.glyphs.ellipsis), l.label, m.down.right)
+	return flush(display.CutMiddle(label, longestLabel, m.glyphs.ellipsis), l.label, m.down.right)
 }
 
 // shaded lays out cells of shades alone, as many as fit. Labels stand above the columns where they have room.
@@ -103,12 +105,12 @@ func (m *heatmap) shaded(l *heatLayout) {
 	l.cols = min(l.cols, room/l.shades)
 	longest := 0
 	for j := range l.cols {
-		longest = max(longest, width(m.headOf(l, j)))
+		longest = max(longest, display.Width(m.headOf(l, j)))
 	}
 	line, every := m.stub(l, m.down.title), (longest+l.shades)/l.shades
 	for j := 0; j < l.cols; j += every {
-		at := strings.Repeat(" ", max(0, l.label+1+j*l.shades-width(line)))
-		if s := at + m.headOf(l, j); width(line+s) <= m.Width {
+		at := strings.Repeat(" ", max(0, l.label+1+j*l.shades-display.Width(line)))
+		if s := at + m.headOf(l, j); display.Width(line+s) <= m.Width {
 			line += s
 		}
 	}
@@ -116,7 +118,7 @@ func (m *heatmap) shaded(l *heatLayout) {
 	if l.titled {
 		title += ": " + m.across.labels[0] + " to " + m.across.labels[l.cols-1]
 	}
-	title = shortened(title, max(room, 8), m.glyphs.ellipsis)
+	title = display.CutMiddle(title, max(room, 8), m.glyphs.ellipsis)
 	l.head = strings.Repeat(" ", l.label+1) + title + "\n" + line + "\n"
 }
 

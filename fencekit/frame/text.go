@@ -6,8 +6,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
+
+	"fence/internal/display"
 )
 
 const (
@@ -83,7 +83,7 @@ func (f Frame) textTable(limit int) textTable {
 	for _, c := range t.columns {
 		w := 0
 		for i := -1; i < t.rows; i++ {
-			w = max(w, width(t.cell(c, i)))
+			w = max(w, display.Width(t.cell(c, i)))
 		}
 		t.widths = append(t.widths, w)
 	}
@@ -165,22 +165,10 @@ func fitting(widths []int, limit int) (front, back int) {
 
 // Printable returns s with the characters that would disturb a line written as Go escapes. Lines of a caption may stay.
 func Printable(s string, lines bool) string {
-	if !strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) || r == utf8.RuneError }) {
-		return s
+	if lines {
+		return display.Lines(s)
 	}
-	var b strings.Builder
-	for len(s) > 0 {
-		r, size := utf8.DecodeRuneInString(s)
-		switch {
-		case r == '\n' && lines, unicode.IsPrint(r) && (r != utf8.RuneError || size > 1):
-			b.WriteString(s[:size])
-		default:
-			q := strconv.Quote(s[:size])
-			b.WriteString(q[1 : len(q)-1])
-		}
-		s = s[size:]
-	}
-	return b.String()
+	return display.Line(s)
 }
 
 var _ fmt.Stringer = Frame{}

@@ -6,36 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unicode/utf8"
+
+	"fence/internal/display"
 )
-
-func TestWidthOfCharacters(t *testing.T) {
-	for s, want := range map[string]int{
-		"": 0, "abc": 3, "größe": 5, "時計": 4, "한글": 4, "ｈalf": 5, "ﾊﾝｶｸ": 4, "e\u0301": 1, "ก\u0e34": 1, "a\u20dd": 1,
-		"🙂": 2, "⏰": 2, "✓": 1, "→": 1, "μs": 2, "\u1112\u1161\u11ab": 2, "𠀀": 2, "𝛼": 1, "〈": 2, "…": 1,
-	} {
-		if got := width(s); got != want {
-			t.Errorf("%q: got %d, want %d", s, got, want)
-		}
-	}
-}
-
-// TestWideRangesAreInOrder: the search in them depends on it.
-func TestWideRangesAreInOrder(t *testing.T) {
-	last := rune(0)
-	for _, pair := range wide {
-		if pair[0] <= last || pair[1] < pair[0] {
-			t.Errorf("%U to %U comes after %U", pair[0], pair[1], last)
-		}
-		last = pair[1]
-	}
-	for r := rune(0); r <= utf8.MaxRune; r++ {
-		slow := slices.ContainsFunc(wide, func(pair [2]rune) bool { return pair[0] <= r && r <= pair[1] })
-		if got := runeWidth(r) == 2; got && !slow || slow && runeWidth(r) == 1 {
-			t.Fatalf("%U: wide %t, in the list %t", r, got, slow)
-		}
-	}
-}
 
 func TestTextAlignsWideCharacters(t *testing.T) {
 	f, err := New(Strings("語", []string{"時計", "cafe\u0301", "x"}), Ints("n", []int64{1, 20, 300}))
@@ -77,8 +50,8 @@ func TestStringFitsAScreen(t *testing.T) {
 		f := Frame{cols: cols}
 		lines := strings.Split(strings.TrimSuffix(f.String(), "\n"), "\n")
 		for _, line := range lines {
-			if width(line) > widest {
-				t.Fatalf("a row of %d columns is %d wide:\n%s", len(cols), width(line), f)
+			if display.Width(line) > widest {
+				t.Fatalf("a row of %d columns is %d wide:\n%s", len(cols), display.Width(line), f)
 			}
 		}
 		names := strings.Fields(lines[0])
@@ -98,8 +71,8 @@ func TestStringFitsAScreen(t *testing.T) {
 		if at > back {
 			next = len(cols) - 1 - back
 		}
-		used := width(lines[2]) // its last cell is padded to nothing, as the second row has the widest cells
-		if used+len(gutter)+min(narrowest, width(cols[next].Text(1))) <= widest {
+		used := display.Width(lines[2]) // its last cell is padded to nothing, as the second row has the widest cells
+		if used+len(gutter)+min(narrowest, display.Width(cols[next].Text(1))) <= widest {
 			t.Fatalf("column %d would have gone into\n%s", next, f)
 		}
 	}
@@ -112,7 +85,7 @@ func TestStringCutsCellsBeforeColumns(t *testing.T) {
 		t.Fatal(err)
 	}
 	lines := strings.Split(f.String(), "\n")
-	if len(lines) != 3 || width(lines[1]) != widest || !strings.HasSuffix(lines[1], "...   2") {
+	if len(lines) != 3 || display.Width(lines[1]) != widest || !strings.HasSuffix(lines[1], "...   2") {
 		t.Errorf("got %q, want one row of %d with the text cut", lines, widest)
 	}
 	var b strings.Builder

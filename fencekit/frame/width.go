@@ -1,56 +1,6 @@
 package frame
 
-import (
-	"cmp"
-	"slices"
-	"unicode"
-)
-
-// wide lists the characters that take two columns of a screen, as pairs of the first and the last of a range: those
-// whose East_Asian_Width is W or F in EastAsianWidth.txt of the Unicode Character Database, version 15. Code points
-// that are not assigned may lie in a range.
-var wide = [][2]rune{
-	{0x1100, 0x115F}, {0x231A, 0x231B}, {0x2329, 0x232A}, {0x23E9, 0x23EC}, {0x23F0, 0x23F0}, {0x23F3, 0x23F3},
-	{0x25FD, 0x25FE}, {0x2614, 0x2615}, {0x2648, 0x2653}, {0x267F, 0x267F}, {0x2693, 0x2693}, {0x26A1, 0x26A1},
-	{0x26AA, 0x26AB}, {0x26BD, 0x26BE}, {0x26C4, 0x26C5}, {0x26CE, 0x26CE}, {0x26D4, 0x26D4}, {0x26EA, 0x26EA},
-	{0x26F2, 0x26F3}, {0x26F5, 0x26F5}, {0x26FA, 0x26FA}, {0x26FD, 0x26FD}, {0x2705, 0x2705}, {0x270A, 0x270B},
-	{0x2728, 0x2728}, {0x274C, 0x274C}, {0x274E, 0x274E}, {0x2753, 0x2755}, {0x2757, 0x2757}, {0x2795, 0x2797},
-	{0x27B0, 0x27B0}, {0x27BF, 0x27BF}, {0x2B1B, 0x2B1C}, {0x2B50, 0x2B50}, {0x2B55, 0x2B55}, {0x2E80, 0x303E},
-	{0x3041, 0x3247}, {0x3250, 0x4DBF}, {0x4E00, 0xA4C6}, {0xA960, 0xA97C}, {0xAC00, 0xD7A3}, {0xF900, 0xFAFF},
-	{0xFE10, 0xFE19}, {0xFE30, 0xFE6B}, {0xFF01, 0xFF60}, {0xFFE0, 0xFFE6}, {0x16FE0, 0x1B2FB}, {0x1F004, 0x1F004},
-	{0x1F0CF, 0x1F0CF}, {0x1F18E, 0x1F18E}, {0x1F191, 0x1F19A}, {0x1F200, 0x1F320}, {0x1F32D, 0x1F335},
-	{0x1F337, 0x1F37C}, {0x1F37E, 0x1F393}, {0x1F3A0, 0x1F3CA}, {0x1F3CF, 0x1F3D3}, {0x1F3E0, 0x1F3F0},
-	{0x1F3F4, 0x1F3F4}, {0x1F3F8, 0x1F43E}, {0x1F440, 0x1F440}, {0x1F442, 0x1F4FC}, {0x1F4FF, 0x1F53D},
-	{0x1F54B, 0x1F54E}, {0x1F550, 0x1F567}, {0x1F57A, 0x1F57A}, {0x1F595, 0x1F596}, {0x1F5A4, 0x1F5A4},
-	{0x1F5FB, 0x1F64F}, {0x1F680, 0x1F6C5}, {0x1F6CC, 0x1F6CC}, {0x1F6D0, 0x1F6D2}, {0x1F6D5, 0x1F6DF},
-	{0x1F6EB, 0x1F6EC}, {0x1F6F4, 0x1F6FC}, {0x1F7E0, 0x1F7F0}, {0x1F90C, 0x1F93A}, {0x1F93C, 0x1F945},
-	{0x1F947, 0x1F9FF}, {0x1FA70, 0x1FAFF}, {0x20000, 0x3FFFD},
-}
-
-// runeWidth returns how many columns of a screen a character takes: none for a mark that combines with the character
-// before it and for the vowels and finals of a decomposed Hangul syllable, two for a wide one, one for any other.
-func runeWidth(r rune) int {
-	switch {
-	case r < 0x300:
-		return 1
-	case unicode.In(r, unicode.Mn, unicode.Me), r >= 0x1160 && r <= 0x11FF:
-		return 0
-	}
-	i, _ := slices.BinarySearchFunc(wide, r, func(pair [2]rune, r rune) int { return cmp.Compare(pair[1], r) })
-	if i < len(wide) && wide[i][0] <= r {
-		return 2
-	}
-	return 1
-}
-
-// width returns how many columns of a screen a line takes.
-func width(s string) int {
-	n := 0
-	for _, r := range s {
-		n += runeWidth(r)
-	}
-	return n
-}
+import "fence/internal/display"
 
 // clipped returns s as one line of characters that print, at most limit columns wide, with dots for what was cut off.
 // No limit is 0. Only as much of s is looked at as can be shown.
@@ -60,16 +10,10 @@ func clipped(s string, limit int) string {
 	}
 	head := firstRunes(s, limit+1)
 	line := Printable(head, false)
-	if len(head) == len(s) && width(line) <= limit {
+	if len(head) == len(s) && display.Width(line) <= limit {
 		return line
 	}
-	room := limit - len(textDots)
-	for i, r := range line {
-		if room -= runeWidth(r); room < 0 {
-			return line[:i] + textDots
-		}
-	}
-	return line + textDots
+	return display.Head(line, limit-len(textDots)) + textDots
 }
 
 // firstRunes returns the first n characters of s, or all of it. A byte that is not UTF-8 counts as a character.

@@ -1,12 +1,16 @@
 package frame
 
-import "strings"
+import (
+	"strings"
+
+	"fence/internal/display"
+)
 
 // wrapped breaks the lines of a text that are wider than limit columns of a screen, between words where it can.
 func wrapped(text string, limit int) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
-		if width(line) > limit {
+		if display.Width(line) > limit {
 			lines[i] = broken(line, limit)
 		}
 	}
@@ -17,13 +21,10 @@ func wrapped(text string, limit int) string {
 func broken(line string, limit int) string {
 	var words []string
 	for word := range strings.FieldsSeq(line) {
-		from, taken := 0, 0
-		for i, r := range word {
-			if taken += runeWidth(r); taken > limit {
-				words, from, taken = append(words, word[from:i]), i, runeWidth(r)
-			}
+		for word != "" {
+			head := display.Head(word, max(2, limit))
+			words, word = append(words, head), word[len(head):]
 		}
-		words = append(words, word[from:])
 	}
 	return strings.TrimSuffix(filled(words, " ", limit), "\n")
 }

@@ -86,7 +86,7 @@ func bundleOf(v any, scale int) (bundle, error) {
 	}
 	switch v := v.(type) {
 	case *trace.Log:
-		text := trace.ASCII(v, trace.Lanes{})
+		text := trace.ASCII(v, trace.Lanes{Unicode: true})
 		return bundle{data: map[string]any{plainText: text, htmlText: "<pre>" + html.EscapeString(text) + "</pre>"}}, nil
 	case Byter:
 		return byterBundle(v, scale)

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
@@ -304,7 +305,7 @@ func (t *table) oneOf(what string, keys []string) int {
 // text reads the text under a key.
 func (t *table) text(key string) string {
 	text, ok := t.scalar(key, "text")
-	odd := func(c rune) bool { return !strconv.IsPrint(c) }
+	odd := func(c rune) bool { return unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp) }
 	if ok && (utf8.RuneCountInString(text) > maxText || strings.ContainsFunc(text, odd)) {
 		t.bad(key, "%q; must be one line of at most %d characters that can be printed", clip(text), maxText)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -81,9 +82,9 @@ func (s *Solution) Frame() (frame.Frame, error) {
 func (s *Solution) Markdown() string {
 	var b strings.Builder
 	g := s.x.Graph()
-	fmt.Fprintf(&b, "# %s\n\n%s has started a Chandy-Lamport snapshot. Channels are FIFO. A node adds each number that it receives to its state, "+
+	fmt.Fprintf(&b, "%s\n\n%s has started a Chandy-Lamport snapshot. Channels are FIFO. A node adds each number that it receives to its state, "+
 		"and sends no further numbers. Nothing has been recorded yet. A channel lists first what arrives first; T is a token. %s\n\n",
-		frame.EscapeMarkdown(g.Title), s.x.name(s.x.initiator), s.x.speedsInWords())
+		display.Heading(1, g.Title), s.x.name(s.x.initiator), s.x.speedsInWords())
 	b.WriteString("```mermaid\nflowchart LR\n")
 	for i, n := range g.Nodes {
 		fmt.Fprintf(&b, "  n%d((\"%s<br>%s\"))\n", i, n.Name, n.Note)

@@ -8,6 +8,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
+
+	"fence/internal/display"
 )
 
 // Lanes says what part of a log ASCII draws and how.
@@ -24,16 +27,20 @@ type Lanes struct {
 	// lanes and their order stay those of the whole log, so that the drawings of one event after another differ only in
 	// what happened.
 	Happened int
+
+	// Unicode writes names in their own letters, for a terminal or a page that can show them.
+	Unicode bool
 }
 
 const (
-	defaultWidth = 100
-	leastWidth   = 40
-	ground       = '-' // what a lane without bars is drawn on
+	defaultWidth    = 100
+	leastWidth      = 40
+	longestInLegend = 200 // columns of a name
+	ground          = '-' // what a lane without bars is drawn on
 )
 
-// ASCII draws the log as lanes over time. All lines have the same width and only ASCII characters; a name with other
-// characters loses the accents of its letters, and shows question marks for the rest.
+// ASCII draws the log as lanes over time. All lines have the same width and only ASCII characters, unless Unicode is set:
+// Latin letters lose their accents, and a name with other letters becomes a number, [1], which the legend spells in Go escapes.
 //
 // In a lease log (its family says so, or it has a grant) the lock service has a bar for each grant, labelled with
 // its token, up to the instant the lease dies; a client has a bar from begin to end, which changes its character
@@ -45,7 +52,8 @@ const (
 // last is shown, followed by a plus sign and how many are hidden, as far as there is room. While an actor stands still its
 // lane is ~, and from a crash to the restart it is blank.
 //
-// A name that is longer than a quarter of the width loses its middle, of which ~ is left.
+// A name that is longer than a quarter of the width loses its middle, of which ~ is left. Names that would look alike
+// are numbered too.
 //
 // A legend names the characters that were used. A window in which nothing is to be seen says so.
 func ASCII(l *Log, opt Lanes) string {
@@ -107,10 +115,10 @@ func (c *canvas) nothing(l *Log) {
 	}
 	first, last := l.Events[0].At, l.Events[len(l.Events)-1].At
 	r := c.newRow(' ')
-	copy(r, fit(fmt.Sprintf("nothing between %s and %s ms;", appendMillis(nil, c.from), appendMillis(nil, c.to)), c.cells))
+	copy(r, fmt.Sprintf("nothing between %s and %s ms;", appendMillis(nil, c.from), appendMillis(nil, c.to)))
 	c.line("", '|', r)
 	r = c.newRow(' ')
-	copy(r, fit(fmt.Sprintf("the log goes from %s to %s ms", appendMillis(nil, first), appendMillis(nil, last)), c.cells))
+	copy(r, fmt.Sprintf("the log goes from %s to %s ms", appendMillis(nil, first), appendMillis(nil, last)))
 	c.line("", '|', r)
 }
 
@@ -120,14 +128,16 @@ type canvas struct {
 	gutter   int           // columns for names
 	cells    int           // columns for time
 	out      strings.Builder
-	legend   []string // what the legend says, in order
-	crowded  bool     // some mark has others in its cell
-	hides    bool     // and there is no room to say so
+	legend   []string    // what the legend says, in order
+	crowded  bool        // some mark has others in its cell
+	hides    bool        // and there is no room to say so
+	unicode  bool        // see Lanes
+	key      display.Key // of the names and tokens that are shown as numbers
 }
 
 // newCanvas returns a canvas with its axis drawn and room for the labels.
 func newCanvas(l *Log, opt Lanes, labels []string) *canvas {
-	c := &canvas{from: opt.From, to: opt.To}
+	c := &canvas{from: opt.From, to: opt.To, unicode: opt.Unicode}
 	if c.to <= c.from {
 		c.to = c.from
 		if n := len(l.Events); n > 0 {
@@ -144,10 +154,13 @@ func newCanvas(l *Log, opt Lanes, labels []string) *canvas {
 	}
 	c.gutter = len("legend ")
 	for _, label := range labels {
-		c.gutter = max(c.gutter, len(label)+1)
+		c.gutter = max(c.gutter, display.Width(c.letters(label))+1)
 	}
 	c.gutter = min(c.gutter, width/4)
 	c.cells = width - c.gutter - 2
+	for _, label := range labels {
+		c.key.Ambiguous(label, c.shorten(label, c.gutter))
+	}
 	c.axis(l, opt)
 	return c
 }
@@ -206,28 +219,30 @@ func (r row) place(at int, text string, free byte) bool {
 
 // line adds a finished row with its label.
 func (c *canvas) line(label string, border byte, r row) {
-	fmt.Fprintf(&c.out, "%-*s%c%s%c\n", c.gutter, shorten(label, c.gutter), border, r, border)
-}
-
-// fit cuts a text to width and replaces what is not printable ASCII.
-func fit(text string, width int) string {
-	ascii := plainLetters(text)
-	return ascii[:min(len(ascii), width)]
-}
-
-// shorten takes what does not fit out of the middle of a label, since long names often begin alike, and leaves a ~ there.
-func shorten(label string, width int) string {
-	ascii := plainLetters(label)
-	if len(ascii) <= width || width < 4 {
-		return ascii[:min(len(ascii), width)]
+	name := c.shorten(label, c.gutter)
+	if c.key.Ambiguous(label, name) {
+		number := c.key.Label(label)
+		name = c.shorten(label, c.gutter-len(number)) + number
 	}
-	tail := (width - 1) / 2
-	return ascii[:width-1-tail] + "~" + ascii[len(ascii)-tail:]
+	fmt.Fprintf(&c.out, "%s%s%c%s%c\n", name, display.Padding(name, c.gutter), border, r, border)
 }
 
-// plainLetters writes a text in ASCII: Latin letters without their accents, and ? for what has none.
-func plainLetters(text string) string {
-	return strings.Map(func(r rune) rune {
+// letters returns a name in the characters that the drawing may have.
+func (c *canvas) letters(name string) string {
+	if c.unicode {
+		return display.Line(name)
+	}
+	return c.ascii(name)
+}
+
+// shorten takes what does not fit out of the middle of a name, since long names often begin alike, and leaves a ~ there.
+func (c *canvas) shorten(name string, width int) string {
+	return display.CutMiddle(c.letters(name), width, "~")
+}
+
+// ascii returns a text without the accents of its Latin letters, or its number if that does not make it ASCII.
+func (c *canvas) ascii(text string) string {
+	plain := strings.Map(func(r rune) rune {
 		if ' ' <= r && r <= '~' {
 			return r
 		}
@@ -236,8 +251,12 @@ func plainLetters(text string) string {
 				return rune(group[0])
 			}
 		}
-		return '?'
+		return utf8.RuneError
 	}, text)
+	if strings.ContainsRune(plain, utf8.RuneError) {
+		return c.key.Label(text)
+	}
+	return plain
 }
 
 // accented lists letters that are written as the first of their group.
@@ -249,7 +268,7 @@ var accented = []string{
 
 // explain adds an item to the legend, once.
 func (c *canvas) explain(item string) {
-	if !slices.Contains(c.legend, item) {
+	if item = display.Head(item, c.cells); !slices.Contains(c.legend, item) {
 		c.legend = append(c.legend, item)
 	}
 }
@@ -263,21 +282,34 @@ func (c *canvas) String() string {
 	if c.crowded {
 		c.explain("+2 two more in the cell, + some")
 	}
-	label := "legend"
-	r, at := c.newRow(' '), 0
-	for _, item := range c.legend {
-		item = fit(item, c.cells)
-		if at > 0 && at+len(item) > c.cells {
-			c.line(label, '|', r)
-			label, r, at = "", c.newRow(' '), 0
+	for _, text := range c.key.Texts {
+		spelled := display.CutMiddle(text, longestInLegend, "~")
+		if !c.unicode {
+			spelled = strconv.QuoteToASCII(spelled)
 		}
-		copy(r[at:], item)
-		at += len(item) + 3
+		c.legend = append(c.legend, c.key.Label(text)+" "+display.Line(spelled))
 	}
-	if at > 0 {
-		c.line(label, '|', r)
+	label := "legend"
+	for _, line := range c.legendLines() {
+		c.line(label, '|', row(line+display.Padding(line, c.cells)))
+		label = ""
 	}
 	return c.out.String()
+}
+
+// legendLines fills lines with the items of the legend. One that is longer than a line goes on in the next.
+func (c *canvas) legendLines() (lines []string) {
+	for _, item := range c.legend {
+		if last := len(lines) - 1; last >= 0 && display.Width(lines[last]+"   "+item) <= c.cells {
+			lines[last] += "   " + item
+			continue
+		}
+		for item != "" {
+			head := display.Head(item, c.cells)
+			lines, item = append(lines, head), item[len(head):]
+		}
+	}
+	return lines
 }
 
 // axis draws the times and their ticks.
@@ -445,7 +477,7 @@ func (c *canvas) explainKinds(events []Event, drawn func(Event) bool) {
 	var others []string
 	for _, k := range used {
 		if !k.Known() {
-			others = append(others, string(k))
+			others = append(others, c.letters(string(k)))
 		}
 	}
 	for _, e := range list {

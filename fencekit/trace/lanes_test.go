@@ -2,11 +2,14 @@ package trace
 
 import (
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/display"
 )
 
 var update = flag.Bool("update", false, "write the pictures in testdata anew; look at the difference before keeping it")
@@ -321,7 +324,7 @@ func TestForeignNamesStayAscii(t *testing.T) {
 		t.Errorf("got\n%s", picture)
 	}
 	picture = ASCII(mustRead(t, "0|Łódź|send|msg=1\n5|長n長1|send|msg=2\n"), Lanes{Width: 50})
-	if !strings.Contains(picture, "\nLodz ") || !strings.Contains(picture, "\n?n?1 ") {
+	if !strings.Contains(picture, "\nLodz ") || !strings.Contains(picture, "\n[1] ") || !strings.Contains(picture, `[1] "\u9577n\u95771"`) {
 		t.Errorf("got\n%s", picture)
 	}
 }
@@ -441,5 +444,24 @@ func TestPicturesOfWhatHasHappened(t *testing.T) {
 	}
 	if want, err := os.ReadFile(name); err != nil || golden != string(want) {
 		t.Errorf("got\n%s\nwant\n%s%v", golden, want, err)
+	}
+}
+
+func TestNoTwoLanesLookAlike(t *testing.T) {
+	long, text := strings.Repeat("x", 12), ""
+	names := []string{"注文係", "倉庫係", "Zoë", "Zoe", "[1]", "a\x1b", "👨\u200d🔬", long + "a" + long, long + "b" + long}
+	for _, name := range names {
+		text += fmt.Sprintf("0|%q|local\n", name)
+	}
+	for _, ownLetters := range []bool{false, true} {
+		picture := ASCII(mustRead(t, text), Lanes{Width: 50, Unicode: ownLetters})
+		for line := range strings.SplitSeq(strings.TrimSuffix(picture, "\n"), "\n") {
+			if display.Width(line) != 50 || strings.Count(picture, line) > 1 {
+				t.Fatalf("%q is not 50 wide, or comes twice in\n%s", line, picture)
+			}
+		}
+		if strings.Contains(picture, "\n注文係 ") != ownLetters || !strings.Contains(picture, long+"b"+long) {
+			t.Errorf("got\n%s", picture)
+		}
 	}
 }

@@ -93,7 +93,7 @@ func (p *leasePicture) lease(r row, x *Lease, first, last int) {
 		r[first-1] = before // the end of the lease before stays in sight
 	}
 	r[first] = '['
-	if token := fit(x.Token, p.cells); first+len(token) < last {
+	if token := p.ascii(x.Token); first+len(token) < last {
 		r.place(first+1, token, '=')
 	}
 }
@@ -127,7 +127,7 @@ func (p *leasePicture) belief(r row, b *Belief, first, last int) {
 	bar := r[first : last+1]
 	if b.From >= p.from {
 		bar.letter(0, '(')
-		if token := fit(b.Token, p.cells); len(token)+2 < len(bar) {
+		if token := p.ascii(b.Token); len(token)+2 < len(bar) {
 			for i := range len(token) {
 				bar.letter(1+i, token[i])
 			}
@@ -204,7 +204,7 @@ func (p *leasePicture) resourceLane(actor string) {
 			hidden[at]++
 		}
 		if rank >= ranks[at] {
-			r[at], ranks[at], shown[at] = mark, rank, fit(e.First("token"), p.cells)
+			r[at], ranks[at], shown[at] = mark, rank, p.ascii(e.First("token"))
 		}
 	}
 	p.showHidden(r, hidden, ' ')
