@@ -80,7 +80,6 @@ func newGraphBody(g *graph.Graph) (*graphBody, error) {
 		if min(e.From, e.To) < 0 || max(e.From, e.To) >= len(g.Nodes) || e.From == e.To {
 			return nil, fmt.Errorf("an edge leads from %d to %d: must connect two of the %d nodes", e.From, e.To, len(g.Nodes))
 		}
-		e.Label = clipped(e.Label, longestLabel)
 		b.edges = append(b.edges, e)
 	}
 	if g.Layered {

@@ -28,6 +28,7 @@ func (b *graphBody) draw(p *press, c draw.Canvas) {
 		if e.Label == "" || lines[i] == nil {
 			continue
 		}
+		e.Label = p.shortName(e.Label, longestLabel)
 		style := p.style(p.NoteSize, edgeInk(p, e))
 		half := vg.Point{X: style.Width(e.Label)/2 + p.Line, Y: 0.6 * p.NoteSize}
 		box := clearest(i, lines, half, taken)

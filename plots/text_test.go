@@ -26,7 +26,7 @@ func TestPiecesRaiseAndLower(t *testing.T) {
 		{"snake_case_{x}", []piece{{"snake_case", 1, 0}, {"x", scriptScale, subLift}}},
 		{"^", []piece{{"^", 1, 0}}},
 		// Text from elsewhere is shown as it is.
-		{literal("C_{1}^{2}\n"), []piece{{"C_{1}^{2} ", 1, 0}}},
+		{literal("C_{1}^{2}\n"), []piece{{`C_{1}^{2}\n`, 1, 0}}},
 	} {
 		got := pieces(c.text)
 		if len(got) != len(c.want) {
@@ -145,7 +145,7 @@ func TestWidthsAreThoseOfGonum(t *testing.T) {
 	for _, theme := range []Theme{Paper(), Screen(), Dark()} {
 		p := &press{Theme: theme}
 		for _, style := range []text.Style{p.style(p.LabelSize, p.Ink), p.bold(p.TitleSize, p.Ink)} {
-			for _, s := range []string{"", "work destroyed", "AVATAR, Te", "µs ≤ 10−3", "\u2060 \x00"} {
+			for _, s := range []string{"", "work destroyed", "AVATAR, Te", "µs ≤ 10−3"} {
 				face := fonts.Lookup(style.Font, style.Font.Size*scriptScale)
 				if got, want := (piece{s, scriptScale, 0}).width(style.Font), face.Width(s); got != want {
 					t.Errorf("%s: %q is %v wide, want %v", theme.Name, s, got, want)

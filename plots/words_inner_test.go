@@ -84,7 +84,7 @@ func TestEveryLandmarkIsNamed(t *testing.T) {
 			all = append(all, box.Text)
 		}
 		text := strings.Join(all, " ")
-		if !strings.Contains(text, "verboseverbose") || !strings.Contains(text, "… 501 ms") {
+		if !strings.Contains(text, "verboseverbos…") || !strings.Contains(text, "verbose 501 ms") {
 			t.Errorf("%d landmarks: got %q, want the long name and its margin in it", n, all)
 		}
 		for _, m := range marks[1:n] {

@@ -4,9 +4,9 @@ import (
 	"bufio"
 	"io"
 	"strconv"
-	"strings"
 
 	"fence/fencekit/trace"
+	"fence/internal/table"
 )
 
 // firstColumns are the columns that every table has. The fields among them are those that protocols share.
@@ -26,12 +26,12 @@ const ownColumns = 5
 //
 // Quoting is that of RFC 4180, lines end in a bare newline, the text is UTF-8. A field that an event does not have is
 // an empty cell, and one whose value is empty is "", a difference that pandas does not make. A field that is called as
-// one of the event's own columns has "field." before its name. Values are written as they are: a cell that begins with
-// = is a formula to a spreadsheet, so open logs of strangers there as text. The only error, beside those of the writer,
+// one of the event's own columns has "field." before its name. A text that a spreadsheet would run as a formula, since
+// it begins with =, +, - or @, has an apostrophe before it. The only error, beside those of the writer,
 // is an empty log.
 func CSV(w io.Writer, l *trace.Log) error {
 	return write(w, "csv", l, func(out *bufio.Writer) error {
-		t := newTable(l)
+		t := columnsOf(l)
 		t.line(out, func(i int) (string, bool) { return t.names[i], true })
 		for i := range l.Events {
 			t.row(out, &l.Events[i])
@@ -40,14 +40,14 @@ func CSV(w io.Writer, l *trace.Log) error {
 	})
 }
 
-// table is which column a field goes to.
-type table struct {
+// columns is which column a field goes to.
+type columns struct {
 	names []string
 	place map[string]int // by key
 }
 
-func newTable(l *trace.Log) *table {
-	t := &table{nil, map[string]int{}}
+func columnsOf(l *trace.Log) *columns {
+	t := &columns{nil, map[string]int{}}
 	taken := map[string]bool{}
 	for i, name := range firstColumns {
 		t.names = append(t.names, name)
@@ -74,7 +74,7 @@ func newTable(l *trace.Log) *table {
 }
 
 // row writes the cells of an event.
-func (t *table) row(out *bufio.Writer, e *trace.Event) {
+func (t *columns) row(out *bufio.Writer, e *trace.Event) {
 	own := [ownColumns]string{strconv.Itoa(e.Seq), millis(e), trace.D("", e.Clock).Value, e.Actor, string(e.Kind)}
 	values, given := make([]string, len(t.names)), make([]bool, len(t.names))
 	for _, f := range e.Fields {
@@ -89,22 +89,14 @@ func (t *table) row(out *bufio.Writer, e *trace.Event) {
 }
 
 // line writes one line of cells.
-func (t *table) line(out *bufio.Writer, cell func(i int) (value string, given bool)) {
+func (t *columns) line(out *bufio.Writer, cell func(i int) (value string, given bool)) {
 	for i := range t.names {
 		if i > 0 {
 			out.WriteByte(',')
 		}
 		if value, given := cell(i); given {
-			out.WriteString(csvCell(value))
+			out.WriteString(table.Field(value, ','))
 		}
 	}
 	out.WriteByte('\n')
-}
-
-// csvCell quotes a value that has to be, and one that a reader would trim or take for nothing.
-func csvCell(s string) string {
-	if s != "" && !strings.ContainsAny(s, ",\"\r\n") && strings.TrimSpace(s) == s && !strings.HasPrefix(s, "\ufeff") {
-		return s
-	}
-	return `"` + strings.ReplaceAll(s, `"`, `""`) + `"`
 }
