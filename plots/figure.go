@@ -15,6 +15,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/recorder"
 
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -65,6 +66,8 @@ const (
 	narrowest = 22
 	// mostPixels is the most that a PNG may have: 400 million bytes.
 	mostPixels = 100_000_000
+	// longestWord is how much of a name or an address a title or caption shows.
+	longestWord = 300
 )
 
 // resolution is the default of PNG, in pixels an inch: what journals ask for.
@@ -248,6 +251,7 @@ func (p *press) wrap(size vg.Length, txt string, width vg.Length) []string {
 	style := p.bold(size, p.Ink) // the wider of the two
 	line := ""
 	for _, word := range strings.Fields(p.key.settable(txt)) {
+		word = display.CutMiddle(word, longestWord, "…")
 		longer := strings.TrimSpace(line + " " + word)
 		if line != "" && style.Width(longer) > width {
 			lines, longer = append(lines, line), word

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/unicode/norm"
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 
@@ -54,6 +55,7 @@ func codePoints(s string) string {
 
 // settable returns a text with labels for the characters that cannot be set.
 func (k *key) settable(s string) string {
+	s = norm.NFC.String(s) // the typesetter cannot centre an accent over its letter
 	if k == nil {
 		return k.replaceLacking(s, codePoints)
 	}
@@ -76,7 +78,7 @@ func (k *key) spelled(s string, drawn bool) string {
 // list says what the labels in the figure stand for.
 func (k *key) list() string {
 	return strings.Join(lists.Map(slices.Sorted(maps.Keys(k.drawn)), func(n int) string {
-		return fmt.Sprintf("‹%d› = %s", n, display.CutMiddle(k.Texts[n-1], 200, "…"))
+		return fmt.Sprintf("‹%d› = %s", n, display.CutMiddle(k.Texts[n-1], longestWord, "…"))
 	}), "; ")
 }
 
@@ -84,7 +86,7 @@ func (k *key) list() string {
 func (k *key) revise() bool {
 	before, list := k.legend, k.list()
 	if k.legend = k.replaceLacking(list, codePoints); k.legend != list {
-		k.legend = "Letters that the typeface lacks are given in Unicode: " + k.legend
+		k.legend += ". The typeface lacks the letters that are given as Unicode code points."
 	}
 	return k.legend != before
 }

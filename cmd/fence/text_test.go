@@ -27,7 +27,7 @@ func writeOddFiles(t *testing.T, name string) {
 		"exercise.yaml": "title: LINE\nnodes: [A, B]\ninitiator: A\nsaved: {A: 2}\nrunning: {B: 8}\nchannels: {A->B: [T], B->A: [1]}\n",
 		"pauses.csv":    "# recorded: 60s\npause_ms\n12\n",
 	} {
-		line := strings.NewReplacer("\x1b", "", "\n", "").Replace(name) + " 👨\u200d🔬"
+		line := strings.NewReplacer("\x1b", "", "\n", "", "\u202e", "").Replace(name) + " 👨\u200d🔬"
 		write(t, name+file, strings.NewReplacer("NAME", fmt.Sprintf("%q", name), "LINE", fmt.Sprintf("%q", line)).Replace(text))
 	}
 }

@@ -44,28 +44,19 @@ func backticks(s, least string) string {
 // the source.
 func markdownLine(s string) string {
 	s = Line(markup.Replace(s))
-	if !strings.Contains(s, "_") {
-		return s
-	}
 	var b strings.Builder
-	for i, r := range s {
-		if r == '_' && !(wordEnds(s[:i]) && wordBegins(s[i+1:])) {
-			b.WriteByte('\\')
+	for at := strings.IndexByte(s, '_'); at >= 0; at = strings.IndexByte(s, '_') {
+		rest := strings.TrimLeft(s[at:], "_")
+		before, _ := utf8.DecodeLastRuneInString(s[:at])
+		after, _ := utf8.DecodeRuneInString(rest)
+		underscore := `\_`
+		if unicode.In(before, unicode.Letter, unicode.Digit) && unicode.In(after, unicode.Letter, unicode.Digit) {
+			underscore = "_"
 		}
-		b.WriteRune(r)
+		b.WriteString(s[:at] + strings.Repeat(underscore, len(s)-at-len(rest)))
+		s = rest
 	}
-	return b.String()
-}
-
-// wordEnds and wordBegins take a run of underscores as part of the word it stands in.
-func wordEnds(s string) bool {
-	r, _ := utf8.DecodeLastRuneInString(strings.TrimRight(s, "_"))
-	return unicode.IsLetter(r) || unicode.IsDigit(r)
-}
-
-func wordBegins(s string) bool {
-	r, _ := utf8.DecodeRuneInString(strings.TrimLeft(s, "_"))
-	return unicode.IsLetter(r) || unicode.IsDigit(r)
+	return b.String() + s
 }
 
 // Paragraphs escapes a text, whose lines stay lines, so that none of them begins a heading, a list, a quotation, a
