@@ -9,12 +9,12 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -139,24 +139,24 @@ func (p storyPage) rows(head []string, rows iter.Seq[[]string]) {
 	if p.markdown {
 		fmt.Fprintf(p.w, "| %s |\n%s|\n", strings.Join(head, " | "), strings.Repeat("| :--- ", len(head)))
 		for row := range rows {
-			p.w.WriteString("| " + strings.Join(lists.Map(row, frame.EscapeMarkdown), " | ") + " |\n")
+			p.w.WriteString("| " + strings.Join(lists.Map(row, display.Markdown), " | ") + " |\n")
 		}
 		return
 	}
 	const widest = 40 // a longer cell moves only its own row
 	last := len(head) - 1
-	widths := lists.Map(head[:last], utf8.RuneCountInString)
+	widths := lists.Map(head[:last], display.Width)
 	for row := range rows {
 		for i, cell := range row[:last] {
-			widths[i] = max(widths[i], min(widest, utf8.RuneCountInString(cell)))
+			widths[i] = max(widths[i], min(widest, display.Width(cell)))
 		}
 	}
 	var prefix []byte
 	write := func(row []string) bool {
 		prefix = append(prefix[:0], "  "...)
 		for i, cell := range row[:last] {
-			cell = frame.Printable(cmp.Or(cell, "-"), false)
-			prefix = append(append(prefix, cell...), strings.Repeat(" ", 2+max(0, widths[i]-utf8.RuneCountInString(cell)))...)
+			cell = display.Line(cmp.Or(cell, "-"))
+			prefix = append(append(prefix, cell...), display.Padding(cell, widths[i])+"  "...)
 		}
 		p.line(string(prefix), row[last])
 		return true
@@ -194,11 +194,11 @@ func (p storyPage) list(items []string) {
 // line writes a text that may hold anything behind a prefix that is safe.
 func (p storyPage) line(prefix, text string) {
 	if p.markdown {
-		p.w.WriteString(prefix + frame.EscapeMarkdown(text) + "\n")
+		p.w.WriteString(prefix + paragraph(text) + "\n")
 		return
 	}
 	const narrowest = 20
 	var b strings.Builder
-	shell.Hang(&b, max(p.width, utf8.RuneCountInString(prefix)+narrowest), prefix, text)
+	shell.Hang(&b, max(p.width, display.Width(prefix)+narrowest), prefix, text)
 	p.w.WriteString(b.String())
 }

@@ -10,19 +10,16 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 )
 
 // auditText writes the story, then the findings, the verdicts and the counters that are not 0, and last what was not judged.
 func (o *output) auditText(w *bufio.Writer, title string, l *trace.Log, s *audit.Story) error {
 	p, r := storyPage{w: w, log: l, width: o.width(), markdown: o.format == "md", full: o.full()}, &s.Report
-	command := frame.Printable(o.a.command(), false)
 	if p.markdown {
-		if command = "`" + command + "`"; strings.Count(command, "`") > 2 {
-			command = frame.EscapeMarkdown(o.a.command()) // a backtick would end the code span
-		}
-		fmt.Fprintf(w, "## %s\n\n%s\n\n", frame.EscapeMarkdown(title), command)
+		fmt.Fprintf(w, "%s\n\n%s\n\n", display.Heading(2, title), display.Code(o.a.command()))
 	} else {
-		w.WriteString(wrapped(frame.Printable(title, false), p.width) + command + "\n\n")
+		w.WriteString(wrapped(title, p.width) + display.Line(o.a.command()) + "\n\n")
 	}
 	p.story(s)
 	switch {

@@ -167,7 +167,7 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 		}
 	}
 	said, them := fmt.Sprintf("At %s, %s was %s.", h.when(worst.seq), h.named(worst), h.verdictOn(worst)), h.named(worst)
-	if at, ok := h.opened[tokenKey{client: worst.client.name, token: worst.token}]; ok && at < worst.seq &&
+	if at, ok := h.opened[tokenKey{partyKey{client: worst.client}, worst.token}]; ok && at < worst.seq &&
 		(worst.grant == nil || worst.token != worst.grant.TokenNumber) {
 		said += fmt.Sprintf(" No grant gave it that token: it raised the fence itself at %s, by opening the resource.", h.when(at))
 		c.Prevention, more = append(c.Prevention, Remedy("opened")), append(more, at)

@@ -136,7 +136,7 @@ func (h *history) take(e trace.Event) error {
 		h.touched(e)
 	case trace.KindFenceRaised:
 		if token, ok, _ := number(e, "token"); ok {
-			h.opened[tokenKey{client: e.First("by"), token: token}] = e.Seq
+			h.opened[tokenKey{partyKey{client: h.clients.get(e.First("by"), newClient)}, token}] = e.Seq
 		}
 	case trace.KindDiscard:
 		if v := h.written[e.First("id")]; v != nil && v.discarded {
@@ -240,8 +240,9 @@ func (h *history) holdBy(e trace.Event, who string) *hold {
 func (h *history) holdFor(e trace.Event, w *author) *hold {
 	newest := w.client.hold
 	if has(e, "lock") && newest != nil && newest.party.lock.key != e.First("lock") {
-		if newest = nil; w.client.parties[e.First("lock")] != nil {
-			newest = w.client.parties[e.First("lock")].hold
+		newest = nil
+		if p := h.parties[partyKey{w.client, h.locks.byName[e.First("lock")]}]; p != nil {
+			newest = p.hold
 		}
 	}
 	if w.grant == nil {

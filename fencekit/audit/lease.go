@@ -28,7 +28,7 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 	}
 	a := &auditor{
 		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), leased: map[string]bool{}, until: map[int][]*belief{},
-		cutOff: map[*trace.Grant]bool{}, tokens: map[tokenKey]*trace.Grant{},
+		cutOff: map[*trace.Grant]bool{}, tokens: map[tokenKey]*trace.Grant{}, parties: map[partyKey]*party{},
 		reads: map[readKey]int{}, checks: map[string]check{}, sent: map[string]bool{}, written: map[string]*value{},
 	}
 	for _, e := range l.Events {
@@ -68,6 +68,7 @@ type auditor struct {
 
 	locks   index[lock]
 	clients index[client]
+	parties map[partyKey]*party
 	objects index[object]
 	cutOff  map[*trace.Grant]bool // the horizon came before the end of its hold
 	tokens  map[tokenKey]*trace.Grant

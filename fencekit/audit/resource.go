@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -110,25 +111,26 @@ func (a *auditor) author(e trace.Event) (w author, err error) {
 	lock, named := e.Get("lock")
 	w.grant = a.grantOf(&w, lock, named)
 	if w.leased = a.leased[lock]; !named { // a client that only holds what is never granted owes no lease
-		w.leased = len(a.leased) > 0 && (w.client.leased || len(w.client.parties) == 0)
+		w.leased = len(a.leased) > 0 && (w.client.leased || !w.client.hasLock)
 	}
 	return w, nil
 }
 
 // grantOf finds the grant of an author that names no hold: the client's newest with that token, or else its newest.
 func (a *auditor) grantOf(w *author, lock string, named bool) *trace.Grant {
-	key := tokenKey{w.client.name, "", w.token}
-	if named {
-		key.lock = "lock " + lock
-	}
-	if g := a.tokens[key]; w.hasToken && g != nil {
-		return g
+	var g *trace.Grant
+	if w.hasToken {
+		g = a.tokens[tokenKey{partyKey{w.client, nil}, w.token}]
 	}
 	if !named {
-		return w.client.newest
+		return cmp.Or(g, w.client.newest)
 	}
-	if p := w.client.parties[lock]; p != nil {
-		return p.newest
+	key := partyKey{w.client, a.locks.byName[lock]}
+	if g != nil && g.Lock != lock {
+		g = a.tokens[tokenKey{key, w.token}]
+	}
+	if p := a.parties[key]; p != nil {
+		return cmp.Or(g, p.newest)
 	}
 	return nil
 }

@@ -18,18 +18,17 @@ type lock struct {
 	highest int64        // the highest token granted
 	topped  int          // the event that granted it, or none
 
-	parties index[party]
-	acting  []*party // those that act as holders
-	since   int      // the event since which two or more do
+	acting []*party // those that act as holders
+	since  int      // the event since which two or more do
 }
 
 // client is one client, at all locks.
 type client struct {
 	name    string
-	newest  *trace.Grant      // of any lock
-	parties map[string]*party // by lock
-	leased  bool              // one of them is at a lock that is granted in the log
-	holder                    // only if a history is kept
+	newest  *trace.Grant // of any lock
+	hasLock bool         // it is a party at some lock
+	leased  bool         // one of those locks is granted in the log
+	holder               // only if a history is kept
 }
 
 // party is one client at one lock.
@@ -46,10 +45,16 @@ type party struct {
 
 const forever = time.Duration(math.MaxInt64)
 
-// tokenKey finds the newest grant of a token to a client; lock is "" where any lock will do.
+// tokenKey finds the newest grant of a token to a client; lock is nil where any lock will do. A grant is filed under its lock only
+// when one of another lock takes its place, which is rare and saves half of the entries.
 type tokenKey struct {
-	client, lock string
-	token        int64
+	partyKey
+	token int64
+}
+
+type partyKey struct {
+	client *client
+	lock   *lock
 }
 
 func newLock(key string) *lock {
@@ -59,17 +64,17 @@ func newLock(key string) *lock {
 // String returns the name of the lock, if it has one.
 func (k *lock) String() string { return cmp.Or(k.name, "the lock") }
 
-func newClient(name string) *client { return &client{name: name, parties: map[string]*party{}} }
+func newClient(name string) *client { return &client{name: name} }
 
 // party returns a client at a lock.
 func (a *auditor) party(who, at string) *party {
 	k, c := a.locks.get(at, newLock), a.clients.get(who, newClient)
-	return k.parties.get(who, func(string) *party {
-		p := &party{lock: k, client: c}
-		c.parties[at] = p
-		c.leased = c.leased || a.leased[at]
-		return p
-	})
+	p := a.parties[partyKey{c, k}]
+	if p == nil {
+		p = &party{lock: k, client: c}
+		a.parties[partyKey{c, k}], c.hasLock, c.leased = p, true, c.leased || a.leased[at]
+	}
+	return p
 }
 
 // grant takes a grant: it ends what was granted before.
@@ -100,8 +105,11 @@ func (a *auditor) grant(e trace.Event) error {
 	g := a.ledger.Current(k.key)
 	k.current, p.newest, p.client.newest = g, g, g
 	if g.HasToken {
-		a.tokens[tokenKey{to, "", g.TokenNumber}] = g
-		a.tokens[tokenKey{to, "lock " + k.name, g.TokenNumber}] = g
+		key := tokenKey{partyKey{p.client, nil}, g.TokenNumber}
+		if other := a.tokens[key]; other != nil && other.Lock != g.Lock {
+			a.tokens[tokenKey{partyKey{p.client, a.locks.byName[other.Lock]}, g.TokenNumber}] = other
+		}
+		a.tokens[key] = g
 		a.regress(e, k)
 	}
 	return nil
@@ -204,9 +212,8 @@ func (a *auditor) failover(e trace.Event) error {
 	if _, ok, err := number(e, "counter"); !ok {
 		return err
 	}
-	a.ledger.Take(e)
-	for _, k := range a.locks.all {
-		a.settle(k, e.Seq)
+	for _, g := range a.ledger.Failover(e) {
+		a.settle(a.locks.byName[g.Lock], e.Seq)
 	}
 	return nil
 }

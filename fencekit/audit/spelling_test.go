@@ -59,7 +59,7 @@ func TestMayBe(t *testing.T) {
 		if familyNamed(l.Header.Family) == nil {
 			continue
 		}
-		before, _ := judge(l)
+		before, _ := judge(l, nil)
 		if after, err := Of(l); err != nil || fmt.Sprint(after) != fmt.Sprint(before) {
 			t.Errorf("%s: words of its own are taken for misspelt ones: got %v (%v), want %v", file, after, err, before)
 		}

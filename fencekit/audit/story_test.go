@@ -247,11 +247,11 @@ func ExampleTell() {
 	fmt.Println(frame.Must(frame.Col[int64](story.GuardTable(), "refused_good")))
 	fmt.Println(frame.Must(frame.Col[time.Duration](story.WriteTable(), "believed_left")))
 	fmt.Println(frame.Must(frame.Col[string](story.HoldTable(), "how")))
-	fmt.Println(story.StepTable().Names())
+	fmt.Println(frame.Must(frame.Col[string](story.StepTable(), "sentence")))
 	// Output:
 	// 0 cases; 180ms more for write 18
 	// [0 1 0 0 0]
 	// [100ms 920ms]
 	// [expired was still live]
-	// [case at event line sentence counts_as]
+	// []
 }

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"container/heap"
 	"sort"
 	"strings"
 	"time"
@@ -15,6 +16,8 @@ type Ledger struct {
 	holds   map[string]*Grant   // the newest grant of a hold
 	live    map[string][]*Lease // the leases of a holder, without those that are known to be over
 	covers  map[party][]*cover  // in order, with time between any two
+	highest byToken             // the leases that no failover has looked at
+	ranked  int                 // how many of all leases have been put there
 }
 
 // Grant is a grant and what has become of it. The ledger keeps it up to date.
@@ -55,7 +58,7 @@ func (d *Ledger) Take(e Event) {
 	case KindExpire, KindRelease, KindRevoke:
 		d.end(e)
 	case KindFailover:
-		d.failover(e)
+		d.Failover(e)
 	}
 }
 
@@ -179,21 +182,43 @@ func (d *Ledger) end(e Event) {
 	g.close(e, e.Kind == KindRevoke || e.Kind == KindRelease && e.differs("by", g.Holder))
 }
 
-// failover closes the grants with a token above the counter that is left, of one lock or of all.
-func (d *Ledger) failover(e Event) {
+// Failover is [Ledger.Take] for a failover: it closes the grants with a token above the counter that is left, of one lock or of all.
+// It returns those that it closed.
+func (d *Ledger) Failover(e Event) (closed []*Grant) {
 	counter, told := e.number("counter")
 	if !told {
-		return
+		return nil
 	}
-	locks := d.locks
-	if lock, one := e.Get("lock"); one {
-		locks = []string{lock}
-	}
-	for _, lock := range locks {
-		if g := d.current[lock]; g != nil && g.HasToken && g.TokenNumber > counter {
+	forget := func(lock string) {
+		if g := d.current[lock]; g != nil && g.HasToken && g.TokenNumber > counter && g.ClosedSeq == nothing {
 			g.close(e, true)
+			closed = append(closed, g)
 		}
 	}
+	if lock, one := e.Get("lock"); one {
+		forget(lock)
+		return closed
+	}
+	for ; d.ranked < len(d.leases); d.ranked++ {
+		heap.Push(&d.highest, d.leases[d.ranked])
+	}
+	for len(d.highest) > 0 && d.highest[0].TokenNumber > counter {
+		forget(heap.Pop(&d.highest).(*Lease).Lock)
+	}
+	return closed
+}
+
+// byToken is a heap with the highest token on top, so that a failover need not look at every lock.
+type byToken []*Lease
+
+func (h byToken) Len() int           { return len(h) }
+func (h byToken) Less(i, j int) bool { return h[i].TokenNumber > h[j].TokenNumber }
+func (h byToken) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
+func (h *byToken) Push(x any)        { *h = append(*h, x.(*Lease)) }
+
+func (h *byToken) Pop() (last any) {
+	*h, last = (*h)[:len(*h)-1], (*h)[len(*h)-1]
+	return last
 }
 
 // setUntil takes the end that a grant, renew or extend gives.

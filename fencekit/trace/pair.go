@@ -1,6 +1,9 @@
 package trace
 
-import "slices"
+import (
+	"encoding/binary"
+	"slices"
+)
 
 // HoldEnds pairs the begins and ends of clients that act as holders. The result has an entry for each event: for a begin the index
 // of the event that ends it, and otherwise, or if none does, -1.
@@ -44,25 +47,31 @@ func (t tags) given() (mask int) {
 	return mask
 }
 
-// only returns the identity without the tags outside the mask.
-func (id identity) only(mask int) identity {
-	for i := range id.tags {
+// key returns the identity without the tags outside the mask, as one text. In a map that takes a quarter of the memory.
+func (id identity) key(mask int) string {
+	key := make([]byte, 0, 128)
+	add := func(part string) { key = append(binary.AppendUvarint(key, uint64(len(part))), part...) }
+	add(id.actor)
+	add(id.of.Key)
+	add(id.of.Value)
+	for i, tag := range id.tags {
 		if mask&(1<<i) == 0 {
-			id.tags[i] = ""
+			tag = ""
 		}
+		add(tag)
 	}
-	return id
+	return string(key)
 }
 
 // pairEnds returns, at the index of each begin, the index of the event that ends it. All other entries are nothing.
 func pairEnds(events []Event, identify func(*Event) identity) []int {
 	// Begins are indexed once for each set of tags that some end gives, so that no end has to search. Most logs have one set.
 	var masks []int
-	var open [1 << len(tags{})]map[identity][]int
+	var open [1 << len(tags{})]map[string][]int
 	for i := range events {
 		if e := &events[i]; e.Kind == KindEnd {
 			if mask := identify(e).given(); open[mask] == nil {
-				masks, open[mask] = append(masks, mask), map[identity][]int{}
+				masks, open[mask] = append(masks, mask), map[string][]int{}
 			}
 		}
 	}
@@ -71,7 +80,7 @@ func pairEnds(events []Event, identify func(*Event) identity) []int {
 		switch e := &events[i]; e.Kind {
 		case KindBegin:
 			for _, mask := range masks {
-				key := identify(e).only(mask)
+				key := identify(e).key(mask)
 				open[mask][key] = append(open[mask][key], i)
 			}
 		case KindEnd:
@@ -86,9 +95,9 @@ func pairEnds(events []Event, identify func(*Event) identity) []int {
 }
 
 // takeBegin removes and returns the newest open begin that has all tags of an end, or else one that leaves some out, or nothing.
-func takeBegin(open map[identity][]int, end identity, ends []int) int {
+func takeBegin(open map[string][]int, end identity, ends []int) int {
 	for mask := end.given(); mask >= 0; mask-- {
-		key := end.only(mask)
+		key := end.key(mask)
 		begins := open[key]
 		delete(open, key)
 		for n, begin := range slices.Backward(begins) {
@@ -106,14 +115,18 @@ func takeBegin(open map[identity][]int, end identity, ends []int) int {
 
 // beginAgain ends the begins that have no end: at the next begin of their owner that has the same tags or follows a crash.
 func beginAgain(events []Event, identify func(*Event) identity, ends []int) {
-	crashed, same, open := map[string]int{}, map[identity]int{}, map[owner][]int{}
+	crashed, same, open := map[string]int{}, map[string]int{}, map[owner][]int{}
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case KindCrash, KindRestart:
 			crashed[e.Actor] = i
 		case KindBegin:
+			if len(same) == 0 && ends[i] != nothing {
+				continue // so far every begin has its end
+			}
 			id := identify(e)
-			if before, ok := same[id]; ok && ends[before] == nothing {
+			key := id.key(id.given())
+			if before, ok := same[key]; ok && ends[before] == nothing {
 				ends[before] = i
 			}
 			for o := id.owner; len(open[o]) > 0 && open[o][0] < crashed[e.Actor]; open[o] = open[o][1:] {
@@ -122,7 +135,7 @@ func beginAgain(events []Event, identify func(*Event) identity, ends []int) {
 				}
 			}
 			if ends[i] == nothing {
-				same[id], open[id.owner] = i, append(open[id.owner], i)
+				same[key], open[id.owner] = i, append(open[id.owner], i)
 			}
 		}
 	}
