@@ -6,6 +6,7 @@ require (
 	github.com/apache/arrow-go/v18 v18.8.0
 	github.com/chromedp/cdproto v0.159.0
 	github.com/chromedp/chromedp v0.23.0
+	github.com/go-logfmt/logfmt v0.6.1
 	github.com/janpfeifer/gonb v0.11.3
 	github.com/klauspost/compress v1.19.2
 	github.com/ncruces/go-sqlite3 v0.37.0

@@ -39,7 +39,7 @@ var layers = [][]string{
 	1: {"fencekit/trace", "fencekit/frame", "fencekit/interval", "fencekit/logical", "fencekit/dist", "fencekit/clock",
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
-		"fencekit/frame/arrowio", "fencekit/frame/parquetio",
+		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/applog",
 		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",

@@ -14,6 +14,7 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit"
+	"fence/fencekit/applog"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/internal/lists"
@@ -33,6 +34,7 @@ type app struct {
 	parts          func() lease.Parts    // of the engine that claims are checked on; nil is the engine's own
 	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
 	dpi            int                   // of the report's figures as PNG; 0 is what plots has
+	names          applog.Options        // of the log that is read
 }
 
 // atMost bounds trials that nobody has asked for.

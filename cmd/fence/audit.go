@@ -49,6 +49,7 @@ on. A write that arrived without a lease is a finding even if the resource refus
 	}
 	o := addOutput(a, cmd, "table", "json", "md")
 	addAll(o, cmd, "every finding, and what the counters mean")
+	a.addMap(cmd.Flags())
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.audit(o, args[0]) }
 	return cmd
 }
@@ -68,7 +69,7 @@ func (a *app) audit(o *output, name string) error {
 		return err
 	}
 	defer o.close()
-	logs, err := readLogs(name, a.stdin, spans.Options{})
+	logs, err := a.readLogs(name, spans.Options{}, o.remark)
 	if err != nil {
 		return err
 	}

@@ -73,6 +73,7 @@ Timestamps that contradict the order are reported but do not count as errors.`,
 	fs.StringVar(&c.participants, "participants", "",
 		"`names` of the processes, in the order of the vectors that the log states")
 	addTimeline(fs)
+	c.a.addMap(fs)
 	c.traces = addTraces(fs)
 	fs.StringVar(&c.wide, "width", "0", laneWidthHelp)
 	fs.BoolVar(&c.byOrder, "by-order", false, "pictures: place events in order at equal distances instead of by time")
@@ -137,7 +138,7 @@ func (c *causality) question() (string, error) {
 
 // read reads the log and computes what happened before what.
 func (c *causality) read() error {
-	logs, err := readLogs(c.name, c.a.stdin, *c.traces)
+	logs, err := c.a.readLogs(c.name, *c.traces, c.o.remark)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -35,6 +34,7 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 	flags.StringVar(&assumed.Reference, "reference", "", "messages: the `actor` to compare with (default: the busiest)")
 	flags.Float64Var(&assumed.Drift, "drift", 200, "messages: how many `ppm` a clock may drift against the reference")
 	flags.DurationVar(&assumed.Resolution, "resolution", 0, "messages: the tick of the timestamps (default: their last digit, up to 1ms)")
+	a.addMap(flags)
 	traces, o := addTraces(flags), addClockOutput(a, cmd)
 	cmd.RunE = o.running(withPictures(tableForms), func(args []string) error {
 		name := args[0]
@@ -42,13 +42,10 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 		if err != nil {
 			return err
 		}
-		if bytes.HasPrefix(text, []byte("\x1f\x8b")) {
-			return fmt.Errorf("%s: is compressed; must be unpacked, as in zcat FILE | fence clock -", name)
-		}
 		if !flags.Changed("trust-status") {
 			traces.TrustStatus = spans.Recognises(text) // else the very timestamps that are in doubt decide which calls had a reply
 		}
-		logs, notMessages := parseLogs(text, name, *traces)
+		logs, notMessages := a.logsOf(text, name, *traces, o.remark)
 		if notMessages == nil {
 			if len(logs) != 1 {
 				return fmt.Errorf("%s: has %d timelines; must have one", name, len(logs))
@@ -61,6 +58,8 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 		}
 		l, err := ntplog.Parse(string(text), name)
 		switch {
+		case a.hasMap():
+			return notMessages
 		case errors.Is(err, ntplog.ErrUnknown):
 			return fmt.Errorf("%w\nif it is not a trace or a log of messages, it %w", notMessages, ntplog.ErrUnknown)
 		case err != nil:

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // text is a flag that keeps what it was given; it is read when all flags are known, since a parameter file comes first.
@@ -467,16 +469,23 @@ func open(name string, stdin io.Reader) (io.ReadCloser, error) {
 	return f, nil
 }
 
-// readAll reads all of what open opens.
+// readAll reads all of what open opens, as UTF-8.
 func readAll(name string, stdin io.Reader) ([]byte, error) {
 	file, err := open(name, stdin)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := io.ReadAll(file)
-	if err != nil {
-		err = fmt.Errorf("%s: %w", name, err)
+	var text bytes.Buffer
+	if info, err := os.Stat(name); err == nil {
+		text.Grow(int(min(info.Size(), textfile.MaxUnpacked)) + bytes.MinRead) // growing by steps would need twice the memory
 	}
-	return text, err
+	decoded, err := textfile.Decode(file)
+	if err == nil {
+		_, err = text.ReadFrom(decoded)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return text.Bytes(), nil
 }

@@ -2,8 +2,8 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
-	"io"
 	"regexp"
 
 	"github.com/spf13/cobra"
@@ -18,13 +18,47 @@ var timelineBlock = regexp.MustCompile("(?m)^ {0,3}(```+|~~~+)[ \t]*timeline")
 
 // readLogs reads the one log of a file, or every timeline of a Markdown text. A file of traces, as OpenTelemetry and Jaeger
 // export them, is the log that package spans makes of it; a history of transactions, that of package history.
-func readLogs(name string, stdin io.Reader, traces spans.Options) ([]*trace.Log, error) {
-	text, err := readAll(name, stdin)
+func (a *app) readLogs(name string, traces spans.Options, remark func(string, ...any)) ([]*trace.Log, error) {
+	text, err := readAll(name, a.stdin)
 	if err != nil {
 		return nil, err
 	}
-	return parseLogs(text, name, traces)
+	return a.logsOf(text, name, traces, remark)
 }
+
+// logsOf is readLogs for a text that has been read. One with a map, or of no other form, is the log of an application.
+func (a *app) logsOf(text []byte, name string, traces spans.Options, remark func(string, ...any)) (logs []*trace.Log, err error) {
+	if !a.hasMap() {
+		logs, err = parseLogs(text, name, traces)
+	} else if err := ofTraces(traces, name, false); err != nil {
+		return nil, err
+	}
+	if a.hasMap() || errors.Is(err, trace.ErrNotLog) {
+		switch l, wrong := a.names.Read(bytes.NewReader(text)); {
+		case wrong == nil:
+			logs, err = []*trace.Log{l}, nil
+		case a.hasMap() || !errors.Is(wrong, trace.ErrNotLog):
+			err = fmt.Errorf("%s: %w", name, wrong)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range logs {
+		for _, said := range l.Header.Remarks {
+			remark("%s: %s", name, said)
+		}
+	}
+	return logs, nil
+}
+
+// addMap adds the flags that translate the log of an application.
+func (a *app) addMap(fs *pflag.FlagSet) {
+	fs.StringSliceVar(&a.names.Map, "map", nil, "CSV, logfmt, JSON lines: `FIELD=COLUMN` for time, actor, event, token, …")
+	fs.StringSliceVar(&a.names.Words, "words", nil, "CSV, logfmt, JSON lines: `WORD=EVENT`, such as acquired=grant,saved=applied")
+}
+
+func (a *app) hasMap() bool { return a.names.Map != nil || a.names.Words != nil }
 
 func parseLogs(text []byte, name string, traces spans.Options) (logs []*trace.Log, err error) {
 	isTraces := spans.Recognises(text)

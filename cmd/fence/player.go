@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -44,6 +43,7 @@ With an argument it plays a scenario, an algorithm, or a log, from this program 
 	m.flags.Lookup("margin").Hidden = true
 	r := &scenarioRun{a: a, cmd: cmd}
 	r.addSubjectFlags()
+	a.addMap(cmd.Flags())
 	r.o = addOutput(a, cmd, "html")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		if err := playable(m.flags, args); err != nil {
@@ -87,11 +87,15 @@ func (r *scenarioRun) addSubjectFlags() {
 
 // orLogs reads as logs what subject has read, with the error that it gave. If it is no log either, the file's ending decides which error counts.
 func (r *scenarioRun) orLogs(name string, err error) ([]*trace.Log, error) {
-	if _, missing := os.Stat(name); missing != nil && name != "-" {
+	if _, missing := os.Stat(name); missing != nil && name != "-" || r.text == nil {
+		if err == nil && r.a.hasMap() {
+			err = fmt.Errorf("--map and --words are for a log: must not be given with %s", name)
+		}
 		return nil, err
 	}
-	logs, wrong := readLogs(name, bytes.NewReader(r.text), spans.Options{})
-	if wrong != nil && !history.Recognises(r.text) && (err == nil || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name))) {
+	logs, wrong := r.a.logsOf(r.text, name, spans.Options{}, r.o.remark)
+	isLog := r.a.hasMap() || history.Recognises(r.text)
+	if wrong != nil && !isLog && (err == nil || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name))) {
 		return nil, err
 	}
 	return logs, wrong
@@ -105,6 +109,10 @@ func playable(flags *pflag.FlagSet, args []string) error {
 		case "output", "format", "quiet", "seed":
 		case "margin":
 			errs = append(errs, errors.New("--margin: the page has every margin; must not be given"))
+		case "map", "words":
+			if len(args) == 0 {
+				errs = append(errs, fmt.Errorf("--%s: of a log; must not be given without one", f.Name))
+			}
 		case "n", "set":
 			if len(args) == 0 {
 				errs = append(errs, fmt.Errorf("--%s: of a scenario or an algorithm; must not be given without one", f.Name))

@@ -60,6 +60,7 @@ func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, mor
 	r := &scenarioRun{a: a, cmd: cmd}
 	r.addSubjectFlags()
 	addTimeline(cmd.Flags())
+	a.addMap(cmd.Flags())
 	cmd.Flags().StringVar(&r.seed, "seed", "", "scenarios and algorithms: the `seed` of the run")
 	r.o = addOutput(a, cmd, forms...)
 	addAll(r.o, cmd, "every row")

@@ -53,6 +53,7 @@ func stepCommand(a *app) *cobra.Command {
 	fs.StringVar(&s.actor, "actor", "", "show only the events of one `actor`")
 	fs.IntVar(&s.width, "width", 0, "`columns` of the screen; 0 for the terminal's width, or 100 without one")
 	s.traces = addTraces(fs)
+	a.addMap(fs)
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return s.run(args[0]) }
 	return cmd
 }
@@ -69,7 +70,7 @@ func (s *steps) run(name string) error {
 	if s.width != 0 && (s.width < narrowest || s.width > widest) {
 		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", s.width, narrowest, widest)
 	}
-	logs, err := readLogs(name, s.a.stdin, *s.traces)
+	logs, err := s.a.readLogs(name, *s.traces, s.a.say)
 	if err != nil {
 		return err
 	}

@@ -111,7 +111,7 @@ func (s *timeScanner) zone() (offset time.Duration, zoned bool) {
 		offset = -offset
 	}
 	zoned = named || sign != ""
-	if zoned && s.take(" ", "[") != "" {
+	if zoned && s.take("[") != "" || sign != "" && s.take(" ") != "" {
 		s.rest = "" // Go and Java add the name of the zone, which says nothing new
 	}
 	return offset, zoned

@@ -1,0 +1,167 @@
+// Package applog reads the log that an application wrote, as CSV, logfmt or JSON lines, into a [trace.Log].
+//
+// The problem: such a log has its own names for columns and events, comes in any order, and is written by workers, who leave out what
+// is plain to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
+// Remarks of the log's header, and every event has its line of the file. What is not promised: times are taken as true, although
+// they may come from several clocks, and an event's word must be the whole of its column.
+package applog
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"fence/fencekit/trace"
+	"fence/internal/textfile"
+)
+
+// Options say what the names of a file mean. Upper and lower case in the file do not matter.
+type Options struct {
+	// Map has entries FIELD=COLUMN. A log needs time, actor and event; ttl stands for until, and any other name is a field of events.
+	// A column of numbers may be given a unit, ttl=lease:s. Other columns keep their names, unless FIELD= leaves them out.
+	Map []string
+	// Words has entries WORD=EVENT, such as "lock acquired=grant". Other words are kept.
+	Words []string
+}
+
+// Read reads a log. Errors name the line. For a file that has nothing like the columns of a log, the error is [trace.ErrNotLog].
+func (o Options) Read(in io.Reader) (*trace.Log, error) {
+	r := &reader{words: map[string]trace.Kind{}, seen: map[string]bool{}, byName: map[string]*column{}}
+	if err := cmp.Or(r.setMap(o.Map), r.setWords(o.Words)); err != nil {
+		return nil, err
+	}
+	err := r.readRows(in)
+	if err != nil && r.columns == nil && o.Map == nil {
+		return nil, fmt.Errorf("%w: %w", trace.ErrNotLog, err)
+	}
+	if err := cmp.Or(err, r.checkColumns(), r.incomplete); err != nil {
+		return nil, err
+	}
+	if len(r.log.Events) == 0 {
+		return nil, fmt.Errorf("no row has a time, an actor and an event; the columns are %s", names(r.columns))
+	}
+	r.sort()
+	r.completeLeases()
+	r.remarkOnNames(o)
+	for _, a := range r.assumed {
+		more := ""
+		if a.count > 1 {
+			more = fmt.Sprintf(" and %d more", a.count-1)
+		}
+		r.remark("line %d%s: %s", a.line, more, a.text)
+	}
+	return &r.log, nil
+}
+
+// reader collects the events of a file.
+type reader struct {
+	log     trace.Log
+	mapped  []mapping
+	words   map[string]trace.Kind // by lower case, as seen is
+	seen    map[string]bool
+	columns []*column // in order of appearance
+	byName  map[string]*column
+	axis
+
+	assumed    []assumption
+	incomplete error         // of the first row that lacks a part; a column that all rows lack is the better message
+	fields     []trace.Field // room for those of one row
+}
+
+// assumption is a remark that many lines may need.
+type assumption struct {
+	text        string
+	line, count int
+}
+
+func (r *reader) assume(line int, text string) {
+	if i := slices.IndexFunc(r.assumed, func(a assumption) bool { return a.text == text }); i >= 0 {
+		r.assumed[i].count++
+	} else {
+		r.assumed = append(r.assumed, assumption{text, line, 1})
+	}
+}
+
+func (r *reader) remark(format string, args ...any) {
+	r.log.Header.Remarks = append(r.log.Header.Remarks, fmt.Sprintf(format, args...))
+}
+
+// cell is a value of a row.
+type cell struct {
+	*column
+	text string
+}
+
+const noEvent = "skipped, for lack of a time, an actor or an event"
+
+// take adds the event of a row.
+func (r *reader) take(line int, row []cell) error {
+	if len(row) > maxCells {
+		return fmt.Errorf("line %d: the row has %d values; must have at most %d", line, len(row), maxCells)
+	}
+	e := trace.Event{Line: line, Fields: r.fields[:0]}
+	var times timeCells
+	for _, c := range row {
+		if slices.Contains([]string{"", "-", "null", "NULL", `\N`, "<nil>"}, c.text) {
+			continue
+		}
+		for _, field := range c.fields {
+			if err := r.set(&e, &times, field, c); err != nil {
+				return fmt.Errorf("line %d: %w", line, err)
+			}
+		}
+	}
+	if e.Kind == "" || e.Actor == "" || times.time.text == "" {
+		if e.Kind.Known() && r.incomplete == nil {
+			r.incomplete = fmt.Errorf("line %d: this %s lacks its time or its actor; must have both", line, e.Kind)
+		}
+		r.assume(line, noEvent)
+		return nil
+	}
+	if err := r.setTimes(&e, times); err != nil {
+		return fmt.Errorf("line %d: %w", line, err)
+	}
+	r.fields, e.Fields = e.Fields, append([]trace.Field(nil), e.Fields...)
+	r.log.Events = append(r.log.Events, e)
+	return nil
+}
+
+// set puts a cell where its field belongs.
+func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) error {
+	var before string
+	if of := times.of(field); of != nil {
+		before, *of = of.text, c
+	} else if field == "actor" {
+		before, e.Actor = e.Actor, c.text
+	} else if field == "event" {
+		c.text = string(r.kindOf(c.text))
+		before, e.Kind = string(e.Kind), trace.Kind(c.text)
+	} else if before = e.First(field); before == "" {
+		if field == "token" {
+			c.text = strings.TrimSuffix(c.number(), ".0") // as pandas writes whole numbers in a column with gaps
+		}
+		e.Fields = append(e.Fields, trace.S(field, c.text))
+	}
+	switch {
+	case before == "" || before == c.text:
+	case c.mapped || slices.Contains(needed, field):
+		return fmt.Errorf("%s is both %q and %q; must have one value", field, textfile.Clip(before), textfile.Clip(c.text))
+	default:
+		r.assume(e.Line, "a name stands twice in the row: only one of its values is kept")
+	}
+	return nil
+}
+
+func (r *reader) kindOf(word string) trace.Kind {
+	lower := strings.ToLower(word)
+	if kind, ok := r.words[lower]; ok {
+		r.seen[lower] = true
+		return kind
+	}
+	if trace.Kind(lower).Known() {
+		return trace.Kind(lower)
+	}
+	return trace.Kind(word)
+}

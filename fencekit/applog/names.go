@@ -1,0 +1,185 @@
+package applog
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+var needed = []string{"time", "actor", "event"}
+
+// mapping is an entry of Options.Map.
+type mapping struct {
+	field, column string
+	unit          time.Duration
+}
+
+// column is a column of a table, or a key of lines.
+type column struct {
+	name   string
+	fields []string // what it stands for
+	mapped bool
+	unit   time.Duration // of its numbers; 0 if nobody says
+	table  *table.Reader // nil for a key
+	index  int
+}
+
+// number returns the text of a cell without a table's decimal comma or marks between thousands. An ambiguous number stays as it is,
+// and is refused by whoever needs it.
+func (c cell) number() string {
+	if c.table != nil {
+		if text, err := c.table.Number(c.index, c.text); err == nil {
+			return text
+		}
+	}
+	return c.text
+}
+
+func (r *reader) setMap(entries []string) error {
+	for _, entry := range entries {
+		field, name, ok := strings.Cut(entry, "=")
+		m := mapping{field: strings.TrimSpace(field), column: strings.TrimSpace(name)}
+		if name, unit, _ := strings.Cut(m.column, ":"); table.Unit("x_"+unit) != 0 {
+			m.column, m.unit = name, table.Unit("x_"+unit)
+		}
+		if !ok || m.field == "" || r.maps(m.field) {
+			return fmt.Errorf("map = %q: must be FIELD=COLUMN, such as time=ts, and name each field once", textfile.Clip(entry))
+		}
+		r.mapped = append(r.mapped, m)
+	}
+	return nil
+}
+
+func (r *reader) maps(field string) bool {
+	return slices.ContainsFunc(r.mapped, func(m mapping) bool { return m.field == field })
+}
+
+func (r *reader) setWords(entries []string) error {
+	for _, entry := range entries {
+		word, kind := cutWord(entry)
+		if word == "" || kind == "" || r.words[word] != "" {
+			return fmt.Errorf("words = %q: must be WORD=EVENT, such as acquired=grant, and name each word once", textfile.Clip(entry))
+		}
+		r.words[word] = kind
+	}
+	return nil
+}
+
+func cutWord(entry string) (string, trace.Kind) {
+	i := strings.LastIndexByte(entry, '=')
+	return strings.ToLower(strings.TrimSpace(entry[:max(i, 0)])), trace.Kind(strings.TrimSpace(entry[i+1:]))
+}
+
+// withUnit matches our own names with a unit behind them: time_ms, ttl (s).
+var withUnit = regexp.MustCompile(`^(time|until|ttl|clock)[\W_]*(?:[mnuµ]?s|secs?|seconds|millis)\W*$`)
+
+// column returns the column of a name.
+func (r *reader) column(name string) *column {
+	if c := r.byName[name]; c != nil {
+		return c
+	}
+	c := &column{name: name, unit: table.Unit(name)}
+	for _, m := range r.mapped {
+		if name != "" && strings.EqualFold(m.column, name) {
+			c.fields, c.mapped, c.unit = append(c.fields, m.field), true, cmp.Or(m.unit, c.unit)
+		}
+	}
+	if own := withUnit.ReplaceAllString(strings.ToLower(name), "$1"); !c.mapped && own != "" && !r.maps(own) {
+		c.fields = []string{own}
+	}
+	r.byName[name], r.columns = c, append(r.columns, c)
+	return c
+}
+
+func (r *reader) has(field string) bool {
+	return slices.ContainsFunc(r.columns, func(c *column) bool { return slices.Contains(c.fields, field) })
+}
+
+// usual are parts of the names that other logs have for our fields, the likeliest first. They are only ever suggested.
+var usual = [][]string{
+	{"time", "time", "stamp", "ts", "date", "when", "_at"},
+	{"actor", "worker", "client", "actor", "holder", "owner", "node", "pod", "host", "instance", "process", "thread", "service", "who"},
+	{"event", "action", "event", "kind", "op", "what", "type", "msg", "message"},
+	{"token", "fenc", "token", "revision"},
+	{"lock", "lock_", "resource", "key"},
+	{"until", "expir", "until", "deadline"},
+	{"ttl", "ttl", "lease"},
+}
+
+// suggest returns entries of a map for the fields that no column stands for.
+func (r *reader) suggest() (entries []string) {
+	for _, u := range usual {
+		field, name := u[0], ""
+		for _, part := range u[1:] {
+			for _, c := range r.columns {
+				if name == "" && !c.mapped && strings.Contains(strings.ToLower(c.name), part) {
+					name = textfile.Clip(c.name)
+				}
+			}
+		}
+		if quoted := strconv.Quote(name); strings.ContainsAny(quoted, ` \([`) {
+			name = quoted
+		}
+		if !r.has(field) && (name != "" || slices.Contains(needed, field)) {
+			entries = append(entries, field+"="+cmp.Or(name, "COLUMN"))
+		}
+	}
+	return entries
+}
+
+// checkColumns says what the file lacks, and what it has.
+func (r *reader) checkColumns() error {
+	for _, m := range r.mapped {
+		if m.column != "" && !r.has(m.field) {
+			return fmt.Errorf("map: there is no column %q for %s; must be FIELD=COLUMN with one of %s",
+				textfile.Clip(m.column), m.field, names(r.columns))
+		}
+	}
+	missing := lists.Where(needed, func(field string) bool { return !r.has(field) })
+	if len(missing) == 0 {
+		return nil
+	}
+	err := fmt.Errorf("the columns are %s; say which hold %s, as in --map %s and what the words mean, as in "+
+		"--words acquired=grant,saved=applied", names(r.columns), strings.Join(missing, ", "), strings.Join(r.suggest(), ","))
+	if r.mapped == nil && (len(r.columns) < len(needed) || r.has("at_ns")) { // the latter is our NDJSON without its header
+		return fmt.Errorf("%w: %w", trace.ErrNotLog, err)
+	}
+	return err
+}
+
+func names(columns []*column) string {
+	const most = 20
+	names := lists.Map(columns[:min(len(columns), most)], func(c *column) string { return strconv.Quote(textfile.Clip(c.name)) })
+	if len(columns) > most {
+		names = append(names, "…")
+	}
+	return cmp.Or(strings.Join(names, ", "), "none")
+}
+
+// remarkOnNames tells of columns and words that the options may have missed.
+func (r *reader) remarkOnNames(o Options) {
+	kept := lists.Where(r.columns, func(c *column) bool { return !c.mapped && c.fields != nil && !slices.Contains(needed, c.fields[0]) })
+	if len(kept) > 0 && o.Map != nil {
+		r.remark("columns outside the map are fields under their own names: %s", names(kept))
+	}
+	if more := r.suggest(); more != nil && r.log.IsLease() {
+		r.remark("the map may lack %s", strings.Join(more, ","))
+	}
+	for _, entry := range o.Words {
+		if word, _ := cutWord(entry); !r.seen[word] {
+			r.remark("no row has the word %q", textfile.Clip(word))
+		}
+	}
+	if !slices.ContainsFunc(r.log.Events, func(e trace.Event) bool { return e.Kind.Known() }) {
+		r.remark("no word of this log is a known event; say what they mean, as in --words acquired=grant,saved=applied")
+	}
+}

@@ -1,0 +1,227 @@
+package applog
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+// timeCells are the cells of a row that lie on the axis of time.
+type timeCells struct{ time, until, ttl, clock cell }
+
+func (t *timeCells) of(field string) *cell {
+	switch field {
+	case "time":
+		return &t.time
+	case "until":
+		return &t.until
+	case "ttl":
+		return &t.ttl
+	case "clock":
+		return &t.clock
+	}
+	return nil
+}
+
+// moment is a time or, if that is zero, a count from a start that the file does not name.
+type moment struct {
+	trace.Time
+	count time.Duration
+}
+
+// axis is where the rows have been so far.
+type axis struct {
+	last        moment
+	at          time.Duration // of last
+	ahead, back int           // steps from row to row
+}
+
+var errMixed = errors.New("must be of the same kind as the times before it: with a date, a time of day, or a number from the start")
+
+// setTimes places an event, at first relative to the first row. The end of a lease waits in ttl until the rows are sorted.
+func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
+	now, err := r.moment(e.Line, cells.time, 0)
+	if err == nil {
+		err = r.step(e.Line, now)
+	}
+	if err != nil {
+		return cells.time.wrap(err)
+	}
+	e.At, e.Clock = r.at, r.at
+	after := func(c cell) (time.Duration, error) {
+		switch m, err := r.moment(e.Line, c, cells.time.unit); {
+		case err != nil:
+			return 0, err
+		case m.IsZero() != now.IsZero():
+			return 0, fmt.Errorf("%w; the length of a lease goes into ttl", errMixed)
+		case m.IsZero():
+			return m.count - now.count, nil
+		case c == cells.until:
+			return now.Until(m.Time)
+		default:
+			return m.Sub(now.Time)
+		}
+	}
+	if cells.clock.text != "" {
+		ahead, err := after(cells.clock)
+		if e.Clock += ahead; err != nil {
+			return cells.clock.wrap(err)
+		}
+	}
+	end, left := cells.until, after
+	if end.text == "" {
+		end, left = cells.ttl, length
+	}
+	if end.text == "" || !givesLease(e.Kind) {
+		return nil
+	}
+	ttl, err := left(end)
+	switch {
+	case errors.Is(err, errNoUnit) && !end.mapped:
+		r.assume(e.Line, "ttl has no unit and is not used; --map ttl=ttl:s or ttl=ttl:ms gives it one")
+		return nil
+	case err != nil:
+		return end.wrap(err)
+	case end == cells.ttl:
+		r.assume(e.Line, "a lease is taken to last for its ttl from the time of its row")
+	}
+	e.Fields = append(e.Fields, trace.D("ttl", ttl))
+	return nil
+}
+
+func (c cell) wrap(err error) error {
+	return fmt.Errorf("column %q is %q: %w", textfile.Clip(c.name), textfile.Clip(c.text), err)
+}
+
+// step moves the axis to the next row.
+func (r *reader) step(line int, now moment) (err error) {
+	if len(r.log.Events) == 0 {
+		r.log.Header.Origin, r.last, r.at = now.Time, now, now.count
+	}
+	at := now.count
+	switch origin := r.log.Header.Origin; {
+	case now.IsZero() != origin.IsZero() || now.HasDate() != origin.HasDate():
+		return errMixed
+	case now.HasDate():
+		at, err = now.Sub(origin)
+	case !now.IsZero():
+		var d time.Duration
+		d, err = now.Sub(r.last.Time)
+		if at = r.at + d; r.last.Add(d).OfDay() != r.last.OfDay()+d {
+			r.assume(line, "midnight lies between this row and the one above, since rows are taken to be less than 12 hours apart")
+		}
+	}
+	if at > r.at {
+		r.ahead++
+	} else if at < r.at {
+		r.back++
+	}
+	r.last, r.at = now, at
+	return err
+}
+
+// epochs are the units of Unix time. Between the years 2001 and 2096 the size of a number tells them apart.
+var epochs = []struct {
+	unit   time.Duration
+	remark string
+}{
+	{time.Second, "a number is taken as Unix time in seconds"},
+	{time.Millisecond, "a number is taken as Unix time in milliseconds"},
+	{time.Microsecond, "a number is taken as Unix time in microseconds"},
+	{time.Nanosecond, "a number is taken as Unix time in nanoseconds"},
+}
+
+// moment reads an instant. A count whose column has no unit has the usual one.
+func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
+	if t, ok := trace.ParseTime(c.text); ok {
+		return moment{Time: t}, nil
+	}
+	number, unit := c.amount()
+	x, err := strconv.ParseFloat(number, 64)
+	if err != nil {
+		return moment{}, errors.New("must be a time such as 2026-12-24T12:03:04.100+01:00 or 12:03:04.100, or a number")
+	}
+	counts := usual != 0 && r.last.IsZero()
+	for _, e := range epochs {
+		if seconds := x * e.unit.Seconds(); 1e9 <= seconds && seconds < 4e9 && cmp.Or(unit, e.unit) == e.unit && !counts {
+			if i := strings.IndexByte(number, 'E'); 0 < i && i < 10 {
+				return moment{}, errors.New("a spreadsheet has rounded it; must have all its digits")
+			}
+			r.assume(line, e.remark)
+			d, err := scale(number, e.unit)
+			return moment{Time: trace.TimeOf(time.Unix(0, int64(d)))}, err
+		}
+	}
+	if unit == 0 && usual == 0 {
+		r.assume(line, "a time without a unit is taken as milliseconds; --map time=COLUMN:s gives it another")
+	}
+	d, err := scale(number, cmp.Or(unit, usual, time.Millisecond))
+	return moment{count: d}, err
+}
+
+// amount returns the number in a cell, and its unit or that of its column.
+func (c cell) amount() (number string, unit time.Duration) {
+	c.text, unit = table.CutUnit(c.text)
+	return c.number(), cmp.Or(unit, c.unit)
+}
+
+var errNoUnit = errors.New("must be a length with a unit, such as 30s, or get one from the map, as in ttl=COLUMN:s")
+
+func length(c cell) (time.Duration, error) {
+	if d, err := time.ParseDuration(c.text); err == nil {
+		return d, nil
+	}
+	number, unit := c.amount()
+	if unit == 0 {
+		return 0, errNoUnit
+	}
+	return scale(number, unit)
+}
+
+// scale multiplies exactly; a float64 has too few digits for Unix time in nanoseconds.
+func scale(number string, unit time.Duration) (time.Duration, error) {
+	x, err := strconv.ParseFloat(number, 64)
+	if err != nil || !(math.Abs(x*unit.Seconds()) < 4e9) {
+		return 0, errors.New("must be a number, of less than 126 years")
+	}
+	if strings.ContainsAny(number, "eExX") {
+		number = strconv.FormatFloat(x, 'f', -1, 64)
+	}
+	whole, decimals, _ := strings.Cut(number, ".")
+	n, _ := strconv.ParseInt(whole, 10, 64) // both are parts of a number, or empty
+	part, _ := strconv.ParseFloat("."+decimals+"0", 64)
+	return time.Duration(n)*unit + time.Duration(math.Round(math.Copysign(part, x)*float64(unit))), nil
+}
+
+// sort puts the events in order of time, and moves the origin to the first.
+func (r *reader) sort() {
+	events := r.log.Events
+	if r.back > r.ahead {
+		slices.Reverse(events)
+		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
+	} else if r.back > 0 {
+		r.remark("the rows are not in order: they are sorted by time, and those of one time keep their order")
+	}
+	for i := range events {
+		events[i].Seq = i
+	}
+	slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) })
+	var first time.Duration
+	if origin := &r.log.Header.Origin; !origin.IsZero() {
+		first = events[0].At
+		*origin = origin.Add(first)
+	}
+	for i := range events {
+		e := &events[i]
+		e.Seq, e.At, e.Clock = i, e.At-first, e.Clock-first
+	}
+}
