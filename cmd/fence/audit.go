@@ -69,7 +69,7 @@ func (a *app) audit(o *output, name string) error {
 		return err
 	}
 	defer o.close()
-	logs, err := a.readLogs(name, spans.Options{}, o.remark)
+	logs, err := a.readLogs(name, spans.Options{})
 	if err != nil {
 		return err
 	}

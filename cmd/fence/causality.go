@@ -138,7 +138,7 @@ func (c *causality) question() (string, error) {
 
 // read reads the log and computes what happened before what.
 func (c *causality) read() error {
-	logs, err := c.a.readLogs(c.name, *c.traces, c.o.remark)
+	logs, err := c.a.readLogs(c.name, *c.traces)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 		if !flags.Changed("trust-status") {
 			traces.TrustStatus = spans.Recognises(text) // else the very timestamps that are in doubt decide which calls had a reply
 		}
-		logs, notMessages := a.logsOf(text, name, *traces, o.remark)
+		logs, notMessages := a.logsOf(text, name, *traces)
 		if notMessages == nil {
 			if len(logs) != 1 {
 				return fmt.Errorf("%s: has %d timelines; must have one", name, len(logs))

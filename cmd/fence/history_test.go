@@ -12,7 +12,7 @@ func TestHistory(t *testing.T) {
 	write(t, "lock.json", `[{"type":"invoke","f":"acquire"}]`)
 	write(t, "slip.log", "0|a|read|txn=A obj=x\n1|b|write|txn=B obj=x\n2|a|write|txn=A obj=x\n3|a|commit|txn=A\n4|b|outcom|txn=B is=commit\n")
 	write(t, "dirty.txt", "w1(x) r2(x) c2 a1")
-	write(t, "wide.txt", "\xff\xfer\x001\x00")
+	write(t, "wide.txt", "\xff\xfer\x001\x00(\x00x\x00)\x00 \x00c\x001\x00")
 	write(t, "rows.txt", "T1: r(x) w(x)")
 	for _, c := range []struct {
 		args string
@@ -31,7 +31,7 @@ func TestHistory(t *testing.T) {
 		{"history slip.log", exitFine, "Violated if outcom means outcome"},
 		{"history slip.log", exitFine, "ignored: 1 event"},
 		{"history dirty.txt -f svg", exitFound, "yet not serialisable: T2 read x"},
-		{"history wide.txt", exitBadInput, "UTF-8"},
+		{"history wide.txt", exitFine, "T1"},
 		{"history rows.txt", exitBadInput, "as in r1(x)"},
 		{"history checkout", exitBadInput, "no read or write"},
 	} {

@@ -18,16 +18,16 @@ var timelineBlock = regexp.MustCompile("(?m)^ {0,3}(```+|~~~+)[ \t]*timeline")
 
 // readLogs reads the one log of a file, or every timeline of a Markdown text. A file of traces, as OpenTelemetry and Jaeger
 // export them, is the log that package spans makes of it; a history of transactions, that of package history.
-func (a *app) readLogs(name string, traces spans.Options, remark func(string, ...any)) ([]*trace.Log, error) {
+func (a *app) readLogs(name string, traces spans.Options) ([]*trace.Log, error) {
 	text, err := readAll(name, a.stdin)
 	if err != nil {
 		return nil, err
 	}
-	return a.logsOf(text, name, traces, remark)
+	return a.logsOf(text, name, traces)
 }
 
 // logsOf is readLogs for a text that has been read. One with a map, or of no other form, is the log of an application.
-func (a *app) logsOf(text []byte, name string, traces spans.Options, remark func(string, ...any)) (logs []*trace.Log, err error) {
+func (a *app) logsOf(text []byte, name string, traces spans.Options) (logs []*trace.Log, err error) {
 	if !a.hasMap() {
 		logs, err = parseLogs(text, name, traces)
 	} else if err := ofTraces(traces, name, false); err != nil {
@@ -46,7 +46,7 @@ func (a *app) logsOf(text []byte, name string, traces spans.Options, remark func
 	}
 	for _, l := range logs {
 		for _, said := range l.Header.Remarks {
-			remark("%s: %s", name, said)
+			a.say("%s: %s", name, said)
 		}
 	}
 	return logs, nil

@@ -93,7 +93,7 @@ func (r *scenarioRun) orLogs(name string, err error) ([]*trace.Log, error) {
 		}
 		return nil, err
 	}
-	logs, wrong := r.a.logsOf(r.text, name, spans.Options{}, r.o.remark)
+	logs, wrong := r.a.logsOf(r.text, name, spans.Options{})
 	isLog := r.a.hasMap() || history.Recognises(r.text)
 	if wrong != nil && !isLog && (err == nil || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name))) {
 		return nil, err

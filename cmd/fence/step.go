@@ -70,7 +70,7 @@ func (s *steps) run(name string) error {
 	if s.width != 0 && (s.width < narrowest || s.width > widest) {
 		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", s.width, narrowest, widest)
 	}
-	logs, err := s.a.readLogs(name, *s.traces, s.a.say)
+	logs, err := s.a.readLogs(name, *s.traces)
 	if err != nil {
 		return err
 	}

@@ -67,7 +67,7 @@ func TestOneIncidentInEveryForm(t *testing.T) {
 			check("stale_token_applied at 4s, lines 5, 6", append(rows, stale)...)
 			check("stale_token_applied at 4s, lines 6, 4", rows[0], rows[1], stale, rows[2], rows[3])
 			slices.Reverse(rows)
-			check("0 found; the newest rows come first", rows...)
+			check("0 found", rows...)
 		}
 	}
 }

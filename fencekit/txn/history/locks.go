@@ -64,7 +64,8 @@ func (h *holds) take(line int, value any) error {
 	}
 	switch name := textOf(lock); {
 	case verb == "" || entry["process"] == nil || !slices.Contains([]string{"invoke", "ok", "fail", "info"}, kind):
-		return fmt.Errorf("%.60q in a history of locks: must have a process, a type, and the f acquire or release", textOf(value))
+		return fmt.Errorf("this is a Jepsen history of locks, and an operation is %.60q: must have a process, a type, "+
+			"and the f acquire or release", textOf(value))
 	case kind == "invoke" && verb == trace.KindBegin:
 		h.asked[client], h.known[name] = name, true
 	case kind == "invoke" && name != "" && !h.known[name] && h.known[""]:
