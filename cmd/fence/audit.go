@@ -49,6 +49,7 @@ on. A write that arrived without a lease is a finding even if the resource refus
 	o := addOutput(a, cmd, "table", "json", "md")
 	addAll(o, cmd, "every case, hold, write and finding, and what the counters mean")
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
+	a.addMap(cmd.Flags())
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.audit(o, args[0], *margin) }
 	return cmd
 }
@@ -71,7 +72,7 @@ func (a *app) audit(o *output, name string, margin time.Duration) error {
 		return err
 	}
 	defer o.close()
-	logs, err := readLogs(name, a.stdin, spans.Options{})
+	logs, err := a.readLogs(name, spans.Options{})
 	if err != nil {
 		return err
 	}
