@@ -45,7 +45,7 @@ var layers = [][]string{
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
 		"fencekit/workflow", "fencekit/measure", "fencekit/scenario", "fencekit/renewal", "fencekit/clocksync/ownclock",
-		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload",
+		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload", "fencekit/locks",
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
@@ -73,6 +73,7 @@ var sameLayer = []string{
 	"fencekit/dist imports fencekit/clocksync/ntplog",  // the log of a time daemon is a recording of steps
 	"fencekit/deadlock imports fencekit/txn/workload",  // one workload for both families
 	"fencekit/coordination imports fencekit/consensus", // one of the ways that it compares
+	"fencekit/locks imports fencekit/renewal",          // whose presets it runs
 }
 
 // engine is what a run is made of. There the seed alone decides: no clock, no other randomness, no order of a map.
@@ -81,7 +82,7 @@ var engine = []string{
 	"fencekit/dist", "fencekit/clock", "fencekit/trace", "fencekit/lease", "fencekit/interval", "fencekit/sweep", "fencekit/audit",
 	"fencekit/sim", "fencekit/logical", "fencekit/export", "fencekit/spans", "fencekit/scenario", "fencekit/protocol", "fencekit/mutex",
 	"fencekit/ordering", "fencekit/multicast", "fencekit/election", "fencekit/graph", "fencekit/snapshot", "fencekit/termination",
-	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow",
+	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks",
 	"fencekit/clocksync", "fencekit/clocksync/gps", "fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history",
 }
 

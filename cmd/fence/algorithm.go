@@ -89,6 +89,8 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 	}
 	if flags.Changed("n") {
 		s.N = r.n
+	} else if a, err := f.Algorithm(name); err == nil && a.N > 0 && r.text == nil {
+		s.N = a.N
 	}
 	for _, text := range r.set {
 		knob, value, ok := strings.Cut(text, "=")
@@ -112,6 +114,9 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 	if s.N > mostProcesses {
 		return nil, fmt.Errorf("n = %d: must be %d at most", s.N, mostProcesses)
 	}
+	if s.N == 0 { // which a setting would take for the algorithm's own number
+		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
+	}
 	x := &algorithm{f: f, name: name, setting: s}
 	if !r.explores { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
@@ -131,7 +136,7 @@ func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {
 	if script != nil {
 		c.Script, c.Faults = script, nil
 	}
-	result, err := protocol.RunConfig(ctx, c)
+	result, err := x.f.RunConfig(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -149,6 +154,10 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 		if v.Outcome == audit.Violated {
 			r.wrong = append(r.wrong, v.String())
 		}
+	}
+	if x.f.Summary != nil {
+		r.measured = x.f.Summary(l)
+		return r
 	}
 	for _, m := range x.f.Measures {
 		if is := m.Of(l); is == is {
@@ -202,6 +211,9 @@ func (r *scenarioRun) listFamily(name string) error {
 		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", ")})
 	}
 	for _, k := range f.AllKnobs() {
+		if k.Each {
+			k.Name = "[P1.]" + k.Name
+		}
 		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, ""})
 	}
 	return r.listed(s)

@@ -110,6 +110,8 @@ func (r *scenarioRun) write(run *ran) error {
 	shown, stamps := run.log, r.stamps
 	if isPicture(r.o.format) && run.sketch != nil && !r.cmd.Flags().Changed("stamps") {
 		shown, stamps = run.sketch(shown), "none"
+	} else if shown.IsLease() && !r.cmd.Flags().Changed("stamps") { // leases are about time, not causes
+		stamps = "none"
 	}
 	h, err := newHappened(shown, stamps)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/coordination"
 	"fence/fencekit/deadlock"
 	"fence/fencekit/election"
+	"fence/fencekit/locks"
 	"fence/fencekit/multicast"
 	"fence/fencekit/mutex"
 	"fence/fencekit/ordering"
@@ -25,11 +26,13 @@ import (
 // All are the families.
 var All = []*protocol.Family{&mutex.Family, &ordering.Family, &multicast.Family, &election.Family, &snapshot.Family,
 	&termination.Family, &clocksync.Family, &txn.Family, &commit.Family, &deadlock.Family, &consensus.Family, &coordination.Family,
-	&workflow.Family}
+	&workflow.Family, &locks.Family}
 
 func init() {
 	for _, f := range All {
-		audit.Register(f.Audited())
+		if f != &locks.Family { // its logs are lease logs, which have their audit
+			audit.Register(f.Audited())
+		}
 	}
 }
 

@@ -23,7 +23,11 @@ func Example() {
 func TestFamilies(t *testing.T) {
 	for _, f := range families.All {
 		t.Run(f.Name, func(t *testing.T) {
-			if err := f.Check(t.Context(), 30); err != nil {
+			seeds := 30
+			if f.Name == "locks" { // its twenty algorithms are presets of one, which its own tests run with many seeds
+				seeds = 1
+			}
+			if err := f.Check(t.Context(), seeds); err != nil {
 				t.Error(err)
 			}
 		})

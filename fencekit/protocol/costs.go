@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
@@ -62,6 +64,12 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 			columns = append(columns, k.column(rows))
 		}
 	}
+	for _, name := range slices.Sorted(maps.Keys(o.Settings[0].Knobs)) {
+		of := func(r cost) string { return r.setting.Knobs[name] }
+		if strings.Contains(name, ".") && len(lists.Distinct(lists.Map(rows, of))) > 1 { // a knob of one process
+			columns = append(columns, frame.ColumnOf(name, rows, of))
+		}
+	}
 	for i, m := range f.Measures {
 		columns = append(columns, m.columns(rows, i)...)
 	}
@@ -102,7 +110,7 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 			if _, err := f.Config(name, s); err != nil {
 				return nil, err
 			}
-			s, _ = f.settle(s)
+			s, _ = f.settle(a, s)
 			rows = append(rows, cost{algorithm: a, setting: s})
 		}
 	}

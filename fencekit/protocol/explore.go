@@ -104,7 +104,7 @@ func (f *Family) space(a *Algorithm, s Setting) (space sim.Space, err error) {
 			return space, f.wrap(a, errors.New(k.Name+": is of a single run: must not be set for an exploration, to which times and chance are nothing"))
 		}
 	}
-	if s, err = f.settle(f.Small(a.Name, s)); err != nil {
+	if s, err = f.settle(a, f.Small(a.Name, s)); err != nil {
 		return space, err
 	}
 	space = sim.Space{Seed: s.Seed, FIFO: a.FIFO}

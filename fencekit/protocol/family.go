@@ -45,6 +45,12 @@ type Family struct {
 	Network func(Setting) ([]sim.Rule, error)
 	// Clocks are those of the processes, the same for all algorithms. Nil is that all are right.
 	Clocks func(Setting) ([]clock.Model, error)
+	// World adds to a config what the family's knobs say of the network, the clocks and the faults, in place of Network and Clocks.
+	World func(Setting, *sim.Config) error
+	// Retell rewrites the log of a run with what no process can know, such as true time. It may be nil.
+	Retell func(*trace.Log, Setting)
+	// Summary returns the lines that stand below a run in place of its measures. It may be nil.
+	Summary func(*trace.Log) []string
 	// Defaults returns defaults of knobs that depend on what a setting gives, such as the faults of a prepared run. It may be nil.
 	Defaults func(Setting) (map[string]string, error)
 	// Checked are values of knobs with which Check runs the algorithms too, besides the defaults.
@@ -65,6 +71,10 @@ type Algorithm struct {
 	Explored map[string]string
 	Nodes    func(Setting) ([]sim.Node, error)
 	Formulas map[string]Formula // by measure
+	// Preset are its own defaults of knobs. A knob that is set for all processes replaces what the preset says of single ones.
+	Preset map[string]string
+	N      int    // how many processes it has where a setting says 0
+	Alias  string // another name that it is found by
 }
 
 // Formula is what the source predicts for a measure where nothing goes wrong, or NaN in a setting of which it says nothing.
@@ -96,7 +106,7 @@ func Nodes(n int, create func(i int) sim.Process) []sim.Node {
 // Algorithm returns the algorithm of that name.
 func (f *Family) Algorithm(name string) (*Algorithm, error) {
 	for i := range f.Algorithms {
-		if f.Algorithms[i].Name == name {
+		if f.Algorithms[i].Name == name || name != "" && f.Algorithms[i].Alias == name {
 			return &f.Algorithms[i], nil
 		}
 	}

@@ -17,7 +17,21 @@ func (f *Family) Run(ctx context.Context, algorithm string, s Setting) (*sim.Res
 	if err != nil {
 		return nil, err
 	}
-	return RunConfig(ctx, c)
+	return f.RunConfig(ctx, c)
+}
+
+// RunConfig is [RunConfig] with the log as the family retells it.
+func (f *Family) RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
+	r, err := RunConfig(ctx, c)
+	if err != nil || f.Retell == nil || r.Log == nil {
+		return r, err
+	}
+	_, s, err := f.Logged(r.Log.Header)
+	if err != nil {
+		return nil, err
+	}
+	f.Retell(r.Log, s)
+	return r, nil
 }
 
 // RunConfig runs a config that comes from Config. The header of the log says whether the run came to its end: see [Ended].
@@ -49,7 +63,7 @@ func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
 	if err != nil {
 		return none, err
 	}
-	if s, err = f.settle(s); err != nil {
+	if s, err = f.settle(a, s); err != nil {
 		return none, err
 	}
 	c, err := f.world(s, a.FIFO)

@@ -9,6 +9,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fence/fencekit/trace"
@@ -20,6 +21,8 @@ import (
 type Knob struct {
 	Name, Default, Meaning string
 	Explored               string // the default in an exploration, which is best kept small; "" is Default
+	Free                   bool   // its values are text, whatever the default looks like
+	Each                   bool   // it can also be set for one process, as P2.name
 }
 
 // Setting says what a run is of.
@@ -112,7 +115,7 @@ const (
 
 func (k Knob) kind() kind {
 	for _, is := range []kind{whole, number, duration} {
-		if is.check(k.Default) == nil {
+		if !k.Free && is.check(k.Default) == nil {
 			return is
 		}
 	}
@@ -141,23 +144,27 @@ func (k kind) check(value string) error {
 // AllKnobs returns the family's knobs and those that every family has.
 func (f *Family) AllKnobs() []Knob {
 	all := slices.Clone(f.Knobs)
-	if f.Network == nil {
+	if f.Network == nil && f.World == nil {
 		all = append(all, delayKnob)
 	}
 	return append(all, worldKnobs...)
 }
 
 // settle checks a setting and fills in the defaults.
-func (f *Family) settle(s Setting) (Setting, error) {
+func (f *Family) settle(a *Algorithm, s Setting) (Setting, error) {
 	var errs []error
-	if s.N < 1 {
+	if s.N = cmp.Or(s.N, a.N); s.N < 1 {
 		errs = append(errs, fmt.Errorf("protocol: %s: n = %d: must be 1 or more", f.Name, s.N))
 	}
 	knobs := f.AllKnobs()
 	names := lists.Map(knobs, func(k Knob) string { return k.Name })
 	for _, name := range slices.Sorted(maps.Keys(s.Knobs)) {
-		if !slices.Contains(names, name) {
-			errs = append(errs, fmt.Errorf("protocol: %s has no knob %q%s", f.Name, name, mustBe(name, names)))
+		_, knob, _ := strings.Cut(name, ".")
+		switch i := slices.Index(names, knob); {
+		case i >= 0 && !knobs[i].Each:
+			errs = append(errs, fmt.Errorf("protocol: %s: %s: is the same for all processes: must be set as %s", f.Name, name, knob))
+		case i < 0 && !slices.Contains(names, name):
+			errs = append(errs, fmt.Errorf("protocol: %s has no knob %q%s", f.Name, name, mustBe(cmp.Or(knob, name), names)))
 		}
 	}
 	var defaults map[string]string
@@ -167,17 +174,33 @@ func (f *Family) settle(s Setting) (Setting, error) {
 			errs = append(errs, fmt.Errorf("protocol: %s: %w", f.Name, err))
 		}
 	}
+	settled := a.presetOfEach(s)
+	maps.Copy(settled, s.Knobs)
 	for _, k := range knobs {
 		value, given := s.Knobs[k.Name]
 		if !given {
-			value = cmp.Or(defaults[k.Name], k.Default)
+			value = cmp.Or(a.Preset[k.Name], defaults[k.Name], k.Default)
 		}
 		if err := k.kind().check(value); err != nil {
 			errs = append(errs, fmt.Errorf("protocol: %s: %s = %q: %w", f.Name, k.Name, value, err))
 		}
-		s = s.With(k.Name, value)
+		settled[k.Name] = value
 	}
+	s.Knobs = settled
 	return s, errors.Join(errs...)
+}
+
+// presetOfEach returns what the preset says of single processes that a setting has, about knobs that the setting leaves out.
+func (a *Algorithm) presetOfEach(s Setting) map[string]string {
+	values := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(a.Preset)) {
+		process, knob, single := strings.Cut(name, ".")
+		number, _ := strconv.Atoi(strings.TrimPrefix(process, "P")) // 0 for a server, which is always there
+		if _, given := s.Knobs[knob]; single && !given && number <= s.N {
+			values[name] = a.Preset[name]
+		}
+	}
+	return values
 }
 
 // stored is what the header of a log says of its run, besides the family and the seed.

@@ -36,7 +36,7 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	if f.Network != nil {
 		c.Network, err = f.Network(s)
-	} else {
+	} else if f.World == nil {
 		var d dist.Dist
 		d, err = s.Dist("delay")
 		c.Network = []sim.Rule{sim.Delay(d)}
@@ -58,6 +58,9 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 		return c, fmt.Errorf("until = 0s: must be above 0")
 	}
 	c.Faults, err = faults(s.Text("fault"))
+	if err == nil && f.World != nil {
+		err = f.World(s, &c)
+	}
 	return c, err
 }
 

@@ -53,39 +53,6 @@ func ask(l Lease, recordings ...dist.Recording) Question {
 	return Question{Lease: l, Recordings: recordings, WriteEvery: time.Second, WriteTakes: 40 * time.Millisecond, Margin: 5 * time.Second}
 }
 
-// Every row of the advice is what electors come to that are paused as the recording says, each pause at many instants.
-func TestAdviceIsWhatBruteForceFinds(t *testing.T) {
-	r := recording(t, drawn)
-	a, err := Advise(ask(Presets()[0].Lease, r))
-	if err != nil {
-		t.Fatal(err)
-	}
-	const times = 200
-	for i, rule := range []string{"", "look", "look", "gate", ""} {
-		o, l := a.Options[i], &a.Lease
-		if i == 4 {
-			l = l.scaled(2 * l.Lasts)
-		}
-		var taken, stale, arrived float64
-		for k, pause := range r.Durations {
-			for n := uint64(0); pause >= a.LostFrom && n < times; n++ {
-				s := played(t, l, uint64(k)*times+n, pause, writing{a.WriteEvery, a.WriteTakes, rule})
-				taken += min(1, float64(s.taken))
-				stale += min(1, float64(s.stale))
-				arrived += float64(s.stale)
-			}
-		}
-		years := float64(a.Over) / float64(Year) * times
-		t.Logf("%s: %.3g takeovers a year, brute force %.3g; stale writes %.3g, %.3g; each time %.3g, %.3g", o.Name, o.Takeovers, taken/years,
-			o.Stale.Estimate, stale/years, o.Each, arrived/max(1, stale))
-		for _, c := range [][2]float64{{o.Takeovers * years, taken}, {o.Stale.Estimate * years, stale}, {o.Each * stale, arrived}} {
-			if math.Abs(c[0]-c[1]) > 4*math.Sqrt(c[0])+0.02*c[0] {
-				t.Errorf("%s: got %.0f, and brute force %.0f", o.Name, c[0], c[1])
-			}
-		}
-	}
-}
-
 // Each replica leads for a third of the time, however long its recording is.
 func TestReplicasCountAlike(t *testing.T) {
 	const day = 24 * time.Hour

@@ -11,7 +11,7 @@
 //
 // No time is simulated. For each recorded pause [Curve.Loses] gives the chance that the lease is lost meanwhile: the pause
 // begins at any instant between two renewals, and the others look at any instants of their own. The sum over the pauses,
-// divided by the time recorded, is the rate. The tests hold it to an elector that sends messages, and interop/clientgo holds
+// divided by the time recorded, is the rate. The tests of package locks hold it to simulated runs, and interop/clientgo holds
 // it to client-go itself.
 //
 //	kubernetes, openshift            replicas look themselves, and count from when they saw the last renewal

@@ -1,0 +1,96 @@
+package locks
+
+import (
+	"fmt"
+
+	"fence/fencekit/renewal"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// ask tries for the lock; over is the version of a lease to take over, or 0.
+func (c *client) ask(env *sim.Env, over int) {
+	if c.hold == "" {
+		n := sim.LoadOr(env, "holds", 0) // saved, so that the name is unique over a crash
+		env.Save("holds", n+1)
+		c.hold = fmt.Sprintf("%s.%d", env.Name(env.Self()), n)
+	}
+	r := c.request(env, opAcquire)
+	r.over = over
+	c.cancel(env, "look")
+	c.asking = c.poll(env, r)
+}
+
+func (c *client) acquireAnswered(env *sim.Env, from sim.NodeID, r reply) {
+	if c.granted {
+		return
+	}
+	counted := c.asking.count(from, r)
+	switch {
+	case c.servers == 1 && r.outcome == done, c.asking.won(): // a single server's grant is good however late it comes
+		c.acquired(env, r)
+	case r.outcome == expired:
+		c.startOver(env)
+	case r.outcome == queued && c.queue == "session" && !c.renews:
+		c.renewed(env)
+		c.acquireFailed(env)
+	case c.findsExpired(env, r.holder) && r.to.over == 0:
+		c.ask(env, r.holder.version)
+	case counted && c.asking.complete():
+		c.acquireFailed(env)
+	}
+}
+
+func (c *client) acquired(env *sim.Env, r reply) {
+	c.countOn(env, r)
+	if c.servers == 1 {
+		c.number, c.epoch = r.token, r.token
+	} else if c.valid <= c.now(env) {
+		c.acquireFailed(env)
+		return
+	}
+	c.granted = true
+	c.cancel(env, "look", "acquire-timeout")
+	if !c.renews {
+		c.renewed(env)
+	}
+	env.SetTimer("begin", c.turns[0].startDelay)
+}
+
+// countOn notes until when a grant or a renewal is good. Counted from the reply, the lease seems longer by the time that took.
+func (c *client) countOn(env *sim.Env, r reply) {
+	from, lasts := r.to.sent, r.lasts
+	if c.countFrom == "reply" {
+		from, lasts = c.now(env), c.lease
+	}
+	if c.servers > 1 {
+		lasts = renewal.Validity(lasts, 0)
+	}
+	c.valid = from + lasts
+}
+
+// acquireFailed ends a try. A client in a queue asks again too, since its grant or its place may have been lost.
+func (c *client) acquireFailed(env *sim.Env) {
+	c.cancel(env, "acquire-timeout")
+	c.failures++
+	givesUp := c.tries > 0 && c.failures >= c.tries
+	if c.servers > 1 && c.asking.no < c.servers || givesUp && c.queue != "none" {
+		c.callServers(env, c.request(env, opUnlock))
+	}
+	c.asking = ballot{}
+	switch {
+	case givesUp:
+		env.Record(trace.KindGiveUp, theLock)
+		c.endTurn(env, "")
+	case c.servers > 1: // under a new name, or the unlock could remove the keys of the next try
+		c.startOver(env)
+	default:
+		env.SetTimer("look", c.look.Draw(env.Rand()))
+	}
+}
+
+// startOver drops a hold that has not begun, and asks for a new one after a while.
+func (c *client) startOver(env *sim.Env) {
+	c.leave(env, "")
+	env.SetTimer("look", c.look.Draw(env.Rand()))
+}

@@ -1,0 +1,42 @@
+package locks
+
+import (
+	"slices"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/internal/lists"
+)
+
+// Family is the family of lock services with leases. Its algorithms are presets of one set of knobs.
+var Family = protocol.Family{
+	Name: "locks", Title: "a lock service with leases", Logs: "lease",
+	Algorithms: slices.Concat([]protocol.Algorithm{preset("plain", "a lease that is never renewed: the defaults of all knobs", "")},
+		systems(), incidents()),
+	Rules: lists.Map([]string{Exclusion, NoUnlocked, NoDestroyed, NoOverwritten, NoLostUpdate, TokensMonotone}, rule),
+	Measures: []protocol.Measure{
+		measure("sent", "writes that were sent"),
+		measure("both_held", "times that a client began to act as holder while another did"),
+		measure("unlocked_applied", "writes that were applied without a live lease"),
+		measure("newer_overwritten", "writes over those of a newer grant"),
+		measure("lost_updates", "writes over a value that the writer had not read"),
+		measure("aborted", "writes that a check held back"),
+		measure("refused", "writes that the store refused"),
+	},
+	Knobs: knobs(), World: surround, Retell: retell, Sketch: sketch, Summary: summary,
+	Defaults: func(protocol.Setting) (map[string]string, error) { return defaults, nil },
+	Checked:  []map[string]string{{"read": "plain", "servers": "1"}},
+}
+
+// defaults differ from those of other families, since leases can last for hours.
+var defaults = map[string]string{"until": "48h"}
+
+// preset returns an algorithm whose knobs are words such as lease=30s or P2.offset=3m.
+func preset(name, source, knobs string) protocol.Algorithm {
+	a := protocol.Algorithm{Name: name, Source: source, Timed: true, Nodes: nodes, N: 3, Preset: map[string]string{}}
+	for word := range strings.FieldsSeq(knobs) {
+		knob, value, _ := strings.Cut(word, "=")
+		a.Preset[knob] = value
+	}
+	return a
+}

@@ -1,0 +1,108 @@
+package locks
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/clock"
+	"fence/fencekit/dist"
+	"fence/fencekit/protocol"
+	"fence/internal/lists"
+	"fence/internal/textfile"
+)
+
+func (o *options) ofClient() []option {
+	return slices.Concat(o.ofLock(), o.ofWork(), o.ofTrouble(), o.ofClock())
+}
+
+// knobs declares the options to package protocol.
+func knobs() []protocol.Knob {
+	var o options
+	all := lists.Map(o.ofClient(), option.knob)
+	for i := range all {
+		all[i].Each = true
+	}
+	return append(all, lists.Map(o.ofServers(), option.knob)...)
+}
+
+func (x option) knob() protocol.Knob {
+	choices := strings.Split(x.values, "|")
+	k := protocol.Knob{Name: x.name, Default: choices[0], Meaning: x.meaning}
+	if len(choices) > 1 {
+		k.Meaning = lists.Said(choices, "or") + ": " + k.Meaning
+	}
+	switch x.field.(type) {
+	case *dist.Dist, *instant:
+		k.Free, k.Meaning = true, k.Meaning+" (a distribution)"
+	case *signed, *clock.Rate:
+		k.Free = true
+	}
+	return k
+}
+
+// setAll reads the knobs that have a prefix, such as "P2.", into their fields.
+func setAll(table []option, s protocol.Setting, prefix string) error {
+	var errs []error
+	for _, x := range table {
+		if text, given := s.Knobs[prefix+x.name]; given {
+			if err := x.set(text); err != nil {
+				errs = append(errs, fmt.Errorf("%s%s = %q: %w", prefix, x.name, textfile.Clip(text), err))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (x option) set(text string) (err error) {
+	if choices := strings.Split(x.values, "|"); len(choices) > 1 && !slices.Contains(choices, text) {
+		return errors.New("must be " + lists.Said(choices, "or"))
+	}
+	switch field := x.field.(type) {
+	case *string:
+		*field = text
+	case *bool:
+		*field = text == "yes"
+	case *int:
+		if *field, err = strconv.Atoi(text); err != nil || *field < 0 || *field > mostOfAny {
+			return fmt.Errorf("must be a whole number from 0 to %d", mostOfAny)
+		}
+	case *float64:
+		*field, err = number(text, 0, 10)
+	case *clock.Rate:
+		var ppm float64
+		if ppm, err = number(text, -999_999, 1_000_000); err == nil {
+			*field, err = clock.PPM(ppm)
+		}
+	case *time.Duration:
+		*field, err = duration(text, 0)
+	case *signed:
+		*(*time.Duration)(field), err = duration(text, -longest)
+	case *instant:
+		field.Dist, err = dist.Parse(text)
+	case *dist.Dist:
+		if *field, err = dist.Parse(text); err == nil && (field.IsShare() || field.Mean() > longest) {
+			return fmt.Errorf("must be durations such as 2s or uniform(1s,3s), of at most %.0fh", longest.Hours())
+		}
+	}
+	return err
+}
+
+func number(text string, least, most float64) (float64, error) {
+	x, err := strconv.ParseFloat(text, 64)
+	if err != nil || !(least <= x && x <= most) {
+		return 0, fmt.Errorf("must be a number from %.0f to %.0f", least, most)
+	}
+	return x, nil
+}
+
+func duration(text string, least time.Duration) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d < least || d > longest {
+		return 0, fmt.Errorf("must be a duration such as 250ms, from %.0fh to %.0fh", least.Hours(), longest.Hours())
+	}
+	return d, nil
+}

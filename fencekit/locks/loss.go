@@ -1,0 +1,38 @@
+package locks
+
+import "fence/fencekit/sim"
+
+// loss is how far the news of a lost lease has come: the library learns, the program notices, the work stops.
+type loss struct {
+	final   bool // the library has given the lease up
+	noticed bool
+}
+
+// learn tells the library that the lease is gone. If that is not final, checks fail but the work goes on until the deadline.
+func (c *client) learn(env *sim.Env, final bool) {
+	if c.final {
+		return
+	}
+	c.final, c.renewing = final, ballot{}
+	c.cancel(env, "renew", "renew-timeout")
+	env.SetTimer("notice", c.notice.Draw(env.Rand()))
+}
+
+func (c *client) noticeLoss(env *sim.Env) {
+	if !c.noticed {
+		env.Record(kindNoticed, theLock)
+	}
+	c.noticed = true
+	if c.final && c.onLoss == "stop" {
+		env.SetTimer("stop", c.stopDelay.Draw(env.Rand()))
+	}
+}
+
+// stop ends a hold that is lost, so there is nothing to unlock. A waiter has not had its turn yet.
+func (c *client) stop(env *sim.Env) {
+	if c.granted {
+		c.endTurn(env, "lost")
+	} else {
+		c.startOver(env)
+	}
+}

@@ -1,0 +1,80 @@
+package locks
+
+import (
+	"slices"
+	"time"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/sim"
+)
+
+// network returns the rules for messages, around those that every family has. What the service and the store tell each other
+// takes no time and is never lost: it stands for one atomic step.
+func (w *world) network(common []sim.Rule) []sim.Rule {
+	inner := sim.Match{Also: func(p *sim.Packet) bool { return min(p.From, p.To) >= w.store() }}
+	return slices.Concat([]sim.Rule{sim.Only(inner, sim.Delay(dist.Dist{}))}, common,
+		[]sim.Rule{link{"duplicates", duplicate, w, 0}, link{"delays", deliver, w, 0}})
+}
+
+// link is a rule that decides by the options of the client at one end of a message.
+type link struct {
+	name   string
+	decide func(*options, *sim.Packet, *dist.Stream) sim.Answer
+	world  *world
+	label  uint64
+}
+
+func (l link) String() string { return l.name + " by client" }
+
+func (l link) Begin(b *sim.Begin) (sim.Judge, error) {
+	l.label = b.Label(l.name)
+	return l, nil
+}
+
+func (l link) Judge(p *sim.Packet) sim.Answer {
+	random := p.Rand(l.label)
+	return l.decide(l.world.of[min(p.From, p.To)], p, &random)
+}
+
+func duplicate(o *options, p *sim.Packet, random *dist.Stream) sim.Answer {
+	if _, asks := p.Message.(request); asks && random.Float64() < o.duplicateP {
+		return sim.Answer{Do: sim.Duplicate}
+	}
+	return sim.Answer{Do: sim.Pass}
+}
+
+func deliver(o *options, p *sim.Packet, random *dist.Stream) sim.Answer {
+	delay := min(o.delay.Draw(random), longest)
+	if p.Message.Type() == o.lose && random.Float64() < o.loseP {
+		return sim.Answer{Do: sim.Drop, Reason: "loss"}
+	}
+	if r, asks := p.Message.(request); asks {
+		delay += r.wire
+	}
+	if p.Copy > 0 {
+		delay += min(o.duplicateDelay.Draw(random), longest)
+	}
+	return sim.Answer{Do: sim.Deliver, Delay: delay}
+}
+
+// drawOutages cuts clients off from the lock servers. They still reach the store, which is what makes an outage dangerous.
+func (w *world) drawOutages(until time.Duration) (faults []sim.Fault) {
+	begin, end := sim.Partition, sim.Heal
+	if w.outageKind == "hold" {
+		begin, end = sim.Hold, sim.Release
+	}
+	every, lasts := w.draws("outage-every", w.outageEvery), w.draws("outage", w.outage)
+	random, servers := dist.NewStream(w.seed, "outage-hits"), w.names[w.server(0):]
+	for at := every(); len(faults) < 2*w.outages && at < until; at += every() {
+		hit := slices.Clone(w.names[:w.clients])
+		for w.outageHits > 0 && len(hit) > w.outageHits {
+			spared := int(random.Uint64n(uint64(len(hit))))
+			hit[spared] = hit[0]
+			hit = hit[1:]
+		}
+		from := at
+		at += lasts()
+		faults = append(faults, sim.At(from, begin(hit, servers)), sim.At(at, end(hit, servers)))
+	}
+	return faults
+}

@@ -1,0 +1,75 @@
+package locks
+
+import (
+	"slices"
+
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// matches reports whether the service takes a request for the holder's. Only the hold is unique: an owner locks again, a token is
+// issued again after a failover, and everybody knows the lock's name.
+func (s *service) matches(r request, by string) bool {
+	switch by {
+	case "name":
+		return s.held
+	case "owner":
+		return s.held && r.owner == s.holder.owner
+	case "token":
+		return s.held && r.token == s.holder.token
+	}
+	return s.held && r.hold == s.holder.hold
+}
+
+// prolong serves a renewal.
+func (s *service) prolong(env *sim.Env, r request) {
+	o, now := s.of[r.client], s.now(env)
+	switch i := s.place(r); {
+	case i >= 0 && s.queue == "session" && !s.isOver(env, s.waiting[i]):
+		s.waiting[i].until = now + o.lease
+	case i < 0 && s.matches(r, o.renewBy):
+		s.holder.until, s.holder.stamp = now+o.lease, r.stamp
+		s.version++
+		if r.client == s.holder.client {
+			s.record(env, trace.KindRenew, "by", s.left(env))
+		} else {
+			s.record(env, trace.KindExtend, "of", s.left(env))
+		}
+	case i < 0 && o.renewBy == "overwrite":
+		s.grant(env, entry{r, now, now + o.lease})
+		return
+	default:
+		answer(env, reply{to: r})
+		return
+	}
+	answer(env, reply{to: r, outcome: done, lasts: o.lease})
+}
+
+// release serves an unlock, which also takes a waiter out of the queue.
+func (s *service) release(env *sim.Env, r request) {
+	answer(env, reply{to: r, outcome: done}) // the client is through with the lock either way
+	switch i := s.place(r); {
+	case i >= 0:
+		s.waiting = slices.Delete(s.waiting, i, i+1)
+		return
+	case !s.matches(r, s.of[r.client].unlock):
+		env.Record(trace.KindReleaseRefused, s.about(r, "of")...)
+		return
+	case r.hold == s.holder.hold:
+		s.record(env, trace.KindRelease, "of")
+	case r.client == s.holder.client:
+		s.record(env, trace.KindRevoke, "of", trace.S("reason", "old-unlock"))
+	default:
+		s.record(env, trace.KindRelease, "of", trace.S("by", s.names[r.client]))
+	}
+	s.vacate(env)
+}
+
+// validate tells the store whether a request comes from a live lease.
+func (s *service) validate(env *sim.Env, r request) {
+	verdict := reply{to: r}
+	if s.matches(r, "hold") && s.now(env) < s.holder.until {
+		verdict.outcome = done
+	}
+	env.Send(s.store(), verdict)
+}

@@ -1,0 +1,180 @@
+package locks
+
+import (
+	"time"
+
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// service is a lock server.
+type service struct {
+	*world
+	durable
+	waiting []entry
+	served  map[string]bool // the holds that have had their turn
+	coming  []failover
+	down    bool // a failover is under way
+}
+
+// durable is what a server keeps over a crash, unless it loses its disk.
+type durable struct {
+	holder  entry
+	held    bool
+	counter int64 // the last token
+	version int
+	failed  int           // failovers so far
+	closed  time.Duration // until when the lock-delay lasts, if delayed
+	delayed bool
+}
+
+// entry is a client that holds the lock or waits for it. Its times are on the server's clock.
+type entry struct {
+	request
+	asked, until time.Duration
+}
+
+func (s *service) now(env *sim.Env) time.Duration { return reading(env, s.serviceClock) }
+
+func (s *service) Start(env *sim.Env) {
+	s.durable = sim.LoadOr(env, "lock", durable{})
+	s.served = map[string]bool{}
+	s.resume(env)
+	s.settle(env)
+}
+
+func (s *service) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if s.down {
+		return
+	}
+	s.advance(env) // the clock may have jumped
+	switch r := m.(request); r.op {
+	case opAcquire:
+		s.acquire(env, r)
+	case opRenew:
+		s.prolong(env, r)
+	case opUnlock:
+		s.release(env, r)
+	default:
+		s.validate(env, r)
+	}
+	s.settle(env)
+}
+
+func (s *service) Timeout(env *sim.Env, timer string) {
+	switch timer {
+	case "failover":
+		s.fail(env)
+	case "promote":
+		s.promote(env)
+	case "revoke":
+		s.takeBack(env, trace.KindRevoke)
+	}
+	if !s.down {
+		s.settle(env)
+	}
+}
+
+// advance ends what has run out, and passes a free lock on.
+func (s *service) advance(env *sim.Env) {
+	if s.held && s.expiry == "service" && s.isOver(env, s.holder) {
+		s.takeBack(env, trace.KindExpire)
+	}
+	s.delayed = s.delayed && s.now(env) < s.closed
+	s.serveQueue(env)
+}
+
+// settle ends every step: it saves the state and sets the timer for what runs out next.
+func (s *service) settle(env *sim.Env) {
+	s.advance(env)
+	env.Save("lock", s.durable)
+	switch {
+	case s.held && s.expiry == "service":
+		env.SetTimer("expire", s.endOf(s.holder)-s.now(env))
+	case s.delayed:
+		env.SetTimer("expire", s.closed-s.now(env))
+	default:
+		env.StopTimer("expire")
+	}
+}
+
+// endOf returns when the service ends a lease: at the first tick that is not before its end.
+func (s *service) endOf(e entry) time.Duration {
+	end := e.until.Truncate(s.tick)
+	if end < e.until {
+		end += s.tick
+	}
+	return end
+}
+
+func (s *service) isOver(env *sim.Env, e entry) bool { return s.now(env) >= s.endOf(e) }
+
+func (s *service) acquire(env *sim.Env, r request) {
+	e := entry{request: r, asked: s.now(env)}
+	switch {
+	case s.matches(r, "hold"): // the client has missed the answer
+		answer(env, reply{to: r, outcome: done, token: s.holder.token, lasts: s.holder.until - e.asked})
+	case s.served[r.hold]: // a second grant would pass the writes of the first off as its own
+		answer(env, reply{to: r, outcome: expired})
+	case !s.held && !s.delayed, s.of[r.client].reenter && s.matches(r, "owner"), s.yields(r):
+		s.grant(env, s.issue(env, e))
+	case s.queue != "none":
+		s.enqueue(env, e)
+	default:
+		answer(env, reply{to: r, holder: s.sighting()})
+	}
+}
+
+// issue gives an entry its token and starts its lease.
+func (s *service) issue(env *sim.Env, e entry) entry {
+	s.counter++
+	e.token, e.until = s.counter, s.now(env)+s.of[e.client].lease
+	return e
+}
+
+func (s *service) grant(env *sim.Env, e entry) {
+	s.vacate(env)
+	s.holder, s.held, s.served[e.hold] = e, true, true
+	s.version++
+	s.record(env, trace.KindGrant, "to", s.left(env))
+	if after := s.of[e.client].revokeAfter.Draw(env.Rand()); after > 0 {
+		env.SetTimer("revoke", after)
+	}
+	if s.raise == "grant" {
+		env.Send(s.store(), request{op: opRaise, client: e.client, token: e.token})
+	}
+	answer(env, e.granted())
+}
+
+func (e entry) granted() reply {
+	return reply{to: e.request, outcome: done, token: e.token, lasts: e.until - e.asked}
+}
+
+// takeBack ends a lease that its holder has not returned.
+func (s *service) takeBack(env *sim.Env, how trace.Kind) {
+	s.record(env, how, "of")
+	s.vacate(env)
+	s.delayed, s.closed = true, s.now(env)+s.lockDelay
+}
+
+// vacate frees the lock, and tells a holder that watches it.
+func (s *service) vacate(env *sim.Env) {
+	if r := s.holder.request; s.held && s.of[r.client].watch {
+		r.op = opWatch
+		answer(env, reply{to: r})
+	}
+	s.held = false
+	env.StopTimer("revoke")
+}
+
+// record logs an event about the holder, who stands in the field of that role.
+func (s *service) record(env *sim.Env, kind trace.Kind, role string, more ...trace.Field) {
+	env.Record(kind, append(s.about(s.holder.request, role), more...)...)
+}
+
+func (s *service) about(r request, role string) []trace.Field {
+	return []trace.Field{theLock, trace.S(role, s.names[r.client]), trace.N("token", r.token), trace.S("hold", r.hold)}
+}
+
+// left is what remains of the holder's lease. A server does not know true time, so [retell] makes the field until of it.
+func (s *service) left(env *sim.Env) trace.Field { return trace.D("ttl", s.holder.until-s.now(env)) }

@@ -1,0 +1,106 @@
+package locks
+
+import (
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// store is the resource that the lock protects.
+type store struct {
+	*world
+	contents
+	replica contents // one write behind
+}
+
+// contents are what the store keeps over a crash, unless it loses its disk.
+type contents struct {
+	value   string     // the id of the last write
+	highest int64      // the fence
+	raiser  sim.NodeID // who came first with that token
+	written bool       // a write has used it
+	epoch   int64      // the last token that the store issued
+}
+
+func (s *store) Start(env *sim.Env) {
+	saved, kept := env.Load("contents")
+	if kept {
+		s.contents = saved.(contents)
+	} else if env.Restarts() > 0 {
+		s.undoFence(env)
+	}
+	s.replica = s.contents
+	if wait := s.rollbackAt - elapsed(env); wait > 0 {
+		env.SetTimer("rollback", wait)
+	}
+	env.Save("contents", s.contents)
+}
+
+func (s *store) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	switch m := m.(type) {
+	case reply: // the service's verdict
+		s.serve(env, m.to, m.outcome == done)
+	case request:
+		if s.fence == "validated" && s.guards(m) {
+			env.Send(s.server(0), m)
+		} else {
+			s.serve(env, m, !s.guards(m) || s.admits(m))
+		}
+	}
+	env.Save("contents", s.contents)
+}
+
+func (s *store) Timeout(env *sim.Env, timer string) {
+	if timer == "forget" {
+		s.undoFence(env)
+	} else {
+		s.rollBack(env)
+	}
+	env.Save("contents", s.contents)
+}
+
+// rollBack loses the last write, and with it what the fence has learnt since.
+func (s *store) rollBack(env *sim.Env) {
+	if s.value != s.replica.value {
+		env.Record(trace.KindDiscard, trace.S("id", s.value), theObject)
+	}
+	if s.highest > s.replica.highest {
+		s.undoFence(env)
+	}
+	s.contents = s.replica
+}
+
+func (s *store) serve(env *sim.Env, r request, admitted bool) {
+	by := trace.S("by", s.names[r.client])
+	if !admitted {
+		if r.op == opWrite {
+			env.Record(trace.KindRefused, trace.S("id", r.id), by, theObject, trace.N("token", r.token))
+		} else {
+			env.Record(kindFencedOut, trace.S("request", r.op), by, trace.N("token", r.token))
+		}
+		answer(env, reply{to: r})
+		return
+	}
+	switch r.op {
+	case opWrite:
+		s.replica = s.contents
+		s.value = r.id
+		s.raiseFence(env, r)
+		env.Record(trace.KindApplied, trace.S("id", r.id), by, theObject, trace.N("token", r.token))
+	case opRead:
+		if s.guards(r) {
+			s.raiseFence(env, r)
+		}
+		env.Record(trace.KindRead, trace.S("id", r.hold), by, theObject, trace.N("token", r.token), trace.S("saw", s.value))
+	default:
+		if s.token == "store" {
+			s.epoch++
+			r.token = s.epoch
+		}
+		if s.raiseFence(env, r) {
+			env.Record(trace.KindFenceRaised, by, theObject, trace.N("token", r.token))
+		}
+	}
+	if r.op != opRaise {
+		answer(env, reply{to: r, outcome: done, token: r.token, value: s.value})
+	}
+}

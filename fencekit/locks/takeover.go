@@ -1,0 +1,33 @@
+package locks
+
+import "fence/fencekit/sim"
+
+// Where the lock is a row in a database, nothing ends a lease but a contender that finds it expired by its own clock.
+
+func (s *service) sighting() sighting {
+	if !s.held {
+		return sighting{}
+	}
+	return sighting{s.version, s.of[s.holder.client].lease, s.holder.stamp}
+}
+
+// yields reports whether a request takes the lock over.
+func (s *service) yields(r request) bool {
+	return s.held && r.over > 0 && (r.over == s.version || s.of[r.client].takeover == "blind")
+}
+
+// findsExpired reports whether the client takes the lease that it has just seen for expired.
+func (c *client) findsExpired(env *sim.Env, holder sighting) bool {
+	if holder != c.seen {
+		c.seen, c.seenAt = holder, c.now(env)
+	}
+	switch {
+	case c.expiry == "service" || holder.version == 0:
+		return false
+	case c.expiry == "stamp":
+		return reading(env, "wall") >= holder.stamp
+	case c.expiry == "seen-own":
+		return c.now(env)-c.seenAt >= c.lease
+	}
+	return c.now(env)-c.seenAt >= holder.lease
+}

@@ -1,0 +1,149 @@
+package locks
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/clock"
+	"fence/fencekit/dist"
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+const serviceName, storeName = "svc", "S"
+
+// There is one lock, and one object that it protects.
+var theLock, theObject = trace.S("lock", "L"), trace.S("obj", "x")
+
+// world is a setting that has been read. Its nodes are the clients, then the store, then the lock servers.
+type world struct {
+	options
+	seed    uint64
+	clients int
+	names   []string
+	of      []*options // by node
+}
+
+func (w *world) store() sim.NodeID       { return sim.NodeID(w.clients) }
+func (w *world) server(i int) sim.NodeID { return sim.NodeID(w.clients + 1 + i) }
+
+func newWorld(s protocol.Setting) (*world, error) {
+	w := &world{seed: s.Seed, clients: s.N}
+	if err := setAll(append(w.ofClient(), w.ofServers()...), s, ""); err != nil {
+		return nil, err
+	}
+	switch {
+	case s.N > mostClients:
+		return nil, fmt.Errorf("n = %d: must be at most %d", s.N, mostClients)
+	case w.servers < 1 || w.servers > mostServers:
+		return nil, fmt.Errorf("servers = %d: must be from 1 to %d", w.servers, mostServers)
+	}
+	servers := []string{serviceName}
+	if w.servers > 1 {
+		servers = lists.Map(lists.UpTo(w.servers), func(i int) string { return fmt.Sprintf("R%d", i+1) })
+	}
+	w.names = slices.Concat(lists.Map(lists.UpTo(s.N), protocol.Name), []string{storeName}, servers)
+	for i, name := range w.names {
+		o, err := w.optionsOf(name, i < s.N, s)
+		if err != nil {
+			return nil, err
+		}
+		w.of = append(w.of, o)
+	}
+	return w, errors.Join(w.checkNames(s), w.checkSize(s.Duration("until")))
+}
+
+// optionsOf reads the knobs of one node. A server has only a clock of its own.
+func (w *world) optionsOf(name string, isClient bool, s protocol.Setting) (*options, error) {
+	o := &options{}
+	if !isClient {
+		return o, setAll(o.ofClock(), s, name+".")
+	}
+	*o = w.options
+	if err := setAll(o.ofClient(), s, name+"."); err != nil {
+		return nil, err
+	}
+	switch conflict := o.conflict(); conflict {
+	case "":
+		return o, nil
+	case w.conflict():
+		return nil, errors.New(conflict)
+	default:
+		return nil, fmt.Errorf("%s: %s", name, conflict)
+	}
+}
+
+// checkNames finds a knob of a single node that no node has read.
+func (w *world) checkNames(s protocol.Setting) error {
+	ofClock := lists.Map(w.ofClock(), func(x option) string { return x.name })
+	for _, name := range slices.Sorted(maps.Keys(s.Knobs)) {
+		node, knob, single := strings.Cut(name, ".")
+		switch i := slices.Index(w.names, node); {
+		case single && i < 0:
+			return fmt.Errorf("%s: there is no node %q: must be P1 to P%d, %s", name, node, w.clients, lists.Said(w.names[w.clients:], "or"))
+		case single && i >= w.clients && !slices.Contains(ofClock, knob):
+			return fmt.Errorf("%s: is a knob of clients; that of a server must be %s", name, lists.Said(ofClock, "or"))
+		}
+	}
+	return nil
+}
+
+// draws returns a function that draws from a stream of its own, so that one knob changes nothing that another decides.
+func (w *world) draws(label string, d dist.Dist) func() time.Duration {
+	stream := dist.NewStream(w.seed, label)
+	return func() time.Duration { return min(d.Draw(&stream), longest) }
+}
+
+func nodes(s protocol.Setting) ([]sim.Node, error) {
+	w, err := newWorld(s)
+	if err != nil {
+		return nil, err
+	}
+	all := protocol.Nodes(s.N, func(i int) sim.Process { return &client{options: w.of[i], world: w, turns: w.drawTurns(i)} })
+	all = append(all, sim.Node{Name: storeName, New: func() sim.Process { return &store{world: w} }})
+	for _, name := range w.names[w.server(0):] {
+		all = append(all, sim.Node{Name: name, New: func() sim.Process { return &service{world: w, coming: w.drawFailovers(name)} }})
+	}
+	return all, nil
+}
+
+// surround gives a run its network, clocks and faults.
+func surround(s protocol.Setting, c *sim.Config) error {
+	w, err := newWorld(s)
+	if err != nil {
+		return err
+	}
+	c.Network, c.MaxEvents = w.network(c.Network), mostEvents
+	c.Faults = append(c.Faults, w.drawOutages(c.Until)...)
+	for i, o := range w.of {
+		model := clock.Model{Clock: clock.Clock{Offset: time.Duration(o.offset), Drift: o.drift}}
+		if o.step != 0 {
+			c.Faults = append(c.Faults, sim.At(o.stepAt, sim.ClockStep(w.names[i], time.Duration(o.step))))
+		}
+		if o.suspend > 0 {
+			model.Freezes = []clock.Freeze{{At: o.suspendAt, For: o.suspend}}
+			c.Faults = append(c.Faults, sim.At(o.suspendAt, sim.Pause(w.names[i], o.suspend)))
+		}
+		c.Clocks = append(c.Clocks, model)
+	}
+	return nil
+}
+
+// reading returns what one of a node's clocks shows.
+func reading(env *sim.Env, which string) time.Duration {
+	switch which {
+	case "wall":
+		return time.Duration(env.Now())
+	case "frozen":
+		return 0
+	}
+	return elapsed(env)
+}
+
+func elapsed(env *sim.Env) time.Duration { return time.Duration(env.Elapsed()) }
