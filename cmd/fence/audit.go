@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -76,6 +77,7 @@ func (a *app) audit(o *output, name string, margin time.Duration) error {
 	if err != nil {
 		return err
 	}
+	defer limitMemory(logs)()
 	stories := make([]*audit.Story, len(logs))
 	found := 0
 	for i, l := range logs {
@@ -101,6 +103,19 @@ func (a *app) audit(o *output, name string, margin time.Duration) error {
 		return err
 	}
 	return o.found(!o.isFile(), found, auditFindings(logs, stories))
+}
+
+// limitMemory makes the collector work before the heap has doubled, which a million events and their story have no room for in 1 GB.
+// The limit is soft, and grows with the logs.
+func limitMemory(logs []*trace.Log) (restore func()) {
+	const bytesPerEvent, fewestEvents = 920, 1_000_000
+	events := int64(0)
+	for _, l := range logs {
+		events += int64(len(l.Events))
+	}
+	before := debug.SetMemoryLimit(-1)
+	debug.SetMemoryLimit(min(before, bytesPerEvent*max(events, fewestEvents)))
+	return func() { debug.SetMemoryLimit(before) }
 }
 
 func (o *output) audit(w *bufio.Writer, name string, logs []*trace.Log, stories []*audit.Story) error {

@@ -21,11 +21,11 @@ import (
 // How much of a story a terminal shows without --all.
 const (
 	mostCases = 3
-	mostSteps = 16
-	mostRows  = 8
+	mostSteps = 20
+	mostRows  = 6
 )
 
-// storyPage writes a story for a terminal or as Markdown. All text passes through line or rows, which escape it.
+// storyPage writes a story for a terminal or as Markdown. All text passes through line or a writer of rows, which escape it.
 type storyPage struct {
 	w              *bufio.Writer
 	log            *trace.Log
@@ -35,31 +35,41 @@ type storyPage struct {
 
 func (p storyPage) story(s *audit.Story) {
 	p.paragraph(strings.Join(s.Summary, " "))
-	cases := s.Cases
-	if !p.full && len(cases) > mostCases {
+	cases, brief := s.Cases, !p.full && len(s.Cases) > mostCases
+	if brief {
 		cases = s.Worst(mostCases)
-		p.paragraph(fmt.Sprintf("These are the worst %d of %s; --all shows the others.", mostCases, frame.Counted(len(s.Cases), "case")))
+		p.paragraph(fmt.Sprintf("These are the worst %d of %s; --all shows every one in full.", mostCases, frame.Counted(len(s.Cases), "case")))
 	}
-	for _, c := range cases {
+	for i, c := range cases {
 		p.heading(fmt.Sprintf("Case %d of %d", c.Number, len(s.Cases)))
-		p.oneCase(c)
+		if brief && i > 0 {
+			p.list(c.Account[:min(2, len(c.Account))])
+		} else {
+			p.oneCase(c)
+		}
 	}
 	p.guards(s)
-	when := func(at *time.Duration) string {
-		if at == nil {
-			return "-"
-		}
-		return p.log.When(*at)
-	}
 	storyRows(p, "Who held what", s.Holds(), func(x audit.Hold) bool { return x.Failed },
 		[]string{"line", "client", "lock", "token", "lease from", "to", "acted from", "to", "verdict"}, func(x audit.Hold) []string {
-			return []string{strconv.Itoa(x.Line), x.Client, x.Lock, x.Token, when(x.Granted), when(x.Ended), when(x.Began), when(x.Stopped),
-				x.Verdict}
+			granted, ended := p.span(x.Granted, x.Ended)
+			began, stopped := p.span(x.Began, x.Stopped)
+			return []string{strconv.Itoa(x.Line), x.Client, x.Lock, x.Token, granted, ended, began, stopped, x.Verdict}
 		})
 	storyRows(p, "Writes", s.Writes(), func(w audit.Write) bool { return w.Failed },
 		[]string{"line", "at", "write", "client", "object", "token", "verdict"}, func(w audit.Write) []string {
 			return []string{strconv.Itoa(w.Line), p.log.When(w.At), w.ID, w.Client, w.Object, w.Token, w.Verdict}
 		})
+}
+
+// span writes two instants that may be missing. The second does not repeat the date of the first.
+func (p storyPage) span(from, to *time.Duration) (first, second string) {
+	if from != nil {
+		first = p.log.When(*from)
+	}
+	if to != nil {
+		second = p.log.When(*to)
+	}
+	return first, strings.TrimPrefix(second, first[:strings.IndexByte(first, 'T')+1])
 }
 
 func (p storyPage) oneCase(c audit.Case) {
@@ -115,7 +125,11 @@ func storyRows[Row any](p storyPage, title string, rows iter.Seq[Row], matters f
 		return
 	}
 	p.heading(title)
-	p.rows(head, func(yield func([]string) bool) {
+	write := p.textRows
+	if p.markdown {
+		write = p.markdownRows
+	}
+	write(head, func(yield func([]string) bool) {
 		shown, others := 0, most-mattering
 		for row := range rows {
 			if !p.full && !matters(row) {
@@ -134,35 +148,61 @@ func storyRows[Row any](p storyPage, title string, rows iter.Seq[Row], matters f
 	p.w.WriteByte('\n')
 }
 
-// rows writes a table row by row, which a sheet cannot do. On a terminal the last column wraps.
-func (p storyPage) rows(head []string, rows iter.Seq[[]string]) {
-	if p.markdown {
-		fmt.Fprintf(p.w, "| %s |\n%s|\n", strings.Join(head, " | "), strings.Repeat("| :--- ", len(head)))
-		for row := range rows {
-			p.w.WriteString("| " + strings.Join(lists.Map(row, display.Markdown), " | ") + " |\n")
-		}
-		return
-	}
-	const widest = 40 // a longer cell moves only its own row
-	last := len(head) - 1
-	widths := lists.Map(head[:last], display.Width)
+// markdownRows writes a table row by row, which a sheet cannot do.
+func (p storyPage) markdownRows(head []string, rows iter.Seq[[]string]) {
+	fmt.Fprintf(p.w, "| %s |\n%s|\n", strings.Join(head, " | "), strings.Repeat("| :--- ", len(head)))
 	for row := range rows {
+		for _, cell := range row {
+			if !isOrdinary(cell) {
+				cell = display.Markdown(cell)
+			}
+			p.w.WriteString("| " + cell + " ")
+		}
+		p.w.WriteString("|\n")
+	}
+}
+
+// textRows is markdownRows for a terminal. The first rows set the widths and wrap their last column; a later row may widen a column.
+func (p storyPage) textRows(head []string, rows iter.Seq[[]string]) {
+	const fitted, widest = 1000, 40 // a longer cell moves only its own row
+	last, n := len(head)-1, 0
+	widths, prefix := make([]int, last), []byte("  ")
+	fit := func(row []string) bool {
+		prefix = prefix[:2]
 		for i, cell := range row[:last] {
-			widths[i] = max(widths[i], min(widest, display.Width(cell)))
+			cell = cmp.Or(cell, "-")
+			width := len(cell)
+			if !isOrdinary(cell) {
+				cell = display.Line(cell)
+				width = display.Width(cell)
+			}
+			widths[i] = max(widths[i], min(widest, width))
+			prefix = append(append(prefix, cell...), strings.Repeat(" ", 2+max(0, widths[i]-width))...)
+		}
+		n++
+		return n < fitted
+	}
+	rows(fit)
+	n = 0
+	fit(head)
+	p.line(string(prefix), head[last])
+	for row := range rows {
+		if fit(row) || !isOrdinary(row[last]) {
+			p.line(string(prefix), row[last])
+		} else {
+			p.w.Write(append(append(prefix, row[last]...), '\n'))
 		}
 	}
-	var prefix []byte
-	write := func(row []string) bool {
-		prefix = append(prefix[:0], "  "...)
-		for i, cell := range row[:last] {
-			cell = display.Line(cmp.Or(cell, "-"))
-			prefix = append(append(prefix, cell...), display.Padding(cell, widths[i])+"  "...)
+}
+
+// isOrdinary reports whether a cell needs neither escaping nor measuring, which would take most of the time for a million rows.
+func isOrdinary(cell string) bool {
+	for _, c := range []byte(cell) {
+		if (c < 'a' || c > 'z') && (c < '+' || c > ';') && (c < 'A' || c > 'Z') && c != ' ' && c != '\'' {
+			return false
 		}
-		p.line(string(prefix), row[last])
-		return true
 	}
-	write(head)
-	rows(write)
+	return true
 }
 
 func (p storyPage) heading(text string) {

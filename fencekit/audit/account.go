@@ -157,9 +157,15 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 			harmful, more = append(harmful, w), append(more, w.looked)
 		}
 	}
-	if len(harmful) == 0 {
-		return witness(more...)
+	if len(harmful) > 0 {
+		more = append(more, s.explainDamage(c, harmful)...)
 	}
+	return witness(more...)
+}
+
+// explainDamage tells the worst write of a case and the guards against all of them, and returns further events that show it.
+func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
+	h := s.history
 	stoppedBy, worst := ^uint8(0), harmful[0]
 	for _, w := range harmful {
 		if stoppedBy &= w.stoppedBy; w.overwrote() && !worst.overwrote() {
@@ -173,20 +179,27 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 		c.Prevention, more = append(c.Prevention, Remedy("opened")), append(more, at)
 	}
 	if len(harmful) > 1 {
-		said += fmt.Sprintf(" It is one of %s that came too late.", frame.Counted(len(harmful), "write"))
+		said += fmt.Sprintf(" The case has %s that came too late.", frame.Counted(len(harmful), "write"))
 		them = "all these writes"
 	}
-	c.Account = slices.Insert(c.Account, min(len(c.Account), 2), said) // the damage must not come after a long list of holds
-	said = "No guard would have stopped " + them + "."
+	// The damage and its cause go first, however many holds follow.
+	if x := worst.hold; x != nil && x.failed() {
+		c.Account = slices.Insert(c.Account, 0, h.sayHold(x))
+	}
+	c.Account = slices.Insert(c.Account, 0, said)
+	said = "None of the guards that could be computed stops " + them + "."
 	if names := s.guardsIn(stoppedBy); names != nil {
 		said = fmt.Sprintf("Guards that stop %s: %s.", them, strings.Join(names, ", "))
 	}
 	c.Prevention = slices.Insert(c.Prevention, 0, said)
-	return witness(more...)
+	return more
 }
 
 // guardsIn names the guards whose bits are set.
 func (s *Story) guardsIn(marks uint8) (names []string) {
+	if marks > 1 {
+		names = make([]string, 0, len(s.Guards))
+	}
 	for i, g := range s.Guards {
 		if i > 0 && marks&(1<<i) != 0 {
 			names = append(names, g.Name)
@@ -276,7 +289,7 @@ func (h *history) sayHold(x *hold) string {
 		said += fmt.Sprintf(" %s went on without a lease for %s, until %s.", who, since(min(gap.To, h.acted(x).To)), until)
 	}
 	if x.noticed != none && h.time(x.noticed) >= l.To {
-		said += fmt.Sprintf(" It noticed %s after the loss, when %s.", since(h.time(x.noticed)), signs[h.log.Events[x.noticed].Kind])
+		said += fmt.Sprintf(" It noticed %s after the loss%s.", since(h.time(x.noticed)), signs[h.log.Events[x.noticed].Kind])
 	} else if x.begin != none && x.outcome != holdLateWrite {
 		said += " Nothing shows that it noticed while it acted."
 	}
@@ -292,7 +305,9 @@ func (h *history) sayHold(x *hold) string {
 
 // signs say how a holder notices a loss.
 var signs = map[trace.Kind]string{
-	trace.KindRefused: "its write was refused", trace.KindAbort: "it gave up a write", trace.KindReleaseRefused: "its release was refused",
+	trace.KindRefused:        ", when its write was refused",
+	trace.KindAbort:          ", when it gave up a write",
+	trace.KindReleaseRefused: ", when its release was refused",
 }
 
 // sayRelease tells of a release that cut a hold short and was, or may have been, meant for another; last is the hold's owner.
@@ -305,12 +320,15 @@ func (h *history) sayRelease(x, last *hold) string {
 			h.log.Events[last.clue].First("token"), h.when(last.clue))
 	}
 	e := h.log.Events[x.lease.EndSeq]
-	if asked := e.Kind == trace.KindRelease || e.Kind == trace.KindRevoke && has(e, "by"); !asked || has(e, "token") {
+	if meant := e.First("meant"); meant != "" && meant != x.lease.Token {
+		return fmt.Sprintf(" It had token %s, and was ended by a release meant for token %s.", x.lease.Token, meant)
+	}
+	if asked := e.Kind == trace.KindRelease || e.Kind == trace.KindRevoke && has(e, "by"); !asked || e.First("token", "meant") != "" {
 		return ""
 	}
 	said := " The log does not say which token that release was meant for"
 	if b := last.before; b != nil && b.grant != nil && b.grant.Token != x.lease.Token && cmp.Or(e.First("by"), x.lease.Holder) == x.lease.Holder {
 		said = fmt.Sprintf(" The release ended token %s and may have been meant for its earlier token %s", x.lease.Token, b.grant.Token)
 	}
-	return said + fmt.Sprintf("; add token= to %s to find out.", e.Place())
+	return said + fmt.Sprintf("; to find out, log the token of the request as meant= in %s.", e.Place())
 }

@@ -134,7 +134,7 @@ func (h *history) guards(margin time.Duration) (all []Guard) {
 	noToken := h.ofFirst("%s has no token", func(w *write) bool { return !w.hasToken && (w.grant == nil || numbered && !w.grant.HasToken) })
 	noEnd := h.ofFirst("no grant or check says how long the lease was believed to last for %s",
 		func(w *write) bool { return w.leased && w.left == forever })
-	noSend := h.ofFirst("this is its best case. The log has no check or send of %s; such writes are checked as late as possible",
+	noSend := h.ofFirst("the log has no check or send for %s. Such writes are checked as late as possible, the best case for a margin",
 		func(w *write) bool { return w.looked == w.seq })
 	for i, g := range []struct {
 		name, lacks, assumes string

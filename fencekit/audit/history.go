@@ -44,7 +44,7 @@ type hold struct {
 
 	outcome string
 	lease   *trace.Lease // the one that was lost, or else the last
-	noticed int          // the first refusal or abort without a lease
+	noticed int          // the first refusal, abort or notice without a lease
 	next    int          // the next grant of the lock
 	clue    int          // a release that named another token; without a grant, the expiry of the client's place in the queue
 }
@@ -143,14 +143,22 @@ func (h *history) take(e trace.Event) error {
 			h.discards[v.seq] = cmp.Or(h.discards[v.seq], e.Seq)
 		}
 	default:
-		if strings.Contains(string(e.Kind), "expire") && !e.Kind.Known() {
-			h.clients.get(cmp.Or(e.First("of"), e.Actor), newClient).expired = &h.log.Events[e.Seq]
-		}
+		h.overhear(&h.log.Events[e.Seq])
 	}
 	if h.path != nil {
 		h.follow(&h.log.Events[e.Seq])
 	}
 	return nil
+}
+
+// overhear takes what only the log's own words can tell: that a holder notices its loss, or that the lease of a waiter expires.
+func (h *history) overhear(e *trace.Event) {
+	switch word := string(e.Kind); {
+	case strings.HasPrefix(word, "notice"):
+		h.notice(*e, h.holdBy(*e, e.Actor))
+	case strings.HasSuffix(word, "expired"):
+		h.clients.get(cmp.Or(e.First("of"), e.Actor), newClient).expired = e
+	}
 }
 
 func (h *history) time(seq int) time.Duration { return h.log.Events[seq].At }

@@ -28,14 +28,18 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 	}
 	a := &auditor{
 		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), leased: map[string]bool{}, until: map[int][]*belief{},
-		cutOff: map[*trace.Grant]bool{}, tokens: map[tokenKey]*trace.Grant{}, parties: map[partyKey]*party{},
+		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{},
 		reads: map[readKey]int{}, checks: map[string]check{}, sent: map[string]bool{}, written: map[string]*value{},
 	}
+	granted := 0
 	for _, e := range l.Events {
 		if e.Kind == trace.KindGrant {
 			a.leased[e.First("lock")] = true
+			granted++
 		}
+		a.discarding = a.discarding || e.Kind == trace.KindDiscard
 	}
+	a.tokens = make(map[tokenKey]*trace.Grant, granted)
 	horizon, cut, err := horizonOf(l.Header.Params)
 	if err != nil {
 		return Report{}, t.wrap(fmt.Errorf("header: %w", err))
@@ -77,7 +81,8 @@ type auditor struct {
 	sent    map[string]bool   // ids of the writes that were seen leaving
 	written map[string]*value // by the id of the write
 
-	fullest int // the event at which the most clients acted as holders at once
+	discarding bool // the log has a discard, so values that were replaced must be kept
+	fullest    int  // the event at which the most clients acted as holders at once
 	seen
 
 	history *history // nil where only the report is wanted

@@ -205,8 +205,9 @@ func FamiliesOf(l *trace.Log) []string {
 		return names
 	}
 	first, fits := familyNamed(names[0]), fitting(l)
+	readsBegins := slices.Contains(strings.Fields(first.Reads), string(trace.KindBegin))
 	for _, e := range l.Events {
-		if e.Kind == trace.KindBegin && slices.Contains(strings.Fields(first.Reads), string(e.Kind)) {
+		if e.Kind == trace.KindBegin && readsBegins {
 			continue // the first family's rules judge it
 		}
 		if name := besides(e); fits[name] && !slices.Contains(names, name) {

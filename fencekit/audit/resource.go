@@ -257,11 +257,11 @@ func (a *auditor) unlocked(e trace.Event, w *author, did string) func() (string,
 		switch {
 		case g == nil:
 			return head + " had never been granted one", []int{e.Seq}
-		case g.ClosedSeq != none:
+		case g.ClosedSeq != none && a.log.Events[g.ClosedSeq].At <= g.To:
 			end := a.log.Events[g.ClosedSeq]
 			return fmt.Sprintf("%s's lease %s at %s", head, endings[end.Kind], a.log.When(end.At)), []int{g.GrantSeq, g.ClosedSeq, e.Seq}
 		}
-		return fmt.Sprintf("%s's lease expired at %s", head, a.log.When(g.To)), []int{g.GrantSeq, e.Seq}
+		return fmt.Sprintf("%s's lease expired at %s", head, a.log.When(g.To)), witness(g.GrantSeq, g.ClosedSeq, e.Seq)
 	}
 }
 
@@ -336,8 +336,11 @@ func (a *auditor) apply(e trace.Event, w *author, o *object) {
 	a.seen.orderless = a.seen.orderless || !w.hasToken && w.grant == nil
 	a.seen.leaseless = a.seen.leaseless || !w.leased
 	v := &value{seq: e.Seq, id: e.First("id"), object: o, writer: *w}
+	if !a.discarding {
+		o.values = o.values[:0]
+	}
 	o.values = append(o.values, v)
-	if v.id != "" {
+	if v.id != "" && a.discarding {
 		a.written[v.id] = v
 	}
 	if w.hasToken && (o.topped == none || w.token > o.highest) {

@@ -62,15 +62,13 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 	return s, nil
 }
 
-// Worst returns at most n cases, in order of time. It prefers those that lost data, then those with the most kinds of findings.
+// Worst returns at most n cases, the worst first: those that lost data, then those with the most kinds of findings.
 func (s *Story) Worst(n int) []Case {
 	lost := func(c Case) int64 {
 		return one(slices.ContainsFunc([]counter{workDestroyed, newerOverwritten, lostUpdates, ackedLost},
 			func(k counter) bool { return slices.Contains(c.Counters, leaseMeanings[k].name) }))
 	}
-	worst := first(slices.SortedStableFunc(slices.Values(s.Cases), func(a, b Case) int {
+	return first(slices.SortedStableFunc(slices.Values(s.Cases), func(a, b Case) int {
 		return cmp.Or(cmp.Compare(lost(b), lost(a)), cmp.Compare(len(b.Counters), len(a.Counters)))
 	}), max(n, 0))
-	slices.SortFunc(worst, func(a, b Case) int { return cmp.Compare(a.Number, b.Number) })
-	return worst
 }

@@ -46,7 +46,7 @@ func TestStoriesOfFieldReports(t *testing.T) {
 		"12": {"0 1 0 1", "issued twice", "which has the same token"},
 		"15": {"0 2 2 0", "Up to 3 clients", "2 duplicate runs", "A lease longer than 150 min"},
 		"17": {"0 1 0 1", "raised the fence itself at 13000 ms", "refused despite its lease"},
-		"24": {"1 0 1 0", "ended token 105 and may have been meant for its earlier token 100; add token=", "No margin"},
+		"24": {"1 0 1 0", "ended token 105 and may have been meant for its earlier token 100; to find out, log the token", "No margin"},
 	} {
 		files := lists.Where(reportFiles(t), func(file string) bool { return strings.HasPrefix(file, reports+name) })
 		s := storyOf(t, readReport(t, files[0]), 0)
@@ -76,6 +76,7 @@ func TestStoriesOfSmallHistories(t *testing.T) {
 		"0|svc|grant|lock=L to=A until=10;15|A|begin|lock=L;20|A|end|lock=L":                         {"only began to act 5 ms after"},
 		"0|A|begin|lock=L;5|svc|grant|lock=L to=A until=90;20|A|end|lock=L":                          {"5 ms before it was granted", "1 of 1 hold"},
 		"0|svc|grant|to=A;1|svc|grant|to=B;2|S|applied|by=B;3|S|applied|by=A":                        {"order of grants stands in", `writes","refused":1`},
+		held + "10|svc|revoke|lock=L meant=4;25|A|notices-loss;30|A|end|lock=L":                      {"by a release meant for token 4", "noticed 15 ms after"},
 		late: {`service","note":"cannot be computed, because the log has no grant`},
 	} {
 		wantTold(t, storyOf(t, timeline(t, strings.ReplaceAll(log, ";", "\n")+"\n"), 0), wants...)

@@ -1,0 +1,51 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"fence/fencekit/audit"
+)
+
+func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
+	for _, format := range []string{"table", "md", "json"} {
+		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "-f", format).out), " ")
+		for _, want := range []string{"expired at 12:03:10", "noticed 4 s after", "margin 2 s", "unlocked writes is 3 s", "ran over",
+			"destroyed B's write 19", "180 ms more at 12:03:07, and A's write 18"} {
+			if !strings.Contains(out, want) {
+				t.Errorf("%s: want %q in %s", format, want, out)
+			}
+		}
+	}
+	if r := fence("audit", "-", "--margin", "-1s"); r.code != 2 || !strings.Contains(r.errors, "must be 0 or more") {
+		t.Errorf("a negative margin: got %d, %s", r.code, r.errors)
+	}
+}
+
+// Fifty holds run over, and only the last destroys work. The client's name would be markup, and would clear a terminal.
+func TestAuditOfManyCases(t *testing.T) {
+	t.Chdir(t.TempDir())
+	var log string
+	for i := 1; i <= 50; i++ {
+		log += fmt.Sprintf("%d0|svc|grant|to=WHO token=%[1]d until=%[1]d1\n%[1]d5|S|applied|id=w%[1]d by=WHO token=%[1]d\n", i)
+	}
+	log += "600|svc|grant|to=B token=51\n601|S|applied|id=b by=B token=51\n602|S|applied|id=last by=WHO token=50\n"
+	write(t, "x.log", strings.ReplaceAll(log, "WHO", `"# <b>\x1b[2J"`))
+	brief, all, md := fence("audit", "x.log").out, fence("audit", "x.log", "--all").out, fence("audit", "x.log", "-f", "md").out
+	if strings.Count(brief, "\nCase ") != mostCases || !strings.Contains(brief, "Case 50 of 50") || strings.Count(all, "\nCase ") != 50 {
+		t.Errorf("want the worst cases, and 50 with --all; got\n%s", brief)
+	}
+	if strings.Contains(brief+all+md, "\x1b") || strings.Contains(md, "<b>") || strings.Contains(md, "- # ") {
+		t.Errorf("a name is not escaped: %q", md)
+	}
+	var rows []struct {
+		Holds  []audit.Hold
+		Writes []audit.Write
+	}
+	err := json.Unmarshal([]byte(fence("audit", "x.log", "-f", "json").out), &rows)
+	if err != nil || len(rows[0].Holds) != 51 || len(rows[0].Writes) != 52 {
+		t.Errorf("JSON: got %+v, %v", rows, err)
+	}
+}
