@@ -327,7 +327,8 @@ func (h *history) sayRelease(x, last *hold) string {
 		return ""
 	}
 	said := " The log does not say which token that release was meant for"
-	if b := last.before; b != nil && b.grant != nil && b.grant.Token != x.lease.Token && cmp.Or(e.First("by"), x.lease.Holder) == x.lease.Holder {
+	byHolder := cmp.Or(e.First("by"), x.lease.Holder) == x.lease.Holder
+	if b := last.before; byHolder && b != nil && b.grant != nil && b.grant.Token != x.lease.Token {
 		said = fmt.Sprintf(" The release ended token %s and may have been meant for its earlier token %s", x.lease.Token, b.grant.Token)
 	}
 	return said + fmt.Sprintf("; to find out, log the token of the request as meant= in %s.", e.Place())

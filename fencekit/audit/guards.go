@@ -184,7 +184,13 @@ func (h *history) margins() (all []Margin) {
 		if worst == nil {
 			continue
 		}
-		i := sort.Search(len(tried)-1, func(i int) bool { return damage.under(h.replay(marginRule(tried[i]), 0)) == 0 })
+		enough := func(margin time.Duration) bool { return damage.under(h.replay(marginRule(margin), 0)) == 0 }
+		// Now and then a stopped write lets another do harm, and bisection could miss a smaller margin. So a short log tries them all.
+		const replayedWrites = 4_000_000
+		i := slices.IndexFunc(first(tried, replayedWrites/len(h.writes)), enough)
+		if i < 0 {
+			i = sort.Search(len(tried)-1, func(i int) bool { return enough(tried[i]) })
+		}
 		under := h.replay(marginRule(tried[i]), 0)
 		m := Margin{Against: damage.name, Margin: tried[i], Cost: under.RefusedGood}
 		m.Helps = damage.under(under) == 0 && (m.Margin == 0 || !worst.surprised && (m.Cost < good || good == 0))

@@ -63,20 +63,21 @@ func TestStoriesOfSmallHistories(t *testing.T) {
 	const late = "120|S|applied|id=a by=A obj=x token=5"
 	for log, wants := range map[string][]string{
 		held + "10|svc|release|lock=L of=A token=4;20|svc|grant|lock=L to=B token=6;30|A|end|lock=L": {"a release meant for token 4"},
-		held + "70|A|send|id=a;80|A|end|lock=L;" + late:                                              {`"late write"`, "unlocked writes is 30 ms"},
-		held + "50|A|clock-step|by=-40;110|A|send|id=a;" + late:                                      {"unlocked writes is 30 ms"},
-		held + "60|A|check|id=a remaining=45;110|A|send|id=a;" + late:                                {"unlocked writes is 45 ms"},
-		held + "60|A|check;" + late:                                                                  {"unlocked writes is 40 ms"},
-		held + "50|svc|extend|lock=L of=A until=200;" + late:                                         {`"margin 0 ms","refused":1,"refused_good":1`},
-		held + "130|svc|renew|lock=L by=A until=230;150|A|end|lock=L":                                {"for 30 ms, until it had one again", "longer than 130 ms"},
-		held + "90|svc|grant|lock=L to=A token=6 until=190;200|A|end|lock=L":                         {"expired at 190 ms", "longer than 110 ms"},
-		held + "9|A|end|lock=L;200|A|begin|lock=L;300|A|end|lock=L":                                  {`"never granted"`},
-		held + "5|A|send|id=a;110|A|abort|id=b;150|A|end|lock=L":                                     {"not seen to arrive", "given up", "noticed 10 ms after"},
-		held + "93|svc|renew|lock=L by=A until=200;" + late:                                          {"was 7 ms, at 93 ms", "No delay of one write", `"cases":[]`},
-		"0|svc|grant|lock=L to=A until=10;15|A|begin|lock=L;20|A|end|lock=L":                         {"only began to act 5 ms after"},
-		"0|A|begin|lock=L;5|svc|grant|lock=L to=A until=90;20|A|end|lock=L":                          {"5 ms before it was granted", "1 of 1 hold"},
-		"0|svc|grant|to=A;1|svc|grant|to=B;2|S|applied|by=B;3|S|applied|by=A":                        {"order of grants stands in", `writes","refused":1`},
-		held + "10|svc|revoke|lock=L meant=4;25|A|notices-loss;30|A|end|lock=L":                      {"by a release meant for token 4", "noticed 15 ms after"},
+
+		held + "70|A|send|id=a;80|A|end|lock=L;" + late:                         {`"late write"`, "unlocked writes is 30 ms"},
+		held + "50|A|clock-step|by=-40;110|A|send|id=a;" + late:                 {"unlocked writes is 30 ms"},
+		held + "60|A|check|id=a remaining=45;110|A|send|id=a;" + late:           {"unlocked writes is 45 ms"},
+		held + "60|A|check;" + late:                                             {"unlocked writes is 40 ms"},
+		held + "50|svc|extend|lock=L of=A until=200;" + late:                    {`"margin 0 ms","refused":1,"refused_good":1`},
+		held + "130|svc|renew|lock=L by=A until=230;150|A|end|lock=L":           {"for 30 ms, until it had one again", "longer than 130 ms"},
+		held + "90|svc|grant|lock=L to=A token=6 until=190;200|A|end|lock=L":    {"expired at 190 ms", "longer than 110 ms"},
+		held + "9|A|end|lock=L;200|A|begin|lock=L;300|A|end|lock=L":             {`"never granted"`},
+		held + "5|A|send|id=a;110|A|abort|id=b;150|A|end|lock=L":                {"not seen to arrive", "given up", "noticed 10 ms after"},
+		held + "93|svc|renew|lock=L by=A until=200;" + late:                     {"was 7 ms, at 93 ms", "No delay of one write", `"cases":[]`},
+		"0|svc|grant|lock=L to=A until=10;15|A|begin|lock=L;20|A|end|lock=L":    {"only began to act 5 ms after"},
+		"0|A|begin|lock=L;5|svc|grant|lock=L to=A until=90;20|A|end|lock=L":     {"5 ms before it was granted", "1 of 1 hold"},
+		"0|svc|grant|to=A;1|svc|grant|to=B;2|S|applied|by=B;3|S|applied|by=A":   {"order of grants stands in", `writes","refused":1`},
+		held + "10|svc|revoke|lock=L meant=4;25|A|notices-loss;30|A|end|lock=L": {"by a release meant for token 4", "noticed 15 ms after"},
 		late: {`service","note":"cannot be computed, because the log has no grant`},
 	} {
 		wantTold(t, storyOf(t, timeline(t, strings.ReplaceAll(log, ";", "\n")+"\n"), 0), wants...)
@@ -113,7 +114,8 @@ func TestGuardsEqualTheEngine(t *testing.T) {
 			c := lease.Judge(served, posture, p.Margin)
 			stopped := c[lease.Refused] + c[lease.Aborted]
 			good := stopped - (all[lease.UnlockedApplied] - c[lease.UnlockedApplied])
-			if want := (Effect{stopped, good, c[lease.UnlockedApplied], c[lease.WorkDestroyed], c[lease.NewerOverwritten]}); *s.Guards[i].Effect != want {
+			want := Effect{stopped, good, c[lease.UnlockedApplied], c[lease.WorkDestroyed], c[lease.NewerOverwritten]}
+			if *s.Guards[i].Effect != want {
 				t.Fatalf("seed %d, %s: got %+v, want %+v; %s", seed, posture.Name, *s.Guards[i].Effect, want, show(&p))
 			}
 		}

@@ -100,7 +100,8 @@ func (s *Story) Writes() iter.Seq[Write] {
 			case len(arrivals) > 0 && arrivals[0].seq == i:
 				w := &arrivals[0]
 				_, discarded := h.discards[i]
-				row.Client, row.Verdict, row.Failed = w.client.name, h.verdictOn(w), w.harmful() || w.is(refusedLive) || w.is(lostUpdates) || discarded
+				row.Client, row.Verdict = w.client.name, h.verdictOn(w)
+				row.Failed = w.harmful() || w.is(refusedLive) || w.is(lostUpdates) || discarded
 				row.Left, row.StoppedBy, arrivals = known(w.left, w.left != forever), s.guardsIn(w.stoppedBy), arrivals[1:]
 			case e.Kind == trace.KindAbort && h.holdAt[i] != nil:
 				row.Verdict = "given up by its client"
