@@ -310,6 +310,7 @@ func (h *history) arrive(e trace.Event, by author, o *object) {
 // finish asks the ledger what became of each hold.
 func (h *history) finish() {
 	h.finished = true
+	h.tokens, h.parties, h.until, h.reads, h.checks, h.sent, h.looks = nil, nil, nil, nil, nil, nil, nil // only the pass needed them
 	for _, x := range h.holds {
 		if x.lease == nil && x.grant != nil {
 			x.lease = x.grant.Lease
