@@ -25,6 +25,9 @@ const (
 	mostRows  = 6
 )
 
+// narrowest is the least room for a text that wraps.
+const narrowest = 15
+
 // storyPage writes a story for a terminal or as Markdown. All text passes through line or a writer of rows, which escape it.
 type storyPage struct {
 	w              *bufio.Writer
@@ -89,15 +92,24 @@ func (p storyPage) oneCase(c audit.Case) {
 }
 
 func (p storyPage) guards(s *audit.Story) {
-	storyRows(p, "What each guard would have done", slices.Values(s.Guards), func(audit.Guard) bool { return false },
-		[]string{"guard", "refused", "of them good", "unlocked let through", "work destroyed", "newer overwritten"},
-		func(g audit.Guard) []string {
-			if g.Effect == nil {
-				return []string{g.Name, "-", "-", "-", "-", "-"}
-			}
-			counts := []int64{g.Refused, g.RefusedGood, g.UnlockedApplied, g.WorkDestroyed, g.NewerOverwritten}
-			return append([]string{g.Name}, lists.Map(counts, frame.Grouped)...)
-		})
+	if s.Guards == nil {
+		return
+	}
+	t := &sheet{labels: 1, head: []string{"guard", "refused", "of them good", "unlocked let through", "work destroyed", "newer overwritten"}}
+	for _, g := range s.Guards {
+		counts := slices.Repeat([]string{"-"}, len(t.head)-1)
+		if g.Effect != nil {
+			counts = lists.Map([]int64{g.Refused, g.RefusedGood, g.UnlockedApplied, g.WorkDestroyed, g.NewerOverwritten}, frame.Grouped)
+		}
+		t.rows = append(t.rows, append([]string{g.Name}, counts...))
+	}
+	p.heading("What each guard would have done")
+	if p.markdown {
+		p.markdownRows(t.head, slices.Values(t.rows))
+	} else {
+		_ = t.text(p.w, p.width) // the writer keeps its error for the last Flush
+	}
+	p.w.WriteByte('\n')
 	notes := lists.Map(s.Margins, func(m audit.Margin) string { return m.Sentence })
 	for _, g := range s.Guards {
 		if g.Note != "" {
@@ -183,8 +195,13 @@ func (p storyPage) textRows(head []string, rows iter.Seq[[]string]) {
 		return n < fitted
 	}
 	rows(fit)
+	long := n == fitted // it is for a file or a pager
 	n = 0
 	fit(head)
+	if display.Width(string(prefix))+narrowest > p.width && !long {
+		p.namedRows(head, rows)
+		return
+	}
 	p.line(string(prefix), head[last])
 	for row := range rows {
 		if fit(row) || !isOrdinary(row[last]) {
@@ -192,6 +209,20 @@ func (p storyPage) textRows(head []string, rows iter.Seq[[]string]) {
 		} else {
 			p.w.Write(append(append(prefix, row[last]...), '\n'))
 		}
+	}
+}
+
+// namedRows writes a table that is too wide for the terminal as a list, each cell behind its name.
+func (p storyPage) namedRows(head []string, rows iter.Seq[[]string]) {
+	last := len(head) - 1
+	for row := range rows {
+		var cells []string
+		for i, cell := range row[:last] {
+			if cell != "" {
+				cells = append(cells, head[i]+" "+cell)
+			}
+		}
+		p.line("- ", strings.Join(cells, ", ")+": "+row[last])
 	}
 }
 
@@ -237,7 +268,6 @@ func (p storyPage) line(prefix, text string) {
 		p.w.WriteString(prefix + paragraph(text) + "\n")
 		return
 	}
-	const narrowest = 20
 	var b strings.Builder
 	shell.Hang(&b, max(p.width, display.Width(prefix)+narrowest), prefix, text)
 	p.w.WriteString(b.String())

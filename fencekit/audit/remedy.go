@@ -3,7 +3,6 @@ package audit
 import (
 	_ "embed"
 	"strings"
-	"sync"
 )
 
 // remedyText has paragraphs: a line of counters and rules with commas between them, then what prevents their findings.
@@ -11,7 +10,7 @@ import (
 //go:embed remedies.txt
 var remedyText string
 
-var remedies = sync.OnceValue(func() map[string]string {
+var remedies = func() map[string]string {
 	all := map[string]string{}
 	for paragraph := range strings.SplitSeq(remedyText, "\n\n") {
 		names, remedy, _ := strings.Cut(paragraph, "\n")
@@ -20,8 +19,8 @@ var remedies = sync.OnceValue(func() map[string]string {
 		}
 	}
 	return all
-})
+}()
 
 // Remedy returns the guard that prevents the findings of a counter or a rule, or "". It is the textbook's advice. Only for the
 // writes under leases is the effect computed: see [Guard].
-func Remedy(counter string) string { return remedies()[counter] }
+func Remedy(counter string) string { return remedies[counter] }

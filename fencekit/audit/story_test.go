@@ -127,7 +127,7 @@ func TestGuardsEqualTheEngine(t *testing.T) {
 				}
 				return c[lease.UnlockedApplied]
 			}
-			const rounding = 2
+			rounding := time.Duration(2 * one(p.Drift != 0))
 			if helped += int(one(m.Helps)); m.Helps && (damage(m.Margin+rounding) > 0 || m.Margin > rounding && damage(m.Margin-1-rounding) == 0) {
 				t.Fatalf("seed %d: %+v is not the smallest margin", seed, m)
 			}
