@@ -69,6 +69,7 @@ or crashes unless --losses and --crashes allow them.`,
   fence run checkout --explore --losses 1
   fence run --list mutex
   fence run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5
+  fence run locks/kubernetes --set P2.lease=20s
   fence run mutex/token-ring --explore -o unfair.svg`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {

@@ -23,7 +23,7 @@ const (
 var effects = []struct{ counter, knobs, without, with string }{
 	{"both_held", long, "", "renew=0s"},
 	{"both_held", long, "P1.stall=5s", "P1.stall=15s"},
-	{"both_held", long + "renew=8s P1.work=100s", "jitter=0.2", "jitter=2"},
+	{"outlived", long + "renew=8s P1.work=100s", "jitter=0.2", "jitter=2"},
 	{"both_held", long + "renew=6s outages=1 outage=2s", "retry=500ms", ""},
 	{"both_held", long + "renew=6s outages=1 outage=2s", "outage-kind=hold", ""},
 	{"both_held", cutOff, "deadline=8s", ""},
@@ -62,6 +62,7 @@ var effects = []struct{ counter, knobs, without, with string }{
 	{"work_destroyed", zombie + "fence=lower", "forget=1m", "forget=5s"},
 	{"work_destroyed", "P1.duplicate-delay=10s", "", "P1.duplicate-p=1"},
 	{"work_destroyed", "P1.write-delay=10s resends=1", "timeout=20s lease=30s", "lease=30s"},
+	{"outlived", "delay=1s timeout=5s work=0s", "writes=100", "writes=1000"}, // it waits for answers after every hundred
 	{"acked_lost", "", "", "rollback-at=5s"},
 	{"fence_undone", "fence=lower", "|at 5s crash S; at 6s restart S", "|at 5s crash S lose; at 6s restart S"},
 	{"same_token", twice, "fence=owner", "fence=lower"},

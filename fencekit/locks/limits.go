@@ -8,11 +8,12 @@ import (
 
 // The limits keep a run within seconds, and sums of durations within their type.
 const (
-	longest     = 10_000 * time.Hour
-	mostOfAny   = 10_000 // of a knob that counts
-	mostClients = 1000
-	mostServers = 15
-	mostEvents  = 1_000_000
+	longest      = 10_000 * time.Hour
+	mostOfAny    = 10_000 // of a knob that counts
+	mostClients  = 1000
+	mostInFlight = 100 // unanswered writes, at which a client waits for them all
+	mostServers  = 15
+	mostEvents   = 1_000_000
 )
 
 // conflict returns the first thing that cannot work, or would be ignored, in a client's options.
@@ -26,6 +27,7 @@ func (o *options) conflict() string {
 		{o.look.Mean() == 0, "look = 0s: must be above 0"},
 		{o.timeout.Mean() == 0, "timeout = 0s: must be above 0"},
 		{o.retry > 0 && o.retry+o.timeout.Mean() < o.lease/mostOfAny, "retry and timeout: must allow at most 10000 attempts in a lease"},
+		{o.resends > 100, "resends: must be at most 100"},
 		{o.loseP > 1 || o.duplicateP > 1, "lose-p and duplicate-p are shares: must be at most 1"},
 		{o.gap > longest/time.Duration(o.writes+1), "gap: all gaps of a hold together must be below 10000h"},
 		{o.margin > 0 && o.check != "clock", "margin: has no effect without check=clock"},

@@ -46,6 +46,8 @@ func (c *client) nextStep(env *sim.Env) bool {
 	case !c.hasRead:
 		c.hasRead, c.waits = true, true
 		c.callStore(env, c.request(env, opRead))
+	case c.unanswered >= mostInFlight:
+		c.waits = true
 	case c.ran < due:
 		env.SetTimer("work", due-c.ran)
 		c.ran = due
