@@ -52,7 +52,8 @@ func TestAdviceIsWhatRunsFind(t *testing.T) {
 	p, pauses := renewal.Presets()[0], []time.Duration{17 * time.Second, 32 * time.Second}
 	a := frame.Must(renewal.Advise(renewal.Question{Lease: p.Lease, WriteEvery: time.Second, WriteTakes: 200 * time.Millisecond,
 		Margin: 5 * time.Second, Recordings: []dist.Recording{{Recorded: time.Hour, Durations: pauses}}}))
-	for i, knobs := range []string{"", "check=clock", "check=clock margin=5s", "check=gate", "lease=30s deadline=20s", "fence=lower raise=grant"} {
+	rows := []string{"", "check=clock", "check=clock margin=5s", "check=gate", "lease=30s deadline=20s", "fence=lower raise=grant"}
+	for i, knobs := range rows {
 		var takeovers, times, writes float64
 		n, o := seeds(24), a.Options[i]
 		p.Deadline = 20 * time.Second // the run goes on for so long after the pause
