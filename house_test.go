@@ -56,6 +56,9 @@ var layers = [][]string{
 
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
 var sameLayer = []string{
+	"internal/table imports internal/textfile", // a table is a text first
+	"internal/table imports internal/lists",
+
 	"fencekit/frame imports fencekit/interval",   // a summary of many rows carries its interval
 	"fencekit/frame imports fencekit/outfile",    // a frame is written to a file whole or not at all
 	"fencekit/logical imports fencekit/trace",    // happens-before is that of a log

@@ -59,6 +59,9 @@ tell the forms; the flags go before. Without OUT it shows the columns of IN: nam
   .parquet        read, written
   .arrow .feather read, written
 
+Text may be UTF-16 or packed by gzip (x.csv.gz). A CSV may be as a spreadsheet saves it, with semicolons, decimal commas
+or a title; standard error says what was assumed.
+
 A CSV or JSON file has its types from the file beside it, IN.meta.json, as fence writes it; without one they are
 inferred. Parquet and Arrow keep types, missing cells, units and the caption in the file. What made the table, such as
 its command, seed and parameters, goes along: from the one file beside to the other, in Parquet and Arrow as metadata

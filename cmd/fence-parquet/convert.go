@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
+	"fence/internal/textfile"
 )
 
 // conversion is one run of the program.
@@ -58,6 +60,9 @@ func (c *conversion) run(args []string) error {
 	if err := c.a.ctx.Err(); err != nil {
 		return err
 	}
+	for _, remark := range t.Remarks() {
+		fmt.Fprintf(c.a.stderr, "fence-parquet: %s: %s\n", frame.Printable(args[0], false), remark)
+	}
 	if to == "" {
 		return c.show(args[0], t)
 	}
@@ -80,6 +85,9 @@ func oneFile(a, b string) bool {
 // form returns the form that a flag or else the end of a name tells.
 func form(what, name, flag, value string, known []string) (string, error) {
 	by := endings[strings.ToLower(filepath.Ext(name))]
+	if flag == "from" {
+		by = cmp.Or(by, textForm(name))
+	}
 	if value != "" {
 		if !slices.Contains(known, value) {
 			return "", fmt.Errorf("%s = %q: must be one of %s", flag, value, strings.Join(known, ", "))
@@ -100,6 +108,14 @@ func form(what, name, flag, value string, known []string) (string, error) {
 	return by, nil
 }
 
+// textForm returns the form of a text file by its name, which may end in .gz, and "" for other files.
+func textForm(name string) string {
+	if by := endings[strings.ToLower(filepath.Ext(textfile.Unpacked(name)))]; by != "parquet" && by != "arrow" {
+		return by
+	}
+	return ""
+}
+
 func endingsOf(forms []string) string {
 	var list []string
 	for ending, by := range endings {
@@ -113,16 +129,13 @@ func endingsOf(forms []string) string {
 
 // read reads a table. The file beside one gives its types where its name tells that it is CSV or JSON.
 func (c *conversion) read(name, form string) (table, error) {
-	if by := endings[strings.ToLower(filepath.Ext(name))]; by == form && name != "-" {
-		switch form {
-		case "csv", "tsv", "json":
-			f, err := frame.ReadFile(name)
-			if err != nil {
-				return table{}, unread(err)
-			}
-			o, err := originBeside(name)
-			return table{f, o}, err
+	if textForm(name) == form {
+		f, err := frame.ReadFile(name)
+		if err != nil {
+			return table{}, unread(err)
 		}
+		o, err := originBeside(name)
+		return table{f, o}, err
 	}
 	in := c.a.stdin
 	if name != "-" {

@@ -9,6 +9,9 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/textfile"
 )
 
 // origin is what made a table, as the file beside one has it: the members of a JSON object, in their order, without the
@@ -28,16 +31,20 @@ const besideEnding, schemaMember = ".meta.json", "frame"
 
 // originBeside returns the origin in the file beside a file, nil when there is no such file.
 func originBeside(name string) (origin, error) {
-	text, err := os.ReadFile(name + besideEnding)
+	name = textfile.Beside(name, besideEnding)
+	text, err := os.ReadFile(name)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
+	}
+	if err == nil {
+		text, err = textfile.ReadAll(bytes.NewReader(text), frame.DefaultMaxRow)
 	}
 	var o origin
 	if err == nil {
 		o, err = readOrigin(text)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("the file beside it, %q: %w", name+besideEnding, unread(err))
+		return nil, fmt.Errorf("the file beside it, %q: %w", name, unread(err))
 	}
 	return o, nil
 }

@@ -109,11 +109,7 @@ func drawn(each ...illustrator) illustrator {
 
 // drawnPauses draws how long the pauses are that were recorded on one machine.
 func drawnPauses(_ context.Context, r *report, e *fencekit.Experiment, _ frame.Frame) error {
-	comments := 0
-	for bytes.HasPrefix(bytes.SplitN(data.Pauses, []byte("\n"), comments+2)[comments], []byte("#")) {
-		comments++
-	}
-	f, err := frame.CSV{SkipRows: comments}.Read(bytes.NewReader(data.Pauses))
+	f, err := frame.ReadCSV(bytes.NewReader(data.Pauses))
 	if err != nil {
 		return err
 	}

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // choose returns the column of that name. Without a name it is the only one with a unit, or of several the likeliest to hold
 // durations. Points in time taken for pauses would make every run look safe, so where nothing tells them apart it asks.
-func (t *table) choose(name string, rows int) (*column, error) {
+func (t *sheet) choose(name string, rows int) (*column, error) {
 	var timed []*column
-	respelled := ""
 	for i := range t.columns {
 		c := &t.columns[i]
 		if name != "" && c.name == name {
@@ -24,16 +24,12 @@ func (t *table) choose(name string, rows int) (*column, error) {
 		if c.timed {
 			timed = append(timed, c)
 		}
-		if as := respell(c.name); as != "" {
-			respelled += fmt.Sprintf("; write %s as %s", c.name, as)
-		}
 	}
 	switch {
 	case name != "":
 		return nil, fmt.Errorf("%s: no column %q; columns: %s", t.name, name, t.names(", "))
 	case timed == nil:
-		return nil, fmt.Errorf("%s: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: %s%s",
-			t.name, t.names(", "), respelled)
+		return nil, fmt.Errorf("%s: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: %s", t.name, t.names(", "))
 	case len(timed) == 1 || rows == 0:
 		return timed[0], cmp.Or(t.check(timed[0]), t.forgotten(timed[0]))
 	}
@@ -59,7 +55,7 @@ func (t *table) choose(name string, rows int) (*column, error) {
 }
 
 // leaveOut takes the columns with a cell that is no duration out of the choice, unless none would be left.
-func (t *table) leaveOut(from []*column) bool {
+func (t *sheet) leaveOut(from []*column) bool {
 	broken := slices.DeleteFunc(slices.Clone(from), func(c *column) bool { return c.err == nil })
 	if len(broken) == 0 || len(broken) == len(from) {
 		return false
@@ -80,7 +76,7 @@ func likeliest(timed []*column) []*column {
 }
 
 // onlyTimes is the error for a file whose columns are all ruled out.
-func (t *table) onlyTimes(columns []*column) error {
+func (t *sheet) onlyTimes(columns []*column) error {
 	if len(columns) == 2 && columns[0].pairs(columns[1]) {
 		return fmt.Errorf("%s: %s and %s are points in time; add a column pause_ms with their difference", t.name,
 			listed(columns[0]), listed(columns[1]))
@@ -90,20 +86,19 @@ func (t *table) onlyTimes(columns []*column) error {
 }
 
 // forgotten refuses a column that was chosen for its unit alone where the durations stand beside it without one.
-func (t *table) forgotten(chosen *column) error {
+func (t *sheet) forgotten(chosen *column) error {
 	for i := range t.columns {
 		c := &t.columns[i]
 		isPause := strings.Contains(strings.ToLower(c.name), "pause") && c.holds() > times && chosen.holds() != durations
 		if c.bare && !c.timed && (isPause || chosen.holds() == times && c.holds() == durations) {
-			return fmt.Errorf("%s: column %s has no unit, want a name such as %s (_ns, _us, _ms, _s)", t.name, listed(c),
-				cmp.Or(respell(c.name), "pause_ms"))
+			return fmt.Errorf("%s: column %s has no unit, want a name such as pause_ms (_ns, _us, _ms, _s)", t.name, listed(c))
 		}
 	}
 	return nil
 }
 
 // remark says what may be wrong about the column that is used.
-func (t *table) remark(used *column) string {
+func (t *sheet) remark(used *column) string {
 	switch {
 	case used.isTimes(true):
 		return fmt.Sprintf("column %s of %s looks like points in time or a running total, not like durations", listed(used), t.name)
@@ -118,17 +113,8 @@ func (t *table) remark(used *column) string {
 
 // listed writes the names of columns as file(X,name) has them.
 func listed(columns ...*column) string {
-	names := lists.Map(columns, func(c *column) string { return nameText(c.name) })
+	names := lists.Map(columns, func(c *column) string { return nameText(textfile.Clip(c.name)) })
 	return strings.Join(names, ", ")
-}
-
-// respell writes a header such as Pause [ms] as pause_ms. It is empty where the last word is no unit.
-func respell(header string) string {
-	name := strings.ToLower(strings.Join(word.FindAllString(header, -1), "_"))
-	if unitOf(name) == 0 {
-		return ""
-	}
-	return name
 }
 
 // content is what a column holds by its name. The more it speaks for durations, the greater it is: so many rows

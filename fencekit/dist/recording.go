@@ -2,7 +2,6 @@ package dist
 
 import (
 	"bufio"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +11,8 @@ import (
 	"time"
 
 	"fence/internal/lists"
+	"fence/internal/table"
+	"fence/internal/textfile"
 )
 
 // A Recording is a column of durations read from a file, in the file's order.
@@ -39,8 +40,9 @@ func (r Recording) Rate() float64 {
 }
 
 // ReadRecording reads one column of durations from CSV with a header line. The unit stands in the column's name, as
-// in pause_ms (_ns, _us, _ms or _s), or in every cell, as in 12ms. Lines that begin with # are comments; one of the
-// form "# recorded: 600s" gives the running time observed. A byte order mark, CRLF and quoted cells are fine. Name is
+// in pause_ms, pauseMs or Pause (sec), or in every cell, as in 12 ms. Lines that begin with # are comments; one of the
+// form "# recorded: 600s" gives the running time observed. The table may be as a spreadsheet saves it, with semicolons or tabs,
+// decimal commas, a title or a row of totals; [Dist.Remarks] says what was assumed of a file that [ParseWith] reads. Name is
 // what the file is called, in errors and in the result.
 //
 // An empty column means the one that has a unit, and of several the first that holds durations and not times of day,
@@ -72,70 +74,46 @@ func readRecording(r io.Reader, name, column string) (remarked, error) {
 		}
 		return rec, err
 	}
-	lines := &commentFilter{from: from}
-	t := &table{name: name, csv: csv.NewReader(lines)}
-	t.csv.TrimLeadingSpace = true
-	t.csv.ReuseRecord = true
-	c, err := t.read(strings.TrimSpace(column))
+	rec, err := readTable(from, name, strings.TrimSpace(column))
 	if err != nil {
 		return remarked{}, fmt.Errorf("recording: %w", err)
 	}
-	if lines.err != nil {
-		return remarked{}, fmt.Errorf("recording: %s:%w", name, lines.err)
-	}
-	return remarked{Recording{Name: name, Column: c.name, Durations: c.durations, Recorded: lines.recorded}, t.remark(c), nil}, nil
+	return rec, nil
 }
 
-// A commentFilter hands on the lines of a file with comments and the byte order mark blanked, so that line
-// numbers stay, and keeps what a comment says of the time recorded. A line that begins inside a quoted cell is no
-// comment; it does when the quotes before it are odd in number.
-type commentFilter struct {
-	from     *bufio.Reader
-	rest     string
-	line     int
-	quoted   bool
-	recorded time.Duration
-	err      error // of the first comment that could not be read, with its line
-}
-
-func (c *commentFilter) Read(p []byte) (int, error) {
-	if c.rest == "" {
-		line, err := c.from.ReadString('\n')
-		if line == "" {
-			return 0, err
+// readTable reads a recording from CSV or TSV.
+func readTable(r io.Reader, name, column string) (remarked, error) {
+	var comments commentFilter
+	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: func(line int, text string) error {
+		if err := comments.comment(text); err != nil {
+			return &table.Error{Line: line, Column: 1, Reason: err.Error()}
 		}
-		c.rest = c.next(line)
+		return nil
+	}})
+	t := &sheet{name: name, rows: rows}
+	if err != nil {
+		return remarked{}, t.located(err)
 	}
-	n := copy(p, c.rest)
-	c.rest = c.rest[n:]
-	return n, nil
+	c, err := t.read(column)
+	if err != nil {
+		return remarked{}, err
+	}
+	rec := Recording{Name: name, Column: c.name, Durations: c.durations, Recorded: comments.recorded}
+	return remarked{Recording: rec, remark: t.remarks(c)}, nil
 }
 
-// next is what the CSV reader sees of a line.
-func (c *commentFilter) next(line string) string {
-	c.line++
-	if c.line == 1 {
-		line = strings.TrimPrefix(line, "\ufeff")
-	}
-	if c.quoted || !strings.HasPrefix(line, "#") {
-		c.quoted = c.quoted != (strings.Count(line, `"`)%2 == 1)
-		return line
-	}
-	if err := c.comment(line[1:]); err != nil && c.err == nil {
-		c.err = fmt.Errorf("%d: %w", c.line, err)
-	}
-	return "\n"
-}
+// A commentFilter keeps what the comments of a file say of the time recorded.
+type commentFilter struct{ recorded time.Duration }
 
 func (c *commentFilter) comment(text string) error {
 	key, value, found := strings.Cut(text, ":")
 	if !found || !strings.EqualFold(strings.TrimSpace(key), "recorded") {
 		return nil
 	}
-	d, err := time.ParseDuration(strings.TrimSpace(value))
+	d, err := time.ParseDuration(strings.ReplaceAll(strings.TrimSpace(value), " ", ""))
 	switch {
 	case err != nil:
-		return fmt.Errorf("recorded: %q is not a duration such as 600s", strings.TrimSpace(value))
+		return fmt.Errorf("recorded: %q is not a duration such as 600s", textfile.Clip(strings.TrimSpace(value)))
 	case d <= 0:
 		return fmt.Errorf("recorded: %v is not above 0", d)
 	case c.recorded != 0:
@@ -145,10 +123,10 @@ func (c *commentFilter) comment(text string) error {
 	return nil
 }
 
-// A table is the CSV file being read.
-type table struct {
+// A sheet is the table being read.
+type sheet struct {
 	name    string
-	csv     *csv.Reader
+	rows    *table.Reader
 	columns []column
 	others  []*column // that may hold durations too, beside the one that was chosen
 	broken  []*column // that were left out, since they have a cell that is no duration
@@ -165,34 +143,23 @@ type column struct {
 }
 
 // read returns the column of that name, or the one that holds the durations.
-func (t *table) read(name string) (*column, error) {
-	header, err := t.csv.Read()
-	if err == io.EOF {
+func (t *sheet) read(name string) (*column, error) {
+	if t.rows.Names == nil {
 		return nil, fmt.Errorf("%s: the file is empty, want a header line and durations", t.name)
 	}
-	if err != nil {
-		return nil, t.located(err)
-	}
-	if i := strings.IndexAny(header[0], ";\t"); i >= 0 && len(header) == 1 {
-		return nil, fmt.Errorf("%s: the columns are separated by %s; want commas", t.name,
-			map[byte]string{';': "semicolons", '\t': "tabs"}[header[0][i]])
-	}
-	for _, h := range header {
+	for _, h := range t.rows.Names {
 		h = strings.TrimSpace(h)
-		t.columns = append(t.columns, column{name: h, unit: unitOf(h), timed: unitOf(h) != 0})
+		t.columns = append(t.columns, column{name: h, unit: table.Unit(h), timed: table.Unit(h) != 0})
 	}
 	rows := 0
-	for ; ; rows++ {
-		row, err := t.csv.Read()
-		if err == io.EOF {
-			break
-		}
+	for row, err := range t.rows.Rows() {
 		if err != nil {
 			return nil, t.located(err)
 		}
+		rows++
 		for i := range t.columns {
 			if c := &t.columns[i]; c.err == nil && (name == "" || name == c.name) {
-				t.add(c, i, row[i])
+				t.add(row, i)
 			}
 		}
 	}
@@ -206,75 +173,100 @@ func (t *table) read(name string) (*column, error) {
 	return c, c.err
 }
 
-// add reads the cell of a column in the row that was read last.
-func (t *table) add(c *column, at int, text string) {
-	d, err := c.cell(text)
+// add reads the cell of a column.
+func (t *sheet) add(row table.Row, at int) {
+	c, text := &t.columns[at], strings.TrimSpace(row.Cells[at].Text)
+	c.timed = c.timed || hasUnit(text)
+	d, err := t.duration(at, text)
 	if err != nil {
-		line, col := t.csv.FieldPos(at)
-		c.err = fmt.Errorf("%s:%d:%d: column %s: %w", t.name, line, col, c.name, err)
-		_, err = strconv.ParseFloat(strings.TrimSpace(text), 64)
-		c.bare = c.unit == 0 && err == nil
+		line, col := row.Place(at)
+		c.err = fmt.Errorf("%s:%d:%d: column %s: %w", t.name, line, col, shown(*c), err)
+		c.bare = c.unit == 0 && table.IsNumber(text)
 		return
 	}
-	c.timed = c.timed || hasUnit(text)
 	c.durations = append(c.durations, d)
 }
 
-// names lists the columns.
-func (t *table) names(between string) string {
-	return strings.Join(lists.Map(t.columns, func(c column) string { return c.name }), between)
+// remarks says what was assumed of the table and of the column that is used.
+func (t *sheet) remarks(used *column) string {
+	for i := range t.columns {
+		if &t.columns[i] != used {
+			t.rows.Ignore(i)
+		}
+	}
+	all := t.rows.Remarks()
+	if all != nil {
+		all[0] = t.name + ": " + all[0]
+	}
+	if doubt := t.remark(used); doubt != "" {
+		all = append(all, doubt)
+	}
+	return strings.Join(all, "; ")
+}
+
+// names lists the columns, of very many the first.
+func (t *sheet) names(between string) string {
+	const most = 40
+	names := lists.Map(t.columns, shown)
+	if len(names) > most {
+		names = append(names[:most], "…")
+	}
+	return strings.Join(names, between)
+}
+
+// shown returns the name of a column for a message.
+func shown(c column) string {
+	name := textfile.Clip(c.name)
+	if quoted := strconv.Quote(name); quoted != `"`+name+`"` {
+		return quoted
+	}
+	return name
 }
 
 // check refuses a header that is data, and one that names the column twice.
-func (t *table) check(c *column) error {
+func (t *sheet) check(c *column) error {
 	if _, err := strconv.ParseFloat(c.name, 64); err == nil || hasUnit(c.name) {
-		return fmt.Errorf("%s: the first line holds %q, want a header with the names of the columns", t.name, c.name)
+		return fmt.Errorf("%s: the first line holds %q, want a header with the names of the columns", t.name, textfile.Clip(c.name))
 	}
 	if count := lists.Count(t.columns, func(other column) bool { return other.name == c.name }); count > 1 {
-		return fmt.Errorf("%s: %d columns are called %q, want one", t.name, count, c.name)
+		return fmt.Errorf("%s: %d columns are called %q, want one", t.name, count, textfile.Clip(c.name))
 	}
 	return nil
 }
 
 // located puts file, line and column before an error of the CSV reader.
-func (t *table) located(err error) error {
-	if p, ok := errors.AsType[*csv.ParseError](err); ok {
-		return fmt.Errorf("%s:%d:%d: %w", t.name, p.Line, p.Column, p.Err)
+func (t *sheet) located(err error) error {
+	if p, ok := errors.AsType[*table.Error](err); ok {
+		return fmt.Errorf("%s:%d:%d: %s", t.name, p.Line, p.Column, p.Reason)
 	}
 	return fmt.Errorf("%s: %w", t.name, err)
 }
 
-// unitOf is the unit in a column's name, 0 when there is none.
-func unitOf(header string) time.Duration {
-	switch {
-	case strings.HasSuffix(header, "_ns"):
-		return time.Nanosecond
-	case strings.HasSuffix(header, "_us"):
-		return time.Microsecond
-	case strings.HasSuffix(header, "_ms"):
-		return time.Millisecond
-	case strings.HasSuffix(header, "_s"):
-		return time.Second
-	}
-	return 0
-}
-
 // hasUnit reports whether a cell is a duration with its unit, which a bare 0 is not.
 func hasUnit(cell string) bool {
-	cell = strings.TrimSpace(cell)
+	if _, unit := table.CutUnit(cell); unit != 0 || !strings.ContainsAny(cell, "smh") {
+		return unit != 0 && table.IsNumber(cell)
+	}
 	_, err := time.ParseDuration(cell)
-	return err == nil && strings.ContainsAny(cell, "smh")
+	return err == nil
 }
 
-// cell reads one duration.
-func (c *column) cell(text string) (time.Duration, error) {
-	text = strings.TrimSpace(text)
+// duration reads a cell of a column. Its own unit goes before that of the column.
+func (t *sheet) duration(at int, text string) (time.Duration, error) {
+	const longest = 100 // bytes; the messages below repeat the cell
+	if len(text) > longest {
+		return 0, fmt.Errorf("%q is not a duration", textfile.Clip(text))
+	}
+	number, unit := table.CutUnit(text)
+	number, err := t.rows.Number(at, number)
+	if err != nil {
+		return 0, err
+	}
 	var d time.Duration
-	var err error
-	if c.unit == 0 {
-		d, err = parseDuration(text)
+	if unit != 0 || t.columns[at].unit == 0 || hasUnit(text) {
+		d, err = parseDuration(number + table.Symbol(unit))
 	} else {
-		d, err = parseCount(text, c.unit)
+		d, err = parseCount(number, t.columns[at].unit)
 	}
 	if err == nil && d < 0 {
 		return 0, fmt.Errorf("%s is below 0", text)

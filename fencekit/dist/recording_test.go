@@ -27,7 +27,12 @@ func TestReadRecording(t *testing.T) {
 		{"a named column", "n,took,d_ms\n1,1ms,9\n2,2ms,9\n", " d_ms ", []time.Duration{9 * ms, 9 * ms}, "d_ms", 0},
 		{"a column without a name", ",n\n1ms,1\n", "", []time.Duration{ms}, "", 0},
 		{"byte order mark and CRLF", "\ufeffpause_ms,n\r\n1,2\r\n\r\n3,4\r\n", "", []time.Duration{ms, 3 * ms}, "pause_ms", 0},
-		{"quoted cells and blanks", "\"pause_ms\" , \"a \"\"b\"\"\"\n \"1\", x\n 2 ,\"y\nz\"\n", "", nil, "", 0},
+		{"quoted cells and blanks", "\"pause_ms\" , \"a \"\"b\"\"\"\n \"1\", x\n 2 ,\"y\nz\"\n", "", []time.Duration{ms, 2 * ms}, "pause_ms", 0},
+		{"a German sheet", "Zeit;Pause [ms]\n12:00:01;12,0\n;\nSumme;12\n", "", []time.Duration{12 * ms}, "Pause [ms]", 0},
+		{"tabs", "start_s\tpauseUs\n1\t2000\n", "", []time.Duration{2 * ms}, "pauseUs", 0},
+		{"units in name and cells", "Pause (sec)\n12 ms\n0.002\n1m0s\n", "", []time.Duration{12 * ms, 2 * ms, time.Minute}, "Pause (sec)", 0},
+		{"a padded comment", "# recorded: 60 s,\npause_ms,n\n1,1\n", "", []time.Duration{ms}, "pause_ms", time.Minute},
+		{"Latin-1 beside the pauses", "pause_ms,n\n1,\xf6\n", "", []time.Duration{ms}, "pause_ms", 0},
 		{"quotes", "\"pause_ms\",\"a \"\"b\"\"\"\n \"1\", x\n 2 ,\"y\n# z\"\n", "", []time.Duration{ms, 2 * ms}, "pause_ms", 0},
 		{"comments", "# a \"b\n#recorded: 1m\npause_ms\n1\n# x\n2\n", "", []time.Duration{ms, 2 * ms}, "pause_ms", time.Minute},
 		{"time recorded at the end", "pause_ms\n1\n# Recorded : 600s", "", []time.Duration{ms}, "pause_ms", 600 * time.Second},
@@ -35,12 +40,6 @@ func TestReadRecording(t *testing.T) {
 	}
 	for _, c := range table {
 		got, err := ReadRecording(iotest.OneByteReader(strings.NewReader(c.csv)), "f.csv", c.column)
-		if c.want == nil {
-			if err == nil {
-				t.Errorf("%s: got %v, want an error", c.name, got)
-			}
-			continue
-		}
 		same := slices.Equal(got.Durations, c.want) && got.Column == c.chosen && got.Recorded == c.recorded
 		if err != nil || !same || got.Name != "f.csv" {
 			t.Errorf("%s: got %+v and error %v, want %v in %q over %v", c.name, got, err, c.want, c.chosen, c.recorded)
@@ -57,10 +56,8 @@ func TestReadRecordingErrors(t *testing.T) {
 		{"pause_ms,n\n1,2\n", "gap", `f.csv: no column "gap"; columns: pause_ms, n`},
 		{"pause,n\n1,2\n", "", "f.csv: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: pause, n"},
 		{"a,b\n", "", "f.csv: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: a, b"},
-		{"Timestamp (ms),PauseUs,Duration (µs)\n1,2,3\n", "", "f.csv: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; " +
-			"columns: Timestamp (ms), PauseUs, Duration (µs); write Timestamp (ms) as timestamp_ms; write PauseUs as pause_us"},
-		{"start_s;pause_s\n1,5;2,5\n", "", "f.csv: the columns are separated by semicolons; want commas"},
-		{"start_s\tpause_s\n1\t2\n", "", "f.csv: the columns are separated by tabs; want commas"},
+		{"a,\x1b[31m\n1,2\n", "b", `f.csv: no column "b"; columns: a, "\x1b[31m"`},
+		{"n,d_ms\n1,\"1,234\"\n", "", `f.csv:2:3: column d_ms: "1,234" may be 1234 or 1.234; write one of these`},
 		{"12ms\n13ms\n", "", `f.csv: the first line holds "12ms", want a header with the names of the columns`},
 		{"1,d_ms\n2,3\n", "1", `f.csv: the first line holds "1", want a header with the names of the columns`},
 		{"d_ms,d_ms\n1,2\n", "", `f.csv: 2 columns are called "d_ms", want one`},
@@ -70,7 +67,6 @@ func TestReadRecordingErrors(t *testing.T) {
 		{"d_ms\n1\n-2.5\n", "", "f.csv:3:1: column d_ms: -2.5 is below 0"},
 		{"d_ms\nNaN\n", "", "f.csv:2:1: column d_ms: NaN is not a finite number"},
 		{"d_ms\n-inf\n", "", "f.csv:2:1: column d_ms: -inf is not a finite number"},
-		{"d_ms\n12ms\n", "", `f.csv:2:1: column d_ms: "12ms" is not a number`},
 		{"d_ms\n0x10\n", "", `f.csv:2:1: column d_ms: "0x10" is not a number`},
 		{"d_s\n9223372037\n", "", "f.csv:2:1: column d_s: 9223372037 × 1s is longer than the largest duration, " + longest},
 		{"d_ns\n9223372036854775808\n", "", "f.csv:2:1: column d_ns: 9223372036854775808 × 1ns is longer than the largest duration, " + longest},
@@ -78,13 +74,13 @@ func TestReadRecordingErrors(t *testing.T) {
 		{"took\n1ms\n2\n", "", `f.csv:3:1: column took: "2" has no unit`},
 		{"took\n1ms\nsoon\n", "", `f.csv:3:1: column took: "soon" is not a duration with its unit, such as 12ms`},
 		{"took\n1ms\n9999999h\n", "", "f.csv:3:1: column took: 9999999h is longer than the largest duration, " + longest},
-		{"a,d_ms\n1,2\n3\n", "", "f.csv:3:1: wrong number of fields"},
-		{"a,d_ms\n1\n", "", "f.csv:2:1: wrong number of fields"},
-		{"a,d\"_ms\n1\n", "", `f.csv:1:4: bare " in non-quoted-field`},
-		{"a_ms\n1\n\"2\n", "", `f.csv:3:4: extraneous or missing " in quoted-field`},
-		{"# recorded: soon\nd_ms\n1\n", "", `f.csv:1: recorded: "soon" is not a duration such as 600s`},
-		{"d_ms\n1\n# recorded: -1s\n", "", "f.csv:3: recorded: -1s is not above 0"},
-		{"# recorded: 1s\n# recorded: 2s\nd_ms\n1\n", "", "f.csv:2: recorded: 2s is given a second time, after 1s"},
+		{"a,d_ms\n1,2\n3\n", "", "f.csv:3:1: 1 field, the header has 2"},
+		{"a,d_ms\n1\n", "", "f.csv:2:1: 1 field, the header has 2"},
+		{"a,d\"_ms\n1\n", "", `f.csv:1:4: a quote within a field without quotes: write "" in a field in quotes`},
+		{"a_ms\n1\n\"2\n", "", `f.csv:3:1: the quote that opens this field is never closed`},
+		{"# recorded: soon\nd_ms\n1\n", "", `f.csv:1:1: recorded: "soon" is not a duration such as 600s`},
+		{"d_ms\n1\n# recorded: -1s\n", "", "f.csv:3:1: recorded: -1s is not above 0"},
+		{"# recorded: 1s\n# recorded: 2s\nd_ms\n1\n", "", "f.csv:2:1: recorded: 2s is given a second time, after 1s"},
 	}
 	for _, c := range table {
 		got, err := ReadRecording(strings.NewReader(c.csv), "f.csv", c.column)

@@ -1,8 +1,8 @@
 package frame
 
 import (
-	"bufio"
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"fence/internal/lists"
+	"fence/internal/table"
 )
 
 // typedMark begins the first line of a typed CSV file. The schema follows it as JSON.
@@ -22,7 +22,7 @@ const loneMissing = "NA"
 
 // CSV says how a CSV text is read. The zero CSV reads what most programs write.
 type CSV struct {
-	Comma     rune            // what separates fields, 0 for a comma; a single byte, such as ';' or '\t'
+	Comma     rune            // what separates fields, 0 to find out; a single byte, such as ';' or '\t'
 	Schema    *Schema         // kinds and Meta of all columns, matched by name; nil for those of the text, or inference
 	Kinds     map[string]Kind // kinds of single columns, for those that Schema and inference would not give
 	Missing   []string        // further texts that mean a missing cell when unquoted, in columns of every kind
@@ -36,9 +36,11 @@ type CSV struct {
 // ReadCSV reads a table as CSV{}.Read does.
 func ReadCSV(r io.Reader) (Frame, error) { return CSV{}.Read(r) }
 
-// Read reads a table by RFC 4180: names in the first line, one row in each other. Lines end in \n or \r\n, a last line
-// may have no end, blank lines are skipped, and so is a byte order mark. Fields in quotes are taken as they are, with
-// their line ends. The text is UTF-8.
+// Read reads a table by RFC 4180: names in the first line, one row in each other. Blank lines are skipped. Fields in quotes are
+// taken as they are, with their line ends. The text is UTF-8 or UTF-16, and may be packed by gzip.
+//
+// Without a schema it also reads what spreadsheets save: semicolons or tabs, decimal commas, comments, a title, a footer, empty
+// columns, a row of totals. [Frame.Remarks] says what was assumed. In doubt a row is kept, and a column stays text.
 //
 // The kinds of the columns are those of Kinds, then of Schema, then of a first line as WriteTypedCSV writes it, and
 // otherwise those that all cells of a column agree on; see the package comment for the table. With a schema the frame
@@ -63,16 +65,19 @@ func (o CSV) read(r io.Reader, beside *Schema) (Frame, error) {
 	if err != nil {
 		return Frame{}, err
 	}
-	in, err := newInput(r, o.MaxField, o.MaxRow)
+	if err := checkInput(r, o.MaxField, o.MaxRow); err != nil {
+		return Frame{}, err
+	}
+	if o.SkipRows < 0 {
+		return Frame{}, fmt.Errorf("skip rows = %d: must not be negative", o.SkipRows)
+	}
+	t := &csvTable{options: o}
+	t.text, err = table.Open(r, table.Options{Comma: comma, SkipLines: o.SkipRows, Header: o.Header, MaxField: o.MaxField, MaxRow: o.MaxRow,
+		KeepBlanks: !o.TrimSpace, KeepRows: true, Exact: o.Schema != nil || beside != nil, Mark: typedMark})
 	if err != nil {
-		return Frame{}, err
+		return Frame{}, parseError(err)
 	}
-	t := &csvTable{options: o, text: csvText{textInput: in, comma: comma, trim: o.TrimSpace}}
-	t.text.stop[comma], t.text.stop['\n'], t.text.stop['\r'], t.text.stop['"'] = true, true, true, true
-	if err := t.text.skipLines(o.SkipRows); err != nil {
-		return Frame{}, err
-	}
-	schema, err := t.text.schema()
+	schema, err := markedSchema(t.text.Marked, o.SkipRows+1)
 	if err != nil {
 		return Frame{}, err
 	}
@@ -80,16 +85,48 @@ func (o CSV) read(r io.Reader, beside *Schema) (Frame, error) {
 	if err := t.header(schema); err != nil {
 		return Frame{}, err
 	}
-	if err := t.rows(); err != nil {
-		return Frame{}, err
+	for row, err := range t.text.Rows() {
+		if err != nil {
+			return Frame{}, parseError(err)
+		}
+		for j, cell := range row.Cells {
+			if err := t.add(j, cell); err != nil {
+				return Frame{}, cellError(row, j, t.columns[j].name, err.Error())
+			}
+		}
 	}
 	return t.frame(schema), nil
+}
+
+// Remarks says what was assumed when the frame was read from CSV, a sentence each. They are not written or compared with the frame.
+func (f Frame) Remarks() []string { return slices.Clone(f.remarks) }
+
+// markedSchema reads the first line of a typed text. Of an empty line it returns nil.
+func markedSchema(text string, line int) (*Schema, error) {
+	if text == "" {
+		return nil, nil
+	}
+	schema, column := new(Schema), len(typedMark)+1
+	err := json.Unmarshal([]byte(text[len(typedMark):]), schema)
+	if err == nil {
+		return schema, nil
+	}
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		column += max(int(syntax.Offset)-1, 0)
+	}
+	reason := strings.TrimPrefix(err.Error(), "frame: schema: ")
+	return nil, &ParseError{Line: line, Column: column, Reason: fmt.Sprintf("the schema behind %q: %s", typedMark, reason)}
+}
+
+func cellError(row table.Row, cell int, name, reason string) error {
+	line, column := row.Place(cell)
+	return &ParseError{Line: line, Column: column, Field: name, Reason: reason}
 }
 
 func (o CSV) comma() (byte, error) {
 	switch {
 	case o.Comma == 0:
-		return ',', nil
+		return 0, nil
 	case o.Comma < ' ' && o.Comma != '\t', o.Comma >= utf8.RuneSelf, strings.ContainsRune("\"#", o.Comma):
 		return 0, fmt.Errorf("comma = %q: must be a tab or a character of ASCII, neither a quote nor a #", o.Comma)
 	}
@@ -99,7 +136,8 @@ func (o CSV) comma() (byte, error) {
 // csvTable is a table being read.
 type csvTable struct {
 	options CSV
-	text    csvText
+	text    *table.Reader
+	remarks []string // on columns
 	columns []csvColumn
 }
 
@@ -112,46 +150,26 @@ type csvColumn struct {
 
 // header reads the names, if they are not given, and settles the kinds that are known.
 func (t *csvTable) header(schema *Schema) error {
-	if t.options.Header != nil {
-		return t.given(schema)
-	}
-	if !t.text.row() {
-		if err := t.text.failed(); err != nil || schema != nil && len(schema.Columns) == 0 {
-			return err
-		}
-		return t.text.fault(0, "", "there is no header: the input has no line that is not blank")
-	}
-	line := t.text.line
-	taken := map[string]int{}
-	for last := false; !last; {
-		field, err := t.text.next("")
-		if err != nil {
-			return err
-		}
-		last = field.last
-		if name, problem := t.name(string(field.text), taken); problem != "" {
-			return field.fault(name, "%s", problem)
-		}
-	}
-	return t.settle(schema, taken, line)
-}
-
-// given takes the names from the options.
-func (t *csvTable) given(schema *Schema) error {
-	taken := map[string]int{}
+	header, taken := t.text.Header, map[string]int{}
 	var errs []error
-	for _, name := range t.options.Header {
-		if _, problem := t.name(name, taken); problem != "" {
+	for j, name := range t.text.Names {
+		if field, problem := t.name(name, taken); problem != "" && t.options.Header == nil {
+			return cellError(header, j, field, problem)
+		} else if problem != "" {
 			errs = append(errs, errors.New("header: "+problem))
 		}
 	}
-	if len(t.options.Header) == 0 {
-		errs = append(errs, errors.New("header: it has no names; nil is for a text that has a header"))
+	switch {
+	case errs != nil:
+		return errors.Join(errs...)
+	case t.columns != nil:
+		return t.settle(schema, taken, header.Line)
+	case t.options.Header != nil:
+		return errors.New("header: it has no names; nil is for a text that has a header")
+	case schema != nil && len(schema.Columns) == 0:
+		return nil
 	}
-	if err := errors.Join(errs...); err != nil {
-		return err
-	}
-	return t.settle(schema, taken, t.text.line)
+	return &ParseError{Line: header.Line, Column: 1, Reason: "there is no header: the input has no line that is not blank"}
 }
 
 // name adds a column of that name, or says why there can be none, and which name is for the error.
@@ -186,7 +204,7 @@ func (t *csvTable) settle(schema *Schema, taken map[string]int, line int) error 
 		kind := t.options.Kinds[name]
 		switch n := taken[name]; {
 		case n == 0:
-			errs = append(errs, "kinds: the header has no column "+quoted(name)+nearest(name, t.names()))
+			errs = append(errs, "kinds: the header has no column "+quoted(name)+nearest(name, t.text.Names))
 		case kindNames[kind] == "":
 			errs = append(errs, fmt.Sprintf("kinds: column %s: %v is not a kind", quoted(name), kind))
 		default:
@@ -214,7 +232,7 @@ func (t *csvTable) match(schema *Schema, taken map[string]int) (errs []string) {
 		if n := taken[c.Name]; n > 0 {
 			t.columns[n-1].kind, t.columns[n-1].meta = c.Kind, c.Meta
 		} else {
-			errs = append(errs, "the header lacks column "+quoted(c.Name)+" of the schema"+nearest(c.Name, t.names()))
+			errs = append(errs, "the header lacks column "+quoted(c.Name)+" of the schema"+nearest(c.Name, t.text.Names))
 		}
 	}
 	for _, c := range t.columns {
@@ -223,10 +241,6 @@ func (t *csvTable) match(schema *Schema, taken map[string]int) (errs []string) {
 		}
 	}
 	return errs
-}
-
-func (t *csvTable) names() []string {
-	return lists.Map(t.columns, func(c csvColumn) string { return c.name })
 }
 
 // nearest names the candidate that a name may have been meant for. Of very many it names none, for it would take long.
@@ -241,84 +255,44 @@ func nearest(name string, among []string) string {
 	return ""
 }
 
-// rows reads all rows.
-func (t *csvTable) rows() error {
-	for t.text.row() {
-		line := t.text.line
-		for j := 0; ; j++ {
-			if j == len(t.columns) {
-				return t.extra(line)
-			}
-			c := &t.columns[j]
-			field, err := t.text.next(c.name)
-			if err != nil {
-				return err
-			}
-			if reason := t.add(c, field); reason != nil {
-				return field.fault(c.name, "%v", reason)
-			}
-			if field.last {
-				if j+1 < len(t.columns) {
-					return &ParseError{Line: line, Column: 1,
-						Reason: fmt.Sprintf("%s, the header has %d", fieldCount(j+1), len(t.columns))}
-				}
-				break
-			}
-		}
-	}
-	return t.text.failed()
-}
-
-// extra counts the fields of a row that has too many, as far as it can be read.
-func (t *csvTable) extra(line int) error {
-	n, more := len(t.columns), "at least "
-	for n <= MaxColumns {
-		field, err := t.text.next("")
-		if err != nil {
-			break
-		}
-		if n++; field.last {
-			more = ""
-			break
-		}
-	}
-	n = max(n, len(t.columns)+1)
-	return &ParseError{Line: line, Column: 1,
-		Reason: fmt.Sprintf("%s%s, the header has %d", more, fieldCount(n), len(t.columns))}
-}
-
-func fieldCount(n int) string {
-	if n == 1 {
-		return "1 field"
-	}
-	return fmt.Sprintf("%d fields", n)
-}
-
-// add appends a field to its column; the error says what it is not.
-func (t *csvTable) add(c *csvColumn, field csvField) error {
-	text := field.text
+// add appends a cell to column j; the error says what it is not.
+func (t *csvTable) add(j int, cell table.Cell) (err error) {
+	c, text := &t.columns[j], cell.Text
 	if c.kind == 0 {
-		return c.cells.add(text, field.quoted)
+		return c.cells.add(text, cell.Quoted)
 	}
-	if missingField(t, c.kind, text, field.quoted) {
+	if t.missing(c.kind, text, cell.Quoted) {
 		c.cells.gap()
 		return nil
 	}
-	if !field.quoted && c.kind != String {
+	if !cell.Quoted && c.kind != String {
 		text = trimBlanks(text)
 	}
-	return c.cells.add(text, field.quoted)
-}
-
-// missingField reports whether a field is a missing cell of a column of a kind.
-func missingField[T string | []byte](t *csvTable, kind Kind, text T, quoted bool) bool {
-	for _, m := range t.options.Missing {
-		if !quoted && string(text) == m {
-			return true
+	if c.kind != String && t.options.Kinds[c.name] != 0 {
+		if text, err = t.respelled(j, text); err != nil {
+			return err
 		}
 	}
+	return c.cells.add(text, cell.Quoted)
+}
+
+// respelled returns a cell of column j as Go writes numbers and durations: 1.200,5 ms becomes 1200.5ms.
+func (t *csvTable) respelled(j int, text string) (string, error) {
+	number, unit := table.CutUnit(text)
+	if unit == 0 {
+		return t.text.Number(j, text)
+	}
+	number, err := t.text.Number(j, number)
+	return number + table.Symbol(unit), err
+}
+
+// missing reports whether a field is a missing cell of a column of a kind.
+func (t *csvTable) missing(kind Kind, text string, quoted bool) bool {
+	if !quoted && slices.Contains(t.options.Missing, text) {
+		return true
+	}
 	if kind == String {
-		return !quoted && (len(text) == 0 || len(t.columns) == 1 && string(text) == loneMissing)
+		return !quoted && (len(text) == 0 || len(t.columns) == 1 && text == loneMissing)
 	}
 	if !quoted {
 		text = trimBlanks(text)
@@ -330,9 +304,10 @@ func missingField[T string | []byte](t *csvTable, kind Kind, text T, quoted bool
 func (t *csvTable) frame(schema *Schema) Frame {
 	f := Frame{cols: make([]Column, len(t.columns))}
 	for i, c := range t.columns {
-		f.cols[i] = t.column(c)
+		f.cols[i] = t.column(i)
 		f.cols[i].Name, f.cols[i].Meta = c.name, c.meta
 	}
+	f.remarks = append(t.text.Remarks(), t.remarks...)
 	if schema != nil {
 		f.caption, f.cols = schema.Caption, picked(f.cols, mapped(schema.names(), finder(f.cols, len(f.cols))))
 	}
@@ -340,12 +315,13 @@ func (t *csvTable) frame(schema *Schema) Frame {
 }
 
 // column returns the cells of a column, in the kind that they agree on if it is not known.
-func (t *csvTable) column(c csvColumn) Column {
+func (t *csvTable) column(j int) Column {
+	c := t.columns[j]
 	if c.kind != 0 {
 		return c.cells.column()
 	}
 	cells := c.cells.(*textCells)
-	gap := func(text string, flags uint8) bool { return missingField(t, Float, text, flags&flagQuoted != 0) }
+	gap := func(text string, flags uint8) bool { return t.missing(Float, text, flags&flagQuoted != 0) }
 	bare := cells.Len() > 0 // no cell says that it is a text
 	empty := cells.each(func(_ int, text string, flags uint8) bool {
 		bare = bare && flags&flagQuoted == 0
@@ -356,12 +332,12 @@ func (t *csvTable) column(c csvColumn) Column {
 		col, _ := cells.as(Float, gap)
 		return col
 	case !empty:
-		if col, ok := cells.infer(gap, Bool, Int, Float, Duration); ok {
+		if col, ok := t.infer(j, cells, gap); ok {
 			return col
 		}
 	}
 	cells.each(func(i int, text string, flags uint8) bool {
-		if missingField(t, String, text, flags&flagQuoted != 0) {
+		if t.missing(String, text, flags&flagQuoted != 0) {
 			cells.flags[i] |= flagGap
 		}
 		return true
@@ -369,117 +345,37 @@ func (t *csvTable) column(c csvColumn) Column {
 	return cells.column()
 }
 
-// WriteCSV writes the names and every row with the quoting of RFC 4180, lines ending in a bare newline as Go's and most
-// other readers accept. Values are exact: see Column.Text. A missing cell is an empty field and an empty string is a
-// quoted one. In a frame of a single column, where an empty field would be a blank line, which readers skip, both are
-// quoted, except that a missing string is NA and the string NA is quoted. A field with a #, which some readers take for
-// a comment, is quoted. NUL bytes and bytes that are not UTF-8 are written as they are, and ReadCSV refuses them. The
-// error is that of the writer.
-func (f Frame) WriteCSV(w io.Writer) error {
-	b := bufio.NewWriter(w)
-	f.writeCSV(b, ',')
-	return wrap("csv", b.Flush())
-}
-
-// writeFields writes the form of WriteCSV with what separates the fields, or nothing if it could not be read back.
-func (f Frame) writeFields(w io.Writer, comma byte) error {
-	if err := f.checkStrings(); err != nil {
-		return err
+// infer returns column j in a kind other than string, if it has one. Where it looks like numbers and has none, a remark says why.
+func (t *csvTable) infer(j int, cells *textCells, gap func(string, uint8) bool) (Column, bool) {
+	// In a file that Fence may have written, "1,2" and 12 ms are strings.
+	foreign := t.text.Foreign || t.text.Comma() == ';'
+	if col, ok := cells.infer(gap, Bool, Int, Float, Duration); ok && (col.Kind() != Float || !foreign) {
+		return col, true
 	}
-	b := bufio.NewWriter(w)
-	f.writeCSV(b, comma)
-	return b.Flush()
-}
-
-// WriteTypedCSV writes the frame as WriteCSV does, below a line that keeps what CSV does not: caption, kinds and Meta,
-// as "# frame: " and the JSON form of the Schema. ReadCSV gives an equal frame. Other readers skip the line as a
-// comment (comment="#" in pandas) or by its number. Strings, names, caption and Meta that are not UTF-8, and strings
-// and names with NUL bytes, could not be read back: they are an error, and nothing is written.
-func (f Frame) WriteTypedCSV(w io.Writer) error {
-	if err := errors.Join(f.checkLabels(), f.checkStrings()); err != nil {
-		return wrap("typed csv", err)
-	}
-	schema, err := f.Schema().MarshalJSON()
-	if err != nil {
-		return wrap("typed csv", err)
-	}
-	b := bufio.NewWriter(w)
-	b.WriteString(typedMark)
-	b.Write(schema)
-	b.WriteByte('\n')
-	f.writeCSV(b, ',')
-	return wrap("typed csv", b.Flush())
-}
-
-// checkLabels returns an error for a caption, name or Meta that ReadCSV or a schema would refuse or change.
-func (f Frame) checkLabels() error {
-	if !utf8.ValidString(f.caption) {
-		return fmt.Errorf("the caption %s is not UTF-8", quoted(f.caption))
-	}
-	for _, c := range f.cols {
-		if !isText(c.Name) {
-			return fmt.Errorf("the name %s has a NUL byte or is not UTF-8", quoted(c.Name))
+	var plain textCells
+	var why, refused error
+	numbers, words := 0, 0
+	cells.each(func(_ int, text string, flags uint8) bool {
+		if gap(text, flags) {
+			plain.gap()
+			return true
 		}
-		if m := c.Meta; !utf8.ValidString(m.Unit) || !utf8.ValidString(m.Meaning) || !utf8.ValidString(m.Method) {
-			return fmt.Errorf("column %q: unit, meaning or method is not UTF-8", c.Name)
+		if table.IsNumber(text) {
+			numbers++
+			text, refused = t.respelled(j, trimBlanks(text))
+		} else if words++; words == 1 {
+			why = fmt.Errorf("%s is not a number", quoted(text))
+		}
+		return refused == nil && (!foreign || plain.add(text, false) == nil)
+	})
+	if foreign && refused == nil {
+		if col, ok := plain.infer(func(_ string, flags uint8) bool { return flags == flagGap }, Int, Float, Duration); ok {
+			return col, true
 		}
 	}
-	return nil
-}
-
-// checkStrings returns an error for the first cell that ReadCSV would refuse.
-func (f Frame) checkStrings() error {
-	for _, c := range f.cols {
-		values, _ := c.data.([]string)
-		if i := slices.IndexFunc(values, func(s string) bool { return !isText(s) }); i >= 0 {
-			return fmt.Errorf("column %q, row %d: %s has a NUL byte or is not UTF-8", c.Name, i, quoted(values[i]))
-		}
+	if t.text.Ignore(j); numbers >= words {
+		why = cmp.Or(why, refused, errors.New("as numbers its cells would lose zeros, digits, separators or units"))
+		t.remarks = append(t.remarks, fmt.Sprintf("column %s is read as text: %v", quoted(t.columns[j].name), why))
 	}
-	return nil
-}
-
-func isText(s string) bool { return utf8.ValidString(s) && strings.IndexByte(s, 0) < 0 }
-
-// writeCSV writes names and rows. Errors stay in the writer.
-func (f Frame) writeCSV(b *bufio.Writer, comma byte) {
-	if len(f.cols) == 0 {
-		return
-	}
-	for i := -1; i < f.Rows(); i++ {
-		for j, c := range f.cols {
-			if j > 0 {
-				b.WriteByte(comma)
-			}
-			b.WriteString(f.csvField(c, i, comma))
-		}
-		b.WriteByte('\n')
-	}
-}
-
-// csvField returns cell i of the column, or its name for i = -1.
-func (f Frame) csvField(c Column, i int, comma byte) string {
-	if i < 0 {
-		return csvQuote(c.Name, comma)
-	}
-	lone := len(f.cols) == 1
-	isString := c.Kind() == String
-	switch {
-	case c.Missing(i) && lone && isString:
-		return loneMissing
-	case c.Missing(i) && !lone:
-		return ""
-	case lone && isString && c.Text(i) == loneMissing:
-		return `"` + loneMissing + `"`
-	}
-	return csvQuote(c.Text(i), comma)
-}
-
-// csvQuote quotes a field that has to be, by RFC 4180 or because a reader would trim or skip it otherwise, or take it
-// for a comment or a byte order mark.
-func csvQuote(s string, comma byte) string {
-	plain := !strings.ContainsAny(s, ",\"\r\n#\ufeff") && strings.IndexByte(s, comma) < 0
-	if s != "" && plain && strings.TrimSpace(s) == s {
-		return s
-	}
-	return `"` + strings.ReplaceAll(s, `"`, `""`) + `"`
+	return Column{}, false
 }

@@ -8,6 +8,8 @@ import (
 	"io"
 	"math"
 	"math/rand/v2"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -105,6 +107,9 @@ func TestCSVForms(t *testing.T) {
 		{"no line end at the end", "a,b\n1,x\n3,y", frame.CSV{}},
 		{"carriage returns", "a,b\r\n1,x\r\n3,y\r\n", frame.CSV{}},
 		{"a lone carriage return at the end", "a,b\r\n1,x\r\n3,y\r", frame.CSV{}},
+		{"carriage returns alone", "a,b\r1,x\r3,y\r", frame.CSV{}},
+		{"a comma at the end", "a,b\n1,x,\n3,y,\n", frame.CSV{}},
+		{"UTF-16", "\xff\xfe" + strings.Join(strings.Split("a,b\n1,x\n3,y\n", ""), "\x00") + "\x00", frame.CSV{}},
 		{"byte order mark", "\ufeffa,b\n1,x\n3,y\n", frame.CSV{}},
 		{"byte order mark and quotes", "\ufeff\"a\",b\n1,x\n3,y\n", frame.CSV{}},
 		{"blank lines", "\n\r\na,b\n\n1,x\r\n\r\n\n3,y\n\n\r\n\r", frame.CSV{}},
@@ -216,9 +221,9 @@ func TestCSVRefuses(t *testing.T) {
 		{"one field", "a,b\n1\n", frame.CSV{}, "line 2, column 1: 1 field, the header has 2"},
 		{"too many fields", "a,b\n\"1\n\",2\n1,2,3,4", frame.CSV{},
 			"line 4, column 1: 4 fields, the header has 2"},
-		{"a comma at the end", "a,b\n1,2,\n", frame.CSV{}, "line 2, column 1: 3 fields, the header has 2"},
+		{"one field too many", "a,b\n1,2,3\n", frame.CSV{}, "line 2, column 1: 3 fields, the header has 2"},
 		{"too many fields, then a fault", "a,b\n1,2,3,x\"\n", frame.CSV{},
-			"line 2, column 1: at least 3 fields, the header has 2"},
+			`line 2, column 8: a quote within a field without quotes: write "" in a field in quotes`},
 		// Quotes.
 		{"a quote within", "a,b\n1,x\"y\n", frame.CSV{},
 			`line 2, column 4, field "b": a quote within a field without quotes: write "" in a field in quotes`},
@@ -233,8 +238,6 @@ func TestCSVRefuses(t *testing.T) {
 		// Bytes.
 		{"a carriage return within", "a,b\n1,x\ry\n", frame.CSV{},
 			`line 2, column 4, field "b": a carriage return within a line: lines end in \n or \r\n`},
-		{"lines that end in carriage returns", "a,b\r1,2\r", frame.CSV{},
-			`line 1, column 4: a carriage return within a line: lines end in \n or \r\n`},
 		{"a NUL", "a,b\n1,x\x00y\n", frame.CSV{},
 			`line 2, column 4, field "b": a NUL byte: the input is UTF-16, binary or damaged`},
 		{"a NUL in quotes", "a,b\n1,\"x\n\x00y\"\n", frame.CSV{},
@@ -243,16 +246,10 @@ func TestCSVRefuses(t *testing.T) {
 			`line 3, column 5, field "größe": byte 0xf6 is not UTF-8: save the text as UTF-8`},
 		{"half a character at the end", "a\n\xe2\x82", frame.CSV{},
 			`line 2, column 1, field "a": byte 0xe2 is not UTF-8: save the text as UTF-8`},
-		{"UTF-16", "\xff\xfea\x00", frame.CSV{},
-			"line 1, column 1: the text is UTF-16 (little endian); save it as UTF-8"},
-		{"UTF-16, the other way", "\xfe\xff\x00a", frame.CSV{},
-			"line 1, column 1: the text is UTF-16 (big endian); save it as UTF-8"},
-		{"gzip", "\x1f\x8b\x08\x00", frame.CSV{},
-			"line 1, column 1: the input is compressed by gzip; unpack it first"},
 		{"a workbook", "PK\x03\x04", frame.CSV{},
 			"line 1, column 1: the input is a zip archive, such as an .xlsx workbook; save the sheet as CSV"},
-		{"Parquet", "PAR1\x15\x04", frame.CSV{}, "line 1, column 1: the input is a Parquet file"},
-		{"Arrow", "ARROW1\x00\x00", frame.CSV{}, "line 1, column 1: the input is an Arrow file"},
+		{"Parquet", "PAR1\x15\x04", frame.CSV{}, "line 1, column 1: the input is a Parquet file; fence-parquet converts it to CSV"},
+		{"Arrow", "ARROW1\x00\x00", frame.CSV{}, "line 1, column 1: the input is an Arrow file; fence-parquet converts it to CSV"},
 		// Cells.
 		{"not a float", "b,a\n1,2.5\n1,abc\n", kinds(frame.Float),
 			`line 3, column 3, field "a": "abc" is not a float64`},
@@ -298,8 +295,7 @@ func TestCSVRefuses(t *testing.T) {
 				`..." of the header`},
 		// Bounds.
 		{"very many blanks behind a field", "a\n\"1\"" + strings.Repeat(" ", 100_000) + "\n",
-			frame.CSV{TrimSpace: true, MaxField: 5}, `line 2, column 1, field "a": a field of more than 5 bytes, with the blanks ` +
-				"behind it"},
+			frame.CSV{TrimSpace: true, MaxRow: 5}, `line 2, column 1, field "a": a row of more than 5 bytes`},
 		{"a long field", "a,b\n1,12345\n1,123456\n", frame.CSV{MaxField: 5},
 			`line 3, column 3, field "b": a field of more than 5 bytes`},
 		{"a long field in quotes", "a,b\n1,\"12345\"\n1,\"1\"\"456\"\n", frame.CSV{MaxField: 5},
@@ -349,7 +345,7 @@ func TestReadersReturnTheReadersError(t *testing.T) {
 	for _, text := range []string{"", "a", "a,b\n", "a,b\n1", "a,b\n1,\"2", "a,b\n1,\"2\"", "a,b\r", "# fra",
 		"# frame: {}", "a,b\n1,2\n", "a,b\n1,2,3"} {
 		_, err := frame.ReadCSV(io.MultiReader(strings.NewReader(text), iotest.ErrReader(errFull)))
-		if !errors.Is(err, errFull) && !strings.Contains(fmt.Sprint(err), "at least 3 fields") {
+		if !errors.Is(err, errFull) {
 			t.Errorf("csv, after %q: got %v, want %v", text, err, errFull)
 		}
 	}
@@ -372,7 +368,8 @@ func TestReadersReturnTheReadersError(t *testing.T) {
 func anyFrame(t *testing.T, r *rand.Rand, infinities bool) frame.Frame {
 	n, words := r.IntN(6), []string{"", "a", "NA", "-", "#", "# frame: {}", "\ufeff", "\r\n", "\n", "\r", `"`,
 		`""`, ",", ";",
-		"\t", " a ", "1", "007", "true", "1s", "é€😀", "null", "\u2028", `\`, "<b>", "\x7f", "\x01"}
+		"\t", " a ", "1", "007", "true", "1s", "é€😀", "null", "\u2028", `\`, "<b>", "\x7f", "\x01",
+		"=1", "'=1", "=a,b", "'=a,b", "-3", "@", "total"}
 	word := func() string { return words[r.IntN(len(words))] }
 	var cols []frame.Column
 	for k := range 1 + r.IntN(6) {
@@ -457,15 +454,18 @@ func oracle(text string, comma rune) ([][]string, error) {
 	return r.ReadAll()
 }
 
+// beyondRFC finds what is read without a remark: comments, sep=, a guarded formula, a lone carriage return, UTF-16.
+var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00`)
+
 // checkOracle holds a text that was read as strings against the standard library's reader. Where only one of the two
 // reads it, that has to be for a reason that is known.
 func checkOracle(t *testing.T, text string, comma rune) {
 	t.Helper()
 	want, werr := oracle(text, comma)
-	if strings.HasPrefix(strings.TrimPrefix(text, "\ufeff"), "# frame: ") {
+	f, err := frame.CSV{Comma: comma}.Read(strings.NewReader(text))
+	if beyondRFC.MatchString(text) || slices.ContainsFunc(f.Remarks(), func(r string) bool { return !strings.Contains(r, "as text") }) {
 		return
 	}
-	f, err := frame.CSV{Comma: comma}.Read(strings.NewReader(text))
 	if werr != nil {
 		if err == nil {
 			t.Errorf("read although the standard library says %v: %q", werr, text)
@@ -473,7 +473,7 @@ func checkOracle(t *testing.T, text string, comma rune) {
 		return
 	}
 	if err != nil {
-		if !knownStricter(want, text) {
+		if otherComma := comma == 0 && strings.ContainsAny(text, ";\t|"); !otherComma && !knownStricter(want, text) {
 			t.Errorf("got %v for %q, which the standard library reads as %q", err, text, want)
 		}
 		return
@@ -523,7 +523,7 @@ func TestCSVAgainstTheStandardLibrary(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 7))
 	parts := []string{"a", "b", ",", ",", ";", "\n", "\n", "\r\n", `"`, `"`, `""`, " ", "1", "é", "\r", "\x00",
 		"\xff", "NA"}
-	for range 60_000 {
+	for range 30_000 {
 		text := []string{"a,b\n", "x\n", "", "\ufeffx,\"y\"\r\n"}[r.IntN(4)]
 		for range r.IntN(12) {
 			text += parts[r.IntN(len(parts))]

@@ -68,7 +68,7 @@
 // it or no rows at all. In JSON, numbers are int64, float64 or, where neither holds them, strings by the same rule,
 // strings are durations or strings, and null and absent keys are missing cells.
 //
-// A reader holds a few times DefaultMaxField bytes besides the table, whatever the length of a line, and says with line
+// A reader holds a few times DefaultMaxRow bytes besides the table, whatever the length of a line, and says with line
 // and column (see [ParseError]) why a text is no table.
 //
 // # What is not promised

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"fence/fencekit/outfile"
+	"fence/internal/textfile"
 )
 
 // sidecarEnding is what the name of the file beside a file adds to its name.
@@ -60,12 +61,14 @@ func unknownEnding(what, path string, known []string) error {
 }
 
 // ReadFile reads a table from a file, by its ending: .csv, .tsv (tabs between the fields), .json, and .ndjson or
-// .jsonl. A file beside it whose name is longer by .meta.json, as WriteFile and the command line write it, gives the
+// .jsonl, each also with .gz behind it.
+//
+// A file beside it whose name is longer by .meta.json, as WriteFile and the command line write it, gives the
 // kinds, the Meta and the caption if it has a schema under the key "frame"; a first line of the file as WriteTypedCSV
 // writes it goes before. Options are those of CSV{} and JSON{}, whose own ReadFile takes others. Errors have the path,
 // and a ParseError if the content is no table.
 func ReadFile(path string) (Frame, error) {
-	read := readerOf(ending(path))
+	read := readerOf(ending(textfile.Unpacked(path)))
 	if read == nil {
 		return Frame{}, fmt.Errorf("frame: read file %q: %w", path, unknownEnding("read", path, readEndings))
 	}
@@ -75,7 +78,7 @@ func ReadFile(path string) (Frame, error) {
 // ReadFile reads a table from a file as Read does, with the file beside it as the function ReadFile has it. The ending
 // does not matter, but that of a .tsv sets Comma to a tab if it is 0.
 func (o CSV) ReadFile(path string) (Frame, error) {
-	if o.Comma == 0 && ending(path) == ".tsv" {
+	if o.Comma == 0 && ending(textfile.Unpacked(path)) == ".tsv" {
 		o.Comma = '\t'
 	}
 	return readFile(path, o.read)
@@ -100,13 +103,14 @@ func openFile(path string, read fileReader) (Frame, error) {
 		return Frame{}, err
 	}
 	defer file.Close()
-	schema, err := readSidecar(path + sidecarEnding)
+	beside := textfile.Beside(path, sidecarEnding)
+	schema, err := readSidecar(beside)
 	if err != nil {
-		return Frame{}, fmt.Errorf("the file beside it, %q: %w", path+sidecarEnding, cause(err))
+		return Frame{}, fmt.Errorf("the file beside it, %q: %w", beside, cause(err))
 	}
 	f, err := read(file, schema)
 	if err != nil && schema != nil {
-		return Frame{}, fmt.Errorf("%w (the schema may be that of %q)", cause(err), path+sidecarEnding)
+		return Frame{}, fmt.Errorf("%w (the schema may be that of %q)", cause(err), beside)
 	}
 	return f, err
 }
@@ -136,12 +140,9 @@ func readSidecar(path string) (*Schema, error) {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, DefaultMaxRow+1))
+	text, err := textfile.ReadAll(file, DefaultMaxRow)
 	if err != nil {
 		return nil, err
-	}
-	if len(text) > DefaultMaxRow {
-		return nil, fmt.Errorf("it has more than %d bytes", DefaultMaxRow)
 	}
 	var s sidecar
 	if err := json.Unmarshal(text, &s); err != nil {

@@ -130,7 +130,7 @@ func TestReadFileRefuses(t *testing.T) {
 		{"broken.csv", "a\n", `the file beside it, "DIR/broken.csv.meta.json": unexpected end of JSON input`},
 		{"future.csv", "a\n",
 			`the file beside it, "DIR/future.csv.meta.json": frame: schema: version 9: this program reads version 1`},
-		{"large.csv", "a\n", `the file beside it, "DIR/large.csv.meta.json": it has more than 16777216 bytes`},
+		{"large.csv", "a\n", `the file beside it, "DIR/large.csv.meta.json": the text is longer than 16777216 bytes`},
 	} {
 		path := filepath.Join(dir, c.name)
 		if c.content != "" {

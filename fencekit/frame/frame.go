@@ -15,6 +15,7 @@ type Frame struct {
 	cols    []Column
 	caption string
 	front   []string // the columns that are shown on a screen; nil for all
+	remarks []string // of the reader
 	whole   bool     // a screen shows every row and column
 }
 

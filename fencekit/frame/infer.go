@@ -11,7 +11,7 @@ import (
 
 // gatherer collects the cells of one column while a text is read.
 type gatherer interface {
-	add(text []byte, quoted bool) error // a cell; the error says what it is not
+	add(text string, quoted bool) error // a cell; the error says what it is not
 	gap()                               // a missing cell
 	Len() int
 	column() Column
@@ -23,8 +23,8 @@ type typedCells[T Value] struct {
 	parse func(text string) (T, error)
 }
 
-func (t *typedCells[T]) add(text []byte, _ bool) error {
-	v, err := t.parse(string(text))
+func (t *typedCells[T]) add(text string, _ bool) error {
+	v, err := t.parse(text)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ const (
 	flagGap                // there was no cell
 )
 
-func (c *textCells) add(text []byte, quoted bool) error {
+func (c *textCells) add(text string, quoted bool) error {
 	c.text = append(c.text, text...)
 	c.ends = append(c.ends, len(c.text))
 	c.flags = append(c.flags, uint8(asInt(quoted)*flagQuoted))
@@ -159,15 +159,7 @@ func (c *textCells) infer(missing func(text string, flags uint8) bool, kinds ...
 }
 
 // trimBlanks returns a field without the blanks and tabs around it.
-func trimBlanks[T string | []byte](text T) T {
-	for len(text) > 0 && (text[0] == ' ' || text[0] == '\t') {
-		text = text[1:]
-	}
-	for len(text) > 0 && (text[len(text)-1] == ' ' || text[len(text)-1] == '\t') {
-		text = text[:len(text)-1]
-	}
-	return text
-}
+func trimBlanks(text string) string { return strings.Trim(text, " \t") }
 
 var errLoses = errors.New("would lose what it is written as")
 
@@ -252,8 +244,8 @@ func plainDuration(text string) (time.Duration, error) {
 }
 
 // isMissingText reports whether a field means a missing cell in a column that is not one of strings.
-func isMissingText[T string | []byte](text T) bool {
-	switch string(text) {
+func isMissingText(text string) bool {
+	switch text {
 	case "", "NA", "N/A", "NaN", "nan", "null", "NULL", "None", "-":
 		return true
 	}

@@ -9,12 +9,13 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // errTooLong is what more returns when the bytes from the mark on are more than may be held.
 var errTooLong = errors.New("too long")
 
-// textInput reads a text through a window that holds little more than one field, and knows the line and column of every
+// textInput reads JSON through a window that holds little more than one field, and knows the line and column of every
 // byte in it. The field being read begins at the mark: bytes from there on stay in the window.
 type textInput struct {
 	r      io.Reader
@@ -40,41 +41,24 @@ const (
 	chunk      = 64 << 10
 )
 
-// newInput returns the input with its byte order mark skipped, or an error when it is no text of ours.
+// newInput returns the decoded input, or an error when it is no text.
 func newInput(r io.Reader, maxField, maxRow int) (*textInput, error) {
+	if err := checkInput(r, maxField, maxRow); err != nil {
+		return nil, err
+	}
+	r, err := textfile.Decode(r)
+	if err != nil {
+		return nil, parseError(err)
+	}
+	return &textInput{r: r, line: 1, maxField: cmp.Or(maxField, DefaultMaxField), maxRow: cmp.Or(maxRow, DefaultMaxRow)}, nil
+}
+
+func checkInput(r io.Reader, maxField, maxRow int) error {
 	if maxField < 0 || maxRow < 0 {
-		return nil, fmt.Errorf("max field = %d, max row = %d: must not be negative", maxField, maxRow)
+		return fmt.Errorf("max field = %d, max row = %d: must not be negative", maxField, maxRow)
 	}
 	if r == nil {
-		return nil, errors.New("the reader is nil")
-	}
-	in := &textInput{r: r, line: 1, maxField: cmp.Or(maxField, DefaultMaxField), maxRow: cmp.Or(maxRow, DefaultMaxRow)}
-	for in.end < longestMagic && in.more() == nil {
-	}
-	return in, in.skipBOM()
-}
-
-// foreign are the first bytes of what is often taken for a text of ours.
-var foreign = []struct{ magic, what string }{
-	{"\xff\xfe", "the text is UTF-16 (little endian); save it as UTF-8"},
-	{"\xfe\xff", "the text is UTF-16 (big endian); save it as UTF-8"},
-	{"\x1f\x8b", "the input is compressed by gzip; unpack it first"},
-	{"PK\x03\x04", "the input is a zip archive, such as an .xlsx workbook; save the sheet as CSV"},
-	{"PAR1\x15", "the input is a Parquet file"},
-	{"ARROW1\x00", "the input is an Arrow file"},
-}
-
-const longestMagic = 7
-
-func (in *textInput) skipBOM() error {
-	head := in.buf[:in.end]
-	for _, f := range foreign {
-		if bytes.HasPrefix(head, []byte(f.magic)) {
-			return in.fault(0, "", "%s", f.what)
-		}
-	}
-	if bytes.HasPrefix(head, []byte("\xef\xbb\xbf")) {
-		in.pos, in.mark, in.begin, in.row = 3, 3, 3, 3
+		return errors.New("the reader is nil")
 	}
 	return nil
 }
@@ -130,16 +114,6 @@ func (in *textInput) skip() { in.mark = in.pos }
 func (in *textInput) newline() {
 	in.line++
 	in.begin = in.offset + int64(in.pos)
-	in.skip()
-}
-
-// newlines notes the line ends in the field, which goes from the mark to the position, and consumes it.
-func (in *textInput) newlines() {
-	field := in.buf[in.mark:in.pos]
-	if n := bytes.Count(field, []byte{'\n'}); n > 0 {
-		in.line += n
-		in.begin = in.offset + int64(in.mark+bytes.LastIndexByte(field, '\n')+1)
-	}
 	in.skip()
 }
 

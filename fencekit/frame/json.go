@@ -153,7 +153,7 @@ func (t *jsonTable) pair(key []byte, value jsonValue) (name string, err error) {
 	if err := c.agree(value.form, t.text.line); err != nil {
 		return c.name, err
 	}
-	return c.name, c.cells.add(value.text, value.form == formString)
+	return c.name, c.cells.add(string(value.text), value.form == formString)
 }
 
 // agree refuses a value whose form is not that of its column.

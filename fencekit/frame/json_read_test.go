@@ -151,7 +151,7 @@ func TestJSONRefuses(t *testing.T) {
 		{"a NUL", "{\"a\":1,\x00}", frame.JSON{}, "line 1, column 8: a NUL byte: the input is UTF-16, binary or damaged"},
 		{"not UTF-8", "{\"a\":\"gr\xf6\xdfe\"}", frame.JSON{},
 			`line 1, column 9, field "a": byte 0xf6 is not UTF-8: save the text as UTF-8`},
-		{"UTF-16", "\xff\xfe[\x00", frame.JSON{}, "line 1, column 1: the text is UTF-16 (little endian); save it as UTF-8"},
+		{"UTF-16", "\xff\xfe[\x00", frame.JSON{}, "line 1, column 2: the input ends where there should be a row, which is an object in braces"},
 		// Cells of another kind.
 		{"a string for a float", `{"a":"1"}`, kinds(frame.Float),
 			`line 1, column 6, field "a": a string in a column of float64`},

@@ -1,17 +1,21 @@
 package frame
 
 import (
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
+
+	"fence/internal/table"
+	"fence/internal/textfile"
 )
 
 // The bounds that a reader keeps to where its options say nothing. They bound what a broken or hostile input can make a
 // reader hold before it gives up, and are far above what a table of results has.
 const (
-	DefaultMaxField = 1 << 20  // bytes of one field, 1 MiB
-	DefaultMaxRow   = 16 << 20 // bytes of one row, 16 MiB
-	MaxColumns      = 100_000  // columns of one table
+	DefaultMaxField = table.MaxField   // bytes of one field, 1 MiB
+	DefaultMaxRow   = table.MaxRow     // bytes of one row, 16 MiB
+	MaxColumns      = table.MaxColumns // columns of one table, 100,000
 )
 
 // A table of JSON rows in which nearly every cell is missing is a table whose keys are data. It would need far more
@@ -40,6 +44,17 @@ func (e *ParseError) Error() string {
 		field = ", field " + strconv.Quote(cutShort(e.Field))
 	}
 	return fmt.Sprintf("line %d, column %d%s: %s", e.Line, e.Column, field, e.Reason)
+}
+
+// parseError returns an error in the content as a ParseError, and one of the reader as it is.
+func parseError(err error) error {
+	if e, ok := errors.AsType[*table.Error](err); ok {
+		return (*ParseError)(e)
+	}
+	if e, ok := errors.AsType[textfile.NotText](err); ok {
+		return &ParseError{Line: 1, Column: 1, Reason: e.Error()}
+	}
+	return err
 }
 
 // cutShort cuts a text that is too long to be repeated in an error.

@@ -51,11 +51,11 @@ func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 			`line 2, column 3, field "b": a field of more than 1048576 bytes: is its quote ever closed?`},
 		{"quotes within quotes", csv, "a,b\n1,\"", `""`, 3,
 			`line 2, column 3, field "b": a field of more than 1048576 bytes`},
-		{"a header of many names", csv, "a", ",b", 1, `line 1, column 5, field "b": columns 2 and 3 are both named "b"`},
-		{"many fields", csv, "a,b\n", "1,", 1, "line 2, column 1: at least 100001 fields, the header has 2"},
-		{"many fields of some length", csv, "a,b\n", strings.Repeat("x", 1000) + ",", 18,
-			"line 2, column 1: at least 16760 fields, the header has 2"},
-		{"a schema", csv, "# frame: ", "x", 34, "line 1, column 1: the line of the schema has more than 16777216 bytes"},
+		{"a header of many names", csv, "a", ",b", 5, "line 1, column 200001: more than 100000 columns"},
+		{"many fields", csv, "a,b\n", "1,", 5, "line 2, column 200001: more than 100000 columns"},
+		{"many fields of some length", csv, "a,b\n", strings.Repeat("x", 1000) + ",", 34,
+			"line 2, column 16776761: a row of more than 16777216 bytes"},
+		{"a schema", csv, "# frame: ", "x", 34, "line 1, column 1: a line of more than 16777216 bytes"},
 		{"a string", rows, `[{"a":"`, "x", 3,
 			`line 1, column 7, field "a": a string of more than 1048576 bytes: is its quote ever closed?`},
 		{"a key", rows, `[{"`, "x", 3, "line 1, column 3: a string of more than 1048576 bytes: is its quote ever closed?"},
@@ -82,10 +82,19 @@ func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 	}
 }
 
+// heapAtEnd is an empty reader that measures what is held while it is read.
+type heapAtEnd struct{ *runtime.MemStats }
+
+func (h heapAtEnd) Read([]byte) (int, error) {
+	runtime.GC()
+	runtime.ReadMemStats(h.MemStats)
+	return 0, io.EOF
+}
+
 func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 	size := int64(64 << 20)
 	if testing.Short() {
-		size = 4 << 20 // still eight times what may be allocated
+		size = 4 << 20 // still eight times what may be held
 	}
 	for _, c := range []struct {
 		why   string
@@ -96,12 +105,12 @@ func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 		{"json", func(r io.Reader) error { _, err := frame.ReadJSON(r); return err }, "[]"},
 	} {
 		var before, after runtime.MemStats
+		runtime.GC()
 		runtime.ReadMemStats(&before)
 		r := &endless{begin: c.begin, pattern: "\r\n\n", left: size}
-		err := c.read(r)
-		runtime.ReadMemStats(&after)
-		if kib := (after.TotalAlloc - before.TotalAlloc) >> 10; err != nil || r.left > 0 || kib > 512 {
-			t.Errorf("%s: got %v, %d bytes unread, %d KiB allocated, want less than 512", c.why, err, r.left, kib)
+		err := c.read(io.MultiReader(r, heapAtEnd{&after}))
+		if kib := int64(after.HeapAlloc-before.HeapAlloc) >> 10; err != nil || r.left > 0 || kib > 512 {
+			t.Errorf("%s: got %v, %d bytes unread, %d KiB held, want less than 512", c.why, err, r.left, kib)
 		}
 	}
 }

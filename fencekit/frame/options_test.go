@@ -44,7 +44,7 @@ func TestCSVOptionsRefuse(t *testing.T) {
 			[]string{"header: column 2 has no name", `header: columns 1 and 2 are both named "a"`}},
 		{"1\n", frame.CSV{Header: []string{}}, []string{"header: it has no names; nil is for a text that has a header"}},
 		{"1\n", frame.CSV{SkipRows: -1}, []string{"skip rows = -1: must not be negative"}},
-		{"1\n2", frame.CSV{SkipRows: 3}, []string{"line 2, column 2: skip rows = 3: the input has 2 lines"}},
+		{"1\n2", frame.CSV{SkipRows: 3}, []string{"line 2, column 1: skip rows = 3: the input has 2 lines"}},
 		{"", frame.CSV{SkipRows: 1}, []string{"line 1, column 1: skip rows = 1: the input has 0 lines"}},
 		{"above\na,a\n", frame.CSV{SkipRows: 1}, []string{`line 2, column 3, field "a": columns 1 and 2 are both named "a"`}},
 	} {

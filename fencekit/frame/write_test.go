@@ -327,8 +327,9 @@ func checkCSV(t *testing.T, f frame.Frame, want []string) {
 		t.Fatalf("CSV reads back as %q, %v, from %q", rows, err, text)
 	}
 	for i, row := range rows {
+		formula := strings.IndexAny(strings.TrimLeft(want[i], "'"), "=+-@\t\r") == 0
 		// The reader turns line ends inside a field into bare newlines; what is written has them as they were.
-		if got := row[0]; got != strings.ReplaceAll(want[i], "\r\n", "\n") {
+		if got, cell := row[0], strings.ReplaceAll(want[i], "\r\n", "\n"); got != cell && (got != "'"+cell || !formula) {
 			t.Errorf("row %d reads back as %q, want %q, from %q", i, got, want[i], text)
 		}
 	}

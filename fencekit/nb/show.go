@@ -115,7 +115,12 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 	if err != nil {
 		return bundle{}, err
 	}
-	b.data[htmlText] = string(page)
+	if r, ok := v.(interface{ Remarks() []string }); ok { // what was assumed when a frame was read
+		for _, remark := range r.Remarks() {
+			text, page = fmt.Appendln(text, remark), fmt.Appendf(page, "<p>%s</p>\n", html.EscapeString(remark))
+		}
+	}
+	b.data[plainText], b.data[htmlText] = string(text), string(page)
 	if t, ok := v.(tabler); ok {
 		return b, b.addCSV(t)
 	}

@@ -45,7 +45,8 @@ func NeedsQuotedNames(text string, comma byte) bool {
 }
 
 // unguard takes away the apostrophes that Field added. Files of earlier versions have none, and no quotes without need. So an
-// apostrophe is ours if there are such quotes: around its cell or, where the cell needs them anyway, around all names.
+// apostrophe is ours if there are such quotes: around its cell or, where the cell needs them anyway, around all names. Only where
+// every name needs quotes as well does an earlier file lose an apostrophe before a formula.
 func (t *Reader) unguard(row Row) {
 	for i, c := range row.Cells {
 		if c.Quoted && strings.HasPrefix(c.Text, "'") && isFormula(c.Text) && (t.guarded || !needsQuotes(c.Text, t.in.Comma)) {

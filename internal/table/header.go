@@ -13,8 +13,8 @@ const (
 	mostNotes  = 30  // rows of a title or a footer
 )
 
-// separators are tried in this order.
-const separators = ",;\t|"
+// Separators are tried in this order.
+const Separators = ",;\t|"
 
 var separatorNames = []string{"commas", "semicolons", "tabs", "vertical bars"}
 
@@ -37,9 +37,7 @@ func (t *Reader) preface() (err error) {
 		if !s.more() {
 			return cmp.Or(s.failed(), s.fault(0, -1, "skip rows = %d: the input has %s", s.SkipLines, counted(n, "line")))
 		}
-		if _, err := s.takeLine(); err != nil {
-			return err
-		}
+		s.skipLine()
 	}
 	s.more()
 	first, _, _ := strings.Cut(s.text, s.end)
@@ -48,7 +46,7 @@ func (t *Reader) preface() (err error) {
 	case s.Mark != "" && strings.HasPrefix(first, s.Mark):
 		s.Exact = true
 		t.Marked, err = s.takeLine()
-	case said && !s.Exact && len(sep) == 1 && strings.Contains(separators, sep): // as Excel has it
+	case said && !s.Exact && len(sep) == 1 && strings.Contains(Separators, sep): // as Excel has it
 		s.Comma, t.Foreign = cmp.Or(s.Comma, sep[0]), true
 		_, err = s.takeLine()
 	}
@@ -83,8 +81,10 @@ func (t *Reader) header() (err error) {
 			if at < len(row.Cells) && row.Cells[at].filled() {
 				used = true
 				c.learn(row.Cells[at].Text)
+				t.Foreign = t.Foreign || c.mark == ',' && !row.Cells[at].Quoted && strings.Contains(row.Cells[at].Text, ",")
 			}
 		}
+		t.commas, t.points = t.commas || c.mark == ',', t.points || c.mark == '.'
 		if used {
 			t.columns, t.Names = append(t.columns, c), append(t.Names, name)
 		}
@@ -101,7 +101,7 @@ func (t *Reader) header() (err error) {
 func (t *Reader) findHeader() ([]Row, error) {
 	s := &t.in
 	// Comments may fill the whole window.
-	for s.more() && s.text[0] == '#' && strings.Count(s.text, s.end+"#") > sampleRows && !s.KeepRows {
+	for s.more() && s.text[0] == '#' && (!s.KeepRows || strings.HasPrefix(s.text, "# ")) && strings.Count(s.text, s.end+"#") > sampleRows {
 		for n := 0; n < sampleRows && s.text[0] == '#'; n++ {
 			if err := t.comment(); err != nil {
 				return nil, err
@@ -119,35 +119,26 @@ func (t *Reader) findHeader() ([]Row, error) {
 			break
 		}
 		t.Foreign = true
-		if !row.commented() {
-			t.note(row, "is left out as a title")
-		} else if err := cmp.Or(s.skipTo(row.Line), t.comment()); err != nil {
+		if err := t.leaveOut(row, "a title"); err != nil {
 			return nil, err
 		}
 	}
-	if err := s.skipTo(header.Line); err != nil {
-		return nil, err
-	}
+	s.skipTo(header.Line)
 	s.skipBlank()
-	if raw, _ := s.peek(nil); s.KeepBlanks && header.Cells != nil && !header.broken && !slices.Equal(raw.texts(), header.texts()) {
+	if !s.KeepBlanks || header.Cells == nil || header.broken {
+		return below, nil
+	}
+	if raw, _ := s.peek(nil); !slices.Equal(raw.texts(), header.texts()) {
 		s.KeepBlanks = false
 		t.note(Row{}, "blanks around names and cells are left out")
 	}
 	return below, nil
 }
 
-// skipTo consumes the lines above one that ahead has seen.
-func (s *scanner) skipTo(line int) (err error) {
-	for s.line < line && err == nil {
-		_, err = s.takeLine()
-	}
-	return err
-}
-
 // findSeparator returns the separator that gives the most rows of the header's width, and of two such the most numbers.
 func (t *Reader) findSeparator() byte {
 	best, most, width := 0, []int{0, 0, 0}, 0
-	for i, comma := range []byte(separators) {
+	for i, comma := range []byte(Separators) {
 		t.in.separate(comma)
 		rows := t.in.ahead(sampleRows)
 		header, below := t.split(rows)
@@ -157,8 +148,9 @@ func (t *Reader) findSeparator() byte {
 		}
 		// A single column competes too: its cells may have decimal commas, which only another separator leaves whole.
 		score := []int{min(len(header.Cells), 2), len(fit), numbers}
-		doubtful := len(below) > 0 && len(fit) == 0 || len(header.Cells) == 1 && numbers < len(fit) ||
-			len(rows) > 0 && header.Line != rows[0].Line && !rows[0].commented() && !header.gap && !header.heads(below)
+		titled := len(rows) > 0 && header.Line != rows[0].Line && !rows[0].commented() && !header.gap
+		doubtful := 3*len(fit) < len(below) || header.filled() < 2 && 2*numbers <= len(fit) ||
+			titled && (!header.heads(below) || header.filled() < 2 && t.in.KeepRows)
 		if i == 0 || !doubtful && slices.Compare(score, most) > 0 {
 			best, most, width = i, score, len(header.Cells)
 		}
@@ -166,7 +158,7 @@ func (t *Reader) findSeparator() byte {
 	if t.Foreign = best > 0; t.Foreign && width > 1 {
 		t.note(Row{}, "columns are separated by "+separatorNames[best])
 	}
-	return separators[best]
+	return Separators[best]
 }
 
 // split picks the header from the first rows, and returns the rows below it that are no comments.
@@ -188,12 +180,13 @@ func (t *Reader) split(all []Row) (header Row, below []Row) {
 			return last, rows
 		}
 	}
+	at := 0
 	for i := 1; i < min(len(rows)-1, mostNotes) && !rows[i].Cells[rows[i].first()].numeric(); i++ {
 		if t.isTitle(rows[:i], rows[i], rows[i+1:]) {
-			return rows[i], rows[i+1:]
+			at = i
 		}
 	}
-	return rows[0], rows[1:]
+	return rows[at], rows[at+1:]
 }
 
 // isTitle reports whether the rows above a possible header are a title, and not the beginning of the table.
@@ -207,6 +200,8 @@ func (t *Reader) isTitle(above []Row, header Row, below []Row) bool {
 		switch {
 		case i > 0 && row.filled() >= header.filled() && slices.ContainsFunc(row.Cells, Cell.numeric) && above[i-1].fits(row):
 			// Data below a header.
+		case row.first() == 1 && row.filled() == len(header.Cells)-1 && header.first() == 0:
+			// A header without a name for the index, as pandas writes it.
 		case row.filled() == 1 && row.first() == 0 && header.filled() > 1 && !row.broken:
 			ok = heads || 2*lists.Count(below, header.fits) > len(below)
 		case len(row.Cells) != len(header.Cells) || row.filled() < header.filled():
@@ -235,6 +230,7 @@ func (r Row) heads(below []Row) bool {
 		slices.ContainsFunc(below[0].Cells, Cell.figure)
 }
 
+// hasUnit reports whether a cell is a name with a unit. Units alone are a second row of the header.
 func (r Row) hasUnit() bool {
-	return slices.ContainsFunc(r.Cells, func(c Cell) bool { return Unit(c.Text) != 0 })
+	return slices.ContainsFunc(r.Cells, func(c Cell) bool { return Unit(c.Text) != 0 && unitCalled(strings.Trim(c.Text, "()[]")) == 0 })
 }

@@ -14,8 +14,8 @@ import (
 
 // Number returns a number of a column as strconv reads it: 1.234,5 becomes 1234.5. Any other text comes back as it is.
 //
-// A column has one decimal mark. Where its other cells do not tell what 1,234 or 1.234 is, a point is a decimal point, and a comma
-// is a decimal comma between semicolons and an error elsewhere. A remark shows each reading but that of plain CSV.
+// A column has one decimal mark. Where its other cells do not tell what 1,234 or 1.234 is, the other columns may; if nothing
+// does, 1,234 is an error except between semicolons. A remark shows each reading but that of plain CSV.
 func (t *Reader) Number(column int, text string) (string, error) {
 	c := &t.columns[column]
 	point, comma := respell(text, '.'), respell(text, ',')
@@ -23,14 +23,9 @@ func (t *Reader) Number(column int, text string) (string, error) {
 		return text, nil
 	}
 	guessed := c.mark == 0 && point != comma && point != "" && comma != ""
-	switch {
-	case !guessed:
+	if !guessed {
 		c.learn(text)
-	case strings.Contains(text, "."):
-		c.mark = '.'
-	case t.in.Comma == ';':
-		c.mark = ','
-	default:
+	} else if c.mark = t.guess(text); c.mark == 0 {
 		return "", fmt.Errorf("%q may be %s or %s; write one of these", text, point, comma)
 	}
 	number, other := point, comma
@@ -39,13 +34,27 @@ func (t *Reader) Number(column int, text string) (string, error) {
 	}
 	switch {
 	case number == "":
-		return "", fmt.Errorf("%q does not have the decimal mark of the cells above it, %q; use one mark", textfile.Clip(text), c.mark)
-	case guessed && t.in.Comma == ';':
+		return "", fmt.Errorf("%q does not have the decimal mark of the other cells, %q; use one mark", textfile.Clip(text), c.mark)
+	case guessed && (t.in.Comma == ';' || t.commas || number != text):
 		c.remark = fmt.Sprintf("%q is read as %s, not as %s", text, number, other)
 	case number != text && c.remark == "":
 		c.remark = fmt.Sprintf("%q is read as %s", textfile.Clip(text), textfile.Clip(number))
 	}
 	return number, nil
+}
+
+// guess returns the likelier decimal mark of a number such as 1,234 or 1.234, or 0.
+func (t *Reader) guess(text string) byte {
+	semicolons, hasPoint := t.in.Comma == ';', strings.Contains(text, ".")
+	switch {
+	case t.commas && !t.points && (semicolons || !hasPoint):
+		return ','
+	case hasPoint || t.points && !t.commas && !semicolons:
+		return '.'
+	case semicolons:
+		return ','
+	}
+	return 0
 }
 
 // learn takes the decimal mark from the first cell that can be read in one way only.
@@ -70,7 +79,7 @@ func respell(text string, mark byte) string {
 		sign, rest = text[:1], text[1:]
 	}
 	whole, rest := cutDigits(rest)
-	if len(whole) > 0 && len(whole) <= 3 && whole[0] != '0' {
+	if len(rest) > 3 && rest[0] != mark && len(whole) > 0 && len(whole) <= 3 && whole[0] != '0' {
 		for _, between := range []string{",", ".", " ", "'", "’", "\u00a0", "\u202f"} {
 			for between[0] != mark && len(whole) < 30 && strings.HasPrefix(rest, between) {
 				var group string
@@ -113,6 +122,9 @@ func cutDigits(text string) (digits, rest string) {
 
 // IsNumber reports whether a text is a number in any spelling, with or without a unit of time.
 func IsNumber(text string) bool {
+	if text == "" || 'A' <= text[0] && text[0] <= 'z' {
+		return false
+	}
 	text, _ = CutUnit(text)
 	return respell(text, '.') != "" || respell(text, ',') != ""
 }
@@ -125,22 +137,24 @@ func (c Cell) figure() bool {
 	return n > 0 && c.Text[0]-'0' <= 9 && (c.Text[n-1]-'0' <= 9 || c.Text[n-1] == 'Z') || c.numeric()
 }
 
-// value returns the number in a cell, or NaN, and the worth of its last digit.
-func (c *column) value(text string) (x, step float64) {
+// value returns the number in a cell, or NaN.
+func (t *Reader) value(c *column, text string) float64 {
 	text, unit := CutUnit(text)
-	text = respell(text, cmp.Or(c.mark, '.'))
-	x, err := strconv.ParseFloat(cmp.Or(text, "NaN"), 64)
-	if err != nil {
-		x = math.NaN()
+	if c.mark != '.' || strings.ContainsFunc(text, func(r rune) bool { return r < '.' || r > '9' }) {
+		text = respell(text, cmp.Or(c.mark, t.guess(text), '.'))
 	}
-	_, fraction, _ := strings.Cut(text, ".")
-	scale := float64(max(unit, 1))
-	return float64(x * scale), float64(math.Pow10(-len(fraction)) * scale)
+	x, err := strconv.ParseFloat(text, 64)
+	if err != nil {
+		return math.NaN()
+	}
+	return float64(x * float64(max(unit, 1)))
 }
 
 // CutUnit splits a cell such as "12,5 ms" before its unit of time. Without one it returns the cell and 0. Blanks are trimmed.
 func CutUnit(cell string) (number string, unit time.Duration) {
-	cell = strings.TrimSpace(cell)
+	if cell = strings.TrimSpace(cell); cell == "" || cell[len(cell)-1] <= '9' {
+		return cell, 0
+	}
 	number = strings.TrimRightFunc(cell, unicode.IsLetter)
 	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hms") { // not 1m30s
 		return cell, 0
@@ -167,6 +181,12 @@ func Unit(name string) time.Duration {
 		return 0
 	}
 	return unit
+}
+
+// Symbol returns a unit as time.ParseDuration reads it, and "" for 0.
+func Symbol(unit time.Duration) string {
+	symbol, _, _ := strings.Cut(strings.TrimPrefix(unit.String(), "1"), "0") // of 1ms, 1m0s or 0s
+	return symbol
 }
 
 func unitCalled(word string) time.Duration {

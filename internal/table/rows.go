@@ -33,12 +33,7 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 	}
 	if !s.Exact && t.isFooter(*row) {
 		for _, row := range s.ahead(mostNotes) {
-			if !row.commented() {
-				t.note(row, "is left out as a footer")
-			} else if err = s.skipTo(row.Line); err == nil {
-				err = t.comment()
-			}
-			if err != nil {
+			if err := t.leaveOut(row, "a footer"); err != nil {
 				return false, err
 			}
 		}
@@ -75,6 +70,15 @@ func (t *Reader) isComment(row Row, err error) bool {
 	return true
 }
 
+// leaveOut deals with a row above or below the table, which ahead has seen.
+func (t *Reader) leaveOut(row Row, as string) error {
+	if t.in.skipTo(row.Line); row.commented() {
+		return t.comment()
+	}
+	t.note(row, "is left out as "+as)
+	return nil
+}
+
 // comment consumes a line and hands it to Options.Comment.
 func (t *Reader) comment() error {
 	line := t.in.line
@@ -83,7 +87,7 @@ func (t *Reader) comment() error {
 		return err
 	}
 	_, text, _ = strings.Cut(text, "#")
-	return t.in.Comment(line, strings.Trim(text, separators+`" `))
+	return t.in.Comment(line, strings.Trim(text, Separators+`" `))
 }
 
 // isFooter reports whether the next row and all that follow are notes, such as "(2 rows)". A row that is cut short is none.
@@ -130,8 +134,8 @@ func (t *Reader) fit(row *Row) error {
 
 // isData tells data from a repeated header and from totals, and adds it to the sums.
 func (t *Reader) isData(row Row) bool {
-	if slices.EqualFunc(row.Cells, t.Names, func(c Cell, name string) bool { return c.Text == name }) &&
-		slices.ContainsFunc(t.columns, func(c column) bool { return c.onlyFigures() }) {
+	if slices.EqualFunc(row.Cells, t.Names, func(c Cell, name string) bool { return c.Text == name && !c.figure() }) &&
+		(len(t.Names) > 1 || !t.in.KeepRows) && slices.ContainsFunc(t.columns, func(c column) bool { return c.onlyFigures() }) {
 		t.note(row, "repeats the header and is left out")
 		return false
 	}
@@ -147,7 +151,7 @@ func (t *Reader) isData(row Row) bool {
 		if c := &t.columns[i]; cell.figure() {
 			c.figures++
 			if !math.IsNaN(c.sum) {
-				x, _ := c.value(cell.Text)
+				x := t.value(c, cell.Text)
 				c.sum, c.part = c.sum+x, c.part+x
 			}
 		} else if cell.filled() {
@@ -160,19 +164,20 @@ func (t *Reader) isData(row Row) bool {
 // isTotals reports whether a row sums up those above it. Its label is not enough, since a service may be called total.
 func (t *Reader) isTotals(row Row) bool {
 	at := row.first()
-	if at < 0 || t.rows == 0 {
+	if at < 0 || t.rows == 0 || at == 0 && row.Cells[0].figure() {
 		return false
 	}
-	labelled := isLabel(row.Cells[at].Text)
+	label := labelOf(row.Cells[at].Text)
+	labelled := label != noLabel
 	if first := t.columns[0]; !labelled && (at == 0 || t.rows < 2 || first.figures+first.words < t.rows) {
 		return false
 	}
 	right, wrong := 0, 0
 	for i, cell := range row.Cells {
 		c := &t.columns[i]
-		x, step := c.value(cell.Text)
-		near := func(y float64) bool { return math.Abs(x-y) <= step/2+1e-4*math.Abs(y) }
-		if near(c.sum) || labelled && (near(c.part) || near(c.sum/float64(c.figures))) {
+		x := t.value(c, cell.Text)
+		near := func(y float64) bool { return math.Abs(x-y) <= 0.005*math.Abs(y) } // cells are saved as they are shown, rounded
+		if label <= sumLabel && (near(c.sum) || near(c.part)) || label == meanLabel && near(c.sum/float64(c.figures)) {
 			right++
 		} else if i != at && cell.filled() && cell.Text != "-" {
 			wrong++
@@ -180,7 +185,7 @@ func (t *Reader) isTotals(row Row) bool {
 	}
 	adds, misplaced := right > 0 && wrong == 0, t.columns[at].onlyFigures()
 	switch {
-	case labelled && t.in.KeepRows && adds && (misplaced || t.Foreign):
+	case labelled && t.in.KeepRows && adds && (misplaced && t.rows > 1 || t.Foreign):
 		return true
 	case labelled && !t.in.KeepRows && (adds || misplaced || t.summed):
 		return true
@@ -190,17 +195,29 @@ func (t *Reader) isTotals(row Row) bool {
 	return false
 }
 
-// isLabel reports whether a cell begins with what spreadsheets and people call a row of totals.
-func isLabel(text string) bool {
+// What the first cell of a row says of its numbers.
+const (
+	noLabel = iota
+	sumLabel
+	meanLabel
+	otherLabel
+)
+
+// labelOf goes by the first word of a cell.
+func labelOf(text string) int {
 	if end := strings.IndexAny(text, " :("); end >= 0 {
 		text = text[:end]
 	}
 	switch strings.ToLower(text) {
-	case "total", "totals", "subtotal", "grand", "sum", "overall", "average", "avg", "mean", "median", "min", "max", "count",
-		"summe", "gesamt", "gesamtergebnis", "ergebnis", "mittelwert", "somme", "totale", "totaal", "suma", "итого", "合计", "合計":
-		return true
+	case "total", "totals", "subtotal", "grand", "sum", "overall",
+		"summe", "gesamt", "gesamtergebnis", "ergebnis", "somme", "totale", "totaal", "suma", "итого", "合计", "合計":
+		return sumLabel
+	case "average", "avg", "mean", "mittelwert":
+		return meanLabel
+	case "median", "min", "max", "count":
+		return otherLabel
 	}
-	return false
+	return noLabel
 }
 
 func counted(n int, what string) string {

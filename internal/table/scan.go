@@ -31,7 +31,7 @@ func (s *scanner) separate(comma byte) {
 	s.stops[comma] = true
 }
 
-// fill reads until the text has n bytes or the input ends.
+// fill reads until the text has n bytes or the input ends. It doubles the text, so that a byte is copied only a few times.
 func (s *scanner) fill(n int) {
 	if len(s.text) >= n || s.err != nil {
 		return
@@ -42,7 +42,7 @@ func (s *scanner) fill(n int) {
 	var b strings.Builder
 	b.Grow(2 * len(s.text))
 	b.WriteString(s.text)
-	for idle := 0; b.Len() < max(n, 2*len(s.text)-len(s.buf)) && s.err == nil; idle++ {
+	for idle := 0; b.Len() < max(n, min(2*len(s.text)-len(s.buf), max(s.MaxRow, 2*window))) && s.err == nil; idle++ {
 		var k int
 		if k, s.err = s.r.Read(s.buf); k > 0 {
 			idle = 0
@@ -83,7 +83,23 @@ func (s *scanner) skipBlank() bool {
 	return s.line > from
 }
 
-// takeLine consumes a line, whatever it holds.
+// skipLine consumes a line, however long.
+func (s *scanner) skipLine() {
+	for ended := false; !ended && s.more(); {
+		if _, s.text, ended = strings.Cut(s.text, s.end); ended {
+			s.line++
+		}
+	}
+}
+
+// skipTo consumes the lines above one that ahead has seen.
+func (s *scanner) skipTo(line int) {
+	for range line - s.line {
+		s.skipLine()
+	}
+}
+
+// takeLine consumes a line and returns it.
 func (s *scanner) takeLine() (string, error) {
 	for ; ; s.fill(len(s.text) + 1) {
 		line, rest, ended := strings.Cut(s.text, s.end)

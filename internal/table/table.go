@@ -97,6 +97,8 @@ type Reader struct {
 	summed  bool // the last row was one of totals
 	guarded bool // see unguard
 	remarks []remark
+
+	commas, points bool // some column has this decimal mark
 }
 
 // Open reads r, which may be UTF-16 or packed by gzip, up to the end of its header.
@@ -123,11 +125,12 @@ func (t *Reader) Comma() byte { return t.in.Comma }
 func (t *Reader) Rows() iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
 		var row Row
-		for gap := t.in.skipBlank(); t.in.more(); gap = t.in.skipBlank() || row.first() < 0 {
+		for gap := t.in.skipBlank(); t.in.more(); {
 			isData, err := t.next(&row, gap)
 			if (isData || err != nil) && !yield(row, err) || err != nil {
 				return
 			}
+			gap = t.in.skipBlank() || !isData && row.first() < 0
 		}
 		if err := t.in.failed(); err != nil {
 			yield(Row{}, err)

@@ -9,7 +9,6 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -39,6 +38,11 @@ var foreign = []struct{ magic, what string }{
 	{"\x89PNG", "a picture, not a text"},
 }
 
+// NotText is the error for a file of another kind. It says which, and what to do.
+type NotText string
+
+func (n NotText) Error() string { return "the input is " + string(n) }
+
 // longestMagic is how many bytes decide what a file is.
 const longestMagic = 8
 
@@ -58,7 +62,7 @@ func Decode(r io.Reader) (io.Reader, error) {
 	}
 	for _, f := range foreign {
 		if strings.HasPrefix(head, f.magic) {
-			return nil, errors.New("the input is " + f.what)
+			return nil, NotText(f.what)
 		}
 	}
 	switch {
