@@ -444,3 +444,10 @@ func TestInterruptedProcess(t *testing.T) {
 		t.Errorf("got %v, %v, %q", entries, err, errs.String())
 	}
 }
+
+func TestWhatWasAssumedIsSaid(t *testing.T) {
+	r := convertWith(t.Context(), "nr;pause_ms\n1;1250\n", "--from", "csv", "--to", "csv", "-", "-")
+	if want := (result{exitFine, "nr,pause_ms\n1,1250\n", "fence-parquet: -: columns are separated by semicolons\n"}); r != want {
+		t.Errorf("got %+v, want %+v", r, want)
+	}
+}

@@ -454,8 +454,9 @@ func oracle(text string, comma rune) ([][]string, error) {
 	return r.ReadAll()
 }
 
-// beyondRFC finds what is read without a remark: comments, sep=, a guarded formula, a lone carriage return, UTF-16.
-var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00`)
+// beyondRFC finds what is read without a remark: comments, sep=, a guarded formula, a lone carriage return, UTF-16,
+// an empty row at the top.
+var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00|^\x{feff}?[\s,;"]*[ \t,;"]\r?\n`)
 
 // checkOracle holds a text that was read as strings against the standard library's reader. Where only one of the two
 // reads it, that has to be for a reason that is known.

@@ -240,8 +240,10 @@ func (s scanner) ahead(n int) (rows []Row) {
 		} else {
 			s.skip(len(row.text))
 		}
-		if row.gap, gap = gap, row.filled() == 0; !gap {
-			rows = append(rows, row)
+		if row.gap = gap; row.filled() > 0 {
+			rows, gap = append(rows, row), false
+		} else if !s.KeepRows { // otherwise it may be data
+			gap = true
 		}
 		if !row.commented() {
 			n--
