@@ -512,7 +512,7 @@ func knownStricter(rows [][]string, text string) bool {
 	}
 	seen := map[string]bool{"": true}
 	for _, name := range rows[0] {
-		if seen[name] {
+		if name = strings.Trim(name, " \t"); seen[name] {
 			return true
 		}
 		seen[name] = true

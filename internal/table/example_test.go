@@ -8,7 +8,8 @@ import (
 )
 
 func Example() {
-	t, err := table.Open(strings.NewReader("Pauses in May;\nZeit;Pause [ms]\n12:00:01;12,5\n12:00:09;1.200\nSumme;1.212,5\n"), table.Options{})
+	text := "Pauses in May;\nZeit;Pause [ms]\n12:00:01;12,5\n12:00:09;1.200\nSumme;1.212,5\n"
+	t, err := table.Open(strings.NewReader(text), table.Options{})
 	if err != nil {
 		panic(err)
 	}
