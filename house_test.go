@@ -40,7 +40,7 @@ var layers = [][]string{
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
 		"fencekit/frame/arrowio", "fencekit/frame/parquetio",
-		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps"},
+		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
@@ -70,7 +70,8 @@ var sameLayer = []string{
 	"notebooks/run imports notebooks",            // the command of the package
 	"fencekit/claims imports fencekit",           // a claim is checked on the experiment that a notebook would run
 
-	"fencekit/dist imports fencekit/clocksync/ntplog",  // the log of a time daemon is a recording of steps
+	"fencekit/lease imports fencekit/recordings",       // stored parameters may name a log
+	"fencekit/protocol imports fencekit/recordings",    // and so may a knob
 	"fencekit/deadlock imports fencekit/txn/workload",  // one workload for both families
 	"fencekit/coordination imports fencekit/consensus", // one of the ways that it compares
 }

@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 	"fence/internal/lists"
 )
 
@@ -281,9 +282,9 @@ func parseDuration(text string) (time.Duration, error) {
 }
 
 func distParameter(name, meaning string, at func(*lease.Params) *dist.Dist) Parameter {
-	parse := dist.ParseWith
+	parse := recordings.ParseWith
 	if name == "step" {
-		parse = dist.ParseSteps
+		parse = recordings.ParseSteps
 	}
 	return Parameter{Name: name, Kind: kindDist, Meaning: meaning, law: at,
 		set: func(p *lease.Params, text string, open Opener) error {

@@ -2,13 +2,12 @@ package fencekit
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 )
 
 // Recorded reads a recording of pauses and returns it as a frame with the column pause_ms, a row a pause in the order of the
@@ -16,15 +15,10 @@ import (
 // alone. The caption says how many there are and at which rate they came. The error for a file that is not there says where
 // it was looked for.
 func Recorded(path string) (frame.Frame, error) {
-	text := path
-	if !strings.HasPrefix(path, "file(") {
-		text = "file(" + strconv.Quote(path) + ")"
-	}
-	d, err := dist.ParseWith(text, openFile)
+	r, remarks, err := recordings.Load(path, openFile, 0)
 	if err != nil {
 		return frame.Frame{}, fmt.Errorf("fencekit: recording: %w", err)
 	}
-	r := d.Recordings()[0]
 	column := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
 	f, err := frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"}))
 	if err != nil {
@@ -36,13 +30,13 @@ func Recorded(path string) (frame.Frame, error) {
 	} else {
 		caption += ", which does not say over which time it was recorded"
 	}
-	for _, remark := range d.Remarks() {
+	for _, remark := range remarks {
 		caption += "; " + remark
 	}
 	return f.WithCaption(caption), nil
 }
 
-// Remarks says which columns were read of the recordings that the parameter draws from, where others may be meant.
+// Remarks says what was assumed in reading the recordings that the parameter draws from.
 func (a Parameter) Remarks(p *lease.Params) []string {
 	if a.law == nil {
 		return nil

@@ -6,15 +6,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
@@ -130,11 +129,13 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 		return err
 	}
 	for _, name := range c.pauses {
-		r, err := c.read(name, recorded > 0)
+		r, remarks, err := recordings.Load(name, func(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) }, recorded)
 		if err != nil {
-			return err
+			return fmt.Errorf("pauses = %q: %w", name, err)
 		}
-		r.Recorded = cmp.Or(recorded, r.Recorded)
+		for _, remark := range remarks {
+			c.o.remark("%s", remark)
+		}
 		q.Recordings = append(q.Recordings, r)
 	}
 	advice, err := renewal.Advise(q)
@@ -169,25 +170,6 @@ func (c *advise) set(fs *pflag.FlagSet, q *renewal.Question) (recorded time.Dura
 		}
 	}
 	return recorded, errors.Join(errs...)
-}
-
-// read reads a recording: a file, or one with its column. A log of a runtime has no column, and only its time can be doubtful.
-func (c *advise) read(name string, timed bool) (dist.Recording, error) {
-	text := name
-	if !strings.HasPrefix(name, "file(") {
-		text = "file(" + strconv.Quote(name) + ")"
-	}
-	d, err := dist.ParseWith(text, func(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) })
-	if err != nil {
-		return dist.Recording{}, fmt.Errorf("pauses = %q: %w", name, err)
-	}
-	r := d.Recordings()[0]
-	for _, remark := range d.Remarks() {
-		if !timed || r.Column != "" {
-			c.o.remark("%s", remark)
-		}
-	}
-	return r, nil
 }
 
 // promises writes what the settings of a preset come to while nothing is paused.

@@ -100,6 +100,7 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 		}
 		s = s.With(knob, value)
 	}
+	r.o.knobRemarks(r.set)
 	if r.until != "" {
 		s = s.With("until", r.until)
 	}

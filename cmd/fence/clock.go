@@ -78,7 +78,7 @@ func measureCommand(a *app) *cobra.Command {
 		Use: "measure", Short: "Measure this machine",
 		Long:    "These commands watch the machine on which they run. They change nothing and use no network.",
 		Example: "  fence measure clock -d 200ms",
-	}, measureClockCommand(a))
+	}, measureClockCommand(a), measurePausesCommand(a))
 }
 
 func measureClockCommand(a *app) *cobra.Command {

@@ -64,6 +64,7 @@ one measure.`,
 		if options.Settings, err = costSettings(*n, *set); err != nil {
 			return err
 		}
+		o.knobRemarks(*set)
 		return a.costs(o, f, options, *measure)
 	}
 	return cmd

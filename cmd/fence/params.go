@@ -16,6 +16,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 	"fence/internal/lists"
 )
 
@@ -81,6 +82,17 @@ func setParam(p *lease.Params, key, value *yaml.Node, set map[string]bool, open 
 		return a.SetWith(p, strings.Join(words, ","), open)
 	}
 	return fmt.Errorf("%s must be a value or a list", a.Name)
+}
+
+// knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
+func (o *output) knobRemarks(set []string) {
+	for _, text := range set {
+		_, value, _ := strings.Cut(text, "=")
+		d, _ := recordings.Parse(value)
+		for _, remark := range d.Remarks() {
+			o.remark("%s", remark)
+		}
+	}
 }
 
 // moved returns the text of the parameters whose recordings are named otherwise in a parameter file of a folder, since

@@ -458,8 +458,7 @@ func (d Dist) Recordings() (out []Recording) {
 	return out
 }
 
-// Remarks says of the recordings that d draws from what may be wrong about the column that was read: that it looks like points in
-// time, or that another may be meant.
+// Remarks says what was assumed in reading the recordings that d draws from, and what may be wrong about them.
 func (d Dist) Remarks() (out []string) {
 	if d.kind == empirical && d.rec.remark != "" {
 		return []string{d.rec.remark}

@@ -20,7 +20,9 @@
 //	mix(0.15:A,0.85:B)          A with probability 0.15, otherwise B; the weights sum to 1
 //	file(pauses.csv)            one of the durations recorded in the file, each as likely as the next; see ReadRecording
 //	file(pauses.csv,pause_ms)   the same, from a named column
-//	forward(A)                  clock steps of size A that go forward; see ParseSteps
+//	forward(A)                  clock steps of size A that go forward; see Parser
+//
+// Here a file is a table. Package recordings also reads the logs of runtimes, of ping and of time daemons.
 //
 // What is not promised: streams are not fit for secrets; streams of different labels or seeds are independent for
 // simulation, not by proof; and a recording is drawn from as if its durations were independent, so

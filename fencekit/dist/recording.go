@@ -46,10 +46,6 @@ func (r Recording) Rate() float64 {
 // An empty column means the one that has a unit, and of several the first that holds durations and not times of day,
 // uptimes or counters. Names and values tell them apart; [Dist.Remarks] says where they raise doubts.
 //
-// A log in which a runtime says when it stopped its threads is read too: of the JVM (-Xlog:safepoint, -Xlog:gc, or "application
-// threads were stopped"), of Go (GODEBUG=gctrace=1), and jHiccup's, of which the longest hiccup of each interval counts. The time
-// recorded is then that of its stamps.
-//
 // It is an error when there is no header, no duration, no such column, several of which any may be meant, or a cell that
 // is not a duration from 0 up to the largest; the error then names file, line and column.
 func ReadRecording(r io.Reader, name, column string) (Recording, error) {
@@ -62,16 +58,6 @@ func ReadRecording(r io.Reader, name, column string) (Recording, error) {
 
 func readRecording(r io.Reader, name, column string) (remarked, error) {
 	from := bufio.NewReaderSize(r, 1<<16)
-	if isStopLog(from) {
-		if column = strings.TrimSpace(column); column != "" {
-			return remarked{}, fmt.Errorf("recording: %s: no column %q: it is the log of a runtime; leave the column out", name, column)
-		}
-		rec, err := readStopLog(from, name)
-		if err != nil {
-			err = fmt.Errorf("recording: %w", err)
-		}
-		return rec, err
-	}
 	lines := &commentFilter{from: from}
 	t := &table{name: name, csv: csv.NewReader(lines)}
 	t.csv.TrimLeadingSpace = true

@@ -12,7 +12,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"fence/fencekit/clocksync/ntplog"
 	"fence/internal/lists"
 )
 
@@ -32,7 +31,7 @@ func openFile(name string) (io.ReadCloser, error) { return os.Open(name) }
 
 // ParseWith is Parse with another way to open files; where open is nil, a text that names a file is an error.
 func ParseWith(text string, open func(name string) (io.ReadCloser, error)) (Dist, error) {
-	return (&parser{text: text, open: open}).all()
+	return Parser{Open: open}.Parse(text)
 }
 
 func (p *parser) all() (Dist, error) {
@@ -46,7 +45,7 @@ func (p *parser) all() (Dist, error) {
 	return d, nil
 }
 
-// String returns the text form, which Parse, or for clock steps ParseSteps, reads back to an equal distribution.
+// String returns the text form, which Parse, or for clock steps a [Parser], reads back to an equal distribution.
 func (d Dist) String() string {
 	if d.forward {
 		d.forward = false
@@ -121,12 +120,12 @@ func nameText(name string) string {
 
 // A parser reads the text form from left to right. It keeps the first error; what it returns after that means nothing.
 type parser struct {
+	Parser // Steps is off within forward
+
 	err   error
 	text  string
 	pos   int
-	depth int  // of the mixtures around pos
-	steps bool // what stands at pos may have a direction
-	open  func(name string) (io.ReadCloser, error)
+	depth int // of the mixtures around pos
 }
 
 // fail notes an error at a byte of the text.
@@ -356,29 +355,4 @@ func (p *parser) name(want string) (name string, at int) {
 		p.fail(at, "want %s", want)
 	}
 	return name, at
-}
-
-func (p *parser) recording(name, column string) (rec remarked, err error) {
-	if p.open == nil {
-		return remarked{}, fmt.Errorf("file %s cannot be read: no files can be opened here", name)
-	}
-	f, err := p.open(name)
-	if err != nil {
-		return remarked{}, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	var text strings.Builder
-	if rec, err = readRecording(io.TeeReader(f, &text), name, column); err == nil {
-		if p.steps && rec.Column == "jump_ms" { // in the tables of "fence clock" a positive jump goes forward
-			rec.remark = name + ": the values of jump_ms count as steps back; if they went forward, write forward(file(...))"
-		}
-		return rec, nil
-	}
-	// The whole file is needed, because chrony's first line may be anywhere in a system log.
-	if _, unread := io.Copy(&text, f); unread == nil {
-		if rec, err := p.clockLog(text.String(), name, column); !errors.Is(err, ntplog.ErrUnknown) {
-			return rec, err
-		}
-	}
-	return rec, err
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
@@ -117,7 +116,7 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 		return nil, err
 	}
 	if u.random {
-		if like.timeout, err = dist.Parse(s.Text("timeout")); err != nil || like.timeout.IsShare() || like.timeout.Min() <= 0 {
+		if like.timeout, err = s.Dist("timeout"); err != nil || like.timeout.Min() <= 0 {
 			return nil, fmt.Errorf("timeout = %q: must be a distribution of durations above 0", s.Text("timeout"))
 		}
 	}
@@ -134,7 +133,7 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 
 // bound returns what processes take for the longest time of a message.
 func (u setup) bound(s protocol.Setting) (time.Duration, error) {
-	delay, err := dist.Parse(s.Text("delay"))
+	delay, err := s.Dist("delay")
 	if err != nil {
 		return 0, err
 	}

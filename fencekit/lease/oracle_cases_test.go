@@ -67,7 +67,7 @@ func newOracleCase(number int) *oracleCase {
 		if at -= f.share; at < 0 {
 			p := f.make(g)
 			if g.chance(0.3) {
-				p.Step = dist.Must(dist.ParseSteps(fmt.Sprintf("mix(0.5:%v,0.5:forward(%[1]v))", p.Step), nil))
+				p.Step = dist.Must(dist.Parser{Steps: true}.Parse(fmt.Sprintf("mix(0.5:%v,0.5:forward(%[1]v))", p.Step)))
 			}
 			if err := p.Validate(); err != nil {
 				panic(fmt.Sprintf("case %d: %v", number, err))

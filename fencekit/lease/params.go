@@ -52,7 +52,7 @@ type Params struct {
 	// probability 0.15 instead uniform 50 … 540 ms.
 	Wire dist.Dist
 
-	// Step is the size of a clock step. It goes back, unless [dist.ParseSteps] has read a direction. Default uniform 150 … 2,500 ms.
+	// Step is the size of a clock step. It goes back, unless [recordings.ParseSteps] has read a direction. Default uniform 150 … 2,500 ms.
 	Step dist.Dist
 	// StepEvery is the true time between two steps of one client's clock. Default exponential of mean 18 s.
 	StepEvery dist.Dist

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/recordings"
 )
 
 // paramsJSON is the stored form of Params: the keys are the command line's flags, in the order of the struct.
@@ -59,25 +60,26 @@ type law struct{ dist.Dist }
 
 func (l law) MarshalText() ([]byte, error) { return l.Dist.MarshalText() }
 
-func (l *law) UnmarshalJSON(b []byte) error {
-	text := string(b)
-	if strings.HasPrefix(text, `"`) {
-		if err := json.Unmarshal(b, &text); err != nil {
-			return err
-		}
-	}
-	return l.UnmarshalText([]byte(text))
+func (l *law) UnmarshalJSON(b []byte) (err error) {
+	l.Dist, err = recordings.Parse(lawText(b))
+	return err
 }
 
 // stepLaw is a distribution of clock steps, which may have directions.
 type stepLaw struct{ dist.Dist }
 
-func (l *stepLaw) UnmarshalJSON(b []byte) error {
-	var text string
+func (l *stepLaw) UnmarshalJSON(b []byte) (err error) {
+	l.Dist, err = recordings.ParseSteps(lawText(b), recordings.Open)
+	return err
+}
+
+// lawText returns the text of a JSON string, and anything else, such as a bare number, as it is.
+func lawText(b []byte) string {
+	text := string(b)
 	if json.Unmarshal(b, &text) != nil {
-		text = string(b) // a bare number
+		return string(b)
 	}
-	return l.UnmarshalSteps([]byte(text))
+	return text
 }
 
 func (p *Params) stored() paramsJSON {

@@ -3,7 +3,6 @@ package multicast
 import (
 	"math"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 )
@@ -84,7 +83,7 @@ func costs(messages func(n float64) (all, network float64), hops float64) map[st
 		perMulticast: func(s protocol.Setting) float64 { all, _ := messages(float64(s.N)); return all },
 		onNetwork:    func(s protocol.Setting) float64 { _, network := messages(float64(s.N)); return network },
 		untilAll: func(s protocol.Setting) float64 {
-			d, err := dist.Parse(s.Text("delay"))
+			d, err := s.Dist("delay")
 			if err != nil || d.Min() != d.Max() || s.Int("senders") > 1 || s.Duration("apart") > 0 {
 				return math.NaN()
 			}

@@ -3,7 +3,6 @@ package mutex
 import (
 	"math"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 )
@@ -85,7 +84,7 @@ const (
 func costs(messages protocol.Formula, entering, handingOver float64) map[string]protocol.Formula {
 	at := func(load, x float64) protocol.Formula {
 		return func(s protocol.Setting) float64 {
-			if d, err := dist.Parse(s.Text("delay")); err != nil || d.Min() != d.Max() || s.Float("load") != load {
+			if d, err := s.Dist("delay"); err != nil || d.Min() != d.Max() || s.Float("load") != load {
 				return math.NaN()
 			}
 			return x

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 )
@@ -40,7 +39,7 @@ func withRing(s protocol.Setting, i int) entrance {
 // part of that has two tokens.
 func regenerating(part float64) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
-		delay, err := dist.Parse(s.Text("delay"))
+		delay, err := s.Dist("delay")
 		if err != nil {
 			return nil, err
 		}

@@ -5,7 +5,6 @@ import (
 	"math"
 	"time"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
@@ -121,7 +120,7 @@ func withPartitions(key func(update) int) func(protocol.Setting) ([]sim.Node, er
 // predecessor.
 func costs(hops float64) map[string]protocol.Formula {
 	return map[string]protocol.Formula{"age_ms": func(s protocol.Setting) float64 {
-		d, err := dist.Parse(s.Text("delay"))
+		d, err := s.Dist("delay")
 		if err != nil || d.Min() != d.Max() || !inOrder(s) {
 			return math.NaN()
 		}

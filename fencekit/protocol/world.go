@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/recordings"
 	"fence/fencekit/sim"
 )
 
@@ -22,7 +23,7 @@ var worldKnobs = []Knob{
 
 // Dist returns the value of a knob that is a distribution of durations.
 func (s Setting) Dist(knob string) (dist.Dist, error) {
-	d, err := dist.Parse(s.Text(knob))
+	d, err := recordings.Parse(s.Text(knob))
 	if err == nil && d.IsShare() {
 		err = fmt.Errorf("%s: is no duration", s.Text(knob))
 	}

@@ -1,4 +1,4 @@
-package dist
+package recordings
 
 import (
 	"io"
@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/fencekit/dist"
 )
 
 func openClockLog(name string) (io.ReadCloser, error) {
@@ -25,8 +27,8 @@ func TestStepsKeepTheirDirection(t *testing.T) {
 		"file(syslog)": {-3, 2}, "mix(0.5:file(syslog),0.5:1s)": {-3, -1, 2}, "file(table,jump_ms)": {-4},
 		"forward(file(table,jump_ms))": {4},
 	} {
-		d, seen := Must(ParseSteps(text, openClockLog)), map[float64]bool{}
-		signed, plain := NewStream(1, "steps"), NewStream(1, "steps")
+		d, seen := dist.Must(ParseSteps(text, openClockLog)), map[float64]bool{}
+		signed, plain := dist.NewStream(1, "steps"), dist.NewStream(1, "steps")
 		for range 100 {
 			step := d.DrawStep(&signed)
 			if seen[step.Seconds()] = true; step.Abs() != d.Draw(&plain) {
@@ -37,7 +39,7 @@ func TestStepsKeepTheirDirection(t *testing.T) {
 			t.Errorf("%s: %v draws %v, want %v", text, d, got, want)
 		}
 	}
-	if Must(ParseSteps("forward(1s)", nil)).Equal(Must(Parse("1s"))) {
+	if dist.Must(ParseSteps("forward(1s)", nil)).Equal(dist.Must(Parse("1s"))) {
 		t.Error("a step forward equals one back")
 	}
 }
@@ -52,13 +54,13 @@ func TestDirectionsAreNotLost(t *testing.T) {
 			}
 		}
 	}
-	if Must(ParseSteps("file(table)", openClockLog)).Remarks() == nil {
+	if dist.Must(ParseSteps("file(table)", openClockLog)).Remarks() == nil {
 		t.Error("a column of jumps is taken as steps back without a remark")
 	}
 }
 
 func TestRoundTripsOfATimeDaemon(t *testing.T) {
-	if got := Must(ParseWith("file(peerstats,round_trip_ms)", openClockLog)).Mean(); got != 20*time.Millisecond {
+	if got := dist.Must(ParseWith("file(peerstats,round_trip_ms)", openClockLog)).Mean(); got != 20*time.Millisecond {
 		t.Errorf("got %v, want 20ms", got)
 	}
 	for _, text := range []string{"file(syslog,round_trip_ms)", "file(peerstats,delay)"} {

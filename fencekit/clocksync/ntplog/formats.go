@@ -49,10 +49,13 @@ func hasMessage(text string) bool {
 // unsizedJump is what chrony logs when something else has set the clock.
 const unsizedJump = "ward time jump detected"
 
+// Is reports whether a text is a log that [Parse] knows, or the start of one.
+func Is(text string) bool { return formatOf(text) != nil }
+
 // formatOf returns nil for a text of no known format.
 func formatOf(text string) *format {
 	const head = 1 << 14
-	for line := range strings.Lines(text[:min(len(text), head)]) {
+	for line := range strings.Lines(strings.ReplaceAll(text[:min(len(text), head)], "\r", "\n")) {
 		for _, f := range tables {
 			if f.match(line) != nil {
 				return f

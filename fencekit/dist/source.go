@@ -1,0 +1,57 @@
+package dist
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"time"
+)
+
+// A Source is what file(…) draws from.
+type Source struct {
+	Recording
+	Remark string          // what was assumed in reading it
+	Steps  []time.Duration // the durations with their signs, if they are clock steps that have directions
+}
+
+// A Parser reads the text form with other files than tables, or for clock steps. Package recordings has the usual ones.
+type Parser struct {
+	// Open opens the files that the text names. If it is nil, naming one is an error.
+	Open func(name string) (io.ReadCloser, error)
+	// Read reads an open file. Nil means [ReadTable].
+	Read func(r io.Reader, name, column string) (Source, error)
+	// Steps allows directions. Clock steps go back, except those within forward(…) and those of a Source with signs.
+	Steps bool
+}
+
+// Parse is the function [Parse] with the settings of p.
+func (p Parser) Parse(text string) (Dist, error) {
+	if p.Read == nil {
+		p.Read = ReadTable
+	}
+	return (&parser{Parser: p, text: text}).all()
+}
+
+// ReadTable is [ReadRecording] for a [Parser]: it keeps the remark.
+func ReadTable(r io.Reader, name, column string) (Source, error) {
+	rec, err := readRecording(r, name, column)
+	return Source{Recording: rec.Recording, Remark: rec.remark}, err
+}
+
+func (p *parser) recording(name, column string) (remarked, error) {
+	if p.Open == nil {
+		return remarked{}, fmt.Errorf("file %s cannot be read: no files can be opened here", name)
+	}
+	f, err := p.Open(name)
+	if err != nil {
+		return remarked{}, err
+	}
+	s, err := p.Read(f, name, column)
+	switch {
+	case s.Steps != nil && !p.Steps:
+		err = fmt.Errorf("%s has clock corrections with directions of their own; want it for the parameter step, without forward", name)
+	case p.Steps && s.Column == "jump_ms": // in the tables of "fence clock" a positive jump goes forward
+		s.Remark = name + ": the values of jump_ms count as steps back; if they went forward, write forward(file(...))"
+	}
+	return remarked{Recording: s.Recording, remark: s.Remark, steps: s.Steps}, errors.Join(err, f.Close())
+}

@@ -1,0 +1,129 @@
+// Package measure records the pauses of the machine at hand.
+//
+// The problem: a process that holds a lease can be stopped at any point (a neighbour on the same core, a suspended virtual machine) and
+// notices nothing. How often and for how long is a property of a machine and its load, so a lease is better sized from a recording than
+// from a guess. The method is that of jHiccup: one thread asks for a short sleep, again and again, and notes how much later than asked
+// it returns.
+//
+// What is not promised: a sleeper is often woken ahead of threads that have used up their share, so a busy thread may be stopped more
+// often than this loop is; the timer's own lateness is part of each pause; two pauses within one sleep are seen as one; and on most
+// systems the monotonic clock stands still while the machine is asleep.
+package measure
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"runtime"
+	"strings"
+	"time"
+)
+
+// maxPauses bounds the memory of a recording. A day of one pause every tenth of a second stays below it.
+const maxPauses = 1_000_000
+
+// Settings say what to record.
+type Settings struct {
+	Duration  time.Duration         // how long to record
+	Interval  time.Duration         // the sleep asked for
+	Threshold time.Duration         // the shortest delay that is a pause
+	Load      string                // one line on what else the machine is doing
+	Progress  func(done, total int) // if not nil, is told the seconds
+}
+
+func (s Settings) validate() error {
+	var errs []error
+	if s.Interval <= 0 || s.Interval > time.Second {
+		errs = append(errs, fmt.Errorf("interval = %v: must be above 0 and at most 1s", s.Interval))
+	}
+	if s.Duration < s.Interval {
+		errs = append(errs, fmt.Errorf("duration = %v: must be at least the interval, %v", s.Duration, s.Interval))
+	}
+	if s.Threshold <= 0 {
+		errs = append(errs, fmt.Errorf("threshold = %v: must be above 0", s.Threshold))
+	}
+	if strings.ContainsAny(s.Load, "\r\n") {
+		errs = append(errs, fmt.Errorf("load = %.60q: must be one line", s.Load))
+	}
+	return errors.Join(errs...)
+}
+
+// A Pause is one late return from a sleep.
+type Pause struct {
+	Start  time.Duration // when the sleep should have returned, since the recording began
+	Length time.Duration // how much later it did
+}
+
+// A Recording is what a run of the loop saw.
+type Recording struct {
+	Pauses  []Pause
+	Elapsed time.Duration
+	Running time.Duration // what of it was no pause: a rate of pauses is counted against this
+
+	settings Settings
+	began    time.Time
+}
+
+// Pauses records until the duration has passed, ctx ends or a million pauses are found, and returns what it has. Only wrong settings
+// are an error.
+func Pauses(ctx context.Context, s Settings) (Recording, error) {
+	if err := s.validate(); err != nil {
+		return Recording{}, err
+	}
+	return record(ctx, s, time.Now, time.Sleep), nil
+}
+
+func record(ctx context.Context, s Settings, now func() time.Time, sleep func(time.Duration)) Recording {
+	r := Recording{settings: s, began: now()}
+	var paused time.Duration
+	for told := -1; r.Elapsed < s.Duration && ctx.Err() == nil && len(r.Pauses) < maxPauses; {
+		due := r.Elapsed + s.Interval
+		sleep(s.Interval)
+		r.Elapsed = now().Sub(r.began)
+		if late := r.Elapsed - due; late >= s.Threshold {
+			r.Pauses, paused = append(r.Pauses, Pause{due, late}), paused+late
+		}
+		if done := int(min(r.Elapsed, s.Duration).Seconds()); done > told && s.Progress != nil {
+			s.Progress(done, int(s.Duration.Seconds()))
+			told, r.Elapsed = done, now().Sub(r.began) // a slow terminal is no pause of the machine
+		}
+	}
+	r.Running = r.Elapsed - paused
+	return r
+}
+
+// String sums the recording up in a line.
+func (r Recording) String() string {
+	text := fmt.Sprintf("pauses of %v or more in %v: %d", r.settings.Threshold, r.Elapsed.Round(time.Millisecond), len(r.Pauses))
+	var longest time.Duration
+	for _, p := range r.Pauses {
+		longest = max(longest, p.Length)
+	}
+	switch len(r.Pauses) {
+	case 0:
+		return text + "; record for longer, under load, or with a lower threshold"
+	case maxPauses:
+		text += " (the most that a recording holds; a higher threshold lets it go on)"
+	}
+	return fmt.Sprintf("%s, the longest %v", text, longest.Round(time.Microsecond))
+}
+
+// WriteCSV writes the table that file(…) reads, under comments that say what it is.
+func (r Recording) WriteCSV(w io.Writer) error {
+	b, s := bufio.NewWriter(w), r.settings
+	fmt.Fprintln(b, "# Scheduling pauses: how much later than asked a short sleep returned (a hiccup loop, as jHiccup has it).")
+	fmt.Fprintf(b, "# method: sleep %v, read the monotonic clock, write down what is late by %v or more\n", s.Interval, s.Threshold)
+	fmt.Fprintf(b, "# machine: %d cores, %s/%s, %s\n", runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version())
+	fmt.Fprintf(b, "# date: %s\n", r.began.UTC().Format(time.DateOnly))
+	fmt.Fprintf(b, "# load: %s\n", s.Load)
+	fmt.Fprintf(b, "# elapsed: %v\n", r.Elapsed.Round(time.Millisecond))
+	fmt.Fprintf(b, "# recorded: %v\n", max(r.Running.Round(time.Millisecond), time.Millisecond))
+	fmt.Fprintf(b, "# threshold: %v\n", s.Threshold)
+	fmt.Fprintln(b, "pause_ms,start_ms")
+	for _, p := range r.Pauses {
+		fmt.Fprintf(b, "%.3f,%.3f\n", p.Length.Seconds()*1e3, p.Start.Seconds()*1e3)
+	}
+	return b.Flush()
+}

@@ -1,0 +1,70 @@
+package recordings
+
+import (
+	"encoding/csv"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/internal/lists"
+)
+
+const gcViewerPause = "Pause(sec)"
+
+var gcViewerHeader = newPattern("GC-Type", `Pause\(sec\)[" ]*([,;\t])[" ]*GC-Type`)
+
+// gcViewer reads the exports CSV and CSV_TS. As a plain table the first would have a false pause of 0 after each true one, and
+// neither would have a rate.
+type gcViewer struct {
+	*reading
+	stamps
+	comma       rune // 0 above the header
+	time, pause int  // columns
+}
+
+func (g *gcViewer) line(text string) {
+	header := gcViewerHeader.find(text)
+	if header != nil {
+		g.comma = rune(header[1][0])
+	}
+	if g.comma == 0 || strings.Trim(text, ",;\t \"") == "" {
+		return
+	}
+	row := csv.NewReader(strings.NewReader(text))
+	row.Comma, row.LazyQuotes = g.comma, true
+	cells, err := row.Read()
+	cells = lists.Map(cells, func(cell string) string { return strings.Trim(strings.TrimSpace(cell), `"`) })
+	switch {
+	case header != nil:
+		g.time = slices.IndexFunc(cells, func(name string) bool { return strings.HasPrefix(name, "Timestamp(") })
+		g.pause = slices.Index(cells, gcViewerPause)
+	case err != nil || g.pause < 0 || len(cells) <= max(g.time, g.pause+1) || cells[g.pause+1] == "": // a total has no type
+		g.skip()
+	case cells[g.pause+1] != "NONE": // the heap after the collection
+		d := g.duration(cells[g.pause], time.Second)
+		if g.Durations = append(g.Durations, d); g.time >= 0 {
+			g.stamp(cells[g.time], d)
+		}
+	}
+}
+
+// stamp goes by the size of a time, because CSV_TS writes uptimes under "unix" if its log has no dates. From an uptime GCViewer has
+// subtracted the pause.
+func (g *gcViewer) stamp(text string, pause time.Duration) {
+	switch at, ok := parseDuration(text, time.Second); {
+	case at > 1e9*time.Second:
+		g.clock(at)
+	case ok && at > 0:
+		g.uptime(at+pause, g.at)
+	}
+}
+
+func (g *gcViewer) finish() error {
+	if g.Durations == nil {
+		return errors.New("without a pause; want rows below the header")
+	}
+	g.remark("the pauses are those of %s", gcViewerPause)
+	g.rate(g.reading)
+	return nil
+}
