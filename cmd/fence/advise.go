@@ -42,6 +42,7 @@ func adviseCommand(a *app) *cobra.Command {
 		Long: `Advise reads how long your processes were stopped. It says how often a lease that is renewed is lost to such a pause, how
 many stale writes then reach the store, and what would help: a look before each write, a margin, a longer lease, a fence.
 A recording is any that --pause of the other commands takes: a CSV file, or a log of the JVM, of Go or of jHiccup.
+"fence measure pauses" makes one of this machine.
 
 A preset is a system with its defaults:
 ` + strings.Join(presetNames(), ", ") + `.

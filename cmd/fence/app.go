@@ -97,8 +97,9 @@ of protecting the resource (a "posture") then meets the same schedule, so that d
 
 Durations are written as 250ms or 2.5s. Distributions are written as 5ms, uniform(1s,17s), exp(18s),
 lognormal(20ms,1.2), mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms)) or file(pauses.csv), which reads the column of
-durations from a CSV file; file(pauses.csv,pause_ms) names the column. Clock steps go back, except within
-forward(...); those of a log of chrony or ntpd, as in file(chrony.log), keep their own direction.`
+durations from a CSV file; file(pauses.csv,pause_ms) names the column. A log of the JVM, of Go, of jHiccup or of ping
+is read as it is: file(gc.log). Clock steps go back, except within forward(...); those of a log of chrony or ntpd, as in
+file(chrony.log), keep their own direction.`
 
 func newRoot(a *app) *cobra.Command {
 	root := &cobra.Command{

@@ -30,7 +30,7 @@ func TestRunWritesTheFileAndLeavesNothingBeside(t *testing.T) {
 func TestRunRefusesBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for arg, want := range map[string]string{
-		"-for=0s": "duration = 0s", "-for=soon": `"soon"`, "-interval=3m": "interval = 3m", "-interval=0s": "interval = 0s",
+		"-for=0s": "duration = 0s", "-for=soon": `"soon"`, "-interval=3m": "the interval, 3m", "-interval=0s": "interval = 0s",
 		"-threshold=-1ms": "threshold = -1ms", "-o=": "empty", "-o=none/p.csv": "none", "extra": "unexpected argument",
 		"-load=a\n# recorded: 9h": "one line",
 	} {

@@ -35,8 +35,8 @@ type Settings struct {
 
 func (s Settings) validate() error {
 	var errs []error
-	if s.Interval <= 0 || s.Interval > time.Second {
-		errs = append(errs, fmt.Errorf("interval = %v: must be above 0 and at most 1s", s.Interval))
+	if s.Interval <= 0 {
+		errs = append(errs, fmt.Errorf("interval = %v: must be above 0", s.Interval))
 	}
 	if s.Duration < s.Interval {
 		errs = append(errs, fmt.Errorf("duration = %v: must be at least the interval, %v", s.Duration, s.Interval))
@@ -72,7 +72,15 @@ func Pauses(ctx context.Context, s Settings) (Recording, error) {
 	if err := s.validate(); err != nil {
 		return Recording{}, err
 	}
-	return record(ctx, s, time.Now, time.Sleep), nil
+	timer := time.NewTimer(0) // one for all sleeps: garbage would cause pauses of its own
+	defer timer.Stop()
+	return record(ctx, s, time.Now, func(d time.Duration) {
+		timer.Reset(d)
+		select {
+		case <-timer.C:
+		case <-ctx.Done():
+		}
+	}), nil
 }
 
 func record(ctx context.Context, s Settings, now func() time.Time, sleep func(time.Duration)) Recording {

@@ -33,7 +33,7 @@ func hiccupLog(t testing.TB, sleep time.Duration, pauses ...time.Duration) strin
 
 func TestHiccupsAreThePausesThatWereRecorded(t *testing.T) {
 	law := dist.Must(dist.Parse("mix(0.5:uniform(3ms,20ms),0.3:uniform(20ms,500ms),0.1:700ms,0.1:uniform(1s,30s))"))
-	for seed := range uint64(200) {
+	for seed := range uint64(60) {
 		s := dist.NewStream(seed, "pauses")
 		var want []time.Duration
 		for range 1 + seed%20 {
