@@ -125,7 +125,7 @@ func TestBadInput(t *testing.T) {
 		{"compare --params typo.yaml", `typo.yaml: line 2: unknown parameter "leese"; did you mean "lease"`},
 		{"compare --params typo.yaml", `typo.yaml: line 3: margin = "soon"`},
 		{"compare --params broken.yaml", "broken.yaml"},
-		{"compare --params two.yaml", "two.yaml: must hold one document"},
+		{"compare --params two.yaml", "a second document begins"},
 		{"compare --params nested.yaml", "nested.yaml: line 1: lease must be"},
 		{"compare --params .", "is a directory"},
 		{"compare --print-params -o p.csv", "are written as YAML"},

@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
 	"fence/internal/lists"
+	"fence/internal/yamlfile"
 )
 
 // readParams reads a parameter file, in YAML or JSON (which YAML includes), over p, and notes in set what it names.
@@ -41,17 +42,11 @@ func beside(name string) fencekit.Opener {
 
 // parseParams reads the text of a parameter file.
 func parseParams(name string, b []byte, p *lease.Params, set map[string]bool, open fencekit.Opener) error {
-	var doc, next yaml.Node
-	d := yaml.NewDecoder(bytes.NewReader(b))
-	switch err := d.Decode(&doc); {
-	case errors.Is(err, io.EOF) || err == nil && len(doc.Content) == 0:
-		return fmt.Errorf("%s: the file is empty", name)
-	case err != nil:
+	const limit = 1 << 20 // all parameters with their comments take 2 kB
+	top, err := yamlfile.Read(bytes.NewReader(b), limit, "parameters, each as name: value")
+	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
-	case !errors.Is(d.Decode(&next), io.EOF):
-		return fmt.Errorf("%s: must hold one document, and nothing after it", name)
 	}
-	top := doc.Content[0]
 	if top.Kind != yaml.MappingNode {
 		return fmt.Errorf("%s: line %d: must hold parameters, each as name: value", name, top.Line)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"iter"
 	"math"
 	"regexp"
 	"slices"
@@ -30,7 +31,7 @@ type converter interface {
 }
 
 var formats = []format{
-	{"an export of GCViewer", []pattern{gcViewerHeader}, []string{"", gcViewerPause},
+	{"an export of GCViewer", []pattern{{"(sec)", gcViewerHeader}, {"(SEC)", gcViewerHeader}}, []string{"", gcViewerPause},
 		func(r *reading) converter { return &gcViewer{reading: r} }},
 	{"a log of HdrHistogram", []pattern{histogramLine, histogramLegend}, nil, newHistograms},
 	{"a log of the JVM", []pattern{safepoint, stopped, collection, collector, banner, bracketed}, []string{""},
@@ -65,9 +66,21 @@ const (
 	shortestSign = len("0.100: [GC") // most rows of a table need no closer look
 )
 
+// lines yields the lines of a log, without the no-break spaces of one that was pasted from a web page.
+func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
+	return func(yield func(textfile.Line, error) bool) {
+		for line, err := range textfile.Lines(r, maxLine) {
+			line.Text = strings.ReplaceAll(line.Text, "\u00a0", " ")
+			if !yield(line, err) {
+				return
+			}
+		}
+	}
+}
+
 // formatOf returns the format of the first line that has one, or nil.
 func formatOf(head string) *format {
-	for line, err := range textfile.Lines(strings.NewReader(head), maxLine) {
+	for line, err := range lines(strings.NewReader(head)) {
 		if err != nil || len(line.Text) < shortestSign || line.Text[0] == '#' {
 			continue
 		}
@@ -98,7 +111,7 @@ func (f *format) read(from io.Reader, rec dist.Recording) (dist.Source, error) {
 	}
 	r := &reading{Recording: dist.Recording{Name: rec.Name, Column: rec.Column}}
 	c := f.start(r)
-	for line, err := range textfile.Lines(from, maxLine) {
+	for line, err := range lines(from) {
 		if err != nil {
 			return dist.Source{}, fmt.Errorf("recording: %s: %w", r.Name, err)
 		}

@@ -3,6 +3,7 @@ package recordings
 import (
 	"encoding/csv"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,21 +13,21 @@ import (
 
 const gcViewerPause = "Pause(sec)"
 
-var gcViewerHeader = newPattern("GC-Type", `Pause\(sec\)[" ]*([,;\t])[" ]*GC-Type`)
+var gcViewerHeader = regexp.MustCompile(`(?i)Pause ?\(sec\)[" ]*([,;\t]).*GC.Type|GC.Type[" ]*([,;\t]).*Pause ?\(sec\)`)
 
 // gcViewer reads the exports CSV and CSV_TS. As a plain table the first would have a false pause of 0 after each true one, and
 // neither would have a rate.
 type gcViewer struct {
 	*reading
 	stamps
-	comma       rune // 0 above the header
-	time, pause int  // columns
+	comma             rune // 0 above the header
+	time, pause, kind int  // columns
 }
 
 func (g *gcViewer) line(text string) {
-	header := gcViewerHeader.find(text)
+	header := gcViewerHeader.FindStringSubmatch(text)
 	if header != nil {
-		g.comma = rune(header[1][0])
+		g.comma = rune((header[1] + header[2])[0])
 	}
 	if g.comma == 0 || strings.Trim(text, ",;\t \"") == "" {
 		return
@@ -37,11 +38,13 @@ func (g *gcViewer) line(text string) {
 	cells = lists.Map(cells, func(cell string) string { return strings.Trim(strings.TrimSpace(cell), `"`) })
 	switch {
 	case header != nil:
-		g.time = slices.IndexFunc(cells, func(name string) bool { return strings.HasPrefix(name, "Timestamp(") })
-		g.pause = slices.Index(cells, gcViewerPause)
-	case err != nil || g.pause < 0 || len(cells) <= max(g.time, g.pause+1) || cells[g.pause+1] == "": // a total has no type
+		column := func(start string) int {
+			return slices.IndexFunc(cells, func(name string) bool { return strings.HasPrefix(strings.ToLower(name), start) })
+		}
+		g.time, g.pause, g.kind = column("timestamp"), max(column("pause(sec"), column("pause (sec")), column("gc")
+	case err != nil || min(g.pause, g.kind) < 0 || len(cells) <= max(g.time, g.pause, g.kind) || cells[g.kind] == "": // a total has no type
 		g.skip()
-	case cells[g.pause+1] != "NONE": // the heap after the collection
+	case cells[g.kind] != "NONE": // the heap after the collection
 		d := g.duration(cells[g.pause], time.Second)
 		if g.Durations = append(g.Durations, d); g.time >= 0 {
 			g.stamp(cells[g.time], d)

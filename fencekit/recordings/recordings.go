@@ -77,7 +77,7 @@ var (
 func isTable(head, column string) bool {
 	row := firstRow.FindString(head[:min(len(head), 1<<14)])
 	names := strings.FieldsFunc(row, func(r rune) bool { return strings.ContainsRune(",;\t\"", r) })
-	return !gcViewerHeader.marks(row) &&
+	return !gcViewerHeader.MatchString(row) &&
 		slices.ContainsFunc(names, func(name string) bool { return name == column || withUnit.MatchString(name) })
 }
 

@@ -86,6 +86,7 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 		"[250ms 500µs] in 10s", ""},
 	{"GCViewer, CSV_TS saved again", "Timestamp(unix/#);Used(K);Total(K);Pause(sec);GC-Type\n1800000000;9;20;1,5;\"GC; ParNew\"\n" +
 		"1800000062;9;20;0,5;GC\nSum;18;40;2;\n", "[1.5s 500ms] in 1m0s", "line 4"},
+	{"GCViewer, rearranged", "gc-type,pause(sec)\nGC,0.25\nNONE,0\n", "[250ms] in 0s", ""},
 	{"ping, iputils", "PING db (192.0.2.1) 56(84) bytes of data.\n[1800000000.1] " + reply + "icmp_seq=65535 ttl=64 time=0.045 ms\n" +
 		reply + "icmp_seq=65535 ttl=64 time=9.00 ms (DUP!)\nFrom 192.0.2.9 icmp_seq=0 Destination Host Unreachable\n" +
 		"64 Bytes von 192.0.2.1: icmp_seq=1 ttl=64 Zeit=12,5 ms\n", "[45µs 12.5ms] in 0s", "1 of 3; duplicates are left out: 1"},
@@ -115,6 +116,7 @@ func TestSamples(t *testing.T) {
 	for _, c := range samples {
 		texts := []string{c.text, packed(c.text), "\ufeff" + strings.ReplaceAll(c.text, "\n", "\r\n")}
 		if strings.HasPrefix(c.name, "JVM") {
+			texts = append(texts, strings.ReplaceAll(c.text, " ", "\u00a0"))
 			texts = append(texts, points.ReplaceAllString(c.text, "$1,$2"), lines.ReplaceAllString(c.text, "Mar 01 10:00:00 db java[7]: $0"))
 		}
 		for i, text := range texts {
