@@ -1,0 +1,208 @@
+package table
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"fence/internal/textfile"
+)
+
+// Number returns a number of a column as strconv reads it: 1.234,5 becomes 1234.5. Any other text comes back as it is.
+//
+// A column has one decimal mark. Where its other cells do not tell what 1,234 or 1.234 is, the other columns may; if nothing
+// does, 1,234 is an error except between semicolons. A remark shows each reading but that of plain CSV.
+func (t *Reader) Number(column int, text string) (string, error) {
+	c := &t.columns[column]
+	point, comma := respell(text, '.'), respell(text, ',')
+	if point == "" && comma == "" {
+		return text, nil
+	}
+	guessed := c.mark == 0 && point != comma && point != "" && comma != ""
+	if !guessed {
+		c.learn(text)
+	} else if c.mark = t.guess(text); c.mark == 0 {
+		return "", fmt.Errorf("%q may be %s or %s; write one of these", text, point, comma)
+	}
+	number, other := point, comma
+	if c.mark == ',' {
+		number, other = comma, point
+	}
+	switch {
+	case number == "":
+		return "", fmt.Errorf("%q does not have the decimal mark of the other cells, %q; use one mark", textfile.Clip(text), c.mark)
+	case guessed && (t.in.Comma == ';' || t.commas || number != text):
+		c.remark = fmt.Sprintf("%q is read as %s, not as %s", text, number, other)
+	case number != text && c.remark == "":
+		c.remark = fmt.Sprintf("%q is read as %s", textfile.Clip(text), textfile.Clip(number))
+	}
+	return number, nil
+}
+
+// guess returns the likelier decimal mark of a number such as 1,234 or 1.234, or 0.
+func (t *Reader) guess(text string) byte {
+	semicolons, hasPoint := t.in.Comma == ';', strings.Contains(text, ".")
+	switch {
+	case t.commas && !t.points && (semicolons || !hasPoint):
+		return ','
+	case hasPoint || t.points && !t.commas && !semicolons:
+		return '.'
+	case semicolons:
+		return ','
+	}
+	return 0
+}
+
+// learn takes the decimal mark from the first cell that can be read in one way only.
+func (c *column) learn(text string) {
+	if c.mark != 0 {
+		return
+	}
+	text, _ = CutUnit(text)
+	if point, comma := respell(text, '.'), respell(text, ','); point != "" && comma == "" {
+		c.mark = '.'
+	} else if point == "" && comma != "" {
+		c.mark = ','
+	}
+}
+
+// respell returns a number with the given decimal mark as strconv reads it, or "" if the text is none.
+func respell(text string, mark byte) string {
+	sign, rest := "", text
+	if after, ok := strings.CutPrefix(text, "−"); ok {
+		sign, rest = "-", after
+	} else if text != "" && (text[0] == '-' || text[0] == '+') {
+		sign, rest = text[:1], text[1:]
+	}
+	whole, rest := cutDigits(rest)
+	if len(rest) > 3 && rest[0] != mark && len(whole) > 0 && len(whole) <= 3 && whole[0] != '0' {
+		for _, between := range []string{",", ".", " ", "'", "’", "\u00a0", "\u202f"} {
+			for between[0] != mark && len(whole) < 30 && strings.HasPrefix(rest, between) {
+				var group string
+				if group, rest = cutDigits(rest[len(between):]); len(group) != 3 {
+					return ""
+				}
+				whole += group
+			}
+			if len(whole) > 3 {
+				break
+			}
+		}
+	}
+	point, fraction := "", ""
+	if rest != "" && rest[0] == mark {
+		point = "."
+		fraction, rest = cutDigits(rest[1:])
+	}
+	if whole == "" && fraction == "" || rest != "" && rest[0] != 'e' && rest[0] != 'E' {
+		return ""
+	}
+	if rest != "" {
+		if _, err := strconv.Atoi(rest[1:]); err != nil {
+			return ""
+		}
+	}
+	if (mark == '.' || point == "") && len(sign)+len(whole)+len(point)+len(fraction)+len(rest) == len(text) {
+		return text // nearly every number, which needs no copy
+	}
+	return sign + whole + point + fraction + rest
+}
+
+func cutDigits(text string) (digits, rest string) {
+	n := 0
+	for n < len(text) && '0' <= text[n] && text[n] <= '9' {
+		n++
+	}
+	return text[:n], text[n:]
+}
+
+// IsNumber reports whether a text is a number in any spelling, with or without a unit of time.
+func IsNumber(text string) bool {
+	if text == "" || 'A' <= text[0] && text[0] <= 'z' {
+		return false
+	}
+	text, _ = CutUnit(text)
+	return respell(text, '.') != "" || respell(text, ',') != ""
+}
+
+func (c Cell) numeric() bool { return IsNumber(c.Text) }
+
+// figure reports whether the cell is a number, or begins and ends like a date or a time.
+func (c Cell) figure() bool {
+	n := len(c.Text)
+	return n > 0 && c.Text[0]-'0' <= 9 && (c.Text[n-1]-'0' <= 9 || c.Text[n-1] == 'Z') || c.numeric()
+}
+
+// value returns the number in a cell, or NaN.
+func (t *Reader) value(c *column, text string) float64 {
+	text, unit := CutUnit(text)
+	if c.mark != '.' || strings.ContainsFunc(text, func(r rune) bool { return r < '.' || r > '9' }) {
+		text = respell(text, cmp.Or(c.mark, t.guess(text), '.'))
+	}
+	x, err := strconv.ParseFloat(text, 64)
+	if err != nil {
+		return math.NaN()
+	}
+	return float64(x * float64(max(unit, 1)))
+}
+
+// CutUnit splits a cell such as "12,5 ms" before its unit of time. Without one it returns the cell and 0. Blanks are trimmed.
+func CutUnit(cell string) (number string, unit time.Duration) {
+	if cell = strings.TrimSpace(cell); cell == "" || cell[len(cell)-1] <= '9' {
+		return cell, 0
+	}
+	number = strings.TrimRightFunc(cell, unicode.IsLetter)
+	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hms") { // not 1m30s
+		return cell, 0
+	}
+	return strings.TrimSpace(number), unit
+}
+
+// Unit returns the unit of time that ends the name of a column, or 0: pause_ms, Pause (ms), pause [ms], pauseMs, pause in seconds.
+func Unit(name string) time.Duration {
+	name = strings.TrimRight(name, ")]. ")
+	before := strings.TrimRightFunc(name, unicode.IsLetter)
+	word := name[len(before):]
+	if unitCalled(word) == 0 { // in camel case
+		head := strings.TrimRightFunc(strings.TrimRightFunc(word, unicode.IsLower), unicode.IsUpper)
+		before, word = before+head, word[len(head):]
+	}
+	unit, rest := unitCalled(word), strings.TrimRight(before, " _-")
+	switch last := strings.ToLower(strings.TrimPrefix(rest, strings.TrimRightFunc(rest, unicode.IsLetter))); {
+	case last == "per" || strings.HasSuffix(rest, "Per") || strings.HasSuffix(before, "/") && unit >= time.Second: // a rate
+		return 0
+	case before == "" && (len(word) == 1 || unit > time.Second):
+		return 0
+	case unit > time.Second && len(word) <= 3 && !strings.HasSuffix(rest, "(") && !strings.HasSuffix(rest, "["): // pause_min is the least
+		return 0
+	}
+	return unit
+}
+
+// Symbol returns a unit as time.ParseDuration reads it, and "" for 0.
+func Symbol(unit time.Duration) string {
+	symbol, _, _ := strings.Cut(strings.TrimPrefix(unit.String(), "1"), "0") // of 1ms, 1m0s or 0s
+	return symbol
+}
+
+func unitCalled(word string) time.Duration {
+	switch strings.ToLower(word) {
+	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
+		return time.Nanosecond
+	case "us", "µs", "μs", "usec", "usecs", "µsec", "micros", "microsecond", "microseconds":
+		return time.Microsecond
+	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
+		return time.Millisecond
+	case "s", "sec", "secs", "second", "seconds":
+		return time.Second
+	case "min", "mins", "minutes":
+		return time.Minute
+	case "h", "hours":
+		return time.Hour
+	}
+	return 0
+}
