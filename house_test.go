@@ -39,7 +39,7 @@ var layers = [][]string{
 	1: {"fencekit/trace", "fencekit/frame", "fencekit/interval", "fencekit/logical", "fencekit/dist", "fencekit/clock",
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
-		"fencekit/frame/arrowio", "fencekit/frame/parquetio",
+		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/frame/internal/columnar",
 		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
@@ -73,6 +73,9 @@ var sameLayer = []string{
 	"fencekit/dist imports fencekit/clocksync/ntplog",  // the log of a time daemon is a recording of steps
 	"fencekit/deadlock imports fencekit/txn/workload",  // one workload for both families
 	"fencekit/coordination imports fencekit/consensus", // one of the ways that it compares
+
+	"fencekit/frame/arrowio imports fencekit/frame/internal/columnar", // both formats are read by the same rules
+	"fencekit/frame/parquetio imports fencekit/frame/internal/columnar",
 }
 
 // engine is what a run is made of. There the seed alone decides: no clock, no other randomness, no order of a map.

@@ -277,15 +277,10 @@ func TestReadRefuses(t *testing.T) {
 		data []byte
 		want []string
 	}{
-		{"timestamp", one(arrow.FixedWidthTypes.Timestamp_us, `[1]`),
-			[]string{`column "x": holds timestamp[us, tz=UTC]`, "read are bool, integers"}},
-		{"date", one(arrow.FixedWidthTypes.Date32, `[1]`), []string{"date32"}},
 		{"list", one(list, `[[1]]`), []string{`column "x": holds list<item: int64, nullable>`}},
 		{"struct", one(arrow.StructOf(arrow.Field{Name: "a", Type: utf8}), `[{"a": "b"}]`), []string{"struct<a: utf8>"}},
-		{"decimal", one(&arrow.Decimal128Type{Precision: 9, Scale: 2}, `["1.25"]`), []string{"decimal(9, 2)"}},
-		{"binary", one(arrow.BinaryTypes.Binary, `["AAAA"]`), []string{"binary"}},
-		{"dictionary of dates", one(&arrow.DictionaryType{IndexType: arrow.PrimitiveTypes.Int8,
-			ValueType: arrow.FixedWidthTypes.Date32}, `[1]`), []string{"date32"}},
+		{"binary", one(arrow.BinaryTypes.Binary, `["/w=="]`), []string{`row 0: "\xff" is not UTF-8`}},
+		{"fixed", one(&arrow.FixedSizeBinaryType{ByteWidth: 16}, `[]`), []string{"holds fixed_size_binary[16]"}},
 		{"uint64", one(arrow.PrimitiveTypes.Uint64, `[1, null, 9223372036854775808]`),
 			[]string{`column "x": row 2: 9223372036854775808 is above the largest int64`}},
 		{"seconds", one(arrow.FixedWidthTypes.Duration_s, `[1, 9223372037]`), []string{`column "x": row 1: 9223372037 s is more`}},

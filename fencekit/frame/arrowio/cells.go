@@ -4,42 +4,54 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"math/big"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/ipc"
 
 	"fence/fencekit/frame"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
+	"fence/internal/textfile"
 )
 
-// readable is what an error for another type tells.
-const readable = "read are bool, integers, floats, utf8, durations, null, and dictionaries of these"
-
-// kindOf returns the kind of column that a type is read as, or 0.
-func kindOf(t arrow.DataType) frame.Kind {
+// kindOf returns the kind of column that a type is read as, or 0. Decimals are text at first.
+func kindOf(t arrow.DataType, extension string) frame.Kind {
 	switch t.ID() {
 	case arrow.FLOAT16, arrow.FLOAT32, arrow.FLOAT64:
 		return frame.Float
 	case arrow.INT8, arrow.INT16, arrow.INT32, arrow.INT64, arrow.UINT8, arrow.UINT16, arrow.UINT32, arrow.UINT64:
 		return frame.Int
-	case arrow.STRING, arrow.LARGE_STRING, arrow.STRING_VIEW, arrow.NULL:
+	case arrow.STRING, arrow.LARGE_STRING, arrow.STRING_VIEW, arrow.NULL, arrow.BINARY, arrow.LARGE_BINARY, arrow.BINARY_VIEW,
+		arrow.TIMESTAMP, arrow.DATE32, arrow.DATE64, arrow.TIME32, arrow.TIME64,
+		arrow.DECIMAL32, arrow.DECIMAL64, arrow.DECIMAL128, arrow.DECIMAL256:
 		return frame.String
 	case arrow.BOOL:
 		return frame.Bool
-	case arrow.DURATION:
+	case arrow.DURATION, arrow.INTERVAL_MONTH_DAY_NANO:
 		return frame.Duration
-	case arrow.DICTIONARY:
-		return kindOf(t.(*arrow.DictionaryType).ValueType)
+	case arrow.FIXED_SIZE_BINARY:
+		if extension == "arrow.uuid" && t.(*arrow.FixedSizeBinaryType).ByteWidth == 16 {
+			return frame.String
+		}
 	}
 	return 0
 }
 
 // columnOf returns the cells of a column that may come in several chunks.
 func columnOf(field arrow.Field, chunks []arrow.Array, b *budget) (c frame.Column, err error) {
-	switch kindOf(field.Type) {
+	t := field.Type
+	if d, ok := t.(*arrow.DictionaryType); ok {
+		t = d.ValueType
+	}
+	extension, _ := field.Metadata.GetValue(ipc.ExtensionTypeKeyName)
+	if e, ok := t.(arrow.ExtensionType); ok { // if the program has registered it
+		t, extension = e.StorageType(), e.ExtensionName()
+	}
+	switch kindOf(t, extension) {
 	case frame.Float:
 		c, err = gathered(field.Name, chunks, floats, b)
 	case frame.Int:
@@ -51,10 +63,13 @@ func columnOf(field arrow.Field, chunks []arrow.Array, b *budget) (c frame.Colum
 	case frame.Duration:
 		c, err = gathered(field.Name, chunks, durations, b)
 	default:
-		return frame.Column{}, fmt.Errorf("holds %v, which frames do not have; %s", field.Type, readable)
+		return frame.Column{}, columnar.Unreadable(field.Type.String())
 	}
 	if err != nil {
 		return frame.Column{}, err
+	}
+	if d, ok := t.(arrow.DecimalType); ok {
+		c = columnar.Numbers(c, int(d.GetScale()))
 	}
 	var errs [4]error
 	c.Meta.Unit, errs[0] = text(field.Metadata, UnitKey)
@@ -73,7 +88,7 @@ func text(m arrow.Metadata, key string) (string, error) {
 		return "", nil
 	}
 	if s := m.Values()[i]; !utf8.ValidString(s) {
-		return "", fmt.Errorf("the metadata %q: %q is not UTF-8", key, s)
+		return "", fmt.Errorf("the metadata %q: %q is not UTF-8", key, textfile.Clip(s))
 	}
 	return m.Values()[i], nil
 }
@@ -123,6 +138,10 @@ func (g *gatherer[T]) fill(values []T, missing []bool, a arrow.Array, first int)
 	if d, ok := a.(*array.Dictionary); ok {
 		return g.fillCoded(values, missing, d, first)
 	}
+	if e, ok := a.(array.ExtensionArray); ok {
+		a = e.Storage()
+	}
+	texts, _ := any(values).([]string)
 	at := g.of(a)
 	_, empty := a.(*array.Null) // has no bitmap that would say so
 	for i := range values {
@@ -130,13 +149,16 @@ func (g *gatherer[T]) fill(values []T, missing []bool, a arrow.Array, first int)
 			missing[i] = true
 			continue
 		}
-		v, err := at(i)
+		var err error
+		if values[i], err = at(i); err == nil && texts != nil {
+			err = g.b.Take(int64(len(texts[i])))
+		}
 		if err != nil {
 			return fmt.Errorf("row %d: %w", first+i, err)
 		}
-		values[i] = v
 	}
-	return g.detach(values)
+	detach(texts)
+	return nil
 }
 
 // fillCoded copies cells that are numbers of values. Chunks of one file share their dictionary, mostly, so that its
@@ -169,20 +191,10 @@ func (g *gatherer[T]) fillCoded(values []T, missing []bool, d *array.Dictionary,
 }
 
 // detach moves strings from the memory of an array, which its owner may use again, into one string of their own.
-func (g *gatherer[T]) detach(values []T) error {
-	cells, ok := any(values).([]string)
-	if !ok {
-		return nil
-	}
+func detach(cells []string) {
 	total := 0
 	for _, s := range cells {
 		total += len(s)
-		if total > math.MaxInt/2 {
-			break
-		}
-	}
-	if err := g.b.Take(int64(total)); err != nil {
-		return err
 	}
 	var all strings.Builder
 	all.Grow(total)
@@ -193,7 +205,6 @@ func (g *gatherer[T]) detach(values []T) error {
 	for i, s := range cells {
 		cells[i], rest = rest[:len(s)], rest[len(s):]
 	}
-	return nil
 }
 
 func floats(a arrow.Array) func(int) (float64, error) {
@@ -203,7 +214,7 @@ func floats(a arrow.Array) func(int) (float64, error) {
 	case *array.Float32:
 		return func(i int) (float64, error) { return float64(a.Value(i)), nil }
 	case *array.Float16:
-		return func(i int) (float64, error) { return float64(a.Value(i).Float32()), nil }
+		return func(i int) (float64, error) { return columnar.Half(a.Value(i).Uint16()), nil }
 	}
 	return refused[float64](a)
 }
@@ -225,13 +236,7 @@ func ints(a arrow.Array) func(int) (int64, error) {
 	case *array.Uint8:
 		return widened(a.Value)
 	case *array.Uint64:
-		return func(i int) (int64, error) {
-			v := a.Value(i)
-			if v > math.MaxInt64 {
-				return 0, fmt.Errorf("%d is above the largest int64", v)
-			}
-			return int64(v), nil
-		}
+		return func(i int) (int64, error) { return columnar.Unsigned(a.Value(i)) }
 	}
 	return refused[int64](a)
 }
@@ -242,18 +247,43 @@ func widened[N int8 | int16 | int32 | int64 | uint8 | uint16 | uint32](value fun
 }
 
 func texts(a arrow.Array) func(int) (string, error) {
-	words, ok := a.(array.StringLike)
-	if !ok {
-		return refused[string](a)
-	}
-	return func(i int) (string, error) {
-		s := words.Value(i)
-		if !utf8.ValidString(s) {
-			return "", fmt.Errorf("%q is not UTF-8", s)
+	switch a := a.(type) {
+	case array.StringLike:
+		return func(i int) (string, error) { return columnar.Text(a.Value(i)) }
+	case interface{ ValueString(int) string }: // binary
+		return func(i int) (string, error) { return columnar.Text(a.ValueString(i)) }
+	case *array.FixedSizeBinary:
+		return func(i int) (string, error) { return columnar.UUID(a.Value(i)), nil }
+	case *array.Timestamp:
+		utc := a.DataType().(*arrow.TimestampType).TimeZone != "" // with any zone, the numbers count in UTC
+		return func(i int) (string, error) { return columnar.Timestamp(int64(a.Value(i)), unitOf(a), utc), nil }
+	case *array.Date32:
+		return func(i int) (string, error) { return columnar.Date(int64(a.Value(i))), nil }
+	case *array.Date64:
+		return func(i int) (string, error) {
+			return columnar.Date(int64(a.Value(i)) / columnar.Day.Milliseconds()), nil
 		}
-		return s, nil
+	case *array.Time32:
+		return func(i int) (string, error) { return columnar.TimeOfDay(int64(a.Value(i)), unitOf(a)) }
+	case *array.Time64:
+		return func(i int) (string, error) { return columnar.TimeOfDay(int64(a.Value(i)), unitOf(a)) }
+	case *array.Decimal32:
+		return func(i int) (string, error) { return columnar.Decimal(big.NewInt(int64(a.Value(i))), scaleOf(a)) }
+	case *array.Decimal64:
+		return func(i int) (string, error) { return columnar.Decimal(big.NewInt(int64(a.Value(i))), scaleOf(a)) }
+	case *array.Decimal128:
+		return func(i int) (string, error) { return columnar.Decimal(a.Value(i).BigInt(), scaleOf(a)) }
+	case *array.Decimal256:
+		return func(i int) (string, error) { return columnar.Decimal(a.Value(i).BigInt(), scaleOf(a)) }
 	}
+	return refused[string](a)
 }
+
+func unitOf(a arrow.Array) time.Duration {
+	return a.DataType().(arrow.TemporalWithUnit).TimeUnit().Multiplier()
+}
+
+func scaleOf(a arrow.Array) int { return int(a.DataType().(arrow.DecimalType).GetScale()) }
 
 func bools(a arrow.Array) func(int) (bool, error) {
 	if a, ok := a.(*array.Boolean); ok {
@@ -263,19 +293,17 @@ func bools(a arrow.Array) func(int) (bool, error) {
 }
 
 func durations(a arrow.Array) func(int) (time.Duration, error) {
-	d, ok := a.(*array.Duration)
-	if !ok {
-		return refused[time.Duration](a)
-	}
-	unit := d.DataType().(*arrow.DurationType).Unit
-	factor := int64(unit.Multiplier())
-	return func(i int) (time.Duration, error) {
-		v := int64(d.Value(i))
-		if v > math.MaxInt64/factor || v < math.MinInt64/factor {
-			return 0, fmt.Errorf("%d %v is more than nanoseconds hold, about 292 years", v, unit)
+	switch a := a.(type) {
+	case *array.Duration:
+		unit := unitOf(a)
+		return func(i int) (time.Duration, error) { return columnar.Duration(int64(a.Value(i)), unit) }
+	case *array.MonthDayNanoInterval:
+		return func(i int) (time.Duration, error) {
+			v := a.Value(i)
+			return columnar.Interval(int64(v.Months), int64(v.Days), time.Duration(v.Nanoseconds))
 		}
-		return time.Duration(v * factor), nil
 	}
+	return refused[time.Duration](a)
 }
 
 // refused is the accessor of an array whose type is not that of its field.

@@ -22,15 +22,17 @@
 //
 // # What is read
 //
-// The types above, and what widens to one of them without loss:
+// The types above, and what becomes one of them without loss:
 //
-//	float64        float16, float32
-//	int64          int8, int16, int32, uint8, uint16, uint32; uint64 up to the largest int64
-//	string         large_utf8, utf8_view; null, which becomes a column of missing strings
-//	time.Duration  duration[s], [ms], [us], as far as nanoseconds hold them
+//	float64        float16, float32; decimals with digits behind the point
+//	int64          int8, int16, int32, uint8, uint16, uint32; uint64 up to the largest int64; decimals of scale 0
+//	string         large_utf8, utf8_view; null, which becomes a column of missing strings; binary that is UTF-8; UUIDs;
+//	               timestamps, dates and times in ISO 8601; decimals, if a cell would lose a digit as a number
+//	time.Duration  duration[s], [ms], [us] and month_day_nano intervals without months, as far as nanoseconds hold them
 //
 // A dictionary, which is how categories are stored, is read as its values. Any other type is an error that names the
 // column and the type. Several record batches are read as one frame, compressed ones (LZ4, ZSTD) too.
+// docs/frames.md says more of zones and of pandas' index.
 //
 // # What is not promised
 //

@@ -2,6 +2,7 @@ package arrowio
 
 import (
 	"bytes"
+	"os"
 	"testing"
 
 	"fence/fencekit/frame"
@@ -15,6 +16,7 @@ func FuzzRead(f *testing.F) {
 		f.Add(sample)
 	}
 	f.Add([]byte("ARROW1\x00\x00"))
+	f.Add(must(os.ReadFile("../parquetio/testdata/types-duckdb.arrow")))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		got, _, err := read(bytes.NewReader(data), 1<<22)
 		if err != nil {

@@ -11,8 +11,9 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"fence/fencekit/frame"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // Read reads an Arrow IPC file or stream, whichever the first bytes say, to its end. It refuses more than MaxBytes of
@@ -116,14 +117,14 @@ func frameOf(schema *arrow.Schema, records []arrow.RecordBatch, b *budget) (fram
 		chunks := lists.Map(records, func(r arrow.RecordBatch) arrow.Array { return r.Column(j) })
 		var err error
 		if cols[j], err = columnOf(field, chunks, b); err != nil {
-			errs = append(errs, fmt.Errorf("column %q: %w", field.Name, err))
+			errs = append(errs, fmt.Errorf("column %q: %w", textfile.Clip(field.Name), err))
 		}
 	}
 	caption, err := text(schema.Metadata(), CaptionKey)
 	if err := errors.Join(append(errs, err)...); err != nil {
 		return frame.Frame{}, err
 	}
-	f, err := frame.New(cols...)
+	f, err := frame.New(columnar.PandasIn(schema.Metadata().ToMap()).WithIndex(cols)...)
 	if err != nil {
 		return frame.Frame{}, err
 	}

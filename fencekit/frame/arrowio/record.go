@@ -14,7 +14,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"fence/fencekit/frame"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
 )
 

@@ -22,18 +22,19 @@
 //
 // # What is read
 //
-// The types above, and what widens to one of them without loss:
+// The types above, and what becomes one of them without loss:
 //
-//	float64        FLOAT
-//	int64          INT32; signed and unsigned integers of any width up to the largest int64
-//	string         ENUM, JSON and BYTE_ARRAY of no logical type, as far as they are UTF-8; NULL, all missing
-//	time.Duration  INT64, where the schema of a frame says so
+//	float64        FLOAT, FLOAT16; DECIMAL with digits behind the point
+//	int64          INT32; signed and unsigned integers of any width up to the largest int64; DECIMAL of scale 0
+//	string         ENUM, JSON and BYTE_ARRAY of no logical type, as far as they are UTF-8; UUID; NULL, all missing;
+//	               TIMESTAMP, INT96, DATE and TIME in ISO 8601; DECIMAL, if a cell would lose a digit as a number
+//	time.Duration  what the metadata of a frame, of Arrow or of pandas calls a duration; INTERVAL without months
 //
-// Columns may be required or optional, in several row groups, compressed with Snappy, GZIP or ZSTD, in the encodings
-// PLAIN, dictionary, RLE, DELTA_BINARY_PACKED, DELTA_LENGTH_BYTE_ARRAY and BYTE_STREAM_SPLIT. Any other type, such as
-// timestamps, decimals, lists and groups of columns, is an error that names the column and the type. Where another
-// program has changed a file and kept the schema of the frame, columns are matched by name, and what the schema says of
-// columns that are gone is ignored.
+// Columns may be required or optional, in several row groups, compressed with Snappy, GZIP, ZSTD, Brotli or LZ4_RAW, in the
+// encodings PLAIN, dictionary, RLE, BYTE_STREAM_SPLIT and the three DELTA encodings. Any other type, such as lists, maps and
+// groups of columns, is an error that names the column and the type. docs/frames.md says more of zones and of pandas' index.
+// Where another program has changed a file and kept the schema of the frame, columns are matched by name, and what the schema
+// says of columns that are gone is ignored.
 //
 // # What is not promised
 //

@@ -9,8 +9,6 @@ import (
 	"github.com/parquet-go/parquet-go/deprecated"
 	"github.com/parquet-go/parquet-go/encoding/thrift"
 	"github.com/parquet-go/parquet-go/format"
-
-	"fence/fencekit/frame"
 )
 
 const magic = "PAR1"
@@ -74,10 +72,9 @@ func checkGroups(meta *format.FileMetaData, limit int64) error {
 // leaf is a column of a file.
 type leaf struct {
 	name     string
-	kind     frame.Kind // that its type is read as; 0 when it is not
-	what     string     // its type in words
-	unsigned bool       // integers are
-	null     bool       // every cell is missing
+	logical  any    // as logicalOf returns it; nil for a nested column
+	what     string // its type in words
+	width    int    // of a value in bytes, where that is fixed
 	optional bool
 	physical format.Type
 	encoded  int // its place among the columns of a row group
@@ -142,11 +139,15 @@ func leafOf(e format.SchemaElement) leaf {
 		l.what = "a group of columns"
 		if e.LogicalType.Value != nil {
 			l.what += ", " + e.LogicalType.Value.String()
+		} else if e.ConvertedType.Valid {
+			l.what += ", " + convertedName(e.ConvertedType.V)
 		}
 	case e.RepetitionType.Valid && e.RepetitionType.V == format.Repeated:
 		l.what = "lists of " + l.what
 	default:
-		l.kind, l.unsigned, l.null = kindOf(e)
+		l.logical = logicalOf(e)
+		l.width = map[format.Type]int{format.Int32: 4, format.Int64: 8, format.Int96: 12, format.Float: 4, format.Double: 8,
+			format.FixedLenByteArray: int(e.TypeLength.V)}[l.physical]
 	}
 	return l
 }
@@ -161,56 +162,4 @@ func convertedName(t deprecated.ConvertedType) string {
 		return convertedNames[t]
 	}
 	return fmt.Sprintf("of annotation %d", t)
-}
-
-// kindOf returns the kind of column that a type is read as, or 0.
-func kindOf(e format.SchemaElement) (k frame.Kind, unsigned, null bool) {
-	switch logical := e.LogicalType.Value.(type) {
-	case nil:
-		return converted(e)
-	case *format.NullType:
-		return frame.String, false, true
-	case *format.IntType:
-		if e.Type.V == format.Int32 || e.Type.V == format.Int64 {
-			return frame.Int, !logical.IsSigned, false
-		}
-	case *format.StringType, *format.EnumType, *format.JsonType:
-		if e.Type.V == format.ByteArray {
-			return frame.String, false, false
-		}
-	}
-	return 0, false, false
-}
-
-// converted is kindOf for the annotations of old files.
-func converted(e format.SchemaElement) (k frame.Kind, unsigned, null bool) {
-	if !e.ConvertedType.Valid {
-		switch e.Type.V {
-		case format.Boolean:
-			return frame.Bool, false, false
-		case format.Int32, format.Int64:
-			return frame.Int, false, false
-		case format.Float, format.Double:
-			return frame.Float, false, false
-		case format.ByteArray:
-			return frame.String, false, false
-		}
-		return 0, false, false
-	}
-	integer := e.Type.V == format.Int32 || e.Type.V == format.Int64
-	switch e.ConvertedType.V {
-	case deprecated.UTF8, deprecated.Enum, deprecated.Json:
-		if e.Type.V == format.ByteArray {
-			return frame.String, false, false
-		}
-	case deprecated.Int8, deprecated.Int16, deprecated.Int32, deprecated.Int64:
-		if integer {
-			return frame.Int, false, false
-		}
-	case deprecated.Uint8, deprecated.Uint16, deprecated.Uint32, deprecated.Uint64:
-		if integer {
-			return frame.Int, true, false
-		}
-	}
-	return 0, false, false
 }

@@ -2,6 +2,8 @@ package parquetio
 
 import (
 	"bytes"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"fence/fencekit/frame"
@@ -13,6 +15,9 @@ import (
 func FuzzRead(f *testing.F) {
 	for _, sample := range samples(f) {
 		f.Add(sample)
+	}
+	for _, name := range must(filepath.Glob("testdata/*.parquet")) {
+		f.Add(must(os.ReadFile(name)))
 	}
 	f.Add([]byte("PAR1PAR1"))
 	f.Fuzz(func(t *testing.T, data []byte) {

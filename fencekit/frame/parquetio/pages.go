@@ -3,195 +3,220 @@ package parquetio
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
+	"iter"
+	"math"
+	"slices"
 
+	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
 	"github.com/parquet-go/parquet-go"
 	"github.com/parquet-go/parquet-go/encoding/thrift"
 	"github.com/parquet-go/parquet-go/format"
+	"github.com/pierrec/lz4/v4"
+
+	"fence/fencekit/frame/internal/columnar"
+	"fence/internal/lists"
 )
 
-// verifier checks the pages of a file before the library decodes them. The library takes the sizes in headers, in
-// compressed blocks and in run lengths at their word, each of which may ask for gigabytes in a few bytes.
-type verifier struct {
-	data  []byte
-	limit int64
-	zstd  *zstd.Decoder
+// file reads the pages of a file. The library's reader of pages is not used: it takes the sizes in headers, in compressed blocks
+// and in run lengths at their word, each of which may ask for gigabytes in a few bytes.
+type file struct {
+	data   []byte
+	meta   *format.FileMetaData
+	budget *columnar.Budget
+	zstd   *zstd.Decoder
+}
+
+// page is some rows of a column, or its dictionary.
+type page struct {
+	rows    int
+	levels  []uint32 // of an optional column, for each row: 0 if it is null
+	values  valueAt  // of the rows that are not null, or of the dictionary
+	indexes []uint32 // into the dictionary, if the page uses it
+	first   []int32  // for each value of the dictionary, the first row that has it
+}
+
+// value returns the page's ith value, which is in the given row, and the first row known to have it. So a label that comes
+// again and again is copied once.
+func (p *page) value(i, row int) (value []byte, first int) {
+	if p.indexes == nil {
+		return p.values(i), row
+	}
+	k := p.indexes[i]
+	p.first[k] = min(p.first[k], int32(row))
+	return p.values(int(k)), int(p.first[k])
 }
 
 // plainDictionary is what old files call the encodings of a dictionary and of the numbers of its values.
 const plainDictionary format.Encoding = 2
 
-// chunk checks the pages of one column in one row group.
-func (v *verifier) chunk(l leaf, c *format.ColumnMetaData, rows int64) error {
+// pages yields the data pages of a column, which have as many rows as the file, or ends with an error.
+func (f *file) pages(l leaf) iter.Seq2[page, error] {
+	return func(yield func(page, error) bool) {
+		for _, g := range f.meta.RowGroups {
+			if g.NumRows == 0 {
+				continue // writers give it no pages, and offsets of 0
+			}
+			c, err := f.chunk(l, g)
+			for err == nil && len(c.rest) > 0 {
+				var p page
+				if p, err = c.next(); err == nil && !yield(p, nil) {
+					return
+				}
+			}
+			if err == nil && c.left != 0 {
+				err = fmt.Errorf("%d values in %d rows", g.NumRows-int64(c.left), g.NumRows)
+			}
+			if err != nil {
+				yield(page{}, err)
+				return
+			}
+		}
+	}
+}
+
+// chunk is one column in one row group.
+type chunk struct {
+	*file
+	leaf
+	codec      format.CompressionCodec
+	rest       []byte // the pages that are not read yet
+	left       int    // the rows that they must have
+	dictionary page
+}
+
+func (f *file) chunk(l leaf, g format.RowGroup) (*chunk, error) {
+	c := &g.Columns[l.encoded].MetaData
 	start := c.DataPageOffset
 	if c.DictionaryPageOffset != 0 {
 		start = c.DictionaryPageOffset
 	}
 	size := c.TotalCompressedSize
-	if start < 4 || size < 0 || start > int64(len(v.data)) || size > int64(len(v.data))-start ||
+	if start < 4 || size < 0 || start > int64(len(f.data)) || size > int64(len(f.data))-start ||
 		c.DataPageOffset < start || c.DataPageOffset > start+size {
-		return fmt.Errorf("pages of %d bytes at %d in a file of %d", size, start, len(v.data))
+		return nil, fmt.Errorf("pages of %d bytes at %d in a file of %d", size, start, len(f.data))
 	}
 	if c.Type != l.physical {
-		return fmt.Errorf("pages of %v in a column of %v", c.Type, l.physical)
+		return nil, fmt.Errorf("pages of %v in a column of %v", c.Type, l.physical)
 	}
-	left := rows // values that the headers may still count
-	for rest := v.data[start : start+size]; len(rest) > 0; {
-		n, err := structSize(rest, v.limit)
-		if err != nil {
-			return err
-		}
-		header := new(format.PageHeader)
-		if err := thrift.Unmarshal(new(thrift.CompactProtocol), rest[:n], header); err != nil {
-			return err
-		}
-		rest = rest[n:]
-		if size := header.CompressedPageSize; size < 0 || int64(size) > int64(len(rest)) {
-			return fmt.Errorf("a page of %d bytes where %d are left", size, len(rest))
-		}
-		if err := v.page(l, c.Codec, header, rest[:header.CompressedPageSize], &left); err != nil {
-			return err
-		}
-		rest = rest[header.CompressedPageSize:]
-	}
-	if left != 0 {
-		return fmt.Errorf("%d values in %d rows", rows-left, rows)
-	}
-	return nil
+	return &chunk{file: f, leaf: l, codec: c.Codec, rest: f.data[start : start+size], left: int(g.NumRows)}, nil
 }
 
-// page checks one page.
-func (v *verifier) page(l leaf, codec format.CompressionCodec, h *format.PageHeader, body []byte, left *int64) error {
-	size := int64(h.UncompressedPageSize)
+// next reads one page. A dictionary is kept, and returned as a page without rows.
+func (c *chunk) next() (page, error) {
+	n, err := structSize(c.rest, c.budget.Limit)
+	if err != nil {
+		return page{}, err
+	}
+	h := new(format.PageHeader)
+	if err := thrift.Unmarshal(new(thrift.CompactProtocol), c.rest[:n], h); err != nil {
+		return page{}, err
+	}
+	body, size := c.rest[n:], int64(h.UncompressedPageSize)
+	if h.CompressedPageSize < 0 || int(h.CompressedPageSize) > len(body) {
+		return page{}, fmt.Errorf("a page of %d bytes where %d are left", h.CompressedPageSize, len(body))
+	}
+	body, c.rest = body[:h.CompressedPageSize], body[h.CompressedPageSize:]
 	switch {
+	case h.CRC != 0 && uint32(h.CRC) != crc32.ChecksumIEEE(body):
+		return page{}, errors.New("a page does not match its checksum")
 	case h.Type == format.DictionaryPage && h.DictionaryPageHeader.Valid:
-		d := h.DictionaryPageHeader.V
-		known := d.Encoding == format.Plain || d.Encoding == plainDictionary
-		if d.NumValues < 0 || int64(d.NumValues) > size || !known {
-			return fmt.Errorf("a dictionary of %d values in %d bytes, %v", d.NumValues, size, d.Encoding)
-		}
-		_, err := v.decompressed(codec, body, size)
-		return err
+		return page{}, c.readDictionary(h.DictionaryPageHeader.V, body, size)
 	case h.Type == format.DataPage && h.DataPageHeader.Valid:
-		d := h.DataPageHeader.V
-		values, err := v.decompressed(codec, body, size)
-		if err != nil {
-			return err
-		}
-		if l.optional {
-			if d.DefinitionLevelEncoding != format.RLE {
-				return fmt.Errorf("levels encoded as %v, which is not read", d.DefinitionLevelEncoding)
-			}
-			if len(values) < 4 || int64(binary.LittleEndian.Uint32(values)) > int64(len(values)-4) {
-				return errCount
-			}
-			n := int(binary.LittleEndian.Uint32(values))
-			if err := runs(values[4:4+n], 1, int64(d.NumValues)); err != nil {
-				return err
-			}
-			values = values[4+n:]
-		}
-		return v.values(l, d.Encoding, values, int64(d.NumValues), left)
+		return c.pageV1(h.DataPageHeader.V, body, size)
 	case h.Type == format.DataPageV2 && h.DataPageHeaderV2.Valid:
-		return v.pageV2(l, codec, h, body, left)
+		return c.pageV2(h.DataPageHeaderV2.V, body, size)
 	}
-	return fmt.Errorf("a page of type %v", h.Type)
+	return page{}, fmt.Errorf("a page of type %v", h.Type)
 }
 
-// pageV2 checks a page of the second form, whose levels stand before the values and are not compressed.
-func (v *verifier) pageV2(l leaf, codec format.CompressionCodec, h *format.PageHeader, body []byte, left *int64) error {
-	d := h.DataPageHeaderV2.V
-	n := int64(d.DefinitionLevelsByteLength)
-	if n < 0 || n > int64(len(body)) || d.RepetitionLevelsByteLength != 0 || d.NumNulls < 0 ||
-		d.NumNulls > d.NumValues || l.optional != (n > 0) && d.NumValues > 0 {
-		return fmt.Errorf("levels of %d and %d bytes in a page of %d", n, d.RepetitionLevelsByteLength, len(body))
+func (c *chunk) readDictionary(h format.DictionaryPageHeader, body []byte, size int64) error {
+	n := int(h.NumValues)
+	if n < 0 || int64(n) > c.budget.Limit/columnar.CellSize || h.Encoding != format.Plain && h.Encoding != plainDictionary {
+		return fmt.Errorf("a dictionary of %d values in %d bytes, %v", n, size, h.Encoding)
 	}
-	if err := runs(body[:n], 1, int64(d.NumValues)); err != nil {
-		return err
-	}
-	if d.IsCompressed.Valid && !d.IsCompressed.V {
-		codec = format.Uncompressed
-	}
-	values, err := v.decompressed(codec, body[n:], int64(h.UncompressedPageSize)-n)
+	body, err := c.decompressed(c.codec, body, size)
 	if err != nil {
 		return err
 	}
-	return v.values(l, d.Encoding, values, int64(d.NumValues), left)
+	if c.dictionary.values, err = c.plain(body, n); err == nil {
+		c.dictionary.first = slices.Repeat([]int32{math.MaxInt32}, n)
+	}
+	return err
 }
 
-// values checks the counts within encoded values.
-func (v *verifier) values(l leaf, e format.Encoding, b []byte, n int64, left *int64) error {
-	if n < 0 || n > *left {
-		return fmt.Errorf("%d values where %d are left", n, *left)
+// pageV1 reads a page of the first form, whose levels are compressed with the values.
+func (c *chunk) pageV1(h format.DataPageHeader, body []byte, size int64) (page, error) {
+	if c.optional && h.DefinitionLevelEncoding != format.RLE {
+		return page{}, fmt.Errorf("levels encoded as %v, which is not read", h.DefinitionLevelEncoding)
 	}
-	*left -= n
-	switch e {
-	case format.Plain, format.ByteStreamSplit:
-		return nil
-	case format.RLEDictionary, plainDictionary:
-		if len(b) == 0 {
-			return nil
-		}
-		return runs(b[1:], int(b[0]), n)
-	case format.RLE:
-		if l.physical != format.Boolean || len(b) < 4 || int64(binary.LittleEndian.Uint32(b)) > int64(len(b)-4) {
-			return errCount
-		}
-		return runs(b[4:4+binary.LittleEndian.Uint32(b)], 1, n)
-	case format.DeltaBinaryPacked, format.DeltaLengthByteArray:
-		return deltas(b, n)
+	var levels []byte
+	body, err := c.decompressed(c.codec, body, size)
+	if err == nil && c.optional {
+		levels, body, err = cutSized(body)
 	}
-	return fmt.Errorf("values encoded as %v, which is not read", e)
+	if err != nil {
+		return page{}, err
+	}
+	return c.page(int(h.NumValues), levels, h.Encoding, body)
 }
 
-// runs checks the counts of a run-length encoding of n numbers of so many bits. Groups of eight may go beyond n.
-func runs(b []byte, bits int, n int64) error {
-	if bits > 32 {
-		return errCount
+// pageV2 reads a page of the second form, whose levels stand before the values and are not compressed.
+func (c *chunk) pageV2(h format.DataPageHeaderV2, body []byte, size int64) (page, error) {
+	n, codec := int64(h.DefinitionLevelsByteLength), c.codec
+	if n < 0 || n > int64(len(body)) || h.RepetitionLevelsByteLength != 0 {
+		return page{}, fmt.Errorf("levels of %d and %d bytes in a page of %d", n, h.RepetitionLevelsByteLength, len(body))
 	}
-	for total := int64(0); len(b) > 0; {
-		head, k := binary.Uvarint(b)
-		if k <= 0 || head>>1 > uint64(n)+8 {
-			return errCount
-		}
-		b = b[k:]
-		count, size := int64(head>>1), (bits+7)/8
-		if head&1 == 1 {
-			size = int(count) * bits
-			count *= 8
-		}
-		if total += count; total > 2*n+64 || size > len(b) {
-			return errCount
-		}
-		b = b[size:]
+	if h.IsCompressed.Valid && !h.IsCompressed.V {
+		codec = format.Uncompressed
 	}
-	return nil
+	b, err := c.decompressed(codec, body[n:], size-n)
+	if err != nil {
+		return page{}, err
+	}
+	return c.page(int(h.NumValues), body[:n], h.Encoding, b)
 }
 
-// deltas checks the head of an encoding by differences: the size of its blocks, blocks in a block, and how many values.
-func deltas(b []byte, n int64) error {
-	var head [3]uint64
-	for i := range head {
-		v, k := binary.Uvarint(b)
-		if k <= 0 {
-			return errCount
+// page decodes the levels and the values of so many rows.
+func (c *chunk) page(rows int, levels []byte, e format.Encoding, b []byte) (p page, err error) {
+	if rows < 0 || rows > c.left {
+		return p, fmt.Errorf("%d values where %d are left", rows, c.left)
+	}
+	p.rows, c.left = rows, c.left-rows
+	if c.optional {
+		if p.levels, err = runs(levels, 1, rows); err != nil {
+			return p, err
 		}
-		head[i], b = v, b[k:]
 	}
-	if head[0] > 1<<16 || head[1] == 0 || head[1] > head[0] || head[2] > uint64(n) {
-		return errCount
+	switch n := rows - lists.Count(p.levels, func(level uint32) bool { return level == 0 }); {
+	case n == 0:
+	case len(b) == 0:
+		err = errCount
+	case e == format.RLEDictionary, e == plainDictionary:
+		p.values, p.first = c.dictionary.values, c.dictionary.first
+		if p.indexes, err = runs(b[1:], int(b[0]), n); err == nil && int64(slices.Max(p.indexes)) >= int64(len(p.first)) {
+			err = fmt.Errorf("number %d of a dictionary of %d values", slices.Max(p.indexes), len(p.first))
+		}
+	default:
+		p.values, err = c.decoded(e, b, n, c.budget.Limit)
 	}
-	return nil
+	return p, err
 }
 
 // decompressed returns the bytes of a block that must come to the given size.
-func (v *verifier) decompressed(codec format.CompressionCodec, b []byte, size int64) (out []byte, err error) {
-	if size < 0 || size > v.limit {
+func (f *file) decompressed(codec format.CompressionCodec, b []byte, size int64) (out []byte, err error) {
+	if size < 0 || size > f.budget.Limit {
 		return nil, fmt.Errorf("a page of %d bytes: more than is read", size)
 	}
+	if size == 0 {
+		return nil, nil // the values of a page of nulls, for which some writers store no block
+	}
+	var stream io.Reader
 	switch codec {
 	case format.Uncompressed:
 		out = b
@@ -201,24 +226,29 @@ func (v *verifier) decompressed(codec format.CompressionCodec, b []byte, size in
 			return nil, fmt.Errorf("a block of %d bytes for a page of %d", n, size)
 		}
 		out, err = parquet.Snappy.Decode(nil, b)
+	case format.Lz4Raw, format.Lz4: // fastparquet writes bare blocks under the older name
+		out = make([]byte, min(size, 255*int64(len(b)))) // no byte stands for more than 255
+		n, err := lz4.UncompressBlock(b, out)
+		if err != nil {
+			return nil, fmt.Errorf("not a block of LZ4_RAW (Hadoop's LZ4 is not read): %w", err)
+		}
+		out = out[:n]
 	case format.Gzip:
-		var r *gzip.Reader
-		if r, err = gzip.NewReader(bytes.NewReader(b)); err == nil {
-			out, err = io.ReadAll(io.LimitReader(r, size+1))
-		}
+		stream, err = gzip.NewReader(bytes.NewReader(b))
+	case format.Brotli:
+		stream = brotli.NewReader(bytes.NewReader(b))
 	case format.Zstd:
-		if v.zstd == nil {
-			v.zstd, err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1),
-				zstd.WithDecoderMaxMemory(uint64(v.limit)))
+		if f.zstd == nil {
+			f.zstd, err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(uint64(f.budget.Limit)))
 		}
 		if err == nil {
-			err = v.zstd.Reset(bytes.NewReader(b))
-		}
-		if err == nil {
-			out, err = io.ReadAll(io.LimitReader(v.zstd, size+1))
+			stream, err = f.zstd, f.zstd.Reset(bytes.NewReader(b))
 		}
 	default:
-		return nil, fmt.Errorf("compressed with %v; read are SNAPPY, GZIP and ZSTD", codec)
+		return nil, fmt.Errorf("compressed with %v; read are SNAPPY, GZIP, ZSTD, BROTLI and LZ4_RAW", codec)
+	}
+	if err == nil && stream != nil {
+		out, err = io.ReadAll(io.LimitReader(stream, size+1))
 	}
 	if err == nil && int64(len(out)) != size {
 		err = fmt.Errorf("a page of %d bytes that says %d", len(out), size)

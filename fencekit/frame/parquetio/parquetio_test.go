@@ -21,7 +21,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/frametest"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 )
 
 func must[T any](v T, err error) T {
@@ -189,6 +189,9 @@ func TestReadWidens(t *testing.T) {
 		{"NaN", parquet.Leaf(parquet.DoubleType), values(math.NaN(), 1.0), frame.Floats("x", []float64{math.NaN(), 1})},
 		{"string", parquet.Encoded(parquet.String(), &parquet.Plain), words, texts},
 		{"lengths", parquet.Encoded(parquet.String(), &parquet.DeltaLengthByteArray), words, texts},
+		{"prefixes", parquet.Encoded(parquet.String(), &parquet.DeltaByteArray), words, texts},
+		{"time", parquet.Time(parquet.Millisecond), values(int32(1)), column("x", "00:00:00.001")},
+		{"decimal", parquet.Decimal(2, 12, parquet.ByteArrayType), values("\xff", "\x00\xff"), column("x", -0.01, 2.55)},
 		{"enum", parquet.Enum(), words, texts}, {"json", parquet.JSON(), words, texts},
 		{"bytes", parquet.Leaf(parquet.ByteArrayType), words, texts},
 		{"bool", parquet.Leaf(parquet.BooleanType), values(true, nil, false),
@@ -228,12 +231,6 @@ func TestReadRefuses(t *testing.T) {
 		name, want string
 		data       []byte
 	}{
-		{"timestamp", `column "x": holds INT64 TIMESTAMP(isAdjustedToUTC=true,unit=MICROS), which frames do not have; read are`,
-			one(parquet.Timestamp(parquet.Microsecond), int64(1))},
-		{"date", "INT32 DATE", one(parquet.Date(), int32(1))},
-		{"time", "TIME(", one(parquet.Time(parquet.Millisecond), int32(1))},
-		{"decimal", "INT64 DECIMAL(", one(parquet.Decimal(2, 12, parquet.Int64Type), int64(125))},
-		{"uuid", "UUID", one(parquet.UUID(), "0123456789abcdef")},
 		{"bson", "BSON", one(parquet.BSON(), "a")},
 		{"fixed", "FIXED_LEN_BYTE_ARRAY", one(parquet.Leaf(parquet.FixedLenByteArrayType(3)), "abc")},
 		{"group", `column "x": holds a group of columns`, nested.bytes(t)},
@@ -242,9 +239,6 @@ func TestReadRefuses(t *testing.T) {
 			one(parquet.Uint(64), int64(1), nil, int64(math.MinInt64))},
 		{"text", `column "x": row 1: "b\xff" is not UTF-8`, one(parquet.String(), "a", "b\xff")},
 		{"bytes", "is not UTF-8", one(parquet.Leaf(parquet.ByteArrayType), "\xff")},
-		{"brotli", "compressed with BROTLI; read are SNAPPY", made{node: parquet.Int(64), values: values(int64(1)), codec: &parquet.Brotli}.bytes(t)},
-		{"lz4", "compressed with LZ4_RAW", made{node: parquet.Int(64), values: values(int64(1)), codec: &parquet.Lz4Raw}.bytes(t)},
-		{"prefixes", "encoded as DELTA_BYTE_ARRAY", one(parquet.Encoded(parquet.String(), &parquet.DeltaByteArray), "a")},
 		{"a kind that is none", "fence.frame", said(`{"version":1,"columns":[{"name":"x","kind":"date"}]}`)},
 		{"another kind", `column "x": holds INT64 INT(64,true), the schema in fence.frame says bool`,
 			said(`{"version":1,"columns":[{"name":"x","kind":"bool"}]}`)},
@@ -310,8 +304,9 @@ func TestReadOldAnnotations(t *testing.T) {
 		{from: small, old: deprecated.Uint32, want: frame.Ints("x", []int64{math.MaxUint32, 0}).WithMissing(gap)},
 		{from: text, old: deprecated.UTF8, want: texts}, {from: text, old: deprecated.Enum, want: texts},
 		{from: text, old: deprecated.Json, want: texts},
-		{from: numbers, old: deprecated.TimestampMillis, err: `column "x": holds INT64 TIMESTAMP_MILLIS`},
-		{from: small, old: deprecated.Date, err: "INT32 DATE"}, {from: text, old: deprecated.Decimal, err: "BYTE_ARRAY DECIMAL"},
+		{from: numbers, old: deprecated.TimestampMillis, want: column("x", "1970-01-01T00:00:00.001Z", "").WithMissing(gap)},
+		{from: small, old: deprecated.Date, want: column("x", "1969-12-31", "").WithMissing(gap)},
+		{from: text, old: deprecated.Decimal, want: column[int64]("x", 'a', 0).WithMissing(gap)},
 		{from: text, old: deprecated.Bson, err: "BYTE_ARRAY BSON"}, {from: text, old: 99, err: "BYTE_ARRAY of annotation 99"},
 		{from: text, old: deprecated.Int8, err: "BYTE_ARRAY INT_8"},
 	} {
@@ -356,7 +351,7 @@ func TestLyingFooters(t *testing.T) {
 		{"pages of", func(m *format.FileMetaData) { chunk(m).TotalCompressedSize = 1 << 40 }},
 		{"pages of", func(m *format.FileMetaData) { chunk(m).TotalCompressedSize = -1 }},
 		{"pages of DOUBLE in a column of INT64", func(m *format.FileMetaData) { chunk(m).Type = format.Double }},
-		{"compressed with SNAPPY and with GZIP", func(m *format.FileMetaData) {
+		{"gzip: invalid header", func(m *format.FileMetaData) {
 			m.RowGroups[1].Columns[1].MetaData.Codec = format.Gzip
 		}},
 		{"compressed with LZO", func(m *format.FileMetaData) {
@@ -452,6 +447,7 @@ func TestReadIsBounded(t *testing.T) {
 func samples(t testing.TB) map[string][]byte {
 	t.Helper()
 	all := map[string][]byte{"everything": written(t, everything()), "no rows": written(t, everything().Head(0))}
+	all["v2"] = must(os.ReadFile("testdata/runs-pyarrow-v2.parquet"))
 	for i, codec := range []compress.Codec{&parquet.Uncompressed, &parquet.Gzip, &parquet.Zstd} {
 		for name, node := range map[string]parquet.Node{
 			"text":        parquet.Encoded(parquet.String(), &parquet.DeltaLengthByteArray),
@@ -510,18 +506,18 @@ func TestDamage(t *testing.T) {
 
 // TestLies checks the counts that would take gigabytes if the library were told them, each beside the honest one.
 func TestLies(t *testing.T) {
+	eightInRuns := func(b []byte) error { _, err := runs(b, 1, 8); return err }
+	oneDelta := func(b []byte) error { _, _, err := deltas(b, 1); return err }
 	varint := func(v uint64) []byte { return binary.AppendUvarint(nil, v) }
 	for _, c := range []struct {
 		name         string
 		honest, lies []byte
 		check        func([]byte) error
 	}{
-		{"a run", append(varint(8<<1), 1), append(varint(1<<30<<1), 1), func(b []byte) error { return runs(b, 1, 8) }},
-		{"runs", bytes.Repeat(append(varint(4<<1), 1), 2), bytes.Repeat(append(varint(8<<1), 1), 1000),
-			func(b []byte) error { return runs(b, 1, 8) }},
-		{"groups", append(varint(1<<1|1), 0xAA), append(varint(3<<1|1), 0xAA), func(b []byte) error { return runs(b, 1, 8) }},
-		{"differences", []byte{128, 1, 4, 8, 0}, []byte{128, 1, 4, 9, 0}, func(b []byte) error { return deltas(b, 8) }},
-		{"blocks", []byte{128, 1, 4, 8, 0}, append(varint(1<<20), 4, 8, 0), func(b []byte) error { return deltas(b, 8) }},
+		{"a run", append(varint(8<<1), 1), append(varint(7<<1), 1), eightInRuns},
+		{"groups", append(varint(1<<1|1), 0xAA), varint(1<<30 | 1), eightInRuns},
+		{"differences", []byte{128, 1, 4, 1, 0}, []byte{128, 1, 4, 9, 0}, oneDelta},
+		{"blocks", []byte{128, 1, 4, 1, 0}, append(varint(1<<20), 4, 1, 0), oneDelta},
 		{"a list", []byte{0x19, 0x25, 2, 4, 0}, []byte{0x19, 0xF5, 0xFF, 0xFF, 0xFF, 0xFF, 7, 2, 0}, sized},
 		{"structures", append([]byte{0x19, 0xAC}, make([]byte, 11)...), append([]byte{0x19, 0xFC, 100}, make([]byte, 101)...), sized},
 		{"levels", append(bytes.Repeat([]byte{0x1C}, 8), make([]byte, 9)...), append(bytes.Repeat([]byte{0x1C}, 99), make([]byte, 100)...),

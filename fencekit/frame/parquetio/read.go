@@ -1,20 +1,21 @@
 package parquetio
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"runtime/debug"
+	"time"
 	"unicode/utf8"
 
-	"github.com/parquet-go/parquet-go"
 	"github.com/parquet-go/parquet-go/format"
 
 	"fence/fencekit/frame"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // Read reads a Parquet file of the given size. It refuses one of more than MaxBytes, and cells that would take more
@@ -60,14 +61,15 @@ func decode(data []byte, limit int64) (f frame.Frame, metadata map[string]string
 	if err != nil {
 		return frame.Frame{}, nil, fmt.Errorf("not Parquet, or damaged: %w", err)
 	}
-	f, err = decodeWith(data, meta, limit)
 	keys := lists.Map(meta.KeyValueMetadata, func(pair format.KeyValue) string { return pair.Key })
 	values := lists.Map(meta.KeyValueMetadata, func(pair format.KeyValue) string { return pair.Value })
-	return f, columnar.Metadata(keys, values, SchemaKey), err
+	metadata = columnar.Metadata(keys, values, SchemaKey)
+	f, err = decodeWith(data, meta, metadata, limit)
+	return f, metadata, err
 }
 
-// decodeWith reads the cells of a file whose footer is read.
-func decodeWith(data []byte, meta *format.FileMetaData, limit int64) (frame.Frame, error) {
+// decodeWith reads the cells of a file whose footer is read. Columns that cannot be read are all reported.
+func decodeWith(data []byte, meta *format.FileMetaData, metadata map[string]string, limit int64) (frame.Frame, error) {
 	leaves, err := leavesOf(meta.Schema)
 	if err != nil {
 		return frame.Frame{}, fmt.Errorf("not Parquet, or damaged: %w", err)
@@ -81,11 +83,23 @@ func decodeWith(data []byte, meta *format.FileMetaData, limit int64) (frame.Fram
 		return frame.Frame{}, fmt.Errorf("%d rows of %d columns take more than %d bytes of memory, the most that is "+
 			"given", meta.NumRows, len(leaves), limit)
 	}
-	kinds, err := kindsOf(leaves, schema)
+	f := &file{data: data, meta: meta, budget: &columnar.Budget{Limit: limit, Used: cells * columnar.CellSize}}
+	units, err := durationsIn(metadata, f.budget)
 	if err != nil {
 		return frame.Frame{}, err
 	}
-	return frameOf(data, meta, leaves, kinds, schema, &columnar.Budget{Limit: limit, Used: cells * columnar.CellSize})
+	cols := make([]frame.Column, len(leaves))
+	var errs []error
+	for i, l := range leaves {
+		if cols[i], err = f.column(l, units[l.name], said(schema, l.name)); err != nil {
+			errs = append(errs, fmt.Errorf("column %q: %w", textfile.Clip(l.name), err))
+		}
+	}
+	if len(errs) > 0 {
+		return frame.Frame{}, errors.Join(errs...)
+	}
+	whole, err := frame.New(columnar.PandasIn(metadata).WithIndex(cols)...)
+	return whole.WithCaption(schema.Caption), err
 }
 
 // schemaIn returns the schema of the frame that a file was written from, or an empty one.
@@ -116,85 +130,24 @@ func said(schema frame.Schema, name string) *frame.ColumnSchema {
 	return nil
 }
 
-// readable is what an error for another type tells.
-const readable = "read are BOOLEAN, INT32, INT64, FLOAT, DOUBLE, STRING, ENUM, JSON and BYTE_ARRAY"
-
-// kindsOf returns the kind of each column. Columns that cannot be read, or not as the schema says, are all reported.
-func kindsOf(leaves []leaf, schema frame.Schema) ([]frame.Kind, error) {
-	kinds := make([]frame.Kind, len(leaves))
-	var errs []error
-	for i, l := range leaves {
-		kinds[i] = l.kind
-		if !utf8.ValidString(l.name) {
-			errs = append(errs, fmt.Errorf("column %q: its name is not UTF-8", l.name))
-		}
-		if l.kind == 0 {
-			errs = append(errs, fmt.Errorf("column %q: holds %s, which frames do not have; %s",
-				l.name, l.what, readable))
-			continue
-		}
-		c := said(schema, l.name)
-		switch {
-		case c == nil || c.Kind == l.kind:
-		case c.Kind == frame.Duration && l.kind == frame.Int:
-			kinds[i] = frame.Duration
-		default:
-			errs = append(errs, fmt.Errorf("column %q: holds %s, the schema in %s says %v",
-				l.name, l.what, SchemaKey, c.Kind))
-		}
+// column reads a column, and holds it to what the schema of a frame says of it, if anything.
+func (f *file) column(l leaf, unit time.Duration, said *frame.ColumnSchema) (frame.Column, error) {
+	if !utf8.ValidString(l.name) {
+		return frame.Column{}, errors.New("its name is not UTF-8")
 	}
-	return kinds, errors.Join(errs...)
-}
-
-// frameOf reads the columns one after the other. Those that cannot be read are all reported.
-func frameOf(data []byte, meta *format.FileMetaData, leaves []leaf, kinds []frame.Kind, schema frame.Schema,
-	b *columnar.Budget) (frame.Frame, error) {
-	check := &verifier{data: data, limit: b.Limit}
-	var errs []error
-	for _, l := range leaves {
-		for _, g := range meta.RowGroups {
-			if err := check.group(l, g, meta); err != nil {
-				errs = append(errs, fmt.Errorf("column %q: not Parquet, or damaged: %w", l.name, err))
-				break
-			}
-		}
+	if said != nil && said.Kind == frame.Duration {
+		unit = cmp.Or(unit, time.Nanosecond)
 	}
-	if len(errs) > 0 {
-		return frame.Frame{}, errors.Join(errs...)
+	read := readerOf(l, unit)
+	if read == nil {
+		return frame.Column{}, columnar.Unreadable(l.what)
 	}
-	file, err := parquet.OpenFile(bytes.NewReader(data), int64(len(data)),
-		parquet.SkipPageIndex(true), parquet.SkipBloomFilters(true))
-	if err != nil {
-		return frame.Frame{}, fmt.Errorf("not Parquet, or damaged: %w", err)
+	c, err := read(f, l)
+	if err != nil || said == nil {
+		return c, err
 	}
-	cols := make([]frame.Column, len(leaves))
-	for i, l := range leaves {
-		var err error
-		if cols[i], err = columnOf(file, l, kinds[i], b); err != nil {
-			errs = append(errs, fmt.Errorf("column %q: %w", l.name, err))
-		}
-		if c := said(schema, l.name); c != nil {
-			cols[i].Meta = c.Meta
-		}
+	if c.Kind() != said.Kind {
+		return frame.Column{}, fmt.Errorf("holds %s, the schema in %s says %v", l.what, SchemaKey, said.Kind)
 	}
-	if len(errs) > 0 {
-		return frame.Frame{}, errors.Join(errs...)
-	}
-	f, err := frame.New(cols...)
-	if err != nil {
-		return frame.Frame{}, err
-	}
-	return f.WithCaption(schema.Caption), nil
-}
-
-// group checks a column in one row group. The library decompresses all groups as the first.
-func (v *verifier) group(l leaf, g format.RowGroup, meta *format.FileMetaData) error {
-	c, first := &g.Columns[l.encoded].MetaData, &meta.RowGroups[0].Columns[l.encoded].MetaData
-	if c.Codec != first.Codec {
-		return fmt.Errorf("compressed with %v and with %v", first.Codec, c.Codec)
-	}
-	if l.null {
-		return nil // its pages are not read
-	}
-	return v.chunk(l, c, g.NumRows)
+	return c.WithMeta(said.Meta), nil
 }

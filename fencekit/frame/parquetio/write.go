@@ -14,7 +14,7 @@ import (
 	"github.com/parquet-go/parquet-go"
 
 	"fence/fencekit/frame"
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
 )
 

@@ -1,7 +1,7 @@
 // Package columnar has what the readers and writers of Arrow and Parquet files share.
 //
-// The problem: both formats should treat metadata, memory and damaged files alike. What is not promised: any knowledge of
-// either format.
+// The problem: both formats should treat metadata, memory, damaged files and the types that frames lack alike. What is not
+// promised: any knowledge of how either format is laid out.
 package columnar
 
 import (

@@ -3,7 +3,7 @@ package columnar_test
 import (
 	"fmt"
 
-	"fence/internal/columnar"
+	"fence/fencekit/frame/internal/columnar"
 )
 
 func ExampleBudget() {
