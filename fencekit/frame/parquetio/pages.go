@@ -168,9 +168,10 @@ func (c *chunk) pageV1(h format.DataPageHeader, body []byte, size int64) (page, 
 
 // pageV2 reads a page of the second form, whose levels stand before the values and are not compressed.
 func (c *chunk) pageV2(h format.DataPageHeaderV2, body []byte, size int64) (page, error) {
-	n, codec := int64(h.DefinitionLevelsByteLength), c.codec
-	if n < 0 || n > int64(len(body)) || h.RepetitionLevelsByteLength != 0 {
-		return page{}, fmt.Errorf("levels of %d and %d bytes in a page of %d", n, h.RepetitionLevelsByteLength, len(body))
+	start := int64(h.RepetitionLevelsByteLength) // some writers store these for a flat column too
+	n, codec := start+int64(h.DefinitionLevelsByteLength), c.codec
+	if start < 0 || n < start || n > int64(len(body)) {
+		return page{}, fmt.Errorf("levels of %d and %d bytes in a page of %d", n-start, start, len(body))
 	}
 	if h.IsCompressed.Valid && !h.IsCompressed.V {
 		codec = format.Uncompressed
@@ -179,7 +180,7 @@ func (c *chunk) pageV2(h format.DataPageHeaderV2, body []byte, size int64) (page
 	if err != nil {
 		return page{}, err
 	}
-	return c.page(int(h.NumValues), body[:n], h.Encoding, b)
+	return c.page(int(h.NumValues), body[start:n], h.Encoding, b)
 }
 
 // page decodes the levels and the values of so many rows.
