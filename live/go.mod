@@ -12,6 +12,7 @@ require (
 require (
 	golang.org/x/sys v0.49.0 // indirect
 	golang.org/x/term v0.45.0 // indirect
+	golang.org/x/text v0.43.0 // indirect
 )
 
 require (

@@ -104,7 +104,7 @@ func (r *reader) take(line int, row []cell) error {
 	e := trace.Event{Line: line, Fields: r.fields[:0]}
 	var times timeCells
 	for _, c := range row {
-		if slices.Contains([]string{"", "-", "null", "NULL", `\N`, "<nil>"}, c.text) {
+		if c.text = strings.TrimSpace(c.text); slices.Contains([]string{"", "-", "NaN", "n/a", "N/A", "null", "NULL", `\N`, "<nil>"}, c.text) {
 			continue
 		}
 		for _, field := range c.fields {

@@ -23,8 +23,8 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	fmt.Println(l.When(0), l.Events)
-	// Output: 12:00:00 [0 | "lock service" | grant | until=30000 to=w1]
+	fmt.Println(l.When(0), l.Events[0])
+	// Output: 12:00:00 0 | "lock service" | grant | until=30000 to=w1
 }
 
 // judged returns the findings of a text with their lines and then the remarks, or the error.
@@ -89,6 +89,7 @@ var cases = [][2]string{
 	{"time=0 actor=a event=grant\ntime=1 event=applied actor=\"a\n", "line 2: \"time=1"},
 	{`{"time":0,"actor":"a","event":"grant"}` + "\n{\"ti", "line 2: skipped, since it is cut short"},
 	{"ts,worker,action,fence\n0,a,b,1", "--map time=ts,actor=worker,event=action,token=fence "},
+	{`[{"time":0,"actor":"a","event":"grant"}]`, "one object a line"},
 	{"Some prose.", "not a log"},
 }
 

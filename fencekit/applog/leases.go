@@ -39,11 +39,10 @@ type whose struct{ worker, lock, token string }
 // leases turns what workers log about themselves into the events of a lock service and a store, which the audit judges.
 type leases struct {
 	*reader
-	workers  map[string]bool
-	newest   map[whose]*hold
-	current  map[string]*hold // by lock
-	locks    bool             // a column names them
-	releases bool             // workers log when they give a lock back
+	workers map[string]bool
+	newest  map[whose]*hold
+	current map[string]*hold // by lock
+	locks   bool             // a column names them
 }
 
 func (r *reader) completeLeases() {
@@ -62,7 +61,7 @@ func (r *reader) completeLeases() {
 			holds[i] = s.complete(e)
 		}
 	}
-	r.log.Events = s.withImplied(rows, holds, s.releases && !begins)
+	r.log.Events = s.withImplied(rows, holds, !begins)
 }
 
 // complete adds the fields that a row leaves out, and returns its hold or nil.
@@ -98,7 +97,6 @@ func (s *leases) complete(e *trace.Event) *hold {
 		}
 		h.over = h.over || key == "of" && e.Kind != trace.KindExtend
 	}
-	s.releases = s.releases || own && e.Kind == trace.KindRelease
 	if atStore {
 		s.fill(e, "obj", e.First("lock"), "no object is named: each lock is taken to guard one")
 	} else if givesLease(e.Kind) {

@@ -25,6 +25,7 @@ const maxCells = 1000
 var (
 	jsonLine   = regexp.MustCompile(`^\s*\{\s*"`)
 	logfmtLine = regexp.MustCompile(`^(?:[-\d T:]+,\d+ )?[^#"|,;\t]*\w=.*\s[\w.-]+=`)
+	jsonWhole  = regexp.MustCompile(`^\s*(\[\s*\{|\{\s*\n)`)
 	headerLine = regexp.MustCompile(`^[^#=:]*(?:[,;\t][^=:]+){2}$`)
 )
 
@@ -36,8 +37,13 @@ func (r *reader) readRows(file io.Reader) error {
 	}
 	in := bufio.NewReaderSize(file, 64<<10)
 	head, err := in.Peek(in.Size())
-	if err != nil && err != io.EOF {
+	switch {
+	case err != nil && err != io.EOF:
 		return err
+	case len(head) == 0:
+		return errors.New("the file is empty")
+	case jsonWhole.Match(head):
+		return errors.New("this JSON is an array or spans lines; must have one object a line, as jq -c writes it")
 	}
 	for line := range strings.FieldsFuncSeq(string(head), func(c rune) bool { return c == '\n' || c == '\r' }) {
 		switch {

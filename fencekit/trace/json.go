@@ -443,7 +443,7 @@ func fieldsOf(object string, fields []Field) ([]Field, error) {
 	for key, text := range jsonobject.Members(object) {
 		switch text[0] {
 		case '{', '[', 'n':
-			return nil, fmt.Errorf("field %s is %s, not a text or a number", textfile.Clip(key), textfile.Clip(text))
+			return nil, fmt.Errorf("field %s is %s, not a text or a number", shown(key), textfile.Clip(text))
 		case '"':
 			text = jsonobject.Unquote(text)
 		}

@@ -157,7 +157,7 @@ func (e Event) Int(key string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return 0, e.errorf("field %s is %q, not a whole number of 64 bits", textfile.Clip(key), textfile.Clip(text))
+		return 0, e.errorf("field %s is %q, not a whole number of 64 bits", shown(key), textfile.Clip(text))
 	}
 	return n, nil
 }
@@ -171,7 +171,7 @@ func (e Event) Duration(key string) (time.Duration, error) {
 	}
 	d, err := parseLength(text)
 	if err != nil {
-		return 0, e.errorf("field %s: %w", textfile.Clip(key), err)
+		return 0, e.errorf("field %s: %w", shown(key), err)
 	}
 	return d, nil
 }
@@ -186,11 +186,11 @@ func parseLength(text string) (time.Duration, error) {
 	return d, err
 }
 
-func (e Event) missing(key string) error { return e.errorf("field %s is missing", textfile.Clip(key)) }
+func (e Event) missing(key string) error { return e.errorf("field %s is missing", shown(key)) }
 
 // errorf returns an error about the event.
 func (e Event) errorf(format string, args ...any) error {
-	return fmt.Errorf("trace: %s (%s %s): %w", e.Place(), textfile.Clip(e.Actor), textfile.Clip(string(e.Kind)), fmt.Errorf(format, args...))
+	return fmt.Errorf("trace: %s (%s %s): %w", e.Place(), shown(e.Actor), shown(string(e.Kind)), fmt.Errorf(format, args...))
 }
 
 // String returns the line of the event in the text form, without a line end:
@@ -271,7 +271,7 @@ func (l *Log) Places(seqs ...int) string {
 	for _, p := range []struct {
 		what  string
 		which []string
-	}{{"line", lines}, {"event", numbers}} {
+	}{{"line", slices.Compact(lines)}, {"event", numbers}} { // one line may stand for several events
 		switch len(p.which) {
 		case 0:
 		case 1:
@@ -340,4 +340,10 @@ func isDigits(s string) bool {
 		}
 	}
 	return s != ""
+}
+
+// shown returns a name for a message: short, and with control characters escaped.
+func shown(name string) string {
+	quoted := strconv.Quote(textfile.Clip(name))
+	return quoted[1 : len(quoted)-1]
 }

@@ -83,11 +83,11 @@ func checkFields(fields []Field) error {
 			return err
 		}
 		if !utf8.ValidString(f.Value) {
-			return fmt.Errorf("field %s: value %q is not UTF-8", textfile.Clip(f.Key), textfile.Clip(f.Value))
+			return fmt.Errorf("field %s: value %q is not UTF-8", shown(f.Key), textfile.Clip(f.Value))
 		}
 	}
 	if i := twice(len(fields), func(i int) string { return fields[i].Key }); i >= 0 {
-		return fmt.Errorf("field %s is given twice", textfile.Clip(fields[i].Key))
+		return fmt.Errorf("field %s is given twice", shown(fields[i].Key))
 	}
 	return nil
 }
@@ -286,7 +286,7 @@ func (s *scanner) field() Field {
 		}
 	}
 	if s.err == nil && s.rest != "" && !isSpace(s.rest[0]) {
-		s.fail("field %s: %q after its value; a value with blanks, bars or quotes must be quoted", textfile.Clip(f.Key), textfile.Clip(s.rest))
+		s.fail("field %s: %q after its value; a value with blanks, bars or quotes must be quoted", shown(f.Key), textfile.Clip(s.rest))
 	}
 	return f
 }
