@@ -40,7 +40,7 @@ var layers = [][]string{
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
 		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/frame/internal/columnar",
-		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings"},
+		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings", "fencekit/applog"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
