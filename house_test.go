@@ -39,8 +39,8 @@ var layers = [][]string{
 	1: {"fencekit/trace", "fencekit/frame", "fencekit/interval", "fencekit/logical", "fencekit/dist", "fencekit/clock",
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
-		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/applog",
-		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps"},
+		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/frame/internal/columnar",
+		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings", "fencekit/applog"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
@@ -56,6 +56,9 @@ var layers = [][]string{
 
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
 var sameLayer = []string{
+	"internal/table imports internal/textfile", // a table is a text first
+	"internal/table imports internal/lists",
+
 	"fencekit/frame imports fencekit/interval",   // a summary of many rows carries its interval
 	"fencekit/frame imports fencekit/outfile",    // a frame is written to a file whole or not at all
 	"fencekit/logical imports fencekit/trace",    // happens-before is that of a log
@@ -71,10 +74,14 @@ var sameLayer = []string{
 	"notebooks/run imports notebooks",  // the command of the package
 	"fencekit/claims imports fencekit", // a claim is checked on the experiment that a notebook would run
 
-	"fencekit/dist imports fencekit/clocksync/ntplog",  // the log of a time daemon is a recording of steps
+	"fencekit/lease imports fencekit/recordings",       // stored parameters may name a log
+	"fencekit/protocol imports fencekit/recordings",    // and so may a knob
 	"fencekit/deadlock imports fencekit/txn/workload",  // one workload for both families
 	"fencekit/coordination imports fencekit/consensus", // one of the ways that it compares
-	"fencekit/locks imports fencekit/renewal",          // whose presets it runs
+
+	"fencekit/frame/arrowio imports fencekit/frame/internal/columnar", // both formats are read by the same rules
+	"fencekit/frame/parquetio imports fencekit/frame/internal/columnar",
+	"fencekit/locks imports fencekit/renewal", // whose presets it runs
 }
 
 // engine is what a run is made of. There the seed alone decides: no clock, no other randomness, no order of a map.
