@@ -3,7 +3,6 @@ package player
 import (
 	"cmp"
 	"fmt"
-	"html"
 	"slices"
 	"strings"
 	"time"
@@ -96,7 +95,7 @@ func (s *scene) render(b *strings.Builder) {
 			look += fmt.Sprintf(" store%d", len(s.lanes)-i)
 		}
 		fmt.Fprintf(b, `<rect class="%s" x=1 y=%d width=100%% height=%d rx=6 />`, look, y+1, s.top(i+1)-y-4)
-		names += fmt.Sprintf("<text class=name x=8 y=%d>%s</text>", y+15, html.EscapeString(name))
+		names += fmt.Sprintf("<text class=name x=8 y=%d>%s</text>", y+15, escaped(name))
 		if s.messages {
 			fmt.Fprintf(b, "<line class=process x1=0 x2=100%% y1=%d y2=%[1]d />", y+nameHigh+barHigh/2)
 		}
@@ -114,7 +113,7 @@ func (s *scene) render(b *strings.Builder) {
 		if m.shape == heading {
 			look = "title"
 		}
-		fmt.Fprintf(b, "<li class=%s%s>%s\n", look, s.when(m), html.EscapeString(m.text))
+		fmt.Fprintf(b, "<li class=%s%s>%s\n", look, s.when(m), escaped(m.text))
 	}
 	b.WriteString("</ol>")
 }
@@ -167,7 +166,7 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		variants(b, m.text)
 		b.WriteString("</div></foreignObject>")
 	case dot:
-		fmt.Fprintf(b, `<svg class="%s" x=%s y=%d><circle r=5 /><text y=28>%s</text></svg>`, m.look, s.x(m.at), y+barHigh/2, html.EscapeString(m.text))
+		fmt.Fprintf(b, `<svg class="%s" x=%s y=%d><circle r=5 /><text y=28>%s</text></svg>`, m.look, s.x(m.at), y+barHigh/2, escaped(m.text))
 	case edge:
 		fmt.Fprintf(b, `<line%s class="edge" x1=%s x2=%[2]s y1=%d y2=%d />`, when, s.x(m.at), y, s.top(m.to)+nameHigh+barHigh)
 	case arrow:
@@ -181,7 +180,7 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 			if to < from {
 				side = "dx=-8 text-anchor=end"
 			}
-			fmt.Fprintf(b, `<text%s x=%s y=%d %s>%s</text>`, when, s.x((m.at+m.end)/2), (from+to)/2, side, html.EscapeString(m.text))
+			fmt.Fprintf(b, `<text%s x=%s y=%d %s>%s</text>`, when, s.x((m.at+m.end)/2), (from+to)/2, side, escaped(m.text))
 		}
 	}
 }
@@ -190,7 +189,7 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 func variants(b *strings.Builder, text string) {
 	for v := range strings.SplitSeq(text, "|") {
 		if v != "" {
-			fmt.Fprintf(b, "<b class=n%d>%s</b>", len([]rune(v)), html.EscapeString(v))
+			fmt.Fprintf(b, "<b class=n%d>%s</b>", len([]rune(v)), escaped(v))
 		}
 	}
 }

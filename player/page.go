@@ -17,6 +17,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/display"
 )
 
 //go:embed player.css
@@ -186,7 +187,7 @@ func (p *Page) Write(w io.Writer) error {
 <body><main><h1 id=title>%[3]s</h1><p id=say role=status></p>
 <svg class=defs aria-hidden=true><marker id=tip viewBox="0 0 10 10" refX=9 refY=5 markerWidth=11 markerHeight=11 markerUnits=userSpaceOnUse orient=auto><path d="M0 0L10 5L0 10z" fill=context-stroke /></marker>
 <marker id=cross viewBox="-5 -5 10 10" markerWidth=13 markerHeight=13 markerUnits=userSpaceOnUse><path d="M-4 -4L4 4M4 -4L-4 4" stroke=context-stroke stroke-width=2 /></marker></svg>
-<div id=race>`, digest(script), digest(sheet), html.EscapeString(p.heading), sheet)
+<div id=race>`, digest(script), digest(sheet), escaped(p.heading), sheet)
 	p.scenes[0].render(&b)
 	b.WriteString("</div>\n<p id=note role=alert></p><p class=keys><button id=back>◂ Back</button> <button id=play>Play</button> <button id=next>Next ▸</button></p>\n")
 	if p.board != nil {
@@ -195,13 +196,13 @@ func (p *Page) Write(w io.Writer) error {
 	if len(p.notes) > 0 {
 		b.WriteString("<ul>")
 		for _, note := range p.notes {
-			fmt.Fprintf(&b, "<li>%s\n", html.EscapeString(note))
+			fmt.Fprintf(&b, "<li>%s\n", escaped(note))
 		}
 		b.WriteString("</ul>\n")
 	}
-	fmt.Fprintf(&b, "<footer><p>%s</p>", html.EscapeString(p.about))
+	fmt.Fprintf(&b, "<footer><p>%s</p>", escaped(p.about))
 	if p.Command != "" {
-		fmt.Fprintf(&b, "<p><code>%s</code></p>", html.EscapeString(p.Command))
+		fmt.Fprintf(&b, "<p><code>%s</code></p>", escaped(p.Command))
 	}
 	b.WriteString("</footer></main>\n")
 	for i, s := range p.scenes {
@@ -291,7 +292,10 @@ func (p *Page) Bytes(format string) ([]byte, error) {
 			return nil, err
 		}
 		return fmt.Appendf(nil, `<iframe title="%s" width="100%%" height="1000" style="border:0" srcdoc="%s"></iframe>`,
-			html.EscapeString(p.heading), html.EscapeString(b.String())), nil
+			escaped(p.heading), html.EscapeString(b.String())), nil
 	}
 	return nil, fmt.Errorf("player: format = %q: must be txt or html", format)
 }
+
+// escaped returns a line as text of HTML, in which no character is hidden or reverses the rest.
+func escaped(line string) string { return html.EscapeString(display.Line(line)) }

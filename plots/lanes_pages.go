@@ -66,7 +66,7 @@ func (l *Lanes) inOrder(chosen []string) []string {
 // perPage returns how many of the moving actors fit on a page beside the fixed ones. All legends are as large as that
 // of all lanes, at most.
 func (l *Lanes) perPage(w *window, height vg.Length, fixed, moving []string) (int, error) {
-	p := l.press()
+	p := (&Figure{Theme: l.Theme}).withKey(false).press()
 	whole := newLaneChart(p, l, w)
 	_, entries := whole.plot()
 	f := &Figure{Theme: p.Theme, Title: l.title() + " (00 of 00)", Caption: l.caption(w)}

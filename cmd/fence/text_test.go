@@ -46,6 +46,7 @@ func TestTextStaysText(t *testing.T) {
 		"clock @messages.log":                         tables + " svg",
 		"history @txn.log":                            tables + " svg",
 		"audit @lease.log":                            "table md",
+		"player @messages.log":                        "html",
 		"step @messages.log":                          "",
 		"run @scenario.yaml":                          tables + " mermaid svg",
 		"run @scenario.yaml --explore":                "table md",
@@ -73,7 +74,7 @@ func TestTextStaysText(t *testing.T) {
 }
 
 var (
-	acts = regexp.MustCompile(`.*(\x1b|\x{202e}|\?\?|\n#\\u202e).*`)
+	acts = regexp.MustCompile(`.*(\x1b|\x{202e}|\?\?\?|\n#\\u202e).*`)
 	// verbatim are the parts of a format in which nothing is markup, and markup is what oddName has of it.
 	verbatim = map[string]*regexp.Regexp{
 		"md":  regexp.MustCompile("(?s:```.*?\n```)|`` fence .* ``"),

@@ -294,6 +294,14 @@ func readCSV(text string) (rows [][]*string) {
 	return rows
 }
 
+// shows reports whether a cell has a value, behind an apostrophe only if it may be a formula, and always if it is one.
+func shows(cell, value string) bool {
+	if cell == "'"+value {
+		return strings.IndexAny(strings.TrimLeft(value, "'"), "=+-@\t\r") == 0
+	}
+	return cell == value && strings.IndexAny(value, "=@") != 0
+}
+
 // checkCSV: one row an event, the event's own cells, and each field in one column whose name ends in its key.
 func checkCSV(text string, l *trace.Log) (findings []string) {
 	found := func(format string, args ...any) { findings = append(findings, fmt.Sprintf(format, args...)) }
@@ -316,7 +324,7 @@ func checkCSV(text string, l *trace.Log) (findings []string) {
 		}
 		own := []string{strconv.Itoa(i), trace.D("", e.At).Value, trace.D("", e.Clock).Value, e.Actor, string(e.Kind)}
 		for j, want := range own {
-			if row[j] == nil || *row[j] != want {
+			if row[j] == nil || !shows(*row[j], want) {
 				found("row %d, column %d: want %q", i, j, want)
 			}
 		}
@@ -333,8 +341,8 @@ func checkCSV(text string, l *trace.Log) (findings []string) {
 			held := false
 			for name, j := range place {
 				key := name
-				for j >= len(own) && row[j] != nil && *row[j] == f.Value && !held {
-					held = key == f.Key
+				for j >= len(own) && row[j] != nil && shows(*row[j], f.Value) && !held {
+					held = shows(key, f.Key)
 					shorter, more := strings.CutPrefix(key, "field.")
 					if !more {
 						break
