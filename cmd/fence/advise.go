@@ -6,15 +6,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
@@ -43,6 +42,7 @@ func adviseCommand(a *app) *cobra.Command {
 		Long: `Advise reads how long your processes were stopped. It says how often a lease that is renewed is lost to such a pause, how
 many stale writes then reach the store, and what would help: a look before each write, a margin, a longer lease, a fence.
 A recording is any that --pause of the other commands takes: a CSV file, or a log of the JVM, of Go or of jHiccup.
+"fence measure pauses" makes one of this machine.
 
 A preset is a system with its defaults:
 ` + strings.Join(presetNames(), ", ") + `.
@@ -130,11 +130,13 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 		return err
 	}
 	for _, name := range c.pauses {
-		r, err := c.read(name, recorded > 0)
+		r, remarks, err := recordings.Load(name, func(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) }, recorded)
 		if err != nil {
-			return err
+			return fmt.Errorf("pauses = %q: %w", name, err)
 		}
-		r.Recorded = cmp.Or(recorded, r.Recorded)
+		for _, remark := range remarks {
+			c.o.remark("%s", remark)
+		}
 		q.Recordings = append(q.Recordings, r)
 	}
 	advice, err := renewal.Advise(q)
@@ -169,25 +171,6 @@ func (c *advise) set(fs *pflag.FlagSet, q *renewal.Question) (recorded time.Dura
 		}
 	}
 	return recorded, errors.Join(errs...)
-}
-
-// read reads a recording: a file, or one with its column. A log of a runtime has no column, and only its time can be doubtful.
-func (c *advise) read(name string, timed bool) (dist.Recording, error) {
-	text := name
-	if !strings.HasPrefix(name, "file(") {
-		text = "file(" + strconv.Quote(name) + ")"
-	}
-	d, err := dist.ParseWith(text, func(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) })
-	if err != nil {
-		return dist.Recording{}, fmt.Errorf("pauses = %q: %w", name, err)
-	}
-	r := d.Recordings()[0]
-	for _, remark := range d.Remarks() {
-		if !timed || r.Column != "" {
-			c.o.remark("%s", remark)
-		}
-	}
-	return r, nil
 }
 
 // promises writes what the settings of a preset come to while nothing is paused.

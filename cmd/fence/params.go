@@ -16,7 +16,9 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 	"fence/internal/lists"
+	"fence/internal/yamlfile"
 )
 
 // readParams reads a parameter file, in YAML or JSON (which YAML includes), over p, and notes in set what it names.
@@ -40,17 +42,11 @@ func beside(name string) fencekit.Opener {
 
 // parseParams reads the text of a parameter file.
 func parseParams(name string, b []byte, p *lease.Params, set map[string]bool, open fencekit.Opener) error {
-	var doc, next yaml.Node
-	d := yaml.NewDecoder(bytes.NewReader(b))
-	switch err := d.Decode(&doc); {
-	case errors.Is(err, io.EOF) || err == nil && len(doc.Content) == 0:
-		return fmt.Errorf("%s: the file is empty", name)
-	case err != nil:
+	const limit = 1 << 20 // all parameters with their comments take 2 kB
+	top, err := yamlfile.Read(bytes.NewReader(b), limit, "parameters, each as name: value")
+	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
-	case !errors.Is(d.Decode(&next), io.EOF):
-		return fmt.Errorf("%s: must hold one document, and nothing after it", name)
 	}
-	top := doc.Content[0]
 	if top.Kind != yaml.MappingNode {
 		return fmt.Errorf("%s: line %d: must hold parameters, each as name: value", name, top.Line)
 	}
@@ -81,6 +77,17 @@ func setParam(p *lease.Params, key, value *yaml.Node, set map[string]bool, open 
 		return a.SetWith(p, strings.Join(words, ","), open)
 	}
 	return fmt.Errorf("%s must be a value or a list", a.Name)
+}
+
+// knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
+func (o *output) knobRemarks(set []string) {
+	for _, text := range set {
+		_, value, _ := strings.Cut(text, "=")
+		d, _ := recordings.Parse(value)
+		for _, remark := range d.Remarks() {
+			o.remark("%s", remark)
+		}
+	}
 }
 
 // moved returns the text of the parameters whose recordings are named otherwise in a parameter file of a folder, since
