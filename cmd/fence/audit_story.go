@@ -25,8 +25,8 @@ const (
 	mostRows  = 6
 )
 
-// narrowest is the least room for a text that wraps.
-const narrowest = 15
+// leastWrapped is the least room for a text that wraps.
+const leastWrapped = 15
 
 // storyPage writes a story for a terminal or as Markdown. All text passes through line or a writer of rows, which escape it.
 type storyPage struct {
@@ -198,7 +198,7 @@ func (p storyPage) textRows(head []string, rows iter.Seq[[]string]) {
 	long := n == fitted // it is for a file or a pager
 	n = 0
 	fit(head)
-	if display.Width(string(prefix))+narrowest > p.width && !long {
+	if display.Width(string(prefix))+leastWrapped > p.width && !long {
 		p.namedRows(head, rows)
 		return
 	}
@@ -269,6 +269,6 @@ func (p storyPage) line(prefix, text string) {
 		return
 	}
 	var b strings.Builder
-	shell.Hang(&b, max(p.width, display.Width(prefix)+narrowest), prefix, text)
+	shell.Hang(&b, max(p.width, display.Width(prefix)+leastWrapped), prefix, text)
 	p.w.WriteString(b.String())
 }
