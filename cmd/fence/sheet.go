@@ -223,8 +223,10 @@ func (s *sheet) frame() (frame.Frame, error) {
 	return frame.New(cols...)
 }
 
-// paragraph returns a text as one paragraph of Markdown.
-func paragraph(text string) string { return display.Paragraphs(display.Line(text)) }
+// paragraph returns a text as one line of Markdown. One line makes no table, so that "a || b" can stay readable.
+func paragraph(text string) string {
+	return strings.ReplaceAll(display.Paragraphs(display.Line(text)), `\|`, "|")
+}
 
 // markdown writes the sheet as a table of Markdown, captions as paragraphs.
 func (s *sheet) markdown(w io.Writer) error {

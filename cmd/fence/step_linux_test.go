@@ -151,7 +151,7 @@ func TestStepOnATerminal(t *testing.T) {
 		p.press("g11")
 		p.waits("go to event (number, id, message): 11")
 		p.press("\r")
-		if screen := p.waits("q quit"); !strings.Contains(screen, "event #11, the 12th of 13") || !strings.Contains(screen, "P3/w: ?[31mred?.") {
+		if screen := p.waits("q quit"); !strings.Contains(screen, "event #11, the 12th of 13") || !strings.Contains(screen, `P3/w: \x1b[31mred\a.`) {
 			t.Errorf("%s: event 12 is shown as %q", c.name, screen)
 		}
 		p.resize(44, 24) // of which the kernel tells by SIGWINCH

@@ -81,7 +81,7 @@ var (
 		"tex": regexp.MustCompile(`(?m)^%.*|(?s:\\begin\{verbatim\}.*)`),
 	}
 	markup = map[string]*regexp.Regexp{
-		"md":      regexp.MustCompile(`.*(<init|>\||\*x\*|__init__|\x60x\x60|\]\(b|\$x\$|&amp;\\).*`),
+		"md":      regexp.MustCompile(`(?m).*(<init|^\|.*>\||\*x\*|__init__|\x60x\x60|\]\(b|\$x\$|&amp;\\).*`),
 		"tex":     regexp.MustCompile(`.*(<init|__init__|\$x\$|[^\\]&amp).*`),
 		"mermaid": regexp.MustCompile(`.*(<init|\$x\$|&amp).*`),
 		"html":    regexp.MustCompile(`.*<init.*`),
