@@ -255,6 +255,7 @@ func TestManyFiguresDoNotGrowMemory(t *testing.T) {
 		}
 		runtime.GC()
 		var m runtime.MemStats
+		runtime.GC() // what pools keep goes only in the second
 		runtime.ReadMemStats(&m)
 		return m.HeapAlloc
 	}
