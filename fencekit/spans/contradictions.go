@@ -2,6 +2,7 @@ package spans
 
 import (
 	"fmt"
+	"slices"
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
@@ -16,6 +17,9 @@ func Contradictions(o *logical.Order) []string {
 	events := o.Log().Events
 	for _, c := range o.Contradictions() {
 		from, to := &events[c.From], &events[c.To]
+		if slices.Contains(from.Fields, untimed) || slices.Contains(to.Fields, untimed) {
+			continue
+		}
 		all = append(all, fmt.Sprintf("%s %v before %s, by their timestamps", subject(to), c.By, cause(from, to, c.Why)))
 	}
 	return all

@@ -79,16 +79,13 @@ func ExampleContradictions() {
 // An export of a running system, of which one service's spans have not arrived.
 func ExampleOptions() {
 	part := strings.Replace(order, "eee19b7ec3c1b174", "0123456789abcdef", 1)
-	_, err := spans.Read(strings.NewReader(part), "order.json")
-	fmt.Println(err)
-	log := read(spans.Options{AllowMissingParents: true}, part)
+	log := read(spans.Options{Trace: "5b8efff798038103d269b633813fc60c"}, part)
 	for _, e := range log.Events {
 		if text, ok := e.Get("text"); ok && e.Kind == trace.KindNote {
 			fmt.Printf("%s: %s\n", e.Actor, text)
 		}
 	}
 	// Output:
-	// order.json: line 6: parentSpanId: eee19b7ec3c1b174 is not a span of this trace; must name one
 	// inventory: its parent eee19b7ec3c1b174 is not in the file: taken as a root
 }
 

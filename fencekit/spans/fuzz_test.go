@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/textfile"
 )
 
 // FuzzReadOTLP feeds any bytes to the reader of OTLP.
@@ -29,8 +30,21 @@ func FuzzReadJaeger(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte, lax bool) { fuzz(t, Options.ReadJaeger, data, lax) })
 }
 
+// FuzzRead feeds any bytes to the reader of all formats.
+func FuzzRead(f *testing.F) {
+	f.Add([]byte(zipkinCall), false)
+	f.Add([]byte("listening\n"+printedCall), true)
+	f.Fuzz(func(t *testing.T, data []byte, lax bool) {
+		Recognises(data)
+		fuzz(t, Options.Read, data, lax)
+	})
+}
+
 // fuzz reads: never a panic; an error has the file, a line and a field in it; a log keeps what every log of spans keeps.
 func fuzz(t *testing.T, read func(Options, io.Reader, string) (*trace.Log, error), data []byte, lax bool) {
+	if _, err := textfile.ReadAll(bytes.NewReader(data), maxFile); err != nil {
+		return // it has no lines
+	}
 	l, err := read(Options{AllowMissingParents: lax, TrustStatus: lax}, bytes.NewReader(data), "fuzz.json")
 	if err != nil {
 		for _, line := range strings.Split(err.Error(), "\n") {

@@ -4,190 +4,162 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
+	"iter"
 	"slices"
-	"sort"
-	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"fence/internal/lists"
 )
 
-// maxDepth is how deep arrays and objects may nest. OTLP's attributes may nest; 100 is more than any exporter does.
-const maxDepth = 100
-
-// value is one JSON value that knows its line.
+// value is one valid JSON value that knows its line. It is taken apart only when asked, since most of a file is attributes that
+// nobody reads, and a tree of them would take ten times the file's size.
 type value struct {
+	key     string // if it is a member of an object
 	line    int
-	kind    byte // one of { [ " 0 t n, the last two for true or false and null
-	text    string
-	members []member
-	items   []*value
+	raw     []byte
+	members []*value // of an object, once one was asked for
 }
 
-// member is one member of an object.
-type member struct {
-	key   string
-	value *value
+// is reports whether there is a value and it begins with that character, which tells its type.
+func (v *value) is(first byte) bool { return v != nil && v.raw[0] == first }
+
+// text returns the content of a string, any other value as it is written, and "" for none.
+func (v *value) text() (text string) {
+	switch {
+	case v == nil:
+		return ""
+	case !v.is('"'):
+		return string(bytes.ToValidUTF8(v.raw, nil))
+	case bytes.IndexByte(v.raw, '\\') < 0 && utf8.Valid(v.raw):
+		return string(v.raw[1 : len(v.raw)-1])
+	}
+	_ = json.Unmarshal(v.raw, &text) // it is a valid string
+	return text
+}
+
+// fields returns the members of an object, and none of anything else.
+func (v *value) fields() []*value {
+	if !v.is('{') {
+		return nil
+	}
+	if v.members == nil {
+		v.members = slices.Collect(v.parts())
+	}
+	return v.members
 }
 
 // get returns a member of an object, or nil if there is none or it is null.
 func (v *value) get(key string) *value {
-	for _, m := range v.members {
-		if m.key == key && m.value.kind != 'n' {
-			return m.value
+	for _, m := range v.fields() {
+		if m.key == key && !m.is('n') {
+			return m
 		}
 	}
 	return nil
 }
 
-// lineOf returns the line of a member, or that of the object if it has none.
-func (v *value) lineOf(key string) int {
-	if m := v.get(key); m != nil {
-		return m.line
-	}
-	return v.line
-}
-
-// has reports whether an object has a member, perhaps null.
-func (v *value) has(key string) bool {
-	return slices.ContainsFunc(v.members, func(m member) bool { return m.key == key })
-}
-
-// parser reads JSON values one after another.
-type parser struct {
-	decoder *json.Decoder
-	ends    []int // offsets of the line ends
-}
-
-// lineError is something wrong in a line.
-type lineError struct {
-	line int
-	err  error
-}
-
-func (e *lineError) Error() string { return fmt.Sprintf("line %d: %v", e.line, e.err) }
-
-// parse returns the JSON values of a text: one, or several with white space between them.
-func parse(data []byte) ([]*value, error) {
-	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	p := &parser{decoder: json.NewDecoder(bytes.NewReader(data))}
-	p.decoder.UseNumber()
-	for i, c := range data {
-		if c == '\n' {
-			p.ends = append(p.ends, i)
+// parts yields the items of an array or the members of an object.
+func (v *value) parts() iter.Seq[*value] {
+	return func(yield func(*value) bool) {
+		rest, line := v.raw[1:], v.line
+		next := func() value {
+			from := len(rest) - len(bytes.TrimLeft(rest, ",:"+space))
+			to := from + extent(rest[from:])
+			part := value{line: line + lineEnds(rest[:from]), raw: rest[from:to]}
+			rest, line = rest[to:], part.line+lineEnds(part.raw)
+			return part
+		}
+		for part := next(); len(part.raw) > 0; part = next() {
+			item := part
+			if v.is('{') {
+				item = next()
+				item.key = part.text()
+			}
+			if !yield(&item) {
+				return
+			}
 		}
 	}
-	if !utf8.Valid(data) {
-		return nil, p.failed(lists.NotUTF8(string(data)), errors.New("is not UTF-8; must be"))
+}
+
+const space = " \t\r\n"
+
+func lineEnds(text []byte) int { return bytes.Count(text, []byte("\n")) }
+
+// extent returns the length of the value at the front of the rest of a valid array or object; 0 at its closing bracket.
+func extent(rest []byte) int {
+	for i, depth := 0, 0; ; i++ {
+		switch rest[i] {
+		case '"':
+			for i++; rest[i] != '"'; i++ {
+				if rest[i] == '\\' {
+					i++
+				}
+			}
+		case '{', '[':
+			depth++
+		case '}', ']':
+			if depth--; depth < 0 {
+				return i
+			}
+		case ',', ':', ' ', '\t', '\r', '\n':
+			if depth == 0 {
+				return i
+			}
+		}
 	}
-	var all []*value
-	for {
-		t, err := p.decoder.Token()
-		if err == io.EOF {
-			return all, nil
+}
+
+// documents hands on the JSON objects and arrays of a text. After anything else it goes on at the next line that begins one: exporters
+// are killed in the middle of a line, and share standard output with their program.
+func (x *reader) documents(data []byte, read func(*value)) {
+	if !utf8.Valid(data) {
+		x.fail(1+lineEnds(data[:lists.NotUTF8(string(data))]), "text", "is not UTF-8, so some letters are lost; must be UTF-8")
+	}
+	single := json.Valid(data) // then no decoder has to copy it
+	for line := 1; ; {
+		rest := bytes.TrimLeft(data, space)
+		if line += lineEnds(data[:len(data)-len(rest)]); len(rest) == 0 {
+			return
+		}
+		raw, err := json.RawMessage(rest), error(nil)
+		if rest[0] != '{' && rest[0] != '[' {
+			err = errNoDocument
+		} else if !single {
+			raw = nil
+			err = json.NewDecoder(bytes.NewReader(rest)).Decode(&raw)
 		}
 		if err == nil {
-			var v *value
-			if v, err = p.value(t, 0); err == nil {
-				all = append(all, v)
-			}
+			read(&value{line: line, raw: raw})
+		} else {
+			raw = x.skip(rest, line, err)
 		}
-		if err != nil {
-			return nil, p.wrong(err)
-		}
+		data, line = rest[len(raw):], line+lineEnds(raw)
 	}
 }
 
-// lineOf returns the line, from 1, of an offset.
-func (p *parser) lineOf(offset int) int { return 1 + sort.SearchInts(p.ends, offset) }
+var errNoDocument = errors.New("no object or array begins here")
 
-func (p *parser) failed(offset int, err error) error { return &lineError{p.lineOf(offset), err} }
-
-// wrong says where an error of the decoder is. It counts the last character read as the place.
-func (p *parser) wrong(err error) error {
-	var at *lineError
-	if errors.As(err, &at) {
-		return err
-	}
-	offset := p.decoder.InputOffset()
-	var syntax *json.SyntaxError
-	if errors.As(err, &syntax) {
-		offset = max(offset, syntax.Offset)
-	}
-	if err == io.EOF || err == io.ErrUnexpectedEOF {
-		return p.failed(int(offset), errors.New("JSON: ends in the middle of a value; must be whole"))
-	}
-	return p.failed(int(max(0, offset-1)), fmt.Errorf("JSON: %w; must be JSON", err))
-}
-
-// value returns the value that begins with a token.
-func (p *parser) value(t json.Token, depth int) (*value, error) {
-	v := &value{line: p.lineOf(int(p.decoder.InputOffset()) - 1)}
-	switch t := t.(type) {
-	case json.Delim:
-		if depth == maxDepth {
-			return nil, &lineError{v.line, fmt.Errorf("JSON: nests deeper than %d; must not", maxDepth)}
+// skip reports a broken document, and returns the text up to the next one.
+func (x *reader) skip(rest []byte, line int, err error) []byte {
+	n := 0
+	for l := range bytes.Lines(rest) {
+		if n > 0 && (l[0] == '{' || l[0] == '[') {
+			break
 		}
-		v.kind = byte(t)
-		return v, p.inside(v, depth+1)
-	case string:
-		v.kind, v.text = '"', t
-	case json.Number:
-		v.kind, v.text = '0', t.String()
-	case bool:
-		v.kind, v.text = 't', fmt.Sprint(t)
-	default:
-		v.kind = 'n'
+		n += len(l)
 	}
-	return v, nil
-}
-
-// inside reads what is in an object or an array, and its end.
-func (p *parser) inside(v *value, depth int) error {
-	keys := map[string]bool{}
-	for p.decoder.More() {
-		key := ""
-		if v.kind == '{' {
-			t, err := p.decoder.Token()
-			if err != nil {
-				return err
-			}
-			key = t.(string) // the decoder refuses any other
-		}
-		t, err := p.decoder.Token()
-		if err != nil {
-			return err
-		}
-		item, err := p.value(t, depth)
-		if err != nil {
-			return err
-		}
-		switch {
-		case v.kind == '[':
-			v.items = append(v.items, item)
-		case keys[key]:
-			return &lineError{item.line, fmt.Errorf("%s: is given twice; must be given once", clip(key))}
-		default:
-			keys[key] = true
-			v.members = append(v.members, member{key, item})
-		}
+	last := line + lineEnds(bytes.TrimRight(rest[:n], space))
+	at, what := last, "is cut off in the middle of a value"
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		at, what = min(last, line+lineEnds(rest[:syntax.Offset-1])), err.Error()
+	} else if err == errNoDocument {
+		at, what = line, err.Error()
 	}
-	_, err := p.decoder.Token()
-	return err
-}
-
-// clip makes a text of the file fit to stand in one line of an error message: short, and without line ends.
-func clip(s string) string {
-	if head := fmt.Sprintf("%.60s", s); head != s {
-		s = head + "…"
+	if last == line {
+		x.fail(at, "JSON", "%s, so the line is not read; must be whole JSON", what)
+	} else {
+		x.fail(at, "JSON", "%s, so lines %d to %d are not read; must be whole JSON", what, line, last)
 	}
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}, s)
+	return rest[:n]
 }

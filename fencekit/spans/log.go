@@ -5,24 +5,28 @@ import (
 	"container/heap"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // step is one event of the log before it has its place there.
 type step struct {
 	span   *span
 	kind   trace.Kind
-	label  int64
+	label  int64 // 0 if unknown
 	at     int64 // the label, shifted, and raised to the latest of its causes
 	fields []trace.Field
 	about  *message // what a send or a receipt is of
-	notes  []string
-	before []int // the steps that happen directly before it
+	before []int    // the steps that happen directly before it
 }
+
+// untimed marks an event whose time the file does not have.
+var untimed = trace.S("timestamp", "unknown")
 
 // builder puts the steps of all spans in order.
 type builder struct {
@@ -32,17 +36,20 @@ type builder struct {
 	end    map[*span]int
 	clocks []*shift // of all clocks, as they turn up
 	shifts map[clock]*shift
+	hosts  map[string]int  // by service, how many clocks it has
 	alone  map[*span]int64 // how much later the labels of a span are shown whose clock has no constant
 }
 
 // log returns the log of the spans.
 func (x *reader) log() *trace.Log {
-	b := &builder{reader: x, start: map[*span]int{}, end: map[*span]int{}, shifts: map[clock]*shift{}, alone: map[*span]int64{}}
+	b := &builder{reader: x, start: map[*span]int{}, end: map[*span]int{}, shifts: map[clock]*shift{}, alone: map[*span]int64{},
+		hosts: map[string]int{}}
 	for _, s := range x.spans {
 		b.span(s)
 	}
 	b.join()
 	b.findShifts()
+	b.placeUntimed()
 	order := b.order()
 	return b.write(order)
 }
@@ -57,15 +64,13 @@ func (b *builder) span(s *span) {
 	fields = append(fields, afters(s.after, nil)...)
 	fields = append(fields, trace.S("kind", s.kind.String()), trace.S("trace", s.trace))
 	b.start[s] = b.add(s, trace.KindBegin, s.start, fields...)
-	b.steps[b.start[s]].notes = s.notes
 	for _, m := range s.out {
 		m.sent = b.addMessage(s, trace.KindSend, s.start, m)
 	}
 	for i, e := range s.events {
-		at := b.add(s, trace.KindLocal, e.label, trace.S("id", fmt.Sprintf("%s.%d", s.word, i+1)), trace.S("text", e.name))
-		if e.untimed {
-			b.steps[at].notes = []string{fmt.Sprintf(
-				"its event %d has no time: taken as that of what comes before it in the span", i+1)}
+		b.add(s, trace.KindLocal, e.label, trace.S("id", fmt.Sprintf("%s.%d", s.word, i+1)), trace.S("text", e.name))
+		if e.label == 0 {
+			s.note("its event %d has no time: taken as that of what comes before it in the span", i+1)
 		}
 	}
 	for _, m := range s.back {
@@ -80,7 +85,6 @@ func (b *builder) span(s *span) {
 		}
 	}
 	b.end[s] = b.add(s, trace.KindEnd, s.end, fields...)
-	b.steps[b.end[s]].notes = s.endNotes
 	if s.reply != nil {
 		s.reply.sent = b.addMessage(s, trace.KindSend, s.end, s.reply)
 	}
@@ -92,6 +96,9 @@ func (b *builder) span(s *span) {
 // add adds a step and returns its place.
 func (b *builder) add(s *span, k trace.Kind, label int64, fields ...trace.Field) int {
 	fields = append([]trace.Field{trace.S("thread", s.thread)}, fields...)
+	if label == 0 {
+		fields = append(fields, untimed)
+	}
 	b.steps = append(b.steps, step{span: s, kind: k, label: label, fields: fields})
 	return len(b.steps) - 1
 }
@@ -184,9 +191,27 @@ func (b *builder) order() []int {
 	return order
 }
 
+// placeUntimed puts the steps without a label at the earliest label of their trace, from where their causes raise them.
+func (b *builder) placeUntimed() {
+	earliest := map[string]int64{}
+	for _, s := range b.steps {
+		if s.label != 0 {
+			earliest[s.span.trace] = min(s.label, cmp.Or(earliest[s.span.trace], s.label))
+		}
+	}
+	for i, s := range b.steps {
+		if s.label == 0 {
+			b.steps[i].at = cmp.Or(earliest[s.span.trace], b.median)
+		}
+	}
+}
+
 // place gives a step its time, which is that of its latest cause so far.
 func (b *builder) place(i int) {
 	s := &b.steps[i]
+	if s.label == 0 {
+		s.label = s.at - b.later(s.span)
+	}
 	s.at = max(s.at, s.label+b.later(s.span))
 	if by := b.shifts[s.span.clock]; by.loose && s.kind == trace.KindBegin {
 		b.alone[s.span] = min(s.at-s.label, maxShift)
@@ -234,9 +259,11 @@ func (b *builder) write(order []int) *trace.Log {
 				e.Line = s.span.line
 			}
 		}
-		if remark := b.remark(b.shifts[s.span.clock]); remark != "" && !shown[s.span.clock] {
+		if !shown[s.span.clock] {
 			shown[s.span.clock] = true
-			put(trace.KindNote, trace.S("text", remark))
+			if remark := b.remark(b.shifts[s.span.clock]); remark != "" {
+				put(trace.KindNote, trace.S("text", remark))
+			}
 		}
 		if m := s.about; m != nil {
 			if m.name == "" { // it is sent here
@@ -246,9 +273,20 @@ func (b *builder) write(order []int) *trace.Log {
 			s.fields = append(s.fields, m.fields(s.kind)...)
 		}
 		put(s.kind, s.fields...)
-		for _, note := range s.notes {
-			put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
+		switch s.kind {
+		case trace.KindBegin:
+			for _, note := range s.span.notes {
+				put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
+			}
+		case trace.KindEnd:
+			for _, note := range s.span.endNotes {
+				put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
+			}
 		}
+	}
+	last := l.Events[len(l.Events)-1]
+	for _, problem := range b.problems {
+		l.Add(last.At, last.Actor, trace.KindNote, trace.S("text", problem), trace.S("input", "file")).Clock = last.Clock
 	}
 	return l
 }
@@ -279,7 +317,7 @@ func (b *builder) header(zero int64) trace.Header {
 		Spans  int       `json:"spans"`
 		Zero   string    `json:"zero"`
 		Shifts []shifted `json:"shifts,omitempty"`
-	}{Source: b.source, Spans: len(b.spans), Zero: time.Unix(0, zero).UTC().Format(time.RFC3339Nano)}
+	}{Source: strings.Join(b.sources, ", "), Spans: len(b.spans), Zero: time.Unix(0, zero).UTC().Format(time.RFC3339Nano)}
 	traces := map[string]bool{}
 	for _, s := range b.spans {
 		traces[s.trace] = true
@@ -294,5 +332,21 @@ func (b *builder) header(zero int64) trace.Header {
 	if err != nil {
 		panic("spans: parameters have no JSON: " + err.Error()) // they are texts and numbers
 	}
-	return trace.Header{Program: trace.Program, Family: Family, Params: text}
+	return trace.Header{Program: trace.Program, Family: Family, Params: text, Remarks: b.oddities()}
+}
+
+// oddities repeats the notes on the file and the first of those on its spans, for answers that do not show events.
+func (b *builder) oddities() []string {
+	all, n := slices.Clone(b.problems), 0
+	for _, s := range b.spans {
+		for _, note := range s.notes {
+			if n++; n <= MaxErrors {
+				all = append(all, fmt.Sprintf("span %q of %q: %s", textfile.Clip(s.thread), textfile.Clip(s.service), note))
+			}
+		}
+	}
+	if n > MaxErrors {
+		all = append(all, fmt.Sprintf("and %d more notes on spans, which the table of all events lists", n-MaxErrors))
+	}
+	return all
 }

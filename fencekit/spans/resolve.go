@@ -4,48 +4,25 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-
-	"fence/internal/lists"
 )
-
-// add takes a span into the file.
-func (x *reader) add(s *span) {
-	x.traces[s.trace] = true
-	if x.Trace != "" && s.trace != x.Trace {
-		return
-	}
-	s.name = cmp.Or(s.name, "span")
-	if other := x.byKey[s.key]; other != nil && s.id != "" {
-		if other.same(s) {
-			other.again = true
-			return
-		}
-		x.fail(s.line, "spanId", "%s is that of another span, in line %d; must be the only one of its trace", s.id, other.line)
-	}
-	x.byKey[s.key] = s
-	x.spans = append(x.spans, s)
-}
 
 // resolve finds what the spans refer to, and what follows from it.
 func (x *reader) resolve() {
+	x.index()
 	for _, s := range x.spans {
-		if s.again {
-			s.notes = append(s.notes, "the file has it more than once, always the same: taken once")
-		}
+		s.complete()
+		x.pairHalves(s)
+	}
+	x.nameServices()
+	x.checkTimes()
+	slices.SortFunc(x.spans, func(a, b *span) int { // as exporters do; Jaeger lists them in another order each time
+		return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.trace, b.trace), cmp.Compare(a.id, b.id), cmp.Compare(a.kind, b.kind))
+	})
+	for _, s := range x.spans {
 		x.findParent(s)
 		x.findLinks(s)
 	}
-	if len(x.errs) > 0 {
-		return
-	}
-	if _, cycle := lists.Topological(x.spans, (*span).causes); cycle != nil {
-		x.failCircle(cycle)
-		return
-	}
-	slices.SortFunc(x.spans, func(a, b *span) int { // as exporters do; Jaeger lists them in another order each time
-		return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.trace, b.trace), cmp.Compare(a.id, b.id))
-	})
+	x.breakCycles()
 	x.nameSpans()
 	lags := x.lags()
 	for _, s := range x.spans {
@@ -56,52 +33,26 @@ func (x *reader) resolve() {
 }
 
 func (x *reader) findParent(s *span) {
-	if s.parent == "" {
+	if s.parent == "" || s.half {
 		return
 	}
-	s.up = x.byKey[key{s.trace, s.parent}]
-	switch {
-	case s.up == nil && x.AllowMissingParents:
-		s.notes = append(s.notes, fmt.Sprintf("its parent %s is not in the file: taken as a root", s.parent))
-	case s.up == nil:
-		x.fail(s.parentLine, s.parentWord, "%s is not a span of this trace; must name one", s.parent)
+	if s.up = x.find(key{s.trace, s.parent}, s); s.up == nil {
+		s.note("its parent %s is not in the file: taken as a root", s.parent)
 	}
 }
 
 func (x *reader) findLinks(s *span) {
 	for i := range s.links {
 		l := &s.links[i]
-		l.to = x.byKey[l.key]
-		foreign := !x.traces[l.trace] || x.Trace != "" && l.trace != x.Trace
-		switch {
+		switch l.to = x.find(l.key, s); {
 		case l.to == s && !l.first:
-			s.notes = append(s.notes, "it links to itself: that orders nothing")
-		case l.to != nil:
-		case foreign || x.AllowMissingParents:
-			s.notes = append(s.notes, fmt.Sprintf(
-				"its link to %s of trace %s leads out of the file: it orders nothing", l.id, l.trace))
-		default:
-			x.fail(l.line, l.field, "%s is not a span of trace %s; must name one", l.id, l.trace)
+			s.note("it links to itself: that orders nothing")
+		case l.id == "":
+			s.note("its link %d names no span: it orders nothing", i+1)
+		case l.to == nil:
+			s.note("its link to %s of trace %s leads out of the file: it orders nothing", l.id, l.trace)
 		}
 	}
-}
-
-// failCircle reports a circle at the first of its spans in the file.
-func (x *reader) failCircle(path []*span) {
-	first := 0
-	for i, s := range path {
-		if slices.Index(x.spans, s) < slices.Index(x.spans, path[first]) {
-			first = i
-		}
-	}
-	path = slices.Concat(path[first:], path[:first+1])
-	names := lists.Map(path, func(s *span) string { return fmt.Sprintf("%s (%s)", clip(s.name), s.id) })
-	field := path[0].parentWord
-	if path[0].up != path[1] {
-		field = path[0].links[0].field
-	}
-	x.fail(path[0].line, field, "goes round in a circle: %s; a span must not come after itself",
-		strings.Join(names, " after "))
 }
 
 // nameSpans gives the spans the names that they have in the log.
@@ -109,9 +60,10 @@ func (x *reader) nameSpans() {
 	type place struct{ service, name string }
 	taken := map[place]bool{}
 	numbers := map[place]int{}
-	ids := map[string]int{}
+	ids, keys, words := map[string]int{}, map[key]int{}, map[string]int{}
 	for _, s := range x.spans {
 		ids[s.id]++
+		keys[s.key]++
 	}
 	for _, s := range x.spans {
 		at := place{s.service, s.name}
@@ -121,8 +73,14 @@ func (x *reader) nameSpans() {
 			s.thread = fmt.Sprintf("%s #%d", s.name, numbers[at])
 		}
 		taken[place{s.service, s.thread}] = true
-		if s.word = s.id; ids[s.id] > 1 {
-			s.word = s.trace + "-" + s.id
+		if s.word = cmp.Or(s.id, "none"); ids[s.id] > keys[s.key] {
+			s.word = s.trace + "-" + s.word
+		}
+		if s.half {
+			s.word += "-shared"
+		}
+		if words[s.word]++; words[s.word] > 1 {
+			s.word += fmt.Sprintf("/%d", words[s.word])
 		}
 	}
 }
@@ -135,7 +93,7 @@ type clocks struct{ from, to clock }
 func (x *reader) lags() map[clocks]int64 {
 	lags := map[clocks]int64{}
 	for _, s := range x.spans {
-		if s.up != nil && !isInside(s.up, s) {
+		if s.up != nil && s.start != 0 && !isInside(s.up, s) {
 			pair := clocks{s.up.clock, s.clock}
 			lags[pair] = max(lags[pair], s.up.start-s.start)
 		}
@@ -143,10 +101,11 @@ func (x *reader) lags() map[clocks]int64 {
 	return lags
 }
 
-// starts puts the start of a span after those of its causes.
+// starts puts the start of a span after those of its causes. A message is evidence about two clocks, so there is none where a
+// label is unknown: the order is declared, as within a service.
 func (x *reader) starts(s *span) {
 	for _, c := range s.causes() {
-		if c.service == s.service {
+		if c.service == s.service || c.start == 0 || s.start == 0 {
 			s.after = append(s.after, c)
 			continue
 		}
@@ -172,7 +131,7 @@ func (x *reader) follows(s *span) {
 			continue
 		}
 		known[l.to] = true
-		if l.to.service == s.service {
+		if l.to.service == s.service || l.to.start == 0 || s.end == 0 {
 			s.linked = append(s.linked, l.to)
 			continue
 		}
@@ -196,7 +155,7 @@ func isInside(parent, child *span) bool {
 // ends puts the end of a span before that of its parent, if the kinds say so and nothing speaks against it.
 func (x *reader) ends(s *span, lags map[clocks]int64) {
 	p := s.up
-	if p == nil || !isCall(p, s) && !isInside(p, s) {
+	if p == nil || p.end == 0 || s.end == 0 || !isCall(p, s) && !isInside(p, s) {
 		return
 	}
 	lag := int64(0)
@@ -223,7 +182,7 @@ func (x *reader) doubt(p, s *span, lag int64) string {
 	switch {
 	case isCall(p, s) && p.failed:
 		return "the parent failed, perhaps without waiting for it"
-	case isCall(p, s) && x.TrustStatus:
+	case isCall(p, s) && x.TrustStatus && p.start != 0 && s.start != 0:
 		if s.end-s.start > p.end-p.start {
 			return "the parent took less time"
 		}

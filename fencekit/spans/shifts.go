@@ -2,11 +2,10 @@ package spans
 
 import (
 	"fmt"
-	"slices"
 	"time"
 )
 
-// maxShift is the most that labels are shown later. It is twice as far as they may lie from the first of the file.
+// maxShift is the most that labels are shown later. It is twice as far as they may lie from the median of the file.
 const maxShift = 2 * maxYears * yearNanos
 
 // shift is how much later the labels of one clock are shown.
@@ -31,6 +30,7 @@ func (b *builder) findShifts() {
 	for _, s := range b.spans {
 		if b.shifts[s.clock] == nil {
 			b.shifts[s.clock] = &shift{clock: s.clock}
+			b.hosts[s.service]++
 			b.clocks = append(b.clocks, b.shifts[s.clock])
 		}
 	}
@@ -93,7 +93,7 @@ func (b *builder) constraints() []constraint {
 		for _, from := range b.steps[to].before {
 			pair := clocks{b.steps[from].span.clock, b.steps[to].span.clock}
 			by := b.steps[from].label - b.steps[to].label
-			if pair.from == pair.to && together(b.steps[from].span, b.steps[to].span) {
+			if b.steps[from].label == 0 || b.steps[to].label == 0 || pair.from == pair.to && together(b.steps[from].span, b.steps[to].span) {
 				continue
 			}
 			if i, ok := places[pair]; ok {
@@ -128,8 +128,7 @@ func (b *builder) later(s *span) int64 {
 // remark says how the labels of a clock are shown, or "" if they are as the file has them.
 func (b *builder) remark(by *shift) string {
 	whose := "its clock"
-	isOther := func(other *shift) bool { return other != by && other.service == by.service }
-	if by.host != "" && slices.ContainsFunc(b.clocks, isOther) {
+	if by.host != "" && b.hosts[by.service] > 1 {
 		whose = "its clock on " + by.host
 	}
 	switch {

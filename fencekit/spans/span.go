@@ -1,6 +1,11 @@
 package spans
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+
+	"fence/internal/lists"
+)
 
 // kind is the part that a span plays in a call, as OpenTelemetry's Trace API has it (section SpanKind).
 type kind uint8
@@ -25,39 +30,43 @@ type key struct{ trace, id string }
 // clock is what labels spans: that of a service, or of one of its hosts where the file tells them apart.
 type clock struct{ service, host string }
 
+// origin is who recorded a span.
+type origin struct {
+	clock
+	namespace string
+}
+
 // link is a reference of a span to one that is not its parent.
 type link struct {
 	key
-	line  int
-	field string
 	first bool // the span starts after the other one, as after a parent; else only its end is known to come after that start
 	to    *span
 }
 
 // happening is an event of a span.
 type happening struct {
-	label   int64
-	name    string
-	untimed bool // the label is that of what comes before it in the span
+	label int64 // 0 if unknown
+	name  string
 }
 
 // span is one span as a file has it, and what it refers to.
 type span struct {
 	key
-	line       int
-	parent     string
-	parentLine int
-	parentWord string // what the form calls the field
-	clock
+	line   int
+	parent string
+	origin
 	name       string
 	kind       kind
-	start, end int64 // labels, nanoseconds since 1970
+	start, end int64 // labels, nanoseconds since 1970; 0 if unknown
+	duration   int64 // Zipkin's, which may come in another fragment than the start
+	fragment   bool  // it is Zipkin's, so the file may have more of it elsewhere
+	shared     bool  // Zipkin says that its id is its caller's
 	failed     bool
 	message    string // of the status
 	events     []happening
 	links      []link
-	notes      []string // how something of its start was taken
-	endNotes   []string // how something of its end was taken
+	notes      []string // what is odd about it, and how that was taken
+	endNotes   []string // why its end is not put before that of its parent
 
 	up     *span      // the parent
 	thread string     // its name, its own within its service
@@ -66,17 +75,22 @@ type span struct {
 	out    []*message // that leave once it has started
 	back   []*message // that arrive before it ends: from spans that it links to, and replies
 	reply  *message
-	after  []*span // in the same service, that it starts after
-	linked []*span // in the same service, that start before it ends
+	after  []*span // that it starts after, without a message
+	linked []*span // that start before it ends, without a message
 	joined []*span // children in the same service that end before it does
 	waited bool    // the parent waited for it: it ends before that does
+	half   bool    // its parent is the client whose id it shares
 	again  bool    // the file has it more than once
+}
+
+func (s *span) note(format string, args ...any) {
+	s.notes = append(s.notes, fmt.Sprintf(format, args...))
 }
 
 // same reports whether two spans are one that was exported twice: all that is read of them is the same.
 func (s *span) same(o *span) bool {
-	return s.key == o.key && s.parent == o.parent && s.clock == o.clock && s.name == o.name && s.kind == o.kind &&
-		s.start == o.start && s.end == o.end && s.failed == o.failed && s.message == o.message &&
+	return s.key == o.key && s.parent == o.parent && s.origin == o.origin && s.name == o.name && s.kind == o.kind &&
+		s.start == o.start && s.end == o.end && s.duration == o.duration && s.shared == o.shared && s.failed == o.failed && s.message == o.message &&
 		slices.Equal(s.events, o.events) && slices.EqualFunc(s.links, o.links, func(a, b link) bool {
 		return a.key == b.key && a.first == b.first
 	})
@@ -89,11 +103,11 @@ func (s *span) causes() []*span {
 		all = append(all, s.up)
 	}
 	for _, l := range s.links {
-		if l.first && l.to != nil && !slices.Contains(all, l.to) {
+		if l.first && l.to != nil {
 			all = append(all, l.to)
 		}
 	}
-	return all
+	return lists.Distinct(all)
 }
 
 // message is what goes from one service to another.
