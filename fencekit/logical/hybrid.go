@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/textfile"
 )
 
 // HybridStamp is a reading of a hybrid logical clock: a wall time, and a counter that tells events apart which have the
@@ -37,28 +38,20 @@ func ParseHybridStamp(text string) (HybridStamp, error) {
 	i := strings.LastIndexByte(text, '+')
 	if i < 0 {
 		return HybridStamp{}, fmt.Errorf(
-			"logical: hybrid stamp %q: must be a wall time in milliseconds and a counter, as 1500.000001+2", clip(text))
+			"logical: hybrid stamp %q: must be a wall time in milliseconds and a counter, as 1500.000001+2", textfile.Clip(text))
 	}
 	wall, err := trace.Event{Fields: []trace.Field{trace.S("wall", text[:i])}}.Duration("wall")
 	if err != nil || strings.Trim(text[:i], "-.0123456789") != "" {
 		return HybridStamp{}, fmt.Errorf(
 			"logical: hybrid stamp %q: wall time is %q; must be milliseconds with six decimals at most, within 64 bits of nanoseconds",
-			clip(text), clip(text[:i]))
+			textfile.Clip(text), textfile.Clip(text[:i]))
 	}
 	counter, err := strconv.ParseUint(text[i+1:], 10, 16)
 	if err != nil {
 		return HybridStamp{}, fmt.Errorf("logical: hybrid stamp %q: counter is %q; must be a whole number from 0 to %d",
-			clip(text), clip(text[i+1:]), math.MaxUint16)
+			textfile.Clip(text), textfile.Clip(text[i+1:]), math.MaxUint16)
 	}
 	return HybridStamp{int64(wall), uint16(counter)}, nil
-}
-
-// clip shortens a text that goes into an error message.
-func clip(s string) string {
-	if len(s) > 60 {
-		return strings.ToValidUTF8(s[:60], "") + "…"
-	}
-	return s
 }
 
 // errNoStamp is returned when there is no stamp above the last that 64 bits could hold.

@@ -168,13 +168,15 @@ func (o *Order) findChains() {
 		o.chain[i] = n
 	}
 	places := make([]int, len(found))
+	byActor := map[string][]int{}
+	for n, c := range found {
+		byActor[c.Actor] = append(byActor[c.Actor], n)
+	}
 	for _, a := range o.log.Actors() {
 		first := len(o.chains)
-		for n, c := range found {
-			if c.Actor == a.Name {
-				places[n] = len(o.chains)
-				o.chains = append(o.chains, c)
-			}
+		for _, n := range byActor[a.Name] {
+			places[n] = len(o.chains)
+			o.chains = append(o.chains, found[n])
 		}
 		if len(o.chains) == first && slices.Contains(o.log.Header.Actors, a.Name) {
 			o.chains = append(o.chains, Chain{Actor: a.Name}) // it did nothing, and vectors count that

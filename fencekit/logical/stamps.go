@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // stampFields are the fields by which an event of a log states its own stamps: lamport, a whole number; vc and
@@ -78,7 +79,7 @@ func newStampCheck(o *Order, participants []string) (*stampCheck, error) {
 	places := map[string]int{}
 	for i, name := range c.names {
 		if _, twice := places[name]; twice {
-			return nil, fmt.Errorf("logical: check stamps: participant %q is named twice; must be named once", clip(name))
+			return nil, fmt.Errorf("logical: check stamps: participant %q is named twice; must be named once", textfile.Clip(name))
 		}
 		places[name] = i
 	}
@@ -86,7 +87,7 @@ func newStampCheck(o *Order, participants []string) (*stampCheck, error) {
 		var ok bool
 		if c.place[i], ok = places[chain.String()]; !ok {
 			return nil, fmt.Errorf("logical: check stamps: process %s of the log is no participant; must be one of %s",
-				clip(chain.String()), clip(strings.Join(c.names, ", ")))
+				textfile.Clip(chain.String()), textfile.Clip(strings.Join(c.names, ", ")))
 		}
 	}
 	return c, nil
@@ -105,7 +106,7 @@ func (c *stampCheck) read(e int, field, text string) error {
 	if field == "lamport" {
 		n, err := strconv.ParseUint(text, 10, 64)
 		if err != nil {
-			return c.errorf(e, field, "%q must be a whole number from 0 to 2⁶⁴-1", clip(text))
+			return c.errorf(e, field, "%q must be a whole number from 0 to 2⁶⁴-1", textfile.Clip(text))
 		}
 		c.stamps = append(c.stamps, stated{e, field, Vector{n}})
 		return nil
@@ -116,10 +117,10 @@ func (c *stampCheck) read(e int, field, text string) error {
 		return c.errorf(e, field, "%w", err)
 	case c.first >= 0 && len(v) != len(c.names):
 		return c.errorf(e, field, "%s has %s; must have %d, as %s has",
-			clip(v.String()), components(v), len(c.names), c.log.Events[c.first].Place())
+			textfile.Clip(v.String()), components(v), len(c.names), c.log.Events[c.first].Place())
 	case len(v) != len(c.names):
 		return c.errorf(e, field, "%s has %s; must have %d, one for each of %s",
-			clip(v.String()), components(v), len(c.names), clip(strings.Join(c.names, ", ")))
+			textfile.Clip(v.String()), components(v), len(c.names), textfile.Clip(strings.Join(c.names, ", ")))
 	case c.first < 0:
 		c.first = e
 	}
@@ -142,7 +143,7 @@ func (c *stampCheck) compare() []StampFinding {
 		f := StampFinding{Event: s.event, Field: s.field, Stated: s.text(), Against: -1}
 		f.Computed = c.computed(s.event, s.field)
 		f.Sentence = fmt.Sprintf("%s (%s): %s is stated as %s; by the log it is %s", c.log.Events[s.event].Place(),
-			clip(c.log.Events[s.event].Actor), s.field, f.Stated, f.Computed)
+			textfile.Clip(c.log.Events[s.event].Actor), s.field, f.Stated, f.Computed)
 		for _, edge := range c.into(s.event) {
 			from := edge.From
 			if v, ok := said[stampKey{from, s.field}]; ok && !v.HappenedBefore(s.value) {
