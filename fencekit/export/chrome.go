@@ -155,7 +155,11 @@ func (c *chrome) events() {
 				quote(title(e)), quote(string(e.Kind)), c.time(e.At), pid, tid, args(e)))
 			continue
 		}
-		c.slice(e.At, lengths[i], title(e), pid, tid, args(e))
+		details := args(e)
+		if !e.Kind.Known() { // it may be several words, so the name does not tell it
+			details += `,"kind":` + quote(string(e.Kind))
+		}
+		c.slice(e.At, lengths[i], title(e), pid, tid, details)
 		for _, r := range c.receipts[i] {
 			if r > i {
 				c.flow(e, pid, tid, `"s"`, r)
@@ -242,7 +246,7 @@ func (c *chrome) about() string {
 	h := c.l.Header
 	parts := []string{fmt.Sprintf(`"log_version":%d`, h.Version)}
 	for _, f := range []trace.Field{{Key: "program", Value: h.Program}, {Key: "family", Value: h.Family},
-		{Key: "posture", Value: h.Posture}, {Key: "command", Value: h.Command}} {
+		{Key: "posture", Value: h.Posture}, {Key: "command", Value: h.Command}, {Key: "time_origin", Value: h.Origin.String()}} {
 		if f.Value != "" {
 			parts = append(parts, quote(f.Key)+":"+quote(f.Value))
 		}
@@ -252,6 +256,12 @@ func (c *chrome) about() string {
 	}
 	if json.Valid(h.Params) {
 		parts = append(parts, `"params":`+string(h.Params))
+	}
+	if len(h.Actors) > 0 {
+		parts = append(parts, `"actors":[`+strings.Join(lists.Map(h.Actors, quote), ",")+"]")
+	}
+	if json.Valid(h.Extra) {
+		parts = append(parts, `"extra":`+string(h.Extra))
 	}
 	if c.origin != 0 {
 		parts = append(parts, `"origin_ms":`+trace.D("", c.origin).Value)

@@ -26,9 +26,14 @@
 // arrow would be a guess. CSV takes every log. An empty log is an error of all forms: a tool that shows an empty page
 // leaves it open whether there was anything.
 //
+// # Reading back
+//
+// [Read] makes the same log again of what Chrome wrote. Of a ShiViz log, ours or that of GoVector and its relatives, it makes a log
+// with the same happens-before.
+//
 // # What is not promised
 //
-// None of the forms is read back by this project; to keep a log, write it with trace.Write. Names and texts are
+// Mermaid, CSV and other programs' Chrome traces are not read; to keep a log, write it with trace.Write. Names and texts are
 // escaped, so that a hostile one stays text; how a tool shows them is its own affair. The same log gives the same
 // bytes.
 package export

@@ -1,0 +1,125 @@
+package export
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// chromeFile is what is read of a file that [Chrome] wrote.
+type chromeFile struct {
+	OtherData struct {
+		Version                           int         `json:"log_version"`
+		Seed                              uint64      `json:"seed,string"`
+		Start                             json.Number `json:"origin_ms"`
+		Program, Family, Posture, Command string
+		Origin                            string `json:"time_origin"`
+		Actors                            []string
+		Params, Extra                     json.RawMessage
+	}
+	TraceEvents []*chromeRecord
+}
+
+type chromeRecord struct {
+	Name, Cat, Ph string
+	Ts            json.Number
+	Pid, Tid      int
+	Args          struct {
+		Name, Kind string
+		Seq        int
+		Clock      json.Number `json:"clock_ms"`
+		Fields     json.RawMessage
+	}
+}
+
+// readChrome turns the records of events into NDJSON, whose reader checks all that a log must keep.
+func readChrome(text []byte) (*trace.Log, error) {
+	if !bytes.Contains(text, []byte(`"log_version"`)) {
+		return nil, errors.New("is another program's trace in Chrome's Trace Event Format, which Perfetto opens; must be one that " +
+			"fence wrote with -f chrome, or spans of OpenTelemetry, Jaeger or Zipkin")
+	}
+	var file chromeFile
+	if err := json.Unmarshal(text, &file); err != nil {
+		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+			err = fmt.Errorf("line %d: %w", 1+bytes.Count(text[:syntax.Offset], []byte("\n")), err)
+		}
+		return nil, fmt.Errorf("%.200s; must be a Chrome trace as fence wrote it", err)
+	}
+	h := file.OtherData
+	records, actors := file.events()
+	var lines bytes.Buffer
+	lines.WriteString(`{"format":"fence-log","version":1`)
+	if h.Origin != "" {
+		lines.WriteString(`,"time_origin":` + quote(h.Origin))
+	}
+	lines.WriteString("}\n")
+	for i, r := range records {
+		start, err1 := time.ParseDuration(string(cmp.Or(h.Start, "0")) + "ms")
+		at, err2 := time.ParseDuration(string(r.Ts) + "us")
+		clock, err3 := start+at, error(nil)
+		if r.Args.Clock != "" {
+			clock, err3 = time.ParseDuration(string(r.Args.Clock) + "ms")
+		}
+		if r.Args.Seq != i || r.Pid < 1 || r.Pid > len(actors) || errors.Join(err1, err2, err3) != nil {
+			return nil, fmt.Errorf("event #%d is missing, repeated or without its time or process; must be a Chrome trace as fence wrote it", i)
+		}
+		fmt.Fprintf(&lines, `{"at_ns":%d,"clock_ns":%d,"actor":%s,"kind":%s,"fields":%s}`+"\n",
+			start+at, clock, quote(actors[r.Pid-1]), quote(r.kind()), cmp.Or(string(compact(r.Args.Fields)), "{}"))
+	}
+	fmt.Fprintf(&lines, "{\"end\":%d}\n", len(records))
+	l, err := trace.Read(&lines)
+	if err != nil {
+		return nil, fmt.Errorf("the events of the Chrome trace, as lines of a log: %w", err)
+	}
+	for i := range l.Events {
+		l.Events[i].Line = 0
+	}
+	l.Header = trace.Header{Version: h.Version, Origin: l.Header.Origin, Program: h.Program, Family: h.Family, Seed: h.Seed,
+		Posture: h.Posture, Command: h.Command, Actors: h.Actors, Params: compact(h.Params), Extra: compact(h.Extra)}
+	if !slices.Equal(actors, lists.Map(l.Actors(), func(a trace.Actor) string { return a.Name })) {
+		l.Header.Actors = actors // older exports have them only as the order of their processes
+	}
+	return l, nil
+}
+
+// events returns the records that are events, in the order of the log, and the names of the processes. Bars and arrows follow
+// from them.
+func (f *chromeFile) events() (records []*chromeRecord, actors []string) {
+	steps := map[int]bool{} // threads: a slice without fields is a bar on any other
+	for _, r := range f.TraceEvents {
+		switch {
+		case r == nil:
+		case r.Ph == "M" && r.Name == "process_name" && r.Pid == len(actors)+1:
+			actors = append(actors, r.Args.Name)
+		case r.Ph == "M" && r.Name == "thread_name":
+			steps[r.Tid] = r.Args.Name == "steps"
+		case r.Ph == "i", r.Ph == "X" && (r.Args.Fields != nil || steps[r.Tid]):
+			records = append(records, r)
+		}
+	}
+	slices.SortFunc(records, func(a, b *chromeRecord) int { return cmp.Compare(a.Args.Seq, b.Args.Seq) })
+	return records, actors
+}
+
+// kind is the kind of an event. A slice of a known kind has it only as the first word of its name.
+func (r *chromeRecord) kind() string {
+	word, _, _ := strings.Cut(r.Name, " ")
+	return cmp.Or(r.Cat, r.Args.Kind, word)
+}
+
+// compact returns valid JSON without white space, and nil for none.
+func compact(raw json.RawMessage) json.RawMessage {
+	var b bytes.Buffer
+	if json.Compact(&b, raw) != nil {
+		return nil
+	}
+	return b.Bytes()
+}
