@@ -28,6 +28,7 @@ func (b *graphBody) draw(p *press, c draw.Canvas) {
 		if e.Label == "" || lines[i] == nil {
 			continue
 		}
+		e.Label = p.shortName(e.Label, longestLabel)
 		style := p.style(p.NoteSize, edgeInk(p, e))
 		half := vg.Point{X: style.Width(e.Label)/2 + p.Line, Y: 0.6 * p.NoteSize}
 		box := clearest(i, lines, half, taken)
@@ -96,7 +97,7 @@ func drawNode(p *press, c draw.Canvas, n graph.Node, at, r vg.Point) {
 		p.write(c, p.style(p.TickSize, p.Ink), at.Sub(vg.Point{Y: 0.55 * p.TickSize}), centre, n.Note)
 		at.Y += 0.55 * p.TickSize
 	}
-	p.write(c, p.bold(p.TickSize, p.Ink), at, centre, n.Name)
+	p.write(c, p.bold(p.TickSize, p.Ink), at, centre, p.shortName(n.Name, longestLabel))
 }
 
 // clearest returns the place on an edge at which its label covers least: no other words, then no other edge, then near the middle.
