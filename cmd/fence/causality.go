@@ -44,8 +44,8 @@ func causalityCommand(a *app) *cobra.Command {
 before its receive, and the log can declare more with after= and deps=. Each event has its Lamport and vector stamps and
 its direct causes. Notes below the table say where timestamps contradict this order, and what had to be assumed.
 
-FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), or a trace in OTLP
-JSON or as Jaeger's query API returns it; - is standard input.
+FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), traces (JSON of OTLP,
+Jaeger, Zipkin v2 or Go's stdouttrace), a ShiViz log, or what -f chrome wrote; - is standard input.
 
 Name an event by its id, by its line in the file, 12, or by its number counted from 0, '#12' (quoted for the shell). In
 traces the names of spans work too: 'charge card starts'. Faults, clock changes, losses and notes are not ordered.
@@ -94,7 +94,7 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := c.read(); err != nil {
+	if err := c.read(question); err != nil {
 		return err
 	}
 	s, err := c.answer(question)
@@ -137,8 +137,12 @@ func (c *causality) question() (string, error) {
 }
 
 // read reads the log and computes what happened before what.
-func (c *causality) read() error {
-	logs, err := c.a.readLogs(c.name, *c.traces, c.o.remark)
+func (c *causality) read(question string) error {
+	remark := c.o.remark
+	if question == "" && c.o.tells() {
+		remark = func(string, ...any) {} // they stand below the table
+	}
+	logs, err := c.a.readLogs(c.name, *c.traces, remark)
 	if err != nil {
 		return err
 	}
@@ -389,10 +393,10 @@ func (c *causality) unknown() []string {
 		several(total, "event"), strings.Join(words, ", "))}
 }
 
-// noted says how traces were taken: what their reader remarks in the log, which a cell has no room for.
+// noted says how the file was taken. The reader of traces says it in notes of the log, which a cell has no room for.
 func (c *causality) noted() (notes []string) {
 	if c.names == nil {
-		return nil
+		return lists.Map(c.log.Header.Remarks, func(remark string) string { return "note: " + remark })
 	}
 	servers := map[logical.Chain]bool{}
 	for i := range c.log.Events {
@@ -409,6 +413,8 @@ func (c *causality) noted() (notes []string) {
 		whose := e.Actor
 		if span, ok := e.Get("span"); ok {
 			whose = span + " of " + whose
+		} else if e.First("input") == "file" {
+			whose = "the file"
 		}
 		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !c.traces.TrustStatus &&
 			strings.Contains(text, ": by the timestamps") {

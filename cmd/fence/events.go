@@ -63,6 +63,8 @@ func newHappened(l *trace.Log, stamps string) (*happened, error) {
 		h.names, most = spanNames(l), mostOfTraces
 	} else if len(h.procs) > mostShownProcesses && stamps != "vector" && ofAlgorithm(l) {
 		most = 0
+	} else if stamps != "vector" {
+		most = mostUnasked
 	}
 	if h.tooWide = len(l.Events)*len(h.procs) > most; h.tooWide && stamps == "vector" {
 		return nil, fmt.Errorf("stamps = vector: %s", h.noVectors())
@@ -76,6 +78,9 @@ func newHappened(l *trace.Log, stamps string) (*happened, error) {
 // mostOfTraces is how many components, events times processes, vectors are shown of in traces. Each span is a process there, so that
 // their text grows with the square of the spans.
 const mostOfTraces = 1 << 22
+
+// mostUnasked is the same for other logs, without --stamps vector. With their text, these components take some 400 MB.
+const mostUnasked = 1 << 24
 
 // mostShownProcesses is up to how many processes the run of an algorithm shows vectors without being asked to.
 const mostShownProcesses = 100
@@ -294,6 +299,9 @@ func (h *happened) sheet(events []int, direct bool) *sheet {
 	}
 	s := &sheet{clip: 60, rows: make([][]string, len(events))}
 	s.gives = &giving{}
+	for k := range s.rows {
+		s.rows[k] = make([]string, 0, len(labels)+len(stamps))
+	}
 	for i, c := range append(labels, stamps...) {
 		if !c.shown {
 			continue

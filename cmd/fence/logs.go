@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/fencekit/export"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
@@ -61,19 +62,20 @@ func (a *app) addMap(fs *pflag.FlagSet) {
 func (a *app) hasMap() bool { return a.names.Map != nil || a.names.Words != nil }
 
 func parseLogs(text []byte, name string, traces spans.Options) (logs []*trace.Log, err error) {
-	isTraces := spans.Recognises(text)
+	isExport := export.Recognises(text)
+	isTraces := !isExport && spans.Recognises(text)
 	if err := ofTraces(traces, name, isTraces); err != nil {
 		return nil, err
 	}
 	if isTraces {
 		l, err := traces.Read(bytes.NewReader(text), name)
-		if err != nil && !traces.AllowMissingParents && missesSpan.MatchString(err.Error()) {
-			err = fmt.Errorf("%w; of an export that is only a part: --allow-missing-parents", err)
-		}
 		return []*trace.Log{l}, err // which names the file
 	}
 	if bytes.Contains(text, []byte("timeline")) && timelineBlock.Match(text) { // most logs have no such word, which is found sooner
 		logs, err = trace.ReadMarkdown(bytes.NewReader(text))
+	} else if isExport {
+		logs = make([]*trace.Log, 1)
+		logs[0], err = export.Read(text)
 	} else if history.Recognises(text) {
 		logs = make([]*trace.Log, 1)
 		logs[0], err = history.Read(text)
@@ -87,9 +89,6 @@ func parseLogs(text []byte, name string, traces spans.Options) (logs []*trace.Lo
 	}
 	return logs, nil
 }
-
-// missesSpan is what the reader of traces says of a parent or a link that the file does not have.
-var missesSpan = regexp.MustCompile(`is not a span of (this )?trace`)
 
 // traceID is what the flag --trace takes.
 var traceID = regexp.MustCompile(`^[0-9a-fA-F]{1,32}$`)
@@ -109,7 +108,7 @@ func ofTraces(o spans.Options, name string, traces bool) error {
 // addTraces adds the flags that say how strictly a file of traces is taken.
 func addTraces(fs *pflag.FlagSet) *spans.Options {
 	o := &spans.Options{}
-	fs.BoolVar(&o.AllowMissingParents, "allow-missing-parents", false, "traces: treat a span whose parent is not in the file as a root")
+	fs.BoolVar(&o.AllowMissingParents, "allow-missing-parents", false, "traces: not needed; a span whose parent is missing is always a root")
 	fs.BoolVar(&o.TrustStatus, "trust-status", false,
 		"traces: a call that did not fail had its reply, whatever the labels of its ends say")
 	fs.StringVar(&o.Trace, "trace", "", "traces: read only the one with this `id`")

@@ -112,19 +112,15 @@ func TestTracesBadInput(t *testing.T) {
 	}
 	before := files(t)
 	for args, want := range map[string]string{
-		"missing.json": "missing.json: line 23: parentSpanId: 5fb397be34d26b51 is not a span of this trace; must name one; of an " +
-			"export that is only a part: --allow-missing-parents",
-		"circle.json": "circle.json: line 22: parentSpanId: goes round in a circle: reserve stock (46b636b095b3c629) after reserve stock " +
-			"(46b636b095b3c629); a span must not come after itself",
-		"cut.json":   "cut.json: line 169: JSON: ends in the middle of a value; must be whole",
+		"cut.json":   "cut.json: line 169: JSON: is cut off in the middle of a value, so lines 1 to 169 are not read; must be whole JSON",
 		"empty.json": "empty.json: nothing to read: no line",
 		"other.json": `other.json: line 1: is no log: its first line is not a header, {"format":"fence-log","version":1,…}`,
 		"list.json":  `list.json: line 1: "[1]" is not "time | actor | event | key=value …"; as Markdown the text has no fenced block with the info string "timeline"`,
-		"lines.json": "lines.json: line 1: document: has no traces in a form that is known; must have resourceSpans, as OTLP has, or data, as Jaeger's answers have",
-		"metrics.json": "metrics.json: line 1: document: has no traces in a form that is known; must have resourceSpans, as OTLP has, or data, as Jaeger's " +
-			"answers have",
-		"none.json":   "none.json: line 1: document: has no span; must have one",
-		"failed.json": `failed.json: line 1: errors: the query failed: "trace not found"; must be an answer`,
+		"lines.json": "lines.json: line 1: document: has no traces in a form that is known; must be OTLP JSON (resourceSpans), Jaeger's JSON " +
+			"(data, or spans and processes), Zipkin v2 (traceId and id) or the output of Go's stdouttrace",
+		"metrics.json": "metrics.json: line 1: document: has no span; must have one",
+		"none.json":    "none.json: line 1: document: has no span; must have one",
+		"failed.json":  `failed.json: line 1: errors: the query failed: "trace not found"; must be an answer`,
 		"checkout.otlp.json --trace abc": "checkout.otlp.json: line 1: document: has no span of trace 00000000000000000000000000000abc; " +
 			"must have one",
 		"checkout.otlp.json --trace x-y": `trace = "x-y": must be 1 to 32 hexadecimal digits`,
@@ -139,6 +135,17 @@ func TestTracesBadInput(t *testing.T) {
 		}
 		if after := files(t); !equal(before, after) {
 			t.Fatalf("%s: files were written: %v", args, names(t))
+		}
+	}
+	for _, args := range []string{"", " -f md", " -f csv", " -f json", " -f shiviz -o back.txt", " -f chrome -o back.json", " --edges"} {
+		if r := fence(words("causality circle.json" + args)...); r.code != 0 || !strings.Contains(r.out+r.errors, "it is its own parent") {
+			t.Errorf("circle.json%s: got %d and no note: %s", args, r.code, r.errors)
+		}
+	}
+	for _, name := range []string{"back.txt", "back.json"} {
+		got, want := fence("causality", name, "-f", "shiviz"), fence("causality", "circle.json", "-f", "shiviz")
+		if got.out != want.out {
+			t.Errorf("%s: got\n%s%s\nwant\n%s", name, got.errors, got.out, want.out)
 		}
 	}
 	out := fine(t, words("causality missing.json --allow-missing-parents")...)

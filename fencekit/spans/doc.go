@@ -1,4 +1,4 @@
-// Package spans reads the traces of real services, as OpenTelemetry and Jaeger export them, and makes a log of them
+// Package spans reads the traces of real services, as OpenTelemetry, Jaeger and Zipkin export them, and makes a log of them
 // whose happens-before says no more than the traces do.
 //
 // # The problem
@@ -14,9 +14,12 @@
 //	         name. Also as Grafana Tempo answers, {"batches":[…]} or {"trace":{…}}, and Jaeger's API v3, {"result":{…}}
 //	Jaeger   the answer of Jaeger's query API and the download of its page: {"data":[{"spans":[…],"processes":{…}}]},
 //	         times in microseconds; references CHILD_OF and FOLLOWS_FROM; span.kind, error and otel.status_code as tags
+//	         Also one trace without data around it, and spans with their process inside
+//	Zipkin   spans of API v2. Fragments of a span are merged, and a trace id of 64 bits joins the longer one that ends in it
+//	stdout   what stdouttrace, the exporter of OpenTelemetry for Go, prints, indented or not
 //
-// Members that neither form needs are passed over, as both demand. Attributes are not kept. A span that was exported
-// twice is one, if both say the same. Where a value is unknown but harmless, a note says what it was taken for.
+// A file may have any number of these, one after another or in arrays, and may be UTF-16 or packed by gzip. Members that are not
+// needed are passed over, attributes too. Zipkin v1, binary protobuf and the console output of other SDKs are named in an error.
 //
 // # The log
 //
@@ -33,7 +36,9 @@
 //	send    its reply
 //	note    a remark on how something was taken, such as a parent that is missing
 //
-// Where two traces use one span id, the ids have the trace's in front. Header.Family is "spans".
+// Where two traces use one span id, the ids have the trace's in front. Header.Family is "spans". A server that shares
+// its client's id is that client's child, and has the id SPANID-shared. A service whose name occurs in several namespaces is
+// NAMESPACE/NAME.
 //
 // # What happens before what
 //
@@ -82,12 +87,19 @@
 //
 // [Contradictions] says where labels and references disagree, by the names of spans.
 //
-// # Errors
+// # Odd spans
 //
-// All that is wrong with a file is reported, up to [MaxErrors], as "file: line 41: field: what; must …". A parent that
-// is not in the file is an error, since what it would order is then unknown; exports of a running system often lack
-// some, and [Options.AllowMissingParents] takes such a span as a root. A link into a trace of which the file has
-// nothing is a note.
+// Exports of a running system are rarely whole, so only a file without any span is an error. All else is a note in the log, and the
+// first notes are in Header.Remarks too.
+//
+//	a value of the wrong type or range    counts as absent
+//	an id that is not hexadecimal         is used as it is
+//	a span twice                          is one if both say the same; otherwise both are kept
+//	a parent or link that is not there    orders nothing
+//	a cycle of parents                    is cut at its earliest span
+//	no start or end; an end before the    the event has timestamp=unknown and stands as early as its causes allow. It is ordered
+//	start; a time 10 years off            by after= and not by messages, so it says nothing of clocks. Without an end, no reply
+//	a document that is cut or no JSON     is left out, with a note that has input=file, as has Tempo's word that a trace is partial
 //
 // # What is not promised
 //

@@ -2,6 +2,7 @@ package spans
 
 import (
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -14,12 +15,15 @@ type shift struct {
 	by    int64
 	loose bool  // no constant will do: each span is shifted on its own, and by is the most
 	most  int64 // the most with which all replies that are claimed came in time, or 0 if there is none
+
+	out    []constraint // what it demands of others
+	raiser *shift       // whose demand it met last
 }
 
-// constraint says that the labels of one clock must be shifted by so much more than those of another.
+// constraint says that the labels of another clock must be shifted by so much more.
 type constraint struct {
-	from, to *shift
-	by       int64
+	to *shift
+	by int64
 }
 
 // findShifts finds the least constants, 0 or more, that the labels of each clock must be shifted by so that no message
@@ -34,13 +38,10 @@ func (b *builder) findShifts() {
 			b.clocks = append(b.clocks, b.shifts[s.clock])
 		}
 	}
-	least := b.constraints()
-	for range b.clocks {
-		if !grow(least) {
-			break
-		}
+	b.constrain()
+	for order := b.alongMessages(); grow(order); slices.Reverse(order) { // to and fro, as calls and replies go
+		loosenCircles(order)
 	}
-	loosen(least)
 	for _, by := range b.clocks {
 		if by.loose {
 			by.by = 0 // its spans are not placed yet
@@ -49,24 +50,60 @@ func (b *builder) findShifts() {
 	b.findMost()
 }
 
+// alongMessages returns the clocks in reverse postorder, in which one round settles a whole chain of calls.
+func (b *builder) alongMessages() (order []*shift) {
+	seen := map[*shift]bool{}
+	var visit func(*shift)
+	visit = func(s *shift) {
+		if !seen[s] {
+			seen[s] = true
+			for _, c := range s.out {
+				visit(c.to)
+			}
+			order = append(order, s)
+		}
+	}
+	for _, s := range b.clocks {
+		visit(s)
+	}
+	slices.Reverse(order)
+	return order
+}
+
 // grow raises each shift to what the constraints demand of it, and reports whether any was too small.
-func grow(least []constraint) (grown bool) {
-	for _, c := range least {
-		if by := min(c.from.by+c.by, maxShift); by > c.to.by {
-			c.to.by, grown = by, true
+func grow(order []*shift) (grown bool) {
+	for _, from := range order {
+		for _, c := range from.out {
+			if by := from.by + c.by; by > maxShift {
+				c.to.loosen()
+			} else if by > c.to.by && !c.to.loose {
+				c.to.by, c.to.raiser, grown = by, from, true
+			}
 		}
 	}
 	return grown
 }
 
-// loosen marks the shifts that would grow for ever, and those after them.
-func loosen(least []constraint) {
-	for more := true; more; {
-		more = false
-		for _, c := range least {
-			if !c.to.loose && (c.from.loose || c.from.by+c.by > c.to.by) {
-				c.to.loose, more = true, true
+// loosenCircles marks the shifts that raise each other and so would grow for ever. Waiting for as many rounds as there are clocks
+// would tell the same, in quadratic time (B. Cherkassky, A. Goldberg, "Negative-cycle detection algorithms", 1999).
+func loosenCircles(all []*shift) {
+	walk := make(map[*shift]*shift, len(all)) // from where a shift was first reached
+	for _, first := range all {
+		for s := first; s != nil && walk[s] == nil; s = s.raiser {
+			walk[s] = first
+			if walk[s.raiser] == first {
+				s.loosen()
 			}
+		}
+	}
+}
+
+// loosen marks a shift, and those after it, as having no constant.
+func (s *shift) loosen() {
+	if !s.loose {
+		s.loose = true
+		for _, c := range s.out {
+			c.to.loosen()
 		}
 	}
 }
@@ -84,10 +121,9 @@ func (b *builder) findMost() {
 	}
 }
 
-// constraints returns the sharpest constraint for each two clocks between which a message goes. Two may be one, if
+// constrain finds the sharpest constraint for each two clocks between which a message goes. Two may be one, if
 // several hosts are not told apart.
-func (b *builder) constraints() []constraint {
-	var all []constraint
+func (b *builder) constrain() {
 	places := map[clocks]int{}
 	for to := range b.steps {
 		for _, from := range b.steps[to].before {
@@ -96,15 +132,15 @@ func (b *builder) constraints() []constraint {
 			if b.steps[from].label == 0 || b.steps[to].label == 0 || pair.from == pair.to && together(b.steps[from].span, b.steps[to].span) {
 				continue
 			}
+			sender := b.shifts[pair.from]
 			if i, ok := places[pair]; ok {
-				all[i].by = max(all[i].by, by)
+				sender.out[i].by = max(sender.out[i].by, by)
 				continue
 			}
-			places[pair] = len(all)
-			all = append(all, constraint{b.shifts[pair.from], b.shifts[pair.to], by})
+			places[pair] = len(sender.out)
+			sender.out = append(sender.out, constraint{b.shifts[pair.to], by})
 		}
 	}
-	return all
 }
 
 // together reports whether two spans are one, or one is a part of the other.
