@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -84,6 +85,9 @@ Timestamps that contradict the order are reported but do not count as errors.`,
 	return c.cmd
 }
 
+// largeLog is from how many events on memory matters more than time: the table of a million takes a gigabyte.
+const largeLog = 600_000
+
 func (c *causality) run(name string) error {
 	c.name = name
 	var err error
@@ -96,6 +100,9 @@ func (c *causality) run(name string) error {
 	}
 	if err := c.read(question); err != nil {
 		return err
+	}
+	if len(c.log.Events) > largeLog {
+		defer debug.SetGCPercent(debug.SetGCPercent(40)) // by default the heap grows to twice what is in use
 	}
 	s, err := c.answer(question)
 	if err != nil {

@@ -58,7 +58,7 @@ func (x *execution) log() (*trace.Log, error) {
 	tick := time.Duration(0)
 	if !x.readTimes() {
 		tick = time.Millisecond
-		x.remark("a ShiViz log without times in nanoseconds: each event is shown 1 ms after its latest cause")
+		x.remark("the log has no times in nanoseconds, so all times are made up: each event is shown 1 ms after its latest cause")
 	} else if l := x.ownLog(); l != nil {
 		l.Header.Remarks = x.remarks
 		return l, nil

@@ -118,7 +118,7 @@ func hexID(text string, digits int) (string, error) {
 // enum returns a member of an enumeration: its number, or its name with or without the prefix of protocol buffers.
 func (x *reader) enum(v *value, field, prefix string, names ...string) int {
 	m := x.member(v, field)
-	word := strings.TrimPrefix(m.text(), prefix)
+	word := strings.TrimSuffix(strings.TrimPrefix(m.text(), prefix), ".0")
 	for i, name := range names {
 		if word == "" || word == strconv.Itoa(i) || strings.EqualFold(word, name) {
 			return i

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // maxShift is the most that labels are shown later. It is twice as far as they may lie from the median of the file.
@@ -39,9 +41,8 @@ func (b *builder) findShifts() {
 		}
 	}
 	b.constrain()
-	for order := b.alongMessages(); grow(order); slices.Reverse(order) { // to and fro, as calls and replies go
-		loosenCircles(order)
-	}
+	callersFirst, _ := lists.Topological(b.spans, (*span).causes) // cycles are broken by now
+	settle(lists.Distinct(lists.Map(callersFirst, func(s *span) *shift { return b.shifts[s.clock] })))
 	for _, by := range b.clocks {
 		if by.loose {
 			by.by = 0 // its spans are not placed yet
@@ -50,24 +51,12 @@ func (b *builder) findShifts() {
 	b.findMost()
 }
 
-// alongMessages returns the clocks in reverse postorder, in which one round settles a whole chain of calls.
-func (b *builder) alongMessages() (order []*shift) {
-	seen := map[*shift]bool{}
-	var visit func(*shift)
-	visit = func(s *shift) {
-		if !seen[s] {
-			seen[s] = true
-			for _, c := range s.out {
-				visit(c.to)
-			}
-			order = append(order, s)
-		}
+// settle grows the shifts until all are large enough or loose. It goes to and fro, as calls and replies do, so that one round
+// settles a whole chain of them.
+func settle(order []*shift) {
+	for ; grow(order); slices.Reverse(order) {
+		loosenCircles(order)
 	}
-	for _, s := range b.clocks {
-		visit(s)
-	}
-	slices.Reverse(order)
-	return order
 }
 
 // grow raises each shift to what the constraints demand of it, and reports whether any was too small.

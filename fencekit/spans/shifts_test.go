@@ -9,14 +9,14 @@ import (
 func TestShiftsAgreeWithPlainRounds(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for range 300 {
-		b := &builder{reader: &reader{}, clocks: []*shift{{}, {}, {}, {}, {}, {}}}
+		all := []*shift{{}, {}, {}, {}, {}, {}}
 		for range 7 {
-			from := b.clocks[r.IntN(6)]
-			from.out = append(from.out, constraint{b.clocks[r.IntN(6)], r.Int64N(10) - 6})
+			from := all[r.IntN(6)]
+			from.out = append(from.out, constraint{all[r.IntN(6)], r.Int64N(10) - 6})
 		}
 		want, grew := map[*shift]int64{}, map[*shift]int{}
 		for round := range 300 {
-			for _, from := range b.clocks {
+			for _, from := range all {
 				for _, c := range from.out {
 					if by := want[from] + c.by; by > want[c.to] {
 						want[c.to], grew[c.to] = by, round
@@ -24,8 +24,8 @@ func TestShiftsAgreeWithPlainRounds(t *testing.T) {
 				}
 			}
 		}
-		b.findShifts()
-		for _, s := range b.clocks {
+		settle(all)
+		for _, s := range all {
 			if s.loose != (grew[s] > 6) || !s.loose && s.by != want[s] {
 				t.Fatalf("got %+v, want %d, which last grew in round %d", s, want[s], grew[s])
 			}
