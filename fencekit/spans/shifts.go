@@ -42,7 +42,14 @@ func (b *builder) findShifts() {
 	}
 	b.constrain()
 	callersFirst, _ := lists.Topological(b.spans, (*span).causes) // cycles are broken by now
-	settle(lists.Distinct(lists.Map(callersFirst, func(s *span) *shift { return b.shifts[s.clock] })))
+	var order []*shift
+	seen := map[clock]bool{}
+	for _, s := range callersFirst {
+		if !seen[s.clock] {
+			seen[s.clock], order = true, append(order, b.shifts[s.clock])
+		}
+	}
+	settle(order)
 	for _, by := range b.clocks {
 		if by.loose {
 			by.by = 0 // its spans are not placed yet
