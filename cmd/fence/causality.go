@@ -98,7 +98,7 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := c.read(question); err != nil {
+	if err := c.read(); err != nil {
 		return err
 	}
 	if len(c.log.Events) > largeLog {
@@ -144,12 +144,8 @@ func (c *causality) question() (string, error) {
 }
 
 // read reads the log and computes what happened before what.
-func (c *causality) read(question string) error {
-	remark := c.o.remark
-	if question == "" && c.o.tells() {
-		remark = func(string, ...any) {} // they stand below the table
-	}
-	logs, err := c.a.readLogs(c.name, *c.traces, remark)
+func (c *causality) read() error {
+	logs, err := c.a.readLogs(c.name, *c.traces)
 	if err != nil {
 		return err
 	}
