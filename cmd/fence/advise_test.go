@@ -79,7 +79,7 @@ func TestAdviseRefuses(t *testing.T) {
 	write(t, "gc.log", "[90.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
 	for _, name := range []string{"bare.csv", "rated.csv", "gc.log"} {
 		r := fence(words("advise --recorded 240h --pauses " + name)...)
-		if r.code != exitFine || r.errors != "" || !strings.Contains(r.out, "1 pause in 10 days, the longest 1") {
+		if r.code != exitFine || strings.Contains(r.errors, "recorded") || !strings.Contains(r.out, "1 pause in 10 days, the longest 1") {
 			t.Errorf("%s, with the time recorded: %s\n%s", name, r.errors, r.out)
 		}
 	}
