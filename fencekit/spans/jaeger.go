@@ -69,7 +69,7 @@ func (x *reader) jaegerSpan(v *value, s *span, processes map[string]origin) {
 	}
 	if warnings := v.get("warnings"); warnings.is('[') {
 		for w := range warnings.parts() {
-			s.note("Jaeger warns: %s", strings.Trim(fmt.Sprintf("%.1000q", w.text()), `"`))
+			s.warnings = append(s.warnings, fmt.Sprintf("Jaeger warns: %.1000s", w.text()))
 		}
 	}
 }

@@ -275,7 +275,7 @@ func (b *builder) write(order []int) *trace.Log {
 		put(s.kind, s.fields...)
 		switch s.kind {
 		case trace.KindBegin:
-			for _, note := range s.span.notes {
+			for _, note := range slices.Concat(s.span.warnings, s.span.notes) {
 				put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
 			}
 		case trace.KindEnd:

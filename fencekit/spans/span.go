@@ -66,6 +66,7 @@ type span struct {
 	events     []happening
 	links      []link
 	notes      []string // what is odd about it, and how that was taken
+	warnings   []string // Jaeger's own, which ordinary traces have too
 	endNotes   []string // why its end is not put before that of its parent
 
 	up     *span      // the parent
