@@ -105,6 +105,8 @@ func (l *Lease) Relations() (out []string) {
 	case l.Deadline > 0:
 		add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another", l.Lasts, l.Deadline,
 			l.Lasts-l.Deadline, float64(l.Lasts)/float64(l.Deadline))
+		add("deadline + retry = %v: a leader that is cut off may go on so long after its last renewal, so count on %.3g times only",
+			l.Deadline+l.Retry, float64(l.Lasts)/float64(l.Deadline+l.Retry))
 		add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry, l.Deadline/l.Retry*l.Retry-l.Retry)
 		add("lease + retry = %v: another leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
 	case l.Retry > 0:
