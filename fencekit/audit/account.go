@@ -219,12 +219,13 @@ func (h *history) verdictOn(w *write) string {
 	said := string(h.log.Events[w.seq].Kind)
 	if w.is(refusedLive) {
 		said += " despite its lease"
+	} else if w.copied {
+		said += " as a copy at " + orActor(h.log.Events[w.seq], "store")
 	} else if w.unlocked() {
 		said += " without a lease"
 	}
 	over := func() string {
-		e := &h.log.Events[w.over]
-		return strings.TrimSpace(e.First("by") + "'s write " + e.First("id"))
+		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + h.log.Events[w.over].First("id"))
 	}
 	switch {
 	case !w.counted:

@@ -365,7 +365,7 @@ func (r *replica) learn(m *message, lacks []*message) {
 func (a *causal) deliver(e trace.Event, r *replica, m *message) {
 	if before := a.first[arrival{r.name, m}]; before != e.Seq {
 		a.find(causalDuplicate, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s delivered %s, which it had delivered at %s ms", r.name, m.name, a.at(before)),
+			return fmt.Sprintf("%s delivered %s, which it had delivered at %s", r.name, m.name, a.when(before)),
 				[]int{before, e.Seq}
 		})
 		return
@@ -441,8 +441,8 @@ func (a *causal) tooEarly(e trace.Event, r *replica, m *message, lacks []*messag
 			continue
 		}
 		events = append(events, seq)
-		late = append(late, fmt.Sprintf("%s, which came %s ms late, at %s ms", d.name,
-			millis(a.log.Events[seq].At-e.At), a.at(seq)))
+		late = append(late, fmt.Sprintf("%s, which came %s ms late, at %s", d.name,
+			millis(a.log.Events[seq].At-e.At), a.when(seq)))
 	}
 	if m.created != none {
 		events = append(events, m.created)
@@ -457,10 +457,10 @@ func (a *causal) fate(r *replica, m *message) string {
 		if reason != "" {
 			reason = " (" + reason + ")"
 		}
-		return fmt.Sprintf("; it was dropped at %s ms%s", a.at(seq), reason)
+		return fmt.Sprintf("; it was dropped at %s%s", a.when(seq), reason)
 	}
 	if seq, ok := a.arrived[arrival{r.name, m}]; ok {
-		return fmt.Sprintf("; it had arrived at %s ms", a.at(seq))
+		return fmt.Sprintf("; it had arrived at %s", a.when(seq))
 	}
 	return ""
 }

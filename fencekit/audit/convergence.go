@@ -54,7 +54,7 @@ func (a *causal) waits(r *replica, m *message, lacks []*message) (string, []int)
 			events = append(events, seq)
 		}
 	}
-	return fmt.Sprintf("%s of %s (%s ms) still waits at %s for %s", m.name, m.sender, a.at(m.created), r.name, listed(names)),
+	return fmt.Sprintf("%s of %s (%s) still waits at %s for %s", m.name, m.sender, a.when(m.created), r.name, listed(names)),
 		events
 }
 
@@ -64,8 +64,8 @@ func (a *causal) gap(r *replica, m *message) (string, []int) {
 	if seq, ok := a.dropped[arrival{r.name, m}]; ok {
 		events = append(events, seq)
 	}
-	return fmt.Sprintf("%s of %s (%s ms) was never delivered at %s, which has all that it depends on%s", m.name, m.sender,
-		a.at(m.created), r.name, a.fate(r, m)), events
+	return fmt.Sprintf("%s of %s (%s) was never delivered at %s, which has all that it depends on%s", m.name, m.sender,
+		a.when(m.created), r.name, a.fate(r, m)), events
 }
 
 // show takes a state that a replica shows.

@@ -32,6 +32,7 @@ const (
 	ackedLost
 	releaseRefused
 	fenceUndone
+	storesDiverged
 )
 
 const nanoseconds = "ns"
@@ -78,4 +79,5 @@ var leaseMeanings = []meaning{
 	ackedLost:      {"acked_lost", "writes", "an acknowledged write was discarded"},
 	releaseRefused: {"release_refused", "releases", "a client asked to release a lock on which it no longer had a lease"},
 	fenceUndone:    {"fence_undone", "events", "a resource forgot the highest token it had accepted"},
+	storesDiverged: {"diverged", "objects", "two stores each applied a write to an object that the other never did"},
 }

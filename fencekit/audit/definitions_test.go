@@ -78,3 +78,30 @@ func TestAnUnseenVersionIsDroppedRightlyOnlyWithAReason(t *testing.T) {
 	wantCounters(t, log, map[string]int{"unique_dropped": 1})
 	wantCounters(t, log+" reason=late", map[string]int{"unique_dropped": 0})
 }
+
+func TestObjectsBelongToTheirStores(t *testing.T) {
+	const grants = "0|svc|grant|lock=L to=A token=1 until=10\n1|S1|applied|id=a by=A obj=x token=1\n10|svc|grant|lock=L to=B token=2 until=99\n"
+	const newer = "11|S2|applied|id=b by=B obj=x token=2\n"
+	for events, want := range map[string]map[string]int{
+		"10|S2|applied|id=a obj=x replica=1\n" + newer:               {"diverged": 0, "unlocked_arrived": 0, "sent": 2},
+		newer + "12|S1|applied|id=c by=A obj=x token=1":              {"diverged": 1, "unlocked_applied": 1, "work_destroyed": 0},
+		newer + "12|S2|applied|id=a by=A obj=x token=1 replica=1":    {"diverged": 0, "unlocked_applied": 0, "work_destroyed": 1},
+		newer + "12|S1|read|by=A obj=x saw=a\n13|S1|discard|id=a":    {"diverged": 1, "stale_read": 1, "acked_lost": 1},
+		"11|B|applied|by=B obj=x token=2\n12|A|applied|by=A obj=x":   {"diverged": 0, "work_destroyed": 1},
+		"11|G|applied|by=B obj=x store=S1\n12|S1|applied|by=A obj=x": {"diverged": 0, "work_destroyed": 1},
+	} {
+		wantCounters(t, grants+events, want)
+		s, err := Tell(timeline(t, grants+events), 0)
+		if err != nil || s.Guards[0].WorkDestroyed != int64(want["work_destroyed"]) || s.Guards[1].Effect == nil {
+			t.Errorf("%s: the story has other figures: %v", events, err)
+		}
+	}
+}
+
+func TestAHolderThatCrashesIsNoFinding(t *testing.T) {
+	r, err := Of(timeline(t, "0|svc|grant|lock=L to=A until=10\n0|A|begin|lock=L\n5|A|crash\n"+
+		"10|svc|grant|lock=L to=B until=20\n10|B|begin|lock=L\n15|B|end|lock=L"))
+	if err != nil || r.Found > 0 {
+		t.Errorf("got %v, %v", r.Findings, err)
+	}
+}

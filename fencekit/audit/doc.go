@@ -35,7 +35,7 @@
 // A belief is a client's time from begin to end of one lock. A client may have several at once, told apart by the fields
 // token and hold: an end belongs to the newest begin with its own, or else to the newest that neither tells apart from it.
 // One that ends at the instant at which it began has no length and is not counted as believed in. A belief that has no
-// end in the log lasts until its client begins again with the same token and hold, or after a crash, and otherwise until
+// end in the log lasts until its client crashes, restarts, or begins again with the same token and hold, and otherwise until
 // the horizon that the header's parameters give, or until the last event.
 //
 // A lock of which the log has no grant, or a span that a client is in, is no lease: its holders are judged only by whether two
@@ -57,6 +57,9 @@
 // Values belong to objects, tokens to locks. Where a write or the value that it replaces has no token, work_destroyed
 // goes by the order of grants. A discarded write is taken out of the history of its object; the value before it is
 // current again.
+//
+// An object belongs to its store, which is the actor that applies writes, or the field store. Clients that log their own writes
+// share one. A write with replica=1 was copied from another store: it needs no lease, and may still overwrite newer work.
 //
 // # Assumptions
 //

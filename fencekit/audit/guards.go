@@ -52,8 +52,11 @@ type CloseCall struct {
 // rule says whether a guard stops a write, given the highest token that it has let through to the write's object.
 type rule func(w *write, highest int64) bool
 
+// checkable reports whether a client could have looked at its lease before the write.
+func (w *write) checkable() bool { return w.leased && !w.copied }
+
 func marginRule(margin time.Duration) rule {
-	return func(w *write, _ int64) bool { return w.leased && w.left <= margin }
+	return func(w *write, _ int64) bool { return w.checkable() && w.left <= margin }
 }
 
 // tokenOf returns the token that a fence would see: the write's, or its grant's. Where there are none, the order of grants stands in.
@@ -67,17 +70,30 @@ func (h *history) tokenOf(w *author) (token int64, ok bool) {
 	return int64(w.order()), w.grant != nil && !h.seen.tokens
 }
 
+// asItHappened is the mark of the first replay, in which no guard changes anything.
+const asItHappened = 1
+
 // replay counts the writes under a rule, and sets a mark on those that it stops.
 func (h *history) replay(stops rule, mark uint8) *Effect {
 	var sum, uncounted Effect
 	highest := slices.Repeat([]int64{math.MinInt64}, len(h.objectID))
 	current, below := slices.Repeat([]int32{none}, len(h.objectID)), make([]int32, len(h.writes))
+	stopped := map[string]bool{} // by id, since what is stopped is not copied either
 	for i := range h.writes {
 		w, n := &h.writes[i], &sum
 		if !w.counted {
 			n = &uncounted
 		}
-		if stops(w, highest[w.object]) {
+		stop := stops(w, highest[w.object])
+		if len(h.stores) > 1 && mark != asItHappened {
+			if id := writeName(h.log.Events[w.seq]); !w.copied {
+				stopped[id] = stop
+			} else if stopped[id] {
+				w.stoppedBy |= mark
+				continue
+			}
+		}
+		if stop {
 			w.stoppedBy |= mark
 			n.Refused++
 			n.RefusedGood += one(w.live)
@@ -133,7 +149,7 @@ func (h *history) guards(margin time.Duration) (all []Guard) {
 	}
 	noToken := h.ofFirst("%s has no token", func(w *write) bool { return !w.hasToken && (w.grant == nil || numbered && !w.grant.HasToken) })
 	noEnd := h.ofFirst("no grant or check says how long the lease was believed to last for %s",
-		func(w *write) bool { return w.leased && w.left == forever })
+		func(w *write) bool { return w.checkable() && w.left == forever })
 	noSend := h.ofFirst("the log has no check or send for %s. Such writes are checked as late as possible, the best case for a margin",
 		func(w *write) bool { return w.looked == w.seq })
 	for i, g := range []struct {
@@ -161,7 +177,7 @@ func (h *history) margins() (all []Margin) {
 	tried, good := []time.Duration{0}, int64(0)
 	for i := range h.writes {
 		w := &h.writes[i]
-		if good += one(w.live && w.counted); w.left > 0 && w.leased {
+		if good += one(w.live && w.counted); w.left > 0 && w.checkable() {
 			tried = append(tried, w.left)
 		}
 	}
@@ -177,7 +193,7 @@ func (h *history) margins() (all []Margin) {
 	} {
 		var worst *write
 		for i := range h.writes {
-			if w := &h.writes[i]; w.leased && w.counters&damage.counters != 0 && (worst == nil || w.left > worst.left) {
+			if w := &h.writes[i]; w.checkable() && w.counters&damage.counters != 0 && (worst == nil || w.left > worst.left) {
 				worst = w
 			}
 		}

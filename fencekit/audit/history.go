@@ -139,7 +139,7 @@ func (h *history) take(e trace.Event) error {
 			h.opened[tokenKey{partyKey{client: h.clients.get(e.First("by"), newClient)}, token}] = e.Seq
 		}
 	case trace.KindDiscard:
-		if v := h.written[e.First("id")]; v != nil && v.discarded {
+		if v := h.discarded(e); v != nil && v.discarded {
 			h.discards[v.seq] = cmp.Or(h.discards[v.seq], e.Seq)
 		}
 	default:
@@ -279,6 +279,11 @@ func (h *history) arrive(e trace.Event, by author, o *object) {
 	w := write{author: by, seq: e.Seq, over: none, object: h.objectID[o], hold: x, counted: h.countsFor(by.grant)}
 	if v := o.current(); v != nil {
 		w.over = v.seq
+	}
+	if by.copied { // no client sent it, so it says nothing about a hold
+		w.look = look{forever, none}
+		h.writes = append(h.writes, w)
+		return
 	}
 	k := h.locks.byName[e.First("lock")]
 	if x != nil {

@@ -207,8 +207,8 @@ func (a *hlc) regress(e trace.Event, c *hybridClock, s *seenStamp) {
 	case c.received != nil && s.compare(c.received.hybrid) <= 0:
 		a.find(stampRegress, e.At, func() (string, []int) {
 			from := a.log.Events[c.received.seq]
-			return fmt.Sprintf("%s's stamp %s is not above %s of %s (%s ms), which had come to it with a message",
-				e.Actor, e.First("hlc"), from.First("hlc"), from.Actor, a.at(from.Seq)), []int{from.Seq, e.Seq}
+			return fmt.Sprintf("%s's stamp %s is not above %s of %s (%s), which had come to it with a message",
+				e.Actor, e.First("hlc"), from.First("hlc"), from.Actor, a.when(from.Seq)), []int{from.Seq, e.Seq}
 		})
 	}
 }
@@ -217,15 +217,15 @@ func (a *hlc) regress(e trace.Event, c *hybridClock, s *seenStamp) {
 func (a *hlc) fellBack(e trace.Event, c *hybridClock, s *seenStamp) (string, []int) {
 	before := a.log.Events[c.own.seq]
 	events := []int{before.Seq, e.Seq}
-	said := fmt.Sprintf("%s's stamp %s is not above its own %s of %s ms", e.Actor, e.First("hlc"), before.First("hlc"),
-		a.at(before.Seq))
+	said := fmt.Sprintf("%s's stamp %s is not above its own %s of %s", e.Actor, e.First("hlc"), before.First("hlc"),
+		a.when(before.Seq))
 	if c.upset > before.Seq {
 		events = append(events, c.upset)
 		u := a.log.Events[c.upset]
 		if u.Kind == trace.KindRestart {
-			return fmt.Sprintf("%s; it had restarted at %s ms", said, a.at(u.Seq)), events
+			return fmt.Sprintf("%s; it had restarted at %s", said, a.when(u.Seq)), events
 		}
-		return fmt.Sprintf("%s; its clock had been set by %s ms at %s ms", said, u.First("by"), a.at(u.Seq)), events
+		return fmt.Sprintf("%s; its clock had been set by %s ms at %s", said, u.First("by"), a.when(u.Seq)), events
 	}
 	if s.wall == c.own.wall && s.logical < c.own.logical && isFull(c.own.logical) {
 		return fmt.Sprintf("%s; %d is the most that a counter of its width holds: it ran over", said, c.own.logical), events
@@ -290,7 +290,7 @@ func (a *hlc) tooFar(e trace.Event, s *seenStamp, lead time.Duration, b bound) (
 		return said, events
 	}
 	from := a.log.Events[first]
-	return fmt.Sprintf("%s; the first with that time was %s, at %s ms", said, from.Actor, a.at(first)), append(events, first)
+	return fmt.Sprintf("%s; the first with that time was %s, at %s", said, from.Actor, a.when(first)), append(events, first)
 }
 
 // verdicts judges the properties of hybrid clocks.

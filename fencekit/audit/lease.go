@@ -28,7 +28,7 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 	}
 	a := &auditor{
 		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), leased: map[string]bool{}, until: map[int][]*belief{},
-		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{},
+		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{}, stores: storesOf(l),
 		reads: map[readKey]int{}, checks: map[string]check{}, sent: map[string]bool{}, written: map[string]*value{},
 	}
 	granted := 0
@@ -73,7 +73,9 @@ type auditor struct {
 	locks   index[lock]
 	clients index[client]
 	parties map[partyKey]*party
-	objects index[object]
+	stores  map[string]bool
+	objects index[object]         // where there is one store
+	copies  index[copies]         // where there are several
 	cutOff  map[*trace.Grant]bool // the horizon came before the end of its hold
 	tokens  map[tokenKey]*trace.Grant
 	reads   map[readKey]int // the newest read of a hold, or of a client
@@ -151,6 +153,8 @@ func (a *auditor) event(e trace.Event) error {
 		a.begin(e)
 	case trace.KindEnd:
 		a.stop(e)
+	case trace.KindCrash, trace.KindRestart:
+		a.closes(e)
 	case trace.KindCheck:
 		return a.check(e)
 	case trace.KindSend:
@@ -193,6 +197,7 @@ func isWrite(e trace.Event) bool { return has(e, "id") || has(e, "token") }
 // conclude ends what the log has left open.
 func (a *auditor) conclude() {
 	a.crowd()
+	a.compareCopies()
 	for _, b := range a.until[none] {
 		a.leave(b, a.last, none)
 	}

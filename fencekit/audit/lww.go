@@ -108,8 +108,8 @@ func (a *lww) event(e trace.Event) error {
 	a.counts[lwwAcked]++
 	if best := r.winner; best != nil && best.ts.compare(ts) > 0 {
 		a.find(lwwLost, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s was acknowledged with the timestamp %s and is lost: %s, of %s ms, has %s",
-				w.says(), e.First("ts"), best.says(), a.at(best.e.Seq), best.e.First("ts")), []int{best.e.Seq, e.Seq}
+			return fmt.Sprintf("%s was acknowledged with the timestamp %s and is lost: %s, of %s, has %s",
+				w.says(), e.First("ts"), best.says(), a.when(best.e.Seq), best.e.First("ts")), []int{best.e.Seq, e.Seq}
 		})
 		return nil
 	}

@@ -68,7 +68,7 @@ func init() {
 				"applied refused read discard fence-undone",
 			"grant begin:lock begin:token applied:lock applied:token refused:id refused:lock refused:token renew:lock " +
 				"renew:token release:lock release:token",
-			"lock span hold token to until by of id obj saw counter margin", nil},
+			"lock span hold token to until by of id obj saw counter margin store replica", nil},
 		{"causal", "create or send, deliver and state: messages delivered before those they depend on (deps, or vc=[1,1,0])",
 			Causal,
 			"create deliver send:msg send:vc recv:msg recv:vc drop:msg discard:msg refused:msg state:val",

@@ -11,6 +11,7 @@ const (
 	tokenIsName
 	noBegin
 	neverGranted
+	ownCopies
 )
 
 var leaseAssumed = []string{
@@ -21,6 +22,7 @@ var leaseAssumed = []string{
 	tokenIsName:  "a token outside grants, writes and reads is not a whole number: it is a name",
 	noBegin:      "an end has no matching begin (client, lock and token): it is ignored",
 	neverGranted: "a lock or span is never granted: the only check is whether two clients hold it at once",
+	ownCopies:    "several stores have an object of one name: each has its own copy; if they share it, give them the same field store",
 }
 
 // leavesOut notes what an event does not say.

@@ -12,9 +12,10 @@ import (
 // object is one object of a resource, with all that was written to it.
 type object struct {
 	name    string
-	values  []*value // those applied, oldest first; the last is current
-	highest int64    // the highest token applied
-	topped  int      // the event that applied it, or none
+	values  []*value   // those applied, oldest first; the last is current
+	highest int64      // the highest token applied
+	topped  int        // the event that applied it, or none
+	copy    *storeCopy // nil in a log with one store
 }
 
 // value is a write that was applied.
@@ -33,12 +34,13 @@ type author struct {
 	named    bool         // the event names its hold
 	live     bool         // it has a live lease at that instant
 	leased   bool         // the log has grants of the lock that it acts under, to judge it by
+	copied   bool         // another store passed the write on, which needs no lease
 	token    int64
 	hasToken bool
 }
 
 // unlocked reports whether the author should have a live lease and has none.
-func (w *author) unlocked() bool { return w.leased && !w.live }
+func (w *author) unlocked() bool { return w.leased && !w.live && !w.copied }
 
 // order returns the place of the author's grant in the log. An author without one is older than every grant.
 func (w *author) order() int {
@@ -73,7 +75,7 @@ type check struct {
 	left      time.Duration
 }
 
-func newObject(name string) *object { return &object{name: name, topped: none} }
+func newObject(name string) *object { return &object{name: cmp.Or(name, "the object"), topped: none} }
 
 // current returns the value that an object holds, or nil.
 func (o *object) current() *value {
@@ -166,16 +168,22 @@ func (a *auditor) abort(e trace.Event) {
 // write takes a write that reached the resource.
 func (a *auditor) write(e trace.Event) error {
 	w, err := a.author(e)
+	if isCopy(e) {
+		if original := a.written[e.First("id")]; original != nil {
+			w, err = original.writer, nil
+		}
+		w.copied, w.live = true, false
+	}
 	if err != nil {
 		return err
 	}
 	a.seen.writes = true
-	o := a.objects.get(e.First("obj"), newObject)
+	o := a.objectOf(e)
 	counted := a.countsFor(w.grant)
 	if a.history != nil {
 		a.history.arrive(e, w, o)
 	}
-	if counted {
+	if counted && !w.copied {
 		a.arrived(e, &w)
 	}
 	if e.Kind == trace.KindRefused {
@@ -340,7 +348,13 @@ func (a *auditor) apply(e trace.Event, w *author, o *object) {
 		o.values = o.values[:0]
 	}
 	o.values = append(o.values, v)
-	if v.id != "" && a.discarding {
+	if c := o.copy; c != nil {
+		c.applied.get(writeName(e), func(string) *value { return v })
+		if !w.copied {
+			c.of.latest = o
+		}
+	}
+	if v.id != "" && (a.discarding || o.copy != nil) {
 		a.written[v.id] = v
 	}
 	if w.hasToken && (o.topped == none || w.token > o.highest) {
@@ -355,10 +369,10 @@ func (a *auditor) read(e trace.Event) error {
 		return err
 	}
 	a.seen.reads = true
-	o := a.objects.get(e.First("obj"), newObject)
+	o := a.objectOf(e)
 	a.reads[readKey{w.held(), w.client, o}] = e.Seq
 	saw, told := e.Get("saw")
-	if v := o.current(); told && v != nil && v.id != saw && w.unlocked() {
+	if v := o.newest(); told && v != nil && v.id != saw && w.unlocked() {
 		a.find(staleRead, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s read the old value %s from %s without a lease: %s had replaced it",
 				w.client.name, saw, o.name, v.writer.write(v.id)), []int{v.seq, e.Seq}
@@ -369,7 +383,7 @@ func (a *auditor) read(e trace.Event) error {
 
 // discard takes an acknowledged write out of the history of its object.
 func (a *auditor) discard(e trace.Event) {
-	v := a.written[e.First("id")]
+	v := a.discarded(e)
 	a.find(ackedLost, e.At, func() (string, []int) {
 		if v == nil {
 			return fmt.Sprintf("an acknowledged write of %q was discarded", e.First("id")), []int{e.Seq}

@@ -214,7 +214,7 @@ func (a *siblings) lose(e trace.Event, gone *put) {
 	}
 	gone.lost = true
 	a.find(siblingLost, e.At, func() (string, []int) {
-		return fmt.Sprintf("%s no longer has %s of %s (%s ms), which no later writer had read", a.where(e), gone.value,
-			gone.e.Actor, a.at(gone.e.Seq)), []int{gone.e.Seq, e.Seq}
+		return fmt.Sprintf("%s no longer has %s of %s (%s), which no later writer had read", a.where(e), gone.value,
+			gone.e.Actor, a.when(gone.e.Seq)), []int{gone.e.Seq, e.Seq}
 	})
 }

@@ -74,9 +74,6 @@ func (t *tally) end() time.Duration {
 	return 0
 }
 
-// at returns the time of an event as sentences give it: in ms, without the unit.
-func (t *tally) at(seq int) string { return millis(t.log.Events[seq].At) }
-
 // when returns the time of an event for a sentence.
 func (t *tally) when(seq int) string { return t.log.When(t.log.Events[seq].At) }
 

@@ -198,7 +198,7 @@ func (a *versions) apply(e trace.Event, o *versioned, v *appliedVersion) {
 	switch {
 	case again:
 		a.find(versionDuplicate, e.At, func() (string, []int) {
-			return fmt.Sprintf("version %s of %s was applied again, after %s ms", v.text, o, a.at(before)), []int{before, e.Seq}
+			return fmt.Sprintf("version %s of %s was applied again, after %s", v.text, o, a.when(before)), []int{before, e.Seq}
 		})
 	case older:
 		a.find(staleApplied, e.At, over)

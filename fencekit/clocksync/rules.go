@@ -90,7 +90,8 @@ func withinBound(l *trace.Log) audit.Verdict {
 	all := promises(l)
 	if i := slices.IndexFunc(all, claim.broken); i >= 0 {
 		c := all[i]
-		return protocol.Broken([]int{c.Seq}, "at %v %s is wrong by %v, and has promised %v at most", c.At.Round(time.Millisecond), c.Actor, c.wrong.Abs(), c.bound)
+		return protocol.Broken([]int{c.Seq}, "at %s %s is wrong by %v, and has promised %v at most", l.When(c.At.Round(time.Millisecond)),
+			c.Actor, c.wrong.Abs(), c.bound)
 	}
 	if all == nil {
 		return protocol.Unknown("nobody promises a bound, or the log does not tell true time from that of the clocks")

@@ -58,7 +58,7 @@ func (s *service) release(env *sim.Env, r request) {
 	case r.hold == s.holder.hold:
 		s.record(env, trace.KindRelease, "of")
 	case r.client == s.holder.client:
-		s.record(env, trace.KindRevoke, "of", trace.S("reason", "old-unlock"))
+		s.record(env, trace.KindRevoke, "of", trace.S("reason", "old-unlock"), trace.N("meant", r.token))
 	default:
 		s.record(env, trace.KindRelease, "of", trace.S("by", s.names[r.client]))
 	}

@@ -470,7 +470,7 @@ func (c *canvas) showHidden(r row, hidden []int, free byte) {
 func (c *canvas) explainKinds(events []Event, drawn func(Event) bool) {
 	var used []Kind
 	for _, e := range events {
-		if drawn(e) && !slices.Contains(used, e.Kind) {
+		if !slices.Contains(used, e.Kind) && drawn(e) {
 			used = append(used, e.Kind)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 // of the event that ends it, and otherwise, or if none does, -1.
 //
 // An end belongs to a begin of the same actor and lock, or span if it names no lock. It takes the newest open one with its token
-// and hold, or else the newest that contradicts neither. A begin without an end lasts until its actor begins that lock again, with
-// the same token and hold or after a crash. A crash alone ends no hold; [Periods] is for pictures in which it does.
+// and hold, or else the newest that contradicts neither. A begin without an end lasts until its actor crashes, restarts, or
+// begins that lock again with the same token and hold. A hold that has an end outlasts a crash; in [Periods] it does not.
 func HoldEnds(l *Log) []int {
 	return pairEnds(l.Events, func(e *Event) identity {
 		lock, locked := e.Get("lock")
@@ -90,7 +90,7 @@ func pairEnds(events []Event, identify func(*Event) identity) []int {
 			}
 		}
 	}
-	beginAgain(events, identify, ends)
+	endTheRest(events, identify, ends)
 	return ends
 }
 
@@ -113,29 +113,25 @@ func takeBegin(open map[string][]int, end identity, ends []int) int {
 	return nothing
 }
 
-// beginAgain ends the begins that have no end: at the next begin of their owner that has the same tags or follows a crash.
-func beginAgain(events []Event, identify func(*Event) identity, ends []int) {
-	crashed, same, open := map[string]int{}, map[string]int{}, map[owner][]int{}
+// endTheRest ends the begins that have no end: when their actor crashes or restarts, or at the next begin with the same identity.
+func endTheRest(events []Event, identify func(*Event) identity, ends []int) {
+	same, open := map[identity]int{}, map[string][]int{}
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case KindCrash, KindRestart:
-			crashed[e.Actor] = i
-		case KindBegin:
-			if len(same) == 0 && ends[i] != nothing {
-				continue // so far every begin has its end
-			}
-			id := identify(e)
-			key := id.key(id.given())
-			if before, ok := same[key]; ok && ends[before] == nothing {
-				ends[before] = i
-			}
-			for o := id.owner; len(open[o]) > 0 && open[o][0] < crashed[e.Actor]; open[o] = open[o][1:] {
-				if before := open[o][0]; ends[before] == nothing {
+			for _, before := range open[e.Actor] {
+				if ends[before] == nothing {
 					ends[before] = i
 				}
 			}
+			delete(open, e.Actor)
+		case KindBegin:
+			id := identify(e)
+			if before, ok := same[id]; ok && ends[before] == nothing {
+				ends[before] = i
+			}
 			if ends[i] == nothing {
-				same[key], open[id.owner] = i, append(open[id.owner], i)
+				same[id], open[e.Actor] = i, append(open[e.Actor], i)
 			}
 		}
 	}

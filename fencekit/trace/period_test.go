@@ -63,10 +63,8 @@ func slowHoldEnds(events []Event) []int {
 		}
 	}
 	for i, b := range events {
-		crashed := false
 		for _, e := range events[i+1:] {
-			crashed = crashed || e.Kind == KindCrash
-			if b.Kind == KindBegin && e.Kind == KindBegin && ends[i] == nothing && (crashed || slices.Equal(b.Fields, e.Fields)) {
+			if b.Kind == KindBegin && ends[i] == nothing && (e.Kind == KindCrash || e.Kind == KindBegin && slices.Equal(b.Fields, e.Fields)) {
 				ends[i] = e.Seq
 			}
 		}

@@ -17,19 +17,19 @@ const nothing = -1
 type teller struct {
 	*Story
 	ledger *Ledger
-	ends   []int          // see HoldEnds
-	closes map[int]int    // how many holds an event ends
-	holds  map[party]int  // how many holds a party has open
-	open   map[party]int  // the belief of a party that goes on
-	checks map[string]int // the newest check of a write
-	sends  map[string]int // the newest send of a write
+	ends   []int           // see HoldEnds
+	closes map[int][]party // by event, whose holds it ends
+	holds  map[party]int   // how many holds a party has open
+	open   map[party]int   // the belief of a party that goes on
+	checks map[string]int  // the newest check of a write
+	sends  map[string]int  // the newest send of a write
 
 	highest  map[[2]string]int64 // the highest token that a resource has seen for an object
 	onWrites bool                // reads do not raise it
 }
 
 func newTeller(l *Log) *teller {
-	return &teller{Story: &Story{}, ledger: NewLedger(), ends: HoldEnds(l), closes: map[int]int{}, holds: map[party]int{},
+	return &teller{Story: &Story{}, ledger: NewLedger(), ends: HoldEnds(l), closes: map[int][]party{}, holds: map[party]int{},
 		open: map[party]int{}, checks: map[string]int{}, sends: map[string]int{}, highest: map[[2]string]int64{},
 		onWrites: bytes.Contains(l.Header.Params, []byte(`"fence":"writes"`))}
 }
@@ -40,7 +40,7 @@ func (t *teller) event(i int, e Event) {
 	switch e.Kind {
 	case KindFailover:
 		t.failover(e)
-	case KindBegin, KindEnd:
+	case KindBegin, KindEnd, KindCrash, KindRestart:
 		t.believe(i, e)
 	case KindPause:
 		length := e.length("for")
@@ -99,19 +99,26 @@ func (t *teller) failover(e Event) {
 	t.Failovers = append(t.Failovers, f)
 }
 
-// believe takes a begin or an end. A party believes for as long as it has a hold open, and each begin starts a new belief.
+// believe takes an event that begins or ends holds. A party believes for as long as it has one open, and each begin starts a new belief.
 func (t *teller) believe(i int, e Event) {
-	p := party{e.Actor, e.First("lock")}
-	t.holds[p] -= t.closes[i]
-	delete(t.closes, i)
-	if n, ok := t.open[p]; ok && (e.Kind == KindBegin || t.holds[p] == 0) {
-		b := &t.Beliefs[n]
-		b.Open, b.To, b.EndSeq = false, e.At, e.Seq
-		delete(t.open, p)
+	stop := func(p party) {
+		if n, ok := t.open[p]; ok {
+			b := &t.Beliefs[n]
+			b.Open, b.To, b.EndSeq = false, e.At, e.Seq
+			delete(t.open, p)
+		}
 	}
+	for _, p := range t.closes[i] {
+		if t.holds[p]--; t.holds[p] == 0 {
+			stop(p)
+		}
+	}
+	delete(t.closes, i)
 	if e.Kind == KindBegin {
+		p := party{e.Actor, e.First("lock")}
+		stop(p)
 		t.holds[p]++
-		t.closes[t.ends[i]]++
+		t.closes[t.ends[i]] = append(t.closes[t.ends[i]], p)
 		t.open[p] = len(t.Beliefs)
 		t.Beliefs = append(t.Beliefs, Belief{Span: Span{e.At, forever}, Actor: p.client, Lock: p.lock, Token: e.First("token"),
 			Open: true, Seq: e.Seq, EndSeq: nothing})
