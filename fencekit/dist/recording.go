@@ -67,9 +67,9 @@ func readRecording(r io.Reader, name, column string) (remarked, error) {
 
 // readTable reads a recording from CSV or TSV.
 func readTable(r io.Reader, name, column string) (remarked, error) {
-	var comments commentFilter
+	rec := Recording{Name: name}
 	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: func(line int, text string) error {
-		if err := comments.comment(text); err != nil {
+		if err := rec.ReadComment(text); err != nil {
 			return &table.Error{Line: line, Column: 1, Reason: err.Error()}
 		}
 		return nil
@@ -82,14 +82,12 @@ func readTable(r io.Reader, name, column string) (remarked, error) {
 	if err != nil {
 		return remarked{}, err
 	}
-	rec := Recording{Name: name, Column: c.name, Durations: c.durations, Recorded: comments.recorded}
+	rec.Column, rec.Durations = c.name, c.durations
 	return remarked{Recording: rec, remark: t.remarks(c)}, nil
 }
 
-// A commentFilter keeps what the comments of a file say of the time recorded.
-type commentFilter struct{ recorded time.Duration }
-
-func (c *commentFilter) comment(text string) error {
+// ReadComment sets Recorded from a comment such as "recorded: 600s", given without its #. It ignores other comments.
+func (r *Recording) ReadComment(text string) error {
 	key, value, found := strings.Cut(text, ":")
 	if !found || !strings.EqualFold(strings.TrimSpace(key), "recorded") {
 		return nil
@@ -100,10 +98,10 @@ func (c *commentFilter) comment(text string) error {
 		return fmt.Errorf("recorded: %q is not a duration such as 600s", textfile.Clip(strings.TrimSpace(value)))
 	case d <= 0:
 		return fmt.Errorf("recorded: %v is not above 0", d)
-	case c.recorded != 0:
-		return fmt.Errorf("recorded: %v is given a second time, after %v", d, c.recorded)
+	case r.Recorded != 0:
+		return fmt.Errorf("recorded: %v is given a second time, after %v", d, r.Recorded)
 	}
-	c.recorded = d
+	r.Recorded = d
 	return nil
 }
 

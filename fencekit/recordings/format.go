@@ -37,7 +37,7 @@ var formats = []format{
 	{"a log of the JVM", []pattern{safepoint, stopped, collection, collector, banner, bracketed}, []string{""},
 		func(r *reading) converter { return &jvm{reading: r} }},
 	{"Go's gctrace", []pattern{goCycle}, []string{""}, func(r *reading) converter { return &goTrace{reading: r} }},
-	{"the output of ping", []pattern{unixReply, windowsReply, windowsReply6, pingSummary}, []string{"", roundTrip, oneWay},
+	{"the output of ping", []pattern{unixReply, windowsReply, windowsReply6, pingSummary, pingTitle}, []string{"", roundTrip, oneWay},
 		func(r *reading) converter { return &ping{reading: r} }},
 }
 
@@ -66,11 +66,16 @@ const (
 	shortestSign = len("0.100: [GC") // most rows of a table need no closer look
 )
 
-// lines yields the lines of a log, without the no-break spaces of one that was pasted from a web page.
+var colour = newPattern("\x1b", `\x1b\[[\d;]*[mK]`)
+
+// lines yields the lines of a log, without the no-break spaces of a web page and the colours of a terminal.
 func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
 	return func(yield func(textfile.Line, error) bool) {
 		for line, err := range textfile.Lines(r, maxLine) {
 			line.Text = strings.ReplaceAll(line.Text, "\u00a0", " ")
+			if colour.marks(line.Text) {
+				line.Text = colour.re.ReplaceAllString(line.Text, "")
+			}
 			if !yield(line, err) {
 				return
 			}
@@ -78,10 +83,13 @@ func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
 	}
 }
 
-// formatOf returns the format of the first line that has one, or nil.
-func formatOf(head string) *format {
+// formatOf returns the format of the first line that has one, or nil if none up to lastLine has.
+func formatOf(head string, lastLine int) *format {
 	for line, err := range lines(strings.NewReader(head)) {
-		if err != nil || len(line.Text) < shortestSign || line.Text[0] == '#' {
+		if err != nil || line.Number > lastLine {
+			break
+		}
+		if len(line.Text) < shortestSign || line.Text[0] == '#' {
 			continue
 		}
 		for i, f := range formats {
@@ -102,8 +110,6 @@ type reading struct {
 	remarks []string
 }
 
-var recordedComment = newPattern("#", `(?i)^#\s*recorded\s*:\s*(.*?)[\s,;]*$`)
-
 func (f *format) read(from io.Reader, rec dist.Recording) (dist.Source, error) {
 	if f.columns != nil && !slices.Contains(f.columns, rec.Column) {
 		return dist.Source{}, fmt.Errorf("recording: %s: no column %q in %s; leave the column out%s", rec.Name, textfile.Clip(rec.Column),
@@ -116,9 +122,10 @@ func (f *format) read(from io.Reader, rec dist.Recording) (dist.Source, error) {
 			return dist.Source{}, fmt.Errorf("recording: %s: %w", r.Name, err)
 		}
 		r.at = line.Number
-		if m := recordedComment.find(line.Text); m != nil {
-			r.setRecorded(m[1])
-		} else if !strings.HasPrefix(line.Text, "# ") { // without the blank, the JVM and jHiccup begin lines of their own so
+		if comment, is := strings.CutPrefix(line.Text, "#"); is {
+			r.err = r.ReadComment(strings.TrimRight(comment, ",; \t"))
+		}
+		if !strings.HasPrefix(line.Text, "# ") { // the JVM and jHiccup write lines that begin with # and no blank
 			c.line(line.Text)
 		}
 		if r.err != nil {
@@ -147,17 +154,6 @@ func (r *reading) remark(format string, args ...any) {
 }
 
 func (r *reading) skip() { r.skipped = append(r.skipped, r.at) }
-
-func (r *reading) setRecorded(text string) {
-	d, err := time.ParseDuration(text)
-	switch {
-	case err != nil || d <= 0:
-		r.err = fmt.Errorf("recorded: %q is not a duration above 0, such as 600s", textfile.Clip(text))
-	case r.Recorded != 0:
-		r.err = fmt.Errorf("recorded: %v is given a second time, after %v", d, r.Recorded)
-	}
-	r.Recorded = d
-}
 
 // duration reads a number of units.
 func (r *reading) duration(text string, unit time.Duration) time.Duration {

@@ -3,12 +3,14 @@ package recordings
 import (
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"fence/internal/lists"
+	"fence/internal/table"
 )
 
 const gcViewerPause = "Pause(sec)"
@@ -22,6 +24,7 @@ type gcViewer struct {
 	stamps
 	comma             rune // 0 above the header
 	time, pause, kind int  // columns
+	width             int
 }
 
 func (g *gcViewer) line(text string) {
@@ -29,7 +32,7 @@ func (g *gcViewer) line(text string) {
 	if header != nil {
 		g.comma = rune((header[1] + header[2])[0])
 	}
-	if g.comma == 0 || strings.Trim(text, ",;\t \"") == "" {
+	if g.comma == 0 || strings.HasPrefix(text, "#") || strings.Trim(text, ",;\t \"") == "" {
 		return
 	}
 	row := csv.NewReader(strings.NewReader(text))
@@ -42,6 +45,9 @@ func (g *gcViewer) line(text string) {
 			return slices.IndexFunc(cells, func(name string) bool { return strings.HasPrefix(strings.ToLower(name), start) })
 		}
 		g.time, g.pause, g.kind = column("timestamp"), max(column("pause(sec"), column("pause (sec")), column("gc")
+		g.width = len(cells)
+	case len(cells) > g.width && g.kind >= 0 && table.IsNumber(cells[g.kind]): // the type itself may have a separator
+		g.err = fmt.Errorf("%d fields, the header has %d; want numbers with a decimal point, or in quotes", len(cells), g.width)
 	case err != nil || min(g.pause, g.kind) < 0 || len(cells) <= max(g.time, g.pause, g.kind) || cells[g.kind] == "": // a total has no type
 		g.skip()
 	case cells[g.kind] != "NONE": // the heap after the collection
@@ -57,7 +63,7 @@ func (g *gcViewer) line(text string) {
 func (g *gcViewer) stamp(text string, pause time.Duration) {
 	switch at, ok := parseDuration(text, time.Second); {
 	case at > 1e9*time.Second:
-		g.clock(at)
+		g.clocks.add(at)
 	case ok && at > 0:
 		g.uptime(at+pause, g.at)
 	}

@@ -29,7 +29,8 @@ var (
 	bracketEnd   = regexp.MustCompile(`, (\d+[.,]\d+) (secs|ms)$`)
 )
 
-const bracketWords = `(?:Full GC|GC(?: pause| remark| cleanup|--|Adaptive| ?Before| *[(\[{\d]| *$)|Pause (?:Init|Final|Full|Degenerated))`
+const bracketWords = `(?:Full GC|Incremental GC|GC(?: pause| remark| cleanup|--|Adaptive| ?Before| *[(\[{\d]| *$)|` +
+	`Pause (?:Init|Final|Full|Degenerated))`
 
 // jvm reads HotSpot's logs. Stops include the collections, so those count only in a log without stops.
 type jvm struct {
@@ -45,13 +46,14 @@ type jvm struct {
 type bracket struct {
 	line   int // 0 unless it begins a collection
 	stamps string
-	after  int // so many collections were complete
+	after  int // how many collections were complete when it opened
 }
 
 func (j *jvm) line(text string) {
 	if m := safepoint.find(text); m != nil {
 		j.between += j.duration(m[1], time.Nanosecond)
 		j.Durations = append(j.Durations, j.duration(m[2], time.Nanosecond))
+		j.stamp(text, 0)
 		return
 	}
 	if m := stopped.find(text); m != nil {
@@ -122,13 +124,13 @@ func (j *jvm) close(text string) {
 var (
 	units = map[string]time.Duration{"ns": 1, "us": time.Microsecond, "ms": time.Millisecond, "s": time.Second, "secs": time.Second}
 
-	uptime  = regexp.MustCompile(`\[(\d+[.,]\d+|\d{1,11})(m?s) *\]`) // more digits of milliseconds count from 1970
-	uptime8 = regexp.MustCompile(`(?:^|[\s"\]])(\d{1,9}[.,]\d{3}): ()(?:Total|#|$)`)
+	uptime  = regexp.MustCompile(`\[(\d+[.,]\d+|\d{1,11})(m?s) *\]`)                              // more digits of milliseconds count from 1970
+	uptime8 = regexp.MustCompile(`(?:^|[\s"\]]|[a-z][.\d]*:)(\d{1,9}[.,]\d{3}): ()(?:Total|#|$)`) // grep puts "gc.log.0:" before it
 	counter = regexp.MustCompile(`\[(\d+)([mn]s) *\]`)
 	date    = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)(?:([-+]\d\d):?(\d\d))?`)
 )
 
-// stamp notes the best time stamp of a line, whose event ended so much later.
+// stamp notes the best time stamp of a line, whose event ended later than the stamp by the given time.
 func (j *jvm) stamp(text string, later time.Duration) {
 	m := uptime.FindStringSubmatch(text)
 	if m == nil {
@@ -137,11 +139,11 @@ func (j *jvm) stamp(text string, later time.Duration) {
 	if m != nil {
 		j.uptime(j.duration(m[1], units[cmp.Or(m[2], "s")])+later, j.at)
 	} else if m := counter.FindStringSubmatch(text); m != nil {
-		j.clock(j.duration(m[1], units[m[2]]))
+		j.clocks.add(j.duration(m[1], units[m[2]]))
 	} else if m := date.FindStringSubmatch(text); m != nil {
 		if at, err := time.Parse(time.DateTime+"-0700", m[1]+" "+m[2]+cmp.Or(m[3]+m[4], "+0000")); err == nil {
-			j.clock(time.Duration(at.UnixNano()))
-			j.clock(time.Duration(at.UnixNano()) + later)
+			j.clocks.add(time.Duration(at.UnixNano()))
+			j.clocks.add(time.Duration(at.UnixNano()) + later)
 		}
 	}
 }
@@ -166,6 +168,13 @@ func (j *jvm) finish() error {
 	}
 	if j.stalls != nil {
 		j.remark("allocation stalls stop single threads and are left out: %d, up to %v", len(j.stalls), slices.Max(j.stalls))
+	}
+	// "Time since last" also counts from a safepoint whose line was filtered out.
+	stamped := j.without(max(j.uptimes.length(), j.clocks.length()))
+	if j.Recorded == 0 && j.between > 0 && stamped > j.between+j.between/10+time.Second {
+		j.Recorded = stamped
+		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
+			"if the JVM did not run all that time, %s", stamped.Seconds(), j.between.Seconds(), advice)
 	}
 	j.Recorded = cmp.Or(j.Recorded, j.between)
 	j.rate(j.reading)

@@ -12,10 +12,13 @@ const roundTrip, oneWay = "round_trip_ms", "one_way_ms"
 // The word for "time" depends on the language, so replies are told by what stands around it. Windows numbers none, and prints no TTL
 // for IPv6.
 var (
-	unixReply     = newPattern("eq=", `(?:icmp_[sr]eq|: seq)=(\d+)\.? .*?([=<])(NUM) ?(?:ms|мс|毫秒)`)
+	unixReply     = newPattern("eq=", `(?:icmp_[sr]eq|: seq)=(\d+)\.? .*?([=<])(NUM) ?(?:ms|мс|毫秒|ミリ秒)`)
 	windowsReply  = newPattern(" TTL=", `()([=<])(\d+) ?[^\s\d]+ TTL=\d`)
 	windowsReply6 = newPattern("ms", `():[[:xdigit:]]*:[[:xdigit:]%]+ ?: (?:time|Zeit|temps|tiempo|tempo|durata)([=<])(\d+) ?ms\s*$`)
 	pingSummary   = newPattern("% ", `(?:(\d+) packets transmitted,|Packets: Sent = (\d+),)`)
+	pingTitle     = newPattern("PING ", `PING \S+ ?\(.*\):? \d+`)
+	// Windows's summary in other languages is too general to be a sign of the format.
+	otherSummary = newPattern(" = ", `^\s+[^:=]+: [^=]+ = (\d+), [^=]+ = \d+, [^=]+ = \d+()`)
 )
 
 // ping reads the output of ping from iputils, BSD, macOS, BusyBox and Windows.
@@ -38,7 +41,11 @@ func (p *ping) line(text string) {
 			return
 		}
 	}
-	switch m := pingSummary.find(text); {
+	m := pingSummary.find(text)
+	if m == nil {
+		m = otherSummary.find(text)
+	}
+	switch {
 	case m != nil:
 		n, _ := strconv.ParseInt(m[1]+m[2], 10, 32) // digits
 		p.summed += int(n)

@@ -9,11 +9,12 @@
 package recordings
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"os"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ import (
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/dist"
 	"fence/internal/lists"
+	"fence/internal/table"
 	"fence/internal/textfile"
 )
 
@@ -68,37 +70,62 @@ func (q request) parse(text string, open Opener) (dist.Dist, error) {
 // maxPreamble is how far into a file the first line of a known format is looked for.
 const maxPreamble = 64 << 20
 
-var (
-	firstRow = regexp.MustCompile(`(?m)^[^#\r\n][^\r\n]*`)
-	withUnit = regexp.MustCompile(`(?i)^[\w ]+[_(\[][num]?s[)\]]?$`)
-)
-
-// isTable reports whether the first row names the column, or one with a unit. Then the cells may quote lines of a log.
+// isTable reports whether the text begins as a table of durations, whose other cells may then quote lines of a log.
 func isTable(head, column string) bool {
-	row := firstRow.FindString(head[:min(len(head), 1<<14)])
-	names := strings.FieldsFunc(row, func(r rune) bool { return strings.ContainsRune(",;\t\"", r) })
-	return !gcViewerHeader.MatchString(row) &&
-		slices.ContainsFunc(names, func(name string) bool { return name == column || withUnit.MatchString(name) })
+	t, err := table.Open(strings.NewReader(head), table.Options{AnyBytes: true})
+	if err != nil || formatOf(head, t.Header.Line) != nil {
+		return false
+	}
+	for row, err := range t.Rows() { // the first one decides
+		return err == nil && (column != "" && slices.Contains(t.Names, column) || hasDuration(t.Names, row))
+	}
+	return false
 }
 
-func (q request) read(r io.Reader, name, column string) (dist.Source, error) {
-	limit := int64(maxPreamble)
+func hasDuration(names []string, row table.Row) bool {
+	for i, name := range names {
+		number, unit := table.CutUnit(row.Cells[i].Text)
+		// Decimal commas cut the lines of a log into cells such as "400ms", below "names" with digits.
+		if table.IsNumber(number) && (table.Unit(name) != 0 || unit != 0 && !strings.ContainsAny(name, "0123456789")) {
+			return true
+		}
+	}
+	return false
+}
+
+// head reads as much as may be needed to tell the format. It stops within a line that is too long for a log.
+func (q request) head(r io.Reader) (string, error) {
+	limit := maxPreamble
 	if q.steps {
 		limit = textfile.MaxUnpacked // a step is rare, and may be anywhere in a system log
 	}
-	var start strings.Builder
+	var head strings.Builder
+	for range limit / maxLine {
+		part, err := io.ReadAll(io.LimitReader(r, maxLine))
+		last := len(part) < maxLine
+		if head.Len() == 0 {
+			part = bytes.TrimLeft(part, "\x00") // logrotate's copytruncate leaves zeros where the old lines were
+		}
+		if head.Write(part); err != nil || last || len(part) == maxLine && !bytes.ContainsAny(part, "\r\n") {
+			return head.String(), err
+		}
+	}
+	return head.String(), nil
+}
+
+func (q request) read(r io.Reader, name, column string) (dist.Source, error) {
+	var head string
 	r, err := textfile.Decode(r)
 	if err == nil {
-		_, err = io.Copy(&start, io.LimitReader(r, limit))
+		head, err = q.head(r)
 	}
 	if err != nil {
 		return dist.Source{}, fmt.Errorf("recording: %s: %w", name, err)
 	}
-	head := start.String()
 	r = io.MultiReader(strings.NewReader(head), r)
 	if !isTable(head, column) {
 		rec := dist.Recording{Name: name, Column: strings.TrimSpace(column), Recorded: q.recorded}
-		switch f := formatOf(head); {
+		switch f := formatOf(head, math.MaxInt); {
 		case (q.steps || f == nil) && ntplog.Is(head): // a system log may have lines of both
 			return clockLog(r, rec)
 		case f != nil:

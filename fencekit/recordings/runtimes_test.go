@@ -28,6 +28,7 @@ const (
 	stoppedFor = "Total time for which application threads were stopped: "
 	rotated    = "834.402: " + stoppedFor + "0.5000000 seconds\n"
 	young      = " GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 4.000ms\n"
+	fullStop   = ` Safepoint "G1CollectFull", Time since last: 2000000000 ns, Total: 1000000000 ns` + "\n"
 	reply      = "64 bytes from 192.0.2.1: "
 	exported   = "Timestamp(sec/#),Used(K),Total(K),Pause(sec),GC-Type\n"
 )
@@ -100,6 +101,21 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 	{"time recorded", "# recorded: 24h\n" + rotated, "[500ms] in 24h0m0s", "to reach it]"},
 	{"long preamble", strings.Repeat("loading a class, and another one\n", 3000) + rotated + "835.000: " + stoppedFor + "0.",
 		"[500ms] in", "line 3002"},
+	{"JVM, filtered safepoints", "[100.000s]" + fullStop + "[3702.000s]" + fullStop, "[1s 1s] in 1h0m0s", "cover only 4.0 s"},
+	{"JVM, rotated safepoints in any order", "[903.000s]" + fullStop + "[900.000s]" + fullStop, "[1s 1s] in 4s", "to reach it]"},
+	{"JVM 8, from grep", "gc.log.0:" + rotated, "[500ms] in 13m53.902s", ""},
+	{"JVM 8, in colours", "\x1b[36mapp |\x1b[0m 1.000: [GC 1.000: [ParNew\n\x1b[36mapp |\x1b[0m : 9K, 0.1 secs] 9K, 0.2 secs]\n",
+		"[200ms] in 1s", ""},
+	{"JVM, native image", "[Incremental GC (CollectOnAllocation) 9K->1K, 0.0120000 secs]\n", "[12ms] in 0s", ""},
+	{"emptied by logrotate", strings.Repeat("\x00", maxLine+9) + rotated, "[500ms] in 13m53.902s", ""},
+	{"below a line of JSON", `{"level":"info","latency_ms":3}` + "\n" + rotated, "[500ms] in", ""},
+	{"time recorded, with a blank", "#recorded: 24 h\n" + rotated, "[500ms] in 24h0m0s", ""},
+	{"ping, Japanese", "64 バイト応答 送信元 192.0.2.1: icmp_seq=1 ttl=64 時間=0.5ミリ秒\n", "[500µs]", ""},
+	{"ping, German Windows", "Antwort von 192.0.2.1: Bytes=32 Zeit=3ms TTL=57\n    Pakete: Gesendet = 2, Empfangen = 1, Verloren = 1\n",
+		"[3ms]", "1 of 2"},
+	{"padded table that quotes a log", "id, pause_ms , cause\n1, 7 , [Full GC]\n", "[7ms] in 0s", ""},
+	{"titled table that quotes a log", "Report\npause (sec);cause\n7,5;[Full GC]\n", "[7.5s] in 0s", ""},
+	{"units in cells beside a log", "took,line\n7ms," + rotated, "[7ms] in 0s", ""},
 	{"table that quotes a log", "pause_ms,line\n7," + rotated, "[7ms] in 0s", ""},
 }
 
@@ -137,6 +153,8 @@ func TestColumnsAndRefusals(t *testing.T) {
 		{rotated + strings.Repeat("x", 2<<20), "", "a.log: line 2: the line is longer"},
 		{rotated + stoppedFor + "99999999999 seconds\n", "", `a.log:2: "99999999999"`},
 		{exported + "1,9,20,-1,GC\n", "", `a.log:2: "-1"`},
+		{exported + "1,5,9,20,0,25,GC\n", "", "a.log:2: 7 fields, the header has 5"},
+		{"PING db (192.0.2.1) 56(84) bytes of data.\n", "", "without a reply"},
 		{exported, "", "without a pause"},
 		{"[0.109s][info][gc] Using The Z Garbage Collector\n", "", "write it with -Xlog:safepoint"},
 		{"CommandLine flags: -XX:+PrintGC\n", "", "without a complete pause"},
@@ -145,6 +163,13 @@ func TestColumnsAndRefusals(t *testing.T) {
 		if got := outcome(c.text, c.column); !strings.Contains(got, c.want) {
 			t.Errorf("%.60q: got %s, want %q", c.text, got, c.want)
 		}
+	}
+}
+
+func TestAHugeLineIsNotReadToItsEnd(t *testing.T) {
+	r := strings.NewReader(strings.Repeat("x", 8*maxLine))
+	if _, err := (request{steps: true}).read(r, "a.log", ""); err == nil || r.Len() == 0 {
+		t.Errorf("got %v with %d bytes left", err, r.Len())
 	}
 }
 
@@ -164,7 +189,7 @@ func FuzzLoad(f *testing.F) {
 	f.Add(hiccupLog(f, time.Millisecond, 40*time.Millisecond))
 	f.Fuzz(func(t *testing.T, text string) {
 		r, remarks, err := Load("a.log", holding(text), 0)
-		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(text) != nil && strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
+		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(text, len(text)) != nil && strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
 			t.Errorf("got %v, %q, %q", r, remarks, err)
 		}
 	})
