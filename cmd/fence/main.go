@@ -13,6 +13,7 @@ package main
 import (
 	"context"
 	"os"
+	"syscall"
 
 	"fence/cmd/shell"
 )
@@ -25,7 +26,7 @@ func runProcess(a *app) {
 	shell.Run(func(ctx context.Context) int {
 		a.ctx = ctx
 		return a.run()
-	}, a.giveUp)
+	}, a.giveUp, syscall.SIGHUP) // a lost connection must not cost a day's recording
 }
 
 // The exit codes.

@@ -12,6 +12,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"syscall"
 	"time"
 
 	"fence/fencekit/measure"
@@ -64,7 +65,7 @@ func run(ctx context.Context, args []string, stdout io.Writer) (int, error) {
 }
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code, err := run(ctx, os.Args[1:], os.Stdout)
 	if stop(); err != nil {
 		fmt.Fprintln(os.Stderr, "record:", err)
