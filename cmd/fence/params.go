@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -23,11 +22,12 @@ import (
 
 // readParams reads a parameter file, in YAML or JSON (which YAML includes), over p, and notes in set what it names.
 func readParams(name string, stdin io.Reader, p *lease.Params, set map[string]bool) error {
-	b, err := readAll(name, stdin)
+	file, err := open(name, stdin)
 	if err != nil {
 		return err
 	}
-	return parseParams(name, b, p, set, beside(name))
+	defer file.Close()
+	return parseParams(name, file, p, set, beside(name))
 }
 
 // beside opens files as a parameter file names them: from its own folder.
@@ -41,9 +41,9 @@ func beside(name string) fencekit.Opener {
 }
 
 // parseParams reads the text of a parameter file.
-func parseParams(name string, b []byte, p *lease.Params, set map[string]bool, open fencekit.Opener) error {
+func parseParams(name string, r io.Reader, p *lease.Params, set map[string]bool, open fencekit.Opener) error {
 	const limit = 1 << 20 // all parameters with their comments take 2 kB
-	top, err := yamlfile.Read(bytes.NewReader(b), limit, "parameters, each as name: value")
+	top, err := yamlfile.Read(r, limit, "parameters, each as name: value")
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}

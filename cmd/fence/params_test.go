@@ -23,7 +23,7 @@ func FuzzParams(f *testing.F) {
 	f.Add(whole.String())
 	f.Fuzz(func(t *testing.T, text string) {
 		p := lease.Default()
-		if parseParams("fuzz", []byte(text), &p, map[string]bool{}, nil) != nil {
+		if parseParams("fuzz", strings.NewReader(text), &p, map[string]bool{}, nil) != nil {
 			return
 		}
 		var first, second strings.Builder
@@ -31,7 +31,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		q := lease.Default()
-		if err := parseParams("again", []byte(first.String()), &q, map[string]bool{}, nil); err != nil {
+		if err := parseParams("again", strings.NewReader(first.String()), &q, map[string]bool{}, nil); err != nil {
 			t.Fatalf("%q was read, and what was then written is not: %v\n%s", text, err, first.String())
 		}
 		if err := writeParams(&second, &q, nil); err != nil {
@@ -45,7 +45,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		r := lease.Default()
-		if err := parseParams("json", []byte(js.String()), &r, map[string]bool{}, nil); err != nil {
+		if err := parseParams("json", strings.NewReader(js.String()), &r, map[string]bool{}, nil); err != nil {
 			t.Fatalf("%q was read, and what was then written as JSON is not: %v\n%s", text, err, js.String())
 		}
 		second.Reset()

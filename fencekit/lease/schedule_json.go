@@ -2,10 +2,13 @@ package lease
 
 import (
 	"bytes"
+	"cmp"
+	"encoding"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"regexp"
 	"slices"
 	"sort"
@@ -166,17 +169,36 @@ func located(b []byte, err error) error {
 	offset := int64(unknownField(b, err))
 	if errors.As(err, &syntax) {
 		offset = syntax.Offset
+		err = fmt.Errorf("%w; must be plain JSON, without comments, trailing commas or Markdown around it", err)
 	} else if errors.As(err, &kind) {
 		offset = kind.Offset
 		if strings.Contains(err.Error(), "lease: parameters: ") { // they are read as a text of their own
 			offset += int64(max(0, valueOf(b, "params")))
 		}
+		err = wrongType{kind}
 	}
 	if offset < 0 || offset > int64(len(b)) {
 		return err
 	}
 	return fmt.Errorf("lease: schedule: line %d: %w", 1+bytes.Count(b[:offset], []byte("\n")), err)
 }
+
+// wrongType words an error of package json without the names of Go's types.
+type wrongType struct{ cause *json.UnmarshalTypeError }
+
+func (w wrongType) Unwrap() error { return w.cause }
+
+func (w wrongType) Error() string {
+	want := map[reflect.Kind]string{reflect.Slice: "a list in [ ]", reflect.Struct: "an object in { }", reflect.String: "text in quotes",
+		reflect.Bool: "true or false", reflect.Float64: "a number"}[w.cause.Type.Kind()]
+	if reflect.PointerTo(w.cause.Type).Implements(textType) || w.cause.Type.Implements(textType) {
+		want = "text in quotes"
+	}
+	return fmt.Sprintf("%s: found %s; must be %s", cmp.Or(w.cause.Field, "the file"), textfile.Clip(w.cause.Value),
+		cmp.Or(want, "a whole number such as 1"))
+}
+
+var textType = reflect.TypeFor[encoding.TextUnmarshaler]()
 
 // valueOf finds where the value of the first key of some name begins, or returns -1.
 func valueOf(b []byte, name string) int {

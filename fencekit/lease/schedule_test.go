@@ -166,7 +166,10 @@ func TestReadScheduleRefuses(t *testing.T) {
 		fields + "\n\"params\":{\"margn\":\"1s\"},\"clients\":[]}":                                                             "line 2: lease: schedule: lease: parameters: json: unknown field",
 		fields + "\n\"params\":\n{\"margin\":\"1s\",\n\"writes\":\"many\"},\"clients\":[]}":                                    "line 4: ",
 		fields + `"\u0065xtra":1}`:   `unknown field "extra"`,
-		fields + `"clients":"many"}`: "line 1",
+		fields + `"clients":"many"}`: "line 1: clients: found string; must be a list",
+		`{"version":1.0}`:            "version: found number 1.0; must be a whole number",
+		`{"params":{"clock":1}}`:     "clock: found number; must be text",
+		`{"version":1,}`:             "trailing commas",
 	} {
 		if _, err := ReadSchedule(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.90s: got %v, want an error that says %q", text, err, want)

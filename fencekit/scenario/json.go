@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
@@ -89,14 +90,18 @@ func FromLog(l *trace.Log, name string) (*Scenario, error) {
 
 // ReadFile reads a scenario: from its file, or from the header of the log of one of its runs.
 func ReadFile(r io.Reader, name string) (*Scenario, error) {
-	text, err := textfile.ReadAll(r, textfile.MaxUnpacked)
+	r, err := textfile.Decode(r)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	if !isLog(text) {
-		return Read(bytes.NewReader(text), name)
+	in := bufio.NewReader(r)
+	switch head, err := in.Peek(32); {
+	case err != nil && err != io.EOF:
+		return nil, fmt.Errorf("%s: %w", name, err)
+	case !isLog(head):
+		return Read(in, name)
 	}
-	l, err := trace.Read(bytes.NewReader(text))
+	l, err := trace.Read(in)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}

@@ -59,6 +59,9 @@ func explain(text string, err error) error {
 	if at := tabIndent.FindStringIndex(text); at != nil && (strings.Contains(said, "any token") || strings.Contains(said, "tab ")) {
 		return fmt.Errorf("line %d: is indented with a tab; YAML must be indented with spaces", line(at[0]))
 	}
+	if at := strings.Index("\n"+text, "\n```"); at >= 0 {
+		return fmt.Errorf("line %d: ``` is Markdown; keep only the YAML between such lines", line(at))
+	}
 	if !strings.HasPrefix(said, "line ") {
 		said = "is not YAML: " + said
 	}

@@ -8,7 +8,8 @@ import (
 )
 
 func ExampleRead() {
-	for _, text := range []string{"a:\n\u00a0\u00a0b:\u00a0c\u00a0d\n---\n", "a:\n\tb: c\n", "a:\n  b: \xe4\n", "a: 1\n---\n---\nb: 2\n", "# a\n"} {
+	for _, text := range []string{"a:\n\u00a0\u00a0b:\u00a0c\u00a0d\n---\n", "a:\n\tb: c\n", "a:\n  b: \xe4\n", "a: 1\n---\n---\nb: 2\n", "# a\n",
+		"```yaml\na: 1\n```\n"} {
 		top, err := yamlfile.Read(strings.NewReader(text), 100, "a")
 		if err != nil {
 			fmt.Println(err)
@@ -22,4 +23,5 @@ func ExampleRead() {
 	// line 2: byte 0xe4 is not UTF-8; save the file as UTF-8
 	// line 3: a second document begins; must be one
 	// the file is empty; must have a
+	// line 1: ``` is Markdown; keep only the YAML between such lines
 }
