@@ -87,9 +87,13 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 	if flags.Changed("delay") {
 		return nil, errors.New("--delay: of the messages of a scenario; must be --set delay=5ms for an algorithm")
 	}
+	a, err := f.Algorithm(name)
+	if err != nil {
+		return nil, err
+	}
 	if flags.Changed("n") {
 		s.N = r.n
-	} else if a, err := f.Algorithm(name); err == nil && a.N > 0 && r.text == nil {
+	} else if a.N > 0 && r.text == nil {
 		s.N = a.N
 	}
 	for _, text := range r.set {
@@ -106,7 +110,6 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 	if r.until != "" {
 		s = s.With("until", r.until)
 	}
-	var err error
 	if flags.Changed("seed") {
 		if s.Seed, err = strconv.ParseUint(r.seed, 10, 64); err != nil {
 			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", r.seed)
@@ -118,7 +121,7 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 	if s.N == 0 { // which a setting would take for the algorithm's own number
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
 	}
-	x := &algorithm{f: f, name: name, setting: s}
+	x := &algorithm{f: f, name: a.Name, setting: s}
 	if !r.explores { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
 	}

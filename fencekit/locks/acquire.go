@@ -11,9 +11,11 @@ import (
 // ask tries for the lock; over is the version of a lease to take over, or 0.
 func (c *client) ask(env *sim.Env, over int) {
 	if c.hold == "" {
-		n := sim.LoadOr(env, "holds", 0) // saved, so that the name is unique over a crash
-		env.Save("holds", n+1)
-		c.hold = fmt.Sprintf("%s.%d", env.Name(env.Self()), n)
+		// The name must be unique even if a crash has lost the disk, or the new process would pass for the old holder.
+		c.hold = fmt.Sprintf("%s.%d", env.Name(env.Self()), c.named)
+		if c.named++; env.Restarts() > 0 {
+			c.hold += fmt.Sprintf("r%d", env.Restarts())
+		}
 	}
 	r := c.request(env, opAcquire)
 	r.over = over

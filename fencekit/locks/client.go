@@ -19,6 +19,7 @@ type client struct {
 	stalls   trace.Span    // when its renewals stand still in this turn
 	seen     sighting      // the lease of another
 	seenAt   time.Duration // since when that is unchanged
+	named    int           // holds since the process started
 	requests int
 	calls    []call
 	paused   bool

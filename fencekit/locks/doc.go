@@ -2,7 +2,7 @@
 //
 // # The problem
 //
-// A lease is true at the service and believed at the client. The two part when a renewal stalls, a grant arrives late, a
+// A lease is true at the service and believed at the client. The two disagree when a renewal stalls, a grant arrives late, a
 // contender's clock is ahead, a replica forgets, or an old unlock is sent again. Package lease counts millions of writes in a model
 // that has none of these. Here each is a knob, for all clients or for one (P2.lease), and an algorithm is a preset of knobs:
 //

@@ -11,9 +11,8 @@ import (
 // Family is the family of lock services with leases. Its algorithms are presets of one set of knobs.
 var Family = protocol.Family{
 	Name: "locks", Title: "a lock service with leases", Logs: "lease",
-	Algorithms: slices.Concat([]protocol.Algorithm{preset("plain", "a lease that is never renewed: the defaults of all knobs", "")},
-		systems(), incidents()),
-	Rules: lists.Map([]string{Exclusion, NoUnlocked, NoDestroyed, NoOverwritten, NoLostUpdate, TokensMonotone}, rule),
+	Algorithms: presets,
+	Rules:      lists.Map([]string{Exclusion, NoUnlocked, NoDestroyed, NoOverwritten, NoLostUpdate, TokensMonotone}, rule),
 	Measures: []protocol.Measure{
 		measure("sent", "writes that were sent"),
 		measure("both_held", "times that a client began to act as holder while another did"),
@@ -24,12 +23,11 @@ var Family = protocol.Family{
 		measure("refused", "writes that the store refused"),
 	},
 	Knobs: knobs(), World: surround, Retell: retell, Sketch: sketch, Summary: summary,
-	Defaults: func(protocol.Setting) (map[string]string, error) { return defaults, nil },
-	Checked:  []map[string]string{{"read": "plain", "servers": "1"}},
+	Checked: []map[string]string{{"read": "plain", "servers": "1"}},
 }
 
-// defaults differ from those of other families, since leases can last for hours.
-var defaults = map[string]string{"until": "48h"}
+var presets = slices.Concat([]protocol.Algorithm{preset("plain", "a lease that is never renewed: the defaults of all knobs", "")},
+	systems(), incidents())
 
 // preset returns an algorithm whose knobs are words such as lease=30s or P2.offset=3m.
 func preset(name, source, knobs string) protocol.Algorithm {

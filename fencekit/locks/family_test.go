@@ -86,6 +86,13 @@ func TestIncidentsAndTheirRemedies(t *testing.T) {
 				t.Errorf("%s: the audit says %v, and the rules %v", name, got, want)
 			}
 		}
+		for seed := range seeds(2) {
+			for _, v := range Family.Judge(run(t, name[:2], 6, seed, ""), true) {
+				if slices.Contains(frame.Must(Family.Algorithm(name)).Breaks, v.Property) && v.Outcome != audit.Violated {
+					t.Errorf("%s with 6 clients, seed %d: %v", name, seed, v)
+				}
+			}
+		}
 		l := run(t, name[3:], 0, 1, remedy)
 		if count(l, "unlocked_applied")+count(l, "newer_overwritten")+count(l, "refused_live") > 0 || count(l, "sent") == 0 {
 			t.Errorf("%s with %s: %s", name, remedy, summary(l))
@@ -106,24 +113,26 @@ func TestALogRunsAgain(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for knobs, want := range map[string]string{
-		"lease=0s":               "lease = 0s: must be above 0",
-		"P2.look=0s":             "P2: look = 0s",
-		"P2.lease=-1s":           `P2.lease = "-1s": must be a duration`,
-		"lease=2000000h":         "to 10000h",
-		"P9.lease=1s":            `no node "P9": must be P1 to P3, S or svc`,
-		"P1.leese=1s":            `did you mean "lease"`,
-		"P1.fence=lower":         "must be set as fence",
-		"svc.lease=1s":           "is a knob of clients",
-		"fence=yes":              "must be none, lower",
-		"work=5":                 "must be durations",
-		"drift=NaN":              "must be a number",
-		"holds=1000000000":       "from 0 to 10000",
-		"holds=9999 writes=9999": "events: must be at most",
-		"renew=1ns":              "events: must be at most",
-		"servers=0":              "from 1 to 15",
-		"servers=3 fence=lower":  "issues no tokens",
-		"expiry=seen queue=fifo": "queue must be none",
-		"margin=1s":              "without check=clock",
+		"lease=0s":                    "lease = 0s: must be above 0",
+		"P2.look=0s":                  "P2: look = 0s",
+		"P2.lease=-1s":                `P2.lease = "-1s": must be a duration`,
+		"lease=2000000h":              "to 10000h",
+		"P9.lease=1s":                 `no node "P9": must be P1 to P3, S or svc`,
+		"P1.leese=1s":                 `did you mean "lease"`,
+		"dupl=1":                      `did you mean "duplicate-p" or "duplicate-delay"`,
+		"P1.fence=lower":              "must be set as fence",
+		"svc.lease=1s":                "is a knob of clients",
+		"fence=yes":                   "must be none, lower",
+		"work=5":                      "must be durations",
+		"drift=NaN":                   "must be a number",
+		"holds=1000000000":            "from 0 to 10000",
+		"holds=9999 writes=9999":      "events: must be at most",
+		"renew=1ns":                   "events: must be at most",
+		"servers=0":                   "from 1 to 15",
+		"servers=3 fence=lower":       "issues no tokens",
+		"expiry=seen queue=fifo":      "queue must be none",
+		"expiry=seen restart-ttl=yes": "needs expiry=service",
+		"margin=1s":                   "without check=clock",
 	} {
 		if _, err := Family.Config("plain", setting(3, 1, knobs)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", knobs, err, want)
@@ -153,14 +162,29 @@ func TestRandomKnobs(t *testing.T) {
 				knobs += " " + x.name + "=" + value
 			}
 		}
-		knobs += pick("", " fence=validated") + pick("", "|at 3s crash P1; at 5s restart P1", "|at 3s crash svc; at 5s restart svc")
-		r, err := Family.Run(t.Context(), "plain", setting(3, seed, knobs))
+		knobs += pick("", " fence=validated")
+		knobs += pick("", "|at 3s crash P1; at 5s restart P1", " servers=1|at 3s crash svc; at 5s restart svc")
+		c, err := Family.Config("plain", setting(3, seed, knobs))
 		if err != nil {
 			continue
+		}
+		r, err := Family.RunConfig(t.Context(), c)
+		if err != nil {
+			t.Fatalf("seed %d, %s: %v", seed, knobs, err)
 		}
 		valid++
 		if n := count(r.Log, "unlocked_applied"); math.IsNaN(n) || n > 0 && strings.Contains(knobs, "validated") || r.Events == mostEvents {
 			t.Fatalf("seed %d, %s: %v unlocked writes in %d events", seed, knobs, n, r.Events)
+		}
+		// Knobs that are said to have no effect can be left out.
+		s := setting(3, seed, knobs)
+		for _, warning := range summary(r.Log)[3:] {
+			if strings.Contains(warning, "it needs") {
+				delete(s.Knobs, strings.Fields(warning)[1])
+			}
+		}
+		if got, want := summary(frame.Must(Family.Run(t.Context(), "plain", s)).Log), summary(r.Log); !slices.Equal(got[1:3], want[1:3]) {
+			t.Errorf("seed %d: %q, but without those knobs %q", seed, want, got[1:3])
 		}
 	}
 	if valid < 40 {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
+	"fence/fencekit/recordings"
 	"fence/internal/lists"
 	"fence/internal/textfile"
 )
@@ -26,7 +27,8 @@ func knobs() []protocol.Knob {
 	for i := range all {
 		all[i].Each = true
 	}
-	return append(all, lists.Map(o.ofServers(), option.knob)...)
+	until := protocol.Knob{Name: "until", Default: "48h", Meaning: "when the run ends at the latest"} // leases can last for hours
+	return append(append(all, lists.Map(o.ofServers(), option.knob)...), until)
 }
 
 func (x option) knob() protocol.Knob {
@@ -82,9 +84,9 @@ func (x option) set(text string) (err error) {
 	case *signed:
 		*(*time.Duration)(field), err = duration(text, -longest)
 	case *instant:
-		field.Dist, err = dist.Parse(text)
+		field.Dist, err = recordings.Parse(text)
 	case *dist.Dist:
-		if *field, err = dist.Parse(text); err == nil && (field.IsShare() || field.Mean() > longest) {
+		if *field, err = recordings.Parse(text); err == nil && (field.IsShare() || field.Mean() > longest) {
 			return fmt.Errorf("must be durations such as 2s or uniform(1s,3s), of at most %.0fh", longest.Hours())
 		}
 	}

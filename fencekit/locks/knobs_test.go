@@ -1,9 +1,13 @@
 package locks
 
 import (
+	"os"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 )
 
@@ -109,5 +113,62 @@ func TestMessagesInTheLogChangeNoCounter(t *testing.T) {
 	short, whole := run(t, "jepsen-etcd", 0, 1, ""), run(t, "jepsen-etcd", 0, 1, "log=messages")
 	if first(whole, trace.KindRecv, "P1") < 0 || len(sketch(whole).Events) != len(short.Events) || summary(short)[2] != summary(whole)[2] {
 		t.Errorf("got %v, want %v", summary(whole), summary(short))
+	}
+}
+
+func TestEachIncidentOfThePageShowsItsCounter(t *testing.T) {
+	page := string(frame.Must(os.ReadFile("../../docs/locks.md")))
+	rows := regexp.MustCompile("`(.*=.*)` \\| `(\\w+)`").FindAllStringSubmatch(page, -1)
+	if len(rows) < 20 {
+		t.Fatalf("found only %d rows", len(rows))
+	}
+	for _, row := range rows {
+		l := run(t, "plain", 0, 1, strings.NewReplacer("'fault=", "|", "'", "").Replace(row[1]))
+		if lines := summary(l); !(count(l, row[2]) > 0) || len(lines) > 3 {
+			t.Errorf("want %s and no warning, got %q", row[2], lines)
+		}
+	}
+}
+
+func TestWarnings(t *testing.T) {
+	for _, c := range []struct{ preset, knobs, want string }{
+		{"plain", "P1.stall=45s", "P1.stall had no effect: it needs renew"},
+		{"plain", "P1.stall=45s P1.renew=1s", ""},
+		{"plain", "count-from=reply check=gate", "it needs check=clock"},
+		{"plain", "pause=20s pause-at=5s", "no client paused"},
+		{"etcd", "renew=0s", ""}, // its retry is not the user's
+	} {
+		got := strings.Join(summary(run(t, c.preset, 0, 1, c.knobs))[3:], "")
+		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", c.knobs, got, c.want)
+		}
+	}
+}
+
+func TestPausesFromAGCLog(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("gc.log", []byte("[30.0s][info][gc] GC(0) Pause Full (System.gc()) 24M->4M(256M) 23000.000ms\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := first(run(t, "plain", 1, 1, "start=0s delay=0s pause=file(gc.log)"), trace.KindEnd, "P1"); got != 27*time.Second {
+		t.Errorf("4s of work and a pause of 23s end at %v", got)
+	}
+}
+
+func TestARestartedClientIsANewHolder(t *testing.T) {
+	for _, crash := range []string{"crash P1", "crash P1 lose"} {
+		if l := run(t, "plain", 1, 1, "|at 3s "+crash+"; at 4s restart P1"); count(l, "grants") != 2 {
+			t.Errorf("%s: %v, want 2 grants", crash, summary(l))
+		}
+	}
+}
+
+// R1 and R2 grant at 0s and 2s, R3 at 3s: a majority has the key until 12s.
+func TestRedlockLastsAsLongAsItsMajority(t *testing.T) {
+	for work, want := range map[string]float64{"9s": 0, "11s": 1} {
+		l := run(t, "plain", 1, 1, "servers=3 start=1ms delay=0s timeout=5s work="+work+"|at 0s pause R2 for 2s; at 0s pause R3 for 3s")
+		if got := count(l, "unlocked_applied"); got != want {
+			t.Errorf("work of %s: %v unlocked writes, want %v", work, got, want)
+		}
 	}
 }

@@ -33,6 +33,7 @@ func (o *options) conflict() string {
 		{o.margin > 0 && o.check != "clock", "margin: has no effect without check=clock"},
 		{o.wakeDead && o.queue != "session", "wake-dead = yes: needs queue=session"},
 		{!served && (o.queue != "none" || o.tick > 0), "expiry = " + o.expiry + ": contenders end leases, so queue must be none and tick 0s"},
+		{!served && o.restartTTL, "restart-ttl = yes: needs expiry=service"},
 		{served && o.takeover == "blind", "takeover = blind: needs expiry=stamp, seen or seen-own"},
 		{quorum && (!served || o.queue != "none"), "servers above 1: needs queue=none and expiry=service"},
 		{quorum && (o.fence == "validated" || o.raise == "grant"), "servers above 1: no single server can serve fence=validated or raise=grant"},

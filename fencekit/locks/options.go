@@ -57,7 +57,7 @@ func (o *options) ofLock() []option {
 		{"resends", "0", &o.resends, "how often a failed unlock, write, read or open is sent again"},
 		{"renew", "0s", &o.renew, "the wait from one renewal to the next; 0s is no renewals"},
 		{"retry", "0s", &o.retry, "the wait after a failed renewal; 0s is as long as renew"},
-		{"jitter", "0.0", &o.jitter, "the largest share by which both waits are drawn out"},
+		{"jitter", "0.0", &o.jitter, "renew and retry are longer by a random share, up to this"},
 		{"deadline", "0s", &o.deadline, "how long a holder goes on that cannot renew; 0s is until it is refused"},
 		{"deadline-from", "renewal|attempt|between", &o.deadlineFrom,
 			"from the last renewal; from the next attempt, even if refused (client-go); or tested only between attempts"},
@@ -78,10 +78,10 @@ func (o *options) ofLock() []option {
 func (o *options) ofWork() []option {
 	return []option{
 		{"holds", "1", &o.holds, "how many turns a client takes"},
-		{"start", "uniform(0s,1s)", &o.start, "when it first asks"},
+		{"start", "uniform(0s,1s)", &o.start, "when it first asks for the lock"},
 		{"think", "1s", &o.think, "the time between two turns"},
 		{"quit", "0s", &o.quit, "after how long it exits without unlocking; 0s is never"},
-		{"start-delay", "0s", &o.startDelay, "from the grant to the start of the work, as of a prefetched task"},
+		{"start-delay", "0s", &o.startDelay, "from the grant to the start of the work, as for a prefetched task"},
 		{"work", "4s", &o.work, "the running time of a hold"},
 		{"writes", "2", &o.writes, "into how many equal parts the work is cut, each ending in a write"},
 		{"gap", "0s", &o.gap, "the running time from the check to the sending of a write"},
@@ -101,9 +101,9 @@ func (o *options) ofWork() []option {
 func (o *options) ofTrouble() []option {
 	return []option{
 		{"pause", "0s", &o.pause, "how long the whole client stands still, once a hold"},
-		{"pause-at", "uniform(0.0,1.0)", &o.pauseAt, "after how much running time, or which share of it"},
+		{"pause-at", "uniform(0.0,1.0)", &o.pauseAt, "when it pauses: a running time within the hold, or a share of the hold below 1"},
 		{"stall", "0s", &o.stall, "how long only its renewals stand still, once a turn"},
-		{"stall-at", "0s", &o.stallAt, "how long after it asked for the lock"},
+		{"stall-at", "0s", &o.stallAt, "when they stall, counted from asking for the lock"},
 		{"delay", "uniform(1ms,9ms)", &o.delay, "how long a message from or to a client takes"},
 		{"write-delay", "0s", &o.writeDelay, "how much longer a write takes"},
 		{"lose", "none|acquire|acquire-reply|renew|renew-reply|unlock|unlock-reply|write|write-reply", &o.lose, "which of its messages are lost"},
@@ -121,7 +121,7 @@ func (o *options) ofClock() []option {
 		{"step", "0s", &o.step, "how far the wall clock jumps; negative is back"},
 		{"step-at", "0s", &o.stepAt, "when it jumps"},
 		{"suspend", "0s", &o.suspend, "how long the machine stands still together with its clocks"},
-		{"suspend-at", "0s", &o.suspendAt, "from when"},
+		{"suspend-at", "0s", &o.suspendAt, "when it is suspended"},
 	}
 }
 

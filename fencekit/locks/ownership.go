@@ -47,7 +47,7 @@ func (s *service) prolong(env *sim.Env, r request) {
 
 // release serves an unlock, which also takes a waiter out of the queue.
 func (s *service) release(env *sim.Env, r request) {
-	answer(env, reply{to: r, outcome: done}) // the client is through with the lock either way
+	answer(env, reply{to: r, outcome: done}) // the client is done with the lock either way
 	switch i := s.place(r); {
 	case i >= 0:
 		s.waiting = slices.Delete(s.waiting, i, i+1)

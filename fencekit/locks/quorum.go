@@ -13,6 +13,7 @@ type quorum struct {
 	keys     []key
 	hold     string // that has the lease, or ""
 	until    time.Duration
+	told     *trace.Field    // the field until of its last grant or renewal
 	returned map[string]bool // for each hold that got the lease, whether its unlock has been told
 }
 
@@ -47,6 +48,10 @@ func (q *quorum) take(e trace.Event) (trace.Event, bool) {
 	case has && e.Kind == trace.KindGrant && hold != q.hold, has && sets && e.Kind != trace.KindGrant && until > q.until:
 		q.hold, q.until, q.returned[hold] = hold, until, false
 		e.Fields = append(e.Fields, trace.D("until", until))
+		q.told = &e.Fields[len(e.Fields)-1]
+	case has && sets && until > q.until: // a server that grants after the majority makes the same grant last longer
+		q.until, *q.told = until, trace.D("until", until)
+		return e, false
 	case !has && !sets && hold == q.hold:
 		q.hold, q.returned[hold] = "", e.Kind == trace.KindRelease && e.First("by") == ""
 	default:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/clock"
@@ -72,9 +73,9 @@ type Algorithm struct {
 	Nodes    func(Setting) ([]sim.Node, error)
 	Formulas map[string]Formula // by measure
 	// Preset are its own defaults of knobs. A knob that is set for all processes replaces what the preset says of single ones.
-	Preset map[string]string
-	N      int    // how many processes it has where a setting says 0
-	Alias  string // another name that it is found by
+	Preset  map[string]string
+	N       int      // how many processes it has where a setting says 0
+	Aliases []string // other names for it
 }
 
 // Formula is what the source predicts for a measure where nothing goes wrong, or NaN in a setting of which it says nothing.
@@ -106,7 +107,7 @@ func Nodes(n int, create func(i int) sim.Process) []sim.Node {
 // Algorithm returns the algorithm of that name.
 func (f *Family) Algorithm(name string) (*Algorithm, error) {
 	for i := range f.Algorithms {
-		if f.Algorithms[i].Name == name || name != "" && f.Algorithms[i].Alias == name {
+		if f.Algorithms[i].Name == name || slices.Contains(f.Algorithms[i].Aliases, name) {
 			return &f.Algorithms[i], nil
 		}
 	}
@@ -122,6 +123,9 @@ func (f *Family) AlgorithmNames() []string {
 func mustBe(name string, names []string) string {
 	if near := frame.Nearest(name, names); near != "" {
 		return fmt.Sprintf("; did you mean %q?", near)
+	}
+	if longer := lists.Where(names, func(n string) bool { return len(name) > 2 && strings.HasPrefix(n, name) }); len(longer) > 0 {
+		return "; did you mean " + lists.Said(lists.Map(longer, strconv.Quote), "or") + "?"
 	}
 	return ": must be one of " + strings.Join(names, ", ")
 }

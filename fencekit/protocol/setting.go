@@ -141,13 +141,15 @@ func (k kind) check(value string) error {
 	return nil
 }
 
-// AllKnobs returns the family's knobs and those that every family has.
+// AllKnobs returns the family's knobs and those that every family has. A family may declare one of these with its own default.
 func (f *Family) AllKnobs() []Knob {
 	all := slices.Clone(f.Knobs)
 	if f.Network == nil && f.World == nil {
 		all = append(all, delayKnob)
 	}
-	return append(all, worldKnobs...)
+	return append(all, lists.Where(worldKnobs, func(k Knob) bool {
+		return !slices.ContainsFunc(f.Knobs, func(own Knob) bool { return own.Name == k.Name })
+	})...)
 }
 
 // settle checks a setting and fills in the defaults.

@@ -1,0 +1,53 @@
+package locks
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// needs lists knobs that do nothing unless one of some others is set. They are not refused, since a comparison of remedies
+// switches the others on and off.
+var needs = []struct{ knobs, oneOf string }{
+	{"retry jitter renew-by stall", "renew"},
+	{"deadline-from", "deadline"},
+	{"notice stop-delay on-loss", "renew deadline watch"},
+	{"identity", "reenter unlock=owner renew-by=owner"},
+	{"count-from", "check=clock servers"},
+	{"clock", "check=clock servers expiry=seen expiry=seen-own"},
+	{"offset step", "clock=wall service-clock=wall expiry=stamp"},
+	{"on-abort", "check"},
+	{"on-refusal forget", "fence"},
+	{"pause-at reopen", "pause"},
+	{"stall-at", "stall"},
+	{"step-at", "step"},
+	{"suspend-at", "suspend"},
+	{"lose-p", "lose"},
+	{"duplicate-delay", "duplicate-p"},
+	{"failover-every failover-takes failover-loses", "failovers"},
+	{"restart-ttl", "failovers fault"},
+	{"outage outage-every outage-hits outage-kind", "outages"},
+}
+
+// whyUnused says why one of the knobs that were changed did nothing in a run, or returns "" if it may have done something.
+func whyUnused(name string, changed map[string]string, l *trace.Log) string {
+	bare := func(name string) string { return name[strings.Index(name, ".")+1:] }
+	isSet := func(want string) bool {
+		return slices.ContainsFunc(slices.Sorted(maps.Keys(changed)), func(k string) bool {
+			return want == bare(k) || want == bare(k)+"="+changed[k]
+		})
+	}
+	for _, n := range needs {
+		if oneOf := strings.Fields(n.oneOf); slices.Contains(strings.Fields(n.knobs), bare(name)) && !slices.ContainsFunc(oneOf, isSet) {
+			return "it needs " + lists.Said(oneOf, "or")
+		}
+	}
+	isPause := func(e trace.Event) bool { return e.Kind == trace.KindPause }
+	if bare(name) == "pause-at" && !slices.ContainsFunc(l.Events, isPause) {
+		return "no client paused; it must lie within the work of a hold"
+	}
+	return ""
+}
