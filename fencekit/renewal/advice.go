@@ -80,7 +80,7 @@ func (q *Question) Validate() error {
 		wrong(r.Recorded <= 0, "pauses = %q: does not say over which time it was recorded; must have a line such as \"# recorded: 24h\", "+
 			"or recorded must be given", r.Name)
 		wrong(r.Recorded > 0 && stopped > r.Recorded, "pauses = %q: %v of pauses in recorded = %v of running time; must be less: the pauses "+
-			"are probably in another unit", r.Name, stopped.Round(time.Second), r.Recorded)
+			"are probably in another unit, or the machine was overloaded", r.Name, stopped.Round(time.Second), r.Recorded)
 	}
 	if errors.Join(errs...) == nil && q.Longer != 0 {
 		if err := q.Lease.scaled(q.Longer).Validate(); err != nil {
