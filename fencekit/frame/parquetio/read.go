@@ -88,10 +88,14 @@ func decodeWith(data []byte, meta *format.FileMetaData, metadata map[string]stri
 	if err != nil {
 		return frame.Frame{}, err
 	}
+	said := map[string]*frame.ColumnSchema{}
+	for _, c := range schema.Columns {
+		said[c.Name] = &c
+	}
 	cols := make([]frame.Column, len(leaves))
 	var errs []error
 	for i, l := range leaves {
-		if cols[i], err = f.column(l, units[l.name], said(schema, l.name)); err != nil {
+		if cols[i], err = f.column(l, units[l.name], said[l.name]); err != nil {
 			errs = append(errs, fmt.Errorf("column %q: %w", textfile.Clip(l.name), err))
 		}
 	}
@@ -118,16 +122,6 @@ func schemaIn(meta *format.FileMetaData) (frame.Schema, error) {
 		break
 	}
 	return schema, nil
-}
-
-// said returns what a schema says of a column, or nil.
-func said(schema frame.Schema, name string) *frame.ColumnSchema {
-	for i, c := range schema.Columns {
-		if c.Name == name {
-			return &schema.Columns[i]
-		}
-	}
-	return nil
 }
 
 // column reads a column, and holds it to what the schema of a frame says of it, if anything.

@@ -2,6 +2,7 @@ package parquetio
 
 import (
 	"encoding/binary"
+	"fmt"
 	"math"
 	"math/big"
 	"time"
@@ -68,7 +69,7 @@ func readerOf(l leaf, unit time.Duration) reader {
 	case plain && l.physical == format.Double:
 		return always(func(b []byte) float64 { return math.Float64frombits(little.Uint64(b)) })
 	case plain && l.physical == format.Int96:
-		return always(int96)
+		return cells(int96)
 	}
 	return nil
 }
@@ -178,8 +179,13 @@ func twosComplement(b []byte) *big.Int {
 }
 
 // int96 reads the timestamp of Impala and Spark: nanoseconds since midnight and a Julian day. It does not say its zone.
-func int96(b []byte) string {
-	const julian1970 = 2_440_588
-	midnight := (signed(b[8:]) - julian1970) * int64(columnar.Day/time.Second)
-	return columnar.Instant(time.Unix(midnight, signed(b[:8])), time.Nanosecond, false)
+func int96(b []byte) (string, error) {
+	const julian1970, microsPerDay = 2_440_588, int64(columnar.Day / time.Microsecond)
+	day, nanos := signed(b[8:]), signed(b[:8])
+	if day-julian1970 >= math.MaxInt64/microsPerDay || day < math.MinInt64/microsPerDay {
+		return "", fmt.Errorf("the Julian day %d is out of range; at most 292,000 years from 1970 are read", day)
+	}
+	// Spark's microseconds overflow when it writes the latest years. The same overflow here undoes that.
+	micros := (day-julian1970)*microsPerDay + nanos/1000
+	return columnar.Instant(time.UnixMicro(micros).Add(time.Duration(nanos%1000)), time.Nanosecond, false), nil
 }

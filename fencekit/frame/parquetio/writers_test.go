@@ -92,3 +92,18 @@ func TestChecksum(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestInt96AsSparkWritesIt(t *testing.T) {
+	const day = 86_400_000_000
+	for _, year := range []int{1, 2024, 9999, 290_000} {
+		at := time.Date(year, 12, 30, 23, 0, 0, 1000, time.UTC)
+		julian := at.UnixMicro() + 2_440_588*day
+		got, err := int96(little.AppendUint32(little.AppendUint64(nil, uint64(julian%day*1000)), uint32(julian/day)))
+		if want := at.Format("2006-01-02T15:04:05.000000000"); got != want {
+			t.Errorf("got %s, %v, want %s", got, err, want)
+		}
+	}
+	if got, err := int96(little.AppendUint32(make([]byte, 8), 1<<30)); err == nil {
+		t.Errorf("a day out of range: got %s", got)
+	}
+}
