@@ -60,7 +60,8 @@ tell the forms; the flags go before. Without OUT it shows the columns of IN: nam
   .arrow .feather read, written
 
 Text may be UTF-16 or packed by gzip (x.csv.gz). A CSV may be as a spreadsheet saves it, with semicolons, decimal commas
-or a title; standard error says what was assumed.
+or a title; standard error says what was assumed. A CSV that fence may have written keeps all rows and texts, unless
+--sheet is given.
 
 A CSV or JSON file has its types from the file beside it, IN.meta.json, as fence writes it; without one they are
 inferred. Parquet and Arrow keep types, missing cells, units and the caption in the file. What made the table, such as
@@ -83,6 +84,7 @@ func newRoot(a *app) *cobra.Command {
 	fs.SortFlags = false
 	fs.StringVar(&c.from, "from", "", "form of IN, whatever its name: csv|tsv|json|parquet|arrow")
 	fs.StringVar(&c.to, "to", "", "form of OUT, whatever its name: csv|json|parquet|arrow")
+	fs.BoolVar(&c.sheet, "sheet", false, "IN is from a spreadsheet: leave out totals, read cells such as 12 ms")
 	fs.BoolVar(&c.quiet, "quiet", false, "do not say what was written")
 	version := fs.Bool("version", false, "the version of the program")
 	root.RunE = func(cmd *cobra.Command, args []string) error {

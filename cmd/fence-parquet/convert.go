@@ -23,6 +23,7 @@ import (
 type conversion struct {
 	a        *app
 	from, to string
+	sheet    bool
 	quiet    bool
 }
 
@@ -62,6 +63,12 @@ func (c *conversion) run(args []string) error {
 	}
 	for _, remark := range t.Remarks() {
 		fmt.Fprintf(c.a.stderr, "fence-parquet: %s: %s\n", frame.Printable(args[0], false), remark)
+	}
+	cautious := func(remark string) bool {
+		return strings.Contains(remark, "is kept") || strings.HasSuffix(remark, "or units")
+	}
+	if !c.sheet && slices.ContainsFunc(t.Remarks(), cautious) {
+		c.a.say("with --sheet, totals that add up are left out, and cells such as 12 ms are read as durations")
 	}
 	if to == "" {
 		return c.show(args[0], t)
@@ -129,8 +136,13 @@ func endingsOf(forms []string) string {
 
 // read reads a table. The file beside one gives its types where its name tells that it is CSV or JSON.
 func (c *conversion) read(name, form string) (table, error) {
+	csv := frame.CSV{Sheet: c.sheet}
 	if textForm(name) == form {
-		f, err := frame.ReadFile(name)
+		readFile := csv.ReadFile
+		if form == "json" {
+			readFile = frame.ReadFile
+		}
+		f, err := readFile(name)
 		if err != nil {
 			return table{}, unread(err)
 		}
@@ -151,9 +163,9 @@ func (c *conversion) read(name, form string) (table, error) {
 	var err error
 	switch form {
 	case "csv":
-		f, err = frame.ReadCSV(in)
+		f, err = csv.Read(in)
 	case "tsv":
-		f, err = frame.CSV{Comma: '\t'}.Read(in)
+		f, err = frame.CSV{Comma: '\t', Sheet: c.sheet}.Read(in)
 	case "json":
 		f, err = frame.ReadJSON(in)
 	case "arrow":

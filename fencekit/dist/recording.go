@@ -67,14 +67,9 @@ func readRecording(r io.Reader, name, column string) (remarked, error) {
 
 // readTable reads a recording from CSV or TSV.
 func readTable(r io.Reader, name, column string) (remarked, error) {
-	var comments commentFilter
-	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: func(line int, text string) error {
-		if err := comments.comment(text); err != nil {
-			return &table.Error{Line: line, Column: 1, Reason: err.Error()}
-		}
-		return nil
-	}})
-	t := &sheet{name: name, rows: rows}
+	t := &sheet{name: name}
+	var err error
+	t.rows, err = table.Open(r, table.Options{AnyBytes: true, Comment: t.comment})
 	if err != nil {
 		return remarked{}, t.located(err)
 	}
@@ -82,14 +77,12 @@ func readTable(r io.Reader, name, column string) (remarked, error) {
 	if err != nil {
 		return remarked{}, err
 	}
-	rec := Recording{Name: name, Column: c.name, Durations: c.durations, Recorded: comments.recorded}
+	rec := Recording{Name: name, Column: c.name, Durations: c.durations, Recorded: t.recorded}
 	return remarked{Recording: rec, remark: t.remarks(c)}, nil
 }
 
-// A commentFilter keeps what the comments of a file say of the time recorded.
-type commentFilter struct{ recorded time.Duration }
-
-func (c *commentFilter) comment(text string) error {
+// comment keeps what a comment says of the time recorded.
+func (t *sheet) comment(text string) error {
 	key, value, found := strings.Cut(text, ":")
 	if !found || !strings.EqualFold(strings.TrimSpace(key), "recorded") {
 		return nil
@@ -100,20 +93,21 @@ func (c *commentFilter) comment(text string) error {
 		return fmt.Errorf("recorded: %q is not a duration such as 600s", textfile.Clip(strings.TrimSpace(value)))
 	case d <= 0:
 		return fmt.Errorf("recorded: %v is not above 0", d)
-	case c.recorded != 0:
-		return fmt.Errorf("recorded: %v is given a second time, after %v", d, c.recorded)
+	case t.recorded != 0:
+		return fmt.Errorf("recorded: %v is given a second time, after %v", d, t.recorded)
 	}
-	c.recorded = d
+	t.recorded = d
 	return nil
 }
 
 // A sheet is the table being read.
 type sheet struct {
-	name    string
-	rows    *table.Reader
-	columns []column
-	others  []*column // that may hold durations too, beside the one that was chosen
-	broken  []*column // that were left out, since they have a cell that is no duration
+	name     string
+	rows     *table.Reader
+	recorded time.Duration
+	columns  []column
+	others   []*column // that may hold durations too, beside the one that was chosen
+	broken   []*column // that were left out, since they have a cell that is no duration
 }
 
 // A column is what is read of one column until it is known which is wanted.

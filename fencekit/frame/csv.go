@@ -31,6 +31,7 @@ type CSV struct {
 	Header    []string        // names of the columns of a text whose first line is a row; nil when it is a header
 	MaxField  int             // the most bytes of one field as it is written, 0 for DefaultMaxField
 	MaxRow    int             // the most bytes of one row, line ends in quotes included, 0 for DefaultMaxRow
+	Sheet     bool            // the text is from a spreadsheet, even if its layout does not show that; see Read
 }
 
 // ReadCSV reads a table as CSV{}.Read does.
@@ -40,7 +41,8 @@ func ReadCSV(r io.Reader) (Frame, error) { return CSV{}.Read(r) }
 // taken as they are, with their line ends. The text is UTF-8 or UTF-16, and may be packed by gzip.
 //
 // Without a schema it also reads what spreadsheets save: semicolons or tabs, decimal commas, comments, a title, a footer, empty
-// columns, a row of totals. [Frame.Remarks] says what was assumed. In doubt a row is kept, and a column stays text.
+// columns, a row of totals. [Frame.Remarks] says what was assumed. A text that WriteCSV may have written keeps all its rows, and
+// cells such as 12 ms stay text, unless Sheet is set.
 //
 // The kinds of the columns are those of Kinds, then of Schema, then of a first line as WriteTypedCSV writes it, and
 // otherwise those that all cells of a column agree on; see the package comment for the table. With a schema the frame
@@ -73,7 +75,7 @@ func (o CSV) read(r io.Reader, beside *Schema) (Frame, error) {
 	}
 	t := &csvTable{options: o}
 	t.text, err = table.Open(r, table.Options{Comma: comma, SkipLines: o.SkipRows, Header: o.Header, MaxField: o.MaxField, MaxRow: o.MaxRow,
-		KeepBlanks: !o.TrimSpace, KeepRows: true, Exact: o.Schema != nil || beside != nil, Mark: typedMark})
+		KeepBlanks: !o.TrimSpace, KeepRows: true, Foreign: o.Sheet, Exact: o.Schema != nil || beside != nil, Mark: typedMark})
 	if err != nil {
 		return Frame{}, parseError(err)
 	}
@@ -306,76 +308,13 @@ func (t *csvTable) frame(schema *Schema) Frame {
 	for i, c := range t.columns {
 		f.cols[i] = t.column(i)
 		f.cols[i].Name, f.cols[i].Meta = c.name, c.meta
+		if kind := f.cols[i].Kind(); t.text.Foreign && schema == nil && (kind == Int || kind == Float) {
+			f.cols[i].Meta.Unit = unitIn(c.name)
+		}
 	}
 	f.remarks = append(t.text.Remarks(), t.remarks...)
 	if schema != nil {
 		f.caption, f.cols = schema.Caption, picked(f.cols, mapped(schema.names(), finder(f.cols, len(f.cols))))
 	}
 	return f
-}
-
-// column returns the cells of a column, in the kind that they agree on if it is not known.
-func (t *csvTable) column(j int) Column {
-	c := t.columns[j]
-	if c.kind != 0 {
-		return c.cells.column()
-	}
-	cells := c.cells.(*textCells)
-	gap := func(text string, flags uint8) bool { return t.missing(Float, text, flags&flagQuoted != 0) }
-	bare := cells.Len() > 0 // no cell says that it is a text
-	empty := cells.each(func(_ int, text string, flags uint8) bool {
-		bare = bare && flags&flagQuoted == 0
-		return gap(text, flags)
-	})
-	switch {
-	case empty && bare:
-		col, _ := cells.as(Float, gap)
-		return col
-	case !empty:
-		if col, ok := t.infer(j, cells, gap); ok {
-			return col
-		}
-	}
-	cells.each(func(i int, text string, flags uint8) bool {
-		if t.missing(String, text, flags&flagQuoted != 0) {
-			cells.flags[i] |= flagGap
-		}
-		return true
-	})
-	return cells.column()
-}
-
-// infer returns column j in a kind other than string, if it has one. Where it looks like numbers and has none, a remark says why.
-func (t *csvTable) infer(j int, cells *textCells, gap func(string, uint8) bool) (Column, bool) {
-	// In a file that Fence may have written, "1,2" and 12 ms are strings.
-	foreign := t.text.Foreign || t.text.Comma() == ';'
-	if col, ok := cells.infer(gap, Bool, Int, Float, Duration); ok && (col.Kind() != Float || !foreign) {
-		return col, true
-	}
-	var plain textCells
-	var why, refused error
-	numbers, words := 0, 0
-	cells.each(func(_ int, text string, flags uint8) bool {
-		if gap(text, flags) {
-			plain.gap()
-			return true
-		}
-		if table.IsNumber(text) {
-			numbers++
-			text, refused = t.respelled(j, trimBlanks(text))
-		} else if words++; words == 1 {
-			why = fmt.Errorf("%s is not a number", quoted(text))
-		}
-		return refused == nil && (!foreign || plain.add(text, false) == nil)
-	})
-	if foreign && refused == nil {
-		if col, ok := plain.infer(func(_ string, flags uint8) bool { return flags == flagGap }, Int, Float, Duration); ok {
-			return col, true
-		}
-	}
-	if t.text.Ignore(j); numbers >= words {
-		why = cmp.Or(why, refused, errors.New("as numbers its cells would lose zeros, digits, separators or units"))
-		t.remarks = append(t.remarks, fmt.Sprintf("column %s is read as text: %v", quoted(t.columns[j].name), why))
-	}
-	return Column{}, false
 }

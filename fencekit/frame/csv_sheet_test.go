@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"fence/fencekit/frame"
 )
@@ -22,7 +23,10 @@ func TestNoColumnChangesItsKindSilently(t *testing.T) {
 		{"a;b\n007;x\n", nil, `string: "007"`, "as text"},
 		{"a;b\n12345678901234567891;x\n", nil, `string: "12345678901234567891"`, "as text"},
 		{"a;b\n1,5;x\n2.5;y\n", nil, `string: "1,5" "2.5"`, "use one mark"},
-		{"a,b\n1,5\n2,6\nTotal,11\n", nil, `int64: "1" "2"`, "left out as a row of totals"},
+		{"a,b\r\n12 ms,x\r\n", nil, `time.Duration: "12ms"`, "as durations"},
+		{"a,b\r\n\"1,2\",x\r\n", nil, `string: "1,2"`, "as text"},
+		{"a,b\n1,5\n2,6\nTotal,11\n", nil, `string: "1" "2" "Total"`, "is kept"},
+		{"a,b\r\n1,5\r\n2,6\r\nTotal,11\r\n", nil, `int64: "1" "2"`, "left out as a row of totals"},
 		{"a,b\n1,5\n2,6\nTotal,9\n", nil, `string: "1" "2" "Total"`, `"Total" is not a number`},
 		{"a,b\n\"1,024.5\",x\n", nil, `string: "1,024.5"`, "as text"},
 		{"a,b\n\"1,024.5\",x\n", map[string]frame.Kind{"a": frame.Float}, `float64: "1024.5"`, "is read as 1024.5"},
@@ -59,5 +63,14 @@ func TestPackedFilesKeepTheirSchema(t *testing.T) {
 		if diff := frame.Diff(must(t)(frame.ReadFile(path+".gz")), f); err != nil || diff != "" {
 			t.Errorf("%s: %v %s", name, err, diff)
 		}
+	}
+}
+
+func TestSheetsHaveUnitsAndTotals(t *testing.T) {
+	got := must(t)(frame.CSV{Sheet: true}.Read(strings.NewReader("n,Run (min),wait\n1,5,2 ms\n2,6,3 ms\nTotal,11,5 ms\n")))
+	want := must(t)(frame.New(frame.Ints("n", []int64{1, 2}), frame.Ints("Run (min)", []int64{5, 6}).WithMeta(frame.Meta{Unit: "min"}),
+		frame.Durations("wait", []time.Duration{2 * time.Millisecond, 3 * time.Millisecond})))
+	if diff := frame.Diff(got, want); diff != "" {
+		t.Error(diff)
 	}
 }

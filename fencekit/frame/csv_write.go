@@ -90,32 +90,25 @@ func (f Frame) writeCSV(b *bufio.Writer, comma byte) {
 	if len(f.cols) == 0 {
 		return
 	}
-	needs := func(text string) bool { return table.NeedsQuotedNames(text, comma) }
-	quoteNames := slices.ContainsFunc(f.cols, func(c Column) bool {
+	needs := func(text string) bool { return table.NeedsGuardedHeader(text, comma) }
+	guarded := slices.ContainsFunc(f.cols, func(c Column) bool {
 		texts, _ := c.data.([]string)
 		return needs(c.Name) || slices.ContainsFunc(texts, needs)
 	})
-	for i := -1; i < f.Rows(); i++ {
+	b.WriteString(table.HeaderLine(f.Columns(), comma, guarded))
+	for i := range f.Rows() {
 		for j, c := range f.cols {
 			if j > 0 {
 				b.WriteByte(comma)
 			}
-			field := f.csvField(c, i, comma)
-			// Names and single columns are where another separator could be taken for ours.
-			if (i < 0 && quoteNames || (i < 0 || len(f.cols) == 1) && strings.ContainsAny(field, table.Separators)) && field[0] != '"' {
-				field = table.Quote(field)
-			}
-			b.WriteString(field)
+			b.WriteString(f.csvField(c, i, comma))
 		}
 		b.WriteByte('\n')
 	}
 }
 
-// csvField returns cell i of the column, or its name for i = -1.
+// csvField returns cell i of the column.
 func (f Frame) csvField(c Column, i int, comma byte) string {
-	if i < 0 {
-		return table.Field(c.Name, comma)
-	}
 	lone := len(f.cols) == 1
 	isString := c.Kind() == String
 	switch {
@@ -125,6 +118,8 @@ func (f Frame) csvField(c Column, i int, comma byte) string {
 		return ""
 	case lone && isString && c.Text(i) == loneMissing:
 		return `"` + loneMissing + `"`
+	case lone:
+		return table.LoneField(c.Text(i), comma)
 	}
 	return table.Field(c.Text(i), comma)
 }

@@ -45,10 +45,9 @@ func (t *typedCells[T]) column() Column {
 // textCells collects cells as they are written: those of string columns, and those of columns whose kind will be known
 // when the last row has been read. All texts stand in one buffer, so that a cell costs its bytes and nine more.
 type textCells struct {
-	text  []byte
+	text  strings.Builder
 	ends  []int // of each cell in the text
 	flags []uint8
-	whole string // the text when all cells have been added
 }
 
 const (
@@ -57,14 +56,15 @@ const (
 )
 
 func (c *textCells) add(text string, quoted bool) error {
-	c.text = append(c.text, text...)
-	c.ends = append(c.ends, len(c.text))
+	c.text.Grow(len(text)) // doubles, where append adds a quarter
+	c.text.WriteString(text)
+	c.ends = append(c.ends, c.text.Len())
 	c.flags = append(c.flags, uint8(asInt(quoted)*flagQuoted))
 	return nil
 }
 
 func (c *textCells) gap() {
-	c.ends = append(c.ends, len(c.text))
+	c.ends = append(c.ends, c.text.Len())
 	c.flags = append(c.flags, flagGap)
 }
 
@@ -82,12 +82,9 @@ func (c *textCells) column() Column {
 
 // each calls do with every cell until it returns false, and reports whether it never did.
 func (c *textCells) each(do func(i int, text string, flags uint8) bool) bool {
-	if len(c.whole) < len(c.text) {
-		c.whole = string(c.text)
-	}
-	from := 0
+	whole, from := c.text.String(), 0
 	for i, end := range c.ends {
-		if !do(i, c.whole[from:end], c.flags[i]) {
+		if !do(i, whole[from:end], c.flags[i]) {
 			return false
 		}
 		from = end

@@ -13,8 +13,8 @@ const (
 	mostNotes  = 30  // rows of a title or a footer
 )
 
-// Separators are tried in this order.
-const Separators = ",;\t|"
+// separators are tried in this order.
+const separators = ",;\t|"
 
 var separatorNames = []string{"commas", "semicolons", "tabs", "vertical bars"}
 
@@ -46,7 +46,7 @@ func (t *Reader) preface() (err error) {
 	case s.Mark != "" && strings.HasPrefix(first, s.Mark):
 		s.Exact = true
 		t.Marked, err = s.takeLine()
-	case said && !s.Exact && len(sep) == 1 && strings.Contains(Separators, sep): // as Excel has it
+	case said && !s.Exact && len(sep) == 1 && strings.Contains(separators, sep): // as Excel has it
 		s.Comma, t.Foreign = cmp.Or(s.Comma, sep[0]), true
 		_, err = s.takeLine()
 	}
@@ -71,7 +71,7 @@ func (t *Reader) header() (err error) {
 			return err
 		}
 		s.skip(len(t.Header.text))
-		t.guarded = !slices.ContainsFunc(t.Header.Cells, func(c Cell) bool { return !c.Quoted })
+		t.CRLF, t.guarded = strings.HasSuffix(t.Header.text, "\r\n"), t.announcesGuards()
 		t.unguard(t.Header)
 		s.Header = t.Header.texts()
 	}
@@ -138,7 +138,7 @@ func (t *Reader) findHeader() ([]Row, error) {
 // findSeparator returns the separator that gives the most rows of the header's width, and of two such the most numbers.
 func (t *Reader) findSeparator() byte {
 	best, most, width := 0, []int{0, 0, 0}, 0
-	for i, comma := range []byte(Separators) {
+	for i, comma := range []byte(separators) {
 		t.in.separate(comma)
 		rows := t.in.ahead(sampleRows)
 		header, below := t.split(rows)
@@ -155,10 +155,10 @@ func (t *Reader) findSeparator() byte {
 			best, most, width = i, score, len(header.Cells)
 		}
 	}
-	if t.Foreign = best > 0; t.Foreign && width > 1 {
+	if t.Foreign = t.Foreign || best > 0; best > 0 && width > 1 {
 		t.note(Row{}, "columns are separated by "+separatorNames[best])
 	}
-	return Separators[best]
+	return separators[best]
 }
 
 // split picks the header from the first rows, and returns the rows below it that are no comments.
@@ -207,7 +207,7 @@ func (t *Reader) isTitle(above []Row, header Row, below []Row) bool {
 		case len(row.Cells) != len(header.Cells) || row.filled() < header.filled():
 			ok = heads || header.gap && row.filled() < header.filled()
 		case t.in.KeepRows:
-			ok = heads && header.gap && header.hasUnit() && !row.hasUnit()
+			ok = heads && header.gap && header.hasUnit() && !row.hasUnit() && !row.allQuoted() // which may be a guarded header
 		default:
 			ok = heads && header.hasUnit() && (header.gap || !row.hasUnit())
 		}

@@ -1,13 +1,10 @@
 package table
 
 import (
-	"cmp"
 	"fmt"
-	"math"
+	"slices"
 	"strconv"
 	"strings"
-	"time"
-	"unicode"
 
 	"fence/internal/textfile"
 )
@@ -19,7 +16,7 @@ import (
 func (t *Reader) Number(column int, text string) (string, error) {
 	c := &t.columns[column]
 	point, comma := respell(text, '.'), respell(text, ',')
-	if point == "" && comma == "" {
+	if point == "" && comma == "" || c.mark == 0 && isAddress(text) {
 		return text, nil
 	}
 	guessed := c.mark == 0 && point != comma && point != "" && comma != ""
@@ -59,7 +56,7 @@ func (t *Reader) guess(text string) byte {
 
 // learn takes the decimal mark from the first cell that can be read in one way only.
 func (c *column) learn(text string) {
-	if c.mark != 0 {
+	if c.mark != 0 || isAddress(text) {
 		return
 	}
 	text, _ = CutUnit(text)
@@ -68,6 +65,12 @@ func (c *column) learn(text string) {
 	} else if point == "" && comma != "" {
 		c.mark = ','
 	}
+}
+
+// isAddress reports whether a text such as 10.100.200.123 may be an IP address, whose points do not group thousands.
+func isAddress(text string) bool {
+	tooLarge := func(part string) bool { return len(part) > 3 || len(part) == 3 && part > "255" }
+	return strings.Count(text, ".") == 3 && !slices.ContainsFunc(strings.Split(text, "."), tooLarge)
 }
 
 // respell returns a number with the given decimal mark as strconv reads it, or "" if the text is none.
@@ -135,74 +138,4 @@ func (c Cell) numeric() bool { return IsNumber(c.Text) }
 func (c Cell) figure() bool {
 	n := len(c.Text)
 	return n > 0 && c.Text[0]-'0' <= 9 && (c.Text[n-1]-'0' <= 9 || c.Text[n-1] == 'Z') || c.numeric()
-}
-
-// value returns the number in a cell, or NaN.
-func (t *Reader) value(c *column, text string) float64 {
-	text, unit := CutUnit(text)
-	if c.mark != '.' || strings.ContainsFunc(text, func(r rune) bool { return r < '.' || r > '9' }) {
-		text = respell(text, cmp.Or(c.mark, t.guess(text), '.'))
-	}
-	x, err := strconv.ParseFloat(text, 64)
-	if err != nil {
-		return math.NaN()
-	}
-	return float64(x * float64(max(unit, 1)))
-}
-
-// CutUnit splits a cell such as "12,5 ms" before its unit of time. Without one it returns the cell and 0. Blanks are trimmed.
-func CutUnit(cell string) (number string, unit time.Duration) {
-	if cell = strings.TrimSpace(cell); cell == "" || cell[len(cell)-1] <= '9' {
-		return cell, 0
-	}
-	number = strings.TrimRightFunc(cell, unicode.IsLetter)
-	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hms") { // not 1m30s
-		return cell, 0
-	}
-	return strings.TrimSpace(number), unit
-}
-
-// Unit returns the unit of time that ends the name of a column, or 0: pause_ms, Pause (ms), pause [ms], pauseMs, pause in seconds.
-func Unit(name string) time.Duration {
-	name = strings.TrimRight(name, ")]. ")
-	before := strings.TrimRightFunc(name, unicode.IsLetter)
-	word := name[len(before):]
-	if unitCalled(word) == 0 { // in camel case
-		head := strings.TrimRightFunc(strings.TrimRightFunc(word, unicode.IsLower), unicode.IsUpper)
-		before, word = before+head, word[len(head):]
-	}
-	unit, rest := unitCalled(word), strings.TrimRight(before, " _-")
-	switch last := strings.ToLower(strings.TrimPrefix(rest, strings.TrimRightFunc(rest, unicode.IsLetter))); {
-	case last == "per" || strings.HasSuffix(rest, "Per") || strings.HasSuffix(before, "/") && unit >= time.Second: // a rate
-		return 0
-	case before == "" && (len(word) == 1 || unit > time.Second):
-		return 0
-	case unit > time.Second && len(word) <= 3 && !strings.HasSuffix(rest, "(") && !strings.HasSuffix(rest, "["): // pause_min is the least
-		return 0
-	}
-	return unit
-}
-
-// Symbol returns a unit as time.ParseDuration reads it, and "" for 0.
-func Symbol(unit time.Duration) string {
-	symbol, _, _ := strings.Cut(strings.TrimPrefix(unit.String(), "1"), "0") // of 1ms, 1m0s or 0s
-	return symbol
-}
-
-func unitCalled(word string) time.Duration {
-	switch strings.ToLower(word) {
-	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
-		return time.Nanosecond
-	case "us", "µs", "μs", "usec", "usecs", "µsec", "micros", "microsecond", "microseconds":
-		return time.Microsecond
-	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
-		return time.Millisecond
-	case "s", "sec", "secs", "second", "seconds":
-		return time.Second
-	case "min", "mins", "minutes":
-		return time.Minute
-	case "h", "hours":
-		return time.Hour
-	}
-	return 0
 }

@@ -3,7 +3,6 @@ package table
 import (
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -41,6 +40,10 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 		return false, nil
 	}
 	s.skip(len(row.text))
+	if !s.Exact && row.isRule(s.Comma) {
+		t.note(*row, "is left out as a line of dashes")
+		return false, nil
+	}
 	if !s.Exact && row.first() < 0 {
 		if !s.KeepRows || t.Foreign || len(row.Cells) != len(t.columns) {
 			t.note(*row, "is empty and left out")
@@ -87,7 +90,10 @@ func (t *Reader) comment() error {
 		return err
 	}
 	_, text, _ = strings.Cut(text, "#")
-	return t.in.Comment(line, strings.Trim(text, Separators+`" `))
+	if err := t.in.Comment(strings.Trim(text, separators+`" `)); err != nil {
+		return &Error{Line: line, Column: 1, Reason: err.Error()}
+	}
+	return nil
 }
 
 // isFooter reports whether the next row and all that follow are notes, such as "(2 rows)". A row that is cut short is none.
@@ -130,94 +136,6 @@ func (t *Reader) fit(row *Row) error {
 		t.note(*row, "has a cell in a column without a name, which is left out")
 	}
 	return nil
-}
-
-// isData tells data from a repeated header and from totals, and adds it to the sums.
-func (t *Reader) isData(row Row) bool {
-	if slices.EqualFunc(row.Cells, t.Names, func(c Cell, name string) bool { return c.Text == name && !c.figure() }) &&
-		(len(t.Names) > 1 || !t.in.KeepRows) && slices.ContainsFunc(t.columns, func(c column) bool { return c.onlyFigures() }) {
-		t.note(row, "repeats the header and is left out")
-		return false
-	}
-	if t.summed = t.isTotals(row); t.summed {
-		t.note(row, "is left out as a row of totals")
-		for i := range t.columns {
-			t.columns[i].part = 0
-		}
-		return false
-	}
-	t.rows++
-	for i, cell := range row.Cells {
-		if c := &t.columns[i]; cell.figure() {
-			c.figures++
-			if !math.IsNaN(c.sum) {
-				x := t.value(c, cell.Text)
-				c.sum, c.part = c.sum+x, c.part+x
-			}
-		} else if cell.filled() {
-			c.words++
-		}
-	}
-	return true
-}
-
-// isTotals reports whether a row sums up those above it. Its label is not enough, since a service may be called total.
-func (t *Reader) isTotals(row Row) bool {
-	at := row.first()
-	if at < 0 || t.rows == 0 || at == 0 && row.Cells[0].figure() {
-		return false
-	}
-	label := labelOf(row.Cells[at].Text)
-	labelled := label != noLabel
-	if first := t.columns[0]; !labelled && (at == 0 || t.rows < 2 || first.figures+first.words < t.rows) {
-		return false
-	}
-	right, wrong := 0, 0
-	for i, cell := range row.Cells {
-		c := &t.columns[i]
-		x := t.value(c, cell.Text)
-		near := func(y float64) bool { return math.Abs(x-y) <= 0.005*math.Abs(y) } // cells are saved as they are shown, rounded
-		if label <= sumLabel && (near(c.sum) || near(c.part)) || label == meanLabel && near(c.sum/float64(c.figures)) {
-			right++
-		} else if i != at && cell.filled() && cell.Text != "-" {
-			wrong++
-		}
-	}
-	adds, misplaced := right > 0 && wrong == 0, t.columns[at].onlyFigures()
-	switch {
-	case labelled && t.in.KeepRows && adds && (misplaced && t.rows > 1 || t.Foreign):
-		return true
-	case labelled && !t.in.KeepRows && (adds || misplaced || t.summed):
-		return true
-	case labelled || adds:
-		t.note(row, "may be a row of totals, and is kept")
-	}
-	return false
-}
-
-// What the first cell of a row says of its numbers.
-const (
-	noLabel = iota
-	sumLabel
-	meanLabel
-	otherLabel
-)
-
-// labelOf goes by the first word of a cell.
-func labelOf(text string) int {
-	if end := strings.IndexAny(text, " :("); end >= 0 {
-		text = text[:end]
-	}
-	switch strings.ToLower(text) {
-	case "total", "totals", "subtotal", "grand", "sum", "overall",
-		"summe", "gesamt", "gesamtergebnis", "ergebnis", "somme", "totale", "totaal", "suma", "итого", "合计", "合計":
-		return sumLabel
-	case "average", "avg", "mean", "mittelwert":
-		return meanLabel
-	case "median", "min", "max", "count":
-		return otherLabel
-	}
-	return noLabel
 }
 
 func counted(n int, what string) string {

@@ -240,7 +240,7 @@ func (s scanner) ahead(n int) (rows []Row) {
 		} else {
 			s.skip(len(row.text))
 		}
-		if row.gap = gap; row.filled() > 0 {
+		if row.gap = gap; row.filled() > 0 && !row.isRule(s.Comma) {
 			rows, gap = append(rows, row), false
 		} else if !s.KeepRows { // otherwise it may be data
 			gap = true

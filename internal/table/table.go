@@ -30,11 +30,12 @@ type Options struct {
 	SkipLines        int      // lines at the top that are not looked at
 	Header           []string // the names, where the text has none
 	MaxField, MaxRow int
-	Comment          func(line int, text string) error // gets each comment, without # and padding; its error ends the reading
+	Comment          func(text string) error // gets each comment, without # and padding; its error ends the reading
 
 	AnyBytes   bool   // cells need not be UTF-8
 	KeepBlanks bool   // blanks around a cell belong to it, unless the names are padded too
 	KeepRows   bool   // in doubt, a row as wide as the header is data: it may be empty, begin with # or be called total
+	Foreign    bool   // sets Reader.Foreign, whatever the layout
 	Exact      bool   // nothing is assumed: the first row is the header, and all others are data
 	Mark       string // a first line that begins with it goes to Reader.Marked, and sets Exact
 }
@@ -63,7 +64,7 @@ func (r Row) place(at int) (line, column int) {
 	return r.Line + strings.Count(r.text[:at], r.end), at - strings.LastIndex(r.text[:at], r.end)
 }
 
-func (c Cell) filled() bool   { return strings.TrimSpace(c.Text) != "" }
+func (c Cell) filled() bool   { return c.Text != "" && (c.Quoted || strings.TrimSpace(c.Text) != "") }
 func (r Row) filled() int     { return lists.Count(r.Cells, Cell.filled) }
 func (r Row) first() int      { return slices.IndexFunc(r.Cells, Cell.filled) }
 func (r Row) texts() []string { return lists.Map(r.Cells, func(c Cell) string { return c.Text }) }
@@ -71,6 +72,11 @@ func (r Row) texts() []string { return lists.Map(r.Cells, func(c Cell) string { 
 // commented reports whether the row begins like a comment. A spreadsheet puts quotes around one that has a separator, and pads it.
 func (r Row) commented() bool {
 	return strings.HasPrefix(r.text, "#") || strings.HasPrefix(r.text, `"# `) && len(r.Cells) > 1 && r.filled() == 1
+}
+
+// isRule reports whether the row is a line of dashes, as psql and Markdown draw one in a table with bars.
+func (r Row) isRule(comma byte) bool {
+	return comma == '|' && strings.Trim(r.text, "-+|: \r\n") == "" && strings.Contains(r.text, "---")
 }
 
 // Error says where a text is no table.
@@ -90,6 +96,7 @@ type Reader struct {
 	Header  Row      // where the names are
 	Marked  string   // see Options.Mark
 	Foreign bool     // the layout shows that Fence did not write the file
+	CRLF    bool     // lines end as a spreadsheet ends them, and Fence does not
 
 	in      scanner
 	columns []column
@@ -108,7 +115,7 @@ func Open(r io.Reader, o Options) (*Reader, error) {
 		return nil, err
 	}
 	o.MaxField, o.MaxRow = cmp.Or(o.MaxField, MaxField), cmp.Or(o.MaxRow, MaxRow)
-	t := &Reader{in: scanner{Options: o, r: r, line: 1, end: "\n"}}
+	t := &Reader{Foreign: o.Foreign, in: scanner{Options: o, r: r, line: 1, end: "\n"}}
 	if err := t.preface(); err != nil {
 		return nil, err
 	}

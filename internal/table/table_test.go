@@ -43,6 +43,9 @@ var layouts = []struct{ text, want, remark, kept string }{
 	{"Zeit;Pause, ms\n1;12,5\n", "Zeit|Pause, ms / 1|12.5", "semicolons", ""},
 	{"a,b;c\n1,x;y\n", "a|b;c / 1|x;y", "", ""},
 	{"note\na;b\nc;d\n", "note / a;b / c;d", "", ""},
+	{" n | d_ms\n---+-----\n 1 |   12\n 2 |   13\n(2 rows)\n", plain, "dashes", ""},
+	{"| n | d_ms |\n|---|---:|\n| 1 | 12 |\n| 2 | 13 |\n", plain, "dashes", ""},
+	{"+---+------+\n| n | d_ms |\n+---+------+\n| 1 | 12 |\n| 2 | 13 |\n+---+------+\n", plain, "dashes", ""},
 	// Above the table.
 	{"# by me, today\nn,d_ms\n1,12\n# a \"b\n2,13\n", plain, "", ""},
 	{strings.Repeat("# a long licence\n", 5000) + "n;d_ms\n1;12\n2;13\n", plain, "semicolons", ""},
@@ -57,12 +60,17 @@ var layouts = []struct{ text, want, remark, kept string }{
 	{"pause,uptime\ns,ms\n1,2\n", "pause|uptime / s|ms / 1|2", "", ""},
 	{"a,b\nx,NA\ny,2\n", "a|b / x|NA / y|2", "", ""},
 	{"a,b\n1,2,3\n4,5,6\n", "line 2, column 1: 3 fields, the header has 2", "", ""},
+	{"a,\" \"\nx,y\nz,1\n", "a|  / x|y / z|1", "", ""},
+	{"\"a,b\"\n\nd_ms\n12\n", "d_ms / 12", "as a title", "a,b / d_ms / 12"},
 	// Empty rows and columns.
 	{",,,\n,n,,d_ms\n,1,,12\n,,,\n,2,,13\n", plain, "2 empty columns", ""},
 	{"n,d_ms\n1,12\n2,13\n,\n", plain, "is empty", plain + " / |"},
-	{"n,d_ms\n1,12\nn,d_ms\n2,13\n", plain, "repeats the header", ""},
+	{"n,d_ms\n1,12\nn,d_ms\n2,13\n", plain, "repeats the header", "n|d_ms / 1|12 / n|d_ms / 2|13"},
 	// Below the table.
-	{"n,d_ms\n1,12\n2,13\nTotal,25\n", plain, "left out as a row of totals", ""},
+	{"n,d_ms\n1,12\n2,13\nTotal,25\n", plain, "left out as a row of totals", plain + " / Total|25"},
+	{"n,d_ms\r\n1,12\r\n2,13\r\nTotal,25\r\nMax,13\r\n", plain, "totals (and 1 more)", ""},
+	{"s;d\nShell;2\nTotal;2\nBP;5\n", "s|d / Shell|2 / Total|2 / BP|5", "is kept", ""},
+	{"s;d\na;0\nb;0\ntotal;0\n", "s|d / a|0 / b|0 / total|0", "is kept", ""},
 	{"n,d_ms\n1,12\n2,13\n,25\n", plain + " / |25", "may be a row of totals", ""},
 	{"s,d\na,1\nb,3\nSum:,4\nMax,3\n", "s|d / a|1 / b|3", "totals (and 1 more)", "s|d / a|1 / b|3 / Sum:|4 / Max|3"},
 	{"s;d\na;1,250\nb;1,500\nSumme;2,750\n", "s|d / a|1.250 / b|1.500", "left out as a row of totals", ""},
@@ -73,6 +81,8 @@ var layouts = []struct{ text, want, remark, kept string }{
 	{"n,d_ms\n1,12\nno value\n2,13\n", "line 3, column 1: 1 field, the header has 2", "", ""},
 	{"s,d\na,1\nb", "line 3, column 1: 1 field, the header has 2", "", ""},
 	// Numbers.
+	{"a;b\n10.100.200.123;1.250\n", "a|b / 10.100.200.123|1.250", "as 1.250, not as 1250", ""},
+	{"a;b\n10.100.200.123;1\n1.500.000.000;2\n", "a|b / 10100200123|1 / 1500000000|2", "is read as", ""},
 	{"d\n12,5\n13\n", "d / 12.5 / 13", "is read as 12.5", ""},
 	{"a;b\n1.024;0,5\n", "a|b / 1024|0.5", "as 1024, not as 1.024", ""},
 	{"a;b\n1.024;5\n", "a|b / 1.024|5", "as 1.024, not as 1024", ""},
@@ -84,6 +94,8 @@ var layouts = []struct{ text, want, remark, kept string }{
 	// Our apostrophes, and those of the text as earlier versions wrote them.
 	{"a,b,c\n\"'=1\",'=1,\"'=1,2\"\n", "a|b|c / =1|'=1|'=1,2", "", ""},
 	{"\"a\"\n\"'=1,2\"\n", "a / =1,2", "", ""},
+	{"\"a,b\"\n\"'=1,2\"\n", "a,b / '=1,2", "", ""},
+	{HeaderLine([]string{"a,b"}, ',', true) + Field("=1,2", ','), "a,b / =1,2", "", ""},
 }
 
 func TestLayouts(t *testing.T) {
@@ -120,7 +132,7 @@ func TestUnit(t *testing.T) {
 func TestCellsLongerThanTheWindow(t *testing.T) {
 	for pad := range 4 {
 		cell := strings.Repeat("x", pad) + strings.Repeat("\"\r\n", window)
-		got, _ := read(strings.NewReader("a,b\r\n"+Quote(cell)+",1\r\ny,2"), Options{})
+		got, _ := read(strings.NewReader("a,b\r\n"+quote(cell)+",1\r\ny,2"), Options{})
 		if got != "a|b / "+cell+"|1 / y|2" {
 			t.Errorf("%d: got %.80q", pad, got)
 		}
