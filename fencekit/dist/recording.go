@@ -68,12 +68,7 @@ func readRecording(r io.Reader, name, column string) (remarked, error) {
 // readTable reads a recording from CSV or TSV.
 func readTable(r io.Reader, name, column string) (remarked, error) {
 	rec := Recording{Name: name}
-	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: func(line int, text string) error {
-		if err := rec.ReadComment(text); err != nil {
-			return &table.Error{Line: line, Column: 1, Reason: err.Error()}
-		}
-		return nil
-	}})
+	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: rec.ReadComment})
 	t := &sheet{name: name, rows: rows}
 	if err != nil {
 		return remarked{}, t.located(err)
