@@ -125,7 +125,7 @@ func (h *history) ending(l *trace.Lease) string {
 	case e.Kind == trace.KindRelease && l.Early:
 		return "was released by " + e.First("by")
 	default:
-		return endings[e.Kind]
+		return endedBy(e)
 	}
 }
 
@@ -269,6 +269,8 @@ func (h *history) sayHold(x *hold) string {
 	said := fmt.Sprintf("%s's lease on %s %s at %s", who, lock, h.ending(l), h.log.When(l.To))
 	if l.To < l.Until && l.Until != forever {
 		said += ", " + since(l.Until) + " early"
+	} else if l.EndSeq != none && isAssumed(h.log.Events[l.EndSeq]) {
+		said += ", with the next grant; the log does not show its end"
 	}
 	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
 		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
@@ -286,6 +288,8 @@ func (h *history) sayHold(x *hold) string {
 			until = "it had one again at " + h.log.When(gap.To)
 		} else if x.end == none {
 			until = "the log ends"
+		} else if isAssumed(h.log.Events[x.end]) {
+			until = "its last row at " + h.when(x.end)
 		}
 		said += fmt.Sprintf(" %s went on without a lease for %s, until %s.", who, since(min(gap.To, h.acted(x).To)), until)
 	}

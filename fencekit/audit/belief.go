@@ -152,6 +152,9 @@ func (a *auditor) outlives(b *belief, to time.Duration, by int) {
 		if gap.From == b.from {
 			return acted + " but had no lease when it began", events
 		}
+		if closed != none && isAssumed(a.log.Events[closed]) {
+			return fmt.Sprintf("%s, but its lease had ended by %s", acted, a.log.When(gap.From)), events
+		}
 		return fmt.Sprintf("%s, but its lease ended at %s", acted, a.log.When(gap.From)), events
 	})
 }

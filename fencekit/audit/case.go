@@ -220,6 +220,10 @@ var doings = map[trace.Kind]string{
 
 // happened says what happened in an event. Fields that the words leave out follow in brackets.
 func happened(l *trace.Log, e trace.Event) string {
+	if isAssumed(e) {
+		e.Fields = lists.Where(e.Fields, func(f trace.Field) bool { return f.Key != "assumed" })
+		return "assumed: " + happened(l, e)
+	}
 	rest, doing := slices.Clone(e.Fields), doings[e.Kind]
 	if e.Kind == trace.KindRefused && has(e, "ver") {
 		doing = "refuses version $ver of $obj"

@@ -346,7 +346,9 @@ func (h *history) compare(x *hold) {
 	switch gap, _ := h.ledger.Gap(who, lock, acted.From); {
 	case gap.From >= acted.To:
 	case gap.From > acted.From:
-		if x.outcome, x.lease = holdRanOver, h.ledger.BeforeGap(who, lock, acted.From); x.lease.To < x.lease.Until {
+		x.outcome, x.lease = holdRanOver, h.ledger.BeforeGap(who, lock, acted.From)
+		// Without a promised end, an expiry is not early.
+		if l := x.lease; l.To < l.Until && (l.Until != forever || h.log.Events[l.EndSeq].Kind != trace.KindExpire) {
 			x.outcome = holdCutShort
 		}
 	case x.grant == nil:

@@ -267,10 +267,21 @@ func (a *auditor) unlocked(e trace.Event, w *author, did string) func() (string,
 			return head + " had never been granted one", []int{e.Seq}
 		case g.ClosedSeq != none && a.log.Events[g.ClosedSeq].At <= g.To:
 			end := a.log.Events[g.ClosedSeq]
-			return fmt.Sprintf("%s's lease %s at %s", head, endings[end.Kind], a.log.When(end.At)), []int{g.GrantSeq, g.ClosedSeq, e.Seq}
+			return fmt.Sprintf("%s's lease %s at %s", head, endedBy(end), a.log.When(end.At)), []int{g.GrantSeq, g.ClosedSeq, e.Seq}
 		}
 		return fmt.Sprintf("%s's lease expired at %s", head, a.log.When(g.To)), witness(g.GrantSeq, g.ClosedSeq, e.Seq)
 	}
+}
+
+// isAssumed reports whether a reader added an event that the file does not show.
+func isAssumed(e trace.Event) bool { return e.First("assumed") == "1" }
+
+// endedBy says how an event ended a lease.
+func endedBy(e trace.Event) string {
+	if isAssumed(e) {
+		return "is assumed to have ended"
+	}
+	return endings[e.Kind]
 }
 
 // endings says how a lease ended by the event that ended it.
