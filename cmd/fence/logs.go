@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 
 	"github.com/spf13/cobra"
@@ -20,6 +21,14 @@ var timelineBlock = regexp.MustCompile("(?m)^ {0,3}(```+|~~~+)[ \t]*timeline")
 // readLogs reads the one log of a file, or every timeline of a Markdown text. A file of traces, as OpenTelemetry and Jaeger
 // export them, is the log that package spans makes of it; a history of transactions, that of package history.
 func (a *app) readLogs(name string, traces spans.Options) ([]*trace.Log, error) {
+	if a.hasMap() { // no format has to be recognised, so the text need not be in memory
+		file, err := open(name, a.stdin)
+		if err != nil {
+			return nil, err
+		}
+		defer file.Close()
+		return a.applicationLog(file, name, traces)
+	}
 	text, err := readAll(name, a.stdin)
 	if err != nil {
 		return nil, err
@@ -28,29 +37,40 @@ func (a *app) readLogs(name string, traces spans.Options) ([]*trace.Log, error) 
 }
 
 // logsOf is readLogs for a text that has been read. One with a map, or of no other form, is the log of an application.
-func (a *app) logsOf(text []byte, name string, traces spans.Options) (logs []*trace.Log, err error) {
-	if !a.hasMap() {
-		logs, err = parseLogs(text, name, traces)
-	} else if err := ofTraces(traces, name, false); err != nil {
-		return nil, err
+func (a *app) logsOf(text []byte, name string, traces spans.Options) ([]*trace.Log, error) {
+	if a.hasMap() {
+		return a.applicationLog(bytes.NewReader(text), name, traces)
 	}
-	if a.hasMap() || errors.Is(err, trace.ErrNotLog) {
-		switch l, wrong := a.names.Read(bytes.NewReader(text)); {
-		case wrong == nil:
-			logs, err = []*trace.Log{l}, nil
-		case a.hasMap() || !errors.Is(wrong, trace.ErrNotLog):
-			err = fmt.Errorf("%s: %w", name, wrong)
+	logs, err := parseLogs(text, name, traces)
+	if errors.Is(err, trace.ErrNotLog) {
+		if logs, err := a.applicationLog(bytes.NewReader(text), name, traces); !errors.Is(err, trace.ErrNotLog) {
+			return logs, err
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
+	return a.sayRemarks(name, logs...), nil
+}
+
+func (a *app) applicationLog(in io.Reader, name string, traces spans.Options) ([]*trace.Log, error) {
+	if err := ofTraces(traces, name, false); err != nil {
+		return nil, err
+	}
+	l, err := a.names.Read(in)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return a.sayRemarks(name, l), nil
+}
+
+func (a *app) sayRemarks(name string, logs ...*trace.Log) []*trace.Log {
 	for _, l := range logs {
 		for _, said := range l.Header.Remarks {
 			a.say("%s: %s", name, said)
 		}
 	}
-	return logs, nil
+	return logs
 }
 
 // addMap adds the flags that translate the log of an application.

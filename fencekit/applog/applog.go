@@ -12,6 +12,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"fence/fencekit/trace"
 	"fence/internal/textfile"
@@ -123,9 +124,17 @@ func (r *reader) take(line int, row []cell) error {
 	if err := r.setTimes(&e, times); err != nil {
 		return fmt.Errorf("line %d: %w", line, err)
 	}
-	r.fields, e.Fields = e.Fields, append([]trace.Field(nil), e.Fields...)
+	r.keepFields(&e)
+	if n := len(r.log.Events); n == cap(r.log.Events) {
+		r.log.Events = slices.Grow(r.log.Events, n) // append grows by a quarter, and would copy a long log five times
+	}
 	r.log.Events = append(r.log.Events, e)
 	return nil
+}
+
+// keepFields moves the fields of an event from the reader's room to a slice of just their size.
+func (r *reader) keepFields(e *trace.Event) {
+	r.fields, e.Fields = e.Fields, append([]trace.Field(nil), e.Fields...)
 }
 
 // set puts a cell where its field belongs.
@@ -141,6 +150,9 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 	} else if before = e.First(field); before == "" {
 		if field == "token" {
 			c.text = strings.TrimSuffix(c.number(), ".0") // as pandas writes whole numbers in a column with gaps
+			if strings.ContainsFunc(c.text, unicode.IsLetter) {
+				r.assume(e.Line, "a fencing token is a whole number; if this is a random id, --map token= leaves it out")
+			}
 		}
 		e.Fields = append(e.Fields, trace.S(field, c.text))
 	}

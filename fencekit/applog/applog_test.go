@@ -3,6 +3,7 @@ package applog_test
 import (
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -47,6 +48,7 @@ func judged(o applog.Options, text string) string {
 func TestOneIncidentInEveryForm(t *testing.T) {
 	for _, form := range [][2]string{
 		{"ts,worker,action,fence", "%s,%s,%s,%d"},
+		{"ts|worker|action|fence", "%s|%s|%s|%d"},
 		{"TS;Worker;Action;Fence;Note", "%s;%s;%s;%d.0;a=1 b=2"},
 		{"\tat a.B.c(B.java:7) \"main", "ts=%q worker=%s action=%q fence=%d msg=hello"},
 		{"starting", `{"ts":%q,"worker":%q,"action":%q,"fence":%d,"ctx":{"a":null}}`},
@@ -90,6 +92,22 @@ var cases = [][2]string{
 	{`{"time":0,"actor":"a","event":"grant"}` + "\n{\"ti", "line 2: skipped, since it is cut short"},
 	{"ts,worker,action,fence\n0,a,b,1", "--map time=ts,actor=worker,event=action,token=fence "},
 	{`[{"time":0,"actor":"a","event":"grant"}]`, "one object a line"},
+	{"time,actor,event,token\n0,a,grant,1\n1,b,grant,2\n2,pod1,applied,2\n3,pod2,applied,1", "work_destroyed at 3ms"},
+	{"time,actor,event,by\n0,h1,grant,a\n1,h2,grant,b\n2,h2,applied,b\n3,h1,applied,a", "work_destroyed at 3ms"},
+	{"time,actor,event,token,store\n0,a,grant,1,\n1,b,grant,2,\n2,x,applied,2,x\n3,y,applied,1,y", "diverged at 3ms"},
+	{"time,actor,event,token\n0,a,applied,1\n1,a,release,1\n2,b,grant,2\n3,b,applied,2", "0 found"},
+	{"time,actor,event,token\n0,a,applied,1\n2,b,grant,2\n3,a,applied,1", "unlocked_applied at 3ms"},
+	{"time,actor,event,token\n0,a,grant,1\n1,a,grant,1\n2,a,applied,1", "0 found"},
+	{"time,actor,event,token\n0,a,grant,1\n1,b,grant,1", "token_regress at 1ms"},
+	{"time,actor,event,ttl\n12:00:00,a,grant,9s\n12:00:01,b,grant,9s\n12:00:01.1,a,release,\n12:00:02,b,release,", "0 found"},
+	{"time,actor,event\n12:00:00,a,grant\n12:00:01,b,grant\n12:00:01.101,a,release\n12:00:02,b,release", "both_held at 1s"},
+	{"time,actor,event\n12:00:00,a,grant\n12:00:01,b,grant\n12:00:01.01,a,applied\n12:00:01.02,a,release", "outlived at 1.02s"},
+	{"time,actor,event\n2,b,grant\n2,b,applied\n5,b,release\n0,a,grant\n2,a,applied\n2,a,release", "0 found"},
+	{"time,actor,event,token\n0,a,grant,1\n2,b,grant,2\n2,b,applied,2\n2,a,applied,1", "work_destroyed at 2ms"},
+	{"time,actor,event,ttl_s\n0,a,grant,-1\n1,a,applied,", "0 found"},
+	{"date,time,actor,event,ttl\n2026-12-24,12:00:00,a,grant,PT1M\n2026-12-25,12:00:01,a,applied,", "unlocked_applied at 24h0m1s"},
+	{"pod-1  | time=0 actor=a event=grant ttl=1s\npod-1  | time=2s actor=a event=applied", "unlocked_applied at 2s"},
+	{`2026-12-24T12:00:00Z stdout F {"time":0,"actor":"a","event":"grant"}`, "0 found"},
 	{"Some prose.", "not a log"},
 }
 
@@ -97,6 +115,44 @@ func TestCases(t *testing.T) {
 	for _, c := range cases {
 		if got := judged(applog.Options{}, c[0]); !strings.Contains(got, c[1]) {
 			t.Errorf("%s\ngot %s\nwant %s", c[0], got, c[1])
+		}
+	}
+}
+
+func TestTheStorySaysWhatIsAssumed(t *testing.T) {
+	l, err := options.Read(strings.NewReader("ts,worker,action,fence,replica\n0,a,got lock,1,1\n5,b,got lock,2,2\n9,a,saved,1,1"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := audit.Tell(l, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	told := fmt.Sprint(s.Cases, s.Report.Findings, slices.Collect(s.Holds()))
+	for _, want := range []string{"is assumed to have ended at 5 ms", "assumed: the lease of a", "ran over", "applied without a lease"} {
+		if !strings.Contains(told, want) || strings.Contains(told, "expired at") {
+			t.Errorf("want %q and no expiry in %s", want, told)
+		}
+	}
+}
+
+// TestWorkersThatTakeTurns cuts a healthy log at any row, and joins the workers' own files, whose times have only seconds.
+func TestWorkersThatTakeTurns(t *testing.T) {
+	o := applog.Options{Map: options.Map}
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		files, second, skip := make([]string, 3), 0, random.IntN(8)
+		for token := 1; token < 12; token++ {
+			worker := token % 3
+			for _, word := range []string{"grant", "applied", "renew", "applied", "release"}[:2+random.IntN(4)] {
+				if second, skip = second+random.IntN(2), skip-1; skip < 0 {
+					files[worker] += fmt.Sprintf("12:00:%02d,w%d,%s,%d\n", second, worker, word, token)
+				}
+			}
+		}
+		text := "ts,worker,action,fence\n" + strings.Join(files, "")
+		if got := judged(o, text); !strings.HasPrefix(got, "0 found") {
+			t.Fatalf("seed %d:\n%s%s", seed, text, got)
 		}
 	}
 }

@@ -26,76 +26,75 @@ var party = map[trace.Kind]string{
 
 // hold is a grant and the rows that belong to it.
 type hold struct {
-	worker, lock, token string
-	ttl                 time.Duration // 0 if the log does not say
-	last                int           // its newest row before it was over
-	own, over           bool          // its worker logged the grant; a row has ended it
-	replaces            *hold         // one whose end nothing tells
+	whose
+	ttl         time.Duration // 0 if the log does not say
+	first, last int           // its first row, and the last that shows its worker as holder
+	own, over   bool          // its worker logged the grant; a row has ended it
+	prev, next  *hold         // of the same lock
+	endsBy      trace.Kind    // the event that is assumed just before the next grant, if any
+	fields      []trace.Field // shared by its assumed events
 }
 
-// whose finds the newest hold with the parts that a row gives; the others are empty.
+// whose names a hold. As a key it has only the parts that a row gives.
 type whose struct{ worker, lock, token string }
 
 // leases turns what workers log about themselves into the events of a lock service and a store, which the audit judges.
 type leases struct {
 	*reader
-	workers map[string]bool
-	newest  map[whose]*hold
-	current map[string]*hold // by lock
-	locks   bool             // a column names them
+	workers, granted map[string]bool // who gets a lock, and the locks, anywhere in the log
+	newest           map[whose]*hold
+	current          map[string]*hold // by lock
+	locks            bool             // a column names them
+	oneStore         bool             // several actors apply writes, and no column tells stores apart
 }
 
 func (r *reader) completeLeases() {
-	s := leases{reader: r, locks: r.has("lock"), workers: map[string]bool{}, newest: map[whose]*hold{}, current: map[string]*hold{}}
-	rows, begins := r.log.Events, false
+	s := leases{reader: r, locks: r.has("lock"), workers: map[string]bool{}, granted: map[string]bool{},
+		newest: map[whose]*hold{}, current: map[string]*hold{}}
+	rows, begins, writers := r.log.Events, false, map[string]bool{}
 	for _, e := range rows {
-		if e.Kind == trace.KindGrant || e.Kind == trace.KindBegin {
-			s.workers[cmp.Or(e.First("to"), e.Actor)] = true
+		switch e.Kind {
+		case trace.KindGrant:
+			s.workers[cmp.Or(e.First("to", "by"), e.Actor)], s.granted[e.First("lock", "obj")] = true, true
+		case trace.KindBegin:
+			s.workers[e.Actor], begins = true, true
+		case trace.KindApplied:
+			writers[e.Actor] = true
 		}
-		begins = begins || e.Kind == trace.KindBegin
 	}
+	s.oneStore = len(writers) > 1 && !r.has("store") && !r.has("replica")
 	holds := make([]*hold, len(rows))
 	for i := range rows {
 		// Transactions read too, and stores of versions refuse.
 		if e := &rows[i]; party[e.Kind] != "" && (len(s.workers) > 0 || e.First("txn", "ver") == "") {
+			e.Fields = append(r.fields[:0], e.Fields...)
 			holds[i] = s.complete(e)
+			r.keepFields(e)
 		}
 	}
-	r.log.Events = s.withImplied(rows, holds, !begins)
+	r.addImplied(holds, !begins)
 }
 
 // complete adds the fields that a row leaves out, and returns its hold or nil.
 func (s *leases) complete(e *trace.Event) *hold {
-	key := party[e.Kind]
-	atStore := key == "by" && e.Kind != trace.KindRenew
+	atStore := party[e.Kind] == "by" && e.Kind != trace.KindRenew
 	if !atStore && !s.locks {
 		s.fill(e, "lock", e.First("obj"), "no lock is named: each object is taken to have its own")
 	}
-	lock, token := e.First("lock"), e.First("token")
-	if h := s.newest[whose{"", lock, token}]; h != nil && !s.workers[e.Actor] && (token != "" || key == "of") {
-		s.fill(e, key, h.worker, "an actor that never gets a lock is taken to tell of the holder of the token or lock")
-	}
-	s.fill(e, key, e.Actor, "the actor of a row is taken for the worker that got the lock, wrote or gave it back, at that time")
-	worker := e.First(key)
-	own := worker == e.Actor
-	if own && atStore {
+	w := s.identify(e)
+	own := w.worker == e.Actor
+	switch {
+	case own && atStore:
 		e.Actor = store
-	} else if own {
+	case own:
 		e.Actor = service
+	case atStore && s.oneStore:
+		s.fill(e, "store", store, "all actors are taken to write to one store; --map store=COLUMN tells several apart")
 	}
-	if e.Kind == trace.KindGrant {
-		s.grant(&hold{worker: worker, lock: lock, token: token, own: own})
-	}
-	h := s.newest[whose{"", lock, token}]
-	if h == nil || h.worker != worker {
-		h = s.newest[whose{worker, lock, ""}]
-	}
+	h := s.holdOf(e, w, own)
 	if h != nil {
-		s.fill(e, "lock", h.lock, "no lock is named: it is taken for the one that the worker got last, or with this token")
-		if !h.over && (own && key != "of" || e.Kind == trace.KindRelease) {
-			h.last = e.Seq
-		}
-		h.over = h.over || key == "of" && e.Kind != trace.KindExtend
+		s.fill(e, "lock", h.lock, "no lock is named: it is taken to be the one with this token, or else the worker's newest")
+		s.follow(e, h, own)
 	}
 	if atStore {
 		s.fill(e, "obj", e.First("lock"), "no object is named: each lock is taken to guard one")
@@ -105,20 +104,75 @@ func (s *leases) complete(e *trace.Event) *hold {
 	return h
 }
 
-func (s *leases) fill(e *trace.Event, key, value, assumed string) {
-	if value != "" && e.First(key) == "" {
-		e.Fields = slices.Concat(e.Fields, []trace.Field{trace.S(key, value)}) // append would double the room of each
-		s.assume(e.Line, assumed)
+// identify names the worker that a row is about.
+func (s *leases) identify(e *trace.Event) whose {
+	key, lock, token := party[e.Kind], e.First("lock"), e.First("token")
+	if e.Kind == trace.KindGrant {
+		s.fill(e, key, e.First("by"), "a grant without the field to is taken to go to the worker in by")
+	} else if !s.workers[e.Actor] && (token != "" || key == "of") {
+		if h := s.newest[whose{"", lock, token}]; h != nil {
+			s.fill(e, key, h.worker, "the actor never gets a lock, so its row is taken to be about the holder of the token or lock")
+		}
+	}
+	s.fill(e, key, e.Actor, "the actor of a row is taken to be the worker that got the lock, wrote or released it")
+	return whose{e.First(key), lock, token}
+}
+
+// holdOf returns the hold that a row begins or belongs to, or nil.
+func (s *leases) holdOf(e *trace.Event, w whose, own bool) *hold {
+	switch h := s.current[w.lock]; {
+	case h != nil && h.whose == w && w.token != "" && !h.over:
+		if e.Kind == trace.KindGrant {
+			e.Kind = trace.KindRenew
+			s.fill(e, "by", w.worker, "a holder gets its lock again with the same token: this is taken as a renewal")
+		}
+		return h
+	case e.Kind == trace.KindGrant,
+		h == nil && s.granted[w.lock] && (e.Kind == trace.KindApplied || e.Kind == trace.KindRenew): // the log begins during a hold
+		return s.grant(&hold{whose: w, first: e.Seq, own: own, prev: h})
+	}
+	if h := s.newest[whose{"", w.lock, w.token}]; h != nil && h.worker == w.worker {
+		return h
+	}
+	return s.newest[whose{w.worker, w.lock, ""}]
+}
+
+func (s *leases) grant(h *hold) *hold {
+	if old := h.prev; old != nil {
+		if old.next = h; old.ttl == 0 && !old.over {
+			old.endsBy = trace.KindExpire
+		}
+	}
+	s.current[h.lock] = h
+	for _, lock := range slices.Compact([]string{"", h.lock}) {
+		s.newest[whose{h.worker, lock, ""}], s.newest[whose{"", lock, h.token}], s.newest[whose{"", lock, ""}] = h, h, h
+	}
+	return h
+}
+
+// handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
+const handover = 100 * time.Millisecond
+
+// follow notes what a row says about the end of its hold.
+func (s *leases) follow(e *trace.Event, h *hold, own bool) {
+	if h.over {
+		return
+	}
+	ofService, released := party[e.Kind] == "of", e.Kind == trace.KindRelease
+	h.over = ofService && e.Kind != trace.KindExtend
+	idle := h.next != nil && h.last < h.next.first // since the next grant
+	if released && own && idle && !s.log.Header.Origin.IsZero() && e.At-s.log.Events[h.next.first].At <= handover {
+		h.endsBy, h.last, e.Kind = trace.KindRelease, h.next.first, trace.KindNote
+		s.assume(e.Line, "a release at most "+handover.String()+" after the next grant is taken as logged late, and moved before that grant")
+	} else if released || own && !ofService {
+		h.last = e.Seq
 	}
 }
 
-func (s *leases) grant(h *hold) {
-	if old := s.current[h.lock]; old != nil && old.ttl == 0 && !old.over {
-		h.replaces = old
-	}
-	s.current[h.lock] = h
-	for _, lock := range []string{"", h.lock} {
-		s.newest[whose{h.worker, lock, ""}], s.newest[whose{"", lock, h.token}], s.newest[whose{"", lock, ""}] = h, h, h
+func (s *leases) fill(e *trace.Event, key, value, assumed string) {
+	if value != "" && e.First(key) == "" {
+		e.Fields = append(e.Fields, trace.S(key, value))
+		s.assume(e.Line, assumed)
 	}
 }
 
@@ -134,51 +188,4 @@ func (s *leases) setUntil(e *trace.Event, h *hold) {
 		e.Kind = trace.KindNote
 		s.assume(e.Line, "the renewal of a lease without a known end is only a note")
 	}
-}
-
-// withImplied returns the rows and the events that follow from them. Without an expire, every change of holder would count as a
-// takeover of a valid lease; without begin and end, nobody would find two holders at once.
-func (s *leases) withImplied(rows []trace.Event, holds []*hold, beliefs bool) []trace.Event {
-	each := func(add func(row int, kind trace.Kind, h *hold)) {
-		for i, h := range holds {
-			granted, acts := rows[i].Kind == trace.KindGrant, h != nil && h.own && beliefs
-			if granted && h.replaces != nil {
-				add(i, trace.KindExpire, h.replaces)
-			}
-			released := rows[i].Kind == trace.KindRelease
-			if acts && h.last == i && released {
-				add(i, trace.KindEnd, h)
-			}
-			add(i, "", nil)
-			if acts && granted {
-				add(i, trace.KindBegin, h)
-			}
-			if acts && h.last == i && !released {
-				add(i, trace.KindEnd, h)
-			}
-		}
-	}
-	size := 0 // counted first: a slice of millions of events that grows needs several times its memory
-	each(func(int, trace.Kind, *hold) { size++ })
-	if size == len(rows) {
-		return rows
-	}
-	events := make([]trace.Event, 0, size)
-	each(func(row int, kind trace.Kind, h *hold) {
-		e := rows[row]
-		if h != nil {
-			e.Actor, e.Kind = h.worker, kind
-			fields := []trace.Field{trace.S("lock", h.lock), trace.S("token", h.token), trace.S("of", "")}
-			if kind == trace.KindExpire {
-				e.Actor, fields[2].Value = rows[row].Actor, h.worker
-				s.assume(e.Line, "a lease without until or ttl is taken to expire when its lock is next granted: an event expire is added")
-			} else if kind == trace.KindBegin {
-				s.assume(e.Line, "a worker is taken to act as holder from its grant to its release, or else to its last row: begin and end are added")
-			}
-			e.Fields = slices.Clone(slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" }))
-		}
-		e.Seq = len(events)
-		events = append(events, e)
-	})
-	return events
 }

@@ -93,7 +93,11 @@ func (r *reader) column(name string) *column {
 			c.fields, c.mapped, c.unit = append(c.fields, m.field), true, cmp.Or(m.unit, c.unit)
 		}
 	}
-	if own := withUnit.ReplaceAllString(strings.ToLower(name), "$1"); !c.mapped && own != "" && !r.maps(own) {
+	own := withUnit.ReplaceAllString(strings.ToLower(name), "$1")
+	if own == "replica" && r.mapped != nil {
+		own = "instance" // applications number their pods so, and replica=1 would excuse a write as a copy
+	}
+	if !c.mapped && own != "" && !r.maps(own) {
 		c.fields = []string{own}
 	}
 	r.byName[name], r.columns = c, append(r.columns, c)

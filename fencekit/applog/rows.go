@@ -21,10 +21,10 @@ import (
 // maxCells is the most that a row may have; an event's fields are searched one by one.
 const maxCells = 1000
 
-// How a line of each form looks.
+// How a line of each form looks. Docker and Kubernetes may put a name or a time before it.
 var (
-	jsonLine   = regexp.MustCompile(`^\s*\{\s*"`)
-	logfmtLine = regexp.MustCompile(`^(?:[-\d T:]+,\d+ )?[^#"|,;\t]*\w=.*\s[\w.-]+=`)
+	jsonLine   = regexp.MustCompile(`^(?:[^"=,;#]*\s)?\{\s*"`)
+	logfmtLine = regexp.MustCompile(`^(?:\S+ +\| )?(?:\[?[-\d T:]+,\d+\]? )?[^#"|,;\t]*\w=.*\s[\w.-]+=`)
 	jsonWhole  = regexp.MustCompile(`^\s*(\[\s*\{|\{\s*\n)`)
 	headerLine = regexp.MustCompile(`^[^#=:]*(?:[,;\t][^=:]+){2}$`)
 )
@@ -51,7 +51,7 @@ func (r *reader) readRows(file io.Reader) error {
 			return r.readLines(in, r.jsonCells)
 		case logfmtLine.MatchString(line):
 			return r.readLines(in, r.logfmtCells)
-		case headerLine.MatchString(line) && r.namesEvent(line, ""):
+		case (headerLine.MatchString(line) || r.maps("event") && strings.Count(line, "|") >= 2) && r.namesEvent(line, ""):
 			return r.readTable(in)
 		case strings.Count(line, "|") >= 2:
 			return errors.New("this is a timeline, which needs no map; must be CSV, logfmt or JSON lines")
@@ -152,7 +152,7 @@ func (r *reader) logfmtCells(row []cell, line string) ([]cell, error) {
 }
 
 func (r *reader) jsonCells(row []cell, line string) ([]cell, error) {
-	if !jsonobject.Valid(line) {
+	if line = line[max(strings.IndexByte(line, '{'), 0):]; !jsonobject.Valid(line) {
 		return row, errors.New("must be one whole JSON object")
 	}
 	return r.members(row, "", line), nil

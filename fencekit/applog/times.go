@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -50,6 +49,13 @@ var errMixed = errors.New("must be of the same kind as the times before it: with
 // setTimes places an event, at first relative to the first row. The end of a lease waits in ttl until the rows are sorted.
 func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	now, err := r.moment(e.Line, cells.time, 0)
+	if date := e.First("date"); date != "" && !now.IsZero() && !now.HasDate() {
+		if t, ok := trace.ParseTime(date + " " + cells.time.text); ok {
+			now.Time = t
+		} else {
+			r.assume(e.Line, "the date is not used, since it is not written like 2026-12-24")
+		}
+	}
 	if err == nil {
 		err = r.step(e.Line, now)
 	}
@@ -91,6 +97,9 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		return nil
 	case err != nil:
 		return end.wrap(err)
+	case end == cells.ttl && ttl <= 0:
+		r.assume(e.Line, "a ttl of 0 or less is taken as none")
+		return nil
 	case end == cells.ttl:
 		r.assume(e.Line, "a lease is taken to last for its ttl from the time of its row")
 	}
@@ -177,6 +186,10 @@ func (c cell) amount() (number string, unit time.Duration) {
 var errNoUnit = errors.New("must be a length with a unit, such as 30s, or get one from the map, as in ttl=COLUMN:s")
 
 func length(c cell) (time.Duration, error) {
+	// Java writes a duration as ISO 8601 does, PT1M30S.
+	if rest, ok := strings.CutPrefix(c.text, "PT"); ok {
+		c.text = strings.ToLower(rest)
+	}
 	if d, err := time.ParseDuration(c.text); err == nil {
 		return d, nil
 	}
@@ -200,28 +213,4 @@ func scale(number string, unit time.Duration) (time.Duration, error) {
 	n, _ := strconv.ParseInt(whole, 10, 64) // both are parts of a number, or empty
 	part, _ := strconv.ParseFloat("."+decimals+"0", 64)
 	return time.Duration(n)*unit + time.Duration(math.Round(math.Copysign(part, x)*float64(unit))), nil
-}
-
-// sort puts the events in order of time, and moves the origin to the first.
-func (r *reader) sort() {
-	events := r.log.Events
-	if r.back > r.ahead {
-		slices.Reverse(events)
-		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
-	} else if r.back > 0 {
-		r.remark("the rows are not in order: they are sorted by time, and those of one time keep their order")
-	}
-	for i := range events {
-		events[i].Seq = i
-	}
-	slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) })
-	var first time.Duration
-	if origin := &r.log.Header.Origin; !origin.IsZero() {
-		first = events[0].At
-		*origin = origin.Add(first)
-	}
-	for i := range events {
-		e := &events[i]
-		e.Seq, e.At, e.Clock = i, e.At-first, e.Clock-first
-	}
 }
