@@ -1,7 +1,7 @@
 // Package applog reads the log that an application wrote, as CSV, logfmt or JSON lines, into a [trace.Log].
 //
 // The problem: such a log has its own names for columns and events, comes in any order, and is written by workers, who leave out what
-// is plain to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
+// is obvious to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
 // Remarks of the log's header, and every event has its line of the file. What is not promised: times are taken as true, although
 // they may come from several clocks, and an event's word must be the whole of its column.
 package applog
@@ -125,9 +125,6 @@ func (r *reader) take(line int, row []cell) error {
 		return fmt.Errorf("line %d: %w", line, err)
 	}
 	r.keepFields(&e)
-	if n := len(r.log.Events); n == cap(r.log.Events) {
-		r.log.Events = slices.Grow(r.log.Events, n) // append grows by a quarter, and would copy a long log five times
-	}
 	r.log.Events = append(r.log.Events, e)
 	return nil
 }
@@ -161,7 +158,7 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 	case c.mapped || slices.Contains(needed, field):
 		return fmt.Errorf("%s is both %q and %q; must have one value", field, textfile.Clip(before), textfile.Clip(c.text))
 	default:
-		r.assume(e.Line, "a name stands twice in the row: only one of its values is kept")
+		r.assume(e.Line, "a name occurs twice in the row: only one of its values is kept")
 	}
 	return nil
 }

@@ -108,6 +108,8 @@ var cases = [][2]string{
 	{"date,time,actor,event,ttl\n2026-12-24,12:00:00,a,grant,PT1M\n2026-12-25,12:00:01,a,applied,", "unlocked_applied at 24h0m1s"},
 	{"pod-1  | time=0 actor=a event=grant ttl=1s\npod-1  | time=2s actor=a event=applied", "unlocked_applied at 2s"},
 	{`2026-12-24T12:00:00Z stdout F {"time":0,"actor":"a","event":"grant"}`, "0 found"},
+	{"time,actor,event\n0,a,grant\ntime,actor,event\n1,a,applied", "0 found"},
+	{"time,actor,event,obj\n0,a,grant,x\n1,a,grant,y\n2,a,release,y\n3,a,applied,x", "0 found"},
 	{"Some prose.", "not a log"},
 }
 

@@ -78,7 +78,7 @@ func (r *reader) completeLeases() {
 // complete adds the fields that a row leaves out, and returns its hold or nil.
 func (s *leases) complete(e *trace.Event) *hold {
 	atStore := party[e.Kind] == "by" && e.Kind != trace.KindRenew
-	if !atStore && !s.locks {
+	if !s.locks && (!atStore || s.granted[e.First("obj")]) {
 		s.fill(e, "lock", e.First("obj"), "no lock is named: each object is taken to have its own")
 	}
 	w := s.identify(e)

@@ -86,10 +86,6 @@ func (r *reader) readTable(in io.Reader) error {
 		if err != nil {
 			return err
 		}
-		if slices.EqualFunc(row.Cells, t.Names, func(c table.Cell, name string) bool { return c.Text == name }) {
-			r.assume(row.Line, "skipped, since it repeats the header")
-			continue
-		}
 		for i, c := range row.Cells {
 			cells[i].text = c.Text
 		}

@@ -30,12 +30,11 @@ var inFull = map[string]string{"version": "ver", "object": "obj", "message": "ms
 // mayBe reports whether a field may be a known one: written out, or with one letter too many, missing or wrong, or two swapped.
 // Only longer names with the same first letter count, as too many others are near a short one.
 func mayBe(field, known string) bool {
-	field = strings.ToLower(field)
-	if inFull[field] == known {
-		return true
-	}
-	if len(known) < 3 || field == "" || field[0] != known[0] {
+	if len(known) < 3 || field == "" || !strings.EqualFold(field[:1], known[:1]) {
 		return false
+	}
+	if field = strings.ToLower(field); inFull[field] == known {
+		return true
 	}
 	for field != "" && known != "" && field[0] == known[0] {
 		field, known = field[1:], known[1:]

@@ -418,7 +418,7 @@ func eventOf(pairs []pair, room []Field) (Event, error) {
 	return e, nil
 }
 
-// nanos reads a whole number of nanoseconds. null is as good as nothing.
+// nanos reads a whole number of nanoseconds. null counts as absent.
 func nanos(value string) (d time.Duration, given, fits bool) {
 	if value == "null" {
 		return 0, false, true
@@ -427,7 +427,7 @@ func nanos(value string) (d time.Duration, given, fits bool) {
 	return time.Duration(n), err == nil, err == nil
 }
 
-// word reads a text. null is as good as nothing.
+// word reads a text. null counts as absent.
 func word(value string) (s string, fits bool) {
 	if value[0] == '"' {
 		return jsonobject.Unquote(value), true
