@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"runtime/debug"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -58,7 +57,6 @@ func (a *app) applicationLog(in io.Reader, name string, traces spans.Options) ([
 	if err := ofTraces(traces, name, false); err != nil {
 		return nil, err
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(50)) // rows and events lie side by side for a while, and twice that is too much
 	l, err := a.names.Read(in)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)

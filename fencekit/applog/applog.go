@@ -64,6 +64,7 @@ type reader struct {
 	seen    map[string]bool
 	columns []*column // in order of appearance
 	byName  map[string]*column
+	decoder lineDecoder
 	axis
 
 	assumed    []assumption
@@ -124,14 +125,12 @@ func (r *reader) take(line int, row []cell) error {
 	if err := r.setTimes(&e, times); err != nil {
 		return fmt.Errorf("line %d: %w", line, err)
 	}
-	r.keepFields(&e)
+	r.fields, e.Fields = e.Fields, append(make([]trace.Field, 0, len(e.Fields)+spare(e)), e.Fields...)
+	if n := len(r.log.Events); n == cap(r.log.Events) {
+		r.log.Events = slices.Grow(r.log.Events, n) // append grows by a quarter, and would copy a long log five times
+	}
 	r.log.Events = append(r.log.Events, e)
 	return nil
-}
-
-// keepFields moves the fields of an event from the reader's room to a slice of just their size.
-func (r *reader) keepFields(e *trace.Event) {
-	r.fields, e.Fields = e.Fields, append([]trace.Field(nil), e.Fields...)
 }
 
 // set puts a cell where its field belongs.
@@ -140,9 +139,9 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 	if of := times.of(field); of != nil {
 		before, *of = of.text, c
 	} else if field == "actor" {
-		before, e.Actor = e.Actor, c.text
+		before, e.Actor = e.Actor, c.kept()
 	} else if field == "event" {
-		c.text = string(r.kindOf(c.text))
+		c.text = string(r.kindOf(c.kept()))
 		before, e.Kind = string(e.Kind), trace.Kind(c.text)
 	} else if before = e.First(field); before == "" {
 		if field == "token" {
@@ -151,7 +150,7 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 				r.assume(e.Line, "a fencing token is a whole number; if this is a random id, --map token= leaves it out")
 			}
 		}
-		e.Fields = append(e.Fields, trace.S(field, c.text))
+		e.Fields = append(e.Fields, trace.S(field, c.kept()))
 	}
 	switch {
 	case before == "" || before == c.text:
@@ -164,7 +163,7 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 }
 
 func (r *reader) kindOf(word string) trace.Kind {
-	lower := strings.ToLower(word)
+	lower := plainWord(word)
 	if kind, ok := r.words[lower]; ok {
 		r.seen[lower] = true
 		return kind

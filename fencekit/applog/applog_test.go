@@ -57,7 +57,7 @@ func TestOneIncidentInEveryForm(t *testing.T) {
 			row := func(second int, worker, word string, token int) string {
 				return fmt.Sprintf(form[1], fmt.Sprintf(clock, second), worker, word, token)
 			}
-			rows := []string{row(0, "a", "Got Lock", 1), row(1, "a", "saved", 1), row(1, "b", "got lock", 2), row(3, "b", "saved", 2)}
+			rows := []string{row(0, "a", "Got Lock.", 1), row(1, "a", "saved", 1), row(1, "b", "got lock", 2), row(3, "b", "saved", 2)}
 			check := func(want string, rows ...string) {
 				text := form[0] + "\n" + strings.Join(rows, "\n")
 				if got := judged(options, text); !strings.Contains(got, want) {
@@ -110,6 +110,7 @@ var cases = [][2]string{
 	{`2026-12-24T12:00:00Z stdout F {"time":0,"actor":"a","event":"grant"}`, "0 found"},
 	{"time,actor,event\n0,a,grant\ntime,actor,event\n1,a,applied", "0 found"},
 	{"time,actor,event,obj\n0,a,grant,x\n1,a,grant,y\n2,a,release,y\n3,a,applied,x", "0 found"},
+	{"2026-12-24T12:00:00.123Z time=12:00:00 actor=a event=grant\n\"\nx\npod | 12:00:01 actor=b event=applied", "unlocked_applied at 1s"},
 	{"Some prose.", "not a log"},
 }
 
@@ -171,4 +172,16 @@ func FuzzRead(f *testing.F) {
 			}
 		}
 	})
+}
+
+func BenchmarkRead(b *testing.B) {
+	var text strings.Builder
+	for i := range 100_000 {
+		fmt.Fprintf(&text, "ts=%d level=info worker=w%d action=%s fence=%d\n", i, i/3%7, []string{"grant", "saved", "release"}[i%3], i/3)
+	}
+	for b.Loop() {
+		if _, err := options.Read(strings.NewReader(text.String())); err != nil {
+			b.Fatal(err)
+		}
+	}
 }

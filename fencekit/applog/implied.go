@@ -72,15 +72,15 @@ func expand(row trace.Event, h *hold, beliefs bool, add func(trace.Kind, *hold))
 // assumed returns an event of the hold at the time and line of a row.
 func (h *hold) assumed(kind trace.Kind, row trace.Event) trace.Event {
 	if h.fields == nil {
-		all := []trace.Field{trace.S("lock", h.lock), trace.S("token", h.token), trace.S("assumed", "1")}
+		all := []trace.Field{trace.S("of", h.worker), trace.S("lock", h.lock), trace.S("token", h.token), trace.S("assumed", "1")}
 		h.fields = slices.Clip(slices.Clone(slices.DeleteFunc(all, func(f trace.Field) bool { return f.Value == "" })))
 	}
-	e := trace.Event{At: row.At, Clock: row.Clock, Line: row.Line, Actor: h.worker, Kind: kind, Fields: h.fields}
-	if key := party[kind]; key != "" {
-		e.Actor, e.Clock, e.Fields = service, e.At, slices.Concat([]trace.Field{trace.S(key, h.worker)}, h.fields)
-		if row.Kind == trace.KindGrant {
-			e.Actor = row.Actor
-		}
+	e := trace.Event{At: row.At, Clock: row.At, Line: row.Line, Actor: row.Actor, Kind: kind, Fields: h.fields}
+	switch kind {
+	case trace.KindBegin, trace.KindEnd:
+		e.Actor, e.Clock, e.Fields = h.worker, row.Clock, h.fields[1:]
+	case trace.KindGrant:
+		e.Actor, e.Fields = service, append([]trace.Field{trace.S("to", h.worker)}, h.fields[1:]...)
 	}
 	return e
 }

@@ -24,6 +24,16 @@ var party = map[trace.Kind]string{
 	trace.KindRelease: "of", trace.KindReleaseRefused: "of", trace.KindApplied: "by", trace.KindRefused: "by", trace.KindRead: "by",
 }
 
+// spare returns how many fields a row usually gains: its worker, and the object of a write. Without room, each would be copied.
+func spare(e trace.Event) int {
+	if e.Kind == trace.KindApplied && e.First("lock") != "" {
+		return 2
+	} else if party[e.Kind] != "" {
+		return 1
+	}
+	return 0
+}
+
 // hold is a grant and the rows that belong to it.
 type hold struct {
 	whose
@@ -44,7 +54,7 @@ type leases struct {
 	workers, granted map[string]bool // who gets a lock, and the locks, anywhere in the log
 	newest           map[whose]*hold
 	current          map[string]*hold // by lock
-	locks            bool             // a column names them
+	locks, lockless  bool             // a column names them; some row does not
 	oneStore         bool             // several actors apply writes, and no column tells stores apart
 }
 
@@ -53,6 +63,7 @@ func (r *reader) completeLeases() {
 		newest: map[whose]*hold{}, current: map[string]*hold{}}
 	rows, begins, writers := r.log.Events, false, map[string]bool{}
 	for _, e := range rows {
+		s.lockless = s.lockless || party[e.Kind] != "" && e.First("lock") == ""
 		switch e.Kind {
 		case trace.KindGrant:
 			s.workers[cmp.Or(e.First("to", "by"), e.Actor)], s.granted[e.First("lock", "obj")] = true, true
@@ -67,9 +78,7 @@ func (r *reader) completeLeases() {
 	for i := range rows {
 		// Transactions read too, and stores of versions refuse.
 		if e := &rows[i]; party[e.Kind] != "" && (len(s.workers) > 0 || e.First("txn", "ver") == "") {
-			e.Fields = append(r.fields[:0], e.Fields...)
 			holds[i] = s.complete(e)
-			r.keepFields(e)
 		}
 	}
 	r.addImplied(holds, !begins)
@@ -144,8 +153,11 @@ func (s *leases) grant(h *hold) *hold {
 		}
 	}
 	s.current[h.lock] = h
-	for _, lock := range slices.Compact([]string{"", h.lock}) {
+	file := func(lock string) {
 		s.newest[whose{h.worker, lock, ""}], s.newest[whose{"", lock, h.token}], s.newest[whose{"", lock, ""}] = h, h, h
+	}
+	if file(h.lock); h.lock != "" && s.lockless {
+		file("")
 	}
 	return h
 }

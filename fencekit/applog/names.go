@@ -31,6 +31,18 @@ type column struct {
 	unit   time.Duration // of its numbers; 0 if nobody says
 	table  *table.Reader // nil for a key
 	index  int
+	values map[string]string // the first few, for all rows to share
+}
+
+// kept returns the text of a cell in memory of its own, so that an event does not keep its whole line alive.
+func (c cell) kept() string {
+	text, ok := c.values[c.text]
+	if !ok {
+		if text = strings.Clone(c.text); len(c.values) < 1000 {
+			c.values[text] = text
+		}
+	}
+	return text
 }
 
 // number returns the text of a cell without a table's decimal comma or marks between thousands. An ambiguous number stays as it is,
@@ -76,8 +88,11 @@ func (r *reader) setWords(entries []string) error {
 
 func cutWord(entry string) (string, trace.Kind) {
 	i := strings.LastIndexByte(entry, '=')
-	return strings.ToLower(strings.TrimSpace(entry[:max(i, 0)])), trace.Kind(strings.TrimSpace(entry[i+1:]))
+	return plainWord(entry[:max(i, 0)]), trace.Kind(strings.TrimSpace(entry[i+1:]))
 }
+
+// plainWord makes "Lock acquired." and "lock acquired" the same.
+func plainWord(word string) string { return strings.ToLower(strings.Trim(word, " .")) }
 
 // withUnit matches our own names with a unit behind them: time_ms, ttl (s).
 var withUnit = regexp.MustCompile(`^(time|until|ttl|clock)[\W_]*(?:[mnuµ]?s|secs?|seconds|millis)\W*$`)
@@ -87,7 +102,7 @@ func (r *reader) column(name string) *column {
 	if c := r.byName[name]; c != nil {
 		return c
 	}
-	c := &column{name: name, unit: table.Unit(name)}
+	c := &column{name: name, unit: table.Unit(name), values: map[string]string{}}
 	for _, m := range r.mapped {
 		if name != "" && strings.EqualFold(m.column, name) {
 			c.fields, c.mapped, c.unit = append(c.fields, m.field), true, cmp.Or(m.unit, c.unit)

@@ -2,6 +2,7 @@ package applog
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -108,10 +109,13 @@ func (r *reader) readLines(in io.Reader, split func(room []cell, line string) ([
 		if text == "" || text[0] == '#' {
 			continue
 		}
-		if !utf8.ValidString(text) && line.Ended {
-			return fmt.Errorf("line %d: the text is not UTF-8; save it as UTF-8", line.Number)
+		if !utf8.ValidString(text) {
+			if line.Ended {
+				return fmt.Errorf("line %d: the text is not UTF-8; save it as UTF-8", line.Number)
+			}
+			text = strings.ToValidUTF8(text, "\ufffd") // cut inside a character
 		}
-		switch row, err = split(row[:0], strings.ToValidUTF8(text, "\ufffd")); {
+		switch row, err = split(row[:0], text); {
 		case err == nil:
 			if err := r.take(line.Number, row); err != nil {
 				return err
@@ -127,19 +131,43 @@ func (r *reader) readLines(in io.Reader, split func(room []cell, line string) ([
 	return nil
 }
 
-// logfmtCells also takes a time before the first key, as the column time. Each line gets a decoder, since one stops for good at an error.
+// lineDecoder feeds a decoder of logfmt one line at a time, and replaces it when it has stopped at an error or is too small.
+type lineDecoder struct {
+	*logfmt.Decoder
+	in   bytes.Buffer
+	size int
+}
+
+func (d *lineDecoder) on(line string) *logfmt.Decoder {
+	if len(line) >= d.size || d.Err() != nil {
+		d.size = 2 * len(line)
+		d.Decoder = logfmt.NewDecoderSize(&d.in, d.size)
+	}
+	d.in.WriteString(line)
+	d.in.WriteByte('\n')
+	return d.Decoder
+}
+
+// logfmtCells also takes a time before the first key, as the column time, unless the line has such a key.
 func (r *reader) logfmtCells(row []cell, line string) ([]cell, error) {
-	for end := min(strings.IndexByte(line, '='), 64); end > 0; {
-		end = max(strings.LastIndexByte(line[:end], ' '), 0)
-		if t, ok := trace.ParseTime(strings.Trim(line[:end], "[]")); ok {
-			row, end = append(row, cell{r.column("time"), t.String()}), 0
+	head := line[:min(strings.IndexByte(line, '=')+1, 128)]
+	head = head[strings.IndexByte(head, '|')+1:] // Docker Compose names the container
+	for end := strings.LastIndexByte(head, ' '); end > 0; end = strings.LastIndexByte(head[:end], ' ') {
+		if t, ok := trace.ParseTime(strings.Trim(head[:end], "[] ")); ok && !strings.Contains(line, " time=") {
+			row = append(row, cell{r.column("time"), t.String()})
+			break
 		}
 	}
-	d := logfmt.NewDecoderSize(strings.NewReader(line), len(line)+1)
+	d := r.decoder.on(line)
 	for d.ScanRecord(); d.ScanKeyval(); {
-		if d.Value() != nil {
-			row = append(row, cell{r.column(string(d.Key())), string(d.Value())})
+		if d.Value() == nil {
+			continue
 		}
+		c := r.byName[string(d.Key())] // which copies nothing
+		if c == nil {
+			c = r.column(string(d.Key()))
+		}
+		row = append(row, cell{c, string(d.Value())})
 	}
 	if syntax, ok := errors.AsType[*logfmt.SyntaxError](d.Err()); ok {
 		return row, fmt.Errorf("%s at column %d; must be key=value, with quotes around a value that has a blank or =", syntax.Msg, syntax.Pos)
