@@ -1,7 +1,7 @@
 // Package applog reads the log that an application wrote, as CSV, logfmt or JSON lines, into a [trace.Log].
 //
 // The problem: such a log has its own names for columns and events, comes in any order, and is written by workers, who leave out what
-// is plain to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
+// is obvious to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
 // Remarks of the log's header, and every event has its line of the file. What is not promised: times are taken as true, although
 // they may come from several clocks, and an event's word must be the whole of its column.
 package applog
@@ -12,6 +12,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"fence/fencekit/trace"
 	"fence/internal/textfile"
@@ -63,6 +64,7 @@ type reader struct {
 	seen    map[string]bool
 	columns []*column // in order of appearance
 	byName  map[string]*column
+	decoder lineDecoder
 	axis
 
 	assumed    []assumption
@@ -123,7 +125,10 @@ func (r *reader) take(line int, row []cell) error {
 	if err := r.setTimes(&e, times); err != nil {
 		return fmt.Errorf("line %d: %w", line, err)
 	}
-	r.fields, e.Fields = e.Fields, append([]trace.Field(nil), e.Fields...)
+	r.fields, e.Fields = e.Fields, append(make([]trace.Field, 0, len(e.Fields)+spare(e)), e.Fields...)
+	if n := len(r.log.Events); n == cap(r.log.Events) {
+		r.log.Events = slices.Grow(r.log.Events, n) // append grows by a quarter, and would copy a long log five times
+	}
 	r.log.Events = append(r.log.Events, e)
 	return nil
 }
@@ -134,28 +139,31 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 	if of := times.of(field); of != nil {
 		before, *of = of.text, c
 	} else if field == "actor" {
-		before, e.Actor = e.Actor, c.text
+		before, e.Actor = e.Actor, c.kept()
 	} else if field == "event" {
-		c.text = string(r.kindOf(c.text))
+		c.text = string(r.kindOf(c.kept()))
 		before, e.Kind = string(e.Kind), trace.Kind(c.text)
 	} else if before = e.First(field); before == "" {
 		if field == "token" {
 			c.text = strings.TrimSuffix(c.number(), ".0") // as pandas writes whole numbers in a column with gaps
+			if strings.ContainsFunc(c.text, unicode.IsLetter) {
+				r.assume(e.Line, "a fencing token is a whole number; if this is a random id, --map token= leaves it out")
+			}
 		}
-		e.Fields = append(e.Fields, trace.S(field, c.text))
+		e.Fields = append(e.Fields, trace.S(field, c.kept()))
 	}
 	switch {
 	case before == "" || before == c.text:
 	case c.mapped || slices.Contains(needed, field):
 		return fmt.Errorf("%s is both %q and %q; must have one value", field, textfile.Clip(before), textfile.Clip(c.text))
 	default:
-		r.assume(e.Line, "a name stands twice in the row: only one of its values is kept")
+		r.assume(e.Line, "a name occurs twice in the row: only one of its values is kept")
 	}
 	return nil
 }
 
 func (r *reader) kindOf(word string) trace.Kind {
-	lower := strings.ToLower(word)
+	lower := plainWord(word)
 	if kind, ok := r.words[lower]; ok {
 		r.seen[lower] = true
 		return kind

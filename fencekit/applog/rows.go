@@ -2,6 +2,7 @@ package applog
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -21,10 +22,10 @@ import (
 // maxCells is the most that a row may have; an event's fields are searched one by one.
 const maxCells = 1000
 
-// How a line of each form looks.
+// How a line of each form looks. Docker and Kubernetes may put a name or a time before it.
 var (
-	jsonLine   = regexp.MustCompile(`^\s*\{\s*"`)
-	logfmtLine = regexp.MustCompile(`^(?:[-\d T:]+,\d+ )?[^#"|,;\t]*\w=.*\s[\w.-]+=`)
+	jsonLine   = regexp.MustCompile(`^(?:[^"=,;#]*\s)?\{\s*"`)
+	logfmtLine = regexp.MustCompile(`^(?:\S+ +\| )?(?:\[?[-\d T:]+,\d+\]? )?[^#"|,;\t]*\w=.*\s[\w.-]+=`)
 	jsonWhole  = regexp.MustCompile(`^\s*(\[\s*\{|\{\s*\n)`)
 	headerLine = regexp.MustCompile(`^[^#=:]*(?:[,;\t][^=:]+){2}$`)
 )
@@ -51,7 +52,7 @@ func (r *reader) readRows(file io.Reader) error {
 			return r.readLines(in, r.jsonCells)
 		case logfmtLine.MatchString(line):
 			return r.readLines(in, r.logfmtCells)
-		case headerLine.MatchString(line) && r.namesEvent(line, ""):
+		case (headerLine.MatchString(line) || r.maps("event") && strings.Count(line, "|") >= 2) && r.namesEvent(line, ""):
 			return r.readTable(in)
 		case strings.Count(line, "|") >= 2:
 			return errors.New("this is a timeline, which needs no map; must be CSV, logfmt or JSON lines")
@@ -86,10 +87,6 @@ func (r *reader) readTable(in io.Reader) error {
 		if err != nil {
 			return err
 		}
-		if slices.EqualFunc(row.Cells, t.Names, func(c table.Cell, name string) bool { return c.Text == name }) {
-			r.assume(row.Line, "skipped, since it repeats the header")
-			continue
-		}
 		for i, c := range row.Cells {
 			cells[i].text = c.Text
 		}
@@ -112,10 +109,13 @@ func (r *reader) readLines(in io.Reader, split func(room []cell, line string) ([
 		if text == "" || text[0] == '#' {
 			continue
 		}
-		if !utf8.ValidString(text) && line.Ended {
-			return fmt.Errorf("line %d: the text is not UTF-8; save it as UTF-8", line.Number)
+		if !utf8.ValidString(text) {
+			if line.Ended {
+				return fmt.Errorf("line %d: the text is not UTF-8; save it as UTF-8", line.Number)
+			}
+			text = strings.ToValidUTF8(text, "\ufffd") // cut inside a character
 		}
-		switch row, err = split(row[:0], strings.ToValidUTF8(text, "\ufffd")); {
+		switch row, err = split(row[:0], text); {
 		case err == nil:
 			if err := r.take(line.Number, row); err != nil {
 				return err
@@ -131,19 +131,43 @@ func (r *reader) readLines(in io.Reader, split func(room []cell, line string) ([
 	return nil
 }
 
-// logfmtCells also takes a time before the first key, as the column time. Each line gets a decoder, since one stops for good at an error.
+// lineDecoder feeds a decoder of logfmt one line at a time, and replaces it when it has stopped at an error or is too small.
+type lineDecoder struct {
+	*logfmt.Decoder
+	in   bytes.Buffer
+	size int
+}
+
+func (d *lineDecoder) on(line string) *logfmt.Decoder {
+	if len(line) >= d.size || d.Err() != nil {
+		d.size = 2 * len(line)
+		d.Decoder = logfmt.NewDecoderSize(&d.in, d.size)
+	}
+	d.in.WriteString(line)
+	d.in.WriteByte('\n')
+	return d.Decoder
+}
+
+// logfmtCells also takes a time before the first key, as the column time, unless the line has such a key.
 func (r *reader) logfmtCells(row []cell, line string) ([]cell, error) {
-	for end := min(strings.IndexByte(line, '='), 64); end > 0; {
-		end = max(strings.LastIndexByte(line[:end], ' '), 0)
-		if t, ok := trace.ParseTime(strings.Trim(line[:end], "[]")); ok {
-			row, end = append(row, cell{r.column("time"), t.String()}), 0
+	head := line[:min(strings.IndexByte(line, '=')+1, 128)]
+	head = head[strings.IndexByte(head, '|')+1:] // Docker Compose names the container
+	for end := strings.LastIndexByte(head, ' '); end > 0; end = strings.LastIndexByte(head[:end], ' ') {
+		if t, ok := trace.ParseTime(strings.Trim(head[:end], "[] ")); ok && !strings.Contains(line, " time=") {
+			row = append(row, cell{r.column("time"), t.String()})
+			break
 		}
 	}
-	d := logfmt.NewDecoderSize(strings.NewReader(line), len(line)+1)
+	d := r.decoder.on(line)
 	for d.ScanRecord(); d.ScanKeyval(); {
-		if d.Value() != nil {
-			row = append(row, cell{r.column(string(d.Key())), string(d.Value())})
+		if d.Value() == nil {
+			continue
 		}
+		c := r.byName[string(d.Key())] // which copies nothing
+		if c == nil {
+			c = r.column(string(d.Key()))
+		}
+		row = append(row, cell{c, string(d.Value())})
 	}
 	if syntax, ok := errors.AsType[*logfmt.SyntaxError](d.Err()); ok {
 		return row, fmt.Errorf("%s at column %d; must be key=value, with quotes around a value that has a blank or =", syntax.Msg, syntax.Pos)
@@ -152,7 +176,7 @@ func (r *reader) logfmtCells(row []cell, line string) ([]cell, error) {
 }
 
 func (r *reader) jsonCells(row []cell, line string) ([]cell, error) {
-	if !jsonobject.Valid(line) {
+	if line = line[max(strings.IndexByte(line, '{'), 0):]; !jsonobject.Valid(line) {
 		return row, errors.New("must be one whole JSON object")
 	}
 	return r.members(row, "", line), nil
