@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,8 +45,8 @@ func causalityCommand(a *app) *cobra.Command {
 before its receive, and the log can declare more with after= and deps=. Each event has its Lamport and vector stamps and
 its direct causes. Notes below the table say where timestamps contradict this order, and what had to be assumed.
 
-FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), or a trace in OTLP
-JSON or as Jaeger's query API returns it; - is standard input.
+FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), traces (JSON of OTLP,
+Jaeger, Zipkin v2 or Go's stdouttrace), a ShiViz log, or what -f chrome wrote; - is standard input.
 
 Name an event by its id, by its line in the file, 12, or by its number counted from 0, '#12' (quoted for the shell). In
 traces the names of spans work too: 'charge card starts'. Faults, clock changes, losses and notes are not ordered.
@@ -84,6 +85,9 @@ Timestamps that contradict the order are reported but do not count as errors.`,
 	return c.cmd
 }
 
+// largeLog is from how many events on memory matters more than time: the table of a million takes a gigabyte.
+const largeLog = 600_000
+
 func (c *causality) run(name string) error {
 	c.name = name
 	var err error
@@ -96,6 +100,9 @@ func (c *causality) run(name string) error {
 	}
 	if err := c.read(); err != nil {
 		return err
+	}
+	if len(c.log.Events) > largeLog {
+		defer debug.SetGCPercent(debug.SetGCPercent(40)) // by default the heap grows to twice what is in use
 	}
 	s, err := c.answer(question)
 	if err != nil {
@@ -389,10 +396,10 @@ func (c *causality) unknown() []string {
 		several(total, "event"), strings.Join(words, ", "))}
 }
 
-// noted says how traces were taken: what their reader remarks in the log, which a cell has no room for.
+// noted says how the file was taken. The reader of traces says it in notes of the log, which a cell has no room for.
 func (c *causality) noted() (notes []string) {
 	if c.names == nil {
-		return nil
+		return lists.Map(c.log.Header.Remarks, func(remark string) string { return "note: " + remark })
 	}
 	servers := map[logical.Chain]bool{}
 	for i := range c.log.Events {
@@ -409,6 +416,8 @@ func (c *causality) noted() (notes []string) {
 		whose := e.Actor
 		if span, ok := e.Get("span"); ok {
 			whose = span + " of " + whose
+		} else if e.First("input") == "file" {
+			whose = "the file"
 		}
 		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !c.traces.TrustStatus &&
 			strings.Contains(text, ": by the timestamps") {

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"fence/internal/lists"
 )
 
-// maxShift is the most that labels are shown later. It is twice as far as they may lie from the first of the file.
+// maxShift is the most that labels are shown later. It is twice as far as they may lie from the median of the file.
 const maxShift = 2 * maxYears * yearNanos
 
 // shift is how much later the labels of one clock are shown.
@@ -15,12 +17,15 @@ type shift struct {
 	by    int64
 	loose bool  // no constant will do: each span is shifted on its own, and by is the most
 	most  int64 // the most with which all replies that are claimed came in time, or 0 if there is none
+
+	out    []constraint // what it demands of others
+	raiser *shift       // whose demand it met last
 }
 
-// constraint says that the labels of one clock must be shifted by so much more than those of another.
+// constraint says that the labels of another clock must be shifted by so much more.
 type constraint struct {
-	from, to *shift
-	by       int64
+	to *shift
+	by int64
 }
 
 // findShifts finds the least constants, 0 or more, that the labels of each clock must be shifted by so that no message
@@ -31,16 +36,20 @@ func (b *builder) findShifts() {
 	for _, s := range b.spans {
 		if b.shifts[s.clock] == nil {
 			b.shifts[s.clock] = &shift{clock: s.clock}
+			b.hosts[s.service]++
 			b.clocks = append(b.clocks, b.shifts[s.clock])
 		}
 	}
-	least := b.constraints()
-	for range b.clocks {
-		if !grow(least) {
-			break
+	b.constrain()
+	callersFirst, _ := lists.Topological(b.spans, (*span).causes) // cycles are broken by now
+	var order []*shift
+	seen := map[clock]bool{}
+	for _, s := range callersFirst {
+		if !seen[s.clock] {
+			seen[s.clock], order = true, append(order, b.shifts[s.clock])
 		}
 	}
-	loosen(least)
+	settle(order)
 	for _, by := range b.clocks {
 		if by.loose {
 			by.by = 0 // its spans are not placed yet
@@ -49,24 +58,48 @@ func (b *builder) findShifts() {
 	b.findMost()
 }
 
+// settle grows the shifts until all are large enough or loose. It goes to and fro, as calls and replies do, so that one round
+// settles a whole chain of them.
+func settle(order []*shift) {
+	for ; grow(order); slices.Reverse(order) {
+		loosenCircles(order)
+	}
+}
+
 // grow raises each shift to what the constraints demand of it, and reports whether any was too small.
-func grow(least []constraint) (grown bool) {
-	for _, c := range least {
-		if by := min(c.from.by+c.by, maxShift); by > c.to.by {
-			c.to.by, grown = by, true
+func grow(order []*shift) (grown bool) {
+	for _, from := range order {
+		for _, c := range from.out {
+			if by := from.by + c.by; by > maxShift {
+				c.to.loosen()
+			} else if by > c.to.by && !c.to.loose {
+				c.to.by, c.to.raiser, grown = by, from, true
+			}
 		}
 	}
 	return grown
 }
 
-// loosen marks the shifts that would grow for ever, and those after them.
-func loosen(least []constraint) {
-	for more := true; more; {
-		more = false
-		for _, c := range least {
-			if !c.to.loose && (c.from.loose || c.from.by+c.by > c.to.by) {
-				c.to.loose, more = true, true
+// loosenCircles marks the shifts that raise each other and so would grow for ever. Waiting for as many rounds as there are clocks
+// would tell the same, in quadratic time (B. Cherkassky, A. Goldberg, "Negative-cycle detection algorithms", 1999).
+func loosenCircles(all []*shift) {
+	walk := make(map[*shift]*shift, len(all)) // from where a shift was first reached
+	for _, first := range all {
+		for s := first; s != nil && walk[s] == nil; s = s.raiser {
+			walk[s] = first
+			if walk[s.raiser] == first {
+				s.loosen()
 			}
+		}
+	}
+}
+
+// loosen marks a shift, and those after it, as having no constant.
+func (s *shift) loosen() {
+	if !s.loose {
+		s.loose = true
+		for _, c := range s.out {
+			c.to.loosen()
 		}
 	}
 }
@@ -84,27 +117,26 @@ func (b *builder) findMost() {
 	}
 }
 
-// constraints returns the sharpest constraint for each two clocks between which a message goes. Two may be one, if
+// constrain finds the sharpest constraint for each two clocks between which a message goes. Two may be one, if
 // several hosts are not told apart.
-func (b *builder) constraints() []constraint {
-	var all []constraint
+func (b *builder) constrain() {
 	places := map[clocks]int{}
 	for to := range b.steps {
 		for _, from := range b.steps[to].before {
 			pair := clocks{b.steps[from].span.clock, b.steps[to].span.clock}
 			by := b.steps[from].label - b.steps[to].label
-			if pair.from == pair.to && together(b.steps[from].span, b.steps[to].span) {
+			if b.steps[from].label == 0 || b.steps[to].label == 0 || pair.from == pair.to && together(b.steps[from].span, b.steps[to].span) {
 				continue
 			}
+			sender := b.shifts[pair.from]
 			if i, ok := places[pair]; ok {
-				all[i].by = max(all[i].by, by)
+				sender.out[i].by = max(sender.out[i].by, by)
 				continue
 			}
-			places[pair] = len(all)
-			all = append(all, constraint{b.shifts[pair.from], b.shifts[pair.to], by})
+			places[pair] = len(sender.out)
+			sender.out = append(sender.out, constraint{b.shifts[pair.to], by})
 		}
 	}
-	return all
 }
 
 // together reports whether two spans are one, or one is a part of the other.
@@ -128,8 +160,7 @@ func (b *builder) later(s *span) int64 {
 // remark says how the labels of a clock are shown, or "" if they are as the file has them.
 func (b *builder) remark(by *shift) string {
 	whose := "its clock"
-	isOther := func(other *shift) bool { return other != by && other.service == by.service }
-	if by.host != "" && slices.ContainsFunc(b.clocks, isOther) {
+	if by.host != "" && b.hosts[by.service] > 1 {
 		whose = "its clock on " + by.host
 	}
 	switch {
