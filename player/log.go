@@ -41,7 +41,7 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 		s.lanes, s.tall = append(s.lanes, a.Name), append(s.tall, true)
 	}
 	all := moments(l, n, found)
-	at := s.places(all, n)
+	at := s.places(l, all, n)
 	s.passages(l, lanes, at)
 	s.lasting(l, lanes, at)
 	s.leases(l, lanes, at)
@@ -63,7 +63,7 @@ type moment struct {
 func moments(l *trace.Log, n int, found map[int][]string) (all []moment) {
 	weight, begun := 0, false
 	for i, e := range l.Events[:n] {
-		name, look, tells, text := label(&e), "", 2, lists.Capital(e.Sentence())+"."
+		name, look, tells, text := label(&e), "", 2, lists.Capital(l.Timed(e).Sentence())+"."
 		switch f := found[i]; {
 		case f != nil:
 			name, look, text = "✗ "+f[0], "bad", text+" "+strings.Join(f[1:], " ")
@@ -92,7 +92,7 @@ func moments(l *trace.Log, n int, found map[int][]string) (all []moment) {
 }
 
 // places returns where each event stands, and behind them the end: moments are as far apart as their labels need.
-func (s *scene) places(all []moment, n int) []time.Duration {
+func (s *scene) places(l *trace.Log, all []moment, n int) []time.Duration {
 	at, x, ends, labelled := make([]time.Duration, n+1), 0, map[string]int{}, -95
 	for k, m := range all {
 		half := 6 + 4*len([]rune(m.name)) // a letter takes 8 pixels
@@ -103,7 +103,7 @@ func (s *scene) places(all []moment, n int) []time.Duration {
 			at[i] = pixel * time.Duration(x)
 		}
 		if x >= labelled+95 && (k == 0 || m.time != all[k-1].time) {
-			s.ticks = append(s.ticks, tick{at[m.first], fmt.Sprint(float64(m.time.Round(100*time.Microsecond))/float64(time.Millisecond)) + " ms"})
+			s.ticks = append(s.ticks, tick{at[m.first], l.Tick(m.time.Round(100 * time.Microsecond))})
 			labelled = x
 		}
 	}

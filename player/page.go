@@ -36,6 +36,7 @@ type Page struct {
 	scenes         []*scene
 	races          []found
 	board          *board
+	report         string // the HTML of an incident, which has no scenes
 }
 
 // found is what the script knows of a race.
@@ -173,16 +174,25 @@ func newBoard(ctx context.Context, e fencekit.Experiment) (*board, error) {
 	return b, nil
 }
 
+// opening is how a page begins, up to what its policy allows.
+const opening = `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
+<meta http-equiv=Content-Security-Policy content="default-src 'none'; `
+
 // Write writes the page.
 func (p *Page) Write(w io.Writer) error {
+	if p.report != "" {
+		_, err := fmt.Fprintf(w, opening+`img-src data:; style-src '%s'"><title>%s</title><style>%s</style>
+<body><main class=report><h1>%[2]s</h1>%[4]s<footer><p>%s<p><code>%s</code></footer></main></html>
+`, digest(style), escaped(p.heading), style, p.report, escaped(p.about), escaped(p.Command))
+		return err
+	}
 	data, err := json.Marshal(map[string]any{"races": p.races, "board": p.board})
 	if err != nil {
 		return err
 	}
 	var b strings.Builder
 	sheet := style + fits()
-	fmt.Fprintf(&b, `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
-<meta http-equiv=Content-Security-Policy content="default-src 'none'; script-src '%s'; style-src '%s'; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'">
+	fmt.Fprintf(&b, opening+`script-src '%s'; style-src '%s'; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'">
 <title>%s</title><style>%s</style>
 <body><main><h1 id=title>%[3]s</h1><p id=say role=status></p>
 <svg class=defs aria-hidden=true><marker id=tip viewBox="0 0 10 10" refX=9 refY=5 markerWidth=11 markerHeight=11 markerUnits=userSpaceOnUse orient=auto><path d="M0 0L10 5L0 10z" fill=context-stroke /></marker>
@@ -273,6 +283,9 @@ func (b *board) curve(w *strings.Builder, posture lease.Posture, count int, fenc
 func (p *Page) String() string {
 	var b strings.Builder
 	fmt.Fprintln(&b, p.heading)
+	if p.report != "" {
+		return b.String() + p.notes[0] + "\n"
+	}
 	for _, m := range p.scenes[0].story() {
 		if m.shape == step && m.low == off && m.fence != fences[1] {
 			fmt.Fprintln(&b, "- "+m.text)

@@ -67,6 +67,7 @@ type Lanes struct {
 
 	log    *trace.Log
 	actors []trace.Actor
+	timed  bool // an axis by order has the times of events, not their numbers
 }
 
 // defaultLimit is the most events that are drawn if nothing else is said.

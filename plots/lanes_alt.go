@@ -15,8 +15,8 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 
 // alt says in words what the window shows.
 func (l *Lanes) alt(w *window) string {
-	over := fmt.Sprintf("from %s to %s", exactly(w.from), exactly(w.to))
-	if w.byOrder {
+	over := fmt.Sprintf("from %s to %s", w.when(w.from), w.when(w.to))
+	if w.byOrder && !l.timed {
 		over = fmt.Sprintf("in order of events, #%d to #%d", w.first, w.last)
 	}
 	text := fmt.Sprintf("Lanes %s: %s of %s.", over, counted(w.drawn, "event"), listed(lists.Map(l.laneNames(), l.called)))
@@ -26,7 +26,7 @@ func (l *Lanes) alt(w *window) string {
 	if l.log.IsLease() {
 		text += " " + leaseAlt(w)
 	} else {
-		text += protocolAlt(newLaneChart((&Figure{}).press(), l, w).scene)
+		text += protocolAlt(w, newLaneChart((&Figure{}).press(), l, w).scene)
 	}
 	if l.ByOwnClocks {
 		text += " " + l.backwards(w)
@@ -51,7 +51,7 @@ func staleWrite(w *window, story *trace.Story) string {
 		if x.Fate == trace.AppliedUnlocked {
 			done = "is applied although its lease is over"
 		}
-		return fmt.Sprintf("At %s the write of %s with token %s %s.", exactly(x.At), x.By, x.Token, done)
+		return fmt.Sprintf("At %s the write of %s with token %s %s.", w.when(x.At), x.By, x.Token, done)
 	}
 	return ""
 }
@@ -79,7 +79,7 @@ func leaseAlt(w *window) string {
 	case races == 0:
 		return text + " No two clients believe at once."
 	case long == 0: // the log ends there
-		return text + fmt.Sprintf(" From %s on two clients or more believe at once.", exactly(last))
+		return text + fmt.Sprintf(" From %s on two clients or more believe at once.", w.when(last))
 	case races == 1:
 		return text + fmt.Sprintf(" In one race two clients or more believe at once, for %s.", briefly(long))
 	}
@@ -88,7 +88,7 @@ func leaseAlt(w *window) string {
 
 // protocolAlt tells what became of the messages, which spans there are, and whether two processes were in a critical
 // section at once. It is "" where there is none of these.
-func protocolAlt(s *scene) string {
+func protocolAlt(w *window, s *scene) string {
 	text := ""
 	if len(s.arrows) > 0 {
 		lost := lists.Count(s.arrows, func(a arrow) bool { return a.lost })
@@ -98,7 +98,7 @@ func protocolAlt(s *scene) string {
 	if spans := spansBegun(s); len(spans) > 0 {
 		text += " Spans that begin: " + strings.Join(spans, ", ") + "."
 	}
-	return text + sectionsAlt(s)
+	return text + sectionsAlt(w, s)
 }
 
 // spansBegun counts the bars that begin in the window, and the washes, in the order of the legend.
@@ -111,11 +111,11 @@ func spansBegun(s *scene) []string {
 }
 
 // sectionsAlt says where two processes are in a critical section of one name at once, if there are any.
-func sectionsAlt(s *scene) string {
+func sectionsAlt(w *window, s *scene) string {
 	for _, e := range s.legend {
 		if e.text == criticalSection {
 			if b := s.overlap(e.style); b != nil {
-				return fmt.Sprintf(" At %s two processes are in a critical section at once.", exactly(b.whole.from.at))
+				return fmt.Sprintf(" At %s two processes are in a critical section at once.", w.when(b.whole.from.at))
 			}
 			return " No two processes are in a critical section at once."
 		}

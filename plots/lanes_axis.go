@@ -2,6 +2,7 @@ package plots
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -72,12 +73,46 @@ func (t orderTicks) Ticks(low, high float64) []plot.Tick {
 	})
 }
 
+// clockTicks marks an axis with times as the log writes them: round times of day or, by order, those of the events.
+type clockTicks struct{ *window }
+
+// Ticks implements plot.Ticker.
+func (t clockTicks) Ticks(low, high float64) []plot.Tick {
+	if t.byOrder {
+		return lists.Map(orderTicks{shortLog}.Ticks(low, high), func(x plot.Tick) plot.Tick {
+			return plot.Tick{Value: x.Value, Label: t.log.Tick(t.log.Events[int(x.Value)].At.Round(time.Microsecond))}
+		})
+	}
+	const parts = 7
+	unit, origin := unitOf(low, high), t.log.Header.Origin
+	step, _ := niceStep((high - low) / parts / unit.seconds)
+	if i := slices.IndexFunc(dialSteps, func(s float64) bool { return s >= (high-low)/parts }); i > 0 {
+		step = dialSteps[i] / unit.seconds
+	}
+	var ticks []plot.Tick
+	every := max(1, time.Duration(math.Round(step*unit.seconds*1e9)))
+	for i := range time.Duration(parts + 3) {
+		if at := (t.from + origin.OfDay()).Truncate(every) - origin.OfDay() + i*every; low <= at.Seconds() && at.Seconds() <= high {
+			ticks = append(ticks, plot.Tick{Value: at.Seconds(), Label: origin.Add(at).Tick(every)})
+		}
+	}
+	return ticks
+}
+
+// dialSteps are the steps that are round on a clock, in seconds. Up to the first and beyond the last, decimal steps are.
+var dialSteps = []float64{10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 2 * 3600, 3 * 3600, 6 * 3600, 12 * 3600, 24 * 3600}
+
 // axes labels the axes of a plot.
 func (c *laneChart) axes(pl *plot.Plot) {
 	low, high := c.w.limits()
-	if c.w.byOrder {
+	switch {
+	case c.w.byOrder && c.l.timed:
+		pl.X.Label.Text, pl.X.Tick.Marker = "events in order; time is not to scale", clockTicks{c.w}
+	case c.w.byOrder:
 		pl.X.Label.Text, pl.X.Tick.Marker = "order of events", orderTicks{8}
-	} else {
+	case !c.w.log.Header.Origin.IsZero():
+		pl.X.Label.Text, pl.X.Tick.Marker = "time, from "+c.w.when(c.w.from), clockTicks{c.w}
+	default:
 		pl.X.Label.Text, pl.X.Tick.Marker = "time ["+unitOf(low, high).name+"]", timeTicks{8}
 	}
 	if c.l.ByOwnClocks {

@@ -57,8 +57,8 @@ func (l *Lanes) caption(w *window) string {
 	if w.more > 0 {
 		all = " of " + decimal(float64(w.drawn+w.more), 0)
 	}
-	made = slices.Insert(made, 1, fmt.Sprintf("%s%s events from %s to %s", decimal(float64(w.drawn), 0), all, exactly(w.from),
-		exactly(w.to)))
+	made = slices.Insert(made, 1, fmt.Sprintf("%s%s events from %s to %s", decimal(float64(w.drawn), 0), all, w.when(w.from),
+		w.when(w.to)))
 	if l.ByOwnClocks {
 		made[1] += " of the log's time"
 	}
@@ -88,6 +88,14 @@ func madeOf(h trace.Header, posture string) []string {
 	}
 	parts := []string{first, literal(parameters(h)), literal(h.Program)}
 	return slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+}
+
+// when writes an instant for a sentence, as a time of day or a date if the log has those.
+func (w *window) when(t time.Duration) string {
+	if w.log.Header.Origin.IsZero() {
+		return exactly(t)
+	}
+	return w.log.When(t.Round(time.Millisecond))
 }
 
 // exactly writes an instant in seconds, to the millisecond.

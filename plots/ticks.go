@@ -81,7 +81,7 @@ func (s sparse) Ticks(low, high float64) []plot.Tick {
 // spaced labels fewer ticks of the horizontal axis of a plot that is drawn into a canvas, where the numbers would meet.
 func (p *press) spaced(pl *plot.Plot, c draw.Canvas) *plot.Plot {
 	switch pl.X.Tick.Marker.(type) {
-	case linearTicks, plainLog, zeroLog: // names are not left out
+	case linearTicks, plainLog, zeroLog, clockTicks: // names are not left out
 	default:
 		return pl
 	}

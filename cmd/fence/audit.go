@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"fmt"
+	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -13,6 +14,8 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
+	"fence/player"
+	"fence/plots"
 )
 
 func auditCommand(a *app) *cobra.Command {
@@ -23,6 +26,7 @@ func auditCommand(a *app) *cobra.Command {
 For leases it adds what each guard would have done, every hold and write with its verdict, and how close a healthy log
 came to harm (docs/incidents.md). Then come the findings, a verdict on each property, the counters, and the events that
 no rule judges. On a terminal it shows the worst cases and a few rows of each list; --all shows the rest.
+With -o incident.svg (or png, pdf) it draws the worst case, and with -o incident.html it writes a page to send.
 
 The file is text, NDJSON, or Markdown with one or more timeline blocks; - is standard input. A text has lines like
 these, and docs/logs.md shows how to write a log for each family:
@@ -44,14 +48,19 @@ on. A write that arrived without a lease is a finding even if the resource refus
 		Example: `  fence lanes --seed 7 -o run.log && fence audit run.log
   fence audit postmortem.md
   fence audit run.log --margin 2s --all
+  fence audit run.log -o incident.html
   fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
 		Args: oneFile,
 	}
-	o := addOutput(a, cmd, "table", "json", "md")
+	forms := withPictures([]string{"table", "json", "md", "html"})
+	o := addOutput(a, cmd, forms...)
 	addAll(o, cmd, "every case, hold, write and finding, and what the counters mean")
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
 	a.addMap(cmd.Flags())
-	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.audit(o, args[0], *margin) }
+	cmd.Flags().Int("case", 0, "pictures and pages: the `number` of the case to draw (default: the worst)")
+	addTimeline(cmd.Flags())
+	addLook(o, cmd)
+	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(cmd, o, args[0], *margin) })
 	return cmd
 }
 
@@ -65,15 +74,19 @@ func familiesHelp() string {
 }
 
 // audit judges the logs of a file.
-func (a *app) audit(o *output, name string, margin time.Duration) error {
+func (a *app) audit(cmd *cobra.Command, o *output, name string, margin time.Duration) error {
 	if margin < 0 {
 		return fmt.Errorf("margin = %v: must be 0 or more", margin)
 	}
-	if err := o.ready("table", "json", "md"); err != nil {
-		return err
+	drawn := isPicture(o.format) || o.format == "html"
+	if !drawn && (cmd.Flags().Changed("case") || cmd.Flags().Changed("timeline")) {
+		return fmt.Errorf("--case and --timeline choose what is drawn, and the format is %s; add -o incident.svg or -o incident.html", o.format)
 	}
-	defer o.close()
 	logs, err := a.readLogs(name, spans.Options{})
+	if err == nil && drawn {
+		logs[0], err = o.timeline(cmd, name, logs)
+		logs = logs[:1]
+	}
 	if err != nil {
 		return err
 	}
@@ -92,6 +105,13 @@ func (a *app) audit(o *output, name string, margin time.Duration) error {
 		}
 		found += stories[i].Report.Found
 	}
+	if drawn {
+		number, _ := cmd.Flags().GetInt("case") // auditCommand has made it
+		if err := o.incident(name, logs[0], stories[0], number); err != nil {
+			return err
+		}
+		return o.found(false, found, auditFindings(logs, stories))
+	}
 	w := bufio.NewWriterSize(o.w, 1<<16) // the rows of a long log would not fit in memory beside it
 	if err := o.audit(w, name, logs, stories); err != nil {
 		return err
@@ -103,6 +123,22 @@ func (a *app) audit(o *output, name string, margin time.Duration) error {
 		return err
 	}
 	return o.found(!o.isFile(), found, auditFindings(logs, stories))
+}
+
+// incident writes the picture of a case, or the page with it.
+func (o *output) incident(name string, l *trace.Log, s *audit.Story, number int) error {
+	if isPicture(o.format) {
+		return o.picture(plots.Incident(l, s, number))
+	}
+	page, err := player.Incident(l, s, number, "Audit of "+filepath.Base(name))
+	if err != nil {
+		return err
+	}
+	page.Command = o.a.command()
+	if err := page.Write(o.w); err != nil {
+		return err
+	}
+	return o.commitAlone()
 }
 
 // limitMemory makes the collector work before the heap has doubled, which a million events and their story have no room for in 1 GB.

@@ -25,6 +25,7 @@ type auditRow struct {
 	Ignored  []ignoredRow    `json:"ignored"`
 	Unjudged []unjudgedRow   `json:"unjudged"`
 	Remarks  []remarkRow     `json:"remarks"`
+	Reading  []string        `json:"reader_remarks,omitempty"`
 	*audit.Story
 }
 
@@ -111,7 +112,7 @@ func streamField[Row any](w *bufio.Writer, name string, rows iter.Seq[Row]) erro
 
 func newAuditRow(l *trace.Log, r *audit.Report) (auditRow, error) {
 	row := auditRow{Found: r.Found, Findings: []findingRow{}, Verdicts: []verdictRow{}, Ignored: []ignoredRow{},
-		Unjudged: []unjudgedRow{}, Remarks: []remarkRow{}}
+		Unjudged: []unjudgedRow{}, Remarks: []remarkRow{}, Reading: l.Header.Remarks}
 	var counters []string
 	for _, c := range r.Counters {
 		value, err := json.Marshal(c.Float())

@@ -7,11 +7,13 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // auditNotes says what of a log was passed over, and what was assumed; mostly there is nothing to say.
 func auditNotes(l *trace.Log, r *audit.Report) []string {
-	var notes, words []string
+	var words []string
+	notes := lists.Map(l.Header.Remarks, func(remark string) string { return "assumed in reading: " + remark })
 	passed := 0
 	for _, x := range r.Ignored {
 		passed += x.Count

@@ -187,16 +187,16 @@ func (v *stepper) counterpart() int {
 // eventLines says what the event is.
 func (v *stepper) eventLines(width int) []string {
 	l, e := v.log(), v.event()
-	when := "At " + millis(e.At) + " ms"
+	when := "At " + l.When(e.At)
 	if e.Clock != e.At {
-		when += ", " + millis(e.Clock) + " ms by its own clock"
+		when += ", " + l.When(e.Clock) + " by its own clock"
 	}
-	parts := []string{when + ": " + e.Sentence() + "."}
+	parts := []string{when + ": " + l.Timed(*e).Sentence() + "."}
 	bare := trace.Event{At: e.At, Clock: e.At, Actor: e.Actor, Kind: e.Kind}
 	said := string(e.Kind)
 	if len(e.Fields) > 0 {
 		whole := bare
-		whole.Fields = e.Fields
+		whole.Fields = l.Timed(*e).Fields
 		said += " " + strings.TrimPrefix(whole.String(), bare.String()+" | ")
 	}
 	if e.Line > 0 {
@@ -225,7 +225,7 @@ func (v *stepper) end(verb string, i int) string {
 	if apart < 0 {
 		apart, word = -apart, "before"
 	}
-	return fmt.Sprintf("%s %s at %s ms, %s ms %s, event #%d", verb, e.Actor, millis(e.At), millis(apart), word, i)
+	return fmt.Sprintf("%s %s at %s, %s ms %s, event #%d", verb, e.Actor, l.When(e.At), millis(apart), word, i)
 }
 
 // stamps says the event's logical time, and how many events are before, after and beside it.

@@ -236,7 +236,7 @@ func happened(l *trace.Log, e trace.Event) string {
 		return e.First(key)
 	})
 	if !complete {
-		if said, rest = e.Sentence(), e.Fields; said != e.Actor+": "+string(e.Kind) {
+		if said, rest = l.Timed(e).Sentence(), l.Timed(e).Fields; said != e.Actor+": "+string(e.Kind) {
 			return said
 		}
 	}

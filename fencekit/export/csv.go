@@ -75,7 +75,7 @@ func columnsOf(l *trace.Log) *columns {
 
 // row writes the cells of an event.
 func (t *columns) row(out *bufio.Writer, e *trace.Event) {
-	own := [ownColumns]string{strconv.Itoa(e.Seq), millis(e), trace.D("", e.Clock).Value, e.Actor, string(e.Kind)}
+	own := [ownColumns]string{strconv.Itoa(e.Seq), trace.D("", e.At).Value, trace.D("", e.Clock).Value, e.Actor, string(e.Kind)}
 	values, given := make([]string, len(t.names)), make([]bool, len(t.names))
 	for _, f := range e.Fields {
 		values[t.place[f.Key]], given[t.place[f.Key]] = f.Value, true

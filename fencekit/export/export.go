@@ -111,6 +111,3 @@ func title(e *trace.Event) string {
 	}
 	return display.Cut(string(e.Kind)+" "+what, 80)
 }
-
-// millis writes a time as logs do.
-func millis(e *trace.Event) string { return trace.D("", e.At).Value }

@@ -221,7 +221,7 @@ func (m *mermaid) event(e *trace.Event) {
 		}
 		m.note(e, what+" (no receipt)")
 	default:
-		m.note(e, title(e))
+		m.note(e, title(new(m.l.Timed(*e))))
 	}
 	m.closeBars(e.Actor, m.ends[e.Seq])
 	if e.Kind == trace.KindBegin {
@@ -238,10 +238,10 @@ func (m *mermaid) drop(e *trace.Event) {
 		from, all = m.senders[e.First("msg", "id")], []string{e.Actor}
 	}
 	if len(all) == 0 {
-		m.note(e, title(e))
+		m.note(e, title(new(m.l.Timed(*e))))
 		return
 	}
-	what := called(e) + ", " + millis(e) + " ms, lost"
+	what := called(e) + ", " + m.l.When(e.At) + ", lost"
 	if reason := e.First("reason"); reason != "" {
 		what += " (" + reason + ")"
 	}
@@ -260,9 +260,9 @@ func (m *mermaid) arrow(send, e *trace.Event) {
 		what += " " + string(e.Kind)
 	}
 	if send.At != e.At {
-		what += ", " + millis(send) + " → " + millis(e) + " ms"
+		what += ", " + strings.TrimSuffix(m.l.When(send.At), " ms") + " → " + m.l.Tick(e.At)
 	} else {
-		what += ", " + millis(e) + " ms"
+		what += ", " + m.l.When(e.At)
 	}
 	m.row("%s->>%s: %s", m.ids[send.Actor], m.ids[e.Actor], escape(display.Cut(what, 120)))
 }
@@ -272,7 +272,7 @@ func called(e *trace.Event) string { return cmp.Or(message(e), "message") }
 
 // note writes a note at the actor of an event, or over all when it is no participant.
 func (m *mermaid) note(e *trace.Event, what string) {
-	what = display.Cut(what, 120) + ", " + millis(e) + " ms"
+	what = display.Cut(what, 120) + ", " + m.l.When(e.At)
 	if id := m.ids[e.Actor]; id != "" {
 		m.row("Note over %s: %s", id, escape(what))
 		return

@@ -115,16 +115,17 @@ func (c *canvas) nothing(l *Log) {
 	}
 	first, last := l.Events[0].At, l.Events[len(l.Events)-1].At
 	r := c.newRow(' ')
-	copy(r, fmt.Sprintf("nothing between %s and %s ms;", appendMillis(nil, c.from), appendMillis(nil, c.to)))
+	copy(r, fmt.Sprintf("nothing between %s and %s;", strings.TrimSuffix(l.Tick(c.from), " ms"), l.Tick(c.to)))
 	c.line("", '|', r)
 	r = c.newRow(' ')
-	copy(r, fmt.Sprintf("the log goes from %s to %s ms", appendMillis(nil, first), appendMillis(nil, last)))
+	copy(r, fmt.Sprintf("the log goes from %s to %s", strings.TrimSuffix(l.Tick(first), " ms"), l.Tick(last)))
 	c.line("", '|', r)
 }
 
 // canvas is a grid of cells over a window of time, with a gutter for names at its left.
 type canvas struct {
 	from, to time.Duration // from < to
+	origin   Time          // of the log
 	gutter   int           // columns for names
 	cells    int           // columns for time
 	out      strings.Builder
@@ -137,7 +138,7 @@ type canvas struct {
 
 // newCanvas returns a canvas with its axis drawn and room for the labels.
 func newCanvas(l *Log, opt Lanes, labels []string) *canvas {
-	c := &canvas{from: opt.From, to: opt.To, unicode: opt.Unicode}
+	c := &canvas{from: opt.From, to: opt.To, origin: l.Header.Origin, unicode: opt.Unicode}
 	if c.to <= c.from {
 		c.to = c.from
 		if n := len(l.Events); n > 0 {
@@ -316,10 +317,13 @@ func (c *canvas) legendLines() (lines []string) {
 func (c *canvas) axis(l *Log, opt Lanes) {
 	step, unit, name := c.step()
 	labels, ticks := c.newRow(' '), c.newRow('-')
-	for t := firstTick(c.from, step); t >= c.from && t <= c.to; t = later(t, step) {
+	for t := firstTick(c.from+c.origin.OfDay(), step) - c.origin.OfDay(); t >= c.from && t <= c.to; t = later(t, step) {
 		at := c.column(t)
 		ticks[at] = '+'
 		label := tickLabel(t, unit)
+		if !c.origin.IsZero() {
+			label, name = c.origin.Add(t).Tick(step), "time"
+		}
 		labels.place(max(0, min(at, c.cells-len(label))), label, ' ')
 		if t > c.to-step {
 			break
@@ -351,6 +355,9 @@ func tickLabel(t, unit time.Duration) string {
 
 // widestLabel is how wide the labels of an axis are at most.
 func (c *canvas) widestLabel(step, unit time.Duration) int {
+	if !c.origin.IsZero() {
+		return len(c.origin.Tick(step))
+	}
 	if unit < time.Millisecond { // the decimals of a step, behind the whole milliseconds of an end
 		decimals := len(tickLabel(step, unit)) - len("0")
 		unit = time.Millisecond

@@ -90,7 +90,11 @@ func (e Event) leaseSentence(who string) string {
 	case KindRequest:
 		return who + " asks for " + lock
 	case KindGrant:
-		return who + " grants " + lock + with(" to ", e.First("to"), "") + token + with(", until ", e.First("until"), " ms")
+		unit := " ms"
+		if strings.Contains(e.First("until"), ":") { // a time of day, from Log.Timed
+			unit = ""
+		}
+		return who + " grants " + lock + with(" to ", e.First("to"), "") + token + with(", until ", e.First("until"), unit)
 	case KindExpire:
 		return "the lease" + with(" of ", e.First("of"), "") + " on " + lock + " runs out" + token
 	case KindRelease:

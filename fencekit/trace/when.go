@@ -2,6 +2,8 @@ package trace
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -16,6 +18,32 @@ func (l *Log) When(at time.Duration) string {
 	default:
 		return origin.Add(at).String()
 	}
+}
+
+// Tick is [Log.When] where room is short, as on an axis: it leaves out the date and the zone.
+func (l *Log) Tick(at time.Duration) string {
+	if l.Header.Origin.IsZero() {
+		return l.When(at)
+	}
+	return l.Header.Origin.Add(at).Clock()
+}
+
+// Tick labels t on an axis with ticks a step apart: with the decimals that the step needs, or with the date if it is hours.
+func (t Time) Tick(step time.Duration) string {
+	if t.HasDate() && step >= 5*time.Hour {
+		return t.wall.Format("Jan 02 15:04")
+	}
+	decimals := len(strings.TrimRight(fmt.Sprintf("%09d", step%time.Second), "0"))
+	return t.wall.Format(strings.TrimSuffix("15:04:05."+strings.Repeat("0", decimals), "."))
+}
+
+// Timed returns an event for display, with its field until as [Log.When] writes it if the log has an Origin.
+func (l *Log) Timed(e Event) Event {
+	if until, err := e.Duration("until"); err == nil && !l.Header.Origin.IsZero() {
+		e.Fields = slices.Clone(e.Fields)
+		e.Fields[slices.IndexFunc(e.Fields, func(f Field) bool { return f.Key == "until" })].Value = l.When(until)
+	}
+	return e
 }
 
 // Instant reads an instant of the log as a person gives it: milliseconds or a duration since the start or, if the log has an Origin,

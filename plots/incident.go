@@ -1,0 +1,124 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/trace"
+	"fence/internal/display"
+	"fence/internal/lists"
+)
+
+const (
+	shortLog  = 30  // so many events are drawn whole, and so many steps of a case
+	mostLeads = 150 // events before the first finding: a hold may have been renewed for days
+)
+
+// Incident draws one case of the story that [audit.Tell] gave for a log, under the sentence that says what went wrong. Number 0 is the
+// worst case; without cases it is the closest call, or else the start of the log. Of a long log only the time, actors, locks and objects
+// of the case are drawn. Leases are drawn by time. Other events stand in their order, because the decisive ones are often close together.
+func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
+	if number < 0 || number > len(s.Cases) {
+		return nil, fmt.Errorf("plots: case = %d: the log has %s; must be one of them, or 0 for the worst", number, counted(len(s.Cases), "case"))
+	}
+	c := caseOf(l, s, number)
+	part, steps := excerpt(l, s, c.Steps)
+	lanes, err := NewLanes(part)
+	if err != nil {
+		return nil, err
+	}
+	lanes.Title, lanes.ByOrder, lanes.timed = literal(display.Cut(c.Account[0], 300)), !l.IsLease(), true
+	if c.Number > 0 {
+		lanes.Legend = fmt.Sprintf("case %d of %d", c.Number, len(s.Cases))
+	}
+	if seqs := slices.Sorted(maps.Keys(steps)); len(l.Events) > shortLog {
+		found := seqs[max(0, slices.IndexFunc(seqs, func(seq int) bool { return steps[seq].Counters != nil }))]
+		from, to := part.Events[max(seqs[0], found-mostLeads)].At, part.Events[seqs[len(seqs)-1]].At
+		lanes.From, lanes.To = max(min(0, from), from-(to-from)/20), to+(to-from)/20+1
+		lanes.Legend = strings.TrimPrefix(lanes.Legend+"; what has no part in it is left out", "; ")
+	}
+	lanes.Values = func(e trace.Event) string {
+		switch step, ok := steps[e.Seq]; {
+		case ok && l.IsLease() && (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused):
+			return display.Cut(strings.TrimSpace(e.First("by")+"'s write "+e.First("id")), longestLabel)
+		case step.Counters != nil && !l.IsLease():
+			return strings.ReplaceAll(step.Counters[0], "_", " ")
+		}
+		return ""
+	}
+	f, err := lanes.Figure()
+	if err == nil {
+		f.Width = DoubleColumn
+	}
+	return f, err
+}
+
+// caseOf returns what to draw, with at least one step if the log has an event.
+func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
+	c := audit.Case{Account: []string{"The audit has no finding."}}
+	switch near := s.Closest; {
+	case number > 0:
+		c = s.Cases[number-1]
+	case len(s.Cases) > 0:
+		c = s.Worst(1)[0]
+	case near != nil:
+		c.Account[0] = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
+			briefly(near.Delay), l.When(near.At), l.Events[near.Event].First("by"), l.Events[near.Victim].First("by"))
+		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{"closest call"}}, {Event: near.Victim}}
+	}
+	if len(c.Steps) == 0 {
+		c.Steps = lists.Map(lists.UpTo(min(shortLog, len(l.Events))), func(seq int) audit.Step { return audit.Step{Event: seq} })
+	}
+	// A long case is drawn around the damage that its first sentence tells.
+	told := slices.IndexFunc(c.Steps, func(x audit.Step) bool { return strings.Contains(c.Account[0], "At "+l.When(x.At)+",") })
+	end := min(len(c.Steps), max(shortLog, told+shortLog/3))
+	c.Steps = c.Steps[max(0, end-shortLog):end]
+	return c
+}
+
+// excerpt returns the events of a log that name nothing but what the steps name, and the steps by their places in it.
+// The hold of each write becomes a step too, since without its lock the write would be drawn as unlocked.
+func excerpt(l *trace.Log, s *audit.Story, steps []audit.Step) (*trace.Log, map[int]audit.Step) {
+	bySeq, holds := map[int]audit.Step{}, map[int]int{}
+	for h := range s.Holds() {
+		for _, step := range steps {
+			e := &l.Events[step.Event]
+			if h.Event < e.Seq && h.Client == e.First("by") && h.Token == cmp.Or(e.First("token"), h.Token) &&
+				h.Lock == cmp.Or(e.First("lock"), h.Lock) {
+				holds[e.Seq] = h.Event
+			}
+		}
+	}
+	for _, seq := range holds {
+		bySeq[seq] = audit.Step{}
+	}
+	for _, step := range steps {
+		bySeq[step.Event] = step
+	}
+	named, keys := map[string]bool{"": true}, []string{"by", "lock", "obj", "txn", "msg"}
+	for seq := range bySeq {
+		named[l.Events[seq].Actor] = true
+		for _, key := range keys {
+			named[l.Events[seq].First(key)] = true
+		}
+	}
+	for _, a := range l.Actors() {
+		named[a.Name] = named[a.Name] || a.Role == trace.RoleService
+	}
+	part, placed := &trace.Log{Header: l.Header}, map[int]audit.Step{}
+	part.Header.Actors = lists.Where(l.Header.Actors, func(name string) bool { return named[name] })
+	for i, e := range l.Events {
+		if len(l.Events) <= shortLog || named[e.Actor] && !slices.ContainsFunc(keys, func(key string) bool { return !named[e.First(key)] }) {
+			e.Seq = len(part.Events)
+			part.Events = append(part.Events, e)
+			if step, ok := bySeq[i]; ok {
+				placed[e.Seq] = step
+			}
+		}
+	}
+	return part, placed
+}
