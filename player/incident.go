@@ -51,8 +51,9 @@ func Incident(l *trace.Log, s *audit.Story, number int, title string) (*Page, er
 	b.leases(l, s)
 	b.list("Verdicts", lists.Map(s.Report.Verdicts, audit.Verdict.String))
 	b.list("What was assumed", slices.Concat(l.Header.Remarks, lists.Map(s.Report.Remarks, func(r audit.Remark) string { return r.Sentence }),
-		lists.Map(s.Report.Ignored, func(x audit.Ignored) string { return fmt.Sprintf("no rule knows the event %s: it is ignored", x.Kind) })))
-	about := fmt.Sprintf("%s; %d of %s shown; %s", frame.Counted(len(l.Events), "event"), len(cases), frame.Counted(len(s.Cases), "case"), trace.Program)
+		lists.Map(s.Report.Ignored, func(x audit.Ignored) string { return "no rule knows the event " + string(x.Kind) })))
+	about := fmt.Sprintf("%s; %d of %s shown; %s",
+		frame.Counted(len(l.Events), "event"), len(cases), frame.Counted(len(s.Cases), "case"), trace.Program)
 	return &Page{heading: title, about: about, notes: []string{lead}, report: b.String()}, errors.Join(err, errNarrow)
 }
 
@@ -73,12 +74,16 @@ func (b *report) leases(l *trace.Log, s *audit.Story) {
 				[]any{g.Name, g.Refused, g.RefusedGood, g.UnlockedApplied, g.WorkDestroyed, g.NewerOverwritten}
 		})
 	b.list("", notes)
+	when := l.When
+	if l.Events[len(l.Events)-1].At < 12*time.Hour { // the date is plain from the rest
+		when = l.Tick
+	}
 	span := func(from, to *time.Duration) (text string) {
 		if from != nil {
-			text = "from " + l.When(*from)
+			text = "from " + when(*from)
 		}
 		if to != nil {
-			text += " to " + l.When(*to)
+			text += " to " + when(*to)
 		}
 		return text
 	}
@@ -118,6 +123,7 @@ func table[Row any](b *report, title, head string, rows iter.Seq[Row], read func
 		b.WriteString("</table>\n")
 	}
 	if failed, sound := max(0, seen[true]-mostRows), max(0, seen[false]-mostRows); failed+sound > 0 {
-		fmt.Fprintf(b, "<p>And %s, %d of them with findings; <code>fence audit --all</code> lists all.</p>", frame.Counted(failed+sound, "more row"), failed)
+		fmt.Fprintf(b, "<p>And %s, %d of them with findings; <code>fence audit --all</code> lists all.</p>",
+			frame.Counted(failed+sound, "more row"), failed)
 	}
 }

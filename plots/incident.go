@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
@@ -31,7 +32,7 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	lanes.Title, lanes.ByOrder, lanes.timed = literal(display.Cut(c.Account[0], 300)), !l.IsLease(), true
+	lanes.Title, lanes.ByOrder, lanes.incident = literal(display.Cut(c.Account[0], 300)), !l.IsLease(), true
 	if c.Number > 0 {
 		lanes.Legend = fmt.Sprintf("case %d of %d", c.Number, len(s.Cases))
 	}
@@ -41,12 +42,15 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 		lanes.From, lanes.To = max(min(0, from), from-(to-from)/20), to+(to-from)/20+1
 		lanes.Legend = strings.TrimPrefix(lanes.Legend+"; what has no part in it is left out", "; ")
 	}
+	leases := l.IsLease()
 	lanes.Values = func(e trace.Event) string {
 		switch step, ok := steps[e.Seq]; {
-		case ok && l.IsLease() && (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused):
+		case ok && leases && (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused):
 			return display.Cut(strings.TrimSpace(e.First("by")+"'s write "+e.First("id")), longestLabel)
-		case step.Counters != nil && !l.IsLease():
+		case step.Counters != nil && !leases:
 			return strings.ReplaceAll(step.Counters[0], "_", " ")
+		case ok && e.Kind == trace.KindDeliver:
+			return display.Cut(e.First("msg"), longestLabel)
 		}
 		return ""
 	}
@@ -69,12 +73,20 @@ func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
 		c.Account[0] = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
 			briefly(near.Delay), l.When(near.At), l.Events[near.Event].First("by"), l.Events[near.Victim].First("by"))
 		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{"closest call"}}, {Event: near.Victim}}
+	case !slices.ContainsFunc(s.Report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK }):
+		c.Account[0] = "The log lacks what the audit needs for a verdict."
 	}
 	if len(c.Steps) == 0 {
 		c.Steps = lists.Map(lists.UpTo(min(shortLog, len(l.Events))), func(seq int) audit.Step { return audit.Step{Event: seq} })
 	}
+	if len(c.Account) > 1 && c.Counters[0] == "gap" { // the damage is what comes of it
+		c.Account = c.Account[1:]
+	}
 	// A long case is drawn around the damage that its first sentence tells.
 	told := slices.IndexFunc(c.Steps, func(x audit.Step) bool { return strings.Contains(c.Account[0], "At "+l.When(x.At)+",") })
+	if told >= 0 && c.Steps[told].At >= time.Minute && l.Header.Origin.IsZero() { // the axis is not in ms then
+		c.Account = []string{strings.Replace(c.Account[0], " ms,", " ms ("+briefly(c.Steps[told].At)+"),", 1)}
+	}
 	end := min(len(c.Steps), max(shortLog, told+shortLog/3))
 	c.Steps = c.Steps[max(0, end-shortLog):end]
 	return c
@@ -83,8 +95,11 @@ func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
 // excerpt returns the events of a log that name nothing but what the steps name, and the steps by their places in it.
 // The hold of each write becomes a step too, since without its lock the write would be drawn as unlocked.
 func excerpt(l *trace.Log, s *audit.Story, steps []audit.Step) (*trace.Log, map[int]audit.Step) {
-	bySeq, holds := map[int]audit.Step{}, map[int]int{}
+	bySeq, holds, start := map[int]audit.Step{}, map[int]int{}, len(l.Events)
 	for h := range s.Holds() {
+		if h.Ended == nil || *h.Ended >= l.Events[steps[0].Event].At {
+			start = min(start, h.Event)
+		}
 		for _, step := range steps {
 			e := &l.Events[step.Event]
 			if h.Event < e.Seq && h.Client == e.First("by") && h.Token == cmp.Or(e.First("token"), h.Token) &&
@@ -101,7 +116,7 @@ func excerpt(l *trace.Log, s *audit.Story, steps []audit.Step) (*trace.Log, map[
 	}
 	named, keys := map[string]bool{"": true}, []string{"by", "lock", "obj", "txn", "msg"}
 	for seq := range bySeq {
-		named[l.Events[seq].Actor] = true
+		named[l.Events[seq].Actor], start = true, min(start, seq)
 		for _, key := range keys {
 			named[l.Events[seq].First(key)] = true
 		}
@@ -111,7 +126,8 @@ func excerpt(l *trace.Log, s *audit.Story, steps []audit.Step) (*trace.Log, map[
 	}
 	part, placed := &trace.Log{Header: l.Header}, map[int]audit.Step{}
 	part.Header.Actors = lists.Where(l.Header.Actors, func(name string) bool { return named[name] })
-	for i, e := range l.Events {
+	for i := max(0, start-defaultLimit); i < len(l.Events); i++ { // what was over long before only costs time
+		e := l.Events[i]
 		if len(l.Events) <= shortLog || named[e.Actor] && !slices.ContainsFunc(keys, func(key string) bool { return !named[e.First(key)] }) {
 			e.Seq = len(part.Events)
 			part.Events = append(part.Events, e)

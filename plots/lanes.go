@@ -65,9 +65,9 @@ type Lanes struct {
 	// Title stands above the figure. Default the seed and the posture of the log.
 	Title string
 
-	log    *trace.Log
-	actors []trace.Actor
-	timed  bool // an axis by order has the times of events, not their numbers
+	log      *trace.Log
+	actors   []trace.Actor
+	incident bool // an axis by order has times, and the Values of a lease log replace its labels
 }
 
 // defaultLimit is the most events that are drawn if nothing else is said.

@@ -16,7 +16,7 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 // alt says in words what the window shows.
 func (l *Lanes) alt(w *window) string {
 	over := fmt.Sprintf("from %s to %s", w.when(w.from), w.when(w.to))
-	if w.byOrder && !l.timed {
+	if w.byOrder && !l.incident {
 		over = fmt.Sprintf("in order of events, #%d to #%d", w.first, w.last)
 	}
 	text := fmt.Sprintf("Lanes %s: %s of %s.", over, counted(w.drawn, "event"), listed(lists.Map(l.laneNames(), l.called)))

@@ -106,7 +106,7 @@ var dialSteps = []float64{10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 2 * 36
 func (c *laneChart) axes(pl *plot.Plot) {
 	low, high := c.w.limits()
 	switch {
-	case c.w.byOrder && c.l.timed:
+	case c.w.byOrder && c.l.incident:
 		pl.X.Label.Text, pl.X.Tick.Marker = "events in order; time is not to scale", clockTicks{c.w}
 	case c.w.byOrder:
 		pl.X.Label.Text, pl.X.Tick.Marker = "order of events", orderTicks{8}

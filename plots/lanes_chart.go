@@ -21,7 +21,7 @@ type laneChart struct {
 
 func newLaneChart(p *press, l *Lanes, w *window) *laneChart {
 	c := &laneChart{p: p, l: l, w: w}
-	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values}
+	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values, named: l.incident}
 	if l.log.IsLease() {
 		c.scene = leaseScene(w, l.actors, o)
 	} else {

@@ -111,7 +111,7 @@ func parameters(h trace.Header) string {
 		return ""
 	}
 	var usual map[string]json.RawMessage
-	if h.Family == "lease" {
+	if h.Family == "lease" && set["algorithm"] == nil { // the family locks has other parameters
 		if b, err := json.Marshal(lease.Default()); err != nil || json.Unmarshal(b, &usual) != nil {
 			usual = nil
 		}

@@ -139,6 +139,7 @@ type sceneOptions struct {
 	actors []string // the lanes, in order; nil means all
 	// values returns the clock value to be written beside an event, or "".
 	values func(trace.Event) string
+	named  bool // the values of a lease log are names, each with a place of its own
 	// open is where spans end whose ends the log does not have, if that is after the last event.
 	open time.Duration
 }

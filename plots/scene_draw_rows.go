@@ -113,6 +113,9 @@ type placedLabel struct {
 // leaves two or more without one, and not most of the row with one, none is written, since nothing would say why some
 // have one; but a word that is the same for all tells of each.
 func (d *sceneDrawer) labelRow(r *markRow) {
+	if d.tagged != nil && !r.done { // a label that has a place of its own is written already
+		r.members = slices.DeleteFunc(r.members, func(i int32) bool { return d.scene.glyphs[i].told != told{} })
+	}
 	if r.done {
 		return
 	}

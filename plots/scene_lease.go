@@ -303,6 +303,9 @@ func (b *leaseBuilder) values() {
 		}
 		if of, ok := marks[i]; ok {
 			b.glyphs[of].label = withValue(b.glyphs[of].label, text)
+			if b.o.named {
+				b.glyphs[of].label, b.glyphs[of].told = text, told{name: text}
+			}
 			continue
 		}
 		b.anywhere(&e, glyph{at: place{e.At, i}, label: text, rank: 1, bare: true})
