@@ -7,7 +7,6 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
@@ -54,7 +53,7 @@ func Incident(l *trace.Log, s *audit.Story, number int, title string) (*Page, er
 		lists.Map(s.Report.Ignored, func(x audit.Ignored) string { return "no rule knows the event " + string(x.Kind) })))
 	about := fmt.Sprintf("%s; %d of %s shown; %s",
 		frame.Counted(len(l.Events), "event"), len(cases), frame.Counted(len(s.Cases), "case"), trace.Program)
-	return &Page{heading: title, about: about, notes: []string{lead}, report: b.String()}, errors.Join(err, errNarrow)
+	return &Page{heading: title, about: about, scenes: []*scene{{}}, report: b.String()}, errors.Join(err, errNarrow)
 }
 
 // report is HTML. Its lists and tables escape their texts.
@@ -74,21 +73,10 @@ func (b *report) leases(l *trace.Log, s *audit.Story) {
 				[]any{g.Name, g.Refused, g.RefusedGood, g.UnlockedApplied, g.WorkDestroyed, g.NewerOverwritten}
 		})
 	b.list("", notes)
-	when := l.When
-	if l.Events[len(l.Events)-1].At < 12*time.Hour { // the date is plain from the rest
-		when = l.Tick
-	}
-	span := func(from, to *time.Duration) (text string) {
-		if from != nil {
-			text = "from " + when(*from)
-		}
-		if to != nil {
-			text += " to " + when(*to)
-		}
-		return text
-	}
-	table(b, "Who held what", "client|verdict|lock|token|lease|acted|line", s.Holds(), func(h audit.Hold) (bool, []any) {
-		return h.Failed, []any{h.Client, h.Verdict, h.Lock, h.Token, span(h.Granted, h.Ended), span(h.Began, h.Stopped), h.Line}
+	table(b, "Who held what", "client|verdict|lock|token|lease from|to|acted from|to|line", s.Holds(), func(h audit.Hold) (bool, []any) {
+		granted, ended := l.Between(h.Granted, h.Ended)
+		began, stopped := l.Between(h.Began, h.Stopped)
+		return h.Failed, []any{h.Client, h.Verdict, h.Lock, h.Token, granted, ended, began, stopped, h.Line}
 	})
 	table(b, "Writes", "at|verdict|write|client|object|token|line", s.Writes(), func(w audit.Write) (bool, []any) {
 		return w.Failed, []any{l.When(w.At), w.Verdict, w.ID, w.Client, w.Object, w.Token, w.Line}

@@ -36,7 +36,7 @@ type Page struct {
 	scenes         []*scene
 	races          []found
 	board          *board
-	report         string // the HTML of an incident, which has no scenes
+	report         string // the HTML of an incident, shown in place of the scenes
 }
 
 // found is what the script knows of a race.
@@ -174,12 +174,10 @@ func newBoard(ctx context.Context, e fencekit.Experiment) (*board, error) {
 	return b, nil
 }
 
-// opening is how a page begins, up to what its policy allows.
-const opening = `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
-<meta http-equiv=Content-Security-Policy content="default-src 'none'; `
-
 // Write writes the page.
 func (p *Page) Write(w io.Writer) error {
+	const opening = `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
+<meta http-equiv=Content-Security-Policy content="default-src 'none'; `
 	if p.report != "" {
 		_, err := fmt.Fprintf(w, opening+`img-src data:; style-src '%s'"><title>%s</title><style>%s</style>
 <body><main class=report><h1>%[2]s</h1>%[4]s<footer><p>%s<p><code>%s</code></footer></main></html>
@@ -283,9 +281,6 @@ func (b *board) curve(w *strings.Builder, posture lease.Posture, count int, fenc
 func (p *Page) String() string {
 	var b strings.Builder
 	fmt.Fprintln(&b, p.heading)
-	if p.report != "" {
-		return b.String() + p.notes[0] + "\n"
-	}
 	for _, m := range p.scenes[0].story() {
 		if m.shape == step && m.low == off && m.fence != fences[1] {
 			fmt.Fprintln(&b, "- "+m.text)

@@ -49,8 +49,6 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 			return display.Cut(strings.TrimSpace(e.First("by")+"'s write "+e.First("id")), longestLabel)
 		case step.Counters != nil && !leases:
 			return strings.ReplaceAll(step.Counters[0], "_", " ")
-		case ok && e.Kind == trace.KindDeliver:
-			return display.Cut(e.First("msg"), longestLabel)
 		}
 		return ""
 	}

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -83,24 +82,14 @@ func (t clockTicks) Ticks(low, high float64) []plot.Tick {
 			return plot.Tick{Value: x.Value, Label: t.log.Tick(t.log.Events[int(x.Value)].At.Round(time.Microsecond))}
 		})
 	}
-	const parts = 7
-	unit, origin := unitOf(low, high), t.log.Header.Origin
-	step, _ := niceStep((high - low) / parts / unit.seconds)
-	if i := slices.IndexFunc(dialSteps, func(s float64) bool { return s >= (high-low)/parts }); i > 0 {
-		step = dialSteps[i] / unit.seconds
-	}
-	var ticks []plot.Tick
-	every := max(1, time.Duration(math.Round(step*unit.seconds*1e9)))
-	for i := range time.Duration(parts + 3) {
-		if at := (t.from + origin.OfDay()).Truncate(every) - origin.OfDay() + i*every; low <= at.Seconds() && at.Seconds() <= high {
-			ticks = append(ticks, plot.Tick{Value: at.Seconds(), Label: origin.Add(at).Tick(every)})
-		}
-	}
-	return ticks
+	origin := t.log.Header.Origin
+	shift := origin.OfDay().Seconds()
+	ticks := timeTicks{9}.Ticks(low+shift, high+shift) // with fewer parts a step could be 50 s
+	at := func(x plot.Tick) time.Duration { return time.Duration(math.Round(x.Value*1e9)) - origin.OfDay() }
+	return lists.Map(ticks, func(x plot.Tick) plot.Tick {
+		return plot.Tick{Value: at(x).Seconds(), Label: origin.Add(at(x)).Tick(at(ticks[min(1, len(ticks)-1)]) - at(ticks[0]))}
+	})
 }
-
-// dialSteps are the steps that are round on a clock, in seconds. Up to the first and beyond the last, decimal steps are.
-var dialSteps = []float64{10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 2 * 3600, 3 * 3600, 6 * 3600, 12 * 3600, 24 * 3600}
 
 // axes labels the axes of a plot.
 func (c *laneChart) axes(pl *plot.Plot) {

@@ -474,7 +474,7 @@ func TestProtocolAltTellsOfSections(t *testing.T) {
 			" Messages: 0 arrive, 1 lost, 1 with one end not known."},
 		{"0 | A | note | text=x\n", ""},
 	} {
-		if got := protocolAlt(sceneOf(t, test.log)); got != test.want {
+		if got := protocolAlt(&window{log: &trace.Log{}}, sceneOf(t, test.log)); got != test.want {
 			t.Errorf("%q:\ngot  %q\nwant %q", test.log, got, test.want)
 		}
 	}

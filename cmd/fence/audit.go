@@ -105,8 +105,7 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin time.Dura
 		}
 		found += stories[i].Report.Found
 	}
-	if drawn {
-		number, _ := cmd.Flags().GetInt("case") // auditCommand has made it
+	if number, _ := cmd.Flags().GetInt("case"); drawn {
 		if err := o.incident(name, logs[0], stories[0], number); err != nil {
 			return err
 		}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/cmd/shell"
 	"fence/fencekit/audit"
@@ -54,25 +53,14 @@ func (p storyPage) story(s *audit.Story) {
 	p.guards(s)
 	storyRows(p, "Who held what", s.Holds(), func(x audit.Hold) bool { return x.Failed },
 		[]string{"line", "client", "lock", "token", "lease from", "to", "acted from", "to", "verdict"}, func(x audit.Hold) []string {
-			granted, ended := p.span(x.Granted, x.Ended)
-			began, stopped := p.span(x.Began, x.Stopped)
+			granted, ended := p.log.Between(x.Granted, x.Ended)
+			began, stopped := p.log.Between(x.Began, x.Stopped)
 			return []string{strconv.Itoa(x.Line), x.Client, x.Lock, x.Token, granted, ended, began, stopped, x.Verdict}
 		})
 	storyRows(p, "Writes", s.Writes(), func(w audit.Write) bool { return w.Failed },
 		[]string{"line", "at", "write", "client", "object", "token", "verdict"}, func(w audit.Write) []string {
 			return []string{strconv.Itoa(w.Line), p.log.When(w.At), w.ID, w.Client, w.Object, w.Token, w.Verdict}
 		})
-}
-
-// span writes two instants that may be missing. The second does not repeat the date of the first.
-func (p storyPage) span(from, to *time.Duration) (first, second string) {
-	if from != nil {
-		first = p.log.When(*from)
-	}
-	if to != nil {
-		second = p.log.When(*to)
-	}
-	return first, strings.TrimPrefix(second, first[:strings.IndexByte(first, 'T')+1])
 }
 
 func (p storyPage) oneCase(c audit.Case) {

@@ -37,6 +37,17 @@ func (t Time) Tick(step time.Duration) string {
 	return t.wall.Format(strings.TrimSuffix("15:04:05."+strings.Repeat("0", decimals), "."))
 }
 
+// Between writes two instants that may be missing. The second does not repeat the date of the first.
+func (l *Log) Between(from, to *time.Duration) (first, second string) {
+	if from != nil {
+		first = l.When(*from)
+	}
+	if to != nil {
+		second = l.When(*to)
+	}
+	return first, strings.TrimPrefix(second, first[:strings.IndexByte(first, 'T')+1])
+}
+
 // Timed returns an event for display, with its field until as [Log.When] writes it if the log has an Origin.
 func (l *Log) Timed(e Event) Event {
 	if until, err := e.Duration("until"); err == nil && !l.Header.Origin.IsZero() {
