@@ -72,12 +72,36 @@ func (t orderTicks) Ticks(low, high float64) []plot.Tick {
 	})
 }
 
+// clockTicks marks an axis with times as the log writes them: round times of day or, by order, those of the events.
+type clockTicks struct{ *window }
+
+// Ticks implements plot.Ticker.
+func (t clockTicks) Ticks(low, high float64) []plot.Tick {
+	if t.byOrder {
+		return lists.Map(orderTicks{shortLog}.Ticks(low, high), func(x plot.Tick) plot.Tick {
+			return plot.Tick{Value: x.Value, Label: t.log.Tick(t.log.Events[int(x.Value)].At.Round(time.Microsecond))}
+		})
+	}
+	origin := t.log.Header.Origin
+	shift := origin.OfDay().Seconds()
+	ticks := timeTicks{9}.Ticks(low+shift, high+shift) // with fewer parts a step could be 50 s
+	at := func(x plot.Tick) time.Duration { return time.Duration(math.Round(x.Value*1e9)) - origin.OfDay() }
+	return lists.Map(ticks, func(x plot.Tick) plot.Tick {
+		return plot.Tick{Value: at(x).Seconds(), Label: origin.Add(at(x)).Tick(at(ticks[min(1, len(ticks)-1)]) - at(ticks[0]))}
+	})
+}
+
 // axes labels the axes of a plot.
 func (c *laneChart) axes(pl *plot.Plot) {
 	low, high := c.w.limits()
-	if c.w.byOrder {
+	switch {
+	case c.w.byOrder && c.l.incident:
+		pl.X.Label.Text, pl.X.Tick.Marker = "events in order; time is not to scale", clockTicks{c.w}
+	case c.w.byOrder:
 		pl.X.Label.Text, pl.X.Tick.Marker = "order of events", orderTicks{8}
-	} else {
+	case !c.w.log.Header.Origin.IsZero():
+		pl.X.Label.Text, pl.X.Tick.Marker = "time, from "+c.w.when(c.w.from), clockTicks{c.w}
+	default:
 		pl.X.Label.Text, pl.X.Tick.Marker = "time ["+unitOf(low, high).name+"]", timeTicks{8}
 	}
 	if c.l.ByOwnClocks {

@@ -57,8 +57,8 @@ func (l *Lanes) caption(w *window) string {
 	if w.more > 0 {
 		all = " of " + decimal(float64(w.drawn+w.more), 0)
 	}
-	made = slices.Insert(made, 1, fmt.Sprintf("%s%s events from %s to %s", decimal(float64(w.drawn), 0), all, exactly(w.from),
-		exactly(w.to)))
+	made = slices.Insert(made, 1, fmt.Sprintf("%s%s events from %s to %s", decimal(float64(w.drawn), 0), all, w.when(w.from),
+		w.when(w.to)))
 	if l.ByOwnClocks {
 		made[1] += " of the log's time"
 	}
@@ -90,6 +90,14 @@ func madeOf(h trace.Header, posture string) []string {
 	return slices.DeleteFunc(parts, func(s string) bool { return s == "" })
 }
 
+// when writes an instant for a sentence, as a time of day or a date if the log has those.
+func (w *window) when(t time.Duration) string {
+	if w.log.Header.Origin.IsZero() {
+		return exactly(t)
+	}
+	return w.log.When(t.Round(time.Millisecond))
+}
+
 // exactly writes an instant in seconds, to the millisecond.
 func exactly(t time.Duration) string {
 	return strings.Replace(strconv.FormatFloat(float64(t.Round(time.Millisecond).Milliseconds())/1000, 'f', -1, 64), "-", minus, 1) + " s"
@@ -103,7 +111,7 @@ func parameters(h trace.Header) string {
 		return ""
 	}
 	var usual map[string]json.RawMessage
-	if h.Family == "lease" {
+	if h.Family == "lease" && set["algorithm"] == nil { // the family locks has other parameters
 		if b, err := json.Marshal(lease.Default()); err != nil || json.Unmarshal(b, &usual) != nil {
 			usual = nil
 		}
