@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/locktable"
+	"fence/internal/textfile"
 )
 
 const kindCommit trace.Kind = "commit"
@@ -23,7 +24,7 @@ type oracle struct {
 	locks      map[string]*lock
 	current    map[claimKey]*claim
 	history    []*claim
-	waits      claims
+	waits      *claims
 	steps      int // spent on searches; see exhausted
 	lastReader int // the latest shared wait
 
@@ -56,9 +57,14 @@ const stepsPerEvent, stepsBesides = 100, 2_000_000
 
 func (o *oracle) exhausted() bool { return o.steps > stepsBesides+stepsPerEvent*len(o.log.Events) }
 
-func observe(l *trace.Log) *oracle {
+var followed = protocol.OncePerAudit(follow)
+
+// observe returns a copy, so that the searches of one rule do not use up the steps of the next.
+func observe(l *trace.Log) *oracle { return new(*followed(l)) }
+
+func follow(l *trace.Log) *oracle {
 	o := &oracle{log: l, txns: map[string]*transaction{}, branches: map[string]*branch{}, locks: map[string]*lock{},
-		current: map[claimKey]*claim{}, judgedEarly: map[int]bool{}}
+		current: map[claimKey]*claim{}, waits: &claims{}, judgedEarly: map[int]bool{}}
 	for ; o.now < len(l.Events) && !o.exhausted(); o.now++ {
 		switch e := &l.Events[o.now]; e.Kind {
 		case trace.KindHold, trace.KindGot:
@@ -183,7 +189,7 @@ func (o *oracle) isShared(e *trace.Event) bool {
 	word := e.First("mode")
 	mode := locktable.ModeNamed(word)
 	if word != "" && mode == locktable.None {
-		o.refuse("field mode is %q: must be shared (S, read, ShareLock) or exclusive (X, write, ExclusiveLock)", word)
+		o.refuse("field mode is %q: must be shared (S, read, ShareLock) or exclusive (X, write, ExclusiveLock)", textfile.Clip(word))
 	}
 	return mode == locktable.Shared
 }

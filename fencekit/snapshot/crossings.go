@@ -37,8 +37,10 @@ func verdict(wrong []audit.Verdict, open doubt, fine string) audit.Verdict {
 	return protocol.Held("%s", fine)
 }
 
-// crossingsOf compares each snapshot only with the messages that are under way while it is taken, and not with all of a long log.
-func crossingsOf(l *trace.Log) *crossings {
+var crossingsOf = protocol.OncePerAudit(findCrossings)
+
+// findCrossings compares each snapshot only with the messages that are under way while it is taken, and not with all of a long log.
+func findCrossings(l *trace.Log) *crossings {
 	c, snapshots := &crossings{first: map[string]Message{}}, Taken(l)
 	coming, unsent := messagesOf(application(l))
 	if snapshots == nil || coming == nil {

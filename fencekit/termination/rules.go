@@ -40,8 +40,10 @@ type work struct {
 
 func announces(e trace.Event) bool { return e.Kind == trace.KindAnnounce && e.First("leader") == "" }
 
-// observe follows a log. A message is outstanding until it is processed or lost; in a log without any event process, until it is received.
-func observe(l *trace.Log) *oracle {
+var observe = protocol.OncePerAudit(follow)
+
+// follow reads a log. A message is outstanding until it is processed or lost; in a log without any event process, until it is received.
+func follow(l *trace.Log) *oracle {
 	o := &oracle{log: l, open: map[work]int{}, lastTo: map[string]string{}, addressed: map[work]bool{}, announce: -1,
 		lastBegun: -1}
 	byReceipt, posts := !slices.ContainsFunc(l.Events, protocol.Is(trace.KindProcess)), map[string]string{}

@@ -58,7 +58,9 @@ func doubts(e *trace.Event) bool {
 	return slices.Contains(inDoubt, string(e.Kind)) || e.Kind == trace.KindOutcome && slices.Contains(inDoubt, word(e, "is"))
 }
 
-func outcomesOf(l *trace.Log) *outcomes {
+var outcomesOf = protocol.OncePerAudit(findOutcomes)
+
+func findOutcomes(l *trace.Log) *outcomes {
 	o := &outcomes{}
 	var names []string
 	events := map[string][]*trace.Event{}
@@ -155,7 +157,7 @@ func fate(e *trace.Event) string {
 }
 
 // addBlocked looks for a part of a transaction that no later event decides: one that is said to be in doubt, a record that came
-// after the marker, or an intent before the silence that gets no answer at all.
+// after the marker, or an intent before the silence that gets no answer, at all or for one record.
 func (o *outcomes) addBlocked(name string, events []*trace.Event, silence int) {
 	actors, wholly, records := map[string]bool{}, map[string]bool{}, map[string]bool{} // with a later outcome
 	var late, intent *trace.Event
@@ -179,8 +181,13 @@ func (o *outcomes) addBlocked(name string, events []*trace.Event, silence int) {
 			intent = e
 		}
 	}
-	if intent != nil && intent.Seq < silence && !marked && len(actors) == 0 {
+	switch {
+	case intent == nil || intent.Seq >= silence || marked:
+	case len(actors) == 0:
 		o.blocked = append(o.blocked, protocol.Broken([]int{intent.Seq}, "%s is blocked: %s asked to end it, and no outcome follows",
 			name, intent.Actor))
+	case late != nil:
+		o.blocked = append(o.blocked, protocol.Broken([]int{late.Seq, intent.Seq}, "%s is blocked: %s asked to end it, and %s gets no outcome",
+			name, intent.Actor, late.First("id")))
 	}
 }

@@ -42,15 +42,16 @@ func TestLateCommitOfKafka(t *testing.T) {
 func TestCounters(t *testing.T) {
 	const asks, late = "P intent txn=A outcome=commit / ", "C marker txn=A of=A / P write txn=A id=m"
 	for text, want := range map[string]string{
-		asks + "S outcome txn=A id=m is=aborted":                                     "committed_lost",
-		asks + "S outcome txn=A id=m is=committed / S outcome txn=A id=n is=aborted": "torn committed_lost",
-		asks + "S outcome txn=A is=aborted":                                          "",
-		"S prepared txn=A / C commit txn=A / C crash":                                "blocked",
-		"S prepared txn=A / S dance txn=A / S commit txn=A":                          "",
-		"S outcome txn=A id=m is=in-doubt":                                           "blocked",
-		asks + "C crash":                                                             "blocked",
-		asks + "C note a=b":                                                          "",
-		asks + "P write txn=A id=m / S outcome id=m is=lost":                         "committed_lost",
+		asks + "S outcome txn=A id=m is=aborted":                                       "committed_lost",
+		asks + "S outcome txn=A id=m is=committed / S outcome txn=A id=n is=aborted":   "torn committed_lost",
+		asks + "S outcome txn=A is=aborted":                                            "",
+		"S prepared txn=A / C commit txn=A / C crash":                                  "blocked",
+		"S prepared txn=A / S dance txn=A / S commit txn=A":                            "",
+		"S outcome txn=A id=m is=in-doubt":                                             "blocked",
+		asks + "C crash":                                                               "blocked",
+		asks + "C note a=b":                                                            "",
+		asks + "P write txn=A id=m / S outcome id=m is=lost":                           "committed_lost",
+		"P write txn=A id=m / " + asks + "S outcome txn=A id=n is=committed / C crash": "blocked",
 		late:                      "blocked",
 		late + " / S abort txn=A": "",
 	} {
