@@ -45,10 +45,10 @@ func (s *Story) summarise() {
 		say("Up to %s acted as holders at once: %s, overlapping for %s.", frame.Counted(h.counts[maxHolders], "client"),
 			frame.Counted(h.counts[bothHeld], "duplicate run"), about(time.Duration(h.counts[bothHeldTime])))
 	}
-	overwrote := lists.Count(h.writes, func(w write) bool { return w.overwrote() })
 	if len(h.writes) > 0 && h.counts[grants] > 0 {
-		say("Of %s, the resource applied %s without a lease and %s over newer work.", frame.Counted(len(h.writes), "write"),
-			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(overwrote)))
+		say("Of %s, the resource applied %s without a lease and %s over newer work.",
+			frame.Counted(lists.Count(h.writes, func(w write) bool { return !w.copied }), "write"), frame.Grouped(h.counts[unlockedApplied]),
+			frame.Grouped(int64(lists.Count(h.writes, h.overNewer))))
 	}
 	var needed time.Duration
 	for _, x := range h.holds {
@@ -60,7 +60,7 @@ func (s *Story) summarise() {
 	switch {
 	case len(h.writes) == 0 && h.counts[grants] > 0:
 		say("What guards would have done, and how close a write came to harm, cannot be computed, because no write arrives in this log.")
-	case len(h.writes) > 0 && overwrote == 0 && h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
+	case len(h.writes) > 0 && h.counts[workDestroyed]+h.counts[newerOverwritten]+h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
 		s.Closest = h.closest()
 		say("%s", h.sayClosest(s.Closest))
 	}
@@ -73,10 +73,17 @@ func (s *Story) summarise() {
 	}
 }
 
+// overNewer reports whether a write replaced newer work. After the tokens have started again, a higher one is on older work.
+func (h *history) overNewer(w write) bool {
+	return w.is(newerOverwritten) || w.is(workDestroyed) && !(w.live && h.writeAt(w.over).precedes(&w.author))
+}
+
 func (h *history) sayClosest(c *CloseCall) string {
 	switch {
 	case c == nil && h.seen.orderless:
 		return "How close it was cannot be computed, because some writes have neither a token nor a grant."
+	case c == nil && len(h.stores) > 1:
+		return "No delay of one write would have destroyed work: no newer holder wrote to the same object at the same store after it."
 	case c == nil:
 		return "No delay of one write would have destroyed work: no newer holder wrote to the same object after it."
 	}
@@ -148,7 +155,7 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 				c.Account, more = append(c.Account, h.sayHold(x)), append(more, x.asked, x.end, x.noticed, x.clue)
 				if remedy := Remedy(x.outcome); remedy != "" {
 					c.Prevention = append(c.Prevention, remedy)
-				} else if h.sayRelease(x, h.owner(x)) != "" {
+				} else if h.sayRelease(x) != "" {
 					c.Prevention = append(c.Prevention, Remedy("released_stranger"))
 				}
 			}
@@ -178,8 +185,13 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 		said += fmt.Sprintf(" No grant gave it that token: it raised the fence itself at %s, by opening the resource.", h.when(at))
 		c.Prevention, more = append(c.Prevention, Remedy("opened")), append(more, at)
 	}
+	if over := h.writeAt(worst.over); over != nil && over.client != worst.client && worst.otherLock(&over.author) {
+		said += fmt.Sprintf(" %s wrote under the lock %s and %s under %s, so neither kept the other out.", worst.client.name, worst.grant.Lock,
+			over.client.name, over.grant.Lock)
+		c.Prevention = append(c.Prevention, Remedy("two locks"))
+	}
 	if len(harmful) > 1 {
-		said += fmt.Sprintf(" The case has %s that came too late.", frame.Counted(len(harmful), "write"))
+		said += fmt.Sprintf(" The case has %s with a finding.", frame.Counted(len(harmful), "write"))
 		them = "all these writes"
 	}
 	// The damage and its cause go first, however many holds follow.
@@ -197,9 +209,6 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 
 // guardsIn names the guards whose bits are set.
 func (s *Story) guardsIn(marks uint8) (names []string) {
-	if marks > 1 {
-		names = make([]string, 0, len(s.Guards))
-	}
 	for i, g := range s.Guards {
 		if i > 0 && marks&(1<<i) != 0 {
 			names = append(names, g.Name)
@@ -257,7 +266,11 @@ func (h *history) sayHold(x *hold) string {
 			about(apart(h.time(x.grant.GrantSeq), h.time(x.begin))))
 	}
 	if x.outcome == holdUngranted {
-		said := fmt.Sprintf("%s was never a holder: it acted on %s from %s to %s, and no grant matches that.", who, lock, h.when(x.begin),
+		was := "never a holder"
+		if x.party.newest != nil {
+			was = "not the holder this time"
+		}
+		said := fmt.Sprintf("%s was %s: it acted on %s from %s to %s, and no grant matches that.", who, was, lock, h.when(x.begin),
 			h.log.When(h.acted(x).To))
 		if x.clue != none {
 			said += fmt.Sprintf(" Its lease had expired %s before it began.", about(apart(h.time(x.begin), h.time(x.clue))))
@@ -273,7 +286,7 @@ func (h *history) sayHold(x *hold) string {
 	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
 		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
 	}
-	said += "." + h.sayRelease(x, last)
+	said += "." + h.sayRelease(x)
 	switch {
 	case x.outcome == holdLateWrite:
 		said += fmt.Sprintf(" Its last write arrived %s after the lease had ended.", since(x.used))
@@ -311,11 +324,12 @@ var signs = map[trace.Kind]string{
 	trace.KindReleaseRefused: ", when its release was refused",
 }
 
-// sayRelease tells of a release that cut a hold short and was, or may have been, meant for another; last is the hold's owner.
-func (h *history) sayRelease(x, last *hold) string {
+// sayRelease tells of a release that cut a hold short and was, or may have been, meant for another.
+func (h *history) sayRelease(x *hold) string {
 	if x.outcome != holdCutShort {
 		return ""
 	}
+	last := h.owner(x)
 	if last.clue != none {
 		return fmt.Sprintf(" It had token %s, and a release meant for token %s had come at %s.", x.lease.Token,
 			h.log.Events[last.clue].First("token"), h.when(last.clue))
@@ -324,7 +338,8 @@ func (h *history) sayRelease(x, last *hold) string {
 	if meant := e.First("meant"); meant != "" && meant != x.lease.Token {
 		return fmt.Sprintf(" It had token %s, and was ended by a release meant for token %s.", x.lease.Token, meant)
 	}
-	if asked := e.Kind == trace.KindRelease || e.Kind == trace.KindRevoke && has(e, "by"); !asked || e.First("token", "meant") != "" {
+	by := h.clients.byName[e.First("by")] // what an operator or a server revokes is no release
+	if asked := e.Kind == trace.KindRelease || e.Kind == trace.KindRevoke && by != nil && by.hasLock; !asked || e.First("token", "meant") != "" {
 		return ""
 	}
 	said := " The log does not say which token that release was meant for"

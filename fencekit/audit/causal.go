@@ -61,9 +61,9 @@ var causalAssumed = []string{
 // communication in the presence of failures", ACM TOCS 5(1), 1987).
 //
 // A message begins with an event create or send of its sender and the field msg; deliver with msg is its delivery at a
-// replica, and so is recv in a log that has no deliver. What a message depends on is the union of the lists in the fields deps of its create, send and deliver
-// events, wherever they stand in the log, and of what its vector stamp says: vc=[1,1,0], or by name vc=P1:1,P2:1, of a
-// clock that is incremented on sending alone, so that its sender's place numbers its messages and every other place says
+// replica, and so is recv in a log that has no deliver. What a message depends on is the union of the fields deps of its create,
+// send and deliver events, wherever they stand in the log, and of what its vector stamp says: vc=[1,1,0], or by name vc=P1:1,P2:1,
+// of a clock that is incremented on sending alone, so that its sender's place numbers its messages and every other place says
 // how many of that process's messages it had delivered. The places of a vector are the processes in their natural order
 // (P2 before P10), or those of the numbers that their names end in. Where no event of a log has deps or vc, a message
 // depends on whatever its sender had sent and delivered before it, and a remark says so; where any has, a message
@@ -87,8 +87,8 @@ func Causal(l *trace.Log) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	a := &causal{tally: t, ids: map[string]bool{}, of: map[int]*message{}, delivery: trace.KindDeliver, first: map[arrival]int{}, arrived: map[arrival]int{},
-		dropped: map[arrival]int{}}
+	a := &causal{tally: t, ids: map[string]bool{}, of: map[int]*message{}, delivery: trace.KindDeliver,
+		first: map[arrival]int{}, arrived: map[arrival]int{}, dropped: map[arrival]int{}}
 	if !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindDeliver }) {
 		a.delivery = trace.KindRecv
 	}
@@ -318,6 +318,7 @@ func senderOf(e trace.Event) string {
 	return e.Actor
 }
 
+// orActor returns a field of an event, or else its actor.
 func orActor(e trace.Event, key string) string {
 	if v, ok := e.Get(key); ok {
 		return v
@@ -375,6 +376,9 @@ func (a *causal) deliver(e trace.Event, r *replica, m *message) {
 	if !a.stated {
 		r.since = append(r.since, m)
 	}
+	if a.counts[causalViolation] > maxTold {
+		lacks = a.lastToCome(r, lacks)
+	}
 	r.learn(m, lacks)
 	if len(lacks) == 0 {
 		return
@@ -385,6 +389,26 @@ func (a *causal) deliver(e trace.Event, r *replica, m *message) {
 		}
 	}
 	a.find(causalViolation, e.At, func() (string, []int) { return a.tooEarly(e, r, m, lacks) })
+}
+
+// lastToCome keeps, of the messages that a replica lacks, the one that comes last and one that never does. They decide the counters.
+// The others only matter to sentences, and to hand them all on to every later message would take quadratic time.
+func (a *causal) lastToCome(r *replica, lacks []*message) (kept []*message) {
+	last, lost := none, false
+	for _, d := range lacks {
+		switch seq, comes := a.first[arrival{r.name, d}]; {
+		case d.sender == r.name: // it is there once it is created
+			kept = append(kept, d)
+		case comes:
+			last = max(last, seq)
+		case !lost:
+			kept, lost = append(kept, d), true
+		}
+	}
+	if last != none {
+		kept = append(kept, a.of[last])
+	}
+	return kept
 }
 
 // behind returns what a message depends on and is not there at a replica, in the order in which the log speaks of it.

@@ -1,12 +1,14 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // kindSelfShutdown is the word of field reports for a node that takes itself out.
@@ -64,7 +66,7 @@ func Clock(l *trace.Log) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	a := &clocks{tally: t, bounds: newBounds(), over: map[[2]string]bool{}}
+	a := &clocks{tally: t, bounds: newBounds(), over: map[[2]*node]bool{}}
 	for _, e := range l.Events {
 		if e.Kind == trace.KindClock {
 			a.bounds.clocks[e.Actor] = true
@@ -85,12 +87,12 @@ type clocks struct {
 	*tally
 	bounds  bounds
 	nodes   index[node]
-	told    bool               // the log says who takes itself out
-	over    map[[2]string]bool // pairs that were counted
-	changed bool               // something was said since the last comparison
-	last    time.Duration      // the time of the newest event
-	pairs   bool               // two clocks ran at once
-	bounded bool               // and a bound held for them
+	told    bool              // the log says who takes itself out
+	over    map[[2]*node]bool // pairs that were counted
+	changed bool              // something was said since the last comparison
+	last    time.Duration     // the time of the newest event
+	pairs   bool              // two clocks ran at once
+	bounded bool              // and a bound held for them
 }
 
 // node is an actor and its clock.
@@ -99,10 +101,12 @@ type node struct {
 	seq    int // the event that gives its offset; none before the first
 	offset time.Duration
 	out    bool // it does not run
+	bound  bound
+	same   bool // nothing about it has changed since the last comparison
 }
 
 func (a *clocks) node(who string) *node {
-	return a.nodes.get(who, func(string) *node { return &node{name: who, seq: none} })
+	return a.nodes.get(who, func(string) *node { return &node{name: who, seq: none, bound: a.bounds.of(who)} })
 }
 
 func (a *clocks) event(e trace.Event) error {
@@ -119,10 +123,16 @@ func (a *clocks) event(e trace.Event) error {
 	case e.Kind == trace.KindCrash:
 		a.node(e.Actor).out = true
 	case e.Kind == trace.KindRestart:
-		a.node(e.Actor).out = false
+		n := a.node(e.Actor)
+		n.out, n.same = false, false
 	case e.Kind == trace.KindBound:
 		a.changed = true
-		return a.bounds.take(e)
+		err := a.bounds.take(e)
+		for _, n := range a.nodes.all {
+			b := a.bounds.of(n.name)
+			n.bound, n.same = b, n.same && b.set == n.bound.set && b.is == n.bound.is
+		}
+		return err
 	case e.Kind == trace.KindClock, e.Kind == trace.KindClockStep:
 		return a.set(e)
 	}
@@ -148,35 +158,43 @@ func (a *clocks) set(e trace.Event) error {
 		}
 		n.offset = apart(n.offset, -by)
 	}
-	n.seq, a.changed = e.Seq, true
+	n.seq, n.same, a.changed = e.Seq, false, true
 	return nil
 }
 
-// compare compares all clocks that run.
+// compare compares the clocks that run, where one of the two has changed.
 func (a *clocks) compare() {
 	if !a.changed {
 		return
 	}
 	a.changed = false
+	var changed []*node
 	for i, x := range a.nodes.all {
-		for _, y := range a.nodes.all[:i] {
-			if x.runs() && y.runs() {
+		others := changed
+		if !x.same {
+			others, changed, x.same = a.nodes.all[:i], append(changed, x), true
+		}
+		for _, y := range others {
+			if x.beside(y) {
 				a.pair(y, x)
 			}
 		}
 	}
 }
 
-func (n *node) runs() bool { return !n.out && n.seq != none }
+// beside reports whether two different clocks both run.
+func (n *node) beside(o *node) bool {
+	return n != o && !n.out && !o.out && n.seq != none && o.seq != none
+}
 
 // distance returns how far two clocks are apart.
 func distance(x, y *node) time.Duration {
 	return apart(max(x.offset, y.offset), min(x.offset, y.offset))
 }
 
-// bound returns the bound that holds for a pair, if one does.
-func (a *clocks) bound(x, y *node) bound {
-	b, c := a.bounds.of(x.name), a.bounds.of(y.name)
+// boundOf returns the bound that holds for a pair, if one does.
+func boundOf(x, y *node) bound {
+	b, c := x.bound, y.bound
 	if !b.set || c.set && c.is < b.is {
 		return c
 	}
@@ -187,9 +205,9 @@ func (a *clocks) pair(x, y *node) {
 	a.pairs = true
 	d := distance(x, y)
 	a.raise(maxPairwise, int64(d))
-	b := a.bound(x, y)
+	b := boundOf(x, y)
 	a.bounded = a.bounded || b.set
-	pair := [2]string{x.name, y.name}
+	pair := [2]*node{x, y}
 	if !b.set || d <= b.is || a.over[pair] {
 		return
 	}
@@ -226,28 +244,28 @@ func resultOf(e trace.Event) string { return firstOf(e, "result", "outcome", "ac
 
 // check judges the nodes that a check is about, where the log does not say how it ended.
 func (a *clocks) check(e trace.Event) {
-	var leave []*node
-	for _, n := range a.nodes.all {
-		others, within := a.agreement(n)
-		mine := n.name == e.Actor || !a.bounds.clocks[e.Actor]
-		if mine && a.bounded && 2*within < len(others) {
-			leave = append(leave, n)
-		}
+	checked := a.nodes.all
+	if a.bounds.clocks[e.Actor] {
+		checked = []*node{cmp.Or(a.nodes.byName[e.Actor], &node{seq: none})}
 	}
+	leave := lists.Where(checked, func(n *node) bool {
+		others, within := a.agreement(n)
+		return a.bounded && 2*within < others
+	})
 	for _, n := range leave {
 		a.assume(e, noResult)
 		a.shutdown(e, n)
 	}
 }
 
-// agreement returns the others that run beside a node that runs, and how many of them are within the bound of it.
-func (a *clocks) agreement(n *node) (others []*node, within int) {
+// agreement returns how many others run beside a node that runs, and how many of them are within the bound of it.
+func (a *clocks) agreement(n *node) (others, within int) {
 	for _, o := range a.nodes.all {
-		if o == n || !o.runs() || !n.runs() {
+		if !n.beside(o) {
 			continue
 		}
-		others = append(others, o)
-		if b := a.bound(n, o); b.set && distance(n, o) <= b.is {
+		others++
+		if b := boundOf(n, o); b.set && distance(n, o) <= b.is {
 			within++
 		}
 	}
@@ -261,9 +279,8 @@ func (a *clocks) shutdown(e trace.Event, n *node) {
 	}
 	var far []string
 	events := []int{e.Seq}
-	beside, within := a.agreement(n)
-	others := len(beside)
-	for _, o := range beside {
+	others, within := a.agreement(n)
+	for _, o := range lists.Where(a.nodes.all, n.beside) {
 		far = append(far, fmt.Sprintf("%s by %s ms", o.name, millis(distance(n, o))))
 		events = append(events, o.seq)
 	}

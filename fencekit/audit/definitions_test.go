@@ -77,6 +77,35 @@ func TestAnUnseenVersionIsDroppedRightlyOnlyWithAReason(t *testing.T) {
 	const log = "0 | S | event-applied | obj=x ver=2\n1 | S | event-dropped | obj=x ver=1"
 	wantCounters(t, log, map[string]int{"unique_dropped": 1})
 	wantCounters(t, log+" reason=late", map[string]int{"unique_dropped": 0})
+	wantCounters(t, log+" reason=below-threshold", map[string]int{"unique_dropped": 1})
+}
+
+// Beyond maxTold violations the audit forgets most of what a replica lacks.
+func TestALongChainWithHolesIsCountedExactly(t *testing.T) {
+	const n = 3 * maxTold
+	for lost, after := range map[int]int{none: 0, n - 5: 1} {
+		var text strings.Builder
+		for m := 1; m <= n; m++ {
+			fmt.Fprintf(&text, "0|A|create|msg=m%d deps=m%d\n", m, max(1, m-1))
+		}
+		// Of every ten, the first two come last, and the second of them later each time.
+		for ten := 0; ten < n; ten += 10 {
+			for _, m := range []int{3, 4, 5, 6, 7, 8, 9, 10, 1} {
+				if ten+m != lost {
+					fmt.Fprintf(&text, "%d|R|deliver|msg=m%d\n", ten*n, ten+m)
+				}
+			}
+			fmt.Fprintf(&text, "%d|R|deliver|msg=m%d\n", ten*n+ten/10, ten+2)
+		}
+		fmt.Fprintf(&text, "%d|R|deliver|msg=last deps=m%d\n", n*n, n)
+		wantCounters(t, text.String(), map[string]int{"causal_violation": n / 10 * 8, "max_late_ms": (n/10 - 1) * 1e6, "never_delivered": after})
+	}
+}
+
+func TestAnErrorClipsALongValue(t *testing.T) {
+	if _, err := Of(timeline(t, "0|A|acked|obj=x ts="+strings.Repeat("z", 5000))); err == nil || len(err.Error()) > 250 {
+		t.Errorf("got %v", err)
+	}
 }
 
 func TestObjectsBelongToTheirStores(t *testing.T) {

@@ -30,7 +30,8 @@
 // an event ends it, whichever is first: expire, release, revoke, a failover whose counter is below the grant's token,
 // or the next grant of the same lock. Two events of one instant happen in the order of the log. A release, expire or
 // revoke that names another holder or token than those of the lock's newest grant ends nothing. A renew or extend of a
-// grant that is over, if it is still its lock's newest, makes it live again from there on.
+// grant that is over, if it is still its lock's newest, makes it live again from there on. A grant without until, or with
+// until=inf, never, forever or none, lasts until an event ends it.
 //
 // A belief is a client's time from begin to end of one lock. A client may have several at once, told apart by the fields
 // token and hold: an end belongs to the newest begin with its own, or else to the newest that neither tells apart from it.

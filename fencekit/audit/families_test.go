@@ -310,7 +310,7 @@ func TestSentencesOfTheFamilies(t *testing.T) {
 		{"siblings-a-concurrent-value-is-lost", "S1 no longer has a of x (0 ms), which no later writer had read"},
 		{"total-two-orders", "R2 delivered deposit (number 1) after interest (number 2)"},
 		{"total-tenth-process", "b was given the number 5.10, and a has 5.1"},
-		{"lww-a-clock-behind", "w2 of B was acknowledged with the timestamp 400 and is lost: w1 of A, of 10 ms, has 1000"},
+		{"lww-a-clock-behind", "B's write w2 was acknowledged with the timestamp 400 and is lost: A's write w1, acknowledged at 10 ms, has 1000"},
 	} {
 		r, err := Of(readReport(t, invented+c.file+".md"))
 		if err != nil {

@@ -34,7 +34,7 @@ type Margin struct {
 	Against string        `json:"against"` // "overwritten work", "unlocked writes", or both with "and"
 	Margin  time.Duration `json:"margin_ns"`
 	Cost    int64         `json:"good_writes_refused"`
-	// Helps is false if it stops every good write too, or works only by chance, as a lease ended before its holder expected.
+	// Helps is false if it stops every good write too, or works only by chance, as the harm did not come from a lease that ran out.
 	Helps    bool   `json:"helps"`
 	Sentence string `json:"sentence"`
 }
@@ -139,13 +139,15 @@ func (h *history) named(w *write) string { return w.write(h.log.Events[w.seq].Fi
 // guards replays the writes as they were, and under each guard.
 func (h *history) guards(margin time.Duration) (all []Guard) {
 	fence := func(w *write, highest int64) bool { token, _ := h.tokenOf(&w.author); return token < highest }
-	var noGrant, byOrder string
+	var noGrant, fenceNote string
 	if h.counts[grants] == 0 {
 		noGrant = "the log has no grant"
 	}
 	numbered := h.seen.tokens || slices.ContainsFunc(h.writes, func(w write) bool { return w.hasToken })
 	if !numbered {
-		byOrder = "the log has no tokens, so the order of grants stands in"
+		fenceNote = "the log has no tokens, so the order of grants stands in"
+	} else if h.counts[fenceUndone] > 0 {
+		fenceNote = "this fence is never undone, unlike the one in the log"
 	}
 	noToken := h.ofFirst("%s has no token", func(w *write) bool { return !w.hasToken && (w.grant == nil || numbered && !w.grant.HasToken) })
 	noEnd := h.ofFirst("no grant or check says how long the lease was believed to last for %s",
@@ -158,8 +160,8 @@ func (h *history) guards(margin time.Duration) (all []Guard) {
 	}{
 		{"as it happened", "", "", func(w *write, _ int64) bool { return h.log.Events[w.seq].Kind == trace.KindRefused }},
 		{"margin " + exactly(margin), cmp.Or(noGrant, noEnd), noSend, marginRule(margin)},
-		{"fence on writes", noToken, byOrder, fence},
-		{"fence raised at the grant", cmp.Or(noGrant, noToken), byOrder, func(w *write, top int64) bool { return w.superseded || fence(w, top) }},
+		{"fence on writes", noToken, fenceNote, fence},
+		{"fence raised at the grant", cmp.Or(noGrant, noToken), fenceNote, func(w *write, top int64) bool { return w.superseded || fence(w, top) }},
 		{"validated at the service", noGrant, "", func(w *write, _ int64) bool { return w.unlocked() }},
 	} {
 		if g.lacks != "" {
@@ -209,7 +211,7 @@ func (h *history) margins() (all []Margin) {
 		}
 		under := h.replay(marginRule(tried[i]), 0)
 		m := Margin{Against: damage.name, Margin: tried[i], Cost: under.RefusedGood}
-		m.Helps = damage.under(under) == 0 && (m.Margin == 0 || !worst.surprised && (m.Cost < good || good == 0))
+		m.Helps = damage.under(under) == 0 && (m.Margin == 0 || !worst.surprised && !worst.inTime && (m.Cost < good || good == 0))
 		if len(all) > 0 && all[0].Helps == m.Helps && (all[0].Margin == m.Margin || !m.Helps) {
 			all, m.Against = nil, "overwritten work and unlocked writes"
 		}
@@ -228,10 +230,16 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 	if m.Helps {
 		return fmt.Sprintf("The smallest margin against %s is %s, checked before each write; it %s.", m.Against, exactly(m.Margin), cost)
 	}
+	looked := worst.looked
+	if x := worst.hold; looked == worst.seq && x != nil && x.end != none {
+		looked = min(looked, x.end) // it sent the write while it still acted
+	}
 	said := fmt.Sprintf("No margin protects against %s: %s still saw %s left at %s", m.Against, worst.client.name, about(worst.left),
-		h.when(worst.looked))
+		h.when(looked))
 	if worst.surprised {
-		said += " and could not see that the lease was ended before its time"
+		said += ", and no clock shows that a lease is ended before its time"
+	} else if worst.inTime {
+		said += ", and its write did arrive within the lease"
 	}
 	if enough {
 		said += fmt.Sprintf(". Even this one history would need %s, which %s", exactly(m.Margin), cost)

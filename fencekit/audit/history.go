@@ -84,6 +84,7 @@ type write struct {
 	counted    bool   // no horizon cut its hold off
 	superseded bool   // its lock had been granted with a higher token
 	surprised  bool   // its lease was over before the end that its holder knew of
+	inTime     bool   // its own lease was live
 }
 
 func (w *write) is(c counter) bool { return w.counters&(1<<c) != 0 }
@@ -301,7 +302,8 @@ func (h *history) arrive(e trace.Event, by author, o *object) {
 	}
 	if x != nil && x.grant != nil {
 		h.tighten(e, x.grant)
-		w.surprised = by.unlocked() && e.At < x.grant.Promised
+		w.inTime = e.At < x.grant.To
+		w.surprised = !w.inTime && e.At < x.grant.Promised
 		if by.unlocked() && x.lease == nil {
 			x.outcome, x.lease = holdLateWrite, x.grant.Lease
 		}

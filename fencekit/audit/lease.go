@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // Lease audits a log of leases: every counter, with its findings and the verdicts. It returns an error for a log of
@@ -28,18 +29,15 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 	}
 	a := &auditor{
 		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), leased: map[string]bool{}, until: map[int][]*belief{},
-		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{}, stores: storesOf(l),
+		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{}, stores: storesOf(l), tokens: map[tokenKey]*trace.Grant{},
 		reads: map[readKey]int{}, checks: map[string]check{}, sent: map[string]bool{}, written: map[string]*value{},
 	}
-	granted := 0
 	for _, e := range l.Events {
 		if e.Kind == trace.KindGrant {
 			a.leased[e.First("lock")] = true
-			granted++
 		}
 		a.discarding = a.discarding || e.Kind == trace.KindDiscard
 	}
-	a.tokens = make(map[tokenKey]*trace.Grant, granted)
 	horizon, cut, err := horizonOf(l.Header.Params)
 	if err != nil {
 		return Report{}, t.wrap(fmt.Errorf("header: %w", err))
@@ -169,7 +167,7 @@ func (a *auditor) event(e trace.Event) error {
 		a.discard(e)
 	case trace.KindFenceUndone:
 		a.find(fenceUndone, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s forgot the highest token it had accepted: older tokens pass again", e.Actor), []int{e.Seq}
+			return fmt.Sprintf("%s undid a fence: older tokens pass again", e.Actor), []int{e.Seq}
 		})
 	}
 	return nil
@@ -239,7 +237,7 @@ func name(e trace.Event, key string) (string, error) {
 	if value, ok := e.Get(key); ok {
 		return value, nil
 	}
-	return "", fmt.Errorf("%s (%s %s): field %s is missing", e.Place(), e.Actor, e.Kind, key)
+	return "", fmt.Errorf("%s (%s %s): field %s is missing", e.Place(), textfile.Clip(e.Actor), e.Kind, key)
 }
 
 // number returns the whole number in a field, and whether there is such a field.

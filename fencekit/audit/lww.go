@@ -1,10 +1,10 @@
 package audit
 
 import (
-	"errors"
 	"fmt"
 	"math/big"
 	"regexp"
+	"slices"
 	"strings"
 
 	"fence/fencekit/trace"
@@ -26,9 +26,7 @@ var lwwMeanings = []meaning{
 }
 
 // What [LWW] takes for granted.
-const (
-	lwwNoObject assumption = iota
-)
+const lwwNoObject assumption = 0
 
 var lwwAssumed = []string{lwwNoObject: leaseAssumed[noObject]}
 
@@ -76,7 +74,7 @@ type register struct {
 
 // stampedWrite is one acknowledged write.
 type stampedWrite struct {
-	e  trace.Event
+	e  *trace.Event
 	ts rank
 }
 
@@ -92,7 +90,7 @@ func (a *lww) event(e trace.Event) error {
 		a.assume(e, lwwNoObject)
 	}
 	r := a.objects.get(e.First("obj"), func(string) *register { return &register{byTime: map[string]*stampedWrite{}} })
-	w := &stampedWrite{e, ts}
+	w := &stampedWrite{&a.log.Events[e.Seq], ts}
 	same := r.byTime[ts.key()]
 	switch {
 	case same == nil:
@@ -108,7 +106,7 @@ func (a *lww) event(e trace.Event) error {
 	a.counts[lwwAcked]++
 	if best := r.winner; best != nil && best.ts.compare(ts) > 0 {
 		a.find(lwwLost, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s was acknowledged with the timestamp %s and is lost: %s, of %s, has %s",
+			return fmt.Sprintf("%s was acknowledged with the timestamp %s and is lost: %s, acknowledged at %s, has %s",
 				w.says(), e.First("ts"), best.says(), a.when(best.e.Seq), best.e.First("ts")), []int{best.e.Seq, e.Seq}
 		})
 		return nil
@@ -130,11 +128,7 @@ func (w *stampedWrite) again(e trace.Event) bool {
 
 // says names a write.
 func (w *stampedWrite) says() string {
-	what := firstOf(w.e, "id", "val")
-	if what == "" {
-		what = "a write"
-	}
-	return fmt.Sprintf("%s of %s", what, orActor(w.e, "by"))
+	return strings.TrimSpace(orActor(*w.e, "by") + "'s write " + w.e.First("id", "val"))
 }
 
 // rank is a place in an order: a decimal number, or several whole ones that are compared from the left.
@@ -154,8 +148,8 @@ func rankOf(e trace.Event, key string) (rank, error) {
 	}
 	var r rank
 	for _, part := range strings.FieldsFunc(strings.Trim(s, "[](){}<> "), func(c rune) bool { return c == ',' || c == ':' }) {
-		n, err := decimal(part)
-		if err != nil {
+		n, ok := decimal(part)
+		if !ok {
 			return nil, fieldError(e, key, "must be a number, or several with commas or colons between them")
 		}
 		r = append(r, n)
@@ -166,35 +160,19 @@ func rankOf(e trace.Event, key string) (rank, error) {
 	return r, nil
 }
 
-var errDecimal = errors.New("no decimal number")
-
 // decimal reads a decimal number exactly.
-func decimal(s string) (*big.Rat, error) {
+func decimal(s string) (*big.Rat, bool) {
 	const longest = 100
 	digits := strings.TrimPrefix(strings.TrimPrefix(s, "-"), "+")
 	whole, decimals, point := strings.Cut(digits, ".")
 	if whole == "" || point && decimals == "" || len(s) > longest || strings.Trim(whole+decimals, "0123456789") != "" {
-		return nil, errDecimal
+		return nil, false
 	}
-	n, ok := new(big.Rat).SetString(s)
-	if !ok {
-		return nil, errDecimal
-	}
-	return n, nil
+	return new(big.Rat).SetString(s)
 }
 
 // compare compares from the left; the shorter of two that are equal so far comes first.
-func (r rank) compare(o rank) int {
-	for i := range min(len(r), len(o)) {
-		if c := r[i].Cmp(o[i]); c != 0 {
-			return c
-		}
-	}
-	return len(r) - len(o)
-}
+func (r rank) compare(o rank) int { return slices.CompareFunc(r, o, (*big.Rat).Cmp) }
 
 // key is the same for equal ranks.
-func (r rank) key() string {
-	parts := lists.Map(r, func(n *big.Rat) string { return n.RatString() })
-	return strings.Join(parts, ",")
-}
+func (r rank) key() string { return strings.Join(lists.Map(r, (*big.Rat).RatString), ",") }

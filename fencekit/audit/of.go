@@ -90,7 +90,7 @@ func init() {
 		{"lww", "acked: acknowledged writes that are lost to a later timestamp",
 			LWW, "acked", "acked:ts", "obj id ts", nil},
 		{"versions", "event-applied, event-dropped, deleted and refused: old versions over newer ones, gaps and duplicates",
-			Versions, "event-applied event-dropped deleted:ver refused:ver",
+			Versions, "event-applied event-dropped deleted:ver refused:ver refused:obj",
 			"event-applied:ver event-dropped:ver deleted:ver refused:ver", "obj ver dense reason", nil},
 	} {
 		Register(f)

@@ -12,6 +12,7 @@ const (
 	noBegin
 	neverGranted
 	ownCopies
+	notTheHolder
 )
 
 var leaseAssumed = []string{
@@ -23,6 +24,7 @@ var leaseAssumed = []string{
 	noBegin:      "an end has no matching begin (client, lock and token): it is ignored",
 	neverGranted: "a lock or span is never granted: the only check is whether two clients hold it at once",
 	ownCopies:    "several stores have an object of one name: each has its own copy; if they share it, give them the same field store",
+	notTheHolder: "a renew or extend is not for the client with the lock's newest grant: it prolongs nothing; if it did, log a grant",
 }
 
 // leavesOut notes what an event does not say.

@@ -53,6 +53,11 @@ func (w *author) order() int {
 // precedes reports whether another author has the newer grant.
 func (w *author) precedes(other *author) bool { return w.leased && other.order() > w.order() }
 
+// otherLock reports whether two authors have grants of different locks.
+func (w *author) otherLock(other *author) bool {
+	return w.grant != nil && other.grant != nil && w.grant.Lock != other.grant.Lock
+}
+
 // destroys reports whether a write over the value of another client destroys work: by their tokens, or else by their grants.
 func (w *author) destroys(other *author) bool {
 	if w.hasToken && other.hasToken {
@@ -120,21 +125,23 @@ func (a *auditor) author(e trace.Event) (w author, err error) {
 
 // grantOf finds the grant of an author that names no hold: the client's newest with that token, or else its newest.
 func (a *auditor) grantOf(w *author, lock string, named bool) *trace.Grant {
-	var g *trace.Grant
-	if w.hasToken {
-		g = a.tokens[tokenKey{partyKey{w.client, nil}, w.token}]
+	key, newest := partyKey{client: w.client}, w.client.newest
+	if named {
+		if key.lock = a.locks.byName[lock]; a.parties[key] == nil {
+			return nil
+		}
+		newest = a.parties[key].newest
 	}
-	if !named {
-		return cmp.Or(g, w.client.newest)
+	if newest == nil || !w.hasToken || newest.HasToken && newest.TokenNumber == w.token {
+		return newest
 	}
-	key := partyKey{w.client, a.locks.byName[lock]}
-	if g != nil && g.Lock != lock {
-		g = a.tokens[tokenKey{key, w.token}]
+	// Few clients use an older token, so only their grants are indexed.
+	for _, g := range w.client.unfiled {
+		a.tokens[tokenKey{partyKey{w.client, nil}, g.TokenNumber}] = g
+		a.tokens[tokenKey{partyKey{w.client, a.locks.byName[g.Lock]}, g.TokenNumber}] = g
 	}
-	if p := a.parties[key]; p != nil {
-		return cmp.Or(g, p.newest)
-	}
-	return nil
+	w.client.unfiled = nil
+	return cmp.Or(a.tokens[tokenKey{key, w.token}], newest)
 }
 
 // countsFor reports whether what a hold does counts: not if the horizon cut it off.
@@ -234,8 +241,11 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 	a.counts[refused]++
 	if w.live || w.named && e.At < w.grant.Promised {
 		a.find(refusedLive, e.At, func() (string, []int) {
-			return fmt.Sprintf("the resource refused %s although %s's lease was still valid%s", w.write(e.First("id")),
-				w.client.name, a.goodUntil(w.grant)), w.witness(e.Seq)
+			had := "'s lease was still valid" + a.goodUntil(w.grant, e)
+			if !w.named && e.At >= w.grant.To {
+				had = " had a live lease from another grant"
+			}
+			return fmt.Sprintf("the resource refused %s although %s%s", w.write(e.First("id")), w.client.name, had), w.witness(e.Seq)
 		})
 	}
 }
@@ -386,7 +396,7 @@ func (a *auditor) discard(e trace.Event) {
 	v := a.discarded(e)
 	a.find(ackedLost, e.At, func() (string, []int) {
 		if v == nil {
-			return fmt.Sprintf("an acknowledged write of %q was discarded", e.First("id")), []int{e.Seq}
+			return strings.TrimSpace("an acknowledged write "+e.First("id")) + " was discarded", []int{e.Seq}
 		}
 		return fmt.Sprintf("%s was discarded after it had been applied to %s", v.writer.write(v.id), v.object.name),
 			[]int{v.seq, e.Seq}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,10 +26,11 @@ type lock struct {
 // client is one client, at all locks.
 type client struct {
 	name    string
-	newest  *trace.Grant // of any lock
-	hasLock bool         // it is a party at some lock
-	leased  bool         // one of those locks is granted in the log
-	holder               // only if a history is kept
+	newest  *trace.Grant   // of any lock
+	unfiled []*trace.Grant // those with a token that are not yet in auditor.tokens
+	hasLock bool           // it is a party at some lock
+	leased  bool           // one of those locks is granted in the log
+	holder                 // only if a history is kept
 }
 
 // party is one client at one lock.
@@ -45,8 +47,7 @@ type party struct {
 
 const forever = time.Duration(math.MaxInt64)
 
-// tokenKey finds the newest grant of a token to a client; lock is nil where any lock will do. A grant is filed under its lock only
-// when one of another lock takes its place, which is rare and saves half of the entries.
+// tokenKey finds the newest grant of a token to a client; lock is nil where any lock will do.
 type tokenKey struct {
 	partyKey
 	token int64
@@ -86,7 +87,7 @@ func (a *auditor) grant(e trace.Event) error {
 	if _, _, err := number(e, "token"); err != nil {
 		return err
 	}
-	if !has(e, "until") {
+	if !has(e, "until") || slices.Contains([]string{"inf", "never", "forever", "none"}, e.First("until")) {
 		a.seen.endless = true
 	} else if _, err := duration(e, "until"); err != nil {
 		return err
@@ -97,7 +98,7 @@ func (a *auditor) grant(e trace.Event) error {
 	k := p.lock
 	if old := k.current; cutShort(old, e) && old.Holder != to {
 		a.find(earlyTakeover, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s was granted %s while %s's lease on it was still valid%s", to, k, old.Holder, a.goodUntil(old)),
+			return fmt.Sprintf("%s was granted %s while %s's lease on it was still valid%s", to, k, old.Holder, a.goodUntil(old, e)),
 				[]int{old.GrantSeq, e.Seq}
 		})
 	}
@@ -105,11 +106,7 @@ func (a *auditor) grant(e trace.Event) error {
 	g := a.ledger.Current(k.key)
 	k.current, p.newest, p.client.newest = g, g, g
 	if g.HasToken {
-		key := tokenKey{partyKey{p.client, nil}, g.TokenNumber}
-		if other := a.tokens[key]; other != nil && other.Lock != g.Lock {
-			a.tokens[tokenKey{partyKey{p.client, a.locks.byName[other.Lock]}, g.TokenNumber}] = other
-		}
-		a.tokens[key] = g
+		p.client.unfiled = append(p.client.unfiled, g)
 		a.regress(e, k)
 	}
 	return nil
@@ -120,9 +117,9 @@ func cutShort(g *trace.Grant, e trace.Event) bool {
 	return g != nil && g.ClosedSeq == e.Seq && e.At < g.Until
 }
 
-// goodUntil gives the end that the holder was promised, if the log has one.
-func (a *auditor) goodUntil(g *trace.Grant) string {
-	if g == nil || g.Promised == forever {
+// goodUntil gives the end that the holder was promised, if the log has one and it comes after an event.
+func (a *auditor) goodUntil(g *trace.Grant, e trace.Event) string {
+	if g == nil || g.Promised == forever || g.Promised <= e.At {
 		return ""
 	}
 	return " until " + a.log.When(g.Promised)
@@ -154,8 +151,12 @@ func (a *auditor) overstays(k *lock, to time.Duration) {
 	g := k.current
 	if over := lasting(max(g.Promised, g.From), to); over > 0 {
 		a.add(overstay, over, to, func() (string, []int) {
-			return fmt.Sprintf("%s's lease on %s lasted until %s, %s ms longer than %[1]s had last been promised",
-				g.Holder, k, a.log.When(to), millis(time.Duration(over))), witness(g.GrantSeq, g.ClosedSeq)
+			lasted := "lasted"
+			if to > a.last {
+				lasted = "was to last"
+			}
+			return fmt.Sprintf("%s's lease on %s %s until %s, %s ms longer than %[1]s had last been promised",
+				g.Holder, k, lasted, a.log.When(to), millis(time.Duration(over))), witness(g.GrantSeq, g.ClosedSeq)
 		})
 	}
 }
@@ -177,8 +178,10 @@ func (a *auditor) prolong(e trace.Event, whose string) error {
 				who, k, a.log.When(until), who), []int{e.Seq}
 		})
 	}
-	// A new promise or a new lease would hide the overstay so far.
-	if g := k.current; g != nil && g.Holder == who && g.ClosedSeq == none && (e.Kind == trace.KindRenew || g.To <= e.At) {
+	if g := k.current; g == nil || g.Holder != who {
+		a.assume(e, notTheHolder)
+	} else if g.ClosedSeq == none && (e.Kind == trace.KindRenew || g.To <= e.At) {
+		// A new promise or a new lease would hide the overstay so far.
 		a.overstays(k, min(g.To, e.At))
 	}
 	a.ledger.Take(e)
@@ -201,8 +204,8 @@ func (a *auditor) ends(e trace.Event) {
 	// Without a promised end, a revocation is early and an expiry is not.
 	if g := k.current; cutShort(g, e) && e.At < g.Promised && (e.Kind == trace.KindRevoke || g.Promised != forever) {
 		a.find(earlyRevoke, e.At, func() (string, []int) {
-			return fmt.Sprintf("the lock service ended %s's lease on %s early: it had been promised%s", g.Holder, k, a.goodUntil(g)),
-				[]int{g.GrantSeq, e.Seq}
+			return fmt.Sprintf("the lock service ended %s's lease on %s early: it had been promised%s", g.Holder, k,
+				cmp.Or(a.goodUntil(g, e), " without an end")), []int{g.GrantSeq, e.Seq}
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -200,12 +201,7 @@ func (a *siblings) show(e trace.Event, values []string) {
 }
 
 // where names the copy that an event is about.
-func (a *siblings) where(e trace.Event) string {
-	if c := a.copyOf(e); c != "" {
-		return c
-	}
-	return e.Actor
-}
+func (a *siblings) where(e trace.Event) string { return cmp.Or(a.copyOf(e), e.Actor) }
 
 // lose counts a value that is gone, unless some put has replaced it.
 func (a *siblings) lose(e trace.Event, gone *put) {

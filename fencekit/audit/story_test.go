@@ -84,6 +84,34 @@ func TestStoriesOfSmallHistories(t *testing.T) {
 	}
 }
 
+func TestStoriesSayOnlyWhatIsTrue(t *testing.T) {
+	const held, ends = "0|svc|grant|lock=L to=A token=5 until=100;0|A|begin|lock=L;", "30|A|end|lock=L;"
+	const byA, byB = "S|applied|id=a by=A obj=x token=5;", "S|applied|id=b by=B obj=x token=1;"
+	for _, c := range []struct{ log, says, never string }{
+		{held + "110|svc|grant|lock=L to=A token=6 until=200;120|S|refused|by=A obj=x token=5", "from another grant", "still valid"},
+		{held + "1|" + byA + ends + "100|svc|grant|lock=L to=B token=1 until=150;110|" + byB, "0 over newer work", "smallest margin"},
+		{held + "1|svc|grant|lock=M to=B token=1 until=900;2|" + byB + "3|" + byA, "under the lock L and B under M", "smallest margin"},
+		{held + "10|svc|revoke|lock=L of=A by=operator;" + ends, "when the promised time is over", "release"},
+		{held + "50|svc|extend|lock=L of=A until=200", "was to last until 200 ms", "lasted"},
+		{held + ends + "200|A|begin|lock=L;300|A|end|lock=L", "not the holder this time", "never a holder"},
+		{held + ends + "30|svc|release|lock=L of=A;50|" + byA, "saw 70 ms left at 30 ms", "could not see"},
+		{held + "1|" + byA + "2|S2|applied|id=a obj=x replica=1", "Of 1 write,", "2 writes"},
+		{"0|svc|grant|lock=L to=A until=never;0|A|begin|lock=L;9|svc|revoke|lock=L;" + ends, "revoked at 9 ms.", "expired"},
+	} {
+		s := storyOf(t, timeline(t, strings.ReplaceAll(c.log, ";", "\n")), 0)
+		if text := string(frame.Must(json.Marshal(s))); !strings.Contains(text, c.says) || strings.Contains(text, c.never) {
+			t.Errorf("want %q and not %q in %s", c.says, c.never, text)
+		}
+	}
+}
+
+func TestARenewalByAFormerHolderIsRemarkedOn(t *testing.T) {
+	r := storyOf(t, timeline(t, "0|svc|grant|lock=L to=A until=5\n5|svc|grant|lock=L to=B until=9\n6|svc|renew|lock=L by=A until=20"), 0).Report
+	if len(r.Remarks) != 1 || r.Remarks[0].Sentence != leaseAssumed[notTheHolder] {
+		t.Errorf("got %v", r.Remarks)
+	}
+}
+
 func seeds(n uint64) uint64 {
 	if os.Getenv("FENCE_LONG") != "" {
 		return 50 * n

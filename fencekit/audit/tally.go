@@ -2,7 +2,6 @@ package audit
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -11,6 +10,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // meaning says what a counter is called, counts and means.
@@ -130,7 +130,7 @@ func first[T any](all []T, n int) []T { return all[:min(len(all), n)] }
 
 // fieldError returns an error about a field of an event: what is wrong with its value.
 func fieldError(e trace.Event, key, what string) error {
-	return fmt.Errorf("%s (%s %s): field %s is %q: %w", e.Place(), e.Actor, e.Kind, key, e.First(key), errors.New(what))
+	return fmt.Errorf("%s (%s %s): field %s is %q: %s", e.Place(), textfile.Clip(e.Actor), e.Kind, key, textfile.Clip(e.First(key)), what)
 }
 
 // listed writes a few names as a list: a, b and c; of many the first ones and how many more there are.

@@ -1,22 +1,21 @@
 package audit
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
 // tie is the messages that share a number. The number does not order them, so replicas can only be compared with each other.
 type tie struct{ replicas index[tiedOrder] }
 
 // tiedOrder is the order in which one replica delivered the messages of a tie.
 type tiedOrder struct {
-	messages  []*numbered
-	delivered map[*numbered]int // the event
+	messages []*numbered
+	events   []int             // their deliveries
+	place    map[*numbered]int // in both lists
 }
 
 func (t *tie) deliver(replica string, n *numbered, seq int) {
-	r := t.replicas.get(replica, func(string) *tiedOrder { return &tiedOrder{delivered: map[*numbered]int{}} })
-	r.messages, r.delivered[n] = append(r.messages, n), seq
+	r := t.replicas.get(replica, func(string) *tiedOrder { return &tiedOrder{place: map[*numbered]int{}} })
+	r.place[n] = len(r.messages)
+	r.messages, r.events = append(r.messages, n), append(r.events, seq)
 }
 
 // compareTies counts an inversion for each two messages of a tie and each two replicas that disagree about them.
@@ -31,21 +30,38 @@ func (a *total) compareTies() {
 }
 
 func (a *total) disagree(x, y *tiedOrder) {
-	var earlier []int // y's deliveries of what x has delivered so far, ascending
-	for _, n := range x.messages {
-		seq, both := y.delivered[n]
+	// The places at y of what x has delivered so far, and the last of them.
+	earlier, last := make(places, len(y.messages)), 0
+	for i, n := range x.messages {
+		place, both := y.place[n]
 		if !both {
 			continue
 		}
-		place, _ := slices.BinarySearch(earlier, seq)
-		if place < len(earlier) {
-			atX, atY := a.log.Events[x.delivered[n]], a.log.Events[earlier[place]]
-			other := a.numbers[atY.First("msg")]
-			a.add(orderInversion, int64(len(earlier)-place), max(atX.At, atY.At), func() (string, []int) {
+		if place < last {
+			atX, atY, other := a.log.Events[x.events[i]], a.log.Events[y.events[last]], y.messages[last]
+			a.add(orderInversion, earlier.above(place), max(atX.At, atY.At), func() (string, []int) {
+				events := []int{other.seq, n.seq, x.events[x.place[other]], atX.Seq, y.events[place], atY.Seq}
 				return fmt.Sprintf("%s delivered %s before %s, and %s in the opposite order: both have the number %s",
-					atX.Actor, other.msg, n.msg, atY.Actor, n.says), []int{other.seq, n.seq, x.delivered[other], atX.Seq, seq, atY.Seq}
+					atX.Actor, other.msg, n.msg, atY.Actor, n.says), events
 			})
 		}
-		earlier = slices.Insert(earlier, place, seq)
+		earlier.add(place)
+		last = max(last, place)
 	}
+}
+
+// places is a Fenwick tree. It counts in logarithmic time, since a sequencer that is stuck gives all messages one number.
+type places []int64
+
+func (p places) add(place int) {
+	for ; place > 0; place -= place & -place {
+		p[place]++
+	}
+}
+
+func (p places) above(place int) (n int64) {
+	for place++; place < len(p); place += place & -place {
+		n += p[place]
+	}
+	return n
 }

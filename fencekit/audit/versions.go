@@ -3,8 +3,8 @@ package audit
 import (
 	"fmt"
 	"math/big"
+	"regexp"
 	"slices"
-	"strings"
 
 	"fence/fencekit/trace"
 )
@@ -36,7 +36,7 @@ var versionMeanings = []meaning{
 const noReason assumption = 0
 
 var versionsAssumed = []string{
-	noReason: "an old version is dropped without a reason: it counts as mistaken for a duplicate; write reason=late if it was not needed",
+	noReason: "an old version is dropped: it counts as mistaken for a duplicate; write reason=late if it was not needed",
 }
 
 // Versions audits what becomes of the numbered versions of objects at a store, a replica or a consumer: events of a queue,
@@ -47,7 +47,9 @@ var versionsAssumed = []string{
 // colon, a list of whole numbers that are compared from the left. Objects of different stores are different objects. Their
 // versions are whole numbers from 1 without gaps, unless an event of the object has dense=0 or a version is no whole number.
 // event-dropped is a version that the store passed over. One that is older than what is there was rightly dropped if the
-// field reason says why, and does not call it a duplicate. deleted and refused count if they have a ver.
+// field reason calls it late, old, stale or the like. One that was applied before was rightly dropped, unless the field id shows
+// another event under the same number. deleted and refused count if they have a ver; without one, refused counts if its object has
+// lost its version or fallen back to an older one.
 //
 // It is an error if an event-applied or event-dropped has no ver, if a ver is no number from 0, or if its event has no obj.
 func Versions(l *trace.Log) (Report, error) {
@@ -55,7 +57,7 @@ func Versions(l *trace.Log) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	a := &versions{tally: t, times: readingsOf(l, "ver"), byName: map[storedName]*versioned{}}
+	a := &versions{tally: t, times: readingsOf(l, "ver"), byName: map[storedName]*versioned{}, ids: map[storedName]bool{}}
 	for _, e := range l.Events {
 		if e.First("dense") == "0" {
 			a.object(e).sparse = true
@@ -89,9 +91,10 @@ type versions struct {
 	times                              readings
 	byName                             map[storedName]*versioned
 	all                                []*versioned
-	applied, dropped, deleted, refused bool      // the log has such an event
-	dense                              bool      // of an object whose versions have no gaps
-	older                              []Finding // the first old version over a newer one, even if it had been applied before
+	ids                                map[storedName]bool // of the events that a store has applied
+	applied, dropped, deleted, refused bool                // the log has such an event
+	dense                              bool                // of an object whose versions have no gaps
+	older                              []Finding           // the first old version over a newer one, even if it had been applied before
 }
 
 // storedName is an object at a store.
@@ -133,8 +136,11 @@ func (a *versions) object(e trace.Event) *versioned {
 func (a *versions) event(e trace.Event) error {
 	applied, dropped := e.Kind == trace.KindEventApplied, e.Kind == trace.KindEventDropped
 	deleted, refused := e.Kind == trace.KindDeleted && has(e, "ver"), e.Kind == trace.KindRefused && has(e, "ver")
-	if refused && a.log.Header.Family == "" && isWrite(e) {
+	if e.Kind == trace.KindRefused && a.log.Header.Family == "" && isWrite(e) {
 		return nil // a lease's
+	}
+	if e.Kind == trace.KindRefused && !refused {
+		a.refusedRepair(e)
 	}
 	if !applied && !dropped && !deleted && !refused {
 		return nil
@@ -168,6 +174,19 @@ func (a *versions) event(e trace.Event) error {
 	return nil
 }
 
+// refusedRepair takes a refusal that names no version.
+func (a *versions) refusedRepair(e trace.Event) {
+	if o := a.object(e); o.empty || o.fellBack() {
+		a.refused = true
+		a.find(repairRefused, e.At, func() (string, []int) {
+			return fmt.Sprintf("%s refused a write while it lacked its newest version", o), []int{o.current.seq, e.Seq}
+		})
+	}
+}
+
+// fellBack reports whether an object is at an older version than it has been.
+func (o *versioned) fellBack() bool { return o.current != nil && o.current.compare(o.newest.rank) != 0 }
+
 // refusal tells of a newer version that an object refused.
 func refusal(o *versioned, v *appliedVersion) (string, []int) {
 	said := fmt.Sprintf("version %s of %s was refused", v.text, o)
@@ -186,7 +205,7 @@ func (a *versions) apply(e trace.Event, o *versioned, v *appliedVersion) {
 	older := o.newest != nil && v.compare(o.newest.rank) < 0
 	over := func() (string, []int) {
 		said := fmt.Sprintf("version %s replaced version %s of %s", v.text, o.current.text, o)
-		if o.current.compare(o.newest.rank) != 0 {
+		if o.fellBack() {
 			said += ", which had been at version " + o.newest.text
 		}
 		return said, []int{o.current.seq, o.newest.seq, e.Seq}
@@ -198,14 +217,14 @@ func (a *versions) apply(e trace.Event, o *versioned, v *appliedVersion) {
 	switch {
 	case again:
 		a.find(versionDuplicate, e.At, func() (string, []int) {
-			return fmt.Sprintf("version %s of %s was applied again, after %s", v.text, o, a.when(before)), []int{before, e.Seq}
+			return fmt.Sprintf("version %s of %s was applied again; the first time was at %s", v.text, o, a.when(before)), []int{before, e.Seq}
 		})
 	case older:
 		a.find(staleApplied, e.At, over)
 	default:
 		a.skips(e, o, v)
 	}
-	o.current, o.empty = v, false
+	o.current, o.empty, a.ids[storedName{o.store, e.First("id")}] = v, false, true
 	if !again {
 		o.applied[v.key()] = e.Seq
 	}
@@ -242,15 +261,27 @@ func (a *versions) skips(e trace.Event, o *versioned, v *appliedVersion) {
 // whole reports whether a rank is one whole number.
 func (r rank) whole() bool { return len(r) == 1 && r[0].IsInt() }
 
+// The reasons for dropping a version.
+var (
+	saysSeen = regexp.MustCompile(`(?i)dup|seen`)
+	saysLate = regexp.MustCompile(`(?i)(^|[^a-z])(late|old|older|stale|outdated|obsolete|superseded|newer|replay)($|[^a-z])`)
+)
+
 // drop judges a version that was passed over.
 func (a *versions) drop(e trace.Event, o *versioned, v *appliedVersion) {
-	_, known := o.applied[v.key()]
-	reason := strings.ToLower(e.First("reason"))
-	late := o.newest != nil && v.compare(o.newest.rank) < 0 && !strings.Contains(reason, "dup") && !strings.Contains(reason, "seen")
-	if known || late && reason != "" {
+	if seq, known := o.applied[v.key()]; known {
+		// A sender that starts again gives new events the numbers of old ones.
+		if id, old := e.First("id"), a.log.Events[seq].First("id"); id != "" && old != "" && !a.ids[storedName{o.store, id}] {
+			a.find(uniqueDropped, e.At, func() (string, []int) {
+				return fmt.Sprintf("%s was dropped and had never been applied: version %s of %s was %s", id, v.text, o, old), []int{seq, e.Seq}
+			})
+		}
 		return
 	}
-	if late {
+	if reason := e.First("reason"); o.newest != nil && v.compare(o.newest.rank) < 0 && !saysSeen.MatchString(reason) {
+		if saysLate.MatchString(reason) {
+			return
+		}
 		a.assume(e, noReason)
 	}
 	a.find(uniqueDropped, e.At, func() (string, []int) {
@@ -260,7 +291,7 @@ func (a *versions) drop(e trace.Event, o *versioned, v *appliedVersion) {
 
 // conclude judges where an object ended.
 func (a *versions) conclude(o *versioned) {
-	if o.current == nil || o.current.compare(o.newest.rank) == 0 {
+	if !o.fellBack() {
 		return
 	}
 	a.find(finalNotNewest, a.end(), func() (string, []int) {

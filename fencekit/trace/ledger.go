@@ -10,14 +10,15 @@ import (
 // Ledger follows the leases of a lock service, event by event. [ReadStory] and the audit both keep one, so they agree on who had
 // a lease when. Its answers are about the events that it has taken so far.
 type Ledger struct {
-	locks   []string            // in order of their first grant
-	leases  []*Lease            // in order of their beginning
-	current map[string]*Grant   // the newest grant of a lock
-	holds   map[string]*Grant   // the newest grant of a hold
-	live    map[string][]*Lease // the leases of a holder, without those that are known to be over
-	covers  map[party][]*cover  // in order, with time between any two
-	highest byToken             // the leases that no failover has looked at
-	ranked  int                 // how many of all leases have been put there
+	locks   []string          // in order of their first grant
+	leases  []*Lease          // in order of their beginning
+	closed  []int             // for each lease, the event that closed it
+	current map[string]*Grant // the newest grant of a lock
+	holds   map[string]*Grant // the newest grant of a hold
+	holders map[string]*holder
+	covers  map[party][]cover // in order, with time between any two
+	highest byToken           // the leases that no failover has looked at
+	ranked  int               // how many of all leases have been put there
 }
 
 // Grant is a grant and what has become of it. The ledger keeps it up to date.
@@ -28,7 +29,12 @@ type Grant struct {
 	ClosedSeq int // the first event that said it is over, even after it had run out; or -1
 
 	index int // of Lease in the ledger
-	cover *cover
+}
+
+// holder is the leases of one client, by their indices.
+type holder struct {
+	live    []int // without those that are known to be over
+	unfiled []int // not yet in covers, which take much memory and are made only for clients that somebody asks about
 }
 
 // party is one client at one lock.
@@ -36,14 +42,20 @@ type party struct{ client, lock string }
 
 // cover is a time in which a party had leases without a gap. Joining them keeps the search for a gap short.
 type cover struct {
-	Span
-	last      *Lease
-	closedSeq int // of the last of them
+	from time.Duration
+	last int // the index of the last of them
 }
 
 // NewLedger returns a ledger without leases.
 func NewLedger() *Ledger {
-	return &Ledger{current: map[string]*Grant{}, holds: map[string]*Grant{}, live: map[string][]*Lease{}, covers: map[party][]*cover{}}
+	return &Ledger{current: map[string]*Grant{}, holds: map[string]*Grant{}, holders: map[string]*holder{}, covers: map[party][]cover{}}
+}
+
+func (d *Ledger) holder(name string) *holder {
+	if d.holders[name] == nil {
+		d.holders[name] = &holder{}
+	}
+	return d.holders[name]
 }
 
 // Take takes the next event of a log. It ignores all but grant, renew, extend, expire, release, revoke and failover.
@@ -89,12 +101,11 @@ func (d *Ledger) Live(e Event) bool {
 		g := d.current[lock]
 		return g != nil && g.Holder == by && e.At < g.To
 	}
-	live := d.live[by]
-	for len(live) > 0 && live[len(live)-1].To <= e.At {
-		live = live[:len(live)-1] // over for good: a renewal would begin another lease
+	h := d.holder(by)
+	for len(h.live) > 0 && d.leases[h.live[len(h.live)-1]].To <= e.At {
+		h.live = h.live[:len(h.live)-1] // over for good: a renewal would begin another lease
 	}
-	d.live[by] = live
-	return len(live) > 0
+	return len(h.live) > 0
 }
 
 // Gap returns the first time, from an instant on, in which a client has no live lease of a lock. It also returns the event that
@@ -103,10 +114,11 @@ func (d *Ledger) Gap(client, lock string, from time.Duration) (gap Span, closedS
 	covers, next := d.coversAt(client, lock, from)
 	gap, closedSeq = Span{from, forever}, nothing
 	if next > 0 {
-		gap.From, closedSeq = max(from, covers[next-1].To), covers[next-1].closedSeq
+		last := covers[next-1].last
+		gap.From, closedSeq = max(from, d.leases[last].To), d.closed[last]
 	}
 	if next < len(covers) {
-		gap.To = covers[next].From
+		gap.To = covers[next].from
 	}
 	return gap, closedSeq
 }
@@ -114,15 +126,25 @@ func (d *Ledger) Gap(client, lock string, from time.Duration) (gap Span, closedS
 // BeforeGap returns the client's last lease before the gap that [Ledger.Gap] finds, or nil.
 func (d *Ledger) BeforeGap(client, lock string, from time.Duration) *Lease {
 	if covers, next := d.coversAt(client, lock, from); next > 0 {
-		return covers[next-1].last
+		return d.leases[covers[next-1].last]
 	}
 	return nil
 }
 
 // coversAt returns the covers of a party, and the index of the first that begins after an instant.
-func (d *Ledger) coversAt(client, lock string, at time.Duration) (covers []*cover, next int) {
+func (d *Ledger) coversAt(client, lock string, at time.Duration) (covers []cover, next int) {
+	h := d.holder(client)
+	for _, i := range h.unfiled {
+		p, from := party{client, d.leases[i].Lock}, d.leases[i].From
+		if all := d.covers[p]; len(all) > 0 && d.leases[all[len(all)-1].last].To == from {
+			all[len(all)-1].last = i
+		} else {
+			d.covers[p] = append(all, cover{from, i})
+		}
+	}
+	h.unfiled = h.unfiled[:0]
 	covers = d.covers[party{client, lock}]
-	return covers, sort.Search(len(covers), func(i int) bool { return covers[i].From > at })
+	return covers, sort.Search(len(covers), func(i int) bool { return covers[i].from > at })
 }
 
 // grant replaces the current grant of a lock.
@@ -130,7 +152,7 @@ func (d *Ledger) grant(e Event) {
 	x := Lease{Service: e.Actor, Lock: e.First("lock"), Holder: e.First("to"), Token: e.First("token"), Hold: e.First("hold")}
 	x.TokenNumber, x.HasToken = e.number("token")
 	if old := d.current[x.Lock]; old != nil {
-		old.close(e, true)
+		d.close(old, e, true)
 	} else {
 		d.locks = append(d.locks, x.Lock)
 	}
@@ -146,16 +168,10 @@ func (d *Ledger) grant(e Event) {
 // begin gives a grant a new lease.
 func (d *Ledger) begin(e Event, g *Grant, x Lease) {
 	x.From, x.Seq, x.EndSeq, x.Early = e.At, e.Seq, nothing, false
-	g.Lease, g.index = &x, len(d.leases)
-	d.leases, d.live[x.Holder] = append(d.leases, &x), append(d.live[x.Holder], &x)
-	p := party{x.Holder, x.Lock}
-	if all := d.covers[p]; len(all) > 0 && all[len(all)-1].To == e.At {
-		g.cover = all[len(all)-1]
-	} else {
-		g.cover = &cover{Span: Span{From: e.At}}
-		d.covers[p] = append(all, g.cover)
-	}
-	g.ClosedSeq, g.cover.closedSeq, g.cover.last = nothing, nothing, g.Lease
+	g.Lease, g.index, g.ClosedSeq = &x, len(d.leases), nothing
+	d.leases, d.closed = append(d.leases, &x), append(d.closed, nothing)
+	h := d.holder(x.Holder)
+	h.live, h.unfiled = append(h.live, g.index), append(h.unfiled, g.index)
 }
 
 // prolong moves the end of a live lease. One that is over is not made longer in hindsight: it begins again.
@@ -179,7 +195,7 @@ func (d *Ledger) end(e Event) {
 	if e.Kind == KindExpire && e.At == g.To && g.EndSeq == nothing {
 		g.EndSeq = e.Seq // it ran out, and this says so
 	}
-	g.close(e, e.Kind == KindRevoke || e.Kind == KindRelease && e.differs("by", g.Holder))
+	d.close(g, e, e.Kind == KindRevoke || e.Kind == KindRelease && e.differs("by", g.Holder))
 }
 
 // Failover is [Ledger.Take] for a failover: it closes the grants with a token above the counter that is left, of one lock or of all.
@@ -191,7 +207,7 @@ func (d *Ledger) Failover(e Event) (closed []*Grant) {
 	}
 	forget := func(lock string) {
 		if g := d.current[lock]; g != nil && g.HasToken && g.TokenNumber > counter && g.ClosedSeq == nothing {
-			g.close(e, true)
+			d.close(g, e, true)
 			closed = append(closed, g)
 		}
 	}
@@ -224,19 +240,19 @@ func (h *byToken) Pop() (last any) {
 // setUntil takes the end that a grant, renew or extend gives.
 func (g *Grant) setUntil(e Event) {
 	g.Until = max(e.At, e.until())
-	g.To, g.cover.To = g.Until, g.Until
+	g.To = g.Until
 	if e.Kind != KindExtend {
 		g.Promised = g.Until
 	}
 }
 
 // close notes the event that says a grant is over, and cuts its lease short if that is still live.
-func (g *Grant) close(e Event, early bool) {
+func (d *Ledger) close(g *Grant, e Event, early bool) {
 	if g.ClosedSeq == nothing {
-		g.ClosedSeq, g.cover.closedSeq = e.Seq, e.Seq
+		g.ClosedSeq, d.closed[g.index] = e.Seq, e.Seq
 	}
 	if e.At < g.To {
-		g.To, g.cover.To, g.Early, g.EndSeq = e.At, e.At, early, e.Seq
+		g.To, g.Early, g.EndSeq = e.At, early, e.Seq
 	}
 }
 
