@@ -57,7 +57,7 @@ const stepsPerEvent, stepsBesides = 100, 2_000_000
 
 func (o *oracle) exhausted() bool { return o.steps > stepsBesides+stepsPerEvent*len(o.log.Events) }
 
-var followed = protocol.OncePerAudit(follow)
+var followed = trace.Once(follow)
 
 // observe returns a copy, so that the searches of one rule do not use up the steps of the next.
 func observe(l *trace.Log) *oracle { return new(*followed(l)) }

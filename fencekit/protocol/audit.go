@@ -30,9 +30,7 @@ func (f *Family) Audited() audit.Family {
 
 // audit reports what the rules and measures say of a log. A violation is a finding.
 func (f *Family) audit(l *trace.Log) (audit.Report, error) {
-	l = new(*l) // a key of its own, as others may audit the same log meanwhile
-	audits.Store(l, map[any]any{})
-	defer audits.Delete(l)
+	l = l.Frozen()
 	var r audit.Report
 	if f.Reject != nil {
 		if err := f.Reject(l); err != nil {

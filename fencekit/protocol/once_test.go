@@ -9,7 +9,7 @@ import (
 
 func TestAPassIsSharedOnlyWithinOneAudit(t *testing.T) {
 	passes := 0
-	pass := OncePerAudit(func(*trace.Log) *[]audit.Verdict { passes++; return new([]audit.Verdict) })
+	pass := trace.Once(func(*trace.Log) *[]audit.Verdict { passes++; return new([]audit.Verdict) })
 	c := Counter{Find: func(l *trace.Log) []audit.Verdict { return *pass(l) }}
 	f, l := &Family{Counters: []Counter{c, c, c}}, &trace.Log{}
 	for _, want := range []int{2, 4} {

@@ -37,7 +37,7 @@ func verdict(wrong []audit.Verdict, open doubt, fine string) audit.Verdict {
 	return protocol.Held("%s", fine)
 }
 
-var crossingsOf = protocol.OncePerAudit(findCrossings)
+var crossingsOf = trace.Once(findCrossings)
 
 // findCrossings compares each snapshot only with the messages that are under way while it is taken, and not with all of a long log.
 func findCrossings(l *trace.Log) *crossings {

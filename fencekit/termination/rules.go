@@ -40,7 +40,7 @@ type work struct {
 
 func announces(e trace.Event) bool { return e.Kind == trace.KindAnnounce && e.First("leader") == "" }
 
-var observe = protocol.OncePerAudit(follow)
+var observe = trace.Once(follow)
 
 // follow reads a log. A message is outstanding until it is processed or lost; in a log without any event process, until it is received.
 func follow(l *trace.Log) *oracle {

@@ -226,6 +226,8 @@ type Header struct {
 	Params json.RawMessage
 	// Extra are the fields of a header that this version does not know: nil, or a JSON object ordered by key.
 	Extra json.RawMessage
+
+	passes *passes // see [Log.Frozen]
 }
 
 // Equal reports whether h and o are the same header. Params and Extra are compared byte by byte.

@@ -58,7 +58,7 @@ func doubts(e *trace.Event) bool {
 	return slices.Contains(inDoubt, string(e.Kind)) || e.Kind == trace.KindOutcome && slices.Contains(inDoubt, word(e, "is"))
 }
 
-var outcomesOf = protocol.OncePerAudit(findOutcomes)
+var outcomesOf = trace.Once(findOutcomes)
 
 func findOutcomes(l *trace.Log) *outcomes {
 	o := &outcomes{}
