@@ -30,6 +30,7 @@ func (f *Family) Audited() audit.Family {
 
 // audit reports what the rules and measures say of a log. A violation is a finding.
 func (f *Family) audit(l *trace.Log) (audit.Report, error) {
+	l = l.Frozen()
 	var r audit.Report
 	if f.Reject != nil {
 		if err := f.Reject(l); err != nil {
