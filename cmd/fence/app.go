@@ -36,6 +36,8 @@ type app struct {
 	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
 	dpi            int                   // of the report's figures as PNG; 0 is what plots has
 	names          applog.Options        // of the log that is read
+
+	showsRemarks bool // the answer has the remarks on a log, so standard error need not
 }
 
 // atMost bounds trials that nobody has asked for.

@@ -98,11 +98,12 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return err
 	}
+	c.a.showsRemarks = question == "" && c.o.tells()
 	if err := c.read(); err != nil {
 		return err
 	}
 	if len(c.log.Events) > largeLog {
-		defer debug.SetGCPercent(debug.SetGCPercent(40)) // by default the heap grows to twice what is in use
+		defer debug.SetGCPercent(debug.SetGCPercent(25)) // by default the heap grows to twice what is in use
 	}
 	s, err := c.answer(question)
 	if err != nil {
@@ -153,7 +154,7 @@ func (c *causality) read() error {
 	if err != nil {
 		return err
 	}
-	if c.happened, err = newHappened(l, c.stamps); err != nil {
+	if c.happened, err = newHappened(l, c.stamps, c.o); err != nil {
 		return fmt.Errorf("%s: %w", c.name, err)
 	}
 	if c.numbersMessages() {
@@ -338,9 +339,9 @@ func (c *causality) contradictions() (notes []string) {
 			apart = fmt.Sprintf("%s's own clock fell back by at least %s ms between %s and %s", a.Actor, millis(x.By),
 				c.called(x.From), c.called(x.To))
 		}
-		notes = append(notes, fmt.Sprintf("clock skew: %s (%s) has the timestamp %s ms and %s (%s), which came after it by %s, "+
-			"%s ms: %s, and causality is intact", c.called(x.From), a.Actor, millis(a.Clock), c.called(x.To), b.Actor, x.Why,
-			millis(b.Clock), apart))
+		notes = append(notes, fmt.Sprintf("clock skew: %s (%s) has the timestamp %s and %s (%s), which came after it by %s, "+
+			"%s: %s, and causality is intact", c.called(x.From), a.Actor, c.log.When(a.Clock), c.called(x.To), b.Actor, x.Why,
+			c.log.When(b.Clock), apart))
 	}
 	return notes
 }

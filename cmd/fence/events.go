@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"fence/cmd/shell"
 	"fence/fencekit/export"
@@ -44,12 +45,13 @@ type happened struct {
 	stamps  string
 	lamport []uint64
 	tooWide bool                  // there are too many components for vectors
-	counted []logical.Vector      // what vectors returns, once it was asked for
+	vectors func() []string       // by event; computed when first asked for
+	clocked bool                  // tables show times of day or dates, as the file does
 	hybrid  []logical.HybridStamp // nil if they are not shown
 	names   []string              // of events, in a log of spans; nil elsewhere
 }
 
-func newHappened(l *trace.Log, stamps string) (*happened, error) {
+func newHappened(l *trace.Log, stamps string, out *output) (*happened, error) {
 	if !slices.Contains(stampModes, stamps) {
 		return nil, fmt.Errorf("stamps = %q: must be one of %s", stamps, strings.Join(stampModes, ", "))
 	}
@@ -58,44 +60,34 @@ func newHappened(l *trace.Log, stamps string) (*happened, error) {
 		return nil, err
 	}
 	h := &happened{log: l, order: o, procs: o.Chains(), stamps: stamps, lamport: o.Lamport()}
-	most := logical.MaxComponents
+	h.clocked = !l.Header.Origin.IsZero() && !out.isData()
 	if l.Header.Family == spans.Family {
-		h.names, most = spanNames(l), mostOfTraces
-	} else if len(h.procs) > mostShownProcesses && stamps != "vector" && ofAlgorithm(l) {
+		h.names = spanNames(l)
+	}
+	most := logical.MaxComponents
+	switch {
+	case stamps == "vector":
+	case h.names != nil && out.tells():
+		most = mostOfTraces
+	case len(h.procs) > mostShownProcesses && ofAlgorithm(l):
 		most = 0
-	} else if stamps != "vector" {
-		most = mostUnasked
 	}
 	if h.tooWide = len(l.Events)*len(h.procs) > most; h.tooWide && stamps == "vector" {
 		return nil, fmt.Errorf("stamps = vector: %s", h.noVectors())
 	}
+	h.vectors = sync.OnceValue(o.VectorTexts)
 	if stamps == "hybrid" {
 		h.hybrid, err = o.Hybrid()
 	}
 	return h, err
 }
 
-// mostOfTraces is how many components, events times processes, vectors are shown of in traces. Each span is a process there, so that
-// their text grows with the square of the spans.
+// mostOfTraces is up to how many components, events times processes, a table on the screen shows the vectors of traces without being
+// asked to. Each span is a process there, so their text grows with the square of the spans.
 const mostOfTraces = 1 << 22
-
-// mostUnasked is the same for other logs, without --stamps vector. With their text, these components take some 400 MB.
-const mostUnasked = 1 << 24
 
 // mostShownProcesses is up to how many processes the run of an algorithm shows vectors without being asked to.
 const mostShownProcesses = 100
-
-// vectors returns the vector stamps, each nil where there are too many components.
-func (h *happened) vectors() []logical.Vector {
-	switch {
-	case h.counted != nil:
-	case h.tooWide:
-		h.counted = make([]logical.Vector, len(h.log.Events))
-	default:
-		h.counted = h.order.Vectors()
-	}
-	return h.counted
-}
 
 // noVectors says why no vectors are shown, and how to get them.
 func (h *happened) noVectors() string {
@@ -198,7 +190,7 @@ func (h *happened) reading(clock string, e int) string {
 	case clock == "hybrid":
 		return h.hybrid[e].String()
 	}
-	return h.vectors()[e].String()
+	return h.vectors()[e]
 }
 
 // own are the fields of an event that have a column of their own, or none.
@@ -222,6 +214,11 @@ func (h *happened) what(e *trace.Event) string {
 	}
 	parts = append(parts, get("text"))
 	for _, f := range e.Fields {
+		if f.Key == "until" && h.clocked {
+			if until, err := e.Duration(f.Key); err == nil {
+				f.Value = h.log.When(until)
+			}
+		}
 		if named := f.Key == "span" && h.names != nil && h.names[e.Seq] != ""; !named && !slices.Contains(own, f.Key) {
 			parts = append(parts, f.Key+"="+f.Value)
 		}
@@ -231,7 +228,11 @@ func (h *happened) what(e *trace.Event) string {
 
 // rows are the events of the order as data: what [logical.Order.Frame] has, and what the messages were about.
 func (h *happened) rows() (frame.Frame, error) {
-	rows, err := h.order.FrameOf(h.vectors())
+	vectors := make([]string, len(h.log.Events))
+	if !h.tooWide {
+		vectors = h.vectors()
+	}
+	rows, err := h.order.FrameOf(vectors)
 	if err != nil {
 		return rows, err
 	}
@@ -257,15 +258,19 @@ func (h *happened) wrong() bool {
 
 // causes lists what an event came directly after, with the reason where it is not the order of its process.
 func (h *happened) causes() []string {
-	all := make([][]string, len(h.log.Events))
-	for _, edge := range h.order.Edges() {
+	all := make([]string, len(h.log.Events))
+	edges := h.order.Edges() // those that lead to one event stand together
+	var names []string
+	for i, edge := range edges {
 		name := h.called(edge.From)
 		if edge.Why != logical.ByProgram {
 			name += " by " + edge.Why.String()
 		}
-		all[edge.To] = append(all[edge.To], name)
+		if names = append(names, name); i+1 == len(edges) || edges[i+1].To != edge.To {
+			all[edge.To], names = strings.Join(names, ", "), names[:0]
+		}
 	}
-	return lists.Map(all, func(names []string) string { return strings.Join(names, ", ") })
+	return all
 }
 
 // sheet is a table of some events, with the columns that they need; direct adds what each came directly after.
@@ -281,11 +286,14 @@ func (h *happened) sheet(events []int, direct bool) *sheet {
 	}
 	at := func(e int) *trace.Event { return &h.log.Events[e] }
 	lined := slices.ContainsFunc(events, func(e int) bool { return at(e).Line > 0 })
-
+	unit, when := " ms", millis
+	if h.clocked {
+		unit, when = "", h.log.When
+	}
 	labels := []column{
 		{"line", lined, func(e int) string { return strconv.Itoa(at(e).Line) }},
-		{"at ms", true, func(e int) string { return millis(at(e).At) }},
-		{"own clock ms", h.wrong(), func(e int) string { return millis(at(e).Clock) }},
+		{"at" + unit, true, func(e int) string { return when(at(e).At) }},
+		{"own clock" + unit, h.wrong(), func(e int) string { return when(at(e).Clock) }},
 		{"actor", true, h.on},
 		{"event", true, func(e int) string { return string(at(e).Kind) }},
 		{map[bool]string{true: "name", false: "id"}[h.names != nil], true, h.called},
@@ -366,7 +374,7 @@ func (h *happened) picture(title string, byOrder bool) (*plots.Lanes, error) {
 	if err != nil {
 		return nil, err
 	}
-	drawing.Title, drawing.ByOrder = title, byOrder
+	drawing.Title, drawing.ByOrder = title, byOrder || h.log.IsUntimed()
 	if h.stamps != "none" {
 		drawing.Values, drawing.Legend = h.stamp, h.legend()
 	}
@@ -381,10 +389,7 @@ func (o *output) sheet(w io.Writer, s *sheet) error {
 		if err != nil {
 			return err
 		}
-		if o.format == "csv" {
-			return f.WriteCSV(w)
-		}
-		return f.WriteJSON(w)
+		return f.WriteAs(w, o.format)
 	case "md":
 		s.command = s.caption[1]
 		return s.markdown(w)

@@ -47,7 +47,9 @@ func (a *app) logsOf(text []byte, name string, traces spans.Options) (logs []*tr
 	}
 	for _, l := range logs {
 		for _, said := range l.Header.Remarks {
-			a.say("%s: %s", name, said)
+			if !a.showsRemarks {
+				a.say("%s: %s", name, said)
+			}
 		}
 	}
 	return logs, nil

@@ -113,7 +113,7 @@ func (r *scenarioRun) write(run *ran) error {
 	} else if shown.IsLease() && !r.cmd.Flags().Changed("stamps") { // leases are about time, not causes
 		stamps = "none"
 	}
-	h, err := newHappened(shown, stamps)
+	h, err := newHappened(shown, stamps, r.o)
 	if err != nil {
 		return err
 	}

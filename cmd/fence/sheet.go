@@ -230,7 +230,7 @@ func paragraph(text string) string {
 
 // markdown writes the sheet as a table of Markdown, captions as paragraphs.
 func (s *sheet) markdown(w io.Writer) error {
-	var b strings.Builder
+	b := bufio.NewWriter(w)
 	if s.title != "" {
 		b.WriteString(display.Heading(2, s.title) + "\n\n")
 	}
@@ -246,12 +246,12 @@ func (s *sheet) markdown(w io.Writer) error {
 		if err != nil {
 			return err
 		}
-		if err := f.WriteMarkdown(&b); err != nil {
+		if err := f.WriteMarkdown(b); err != nil {
 			return err
 		}
 	}
 	for _, n := range s.notes {
-		fmt.Fprintf(&b, "\n%s\n", paragraph(n))
+		fmt.Fprintf(b, "\n%s\n", paragraph(n))
 	}
 	if s.legend != "" {
 		b.WriteString("\n" + paragraph(s.legend) + "\n")
@@ -259,6 +259,5 @@ func (s *sheet) markdown(w io.Writer) error {
 	if s.drawing != "" {
 		b.WriteString("\n" + display.CodeBlock("text", s.drawing))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.Flush()
 }

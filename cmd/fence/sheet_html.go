@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"fmt"
 	"html"
 	"io"
@@ -11,35 +12,34 @@ import (
 
 // html writes the sheet as a page of its own. Figures are aligned by attribute, so that it needs no style sheet.
 func (s *sheet) html(w io.Writer) error {
-	var b strings.Builder
+	b := bufio.NewWriter(w)
 	s = s.printable()
 	about, command := s.caption[0], s.caption[1]
-	fmt.Fprintf(&b, "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>%s</title>\n</head>\n<body>\n",
+	fmt.Fprintf(b, "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>%s</title>\n</head>\n<body>\n",
 		htmlText(command))
 	if about != "" {
-		fmt.Fprintf(&b, "<p>%s</p>\n", htmlText(about))
+		fmt.Fprintf(b, "<p>%s</p>\n", htmlText(about))
 	}
-	fmt.Fprintf(&b, "<p><code>%s</code></p>\n", htmlText(command))
+	fmt.Fprintf(b, "<p><code>%s</code></p>\n", htmlText(command))
 	if len(s.head) > 0 {
-		s.htmlTable(&b)
+		s.htmlTable(b)
 	}
 	for _, n := range append(s.notes[:len(s.notes):len(s.notes)], s.legend) {
 		if n != "" {
-			fmt.Fprintf(&b, "<p>%s</p>\n", htmlText(n))
+			fmt.Fprintf(b, "<p>%s</p>\n", htmlText(n))
 		}
 	}
 	if s.drawing != "" {
-		fmt.Fprintf(&b, "<pre>\n%s</pre>\n", htmlText(s.drawing))
+		fmt.Fprintf(b, "<pre>\n%s</pre>\n", htmlText(s.drawing))
 	}
 	b.WriteString("</body>\n</html>\n")
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.Flush()
 }
 
 // htmlText escapes markup, and characters such as those that reverse the rest of a line.
 func htmlText(text string) string { return html.EscapeString(display.Lines(text)) }
 
-func (s *sheet) htmlTable(b *strings.Builder) {
+func (s *sheet) htmlTable(b io.StringWriter) {
 	right := s.right()
 	side := func(i int) string { return map[bool]string{false: "left", true: "right"}[right[i]] }
 	line := func(tag string, cells []string) {
@@ -47,7 +47,7 @@ func (s *sheet) htmlTable(b *strings.Builder) {
 		for i, cell := range cells {
 			text := htmlText(strings.TrimLeft(cell, " "))
 			indent := strings.Repeat("&nbsp;", len(cell)-len(strings.TrimLeft(cell, " ")))
-			fmt.Fprintf(b, "<%s align=%q>%s%s</%s>", tag, side(i), indent, text, tag)
+			b.WriteString("<" + tag + ` align="` + side(i) + `">` + indent + text + "</" + tag + ">")
 		}
 		b.WriteString("</tr>\n")
 	}

@@ -69,7 +69,7 @@ func (s *sheet) set() *sheet {
 				cell = "· " + strings.TrimLeft(cell, " ")
 			case right[i] && cell == "-":
 				cell = "–"
-			case right[i]:
+			case right[i] && strings.Contains(cell, "-"): // the others need no copy
 				cell = hyphen.ReplaceAllString(cell, "$1−$2")
 			}
 			out.rows[k][i] = cell

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // ShiVizParser is the regular expression by which ShiViz reads what [ShiViz] writes: the one that its page has to begin
@@ -48,10 +49,10 @@ func ShiViz(w io.Writer, l *trace.Log) error {
 			return fmt.Errorf("the vector stamps have %d components; must be %d at most", n, logical.MaxComponents)
 		}
 		out.WriteString(ShiVizParser + "\n\n")
-		for e, v := range o.Sparse() {
-			if o.Has(e) {
-				out.WriteString(l.Events[e].String() + "\n" + hosts[o.ChainOf(e)] + " " + clockJSON(hosts, v) + "\n")
-			}
+		quoted := lists.Map(hosts, quote)
+		for e, v := range o.EachSparse() {
+			out.WriteString(l.Events[e].String() + "\n" + hosts[o.ChainOf(e)] + " ")
+			out.Write(appendClock(out.AvailableBuffer(), quoted, v))
 		}
 		return nil
 	})
@@ -79,13 +80,14 @@ func hostNames(chains []logical.Chain) []string {
 	return all
 }
 
-// clockJSON writes the components of a vector that are not 0.
-func clockJSON(hosts []string, v logical.Sparse) string {
-	var parts []string
+// appendClock appends a stamp, which is never empty, as JSON, and ends the line.
+func appendClock(b []byte, quotedHosts []string, v logical.Sparse) []byte {
+	before := "{"
 	for _, p := range v.Pairs() {
-		parts = append(parts, quote(hosts[p.ID])+":"+strconv.FormatUint(p.Counter, 10))
+		b = append(append(b, before...), quotedHosts[p.ID]...)
+		b, before = strconv.AppendUint(append(b, ':'), p.Counter, 10), ", "
 	}
-	return "{" + strings.Join(parts, ", ") + "}"
+	return append(b, "}\n"...)
 }
 
 // quote returns a string in JSON, in which <, > and & are escaped too.

@@ -10,11 +10,10 @@ import (
 // Frame returns the relation's events as a table, a row each, in the order of the log. Columns: seq; at_ms, true time;
 // clock_ms, what the actor's own clock showed; actor; thread; event, its kind; id; msg; lamport; vector, as text, its
 // components in the order of Chains, which stand in the meaning of the column.
-func (o *Order) Frame() (frame.Frame, error) { return o.FrameOf(o.Vectors()) }
+func (o *Order) Frame() (frame.Frame, error) { return o.FrameOf(o.VectorTexts()) }
 
-// FrameOf is Frame with these vectors, by event. The text of one that is nil is empty: a caller whose log has very many processes may
-// do without.
-func (o *Order) FrameOf(vectors []Vector) (frame.Frame, error) {
+// FrameOf is Frame with these texts of vectors, by event. A caller whose log has very many processes may leave them empty.
+func (o *Order) FrameOf(vectors []string) (frame.Frame, error) {
 	events := o.which(o.Has)
 	field := func(key string) frame.Column {
 		return frame.ColumnOf(key, events, func(e int) string {
@@ -35,12 +34,7 @@ func (o *Order) FrameOf(vectors []Vector) (frame.Frame, error) {
 		field("id"), field("msg"),
 		frame.ColumnOf("lamport", events, func(e int) int64 { return int64(o.lamport[e]) }).
 			WithMeta(frame.Meta{Meaning: "Lamport stamp"}),
-		frame.ColumnOf("vector", events, func(e int) string {
-			if vectors[e] == nil {
-				return ""
-			}
-			return vectors[e].String()
-		}).
+		frame.ColumnOf("vector", events, func(e int) string { return vectors[e] }).
 			WithMeta(frame.Meta{Meaning: fmt.Sprintf("vector stamp; components are events of %v", o.chains)}),
 	)
 }

@@ -70,7 +70,7 @@ type Order struct {
 	lamport []uint64
 	groups  [][]int    // by process, those that edges connect it with and itself, in order: the spans of a trace, mostly
 	column  []int      // by process, its place in its group
-	known   [][]uint32 // by event, what counts returns; nil if that is too much to keep
+	known   [][]uint32 // by event, what counts yields; nil if that is too much to keep
 	ids     map[string]int
 	remarks []Remark
 }
@@ -119,7 +119,10 @@ func OrderOf(l *trace.Log) (*Order, error) {
 	o.stamp()
 	o.connect()
 	if o.Components() <= keptComponents {
-		o.known = o.counts()
+		o.known = make([][]uint32, len(l.Events))
+		for e, counts := range o.counts {
+			o.known[e] = counts
+		}
 	}
 	return o, nil
 }

@@ -1,6 +1,11 @@
 package logical
 
-import "fence/internal/lists"
+import (
+	"iter"
+	"slices"
+
+	"fence/internal/lists"
+)
 
 // keptComponents is the most components that an Order keeps, so that HappenedBefore need not search: 64 MB.
 const keptComponents = 1 << 24
@@ -42,42 +47,56 @@ func (o *Order) Components() int {
 	return n
 }
 
-// counts returns, for each event, of how many events of each process of its group it knows, itself included.
-func (o *Order) counts() [][]uint32 {
-	if o.known != nil {
-		return o.known
+// counts yields the events of the relation in the order of the log, each with how many events of each process of its group it knows,
+// itself included. It forgets them once nothing needs them, so it mostly holds those of the messages in flight.
+func (o *Order) counts(yield func(int, []uint32) bool) {
+	all, readers := make([][]uint32, len(o.chain)), make([]int32, len(o.chain))
+	for _, edge := range o.edges {
+		readers[edge.From]++
 	}
-	all, block := make([][]uint32, len(o.chain)), make([]uint32, o.Components())
+	take := func(e int) []uint32 {
+		counts := all[e]
+		if readers[e]--; readers[e] < 0 { // yield is one more reader
+			all[e] = nil
+		}
+		return counts
+	}
+	waiting := o.which(o.Has)
 	for _, e := range o.turns {
-		c := o.chain[e]
-		width := len(o.groups[c])
-		all[e], block = block[:width:width], block[width:]
+		counts := make([]uint32, len(o.groups[o.chain[e]]))
 		for _, edge := range o.into(e) {
-			for i, n := range all[edge.From] {
-				all[e][i] = max(all[e][i], n)
+			for i, n := range take(edge.From) {
+				counts[i] = max(counts[i], n)
 			}
 		}
-		all[e][o.column[c]] = uint32(o.place[e])
+		counts[o.column[o.chain[e]]] = uint32(o.place[e])
+		for all[e] = counts; len(waiting) > 0 && all[waiting[0]] != nil; waiting = waiting[1:] {
+			if !yield(waiting[0], take(waiting[0])) {
+				return
+			}
+		}
 	}
-	return all
 }
 
 // Vectors returns the vector stamp of each event, nil outside the relation. Of more than [MaxComponents] components, events
 // times processes, it computes none, and all are nil.
-func (o *Order) Vectors() []Vector {
-	all, width := make([]Vector, len(o.chain)), len(o.chains)
-	if len(o.chain)*width > MaxComponents {
+func (o *Order) Vectors() []Vector { return mapVectors(o, slices.Clone[Vector]) }
+
+// VectorTexts is [Order.Vectors] as text, with "" for nil. It does not hold the numbers of all vectors at once.
+func (o *Order) VectorTexts() []string { return mapVectors(o, Vector.String) }
+
+// mapVectors converts the vector of each event, which is valid only during the call.
+func mapVectors[T any](o *Order, convert func(Vector) T) []T {
+	all, v := make([]T, len(o.chain)), make(Vector, len(o.chains))
+	if len(all)*len(v) > MaxComponents {
 		return all
 	}
-	block := make(Vector, len(o.turns)*width)
-	for e, counts := range o.counts() {
-		if !o.Has(e) {
-			continue
+	for e, counts := range o.counts {
+		clear(v)
+		for i, c := range o.groups[o.chain[e]] {
+			v[c] = uint64(counts[i])
 		}
-		all[e], block = block[:width:width], block[width:]
-		for i, n := range counts {
-			all[e][o.groups[o.chain[e]][i]] = uint64(n)
-		}
+		all[e] = convert(v)
 	}
 	return all
 }
@@ -86,17 +105,30 @@ func (o *Order) Vectors() []Vector {
 // Sparse outside the relation. Where there are more than [MaxComponents] by [Order.Components], all are zero.
 func (o *Order) Sparse() []Sparse {
 	all := make([]Sparse, len(o.chain))
-	if o.Components() > MaxComponents {
-		return all
-	}
-	for e, counts := range o.counts() {
-		for i, n := range counts {
-			if n > 0 {
-				all[e].pairs = append(all[e].pairs, Pair{o.groups[o.chain[e]][i], uint64(n)})
-			}
+	if o.Components() <= MaxComponents {
+		for e, v := range o.EachSparse() {
+			all[e] = v
 		}
 	}
 	return all
+}
+
+// EachSparse yields the events of the relation and their sparse stamps in the order of the log, without holding all of them.
+func (o *Order) EachSparse() iter.Seq2[int, Sparse] {
+	return func(yield func(int, Sparse) bool) {
+		var pairs []Pair
+		for e, counts := range o.counts {
+			pairs = pairs[:0]
+			for i, n := range counts {
+				if n > 0 {
+					pairs = append(pairs, Pair{o.groups[o.chain[e]][i], uint64(n)})
+				}
+			}
+			if !yield(e, Sparse{pairs: slices.Clone(pairs)}) {
+				return
+			}
+		}
+	}
 }
 
 // effects tells, for each event, which of up to 64 events happened before it or are it: a bit for each.

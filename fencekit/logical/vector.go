@@ -47,7 +47,7 @@ func (v Vector) match(u Vector) {
 
 // String returns the vector as "[2,1,0]".
 func (v Vector) String() string {
-	b := []byte{'['}
+	b := append(make([]byte, 0, 1024), '[') // on the stack
 	for i, n := range v {
 		if i > 0 {
 			b = append(b, ',')

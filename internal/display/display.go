@@ -20,7 +20,7 @@ const (
 // Line returns s as one line, with Go escapes for control characters, invisible characters and bytes that are not UTF-8. Joiners
 // stay where they can belong to an emoji or to the spelling of a word, as in Persian.
 func Line(s string) string {
-	if !strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsGraphic(r) || r == utf8.RuneError }) {
+	if isPlain(s) || !strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsGraphic(r) || r == utf8.RuneError }) {
 		return s
 	}
 	var b strings.Builder
@@ -35,6 +35,16 @@ func Line(s string) string {
 		s, joinable = s[size:], visible && r > unicode.MaxLatin1
 	}
 	return b.String()
+}
+
+// isPlain reports whether a text is printable ASCII. Nearly all cells of a large table are, and need no look at Unicode's tables.
+func isPlain(s string) bool {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' {
+			return false
+		}
+	}
+	return true
 }
 
 // Lines is Line for a text that keeps its line breaks.
@@ -82,6 +92,9 @@ func runeWidth(r rune) int {
 
 // Width returns how many columns of a terminal a line takes.
 func Width(s string) (columns int) {
+	if isPlain(s) {
+		return len(s)
+	}
 	for s != "" {
 		char, n := First(s)
 		s, columns = s[len(char):], columns+n
