@@ -220,11 +220,74 @@ func TestManySpansAreAnswered(t *testing.T) {
 			t.Errorf("%s: want %q, got\n%.2000s", args, want, out)
 		}
 	}
-	if r := fence(words("causality many.json -f csv")...); r.code != exitFine || !strings.Contains(r.errors, left) {
-		t.Errorf("data: got %d and %s, want %q", r.code, r.errors, left)
+	for _, args := range []string{"-f csv", "-f md --stamps vector"} {
+		if out := fine(t, words("causality many.json --from #0 --to #2 "+args)...); !strings.Contains(out, strings.Repeat(",0", spans-2)+"]") {
+			t.Errorf("%s: got no vector in %.500s", args, out)
+		}
 	}
-	if r := fence(words("causality many.json --stamps vector")...); r.code != exitBadInput || !strings.Contains(r.errors, "--trace ID reads only one") {
+}
+
+// Data have vectors up to logical.MaxComponents, and say so where they have none.
+func TestVectorsOfManyProcesses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, n := range []int{4100, 12_000} {
+		var text strings.Builder
+		for i := range n {
+			fmt.Fprintf(&text, "%d | P%d | local\n", i, i)
+		}
+		write(t, "wide.log", text.String())
+		r := fence(words("causality wide.log -f csv")...)
+		if has := strings.HasSuffix(r.out, ",0,1]\"\n"); has != (n == 4100) || has == strings.Contains(r.errors, "left out: the vectors") {
+			t.Errorf("%d processes: has vectors: %v; %s", n, has, r.errors)
+		}
+	}
+	if r := fence(words("causality wide.log --stamps vector")...); r.code != exitBadInput || !strings.Contains(r.errors, "-f shiviz writes") {
 		t.Errorf("vectors that are asked for: got %d and %s", r.code, r.errors)
+	}
+}
+
+// Answers speak in the times of the file, never rest on made-up ones, and say each thing once.
+func TestTimesOfOtherFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "day.log", "23:59:59.900 | A | send | msg=m to=B until=00:00:03\n00:00:00.100 | B | recv | msg=m clock=23:59:59.800\n")
+	write(t, "untimed.log", "a {\"a\" : 1}\nping\nb {\"a\" : 1, \"b\" : 1}\ngot it\n")
+	write(t, "dated.log", `(?<date>.*) (?<host>\w) "(?<clock>.*)" (?<event>.*)
+
+2026-12-24 12:00:00,250 b "{\"a\":1,\"b\":1}" got it
+2026-12-24 12:00:00,100 a "{\"a\":1}" ping`)
+	const client = `[{"traceId":"a","id":"1","kind":"CLIENT","timestamp":1700000000100000,"duration":9000,"localEndpoint":{"serviceName":"a"}},`
+	const server = `{"traceId":"a","id":"1","kind":"SERVER","shared":true,"localEndpoint":{"serviceName":"b"}`
+	write(t, "untimed.json", client+server+"}]")
+	write(t, "behind.json", client+server+`,"timestamp":1700000000050000,"duration":7000}]`)
+	write(t, "app.json", `{"ts":1798113600,"worker":"w1","action":"saved","result":"ok"}`+"\n")
+	for _, c := range []struct {
+		args string
+		code int
+		want string
+	}{
+		{"causality day.log", exitFine, "2 00:00:00.100 23:59:59.800 B"},
+		{"causality day.log", exitFine, "has the timestamp 23:59:59.900 and"},
+		{"causality day.log --of 1", exitFine, "until=00:00:03"},
+		{"causality day.log --of 1 -f csv", exitFine, "at ms,own clock ms"},
+		{"causality dated.log", exitFine, "3 2026-12-24 12:00:00.250 b recv"},
+		{"causality untimed.log", exitFine, "times are made up"},
+		{"causality untimed.log -o back.log", exitFine, "times are made up"},
+		{"causality untimed.json --edges", exitFine, "it has no start time"},
+		{"clock untimed.log", exitBadInput, "the log has no times"},
+		{"clock back.log", exitBadInput, "the log has no times"},
+		{"clock untimed.json", exitBadInput, "no message goes from one actor to another"},
+		{"causality behind.json", exitFine, "by 50ms, the smallest shift that makes every message arrive after it was sent; more than 52ms"},
+		{"causality app.json", exitBadInput, "time=ts"},
+	} {
+		r := fence(words(c.args)...)
+		if said := strings.Join(strings.Fields(r.out+r.errors), " "); r.code != c.code || strings.Count(said, c.want) != 1 {
+			t.Errorf("%s: got %d and\n%s%s\nwant %d and once %q", c.args, r.code, r.out, r.errors, c.code, c.want)
+		}
+	}
+	for name, want := range map[string]bool{"untimed.log": false, "behind.json": true} {
+		if got := strings.Contains(fine(t, "causality", name, "-f", "svg"), "time ["); got != want {
+			t.Errorf("%s: has an axis of time: got %v, want %v", name, got, want)
+		}
 	}
 }
 

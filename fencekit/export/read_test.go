@@ -143,8 +143,8 @@ func ExampleRead() {
 	fmt.Println(l.Events[2])
 	fmt.Println(l.Events[3])
 	// Output:
-	// 1 | client | send | id=client.2 msg=client.2 text="INFO ping"
-	// 2 | server | recv | id=server.2 msg=client.2 from=client text="got {\"n\":1}"
+	// 1 | client | send | id=client.2 msg=client.2 text="INFO ping" timestamp=unknown
+	// 2 | server | recv | id=server.2 msg=client.2 from=client text="got {\"n\":1}" timestamp=unknown
 }
 
 func TestReadSaysWhatIsOdd(t *testing.T) {

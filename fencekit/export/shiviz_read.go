@@ -98,7 +98,11 @@ func (x *execution) matches(lines []string, parser string) error {
 	for _, m := range re.FindAllStringSubmatchIndex(text, -1) {
 		group := func(name string) string { return string(re.ExpandString(nil, "$"+name, text, m)) }
 		line, done = line+strings.Count(text[done:m[0]], "\n"), m[0]
-		if err := x.add(line+1, group("host"), group("clock"), group("event"), group("timestamp")); err != nil {
+		clock := group("clock")
+		if strings.HasPrefix(clock, `{\"`) { // the model checker of TLA+ prints it inside a string
+			clock = strings.ReplaceAll(clock, `\"`, `"`)
+		}
+		if err := x.add(line+1, group("host"), clock, group("event"), cmp.Or(group("timestamp"), group("date"))); err != nil {
 			return err
 		}
 		clear(lines[line : line+1+strings.Count(strings.TrimSuffix(text[m[0]:m[1]], "\n"), "\n")])
@@ -147,7 +151,7 @@ func (x *execution) ownLog() *trace.Log {
 		return nil
 	}
 	o, err := logical.OrderOf(l)
-	if err != nil {
+	if err != nil || o.Components() > logical.MaxComponents {
 		return nil
 	}
 	hosts := make([]int, len(o.Chains()))
@@ -157,7 +161,7 @@ func (x *execution) ownLog() *trace.Log {
 		}
 		hosts[o.ChainOf(i)], l.Events[i].Line = e.host, e.line
 	}
-	for i, clock := range o.Sparse() {
+	for i, clock := range o.EachSparse() {
 		differs := func(p logical.Pair) bool { return entries[i].clock.Get(hosts[p.ID]) != p.Counter }
 		if clock.Len() != entries[i].clock.Len() || slices.ContainsFunc(clock.Pairs(), differs) {
 			return nil

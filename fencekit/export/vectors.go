@@ -20,6 +20,7 @@ type execution struct {
 	hosts   []string
 	numbers map[string]int // of hosts
 	byHost  [][]*entry
+	origin  trace.Time // the earliest time, if the log has dates
 	remarks []string
 	gaps    bool // a clock counts an event that is not there
 }
@@ -56,9 +57,10 @@ func (x *execution) log() (*trace.Log, error) {
 		}
 	}
 	tick := time.Duration(0)
-	if !x.readTimes() {
+	if !x.readTimes() && !x.readDates() {
 		tick = time.Millisecond
-		x.remark("the log has no times in nanoseconds, so all times are made up: each event is shown 1 ms after its latest cause")
+		x.remark("not every event has a time in ISO 8601 or in nanoseconds since 1970, so all times are made up: each event is shown " +
+			"1 ms after its latest cause")
 	} else if l := x.ownLog(); l != nil {
 		l.Header.Remarks = x.remarks
 		return l, nil
@@ -74,12 +76,15 @@ func (x *execution) log() (*trace.Log, error) {
 		}
 	}
 	slices.SortStableFunc(x.entries, func(a, b *entry) int { return cmp.Compare(a.at, b.at) })
-	l := &trace.Log{Header: trace.Header{Version: trace.Version, Remarks: x.remarks}, Events: make([]trace.Event, 0, len(x.entries))}
+	header := trace.Header{Version: trace.Version, Origin: x.origin, Remarks: x.remarks}
+	l := &trace.Log{Header: header, Events: make([]trace.Event, 0, len(x.entries))}
 	for _, e := range x.entries {
 		kind, fields := x.describe(e)
 		event := l.Add(e.at, x.hosts[e.host], kind, fields...)
 		if event.Line = e.line; tick == 0 {
 			event.Clock = e.label
+		} else {
+			event.Fields = append(event.Fields, trace.Untimed())
 		}
 	}
 	return l, nil
@@ -96,6 +101,25 @@ func (x *execution) readTimes() bool {
 			return false
 		}
 	}
+	return true
+}
+
+// readDates reports whether all events have a time in ISO 8601.
+func (x *execution) readDates() bool {
+	first, _ := trace.ParseTime(x.entries[0].timestamp)
+	var earliest time.Duration
+	for _, e := range x.entries {
+		t, _ := trace.ParseTime(e.timestamp)
+		d, err := t.Sub(first)
+		if t.IsZero() || !t.HasDate() || err != nil {
+			return false
+		}
+		e.label, earliest = d, min(earliest, d)
+	}
+	for _, e := range x.entries {
+		e.label -= earliest
+	}
+	x.origin = first.Add(earliest)
 	return true
 }
 

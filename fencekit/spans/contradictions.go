@@ -2,7 +2,6 @@ package spans
 
 import (
 	"fmt"
-	"slices"
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
@@ -17,7 +16,7 @@ func Contradictions(o *logical.Order) []string {
 	events := o.Log().Events
 	for _, c := range o.Contradictions() {
 		from, to := &events[c.From], &events[c.To]
-		if slices.Contains(from.Fields, untimed) || slices.Contains(to.Fields, untimed) {
+		if from.IsUntimed() || to.IsUntimed() {
 			continue
 		}
 		all = append(all, fmt.Sprintf("%s %v before %s, by their timestamps", subject(to), c.By, cause(from, to, c.Why)))

@@ -25,9 +25,6 @@ type step struct {
 	before []int    // the steps that happen directly before it
 }
 
-// untimed marks an event whose time the file does not have.
-var untimed = trace.S("timestamp", "unknown")
-
 // builder puts the steps of all spans in order.
 type builder struct {
 	*reader
@@ -97,7 +94,7 @@ func (b *builder) span(s *span) {
 func (b *builder) add(s *span, k trace.Kind, label int64, fields ...trace.Field) int {
 	fields = append([]trace.Field{trace.S("thread", s.thread)}, fields...)
 	if label == 0 {
-		fields = append(fields, untimed)
+		fields = append(fields, trace.Untimed())
 	}
 	b.steps = append(b.steps, step{span: s, kind: k, label: label, fields: fields})
 	return len(b.steps) - 1

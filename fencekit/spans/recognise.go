@@ -73,6 +73,9 @@ func head(text []byte) []byte {
 	return text[:min(len(text), headSize)]
 }
 
+// loggerKeys begin a line of an application's log, in which a later member such as "result" or "data" does not mean traces.
+var loggerKeys = []string{"ts", "time", "@timestamp", "level", "msg"}
+
 // laterDocument finds spans below what their program printed first, or below a line that lost its beginning.
 var laterDocument = regexp.MustCompile(`\n\{\s*("Name": ?".*",\s*"SpanContext"|"resourceSpans"):`)
 
@@ -89,6 +92,9 @@ func Recognises(text []byte) bool {
 			key, _ := token.(string)
 			if key == "format" { // of the header of a log
 				return false
+			}
+			if slices.Contains(loggerKeys, key) {
+				break
 			}
 			if keys = append(keys, key); otherSignal(key) || formatOf(keys) != nil {
 				return true

@@ -60,6 +60,9 @@ func OfMessages(l *trace.Log, a Assumptions) (Report, error) {
 	if a.Resolution < 0 {
 		return Report{}, fmt.Errorf("resolution = %v: must not be below 0", a.Resolution)
 	}
+	if l.IsUntimed() {
+		return Report{}, errors.New("the log has no times; must have a timestamp at each event to compare clocks")
+	}
 	a.Resolution = cmp.Or(a.Resolution, resolutionOf(l))
 	n := &network{solver: solver{a.Drift / 1e6, float64(a.Resolution), l.Header.Family != spans.Family}, log: l}
 	if n.connect(); len(n.machines) == 0 {
