@@ -252,8 +252,9 @@ func (c *causality) write(question string, s *sheet) error {
 			return fmt.Errorf("format = %s: %s has %s events; a picture of traces must have at most %s: --trace ID draws only one",
 				c.o.format, c.name, frame.Grouped(int64(n)), frame.Grouped(mostPictured))
 		}
-		if (c.names != nil || c.log.IsLease()) && !c.cmd.Flags().Changed("stamps") {
-			c.happened.stamps = "none" // a component for each span leaves no room for the spans, and leases are drawn by time
+		// Pictures of spans and of large logs have no room for stamps, and leases are drawn by time.
+		if (c.names != nil || len(c.log.Events) > largeLog || c.log.IsLease()) && !c.cmd.Flags().Changed("stamps") {
+			c.happened.stamps = "none"
 		}
 		drawing, err := c.picture(c.title(), c.byOrder)
 		if err != nil {
