@@ -67,7 +67,9 @@ func (a *app) applicationLog(in io.Reader, name string, traces spans.Options) ([
 func (a *app) sayRemarks(name string, logs ...*trace.Log) []*trace.Log {
 	for _, l := range logs {
 		for _, said := range l.Header.Remarks {
-			a.say("%s: %s", name, said)
+			if !a.showsRemarks {
+				a.say("%s: %s", name, said)
+			}
 		}
 	}
 	return logs
