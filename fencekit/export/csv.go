@@ -3,6 +3,7 @@ package export
 import (
 	"bufio"
 	"io"
+	"slices"
 	"strconv"
 
 	"fence/fencekit/trace"
@@ -32,12 +33,20 @@ const ownColumns = 5
 func CSV(w io.Writer, l *trace.Log) error {
 	return write(w, "csv", l, func(out *bufio.Writer) error {
 		t := columnsOf(l)
-		t.line(out, func(i int) (string, bool) { return t.names[i], true })
+		out.WriteString(table.HeaderLine(t.names, ',', slices.ContainsFunc(l.Events, needsGuardedHeader)))
 		for i := range l.Events {
 			t.row(out, &l.Events[i])
 		}
 		return nil
 	})
+}
+
+// needsGuardedHeader reports whether an event has a text that would otherwise be read back with its apostrophe.
+func needsGuardedHeader(e trace.Event) bool {
+	needs := func(f trace.Field) bool {
+		return table.NeedsGuardedHeader(f.Key, ',') || table.NeedsGuardedHeader(f.Value, ',')
+	}
+	return needs(trace.S(e.Actor, string(e.Kind))) || slices.ContainsFunc(e.Fields, needs)
 }
 
 // columns is which column a field goes to.
