@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/clocksync/ownclock"
 	"fence/fencekit/spans"
+	"fence/internal/textfile"
 	"fence/plots"
 )
 
@@ -56,10 +57,11 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 			}
 			return o.clockReport(r, nil)
 		}
+		if a.hasMap() || errors.Is(notMessages, textfile.ErrLongLine) {
+			return notMessages
+		}
 		l, err := ntplog.Parse(string(text), name)
 		switch {
-		case a.hasMap():
-			return notMessages
 		case errors.Is(err, ntplog.ErrUnknown):
 			return fmt.Errorf("%w\nif it is not a trace or a log of messages, it %w", notMessages, ntplog.ErrUnknown)
 		case err != nil:

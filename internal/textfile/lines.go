@@ -9,6 +9,9 @@ import (
 	"iter"
 )
 
+// ErrLongLine is in the error for a line past its limit, so that a caller need not try another format.
+var ErrLongLine = errors.New("the line is longer")
+
 // Line is one line of a text, without its end.
 type Line struct {
 	Number int // from 1
@@ -61,7 +64,7 @@ func readLine(in *bufio.Reader, end byte, limit int) (text string, ended bool, e
 	line = bytes.TrimSuffix(line, []byte("\r"))
 	switch {
 	case len(line) > limit:
-		return "", false, fmt.Errorf("the line is longer than %d bytes", limit)
+		return "", false, fmt.Errorf("%w than %d bytes", ErrLongLine, limit)
 	case err != nil && err != io.EOF:
 		return "", false, err
 	}
