@@ -26,8 +26,11 @@ func runProcess(a *app) {
 	shell.Run(func(ctx context.Context) int {
 		a.ctx = ctx
 		return a.run()
-	}, a.giveUp, syscall.SIGHUP) // a lost connection must not cost a day's recording
+	}, a.giveUp, hangUp) // a lost connection must not cost a day's recording
 }
+
+// hangUp is SIGHUP by its number, since package syscall has no such name for WebAssembly.
+const hangUp = syscall.Signal(1)
 
 // The exit codes.
 const (

@@ -126,7 +126,7 @@ func TestAnInterruptedRunWritesNoFile(t *testing.T) {
 
 // TestSignalsStopTheProcess sends real signals to a process: between trials, and within a trial that takes long.
 func TestSignalsStopTheProcess(t *testing.T) {
-	_, stop := signal.NotifyContext(t.Context(), syscall.SIGHUP) // under nohup, the process would inherit that it is ignored
+	_, stop := signal.NotifyContext(t.Context(), hangUp) // under nohup, the process would inherit that it is ignored
 	defer stop()
 	for _, c := range []struct {
 		args   string
@@ -135,7 +135,7 @@ func TestSignalsStopTheProcess(t *testing.T) {
 	}{
 		{"trials --trials 1000000000 -f csv", os.Interrupt, "the rows cover those"},
 		{"compare --trials 1000000000 -o x.csv", syscall.SIGTERM, "nothing was written to x.csv"},
-		{"compare --trials 1000000000 -o x.csv", syscall.SIGHUP, "nothing was written to x.csv"},
+		{"compare --trials 1000000000 -o x.csv", hangUp, "nothing was written to x.csv"},
 		{"compare --trials 1000000000 -o x.png", os.Interrupt, "nothing was written to x.png"},
 		{"lanes --seed 7 --width 7in --height 9in --dpi 1200 -o x.png", os.Interrupt, "fence: interrupted; nothing was written"},
 		{"compare --trials 2 --clients 100000 --horizon 20m -o x.csv", os.Interrupt, "nothing was written"},
