@@ -67,6 +67,8 @@ func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
 		c = s.Cases[number-1]
 	case len(s.Cases) > 0:
 		c = s.Worst(1)[0]
+	case s.Report.Unless != "":
+		c.Account[0] = "The audit has no finding, unless " + s.Report.Unless + "."
 	case near != nil:
 		c.Account[0] = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
 			briefly(near.Delay), l.When(near.At), l.Events[near.Event].First("by"), l.Events[near.Victim].First("by"))

@@ -183,11 +183,16 @@ func (o *output) settle(formats []string) error {
 	return nil
 }
 
-// reads reports whether an argument besides the output names a file that the command line reads.
+// reads reports whether a file is standard input, or is named by an argument besides the output.
 func (a *app) reads(output string) bool {
 	file, err := os.Stat(output)
 	if err != nil || !file.Mode().IsRegular() {
 		return false
+	}
+	if in, ok := a.stdin.(*os.File); ok {
+		if other, err := in.Stat(); err == nil && os.SameFile(file, other) {
+			return true
+		}
 	}
 	for i, arg := range a.args {
 		if i > 0 && (a.args[i-1] == "-o" || a.args[i-1] == "--output") || strings.HasPrefix(arg, "-o") || strings.HasPrefix(arg, "--output=") {
@@ -219,6 +224,10 @@ func (o *output) aim() (err error) {
 		beside = besideEnding
 	case isPicture(o.format):
 		beside = plots.Beside
+	}
+	if beside == plots.Beside && o.a.reads(o.file+beside) {
+		o.close()
+		return fmt.Errorf("output = %q: its caption would replace %s, which this command reads; must be another", o.file, o.file+beside)
 	}
 	if beside != "" {
 		if o.meta, err = o.a.unfinished.Create(o.file + beside); err != nil {

@@ -203,6 +203,9 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 	if names := s.guardsIn(stoppedBy); names != nil {
 		said = fmt.Sprintf("Guards that stop %s: %s.", them, strings.Join(names, ", "))
 	}
+	if names := s.guardsIn(worst.stoppedBy &^ stoppedBy); names != nil && worst.overwrote() {
+		said += fmt.Sprintf(" These stop at least %s: %s.", h.named(worst), strings.Join(names, ", "))
+	}
 	c.Prevention = slices.Insert(c.Prevention, 0, said)
 	return more
 }
