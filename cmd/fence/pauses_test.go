@@ -23,6 +23,7 @@ func TestLogsComeInEveryWay(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "gc.log", "[100.004s][info][gc] GC(0) Pause Young (Normal) 24M->4M(256M) 4.000ms\n")
 	write(t, "ping.txt", "64 bytes from 192.0.2.1: icmp_seq=1 ttl=64 time=12.0 ms\n")
+	write(t, "own.csv", "# recorded: 1h\npause_ms,start_ms\n1.05,1\n")
 	write(t, "p.yaml", "\ufeffpause: file(gc.log)\r\n")
 	for _, c := range []struct {
 		line string
@@ -31,6 +32,7 @@ func TestLogsComeInEveryWay(t *testing.T) {
 	}{
 		{"compare --trials 2 --pause file(gc.log)", exitFine, "1 in 100.0 s"},
 		{"compare --trials 2 --params p.yaml", exitFine, "1 in 100.0 s"},
+		{"advise --pauses own.csv", exitFine, "own.csv"},
 		{"advise --pauses gc.log", exitFine, "1 in 100.0 s"},
 		{"schedule --wire file(ping.txt) -o s.json", exitFine, "one way"},
 		{"lanes --schedule s.json -f log", exitFine, "grant"},

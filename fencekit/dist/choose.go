@@ -30,6 +30,8 @@ func (t *sheet) choose(name string, rows int) (*column, error) {
 		return nil, fmt.Errorf("%s: no column %q; columns: %s", t.name, name, t.names(", "))
 	case timed == nil:
 		return nil, fmt.Errorf("%s: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: %s", t.name, t.names(", "))
+	case t.names(",") == "pause_ms,start_ms": // our own recordings, whose first pause may by chance be as long as its start
+		return timed[0], t.check(timed[0])
 	case len(timed) == 1 || rows == 0:
 		return timed[0], cmp.Or(t.check(timed[0]), t.forgotten(timed[0]))
 	}
