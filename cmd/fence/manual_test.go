@@ -72,7 +72,9 @@ func runs(t *testing.T, page, scratch, line string) {
 	case "report":
 		args = append(args, "-o", filepath.Join(scratch, "report"))
 	case "audit":
-		want = exitFound // an unprotected run of the published experiment has something to find
+		if !strings.Contains(line, "incidents.md --timeline 2") { // the only healthy log that a page audits
+			want = exitFound
+		}
 	}
 	if r := fence(args...); r.code != want {
 		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", page, line, r.code, want, r.errors)
