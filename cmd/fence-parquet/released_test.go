@@ -1,11 +1,19 @@
 package main
 
 import (
+	"flag"
 	"path/filepath"
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/released"
 )
+
+var update = flag.Bool("update", false, "add what is new to the released lists; nothing is taken out of them")
+
+func TestReleasedFlagsStay(t *testing.T) {
+	released.Check(t, "testdata/released/commands.txt", released.Commands(newRoot(new(app))), *update)
+}
 
 // TestReleasedFilesOpenWhole reads files of the first release, with every flag of that day. They are never written anew.
 func TestReleasedFilesOpenWhole(t *testing.T) {

@@ -1,11 +1,7 @@
 package main
 
 import (
-	"encoding/csv"
 	"encoding/json"
-	"fmt"
-	"io"
-	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -15,68 +11,86 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
+	"fence/fencekit/families"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/released"
 )
 
-// What the first release had, and what it wrote, is in testdata/released: scripts and stored files of that day work in every
+// What the releases had, and what they wrote, is in testdata/released: scripts and stored files of those days work in every
 // later version. Lists may only grow (go test -update adds to them). The files are never written anew.
 
-// released compares a list with the stored one, of which every line must still be there.
-func released(t *testing.T, home, name string, now []string) {
-	t.Helper()
-	path := filepath.Join(home, "testdata/released", name)
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	stored := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' })
-	for _, line := range stored {
-		if !slices.Contains(now, line) {
-			t.Errorf("%s: released, and gone or changed: %s", name, line)
+func TestReleasedCommandsAndFlagsStay(t *testing.T) {
+	lines := released.Commands(newRoot(new(app)))
+	for _, family := range families.All {
+		for _, algorithm := range family.Algorithms {
+			lines = append(lines, "fence run "+family.Name+"/"+algorithm.Name)
 		}
 	}
-	if *update {
-		all := slices.Compact(slices.Sorted(slices.Values(append(stored, now...))))
-		if err := os.WriteFile(path, []byte(strings.Join(all, "\n")+"\n"), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
+	released.Check(t, "testdata/released/commands.txt", lines, *update)
 }
 
-func TestReleasedCommandsAndFlagsStay(t *testing.T) {
-	var lines []string
-	var list func(c *cobra.Command)
-	list = func(c *cobra.Command) {
-		lines = append(lines, c.CommandPath())
-		c.Flags().VisitAll(func(f *pflag.Flag) {
-			lines = append(lines, fmt.Sprintf("%s --%s -%s %s, default %q", c.CommandPath(), f.Name, f.Shorthand, f.Value.Type(), f.DefValue))
-		})
+// A dataRun is a command line whose output programs read, with the forms of that output.
+type dataRun struct{ args, forms string }
+
+// dataRuns has a run for each shape of output.
+func dataRuns() []dataRun {
+	const few, kept, log = " --trials 3", " testdata/released/", " testdata/released/messages.log"
+	runs := []dataRun{
+		{"run pause", "csv json chrome"}, {"schedule", "json"}, {"compare --print-params", "json"},
+		{"audit" + kept + "lease.log", "json"}, {"audit" + kept + "postmortem.md", "json"},
+		{"audit" + kept + "application.csv --map actor=worker,event=msg --words acquired=grant,saved=applied", "json"},
+		// Which fields of their JSON are null depends on the machine.
+		{"measure clock -d 100ms", "csv"}, {"measure pauses -d 100ms", "csv"},
+	}
+	tables := []string{
+		"compare" + few, "sources" + few, "margin" + few, "drift" + few, "failover" + few, "control" + few, "trials" + few,
+		"grid --vary lease=2s,3s" + few, "trials --top work_destroyed" + few, "claims --only pause.destroyed", "columns",
+		"run three-processes --explore", "run --list", "run --list mutex",
+		"run mutex/coordinator", "run mutex/coordinator -n 2 --explore",
+		"causality" + log, "causality --of #0" + log, "causality --from #0 --to #3" + log, "causality --why #3" + log,
+		"causality --concurrent" + log, "causality --edges" + log,
+		"advise", "advise --pauses" + kept + "pauses.csv", "graph deadlock/ignore -n 5", "history txn/snapshot-isolation --seed 2",
+		"snapshot solve exam", "snapshot exercise -n 4", "snapshot cut snapshot/chandy-lamport", "snapshot lattice two-edits",
+		"time offsets clocksync/ntp -n 1", "time wedge clocksync/ntp -n 1", "time errors", "time precision", "time seismic",
+		"time resync", "time compiler", "time elapsed", "time budget", "time truetime", "time lease", "time evidence", "time scales",
+		"gps --fixes 3", "gps --fixes 3 --each", "atomicity crashes", "atomicity costs",
+		"clock" + log, "clock ../../data/clocks/drawn-tracking.log", "clock ../../data/clocks/drawn-syslog.log",
+		"clock" + kept + "peerstats", "clock" + kept + "chrony-statistics",
+	}
+	for _, args := range tables {
+		runs = append(runs, dataRun{args, "csv json"})
+	}
+	for _, family := range families.All {
+		runs = append(runs,
+			dataRun{"costs " + family.Name + " -n 3 --runs 2 --algorithms " + family.Algorithms[0].Name, "csv"},
+			dataRun{"audit" + kept + "families/" + family.Name + ".log", "json"})
+	}
+	return runs
+}
+
+func TestReleasedFieldsCoverEveryCommand(t *testing.T) {
+	runs, data := dataRuns(), regexp.MustCompile(`\b(csv|json)\b`)
+	var visit func(c *cobra.Command)
+	visit = func(c *cobra.Command) {
+		isRun := func(r dataRun) bool { return strings.HasPrefix("fence "+r.args+" ", c.CommandPath()+" ") }
+		if f := c.Flag("format"); f != nil && data.MatchString(f.Usage) && !slices.ContainsFunc(runs, isRun) {
+			t.Errorf("%s writes CSV or JSON: add it to dataRuns, then run go test -run Released -update", c.CommandPath())
+		}
 		for _, sub := range c.Commands() {
-			list(sub)
+			visit(sub)
 		}
 	}
-	list(newRoot(new(app)))
-	released(t, ".", "commands.txt", lines)
+	visit(newRoot(new(app)))
 }
 
 // TestReleasedFieldsStay looks at what programs read: columns of CSV keep their names and places, fields of JSON their paths
 // and types.
 func TestReleasedFieldsStay(t *testing.T) {
 	home := here(t)
-	const few, log = " --trials 3", " testdata/released/messages.log"
 	var lines []string
-	for _, c := range []struct{ args, forms string }{
-		{"compare" + few, "csv json"}, {"sources" + few, "csv json"}, {"margin" + few, "csv json"}, {"drift" + few, "csv json"},
-		{"failover" + few, "csv json"}, {"control" + few, "csv json"}, {"trials" + few, "csv json"}, {"claims --only pause.destroyed", "csv json"},
-		{"grid --vary lease=2s,3s" + few, "csv json"}, {"trials --top work_destroyed" + few, "csv json"},
-		{"run pause", "csv json chrome"}, {"run three-processes --explore", "csv json"}, {"causality" + log, "csv json"},
-		{"causality --of #0" + log, "csv json"}, {"causality --from #0 --to #3" + log, "csv json"}, {"causality --why #3" + log, "csv json"},
-		{"causality --concurrent" + log, "csv json"}, {"causality --edges" + log, "csv json"},
-		{"audit testdata/released/lease.log", "json"}, {"audit testdata/released/postmortem.md", "json"}, {"schedule", "json"},
-	} {
+	for _, c := range dataRuns() {
 		for form := range strings.FieldsSeq(c.forms) {
 			file := filepath.Join(t.TempDir(), "x."+form)
 			r := fence(append(words(c.args), "--quiet", "-f", form, "-o", file)...)
@@ -84,54 +98,16 @@ func TestReleasedFieldsStay(t *testing.T) {
 			if err != nil {
 				t.Fatalf("fence %s -f %s: %v; it says\n%s", c.args, form, err, r.errors)
 			}
-			lines = append(lines, fields(t, c.args+" "+form, text)...)
+			lines = append(lines, released.Fields(t, c.args+" "+form, text)...)
 			if beside, err := os.ReadFile(file + ".meta.json"); err == nil {
-				lines = append(lines, fields(t, c.args+" "+form+" meta.json", beside)...)
+				lines = append(lines, released.Fields(t, c.args+" "+form+" meta.json", beside)...)
 			}
 		}
 	}
 	for name := range reported(t) {
 		lines = append(lines, "report: file "+name)
 	}
-	released(t, home, "fields.txt", lines)
-}
-
-// fields lists the columns of a CSV file with their places, or the paths in a JSON text with what stands there.
-func fields(t *testing.T, of string, text []byte) (lines []string) {
-	t.Helper()
-	if strings.HasSuffix(of, " csv") {
-		header, err := csv.NewReader(strings.NewReader(string(text))).Read()
-		if err != nil {
-			t.Fatalf("%s: %v", of, err)
-		}
-		for i, name := range header {
-			lines = append(lines, fmt.Sprintf("%s: column %d %s", of, i+1, name))
-		}
-		return lines
-	}
-	var tree any
-	if err := json.Unmarshal(text, &tree); err != nil {
-		t.Fatalf("%s: %v", of, err)
-	}
-	paths := map[string]bool{}
-	walkJSON(tree, "", func(path string) { paths[of+": "+path] = true })
-	return slices.Collect(maps.Keys(paths))
-}
-
-func walkJSON(tree any, path string, found func(path string)) {
-	switch tree := tree.(type) {
-	case map[string]any:
-		for name, value := range tree {
-			walkJSON(value, path+"."+name, found)
-		}
-	case []any:
-		for _, value := range tree {
-			walkJSON(value, path+"[]", found)
-		}
-	case nil: // a missing cell, of any type
-	default:
-		found(fmt.Sprintf("%s %T", path, tree))
-	}
+	released.Check(t, filepath.Join(home, "testdata/released/fields.txt"), lines, *update)
 }
 
 // TestReleasedFilesOpenWhole reads each kind of file that people keep. What is written again after reading is the same file,
@@ -146,6 +122,7 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"compare --params params.yaml --print-params", "params.yaml"},
 		{"compare --params params.json --print-params", "params.yaml"},
 		{"causality messages.log -f json", "causality.json"},
+		{"snapshot solve exercise.yaml -f csv", "exercise.csv"},
 	} {
 		got, want := fine(t, append(words(c.args), "--quiet")...), stored(t, c.want)
 		if strings.HasSuffix(c.want, "log") || strings.HasSuffix(c.want, "ndjson") { // whose first line has the command
@@ -159,9 +136,28 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 			t.Errorf("fence %s: got\n%s\nwant\n%s", c.args, got, want)
 		}
 	}
-	for name, write := range map[string]func(io.Writer, *trace.Log) error{
-		"lease.log": trace.Write, "messages.log": trace.Write, "lease.ndjson": trace.WriteNDJSON,
-	} {
+}
+
+// TestReleasedLogsOpenWhole includes a log of each family, and one that was converted from an application's CSV file,
+// with the events that were assumed on that day.
+func TestReleasedLogsOpenWhole(t *testing.T) {
+	t.Chdir("testdata/released")
+	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log", "application.ndjson"}
+	for _, file := range frame.Must(os.ReadDir("families")) {
+		names = append(names, "families/"+file.Name())
+	}
+	for _, name := range names {
+		write := trace.Write
+		if strings.HasSuffix(name, ".ndjson") {
+			write = trace.WriteNDJSON
+		}
+		if strings.HasPrefix(name, "families/") {
+			fine(t, "audit", name)
+		} else if strings.HasPrefix(name, "application") {
+			if r := fence("audit", name); r.code != 1 || !strings.Contains(r.out, "destroyed b's write") {
+				t.Errorf("fence audit %s: exit code %d\n%s%s", name, r.code, r.out, r.errors)
+			}
+		}
 		var again strings.Builder
 		l, err := trace.Read(strings.NewReader(stored(t, name)))
 		if err == nil {
@@ -169,6 +165,22 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		}
 		if err != nil || again.String() != stored(t, name) {
 			t.Errorf("%s, read and written: %v; got\n%s", name, err, again.String())
+		}
+	}
+}
+
+// TestReleasedHistoriesOpenWhole finds the six committed transactions of one history, with their operations, in each form.
+func TestReleasedHistoriesOpenWhole(t *testing.T) {
+	t.Chdir("testdata/released")
+	committed := regexp.MustCompile(`"type":"ok".*"T\w+"`)
+	numbers := regexp.MustCompile(`\b\d+\b`) // of processes and values, which are given anew in writing
+	operations := func(text string) []string {
+		return slices.Sorted(slices.Values(committed.FindAllString(numbers.ReplaceAllString(text, "N"), -1)))
+	}
+	want := operations(stored(t, "history.jsonl"))
+	for _, name := range []string{"history.log", "history.edn", "history.jsonl"} {
+		if got := operations(fine(t, "history", name, "-f", "jsonl")); len(got) != 6 || !slices.Equal(got, want) {
+			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
 		}
 	}
 }

@@ -1,0 +1,44 @@
+// Package released is for tests. It lists what users' programs and scripts count on (exported names, commands, flags,
+// fields of output) and compares that with stored lists, which only grow.
+package released
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Check fails for each line that the list in a file has and now lacks, and for each line that is not listed.
+// With update it adds the latter to the file instead. Nothing is ever taken out.
+func Check(t testing.TB, file string, now []string, update bool) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' || r == '\r' })
+	if gone := missing(now, listed); len(gone) > 0 {
+		t.Errorf("%s: released, and gone or changed:\n%s", file, strings.Join(gone, "\n"))
+	}
+	added := missing(listed, now)
+	if update {
+		if err := os.WriteFile(file, []byte(strings.Join(sorted(append(listed, added...)), "\n")+"\n"), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	} else if len(added) > 0 {
+		t.Errorf("%s: not listed:\n%s\nOnce released, these stay for good. If users need them, list them: "+
+			"in this package's folder, run go test -run %s -update", file, strings.Join(added, "\n"), t.Name())
+	}
+}
+
+// missing returns the lines of want that are not in have.
+func missing(have, want []string) []string {
+	there := map[string]bool{}
+	for _, line := range have {
+		there[line] = true
+	}
+	return slices.DeleteFunc(sorted(want), func(line string) bool { return there[line] })
+}
+
+func sorted(lines []string) []string { return slices.Compact(slices.Sorted(slices.Values(lines))) }

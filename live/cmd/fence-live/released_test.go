@@ -1,0 +1,73 @@
+package main
+
+import (
+	"flag"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/released"
+	"fence/live/backend"
+)
+
+var update = flag.Bool("update", false, "add what is new to the released lists; nothing is taken out of them")
+
+// kept has the lists of what is released, and files that the released program wrote. Those are never written anew.
+const kept = "testdata/released/"
+
+// TestReleasedNamesStay covers the whole module.
+func TestReleasedNamesStay(t *testing.T) {
+	released.Check(t, kept+"names.txt", released.Names(t, "../../..."), *update)
+}
+
+func TestReleasedCommandsAndFlagsStay(t *testing.T) {
+	root := newRoot(new(backend.Ledger))
+	root.AddCommand(experiments()...)
+	released.Check(t, kept+"commands.txt", released.Commands(root), *update)
+}
+
+// TestReleasedFieldsStay runs each experiment once, since each starts a server. Its JSON has the names of its CSV.
+func TestReleasedFieldsStay(t *testing.T) {
+	t.Parallel()
+	var lines []string
+	add := func(code int, command, form, more string) {
+		out, _ := exits(t, code, command+" -f "+form+" "+more)
+		lines = append(lines, released.Fields(t, command+" "+form, []byte(out))...)
+	}
+	for _, form := range []string{"csv", "json"} {
+		add(exitFine, "--service redis", form, "--lease 10ms"+staleWriteSchedule)
+		add(exitFinding, "linear", form, staleWriteLog)
+	}
+	short := map[string]string{"sql-cost": "--writes 3", "isolation": "--random 1"}
+	for _, c := range experiments() {
+		if c.Name() != "linear" {
+			add(exitFine, c.Name(), "csv", short[c.Name()])
+		}
+	}
+	trial := strings.TrimPrefix(trialOnRedis, "trial") + staleWriteSchedule
+	add(exitFine, "trial", "json", trial+changedClient(t, "send {self.token}", "abort"))
+	add(exitFinding, "trial", "json", trial+changedClient(t, "send {self.token}", "send 99"))
+	released.Check(t, kept+"fields.txt", lines, *update)
+}
+
+func TestReleasedFilesOpenWhole(t *testing.T) {
+	const run = "stale-write.unprotected.redis-sqlite.ndjson"
+	for _, name := range []string{run, "waits.log", "isolation.log"} {
+		write := map[string]func(io.Writer, *trace.Log) error{".log": trace.Write, ".ndjson": trace.WriteNDJSON}[filepath.Ext(name)]
+		text := string(frame.Must(os.ReadFile(kept + name)))
+		var again strings.Builder
+		if err := write(&again, frame.Must(trace.Read(strings.NewReader(text)))); err != nil || again.String() != text {
+			t.Errorf("%s, read and written: %v; got\n%s", name, err, &again)
+		}
+	}
+	for name, code := range map[string]int{run: exitFinding, "quorum.edn": exitFine} {
+		got, _ := exits(t, code, "linear -f csv "+kept+name)
+		if want := string(frame.Must(os.ReadFile(kept + name + ".linear.csv"))); got != want {
+			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
+		}
+	}
+}
