@@ -19,8 +19,8 @@ import (
 func clockCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "clock FILE", Short: "Show how wrong clocks were, from logs of chrony or ntpd, or from messages", Args: oneFile,
-		Long: `FILE is chrony's tracking, measurements or statistics log, a system log with its "System clock wrong" lines, or ntpd's
-loopstats or peerstats; - is standard input. A positive offset always means that the clock is ahead.
+		Long: `FILE is chrony's tracking, measurements or statistics log, ntpd's loopstats or peerstats, or a log with the steps of
+chrony, ntpd, NTPsec or ntpdate; - is standard input. A positive offset always means that the clock is ahead.
 
 FILE may also be a trace or a log of messages. A message arrives after it was sent, which bounds each clock against a
 reference. Where the bounds contradict each other, a clock jumped; you get the interval and the least size of the jump.

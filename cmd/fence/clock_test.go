@@ -10,6 +10,9 @@ import (
 func TestClockCommands(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "syslog", "Mar  1 10:00:00 db chronyd[9]: System clock wrong by 1.500000 seconds\nSystem clock wrong by 1.\n")
+	write(t, "ntp.log", " 1 Mar 10:00:00 ntpd[9]: 0.0.0.0 c61c 0c clock_step -7.500000 s\n"+
+		" 1 Mar 09:59:53 ntpd[9]: CLOCK: time stepped by -7.500000\n")
+	write(t, "loopstats", "60370 10.0 0.0003 7.0 0.0001 0.002 6\n60370 990.0 0.000000000 7.0 0.000000119 0.002 6\n")
 	write(t, "other", "hello\n")
 	write(t, "p.yaml", "step: forward(1.5s)\n")
 	write(t, "skewed.log", fine(t, "run", "skewed-logs", "-f", "log"))
@@ -22,6 +25,10 @@ func TestClockCommands(t *testing.T) {
 		{"clock syslog -f csv", exitFine, ",-1500"},
 		{"clock syslog -f svg", exitFine, "ahead by"},
 		{"clock syslog --drift 5", exitBadInput, "must not be given"},
+		{"clock ntp.log -f csv", exitFine, ",7500"},
+		{"compare --trials 2 --step file(ntp.log)", exitFine, "0 forward, 1 back"},
+		{"clock loopstats", exitFine, "loopstats:2: skipped this line: a step of unknown size"},
+		{"compare --trials 2 --step file(loopstats)", exitFine, "a step of unknown size"},
 		{"clock other", exitBadInput, "loopstats"},
 		{"clock skewed.log -f csv", exitFine, ",,-2999"},
 		{"clock skewed.log -f svg", exitBadInput, "both directions"},

@@ -13,8 +13,8 @@ import (
 type format struct {
 	name, bound string
 	perSource   bool
-	line        *regexp.Regexp // its first group has the time
-	read        func(groups []string, s *Sample) error
+	line        *regexp.Regexp // of a table; its first group has the time
+	read        func(groups []string, s *entry) error
 }
 
 // columns compiles the pattern of a whole line. %e and %f are numbers as C prints them, so one that is cut off does not match.
@@ -33,21 +33,9 @@ var tables = []*format{
 	{"chrony measurements", halfRoundTrip, true,
 		columns(`(DATE) (\S+) ([-N+?]) %d ([01]{3} [01]{3}) [01]{4} %d %d %f (%e) (%e) %e %e %e(?: \w+)*`), measurement},
 	{"chrony statistics", "", true, columns(`(DATE) (\S+) %e (%e) %e (%e) %e %e %d %d %d(?: %f)?`), statistic},
-	{"ntpd loopstats", "", false, columns(`(MJD) (%f) (%f) %f %f(?: %d)?`), loopstat},
+	loopstats,
 	{"ntpd peerstats", halfRoundTrip, true, columns(`(MJD) (\S+) [[:xdigit:]]{1,4} (%f) (%f) (%f) %f`), peerstat},
 }
-
-// messages are chrony's lines in a system log, and ntpd's "time reset", among those of other programs.
-var messages = &format{"chrony messages", "", true,
-	regexp.MustCompile(`^(.*(?:System clock (wrong|was stepped) by|: time reset) ([-+]?\d+\.\d+) s(?:econds)?( \(step\))?.*)$`), message}
-
-func hasMessage(text string) bool {
-	return strings.Contains(text, "System clock wrong by") || strings.Contains(text, "System clock was stepped by") ||
-		strings.Contains(text, ": time reset ") || strings.Contains(text, unsizedJump)
-}
-
-// unsizedJump is what chrony logs when something else has set the clock.
-const unsizedJump = "ward time jump detected"
 
 // Is reports whether a text is a log that [Parse] knows, or the start of one.
 func Is(text string) bool { return formatOf(text) != nil }
@@ -62,37 +50,45 @@ func formatOf(text string) *format {
 			}
 		}
 	}
-	if hasMessage(text) {
+	if w, _ := wordingIn(text); w != nil {
 		return messages
 	}
 	return nil
 }
 
 func (f *format) match(line string) []string {
-	return f.line.FindStringSubmatch(strings.Join(strings.Fields(line), " "))
+	return f.line.FindStringSubmatch(singleSpaced(line))
 }
+
+func singleSpaced(line string) string { return strings.Join(strings.Fields(line), " ") }
 
 // ignores reports whether a line is not meant as a sample, such as the heading that chrony repeats.
 func (f *format) ignores(line string) bool {
 	if f == messages {
-		return !hasMessage(line)
+		return !isMessage(line)
 	}
 	line = strings.TrimSpace(line)
 	return strings.Trim(line, "=") == "" || strings.HasPrefix(line, "#") || strings.HasPrefix(line, "Date (UTC)")
 }
 
-func (f *format) parse(line string, s *Sample) (err error) {
+func (f *format) row(line string, s *entry) (err error) {
 	groups := f.match(line)
-	if strings.Contains(line, unsizedJump) {
-		return errors.New("the clock jumped, and the line does not say how far")
-	}
 	if groups == nil {
 		return fmt.Errorf("damaged, or not in the format of %s", f.name)
 	}
 	if s.Time, s.Stamp, err = timeOf(groups[1]); err != nil {
 		return err
 	}
-	switch err := f.read(groups, s); {
+	return f.read(groups, s)
+}
+
+func (f *format) parse(line, above string, s *entry) (err error) {
+	if f == messages {
+		err = s.message(singleSpaced(line), above)
+	} else {
+		err = f.row(line, s)
+	}
+	switch {
 	case err != nil:
 		return err
 	case s.RoundTrip < 0:
@@ -114,7 +110,7 @@ func number(text string) float64 {
 	return x
 }
 
-func tracking(g []string, s *Sample) error {
+func tracking(g []string, s *entry) error {
 	if g[5] == "?" {
 		return errors.New("the clock is not synchronised") // chrony then logs an offset of 0
 	}
@@ -123,7 +119,7 @@ func tracking(g []string, s *Sample) error {
 	return nil
 }
 
-func measurement(g []string, s *Sample) error {
+func measurement(g []string, s *entry) error {
 	if g[3] == "?" || g[4] != "111 111" {
 		return errors.New("the answer failed NTP's tests: it is a duplicate, answers another request, or its server is not synchronised")
 	}
@@ -131,17 +127,12 @@ func measurement(g []string, s *Sample) error {
 	return nil
 }
 
-func statistic(g []string, s *Sample) error {
+func statistic(g []string, s *entry) error {
 	s.Source, s.Offset, s.Residual = g[2], number(g[3]), number(g[4])*1e6
 	return nil
 }
 
-func loopstat(g []string, s *Sample) error {
-	s.Offset, s.Drift = -number(g[2]), -number(g[3])
-	return nil
-}
-
-func peerstat(g []string, s *Sample) error {
+func peerstat(g []string, s *entry) error {
 	if number(g[5]) > 15 { // the dispersion of an empty clock filter is nearly 16 s
 		return errors.New("the server has not answered")
 	}
@@ -155,14 +146,4 @@ func (s *Sample) exchange(source string, theta, delta float64) {
 	if delta > 0 {
 		s.Low, s.High = -theta-delta/2, -theta+delta/2
 	}
-}
-
-var host = regexp.MustCompile(` ([A-Za-z][\w.-]*) (?:chronyd|ntpd)\b|"_HOSTNAME" ?: ?"([^"]*)"`)
-
-func message(g []string, s *Sample) error {
-	if m := host.FindStringSubmatch(g[1]); m != nil {
-		s.Source = m[1] + m[2]
-	}
-	s.Offset, s.Stepped = -number(g[3]), g[2] != "wrong" || g[4] != ""
-	return nil
 }

@@ -1,4 +1,4 @@
-// Package ntplog reads what chrony and ntpd log about the clock that they keep.
+// Package ntplog reads what chrony, ntpd, NTPsec and ntpdate log about the clock that they keep.
 //
 // The logs disagree on signs, even those of one daemon. In a [Sample] a positive number always means that the local clock is ahead
 // or fast.
@@ -8,6 +8,7 @@
 //	chrony statistics     ahead                           the same
 //	chrony measurements   behind                          the same; θ of RFC 5905
 //	chrony messages       behind                          maybe_log_offset in reference.c prints the correction
+//	ntpd messages         behind                          they print what step_systime adds to the clock
 //	ntpd loopstats        behind                          adj_host_clock in ntp_loopfilter.c adds offset and frequency to the clock
 //	ntpd peerstats        behind                          θ of RFC 5905
 package ntplog
@@ -15,7 +16,9 @@ package ntplog
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +29,7 @@ type Sample struct {
 	Line   int
 	Time   time.Time // by the local clock; zero if the line has none
 	Stamp  string    // the time as text; it has no year or zone if the line has none
-	Source string    // the time server, or for chrony's messages the host that logged them
+	Source string    // the time server, or for messages the host that logged them
 
 	Offset    float64 // by how many seconds the local clock is ahead
 	Low, High float64 // bounds on the offset in seconds; Log.Bound names them
@@ -35,6 +38,14 @@ type Sample struct {
 	Residual  float64 // by how many ppm it is still fast against the source
 	Remaining float64 // by how many seconds it is ahead besides, from earlier offsets that are still being slewed
 	Stepped   bool    // the log says that the clock was stepped, not slewed
+}
+
+// An entry is a sample with what is needed to understand the next one of its series.
+type entry struct {
+	Sample
+	daemon string   // of a message
+	said   []string // the wordings in which this correction has been logged
+	jitter float64  // of loopstats
 }
 
 // Correction is the step that removes the offset: positive is forward.
@@ -46,7 +57,7 @@ func Duration(seconds float64) time.Duration { return time.Duration(math.Round(s
 // Log is a file that was read. It has at least one sample.
 type Log struct {
 	Name      string
-	Format    string // as in the table of the package comment
+	Format    string // as in the table of the package comment, or "chrony and ntpd messages"
 	Bound     string // what Low and High of the samples are; empty if the format has none
 	PerSource bool   // each source is a series of its own
 	Samples   []Sample
@@ -61,9 +72,12 @@ type Skip struct {
 
 // ErrUnknown says that a text is none of the logs that the package reads.
 var ErrUnknown = errors.New(`must be chrony's tracking, measurements or statistics log, its "System clock wrong" lines, ` +
-	"or ntpd's loopstats or peerstats")
+	"ntpd's loopstats or peerstats, or a log with steps of ntpd, NTPsec or ntpdate")
 
 var errBackwards = errors.New("the time runs backwards, and no step explains it; the line before may be the wrong one")
+
+// colours are in what journalctl and grep write to a terminal.
+var colours = regexp.MustCompile(`\x1b\[[\d;:]*[mK]`)
 
 // maxSeconds is about 250 years. It fits into a time.Duration, and a clock that starts in 1970 is wrong by less.
 const maxSeconds = 8e9
@@ -72,35 +86,45 @@ const maxSeconds = 8e9
 // is left, or if the times mostly run backwards.
 func Parse(text, name string) (*Log, error) {
 	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\r\n", "\n", "\r", "\n").Replace(text)
+	if strings.Contains(text, "\x1b") {
+		text = colours.ReplaceAllString(text, "")
+	}
 	f := formatOf(text)
 	if f == nil {
 		return nil, fmt.Errorf("%s: %w", name, ErrUnknown)
 	}
 	l := &Log{Name: name, Format: f.name, Bound: f.bound, PerSource: f.perSource}
-	previous := map[string]Sample{}
+	previous, daemons := map[string]entry{}, map[string]bool{}
 	n, forwards, backwards, none := 0, 0, 0, math.NaN()
-	for line := range strings.Lines(text) {
-		n++
+	var above, line string
+	for next := range strings.Lines(text) {
+		n, above, line = n+1, line, next
 		if f.ignores(line) {
 			continue
 		}
-		s := Sample{Line: n, Low: none, High: none, RoundTrip: none, Drift: none, Residual: none, Remaining: none}
-		if err := f.parse(line, &s); err != nil {
+		e := entry{Sample: Sample{Line: n, Low: none, High: none, RoundTrip: none, Drift: none, Residual: none, Remaining: none}}
+		if err := f.parse(line, above, &e); err != nil {
 			l.skip(n, err)
 			continue
 		}
-		before := previous[l.Series(s)]
-		s.Time = withYear(s.Time, before.Time)
-		previous[l.Series(s)] = s
-		if runsBackwards(before, s) {
+		before := previous[l.Series(e.Sample)]
+		e.Time = withYear(e.Time, before.Time)
+		switch {
+		case f == loopstats && e.isUnsizedStep(before):
+			l.skip(n, errUnsizedStep)
+		case runsBackwards(before.Sample, e.Sample):
 			backwards++
 			l.skip(n, errBackwards)
-			continue
+		default:
+			if e.Time.Sub(before.Time).Seconds() > slack+math.Abs(e.Offset) {
+				forwards++
+			}
+			l.add(&e, before)
 		}
-		if s.Time.Sub(before.Time).Seconds() > slack+math.Abs(s.Offset) {
-			forwards++
-		}
-		l.add(s, before)
+		previous[l.Series(e.Sample)], daemons[e.daemon] = e, true
+	}
+	if f == messages {
+		l.Format = strings.Join(slices.Sorted(maps.Keys(daemons)), " and ") + " " + f.name
 	}
 	switch why := strings.Join(l.Remarks(), "; "); {
 	case len(l.Samples) == 0:
@@ -127,16 +151,16 @@ func runsBackwards(before, s Sample) bool {
 	return !s.Time.IsZero() && !before.Time.IsZero() && before.Time.Sub(s.Time).Seconds() > max(0, before.Offset, s.Offset)+slack
 }
 
-// add counts a correction once, although chrony logs a step twice: "wrong by", then "was stepped by".
-func (l *Log) add(s, before Sample) {
-	same := math.Abs(s.Offset-before.Offset) <= math.Abs(before.Offset)/10 // some may have been slewed by then
-	if same && s.Stepped && !before.Stepped && s.Time.Sub(before.Time).Abs().Seconds() <= math.Abs(s.Offset)+slack {
+// add counts a correction once, at the first of the lines that tell of it.
+func (l *Log) add(e *entry, before entry) {
+	if e.repeats(before) {
 		if i, ok := slices.BinarySearchFunc(l.Samples, before.Line, func(s Sample, line int) int { return s.Line - line }); ok {
-			l.Samples[i].Offset, l.Samples[i].Stepped = s.Offset, true
+			l.Samples[i].Offset, l.Samples[i].Stepped = e.Offset, e.Stepped
+			e.Line, e.said = before.Line, append(e.said, before.said...)
 			return
 		}
 	}
-	l.Samples = append(l.Samples, s)
+	l.Samples = append(l.Samples, e.Sample)
 }
 
 func (l *Log) skip(line int, why error) {
@@ -147,14 +171,17 @@ func (l *Log) skip(line int, why error) {
 	l.Skipped = append(l.Skipped, Skip{why.Error(), 1, line})
 }
 
-// Remarks says which lines were skipped, a sentence for each reason.
+// Remarks says which lines were skipped, a sentence for each reason, and which may hide a step.
 func (l *Log) Remarks() (out []string) {
 	for _, s := range l.Skipped {
-		which := "this line"
-		if s.Lines > 1 {
-			which += fmt.Sprintf(" and %d more", s.Lines-1)
-		}
-		out = append(out, fmt.Sprintf("%s:%d: skipped %s: %s", l.Name, s.First, which, s.Reason))
+		out = append(out, fmt.Sprintf("%s:%d: skipped %s: %s", l.Name, s.First, theseLines(s.Lines), s.Reason))
 	}
-	return out
+	return append(out, l.possibleSteps()...)
+}
+
+func theseLines(n int) string {
+	if n == 1 {
+		return "this line"
+	}
+	return fmt.Sprintf("this line and %d more", n-1)
 }

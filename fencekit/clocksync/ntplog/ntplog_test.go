@@ -117,6 +117,9 @@ func FuzzParse(f *testing.F) {
 	for _, text := range []string{tracked, measured, fitted, loop, peer, "Mar 1 10:00:00 db chronyd: " + wrong + " (step)\n"} {
 		f.Add(text + text)
 	}
+	for _, lines := range tellings {
+		f.Add(strings.NewReplacer("%+.6f", "+1.5", "%.6f", "1.5").Replace("1 Mar 10:00:00 ntpd[9]: " + strings.Join(lines, "\n")))
+	}
 	f.Fuzz(func(t *testing.T, text string) {
 		l, err := Parse(text, "x")
 		if err != nil {

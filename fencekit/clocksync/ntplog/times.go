@@ -7,10 +7,13 @@ import (
 	"time"
 )
 
+const month = `(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)`
+
 var (
 	isoTime     = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)(?:Z|([-+]\d\d):?(\d\d))?`)
-	syslogTime  = regexp.MustCompile(`\b(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) \d\d? \d\d:\d\d:\d\d(?:\.\d+)?`)
-	julianTime  = regexp.MustCompile(`^(\d{5}) ([\d.]+)$`)
+	syslogTime  = regexp.MustCompile(`\b` + month + ` \d\d? \d\d:\d\d:\d\d(?:\.\d+)?`)
+	ntpdTime    = regexp.MustCompile(`\b\d\d? ` + month + ` \d\d:\d\d:\d\d`) // of its own log file
+	julianTime  = regexp.MustCompile(`^(\d{5}) (\d+\.\d+)(?: |$)`)
 	journalTime = regexp.MustCompile(`^(\d{10})\.(\d{6}) |"__REALTIME_TIMESTAMP" ?: ?"(\d{10})(\d{6})"`) // short-unix and json
 )
 
@@ -37,6 +40,8 @@ func timeOf(line string) (t time.Time, stamp string, err error) {
 		t, err = time.Parse("2006-01-02 15:04:05Z0700", m[1]+" "+m[2]+cmp.Or(m[3]+m[4], "Z"))
 	} else if stamp = syslogTime.FindString(line); stamp != "" {
 		t, err = time.Parse("Jan 2 15:04:05", stamp)
+	} else if stamp = ntpdTime.FindString(line); stamp != "" {
+		t, err = time.Parse("2 Jan 15:04:05", stamp)
 	}
 	if err != nil {
 		return t, "", errNoSuchTime
@@ -52,6 +57,8 @@ func withYear(t, before time.Time) time.Time {
 		return t
 	case before.IsZero():
 		return t.AddDate(leapYear, 0, 0)
+	case before.YearDay() == 1 && t.Month() == time.December && t.Day() == 31: // a step back across New Year
+		return t.AddDate(before.Year()-1, 0, 0)
 	case before.Month()-t.Month() >= 6:
 		return t.AddDate(before.Year()+1, 0, 0)
 	}

@@ -45,6 +45,9 @@ func OfDaemon(l *ntplog.Log) (Report, error) {
 		l.Name, l.Format, frame.Counted(len(l.Samples), "sample"), frame.Counted(skipped, "line"))
 	worst := slices.MaxFunc(l.Samples, func(a, b sample) int { return cmp.Compare(math.Abs(a.Offset), math.Abs(b.Offset)) })
 	caption += fmt.Sprintf("; the largest is in line %d%s", worst.Line, strings.TrimSuffix(", at "+worst.Stamp, ", at "))
+	if l.Format == "ntpd loopstats" {
+		caption += ", apart from steps, whose sizes this log lacks"
+	}
 	if i := slices.IndexFunc(l.Samples, func(s sample) bool { return math.Abs(s.Remaining) > math.Abs(worst.Offset) }); i >= 0 {
 		r.Remarks = append(r.Remarks, fmt.Sprintf("%s:%d: the clock is ahead by another %v that is still being slewed; the offsets leave that out",
 			l.Name, l.Samples[i].Line, ntplog.Duration(l.Samples[i].Remaining)))
