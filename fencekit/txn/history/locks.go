@@ -28,23 +28,64 @@ func lockVerb(f string) trace.Kind {
 
 // holds turns a Jepsen history of locks into the shortest holds that agree with it, so that any overlap is certain.
 type holds struct {
-	log   trace.Log
-	now   time.Duration
-	asked map[string]string // the lock, by client
-	known map[string]bool   // locks that somebody has asked for
+	turns     []*turn
+	now       time.Duration
+	asked     map[string]string // the lock, by client
+	known     map[string]bool   // locks that somebody has asked for
+	releasing map[string]*turn  // by client, a release that has no answer yet
 }
 
+// turn is the ok of an acquire or the invocation of a release. A release that ends in info, or never, may have happened at once.
+type turn struct {
+	hold
+	verb   trace.Kind
+	at     time.Duration
+	line   int
+	failed bool
+}
+
+type hold struct{ client, lock string }
+
 func readLocks(text string, each func(string, func(int, any) error) error) (*trace.Log, error) {
-	h := holds{asked: map[string]string{}, known: map[string]bool{}}
+	h := holds{asked: map[string]string{}, known: map[string]bool{}, releasing: map[string]*turn{}}
 	if err := each(text, h.take); err != nil {
 		return nil, err
 	}
-	if len(h.log.Events) == 0 {
+	turns := slices.DeleteFunc(h.turns, func(t *turn) bool { return t.failed })
+	if len(turns) == 0 {
 		return nil, errors.New("line 1: no operation of this Jepsen history of locks succeeds: must have an acquire of type ok")
 	}
-	h.log.Header = trace.Header{Family: "lease", Remarks: []string{fmt.Sprintf("a process holds a lock from the ok of its acquire until "+
-		"it invokes the release; the value of an invocation names the lock (%d in all)", len(h.known))}}
-	return &h.log, nil
+	creditReleases(turns)
+	remark := fmt.Sprintf("a process holds a lock from the ok of its acquire until it invokes a release that does not fail; "+
+		"the value of an invocation names the lock (%d in all)", len(h.known))
+	l := &trace.Log{Header: trace.Header{Family: "lease", Remarks: []string{remark}}}
+	for _, t := range turns {
+		l.Add(t.at, t.client, t.verb, trace.S("lock", t.lock)).Line = t.line
+	}
+	return l, nil
+}
+
+// creditReleases lets the release of a process that holds nothing end the hold of one that releases no more. They may be the same
+// client, since Jepsen gives it a new process number after a timeout.
+func creditReleases(turns []*turn) {
+	lastRelease := map[hold]int{}
+	for k, t := range turns {
+		if t.verb == trace.KindEnd {
+			lastRelease[t.hold] = k
+		}
+	}
+	held, latest := map[hold]int{}, map[string]hold{}
+	for k, t := range turns {
+		if t.verb == trace.KindBegin {
+			held[t.hold]++
+			latest[t.lock] = t.hold
+			continue
+		}
+		if other := latest[t.lock]; held[t.hold] == 0 && held[other] > 0 && lastRelease[other] < k {
+			t.hold = other
+		}
+		held[t.hold] = max(0, held[t.hold]-1)
+	}
 }
 
 func (h *holds) take(line int, value any) error {
@@ -62,6 +103,12 @@ func (h *holds) take(line int, value any) error {
 	if pair, _ := lock.([]any); len(pair) == 2 { // of jepsen.independent
 		lock, result = pair[0], pair[1]
 	}
+	failed := kind == "fail" || kind == "ok" && textOf(result) == "false"
+	add := func(name string) *turn {
+		t := &turn{hold: hold{client, cmp.Or(name, "lock")}, verb: verb, at: h.now, line: line}
+		h.turns = append(h.turns, t)
+		return t
+	}
 	switch name := textOf(lock); {
 	case verb == "" || entry["process"] == nil || !slices.Contains([]string{"invoke", "ok", "fail", "info"}, kind):
 		return fmt.Errorf("this is a Jepsen history of locks, and an operation is %.60q: must have a process, a type, "+
@@ -71,9 +118,12 @@ func (h *holds) take(line int, value any) error {
 	case kind == "invoke" && name != "" && !h.known[name] && h.known[""]:
 		return fmt.Errorf("nobody acquires %.40q: the value of an invocation must be the lock's name, or nil", name)
 	case kind == "invoke":
-		h.log.Add(h.now, client, verb, trace.S("lock", cmp.Or(name, h.asked[client], "lock"))).Line = line
-	case kind == "ok" && verb == trace.KindBegin && textOf(result) != "false":
-		h.log.Add(h.now, client, verb, trace.S("lock", cmp.Or(h.asked[client], "lock"))).Line = line
+		h.releasing[client] = add(cmp.Or(name, h.asked[client]))
+	case verb == trace.KindEnd && h.releasing[client] != nil:
+		h.releasing[client].failed = failed
+		delete(h.releasing, client)
+	case verb == trace.KindBegin && kind == "ok" && !failed:
+		add(h.asked[client])
 	}
 	return nil
 }
