@@ -20,7 +20,7 @@ var Family = protocol.Family{
 	Events:     "read, write, commit, abort, intent and outcome: cycles of conflicts, dirty reads, torn transactions",
 	Reads:      "read write commit abort outcome intent marker hold wait got free give-up begin end state:items prepared in-doubt blocked",
 	Tells:      "commit outcome intent",
-	Fields:     "value when",
+	Fields:     "value when onto assumes invoked answered",
 	Needs:      func(e trace.Event) bool { return e.First("txn") != "" },
 	Algorithms: algorithms,
 	Rules: []protocol.Rule{

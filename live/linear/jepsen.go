@@ -85,8 +85,12 @@ func (p *pairing) take(line int, value any) error {
 	client, kind, place := "process "+word("process"), word("type"), fmt.Sprintf("line %d", line)
 	v, x := verbs[strings.ReplaceAll(word("f"), "_", "-")], p.pending[client]
 	switch p.entries++; {
+	case word("f") == "txn":
+		return errors.New("f is \"txn\": must be acquire, release, read, write or cas; `fence history` judges transactions of " +
+			"list-append and rw-register, and others are a job for Elle")
 	case v == "":
-		return fmt.Errorf("f is %.40q: must be acquire, release, read, write or cas; `fence audit` judges transactions", word("f"))
+		return fmt.Errorf("f is %.40q: must be acquire, release, read, write or cas; Fence has no checker for other workloads, "+
+			"which are a job for Elle or Jepsen's own checkers", word("f"))
 	case !slices.Contains([]string{"invoke", "ok", "fail", "info"}, kind):
 		return fmt.Errorf("the type is %.40q: must be invoke, ok, fail or info", kind)
 	case kind == "invoke" && x != nil:

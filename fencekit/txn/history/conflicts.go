@@ -3,7 +3,9 @@ package history
 import (
 	"fmt"
 	"slices"
+	"sync"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/graph"
 	"fence/internal/lists"
 )
@@ -20,11 +22,16 @@ type Conflicts struct {
 	Cycle []Conflict // a short cycle, or nil
 
 	rank     []int  // of a write: its place among the ordered versions of its item, from 1; else 0
-	final    []int  // of an item: its last version whose place is known, or SawInitial
+	final    []int  // of an item: its last version, SawInitial or SawUnknown
 	unsorted string // an item whose versions are not all ordered, or ""
 	noFinal  string // an item whose last version is unknown, or ""
 	spare    int    // what is left of spareEdges
 	doubt    string // how the verdict depends on a misspelt word, or ""
+
+	// These are worked out once, and only if a verdict needs them.
+	serial func() arrangement
+	inTime func() timed
+	bad    func() (audit.Verdict, bool)
 }
 
 // spareEdges limits the edges from readers to versions of unknown order, the only ones that can be quadratically many.
@@ -34,20 +41,28 @@ const spareEdges = 2_000_000
 // Conflicts builds the conflict graph and sorts it.
 func (h *History) Conflicts() *Conflicts {
 	c := &Conflicts{History: h, rank: make([]int, len(h.Ops)), final: slices.Repeat([]int{SawInitial}, len(h.Items)), spare: spareEdges}
+	c.serial, c.inTime, c.bad = sync.OnceValue(c.serialOrder), sync.OnceValue(c.arrangeInTime), sync.OnceValues(h.badRead)
 	for item := range h.Items {
 		c.addItem(item)
 	}
 	needs := c.needs()
 	order, cycle := lists.Topological(h.committed(), func(t int) []int { return needs[t] })
 	if c.Order = order; cycle != nil {
-		c.Cycle = c.shortened(c.cycleThrough(slices.Min(cycle)))
+		edges := cycleThrough(c.graph(len(c.Txns)), slices.Min(cycle))
+		c.Cycle = c.shortened(lists.Map(edges, func(k int) Conflict { return c.Edges[k] }))
 	}
 	return c
 }
 
 // needs returns for each transaction those from which an edge leads to it.
 func (c *Conflicts) needs() [][]int {
-	needs := make([][]int, len(c.Txns))
+	needs, counts := make([][]int, len(c.Txns)), make([]int, len(c.Txns))
+	for _, e := range c.Edges {
+		counts[c.Ops[e.Then].Txn]++
+	}
+	for t, n := range counts {
+		needs[t] = make([]int, 0, n+1) // real time may add one
+	}
 	for _, e := range c.Edges {
 		from, to := c.Between(e)
 		needs[to] = append(needs[to], from)
@@ -86,10 +101,10 @@ func (c *Conflicts) addItem(item int) {
 	if loose != nil {
 		c.unsorted = c.Items[item]
 		c.addLoose(c.final[item], loose, reads)
-		if len(loose) == 1 {
-			c.final[item] = loose[0]
+		if slices.ContainsFunc(loose, func(w int) bool { return c.Ops[w].Txn != c.Ops[loose[0]].Txn }) {
+			c.final[item], c.noFinal = SawUnknown, c.Items[item]
 		} else {
-			c.noFinal = c.Items[item]
+			c.final[item] = loose[len(loose)-1]
 		}
 	}
 }
@@ -122,24 +137,29 @@ func (c *Conflicts) addLoose(last int, loose, reads []int) {
 	}
 }
 
-// cycleThrough returns a shortest cycle through a transaction that lies on one.
-func (c *Conflicts) cycleThrough(root int) []Conflict {
-	g := graph.Graph{Nodes: make([]graph.Node, len(c.Txns)), Edges: make([]graph.Edge, 0, len(c.Edges))}
+// graph returns the edges, in their order, among a number of nodes.
+func (c *Conflicts) graph(nodes int) *graph.Graph {
+	g := &graph.Graph{Nodes: make([]graph.Node, nodes), Edges: make([]graph.Edge, 0, len(c.Edges))}
 	for _, e := range c.Edges {
 		g.Add(c.Between(e))
 	}
+	return g
+}
+
+// cycleThrough returns the edges of a shortest cycle through a node that lies on one.
+func cycleThrough(g *graph.Graph, root int) []int {
 	depth, parent := g.Search(root)
-	into, nearest := make([]Conflict, len(c.Txns)), len(c.Txns)
-	for _, e := range c.Edges {
-		if from, to := c.Between(e); to == root && depth[from] > 0 && depth[from] < nearest {
-			into[root], nearest = e, depth[from]
-		} else if parent[to] == from {
-			into[to] = e
+	into, nearest := make([]int, len(g.Nodes)), len(g.Nodes)
+	for k, e := range g.Edges {
+		if e.To == root && depth[e.From] > 0 && depth[e.From] < nearest {
+			into[root], nearest = k, depth[e.From]
+		} else if parent[e.To] == e.From {
+			into[e.To] = k
 		}
 	}
-	cycle := make([]Conflict, nearest+1)
-	for k, t := nearest, root; k >= 0; k-- {
-		cycle[k], t = into[t], c.Ops[into[t].First].Txn
+	cycle := make([]int, nearest+1)
+	for k, node := nearest, root; k >= 0; k-- {
+		cycle[k], node = into[node], g.Edges[into[node]].From
 	}
 	return cycle
 }
@@ -189,6 +209,8 @@ func (h *History) Sentence(e Conflict) string {
 	form := "%s wrote %s before %s read it"
 	if !h.Ops[e.First].Writes {
 		form = "%s read %s without seeing %s's write"
+	} else if h.Ops[e.Then].appends {
+		form = "%s appended to %s before %s did"
 	} else if h.Ops[e.Then].Writes {
 		form = "%s wrote %s and %s overwrote it"
 	}

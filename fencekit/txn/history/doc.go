@@ -7,6 +7,7 @@
 //	write    txn obj [value] [ver]    ver is a whole number that orders the versions of obj
 //	outcome  txn is [ver]             is committed or aborted; ver stands for that of all its writes
 //	commit   txn [ver]                the same as an outcome that is committed
+//	begin    txn                      optional: when it was asked for
 //	abort    txn                      the same as an outcome that is aborted
 //	hold, got, free  txn lock         only checked for an unlock without a lock
 //	state    items                    optional: all items, separated by commas
@@ -16,13 +17,17 @@
 // Without from and ver there is one copy of each item, changed in place: versions are in the order of the log, and a read sees the last
 // write that has not been aborted. A deferred write is then recorded when it is installed. A scheme with several versions, workspaces
 // or replicas gives from on every read, and ver unless it records writes in the order of their versions. Then the order of the log
-// does not matter. If a transaction wrote an item twice, value tells which write a read saw.
+// does not matter. If a transaction wrote an item twice, value tells which write a read saw. So it does for a read
+// without from whose value is not that of the last write.
 //
 // The rules compare events of different actors only where from or ver is missing. An exploration need not order any kinds of events
 // if one actor records all that concerns an item: its reads, its writes and the outcomes of its writers.
 //
 // A history that clients observed tells less. There ver=unknown is a version after all numbered ones, in no known order; when=unknown on
 // an outcome says that its place in the log means nothing; and anomaly on a read says why no version explains its result.
+// A read with from=several saw one of the writes of its value, and one with assumes is explained only if that is the initial value.
+// A write with onto is an append, after the element of the transaction that it names. On an outcome, invoked and answered are whole
+// numbers that order requests and answers in real time; without them the times of the events count, in nanoseconds.
 //
 // [Counters] compare outcomes with intentions:
 //
@@ -34,5 +39,6 @@
 // # What is not promised
 //
 // Serialisable means that the conflict graph of the committed transactions has no cycle (Bernstein, Hadzilacos and Goodman, 1987; for
-// versions Adya, 1999). The serial order need not agree with real time. Reads by predicate, and so phantoms, are not modelled.
+// versions Adya, 1999). Only [Conflicts.Strict] asks that the order agree with real time. Isolation levels are not told apart.
+// Reads by predicate, and so phantoms, are not modelled.
 package history

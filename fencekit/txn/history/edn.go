@@ -19,6 +19,23 @@ const (
 	ednBlanks = " ,\t\r\n\f"
 )
 
+var isBlank, endsWord = byteSet(ednBlanks), byteSet(ednBlanks + `()[]{}";`)
+
+func byteSet(members string) (set [256]bool) {
+	for _, b := range []byte(members) {
+		set[b] = true
+	}
+	return set
+}
+
+// span returns where the bytes end, from an offset on, that are all in a set or all outside it.
+func (r *ednReader) span(at int, set *[256]bool, in bool) int {
+	for at < len(r.rest) && set[r.rest[at]] == in {
+		at++
+	}
+	return at
+}
+
 var errCut = errors.New("the text ends inside a value: every bracket and string must be closed")
 
 // eachEDN calls take for each value of a text, or for each element if the text is one vector or list.
@@ -53,7 +70,7 @@ func eachEDN(text string, take func(line int, value any) error) error {
 // skip passes over blanks, comments and discarded values.
 func (r *ednReader) skip() error {
 	for {
-		switch r.rest = strings.TrimLeft(r.rest, ednBlanks); {
+		switch r.rest = r.rest[r.span(0, &isBlank, true):]; {
 		case strings.HasPrefix(r.rest, ";"):
 			_, r.rest, _ = strings.Cut(r.rest, "\n")
 		case strings.HasPrefix(r.rest, "#_"):
@@ -97,7 +114,7 @@ func (r *ednReader) value() (any, error) {
 	}
 	switch r.rest[0] {
 	case '(', '[':
-		return r.list()
+		return r.list(3) // most are steps of a transaction
 	case '{':
 		return r.mapping()
 	case ')', ']', '}':
@@ -109,10 +126,10 @@ func (r *ednReader) value() (any, error) {
 	case word == "nil":
 		return nil, nil
 	case word == "#" && strings.HasPrefix(r.rest, "{"):
-		return r.list()
+		return r.list(0)
 	case word[0] == '#' && !strings.HasPrefix(word, "##"): // a tag; ##Inf and ##NaN are numbers
 		return r.value()
-	case strings.Trim(word, "+-0123456789") == "N" && word[0] != 'N': // 1N is the same number as 1
+	case strings.HasSuffix(word, "N") && strings.Trim(word, "+-0123456789") == "N" && word[0] != 'N': // 1N is the same number as 1
 		return strings.TrimSuffix(word, "N"), nil
 	default:
 		return strings.TrimPrefix(word, ":"), nil
@@ -124,14 +141,13 @@ func (r *ednReader) word() (word string) {
 	if r.rest[0] == '\\' { // a character, which may be a bracket
 		end = min(2, len(r.rest))
 	}
-	for end < len(r.rest) && strings.IndexByte(ednBlanks+`()[]{}";`, r.rest[end]) < 0 {
-		end++
-	}
+	end = r.span(end, &endsWord, false)
 	word, r.rest = r.rest[:end], r.rest[end:]
 	return word
 }
 
-func (r *ednReader) list() (all []any, err error) {
+func (r *ednReader) list(expected int) (all []any, err error) {
+	all = make([]any, 0, expected)
 	err = r.elements(func() error {
 		value, err := r.value()
 		all = append(all, value)
@@ -142,7 +158,7 @@ func (r *ednReader) list() (all []any, err error) {
 
 // mapping reads a map. It keeps only the entries with scalar keys, since no other is ever asked for.
 func (r *ednReader) mapping() (any, error) {
-	all, err := r.list()
+	all, err := r.list(12)
 	if err != nil {
 		return nil, err
 	}

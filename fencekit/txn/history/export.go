@@ -100,7 +100,7 @@ func (x *exporter) prepare() error {
 		switch {
 		case x.txnOf(i).Status == Torn:
 			return errors.New(x.txnOf(i).Name + " is both committed and aborted")
-		case x.counts(i) && o.Saw == SawUnknown:
+		case x.counts(i) && (o.Saw == SawUnknown || o.assumes):
 			return errors.New(x.unexplained(i))
 		case x.counts(i) && o.Saw >= 0 && x.txnOf(o.Saw).Status == Open:
 			return fmt.Errorf("%s read %s in %s from %s, which has no outcome and would count as committed: it must commit or abort",

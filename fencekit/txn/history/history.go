@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
+	"time"
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
@@ -16,7 +18,11 @@ const Initial = "initial"
 
 const kindCommit trace.Kind = "commit"
 
-const unknown = "unknown"
+// Words of the fields from, ver, onto and when.
+const (
+	unknown = "unknown"
+	several = "several"
+)
 
 // Status is how a transaction or one of its records ended.
 type Status int
@@ -43,6 +49,11 @@ type History struct {
 	byItem   [][]int // operations
 	gap      string  // the first thing in the log that cannot be judged
 	anyEnded bool
+
+	anomalies map[int]string           // by read, why no serial run gives its value
+	choices   map[int]choice           // by read whose value several versions have
+	begins    map[string]time.Duration // by transaction
+	periods   func() []period
 }
 
 // Txn is one attempt of a transaction.
@@ -64,6 +75,8 @@ type Op struct {
 
 	own          int  // the last write of the item by its transaction before it, or -1
 	intermediate bool // its transaction writes the item again
+	appends      bool // the write keeps what the item had
+	assumes      bool // Saw is right only if a value that nobody wrote is the initial one
 }
 
 // What a read saw, if not a write of the log.
@@ -74,7 +87,9 @@ const (
 
 // Of returns the history of any log. It ignores events that are not about transactions.
 func Of(l *trace.Log) *History {
-	h := &History{Log: l, byName: map[string]int{}, Ops: make([]Op, 0, len(l.Events))}
+	h := &History{Log: l, byName: map[string]int{}, Ops: make([]Op, 0, len(l.Events)),
+		anomalies: map[int]string{}, choices: map[int]choice{}, begins: map[string]time.Duration{}}
+	h.periods = sync.OnceValue(h.findPeriods)
 	items := map[string]int{}
 	written := map[[2]string]string{} // the last value, by transaction and item
 	for i, e := range l.Events {
@@ -84,11 +99,16 @@ func Of(l *trace.Log) *History {
 			h.addEnd(h.txn(name), i, status)
 		case status != Open && h.gap == "":
 			h.gap = fmt.Sprintf("the %s in %s does not name its transaction (txn)", e.Kind, e.Place())
+		case e.Kind == trace.KindBegin && name != "":
+			if _, begun := h.begins[name]; !begun {
+				h.begins[name] = e.At
+			}
 		case !accesses(e):
 			if h.gap == "" {
 				h.gap = unreadable(&l.Events[i])
 			}
-		case e.Kind == trace.KindRead && name != "" && e.First("from") == name && agree(valueOf(&e), written[[2]string{name, obj}]):
+		case e.Kind == trace.KindRead && name != "" && e.First("from") == name && e.First("assumes") == "" &&
+			agree(valueOf(&e), written[[2]string{name, obj}]):
 			// It reads its own workspace, which conflicts with nothing. The write may be recorded later, or never.
 		case name != "" && obj != "":
 			item, known := items[obj]
@@ -101,7 +121,9 @@ func Of(l *trace.Log) *History {
 			}
 			t := h.txn(name)
 			h.Txns[t].Ops, h.byItem[item] = append(h.Txns[t].Ops, len(h.Ops)), append(h.byItem[item], len(h.Ops))
-			h.Ops = append(h.Ops, Op{Event: i, Txn: t, Item: item, Writes: e.Kind == trace.KindWrite})
+			writes := e.Kind == trace.KindWrite
+			h.Ops = append(h.Ops, Op{Event: i, Txn: t, Item: item, Writes: writes,
+				appends: writes && e.First("onto") != "", assumes: !writes && e.First("assumes") != ""})
 		case h.gap == "":
 			h.gap = fmt.Sprintf("the %s in %s does not name both its transaction (txn) and its item (obj)", e.Kind, e.Place())
 		}
@@ -110,6 +132,7 @@ func Of(l *trace.Log) *History {
 	for _, ops := range h.byItem {
 		h.followLog(ops, last)
 		h.followFields(ops, last)
+		h.followValues(ops, last)
 		for _, i := range ops {
 			last[h.Ops[i].Txn] = -1
 		}

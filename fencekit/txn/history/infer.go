@@ -1,6 +1,10 @@
 package history
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
 
 // This file finds which write each read of a client saw, and the order of appends, as Elle does (Kingsbury and Alvaro, VLDB 2020).
 // It infers nothing from real time or from the order within a process: a serialisable store need not keep either.
@@ -9,11 +13,14 @@ import "fmt"
 type object struct {
 	typed   *step            // the first step that shows whether it is a list
 	last    *step            // the last write so far
-	writes  map[string]*step // by value; nil for a value that is written twice
+	writes  map[string]*step // by value; one that has not failed, if there is one
 	longest *step            // of the reads of a list
+	initial *step            // the first read that shows the initial state
 }
 
-func infer(calls []*call) error {
+// infer explains the reads. In a whole history, what nobody wrote can only be the initial state. One that began late may lack
+// any write.
+func infer(calls []*call, whole bool) error {
 	objects := map[string]*object{}
 	for _, c := range calls {
 		for _, s := range c.steps {
@@ -28,7 +35,7 @@ func infer(calls []*call) error {
 	for _, c := range calls {
 		for _, s := range c.steps {
 			if s.f == "r" {
-				objects[s.key].explain(s)
+				objects[s.key].explain(s, whole)
 			}
 		}
 	}
@@ -55,28 +62,39 @@ func (o *object) add(s *step) error {
 		}
 	case twice && s.list:
 		return fmt.Errorf("appends %s to %s, as line %d does: the elements of a list must be unique", s.values[0], s.key, earlier.call.line)
+	case twice && s.call.status == Aborted:
+		o.last = s
 	case twice:
-		o.last, o.writes[s.values[0]] = s, nil
+		s.repeats = earlier.repeats || earlier.call.status != Aborted && earlier.call != s.call
+		o.last, o.writes[s.values[0]] = s, s
 	default:
 		o.last, o.writes[s.values[0]] = s, s
 	}
 	return nil
 }
 
-// explain finds the write that a read saw, or why there can be none. A value without a writer leaves that open, since the history may
-// have begun late.
-func (o *object) explain(read *step) {
-	var w *step
-	complete := true
+// explain finds the write that a read saw, or why there can be none.
+func (o *object) explain(read *step, whole bool) {
+	if !read.list && read.own != nil && len(read.values) == 1 && read.values[0] == read.own.values[0] {
+		read.saw = read.own
+		return
+	}
+	var last *step
+	seeded := 0 // how many values have no writer
 	for k, value := range read.values {
-		switch w = o.writes[value]; {
+		switch w := o.writes[value]; {
 		case w != nil && w.call.status == Aborted:
 			read.saw = w
 			return
 		case read.list && o.longest.values[k] != value:
 			read.anomaly = fmt.Sprintf("it saw %s as element %d, where %s saw %s", value, k+1, o.longest.call.name, o.longest.values[k])
+		case w == nil && last != nil && whole:
+			read.anomaly = fmt.Sprintf("it saw %s, which nobody appended, after %s", value, last.values[0])
 		case w == nil:
-			complete = false
+			seeded++
+		case w.repeats:
+			read.repeats = whole
+			return
 		case read.list && w.rank != 0 && w.rank != k+1:
 			read.anomaly = "it saw " + value + " twice"
 		case read.list && w.own != nil && w.own.rank == 0:
@@ -84,16 +102,28 @@ func (o *object) explain(read *step) {
 		default:
 			w.call.status = Committed // also where its client never heard so
 			if read.list {
-				w.rank = k + 1
+				w.rank, w.saw = k+1, last
 			}
+			last = w
 		}
 		if read.anomaly != "" {
 			return
 		}
 	}
-	if w != nil && w.call == read.call && w != read.own {
-		read.anomaly = "it saw its own value " + w.values[0] + ", which was not its last write before the read"
-	} else if complete {
-		read.saw = w
+	switch {
+	case last != nil && last.call == read.call && last != read.own:
+		read.anomaly = "it saw its own value " + last.values[0] + ", which was not its last write before the read"
+	case whole && (read.list || last == nil):
+		read.saw, read.assumes = last, strings.Join(read.values[:seeded], " ")
+		o.compareInitial(read)
+	case seeded == 0:
+		read.saw = last
+	}
+}
+
+// compareInitial holds a read to the one initial state that a key has.
+func (o *object) compareInitial(read *step) {
+	if o.initial = cmp.Or(o.initial, read); read.assumes != o.initial.assumes {
+		read.anomaly = unwritten(cmp.Or(read.assumes, "nil"), o.initial.call.name, cmp.Or(o.initial.assumes, "nil"))
 	}
 }

@@ -15,13 +15,17 @@ import (
 
 // call is a transaction as its client saw it: an invocation and its completion.
 type call struct {
-	name, process string
-	line          int
-	at            time.Duration
-	status        Status
-	steps         []*step
-	completed     bool // an invocation that a later call stands for
+	name, process     string
+	line              int
+	at                time.Duration
+	status            Status
+	steps             []*step
+	completed         bool // an invocation that a later call stands for
+	invoked, answered stamp
 }
+
+// stamp is when an entry was made, by its index and by its time. It is empty for an entry that is missing.
+type stamp struct{ index, time string }
 
 // step is what Elle calls a micro-operation.
 type step struct {
@@ -31,8 +35,10 @@ type step struct {
 	list   bool     // it appends, or reads a vector
 	own    *step    // the last write of the key by its transaction before it
 
-	rank    int   // of an append: its place in the list, from 1, if a read shows it
-	saw     *step // of a read
+	rank    int    // of an append: its place in the list, from 1, if a read shows it
+	saw     *step  // of a read; of an append with a rank, the one before it
+	repeats bool   // several transactions may have written its value
+	assumes string // of a read: the initial state that it shows, unless that is nil
 	anomaly string
 }
 
@@ -43,12 +49,17 @@ type observer struct {
 	named   map[string]bool
 	entries int
 	now     time.Duration
+
+	invokes, orphans  bool // there is an invocation; there is a completion without one
+	untimed, unsorted bool // an entry has no time; one has a time before that of an earlier entry
 }
 
 func readJepsen(text string, each func(string, func(int, any) error) error) (*trace.Log, error) {
 	o := &observer{invoked: map[string]*call{}, named: map[string]bool{}}
 	if err := each(text, o.take); errors.Is(err, errLocks) {
 		return readLocks(text, each)
+	} else if errors.Is(err, errWorkload) {
+		return nil, fmt.Errorf("%w %s", err, otherWorkload(text, each))
 	} else if err != nil {
 		return nil, err
 	}
@@ -56,7 +67,7 @@ func readJepsen(text string, each func(string, func(int, any) error) error) (*tr
 	if len(calls) == 0 {
 		return nil, errors.New("line 1: this Jepsen history has no operation of a client: must have a transaction")
 	}
-	if err := infer(calls); err != nil {
+	if err := infer(calls, !o.invokes || !o.orphans); err != nil {
 		return nil, err
 	}
 	l, events := newLog(), len(calls)
@@ -65,7 +76,7 @@ func readJepsen(text string, each func(string, func(int, any) error) error) (*tr
 	}
 	l.Events = make([]trace.Event, 0, events)
 	for _, c := range calls {
-		c.record(l)
+		c.record(l, o.unsorted && !o.untimed)
 	}
 	return l, nil
 }
@@ -94,8 +105,11 @@ func (o *observer) take(line int, value any) error {
 	if o.entries++; c.process == "nemesis" {
 		return nil
 	}
-	if ns, err := strconv.ParseInt(textOf(entry["time"]), 10, 64); err == nil {
-		o.now = max(o.now, time.Duration(ns)) // only pictures use it
+	now := stamp{index, textOf(entry["time"])}
+	if ns, err := strconv.ParseInt(now.time, 10, 64); err == nil {
+		o.unsorted, o.now = o.unsorted || time.Duration(ns) < o.now, max(o.now, time.Duration(ns))
+	} else {
+		o.untimed = true
 	}
 	c.at = o.now
 	invoked := o.invoked[c.process]
@@ -103,8 +117,9 @@ func (o *observer) take(line int, value any) error {
 	switch kind {
 	case "invoke":
 		o.invoked[c.process], invoked = c, nil // one that is still open stays so
+		c.invoked, o.invokes = now, true
 	case "ok":
-		c.status = Committed
+		c.status, c.answered, o.orphans = Committed, now, o.orphans || invoked == nil
 	case "fail":
 		c.status = Aborted
 	case "info":
@@ -112,10 +127,10 @@ func (o *observer) take(line int, value any) error {
 		return fmt.Errorf("%s has the type %.40q: must be invoke, ok, fail or info", c.name, kind)
 	}
 	if invoked != nil {
-		invoked.completed, c.steps = true, invoked.steps
+		invoked.completed, c.steps, c.invoked = true, invoked.steps, invoked.invoked
 		delete(o.named, invoked.name)
 	}
-	if o.named[c.name] || c.name == Initial || c.name == unknown {
+	if o.named[c.name] || c.name == Initial || c.name == unknown || c.name == several {
 		return fmt.Errorf("the name %s is taken: each operation must have a unique index", c.name)
 	}
 	o.named[c.name], o.calls = true, append(o.calls, c)
@@ -131,7 +146,7 @@ func (c *call) setSteps(f string, value any) error {
 	if !isList {
 		return c.notATransaction(f, value)
 	}
-	c.steps = nil
+	c.steps = make([]*step, 0, len(all))
 	for _, one := range all {
 		parts, _ := one.([]any)
 		if len(parts) != 3 || parts[1] == nil || !slices.Contains([]string{"r", "w", "append"}, keyword(parts[0])) {
@@ -152,45 +167,93 @@ func (c *call) setSteps(f string, value any) error {
 	return nil
 }
 
+// errWorkload begins the refusal of a history that has neither transactions nor locks.
+var errWorkload = errors.New("this is a Jepsen history of")
+
+const forElle = "isolation levels and other workloads are a job for Elle or Jepsen's own checkers"
+
 func (c *call) notATransaction(f string, value any) error {
-	const form = "a vector of [:r key value], [:w key value] and [:append key value]"
-	of := "other operations"
 	switch {
 	case f == "txn" || f == "":
-		return fmt.Errorf("%s has %.40s in its value: must be %s", c.name, cmp.Or(textOf(value), "nil"), form)
+		return fmt.Errorf("%s has %.40s in its value: must be a vector of [:r key value], [:w key value] and [:append key value]; %s",
+			c.name, cmp.Or(textOf(value), "nil"), forElle)
 	case lockVerb(f) != "":
 		return errLocks
-	case strings.Contains(f, "acquire") || strings.Contains(f, "release") || strings.Contains(f, "lock"):
-		of = "locks"
-	case f == "read" || f == "write" || f == "cas":
-		of = "a plain register"
 	}
-	return fmt.Errorf("this is a Jepsen history of %s (:f :%s), which is for a linearizability checker such as `fence-live linear FILE`; "+
-		"here it must be one of transactions, where each value is %s", of, f, form)
+	return errWorkload
 }
 
-// record adds the events of a transaction, all at its completion.
-func (c *call) record(l *trace.Log) {
+// otherWorkload says what a history is of, and what judges it. One operation cannot tell: counters, sets and banks have reads too.
+func otherWorkload(text string, each func(string, func(int, any) error) error) string {
+	other := ""
+	_ = each(text, func(_ int, value any) error { // it is refused anyway, so damage further on does not matter
+		entry, _ := value.(map[string]any)
+		f := keyword(entry["f"])
+		_, isMap := entry["value"].(map[string]any)
+		if keyword(entry["process"]) != "nemesis" && (isMap || lockVerb(f) == "" && f != "read" && f != "write" && f != "cas") {
+			other = cmp.Or(other, f)
+		}
+		return nil
+	})
+	if other == "" {
+		return "a plain register, not of transactions: `fence-live linear FILE` judges it"
+	}
+	return fmt.Sprintf("a workload for which Fence has no checker (:f :%.40s): must be list-append or rw-register; %s", other, forElle)
+}
+
+// record adds the events of a transaction, all at its completion. Real time is the order of the entries, as for Elle, or their
+// times if those disagree with it.
+func (c *call) record(l *trace.Log, byTime bool) {
 	actor, txn := "client"+c.process, trace.S("txn", c.name)
+	add := func(kind trace.Kind, fields ...trace.Field) {
+		given := slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
+		l.Add(c.at, actor, kind, append(append(make([]trace.Field, 0, 1+len(given)), txn), given...)...).Line = c.line
+	}
 	for _, s := range c.steps {
-		kind, fields := trace.KindRead, append(make([]trace.Field, 0, 4), txn, trace.S("obj", s.key))
+		obj, value := trace.S("obj", s.key), trace.S("value", s.value())
 		switch {
 		case s.rank > 0:
-			kind, fields = trace.KindWrite, append(fields, trace.S("value", s.values[0]), trace.N("ver", int64(s.rank)))
-		case s.f != "r":
-			kind, fields = trace.KindWrite, append(fields, trace.S("value", s.values[0]), trace.S("ver", unknown))
+			add(trace.KindWrite, obj, value, trace.N("ver", int64(s.rank)), trace.S("onto", s.source()))
+		case s.f == "append":
+			add(trace.KindWrite, obj, value, trace.S("ver", unknown), trace.S("onto", unknown))
+		case s.f == "w":
+			add(trace.KindWrite, obj, value, trace.S("ver", unknown))
 		case s.anomaly != "":
-			fields = append(fields, trace.S("anomaly", s.anomaly))
-		case s.saw != nil:
-			fields = append(fields, trace.S("value", s.saw.values[0]), trace.S("from", s.saw.call.name))
-		case len(s.values) == 0:
-			fields = append(fields, trace.S("from", Initial))
+			add(trace.KindRead, obj, value, trace.S("anomaly", s.anomaly))
 		default:
-			fields = append(fields, trace.S("value", s.values[len(s.values)-1]), trace.S("from", unknown))
+			add(trace.KindRead, obj, value, trace.S("from", s.source()), trace.S("assumes", s.assumes))
 		}
-		l.Add(c.at, actor, kind, fields...).Line = c.line
+	}
+	invoked, answered := c.invoked.index, c.answered.index
+	if byTime {
+		invoked, answered = c.invoked.time, c.answered.time
 	}
 	if c.status != Open {
-		l.Add(c.at, actor, trace.KindOutcome, txn, trace.S("is", c.status.String()), trace.S("when", unknown)).Line = c.line
+		add(trace.KindOutcome, trace.S("is", c.status.String()), trace.S("when", unknown),
+			trace.S("invoked", invoked), trace.S("answered", answered))
 	}
+}
+
+// value returns the one value that stands for a step in a log, or "".
+func (s *step) value() string {
+	switch {
+	case len(s.values) == 0 || s.list && s.anomaly != "":
+		return ""
+	case s.f == "r" && s.saw != nil:
+		return s.saw.values[0]
+	}
+	return s.values[len(s.values)-1]
+}
+
+// source names the transaction whose version a step read or appended to.
+func (s *step) source() string {
+	switch {
+	case s.saw != nil:
+		return s.saw.call.name
+	case s.rank > 0 || len(s.values) == 0 || s.assumes != "":
+		return Initial
+	case s.repeats:
+		return several
+	}
+	return unknown
 }

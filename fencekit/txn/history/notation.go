@@ -40,7 +40,7 @@ var verbs = map[string]trace.Kind{
 //
 // A name such as "H1:" may stand first, and # begins a comment. If no transaction commits or aborts, all count as committed.
 func Parse(text string) (*trace.Log, error) {
-	p := parser{log: newLog(), ended: map[string]bool{}}
+	p := parser{log: newLog(), ended: map[string]bool{}, begun: map[string]time.Duration{}}
 	p.log.Events = make([]trace.Event, 0, len(text)/len("r12345(x123) ")) // growing a long log takes a third of the time
 	for line := range strings.Lines(subscripts.Replace(text)) {
 		p.line++
@@ -72,12 +72,15 @@ type parser struct {
 	line     int
 	txns     []string // of each operation
 	ended    map[string]bool
+	begun    map[string]time.Duration
 	hasZero  bool // a transaction T0 writes the initial versions
 	declared bool
 }
 
+func (p *parser) now() time.Duration { return time.Duration(len(p.log.Events)) * time.Millisecond }
+
 func (p *parser) add(actor string, kind trace.Kind, fields ...trace.Field) {
-	p.log.Add(time.Duration(len(p.log.Events))*time.Millisecond, actor, kind, fields...).Line = p.line
+	p.log.Add(p.now(), actor, kind, fields...).Line = p.line
 }
 
 func (p *parser) take(line string) error {
@@ -115,9 +118,13 @@ func (p *parser) operation(verb, txn, bracketed string) error {
 	case bracketed != "" && (kind == trace.KindOutcome || kind == trace.KindNote):
 		return errors.New("begins or ends as a whole: must name no item")
 	case verb == "b":
+		p.begun[txn] = p.now()
 		return nil
 	case verb == "c":
 		p.ended[txn], fields = true, append(fields, trace.S("is", Committed.String()))
+		if at, begun := p.begun[txn]; begun {
+			fields = append(fields, trace.N("invoked", int64(at)))
+		}
 	case verb == "a":
 		p.ended[txn], fields = true, append(fields, trace.S("is", Aborted.String()))
 	case m == nil || m[2] != "" && (kind != trace.KindRead || "T"+m[2] == txn):

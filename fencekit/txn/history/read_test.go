@@ -16,7 +16,7 @@ func oks(values ...string) string {
 
 const invokes = "{:type :invoke :process 1 :f :txn :value [[:append :x 1] [:r :y nil]]}\n"
 
-// Only enumeration shows that neither write of x can be the first.
+// Only a search shows that neither write of x can be the first.
 var fractured = oks("[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]")
 
 var observed = [][2]string{
@@ -32,7 +32,13 @@ var observed = [][2]string{
 	{oks("[:w :x 1]", "[:r :x 1] [:w :x 2]", "[:r :x 1] [:w :x 3]"), "cycle T1 → T2 → T1"},
 	{oks("[:w :x 1]", "[:w :x 1]", "[:r :x 1]"), "Unknown"},
 	{fractured, "Violated: no serial order"},
-	{fractured + strings.Repeat(oks("[:r :z nil]"), MaxEnumeratedTxns), "Unknown: no cycle is certain"},
+	{fractured + strings.Repeat(oks("[:r :z nil]"), MaxEnumeratedTxns), "Violated: no serial order"},
+	{oks("[:r :x 4] [:r :x 6]"), "it saw 6, where it had last read or written 4"},
+	{oks("[:r :x 4]", "[:r :x 6]"), "it saw 6, which nobody had written, and T0 saw 4"},
+	{oks("[:r :z 4]", "[:r :z 6]") + invokes, "Unknown"}, // it began late
+	{oks("[:r :x 7] [:w :x 1]", "[:r :x 7] [:w :x 2]"), "cycle T0 → T1 → T0"},
+	{oks("[:r :x 7] [:w :x 1]", "[:r :x 1] [:w :x 2]"), "nobody wrote 7: if that is the initial value"},
+	{oks("[:append :x 1]", "[:r :x [1 9]]"), "it saw 9, which nobody appended"},
 	{invokes + "{:type :fail :process 1}" + oks("[:append :x 2]", "[:r :x [1 2]]"), "T1, which aborted"},
 	{invokes + "{:type :info :process 1}" + oks("[:r :x [1N]]"), "OK: 2 committed"},
 	{invokes + oks("[:r :x nil]"), "1 without an outcome"},
@@ -61,6 +67,8 @@ var refused = [][2]string{
 	{"r1(x0) r2(x0) w1(x1) w2(x2)", "an item or a version"},
 	{`{:type :invoke :f :try_acquire :value "L"}`, "history of locks"},
 	{"{:type :invoke :f :cas :value [1 2]}", "history of a plain register"},
+	{"{:type :invoke :f :read} {:type :invoke :f :add :value 1}", "no checker (:f :add)"},
+	{oks("[:insert :x 1]"), "a job for Elle"},
 	{invokes + "{:type :done}", "line 2: T1 has the type"},
 	{invokes + "{:type :ok :value [[", "line 2: the text ends"},
 	{"[" + invokes, "the text ends"},

@@ -9,11 +9,14 @@ import (
 	"fence/internal/lists"
 )
 
+const strictly = "strictly serialisable"
+
 // verdicts returns all that is said of a history, and the names of its serial order or of its cycle.
 func (c *Conflicts) verdicts() (all []audit.Verdict, names []string) {
 	v, order := c.Verdict()
-	all = []audit.Verdict{v, c.View(), c.FinalState(), c.Cascadeless()}
-	for i, property := range []string{RuleSerialisable, "view serialisable", "final-state serialisable", RuleCascadeless} {
+	all = []audit.Verdict{v, c.View(), c.FinalState(), c.Cascadeless(), c.strict(v, order), c.Recoverable()}
+	for i, property := range []string{RuleSerialisable, "view serialisable", "final-state serialisable", RuleCascadeless,
+		strictly, "recoverable"} {
 		all[i].Property = property
 	}
 	for i := 1; i <= 2; i++ {
@@ -37,7 +40,7 @@ func (c *Conflicts) Lines(full bool) (lines []string) {
 		for part := range strings.SplitSeq(v.Sentence, "; ") {
 			lines = append(lines, "  "+part)
 		}
-		if i == 0 && v.Witness != nil {
+		if v.Witness != nil && (i == 0 || v.Property == strictly && all[0].Witness == nil) {
 			lines = append(lines, "  see "+c.places(v))
 		}
 		if i == 0 && full && len(names) > maxSaid {

@@ -50,27 +50,42 @@ func (c *Conflicts) Verdict() (v audit.Verdict, order []int) {
 		return protocol.Broken(witness, "the conflicts form the cycle %s → %s; %s", first(names, maxSaid, " → "), names[0],
 			first(lists.Map(c.Cycle, c.Sentence), maxSaid, "; ")), nil
 	}
-	if v, found := c.badRead(); found {
+	if v, found := c.bad(); found {
 		return v, nil
+	}
+	if c.gap == "" && c.serial().misses != nil {
+		return c.noOrder("serial order", c.serial().misses), nil
 	}
 	if gap := c.unjudged(); gap != "" {
 		return protocol.Unknown("%s", gap), nil
 	}
-	// Where versions are not ordered, edges may be missing. An order is then right only if a serial run confirms it.
-	if order = c.Order; c.unsorted != "" && !c.explains(order) {
-		if !c.enumerable() {
-			return protocol.Unknown("no cycle is certain, but the history does not tell the order of the writes of %s", c.unsorted), nil
-		}
-		if order = c.search(c.needs(), c.explains); order == nil {
-			ends := lists.Map(c.Order, func(t int) int { return c.Txns[t].Ends[0] })
-			return protocol.Broken(ends, "no serial order of %s gives every read what it saw", lists.Said(c.Names(c.Order), "and")), nil
-		}
+	if order = c.serial().order; order == nil {
+		return protocol.Unknown("no cycle is certain, but the history does not tell the order of all writes, " +
+			"and the search for one reached its limit"), nil
 	}
 	v = protocol.Held("%d committed, as if in the order %s", len(order), first(c.Names(order), maxSaid, ", "))
 	if open := lists.Count(c.Txns, func(t Txn) bool { return t.Status == Open }); open > 0 {
 		v.Sentence += fmt.Sprintf("; %d without an outcome left out", open)
 	}
 	return v, order
+}
+
+// serialOrder completes a graph without a cycle or a bad read. Where versions are not ordered, edges may be missing.
+// An order is then right only if a serial run confirms it.
+func (c *Conflicts) serialOrder() arrangement {
+	if c.unsorted == "" && len(c.choices) == 0 || c.explains(c.Order) {
+		return arrangement{order: c.Order}
+	}
+	if c.enumerable() && c.unjudged() == "" {
+		if order := c.search(c.needs(), c.explains); order != nil {
+			return arrangement{order: order}
+		}
+	}
+	found := c.inTime() // most stores keep real time, and it leaves far fewer orders to try
+	if found.order != nil {
+		return found.arrangement
+	}
+	return c.arrange(found.nearest, c.needs())
 }
 
 // badRead finds a committed read that no serial order can explain, whatever the other conflicts are.
@@ -82,7 +97,7 @@ func (h *History) badRead() (audit.Verdict, bool) {
 		why, other := h.event(i).First("anomaly"), o.Saw
 		switch {
 		case why != "" || o.Saw == SawUnknown:
-			other = i
+			why, other = cmp.Or(h.anomalies[i], why), i
 		case o.Saw >= 0 && h.txnOf(o.Saw).Status == Aborted:
 			why = "it saw a write of " + h.txnOf(o.Saw).Name + ", which aborted"
 		case o.own >= 0 && o.Saw != o.own:
@@ -90,6 +105,9 @@ func (h *History) badRead() (audit.Verdict, bool) {
 		case o.Saw == SawInitial:
 		case h.Ops[o.Saw].Txn != o.Txn && h.Ops[o.Saw].intermediate:
 			why = "it saw an intermediate value, which " + h.txnOf(o.Saw).Name + " wrote and then replaced"
+		}
+		if why == "" {
+			why, other = h.anomalies[i], i
 		}
 		if why != "" {
 			return protocol.Broken([]int{o.Event, h.Ops[other].Event}, "%s read %s and committed, but %s", h.txnOf(i).Name, h.itemOf(i), why), true
@@ -112,7 +130,7 @@ func (h *History) unjudged() string {
 		case t.Status == Torn:
 			return t.Name + " is both committed and aborted"
 		case t.Status != Committed:
-		case o.Saw == SawUnknown:
+		case o.Saw == SawUnknown || o.assumes:
 			return h.unexplained(i)
 		case o.Saw >= 0 && !h.counts(o.Saw):
 			return fmt.Sprintf("%s read %s from %s, which has not committed", t.Name, h.itemOf(i), h.txnOf(o.Saw).Name)
@@ -126,6 +144,10 @@ func (h *History) unjudged() string {
 func (h *History) unexplained(read int) string {
 	e, hint := h.event(read), ""
 	switch from, value := e.First("from"), h.value(read); {
+	case h.Ops[read].assumes:
+		hint = "; nobody wrote " + cmp.Or(e.First("assumes"), value) + ": if that is the initial value, let a first transaction write it"
+	case from == several:
+		hint = "; " + value + " is written more than once"
 	case value == "":
 	case from == "":
 		hint = "; if " + value + " is an older version, name its writer: as in r2(x@1) or r2(x@0), or in a log with the field from"
@@ -142,8 +164,8 @@ func Cascadeless(l *trace.Log) audit.Verdict { return Of(l).Cascadeless() }
 func (h *History) Cascadeless() audit.Verdict {
 	gap := h.gap
 	for i, o := range h.Ops {
-		if o.Saw == SawUnknown && gap == "" {
-			gap = h.unexplained(i)
+		if gap == "" {
+			gap = h.unsureSource(i)
 		}
 		if o.Saw < 0 || h.Ops[o.Saw].Txn == o.Txn {
 			continue
@@ -173,7 +195,7 @@ func (h *History) dirty(read int) (dirty, known bool) {
 	writer := h.txnOf(o.Saw)
 	if writer.Status == Open {
 		// A transaction that is its own actor, as in textbook notation, would have recorded its commit where it recorded its write.
-		dirty = h.event(o.Saw).Actor == writer.Name && h.anyEnded && h.gap == ""
+		dirty = h.textbook(o.Saw) && h.anyEnded && h.gap == ""
 		return dirty, dirty
 	}
 	if writer.Status != Committed {

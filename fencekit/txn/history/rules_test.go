@@ -31,10 +31,15 @@ func logOf(t testing.TB, text string) *trace.Log {
 	return l
 }
 
+// during returns a committed transaction with its times.
+func during(from, to int, value string) string {
+	return fmt.Sprintf("{:type :invoke :time %d :value [%s]}\n{:type :ok :time %[3]d :value [%[2]s]}\n", from, value, to)
+}
+
 func TestClassesOfHistories(t *testing.T) {
 	const a, b = "S write txn=A obj=x", "S read txn=B obj=x"
 	const both = " / S commit txn=A / S commit txn=B"
-	// The initials of the outcomes: conflict, view, final state, no cascade.
+	// The initials of the outcomes: conflict, view, final state, no cascade, and in some rows strict and recoverable.
 	for _, c := range []struct{ text, want, says string }{
 		{"H1: R₁[x], W_1[x]; C1 → r2(x)c2 # serial", "OOOO", "order T1, T2"},
 		{"r1(x) r2(x) w1(x) w2(x) c1 c2", "VVVO", "T2 read x without seeing T1's write"},
@@ -63,7 +68,26 @@ func TestClassesOfHistories(t *testing.T) {
 		{a + " value=1 / S read txn=A obj=x from=A value=2" + both, "UUUU", "2 is not what it had last written"},
 		{a + " value=1 / " + a + " value=2 / S read txn=A obj=x from=A value=1" + both, "VVOO", "its own last write"},
 		{"w1(x=50) c1 r2(x=50.0) c2", "OOOO", "T1, T2"},
-		{"r1(x=0) w1(x=1) c1 r2(x=0) w2(x=1) c2", "UUUU", "r2(x@0)"},
+		{"r1(x=0) w1(x=1) c1 r2(x=0) w2(x=1) c2", "VVVO", "T2 read x without seeing T1's write"},
+		{"w1(x) c1 w2(x=1) c2 r3(x=0) c3", "UUUUUU", "r2(x@0)"},
+		{"w1(x=1) r2(x=0) c1 c2", "OOOOOO", "T2, T1"},
+		{"w1(x=1) w2(y=1) r1(y=0) r2(x=0) c1 c2", "VVOOVO", "cycle"},
+		{"w1(x=5) a1 w2(x=6) r3(x=5) c2 c3", "UUUUUU", "which write"},
+		{"w1(x) r2(x) c1 c2", "OOOVOO", "T1, T2"},
+		{"w1(x) r2(x) c2 c1", "OOOVOV", "T1, T2"},
+		{"w1(x) r2(x) a1 a2 r3(x) c3", "OOOVOO", "T3"},
+		{"w1(x) r2(x) c2 a1", "VUUVVV", "aborted"},
+		{"w1(x) r2(x) w3(y)", "OOOUUU", "T1, T2"},
+		{"r1(x) w2(x) c2 w3(y) c3 w1(y) c1", "OOOOVO", "T3, T1, T2"},
+		{"r1(x) w2(x) b3 c2 w3(y) c3 w1(y) c1", "OOOOOO", "T3, T1, T2"},
+		{a + " / S commit txn=A / " + b + " from=initial / S commit txn=B", "OOOOUO", "B, A"},
+		{"S begin txn=A / " + a + " / S commit txn=A / S begin txn=B / " + b + " from=initial / S commit txn=B", "OOOOVO", "B, A"},
+		{oks("[:append :x 1] [:append :y 1]", "[:append :x 2] [:append :y 2]", "[:append :x 3] [:append :y 3]",
+			"[:r :x [1 2 3]] [:r :y [2 1 3]]"), "VVVUVU", "T1 appended to y before T0 did"},
+		{oks("[:append :x 1]", "[:append :x 2] [:r :x [1 2]]"), "OOOUUU", "T0, T1"},
+		{during(1, 2, "[:w :x 1]") + during(3, 4, "[:r :x 1]"), "OOOUOO", "T1, T3"},
+		{during(3, 4, "[:w :x 1]") + during(1, 2, "[:r :x 1]"), "OOOUVV", "T1, T3"},
+		{during(1, 4, "[:w :x 1]") + during(2, 3, "[:r :x nil]"), "OOOOOO", "T3, T1"},
 		{"items: x, X, x1, x2\nr1(X) w2(x) w1(X) w1(x1) w2(x2)", "OOOO", "2 committed"},
 		{oks("[:r :x []] [:append :y 1]", "[:r :y []] [:append :x 1]"), "VVVO", "cycle"},
 		{a + " / S commit txn=A / R abort txn=A", "UUUO", "both committed and aborted"},
@@ -73,7 +97,7 @@ func TestClassesOfHistories(t *testing.T) {
 		for _, v := range all {
 			got += v.Outcome.String()[:1]
 		}
-		if got != c.want || !strings.Contains(all[0].Sentence, c.says) {
+		if !strings.HasPrefix(got, c.want) || !strings.Contains(all[0].Sentence, c.says) {
 			t.Errorf("%s: got %s, %q; want %s, %q", c.text, got, all[0].Sentence, c.want, c.says)
 		}
 	}

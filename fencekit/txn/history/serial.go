@@ -29,7 +29,7 @@ func (h *History) search(needs [][]int, fits func(order []int) bool) []int {
 		}
 		missing := func(t int) bool { return !slices.Contains(order, t) }
 		for _, t := range all {
-			if missing(t) && (needs == nil || !slices.ContainsFunc(needs[t], missing)) {
+			if missing(t) && !slices.ContainsFunc(needs[t], missing) {
 				if found := extend(append(order, t)); found != nil {
 					return found
 				}
@@ -63,9 +63,26 @@ func (h *History) explains(order []int) bool {
 }
 
 // View holds if in some serial order every read sees the same write as in the history, and every item has the same last write.
-// It tries all orders, and is Unknown beyond [MaxEnumeratedTxns] or [MaxEnumeratedOps].
+// It tries all orders, and is Unknown beyond [MaxEnumeratedTxns] or [MaxEnumeratedOps] unless the reads alone rule out all.
 func (c *Conflicts) View() audit.Verdict {
-	return c.equivalent("the same reads and last writes", c.counts)
+	const what = "the same reads and last writes"
+	v := c.equivalent(what, c.counts)
+	if v.Outcome == audit.Unknown && c.gap == "" && c.onlyReadsOrder() {
+		if serial, _ := c.Verdict(); serial.Outcome == audit.Violated {
+			return protocol.Broken(serial.Witness, "no serial order has %s", what)
+		}
+	}
+	return v
+}
+
+// onlyReadsOrder reports whether every conflict follows from what was read, as in a history that clients observed.
+func (c *Conflicts) onlyReadsOrder() bool {
+	for i, o := range c.Ops {
+		if o.Writes && !o.appends && c.event(i).First("ver") != unknown {
+			return false
+		}
+	}
+	return true
 }
 
 // FinalState holds if some serial order leaves the same values, whatever function of its transaction's earlier reads each write is.
@@ -74,7 +91,13 @@ func (c *Conflicts) FinalState() audit.Verdict {
 	// An operation is live if the final state depends on it. The states are equal if the live reads see the same writes.
 	live := make([]bool, len(c.Ops))
 	done := make([]int, len(c.Txns)) // how many of each transaction's operations have been looked at
-	for writes := slices.Clone(c.final); len(writes) > 0; writes = writes[1:] {
+	writes := slices.Clone(c.final)
+	for i, o := range c.Ops {
+		if o.appends && c.counts(i) { // no later write replaces it
+			writes = append(writes, i)
+		}
+	}
+	for ; len(writes) > 0; writes = writes[1:] {
 		if w := writes[0]; w >= 0 {
 			for t := c.Ops[w].Txn; c.Txns[t].Ops[done[t]] < w; done[t]++ {
 				i := c.Txns[t].Ops[done[t]]
@@ -91,15 +114,22 @@ func (c *Conflicts) equivalent(what string, matters func(read int) bool) audit.V
 		return protocol.Unknown("%s", gap)
 	case !c.enumerable():
 		return protocol.Unknown("orders are enumerated only up to %d commits and %d operations", MaxEnumeratedTxns, MaxEnumeratedOps)
-	case c.noFinal != "":
-		return protocol.Unknown("the history does not tell which write of %s is the last", c.noFinal)
 	}
-	order := c.search(nil, func(order []int) bool {
+	needs := make([][]int, len(c.Txns)) // a list keeps the order of all its appends, not only the last
+	for _, e := range c.Edges {
+		if from, to := c.Between(e); c.Ops[e.First].appends && c.Ops[e.Then].appends {
+			needs[to] = append(needs[to], from)
+		}
+	}
+	order := c.search(needs, func(order []int) bool {
 		final, same := c.replay(order, matters)
-		return same && slices.Equal(final, c.final)
+		return same && slices.EqualFunc(final, c.final, func(got, want int) bool { return got == want || want == SawUnknown })
 	})
 	if order == nil {
 		return protocol.Broken(lists.Map(c.committed(), func(t int) int { return c.Txns[t].Ends[0] }), "no serial order has %s", what)
+	}
+	if c.noFinal != "" {
+		return protocol.Unknown("the history does not tell which write of %s is the last", c.noFinal)
 	}
 	return protocol.Held("the order %s has %s", first(c.Names(order), maxSaid, ", "), what)
 }
