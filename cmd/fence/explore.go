@@ -136,7 +136,7 @@ func (r *scenarioRun) explored(x *explored) error {
 	}
 	first := x.violation()
 	if first == nil {
-		return nil
+		return r.decided(x.expected, x.stopped)
 	}
 	if r.script != "" {
 		if err := r.keep(first.script,

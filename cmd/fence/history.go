@@ -24,11 +24,15 @@ func historyCommand(a *app) *cobra.Command {
 		Use: "history LOG", Short: "Say whether transactions are serialisable, with a serial order or a cycle",
 		Long: `History reads operations such as r1(x) w2(x) c1, a Jepsen history of list-append or rw-register transactions in EDN
 or JSON, or a log of transactions. A picture shows the conflict graph; edn and jsonl are for Elle. The exit code is 1
-for a history that is not serialisable.`,
+for a history that is not serialisable, and with --strict 3 if that is Unknown.
+
+The other verdicts do not change the exit code: view and final-state serialisable, no cascading aborts, strictly
+serialisable (in an order that keeps real time) and recoverable. Isolation levels and other workloads are a job for Elle.`,
 		Example: `  fence history txn/snapshot-isolation --seed 2 -o cycle.png
   fence history txn/strict-2pl -f edn
   echo 'r1(x) r2(x) w1(x) w2(x) c1 c2' | fence history -`,
 	}, showHistory, "edn", "jsonl", "log")
+	a.addStrict(cmd, "the first verdict")
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return withHistoryAdvice(run(cmd, args)) }
 	return cmd
@@ -72,17 +76,21 @@ func showHistory(o *output, l *trace.Log) error {
 	default:
 		err = o.table(c.Frame())
 	}
-	if err == nil && v.Outcome == audit.Violated {
+	if err != nil {
+		return err
+	}
+	if v.Outcome == audit.Violated {
 		return o.found(o.tells(), 1, []string{"not serialisable: " + v.Sentence})
 	}
-	return err
+	v.Property = history.RuleSerialisable
+	return o.decided(o.tells(), v)
 }
 
 // doubtHistory lets the audit weigh misspelt words, and says what it passed over. That takes longer than all the rest, so a log with
 // only the usual words is spared it.
 func doubtHistory(o *output, c *history.Conflicts) error {
 	kinds := []trace.Kind{trace.KindRead, trace.KindWrite, trace.KindOutcome, trace.KindAbort, trace.KindState, "commit"}
-	keys := []string{"txn", "obj", "value", "from", "ver", "is", "when", "id", "items"}
+	keys := []string{"txn", "obj", "value", "from", "ver", "is", "when", "id", "items", "onto", "assumes", "invoked", "answered"}
 	unusual := func(e trace.Event) bool {
 		return !slices.Contains(kinds, e.Kind) || slices.ContainsFunc(e.Fields, func(f trace.Field) bool { return !slices.Contains(keys, f.Key) })
 	}

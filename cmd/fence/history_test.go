@@ -14,6 +14,8 @@ func TestHistory(t *testing.T) {
 	write(t, "dirty.txt", "w1(x) r2(x) c2 a1")
 	write(t, "wide.txt", "\xff\xfer\x001\x00(\x00x\x00)\x00 \x00c\x001\x00")
 	write(t, "rows.txt", "T1: r(x) w(x)")
+	write(t, "open.txt", "w1(x) r2(x) c2")
+	write(t, "stale.txt", "w1(x) c1 r2(x@0) c2")
 	for _, c := range []struct {
 		args string
 		code int
@@ -33,6 +35,10 @@ func TestHistory(t *testing.T) {
 		{"history dirty.txt -f svg", exitFound, "yet not serialisable: T2 read x"},
 		{"history wide.txt", exitFine, "T1"},
 		{"history rows.txt", exitBadInput, "as in r1(x)"},
+		{"history open.txt", exitFine, "serialisable: Unknown"},
+		{"history open.txt --strict -f csv", exitUnknown, "fence: serialisable: Unknown"},
+		{"history skew.txt --strict", exitFound, "cycle"},
+		{"history stale.txt --strict", exitFine, "T1 ended before T2 began"},
 		{"history checkout", exitBadInput, "no read or write"},
 	} {
 		if r := fence(words(c.args)...); r.code != c.code || !strings.Contains(r.out+r.errors, c.want) {

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/cmd/shell"
+	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/outfile"
 	"fence/fencekit/protocol"
@@ -47,7 +48,7 @@ func runCommand(a *app) *cobra.Command {
 		Short: "Run a scenario or an algorithm, and check what is expected of it",
 		Long: `Run shows what happens when a few processes send each other messages, and whether what you expect of them holds. It
 runs in virtual time and lists the events with their Lamport and vector stamps. The exit code is 1 if an expectation is
-violated.
+violated. Otherwise it is 3 with --strict if the first verdict is Unknown, or if a limit cuts the run or exploration short.
 
 SCENARIO is a file in YAML or JSON, the log of an earlier run, - for standard input, or the name of a built-in scenario:
 --list names them, and --source prints the file of one. docs/scenarios.md explains how to write your own.
@@ -119,6 +120,7 @@ func (r *scenarioRun) addFlags() (source *bool) {
 		"a `file` of random choices and faults: replayed if it exists, else written")
 	fs.BoolVar(&r.twice, "twice", false, "run twice, with one processor and with eight, and compare the logs byte by byte")
 	r.addExplore(fs)
+	r.a.addStrict(r.cmd, "the run is cut short or the first verdict")
 	return source
 }
 
@@ -297,7 +299,25 @@ func (r *scenarioRun) run(name string) error {
 	if err := r.record(run); err != nil {
 		return err
 	}
-	return r.o.found(r.o.tells(), len(run.wrong), run.wrong)
+	if len(run.wrong) > 0 {
+		return r.o.found(r.o.tells(), len(run.wrong), run.wrong)
+	}
+	if run.verdict.Outcome == audit.Unknown {
+		return r.decided(run.expected, run.verdict.Sentence)
+	}
+	return r.decided(run.expected, "")
+}
+
+// decided applies --strict to a run or an exploration that found nothing. Stopped says why it was cut short, if it was: then the
+// first verdict may be settled while others are not.
+func (r *scenarioRun) decided(all []scenario.Expected, stopped string) error {
+	switch {
+	case stopped != "":
+		return r.o.decided(r.o.tells(), audit.Verdict{Property: "the rest of the run", Outcome: audit.Unknown, Sentence: stopped})
+	case len(all) == 0:
+		return nil
+	}
+	return r.o.decided(r.o.tells(), all[0].Verdict)
 }
 
 // settleEvents settles the form of a log's events and reads --width. It returns the columns of a drawing in text; the width
