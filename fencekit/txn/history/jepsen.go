@@ -128,6 +128,7 @@ func (o *observer) take(line int, value any) error {
 	}
 	if invoked != nil {
 		invoked.completed, c.steps, c.invoked = true, invoked.steps, invoked.invoked
+		invoked.steps = nil // so that they need not stay in memory
 		delete(o.named, invoked.name)
 	}
 	if o.named[c.name] || c.name == Initial || c.name == unknown || c.name == several {
@@ -207,7 +208,7 @@ func (c *call) record(l *trace.Log, byTime bool) {
 	actor, txn := "client"+c.process, trace.S("txn", c.name)
 	add := func(kind trace.Kind, fields ...trace.Field) {
 		given := slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
-		l.Add(c.at, actor, kind, append(append(make([]trace.Field, 0, 1+len(given)), txn), given...)...).Line = c.line
+		l.Add(c.at, actor, kind, append(append(make([]trace.Field, 0, 5), txn), given...)...).Line = c.line
 	}
 	for _, s := range c.steps {
 		obj, value := trace.S("obj", s.key), trace.S("value", s.value())
