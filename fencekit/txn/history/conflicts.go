@@ -3,7 +3,6 @@ package history
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/graph"
@@ -31,7 +30,7 @@ type Conflicts struct {
 	// These are worked out once, and only if a verdict needs them.
 	serial func() arrangement
 	inTime func() timed
-	bad    func() (audit.Verdict, bool)
+	bad    func() audit.Verdict
 }
 
 // spareEdges limits the edges from readers to versions of unknown order, the only ones that can be quadratically many.
@@ -41,7 +40,7 @@ const spareEdges = 2_000_000
 // Conflicts builds the conflict graph and sorts it.
 func (h *History) Conflicts() *Conflicts {
 	c := &Conflicts{History: h, rank: make([]int, len(h.Ops)), final: slices.Repeat([]int{SawInitial}, len(h.Items)), spare: spareEdges}
-	c.serial, c.inTime, c.bad = sync.OnceValue(c.serialOrder), sync.OnceValue(c.arrangeInTime), sync.OnceValues(h.badRead)
+	c.serial, c.inTime, c.bad = once(c.serialOrder), once(c.arrangeInTime), once(h.badRead)
 	for item := range h.Items {
 		c.addItem(item)
 	}

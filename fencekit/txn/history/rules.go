@@ -50,7 +50,7 @@ func (c *Conflicts) Verdict() (v audit.Verdict, order []int) {
 		return protocol.Broken(witness, "the conflicts form the cycle %s → %s; %s", first(names, maxSaid, " → "), names[0],
 			first(lists.Map(c.Cycle, c.Sentence), maxSaid, "; ")), nil
 	}
-	if v, found := c.bad(); found {
+	if v := c.bad(); v.Witness != nil {
 		return v, nil
 	}
 	if c.gap == "" && c.serial().misses != nil {
@@ -89,7 +89,8 @@ func (c *Conflicts) serialOrder() arrangement {
 }
 
 // badRead finds a committed read that no serial order can explain, whatever the other conflicts are.
-func (h *History) badRead() (audit.Verdict, bool) {
+// If there is none, the verdict has no witness.
+func (h *History) badRead() audit.Verdict {
 	for i, o := range h.Ops {
 		if o.Writes || !h.counts(i) {
 			continue
@@ -110,10 +111,10 @@ func (h *History) badRead() (audit.Verdict, bool) {
 			why, other = h.anomalies[i], i
 		}
 		if why != "" {
-			return protocol.Broken([]int{o.Event, h.Ops[other].Event}, "%s read %s and committed, but %s", h.txnOf(i).Name, h.itemOf(i), why), true
+			return protocol.Broken([]int{o.Event, h.Ops[other].Event}, "%s read %s and committed, but %s", h.txnOf(i).Name, h.itemOf(i), why)
 		}
 	}
-	return audit.Verdict{}, false
+	return audit.Verdict{}
 }
 
 // unjudged returns what keeps the history from being called serialisable although nothing is wrong with it, or "".
