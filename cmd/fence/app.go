@@ -38,6 +38,7 @@ type app struct {
 	names          applog.Options        // of the log that is read
 
 	showsRemarks bool // the answer has the remarks on a log, so standard error need not
+	strict       bool // an Unknown verdict has an exit code of its own
 }
 
 // atMost bounds trials that nobody has asked for.
@@ -59,6 +60,8 @@ func (a *app) exit(err error) int {
 		return exitFine
 	case errors.Is(err, errFound):
 		return exitFound
+	case errors.Is(err, errUnknown):
+		return exitUnknown
 	case errors.As(err, &stopped), errors.Is(err, context.Canceled), errors.Is(err, outfile.ErrStopped):
 		return exitInterrupted // the command has said how far it came
 	}

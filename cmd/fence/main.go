@@ -6,8 +6,9 @@
 // several ways of protecting the resource, counts, and says how sure the counts are. It reads and writes schedules,
 // parameter files and event logs, and it checks the published figures.
 //
-// It exits with 0 when all is well, 1 when a claim fails or an audit finds something, 2 on bad input, and 130 when it is
-// interrupted. What is not promised: the figures are those of a model; see package lease for its assumptions.
+// It exits with 0 when all is well, 1 when a claim fails or an audit finds something, 2 on bad input, 3 when --strict is
+// given and the verdict is Unknown, and 130 when it is interrupted. What is not promised: the figures are those of a model;
+// see package lease for its assumptions.
 package main
 
 import (
@@ -37,6 +38,7 @@ const (
 	exitFine        = 0
 	exitFound       = 1 // a claim fails, or an audit finds something
 	exitBadInput    = 2
+	exitUnknown     = 3 // only with --strict
 	exitInterrupted = 130
 )
 
