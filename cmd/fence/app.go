@@ -36,6 +36,7 @@ type app struct {
 	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
 	dpi            int                   // of the report's figures as PNG; 0 is what plots has
 	names          applog.Options        // of the log that is read
+	mapped         bool                  // that log is an application's
 
 	showsRemarks bool // the answer has the remarks on a log, so standard error need not
 	strict       bool // an Unknown verdict has an exit code of its own

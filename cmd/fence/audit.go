@@ -42,9 +42,14 @@ block. A log that names none is judged by every family that has rules for its ev
 For a lock that is never granted, and for a span, the rules of leases find clients that hold it at once, and old tokens
 written over newer ones. A verdict that depends on what a misspelt word means is Unknown.
 
+The log of an application (CSV, logfmt, JSON lines) is incomplete, and its times come from several clocks. A verdict is
+then Violated or OK only if the log proves it, and otherwise Unknown, with the line that would decide. --skew says how
+far the hosts' clocks may differ.
+
 The exit code is 1 if there is any finding, which includes every violated verdict. Counters of volume (grants, attempts,
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except max_holders from 2
-on. A write that arrived without a lease is a finding even if the resource refused it.`,
+on. A write that arrived without a lease is a finding even if the resource refused it. It is 2 for an application's
+log of which no row is understood, and with --strict 3 if nothing is found but the first verdict is Unknown.`,
 		Example: `  fence lanes --seed 7 -o run.log && fence audit run.log
   fence audit postmortem.md
   fence audit run.log --margin 2s --all
@@ -56,11 +61,13 @@ on. A write that arrived without a lease is a finding even if the resource refus
 	o := addOutput(a, cmd, forms...)
 	addAll(o, cmd, "every case, hold, write and finding, and what the counters mean")
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
+	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
+	a.addStrict(cmd, "the first verdict")
 	a.addMap(cmd.Flags())
 	cmd.Flags().Int("case", 0, "pictures and pages: the `number` of the case to draw (default: the worst)")
 	addTimeline(cmd.Flags())
 	addLook(o, cmd)
-	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(cmd, o, args[0], *margin) })
+	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(cmd, o, args[0], *margin, *skew) })
 	return cmd
 }
 
@@ -74,9 +81,12 @@ func familiesHelp() string {
 }
 
 // audit judges the logs of a file.
-func (a *app) audit(cmd *cobra.Command, o *output, name string, margin time.Duration) error {
+func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew time.Duration) error {
 	if margin < 0 {
 		return fmt.Errorf("margin = %v: must be 0 or more", margin)
+	}
+	if skew < 0 {
+		return fmt.Errorf("skew = %v: must be 0 or more", skew)
 	}
 	drawn := isPicture(o.format) || o.format == "html"
 	if !drawn && (cmd.Flags().Changed("case") || cmd.Flags().Changed("timeline")) {
@@ -92,24 +102,19 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin time.Dura
 	}
 	defer limitMemory(logs)()
 	stories := make([]*audit.Story, len(logs))
-	found := 0
 	for i, l := range logs {
 		if len(l.Events) == 0 {
 			return fmt.Errorf("%s: timeline %d has no events; must have one at least", name, i+1)
 		}
-		if stories[i], err = audit.Tell(l, margin); err != nil {
-			if !slices.Contains(audit.Families(), audit.FamilyOf(l)) {
-				err = fmt.Errorf("%w; %s", err, whatCausalityDoes)
-			}
+		if stories[i], err = o.tell(l, margin, skew); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		found += stories[i].Report.Found
 	}
 	if number, _ := cmd.Flags().GetInt("case"); drawn {
 		if err := o.incident(name, logs[0], stories[0], number); err != nil {
 			return err
 		}
-		return o.found(false, found, auditFindings(logs, stories))
+		return o.audited(false, logs, stories)
 	}
 	w := bufio.NewWriterSize(o.w, 1<<16) // the rows of a long log would not fit in memory beside it
 	if err := o.audit(w, name, logs, stories); err != nil {
@@ -121,7 +126,40 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin time.Dura
 	if err := o.commitAlone(); err != nil { // what made an audit is the log, whose header stands in it
 		return err
 	}
-	return o.found(!o.isFile(), found, auditFindings(logs, stories))
+	return o.audited(!o.isFile(), logs, stories)
+}
+
+// tell audits one log.
+func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, error) {
+	if skew > 0 {
+		l.Header.Doubt.Skew = skew
+		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
+			o.remark("only the rules of leases allow for --skew, and this log is%s", ofFamily(l))
+		}
+	}
+	s, err := audit.Tell(l, margin)
+	switch {
+	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
+		return nil, fmt.Errorf("%w; %s", err, whatCausalityDoes)
+	case err == nil && o.a.mapped && unjudged(l, &s.Report) && len(s.Report.Ignored) > 0:
+		return nil, notUnderstood(s.Report.Ignored)
+	}
+	return s, err
+}
+
+// audited returns the error that stands for the exit code of an audit.
+func (o *output) audited(shown bool, logs []*trace.Log, stories []*audit.Story) error {
+	found := 0
+	for _, s := range stories {
+		found += s.Report.Found
+	}
+	err := o.found(shown, found, auditFindings(logs, stories))
+	for _, s := range stories {
+		if err == nil && len(s.Report.Verdicts) > 0 {
+			err = o.decided(shown, s.Report.Verdicts[0])
+		}
+	}
+	return err
 }
 
 // incident writes the picture of a case, or the page with it.

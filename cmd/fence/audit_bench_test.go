@@ -2,13 +2,14 @@ package main
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
 )
 
 // BenchmarkAudit runs the whole command on a million events of several shapes. A shape is a few lines that are repeated; their
-// arguments are the time, a later time, a number that rises, and that number below 100,000.
+// arguments are the time, a later time, a number that rises, that number below 100,000, and two random ones below it.
 func BenchmarkAudit(b *testing.B) {
 	const turn = "%[1]d|svc|grant|lock=L to=WHO token=%[3]d until=%[2]d\n%[1]d|WHO|begin|lock=L\n"
 	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"
@@ -22,12 +23,15 @@ func BenchmarkAudit(b *testing.B) {
 		{"endless", turn},
 		{"renewals", "%[1]d|svc|renew|lock=L by=A until=%[2]d\n"},
 		{"writes", writes},
+		{"grants", "%[1]d|svc|grant|lock=L%[5]d to=C%[6]d token=%[3]d until=%[2]d\n"},
 		{"failovers", strings.ReplaceAll(turn, "=L", "=L%[4]d") + "%[1]d|svc|failover|counter=%[3]d\n"},
 	} {
 		b.Run(shape.name, func(b *testing.B) {
+			random := rand.New(rand.NewPCG(1, 0))
 			log := []byte("0|svc|grant|lock=L to=A token=0 until=10\n")
 			for i := 1; i <= 1_000_000/strings.Count(shape.lines, "\n"); i++ {
-				log = fmt.Appendf(log, strings.ReplaceAll(shape.lines, "WHO", "C%[4]d"), 10*i, 10*i+15, i, i%100_000)
+				log = fmt.Appendf(log, strings.ReplaceAll(shape.lines, "WHO", "C%[4]d"), 10*i, 10*i+15, i, i%100_000,
+					random.IntN(100_000), random.IntN(100_000))
 			}
 			if err := os.WriteFile("big.log", log, 0o600); err != nil {
 				b.Fatal(err)

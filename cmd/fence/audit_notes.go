@@ -3,11 +3,13 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // auditNotes says what of a log was passed over, and what was assumed; mostly there is nothing to say.
@@ -66,6 +68,16 @@ func unjudged(l *trace.Log, r *audit.Report) bool {
 		read -= x.Count
 	}
 	return read == 0 && l.Header.Family == ""
+}
+
+// notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
+func notUnderstood(words []audit.Ignored) error {
+	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })
+	quoted := lists.Map(words[:min(len(words), mostSaid)], func(x audit.Ignored) string {
+		return strconv.Quote(textfile.Clip(string(x.Kind)))
+	})
+	return fmt.Errorf("no row was understood; the commonest events are %s; say what they mean, each by its whole text, "+
+		"as in --words 'acquired lock=grant,released lock=release'", lists.Said(quoted, "and"))
 }
 
 // unknownKind names a kind of event that no rule knows, says where it stands, and suggests the nearest known one.

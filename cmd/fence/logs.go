@@ -61,6 +61,7 @@ func (a *app) applicationLog(in io.Reader, name string, traces spans.Options) ([
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
+	a.mapped = true
 	return a.sayRemarks(name, l), nil
 }
 

@@ -2,8 +2,12 @@
 //
 // The problem: such a log has its own names for columns and events, comes in any order, and is written by workers, who leave out what
 // is obvious to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
-// Remarks of the log's header, and every event has its line of the file. What is not promised: times are taken as true, although
-// they may come from several clocks, and an event's word must be the whole of its column.
+// Remarks of the log's header, and every event has its line of the file.
+//
+// Such a log is incomplete, and its times come from several clocks. So each hold has a stretch in which its worker certainly
+// acted and one in which it may have, and the header has a [trace.Doubt], whose Skew is the caller's to set.
+//
+// What is not promised: an event's word must be the whole of its column.
 package applog
 
 import (
@@ -12,6 +16,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"fence/fencekit/trace"
@@ -29,7 +34,8 @@ type Options struct {
 
 // Read reads a log. Errors name the line. For a file that has nothing like the columns of a log, the error is [trace.ErrNotLog].
 func (o Options) Read(in io.Reader) (*trace.Log, error) {
-	r := &reader{words: map[string]trace.Kind{}, seen: map[string]bool{}, byName: map[string]*column{}}
+	r := &reader{words: map[string]trace.Kind{}, seen: map[string]bool{}, byName: map[string]*column{},
+		wordRoles: map[trace.Kind]role{}, stamps: resolutions{byActor: map[string]time.Duration{}}}
 	if err := cmp.Or(r.setMap(o.Map), r.setWords(o.Words)); err != nil {
 		return nil, err
 	}
@@ -43,8 +49,14 @@ func (o Options) Read(in io.Reader) (*trace.Log, error) {
 	if len(r.log.Events) == 0 {
 		return nil, fmt.Errorf("no row has a time, an actor and an event; the columns are %s", names(r.columns))
 	}
+	r.ofLeases, r.timeline = slices.ContainsFunc(r.log.Events, isOfLease), isTimeline(r.log.Events)
 	r.sort()
-	r.completeLeases()
+	if r.ofLeases {
+		if !r.timeline {
+			r.log.Header.Doubt = r.stamps.doubt()
+		}
+		r.completeLeases()
+	}
 	r.remarkOnNames(o)
 	for _, a := range r.assumed {
 		more := ""
@@ -66,6 +78,10 @@ type reader struct {
 	byName  map[string]*column
 	decoder lineDecoder
 	axis
+	stamps resolutions
+
+	wordRoles          map[trace.Kind]role
+	ofLeases, timeline bool // see [isOfLease] and [isTimeline]
 
 	assumed    []assumption
 	incomplete error         // of the first row that lacks a part; a column that all rows lack is the better message

@@ -1,86 +1,248 @@
 package applog
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
+	"time"
 
 	"fence/fencekit/trace"
 )
 
-// whyAdded has the remarks on events that no row shows.
-var whyAdded = map[trace.Kind]string{
-	trace.KindGrant:  "a worker uses a lock before its first grant: the log is taken to begin during a hold, and a grant is added",
-	trace.KindExpire: "a lease without until or ttl is taken to expire when its lock is next granted: an event expire is added",
-	trace.KindBegin:  "a worker is taken to act as holder from its grant to its release, or else to its last row: begin and end are added",
+// handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
+const handover = 100 * time.Millisecond
+
+// assumptions are the events that a hold needs and no row shows.
+type assumptions struct {
+	replaces *hold // whose lease ends with this one's grant
+
+	needsGrant, needsBelief bool
+	grantedBefore           bool // the log's start
+	heldAtStart             bool
+	handsOver               bool // its release is moved before the next grant
 }
 
-// addImplied adds the events that follow from the rows; holds has the hold of each. Without an expire, every change of holder would
-// count as a takeover of a valid lease; without begin and end, nobody would find two holders at once.
-func (r *reader) addImplied(holds []*hold, beliefs bool) {
-	rows := r.log.Events
-	size := 0 // counted first: a slice of millions of events that grows needs several times its memory
-	for i, row := range rows {
-		expand(row, holds[i], beliefs, func(trace.Kind, *hold) { size++ })
+// addImplied adds the events that follow from the rows. Begin and end enclose the time in which a worker certainly acted
+// as holder. Their fields earliest and latest say how far that may have reached, so that the audit takes no guess for a fact.
+func (s *leases) addImplied() {
+	early := s.decideImplied()
+	all := func(add func(kind trace.Kind, h *hold, row int)) {
+		for _, h := range early {
+			s.replace(h, 0, add)
+			if add(trace.KindGrant, h, 0); h.heldAtStart {
+				add(trace.KindBegin, h, 0)
+			}
+		}
+		for i, r := range s.rows {
+			if !r.dropped {
+				s.expand(i, add)
+			}
+		}
 	}
-	if size == len(rows) {
+	size := 0 // counted first: a slice of millions of events that grows needs several times its memory
+	all(func(trace.Kind, *hold, int) { size++ })
+	s.log.Events = make([]trace.Event, 0, size)
+	all(func(kind trace.Kind, h *hold, row int) {
+		e := s.events[row]
+		if h != nil {
+			e = s.implied(kind, h, e)
+		}
+		e.Seq = len(s.log.Events)
+		s.log.Events = append(s.log.Events, e)
+	})
+}
+
+// decideImplied decides what each hold needs, and returns those that were granted before the log began, the oldest first.
+func (s *leases) decideImplied() (early []*hold) {
+	beliefs := !s.timeline && slices.ContainsFunc(s.holds, func(h *hold) bool { return h.certain })
+	for _, h := range s.holds {
+		h.lock.hold = nil
+	}
+	for _, h := range s.holds {
+		h.needsBelief = beliefs
+		if h.grant == none && h.lock.leased && !s.hasBegin(h) && (h.certain || s.rows[h.start].role == uses) {
+			before := s.logsGrants(h.worker) && h.since == none && h.number() <= h.lock.lowest
+			// Who only writes while another holds may never have had the lock.
+			h.needsGrant = h.lock.hold == nil || !s.timeline && (h.certain || !before)
+			h.grantedBefore = h.needsGrant && before
+			h.heldAtStart = h.grantedBefore && beliefs && h.used != none && h.end.ends()
+		}
+		if h.grant != none {
+			h.lock.hold = h
+		} else if h.grantedBefore {
+			early = append(early, h)
+		}
+	}
+	slices.SortStableFunc(early, func(a, b *hold) int { return cmp.Compare(a.number(), b.number()) })
+	for _, h := range s.holds {
+		h.lock.hold = nil
+	}
+	for _, h := range early {
+		s.succeed(h, 0)
+	}
+	for i, r := range s.rows {
+		if r.hold != nil && r.hold.grantedAt(i) {
+			s.succeed(r.hold, i)
+		}
+	}
+	return early
+}
+
+// number returns the token of a hold, or 0.
+func (h *hold) number() int64 {
+	n, _ := strconv.ParseInt(h.token, 10, 64)
+	return n
+}
+
+func (h *hold) grantedAt(row int) bool {
+	return h.grant == row || h.start == row && h.needsGrant && !h.grantedBefore
+}
+
+// succeed decides what becomes of the lease before a hold that is granted in a row. Without an end, every change of
+// holder would be drawn as the takeover of a valid lease.
+func (s *leases) succeed(h *hold, row int) {
+	old := h.lock.hold
+	if h.lock.hold = h; old == nil || old.closed != none && old.closed < row {
 		return
 	}
-	r.log.Events = make([]trace.Event, 0, size)
-	for i, row := range rows {
-		expand(row, holds[i], beliefs, func(kind trace.Kind, h *hold) {
-			e := row
-			if h != nil {
-				e = h.assumed(kind, row)
-				if why := whyAdded[kind]; why != "" {
-					r.assume(e.Line, why)
-				}
-			}
-			e.Seq = len(r.log.Events)
-			r.log.Events = append(r.log.Events, e)
-		})
+	if old.end == releases && old.first < row && old.used < row && !s.hasBegin(old) && s.lateness() > 0 &&
+		s.events[old.last].At-s.events[row].At < handover+s.log.Header.Doubt.Resolution {
+		old.handsOver, s.events[old.last].Kind = true, trace.KindNote
+		s.assume(s.events[old.last].Line, "a release that may have come at most "+handover.String()+
+			" after the next grant, given the resolution of the times, is taken as logged late and moved before that grant")
+	}
+	if old.handsOver || old.ttl == 0 {
+		h.replaces = old
+	}
+}
+
+// lateness is how late a release may be logged. Times that count from a start come from a test, not from workers.
+func (s *leases) lateness() time.Duration {
+	if s.log.Header.Origin.IsZero() {
+		return 0
+	}
+	return handover
+}
+
+// replace ends the lease before that of a hold.
+func (s *leases) replace(h *hold, row int, add func(trace.Kind, *hold, int)) {
+	switch old := h.replaces; {
+	case old == nil:
+	case !old.handsOver:
+		add(trace.KindExpire, old, row)
+	case old.needsBelief:
+		add(trace.KindEnd, old, row)
+		fallthrough
+	default:
+		add(trace.KindRelease, old, row)
 	}
 }
 
 // expand calls add for the events of a row in their order. For the row itself the hold is nil.
-func expand(row trace.Event, h *hold, beliefs bool, add func(trace.Kind, *hold)) {
-	belief := func(kind trace.Kind, h *hold) {
-		if beliefs && h.own {
-			add(kind, h)
+func (s *leases) expand(row int, add func(trace.Kind, *hold, int)) {
+	h, kind := s.rows[row].hold, s.events[row].Kind
+	if h == nil {
+		add(kind, nil, row)
+		return
+	}
+	if h.grantedAt(row) {
+		if s.replace(h, row, add); h.grant == none {
+			add(trace.KindGrant, h, row)
 		}
 	}
-	first, last := h != nil && h.first == row.Seq, h != nil && h.last == row.Seq
-	if first && h.prev != nil && h.prev.endsBy != "" {
-		if h.prev.last == row.Seq {
-			belief(trace.KindEnd, h.prev)
-		}
-		add(h.prev.endsBy, h.prev)
+	unseen := h.first == none && h.start == row // only others tell of it
+	begin := h.needsBelief && (h.first == row || unseen) && kind != trace.KindBegin && !h.heldAtStart
+	end := h.needsBelief && (h.last == row || unseen) && kind != trace.KindEnd && !h.handsOver
+	if begin && kind != trace.KindGrant {
+		add(trace.KindBegin, h, row)
 	}
-	if first && row.Kind != trace.KindGrant {
-		add(trace.KindGrant, h)
+	if end && h.end.ends() {
+		add(trace.KindEnd, h, row)
 	}
-	if last && row.Kind == trace.KindRelease {
-		belief(trace.KindEnd, h)
+	add(kind, nil, row)
+	if begin && kind == trace.KindGrant {
+		add(trace.KindBegin, h, row)
 	}
-	add(row.Kind, nil)
-	if first {
-		belief(trace.KindBegin, h)
-	}
-	if last && row.Kind != trace.KindRelease {
-		belief(trace.KindEnd, h)
+	if end && !h.end.ends() {
+		add(trace.KindEnd, h, row)
 	}
 }
 
-// assumed returns an event of the hold at the time and line of a row.
-func (h *hold) assumed(kind trace.Kind, row trace.Event) trace.Event {
-	if h.fields == nil {
-		all := []trace.Field{trace.S("of", h.worker), trace.S("lock", h.lock), trace.S("token", h.token), trace.S("assumed", "1")}
-		h.fields = slices.Clip(slices.Clone(slices.DeleteFunc(all, func(f trace.Field) bool { return f.Value == "" })))
+// implied returns an event of a hold at the time of a row.
+func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event {
+	e := trace.Event{At: row.At, Clock: row.At, Line: row.Line, Actor: service, Kind: kind}
+	fields := append(s.fields[:0], trace.S("of", h.worker.name), trace.S("lock", h.lock.name), trace.S("token", h.token),
+		trace.S("assumed", "1"))
+	if h.worker.threadOf != nil {
+		fields = append(fields, trace.S("logged-by", h.worker.host().name))
 	}
-	e := trace.Event{At: row.At, Clock: row.At, Line: row.Line, Actor: row.Actor, Kind: kind, Fields: h.fields}
 	switch kind {
-	case trace.KindBegin, trace.KindEnd:
-		e.Actor, e.Clock, e.Fields = h.worker, row.Clock, h.fields[1:]
 	case trace.KindGrant:
-		e.Actor, e.Fields = service, append([]trace.Field{trace.S("to", h.worker)}, h.fields[1:]...)
+		fields[0].Key, e.Line = "to", s.events[h.start].Line
+		if h.grantedBefore {
+			fields = append(fields, trace.D("latest", row.At-s.log.Header.Doubt.Resolution))
+			s.assume(e.Line, "a worker uses a lock without a grant: it is taken to have got it before the log's start, "+
+				"so joined files must begin at the same time")
+		} else {
+			s.assume(e.Line, "a worker uses a lock, and the log does not show since when: a grant is added at its first row")
+		}
+	case trace.KindBegin:
+		e.Actor, e.Line, fields[0] = h.worker.name, s.events[max(h.first, h.start)].Line, trace.Field{}
+		fields = s.boundBegin(h, fields)
+		s.assume(e.Line, "a worker acts as holder at least from its grant to its last row about the lock: begin and end are added")
+	case trace.KindEnd:
+		e.Actor, e.Line, fields[0] = h.worker.name, s.events[max(h.last, h.start)].Line, trace.Field{}
+		fields = s.boundEnd(h, fields)
+	case trace.KindExpire:
+		s.assume(e.Line, "a lease without until or ttl has ended when its lock is next granted: an event expire is added")
 	}
+	if e.Actor == service && row.Kind == trace.KindGrant && kind != trace.KindGrant {
+		e.Actor = row.Actor
+	} else if e.Actor != service && e.Line == row.Line {
+		e.Clock = row.Clock
+	}
+	s.fields = slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
+	e.Fields = slices.Clone(s.fields)
 	return e
+}
+
+// boundBegin adds what is not known about the begin of a hold.
+func (s *leases) boundBegin(h *hold, fields []trace.Field) []trace.Field {
+	if !h.certain {
+		fields = append(fields, trace.S("perhaps", "1"))
+	}
+	if h.first == none || h.first != h.grant {
+		fields = append(fields, s.bound("earliest", max(h.since, h.grant)))
+	}
+	return fields
+}
+
+// boundEnd adds what is not known about the end of a hold. Only an end by a release has the field earliest.
+func (s *leases) boundEnd(h *hold, fields []trace.Field) []trace.Field {
+	last := max(h.last, h.start)
+	switch h.end {
+	case loses:
+		return fields
+	case releases:
+		at := s.events[last].At - s.lateness()
+		if h.used != none {
+			at = max(at, s.events[h.used].At)
+		}
+		return append(fields, trace.D("earliest", at))
+	}
+	until := h.worker.crashAfter(last)
+	if h.until != none && h.until < until {
+		if until = h.until; s.rows[until].role == releases && !s.rows[until].own {
+			fields = append(fields, s.bound("earliest", last))
+		}
+	}
+	return append(fields, s.bound("latest", until))
+}
+
+// bound returns a field with the time of a row, if there is one.
+func (s *leases) bound(key string, row int) trace.Field {
+	if row == none || row == never {
+		return trace.S(key, "unknown")
+	}
+	return trace.D(key, s.events[row].At)
 }

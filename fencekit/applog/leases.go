@@ -14,6 +14,9 @@ const (
 	store   = "store"
 )
 
+// none stands for no row.
+const none = -1
+
 func givesLease(k trace.Kind) bool {
 	return k == trace.KindGrant || k == trace.KindRenew || k == trace.KindExtend
 }
@@ -22,6 +25,10 @@ func givesLease(k trace.Kind) bool {
 var party = map[trace.Kind]string{
 	trace.KindGrant: "to", trace.KindRenew: "by", trace.KindExtend: "of", trace.KindExpire: "of", trace.KindRevoke: "of",
 	trace.KindRelease: "of", trace.KindReleaseRefused: "of", trace.KindApplied: "by", trace.KindRefused: "by", trace.KindRead: "by",
+}
+
+func atStore(k trace.Kind) bool {
+	return k == trace.KindApplied || k == trace.KindRefused || k == trace.KindRead
 }
 
 // spare returns how many fields a row usually gains: its worker, and the object of a write. Without room, each would be copied.
@@ -34,150 +41,143 @@ func spare(e trace.Event) int {
 	return 0
 }
 
-// hold is a grant and the rows that belong to it.
-type hold struct {
-	whose
-	ttl         time.Duration // 0 if the log does not say
-	first, last int           // its first row, and the last that shows its worker as holder
-	own, over   bool          // its worker logged the grant; a row has ended it
-	prev, next  *hold         // of the same lock
-	endsBy      trace.Kind    // the event that is assumed just before the next grant, if any
-	fields      []trace.Field // shared by its assumed events
-}
-
-// whose names a hold. As a key it has only the parts that a row gives.
-type whose struct{ worker, lock, token string }
-
 // leases turns what workers log about themselves into the events of a lock service and a store, which the audit judges.
 type leases struct {
 	*reader
-	workers, granted map[string]bool // who gets a lock, and the locks, anywhere in the log
-	newest           map[whose]*hold
-	current          map[string]*hold // by lock
-	locks, lockless  bool             // a column names them; some row does not
-	oneStore         bool             // several actors apply writes, and no column tells stores apart
+	events []trace.Event // one for each row
+	rows   []row
+	holds  []*hold // in the order of their first rows
+
+	actors map[string]*actor
+	locks  map[string]*lock
+	owners map[tokenOf]*claim // the newest grant of a token so far, or else its first use
+
+	explained map[string]bool // the words that have a remark
+
+	hasGrants      bool
+	workersRelease bool // some worker logs its own release
+}
+
+// row is what is known of a row beside its event.
+type row struct {
+	claim *claim // nil if it is about no lock
+	track *track
+	hold  *hold
+	role  role
+
+	own     bool // its worker logged it
+	goesOn  bool // the next new row of its track is not a grant
+	ended   bool // an end follows in its track, before any grant
+	inner   bool // the grant or release of a re-entry
+	dropped bool // it repeats another
+}
+
+// lock is what the rows show of one lock.
+type lock struct {
+	name            string
+	granted, leased bool  // the log has a grant of it; a grant or a renewal
+	lowest          int64 // of the tokens that it is granted with
+	claims          map[*actor]*claim
+
+	holder *claim          // of its newest grant so far
+	active *claim          // of its newest row so far
+	hold   *hold           // its newest with a grant so far
+	paces  []time.Duration // between a worker's renewals, the shortest first
+}
+
+// isTimeline reports whether the rows have the service's grants and the clients' begins. Such a table is complete.
+func isTimeline(events []trace.Event) bool {
+	return slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.KindBegin }) &&
+		slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.KindGrant && named(&e) != e.Actor })
+}
+
+// isOfLease reports whether an event tells of a lock. Transactions read too, and stores of versions refuse.
+func isOfLease(e trace.Event) bool {
+	return e.Kind == trace.KindGrant ||
+		(party[e.Kind] != "" || e.Kind == trace.KindBegin) && e.First("txn", "ver", "span") == ""
+}
+
+// named returns the worker that a row names, or else its actor.
+func named(e *trace.Event) string {
+	if e.Kind == trace.KindGrant {
+		return cmp.Or(e.First("to", "by"), e.Actor)
+	}
+	return cmp.Or(e.First(party[e.Kind]), e.Actor)
 }
 
 func (r *reader) completeLeases() {
-	s := leases{reader: r, locks: r.has("lock"), workers: map[string]bool{}, granted: map[string]bool{},
-		newest: map[whose]*hold{}, current: map[string]*hold{}}
-	rows, begins, writers := r.log.Events, false, map[string]bool{}
-	for _, e := range rows {
-		s.lockless = s.lockless || party[e.Kind] != "" && e.First("lock") == ""
-		switch e.Kind {
-		case trace.KindGrant:
-			s.workers[cmp.Or(e.First("to", "by"), e.Actor)], s.granted[e.First("lock", "obj")] = true, true
-		case trace.KindBegin:
-			s.workers[e.Actor], begins = true, true
-		case trace.KindApplied:
+	s := leases{reader: r, events: r.log.Events, rows: make([]row, len(r.log.Events)),
+		actors: map[string]*actor{}, locks: map[string]*lock{}, owners: map[tokenOf]*claim{}, explained: map[string]bool{}}
+	s.findWorkers()
+	s.attribute()
+	if r.has("thread") && !r.timeline {
+		s.separateThreads()
+	}
+	s.layTracks()
+	s.formHolds()
+	s.completeRows()
+	s.addImplied()
+}
+
+// completeRows adds the fields that rows leave out, and moves what workers say of the service and the store to their lanes.
+func (s *leases) completeRows() {
+	writers := map[string]bool{}
+	for _, e := range s.events {
+		if e.Kind == trace.KindApplied && len(writers) < 2 {
 			writers[e.Actor] = true
 		}
 	}
-	s.oneStore = len(writers) > 1 && !r.has("store") && !r.has("replica")
-	holds := make([]*hold, len(rows))
-	for i := range rows {
-		// Transactions read too, and stores of versions refuse.
-		if e := &rows[i]; party[e.Kind] != "" && (len(s.workers) > 0 || e.First("txn", "ver") == "") {
-			holds[i] = s.complete(e)
+	oneStore := len(writers) > 1 && !s.has("store") && !s.has("replica")
+	for i, r := range s.rows {
+		e := &s.events[i]
+		if r.claim == nil || r.dropped || r.hold == nil && party[e.Kind] == "" {
+			continue
+		}
+		s.fill(e, "lock", r.claim.lock.name, "no lock is named: it is taken to be the one with this token, or else the worker's newest")
+		if atStore(e.Kind) {
+			s.fill(e, "obj", e.First("lock"), "no object is named: each lock is taken to guard one")
+			if oneStore && r.claim.worker.host().name != e.Actor {
+				s.fill(e, "store", store, "all actors are taken to write to one store; --map store=COLUMN tells several apart")
+			}
+		}
+		s.nameWorker(e, r.claim.worker)
+		if givesLease(e.Kind) {
+			s.setUntil(e, cmp.Or(r.hold, &hold{}))
 		}
 	}
-	r.addImplied(holds, !begins)
 }
 
-// complete adds the fields that a row leaves out, and returns its hold or nil.
-func (s *leases) complete(e *trace.Event) *hold {
-	atStore := party[e.Kind] == "by" && e.Kind != trace.KindRenew
-	if !s.locks && (!atStore || s.granted[e.First("obj")]) {
-		s.fill(e, "lock", e.First("obj"), "no lock is named: each object is taken to have its own")
+// nameWorker makes a row name its worker. Who logged it must stay known, since its time is by that host's clock.
+func (s *leases) nameWorker(e *trace.Event, worker *actor) {
+	key, own := party[e.Kind], e.Actor == worker.host().name
+	if own && worker.threadOf != nil || !own && !s.timeline && (e.Actor == store || e.Actor == service) {
+		set(e, "logged-by", e.Actor)
 	}
-	w := s.identify(e)
-	own := w.worker == e.Actor
 	switch {
-	case own && atStore:
-		e.Actor = store
-	case own:
-		e.Actor = service
-	case atStore && s.oneStore:
-		s.fill(e, "store", store, "all actors are taken to write to one store; --map store=COLUMN tells several apart")
-	}
-	h := s.holdOf(e, w, own)
-	if h != nil {
-		s.fill(e, "lock", h.lock, "no lock is named: it is taken to be the one with this token, or else the worker's newest")
-		s.follow(e, h, own)
-	}
-	if atStore {
-		s.fill(e, "obj", e.First("lock"), "no object is named: each lock is taken to guard one")
-	} else if givesLease(e.Kind) {
-		s.setUntil(e, cmp.Or(h, &hold{}))
-	}
-	return h
-}
-
-// identify names the worker that a row is about.
-func (s *leases) identify(e *trace.Event) whose {
-	key, lock, token := party[e.Kind], e.First("lock"), e.First("token")
-	if e.Kind == trace.KindGrant {
-		s.fill(e, key, e.First("by"), "a grant without the field to is taken to go to the worker in by")
-	} else if !s.workers[e.Actor] && (token != "" || key == "of") {
-		if h := s.newest[whose{"", lock, token}]; h != nil {
-			s.fill(e, key, h.worker, "the actor never gets a lock, so its row is taken to be about the holder of the token or lock")
-		}
-	}
-	s.fill(e, key, e.Actor, "the actor of a row is taken to be the worker that got the lock, wrote or released it")
-	return whose{e.First(key), lock, token}
-}
-
-// holdOf returns the hold that a row begins or belongs to, or nil.
-func (s *leases) holdOf(e *trace.Event, w whose, own bool) *hold {
-	switch h := s.current[w.lock]; {
-	case h != nil && h.whose == w && w.token != "" && !h.over:
-		if e.Kind == trace.KindGrant {
-			e.Kind = trace.KindRenew
-			s.fill(e, "by", w.worker, "a holder gets its lock again with the same token: this is taken as a renewal")
-		}
-		return h
-	case e.Kind == trace.KindGrant,
-		h == nil && s.granted[w.lock] && (e.Kind == trace.KindApplied || e.Kind == trace.KindRenew): // the log begins during a hold
-		return s.grant(&hold{whose: w, first: e.Seq, own: own, prev: h})
-	}
-	if h := s.newest[whose{"", w.lock, w.token}]; h != nil && h.worker == w.worker {
-		return h
-	}
-	return s.newest[whose{w.worker, w.lock, ""}]
-}
-
-func (s *leases) grant(h *hold) *hold {
-	if old := h.prev; old != nil {
-		if old.next = h; old.ttl == 0 && !old.over {
-			old.endsBy = trace.KindExpire
-		}
-	}
-	s.current[h.lock] = h
-	file := func(lock string) {
-		s.newest[whose{h.worker, lock, ""}], s.newest[whose{"", lock, h.token}], s.newest[whose{"", lock, ""}] = h, h, h
-	}
-	if file(h.lock); h.lock != "" && s.lockless {
-		file("")
-	}
-	return h
-}
-
-// handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
-const handover = 100 * time.Millisecond
-
-// follow notes what a row says about the end of its hold.
-func (s *leases) follow(e *trace.Event, h *hold, own bool) {
-	if h.over {
+	case key == "":
+		e.Actor = worker.name
 		return
+	case e.First(key) != "":
+	case e.Kind == trace.KindGrant && e.First("by") != "":
+		s.assume(e.Line, "a grant without the field to is taken to go to the worker in by")
+	case own:
+		s.assume(e.Line, "the actor of a row is taken to be the worker that got the lock, wrote or released it")
+	default:
+		s.assume(e.Line, "the actor never gets a lock, so its row is taken to be about the holder of the token or lock")
 	}
-	ofService, released := party[e.Kind] == "of", e.Kind == trace.KindRelease
-	h.over = ofService && e.Kind != trace.KindExtend
-	idle := h.next != nil && h.last < h.next.first // since the next grant
-	if released && own && idle && !s.log.Header.Origin.IsZero() && e.At-s.log.Events[h.next.first].At <= handover {
-		h.endsBy, h.last, e.Kind = trace.KindRelease, h.next.first, trace.KindNote
-		s.assume(e.Line, "a release at most "+handover.String()+" after the next grant is taken as logged late, and moved before that grant")
-	} else if released || own && !ofService {
-		h.last = e.Seq
+	set(e, key, worker.name)
+	if own && atStore(e.Kind) {
+		e.Actor = store
+	} else if own {
+		e.Actor = service
+	}
+}
+
+func set(e *trace.Event, key, value string) {
+	if i := slices.IndexFunc(e.Fields, func(f trace.Field) bool { return f.Key == key }); i >= 0 {
+		e.Fields[i].Value = value
+	} else {
+		e.Fields = append(e.Fields, trace.S(key, value))
 	}
 }
 
@@ -198,6 +198,6 @@ func (s *leases) setUntil(e *trace.Event, h *hold) {
 		s.fill(e, "until", trace.D("", e.At+h.ttl).Value, "a renewal without an end is taken to last as long as the lease before it")
 	case e.Kind != trace.KindGrant:
 		e.Kind = trace.KindNote
-		s.assume(e.Line, "the renewal of a lease without a known end is only a note")
+		s.assume(e.Line, "the renewal of a lease without a known end shows only that its worker still acts as holder")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fence/fencekit/trace"
@@ -12,50 +13,122 @@ import (
 // sort puts the events in order of time, and moves the origin to the first.
 func (r *reader) sort() {
 	events := r.log.Events
-	if r.back > r.ahead {
+	byTime := func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) }
+	newestFirst := isNewestFirst(events)
+	if newestFirst {
 		slices.Reverse(events)
 		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
-	} else if r.back > 0 {
-		r.remark("the rows are not in order: they are sorted by time")
 	}
+	r.alignDays()
 	for i := range events {
 		events[i].Seq = i
 	}
-	slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) })
+	sorted := slices.IsSortedFunc(events, byTime)
+	// Hosts share no start to count from. So one program wrote such times, unless the rows come actor by actor.
+	r.stamps.inOrder = sorted && r.log.Header.Origin.IsZero() && len(partsOf(events)) < len(r.stamps.byActor)
+	if !sorted {
+		if !newestFirst {
+			r.remark("the rows are not in order: they are sorted by time")
+		}
+		if r.ofLeases && !r.timeline {
+			putStartsLast(events)
+		}
+		slices.SortFunc(events, byTime)
+	}
+	kept := events[:0]
 	for from, to := 0, 0; from < len(events); from = to {
 		for to < len(events) && events[to].At == events[from].At {
 			to++
 		}
-		if events[to-1].Seq-events[from].Seq >= to-from {
-			r.breakTie(events[from:to])
-		}
+		kept = append(kept, r.breakTie(events[from:to])...)
 	}
 	var first time.Duration
 	if origin := &r.log.Header.Origin; !origin.IsZero() {
-		first = events[0].At
+		first = kept[0].At
 		*origin = origin.Add(first)
 	}
+	for i := range kept {
+		e := &kept[i]
+		e.Seq, e.At, e.Clock = i, e.At-first, e.Clock-first
+	}
+	r.log.Events = kept
+}
+
+// isNewestFirst reports whether time mostly runs backwards. It looks at each actor's own rows, since a step from one actor
+// to the next may only show how files were joined.
+func isNewestFirst(events []trace.Event) bool {
+	var own, grants, all int // steps ahead, less those back
+	last := map[string]*trace.Event{}
 	for i := range events {
 		e := &events[i]
-		e.Seq, e.At, e.Clock = i, e.At-first, e.Clock-first
+		all += cmp.Compare(e.At, events[max(i-1, 0)].At)
+		if before := last[e.Actor]; before != nil {
+			own += cmp.Compare(e.At, before.At)
+			grants += cmp.Compare(roles[e.Kind], roles[before.Kind])
+		}
+		last[e.Actor] = e
+	}
+	return cmp.Or(own, grants, all) < 0
+}
+
+// putStartsLast serves the files of one actor that are joined in any order. If one file begins within the time stamp at
+// which another ends, its rows come second. Seq holds the rank.
+func putStartsLast(events []trace.Event) {
+	type file struct{ start, last time.Duration }
+	files := map[string]file{}
+	for i, e := range events {
+		f, ok := files[e.Actor]
+		if !ok || e.At < f.last {
+			f.start = e.At
+		}
+		if files[e.Actor] = (file{f.start, e.At}); e.At == f.start && e.First("msg") == "" {
+			events[i].Seq += len(events)
+		}
 	}
 }
 
-// breakTie orders rows of one time that come from different parts of the file, as when the logs of workers are joined. Their places
-// prove nothing then, so older holds go first. Each actor's rows keep their order. Seq holds the rank.
-func (r *reader) breakTie(rows []trace.Event) {
-	reached := map[string]int{}
-	for i, e := range rows {
-		token, _ := strconv.Atoi(e.First("token")) // 0 without one
-		rank := 2 * token
-		if e.Kind == trace.KindGrant {
-			rank = max(rank-1, 1) // before the uses of its token, and after rows without any
+// breakTie orders the rows of one time, and returns them without repeats. The order of different actors' rows proves
+// nothing, so it is the same however their files were joined: older holds first. Each actor's rows keep their order.
+func (r *reader) breakTie(rows []trace.Event) []trace.Event {
+	neighbours := rows[len(rows)-1].Seq-rows[0].Seq == len(rows)-1
+	receives := func(e trace.Event) bool { return e.Kind == trace.KindRecv || e.Kind == trace.KindDeliver }
+	if len(rows) == 1 || !r.ofLeases || r.timeline && neighbours || slices.ContainsFunc(rows, receives) {
+		return rows
+	}
+	if r.stamps.inOrder {
+		return r.withoutRepeats(rows)
+	}
+	slices.SortStableFunc(rows, func(a, b trace.Event) int { return strings.Compare(a.Actor, b.Actor) })
+	kept := rows[:0]
+	for from, to := 0, 0; from < len(rows); from = to {
+		for to < len(rows) && rows[to].Actor == rows[from].Actor {
+			to++
 		}
-		reached[e.Actor] = max(reached[e.Actor], rank)
-		rows[i].Seq = reached[e.Actor]
+		kept = append(kept, rank(r.withoutRepeats(rows[from:to]))...)
 	}
-	if byRank := func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }; !slices.IsSortedFunc(rows, byRank) {
-		r.assume(rows[0].Line, "rows far apart have the same time: those of the older hold are taken to come first")
-		slices.SortStableFunc(rows, byRank)
+	slices.SortStableFunc(kept, func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	return kept
+}
+
+// rank puts into Seq the places of one actor's rows among all of their time: by token, or else first what ends an older
+// hold, then holds that begin and end at this time, then those that go on.
+func rank(rows []trace.Event) []trace.Event {
+	lastEnd, reached := none, 0
+	for i, e := range rows {
+		if roles[e.Kind].ends() {
+			lastEnd = i
+		}
 	}
+	for i, e := range rows {
+		token, _ := strconv.Atoi(cmp.Or(e.First("token"), "0"))
+		place := 3 * token
+		if e.Kind == trace.KindGrant || e.Kind == trace.KindBegin && token == 0 {
+			if place = max(place-2, 1); i > lastEnd {
+				place++
+			}
+		}
+		reached = max(reached, place)
+		rows[i].Seq = reached
+	}
+	return rows
 }

@@ -35,13 +35,13 @@ func (t *timeCells) of(field string) *cell {
 type moment struct {
 	trace.Time
 	count time.Duration
+	step  time.Duration // of its last digit
 }
 
 // axis is where the rows have been so far.
 type axis struct {
-	last        moment
-	at          time.Duration // of last
-	ahead, back int           // steps from row to row
+	last moment
+	at   time.Duration // of last
 }
 
 var errMixed = errors.New("must be of the same kind as the times before it: with a date, a time of day, or a number from the start")
@@ -57,12 +57,13 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		}
 	}
 	if err == nil {
-		err = r.step(e.Line, now)
+		err = r.step(now)
 	}
 	if err != nil {
 		return cells.time.wrap(err)
 	}
 	e.At, e.Clock = r.at, r.at
+	r.stamps.note(e.Actor, now.step)
 	after := func(c cell) (time.Duration, error) {
 		switch m, err := r.moment(e.Line, c, cells.time.unit); {
 		case err != nil:
@@ -112,7 +113,7 @@ func (c cell) wrap(err error) error {
 }
 
 // step moves the axis to the next row.
-func (r *reader) step(line int, now moment) (err error) {
+func (r *reader) step(now moment) (err error) {
 	if len(r.log.Events) == 0 {
 		r.log.Header.Origin, r.last, r.at = now.Time, now, now.count
 	}
@@ -125,14 +126,7 @@ func (r *reader) step(line int, now moment) (err error) {
 	case !now.IsZero():
 		var d time.Duration
 		d, err = now.Sub(r.last.Time)
-		if at = r.at + d; r.last.Add(d).OfDay() != r.last.OfDay()+d {
-			r.assume(line, "midnight lies between this row and the one above, since rows are taken to be less than 12 hours apart")
-		}
-	}
-	if at > r.at {
-		r.ahead++
-	} else if at < r.at {
-		r.back++
+		at = r.at + d
 	}
 	r.last, r.at = now, at
 	return err
@@ -152,7 +146,7 @@ var epochs = []struct {
 // moment reads an instant. A count whose column has no unit has the usual one.
 func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	if t, ok := trace.ParseTime(c.text); ok {
-		return moment{Time: t}, nil
+		return moment{Time: t, step: t.Resolution()}, nil
 	}
 	number, unit := c.amount()
 	x, err := strconv.ParseFloat(number, 64)
@@ -167,14 +161,15 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 			}
 			r.assume(line, e.remark)
 			d, err := scale(number, e.unit)
-			return moment{Time: trace.TimeOf(time.Unix(0, int64(d)))}, err
+			return moment{Time: trace.TimeOf(time.Unix(0, int64(d))), step: stepOf(number, e.unit)}, err
 		}
 	}
 	if unit == 0 && usual == 0 {
 		r.assume(line, "a time without a unit is taken as milliseconds; --map time=COLUMN:s gives it another")
 	}
-	d, err := scale(number, cmp.Or(unit, usual, time.Millisecond))
-	return moment{count: d}, err
+	unit = cmp.Or(unit, usual, time.Millisecond)
+	d, err := scale(number, unit)
+	return moment{count: d, step: stepOf(number, unit)}, err
 }
 
 // amount returns the number in a cell, and its unit or that of its column.
@@ -206,11 +201,17 @@ func scale(number string, unit time.Duration) (time.Duration, error) {
 	if err != nil || !(math.Abs(x*unit.Seconds()) < 4e9) {
 		return 0, errors.New("must be a number, of less than 126 years")
 	}
-	if strings.ContainsAny(number, "eExX") {
-		number = strconv.FormatFloat(x, 'f', -1, 64)
-	}
-	whole, decimals, _ := strings.Cut(number, ".")
+	whole, decimals, _ := strings.Cut(plainNumber(number), ".")
 	n, _ := strconv.ParseInt(whole, 10, 64) // both are parts of a number, or empty
 	part, _ := strconv.ParseFloat("."+decimals+"0", 64)
 	return time.Duration(n)*unit + time.Duration(math.Round(math.Copysign(part, x)*float64(unit))), nil
+}
+
+// plainNumber writes a number without an exponent.
+func plainNumber(number string) string {
+	if !strings.ContainsAny(number, "eExX") {
+		return number
+	}
+	x, _ := strconv.ParseFloat(number, 64) // the callers have checked it
+	return strconv.FormatFloat(x, 'f', -1, 64)
 }

@@ -36,19 +36,35 @@ func about(d time.Duration) string {
 func (s *Story) summarise() {
 	h := s.history
 	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
+	unknown := lists.Count(h.holds, func(x *hold) bool { return x.outcome == holdUnknown })
+	if h.doubt != nil && h.counts[bothHeld] == 0 && h.doubt.open[bothHeld] != "" {
+		say("Whether two clients held a lock at once is unknown: %s.", h.doubt.open[bothHeld])
+	}
 	if failed := lists.Count(h.holds, (*hold).failed); failed > 0 {
 		say("%s of %s went wrong.", frame.Grouped(int64(failed)), frame.Counted(len(h.holds), "hold"))
+	} else if unknown > 0 {
+		say("The log has %s, and does not show whether the lease lasted in %s of them.", frame.Counted(len(h.holds), "hold"),
+			frame.Grouped(int64(unknown)))
 	} else if h.counts[grants] > 0 {
 		say("The log has %s, and none lacked its lease.", frame.Counted(len(h.holds), "hold"))
 	}
 	if h.counts[bothHeld] > 0 {
-		say("Up to %s acted as holders at once: %s, overlapping for %s.", frame.Counted(h.counts[maxHolders], "client"),
-			frame.Counted(h.counts[bothHeld], "duplicate run"), about(time.Duration(h.counts[bothHeldTime])))
+		say("%s", h.sayOverlaps())
 	}
 	if len(h.writes) > 0 && h.counts[grants] > 0 {
-		say("Of %s, the resource applied %s without a lease and %s over newer work.",
-			frame.Counted(lists.Count(h.writes, func(w write) bool { return !w.copied }), "write"), frame.Grouped(h.counts[unlockedApplied]),
-			frame.Grouped(int64(lists.Count(h.writes, h.overNewer))))
+		applied := "applied"
+		if h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != "" {
+			applied = "is proved to have applied"
+		}
+		say("Of %s, the resource %s %s without a lease and %s over newer work.",
+			frame.Counted(lists.Count(h.writes, func(w write) bool { return !w.copied }), "write"), applied,
+			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(lists.Count(h.writes, h.overNewer))))
+	}
+	if h.doubt != nil && h.doubt.weakest.across {
+		say("Every finding stands unless the hosts' clocks differ by more than %s.", about(h.doubt.weakest.margin))
+	}
+	if h.doubt != nil && h.doubt.weakest.unrenewed {
+		say("The log has no renewals; if its workers renew without a line, leases lasted longer than it says.")
 	}
 	var needed time.Duration
 	for _, x := range h.holds {
@@ -60,6 +76,8 @@ func (s *Story) summarise() {
 	switch {
 	case len(h.writes) == 0 && h.counts[grants] > 0:
 		say("What guards would have done, and how close a write came to harm, cannot be computed, because no write arrives in this log.")
+	case len(h.writes) > 0 && s.Guards == nil:
+		say("What guards would have done cannot be computed, because the order of the writes is in doubt.")
 	case len(h.writes) > 0 && h.counts[workDestroyed]+h.counts[newerOverwritten]+h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
 		s.Closest = h.closest()
 		say("%s", h.sayClosest(s.Closest))
@@ -71,6 +89,15 @@ func (s *Story) summarise() {
 		say("The least that a lease had left at a write or a renewal was %s, at %s (%s).", about(h.slack), h.when(h.tightest),
 			h.log.Places(h.tightest))
 	}
+}
+
+func (h *history) sayOverlaps() string {
+	length := about(time.Duration(h.counts[bothHeldTime]))
+	if h.doubt != nil && h.counts[bothHeldTime] == 0 {
+		length = "a time that the log does not show"
+	}
+	return fmt.Sprintf("Up to %s acted as holders at once: %s, overlapping for %s.", frame.Counted(h.counts[maxHolders], "client"),
+		frame.Counted(h.counts[bothHeld], "duplicate run"), length)
 }
 
 // overNewer reports whether a write replaced newer work. After the tokens have started again, a higher one is on older work.
@@ -235,6 +262,8 @@ func (h *history) verdictOn(w *write) string {
 		said += " as a copy at " + orActor(h.log.Events[w.seq], "store")
 	} else if w.unlocked() {
 		said += " without a lease"
+	} else if w.excused {
+		said += ", perhaps without a lease"
 	}
 	over := func() string {
 		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + h.log.Events[w.over].First("id"))

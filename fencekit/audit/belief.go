@@ -13,7 +13,8 @@ type belief struct {
 	party *party
 	seq   int // its begin
 	from  time.Duration
-	acts  bool // it has a length
+	grant *trace.Grant // that was live when it began, or nil
+	acts  bool         // it has a length; with doubt, it is proved to overlap another
 }
 
 // ofSpan is appended to the name of a span. A span is judged like a lock, but must not be taken for a lock of the same name.
@@ -34,6 +35,15 @@ func (a *auditor) begin(e trace.Event) {
 	p, closing := a.party(e.Actor, lockOf(e)), a.close[e.Seq]
 	b := &belief{party: p, seq: e.Seq, from: e.At}
 	b.acts = closing == none || a.log.Events[closing].At > e.At
+	if p.newest != nil && e.At < p.newest.To {
+		b.grant = p.newest
+	}
+	if d := a.doubt; d != nil {
+		if b.acts = d.stretches[e.Seq].contested; b.grant != nil {
+			d.stretches[b.grant.GrantSeq] = d.stretches[e.Seq]
+		}
+		a.raise(maxHolders, 1)
+	}
 	a.until[closing] = append(a.until[closing], b)
 	if a.cut && p.newest != nil {
 		a.cutOff[p.newest] = closing == none || a.log.Events[closing].Kind != trace.KindEnd
@@ -49,11 +59,10 @@ func (a *auditor) begin(e trace.Event) {
 // act lets a client act as holder, beside whoever does already.
 func (a *auditor) act(e trace.Event, p *party) {
 	k := p.lock
-	if i := slices.IndexFunc(k.acting, func(other *party) bool { return other != p }); i >= 0 {
-		other := k.acting[i]
-		a.find(bothHeld, e.At, func() (string, []int) {
+	if since, proved := a.rival(e, p); since != none {
+		a.findIf(proved, bothHeld, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s began to act as holder of %s while %s still did; %[3]s had begun at %[4]s",
-				e.Actor, k, other.client.name, a.when(other.since)), []int{other.since, e.Seq}
+				e.Actor, k, a.log.Events[since].Actor, a.when(since)), []int{since, e.Seq}
 		})
 	}
 	if p.beliefs++; p.beliefs > 1 {
@@ -69,6 +78,18 @@ func (a *auditor) act(e trace.Event, p *party) {
 	}
 }
 
+// rival returns the begin of another client that still acts when one begins, or none.
+func (a *auditor) rival(e trace.Event, p *party) (int, proof) {
+	if d := a.doubt; d != nil {
+		if s := d.stretches[e.Seq]; s.rival != nil {
+			return s.rival.begin.seq, d.overlap(s.rival, s)
+		}
+	} else if i := slices.IndexFunc(p.lock.acting, func(other *party) bool { return other != p }); i >= 0 {
+		return p.lock.acting[i].since, proof{}
+	}
+	return none, proof{}
+}
+
 // crowd tells of the largest number of holders at once. A single one is as it should be.
 func (a *auditor) crowd() {
 	if a.counts[maxHolders] < 2 {
@@ -79,7 +100,7 @@ func (a *auditor) crowd() {
 		var events []int
 		for i, e := range a.log.Events[:a.fullest+1] {
 			c := a.close[i]
-			open := c == none || c > a.fullest && a.log.Events[c].At > e.At
+			open := c == none || i == a.fullest || c > a.fullest && a.log.Events[c].At > e.At
 			if e.Kind == trace.KindBegin && open && lockOf(e) == lockOf(last) {
 				events = append(events, i)
 			}
@@ -111,18 +132,18 @@ func (a *auditor) closes(e trace.Event) {
 
 // leave ends a belief at an instant, by an event or by the end of the log.
 func (a *auditor) leave(b *belief, at time.Duration, by int) {
-	if !b.acts {
-		return
-	}
 	p, k := b.party, b.party.lock
-	if p.beliefs--; p.beliefs == 0 {
+	if b.acts {
+		p.beliefs--
+	}
+	if b.acts && p.beliefs == 0 {
 		last := len(k.acting) - 1
 		k.acting[p.place], k.acting[last].place = k.acting[last], p.place
 		if k.acting = k.acting[:last]; last == 1 {
 			a.alone(k, at, by)
 		}
 	}
-	if a.leased[k.key] {
+	if a.leased[k.key] && at > b.from {
 		a.outlives(b, at, by)
 	}
 }
@@ -146,7 +167,7 @@ func (a *auditor) outlives(b *belief, to time.Duration, by int) {
 	if gap.From >= to {
 		return
 	}
-	a.add(outlived, 1, to, func() (string, []int) {
+	a.findIf(a.outlasted(b, gap, closed), outlived, to, func() (string, []int) {
 		acted := fmt.Sprintf("%s acted as holder of %s from %s to %s", who, k, a.log.When(b.from), a.log.When(to))
 		events := witness(b.seq, closed, by)
 		if gap.From == b.from {

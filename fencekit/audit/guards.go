@@ -139,7 +139,10 @@ func (h *history) named(w *write) string { return w.write(h.log.Events[w.seq].Fi
 // guards replays the writes as they were, and under each guard.
 func (h *history) guards(margin time.Duration) (all []Guard) {
 	fence := func(w *write, highest int64) bool { token, _ := h.tokenOf(&w.author); return token < highest }
-	var noGrant, fenceNote string
+	var noGrant, fenceNote, unordered string
+	if h.doubt != nil && h.doubt.unordered {
+		unordered = "all rows take the writes in the order of their times, although that of some is in doubt"
+	}
 	if h.counts[grants] == 0 {
 		noGrant = "the log has no grant"
 	}
@@ -158,7 +161,7 @@ func (h *history) guards(margin time.Duration) (all []Guard) {
 		name, lacks, assumes string
 		stops                rule
 	}{
-		{"as it happened", "", "", func(w *write, _ int64) bool { return h.log.Events[w.seq].Kind == trace.KindRefused }},
+		{"as it happened", "", unordered, func(w *write, _ int64) bool { return h.log.Events[w.seq].Kind == trace.KindRefused }},
 		{"margin " + exactly(margin), cmp.Or(noGrant, noEnd), noSend, marginRule(margin)},
 		{"fence on writes", noToken, fenceNote, fence},
 		{"fence raised at the grant", cmp.Or(noGrant, noToken), fenceNote, func(w *write, top int64) bool { return w.superseded || fence(w, top) }},

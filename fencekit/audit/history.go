@@ -59,9 +59,12 @@ const (
 	holdRanOver   = "ran over"
 	holdCutShort  = "cut short"
 	holdLateWrite = "late write"
+	holdUnknown   = "unknown"
 )
 
-func (x *hold) failed() bool { return x.outcome != holdCovered && x.outcome != holdUnleased }
+func (x *hold) failed() bool {
+	return x.outcome != holdCovered && x.outcome != holdUnleased && x.outcome != holdUnknown
+}
 
 // holder is what a history knows of a client.
 type holder struct {
@@ -325,6 +328,8 @@ func (h *history) finish() {
 		switch {
 		case !h.leased[x.party.lock.key]:
 			x.outcome = holdUnleased
+		case x.begin != none && h.doubt != nil && !h.doubt.stretches[x.begin].outlived:
+			h.spare(x)
 		case x.begin != none:
 			h.compare(x)
 		case x.lease.Early && h.log.Events[x.lease.EndSeq].First("to") != x.lease.Holder:
@@ -339,6 +344,15 @@ func (h *history) acted(x *hold) trace.Span {
 		return trace.Span{From: h.time(x.begin), To: h.last}
 	}
 	return trace.Span{From: h.time(x.begin), To: h.time(x.end)}
+}
+
+// spare judges a hold that is not proved to have outlasted its lease. It is covered only if it cannot have.
+func (h *history) spare(x *hold) {
+	s := h.doubt.stretches[x.begin]
+	if x.outcome == holdCovered && (x.grant == nil || isAssumed(h.log.Events[x.grant.GrantSeq]) ||
+		min(s.latest, h.last) > x.grant.To && (!s.handsOver || s.contested)) {
+		x.outcome = holdUnknown
+	}
 }
 
 // compare sets a belief against the leases of its client.

@@ -43,6 +43,9 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 		return Report{}, t.wrap(fmt.Errorf("header: %w", err))
 	}
 	a.cut, a.last = cut, max(t.end(), horizon)
+	if a.doubt, err = newDoubt(a); err != nil {
+		return Report{}, t.wrap(err)
+	}
 	take := a.event
 	if h != nil {
 		h.start(a)
@@ -85,6 +88,7 @@ type auditor struct {
 	fullest    int  // the event at which the most clients acted as holders at once
 	seen
 
+	doubt   *doubt   // nil for a log of true times
 	history *history // nil where only the report is wanted
 }
 
@@ -201,6 +205,9 @@ func (a *auditor) conclude() {
 	}
 	for _, k := range a.locks.all {
 		a.settle(k, none)
+	}
+	if a.doubt != nil && a.counts[bothHeld] == 0 {
+		a.doubt.ruleOutOverlaps()
 	}
 }
 

@@ -264,6 +264,7 @@ func passedOver(l *trace.Log, reads string) ([]Ignored, []Unjudged) {
 	for _, e := range l.Events {
 		switch {
 		case slices.ContainsFunc(fields[e.Kind], func(field string) bool { return field == "" || has(e, field) }):
+		case l.Header.Doubt.Resolution > 0 && has(e, "shows"): // the reader of a workers' log has used it
 		case e.Kind.Known():
 			unjudged.get(string(e.Kind), func(string) *Unjudged {
 				return &Unjudged{Kind: e.Kind, First: e.Seq, Family: toldBy(e), Lacks: lacking(e)}

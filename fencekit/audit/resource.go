@@ -16,6 +16,8 @@ type object struct {
 	highest int64      // the highest token applied
 	topped  int        // the event that applied it, or none
 	copy    *storeCopy // nil in a log with one store
+
+	firstOfWriter, unproved *value // see [auditor.overwritten]
 }
 
 // value is a write that was applied.
@@ -35,12 +37,13 @@ type author struct {
 	live     bool         // it has a live lease at that instant
 	leased   bool         // the log has grants of the lock that it acts under, to judge it by
 	copied   bool         // another store passed the write on, which needs no lease
-	token    int64
+	excused  bool         // the log does not prove that it has no lease
 	hasToken bool
+	token    int64
 }
 
 // unlocked reports whether the author should have a live lease and has none.
-func (w *author) unlocked() bool { return w.leased && !w.live && !w.copied }
+func (w *author) unlocked() bool { return w.leased && !w.live && !w.copied && !w.excused }
 
 // order returns the place of the author's grant in the log. An author without one is older than every grant.
 func (w *author) order() int {
@@ -185,6 +188,7 @@ func (a *auditor) write(e trace.Event) error {
 		return err
 	}
 	a.seen.writes = true
+	a.weigh(e, &w)
 	o := a.objectOf(e)
 	counted := a.countsFor(w.grant)
 	if a.history != nil {
@@ -233,14 +237,14 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 		a.leaves(e, w.client.name)
 	}
 	if w.unlocked() {
-		a.find(unlockedArrived, e.At, a.unlocked(e, w, "reached the resource"))
+		a.findIf(a.leaseless(e, w), unlockedArrived, e.At, a.unlocked(e, w, "reached the resource"))
 	}
 	if e.Kind != trace.KindRefused {
 		return
 	}
 	a.counts[refused]++
 	if w.live || w.named && e.At < w.grant.Promised {
-		a.find(refusedLive, e.At, func() (string, []int) {
+		a.findIf(a.doubt.lasted(w.grant, e.Seq), refusedLive, e.At, func() (string, []int) {
 			had := "'s lease was still valid" + a.goodUntil(w.grant, e)
 			if !w.named && e.At >= w.grant.To {
 				had = " had a live lease from another grant"
@@ -306,14 +310,17 @@ var endings = map[trace.Kind]string{
 // applied counts an applied write by what it does to the value that it replaces.
 func (a *auditor) applied(e trace.Event, w *author, o *object) {
 	if w.unlocked() {
-		a.find(unlockedApplied, e.At, a.unlocked(e, w, "was applied"))
+		a.findIf(a.leaseless(e, w), unlockedApplied, e.At, a.unlocked(e, w, "was applied"))
 	}
-	if over := o.current(); over != nil && over.writer.client != w.client {
+	if over := a.overwritten(e, w, o); over != nil {
+		if h := a.history; h != nil {
+			h.writes[len(h.writes)-1].over = over.seq
+		}
 		a.replaces(e, w, over)
 		a.loses(e, w, over)
 	}
 	if w.hasToken && o.topped != none && w.token < o.highest {
-		a.find(staleTokenApplied, e.At, func() (string, []int) {
+		a.findIf(a.doubt.ordered(o.topped, e.Seq), staleTokenApplied, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s was applied to %s, which had already accepted token %d", w.write(e.First("id")), o.name, o.highest),
 				[]int{o.topped, e.Seq}
 		})
@@ -326,27 +333,42 @@ func (a *auditor) replaces(e trace.Event, w *author, over *value) {
 		return fmt.Sprintf("%s overwrote %s in %s", w.write(e.First("id")), over.writer.write(over.id), over.object.name),
 			[]int{over.seq, e.Seq}
 	}
+	d := a.doubt
+	inOrder := d.ordered(over.seq, e.Seq)
+	byGrants := inOrder.and(d.ranked(over, &value{seq: e.Seq, writer: *w}))
+	byTokens := byGrants
+	if w.hasToken && over.writer.hasToken {
+		byTokens = inOrder
+	}
+	d.need(byTokens, workDestroyed)
+	if !d.need(byGrants, newerOverwritten) && w.precedes(&over.writer) {
+		d.unordered = true
+	}
 	switch {
 	case w.destroys(&over.writer):
-		a.find(workDestroyed, e.At, tell)
+		a.findIf(byTokens, workDestroyed, e.At, tell)
 	case w.hasToken && over.writer.hasToken && over.writer.token == w.token:
 		a.find(sameToken, e.At, tell)
 	}
 	if w.precedes(&over.writer) {
-		a.find(newerOverwritten, e.At, tell)
+		a.findIf(byGrants, newerOverwritten, e.At, tell)
 	}
 	if w.unlocked() {
-		a.find(unlockedOverwrote, e.At, tell)
+		a.findIf(inOrder.and(a.leaseless(e, w)), unlockedOverwrote, e.At, tell)
 	}
 }
 
 // loses counts a write over a value of another client that came after the writer's read.
 func (a *auditor) loses(e trace.Event, w *author, over *value) {
 	read, ok := a.reads[readKey{w.held(), w.client, over.object}]
-	if !ok || over.seq < read {
+	if !ok {
 		return
 	}
-	a.find(lostUpdates, e.At, func() (string, []int) {
+	if over.seq < read {
+		a.doubt.need(a.doubt.ordered(over.seq, read), lostUpdates)
+		return
+	}
+	a.findIf(a.doubt.ordered(read, over.seq).and(a.doubt.ordered(over.seq, e.Seq)), lostUpdates, e.At, func() (string, []int) {
 		return fmt.Sprintf("%s overwrote %s in %s, which %s had not seen: it last read at %s", w.write(e.First("id")),
 			over.writer.write(over.id), over.object.name, w.client.name, a.when(read)), []int{read, over.seq, e.Seq}
 	})
@@ -365,6 +387,9 @@ func (a *auditor) apply(e trace.Event, w *author, o *object) {
 	a.seen.orderless = a.seen.orderless || !w.hasToken && w.grant == nil
 	a.seen.leaseless = a.seen.leaseless || !w.leased
 	v := &value{seq: e.Seq, id: e.First("id"), object: o, writer: *w}
+	if over := o.current(); over == nil || over.writer.client != w.client || over.writer.grant != w.grant {
+		o.firstOfWriter = v
+	}
 	if !a.discarding {
 		o.values = o.values[:0]
 	}
@@ -390,11 +415,12 @@ func (a *auditor) read(e trace.Event) error {
 		return err
 	}
 	a.seen.reads = true
+	a.weigh(e, &w)
 	o := a.objectOf(e)
 	a.reads[readKey{w.held(), w.client, o}] = e.Seq
 	saw, told := e.Get("saw")
 	if v := o.newest(); told && v != nil && v.id != saw && w.unlocked() {
-		a.find(staleRead, e.At, func() (string, []int) {
+		a.findIf(a.doubt.ordered(v.seq, e.Seq), staleRead, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s read the old value %s from %s without a lease: %s had replaced it",
 				w.client.name, saw, o.name, v.writer.write(v.id)), []int{v.seq, e.Seq}
 		})

@@ -97,11 +97,12 @@ func (a *auditor) grant(e trace.Event) error {
 	p := a.party(to, e.First("lock"))
 	k := p.lock
 	if old := k.current; cutShort(old, e) && old.Holder != to {
-		a.find(earlyTakeover, e.At, func() (string, []int) {
+		a.findIf(a.doubt.takenEarly(old, e.Seq), earlyTakeover, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s was granted %s while %s's lease on it was still valid%s", to, k, old.Holder, a.goodUntil(old, e)),
 				[]int{old.GrantSeq, e.Seq}
 		})
 	}
+	a.doubt.succeeds(k.current, e.Seq)
 	a.settle(k, e.Seq)
 	g := a.ledger.Current(k.key)
 	k.current, p.newest, p.client.newest = g, g, g
@@ -129,11 +130,16 @@ func (a *auditor) goodUntil(g *trace.Grant, e trace.Event) string {
 func (a *auditor) regress(e trace.Event, k *lock) {
 	a.seen.tokens = true
 	g := k.current
+	var inOrder proof // a token that two clients get is wrong in either order
+	if k.topped != none && (g.TokenNumber != k.highest || a.log.Events[k.topped].First("to") == g.Holder) {
+		inOrder = a.doubt.grantedEarlier(k.topped, e.Seq)
+	}
 	if k.topped == none || g.TokenNumber > k.highest {
+		a.doubt.need(inOrder, tokenRegress)
 		k.highest, k.topped = g.TokenNumber, e.Seq
 		return
 	}
-	a.find(tokenRegress, e.At, func() (string, []int) {
+	a.findIf(inOrder, tokenRegress, e.At, func() (string, []int) {
 		return fmt.Sprintf("%s was granted %s with token %d, although token %d had already been granted",
 			g.Holder, k, g.TokenNumber, k.highest), []int{k.topped, e.Seq}
 	})
@@ -203,7 +209,7 @@ func (a *auditor) ends(e trace.Event) {
 	}
 	// Without a promised end, a revocation is early and an expiry is not.
 	if g := k.current; cutShort(g, e) && e.At < g.Promised && (e.Kind == trace.KindRevoke || g.Promised != forever) {
-		a.find(earlyRevoke, e.At, func() (string, []int) {
+		a.findIf(a.doubt.endedEarly(g, e.Seq), earlyRevoke, e.At, func() (string, []int) {
 			return fmt.Sprintf("the lock service ended %s's lease on %s early: it had been promised%s", g.Holder, k,
 				cmp.Or(a.goodUntil(g, e), " without an end")), []int{g.GrantSeq, e.Seq}
 		})

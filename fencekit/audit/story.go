@@ -47,7 +47,9 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 			findings = append(findings, found[min(len(found), MaxFindings):]...)
 		}
 		slices.SortStableFunc(findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })
-		if len(h.writes) > 0 {
+		// A replay in the order of the log would show damage where none is proved.
+		unproved := h.doubt != nil && h.doubt.unordered && h.counts[workDestroyed]+h.counts[newerOverwritten] == 0
+		if len(h.writes) > 0 && !unproved {
 			if s.Guards = h.guards(margin); s.Guards[1].Effect != nil {
 				s.Margins = h.margins()
 			}

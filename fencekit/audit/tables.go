@@ -27,7 +27,7 @@ type Hold struct {
 	Stopped *time.Duration `json:"stopped_ns,omitempty"` // nil if it still acts when the log ends
 
 	// Verdict is "covered", or "no lease needed" for a lock that is never granted. If the hold failed it is "ran over", "cut short",
-	// "never granted", "began before its grant", "began after its lease" or "late write".
+	// "never granted", "began before its grant", "began after its lease" or "late write". It is "unknown" if the log proves neither.
 	Verdict string         `json:"verdict"`
 	Failed  bool           `json:"failed"`
 	Noticed *time.Duration `json:"noticed_ns,omitempty"` // the first refusal or abort after the loss

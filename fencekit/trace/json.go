@@ -101,6 +101,10 @@ func headerJSON(h Header, members string) ([]byte, error) {
 		}
 		member("actors", append(names, ']'))
 	}
+	if !h.Doubt.equal(Doubt{}) {
+		doubt, _ := json.Marshal(h.Doubt) // numbers and strings always have one
+		member(doubtKey, doubt)
+	}
 	if err := memberObjects(h, member); err != nil {
 		return nil, err
 	}
@@ -145,9 +149,13 @@ func memberObjects(h Header, member func(string, []byte)) error {
 }
 
 // headerKeys are the members that parseHeader knows.
-var headerKeys = []string{"format", "version", "imported", "program", "family", "seed", "posture", "command", "actors", "params", originKey}
+var headerKeys = []string{"format", "version", "imported", "program", "family", "seed", "posture", "command", "actors", "params",
+	originKey, doubtKey}
 
-const originKey = "time_origin"
+const (
+	originKey = "time_origin"
+	doubtKey  = "time_doubt"
+)
 
 // pair is one member of a JSON object.
 type pair struct {
@@ -310,6 +318,8 @@ func (h *Header) set(p pair) error {
 		h.Params = compact(p.value)
 		_, err := members(nil, p.value)
 		return err
+	case doubtKey:
+		to = &h.Doubt
 	case originKey:
 		text, _ := word(p.value)
 		if h.Origin, _ = ParseTime(text); h.Origin.IsZero() {

@@ -219,6 +219,8 @@ type Header struct {
 
 	// Origin is the time of day or the date from which the times of events count; zero if the file has only milliseconds.
 	Origin Time
+	// Doubt is what the audit of leases allows for before it takes one event to be earlier than another.
+	Doubt Doubt
 	// Remarks say what the reader of the file had to assume. Like Event.Line, they are neither compared nor written.
 	Remarks []string
 
@@ -234,7 +236,7 @@ type Header struct {
 func (h Header) Equal(o Header) bool {
 	return h.Version == o.Version && h.Program == o.Program && h.Family == o.Family && h.Seed == o.Seed &&
 		h.Origin.String() == o.Origin.String() && h.Posture == o.Posture && h.Command == o.Command && slices.Equal(h.Actors, o.Actors) &&
-		bytes.Equal(h.Params, o.Params) && bytes.Equal(h.Extra, o.Extra)
+		bytes.Equal(h.Params, o.Params) && bytes.Equal(h.Extra, o.Extra) && h.Doubt.equal(o.Doubt)
 }
 
 // Log is one run: a header and its events, in order.

@@ -16,6 +16,7 @@ type Time struct {
 	zoned     bool
 	separator string // between date and time; empty without a date
 	decimals  int    // the fewest that are written
+	minutes   bool   // it was read without seconds
 }
 
 // ParseTime reads a time of day, 12:03:04.100, or a date and time of ISO 8601: 2026-12-24T12:03:04,1+01:00, with a blank for the T,
@@ -35,7 +36,7 @@ func ParseTime(text string) (t Time, ok bool) {
 	}
 	midnight := time.Date(year, time.Month(month), date, 0, 0, 0, 0, time.UTC)
 	var clock time.Duration
-	clock, t.decimals = s.clock(t.HasDate())
+	clock, t.decimals, t.minutes = s.clock(t.HasDate())
 	t.wall = midnight.Add(clock)
 	t.offset, t.zoned = s.zone()
 	if s.bad || s.rest != "" || int(midnight.Month()) != month {
@@ -74,7 +75,7 @@ func (s *timeScanner) number(fewest, most, largest int) (n int) {
 }
 
 // clock takes a time of day. Only behind a date may it lack colons or seconds: alone, 03:04 could be minutes and seconds.
-func (s *timeScanner) clock(dated bool) (d time.Duration, decimals int) {
+func (s *timeScanner) clock(dated bool) (d time.Duration, decimals int, minutes bool) {
 	part := func(largest int) time.Duration {
 		if s.take(":") != "" {
 			return time.Duration(s.number(1, 2, largest))
@@ -84,7 +85,8 @@ func (s *timeScanner) clock(dated bool) (d time.Duration, decimals int) {
 	}
 	d = time.Duration(s.number(1, 2, 24))*time.Hour + part(59)*time.Minute
 	endOfDay := d >= day
-	if !dated || s.atDigit() || strings.HasPrefix(s.rest, ":") {
+	minutes = dated && !s.atDigit() && !strings.HasPrefix(s.rest, ":")
+	if !minutes {
 		d += part(60) * time.Second
 		if s.take(".", ",") != "" {
 			for unit := time.Second / 10; decimals == 0 || unit > 0 && s.atDigit(); unit /= 10 {
@@ -94,7 +96,7 @@ func (s *timeScanner) clock(dated bool) (d time.Duration, decimals int) {
 		}
 	}
 	s.bad = s.bad || endOfDay && d > day
-	return d, decimals
+	return d, decimals, minutes
 }
 
 func (s *timeScanner) zone() (offset time.Duration, zoned bool) {
@@ -125,6 +127,18 @@ func (t Time) IsZero() bool { return t == Time{} }
 
 // HasDate reports whether t is more than a time of day.
 func (t Time) HasDate() bool { return t.separator != "" }
+
+// Resolution returns the step of the last digit that t was written with.
+func (t Time) Resolution() time.Duration {
+	if t.minutes {
+		return time.Minute
+	}
+	step := time.Second
+	for range t.decimals {
+		step /= 10
+	}
+	return step
+}
 
 // Add returns the time d later, in the form and zone of t.
 func (t Time) Add(d time.Duration) Time {

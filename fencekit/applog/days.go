@@ -1,0 +1,81 @@
+package applog
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"fence/fencekit/trace"
+)
+
+const day = 24 * time.Hour
+
+// part is a run of rows whose actors appear nowhere else, such as the file of one host.
+type part struct {
+	rows     []trace.Event
+	from, to time.Duration
+}
+
+func partsOf(events []trace.Event) (parts []part) {
+	last := map[string]int{}
+	for i, e := range events {
+		last[e.Actor] = i
+	}
+	for from, to := 0, 0; from < len(events); from = to {
+		p := part{from: events[from].At, to: events[from].At}
+		for reach := from; to <= reach; to++ {
+			e := events[to]
+			reach, p.from, p.to = max(reach, last[e.Actor]), min(p.from, e.At), max(p.to, e.At)
+		}
+		p.rows = events[from:to]
+		parts = append(parts, p)
+	}
+	return parts
+}
+
+// alignDays chooses the days of a log that has only times of day. Each row has been put near the one above it, which is
+// wrong where files were joined: those are put on the days that make the whole log shortest.
+func (r *reader) alignDays() {
+	origin, events := r.log.Header.Origin, r.log.Events
+	if origin.IsZero() || origin.HasDate() {
+		return
+	}
+	parts := partsOf(events)
+	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) ||
+		!slices.IsSortedFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.At, b.At) })
+	if joined && len(parts) > 1 {
+		overlay(parts, origin)
+		r.remark("the times have no date, and the rows come actor by actor: they are taken for joined files of the same day")
+	}
+	for i := 1; i < len(events); i++ {
+		before, at := events[i-1].At, events[i].At
+		if origin.Add(at).OfDay()-origin.Add(before).OfDay() != at-before {
+			r.assume(events[i].Line, "midnight lies between this row and the one above, since rows are taken to be less than 12 hours apart")
+		}
+	}
+}
+
+// overlay moves parts by whole days. It tries each as the first; those that start earlier in the day then come a day later.
+func overlay(parts []part, origin trace.Time) {
+	start := func(p part) time.Duration { return origin.Add(p.from).OfDay() }
+	end := func(p part) time.Duration { return start(p) + p.to - p.from }
+	slices.SortFunc(parts, func(a, b part) int { return cmp.Compare(start(a), start(b)) })
+	last := end(slices.MaxFunc(parts, func(a, b part) int { return cmp.Compare(end(a), end(b)) }))
+	first, shortest := 0, last-start(parts[0])
+	for i, p := range parts {
+		if last-start(p) < shortest {
+			first, shortest = i, last-start(p)
+		}
+		last = max(last, end(p)+day)
+	}
+	for i, p := range parts {
+		shift := start(p) - origin.OfDay() - p.from
+		if i < first {
+			shift += day
+		}
+		for j := range p.rows {
+			p.rows[j].At += shift
+			p.rows[j].Clock += shift
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package applog
+
+import (
+	"regexp"
+	"strings"
+
+	"fence/fencekit/trace"
+)
+
+// role is what a row says about the hold of the worker that logged it.
+type role uint8
+
+const (
+	unrelated role = iota
+	unclear        // a word that may or may not be work
+	asks           // it wants the lock, so it does not have it
+	takes
+	begins
+	uses  // it renews or writes, as only a holder would
+	works // it does what others might do too
+	releases
+	loses
+	dies
+)
+
+func (r role) ends() bool { return r == releases || r == loses }
+
+var roles = map[trace.Kind]role{
+	trace.KindRequest: asks, trace.KindGiveUp: asks, trace.KindQueue: asks, trace.KindWait: asks,
+	trace.KindGrant: takes, trace.KindBegin: begins,
+	trace.KindRenew: uses, trace.KindExtend: uses, trace.KindApplied: uses, trace.KindRefused: uses,
+	trace.KindRead: works, trace.KindCheck: works, trace.KindSend: works, trace.KindAbort: works, trace.KindWrite: works,
+	trace.KindProcess: works, trace.KindLocal: works,
+	trace.KindRelease: releases,
+	trace.KindEnd:     loses, trace.KindExpire: loses, trace.KindRevoke: loses, trace.KindReleaseRefused: loses,
+	trace.KindCrash: dies, trace.KindRestart: dies,
+}
+
+// wordings give a role to the words that nobody has translated. The first that matches decides. Taking a word for work
+// can accuse a worker, so whatever sounds like failing or waiting comes first.
+var wordings = []struct {
+	pattern *regexp.Regexp
+	role    role
+}{
+	{regexp.MustCompile(`^(notice[sd]? )?los[st]$|\b(lock|lease|leader\w*) lost\b|\blost (the )?(lock|lease|leader)`), loses},
+	{regexp.MustCompile(`^(waiting|busy|standby|contended)$|\b(acquiring|to acquire|acquire fail|waiting for (the )?l)`), asks},
+	{regexp.MustCompile(`\b(not?\b|fail|err|den[iy]|re(ject|fus|tr|quest)|time[d ]*out|wait|busy|tr[yi]|attempt|skip|` +
+		`idle|stand|follow|poll|can ?(no)?t|unable|other|another|held|already|stall|stop|exit|start(ed|ing|up)?$)`), unrelated},
+	{regexp.MustCompile(`\b(work(s|ed|ing)?\b|process(ed|ing)|progress|heartbeat|tick\b|running|leading|holding|step\b|` +
+		`batch|reconcil|sync|handl|execut|comput|flush|commit|checkpoint|writ|wrote|sav(e|ing)|renew|refresh)`), works},
+}
+
+// roleOf returns the role that a row has if a worker logged it about itself.
+func (r *reader) roleOf(e *trace.Event) role {
+	switch {
+	case e.Kind == trace.KindRefused && e.First("token", "id", "obj") == "": // it may be the lock that was refused
+		return unrelated
+	case party[e.Kind] != "":
+		return roles[e.Kind]
+	case e.First("span", "txn") != "", e.Kind == trace.KindSend && e.First("id") == "":
+		return unrelated
+	case e.Kind.Known():
+		return roles[e.Kind]
+	}
+	is, ok := r.wordRoles[e.Kind]
+	if !ok {
+		is = roleOfWord(string(e.Kind))
+		r.wordRoles[e.Kind] = is
+	}
+	return is
+}
+
+var separators = strings.NewReplacer("_", " ", "-", " ", ".", " ", "'", "")
+
+func roleOfWord(word string) role {
+	if len(word) > 32 || strings.ContainsAny(word, "0123456789") { // a sentence says too much to be judged by one word
+		return unrelated
+	}
+	word = separators.Replace(plainWord(word))
+	for _, w := range wordings {
+		if w.pattern.MatchString(word) {
+			return w.role
+		}
+	}
+	return unclear
+}

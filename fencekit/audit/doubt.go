@@ -1,0 +1,202 @@
+package audit
+
+import (
+	"fmt"
+	"time"
+
+	"fence/fencekit/trace"
+)
+
+// doubt is what the audit keeps for a log whose times are not exact. There the order of two events is a finding only if no
+// shift within the doubt reverses it, and a verdict is OK only if no such shift breaks it.
+//
+// It is nil for a log of true times, in which every proof holds.
+type doubt struct {
+	trace.Doubt
+	log   *trace.Log
+	wrong map[string]time.Duration // by host: how wrong its clock may be, since tokens and times disagree
+	open  map[counter]string       // why the log cannot rule out what a counter counts
+
+	stretches []*stretch // by event: that of a begin, and that of a grant once it has begun
+	byLock    [][]*stretch
+	next      []int32            // by grant: the next event that may end its lease against its holder's will, or none
+	grantsTo  map[holderOf][]int // made when it is first needed
+	regressed map[string]bool    // the locks whose tokens fall, whatever the clocks
+	renewals  bool               // the log has some
+
+	unlocked  *Finding // the first unlocked write that no missing renewal explains
+	unordered bool     // an overwrite in the order of the log is not proved
+	weakest   proof    // of the findings across hosts
+}
+
+// mostDoubt keeps sums of doubts and times within a duration.
+const mostDoubt = 365 * 24 * time.Hour
+
+func newDoubt(a *auditor) (*doubt, error) {
+	given := a.log.Header.Doubt
+	if given.Skew < 0 || given.Skew > mostDoubt {
+		return nil, fmt.Errorf("skew = %v: must be from 0 to a year", given.Skew)
+	}
+	if given.Skew == 0 && given.Resolution <= 0 {
+		return nil, nil
+	}
+	d := &doubt{Doubt: given, log: a.log, wrong: map[string]time.Duration{}, open: map[counter]string{},
+		regressed: map[string]bool{}}
+	d.linkGrants()
+	d.compareTokens(a.close)
+	d.compareHolds(a.close, a.last)
+	return d, nil
+}
+
+// moment is a time by the clock that stamped an event: that of the event itself, or one that follows from it.
+type moment struct {
+	at  time.Duration
+	seq int
+}
+
+func (d *doubt) of(seq int) moment { return moment{d.log.Events[seq].At, seq} }
+
+func (d *doubt) source(seq int) (who, host string) { return d.Source(d.log.Events[seq]) }
+
+// proof says whether the log proves that one thing came before another. The zero value holds without any clock.
+type proof struct {
+	flaw          flaw
+	first, second int           // the events
+	across        bool          // two hosts stamped them
+	margin        time.Duration // by which their clocks may differ
+	unrenewed     bool          // it takes a lease to have run out, in a log that may leave out renewals
+}
+
+type flaw uint8
+
+const (
+	tooClose   flaw = iota + 1
+	ungranted       // the grant of the second event is not in the log
+	unreleased      // the log does not show how long after the first event its client kept the lock
+)
+
+func (p proof) holds() bool { return p.flaw == 0 }
+
+// and returns the weaker of two proofs that are both needed.
+func (p proof) and(q proof) proof {
+	unrenewed := p.unrenewed || q.unrenewed
+	if p.holds() && (!q.holds() || q.across && (!p.across || q.margin < p.margin)) {
+		p = q
+	}
+	p.unrenewed = unrenewed
+	return p
+}
+
+// before proves that x came before y.
+func (d *doubt) before(x, y moment) proof {
+	whoX, hostX := d.source(x.seq)
+	whoY, hostY := d.source(y.seq)
+	step, skew := d.between(hostX, hostY)
+	p := proof{first: x.seq, second: y.seq, across: hostX != hostY, margin: max(apart(y.at, x.at), -mostDoubt) - step}
+	// Who logs two lines with one stamp logs them in their order, unless the second is a copy.
+	inOrder := (whoX == whoY || d.InOrder && skew == 0) && x.at == y.at && x.seq < y.seq &&
+		x == d.of(x.seq) && y == d.of(y.seq) && !has(d.log.Events[y.seq], "repeats")
+	if p.margin < skew && !inOrder {
+		p.flaw = tooClose
+	}
+	p.margin = max(p.margin, 0)
+	return p
+}
+
+// between returns the step of two hosts' stamps, and how far their clocks may differ.
+func (d *doubt) between(x, y string) (step, skew time.Duration) {
+	if x != y {
+		skew = max(d.Skew, d.wrong[x], d.wrong[y])
+	}
+	return min(max(1, d.Resolution, d.Coarser[x], d.Coarser[y]), mostDoubt), skew
+}
+
+// ordered proves that two events came in the order of the log.
+func (d *doubt) ordered(first, second int) proof {
+	if d == nil {
+		return proof{}
+	}
+	return d.before(d.of(first), d.of(second))
+}
+
+// need notes that counters can be 0 by chance if a proof fails, and reports whether it holds.
+func (d *doubt) need(p proof, counters ...counter) bool {
+	for _, c := range counters {
+		if !p.holds() && d.open[c] == "" {
+			d.open[c] = d.explain(p)
+		}
+	}
+	return p.holds()
+}
+
+// explain says why a proof fails, and which line would decide.
+func (d *doubt) explain(p proof) string {
+	if p.flaw == ungranted {
+		who := d.log.Events[p.second].First("to", "by")
+		return fmt.Sprintf("the log does not show when %s got the lock (%s); the line of that grant would decide",
+			who, d.log.Places(p.second))
+	}
+	if p.flaw == unreleased {
+		return fmt.Sprintf("%s is last seen in %s, and may have given the lock up before %s; the line of its release would decide",
+			d.log.Events[p.first].Actor, d.log.Places(p.first), d.log.Places(p.second))
+	}
+	whoX, hostX := d.source(p.first)
+	whoY, hostY := d.source(p.second)
+	step, skew := d.between(hostX, hostY)
+	decides := "a line with a finer time stamp"
+	if skew > 0 {
+		decides = "a line of the lock service or the store, which sees both by one clock,"
+	}
+	return fmt.Sprintf("the times of %s (%s) and %s (%s) are in doubt by %s, which leaves their order open; %s would decide",
+		d.log.Places(p.first), whoX, d.log.Places(p.second), whoY, about(step.Truncate(time.Microsecond)+skew), decides)
+}
+
+// excuse says what would explain a finding away, or returns "".
+func (d *doubt) excuse(p proof) string {
+	switch {
+	case p.unrenewed:
+		return ", unless it was renewed: the log has no renewals"
+	case !p.across:
+		return ""
+	}
+	_, x := d.source(p.first)
+	_, y := d.source(p.second)
+	return fmt.Sprintf("; to explain this away, the clocks of %s and %s would have to differ by more than %s", x, y, about(p.margin))
+}
+
+// findIf is find for something that counts only if a proof holds.
+func (a *auditor) findIf(p proof, c counter, at time.Duration, tell func() (string, []int)) {
+	d := a.doubt
+	if d == nil {
+		a.find(c, at, tell)
+		return
+	}
+	if !d.need(p, c) {
+		return
+	}
+	excused := func() (string, []int) {
+		sentence, events := tell()
+		return sentence + d.excuse(p), events
+	}
+	a.find(c, at, excused)
+	d.weakest = d.weakest.and(p)
+	if c == unlockedApplied && !p.unrenewed && d.unlocked == nil {
+		sentence, events := excused()
+		d.unlocked = &Finding{At: at, Sentence: sentence, Events: ascending(events)}
+	}
+}
+
+// verdict is that of the tally, and no surer than the log allows.
+func (a *auditor) verdict(property string, c counter, fine string, needs ...lack) Verdict {
+	v, d := a.tally.verdict(property, c, fine, needs...), a.doubt
+	switch {
+	case d == nil:
+	case v.Outcome == OK && d.open[c] != "":
+		return Verdict{property, Unknown, d.open[c], nil}
+	case v.Outcome == Violated && c == unlockedApplied && d.unlocked == nil:
+		return Verdict{property, Unknown, v.Sentence + "; the line of a renewal, or of its failure, would decide", nil}
+	case v.Outcome == Violated && c == unlockedApplied:
+		return a.judged(property, 1, []Finding{*d.unlocked}, fine)
+	}
+	return v
+}

@@ -1,0 +1,155 @@
+package audit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/trace"
+)
+
+// stretch is what is known of a belief: its client acted from begin to end, and may have from earliest to latest.
+type stretch struct {
+	begin, end       moment
+	earliest, latest time.Duration
+
+	rival     *stretch // an older one that it is proved to overlap
+	perhaps   bool     // nothing is certain of it
+	handsOver bool     // its client gave the lock up of its own accord
+	contested bool     // it is proved to overlap another
+	outlived  bool     // it is proved to outlast its lease
+}
+
+// mostRivals is with how many stretches one is compared. A lock with more at once gets no OK.
+const mostRivals = 200
+
+// compareHolds finds the overlaps that the log proves, and the first that it cannot rule out.
+func (d *doubt) compareHolds(ends []int, last time.Duration) {
+	var locks index[[]*stretch]
+	d.stretches = make([]*stretch, len(ends))
+	for i, e := range d.log.Events {
+		if e.Kind == trace.KindBegin {
+			d.stretches[i] = d.stretchOf(e, ends[i], last)
+			all := locks.get(lockOf(e), func(string) *[]*stretch { return new([]*stretch) })
+			*all = append(*all, d.stretches[i])
+		}
+	}
+	for _, all := range locks.all {
+		d.findOverlaps(*all)
+	}
+	d.byLock = locks.values()
+}
+
+func (d *doubt) stretchOf(begin trace.Event, closedBy int, last time.Duration) *stretch {
+	s := &stretch{begin: d.of(begin.Seq), end: moment{last, begin.Seq}, latest: last,
+		earliest: extreme(begin, "earliest", -forever), perhaps: isAssumed(begin) && has(begin, "perhaps")}
+	if closedBy != none {
+		end := d.log.Events[closedBy]
+		s.end, s.latest = moment{extreme(end, "earliest", end.At), closedBy}, extreme(end, "latest", forever)
+		s.handsOver = has(end, "earliest") || end.Kind == trace.KindEnd && !isAssumed(end) && !isAssumed(begin)
+	}
+	return s
+}
+
+// extreme returns the earliest or latest time of an assumed event. Without such a field it is the event's own.
+func extreme(e trace.Event, key string, unknown time.Duration) time.Duration {
+	switch text := e.First(key); {
+	case text == "" || !isAssumed(e):
+		return e.At
+	case text == "unknown":
+		return unknown
+	}
+	if at, err := e.Duration(key); err == nil {
+		return at
+	}
+	return unknown
+}
+
+func (d *doubt) holder(s *stretch) string { return d.log.Events[s.begin.seq].Actor }
+
+// overlap proves that no shift separates two stretches: each began before the other ended.
+func (d *doubt) overlap(x, y *stretch) proof {
+	return d.before(y.begin, x.end).and(d.before(x.begin, y.end))
+}
+
+func (d *doubt) findOverlaps(all []*stretch) {
+	var acting []*stretch
+	for _, s := range all {
+		if s.perhaps {
+			continue
+		}
+		acting = slices.DeleteFunc(acting, func(x *stretch) bool { return x.end.at <= s.begin.at })
+		for _, x := range acting {
+			if (s.rival == nil || !x.contested) && d.holder(x) != d.holder(s) && d.overlap(x, s).holds() {
+				s.rival, s.contested, x.contested = cmp.Or(s.rival, x), true, true
+			}
+		}
+		if len(acting) < mostRivals {
+			acting = append(acting, s)
+		} else if s.end.at > acting[0].end.at {
+			acting[0] = s
+		}
+	}
+}
+
+// ruleOutOverlaps leaves mutual exclusion open unless each stretch is seen to end before the next, or hands over to it.
+func (d *doubt) ruleOutOverlaps() {
+	widest := d.Skew + max(d.Resolution, 1)
+	if len(d.Coarser) > 0 {
+		widest += time.Minute // no stamp is coarser
+	}
+	var open []*stretch
+	for _, all := range d.byLock {
+		slices.SortStableFunc(all, func(x, y *stretch) int { return cmp.Compare(x.earliest, y.earliest) })
+		open = open[:0]
+		for _, s := range all {
+			if d.open[bothHeld] != "" {
+				return
+			}
+			open = slices.DeleteFunc(open, func(x *stretch) bool {
+				return apart(s.earliest, x.latest) >= widest || x.handsOver && x.latest <= s.earliest
+			})
+			for _, x := range open {
+				if d.holder(x) != d.holder(s) && !d.precedes(x, s) && !d.precedes(s, x) || len(open) > mostRivals {
+					d.open[bothHeld] = d.whyOpen(x, s)
+					break
+				}
+			}
+			open = append(open, s)
+		}
+	}
+}
+
+// precedes reports whether one stretch is seen to end before another can have begun, or hands over within the doubt.
+func (d *doubt) precedes(x, y *stretch) bool {
+	begin, end := moment{y.earliest, y.begin.seq}, moment{x.latest, x.end.seq}
+	if !x.handsOver {
+		return d.before(end, begin).holds()
+	}
+	if x.latest == d.of(x.end.seq).at {
+		end = x.end // a release is logged late
+	}
+	return !d.before(begin, end).holds()
+}
+
+// whyOpen says why two stretches may overlap, and which line would decide.
+func (d *doubt) whyOpen(x, y *stretch) string {
+	if y.begin.seq < x.begin.seq {
+		x, y = y, x
+	}
+	lock := newLock(lockOf(d.log.Events[x.begin.seq]))
+	at := func(seq int) string { return fmt.Sprintf("%s (%s)", d.log.When(d.of(seq).at), d.log.Places(seq)) }
+	switch {
+	case x.latest > d.of(x.end.seq).at && !x.perhaps:
+		return fmt.Sprintf("%s is last seen with %s at %s, and may have gone on when %s had it at %s; a line in which %[1]s "+
+			"releases or loses it would decide", d.holder(x), lock, at(x.end.seq), d.holder(y), at(y.begin.seq))
+	case x.perhaps:
+		x, y = y, x
+	case y.earliest == y.begin.at && !y.perhaps:
+		return fmt.Sprintf("%s and %s may both have held %s: %s", d.holder(x), d.holder(y), lock,
+			d.explain(proof{first: x.end.seq, second: y.begin.seq}))
+	}
+	return fmt.Sprintf("the log does not show when %s took %s before %s, so it may have held it beside %s at %s; "+
+		"%[1]s's own line of that grant would decide", d.holder(y), lock, at(y.begin.seq), d.holder(x), at(x.begin.seq))
+}
