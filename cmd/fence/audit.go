@@ -44,7 +44,7 @@ written over newer ones. A verdict that depends on what a misspelt word means is
 
 The log of an application (CSV, logfmt, JSON lines) is incomplete, and its times come from several clocks. A verdict is
 then Violated or OK only if the log proves it, and otherwise Unknown, with the line that would decide. --skew says how
-far the hosts' clocks may differ.
+far the hosts' clocks may differ (docs/verdicts.md).
 
 The exit code is 1 if there is any finding, which includes every violated verdict. Counters of volume (grants, attempts,
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except max_holders from 2

@@ -181,10 +181,10 @@ func (s *leases) continues(h *hold, i int) bool {
 		return true
 	case h.asked > h.last:
 		return false
-	case h.lock.active == h.claim:
+	case h.lock.active == h:
 		return true
-	case s.workersRelease:
-		s.assume(e.Line, "the log has no grants: a worker is taken to keep its lock until it releases or loses it")
+	case h.releases == 1 && s.rows[h.last].ended && h.lock.active.lasts(i):
+		s.assume(e.Line, "the log has no grants: a worker that releases its lock once is taken to have held it until then")
 		return true
 	}
 	// To give the lock to another who renews it, and to get it back and renew it, takes twice the time between renewals.
@@ -226,7 +226,7 @@ func (s *leases) extend(h *hold, i int) {
 	if h.first == none || r.role == begins {
 		h.first = i
 	}
-	h.last, h.until, h.lock.active = i, none, h.claim
+	h.last, h.until, h.lock.active = i, none, h
 	// A write may lack its lock, and a release may be that of a stranger's. Together they show a hold, as any other row does.
 	stray := party[e.Kind] != "" && !givesLease(e.Kind) || r.role == works || e.Kind == trace.KindAbort
 	h.certain = h.certain || !stray || h.grant != none || r.role.ends() && h.used != none ||

@@ -80,7 +80,7 @@ type lock struct {
 	claims          map[*actor]*claim
 
 	holder *claim          // of its newest grant so far
-	active *claim          // of its newest row so far
+	active *hold           // of its newest row so far
 	hold   *hold           // its newest with a grant so far
 	paces  []time.Duration // between a worker's renewals, the shortest first
 }

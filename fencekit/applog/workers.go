@@ -186,9 +186,6 @@ func (s *leases) attribute() {
 			s.own(token, r.claim)
 		}
 	}
-	for _, r := range s.rows {
-		s.workersRelease = s.workersRelease || r.own && r.role == releases
-	}
 }
 
 // tellsOfHolder reports whether the row of an actor that never gets a lock is about the lock's holder. If not, the actor

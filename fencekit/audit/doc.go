@@ -67,6 +67,10 @@
 // The log is complete and in order, and its times are true times. What decides is what the lock service recorded, not
 // what it answered. One client is one actor name.
 //
+// A log with a [trace.Doubt] in its header is judged by what it proves. Something counts only if no shift of the times within the
+// doubt undoes it, and a verdict is OK only if no such shift breaks it. An assumed event is no fact there: its fields earliest and
+// latest say when it may have been.
+//
 // # What is not promised
 //
 // The counters say what happened, not why, and nothing about what was left out of the log. An object that is guarded by
