@@ -111,7 +111,8 @@ var forbiddenImports = []struct {
 	why   string
 }{
 	{engine, []string{"math/rand", "math/rand/v2", "crypto/rand", "hash/maphash"}, "randomness comes from labelled streams"},
-	{without(engine, "fencekit/sweep"), []string{"sync/..."}, "only the sweep runs in parallel"},
+	// A history may be shared by its caller's goroutines, and works out some answers once.
+	{without(without(engine, "fencekit/sweep"), "fencekit/txn/history"), []string{"sync/..."}, "only the sweep runs in parallel"},
 	{[]string{"fencekit/lease"}, []string{"os/...", "net/...", "syscall"}, "the lease engine does no input or output"},
 }
 

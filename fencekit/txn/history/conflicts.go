@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/graph"
@@ -40,7 +41,7 @@ const spareEdges = 2_000_000
 // Conflicts builds the conflict graph and sorts it.
 func (h *History) Conflicts() *Conflicts {
 	c := &Conflicts{History: h, rank: make([]int, len(h.Ops)), final: slices.Repeat([]int{SawInitial}, len(h.Items)), spare: spareEdges}
-	c.serial, c.inTime, c.bad = once(c.serialOrder), once(c.arrangeInTime), once(h.badRead)
+	c.serial, c.inTime, c.bad = sync.OnceValue(c.serialOrder), sync.OnceValue(c.arrangeInTime), sync.OnceValue(h.badRead)
 	for item := range h.Items {
 		c.addItem(item)
 	}

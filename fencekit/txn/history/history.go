@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"fence/fencekit/trace"
@@ -38,7 +39,6 @@ const (
 func (s Status) String() string { return [...]string{"open", "committed", "aborted", "torn"}[s] }
 
 // History is the transactions of a log, with the write that each read saw.
-// It keeps what its verdicts work out, and so is for one goroutine at a time.
 type History struct {
 	Log   *trace.Log
 	Txns  []Txn // in order of appearance
@@ -89,7 +89,7 @@ const (
 func Of(l *trace.Log) *History {
 	h := &History{Log: l, byName: map[string]int{}, Ops: make([]Op, 0, len(l.Events)),
 		anomalies: map[int]string{}, choices: map[int]choice{}, begins: map[string]time.Duration{}}
-	h.periods = once(h.findPeriods)
+	h.periods = sync.OnceValue(h.findPeriods)
 	items := map[string]int{}
 	written := map[[2]string]string{} // the last value, by transaction and item
 	for i, e := range l.Events {
@@ -138,17 +138,6 @@ func Of(l *trace.Log) *History {
 		}
 	}
 	return h
-}
-
-// once returns a function that keeps its first result.
-func once[T any](find func() T) func() T {
-	var result T
-	return func() T {
-		if find != nil {
-			result, find = find(), nil
-		}
-		return result
-	}
 }
 
 func accesses(e trace.Event) bool { return e.Kind == trace.KindRead || e.Kind == trace.KindWrite }
