@@ -141,7 +141,7 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, e
 	switch {
 	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
 		return nil, fmt.Errorf("%w; %s", err, whatCausalityDoes)
-	case err == nil && o.a.mapped && unjudged(l, &s.Report) && len(s.Report.Ignored) > 0:
+	case err == nil && o.a.mapped && len(s.Report.Ignored) > 0 && saysNothing(&s.Report):
 		return nil, notUnderstood(s.Report.Ignored)
 	}
 	return s, err

@@ -70,6 +70,12 @@ func unjudged(l *trace.Log, r *audit.Report) bool {
 	return read == 0 && l.Header.Family == ""
 }
 
+// saysNothing reports whether a report has neither a count nor a verdict.
+func saysNothing(r *audit.Report) bool {
+	return !slices.ContainsFunc(r.Counters, isCounted) &&
+		!slices.ContainsFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Outcome != audit.Unknown })
+}
+
 // notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
 func notUnderstood(words []audit.Ignored) error {
 	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })

@@ -16,7 +16,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"fence/fencekit/trace"
@@ -35,7 +34,7 @@ type Options struct {
 // Read reads a log. Errors name the line. For a file that has nothing like the columns of a log, the error is [trace.ErrNotLog].
 func (o Options) Read(in io.Reader) (*trace.Log, error) {
 	r := &reader{words: map[string]trace.Kind{}, seen: map[string]bool{}, byName: map[string]*column{},
-		wordRoles: map[trace.Kind]role{}, stamps: resolutions{byActor: map[string]time.Duration{}}}
+		wordRoles: map[string]role{}, stamps: resolutions{byActor: map[string]*stamps{}}}
 	if err := cmp.Or(r.setMap(o.Map), r.setWords(o.Words)); err != nil {
 		return nil, err
 	}
@@ -80,7 +79,7 @@ type reader struct {
 	axis
 	stamps resolutions
 
-	wordRoles          map[trace.Kind]role
+	wordRoles          map[string]role
 	ofLeases, timeline bool // see [isOfLease] and [isTimeline]
 
 	assumed    []assumption

@@ -10,22 +10,22 @@ import (
 
 const day = 24 * time.Hour
 
-// part is a run of rows whose actors appear nowhere else, such as the file of one host.
+// part is a run of rows whose workers appear nowhere else, such as the file of one host.
 type part struct {
 	rows     []trace.Event
 	from, to time.Duration
 }
 
-func partsOf(events []trace.Event) (parts []part) {
+func partsOf(events []trace.Event, who func(*trace.Event) string) (parts []part) {
 	last := map[string]int{}
-	for i, e := range events {
-		last[e.Actor] = i
+	for i := range events {
+		last[who(&events[i])] = i
 	}
 	for from, to := 0, 0; from < len(events); from = to {
 		p := part{from: events[from].At, to: events[from].At}
 		for reach := from; to <= reach; to++ {
-			e := events[to]
-			reach, p.from, p.to = max(reach, last[e.Actor]), min(p.from, e.At), max(p.to, e.At)
+			e := &events[to]
+			reach, p.from, p.to = max(reach, last[who(e)]), min(p.from, e.At), max(p.to, e.At)
 		}
 		p.rows = events[from:to]
 		parts = append(parts, p)
@@ -40,7 +40,10 @@ func (r *reader) alignDays() {
 	if origin.IsZero() || origin.HasDate() {
 		return
 	}
-	parts := partsOf(events)
+	parts := partsOf(events, func(e *trace.Event) string { return e.Actor })
+	if len(parts) == 1 { // each file may have rows of the same store
+		parts = partsOf(events, named)
+	}
 	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) ||
 		!slices.IsSortedFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.At, b.At) })
 	if joined && len(parts) > 1 {

@@ -25,7 +25,9 @@ type hold struct {
 
 	end       role // releases or loses, if its worker logged that
 	certain   bool // more than a stray row speaks for it
-	unmatched bool // the hold before it had no end, so this one may be a re-entry whose last release is missing
+	worked    bool // it has a row that only a holder would log
+	afterEnd  bool // its rows follow its worker's end without a new grant, so they are no evidence
+	unmatched bool // it has had a second grant, which may be a re-entry whose last release is missing
 
 	assumptions
 }
@@ -105,11 +107,12 @@ func (s *leases) grant(i int) {
 		s.assume(e.Line, "a holder gets its lock again and releases it as often: this is taken as a re-entry")
 	case mayRepeat(e) && (lasts || sameToken):
 		s.drop(i)
+		h.unmatched = h.unmatched || lasts
 		return
 	case h != nil && h.grant == none && !s.timeline && (sameToken && (!r.own || h.first == none) || lasts && s.hasBegin(h)):
 		h.grant, k.hold, h.claim.hold = i, h, h // another clock, or a begin, has put rows before it
 	case lasts && sameToken && h.closed == none && (k.hold == h || k.hold == nil):
-		e.Kind = trace.KindRenew
+		e.Kind, h.unmatched = trace.KindRenew, true
 		s.assume(e.Line, "a holder gets its lock again with the same token: this is taken as a renewal")
 	default:
 		h = s.open(i)
@@ -129,7 +132,7 @@ func (s *leases) hearsay(i int) {
 		return
 	}
 	switch r.hold = r.track.hold; {
-	case r.hold == nil && r.role == uses:
+	case r.hold == nil && r.role == uses && e.First("perhaps") == "":
 		s.open(i)
 	case r.hold != nil && r.hold.until == none && r.role == releases &&
 		slices.Contains([]string{"", r.claim.worker.name}, e.First("by")):
@@ -141,25 +144,35 @@ func (s *leases) hearsay(i int) {
 func (s *leases) testify(i int) {
 	e, r := &s.events[i], &s.rows[i]
 	h := r.track.hold
-	if r.role == unclear && e.First("token") == "" {
+	mere := r.role == works || r.role == unclear || e.Kind == trace.KindAbort // others than holders log such rows too
+	switch token, holder := e.First("token"), r.claim.lock.hold; {
+	case r.role == unclear && h == nil && lockWord.MatchString(string(e.Kind)):
+		r.hold = s.open(i)
+		s.assume(e.Line, "this word may tell of a hold, and is not understood; say what it means with --words")
+		return
+	case r.role == unclear && (token == "" || !h.lasts(i)):
 		if h.lasts(i) && !r.goesOn {
 			s.assume(e.Line, "this word is not taken to show that its worker still holds the lock; if it does, say --words WORD=work")
 		}
 		return
-	}
-	switch {
+	case mere && h.lasts(i) && h.asked > h.last && !(r.ended && token != ""), // it has said since that it lacks the lock
+		mere && h == nil && holder != nil && token != "" && token == holder.token: // it only names the holder's token
+		return
 	case h.lasts(i) && s.continues(h, i):
 	case e.Kind == trace.KindEnd && h != nil && s.hasBegin(h) && s.events[h.last].Kind != trace.KindEnd:
 	case mayRepeat(e) && r.role == releases:
 		s.drop(i)
 		return
 	case s.showsNewHold(i):
-		ownToken := h == nil && e.First("token") != ""
-		if h = s.open(i); ownToken {
-			h.certain = true
-		}
+		before := h
+		h = s.open(i)
+		h.certain = before == nil && e.First("token") != "" && s.mayHold(h.worker) && (!mere || h.asked == none || !s.logsGrants(h.worker))
+		h.afterEnd = before != nil && before.end.ends() && !before.unmatched && s.logsGrants(h.worker) && r.role != begins
+		h.leaseLost = h.afterEnd && before.end == loses && e.Kind != trace.KindRenew
 	default:
-		r.hold = h
+		if r.hold = h; h != nil && h.end == loses && r.role == works {
+			s.assume(e.Line, "a worker goes on after it has lost its lock; this extends no hold, but may be the harm")
+		}
 		return
 	}
 	r.hold = h
@@ -183,7 +196,7 @@ func (s *leases) continues(h *hold, i int) bool {
 		return false
 	case h.lock.active == h:
 		return true
-	case h.releases == 1 && s.rows[h.last].ended && h.lock.active.lasts(i):
+	case h.releases == 1 && s.rows[h.last].ended && h.lock.active.lasts(i) && s.rows[h.lock.active.last].goesOn:
 		s.assume(e.Line, "the log has no grants: a worker that releases its lock once is taken to have held it until then")
 		return true
 	}
@@ -204,9 +217,9 @@ func (s *leases) showsNewHold(i int) bool {
 	switch {
 	case r.role == begins:
 		return true
-	case r.role == loses && r.claim.asked != none && s.logsGrants(r.claim.worker): // it has only failed to get the lock
+	case r.role == loses && r.claim.asked != none && (h == nil || r.claim.asked > h.last) && s.logsGrants(r.claim.worker): // it has only failed to get the lock
 		return false
-	case (r.role == works || r.role == unclear) && !r.ended && (e.Kind.Known() || e.First("lock") == "") && e.First("token") == "":
+	case r.role == works && !r.ended && e.Kind.Known() && e.First("token") == "":
 		return false
 	case h == nil || !h.end.ends():
 		return true
@@ -217,7 +230,7 @@ func (s *leases) showsNewHold(i int) bool {
 	case e.First("token") == "" && !s.logsGrants(h.worker):
 		return true
 	}
-	return h.end == releases && (r.role == releases || r.role != loses && r.ended || h.unmatched)
+	return !r.role.ends() && r.ended || h.end == releases && (r.role == releases || h.unmatched)
 }
 
 // extend adds a row of its worker to a hold.
@@ -228,9 +241,12 @@ func (s *leases) extend(h *hold, i int) {
 	}
 	h.last, h.until, h.lock.active = i, none, h
 	// A write may lack its lock, and a release may be that of a stranger's. Together they show a hold, as any other row does.
-	stray := party[e.Kind] != "" && !givesLease(e.Kind) || r.role == works || e.Kind == trace.KindAbort
-	h.certain = h.certain || !stray || h.grant != none || r.role.ends() && h.used != none ||
-		r.role == uses && (e.First("token") != "" || h.worker.host().releases > 0 && !s.logsGrants(h.worker))
+	stray := party[e.Kind] != "" && !givesLease(e.Kind) || r.role == works || r.role == unclear || e.Kind == trace.KindAbort
+	h.worked = h.worked || r.role == uses || r.role == works && !e.Kind.Known()
+	if !stray || h.grant != none || r.role.ends() && h.worked ||
+		r.role == uses && s.mayHold(h.worker) && (e.First("token") != "" || h.worker.host().releases > 0 && !s.logsGrants(h.worker)) {
+		h.certain = !h.afterEnd
+	}
 	switch {
 	case r.inner && r.role == releases:
 		e.Kind, h.used = trace.KindNote, i

@@ -18,6 +18,7 @@ type assumptions struct {
 
 	needsGrant, needsBelief bool
 	grantedBefore           bool // the log's start
+	leaseLost               bool // its worker has said so, and needs no grant
 	heldAtStart             bool
 	handsOver               bool // its release is moved before the next grant
 }
@@ -60,17 +61,20 @@ func (s *leases) decideImplied() (early []*hold) {
 	}
 	for _, h := range s.holds {
 		h.needsBelief = beliefs
-		if h.grant == none && h.lock.leased && !s.hasBegin(h) && (h.certain || s.rows[h.start].role == uses) {
+		if h.grant == none && h.lock.leased && !h.leaseLost && !s.hasBegin(h) && (h.certain || s.rows[h.start].role == uses) {
 			before := s.logsGrants(h.worker) && h.since == none && h.number() <= h.lock.lowest
+			if first := h.lock.first; first != nil && first.end == releases && first.last < h.start {
+				before = false // workers that take turns without grants show that grants are missing
+			}
 			// Who only writes while another holds may never have had the lock.
 			h.needsGrant = h.lock.hold == nil || !s.timeline && (h.certain || !before)
 			h.grantedBefore = h.needsGrant && before
-			h.heldAtStart = h.grantedBefore && beliefs && h.used != none && h.end.ends()
+			h.heldAtStart = h.grantedBefore && beliefs && h.worked && h.end.ends()
 		}
 		if h.grant != none {
 			h.lock.hold = h
 		} else if h.grantedBefore {
-			early = append(early, h)
+			early, h.lock.first = append(early, h), cmp.Or(h.lock.first, h)
 		}
 	}
 	slices.SortStableFunc(early, func(a, b *hold) int { return cmp.Compare(a.number(), b.number()) })

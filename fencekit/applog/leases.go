@@ -56,6 +56,7 @@ type leases struct {
 
 	hasGrants      bool
 	workersRelease bool // some worker logs its own release
+	workersWrite   bool
 }
 
 // row is what is known of a row beside its event.
@@ -82,6 +83,7 @@ type lock struct {
 	holder *claim          // of its newest grant so far
 	active *hold           // of its newest row so far
 	hold   *hold           // its newest with a grant so far
+	first  *hold           // the first that was granted before the log
 	paces  []time.Duration // between a worker's renewals, the shortest first
 }
 

@@ -140,6 +140,7 @@ var usual = [][]string{
 	{"lock", "lock_", "resource", "key"},
 	{"until", "expir", "until", "deadline"},
 	{"ttl", "ttl", "lease"},
+	{"thread", "thread", "goroutine"},
 }
 
 // suggest returns entries of a map for the fields that no column stands for.

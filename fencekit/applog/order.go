@@ -14,7 +14,7 @@ import (
 func (r *reader) sort() {
 	events := r.log.Events
 	byTime := func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) }
-	newestFirst := isNewestFirst(events)
+	newestFirst := r.isNewestFirst(events)
 	if newestFirst {
 		slices.Reverse(events)
 		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
@@ -25,7 +25,7 @@ func (r *reader) sort() {
 	}
 	sorted := slices.IsSortedFunc(events, byTime)
 	// Hosts share no start to count from. So one program wrote such times, unless the rows come actor by actor.
-	r.stamps.inOrder = sorted && r.log.Header.Origin.IsZero() && len(partsOf(events)) < len(r.stamps.byActor)
+	r.stamps.inOrder = sorted && r.log.Header.Origin.IsZero() && len(partsOf(events, named)) == 1
 	if !sorted {
 		if !newestFirst {
 			r.remark("the rows are not in order: they are sorted by time")
@@ -56,7 +56,7 @@ func (r *reader) sort() {
 
 // isNewestFirst reports whether time mostly runs backwards. It looks at each actor's own rows, since a step from one actor
 // to the next may only show how files were joined.
-func isNewestFirst(events []trace.Event) bool {
+func (r *reader) isNewestFirst(events []trace.Event) bool {
 	var own, grants, all int // steps ahead, less those back
 	last := map[string]*trace.Event{}
 	for i := range events {
@@ -68,7 +68,7 @@ func isNewestFirst(events []trace.Event) bool {
 		}
 		last[e.Actor] = e
 	}
-	return cmp.Or(own, grants, all) < 0
+	return own < 0 || own == 0 && all < 0 && (grants < 0 || !r.ofLeases)
 }
 
 // putStartsLast serves the files of one actor that are joined in any order. If one file begins within the time stamp at

@@ -10,29 +10,37 @@ import (
 
 // resolutions are the steps of the time stamps that each actor writes.
 type resolutions struct {
-	byActor map[string]time.Duration
+	byActor map[string]*stamps
 	inOrder bool // see [trace.Doubt]
-	trimmed bool // an actor's stamps differ in length, so zeros are left out and a short stamp is no coarse one
+	trimmed bool // an actor's stamps differ in length, so zeros are left out and a few short stamps are no coarse ones
+}
+
+// stamps are those of one actor.
+type stamps struct {
+	step  time.Duration
+	count int
 }
 
 func (r *resolutions) note(actor string, step time.Duration) {
-	known, ok := r.byActor[actor]
-	r.trimmed = r.trimmed || ok && step != known
-	if !ok || step < known {
-		r.byActor[actor] = step
+	s := r.byActor[actor]
+	if s == nil {
+		s = &stamps{step: step}
+		r.byActor[actor] = s
 	}
+	r.trimmed = r.trimmed || step != s.step
+	s.step, s.count = min(s.step, step), s.count+1
 }
 
 // doubt returns what the audit must know of the times.
 func (r *resolutions) doubt() trace.Doubt {
 	d := trace.Doubt{Resolution: math.MaxInt64, Coarser: map[string]time.Duration{}, InOrder: r.inOrder,
 		StandIns: []string{service, store}}
-	for _, step := range r.byActor {
-		d.Resolution = min(d.Resolution, step)
+	for _, s := range r.byActor {
+		d.Resolution = min(d.Resolution, s.step)
 	}
-	for actor, step := range r.byActor {
-		if step > d.Resolution && !r.trimmed {
-			d.Coarser[actor] = step
+	for actor, s := range r.byActor {
+		if s.step > d.Resolution && (!r.trimmed || s.count > 3) {
+			d.Coarser[actor] = s.step
 		}
 	}
 	return d

@@ -3,6 +3,7 @@ package applog
 import (
 	"regexp"
 	"strings"
+	"unicode"
 
 	"fence/fencekit/trace"
 )
@@ -13,7 +14,7 @@ type role uint8
 const (
 	unrelated role = iota
 	unclear        // a word that may or may not be work
-	asks           // it wants the lock, so it does not have it
+	asks           // it wants the lock, or says otherwise that it does not have it
 	takes
 	begins
 	uses  // it renews or writes, as only a holder would
@@ -42,9 +43,11 @@ var wordings = []struct {
 	pattern *regexp.Regexp
 	role    role
 }{
-	{regexp.MustCompile(`^(notice[sd]? )?los[st]$|\b(lock|lease|leader\w*) lost\b|\blost (the )?(lock|lease|leader)`), loses},
-	{regexp.MustCompile(`^(waiting|busy|standby|contended)$|\b(acquiring|to acquire|acquire fail|waiting for (the )?l)`), asks},
-	{regexp.MustCompile(`\b(not?\b|fail|err|den[iy]|re(ject|fus|tr|quest)|time[d ]*out|wait|busy|tr[yi]|attempt|skip|` +
+	{regexp.MustCompile(`^(notice[sd]? )?los[st]$|\b(lock|lease|leader\w*) lost\b|\blost (the )?(lock|lease|leadership)`), loses},
+	{regexp.MustCompile(`^(waiting|busy|standby|contended)$|\b(acquiring|to acquire|acquire fail|waiting for (the )?l|` +
+		`released|unlocked|resign|step\w* down|stopped leading)`), asks},
+	{regexp.MustCompile(`\b(not?\b|fail|err|den[iy]|re(ject|fus|tr|quest)|time[d ]*out|wait|busy|tr(y|ie)|attempt|skip|` +
+		`miss|queue|elect|candidate|conflict|back ?off|sleep|nack|unavail|observ|` +
 		`idle|stand|follow|poll|can ?(no)?t|unable|other|another|held|already|stall|stop|exit|start(ed|ing|up)?$)`), unrelated},
 	{regexp.MustCompile(`\b(work(s|ed|ing)?\b|process(ed|ing)|progress|heartbeat|tick\b|running|leading|holding|step\b|` +
 		`batch|reconcil|sync|handl|execut|comput|flush|commit|checkpoint|writ|wrote|sav(e|ing)|renew|refresh)`), works},
@@ -62,21 +65,32 @@ func (r *reader) roleOf(e *trace.Event) role {
 	case e.Kind.Known():
 		return roles[e.Kind]
 	}
-	is, ok := r.wordRoles[e.Kind]
+	if len(e.Kind) > 40 { // a sentence says too much to be judged by one word
+		return unrelated
+	}
+	word := strings.Map(func(c rune) rune { // so that "batch 17" is not judged anew for each batch
+		if unicode.IsDigit(c) {
+			return -1
+		}
+		return c
+	}, string(e.Kind))
+	is, ok := r.wordRoles[word]
 	if !ok {
-		is = roleOfWord(string(e.Kind))
-		r.wordRoles[e.Kind] = is
+		is = roleOfWord(word)
+		r.wordRoles[word] = is
 	}
 	return is
 }
 
-var separators = strings.NewReplacer("_", " ", "-", " ", ".", " ", "'", "")
+// Words that tell of a lock, though not what; and where the parts of a word meet.
+var (
+	lockWord   = regexp.MustCompile(`(?i)acquired|grant|locked`)
+	camelCase  = regexp.MustCompile(`([a-z])([A-Z])`)
+	separators = strings.NewReplacer("_", " ", "-", " ", ".", " ", "'", "")
+)
 
 func roleOfWord(word string) role {
-	if len(word) > 32 || strings.ContainsAny(word, "0123456789") { // a sentence says too much to be judged by one word
-		return unrelated
-	}
-	word = separators.Replace(plainWord(word))
+	word = separators.Replace(plainWord(camelCase.ReplaceAllString(word, "$1 $2")))
 	for _, w := range wordings {
 		if w.pattern.MatchString(word) {
 			return w.role

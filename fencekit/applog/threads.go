@@ -30,6 +30,8 @@ func (s *leases) separateThreads() {
 		grant, granted := newest[r.claim]
 		held := granted && depth[key{r.claim, threads[grant]}] > 0
 		switch {
+		case r.role == takes && held && token.name != "" && byToken[token] == threads[grant]:
+			thread = threads[grant] // a renewal
 		case r.own && r.role == takes:
 			if held && thread != threads[grant] {
 				concurrent[r.claim.worker] = true

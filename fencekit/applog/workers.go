@@ -13,13 +13,13 @@ type actor struct {
 	name     string
 	threadOf *actor
 
-	worker     bool // it gets locks
-	serves     bool // it logs rows about others
-	writes     bool
-	hasGrant   bool  // the log has a grant to it
-	releases   int   // the most of one lock
-	crashes    []int // rows
-	newestLock *lock
+	worker                 bool // it gets locks
+	serves                 bool // it logs rows about others
+	writes                 int
+	hasGrant               bool  // the log has a grant to it
+	releases               int   // the most of one lock
+	crashes                []int // rows
+	newestLock, lockBefore *lock // for its rows that name none
 }
 
 func (a *actor) host() *actor { return cmp.Or(a.threadOf, a) }
@@ -90,13 +90,16 @@ func (s *leases) findWorkers() {
 			}
 		case is == releases:
 			c := k.claimOf(w)
-			c.releases++
+			if !mayRepeat(e) {
+				c.releases++
+			}
 			w.releases = max(w.releases, c.releases)
 			s.workersRelease = s.workersRelease || w == a && a.worker
 		case is == dies:
 			a.crashes = append(a.crashes, i)
 		case e.Kind == trace.KindApplied:
-			w.writes = true
+			w.writes++
+			s.workersWrite = s.workersWrite || w.worker
 		case w != a, is == begins, e.Kind == trace.KindRequest, is == loses && party[e.Kind] == "":
 			w.worker = true
 		}
@@ -159,7 +162,8 @@ func (s *leases) attribute() {
 			continue
 		}
 		w, k, token := s.actor(named(e)), s.lock(e.First("lock")), e.First("token")
-		if (r.role == works || r.role == unclear) && !ofParty && k.name == "" && token == "" && len(s.locks) > 1 {
+		if (r.role == works || r.role == unclear || e.Kind == trace.KindEnd && w.releases > 0) && !ofParty &&
+			k.name == "" && token == "" && len(s.locks) > 1 {
 			continue // other rows name their lock, so this one is about something else
 		}
 		owner := s.owners[tokenOf{k.name, token}]
@@ -180,12 +184,35 @@ func (s *leases) attribute() {
 				r.claim = k.holder
 			}
 		}
-		r.own = r.claim.worker.name == e.Actor && (w.worker || !w.serves || w.writes && w.releases > 0)
-		if r.role == takes || r.role == begins {
+		r.own = r.claim.worker.name == e.Actor && (w.worker || !w.serves || w.writes > 0 && w.releases > 0)
+		if r.own && atStore(e.Kind) && token == "" && s.mayBeStore(w) {
+			r.own = false
+			s.fill(e, "perhaps", "1", "only an actor without a lock writes: if it is the store, --map by=COLUMN says for whom")
+		}
+		switch {
+		case r.role == takes || r.role == begins:
+			if k != w.newestLock {
+				w.lockBefore = w.newestLock
+			}
 			k.holder, w.newestLock, newest = r.claim, k, k
 			s.own(token, r.claim)
+		case r.role.ends() && k == w.lockBefore:
+			w.lockBefore = nil
+		case r.role.ends() && k == w.newestLock && w.lockBefore != nil:
+			w.newestLock, w.lockBefore = w.lockBefore, nil
 		}
 	}
+}
+
+// mayHold reports whether an actor's token shows that it held the lock. A store or a service logs old tokens too.
+func (s *leases) mayHold(a *actor) bool {
+	a = a.host()
+	return a.worker || a.releases > 0 || a.writes > 0 && (s.workersWrite || !s.hasGrants)
+}
+
+// mayBeStore reports whether an actor that never gets a lock does all the writing, for holder after holder.
+func (s *leases) mayBeStore(a *actor) bool {
+	return s.hasGrants && !s.workersWrite && !a.worker && a.releases == 0 && a.writes > 1
 }
 
 // tellsOfHolder reports whether the row of an actor that never gets a lock is about the lock's holder. If not, the actor
@@ -196,7 +223,7 @@ func (s *leases) tellsOfHolder(a *actor, kind trace.Kind) bool {
 		return false
 	case a.serves:
 		return true
-	case a.writes, kind == trace.KindRenew:
+	case a.writes > 0, kind == trace.KindRenew:
 		return false
 	case kind == trace.KindRelease, kind == trace.KindReleaseRefused:
 		return a.releases > 1 && !s.workersRelease

@@ -60,7 +60,7 @@ func (s *Story) summarise() {
 			frame.Counted(lists.Count(h.writes, func(w write) bool { return !w.copied }), "write"), applied,
 			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(lists.Count(h.writes, h.overNewer))))
 	}
-	if h.doubt != nil && h.doubt.weakest.across {
+	if h.doubt != nil && h.doubt.weakest.across && h.doubt.weakest.margin > 0 {
 		say("Every finding stands unless the hosts' clocks differ by more than %s.", about(h.doubt.weakest.margin))
 	}
 	if h.doubt != nil && h.doubt.weakest.unrenewed {

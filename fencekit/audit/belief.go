@@ -170,7 +170,7 @@ func (a *auditor) outlives(b *belief, to time.Duration, by int) {
 	a.findIf(a.outlasted(b, gap, closed), outlived, to, func() (string, []int) {
 		acted := fmt.Sprintf("%s acted as holder of %s from %s to %s", who, k, a.log.When(b.from), a.log.When(to))
 		events := witness(b.seq, closed, by)
-		if gap.From == b.from {
+		if gap.From == b.from && !has(a.log.Events[b.seq], "earliest") {
 			return acted + " but had no lease when it began", events
 		}
 		if closed != none && isAssumed(a.log.Events[closed]) {

@@ -161,6 +161,9 @@ func (d *doubt) excuse(p proof) string {
 	}
 	_, x := d.source(p.first)
 	_, y := d.source(p.second)
+	if p.margin == 0 {
+		return fmt.Sprintf(", provided that the clocks of %s and %s agree", x, y)
+	}
 	return fmt.Sprintf("; to explain this away, the clocks of %s and %s would have to differ by more than %s", x, y, about(p.margin))
 }
 
@@ -191,6 +194,8 @@ func (a *auditor) verdict(property string, c counter, fine string, needs ...lack
 	v, d := a.tally.verdict(property, c, fine, needs...), a.doubt
 	switch {
 	case d == nil:
+	case v.Outcome == Unknown && c == unlockedApplied && a.seen.endless && a.seen.writes:
+		v.Sentence = "the log does not show how long some lease was granted for; a ttl or until in the line of its grant would decide"
 	case v.Outcome == OK && d.open[c] != "":
 		return Verdict{property, Unknown, d.open[c], nil}
 	case v.Outcome == Violated && c == unlockedApplied && d.unlocked == nil:

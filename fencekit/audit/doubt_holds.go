@@ -18,6 +18,7 @@ type stretch struct {
 	perhaps   bool     // nothing is certain of it
 	handsOver bool     // its client gave the lock up of its own accord
 	contested bool     // it is proved to overlap another
+	nudged    int8     // it must lie earlier (-1) or later (1) than its stamps say, for a handover
 	outlived  bool     // it is proved to outlast its lease
 }
 
@@ -111,7 +112,7 @@ func (d *doubt) ruleOutOverlaps() {
 				return apart(s.earliest, x.latest) >= widest || x.handsOver && x.latest <= s.earliest
 			})
 			for _, x := range open {
-				if d.holder(x) != d.holder(s) && !d.precedes(x, s) && !d.precedes(s, x) || len(open) > mostRivals {
+				if d.holder(x) != d.holder(s) && !d.inTurn(x, s) || len(open) > mostRivals {
 					d.open[bothHeld] = d.whyOpen(x, s)
 					break
 				}
@@ -121,11 +122,34 @@ func (d *doubt) ruleOutOverlaps() {
 	}
 }
 
+// inTurn reports whether two stretches took turns. By the stamps x may have begun first; the other order is a handover only
+// if both released.
+func (d *doubt) inTurn(x, y *stretch) bool {
+	way := int8(-1)
+	if !d.precedes(x, y) {
+		if way = 1; !x.handsOver || !d.precedes(y, x) {
+			return false
+		}
+	}
+	if x.end.at <= y.begin.at {
+		return true
+	}
+	// No one shift takes a stretch before one hold within it and behind another.
+	fits := x.nudged != -way
+	x.nudged = way
+	return fits
+}
+
 // precedes reports whether one stretch is seen to end before another can have begun, or hands over within the doubt.
 func (d *doubt) precedes(x, y *stretch) bool {
 	begin, end := moment{y.earliest, y.begin.seq}, moment{x.latest, x.end.seq}
 	if !x.handsOver {
 		return d.before(end, begin).holds()
+	}
+	older, _, _ := number(d.log.Events[x.begin.seq], "token")
+	newer, numbered, _ := number(d.log.Events[y.begin.seq], "token")
+	if x.latest >= y.earliest && numbered && older > newer || x.latest > y.earliest && !isAssumed(d.log.Events[x.end.seq]) {
+		return false // the tokens speak against this order, or a bare end does not show that the lock was still its to release
 	}
 	if x.latest == d.of(x.end.seq).at {
 		end = x.end // a release is logged late

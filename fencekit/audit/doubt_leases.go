@@ -41,7 +41,11 @@ func (d *doubt) grantedEarlier(older, newer int) proof {
 	if d == nil {
 		return proof{}
 	}
-	return d.beforeGrant(moment{extreme(d.log.Events[older], "latest", forever), older}, newer)
+	p := d.beforeGrant(moment{extreme(d.log.Events[older], "latest", forever), older}, newer)
+	if p.flaw == tooClose && isAssumed(d.log.Events[older]) {
+		return proof{flaw: ungranted, second: older}
+	}
+	return p
 }
 
 // older proves the order of two grants, by their tokens if those can be trusted.

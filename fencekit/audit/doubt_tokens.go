@@ -84,7 +84,8 @@ func (d *doubt) disagree(lower, higher issued, ahead time.Duration) {
 	_, fast := d.source(lower.seq)
 	_, slow := d.source(higher.seq)
 	why := fmt.Sprintf("tokens and times disagree: %s logs token %d after %s logs token %d (%s). If tokens rise and the two took "+
-		"turns, %[1]s's clock is about %[6]s or more ahead of %[3]s's; the lock service's own line for either grant would decide",
+		"turns, %[1]s's clock is about %[6]s or more ahead of %[3]s's; if the clocks are right, the tokens fell. "+
+		"The lock service's own line for either grant would decide",
 		fast, lower.token, slow, higher.token, d.log.Places(higher.seq, lower.seq), about(ahead))
 	for _, c := range []counter{unlockedApplied, workDestroyed, newerOverwritten, lostUpdates, tokenRegress} {
 		d.open[c] = "tokens and times disagree (" + d.log.Places(higher.seq, lower.seq) + "), so the clocks may be wrong; " +

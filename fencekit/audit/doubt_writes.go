@@ -28,7 +28,7 @@ func (a *auditor) leaseless(e trace.Event, w *author) proof {
 		return p.and(d.madeUnder(e.Seq, w)).and(d.lapsed(w.grant.Lease, w.grant.ClosedSeq, d.of(e.Seq)))
 	case d.Resolution == 0: // a timeline has all grants
 		return p
-	case current == nil:
+	case current == nil, has(e, "perhaps"):
 		return proof{flaw: ungranted, second: e.Seq}
 	}
 	// A lease from before the log has ended with the next grant.

@@ -350,7 +350,7 @@ func (h *history) acted(x *hold) trace.Span {
 func (h *history) spare(x *hold) {
 	s := h.doubt.stretches[x.begin]
 	if x.outcome == holdCovered && (x.grant == nil || isAssumed(h.log.Events[x.grant.GrantSeq]) ||
-		min(s.latest, h.last) > x.grant.To && (!s.handsOver || s.contested)) {
+		min(s.latest, h.last) > x.grant.To && (!s.handsOver || s.contested || s.begin.at > x.grant.To)) {
 		x.outcome = holdUnknown
 	}
 }
@@ -371,6 +371,8 @@ func (h *history) compare(x *hold) {
 		x.outcome = holdUngranted
 	case x.grant.GrantSeq > x.begin:
 		x.outcome = holdTooEarly
+	case h.doubt != nil && h.doubt.stretches[x.begin].earliest < x.grant.To: // it was not seen to begin
+		x.outcome = holdRanOver
 	default:
 		x.outcome, x.lease = holdTooLate, h.ledger.BeforeGap(who, lock, acted.From)
 	}

@@ -131,7 +131,7 @@ func (a *auditor) regress(e trace.Event, k *lock) {
 	a.seen.tokens = true
 	g := k.current
 	var inOrder proof // a token that two clients get is wrong in either order
-	if k.topped != none && (g.TokenNumber != k.highest || a.log.Events[k.topped].First("to") == g.Holder) {
+	if k.topped != none && (g.TokenNumber != k.highest || a.log.Events[k.topped].First("to") == g.Holder || isAssumed(e)) {
 		inOrder = a.doubt.grantedEarlier(k.topped, e.Seq)
 	}
 	if k.topped == none || g.TokenNumber > k.highest {
