@@ -51,6 +51,7 @@ type observer struct {
 	now     time.Duration
 
 	invokes, orphans  bool // there is an invocation; there is a completion without one
+	gaps              bool // the indices show that entries are missing
 	untimed, unsorted bool // an entry has no time; one has a time before that of an earlier entry
 }
 
@@ -67,7 +68,7 @@ func readJepsen(text string, each func(string, func(int, any) error) error) (*tr
 	if len(calls) == 0 {
 		return nil, errors.New("line 1: this Jepsen history has no operation of a client: must have a transaction")
 	}
-	if err := infer(calls, !o.invokes || !o.orphans); err != nil {
+	if err := infer(calls, !o.orphans || !o.invokes && !o.gaps); err != nil {
 		return nil, err
 	}
 	l, events := newLog(), len(calls)
@@ -102,6 +103,7 @@ func (o *observer) take(line int, value any) error {
 	}
 	kind, index := keyword(entry["type"]), cmp.Or(textOf(entry["index"]), strconv.Itoa(o.entries))
 	c := &call{name: cmp.Or(textOf(entry["fence/txn"]), "T"+index), process: keyword(entry["process"]), line: line}
+	o.gaps = o.gaps || index != strconv.Itoa(o.entries)
 	if o.entries++; c.process == "nemesis" {
 		return nil
 	}

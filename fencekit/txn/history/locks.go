@@ -55,10 +55,13 @@ func readLocks(text string, each func(string, func(int, any) error) error) (*tra
 	if len(turns) == 0 {
 		return nil, errors.New("line 1: no operation of this Jepsen history of locks succeeds: must have an acquire of type ok")
 	}
-	creditReleases(turns)
 	remark := fmt.Sprintf("a process holds a lock from the ok of its acquire until it invokes a release that does not fail; "+
 		"the value of an invocation names the lock (%d in all)", len(h.known))
 	l := &trace.Log{Header: trace.Header{Family: "lease", Remarks: []string{remark}}}
+	if line := creditReleases(turns); line > 0 {
+		l.Header.Remarks = append(l.Header.Remarks, fmt.Sprintf("line %d: the release of a process that holds nothing "+
+			"is taken to end the hold of one that releases no more", line))
+	}
 	for _, t := range turns {
 		l.Add(t.at, t.client, t.verb, trace.S("lock", t.lock)).Line = t.line
 	}
@@ -66,8 +69,8 @@ func readLocks(text string, each func(string, func(int, any) error) error) (*tra
 }
 
 // creditReleases lets the release of a process that holds nothing end the hold of one that releases no more. They may be the same
-// client, since Jepsen gives it a new process number after a timeout.
-func creditReleases(turns []*turn) {
+// client, since Jepsen gives it a new process number after a timeout. It returns the line of the first, or 0.
+func creditReleases(turns []*turn) (first int) {
 	lastRelease := map[hold]int{}
 	for k, t := range turns {
 		if t.verb == trace.KindEnd {
@@ -82,10 +85,11 @@ func creditReleases(turns []*turn) {
 			continue
 		}
 		if other := latest[t.lock]; held[t.hold] == 0 && held[other] > 0 && lastRelease[other] < k {
-			t.hold = other
+			t.hold, first = other, cmp.Or(first, t.line)
 		}
 		held[t.hold] = max(0, held[t.hold]-1)
 	}
+	return first
 }
 
 func (h *holds) take(line int, value any) error {
