@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"fmt"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -92,6 +91,7 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 	if !drawn && (cmd.Flags().Changed("case") || cmd.Flags().Changed("timeline")) {
 		return fmt.Errorf("--case and --timeline choose what is drawn, and the format is %s; add -o incident.svg or -o incident.html", o.format)
 	}
+	defer limitMemory()()
 	logs, err := a.readLogs(name, spans.Options{})
 	if err == nil && drawn {
 		logs[0], err = o.timeline(cmd, name, logs)
@@ -100,7 +100,6 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 	if err != nil {
 		return err
 	}
-	defer limitMemory(logs)()
 	stories := make([]*audit.Story, len(logs))
 	for i, l := range logs {
 		if len(l.Events) == 0 {
@@ -176,19 +175,6 @@ func (o *output) incident(name string, l *trace.Log, s *audit.Story, number int)
 		return err
 	}
 	return o.commitAlone()
-}
-
-// limitMemory makes the collector work before the heap has doubled, which a million events and their story have no room for in 1 GB.
-// The limit is soft, and grows with the logs.
-func limitMemory(logs []*trace.Log) (restore func()) {
-	const bytesPerEvent, fewestEvents = 920, 1_000_000
-	events := int64(0)
-	for _, l := range logs {
-		events += int64(len(l.Events))
-	}
-	before := debug.SetMemoryLimit(-1)
-	debug.SetMemoryLimit(min(before, bytesPerEvent*max(events, fewestEvents)))
-	return func() { debug.SetMemoryLimit(before) }
 }
 
 func (o *output) audit(w *bufio.Writer, name string, logs []*trace.Log, stories []*audit.Story) error {

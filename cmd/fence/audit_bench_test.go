@@ -14,6 +14,7 @@ func BenchmarkAudit(b *testing.B) {
 	const turn = "%[1]d|svc|grant|lock=L to=WHO token=%[3]d until=%[2]d\n%[1]d|WHO|begin|lock=L\n"
 	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"
 	const healthy = turn + writes + "%[1]d|WHO|end|lock=L\n%[1]d|svc|release|lock=L of=WHO\n"
+	const workers = "%[1]d,WHO,grant,L,%[3]d\n%[1]d,WHO,applied,L,%[3]d\n%[1]d,WHO,release,L,%[3]d\n"
 	b.Chdir(b.TempDir())
 	for _, shape := range []struct{ name, lines string }{
 		{"one-lock", strings.ReplaceAll(healthy, "WHO", "A")},
@@ -25,10 +26,15 @@ func BenchmarkAudit(b *testing.B) {
 		{"writes", writes},
 		{"grants", "%[1]d|svc|grant|lock=L%[5]d to=C%[6]d token=%[3]d until=%[2]d\n"},
 		{"failovers", strings.ReplaceAll(turn, "=L", "=L%[4]d") + "%[1]d|svc|failover|counter=%[3]d\n"},
+		{"workers-csv", workers},
+		{"grants-csv", "%[1]d,C%[6]d,grant,L%[5]d,%[3]d\n"},
 	} {
 		b.Run(shape.name, func(b *testing.B) {
 			random := rand.New(rand.NewPCG(1, 0))
 			log := []byte("0|svc|grant|lock=L to=A token=0 until=10\n")
+			if strings.HasSuffix(shape.name, "-csv") {
+				log = []byte("time,actor,event,lock,token\n")
+			}
 			for i := 1; i <= 1_000_000/strings.Count(shape.lines, "\n"); i++ {
 				log = fmt.Appendf(log, strings.ReplaceAll(shape.lines, "WHO", "C%[4]d"), 10*i, 10*i+15, i, i%100_000,
 					random.IntN(100_000), random.IntN(100_000))

@@ -113,6 +113,7 @@ func storyRows[Row any](p storyPage, title string, rows iter.Seq[Row], matters f
 	if title == "" {
 		most = mostSteps
 	}
+	var few []Row // all that a terminal may show, so that a million rows are made only once
 	for row := range rows {
 		if total++; p.full {
 			break
@@ -120,6 +121,12 @@ func storyRows[Row any](p storyPage, title string, rows iter.Seq[Row], matters f
 		if matters(row) {
 			mattering++
 		}
+		if total <= most || mattering <= most && matters(row) {
+			few = append(few, row)
+		}
+	}
+	if !p.full {
+		rows = slices.Values(few)
 	}
 	if total == 0 {
 		return

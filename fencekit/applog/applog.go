@@ -7,7 +7,8 @@
 // Such a log is incomplete, and its times come from several clocks. So each hold has a stretch in which its worker certainly
 // acted and one in which it may have, and the header has a [trace.Doubt], whose Skew is the caller's to set.
 //
-// What is not promised: an event's word must be the whole of its column.
+// What is not promised: an event's word must be the whole of its column. Assumed events share their Fields, so clone
+// those before you change one.
 package applog
 
 import (
@@ -65,7 +66,7 @@ func (o Options) Read(in io.Reader) (*trace.Log, error) {
 		}
 		r.remark("line %d%s: %s", a.line, more, a.text)
 	}
-	return &r.log, nil
+	return new(r.log), nil // a pointer into the reader would keep all of it in memory
 }
 
 // reader collects the events of a file.

@@ -16,6 +16,9 @@ const handover = 100 * time.Millisecond
 type assumptions struct {
 	replaces *hold // whose lease ends with this one's grant
 
+	fields []trace.Field // see [leases.fieldsOf]
+	common uint8         // how many of them are not only for its end
+
 	needsGrant, needsBelief bool
 	grantedBefore           bool // the log's start
 	heldAtStart             bool
@@ -171,13 +174,10 @@ func (s *leases) expand(row int, add func(trace.Kind, *hold, int)) {
 // implied returns an event of a hold at the time of a row.
 func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event {
 	e := trace.Event{At: row.At, Clock: row.At, Line: row.Line, Actor: service, Kind: kind}
-	fields := append(s.fields[:0], trace.S("of", h.worker.name), trace.S("lock", h.lock.name), trace.S("token", h.token),
-		trace.S("assumed", "1"))
-	if h.worker.threadOf != nil {
-		fields = append(fields, trace.S("logged-by", h.worker.host().name))
-	}
+	fields, ofEnd := s.fieldsOf(h)
 	switch kind {
 	case trace.KindGrant:
+		fields = slices.Clone(fields)
 		fields[0].Key, e.Line = "to", s.events[h.start].Line
 		if h.grantedBefore {
 			fields = append(fields, trace.D("latest", row.At-s.log.Header.Doubt.Resolution))
@@ -187,12 +187,12 @@ func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event 
 			s.assume(e.Line, "a worker uses a lock, and the log does not show since when: a grant is added at its first row")
 		}
 	case trace.KindBegin:
-		e.Actor, e.Line, fields[0] = h.worker.name, s.events[max(h.first, h.start)].Line, trace.Field{}
-		fields = s.boundBegin(h, fields)
+		e.Actor, e.Line = h.worker.name, s.events[max(h.first, h.start)].Line
+		fields = s.boundBegin(h, fields[1:])
 		s.assume(e.Line, "a worker acts as holder at least from its grant to its last row about the lock: begin and end are added")
 	case trace.KindEnd:
-		e.Actor, e.Line, fields[0] = h.worker.name, s.events[max(h.last, h.start)].Line, trace.Field{}
-		fields = s.boundEnd(h, fields)
+		e.Actor, e.Line = h.worker.name, s.events[max(h.last, h.start)].Line
+		fields = ofEnd
 	case trace.KindExpire:
 		s.assume(e.Line, "a lease without until or ttl has ended when its lock is next granted: an event expire is added")
 	}
@@ -201,9 +201,24 @@ func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event 
 	} else if e.Actor != service && e.Line == row.Line {
 		e.Clock = row.Clock
 	}
-	s.fields = slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
-	e.Fields = slices.Clone(s.fields)
+	e.Fields = fields
 	return e
+}
+
+// fieldsOf returns the fields that name a hold, its worker first, and those of its end. All events of the hold share them,
+// since they would otherwise take more memory than the rows.
+func (s *leases) fieldsOf(h *hold) (common, ofEnd []trace.Field) {
+	if h.fields == nil {
+		fields := append(s.fields[:0], trace.S("of", h.worker.name), trace.S("lock", h.lock.name), trace.S("token", h.token),
+			trace.S("assumed", "1"))
+		if h.worker.threadOf != nil {
+			fields = append(fields, trace.S("logged-by", h.worker.host().name))
+		}
+		fields = slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
+		s.fields = s.boundEnd(h, fields)
+		h.fields, h.common = slices.Clone(s.fields), uint8(len(fields))
+	}
+	return slices.Clip(h.fields[:h.common]), slices.Clip(h.fields[1:])
 }
 
 // boundBegin adds what is not known about the begin of a hold.

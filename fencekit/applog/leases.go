@@ -60,6 +60,7 @@ type leases struct {
 
 // row is what is known of a row beside its event.
 type row struct {
+	named *actor // see [leases.namedIn]
 	claim *claim // nil if it is about no lock
 	track *track
 	hold  *hold
@@ -112,6 +113,9 @@ func (r *reader) completeLeases() {
 	s.attribute()
 	if r.has("thread") && !r.timeline {
 		s.separateThreads()
+	}
+	for _, k := range s.locks {
+		k.claims = nil // each row has its claim now
 	}
 	s.layTracks()
 	s.formHolds()

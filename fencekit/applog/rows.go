@@ -94,6 +94,9 @@ func (r *reader) readTable(in io.Reader) error {
 			return err
 		}
 	}
+	for _, c := range cells {
+		c.table = nil // it may keep the whole text of the file in memory
+	}
 	r.log.Header.Remarks = append(r.log.Header.Remarks, t.Remarks()...)
 	return nil
 }

@@ -37,10 +37,11 @@ func (s *leases) layTracks() {
 			}
 			if t = older[key{c, token}]; t == nil {
 				t = &track{token: token, top: none, renewed: none}
-				older[key{c, token}] = t
 			}
 			if c.track == nil || r.role == takes || r.own && !t.granted {
 				c.track = t
+			} else {
+				older[key{c, token}] = t
 			}
 		}
 		r.track, t.granted = t, t.granted || r.role == takes

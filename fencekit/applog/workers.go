@@ -46,6 +46,15 @@ func (s *leases) actor(name string) *actor {
 	return a
 }
 
+// namedIn returns the actor that [named] gives for a row. Several passes need it, and a search among many actors is slow.
+func (s *leases) namedIn(i int) *actor {
+	r := &s.rows[i]
+	if r.named == nil {
+		r.named = s.actor(named(&s.events[i]))
+	}
+	return r.named
+}
+
 func (s *leases) lock(name string) *lock {
 	k := s.locks[name]
 	if k == nil {
@@ -75,10 +84,11 @@ func (s *leases) findWorkers() {
 		if !hasLocks && party[e.Kind] != "" && !atStore(e.Kind) {
 			s.fill(e, "lock", e.First("obj"), ownLocks)
 		}
-		a, k := s.actor(e.Actor), s.lock(e.First("lock"))
-		w := a
-		if name := named(e); name != a.name {
-			w, a.serves = s.actor(name), true
+		w, k := s.namedIn(i), s.lock(e.First("lock"))
+		a := w
+		if e.Actor != w.name {
+			a = s.actor(e.Actor)
+			a.serves = true
 		}
 		k.leased = k.leased || givesLease(e.Kind)
 		switch {
@@ -117,7 +127,7 @@ func (s *leases) findOwners() {
 	var others []*trace.Event
 	for i := range s.events {
 		if e := &s.events[i]; party[e.Kind] != "" && e.First("token") != "" {
-			if lockless := e.First("lock") == "" && len(s.locks) > 1; lockless || !s.actor(named(e)).worker {
+			if lockless := e.First("lock") == "" && len(s.locks) > 1; lockless || !s.namedIn(i).worker {
 				s.owners[tokenOf{e.First("lock"), e.First("token")}] = nil // only these tokens need an owner
 				others = append(others, e)
 			}
@@ -158,7 +168,7 @@ func (s *leases) attribute() {
 		if !ofParty && (r.role == unrelated || r.role == dies || s.timeline || party[e.Kind] != "") {
 			continue
 		}
-		w, k, token := s.actor(named(e)), s.lock(e.First("lock")), e.First("token")
+		w, k, token := s.namedIn(i), s.lock(e.First("lock")), e.First("token")
 		if (r.role == works || r.role == unclear) && !ofParty && k.name == "" && token == "" && len(s.locks) > 1 {
 			continue // other rows name their lock, so this one is about something else
 		}

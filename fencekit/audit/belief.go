@@ -143,7 +143,7 @@ func (a *auditor) leave(b *belief, at time.Duration, by int) {
 			a.alone(k, at, by)
 		}
 	}
-	if a.leased[k.key] && at > b.from {
+	if at > b.from && a.isLeased(k.key) {
 		a.outlives(b, at, by)
 	}
 }

@@ -253,7 +253,7 @@ func (h *history) holdFor(e trace.Event, w *author) *hold {
 	newest := w.client.hold
 	if has(e, "lock") && newest != nil && newest.party.lock.key != e.First("lock") {
 		newest = nil
-		if p := h.parties[partyKey{w.client, h.locks.byName[e.First("lock")]}]; p != nil {
+		if p := h.knownParty(w.client, h.locks.byName[e.First("lock")]); p != nil {
 			newest = p.hold
 		}
 	}
@@ -261,7 +261,7 @@ func (h *history) holdFor(e trace.Event, w *author) *hold {
 		return newest
 	}
 	certain := w.named || e.At < w.grant.To || w.hasToken && w.token == w.grant.TokenNumber
-	if !certain && newest != nil && newest.grant == nil && h.leased[newest.party.lock.key] {
+	if !certain && newest != nil && newest.grant == nil && h.isLeased(newest.party.lock.key) {
 		return newest
 	}
 	return h.holdAt[w.grant.GrantSeq]
@@ -326,7 +326,7 @@ func (h *history) finish() {
 			x.lease = x.grant.Lease
 		}
 		switch {
-		case !h.leased[x.party.lock.key]:
+		case x.grant == nil && !h.isLeased(x.party.lock.key):
 			x.outcome = holdUnleased
 		case x.begin != none && h.doubt != nil && !h.doubt.stretches[x.begin].outlived:
 			h.spare(x)

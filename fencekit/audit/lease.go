@@ -28,14 +28,12 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 		return Report{}, err
 	}
 	a := &auditor{
-		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), leased: map[string]bool{}, until: map[int][]*belief{},
+		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), until: map[int][]*belief{},
 		cutOff: map[*trace.Grant]bool{}, parties: map[partyKey]*party{}, stores: storesOf(l), tokens: map[tokenKey]*trace.Grant{},
 		reads: map[readKey]int{}, checks: map[string]check{}, sent: map[string]bool{}, written: map[string]*value{},
 	}
 	for _, e := range l.Events {
-		if e.Kind == trace.KindGrant {
-			a.leased[e.First("lock")] = true
-		}
+		a.granting = a.granting || e.Kind == trace.KindGrant
 		a.discarding = a.discarding || e.Kind == trace.KindDiscard
 	}
 	horizon, cut, err := horizonOf(l.Header.Params)
@@ -65,7 +63,7 @@ func auditLease(l *trace.Log, h *history) (Report, error) {
 type auditor struct {
 	*tally
 	ledger *trace.Ledger
-	leased map[string]bool   // the locks that are granted in the log: what else is held has no leases to judge by
+	leased map[string]bool   // made when [auditor.isLeased] first needs it
 	close  []int             // for each begin, the event that closes its belief, or none
 	until  map[int][]*belief // the open beliefs, by the event that closes them, or none
 	last   time.Duration     // where beliefs without an end are cut
@@ -79,11 +77,13 @@ type auditor struct {
 	copies  index[copies]         // where there are several
 	cutOff  map[*trace.Grant]bool // the horizon came before the end of its hold
 	tokens  map[tokenKey]*trace.Grant
+	undealt []*trace.Grant  // those with a token that are not yet in client.unfiled
 	reads   map[readKey]int // the newest read of a hold, or of a client
 	checks  map[string]check
 	sent    map[string]bool   // ids of the writes that were seen leaving
 	written map[string]*value // by the id of the write
 
+	granting   bool // the log has a grant
 	discarding bool // the log has a discard, so values that were replaced must be kept
 	fullest    int  // the event at which the most clients acted as holders at once
 	seen
@@ -188,7 +188,7 @@ func (a *auditor) isForeign(e trace.Event) bool {
 	case trace.KindRefused, trace.KindDiscard:
 		return about
 	case trace.KindRead, trace.KindApplied:
-		return !has(e, "by") && (about || len(a.leased) == 0)
+		return !has(e, "by") && (about || !a.granting)
 	}
 	return false
 }
@@ -228,6 +228,7 @@ func (x *index[T]) get(name string, make func(name string) *T) *T {
 	if x.byName == nil {
 		x.byName = map[string]*T{}
 	}
+	name = strings.Clone(name) // keys that lie together in memory are found sooner than parts of lines
 	t := make(name)
 	x.byName[name] = t
 	x.all = append(x.all, t)

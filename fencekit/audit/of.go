@@ -190,7 +190,7 @@ func FamilyOf(l *trace.Log) string {
 	}
 	fits := fitting(l)
 	for _, e := range l.Events {
-		if name := toldBy(e); fits[name] {
+		if name := toldBy(e); fits(name) {
 			return name
 		}
 	}
@@ -210,20 +210,25 @@ func FamiliesOf(l *trace.Log) []string {
 		if e.Kind == trace.KindBegin && readsBegins {
 			continue // the first family's rules judge it
 		}
-		if name := besides(e); fits[name] && !slices.Contains(names, name) {
+		if name := besides(e); !slices.Contains(names, name) && fits(name) {
 			names = append(names, name)
 		}
 	}
 	return names
 }
 
-// fitting returns the families for which a log has what they need.
-func fitting(l *trace.Log) map[string]bool {
-	fits := map[string]bool{}
-	for _, f := range families {
-		fits[f.Name] = f.Needs == nil || slices.ContainsFunc(l.Events, f.Needs)
+// fitting returns a test of whether a log has what a family needs. That may take a pass, so it is made only on demand.
+func fitting(l *trace.Log) func(family string) bool {
+	known := map[string]bool{}
+	return func(family string) bool {
+		fits, ok := known[family]
+		if !ok {
+			f := familyNamed(family)
+			fits = f != nil && (f.Needs == nil || slices.ContainsFunc(l.Events, f.Needs))
+			known[family] = fits
+		}
+		return fits
 	}
-	return fits
 }
 
 // besides returns the family that judges an event in a log of whatever family, or "".

@@ -39,7 +39,7 @@ func (a *auditor) leavesOut(e trace.Event) {
 		if lockOf(e) == "" {
 			a.without(e, "lock", noLock)
 		}
-		if e.Kind == trace.KindBegin && len(a.leased) > 0 && !a.leased[lockOf(e)] {
+		if e.Kind == trace.KindBegin && a.granting && !a.isLeased(lockOf(e)) {
 			a.assume(e, neverGranted)
 		}
 		if _, _, err := number(e, "token"); err != nil {

@@ -120,8 +120,10 @@ func (a *auditor) author(e trace.Event) (w author, err error) {
 	}
 	lock, named := e.Get("lock")
 	w.grant = a.grantOf(&w, lock, named)
-	if w.leased = a.leased[lock]; !named { // a client that only holds what is never granted owes no lease
-		w.leased = len(a.leased) > 0 && (w.client.leased || !w.client.hasLock)
+	if named {
+		w.leased = a.isLeased(lock)
+	} else { // a client that only holds what is never granted owes no lease
+		w.leased = a.granting && (w.client.leased || !w.client.hasLock)
 	}
 	return w, nil
 }
@@ -130,15 +132,22 @@ func (a *auditor) author(e trace.Event) (w author, err error) {
 func (a *auditor) grantOf(w *author, lock string, named bool) *trace.Grant {
 	key, newest := partyKey{client: w.client}, w.client.newest
 	if named {
-		if key.lock = a.locks.byName[lock]; a.parties[key] == nil {
+		key.lock = a.locks.byName[lock]
+		p := a.knownParty(w.client, key.lock)
+		if p == nil {
 			return nil
 		}
-		newest = a.parties[key].newest
+		newest = p.newest
 	}
 	if newest == nil || !w.hasToken || newest.HasToken && newest.TokenNumber == w.token {
 		return newest
 	}
 	// Few clients use an older token, so only their grants are indexed.
+	for _, g := range a.undealt {
+		c := a.clients.byName[g.Holder]
+		c.unfiled = append(c.unfiled, g)
+	}
+	a.undealt = a.undealt[:0]
 	for _, g := range w.client.unfiled {
 		a.tokens[tokenKey{partyKey{w.client, nil}, g.TokenNumber}] = g
 		a.tokens[tokenKey{partyKey{w.client, a.locks.byName[g.Lock]}, g.TokenNumber}] = g

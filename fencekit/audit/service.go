@@ -19,9 +19,19 @@ type lock struct {
 	highest int64        // the highest token granted
 	topped  int          // the event that granted it, or none
 
+	firstParties []seat // the rest are in auditor.parties
+
 	acting []*party // those that act as holders
 	since  int      // the event since which two or more do
 }
+
+// seat finds a party at its lock. Most locks have few, and a short list is searched much sooner than a map of millions.
+type seat struct {
+	client *client
+	party  *party
+}
+
+const mostSeats = 16
 
 // client is one client, at all locks.
 type client struct {
@@ -67,15 +77,49 @@ func (k *lock) String() string { return cmp.Or(k.name, "the lock") }
 
 func newClient(name string) *client { return &client{name: name} }
 
+// isLeased reports whether a lock is granted anywhere in the log. What else is held has no leases to judge by.
+func (a *auditor) isLeased(lock string) bool {
+	if a.leased == nil {
+		if a.ledger.Current(lock) != nil {
+			return true
+		}
+		a.leased = map[string]bool{}
+		for _, e := range a.log.Events {
+			if e.Kind == trace.KindGrant {
+				a.leased[e.First("lock")] = true
+			}
+		}
+	}
+	return a.leased[lock]
+}
+
 // party returns a client at a lock.
 func (a *auditor) party(who, at string) *party {
 	k, c := a.locks.get(at, newLock), a.clients.get(who, newClient)
-	p := a.parties[partyKey{c, k}]
+	p := a.knownParty(c, k)
 	if p == nil {
 		p = &party{lock: k, client: c}
-		a.parties[partyKey{c, k}], c.hasLock, c.leased = p, true, c.leased || a.leased[at]
+		if len(k.firstParties) < mostSeats {
+			k.firstParties = append(k.firstParties, seat{c, p})
+		} else {
+			a.parties[partyKey{c, k}] = p
+		}
+		c.hasLock, c.leased = true, c.leased || a.isLeased(at)
 	}
 	return p
+}
+
+// knownParty returns a client at a lock, or nil if it has not been there. The lock may be nil.
+func (a *auditor) knownParty(c *client, k *lock) *party {
+	if k == nil {
+		return nil
+	}
+	for _, s := range k.firstParties {
+		if s.client == c {
+			return s.party
+		}
+	}
+	return a.parties[partyKey{c, k}]
 }
 
 // grant takes a grant: it ends what was granted before.
@@ -107,7 +151,7 @@ func (a *auditor) grant(e trace.Event) error {
 	g := a.ledger.Current(k.key)
 	k.current, p.newest, p.client.newest = g, g, g
 	if g.HasToken {
-		p.client.unfiled = append(p.client.unfiled, g)
+		a.undealt = append(a.undealt, g)
 		a.regress(e, k)
 	}
 	return nil

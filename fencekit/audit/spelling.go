@@ -64,14 +64,24 @@ func slips(l *trace.Log, ignored []Ignored) []slip {
 			kinds.get(string(x.Kind), func(string) *slip { return &slip{kind: x.Kind, meant: string(near)} })
 		}
 	}
+	type word struct {
+		kind  trace.Kind
+		field string
+	}
+	nearTo := map[word][]string{} // a long log has the same few words again and again
 	for _, e := range l.Events {
 		known := fieldsOf[cmp.Or(meant[e.Kind], e.Kind)]
 		for _, f := range e.Fields {
 			if slices.Contains(known, f.Key) {
 				continue
 			}
-			if i := slices.IndexFunc(known, func(name string) bool { return mayBe(f.Key, name) && !has(e, name) }); i >= 0 {
-				fields.get(string(e.Kind)+" "+f.Key, func(string) *slip { return &slip{e.Kind, f.Key, known[i], 0, e.Seq} }).count++
+			near, ok := nearTo[word{e.Kind, f.Key}]
+			if !ok {
+				near = lists.Where(known, func(name string) bool { return mayBe(f.Key, name) })
+				nearTo[word{e.Kind, f.Key}] = near
+			}
+			if i := slices.IndexFunc(near, func(name string) bool { return !has(e, name) }); i >= 0 {
+				fields.get(string(e.Kind)+" "+f.Key, func(string) *slip { return &slip{e.Kind, f.Key, near[i], 0, e.Seq} }).count++
 			}
 		}
 	}

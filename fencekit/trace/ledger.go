@@ -16,6 +16,7 @@ type Ledger struct {
 	current map[string]*Grant // the newest grant of a lock
 	holds   map[string]*Grant // the newest grant of a hold
 	holders map[string]*holder
+	dealt   int               // how many of all leases their holders have
 	covers  map[party][]cover // in order, with time between any two
 	highest byToken           // the leases that no failover has looked at
 	ranked  int               // how many of all leases have been put there
@@ -51,11 +52,21 @@ func NewLedger() *Ledger {
 	return &Ledger{current: map[string]*Grant{}, holds: map[string]*Grant{}, holders: map[string]*holder{}, covers: map[party][]cover{}}
 }
 
+// holder returns the leases of a client. They are dealt to the clients only here, since in many logs nobody asks.
 func (d *Ledger) holder(name string) *holder {
-	if d.holders[name] == nil {
-		d.holders[name] = &holder{}
+	named := func(name string) *holder {
+		h := d.holders[name]
+		if h == nil {
+			h = &holder{}
+			d.holders[name] = h
+		}
+		return h
 	}
-	return d.holders[name]
+	for ; d.dealt < len(d.leases); d.dealt++ {
+		h := named(d.leases[d.dealt].Holder)
+		h.live, h.unfiled = append(h.live, d.dealt), append(h.unfiled, d.dealt)
+	}
+	return named(name)
 }
 
 // Take takes the next event of a log. It ignores all but grant, renew, extend, expire, release, revoke and failover.
@@ -152,8 +163,10 @@ func (d *Ledger) grant(e Event) {
 	x := Lease{Service: e.Actor, Lock: e.First("lock"), Holder: e.First("to"), Token: e.First("token"), Hold: e.First("hold")}
 	x.TokenNumber, x.HasToken = e.number("token")
 	if old := d.current[x.Lock]; old != nil {
+		x.Lock = old.Lock
 		d.close(old, e, true)
 	} else {
+		x.Lock = strings.Clone(x.Lock) // keys that lie together in memory are found sooner than parts of lines
 		d.locks = append(d.locks, x.Lock)
 	}
 	g := &Grant{GrantSeq: e.Seq}
@@ -170,8 +183,6 @@ func (d *Ledger) begin(e Event, g *Grant, x Lease) {
 	x.From, x.Seq, x.EndSeq, x.Early = e.At, e.Seq, nothing, false
 	g.Lease, g.index, g.ClosedSeq = &x, len(d.leases), nothing
 	d.leases, d.closed = append(d.leases, &x), append(d.closed, nothing)
-	h := d.holder(x.Holder)
-	h.live, h.unfiled = append(h.live, g.index), append(h.unfiled, g.index)
 }
 
 // prolong moves the end of a live lease. One that is over is not made longer in hindsight: it begins again.

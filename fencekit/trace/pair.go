@@ -126,6 +126,9 @@ func endTheRest(events []Event, identify func(*Event) identity, ends []int) {
 			}
 			delete(open, e.Actor)
 		case KindBegin:
+			if len(same) == 0 && ends[i] != nothing {
+				continue // so far each begin has its end
+			}
 			id := identify(e)
 			if before, ok := same[id]; ok && ends[before] == nothing {
 				ends[before] = i

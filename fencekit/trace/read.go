@@ -151,6 +151,9 @@ func (p *parser) add(e Event) error {
 		return err
 	}
 	p.fields, e.Fields = e.Fields, append([]Field(nil), e.Fields...)
+	if n := len(p.log.Events); n == cap(p.log.Events) { // append grows by a quarter, and would copy a long log five times
+		p.log.Events = append(make([]Event, 0, 2*n), p.log.Events...)
+	}
 	p.log.Events = append(p.log.Events, e)
 	return nil
 }
