@@ -9,6 +9,7 @@ func TestAuditOfIncompleteLogs(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "lost.csv", "time,actor,event\n12:00:00,a,grant\n12:00:10,b,grant\n12:00:14,a,lost\n")
 	write(t, "fine.csv", "time,actor,event\n12:00:00,a,grant\n12:00:01,a,release\n12:00:10,b,grant\n")
+	write(t, "stray.csv", "time,actor,event\n12:00:00,b,grant\n12:00:20,a,release\n12:00:30,b,release\n")
 	write(t, "prose.csv", "time,actor,event\n12:00:00,a,took the lock\n")
 	write(t, "timeline.log", "0|A|begin|lock=L\n900|B|begin|lock=L\n1000|A|crash|\n2000|B|end|lock=L\n")
 	for _, c := range []struct {
@@ -22,6 +23,7 @@ func TestAuditOfIncompleteLogs(t *testing.T) {
 		{"lost.csv --skew 5s --strict -o x.html", 3, "mutual exclusion: Unknown"},
 		{"lost.csv --skew=-1s", exitBadInput, "must be 0 or more"},
 		{"fine.csv --strict", 0, "findings: none"},
+		{"stray.csv", 0, "findings: none mutual exclusion Unknown the log does not show when a took"},
 		{"prose.csv --words took=grant", exitBadInput, `"took the lock"`},
 		{"timeline.log --skew 50ms", exitFound, "both_held=1"},
 		{"timeline.log --skew 100ms --strict", 3, "in doubt by 100 ms"},

@@ -70,6 +70,9 @@ func slips(l *trace.Log, ignored []Ignored) []slip {
 	}
 	nearTo := map[word][]string{} // a long log has the same few words again and again
 	for _, e := range l.Events {
+		if isAssumed(e) { // a reader made it, so nobody has misspelt it
+			continue
+		}
 		known := fieldsOf[cmp.Or(meant[e.Kind], e.Kind)]
 		for _, f := range e.Fields {
 			if slices.Contains(known, f.Key) {
