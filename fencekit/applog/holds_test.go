@@ -74,6 +74,12 @@ var incomplete = []struct {
 	{"an end in other words", "00 a grant, 05 a unlocked, 10 b grant, 15 a heartbeat, 30 b release", 0, "found 0"},
 	{"a pool renews", "00 a grant thread=x token=1, 03 a grant thread=y token=1, 15 a release thread=x", 0, "found 0"},
 	{"a release and a grant at once", "05 a grant token=2, 05 a release, 05 a grant token=3, 09 b grant token=4", 0, "exclusion: Unknown"},
+	{"two tokens of one actor", "00 a grant token=1, 05 a grant token=2, 09 a release token=1, 20 a release token=2", 0,
+		"found 0|exclusion: Unknown|perhaps in two threads"},
+	{"and of one thread", "00 a grant token=1 thread=x, 05 a grant token=2 thread=x, 09 a release token=1 thread=x", 0, "exclusion: OK"},
+	{"a sentence without a meaning", `00 a grant, 05 b "acquired the lock on orders after waiting for it", 08 a release`, 0,
+		"exclusion: Unknown"},
+	{"a sentence of a failure", `00 a grant, 05 b "lock not acquired since another worker has it still", 08 a release`, 0, "exclusion: OK"},
 	{"renewals may be missing", "00 a grant ttl=5s, 09 a applied", 0, "unlocked_applied=1|applied: Unknown"},
 	{"renewals are logged", "00 a grant ttl=5s, 02 a renew, 09 a applied", 0, "applied: Violated"},
 }
@@ -86,7 +92,7 @@ func TestIncompleteLogs(t *testing.T) {
 			slices.SortStableFunc(rows, func(x, y string) int { return join * strings.Compare(strings.Fields(x)[1], strings.Fields(y)[1]) })
 			for _, row := range rows {
 				f := strings.Fields(row)
-				text += fmt.Sprintf("time=12:00:%s actor=%s event=%s lock=L %s\n", f[0], f[1], f[2], strings.Join(f[3:], " "))
+				text += fmt.Sprintf("time=12:00:%s actor=%s event=%s lock=L\n", f[0], f[1], strings.Join(f[2:], " "))
 			}
 			r := auditStored(t, text, c.skew)
 			for want := range strings.SplitSeq(c.want, "|") {

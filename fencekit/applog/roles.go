@@ -65,18 +65,22 @@ func (r *reader) roleOf(e *trace.Event) role {
 	case e.Kind.Known():
 		return roles[e.Kind]
 	}
-	if len(e.Kind) > 40 { // a sentence says too much to be judged by one word
-		return unrelated
+	text, sentence := string(e.Kind), len(e.Kind) > 40
+	if sentence { // it says too much to be judged by one word, but its first words may tell of a grant
+		words := strings.SplitN(text[:40], " ", 4)
+		text = strings.Join(words[:min(len(words), 3)], " ") + " …"
 	}
 	word := strings.Map(func(c rune) rune { // so that "batch 17" is not judged anew for each batch
 		if unicode.IsDigit(c) {
 			return -1
 		}
 		return c
-	}, string(e.Kind))
+	}, text)
 	is, ok := r.wordRoles[word]
 	if !ok {
-		is = roleOfWord(word)
+		if is = roleOfWord(word); sentence && (is != unclear || !lockWord.MatchString(word)) {
+			is = unrelated
+		}
 		r.wordRoles[word] = is
 	}
 	return is

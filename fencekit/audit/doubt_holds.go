@@ -116,10 +116,23 @@ func (d *doubt) ruleOutOverlaps() {
 					d.open[bothHeld] = d.whyOpen(x, s)
 					break
 				}
+				if d.mayBeThreads(x, s) {
+					d.open[bothHeld] = fmt.Sprintf("%s acts under two tokens at once (%s), perhaps in two threads; the thread in "+
+						"those lines would decide", d.holder(s), d.log.Places(x.begin.seq, s.begin.seq))
+					break
+				}
 			}
 			open = append(open, s)
 		}
 	}
+}
+
+// mayBeThreads reports whether a worker certainly had two holds side by side, and its rows name no thread.
+func (d *doubt) mayBeThreads(x, y *stretch) bool {
+	first, second := d.log.Events[x.begin.seq], d.log.Events[y.begin.seq]
+	grant := d.log.Events[max(y.begin.seq-1, 0)]
+	return first.Actor == second.Actor && isAssumed(second) && !x.perhaps && !y.perhaps && !has(grant, "thread") &&
+		first.First("token") != second.First("token") && d.overlap(x, y).holds()
 }
 
 // inTurn reports whether two stretches took turns. By the stamps x may have begun first; the other order is a handover only
