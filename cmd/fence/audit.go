@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -100,6 +101,7 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 	if err != nil {
 		return err
 	}
+	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
 	stories := make([]*audit.Story, len(logs))
 	for i, l := range logs {
 		if len(l.Events) == 0 {

@@ -15,24 +15,29 @@ func roomFor(live int64) int64 {
 	return max(usual, live*6/5)
 }
 
-// limitMemory makes the collector work before the heap has doubled, which a million events and their story have no room for
-// in 1 GB. The limit stays above what is in use, since the collector would otherwise run all the time on a larger log.
+// limitMemory makes the collector work before the heap outgrows 1 GB, which a million events and their story nearly
+// fill. The limit stays above what is in use, since the collector would otherwise run all the time on a larger log.
+// Far below the limit it works less often than usual, since an audit keeps most of what it allocates.
 func limitMemory() (restore func()) {
 	before, done := debug.SetMemoryLimit(-1), make(chan struct{})
+	percent := debug.SetGCPercent(400)
 	go func() {
 		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+		var most int64 // memory that the process has needed once is not worth saving afterwards
 		for tick := time.Tick(50 * time.Millisecond); ; {
 			select {
 			case <-done:
 				return
 			case <-tick:
 				metrics.Read(live)
-				debug.SetMemoryLimit(min(before, roomFor(int64(live[0].Value.Uint64()))))
+				most = max(most, int64(live[0].Value.Uint64()))
+				debug.SetMemoryLimit(min(before, roomFor(most)))
 			}
 		}
 	}()
 	return func() {
 		done <- struct{}{}
 		debug.SetMemoryLimit(before)
+		debug.SetGCPercent(percent)
 	}
 }

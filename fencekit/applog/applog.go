@@ -122,7 +122,7 @@ func (r *reader) take(line int, row []cell) error {
 	e := trace.Event{Line: line, Fields: r.fields[:0]}
 	var times timeCells
 	for _, c := range row {
-		if c.text = strings.TrimSpace(c.text); slices.Contains([]string{"", "-", "NaN", "n/a", "N/A", "null", "NULL", `\N`, "<nil>"}, c.text) {
+		if c.text = strings.TrimSpace(c.text); isMissing(c.text) {
 			continue
 		}
 		for _, field := range c.fields {
@@ -147,6 +147,14 @@ func (r *reader) take(line int, row []cell) error {
 	}
 	r.log.Events = append(r.log.Events, e)
 	return nil
+}
+
+func isMissing(text string) bool {
+	switch text {
+	case "", "-", "NaN", "n/a", "N/A", "null", "NULL", `\N`, "<nil>":
+		return true
+	}
+	return false
 }
 
 // set puts a cell where its field belongs.

@@ -17,17 +17,23 @@ type part struct {
 }
 
 func partsOf(events []trace.Event, who func(*trace.Event) string) (parts []part) {
-	last := map[string]int{}
+	first, starts := map[string]int{}, []int{}
 	for i := range events {
-		last[who(&events[i])] = i
-	}
-	for from, to := 0, 0; from < len(events); from = to {
-		p := part{from: events[from].At, to: events[from].At}
-		for reach := from; to <= reach; to++ {
-			e := &events[to]
-			reach, p.from, p.to = max(reach, last[who(e)]), min(p.from, e.At), max(p.to, e.At)
+		name := who(&events[i])
+		since, known := first[name]
+		if !known {
+			first[name], starts = i, append(starts, i)
 		}
-		p.rows = events[from:to]
+		for known && starts[len(starts)-1] > since { // the parts since its first row are one
+			starts = starts[:len(starts)-1]
+		}
+	}
+	ends := append(starts, len(events))[1:]
+	for i, start := range starts {
+		p := part{events[start:ends[i]], events[start].At, events[start].At}
+		for _, e := range p.rows {
+			p.from, p.to = min(p.from, e.At), max(p.to, e.At)
+		}
 		parts = append(parts, p)
 	}
 	return parts
@@ -44,8 +50,7 @@ func (r *reader) alignDays() {
 	if len(parts) == 1 { // each file may have rows of the same store
 		parts = partsOf(events, named)
 	}
-	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) ||
-		!slices.IsSortedFunc(events, func(a, b trace.Event) int { return cmp.Compare(a.At, b.At) })
+	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) || !isAscending(events)
 	if joined && len(parts) > 1 {
 		overlay(parts, origin)
 		r.remark("the times have no date, and the rows come actor by actor: they are taken for joined files of the same day")

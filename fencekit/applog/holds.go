@@ -128,7 +128,7 @@ func (s *leases) hasBegin(h *hold) bool { return h.first != none && s.rows[h.fir
 // hearsay follows a row that the service or the store logged. It extends no hold.
 func (s *leases) hearsay(i int) {
 	e, r := &s.events[i], &s.rows[i]
-	if party[e.Kind] == "" {
+	if partyOf(e.Kind) == "" {
 		return
 	}
 	switch r.hold = r.track.hold; {
@@ -241,7 +241,7 @@ func (s *leases) extend(h *hold, i int) {
 	}
 	h.last, h.until, h.lock.active = i, none, h
 	// A write may lack its lock, and a release may be that of a stranger's. Together they show a hold, as any other row does.
-	stray := party[e.Kind] != "" && !givesLease(e.Kind) || r.role == works || r.role == unclear || e.Kind == trace.KindAbort
+	stray := partyOf(e.Kind) != "" && !givesLease(e.Kind) || r.role == works || r.role == unclear || e.Kind == trace.KindAbort
 	h.worked = h.worked || r.role == uses || r.role == works && !e.Kind.Known()
 	if !stray || h.grant != none || r.role.ends() && h.worked ||
 		r.role == uses && s.mayHold(h.worker) && (e.First("token") != "" || h.worker.host().releases > 0 && !s.logsGrants(h.worker)) {

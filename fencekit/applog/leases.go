@@ -21,10 +21,17 @@ func givesLease(k trace.Kind) bool {
 	return k == trace.KindGrant || k == trace.KindRenew || k == trace.KindExtend
 }
 
-// party has the field that names the worker in an event of the service or the store.
-var party = map[trace.Kind]string{
-	trace.KindGrant: "to", trace.KindRenew: "by", trace.KindExtend: "of", trace.KindExpire: "of", trace.KindRevoke: "of",
-	trace.KindRelease: "of", trace.KindReleaseRefused: "of", trace.KindApplied: "by", trace.KindRefused: "by", trace.KindRead: "by",
+// partyOf returns the field that names the worker in an event of the service or the store, or "".
+func partyOf(k trace.Kind) string {
+	switch k {
+	case trace.KindGrant:
+		return "to"
+	case trace.KindRenew, trace.KindApplied, trace.KindRefused, trace.KindRead:
+		return "by"
+	case trace.KindExtend, trace.KindExpire, trace.KindRevoke, trace.KindRelease, trace.KindReleaseRefused:
+		return "of"
+	}
+	return ""
 }
 
 func atStore(k trace.Kind) bool {
@@ -35,7 +42,7 @@ func atStore(k trace.Kind) bool {
 func spare(e trace.Event) int {
 	if e.Kind == trace.KindApplied && e.First("lock") != "" {
 		return 2
-	} else if party[e.Kind] != "" {
+	} else if partyOf(e.Kind) != "" {
 		return 1
 	}
 	return 0
@@ -97,7 +104,7 @@ func isTimeline(events []trace.Event) bool {
 // isOfLease reports whether an event tells of a lock. Transactions read too, and stores of versions refuse.
 func isOfLease(e trace.Event) bool {
 	return e.Kind == trace.KindGrant ||
-		(party[e.Kind] != "" || e.Kind == trace.KindBegin) && e.First("txn", "ver", "span") == ""
+		(partyOf(e.Kind) != "" || e.Kind == trace.KindBegin) && e.First("txn", "ver", "span") == ""
 }
 
 // named returns the worker that a row names, or else its actor.
@@ -105,7 +112,7 @@ func named(e *trace.Event) string {
 	if e.Kind == trace.KindGrant {
 		return cmp.Or(e.First("to", "by"), e.Actor)
 	}
-	return cmp.Or(e.First(party[e.Kind]), e.Actor)
+	return cmp.Or(e.First(partyOf(e.Kind)), e.Actor)
 }
 
 func (r *reader) completeLeases() {
@@ -136,7 +143,7 @@ func (s *leases) completeRows() {
 	oneStore := len(writers) > 1 && !s.has("store") && !s.has("replica")
 	for i, r := range s.rows {
 		e := &s.events[i]
-		if r.claim == nil || r.dropped || r.hold == nil && party[e.Kind] == "" {
+		if r.claim == nil || r.dropped || r.hold == nil && partyOf(e.Kind) == "" {
 			continue
 		}
 		s.fill(e, "lock", r.claim.lock.name, "no lock is named: it is taken to be the one with this token, or else the worker's newest")
@@ -155,7 +162,7 @@ func (s *leases) completeRows() {
 
 // nameWorker makes a row name its worker. Who logged it must stay known, since its time is by that host's clock.
 func (s *leases) nameWorker(e *trace.Event, worker *actor) {
-	key, own := party[e.Kind], e.Actor == worker.host().name
+	key, own := partyOf(e.Kind), e.Actor == worker.host().name
 	if own && worker.threadOf != nil || !own && !s.timeline && (e.Actor == store || e.Actor == service) {
 		set(e, "logged-by", e.Actor)
 	}

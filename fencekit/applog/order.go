@@ -13,8 +13,7 @@ import (
 // sort puts the events in order of time, and moves the origin to the first.
 func (r *reader) sort() {
 	events := r.log.Events
-	byTime := func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) }
-	newestFirst := r.isNewestFirst(events)
+	newestFirst := !isAscending(events) && r.isNewestFirst(events)
 	if newestFirst {
 		slices.Reverse(events)
 		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
@@ -23,7 +22,7 @@ func (r *reader) sort() {
 	for i := range events {
 		events[i].Seq = i
 	}
-	sorted := slices.IsSortedFunc(events, byTime)
+	sorted := isAscending(events)
 	// Hosts share no start to count from. So one program wrote such times, unless the rows come actor by actor.
 	r.stamps.inOrder = sorted && r.log.Header.Origin.IsZero() && len(partsOf(events, named)) == 1
 	if !sorted {
@@ -33,7 +32,7 @@ func (r *reader) sort() {
 		if r.ofLeases && !r.timeline {
 			putStartsLast(events)
 		}
-		slices.SortFunc(events, byTime)
+		slices.SortFunc(events, func(a, b trace.Event) int { return cmp.Or(cmp.Compare(a.At, b.At), a.Seq-b.Seq) })
 	}
 	kept := events[:0]
 	for from, to := 0, 0; from < len(events); from = to {
@@ -52,6 +51,16 @@ func (r *reader) sort() {
 		e.Seq, e.At, e.Clock = i, e.At-first, e.Clock-first
 	}
 	r.log.Events = kept
+}
+
+// isAscending reports whether time never goes back.
+func isAscending(events []trace.Event) bool {
+	for i := 1; i < len(events); i++ {
+		if events[i].At < events[i-1].At {
+			return false
+		}
+	}
+	return true
 }
 
 // isNewestFirst reports whether time mostly runs backwards. It looks at each actor's own rows, since a step from one actor

@@ -14,7 +14,7 @@ func mayRepeat(e *trace.Event) bool { return e.First("repeats") == "1" }
 // withoutRepeats takes the rows of one time, and removes those about leases that were shipped twice. Where it
 // matters whether one happened twice, it is kept and marked: a grant, a release, or a write after that of another client.
 func (r *reader) withoutRepeats(rows []trace.Event) []trace.Event {
-	if len(rows) == 1 || r.timeline {
+	if r.timeline || plainlyDiffer(rows) {
 		return rows
 	}
 	kept, seen, lastWriter := rows[:0], map[string]bool{}, ""
@@ -38,6 +38,21 @@ func (r *reader) withoutRepeats(rows []trace.Event) []trace.Event {
 		kept = append(kept, e)
 	}
 	return kept
+}
+
+// plainlyDiffer reports whether there are few rows, no two with the same actor and word. That saves comparing whole rows.
+func plainlyDiffer(rows []trace.Event) bool {
+	if len(rows) > 8 {
+		return false
+	}
+	for i := range rows {
+		for j := range i {
+			if rows[i].Kind == rows[j].Kind && rows[i].Actor == rows[j].Actor {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func textOf(e trace.Event) string {

@@ -58,7 +58,7 @@ func (r *reader) roleOf(e *trace.Event) role {
 	switch {
 	case e.Kind == trace.KindRefused && e.First("token", "id", "obj") == "": // it may be the lock that was refused
 		return unrelated
-	case party[e.Kind] != "":
+	case partyOf(e.Kind) != "":
 		return roles[e.Kind]
 	case e.First("span", "txn") != "", e.Kind == trace.KindSend && e.First("id") == "":
 		return unrelated

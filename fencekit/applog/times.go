@@ -203,13 +203,16 @@ func scale(number string, unit time.Duration) (time.Duration, error) {
 	}
 	whole, decimals, _ := strings.Cut(plainNumber(number), ".")
 	n, _ := strconv.ParseInt(whole, 10, 64) // both are parts of a number, or empty
+	if decimals == "" {
+		return time.Duration(n) * unit, nil
+	}
 	part, _ := strconv.ParseFloat("."+decimals+"0", 64)
 	return time.Duration(n)*unit + time.Duration(math.Round(math.Copysign(part, x)*float64(unit))), nil
 }
 
 // plainNumber writes a number without an exponent.
 func plainNumber(number string) string {
-	if !strings.ContainsAny(number, "eExX") {
+	if !strings.ContainsFunc(number, func(c rune) bool { return c > '9' }) {
 		return number
 	}
 	x, _ := strconv.ParseFloat(number, 64) // the callers have checked it

@@ -78,10 +78,10 @@ func (s *leases) findWorkers() {
 	hasLocks := s.has("lock")
 	for i := range s.events {
 		e, is := &s.events[i], s.roleOf(&s.events[i])
-		if s.rows[i].role = is; is == unrelated && party[e.Kind] == "" {
+		if s.rows[i].role = is; is == unrelated && partyOf(e.Kind) == "" {
 			continue
 		}
-		if !hasLocks && party[e.Kind] != "" && !atStore(e.Kind) {
+		if !hasLocks && partyOf(e.Kind) != "" && !atStore(e.Kind) {
 			s.fill(e, "lock", e.First("obj"), ownLocks)
 		}
 		w, k := s.namedIn(i), s.lock(e.First("lock"))
@@ -110,7 +110,7 @@ func (s *leases) findWorkers() {
 		case e.Kind == trace.KindApplied:
 			w.writes++
 			s.workersWrite = s.workersWrite || w.worker
-		case w != a, is == begins, e.Kind == trace.KindRequest, is == loses && party[e.Kind] == "":
+		case w != a, is == begins, e.Kind == trace.KindRequest, is == loses && partyOf(e.Kind) == "":
 			w.worker = true
 		}
 	}
@@ -129,7 +129,7 @@ const ownLocks = "no lock is named: each object is taken to have its own"
 func (s *leases) findOwners() {
 	var others []*trace.Event
 	for i := range s.events {
-		if e := &s.events[i]; party[e.Kind] != "" && e.First("token") != "" {
+		if e := &s.events[i]; partyOf(e.Kind) != "" && e.First("token") != "" {
 			if lockless := e.First("lock") == "" && len(s.locks) > 1; lockless || !s.namedIn(i).worker {
 				s.owners[tokenOf{e.First("lock"), e.First("token")}] = nil // only these tokens need an owner
 				others = append(others, e)
@@ -167,8 +167,8 @@ func (s *leases) attribute() {
 	var newest *lock
 	for i := range s.rows {
 		e, r := &s.events[i], &s.rows[i]
-		ofParty := party[e.Kind] != "" && (s.hasGrants || isOfLease(*e))
-		if !ofParty && (r.role == unrelated || r.role == dies || s.timeline || party[e.Kind] != "") {
+		ofParty := partyOf(e.Kind) != "" && (s.hasGrants || isOfLease(*e))
+		if !ofParty && (r.role == unrelated || r.role == dies || s.timeline || partyOf(e.Kind) != "") {
 			continue
 		}
 		w, k, token := s.namedIn(i), s.lock(e.First("lock")), e.First("token")

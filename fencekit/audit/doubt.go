@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"fence/fencekit/trace"
@@ -17,8 +18,8 @@ type doubt struct {
 	wrong map[string]time.Duration // by host: how wrong its clock may be, since tokens and times disagree
 	open  map[counter]string       // why the log cannot rule out what a counter counts
 
-	stretches []*stretch // by event: that of a begin, and that of a grant once it has begun
-	byLock    [][]*stretch
+	stretches []*stretch         // by event: that of a begin, and that of a grant once it has begun
+	held      []*turns           // the locks that have stretches
 	next      []int32            // by grant: the next event that may end its lease against its holder's will, or none
 	grantsTo  map[holderOf][]int // made when it is first needed
 	regressed map[string]bool    // the locks whose tokens fall, whatever the clocks
@@ -42,10 +43,62 @@ func newDoubt(a *auditor) (*doubt, error) {
 	}
 	d := &doubt{Doubt: given, log: a.log, wrong: map[string]time.Duration{}, open: map[counter]string{},
 		regressed: map[string]bool{}}
-	d.linkGrants()
-	d.compareTokens(a.close)
-	d.compareHolds(a.close, a.last)
+	withTokens, failover := d.survey(a.close, a.last)
+	d.compareTokens(withTokens, failover, a.close)
+	for _, k := range d.held {
+		d.findOverlaps(k.stretches)
+	}
 	return d, nil
+}
+
+// turns are the grants and beliefs of one lock.
+type turns struct {
+	current   int // its newest grant so far, or none
+	tokens    []issued
+	stretches []*stretch
+}
+
+// survey sorts grants and beliefs by lock, in one pass because a search among many locks is slow. It returns the locks
+// that are granted with tokens, and whether the log has a failover.
+func (d *doubt) survey(ends []int, last time.Duration) (withTokens []*turns, failover bool) {
+	var locks index[turns]
+	turnsOf := func(lock string) *turns { return locks.get(lock, func(string) *turns { return &turns{current: none} }) }
+	d.next, d.stretches = slices.Repeat([]int32{none}, len(ends)), make([]*stretch, len(ends))
+	for _, e := range d.log.Events {
+		switch e.Kind {
+		case trace.KindRenew, trace.KindExtend:
+			d.renewals = true
+		case trace.KindFailover:
+			failover = true
+		case trace.KindExpire, trace.KindRevoke:
+			if !isAssumed(e) {
+				d.link(turnsOf(e.First("lock")).current, e.Seq)
+			}
+		case trace.KindGrant:
+			k := turnsOf(e.First("lock"))
+			d.link(k.current, e.Seq)
+			k.current = e.Seq
+			if token, ok, _ := number(e, "token"); ok && !isAssumed(e) {
+				if k.tokens = append(k.tokens, issued{token, e.Seq}); len(k.tokens) == 1 {
+					withTokens = append(withTokens, k)
+				}
+			}
+		case trace.KindBegin:
+			k := turnsOf(lockOf(e))
+			d.stretches[e.Seq] = d.stretchOf(e, ends[e.Seq], last)
+			if k.stretches = append(k.stretches, d.stretches[e.Seq]); len(k.stretches) == 1 {
+				d.held = append(d.held, k)
+			}
+		}
+	}
+	return withTokens, failover
+}
+
+// link notes an event that may end the lease of a grant, unless an earlier one may.
+func (d *doubt) link(grant, seq int) {
+	if grant != none && d.next[grant] == none {
+		d.next[grant] = int32(seq)
+	}
 }
 
 // moment is a time by the clock that stamped an event: that of the event itself, or one that follows from it.

@@ -25,23 +25,6 @@ type stretch struct {
 // mostRivals is with how many stretches one is compared. A lock with more at once gets no OK.
 const mostRivals = 200
 
-// compareHolds finds the overlaps that the log proves, and the first that it cannot rule out.
-func (d *doubt) compareHolds(ends []int, last time.Duration) {
-	var locks index[[]*stretch]
-	d.stretches = make([]*stretch, len(ends))
-	for i, e := range d.log.Events {
-		if e.Kind == trace.KindBegin {
-			d.stretches[i] = d.stretchOf(e, ends[i], last)
-			all := locks.get(lockOf(e), func(string) *[]*stretch { return new([]*stretch) })
-			*all = append(*all, d.stretches[i])
-		}
-	}
-	for _, all := range locks.all {
-		d.findOverlaps(*all)
-	}
-	d.byLock = locks.values()
-}
-
 func (d *doubt) stretchOf(begin trace.Event, closedBy int, last time.Duration) *stretch {
 	s := &stretch{begin: d.of(begin.Seq), end: moment{last, begin.Seq}, latest: last,
 		earliest: extreme(begin, "earliest", -forever), perhaps: isAssumed(begin) && has(begin, "perhaps")}
@@ -74,6 +57,7 @@ func (d *doubt) overlap(x, y *stretch) proof {
 	return d.before(y.begin, x.end).and(d.before(x.begin, y.end))
 }
 
+// findOverlaps finds the overlaps that the log proves among the stretches of one lock.
 func (d *doubt) findOverlaps(all []*stretch) {
 	var acting []*stretch
 	for _, s := range all {
@@ -101,7 +85,8 @@ func (d *doubt) ruleOutOverlaps() {
 		widest += time.Minute // no stamp is coarser
 	}
 	var open []*stretch
-	for _, all := range d.byLock {
+	for _, k := range d.held {
+		all := k.stretches
 		slices.SortStableFunc(all, func(x, y *stretch) int { return cmp.Compare(x.earliest, y.earliest) })
 		open = open[:0]
 		for _, s := range all {

@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"slices"
 	"sort"
 
 	"fence/fencekit/trace"
@@ -9,24 +8,6 @@ import (
 
 // holderOf is a client at a lock, by their names.
 type holderOf struct{ client, lock string }
-
-// linkGrants finds for each grant what may end its lease next.
-func (d *doubt) linkGrants() {
-	d.next = slices.Repeat([]int32{none}, len(d.log.Events))
-	current := map[string]int{}
-	for _, e := range d.log.Events {
-		d.renewals = d.renewals || e.Kind == trace.KindRenew || e.Kind == trace.KindExtend
-		if e.Kind == trace.KindGrant || (e.Kind == trace.KindExpire || e.Kind == trace.KindRevoke) && !isAssumed(e) {
-			lock := e.First("lock")
-			if g, ok := current[lock]; ok && d.next[g] == none {
-				d.next[g] = int32(e.Seq)
-			}
-			if e.Kind == trace.KindGrant {
-				current[lock] = e.Seq
-			}
-		}
-	}
-}
 
 // beforeGrant proves that an instant came before a grant. One that is assumed may have come at any earlier time.
 func (d *doubt) beforeGrant(x moment, grant int) proof {

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"sort"
 	"time"
-
-	"fence/fencekit/trace"
 )
 
 // issued is a grant with a token.
@@ -16,27 +14,17 @@ type issued struct {
 
 // compareTokens looks for grants whose tokens and times disagree. Either the tokens fell or a clock is wrong. Unless the log
 // shows the former, the clocks of both hosts are in doubt.
-func (d *doubt) compareTokens(ends []int) {
-	var locks index[[]issued]
-	failover := false
-	for _, e := range d.log.Events {
-		failover = failover || e.Kind == trace.KindFailover
-		if e.Kind == trace.KindGrant && !isAssumed(e) {
-			if token, ok, _ := number(e, "token"); ok {
-				grants := locks.get(e.First("lock"), func(string) *[]issued { return new([]issued) })
-				*grants = append(*grants, issued{token, e.Seq})
-			}
-		}
-	}
+func (d *doubt) compareTokens(locks []*turns, failover bool, ends []int) {
 	var worst time.Duration
 	wrong := map[string]time.Duration{}
-	for _, grants := range locks.all {
-		if failover || d.fall(*grants) {
-			d.regressed[d.log.Events[(*grants)[0].seq].First("lock")] = true
+	var rising []issued
+	for _, k := range locks {
+		if failover || d.fall(k.tokens) {
+			d.regressed[d.log.Events[k.tokens[0].seq].First("lock")] = true
 			continue
 		}
-		var rising []issued
-		for _, g := range *grants {
+		rising = rising[:0]
+		for _, g := range k.tokens {
 			i := sort.Search(len(rising), func(i int) bool { return rising[i].token > g.token })
 			if i == len(rising) {
 				rising = append(rising, g)

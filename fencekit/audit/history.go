@@ -2,12 +2,10 @@ package audit
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/trace"
-	"fence/internal/lists"
 )
 
 // history keeps every hold and write of a lease audit for the [Story]. It judges nothing itself: the ledger says what is live, and
@@ -94,14 +92,25 @@ func (w *write) is(c counter) bool { return w.counters&(1<<c) != 0 }
 
 func (h *history) start(a *auditor) {
 	events := a.log.Events
-	arrivals := lists.Count(events, func(e trace.Event) bool { return e.Kind == trace.KindApplied || e.Kind == trace.KindRefused })
+	var arrivals, granted int // a list of a million that grows leaves several times its size to the collector
+	clocked := a.cut
+	for i := range events {
+		e := &events[i]
+		clocked = clocked || e.Clock != e.At
+		switch e.Kind {
+		case trace.KindApplied, trace.KindRefused:
+			arrivals++
+		case trace.KindGrant:
+			granted++
+		}
+	}
 	*h = history{
-		auditor: a, writes: make([]write, 0, arrivals), holdAt: make([]*hold, len(events)), tightest: none,
+		auditor: a, writes: make([]write, 0, arrivals), holds: make([]*hold, 0, granted),
+		holdAt: make([]*hold, len(events)), tightest: none, clocked: clocked,
 		inFlight: map[string]*trace.Event{}, path: codePathOf(a.log.Header.Params),
 		looks: map[lookKey]look{}, opened: map[tokenKey]int{}, objectID: map[*object]int{}, discards: map[int]int{},
-		clocked: a.cut || slices.ContainsFunc(events, func(e trace.Event) bool { return e.Clock != e.At }),
 	}
-	a.history, a.keep = h, maxTold
+	a.history, a.keep, a.undealt = h, maxTold, make([]*trace.Grant, 0, granted)
 }
 
 // take lets the auditor judge an event, and records the outcome.

@@ -180,15 +180,15 @@ func (a *auditor) event(e trace.Event) error {
 // isForeign reports whether an event has a word of leases and is about something else, in a log that tells of several families: a
 // version or a message that is refused, a value that is read or applied.
 func (a *auditor) isForeign(e trace.Event) bool {
-	if a.log.Header.Family != "" || isWrite(e) {
+	if a.log.Header.Family != "" {
 		return false
 	}
-	about := has(e, "ver") || has(e, "msg") || has(e, "val")
+	about := func() bool { return has(e, "ver") || has(e, "msg") || has(e, "val") }
 	switch e.Kind {
 	case trace.KindRefused, trace.KindDiscard:
-		return about
+		return !isWrite(e) && about()
 	case trace.KindRead, trace.KindApplied:
-		return !has(e, "by") && (about || !a.granting)
+		return !isWrite(e) && !has(e, "by") && (about() || !a.granting)
 	}
 	return false
 }
@@ -218,11 +218,18 @@ func lasting(from, to time.Duration) int64 { return int64(trace.Span{From: from,
 type index[T any] struct {
 	byName map[string]*T
 	all    []*T
+
+	last     *T // one event asks for the same name several times
+	lastName string
 }
 
 // get returns the thing of that name, and makes it if it is new.
 func (x *index[T]) get(name string, make func(name string) *T) *T {
+	if x.last != nil && x.lastName == name {
+		return x.last
+	}
 	if t, ok := x.byName[name]; ok {
+		x.last, x.lastName = t, name
 		return t
 	}
 	if x.byName == nil {

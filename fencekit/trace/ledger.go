@@ -160,7 +160,12 @@ func (d *Ledger) coversAt(client, lock string, at time.Duration) (covers []cover
 
 // grant replaces the current grant of a lock.
 func (d *Ledger) grant(e Event) {
-	x := Lease{Service: e.Actor, Lock: e.First("lock"), Holder: e.First("to"), Token: e.First("token"), Hold: e.First("hold")}
+	both := new(struct { // in one piece, since whoever looks at a grant looks at its lease
+		grant Grant
+		lease Lease
+	})
+	g, x := &both.grant, &both.lease
+	*x = Lease{Service: e.Actor, Lock: e.First("lock"), Holder: e.First("to"), Token: e.First("token"), Hold: e.First("hold")}
 	x.TokenNumber, x.HasToken = e.number("token")
 	if old := d.current[x.Lock]; old != nil {
 		x.Lock = old.Lock
@@ -169,8 +174,7 @@ func (d *Ledger) grant(e Event) {
 		x.Lock = strings.Clone(x.Lock) // keys that lie together in memory are found sooner than parts of lines
 		d.locks = append(d.locks, x.Lock)
 	}
-	g := &Grant{GrantSeq: e.Seq}
-	d.current[x.Lock] = g
+	g.GrantSeq, d.current[x.Lock] = e.Seq, g
 	if x.Hold != "" {
 		d.holds[x.Hold] = g
 	}
@@ -179,10 +183,10 @@ func (d *Ledger) grant(e Event) {
 }
 
 // begin gives a grant a new lease.
-func (d *Ledger) begin(e Event, g *Grant, x Lease) {
+func (d *Ledger) begin(e Event, g *Grant, x *Lease) {
 	x.From, x.Seq, x.EndSeq, x.Early = e.At, e.Seq, nothing, false
-	g.Lease, g.index, g.ClosedSeq = &x, len(d.leases), nothing
-	d.leases, d.closed = append(d.leases, &x), append(d.closed, nothing)
+	g.Lease, g.index, g.ClosedSeq = x, len(d.leases), nothing
+	d.leases, d.closed = append(d.leases, x), append(d.closed, nothing)
 }
 
 // prolong moves the end of a live lease. One that is over is not made longer in hindsight: it begins again.
@@ -192,7 +196,7 @@ func (d *Ledger) prolong(e Event, holder string) {
 		return
 	}
 	if e.At >= g.To {
-		d.begin(e, g, *g.Lease)
+		d.begin(e, g, new(*g.Lease))
 	}
 	g.setUntil(e)
 }

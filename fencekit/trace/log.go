@@ -57,9 +57,14 @@ func (e Event) Place() string {
 
 // Get returns the value of the field named key, and whether there is one.
 func (e Event) Get(key string) (string, bool) {
-	for _, f := range e.Fields {
-		if f.Key == key {
-			return f.Value, true
+	return valueOf(e.Fields, key)
+}
+
+// valueOf takes the fields alone, since each call of a method copies the whole event.
+func valueOf(fields []Field, key string) (string, bool) {
+	for i := range fields {
+		if fields[i].Key == key {
+			return fields[i].Value, true
 		}
 	}
 	return "", false
@@ -68,7 +73,7 @@ func (e Event) Get(key string) (string, bool) {
 // First returns the value of the first of the fields that has one, or "".
 func (e Event) First(keys ...string) string {
 	for _, key := range keys {
-		if value, _ := e.Get(key); value != "" {
+		if value, _ := valueOf(e.Fields, key); value != "" {
 			return value
 		}
 	}
@@ -323,12 +328,15 @@ func parseMillis(s string) (time.Duration, error) {
 	if len(decimals) > 6 {
 		return 0, fmt.Errorf("%q has more than 6 decimals of a millisecond", textfile.Clip(s))
 	}
-	n, err := strconv.ParseUint(whole+(decimals + "000000")[:6], 10, 64)
-	limit := uint64(1<<63 - 1)
+	millis, err := strconv.ParseUint(whole, 10, 64)
+	n, limit := millis*nanosPerMilli, uint64(1<<63-1)
+	for i, unit := 0, uint64(nanosPerMilli/10); i < len(decimals); i, unit = i+1, unit/10 {
+		n += uint64(decimals[i]-'0') * unit
+	}
 	if negative {
 		limit++
 	}
-	if err != nil || n > limit {
+	if err != nil || millis > limit/nanosPerMilli || n > limit {
 		return 0, fmt.Errorf("%q milliseconds overflow a duration", textfile.Clip(s))
 	}
 	if negative {

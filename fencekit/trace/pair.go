@@ -75,16 +75,28 @@ func pairEnds(events []Event, identify func(*Event) identity) []int {
 			}
 		}
 	}
+	// The newest begin waits outside the index, since its end mostly comes next.
+	newest, itsID := nothing, identity{}
+	file := func() {
+		for i := 0; i < len(masks) && newest != nothing; i++ {
+			key := itsID.key(masks[i])
+			open[masks[i]][key] = append(open[masks[i]][key], newest)
+		}
+		newest = nothing
+	}
 	ends := slices.Repeat([]int{nothing}, len(events))
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case KindBegin:
-			for _, mask := range masks {
-				key := identify(e).key(mask)
-				open[mask][key] = append(open[mask][key], i)
-			}
+			file()
+			newest, itsID = i, identify(e)
 		case KindEnd:
 			id := identify(e)
+			if newest != nothing && id == itsID {
+				ends[newest], newest = i, nothing
+				continue
+			}
+			file()
 			if begin := takeBegin(open[id.given()], id, ends); begin != nothing {
 				ends[begin] = i
 			}

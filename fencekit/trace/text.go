@@ -268,7 +268,7 @@ func (s *scanner) quoted() string {
 
 func (s *scanner) field() Field {
 	var f Field
-	f.Key = s.word("=| \t")
+	f.Key = s.word('=')
 	if s.err == nil && !strings.HasPrefix(s.rest, "=") {
 		s.fail("field %q is not key=value", textfile.Clip(f.Key))
 		return f
@@ -277,10 +277,10 @@ func (s *scanner) field() Field {
 		return f
 	}
 	s.rest = s.rest[1:]
-	f.Value = s.word("| \t")
+	f.Value = s.word('|')
 	if len(f.Value) == len(time.DateOnly) && f.Value[4] == '-' { // people leave out the quotes of 2026-12-24 12:00:03
 		ahead := scanner{rest: strings.TrimPrefix(s.rest, " ")}
-		whole := f.Value + " " + ahead.word("| \t")
+		whole := f.Value + " " + ahead.word('|')
 		if _, ok := ParseTime(whole); ok {
 			f.Value, s.rest = whole, ahead.rest
 		}
@@ -291,14 +291,14 @@ func (s *scanner) field() Field {
 	return f
 }
 
-// word takes a quoted word, or what stands before the first of the stops.
-func (s *scanner) word(stops string) string {
+// word takes a quoted word, or what stands before the first blank, bar or stop.
+func (s *scanner) word(stop byte) string {
 	if strings.HasPrefix(s.rest, `"`) {
 		return s.quoted()
 	}
-	n := strings.IndexAny(s.rest, stops)
-	if n < 0 {
-		n = len(s.rest)
+	n := 0
+	for n < len(s.rest) && s.rest[n] != stop && s.rest[n] != '|' && !isSpace(s.rest[n]) {
+		n++
 	}
 	word := s.rest[:n]
 	s.rest = s.rest[n:]

@@ -34,6 +34,9 @@ func ParseTime(text string) (t Time, ok bool) {
 		t.separator = strings.ToUpper(s.take("T", "t", " "))
 		s.bad = s.bad || t.separator == ""
 	}
+	if s.bad || !t.HasDate() && !strings.Contains(text, ":") { // every plain number of a log is tried as a time first
+		return Time{}, false
+	}
 	midnight := time.Date(year, time.Month(month), date, 0, 0, 0, 0, time.UTC)
 	var clock time.Duration
 	clock, t.decimals, t.minutes = s.clock(t.HasDate())

@@ -14,6 +14,9 @@ import (
 // A column has one decimal mark. Where its other cells do not tell what 1,234 or 1.234 is, the other columns may; if nothing
 // does, 1,234 is an error except between semicolons. A remark shows each reading but that of plain CSV.
 func (t *Reader) Number(column int, text string) (string, error) {
+	if _, rest := cutDigits(text); rest == "" {
+		return text, nil
+	}
 	c := &t.columns[column]
 	point, comma := respell(text, '.'), respell(text, ',')
 	if point == "" && comma == "" || c.mark == 0 && isAddress(text) {
