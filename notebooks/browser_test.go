@@ -130,7 +130,7 @@ func (s *server) openControls(t *testing.T, name string) (*page, int) {
 	t.Helper()
 	n := s.copy(t, name)
 	cell := slices.IndexFunc(n.Cells, func(c Cell) bool {
-		return strings.Contains(c.Source, "nb.Interact(") || strings.Contains(c.Source, "picker.Lease(")
+		return strings.Contains(c.Source, "nb.Tweak(") || strings.Contains(c.Source, "picker.Lease(")
 	})
 	p := s.open(t, name)
 	var cells []int

@@ -83,7 +83,7 @@ func late(e fencekit.Experiment, seed uint64, posture lease.Posture) *plots.Figu
 // [fencekit.Parameters] lists them; one named posture chooses how the resource is protected, which is otherwise by the check, and one
 // named seed the run, of which only the first write that destroys newer work is then shown. It ends as [nb.Interact] does.
 func Lease(e fencekit.Experiment, controls ...nb.Control) {
-	nb.Interact(func(in nb.Values) []any { return drawLease(e, in) }, controls...)
+	nb.Tweak(func(in nb.Values) []any { return drawLease(e, in) }, controls...)
 }
 
 func drawLease(e fencekit.Experiment, in nb.Values) []any {

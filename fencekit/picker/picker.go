@@ -42,7 +42,7 @@ func Show(f *protocol.Family) {
 	if f.Network == nil {
 		controls = append(controls, nb.Selector("delay", "uniform(1ms,9ms)", "5ms", "uniform(1ms,50ms)"))
 	}
-	nb.Interact(func(in nb.Values) []any { return draw(f, in) }, controls...)
+	nb.Tweak(func(in nb.Values) []any { return draw(f, in) }, controls...)
 }
 
 // Run returns the lanes of a run of a family.
