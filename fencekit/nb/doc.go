@@ -17,7 +17,7 @@
 //	nb.Show(table, nb.Must(plots.Postures{}.Figure(table)))
 //
 // Show makes one output a value: the text always, and beside it a picture or a table. Must stops the cell with one
-// readable line where there is an error; after an interrupt it goes on with what there is. Interact draws again whenever
+// readable line where there is an error; after an interrupt it goes on with what there is. Tweak draws again whenever
 // the reader moves a control.
 //
 // # What an output carries
@@ -38,6 +38,6 @@
 //
 // # What is not promised
 //
-// The controls of Interact need a page that talks to the kernel: see there. What a cell prints to its standard output
+// The controls of Tweak and Interact need a page that talks to the kernel: see there. What a cell prints to its standard output
 // may overtake what it shows, since the kernel reads the two apart; Say keeps its place.
 package nb

@@ -23,7 +23,15 @@ func init() {
 
 // Context returns the context of the cell. It is done when the reader interrupts the kernel, or on Ctrl-C outside a
 // notebook, so that a sweep stops and hands over what it has.
-func Context() context.Context { return cellContext() }
+// Within a later drawing of Tweak it is the context of that drawing.
+func Context() context.Context {
+	if ctx := stepContext.Load(); ctx != nil {
+		return *ctx
+	}
+	return cellContext()
+}
+
+var stepContext atomic.Pointer[context.Context]
 
 var cellContext = sync.OnceValue(func() context.Context {
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -49,7 +57,7 @@ func Must[T any](v T, err error) T {
 func sayStopped(err error) { Say("**Stopped:** %s", line(err)) }
 
 // Check stops the cell where err is not nil: with one line on the standard error, and the status 1, of which the kernel
-// makes a line "exit status 1". Within Interact it is the drawing that stops, and the line stands in its place.
+// makes a line "exit status 1". Within Tweak and Interact it is the drawing that stops, and the line stands in its place.
 func Check(err error) {
 	if err == nil {
 		return
@@ -63,7 +71,7 @@ func Check(err error) {
 	os.Exit(1)
 }
 
-// failure is the panic of a drawing that failed; Interact recovers it.
+// failure is the panic of a drawing that failed; evaluate recovers it.
 type failure struct{ err error }
 
 func (f failure) Error() string { return line(f.err) }

@@ -3,19 +3,19 @@ package nb
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"reflect"
 	"runtime/debug"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 )
 
-// Interact shows controls and below them what draw returns for their values, each value as Show would show it, and
+// Interact is for a cell that goes on with the values that the reader chooses; cells below it wait. [Tweak] does not wait.
+//
+// It shows controls and below them what draw returns for their values, each value as Show would show it, and
 // draws again in place whenever the reader moves one: only ever for the latest values, with one pixel to one of the page
 // while a control moves, and two at rest. It ends when the reader presses Done or interrupts the kernel, or when the page
 // has been gone for three minutes; then it takes the controls away, leaves the last drawing, and returns its values.
@@ -25,18 +25,10 @@ import (
 // page does not answer, Interact draws once, for the values with which the controls begin. Controls that are not valid
 // stop the cell.
 func Interact(draw func(Values) []any, controls ...Control) Values {
-	if draw == nil {
-		Check(errors.New("nb: interact: there is no function that draws"))
-	}
-	for i, c := range controls {
-		Check(c.check())
-		if slices.ContainsFunc(controls[:i], func(o Control) bool { return o.name == c.name }) {
-			Check(fmt.Errorf("nb: interact: %s: two controls have this name", c.name))
-		}
-	}
+	checkControls(draw, controls)
 	flush()
 	s, v := &stage{draw: draw}, initialValues(controls)
-	values := s.first(v) // before the controls, so that a cell that fails leaves none
+	values := firstDrawing(evaluate(draw, v)) // before the controls, so that a cell that fails leaves none
 	if len(controls) == 0 || !Live() || Context().Err() != nil {
 		Check(s.show(values, resting))
 		out.sync()
@@ -61,7 +53,7 @@ func Interact(draw func(Values) []any, controls ...Control) Values {
 
 // Live reports whether a notebook server stands behind the kernel, and so maybe a page with a reader.
 func Live() bool {
-	return gonbui.IsNotebook && os.Getenv(protocol.GONB_JUPYTER_KERNEL_ID_ENV) != ""
+	return os.Getenv(protocol.GONB_PIPE_ENV) != "" && os.Getenv(protocol.GONB_JUPYTER_KERNEL_ID_ENV) != ""
 }
 
 // stage is where a drawing stands: a place for each of its values.
@@ -71,17 +63,6 @@ type stage struct {
 	shown []bundle // what stands there
 	last  []any    // the values of the last whole drawing
 	scale int      // of that
-}
-
-// first makes the first drawing. Then a failure is the cell's.
-func (s *stage) first(v Values) []any {
-	values, err := s.evaluate(v)
-	if errors.Is(err, context.Canceled) {
-		sayStopped(err)
-		return nil
-	}
-	Check(err)
-	return values
 }
 
 // follow draws whenever the page says something new, until it has no more to say. It returns the last values drawn.
@@ -120,7 +101,7 @@ func (s *stage) follow(p *page, v Values) Values {
 
 // again draws anew. A drawing that was interrupted leaves the one before, and is none; one that failed leaves its line.
 func (s *stage) again(v Values, scale int) bool {
-	values, err := s.evaluate(v)
+	values, err := evaluate(s.draw, v)
 	switch {
 	case errors.Is(err, context.Canceled):
 		return false
@@ -140,32 +121,10 @@ func (s *stage) settle() {
 	}
 }
 
-// evaluate calls the drawing, and turns a failure by Check into an error.
-func (s *stage) evaluate(v Values) (values []any, err error) {
-	drawing.Store(true)
-	defer drawing.Store(false)
-	defer func() {
-		switch r := recover().(type) {
-		case nil:
-		case failure:
-			err = r.err
-		default:
-			panic(r)
-		}
-	}()
-	return s.draw(v), nil
-}
-
-// show shows the values in their places. Pictures are encoded side by side; what stands there already is not sent, and
-// places that are left over become empty.
+// show shows the values in their places. What stands there already is not sent, and places that are left over become empty.
 func (s *stage) show(values []any, scale int) error {
-	bundles, errs := make([]bundle, len(values)), make([]error, len(values))
-	var all sync.WaitGroup
-	for i, v := range values {
-		all.Go(func() { bundles[i], errs[i] = bundleOf(v, scale) })
-	}
-	all.Wait()
-	if err := errors.Join(errs...); err != nil {
+	bundles, err := bundlesOf(values, scale)
+	if err != nil {
 		return err
 	}
 	s.last, s.scale = values, scale

@@ -64,7 +64,7 @@ func follow(t *testing.T, draw func(Values) []any) *followed {
 	f.page.heard = time.Now()
 	f.s = &stage{draw: draw}
 	v := initialValues(f.page.controls)
-	if err := f.s.show(f.s.first(v), resting); err != nil {
+	if err := f.s.show(firstDrawing(evaluate(f.s.draw, v)), resting); err != nil {
 		t.Fatal(err)
 	}
 	go func() { f.end <- f.s.follow(f.page, v) }()

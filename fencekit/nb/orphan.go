@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/janpfeifer/gonb/gonbui"
+
+	"fence/internal/resident"
 )
 
 func init() {
@@ -19,5 +21,7 @@ func endWith(parent int) {
 	for os.Getppid() == parent {
 		time.Sleep(time.Second / 2)
 	}
-	os.Exit(1)
+	if !resident.Detached() { // which ends with Fence's kernel, and not with its parent
+		os.Exit(1)
+	}
 }

@@ -131,37 +131,8 @@ func (p *page) gone() bool {
 func (p *page) html() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<div id="%s" data-lm-suppress-shortcuts="true" style="display:flex;flex-wrap:wrap;gap:0.4em 1.5em;align-items:center;padding:0.4em 0">`, p.id)
-	for _, c := range p.controls {
-		fmt.Fprintf(&b, `<label style="display:inline-flex;gap:0.5em;align-items:center"><span>%s</span>%s</label>`,
-			html.EscapeString(c.name), c.html())
-	}
+	b.WriteString(formOf(p.controls))
 	b.WriteString(`<span><button type="button" data-reset>Reset</button> <button type="button" data-done>Done</button></span>`)
 	b.WriteString(`<small data-note style="flex-basis:100%">Connecting …</small></div>`)
 	return b.String()
-}
-
-// html is one control. Its value is read and sent by the script.
-func (c Control) html() string {
-	initial := fmt.Sprintf(`data-initial="%s"`, html.EscapeString(c.initial))
-	switch c.kind {
-	case choice:
-		var b strings.Builder
-		fmt.Fprintf(&b, `<select data-fence="choice" %s>`, initial)
-		for _, o := range c.options {
-			fmt.Fprintf(&b, `<option>%s</option>`, html.EscapeString(o))
-		}
-		return b.String() + `</select>`
-	case flag:
-		checked := ""
-		if c.initial == "true" {
-			checked = " checked"
-		}
-		return fmt.Sprintf(`<input type="checkbox" data-fence="flag" %s%s>`, initial, checked)
-	}
-	name := "number"
-	if c.kind == duration {
-		name = "duration"
-	}
-	return fmt.Sprintf(`<input type="range" data-fence="%s" min="%s" max="%s" step="%s" value="%s" %s style="width:16em"><output></output>`,
-		name, plain(c.lo), plain(c.hi), plain(c.step), html.EscapeString(c.initial), initial)
 }

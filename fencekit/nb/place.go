@@ -33,6 +33,10 @@ func newPlace() place {
 type kernel struct{}
 
 func (kernel) display(b bundle, id string) error {
+	if s := gathering.Load(); s != nil {
+		s.add(b, id)
+		return nil
+	}
 	data := make(map[protocol.MIMEType]any, len(b.data))
 	for mime, content := range b.data {
 		data[protocol.MIMEType(mime)] = content

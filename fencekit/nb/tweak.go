@@ -1,5 +1,157 @@
 package nb
 
-// Tweak shows controls and below them what draw returns for their values. It is [Interact] for a cell that needs no values
-// afterwards.
-func Tweak(draw func(Values) []any, controls ...Control) { Interact(draw, controls...) }
+import (
+	"context"
+	_ "embed" // the page's side of the controls
+	"encoding/json"
+	"errors"
+	"fmt"
+	"html"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/janpfeifer/gonb/gonbui"
+	"github.com/janpfeifer/gonb/gonbui/protocol"
+
+	"fence/internal/lists"
+	"fence/internal/resident"
+)
+
+//go:embed tweak.js
+var tweakScript string
+
+// Tweak shows controls and below them what draw returns for their values, each value as Show would show it, and returns.
+// The controls outlive the cell: whenever the reader moves one, draw is called again and its results are replaced. That goes
+// on until the cell is run again, cleared or deleted, or the kernel ends.
+//
+// Those later calls come one at a time, after the cell has ended and its deferred calls have run. What draw prints or shows
+// is part of its drawing; package gonbui shows nothing then. Call [Context] within draw to get a context that ends when the
+// reader interrupts the kernel. A drawing that fails or panics shows one line instead, and the next goes on.
+//
+// This needs the kernel of fence lab, and Jupyter's own page. Elsewhere the first drawing shows, with a line that says so. In
+// a plain GoNB the controls work as those of [Interact], so the cell waits.
+func Tweak(draw func(Values) []any, controls ...Control) {
+	if Live() && os.Getenv(resident.KernelEnv) == "" {
+		Say("In this kernel, controls hold up the cells below. With the one that fence lab --install-kernel adds they do not.")
+		Interact(draw, controls...)
+		return
+	}
+	checkControls(draw, controls)
+	flush()
+	t := &tweak{draw: draw, controls: controls}
+	first := firstDrawing(t.gather(initialValues(controls))) // before the controls, so that a cell that fails leaves none
+	bundles, err := bundlesOf(first, resting)
+	Check(err)
+	if _, isFolder := out.(*folder); len(controls) > 0 && !isFolder {
+		Check(out.display(t.offer(len(bundles)), ""))
+	}
+	for _, b := range bundles {
+		Check(out.display(b, ""))
+	}
+	out.sync()
+}
+
+// tweak is one call of Tweak.
+type tweak struct {
+	draw     func(Values) []any
+	controls []Control
+	last     []any    // the values of the last drawing
+	texts    []string // those of the controls for it
+}
+
+// tweaks are the calls of this program. A step names one by its place.
+var tweaks []*tweak
+
+// offer returns the output that stands above a first drawing of so many outputs. It is a line on how to get the controls,
+// which its script replaces if they can work.
+func (t *tweak) offer(outputs int) bundle {
+	names := lists.Map(t.controls, func(c Control) string { return c.name })
+	line := fmt.Sprintf("To change %s, run this cell in Jupyter; fence lab starts it.", strings.Join(names, ", "))
+	small := "<small>" + strings.Replace(html.EscapeString(line), "fence lab", "<code>fence lab</code>", 1) + "</small>"
+	b := bundle{data: map[string]any{plainText: line, htmlText: small}}
+	if !Live() {
+		return b
+	}
+	program, err := resident.Offer(answerStep)
+	if err != nil {
+		return textBundle("There are no controls: " + err.Error())
+	}
+	id := fmt.Sprintf("fence-%s-%d", program, len(tweaks))
+	args, _ := json.Marshal(map[string]any{"id": id, "program": program, "tweak": len(tweaks), "outputs": outputs,
+		"form": formOf(t.controls), "kernel": os.Getenv(protocol.GONB_JUPYTER_KERNEL_ID_ENV)}) // texts and numbers cannot fail
+	tweaks = append(tweaks, t)
+	b.data[htmlText] = fmt.Sprintf("<div class=%q>%s</div><script>{\n%s\nfenceTweak(%s);\n}</script>", id, small, tweakScript, args)
+	return b
+}
+
+// step is what a page asks for.
+type step struct {
+	Tweak   uint     `json:"tweak"`
+	Values  []string `json:"values"`
+	Resting bool     `json:"resting"` // no control moves, so pictures are sharp
+}
+
+// answerStep draws for a step, after the cell has ended.
+func answerStep(ctx context.Context, request []byte) string {
+	stepContext.Store(&ctx)
+	gonbui.IsNotebook = false // its pipes are closed, and it would wait on them for ever
+	bundles, err := drawStep(request)
+	if err != nil {
+		bundles = []bundle{textBundle(line(err))}
+	}
+	var page strings.Builder
+	for _, b := range bundles {
+		page.WriteString("<div>" + b.html() + "</div>")
+	}
+	return page.String()
+}
+
+func drawStep(request []byte) ([]bundle, error) {
+	var s step
+	if json.Unmarshal(request, &s) != nil || s.Tweak >= uint(len(tweaks)) || len(s.Values) != len(tweaks[s.Tweak].controls) {
+		return nil, errors.New("nb: tweak: the request is not for these controls")
+	}
+	t := tweaks[s.Tweak]
+	for i, c := range t.controls {
+		if err := c.accepts(s.Values[i]); err != nil {
+			return nil, err
+		}
+	}
+	if !s.Resting || !slices.Equal(s.Values, t.texts) { // to sharpen a picture, draw need not be called again
+		t.last, t.texts = t.redraw(Values{t.controls, s.Values}), s.Values
+	}
+	if s.Resting {
+		return bundlesOf(t.last, resting)
+	}
+	return bundlesOf(t.last, moving)
+}
+
+// redraw returns all that a call of draw prints, shows and returns, or the line of its failure.
+func (t *tweak) redraw(v Values) (values []any) {
+	resident.Printed() // by others, since the last drawing
+	defer func() {
+		if r := recover(); r != nil {
+			values = []any{fmt.Sprint("panic: ", r)}
+		}
+		if text := resident.Printed(); text != "" {
+			values = append([]any{text}, values...)
+		}
+	}()
+	values, err := t.gather(v)
+	if errors.Is(err, context.Canceled) {
+		return []any{"Stopped: " + line(err)}
+	} else if err != nil {
+		return []any{line(err)}
+	}
+	return values
+}
+
+// gather calls draw, and returns what that shows before what it returns.
+func (t *tweak) gather(v Values) ([]any, error) {
+	var shown sheet
+	gathering.Store(&shown)
+	defer gathering.Store(nil)
+	values, err := evaluate(t.draw, v)
+	return append(shown.values(), values...), err
+}

@@ -1,0 +1,130 @@
+//go:build unix
+
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"syscall"
+	"time"
+
+	"fence/internal/janitor"
+	"fence/internal/resident"
+)
+
+func main() {
+	var err error
+	switch filepath.Base(os.Args[0]) {
+	case "goimports":
+		err = goimports(os.Args[1:])
+	case "gopls":
+		err = gopls(os.Args[1:])
+	default:
+		err = kernel()
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "fence-kernel:", err)
+		os.Exit(1)
+	}
+}
+
+// home returns the folder that fence lab has set up. This program is in its bin.
+func home() string {
+	path, _ := os.Executable() // without it, no tool is found, and that is said
+	return filepath.Dir(filepath.Dir(path))
+}
+
+func kernel() error {
+	source := flag.String("source", "", "the `folder` of the module that cells import")
+	goBin := flag.String("go", "", "the `folder` of the go command")
+	goFlags := flag.String("goflags", "", "GOFLAGS for cells")
+	if flag.Parse(); flag.NArg() != 1 {
+		return errors.New("needs Jupyter's connection file; fence lab sets this kernel up")
+	}
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	dir, err := privateFolder()
+	if err != nil {
+		return err
+	}
+	j, err := janitor.Start(dir)
+	if err != nil {
+		return err
+	}
+	defer runtime.KeepAlive(j)
+	socket := filepath.Join(dir, "controls")
+	cells, err := listenForPrograms(socket)
+	if err != nil {
+		return err
+	}
+	inner := filepath.Join(dir, filepath.Base(flag.Arg(0))) // GoNB reads the kernel's id from the name
+	if err := startRelay(flag.Arg(0), inner, cells); err != nil {
+		return err
+	}
+	bin := filepath.Join(home(), "bin")
+	gonb := exec.Command(filepath.Join(bin, "gonb"), "-kernel", inner, "-go_work="+*source, "-raw_error=true")
+	// A panic in a cell is one line, unless the user has set GOTRACEBACK: of two values the later counts.
+	gonb.Env = append(append([]string{"GOTRACEBACK=none"}, os.Environ()...), resident.KernelEnv+"="+socket, "GOFLAGS="+*goFlags,
+		"PATH="+strings.Join([]string{bin, *goBin, os.Getenv("PATH")}, ":"))
+	j.Adopt(gonb)
+	return supervise(gonb, filepath.Join(dir, "gonb.log"), signals, func() {
+		_ = syscall.Kill(-j.Group, syscall.SIGINT) // as Jupyter would: a build or a shell command stops too
+		cells.interrupt()
+	})
+}
+
+// privateFolder makes a folder that only this user can enter, with a name that leaves room for that of a socket.
+func privateFolder() (string, error) {
+	parent := os.TempDir()
+	if len(parent) > 60 { // the path of a socket has at most 104 bytes
+		parent = "/tmp"
+	}
+	return os.MkdirTemp(parent, "fence-kernel")
+}
+
+// supervise runs GoNB until it ends, or Jupyter has.
+func supervise(gonb *exec.Cmd, logFile string, signals <-chan os.Signal, interrupt func()) error {
+	log, err := os.Create(logFile)
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	gonb.Stdout, gonb.Stderr = log, log
+	if err := gonb.Start(); err != nil {
+		return fmt.Errorf("%w; fence lab --setup-only sets the kernel up again", err)
+	}
+	ended, jupyter := make(chan error, 1), os.Getppid()
+	go func() { ended <- gonb.Wait() }()
+	for tick := time.Tick(time.Second); ; {
+		select {
+		case s := <-signals:
+			if s == os.Interrupt {
+				interrupt()
+			} else {
+				_ = gonb.Process.Signal(syscall.SIGTERM)
+			}
+		case <-tick:
+			if os.Getppid() != jupyter {
+				_ = gonb.Process.Signal(syscall.SIGTERM)
+			}
+		case err := <-ended:
+			said, _ := os.ReadFile(logFile) // without it the status is all that is known
+			return crash(err, string(said))
+		}
+	}
+}
+
+// crash returns an error if GoNB ended without being asked to. Its status does not tell: an ordinary end often closes a channel twice.
+func crash(status error, said string) error {
+	if status == nil || strings.Contains(said, "triggers kernel stop") || strings.Contains(said, "Shutting down in response") {
+		return nil
+	}
+	return fmt.Errorf("GoNB has ended (%w); the end of its log:\n%s", status, said[max(0, len(said)-3000):])
+}

@@ -1,0 +1,119 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"os/signal"
+	"path"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"fence/internal/resident"
+)
+
+// module is the path of this module, which whoever publishes it changes.
+var module = strings.TrimSuffix(reflect.TypeFor[resident.Order]().PkgPath(), "/internal/resident")
+
+// become replaces this program by the real tool.
+func become(tool string, args ...string) error {
+	path := filepath.Join(home(), "tools", tool)
+	return fmt.Errorf("%s: %w", path, syscall.Exec(path, append([]string{tool}, args...), os.Environ()))
+}
+
+// gopls moves the language server into GoNB's process group, which the janitor ends. GoNB gives it one of its own, to keep
+// interrupts from it, and leaves it running at most restarts.
+func gopls(args []string) error {
+	signal.Ignore(os.Interrupt)
+	group, err := syscall.Getpgid(os.Getppid())
+	if err == nil && os.Getenv(resident.KernelEnv) != "" {
+		err = syscall.Setpgid(0, group)
+	}
+	if err != nil {
+		return err
+	}
+	return become("gopls", args...)
+}
+
+// goimports completes the program of a cell before the real goimports sees it.
+func goimports(args []string) error {
+	if len(args) == 2 && args[0] == "-w" {
+		packages, err := os.ReadFile(filepath.Join(home(), "packages"))
+		if err != nil {
+			return err
+		}
+		code, err := os.ReadFile(args[1])
+		if err != nil {
+			return err
+		}
+		completed := complete(string(code), strings.Fields(string(packages)), filepath.Base(args[1]) == "main.go")
+		if err := os.WriteFile(args[1], []byte(completed), 0o600); err != nil {
+			return err
+		}
+	}
+	return become("goimports", args...)
+}
+
+// complete adds the imports of this module that a program may mean; goimports takes out those that it does not. Left to find
+// them itself, it searches every module on the machine, which is a third of the time of a cell. A cell that uses this module
+// is also made to stay; GoNB keeps that for this build only.
+func complete(code string, packages []string, isCell bool) string {
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, "", code, parser.SkipObjectResolution)
+	if err != nil {
+		return code // goimports says what is wrong
+	}
+	used := qualifiers(file)
+	ours := false
+	for _, spec := range file.Imports {
+		imported, _ := strconv.Unquote(spec.Path.Value) // it has been parsed
+		name := nameOf(spec, imported)
+		ours = ours || strings.HasPrefix(imported, module+"/") && (used[name] || name == ".")
+		delete(used, name)
+	}
+	var imports string
+	for _, p := range packages {
+		if used[path.Base(p)] {
+			imports += fmt.Sprintf("; import %q", p)
+		}
+	}
+	if isCell && (ours || imports != "") {
+		imports += fmt.Sprintf("; import fencestay %q", module+"/cmd/fence-kernel/stay")
+		code += "\nfunc init_zz() { fencestay.Main(main) }\n"
+	}
+	end := files.Position(file.Name.End()).Offset // on the line of the package, so that errors keep their line numbers
+	return code[:end] + imports + code[end:]
+}
+
+// qualifiers returns the names that stand before a dot and an exported name.
+func qualifiers(file *ast.File) map[string]bool {
+	names := map[string]bool{}
+	for node := range ast.Preorder(file) {
+		if s, ok := node.(*ast.SelectorExpr); ok && s.Sel.IsExported() {
+			if x, ok := s.X.(*ast.Ident); ok {
+				names[x.Name] = true
+			}
+		}
+	}
+	return names
+}
+
+// nameOf returns the name that an import probably has.
+func nameOf(spec *ast.ImportSpec, imported string) string {
+	if spec.Name != nil {
+		return spec.Name.Name
+	}
+	parts := strings.Split(imported, "/")
+	if last := parts[len(parts)-1]; len(parts) > 1 && strings.TrimRight(last, "0123456789") == "v" {
+		parts = slices.Delete(parts, len(parts)-1, len(parts)) // a major version
+	}
+	return parts[len(parts)-1]
+}

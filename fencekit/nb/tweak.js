@@ -1,0 +1,180 @@
+// The page's side of Tweak. It asks Fence's kernel for drawings, over a socket to the server of this page and with its login.
+/* exported fenceTweak */
+
+/** @typedef {{alive: boolean, html: string}} Reply */
+/** @typedef {{id: string, program: string, tweak: number, outputs: number, form: string, kernel: string}} Offer */
+/** @typedef {HTMLInputElement | HTMLSelectElement} Control */
+/**
+ * @typedef {object} Shared What all controls of a page share.
+ * @property {Map<string, Promise<(request: object) => Promise<Reply | null>>>} lines by kernel
+ * @property {Map<string, (() => boolean)[]>} boxes by program: whether each still stands in its notebook
+ */
+
+/** @type {Shared} */
+const shared = (/** @type {{fenceTweaks1?: Shared}} */ (globalThis).fenceTweaks1 ??= { lines: new Map(), boxes: new Map() });
+
+/** @param {number} ms */
+const later = (ms) => new Promise((go) => setTimeout(go, ms));
+
+const unique = () => crypto.getRandomValues(new Uint32Array(4)).join("-"); // randomUUID needs https
+
+/** @returns {string | undefined} the path of the Jupyter server, if this page has one */
+const baseUrl = () => JSON.parse(document.getElementById("jupyter-config-data")?.textContent || "null")?.baseUrl ??
+  document.body.dataset.baseUrl;
+
+/**
+ * @param {string} kernel
+ * @returns {Promise<(request: object) => Promise<Reply | null>>} asks the kernel; null means that the line broke
+ */
+const connect = (kernel) => new Promise((opened) => {
+  const session = unique();
+  /** @type {Map<string, (reply: Reply | null) => void>} */
+  const waiting = new Map();
+  const server = location.origin.replace(/^http/, "ws") + baseUrl();
+  const socket = new WebSocket(`${server}api/kernels/${kernel}/channels?session_id=${session}`);
+  const drop = () => {
+    socket.onclose = socket.onmessage = null;
+    socket.close();
+    shared.lines.delete(kernel);
+    waiting.forEach((done) => done(null));
+    opened(async () => null);
+  };
+  socket.onclose = drop;
+  socket.onmessage = (event) => {
+    if (typeof event.data !== "string") return;
+    const { header, parent_header: parent, content } = JSON.parse(event.data);
+    if (header.msg_type === "shutdown_reply" || ["restarting", "dead"].includes(content.execution_state)) return drop();
+    waiting.get(parent.msg_id)?.(content);
+    waiting.delete(parent.msg_id);
+  };
+  socket.onopen = () => opened((content) => new Promise((done) => {
+    const header = { msg_id: unique(), msg_type: "fence_request", session, username: "", version: "5.3", date: new Date() };
+    waiting.set(header.msg_id, done);
+    socket.send(JSON.stringify({ channel: "shell", header, parent_header: {}, metadata: {}, content }));
+  }));
+});
+
+/**
+ * @param {Offer} offer
+ * @param {object} request
+ */
+const ask = async ({ kernel, program }, request) => {
+  const line = shared.lines.get(kernel) ?? connect(kernel);
+  shared.lines.set(kernel, line);
+  return (await line)({ program, ...request });
+};
+
+/**
+ * Ends the program when its outputs are cleared or its cell is deleted, but not when the notebook is closed.
+ * @param {Offer} offer
+ * @param {HTMLElement} box
+ */
+const watch = (offer, box) => {
+  const known = shared.boxes.get(offer.program), boxes = known ?? [];
+  const cell = box.closest(".jp-Cell"), notebook = box.closest(".jp-Notebook, #notebook");
+  // Lab takes collapsed outputs off the page, and shows those of a moved cell anew.
+  boxes.push(() => box.isConnected || Boolean(cell?.isConnected && box.closest(".jp-OutputArea")));
+  shared.boxes.set(offer.program, boxes);
+  if (known) return;
+  let missed = 0;
+  const timer = setInterval(() => {
+    missed = boxes.some((stands) => stands()) ? 0 : missed + 1;
+    if (missed < 3) return;
+    clearInterval(timer);
+    shared.boxes.delete(offer.program);
+    if (notebook?.isConnected) ask(offer, { end: true });
+  }, 500);
+};
+
+/**
+ * Hides the outputs of the first drawing. They stay in the notebook's file.
+ * @param {HTMLElement} box
+ * @param {number} count
+ */
+const hideFirst = (box, count) => {
+  let output = box.closest(".jp-OutputArea-child, .output_area")?.nextElementSibling;
+  for (; count > 0 && output instanceof HTMLElement; output = output.nextElementSibling) {
+    if (output.querySelector('.output_stream, [data-mime-type^="application/vnd.jupyter.std"]')) continue;
+    output.style.display = "none";
+    count--;
+  }
+};
+
+/** @param {Control} c */
+const textOf = (c) => (c instanceof HTMLInputElement && c.type === "checkbox" ? String(c.checked) : c.value);
+
+/** @param {Control} c */
+const writeValue = (c) => {
+  const shown = c.parentElement?.querySelector("output"), x = Number(c.value);
+  if (!shown) return;
+  const rounded = (/** @type {number} */ y) => Number(y.toPrecision(6));
+  if (c.dataset.fence !== "duration") shown.textContent = c.value;
+  else shown.textContent = x !== 0 && Math.abs(x) < 1 ? rounded(x * 1000) + " ms" : rounded(x) + " s";
+};
+
+/** @param {Control} c */
+const reset = (c) => {
+  if (c instanceof HTMLInputElement && c.type === "checkbox") c.checked = c.dataset.initial === "true";
+  else c.value = c.dataset.initial ?? "";
+};
+
+/**
+ * Puts the controls into a box, and draws whenever one moves: one request at a time, for the latest values.
+ * @param {Offer} offer
+ * @param {HTMLElement} box
+ */
+const operate = (offer, box) => {
+  box.innerHTML = `<div data-lm-suppress-shortcuts="true" style="display:flex;flex-wrap:wrap;gap:0.4em 1.5em;align-items:center;
+    padding:0.4em 0">${offer.form}<button type="button" data-reset>Reset</button><small data-note></small></div><div data-view></div>`;
+  const controls = [.../** @type {NodeListOf<Control>} */ (box.querySelectorAll("[data-fence]"))];
+  const [button, note, view] = ["reset", "note", "view"].map((part) => /** @type {HTMLElement} */ (box.querySelector(`[data-${part}]`)));
+  let busy = false, moved = false, rest = 0;
+  const draw = async (/** @type {boolean} */ resting) => {
+    clearTimeout(rest);
+    moved = busy;
+    if (busy) return;
+    busy = true;
+    const slow = setTimeout(() => (note.textContent = "Drawing … Interrupt the kernel to stop."), 700);
+    const reply = await ask(offer, { step: { tweak: offer.tweak, values: controls.map(textOf), resting } });
+    clearTimeout(slow);
+    if (reply?.alive) {
+      const drawing = document.createRange().createContextualFragment(reply.html); // unlike innerHTML, it runs scripts
+      await Promise.allSettled([...drawing.querySelectorAll("img")].map((img) => img.decode())); // or they would flicker
+      view.replaceChildren(drawing);
+      hideFirst(box, offer.outputs);
+    }
+    note.textContent = reply?.alive ? "" : reply ? "These controls have ended. Run the cell again." :
+      "The kernel does not answer. If it was restarted, run the cell again.";
+    busy = false;
+    if (moved) draw(false);
+    else if (reply?.alive && !resting && view.querySelector("img")) rest = setTimeout(draw, 200, true);
+  };
+  const changed = () => {
+    controls.forEach(writeValue);
+    draw(false);
+  };
+  controls.forEach(writeValue);
+  controls.forEach((c) => c.addEventListener("input", changed));
+  button.addEventListener("click", () => {
+    controls.forEach(reset);
+    changed();
+  });
+  for (const c of [...controls, button]) { // the page has keys of its own
+    for (const kind of ["keydown", "keyup"]) c.addEventListener(kind, (e) => e.stopPropagation());
+  }
+};
+
+/**
+ * Replaces the line on how to get the controls by the controls, if their program is there.
+ * @param {Offer} offer
+ */
+const fenceTweak = async (offer) => {
+  if (baseUrl() === undefined) return;
+  const find = () => /** @type {HTMLElement | null} */ (document.querySelector(`.${offer.id}:not([data-taken])`));
+  for (let i = 0; i < 60 && !find(); i++) await later(50); // a page may run a script before it shows its output
+  const box = find();
+  if (!box) return;
+  box.dataset.taken = "";
+  watch(offer, box);
+  if ((await ask(offer, {}))?.alive) operate(offer, box);
+};

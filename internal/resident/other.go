@@ -1,0 +1,18 @@
+//go:build !unix
+
+package resident
+
+// Detach does nothing on a system without Fence's kernel.
+func Detach() {}
+
+// Detached reports false.
+func Detached() bool { return false }
+
+// Offer says no.
+func Offer(Drawer) (name string, err error) { return "", errCannotStay }
+
+// Run returns at once.
+func Run(func()) {}
+
+// Printed returns nothing.
+func Printed() string { return "" }
