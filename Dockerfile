@@ -12,7 +12,7 @@ FROM golang:1.26-trixie
 RUN printf '%s\n' 'path-exclude=/usr/share/nodejs/*' 'path-include=/usr/share/nodejs/*/bin/*' 'path-exclude=/usr/share/doc/*/*' \
     >/etc/dpkg/dpkg.cfg.d/lean \
  && apt-get update \
- && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends jupyterlab jupyter-core jupyter-nbconvert \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends jupyterlab jupyter-core jupyter-nbconvert tini \
  && apt-get clean && rm -rf /var/lib/apt/lists/*
 
 # The one who works here. Cells run as this user, and may write to the notebooks.
@@ -26,7 +26,7 @@ COPY container/jupyter_server_config.py /etc/jupyter/
 WORKDIR /fence
 COPY --chown=fence:fence . .
 USER fence
-# The kernel is the one of `make lab`.
+# The kernel is the one of `fence lab`.
 ARG GOPROXY
 ARG GOSUMDB
 RUN container/build.sh
@@ -35,4 +35,6 @@ ENV JUPYTER_PATH=/fence/.jupyter
 EXPOSE 8888
 # Lab answers its version to everybody, and all else only to those who have the token.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=20s CMD curl -fsS http://127.0.0.1:8888/api || exit 1
+# The programs of cells with controls outlive their parents, so the first process has to collect them.
+ENTRYPOINT ["tini", "-s", "--"]
 CMD ["jupyter", "lab"]

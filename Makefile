@@ -17,18 +17,20 @@ FUZZTIME := 10s
 HEAVY := frame/arrowio|frame/parquetio|frame/sqlio|cmd/fence-parquet
 # The race detector finds nothing where one goroutine does all the work. It runs the packages that start goroutines, and of those that
 # only hand them work the tests that do so in each way. `make long` runs everything under it.
-CONCURRENT := ./fencekit ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell
+CONCURRENT := ./fencekit ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./internal/resident
 PARTLY_CONCURRENT := ./cmd/fence ./plots ./player ./fencekit/claims ./fencekit/families ./fencekit/ordering/sqlitestore
 CONCURRENT_TESTS := SideBySide|Interrupt|Signal|Step|Progress|ReportIsWhole|BlocksAreWhatChecksMeasure|ExampleLease|TwoConsumers
 light = $(shell go list ./... | grep -vE '/($(HEAVY))$$')
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy
 TAGS := manual,interop,browser,notebook,container
+# The notebook kernel without gopls, which only completion needs.
+KERNEL := go run ./cmd/fence lab --setup-only --no-completion
 # lint has run vet; go test would run it again on every dependency.
 GOTEST := go test -vet=off -count=1
 # The detector needs everything compiled again. That is quicker without debugging data, and without optimising SQLite.
 RACE := $(GOTEST) -race -short -gcflags=all=-dwarf=false '-gcflags=github.com/ncruces/...=-dwarf=false -N -l'
 
-.PHONY: help test long page site bench race-peers race-pandas race-sim race-plots link-cost wasm interop browser latency lint fuzz golden
+.PHONY: help test long long-browser page site bench race-peers race-pandas race-sim race-plots link-cost wasm interop browser latency lint fuzz golden
 .PHONY: figures cover lab lab-kernel notebooks notebooks-test container-test traces clientgo live live-long
 .PHONY: dist dist-test rename clean install-tools
 .PHONY: needs fmt vet systems staticcheck tidy scripts unit floor race report record
@@ -47,12 +49,15 @@ test: ## everything that must hold, in minutes
 long: ## all tests at full size under the race detector and beside client-go, then a minute of every fuzz target
 	$(MAKE) $(SYSTEMS:%=everything/%) clientgo
 	FENCE_LONG=1 go test -race -tags manual -count=1 -timeout 120m ./...
-	scripts/needs.sh chromium jupyter
-	scripts/lab.sh --kernel-only
-	FENCE_LONG=1 go test -tags browser -count=1 -timeout 30m -v -run '^TestBrowserSoak$$' ./notebooks
+	$(MAKE) long-browser
 	scripts/fuzz.sh 1m
 
-page: ## the script of the page to send: its types, and eslint's rules
+long-browser: ## of those, every control of every notebook in both Jupyters, and a slider on a busy machine
+	scripts/needs.sh chromium jupyter jupyterlab
+	$(KERNEL)
+	FENCE_LONG=1 $(GOTEST) -tags browser -timeout 90m -v -run '^TestBrowser(Soak|EveryControl)$$' ./scripts/notebooks
+
+page: ## the scripts of the page to send and of controls: their types, and eslint's rules
 	scripts/needs.sh node npm
 	scripts/page.sh
 
@@ -81,20 +86,23 @@ lint: ## formatting, vet here and for other systems, staticcheck, go.mod
 fuzz: ## every fuzz target for FUZZTIME each (10s)
 	scripts/fuzz.sh $(FUZZTIME)
 
-lab: ## notebooks in Jupyter, with a kernel of the project's own; make lab PORT=8889 NOTEBOOK=03-margin.ipynb
-	scripts/lab.sh
+lab: ## fence lab for this checkout; make lab PORT=8889 NOTEBOOK=03-margin.ipynb
+	@[[ $$(id -u) != 0 ]] || command -v jupyter-lab >/dev/null || scripts/needs.sh jupyter
+	go build -o out/fence ./cmd/fence
+	exec out/fence lab $(if $(PORT),--port "$(PORT)") $(if $(LAB),--jupyter "$(LAB)") "$(NOTEBOOK:~/%=$(HOME)/%)"
 
 lab-kernel: ## only the kernel, in .jupyter
-	scripts/lab.sh --kernel-only
+	go run ./cmd/fence lab --setup-only
 
-notebooks: lab-kernel ## run all notebooks and store what they show; make notebooks NAME=03-margin for one
+notebooks: ## run all notebooks and store what they show; make notebooks NAME=03-margin for one
 	scripts/needs.sh jupyter
+	$(KERNEL)
 	go run ./notebooks/run $(NAME)
 
 notebooks-test: ## every notebook on the real kernel, and that what is stored is current
 	scripts/needs.sh jupyter
-	scripts/lab.sh --kernel-for-tests
-	$(GOTEST) -tags notebook -timeout 20m ./notebooks
+	$(KERNEL)
+	$(GOTEST) -tags notebook -timeout 20m ./scripts/notebooks
 
 golden: ## write the golden files anew; commit only differences you can explain
 	scripts/golden.sh
@@ -134,9 +142,10 @@ clientgo: ## the figures on renewed leases against client-go itself, in interop/
 	cd interop/clientgo && go test -count=1 -vet=off . # vet would go through all that client-go imports
 
 browser: ## the pages that fence writes, and the notebooks with their slider, in headless browsers; pictures go to out/screenshots
-	scripts/needs.sh chromium firefox jupyter
-	scripts/lab.sh --kernel-for-tests
-	FENCE_SCREENSHOTS=$(CURDIR)/out/screenshots $(GOTEST) -tags browser -run '^TestBrowser' ./cmd/fence ./notebooks
+	scripts/needs.sh chromium firefox jupyter jupyterlab
+	$(KERNEL)
+	FENCE_SCREENSHOTS=$(CURDIR)/out/screenshots $(GOTEST) -tags browser -timeout 20m -run '^TestBrowser' -skip 'BrowserLatency|EveryControl' \
+		./cmd/fence ./scripts/notebooks
 
 site: ## a folder that any web server can host, out/site: pages to play with, the report, the notebooks as stored, the figures
 	scripts/needs.sh jupyter
@@ -146,9 +155,9 @@ container-test: ## build the image of the Dockerfile, run the notebooks in it, a
 	scripts/container-test.sh
 
 latency: ## how long a reader of 03-margin waits for a drawing, in a real notebook; fails above 60 ms, or 120 at the 95th percentile
-	scripts/needs.sh chromium jupyter
-	scripts/lab.sh --kernel-only
-	FENCE_LATENCY=1 go test -tags browser -count=1 -v -run '^TestBrowserLatency$$' ./notebooks
+	scripts/needs.sh chromium jupyter jupyterlab
+	$(KERNEL)
+	go test -tags browser -count=1 -v -run '^TestBrowserLatency$$' ./scripts/notebooks
 
 record: ## record data/pauses.csv anew on this machine
 	scripts/record-pauses.sh
@@ -156,7 +165,7 @@ record: ## record data/pauses.csv anew on this machine
 dist: ## a release in out/dist: archives for Linux, macOS and Windows, Debian packages, checksums
 	scripts/dist.sh
 
-dist-test: ## install this machine's archive and package, and the module, as docs/install.md says; two builds give the same bytes
+dist-test: ## install archive, package and module as docs/install.md says, and run a notebook from them; two builds give the same bytes
 	scripts/dist-test.sh
 
 rename: ## publish under another module path: make rename MODULE=example.org/fence
@@ -166,13 +175,13 @@ clean: ## remove what the targets wrote
 	rm -rf out
 
 install-tools: ## what the targets need beyond Go and git
-	scripts/needs.sh node npm gcc simpy pandas matplotlib chromium firefox $(LIVE_NEEDS)
+	scripts/needs.sh node npm gcc simpy pandas matplotlib chromium firefox jupyter jupyterlab $(LIVE_NEEDS)
 	go run $(STATICCHECK) -version
 
 # The steps of lint and test, each a target of its own.
 
 needs:
-	scripts/needs.sh node npm gcc pandas chromium firefox jupyter dpkg-deb help2man zip $(LIVE_NEEDS)
+	scripts/needs.sh node npm gcc pandas chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
 
 fmt:
 	@echo "gofmt: every Go file"

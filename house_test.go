@@ -51,7 +51,7 @@ var layers = [][]string{
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
 	5: {"plots", "fencekit/nb"},
 	6: {"fencekit/picker", "player", "cmd/shell"},
-	7: {".", "cmd/...", "notebooks/...", "data/...", "bench/...", "interop", "container"},
+	7: {".", "cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
 
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
@@ -71,7 +71,8 @@ var sameLayer = []string{
 	"fencekit/txn imports fencekit/txn/workload", // which it shares with the deadlock family
 	"fencekit/txn imports fencekit/txn/history",  // which judges its logs
 	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",
-	"notebooks/run imports notebooks",  // the command of the package
+	"notebooks/run imports scripts/notebooks", "notebooks imports scripts/notebooks", // its command, and its released names
+	"cmd/fence imports cmd/fence/internal/lab",
 	"fencekit/claims imports fencekit", // a claim is checked on the experiment that a notebook would run
 
 	"fencekit/lease imports fencekit/recordings",       // stored parameters may name a log
@@ -385,7 +386,7 @@ func checkExamples(r *room) []string {
 			findings = append(findings, fmt.Sprintf("%s: Example%s has no output", r.dir, e.Name))
 		}
 	}
-	if library && len(examples) == 0 {
+	if library && len(examples) == 0 && r.dir != "notebooks" { // no test stands among the notebooks
 		findings = append(findings, r.dir+": no Example")
 	}
 	return findings

@@ -10,7 +10,7 @@ import (
 var update = flag.Bool("update", false, "add what is new to the released lists; nothing is taken out of them")
 
 // unpromised are the folders whose names no user's program may count on.
-var unpromised = []string{"bench/...", "interop/...", "notebooks/...", "container", "cmd/...", "data/record", "internal/...", "."}
+var unpromised = []string{"bench/...", "interop/...", "notebooks/...", "scripts/...", "container", "cmd/...", "data/record", "internal/...", "."}
 
 // TestReleasedNamesStay holds every exported name that has been released, with its type: a program written against it must
 // compile and mean the same. What a list of names cannot see, such as stored files, is held in cmd/fence.

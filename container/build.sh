@@ -4,12 +4,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# The kernel's programs leave neither their modules nor their build behind: no cell needs them, and they are a third of a
-# gigabyte.
+go build -o /go/bin/fence ./cmd/fence
+
+# goimports and gopls leave neither their modules nor their build behind: no cell needs them, and they are a third of a gigabyte.
 aside=$(mktemp -d)
-GOCACHE=$aside/cache GOMODCACHE=$aside/modules scripts/lab.sh --kernel-cold
+GOCACHE=$aside/cache GOMODCACHE=$aside/modules fence lab --setup-only
 chmod -R u+w "$aside"
 rm -rf "$aside"
 
-go build -o /go/bin/fence ./cmd/fence
-scripts/warm.sh
+fence lab --setup-only

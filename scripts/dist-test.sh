@@ -6,6 +6,7 @@ set -Eeuo pipefail
 trap 'echo "dist-test: line $LINENO: failed: $BASH_COMMAND" >&2' ERR
 cd "$(dirname "$0")/.."
 unset MAKEFLAGS # the page's make is no part of the one that runs this
+scripts/needs.sh jupyter
 here=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -31,6 +32,19 @@ works() {
   test -s fence-report/index.html && test -s lanes.svg && test -s race.html
 }
 
+# notebook PROGRAM: it sets up its kernel without a checkout, and an example that reads data runs on that.
+notebook() (
+  export GOCACHE=${GOCACHE:-$(go env GOCACHE)}
+  export XDG_CACHE_HOME=$work/cache JUPYTER_DATA_DIR=$work/jupyter
+  mkdir -p "$work/study of $1"
+  cd "$work/study of $1"
+  "$work/$1" lab --setup-only --no-completion
+  "$work/$1" lab --install-kernel --no-completion
+  jupyter nbconvert --log-level=ERROR --to notebook --execute --output ran examples/05-your-lease.ipynb
+  grep -q '"image/png"' examples/ran.ipynb
+  if grep -A5 '"stderr"' examples/ran.ipynb; then return 1; fi
+)
+
 # A copy of the tree gives the same bytes as the checkout.
 export VERSION=0.0.1 SOURCE_DATE_EPOCH=1700000000
 copy=$work/src
@@ -46,6 +60,7 @@ cd "$work/dist"
 block 1
 "$work/local/bin/fence" version
 grep -q 'fence lanes' "$work/local/share/man/man1/fence-lanes.1"
+notebook local/bin/fence
 block 2
 test -z "$(find "$work/local" -type f)"
 
@@ -72,4 +87,5 @@ cd "$work/empty"
 GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download" GOSUMDB=off GOMODCACHE=$work/modules GOBIN=$work/go \
   CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' go install "$new/cmd/fence@latest"
 works go/fence
-echo "dist-test: archive, package, go install and a program of one's own work"
+notebook go/fence
+echo "dist-test: archive, package, go install, their notebooks and a program of one's own work"

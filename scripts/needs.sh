@@ -2,7 +2,7 @@
 # Sees to it that tools are there: installs Debian's package when run as root, otherwise says what is missing.
 # usage: scripts/needs.sh TOOL...      TOOL: make, node, npm, gcc (with the C library's headers), simpy, matplotlib,
 #         pandas (and scipy, jinja2, tabulate), chromium (with the typeface of the figures), firefox,
-#         jupyter (a server, and nbconvert), buildah, mmdebstrap, dpkg-deb, help2man, zip, spin,
+#         jupyter (a server, and nbconvert), jupyterlab, buildah, mmdebstrap, dpkg-deb, help2man, zip, spin,
 #         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy
 set -euo pipefail
 
@@ -43,8 +43,19 @@ packages_of() {
   esac
 }
 
+# Debian 12 has no JupyterLab, so the tests get one of their own.
+jupyterlab() {
+  local own=${BASH_SOURCE[0]%/*}/../out/_jupyterlab
+  if command -v jupyter-lab >/dev/null || [[ -x $own/bin/jupyter-lab ]]; then return; fi
+  command -v micromamba >/dev/null || { echo "needs: missing; install JupyterLab 4, or micromamba, which fetches it" >&2; exit 1; }
+  echo "needs: installing JupyterLab in out/_jupyterlab"
+  mkdir -p "${own%/*}"
+  micromamba create -q -y -p "$(cd "${own%/*}" && pwd)/_jupyterlab" -c conda-forge 'jupyterlab=4' >/dev/null
+}
+
 packages=()
 for tool in "$@"; do
+  [[ $tool != jupyterlab ]] || { jupyterlab; continue; }
   debian=$(packages_of "$tool")
   # shellcheck disable=SC2206 # one tool may need several packages
   has "$tool" || packages+=($debian)

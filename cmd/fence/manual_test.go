@@ -69,6 +69,8 @@ func runs(t *testing.T, page, scratch, line string) {
 	}
 	want := exitFine
 	switch args[0] {
+	case "lab": // it would become Jupyter; its flags are checked here, and make browser starts it
+		args = append(args, "-h")
 	case "report":
 		args = append(args, "-o", filepath.Join(scratch, "report"))
 	case "audit":
@@ -111,6 +113,9 @@ func TestExamplesRun(t *testing.T) {
 			args := words(line)[1:]
 			if c.Name() == "costs" {
 				args = append(args, "--runs", "2") // how precise they are is not the question here
+			}
+			if c.Name() == "lab" {
+				args = append(args, "-h") // it would become Jupyter
 			}
 			if r := fence(args...); r.code > exitFound {
 				t.Errorf("%s: got %d: %s", line, r.code, r.errors)

@@ -18,7 +18,7 @@ import (
 // commands returns every command, in the order of help.
 func commands(a *app) []*cobra.Command {
 	return []*cobra.Command{
-		reportCommand(a),
+		reportCommand(a), labCommand(a),
 		compareCommand(a), sourcesCommand(a), marginCommand(a), driftCommand(a), failoverCommand(a), controlCommand(a),
 		gridCommand(a), adviseCommand(a),
 		scheduleCommand(a), lanesCommand(a), trialsCommand(a), explainCommand(a), auditCommand(a),

@@ -1,11 +1,12 @@
-// Command run runs the notebooks on the project's kernel and stores what comes out, or with -check compares what is
-// stored with it. It needs Jupyter, and the kernel that `make lab-kernel` sets up.
+// Command run runs the notebooks on the project's kernel and stores what comes out, with the copies for fence lab, or with
+// -check compares what is stored with it. It needs Jupyter, and the kernel that `make lab-kernel` sets up.
 //
 // usage, from the root of the checkout: go run ./notebooks/run [-check] [NAME...]
 package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -14,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"fence/notebooks"
+	"fence/scripts/notebooks"
 )
 
 func main() {
@@ -114,7 +115,8 @@ func run(ctx context.Context, path string, check bool) []string {
 	if check {
 		return notebooks.Compare(stored, fresh)
 	}
-	if err := fresh.Write(path); err != nil {
+	example := filepath.Join(notebooks.Examples, filepath.Base(path))
+	if err := errors.Join(fresh.Write(path), fresh.AsExample().Write(example)); err != nil {
 		return []string{err.Error()}
 	}
 	return append(notebooks.Form(fresh, filepath.Dir(path)), notebooks.Prose(fresh)...)

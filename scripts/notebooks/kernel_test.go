@@ -3,14 +3,19 @@
 package notebooks
 
 import (
+	"archive/zip"
+	"bytes"
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -22,12 +27,12 @@ func TestNotebooksAreCurrent(t *testing.T) {
 			t.Parallel()
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			stored, err := Read(name + ".ipynb")
+			stored, err := Read(pathOf(name))
 			if err != nil {
 				t.Fatal(err)
 			}
 			begun := time.Now()
-			fresh, err := Execute(t.Context(), "..", name+".ipynb")
+			fresh, err := Execute(t.Context(), checkout, pathOf(name))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -45,7 +50,7 @@ func TestNotebooksAreCurrent(t *testing.T) {
 // TestKernelFailuresAreSeen holds the scan to the real kernel: of cells that fail in each way, none is missed, and the
 // kernel runs those after them.
 func TestKernelFailuresAreSeen(t *testing.T) {
-	n, err := Execute(t.Context(), "..", "testdata/fails.ipynb")
+	n, err := Execute(t.Context(), checkout, "testdata/fails.ipynb")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +81,7 @@ func TestExecuteLeavesNothingBehind(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() {
-		_, err := Execute(ctx, "..", "testdata/slow.ipynb")
+		_, err := Execute(ctx, checkout, "testdata/slow.ipynb")
 		ended <- err
 	}()
 	pid := ""
@@ -116,10 +121,21 @@ func TestExecuteLeavesNothingBehind(t *testing.T) {
 	}
 }
 
-// TestBareKernel pastes the lines that stand in the README into a first cell of a GoNB that knows nothing of this module.
+// bareLines returns the lines that the manual gives for a plain GoNB.
+func bareLines(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(checkout, "docs", "notebooks.md"))
+	m := regexp.MustCompile("(?s)```\n(!\\*[^`]*?%goworkfix[^`]*?)```").FindSubmatch(text)
+	if m == nil {
+		t.Fatalf("docs/notebooks.md has no lines for a plain GoNB; %v", err)
+	}
+	return strings.TrimSpace(string(m[1]))
+}
+
+// TestBareKernel pastes the lines that stand in the manual into a first cell of a GoNB that knows nothing of this module.
 func TestBareKernel(t *testing.T) {
-	root, module := moduleOf("..")
-	lines := strings.ReplaceAll(bareLines(t, "../README.md"), "/path/to/fence", root)
+	root, module := moduleOf(checkout)
+	lines := strings.ReplaceAll(bareLines(t), "/path/to/fence", root)
 	dir := t.TempDir()
 	n := &Notebook{Format: 4, Minor: 5, Cells: []Cell{
 		{Type: "code", ID: "a", Source: lines},
@@ -138,10 +154,10 @@ func TestBareKernel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.MkdirAll(filepath.Join(dir, "kernels/gonb"), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, "kernels/fence"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "kernels/gonb/kernel.json"), content, 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "kernels/fence/kernel.json"), content, 0o644); err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(t.Context(), "jupyter", "nbconvert", "--to", "notebook", "--inplace", "--execute", path)
@@ -157,5 +173,43 @@ func TestBareKernel(t *testing.T) {
 	}
 	if o := n.Cells[1].Outputs; len(o) != 1 || !strings.Contains(o[0].Data[plainText], "unprotected") {
 		t.Errorf("the second cell shows %+v", o)
+	}
+}
+
+// A cell gets a library that this module does not use, and a later one imports it beside ours. The library is in a proxy that is a
+// folder, so that the test needs no network.
+func TestACellGetsAnotherLibrary(t *testing.T) {
+	proxy := t.TempDir()
+	const version = "v1.0.0"
+	var archive bytes.Buffer
+	z := zip.NewWriter(&archive)
+	w, _ := z.Create("greet.test/hello@" + version + "/hello.go")
+	fmt.Fprintln(w, `package hello; const Word = "good day"`)
+	z.Close()
+	files := fstest.MapFS{}
+	for ending, content := range map[string]string{".zip": archive.String(), ".mod": "module greet.test/hello\n",
+		".info": `{"Version": "` + version + `"}`} {
+		files["greet.test/hello/@v/"+version+ending] = &fstest.MapFile{Data: []byte(content)}
+	}
+	if err := os.CopyFS(proxy, files); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("GOPROXY", "file://"+proxy)
+	t.Setenv("GONOSUMDB", "greet.test")
+	n := &Notebook{Format: 4, Minor: 5, Cells: []Cell{
+		{Type: "code", ID: "a", Source: "!*go get greet.test/hello@" + version + " 2>&1"},
+		{Type: "code", ID: "b", Source: "import \"greet.test/hello\"\n\n%%\nnb.Say(hello.Word)"},
+	}}
+	n.Normalise()
+	path := filepath.Join(t.TempDir(), "get.ipynb")
+	if err := n.Write(path); err != nil {
+		t.Fatal(err)
+	}
+	n, err := Execute(t.Context(), checkout, path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if o := n.Cells[1].Outputs; len(o) != 1 || o[0].Data[plainText] != "good day" {
+		t.Errorf("the cells show %+v and %+v", n.Cells[0].Outputs, o)
 	}
 }

@@ -23,7 +23,7 @@ func Execute(ctx context.Context, root, name string) (*Notebook, error) {
 		return nil, fmt.Errorf("notebooks: execute: %w", err)
 	}
 	jupyter := filepath.Join(root, ".jupyter")
-	if _, err := os.Stat(filepath.Join(jupyter, "kernels", "gonb", "kernel.json")); err != nil {
+	if _, err := os.Stat(filepath.Join(jupyter, "kernels", "fence", "kernel.json")); err != nil {
 		return nil, errors.New("notebooks: execute: the kernel is not set up; make lab-kernel does that")
 	}
 	dir, err := workplace(root, name)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,8 +21,9 @@ import (
 type page struct {
 	*testing.T
 	*server
-	ctx  context.Context
-	name string
+	ctx    context.Context
+	name   string
+	number int64
 }
 
 // open opens a notebook and waits for its kernel.
@@ -31,37 +33,39 @@ func (s *server) open(t *testing.T, name string) *page {
 	t.Cleanup(cancel)
 	ctx, stop := context.WithTimeout(ctx, 10*time.Minute)
 	t.Cleanup(stop)
-	p := &page{T: t, server: s, ctx: ctx, name: name}
+	p := &page{T: t, server: s, ctx: ctx, name: name, number: pages.Add(1)}
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(1440, 900)); err != nil {
+		t.Fatal(err)
+	}
 	p.load()
-	p.until(`Jupyter.notebook.kernel.info_reply.status`)
+	p.until(`ready()`)
 	t.Cleanup(func() { // no kernel stays for longer than its test
-		_, _ = chromedp.Run(ctx, chromedp.Evaluate[bool](`Jupyter.notebook.session.delete(), true`))
+		_, _ = chromedp.Run(ctx, chromedp.Evaluate[bool](`shutDown(), true`))
 	})
 	return p
 }
 
+// pages counts those that were opened. Each has a workspace of its own in Lab.
+var pages atomic.Int64
+
 // load loads the page, for the first time or anew. A kernel that is busy is connected too.
 func (p *page) load() {
 	p.Helper()
-	if err := chromedp.Do(p.ctx, chromedp.Navigate(p.url+"/notebooks/"+p.name+".ipynb?token="+token)); err != nil {
+	p.do(`window.onbeforeunload = null`) // which asks the reader whether to leave
+	address := p.url + fmt.Sprintf(p.front.page, p.name, p.number) + "?token=" + token
+	if err := chromedp.Do(p.ctx, chromedp.Navigate(address)); err != nil {
 		p.Fatal(err)
 	}
-	p.until(`!!(window.Jupyter && Jupyter.notebook && Jupyter.notebook._fully_loaded &&
-		Jupyter.notebook.kernel && Jupyter.notebook.kernel.is_connected())`)
-	ask[bool](p, words)
+	p.until("%s", p.loaded)
+	ask[bool](p, p.words+controlWords)
 }
 
-// words are what the tests ask a page about a cell: what it shows, whether it has been run to its end, its controls.
-const words = `
-	area = i => Jupyter.notebook.get_cell(i).output_area.element[0];
-	said = i => area(i).innerText;
-	ran = i => typeof Jupyter.notebook.get_cell(i).input_prompt_number === "number";
-	idle = () => !Jupyter.notebook.kernel_busy;
-	slider = i => area(i).querySelector("input[type=range]");
-	connected = i => !!slider(i) && area(i).textContent.includes("wait until Done");
-	press = (i, what) => area(i).querySelector("[data-" + what + "]").click();
-	move = (i, to) => { const s = slider(i); s.value = to; s.dispatchEvent(new Event("input", {bubbles: true})); };
-	true`
+// await does something in the page that gives a promise, and waits for that.
+func (p *page) await(script string, args ...any) {
+	p.Helper()
+	p.do(`window.isKept = false, Promise.resolve(%s).then(() => { window.isKept = true })`, fmt.Sprintf(script, args...))
+	p.until(`window.isKept`)
+}
 
 // ask evaluates an expression in a page.
 func ask[T any](p *page, script string) T {
@@ -85,10 +89,10 @@ func (p *page) until(script string, args ...any) time.Duration {
 	begun := time.Now()
 	script = fmt.Sprintf(script, args...)
 	poll := chromedp.Poll[chromedp.Void](script, chromedp.WithPollingInterval(20*time.Millisecond),
-		chromedp.WithPollingTimeout(60*time.Second))
+		chromedp.WithPollingTimeout(2*time.Minute))
 	if _, err := chromedp.Run(p.ctx, poll); err != nil {
 		p.photograph("failed")
-		text, _ := chromedp.Run(p.ctx, chromedp.Evaluate[string](`document.body.innerText.slice(0, 4000)`))
+		text, _ := chromedp.Run(p.ctx, chromedp.Evaluate[string](`document.body.innerText.slice(-600)`))
 		p.Fatalf("%s: %v; the page says:\n%s", script, err, text)
 	}
 	return time.Since(begun)
@@ -111,21 +115,20 @@ func (p *page) run(cells ...int) {
 	if err != nil {
 		p.Fatal(err)
 	}
-	p.do(`Jupyter.notebook.execute_cells(%s)`, list)
+	p.do(`runCells(%s)`, list)
 }
 
 // ends waits until all cells have been run and the kernel has nothing to do.
 func (p *page) ends() {
 	p.Helper()
-	p.until(`Jupyter.notebook.get_cells().every((c, i) => c.cell_type !== "code" || ran(i)) && idle()`)
+	p.until(`allRan() && idle()`)
 }
 
-// stored saves the notebook, and returns it. A cell that failed is an error, and so are controls and scripts that are
-// stored.
+// stored saves the notebook, and returns it. A cell that failed is an error, and so are the controls and scripts of
+// Interact, if they are stored.
 func (p *page) stored() *Notebook {
 	p.Helper()
-	p.do(`window.isStored = false, Jupyter.notebook.save_notebook().then(() => { window.isStored = true })`)
-	p.until(`window.isStored`)
+	p.await(`save()`)
 	n, err := Read(filepath.Join(p.dir, p.name+".ipynb"))
 	if err != nil {
 		p.Fatal(err)
@@ -138,7 +141,7 @@ func (p *page) stored() *Notebook {
 			page := o.Data[htmlText]
 			// GoNB takes its own script away only when the page answers.
 			script := strings.Contains(page, "<script") && !strings.Contains(page, "gonb_comm = {")
-			if script || strings.Contains(page, "data-fence") {
+			if (script || strings.Contains(page, "data-fence")) && !strings.Contains(page, "fenceTweak(") {
 				p.Errorf("cell %d: a script or a control is stored: %.200s", i, page)
 			}
 		}
@@ -150,7 +153,7 @@ func (p *page) stored() *Notebook {
 func (p *page) at(cell int, share float64) (x, y float64) {
 	p.Helper()
 	where := ask[[]float64](p, fmt.Sprintf(`(() => {
-		slider(%d).scrollIntoView({block: "start"});
+		slider(%d).scrollIntoView({block: "nearest"});
 		const r = slider(%[1]d).getBoundingClientRect();
 		return [r.x + r.width * %g, r.y + r.height / 2];
 	})()`, cell, share))
@@ -196,7 +199,7 @@ func (p *page) photograph(name string) {
 		err = os.MkdirAll(p.shots, 0o777)
 	}
 	if err == nil {
-		err = os.WriteFile(filepath.Join(p.shots, "notebook-"+name+".png"), picture, 0o666)
+		err = os.WriteFile(filepath.Join(p.shots, p.front.name+"-"+name+".png"), picture, 0o666)
 	}
 	if err != nil {
 		p.Error(err)

@@ -98,7 +98,7 @@ func (p *page) ended(pid string) {
 // interrupt interrupts the kernel as the button of the page does.
 func (p *page) interrupt() {
 	p.Helper()
-	p.do(`Jupyter.notebook.kernel.interrupt()`)
+	p.do(`interrupt()`)
 }
 
 var trialsDone = regexp.MustCompile(`trials: (\d+) of 20000000`)
@@ -208,7 +208,6 @@ func (s *server) pageIsLoadedAnew(t *testing.T) {
 	p.run(first)
 	p.until(`connected(%d)`, first)
 	pid := p.process()
-	p.do(`window.onbeforeunload = null`) // which asks the reader whether to leave
 	p.load()
 	p.interrupt()
 	p.ended(pid)

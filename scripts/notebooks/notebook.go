@@ -75,7 +75,7 @@ func (n *Notebook) Write(path string) error {
 // and the cuts of a stream into pieces.
 func (n *Notebook) Normalise() {
 	n.Metadata = map[string]any{
-		"kernelspec":    map[string]any{"display_name": "Go (gonb)", "language": "go", "name": "gonb"},
+		"kernelspec":    map[string]any{"display_name": "Go (Fence)", "language": "go", "name": "fence"},
 		"language_info": map[string]any{"name": "go", "file_extension": ".go", "mimetype": "text/x-go"},
 	}
 	count := 0

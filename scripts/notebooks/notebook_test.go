@@ -20,23 +20,28 @@ var expected = []string{"00-start", "01-postures", "02-sources", "03-margin", "0
 	"30-mutual-exclusion", "31-election", "40-snapshots", "41-termination", "50-transactions", "51-deadlock", "52-exam",
 	"60-incidents", "70-real-services", "71-consensus", "72-agents", "99-published-vs-ours"}
 
+// checkout is the root of the project.
+const checkout = "../.."
+
+func pathOf(name string) string { return filepath.Join(checkout, "notebooks", name+".ipynb") }
+
 // withoutFiles are those that do not end by writing their figures.
 var withoutFiles = []string{"01-postures", "02-sources", "04-failover", "06-read-modify-write"}
 
 func TestEveryNotebookKeepsItsForm(t *testing.T) {
-	paths, err := filepath.Glob("*.ipynb")
+	paths, err := filepath.Glob(pathOf("*"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	var names []string
 	for _, path := range paths {
-		names = append(names, strings.TrimSuffix(path, ".ipynb"))
+		names = append(names, strings.TrimSuffix(filepath.Base(path), ".ipynb"))
 		n, err := Read(path)
 		if err != nil {
 			t.Error(err)
 			continue
 		}
-		for _, found := range slices.Concat(Form(n, "."), Prose(n), Failures(n)) {
+		for _, found := range slices.Concat(Form(n, filepath.Dir(path)), Prose(n), Failures(n)) {
 			t.Errorf("%s: %s", path, found)
 		}
 		if last := n.Cells[len(n.Cells)-1].Source; !slices.Contains(withoutFiles, names[len(names)-1]) && !strings.Contains(last, "nb.Save(") {
@@ -57,7 +62,7 @@ func TestEveryNotebookKeepsItsForm(t *testing.T) {
 
 func TestNotebooksAreStoredAsTheyWouldBeWritten(t *testing.T) {
 	for _, name := range expected {
-		n, err := Read(name + ".ipynb")
+		n, err := Read(pathOf(name))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -66,7 +71,7 @@ func TestNotebooksAreStoredAsTheyWouldBeWritten(t *testing.T) {
 		if err := n.Write(again); err != nil {
 			t.Fatal(err)
 		}
-		stored, err := os.ReadFile(name + ".ipynb")
+		stored, err := os.ReadFile(pathOf(name))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -76,6 +81,29 @@ func TestNotebooksAreStoredAsTheyWouldBeWritten(t *testing.T) {
 		}
 		if !bytes.Equal(stored, written) {
 			t.Errorf("%s: the file is not as make notebooks writes it", name)
+		}
+	}
+}
+
+func TestExamplesAreTheNotebooks(t *testing.T) {
+	if paths, _ := filepath.Glob(filepath.Join(checkout, Examples, "*")); len(paths) != len(expected) {
+		t.Errorf("%s has %d files, want %d", Examples, len(paths), len(expected))
+	}
+	for _, name := range expected {
+		n, err := Read(pathOf(name))
+		example, missing := Read(filepath.Join(checkout, Examples, name+".ipynb"))
+		if err != nil || missing != nil {
+			t.Fatal(err, missing)
+		}
+		got, _ := json.Marshal(example)
+		want, _ := json.Marshal(n.AsExample())
+		if !bytes.Equal(got, want) {
+			t.Errorf("the example %s is out of date; make notebooks NAME=%[1]s writes it", name)
+		}
+		for _, c := range n.Cells {
+			if strings.Contains(c.Source, "nb.Interact(") || strings.Contains(c.Source, "ress Done") {
+				t.Errorf("%s: a cell waits for Done, so Run All would not end; use nb.Tweak", name)
+			}
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// Package notebooks reads the notebooks of this folder, runs them on the real kernel, and holds what is stored against what
+// Package notebooks reads the notebooks of a checkout, runs them on the real kernel, and holds what is stored against what
 // comes out: tables, pictures, and the numbers of their prose.
 //
 // # The problem

@@ -22,24 +22,26 @@ import (
 // token is that of the servers of these tests, which listen to this machine alone.
 const token = "fence"
 
-// server is a classic Notebook server with the project's kernel, and a browser. It serves a folder beside which the
+// server is a Jupyter server with the project's kernel, and a browser. It serves a folder beside which the
 // data lie as they do in the checkout.
 type server struct {
+	front
 	url, dir string
+	pid      int
 	browser  context.Context
 	shots    string // where pictures go, if they are asked for
 }
 
 // newServer starts a server that reads and writes nothing of the user's. It ends with the test, and its kernels with
-// it.
-func newServer(t *testing.T) *server {
+// it. The base is the path below which it serves, with a slash at both ends.
+func newServer(t *testing.T, f front, base string) *server {
 	t.Helper()
-	root, err := filepath.Abs("..")
+	root, err := filepath.Abs(checkout)
 	if err != nil {
 		t.Fatal(err)
 	}
 	home := t.TempDir()
-	s := &server{dir: filepath.Join(home, "notebooks"), shots: os.Getenv("FENCE_SCREENSHOTS")}
+	s := &server{front: f, dir: filepath.Join(home, "notebooks"), shots: os.Getenv("FENCE_SCREENSHOTS")}
 	if s.shots != "" && !filepath.IsAbs(s.shots) {
 		s.shots = filepath.Join(root, s.shots)
 	}
@@ -51,10 +53,10 @@ func newServer(t *testing.T) *server {
 		t.Fatal(err)
 	}
 	port := freePort(t)
-	s.url = "http://127.0.0.1:" + port
-	cmd := exec.Command("jupyter", "notebook", "--allow-root", "--no-browser", "--ip=127.0.0.1", "--port="+port,
-		"--NotebookApp.port_retries=0", "--NotebookApp.token="+token, "--NotebookApp.notebook_dir="+s.dir)
-	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+filepath.Join(root, ".jupyter"))
+	s.url = "http://127.0.0.1:" + port + base
+	cmd := exec.Command(f.path(t), append(f.options, "--allow-root", "--no-browser", "--ip=127.0.0.1", "--port="+port,
+		"--port-retries=0", "--notebook-dir="+s.dir, "--NotebookApp.base_url="+base, "--ServerApp.base_url="+base)...)
+	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+filepath.Join(root, ".jupyter"), "JUPYTER_TOKEN="+token)
 	for _, own := range []string{"JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR", "IPYTHONDIR"} {
 		cmd.Env = append(cmd.Env, own+"="+filepath.Join(home, strings.ToLower(own)))
 	}
@@ -64,8 +66,9 @@ func newServer(t *testing.T) *server {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+	s.pid = cmd.Process.Pid
 	t.Cleanup(func() { end(cmd) })
-	if !answers(s.url + "/api/status?token=" + token) {
+	if !answers(s.url + "api/status?token=" + token) {
 		end(cmd)
 		t.Fatalf("the server does not answer; it says:\n%s", log)
 	}
@@ -85,7 +88,7 @@ func freePort(t *testing.T) string {
 
 // answers waits until an address answers.
 func answers(url string) bool {
-	for range 300 {
+	for range 900 {
 		r, err := http.Get(url)
 		if err == nil {
 			r.Body.Close()
@@ -112,7 +115,7 @@ func end(cmd *exec.Cmd) {
 func newBrowser(t *testing.T) context.Context {
 	t.Helper()
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath("chromium"), chromedp.NoSandbox,
-		chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.UserDataDir(t.TempDir()), chromedp.WindowSize(1280, 1600),
+		chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.UserDataDir(t.TempDir()), chromedp.WindowSize(1440, 900),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-sync", true))
 	ctx, cancel := chromedp.NewExecAllocator(context.Background(), options...)
@@ -133,20 +136,23 @@ func (s *server) put(t *testing.T, name string, cells ...string) {
 		n.Cells = append(n.Cells, Cell{Type: "code", ID: fmt.Sprint("cell", i), Source: strings.TrimSpace(source)})
 	}
 	n.Normalise()
+	for i := range n.Cells {
+		n.Cells[i].Count = 0
+	}
 	if err := n.Write(filepath.Join(s.dir, name+".ipynb")); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// copy copies a notebook of this folder without its outputs, so that what a page shows is new.
+// copy copies one of our notebooks without its outputs, so that what a page shows is new.
 func (s *server) copy(t *testing.T, name string) *Notebook {
 	t.Helper()
-	n, err := Read(name + ".ipynb")
+	n, err := Read(pathOf(name))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range n.Cells {
-		n.Cells[i].Outputs = nil
+		n.Cells[i].Outputs, n.Cells[i].Count = nil, 0
 	}
 	if err := n.Write(filepath.Join(s.dir, name+".ipynb")); err != nil {
 		t.Fatal(err)

@@ -1,0 +1,176 @@
+//go:build unix
+
+package lab
+
+import (
+	"cmp"
+	"debug/buildinfo"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+
+	"fence/fencekit/outfile"
+)
+
+// tool is a program that GoNB calls.
+type tool struct{ name, pkg, version string }
+
+var (
+	goimports = tool{"goimports", "golang.org/x/tools/cmd/goimports", "v0.42.0"}
+	gopls     = tool{"gopls", "golang.org/x/tools/gopls", "v0.21.0"} // the newest for this Go
+)
+
+// setUp builds the kernel. Where nothing has changed, that costs one call of go, which finds nothing to do.
+func (l *lab) setUp(inCheckout, withCompletion bool) error {
+	lock, err := l.lock()
+	if err != nil {
+		return err
+	}
+	defer lock.Close()
+	if !inCheckout {
+		if err := unpack(l.source); err != nil {
+			return err
+		}
+	}
+	if err := l.buildKernel(); err != nil {
+		return err
+	}
+	if !l.has(goimports) {
+		if err := l.run("building goimports", l.install(goimports)); err != nil {
+			return err
+		}
+	}
+	// Notebooks that were made with make lab name the kernel gonb.
+	if err := cmp.Or(l.writeSpec(l.home, "fence", "Go (Fence)"), l.writeSpec(l.home, "gonb", "Go (gonb)")); err != nil {
+		return err
+	}
+	if withCompletion && !l.has(gopls) {
+		if err := l.run("building gopls, for completion", l.install(gopls)); l.ctx.Err() != nil {
+			return err
+		} else if err != nil {
+			l.say("cells work, but without completion: %v", err)
+		}
+	}
+	return nil
+}
+
+// buildKernel builds GoNB, the kernel before it, and what cells import, so that the first cell links and does not compile. It does
+// so in a workspace like that of a cell, which also fetches the descriptions of modules that only a workspace asks for.
+func (l *lab) buildKernel() error {
+	packages, err := importable(l.source)
+	if err != nil {
+		return err
+	}
+	for name, content := range map[string]string{
+		"packages":     strings.Join(packages, "\n") + "\n",
+		"cell/go.mod":  fmt.Sprintf("module cell\n\ngo %s\n", ours("go")),
+		"cell/go.work": fmt.Sprintf("go %s\n\nuse .\nuse %q\n", ours("go"), l.source),
+	} {
+		if err := replace(filepath.Join(l.home, name), []byte(content)); err != nil {
+			return err
+		}
+	}
+	bin := filepath.Join(l.home, "bin")
+	args := []string{"install", "-v", "github.com/janpfeifer/gonb", ours("module") + "/cmd/fence-kernel/..."}
+	cmd := l.goCommand(bin, append(args, slices.DeleteFunc(packages, isHeavy)...)...)
+	if err := l.run("building the kernel and what cells import", cmd); err != nil {
+		return err
+	}
+	for _, t := range []tool{goimports, gopls} { // the kernel stands before them too
+		link := filepath.Join(bin, t.name)
+		if to, _ := os.Readlink(link); to != "fence-kernel" {
+			os.Remove(link)
+			if err := os.Symlink("fence-kernel", link); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// goCommand returns a call of go in the surroundings of a cell, which installs into a folder.
+func (l *lab) goCommand(bin string, args ...string) *exec.Cmd {
+	cmd := command(l.ctx, filepath.Join(l.goBin, "go"), args...)
+	cmd.Dir = filepath.Join(l.home, "cell")
+	cmd.Env = append(os.Environ(), "GOBIN="+bin, "GOWORK=", "GOFLAGS="+l.cellFlags())
+	return cmd
+}
+
+func (l *lab) install(t tool) *exec.Cmd {
+	return l.goCommand(filepath.Join(l.home, "tools"), "install", "-v", t.pkg+"@"+t.version)
+}
+
+// has reports whether a tool is installed in its version.
+func (l *lab) has(t tool) bool {
+	built, err := buildinfo.ReadFile(filepath.Join(l.home, "tools", t.name))
+	return err == nil && built.Main.Version == t.version
+}
+
+// cellFlags are the user's GOFLAGS, as far as a workspace allows them. Without symbols a cell links a fifth faster.
+func (l *lab) cellFlags() string {
+	flags := slices.DeleteFunc(strings.Fields(l.goFlags), func(f string) bool { return strings.HasPrefix(f, "-mod=") })
+	return strings.Join(append([]string{"-ldflags=-s", "-buildvcs=false"}, flags...), " ")
+}
+
+// logo is a fence. Debian's Lab does not list running kernels that have no picture.
+const logo = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64" width="64" height="64"><path fill="#0072b2" ` +
+	`d="M8 58V16l6-9 6 9v42zM26 58V16l6-9 6 9v42zM44 58V16l6-9 6 9v42zM2 23h60v7H2zM2 42h60v7H2z"/></svg>` + "\n"
+
+// writeSpec describes the kernel in one of Jupyter's folders of data.
+func (l *lab) writeSpec(data, name, shown string) error {
+	spec, _ := json.MarshalIndent(map[string]any{
+		"argv": []string{filepath.Join(l.home, "bin", "fence-kernel"),
+			"-source", l.source, "-go", l.goBin, "-goflags", l.cellFlags(), "{connection_file}"},
+		"display_name": shown, "language": "go", "interrupt_mode": "signal",
+	}, "", " ") // texts cannot fail
+	dir := filepath.Join(data, "kernels", name)
+	return cmp.Or(replace(filepath.Join(dir, "kernel.json"), spec), replace(filepath.Join(dir, "logo-svg.svg"), []byte(logo)))
+}
+
+// installKernel registers the kernel for the user's own Jupyter.
+func (l *lab) installKernel() error {
+	data, err := jupyterData(runtime.GOOS)
+	if err == nil {
+		err = l.writeSpec(data, "fence", "Go (Fence)")
+	}
+	if err != nil {
+		return err
+	}
+	l.say(`the kernel "Go (Fence)" is registered in %s; jupyter kernelspec remove fence takes it away`, filepath.Join(data, "kernels"))
+	return nil
+}
+
+// jupyterData returns the user's folder of Jupyter's data, by the rules of jupyter_core.
+func jupyterData(system string) (string, error) {
+	if dir := os.Getenv("JUPYTER_DATA_DIR"); dir != "" {
+		return dir, nil
+	}
+	if xdg := os.Getenv("XDG_DATA_HOME"); xdg != "" && system != "darwin" {
+		return filepath.Join(xdg, "jupyter"), nil
+	}
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return "", errors.New("there is no home folder; name Jupyter's folder of data in JUPYTER_DATA_DIR")
+	}
+	if system == "darwin" {
+		return filepath.Join(home, "Library", "Jupyter"), nil
+	}
+	return filepath.Join(home, ".local", "share", "jupyter"), nil
+}
+
+// replace writes a file whole or not at all, since a kernel may read it at any time.
+func replace(name string, content []byte) error {
+	if old, err := os.ReadFile(name); err == nil && string(old) == string(content) {
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return err
+	}
+	return outfile.WriteFile(name, content)
+}

@@ -1,0 +1,174 @@
+//go:build unix
+
+package lab
+
+import (
+	"bytes"
+	"cmp"
+	"embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	house "fence"
+	"fence/cmd/shell"
+	"fence/internal/lists"
+)
+
+// examples are the notebooks without their outputs, which would double the program's size. make notebooks writes them.
+//
+//go:embed examples
+var examples embed.FS
+
+// firstExample opens in a folder without notebooks.
+const firstExample = "00-start.ipynb"
+
+// place is what Jupyter is to serve. Its paths are absolute.
+type place struct {
+	root     string // links in notebooks cannot leave it
+	examples string // the folder of the example notebooks
+	notebook string // the one that opens, or ""
+	checkout string // that cells use, or ""
+}
+
+// findPlace decides what a folder or a notebook stands for. It changes nothing.
+func findPlace(target string) (place, error) {
+	abs, err := filepath.Abs(target)
+	if err != nil {
+		return place{}, err
+	}
+	info, err := os.Stat(abs)
+	exists, p := err == nil, place{root: abs}
+	switch {
+	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return place{}, err
+	case filepath.Ext(abs) == ".ipynb" && !(exists && info.IsDir()):
+		p.root, p.notebook = filepath.Dir(abs), abs
+	case exists && !info.IsDir():
+		return place{}, fmt.Errorf("%s: must be a folder, or a notebook whose name ends in .ipynb", target)
+	case !exists && slices.Contains(exampleNames(), filepath.Base(abs)+".ipynb"):
+		p.root, p.notebook = filepath.Dir(abs), abs+".ipynb"
+		_, err = os.Stat(p.notebook)
+		exists = err == nil
+	}
+	name := filepath.Base(p.notebook)
+	isExample := slices.Contains(exampleNames(), name)
+	if p.notebook != "" && !exists && !isExample {
+		return place{}, fmt.Errorf("%s: there is no such notebook;%s fence lab alone opens the folder, where you can make one",
+			target, shell.Hint(" did you mean the example %q?", name, exampleNames()))
+	}
+	p.settle(isExample && !exists)
+	switch own, _ := fs.Glob(os.DirFS(p.root), "*.ipynb"); {
+	case p.notebook != "" && !exists:
+		p.notebook = filepath.Join(p.examples, name)
+	case p.notebook == "" && len(own) == 0:
+		p.notebook = filepath.Join(p.examples, firstExample)
+	}
+	return p, nil
+}
+
+// settle finds the checkout and the examples, and widens the root to take them in.
+func (p *place) settle(wantsExample bool) {
+	if p.checkout = checkoutAround(p.root); p.checkout != "" {
+		p.root, p.examples = p.checkout, filepath.Join(p.checkout, "notebooks")
+		return
+	}
+	if here, err := os.Getwd(); err == nil {
+		p.checkout = checkoutAround(here)
+	}
+	if _, err := os.Stat(filepath.Join(p.root, firstExample)); filepath.Base(p.root) == "examples" && (err == nil || wantsExample) {
+		p.root = filepath.Dir(p.root) // examples get no examples of their own
+	}
+	p.examples = filepath.Join(p.root, "examples")
+}
+
+// checkoutAround returns the checkout of this module that a folder is in, or "".
+func checkoutAround(dir string) string {
+	for ; ; dir = filepath.Dir(dir) {
+		mod, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // most folders have none
+		_, kernel := os.Stat(filepath.Join(dir, "cmd", "fence-kernel"))
+		_, notebooks := os.Stat(filepath.Join(dir, "notebooks"))
+		if directive(mod, "module") == ours("module") && cmp.Or(kernel, notebooks) == nil {
+			return dir
+		}
+		if dir == filepath.Dir(dir) {
+			return ""
+		}
+	}
+}
+
+func exampleNames() []string {
+	entries, _ := examples.ReadDir("examples") // it is embedded
+	return lists.Map(entries, fs.DirEntry.Name)
+}
+
+// prepare makes the folder, and puts there the examples that it lacks.
+func (l *lab) prepare(p place) error {
+	if p.root == p.checkout {
+		return nil
+	}
+	if err := os.MkdirAll(p.root, 0o777); err != nil {
+		return err
+	}
+	added, err := addExamples(p.examples)
+	switch _, missing := os.Stat(cmp.Or(p.notebook, p.root)); {
+	case err != nil && missing != nil:
+		return fmt.Errorf("the examples cannot be written: %w", err)
+	case err != nil: // the user's own notebooks do not need them
+		l.say("the examples cannot be written: %v", err)
+	case added > 0:
+		l.say("put the example notebooks and their data into %s", p.examples)
+	}
+	return nil
+}
+
+// addExamples writes the notebooks, their data and the pages that they link to, and returns how many files were new.
+func addExamples(dir string) (added int, err error) {
+	add := func(from fs.FS, top, to string) error {
+		return fs.WalkDir(from, top, func(name string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() || path.Ext(name) == ".go" {
+				return err
+			}
+			content, err := fs.ReadFile(from, name)
+			if err != nil {
+				return err
+			}
+			if path.Ext(name) == ".md" {
+				content = bytes.ReplaceAll(content, []byte("](../notebooks/"), []byte("](../"))
+			}
+			isNew, err := writeNew(filepath.Join(dir, to, strings.TrimPrefix(name, top)), content)
+			if isNew {
+				added++
+			}
+			return err
+		})
+	}
+	err = cmp.Or(add(examples, "examples", ""), add(house.Sources, "data", "data"), add(house.Sources, "docs", "docs"))
+	return added, err
+}
+
+// writeNew writes a file unless there is something of its name.
+func writeNew(name string, content []byte) (isNew bool, err error) {
+	if _, err := os.Lstat(name); err == nil {
+		return false, nil
+	}
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return false, err
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if errors.Is(err, fs.ErrExist) {
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	_, err = f.Write(content)
+	if err = errors.Join(err, f.Close()); err != nil {
+		os.Remove(name) // or half of it would stay for ever
+	}
+	return err == nil, err
+}

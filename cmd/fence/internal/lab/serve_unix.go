@@ -1,0 +1,137 @@
+//go:build unix
+
+package lab
+
+import (
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+
+	"fence/internal/janitor"
+)
+
+const (
+	loopback  = "127.0.0.1"
+	usualPort = 8888
+)
+
+// freePort returns the port that is asked for, or with 0 the first free one from the usual one on.
+func freePort(asked int) (int, error) {
+	for port := cmp.Or(asked, usualPort); ; port++ {
+		l, err := net.Listen("tcp", net.JoinHostPort(loopback, strconv.Itoa(port)))
+		if err == nil {
+			return port, l.Close()
+		}
+		if asked != 0 || port == usualPort+100 {
+			return 0, fmt.Errorf("port %d is in use or not allowed; choose another with --port", port)
+		}
+	}
+}
+
+// labSettings are what JupyterLab begins with, by their files. The user may change them there.
+var labSettings = map[string]string{
+	"docmanager-extension/plugin":     `{"defaultViewers": {"markdown": "Markdown Preview"}}`, // notebooks link to the manual
+	"apputils-extension/notification": `{"fetchNews": "false", "checkForUpdates": false}`,
+}
+
+// serve replaces this process by Jupyter, which so gets the signals and gives the exit code.
+func (l *lab) serve(jupyter string, p place) error {
+	port, err := freePort(l.Port)
+	if err != nil {
+		return err
+	}
+	for name, content := range labSettings {
+		file := filepath.Join(l.home, "config", "lab", "user-settings", "@jupyterlab", name+".jupyterlab-settings")
+		if _, err := writeNew(file, []byte(content)); err != nil {
+			return err
+		}
+	}
+	if !l.NoCompletion && !l.has(gopls) {
+		j, err := l.completeLater()
+		if err != nil {
+			l.say("cells work, but without completion: %v", err)
+		}
+		defer runtime.KeepAlive(j)
+	}
+	token := cmp.Or(os.Getenv("JUPYTER_TOKEN"), rand.Text())
+	paths := slices.DeleteFunc([]string{l.home, os.Getenv("JUPYTER_PATH")}, func(p string) bool { return p == "" })
+	for name, value := range map[string]string{"JUPYTER_TOKEN": token, "JUPYTER_PATH": strings.Join(paths, ":"),
+		"JUPYTER_CONFIG_DIR": filepath.Join(l.home, "config"), "JUPYTER_DATA_DIR": filepath.Join(l.home, "data"),
+		"JUPYTER_RUNTIME_DIR": filepath.Join(l.home, "runtime"), "IPYTHONDIR": filepath.Join(l.home, "ipython")} {
+		os.Setenv(name, value)
+	}
+	if p.checkout != "" {
+		l.say("cells use the checkout in %s", p.checkout)
+	}
+	l.say("starting Jupyter; Ctrl-C ends it. Open\n\n    %s\n", address(jupyter, p, port, token))
+	if err := l.ctx.Err(); err != nil {
+		return err
+	}
+	return fmt.Errorf("%s: %w", jupyter, syscall.Exec(jupyter, arguments(jupyter, p, port), os.Environ()))
+}
+
+// arguments returns Jupyter's command line. With -y the first Ctrl-C ends it and its kernels.
+func arguments(jupyter string, p place, port int) []string {
+	args := []string{jupyter, "--ip=" + loopback, "--port=" + strconv.Itoa(port), "--port-retries=0", "-y", "--notebook-dir=" + p.root}
+	if os.Getuid() == 0 {
+		args = append(args, "--allow-root")
+	}
+	if os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY")+os.Getenv("BROWSER") == "" && runtime.GOOS != "darwin" {
+		args = append(args, "--no-browser")
+	}
+	if p.notebook != "" {
+		args = append(args, p.notebook)
+	}
+	return args
+}
+
+// address returns that of the notebook. Jupyter prints only that of its list of files, and leaves out a token that it was given.
+func address(jupyter string, p place, port int, token string) string {
+	below, _ := filepath.Rel(p.root, cmp.Or(p.notebook, p.root)) // both are absolute
+	page := "lab/tree"
+	switch isLab := filepath.Base(jupyter) == "jupyter-lab"; {
+	case !isLab && p.notebook != "":
+		page = "notebooks"
+	case !isLab:
+		page = "tree"
+	case p.notebook == "":
+		page = "lab"
+	}
+	u := url.URL{Scheme: "http", Host: net.JoinHostPort(loopback, strconv.Itoa(port)), Path: filepath.Join("/", page, below),
+		RawQuery: url.Values{"token": {token}}.Encode()}
+	return u.String()
+}
+
+// completeLater builds gopls while Jupyter runs. It takes as long as all the rest, and only completion needs it. Jupyter inherits
+// the janitor's lifeline, so the build ends when Jupyter does.
+func (l *lab) completeLater() (*janitor.Janitor, error) {
+	dir, err := os.MkdirTemp(l.home, "build")
+	if err != nil {
+		return nil, err
+	}
+	j, err := janitor.Start(dir)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := unix.FcntlInt(j.Lifeline.Fd(), unix.F_SETFD, 0); err != nil {
+		return nil, err
+	}
+	const script = `if said=$(nice "$@" 2>&1); then echo "fence: completion is ready, for kernels that start from now on"
+		else echo "fence: cells work, but without completion: $(echo "$said" | tail -n 1)"; fi`
+	cmd := l.install(gopls)
+	cmd.Path, cmd.Args = "/bin/sh", append([]string{"sh", "-c", script, "sh"}, cmd.Args...)
+	cmd.Env, cmd.Stdout = append(cmd.Env, "GOTMPDIR="+dir), os.Stderr
+	j.Adopt(cmd)
+	return j, cmd.Start()
+}

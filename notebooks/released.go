@@ -1,0 +1,41 @@
+// Package notebooks keeps the names under which the checks of these notebooks were released. The checks are in scripts/notebooks.
+package notebooks
+
+import (
+	"context"
+
+	checks "fence/scripts/notebooks"
+)
+
+// A notebook and its parts.
+type (
+	Notebook = checks.Notebook
+	Cell     = checks.Cell
+	Output   = checks.Output
+)
+
+// The longest cell of code, and the tag of a cell that must fail.
+const (
+	MaxLines  = checks.MaxLines
+	OnPurpose = checks.OnPurpose
+)
+
+// Read reads a notebook.
+func Read(path string) (*Notebook, error) { return checks.Read(path) }
+
+// Execute runs a notebook of a checkout.
+func Execute(ctx context.Context, root, name string) (*Notebook, error) {
+	return checks.Execute(ctx, root, name)
+}
+
+// Failures returns what went wrong in the cells.
+func Failures(n *Notebook) []string { return checks.Failures(n) }
+
+// Form returns what is wrong with the form of a stored notebook.
+func Form(n *Notebook, dir string) []string { return checks.Form(n, dir) }
+
+// Prose returns the numbers of the prose that disagree with their tables.
+func Prose(n *Notebook) []string { return checks.Prose(n) }
+
+// Compare returns how a fresh run differs from what is stored.
+func Compare(stored, fresh *Notebook) []string { return checks.Compare(stored, fresh) }
