@@ -249,8 +249,11 @@ func (f *Figure) missing(w, body vg.Length) *omissions {
 func (p *press) wrap(size vg.Length, txt string, width vg.Length) []string {
 	var lines []string
 	style := p.bold(size, p.Ink) // the wider of the two
-	line := ""
-	for _, word := range strings.Fields(p.key.settable(txt)) {
+	line, words := "", strings.Fields(p.key.settable(txt))
+	if all := strings.Join(words, " "); all != "" && len(all) <= longestWord && style.Width(all) <= width {
+		return []string{all} // measured once, and not once a word
+	}
+	for _, word := range words {
 		word = display.CutMiddle(word, longestWord, "…")
 		longer := strings.TrimSpace(line + " " + word)
 		if line != "" && style.Width(longer) > width {

@@ -242,13 +242,39 @@ func outlines(s string, f font.Font, at vg.Point, ink *inkBox) (letters []letter
 	face := fonts.Lookup(f, f.Size)
 	em := fixed.Int26_6(face.Face.UnitsPerEm())
 	scale := float64(f.Size) / float64(em)
+	letters = make([]letter, 0, len(s))
 	spell(s, face, func(buffer *sfnt.Buffer, glyph sfnt.GlyphIndex, x fixed.Int26_6) {
-		if segments, err := face.Face.LoadGlyph(buffer, glyph, em, nil); err == nil && len(segments) > 0 {
+		key := sizedGlyph{face.Face, glyph, f.Size}
+		kept, ok := glyphs.Load(key)
+		if !ok {
+			made := &glyphOutline{ink: newInk()}
+			if segments, err := face.Face.LoadGlyph(buffer, glyph, em, nil); err == nil {
+				made.path = contour(segments, scale, made.ink)
+			}
+			kept, _ = glyphs.LoadOrStore(key, made)
+		}
+		if g := kept.(*glyphOutline); len(g.path) > 0 {
 			origin := vg.Point{X: at.X + vg.Length(float64(x)*scale), Y: at.Y}
-			letters = append(letters, letter{origin, contour(segments, origin, scale, ink)})
+			ink.add(origin.Add(g.ink.Min))
+			ink.add(origin.Add(g.ink.Max))
+			letters = append(letters, letter{origin, g.path})
 		}
 	})
 	return letters
+}
+
+// glyphs keeps a *glyphOutline for each sizedGlyph: a figure under a slider sets the same letters many times a second.
+var glyphs sync.Map
+
+type sizedGlyph struct {
+	face  *sfnt.Font
+	glyph sfnt.GlyphIndex
+	size  vg.Length
+}
+
+type glyphOutline struct {
+	path vg.Path
+	ink  *inkBox
 }
 
 // hundredth rounds a length to a hundredth of a point, a quarter of what a printer at 1800 dots an inch can show.
@@ -256,10 +282,10 @@ func hundredth(x float64) vg.Length { return vg.Length(math.Round(100*x) / 100) 
 
 // contour returns the outline of one glyph about its origin, and adds it to ink. TrueType has quadratic curves, which not
 // every back-end draws right; they become the cubic ones that are equal to them.
-func contour(segments sfnt.Segments, at vg.Point, scale float64, ink *inkBox) vg.Path {
+func contour(segments sfnt.Segments, scale float64, ink *inkBox) vg.Path {
 	on := func(p fixed.Point26_6) vg.Point {
 		q := vg.Point{X: hundredth(float64(p.X) * scale), Y: hundredth(-float64(p.Y) * scale)}
-		ink.add(vg.Point{X: at.X + q.X, Y: at.Y + q.Y})
+		ink.add(q)
 		return q
 	}
 	path := make(vg.Path, 0, len(segments)+2)
