@@ -8,22 +8,23 @@
 //
 // # Charts
 //
-//	chart      shows                                                        from
-//	Margin     aborts and corruption against the margin, margins in use     a frame of fencekit.MarginSweep
-//	Pareto     what a margin costs against the risk that it leaves          the same
-//	Postures   the scoreboard as bars with intervals                        a frame of fencekit.Compare
-//	Sources    what each source of failure does under each posture          a frame of fencekit.Sources
-//	Failover   what a service that forgets numbers does                     a frame of fencekit.Failover
-//	Curves     measured points over the lines of formulas                   any frame
-//	Band       signed values over the band in which they should lie         any frame
-//	Intervals  figures, and the interval in which each should lie           any frame
-//	ECDF       the share of values up to each                               any frame
-//	Histogram  how often values lie where                                   any frame
-//	Heatmap    a figure over two parameters                                 a frame of fencekit.Grid, or any
-//	Lanes      a run, lane by lane                                          any trace.Log
-//	Graph      channels, trees and lattices                                 any graph.Graph
-//	Sky        satellites, their fixes and the predicted error ellipse      the frames of a gps.Result
-//	Panels     several figures in one, labelled (a), (b), (c)               figures
+//	chart        shows                                                   from
+//	Margin       aborts and corruption against the margin, margins in use a frame of fencekit.MarginSweep
+//	Pareto       what a margin costs against the risk that it leaves     the same
+//	Postures     the scoreboard as bars with intervals                   a frame of fencekit.Compare
+//	Sources      what each source of failure does under each posture     a frame of fencekit.Sources
+//	Failover     what a service that forgets numbers does                a frame of fencekit.Failover
+//	Curves       measured points over the lines of formulas              any frame
+//	Band         signed values over the band in which they should lie    any frame
+//	Intervals    figures, and the interval in which each should lie      any frame
+//	ECDF         the share of values up to each                          any frame
+//	Histogram    how often values lie where                              any frame
+//	Heatmap      a figure over two parameters                            a frame of fencekit.Grid, or any
+//	Lanes        a run, lane by lane                                     any trace.Log
+//	MarginLanes  a margin as a band on a few leases, beside its curves   a trace.Log, and a frame of fencekit.MarginSweep
+//	Graph        channels, trees and lattices                            any graph.Graph
+//	Sky          satellites, their fixes and the predicted error ellipse the frames of a gps.Result
+//	Panels       several figures in one, labelled (a), (b), (c)          figures
 //
 // A chart of frames is a struct whose zero value, or nearly that, suits the frame of an experiment; its fields name
 // columns and say what is wanted, and its method Figure validates both and returns a Figure. Lanes is a plotter of

@@ -162,20 +162,24 @@ func (t *raceTeller) holders() []raceRow {
 	return rows
 }
 
-// belief adds the time for which a client acts as holder, in pieces: as it works, stands still, and is wrong.
+// belief adds the time for which a client acts as holder, in pieces.
 func (t *raceTeller) belief(row *raceRow, x trace.Belief) {
 	for _, p := range t.story.Phases(x) {
-		box := raceBox{p.Span, t.look(x.Actor), []string{"works"}}
-		switch {
-		case p.Paused && p.Bare:
-			box.look, box.words = lookStopped, []string{"its lock expired", "lock expired", "expired"}
-		case p.Paused:
-			box.look, box.words = lookStopped, []string{"thread stopped", "stopped"}
-		case p.Bare:
-			box.look, box.words = lookWrong, []string{"thinks it has the lock", "thinks it has it", "no lock!"}
-		}
-		row.add(t.held.From, t.late.At, box)
+		row.add(t.held.From, t.late.At, phaseBox(p, t.look(x.Actor)))
 	}
+}
+
+// phaseBox says whether a client works, stands still, or is wrong about its lock.
+func phaseBox(p trace.Phase, working raceLook) raceBox {
+	switch {
+	case p.Paused && p.Bare:
+		return raceBox{p.Span, lookStopped, []string{"its lock expired", "lock expired", "expired"}}
+	case p.Paused:
+		return raceBox{p.Span, lookStopped, []string{"thread stopped", "stopped"}}
+	case p.Bare:
+		return raceBox{p.Span, lookWrong, []string{"thinks it has the lock", "thinks it has it", "no lock!"}}
+	}
+	return raceBox{p.Span, working, []string{"works"}}
 }
 
 // storage makes the row of what the storage holds in a run, the writes that arrive there, and what becomes of the late one.

@@ -22,6 +22,7 @@ const (
 	lookStopped raceLook = -1
 	lookWrong   raceLook = -2
 	lookSafe    raceLook = -3
+	lookMargin  raceLook = -4 // a margin, and the good writes that it costs
 )
 
 func (l raceLook) style(p *press) Style {
@@ -34,6 +35,8 @@ func (l raceLook) style(p *press) Style {
 		return p.Roles.Bare
 	case lookSafe:
 		return p.Roles.Refused
+	case lookMargin:
+		return Style{Color: p.Series[3].Color, Fill: p.Series[3].Fill}
 	}
 	series := []int{4, 0, 3, 5} // those that mean neither right nor wrong
 	return Style{Color: p.Series[series[int(l-lookClient)%len(series)]].Color}

@@ -1,0 +1,134 @@
+package picker
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"gonum.org/v1/plot/vg"
+
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/fencekit/nb"
+	"fence/fencekit/sweep"
+	"fence/internal/lists"
+	"fence/plots"
+)
+
+// Margin shows a slider for the margin of the clock check, and below it four writes of one run beside the curves of all
+// trials. Dragging first stops a write that destroys newer work, and then holds back good ones. e.Postures and the
+// margin of e are not used.
+//
+// The four writes arrive one after the other in one of the experiment's seeds. One of them destroys newer work and the
+// others arrive in time; the late one had the least lease left at its check. Of all such windows the best is short, has
+// right clocks, and loses its writes at margins far apart. They are rare, so give the experiment thousands of trials. If
+// no seed has one, a sentence says so and only the curves are drawn.
+func Margin(e fencekit.Experiment) {
+	margins := sliderMargins(e.Params.Lease)
+	draw := marginDrawing(e, margins)
+	nb.Tweak(func(in nb.Values) []any { return draw(in.Duration("margin")) },
+		nb.DurationSlider("margin", 0, margins[len(margins)-1], margins[1], 0))
+}
+
+// sliderMargins are about 40 to 100 round margins from 0 to five sixths of a lease, where nearly every write is held back.
+func sliderMargins(length time.Duration) []time.Duration {
+	step := time.Microsecond // the finest that a slider has
+	for i := 0; step < length/125; i++ {
+		step = step * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
+	}
+	margins := []time.Duration{0, step}
+	for m := 2 * step; m <= length/6*5; m += step {
+		margins = append(margins, m)
+	}
+	return margins
+}
+
+// marginWidth is 900 pixels, which JupyterLab shows whole beside its side bar in a window of 1440.
+const marginWidth = 900 * vg.Inch / 96
+
+// marginDrawing runs the trials once, and returns what draws them at one of the margins.
+func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin time.Duration) []any {
+	e.Postures, e.Params.Margin = []lease.Posture{lease.Check}, 0
+	curves := nb.Must(fencekit.MarginSweep(nb.Context(), e, margins))
+	missing := "With early release each margin has a run of its own, so there are no lanes to hold still."
+	if !e.Params.EarlyRelease {
+		if w := nb.Must(bestWindow(nb.Context(), e, margins)); w != nil {
+			log := nb.Must(e.Log(w.seed, lease.Check))
+			return func(margin time.Duration) []any {
+				f := nb.Must(plots.MarginLanes{Margin: margin, From: w.from, To: w.to, Sweep: curves}.Figure(log))
+				f.Width = marginWidth
+				return []any{f}
+			}
+		}
+		missing = fmt.Sprintf("No seed from %d to %d has a window in which a margin first saves newer work and then costs "+
+			"good writes, so there are no lanes. More trials may find one.", e.Seed, e.Seed+uint64(e.Trials)-1)
+	}
+	return func(margin time.Duration) []any {
+		chart := plots.Margin{Chosen: &margin, Title: fmt.Sprintf("With margin %v", margin)}
+		return []any{missing, nb.Must(chart.Figure(curves))}
+	}
+}
+
+// window is where some writes of a run arrive, and how hard they are to read.
+type window struct {
+	seed     uint64
+	from, to time.Duration
+	cost     float64
+}
+
+// windowWrites is how many writes a window has: the late one, the one that it destroys, and two more to lose.
+const windowWrites = 4
+
+// bestWindow returns the window of least cost, the first of equal ones, or nil.
+func bestWindow(ctx context.Context, e fencekit.Experiment, margins []time.Duration) (best *window, err error) {
+	_, err = sweep.Each(ctx, e.Trials, sweep.Options{Workers: e.Workers}, func() func(int) []window {
+		r := e.Runner()
+		var sent []lease.Write
+		return func(i int) (found []window) {
+			seed := e.Seed + uint64(i)
+			t := r.Timeline(seed)
+			sent = slices.DeleteFunc(append(sent[:0], t.Writes...), func(w lease.Write) bool { return w.Believed <= 0 })
+			for k := 0; k+windowWrites <= len(sent); k++ {
+				if cost, ok := weigh(t, sent[k:k+windowWrites], margins); ok {
+					found = append(found, window{seed, sent[k].Arrive, sent[k+windowWrites-1].Arrive, cost})
+				}
+			}
+			return found
+		}
+	}, func(_ int, found []window) error {
+		for _, w := range found {
+			if best == nil || w.cost < best.cost {
+				best = &w
+			}
+		}
+		return nil
+	})
+	return best, err
+}
+
+// weigh says whether exactly one of the writes is late and destroys the one before it, a margin holds it back alone, and
+// a larger one a good write too. The cost is a sum of times, in seconds.
+func weigh(t *lease.Timeline, writes []lease.Write, margins []time.Duration) (cost float64, ok bool) {
+	late := func(w lease.Write) bool { return !w.Live }
+	i := slices.IndexFunc(writes, late)
+	if i < 1 || lists.Count(writes, late) > 1 || writes[i-1].Grant <= writes[i].Grant || writes[i-1].Client == writes[i].Client {
+		return 0, false
+	}
+	from, to, wrong := writes[i].Check, writes[i].Arrive, time.Duration(0)
+	var left []time.Duration // at each check: the margin from which on that write is held back
+	for _, w := range writes {
+		from, to = min(from, t.Grants[w.Grant].At), max(to, t.Grants[w.Grant].Until)
+		wrong += (w.Believed - w.Remaining).Abs()
+		left = append(left, w.Believed)
+	}
+	slices.Sort(left)
+	stage := left[0] // the shortest stretch of the slider over which the story stays the same
+	for k := 1; k < len(left); k++ {
+		stage = min(stage, left[k]-left[k-1])
+	}
+	saved, _ := slices.BinarySearch(margins, writes[i].Believed)
+	lost, _ := slices.BinarySearch(margins, left[1])
+	// A long window is cramped, a wrong clock is a second story, and a short stage is missed while dragging.
+	return ((to-from)/4 + 4*wrong - 3*stage).Seconds(), saved < lost && lost < len(margins)
+}

@@ -1,0 +1,82 @@
+package picker
+
+import (
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fence/fencekit"
+	"fence/fencekit/nb"
+	"fence/plots"
+)
+
+// Whatever the parameters, dragging tells the same story: damage, then rescue for free, then a price.
+func TestDraggingSavesAndThenCosts(t *testing.T) {
+	for _, set := range [][]string{{}, {"lease", "10s"}, {"writes", "2"}, {"clients", "8"}, {"sources", "pauses"}} {
+		e := fencekit.New()
+		e.Trials = 5000
+		if len(set) > 0 {
+			nb.Check(e.Set(set[0], set[1]))
+		}
+		margins := sliderMargins(e.Params.Lease)
+		draw := marginDrawing(e, margins)
+		var story []string
+		for _, margin := range margins {
+			figure, ok := draw(margin)[0].(*plots.Figure)
+			if !ok {
+				t.Fatalf("%v: %v", set, draw(margin)[0])
+			}
+			story = append(story, strings.TrimPrefix(figure.Title, "With margin "+margin.String()+": "))
+		}
+		story = slices.Compact(story)
+		if len(story) < 3 || story[0] != "1 late write destroys newer work, no good write held back" ||
+			story[1] != "1 late write and no good write held back" || strings.Contains(story[2], "no good") {
+			t.Errorf("%v: got %q", set, story)
+		}
+	}
+}
+
+func TestMarginSaysWhenThereIsNoWindow(t *testing.T) {
+	for want, set := range map[string][2]string{
+		"No seed from 1 to 150 has a window": {"sources", "none"},
+		"With early release":                 {"early-release", "true"},
+	} {
+		e := fencekit.New()
+		nb.Check(e.Set(set[0], set[1]))
+		shown := marginDrawing(e, sliderMargins(e.Params.Lease))(time.Second)
+		if text, _ := shown[0].(string); !strings.HasPrefix(text, want) || shown[1].(*plots.Figure).Title != "With margin 1s" {
+			t.Errorf("%v: got %v, want %q and the curves", set, shown, want)
+		}
+	}
+}
+
+func TestSliderMarginsAreRound(t *testing.T) {
+	const ms = time.Millisecond
+	for length, want := range map[time.Duration][2]time.Duration{
+		3000 * ms: {50 * ms, 2500 * ms}, 10_000 * ms: {100 * ms, 8300 * ms}, time.Minute: {500 * ms, 50_000 * ms}, 1: {1000, 1000},
+	} {
+		if m := sliderMargins(length); m[1] != want[0] || m[len(m)-1] != want[1] {
+			t.Errorf("lease %v: steps of %v up to %v, want %v", length, m[1], m[len(m)-1], want)
+		}
+	}
+}
+
+// BenchmarkMarginStep is what a cell does for one step of the slider: the figure, its text and its picture.
+func BenchmarkMarginStep(b *testing.B) {
+	e := fencekit.New()
+	e.Trials = 20_000
+	margins := sliderMargins(e.Params.Lease)
+	draw := marginDrawing(e, margins)
+	b.ReportAllocs()
+	for i := 0; b.Loop(); i++ {
+		f := draw(margins[i%len(margins)])[0].(*plots.Figure)
+		if _, err := f.Bytes("txt"); err != nil {
+			b.Fatal(err)
+		}
+		if err := f.EncodeScreen(io.Discard, 1); err != nil {
+			b.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,58 @@
+package plots_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/plots"
+)
+
+// underMargin draws the window that picker.Margin finds among the first 20,000 seeds.
+func underMargin(margin time.Duration) (*plots.Figure, error) {
+	e := fencekit.New()
+	log, err := e.Log(18939, lease.Check)
+	if err != nil {
+		return nil, err
+	}
+	sweep, err := fencekit.MarginSweep(context.Background(), e, fencekit.DefaultMargins())
+	if err != nil {
+		return nil, err
+	}
+	figure, err := plots.MarginLanes{Margin: margin, From: 18 * time.Second, To: 23 * time.Second, Sweep: sweep}.Figure(log)
+	if err == nil {
+		figure.Width = plots.DoubleColumn
+	}
+	return figure, err
+}
+
+func ExampleMarginLanes_Figure() {
+	figure, err := underMargin(1500 * time.Millisecond)
+	if err != nil {
+		fmt.Println(err)
+		return
+	}
+	fmt.Println(figure.Title)
+	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
+	// Output:
+	// With margin 1.5s: 1 late write and 1 good write held back
+	// Lanes at margin 1.5s.
+	// Newer work destroyed: 0.
+	// Late writes held back: 1.
+	// Good writes held back: 1.
+	// Client 3 checks at 16.355 s with 0.755 s left: late write held back.
+	// Client 1 checks at 18.368 s with 1.742 s left: write lands in time.
+	// Client 2 checks at 18.937 s with 2.472 s left: write lands in time.
+	// Client 1 checks at 22.53 s with 1.252 s left: good write held back.
+	// Storage: at 19.48 s newer work saved.
+	// In 150 runs: 63 % of all writes held back, 5 writes destroy newer work.
+}
+
+func init() {
+	gallery = append(gallery,
+		drawn{"margin-lanes", func() (*plots.Figure, error) { return underMargin(1500 * time.Millisecond) }},
+		drawn{"margin-lanes-none", func() (*plots.Figure, error) { return underMargin(0) }})
+}

@@ -1,0 +1,247 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// MarginLanes shows what a margin would have done to a few writes of a run. Each write has a lane with its lease, and
+// the margin is a band at the end of that lease: a write whose check falls into the band is held back. Nothing but the
+// band, the words and the points on the curves depends on the margin, so the figure suits a slider.
+type MarginLanes struct {
+	Margin time.Duration
+	// From and To are when the writes to draw arrive, both included; a zero To is the end of the run.
+	From, To time.Duration
+	// Sweep is a frame of fencekit.MarginSweep for one posture, with a row for Margin. Its curves are drawn beside the
+	// lanes. The zero frame draws none.
+	Sweep frame.Frame
+}
+
+// mostMarginLanes is how many writes fit on a page.
+const mostMarginLanes = 8
+
+// Figure replays a run under the margin. The run should have had no margin itself: a write that never arrived has no
+// lane. It is an error if the window has no write or more than eight, or if the log does not say when their leases end.
+func (o MarginLanes) Figure(run *trace.Log) (*Figure, error) {
+	if o.Margin < 0 {
+		return nil, fmt.Errorf("plots: margin lanes: margin = %v: must be 0 or more", o.Margin)
+	}
+	t := &raceTeller{story: trace.ReadStory(run), actors: run.Actors()}
+	writes := o.replay(run, t.story)
+	if n := len(writes); n < 1 || n > mostMarginLanes {
+		return nil, fmt.Errorf("plots: margin lanes: the window has %s under a lease with a known end: must have 1 to %d",
+			counted(n, "write"), mostMarginLanes)
+	}
+	b := newMarginBody(t, writes, o.Margin)
+	made := strings.Join(madeOf(run.Header, ""), "; ")
+	if o.Sweep.Rows() > 0 {
+		var err error
+		if b.curves, err = newMarginCurves(o.Sweep, o.Margin); err != nil {
+			return nil, err
+		}
+	}
+	f := newFigure(b)
+	f.Title, f.Alt, f.Origin = b.title(), b.alt(), originOf(run.Header)
+	f.Caption = sentences("Each client checks its clock, and holds its write back if the check falls into the margin", made)
+	return f, nil
+}
+
+// marginFate is what becomes of a write under a margin.
+type marginFate int
+
+const (
+	fateInTime marginFate = iota
+	fateUnlocked
+	fateDestroys
+	fateRefused
+	fateLateHeld
+	fateGoodHeld
+)
+
+func (f marginFate) applied() bool { return f <= fateDestroys }
+func (f marginFate) sent() bool    { return f <= fateRefused }
+
+// marginFates are the colour of each fate and its words, the longer first.
+var marginFates = [...]struct {
+	look  raceLook
+	words [2]string
+}{
+	fateInTime:   {lookOld, [2]string{"write lands in time", "in time"}},
+	fateUnlocked: {lookWrong, [2]string{"write lands too late", "too late"}},
+	fateDestroys: {lookWrong, [2]string{"write destroys newer work", "destroys work"}},
+	fateRefused:  {lookOld, [2]string{"write is refused", "refused"}},
+	fateLateHeld: {lookSafe, [2]string{"late write held back", "late, held back"}},
+	fateGoodHeld: {lookMargin, [2]string{"good write held back", "good, held back"}},
+}
+
+// marginWrite is a write with its lease and its check.
+type marginWrite struct {
+	trace.Arrival
+	lease         trace.Lease
+	checked, sent time.Duration
+	left          time.Duration // of the lease at the check, by the client's clock
+	fate          marginFate
+	saves         bool // it is held back, and would have destroyed what the storage holds
+}
+
+// replay returns the writes of the window in order of arrival, of the object that the first of them is for.
+func (o MarginLanes) replay(run *trace.Log, s *trace.Story) (writes []marginWrite) {
+	holds := map[[2]string]trace.Lease{} // by object, the lease under which its value was written
+	for _, a := range s.Arrivals {
+		of := leaseOf(s, &a)
+		if of < 0 || s.Leases[of].Until == math.MaxInt64 || o.To > 0 && a.At > o.To {
+			continue
+		}
+		w, object := checkedWrite(run, s, a, s.Leases[of]), [2]string{a.Actor, a.Object}
+		destroys := a.Fate != trace.Refused && holds[object].Seq > w.lease.Seq && holds[object].Holder != a.By
+		switch {
+		case w.left <= o.Margin && a.Live:
+			w.fate = fateGoodHeld
+		case w.left <= o.Margin:
+			w.fate, w.saves = fateLateHeld, destroys
+		case a.Fate == trace.Refused:
+			w.fate = fateRefused
+		case destroys:
+			w.fate = fateDestroys
+		case !a.Live:
+			w.fate = fateUnlocked
+		}
+		if w.fate.applied() {
+			holds[object] = w.lease
+		}
+		if a.At >= o.From && (writes == nil || a.Actor == writes[0].Actor && a.Object == writes[0].Object) {
+			writes = append(writes, w)
+		}
+	}
+	return writes
+}
+
+// checkedWrite finds the check of a write. Without one it is checked as late as possible, the best case for a margin.
+func checkedWrite(run *trace.Log, s *trace.Story, a trace.Arrival, held trace.Lease) marginWrite {
+	w := marginWrite{Arrival: a, lease: held, checked: a.At, sent: a.At}
+	if a.SendSeq >= 0 {
+		w.checked, w.sent = run.Events[a.SendSeq].At, run.Events[a.SendSeq].At
+	}
+	w.left = held.Until - w.checked
+	for _, c := range s.Checks {
+		if c.ID != "" && c.ID == a.ID && c.Actor == a.By && c.At <= a.At {
+			w.checked, w.left = c.At, held.Until-c.At
+			if seen, err := run.Events[c.Seq].Duration("remaining"); err == nil {
+				w.left = seen
+			}
+		}
+	}
+	return w
+}
+
+// end is when the lease ends by the client's clock.
+func (w *marginWrite) end() time.Duration { return w.checked + w.left }
+
+// wrongClock says whether the client's clock is visibly wrong about that.
+func (w *marginWrite) wrongClock() bool {
+	return (w.end() - w.lease.Until).Abs() > (w.lease.Until-w.lease.From)/50
+}
+
+// marginBody is a row for each write, in the order of the grants, and a last one for the storage.
+type marginBody struct {
+	raceBody
+	margin time.Duration
+	writes []marginWrite
+	curves *marginCurves // nil for none
+}
+
+func newMarginBody(t *raceTeller, arrivals []marginWrite, margin time.Duration) marginBody {
+	b := marginBody{margin: margin, writes: slices.Clone(arrivals)}
+	slices.SortStableFunc(b.writes, func(x, y marginWrite) int { return cmp.Compare(x.lease.Seq, y.lease.Seq) })
+	b.from, b.storages = b.writes[0].lease.From, len(b.writes)
+	for _, w := range b.writes {
+		b.to = max(b.to, w.lease.Until, w.end(), w.At+(w.At-b.from)/8, b.from+1)
+	}
+	for _, w := range b.writes {
+		row := raceRow{name: t.Name(w.By), at: w.checked, verdict: marginFates[w.fate].look}
+		for _, x := range t.story.Beliefs {
+			if x.Actor == w.By && x.Lock == w.lease.Lock && x.From <= w.checked && x.To >= w.checked {
+				for _, p := range t.story.Phases(x) {
+					if n := len(row.boxes) - 1; p.Paused && n >= 0 && row.boxes[n].look == lookStopped {
+						row.boxes[n].To = min(p.To, w.At) // one box for a pause: the lease above it shows the expiry
+						continue
+					}
+					row.add(w.lease.From, w.At, phaseBox(p, lookWorks))
+				}
+			}
+		}
+		b.rows = append(b.rows, row)
+	}
+	b.rows = append(b.rows, b.storage(t, arrivals))
+	return b
+}
+
+// lookWorks is the one colour of all clients, so that the other colours can say what becomes of their writes.
+const lookWorks = lookClient + 1
+
+// storage makes the row of what the storage holds. It points at the first write that destroys newer work, or would have.
+func (b marginBody) storage(t *raceTeller, arrivals []marginWrite) raceRow {
+	row := raceRow{name: t.Name(arrivals[0].Actor)}
+	holds := raceBox{trace.Span{From: b.from}, lookOld, []string{"older work", "older"}}
+	for _, w := range arrivals {
+		switch {
+		case w.fate == fateDestroys && row.verdict != lookWrong:
+			row.at, row.says, row.verdict = w.At, saysDestroyed, lookWrong
+		case w.saves && row.says == "":
+			row.at, row.says, row.verdict = w.At, "newer work saved", lookSafe
+		}
+		if w.fate.applied() {
+			holds.To = w.At
+			row.add(b.from, b.to, holds)
+			holds = raceBox{trace.Span{From: w.At}, lookWorks, []string{"work of " + t.name(w.By), t.name(w.By), literal(w.By)}}
+			if w.fate != fateInTime {
+				holds.look = lookWrong
+			}
+		}
+	}
+	holds.To = b.to
+	row.add(b.from, b.to, holds)
+	return row
+}
+
+func (b marginBody) count(fate marginFate) int {
+	return lists.Count(b.writes, func(w marginWrite) bool { return w.fate == fate })
+}
+
+// title counts what the lanes show, and nothing else.
+func (b marginBody) title() string {
+	text, good := fmt.Sprintf("With margin %v: ", b.margin), "no good write"
+	if n := b.count(fateDestroys); n > 0 {
+		text += counted(n, "late write") + verb(n, " destroys", " destroy") + " newer work, "
+	} else if n := b.count(fateLateHeld); n > 0 {
+		text += counted(n, "late write") + " and "
+	}
+	if n := b.count(fateGoodHeld); n > 0 {
+		good = counted(n, "good write")
+	}
+	return text + good + " held back"
+}
+
+func (b marginBody) alt() string {
+	text := []string{fmt.Sprintf("Lanes at margin %v. Newer work destroyed: %d. Late writes held back: %d. Good writes held back: %d",
+		b.margin, b.count(fateDestroys), b.count(fateLateHeld), b.count(fateGoodHeld))}
+	for i, w := range b.writes {
+		text = append(text, fmt.Sprintf("%s checks at %s with %s left: %s", b.rows[i].name, exactly(w.checked),
+			exactly(w.left), marginFates[w.fate].words[0]))
+	}
+	if row := b.rows[b.storages]; row.says != "" {
+		text = append(text, fmt.Sprintf("%s: at %s %s", row.name, exactly(row.at), row.says))
+	}
+	if c := b.curves; c != nil {
+		text = append(text, c.heading+": "+c.panels[0].says()+", "+c.panels[1].says())
+	}
+	return unmarked(sentences(text...))
+}
