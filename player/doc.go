@@ -14,7 +14,8 @@
 //
 // No posture and no margin changes what happens before a write is sent, so that everything under the controls is computed
 // beforehand. The pictures are drawn here, in SVG with places in per cent, which fits every screen without a script; marks
-// carry the times and margins at which they are there, and the script in the page only shows and hides them. So there is one
+// carry the times and margins at which they are there, and the script in the page shows and hides them, sets the width of the
+// margin's band and moves the points on the curves. So there is one
 // drawing, with scripts and without, and its labels are text wherever they come from.
 //
 // The engine in WebAssembly would add 1.8 MB, and would not run where a page's policy forbids it.

@@ -12,7 +12,8 @@ import (
 type shape int8
 
 const (
-	bar     shape = iota // a stretch of time on a lane
+	band    shape = iota // a lease as its client sees it, with the margin at its end
+	bar                  // a stretch of time on a lane
 	arrow                // from one lane to another
 	flag                 // words that point at an instant, below what is on the lane
 	dot                  // an event on the line of its process
@@ -45,6 +46,7 @@ type scene struct {
 	messages bool   // lanes are lines with dots, and arrows between them slant
 	wide     int    // the least width in pixels; narrower screens scroll
 	from, to time.Duration
+	lease    time.Duration // of which a margin is a share
 	ticks    []tick
 	marks    []shown
 }
@@ -149,6 +151,8 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 	y := s.top(m.lane) + nameHigh
 	when := s.when(m)
 	switch m.shape {
+	case band:
+		s.band(b, m)
 	case bar:
 		fmt.Fprintf(b, `<foreignObject%s x=%s y=%d width=%.2f%% height=%d><div class="bar %s">`, when, s.x(m.at), y,
 			100*float64(min(m.end, s.to)-max(m.at, s.from))/float64(s.to-s.from), barHigh, m.look)
@@ -166,7 +170,7 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		variants(b, m.text)
 		b.WriteString("</div></foreignObject>")
 	case dot:
-		fmt.Fprintf(b, `<svg class="%s" x=%s y=%d><circle r=5 /><text y=28>%s</text></svg>`, m.look, s.x(m.at), y+barHigh/2, escaped(m.text))
+		fmt.Fprintf(b, `<svg%s class="%s" x=%s y=%d><circle r=5 /><text y=28>%s</text></svg>`, when, m.look, s.x(m.at), y+barHigh/2, escaped(m.text))
 	case edge:
 		fmt.Fprintf(b, `<line%s class="edge" x1=%s x2=%[2]s y1=%d y2=%d />`, when, s.x(m.at), y, s.top(m.to)+nameHigh+barHigh)
 	case arrow:

@@ -21,7 +21,8 @@ const mostCases, mostRows = 10, 50
 // Incident is the page of a post-mortem: the story that [audit.Tell] gave for a log, with the picture of the case that [plots.Incident]
 // draws for the number, the worst cases, the guards, holds and writes, and what was assumed. It has no script.
 func Incident(l *trace.Log, s *audit.Story, number int, title string) (*Page, error) {
-	f, err := plots.Incident(l, s, number)
+	picture := func() (*plots.Figure, error) { return plots.Incident(l, s, number) }
+	f, err := picture()
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +54,8 @@ func Incident(l *trace.Log, s *audit.Story, number int, title string) (*Page, er
 		lists.Map(s.Report.Ignored, func(x audit.Ignored) string { return "no rule knows the event " + string(x.Kind) })))
 	about := fmt.Sprintf("%s; %d of %s shown; %s",
 		frame.Counted(len(l.Events), "event"), len(cases), frame.Counted(len(s.Cases), "case"), trace.Program)
-	return &Page{heading: title, about: about, scenes: []*scene{{}}, report: b.String()}, errors.Join(err, errNarrow)
+	return &Page{heading: title, about: about, scenes: []*scene{{}}, report: b.String(), picture: picture},
+		errors.Join(err, errNarrow)
 }
 
 // report is HTML. Its lists and tables escape their texts.

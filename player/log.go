@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/lists"
+	"fence/plots"
 )
 
 // MostEvents is how many events of a log the page shows.
@@ -33,6 +34,14 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 	p.about = "Events are in their order; their times stand below; " + trace.Program
 	if n < len(l.Events) {
 		p.about = fmt.Sprintf("The first %d of %d events. %s", n, len(l.Events), p.about)
+	}
+	p.picture = func() (*plots.Figure, error) {
+		lanes, err := plots.NewLanes(&trace.Log{Header: l.Header, Events: l.Events[:n]})
+		if err != nil {
+			return nil, err
+		}
+		lanes.Title = p.heading
+		return lanes.Figure()
 	}
 	found := p.judge(l)
 	lanes := map[string]int{}

@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
+	"fence/plots"
 )
 
 //go:embed player.css
@@ -36,7 +37,8 @@ type Page struct {
 	scenes         []*scene
 	races          []found
 	board          *board
-	report         string // the HTML of an incident, shown in place of the scenes
+	report         string                        // the HTML of an incident, shown in place of the scenes
+	picture        func() (*plots.Figure, error) // for where the page cannot be shown
 }
 
 // found is what the script knows of a race.
@@ -126,6 +128,9 @@ func pick(ctx context.Context, e fencekit.Experiment, what fencekit.Phenomenon) 
 
 // add adds a race, unless it is there for another reason.
 func (p *Page) add(r *race, what fencekit.Phenomenon) {
+	if p.picture == nil {
+		p.picture = r.figure
+	}
 	i := slices.IndexFunc(p.races, func(f found) bool { return f.ID == r.id })
 	if i < 0 {
 		i = len(p.races)
@@ -233,15 +238,12 @@ func digest(text string) string {
 
 // controls writes what the reader may turn, and the counts.
 func (p *Page) controls(b *strings.Builder) {
-	b.WriteString(`<section class=dials aria-label=Controls><div><label for=margin>Check the clock before writing</label><small id=insists>off</small>
-<div class=key aria-hidden=true><span class=bad>work destroyed</span><span>writes stopped</span></div><svg class=curves viewBox="-1 0 40 1" preserveAspectRatio=none aria-hidden=true>`)
-	for i, posture := range []lease.Posture{lease.Check, lease.CheckFencing} {
-		p.board.curve(b, posture, 1, fences[i], "", p.board.Writes)
-		p.board.curve(b, posture, 0, fences[i], "bad", p.board.Rows[lease.Check.Name][0][0])
-	}
-	fmt.Fprintf(b, `</svg><input type=range id=margin min=%d max=%d value=%[1]d></div>
-<div><p>Compare tokens in the storage</p><button id=fence role=switch aria-checked=false>Fence</button></div></section>
-<section class=finds role=group aria-label="Find me"><p>Find me</p>`, off, points-1)
+	fmt.Fprintf(b, `<section class=dials aria-label=Controls><div><label for=margin>Check the clock before writing</label><small id=insists>off</small>
+<input type=range id=margin min=%d max=%d value=%[1]d>
+<p>Compare tokens in the storage</p><button id=fence role=switch aria-checked=false>Fence</button></div>`, off, points-1)
+	p.board.curves(b)
+	b.WriteString(`</section>
+<section class=finds role=group aria-label="Find me"><p>Find me</p>`)
 	for _, s := range sought {
 		for _, r := range p.races {
 			if _, ok := r.Shows[s.what.String()]; ok {
@@ -268,15 +270,6 @@ var protections = []struct {
 	{lease.Strict, "Strict fence"}, {lease.Validated, "Ask the lock service"},
 }
 
-// curve writes one of the counts over the dial, as a share of the most.
-func (b *board) curve(w *strings.Builder, posture lease.Posture, count int, fence, look string, most int64) {
-	fmt.Fprintf(w, `<polyline data-fence=%s class="%s" points="`, fence, look)
-	for k, pair := range b.Rows[posture.Name] {
-		fmt.Fprintf(w, "%d %.3f ", k, 1-float64(pair[count])/float64(max(most, 1)))
-	}
-	w.WriteString(`" />`)
-}
-
 // String returns the story that the page begins with.
 func (p *Page) String() string {
 	var b strings.Builder
@@ -287,22 +280,6 @@ func (p *Page) String() string {
 		}
 	}
 	return b.String()
-}
-
-// Bytes returns the story as txt, and as html the whole page in a frame, which is what a notebook shows.
-func (p *Page) Bytes(format string) ([]byte, error) {
-	switch format {
-	case "txt":
-		return []byte(p.String()), nil
-	case "html":
-		var b strings.Builder
-		if err := p.Write(&b); err != nil {
-			return nil, err
-		}
-		return fmt.Appendf(nil, `<iframe title="%s" width="100%%" height="1000" style="border:0" srcdoc="%s"></iframe>`,
-			escaped(p.heading), html.EscapeString(b.String())), nil
-	}
-	return nil, fmt.Errorf("player: format = %q: must be txt or html", format)
 }
 
 // escaped returns a line as text of HTML, in which no character is hidden or reverses the rest.

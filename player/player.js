@@ -1,4 +1,4 @@
-// The script of the page: it shows and hides what is there, and draws nothing.
+// The script of the page: it shows, hides and moves what is there, and draws nothing.
 
 /**
  * @typedef {{id: string, shows: Record<string, [number, number]>}} Race
@@ -140,12 +140,31 @@ function count(board) {
     });
     row.ariaCurrent = String(row.dataset.posture === posture);
   }
+  the("race").style.setProperty("--margin", String(Math.max(chosen.margin, 0) / board.margins.length));
+  point(board, board.rows[posture][Math.max(chosen.margin, 0)]);
   const text = check ? `writes only with more than ${margin} left` : "off";
   the("insists").textContent = text;
   const dial = /** @type {HTMLInputElement} */ (the("margin"));
   dial.value = String(chosen.margin);
   dial.ariaValueText = text;
   the("fence").ariaChecked = String(chosen.fence);
+}
+
+/**
+ * Moves the point on each curve, and writes its count above it. Without a check there is a count and no point.
+ * @param {Board} board @param {[number, number]} pair work destroyed and writes stopped
+ */
+function point(board, pair) {
+  for (const figure of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-count]"))) {
+    const n = pair[Number(figure.dataset.count)];
+    const share = n / Number(figure.dataset.most);
+    const dot = /** @type {HTMLElement} */ (figure.querySelector("i"));
+    dot.hidden = chosen.margin === OFF;
+    dot.style.left = `${(100 * chosen.margin) / (board.margins.length - 1)}%`;
+    dot.style.bottom = `${100 * Math.min(share, 1)}%`;
+    /** @type {HTMLElement} */ (figure.querySelector("strong")).textContent =
+      figure.dataset.count === "1" ? `${Math.round(100 * share)} %` : grouped.format(n);
+  }
 }
 
 /** Shows what is chosen, and says it in the address. */

@@ -48,6 +48,9 @@ func TestPagesOfAnyParameters(t *testing.T) {
 		if found := wrong.FindStringIndex(b.String()); found != nil {
 			t.Errorf("%s: %s", name, b.String()[max(0, found[0]-80):found[1]+20])
 		}
+		if cell, err := page.Bytes("html"); err != nil || !strings.Contains(string(cell), `</iframe><div><img `) {
+			t.Errorf("%s: no picture follows the frame: %v", name, err)
+		}
 		for _, x := range older.FindAllStringSubmatch(b.String(), -1) {
 			if len(x[1]) > len(x[2]) || len(x[1]) == len(x[2]) && x[1] >= x[2] {
 				t.Errorf("%s: %s", name, x[0])

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/plots"
 )
 
 // The dial: margin k is k fortieths of the lease, and off is no check at all.
@@ -35,6 +36,7 @@ type race struct {
 	destroys bool
 	stories  [2]*trace.Story // without and with a fence, at the margin that is being told
 	lane     map[string]int  // of the clients
+	inTime   map[string]bool // the writes that arrive under a live lease if nothing holds them back
 }
 
 // newRace tells what was picked.
@@ -45,6 +47,7 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 		return nil, err
 	}
 	r := &race{schedule: s, hold: lease.HoldID(picked.Client, picked.Attempt), at: picked.At, low: off, high: points}
+	r.lease, r.inTime = s.Params.Lease, map[string]bool{}
 	r.id = fmt.Sprintf("%d/%s", picked.Seed, r.hold)
 	if picked.Note != "" { // the same seed may have another race without failovers
 		r.id += "/" + picked.Params.Failover.String()
@@ -68,6 +71,19 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 		r.low++ // with less of a margin there is none to cancel
 	}
 	return r, nil
+}
+
+// figure is the race as a still picture, without and with a fence.
+func (r *race) figure() (*plots.Figure, error) {
+	bare, err := lease.Log(r.schedule, lease.Unprotected)
+	if err != nil {
+		return nil, err
+	}
+	fenced, err := lease.Log(r.schedule, lease.Fencing)
+	if err != nil {
+		return nil, err
+	}
+	return plots.Race{From: r.from, To: r.to}.Figure(bare, fenced)
 }
 
 // room is the shortest bar of a client without a check, as a share of the picture: how easily the story is read.
@@ -201,6 +217,9 @@ func (r *race) tell(k int) (next int, marks []mark, err error) {
 	next = points
 	if k == off {
 		next = 0
+		for _, a := range r.stories[0].Arrivals {
+			r.inTime[a.ID] = a.Live && !r.schedule.Params.EarlyRelease // then another margin is another run
+		}
 	}
 	p := r.schedule.Params
 	apart := max(1, marginAt(p, 1))
@@ -214,6 +233,7 @@ func (r *race) tell(k int) (next int, marks []mark, err error) {
 	marks = append(r.service(), r.beliefs()...)
 	marks = append(marks, r.storage(0)...)
 	marks = append(marks, r.storage(1)...)
+	marks = append(marks, r.margins()...)
 	marks = append(marks, r.words()...)
 	if slices.ContainsFunc(r.stories[0].Aborts, func(a trace.Abort) bool { return a.ID == r.write }) {
 		r.high = min(r.high, k)

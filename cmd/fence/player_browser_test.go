@@ -5,6 +5,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -179,6 +180,34 @@ func TestBrowserFollowsTheReader(t *testing.T) {
 	}
 }
 
+// The band of a lease is as wide as the margin, and the points on the curves are the counts of the table.
+func TestBrowserShowsTheMargin(t *testing.T) {
+	t.Chdir(t.TempDir())
+	fine(t, "player", "-o", "race.html")
+	b := newTab(t)
+	for _, width := range []int64{360, 1280} {
+		b.open(t, "race.html", width, "light")
+		evaluated[bool](t, b, `document.querySelector("[data-find=window]").click(), true`)
+		evaluated[bool](t, b, toEnd)
+		for _, k := range []int{4, 16, 32} {
+			got := evaluated[[]float64](t, b, fmt.Sprintf(`(() => {
+				const dial = document.getElementById("margin");
+				dial.value = %d;
+				dial.dispatchEvent(new Event("input"));
+				const box = e => e.getBoundingClientRect(), [from, to] = span();
+				const band = document.querySelector("g:not(.gone) .band"), dot = document.querySelector("figure.cost i");
+				const stopped = +document.querySelector("[aria-current=true] td + td").textContent.replaceAll(",", "");
+				return [box(band).width / box(scene).width * (to - from),
+					(box(dot.parentNode).bottom - box(dot).bottom + 7) / box(dot.parentNode).height, stopped / data.board.writes];
+			})()`, k))
+			if want := 3 * float64(k) / 40; math.Abs(got[0]-want) > 0.02 || math.Abs(got[1]-got[2]) > 0.02 {
+				t.Errorf("margin %g s: the band is %.2f s wide; the point is at %.2f, the table at %.2f", want, got[0], got[1], got[2])
+			}
+			b.photograph(t, fmt.Sprintf("player-margin-%d-%d.png", width, k))
+		}
+	}
+}
+
 // In a notebook the page is seen whole, however narrow it is.
 func TestBrowserShowsAllOfThePageInANotebook(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -201,6 +230,10 @@ func TestBrowserShowsAllOfThePageInANotebook(t *testing.T) {
 			r(frame.contentDocument.documentElement.scrollHeight - frame.clientHeight);
 		}, 300))`); hidden > 0 {
 			t.Errorf("%v pixels are cut off at a width of %d", hidden, width)
+		}
+		if seen := evaluated[string](t, b, `const seen = () => document.images[0].checkVisibility() && document.images[0].naturalWidth > 0;
+			[seen(), (document.querySelector("iframe").remove(), seen())].join()`); seen != "false,true" {
+			t.Errorf("the still picture is seen with the frame and without it: %s, want false,true", seen)
 		}
 	}
 }
