@@ -36,8 +36,9 @@ type Figure struct {
 	// Origin says what the figure was made from and how to make it again. All formats carry it.
 	Origin Origin
 
-	body body
-	key  *key // only in the copy that is being drawn
+	body     body
+	key      *key // only in the copy that is being drawn
+	fleeting bool // likewise: it is seen for a moment, while a control moves
 }
 
 // Origin says what a figure was made from.
@@ -122,7 +123,7 @@ func (f *Figure) drawOn(on surface) error {
 	if err == nil {
 		f.draw(p, draw.NewCanvas(c, w, h))
 	}
-	p.raster = nil // the press may be kept for another drawing, and shall not keep the pixels
+	p.raster, p.stamps = nil, nil // the press may be kept for another drawing, and shall not keep the pixels
 	return err
 }
 

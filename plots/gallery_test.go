@@ -2,6 +2,7 @@ package plots_test
 
 import (
 	"bytes"
+	"errors"
 	"flag"
 	"fmt"
 	"image"
@@ -233,4 +234,26 @@ func overlaps(t *testing.T, figure *plots.Figure) []string {
 		}
 	}
 	return findings
+}
+
+// A picture that follows a control stamps its letters. It must look like the one whose letters are filled.
+func TestFleetingPicturesLookTheSame(t *testing.T) {
+	for _, d := range gallery {
+		figure, err := d.make()
+		if err != nil {
+			t.Fatal(err)
+		}
+		figure.Theme, figure.Width, figure.Height = plots.Screen(), plots.DoubleColumn, 0
+		var fleeting, filled bytes.Buffer
+		if err := errors.Join(figure.EncodeScreen(&fleeting, 1), figure.EncodePNG(&filled, 96, png.BestSpeed)); err != nil {
+			t.Fatal(err)
+		}
+		a, b := decode(t, fleeting.Bytes()).(*image.RGBA), decode(t, filled.Bytes()).(*image.RGBA)
+		for i := range a.Pix {
+			if far(uint32(a.Pix[i]), uint32(b.Pix[i]), 80) { // an eighth of a pixel each way, and some rounding
+				t.Errorf("%s: pixel %d, %d is %d, want about %d", d.name, i%a.Stride/4, i/a.Stride, a.Pix[i], b.Pix[i])
+				break
+			}
+		}
+	}
 }

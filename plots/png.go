@@ -38,6 +38,9 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 		if _, _, _, alpha := p.Background.RGBA(); alpha == 0xffff {
 			p.raster = &raster{m, dpi}
 		}
+		if f.fleeting {
+			p.stamps = p.raster
+		}
 		return c, nil
 	})
 	if err != nil {
@@ -52,7 +55,7 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 
 // EncodeScreen writes the figure as PNG as a page on a screen shows it, with so many pixels to one of the page, of which an
 // inch has 96. A figure for paper is drawn in the theme of the screen, and one without a width in the width of that. With
-// one pixel it is for a picture that is looked at for a moment, and is compressed as fast as can be.
+// one pixel it is for a picture that is looked at for a moment, and is drawn and compressed as fast as can be.
 func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 	if scale < 1 {
 		return fmt.Errorf("plots: figure: screen: scale = %d: must be 1 or more", scale)
@@ -63,7 +66,7 @@ func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 	}
 	level := png.DefaultCompression
 	if scale == 1 {
-		level = png.BestSpeed
+		level, page.fleeting = png.BestSpeed, true
 	}
 	return page.EncodePNG(w, 96*scale, level)
 }

@@ -4,6 +4,7 @@ import (
 	"image"
 	"image/color"
 	"math"
+	"sync"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/vgimg"
@@ -91,10 +92,15 @@ type sprite struct {
 
 // sprite draws a mark once, for stamp to repeat.
 func (r *raster) sprite(s Shape, radius, width vg.Length) *sprite {
-	half := int(math.Ceil(r.dots(1.25*radius+width/2))) + 1
+	return r.spriteOf(1.25*radius+width/2, func(c vg.Canvas, middle vg.Point) { s.draw(c, middle, radius, width, color.White) })
+}
+
+// spriteOf keeps what a function draws in white within a reach of the middle.
+func (r *raster) spriteOf(reach vg.Length, paint func(c vg.Canvas, middle vg.Point)) *sprite {
+	half := int(math.Ceil(r.dots(reach))) + 1
 	side := vg.Length(2*half) * vg.Inch / vg.Length(r.dpi)
 	c := vgimg.NewWith(vgimg.UseWH(side, side), vgimg.UseDPI(r.dpi), vgimg.UseBackgroundColor(color.Black))
-	s.draw(c, vg.Point{X: side / 2, Y: side / 2}, radius, width, color.White)
+	paint(c, vg.Point{X: side / 2, Y: side / 2})
 	m := c.Image()
 	out := &sprite{size: 2 * half, alpha: make([]uint8, 4*half*half)}
 	for i := range out.alpha {
@@ -121,6 +127,34 @@ func (r *raster) stamp(s *sprite, at vg.Point, c color.NRGBA) {
 				blend(row[4*(left+x):], c, uint32(alpha))
 			}
 		}
+	}
+}
+
+// letterSprites keeps a *sprite for each placedLetter.
+var letterSprites sync.Map
+
+// placedLetter is a letter at a resolution, so many quarters of a pixel to the right of a pixel's corner and above it.
+type placedLetter struct {
+	outline   *glyphOutline
+	dpi, x, y int
+}
+
+// letters stamps letters, each to the next quarter of a pixel. Filling their outlines is a third of a picture's time.
+func (r *raster) letters(letters []letter, from vg.Point, col color.NRGBA) {
+	quarter := vg.Inch / vg.Length(4*r.dpi)
+	for _, l := range letters {
+		x, y := int(math.Round(float64((from.X+l.at.X)/quarter))), int(math.Round(float64((from.Y+l.at.Y)/quarter)))
+		key := placedLetter{l.glyphOutline, r.dpi, x & 3, y & 3}
+		s, ok := letterSprites.Load(key)
+		if !ok {
+			reach := max(-l.ink.Min.X, -l.ink.Min.Y, l.ink.Max.X, l.ink.Max.Y)
+			s, _ = letterSprites.LoadOrStore(key, r.spriteOf(reach, func(c vg.Canvas, middle vg.Point) {
+				c.SetColor(color.White)
+				c.Translate(middle.Add(vg.Point{X: vg.Length(key.x) * quarter, Y: vg.Length(key.y) * quarter}))
+				c.Fill(l.path)
+			}))
+		}
+		r.stamp(s.(*sprite), vg.Point{X: vg.Length(x-key.x) * quarter, Y: vg.Length(y-key.y) * quarter}, col)
 	}
 }
 

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"image/color"
 	"math"
 	"regexp"
 	"strings"
@@ -32,6 +33,8 @@ type typesetter struct {
 	widths *[]vg.Length
 	// boxes collects the ink of every text that is drawn, if it is not nil.
 	boxes *[]TextBox
+	// stamps takes level text as ready-made letters, if it is not nil.
+	stamps *raster
 }
 
 var _ text.Handler = typesetter{}
@@ -187,7 +190,10 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 	if sty.Rotation != 0 {
 		c.Rotate(sty.Rotation)
 	}
-	ink := newInk()
+	ink, set := newInk(), func(letters []letter) { fill(c, letters) }
+	if col, ok := sty.Color.(color.NRGBA); ok && col.A == 0xff && h.stamps != nil && sty.Rotation == 0 {
+		set = func(letters []letter) { h.stamps.letters(letters, pt, col) }
+	}
 	lines, leading := h.Lines(txt), h.Extents(sty.Font).Height
 	for i, line := range lines {
 		width, _, _ := h.Box(line, sty.Font)
@@ -195,7 +201,7 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 			X: vg.Length(sty.XAlign) * width,
 			Y: vg.Length(sty.YAlign)*sty.Height(txt) + vg.Length(len(lines)-1-i)*leading,
 		}
-		h.line(c, line, sty.Font, at, ink)
+		h.line(c, line, sty.Font, at, ink, set)
 	}
 	c.Pop()
 	if h.boxes != nil && !ink.empty() {
@@ -204,7 +210,7 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 }
 
 // line draws one line from a point on its baseline, and adds its ink.
-func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink *inkBox) {
+func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink *inkBox, set func([]letter)) {
 	for _, p := range pieces(line) {
 		low := vg.Point{X: at.X, Y: at.Y + vg.Length(p.lift)*f.Size}
 		letters := outlines(p.text, p.font(f), low, ink)
@@ -214,7 +220,7 @@ func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink
 			}
 			c.FillString(fonts.Lookup(p.font(f), p.font(f).Size), low, clean(p.text))
 		} else {
-			fill(c, letters)
+			set(letters)
 		}
 		at.X += p.width(f)
 	}
@@ -222,8 +228,8 @@ func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink
 
 // letter is the outline of a letter about its origin, and where that is.
 type letter struct {
-	at   vg.Point
-	path vg.Path
+	at vg.Point
+	*glyphOutline
 }
 
 // fill fills letters. Each is drawn about its own origin, so that in formats that are compressed a letter that comes
@@ -257,7 +263,7 @@ func outlines(s string, f font.Font, at vg.Point, ink *inkBox) (letters []letter
 			origin := vg.Point{X: at.X + vg.Length(float64(x)*scale), Y: at.Y}
 			ink.add(origin.Add(g.ink.Min))
 			ink.add(origin.Add(g.ink.Max))
-			letters = append(letters, letter{origin, g.path})
+			letters = append(letters, letter{origin, g})
 		}
 	})
 	return letters
