@@ -171,10 +171,10 @@ func newMarginBody(t *raceTeller, arrivals []marginWrite, margin time.Duration) 
 			if x.Actor == w.By && x.Lock == w.lease.Lock && x.From <= w.checked && x.To >= w.checked {
 				for _, p := range t.story.Phases(x) {
 					if n := len(row.boxes) - 1; p.Paused && n >= 0 && row.boxes[n].look == lookStopped {
-						row.boxes[n].To = min(p.To, w.At) // one box for a pause: the lease above it shows the expiry
+						row.boxes[n].To = min(p.To, b.to) // one box for a pause: the lease above it shows the expiry
 						continue
 					}
-					row.add(w.lease.From, w.At, phaseBox(p, lookWorks))
+					row.add(w.lease.From, b.to, phaseBox(p, lookWorks))
 				}
 			}
 		}

@@ -1,8 +1,11 @@
 package plots_test
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +15,8 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit"
+	"fence/fencekit/applog"
+	"fence/fencekit/audit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
@@ -129,5 +134,31 @@ func TestMarginLanesRefuse(t *testing.T) {
 	}
 	if _, err := (plots.MarginLanes{}).Figure(&trace.Log{}); err == nil {
 		t.Error("an empty log is drawn")
+	}
+}
+
+// On the log of an application the chart agrees with the audit's guard.
+func TestMarginLanesOfAnIncident(t *testing.T) {
+	text, err := os.ReadFile("../data/incident-checks.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	log, err := applog.Options{Map: []string{"time=ts", "actor=worker", "event=action", "token=fence"},
+		Words: []string{"acquired=grant", "saved=applied"}}.Read(bytes.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for margin := time.Duration(0); margin <= 30*time.Second; margin += 500 * time.Millisecond {
+		story, errAudit := audit.Tell(log, margin)
+		figure, err := plots.MarginLanes{Margin: margin}.Figure(log)
+		if err := errors.Join(err, errAudit); err != nil {
+			t.Fatal(err)
+		}
+		g := story.Guards[1]
+		want := fmt.Sprintf("destroyed: %d. Late writes held back: %d. Good writes held back: %d.",
+			g.WorkDestroyed, g.Refused-g.RefusedGood, g.RefusedGood)
+		if !strings.Contains(figure.Alt, want) {
+			t.Errorf("margin %v: got %q, want %q in it", margin, figure.Alt, want)
+		}
 	}
 }
