@@ -36,8 +36,10 @@ type ECDF struct {
 	// Quantiles are the shares at which each line has a mark, with its value in the legend: the smallest value that so
 	// large a share of the group does not exceed. nil means 0.5 and 0.99; an empty slice means none.
 	Quantiles []float64
-	XLabel    string // default the column's name and unit
-	Title     string
+	// Limit shades the values from there on, and counts them. It does not move the axes; 0 means none.
+	Limit  float64
+	XLabel string // default the column's name and unit
+	Title  string
 }
 
 // Figure returns the chart of a frame. A column that is not there, a missing, NaN or infinite value, one below 0 on a
@@ -66,6 +68,9 @@ func (o ECDF) Figure(f frame.Frame) (*Figure, error) {
 	band := ""
 	if o.Band {
 		band = "Band: 95 %, Dvoretzky–Kiefer–Wolfowitz"
+	}
+	if o.Limit != 0 {
+		fig.Alt = sentences(fig.Alt, d.beyond()+" are "+figures(o.Limit)+" or more")
 	}
 	fig.Caption = sentences(medians(d.groups), f.Caption(), sizes(d.groups), band)
 	return fig, nil
@@ -138,8 +143,35 @@ func (d ecdfData) axes(p *press) *plot.Plot {
 		pl.Add(p.logarithmic(&pl.Y, true, least, 0)...)
 		pl.Y.Max = 1
 	}
+	if d.o.Limit != 0 {
+		pl.Add(d.shade(p))
+	}
 	pl.Add(gridLines{p: p, ys: true})
 	return pl
+}
+
+// beyond counts the values from the limit on.
+func (d ecdfData) beyond() string {
+	all := allOf(d.groups)
+	n := lists.Count(all, func(v float64) bool { return v >= d.o.Limit })
+	return decimal(float64(n), 0) + " of " + decimal(float64(len(all)), 0)
+}
+
+// shade washes the values from the limit on, and writes their count at its edge.
+func (d ecdfData) shade(p *press) painter {
+	return func(c draw.Canvas, pl *plot.Plot) {
+		if !(d.o.Limit <= pl.X.Max) {
+			return
+		}
+		x := c.X(pl.X.Norm(max(d.o.Limit, pl.X.Min)))
+		fillRect(c, rect(x, c.Min.Y, c.Max.X, c.Max.Y), Style{Color: p.Wash}, 0, 0)
+		c.StrokeLine2(draw.LineStyle{Color: p.Roles.Bare.Color, Width: p.Line}, x, c.Min.Y, x, c.Max.Y)
+		style, text, pad := p.bold(p.LabelSize, p.Ink), d.beyond()+" →", p.LabelSize/2
+		if x+style.Width(text)+2*pad > c.Max.X {
+			x -= style.Width(text) + 2*pad
+		}
+		p.write(c, style, vg.Point{X: x + pad, Y: c.Max.Y - p.LabelSize}, left, text)
+	}
 }
 
 func (d ecdfData) build(p *press, width vg.Length) (*plot.Plot, legend) {

@@ -2,6 +2,7 @@ package plots_test
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -223,6 +224,31 @@ func TestECDFRefusesBadInput(t *testing.T) {
 		_, err := c.chart.Figure(c.f)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: got %v, want %q", c.name, err, c.want)
+		}
+	}
+}
+
+func TestECDFCountsFromALimitOn(t *testing.T) {
+	f, err := frame.New(frame.Floats("x", []float64{1, 2, 3, 3, 9}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var first []plots.TextBox
+	for limit, want := range map[float64]string{-1: "5 of 5", 3: "3 of 5", 9: "1 of 5", 50: "0 of 5"} {
+		figure, err := plots.ECDF{Column: "x", Limit: limit}.Figure(f)
+		if err != nil || !strings.Contains(figure.Alt, want) {
+			t.Fatalf("limit %v: got %v, %v; want %q", limit, figure, err, want)
+		}
+		boxes, _ := figure.Texts()
+		rest := slices.DeleteFunc(slices.Clone(boxes), func(b plots.TextBox) bool { return b.Text == want+" →" })
+		if drawn := len(rest) < len(boxes); drawn != (limit < 50) {
+			t.Errorf("limit %v: its count is drawn: %t", limit, drawn)
+		}
+		if first == nil {
+			first = rest
+		}
+		if !slices.Equal(rest, first) {
+			t.Errorf("limit %v moves the axes", limit)
 		}
 	}
 }
