@@ -75,11 +75,13 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 
 // figure is the race as a still picture, without and with a fence.
 func (r *race) figure() (*plots.Figure, error) {
-	bare, err := lease.Log(r.schedule, lease.Unprotected)
+	s, p := *r.schedule, *r.schedule.Params
+	s.Params, p.Margin = &p, 0 // nobody checks here, so the caption should name no margin
+	bare, err := lease.Log(&s, lease.Unprotected)
 	if err != nil {
 		return nil, err
 	}
-	fenced, err := lease.Log(r.schedule, lease.Fencing)
+	fenced, err := lease.Log(&s, lease.Fencing)
 	if err != nil {
 		return nil, err
 	}
