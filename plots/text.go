@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"image/color"
 	"math"
 	"regexp"
 	"strings"
@@ -32,6 +33,8 @@ type typesetter struct {
 	widths *[]vg.Length
 	// boxes collects the ink of every text that is drawn, if it is not nil.
 	boxes *[]TextBox
+	// stamps takes level text as ready-made letters, if it is not nil.
+	stamps *raster
 }
 
 var _ text.Handler = typesetter{}
@@ -187,7 +190,10 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 	if sty.Rotation != 0 {
 		c.Rotate(sty.Rotation)
 	}
-	ink := newInk()
+	ink, set := newInk(), func(letters []letter) { fill(c, letters) }
+	if col, ok := sty.Color.(color.NRGBA); ok && col.A == 0xff && h.stamps != nil && sty.Rotation == 0 {
+		set = func(letters []letter) { h.stamps.letters(letters, pt, col) }
+	}
 	lines, leading := h.Lines(txt), h.Extents(sty.Font).Height
 	for i, line := range lines {
 		width, _, _ := h.Box(line, sty.Font)
@@ -195,7 +201,7 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 			X: vg.Length(sty.XAlign) * width,
 			Y: vg.Length(sty.YAlign)*sty.Height(txt) + vg.Length(len(lines)-1-i)*leading,
 		}
-		h.line(c, line, sty.Font, at, ink)
+		h.line(c, line, sty.Font, at, ink, set)
 	}
 	c.Pop()
 	if h.boxes != nil && !ink.empty() {
@@ -204,7 +210,7 @@ func (h typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 }
 
 // line draws one line from a point on its baseline, and adds its ink.
-func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink *inkBox) {
+func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink *inkBox, set func([]letter)) {
 	for _, p := range pieces(line) {
 		low := vg.Point{X: at.X, Y: at.Y + vg.Length(p.lift)*f.Size}
 		letters := outlines(p.text, p.font(f), low, ink)
@@ -214,7 +220,7 @@ func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink
 			}
 			c.FillString(fonts.Lookup(p.font(f), p.font(f).Size), low, clean(p.text))
 		} else {
-			fill(c, letters)
+			set(letters)
 		}
 		at.X += p.width(f)
 	}
@@ -222,8 +228,8 @@ func (h typesetter) line(c vg.Canvas, line string, f font.Font, at vg.Point, ink
 
 // letter is the outline of a letter about its origin, and where that is.
 type letter struct {
-	at   vg.Point
-	path vg.Path
+	at vg.Point
+	*glyphOutline
 }
 
 // fill fills letters. Each is drawn about its own origin, so that in formats that are compressed a letter that comes
@@ -242,13 +248,39 @@ func outlines(s string, f font.Font, at vg.Point, ink *inkBox) (letters []letter
 	face := fonts.Lookup(f, f.Size)
 	em := fixed.Int26_6(face.Face.UnitsPerEm())
 	scale := float64(f.Size) / float64(em)
+	letters = make([]letter, 0, len(s))
 	spell(s, face, func(buffer *sfnt.Buffer, glyph sfnt.GlyphIndex, x fixed.Int26_6) {
-		if segments, err := face.Face.LoadGlyph(buffer, glyph, em, nil); err == nil && len(segments) > 0 {
+		key := sizedGlyph{face.Face, glyph, f.Size}
+		kept, ok := glyphs.Load(key)
+		if !ok {
+			made := &glyphOutline{ink: newInk()}
+			if segments, err := face.Face.LoadGlyph(buffer, glyph, em, nil); err == nil {
+				made.path = contour(segments, scale, made.ink)
+			}
+			kept, _ = glyphs.LoadOrStore(key, made)
+		}
+		if g := kept.(*glyphOutline); len(g.path) > 0 {
 			origin := vg.Point{X: at.X + vg.Length(float64(x)*scale), Y: at.Y}
-			letters = append(letters, letter{origin, contour(segments, origin, scale, ink)})
+			ink.add(origin.Add(g.ink.Min))
+			ink.add(origin.Add(g.ink.Max))
+			letters = append(letters, letter{origin, g})
 		}
 	})
 	return letters
+}
+
+// glyphs keeps a *glyphOutline for each sizedGlyph: a figure under a slider sets the same letters many times a second.
+var glyphs sync.Map
+
+type sizedGlyph struct {
+	face  *sfnt.Font
+	glyph sfnt.GlyphIndex
+	size  vg.Length
+}
+
+type glyphOutline struct {
+	path vg.Path
+	ink  *inkBox
 }
 
 // hundredth rounds a length to a hundredth of a point, a quarter of what a printer at 1800 dots an inch can show.
@@ -256,10 +288,10 @@ func hundredth(x float64) vg.Length { return vg.Length(math.Round(100*x) / 100) 
 
 // contour returns the outline of one glyph about its origin, and adds it to ink. TrueType has quadratic curves, which not
 // every back-end draws right; they become the cubic ones that are equal to them.
-func contour(segments sfnt.Segments, at vg.Point, scale float64, ink *inkBox) vg.Path {
+func contour(segments sfnt.Segments, scale float64, ink *inkBox) vg.Path {
 	on := func(p fixed.Point26_6) vg.Point {
 		q := vg.Point{X: hundredth(float64(p.X) * scale), Y: hundredth(-float64(p.Y) * scale)}
-		ink.add(vg.Point{X: at.X + q.X, Y: at.Y + q.Y})
+		ink.add(q)
 		return q
 	}
 	path := make(vg.Path, 0, len(segments)+2)
