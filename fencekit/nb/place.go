@@ -94,9 +94,9 @@ func (*folder) sync() {}
 
 // best returns the form of an output that says most, and the ending of a file that holds it.
 func (b bundle) best() (content []byte, ending string) {
-	if image, ok := b.data[pngImage].([]byte); ok {
-		return image, "png"
+	if page, ok := b.data[htmlText].(string); ok {
+		return []byte(page), "html"
 	}
-	page, _ := b.data[htmlText].(string) // what has neither is spoken
-	return []byte(page), "html"
+	image, _ := b.data[pngImage].([]byte) // what has neither is spoken
+	return image, "png"
 }

@@ -2,6 +2,7 @@ package nb
 
 import (
 	"bytes"
+	"encoding/base64"
 	"fmt"
 	"html"
 	"io"
@@ -124,7 +125,18 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 	if t, ok := v.(tabler); ok {
 		return b, b.addCSV(t)
 	}
+	b.addStill(string(page))
 	return b, nil
+}
+
+// addStill adds the picture that stands behind a frame, as behind a player's, for sites and exports that show no HTML.
+func (b *bundle) addStill(page string) {
+	_, behind, _ := strings.Cut(page, "</iframe>")
+	_, source, _ := strings.Cut(behind, `src="data:image/png;base64,`)
+	source, _, _ = strings.Cut(source, `"`)
+	if image, err := base64.StdEncoding.DecodeString(source); err == nil && len(image) > 0 {
+		b.data[pngImage] = image
+	}
 }
 
 // addPicture adds a picture and the size that it has on a page.

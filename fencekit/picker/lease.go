@@ -81,7 +81,7 @@ func late(e fencekit.Experiment, seed uint64, posture lease.Posture) *plots.Figu
 
 // Lease shows controls for an experiment, and below them a run and what all trials count. A control has the name of a parameter, as
 // [fencekit.Parameters] lists them; one named posture chooses how the resource is protected, which is otherwise by the check, and one
-// named seed the run, of which only the first write that destroys newer work is then shown. It ends as [nb.Interact] does.
+// named seed the run, of which only the first write that destroys newer work is then shown. The controls are those of [nb.Tweak].
 func Lease(e fencekit.Experiment, controls ...nb.Control) {
 	nb.Tweak(func(in nb.Values) []any { return drawLease(e, in) }, controls...)
 }

@@ -33,7 +33,7 @@ const runs = 5
 
 // Show shows controls for a family, and below them, for what is chosen, the lanes of a short run, what its rules say of it, and the
 // costs, which are those without the fault: where all stand still, few messages buy few entries.
-// It ends as [nb.Interact] does.
+// The controls are those of [nb.Tweak].
 func Show(f *protocol.Family) {
 	var names []string
 	for _, x := range faults {

@@ -6,6 +6,7 @@ import (
 	"image"
 	_ "image/png" // pictures of outputs
 	"slices"
+	"strings"
 )
 
 // Two pictures count as the same if at most one pixel of so many differs by more than a shade: on another architecture an
@@ -71,14 +72,19 @@ func differences(a, b *Output) []string {
 			if d := pictureDiffers(a, b); d != "" {
 				found = append(found, d)
 			}
-		} else if a.Data[mime] != b.Data[mime] {
-			found = append(found, differs(mime, a.Data[mime], b.Data[mime]))
+		} else if x, y := a.withoutPicture(mime), b.withoutPicture(mime); x != y {
+			found = append(found, differs(mime, x, y))
 		}
 	}
 	if x, y := a.CSV(), b.CSV(); x != y {
 		found = append(found, differs("the cells of its table", x, y))
 	}
 	return found
+}
+
+// withoutPicture returns a form of an output without the PNG, which the HTML of a player repeats.
+func (o *Output) withoutPicture(mime string) string {
+	return strings.Replace(o.Data[mime], strings.TrimSpace(o.Data[pngImage]), "", 1)
 }
 
 // differs says where two texts part.

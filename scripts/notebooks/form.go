@@ -69,6 +69,9 @@ func (c *Cell) form(say func(string, ...any)) {
 		if o.Data[plainText] == "" {
 			say("output %d has no %s", j+1, plainText)
 		}
+		if strings.Contains(o.Data[htmlText], "<iframe") && o.Data[pngImage] == "" {
+			say("output %d has a frame and no picture, for sites that remove frames", j+1)
+		}
 		for mime := range o.Data {
 			if mime != plainText && mime != htmlText && mime != pngImage {
 				say("output %d has %s, which some pages do not show", j+1, mime)
