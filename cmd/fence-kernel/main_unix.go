@@ -72,7 +72,7 @@ func kernel() error {
 	gonb := exec.Command(filepath.Join(bin, "gonb"), "-kernel", inner, "-go_work="+*source, "-raw_error=true")
 	// A panic in a cell is one line, unless the user has set GOTRACEBACK: of two values the later counts.
 	gonb.Env = append(append([]string{"GOTRACEBACK=none"}, os.Environ()...), resident.KernelEnv+"="+socket, "GOFLAGS="+*goFlags,
-		"PATH="+strings.Join([]string{bin, *goBin, os.Getenv("PATH")}, ":"))
+		"GOWORK=", "PATH="+strings.Join([]string{bin, *goBin, os.Getenv("PATH")}, ":"))
 	j.Adopt(gonb)
 	return supervise(gonb, filepath.Join(dir, "gonb.log"), signals, func() {
 		_ = syscall.Kill(-j.Group, syscall.SIGINT) // as Jupyter would: a build or a shell command stops too

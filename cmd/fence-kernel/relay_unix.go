@@ -13,6 +13,7 @@ import (
 	"net"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-zeromq/zmq4"
@@ -43,7 +44,9 @@ func (c connection) behind() (connection, error) {
 	taken := []int{c.Shell, c.Stdin, c.Control, c.IOPub, c.Heartbeat}
 	for len(taken) < 7 {
 		port := slices.Max(taken) + 1 // of ipc it is part of a file's name
-		if c.Transport != "ipc" {
+		if c.Transport == "ipc" {
+			os.Remove(strings.TrimPrefix(c.address(port), "ipc://")) // which a killed kernel leaves, and Jupyter does not know of
+		} else {
 			l, err := net.Listen("tcp", net.JoinHostPort(c.IP, "0"))
 			if err != nil {
 				return c, err

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -17,7 +16,6 @@ import (
 	"fence/fencekit/applog"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
-	"fence/internal/display"
 	"fence/internal/lists"
 )
 
@@ -77,26 +75,12 @@ func (a *app) say(format string, args ...any) {
 	fmt.Fprintln(a.stderr, "fence:", shell.Brief(fmt.Sprintf(format, args...)))
 }
 
-// plainWord is an argument that a shell reads as it is.
-var plainWord = regexp.MustCompile(`^[-+=_./,:%@a-zA-Z0-9]+$`)
-
 // command returns the command line as it was given.
 func (a *app) command() string { return quotedCommand(a.args) }
 
 // quoted writes a command line, quoted for a shell.
 func quotedCommand(args []string) string {
-	words := []string{"fence"}
-	for _, arg := range args {
-		switch {
-		case plainWord.MatchString(arg):
-			words = append(words, arg)
-		case display.Line(arg) != arg: // within $'…' a shell reads escapes
-			words = append(words, "$'"+display.Line(strings.NewReplacer(`\`, `\\`, "'", `\'`).Replace(arg))+"'")
-		default:
-			words = append(words, "'"+strings.ReplaceAll(arg, "'", `'\''`)+"'")
-		}
-	}
-	return strings.Join(words, " ")
+	return strings.Join(lists.Map(append([]string{"fence"}, args...), shell.Quoted), " ")
 }
 
 func init() { cobra.EnableCommandSorting = false } // help lists the commands as commands does

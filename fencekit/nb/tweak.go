@@ -127,31 +127,30 @@ func drawStep(request []byte) ([]bundle, error) {
 	return bundlesOf(t.last, moving)
 }
 
-// redraw returns all that a call of draw prints, shows and returns, or the line of its failure.
+// redraw is gather for a later drawing, whose failure is a line.
 func (t *tweak) redraw(v Values) (values []any) {
-	resident.Printed() // by others, since the last drawing
 	defer func() {
 		if r := recover(); r != nil {
 			values = []any{fmt.Sprint("panic: ", r)}
 		}
-		if text := resident.Printed(); text != "" {
-			values = append([]any{text}, values...)
-		}
 	}()
 	values, err := t.gather(v)
 	if errors.Is(err, context.Canceled) {
-		return []any{"Stopped: " + line(err)}
+		return append(values, "Stopped: "+line(err))
 	} else if err != nil {
-		return []any{line(err)}
+		return append(values, line(err))
 	}
 	return values
 }
 
-// gather calls draw, and returns what that shows before what it returns.
-func (t *tweak) gather(v Values) ([]any, error) {
+// gather calls draw, and returns what that prints, shows and returns.
+func (t *tweak) gather(v Values) (values []any, err error) {
 	var shown sheet
 	gathering.Store(&shown)
 	defer gathering.Store(nil)
-	values, err := evaluate(t.draw, v)
-	return append(shown.values(), values...), err
+	printed := resident.Printed(func() { values, err = evaluate(t.draw, v) })
+	if values = append(shown.values(), values...); printed != "" {
+		values = slices.Insert(values, 0, any(printed))
+	}
+	return values, err
 }

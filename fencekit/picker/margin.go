@@ -63,6 +63,9 @@ func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin t
 		}
 		missing = fmt.Sprintf("No seed from %d to %d has a window in which a margin first saves newer work and then costs "+
 			"good writes, so there are no lanes. More trials may find one.", e.Seed, e.Seed+uint64(e.Trials)-1)
+		if nb.Context().Err() != nil {
+			missing = "The search for lanes was interrupted."
+		}
 	}
 	return func(margin time.Duration) []any {
 		chart := plots.Margin{Chosen: &margin, Title: fmt.Sprintf("With margin %v", margin)}

@@ -14,5 +14,8 @@ func Offer(Drawer) (name string, err error) { return "", errCannotStay }
 // Run returns at once.
 func Run(func()) {}
 
-// Printed returns nothing.
-func Printed() string { return "" }
+// Printed calls a function, and catches nothing.
+func Printed(do func()) string {
+	do()
+	return ""
+}

@@ -29,7 +29,7 @@ func Detach() {
 		go func() { // GoNB kills the stand-in of a cell that ignores an interrupt
 			_, _ = standIn.Read([]byte{0})
 			if !released.Load() {
-				end()
+				os.Exit(1)
 			}
 		}()
 	}
@@ -50,7 +50,6 @@ func standInForChild() {
 	cell := exec.Command(os.Args[0], os.Args[1:]...)
 	cell.Stdin, cell.Stdout, cell.Stderr, cell.ExtraFiles = os.Stdin, os.Stdout, os.Stderr, []*os.File{theirs}
 	cell.Env = append(os.Environ(), childEnv+"=1")
-	cell.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // or it would get the interrupts of all later cells
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt)
 	if cell.Start() != nil {
@@ -60,7 +59,7 @@ func standInForChild() {
 	theirs.Close()
 	go func() {
 		for range interrupts {
-			_ = syscall.Kill(-cell.Process.Pid, syscall.SIGINT)
+			_ = cell.Process.Signal(os.Interrupt)
 		}
 	}()
 	if n, _ := ours.Read([]byte{0}); n == 1 {
@@ -71,10 +70,4 @@ func standInForChild() {
 		os.Exit(1)
 	}
 	os.Exit(cell.ProcessState.ExitCode())
-}
-
-// end ends the cell's program, and what it has started.
-func end() {
-	_ = syscall.Kill(0, syscall.SIGKILL)
-	os.Exit(1)
 }

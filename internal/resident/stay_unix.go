@@ -3,6 +3,7 @@
 package resident
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -20,7 +21,6 @@ const mostPrinted = 64 << 10
 var (
 	offered  *offer
 	released atomic.Bool // the cell has ended, and the program goes on
-	printed  *os.File    // takes the place of standard output and error then
 )
 
 // offer is the connection of a program that has shown controls.
@@ -96,15 +96,15 @@ func Run(main func()) {
 }
 
 // release ends the cell. GoNB waits for the stand-in, and for the end of standard output and error.
-func release() (err error) {
-	if printed, err = os.CreateTemp("", "fence-printed"); err != nil {
+func release() error {
+	nowhere, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
+	if err != nil {
 		return err
 	}
-	os.Remove(printed.Name())
-	for _, fd := range []int{1, 2} {
-		if err := unix.Dup2(int(printed.Fd()), fd); err != nil {
-			return err
-		}
+	defer nowhere.Close()
+	// In GoNB's process group it would get the interrupts of all later cells.
+	if err := cmp.Or(syscall.Setpgid(0, 0), unix.Dup2(int(nowhere.Fd()), 1), unix.Dup2(int(nowhere.Fd()), 2)); err != nil {
+		return err
 	}
 	released.Store(true)
 	_, err = standIn.Write([]byte{1})
@@ -123,15 +123,43 @@ func (o *offer) serve() {
 	}
 }
 
-// Printed returns what the program has printed since its cell ended, or since the last call.
-func Printed() string {
-	if printed == nil {
+// end ends a program that was released, and what it has started since.
+func end() {
+	_ = syscall.Kill(0, syscall.SIGKILL)
+	os.Exit(1)
+}
+
+// Printed calls a function, and returns what it prints. While the cell runs, standard error stays the cell's, since a crash
+// is told there. Where nothing can be caught, the function prints as usual.
+func Printed(do func()) string {
+	var caught *os.File
+	if Detached() {
+		caught, _ = os.CreateTemp("", "fence-printed")
+	}
+	if caught == nil {
+		do()
 		return ""
 	}
-	text := make([]byte, mostPrinted)
-	n, _ := printed.ReadAt(text, 0) // it is short at the end of the file
-	if printed.Truncate(0) == nil {
-		_, _ = printed.Seek(0, 0)
+	os.Remove(caught.Name())
+	defer caught.Close()
+	defer redirect(1, caught)()
+	if released.Load() {
+		defer redirect(2, caught)()
 	}
+	do()
+	text := make([]byte, mostPrinted)
+	n, _ := caught.ReadAt(text, 0) // it is short at the end of the file
 	return string(text[:n])
+}
+
+func redirect(fd int, to *os.File) (undo func()) {
+	before, err := unix.FcntlInt(uintptr(fd), unix.F_DUPFD_CLOEXEC, 0)
+	if err != nil {
+		return func() {}
+	}
+	_ = unix.Dup2(int(to.Fd()), fd)
+	return func() {
+		_ = unix.Dup2(before, fd)
+		unix.Close(before)
+	}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // TestBrowserLab starts both Jupyters by fence lab, in a new folder, and ends them as Ctrl-C does. Since it is started here, the
-// kernel is the checkout's; scripts/dist-test.sh tries that of an installed program.
+// kernel is the checkout's, whose gopls is usually still being built at the end; scripts/dist-test.sh tries that of an installed program.
 func TestBrowserLab(t *testing.T) {
 	fence := filepath.Join(t.TempDir(), "fence")
 	if said, err := exec.Command("go", "build", "-o", fence, checkout+"/cmd/fence").CombinedOutput(); err != nil {
@@ -30,7 +30,7 @@ func TestBrowserLab(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer log.Close()
-			cmd := exec.Command(fence, "lab", filepath.Join(dir, "my study"), "--no-completion", "--port", port, "--jupyter", f.name)
+			cmd := exec.Command(fence, "lab", filepath.Join(dir, "my study"), "--port", port, "--jupyter", f.name)
 			cmd.Env = append(os.Environ(), "PATH="+os.Getenv("PATH")+":"+filepath.Dir(f.path(t)), "DISPLAY=", "WAYLAND_DISPLAY=", "BROWSER=")
 			cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Setsid: true}
 			if err := cmd.Start(); err != nil {

@@ -40,6 +40,7 @@ note("before")
 defer note("deferred")
 nb.Tweak(func(in nb.Values) []any {
 	nb.Say("said at %d.", in.Int("a"))
+	fmt.Printf("printed at %d.\n", in.Int("a"))
 	switch in.Int("a") {
 	case 91:
 		panic("ninety-one")
@@ -56,6 +57,7 @@ nb.Tweak(func(in nb.Values) []any {
 nb.Tweak(func(in nb.Values) []any { return []any{fmt.Sprintf("b stands at %d.", in.Int("b"))} }, nb.Slider("b", 0, 9, 1, 1))
 note("after")`, `%%
 note("other")
+nb.Check(exec.Command("sleep", "600").Start())
 ctx := nb.Context()
 nb.Tweak(func(in nb.Values) []any {
 	nb.Check(ctx.Err())

@@ -35,7 +35,7 @@ func write(t *testing.T, name, content string) {
 func TestWhatIsServed(t *testing.T) {
 	top := t.TempDir()
 	for _, name := range []string{"paper/study.ipynb", "paper/notes.txt", "old/examples/00-start.ipynb", "own/03-margin.ipynb",
-		"src/cmd/fence-kernel/x", "src/notebooks/01-postures.ipynb"} {
+		"src/cmd/fence-kernel/x", "src/notebooks/01-postures.ipynb", "src/notebooks/mine.ipynb"} {
 		write(t, filepath.Join(top, name), "")
 	}
 	write(t, filepath.Join(top, "src/go.mod"), "module "+ours("module")+"\n")
@@ -50,6 +50,7 @@ func TestWhatIsServed(t *testing.T) {
 		{"old/examples", "", "/old /old/examples/00-start.ipynb "},
 		{"src", "", "/src /src/notebooks/00-start.ipynb /src"},
 		{"src", "03-margin.ipynb", "/src /src/notebooks/03-margin.ipynb /src"},
+		{"src", "mine.ipynb", "/src /src/notebooks/mine.ipynb /src"},
 		{"", "src/notebooks/01-postures.ipynb", "/src /src/notebooks/01-postures.ipynb /src"},
 		{"src", "../paper/study.ipynb", "/paper /paper/study.ipynb /src"},
 		{"paper", "notes.txt", "notes.txt: must be a folder, or a notebook whose name ends in .ipynb"},
@@ -94,11 +95,12 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 		t.Fatal(err)
 	}
 	named, found := regexp.MustCompile(`\]\(([./\w-]+\.\w+)[)#]|\\"((?:\.\./)?data/[./\w-]+)\\"`), 0
-	for _, name := range exampleNames() {
+	pages, _ := fs.Glob(os.DirFS(dir), "docs/*.md")
+	for _, name := range append(pages, exampleNames()...) {
 		text, _ := os.ReadFile(filepath.Join(dir, name))
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
 			found++
-			if _, err := fs.Stat(os.DirFS(dir), m[1]+m[2]); err != nil {
+			if _, err := fs.Stat(os.DirFS(dir), filepath.Join(filepath.Dir(name), m[1]+m[2])); err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
@@ -125,7 +127,8 @@ func TestUnpackedSourcesAreMended(t *testing.T) {
 	}
 	packages, err := importable(dir)
 	has := func(name string) bool { return slices.Contains(packages, ours("module")+"/"+name) }
-	if err != nil || !has("fencekit") || !has("fencekit/txn/history") || has("fencekit/trace") || has("fencekit/frame/internal/columnar") {
+	if err != nil || !has("fencekit") || !has("fencekit/txn/history") || has("fencekit/trace") ||
+		has("fencekit/ordering/sqlitestore") || has("fencekit/frame/internal/columnar") {
 		t.Errorf("cells get %v; %v", packages, err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/cmd/shell"
 	"fence/internal/lists"
 )
 
@@ -32,7 +33,7 @@ type need struct {
 // offer is a command that installs a program in the user's cache, where the next start looks.
 type offer struct{ env, args []string }
 
-func (o offer) String() string { return strings.Join(lists.Map(o.words(), quoted), " ") }
+func (o offer) String() string { return strings.Join(lists.Map(o.words(), shell.Quoted), " ") }
 
 func (o offer) words() []string {
 	if o.env == nil {
@@ -159,7 +160,7 @@ func goAdvice(system, arch, cache string) string {
 	if !version.IsValid(release) {
 		release = "go" + ours("go")
 	}
-	return fmt.Sprintf("mkdir -p %s && curl -fL https://go.dev/dl/%s.%s-%s.tar.gz | tar -xzC %[1]s", quoted(cache), release, system, arch)
+	return fmt.Sprintf("mkdir -p %s && curl -fL https://go.dev/dl/%s.%s-%s.tar.gz | tar -xzC %[1]s", shell.Quoted(cache), release, system, arch)
 }
 
 // jupyterAdvice returns the command that installs a Jupyter of a kind, or of any kind, on a system with that os-release.

@@ -3,7 +3,6 @@
 package lab
 
 import (
-	"bytes"
 	"cmp"
 	"embed"
 	"errors"
@@ -12,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,23 +53,26 @@ func findPlace(target string) (place, error) {
 		return place{}, fmt.Errorf("%s: must be a folder, or a notebook whose name ends in .ipynb", target)
 	case !exists && slices.Contains(exampleNames(), filepath.Base(abs)+".ipynb"):
 		p.root, p.notebook = filepath.Dir(abs), abs+".ipynb"
-		_, err = os.Stat(p.notebook)
-		exists = err == nil
 	}
 	name := filepath.Base(p.notebook)
 	isExample := slices.Contains(exampleNames(), name)
-	if p.notebook != "" && !exists && !isExample {
+	p.settle(isExample && !isThere(p.notebook))
+	switch own, _ := fs.Glob(os.DirFS(p.root), "*.ipynb"); {
+	case p.notebook == "" && len(own) == 0:
+		p.notebook = filepath.Join(p.examples, firstExample)
+	case p.notebook == "" || isThere(p.notebook):
+	case isExample || isThere(p.examples, name):
+		p.notebook = filepath.Join(p.examples, name)
+	default:
 		return place{}, fmt.Errorf("%s: there is no such notebook;%s fence lab alone opens the folder, where you can make one",
 			target, shell.Hint(" did you mean the example %q?", name, exampleNames()))
 	}
-	p.settle(isExample && !exists)
-	switch own, _ := fs.Glob(os.DirFS(p.root), "*.ipynb"); {
-	case p.notebook != "" && !exists:
-		p.notebook = filepath.Join(p.examples, name)
-	case p.notebook == "" && len(own) == 0:
-		p.notebook = filepath.Join(p.examples, firstExample)
-	}
 	return p, nil
+}
+
+func isThere(path ...string) bool {
+	_, err := os.Stat(filepath.Join(path...))
+	return err == nil
 }
 
 // settle finds the checkout and the examples, and widens the root to take them in.
@@ -81,7 +84,7 @@ func (p *place) settle(wantsExample bool) {
 	if here, err := os.Getwd(); err == nil {
 		p.checkout = checkoutAround(here)
 	}
-	if _, err := os.Stat(filepath.Join(p.root, firstExample)); filepath.Base(p.root) == "examples" && (err == nil || wantsExample) {
+	if filepath.Base(p.root) == "examples" && (wantsExample || isThere(p.root, firstExample)) {
 		p.root = filepath.Dir(p.root) // examples get no examples of their own
 	}
 	p.examples = filepath.Join(p.root, "examples")
@@ -91,9 +94,7 @@ func (p *place) settle(wantsExample bool) {
 func checkoutAround(dir string) string {
 	for ; ; dir = filepath.Dir(dir) {
 		mod, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // most folders have none
-		_, kernel := os.Stat(filepath.Join(dir, "cmd", "fence-kernel"))
-		_, notebooks := os.Stat(filepath.Join(dir, "notebooks"))
-		if directive(mod, "module") == ours("module") && cmp.Or(kernel, notebooks) == nil {
+		if directive(mod, "module") == ours("module") && isThere(dir, "cmd", "fence-kernel") && isThere(dir, "notebooks") {
 			return dir
 		}
 		if dir == filepath.Dir(dir) {
@@ -116,8 +117,8 @@ func (l *lab) prepare(p place) error {
 		return err
 	}
 	added, err := addExamples(p.examples)
-	switch _, missing := os.Stat(cmp.Or(p.notebook, p.root)); {
-	case err != nil && missing != nil:
+	switch {
+	case err != nil && !isThere(cmp.Or(p.notebook, p.root)):
 		return fmt.Errorf("the examples cannot be written: %w", err)
 	case err != nil: // the user's own notebooks do not need them
 		l.say("the examples cannot be written: %v", err)
@@ -139,7 +140,7 @@ func addExamples(dir string) (added int, err error) {
 				return err
 			}
 			if path.Ext(name) == ".md" {
-				content = bytes.ReplaceAll(content, []byte("](../notebooks/"), []byte("](../"))
+				content = relinked(content)
 			}
 			isNew, err := writeNew(filepath.Join(dir, to, strings.TrimPrefix(name, top)), content)
 			if isNew {
@@ -150,6 +151,22 @@ func addExamples(dir string) (added int, err error) {
 	}
 	err = cmp.Or(add(examples, "examples", ""), add(house.Sources, "data", "data"), add(house.Sources, "docs", "docs"))
 	return added, err
+}
+
+var linkUpwards = regexp.MustCompile(`\[([^][]*)\]\(\.\./([^)]*)\)`)
+
+// relinked returns a page of the manual for the folder of examples. A link to what only a checkout has becomes text.
+func relinked(page []byte) []byte {
+	return linkUpwards.ReplaceAllFunc(page, func(link []byte) []byte {
+		m := linkUpwards.FindSubmatch(link)
+		switch folder, name, _ := strings.Cut(string(m[2]), "/"); folder {
+		case "data", "docs":
+			return link
+		case "notebooks":
+			return fmt.Appendf(nil, "[%s](../%s)", m[1], name)
+		}
+		return fmt.Appendf(nil, "%s (`%s` in Fence's repository)", m[1], m[2])
+	})
 }
 
 // writeNew writes a file unless there is something of its name.

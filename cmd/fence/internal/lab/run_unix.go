@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"fence/cmd/shell"
 )
 
 // lab is one start.
@@ -55,7 +57,7 @@ func Run(ctx context.Context, o Options) error {
 	case o.InstallKernel:
 		return l.installKernel()
 	case o.SetupOnly:
-		l.say("the kernel is ready; a Jupyter finds it with JUPYTER_PATH=%s", quoted(l.home))
+		l.say("the kernel is ready; a Jupyter finds it with JUPYTER_PATH=%s", shell.Quoted(l.home))
 		return nil
 	}
 	return l.serve(jupyter, p)
@@ -103,12 +105,4 @@ func (l *lab) lock() (*os.File, error) {
 		_ = syscall.Flock(int(f.Fd()), syscall.LOCK_EX) // some file systems have no locks; the set-up goes on there
 	}
 	return f, nil
-}
-
-// quoted writes a word so that a shell reads it as it is.
-func quoted(word string) string {
-	if !strings.ContainsAny(word, " \t\n'\"\\$`&|;<>()*?[]#~!{}") {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -124,14 +124,15 @@ func (l *lab) completeLater() (*janitor.Janitor, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := unix.FcntlInt(j.Lifeline.Fd(), unix.F_SETFD, 0); err != nil {
-		return nil, err
-	}
 	const script = `if said=$(nice "$@" 2>&1); then echo "fence: completion is ready, for kernels that start from now on"
 		else echo "fence: cells work, but without completion: $(echo "$said" | tail -n 1)"; fi`
 	cmd := l.install(gopls)
 	cmd.Path, cmd.Args = "/bin/sh", append([]string{"sh", "-c", script, "sh"}, cmd.Args...)
 	cmd.Env, cmd.Stdout = append(cmd.Env, "GOTMPDIR="+dir), os.Stderr
 	j.Adopt(cmd)
-	return j, cmd.Start()
+	if err := cmd.Start(); err != nil {
+		return nil, err
+	}
+	_, err = unix.FcntlInt(j.Lifeline.Fd(), unix.F_SETFD, 0) // only now, or the build would keep itself alive
+	return j, err
 }

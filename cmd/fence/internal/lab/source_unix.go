@@ -70,7 +70,9 @@ func importable(source string) ([]string, error) {
 		switch {
 		case err != nil:
 			return err
-		case d.Name() == "internal", d.Name() == "testdata", name == "fencekit/trace": // the standard library has a trace too
+		case d.Name() == "internal", d.Name() == "testdata":
+			return fs.SkipDir
+		case d.Name() == "trace", d.Name() == "sqlitestore": // the standard library has a trace too, and two families have a store
 			return fs.SkipDir
 		case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go"):
 			packages = append(packages, module+"/"+path.Dir(name))
@@ -83,5 +85,5 @@ func importable(source string) ([]string, error) {
 
 // isHeavy reports whether a package takes a minute to build with what it imports: Arrow, Parquet or SQLite. No example needs one.
 func isHeavy(pkg string) bool {
-	return slices.Contains([]string{"arrowio", "parquetio", "sqlio", "sqlitestore"}, path.Base(pkg))
+	return slices.Contains([]string{"arrowio", "parquetio", "sqlio"}, path.Base(pkg))
 }
