@@ -4,6 +4,7 @@
 //	picker.Best(e, fencekit.PauseWindow, lease.Check)   every event around what a reader wants to see once
 //	picker.Lanes(e, 296, lease.Check)                   a whole run, and what was lost in it
 //	picker.Messages(picker.Scenario("checkout"), "")    a run of messages
+//	picker.Margin(e)                                    a slider for the margin, over the writes that it saves and costs
 //	picker.Lease(e, nb.Selector("failover", …))         controls for any parameter of an experiment
 //	picker.Show(&mutex.Family)                          controls for an algorithm, its size, its delays and what goes wrong
 //
@@ -32,7 +33,7 @@ const runs = 5
 
 // Show shows controls for a family, and below them, for what is chosen, the lanes of a short run, what its rules say of it, and the
 // costs, which are those without the fault: where all stand still, few messages buy few entries.
-// It ends as [nb.Interact] does.
+// The controls are those of [nb.Tweak].
 func Show(f *protocol.Family) {
 	var names []string
 	for _, x := range faults {
@@ -42,7 +43,7 @@ func Show(f *protocol.Family) {
 	if f.Network == nil {
 		controls = append(controls, nb.Selector("delay", "uniform(1ms,9ms)", "5ms", "uniform(1ms,50ms)"))
 	}
-	nb.Interact(func(in nb.Values) []any { return draw(f, in) }, controls...)
+	nb.Tweak(func(in nb.Values) []any { return draw(f, in) }, controls...)
 }
 
 // Run returns the lanes of a run of a family.
