@@ -94,7 +94,7 @@ func (d *doubt) ruleOutOverlaps() {
 				return
 			}
 			open = slices.DeleteFunc(open, func(x *stretch) bool {
-				return apart(s.earliest, x.latest) >= widest || x.handsOver && x.latest <= s.earliest
+				return apart(s.earliest, x.latest) >= widest || x.handsOver && x.latest <= s.earliest && !d.tokenFalls(x, s)
 			})
 			for _, x := range open {
 				if d.holder(x) != d.holder(s) && !d.inTurn(x, s) || len(open) > mostRivals {
@@ -144,15 +144,22 @@ func (d *doubt) precedes(x, y *stretch) bool {
 	if !x.handsOver {
 		return d.before(end, begin).holds()
 	}
-	older, _, _ := number(d.log.Events[x.begin.seq], "token")
-	newer, numbered, _ := number(d.log.Events[y.begin.seq], "token")
-	if x.latest >= y.earliest && numbered && older > newer || x.latest > y.earliest && !isAssumed(d.log.Events[x.end.seq]) {
-		return false // the tokens speak against this order, or a bare end does not show that the lock was still its to release
+	if d.tokenFalls(x, y) { // the tokens speak against this order, so the times alone must prove it
+		return x.latest < y.earliest && d.before(end, begin).holds()
+	}
+	if x.latest > y.earliest && !isAssumed(d.log.Events[x.end.seq]) {
+		return false // a bare end does not show that the lock was still its to release
 	}
 	if x.latest == d.of(x.end.seq).at {
 		end = x.end // a release is logged late
 	}
 	return !d.before(begin, end).holds()
+}
+
+func (d *doubt) tokenFalls(x, y *stretch) bool {
+	older, _, _ := number(d.log.Events[x.begin.seq], "token")
+	newer, numbered, _ := number(d.log.Events[y.begin.seq], "token")
+	return numbered && older > newer
 }
 
 // whyOpen says why two stretches may overlap, and which line would decide.

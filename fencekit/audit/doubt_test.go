@@ -170,12 +170,20 @@ const fromStart = `time,actor,event
 	7,A,grant
 	9,A,lost`
 
+// If tokens rise, B came first, and no skew of 5 s takes all of its hold before A's.
+const lowerToken = `time,actor,event,token
+	12:00:01.001,A,grant,2
+	12:00:05.301,A,release,2
+	12:00:05.451,B,grant,1
+	12:00:19.001,B,release,1`
+
 var workersHolds = []proof{
 	{"a release just within a handover", handover(403, "release"), exact, audit.OK, "both_held=0", ""},
 	{"a release just beyond a handover", handover(399, "release"), exact, audit.Violated, "both_held=1", "B began"},
 	{"a loss is no handover", handover(499, "lost"), exact, audit.Violated, "both_held=1", "B began"},
 	{"skew and handover add up", handover(203, "release"), skewOf(200), audit.OK, "both_held=0", ""},
 	{"but to no more than their sum", handover(199, "release"), skewOf(200), audit.Violated, "both_held=1", ""},
+	{"there is no handover to a lower token", lowerToken, skewOf(5000), audit.Unknown, "both_held=0", "would decide"},
 	{"a gap after a loss, beyond the skew", handover(801, "lost"), skewOf(298), audit.OK, "both_held=0", ""},
 	{"a gap after a loss, within the skew", handover(801, "lost"), skewOf(302), audit.Unknown, "both_held=0",
 		"line 3 (A) and line 4 (B)|would decide"},
