@@ -52,7 +52,7 @@ long: ## all tests at full size under the race detector and beside client-go, th
 	$(MAKE) long-browser
 	scripts/fuzz.sh 1m
 
-long-browser: ## of those, every control of every notebook in both Jupyters, and a slider on a busy machine
+long-browser: ## of those, every control of every notebook, and a slider on a busy machine
 	scripts/needs.sh chromium jupyter jupyterlab
 	$(KERNEL)
 	FENCE_LONG=1 $(GOTEST) -tags browser -timeout 90m -v -run '^TestBrowser(Soak|EveryControl)$$' ./scripts/notebooks

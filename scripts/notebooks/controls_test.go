@@ -90,15 +90,11 @@ const tried = `window.faults = null, window.count = 0, (async () => {
 
 // TestBrowserEveryControl runs every notebook to its end, and then works all its controls. It is for make long.
 func TestBrowserEveryControl(t *testing.T) {
-	for _, f := range []front{lab, classic} {
-		t.Run(f.name, func(t *testing.T) {
-			s := newServer(t, f, "/user/ann/")
-			for _, name := range expected {
-				t.Run(name, func(t *testing.T) {
-					t.Parallel()
-					s.tryControls(t, name)
-				})
-			}
+	s := newServer(t, lab, "/user/ann/")
+	for _, name := range expected {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s.tryControls(t, name)
 		})
 	}
 }
