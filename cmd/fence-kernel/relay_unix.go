@@ -106,16 +106,33 @@ func startRelay(outerFile, innerFile string, cells *programs) error {
 	if err != nil {
 		return err
 	}
-	go func() {
-		gonb := join(shell, inner.address(inner.Shell))
-		// GoNB would run go get before each cell, which asks the network about modules that are here already.
-		_ = gonb.Send(inner.message([][]byte{[]byte("nobody")}, "execute_request", []byte("{}"),
-			map[string]any{"code": "%noautoget", "silent": true, "store_history": false}))
-		forward(shell, gonb, func(frames [][]byte) bool { return outer.intercept(frames, shell, cells) })
-	}()
+	go func() { outer.relayShell(shell, join(shell, inner.address(inner.Shell)), cells) }()
 	go func() { forward(stdin, join(stdin, inner.address(inner.Stdin)), nil) }()
 	text, _ = json.Marshal(inner)
 	return os.WriteFile(innerFile, text, 0o600)
+}
+
+// relayShell passes requests on to GoNB, but for those of controls, which it answers.
+func (c *connection) relayShell(shell, gonb zmq4.Socket, cells *programs) {
+	runQuietly := func(code string) {
+		_ = gonb.Send(c.message([][]byte{[]byte("nobody")}, "execute_request", []byte("{}"),
+			map[string]any{"code": code, "silent": true, "store_history": false}))
+	}
+	runQuietly("%noautoget") // go get before each cell would ask the network about modules that are here already
+	forward(shell, gonb, func(frames [][]byte) bool {
+		route, parts, kind := c.read(frames)
+		switch kind {
+		case "kernel_info_request": // JupyterLab calls a kernel "Unknown" until it has seen it run something
+			runQuietly("")
+		case "fence_request":
+			go func() {
+				var r request
+				_ = json.Unmarshal(parts[3], &r) // what is no request names no program
+				_ = shell.Send(c.message(route, "fence_reply", parts[0], cells.answer(r)))
+			}()
+		}
+		return kind == "fence_request" || kind == "" // GoNB would stop over a message that is not signed
+	})
 }
 
 // join connects to a socket of GoNB as soon as that listens, and hands what comes from there to the clients. Both connections
@@ -140,27 +157,18 @@ func forward(from, to zmq4.Socket, take func(frames [][]byte) bool) {
 	}
 }
 
-// intercept answers a message if it is a request of controls. It drops one that Jupyter's key has not signed, over which GoNB
-// would stop.
-func (c *connection) intercept(frames [][]byte, clients zmq4.Socket, cells *programs) bool {
+// read takes a message apart. Its kind is "" unless it is whole and signed with Jupyter's key.
+func (c *connection) read(frames [][]byte) (route, parts [][]byte, kind string) {
 	at := slices.IndexFunc(frames, func(f []byte) bool { return string(f) == delimiter })
 	if at < 0 || len(frames) < at+6 {
-		return true
+		return nil, nil, ""
 	}
-	route, parts := frames[:at], frames[at+2:at+6]
-	if c.Key != "" && !hmac.Equal(frames[at+1], c.sign(parts)) {
-		return true
-	}
+	route, parts = frames[:at], frames[at+2:at+6]
 	var header struct {
 		Type string `json:"msg_type"`
 	}
-	if json.Unmarshal(parts[0], &header) != nil || header.Type != "fence_request" {
-		return false
+	if c.Key != "" && !hmac.Equal(frames[at+1], c.sign(parts)) || json.Unmarshal(parts[0], &header) != nil {
+		return nil, nil, ""
 	}
-	go func() {
-		var r request
-		_ = json.Unmarshal(parts[3], &r) // what is no request names no program
-		_ = clients.Send(c.message(route, "fence_reply", parts[0], cells.answer(r)))
-	}()
-	return true
+	return route, parts, header.Type
 }

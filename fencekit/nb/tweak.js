@@ -119,6 +119,18 @@ const reset = (c) => {
 };
 
 /**
+ * Keeps keys from the page, where an arrow would go to the next cell. Those with Ctrl or Cmd, as for saving, stay the page's.
+ * @param {HTMLElement} bar
+ */
+const keepKeys = (bar) => {
+  const keep = (/** @type {KeyboardEvent} */ e) => {
+    if (bar.toggleAttribute("data-lm-suppress-shortcuts", !e.ctrlKey && !e.metaKey)) e.stopPropagation();
+  };
+  bar.addEventListener("keydown", keep);
+  bar.addEventListener("keyup", keep);
+};
+
+/**
  * Puts the controls into a box, and draws whenever one moves: one request at a time, for the latest values.
  * @param {Offer} offer
  * @param {HTMLElement} box
@@ -159,9 +171,7 @@ const operate = (offer, box) => {
     controls.forEach(reset);
     changed();
   });
-  for (const c of [...controls, button]) { // the page has keys of its own
-    for (const kind of ["keydown", "keyup"]) c.addEventListener(kind, (e) => e.stopPropagation());
-  }
+  keepKeys(/** @type {HTMLElement} */ (button.parentElement));
 };
 
 /**

@@ -4,11 +4,16 @@ package notebooks
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
 // The controls of our own notebooks.
@@ -58,7 +63,25 @@ func (s *server) marginFollowsTheMouse(t *testing.T) {
 	if !slices.IsSorted(seen) || len(slices.Compact(seen)) != 3 {
 		t.Errorf("the mouse dragged the slider to %v, want three margins that rise", seen)
 	}
+	p.pressesKeys(cell, seen[2])
 	p.stored()
+}
+
+// pressesKeys tries an arrow, which is the slider's, and Ctrl-S, which is the page's.
+func (p *page) pressesKeys(cell int, margin time.Duration) {
+	p.Helper()
+	p.do(`slider(%d).focus()`, cell)
+	if err := chromedp.Do(p.ctx, chromedp.KeyEvent(kb.ArrowLeft), chromedp.KeyEvent("s", chromedp.KeyModifiers(2))); err != nil {
+		p.Fatal(err)
+	}
+	p.until(`pictures(%d)[0].alt.includes("margin %v")`, cell, margin-50*time.Millisecond)
+	for range 200 {
+		if saved, _ := os.ReadFile(filepath.Join(p.dir, p.name+".ipynb")); strings.Contains(string(saved), "fenceTweak(") {
+			return
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+	p.Error("Ctrl-S on the slider does not save")
 }
 
 // tried is a script that gives every control of a cell up to four other values, each time with the others reset. It notes the

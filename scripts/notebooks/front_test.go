@@ -50,8 +50,7 @@ var lab = front{
 		W = () => jupyterapp.shell.currentWidget;
 		K = () => W().sessionContext.session.kernel;
 		cell = i => W().content.widgets[i];
-		K().info.then(() => { window.isReady = true });
-		ready = () => window.isReady;
+		ready = () => K().status === "idle";
 		area = i => cell(i).outputArea.node;
 		ran = i => typeof cell(i).model.executionCount === "number";
 		allRan = () => W().content.widgets.every((c, i) => c.model.type !== "code" || ran(i));

@@ -141,7 +141,8 @@ func (p *page) stored() *Notebook {
 			page := o.Data[htmlText]
 			// GoNB takes its own script away only when the page answers.
 			script := strings.Contains(page, "<script") && !strings.Contains(page, "gonb_comm = {")
-			if (script || strings.Contains(page, "data-fence")) && !strings.Contains(page, "fenceTweak(") {
+			meant := strings.Contains(page, "fenceTweak(") || strings.HasPrefix(page, "<iframe")
+			if (script || strings.Contains(page, "data-fence")) && !meant {
 				p.Errorf("cell %d: a script or a control is stored: %.200s", i, page)
 			}
 		}

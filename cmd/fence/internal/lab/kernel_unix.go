@@ -33,6 +33,10 @@ func (l *lab) setUp(inCheckout, withCompletion bool) error {
 		return err
 	}
 	defer lock.Close()
+	if err := os.MkdirAll(l.scratch(), 0o777); err != nil {
+		return err
+	}
+	defer os.RemoveAll(l.scratch())
 	if !inCheckout {
 		if err := unpack(l.source); err != nil {
 			return err
@@ -47,7 +51,8 @@ func (l *lab) setUp(inCheckout, withCompletion bool) error {
 		}
 	}
 	// Notebooks that were made with make lab name the kernel gonb.
-	if err := cmp.Or(l.writeSpec(l.home, "fence", "Go (Fence)"), l.writeSpec(l.home, "gonb", "Go (gonb)")); err != nil {
+	err = cmp.Or(l.writeSpec(l.home, "fence", "Go (Fence)"), l.writeSpec(l.home, "gonb", "Go (Fence), older name"))
+	if err != nil {
 		return err
 	}
 	if withCompletion && !l.has(gopls) {
@@ -94,11 +99,14 @@ func (l *lab) buildKernel() error {
 	return nil
 }
 
+// scratch is where go works during the set-up. An interrupted go leaves its files behind.
+func (l *lab) scratch() string { return filepath.Join(l.home, "scratch") }
+
 // goCommand returns a call of go in the surroundings of a cell, which installs into a folder.
 func (l *lab) goCommand(bin string, args ...string) *exec.Cmd {
 	cmd := command(l.ctx, filepath.Join(l.goBin, "go"), args...)
 	cmd.Dir = filepath.Join(l.home, "cell")
-	cmd.Env = append(os.Environ(), "GOBIN="+bin, "GOWORK=", "GOFLAGS="+l.cellFlags())
+	cmd.Env = append(os.Environ(), "GOBIN="+bin, "GOWORK=", "GOTMPDIR="+l.scratch(), "GOFLAGS="+l.cellFlags())
 	return cmd
 }
 
@@ -142,7 +150,7 @@ func (l *lab) installKernel() error {
 	if err != nil {
 		return err
 	}
-	l.say(`the kernel "Go (Fence)" is registered in %s; jupyter kernelspec remove fence takes it away`, filepath.Join(data, "kernels"))
+	l.say(`the kernel "Go (Fence)" is registered; to take it away, delete %s`, filepath.Join(data, "kernels", "fence"))
 	return nil
 }
 

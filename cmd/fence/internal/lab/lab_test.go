@@ -17,9 +17,9 @@ import (
 )
 
 func ExampleRun() {
-	err := Run(context.Background(), Options{Target: "03-margn.ipynb", Messages: io.Discard})
+	err := Run(context.Background(), Options{Target: "03-margn", Messages: io.Discard})
 	fmt.Println(strings.Split(err.Error(), "?")[0])
-	// Output: 03-margn.ipynb: there is no such notebook; did you mean the example "03-margin.ipynb"
+	// Output: 03-margn: there is no such notebook; did you mean the example "03-margin.ipynb"
 }
 
 func write(t *testing.T, name, content string) {

@@ -93,7 +93,7 @@ func (l *lab) meet(n need) bool {
 		l.say("or this, into your cache; at a terminal, fence lab offers to run it:\n\n    %s\n", o)
 		return false
 	}
-	fmt.Fprintf(l.Messages, "fence: or shall %s install %s now, into %s? [y/N] ", o.args[0], n.name, l.cache)
+	fmt.Fprintf(l.Messages, "fence: or shall %s install %s now, into %s? [y/N] ", o.args[0], o.args[len(o.args)-1], l.cache)
 	answer, _ := bufio.NewReader(l.Answers).ReadString('\n') // the end of the input is a no
 	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
 		return false

@@ -17,6 +17,7 @@ import (
 
 	house "fence"
 	"fence/cmd/shell"
+	"fence/fencekit/frame"
 	"fence/internal/lists"
 )
 
@@ -27,6 +28,9 @@ var examples embed.FS
 
 // firstExample opens in a folder without notebooks.
 const firstExample = "00-start.ipynb"
+
+// likeAnExample finds a name that is meant for an example, and not for a new folder.
+var likeAnExample = regexp.MustCompile(`^\d\d(-|$)`)
 
 // place is what Jupyter is to serve. Its paths are absolute.
 type place struct {
@@ -51,7 +55,7 @@ func findPlace(target string) (place, error) {
 		p.root, p.notebook = filepath.Dir(abs), abs
 	case exists && !info.IsDir():
 		return place{}, fmt.Errorf("%s: must be a folder, or a notebook whose name ends in .ipynb", target)
-	case !exists && slices.Contains(exampleNames(), filepath.Base(abs)+".ipynb"):
+	case !exists && likeAnExample.MatchString(filepath.Base(abs)):
 		p.root, p.notebook = filepath.Dir(abs), abs+".ipynb"
 	}
 	name := filepath.Base(p.notebook)
@@ -123,7 +127,7 @@ func (l *lab) prepare(p place) error {
 	case err != nil: // the user's own notebooks do not need them
 		l.say("the examples cannot be written: %v", err)
 	case added > 0:
-		l.say("put the example notebooks and their data into %s", p.examples)
+		l.say("added %s to the examples in %s", frame.Counted(added, "file"), p.examples)
 	}
 	return nil
 }
