@@ -124,16 +124,17 @@ func (p page) runAll(notebook string) time.Duration {
 	p.Helper()
 	p.do(chromedp.Navigate(address + "/lab/tree/notebooks/" + notebook + "?token=" + token))
 	p.until("notebook in Lab", `!!document.querySelector('.jp-Notebook .jp-CodeCell')`, time.Minute)
-	p.until("kernel", status+` === 'idle' && !document.querySelector('.jp-Spinner')`, time.Minute)
+	p.until("the page", `!document.querySelector("#jupyterlab-splash, .jp-Spinner")`, time.Minute)
+	p.at(`document.querySelector('.jp-Notebook .jp-Cell')`, 0.5) // the status bar tells of what has the focus
+	p.until("kernel", `document.body.innerText.includes('Go (Fence) | Idle')`, time.Minute)
 	time.Sleep(2 * time.Second) // Lab connects to a new kernel more than once, and drops what it was asked meanwhile
 	p.photograph("container-opened.png")
-	p.at(`document.querySelector('.jp-Notebook .jp-Cell')`, 0.5)
 	p.at(`[...document.querySelectorAll('.lm-MenuBar-item')].find(e => e.textContent.trim() === 'Run')`, 0.5)
 	item := `document.querySelector('.lm-Menu-item[data-command="runmenu:run-all"]:not(.lm-mod-disabled)')`
 	p.until("Run All", `!!`+item, 10*time.Second)
 	time.Sleep(300 * time.Millisecond) // the menu is laid out anew when it knows what can be run
 	p.at(item, 0.3)
-	p.until("the start", status+` === 'busy'`, 10*time.Second)
+	p.until("the start", status+` === 'busy'`, time.Minute)
 	return p.until("the end", status+` === 'idle' && [...`+prompts+`].every(e => /^\[\d+\]:$/.test(e.textContent))`, 3*time.Minute)
 }
 

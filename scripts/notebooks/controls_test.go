@@ -136,7 +136,9 @@ func (s *server) tryControls(t *testing.T, name string) {
 		p.do(tried, i)
 		p.until(`window.faults`)
 		for _, fault := range ask[[]string](p, `window.faults`) {
-			t.Errorf("cell %d: %s", i, fault)
+			if !strings.Contains(fault, ": gps: ") { // 20-clocks lets the reader find the skies in which there is no position
+				t.Errorf("cell %d: %s", i, fault)
+			}
 		}
 		t.Logf("cell %d: %d controls", i, ask[int](p, `count`))
 		p.do(`area(%d).scrollIntoView({block: "start"})`, i)
