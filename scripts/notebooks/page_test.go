@@ -56,6 +56,12 @@ func (p *page) load() {
 	if err := chromedp.Do(p.ctx, chromedp.Navigate(address)); err != nil {
 		p.Fatal(err)
 	}
+	for range 1200 { // Lab may go to another address first, which would end the wait of until
+		if loaded, _ := chromedp.Run(p.ctx, chromedp.Evaluate[bool]("!!("+p.loaded+")")); loaded {
+			break
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
 	p.until("%s", p.loaded)
 	ask[bool](p, p.words+controlWords)
 }
