@@ -44,7 +44,7 @@ const inView = `[slider(%d), pictures(%[1]d)[0]].every(e => {
 func (s *server) marginFollowsTheMouse(t *testing.T) {
 	t.Parallel()
 	p, cell := s.runMargin(t)
-	p.do(`slider(%d).scrollIntoView({block: "start"})`, cell)
+	p.do(`area(%d).scrollIntoView({block: "center"})`, cell)
 	var seen []time.Duration
 	from := 0.02
 	for i, to := range []float64{0.1, 0.5, 0.92} {
@@ -75,6 +75,9 @@ func (p *page) pressesKeys(cell int, margin time.Duration) {
 		p.Fatal(err)
 	}
 	p.until(`pictures(%d)[0].alt.includes("margin %v")`, cell, margin-50*time.Millisecond)
+	if p.front.name == classic.name {
+		return // it has no shortcuts within any output
+	}
 	for range 200 {
 		if saved, _ := os.ReadFile(filepath.Join(p.dir, p.name+".ipynb")); strings.Contains(string(saved), "fenceTweak(") {
 			return
