@@ -3,9 +3,11 @@ package plots
 import (
 	"bytes"
 	"cmp"
+	"compress/flate"
 	"compress/zlib"
 	"encoding/binary"
 	"fmt"
+	"hash/adler32"
 	"hash/crc32"
 	"image"
 	"image/png"
@@ -141,24 +143,56 @@ func encodePNG(b *bytes.Buffer, m *image.RGBA, level png.CompressionLevel) error
 	header := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(width)), uint32(height))
 	chunk(b, "IHDR", append(header, 8, 2, 0, 0, 0)) // 8 bits a channel, RGB
 	var data bytes.Buffer
-	z, give, err := deflater(&data, deflateLevel(level))
-	if err != nil {
-		return err
-	}
-	defer give()
-	row := make([]byte, 1+3*width) // the first byte says that there is no filter
-	for y := range height {
-		pack(row[1:], m.Pix[y*m.Stride:][:4*width])
-		if _, err := z.Write(row); err != nil {
+	if level == png.BestSpeed {
+		deflateInHalves(&data, m)
+	} else {
+		z, give, err := deflater(&data, deflateLevel(level))
+		if err != nil {
 			return err
 		}
-	}
-	if err := z.Close(); err != nil {
-		return err
+		defer give()
+		writeRows(z, m, 0, height)
+		z.Close() // a buffer takes everything
 	}
 	chunk(b, "IDAT", data.Bytes())
 	chunk(b, "IEND", nil)
 	return nil
+}
+
+// writeRows writes rows of a picture as PNG has them, to a writer that cannot fail.
+func writeRows(w io.Writer, m *image.RGBA, from, to int) {
+	width := m.Rect.Dx()
+	row := make([]byte, 1+3*width) // the first byte says that there is no filter
+	for y := from; y < to; y++ {
+		pack(row[1:], m.Pix[y*m.Stride:][:4*width])
+		w.Write(row)
+	}
+}
+
+// quickDeflaters keep the writers of [deflateInHalves].
+var quickDeflaters = sync.Pool{New: func() any {
+	z, _ := flate.NewWriter(nil, flate.BestSpeed) // which is a level
+	return z
+}}
+
+// deflateInHalves writes the rows of a picture as one stream of zlib, whose halves and checksum are made side by side.
+func deflateInHalves(b *bytes.Buffer, m *image.RGBA) {
+	half := func(w io.Writer, from, to int, end func(*flate.Writer) error) {
+		z := quickDeflaters.Get().(*flate.Writer)
+		defer quickDeflaters.Put(z)
+		z.Reset(w)
+		writeRows(z, m, from, to)
+		_ = end(z) // a buffer takes everything
+	}
+	var lower bytes.Buffer
+	var others sync.WaitGroup
+	height, sum := m.Rect.Dy(), adler32.New()
+	others.Go(func() { half(&lower, height/2, height, (*flate.Writer).Close) })
+	others.Go(func() { writeRows(sum, m, 0, height) })
+	b.WriteString("\x78\x01")                   // deflate with a window of 32 kB, at its fastest
+	half(b, 0, height/2, (*flate.Writer).Flush) // which ends on a whole byte, and not with the last block
+	others.Wait()
+	b.Write(sum.Sum(lower.Bytes()))
 }
 
 // pack copies the colours of pixels without their opacity.
@@ -175,8 +209,6 @@ func deflateLevel(level png.CompressionLevel) int {
 	switch level {
 	case png.NoCompression:
 		return zlib.NoCompression
-	case png.BestSpeed:
-		return zlib.BestSpeed
 	case png.BestCompression:
 		return zlib.BestCompression
 	}

@@ -24,6 +24,12 @@ type screener interface {
 	EncodeScreen(w io.Writer, scale int) error
 }
 
+// figure is a picture with a title.
+type figure interface {
+	screener
+	Words() (title, caption, alt string)
+}
+
 // tabler is a table whose cells a program may want to read out of a stored notebook.
 type tabler interface {
 	WriteTypedCSV(w io.Writer) error
@@ -104,6 +110,10 @@ func bundleOf(v any, scale int) (bundle, error) {
 // byterBundle makes the output of a value that knows its forms.
 func byterBundle(v Byter, scale int) (bundle, error) {
 	b := bundle{data: map[string]any{}}
+	if f, ok := v.(figure); ok && scale == moving { // to put it into words takes an eighth of a step
+		b.data[plainText], _, _ = f.Words()
+		return b, b.addPicture(f, scale)
+	}
 	text, err := v.Bytes("txt")
 	if err != nil {
 		return bundle{}, err

@@ -119,6 +119,16 @@ const reset = (c) => {
 };
 
 /**
+ * Waits until a picture can be painted at once; before that it would flicker. Waiting for decode() would cost a frame more.
+ * @param {HTMLImageElement} img
+ */
+const loaded = (img) => new Promise((go) => {
+  img.decoding = "sync";
+  if (img.complete) go(null);
+  for (const kind of ["load", "error"]) img.addEventListener(kind, go);
+});
+
+/**
  * Keeps keys from the page, where an arrow would go to the next cell. Those with Ctrl or Cmd, as for saving, stay the page's.
  * @param {HTMLElement} bar
  */
@@ -151,7 +161,7 @@ const operate = (offer, box) => {
     clearTimeout(slow);
     if (reply?.alive) {
       const drawing = document.createRange().createContextualFragment(reply.html); // unlike innerHTML, it runs scripts
-      await Promise.allSettled([...drawing.querySelectorAll("img")].map((img) => img.decode())); // or they would flicker
+      await Promise.all([...drawing.querySelectorAll("img")].map(loaded));
       view.replaceChildren(drawing);
       hideFirst(box, offer.outputs);
     }

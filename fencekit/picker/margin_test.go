@@ -72,9 +72,6 @@ func BenchmarkMarginStep(b *testing.B) {
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {
 		f := draw(margins[i%len(margins)])[0].(*plots.Figure)
-		if _, err := f.Bytes("txt"); err != nil {
-			b.Fatal(err)
-		}
 		if err := f.EncodeScreen(io.Discard, 1); err != nil {
 			b.Fatal(err)
 		}

@@ -17,7 +17,7 @@ import (
 const moves = 60
 
 // measured is a script that moves the slider of a cell, each time when the picture for the place before is there, and notes how
-// many milliseconds after the event the next one is decoded and in the page.
+// many milliseconds after the event the next one is loaded and in the page.
 const measured = `window.times = null, (async () => {
 	const view = area(%d).querySelector("[data-view]"), times = [];
 	for (let i = 0; i < %d; i++) {
