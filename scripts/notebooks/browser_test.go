@@ -8,12 +8,12 @@ import (
 	"testing"
 )
 
-// The notebooks as readers have them: a real Notebook server, the real kernel, a real browser. Pictures go to the
+// Stored notebooks, long cells and Interact: a real Notebook server, the real kernel, a real browser. Pictures go to the
 // folder that FENCE_SCREENSHOTS names, for eyes.
 func TestBrowserNotebooks(t *testing.T) {
 	s := newServer(t, classic, "/")
 	t.Run("newcomer sees what is stored", s.newcomerSees)
-	// The notebooks as readers have them:	t.Run("sweep is interrupted", s.sweepIsInterrupted)
+	t.Run("sweep is interrupted", s.sweepIsInterrupted)
 	t.Run("kernel restarts in a sweep", s.kernelRestarts)
 	t.Run("next cell waits for Done", s.nextWaitsForDone)
 	t.Run("next cell waits for an interrupt", s.nextWaitsForInterrupt)
