@@ -89,7 +89,7 @@ func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	var sources strings.Builder
 	tests := []string{"data/claims.csv"}
 	for _, pattern := range []string{"fencekit/*_test.go", "fencekit/*/*_test.go", "fencekit/*/*/*_test.go", "cmd/fence/*_test.go",
-		"notebooks/*_test.go", "live/*/*_test.go", "live/cmd/*/*_test.go"} {
+		"scripts/notebooks/*_test.go", "live/*/*_test.go", "live/cmd/*/*_test.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)
