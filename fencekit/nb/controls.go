@@ -118,6 +118,16 @@ func initialValues(controls []Control) Values {
 	return v
 }
 
+// check returns why the texts that a page has sent, one for each control, do not suit them.
+func (v Values) check() error {
+	for i, c := range v.controls {
+		if err := c.accepts(v.texts[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Float returns the value of a Slider.
 func (v Values) Float(name string) float64 {
 	x, _ := strconv.ParseFloat(v.find(name, number), 64) // accepts has seen it

@@ -89,10 +89,8 @@ func (p *page) receive(text string) {
 	if json.Unmarshal([]byte(text), &m) != nil || len(m.Values) != len(p.controls) {
 		return
 	}
-	for i, c := range p.controls {
-		if c.accepts(m.Values[i]) != nil {
-			return
-		}
+	if (Values{p.controls, m.Values}).check() != nil {
+		return
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()

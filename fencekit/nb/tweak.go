@@ -113,13 +113,12 @@ func drawStep(request []byte) ([]bundle, error) {
 		return nil, errors.New("nb: tweak: the request is not for these controls")
 	}
 	t := tweaks[s.Tweak]
-	for i, c := range t.controls {
-		if err := c.accepts(s.Values[i]); err != nil {
-			return nil, err
-		}
+	v := Values{t.controls, s.Values}
+	if err := v.check(); err != nil {
+		return nil, err
 	}
 	if !s.Resting || !slices.Equal(s.Values, t.texts) { // to sharpen a picture, draw need not be called again
-		t.last, t.texts = t.redraw(Values{t.controls, s.Values}), s.Values
+		t.last, t.texts = t.redraw(v), s.Values
 	}
 	if s.Resting {
 		return bundlesOf(t.last, resting)
