@@ -98,7 +98,7 @@ func (p *page) notes(word string) (pids []string) {
 func (p *page) follows(cell, to int, want string) {
 	p.Helper()
 	p.await(`show(%d)`, cell)
-	p.until(`slider(%d)`, cell)
+	p.until(`slider(%[1]d) && !said(%[1]d).includes("run this cell")`, cell) // a cell's controls come in any order
 	p.do(`move(%d, %d)`, cell, to)
 	p.says(cell, want)
 }
