@@ -50,7 +50,7 @@ var layers = [][]string{
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
 	5: {"plots", "fencekit/nb"},
-	6: {"fencekit/picker", "player", "cmd/shell"},
+	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
 	7: {".", "cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
 
