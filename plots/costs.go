@@ -65,7 +65,9 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	figure, err := Curves{X: o.X, Y: o.Measure, By: "series", Predicted: o.Measure + formulaOf, LogY: o.LogY,
+	formulas := finite(tableOf("costs", named).raw(o.Measure + formulaOf))
+	lined := len(formulas) > len(distinct(tableOf("costs", named).texts("series"))) // a line needs two points
+	figure, err := Curves{X: o.X, Y: o.Measure, By: "series", Predicted: o.Measure + formulaOf, LogY: o.LogY, Joined: !lined,
 		XLabel: map[bool]string{true: "processes"}[o.X == "n"], Title: o.Title}.Figure(named)
 	if err != nil {
 		return nil, err
@@ -73,7 +75,11 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	if o.Title == "" {
 		figure.Title = lists.Capital(inWords(o.Measure))
 	}
-	figure.Caption = sentences(figure.Caption, "Points are counted, lines are formulas", same)
+	what := "Points are counted; there are no formulas to draw"
+	if lined {
+		what = "Points are counted, lines are formulas"
+	}
+	figure.Caption = sentences(figure.Caption, what, same)
 	return figure, nil
 }
 

@@ -7,10 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
-
 	"fence/fencekit/frame"
 	"fence/internal/lists"
 )
@@ -24,13 +20,20 @@ type Curves struct {
 	// limit is not drawn.
 	Low, High string
 	// By is the column that tells series apart, in order of first appearance; "" means that all rows are one.
+	// Numbers stand in the legend with the column's name and unit, as in "lease 3 s".
 	By string
+	// AndBy are further columns that tell series apart, by dash and shape, where By does by colour. If rows of a joined series
+	// still have the same X, the columns in which they differ are added; if that makes too many series, no points are
+	// joined. The caption says so.
+	AndBy []string
 	// Predicted is the column of what a formula says of each row, drawn as a line through each series; "" is none.
 	Predicted string
 	// Formulas are drawn as lines without marks.
 	Formulas []Formula
 	// Joined joins the points of a series by lines, from left to right.
 	Joined bool
+	// Bands draws the intervals of joined points as bands, in place of whiskers.
+	Bands bool
 	// LogX and LogY make an axis logarithmic, with a place for zero where there is one.
 	LogX, LogY bool
 	// Shades draws the series in shades of ink, the first the darkest, and leaves colours to what has one in every chart.
@@ -38,6 +41,7 @@ type Curves struct {
 	// XLabel and YLabel stand at the axes, with units. Default the columns' names and units.
 	XLabel, YLabel string
 	Title          string
+	Finish         Finish
 }
 
 // Formula is a function of the horizontal axis.
@@ -49,34 +53,30 @@ type Formula struct {
 
 // Figure returns the chart of a frame. A column that is not there, a missing, NaN or infinite cell of X or Y, a limit on
 // the wrong side of its value, a value below 0 on a logarithmic axis, a formula without a name or a function, more
-// series and formulas than can be told apart, and a frame without rows are errors.
+// series and formulas than can be told apart, a finish that has no place on the axes, and a frame without rows are errors.
 func (o Curves) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("curves", f)
 	if !t.set("X", o.X, "Y", o.Y) {
 		return nil, t.err()
 	}
-	data := curvesData{o: o, xs: t.numbers(o.X), ys: t.numbers(o.Y)}
-	data.lows, data.highs = t.limits(o.Y, o.Low, o.High, data.ys)
+	d := curvesData{o: o, xs: t.numbers(o.X), ys: t.numbers(o.Y)}
+	d.lows, d.highs = t.limits(o.Y, o.Low, o.High, d.ys)
+	d.interval = cmp.Or(t.intervalName(o.Y), "interval")
 	if o.Predicted != "" {
-		data.predicted = t.raw(o.Predicted)
+		d.predicted = t.raw(o.Predicted)
 	}
-	t.loggable(o.X, o.LogX, data.xs)
-	t.loggable(o.Y, o.LogY, data.ys)
-	if o.By != "" {
-		data.by = t.texts(o.By)
-	}
-	data.series = distinct(data.by)
-	if o.By == "" {
-		data.series = []string{literal(o.Y)}
-		data.by = slices.Repeat(data.series, len(data.xs))
-	}
-	o.checkFormulas(t, data.series)
+	t.loggable(o.X, o.LogX, d.xs)
+	t.loggable(o.Y, o.LogY, d.ys)
+	t.checkFinish(o.Finish, o.LogX, o.LogY)
+	d.tellApart(t)
+	o.checkFormulas(t, d.colours)
 	if err := t.err(); err != nil {
 		return nil, err
 	}
-	data.o.XLabel, data.o.YLabel = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y)
-	fig := newFigure(single{build: data.build, aspect: 0.66})
-	fig.Title, fig.Caption, fig.Alt = o.Title, data.caption(f.Caption()), data.alt()
+	d.o.XLabel, d.o.YLabel = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y)
+	more, _ := o.Finish.needs()
+	fig := newFigure(single{finished: d.chart, aspect: 0.66, across: &across{d.o.XLabel, o.LogX, o.Finish.X, append(more, d.xs...)}})
+	fig.Title, fig.Caption, fig.Alt = o.Title, d.caption(f.Caption()), d.alt()
 	return fig, nil
 }
 
@@ -131,207 +131,108 @@ type curvesData struct {
 	xs, ys      []float64
 	lows, highs []float64
 	predicted   []float64 // nil for none; NaN where a formula says nothing
-	by, series  []string
+	series      []curveSeries
+	// colours and dashes are the names of what series differ in. There are no dashes where one column tells them apart.
+	colours, dashes []string
+	unnamed         bool   // all rows are one series
+	interval        string // what the limits are
+	remark          string // on what varies although the chart was not told
 }
 
-func (d curvesData) build(p *press, _ vg.Length) (*plot.Plot, legend) {
-	pl, l := p.plot(), legend{}
-	pl.X.Label.Text, pl.Y.Label.Text = d.o.XLabel, d.o.YLabel
-	pl.Add(gridLines{p: p, ys: true})
-	styles := d.styles(p)
-	for i, formula := range d.o.Formulas {
-		style := styles[len(d.series)+i]
-		pl.Add(broken{curve{p: p, points: d.sampled(formula), style: style, joined: true}})
-	}
-	for i, name := range d.series {
-		style := styles[i]
-		if d.predicted != nil {
-			pl.Add(broken{curve{p: p, points: d.points(d.predicted, name), style: style, joined: true}})
-		}
-		points := curve{p: p, points: d.points(d.ys, name), style: style, joined: d.o.Joined, marked: true}
-		pl.Add(d.whiskers(p, name, style), points)
-		if d.o.Joined {
-			l.add(name, lineThumb(style, true))
-		} else {
-			l.add(name, markThumb(style))
-		}
-	}
-	for i, formula := range d.o.Formulas {
-		l.add(formula.Name, lineThumb(styles[len(d.series)+i], false))
-	}
-	pl.Add(p.scale(&pl.X, d.o.LogX, false, d.xs)...)
-	pl.Add(p.scale(&pl.Y, d.o.LogY, true, d.shown())...)
-	return pl, l
+// points returns a column over X in the rows of a series, from left to right.
+func (d curvesData) points(ys []float64, s curveSeries) []xy {
+	return lists.Map(s.rows, func(i int) xy { return xy{d.xs[i], ys[i]} })
 }
 
-// shown returns the values of Y and those limits that a logarithmic axis makes room for.
+// shown returns the values of Y and those limits that the axis makes room for.
 func (d curvesData) shown() []float64 {
-	return slices.Concat(d.ys, finite(d.highs), lowsOf(d.lows, d.ys))
+	lows := finite(d.lows)
+	if d.o.LogY {
+		lows = lowsOf(d.lows, d.ys)
+	}
+	if d.o.LogY && d.banded() { // a band may run off the axis, and needs no place for zero
+		lows = lists.Where(lows, func(v float64) bool { return v > 0 })
+	}
+	_, more := d.o.Finish.needs()
+	return slices.Concat(d.ys, finite(d.highs), lows, more)
 }
 
-// styles are those of the series, then of the formulas.
-func (d curvesData) styles(p *press) []Style {
-	names := slices.Concat(d.series, lists.Map(d.o.Formulas, func(f Formula) string { return f.Name }))
-	styles := seriesStyles(p, names)
-	if d.o.Shades {
-		for i := range styles {
-			share := 0.6 * float64(i) / float64(len(styles))
-			styles[i].Color, styles[i].Shape = mix(p.Ink, p.Background, share), Disc
-		}
-	}
-	return styles
+func (d curvesData) banded() bool {
+	return d.o.Bands && d.o.Joined && !slices.ContainsFunc(d.series, func(s curveSeries) bool { return len(s.rows) < 2 })
 }
 
 // caption says what to see first, and adds to the caption of a frame what a reader cannot see.
 func (d curvesData) caption(of string) string {
-	lead, cut := unmarked(lists.Capital(d.o.YLabel)+": "+strings.Join(d.ranges(), "; ")), ""
-	if d.o.LogY {
-		cut = cutOff(d.lows, d.shown())
-	}
-	return sentences(lead, of, cut)
+	lead := unmarked(lists.Capital(d.o.YLabel) + ": " + strings.Join(d.courses(), "; "))
+	cut := d.o.Finish.cutPoints(d.points(d.ys, curveSeries{rows: lists.UpTo(len(d.xs))}))
+	return sentences(lead, d.remark, of, d.onIntervals(), cut)
 }
 
-// ranges says from where to where each series goes.
-func (d curvesData) ranges() (out []string) {
-	for _, name := range d.series {
-		_, _, low, high := rangeOf(d.points(d.ys, name))
-		out = append(out, name+" "+rangeText(low, high, ""))
+// onIntervals says what bands are, and that an interval goes on below the axis if one does.
+func (d curvesData) onIntervals() string {
+	if d.lows == nil {
+		return ""
 	}
-	return out
+	cut := slices.ContainsFunc(d.lows, d.o.Finish.Y.cuts)
+	if floor, zero := logFloor(d.shown()); d.o.LogY {
+		cut = cut || slices.ContainsFunc(d.lows, func(v float64) bool { return v < floor*(1-1e-9) && (v != 0 || !zero) })
+	}
+	switch {
+	case d.banded() && cut:
+		return "Bands are the " + d.interval + "s; one that is cut off goes on below the axis"
+	case d.banded():
+		return "Bands are the " + d.interval + "s"
+	case cut:
+		return openEnds
+	}
+	return ""
+}
+
+// courses says how each series goes from left to right.
+func (d curvesData) courses() []string {
+	return lists.Map(d.series, func(s curveSeries) string {
+		ys := lists.Map(s.rows, func(i int) float64 { return d.ys[i] / d.o.Finish.Y.unit() })
+		if d.unnamed {
+			return course(ys, d.combed(s))
+		}
+		return s.name + " " + course(ys, d.combed(s))
+	})
+}
+
+// course says where values begin and end, and how far they go beyond that on the way. Scattered ones have no first and last.
+func course(ys []float64, scattered bool) string {
+	first, last, least, most := ys[0], ys[len(ys)-1], slices.Min(ys), slices.Max(ys)
+	text := rangeText(first, last, "")
+	switch {
+	case least == most:
+		return text
+	case scattered:
+		return "between " + short(least) + " and " + short(most)
+	case first == last:
+		text += " at both ends"
+	}
+	if least < min(first, last) && short(least) != short(min(first, last)) {
+		text += ", least " + short(least)
+	}
+	if most > max(first, last) && short(most) != short(max(first, last)) {
+		text += ", most " + short(most)
+	}
+	return text
+}
+
+func (d curvesData) alt() string {
+	unit := d.o.Finish.X.unit()
+	s := fmt.Sprintf("%s against %s %s: %s; %s", d.o.YLabel, d.o.XLabel,
+		rangeText(slices.Min(d.xs)/unit, slices.Max(d.xs)/unit, "at "), counted(len(d.xs), "point"), strings.Join(d.courses(), "; "))
+	for _, formula := range d.o.Formulas {
+		s += "; line: " + formula.Name
+	}
+	return unmarked(s+d.o.Finish.said()) + "."
 }
 
 // finite returns the values that are numbers.
 func finite(values []float64) []float64 {
 	return slices.DeleteFunc(slices.Clone(values), func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
-}
-
-// scale sets the range of an axis, from zero where the values are near it, and makes it logarithmic if asked to. It
-// returns what is drawn on the axis besides.
-func (p *press) scale(axis *plot.Axis, log, upright bool, values []float64) []plot.Plotter {
-	if log {
-		return p.logarithmic(axis, upright, values...)
-	}
-	if axis.Min > 0 && axis.Min < axis.Max/2 {
-		axis.Min = 0
-	}
-	room := 0.04 * (axis.Max - axis.Min)
-	if room == 0 {
-		room = math.Abs(axis.Max) / 2
-	}
-	if room == 0 {
-		room = 1
-	}
-	axis.Max += room
-	if axis.Min != 0 {
-		axis.Min -= room
-	}
-	return nil
-}
-
-func (d curvesData) points(ys []float64, series string) []xy {
-	var points []xy
-	for i := range d.xs {
-		if d.by[i] == series {
-			points = append(points, xy{d.xs[i], ys[i]})
-		}
-	}
-	slices.SortStableFunc(points, func(a, b xy) int { return cmp.Compare(a.x, b.x) })
-	return points
-}
-
-// sampled returns points of a formula over the range of X, in steps that are equal on its axis. Where nothing is to be
-// drawn they are NaN.
-func (d curvesData) sampled(f Formula) []xy {
-	const steps = 200
-	low, high := slices.Min(d.xs), slices.Max(d.xs)
-	if d.o.LogX {
-		low = min(high, leastAbove0(d.xs))
-	}
-	points := make([]xy, 0, steps+1)
-	for i := range steps + 1 {
-		share := float64(i) / steps
-		x := low + (high-low)*share
-		if d.o.LogX && low > 0 {
-			x = low * math.Pow(high/low, share)
-		}
-		y := f.Of(x)
-		if math.IsInf(y, 0) || math.Abs(y) > mostMarked || y <= 0 && d.o.LogY {
-			y = math.NaN()
-		}
-		points = append(points, xy{x, y})
-	}
-	return points
-}
-
-// broken is a curve that is not drawn where it is NaN, nor between zero and the floor of a logarithmic axis, where it would
-// run along the floor. What is left of it on either side is not joined.
-type broken struct{ curve }
-
-// DataRange implements plot.DataRanger.
-func (b broken) DataRange() (xmin, xmax, ymin, ymax float64) {
-	return rangeOf(slices.DeleteFunc(slices.Clone(b.points), func(q xy) bool { return math.IsNaN(q.y) }))
-}
-
-// Plot implements plot.Plotter.
-func (b broken) Plot(c draw.Canvas, pl *plot.Plot) {
-	floor := math.Inf(-1)
-	if scale, ok := pl.Y.Scale.(zeroLog); ok {
-		floor = scale.Floor
-	}
-	piece := b.curve
-	piece.points = nil
-	for _, q := range append(slices.Clone(b.points), xy{0, math.NaN()}) {
-		if q.y >= floor {
-			piece.points = append(piece.points, q)
-			continue
-		}
-		if len(piece.points) > 1 {
-			piece.Plot(c, pl)
-		}
-		piece.points = nil
-	}
-}
-
-// whiskers are the intervals of a series.
-func (d curvesData) whiskers(p *press, series string, style Style) intervals {
-	out := intervals{p: p, style: style}
-	for i := range d.lows {
-		if d.by[i] == series && !math.IsNaN(d.lows[i]) && !math.IsNaN(d.highs[i]) {
-			out.lows = append(out.lows, xy{d.xs[i], d.lows[i]})
-			out.highs = append(out.highs, xy{d.xs[i], d.highs[i]})
-		}
-	}
-	return out
-}
-
-// intervals draws limits about points.
-type intervals struct {
-	p           *press
-	lows, highs []xy
-	style       Style
-}
-
-// DataRange implements plot.DataRanger.
-func (w intervals) DataRange() (xmin, xmax, ymin, ymax float64) {
-	return rangeOf(slices.Concat(w.lows, w.highs))
-}
-
-// Plot implements plot.Plotter.
-func (w intervals) Plot(c draw.Canvas, pl *plot.Plot) {
-	lows, highs := project(&c, pl, w.lows), project(&c, pl, w.highs)
-	for i := range lows {
-		low, high := max(lows[i].Y, c.Min.Y), min(highs[i].Y, c.Max.Y)
-		w.p.whisker(c, false, lows[i].X, low, high, w.p.Mark, below(&pl.Y, w.lows[i].y), w.style.Color)
-	}
-}
-
-func (d curvesData) alt() string {
-	s := fmt.Sprintf("%s against %s %s: %s; %s", d.o.YLabel, d.o.XLabel,
-		rangeText(slices.Min(d.xs), slices.Max(d.xs), "at "), counted(len(d.xs), "point"), strings.Join(d.ranges(), "; "))
-	for _, formula := range d.o.Formulas {
-		s += "; line: " + formula.Name
-	}
-	return unmarked(s) + "."
 }
 
 // rangeText says from where to where numbers go, or, after a word, where they all are. Ends that differ by less than is

@@ -216,9 +216,9 @@ func (d ecdfData) entries(p *press, g valueGroup, style Style, width vg.Length) 
 	case values != "" && l.thumbWidth(p)+p.LabelSize+p.style(p.LabelSize, p.Ink).Width(name+": "+values) <= width:
 		name += ": " + values
 	case values != "":
-		return legend{{name, lineThumb(style, true)}, {values, func(*press, vg.Canvas, vg.Rectangle) {}}}
+		return legend{{text: name, thumb: lineThumb(style, true)}, {text: values, thumb: func(*press, vg.Canvas, vg.Rectangle) {}}}
 	}
-	return legend{{name, lineThumb(style, len(d.o.Quantiles) > 0)}}
+	return legend{{text: name, thumb: lineThumb(style, len(d.o.Quantiles) > 0)}}
 }
 
 // quantiles writes the quantiles of a group.

@@ -16,8 +16,8 @@ import (
 // would be alike, and a first line that no reader takes for PostScript; ours stands in its place.
 func (f *Figure) writeEPS(w io.Writer) error {
 	var c *vgeps.Canvas
-	f, err := f.paint(false, func(_ *press, width, height vg.Length) (vg.Canvas, error) {
-		c = vgeps.New(width, height)
+	f, err := f.paint(false, func(p *press, width, height vg.Length) (vg.Canvas, error) {
+		c, p.opaque = vgeps.New(width, height), true
 		return c, nil
 	})
 	if err != nil {

@@ -47,9 +47,16 @@ func (b facets) draw(p *press, c draw.Canvas) {
 	drawColumns(plots, tiles)
 }
 
-// drawColumns draws plots with their data as far from the edges of their tiles in one as in all, and returns where the data are.
+// drawColumns draws plots where inColumn puts them.
+func drawColumns(plots []*plot.Plot, tiles []draw.Canvas) {
+	for i, place := range inColumn(plots, tiles) {
+		plots[i].Draw(place)
+	}
+}
+
+// inColumn returns places for plots, such that their data are as far from the edges of their tiles in one as in all.
 // plot.Align does not do it quite where one plot alone has labels that reach over the edge of its data.
-func drawColumns(plots []*plot.Plot, tiles []draw.Canvas) (data []draw.Canvas) {
+func inColumn(plots []*plot.Plot, tiles []draw.Canvas) (places []draw.Canvas) {
 	var start, end vg.Length
 	for i, pl := range plots {
 		at := pl.DataCanvas(tiles[i])
@@ -60,10 +67,25 @@ func drawColumns(plots []*plot.Plot, tiles []draw.Canvas) (data []draw.Canvas) {
 		place := tiles[i]
 		for range rounds {
 			at := pl.DataCanvas(place)
-			place = draw.Crop(place, start-(at.Min.X-tiles[i].Min.X), (tiles[i].Max.X-at.Max.X)-end, 0, 0)
+			before, after := start-(at.Min.X-tiles[i].Min.X), (tiles[i].Max.X-at.Max.X)-end
+			if max(before, -before, after, -after) < 1e-9 {
+				break
+			}
+			place = draw.Crop(place, before, after, 0, 0)
 		}
-		pl.Draw(place)
-		data = append(data, pl.DataCanvas(place))
+		places = append(places, place)
 	}
-	return data
+	return places
+}
+
+// alignLabels moves the labels of the vertical axes of plots that stand in a column below one another, however wide their numbers are.
+func alignLabels(plots []*plot.Plot, tiles []draw.Canvas) {
+	var start vg.Length
+	indent := func(i int) vg.Length { return plots[i].DataCanvas(tiles[i]).Min.X - tiles[i].Min.X }
+	for i := range plots {
+		start = max(start, indent(i))
+	}
+	for i, pl := range plots {
+		pl.Y.Label.Padding += start - indent(i)
+	}
 }

@@ -37,8 +37,9 @@ type Figure struct {
 	Origin Origin
 
 	body     body
-	key      *key // only in the copy that is being drawn
-	fleeting bool // likewise: it is seen for a moment, while a control moves
+	wide     vg.Length // the width that the chart itself has chosen, if any
+	key      *key      // only in the copy that is being drawn
+	fleeting bool      // likewise: it is seen for a moment, while a control moves
 }
 
 // Origin says what a figure was made from.
@@ -59,6 +60,12 @@ type body interface {
 
 // newFigure returns a figure in the theme of paper.
 func newFigure(b body) *Figure { return &Figure{Theme: Paper(), body: b} }
+
+// widen gives a figure the width that its content needs.
+func (f *Figure) widen(width vg.Length) { f.Width, f.wide = width, width }
+
+// sized says whether a size was asked for.
+func (f *Figure) sized() bool { return f.Height != 0 || f.Width != 0 && f.Width != f.wide }
 
 // The sizes that a figure may have.
 const (

@@ -45,7 +45,7 @@ func Graph(graphs ...*graph.Graph) (*Figure, error) {
 	}
 	f.Width = 0 // the theme's, if the graphs fit into a column
 	if width *= vg.Length(columns); width > SingleColumn {
-		f.Width = max(width, DoubleColumn)
+		f.widen(max(width, DoubleColumn))
 	}
 	return f, nil
 }

@@ -1,8 +1,6 @@
 package plots
 
 import (
-	"iter"
-
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -37,22 +35,25 @@ func (g grid) rows(width vg.Length) (rows []vg.Length, all vg.Length) {
 	return rows, all
 }
 
-// tiles writes the titles into a canvas, whose height the rows share as suits them, and returns after each the place below it.
-func (g grid) tiles(p *press, c draw.Canvas) iter.Seq2[int, draw.Canvas] {
-	return func(yield func(int, draw.Canvas) bool) {
-		rows, all := g.rows(c.Size().X)
-		scale, top, width := c.Size().Y/all, c.Max.Y, g.each(c.Size().X)
-		style := p.bold(p.LabelSize, p.Ink)
-		for i, title := range g.titles {
-			if i > 0 && i%g.columns == 0 {
-				top -= (rows[i/g.columns-1] + g.gap) * scale
-			}
-			x := c.Min.X + vg.Length(i%g.columns)*(width+g.gap)
-			p.write(c, style, vg.Point{X: x, Y: top - g.middle}, left, elided(style, title, width))
-			tile := rect(x, top-rows[i/g.columns]*scale, x+width, top-g.heading)
-			if !yield(i, draw.Canvas{Canvas: c.Canvas, Rectangle: tile}) {
-				return
-			}
+// places returns the tiles in a canvas, whose height the rows share as suits them.
+func (g grid) places(c draw.Canvas) (tiles []draw.Canvas) {
+	rows, all := g.rows(c.Size().X)
+	scale, top, width := c.Size().Y/all, c.Max.Y, g.each(c.Size().X)
+	for i := range g.titles {
+		if i > 0 && i%g.columns == 0 {
+			top -= (rows[i/g.columns-1] + g.gap) * scale
 		}
+		x := c.Min.X + vg.Length(i%g.columns)*(width+g.gap)
+		tiles = append(tiles, draw.Canvas{Canvas: c.Canvas, Rectangle: rect(x, top-rows[i/g.columns]*scale, x+width, top-g.heading)})
 	}
+	return tiles
+}
+
+// tiles writes the titles into a canvas, and returns the places below them.
+func (g grid) tiles(p *press, c draw.Canvas) []draw.Canvas {
+	tiles, style := g.places(c), p.bold(p.LabelSize, p.Ink)
+	for i, tile := range tiles {
+		p.write(c, style, vg.Point{X: tile.Min.X, Y: tile.Max.Y + g.heading - g.middle}, left, elided(style, g.titles[i], tile.Size().X))
+	}
+	return tiles
 }

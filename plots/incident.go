@@ -54,7 +54,7 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	}
 	f, err := lanes.Figure()
 	if err == nil {
-		f.Width = DoubleColumn
+		f.widen(DoubleColumn)
 	}
 	return f, err
 }

@@ -5,6 +5,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"fence/internal/lists"
 )
 
 // entry is one line of a legend.
@@ -12,16 +14,28 @@ type entry struct {
 	text string
 	// thumb draws a sample into a rectangle.
 	thumb func(p *press, c vg.Canvas, r vg.Rectangle)
+	// ofLines says that the entry is about curves, which can carry their names themselves; style is theirs.
+	ofLines bool
+	style   Style
 }
 
-// legend stands outside the data: to the right of it in a column, or below it in rows.
+// legend stands to the right of the data in a column, below it in rows, or in a spot among them.
 type legend []entry
 
 // add adds an entry unless it is there already.
 func (l *legend) add(text string, thumb func(p *press, c vg.Canvas, r vg.Rectangle)) {
 	if !slices.ContainsFunc(*l, func(e entry) bool { return e.text == text }) {
-		*l = append(*l, entry{text, thumb})
+		*l = append(*l, entry{text: text, thumb: thumb})
 	}
+}
+
+// addLine adds an entry for curves.
+func (l *legend) addLine(text string, style Style, joined, marked bool) {
+	e := entry{text, markThumb(style), true, style}
+	if joined {
+		e.thumb = lineThumb(style, marked)
+	}
+	*l = append(*l, e)
 }
 
 // The samples of a legend, by what they stand for.
@@ -110,6 +124,64 @@ func (l legend) block(p *press, c draw.Canvas) {
 		l.draw(p, c, e, vg.Point{
 			X: start + vg.Length(i%columns)*each,
 			Y: c.Max.Y - l.leading(p)*(vg.Length(i/columns)+0.5),
+		})
+	}
+}
+
+// same says whether two legends say the same.
+func (l legend) same(other legend) bool {
+	return slices.EqualFunc(l, other, func(a, b entry) bool {
+		return a.text == b.text && a.style.Color == b.style.Color && a.style.Shape == b.style.Shape &&
+			slices.Equal(a.style.Dash, b.style.Dash)
+	})
+}
+
+// legendSpot is a place of a legend among the data.
+type legendSpot struct {
+	vg.Rectangle
+	columns int
+	good    bool // it hides nothing, or it is the corner that was asked for
+}
+
+// innerLeading is closer than leading: room is short among the data.
+func (l legend) innerLeading(p *press) vg.Length { return 1.25 * p.LabelSize }
+
+// spot looks for a place among the data: in one column if there is one, and else in as few as can be.
+func (l legend) spot(p *press, place LegendPlace, data draw.Canvas, taken *probe) (first legendSpot) {
+	shares := map[LegendPlace][]vg.Point{ // of the room that is left, from the lower left corner
+		"top left": {{Y: 1}}, "top right": {{X: 1, Y: 1}}, "bottom left": {{}}, "bottom right": {{X: 1}},
+		Inside: {{Y: 1}, {X: 1, Y: 1}, {X: 1}, {}, {X: 0.5, Y: 1}, {X: 0.5}, {X: 1, Y: 0.5}, {Y: 0.5}},
+	}[place]
+	gap := p.LabelSize / 4
+	for columns := 1; columns <= len(l); columns++ {
+		size := vg.Point{
+			X: vg.Length(columns)*(l.width(p)+4*gap) - 2*gap,
+			Y: vg.Length((len(l)+columns-1)/columns)*l.innerLeading(p) + gap,
+		}
+		room := data.Size().Sub(size)
+		box, free := taken.freest(lists.Map(shares, func(s vg.Point) vg.Rectangle {
+			return boxAt(data.Min.X+2*gap+s.X*(room.X-3*gap), data.Min.Y+gap+s.Y*(room.Y-1.5*gap), size)
+		}))
+		spot := legendSpot{box, columns, free || place != Inside && within(box, data.Rectangle)}
+		if spot.good {
+			return spot
+		}
+		if columns == 1 {
+			first = spot
+		}
+	}
+	return first
+}
+
+// drawAt draws the legend into a spot, on a ground of its own, so that no grid line runs through it.
+func (l legend) drawAt(p *press, c draw.Canvas, at legendSpot) {
+	c.SetColor(p.Background)
+	c.Fill(at.Path())
+	rows, gap := (len(l)+at.columns-1)/at.columns, p.LabelSize/4
+	for i, e := range l {
+		l.draw(p, c, e, vg.Point{
+			X: at.Min.X + gap + vg.Length(i/rows)*(l.width(p)+4*gap),
+			Y: at.Max.Y - gap/2 - (vg.Length(i%rows)+0.5)*l.innerLeading(p),
 		})
 	}
 }

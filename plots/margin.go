@@ -33,6 +33,8 @@ type Margin struct {
 	// XLabel, AbortLabel and CorruptionLabel stand at the axes. The defaults suit the default columns.
 	XLabel, AbortLabel, CorruptionLabel string
 	Title                               string
+	// Upper and Lower finish the two panels. The horizontal axis and the legend of both are those of Lower.
+	Upper, Lower Finish
 }
 
 // The most postures and columns that Margin draws.
@@ -54,6 +56,9 @@ const (
 // apart, a landmark without a name or a margin, and a frame without rows are errors.
 func (o Margin) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("margin", f)
+	if x := o.Upper.X; o.Upper.Legend != "" || x.From != 0 || x.To != 0 || x.Ticks != nil || x.Unit != 0 {
+		t.fail("upper: has a horizontal axis or a legend: must leave both to Lower")
+	}
 	o = o.withDefaults(t)
 	d := marginData{o: o, xs: t.numbers(o.X), postures: []string{""}}
 	by := slices.Repeat(d.postures, len(d.xs))
@@ -87,8 +92,12 @@ func (o Margin) withDefaults(t *table) Margin {
 	if o.By == "" && t.has(postureColumn) {
 		o.By = postureColumn
 	}
+	o.Upper.X = o.Lower.X
 	if o.XLabel == "" && o.X == marginColumn {
 		o.XLabel = "margin [ms]"
+		if o.Lower.X.Unit == 1000 {
+			o.XLabel = "margin [s]"
+		}
 	}
 	if o.AbortLabel == "" && o.Abort == abortColumn {
 		o.AbortLabel = "writes stopped [%]"
@@ -126,6 +135,8 @@ func (o Margin) check(t *table, postures, by []string, xs []float64) {
 			t.fail("wild %d: name %q, margin %v: must have a name and a margin of 0 or more", i, mark.Name, mark.Margin)
 		}
 	}
+	t.checkFinish(o.Upper, false, false)
+	t.checkFinish(o.Lower, false, true)
 	if o.Chosen != nil && *o.Chosen < 0 {
 		t.fail("chosen = %v: must be 0 or more", *o.Chosen)
 	}

@@ -14,7 +14,7 @@ import (
 
 // marginLayout is such a chart at a width.
 type marginLayout struct {
-	upper, lower *plot.Plot
+	upper, lower *chart
 	legend       legend
 	flags        []flown
 	beyond       []string // lines above the flags, with an arrow to the right or to the left
@@ -32,11 +32,13 @@ const (
 )
 
 func (d marginData) height(p *press, width vg.Length) vg.Length {
-	l := d.layout(p, width)
-	rest, below := width, l.legend.height(p, width)+p.LabelSize/2
-	if beside(p, l.legend, width) {
-		rest, below = width-l.legend.width(p), 0
+	l := d.charts(p)
+	outside := outsideOf(l.legend, d.o.Lower.Legend)
+	rest, below, gap := width, outside.height(p, width)+p.LabelSize/2, vg.Length(0)
+	if beside(p, outside, width) {
+		rest, below, gap = width-outside.width(p), 0, 2*p.LabelSize
 	}
+	l = d.layout(p, l, rest-gap)
 	panel := max(panelAspect*rest, leastPanel*p.LabelSize)
 	return l.strip + 2*panel + l.under + l.between(p) + l.axis + below
 }
@@ -46,16 +48,25 @@ func (l marginLayout) between(p *press) vg.Length {
 	return max(0, p.LabelSize+vg.Length(len(l.readings))*p.flagRow()-l.under)
 }
 
-// tiles are the places of the two panels.
-func (l marginLayout) tiles(p *press) draw.Tiles {
-	return draw.Tiles{Rows: 2, Cols: 1, PadTop: l.strip, PadY: l.between(p)}
+// places returns where the two panels stand in a canvas.
+func (l marginLayout) places(p *press, c draw.Canvas) []draw.Canvas {
+	grid := draw.Tiles{Rows: 2, Cols: 1, PadTop: l.strip, PadY: l.between(p)}
+	tiles := []draw.Canvas{grid.At(c, 0, 0), grid.At(c, 0, 1)}
+	return inColumn([]*plot.Plot{l.upper.Plot, l.lower.Plot}, tiles)
 }
 
 func (d marginData) draw(p *press, c draw.Canvas) {
-	l := d.layout(p, c.Size().X)
-	rest := withLegend(p, l.legend, c, func(dc draw.Canvas) vg.Length { return dc.Max.Y - l.strip })
-	tiles := l.tiles(p)
-	data := drawColumns([]*plot.Plot{l.upper, l.lower}, []draw.Canvas{tiles.At(rest, 0, 0), tiles.At(rest, 0, 1)})
+	l := d.charts(p)
+	charts := []*chart{l.upper, l.lower}
+	rest := p.placeLegend(c, l.legend, d.o.Lower.Legend, charts, func(c draw.Canvas) []draw.Canvas {
+		return d.layout(p, l, c.Size().X).places(p, c)
+	})
+	l = d.layout(p, l, rest.Size().X)
+	var data []draw.Canvas
+	for i, place := range l.places(p, rest) {
+		charts[i].draw(p, place)
+		data = append(data, charts[i].DataCanvas(place))
+	}
 	for i := range l.flags {
 		l.flags[i].low += rest.Min.X
 		l.flags[i].high += rest.Min.X
@@ -101,32 +112,34 @@ func (d marginData) chosenLine(p *press) draw.LineStyle {
 	return draw.LineStyle{Color: p.Ink, Width: p.Thin}
 }
 
-// layout arranges the chart. Places are counted from the left edge.
-func (d marginData) layout(p *press, width vg.Length) marginLayout {
-	l := marginLayout{upper: p.plot(), lower: p.plot()}
+// charts returns the panels and their legend, not yet arranged.
+func (d marginData) charts(p *press) marginLayout {
+	l := marginLayout{upper: &chart{Plot: p.plot(), finish: d.o.Upper}, lower: &chart{Plot: p.plot(), finish: d.o.Lower}}
 	d.fillUpper(p, &l)
 	d.fillLower(p, &l)
 	if len(d.postures) > 1 {
 		for i, posture := range d.postures {
-			l.legend.add(posture, markThumb(d.style(p, 0, i)))
+			l.legend.addLine(posture, d.style(p, 0, i), false, true)
 		}
 	}
+	l.legend = slices.Concat(l.legend, l.upper.legend, l.lower.legend)
 	if d.interval != "" {
 		l.legend.add(d.interval, areaThumb(Style{Color: mix(p.Background, p.Muted, 0.25)}))
 	}
-	rest := width
-	if beside(p, l.legend, width) {
-		rest -= l.legend.width(p) + 2*p.LabelSize
-	}
-	probe := draw.NewCanvas(new(recorder.Canvas), rest, 100*p.LabelSize)
-	places := plot.Align([][]*plot.Plot{{l.upper}, {l.lower}}, draw.Tiles{Rows: 2, Cols: 1}, probe)
+	return l
+}
+
+// layout arranges the panels in a width. Places are counted from the left edge.
+func (d marginData) layout(p *press, l marginLayout, width vg.Length) marginLayout {
+	tall := draw.NewCanvas(new(recorder.Canvas), width, 100*p.LabelSize)
+	places := plot.Align([][]*plot.Plot{{l.upper.Plot}, {l.lower.Plot}}, draw.Tiles{Rows: 2, Cols: 1}, tall)
 	data := l.upper.DataCanvas(places[0][0])
 	for _, line := range d.corruptionReadings() {
 		l.readings = append(l.readings, p.wrap(p.NoteSize, line, data.Size().X)...)
 	}
 	l.under = data.Min.Y - places[0][0].Min.Y
 	l.axis = l.lower.DataCanvas(places[1][0]).Min.Y - places[1][0].Min.Y
-	d.layFlags(p, &l, data, rest)
+	d.layFlags(p, &l, data, width)
 	return l
 }
 
@@ -177,43 +190,41 @@ func (d marginData) layFlags(p *press, l *marginLayout, data draw.Canvas, width 
 
 // fillUpper draws the aborts.
 func (d marginData) fillUpper(p *press, l *marginLayout) {
-	pl := l.upper
-	pl.Y.Label.Text = d.o.AbortLabel
-	d.frame(p, pl)
-	d.curves(p, pl, d.aborts(), func(i int) Style { return d.style(p, 0, i) })
-	pl.Y.Min = min(0, pl.Y.Min)
-	p.scale(&pl.Y, false, true, nil)
-	marks := pl.X.Tick.Marker // without labels, which the panel below has
-	pl.X.Tick.Marker = plot.TickerFunc(func(low, high float64) (ticks []plot.Tick) {
-		for _, t := range marks.Ticks(low, high) {
-			if !t.IsMinor() {
-				ticks = append(ticks, plot.Tick{Value: t.Value})
-			}
+	ch := l.upper
+	ch.Y.Label.Text = d.o.AbortLabel
+	_, shown := ch.finish.needs()
+	for i, s := range d.aborts() {
+		name := s.posture
+		if d.sameAbort {
+			name = ""
 		}
-		return ticks
-	})
+		ch.lines = append(ch.lines, namedLine{name, s.points, d.style(p, 0, i)})
+		shown = slices.Concat(shown, heights(s.points), finite(heights(s.lows)), finite(heights(s.highs)))
+	}
+	d.fill(p, ch, d.aborts())
+	p.fit(&ch.Y, ch.finish.Y, false, true, append(shown, 0))
+	unlabelled(&ch.X)
 }
 
 // fillLower draws what is corrupted.
 func (d marginData) fillLower(p *press, l *marginLayout) {
-	pl := l.lower
-	pl.X.Label.Text, pl.Y.Label.Text = d.o.XLabel, d.o.CorruptionLabel
-	d.frame(p, pl)
-	var all []swept
-	var styles []Style
+	ch := l.lower
+	ch.X.Label.Text, ch.Y.Label.Text = d.o.XLabel, d.o.CorruptionLabel
 	for k, column := range d.o.Corruption {
-		for i, s := range d.corruption[k] {
-			all, styles = append(all, s), append(styles, d.style(p, k, i))
-		}
 		thumb := d.style(p, k, 0)
-		if len(d.postures) > 1 {
-			thumb.Color = p.Muted
+		for i, s := range d.corruption[k] {
+			name := inWords(column)
+			if len(d.postures) > 1 {
+				name, thumb.Color = name+", "+s.posture, p.Muted
+			}
+			ch.lines = append(ch.lines, namedLine{name, s.points, d.style(p, k, i)})
 		}
-		l.legend.add(inWords(column), lineThumb(thumb, len(d.postures) == 1))
+		l.legend.addLine(inWords(column), thumb, true, len(d.postures) == 1)
 	}
-	d.curves(p, pl, all, func(i int) Style { return styles[i] })
+	d.fill(p, ch, slices.Concat(d.corruption...))
 	shown, _ := d.shown()
-	pl.Add(p.logarithmic(&pl.Y, true, shown...)...)
+	_, more := ch.finish.needs()
+	ch.Add(p.fit(&ch.Y, ch.finish.Y, true, true, append(shown, more...))...)
 }
 
 // shown returns what the axis of the lower panel makes room for, and all lower limits there.
@@ -226,26 +237,21 @@ func (d marginData) shown() (shown, lows []float64) {
 	return shown, lows
 }
 
-// frame draws what lies behind the curves, and sets the horizontal axis.
-func (d marginData) frame(p *press, pl *plot.Plot) {
-	pl.Add(gridLines{p: p, ys: true})
-	pl.X.Min, pl.X.Max, _, _ = d.span()
-}
-
-// curves draws bands, then the chosen margin, then curves and marks, so that none hides another.
-func (d marginData) curves(p *press, pl *plot.Plot, columns []swept, style func(int) Style) {
+// fill draws bands, then the chosen margin, then the lines of a panel, so that none hides another, and sets the horizontal axis.
+func (d marginData) fill(p *press, ch *chart, columns []swept) {
+	ch.Add(gridLines{p: p, ys: true})
 	for i, s := range columns {
-		for _, strip := range s.bands(style(i), p) {
-			pl.Add(strip)
-		}
+		ch.mark(s.bands(ch.lines[i].style, p)...)
 	}
 	if d.chosen != nil {
-		pl.Add(rule(d.chosen.x, d.chosenLine(p)))
+		ch.mark(rule(d.chosen.x, d.chosenLine(p)))
 	}
-	for i, s := range columns {
-		pl.Add(curve{p: p, points: s.points, style: style(i), joined: true, marked: true})
+	for _, line := range ch.lines {
+		ch.mark(curve{p: p, points: line.points, style: line.style, joined: true, marked: true})
 	}
-	pl.X.Min, pl.X.Max, _, _ = d.span() // adding curves widened them to the data, which may begin before 0
+	ch.addFinish(p)
+	ch.X.Min, ch.X.Max, _, _ = d.span()
+	ch.finish.X.apply(&ch.X)
 }
 
 // style returns the style of a column under a posture: the posture's colour and shape, as in every chart, and the column's dash.
@@ -255,9 +261,15 @@ func (d marginData) style(p *press, column, posture int) Style {
 	return style
 }
 
-// bands returns the interval of a column, in pieces where limits are missing.
-func (s swept) bands(style Style, p *press) []band {
-	style.Fill = mix(p.Background, style.Color, 0.16)
+// bands returns the interval of a column, in pieces where limits are missing. Bands show through one another where the format
+// can do that.
+func (s swept) bands(style Style, p *press) []plot.Plotter {
+	const alpha = 41
+	style.Fill = style.Color
+	style.Fill.A = alpha
+	if p.opaque {
+		style.Fill = mix(p.Background, style.Color, alpha/255.0)
+	}
 	var out []band
 	open := false
 	for i := range s.lows {
@@ -271,7 +283,7 @@ func (s swept) bands(style Style, p *press) []band {
 		last := &out[len(out)-1]
 		last.lows, last.highs = append(last.lows, s.lows[i]), append(last.highs, s.highs[i])
 	}
-	return out
+	return lists.Map(out, func(b band) plot.Plotter { return b })
 }
 
 func heights(points []xy) []float64 {

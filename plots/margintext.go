@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gonum.org/v1/plot"
+
 	"fence/internal/lists"
 )
 
@@ -38,10 +40,22 @@ func (d marginData) notes() string {
 	if shown, lows := d.shown(); cutOff(lows, shown) != "" {
 		notes = append(notes, "A band that is cut off goes on below the axis.")
 	}
+	for _, cut := range []string{d.o.Upper.cutPoints(pointsOf(d.aborts())), d.o.Lower.cutPoints(pointsOf(slices.Concat(d.corruption...)))} {
+		if cut != "" {
+			notes = append(notes, cut+".")
+		}
+	}
 	if marks := d.wildNotes(); marks != "" {
 		notes = append(notes, marks)
 	}
 	return strings.Join(notes, " ")
+}
+
+func pointsOf(columns []swept) (points []xy) {
+	for _, s := range columns {
+		points = append(points, s.points...)
+	}
+	return points
 }
 
 // site is what a caption has room for of a source: the host, and of a repository its owner and name.
@@ -70,6 +84,7 @@ func (d marginData) wildNotes() string {
 func (d marginData) alt() string {
 	var b strings.Builder
 	_, _, first, last := d.span()
+	first, last = first/d.o.Lower.X.unit(), last/d.o.Lower.X.unit()
 	over := "at " + decimalOf(first)
 	if first != last {
 		over = "from " + decimalOf(first) + " to " + decimalOf(last)
@@ -101,7 +116,14 @@ func (d marginData) span() (low, high, first, last float64) {
 	if first > 0 && first < last/2 {
 		start = 0
 	}
-	return start - 0.03*width, last + 0.04*width, first, last
+	axis := plot.Axis{Min: start - 0.03*width, Max: last + 0.04*width}
+	upper, _ := d.o.Upper.needs()
+	lower, _ := d.o.Lower.needs()
+	for _, x := range append(upper, lower...) {
+		axis.Min, axis.Max = min(axis.Min, x-0.03*width), max(axis.Max, x+0.04*width)
+	}
+	d.o.Lower.X.apply(&axis)
+	return axis.Min, axis.Max, first, last
 }
 
 // ends says from where to where columns go.

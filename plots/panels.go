@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 
 	"fence/internal/lists"
 )
@@ -15,40 +13,125 @@ import (
 // Panels returns a figure of several, in rows of so many columns, labelled (a), (b), (c) and so on before their titles.
 // Figures of one plot each have their axes aligned with those of the same row. The panels are drawn in the theme of the
 // whole, which is that of the first; their own sizes and captions are not used: the captions are joined into that of the
-// whole, what all of them say only once, and so are the alternative texts. Fewer than one column or no figure is an
-// error.
+// whole, what all of them say only once, and so are the alternative texts. A legend that is the same in all stands once,
+// and so does a horizontal axis of curves. Fewer than one column or no figure is an error.
 func Panels(columns int, figures ...*Figure) (*Figure, error) {
-	if columns < 1 || len(figures) == 0 {
-		return nil, fmt.Errorf("plots: panels: %d columns of %d figures: must be 1 or more of each", columns, len(figures))
+	return Layout{Columns: columns}.Figure(figures...)
+}
+
+// Layout is Panels with choices.
+type Layout struct {
+	Columns int
+	// ShareX gives curves one horizontal axis, which reaches over all of them and is labelled below the lowest. They must agree
+	// in its label, scale, limits and ticks.
+	ShareX bool
+	// Legend is where the legend stands, or each if they differ. Default where the panels have it.
+	Legend LegendPlace
+	// Unlettered leaves out (a), (b), (c).
+	Unlettered bool
+
+	_ struct{}
+}
+
+// Figure returns a figure of several, as Panels does.
+func (o Layout) Figure(figures ...*Figure) (*Figure, error) {
+	if err := o.check(figures); err != nil {
+		return nil, err
 	}
-	if len(figures) > 26 {
-		return nil, fmt.Errorf("plots: panels: %d figures: must be 26 at most, since letters name them", len(figures))
-	}
-	grid := panels{columns: min(columns, len(figures))}
-	var captions, alts []string
+	grid := panels{columns: min(o.Columns, len(figures)), place: o.Legend}
+	var labels, captions, alts []string
 	for i, f := range figures {
-		if f == nil || f.body == nil {
-			return nil, fmt.Errorf("plots: panels: figure %s: there is nothing to draw", panelLabel(i))
+		label := panelLabel(i)
+		if o.Unlettered {
+			label = ""
 		}
 		copied := *f
-		copied.Title = strings.TrimSpace(panelLabel(i) + " " + f.Title)
+		copied.Title = strings.TrimSpace(label + " " + f.Title)
 		grid.figures = append(grid.figures, &copied)
-		captions = append(captions, sentences(f.Caption))
+		labels, captions = append(labels, label), append(captions, sentences(f.Caption))
 		if f.Alt != "" {
-			alts = append(alts, strings.TrimSpace(panelLabel(i)+" "+sentences(unmarked(f.Title)))+" "+f.Alt)
+			alts = append(alts, strings.TrimSpace(strings.TrimSpace(label+" "+sentences(unmarked(f.Title)))+" "+f.Alt))
 		}
+	}
+	var err error
+	if grid.xs, err = o.sharedAxis(figures); err != nil {
+		return nil, err
 	}
 	whole := newFigure(grid)
 	whole.Theme, whole.Origin = figures[0].Theme, figures[0].Origin
-	whole.Caption, whole.Alt = captionOf(captions), strings.Join(alts, " ")
+	whole.Caption, whole.Alt = captionOf(captions, labels), strings.Join(alts, " ")
 	if grid.columns > 1 {
-		whole.Width = DoubleColumn
+		whole.widen(DoubleColumn)
 	}
 	return whole, nil
 }
 
-// captionOf joins the captions of panels, each behind its letter. What all of them say is said once, at the end.
-func captionOf(captions []string) string {
+func (o Layout) check(figures []*Figure) error {
+	t := &table{chart: "panels"}
+	t.checkLegend(o.Legend)
+	if o.Columns < 1 || len(figures) == 0 {
+		t.fail("%d columns of %d figures: must be 1 or more of each", o.Columns, len(figures))
+	}
+	if len(figures) > 26 {
+		t.fail("%d figures: must be 26 at most, since letters name them", len(figures))
+	} else if i := slices.IndexFunc(figures, func(f *Figure) bool { return f == nil || f.body == nil }); i >= 0 {
+		t.fail("figure %s: there is nothing to draw", panelLabel(i))
+	}
+	return t.err()
+}
+
+// across is a horizontal axis that panels can share.
+type across struct {
+	label  string
+	log    bool
+	axis   Axis
+	values []float64 // what it makes room for
+}
+
+// differs says in what two axes differ, other than their values, or "".
+func (a *across) differs(b *across) string {
+	limits := func(x *across) string { return fmt.Sprint(x.axis.limits()) } // as text, since NaN is not NaN
+	switch {
+	case a.label != b.label:
+		return fmt.Sprintf("its label is %q, not %q", b.label, a.label)
+	case a.log != b.log, a.axis.unit() != b.axis.unit():
+		return "its scale is another"
+	case limits(a) != limits(b):
+		return "its limits are others"
+	case !slices.Equal[[]plot.Tick](a.axis.Ticks, b.axis.Ticks):
+		return "its ticks are others"
+	}
+	return ""
+}
+
+// sharedAxis returns the ends of the values on the horizontal axis that all figures share, or nil if each has its own.
+func (o Layout) sharedAxis(figures []*Figure) ([]float64, error) {
+	var first *across
+	var all, ends []float64
+	for i, f := range figures {
+		s, _ := f.body.(single)
+		if i == 0 {
+			first = s.across
+		}
+		why := "it is no chart of curves"
+		if s.across != nil {
+			why = first.differs(s.across)
+		}
+		if why != "" && o.ShareX {
+			return nil, fmt.Errorf("plots: panels: figure %s cannot share the horizontal axis: %s", panelLabel(i), why)
+		} else if why != "" {
+			return nil, nil
+		}
+		all, ends = append(all, s.across.values...), append(ends, slices.Min(s.across.values), slices.Max(s.across.values))
+	}
+	if !o.ShareX && len(lists.Distinct(ends)) > 2 {
+		return nil, nil
+	}
+	return all, nil
+}
+
+// captionOf joins the captions of panels, each behind its label. What all of them say is said once, at the end.
+func captionOf(captions, labels []string) string {
 	cut := func(caption string) []string { return strings.SplitAfter(caption, ". ") }
 	common := func(sentence string) bool {
 		for _, caption := range captions {
@@ -60,7 +143,7 @@ func captionOf(captions []string) string {
 	}
 	var parts, shared []string
 	for i, caption := range captions {
-		own := panelLabel(i)
+		own := labels[i]
 		for _, s := range cut(caption) {
 			if s = strings.TrimSpace(s); !common(s) {
 				own += strings.TrimRight(" "+s, " ")
@@ -68,8 +151,8 @@ func captionOf(captions []string) string {
 				shared = append(shared, s)
 			}
 		}
-		if own != panelLabel(i) {
-			parts = append(parts, own)
+		if own != labels[i] {
+			parts = append(parts, strings.TrimSpace(own))
 		}
 	}
 	if len(captions) > 1 && len(parts) > 0 && len(shared) > 0 {
@@ -79,70 +162,3 @@ func captionOf(captions []string) string {
 }
 
 func panelLabel(i int) string { return "(" + string(rune('a'+i)) + ")" }
-
-// panels is a grid of figures.
-type panels struct {
-	columns int
-	figures []*Figure
-}
-
-func (g panels) grid(p *press) grid {
-	return grid{
-		titles:  lists.Map(g.figures, func(f *Figure) string { return f.Title }),
-		columns: g.columns, gap: 1.5 * p.LabelSize, heading: 1.6 * p.TitleSize, middle: 0.6 * p.TitleSize,
-		tall: func(i int, width vg.Length) vg.Length { return g.figures[i].body.height(p, width) },
-	}
-}
-
-func (g panels) height(p *press, width vg.Length) vg.Length {
-	_, all := g.grid(p).rows(width)
-	return all
-}
-
-// draw draws the figures, in each row the axes of single plots aligned.
-func (g panels) draw(p *press, c draw.Canvas) {
-	var plots []*plot.Plot
-	var tiles []draw.Canvas
-	var legends vg.Length // the height of the highest legend of a row
-	for i, tile := range g.grid(p).tiles(p, c) {
-		if i%g.columns == 0 {
-			legends = g.legends(p, g.figures[i:min(i+g.columns, len(g.figures))], tile.Size().X)
-		}
-		if s, ok := g.figures[i].body.(single); ok {
-			pl, l := s.build(p, tile.Size().X)
-			l.block(p, draw.Crop(tile, 0, 0, 0, legends-tile.Size().Y))
-			tile = draw.Crop(tile, 0, 0, legends+p.LabelSize/2, 0)
-			plots, tiles = append(plots, p.spaced(pl, tile)), append(tiles, tile)
-		} else {
-			g.figures[i].body.draw(p, tile)
-		}
-		if i%g.columns == g.columns-1 || i == len(g.figures)-1 {
-			drawAligned(plots, tiles)
-			plots, tiles = nil, nil
-		}
-	}
-}
-
-// legends returns the height of the highest legend of single plots.
-func (g panels) legends(p *press, row []*Figure, width vg.Length) (highest vg.Length) {
-	for _, f := range row {
-		if s, ok := f.body.(single); ok {
-			_, l := s.build(p, width)
-			highest = max(highest, l.height(p, width))
-		}
-	}
-	return highest
-}
-
-// drawAligned draws plots side by side with their data between the same heights.
-func drawAligned(plots []*plot.Plot, tiles []draw.Canvas) {
-	var bottom, top vg.Length
-	for i, pl := range plots {
-		data := pl.DataCanvas(tiles[i])
-		bottom, top = max(bottom, data.Min.Y-tiles[i].Min.Y), max(top, tiles[i].Max.Y-data.Max.Y)
-	}
-	for i, pl := range plots {
-		data := pl.DataCanvas(tiles[i])
-		pl.Draw(draw.Crop(tiles[i], 0, 0, bottom-(data.Min.Y-tiles[i].Min.Y), (tiles[i].Max.Y-data.Max.Y)-top))
-	}
-}

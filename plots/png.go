@@ -56,22 +56,30 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 }
 
 // EncodeScreen writes the figure as PNG as a page on a screen shows it, with so many pixels to one of the page, of which an
-// inch has 96. A figure for paper is drawn in the theme of the screen, and one without a width in the width of that. With
-// one pixel it is for a picture that is looked at for a moment, and is drawn and compressed as fast as can be.
+// inch has 96. A figure for paper is drawn in the theme of the screen, unless it was given a size or a type: then it is shown
+// as it is saved, magnified if it is narrow. With one pixel it is for a picture that is looked at for a moment, and is drawn and
+// compressed as fast as can be.
 func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 	if scale < 1 {
 		return fmt.Errorf("plots: figure: screen: scale = %d: must be 1 or more", scale)
 	}
-	page := *f
-	if page.Theme.Ramp == nil || page.Theme.Name == Paper().Name {
-		page.Theme = Screen()
+	page, dpi := *f, 96
+	if t := f.press().Theme; t.Name == Paper().Name {
+		if !f.sized() && !t.Serif && t.LabelSize == Paper().LabelSize {
+			page.Theme = Screen()
+		} else if width := cmp.Or(f.Width, t.Width); width > 0 {
+			dpi = min(max(dpi, int(previewWidth*vg.Inch/width)), 2*dpi)
+		}
 	}
 	level := png.DefaultCompression
 	if scale == 1 {
 		level, page.fleeting = png.BestSpeed, true
 	}
-	return page.EncodePNG(w, 96*scale, level)
+	return page.EncodePNG(w, dpi*scale, level)
 }
+
+// previewWidth is how many pixels of a page a narrow figure is magnified to.
+const previewWidth = 560
 
 // headerEnd is where the first chunk of a PNG ends, the one with its size.
 const headerEnd = 8 + 4 + 4 + 13 + 4

@@ -21,15 +21,19 @@ type press struct {
 	pixel vg.Length
 	// raster are the pixels of a picture, nil where there are none.
 	raster *raster
+	// opaque says that the format has no translucency.
+	opaque bool
 	// omitted collects the labels that could not be written whole, if it is not nil.
 	omitted *omissions
 }
 
 // style returns a style of text of a size and colour, from its left end on its baseline.
 func (p *press) style(size vg.Length, col color.Color) text.Style {
-	return text.Style{
-		Color: col, Font: font.From(sans, size), Handler: p.typesetter,
+	face := sans
+	if p.Serif {
+		face = serif
 	}
+	return text.Style{Color: col, Font: font.From(face, size), Handler: p.typesetter}
 }
 
 // bold returns a style of bold text.

@@ -61,6 +61,20 @@ func (f *Figure) Save(path string) error {
 // files as Save does, in the format of its ending; PNG has 300 pixels an inch unless DPI says otherwise. A folder that is
 // not there is made. The figure itself stays as it is.
 func (f *Figure) Export(width vg.Length, paths ...string) error {
+	printed := *f
+	printed.Width, printed.Height = width, 0
+	return printed.saveAll(paths)
+}
+
+// SaveForPaper is Export at the size that the figure was given, and at the width of a column if it was given none.
+func (f *Figure) SaveForPaper(path string) error {
+	if !f.sized() {
+		return f.ExportColumn(path)
+	}
+	return f.saveAll([]string{path})
+}
+
+func (f *Figure) saveAll(paths []string) error {
 	if len(paths) == 0 {
 		return errors.New("plots: figure: export: no file is named")
 	}
@@ -69,13 +83,11 @@ func (f *Figure) Export(width vg.Length, paths ...string) error {
 			return err
 		}
 	}
-	printed := *f
-	printed.Width, printed.Height = width, 0
 	for _, path := range paths {
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 			return unsaved(err)
 		}
-		if err := printed.Save(path); err != nil {
+		if err := f.Save(path); err != nil {
 			return err
 		}
 	}

@@ -7,16 +7,28 @@ import (
 )
 
 // single is a body of one plot and its legend, which stands to the right where the figure is wide and below it
-// otherwise.
+// otherwise, unless a Finish has a place for it.
 type single struct {
 	// build makes the plot and its legend for a width of the whole.
 	build func(p *press, width vg.Length) (*plot.Plot, legend)
+	// finished stands for build in charts that can be finished. Their horizontal axis makes room for more values.
+	finished func(p *press, more []float64) *chart
+	// across is the horizontal axis, if it can be shared with other panels.
+	across *across
 	// aspect is the height of the plot, without its legend, as a share of its width.
 	aspect float64
 	// high returns that height where it does not go by the width.
 	high func(p *press) vg.Length
 	// tagged says whether events have labels of their own, some of which may find no room; nil is none.
 	tagged func(p *press) bool
+}
+
+func (s single) chart(p *press, width vg.Length, more []float64) *chart {
+	if s.finished != nil {
+		return s.finished(p, more)
+	}
+	pl, l := s.build(p, width)
+	return &chart{Plot: pl, legend: l}
 }
 
 // beside says whether a legend stands to the right of a plot: where it leaves the plot three quarters of the width.
@@ -28,7 +40,12 @@ func beside(p *press, l legend, width vg.Length) bool {
 const lowest = 15
 
 func (s single) height(p *press, width vg.Length) vg.Length {
-	_, l := s.build(p, width)
+	ch := s.chart(p, width, nil)
+	return s.heightWith(p, width, outsideOf(ch.legend, ch.finish.Legend))
+}
+
+// heightWith returns the height with a legend outside.
+func (s single) heightWith(p *press, width vg.Length, l legend) vg.Length {
 	if beside(p, l, width) {
 		return max(s.plotHeight(p, width-l.width(p)), l.leading(p)*vg.Length(len(l)))
 	}
@@ -43,9 +60,15 @@ func (s single) plotHeight(p *press, width vg.Length) vg.Length {
 }
 
 func (s single) draw(p *press, c draw.Canvas) {
-	pl, l := s.build(p, c.Size().X)
-	rest := withLegend(p, l, c, func(dc draw.Canvas) vg.Length { return pl.DataCanvas(dc).Max.Y })
-	p.spaced(pl, rest).Draw(rest)
+	ch := s.chart(p, c.Size().X, nil)
+	rest := ch.placeOwnLegend(p, c, ch.finish.Legend)
+	ch.fitTo(p, rest)
+	ch.draw(p, rest)
+}
+
+// placeOwnLegend is placeLegend for a chart that is alone with its legend.
+func (ch *chart) placeOwnLegend(p *press, c draw.Canvas, place LegendPlace) draw.Canvas {
+	return p.placeLegend(c, ch.legend, place, []*chart{ch}, func(c draw.Canvas) []draw.Canvas { return []draw.Canvas{c} })
 }
 
 // withLegend draws a legend into its place in a canvas and returns the rest of it. A legend to the right begins where

@@ -33,7 +33,8 @@ func (o Sky) Figure(sky, fixes, ellipse frame.Frame) (*Figure, error) {
 		return nil, err
 	}
 	fig := newFigure(squares{d.above, d.ground})
-	fig.Title, fig.Width = cmp.Or(o.Title, "The sky and the error ellipse"), DoubleColumn
+	fig.Title = cmp.Or(o.Title, "The sky and the error ellipse")
+	fig.widen(DoubleColumn)
 	fig.Caption = sentences(fixes.Caption(), sky.Caption(), "The rings of the sky are the horizon, and 30° and 60° above it")
 	west, east, south, north := rangeOf(d.fixes)
 	fig.Alt = sentences(fmt.Sprintf("A sky with %s, and fixes %s m east and %s m north of the receiver",

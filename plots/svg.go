@@ -6,13 +6,17 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/vgsvg"
 )
 
-// family is the typeface of text in SVG, and what may stand for it: faces of the same widths first.
-const family = "'Liberation Sans',Arial,Helvetica,sans-serif"
+// The typefaces of text in SVG, and what may stand for them: faces of the same widths first.
+const (
+	family      = "'Liberation Sans',Arial,Helvetica,sans-serif"
+	serifFamily = "'Liberation Serif','Times New Roman',Times,serif"
+)
 
 // writeSVG writes the figure as SVG. Text stays text; title, alternative text and origin stand at its head.
 func (f *Figure) writeSVG(w io.Writer) error {
@@ -70,8 +74,10 @@ func (f *Figure) annotateSVG(svg []byte, widths []vg.Length) []byte {
 		fmt.Fprintf(&b, "<fence:entry xmlns:fence=\"urn:fence:figure\" key=\"%s\">%s</fence:entry>\n", e.key, escaped(e.text))
 	}
 	b.WriteString("</metadata>\n")
-	b.Write(bytes.ReplaceAll(measured(rest, widths), []byte("font-family:Liberation Sans;font-variant:normal;"),
-		[]byte("white-space:pre;font-family:"+family+";")))
+	b.WriteString(strings.NewReplacer(
+		"font-family:Liberation Sans;font-variant:normal;", "white-space:pre;font-family:"+family+";",
+		"font-family:Liberation Serif;font-variant:normal;", "white-space:pre;font-family:"+serifFamily+";",
+	).Replace(string(measured(rest, widths))))
 	return b.Bytes()
 }
 

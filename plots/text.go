@@ -18,11 +18,14 @@ import (
 	"fence/internal/display"
 )
 
-// fonts are the faces of all figures: Liberation, whose widths are those of Arial, so that an SVG on a machine that has
-// only that one keeps its layout.
+// fonts are the faces of all figures: Liberation, whose widths are those of Arial and Times, so that an SVG on a machine that
+// has only those keeps its layout.
 var fonts = font.NewCache(liberation.Collection())
 
-var sans = font.Font{Typeface: "Liberation", Variant: "Sans"}
+var (
+	sans  = font.Font{Typeface: "Liberation", Variant: "Sans"}
+	serif = font.Font{Typeface: "Liberation", Variant: "Serif"}
+)
 
 // typesetter is the text handler of figures. Text has ^{…} for a superscript and _{…} for a subscript. It fills the
 // outlines of glyphs, so that every format shows the same text and none needs a font; for SVG it writes text.

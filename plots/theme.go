@@ -35,6 +35,8 @@ type Theme struct {
 	// way, so that it is in order in grey too.
 	Ramp func(share float64) color.NRGBA
 
+	// Serif sets all text in a typeface of the widths of Times, in place of one of those of Arial.
+	Serif bool
 	// TitleSize, LabelSize, TickSize and NoteSize are the sizes of type, of a title, of the labels of axes and legends,
 	// of ticks, and of what stands beside marks.
 	TitleSize, LabelSize, TickSize, NoteSize vg.Length
@@ -133,6 +135,13 @@ func Dark() Theme {
 	t.Wash = rgb(0x4A2A1C)
 	t.Ramp = ramp(rgb(0x1B2433), rgb(0x1F5F99), rgb(0x56B4E9), rgb(0xEAF6FF))
 	t.colours(rgb(0xF2F2F2))
+	return t
+}
+
+// WithType returns the theme with labels of a size, and all other type in proportion.
+func (t Theme) WithType(size vg.Length) Theme {
+	by := size / t.LabelSize
+	t.TitleSize, t.LabelSize, t.TickSize, t.NoteSize = by*t.TitleSize, size, by*t.TickSize, by*t.NoteSize
 	return t
 }
 

@@ -81,7 +81,7 @@ func (s sparse) Ticks(low, high float64) []plot.Tick {
 // spaced labels fewer ticks of the horizontal axis of a plot that is drawn into a canvas, where the numbers would meet.
 func (p *press) spaced(pl *plot.Plot, c draw.Canvas) *plot.Plot {
 	switch pl.X.Tick.Marker.(type) {
-	case linearTicks, plainLog, zeroLog, clockTicks: // names are not left out
+	case linearTicks, plainLog, zeroLog, clockTicks, inUnits: // names are not left out
 	default:
 		return pl
 	}
@@ -229,7 +229,7 @@ func logTicks(low, high float64) []plot.Tick {
 	decades := math.Log10(high) - math.Log10(low) // the quotient may overflow
 	stride := max(1, int(math.Ceil(decades/mostPowers)))
 	var ticks []plot.Tick
-	labels := 0
+	var labelled []int
 	for exponent := int(math.Floor(math.Log10(low) + 1e-9)); math.Pow10(exponent) <= high*(1+1e-9); exponent++ {
 		for n := 1; n < 10; n++ {
 			x, t := timesPower(n, exponent), plot.Tick{}
@@ -239,16 +239,18 @@ func logTicks(low, high float64) []plot.Tick {
 			t.Value = x
 			switch {
 			case wantsLabel(n, exponent, stride, decades):
-				t.Label = power(x)
-				labels++
+				labelled = append(labelled, len(ticks))
 			case stride > 1 && (n > 1 || exponent%((stride+9)/10) != 0):
 				continue
 			}
 			ticks = append(ticks, t)
 		}
 	}
-	if labels < 2 {
+	if len(labelled) < 2 {
 		return linearTicks{5}.Ticks(low, high) // five parts or more hold two marks, wherever they begin
+	}
+	for i, label := range powers(lists.Map(labelled, func(i int) float64 { return ticks[i].Value })) {
+		ticks[labelled[i]].Label = label
 	}
 	return ticks
 }
@@ -272,13 +274,21 @@ func wantsLabel(n, exponent, stride int, decades float64) bool {
 	return decades < 0.7
 }
 
-// power writes a number of one digit and a power of ten: as a decimal where that is short.
-func power(x float64) string {
-	exponent := int(math.Floor(math.Log10(x) + 1e-9))
-	if exponent >= -2 && exponent <= 4 {
-		return decimal(x, max(0, -exponent))
+// powers writes the numbers of a logarithmic axis in one notation: as decimals where all of those are short.
+func powers(values []float64) []string {
+	long := func(x float64) bool { return x != 0 && (x < 0.01*(1-1e-9) || x >= 1e5*(1-1e-9)) }
+	if !slices.ContainsFunc(values, long) {
+		return lists.Map(values, decimalOf)
 	}
-	return scientific(x, exponent)
+	return lists.Map(values, func(x float64) string {
+		if x == 0 {
+			return "0"
+		}
+		digits, exponent, _ := strings.Cut(strconv.FormatFloat(x, 'e', 2, 64), "e")
+		n, _ := strconv.Atoi(exponent) // as it was formatted
+		digits = strings.TrimSuffix(strings.TrimRight(digits, "0"), ".")
+		return strings.TrimPrefix(digits+"·10^{"+decimal(float64(n), 0)+"}", "1·")
+	})
 }
 
 // logarithmic makes an axis logarithmic that shows values, none of which is below 0. If one is 0, the axis has a place

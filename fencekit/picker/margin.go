@@ -57,7 +57,7 @@ func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin t
 			log := nb.Must(e.Log(w.seed, lease.Check))
 			return func(margin time.Duration) []any {
 				f := nb.Must(plots.MarginLanes{Margin: margin, From: w.from, To: w.to, Sweep: curves}.Figure(log))
-				f.Width = marginWidth
+				f.Theme, f.Width = plots.Screen(), marginWidth
 				return []any{f}
 			}
 		}
