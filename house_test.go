@@ -32,7 +32,7 @@ import (
 )
 
 // layers lists the rooms from the ground up. A package may import only packages of a lower layer. A name that ends in
-// "/..." stands for a folder and everything below it that no lower layer names. The folder data itself holds embedded
+// "/..." stands for a folder and everything below it that no lower layer names, and none by its own name. The folder data itself holds embedded
 // files and no code, so that anything may read them; the programs below it that write them are at the top.
 var layers = [][]string{
 	0: {"internal/..."}, // what the language lacks: it knows nothing of the house
@@ -49,7 +49,7 @@ var layers = [][]string{
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
-	5: {"plots", "fencekit/nb"},
+	5: {"plots", "fencekit/nb", "internal/wording"},
 	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
 	7: {".", "cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
@@ -427,6 +427,9 @@ func checkMachine(name string, text []byte) []string {
 
 // layerOf returns the layer of a folder and whether it has one.
 func layerOf(dir string) (int, bool) {
+	if layer := slices.IndexFunc(layers, func(rooms []string) bool { return slices.Contains(rooms, dir) }); layer >= 0 {
+		return layer, true
+	}
 	for layer, rooms := range layers {
 		if anyMatch(rooms, dir) {
 			return layer, true

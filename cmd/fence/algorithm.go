@@ -18,10 +18,11 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/wording"
 )
 
 // defaultProcesses is how many processes an algorithm has if nobody says.
-const defaultProcesses = 3
+const defaultProcesses = wording.Processes
 
 // familyNamed returns the family of an argument such as mutex/token-ring, unless there is a file of that name, and the algorithm.
 func familyNamed(name string) (*protocol.Family, string) {
@@ -115,8 +116,8 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", r.seed)
 		}
 	}
-	if s.N > mostProcesses {
-		return nil, fmt.Errorf("n = %d: must be %d at most", s.N, mostProcesses)
+	if s.N > wording.MostProcesses {
+		return nil, fmt.Errorf("n = %d: must be %d at most", s.N, wording.MostProcesses)
 	}
 	if s.N == 0 { // which a setting would take for the algorithm's own number
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -22,7 +22,7 @@ func costsCommand(a *app) *cobra.Command {
 		Short: "Count the messages that algorithms need, beside their formulas",
 		Long: `Costs shows how many messages, and what else, the algorithms of a family need as the number of processes grows. It runs
 each algorithm several times and sets the mean beside the formula of its source. "fence run --list FAMILY" names the
-algorithms and their knobs; a knob that is set several times is measured at each value.
+algorithms and their knobs; a knob that is set several times, or to from..to/step, is measured at each value.
 
 The table has the means and the formulas; --wide, CSV and JSON have all columns, with 95 % intervals. A picture shows
 one measure.`,
@@ -40,7 +40,7 @@ one measure.`,
 	algorithms := fs.String("algorithms", "", "`names` separated by commas, or all, including those broken on purpose (default: the correct ones)")
 	n := fs.StringP("n", "n", "2,4,8,16", "numbers of `processes`: a list, or from..to")
 	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
-	runs := fs.Int("runs", 20, "runs of each algorithm with each setting")
+	runs := fs.Int("runs", wording.Runs, "runs of each algorithm with each setting")
 	measure := fs.String("measure", "", "pictures: the `column` to draw (default: the first)")
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
@@ -70,25 +70,11 @@ one measure.`,
 	return cmd
 }
 
-// mostProcesses is how many processes an algorithm may have on the command line.
-const mostProcesses = 1000
-
 // costSettings returns every combination of the sizes and the values of the knobs.
 func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
-	var all []protocol.Setting
-	for part := range strings.SplitSeq(sizes, ",") {
-		low, high, ranged := strings.Cut(part, "..")
-		if !ranged {
-			high = low
-		}
-		from, err1 := strconv.Atoi(low)
-		to, err2 := strconv.Atoi(high)
-		if err1 != nil || err2 != nil || from < 1 || to < from || to > mostProcesses {
-			return nil, fmt.Errorf("n = %q: must be numbers from 1 to %d, such as 2,4,8 or 2..32", sizes, mostProcesses)
-		}
-		for n := from; n <= to; n++ {
-			all = append(all, protocol.Setting{N: n})
-		}
+	all, err := wording.Sizes(sizes)
+	if err != nil {
+		return nil, err
 	}
 	values := map[string][]string{}
 	var knobs []string
@@ -97,7 +83,11 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 		if !ok {
 			return nil, fmt.Errorf("set = %q: must be KNOB=VALUE, such as delay=5ms", text)
 		}
-		if values[knob] = append(values[knob], value); !slices.Contains(knobs, knob) {
+		some, err := wording.Steps(knob, value)
+		if err != nil {
+			return nil, err
+		}
+		if values[knob] = append(values[knob], some...); !slices.Contains(knobs, knob) {
 			knobs = append(knobs, knob)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -83,9 +84,9 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 // durations reads a list of durations, and of ranges of margins.
 func durations(name, list string) (out []time.Duration, err error) {
 	for part := range strings.SplitSeq(list, ",") {
-		texts, err := spelledOut("margin", strings.TrimSpace(part))
+		texts, err := wording.Like("margin", name, strings.TrimSpace(part))
 		if err != nil {
-			return nil, errors.New(strings.Replace(err.Error(), "margin = ", name+" = ", 1))
+			return nil, err
 		}
 		for _, text := range texts {
 			d, err := time.ParseDuration(text)

@@ -15,10 +15,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/fencekit"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/lists"
 	"fence/internal/textfile"
+	"fence/internal/wording"
 )
 
 // text is a flag that keeps what it was given; it is read when all flags are known, since a parameter file comes first.
@@ -156,34 +156,10 @@ func (m *model) drawn() (fencekit.Experiment, error) {
 	return e, errors.Join(errs...)
 }
 
-// newWarnings returns the warnings about some experiments, each once, that have not been said.
-func newWarnings(experiments []fencekit.Experiment, said []string) (out []string) {
-	seen := map[string]bool{}
-	for _, w := range said {
-		seen[w] = true
-	}
-	for i := range experiments {
-		for _, w := range experiments[i].Params.Warnings() {
-			if !seen[w] {
-				out = append(out, w)
-			}
-			seen[w] = true
-		}
-	}
-	return out
-}
-
-// mostWarnings is how many of many warnings are written out.
-const mostWarnings = 3
-
 // warned says what is allowed and probably not meant.
 func (m *model) warned(warnings []string) {
-	for i, w := range warnings {
-		if more := len(warnings) - mostWarnings; i == mostWarnings && more > 1 {
-			m.remark("warning: and %s more like these", frame.Grouped(int64(more)))
-			return
-		}
-		m.remark("warning: %s", w)
+	for _, w := range wording.Warned(warnings) {
+		m.remark("%s", w)
 	}
 }
 
@@ -194,27 +170,10 @@ func (m *model) idle(experiments []fencekit.Experiment) {
 		if !varied[a.Name] && !m.flags.Changed(a.Name) {
 			continue
 		}
-		if why := m.idleIn(a, experiments); why != "" {
+		if why := wording.Idle(a, experiments, m.sets); why != "" {
 			m.remark("%s has no effect%s", a.Name, why)
 		}
 	}
-}
-
-// idleIn says why a parameter decides nothing in any of the experiments, or nothing. One that depends on what the command
-// sets by itself is taken to count.
-func (m *model) idleIn(a fencekit.Parameter, experiments []fencekit.Experiment) string {
-	var reasons, deciding []string
-	for i := range experiments {
-		why, by := a.Idle(&experiments[i].Params)
-		if by == "" || slices.Contains(m.sets, by) {
-			return ""
-		}
-		reasons, deciding = append(reasons, why), append(deciding, by)
-	}
-	if len(lists.Distinct(reasons)) == 1 {
-		return ": " + reasons[0]
-	}
-	return " at any of the values of " + strings.Join(lists.Distinct(deciding), " and ")
 }
 
 // remark writes a line to standard error unless --quiet is given.
@@ -358,11 +317,9 @@ func (m *model) later(varied map[string]bool) bool {
 	return m.flags.Changed("pause") || varied["pause"]
 }
 
-// rated says whether a recording of pauses brings its rate along. It does not where a flag says how often pauses come,
-// or the parameter file does; but what a file says together with another pause belongs to that pause, and goes with it.
+// rated says whether a recording of pauses brings its rate along.
 func (m *model) rated(varied map[string]bool) bool {
-	filed := m.filed["pause-p"] || m.filed["pause-rate"]
-	return !m.asked(varied) && (!filed || m.later(varied) && m.filed["pause"])
+	return wording.Rated(func(name string) bool { return varied[name] || m.flags.Changed(name) }, m.filed)
 }
 
 // recorded says what a recording of pauses does to how often they come: it brings its rate along, or has none, or the

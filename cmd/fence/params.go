@@ -6,77 +6,24 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
-	"fence/internal/lists"
-	"fence/internal/yamlfile"
+	"fence/internal/wording"
 )
 
-// readParams reads a parameter file, in YAML or JSON (which YAML includes), over p, and notes in set what it names.
+// readParams reads a parameter file, or standard input, over p, and notes in set what it names.
 func readParams(name string, stdin io.Reader, p *lease.Params, set map[string]bool) error {
 	file, err := open(name, stdin)
 	if err != nil {
 		return err
 	}
 	defer file.Close()
-	return parseParams(name, file, p, set, beside(name))
-}
-
-// beside opens files as a parameter file names them: from its own folder.
-func beside(name string) fencekit.Opener {
-	return func(file string) (io.ReadCloser, error) {
-		if name != "-" && !filepath.IsAbs(file) {
-			file = filepath.Join(filepath.Dir(name), file)
-		}
-		return os.Open(file)
-	}
-}
-
-// parseParams reads the text of a parameter file.
-func parseParams(name string, r io.Reader, p *lease.Params, set map[string]bool, open fencekit.Opener) error {
-	const limit = 1 << 20 // all parameters with their comments take 2 kB
-	top, err := yamlfile.Read(r, limit, "parameters, each as name: value")
-	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	if top.Kind != yaml.MappingNode {
-		return fmt.Errorf("%s: line %d: must hold parameters, each as name: value", name, top.Line)
-	}
-	var errs []error
-	for i := 0; i+1 < len(top.Content); i += 2 {
-		key, value := top.Content[i], top.Content[i+1]
-		if err := setParam(p, key, value, set, open); err != nil {
-			errs = append(errs, fmt.Errorf("%s: line %d: %s", name, key.Line, plain(err.Error())))
-		}
-	}
-	return errors.Join(errs...)
-}
-
-func setParam(p *lease.Params, key, value *yaml.Node, set map[string]bool, open fencekit.Opener) error {
-	a, err := fencekit.LookupParameter(key.Value)
-	if err != nil {
-		return err
-	}
-	if set[a.Name] {
-		return fmt.Errorf("%s is given twice", a.Name)
-	}
-	set[a.Name] = true
-	switch value.Kind {
-	case yaml.ScalarNode:
-		return a.SetWith(p, value.Value, open)
-	case yaml.SequenceNode:
-		words := lists.Map(value.Content, func(item *yaml.Node) string { return item.Value })
-		return a.SetWith(p, strings.Join(words, ","), open)
-	}
-	return fmt.Errorf("%s must be a value or a list", a.Name)
+	return wording.ReadParams(name, file, p, set, wording.Beside(name, recordings.Open))
 }
 
 // knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"fence/fencekit/lease"
+	"fence/internal/wording"
 )
 
 // FuzzParams reads any text as a parameter file. What is accepted must come back the same from what is then written.
@@ -23,7 +24,7 @@ func FuzzParams(f *testing.F) {
 	f.Add(whole.String())
 	f.Fuzz(func(t *testing.T, text string) {
 		p := lease.Default()
-		if parseParams("fuzz", strings.NewReader(text), &p, map[string]bool{}, nil) != nil {
+		if wording.ReadParams("fuzz", strings.NewReader(text), &p, map[string]bool{}, nil) != nil {
 			return
 		}
 		var first, second strings.Builder
@@ -31,7 +32,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		q := lease.Default()
-		if err := parseParams("again", strings.NewReader(first.String()), &q, map[string]bool{}, nil); err != nil {
+		if err := wording.ReadParams("again", strings.NewReader(first.String()), &q, map[string]bool{}, nil); err != nil {
 			t.Fatalf("%q was read, and what was then written is not: %v\n%s", text, err, first.String())
 		}
 		if err := writeParams(&second, &q, nil); err != nil {
@@ -45,7 +46,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		r := lease.Default()
-		if err := parseParams("json", strings.NewReader(js.String()), &r, map[string]bool{}, nil); err != nil {
+		if err := wording.ReadParams("json", strings.NewReader(js.String()), &r, map[string]bool{}, nil); err != nil {
 			t.Fatalf("%q was read, and what was then written as JSON is not: %v\n%s", text, err, js.String())
 		}
 		second.Reset()

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/lists"
+	"fence/internal/wording"
 )
 
 // Errors of the packages say where in the program they come from. Whoever types a flag is served better by the flag's
@@ -25,8 +26,6 @@ var (
 	holder   = regexp.MustCompile(`\bclient ([0-9]+)(?: attempt ([0-9]+))?\b`)
 	amount   = regexp.MustCompile(`more than ([0-9]{4,}) of them`)
 	noClaim  = regexp.MustCompile(`only "([^"]*)": there is no such claim$`)
-	unknown  = regexp.MustCompile(`unknown ([a-z ]+) "([^"]*)"[;,] ((?:must be|want)(?: one of| a list of)?) ` +
-		`([a-z+]+(?:,? (?:or )?[a-z+]+)*)`)
 )
 
 // spellings are lengths of time that nobody can read as they are.
@@ -50,7 +49,7 @@ func plain(line string) string {
 	if strings.Contains(line, "schedule: ") {
 		line = holder.ReplaceAllStringFunc(line, named)
 	}
-	return hinted(claimed(line))
+	return wording.Hinted(claimed(line))
 }
 
 // once leaves out the text of a value that an error repeats: name = "X": "X": at 1.
@@ -94,16 +93,4 @@ func claimed(line string) string {
 	}
 	ids := lists.Map(rows, func(r claims.Row) string { return r.ID })
 	return line + shell.Hint("; did you mean %q?", m[1], ids)
-}
-
-// hinted adds the word that was meant to an error that lists the words there are.
-func hinted(line string) string {
-	return unknown.ReplaceAllStringFunc(line, func(text string) string {
-		m := unknown.FindStringSubmatch(text)
-		near := frame.Nearest(m[2], strings.FieldsFunc(m[4], func(r rune) bool { return r == ',' || r == ' ' }))
-		if near == "" || near == m[2] {
-			return text
-		}
-		return "unknown " + m[1] + ` "` + m[2] + `"; did you mean "` + near + `"? ` + m[3] + " " + m[4]
-	})
 }

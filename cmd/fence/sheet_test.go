@@ -87,13 +87,6 @@ func TestShortNumbers(t *testing.T) {
 	}
 }
 
-func TestListsAreSplitOutsideParentheses(t *testing.T) {
-	got := strings.Join(outside("uniform(1s,2s),3s,mix(0.5:uniform(1s,2s),0.5:3s)"), ";")
-	if want := "uniform(1s,2s);3s;mix(0.5:uniform(1s,2s),0.5:3s)"; got != want {
-		t.Errorf("got %s, want %s", got, want)
-	}
-}
-
 // Labels that are numbers, such as margins, stand below one another by their last digits, in every form.
 func TestLabelsThatAreNumbersAreAlignedToTheRight(t *testing.T) {
 	s := &sheet{caption: []string{"", "fence margin"}, head: []string{"margin ms", "posture", "sent"}, labels: 2,

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -319,7 +320,7 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 	}
 	m.columns(combinations)
 	m.recordings(combinations)
-	m.warned(newWarnings(combinations, e.Params.Warnings()))
+	m.warned(wording.NewWarnings(combinations, e.Params.Warnings()))
 	m.idle(combinations)
 	return axes, nil
 }
@@ -355,13 +356,9 @@ func readAxes(vary []string) ([]fencekit.Axis, error) {
 		if !ok || name == "" || list == "" {
 			return nil, fmt.Errorf("vary = %q: must be a parameter and its values, such as lease=2s,3s", text)
 		}
-		x := fencekit.Axis{Name: strings.TrimSpace(name)}
-		for _, value := range outside(list) {
-			values, err := spelledOut(x.Name, value)
-			if err != nil {
-				return nil, err
-			}
-			x.Values = append(x.Values, values...)
+		x, err := wording.Axis(strings.TrimSpace(name), list)
+		if err != nil {
+			return nil, err
 		}
 		axes = append(axes, x)
 	}
@@ -369,38 +366,6 @@ func readAxes(vary []string) ([]fencekit.Axis, error) {
 		return nil, fmt.Errorf("vary: must name at least one parameter, such as --vary lease=2s,3s")
 	}
 	return axes, nil
-}
-
-// spelledOut returns the values that a value of --vary stands for: those of a range, or itself. What has parentheses is a
-// distribution, whose files may have dots and slashes in their names.
-func spelledOut(name, value string) ([]string, error) {
-	from, rest, isRange := strings.Cut(value, "..")
-	if !isRange || strings.Contains(value, "(") {
-		return []string{value}, nil
-	}
-	to, step, ok := strings.Cut(rest, "/")
-	if !ok || strings.HasPrefix(to, ".") { // .5 after two points is three points and 5 to whoever reads it
-		return nil, fmt.Errorf("%s = %q: a range must be from..to/step, such as 0s..2s/250ms", name, value)
-	}
-	x, err := fencekit.Range(name, from, to, step)
-	return x.Values, err
-}
-
-// outside splits a list at the commas that stand outside parentheses.
-func outside(list string) (out []string) {
-	depth, from := 0, 0
-	for i, c := range list {
-		switch {
-		case c == '(':
-			depth++
-		case c == ')':
-			depth--
-		case c == ',' && depth == 0:
-			out = append(out, list[from:i])
-			from = i + 1
-		}
-	}
-	return append(out, list[from:])
 }
 
 // params writes the parameters instead of running anything.

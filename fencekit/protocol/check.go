@@ -47,7 +47,7 @@ func (f *Family) Check(ctx context.Context, seeds int) error {
 // checkNames finds names that stand for nothing, and a twin without a fault.
 func (f *Family) checkNames(a *Algorithm) error {
 	var errs []error
-	for _, name := range a.Breaks {
+	for _, name := range slices.Concat(a.Breaks, a.Waives) {
 		if !slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Name == name }) {
 			errs = append(errs, fmt.Errorf("breaks %q: must be a rule", name))
 		}
@@ -153,13 +153,18 @@ func (f *Family) checkCosts(ctx context.Context, a *Algorithm, seeds int) error 
 	if err != nil {
 		return err
 	}
-	all, err := f.measure(ctx, &rows[0], seeds, sweep.Options{})
-	if err != nil {
+	var unfinished error
+	err = f.measure(ctx, &rows[0], seeds, sweep.Options{}, func(run cost) {
+		if run.end.Outcome != audit.OK && unfinished == nil {
+			unfinished = fmt.Errorf("seed %d: %s: costs are those of whole runs", run.setting.Seed, run.end.Sentence)
+		}
+	})
+	if err := errors.Join(err, unfinished); err != nil {
 		return err
 	}
 	for i, m := range f.Measures {
 		const rounding = 1e-9
-		says, is := a.formula(m, rows[0].setting), all[i].interval(0.999)
+		says, is := a.formula(m, rows[0].setting), rows[0].sums[i].interval(0.999)
 		if says < is.Low-rounding || says > is.High+rounding {
 			return fmt.Errorf("%s is %v, and the formula says %v", m.Name, is, says)
 		}

@@ -23,6 +23,8 @@ type CostOptions struct {
 	Runs       int // of each algorithm in each setting, with the seeds from 1; 0 is 20
 	// Progress, if there is one, is told how many runs are done, out of how many.
 	Progress func(done, total int)
+	// EachRun asks for a row for each run, with its seed, its measures and its verdicts, in place of means and shares.
+	EachRun bool
 
 	_ struct{}
 }
@@ -33,26 +35,66 @@ const defaultRuns = 20
 type cost struct {
 	algorithm *Algorithm
 	setting   Setting
-	sums      []sums // by measure, and then by rule that has a column
+	sums      []sums // in the order of an outcome's values
+	ended     int    // runs that came to their end
+	outcome          // where the row is of one run
+}
+
+// outcome is what one run came to.
+type outcome struct {
+	// Values are its measures; then of each rule, and last of all that are promised, 1 if it was violated and 0 if it was
+	// kept. NaN is that the run does not tell.
+	values []float64
+	end    audit.Verdict
+	err    error
 }
 
 // Costs measures algorithms in settings. It returns a row for each algorithm and setting, with the mean of each measure, its 95 %
 // limits and what the formula says. Where a measure was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
 // settings has a column. A rule with a [Rule.Column] is true there if no run violated it and at least one showed that it held.
+//
+// After the column runs come unfinished_runs, which a limit ended and which are left out of the means; violated_pct, the runs
+// that violate a rule which the algorithm promises; and the same for each rule, promised or not, as violated_<rule>_pct. A
+// share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
 func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) {
 	rows, err := f.planned(&o)
 	if err != nil {
 		return frame.Frame{}, err
 	}
+	var runs []cost
+	unfinished := 0
 	for i := range rows {
 		options := sweep.Options{Chunk: 1}
 		if o.Progress != nil {
 			options.Progress = func(done, _ int) { o.Progress(i*o.Runs+done, len(rows)*o.Runs) }
 		}
-		if rows[i].sums, err = f.measure(ctx, &rows[i], o.Runs, options); err != nil {
+		err := f.measure(ctx, &rows[i], o.Runs, options, func(run cost) {
+			if o.EachRun {
+				runs = append(runs, run)
+			}
+		})
+		if err != nil {
 			return frame.Frame{}, err
 		}
+		unfinished += o.Runs - rows[i].ended
 	}
+	var columns []frame.Column
+	caption := fmt.Sprintf("What %s costs, counted in %d runs a row", f.Title, o.Runs)
+	if o.EachRun {
+		columns = append(f.labels(runs, o), f.ofRuns(runs)...)
+		caption = fmt.Sprintf("What %s costs, run by run, with the seeds 1 to %d", f.Title, o.Runs)
+	} else {
+		columns = slices.Concat(f.labels(rows, o), f.means(rows, o.Runs), f.shares(rows, o.Runs))
+	}
+	if unfinished > 0 {
+		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs", unfinished, len(rows)*o.Runs)
+	}
+	all, err := frame.New(columns...)
+	return all.WithCaption(caption), err
+}
+
+// labels returns the columns that tell rows apart.
+func (f *Family) labels(rows []cost, o CostOptions) []frame.Column {
 	columns := []frame.Column{
 		frame.ColumnOf("algorithm", rows, func(r cost) string { return r.algorithm.Name }),
 		frame.ColumnOf("twin", rows, func(r cost) bool { return r.algorithm.Twin }),
@@ -70,15 +112,20 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 			columns = append(columns, frame.ColumnOf(name, rows, of))
 		}
 	}
+	return columns
+}
+
+// means returns the columns of the measures, and of the rules that have one.
+func (f *Family) means(rows []cost, runs int) (columns []frame.Column) {
 	for i, m := range f.Measures {
 		columns = append(columns, m.columns(rows, i)...)
 	}
-	for i, rule := range f.tabled() {
-		columns = append(columns, rule.columns(rows, len(f.Measures)+i)...)
+	for i, rule := range f.Rules {
+		if rule.Column != "" {
+			columns = append(columns, rule.columns(rows, len(f.Measures)+i)...)
+		}
 	}
-	columns = append(columns, frame.ColumnOf("runs", rows, func(cost) int64 { return int64(o.Runs) }))
-	all, err := frame.New(columns...)
-	return all.WithCaption(fmt.Sprintf("What %s costs, counted in %d runs a row", f.Title, o.Runs)), err
+	return append(columns, frame.ColumnOf("runs", rows, func(cost) int64 { return int64(runs) }))
 }
 
 // planned checks the options, fills in what they leave out, and returns the rows without their sums.
@@ -125,7 +172,8 @@ func (k Knob) column(rows []cost) frame.Column {
 	case number:
 		return frame.ColumnOf(k.Name, rows, func(r cost) float64 { return r.setting.Float(k.Name) })
 	case duration:
-		return frame.ColumnOf(k.Name+"_ms", rows, func(r cost) float64 { return r.setting.Duration(k.Name).Seconds() * 1e3 })
+		ms := func(r cost) float64 { return float64(r.setting.Duration(k.Name)) / 1e6 }
+		return frame.ColumnOf(k.Name+"_ms", rows, ms).WithMeta(frame.Meta{Unit: "ms"})
 	}
 	return frame.ColumnOf(k.Name, rows, func(r cost) string { return r.setting.Text(k.Name) })
 }
@@ -137,7 +185,7 @@ func (m Measure) columns(rows []cost, i int) []frame.Column {
 		most = 1
 	}
 	of := func(name, meaning string, value func(r cost) float64) frame.Column {
-		return frame.ColumnOf(m.Name+name, rows, value).WithMeta(frame.Meta{Meaning: meaning})
+		return frame.ColumnOf(m.Name+name, rows, value).WithMeta(frame.Meta{Unit: m.unit(), Meaning: meaning})
 	}
 	return []frame.Column{
 		of("", m.Meaning, func(r cost) float64 { return r.sums[i].interval(0.95).Estimate }),
@@ -147,17 +195,18 @@ func (m Measure) columns(rows []cost, i int) []frame.Column {
 	}
 }
 
-// tabled returns the rules that have a column.
-func (f *Family) tabled() []Rule {
-	return lists.Where(f.Rules, func(r Rule) bool { return r.Column != "" })
+// unit returns the unit that the measure's name ends in, if that is one of time or per cent.
+func (m Measure) unit() string {
+	words := strings.Split(m.Name, "_")
+	if last := len(words) - 1; last > 0 && words[last-1] != "per" {
+		return map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%"}[words[last]]
+	}
+	return ""
 }
-
-// violations makes a measure of a verdict.
-var violations = map[audit.Outcome]float64{audit.OK: 0, audit.Violated: 1, audit.Unknown: math.NaN()}
 
 // columns returns the promise, and what the violations in sums i say of it.
 func (r *Rule) columns(rows []cost, i int) []frame.Column {
-	promised := frame.ColumnOf("promises_"+r.Column, rows, func(c cost) bool { return !slices.Contains(c.algorithm.Breaks, r.Name) })
+	promised := frame.ColumnOf("promises_"+r.Column, rows, func(c cost) bool { return c.algorithm.promises(r.Name) })
 	kept := frame.ColumnOf(r.Column, rows, func(c cost) bool { return c.sums[i].runs > 0 && c.sums[i].sum == 0 })
 	return []frame.Column{promised.WithMeta(frame.Meta{Meaning: "the algorithm claims: " + r.Name}),
 		kept.WithMeta(frame.Meta{Meaning: "no run violated, and some run showed: " + r.Name})}
@@ -186,42 +235,40 @@ func (s sums) interval(level float64) interval.Interval {
 	return v
 }
 
-// measure runs an algorithm with each seed, on all cores, and adds up each measure.
-func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep.Options) ([]sums, error) {
-	type outcome struct {
-		values []float64
-		err    error
-	}
-	rules := f.tabled()
-	run := func(i int) (o outcome) {
-		s := row.setting
-		s.Seed = uint64(i + 1)
-		r, err := f.Run(ctx, row.algorithm.Name, s)
-		if err == nil && r.Verdict.Outcome != audit.OK && ctx.Err() == nil {
-			err = f.wrap(row.algorithm, fmt.Errorf("n = %d, seed %d: %s: costs are those of whole runs", s.N, s.Seed, r.Verdict.Sentence))
-		}
-		if err != nil {
+// measure runs an algorithm with each seed, on all cores, and adds the runs to the row. It hands each on, in their order.
+func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep.Options, each func(cost)) error {
+	a, setting := row.algorithm, row.setting
+	seeded := func(i int) Setting { return Setting{N: setting.N, Seed: uint64(i + 1), Knobs: setting.Knobs} }
+	run := func(i int) outcome {
+		r, err := f.Run(ctx, a.Name, seeded(i))
+		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return outcome{err: err}
 		}
-		for _, m := range f.Measures {
-			o.values = append(o.values, m.Of(r.Log))
-		}
-		for _, rule := range rules {
-			o.values = append(o.values, violations[rule.judge(r.Log, Ended(r.Log)).Outcome])
-		}
-		return o
+		values := lists.Map(f.Measures, func(m Measure) float64 {
+			if r.Verdict.Outcome != audit.OK { // costs are those of whole runs
+				return math.NaN()
+			}
+			return m.Of(r.Log)
+		})
+		return outcome{values: append(values, f.violations(a, r.Log)...), end: r.Verdict}
 	}
-	all := make([]sums, len(f.Measures)+len(rules))
+	row.sums = make([]sums, len(f.Measures)+len(f.Rules)+1)
 	var failed error
-	add := func(_ int, o outcome) error {
-		for i, v := range o.values {
-			if !math.IsNaN(v) {
-				all[i] = sums{all[i].runs + 1, all[i].sum + v, all[i].squares + v*v}
+	add := func(i int, o outcome) error {
+		if failed = o.err; failed != nil {
+			return failed
+		}
+		for k, v := range o.values {
+			if s := &row.sums[k]; !math.IsNaN(v) {
+				*s = sums{s.runs + 1, s.sum + v, s.squares + v*v}
 			}
 		}
-		failed = o.err
-		return o.err
+		if o.end.Outcome == audit.OK {
+			row.ended++
+		}
+		each(cost{algorithm: a, setting: seeded(i), outcome: o})
+		return nil
 	}
 	_, err := sweep.Each(ctx, runs, options, func() func(int) outcome { return run }, add)
-	return all, cmp.Or(failed, err)
+	return cmp.Or(failed, err)
 }

@@ -76,6 +76,8 @@ type Algorithm struct {
 	Preset  map[string]string
 	N       int      // how many processes it has where a setting says 0
 	Aliases []string // other names for it
+	// Waives are rules that its source does not promise, though it keeps them where little goes wrong, as in [Family.Check].
+	Waives []string
 }
 
 // Formula is what the source predicts for a measure where nothing goes wrong, or NaN in a setting of which it says nothing.

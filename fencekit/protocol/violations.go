@@ -1,0 +1,118 @@
+package protocol
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/fencekit/interval"
+	"fence/fencekit/trace"
+)
+
+// promises reports whether the algorithm claims to keep a rule.
+func (a *Algorithm) promises(rule string) bool {
+	return !slices.Contains(a.Breaks, rule) && !slices.Contains(a.Waives, rule)
+}
+
+// answersFor reports whether a rule counts for violated_pct. A twin poses as a right algorithm, so that its fault counts.
+func (f *Family) answersFor(a *Algorithm, rule string) bool {
+	if a.Twin {
+		return slices.Contains(a.Breaks, rule) || f.keeps(a, rule)
+	}
+	return a.promises(rule)
+}
+
+// violations judges the log of a run by each rule, and last by all that the algorithm answers for: 1 is violated, 0 kept,
+// and NaN unknown. A run has kept its promises if it came to its end, violated none, and showed that one held. Not all
+// need to: most runs give some rule nothing to judge, as where nobody writes.
+func (f *Family) violations(a *Algorithm, l *trace.Log) []float64 {
+	var values []float64
+	ended, held, broken := Ended(l), false, false
+	for _, v := range f.Judge(l, ended) {
+		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
+		if f.answersFor(a, v.Property) {
+			held, broken = held || v.Outcome == audit.OK, broken || v.Outcome == audit.Violated
+		}
+	}
+	return append(values, violation(broken, held && ended))
+}
+
+func violation(broken, held bool) float64 {
+	switch {
+	case broken:
+		return 1
+	case held:
+		return 0
+	}
+	return math.NaN()
+}
+
+// verdictColumn is one of the values of violations, with its place among those of an outcome.
+type verdictColumn struct {
+	name, rule string
+	at         int
+}
+
+// verdictColumns lists that of all promises, and then those of the rules.
+func (f *Family) verdictColumns() []verdictColumn {
+	all := []verdictColumn{{"violated", "a rule which the algorithm promises", len(f.Measures) + len(f.Rules)}}
+	for i, r := range f.Rules {
+		words := strings.FieldsFunc(strings.ReplaceAll(strings.ToLower(r.Name), "'", ""), func(c rune) bool {
+			return !unicode.IsLetter(c) && !unicode.IsDigit(c)
+		})
+		all = append(all, verdictColumn{"violated_" + strings.Join(words, "_"), "the rule: " + r.Name, len(f.Measures) + i})
+	}
+	return all
+}
+
+// shares returns the columns that say how many runs went wrong.
+func (f *Family) shares(rows []cost, runs int) []frame.Column {
+	verdicts := f.verdictColumns()
+	columns := []frame.Column{
+		frame.ColumnOf("unfinished_runs", rows, func(r cost) int64 { return int64(runs - r.ended) }).WithMeta(
+			frame.Meta{Meaning: "runs that did not come to their end, and are left out of the means"}),
+		frame.ColumnOf("undecided_runs", rows, func(r cost) int64 { return int64(runs - r.sums[verdicts[0].at].runs) }).WithMeta(
+			frame.Meta{Meaning: "runs that show neither that promises were kept nor that one was broken, and are left out of violated_pct"}),
+	}
+	for _, v := range verdicts {
+		name := v.name + "_pct"
+		of := func(end, meaning string, part func(interval.Interval) float64) frame.Column {
+			return frame.ColumnOf(name+end, rows, func(r cost) float64 {
+				if s := r.sums[v.at]; s.runs > 0 {
+					return 100 * part(interval.Share(int(s.sum), s.runs, 0.95))
+				}
+				return math.NaN()
+			}).WithMeta(frame.Meta{Unit: "%", Meaning: meaning, Method: "of the runs that tell; Wilson, 95 %; 3/n where none"})
+		}
+		columns = append(columns,
+			of("", "runs that violate "+v.rule, func(i interval.Interval) float64 { return i.Estimate }),
+			of("_low", "lower 95 % limit of "+name, func(i interval.Interval) float64 { return i.Low }),
+			of("_high", "upper 95 % limit of "+name, func(i interval.Interval) float64 { return i.High }))
+	}
+	return columns
+}
+
+// ofRuns returns the columns of rows that are one run each.
+func (f *Family) ofRuns(runs []cost) []frame.Column {
+	columns := []frame.Column{
+		frame.ColumnOf("seed", runs, func(r cost) int64 { return int64(r.setting.Seed) }),
+		frame.ColumnOf("ended", runs, func(r cost) bool { return r.end.Outcome == audit.OK }).WithMeta(
+			frame.Meta{Meaning: "the run came to its end; one that did not has no measures"}),
+	}
+	for i, m := range f.Measures {
+		column := frame.ColumnOf(m.Name, runs, func(r cost) float64 { return r.values[i] })
+		columns = append(columns, column.WithMeta(frame.Meta{Unit: m.unit(), Meaning: m.Meaning}))
+	}
+	for _, v := range f.verdictColumns() {
+		unknown := make([]bool, len(runs))
+		for i := range runs {
+			unknown[i] = math.IsNaN(runs[i].values[v.at])
+		}
+		column := frame.ColumnOf(v.name, runs, func(r cost) bool { return r.values[v.at] == 1 }).WithMissing(unknown)
+		columns = append(columns, column.WithMeta(frame.Meta{Meaning: "the run violates " + v.rule + "; missing if it does not tell"}))
+	}
+	return columns
+}

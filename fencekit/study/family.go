@@ -1,0 +1,67 @@
+package study
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/nb"
+	"fence/fencekit/protocol"
+	"fence/fencekit/recordings"
+	"fence/internal/lists"
+	"fence/internal/wording"
+)
+
+// SweepFamily runs the algorithms of a family and returns a row for each algorithm and each combination of what varies,
+// with the columns of [protocol.Family.Costs]. Its words are algorithm, n, runs and the family's knobs, written as for
+// [Sweep]; rows=runs gives a row for each run:
+//
+//	study.SweepFamily(&election.Family, "algorithm=bully,ring,raft", "n=5", "loss=0..0.3/0.05")
+//
+// The sweep is kept as with Sweep if the family is one of ours as it came. Any other is computed every time.
+func SweepFamily(f *protocol.Family, words ...string) Table {
+	if f == nil {
+		nb.Check(errors.New("study: no family: must be one such as &election.Family"))
+	}
+	c, err := wording.ReadCosts(f, words, recordings.Open)
+	checkWords(err, c.Remarks)
+	o := c.Options
+	total := len(o.Algorithms) * len(o.Settings) * o.Runs
+	rows := swept("runs", total, total >= longRuns, func(progress func(done, total int)) (frame.Frame, error) {
+		o.Progress = progress
+		return f.Costs(nb.Context(), o)
+	})
+	parameters, columns := []string{"algorithm", "n"}, rows.Columns()
+	labels := columns[:slices.IndexFunc(columns, func(name string) bool { return isResult(f, name) })]
+	for _, knob := range c.Varied {
+		parameters = append(parameters, lists.Where(labels, func(name string) bool { return name == knob || name == knob+"_ms" })...)
+	}
+	if o.EachRun {
+		parameters = append(parameters, "seed")
+	}
+	if sizes := lists.Distinct(nb.Must(frame.Col[int64](rows, "n"))); len(sizes) == 1 {
+		c.Set = slices.Insert(c.Set, 0, "n "+strconv.FormatInt(sizes[0], 10))
+	}
+	if c.Set != nil {
+		rows = rows.WithCaption(rows.Caption() + "; " + strings.Join(c.Set, ", "))
+	}
+	return sweptTable(nb.Must(rows.Front(append(slices.Clone(parameters), shownOf(f, rows)...)...)), parameters)
+}
+
+// isResult reports whether a column is a measure or comes after them, where a family has none.
+func isResult(f *protocol.Family, name string) bool {
+	return name == "runs" || name == "ended" || slices.ContainsFunc(f.Measures, func(m protocol.Measure) bool { return m.Name == name })
+}
+
+// shownOf names the results that a screen shows: what went wrong, and the measures without their limits.
+func shownOf(f *protocol.Family, rows frame.Frame) []string {
+	names := lists.Where(rows.Columns(), func(name string) bool {
+		if name == "unfinished_runs" || name == "undecided_runs" {
+			return slices.Max(nb.Must(frame.Col[int64](rows, name))) > 0
+		}
+		return name == "ended" || name == "violated" || name == "violated_pct"
+	})
+	return append(names, lists.Map(f.Measures, func(m protocol.Measure) string { return m.Name })...)
+}

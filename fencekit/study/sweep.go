@@ -1,0 +1,92 @@
+package study
+
+import (
+	"errors"
+	"fmt"
+	"log"
+	"slices"
+	"sync"
+	"time"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/nb"
+	"fence/fencekit/recordings"
+	"fence/internal/wording"
+)
+
+// Sweep runs the lease model and returns a row for each posture and each combination of what varies. Its words are the
+// flags of fence grid without their dashes. A word with one value sets a parameter, and one with several varies it:
+//
+//	study.Sweep("lease=3s,5s,10s", "margin=0s..2s/250ms", "pause=lognormal(800ms,1.2)", "trials=2000")
+//
+// Beside the parameters there are trials, seed, postures and params, which names a parameter file. A sweep is computed
+// once, and kept in the user's cache until its words, its files or the engine change. A mistake ends the cell, and an
+// interrupt gives the rows that are done, as with [nb.Must].
+func Sweep(words ...string) Table {
+	g, err := wording.ReadGrid(words, recordings.Open)
+	checkWords(err, g.Remarks)
+	e := g.Experiment
+	var parameters []string
+	for _, x := range g.Axes {
+		parameters = append(parameters, nb.Must(fencekit.LookupParameter(x.Name)).Column())
+	}
+	total := e.Trials * len(g.Combinations)
+	long := float64(total)*e.Params.Horizon.Seconds() >= longTrials*fencekit.New().Params.Horizon.Seconds()
+	f := swept("trials", total, long, func(progress func(done, total int)) (frame.Frame, error) {
+		if e.Progress = progress; g.Axes == nil {
+			return fencekit.Compare(nb.Context(), e)
+		}
+		return fencekit.Grid(nb.Context(), e, g.Axes...)
+	})
+	return sweptTable(f, append(parameters, "posture"))
+}
+
+// Sweeps of so many trials of the published length, or runs of a family, show their progress. It is not by the clock,
+// since a notebook stores that line and must be the same on every machine.
+const longTrials, longRuns = 200_000, 1000
+
+// checkWords ends the cell if words were wrong, and says what there is to remark about them.
+func checkWords(err error, remarks []string) {
+	if err != nil {
+		nb.Check(errors.New("study: " + wording.Hinted(err.Error())))
+	}
+	for _, text := range remarks {
+		if _, again := remarked.LoadOrStore(text, true); !again {
+			log.Printf("study: %s", text)
+		}
+	}
+}
+
+// remarked holds what has been said, since a slider sweeps again and again.
+var remarked sync.Map
+
+// swept returns the frame of a sweep.
+func swept(label string, total int, long bool, compute func(progress func(done, total int)) (frame.Frame, error)) frame.Frame {
+	progress := func(int, int) {}
+	if long {
+		progress = nb.Progress(label)
+	}
+	return nb.Must(compute(progress))
+}
+
+// sweptTable makes the table of a sweep. A distribution whose values are all plain durations, as in pause=1s..5s/1s,
+// gets a column of milliseconds in place of its text, so that it can be an axis.
+func sweptTable(f frame.Frame, parameters []string) Table {
+	for i, name := range parameters {
+		texts, err := frame.Col[string](f, name)
+		ms := make([]float64, len(texts))
+		for k := 0; k < len(texts) && err == nil; k++ {
+			var d time.Duration
+			d, err = time.ParseDuration(texts[k])
+			ms[k] = float64(d) / 1e6
+		}
+		if err != nil || slices.Contains(f.Columns(), name+"_ms") {
+			continue
+		}
+		meta := frame.Meta{Unit: "ms", Meaning: nb.Must(f.Column(name)).Meta.Meaning}
+		parameters[i] = fmt.Sprint(name, "_ms")
+		f = nb.Must(nb.Must(f.With(frame.Floats(name, ms).WithMeta(meta))).Rename(name, parameters[i]))
+	}
+	return Table{f: f, parameters: parameters}
+}

@@ -1,0 +1,31 @@
+package study_test
+
+import (
+	"fmt"
+
+	"fence/fencekit/election"
+	"fence/fencekit/frame"
+	"fence/fencekit/study"
+)
+
+func ExampleSweep() {
+	t := study.Sweep("lease=3s,5s", "margin=0s..1s/1s", "pause=lognormal(800ms,1.2)", "postures=check", "trials=20")
+	fmt.Print(frame.Must(t.Frame().Select("lease_ms", "margin_ms", "aborted")).WithCaption(""))
+	// Output:
+	// lease_ms  margin_ms  aborted
+	//     3000          0       63
+	//     3000       1000      240
+	//     5000          0       35
+	//     5000       1000      109
+}
+
+func ExampleSweepFamily() {
+	t := study.SweepFamily(&election.Family, "algorithm=bully,ring,raft", "n=5", "loss=0.2", "runs=100")
+	fmt.Print(frame.Must(t.Frame().Select("algorithm", "violated_pct", "violated_one_leader_at_a_time_pct")))
+	// Output:
+	// What election of a leader costs, counted in 100 runs a row; n 5, loss 0.2
+	// algorithm  violated_pct  violated_one_leader_at_a_time_pct
+	// bully                25                                 20
+	// ring                 58                                 54
+	// raft                  6                                 14
+}

@@ -1,0 +1,75 @@
+package wording
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/internal/lists"
+)
+
+// NewWarnings returns the warnings about some experiments, each once, that have not been said.
+func NewWarnings(experiments []fencekit.Experiment, said []string) (out []string) {
+	seen := map[string]bool{}
+	for _, w := range said {
+		seen[w] = true
+	}
+	for i := range experiments {
+		for _, w := range experiments[i].Params.Warnings() {
+			if !seen[w] {
+				out = append(out, w)
+			}
+			seen[w] = true
+		}
+	}
+	return out
+}
+
+// mostWarnings is how many of many warnings are written out.
+const mostWarnings = 3
+
+// Warned returns the lines that say what is allowed and probably not meant.
+func Warned(warnings []string) (lines []string) {
+	for i, w := range warnings {
+		if more := len(warnings) - mostWarnings; i == mostWarnings && more > 1 {
+			return append(lines, fmt.Sprintf("warning: and %s more like these", frame.Grouped(int64(more))))
+		}
+		lines = append(lines, "warning: "+w)
+	}
+	return lines
+}
+
+// Idle says why a parameter decides nothing in any of the experiments, or nothing. One that depends on what a command
+// sets by itself is taken to count.
+func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
+	var reasons, deciding []string
+	for i := range experiments {
+		why, by := a.Idle(&experiments[i].Params)
+		if by == "" || slices.Contains(sets, by) {
+			return ""
+		}
+		reasons, deciding = append(reasons, why), append(deciding, by)
+	}
+	if len(lists.Distinct(reasons)) == 1 {
+		return ": " + reasons[0]
+	}
+	return " at any of the values of " + strings.Join(lists.Distinct(deciding), " and ")
+}
+
+var unknown = regexp.MustCompile(`unknown ([a-z ]+) "([^"]*)"[;,] ((?:must be|want)(?: one of| a list of)?) ` +
+	`([a-z+]+(?:,? (?:or )?[a-z+]+)*)`)
+
+// Hinted adds the word that was meant to an error that lists the words there are.
+func Hinted(line string) string {
+	return unknown.ReplaceAllStringFunc(line, func(text string) string {
+		m := unknown.FindStringSubmatch(text)
+		near := frame.Nearest(m[2], strings.FieldsFunc(m[4], func(r rune) bool { return r == ',' || r == ' ' }))
+		if near == "" || near == m[2] {
+			return text
+		}
+		return "unknown " + m[1] + ` "` + m[2] + `"; did you mean "` + near + `"? ` + m[3] + " " + m[4]
+	})
+}
