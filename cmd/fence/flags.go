@@ -16,7 +16,6 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/lists"
 	"fence/internal/textfile"
 	"fence/internal/wording"
 )
