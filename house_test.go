@@ -35,7 +35,7 @@ import (
 // "/..." stands for a folder and everything below it that no lower layer names, and none by its own name. The folder data itself holds embedded
 // files and no code, so that anything may read them; the programs below it that write them are at the top.
 var layers = [][]string{
-	0: {"internal/..."}, // what the language lacks: it knows nothing of the house
+	0: {"internal/...", "."}, // what the language lacks: it knows nothing of the house; and the sources as embedded files
 	1: {"fencekit/trace", "fencekit/frame", "fencekit/interval", "fencekit/logical", "fencekit/dist", "fencekit/clock",
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
@@ -51,7 +51,7 @@ var layers = [][]string{
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
 	5: {"plots", "fencekit/nb", "internal/wording"},
 	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
-	7: {".", "cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
+	7: {"cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
 
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/pristine"
 )
 
 // Family is the family of clock synchronisation. Its twins keep their promises in a calm world, and break them in the one that they endure.
@@ -53,6 +54,8 @@ var Family = protocol.Family{
 		})
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

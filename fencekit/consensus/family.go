@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of token services on a replicated log.
@@ -43,6 +44,8 @@ var Family = protocol.Family{
 		{Name: "campaigns", Default: "P1@0ms", Meaning: "elections at fixed times, separated by commas; empty leaves all to the timeouts"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // cluster returns what makes the nodes: members like the one given, and the client.
 func cluster(like service) func(protocol.Setting) ([]sim.Node, error) {

@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of ways to coordinate sites that take orders.
@@ -39,6 +40,8 @@ var Family = protocol.Family{
 		{Name: "delay", Default: "uniform(1ms,9ms)", Meaning: "how long a message takes, a distribution"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // sites returns what makes the nodes: the sites with their sellers, and then the servers.
 func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers []sim.Node) func(protocol.Setting) ([]sim.Node, error) {

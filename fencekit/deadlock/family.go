@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/txn/workload"
 	"fence/internal/lists"
+	"fence/internal/pristine"
 )
 
 // Family is the family of strategies against deadlock.
@@ -27,6 +28,8 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "attempts", Default: "0", Explored: "1", Meaning: "how often a transaction is tried; 0 is until it commits"},
 	), func(k protocol.Knob) bool { return k.Name != "writes" }), // every lock is exclusive
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // Programs for explorations.
 const (

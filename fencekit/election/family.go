@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of elections of a leader.
@@ -64,6 +65,8 @@ var Family = protocol.Family{
 		{Name: "writes", Default: "0", Meaning: "how often a leader writes to a store S, which gives it a token and refuses older ones"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/internal/lists"
+	"fence/internal/pristine"
 )
 
 // Family is the family of lock services with leases. Its algorithms are presets of one set of knobs.
@@ -21,10 +22,14 @@ var Family = protocol.Family{
 		measure("lost_updates", "writes over a value that the writer had not read"),
 		measure("aborted", "writes that a check held back"),
 		measure("refused", "writes that the store refused"),
+		measure("work_destroyed", "writes over another client's value with a higher token"),
+		{Name: "messages", Meaning: "messages between the clients, the service and the store", Of: loggedMessages, OfRun: sentMessages},
 	},
 	Knobs: knobs(), World: surround, Retell: retell, Sketch: sketch, Summary: summary,
 	Checked: []map[string]string{{"read": "plain", "servers": "1"}},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 var presets = slices.Concat([]protocol.Algorithm{preset("plain", "a lease that is never renewed: the defaults of all knobs", "")},
 	systems(), incidents())

@@ -1,11 +1,13 @@
 package locks
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 )
 
@@ -50,4 +52,18 @@ func measure(name, meaning string) protocol.Measure {
 		}
 		return math.NaN()
 	}}
+}
+
+// sentMessages counts the messages of a run.
+func sentMessages(r *sim.Result) (n float64) {
+	for _, c := range r.Messages {
+		n += float64(c.Sent)
+	}
+	return n
+}
+
+// loggedMessages counts those of a log, which has them only with the knob log=messages.
+func loggedMessages(l *trace.Log) float64 {
+	n := protocol.Count(func(e trace.Event) bool { return e.Kind == trace.KindSend && isTraffic(&e) })(l)
+	return cmp.Or(n, math.NaN())
 }

@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of multicasts.
@@ -56,6 +57,8 @@ var Family = protocol.Family{
 		{Name: "apart", Default: "0ms", Meaning: "the time between two copies of a message, in which a sender may crash"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // concurrent is an exploration with two messages that know nothing of each other, for algorithms that put those in order too.
 var concurrent = map[string]string{"senders": "2", "posts": "1", "answers": "0"}

@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of mutual exclusion.
@@ -65,6 +66,8 @@ var Family = protocol.Family{
 		{Name: "tellers", Default: "1000", Explored: "1", Meaning: "how many processes tell their neighbour when they ask, which tests fairness and counts for no cost"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

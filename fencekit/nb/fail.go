@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+
+	"fence/internal/slider"
 )
 
 func init() {
@@ -77,7 +79,7 @@ type failure struct{ err error }
 func (f failure) Error() string { return line(f.err) }
 
 // drawing says that a failure has somewhere else to go than to end the program.
-var drawing atomic.Bool
+var drawing = &slider.Drawing
 
 // line puts an error on one line; several joined errors have one each.
 func line(err error) string {

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of ways in which consumers keep the changes of an entity in order.
@@ -54,6 +55,8 @@ var Family = protocol.Family{
 		{Name: "patience", Default: "20ms", Meaning: "how long a version may be missing until a consumer asks for it"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // nodes returns the authority P1 and the consumers that create makes, by the number of entities.
 func nodes(s protocol.Setting, a authority, create func(entities int) sim.Process) ([]sim.Node, error) {

@@ -245,8 +245,11 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 			return outcome{err: err}
 		}
 		values := lists.Map(f.Measures, func(m Measure) float64 {
-			if r.Verdict.Outcome != audit.OK { // costs are those of whole runs
+			switch {
+			case r.Verdict.Outcome != audit.OK: // costs are those of whole runs
 				return math.NaN()
+			case m.OfRun != nil:
+				return m.OfRun(r)
 			}
 			return m.Of(r.Log)
 		})

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of global snapshots.
@@ -58,6 +59,8 @@ var Family = protocol.Family{
 		{Name: "fifo", Default: "true", Meaning: "whether channels keep their order for an algorithm that needs it"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

@@ -9,8 +9,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
-	"fence/fencekit/recordings"
+	"fence/internal/kept"
 	"fence/internal/lists"
+	"fence/internal/pristine"
 	"fence/internal/wording"
 )
 
@@ -25,11 +26,15 @@ func SweepFamily(f *protocol.Family, words ...string) Table {
 	if f == nil {
 		nb.Check(errors.New("study: no family: must be one such as &election.Family"))
 	}
-	c, err := wording.ReadCosts(f, words, recordings.Open)
+	entry := kept.For(append([]string{"family", f.Name}, words...)...)
+	if !pristine.Is(f.Name, f) { // nothing tells what a cell's own functions do
+		entry.Forgo()
+	}
+	c, err := wording.ReadCosts(f, words, entry.Open)
 	checkWords(err, c.Remarks)
 	o := c.Options
 	total := len(o.Algorithms) * len(o.Settings) * o.Runs
-	rows := swept("runs", total, total >= longRuns, func(progress func(done, total int)) (frame.Frame, error) {
+	rows := swept(entry, "runs", total, total >= longRuns, func(progress func(done, total int)) (frame.Frame, error) {
 		o.Progress = progress
 		return f.Costs(nb.Context(), o)
 	})

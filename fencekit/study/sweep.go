@@ -1,6 +1,8 @@
 package study
 
 import (
+	"bytes"
+	"encoding/gob"
 	"errors"
 	"fmt"
 	"log"
@@ -10,8 +12,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/fencekit/nb"
-	"fence/fencekit/recordings"
+	"fence/internal/kept"
+	"fence/internal/slider"
 	"fence/internal/wording"
 )
 
@@ -24,7 +28,8 @@ import (
 // once, and kept in the user's cache until its words, its files or the engine change. A mistake ends the cell, and an
 // interrupt gives the rows that are done, as with [nb.Must].
 func Sweep(words ...string) Table {
-	g, err := wording.ReadGrid(words, recordings.Open)
+	entry := kept.For(append([]string{"grid", fmt.Sprintf("%#v", lease.Postures())}, words...)...) // postures are variables
+	g, err := wording.ReadGrid(words, entry.Open)
 	checkWords(err, g.Remarks)
 	e := g.Experiment
 	var parameters []string
@@ -33,7 +38,7 @@ func Sweep(words ...string) Table {
 	}
 	total := e.Trials * len(g.Combinations)
 	long := float64(total)*e.Params.Horizon.Seconds() >= longTrials*fencekit.New().Params.Horizon.Seconds()
-	f := swept("trials", total, long, func(progress func(done, total int)) (frame.Frame, error) {
+	f := swept(entry, "trials", total, long, func(progress func(done, total int)) (frame.Frame, error) {
 		if e.Progress = progress; g.Axes == nil {
 			return fencekit.Compare(nb.Context(), e)
 		}
@@ -61,13 +66,22 @@ func checkWords(err error, remarks []string) {
 // remarked holds what has been said, since a slider sweeps again and again.
 var remarked sync.Map
 
-// swept returns the frame of a sweep.
-func swept(label string, total int, long bool, compute func(progress func(done, total int)) (frame.Frame, error)) frame.Frame {
+// swept returns the frame that is kept in an entry, or computes it and keeps it.
+func swept(entry *kept.Entry, label string, total int, long bool, compute func(func(done, total int)) (frame.Frame, error)) frame.Frame {
 	progress := func(int, int) {}
 	if long {
 		progress = nb.Progress(label)
 	}
-	return nb.Must(compute(progress))
+	var f frame.Frame
+	if data, ok := entry.Load(); ok && f.GobDecode(data) == nil {
+		progress(total, total) // as a sweep that is computed ends
+		return f
+	}
+	f, err := compute(progress)
+	if err == nil && !slider.Drawing.Load() { // the many steps of a slider would push out what is worth keeping
+		entry.Store(nb.Must(f.GobEncode()))
+	}
+	return nb.Must(f, err)
 }
 
 // sweptTable makes the table of a sweep. A distribution whose values are all plain durations, as in pause=1s..5s/1s,
@@ -85,8 +99,31 @@ func sweptTable(f frame.Frame, parameters []string) Table {
 			continue
 		}
 		meta := frame.Meta{Unit: "ms", Meaning: nb.Must(f.Column(name)).Meta.Meaning}
-		parameters[i] = fmt.Sprint(name, "_ms")
+		parameters[i] = name + "_ms"
 		f = nb.Must(nb.Must(f.With(frame.Floats(name, ms).WithMeta(meta))).Rename(name, parameters[i]))
 	}
 	return Table{f: f, parameters: parameters}
+}
+
+// gobTable is a table as package gob can see it.
+type gobTable struct {
+	Frame      frame.Frame
+	Parameters []string
+}
+
+// GobEncode returns the table as bytes, so that the cache of GoNB takes it.
+func (t Table) GobEncode() ([]byte, error) {
+	var b bytes.Buffer
+	err := gob.NewEncoder(&b).Encode(gobTable{t.f, t.parameters})
+	return b.Bytes(), err
+}
+
+// GobDecode makes t the table that [Table.GobEncode] wrote.
+func (t *Table) GobDecode(data []byte) error {
+	var read gobTable
+	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&read); err != nil {
+		return fmt.Errorf("study: gob: %w", err)
+	}
+	*t = Table{f: read.Frame, parameters: read.Parameters}
+	return nil
 }

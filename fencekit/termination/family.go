@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of termination detectors.
@@ -64,6 +65,8 @@ var Family = protocol.Family{
 		{Name: "rest", Default: "1ms", Meaning: "the time between two rounds of a detector"},
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

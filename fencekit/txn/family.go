@@ -5,6 +5,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
 	"fence/fencekit/txn/workload"
+	"fence/internal/pristine"
 )
 
 // Rules of the family. It also has [history.RuleAtomic] and [history.RuleDecided].
@@ -52,6 +53,8 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "patience", Default: "200ms", Meaning: "how long a request waits for a lock where no site sees all deadlocks"},
 	),
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 var notSerialisable = []string{Serialisable}
 

@@ -6,6 +6,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of workflows with an effect outside their own store.
@@ -44,6 +45,8 @@ var Family = protocol.Family{
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindTimer && e.First("type") != start{}.Type() })
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

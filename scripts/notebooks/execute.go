@@ -36,6 +36,7 @@ func Execute(ctx context.Context, root, name string) (*Notebook, error) {
 	cmd := exec.CommandContext(ctx, "jupyter", "nbconvert", "--to", "notebook", "--inplace", "--execute",
 		"--ExecutePreprocessor.timeout=300", "--allow-errors", path)
 	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+jupyter, "JUPYTER_CONFIG_DIR="+filepath.Join(dir, "config"),
+		"FENCE_CACHE="+filepath.Join(dir, "sweeps"), // not the user's own
 		"TMPDIR="+filepath.Join(dir, "tmp")) // where the kernel works too
 	cmd.WaitDelay = time.Second
 	if said, err := cmd.CombinedOutput(); err != nil {

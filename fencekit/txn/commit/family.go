@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 // Family is the family of atomic commitment.
@@ -43,6 +44,8 @@ var Family = protocol.Family{
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindIntent })
 	},
 }
+
+func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
 const (

@@ -1,0 +1,132 @@
+package frame
+
+import (
+	"encoding/binary"
+	"errors"
+	"math"
+	"time"
+)
+
+// gobForm begins the bytes of a frame, and changes when their form does.
+const gobForm = "fence frame 1"
+
+// GobEncode returns all of the frame as bytes, so that package gob takes it, and with that the cache of GoNB. It is a
+// form for caches: another version may refuse it. It is made by hand, since gob would make every cell slower to build.
+func (f Frame) GobEncode() ([]byte, error) {
+	var c coder
+	c.frame(&f)
+	return c.data, nil
+}
+
+// GobDecode makes f the frame that [Frame.GobEncode] wrote. After an error f is as it was.
+func (f *Frame) GobDecode(data []byte) error {
+	var read Frame
+	c := coder{data: data, reads: true}
+	if c.frame(&read); c.bad || len(c.data) > 0 {
+		return errors.New("frame: gob: the bytes are damaged, or of another version")
+	}
+	if err := check(read.cols); err != nil {
+		return wrap("gob", err)
+	}
+	*f = read
+	return nil
+}
+
+// coder goes through a frame to write it or to read it, so that the two cannot differ. It changes nothing that it writes.
+type coder struct {
+	data       []byte // written so far, or left to read
+	reads, bad bool
+}
+
+func (c *coder) frame(f *Frame) {
+	form := gobForm
+	c.text(&form)
+	c.bad = c.bad || form != gobForm
+	c.text(&f.caption)
+	codeList(c, &f.front, c.text)
+	codeList(c, &f.remarks, c.text)
+	c.flag(&f.whole)
+	codeList(c, &f.cols, c.column)
+}
+
+func (c *coder) column(col *Column) {
+	for _, text := range []*string{&col.Name, &col.Meta.Unit, &col.Meta.Meaning, &col.Meta.Method} {
+		c.text(text)
+	}
+	c.flag(&col.right)
+	c.flag(&col.mixed)
+	codeList(c, &col.missing, c.flag)
+	switch Kind(c.number(int64(col.Kind()))) {
+	case Float:
+		codeCells(c, col, func(x *float64) { decoded(c, x, math.Float64frombits(uint64(c.number(int64(math.Float64bits(*x)))))) })
+	case Int:
+		codeCells(c, col, func(n *int64) { decoded(c, n, c.number(*n)) })
+	case String:
+		codeCells(c, col, c.text)
+	case Bool:
+		codeCells(c, col, c.flag)
+	case Duration:
+		codeCells(c, col, func(d *time.Duration) { decoded(c, d, time.Duration(c.number(int64(*d)))) })
+	}
+}
+
+// number writes n and returns it, or returns the next that it reads.
+func (c *coder) number(n int64) int64 {
+	if !c.reads {
+		c.data = binary.AppendVarint(c.data, n)
+		return n
+	}
+	n, size := binary.Varint(c.data)
+	if c.bad = c.bad || size <= 0; c.bad {
+		return 0
+	}
+	c.data = c.data[size:]
+	return n
+}
+
+// length is number for how many things follow, each of a byte at least.
+func (c *coder) length(n int) int {
+	read := c.number(int64(n))
+	if c.reads && (read < 0 || read > int64(len(c.data))) {
+		c.bad, read = true, 0
+	}
+	return int(read)
+}
+
+func (c *coder) flag(b *bool) { decoded(c, b, c.number(int64(asInt(*b))) != 0) }
+
+func (c *coder) text(s *string) {
+	if n := c.length(len(*s)); c.reads {
+		*s, c.data = string(c.data[:n]), c.data[n:]
+	} else {
+		c.data = append(c.data, *s...)
+	}
+}
+
+func decoded[T any](c *coder, to *T, value T) {
+	if c.reads {
+		*to = value
+	}
+}
+
+// codeList keeps nil apart from empty: a frame without a front shows all columns.
+func codeList[T any](c *coder, list *[]T, each func(*T)) {
+	made := *list != nil
+	if c.flag(&made); !made {
+		return
+	}
+	n := c.length(len(*list))
+	decoded(c, list, []T{})
+	for i := 0; i < n && !c.bad; i++ {
+		if c.reads {
+			*list = append(*list, *new(T))
+		}
+		each(&(*list)[i])
+	}
+}
+
+func codeCells[T Value](c *coder, col *Column, each func(*T)) {
+	cells, _ := col.data.([]T)
+	codeList(c, &cells, each)
+	decoded[any](c, &col.data, cells)
+}

@@ -1,0 +1,8 @@
+package slider
+
+import "fmt"
+
+func Example() {
+	fmt.Println(Drawing.Load())
+	// Output: false
+}
