@@ -15,8 +15,16 @@ import (
 	"sync"
 
 	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
 )
+
+// Package nb cannot import gonum, and asks a plot for this format by name to show it as sharp as a figure.
+func init() {
+	draw.RegisterFormat("png@2x", func(w, h vg.Length) vg.CanvasWriterTo {
+		return vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(w, h), vgimg.UseDPI(2*96))}
+	})
+}
 
 // writePNG writes the figure as PNG.
 func (f *Figure) writePNG(w io.Writer) error {

@@ -25,11 +25,19 @@
 //	value                        text/plain                   beside it
 //	EncodeScreen (a figure)      Bytes("txt")                 image/png, two pixels to one of the page, its size in the metadata
 //	Bytes("html") (a frame)      Bytes("txt") or String       text/html that can be read without its styles
+//	Bytes("png") or ("svg")      Bytes("txt") or its type     image/png, or text/html with the picture
+//	*plot.Plot of gonum's        its title and axes           image/png, 6 by 4 inches
 //	*trace.Log                   the log as lanes             text/html, the same in a <pre>
 //	string, error, Stringer      itself                       nothing
+//	anything else                its parts, up to some 4 kB   nothing
 //
 // A value with a method WriteTypedCSV, as a frame has, is also in the metadata of its output as CSV, below fence.csv, so
 // that a program can read the numbers of a stored notebook.
+//
+// # Files
+//
+// Save writes figures for a paper, to the file that is named or into a folder. There it makes up names, and keeps in
+// .fence-saved.json which cell wrote which file. A cell is known by its code below %%, a program by its source file.
 //
 // # Assumptions
 //

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 )
@@ -23,6 +24,7 @@ func checkControls(draw func(Values) []any, controls []Control) {
 
 // evaluate calls the drawing, and turns a failure by Check into an error.
 func evaluate(draw func(Values) []any, v Values) (values []any, err error) {
+	maps.DeleteFunc(taken, func(_ string, drawn bool) bool { return drawn }) // or each step would add files
 	drawing.Store(true)
 	defer drawing.Store(false)
 	defer func() {

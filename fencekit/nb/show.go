@@ -3,17 +3,20 @@ package nb
 import (
 	"bytes"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"html"
 	"io"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"fence/fencekit/trace"
 )
 
-// Byter is what Show shows: a value that knows its own forms by the names of formats, such as txt and html.
+// Byter is a value that knows its own forms by the names of formats. Show asks for txt, and for html, png or svg; any one will do.
 type Byter interface {
 	Bytes(format string) ([]byte, error)
 }
@@ -46,7 +49,7 @@ const (
 
 // Show shows each value as an output of its own, in their order, and returns when the kernel has all of them. Outside a
 // notebook it writes each to a file, NN.png or NN.html in the folder shown, and prints the file's name; a text is printed
-// itself. The package says what a value may be. One that is something else, or cannot be drawn, stops the cell as Check does.
+// itself. The package says how each kind of value is shown. One that cannot be drawn stops the cell as Check does.
 func Show(values ...any) {
 	flush()
 	for _, v := range values {
@@ -89,7 +92,10 @@ const (
 // bundleOf makes the output of a value, a picture with so many pixels to one of the page.
 func bundleOf(v any, scale int) (bundle, error) {
 	if r := reflect.ValueOf(v); r.Kind() == reflect.Pointer && r.IsNil() {
-		return bundle{}, fmt.Errorf("nb: show: %T: is nil", v)
+		return textBundle(fmt.Sprintf("nil (%T)", v)), nil
+	}
+	if isGonum(v) {
+		return gonumBundle(v, scale)
 	}
 	switch v := v.(type) {
 	case *trace.Log:
@@ -104,7 +110,7 @@ func bundleOf(v any, scale int) (bundle, error) {
 	case fmt.Stringer:
 		return textBundle(v.String()), nil
 	}
-	return bundle{}, fmt.Errorf("nb: show: %T: must be a figure, a frame, a log, a text, or have a method Bytes(format)", v)
+	return textBundle(textOf(v)), nil
 }
 
 // byterBundle makes the output of a value that knows its forms.
@@ -114,18 +120,45 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 		b.data[plainText], _, _ = f.Words()
 		return b, b.addPicture(f, scale)
 	}
-	text, err := v.Bytes("txt")
-	if err != nil {
-		return bundle{}, err
+	var errs []error
+	form := func(format string, is func([]byte) bool) []byte { // some give their one form whatever is asked for
+		content, err := v.Bytes(format)
+		if err == nil && len(content) > 0 && is(content) {
+			return content
+		}
+		if err != nil && !slices.ContainsFunc(errs, func(e error) bool { return e.Error() == err.Error() }) {
+			errs = append(errs, err)
+		}
+		return nil
+	}
+	text := form("txt", utf8.Valid)
+	worded := text != nil
+	if !worded {
+		text = fmt.Appendf(nil, "a %T, which has no form in plain text", v)
 	}
 	b.data[plainText] = string(text)
 	if s, ok := v.(screener); ok {
 		return b, b.addPicture(s, scale)
 	}
-	page, err := v.Bytes("html")
-	if err != nil {
-		return bundle{}, err
+	if page := form("html", utf8.Valid); page != nil {
+		return b, b.addPage(v, text, page)
 	}
+	if image := form("png", func(c []byte) bool { return bytes.HasPrefix(c, []byte("\x89PNG")) }); image != nil {
+		return b, b.addPNG(image, 1)
+	}
+	if image := form("svg", utf8.Valid); image != nil {
+		b.data[htmlText] = fmt.Sprintf(`<img alt="%s" src="data:image/svg+xml;base64,%s">`, html.EscapeString(string(text)),
+			base64.StdEncoding.EncodeToString(image))
+		return b, nil
+	}
+	if !worded {
+		return bundle{}, errors.Join(slices.Insert(errs, 0, fmt.Errorf("nb: show: %T: Bytes gives none of txt, html, png, svg", v))...)
+	}
+	return textBundle(string(text)), nil
+}
+
+// addPage adds the HTML of a value, and what comes with it.
+func (b *bundle) addPage(v Byter, text, page []byte) error {
 	if r, ok := v.(interface{ Remarks() []string }); ok { // what was assumed when a frame was read
 		for _, remark := range r.Remarks() {
 			text, page = fmt.Appendln(text, remark), fmt.Appendf(page, "<p>%s</p>\n", html.EscapeString(remark))
@@ -133,10 +166,10 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 	}
 	b.data[plainText], b.data[htmlText] = string(text), string(page)
 	if t, ok := v.(tabler); ok {
-		return b, b.addCSV(t)
+		return b.addCSV(t)
 	}
 	b.addStill(string(page))
-	return b, nil
+	return nil
 }
 
 // addStill adds the picture that stands behind a frame, as behind a player's, for sites and exports that show no HTML.
@@ -149,17 +182,22 @@ func (b *bundle) addStill(page string) {
 	}
 }
 
-// addPicture adds a picture and the size that it has on a page.
+// addPicture adds the picture of a figure.
 func (b *bundle) addPicture(s screener, scale int) error {
 	var image bytes.Buffer
 	if err := s.EncodeScreen(&image, scale); err != nil {
 		return err
 	}
-	width, height, err := pngSize(image.Bytes())
+	return b.addPNG(image.Bytes(), scale)
+}
+
+// addPNG adds a picture with so many pixels to one of the page.
+func (b *bundle) addPNG(image []byte, scale int) error {
+	width, height, err := pngSize(image)
 	if err != nil {
 		return err
 	}
-	b.data[pngImage] = image.Bytes()
+	b.data[pngImage] = image
 	b.meta = map[string]any{pngImage: map[string]any{"width": width / scale, "height": height / scale}}
 	return nil
 }
@@ -179,7 +217,7 @@ func (b *bundle) addCSV(t tabler) error {
 // pngSize reads the size of a PNG out of its first chunk, in pixels.
 func pngSize(image []byte) (width, height int, err error) {
 	if len(image) < 24 || string(image[12:16]) != "IHDR" {
-		return 0, 0, fmt.Errorf("nb: show: what EncodeScreen wrote is not a PNG: %d bytes", len(image))
+		return 0, 0, fmt.Errorf("nb: show: the picture is not a PNG: %d bytes", len(image))
 	}
 	read := func(at int) int {
 		return int(image[at])<<24 | int(image[at+1])<<16 | int(image[at+2])<<8 | int(image[at+3])

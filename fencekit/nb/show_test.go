@@ -35,20 +35,40 @@ type mute struct{}
 
 func (mute) Bytes(string) ([]byte, error) { return nil, errors.New("mute: no such format") }
 
+// only knows one format. Without one it gives its content for all.
+type only struct{ format, content string }
+
+func (o only) Bytes(format string) ([]byte, error) {
+	if o.format != "" && format != o.format {
+		return nil, errors.New("unsupported format")
+	}
+	return []byte(o.content), nil
+}
+
 func TestShowCarriesAFormForEveryPage(t *testing.T) {
 	table := frame.Must(frame.New(frame.Strings("posture", []string{"<check>"}), frame.Floats("share", []float64{0.25})))
 	log := trace.New(trace.Header{})
 	log.Add(time.Second, "C1", trace.KindSend)
+	var small bytes.Buffer
+	if err := (picture{}).EncodeScreen(&small, 1); err != nil {
+		t.Fatal(err)
+	}
 	for name, c := range map[string]struct {
 		value any
 		want  map[string]string // by MIME type, a part of it
 	}{
-		"figure": {picture{}, map[string]string{plainText: "a picture, as txt", pngImage: "\x89PNG"}},
-		"frame":  {table, map[string]string{plainText: "<check>", htmlText: "&lt;check&gt;"}},
-		"log":    {log, map[string]string{plainText: "C1 ", htmlText: "<pre>"}},
-		"text":   {"a & b", map[string]string{plainText: "a & b"}},
-		"error":  {errors.New("no"), map[string]string{plainText: "no"}},
-		"other":  {3 * time.Second, map[string]string{plainText: "3s"}},
+		"figure":                 {picture{}, map[string]string{plainText: "a picture, as txt", pngImage: "\x89PNG"}},
+		"frame":                  {table, map[string]string{plainText: "<check>", htmlText: "&lt;check&gt;"}},
+		"log":                    {log, map[string]string{plainText: "C1 ", htmlText: "<pre>"}},
+		"text":                   {"a & b", map[string]string{plainText: "a & b"}},
+		"error":                  {errors.New("no"), map[string]string{plainText: "no"}},
+		"png":                    {only{"png", small.String()}, map[string]string{plainText: "nb.only", pngImage: "\x89PNG"}},
+		"png, whatever is asked": {only{"", small.String()}, map[string]string{plainText: "nb.only", pngImage: "\x89PNG"}},
+		"html":                   {only{"html", "<b>"}, map[string]string{plainText: "nb.only", htmlText: "<b>"}},
+		"svg":                    {only{"svg", "<svg/>"}, map[string]string{plainText: "nb.only", htmlText: "svg+xml;base64,PHN2Zy8+"}},
+		"txt":                    {only{"txt", "words"}, map[string]string{plainText: "words"}},
+		"gonum":                  {gonumPlot(), map[string]string{plainText: `"Aborts" (Y from 0 to 5 over margin`, pngImage: "\x89PNG"}},
+		"other":                  {3 * time.Second, map[string]string{plainText: "3s"}},
 	} {
 		f := &fake{}
 		at(t, f)
@@ -136,10 +156,7 @@ func TestWhatCannotBeShownIsALine(t *testing.T) {
 		value any
 		want  string
 	}{
-		"number":         {7, "int: must be a figure"},
-		"nothing":        {nil, "must be a figure"},
-		"no log":         {(*trace.Log)(nil), "*trace.Log: is nil"},
-		"no picture":     {(*picture)(nil), "*nb.picture: is nil"},
+		"log axis at 0":  {logAtZero(), `gonum plot "Aborts" (Y from 0 to 5 over margin from 1 to 2) cannot be drawn: Values must be greater`},
 		"mute":           {mute{}, "no such format"},
 		"broken picture": {picture{broken: true}, "is not a PNG"},
 	} {
