@@ -113,7 +113,11 @@ func (t *table) numbers(name string) []float64 {
 	values := t.raw(name)
 	for i, v := range values {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
-			t.fail("column %q, row %d: is %v; must be a finite number in every row", name, i, v)
+			var is any = v
+			if c, _ := t.column(name); c.Missing(i) {
+				is = "missing"
+			}
+			t.fail("column %q, row %d: is %v; must be a finite number in every row", name, i, is)
 			break
 		}
 		if math.Abs(v) > mostMarked {
