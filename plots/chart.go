@@ -74,9 +74,9 @@ func (r Reference) ends(c draw.Canvas, pl *plot.Plot) (from, to vg.Point) {
 // fitTo thins out the numbers of the horizontal axis, and breaks long labels into lines, as a canvas needs it.
 func (ch *chart) fitTo(p *press, c draw.Canvas) {
 	if label := &ch.Y.Label; ch.marks != nil && !strings.Contains(label.Text, "\n") {
-		room := ch.DataCanvas(c).Size().Y + p.LabelSize
+		room := max(ch.DataCanvas(c).Size().Y, 6*p.LabelSize)
 		if p.style(p.LabelSize, p.Ink).Width(label.Text) > room {
-			label.Text = strings.Join(p.wrap(p.LabelSize, label.Text, max(room, 6*p.LabelSize)), "\n")
+			label.Text = p.balanced(label.Text, room)
 		}
 	}
 	if ticks, ok := ch.X.Tick.Marker.(plot.ConstantTicks); ok && len(ticks) == len(ch.finish.X.Ticks) {
@@ -88,6 +88,17 @@ func (ch *chart) fitTo(p *press, c draw.Canvas) {
 		}
 	}
 	p.spaced(ch.Plot, c)
+}
+
+// balanced breaks a label into as few lines of a width as can be: into two, where they are most alike, if two will do.
+func (p *press) balanced(label string, width vg.Length) string {
+	best, style := strings.Join(p.wrap(p.LabelSize, label, width), "\n"), p.style(p.LabelSize, p.Ink)
+	for i := range len(label) {
+		if two := label[:i] + "\n" + label[i+1:]; label[i] == ' ' && style.Width(two) <= width {
+			best, width = two, style.Width(two)
+		}
+	}
+	return best
 }
 
 // draw draws the chart into a canvas.
@@ -118,6 +129,7 @@ func (ch *chart) texts(p *press, data draw.Canvas, write bool) *probe {
 	style := p.style(p.TickSize, p.Ink)
 	put := func(text string, places []vg.Rectangle) vg.Rectangle {
 		box, _ := taken.freest(places)
+		box = box.Add(vg.Point{X: max(data.Min.X-box.Min.X, min(0, data.Max.X-box.Max.X))}) // in a plot too small for any of them
 		taken.Fill(box.Path())
 		for i, line := range style.Handler.Lines(text) {
 			if write {
@@ -129,12 +141,6 @@ func (ch *chart) texts(p *press, data draw.Canvas, write bool) *probe {
 	size := func(text string) vg.Point {
 		return vg.Point{X: style.Width(text), Y: vg.Length(len(style.Handler.Lines(text))) * textLine(p)}
 	}
-	for _, r := range ch.finish.References {
-		if r.Label != "" {
-			from, to := r.ends(data, ch.Plot)
-			put(r.Label, alongLine(from, to, size(r.Label), p.TickSize/4))
-		}
-	}
 	for _, n := range ch.finish.Notes {
 		at := project(&data, ch.Plot, []xy{{n.X, n.Y}})[0]
 		text := strings.Join(p.wrap(p.TickSize, n.Text, 0.6*data.Size().X), "\n")
@@ -142,6 +148,12 @@ func (ch *chart) texts(p *press, data draw.Canvas, write bool) *probe {
 		taken.Stroke(pointer)
 		if write {
 			strokePath(data, pointer, p.Ink, p.Hair)
+		}
+	}
+	for _, r := range ch.finish.References { // last, since they have most choice
+		if r.Label != "" {
+			from, to := r.ends(data, ch.Plot)
+			put(r.Label, alongLine(from, to, size(r.Label), p.TickSize/4))
 		}
 	}
 	return taken
@@ -230,9 +242,12 @@ func (p *press) placeLegend(c draw.Canvas, l legend, place LegendPlace, charts [
 	case place == NoLegend, len(l) == 0:
 		return c
 	case place == OnLines:
-		var room vg.Length
+		room := slices.Max(lists.Map(charts, func(ch *chart) vg.Length { return ch.namesWidth(p) }))
+		if room > 0.4*c.Size().X {
+			break
+		}
 		for _, ch := range charts {
-			ch.named, room = true, max(room, ch.namesWidth(p))
+			ch.named = true
 			l = lists.Where(l, func(e entry) bool { return ch.lines == nil || !e.ofLines })
 		}
 		c = draw.Crop(c, 0, -room, 0, 0) // what is no line of ours keeps its legend

@@ -22,6 +22,11 @@ func (d curvesData) chart(p *press, more []float64) *chart {
 	for i, s := range d.series { // behind all lines
 		ch.mark(d.intervals(p, s, ch.lines[i].style)...)
 	}
+	if p.opaque && d.banded() && d.lows != nil { // bands hide one another, but not their edges
+		for i, s := range d.series {
+			ch.Add(edges(p, ch.lines[i].style, d.points(d.lows, s), d.points(d.highs, s)))
+		}
+	}
 	var formulas []xy
 	for i, f := range d.o.Formulas {
 		line := namedLine{f.Name, d.sampled(f), colours[len(d.colours)+i]}
@@ -105,10 +110,21 @@ func (d curvesData) intervals(p *press, s curveSeries, style Style) []plot.Plott
 		return nil
 	}
 	if d.banded() {
-		return swept{lows: d.points(d.lows, s), highs: d.points(d.highs, s)}.bands(style, p)
+		return swept{lows: d.points(d.lows, s), highs: d.points(d.highs, s)}.bands(p, style)
 	}
 	s.rows = lists.Where(s.rows, func(i int) bool { return !math.IsNaN(d.lows[i]) && !math.IsNaN(d.highs[i]) })
 	return []plot.Plotter{intervals{p, d.points(d.lows, s), d.points(d.highs, s), style}}
+}
+
+// edges draws the limits of a band as fine lines.
+func edges(p *press, style Style, limits ...[]xy) painter {
+	line := draw.LineStyle{Color: style.Fill, Width: p.Hair}
+	return func(c draw.Canvas, pl *plot.Plot) {
+		for _, points := range limits {
+			known := lists.Where(points, func(q xy) bool { return !math.IsNaN(q.y) })
+			c.StrokeLines(line, c.ClipLinesXY(project(&c, pl, known))...)
+		}
+	}
 }
 
 // scale sets the range of an axis, from zero where the values are near it, and makes it logarithmic if asked to. It

@@ -154,14 +154,14 @@ const (
 	triangleCorners = 3
 )
 
-// Every row is one mark, equal steps on the axis are equal steps on the page, and the legend has one mark more.
+// Every row is one mark, equal steps on the axis are equal steps on the page. One series needs no legend.
 func TestCurvesDrawsEveryPoint(t *testing.T) {
 	f := frameOf(t, map[string][]float64{"x": {1, 2, 3}, "y": {10, 20, 40}})
 	figure, err := plots.Curves{X: "x", Y: "y"}.Figure(f)
 	if err != nil {
 		t.Fatal(err)
 	}
-	points := inData(marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0]))
+	points := marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0])
 	if len(points) != 3 {
 		t.Fatalf("got %d marks, want 3", len(points))
 	}
@@ -180,7 +180,7 @@ func TestCurvesLogAxes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	points := inData(marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0]))
+	points := marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0])
 	if len(points) != 4 {
 		t.Fatalf("got %d marks, want 4", len(points))
 	}
@@ -218,8 +218,8 @@ func TestCurvesOfZeros(t *testing.T) {
 	for _, finding := range overlaps(t, figure) {
 		t.Error(finding)
 	}
-	if points := marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0]); len(points) != 3 {
-		t.Errorf("got %d marks, want 2 and the legend's", len(points))
+	if points := marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0]); len(points) != 2 {
+		t.Errorf("got %d marks, want 2", len(points))
 	}
 }
 
@@ -230,7 +230,7 @@ func TestCurvesJoinsInOrder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	points := inData(marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0]))
+	points := marks(record(t, figure, 300, 200), discCorners, figure.Theme, figure.Theme.Series[0])
 	if len(points) != 3 || !(points[0].X < points[1].X && points[1].X < points[2].X) {
 		t.Errorf("got %v, want them from left to right", points)
 	}

@@ -3,6 +3,7 @@ package plots
 import (
 	"bytes"
 	"fmt"
+	"image/color"
 	"io"
 	"math"
 	"strconv"
@@ -18,7 +19,7 @@ func (f *Figure) writeEPS(w io.Writer) error {
 	var c *vgeps.Canvas
 	f, err := f.paint(false, func(p *press, width, height vg.Length) (vg.Canvas, error) {
 		c, p.opaque = vgeps.New(width, height), true
-		return c, nil
+		return flattened{c, p.Background}, nil
 	})
 	if err != nil {
 		return err
@@ -34,6 +35,21 @@ func (f *Figure) writeEPS(w io.Writer) error {
 	}
 	_, err = io.Copy(w, io.MultiReader(strings.NewReader(f.headEPS(c.Size())+end), bytes.NewReader(drawing)))
 	return err
+}
+
+// flattened draws a translucent colour as it looks on the background, since EPS would print it solid.
+type flattened struct {
+	vg.Canvas
+	background color.NRGBA
+}
+
+// SetColor implements vg.Canvas.
+func (c flattened) SetColor(col color.Color) {
+	if col != nil {
+		plain := color.NRGBAModel.Convert(col).(color.NRGBA)
+		col = mix(c.background, plain, float64(plain.A)/0xff)
+	}
+	c.Canvas.SetColor(col)
 }
 
 func (f *Figure) headEPS(width, height vg.Length) string {

@@ -332,7 +332,9 @@ func (f *Figure) Draw(c draw.Canvas) error {
 	if err != nil {
 		return err
 	}
-	f.draw(f.press(), c)
+	p := f.press()
+	p.opaque = true // of gonum's own back-ends, those of PDF and EPS get translucent colours wrong
+	f.draw(p, c)
 	return nil
 }
 

@@ -64,7 +64,7 @@ type LegendPlace string
 const (
 	Outside  LegendPlace = "outside" // to the right of a wide figure, below a narrow one
 	Inside   LegendPlace = "inside"  // where it hides nothing; outside if there is no such place
-	OnLines  LegendPlace = "lines"   // each name at the right end of its line
+	OnLines  LegendPlace = "lines"   // each name at the right end of its line; outside if they are too long
 	NoLegend LegendPlace = "none"
 )
 

@@ -58,8 +58,12 @@ func (l marginLayout) places(p *press, c draw.Canvas) []draw.Canvas {
 func (d marginData) draw(p *press, c draw.Canvas) {
 	l := d.charts(p)
 	charts := []*chart{l.upper, l.lower}
-	rest := p.placeLegend(c, l.legend, d.o.Lower.Legend, charts, func(c draw.Canvas) []draw.Canvas {
-		return d.layout(p, l, c.Size().X).places(p, c)
+	first := 0
+	if place := d.o.Lower.Legend; !place.outside() && place != OnLines {
+		first = 1 // among the data that it explains
+	}
+	rest := p.placeLegend(c, l.legend, d.o.Lower.Legend, charts[first:], func(c draw.Canvas) []draw.Canvas {
+		return d.layout(p, l, c.Size().X).places(p, c)[first:]
 	})
 	l = d.layout(p, l, rest.Size().X)
 	var data []draw.Canvas
@@ -241,7 +245,7 @@ func (d marginData) shown() (shown, lows []float64) {
 func (d marginData) fill(p *press, ch *chart, columns []swept) {
 	ch.Add(gridLines{p: p, ys: true})
 	for i, s := range columns {
-		ch.mark(s.bands(ch.lines[i].style, p)...)
+		ch.mark(s.bands(p, ch.lines[i].style)...)
 	}
 	if d.chosen != nil {
 		ch.mark(rule(d.chosen.x, d.chosenLine(p)))
@@ -261,14 +265,12 @@ func (d marginData) style(p *press, column, posture int) Style {
 	return style
 }
 
-// bands returns the interval of a column, in pieces where limits are missing. Bands show through one another where the format
-// can do that.
-func (s swept) bands(style Style, p *press) []plot.Plotter {
-	const alpha = 41
+// bands returns the interval of a column, in pieces where limits are missing. Bands show through one another if they can.
+func (s swept) bands(p *press, style Style) []plot.Plotter {
 	style.Fill = style.Color
-	style.Fill.A = alpha
+	style.Fill.A = 0x29
 	if p.opaque {
-		style.Fill = mix(p.Background, style.Color, alpha/255.0)
+		style.Fill = mix(p.Background, style.Color, float64(style.Fill.A)/0xff)
 	}
 	var out []band
 	open := false

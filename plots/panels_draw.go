@@ -108,14 +108,10 @@ func (g panels) height(p *press, width vg.Length) vg.Length {
 // draw draws the figures, the axes of single plots aligned.
 func (g panels) draw(p *press, c draw.Canvas) {
 	s := g.sheet(p, c.Size().X)
-	charts := lists.Where(s.charts, func(ch *chart) bool { return ch != nil })
-	c = p.placeLegend(c, s.legend, s.place, charts, func(c draw.Canvas) (places []draw.Canvas) {
-		for i, place := range s.aligned(p, s.withAxis(s.grid.places(draw.Crop(c, 0, 0, s.axis, 0)))) {
-			if s.charts[i] != nil {
-				places = append(places, place)
-			}
-		}
-		return places
+	hosts := s.hosts()
+	c = p.placeLegend(c, s.legend, s.place, lists.Map(hosts, func(i int) *chart { return s.charts[i] }), func(c draw.Canvas) []draw.Canvas {
+		places := s.aligned(p, s.withAxis(s.grid.places(draw.Crop(c, 0, 0, s.axis, 0))))
+		return lists.Map(hosts, func(i int) draw.Canvas { return places[i] })
 	})
 	tiles := s.withAxis(s.grid.tiles(p, draw.Crop(c, 0, 0, s.axis, 0)))
 	for i, ch := range s.charts {
@@ -130,6 +126,19 @@ func (g panels) draw(p *press, c draw.Canvas) {
 			g.figures[i].body.draw(p, place)
 		}
 	}
+}
+
+// hosts returns the panels that may carry the one legend. Names at the lines need the room beyond the last of a row.
+func (s *panelSheet) hosts() []int {
+	all := lists.Where(lists.UpTo(len(s.charts)), func(i int) bool { return s.charts[i] != nil })
+	if s.place != OnLines {
+		return all
+	}
+	if last := lists.Where(all, func(i int) bool { return i%s.columns == s.columns-1 }); last != nil {
+		return last
+	}
+	s.place = Outside
+	return all
 }
 
 // withAxis gives the lowest tile of each column the room of a shared axis, so that the data are of one height in all.

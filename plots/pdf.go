@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/zlib"
 	"fmt"
+	"image/color"
 	"io"
 	"regexp"
 	"strconv"
@@ -19,7 +20,7 @@ func (f *Figure) writePDF(w io.Writer) error {
 	var c *vgpdf.Canvas
 	f, err := f.paint(false, func(_ *press, width, height vg.Length) (vg.Canvas, error) {
 		c = vgpdf.New(width, height)
-		return c, nil
+		return plainAlpha{c}, nil
 	})
 	if err != nil {
 		return err
@@ -38,6 +39,18 @@ func (f *Figure) writePDF(w io.Writer) error {
 	}
 	_, err = w.Write(out)
 	return err
+}
+
+// plainAlpha mends translucent colours. The back-end takes their channels as RGBA returns them, multiplied by the opacity, and
+// applies the opacity again, which turns them grey.
+type plainAlpha struct{ vg.Canvas }
+
+// SetColor implements vg.Canvas.
+func (c plainAlpha) SetColor(col color.Color) {
+	if col != nil {
+		col = color.RGBA(color.NRGBAModel.Convert(col).(color.NRGBA))
+	}
+	c.Canvas.SetColor(col)
 }
 
 // What is looked for in a PDF: the dates, which would make no two runs alike, and the end, where its tables begin.

@@ -276,7 +276,7 @@ func wantsLabel(n, exponent, stride int, decades float64) bool {
 
 // powers writes the numbers of a logarithmic axis in one notation: as decimals where all of those are short.
 func powers(values []float64) []string {
-	long := func(x float64) bool { return x != 0 && (x < 0.01*(1-1e-9) || x >= 1e5*(1-1e-9)) }
+	long := func(x float64) bool { return x != 0 && (x < 0.001*(1-1e-9) || x >= 1e5*(1-1e-9)) }
 	if !slices.ContainsFunc(values, long) {
 		return lists.Map(values, decimalOf)
 	}

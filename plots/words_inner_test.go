@@ -36,7 +36,7 @@ func oneMargin(low float64) frame.Frame {
 func TestOnePointInWords(t *testing.T) {
 	f := oneMargin(0.05)
 	for want, figure := range map[string]func(f frame.Frame) (*Figure, error){
-		"at 500: 1 point; n_per_trial 0.1.":               Curves{X: "margin_ms", Y: "n_per_trial"}.Figure,
+		"at 500: 1 point; 0.1.":                           Curves{X: "margin_ms", Y: "n_per_trial"}.Figure,
 		", 1 point. The frontier":                         Pareto{Risk: "n_per_trial"}.Figure,
 		"at 500. At this margin: writes stopped [%] 35.5": Margin{Corruption: []string{"n_per_trial"}}.Figure,
 	} {
