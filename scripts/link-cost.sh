@@ -3,6 +3,7 @@
 # one line, and compares the medians. A cell with a frame stands against one with a table made by hand; a cell that shows a
 # frame and a figure through package nb against one that shows an empty plot of gonum's through gonbui. Exits with 1 above a
 # limit.
+# A cell that uses a kept sweep stands against a trivial one with the same imports, both built and run.
 # usage: scripts/link-cost.sh [ROUNDS]      ROUNDS of each, 21 by default
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -95,6 +96,27 @@ func main() {
 	nb.Show(f, nb.Must(plots.Histogram{Column: "hold_ms"}.Figure(f)))
 }
 EOF
+mkdir "$work/idle" "$work/kept"
+study() { # EXPRESSION: a cell that prints it
+  cat <<EOF
+package main
+
+import (
+	"fmt"
+
+	"$module/fencekit/study"
+)
+
+func sweep() study.Table {
+	return study.Sweep("lease=3s,5s,10s", "margin=0s..2s/250ms", "pause=lognormal(800ms,1.2)", "trials=20000")
+}
+
+func main() { fmt.Println($1) }
+EOF
+}
+study '1 + 1' >"$work/idle/main.go"
+study 'sweep().Frame().Rows()' >"$work/kept/main.go"
+export FENCE_CACHE="$work/sweeps"
 cd "$work"
 go mod tidy >"$work/tidy" 2>&1 || { cat "$work/tidy" >&2; exit 1; }
 
@@ -132,4 +154,9 @@ compare() { # WITHOUT WITH LIMIT: builds both in turns; 1 where the second takes
 status=0
 compare table frame 1.10 || status=1
 compare plot nb 1.30 || status=1
+build() { # as above, and the cell runs too; its round 0 computes the sweep
+  printf '\nvar _ = %d\n' "$2" >>"$1/main.go"
+  { time { go build -o "$1.bin" "./$1" && "./$1.bin" >/dev/null; } 2>&3; } 3>&2 2>&1 | awk '{ print $1, $2 + $3 }'
+}
+compare idle kept 1.15 || status=1
 exit "$status"

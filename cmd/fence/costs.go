@@ -24,8 +24,8 @@ func costsCommand(a *app) *cobra.Command {
 each algorithm several times and sets the mean beside the formula of its source. "fence run --list FAMILY" names the
 algorithms and their knobs; a knob that is set several times, or to from..to/step, is measured at each value.
 
-The table has the means and the formulas; --wide, CSV and JSON have all columns, with 95 % intervals. A picture shows
-one measure.`,
+The table has the means and the formulas, and says if runs violated a rule or did not come to their end. --wide, CSV and
+JSON have all columns, with 95 % intervals and the share of runs that violate each rule. A picture shows one measure.`,
 		Example: `  fence costs mutex
   fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
   fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1`,
@@ -113,7 +113,17 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions,
 	if err != nil {
 		return err
 	}
+	v, unfinished := newView(rows), int64(0)
+	for _, n := range v.ints["unfinished_runs"] {
+		unfinished += n
+	}
+	if unfinished > 0 {
+		o.remark("runs that did not come to their end, and are left out of the means: %d; fence run says why", unfinished)
+	}
 	if isPicture(o.format) {
+		if slices.ContainsFunc(v.floats["violated_pct"], func(x float64) bool { return x > 0 }) {
+			o.remark("some runs violate a rule, which the picture does not show; the table does")
+		}
 		figure, err := plots.Costs{Measure: measure}.Figure(rows)
 		if err != nil {
 			return err
@@ -160,6 +170,14 @@ func costTable(f *protocol.Family) func(frame.Frame) *sheet {
 			}
 		}
 		var meanings, zeros []string
+		if some("violated_pct")(v) {
+			figures = append(figures, figure{label: "violated", cell: (*view).violated})
+			meanings = append(meanings, "violated: runs that break a rule which the algorithm promises, of those that tell")
+		}
+		if slices.ContainsFunc(v.ints["unfinished_runs"], func(n int64) bool { return n > 0 }) {
+			figures = append(figures, plainly("unfinished", "unfinished_runs"))
+			meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
+		}
 		for _, m := range f.Measures {
 			if !some(m.Name)(v) {
 				if slices.Contains(v.floats[m.Name], 0) {
@@ -194,4 +212,13 @@ func (v *view) mean(name string, i int) string {
 		return v.plain(name, i)
 	}
 	return v.share(name, i)
+}
+
+// violated says how many runs broke a promise. A share alone would hide how few may tell.
+func (v *view) violated(i int) string {
+	told := v.ints["runs"][i] - v.ints["undecided_runs"][i]
+	if told == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }

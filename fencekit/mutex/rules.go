@@ -63,8 +63,7 @@ func sectionOf(e trace.Event) string {
 
 // grants reports whether an event lets in who made a request, which need not name its section.
 func grants(e, request trace.Event) bool {
-	wanted := sectionOf(request)
-	return e.Kind == trace.KindBegin && e.Actor == request.Actor && (wanted == "" || wanted == sectionOf(e))
+	return e.Kind == trace.KindBegin && e.Actor == request.Actor && (sectionOf(request) == "" || sectionOf(request) == sectionOf(e))
 }
 
 // inTurn holds if, of two requests for a section of which one happened before the other, the first is granted first.
@@ -102,7 +101,7 @@ func inTurn(l *trace.Log) audit.Verdict {
 						e.Actor, l.Events[other].Actor)
 				}
 			}
-		default:
+		case trace.KindCrash, trace.KindGiveUp:
 			open = slices.DeleteFunc(open, func(r int) bool { return protocol.StopsWaiting(e, l.Events[r]) })
 		}
 	}

@@ -26,18 +26,19 @@ func (f *Family) answersFor(a *Algorithm, rule string) bool {
 }
 
 // violations judges the log of a run by each rule, and last by all that the algorithm answers for: 1 is violated, 0 kept,
-// and NaN unknown. A run has kept its promises if it came to its end, violated none, and showed that one held. Not all
-// need to: most runs give some rule nothing to judge, as where nobody writes.
+// and NaN unknown. A run has kept its promises if it came to its end, violated none, and showed that the first
+// held. The others need not: most runs give some rule nothing to judge, as where nobody writes.
 func (f *Family) violations(a *Algorithm, l *trace.Log) []float64 {
 	var values []float64
-	ended, held, broken := Ended(l), false, false
-	for _, v := range f.Judge(l, ended) {
+	var promised []audit.Outcome
+	for _, v := range f.Judge(l, Ended(l)) {
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
 		if f.answersFor(a, v.Property) {
-			held, broken = held || v.Outcome == audit.OK, broken || v.Outcome == audit.Violated
+			promised = append(promised, v.Outcome)
 		}
 	}
-	return append(values, violation(broken, held && ended))
+	kept := Ended(l) && len(promised) > 0 && promised[0] == audit.OK
+	return append(values, violation(slices.Contains(promised, audit.Violated), kept))
 }
 
 func violation(broken, held bool) float64 {

@@ -64,7 +64,7 @@ func isResult(f *protocol.Family, name string) bool {
 func shownOf(f *protocol.Family, rows frame.Frame) []string {
 	names := lists.Where(rows.Columns(), func(name string) bool {
 		if name == "unfinished_runs" || name == "undecided_runs" {
-			return slices.Max(nb.Must(frame.Col[int64](rows, name))) > 0
+			return slices.ContainsFunc(nb.Must(frame.Col[int64](rows, name)), func(n int64) bool { return n > 0 })
 		}
 		return name == "ended" || name == "violated" || name == "violated_pct"
 	})
