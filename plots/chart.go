@@ -130,7 +130,7 @@ func (ch *chart) texts(p *press, data draw.Canvas, write bool) *probe {
 	put := func(text string, places []vg.Rectangle) vg.Rectangle {
 		box, _ := taken.freest(places)
 		box = box.Add(vg.Point{X: max(data.Min.X-box.Min.X, min(0, data.Max.X-box.Max.X))}) // in a plot too small for any of them
-		taken.Fill(box.Path())
+		taken.texts = append(taken.texts, box)
 		for i, line := range style.Handler.Lines(text) {
 			if write {
 				p.write(data, style, vg.Point{X: box.Min.X, Y: box.Max.Y - (vg.Length(i)+0.5)*textLine(p)}, left, line)

@@ -3,6 +3,7 @@ package plots
 import (
 	"image"
 	"image/color"
+	"slices"
 
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
@@ -13,6 +14,7 @@ import (
 type probe struct {
 	within vg.Rectangle // of the data
 	shapes []outline
+	texts  []vg.Rectangle
 	origin vg.Point
 	saved  []vg.Point
 }
@@ -30,6 +32,9 @@ func (b *probe) freest(places []vg.Rectangle) (best vg.Rectangle, free bool) {
 		hidden := b.hidden(place)
 		if !within(place, b.within) {
 			hidden += len(b.shapes) + 1
+		}
+		if slices.ContainsFunc(b.texts, func(text vg.Rectangle) bool { return overlap(text, place) }) {
+			hidden += 2 * (len(b.shapes) + 1) // then neither can be read
 		}
 		if hidden == 0 {
 			return place, true

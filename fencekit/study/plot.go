@@ -17,7 +17,6 @@ import (
 // Plot draws a column against another, with its intervals if the table has them. Every other parameter that varies gets curves of
 // its own; [Figure.By] says which has the colours. Over names, such as algorithms, there are points and no lines.
 func (t Table) Plot(x, y string) Figure {
-	t = t.timed(t.name(x))
 	t = t.present(t.name(y))
 	f := Figure{kind: "a plot", t: t, x: axis{column: t.column(x)}, y: axis{column: t.column(y)}, make: curves}
 	f.finish.Legend = plots.Inside
@@ -111,7 +110,6 @@ func (t Table) describe(columns []string, row int) string {
 
 // Heatmap draws a column over two others. If further parameters vary there is a map for each of their values, all with the same colours.
 func (t Table) Heatmap(x, y, value string) Figure {
-	t = t.timed(t.name(x)).timed(t.name(y))
 	value = t.name(value)
 	return Figure{kind: "a heat map", t: t, x: axis{column: t.column(x)}, y: axis{column: t.column(y)},
 		make: func(f Figure) (*plots.Figure, error) { return heatmaps(f, value) }}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/nb"
 	"fence/internal/lists"
 	"fence/plots"
 )
@@ -104,19 +103,4 @@ func (t Table) label(c frame.Column, given string) (label string, per float64) {
 		return lists.Capital(name), per
 	}
 	return lists.Capital(name) + " (" + unit + ")", per
-}
-
-// timed returns the table with durations in place of a column of texts that are all durations, as the values of a pause may be.
-func (t Table) timed(name string) Table {
-	if c := t.column(name); c.Kind() == frame.String {
-		durations := make([]time.Duration, c.Len())
-		for i := range durations {
-			var err error
-			if durations[i], err = time.ParseDuration(c.Text(i)); err != nil {
-				return t
-			}
-		}
-		t.f = nb.Must(t.f.With(frame.Durations(name, durations)))
-	}
-	return t
 }
