@@ -30,6 +30,9 @@
 // columns and say what is wanted, and its method Figure validates both and returns a Figure. Lanes is a plotter of
 // gonum's as well and can stand among others.
 //
+// Curves and Margin take a Finish: limits, ticks, the place of the legend, reference lines, notes, and gonum's plotters on top.
+// Layout is Panels with choices, and FromGonum makes a figure of a whole plot of gonum's.
+//
 // # Figures
 //
 // A Figure has a title, a caption, an alternative text and an origin: the program, the command, the seed and the
@@ -43,7 +46,7 @@
 // # Assumptions
 //
 // Text in figures has ^{…} for a superscript and _{…} for a subscript. Names that come with the data are shown as they
-// are. The typeface is Liberation Sans.
+// are. The typeface is Liberation Sans, or Liberation Serif.
 //
 // # What is not promised
 //

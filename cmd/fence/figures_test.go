@@ -110,6 +110,10 @@ func TestSnippetsOfFiguresRun(t *testing.T) {
 	}
 	var calls, functions strings.Builder
 	for i, s := range snippets {
+		if chain, _, saved := strings.Cut(s[1], ".Save("); saved { // a study ends in its files
+			last := strings.LastIndexByte(chain, '\n') + 1
+			s[1] = chain[:last] + "return " + chain[last:] + ".Figure(), nil\n"
+		}
 		fmt.Fprintf(&calls, "\tshow(snippet%d(context.Background(), fencekit.New()))\n", i)
 		fmt.Fprintf(&functions, "\nfunc snippet%d(ctx context.Context, e fencekit.Experiment) (*plots.Figure, error) {\n"+
 			"%s}\n", i, s[1])
@@ -143,6 +147,7 @@ import (
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
+	"fence/fencekit/study"
 	"fence/fencekit/trace"
 	"fence/plots"
 )

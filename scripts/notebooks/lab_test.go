@@ -41,7 +41,7 @@ func TestBrowserLab(t *testing.T) {
 			up := answers(server + "/api")
 			said, _ := os.ReadFile(log.Name())
 			printed, err := url.Parse(regexp.MustCompile(`http://\S+`).FindString(string(said)))
-			if !up || err != nil || !strings.HasSuffix(printed.Path, "/examples/00-start.ipynb") {
+			if !up || err != nil || !strings.HasSuffix(printed.Path, "/examples/your-study.ipynb") {
 				t.Fatalf("it says:\n%s", said)
 			}
 			for address, want := range map[string]int{

@@ -40,14 +40,14 @@ func TestWhatIsServed(t *testing.T) {
 	}
 	write(t, filepath.Join(top, "src/go.mod"), "module "+ours("module")+"\n")
 	for _, c := range []struct{ from, target, want string }{ // root, notebook and checkout
-		{"", "new", "/new /new/examples/00-start.ipynb "},
+		{"", "new", "/new /new/examples/your-study.ipynb "},
 		{"paper", "", "/paper  "},
 		{"", "paper/study.ipynb", "/paper /paper/study.ipynb "},
 		{"paper", "03-margin.ipynb", "/paper /paper/examples/03-margin.ipynb "},
 		{"paper", "03-margin", "/paper /paper/examples/03-margin.ipynb "},
 		{"paper", "examples/03-margin.ipynb", "/paper /paper/examples/03-margin.ipynb "},
 		{"own", "03-margin", "/own /own/03-margin.ipynb "},
-		{"old/examples", "", "/old /old/examples/00-start.ipynb "},
+		{"old/examples", "", "/old /old/examples/your-study.ipynb "},
 		{"src", "", "/src /src/notebooks/00-start.ipynb /src"},
 		{"src", "03-margin.ipynb", "/src /src/notebooks/03-margin.ipynb /src"},
 		{"src", "mine.ipynb", "/src /src/notebooks/mine.ipynb /src"},

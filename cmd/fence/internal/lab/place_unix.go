@@ -26,11 +26,11 @@ import (
 //go:embed examples
 var examples embed.FS
 
-// firstExample opens in a folder without notebooks.
-const firstExample = "00-start.ipynb"
+// starter opens in a folder without notebooks, and firstExample in a checkout, where the notebooks are no copies to change.
+const starter, firstExample = "your-study.ipynb", "00-start.ipynb"
 
 // likeAnExample finds a name that is meant for an example, and not for a new folder.
-var likeAnExample = regexp.MustCompile(`^\d\d(-|$)`)
+var likeAnExample = regexp.MustCompile(`^(\d\d(-|$)|your-study$)`)
 
 // place is what Jupyter is to serve. Its paths are absolute.
 type place struct {
@@ -62,8 +62,10 @@ func findPlace(target string) (place, error) {
 	isExample := slices.Contains(exampleNames(), name)
 	p.settle(isExample && !isThere(p.notebook))
 	switch own, _ := fs.Glob(os.DirFS(p.root), "*.ipynb"); {
-	case p.notebook == "" && len(own) == 0:
+	case p.notebook == "" && len(own) == 0 && p.root == p.checkout:
 		p.notebook = filepath.Join(p.examples, firstExample)
+	case p.notebook == "" && len(own) == 0:
+		p.notebook = filepath.Join(p.examples, starter)
 	case p.notebook == "" || isThere(p.notebook):
 	case isExample || isThere(p.examples, name):
 		p.notebook = filepath.Join(p.examples, name)
