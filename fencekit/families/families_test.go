@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/pristine"
 )
 
 func Example() {
@@ -41,6 +42,15 @@ func TestRunsSideBySide(t *testing.T) {
 		first, err := f.Costs(t.Context(), options)
 		if again, _ := f.Costs(t.Context(), options); err != nil || !frame.Equal(first, again) {
 			t.Errorf("%s: costs differ from one count to the next: %v", f.Name, err)
+		}
+		twin := frame.Must(frame.Col[bool](first, "twin"))
+		for i, pct := range frame.Must(frame.Col[float64](first, "violated_pct")) {
+			if pct > 0 && !twin[i] {
+				t.Errorf("%s/%s breaks a promise where nothing goes wrong", f.Name, f.Algorithms[i].Name)
+			}
+		}
+		if !pristine.Is(f.Name, f) {
+			t.Errorf("%s: its sweeps are never kept: it must call pristine.Note, and not change", f.Name)
 		}
 	}
 }

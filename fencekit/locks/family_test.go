@@ -206,3 +206,16 @@ func BenchmarkRun(b *testing.B) {
 		run(b, "jepsen-etcd", 5, 1, "holds=1000 outages=500")
 	}
 }
+
+// Costs count the messages that the log leaves out, and the audit's work destroyed.
+func TestMessagesAndWorkDestroyed(t *testing.T) {
+	s := protocol.Setting{Seed: 1}.With("P1.pause", "25s").With("renew", "1s")
+	run := frame.Must(Family.Run(t.Context(), "plain", s.With("log", "messages")))
+	destroyed, _ := frame.Must(audit.Lease(run.Log)).Get("work_destroyed")
+	costs := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"plain"}, Settings: []protocol.Setting{s}, Runs: 1}))
+	for name, want := range map[string]float64{"messages": loggedMessages(run.Log), "work_destroyed": float64(destroyed)} {
+		if got := frame.Must(frame.Col[float64](costs, name))[0]; got != want || want == 0 {
+			t.Errorf("%s: got %v, want %v, above 0", name, got, want)
+		}
+	}
+}

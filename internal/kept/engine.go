@@ -1,8 +1,8 @@
 package kept
 
 import (
-	"crypto/sha256"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
 	"runtime/debug"
@@ -24,7 +24,9 @@ var engine = sync.OnceValue(func() string {
 // identify returns a digest of our sources, of the modules that they import, and of how they were compiled. It is the
 // same for every cell, whatever else that imports.
 func identify(sources fs.FS, build *debug.BuildInfo) string {
-	h := sha256.New()
+	// Two checksums of 32 bits, which processors compute in a millisecond; SHA-256 would cost every cell twenty.
+	a, b := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli))
+	h := io.MultiWriter(a, b)
 	fmt.Fprintln(h, build.GoVersion)
 	for _, s := range build.Settings {
 		if strings.HasPrefix(s.Key, "GO") || s.Key == "-gcflags" || s.Key == "-tags" { // GOARCH, and GOAMD64, which fuses floats
@@ -66,5 +68,5 @@ func identify(sources fs.FS, build *debug.BuildInfo) string {
 	if err != nil {
 		return ""
 	}
-	return fmt.Sprintf("%x", h.Sum(nil))
+	return fmt.Sprintf("%x", b.Sum(a.Sum(nil)))
 }

@@ -1,0 +1,61 @@
+package frame
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"math"
+	"reflect"
+	"testing"
+	"time"
+)
+
+// framesForGob have something in every field.
+func framesForGob() []Frame {
+	gap := []bool{false, true, false}
+	f := Must(New(Floats("f", []float64{math.Inf(-1), math.NaN(), math.Copysign(0, -1)}).WithMeta(Meta{"ms", "a wait", "a mean"}),
+		Ints("i", []int64{math.MinInt64, 1, math.MaxInt64}).WithMissing(gap), Strings("s", []string{"", "x", "\xff"}).WithMissing(gap),
+		Bools("b", []bool{true, true, false}), Durations("d", []time.Duration{-1, 0, time.Hour}))).WithCaption("all kinds")
+	marked := Must(f.Front("s", "f"))
+	marked.remarks, marked.whole = []string{"assumed"}, true
+	marked.cols = append(marked.cols, Column{Name: "m", data: []float64{1, 2, 3}, right: true, mixed: true})
+	return []Frame{{}, f, marked, Must(New(Floats("none", nil), Strings("empty", []string{})))}
+}
+
+func TestGobKeepsAllOfAFrame(t *testing.T) {
+	if n := reflect.TypeFor[Frame]().NumField() + reflect.TypeFor[Column]().NumField() + reflect.TypeFor[Meta]().NumField(); n != 14 {
+		t.Errorf("got %d fields, want 14: a new one must be coded in gob.go, with another gobForm", n)
+	}
+	for _, f := range framesForGob() {
+		var b bytes.Buffer
+		var got Frame
+		if err := gob.NewEncoder(&b).Encode(f); err != nil {
+			t.Fatal(err)
+		}
+		if err := gob.NewDecoder(&b).Decode(&got); err != nil || fmt.Sprintf("%#v", got) != fmt.Sprintf("%#v", f) {
+			t.Errorf("got %#v, %v, want %#v", got, err, f)
+		}
+		whole := Must(f.GobEncode())
+		for n := range whole {
+			if got.GobDecode(whole[:n]) == nil {
+				t.Errorf("%d of %d bytes are taken for a frame", n, len(whole))
+			}
+		}
+	}
+}
+
+// FuzzGob reads any bytes. What is accepted is a frame that can be shown and written again.
+func FuzzGob(f *testing.F) {
+	for _, one := range framesForGob() {
+		f.Add(Must(one.GobEncode()))
+	}
+	f.Fuzz(func(t *testing.T, data []byte) {
+		var first, second Frame
+		if first.GobDecode(data) != nil {
+			return
+		}
+		if err := second.GobDecode(Must(first.GobEncode())); err != nil || first.String() != second.String() {
+			t.Errorf("got %v, %v, want %v", second, err, first)
+		}
+	})
+}
