@@ -65,7 +65,7 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 
 // EncodeScreen writes the figure as PNG as a page on a screen shows it, with so many pixels to one of the page, of which an
 // inch has 96. A figure for paper is drawn in the theme of the screen, unless it was given a size or a type: then it is shown
-// as it is saved, magnified if it is narrow. With one pixel it is for a picture that is looked at for a moment, and is drawn and
+// as it is saved, magnified. With one pixel it is for a picture that is looked at for a moment, and is drawn and
 // compressed as fast as can be.
 func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 	if scale < 1 {
@@ -76,7 +76,7 @@ func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 		if !f.sized() && !t.Serif && t.LabelSize == Paper().LabelSize {
 			page.Theme = Screen()
 		} else if width := cmp.Or(f.Width, t.Width); width > 0 {
-			dpi = min(max(dpi, int(previewWidth*vg.Inch/width)), 2*dpi)
+			dpi = min(max(120, int(previewWidth*vg.Inch/width)), 2*dpi) // type of 8 points is too small for a screen
 		}
 	}
 	level := png.DefaultCompression

@@ -1,0 +1,19 @@
+package study_test
+
+import (
+	"fmt"
+	"strings"
+
+	"fence/fencekit/study"
+)
+
+func Example() {
+	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "trials=50").Where("posture", "check")
+	a := t.Plot("margin", "abort_pct").By("lease").YLabel("Aborted (%)").YRange(0, 100)
+	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").LogY()
+	figure := study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in") // Save would write it
+
+	first, _, _ := strings.Cut(figure.Figure().Caption, ". ")
+	fmt.Println(first)
+	// Output: Aborted (%): lease 3 s from 25.9 to 78.9; lease 5 s from 24.5 to 53.7
+}

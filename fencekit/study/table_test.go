@@ -1,0 +1,152 @@
+package study
+
+import (
+	"bytes"
+	"fmt"
+	"image/png"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/internal/lists"
+	"fence/internal/slider"
+	"fence/plots"
+)
+
+func small() Table { return Sweep("lease=3s,5s", "margin=0s..2s/1s", "trials=20") }
+
+// mistake returns the line with which a call would end the cell. Under a slider that is a panic.
+func mistake(call func()) (line string) {
+	slider.Drawing.Store(true)
+	defer slider.Drawing.Store(false)
+	defer func() { line = fmt.Sprint(recover()) }()
+	call()
+	return ""
+}
+
+func textsIn(f Figure) []string {
+	return lists.Map(frame.Must(f.Figure().Texts()), func(b plots.TextBox) string { return b.Text })
+}
+
+func readText(t *testing.T, text string, parameters ...string) Table {
+	path := filepath.Join(t.TempDir(), "own.csv")
+	if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	return Read(path, parameters...)
+}
+
+func TestMistakesNameWhatIsRight(t *testing.T) {
+	s := small()
+	p := s.Plot("margin", "abort_pct")
+	for want, call := range map[string]func(){
+		`"margn"; did you mean "margin"?`:        func() { s.Plot("margn", "abort_pct") },
+		`"abort"; did you mean "abort`:           func() { s.Plot("margin", "abort") },
+		`"leas"; did you mean "lease"?`:          func() { p.By("leas") },
+		`"chek"; did you mean "check"?`:          func() { s.Where("posture", "chek") },
+		`no row has "40s"; there are: 3s, 5s`:    func() { s.Where("lease", "40s") },
+		"lease = 3: must be a duration":          func() { s.Where("lease", 3) },
+		"margin = 2: must be a duration":         func() { p.XRange(0, 2) },
+		"from 0 to 0: must rise":                 func() { p.YRange(0, 0) },
+		`width = "3.5": must be single`:          func() { p.Size("3.5", "") },
+		"By: does not apply to a heat map":       func() { s.Heatmap("margin", "lease", "abort_pct").By("lease") },
+		"posture: is a column of names":          func() { s.Plot("margin", "posture") },
+		"is an axis of names":                    func() { s.Plot("posture", "abort_pct").XRange(0, 1) },
+		`legend = "left": must be one of`:        func() { p.Legend("left").Figure() },
+		`its ending is ".jpg"`:                   func() { p.Save("never.png", "never.jpg") },
+		"margin (9 values): a plot has 7 colour": func() { Sweep("margin=0s..2s/250ms", "trials=2").Plot("posture", "abort_pct").Figure() },
+	} {
+		if got := mistake(call); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q in it", got, want)
+		}
+	}
+	// A figure is drawn after the function of a slider has returned, where a failure would end the controls.
+	if _, err := p.Legend("left").Bytes("txt"); err == nil {
+		t.Error("Bytes returns no error")
+	}
+}
+
+func TestWhereTakesAValueInEveryWayToWriteIt(t *testing.T) {
+	s := small()
+	want := frame.Must(frame.Where(s.f, "lease_ms", func(ms float64) bool { return ms == 3000 })).WithCaption("")
+	for _, got := range []Table{s.Where("lease", "3s"), s.Where("lease", "3000ms"), s.Where("lease", 3*time.Second), s.Where("lease_ms", 3000)} {
+		if diff := frame.Diff(got.f.WithCaption(""), want); diff != "" {
+			t.Error(diff)
+		}
+	}
+}
+
+func TestOnlyRepetitionsGiveAMeanItsInterval(t *testing.T) {
+	own := readText(t, "n,loss,took\n3,0,1\n3,0,3\n3,1,5\n3,1,7\n", "n", "loss")
+	repeated, mixed := own.GroupBy("n", "loss").Mean("took"), own.GroupBy("n").Mean("took")
+	if got := frame.Must(frame.Col[float64](repeated.f, "took")); !slices.Equal(got, []float64{2, 6}) || !repeated.has("took_low") {
+		t.Errorf("got %v", repeated)
+	}
+	if mixed.has("took_low") || !strings.Contains(mixed.f.Caption(), "all values of loss") {
+		t.Errorf("got %v", mixed)
+	}
+}
+
+func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
+	s := small()
+	for i, f := range []Figure{s.Plot("margin", "abort_pct"), s.Plot("margin", "abort_pct").By("posture")} {
+		if texts := textsIn(f); !slices.Contains(texts, "lease 5 s") || !slices.Contains(texts, "fencing") {
+			t.Errorf("plot %d: %q", i, texts)
+		}
+	}
+	if texts := textsIn(s.Heatmap("margin", "lease", "abort_pct")); !slices.Contains(texts, "(c) fencing") {
+		t.Errorf("heat map: %q", texts)
+	}
+	for text, want := range map[string]string{
+		"x,y,kind\n1,1,a\n2,2,a\n1,3,b\n2,4,b\n": "a from 1 to 2; b from 3 to 4",
+		"x,y\n1,1\n2,2\n1,3\n2,4\n":              "between 1 and 4",
+		"x,y\n1,1\n2,\n3,3\n":                    "1 row without y",
+	} {
+		if got := readText(t, text).Plot("x", "y").Figure().Caption; !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q in it", got, want)
+		}
+	}
+}
+
+func TestTheLabelOfAnAxisOfTimeAgreesWithItsNumbers(t *testing.T) {
+	p := small().Where("posture", "check").Plot("margin", "abort_pct")
+	for given, want := range map[string][]string{
+		"": {"Margin (s)", "2.0"}, "δ": {"δ (s)", "2.0"}, "δ (ms)": {"δ (ms)", "2000"}, "δ [s]": {"δ [s]", "2.0"},
+	} {
+		if texts := textsIn(p.XLabel(given)); !slices.Contains(texts, want[0]) || !slices.Contains(texts, want[1]) {
+			t.Errorf("%q: got %q, want %q among them", given, texts, want)
+		}
+	}
+}
+
+func TestAFigureIsAValue(t *testing.T) {
+	base := small().Plot("margin", "abort_pct").HLine(1, "one").HLine(2, "two").HLine(3, "three")
+	first := base.HLine(40, "first")
+	Stack(base, first).HLine(50, "second")
+	if texts := textsIn(first); !slices.Contains(texts, "first") || slices.Contains(texts, "second") {
+		t.Errorf("got %q", texts)
+	}
+}
+
+func TestFilesHaveTheSizeThatWasAskedFor(t *testing.T) {
+	s, dir := small().Where("posture", "check"), t.TempDir()
+	a, b := s.Plot("margin", "abort_pct"), s.Plot("margin", "work_destroyed_per_trial").LogY()
+	for i, c := range []struct {
+		f    Figure
+		want string
+	}{{Stack(a, b).Size("3.5in", "3.2in"), "1050x960"}, {Row(a, b), "2100x"}, {a.Size("127mm", "2in"), "1500x600"}, {a, "990x"}} {
+		path := filepath.Join(dir, "new", fmt.Sprint(i, ".png"))
+		c.f.Save(path)
+		size := frame.Must(png.DecodeConfig(bytes.NewReader(frame.Must(os.ReadFile(path)))))
+		if got := fmt.Sprintf("%dx%d", size.Width, size.Height); !strings.HasPrefix(got, c.want) {
+			t.Errorf("figure %d: got %s, want %s", i, got, c.want)
+		}
+	}
+	if n := lists.Count(textsIn(Stack(a, b)), func(text string) bool { return text == "Margin (s)" || text == "lease 3 s" }); n != 2 {
+		t.Errorf("label and name stand %d times together, want once each", n)
+	}
+}
