@@ -53,6 +53,8 @@ type Lanes struct {
 	Legend string
 	// NoLegend leaves out the legend, which says what the marks are.
 	NoLegend bool
+	// LegendBelow keeps the legend below the lanes in a wide figure too, which leaves a long run a third more room.
+	LegendBelow bool
 	// Names are what lanes are called in place of what stands there, such as orders for S.
 	Names map[string]string
 	// Cut is a time for each actor, through which a line is drawn across the lanes. Without it, each snapshot of the log has such a line.
@@ -198,6 +200,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	f := newFigure(single{
 		build: func(p *press, _ vg.Length) (*plot.Plot, legend) { return charts.of(p).plot() },
 		high:  func(p *press) vg.Length { c := charts.of(p); return c.natural(p) + c.around(p) },
+		below: l.LegendBelow && !l.NoLegend,
 		tagged: func(p *press) bool {
 			return slices.ContainsFunc(charts.of(p).scene.glyphs, func(g glyph) bool { return g.told != (told{}) })
 		},

@@ -70,6 +70,13 @@ func (c *laneChart) plot() (*plot.Plot, legend) {
 	return pl, l
 }
 
+// aboveLegend draws a legend at the foot of a canvas and returns the rest of it.
+func aboveLegend(p *press, l legend, c draw.Canvas) draw.Canvas {
+	h := l.height(p, c.Size().X)
+	l.block(p, draw.Crop(c, 0, 0, 0, h-c.Size().Y))
+	return draw.Crop(c, 0, 0, h+p.LabelSize/2, 0)
+}
+
 // thumb returns the sample of a line of the legend.
 func (e explained) thumb() func(p *press, c vg.Canvas, r vg.Rectangle) {
 	switch e.as {

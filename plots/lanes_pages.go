@@ -74,6 +74,7 @@ func (l *Lanes) perPage(w *window, height vg.Length, fixed, moving []string) (in
 		s := single{
 			build: func(*press, vg.Length) (*plot.Plot, legend) { return nil, entries },
 			high:  func(p *press) vg.Length { return vg.Length(lanes)*p.laneUnit() + whole.around(p) },
+			below: l.LegendBelow && !l.NoLegend,
 		}
 		return f.around(p, p.Width) + s.height(p, p.Width-2*p.margin())
 	}

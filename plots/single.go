@@ -17,6 +17,7 @@ type single struct {
 	high func(p *press) vg.Length
 	// tagged says whether events have labels of their own, some of which may find no room; nil is none.
 	tagged func(p *press) bool
+	below  bool // the legend stays below the plot at any width
 }
 
 // beside says whether a legend stands to the right of a plot: where it leaves the plot three quarters of the width.
@@ -29,7 +30,7 @@ const lowest = 15
 
 func (s single) height(p *press, width vg.Length) vg.Length {
 	_, l := s.build(p, width)
-	if beside(p, l, width) {
+	if !s.below && beside(p, l, width) {
 		return max(s.plotHeight(p, width-l.width(p)), l.leading(p)*vg.Length(len(l)))
 	}
 	return max(s.plotHeight(p, width), lowest*p.LabelSize) + l.height(p, width) + p.LabelSize/2
@@ -44,6 +45,9 @@ func (s single) plotHeight(p *press, width vg.Length) vg.Length {
 
 func (s single) draw(p *press, c draw.Canvas) {
 	pl, l := s.build(p, c.Size().X)
+	if s.below {
+		c, l = aboveLegend(p, l, c), nil
+	}
 	rest := withLegend(p, l, c, func(dc draw.Canvas) vg.Length { return pl.DataCanvas(dc).Max.Y })
 	p.spaced(pl, rest).Draw(rest)
 }

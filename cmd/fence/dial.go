@@ -37,7 +37,7 @@ func (d *dial) add(cmd *cobra.Command) {
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
 		"list of `durations`, and of ranges such as 0s..2s/250ms")
 	fs.StringVar(&d.text, "chosen", "", "pictures: mark a margin, a `duration` such as 500ms, with the values at it")
-	fs.BoolVar(&d.wild, "wild", true, "pictures: mark the margins of systems in use")
+	fs.BoolVar(&d.wild, "wild", false, "pictures: also mark the margins of systems in use, which have leases of their own")
 	fs.BoolVar(&d.pareto, "pareto", false, "pictures: draw cost against remaining damage instead of the dial")
 	d.per.add(cmd)
 }

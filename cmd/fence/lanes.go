@@ -44,9 +44,10 @@ func lanesCommand(a *app) *cobra.Command {
 believes that it holds the lock, and the writes that reach the resource.
 
 -o with a name in .png, .svg, .pdf or .eps draws a picture, and writes its caption and description to a text file beside
-it; a long picture has several pages, NAME-1.svg and so on. --story tells one race in words: how a write arrives after
-its lease has expired, and what a fence does to it; without --seed or --pick, the race among the first 1,000 seeds whose
-words have most room. -f log or ndjson writes the log of the run, for fence audit.`,
+it. A whole run is two columns wide unless --width is given; a long picture has several pages, NAME-1.svg and so on.
+--story tells one race in words: how a write arrives after its lease has expired, and what a fence does to it; without
+--seed or --pick, the race among the first 1,000 seeds whose words have most room. -f log or ndjson writes the log of
+the run, for fence audit.`,
 		Example: `  fence lanes --seed 7
   fence lanes --seed 7 --posture fencing --from 20s --to 60s --width 120
   fence lanes --seed 7 --from 20s --to 60s --width double -o lanes.svg
@@ -241,6 +242,10 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 		return err
 	}
 	drawing.From, drawing.To, drawing.ByOrder = l.window.From, l.window.To, l.byOrder
+	if drawing.From == 0 && drawing.To == 0 { // two minutes do not fit into a column, nor well beside a legend
+		l.o.look.theme.Width = plots.DoubleColumn
+		drawing.LegendBelow = l.o.look.height == 0 // a height that is given is for the lanes
+	}
 	from, err := madeFrom(l.a, e)
 	if err != nil {
 		return err

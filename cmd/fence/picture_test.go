@@ -193,6 +193,23 @@ func TestTheLookOfPictures(t *testing.T) {
 	}
 }
 
+func TestAWholeRunIsTwoColumnsWide(t *testing.T) {
+	for args, want := range map[string]int{"": 700, "--width single": 330, "--to 20s": 330} {
+		c, err := png.DecodeConfig(strings.NewReader(fine(t, words("lanes --seed 7 -f png --dpi 100 "+args)...)))
+		if err != nil || c.Width != want {
+			t.Errorf("%q: %d pixels wide, %v; want %d", args, c.Width, err, want)
+		}
+	}
+}
+
+func TestOtherSystemsAreMarkedOnRequest(t *testing.T) {
+	for args, want := range map[string]bool{"": false, "--wild": true, "--wild=false": false} {
+		if got := strings.Contains(fine(t, words("margin --trials 5 -f svg "+args)...), "TiKV"); got != want {
+			t.Errorf("%q: marked %v, want %v", args, got, want)
+		}
+	}
+}
+
 func TestLengthsOfPictures(t *testing.T) {
 	for text, want := range map[string]vg.Length{
 		"5in": 360, "12cm": 12 * vg.Centimeter, "120mm": 12 * vg.Centimeter, "10pt": 10, "0.5in": 36,

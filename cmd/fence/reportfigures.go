@@ -149,6 +149,6 @@ func markedDial(f frame.Frame) (*plots.Figure, error) {
 	destroyed := v.numbers("work_destroyed")
 	from := slices.Index(destroyed, slices.Min(destroyed))
 	margin := time.Duration(v.number("margin_ms", from) * float64(time.Millisecond))
-	d := dial{wild: true, chosen: &margin}
+	d := dial{chosen: &margin}
 	return d.chart(f)
 }

@@ -1,0 +1,26 @@
+package plots_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fence/bench/lanelogs"
+	"fence/fencekit/frame"
+	"fence/plots"
+)
+
+func TestTheLegendOfLanesStaysBelowOnRequest(t *testing.T) {
+	lanes := frame.Must(plots.NewLanes(frame.Must(lanelogs.Lease(time.Minute))))
+	lanes.Theme = plots.Paper()
+	lanes.Theme.Width = plots.DoubleColumn
+	for _, lanes.LegendBelow = range []bool{false, true} {
+		texts := frame.Must(frame.Must(lanes.Pages(plots.DoubleColumn))[0].Texts())
+		box := func(text string) plots.TextBox {
+			return texts[slices.IndexFunc(texts, func(b plots.TextBox) bool { return b.Text == text })]
+		}
+		if below := box("lease").Max.Y < box("time [s]").Min.Y; below != lanes.LegendBelow {
+			t.Errorf("LegendBelow is %v, and the legend is below: %v", lanes.LegendBelow, below)
+		}
+	}
+}
