@@ -58,7 +58,7 @@ func staleWrite(w *window, story *trace.Story) string {
 
 // leaseAlt tells what happened to the writes, and when clients believed at once.
 func leaseAlt(w *window) string {
-	story := trace.ReadStoryUntil(w.log, w.playhead)
+	story := w.story()
 	var fates [3]int
 	for _, x := range story.Arrivals {
 		if w.has(x.Seq) {

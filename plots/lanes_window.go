@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync"
 	"time"
 
 	"fence/fencekit/trace"
@@ -31,6 +32,8 @@ type window struct {
 	beyond time.Duration
 	drawn  int // events of the lanes
 	more   int // further events of the lanes in the window that was asked for
+	// story is that of a lease log up to the playhead. It is read once for the caption, the sizes and every drawing.
+	story func() *trace.Story
 }
 
 // window validates the fields and settles what is drawn.
@@ -71,6 +74,7 @@ func (l *Lanes) window() (*window, error) {
 		w.to = w.from + time.Millisecond
 	}
 	w.open = max(last+w.sliver(), min(w.to, w.playhead))
+	w.story = sync.OnceValue(func() *trace.Story { return trace.ReadStoryUntil(w.log, w.playhead) })
 	return w, nil
 }
 

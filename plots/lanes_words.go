@@ -67,7 +67,7 @@ func (l *Lanes) caption(w *window) string {
 	}
 	first := ""
 	if l.log.IsLease() {
-		first = literal(staleWrite(w, trace.ReadStoryUntil(w.log, w.playhead)))
+		first = literal(staleWrite(w, w.story()))
 	} else if l.ByOwnClocks {
 		first = literal(l.backwards(w))
 	}

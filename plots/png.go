@@ -10,10 +10,12 @@ import (
 	"hash/adler32"
 	"hash/crc32"
 	"image"
+	"image/color"
 	"image/png"
 	"io"
 	"sync"
 
+	"git.sr.ht/~sbinet/gg"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
@@ -43,7 +45,7 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 				dpi, float64(width/vg.Inch), float64(height/vg.Inch), mostPixels)
 		}
 		p.pixel = vg.Inch / vg.Length(dpi)
-		c := vgimg.NewWith(vgimg.UseWH(width, height), vgimg.UseDPI(dpi), vgimg.UseBackgroundColor(p.Background))
+		c := blankCanvas(width, height, dpi, p.Background)
 		m = c.Image().(*image.RGBA)
 		if _, _, _, alpha := p.Background.RGBA(); alpha == 0xffff {
 			p.raster = &raster{m, dpi}
@@ -61,6 +63,22 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 		return fmt.Errorf("plots: figure: %w", err)
 	}
 	return f.annotatePNG(w, b.Bytes(), dpi)
+}
+
+// blankCanvas returns a canvas of one colour. Left to itself, vgimg makes the pixels twice and copies one to the other.
+func blankCanvas(width, height vg.Length, dpi int, background color.NRGBA) *vgimg.Canvas {
+	pixels := func(x vg.Length) int { return int(x/vg.Inch*vg.Length(dpi) + 0.5) }
+	m := image.NewRGBA(image.Rect(0, 0, pixels(width), pixels(height)))
+	context := gg.NewContextForRGBA(m)
+	context.SetLineCapButt()
+	context.InvertY()
+	c := vgimg.NewWith(vgimg.UseImageWithContext(m, context), vgimg.UseDPI(dpi)) // which is white
+	if background != (color.NRGBA{0xff, 0xff, 0xff, 0xff}) {
+		context.SetColor(background)
+		context.Clear()
+		c.SetColor(color.Black)
+	}
+	return c
 }
 
 // EncodeScreen writes the figure as PNG as a page on a screen shows it, with so many pixels to one of the page, of which an
@@ -183,28 +201,43 @@ var quickDeflaters = sync.Pool{New: func() any {
 	return z
 }}
 
-// deflateInHalves writes the rows of a picture as one stream of zlib, whose halves and checksum are made side by side.
+// deflateInHalves writes the rows of a picture as one stream of zlib, whose halves are made side by side.
 func deflateInHalves(b *bytes.Buffer, m *image.RGBA) {
-	half := func(w io.Writer, from, to int, end func(*flate.Writer) error) {
-		z := quickDeflaters.Get().(*flate.Writer)
+	half := func(w io.Writer, from, to int, end func(*flate.Writer) error) (checksum uint32) {
+		z, sum := quickDeflaters.Get().(*flate.Writer), adler32.New()
 		defer quickDeflaters.Put(z)
 		z.Reset(w)
-		writeRows(z, m, from, to)
+		writeRows(io.MultiWriter(z, sum), m, from, to)
 		_ = end(z) // a buffer takes everything
+		return sum.Sum32()
 	}
 	var lower bytes.Buffer
-	var others sync.WaitGroup
-	height, sum := m.Rect.Dy(), adler32.New()
-	others.Go(func() { half(&lower, height/2, height, (*flate.Writer).Close) })
-	others.Go(func() { writeRows(sum, m, 0, height) })
-	b.WriteString("\x78\x01")                   // deflate with a window of 32 kB, at its fastest
-	half(b, 0, height/2, (*flate.Writer).Flush) // which ends on a whole byte, and not with the last block
-	others.Wait()
-	b.Write(sum.Sum(lower.Bytes()))
+	var lowerSum uint32
+	var other sync.WaitGroup
+	height := m.Rect.Dy()
+	other.Go(func() { lowerSum = half(&lower, height/2, height, (*flate.Writer).Close) })
+	b.WriteString("\x78\x01")                               // deflate with a window of 32 kB, at its fastest
+	upperSum := half(b, 0, height/2, (*flate.Writer).Flush) // which ends on a whole byte, and not with the last block
+	other.Wait()
+	b.Write(binary.BigEndian.AppendUint32(lower.Bytes(), joinAdler(upperSum, lowerSum, (height-height/2)*(1+3*m.Rect.Dx()))))
+}
+
+// joinAdler returns the Adler-32 of two texts in a row from those of each, and the length of the second.
+func joinAdler(first, second uint32, length int) uint32 {
+	const prime = 65521
+	carried := uint64(first&0xffff) + prime - 1 // what the first adds to the running sum at every byte of the second
+	sum := (carried + uint64(second&0xffff)) % prime
+	sumOfSums := (uint64(first>>16) + uint64(second>>16) + carried*uint64(length)) % prime
+	return uint32(sumOfSums<<16 | sum)
 }
 
 // pack copies the colours of pixels without their opacity.
 func pack(to, from []byte) {
+	for len(from) >= 8 && len(to) >= 8 { // two at a time; the next ones write over the two bytes too many
+		two := binary.LittleEndian.Uint64(from)
+		binary.LittleEndian.PutUint64(to, two&0xffffff|two>>32<<24)
+		from, to = from[8:], to[6:]
+	}
 	for len(from) >= 4 && len(to) >= 3 {
 		to[0], to[1], to[2] = from[0], from[1], from[2]
 		from, to = from[4:], to[3:]

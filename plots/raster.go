@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"bytes"
 	"image"
 	"image/color"
 	"math"
@@ -37,6 +38,30 @@ func (r *raster) rect(b vg.Rectangle, c color.NRGBA) {
 				copy(inner, r.m.Pix[whole*r.m.Stride:][4*int(math.Ceil(left)):])
 			}
 			whole = y
+		}
+	}
+}
+
+// columns fills rectangles that have one top and one bottom, as rect would. A row that looks like the one above it is copied,
+// where rect would go down the whole picture for each of hundreds.
+func (r *raster) columns(all []vg.Rectangle, c color.NRGBA) {
+	width, height := r.m.Rect.Dx(), float64(r.m.Rect.Dy())
+	top, bottom := max(0, height-r.dots(all[0].Max.Y)), min(height, height-r.dots(all[0].Min.Y))
+	var before, after []byte // of the last row that was covered in full height
+	for y := int(top); y < int(math.Ceil(bottom)); y++ {
+		row := r.m.Pix[y*r.m.Stride:][:4*width]
+		share := min(bottom, float64(y+1)) - max(top, float64(y))
+		if share == 1 {
+			if bytes.Equal(row, before) {
+				copy(row, after)
+				continue
+			}
+			before, after = append(before[:0], row...), row
+		}
+		for _, b := range all {
+			if left, right := max(0, r.dots(b.Min.X)), min(float64(width), r.dots(b.Max.X)); left < right {
+				coverRow(row, left, right, share, c, true)
+			}
 		}
 	}
 }

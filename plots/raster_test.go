@@ -48,6 +48,28 @@ func someColour(s *dist.Stream) color.NRGBA {
 	return color.NRGBA{R: uint8(s.Uint64()), G: uint8(s.Uint64()), B: uint8(s.Uint64()), A: 0xff}
 }
 
+func TestColumnsAreWhatRectanglesWouldBe(t *testing.T) {
+	s := dist.NewStream(1, "plots/columns")
+	for trial := range 50 {
+		_, slow := blank()
+		_, fast := blank()
+		under, first, c := someRectangle(&s, false), someRectangle(&s, true), someColour(&s)
+		slow.rect(under, rgb(0))
+		fast.rect(under, rgb(0))
+		var all []vg.Rectangle
+		for range 12 {
+			b := someRectangle(&s, true)
+			b.Min.Y, b.Max.Y = first.Min.Y, first.Max.Y
+			all = append(all, b)
+			slow.rect(b, c)
+		}
+		fast.columns(all, c)
+		if most, _ := farthest(slow.m, fast.m); most > 0 {
+			t.Fatalf("trial %d: a pixel differs by %d", trial, most)
+		}
+	}
+}
+
 // TestRasterFillsAsTheCanvasDoes compares rectangles, within a pixel and across many, with those that the canvas fills.
 func TestRasterFillsAsTheCanvasDoes(t *testing.T) {
 	s := dist.NewStream(1, "plots/raster")

@@ -174,8 +174,17 @@ func (s *scene) occurs(e explained) bool {
 		return slices.ContainsFunc(s.bars, func(x bar) bool { return x.style.looks(e.style) }) ||
 			slices.ContainsFunc(s.washes, func(x wash) bool { return x.style.looks(e.style) })
 	}
-	return slices.ContainsFunc(s.glyphs, func(x glyph) bool { return !x.bare && x.style.looks(e.style) }) ||
-		slices.ContainsFunc(s.bars, func(x bar) bool { return x.tick != nil && x.tick.looks(e.style) })
+	for i := range s.glyphs { // in place: to copy thousands for each line of the legend takes longer than to draw them
+		if g := &s.glyphs[i]; !g.bare && g.style.Shape == e.style.Shape && g.style.looks(e.style) {
+			return true
+		}
+	}
+	for i := range s.bars {
+		if tick := s.bars[i].tick; tick != nil && tick.looks(e.style) {
+			return true
+		}
+	}
+	return false
 }
 
 // looks reports whether two styles have one name and look the same.

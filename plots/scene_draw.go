@@ -72,6 +72,19 @@ func (d *sceneDrawer) across(from, to place) (low, high vg.Length) {
 // drawWashes draws stretches across all lanes, with fine edges so that they show in grey.
 func (d *sceneDrawer) drawWashes() {
 	reach := d.c.Min.X
+	var waiting []vg.Rectangle // of one colour, with no edge between them
+	var colour color.NRGBA
+	flush := func() {
+		if d.p.raster != nil && colour.A == 0xff && len(waiting) > batch {
+			d.p.raster.columns(waiting, colour)
+		} else {
+			for i := range waiting {
+				d.fillRects(waiting[i:i+1], colour)
+			}
+		}
+		waiting = waiting[:0]
+	}
+	defer flush()
 	for _, w := range d.scene.washes {
 		low, high := d.across(w.from, w.to)
 		if d.p.pixel > 0 && high-reach < d.p.pixel/2 && reach > d.c.Min.X {
@@ -79,10 +92,14 @@ func (d *sceneDrawer) drawWashes() {
 		}
 		reach = high
 		r := rect(low, d.c.Min.Y, high, d.c.Max.Y)
-		d.fillRects([]vg.Rectangle{r}, w.style.Color)
+		if w.style.Color != colour {
+			flush()
+		}
+		waiting, colour = append(waiting, r), w.style.Color
 		if high-low < 3*d.p.Line {
 			continue // edges would be all of it
 		}
+		flush()
 		edge := draw.LineStyle{Color: mix(w.style.Color, d.p.Ink, 0.35), Width: d.p.Hair,
 			Dashes: []vg.Length{2 * d.p.Thin, 3 * d.p.Thin}}
 		d.c.StrokeLine2(edge, low, r.Min.Y, low, r.Max.Y)
@@ -166,7 +183,7 @@ func (d *sceneDrawer) fillBars(style Style, which []int32) {
 		fill = style.Color
 	}
 	d.fillRects(rects, fill)
-	if style.Hatch != Plain {
+	if style.Hatch != Plain && !d.measuring() {
 		for _, r := range rects {
 			style.Hatch.lines(d.c, r, d.p.Gap, d.p.Hair, style.Color)
 		}
@@ -179,8 +196,14 @@ func (d *sceneDrawer) covered(r vg.Rectangle, b *bar, before vg.Rectangle, last 
 		r.Min.X >= before.Min.X && r.Max.X < before.Max.X+d.p.pixel/2
 }
 
+// measuring says that this drawing only finds where the texts are, and nobody sees it.
+func (d *sceneDrawer) measuring() bool { return d.p.boxes != nil }
+
 // fillRects fills rectangles with a colour.
 func (d *sceneDrawer) fillRects(rects []vg.Rectangle, c color.NRGBA) {
+	if d.measuring() {
+		return
+	}
 	if d.p.raster != nil && c.A == 0xff {
 		for _, r := range rects {
 			d.p.raster.rect(r, c)

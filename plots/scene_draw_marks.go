@@ -105,6 +105,9 @@ func (d *sceneDrawer) shapes(style Style, which []int32) {
 		}
 		before, n = at, n+1
 		d.labels.markAt(at, radius)
+		if d.measuring() {
+			continue
+		}
 		if s != nil {
 			d.p.raster.stamp(s, at, style.Color)
 			continue

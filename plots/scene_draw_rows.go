@@ -158,7 +158,11 @@ func (d *sceneDrawer) alike(r *markRow) bool {
 // of its row is nearly as near. Lines leave a dot, so that its label may stand closer to them.
 func (d *sceneDrawer) placeBeside(r *markRow, g *glyph) (placedLabel, bool) {
 	at, size := vg.Point{X: d.x(g.at), Y: d.y(g.lane, g.y)}, d.p.NoteSize
-	width, radius := d.p.style(size, d.p.Ink).Width(g.label), d.radius(d.sizeOf(g), g.lane)
+	radius := d.radius(d.sizeOf(g), g.lane)
+	if !g.bare && !g.dot && r.touched(at.X, radius) { // most marks of a long log, whose labels need not be measured
+		return placedLabel{}, false
+	}
+	width := d.p.style(size, d.p.Ink).Width(g.label)
 	least, most := d.c.Min.X+d.labels.pad(), d.labels.c.Max.X-width
 	try := func(x, y, far vg.Length, room func(vg.Rectangle) bool) (placedLabel, bool) {
 		box := d.labels.box(vg.Point{X: x, Y: y}, width)
@@ -169,11 +173,8 @@ func (d *sceneDrawer) placeBeside(r *markRow, g *glyph) (placedLabel, bool) {
 		return try(max(least, min(at.X-width/2, most)), at.Y, 0, d.labels.roomClear)
 	}
 	room, gap, far := d.labels.roomClear, d.labels.gap(), radius+size
-	switch {
-	case g.dot:
+	if g.dot {
 		room, gap = d.labels.room, 0.3*size
-	case r.touched(at.X, radius):
-		return placedLabel{}, false
 	}
 	for _, x := range []vg.Length{at.X + radius + gap, at.X - radius - gap - width} {
 		if l, ok := try(x, at.Y, far, room); ok {

@@ -41,7 +41,7 @@ type resourceObject struct{ actor, object string }
 // leaseScene builds the scene of a lease log.
 func leaseScene(w *window, actors []trace.Actor, o sceneOptions) *scene {
 	b := &leaseBuilder{
-		scene: &scene{}, Story: trace.ReadStoryUntil(w.log, w.playhead), p: o.p, w: w, o: o, looks: looksOf(o.p),
+		scene: &scene{}, Story: w.story(), p: o.p, w: w, o: o, looks: looksOf(o.p),
 		lanesOf: map[string][]int{}, roles: map[string]trace.Role{}, services: map[serviceLock]int{},
 		scales: map[resourceObject]*tokenScale{}, held: map[serviceLock][]int{}, placed: make([]bool, len(w.log.Events)),
 	}
