@@ -74,7 +74,7 @@ race-pandas: ## only the frames: group-by with summaries against pandas
 race-sim: ## only the message simulator: two queues of events against SimPy and ns-3, and an exploration against SPIN
 	scripts/race-sim.sh
 
-race-plots: ## charts of 10,000 events drawn and encoded, against matplotlib; make race-plots OUT=dir keeps the pictures
+race-plots: ## lanes of 10,000 events and two figures of sweeps, drawn and encoded, against matplotlib; make race-plots OUT=dir keeps the pictures
 	scripts/race-plots.sh $(OUT)
 
 link-cost: ## what it costs a notebook cell to import frames, and frames, plots and nb together
@@ -118,10 +118,10 @@ cover: ## all tests with coverage by package; the engine has a floor
 wasm: ## the golden draws in js/wasm, run by node
 	scripts/wasm.sh
 
-interop: ## other people's readers read what we write: npm's apache-arrow, hyparquet and mermaid, pandas
-	scripts/needs.sh node npm pandas
+interop: ## other people's readers read what we write: npm's apache-arrow, hyparquet and mermaid, pandas, matplotlib
+	scripts/needs.sh node npm pandas matplotlib
 	cd interop && npm ci --no-audit --no-fund --loglevel=error
-	$(GOTEST) -tags interop ./interop/...
+	$(GOTEST) -tags interop ./interop/... ./bench/peers/plotsrace
 
 traces: ## the traced example in interop/otel, a module of its own: its tests, and that data/traces is what it writes
 	cd interop/otel && go vet . && $(GOTEST) .
@@ -181,7 +181,7 @@ install-tools: ## what the targets need beyond Go and git
 # The steps of lint and test, each a target of its own.
 
 needs:
-	scripts/needs.sh node npm gcc pandas chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
+	scripts/needs.sh node npm gcc pandas matplotlib chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
 
 fmt:
 	@echo "gofmt: every Go file"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Races the charts of package plots against bench/peers/matplotlib_plots.py: the same logs and the same table, in turn,
+# Races the charts of package plots against bench/peers/matplotlib_plots.py: the same logs and the same tables, in turn,
 # three times over, on one core, one thread each, the median of the turns of a round. Prints the medians of the rounds
-# and the ratios; exit 1 when ours is not twice as fast at the lanes of a lease log of 10,000 events.
+# and the ratios; exit 1 when ours is not twice as fast at the lanes of a lease log, the margin sweep and the paper's figure.
 # usage: scripts/race-plots.sh [OUT]      with OUT, a folder, both sides' pictures are written below it
 set -euo pipefail
 out=${1:+$(mkdir -p "$1" && cd "$1" && pwd)}

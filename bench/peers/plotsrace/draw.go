@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"image/png"
 	"time"
 
@@ -34,6 +35,20 @@ func drawMargin(sweep frame.Frame) ([]byte, error) {
 		return nil, err
 	}
 	figure.Width, figure.Height = 3.3*vg.Inch, 4*vg.Inch
+	return encoded(figure)
+}
+
+// drawPaper draws two stacked panels of a sweep over leases and margins as a PNG of 3.5 x 3.2 in at 300 dpi.
+func drawPaper(sweep frame.Frame) ([]byte, error) {
+	curves := plots.Curves{X: "margin_ms", Y: "abort_pct", By: "lease_ms", Joined: true, YLabel: "Aborted (%)"}
+	a, errA := curves.Figure(sweep)
+	curves.Y, curves.YLabel, curves.LogY, curves.XLabel = "work_destroyed_per_trial", "Lost per run", true, "Safety margin δ (ms)"
+	b, errB := curves.Figure(sweep)
+	figure, err := plots.Panels(1, a, b)
+	if err := errors.Join(errA, errB, err); err != nil {
+		return nil, err
+	}
+	figure.Width, figure.Height = 3.5*vg.Inch, 3.2*vg.Inch
 	return encoded(figure)
 }
 

@@ -1,11 +1,11 @@
-// Command plotsrace is our side of the race of lane and margin charts: it writes what both sides draw, and times how
+// Command plotsrace is our side of the race of charts: it writes what both sides draw, and times how
 // long package plots takes to draw and encode it.
 //
 // The rival is bench/peers/matplotlib_plots.py; scripts/race-plots.sh runs both in turn. Both draw the same logs and
-// the same table at the same number of pixels, in process, and what is timed is building the chart, drawing and
-// encoding.
+// the same tables at the same number of pixels, in process, and what is timed is the processor's time for building the
+// chart, drawing and encoding.
 //
-//	plotsrace data DIR           writes DIR/lease.ndjson, DIR/protocol.ndjson, DIR/margin.csv
+//	plotsrace data DIR           writes DIR/lease.ndjson, DIR/protocol.ndjson, DIR/margin.csv, DIR/paper.csv
 //	plotsrace times TURNS [OUT]  prints "NAME SECONDS" a chart, the median of the turns after one that warms up; with
 //	                             OUT writes the pictures there as NAME.png
 package main
@@ -26,6 +26,7 @@ import (
 	"fence/bench/lanelogs"
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 )
 
@@ -55,6 +56,7 @@ func run(args []string, w io.Writer) error {
 type inputs struct {
 	lease, protocol *trace.Log
 	margin          frame.Frame // as MarginSweep returns it
+	paper           frame.Frame // as Grid does, for three leases and nine margins
 }
 
 func inputsOf() (inputs, error) {
@@ -68,7 +70,35 @@ func inputsOf() (inputs, error) {
 	if err != nil {
 		return inputs{}, err
 	}
-	return inputs{lease, lanelogs.Protocol(lanelogs.ProtocolHorizon), margin}, nil
+	paper, err := paperTable()
+	return inputs{lease, lanelogs.Protocol(lanelogs.ProtocolHorizon), margin, paper}, err
+}
+
+// paperTable is the sweep of the figure for a paper.
+func paperTable() (frame.Frame, error) {
+	e := fencekit.New()
+	e.Trials, e.Postures = 2000, []lease.Posture{lease.Check}
+	margins, err := fencekit.Range("margin", "0s", "2s", "250ms")
+	if err := errors.Join(err, e.Set("pause", "lognormal(800ms,1.2)")); err != nil {
+		return frame.Frame{}, err
+	}
+	return fencekit.Grid(context.Background(), e, fencekit.Axis{Name: "lease", Values: []string{"3s", "5s", "10s"}}, margins)
+}
+
+// chart is one race, with the pixels of its picture.
+type chart struct {
+	name          string
+	width, height int
+	draw          func() ([]byte, error)
+}
+
+func (in inputs) charts() []chart {
+	return []chart{
+		{"lease-lanes", 2100, 1050, func() ([]byte, error) { return drawLanes(in.lease) }},
+		{"protocol-lanes", 2100, 1050, func() ([]byte, error) { return drawLanes(in.protocol) }},
+		{"margin", 990, 1200, func() ([]byte, error) { return drawMargin(in.margin) }},
+		{"paper", 1050, 960, func() ([]byte, error) { return drawPaper(in.paper) }},
+	}
 }
 
 // write writes the inputs as files that the rival reads.
@@ -77,6 +107,7 @@ func (in inputs) write(dir string) error {
 		"lease.ndjson":    func(w io.Writer) error { return trace.WriteNDJSON(w, in.lease) },
 		"protocol.ndjson": func(w io.Writer) error { return trace.WriteNDJSON(w, in.protocol) },
 		"margin.csv":      in.margin.WriteCSV,
+		"paper.csv":       in.paper.WriteCSV,
 	} {
 		var file bytes.Buffer
 		if err := write(&file); err != nil {
@@ -95,15 +126,7 @@ func race(w io.Writer, in inputs, turnsText, out string) error {
 	if err != nil || turns < 1 {
 		return fmt.Errorf("turns = %q: must be a whole number of at least 1", turnsText)
 	}
-	for _, c := range []struct {
-		name          string
-		width, height int
-		draw          func() ([]byte, error)
-	}{
-		{"lease-lanes", 2100, 1050, func() ([]byte, error) { return drawLanes(in.lease) }},
-		{"protocol-lanes", 2100, 1050, func() ([]byte, error) { return drawLanes(in.protocol) }},
-		{"margin", 990, 1200, func() ([]byte, error) { return drawMargin(in.margin) }},
-	} {
+	for _, c := range in.charts() {
 		median, picture, err := timed(c.draw, turns)
 		if err == nil {
 			err = sized(picture, c.width, c.height)
@@ -129,9 +152,9 @@ func timed(draw func() ([]byte, error), turns int) (time.Duration, []byte, error
 		if err != nil {
 			return 0, nil, err
 		}
-		began := time.Now()
+		began := spent()
 		picture, err = draw()
-		times[i] = time.Since(began)
+		times[i] = spent() - began
 	}
 	slices.Sort(times)
 	return (times[(turns-1)/2] + times[turns/2]) / 2, picture, err
