@@ -13,13 +13,14 @@ import (
 // mail draws the messages of a log.
 type mail struct {
 	*protocol
-	numbered map[string]int // names of messages that are one word and a number, by the word
+	numbered map[string]int    // names of messages that are one word and a number, by the word
+	short    map[string]string // labels by their whole text: thousands of messages have a few
 }
 
 // messages adds an arrow for every message: from its send to its receipt, or to where it was lost. Of some the log tells one end
 // only. What is given to an application has a mark anyway, and needs no arrow where no one is known to have sent it.
 func (b *protocol) messages(l *trace.Log) {
-	m := &mail{b, numberedNames(b.log)}
+	m := &mail{b, numberedNames(b.log), map[string]string{}}
 	for _, x := range logical.Passages(l) {
 		switch {
 		case x.End < 0:
@@ -153,12 +154,14 @@ func (m *mail) meets(seq int, y float64) {
 // that the numbers would only crowd, the word is the type.
 func (m *mail) label(e *trace.Event, id string) string {
 	if kind := the("type", "label")(e); kind != "" {
-		return m.p.shortName(kind, longestLabel)
+		id = kind
+	} else if word := stem(id); m.numbered[word] > mostNumbered {
+		id = word
 	}
-	if word := stem(id); m.numbered[word] > mostNumbered {
-		return m.p.shortName(word, longestLabel)
+	if m.short[id] == "" {
+		m.short[id] = m.p.shortName(id, longestLabel)
 	}
-	return m.p.shortName(id, longestLabel)
+	return m.short[id]
 }
 
 // mostNumbered is how many messages of one word have their numbers written.
