@@ -482,7 +482,7 @@ def fastest(name: str, draw: Callable[[Any, Way], Figure], data: Any, turns: int
     for way in WAYS:
         if not name.endswith('lanes') and way.lines == 'joined':
             continue  # it has no such lines or bars
-        times[way] = timed(turn_of(draw, data, way), turns)
+        times[way] = timed(turn_of(draw, data, way), 1 if way is PLAIN else turns)  # that one takes seconds
         print(f'{name}: {way}: {times[way]:.4f} s', file=sys.stderr)
     best = min(times, key=times.__getitem__)
     print(f'{name} plain {times[PLAIN]:.4f}')
