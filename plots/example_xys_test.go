@@ -18,5 +18,5 @@ func ExampleXYs() {
 	fmt.Println(plots.XYs(f, "margin", "lost"))
 	// Output:
 	// [{0 3} {1.5 8}] <nil>
-	// [] plots: xys: column "lost", row 1: is missing; must be a finite number in every row
+	// [] plots: xys: column "lost", row 1: is NaN; must be a finite number in every row
 }

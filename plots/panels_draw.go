@@ -115,7 +115,9 @@ func (g panels) draw(p *press, c draw.Canvas) {
 	})
 	tiles := s.withAxis(s.grid.tiles(p, draw.Crop(c, 0, 0, s.axis, 0)))
 	for i, ch := range s.charts {
-		if ch != nil {
+		if one, _ := g.figures[i].body.(single); one.below && len(ch.legend) > 0 && g.place.outside() {
+			tiles[i] = aboveLegend(p, ch.legend, tiles[i])
+		} else if ch != nil {
 			tiles[i] = ch.placeOwnLegend(p, tiles[i], cmp.Or(g.place, ch.finish.Legend))
 		}
 	}

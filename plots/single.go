@@ -21,6 +21,7 @@ type single struct {
 	high func(p *press) vg.Length
 	// tagged says whether events have labels of their own, some of which may find no room; nil is none.
 	tagged func(p *press) bool
+	below  bool // the legend stays below the plot at any width
 }
 
 func (s single) chart(p *press, width vg.Length, more []float64) *chart {
@@ -46,7 +47,7 @@ func (s single) height(p *press, width vg.Length) vg.Length {
 
 // heightWith returns the height with a legend outside.
 func (s single) heightWith(p *press, width vg.Length, l legend) vg.Length {
-	if beside(p, l, width) {
+	if !s.below && beside(p, l, width) {
 		return max(s.plotHeight(p, width-l.width(p)), l.leading(p)*vg.Length(len(l)))
 	}
 	return max(s.plotHeight(p, width), lowest*p.LabelSize) + l.height(p, width) + p.LabelSize/2
@@ -61,6 +62,9 @@ func (s single) plotHeight(p *press, width vg.Length) vg.Length {
 
 func (s single) draw(p *press, c draw.Canvas) {
 	ch := s.chart(p, c.Size().X, nil)
+	if s.below {
+		c, ch.legend = aboveLegend(p, ch.legend, c), nil
+	}
 	rest := ch.placeOwnLegend(p, c, ch.finish.Legend)
 	ch.fitTo(p, rest)
 	ch.draw(p, rest)
