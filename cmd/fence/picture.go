@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +20,7 @@ import (
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -135,12 +135,6 @@ func noneOf(flag, value string, names []string) error {
 	return fmt.Errorf("%s = %q: %smust be one of %s", flag, value, hint, strings.Join(names, ", "))
 }
 
-// measured is a length: a number and its unit.
-var measured = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?)(in|cm|mm|pt)$`)
-
-// units are the units of lengths.
-var units = map[string]vg.Length{"in": vg.Inch, "cm": vg.Centimeter, "mm": vg.Millimeter, "pt": vg.Points(1)}
-
 // longest is the longest side of a picture, in inches.
 const longest = 100
 
@@ -158,7 +152,7 @@ func (l *look) length(name, text string, least float64) (vg.Length, error) {
 	if name == "width" {
 		words = "single, double or "
 	}
-	d, err := readLength(text)
+	d, err := wording.Length(text)
 	if err != nil {
 		return 0, fmt.Errorf("%s = %q: must be %sa length with its unit, such as 5in, 12cm, 120mm or 360pt", name, text,
 			words)
@@ -167,21 +161,6 @@ func (l *look) length(name, text string, least float64) (vg.Length, error) {
 		return 0, fmt.Errorf("%s = %s: must be within [%gin, %din]", name, text, least, longest)
 	}
 	return d, nil
-}
-
-// errNoLength is what a text is that names no length.
-var errNoLength = errors.New("no length")
-
-func readLength(text string) (vg.Length, error) {
-	m := measured.FindStringSubmatch(text)
-	if m == nil {
-		return 0, errNoLength
-	}
-	x, err := strconv.ParseFloat(m[1], 64)
-	if err != nil {
-		return 0, errNoLength
-	}
-	return vg.Length(x) * units[m[2]], nil
 }
 
 // on gives a figure the look that the flags ask for.

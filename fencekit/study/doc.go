@@ -1,9 +1,7 @@
 // Package study takes a study from the sweep to the figure in a paper, in a notebook's cell or in a program:
 //
 //	t := study.Sweep("lease=3s,5s,10s", "margin=0s..2s/250ms", "trials=2000").Where("posture", "check")
-//	a := t.Plot("margin", "abort_pct").By("lease").YLabel("Aborted (%)").YRange(0, 100)
-//	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").LogY()
-//	study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in").Save("fig3.png", "fig3.pdf")
+//	t.Plot("margin", "abort_pct").By("lease").YRange(0, 100).Size("3.5in", "2in").Save("fig3.png", "fig3.pdf")
 //
 // It is a thin layer over fencekit, frame and plots, and its words are those of the command line. A column may be named without its
 // unit: margin for margin_ms. Tables and figures are values: a method returns a changed copy. nb.Show shows both.

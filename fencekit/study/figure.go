@@ -5,12 +5,12 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui"
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/nb"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -75,9 +75,8 @@ func length(what, text string) vg.Length {
 	if named, ok := map[string]vg.Length{"": 0, "single": plots.SingleColumn, "double": plots.DoubleColumn}[text]; ok {
 		return named
 	}
-	plain := strings.ReplaceAll(text, " ", "")
-	l, err := vg.ParseLength(plain)
-	if err != nil || !(l > 0) || strings.TrimRight(plain, "incmpt") == plain {
+	l, err := wording.Length(text)
+	if err != nil || l == 0 {
 		fail("%s = %q: must be single, double, or a length with its unit, such as 3.5in, 9cm, 88mm or 252pt", what, text)
 	}
 	return l
@@ -128,9 +127,6 @@ func Stack(panels ...Figure) Figure { return arrange(1, panels) }
 func Row(panels ...Figure) Figure { return arrange(len(panels), panels) }
 
 func arrange(columns int, panels []Figure) Figure {
-	if len(panels) == 0 {
-		fail("there is no figure to stack or to set in a row")
-	}
 	return Figure{panels: slices.Clone(panels), make: func(f Figure) (*plots.Figure, error) {
 		made := make([]*plots.Figure, len(f.panels))
 		for i, panel := range f.panels {
@@ -150,11 +146,8 @@ func arrange(columns int, panels []Figure) Figure {
 
 // Save writes the figure to files, each in the format of its ending, .png, .pdf, .svg or .eps, with its caption in a .txt beside it. A
 // notebook shows what was saved.
-func (f Figure) Save(paths ...string) {
-	if len(paths) == 0 {
-		fail("save: no file is named")
-	}
-	made := nb.Must(f.sized())
+func (f Figure) Save(path string, more ...string) {
+	paths, made := append([]string{path}, more...), nb.Must(f.sized())
 	for _, path := range paths { // before any is written
 		nb.Must(plots.FormatOf(path))
 	}

@@ -105,25 +105,16 @@ func sweptTable(f frame.Frame, parameters []string) Table {
 	return Table{f: f, parameters: parameters}
 }
 
-// gobTable is a table as package gob can see it.
-type gobTable struct {
-	Frame      frame.Frame
-	Parameters []string
-}
-
 // GobEncode returns the table as bytes, so that the cache of GoNB takes it.
 func (t Table) GobEncode() ([]byte, error) {
 	var b bytes.Buffer
-	err := gob.NewEncoder(&b).Encode(gobTable{t.f, t.parameters})
+	out := gob.NewEncoder(&b)
+	err := errors.Join(out.Encode(t.f), out.Encode(t.parameters))
 	return b.Bytes(), err
 }
 
 // GobDecode makes t the table that [Table.GobEncode] wrote.
 func (t *Table) GobDecode(data []byte) error {
-	var read gobTable
-	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&read); err != nil {
-		return fmt.Errorf("study: gob: %w", err)
-	}
-	*t = Table{f: read.Frame, parameters: read.Parameters}
-	return nil
+	in := gob.NewDecoder(bytes.NewReader(data))
+	return errors.Join(in.Decode(&t.f), in.Decode(&t.parameters))
 }

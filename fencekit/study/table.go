@@ -53,10 +53,8 @@ func (t Table) WriteTypedCSV(w io.Writer) error { return t.f.WriteTypedCSV(w) }
 func (t Table) String() string { return t.f.String() }
 
 // Save writes the table to files, each in the format of its ending: .csv, .tex, .md and the others of a frame.
-func (t Table) Save(paths ...string) {
-	if len(paths) == 0 {
-		fail("save: no file is named")
-	}
+func (t Table) Save(path string, more ...string) {
+	paths := append([]string{path}, more...)
 	for _, path := range paths {
 		nb.Check(os.MkdirAll(filepath.Dir(path), 0o777))
 		nb.Check(t.f.WriteFile(path))
@@ -79,12 +77,9 @@ func (t Table) Select(columns ...string) Table {
 
 // Where keeps the rows in which a column has one of the values, written as on the command line ("check", "3s") or as in Go. A
 // value that no row has is a mistake.
-func (t Table) Where(column string, values ...any) Table {
+func (t Table) Where(column string, value any, more ...any) Table {
 	c := t.column(column)
-	if len(values) == 0 {
-		fail("where %s: no value is named", column)
-	}
-	keep, wanted := make([]bool, c.Len()), lists.Map(values, func(v any) string { return fmt.Sprint(v) })
+	keep, wanted := make([]bool, c.Len()), lists.Map(append([]any{value}, more...), func(v any) string { return fmt.Sprint(v) })
 	for _, text := range wanted {
 		is, found := matcher(c, column, text), false
 		for i := range keep {

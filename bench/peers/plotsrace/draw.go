@@ -2,13 +2,13 @@ package main
 
 import (
 	"bytes"
-	"errors"
 	"image/png"
 	"time"
 
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/study"
 	"fence/fencekit/trace"
 	"fence/plots"
 )
@@ -40,16 +40,10 @@ func drawMargin(sweep frame.Frame) ([]byte, error) {
 
 // drawPaper draws two stacked panels of a sweep over leases and margins as a PNG of 3.5 x 3.2 in at 300 dpi.
 func drawPaper(sweep frame.Frame) ([]byte, error) {
-	curves := plots.Curves{X: "margin_ms", Y: "abort_pct", By: "lease_ms", Joined: true, YLabel: "Aborted (%)"}
-	a, errA := curves.Figure(sweep)
-	curves.Y, curves.YLabel, curves.LogY, curves.XLabel = "work_destroyed_per_trial", "Lost per run", true, "Safety margin δ (ms)"
-	b, errB := curves.Figure(sweep)
-	figure, err := plots.Panels(1, a, b)
-	if err := errors.Join(errA, errB, err); err != nil {
-		return nil, err
-	}
-	figure.Width, figure.Height = 3.5*vg.Inch, 3.2*vg.Inch
-	return encoded(figure)
+	t := study.From(sweep, "lease", "margin")
+	a := t.Plot("margin", "abort_pct").By("lease").YLabel("Aborted (%)").YRange(0, 100)
+	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").YLabel("Lost per run").LogY()
+	return encoded(study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in").Figure())
 }
 
 // encoded writes the figure with the compression that the rival's fastest way has too.
