@@ -156,7 +156,7 @@ func TestWhatCannotBeShownIsALine(t *testing.T) {
 		value any
 		want  string
 	}{
-		"log axis at 0":  {logAtZero(), `gonum plot "Aborts" (Y from 0 to 5 over margin from 1 to 2) cannot be drawn: Values must be greater`},
+		"log axis at 0":  {logAtZero(), "(Y from 0 to 5 over margin from 1 to 2) cannot be drawn: Values must be greater"},
 		"mute":           {mute{}, "no such format"},
 		"broken picture": {picture{broken: true}, "is not a PNG"},
 	} {

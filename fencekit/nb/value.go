@@ -108,7 +108,9 @@ func partsOf(v reflect.Value) (int, func(int) (string, reflect.Value)) {
 			}
 			entries = append(entries, e)
 		}
-		slices.SortFunc(entries, func(a, b entry) int { return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.name, b.name)) })
+		slices.SortFunc(entries, func(a, b entry) int {
+			return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.name, b.name))
+		})
 		return len(entries), func(i int) (string, reflect.Value) { return entries[i].name + ": ", entries[i].value }
 	}
 	return v.Len(), func(i int) (string, reflect.Value) { return "", v.Index(i) }
