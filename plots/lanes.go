@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"sync"
 	"time"
@@ -209,7 +210,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	return f, nil
 }
 
-// chartOnce builds the chart of a figure once for each drawing, which asks for it several times.
+// chartOnce builds the chart of a figure at most once for each drawing, which asks for it several times.
 type chartOnce struct {
 	l     *Lanes
 	w     *window
@@ -220,8 +221,20 @@ type chartOnce struct {
 func (o *chartOnce) of(p *press) *laneChart {
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
-	if o.last == nil || o.last.p != p {
+	switch {
+	case o.last != nil && o.last.p == p:
+	case o.last != nil && o.l.log.IsLease() && sameLooks(o.last.p.Theme, p.Theme):
+		again := *o.last // the scene of a lease log sets no type, and no drawing changes it
+		again.p = p
+		o.last = &again
+	default:
 		o.last = newLaneChart(p, o.l, o.w)
 	}
 	return o.last
+}
+
+// sameLooks compares themes without their ramps: lanes use none, and functions cannot be compared.
+func sameLooks(a, b Theme) bool {
+	a.Ramp, b.Ramp = nil, nil
+	return reflect.DeepEqual(a, b)
 }

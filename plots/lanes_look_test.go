@@ -24,3 +24,13 @@ func TestTheLegendOfLanesStaysBelowOnRequest(t *testing.T) {
 		}
 	}
 }
+
+func TestLanesThatWereDrawnFollowANewTheme(t *testing.T) {
+	lanes := frame.Must(plots.NewLanes(frame.Must(lanelogs.Lease(time.Minute))))
+	used, fresh := frame.Must(lanes.Figure()), frame.Must(lanes.Figure())
+	bytesOf(t, used, "svg")
+	used.Theme, fresh.Theme = plots.Dark(), plots.Dark()
+	if !slices.Equal(bytesOf(t, used, "svg"), bytesOf(t, fresh, "svg")) {
+		t.Error("something of the first drawing is in the second")
+	}
+}
