@@ -83,7 +83,7 @@ func TestWordsAreFlags(t *testing.T) {
 		}
 		g := frame.Must(wording.ReadGrid(words, recordings.Open))
 		got := frame.Must(frame.Must(fencekit.Grid(t.Context(), g.Experiment, g.Axes...)).Bytes("csv"))
-		if want := fence(args...).stdout; string(got) != want {
+		if want := fence(args...).out; string(got) != want {
 			t.Errorf("%s: got\n%s\nwant\n%s", text, got, want)
 		}
 	}

@@ -14,7 +14,8 @@
 //
 // A crash is known only by silence, and a slow message, a long pause and a partition are as silent. So each algorithm can have two leaders at
 // once: in bully and ring also in one term, as after a partition, in which each side elects. In raft a leader needs a majority, so that no
-// term has two. The old leader still takes itself for one until it hears of the new one.
+// term has two. The old leader still takes itself for one until it hears of the new one. So raft waives "one leader at a time":
+// violated_pct of its costs leaves that rule out, and the rule's own column has it.
 //
 // What they write needs a check at the store. With the knob writes each leader gets a rising token from a store, which then refuses all
 // older ones.

@@ -209,7 +209,7 @@ func BenchmarkRun(b *testing.B) {
 
 // Costs count the messages that the log leaves out, and the audit's work destroyed.
 func TestMessagesAndWorkDestroyed(t *testing.T) {
-	s := protocol.Setting{Seed: 1}.With("P1.pause", "25s").With("renew", "1s")
+	s := protocol.Setting{Seed: 1}.With("P1.pause", "20s")
 	run := frame.Must(Family.Run(t.Context(), "plain", s.With("log", "messages")))
 	destroyed, _ := frame.Must(audit.Lease(run.Log)).Get("work_destroyed")
 	costs := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"plain"}, Settings: []protocol.Setting{s}, Runs: 1}))

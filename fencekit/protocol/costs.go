@@ -195,14 +195,18 @@ func (m Measure) columns(rows []cost, i int) []frame.Column {
 	}
 }
 
-// unit returns the unit that the measure's name ends in, if that is one of time or per cent.
+// unit returns the unit of time or per cent in the measure's name, as in wait_ms and error_ms_p99, and not in commits_per_s.
 func (m Measure) unit() string {
 	words := strings.Split(m.Name, "_")
-	if last := len(words) - 1; last > 0 && words[last-1] != "per" {
-		return map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%"}[words[last]]
+	for i := 1; i < len(words); i++ {
+		if unit := units[words[i]]; unit != "" && words[i-1] != "per" {
+			return unit
+		}
 	}
 	return ""
 }
+
+var units = map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%"}
 
 // columns returns the promise, and what the violations in sums i say of it.
 func (r *Rule) columns(rows []cost, i int) []frame.Column {

@@ -15,6 +15,13 @@
 // [Family.Run] makes a log, [Family.Judge] judges any log, [Family.Explore] judges every order of messages and timers,
 // [Family.Costs] counts and sets the formulas beside it, and [Family.Check] is the test that every family passes.
 //
+// # Promises
+//
+// Costs also counts the runs that violate a rule which the algorithm promises: all but those that it Breaks or Waives. A twin poses as
+// a right algorithm, and is held to the rules that it breaks. A promise is counted also where the setting is beyond what the source
+// assumes, as with loss: that is what a sweep is to show. A run has kept its promises only if it came to its end and showed that the
+// first of them held. Other runs without a violation are undecided, and in no share.
+//
 // # Settings
 //
 // A [Setting] has the number of processes, the seed and the values of knobs. Besides its own knobs, every family has these:

@@ -37,7 +37,7 @@ func Execute(ctx context.Context, root, name string) (*Notebook, error) {
 		"--ExecutePreprocessor.timeout=300", "--allow-errors", path)
 	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+jupyter, "JUPYTER_CONFIG_DIR="+filepath.Join(dir, "config"),
 		"FENCE_CACHE="+filepath.Join(dir, "sweeps"), // not the user's own
-		"TMPDIR="+filepath.Join(dir, "tmp")) // where the kernel works too
+		"TMPDIR="+filepath.Join(dir, "tmp"))         // where the kernel works too
 	cmd.WaitDelay = time.Second
 	if said, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("notebooks: execute: %s: %w\n%s", name, errors.Join(ctx.Err(), err), tail(said, 2000))
