@@ -35,7 +35,8 @@ func lacks(r rune) bool {
 		return unicode.IsControl(r) && r != '\n'
 	}
 	glyph, _ := fonts.Lookup(sans, 1).Face.GlyphIndex(nil, r)
-	return glyph == 0 || unicode.In(r, unicode.Hebrew, unicode.Cf)
+	other, _ := fonts.Lookup(serif, 1).Face.GlyphIndex(nil, r) // which lacks the signs of the planets
+	return glyph == 0 || other == 0 || unicode.In(r, unicode.Hebrew, unicode.Cf)
 }
 
 // replaceLacking replaces each stretch of characters that cannot be set, with the blanks within it.
