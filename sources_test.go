@@ -28,6 +28,9 @@ func TestSourcesAreWhole(t *testing.T) {
 	}
 	module := moduleOf(t)
 	for _, file := range files {
+		if file == module+"/sources.go" { // what is unpacked does not unpack itself again
+			continue
+		}
 		if _, err := fs.Stat(house.Sources, strings.TrimPrefix(file, module+"/")); err != nil {
 			t.Errorf("%v: add it to the patterns of sources.go", err)
 		}

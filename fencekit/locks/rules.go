@@ -45,13 +45,17 @@ func beginsLate(l *trace.Log, write int) bool {
 
 // measure returns a counter of the audit.
 func measure(name, meaning string) protocol.Measure {
-	return protocol.Measure{Name: name, Meaning: meaning, Of: func(l *trace.Log) float64 {
+	return protocol.Measure{Name: name, Meaning: meaning, Of: counter(name)}
+}
+
+func counter(name string) func(*trace.Log) float64 {
+	return func(l *trace.Log) float64 {
 		r, _ := audit.Lease(l) // a log that it refuses has no counters
 		if n, ok := r.Get(name); ok {
 			return float64(n)
 		}
 		return math.NaN()
-	}}
+	}
 }
 
 // sentMessages counts the messages of a run.

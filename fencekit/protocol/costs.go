@@ -53,7 +53,7 @@ type outcome struct {
 // limits and what the formula says. Where a measure was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
 // settings has a column. A rule with a [Rule.Column] is true there if no run violated it and at least one showed that it held.
 //
-// After the column runs come unfinished_runs, which a limit ended and which are left out of the means; violated_pct, the runs
+// Last come unfinished_runs, which a limit ended and which are left out of the means; violated_pct, the runs
 // that violate a rule which the algorithm promises; and the same for each rule, promised or not, as violated_<rule>_pct. A
 // share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
 func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) {
@@ -79,18 +79,24 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		unfinished += o.Runs - rows[i].ended
 	}
 	var columns []frame.Column
+	var shown []string // on a screen
 	caption := fmt.Sprintf("What %s costs, counted in %d runs a row", f.Title, o.Runs)
 	if o.EachRun {
 		columns = append(f.labels(runs, o), f.ofRuns(runs)...)
 		caption = fmt.Sprintf("What %s costs, run by run, with the seeds 1 to %d", f.Title, o.Runs)
 	} else {
-		columns = slices.Concat(f.labels(rows, o), f.means(rows, o.Runs), f.shares(rows, o.Runs))
+		columns = append(f.labels(rows, o), f.means(rows, o.Runs)...)
+		shown = append(lists.Map(columns, func(c frame.Column) string { return c.Name }), "violated_pct")
+		columns = append(columns, f.shares(rows, o.Runs)...)
 	}
 	if unfinished > 0 {
 		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs", unfinished, len(rows)*o.Runs)
 	}
 	all, err := frame.New(columns...)
-	return all.WithCaption(caption), err
+	if err != nil {
+		return all, err
+	}
+	return all.WithCaption(caption).Front(shown...)
 }
 
 // labels returns the columns that tell rows apart.
@@ -117,15 +123,21 @@ func (f *Family) labels(rows []cost, o CostOptions) []frame.Column {
 
 // means returns the columns of the measures, and of the rules that have one.
 func (f *Family) means(rows []cost, runs int) (columns []frame.Column) {
+	var later []frame.Column
 	for i, m := range f.Measures {
-		columns = append(columns, m.columns(rows, i)...)
+		if m.Later {
+			later = append(later, m.columns(rows, i)...)
+		} else {
+			columns = append(columns, m.columns(rows, i)...)
+		}
 	}
 	for i, rule := range f.Rules {
 		if rule.Column != "" {
 			columns = append(columns, rule.columns(rows, len(f.Measures)+i)...)
 		}
 	}
-	return append(columns, frame.ColumnOf("runs", rows, func(cost) int64 { return int64(runs) }))
+	columns = append(columns, frame.ColumnOf("runs", rows, func(cost) int64 { return int64(runs) }))
+	return append(columns, later...)
 }
 
 // planned checks the options, fills in what they leave out, and returns the rows without their sums.
