@@ -50,7 +50,7 @@ JSON have all columns, with 95 % intervals and the share of runs that violate ea
 		if err != nil {
 			return err
 		}
-		options := protocol.CostOptions{Runs: *runs}
+		options := protocol.CostOptions{Runs: *runs, Judged: true}
 		if *runs < 1 {
 			return fmt.Errorf("runs = %d: must be 1 or more", *runs)
 		}

@@ -57,7 +57,7 @@ func TestViolationsAgainstALoop(t *testing.T) {
 			t.Errorf("%v: two leaders in %d runs, %d unfinished", c, twoLeaders, unfinished)
 		}
 		broken, kept := strings.Count(fmt.Sprint(verdicts), "true"), strings.Count(fmt.Sprint(verdicts), "false")
-		o := protocol.CostOptions{Algorithms: []string{c.algorithm}, Settings: []protocol.Setting{s}, Runs: runs}
+		o := protocol.CostOptions{Algorithms: []string{c.algorithm}, Settings: []protocol.Setting{s}, Runs: runs, Judged: true}
 		means := frame.Must(Family.Costs(t.Context(), o))
 		for name, want := range map[string]float64{
 			"violated_pct": 100 * float64(broken) / float64(broken+kept), "violated_pct_high": 100 * interval.Share(broken, broken+kept, 0.95).High,

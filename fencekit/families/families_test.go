@@ -38,7 +38,7 @@ func TestFamilies(t *testing.T) {
 // Costs are counted on all cores, so no algorithm may share state between its runs. This is for the race detector too.
 func TestRunsSideBySide(t *testing.T) {
 	for _, f := range families.All {
-		options := protocol.CostOptions{Algorithms: f.AlgorithmNames(), Settings: protocol.Sizes(3), Runs: 4}
+		options := protocol.CostOptions{Algorithms: f.AlgorithmNames(), Settings: protocol.Sizes(3), Runs: 4, Judged: true}
 		first, err := f.Costs(t.Context(), options)
 		if again, _ := f.Costs(t.Context(), options); err != nil || !frame.Equal(first, again) {
 			t.Errorf("%s: costs differ from one count to the next: %v", f.Name, err)

@@ -23,6 +23,8 @@ type CostOptions struct {
 	Runs       int // of each algorithm in each setting, with the seeds from 1; 0 is 20
 	// Progress, if there is one, is told how many runs are done, out of how many.
 	Progress func(done, total int)
+	// Judged asks for the shares of runs that violate rules. With many processes to judge a run takes longer than to make it.
+	Judged bool
 	// EachRun asks for a row for each run, with its seed, its measures and its verdicts, in place of means and shares.
 	EachRun bool
 
@@ -35,6 +37,7 @@ const defaultRuns = 20
 type cost struct {
 	algorithm *Algorithm
 	setting   Setting
+	judged    bool   // by all rules, and not just by those with a column
 	sums      []sums // in the order of an outcome's values
 	ended     int    // runs that came to their end
 	outcome          // where the row is of one run
@@ -53,9 +56,9 @@ type outcome struct {
 // limits and what the formula says. Where a measure was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
 // settings has a column. A rule with a [Rule.Column] is true there if no run violated it and at least one showed that it held.
 //
-// Last come unfinished_runs, which a limit ended and which are left out of the means; violated_pct, the runs
-// that violate a rule which the algorithm promises; and the same for each rule, promised or not, as violated_<rule>_pct. A
-// share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
+// Runs that a limit ended are left out of the means, and the caption counts them. [CostOptions.Judged] adds their number as
+// unfinished_runs; violated_pct, the runs that violate a rule which the algorithm promises; and the same for each rule, promised
+// or not, as violated_<rule>_pct. A share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
 func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) {
 	rows, err := f.planned(&o)
 	if err != nil {
@@ -86,6 +89,8 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		caption = fmt.Sprintf("What %s costs, run by run, with the seeds 1 to %d", f.Title, o.Runs)
 	} else {
 		columns = append(f.labels(rows, o), f.means(rows, o.Runs)...)
+	}
+	if o.Judged && !o.EachRun {
 		shown = append(lists.Map(columns, func(c frame.Column) string { return c.Name }), "violated_pct")
 		columns = append(columns, f.shares(rows, o.Runs)...)
 	}
@@ -170,7 +175,7 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 				return nil, err
 			}
 			s, _ = f.settle(a, s)
-			rows = append(rows, cost{algorithm: a, setting: s})
+			rows = append(rows, cost{algorithm: a, setting: s, judged: o.Judged || o.EachRun})
 		}
 	}
 	return rows, nil
@@ -269,7 +274,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 			}
 			return m.Of(r.Log)
 		})
-		return outcome{values: append(values, f.violations(a, r.Log)...), end: r.Verdict}
+		return outcome{values: append(values, f.violations(a, r.Log, row.judged)...), end: r.Verdict}
 	}
 	row.sums = make([]sums, len(f.Measures)+len(f.Rules)+1)
 	var failed error

@@ -17,7 +17,7 @@
 //
 // # Promises
 //
-// Costs also counts the runs that violate a rule which the algorithm promises: all but those that it Breaks or Waives. A twin poses as
+// Costs can count the runs that violate a rule which the algorithm promises: all but those that it Breaks or Waives. A twin poses as
 // a right algorithm, and is held to the rules that it breaks. A promise is counted also where the setting is beyond what the source
 // assumes, as with loss: that is what a sweep is to show. A run has kept its promises only if it came to its end and showed that the
 // first of them held. Other runs without a violation are undecided, and in no share.

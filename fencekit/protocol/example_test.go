@@ -85,10 +85,9 @@ func Example() {
 	// complete: Violated: P1 announces 2 of 3
 	// complete: OK: it holds in all 13 states
 	// What counting who is there costs, counted in 20 runs a row
-	// algorithm  twin   n  messages  messages_low  messages_high  messages_formula  runs  violated_pct
-	// patient    false  2         1             1              1                 1    20             0
-	// patient    false  8         7             7              7                 7    20             0
-	// hasty      true   2         1             1              1                 -    20             0
-	// hasty      true   8         7             7              7                 -    20           100
-	// 4 rows x 9 of 16 columns, 2 cells missing; All() shows every column
+	// algorithm  twin   n  messages  messages_low  messages_high  messages_formula  runs
+	// patient    false  2         1             1              1                 1    20
+	// patient    false  8         7             7              7                 7    20
+	// hasty      true   2         1             1              1                 -    20
+	// hasty      true   8         7             7              7                 -    20
 }

@@ -27,13 +27,18 @@ func (f *Family) answersFor(a *Algorithm, rule string) bool {
 
 // violations judges the log of a run by each rule, and last by all that the algorithm answers for: 1 is violated, 0 kept,
 // and NaN unknown. A run has kept its promises if it came to its end, violated none, and showed that the first
-// held. The others need not: most runs give some rule nothing to judge, as where nobody writes.
-func (f *Family) violations(a *Algorithm, l *trace.Log) []float64 {
+// held. The others need not: most runs give some rule nothing to judge, as where nobody writes. Unless all rules
+// are asked for, those without a column stay unknown.
+func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) []float64 {
 	var values []float64
 	var promised []audit.Outcome
-	for _, v := range f.Judge(l, Ended(l)) {
+	for _, r := range f.Rules {
+		v := audit.Verdict{Outcome: audit.Unknown}
+		if all || r.Column != "" {
+			v = r.judge(l, Ended(l))
+		}
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
-		if f.answersFor(a, v.Property) {
+		if f.answersFor(a, r.Name) {
 			promised = append(promised, v.Outcome)
 		}
 	}

@@ -184,7 +184,7 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 			o.Algorithms = append(o.Algorithms, a.Name)
 		}
 	}
-	o.Runs = Runs
+	o.Runs, o.Judged = Runs, true
 	var set []word
 	for _, w := range words {
 		switch w.name {
