@@ -47,16 +47,20 @@ func (r *raster) rect(b vg.Rectangle, c color.NRGBA) {
 func (r *raster) columns(all []vg.Rectangle, c color.NRGBA) {
 	width, height := r.m.Rect.Dx(), float64(r.m.Rect.Dy())
 	top, bottom := max(0, height-r.dots(all[0].Max.Y)), min(height, height-r.dots(all[0].Min.Y))
+	end := 0 // of what is compared: a legend to the right makes every row another
+	for _, b := range all {
+		end = max(end, 4*min(width, int(math.Ceil(r.dots(b.Max.X)))))
+	}
 	var before, after []byte // of the last row that was covered in full height
 	for y := int(top); y < int(math.Ceil(bottom)); y++ {
 		row := r.m.Pix[y*r.m.Stride:][:4*width]
 		share := min(bottom, float64(y+1)) - max(top, float64(y))
 		if share == 1 {
-			if bytes.Equal(row, before) {
+			if bytes.Equal(row[:end], before) {
 				copy(row, after)
 				continue
 			}
-			before, after = append(before[:0], row...), row
+			before, after = append(before[:0], row[:end]...), row[:end]
 		}
 		for _, b := range all {
 			if left, right := max(0, r.dots(b.Min.X)), min(float64(width), r.dots(b.Max.X)); left < right {

@@ -146,7 +146,7 @@ func (d *sceneDrawer) drawArrows() *quiver {
 	if d.restyle != nil {
 		at.look = d.styleOf
 	}
-	if len(d.scene.arrows) <= mostBent && len(d.scene.glyphs) <= 4*mostBent {
+	if n := len(d.scene.arrows); n > 0 && n <= mostBent && len(d.scene.glyphs) <= 4*mostBent {
 		at.events = d.events() // no arrow could keep clear of more
 	}
 	c := d.c
