@@ -59,42 +59,51 @@ func eventsOf(words string) iter.Seq2[trace.Kind, string] {
 	}
 }
 
-// The table is filled here because an audit looks up in it what its rules read, which no variable's first value may.
+// The families of this package have no Audit: what an init names is linked into every program, such as a cell that only draws.
 func init() {
 	for _, f := range []Family{
-		{"lease", "grants, holders and writes: who held which lock, and what a write overwrote",
-			Lease,
+		{"lease", "grants, holders and writes: who held which lock, and what a write overwrote", nil,
 			"grant renew extend expire release revoke failover release-refused begin end crash restart check abort send:id " +
 				"applied refused read discard fence-undone",
 			"grant begin:lock begin:token applied:lock applied:token refused:id refused:lock refused:token renew:lock " +
 				"renew:token release:lock release:token",
 			"lock span hold token to until by of id obj saw counter margin store replica", nil},
-		{"causal", "create or send, deliver and state: messages delivered before those they depend on (deps, or vc=[1,1,0])",
-			Causal,
+		{"causal", "create or send, deliver and state: messages delivered before those they depend on (deps, or vc=[1,1,0])", nil,
 			"create deliver send:msg send:vc recv:msg recv:vc drop:msg discard:msg refused:msg state:val",
 			"create send:deps recv:deps deliver:deps deliver:vc",
 			"msg deps vc to from sender by val obj id reason", nil},
-		{"hlc", "stamp: hybrid clocks that go back, or run ahead of the wall clock by more than the bound",
-			HLC,
+		{"hlc", "stamp: hybrid clocks that go back, or run ahead of the wall clock by more than the bound", nil,
 			"stamp bound restart clock-step send:msg send:hlc recv:msg recv:hlc deliver:msg deliver:hlc drop:msg discard:msg " +
 				"refused:msg",
 			"stamp:hlc", "hlc wall ms msg to by", nil},
-		{"clock", "clock, bound and check: clocks that differ too much, and nodes that shut themselves down",
-			Clock,
+		{"clock", "clock, bound and check: clocks that differ too much, and nodes that shut themselves down", nil,
 			"clock clock-step bound check crash restart abort self-shutdown shutdown self-terminate terminate exit suicide",
 			"clock:offset", "offset by ms result outcome action then reason margin", nil},
-		{"siblings", "put and state: values kept beside those that replaced them, and values lost",
-			Siblings, "put state read discard get siblings", "put:val", "at ctx val obj siblings", nil},
-		{"total", "order and deliver: replicas that do not deliver in the order of the numbers",
-			Total, "order deliver", "order:num", "msg num", nil},
-		{"lww", "acked: acknowledged writes that are lost to a later timestamp",
-			LWW, "acked", "acked:ts", "obj id ts", nil},
-		{"versions", "event-applied, event-dropped, deleted and refused: old versions over newer ones, gaps and duplicates",
-			Versions, "event-applied event-dropped deleted:ver refused:ver refused:obj",
+		{"siblings", "put and state: values kept beside those that replaced them, and values lost", nil,
+			"put state read discard get siblings", "put:val", "at ctx val obj siblings", nil},
+		{"total", "order and deliver: replicas that do not deliver in the order of the numbers", nil,
+			"order deliver", "order:num", "msg num", nil},
+		{"lww", "acked: acknowledged writes that are lost to a later timestamp", nil,
+			"acked", "acked:ts", "obj id ts", nil},
+		{"versions", "event-applied, event-dropped, deleted and refused: old versions over newer ones, gaps and duplicates", nil,
+			"event-applied event-dropped deleted:ver refused:ver refused:obj",
 			"event-applied:ver event-dropped:ver deleted:ver refused:ver", "obj ver dense reason", nil},
 	} {
 		Register(f)
 	}
+}
+
+// apply judges a log by the family's rules. Those of leases fill the history, unless it is nil.
+func (f Family) apply(l *trace.Log, h *history) (Report, error) {
+	switch {
+	case f.Audit != nil:
+		return f.Audit(l)
+	case f.Name == "lease":
+		return auditLease(l, h)
+	}
+	return map[string]func(*trace.Log) (Report, error){
+		"causal": Causal, "hlc": HLC, "clock": Clock, "siblings": Siblings, "total": Total, "lww": LWW, "versions": Versions,
+	}[f.Name](l)
 }
 
 // familyNamed returns a family of the table, or nil.
@@ -127,11 +136,7 @@ func judge(l *trace.Log, h *history) (Report, error) {
 			return Report{}, fmt.Errorf("audit: header: family is %q, and there is no audit of it: must be one of %s",
 				name, strings.Join(Families(), ", "))
 		}
-		rules := f.Audit
-		if f == &families[0] {
-			rules = func(l *trace.Log) (Report, error) { return auditLease(l, h) }
-		}
-		r, err := rules(l)
+		r, err := f.apply(l, h)
 		switch {
 		case err == nil:
 			all.add(r)

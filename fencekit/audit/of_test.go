@@ -59,7 +59,7 @@ func TestOfTakesTheFamilysAudit(t *testing.T) {
 		}
 		for _, other := range families {
 			l.Header.Family = other.Name
-			if _, err := f.Audit(l); (err == nil) != (f.Name == other.Name) {
+			if _, err := f.apply(l, nil); (err == nil) != (f.Name == other.Name) {
 				t.Errorf("%s of a log of %s: got %v", f.Name, other.Name, err)
 			}
 		}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/comms"
-	"github.com/janpfeifer/gonb/gonbui/dom"
 )
 
 //go:embed controls.js
@@ -58,7 +57,7 @@ func (p *page) connect() bool {
 		if try > 0 {
 			comms.Start() // gonb's page waits half a second for the kernel, and does not ask again
 		}
-		dom.TransientJavascript(fmt.Sprintf("%s(%q, %q);", strings.TrimSpace(controlsScript), p.id, p.address))
+		p.runScript()
 		select {
 		case <-p.wake:
 			return true
@@ -68,6 +67,15 @@ func (p *page) connect() bool {
 		}
 	}
 	return false
+}
+
+// runScript has the page run the script of the controls, and takes it away again so that it is not stored. gonb's package dom
+// does the same, but links text/template into every cell.
+func (p *page) runScript() {
+	id := p.id + "-script"
+	gonbui.UpdateHTML(id, fmt.Sprintf("<script>%s(%q, %q);</script>\n", strings.TrimSpace(controlsScript), p.id, p.address))
+	gonbui.Sync()
+	gonbui.UpdateHTML(id, "")
 }
 
 // close takes the controls away, so that a stored notebook has no dead ones.
