@@ -8,11 +8,11 @@ func (f Frame) ends(most, few int) (short Frame, gap int) {
 	if f.Rows() <= most || f.whole {
 		return f, -1
 	}
-	short, err := Concat(f.Head(few), f.Tail(few))
-	if err != nil {
-		panic("frame: the two ends of one frame have different columns: " + err.Error())
+	rows := make([]int, 2*few) // Concat would link its conversions into every cell that shows a frame
+	for i := range few {
+		rows[i], rows[few+i] = i, f.Rows()-few+i
 	}
-	return short, few
+	return f.pick(rows), few
 }
 
 // elided returns the frame with the first and the last few of its columns and a column of dots between, for reading

@@ -9,12 +9,11 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
+	"encoding/binary"
 	"fmt"
 	"io"
 	"os"
 	"strings"
-
-	"golang.org/x/text/encoding/unicode"
 )
 
 // MaxUnpacked is the most that is unpacked of a gzip file, whose own size says nothing about the memory that it needs.
@@ -67,9 +66,9 @@ func Decode(r io.Reader) (io.Reader, error) {
 	}
 	switch {
 	case strings.HasPrefix(head, "\xff\xfe") || zeroInTurn(head, 1):
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
+		return newFromUTF16(in, binary.LittleEndian), nil
 	case strings.HasPrefix(head, "\xfe\xff") || zeroInTurn(head, 0):
-		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
+		return newFromUTF16(in, binary.BigEndian), nil
 	case strings.HasPrefix(head, "\ufeff"):
 		_, err = in.Discard(len("\ufeff"))
 	}

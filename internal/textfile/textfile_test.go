@@ -70,6 +70,21 @@ func TestEveryWayToSaveATextGivesItsLines(t *testing.T) {
 	}
 }
 
+func TestDamagedUTF16(t *testing.T) {
+	for file, want := range map[string]string{
+		"\xff\xfe": "", "\xff\xfea\x00b": "a\ufffd", "\xff\xfe\x3d\xd8a\x00": "\ufffda", "\xff\xfea\x00\x3d\xd8": "a\ufffd",
+		"\xfe\xff\xdd\x12\xd8\x3d\xdd\x12": "\ufffd🔒",
+	} {
+		if got, err := textfile.ReadAll(strings.NewReader(file), 80); err != nil || string(got) != want {
+			t.Errorf("%q: got %q, %v, want %q", file, got, err, want)
+		}
+	}
+	file := packed(wide("\ufeff"+strings.Repeat("pause_ms\n", 1000), binary.BigEndian))
+	if _, err := textfile.ReadAll(strings.NewReader(file[:len(file)-4]), 1<<20); err == nil {
+		t.Error("the error of a gzip file that is cut short is lost")
+	}
+}
+
 func TestWhatIsNoTextIsNamed(t *testing.T) {
 	for file, want := range map[string]string{
 		"PK\x03\x04": ".xlsx", "\xff\xfe\x00\x00a\x00\x00\x00": "UTF-32", packed("PAR1\x15"): "Parquet", packed(packed("a")): "twice",
