@@ -113,12 +113,22 @@ var kinds = map[string]string{"duration": "duration", "distribution": "dist", "w
 
 // complete offers words for a flag to the shell, if the command has it.
 func complete(cmd *cobra.Command, name string, words ...string) {
-	if cmd.Flags().Lookup(name) == nil {
+	_ = cmd.Flags().SetAnnotation(name, "words", words)
+}
+
+// offerWords hands those words to cobra, when a shell asks. Cobra keeps them, and with them all commands, until the process ends:
+// in the tests, which run thousands of command lines, that was half of the time.
+func (a *app) offerWords(cmd *cobra.Command) {
+	if len(a.args) == 0 || !strings.HasPrefix(a.args[0], cobra.ShellCompRequestCmd) {
 		return
 	}
-	if err := cmd.RegisterFlagCompletionFunc(name,
-		cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)); err != nil {
-		panic("fence: completion: " + err.Error()) // it is registered twice
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if words, ok := f.Annotations["words"]; ok {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)) // it is new
+		}
+	})
+	for _, sub := range cmd.Commands() {
+		a.offerWords(sub)
 	}
 }
 

@@ -45,6 +45,7 @@ const (
 // run is the whole program, apart from the process that it runs in. It returns the exit code.
 func (a *app) run() int {
 	root := newRoot(a)
+	a.offerWords(root)
 	root.SetArgs(append([]string{}, a.args...)) // nil would mean the arguments of the process
 	return a.exit(root.ExecuteContext(a.ctx))
 }
