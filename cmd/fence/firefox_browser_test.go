@@ -26,7 +26,11 @@ type firefox struct {
 // newFirefox starts a Firefox with an empty profile and without a network.
 func newFirefox(t *testing.T) *firefox {
 	t.Helper()
-	profile := t.TempDir()
+	profile, err := os.MkdirTemp("", "fence-firefox")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(profile) }) // its helpers may still write there, which would fail t.TempDir
 	write(t, filepath.Join(profile, "user.js"), `user_pref("marionette.port", 0);
 user_pref("network.proxy.type", 1);
 user_pref("network.proxy.http", "127.0.0.1");

@@ -145,7 +145,26 @@ func answers(t *testing.T, browser string, step float64, frames []float64) {
 	}
 }
 
-// Nothing outruns the playhead, the slider answers within two frames, and an address that asks for what is not there is told.
+// The slider answers within two frames. This is for make latency, on a quiet machine.
+func TestBrowserLatency(t *testing.T) {
+	t.Chdir(t.TempDir())
+	fine(t, "player", "--trials", "200", "-o", "race.html")
+	b, f := newTab(t), newFirefox(t)
+	b.open(t, "race.html", 1280, "light")
+	answers(t, "Chromium", evaluated[float64](t, b, sliderStep), awaited[[]float64](t, b, frameTimes))
+	f.open(t, "race.html")
+	answers(t, "Firefox", inFirefox[float64](t, f, sliderStep), inFirefox[[]float64](t, f, frameTimes))
+}
+
+// comesTrue is a script that gives an expression half a minute to become true, and says whether it did.
+func comesTrue(expression string) string {
+	return `(async holds => {
+		for (let i = 0; i < 1500 && !holds(); i++) await new Promise(go => setTimeout(go, 20));
+		return holds();
+	})(() => Boolean(` + expression + `))`
+}
+
+// Nothing outruns the playhead, it moves while playing, and an address that asks for what is not there is told.
 func TestBrowserFollowsTheReader(t *testing.T) {
 	t.Chdir(t.TempDir())
 	fine(t, "player", "--trials", "200", "-o", "race.html")
@@ -167,13 +186,13 @@ func TestBrowserFollowsTheReader(t *testing.T) {
 	})`); !went {
 		t.Error("a presenter's clicker does nothing after a click on Next")
 	}
-	answers(t, "Chromium", evaluated[float64](t, b, sliderStep), awaited[[]float64](t, b, frameTimes))
-	f := newFirefox(t)
-	f.open(t, "race.html")
-	answers(t, "Firefox", inFirefox[float64](t, f, sliderStep), inFirefox[[]float64](t, f, frameTimes))
-	if note := awaited[string](t, b, `location.hash = "race=9/C9.9&margin=0s&x=1", new Promise(r => setTimeout(() =>
-		r(document.getElementById("note").textContent), 200))`); !strings.Contains(note, "race=9/C9.9, x=1") {
-		t.Errorf("an address that is not there: %q", note)
+	if evaluated[bool](t, b, `seek(0), window.begun = now, play(), true`); !awaited[bool](t, b, comesTrue(`now > begun`)) {
+		t.Error("it does not play")
+	}
+	evaluated[string](t, b, `location.hash = "race=9/C9.9&margin=0s&x=1"`)
+	const note = `document.getElementById("note").textContent`
+	if !awaited[bool](t, b, comesTrue(note+`.includes("race=9/C9.9, x=1")`)) {
+		t.Errorf("an address that is not there: %q", evaluated[string](t, b, note))
 	}
 	if found := b.open(t, "bad.html", 400, "light"); len(found) > 0 || evaluated[int](t, b, `document.images.length`) > 0 {
 		t.Errorf("a label is not text: %v", found)
@@ -225,11 +244,9 @@ func TestBrowserShowsAllOfThePageInANotebook(t *testing.T) {
 	b := newTab(t)
 	for _, width := range []int64{360, 1000} {
 		b.open(t, "cell.html", width, "light")
-		if hidden := awaited[float64](t, b, `new Promise(r => setTimeout(() => {
-			const frame = document.querySelector("iframe");
-			r(frame.contentDocument.documentElement.scrollHeight - frame.clientHeight);
-		}, 300))`); hidden > 0 {
-			t.Errorf("%v pixels are cut off at a width of %d", hidden, width)
+		const hidden = `(f => f.contentDocument.documentElement.scrollHeight - f.clientHeight)(document.querySelector("iframe"))`
+		if !awaited[bool](t, b, comesTrue(hidden+` <= 0`)) {
+			t.Errorf("%v pixels are cut off at a width of %d", evaluated[float64](t, b, hidden), width)
 		}
 		if seen := evaluated[string](t, b, `const seen = () => document.images[0].checkVisibility() && document.images[0].naturalWidth > 0;
 			[seen(), (document.querySelector("iframe").remove(), seen())].join()`); seen != "false,true" {

@@ -11,6 +11,7 @@ import (
 // Stored notebooks, long cells and Interact: a real Notebook server, the real kernel, a real browser. Pictures go to the
 // folder that FENCE_SCREENSHOTS names, for eyes.
 func TestBrowserNotebooks(t *testing.T) {
+	t.Parallel()
 	s := newServer(t, classic, "/")
 	t.Run("newcomer sees what is stored", s.newcomerSees)
 	t.Run("sweep is interrupted", s.sweepIsInterrupted)

@@ -40,11 +40,22 @@ const inView = `[slider(%d), pictures(%[1]d)[0]].every(e => {
 		r.width >= e.getAttribute("width");
 })`
 
+// centred is a script that puts a cell's outputs in the middle of the window until they have stayed there for half a second.
+// Lab goes on laying out cells after it has scrolled, and the mouse would miss the slider.
+const centred = `(async () => {
+	for (let still = 0; still < 10; ) {
+		const before = slider(%d).getBoundingClientRect().y;
+		area(%[1]d).scrollIntoView({block: "center"});
+		await new Promise(go => setTimeout(go, 50));
+		still = Math.abs(slider(%[1]d).getBoundingClientRect().y - before) < 2 ? still + 1 : 0;
+	}
+})()`
+
 // marginFollowsTheMouse drags the slider of 03-margin to three places.
 func (s *server) marginFollowsTheMouse(t *testing.T) {
 	t.Parallel()
 	p, cell := s.runMargin(t)
-	p.do(`area(%d).scrollIntoView({block: "center"})`, cell)
+	p.await(centred, cell)
 	var seen []time.Duration
 	from := 0.02
 	for i, to := range []float64{0.1, 0.5, 0.92} {
@@ -78,13 +89,12 @@ func (p *page) pressesKeys(cell int, margin time.Duration) {
 	if p.front.name == classic.name {
 		return // it has no shortcuts within any output
 	}
-	for range 200 {
-		if saved, _ := os.ReadFile(filepath.Join(p.dir, p.name+".ipynb")); strings.Contains(string(saved), "fenceTweak(") {
-			return
-		}
-		time.Sleep(100 * time.Millisecond)
+	if !eventually(func() bool {
+		saved, _ := os.ReadFile(filepath.Join(p.dir, p.name+".ipynb"))
+		return strings.Contains(string(saved), "fenceTweak(")
+	}) {
+		p.Error("Ctrl-S on the slider does not save")
 	}
-	p.Error("Ctrl-S on the slider does not save")
 }
 
 // tried is a script that gives every control of a cell up to four other values, each time with the others reset. It notes the

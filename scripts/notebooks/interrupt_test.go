@@ -72,27 +72,19 @@ func (p *page) noted() string { return filepath.Join(p.dir, p.name+".process") }
 // process returns the number of the process that a cell has noted.
 func (p *page) process() string {
 	p.Helper()
-	for range 400 {
-		if pid, err := os.ReadFile(p.noted()); err == nil && len(pid) > 0 {
-			return string(pid)
-		}
-		time.Sleep(50 * time.Millisecond)
+	var pid []byte
+	if !eventually(func() bool { pid, _ = os.ReadFile(p.noted()); return len(pid) > 0 }) {
+		p.Fatal("the cell does not begin")
 	}
-	p.Fatal("the cell does not begin")
-	return ""
+	return string(pid)
 }
 
 // ended holds that a process ends.
 func (p *page) ended(pid string) {
 	p.Helper()
-	for range 200 {
-		state, err := os.ReadFile(filepath.Join("/proc", pid, "stat"))
-		if _, after, _ := strings.Cut(string(state), ") "); err != nil || strings.HasPrefix(after, "Z") {
-			return
-		}
-		time.Sleep(50 * time.Millisecond)
+	if !eventually(func() bool { return sessionOf(pid) == 0 }) {
+		p.Errorf("the program of the cell, process %s, goes on", pid)
 	}
-	p.Errorf("the program of the cell, process %s, goes on", pid)
 }
 
 // interrupt interrupts the kernel as the button of the page does.

@@ -19,14 +19,12 @@ import (
 	"time"
 )
 
-// TestNotebooksAreCurrent runs every notebook on the real kernel, two at a time, and holds what is stored to it.
+// TestNotebooksAreCurrent runs every notebook on the real kernel, and holds what is stored to it.
 func TestNotebooksAreCurrent(t *testing.T) {
-	slots := make(chan struct{}, 2)
+	t.Parallel()
 	for _, name := range expected {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			slots <- struct{}{}
-			defer func() { <-slots }()
 			stored, err := Read(pathOf(name))
 			if err != nil {
 				t.Fatal(err)
@@ -50,6 +48,7 @@ func TestNotebooksAreCurrent(t *testing.T) {
 // TestKernelFailuresAreSeen holds the scan to the real kernel: of cells that fail in each way, none is missed, and the
 // kernel runs those after them.
 func TestKernelFailuresAreSeen(t *testing.T) {
+	t.Parallel()
 	n, err := Execute(t.Context(), checkout, "testdata/fails.ipynb")
 	if err != nil {
 		t.Fatal(err)
@@ -134,6 +133,7 @@ func bareLines(t *testing.T) string {
 
 // TestBareKernel pastes the lines that stand in the manual into a first cell of a GoNB that knows nothing of this module.
 func TestBareKernel(t *testing.T) {
+	t.Parallel()
 	root, module := moduleOf(checkout)
 	lines := strings.ReplaceAll(bareLines(t), "/path/to/fence", root)
 	dir := t.TempDir()

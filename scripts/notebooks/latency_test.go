@@ -56,12 +56,9 @@ func TestBrowserLatency(t *testing.T) {
 }
 
 // TestBrowserSoak opens a slider again and again, each time in a new page with a new kernel, while two programs keep
-// the processors busy. With FENCE_LONG it does so thirty times.
+// the processors busy. It is for make long.
 func TestBrowserSoak(t *testing.T) {
-	times := 1
-	if os.Getenv("FENCE_LONG") != "" {
-		times = 30
-	}
+	const times = 30
 	s := newServer(t, classic, "/")
 	for range 2 {
 		hog := exec.Command("sh", "-c", "while :; do :; done")

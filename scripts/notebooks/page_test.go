@@ -104,6 +104,17 @@ func (p *page) until(script string, args ...any) time.Duration {
 	return time.Since(begun)
 }
 
+// eventually waits for something outside the page, and reports whether it came. A busy machine may take its time.
+func eventually(holds func() bool) bool {
+	for range 1200 {
+		if holds() {
+			return true
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+	return false
+}
+
 // says waits until a cell shows a text.
 func (p *page) says(cell int, text string) {
 	p.Helper()

@@ -16,8 +16,10 @@ import (
 
 // TestBrowserTweak works controls that outlive their cell, in both Jupyters, below a base URL as on JupyterHub.
 func TestBrowserTweak(t *testing.T) {
+	t.Parallel()
 	for _, f := range []front{lab, classic} {
 		t.Run(f.name, func(t *testing.T) {
+			t.Parallel()
 			s := newServer(t, f, "/user/ann/")
 			t.Run("Run All and then a drag", s.marginFollowsTheMouse)
 			t.Run("controls go on", s.controlsGoOn)
@@ -47,9 +49,11 @@ nb.Tweak(func(in nb.Values) []any {
 	case 92:
 		fmt.Println("printed <b>é")
 	case 93:
+		note("93")
 		<-nb.Context().Done()
 		nb.Check(nb.Context().Err())
 	case 94:
+		note("94")
 		time.Sleep(time.Hour)
 	}
 	return []any{fmt.Sprintf("a stands at %d.", in.Int("a"))}
@@ -78,8 +82,7 @@ func (s *server) runTweaked(t *testing.T, name string, count int) *page {
 
 func (p *page) runAll() {
 	p.Helper()
-	p.do(`runAll()`)
-	p.until(`!allRan()`)
+	p.await(`(async () => { for (runAll(); allRan(); ) await new Promise(go => setTimeout(go, 5)) })()`) // or it might miss the run
 	p.ends()
 }
 
@@ -92,6 +95,23 @@ func (p *page) notes(word string) (pids []string) {
 		}
 	}
 	return pids
+}
+
+// hasNoted waits until a process has noted a word, and returns the first that did.
+func (p *page) hasNoted(word string) string {
+	p.Helper()
+	if !eventually(func() bool { return len(p.notes(word)) > 0 }) {
+		p.Fatalf("no cell has noted %q", word)
+	}
+	return p.notes(word)[0]
+}
+
+// hangs moves the first slider of a cell to a value whose drawing does not end. The page says "Drawing" after a while whether or
+// not the program has begun, and an interrupt before that would be lost.
+func (p *page) hangs(cell, at int) {
+	p.Helper()
+	p.follows(cell, at, "Drawing …")
+	p.hasNoted(strconv.Itoa(at))
 }
 
 // follows moves the first slider of a cell, and waits for a text.
@@ -116,7 +136,7 @@ func (s *server) controlsGoOn(t *testing.T) {
 	p.says(first, "a stands at 30.")
 	p.follows(first, 91, "panic: ninety-one")
 	p.follows(first, 92, "printed <b>é")
-	p.follows(first, 93, "Drawing …")
+	p.hangs(first, 93)
 	p.interrupt()
 	p.says(first, "Stopped: ")
 	p.follows(first, 41, "a stands at 41.")
@@ -142,7 +162,7 @@ func (s *server) controlsGoOn(t *testing.T) {
 			t.Errorf("%s happened %d times, want %d", word, got, want)
 		}
 	}
-	p.follows(second, 94, "Drawing …")
+	p.hangs(second, 94)
 	p.interrupt()
 	p.says(second, "Run the cell again.")
 	p.ended(p.notes("before")[0])
@@ -199,16 +219,14 @@ func (p *page) nothingLeft(kernel int) {
 
 // TestBrowserKilledKernel kills the kernel, GoNB behind it, and the server, each under controls and a cell that runs.
 func TestBrowserKilledKernel(t *testing.T) {
+	t.Parallel()
 	s := newServer(t, classic, "/")
 	for _, victim := range []string{"fence-kernel", "gonb", "server"} {
 		t.Run(victim, func(t *testing.T) {
 			p := s.runTweaked(t, victim, 1)
-			p.follows(first, 94, "Drawing …")
+			p.hangs(first, 94)
 			p.do(`inBackground('%%%%\nnote("running")\ntime.Sleep(time.Hour)')`)
-			for len(p.notes("running")) == 0 {
-				p.until(`!idle()`)
-			}
-			kernel := p.kernelOf(p.notes("running")[0])
+			kernel := p.kernelOf(p.hasNoted("running"))
 			pid := map[string]int{"fence-kernel": kernel, "server": s.pid}[victim]
 			for other, command := range processesOf(kernel) {
 				if victim == "gonb" && strings.Contains(command, "/gonb -kernel") {
@@ -253,11 +271,6 @@ func processesOf(session int) map[int]string {
 
 // leftOf returns the processes of a session that do not end soon.
 func leftOf(session int) map[int]string {
-	for range 200 {
-		if len(processesOf(session)) == 0 {
-			break
-		}
-		time.Sleep(50 * time.Millisecond)
-	}
+	eventually(func() bool { return len(processesOf(session)) == 0 })
 	return processesOf(session)
 }
