@@ -12,14 +12,15 @@ SYSTEMS := windows/amd64 darwin/arm64 js/wasm
 COVERED := fencekit/lease fencekit/audit fencekit/sim fencekit/logical
 FLOOR := 95
 FUZZTIME := 10s
+SCREENSHOTS := $(CURDIR)/out/screenshots
 # The packages that take a minute each to build with what they import: Arrow, Parquet, SQLite. They start no goroutine and
 # name no system, so `make test` builds them once, here and without the race detector; `make long` does the rest.
 HEAVY := frame/arrowio|frame/parquetio|frame/sqlio|cmd/fence-parquet
 # The race detector finds nothing where one goroutine does all the work. It runs the packages that start goroutines, and of those that
 # only hand them work the tests that do so in each way. `make long` runs everything under it.
-CONCURRENT := ./fencekit ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./internal/resident
-PARTLY_CONCURRENT := ./cmd/fence ./plots ./player ./fencekit/claims ./fencekit/families ./fencekit/ordering/sqlitestore
-CONCURRENT_TESTS := SideBySide|Interrupt|Signal|Step|Progress|ReportIsWhole|BlocksAreWhatChecksMeasure|ExampleLease|TwoConsumers
+CONCURRENT := ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./internal/resident
+PARTLY_CONCURRENT := ./cmd/fence ./plots ./player ./fencekit ./fencekit/claims ./fencekit/families
+CONCURRENT_TESTS := SideBySide|Interrupt|Signal|StepOn|StepThrough|StepRestores|StepLoop|Progress|ReportIsWhole|BlocksAre|ExampleLease|NumberOfCores
 light = $(shell go list ./... | grep -vE '/($(HEAVY))$$')
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy
 TAGS := manual,interop,browser,notebook,container
@@ -27,8 +28,8 @@ TAGS := manual,interop,browser,notebook,container
 KERNEL := go run ./cmd/fence lab --setup-only --no-completion
 # lint has run vet; go test would run it again on every dependency.
 GOTEST := go test -vet=off -count=1
-# The detector needs everything compiled again. That is quicker without debugging data, and without optimising SQLite.
-RACE := $(GOTEST) -race -short -gcflags=all=-dwarf=false '-gcflags=github.com/ncruces/...=-dwarf=false -N -l'
+# The detector needs everything compiled again. That is quicker without debugging data.
+RACE := CGO_ENABLED=1 $(GOTEST) -race -short -gcflags=all=-dwarf=false
 
 .PHONY: help test long long-browser page site bench race-peers race-pandas race-sim race-plots link-cost wasm interop browser latency lint fuzz golden
 .PHONY: figures cover lab lab-kernel notebooks notebooks-test container-test traces clientgo live live-long
@@ -38,12 +39,16 @@ RACE := $(GOTEST) -race -short -gcflags=all=-dwarf=false '-gcflags=github.com/nc
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-# Steps that wait for downloads or use one core run two at a time. The browsers have the machine to themselves.
+# All steps build with the flags of a release, so that each package is compiled once: also for the release, and for the kernels that
+# dist-test sets up in other folders. Compiler, linker and tests have small heaps, which they need not collect so often.
+test: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
+test: export CGO_ENABLED := 0
+test: export GOGC := 400
+# Steps run two at a time, those that wait for downloads beside unit, the shortest last. The browsers have the machine to themselves.
 test: ## everything that must hold, in minutes
 	$(MAKE) -j2 -O needs lint
-	$(MAKE) -j2 -O unit floor
-	$(MAKE) -j2 -O dist-test live race interop traces wasm site report scripts page
-	$(MAKE) -j1 browser notebooks-test
+	$(MAKE) -j2 -O unit interop page traces floor live dist-test race site wasm report scripts
+	$(MAKE) -j1 browser notebooks-test SCREENSHOTS=
 	@echo "make test: all steps passed"
 
 long: ## all tests at full size under the race detector and beside client-go, then a minute of every fuzz target
@@ -55,7 +60,7 @@ long: ## all tests at full size under the race detector and beside client-go, th
 long-browser: ## of those, every control of every notebook, and a slider on a busy machine
 	scripts/needs.sh chromium jupyter jupyterlab
 	$(KERNEL)
-	FENCE_LONG=1 $(GOTEST) -tags browser -timeout 90m -v -run '^TestBrowser(Soak|EveryControl)$$' ./scripts/notebooks
+	$(GOTEST) -tags browser -timeout 90m -v -run '^TestBrowser(Soak|EveryControl)$$' ./scripts/notebooks
 
 page: ## the scripts of the page to send and of controls: their types, and eslint's rules
 	scripts/needs.sh node npm
@@ -102,7 +107,7 @@ notebooks: ## run all notebooks and store what they show; make notebooks NAME=03
 notebooks-test: ## every notebook on the real kernel, and that what is stored is current
 	scripts/needs.sh jupyter
 	$(KERNEL)
-	$(GOTEST) -tags notebook -timeout 20m ./scripts/notebooks
+	$(GOTEST) -tags notebook -timeout 20m -parallel 3 ./scripts/notebooks
 
 golden: ## write the golden files anew; commit only differences you can explain
 	scripts/golden.sh
@@ -144,7 +149,7 @@ clientgo: ## the figures on renewed leases against client-go itself, in interop/
 browser: ## the pages that fence writes, and the notebooks with their slider, in headless browsers; pictures go to out/screenshots
 	scripts/needs.sh chromium firefox jupyter jupyterlab
 	$(KERNEL)
-	FENCE_SCREENSHOTS=$(CURDIR)/out/screenshots $(GOTEST) -tags browser -timeout 20m -run '^TestBrowser' -skip 'BrowserLatency|EveryControl' \
+	FENCE_SCREENSHOTS=$(SCREENSHOTS) $(GOTEST) -tags browser -timeout 20m -run '^TestBrowser' -skip 'Latency|Soak|EveryControl' \
 		./cmd/fence ./scripts/notebooks
 
 site: ## a folder that any web server can host, out/site: pages to play with, the report, the notebooks as stored, the figures
@@ -154,10 +159,10 @@ site: ## a folder that any web server can host, out/site: pages to play with, th
 container-test: ## build the image of the Dockerfile, run the notebooks in it, and work its JupyterLab in Chromium
 	scripts/container-test.sh
 
-latency: ## how long a reader of 03-margin waits for a drawing, in a real notebook; fails above 60 ms, or 120 at the 95th percentile
-	scripts/needs.sh chromium jupyter jupyterlab
+latency: ## how long a slider takes to answer, in 03-margin (60 ms at most, 120 at the 95th percentile) and in the player (33)
+	scripts/needs.sh chromium firefox jupyter jupyterlab
 	$(KERNEL)
-	go test -tags browser -count=1 -v -run '^TestBrowserLatency$$' ./scripts/notebooks
+	go test -tags browser -count=1 -v -p 1 -run '^TestBrowserLatency$$' ./scripts/notebooks ./cmd/fence
 
 record: ## record data/pauses.csv anew on this machine
 	scripts/record-pauses.sh

@@ -15,8 +15,8 @@ export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
 rm -rf "$out"
 mkdir -p "$out"
 
-# build FOLDER: the program for GOOS and GOARCH.
-build() { go build -trimpath -ldflags='-s -w' -o "$1/" ./cmd/fence; }
+# build FOLDER: the program for GOOS and GOARCH. make test compiles with the same flags, so that it compiles only once.
+build() { go build -trimpath -gcflags=all=-dwarf=false -ldflags='-s -w' -o "$1/" ./cmd/fence; }
 build "$work"
 
 # The program knows its version. A commit without a tag of that version adds its date and its name.

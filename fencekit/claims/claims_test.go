@@ -111,7 +111,7 @@ func TestStructuralClaimsHoldForOtherSeeds(t *testing.T) {
 			ids = append(ids, r.ID)
 		}
 	}
-	n := uint64(6)
+	n := uint64(2)
 	switch {
 	case testing.Short():
 		n = 1

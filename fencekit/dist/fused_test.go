@@ -14,7 +14,11 @@ import (
 // by a constant that a division or a conversion has become. The listing for those that do shows whether it did.
 func TestNoProductIsFused(t *testing.T) {
 	fused := regexp.MustCompile(`\(\S*?(\w+\.go:\d+)\)\s+(FN?M(?:ADD|SUB)[SD]?)\s`)
-	for _, arch := range []string{"arm64", "riscv64"} {
+	architectures := []string{"arm64"} // each needs the standard library compiled; this one has releases
+	if os.Getenv("FENCE_LONG") != "" {
+		architectures = append(architectures, "riscv64")
+	}
+	for _, arch := range architectures {
 		cmd := exec.Command("go", "build", "-gcflags=-S", "-o", os.DevNull, ".")
 		cmd.Env = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=0")
 		listing, err := cmd.CombinedOutput()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -21,10 +22,13 @@ const ms = time.Millisecond
 
 // oracleCases is how many parameter sets the engine and the oracle are compared on.
 func oracleCases() int {
-	if testing.Short() {
+	switch {
+	case testing.Short():
 		return 300
+	case os.Getenv("FENCE_LONG") != "":
+		return 2100
 	}
-	return 2100
+	return 700
 }
 
 // oracleCase is one parameter set and the schedule drawn for it, in whole milliseconds.
