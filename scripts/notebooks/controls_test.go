@@ -4,8 +4,6 @@ package notebooks
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,12 +87,7 @@ func (p *page) pressesKeys(cell int, margin time.Duration) {
 	if p.front.name == classic.name {
 		return // it has no shortcuts within any output
 	}
-	if !eventually(func() bool {
-		saved, _ := os.ReadFile(filepath.Join(p.dir, p.name+".ipynb"))
-		return strings.Contains(string(saved), "fenceTweak(")
-	}) {
-		p.Error("Ctrl-S on the slider does not save")
-	}
+	p.until(`saves > 0`) // the file is there sooner, but a second save would then find it changed, and ask
 }
 
 // tried is a script that gives every control of a cell up to four other values, each time with the others reset. It notes the

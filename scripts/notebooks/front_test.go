@@ -24,6 +24,7 @@ var classic = front{
 		Jupyter.notebook.kernel && Jupyter.notebook.kernel.is_connected())`,
 	words: `
 		N = Jupyter.notebook;
+		N.set_autosave_interval(0);
 		ready = () => !!N.kernel.info_reply.status;
 		area = i => N.get_cell(i).output_area.element[0];
 		ran = i => typeof N.get_cell(i).input_prompt_number === "number";
@@ -59,6 +60,8 @@ var lab = front{
 		runAll = () => jupyterapp.commands.execute("notebook:run-all-cells");
 		show = i => W().content.scrollToItem(i, "start");
 		save = () => W().context.save();
+		saves = 0;
+		W().context.saveState.connect((_, state) => { if (state === "completed") saves++ });
 		interrupt = () => K().interrupt();
 		restart = () => K().restart();
 		shutDown = () => W().sessionContext.shutdown();

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/chromedp/chromedp"
@@ -32,6 +33,11 @@ type server struct {
 	shots    string // where pictures go, if they are asked for
 }
 
+// noAutosave keeps Lab from saving beside a test: the later of two saves at once finds the file changed, and asks the reader.
+var noAutosave = fstest.MapFS{
+	"lab/user-settings/@jupyterlab/docmanager-extension/plugin.jupyterlab-settings": {Data: []byte(`{"autosave": false}`)},
+}
+
 // newServer starts a server that reads and writes nothing of the user's. It ends with the test, and its kernels with
 // it. The base is the path below which it serves, with a slash at both ends.
 func newServer(t *testing.T, f front, base string) *server {
@@ -48,6 +54,9 @@ func newServer(t *testing.T, f front, base string) *server {
 	err = os.Mkdir(s.dir, 0o777)
 	if err == nil {
 		err = os.Symlink(filepath.Join(root, "data"), filepath.Join(home, "data"))
+	}
+	if err == nil {
+		err = os.CopyFS(filepath.Join(home, "jupyter_config_dir"), noAutosave)
 	}
 	if err != nil {
 		t.Fatal(err)
