@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"sync"
 	"time"
@@ -53,6 +54,8 @@ type Lanes struct {
 	Legend string
 	// NoLegend leaves out the legend, which says what the marks are.
 	NoLegend bool
+	// LegendBelow keeps the legend below the lanes in a wide figure too, which leaves a long run a third more room.
+	LegendBelow bool
 	// Names are what lanes are called in place of what stands there, such as orders for S.
 	Names map[string]string
 	// Cut is a time for each actor, through which a line is drawn across the lanes. Without it, each snapshot of the log has such a line.
@@ -198,6 +201,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	f := newFigure(single{
 		build: func(p *press, _ vg.Length) (*plot.Plot, legend) { return charts.of(p).plot() },
 		high:  func(p *press) vg.Length { c := charts.of(p); return c.natural(p) + c.around(p) },
+		below: l.LegendBelow && !l.NoLegend,
 		tagged: func(p *press) bool {
 			return slices.ContainsFunc(charts.of(p).scene.glyphs, func(g glyph) bool { return g.told != (told{}) })
 		},
@@ -206,7 +210,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	return f, nil
 }
 
-// chartOnce builds the chart of a figure once for each drawing, which asks for it several times.
+// chartOnce builds the chart of a figure at most once for each drawing, which asks for it several times.
 type chartOnce struct {
 	l     *Lanes
 	w     *window
@@ -217,8 +221,20 @@ type chartOnce struct {
 func (o *chartOnce) of(p *press) *laneChart {
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
-	if o.last == nil || o.last.p != p {
+	switch {
+	case o.last != nil && o.last.p == p:
+	case o.last != nil && o.l.log.IsLease() && sameLooks(o.last.p.Theme, p.Theme):
+		again := *o.last // the scene of a lease log sets no type, and no drawing changes it
+		again.p = p
+		o.last = &again
+	default:
 		o.last = newLaneChart(p, o.l, o.w)
 	}
 	return o.last
+}
+
+// sameLooks compares themes without their ramps: lanes use none, and functions cannot be compared.
+func sameLooks(a, b Theme) bool {
+	a.Ramp, b.Ramp = nil, nil
+	return reflect.DeepEqual(a, b)
 }

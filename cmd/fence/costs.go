@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -22,10 +22,10 @@ func costsCommand(a *app) *cobra.Command {
 		Short: "Count the messages that algorithms need, beside their formulas",
 		Long: `Costs shows how many messages, and what else, the algorithms of a family need as the number of processes grows. It runs
 each algorithm several times and sets the mean beside the formula of its source. "fence run --list FAMILY" names the
-algorithms and their knobs; a knob that is set several times is measured at each value.
+algorithms and their knobs; a knob that is set several times, or to from..to/step, is measured at each value.
 
-The table has the means and the formulas; --wide, CSV and JSON have all columns, with 95 % intervals. A picture shows
-one measure.`,
+The table has the means and the formulas, and says if runs violated a rule or did not come to their end. --wide, CSV and
+JSON have all columns, with 95 % intervals and the share of runs that violate each rule. A picture shows one measure.`,
 		Example: `  fence costs mutex
   fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
   fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1`,
@@ -40,7 +40,7 @@ one measure.`,
 	algorithms := fs.String("algorithms", "", "`names` separated by commas, or all, including those broken on purpose (default: the correct ones)")
 	n := fs.StringP("n", "n", "2,4,8,16", "numbers of `processes`: a list, or from..to")
 	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
-	runs := fs.Int("runs", 20, "runs of each algorithm with each setting")
+	runs := fs.Int("runs", wording.Runs, "runs of each algorithm with each setting")
 	measure := fs.String("measure", "", "pictures: the `column` to draw (default: the first)")
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
@@ -70,25 +70,11 @@ one measure.`,
 	return cmd
 }
 
-// mostProcesses is how many processes an algorithm may have on the command line.
-const mostProcesses = 1000
-
 // costSettings returns every combination of the sizes and the values of the knobs.
 func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
-	var all []protocol.Setting
-	for part := range strings.SplitSeq(sizes, ",") {
-		low, high, ranged := strings.Cut(part, "..")
-		if !ranged {
-			high = low
-		}
-		from, err1 := strconv.Atoi(low)
-		to, err2 := strconv.Atoi(high)
-		if err1 != nil || err2 != nil || from < 1 || to < from || to > mostProcesses {
-			return nil, fmt.Errorf("n = %q: must be numbers from 1 to %d, such as 2,4,8 or 2..32", sizes, mostProcesses)
-		}
-		for n := from; n <= to; n++ {
-			all = append(all, protocol.Setting{N: n})
-		}
+	all, err := wording.Sizes(sizes)
+	if err != nil {
+		return nil, err
 	}
 	values := map[string][]string{}
 	var knobs []string
@@ -97,7 +83,11 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 		if !ok {
 			return nil, fmt.Errorf("set = %q: must be KNOB=VALUE, such as delay=5ms", text)
 		}
-		if values[knob] = append(values[knob], value); !slices.Contains(knobs, knob) {
+		some, err := wording.Steps(knob, value)
+		if err != nil {
+			return nil, err
+		}
+		if values[knob] = append(values[knob], some...); !slices.Contains(knobs, knob) {
 			knobs = append(knobs, knob)
 		}
 	}
@@ -123,7 +113,17 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions,
 	if err != nil {
 		return err
 	}
+	v, unfinished := newView(rows), int64(0)
+	for _, n := range v.ints["unfinished_runs"] {
+		unfinished += n
+	}
+	if unfinished > 0 {
+		o.remark("runs that did not come to their end, and are left out of the means: %d; fence run says why", unfinished)
+	}
 	if isPicture(o.format) {
+		if slices.ContainsFunc(v.floats["violated_pct"], func(x float64) bool { return x > 0 }) {
+			o.remark("some runs violate a rule, which the picture does not show; the table does")
+		}
 		figure, err := plots.Costs{Measure: measure}.Figure(rows)
 		if err != nil {
 			return err
@@ -170,6 +170,14 @@ func costTable(f *protocol.Family) func(frame.Frame) *sheet {
 			}
 		}
 		var meanings, zeros []string
+		if some("violated_pct")(v) {
+			figures = append(figures, figure{label: "violated", cell: (*view).violated})
+			meanings = append(meanings, "violated: runs that break a rule which the algorithm promises, of those that tell")
+		}
+		if slices.ContainsFunc(v.ints["unfinished_runs"], func(n int64) bool { return n > 0 }) {
+			figures = append(figures, plainly("unfinished", "unfinished_runs"))
+			meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
+		}
 		for _, m := range f.Measures {
 			if !some(m.Name)(v) {
 				if slices.Contains(v.floats[m.Name], 0) {
@@ -204,4 +212,13 @@ func (v *view) mean(name string, i int) string {
 		return v.plain(name, i)
 	}
 	return v.share(name, i)
+}
+
+// violated says how many runs broke a promise. A share alone would hide how few may tell.
+func (v *view) violated(i int) string {
+	told := v.ints["runs"][i] - v.ints["undecided_runs"][i]
+	if told == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -37,7 +38,7 @@ func (d *dial) add(cmd *cobra.Command) {
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
 		"list of `durations`, and of ranges such as 0s..2s/250ms")
 	fs.StringVar(&d.text, "chosen", "", "pictures: mark a margin, a `duration` such as 500ms, with the values at it")
-	fs.BoolVar(&d.wild, "wild", true, "pictures: mark the margins of systems in use")
+	fs.BoolVar(&d.wild, "wild", false, "pictures: also mark the margins of systems in use, which have leases of their own")
 	fs.BoolVar(&d.pareto, "pareto", false, "pictures: draw cost against remaining damage instead of the dial")
 	d.per.add(cmd)
 }
@@ -83,9 +84,9 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 // durations reads a list of durations, and of ranges of margins.
 func durations(name, list string) (out []time.Duration, err error) {
 	for part := range strings.SplitSeq(list, ",") {
-		texts, err := spelledOut("margin", strings.TrimSpace(part))
+		texts, err := wording.Like("margin", name, strings.TrimSpace(part))
 		if err != nil {
-			return nil, errors.New(strings.Replace(err.Error(), "margin = ", name+" = ", 1))
+			return nil, err
 		}
 		for _, text := range texts {
 			d, err := time.ParseDuration(text)

@@ -20,6 +20,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -193,13 +194,30 @@ func TestTheLookOfPictures(t *testing.T) {
 	}
 }
 
+func TestAWholeRunIsTwoColumnsWide(t *testing.T) {
+	for args, want := range map[string]int{"": 700, "--width single": 330, "--to 20s": 330} {
+		c, err := png.DecodeConfig(strings.NewReader(fine(t, words("lanes --seed 7 -f png --dpi 100 "+args)...)))
+		if err != nil || c.Width != want {
+			t.Errorf("%q: %d pixels wide, %v; want %d", args, c.Width, err, want)
+		}
+	}
+}
+
+func TestOtherSystemsAreMarkedOnRequest(t *testing.T) {
+	for args, want := range map[string]bool{"": false, "--wild": true, "--wild=false": false} {
+		if got := strings.Contains(fine(t, words("margin --trials 5 -f svg "+args)...), "TiKV"); got != want {
+			t.Errorf("%q: marked %v, want %v", args, got, want)
+		}
+	}
+}
+
 func TestLengthsOfPictures(t *testing.T) {
 	for text, want := range map[string]vg.Length{
 		"5in": 360, "12cm": 12 * vg.Centimeter, "120mm": 12 * vg.Centimeter, "10pt": 10, "0.5in": 36,
 		"": -1, "5": -1, "in": -1, "5 in": -1, "-5in": -1, "5IN": -1, ".5in": -1, "1e3in": -1, "5px": -1, "NaNin": -1,
 		"5in ": -1,
 	} {
-		got, err := readLength(text)
+		got, err := wording.Length(text)
 		if near := got-want < 1e-9 && want-got < 1e-9; (err != nil) != (want < 0) || err == nil && !near {
 			t.Errorf("%q: got %v, %v, want %v", text, got, err, want)
 		}
@@ -212,7 +230,7 @@ func FuzzReadLength(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		d, err := readLength(text)
+		d, err := wording.Length(text)
 		if err != nil {
 			return
 		}

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/study"
 	"fence/fencekit/trace"
 	"fence/plots"
 )
@@ -35,6 +36,14 @@ func drawMargin(sweep frame.Frame) ([]byte, error) {
 	}
 	figure.Width, figure.Height = 3.3*vg.Inch, 4*vg.Inch
 	return encoded(figure)
+}
+
+// drawPaper draws two stacked panels of a sweep over leases and margins as a PNG of 3.5 x 3.2 in at 300 dpi.
+func drawPaper(sweep frame.Frame) ([]byte, error) {
+	t := study.From(sweep, "lease", "margin")
+	a := t.Plot("margin", "abort_pct").By("lease").YLabel("Aborted (%)").YRange(0, 100)
+	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").YLabel("Lost per run").LogY()
+	return encoded(study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in").Figure())
 }
 
 // encoded writes the figure with the compression that the rival's fastest way has too.

@@ -1,0 +1,36 @@
+package plots_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fence/bench/lanelogs"
+	"fence/fencekit/frame"
+	"fence/plots"
+)
+
+func TestTheLegendOfLanesStaysBelowOnRequest(t *testing.T) {
+	lanes := frame.Must(plots.NewLanes(frame.Must(lanelogs.Lease(time.Minute))))
+	lanes.Theme = plots.Paper()
+	lanes.Theme.Width = plots.DoubleColumn
+	for _, lanes.LegendBelow = range []bool{false, true} {
+		texts := frame.Must(frame.Must(lanes.Pages(plots.DoubleColumn))[0].Texts())
+		box := func(text string) plots.TextBox {
+			return texts[slices.IndexFunc(texts, func(b plots.TextBox) bool { return b.Text == text })]
+		}
+		if below := box("lease").Max.Y < box("time [s]").Min.Y; below != lanes.LegendBelow {
+			t.Errorf("LegendBelow is %v, and the legend is below: %v", lanes.LegendBelow, below)
+		}
+	}
+}
+
+func TestLanesThatWereDrawnFollowANewTheme(t *testing.T) {
+	lanes := frame.Must(plots.NewLanes(frame.Must(lanelogs.Lease(time.Minute))))
+	used, fresh := frame.Must(lanes.Figure()), frame.Must(lanes.Figure())
+	bytesOf(t, used, "svg")
+	used.Theme, fresh.Theme = plots.Dark(), plots.Dark()
+	if !slices.Equal(bytesOf(t, used, "svg"), bytesOf(t, fresh, "svg")) {
+		t.Error("something of the first drawing is in the second")
+	}
+}
