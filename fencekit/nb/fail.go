@@ -35,10 +35,15 @@ func Context() context.Context {
 
 var stepContext atomic.Pointer[context.Context]
 
-var cellContext = sync.OnceValue(func() context.Context {
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
-	return ctx
-})
+// With sync.OnceValue, cells that never ask for their context would link the handling of signals too.
+var (
+	cellContext = func() context.Context {
+		listens.Do(func() { interrupted, _ = signal.NotifyContext(context.Background(), os.Interrupt) })
+		return interrupted
+	}
+	listens     sync.Once
+	interrupted context.Context
+)
 
 // Must returns v where err is nil. After an interrupt it says how far the work came and returns what there is, or ends the
 // cell where there is nothing: a zero value would be shown as if it had been found. Any other error stops the cell as Check

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"fence/fencekit/trace"
+	"fence/internal/display"
 )
 
 // Byter is a value that knows its own forms by the names of formats. Show asks for txt, and for html, png or svg; any one will do.
@@ -97,10 +97,10 @@ func bundleOf(v any, scale int) (bundle, error) {
 	if isGonum(v) {
 		return gonumBundle(v, scale)
 	}
-	switch v := v.(type) {
-	case *trace.Log:
-		text := trace.ASCII(v, trace.Lanes{Unicode: true})
+	if text, isLog := display.Lanes(v); isLog {
 		return bundle{data: map[string]any{plainText: text, htmlText: "<pre>" + html.EscapeString(text) + "</pre>"}}, nil
+	}
+	switch v := v.(type) {
 	case Byter:
 		return byterBundle(v, scale)
 	case string:

@@ -13,6 +13,17 @@ import (
 	"fence/internal/display"
 )
 
+func init() {
+	display.Lanes = func(v any) (string, bool) {
+		if _, ok := v.(*Log); ok {
+			return v.(interface{ shown() string }).shown(), true
+		}
+		return "", false
+	}
+}
+
+func (l *Log) shown() string { return ASCII(l, Lanes{Unicode: true}) }
+
 // Lanes says what part of a log ASCII draws and how.
 type Lanes struct {
 	From, To time.Duration // window of true time; To not after From (as 0 and 0) means: to the end of the log

@@ -11,8 +11,6 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // mostPrinted is how many bytes of what a drawing prints are shown.
@@ -103,7 +101,7 @@ func release() error {
 	}
 	defer nowhere.Close()
 	// In GoNB's process group it would get the interrupts of all later cells.
-	if err := cmp.Or(syscall.Setpgid(0, 0), unix.Dup2(int(nowhere.Fd()), 1), unix.Dup2(int(nowhere.Fd()), 2)); err != nil {
+	if err := cmp.Or(syscall.Setpgid(0, 0), dup2(int(nowhere.Fd()), 1), dup2(int(nowhere.Fd()), 2)); err != nil {
 		return err
 	}
 	released.Store(true)
@@ -153,13 +151,24 @@ func Printed(do func()) string {
 }
 
 func redirect(fd int, to *os.File) (undo func()) {
-	before, err := unix.FcntlInt(uintptr(fd), unix.F_DUPFD_CLOEXEC, 0)
+	before, err := dup(fd)
 	if err != nil {
 		return func() {}
 	}
-	_ = unix.Dup2(int(to.Fd()), fd)
+	_ = dup2(int(to.Fd()), fd)
 	return func() {
-		_ = unix.Dup2(before, fd)
-		unix.Close(before)
+		_ = dup2(before, fd)
+		syscall.Close(before)
 	}
+}
+
+// dup returns a copy of a descriptor that no child inherits.
+func dup(fd int) (int, error) {
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	copied, err := syscall.Dup(fd)
+	if err == nil {
+		syscall.CloseOnExec(copied)
+	}
+	return copied, err
 }
