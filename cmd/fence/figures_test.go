@@ -123,6 +123,7 @@ func TestSnippetsOfFiguresRun(t *testing.T) {
 	if err := os.WriteFile(name, []byte(program), 0o666); err != nil {
 		t.Fatal(err)
 	}
+	t.Setenv("FENCE_CACHE", "off")
 	out, err := exec.Command("go", "run", name).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -235,7 +235,7 @@ func FuzzReadLength(f *testing.F) {
 			return
 		}
 		unit := text[len(text)-2:]
-		if _, ok := units[unit]; !ok || !(d >= 0) || strings.ContainsAny(text, "eE+- ") {
+		if !strings.Contains("in cm mm pt", unit) || !(d >= 0) || strings.ContainsAny(text, "eE+- ") {
 			t.Errorf("%q: got %v", text, d)
 		}
 	})
