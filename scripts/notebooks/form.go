@@ -6,10 +6,14 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 )
 
 // MaxLines is the most lines that a code cell may have.
 const MaxLines = 15
+
+// A line of code is at most maxColumns wide, so that a page shows it whole. A tab counts as tabColumns.
+const maxColumns, tabColumns = 100, 4
 
 var (
 	seedLine = regexp.MustCompile(`(?m)^\s*(?:const|var)?\s*seed\s*=\s*\d+|^const seed\b`)
@@ -52,6 +56,11 @@ func Form(n *Notebook, dir string) []string {
 func (c *Cell) form(say func(string, ...any)) {
 	if lines := strings.Count(strings.TrimRight(c.Source, "\n"), "\n") + 1; lines > MaxLines {
 		say("has %d lines: must be at most %d", lines, MaxLines)
+	}
+	for i, line := range strings.Split(c.Source, "\n") {
+		if columns := utf8.RuneCountInString(line) + (tabColumns-1)*strings.Count(line, "\t"); columns > maxColumns {
+			say("line %d has %d columns: must be at most %d", i+1, columns, maxColumns)
+		}
 	}
 	if found := setUp.FindString(c.Source); found != "" {
 		say("has a line that begins with %q: a notebook needs no set-up", found)
