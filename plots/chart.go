@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/plotter"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
@@ -42,8 +43,8 @@ func (ch *chart) mark(plotters ...plot.Plotter) {
 }
 
 // addFinish adds the references and the overlays.
-func (ch *chart) addFinish(p *press) {
-	line := Style{Color: p.Muted, Dash: []vg.Length{5, 3}}.line(p.Thin)
+func (ch *chart) addFinish(p *press, logX bool) {
+	line := Style{Color: p.Muted}.line(p.Thin) // dashes belong to the series
 	for _, r := range ch.finish.References {
 		ch.mark(painter(func(c draw.Canvas, pl *plot.Plot) {
 			from, to := r.ends(c, pl)
@@ -51,6 +52,10 @@ func (ch *chart) addFinish(p *press) {
 		}))
 	}
 	for _, o := range ch.finish.Over {
+		if f, ok := o.Plotter.(*plotter.Function); ok && logX { // its 50 equal steps have corners on a logarithmic axis
+			finer := *f
+			finer.Samples, o.Plotter = max(f.Samples, 5000), &finer
+		}
 		ch.Add(painter(func(c draw.Canvas, pl *plot.Plot) { o.Plotter.Plot(p.lettered(c), pl) }))
 		ch.marks = append(ch.marks, o.Plotter)
 		if sample, ok := o.Plotter.(plot.Thumbnailer); ok && o.Name != "" {

@@ -26,6 +26,8 @@ type Curves struct {
 	// still have the same X, the columns in which they differ are added; if that makes too many series, no points are
 	// joined. The caption says so.
 	AndBy []string
+	// Names stand in the legend for the values of By, in their order; nil leaves them as they are.
+	Names []string
 	// Predicted is the column of what a formula says of each row, drawn as a line through each series; "" is none.
 	Predicted string
 	// Formulas are drawn as lines without marks.
@@ -68,14 +70,24 @@ func (o Curves) Figure(f frame.Frame) (*Figure, error) {
 	t.loggable(o.X, o.LogX, d.xs)
 	t.loggable(o.Y, o.LogY, d.ys)
 	t.checkFinish(o.Finish, o.LogX, o.LogY)
+	t.checkUnit("XLabel", o.XLabel, o.Finish.X)
+	t.checkUnit("YLabel", o.YLabel, o.Finish.Y)
 	d.tellApart(t)
 	o.checkFormulas(t, d.colours)
+	if o.Names != nil && len(distinct(o.Names)) != len(d.colours) {
+		t.fail("names %q: must be one of its own for each of %s", o.Names, strings.Join(d.colours, ", "))
+	}
+	if t.errs == nil && !slices.ContainsFunc(lists.UpTo(len(d.xs)), func(i int) bool { return !o.Finish.X.cuts(d.xs[i]) && !o.Finish.Y.cuts(d.ys[i]) }) {
+		t.fail("no point lies within the limits: %s goes %s, and %s %s", o.X, rangeText(slices.Min(d.xs), slices.Max(d.xs), "at "),
+			o.Y, rangeText(slices.Min(d.ys), slices.Max(d.ys), "at "))
+	}
 	if err := t.err(); err != nil {
 		return nil, err
 	}
 	d.o.XLabel, d.o.YLabel = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y)
 	more, _ := o.Finish.needs()
-	fig := newFigure(single{finished: d.chart, aspect: 0.66, across: &across{d.o.XLabel, o.LogX, o.Finish.X, append(more, d.xs...)}})
+	fig := newFigure(single{finished: d.chart, aspect: 0.66, names: lists.Where(d.colours, func(string) bool { return !d.unnamed }),
+		across: &across{d.o.XLabel, o.LogX, o.Finish.X, append(more, d.xs...)}})
 	fig.Title, fig.Caption, fig.Alt = o.Title, d.caption(f.Caption()), d.alt()
 	return fig, nil
 }
@@ -114,6 +126,9 @@ func Label(f frame.Frame, column string) string {
 		unit = "ms"
 	}
 	name := inWords(strings.TrimSuffix(column, "_"+unit))
+	if strings.HasSuffix(column, "("+unit+")") || strings.HasSuffix(column, "["+unit+"]") {
+		return name
+	}
 	if unit == "" || name == "" {
 		return cmp.Or(name, literal(column))
 	}
@@ -183,9 +198,9 @@ func (d curvesData) onIntervals() string {
 	case d.banded():
 		return "Bands are the " + d.interval + "s"
 	case cut:
-		return openEnds
+		return "Whiskers are the " + d.interval + "s. " + openEnds
 	}
-	return ""
+	return "Whiskers are the " + d.interval + "s"
 }
 
 // courses says how each series goes from left to right.

@@ -10,12 +10,12 @@ import (
 	"fence/internal/lists"
 )
 
-// chart builds the plot. Its horizontal axis makes room for more values.
-func (d curvesData) chart(p *press, more []float64) *chart {
+// chart builds the plot.
+func (d curvesData) chart(p *press, with common) *chart {
 	ch := &chart{Plot: p.plot(), finish: d.o.Finish}
 	ch.X.Label.Text, ch.Y.Label.Text = d.o.XLabel, d.o.YLabel
 	ch.Add(gridLines{p: p, ys: true})
-	colours := d.styles(p)
+	colours := d.styles(p, with.names)
 	for _, s := range d.series {
 		ch.lines = append(ch.lines, namedLine{s.name, d.points(d.ys, s), d.style(p, colours, s)})
 	}
@@ -43,16 +43,30 @@ func (d curvesData) chart(p *press, more []float64) *chart {
 		ch.mark(curve{p: p, points: line.points, style: line.style, joined: d.o.Joined, marked: d.marked(s)})
 	}
 	ch.legend = d.legend(p, colours)
-	ch.addFinish(p)
+	ch.addFinish(p, d.o.LogX)
 	xs, _ := d.o.Finish.needs()
 	ys := finite(heights(formulas))
 	if d.o.LogY && len(ys) > 0 { // a formula that falls towards 0 shall not stretch the axis over decades without data
 		ys = []float64{max(slices.Max(ys), slices.Max(d.ys))}
 	}
-	besides := p.fit(&ch.X, d.o.Finish.X, d.o.LogX, false, slices.Concat(d.xs, xs, more))
+	besides := p.fit(&ch.X, d.across(with.xs), d.o.LogX, false, slices.Concat(d.xs, xs, with.xs))
 	besides = append(besides, p.fit(&ch.Y, d.o.Finish.Y, d.o.LogY, true, append(ys, d.shown()...))...)
 	ch.Add(besides...)
 	return ch
+}
+
+// across returns the horizontal axis. A logarithmic one over values that double, as sizes often do, has its ticks at those.
+func (d curvesData) across(more []float64) Axis {
+	a := d.o.Finish.X
+	if !d.o.LogX || a.Ticks != nil {
+		return a
+	}
+	xs := slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.xs, more))))
+	doubling := !slices.ContainsFunc(lists.UpTo(len(xs)-1), func(i int) bool { return xs[i+1] != 2*xs[i] })
+	if doubling && len(xs) > 2 && len(xs) <= 9 && xs[len(xs)-1] < 10000 {
+		a.Ticks = lists.Map(xs, func(x float64) plot.Tick { return plot.Tick{Value: x} })
+	}
+	return a
 }
 
 // mostMarks is how many points of a line have marks: more would hide the line and its dash.
@@ -60,10 +74,15 @@ const mostMarks = 50
 
 func (d curvesData) marked(s curveSeries) bool { return !d.o.Joined || len(s.rows) <= mostMarks }
 
-// styles are those of the colours, then of the formulas.
-func (d curvesData) styles(p *press) []Style {
+// styles are those of the colours, then of the formulas. Names that other panels have too come first.
+func (d curvesData) styles(p *press, known []string) []Style {
 	names := slices.Concat(d.colours, lists.Map(d.o.Formulas, func(f Formula) string { return f.Name }))
-	styles := seriesStyles(p, names)
+	all := distinct(slices.Concat(known, names))
+	if len(all) > mostSeries() || !slices.Contains(known, names[0]) {
+		all = names
+	}
+	ofAll := seriesStyles(p, all)
+	styles := lists.Map(names, func(name string) Style { return ofAll[slices.Index(all, name)] })
 	if d.o.Shades {
 		for i := range styles {
 			share := 0.6 * float64(i) / float64(len(styles))

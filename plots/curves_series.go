@@ -32,7 +32,7 @@ func (d *curvesData) tellApart(t *table) {
 	for _, name := range d.o.suspects(t.f) {
 		tried, with := finer, tableOf(t.chart, t.f)
 		tried.split(with, slices.Concat(by, more, []string{name}))
-		if with.errs == nil && tried.places() > finer.places() {
+		if with.errs == nil && tried.places() > finer.places() && len(distinct(with.texts(name))) < len(d.xs) { // or it numbers the rows
 			finer, more = tried, append(more, name)
 		}
 	}
@@ -77,11 +77,14 @@ func (d *curvesData) split(t *table, by []string) {
 		d.dashes = distinct(dashes)
 	}
 	colour, dash, known := placesOf(d.colours), placesOf(d.dashes), map[[2]int]int{}
+	if len(d.o.Names) == len(d.colours) {
+		d.colours, d.unnamed = d.o.Names, false
+	}
 	for i := range d.xs {
 		key := [2]int{colour[colours[i]], dash[dashes[i]]}
 		if _, ok := known[key]; !ok {
 			known[key] = len(d.series)
-			d.series = append(d.series, curveSeries{name: strings.TrimSuffix(colours[i]+", "+dashes[i], ", "), colour: key[0], dash: key[1]})
+			d.series = append(d.series, curveSeries{name: strings.TrimSuffix(d.colours[key[0]]+", "+dashes[i], ", "), colour: key[0], dash: key[1]})
 		}
 		d.series[known[key]].rows = append(d.series[known[key]].rows, i)
 	}
@@ -123,12 +126,18 @@ func (t *table) valueNames(column string) []string {
 	}
 	numbers, _ := numbersOf(c) // truth values are none
 	name, unit, _ := strings.Cut(strings.TrimSuffix(Label(t.f, column), "]"), " [")
+	var each float64 // nanoseconds, if they are durations
+	if unit == "ms" || strings.HasSuffix(column, "_ms") {
+		each = 1e6
+	} else if unit == "s" || strings.HasSuffix(column, "_s") && !strings.HasSuffix(column, "_per_s") {
+		each, name = 1e9, strings.TrimSuffix(name, " s")
+	}
 	for i := range c.Len() {
 		switch {
 		case numbers == nil:
 			names[i] = name + " " + names[i]
-		case (unit == "ms" || strings.HasSuffix(column, "_ms")) && math.Abs(numbers[i]) < 1e12:
-			names[i] = name + " " + strings.Replace(lasting(time.Duration(math.Round(1e6*numbers[i]))), "-", minus, 1)
+		case each != 0 && math.Abs(each*numbers[i]) < 1e18:
+			names[i] = name + " " + strings.Replace(lasting(time.Duration(math.Round(each*numbers[i]))), "-", minus, 1)
 		case unit == "" || unit == name: // as in "clients 3"
 			names[i] = name + " " + decimalOf(numbers[i])
 		default:

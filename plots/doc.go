@@ -45,7 +45,8 @@
 //
 // # Assumptions
 //
-// Text in figures has ^{…} for a superscript and _{…} for a subscript. Names that come with the data are shown as they
+// Text in figures has ^{…} for a superscript, _{…} for a subscript and \it{…} for italics.
+// Names that come with the data are shown as they
 // are. The typeface is Liberation Sans, or Liberation Serif.
 //
 // # What is not promised

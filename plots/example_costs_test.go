@@ -39,7 +39,7 @@ func ExampleCosts() {
 	// Output:
 	// Messages per entry
 	//
-	// Messages per entry: coordinator 3; everybody from 6 to 30; quorum from 7.9 to 23.9. What mutual exclusion costs. Points are counted, lines are formulas. with-token costs the same as coordinator.
+	// Messages per entry: coordinator 3; everybody from 6 to 30; quorum from 7.9 to 23.9. What mutual exclusion costs. Whiskers are the intervals. Points are counted, lines are formulas. with-token costs the same as coordinator.
 	//
 	// messages per entry against processes from 4 to 16: 6 points; coordinator 3; everybody from 6 to 30; quorum from 7.9 to 23.9.
 }

@@ -89,6 +89,7 @@ func finishedMargin() (*plots.Figure, error) {
 	}
 	return plots.Margin{
 		Corruption: []string{"lost"},
+		XLabel:     "margin [s]",
 		Upper:      plots.Finish{Y: plots.Axis{From: 0, To: 100}, References: []plots.Reference{{At: 50, Label: "half"}}},
 		Lower:      plots.Finish{X: plots.Axis{From: 0, To: 1500, Unit: 1000}, Legend: plots.Inside},
 	}.Figure(f)

@@ -31,7 +31,7 @@ type Axis struct {
 	From, To float64
 	// Ticks stand in place of the round numbers. One without a label gets its value as label.
 	Ticks []plot.Tick
-	// Unit is what a 1 along the axis stands for: 1000 writes milliseconds as seconds. 0 means 1.
+	// Unit is what a 1 along the axis stands for: 1000 writes milliseconds as seconds. The axis then needs a label. 0 means 1.
 	Unit float64
 
 	_ struct{}
@@ -89,6 +89,13 @@ func (t *table) checkFinish(f Finish, logX, logY bool) {
 		if o.Plotter == nil {
 			t.fail("overlay %d: has no plotter", i+1)
 		}
+	}
+}
+
+// checkUnit finds an axis in another unit than its column's, which the default label would name.
+func (t *table) checkUnit(field, label string, a Axis) {
+	if a.unit() != 1 && label == "" {
+		t.fail("unit = %v: needs %s, to say which unit that is", a.Unit, field)
 	}
 }
 
@@ -195,9 +202,10 @@ func (p *press) fit(axis *plot.Axis, a Axis, log, upright bool, values []float64
 	values = lists.Where(values, func(v float64) bool { return !a.cuts(v) && !(log && v < 0) })
 	values = append(values, finite([]float64{from, to})...)
 	axis.Min, axis.Max = slices.Min(values), slices.Max(values)
+	least, most := axis.Min, axis.Max
 	besides = p.scale(axis, log, upright, values)
-	if !log && !upright && axis.Min == 0 { // so that the first marks do not sit on the other axis
-		axis.Min -= 0.03 * axis.Max
+	if !log && !upright && axis.Min == 0 && most > 0 { // only a height needs its zero, and no mark shall sit on the other axis
+		axis.Min = least - 0.04*(most-least)
 	}
 	a.apply(axis)
 	return besides
@@ -211,6 +219,11 @@ func (a Axis) apply(axis *plot.Axis) {
 	}
 	if !math.IsNaN(to) {
 		axis.Max = to
+	}
+	if width := max(math.Abs(axis.Max-axis.Min), 1); axis.Min >= axis.Max && math.IsNaN(to) { // all data lie beyond the one limit
+		axis.Max = from + width
+	} else if axis.Min >= axis.Max {
+		axis.Min = to - width
 	}
 	if a.Ticks != nil {
 		axis.Tick.Marker = a.labelled(axis.Scale)

@@ -101,6 +101,33 @@ func TestLegendsThatDifferAreNotShared(t *testing.T) {
 	}
 }
 
+func TestAValueHasOneColourInAllPanels(t *testing.T) {
+	long := frame.Must(frame.Where(leases(), "lease_ms", func(ms float64) bool { return ms == 10000 }))
+	chart := byLease(plots.Finish{Legend: plots.NoLegend})
+	figure := frame.Must(plots.Panels(1, frame.Must(chart.Figure(leases())), frame.Must(chart.Figure(long))))
+	_, paints := recorded(t, figure)
+	if first, third := len(filled(paints, figure.Theme.Series[0].Color)), len(filled(paints, figure.Theme.Series[2].Color)); first != 9 || third != 18 {
+		t.Errorf("%d marks of the first colour and %d of the third, want 9 and 18", first, third)
+	}
+}
+
+func TestItalicsAreForLabelsAndNotForData(t *testing.T) {
+	f := frame.Must(leases().With(frame.Strings("kind", slices.Repeat([]string{`\it{a}`}, 27))))
+	figure := frame.Must(plots.Curves{X: "margin_ms", Y: "lost", By: "kind", XLabel: `margin \it{δ}`}.Figure(f))
+	svg := string(bytesOf(t, figure, "svg"))
+	if strings.Count(svg, "font-style:italic") != 1 || !strings.Contains(svg, `>\it{a}<`) || !strings.Contains(figure.Alt, "margin δ ") {
+		t.Errorf("%d italics; %s", strings.Count(svg, "font-style:italic"), figure.Alt)
+	}
+}
+
+func TestACurveOfStepsStaysJoined(t *testing.T) {
+	f := frame.Must(frame.New(frame.Ints("i", []int64{0, 1, 2, 3}), frame.Ints("x", []int64{0, 1, 1, 2}), frame.Ints("y", []int64{0, 0, 1, 1})))
+	figure := frame.Must(plots.Curves{X: "x", Y: "y", Joined: true}.Figure(f))
+	if _, paints := recorded(t, figure); len(stroked(paints, figure.Theme.Series[0].Color)) != 1 {
+		t.Errorf("there is no line: %s", figure.Caption)
+	}
+}
+
 // The oracle walks along the lines in small steps; it knows nothing of how a place is found.
 func TestALegendInsideHidesNoCurve(t *testing.T) {
 	random, inside := rand.New(rand.NewPCG(1, 2)), 0
@@ -149,6 +176,7 @@ func TestEveryPlaceOfALegendLeavesAllTextsLegible(t *testing.T) {
 func TestLimitsAreExactAndWhatTheyCutIsSaid(t *testing.T) {
 	var s spy
 	chart := byLease(plots.Finish{Over: s.over(), X: plots.Axis{From: 0, To: 1000, Unit: 1000, Ticks: []plot.Tick{{Value: 250}}}})
+	chart.XLabel = "margin [s]"
 	chart.Y, chart.LogY, chart.Finish.Y = "lost", true, plots.Axis{From: 0.01, To: math.NaN()}
 	figure := frame.Must(chart.Figure(leases()))
 	_, paints := recorded(t, figure)
@@ -170,6 +198,8 @@ func TestAFinishWithoutAPlaceIsRefused(t *testing.T) {
 		"must rise":             {X: plots.Axis{From: 2, To: 1}},
 		"begins at 0 or above":  {Y: plots.Axis{From: -1, To: 1}},
 		"unit = -1":             {X: plots.Axis{Unit: -1}},
+		"no point lies within":  {Y: plots.Axis{From: 200, To: 300}},
+		"needs XLabel":          {X: plots.Axis{Unit: 1000}},
 		"must be one of":        {Legend: "left"},
 		"must lie between them": {X: plots.Axis{From: 0, To: 10}, Notes: []plots.Note{{X: 11, Y: 1}}},
 		"has no place on it":    {References: []plots.Reference{{At: math.NaN()}}},

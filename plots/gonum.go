@@ -20,7 +20,7 @@ func FromGonum(of *plot.Plot) (fig *Figure, err error) {
 		return nil, errors.New("plots: gonum: there is no plot")
 	}
 	pl := *of
-	fig = newFigure(single{aspect: 0.66, finished: func(p *press, _ []float64) *chart {
+	fig = newFigure(single{aspect: 0.66, finished: func(p *press, _ common) *chart {
 		return &chart{Plot: p.themed(pl), foreign: true}
 	}})
 	fig.Title, fig.Alt = literal(pl.Title.Text), "A plot made with gonum/plot."

@@ -59,6 +59,9 @@ func (o Margin) Figure(f frame.Frame) (*Figure, error) {
 	if x := o.Upper.X; o.Upper.Legend != "" || x.From != 0 || x.To != 0 || x.Ticks != nil || x.Unit != 0 {
 		t.fail("upper: has a horizontal axis or a legend: must leave both to Lower")
 	}
+	if t.checkUnit("XLabel", o.XLabel, o.Lower.X); o.Upper.Y.unit() != 1 || o.Lower.Y.unit() != 1 {
+		t.fail("a vertical axis has a unit: must be that of its column, in which the readings are")
+	}
 	o = o.withDefaults(t)
 	d := marginData{o: o, xs: t.numbers(o.X), postures: []string{""}}
 	by := slices.Repeat(d.postures, len(d.xs))
@@ -95,9 +98,6 @@ func (o Margin) withDefaults(t *table) Margin {
 	o.Upper.X = o.Lower.X
 	if o.XLabel == "" && o.X == marginColumn {
 		o.XLabel = "margin [ms]"
-		if o.Lower.X.Unit == 1000 {
-			o.XLabel = "margin [s]"
-		}
 	}
 	if o.AbortLabel == "" && o.Abort == abortColumn {
 		o.AbortLabel = "writes stopped [%]"
@@ -192,7 +192,7 @@ func (t *table) intervalName(column string) string {
 	switch {
 	case err != nil:
 		return ""
-	case strings.Contains(c.Meta.Method, "95 %"):
+	case strings.Contains(c.Meta.Method+c.Meta.Meaning, "95 %"):
 		return "95 % interval"
 	}
 	return "interval"

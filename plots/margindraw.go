@@ -253,7 +253,7 @@ func (d marginData) fill(p *press, ch *chart, columns []swept) {
 	for _, line := range ch.lines {
 		ch.mark(curve{p: p, points: line.points, style: line.style, joined: true, marked: true})
 	}
-	ch.addFinish(p)
+	ch.addFinish(p, false)
 	ch.X.Min, ch.X.Max, _, _ = d.span()
 	ch.finish.X.apply(&ch.X)
 }

@@ -67,7 +67,10 @@ func rangeOf(points []xy) (xmin, xmax, ymin, ymax float64) {
 func (l curve) Plot(c draw.Canvas, pl *plot.Plot) {
 	on := project(&c, pl, l.points)
 	if l.joined {
-		c.StrokeLines(l.style.line(l.p.Line), c.ClipLinesXY(on)...)
+		const piece = 5000 // the rasteriser's time grows with the square of a path's length
+		for from := 0; from == 0 || from < len(on)-1; from += piece {
+			c.StrokeLines(l.style.line(l.p.Line), c.ClipLinesXY(on[from:min(from+piece+1, len(on))])...)
+		}
 	}
 	if !l.marked {
 		return

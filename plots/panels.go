@@ -41,18 +41,17 @@ func (o Layout) Figure(figures ...*Figure) (*Figure, error) {
 	grid := panels{columns: min(o.Columns, len(figures)), place: o.Legend}
 	var labels, captions, alts []string
 	for i, f := range figures {
-		label := panelLabel(i)
-		if o.Unlettered {
-			label = ""
+		label, copied := o.label(i, len(figures)), *f
+		if !o.Unlettered {
+			copied.Title = strings.TrimSpace(label + " " + f.Title)
 		}
-		copied := *f
-		copied.Title = strings.TrimSpace(label + " " + f.Title)
 		grid.figures = append(grid.figures, &copied)
 		labels, captions = append(labels, label), append(captions, sentences(f.Caption))
 		if f.Alt != "" {
-			alts = append(alts, strings.TrimSpace(strings.TrimSpace(label+" "+sentences(unmarked(f.Title)))+" "+f.Alt))
+			alts = append(alts, strings.TrimSpace(label+" "+sentences(unmarked(f.Title)))+" "+f.Alt)
 		}
 	}
+	grid.names = sharedNames(figures)
 	var err error
 	if grid.xs, err = o.sharedAxis(figures); err != nil {
 		return nil, err
@@ -64,6 +63,31 @@ func (o Layout) Figure(figures ...*Figure) (*Figure, error) {
 		whole.widen(DoubleColumn)
 	}
 	return whole, nil
+}
+
+// label is what the caption calls one of n panels.
+func (o Layout) label(i, n int) string {
+	switch {
+	case !o.Unlettered:
+		return panelLabel(i)
+	case n == 2 && o.Columns == 1:
+		return []string{"Above:", "Below:"}[i]
+	case n == 2:
+		return []string{"Left:", "Right:"}[i]
+	}
+	return fmt.Sprintf("Panel %d:", i+1)
+}
+
+// sharedNames returns the names of the series of all figures that have a name in common with another, so that it keeps its colour.
+func sharedNames(figures []*Figure) (names []string) {
+	each := lists.Map(figures, func(f *Figure) []string { s, _ := f.body.(single); return s.names })
+	all := slices.Concat(each...)
+	for _, own := range each {
+		if slices.ContainsFunc(own, func(name string) bool { return lists.Count(all, func(s string) bool { return s == name }) > 1 }) {
+			names = append(names, own...)
+		}
+	}
+	return lists.Distinct(names)
 }
 
 func (o Layout) check(figures []*Figure) error {
@@ -152,7 +176,7 @@ func captionOf(captions, labels []string) string {
 			}
 		}
 		if own != labels[i] {
-			parts = append(parts, strings.TrimSpace(own))
+			parts = append(parts, own)
 		}
 	}
 	if len(captions) > 1 && len(parts) > 0 && len(shared) > 0 {

@@ -16,7 +16,7 @@ type panels struct {
 	columns int
 	figures []*Figure
 	place   LegendPlace // of legends; "" leaves it to the figures
-	xs      []float64   // what the shared horizontal axis makes room for; nil if there is none
+	common
 }
 
 // panelSheet is such a grid at a width.
@@ -37,9 +37,12 @@ func (g panels) sheet(p *press, width vg.Length) *panelSheet {
 	if slices.ContainsFunc(s.grid.titles, func(title string) bool { return title != "" }) {
 		s.grid.heading, s.grid.middle = 1.6*p.TitleSize, 0.6*p.TitleSize
 	}
+	if s.grid.heading > 0 && !slices.ContainsFunc(s.grid.titles, func(title string) bool { return len(title) > len("(a)") }) {
+		s.grid.heading, s.grid.middle = p.LabelSize, 0.4*p.LabelSize // a letter stands over the label of the axis, not over the data
+	}
 	for i, f := range g.figures {
 		if one, ok := f.body.(single); ok {
-			s.charts[i] = one.chart(p, s.grid.each(width), g.xs)
+			s.charts[i] = one.chart(p, s.grid.each(width), g.common)
 		}
 	}
 	s.shareLegend()

@@ -11,8 +11,10 @@ import (
 type single struct {
 	// build makes the plot and its legend for a width of the whole.
 	build func(p *press, width vg.Length) (*plot.Plot, legend)
-	// finished stands for build in charts that can be finished. Their horizontal axis makes room for more values.
-	finished func(p *press, more []float64) *chart
+	// finished stands for build in charts that can be finished.
+	finished func(p *press, with common) *chart
+	// names are those of the series that colours tell apart.
+	names []string
 	// across is the horizontal axis, if it can be shared with other panels.
 	across *across
 	// aspect is the height of the plot, without its legend, as a share of its width.
@@ -24,9 +26,15 @@ type single struct {
 	below  bool // the legend stays below the plot at any width
 }
 
-func (s single) chart(p *press, width vg.Length, more []float64) *chart {
+// common is what the panels of a figure agree on.
+type common struct {
+	xs    []float64 // what the shared horizontal axis makes room for; nil if there is none
+	names []string  // of series, in the order of their colours
+}
+
+func (s single) chart(p *press, width vg.Length, with common) *chart {
 	if s.finished != nil {
-		return s.finished(p, more)
+		return s.finished(p, with)
 	}
 	pl, l := s.build(p, width)
 	return &chart{Plot: pl, legend: l}
@@ -41,7 +49,7 @@ func beside(p *press, l legend, width vg.Length) bool {
 const lowest = 15
 
 func (s single) height(p *press, width vg.Length) vg.Length {
-	ch := s.chart(p, width, nil)
+	ch := s.chart(p, width, common{})
 	return s.heightWith(p, width, outsideOf(ch.legend, ch.finish.Legend))
 }
 
@@ -61,7 +69,7 @@ func (s single) plotHeight(p *press, width vg.Length) vg.Length {
 }
 
 func (s single) draw(p *press, c draw.Canvas) {
-	ch := s.chart(p, c.Size().X, nil)
+	ch := s.chart(p, c.Size().X, common{})
 	if s.below {
 		c, ch.legend = aboveLegend(p, ch.legend, c), nil
 	}

@@ -27,7 +27,8 @@ var (
 	serif = font.Font{Typeface: "Liberation", Variant: "Serif"}
 )
 
-// typesetter is the text handler of figures. Text has ^{…} for a superscript and _{…} for a subscript. It fills the
+// typesetter is the text handler of figures. Text has ^{…} for a superscript, _{…} for a subscript and \it{…} for italics.
+// It fills the
 // outlines of glyphs, so that every format shows the same text and none needs a font; for SVG it writes text.
 type typesetter struct {
 	asText bool
@@ -57,7 +58,7 @@ func literal(s string) string {
 	return joined.Replace(display.Line(clean(s)))
 }
 
-var joined = strings.NewReplacer("^{", "^"+string(joiner)+"{", "_{", "_"+string(joiner)+"{")
+var joined = strings.NewReplacer("^{", "^"+string(joiner)+"{", "_{", "_"+string(joiner)+"{", `\it{`, `\it`+string(joiner)+"{")
 
 // Cache implements text.Handler.
 func (typesetter) Cache() *font.Cache { return fonts }
@@ -86,9 +87,10 @@ func (h typesetter) Box(s string, f font.Font) (width, height, depth vg.Length) 
 
 // piece is a stretch of text of one size on one line.
 type piece struct {
-	text  string
-	scale float64 // of the font's size
-	lift  float64 // above the baseline, as a share of the font's size
+	text   string
+	scale  float64 // of the font's size
+	lift   float64 // above the baseline, as a share of the font's size
+	italic bool
 }
 
 // The sizes and places of super- and subscripts.
@@ -98,8 +100,8 @@ const (
 	subLift     = -0.16
 )
 
-// script is what is raised or lowered.
-var script = regexp.MustCompile(`[\^_]\{([^}]*)\}`)
+// script is what is raised, lowered or in italics.
+var script = regexp.MustCompile(`(?:[\^_]|\\it)\{([^}]*)\}`)
 
 // pieces cuts a line into what is raised, what is lowered and the rest.
 func pieces(s string) (out []piece) {
@@ -111,16 +113,19 @@ func pieces(s string) (out []piece) {
 	done := 0
 	if strings.Contains(s, "{") { // few texts have any, and all are measured often
 		for _, at := range script.FindAllStringSubmatchIndex(s, -1) {
-			add(piece{strings.ReplaceAll(s[done:at[0]], string(joiner), ""), 1, 0})
-			lift := superLift
-			if s[at[0]] == '_' {
-				lift = subLift
+			add(piece{text: strings.ReplaceAll(s[done:at[0]], string(joiner), ""), scale: 1})
+			switch inner := s[at[2]:at[3]]; s[at[0]] {
+			case '^':
+				add(piece{text: inner, scale: scriptScale, lift: superLift})
+			case '_':
+				add(piece{text: inner, scale: scriptScale, lift: subLift})
+			default:
+				add(piece{text: inner, scale: 1, italic: true})
 			}
-			add(piece{s[at[2]:at[3]], scriptScale, lift})
 			done = at[1]
 		}
 	}
-	add(piece{strings.ReplaceAll(s[done:], string(joiner), ""), 1, 0})
+	add(piece{text: strings.ReplaceAll(s[done:], string(joiner), ""), scale: 1})
 	return out
 }
 
@@ -141,6 +146,9 @@ func unmarked(s string) string {
 
 func (p piece) font(f font.Font) font.Font {
 	f.Size *= vg.Length(p.scale)
+	if p.italic {
+		f.Style = xfont.StyleItalic
+	}
 	return f
 }
 
@@ -177,7 +185,7 @@ func spell(s string, face font.Face, glyph func(*sfnt.Buffer, sfnt.GlyphIndex, f
 }
 
 func (p piece) width(f font.Font) vg.Length {
-	face := fonts.Lookup(f, f.Size*vg.Length(p.scale))
+	face := fonts.Lookup(p.font(f), p.font(f).Size)
 	return vg.Points(float64(spell(p.text, face, nil))) * (face.Font.Size / vg.Points(float64(face.Face.UnitsPerEm())))
 }
 

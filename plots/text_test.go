@@ -16,17 +16,17 @@ func TestPiecesRaiseAndLower(t *testing.T) {
 		want []piece
 	}{
 		{"", nil},
-		{"plain", []piece{{"plain", 1, 0}}},
-		{"10^{−3}", []piece{{"10", 1, 0}, {"−3", scriptScale, superLift}}},
-		{"x_{i}^{2} s", []piece{{"x", 1, 0}, {"i", scriptScale, subLift}, {"2", scriptScale, superLift}, {" s", 1, 0}}},
-		{"^{}a", []piece{{"a", 1, 0}}},
+		{"plain", []piece{{"plain", 1, 0, false}}},
+		{"10^{−3}", []piece{{"10", 1, 0, false}, {"−3", scriptScale, superLift, false}}},
+		{"x_{i}^{2} s", []piece{{"x", 1, 0, false}, {"i", scriptScale, subLift, false}, {"2", scriptScale, superLift, false}, {" s", 1, 0, false}}},
+		{"^{}a", []piece{{"a", 1, 0, false}}},
 		// What is not closed, or has no brace, is text.
-		{"a^2_b", []piece{{"a^2_b", 1, 0}}},
-		{"a^{2", []piece{{"a^{2", 1, 0}}},
-		{"snake_case_{x}", []piece{{"snake_case", 1, 0}, {"x", scriptScale, subLift}}},
-		{"^", []piece{{"^", 1, 0}}},
+		{"a^2_b", []piece{{"a^2_b", 1, 0, false}}},
+		{"a^{2", []piece{{"a^{2", 1, 0, false}}},
+		{"snake_case_{x}", []piece{{"snake_case", 1, 0, false}, {"x", scriptScale, subLift, false}}},
+		{"^", []piece{{"^", 1, 0, false}}},
 		// Text from elsewhere is shown as it is.
-		{literal("C_{1}^{2}\n"), []piece{{`C_{1}^{2}\n`, 1, 0}}},
+		{literal("C_{1}^{2}\n"), []piece{{`C_{1}^{2}\n`, 1, 0, false}}},
 	} {
 		got := pieces(c.text)
 		if len(got) != len(c.want) {
@@ -147,7 +147,7 @@ func TestWidthsAreThoseOfGonum(t *testing.T) {
 		for _, style := range []text.Style{p.style(p.LabelSize, p.Ink), p.bold(p.TitleSize, p.Ink)} {
 			for _, s := range []string{"", "work destroyed", "AVATAR, Te", "µs ≤ 10−3"} {
 				face := fonts.Lookup(style.Font, style.Font.Size*scriptScale)
-				if got, want := (piece{s, scriptScale, 0}).width(style.Font), face.Width(s); got != want {
+				if got, want := (piece{s, scriptScale, 0, false}).width(style.Font), face.Width(s); got != want {
 					t.Errorf("%s: %q is %v wide, want %v", theme.Name, s, got, want)
 				}
 			}

@@ -2,19 +2,14 @@ package study
 
 import (
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot"
 
-	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/wording"
 	"fence/plots"
 )
-
-type axis struct {
-	column frame.Column
-	label  string
-	log    bool
-}
 
 // with returns the figure changed by a method, or with each of its panels changed. A method that the figure has no use for is a
 // mistake: it would be passed over in silence.
@@ -58,7 +53,7 @@ func (f Figure) YRange(from, to any) Figure {
 func (a axis) limits(from, to any) (float64, float64) {
 	low, high := number(a.column, from), number(a.column, to)
 	if low >= high {
-		fail("%s from %v to %v: must rise", bare(a.column.Name), from, to)
+		fail("%s from %v to %v: must rise", wording.Bare(a.column.Name), from, to)
 	}
 	return low, high
 }
@@ -78,7 +73,13 @@ func (a axis) ticks(at []any) []plot.Tick {
 }
 
 // LogX makes the horizontal axis logarithmic, with a place for zero if a point needs one.
-func (f Figure) LogX() Figure { return f.with("LogX", func(f *Figure) { f.x.log = true }) }
+func (f Figure) LogX() Figure {
+	return f.with("LogX", func(f *Figure) {
+		if f.x.log = true; named(f.x.column) {
+			fail("LogX: %s is an axis of names", f.x.column.Name)
+		}
+	})
+}
 
 // LogY is LogX for the vertical axis, and for the colours of a heat map.
 func (f Figure) LogY() Figure { return f.with("LogY", func(f *Figure) { f.y.log = true }) }
@@ -86,12 +87,23 @@ func (f Figure) LogY() Figure { return f.with("LogY", func(f *Figure) { f.y.log 
 // Points leaves out the lines between the points.
 func (f Figure) Points() Figure { return f.with("Points", func(f *Figure) { f.points = true }) }
 
-// Whiskers draws intervals as whiskers in place of bands.
-func (f Figure) Whiskers() Figure { return f.with("Whiskers", func(f *Figure) { f.whiskers = true }) }
+// Intervals says how intervals are drawn: as "bands", which is the default, as "whiskers", or "none".
+func (f Figure) Intervals(how string) Figure {
+	if !slices.Contains([]string{"bands", "whiskers", "none"}, how) {
+		fail("intervals = %q: must be bands, whiskers or none", how)
+	}
+	return f.with("Intervals", func(f *Figure) { f.intervals = how })
+}
+
+// Names replaces what the legend calls the colours, in their order.
+func (f Figure) Names(names ...string) Figure {
+	return f.with("Names", func(f *Figure) { f.names = names })
+}
 
 // Legend places the legend: "inside", where it hides nothing, which is the default; "outside"; "lines", as names at the ends of the
 // lines; "none"; or a corner, such as "top left".
 func (f Figure) Legend(place string) Figure {
+	place = strings.NewReplacer("upper", "top", "lower", "bottom").Replace(place) // as matplotlib has it
 	return f.with("Legend", func(f *Figure) { f.finish.Legend = plots.LegendPlace(place) })
 }
 

@@ -1,7 +1,6 @@
 package study
 
 import (
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,7 +23,7 @@ import (
 // The sweep is kept as with Sweep if the family is one of ours as it came. Any other is computed every time.
 func SweepFamily(f *protocol.Family, words ...string) Table {
 	if f == nil {
-		nb.Check(errors.New("study: no family: must be one such as &election.Family"))
+		fail("no family: must be one such as &election.Family")
 	}
 	entry := kept.For(append([]string{"family", f.Name}, words...)...)
 	if !pristine.Is(f.Name, f) { // nothing tells what a cell's own functions do

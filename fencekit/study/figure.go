@@ -23,11 +23,12 @@ type Figure struct {
 	make   func(Figure) (*plots.Figure, error) // from the description as it is by then
 	panels []Figure
 
-	t                         Table
-	x, y                      axis
-	by                        []string
-	finish                    plots.Finish
-	points, whiskers, letters bool
+	t               Table
+	x, y            axis
+	by, names       []string
+	intervals       string
+	finish          plots.Finish
+	points, letters bool
 
 	title         string
 	width, height vg.Length
@@ -111,11 +112,8 @@ func (f Figure) sized() (made *plots.Figure, err error) {
 
 // Wrap takes a figure of package plots, for a panel or to be sized and saved. plots.FromGonum makes one of a plot of gonum's.
 func Wrap(figure *plots.Figure) Figure {
-	if figure == nil {
-		fail("wrap: there is no figure")
-	}
 	return Figure{kind: "a figure that is already made", make: func(Figure) (*plots.Figure, error) {
-		copied := *figure
+		copied := *cmp.Or(figure, new(plots.Figure)) // one that is empty says so when it is drawn
 		return &copied, nil
 	}}
 }
@@ -126,11 +124,13 @@ func Stack(panels ...Figure) Figure { return arrange(1, panels) }
 // Row sets figures side by side, across both columns of a page. Equal legends stand once.
 func Row(panels ...Figure) Figure { return arrange(len(panels), panels) }
 
+// arrange makes a figure of panels, which is as wide as the widest and takes the type that any of them was given.
 func arrange(columns int, panels []Figure) Figure {
-	return Figure{panels: slices.Clone(panels), make: func(f Figure) (*plots.Figure, error) {
+	whole := Figure{panels: slices.Clone(panels), make: func(f Figure) (*plots.Figure, error) {
 		made := make([]*plots.Figure, len(f.panels))
 		for i, panel := range f.panels {
 			var err error
+			panel.x.seconds = slices.ContainsFunc(f.panels, func(p Figure) bool { return p.x.seconds && p.x.column.Name == panel.x.column.Name })
 			if made[i], err = panel.made(); err != nil {
 				return nil, err
 			}
@@ -142,11 +142,20 @@ func arrange(columns int, panels []Figure) Figure {
 		layout.ShareX = false // the axes differ, and each panel keeps its own
 		return layout.Figure(made...)
 	}}
+	if columns > 1 {
+		whole.width = plots.DoubleColumn
+	}
+	for _, panel := range panels {
+		whole.width, whole.serif = max(whole.width, panel.width), whole.serif || panel.serif
+		whole.typeSize = cmp.Or(whole.typeSize, panel.typeSize)
+	}
+	return whole
 }
 
 // Save writes the figure to files, each in the format of its ending, .png, .pdf, .svg or .eps, with its caption in a .txt beside it. A
 // notebook shows what was saved.
 func (f Figure) Save(path string, more ...string) {
+	checkWhole()
 	paths, made := append([]string{path}, more...), nb.Must(f.sized())
 	for _, path := range paths { // before any is written
 		nb.Must(plots.FormatOf(path))
@@ -161,7 +170,10 @@ func (f Figure) Save(path string, more ...string) {
 }
 
 // SaveForPaper writes one file. It is how nb.Save saves a figure.
-func (f Figure) SaveForPaper(path string) error { return nb.Must(f.sized()).SaveForPaper(path) }
+func (f Figure) SaveForPaper(path string) error {
+	checkWhole()
+	return nb.Must(f.sized()).SaveForPaper(path)
+}
 
 // Words returns title, caption and alternative text, which are empty for a figure that cannot be made.
 func (f Figure) Words() (title, caption, alt string) {

@@ -11,66 +11,86 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/lists"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
 // Plot draws a column against another, with its intervals if the table has them. Every other parameter that varies gets curves of
 // its own; [Figure.By] says which has the colours. Over names, such as algorithms, there are points and no lines.
 func (t Table) Plot(x, y string) Figure {
-	t = t.present(t.name(y))
-	f := Figure{kind: "a plot", t: t, x: axis{column: t.column(x)}, y: axis{column: t.column(y)}, make: curves}
+	f := Figure{kind: "a plot", t: t, x: t.axis(x), y: t.axis(y), make: curves}
+	if named(f.y.column) {
+		fail("%s: must be a column of numbers; GroupBy and Mean make a share of one that is true or false", y)
+	}
 	f.finish.Legend = plots.Inside
 	return f
-}
-
-// present leaves out the rows in which a column has no number, and says so in the caption.
-func (t Table) present(name string) Table {
-	c := t.column(name)
-	if named(c) {
-		fail("%s: is a column of names; must be one of numbers", name)
-	}
-	keep := lists.Map(lists.UpTo(c.Len()), func(i int) bool { return !math.IsNaN(numberAt(c, i)) })
-	missing := lists.Count(keep, func(kept bool) bool { return !kept })
-	if missing == 0 {
-		return t
-	} else if missing == c.Len() {
-		fail("%s: no row has a value", name)
-	}
-	t.f = nb.Must(t.f.Mask(keep))
-	return t.noting(fmt.Sprintf("left out: %s without %s", frame.Counted(missing, "row"), name))
 }
 
 func named(c frame.Column) bool { return c.Kind() == frame.String || c.Kind() == frame.Bool }
 
 func curves(f Figure) (*plots.Figure, error) {
-	t, x, y := f.t, f.x.column.Name, f.y.column.Name
-	chart := plots.Curves{X: x, Y: y, Bands: !f.whiskers, LogX: f.x.log, LogY: f.y.log, Finish: f.finish}
-	chart.XLabel, chart.Finish.X.Unit = t.label(f.x.column, f.x.label)
-	chart.YLabel, chart.Finish.Y.Unit = t.label(f.y.column, f.y.label)
-	by := slices.Concat(f.by, t.varying(append([]string{x}, f.by...)...))
+	x, y := f.x.column.Name, f.y.column.Name
+	chart := plots.Curves{X: x, Y: y, Names: f.names, Bands: f.intervals != "whiskers", LogX: f.x.log, LogY: f.y.log, Finish: f.finish}
+	chart.XLabel, chart.Finish.X.Unit = f.x.labelled()
+	chart.YLabel, chart.Finish.Y.Unit = f.y.labelled()
+	t, by := f.t.series(x, f.by)
+	if f.intervals == "none" && t.has(y+"_low") {
+		t.f = nb.Must(t.f.Drop(y + "_low"))
+	}
 	if len(by) > 0 {
 		chart.By, chart.AndBy = by[0], by[1:]
 	}
 	if err := t.checkSeries(by); err != nil {
 		return nil, err
 	}
-	if named(f.x.column) {
+	if t = t.present(y, by); t.f.Rows() == 0 {
+		return nil, fmt.Errorf("study: plot: no row has a value of %s", y)
+	} else if named(f.x.column) {
 		return t.overNames(chart, by)
 	}
-	others := slices.DeleteFunc(t.f.Columns(), func(name string) bool { return strings.HasPrefix(name, y) && name != x })
-	repeated := t.combinations(others) < t.f.Rows() || slices.Contains(t.parameters, "seed") && x != "seed" && !slices.Contains(by, "seed")
-	chart.Joined = !f.points && !repeated
+	keys := append([]string{x}, by...)
+	for i, name := range t.f.Columns() { // where the parameters are not known, the chart splits by what may be one
+		if t.parameters == nil && (i < slices.Index(t.f.Columns(), y) || named(t.column(name))) && t.combinations(name) < t.f.Rows() {
+			keys = append(keys, name)
+		}
+	}
+	chart.Joined = !f.points && t.combinations(keys...) == t.f.Rows()
 	return chart.Figure(t.f)
+}
+
+// series returns the columns that tell curves apart: those asked for, and all other parameters that vary but the one along which the
+// curves run. That is x, or else the last parameter of numbers, which the caption then names.
+func (t Table) series(x string, asked []string) (Table, []string) {
+	others := Table{t.f, lists.Where(t.parameters, func(name string) bool { return name != x })}.varying(asked...)
+	numbers := lists.Where(others, func(name string) bool { return !named(t.column(name)) })
+	if !slices.Contains(t.parameters, x) && !slices.Contains(t.parameters, "seed") && numbers != nil {
+		x = numbers[len(numbers)-1]
+		t = t.noting("the points of a curve differ in " + wording.Bare(x))
+	}
+	return t, slices.Concat(asked, lists.Where(others, func(name string) bool { return name != x }))
+}
+
+// present leaves out the rows in which a column has no number, and says in the caption how many, and of which series.
+func (t Table) present(name string, by []string) Table {
+	c := t.column(name)
+	keep := lists.Map(lists.UpTo(c.Len()), func(i int) bool { return !math.IsNaN(wording.Number(c, i)) })
+	missing := lists.Where(lists.UpTo(c.Len()), func(i int) bool { return !keep[i] })
+	if missing == nil {
+		return t
+	}
+	of := strings.Join(lists.Distinct(lists.Map(missing, func(i int) string { return t.describe(by, i) })), "; ")
+	t.f = nb.Must(t.f.Mask(keep))
+	return t.noting(strings.TrimSuffix(fmt.Sprintf("left out: %s without %s (%s)", frame.Counted(len(missing), "row"), name, of), " ()"))
 }
 
 // checkSeries says what to do about more curves than a reader can tell apart.
 func (t Table) checkSeries(by []string) error {
 	most := len(plots.Paper().Series)
-	if len(by) == 0 || max(t.combinations(by[:1]), t.combinations(by[1:])) <= most {
+	if len(by) == 0 || max(t.combinations(by[0]), t.combinations(by[1:]...)) <= most {
 		return nil
 	}
 	counts := lists.Map(by, func(name string) string {
-		return fmt.Sprintf("%s (%d values)", bare(name), t.combinations([]string{name}))
+		return fmt.Sprintf("%s (%d values)", wording.Bare(name), t.combinations(name))
 	})
 	return fmt.Errorf("study: plot: the rows differ in %s: a plot has %d colours and %[2]d dashes; choose with Where, or draw a Heatmap",
 		lists.Said(counts, "and"), most)
@@ -79,12 +99,15 @@ func (t Table) checkSeries(by []string) error {
 // overNames draws points over a column of names, those of different series side by side.
 func (t Table) overNames(chart plots.Curves, by []string) (*plots.Figure, error) {
 	c, y := t.column(chart.X), t.column(chart.Y)
-	names, series := valuesOf(c), lists.Map(lists.UpTo(c.Len()), func(i int) string { return t.describe(by, i) })
+	if t.combinations(c.Name) > 40 {
+		return nil, fmt.Errorf("study: plot: %s has %d values: an axis has room for 40 names", c.Name, t.combinations(c.Name))
+	}
+	names, series := wording.AllTyped(c), lists.Map(lists.UpTo(c.Len()), func(i int) string { return t.describe(by, i) })
 	all, places, said := lists.Distinct(series), make([]float64, c.Len()), make([]string, c.Len())
 	for i := range places {
 		aside := (float64(slices.Index(all, series[i])) - float64(len(all)-1)/2) * min(0.15, 0.7/float64(len(all)))
 		places[i] = float64(slices.Index(names, c.Text(i))) + aside
-		said[i] = fmt.Sprintf("%s: %.3g", strings.TrimSuffix(c.Text(i)+", "+series[i], ", "), numberAt(y, i)/chart.Finish.Y.Unit)
+		said[i] = fmt.Sprintf("%s: %.3g", strings.TrimSuffix(c.Text(i)+", "+series[i], ", "), wording.Number(y, i)/chart.Finish.Y.Unit)
 	}
 	chart.Finish.X.From, chart.Finish.X.To = -0.5, float64(len(names))-0.5
 	for i, name := range names {
@@ -92,7 +115,7 @@ func (t Table) overNames(chart plots.Curves, by []string) (*plots.Figure, error)
 	}
 	made, err := chart.Figure(nb.Must(t.f.With(frame.Floats(c.Name, places))))
 	if err == nil { // its own words would speak of a course from left to right
-		made.Caption = strings.TrimSuffix(chart.YLabel+" by "+bare(c.Name)+". "+t.f.Caption(), ". ") + "."
+		made.Caption = strings.TrimSuffix(chart.YLabel+" by "+wording.Bare(c.Name)+". "+t.f.Caption(), ". ") + "."
 		made.Alt = chart.YLabel + ". " + strings.Join(said[:min(len(said), 50)], "; ") + "."
 	}
 	return made, err
@@ -102,7 +125,7 @@ func (t Table) overNames(chart plots.Curves, by []string) (*plots.Figure, error)
 func (t Table) describe(columns []string, row int) string {
 	return strings.Join(lists.Map(columns, func(name string) string {
 		if c := t.column(name); c.Kind() != frame.String {
-			return bare(name) + " " + written(c, row)
+			return wording.Bare(name) + " " + wording.Typed(c, row)
 		}
 		return t.column(name).Text(row)
 	}), ", ")
@@ -110,22 +133,22 @@ func (t Table) describe(columns []string, row int) string {
 
 // Heatmap draws a column over two others. If further parameters vary there is a map for each of their values, all with the same colours.
 func (t Table) Heatmap(x, y, value string) Figure {
-	value = t.name(value)
-	return Figure{kind: "a heat map", t: t, x: axis{column: t.column(x)}, y: axis{column: t.column(y)},
+	value = t.column(value).Name
+	return Figure{kind: "a heat map", t: t, x: t.axis(x), y: t.axis(y),
 		make: func(f Figure) (*plots.Figure, error) { return heatmaps(f, value) }}
 }
 
 func heatmaps(f Figure, value string) (*plots.Figure, error) {
 	t, chart := f.t, plots.Heatmap{X: f.x.column.Name, Y: f.y.column.Name, Value: value, Log: f.y.log}
 	facets := t.varying(chart.X, chart.Y)
-	t, chart.XLabel = t.inUnitOf(chart.X, f.x.label)
-	t, chart.YLabel = t.inUnitOf(chart.Y, f.y.label)
-	t, chart.Label = t.inUnitOf(value, "")
+	t, chart.XLabel = t.inUnitOf(f.x)
+	t, chart.YLabel = t.inUnitOf(f.y)
+	t, chart.Label = t.inUnitOf(t.axis(value))
 	if facets == nil {
 		return chart.Figure(t.f)
 	}
 	values := t.column(value)
-	chart.Shared = lists.Map(lists.UpTo(values.Len()), func(i int) float64 { return numberAt(values, i) })
+	chart.Shared = lists.Map(lists.UpTo(values.Len()), func(i int) float64 { return wording.Number(values, i) })
 	var maps []*plots.Figure
 	for _, part := range nb.Must(t.f.GroupBy(facets...)).All() {
 		chart.Title = Table{f: part}.describe(facets, 0)
@@ -138,12 +161,12 @@ func heatmaps(f Figure, value string) (*plots.Figure, error) {
 	return plots.Panels(2, maps...)
 }
 
-// inUnitOf returns the label of a column, and the table with that column in the label's unit.
-func (t Table) inUnitOf(name, given string) (Table, string) {
-	c := t.column(name)
-	label, per := t.label(c, given)
+// inUnitOf returns the label of an axis, and the table with its column in the label's unit.
+func (t Table) inUnitOf(a axis) (Table, string) {
+	c := a.column
+	label, per := a.labelled()
 	if per != 1 {
-		t.f = nb.Must(t.f.With(frame.ColumnOf(name, lists.UpTo(c.Len()), func(i int) float64 { return numberAt(c, i) / per })))
+		t.f = nb.Must(t.f.With(frame.ColumnOf(c.Name, lists.UpTo(c.Len()), func(i int) float64 { return wording.Number(c, i) / per })))
 	}
 	return t, label
 }

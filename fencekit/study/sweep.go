@@ -10,6 +10,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/janpfeifer/gonb/gonbui"
+
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
@@ -26,7 +28,7 @@ import (
 //
 // Beside the parameters there are trials, seed, postures and params, which names a parameter file. A sweep is computed
 // once, and kept in the user's cache until its words, its files or the engine change. A mistake ends the cell, and an
-// interrupt gives the rows that are done, as with [nb.Must].
+// interrupt gives a cell the rows that are done, which cannot be saved; a program ends.
 func Sweep(words ...string) Table {
 	entry := kept.For(append([]string{"grid", fmt.Sprintf("%#v", lease.Postures())}, words...)...) // postures are variables
 	g, err := wording.ReadGrid(words, entry.Open)
@@ -80,6 +82,11 @@ func swept(entry *kept.Entry, label string, total int, long bool, compute func(f
 	f, err := compute(progress)
 	if err == nil && !slider.Drawing.Load() { // the many steps of a slider would push out what is worth keeping
 		entry.Store(nb.Must(f.GobEncode()))
+	}
+	if err != nil && !slider.Drawing.Load() {
+		if stopped.Store(true); !gonbui.IsNotebook { // nobody looks at a program's part, and make must see it fail
+			fail("%w", err)
+		}
 	}
 	return nb.Must(f, err)
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/janpfeifer/gonb/cache"
+	"github.com/janpfeifer/gonb/gonbui"
 
 	"fence/fencekit"
 	"fence/fencekit/election"
@@ -180,7 +181,9 @@ func TestWhatIsNotKept(t *testing.T) {
 		defer slider.Drawing.Store(false)
 		return sweep(f, nil)
 	}
-	if sweep(some, context.Canceled) != 1 || sliding(some) != 1 || entries() != nil {
+	gonbui.IsNotebook = true // a program would end
+	defer func() { gonbui.IsNotebook = false; stopped.Store(false) }()
+	if sweep(some, context.Canceled) != 1 || !stopped.Load() || sliding(some) != 1 || entries() != nil {
 		t.Error("what was interrupted, or is of a slider, must be returned and not kept")
 	}
 	if sweep(some, nil); sliding(frame.Frame{}) != 1 {

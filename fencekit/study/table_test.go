@@ -54,7 +54,7 @@ func TestMistakesNameWhatIsRight(t *testing.T) {
 		"from 0 to 0: must rise":                 func() { p.YRange(0, 0) },
 		`width = "3.5": must be single`:          func() { p.Size("3.5", "") },
 		"By: does not apply to a heat map":       func() { s.Heatmap("margin", "lease", "abort_pct").By("lease") },
-		"posture: is a column of names":          func() { s.Plot("margin", "posture") },
+		"posture: must be a column of numbers":   func() { s.Plot("margin", "posture") },
 		"is an axis of names":                    func() { s.Plot("posture", "abort_pct").XRange(0, 1) },
 		`legend = "left": must be one of`:        func() { p.Legend("left").Figure() },
 		`its ending is ".jpg"`:                   func() { p.Save("never.png", "never.jpg") },
@@ -89,6 +89,13 @@ func TestOnlyRepetitionsGiveAMeanItsInterval(t *testing.T) {
 	if mixed.has("took_low") || !strings.Contains(mixed.f.Caption(), "all values of loss") {
 		t.Errorf("got %v", mixed)
 	}
+	if saved := From(small().Where("posture", "check").f).GroupBy("lease").Mean("abort_pct"); saved.has("abort_pct_low") {
+		t.Errorf("means of means: %v", saved)
+	}
+	share := readText(t, "n,violated\n3,true\n3,false\n3,false\n3,false\n").GroupBy("n").Mean("violated")
+	if got := frame.Must(frame.Cell[float64](share.f, "violated", 0)); got != 0.25 || !share.has("violated_high") {
+		t.Errorf("a share: %v", share)
+	}
 }
 
 func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
@@ -101,10 +108,19 @@ func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
 	if texts := textsIn(s.Heatmap("margin", "lease", "abort_pct")); !slices.Contains(texts, "(c) fencing") {
 		t.Errorf("heat map: %q", texts)
 	}
+	trade := s.Where("posture", "check").Plot("abort_pct", "work_destroyed_per_trial")
+	if texts := textsIn(trade); !slices.Contains(texts, "lease 5 s") || !strings.Contains(trade.Figure().Caption, "differ in margin") {
+		t.Errorf("one result over another: %q, %s", texts, trade.Figure().Caption)
+	}
+	gaps := readText(t, "n,kind,y\n2,a,1\n4,a,2\n3,b,\n5,b,\n", "n", "kind").Plot("n", "y").Figure().Caption
+	if !strings.Contains(gaps, "a from 1 to 2") || !strings.Contains(gaps, "2 rows without y (b)") {
+		t.Errorf("a series without values: %s", gaps)
+	}
 	for text, want := range map[string]string{
-		"x,y,kind\n1,1,a\n2,2,a\n1,3,b\n2,4,b\n": "a from 1 to 2; b from 3 to 4",
-		"x,y\n1,1\n2,2\n1,3\n2,4\n":              "between 1 and 4",
-		"x,y\n1,1\n2,\n3,3\n":                    "1 row without y",
+		"id,x,y,w\n1,1,1,5\n2,2,2,6\n3,1,3,7\n4,2,4,8\n": "between 1 and 4",
+		"x,y,kind\n1,1,a\n2,2,a\n1,3,b\n2,4,b\n":         "a from 1 to 2; b from 3 to 4",
+		"x,y\n1,1\n2,2\n1,3\n2,4\n":                      "between 1 and 4",
+		"x,y\n1,1\n2,\n3,3\n":                            "1 row without y",
 	} {
 		if got := readText(t, text).Plot("x", "y").Figure().Caption; !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q in it", got, want)
@@ -119,6 +135,27 @@ func TestTheLabelOfAnAxisOfTimeAgreesWithItsNumbers(t *testing.T) {
 	} {
 		if texts := textsIn(p.XLabel(given)); !slices.Contains(texts, want[0]) || !slices.Contains(texts, want[1]) {
 			t.Errorf("%q: got %q, want %q among them", given, texts, want)
+		}
+	}
+}
+
+func TestASpreadsheetGivesOnePlotWhateverItsSeparator(t *testing.T) {
+	for _, text := range []string{"\ufeffn,Took (ms)\r\n1,1.5\r\n2,30\r\n,\r\n", "n;Took (ms)\n1;1,5\n2;30\n;\n"} {
+		own := readText(t, text)
+		texts := textsIn(own.Plot("n", "Took (ms)").YTicks(3, 10).Names(`\it{L} = 3`))
+		if own.f.Rows() != 2 || !slices.Contains(texts, "Took (ms)") || !slices.Contains(texts, `\it{L} = 3`) {
+			t.Errorf("%q: %d rows, %q", text, own.f.Rows(), texts)
+		}
+	}
+}
+
+func TestAPartOfASweepReplacesNoFile(t *testing.T) {
+	s, path := small(), filepath.Join(t.TempDir(), "a")
+	stopped.Store(true)
+	defer stopped.Store(false)
+	for _, save := range []func(){func() { s.Save(path + ".csv") }, func() { s.Plot("margin", "abort_pct").Save(path + ".png") }} {
+		if got := mistake(save); !strings.Contains(got, "interrupted") || frame.Must(filepath.Glob(path+"*")) != nil {
+			t.Errorf("got %q", got)
 		}
 	}
 }
@@ -146,7 +183,7 @@ func TestFilesHaveTheSizeThatWasAskedFor(t *testing.T) {
 			t.Errorf("figure %d: got %s, want %s", i, got, c.want)
 		}
 	}
-	if n := lists.Count(textsIn(Stack(a, b)), func(text string) bool { return text == "Margin (s)" || text == "lease 3 s" }); n != 2 {
+	if n := lists.Count(textsIn(Stack(a, s.Where("margin", 0).Plot("margin", "abort_pct"))), func(text string) bool { return text == "Margin (s)" || text == "lease 3 s" }); n != 2 {
 		t.Errorf("label and name stand %d times together, want once each", n)
 	}
 }

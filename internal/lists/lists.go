@@ -46,9 +46,10 @@ func Count[T any](all []T, meant func(T) bool) (n int) {
 
 // Distinct returns the different elements, in the order in which they first appear.
 func Distinct[T comparable](all []T) (out []T) {
-	for _, x := range all {
-		if !slices.Contains(out, x) {
-			out = append(out, x)
+	seen := map[T]bool{}
+	for _, v := range all {
+		if !seen[v] {
+			seen[v], out = true, append(out, v)
 		}
 	}
 	return out
