@@ -118,7 +118,7 @@ func (ch *chart) draw(p *press, c draw.Canvas) {
 	data := ch.DataCanvas(c)
 	taken := ch.texts(p, data, true)
 	if len(ch.inner) > 0 {
-		ch.inner.drawAt(p, c, ch.inner.spot(p, ch.place, data, taken))
+		ch.inner.drawAt(p, data, ch.inner.spot(p, ch.place, data, taken))
 	}
 	if ch.named {
 		ch.nameLines(p, data)

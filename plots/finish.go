@@ -204,7 +204,8 @@ func (p *press) fit(axis *plot.Axis, a Axis, log, upright bool, values []float64
 	axis.Min, axis.Max = slices.Min(values), slices.Max(values)
 	least, most := axis.Min, axis.Max
 	besides = p.scale(axis, log, upright, values)
-	if !log && !upright && axis.Min == 0 && most > 0 { // only a height needs its zero, and no mark shall sit on the other axis
+	// Only a height needs its zero, unless that would flatten the curves; and no mark shall sit on the vertical axis.
+	if !log && axis.Min == 0 && most > 0 && (!upright || least > most/3) {
 		axis.Min = least - 0.04*(most-least)
 	}
 	a.apply(axis)

@@ -173,10 +173,14 @@ func (l legend) spot(p *press, place LegendPlace, data draw.Canvas, taken *probe
 	return first
 }
 
-// drawAt draws the legend into a spot, on a ground of its own, so that no grid line runs through it.
+// drawAt draws the legend into a spot among the data, on a ground of its own, so that no grid line runs through it.
 func (l legend) drawAt(p *press, c draw.Canvas, at legendSpot) {
+	ground := at.Rectangle
+	if c.Max.X-ground.Max.X < p.LabelSize/3 { // or stubs of them would be left beside it
+		ground.Max.X = c.Max.X
+	}
 	c.SetColor(p.Background)
-	c.Fill(at.Path())
+	c.Fill(ground.Path())
 	rows, gap := (len(l)+at.columns-1)/at.columns, p.LabelSize/4
 	for i, e := range l {
 		l.draw(p, c, e, vg.Point{
