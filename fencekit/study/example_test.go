@@ -15,5 +15,5 @@ func Example() {
 
 	first, _, _ := strings.Cut(figure.Figure().Caption, ". ")
 	fmt.Println(first)
-	// Output: Aborted (%): lease 3 s from 25.9 to 78.9; lease 5 s from 24.5 to 53.7
+	// Output: Above: Aborted (%): lease 3 s from 25.9 to 78.9; lease 5 s from 24.5 to 53.7
 }
