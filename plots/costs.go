@@ -65,8 +65,8 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	formulas := finite(tableOf("costs", named).raw(o.Measure + formulaOf))
-	lined := len(formulas) > len(distinct(tableOf("costs", named).texts("series"))) // a line needs two points
+	t = tableOf("costs", named)
+	lined := len(finite(t.raw(o.Measure+formulaOf))) > len(distinct(t.texts("series"))) // a line needs two points
 	figure, err := Curves{X: o.X, Y: o.Measure, By: "series", Predicted: o.Measure + formulaOf, LogY: o.LogY, Joined: !lined,
 		XLabel: map[bool]string{true: "processes"}[o.X == "n"], Title: o.Title}.Figure(named)
 	if err != nil {

@@ -77,7 +77,7 @@ func (o Curves) Figure(f frame.Frame) (*Figure, error) {
 	if o.Names != nil && len(distinct(o.Names)) != len(d.colours) {
 		t.fail("names %q: must be one of its own for each of %s", o.Names, strings.Join(d.colours, ", "))
 	}
-	if t.errs == nil && !slices.ContainsFunc(lists.UpTo(len(d.xs)), func(i int) bool { return !o.Finish.X.cuts(d.xs[i]) && !o.Finish.Y.cuts(d.ys[i]) }) {
+	if t.errs == nil && lists.Count(d.allPoints(), o.Finish.cuts) == len(d.xs) {
 		t.fail("no point lies within the limits: %s goes %s, and %s %s", o.X, rangeText(slices.Min(d.xs), slices.Max(d.xs), "at "),
 			o.Y, rangeText(slices.Min(d.ys), slices.Max(d.ys), "at "))
 	}
@@ -86,8 +86,11 @@ func (o Curves) Figure(f frame.Frame) (*Figure, error) {
 	}
 	d.o.XLabel, d.o.YLabel = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y)
 	more, _ := o.Finish.needs()
-	fig := newFigure(single{finished: d.chart, aspect: 0.66, names: lists.Where(d.colours, func(string) bool { return !d.unnamed }),
-		across: &across{d.o.XLabel, o.LogX, o.Finish.X, append(more, d.xs...)}})
+	body := single{finished: d.chart, aspect: 0.66, across: &across{d.o.XLabel, o.LogX, o.Finish.X, append(more, d.xs...)}}
+	if !d.unnamed {
+		body.names = d.colours
+	}
+	fig := newFigure(body)
 	fig.Title, fig.Caption, fig.Alt = o.Title, d.caption(f.Caption()), d.alt()
 	return fig, nil
 }
@@ -159,6 +162,8 @@ func (d curvesData) points(ys []float64, s curveSeries) []xy {
 	return lists.Map(s.rows, func(i int) xy { return xy{d.xs[i], ys[i]} })
 }
 
+func (d curvesData) allPoints() []xy { return d.points(d.ys, curveSeries{rows: lists.UpTo(len(d.xs))}) }
+
 // shown returns the values of Y and those limits that the axis makes room for.
 func (d curvesData) shown() []float64 {
 	lows := finite(d.lows)
@@ -179,7 +184,7 @@ func (d curvesData) banded() bool {
 // caption says what to see first, and adds to the caption of a frame what a reader cannot see.
 func (d curvesData) caption(of string) string {
 	lead := unmarked(lists.Capital(d.o.YLabel) + ": " + strings.Join(d.courses(), "; "))
-	cut := d.o.Finish.cutPoints(d.points(d.ys, curveSeries{rows: lists.UpTo(len(d.xs))}))
+	cut := d.o.Finish.cutPoints(d.allPoints())
 	return sentences(lead, d.remark, of, d.onIntervals(), cut)
 }
 
@@ -189,7 +194,8 @@ func (d curvesData) onIntervals() string {
 		return ""
 	}
 	cut := slices.ContainsFunc(d.lows, d.o.Finish.Y.cuts)
-	if floor, zero := logFloor(d.shown()); d.o.LogY {
+	if d.o.LogY {
+		floor, zero := logFloor(d.shown())
 		cut = cut || slices.ContainsFunc(d.lows, func(v float64) bool { return v < floor*(1-1e-9) && (v != 0 || !zero) })
 	}
 	switch {

@@ -31,8 +31,11 @@ func (d *curvesData) tellApart(t *table) {
 	finer, more := *d, []string(nil)
 	for _, name := range d.o.suspects(t.f) {
 		tried, with := finer, tableOf(t.chart, t.f)
+		if len(distinct(with.texts(name))) == len(d.xs) { // it only numbers the rows
+			continue
+		}
 		tried.split(with, slices.Concat(by, more, []string{name}))
-		if with.errs == nil && tried.places() > finer.places() && len(distinct(with.texts(name))) < len(d.xs) { // or it numbers the rows
+		if with.errs == nil && tried.places() > finer.places() {
 			finer, more = tried, append(more, name)
 		}
 	}

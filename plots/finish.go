@@ -149,9 +149,12 @@ func (f Finish) needs() (xs, ys []float64) {
 	return finite(append(xs, f.X.ticked()...)), finite(append(ys, f.Y.ticked()...))
 }
 
+// cuts says whether a point lies beyond the limits.
+func (f Finish) cuts(q xy) bool { return f.X.cuts(q.x) || f.Y.cuts(q.y) }
+
 // cutPoints says in a sentence how many points the limits cut off, if any.
 func (f Finish) cutPoints(points []xy) string {
-	switch n := lists.Count(points, func(q xy) bool { return f.X.cuts(q.x) || f.Y.cuts(q.y) }); n {
+	switch n := lists.Count(points, f.cuts); n {
 	case 0:
 		return ""
 	case 1:

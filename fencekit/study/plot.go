@@ -49,9 +49,12 @@ func curves(f Figure) (*plots.Figure, error) {
 		return t.overNames(chart, by)
 	}
 	keys := append([]string{x}, by...)
-	for i, name := range t.f.Columns() { // where the parameters are not known, the chart splits by what may be one
-		if t.parameters == nil && (i < slices.Index(t.f.Columns(), y) || named(t.column(name))) && t.combinations(name) < t.f.Rows() {
-			keys = append(keys, name)
+	if t.parameters == nil { // the chart splits by what may be one
+		last := slices.Index(t.f.Columns(), y)
+		for i, name := range t.f.Columns() {
+			if (i < last || named(t.column(name))) && t.combinations(name) < t.f.Rows() {
+				keys = append(keys, name)
+			}
 		}
 	}
 	chart.Joined = !f.points && t.combinations(keys...) == t.f.Rows()
@@ -99,8 +102,8 @@ func (t Table) checkSeries(by []string) error {
 // overNames draws points over a column of names, those of different series side by side.
 func (t Table) overNames(chart plots.Curves, by []string) (*plots.Figure, error) {
 	c, y := t.column(chart.X), t.column(chart.Y)
-	if t.combinations(c.Name) > 40 {
-		return nil, fmt.Errorf("study: plot: %s has %d values: an axis has room for 40 names", c.Name, t.combinations(c.Name))
+	if n := t.combinations(c.Name); n > 40 {
+		return nil, fmt.Errorf("study: plot: %s has %d values: an axis has room for 40 names", c.Name, n)
 	}
 	names, series := wording.AllTyped(c), lists.Map(lists.UpTo(c.Len()), func(i int) string { return t.describe(by, i) })
 	all, places, said := lists.Distinct(series), make([]float64, c.Len()), make([]string, c.Len())
@@ -124,30 +127,31 @@ func (t Table) overNames(chart plots.Curves, by []string) (*plots.Figure, error)
 // describe names the values that columns have in a row.
 func (t Table) describe(columns []string, row int) string {
 	return strings.Join(lists.Map(columns, func(name string) string {
-		if c := t.column(name); c.Kind() != frame.String {
-			return wording.Bare(name) + " " + wording.Typed(c, row)
+		c := t.column(name)
+		if c.Kind() == frame.String {
+			return c.Text(row)
 		}
-		return t.column(name).Text(row)
+		return wording.Bare(name) + " " + wording.Typed(c, row)
 	}), ", ")
 }
 
 // Heatmap draws a column over two others. If further parameters vary there is a map for each of their values, all with the same colours.
 func (t Table) Heatmap(x, y, value string) Figure {
-	value = t.column(value).Name
+	colours := t.axis(value)
 	return Figure{kind: "a heat map", t: t, x: t.axis(x), y: t.axis(y),
-		make: func(f Figure) (*plots.Figure, error) { return heatmaps(f, value) }}
+		make: func(f Figure) (*plots.Figure, error) { return heatmaps(f, colours) }}
 }
 
-func heatmaps(f Figure, value string) (*plots.Figure, error) {
-	t, chart := f.t, plots.Heatmap{X: f.x.column.Name, Y: f.y.column.Name, Value: value, Log: f.y.log}
+func heatmaps(f Figure, colours axis) (*plots.Figure, error) {
+	t, chart := f.t, plots.Heatmap{X: f.x.column.Name, Y: f.y.column.Name, Value: colours.column.Name, Log: f.y.log}
 	facets := t.varying(chart.X, chart.Y)
 	t, chart.XLabel = t.inUnitOf(f.x)
 	t, chart.YLabel = t.inUnitOf(f.y)
-	t, chart.Label = t.inUnitOf(t.axis(value))
+	t, chart.Label = t.inUnitOf(colours)
 	if facets == nil {
 		return chart.Figure(t.f)
 	}
-	values := t.column(value)
+	values := t.column(chart.Value)
 	chart.Shared = lists.Map(lists.UpTo(values.Len()), func(i int) float64 { return wording.Number(values, i) })
 	var maps []*plots.Figure
 	for _, part := range nb.Must(t.f.GroupBy(facets...)).All() {

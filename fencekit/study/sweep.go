@@ -17,6 +17,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/internal/kept"
+	"fence/internal/lists"
 	"fence/internal/slider"
 	"fence/internal/wording"
 )
@@ -33,12 +34,8 @@ func Sweep(words ...string) Table {
 	entry := kept.For(append([]string{"grid", fmt.Sprintf("%#v", lease.Postures())}, words...)...) // postures are variables
 	g, err := wording.ReadGrid(words, entry.Open)
 	checkWords(err, g.Remarks)
-	e := g.Experiment
-	var parameters []string
-	for _, x := range g.Axes {
-		parameters = append(parameters, nb.Must(fencekit.LookupParameter(x.Name)).Column())
-	}
-	total := e.Trials * len(g.Combinations)
+	column := func(x fencekit.Axis) string { return nb.Must(fencekit.LookupParameter(x.Name)).Column() }
+	e, total := g.Experiment, g.Experiment.Trials*len(g.Combinations)
 	long := float64(total)*e.Params.Horizon.Seconds() >= longTrials*fencekit.New().Params.Horizon.Seconds()
 	f := swept(entry, "trials", total, long, func(progress func(done, total int)) (frame.Frame, error) {
 		if e.Progress = progress; g.Axes == nil {
@@ -46,7 +43,7 @@ func Sweep(words ...string) Table {
 		}
 		return fencekit.Grid(nb.Context(), e, g.Axes...)
 	})
-	return sweptTable(f, append(parameters, "posture"))
+	return sweptTable(f, append(lists.Map(g.Axes, column), "posture"))
 }
 
 // Sweeps of so many trials of the published length, or runs of a family, show their progress. It is not by the clock,
@@ -56,7 +53,7 @@ const longTrials, longRuns = 200_000, 1000
 // checkWords ends the cell if words were wrong, and says what there is to remark about them.
 func checkWords(err error, remarks []string) {
 	if err != nil {
-		nb.Check(errors.New("study: " + wording.Hinted(err.Error())))
+		fail("%s", wording.Hinted(err.Error()))
 	}
 	for _, text := range remarks {
 		if _, again := remarked.LoadOrStore(text, true); !again {
@@ -80,13 +77,14 @@ func swept(entry *kept.Entry, label string, total int, long bool, compute func(f
 		return f
 	}
 	f, err := compute(progress)
-	if err == nil && !slider.Drawing.Load() { // the many steps of a slider would push out what is worth keeping
+	switch {
+	case slider.Drawing.Load(): // the many steps of a slider would push out what is worth keeping
+	case err == nil:
 		entry.Store(nb.Must(f.GobEncode()))
-	}
-	if err != nil && !slider.Drawing.Load() {
-		if stopped.Store(true); !gonbui.IsNotebook { // nobody looks at a program's part, and make must see it fail
-			fail("%w", err)
-		}
+	case gonbui.IsNotebook:
+		stopped.Store(true)
+	default: // nobody looks at a program's part, and make must see it fail
+		fail("%w", err)
 	}
 	return nb.Must(f, err)
 }

@@ -26,7 +26,7 @@ type Table struct {
 
 // From makes a table of a plain frame, in which some columns are parameters.
 func From(f frame.Frame, parameters ...string) Table {
-	return Table{f, append([]string(nil), Table{f: f}.names(parameters)...)}
+	return Table{f, Table{f: f}.names(parameters)}
 }
 
 // Read reads a table from a CSV file, or any other that frame.ReadFile reads, and says what it had to assume.
@@ -112,12 +112,13 @@ func (t Table) GroupBy(columns ...string) Groups { return Groups{t, t.names(colu
 // repetitions it has a 95 % interval and their count; not where they differ in a parameter or are means themselves.
 func (g Groups) Mean(columns ...string) Table {
 	var all []frame.Summary
+	repetitions := g.over() == nil
 	for _, name := range g.t.names(columns) {
 		mean := frame.Mean(name).As(name)
 		if g.t.column(name).Kind() == frame.Bool {
 			mean = frame.Rate(name).As(name)
 		}
-		if g.over() == nil && !g.t.has(name+"_low") {
+		if repetitions && !g.t.has(name+"_low") {
 			all = append(all, mean.Interval(), frame.Present(name).As(name+"_count"))
 		} else {
 			all = append(all, mean)
@@ -149,7 +150,7 @@ func (g Groups) over() []string {
 // varying returns the parameters that vary among rows which agree in some columns. A seed is none: it makes repetitions.
 func (t Table) varying(besides ...string) (names []string) {
 	for _, name := range t.parameters {
-		known := lists.Distinct(slices.Concat(besides, names))
+		known := slices.Concat(besides, names)
 		if name != "seed" && !slices.Contains(known, name) && t.combinations(append(known, name)...) > t.combinations(known...) {
 			names = append(names, name)
 		}

@@ -34,10 +34,9 @@ type axis struct {
 // axis returns the axis of a column. One of time is in seconds if it reaches one.
 func (t Table) axis(word string) axis {
 	c := t.column(word)
-	long := func(i int) bool {
-		return math.Abs(wording.Number(c, i))*float64(wording.TimeIn(c)) >= float64(time.Second)
-	}
-	return axis{column: c, seconds: slices.ContainsFunc(lists.UpTo(c.Len()), long)}
+	unit := float64(wording.TimeIn(c))
+	long := func(i int) bool { return math.Abs(wording.Number(c, i))*unit >= float64(time.Second) }
+	return axis{column: c, seconds: unit != 0 && slices.ContainsFunc(lists.UpTo(c.Len()), long)}
 }
 
 var endsInUnit = regexp.MustCompile(`[(\[]([^()\[\]]*)[)\]]$`)

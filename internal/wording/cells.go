@@ -45,8 +45,10 @@ func TimeIn(c frame.Column) time.Duration {
 // Number returns a cell as a number, a duration in the unit of [TimeIn], and NaN for one that is no number.
 func Number(c frame.Column, row int) float64 {
 	text := c.Text(row)
-	if d, err := time.ParseDuration(text); err == nil && c.Kind() == frame.Duration {
-		return float64(d) / float64(time.Millisecond)
+	if c.Kind() == frame.Duration {
+		if d, err := time.ParseDuration(text); err == nil {
+			return float64(d) / float64(time.Millisecond)
+		}
 	}
 	if x, err := strconv.ParseFloat(text, 64); err == nil {
 		return x
