@@ -37,7 +37,7 @@ import (
 var layers = [][]string{
 	0: {"internal/...", "."}, // what the language lacks: it knows nothing of the house; and the sources as embedded files
 	1: {"fencekit/trace", "fencekit/frame", "fencekit/interval", "fencekit/logical", "fencekit/dist", "fencekit/clock",
-		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "data"},
+		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "fencekit/internal/sheet", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
 		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/frame/internal/columnar",
 		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings", "fencekit/applog"},
@@ -58,6 +58,8 @@ var layers = [][]string{
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
 	"internal/table imports internal/lists",
+
+	"fencekit/dist imports fencekit/internal/sheet", // it reads tables by the same rules as package recordings
 
 	"fencekit/frame imports fencekit/interval",   // a summary of many rows carries its interval
 	"fencekit/frame imports fencekit/outfile",    // a frame is written to a file whole or not at all
@@ -87,7 +89,7 @@ var sameLayer = []string{
 
 // engine is what a run is made of. There the seed alone decides: no clock, no other randomness, no order of a map.
 var engine = []string{
-	"fencekit/txn", "fencekit/txn/workload", "fencekit/txn/locktable", "fencekit/deadlock",
+	"fencekit/txn", "fencekit/txn/workload", "fencekit/txn/locktable", "fencekit/deadlock", "fencekit/internal/sheet",
 	"fencekit/dist", "fencekit/clock", "fencekit/trace", "fencekit/lease", "fencekit/interval", "fencekit/sweep", "fencekit/audit",
 	"fencekit/sim", "fencekit/logical", "fencekit/export", "fencekit/spans", "fencekit/scenario", "fencekit/protocol", "fencekit/mutex",
 	"fencekit/ordering", "fencekit/multicast", "fencekit/election", "fencekit/graph", "fencekit/snapshot", "fencekit/termination",
@@ -97,7 +99,7 @@ var engine = []string{
 
 // drawing is the part of the engine whose floats decide events. Of package math it may use only what is exact, or
 // correctly rounded, on every architecture.
-var drawing = []string{"fencekit/dist", "fencekit/clock", "fencekit/lease"}
+var drawing = []string{"fencekit/dist", "fencekit/internal/sheet", "fencekit/clock", "fencekit/lease"}
 
 // exactMath are the functions of package math whose results have the same bits everywhere.
 var exactMath = []string{

@@ -10,7 +10,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
-	"unicode/utf8"
+
+	"fence/fencekit/internal/sheet"
 
 	"fence/internal/lists"
 )
@@ -67,7 +68,7 @@ func (d Dist) String() string {
 	case logNormal, logNormal | share:
 		return "lognormal(" + first + "," + numberText(d.y) + ")"
 	case empirical:
-		return fileText(d.rec.Name, d.rec.Column)
+		return sheet.FileText(d.rec.Name, d.rec.Column)
 	}
 	parts := lists.Map(d.mix.parts, func(c choice) string { return numberText(c.weight) + ":" + c.of.String() })
 	return "mix(" + strings.Join(parts, ",") + ")"
@@ -86,14 +87,6 @@ func (d *Dist) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// fileText writes the distribution of a file's column.
-func fileText(name, column string) string {
-	if column == "" {
-		return "file(" + nameText(name) + ")"
-	}
-	return "file(" + nameText(name) + "," + nameText(column) + ")"
-}
-
 // durationText writes d as time.Duration does, without the zeros behind whole minutes and hours.
 func durationText(d time.Duration) string {
 	text := d.String()
@@ -107,16 +100,6 @@ func durationText(d time.Duration) string {
 }
 
 func numberText(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
-
-// nameText writes the name of a file or column, in quotes where it would not be read back without.
-func nameText(name string) string {
-	plain := name != "" && strings.TrimSpace(name) == name && utf8.ValidString(name) &&
-		!strings.ContainsFunc(name, func(r rune) bool { return strings.ContainsRune(`,)"`, r) || !unicode.IsPrint(r) })
-	if plain {
-		return name
-	}
-	return strconv.Quote(name)
-}
 
 // A parser reads the text form from left to right. It keeps the first error; what it returns after that means nothing.
 type parser struct {
@@ -242,13 +225,13 @@ func (p *parser) amount() amount {
 
 func parseAmount(word string) (amount, error) {
 	if _, err := strconv.ParseFloat(word, 64); err == nil || errors.Is(err, strconv.ErrRange) {
-		x, err := parseNumber(word)
+		x, err := sheet.ParseNumber(word)
 		if err == nil && x < 0 {
 			err = fmt.Errorf("%s is below 0", word)
 		}
 		return amount{text: word, bare: true, number: x}, err
 	}
-	d, err := parseDuration(word)
+	d, err := sheet.ParseDuration(word)
 	if err == nil && d < 0 {
 		err = fmt.Errorf("%s is below 0", word)
 	}
@@ -304,7 +287,7 @@ func (p *parser) logNormal() (Dist, error) {
 // number reads a number; want describes it.
 func (p *parser) number(want string) float64 {
 	word, at := p.word(want)
-	x, err := parseNumber(word)
+	x, err := sheet.ParseNumber(word)
 	if err != nil {
 		p.fail(at, "%w, want %s", err, want)
 	}

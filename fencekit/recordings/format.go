@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -39,6 +41,15 @@ var formats = []format{
 	{"Go's gctrace", []pattern{goCycle}, []string{""}, func(r *reading) converter { return &goTrace{reading: r} }},
 	{"the output of ping", []pattern{unixReply, windowsReply, windowsReply6, pingSummary, pingTitle}, []string{"", roundTrip, oneWay},
 		func(r *reading) converter { return &ping{reading: r} }},
+}
+
+// services write logs that may also have lines of their runtime, which are the better record of pauses.
+var services = []format{
+	{"etcd's log", []pattern{slowSync, oldSlowSync, etcdCaller, oldEtcdCaller}, []string{""},
+		func(r *reading) converter { return &etcd{serviceLog: serviceLog{reading: r}} }},
+	{"the log of a pause monitor", []pattern{monitorPause, monitorStart, notHeard}, []string{""},
+		func(r *reading) converter { return &monitor{serviceLog: serviceLog{reading: r}} }},
+	{"a scrape of Prometheus", []pattern{sampleLine}, nil, newScrape},
 }
 
 // A pattern matches anywhere in a line, since containers and journals put their own words around it.
@@ -84,7 +95,7 @@ func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
 }
 
 // formatOf returns the format of the first line that has one, or nil if none up to lastLine has.
-func formatOf(head string, lastLine int) *format {
+func formatOf(formats []format, head string, lastLine int) *format {
 	for line, err := range lines(strings.NewReader(head)) {
 		if err != nil || line.Number > lastLine {
 			break
@@ -101,27 +112,64 @@ func formatOf(head string, lastLine int) *format {
 	return nil
 }
 
-// A reading is a recording while its log is read.
+// A reading is a recording while it is read.
 type reading struct {
 	dist.Recording
-	at      int   // number of the line
+	role    role
+	format  *format // nil for a table
+	files   []file
+	at      int   // number of the line, counted through all files
 	err     error // about that line; it ends the reading
 	skipped []int // lines that are meant to hold a duration and do not
 	remarks []string
+
+	// The rest is for [Stops].
+	times     sheet.Stamps  // of the durations
+	further   []Stop        // that are no single durations
+	stated    bool          // Recorded comes from the user
+	elapsed   time.Duration // by the time stamps, with the durations
+	doubts    []string      // of a table; each names the file
+	rotated   bool
+	ofProcess bool // the durations are pauses of a process
+	requests  bool // the durations are those of requests
 }
 
-func (f *format) read(from io.Reader, rec dist.Recording) (dist.Source, error) {
-	if f.columns != nil && !slices.Contains(f.columns, rec.Column) {
-		return dist.Source{}, fmt.Errorf("recording: %s: no column %q in %s; leave the column out%s", rec.Name, textfile.Clip(rec.Column),
+// A file is one of a reading, with the number of lines before it.
+type file struct {
+	name   string
+	before int
+}
+
+// read reads a log that is one file.
+func (f *format) read(r *reading, from io.Reader, recorded time.Duration) error {
+	c, err := f.begin(r)
+	if err != nil {
+		return err
+	}
+	if err := r.feed(c, from, r.Name); err != nil {
+		return err
+	}
+	return r.end(c, recorded)
+}
+
+// begin starts to read a log.
+func (f *format) begin(r *reading) (converter, error) {
+	if f.columns != nil && !slices.Contains(f.columns, r.Column) {
+		return nil, fmt.Errorf("recording: %s: no column %q in %s; leave the column out%s", r.Name, textfile.Clip(r.Column),
 			f.name, strings.Join(f.columns, " or name "))
 	}
-	r := &reading{Recording: dist.Recording{Name: rec.Name, Column: rec.Column}}
-	c := f.start(r)
+	r.format = f
+	return f.start(r), nil
+}
+
+// feed gives a converter the lines of one file.
+func (r *reading) feed(c converter, from io.Reader, name string) error {
+	r.files = append(r.files, file{name, r.at})
 	for line, err := range lines(from) {
 		if err != nil {
-			return dist.Source{}, fmt.Errorf("recording: %s: %w", r.Name, err)
+			return fmt.Errorf("recording: %s: %w", name, err)
 		}
-		r.at = line.Number
+		r.at++
 		if comment, is := strings.CutPrefix(line.Text, "#"); is {
 			r.err = r.ReadComment(strings.TrimRight(comment, ",; \t"))
 		}
@@ -129,24 +177,48 @@ func (f *format) read(from io.Reader, rec dist.Recording) (dist.Source, error) {
 			c.line(line.Text)
 		}
 		if r.err != nil {
-			return dist.Source{}, fmt.Errorf("recording: %s:%d: %w", r.Name, r.at, r.err)
+			return fmt.Errorf("recording: %s:%d: %w", name, line.Number, r.err)
 		}
 	}
-	r.Recorded = cmp.Or(rec.Recorded, r.Recorded)
-	if err := c.finish(); err != nil {
-		return dist.Source{}, fmt.Errorf("recording: %s: %s %w", r.Name, f.name, err)
-	}
-	if r.skipped != nil {
-		r.remark("left out as cut short or damaged: %s", lineNumbers(r.skipped))
-	}
-	return dist.Source{Recording: r.Recording, Remark: r.Name + " is " + f.name + ": " + strings.Join(r.remarks, "; ")}, nil
+	return nil
 }
 
-func lineNumbers(lines []int) string {
-	if len(lines) == 1 {
-		return fmt.Sprintf("line %d", lines[0])
+// end completes the reading of a log. Recorded overrules the log unless it is 0.
+func (r *reading) end(c converter, recorded time.Duration) error {
+	r.Recorded = cmp.Or(recorded, r.Recorded)
+	r.stated = r.Recorded > 0
+	if err := c.finish(); err != nil {
+		return fmt.Errorf("recording: %s: %s %w", r.Name, r.format.name, err)
 	}
-	return fmt.Sprintf("line %d and %d more", slices.Min(lines), len(lines)-1)
+	if r.skipped != nil {
+		r.remark("left out as cut short or damaged: %s", r.lineNumbers(r.skipped))
+	}
+	return nil
+}
+
+// said joins the remarks about a log.
+func (r *reading) said() string {
+	return r.Name + " is " + r.format.name + ": " + strings.Join(r.remarks, "; ")
+}
+
+func (r *reading) lineNumbers(lines []int) string {
+	first := slices.Min(lines)
+	in := r.files[lists.Count(r.files, func(f file) bool { return f.before < first })-1]
+	text := fmt.Sprintf("line %d", first-in.before)
+	if len(r.files) > 1 {
+		text += " of " + in.name
+	}
+	if len(lines) > 1 {
+		text += fmt.Sprintf(" and %d more", len(lines)-1)
+	}
+	return text
+}
+
+// assume is remark for what concerns only [Stops].
+func (r *reading) assume(format string, args ...any) {
+	if r.role != drawn {
+		r.remark(format, args...)
+	}
 }
 
 func (r *reading) remark(format string, args ...any) {
@@ -165,6 +237,11 @@ func (r *reading) duration(text string, unit time.Duration) time.Duration {
 }
 
 func parseDuration(text string, unit time.Duration) (d time.Duration, ok bool) {
+	if unit == time.Nanosecond { // exact, and fast
+		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 {
+			return time.Duration(n), true
+		}
+	}
 	x, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if x = math.Round(x * float64(unit)); err == nil && x >= 0 && x < math.MaxInt64 {
 		return time.Duration(x), true

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/internal/sheet"
 	"fence/internal/lists"
 	"fence/internal/table"
 )
@@ -25,6 +26,8 @@ type gcViewer struct {
 	comma             rune // 0 above the header
 	time, pause, kind int  // columns
 	width             int
+	unix              bool // the export is CSV_TS
+	logged            []stamp
 }
 
 func (g *gcViewer) line(text string) {
@@ -45,7 +48,7 @@ func (g *gcViewer) line(text string) {
 			return slices.IndexFunc(cells, func(name string) bool { return strings.HasPrefix(strings.ToLower(name), start) })
 		}
 		g.time, g.pause, g.kind = column("timestamp"), max(column("pause(sec"), column("pause (sec")), column("gc")
-		g.width = len(cells)
+		g.width, g.unix = len(cells), strings.Contains(text, "unix")
 	case len(cells) > g.width && g.kind >= 0 && table.IsNumber(cells[g.kind]): // the type itself may have a separator
 		g.err = fmt.Errorf("%d fields, the header has %d; want numbers with a decimal point, or in quotes", len(cells), g.width)
 	case err != nil || min(g.pause, g.kind) < 0 || len(cells) <= max(g.time, g.pause, g.kind) || cells[g.kind] == "": // a total has no type
@@ -53,20 +56,23 @@ func (g *gcViewer) line(text string) {
 	case cells[g.kind] != "NONE": // the heap after the collection
 		d := g.duration(cells[g.pause], time.Second)
 		if g.Durations = append(g.Durations, d); g.time >= 0 {
-			g.stamp(cells[g.time], d)
+			g.logged = append(g.logged, g.stamp(cells[g.time], d))
 		}
 	}
 }
 
-// stamp goes by the size of a time, because CSV_TS writes uptimes under "unix" if its log has no dates. From an uptime GCViewer has
-// subtracted the pause.
-func (g *gcViewer) stamp(text string, pause time.Duration) {
+// stamp goes by the size of a time, because CSV_TS writes uptimes under "unix" if its log has no dates. From an uptime CSV has
+// subtracted the pause. The result is the stamp of the JVM's log, which is a start up to JDK 8 and an end since.
+func (g *gcViewer) stamp(text string, pause time.Duration) (s stamp) {
 	switch at, ok := parseDuration(text, time.Second); {
 	case at > 1e9*time.Second:
-		g.clocks.add(at)
+		s = g.clock(at, 0, sheet.Resolution(text, time.Second))
 	case ok && at > 0:
-		g.uptime(at+pause, g.at)
+		if s = g.uptime(at+pause, pause, sheet.Resolution(text, time.Second), g.at); g.unix {
+			s.at -= pause
+		}
 	}
+	return s
 }
 
 func (g *gcViewer) finish() error {
@@ -75,5 +81,8 @@ func (g *gcViewer) finish() error {
 	}
 	g.remark("the pauses are those of %s", gcViewerPause)
 	g.rate(g.reading)
+	if len(g.logged) == len(g.Durations) {
+		g.setTimes(g.reading, g.logged, sheet.Either)
+	}
 	return nil
 }

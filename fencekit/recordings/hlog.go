@@ -151,7 +151,7 @@ func (h *histograms) finish() error {
 	}
 	if s.unread != nil {
 		h.remark("only Interval_Max counts, as milliseconds, where the histogram is damaged or not one of integers in the encoding V2: %s",
-			lineNumbers(s.unread))
+			h.lineNumbers(s.unread))
 	}
 	h.Recorded = cmp.Or(h.Recorded/time.Duration(every), h.without(s.elapsed/time.Duration(every)))
 	return nil

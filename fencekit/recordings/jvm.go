@@ -8,6 +8,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
 )
 
 var (
@@ -18,7 +21,7 @@ var (
 	collection = newPattern(" Pause ", `GC\((\d+)\) (?:[yYO]: )?Pause (.*?) (NUM)ms\b`)
 	// At the level debug ZGC also logs the parts of a pause, each with its thread.
 	partOfPause = regexp.MustCompile(`\((?:VM Thread|\w*Worker\w*#\d+)\)$`)
-	stall       = newPattern(" Stall (", `(?:Allocation|Relocation) Stall \(.*\) (NUM)ms\b`)
+	stall       = newPattern(" Stall (", `(?:Allocation|Relocation) Stall \((.*)\) (NUM)ms\b`)
 	// A line that holds no pause, but shows that the JVM was running.
 	collector = newPattern("]", `\] (?:Using (?:G1|Serial|Parallel|Concurrent Mark|The Z|Shenandoah)|GC\(\d+\) \w+ Collection |Heap$)`)
 
@@ -36,10 +39,21 @@ const bracketWords = `(?:Full GC|Incremental GC|GC(?: pause| remark| cleanup|--|
 type jvm struct {
 	*reading
 	stamps
-	collections, stalls []time.Duration
-	between             time.Duration // running time, as the safepoints give it
-	full                int           // number of the last collection, if it was a full one
-	open                []bracket
+	stops, collections, stalls []pause
+	threads                    []string        // of the stalls
+	since                      []time.Duration // the running time before each stop, if its line gives it
+	full                       int             // number of the last collection, if it was a full one
+	open                       []bracket
+}
+
+// A pause has the stamp of its end.
+type pause struct {
+	length time.Duration
+	end    stamp
+}
+
+func lengths(all []pause) []time.Duration {
+	return lists.Map(all, func(p pause) time.Duration { return p.length })
 }
 
 // A bracket is one that is not closed yet.
@@ -50,35 +64,47 @@ type bracket struct {
 }
 
 func (j *jvm) line(text string) {
-	if m := safepoint.find(text); m != nil {
-		j.between += j.duration(m[1], time.Nanosecond)
-		j.Durations = append(j.Durations, j.duration(m[2], time.Nanosecond))
-		j.stamp(text, 0)
+	if since, total, ok := safepointTimes(text); ok {
+		j.since = append(j.since, j.duration(since, time.Nanosecond))
+		j.stops = append(j.stops, j.ended(text, j.duration(total, time.Nanosecond)))
 		return
 	}
 	if m := stopped.find(text); m != nil {
-		j.Durations = append(j.Durations, j.duration(m[1], time.Second))
-		j.stamp(text, 0)
+		j.stops = append(j.stops, j.ended(text, j.duration(m[1], time.Second)))
 	} else if m := collection.find(text); m != nil && !partOfPause.MatchString(m[2]) {
-		j.collected(m[1], m[2], j.duration(m[3], time.Millisecond))
-		j.stamp(text, 0)
+		j.collected(m[1], m[2], j.ended(text, j.duration(m[3], time.Millisecond)))
 	} else if m := stall.find(text); m != nil {
-		j.stalls = append(j.stalls, j.duration(m[1], time.Millisecond))
+		j.stalls, j.threads = append(j.stalls, j.ended(text, j.duration(m[2], time.Millisecond))), append(j.threads, cmp.Or(m[1], "?"))
 	} else if safepoint.marks(text) || stopped.marks(text) || collection.marks(text) && strings.Contains(text, "M->") {
 		j.skip()
 	} else if collector.find(text) != nil {
-		j.stamp(text, 0)
+		j.ended(text, 0)
 	}
 	j.brackets(text)
 }
 
+// safepointTimes finds what the pattern safepoint does, thirty times as fast: a log may have a million such lines.
+func safepointTimes(text string) (since, total string, ok bool) {
+	nanos := func(text string) (number, rest string, ok bool) {
+		number, rest = cutNumber(strings.TrimLeft(text, " "), false)
+		return number, rest, number != "" && strings.HasPrefix(rest, " ns")
+	}
+	_, text, _ = strings.Cut(text, safepoint.mark)
+	if since, text, ok = nanos(text); ok {
+		_, text, _ = strings.Cut(text, "Total: ")
+		total, _, ok = nanos(text)
+	}
+	return since, total, ok
+}
+
 // collected adds a collection. Up to JDK 12, Serial and CMS log a full one inside the young one that failed, which ends later.
-func (j *jvm) collected(number, kind string, d time.Duration) {
+func (j *jvm) collected(number, kind string, p pause) {
 	n, _ := strconv.Atoi(number) // digits; too many of them match no other number
-	if last := len(j.collections) - 1; n+1 == j.full && d >= j.collections[last] {
+	if last := len(j.collections) - 1; n+1 == j.full && p.length >= j.collections[last].length {
 		j.collections = j.collections[:last]
 	}
-	j.collections, j.full = append(j.collections, d), 0
+	j.collections, j.full = append(j.collections, p), 0
+	j.number(n == 0)
 	if strings.HasPrefix(kind, "Full") {
 		j.full = n
 	}
@@ -117,35 +143,23 @@ func (j *jvm) close(text string) {
 		j.collections = j.collections[:b.after]
 	}
 	d := j.duration(m[1], units[m[2]])
-	j.collections = append(j.collections, d)
-	j.stamp(b.stamps, d)
+	j.collections = append(j.collections, pause{d, j.stamp(b.stamps, d, d)}) // only these lines are stamped at their start
 }
 
-var (
-	units = map[string]time.Duration{"ns": 1, "us": time.Microsecond, "ms": time.Millisecond, "s": time.Second, "secs": time.Second}
+func (j *jvm) ended(text string, d time.Duration) pause { return pause{d, j.stamp(text, d, 0)} }
 
-	uptime  = regexp.MustCompile(`\[(\d+[.,]\d+|\d{1,11})(m?s) *\]`)                              // more digits of milliseconds count from 1970
-	uptime8 = regexp.MustCompile(`(?:^|[\s"\]]|[a-z][.\d]*:)(\d{1,9}[.,]\d{3}): ()(?:Total|#|$)`) // grep puts "gc.log.0:" before it
-	counter = regexp.MustCompile(`\[(\d+)([mn]s) *\]`)
-	date    = regexp.MustCompile(`(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)(?:([-+]\d\d):?(\d\d))?`)
-)
-
-// stamp notes the best time stamp of a line, whose event ended later than the stamp by the given time.
-func (j *jvm) stamp(text string, later time.Duration) {
-	m := uptime.FindStringSubmatch(text)
-	if m == nil {
-		m = uptime8.FindStringSubmatch(text)
+// stamp notes the best time stamp of a line, and returns when its event ended: so much later than the stamp.
+func (j *jvm) stamp(text string, length, later time.Duration) stamp {
+	switch number, unit, kind := jvmStamp(text); kind {
+	case byUptime:
+		return j.uptime(j.duration(number, unit)+later, length, sheet.Resolution(number, unit), j.at)
+	case byClock:
+		return j.clock(j.duration(number, unit)+later, length, unit)
 	}
-	if m != nil {
-		j.uptime(j.duration(m[1], units[cmp.Or(m[2], "s")])+later, j.at)
-	} else if m := counter.FindStringSubmatch(text); m != nil {
-		j.clocks.add(j.duration(m[1], units[m[2]]))
-	} else if m := date.FindStringSubmatch(text); m != nil {
-		if at, err := time.Parse(time.DateTime+"-0700", m[1]+" "+m[2]+cmp.Or(m[3]+m[4], "+0000")); err == nil {
-			j.clocks.add(time.Duration(at.UnixNano()))
-			j.clocks.add(time.Duration(at.UnixNano()) + later)
-		}
+	if at, resolution := findDate(text); resolution > 0 {
+		return j.clock(at+later, length, resolution)
 	}
+	return stamp{}
 }
 
 func (j *jvm) finish() error {
@@ -154,31 +168,87 @@ func (j *jvm) finish() error {
 			j.skipped = append(j.skipped, b.line)
 		}
 	}
-	switch {
-	case j.Durations != nil:
+	all, collections := j.stops, lengths(j.collections)
+	switch j.Durations = lengths(all); {
+	case all != nil:
 		j.remark("each safepoint is a pause, with the time to reach it")
-		if j.collections != nil && slices.Max(j.collections) > 2*slices.Max(j.Durations) {
-			j.remark("a collection of %v has no safepoint of that length and is left out", slices.Max(j.collections))
+		if j.collections != nil && slices.Max(collections) > 2*slices.Max(j.Durations) {
+			j.remark("a collection of %v has no safepoint of that length and is left out", slices.Max(collections))
 		}
 	case j.collections != nil:
-		j.Durations = j.collections
+		all, j.Durations = j.collections, collections
 		j.remark("it has only the collector's pauses, while %s logs all", allPauses)
 	default:
 		return errors.New("without a complete pause; write it with " + allPauses)
 	}
-	if j.stalls != nil {
-		j.remark("allocation stalls stop single threads and are left out: %d, up to %v", len(j.stalls), slices.Max(j.stalls))
+	j.setTimes(j.reading, lists.Map(all, func(p pause) stamp { return p.end }), sheet.End)
+	j.addStalls()
+	if j.since != nil {
+		j.useGaps()
 	}
-	// "Time since last" also counts from a safepoint whose line was filtered out.
-	stamped := j.without(max(j.uptimes.length(), j.clocks.length()))
-	if j.Recorded == 0 && j.between > 0 && stamped > j.between+j.between/10+time.Second {
-		j.Recorded = stamped
-		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
-			"if the JVM did not run all that time, %s", stamped.Seconds(), j.between.Seconds(), advice)
-	}
-	j.Recorded = cmp.Or(j.Recorded, j.between)
 	j.rate(j.reading)
 	return nil
+}
+
+func (j *jvm) addStalls() {
+	if j.stalls == nil {
+		return
+	}
+	longest := slices.Max(lengths(j.stalls))
+	if j.role != pauses {
+		j.remark("allocation stalls stop single threads and are left out: %d, up to %v", len(j.stalls), longest)
+		return
+	}
+	j.remark("allocation stalls stop single threads, perhaps the one that renews: %d, up to %v", len(j.stalls), longest)
+	for i, p := range j.stalls {
+		j.further = append(j.further, Stop{At: p.end.at - p.length, Most: p.length, Count: 1, Thread: j.threads[i]})
+	}
+}
+
+// useGaps takes the running time and the gaps from "Time since last", which is exact. But it also counts from a safepoint whose line
+// was filtered out, so the stamps count where they show clearly more.
+func (j *jvm) useGaps() {
+	var between time.Duration
+	for _, d := range j.since {
+		between = plus(between, d)
+	}
+	covered := j.clocks.length()
+	if j.runs != nil {
+		var all span
+		for _, r := range j.runs {
+			all.add(r.from)
+			all.add(r.to)
+		}
+		covered = max(covered, all.length())
+	}
+	stamped := j.without(covered)
+	filtered := stamped-time.Second > plus(between, between/10)
+	if j.Recorded == 0 && filtered {
+		j.Recorded = stamped
+		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
+			"if the JVM did not run all that time, %s", stamped.Seconds(), between.Seconds(), advice)
+	}
+	if j.Recorded = cmp.Or(j.Recorded, between); len(j.since) != len(j.Durations) { // logs of several versions
+		return
+	}
+	stamps, doubt := j.times.At, j.times.Resolution
+	if !filtered {
+		doubt += time.Second // a line may be stamped late
+	}
+	ends := make([]time.Duration, len(j.since))
+	for i, gap := range j.since {
+		if i == 0 && stamps != nil {
+			ends[0] = stamps[0]
+			continue
+		}
+		if stamps != nil {
+			if shown := stamps[i] - j.Durations[i] - stamps[i-1]; shown > gap+doubt {
+				gap = shown
+			}
+		}
+		ends[i] = plus(ends[max(0, i-1)], plus(gap, j.Durations[i]))
+	}
+	j.times = sheet.Stamps{At: ends, Side: sheet.End}
 }
 
 const allPauses = "-Xlog:safepoint (JDK 8: -XX:+PrintGCApplicationStoppedTime)"

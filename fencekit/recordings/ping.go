@@ -74,7 +74,7 @@ func (p *ping) finish() error {
 	if p.Durations == nil {
 		return errors.New("without a reply; want lines with time=, which -q and -f leave out")
 	}
-	if p.Column == oneWay {
+	if p.requests = true; p.Column == oneWay {
 		for i := range p.Durations {
 			p.Durations[i] /= 2
 		}

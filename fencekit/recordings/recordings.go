@@ -1,8 +1,9 @@
-// Package recordings reads the logs that people have of pauses, delays and clock steps, for the distribution file(…).
+// Package recordings reads the logs that people have of pauses, outages, delays and clock steps.
 //
 // The problem: package dist draws from a table of durations, and hardly anybody has one. They have a log of the JVM or of Go, an
 // export of GCViewer, histograms of jHiccup, the output of ping, or a log of chrony or ntpd. [Parse] tells these by their lines and
-// converts them; any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left out.
+// converts them for the distribution file(…); any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left
+// out. [LoadPauses] and [LoadOutages] also keep the order and times, and read etcd's log and the histograms of Prometheus.
 //
 // What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. A log is taken to be of one
 // process at a time.
@@ -47,18 +48,32 @@ func ParseSteps(text string, open Opener) (dist.Dist, error) {
 // Load reads one recording, given as file(X), file(X,COLUMN) or X, and returns it with its remarks. Recorded, unless it is 0, is the
 // running time observed, whatever the file says.
 func Load(file string, open Opener, recorded time.Duration) (dist.Recording, []string, error) {
-	if !strings.HasPrefix(file, "file(") {
-		file = "file(" + strconv.Quote(file) + ")"
-	}
-	d, err := request{recorded: recorded}.parse(file, open)
+	d, err := request{recorded: recorded}.parse(asFile(file), open)
 	if err != nil {
 		return dist.Recording{}, nil, err
 	}
 	return d.Recordings()[0], d.Remarks(), nil
 }
 
+func asFile(text string) string {
+	if strings.HasPrefix(text, "file(") {
+		return text
+	}
+	return "file(" + strconv.Quote(text) + ")"
+}
+
+// A role is what a recording is read for.
+type role string
+
+const (
+	drawn   role = "" // as a distribution
+	pauses  role = "pauses"
+	outages role = "outages"
+)
+
 // A request is what the caller knows about the files.
 type request struct {
+	role     role
 	steps    bool
 	recorded time.Duration
 }
@@ -73,7 +88,7 @@ const maxPreamble = 64 << 20
 // isTable reports whether the text begins as a table of durations, whose other cells may then quote lines of a log.
 func isTable(head, column string) bool {
 	t, err := table.Open(strings.NewReader(head), table.Options{AnyBytes: true})
-	if err != nil || formatOf(head, t.Header.Line) != nil {
+	if err != nil || formatOf(slices.Concat(formats, services), head, t.Header.Line) != nil {
 		return false
 	}
 	for row, err := range t.Rows() { // the first one decides
@@ -94,13 +109,13 @@ func hasDuration(names []string, row table.Row) bool {
 }
 
 // head reads as much as may be needed to tell the format. It stops within a line that is too long for a log.
-func (q request) head(r io.Reader) (string, error) {
+func (q request) head(r io.Reader, column string) (string, error) {
 	limit := maxPreamble
 	if q.steps {
 		limit = textfile.MaxUnpacked // a step is rare, and may be anywhere in a system log
 	}
 	var head strings.Builder
-	for range limit / maxLine {
+	for i := range limit / maxLine {
 		part, err := io.ReadAll(io.LimitReader(r, maxLine))
 		last := len(part) < maxLine
 		if head.Len() == 0 {
@@ -109,32 +124,66 @@ func (q request) head(r io.Reader) (string, error) {
 		if head.Write(part); err != nil || last || len(part) == maxLine && !bytes.ContainsAny(part, "\r\n") {
 			return head.String(), err
 		}
+		if i == 0 && !q.steps && (isTable(head.String(), column) || formatOf(q.formats()[0], head.String(), math.MaxInt) != nil) {
+			break
+		}
 	}
 	return head.String(), nil
 }
 
-func (q request) read(r io.Reader, name, column string) (dist.Source, error) {
+// formats returns those that are looked for first, and the others.
+func (q request) formats() [2][]format {
+	if q.role == outages {
+		return [2][]format{services, formats}
+	}
+	return [2][]format{formats, services}
+}
+
+// clockFormat stands for the logs of time daemons, which package ntplog reads.
+var clockFormat = &format{name: "the log of a time daemon"}
+
+// identify returns the whole text of a file and its format, which is nil for a table.
+func (q request) identify(r io.Reader, name, column string) (io.Reader, *format, error) {
 	var head string
 	r, err := textfile.Decode(r)
 	if err == nil {
-		head, err = q.head(r)
+		head, err = q.head(r, column)
 	}
 	if err != nil {
-		return dist.Source{}, fmt.Errorf("recording: %s: %w", name, err)
+		return nil, nil, fmt.Errorf("recording: %s: %w", name, err)
 	}
 	r = io.MultiReader(strings.NewReader(head), r)
-	if !isTable(head, column) {
-		rec := dist.Recording{Name: name, Column: strings.TrimSpace(column), Recorded: q.recorded}
-		switch f := formatOf(head, math.MaxInt); {
-		case (q.steps || f == nil) && ntplog.Is(head): // a system log may have lines of both
-			return clockLog(r, rec)
-		case f != nil:
-			return f.read(r, rec)
-		}
+	if isTable(head, column) {
+		return r, nil, nil
 	}
-	s, err := dist.ReadTable(r, name, column)
-	s.Recorded = cmp.Or(q.recorded, s.Recorded)
-	return s, err
+	f := formatOf(q.formats()[0], head, math.MaxInt)
+	if (q.steps || f == nil) && ntplog.Is(head) { // a system log may have lines of both
+		return r, clockFormat, nil
+	}
+	if f == nil {
+		f = formatOf(q.formats()[1], head, math.MaxInt)
+	}
+	return r, f, nil
+}
+
+func (q request) read(from io.Reader, name, column string) (dist.Source, error) {
+	from, f, err := q.identify(from, name, column)
+	r := &reading{Recording: dist.Recording{Name: name, Column: strings.TrimSpace(column)}}
+	switch {
+	case err != nil:
+		return dist.Source{}, err
+	case f == nil:
+		s, err := dist.ReadTable(from, name, column)
+		s.Recorded = cmp.Or(q.recorded, s.Recorded)
+		return s, err
+	case f == clockFormat:
+		r.Recorded = q.recorded
+		return clockLog(from, r.Recording)
+	}
+	if err := f.read(r, from, q.recorded); err != nil {
+		return dist.Source{}, err
+	}
+	return dist.Source{Recording: r.Recording, Remark: r.said()}, nil
 }
 
 // clockLog reads the corrections of a time daemon, or its round trips.

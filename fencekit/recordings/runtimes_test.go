@@ -38,7 +38,7 @@ var samples = []struct{ name, text, want, remark string }{
 		"2026-10-29T17:00:02.100+0000: 2.100: " + stoppedFor + "0.1000000 seconds, Stopping threads took: 0.0001 seconds\n" +
 		"2026-10-29T17:00:40.000+0000: 40.000: " + stoppedFor + "17.9000000 seconds, Stopping threads took: 17.8 seconds\n",
 		"[100ms 17.9s] in 22s", "to reach it]"},
-	{"JVM 8, rotated", rotated, "[500ms] in 13m53.902s", "1 in 833.9 s"},
+	{"JVM 8, rotated", rotated, "[500ms] in 0s", "begins at an uptime of 833.9 s"},
 	{"JVM 8, CMS", `1.000: [GC (Allocation Failure) 1.000: [ParNew
 Desired survivor size 1114112 bytes, new threshold 1 (max 6)
 : 9K->9K(19K), 0.1000000 secs]1.100: [CMS1.200: [CMS-concurrent-mark: 0.1/7.0 secs] [Times: user=0.01 sys=0.00, real=7.00 secs]
@@ -78,7 +78,7 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 	{"JVM, uptimemillis", "[1798179413776ms][2004ms][77]" + young, "[4ms] in 2s", ""},
 	{"JVM, timenanos", "[70000000000ns] Using G1\n[73004000000ns]" + young, "[4ms] in 3s", ""},
 	{"JVM, no decorators", young[1:], "[4ms] in 0s", ""},
-	{"JVM, restart", "[10.004s]" + young + "[0.005s] Using G1\n[5.009s]" + young, "[4ms 4ms] in 15s", "falls back at line 2"},
+	{"JVM, restart", "[10.004s]" + young + "[0.005s] Using G1\n[5.009s]" + young, "[4ms 4ms] in 15.005s", "falls back at line 2"},
 	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[4ms 4ms] in 10s", ""},
 	{"Go", "took: 0.500: ok\ngc 1 @0.100s 0%: 0.20+39+0.30 ms clock, 1.9+12/17/0+1.9 ms cpu\ngc 2 @5.0s 0%: 0.1GET /\n" +
 		"gc 3 @10.001s 0% (checking for goroutine leaks): 0.10+39+0.40 ms clock, 1.9+12/17/0+1.9 ms cpu (forced)\n",
@@ -101,13 +101,13 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 	{"time recorded", "# recorded: 24h\n" + rotated, "[500ms] in 24h0m0s", "to reach it]"},
 	{"long preamble", strings.Repeat("loading a class, and another one\n", 3000) + rotated + "835.000: " + stoppedFor + "0.",
 		"[500ms] in", "line 3002"},
-	{"JVM, filtered safepoints", "[100.000s]" + fullStop + "[3702.000s]" + fullStop, "[1s 1s] in 1h0m0s", "cover only 4.0 s"},
+	{"JVM, filtered safepoints", "[100.000s]" + fullStop + "[3702.000s]" + fullStop, "[1s 1s] in 1h0m1s", "cover only 4.0 s"},
 	{"JVM, rotated safepoints in any order", "[903.000s]" + fullStop + "[900.000s]" + fullStop, "[1s 1s] in 4s", "to reach it]"},
-	{"JVM 8, from grep", "gc.log.0:" + rotated, "[500ms] in 13m53.902s", ""},
+	{"JVM 8, from grep", "gc.log.0:" + rotated, "[500ms] in 0s", "833.9 s"},
 	{"JVM 8, in colours", "\x1b[36mapp |\x1b[0m 1.000: [GC 1.000: [ParNew\n\x1b[36mapp |\x1b[0m : 9K, 0.1 secs] 9K, 0.2 secs]\n",
 		"[200ms] in 1s", ""},
 	{"JVM, native image", "[Incremental GC (CollectOnAllocation) 9K->1K, 0.0120000 secs]\n", "[12ms] in 0s", ""},
-	{"emptied by logrotate", strings.Repeat("\x00", maxLine+9) + rotated, "[500ms] in 13m53.902s", ""},
+	{"emptied by logrotate", strings.Repeat("\x00", maxLine+9) + rotated, "[500ms] in 0s", ""},
 	{"below a line of JSON", `{"level":"info","latency_ms":3}` + "\n" + rotated, "[500ms] in", ""},
 	{"time recorded, with a blank", "#recorded: 24 h\n" + rotated, "[500ms] in 24h0m0s", ""},
 	{"ping, Japanese", "64 バイト応答 送信元 192.0.2.1: icmp_seq=1 ttl=64 時間=0.5ミリ秒\n", "[500µs]", ""},
@@ -189,7 +189,7 @@ func FuzzLoad(f *testing.F) {
 	f.Add(hiccupLog(f, time.Millisecond, 40*time.Millisecond))
 	f.Fuzz(func(t *testing.T, text string) {
 		r, remarks, err := Load("a.log", holding(text), 0)
-		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(text, len(text)) != nil && strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
+		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(formats, text, len(text)) != nil && strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
 			t.Errorf("got %v, %q, %q", r, remarks, err)
 		}
 	})

@@ -1,14 +1,40 @@
 package recordings
 
-import "time"
+import (
+	"slices"
+	"time"
 
-// stamps collects what the time stamps of a log say about how long its process ran.
+	"fence/fencekit/internal/sheet"
+)
+
+// stamps collects what the time stamps of a log say about how long its process ran, and puts them on one line of time.
 type stamps struct {
-	uptimes     span          // which count from the start of the process
-	clocks      span          // of a clock that does not start with the process
-	first, last time.Duration // uptimes
-	before      time.Duration // what earlier processes add to last
-	restarts    []int         // lines at which the uptime falls back
+	runs       []run            // of a process each, by the uptimes
+	restarts   []int            // lines at which the uptime falls back
+	clocks     span             // of a clock that does not start with the process
+	resolution [3]time.Duration // the finest of each kind
+}
+
+// A stamp is a time on the line of its kind.
+type stamp struct {
+	at   time.Duration
+	kind kind
+}
+
+type kind int
+
+const (
+	unstamped kind = iota
+	byUptime
+	byClock
+)
+
+// A run is the part of a log that one process wrote.
+type run struct {
+	span
+	last              time.Duration // uptime
+	shift             time.Duration // makes its uptimes follow those of the run before
+	numbered, started bool          // it numbers its collections, and has the first one
 }
 
 // A span reaches from the lowest to the highest of some times.
@@ -26,33 +52,128 @@ func (s *span) add(at time.Duration) {
 
 func (s *span) length() time.Duration { return s.to - s.from }
 
-func (s *stamps) uptime(at time.Duration, line int) {
-	if !s.uptimes.known {
-		s.first = at
+// startUp is how long a process may take until it logs its first pause.
+const startUp = time.Minute
+
+// uptime notes the uptime at which something of the given length ended.
+func (s *stamps) uptime(end, length, resolution time.Duration, line int) stamp {
+	begin := max(0, end-length)
+	if n := len(s.runs); n == 0 {
+		s.runs = []run{{}}
+	} else if before := s.runs[n-1]; end < before.last-time.Second { // threads write lines out of order, by much less
+		s.runs, s.restarts = append(s.runs, run{shift: before.shift + before.last - max(0, begin-startUp)}), append(s.restarts, line)
 	}
-	s.uptimes.add(at)
-	if at < s.last-time.Second { // threads write lines out of order, by much less
-		s.before, s.last, s.restarts = s.before+s.last-at, at, append(s.restarts, line)
+	r := &s.runs[len(s.runs)-1]
+	r.add(begin)
+	r.add(end)
+	r.last = max(r.last, end)
+	return s.note(stamp{r.shift + end, byUptime}, resolution)
+}
+
+// clock is uptime for a date, or another clock that does not start with the process.
+func (s *stamps) clock(end, length, resolution time.Duration) stamp {
+	s.clocks.add(end - length)
+	s.clocks.add(end)
+	return s.note(stamp{end, byClock}, resolution)
+}
+
+func (s *stamps) note(at stamp, resolution time.Duration) stamp {
+	if old := s.resolution[at.kind]; old == 0 || resolution < old {
+		s.resolution[at.kind] = resolution
 	}
-	s.last = max(s.last, at)
+	return at
+}
+
+// number notes that the last uptime was that of a numbered collection.
+func (s *stamps) number(isFirst bool) {
+	if n := len(s.runs); n > 0 {
+		s.runs[n-1].numbered, s.runs[n-1].started = true, s.runs[n-1].started || isFirst
+	}
+}
+
+// rotated reports whether the log lacks the start of the process. Without numbers, an early first line is taken to show it.
+func (r run) rotated() bool {
+	if r.numbered {
+		return !r.started && r.from > time.Second
+	}
+	return r.from > max(startUp, r.to/10)
+}
+
+// elapsed is the time that the log covers. It says nothing about the time before a rotation.
+func (s *stamps) elapsed() (sum time.Duration) {
+	if s.runs == nil {
+		return s.clocks.length()
+	}
+	for _, r := range s.runs {
+		if r.rotated() {
+			r.to -= r.from
+		}
+		sum = plus(sum, r.to)
+	}
+	return sum
 }
 
 const advice = `add a line such as "# recorded: 600s"`
 
 // rate gives a reading its running time, unless it has one.
 func (s *stamps) rate(r *reading) {
-	switch {
-	case r.Recorded > 0:
-	case s.uptimes.known:
-		r.Recorded = r.without(s.before + s.last)
-		if r.Recorded > 0 && s.first > (s.before+s.last)/10 {
-			r.remark("the rate is %d in %.1f s of running time since the process started, but the log begins at %.1f s: if it was rotated, "+
-				"that rate is too low, so %s", len(r.Durations), r.Recorded.Seconds(), s.first.Seconds(), advice)
-		}
-		if s.restarts != nil {
-			r.remark("the uptime falls back at %s, which counts as a restart: if processes wrote side by side, %s", lineNumbers(s.restarts), advice)
-		}
-	default:
-		r.Recorded = r.without(s.clocks.length())
+	r.ofProcess, r.rotated = true, s.runs != nil && s.runs[0].rotated()
+	if r.Recorded > 0 {
+		return
 	}
+	if r.Recorded = r.without(s.elapsed()); len(r.Durations) > 1 {
+		r.elapsed = s.elapsed()
+	}
+	if i := slices.IndexFunc(s.runs, run.rotated); i >= 0 {
+		r.remark("it begins at an uptime of %.1f s, as a rotated log does, and counts only from there: if no pause came before, %s",
+			s.runs[i].from.Seconds(), advice)
+	}
+	if s.restarts != nil {
+		r.remark("the uptime falls back at %s, which counts as a restart: if processes wrote side by side, %s", r.lineNumbers(s.restarts), advice)
+	}
+}
+
+// best is the kind of stamp that gives the times of the log.
+func (s *stamps) best() kind {
+	if s.runs != nil {
+		return byUptime
+	}
+	return byClock
+}
+
+// setTimes gives the durations of a reading their stamps, unless most have none. One without follows the one before it at once, since
+// no gap is known.
+func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
+	kind, missing := s.best(), 0
+	first := slices.IndexFunc(all, func(at stamp) bool { return at.kind == kind })
+	if first < 0 {
+		return
+	}
+	at := make([]time.Duration, len(all))
+	for i := range all {
+		switch {
+		case all[i].kind == kind:
+			at[i] = all[i].at
+			continue
+		case i < first:
+			at[i] = all[first].at - r.Durations[first]
+		default:
+			at[i] = at[i-1] + r.Durations[i]
+		}
+		missing++
+	}
+	if 2*missing > len(all) {
+		return
+	}
+	if r.times = (sheet.Stamps{At: at, Side: side, Resolution: s.resolution[kind]}); missing > 0 {
+		r.assume("%d without a time stamp are taken to follow the one before at once", missing)
+	}
+}
+
+// plus is a sum of durations that stays at the largest one.
+func plus(a, b time.Duration) time.Duration {
+	if a+b < 0 {
+		return Unbounded
+	}
+	return a + b
 }

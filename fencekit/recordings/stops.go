@@ -1,8 +1,17 @@
 package recordings
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
 	"math"
+	"slices"
+	"strings"
 	"time"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/internal/sheet"
 )
 
 // Stops is what a recording says about the times in which a process, or a lock service, stood still. Unlike a distribution it
@@ -28,17 +37,164 @@ type Stop struct {
 // Unbounded is the Most of a stop of which only the Least is known: the bucket +Inf.
 const Unbounded time.Duration = math.MaxInt64
 
-// LoadPauses reads the pauses of one process. File and recorded are as for [Load].
+// LoadPauses reads the pauses of one process. File and recorded are as for [Load]. If no file has the name, it may be a pattern such
+// as gc.log*, for the rotated logs of one process. It is an error if neither the file nor recorded gives the time observed.
 func LoadPauses(file string, open Opener, recorded time.Duration) (Stops, error) {
-	r, remarks, err := Load(file, open, recorded)
-	s := Stops{Name: r.Name, Over: r.Recorded, Remarks: remarks}
-	for _, d := range r.Durations {
-		s.Over, s.Stops = s.Over+d, append(s.Stops, Stop{Least: d, Most: d, Count: 1})
-	}
-	return s, err
+	return request{role: pauses, recorded: recorded}.stops(file, open)
 }
 
-// LoadOutages reads the stalls of a lock service.
+// LoadOutages is [LoadPauses] for the stalls of a lock service. They may overlap, and there may be none. Recorded, like a line
+// "# recorded: 24h", is the whole time observed.
 func LoadOutages(file string, open Opener, recorded time.Duration) (Stops, error) {
-	return LoadPauses(file, open, recorded)
+	return request{role: outages, recorded: recorded}.stops(file, open)
+}
+
+func (q request) stops(text string, open Opener) (Stops, error) {
+	name, column, err := fileAndColumn(text)
+	if err != nil {
+		return Stops{}, err
+	}
+	r := &reading{Recording: dist.Recording{Name: name, Column: strings.TrimSpace(column)}, role: q.role}
+	from, err := open(name)
+	if err == nil {
+		err = errors.Join(q.readOne(r, from), from.Close())
+	} else if names := matches(name); names != nil {
+		err = q.readAll(r, names, open)
+	}
+	if err != nil {
+		return Stops{}, err
+	}
+	return r.stops()
+}
+
+// fileAndColumn leaves the syntax of file(X,COLUMN) to package dist, and has it read nothing.
+func fileAndColumn(text string) (name, column string, err error) {
+	_, err = dist.Parser{
+		Open: func(string) (io.ReadCloser, error) { return io.NopCloser(nil), nil },
+		Read: func(_ io.Reader, n, c string) (dist.Source, error) {
+			name, column = n, c
+			return dist.Source{Recording: dist.Recording{Name: n, Durations: []time.Duration{0}}}, nil
+		},
+	}.Parse(asFile(text))
+	return name, column, err
+}
+
+func (q request) readOne(r *reading, from io.Reader) error {
+	from, f, err := q.identify(from, r.Name, r.Column)
+	switch {
+	case err != nil:
+		return err
+	case f == nil:
+		return r.readTable(from, q.recorded)
+	case f == clockFormat:
+		return fmt.Errorf("recording: %s is %s, with clock corrections; want %s", r.Name, f.name, q.role)
+	}
+	return f.read(r, from, q.recorded)
+}
+
+func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
+	t, err := sheet.Read(from, r.Name, sheet.Options{Column: r.Column, Comment: r.ReadComment, MayBeEmpty: r.role == outages, Pauses: r.role == pauses})
+	if err != nil {
+		return fmt.Errorf("recording: %w", err)
+	}
+	r.Recorded = cmp.Or(recorded, r.Recorded)
+	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
+	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
+	if t.Counts == nil {
+		r.Durations = t.Durations
+	}
+	least := t.Least
+	if least == nil {
+		least = t.Durations
+	}
+	for i, n := range t.Counts {
+		if n > 0 {
+			r.further = append(r.further, Stop{Least: least[i], Most: t.Durations[i], Count: n})
+		}
+	}
+	if t.Stamps.Uptimes {
+		var s stamps
+		for i, at := range r.times.At {
+			r.times.At[i] = s.uptime(at, 0, 0, 0).at
+		}
+	}
+	return nil
+}
+
+// stops completes a reading.
+func (r *reading) stops() (Stops, error) {
+	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil}
+	for i, d := range r.Durations {
+		s.Stops[i] = Stop{Least: d, Most: d, Count: 1}
+	}
+	if s.Timed {
+		r.order(s.Stops)
+	}
+	switch s.Stops = append(s.Stops, r.further...); {
+	case len(s.Stops) == 0:
+		s.Timed = true
+	case s.Timed:
+		sortByTime(s.Stops)
+		origin := s.Stops[0].At // dates would leave little room for sums
+		for i := range s.Stops {
+			s.Stops[i].At -= origin
+		}
+	}
+	var err error
+	if s.Over, err = r.over(s.Stops); err != nil {
+		return Stops{}, err
+	}
+	r.cautions()
+	if s.Remarks = r.doubts; r.format != nil {
+		s.Remarks = append(s.Remarks, r.said())
+	} else if r.remarks != nil {
+		s.Remarks = append(s.Remarks, r.Name+": "+strings.Join(r.remarks, "; "))
+	}
+	return s, nil
+}
+
+// over returns the time observed. Stops of unknown length add their least to the running time, which errs towards a higher rate.
+func (r *reading) over(stops []Stop) (time.Duration, error) {
+	var stopped time.Duration
+	for _, s := range stops {
+		if s.Count > 1 && s.Least > Unbounded/time.Duration(s.Count) {
+			stopped = Unbounded
+		} else {
+			stopped = plus(stopped, s.Least*time.Duration(s.Count))
+		}
+	}
+	tooMuch := r.format == nil && r.stated && stopped > r.Recorded // a log has its own unit
+	switch {
+	case r.Recorded <= 0 && r.elapsed <= 0:
+		return 0, errors.New(`does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`)
+	case tooMuch && r.role == pauses:
+		return 0, fmt.Errorf("%v of pauses in recorded = %v of running time; must be less: the pauses are probably in another unit, or "+
+			"the machine was overloaded", stopped.Round(time.Second), r.Recorded)
+	case tooMuch && !r.requests && r.times.At == nil: // others may overlap
+		return 0, fmt.Errorf("%v of outages in recorded = %v; must be less: the outages are probably in another unit",
+			stopped.Round(time.Second), r.Recorded)
+	case r.stated && r.role == outages:
+		return r.Recorded, nil
+	case r.Recorded <= 0 && r.role == outages:
+		return r.elapsed, nil
+	case r.Recorded <= 0:
+		return max(r.elapsed, stopped), nil
+	}
+	return plus(r.Recorded, stopped), nil
+}
+
+// cautions remarks on a recording that shows less than its role needs.
+func (r *reading) cautions() {
+	if r.rotated && len(r.files) == 1 {
+		r.remark("to read all rotated files of one process as one recording, give a pattern in quotes, such as '%s'", patternFor(r.files[0].name))
+	}
+	switch {
+	case r.role != outages:
+	case r.requests:
+		r.remark("durations of requests understate outages, since clients time out; and one outage slows many requests, each of which " +
+			"counts as an outage here")
+	case r.ofProcess:
+		r.remark("its pauses count as outages, which is right if it is the log of the lock service's server, such as ZooKeeper's; a " +
+			"follower's pause stops only its own clients")
+	}
 }

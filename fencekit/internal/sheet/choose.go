@@ -1,14 +1,18 @@
-package dist
+package sheet
 
 import (
 	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"fence/internal/lists"
+	"fence/internal/table"
 	"fence/internal/textfile"
 )
 
@@ -51,7 +55,7 @@ func (t *sheet) choose(name string, rows int) (*column, error) {
 		}
 		// The example names the last column, since timestamps usually come first.
 		return nil, cmp.Or(t.check(best), fmt.Errorf("%s: cannot tell which column holds the durations: %s; name it, as in %s",
-			t.name, listed(timed...), fileText(t.name, last.name)))
+			t.name, listed(timed...), FileText(t.name, last.name)))
 	}
 	return best, cmp.Or(t.check(best), t.forgotten(best))
 }
@@ -108,7 +112,7 @@ func (t *sheet) remark(used *column) string {
 		return fmt.Sprintf("%s: %s is used, and %s left out: not every cell is a duration", t.name, listed(used), listed(t.broken...))
 	case t.others != nil:
 		return fmt.Sprintf("%s has several columns that may hold durations: %s is used, not %s; for the other write %s", t.name,
-			listed(used), listed(t.others...), fileText(t.name, t.others[0].name))
+			listed(used), listed(t.others...), FileText(t.name, t.others[0].name))
 	}
 	return ""
 }
@@ -117,6 +121,24 @@ func (t *sheet) remark(used *column) string {
 func listed(columns ...*column) string {
 	names := lists.Map(columns, func(c *column) string { return nameText(textfile.Clip(c.name)) })
 	return strings.Join(names, ", ")
+}
+
+// FileText writes file(X) or file(X,COLUMN).
+func FileText(name, column string) string {
+	if column == "" {
+		return "file(" + nameText(name) + ")"
+	}
+	return "file(" + nameText(name) + "," + nameText(column) + ")"
+}
+
+// nameText writes the name of a file or column, in quotes where it would not be read back without.
+func nameText(name string) string {
+	plain := name != "" && strings.TrimSpace(name) == name && utf8.ValidString(name) &&
+		!strings.ContainsFunc(name, func(r rune) bool { return strings.ContainsRune(`,)"`, r) || !unicode.IsPrint(r) })
+	if plain {
+		return name
+	}
+	return strconv.Quote(name)
 }
 
 // content is what a column holds by its name. The more it speaks for durations, the greater it is: so many rows
@@ -148,6 +170,18 @@ var contents = []struct {
 
 var word = regexp.MustCompile(`[A-Z]*[a-zµμ]+|[A-Z]+`)
 
+// called reports whether the column's name has one of the words.
+func (c *column) called(words string) bool {
+	return slices.ContainsFunc(c.words(), func(w string) bool { return slices.Contains(strings.Fields(words), w) })
+}
+
+// calledOnly reports whether the column's name has no other words than these and a unit.
+func (c *column) calledOnly(words string) bool {
+	return !slices.ContainsFunc(c.words(), func(w string) bool { return !slices.Contains(strings.Fields(words), w) && table.Unit("in "+w) == 0 })
+}
+
+func (c *column) words() []string { return lists.Map(word.FindAllString(c.name, -1), strings.ToLower) }
+
 // holds goes by the last word that tells: pause_start is a time, start_delay is not. With a total or a time it says less. What
 // counts from 1970 is a time whatever its name is.
 func (c *column) holds() content {
@@ -156,10 +190,10 @@ func (c *column) holds() content {
 		return times
 	}
 	last, most := anything, durations
-	for _, w := range word.FindAllString(c.name, -1) {
+	for _, w := range c.words() {
 		for _, list := range contents {
 			switch {
-			case !slices.Contains(strings.Fields(list.words), strings.ToLower(w)):
+			case !slices.Contains(strings.Fields(list.words), w):
 			case list.is == total, list.is == either:
 				most = min(most, list.is)
 			default:

@@ -1,0 +1,97 @@
+package sheet
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+// hasUnit reports whether a cell is a duration with its unit, which a bare 0 is not.
+func hasUnit(cell string) bool {
+	if _, unit := table.CutUnit(cell); unit != 0 || !strings.ContainsAny(cell, "smh") {
+		return unit != 0 && table.IsNumber(cell)
+	}
+	_, err := time.ParseDuration(cell)
+	return err == nil
+}
+
+// duration reads a cell of a column. Its own unit goes before that of the column.
+func (t *sheet) duration(at int, text string) (time.Duration, error) {
+	const longest = 100 // bytes; the messages below repeat the cell
+	if len(text) > longest {
+		return 0, fmt.Errorf("%q is not a duration", textfile.Clip(text))
+	}
+	number, unit := table.CutUnit(text)
+	number, err := t.rows.Number(at, number)
+	if err != nil {
+		return 0, err
+	}
+	var d time.Duration
+	if unit != 0 || t.columns[at].unit == 0 || hasUnit(text) {
+		d, err = ParseDuration(number + table.Symbol(unit))
+	} else {
+		d, err = parseCount(number, t.columns[at].unit)
+	}
+	if err == nil && d < 0 {
+		return 0, fmt.Errorf("%s is below 0", text)
+	}
+	return d, err
+}
+
+// ParseDuration is time.ParseDuration with errors that say what is wrong: too long is not the same as misspelt.
+func ParseDuration(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err == nil {
+		return d, nil
+	}
+	if _, err := strconv.ParseFloat(text, 64); err == nil {
+		return 0, fmt.Errorf("%q has no unit", text)
+	}
+	// With every digit 0 only the spelling is left to fail.
+	spelling := strings.Map(func(r rune) rune {
+		if r >= '0' && r <= '9' {
+			return '0'
+		}
+		return r
+	}, text)
+	if _, err := time.ParseDuration(spelling); err == nil {
+		return 0, fmt.Errorf("%s is longer than the largest duration, %v", text, Unbounded)
+	}
+	return 0, fmt.Errorf("%q is not a duration with its unit, such as 12ms", text)
+}
+
+// parseCount reads a decimal number of units. Whole numbers are exact; others are rounded to the nanosecond.
+func parseCount(text string, unit time.Duration) (time.Duration, error) {
+	most := math.MaxInt64 / int64(unit)
+	if n, err := strconv.ParseInt(text, 10, 64); err == nil && n <= most && n >= -most {
+		return time.Duration(n) * unit, nil
+	}
+	x, err := ParseNumber(text)
+	if err != nil {
+		return 0, err
+	}
+	if ns := float64(math.Abs(x) * float64(unit)); ns >= 0x1p63 {
+		return 0, fmt.Errorf("%s × %v is longer than the largest duration, %v", text, unit, Unbounded)
+	}
+	return time.Duration(math.Round(x * float64(unit))), nil
+}
+
+// ParseNumber reads a finite decimal number.
+func ParseNumber(text string) (float64, error) {
+	x, err := strconv.ParseFloat(text, 64)
+	switch {
+	case errors.Is(err, strconv.ErrRange):
+		return 0, fmt.Errorf("%s is beyond the largest number, %v", text, math.MaxFloat64)
+	case math.IsNaN(x) || math.IsInf(x, 0):
+		return 0, fmt.Errorf("%s is not a finite number", text)
+	case err != nil || strings.ContainsAny(text, "xX_"):
+		return 0, fmt.Errorf("%q is not a number", text)
+	}
+	return x, nil
+}

@@ -1,0 +1,206 @@
+// Package sheet finds the durations in a table, and what its other columns say about them.
+//
+// The problem: a row is not always one pause. It may have a count, be the bucket of a histogram, or be one of many samples of a
+// gauge, and taken singly such rows give rates that are wrong many times over. Packages dist and recordings both read tables here,
+// so that they agree. What is not promised: columns are told by their English names and by their values, which is a guess. The
+// remark says what was guessed.
+package sheet
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/internal/lists"
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+// Unbounded is the largest duration, and the upper edge of the bucket +Inf.
+const Unbounded time.Duration = math.MaxInt64
+
+// Options say what the caller knows and wants.
+type Options struct {
+	Column     string                  // of the durations; empty to find it
+	Comment    func(text string) error // gets each comment
+	MayBeEmpty bool                    // a header alone is a table
+	Pauses     bool                    // the durations cannot overlap, whatever their column is called
+}
+
+// A Table has one element of each slice for each duration. Slices that it says nothing about are nil.
+type Table struct {
+	Name, Column string
+	Durations    []time.Duration // of buckets the upper edges
+	Least        []time.Duration // the lower edges of buckets
+	Counts       []int64         // which may be 0
+	Stamps       Stamps
+	Sampled      time.Duration // the time over which a gauge was sampled
+	Requests     bool          // by its name, the column holds durations of requests
+	Remark       string
+}
+
+const requestWords = "request requests latency response rtt apiserver http grpc rpc"
+
+// A sheet is the table being read.
+type sheet struct {
+	Options
+	lines   []int // of the rows
+	notes   []string
+	name    string
+	rows    *table.Reader
+	columns []column
+	counted *column   // that holds the counts
+	others  []*column // that may hold durations too, beside the one that was chosen
+	broken  []*column // that were left out, since they have a cell that is no duration
+}
+
+// A column is what is read of one column until it is known which is wanted.
+type column struct {
+	at        int
+	name      string
+	cells     []string      // only of a column that may explain the durations
+	unit      time.Duration // of its numbers; 0 when each cell has its own
+	durations []time.Duration
+	timed     bool  // its name or a cell has a unit
+	bare      bool  // it holds a number without a unit
+	err       error // of the first cell that is not a duration, with its place; nothing is read after it
+}
+
+// Read reads a table. Name is what the file is called in errors and remarks.
+func Read(r io.Reader, name string, o Options) (Table, error) {
+	rows, err := table.Open(r, table.Options{AnyBytes: true, Comment: o.Comment})
+	t := &sheet{Options: o, name: name, rows: rows}
+	if err != nil {
+		return Table{}, t.located(err)
+	}
+	if err := t.read(); err != nil {
+		return Table{}, err
+	}
+	if out, is, err := t.buckets(); is {
+		return out, err
+	}
+	c, err := t.choose(o.Column, len(t.lines))
+	switch {
+	case err != nil:
+		return Table{}, err
+	case t.lines == nil && !o.MayBeEmpty:
+		return Table{}, fmt.Errorf("%s: no durations below the header %s", t.name, t.names(","))
+	case c.err != nil:
+		return Table{}, c.err
+	}
+	out := Table{Name: name, Column: c.name, Durations: c.durations, Requests: c.called(requestWords)}
+	if out.Counts, err = t.counts(c); err == nil && out.Counts == nil {
+		out.Stamps = t.stamps(c)
+		t.gauge(c, &out)
+	}
+	out.Remark = t.remarks(c)
+	return out, err
+}
+
+// read reads all rows.
+func (t *sheet) read() error {
+	if t.rows.Names == nil {
+		return fmt.Errorf("%s: the file is empty, want a header line and durations", t.name)
+	}
+	for i, h := range t.rows.Names {
+		h = strings.TrimSpace(h)
+		t.columns = append(t.columns, column{at: i, name: h, unit: table.Unit(h), timed: table.Unit(h) != 0})
+	}
+	for row, err := range t.rows.Rows() {
+		if err != nil {
+			return t.located(err)
+		}
+		for i := range t.columns {
+			c, text := &t.columns[i], strings.TrimSpace(row.Cells[i].Text)
+			if c.cells != nil || t.lines == nil && t.mayExplain(c, text) {
+				c.cells = append(c.cells, text)
+			}
+			if c.err == nil && (t.Column == "" || t.Column == c.name) {
+				t.add(row, c, text)
+			}
+		}
+		t.lines = append(t.lines, row.Line)
+	}
+	return nil
+}
+
+// mayExplain reports whether a column, by its name and first cell, may say when or how often the durations were.
+func (t *sheet) mayExplain(c *column, first string) bool {
+	return c.mayBeStamps(first) || c.mayBeEdges() || c.mayBeCounts() || c.name != "" && len(t.columns) == 2 && t.columns[1-c.at].mayBeEdges()
+}
+
+// add reads the cell of a column.
+func (t *sheet) add(row table.Row, c *column, text string) {
+	c.timed = c.timed || hasUnit(text)
+	d, err := t.duration(c.at, text)
+	if err != nil {
+		line, col := row.Place(c.at)
+		c.err = fmt.Errorf("%s:%d:%d: column %s: %w", t.name, line, col, shown(*c), err)
+		c.bare = c.unit == 0 && table.IsNumber(text)
+		return
+	}
+	c.durations = append(c.durations, d)
+}
+
+// remarks says what was assumed of the table and of the column that is used.
+func (t *sheet) remarks(used *column) string {
+	for i := range t.columns {
+		if c := &t.columns[i]; c != used && c != t.counted {
+			t.rows.Ignore(i)
+		}
+	}
+	all := t.rows.Remarks()
+	if all != nil {
+		all[0] = t.name + ": " + all[0]
+	}
+	if doubt := t.remark(used); doubt != "" {
+		all = append(all, doubt)
+	}
+	return strings.Join(append(all, t.notes...), "; ")
+}
+
+func (t *sheet) note(format string, args ...any) {
+	t.notes = append(t.notes, t.name+": "+fmt.Sprintf(format, args...))
+}
+
+// names lists the columns, of very many the first.
+func (t *sheet) names(between string) string {
+	const most = 40
+	names := lists.Map(t.columns, shown)
+	if len(names) > most {
+		names = append(names[:most], "…")
+	}
+	return strings.Join(names, between)
+}
+
+// shown returns the name of a column for a message.
+func shown(c column) string {
+	name := textfile.Clip(c.name)
+	if quoted := strconv.Quote(name); quoted != `"`+name+`"` {
+		return quoted
+	}
+	return name
+}
+
+// check refuses a header that is data, and one that names the column twice.
+func (t *sheet) check(c *column) error {
+	if _, err := strconv.ParseFloat(c.name, 64); err == nil || hasUnit(c.name) {
+		return fmt.Errorf("%s: the first line holds %q, want a header with the names of the columns", t.name, textfile.Clip(c.name))
+	}
+	if count := lists.Count(t.columns, func(other column) bool { return other.name == c.name }); count > 1 {
+		return fmt.Errorf("%s: %d columns are called %q, want one", t.name, count, textfile.Clip(c.name))
+	}
+	return nil
+}
+
+// located puts file, line and column before an error of the CSV reader.
+func (t *sheet) located(err error) error {
+	if p, ok := errors.AsType[*table.Error](err); ok {
+		return fmt.Errorf("%s:%d:%d: %s", t.name, p.Line, p.Column, p.Reason)
+	}
+	return fmt.Errorf("%s: %w", t.name, err)
+}

@@ -1,0 +1,161 @@
+package sheet
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+// Stamps say when the durations were.
+type Stamps struct {
+	At         []time.Duration // from any origin; nil if they are not known
+	Side       Side
+	Resolution time.Duration // the unit of their last digit
+	Uptimes    bool          // they begin again with the process
+	Column     string
+	Unread     string // why a column that looks like stamps gave none
+}
+
+// A Side is the end of a duration at which its stamp was taken.
+type Side int
+
+// The sides, in the order in which columns are preferred.
+const (
+	Start Side = iota
+	End
+	Either
+)
+
+const (
+	startWords = "start started begin began enter from"
+	endWords   = "end ended stop exit finish finished until resume resumed continued"
+	stampWords = "timestamp stamp ts t date datetime time epoch at when uptime elapsed " + startWords + " " + endWords
+)
+
+func (c *column) mayBeStamps(first string) bool {
+	_, resolution := Date(first)
+	return resolution > 0 || c.called(stampWords) && c.holds() > others && c.holds() < either
+}
+
+func (c *column) side() Side {
+	switch start, end := c.called(startWords), c.called(endWords); {
+	case start && !end:
+		return Start
+	case end && !start:
+		return End
+	}
+	return Either
+}
+
+// stamps returns those of the best column that has them in every row.
+func (t *sheet) stamps(used *column) (best Stamps) {
+	for i := range t.columns {
+		c := &t.columns[i]
+		if c == used || c.cells == nil || !c.mayBeStamps(c.cells[0]) || best.At != nil && c.side() >= best.Side {
+			continue
+		}
+		if s, err := t.stampsIn(c); err != nil && best.At == nil {
+			best.Unread = cmp.Or(best.Unread, fmt.Sprintf("%s: column %s is not used for the times: %v", t.name, listed(c), err))
+		} else if s.At != nil {
+			best = s
+		}
+	}
+	return best
+}
+
+// stampsIn reads a column of dates or numbers. It returns none for a column such as wait_time_ms, which holds durations.
+func (t *sheet) stampsIn(c *column) (Stamps, error) {
+	s := Stamps{At: make([]time.Duration, len(c.cells)), Side: c.side(), Resolution: time.Hour, Uptimes: c.called("uptime"), Column: listed(c)}
+	_, dated := Date(c.cells[0])
+	unit, known := cmp.Or(c.unit, t.epochUnit(c)), len(c.durations) == len(c.cells)
+	for i, cell := range c.cells {
+		var resolution time.Duration
+		if dated > 0 {
+			s.At[i], resolution = Date(cell)
+		} else if known && cell[len(cell)-1] <= '9' && unit > 0 {
+			s.At[i], resolution = c.durations[i], Resolution(cell, unit)
+		} else {
+			s.At[i], resolution = t.number(c, cell, unit)
+		}
+		if resolution == 0 {
+			return Stamps{}, fmt.Errorf("line %d has %q; want a date such as 2026-03-02 10:00:12.5, or a number with a unit, as in start_s",
+				t.lines[i], textfile.Clip(cell))
+		}
+		s.Resolution = min(s.Resolution, resolution)
+	}
+	if values := (&column{name: c.name, durations: s.At}); dated == 0 && values.holds() != times && values.rises() == 0 {
+		return Stamps{}, nil
+	}
+	return s, nil
+}
+
+// number reads a stamp that is a number. Its resolution is 0 if it is none.
+func (t *sheet) number(c *column, cell string, unit time.Duration) (at, resolution time.Duration) {
+	number, own := table.CutUnit(cell)
+	number, err := t.rows.Number(c.at, number)
+	if unit = cmp.Or(own, unit); err != nil || unit == 0 {
+		return 0, 0
+	}
+	if at, err = parseCount(number, unit); err != nil || at < 0 {
+		return 0, 0
+	}
+	return at, Resolution(number, unit)
+}
+
+// epochUnit returns the unit that makes the first cell a time from 2001 to 2096, counted from 1970, or 0.
+func (t *sheet) epochUnit(c *column) time.Duration {
+	for unit := time.Second; unit > 0; unit /= 1000 {
+		if at, _ := t.number(c, c.cells[0], unit); at >= 1e9*time.Second && at < 4e9*time.Second {
+			return unit
+		}
+	}
+	return 0
+}
+
+// gauge leaves one duration for each value that a gauge held, if the rows are samples of one. They then come at even steps, and
+// either the name says so, or a pause that is longer than the step is repeated.
+func (t *sheet) gauge(c *column, out *Table) {
+	at := out.Stamps.At
+	named := c.called("max maximum last avg average mean median quantile percentile p gauge")
+	overlap := !t.Pauses && !c.called("pause pauses gc") && c.called(requestWords+" duration took delay work job")
+	repeated := func(step time.Duration) bool {
+		for i := 1; i < len(at) && !overlap; i++ {
+			if c.durations[i] == c.durations[i-1] && c.durations[i] > step+min(out.Stamps.Resolution, step/10) {
+				return true
+			}
+		}
+		return false
+	}
+	step := evenStep(at)
+	if step == 0 || !named && !repeated(step) {
+		return
+	}
+	held := slices.Compact(slices.Clone(c.durations))
+	if slices.Max(held) > 0 {
+		held = slices.DeleteFunc(held, func(d time.Duration) bool { return d == 0 })
+	}
+	out.Durations, out.Stamps, out.Sampled = held, Stamps{}, time.Duration(len(at))*step
+	t.note("column %s is a gauge, sampled every %v, so equal values in a row count once: %d of %d rows are left; a gauge hides all but "+
+		"one duration of its window, and a log has them all", listed(c), step, len(held), len(at))
+}
+
+// evenStep returns the step by which three in four of the first stamps follow each other, to a tenth, or 0.
+func evenStep(at []time.Duration) time.Duration {
+	var steps []time.Duration
+	for i := 1; i < min(len(at), 1000); i++ {
+		steps = append(steps, (at[i] - at[i-1]).Abs())
+	}
+	if len(steps) < 2 {
+		return 0
+	}
+	slices.Sort(steps)
+	step, rare := steps[len(steps)/2], len(steps)/8
+	if steps[len(steps)-1-rare]-steps[rare] > step/10 || step > 24*time.Hour {
+		return 0
+	}
+	return step
+}

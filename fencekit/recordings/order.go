@@ -1,0 +1,95 @@
+package recordings
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"fence/fencekit/internal/sheet"
+)
+
+// tight is a gap so short that a renewal hardly gets through it. Finer stamps than this show all gaps that matter.
+const tight = 50 * time.Millisecond
+
+// order gives the stops their times, and sorts them.
+func (r *reading) order(stops []Stop) {
+	side := r.times.Side
+	if side == sheet.Either {
+		side = r.likelierSide(stops)
+	}
+	r.place(stops, side)
+	if r.times.Resolution > tight {
+		r.closeGaps(stops)
+	}
+}
+
+// place sets At for stops that are in the order of the file, and sorts them.
+func (r *reading) place(stops []Stop, side sheet.Side) {
+	for i := range stops {
+		if stops[i].At = r.times.At[i]; side == sheet.End {
+			stops[i].At -= stops[i].Most
+		}
+	}
+	sortByTime(stops)
+}
+
+func sortByTime(stops []Stop) {
+	if earlier := func(a, b Stop) int { return cmp.Compare(a.At, b.At) }; !slices.IsSortedFunc(stops, earlier) {
+		slices.SortStableFunc(stops, earlier)
+	}
+}
+
+// likelierSide takes the stamps for starts or for ends, whichever makes fewer stops overlap. If that does not tell, it is whichever
+// puts more of them back to back, which chance hardly does.
+func (r *reading) likelierSide(stops []Stop) sheet.Side {
+	var overlaps, near [2]int
+	tried := make([]Stop, len(stops))
+	for side := range sheet.Either {
+		copy(tried, stops)
+		r.place(tried, side)
+		for i := 1; i < len(tried); i++ {
+			if gap := tried[i].At - tried[i-1].At - tried[i-1].Most; gap < -r.times.Resolution {
+				overlaps[side]++
+			} else if gap < r.times.Resolution+tight {
+				near[side]++
+			}
+		}
+	}
+	side, why := sheet.End, "since fewer overlap that way"
+	if cmp.Or(overlaps[sheet.End]-overlaps[sheet.Start], near[sheet.Start]-near[sheet.End]) > 0 {
+		side = sheet.Start
+	}
+	if overlaps[sheet.Start] == overlaps[sheet.End] {
+		why = "although starts and ends fit equally well"
+	}
+	if r.times.Column != "" {
+		why += ": a name such as start or end for column " + r.times.Column + " settles it"
+	}
+	r.assume("the time stamps are taken for the %s of the %s, %s", []string{"starts", "ends"}[side], r.role, why)
+	return side
+}
+
+// closeGaps puts stops back to back where coarse stamps do not prove a gap between them. A stamp says that its stop began within
+// one resolution. That also bounds the whole series, so that short pauses, a few in each second, do not become one long stretch.
+func (r *reading) closeGaps(stops []Stop) {
+	resolution, moved := r.times.Resolution, 0
+	var latest time.Duration // at which the series so far may have ended
+	for i := range stops {
+		s, begins := &stops[i], stops[i].At+resolution // at the latest
+		if i > 0 {
+			before := stops[i-1]
+			if end := before.At + before.Most; s.At < latest+tight && end <= begins {
+				if s.At > end {
+					moved++
+				}
+				s.At, begins = end, min(begins, latest+tight)
+			}
+			s.At = max(s.At, before.At)
+		}
+		latest = begins + s.Most
+	}
+	if moved > 0 {
+		r.assume("the time stamps count in steps of %v, too coarse to show short gaps: %d of the %s may follow the one before at once, "+
+			"and are taken to", resolution, moved, r.role)
+	}
+}

@@ -1,0 +1,190 @@
+package recordings
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
+	"fence/internal/table"
+	"fence/internal/textfile"
+)
+
+// The text format is read here, by its specification, and not by prometheus/common/expfmt. That package brings protobuf with it,
+// which every notebook cell would have to link.
+var (
+	sampleLine = newPattern("_", `^\s*[a-zA-Z_:][\w:]*_(?:bucket|sum|count|total|max|seconds|bytes)(?:\s*\{.*\}\s*|\s+)[-+\d.eE]+(?:\s+[\d.]+)?\s*$`)
+	sample     = regexp.MustCompile(`^\s*([a-zA-Z_:][\w:]*)(?:\s*\{((?:\s*\w+\s*=\s*"(?:[^"\\]|\\.)*"\s*,?)*)\s*\}\s*|\s+)([^\s{]\S*)`)
+	label      = regexp.MustCompile(`(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"`)
+
+	// fitting are the names of histograms that are read without being named.
+	fitting = map[role]*regexp.Regexp{
+		pauses:  regexp.MustCompile(`pause|safepoint|gc_duration|gc_collection`),
+		outages: regexp.MustCompile(`fsync|` + requestNames.String()),
+	}
+	requestNames = regexp.MustCompile(`requests?_(?:\w+_)?(?:duration|latenc|seconds)|handling_seconds`)
+)
+
+// A scrape reads the text that a process serves at /metrics. Its column is the name of a histogram.
+type scrape struct {
+	*reading
+	histograms map[string]map[string]cumulative // by name and labels
+	others     map[string]string                // the kind of each other metric
+	watches    map[string]bool                  // histograms of which long-running requests are left out
+}
+
+// cumulative has, for each upper edge, the count up to it.
+type cumulative map[float64]int64
+
+func newScrape(r *reading) converter {
+	return &scrape{r, map[string]map[string]cumulative{}, map[string]string{}, map[string]bool{}}
+}
+
+func (s *scrape) line(text string) {
+	m := sample.FindStringSubmatch(text)
+	if m == nil {
+		if strings.Contains(text, "_bucket") && !strings.HasPrefix(strings.TrimSpace(text), "#") {
+			s.err = fmt.Errorf("%q is cut short or damaged; want name{labels} count", textfile.Clip(text))
+		}
+		return
+	}
+	var le string
+	var labels []string
+	for _, l := range label.FindAllStringSubmatch(m[2], -1) {
+		if l[1] == "le" {
+			le = l[2]
+		} else {
+			labels = append(labels, l[1]+"="+l[2])
+		}
+	}
+	name, isBucket := strings.CutSuffix(m[1], "_bucket")
+	switch summary, isSum := strings.CutSuffix(name, "_sum"); {
+	case isSum || strings.Contains(m[2], "quantile="):
+		s.others[summary] = "a summary"
+	case !isBucket || le == "":
+		s.others[m[1]] = cmp.Or(s.others[m[1]], "a gauge or a counter")
+	case slices.ContainsFunc(labels, isWatch):
+		s.watches[name] = true
+	default:
+		slices.Sort(labels)
+		s.add(name, strings.Join(labels, ","), le, m[3])
+	}
+}
+
+// isWatch reports whether a label marks requests that are meant to last long.
+func isWatch(label string) bool {
+	return slices.Contains([]string{"verb=watch", "verb=watchlist", "verb=connect", "grpc_type=bidi_stream", "grpc_type=server_stream"},
+		strings.ToLower(label))
+}
+
+func (s *scrape) add(name, labels, le, value string) {
+	if s.histograms[name] == nil {
+		s.histograms[name] = map[string]cumulative{}
+	}
+	if s.histograms[name][labels] == nil {
+		s.histograms[name][labels] = cumulative{}
+	}
+	edge, badEdge := strconv.ParseFloat(le, 64)
+	count, badCount := strconv.ParseFloat(value, 64)
+	switch _, twice := s.histograms[name][labels][edge]; {
+	case badEdge != nil || math.IsNaN(edge):
+		s.err = fmt.Errorf("le=%q is not a number", textfile.Clip(le))
+	case badCount != nil || !(count >= 0 && count <= sheet.MaxCount) || count != math.Trunc(count):
+		s.err = fmt.Errorf("%q is not a count; want the counters as the process serves them, and no rates", textfile.Clip(value))
+	case twice:
+		s.err = fmt.Errorf("the bucket le=%q of %s comes a second time; want one scrape, the last", textfile.Clip(le), textfile.Clip(name))
+	default:
+		s.histograms[name][labels][edge] = int64(count)
+	}
+}
+
+// choose returns the histogram that is named, or the only one that fits the role.
+func (s *scrape) choose() (string, error) {
+	all, fits := slices.Sorted(maps.Keys(s.histograms)), fitting[s.role].MatchString
+	name, fit := strings.TrimSuffix(s.Column, "_bucket"), lists.Where(all, fits)
+	if name == "" && len(fit) == 1 {
+		name = fit[0]
+	} else if near := lists.Where(slices.Sorted(maps.Keys(s.others)), fits); name == "" && fit == nil && near != nil {
+		name = near[0]
+	}
+	if s.histograms[name] != nil {
+		return name, nil
+	}
+	want := "want a histogram, with lines such as NAME_bucket{le=\"0.1\"}, or a log"
+	if fit != nil {
+		all = fit
+	}
+	if all != nil {
+		want = fmt.Sprintf("name one of its histograms, as in %s: %s", sheet.FileText(s.Name, all[0]), strings.Join(all[:min(len(all), 20)], ", "))
+	}
+	switch {
+	case s.others[name] != "":
+		return "", fmt.Errorf("in which %s is %s, which does not say how many %s were how long; %s", name, s.others[name], s.role, want)
+	case name != "":
+		return "", fmt.Errorf("without a histogram %q; %s", textfile.Clip(name), want)
+	}
+	return "", fmt.Errorf("with %d histograms of %s; %s", len(fit), s.role, want)
+}
+
+func (s *scrape) finish() error {
+	if s.role == drawn {
+		return errors.New("cannot be used here: " + sheet.OnlyRanges)
+	}
+	name, err := s.choose()
+	if err != nil {
+		return err
+	}
+	unit := table.Unit(name)
+	if unit == 0 {
+		return fmt.Errorf("in which %s has no unit of time; want a name that ends in _seconds or _milliseconds", name)
+	}
+	counts := map[Stop]int64{}
+	for _, labels := range slices.Sorted(maps.Keys(s.histograms[name])) {
+		if err := s.histograms[name][labels].addTo(counts, unit); err != nil {
+			return fmt.Errorf("in which %s, with the labels %q, %w", name, textfile.Clip(labels), err)
+		}
+	}
+	for stop, n := range counts {
+		stop.Count = n
+		s.further = append(s.further, stop)
+	}
+	slices.SortFunc(s.further, func(a, b Stop) int { return cmp.Or(cmp.Compare(a.Most, b.Most), cmp.Compare(a.Least, b.Least)) })
+	s.requests = requestNames.MatchString(name)
+	s.remark("the %s are the buckets of %s, summed over its labels", s.role, name)
+	if s.watches[name] {
+		s.remark("WATCH, CONNECT and streams are left out, since they are meant to last long")
+	}
+	s.remark("its counters count since the process started, so recorded must be its uptime at the scrape, or the sum for several processes")
+	return nil
+}
+
+// addTo counts the stops of each bucket that has any.
+func (c cumulative) addTo(counts map[Stop]int64, unit time.Duration) error {
+	if _, complete := c[math.Inf(1)]; !complete {
+		return errors.New(`lacks the bucket le="+Inf"; want the whole scrape`)
+	}
+	var least time.Duration
+	var below int64
+	for _, edge := range slices.Sorted(maps.Keys(c)) {
+		bucket := Stop{Least: least, Most: Unbounded}
+		if ns := math.Round(max(0, edge) * float64(unit)); ns < math.MaxInt64 {
+			bucket.Most = time.Duration(ns)
+		}
+		if c[edge] < below {
+			return fmt.Errorf("falls from %d to %d at le=\"%v\"; want cumulative counts", below, c[edge], edge)
+		}
+		if c[edge] > below {
+			counts[bucket] = min(counts[bucket]+c[edge]-below, sheet.MaxCount)
+		}
+		least, below = bucket.Most, c[edge]
+	}
+	return nil
+}
