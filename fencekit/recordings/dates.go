@@ -18,9 +18,12 @@ var (
 func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 	for _, rest, found := strings.Cut(text, "["); found; _, rest, found = strings.Cut(rest, "[") {
 		n, after := cutNumber(rest, true)
-		symbol, _, closed := strings.Cut(after[:min(len(after), 16)], "]")
+		if n == "" {
+			continue
+		}
+		symbol, _, closed := strings.Cut(after[:min(len(after), 32)], "]")
 		switch symbol = strings.TrimRight(symbol, " "); {
-		case n == "" || !closed:
+		case !closed:
 		case symbol == "s":
 			return n, time.Second, byUptime
 		case symbol == "ms" && len(n) <= 11: // more digits count from 1970
@@ -29,26 +32,17 @@ func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 			number, unit, k = n, units[symbol], byClock
 		}
 	}
-	if k == unstamped && !strings.Contains(text, safepoint.mark) {
+	if before, _, found := strings.Cut(text, ": Total time"); found { // what uptime8 finds, but fast
+		if n, rest := cutNumber(before[strings.LastIndexByte(before, ' ')+1:], true); rest == "" && len(n) > 4 && n[len(n)-4] < '0' {
+			return n, time.Second, byUptime
+		}
+	}
+	if k == unstamped && !safepoint.marks(text) {
 		if m := uptime8.FindStringSubmatch(text); m != nil {
 			return m[1], time.Second, byUptime
 		}
 	}
 	return number, unit, k
-}
-
-// cutNumber splits a text behind the digits with which it begins, and their fraction if that is wanted.
-func cutNumber(text string, fraction bool) (number, rest string) {
-	n := 0
-	for n < len(text) && text[n]-'0' <= 9 {
-		n++
-	}
-	if fraction && n > 0 && n+1 < len(text) && (text[n] == '.' || text[n] == ',') {
-		if digits, _ := cutNumber(text[n+1:], false); digits != "" {
-			n += 1 + len(digits)
-		}
-	}
-	return text[:n], text[n:]
 }
 
 // findDate returns the most exact of the dates in a line, as [sheet.Date] does. That of a journal may be coarser than the program's.

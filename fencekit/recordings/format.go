@@ -237,10 +237,8 @@ func (r *reading) duration(text string, unit time.Duration) time.Duration {
 }
 
 func parseDuration(text string, unit time.Duration) (d time.Duration, ok bool) {
-	if unit == time.Nanosecond { // exact, and fast
-		if n, err := strconv.ParseInt(text, 10, 64); err == nil && n >= 0 {
-			return time.Duration(n), true
-		}
+	if d, ok := sheet.Exactly(text, unit); ok {
+		return d, true
 	}
 	x, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if x = math.Round(x * float64(unit)); err == nil && x >= 0 && x < math.MaxInt64 {

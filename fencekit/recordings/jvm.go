@@ -65,14 +65,14 @@ type bracket struct {
 
 func (j *jvm) line(text string) {
 	if since, total, ok := safepointTimes(text); ok {
-		j.since = append(j.since, j.duration(since, time.Nanosecond))
-		j.stops = append(j.stops, j.ended(text, j.duration(total, time.Nanosecond)))
+		j.since = lists.Push(j.since, j.duration(since, time.Nanosecond))
+		j.stops = lists.Push(j.stops, j.ended(text, j.duration(total, time.Nanosecond)))
 		return
 	}
-	if m := stopped.find(text); m != nil {
-		j.stops = append(j.stops, j.ended(text, j.duration(m[1], time.Second)))
-	} else if m := collection.find(text); m != nil && !partOfPause.MatchString(m[2]) {
-		j.collected(m[1], m[2], j.ended(text, j.duration(m[3], time.Millisecond)))
+	if seconds, ok := stoppedTime(text); ok {
+		j.stops = lists.Push(j.stops, j.ended(text, j.duration(seconds, time.Second)))
+	} else if number, kind, ms, ok := collectionParts(text); ok {
+		j.collected(number, kind, j.ended(text, j.duration(ms, time.Millisecond)))
 	} else if m := stall.find(text); m != nil {
 		j.stalls, j.threads = append(j.stalls, j.ended(text, j.duration(m[2], time.Millisecond))), append(j.threads, cmp.Or(m[1], "?"))
 	} else if safepoint.marks(text) || stopped.marks(text) || collection.marks(text) && strings.Contains(text, "M->") {
@@ -83,27 +83,13 @@ func (j *jvm) line(text string) {
 	j.brackets(text)
 }
 
-// safepointTimes finds what the pattern safepoint does, thirty times as fast: a log may have a million such lines.
-func safepointTimes(text string) (since, total string, ok bool) {
-	nanos := func(text string) (number, rest string, ok bool) {
-		number, rest = cutNumber(strings.TrimLeft(text, " "), false)
-		return number, rest, number != "" && strings.HasPrefix(rest, " ns")
-	}
-	_, text, _ = strings.Cut(text, safepoint.mark)
-	if since, text, ok = nanos(text); ok {
-		_, text, _ = strings.Cut(text, "Total: ")
-		total, _, ok = nanos(text)
-	}
-	return since, total, ok
-}
-
 // collected adds a collection. Up to JDK 12, Serial and CMS log a full one inside the young one that failed, which ends later.
 func (j *jvm) collected(number, kind string, p pause) {
 	n, _ := strconv.Atoi(number) // digits; too many of them match no other number
 	if last := len(j.collections) - 1; n+1 == j.full && p.length >= j.collections[last].length {
 		j.collections = j.collections[:last]
 	}
-	j.collections, j.full = append(j.collections, p), 0
+	j.collections, j.full = lists.Push(j.collections, p), 0
 	j.number(n == 0)
 	if strings.HasPrefix(kind, "Full") {
 		j.full = n
@@ -113,6 +99,9 @@ func (j *jvm) collected(number, kind string, p pause) {
 // brackets follows JDK 8's collections. One may span many lines and hold the times of its parts and of concurrent phases; its own
 // stands before the bracket that closes it.
 func (j *jvm) brackets(text string) {
+	if len(j.open) == 0 && !mayOpen(text) {
+		return
+	}
 	from := 0 // the bracket before this one
 	for i := range len(text) {
 		switch c, inside := text[i], len(j.open) > 0; {
@@ -127,6 +116,16 @@ func (j *jvm) brackets(text string) {
 		}
 		from = i
 	}
+}
+
+// mayOpen reports whether a bracket of the line is followed by the first letter of one of bracketWords.
+func mayOpen(text string) bool {
+	for _, rest, _ := strings.Cut(text, "["); rest != ""; _, rest, _ = strings.Cut(rest, "[") {
+		if strings.IndexByte("FIGP", rest[0]) >= 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (j *jvm) close(text string) {

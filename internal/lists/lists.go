@@ -24,6 +24,14 @@ func Map[T, U any](all []T, of func(T) U) []U {
 	return out
 }
 
+// Push is append for a list that may get very long. Append grows such a list by a quarter, and so copies each element five times.
+func Push[T any](all []T, one T) []T {
+	if len(all) == cap(all) {
+		all = slices.Grow(all, len(all))
+	}
+	return append(all, one)
+}
+
 // Where returns the elements that are wanted.
 func Where[T any](all []T, wanted func(T) bool) (out []T) {
 	for _, x := range all {

@@ -14,10 +14,12 @@ import (
 // A column has one decimal mark. Where its other cells do not tell what 1,234 or 1.234 is, the other columns may; if nothing
 // does, 1,234 is an error except between semicolons. A remark shows each reading but that of plain CSV.
 func (t *Reader) Number(column int, text string) (string, error) {
+	c := &t.columns[column]
 	if _, rest := cutDigits(text); rest == "" {
 		return text, nil
+	} else if _, _, plain := Decimal(text); plain && c.mark == '.' {
+		return text, nil
 	}
-	c := &t.columns[column]
 	point, comma := respell(text, '.'), respell(text, ',')
 	if point == "" && comma == "" || c.mark == 0 && isAddress(text) {
 		return text, nil
@@ -41,6 +43,24 @@ func (t *Reader) Number(column int, text string) (string, error) {
 		c.remark = fmt.Sprintf("%q is read as %s", textfile.Clip(text), textfile.Clip(number))
 	}
 	return number, nil
+}
+
+// Decimal reads a number such as 12.5 as digits/scale, where scale is a power of ten. It takes only up to 15 digits and a point,
+// which is nearly every number, and is several times as fast as strconv.
+func Decimal(text string) (digits, scale int64, ok bool) {
+	if text == "" || len(text) > 15 || text == "." {
+		return 0, 0, false
+	}
+	for _, b := range []byte(text) {
+		if b-'0' <= 9 {
+			digits, scale = 10*digits+int64(b-'0'), 10*scale
+		} else if b != '.' || scale > 0 {
+			return 0, 0, false
+		} else {
+			scale = 1
+		}
+	}
+	return digits, max(scale, 1), true
 }
 
 // guess returns the likelier decimal mark of a number such as 1,234 or 1.234, or 0.

@@ -92,6 +92,9 @@ func (t *Reader) addsUp(row Row, label int) (proved bool) {
 
 // value returns the number in a cell, or NaN.
 func (t *Reader) value(c *column, text string) float64 {
+	if digits, scale, ok := Decimal(text); ok && (c.mark == '.' || scale == 1 && text[len(text)-1] != '.') {
+		return float64(digits) / float64(scale)
+	}
 	text, unit := CutUnit(text)
 	if c.mark != '.' || strings.ContainsFunc(text, func(r rune) bool { return r < '.' || r > '9' }) {
 		text = respell(text, cmp.Or(c.mark, t.guess(text), '.'))

@@ -14,6 +14,9 @@ import (
 
 // hasUnit reports whether a cell is a duration with its unit, which a bare 0 is not.
 func hasUnit(cell string) bool {
+	if cell != "" && cell[len(cell)-1]-'0' <= 9 {
+		return false
+	}
 	if _, unit := table.CutUnit(cell); unit != 0 || !strings.ContainsAny(cell, "smh") {
 		return unit != 0 && table.IsNumber(cell)
 	}
@@ -66,8 +69,20 @@ func ParseDuration(text string) (time.Duration, error) {
 	return 0, fmt.Errorf("%q is not a duration with its unit, such as 12ms", text)
 }
 
+// Exactly is the fast way to read a plain number of units. It reports false for one that needs rounding, or may be too large.
+func Exactly(text string, unit time.Duration) (time.Duration, bool) {
+	digits, scale, ok := table.Decimal(text)
+	for ; scale > 1 && unit%10 == 0; scale /= 10 {
+		unit /= 10
+	}
+	return time.Duration(digits) * unit, ok && scale == 1 && float64(digits)*float64(unit) < 0x1p62
+}
+
 // parseCount reads a decimal number of units. Whole numbers are exact; others are rounded to the nanosecond.
 func parseCount(text string, unit time.Duration) (time.Duration, error) {
+	if d, ok := Exactly(text, unit); ok {
+		return d, nil
+	}
 	most := math.MaxInt64 / int64(unit)
 	if n, err := strconv.ParseInt(text, 10, 64); err == nil && n <= most && n >= -most {
 		return time.Duration(n) * unit, nil

@@ -117,13 +117,13 @@ func (t *sheet) read() error {
 		for i := range t.columns {
 			c, text := &t.columns[i], strings.TrimSpace(row.Cells[i].Text)
 			if c.cells != nil || t.lines == nil && t.mayExplain(c, text) {
-				c.cells = append(c.cells, text)
+				c.cells = lists.Push(c.cells, text)
 			}
 			if c.err == nil && (t.Column == "" || t.Column == c.name) {
 				t.add(row, c, text)
 			}
 		}
-		t.lines = append(t.lines, row.Line)
+		t.lines = lists.Push(t.lines, row.Line)
 	}
 	return nil
 }
@@ -143,7 +143,7 @@ func (t *sheet) add(row table.Row, c *column, text string) {
 		c.bare = c.unit == 0 && table.IsNumber(text)
 		return
 	}
-	c.durations = append(c.durations, d)
+	c.durations = lists.Push(c.durations, d)
 }
 
 // remarks says what was assumed of the table and of the column that is used.
