@@ -62,24 +62,34 @@ var (
 	hadoopDate = regexp.MustCompile(`^\d\d/\d\d/\d\d \d\d:\d\d:\d\d`)
 )
 
-// leadingDate returns the date near the beginning of a line of a service. Further on it may be quoted from anywhere. Syslog names no
-// year, so it is the one that is nearest to the date before.
-func leadingDate(text string, before time.Duration) (at, resolution time.Duration) {
-	text = text[:min(len(text), 200)]
-	if at, resolution = findDate(text); resolution > 0 {
-		return at, resolution
+// leadingDate returns the date of a service's line, given the latest one so far. A date within a sentence is about something else.
+func leadingDate(text string, latest time.Duration) (at, resolution time.Duration) {
+	if date := syslogDate.FindString(text); date != "" {
+		return nearest(date, latest)
+	}
+	if latest != 0 && latest < 10*365*24*time.Hour { // the dates so far had no year, and are not to be mixed with others
+		return 0, 0
 	}
 	if hadoopDate.MatchString(text) {
 		return sheet.Date("20" + text)
 	}
-	date := syslogDate.FindString(text)
+	for i := range min(len(text), 200) {
+		if at, resolution = sheet.Date(text[i:]); resolution > 0 && (i < 2 || text[i-1] != ' ' || text[i-2] < 'a' || text[i-2] > 'z') {
+			return at, resolution
+		}
+	}
+	return 0, 0
+}
+
+// nearest reads a date of syslog, which names no year, as the one that is nearest to another.
+func nearest(date string, to time.Duration) (at, resolution time.Duration) {
 	t, err := time.Parse(time.Stamp, date)
 	if err != nil {
 		return 0, 0
 	}
-	year := time.Unix(0, int64(max(0, before))).UTC().Year()
+	year := time.Unix(0, int64(to)).UTC().Year()
 	for y := year - 1; y <= year+1; y++ {
-		if d := time.Duration(t.AddDate(y, 0, 0).UnixNano()); y < year || (d-before).Abs() < (at-before).Abs() {
+		if d := time.Duration(t.AddDate(y, 0, 0).UnixNano()); y < year || (d-to).Abs() < (at-to).Abs() {
 			at = d
 		}
 	}

@@ -39,17 +39,24 @@ const bracketWords = `(?:Full GC|Incremental GC|GC(?: pause| remark| cleanup|--|
 type jvm struct {
 	*reading
 	stamps
-	stops, collections, stalls []pause
-	threads                    []string        // of the stalls
-	since                      []time.Duration // the running time before each stop, if its line gives it
-	full                       int             // number of the last collection, if it was a full one
-	open                       []bracket
+	stops, collections []pause
+	stalls             []stalled
+	since              []time.Duration // the running time before each stop, if its line gives it
+	full               int             // number of the last collection, if it was a full one
+	open               []bracket
 }
 
 // A pause has the stamp of its end.
 type pause struct {
 	length time.Duration
 	end    stamp
+}
+
+// A stalled thread waited for memory.
+type stalled struct {
+	pause
+	thread string
+	after  int // how many stops came before
 }
 
 func lengths(all []pause) []time.Duration {
@@ -74,7 +81,7 @@ func (j *jvm) line(text string) {
 	} else if number, kind, ms, ok := collectionParts(text); ok {
 		j.collected(number, kind, j.ended(text, j.duration(ms, time.Millisecond)))
 	} else if m := stall.find(text); m != nil {
-		j.stalls, j.threads = append(j.stalls, j.ended(text, j.duration(m[2], time.Millisecond))), append(j.threads, cmp.Or(m[1], "?"))
+		j.stalls = append(j.stalls, stalled{j.ended(text, j.duration(m[2], time.Millisecond)), cmp.Or(m[1], "?"), len(j.stops)})
 	} else if safepoint.marks(text) || stopped.marks(text) || collection.marks(text) && strings.Contains(text, "M->") {
 		j.skip()
 	} else if collector.find(text) != nil {
@@ -177,14 +184,19 @@ func (j *jvm) finish() error {
 	case j.collections != nil:
 		all, j.Durations = j.collections, collections
 		j.remark("it has only the collector's pauses, while %s logs all", allPauses)
+	case j.stalls != nil && j.role == pauses:
+		j.remark("it has none of the collector's pauses, while %s logs all", allPauses)
+		if j.stalls[0].end.kind != unstamped {
+			j.times = sheet.Stamps{At: []time.Duration{}}
+		}
 	default:
 		return errors.New("without a complete pause; write it with " + allPauses)
 	}
 	j.setTimes(j.reading, lists.Map(all, func(p pause) stamp { return p.end }), sheet.End)
-	j.addStalls()
 	if j.since != nil {
-		j.useGaps()
+		j.useGaps(j.countGaps())
 	}
+	j.addStalls()
 	j.rate(j.reading)
 	return nil
 }
@@ -193,61 +205,22 @@ func (j *jvm) addStalls() {
 	if j.stalls == nil {
 		return
 	}
-	longest := slices.Max(lengths(j.stalls))
+	longest := slices.Max(lists.Map(j.stalls, func(s stalled) time.Duration { return s.length }))
 	if j.role != pauses {
 		j.remark("allocation stalls stop single threads and are left out: %d, up to %v", len(j.stalls), longest)
 		return
 	}
 	j.remark("allocation stalls stop single threads, perhaps the one that renews: %d, up to %v", len(j.stalls), longest)
-	for i, p := range j.stalls {
-		j.further = append(j.further, Stop{At: p.end.at - p.length, Most: p.length, Count: 1, Thread: j.threads[i]})
-	}
-}
-
-// useGaps takes the running time and the gaps from "Time since last", which is exact. But it also counts from a safepoint whose line
-// was filtered out, so the stamps count where they show clearly more.
-func (j *jvm) useGaps() {
-	var between time.Duration
-	for _, d := range j.since {
-		between = plus(between, d)
-	}
-	covered := j.clocks.length()
-	if j.runs != nil {
-		var all span
-		for _, r := range j.runs {
-			all.add(r.from)
-			all.add(r.to)
+	for _, s := range j.stalls {
+		stop := Stop{Most: s.length, Count: 1, Thread: s.thread}
+		if j.times.At != nil {
+			stop.At = s.end.at - s.length
 		}
-		covered = max(covered, all.length())
-	}
-	stamped := j.without(covered)
-	filtered := stamped-time.Second > plus(between, between/10)
-	if j.Recorded == 0 && filtered {
-		j.Recorded = stamped
-		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
-			"if the JVM did not run all that time, %s", stamped.Seconds(), between.Seconds(), advice)
-	}
-	if j.Recorded = cmp.Or(j.Recorded, between); len(j.since) != len(j.Durations) { // logs of several versions
-		return
-	}
-	stamps, doubt := j.times.At, j.times.Resolution
-	if !filtered {
-		doubt += time.Second // a line may be stamped late
-	}
-	ends := make([]time.Duration, len(j.since))
-	for i, gap := range j.since {
-		if i == 0 && stamps != nil {
-			ends[0] = stamps[0]
-			continue
+		if near := max(0, s.after-1); j.stops != nil && j.times.At != nil { // whose time may differ from its stamp
+			stop.At += j.times.At[near] - j.stops[near].end.at
 		}
-		if stamps != nil {
-			if shown := stamps[i] - j.Durations[i] - stamps[i-1]; shown > gap+doubt {
-				gap = shown
-			}
-		}
-		ends[i] = plus(ends[max(0, i-1)], plus(gap, j.Durations[i]))
+		j.further = append(j.further, stop)
 	}
-	j.times = sheet.Stamps{At: ends, Side: sheet.End}
 }
 
 const allPauses = "-Xlog:safepoint (JDK 8: -XX:+PrintGCApplicationStoppedTime)"

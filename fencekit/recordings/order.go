@@ -13,24 +13,23 @@ const tight = 50 * time.Millisecond
 
 // order gives the stops their times, and sorts them.
 func (r *reading) order(stops []Stop) {
+	for i := range stops {
+		stops[i].At = r.times.At[i]
+	}
+	sortByTime(stops)
 	side := r.times.Side
 	if side == sheet.Either {
 		side = r.likelierSide(stops)
 	}
-	r.place(stops, side)
+	if side == sheet.End {
+		for i := range stops {
+			stops[i].At -= stops[i].Most
+		}
+		sortByTime(stops)
+	}
 	if r.times.Resolution > tight {
 		r.closeGaps(stops)
 	}
-}
-
-// place sets At for stops that are in the order of the file, and sorts them.
-func (r *reading) place(stops []Stop, side sheet.Side) {
-	for i := range stops {
-		if stops[i].At = r.times.At[i]; side == sheet.End {
-			stops[i].At -= stops[i].Most
-		}
-	}
-	sortByTime(stops)
 }
 
 func sortByTime(stops []Stop) {
@@ -43,12 +42,9 @@ func sortByTime(stops []Stop) {
 // puts more of them back to back, which chance hardly does.
 func (r *reading) likelierSide(stops []Stop) sheet.Side {
 	var overlaps, near [2]int
-	tried := make([]Stop, len(stops))
-	for side := range sheet.Either {
-		copy(tried, stops)
-		r.place(tried, side)
-		for i := 1; i < len(tried); i++ {
-			if gap := tried[i].At - tried[i-1].At - tried[i-1].Most; gap < -r.times.Resolution {
+	for i := 1; i < len(stops); i++ {
+		for side, between := range [2]time.Duration{sheet.Start: stops[i-1].Most, sheet.End: stops[i].Most} {
+			if gap := stops[i].At - stops[i-1].At - between; gap < -r.times.Resolution {
 				overlaps[side]++
 			} else if gap < r.times.Resolution+tight {
 				near[side]++
@@ -60,7 +56,7 @@ func (r *reading) likelierSide(stops []Stop) sheet.Side {
 		side = sheet.Start
 	}
 	if overlaps[sheet.Start] == overlaps[sheet.End] {
-		why = "although starts and ends fit equally well"
+		why = "although starts and ends overlap equally little"
 	}
 	if r.times.Column != "" {
 		why += ": a name such as start or end for column " + r.times.Column + " settles it"

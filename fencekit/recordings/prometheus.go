@@ -18,8 +18,8 @@ import (
 	"fence/internal/textfile"
 )
 
-// The text format is read here, by its specification, and not by prometheus/common/expfmt. That package brings protobuf with it,
-// which every notebook cell would have to link.
+// The text format is read here, by its specification, and not by prometheus/common/expfmt. That package brings protobuf and 150
+// packages in all. It doubles the time to link a program that imports fencekit, which a notebook cell pays on every run.
 var (
 	sampleLine = newPattern("_", `^\s*[a-zA-Z_:][\w:]*_(?:bucket|sum|count|total|max|seconds|bytes)(?:\s*\{.*\}\s*|\s+)[-+\d.eE]+(?:\s+[\d.]+)?\s*$`)
 	sample     = regexp.MustCompile(`^\s*([a-zA-Z_:][\w:]*)(?:\s*\{((?:\s*\w+\s*=\s*"(?:[^"\\]|\\.)*"\s*,?)*)\s*\}\s*|\s+)([^\s{]\S*)`)

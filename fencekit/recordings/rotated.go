@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/textfile"
 )
 
 // matches returns the files that a pattern names, or nil.
@@ -21,14 +23,18 @@ func matches(pattern string) []string {
 	return names
 }
 
-var rotation = regexp.MustCompile(`(\.\d+)?(\.current)?(\.gz)?$`)
+var rotation = regexp.MustCompile(`\.\d{1,3}(?:\.current)?(?:\.gz)?$`)
 
-// patternFor returns a pattern for the files beside a rotated one.
-func patternFor(name string) string {
+// suggestPattern remarks on a log that was given alone, although its name or its first uptime shows that it has other files.
+func (r *reading) suggestPattern() {
+	if r.format == nil || r.matched || !r.rotated && !rotation.MatchString(r.Name) {
+		return
+	}
+	name := textfile.Unpacked(rotation.ReplaceAllString(r.Name, ""))
 	if name == "-" {
 		name = "gc.log"
 	}
-	return rotation.ReplaceAllString(name, "") + "*"
+	r.remark("to read all rotated files of one process as one recording, give a pattern in quotes, such as '%s*'", name)
 }
 
 // A part is one of the files of a log.
@@ -40,7 +46,7 @@ type part struct {
 
 // readAll reads files as one log, in the order of their first stamps. Their names do not tell it: the JVM uses its numbers in a ring.
 func (q request) readAll(r *reading, names []string, open Opener) error {
-	if len(names) == 1 {
+	if r.matched = true; len(names) == 1 {
 		return with(open, names[0], func(from io.Reader) error { return q.readOne(r, from) })
 	}
 	parts, f, err := q.parts(r, names, open)
@@ -100,11 +106,6 @@ func (q request) parts(r *reading, names []string, open Opener) ([]part, *format
 func (p *part) findStamps(from io.Reader) {
 	dated := 0
 	for line, err := range lines(from) {
-		if p.date == 0 {
-			p.date, _ = leadingDate(line.Text, 0)
-		} else {
-			dated++
-		}
 		before, _, _ := strings.Cut(line.Text, "[") // JDK 8 stamps what precedes a collection
 		for _, text := range []string{line.Text, before} {
 			if number, unit, kind := jvmStamp(text); kind != unstamped {
@@ -113,6 +114,12 @@ func (p *part) findStamps(from io.Reader) {
 		}
 		if m := goCycle.find(line.Text); m != nil {
 			p.uptime, _ = parseDuration(m[2], time.Second)
+		}
+		if date, _ := leadingDate(line.Text, 0); date != 0 && (p.date == 0 || p.uptime > 0) { // JDK 8's first line has no zone
+			p.date = date
+		}
+		if p.date != 0 {
+			dated++
 		}
 		if err != nil || p.uptime > 0 || dated > 1000 {
 			return

@@ -1,17 +1,14 @@
 package recordings
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/internal/sheet"
 )
 
 // Stops is what a recording says about the times in which a process, or a lock service, stood still. Unlike a distribution it
@@ -92,35 +89,6 @@ func (q request) readOne(r *reading, from io.Reader) error {
 	return f.read(r, from, q.recorded)
 }
 
-func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
-	t, err := sheet.Read(from, r.Name, sheet.Options{Column: r.Column, Comment: r.ReadComment, MayBeEmpty: r.role == outages, Pauses: r.role == pauses})
-	if err != nil {
-		return fmt.Errorf("recording: %w", err)
-	}
-	r.Recorded = cmp.Or(recorded, r.Recorded)
-	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
-	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
-	if t.Counts == nil {
-		r.Durations = t.Durations
-	}
-	least := t.Least
-	if least == nil {
-		least = t.Durations
-	}
-	for i, n := range t.Counts {
-		if n > 0 {
-			r.further = append(r.further, Stop{Least: least[i], Most: t.Durations[i], Count: n})
-		}
-	}
-	if t.Stamps.Uptimes {
-		var s stamps
-		for i, at := range r.times.At {
-			r.times.At[i] = s.uptime(at, 0, 0, 0).at
-		}
-	}
-	return nil
-}
-
 // stops completes a reading.
 func (r *reading) stops() (Stops, error) {
 	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil}
@@ -185,9 +153,7 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 
 // cautions remarks on a recording that shows less than its role needs.
 func (r *reading) cautions() {
-	if r.rotated && len(r.files) == 1 {
-		r.remark("to read all rotated files of one process as one recording, give a pattern in quotes, such as '%s'", patternFor(r.files[0].name))
-	}
+	r.suggestPattern()
 	switch {
 	case r.role != outages:
 	case r.requests:

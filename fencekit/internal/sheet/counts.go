@@ -95,16 +95,18 @@ func (t *sheet) counts(used *column) ([]int64, error) {
 	if err != nil || slices.Max(counts) <= 1 && (len(counts) == 1 || slices.Min(counts) == 1) {
 		return nil, err
 	}
-	// A table of counts is sorted by its durations or by its counts, the highest first. A running number may have been filtered.
+	// A table of counts has each duration once, and is often sorted by them. A running number may have been filtered.
 	sorted := slices.IsSorted(used.durations) || slices.IsSortedFunc(used.durations, func(a, b time.Duration) int { return cmp.Compare(b, a) })
 	sorted = sorted && len(slices.Compact(slices.Clone(used.durations))) == len(counts)
+	rising := slices.IsSorted(counts) && counts[0] < counts[len(counts)-1]
+	vague := !c.called("count counts cnt freq frequency occurrences pauses outages stalls") // n may be a number of nodes
 	switch numbered := isNumbering(counts); {
 	case c.called("cumulative") && slices.IsSorted(counts):
 		subtract(counts)
 	case numbered && (len(counts) > 3 || !sorted):
 		return nil, nil
-	case numbered, slices.IsSorted(counts) && counts[0] < counts[len(counts)-1] && (!sorted || c.called("n")):
-		t.note("column %s is taken for a running number, so each row is one duration; if it counts them, repeat the rows", listed(c))
+	case numbered, rising && (vague || !sorted), vague && !sorted:
+		t.note("column %s looks like a running number or a setting, so each row is one duration; if it counts them, repeat the rows", listed(c))
 		return nil, nil
 	}
 	t.counted = c

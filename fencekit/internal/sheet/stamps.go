@@ -3,7 +3,6 @@ package sheet
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"fence/internal/table"
@@ -114,48 +113,4 @@ func (t *sheet) epochUnit(c *column) time.Duration {
 		}
 	}
 	return 0
-}
-
-// gauge leaves one duration for each value that a gauge held, if the rows are samples of one. They then come at even steps, and
-// either the name says so, or a pause that is longer than the step is repeated.
-func (t *sheet) gauge(c *column, out *Table) {
-	at := out.Stamps.At
-	named := c.called("max maximum last avg average mean median quantile percentile p gauge")
-	overlap := !t.Pauses && !c.called("pause pauses gc") && c.called(requestWords+" duration took delay work job")
-	repeated := func(step time.Duration) bool {
-		for i := 1; i < len(at) && !overlap; i++ {
-			if c.durations[i] == c.durations[i-1] && c.durations[i] > step+min(out.Stamps.Resolution, step/10) {
-				return true
-			}
-		}
-		return false
-	}
-	step := evenStep(at)
-	if step == 0 || !named && !repeated(step) {
-		return
-	}
-	held := slices.Compact(slices.Clone(c.durations))
-	if slices.Max(held) > 0 {
-		held = slices.DeleteFunc(held, func(d time.Duration) bool { return d == 0 })
-	}
-	out.Durations, out.Stamps, out.Sampled = held, Stamps{}, time.Duration(len(at))*step
-	t.note("column %s is a gauge, sampled every %v, so equal values in a row count once: %d of %d rows are left; a gauge hides all but "+
-		"one duration of its window, and a log has them all", listed(c), step, len(held), len(at))
-}
-
-// evenStep returns the step by which three in four of the first stamps follow each other, to a tenth, or 0.
-func evenStep(at []time.Duration) time.Duration {
-	var steps []time.Duration
-	for i := 1; i < min(len(at), 1000); i++ {
-		steps = append(steps, (at[i] - at[i-1]).Abs())
-	}
-	if len(steps) < 2 {
-		return 0
-	}
-	slices.Sort(steps)
-	step, rare := steps[len(steps)/2], len(steps)/8
-	if steps[len(steps)-1-rare]-steps[rare] > step/10 || step > 24*time.Hour {
-		return 0
-	}
-	return step
 }

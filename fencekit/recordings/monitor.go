@@ -1,0 +1,69 @@
+package recordings
+
+import (
+	"errors"
+	"time"
+)
+
+var (
+	// Hadoop and HBase write "52300ms", ZooKeeper "52300 ms, total pause".
+	monitorPause = newPattern("pause of approximately", `Detected pause in JVM or host machine.*pause of approximately (\d+) ?ms`)
+	monitorStart = newPattern("Starting JVM ", `Starting JVM [Pp]ause [Mm]onitor`)
+	notHeard     = newPattern("have not heard from server", `have not heard from server in \d+ms`)
+)
+
+// monitorSleep is how long a pause monitor sleeps by default. It logs by how much it woke up late.
+const monitorSleep = 500 * time.Millisecond
+
+// monitor reads what JvmPauseMonitor logs in ZooKeeper, Hadoop and HBase.
+type monitor struct {
+	serviceLog
+	started                    bool
+	silences, doubled, stormed int
+}
+
+func (m *monitor) line(text string) {
+	found := monitorPause.find(text)
+	if found == nil {
+		m.date(text, 0)
+		m.started = m.started || monitorStart.find(text) != nil
+		if notHeard.marks(text) {
+			m.silences++
+		} else if monitorPause.marks(text) {
+			m.skip()
+		}
+		return
+	}
+	d := m.duration(found[1], time.Millisecond)
+	end := m.date(text, d)
+	if n := len(m.ends) - 1; n >= 0 && end.kind == byClock && m.ends[n].kind == byClock {
+		switch since := end.at - m.ends[n].at; {
+		case since.Abs() < min(d, m.Durations[n])/2: // a process may run several monitors
+			m.Durations[n], m.doubled = max(d, m.Durations[n]), m.doubled+1
+			return
+		case since > 0 && since-d < monitorSleep+m.resolution[byClock]+tight: // its very next sleep, in which it saw nothing run
+			d, m.stormed = d+monitorSleep, m.stormed+1
+		}
+	}
+	m.add(end, d)
+}
+
+func (m *monitor) finish() error {
+	if m.Durations == nil && (!m.started || m.role == drawn) {
+		return errors.New(`without a pause; want lines with "pause of approximately", since "have not heard from server" may be the ` +
+			"network or the server")
+	}
+	m.ofProcess = true
+	m.remark("it logs pauses of more than 1 s by default, each up to %v too short", monitorSleep)
+	if m.stormed > 0 {
+		m.remark("%d came in the monitor's next sleep after another, and are taken to include that sleep", m.stormed)
+	}
+	if m.doubled > 0 {
+		m.remark("%d repeat the pause before and are left out", m.doubled)
+	}
+	if m.silences > 0 {
+		m.remark(`lines with "have not heard from server" are not counted, since they show the same pause or the network: %d`, m.silences)
+	}
+	m.complete()
+	return nil
+}

@@ -1,0 +1,63 @@
+package recordings
+
+import (
+	"cmp"
+	"time"
+
+	"fence/fencekit/internal/sheet"
+)
+
+// countGaps takes the running time from "Time since last", which is exact. But that also counts from a safepoint whose line was
+// filtered out, so the stamps count if they show clearly more.
+func (j *jvm) countGaps() (filtered bool) {
+	if j.runs != nil && j.runs[0].from-j.since[0] < time.Second {
+		j.runs[0].numbered, j.runs[0].started = true, true
+	}
+	var between time.Duration
+	for _, d := range j.since {
+		between = plus(between, d)
+	}
+	covered := j.clocks.length()
+	if j.runs != nil {
+		var all span
+		for _, r := range j.runs {
+			all.add(r.from)
+			all.add(r.to)
+		}
+		covered = max(covered, all.length())
+	}
+	stamped := j.without(covered)
+	filtered = stamped-time.Second > plus(between, between/10)
+	if j.Recorded == 0 && filtered {
+		j.Recorded = stamped
+		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
+			"if the JVM did not run all that time, %s", stamped.Seconds(), between.Seconds(), advice)
+	}
+	j.Recorded = cmp.Or(j.Recorded, between)
+	return filtered
+}
+
+// useGaps takes the times from "Time since last" too, except where the stamps show that lines are missing.
+func (j *jvm) useGaps(filtered bool) {
+	if len(j.since) != len(j.Durations) { // logs of several versions
+		return
+	}
+	stamps, doubt := j.times.At, j.times.Resolution
+	if !filtered {
+		doubt += time.Second // a line may be stamped late
+	}
+	ends := make([]time.Duration, len(j.since))
+	for i, gap := range j.since {
+		if i == 0 && stamps != nil {
+			ends[0] = stamps[0]
+			continue
+		}
+		if stamps != nil {
+			if shown := stamps[i] - j.Durations[i] - stamps[i-1]; shown > gap+doubt {
+				gap = shown
+			}
+		}
+		ends[i] = plus(ends[max(0, i-1)], plus(gap, j.Durations[i]))
+	}
+	j.times = sheet.Stamps{At: ends, Side: sheet.End}
+}
