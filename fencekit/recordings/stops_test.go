@@ -122,6 +122,7 @@ var tablesOfPauses = []stopCase{
 	{"a filtered running number", hour + "count,pause_s\n7,3\n80,1\n900,2\n", "[3s 1s 2s]", "running number"},
 	{"counts of other things", hour + "pause_s,thread_count\n1,30\n2,7\n", "[1s 2s] over 1h0m3s: []", ""},
 	{"shares", hour + "pause_s,frequency\n1,0.9\n", `recording: a:3: column frequency: "0.9" is not a count`, ""},
+	{"grouped counts", hour + "pause_s,count\n1,9.000\n", `recording: a:2: column count: "9.000" is not a count`, ""},
 	{"cumulative buckets", hour + "le,count\n10ms,90\n1s,99\n10s,99\n+Inf,100\n", "[0s-10ms*90 10ms-1s*9 10s-inf] over 1h0m10.09s: [a: the rows", "never fall"},
 	{"plain buckets", hour + "upper_ms,count\n10,90\n1000,9\n", "[0s-10ms*90 10ms-1s*9]", "only its own"},
 	{"buckets of a query", hour + "le,Value\n+Inf,7\n0.1,5\n", "[0s-100ms*5 100ms-inf*2]", "taken for seconds"},
@@ -183,7 +184,7 @@ var filesOfOutages = []stopCase{
 	{"a journal at the turn of the year", "-- Logs begin at Mon 2020-01-06 10:00:00 UTC. --\nDec 31 23:30:00 db systemd[1]: Started\n" +
 		"Jan  1 00:30:00 db etcd[7]: " + slowJSON, "[12.5s@0s] over 1h0m0s", ""},
 	{"etcd without a stall", strings.Replace(calmJSON, "T04", "T02", 1) + calmJSON, "[] over 2h0m0s", ""},
-	{"a header alone", hour + "outage_s\n", "[] over 1h0m0s: []", ""},
+	{"a header alone", hour + "max_outage_s\n", "[] over 1h0m0s: []", ""},
 	{"recorded is the whole time", hour + "outage_s\n12\n", "[12s] over 1h0m0s: []", ""},
 	{"another unit", "# recorded: 10s\noutage_s\n12\n", "12s of outages in recorded = 10s", ""},
 	{"requests overlap", hour + sampled("latency", "20 s", "20 s", "20 s"), "[20s@0s 20s@15s 20s@30s]", "clients time out"},

@@ -76,9 +76,10 @@ func (t *sheet) whole(c *column) ([]int64, error) {
 			return nil, fmt.Errorf("%s:%d: column %s: %w", t.name, t.lines[i], shown(*c), err)
 		}
 		x, err := ParseNumber(number)
-		if err != nil || x < 0 || x > MaxCount || x != math.Trunc(x) {
-			return nil, fmt.Errorf("%s:%d: column %s: %q is not a count; want a whole number from 0, or another name for a column that "+
-				"does not count the durations", t.name, t.lines[i], shown(*c), textfile.Clip(cell))
+		grouped := len(number) > 4 && number[len(number)-4] == '.' && !strings.Contains(number, "e") // 90.000 may be ninety thousand
+		if err != nil || grouped || x < 0 || x > MaxCount || x != math.Trunc(x) {
+			return nil, fmt.Errorf("%s:%d: column %s: %q is not a count; want a whole number without separators, or another name for a "+
+				"column that does not count the durations", t.name, t.lines[i], shown(*c), textfile.Clip(cell))
 		}
 		counts[i] = int64(x)
 	}

@@ -10,7 +10,7 @@ import (
 func (t *sheet) gauge(c *column, out *Table) {
 	step := evenStep(out.Stamps.At)
 	named := c.called("max maximum last avg average mean median quantile percentile p gauge")
-	if step == 0 && !named {
+	if step == 0 && !named || c.durations == nil {
 		return
 	}
 	held := slices.Compact(slices.Clone(c.durations))
