@@ -30,10 +30,10 @@ func TestLogsComeInEveryWay(t *testing.T) {
 		code int
 		want string
 	}{
-		{"compare --trials 2 --pause file(gc.log)", exitFine, "1 in 100.0 s"},
-		{"compare --trials 2 --params p.yaml", exitFine, "1 in 100.0 s"},
+		{"compare --trials 2 --pause file(gc.log)", exitFine, "a log of the JVM"},
+		{"compare --trials 2 --params p.yaml", exitFine, "a log of the JVM"},
 		{"advise --pauses own.csv", exitFine, "own.csv"},
-		{"advise --pauses gc.log", exitFine, "1 in 100.0 s"},
+		{"advise --pauses gc.log", exitFine, "a log of the JVM"},
 		{"schedule --wire file(ping.txt) -o s.json", exitFine, "one way"},
 		{"lanes --schedule s.json -f log", exitFine, "grant"},
 		{"run election/bully --set delay=file(ping.txt)", exitFine, "one way"},

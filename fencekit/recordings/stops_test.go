@@ -122,7 +122,7 @@ var tablesOfPauses = []stopCase{
 	{"a filtered running number", hour + "count,pause_s\n7,3\n80,1\n900,2\n", "[3s 1s 2s]", "running number"},
 	{"counts of other things", hour + "pause_s,thread_count\n1,30\n2,7\n", "[1s 2s] over 1h0m3s: []", ""},
 	{"shares", hour + "pause_s,frequency\n1,0.9\n", `recording: a:3: column frequency: "0.9" is not a count`, ""},
-	{"grouped counts", hour + "pause_s,count\n1,9.000\n", `recording: a:2: column count: "9.000" is not a count`, ""},
+	{"grouped counts", hour + "pause_s,count\n1,9.000\n", `recording: a:3: column count: "9.000" is not a count`, ""},
 	{"cumulative buckets", hour + "le,count\n10ms,90\n1s,99\n10s,99\n+Inf,100\n", "[0s-10ms*90 10ms-1s*9 10s-inf] over 1h0m10.09s: [a: the rows", "never fall"},
 	{"plain buckets", hour + "upper_ms,count\n10,90\n1000,9\n", "[0s-10ms*90 10ms-1s*9]", "only its own"},
 	{"buckets of a query", hour + "le,Value\n+Inf,7\n0.1,5\n", "[0s-100ms*5 100ms-inf*2]", "taken for seconds"},
