@@ -3,7 +3,7 @@
 // The problem: the same schedule is to run on etcd, Redis, PostgreSQL, SQLite and a file, also on a server that holds somebody's data.
 // Everything here happens in a [Space]: a schema, a prefix of keys or a folder with a random name, which is removed afterwards.
 //
-// What is not promised: that these locks are fit for production. They do not reconnect, and do not renew by themselves.
+// What is not promised: that these locks are fit for production. They do not renew by themselves, and only Redlock reconnects.
 package backend
 
 import (

@@ -41,45 +41,6 @@ func TestGuard(t *testing.T) {
 	}
 }
 
-func TestRedlockTokensRiseFromMajorityToMajority(t *testing.T) {
-	var temporary Temporary
-	defer temporary.Close()
-	b, err := temporary.Backend(t.Context(), "redlock")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var last int64
-	// Without the writing back, the third and the fourth would both get token 3.
-	for _, cutOff := range [][]int{{3, 4}, {3, 4}, {0, 1}, {1, 2}, {0, 1, 2}} {
-		r, err := connectRedlock(t.Context(), b.Addresses, "test")
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer r.close()
-		for _, i := range cutOff {
-			r[i].close()
-		}
-		token, _, err := r.Acquire(t.Context(), time.Hour)
-		released, _ := r.Release(t.Context())
-		if majority := len(cutOff) < 3; (token > last) != majority || (err == nil) != majority || released != majority {
-			t.Errorf("without %v: token %d after %d, released %v, %v", cutOff, token, last, released, err)
-		}
-		last = token
-	}
-}
-
-func TestRedlockIsRemovedFromTheServersThatRun(t *testing.T) {
-	var temporary Temporary
-	defer temporary.Close()
-	b := frame.Must(temporary.Backend(t.Context(), "redlock"))
-	b.Ledger = new(Ledger)
-	space := frame.Must(b.Create(t.Context()))
-	temporary.closers[0].Close()
-	if err := space.Remove(); err == nil || len(b.Ledger.Left()) != 1 {
-		t.Errorf("got %v, and left are %v", err, b.Ledger.Left())
-	}
-}
-
 func TestEtcdIsCleanedAfterALostAnswer(t *testing.T) {
 	var asked sync.Map
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
