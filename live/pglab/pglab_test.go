@@ -19,7 +19,8 @@ import (
 var server *servers.Server
 
 func TestMain(m *testing.M) {
-	server = frame.Must(servers.Postgres(context.Background(), "autovacuum=off"))
+	server = frame.Must(servers.Postgres(context.Background(), "autovacuum=off",
+		"wal_level=logical", "wal_retrieve_retry_interval=50ms")) // a subscription starts its workers at that interval
 	m.Run()
 	if err := server.Close(); err != nil {
 		log.Fatal(err)
@@ -43,15 +44,21 @@ func ExampleLastSeat() {
 	// "read, then write",repeatable read,1,0,could not serialize access due to concurrent update
 }
 
+func sqlBlocks(markdown string) (blocks []string) {
+	for _, match := range regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(markdown, -1) {
+		blocks = append(blocks, match[1])
+	}
+	return blocks
+}
+
 func TestPageHasTheSQLThatRuns(t *testing.T) {
-	page := string(frame.Must(os.ReadFile("../../docs/fence-your-table.md")))
-	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page, -1)
-	names := strings.Fields("table update upsert function trigger token seats sell look overwrite")
+	blocks := sqlBlocks(string(frame.Must(os.ReadFile("../../docs/fence-your-table.md"))))
+	names := strings.Fields("table update upsert function trigger token raise claim seats sell look overwrite")
 	if len(blocks) != len(names) {
 		t.Fatalf("the page has %d blocks of SQL, want %d", len(blocks), len(names))
 	}
 	for i, name := range names {
-		if blocks[i][1] != recipe(name) {
+		if blocks[i] != recipe(name) {
 			t.Errorf("block %d of the page differs from sql/%s.sql", i+1, name)
 		}
 	}
@@ -70,7 +77,7 @@ func TestTriggerAndItsLimits(t *testing.T) {
 		"no fencing token: set fencing.token in this transaction", "", stale, stale, stale, stale,
 		"must be owner of table reports", "permission denied for schema fencing", "",
 		stale, "", // the owner
-		stale, "") // the superuser
+		"", "") // the superuser
 }
 
 func TestCostIsARatioToUnfenced(t *testing.T) {

@@ -1,1 +1,1 @@
-SELECT set_config('fencing.token', $1, true);
+SELECT set_config('fencing.token', $1::bigint::text, true);
