@@ -16,6 +16,11 @@ func Weighted(weights []float64, most, over, level float64) Interval {
 			sum, squares, n = sum+w, squares+float64(w*w), n+1
 		}
 	}
+	return WeightedSums(sum, squares, n, most, over, level)
+}
+
+// WeightedSums is [Weighted] from the sum of n weights and that of their squares.
+func WeightedSums(sum, squares float64, n int, most, over, level float64) Interval {
 	switch {
 	case !(over > 0 && most >= 0 && level > 0 && level < 1):
 		return none(math.NaN(), n, "over %v, largest weight %v, level %v", over, most, level)
@@ -32,8 +37,13 @@ func Weighted(weights []float64, most, over, level float64) Interval {
 // gammaQuantile is that of the gamma distribution of a shape, with a scale of 1: a root of the regularised incomplete gamma
 // function, between bounds that enclose it, by its series.
 //
-// Source: NIST Digital Library of Mathematical Functions, 8.7.1.
+// Source: NIST Digital Library of Mathematical Functions, 8.7.1. The series grows with the shape, so from a million on it is the cube of
+// Wilson and Hilferty (PNAS 17, 1931), which has ten digits there.
 func gammaQuantile(p, shape float64) float64 {
+	if shape > 1e6 {
+		root := 1 - 1/(9*shape) + math.Sqrt2*math.Erfinv(float64(2*p)-1)/(3*math.Sqrt(shape))
+		return shape * root * root * root
+	}
 	factor, _ := math.Lgamma(shape + 1)
 	low, high := 0.0, shape+20*math.Sqrt(shape)+20
 	for high-low > 1e-13*high {

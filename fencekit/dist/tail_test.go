@@ -1,0 +1,32 @@
+package dist
+
+import (
+	"math"
+	"testing"
+	"time"
+)
+
+func TestTailIsWhatDrawsFind(t *testing.T) {
+	const n, s = 20_000, time.Second
+	all := []Dist{Must(Empirical(Recording{Name: "a", Durations: []time.Duration{3 * s, s, 2 * s, 2 * s}}))}
+	for _, text := range []string{"0", "2s", "uniform(1s,5s)", "exp(2s)", "lognormal(2s,0.7)", "lognormal(2s,0)", "mix(0.2:2s,0.8:exp(1s))"} {
+		all = append(all, Must(Parse(text)))
+	}
+	for _, d := range all {
+		for _, x := range []time.Duration{0, s, 2*s - 1, 2 * s, 4 * s, 9 * s} {
+			stream, above := NewStream(1, "tail"), 0.0
+			for range n {
+				if d.Draw(&stream) > x {
+					above++
+				}
+			}
+			if p := d.Tail()(x); !(math.Abs(above-n*p) <= 4*math.Sqrt(n*p*(1-p))) {
+				t.Errorf("%v: the tail above %v is %v, and %v of %d draws are", d, x, p, above, n)
+			}
+		}
+	}
+	// Six standard deviations, from a table of the normal distribution.
+	if got := Must(LogNormal(s, math.Ln2)).Tail()(64 * s); math.Abs(got/9.8659e-10-1) > 1e-4 {
+		t.Errorf("got %v", got)
+	}
+}
