@@ -37,6 +37,11 @@ func (c *client) defers(in input) bool {
 func (c *client) wake(env *sim.Env) {
 	c.paused, c.opened = false, c.opened && !c.reopen
 	c.proceed(env)
+	c.catchUp(env)
+}
+
+// catchUp handles what came during a pause.
+func (c *client) catchUp(env *sim.Env) {
 	for len(c.backlog) > 0 && !c.paused {
 		in := c.backlog[0]
 		c.backlog = c.backlog[1:]

@@ -16,6 +16,7 @@ var traits = map[string]string{
 	"consul":    "watch=yes restart-ttl=yes retry=1s",
 	"redlock":   "servers=5 service-clock=wall",
 	"redisson":  "queue=fifo look=30s service-clock=wall renew-by=owner unlock=owner", // a waiter is woken and does not poll
+	"patroni":   "watch=yes retry=1s",                                                 // it is demoted as soon as it finds another leader
 	"shedlock":  "expiry=stamp",
 }
 

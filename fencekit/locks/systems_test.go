@@ -19,10 +19,7 @@ func paused(t *testing.T, p renewal.Preset, seed uint64, pause time.Duration, kn
 	upTo := func(d time.Duration) time.Duration { return time.Duration(random.Uint64n(uint64(d))) }
 	look := cmp.Or(p.Look.Max(), 3*p.Retry)
 	start := upTo(look)
-	from := start + time.Millisecond + upTo(cmp.Or(p.Retry, p.Section))
-	if p.Retry > 0 {
-		from += 6 * p.Retry // the others look at instants of their own by then
-	}
+	from := start + time.Millisecond + upTo(p.Retry) + 6*p.Retry // the others look at instants of their own by then
 	l = run(t, p.Name, p.Replicas, seed, fmt.Sprintf("delay=10us work=1h writes=0 P1.start=%v start=uniform(%[1]v,%v) until=%v %s"+
 		"|at %v pause P1 for %v", start, start+look, from+pause+p.Deadline+time.Second, knobs, from, pause))
 	at := first(l, trace.KindGrant, "P2", "P3")
@@ -32,6 +29,9 @@ func paused(t *testing.T, p renewal.Preset, seed uint64, pause time.Duration, kn
 // A pause loses the lease as often as the closed form says: never below its curve, always above, and by its chances in between.
 func TestSystemsAgreeWithTheClosedForm(t *testing.T) {
 	for _, p := range renewal.Presets() {
+		if p.Section > 0 { // see TestAdviceOnSectionsIsWhatRunsFind
+			continue
+		}
 		curve, n := p.Curve(4000), seeds(10)
 		for i, pause := range []time.Duration{curve[0] * 97 / 100, curve[1000], curve[3000], curve[3999] * 105 / 100} {
 			got, chance := 0.0, curve.Loses(pause)

@@ -14,11 +14,12 @@ import (
 // Stops is what a recording says about the times in which a process, or a lock service, stood still. Unlike a distribution it
 // keeps their order, and what is not known about their lengths.
 type Stops struct {
-	Name    string        // of the file, as it was given
-	Over    time.Duration // the time observed, with the stops
-	Stops   []Stop
-	Timed   bool     // each stop has its At, and they are in that order
-	Remarks []string // what was assumed, left out, or may be wrong
+	Name     string        // of the file, as it was given
+	Over     time.Duration // the time observed, with the stops
+	Stops    []Stop
+	Timed    bool     // each stop has its At, and they are in that order
+	Requests bool     // the stops are durations of requests, which end when their clients time out
+	Remarks  []string // what was assumed, left out, or may be wrong
 }
 
 // A Stop is one pause or outage, or several that the recording does not tell apart.
@@ -91,7 +92,8 @@ func (q request) readOne(r *reading, from io.Reader) error {
 
 // stops completes a reading.
 func (r *reading) stops() (Stops, error) {
-	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil}
+	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil,
+		Requests: r.requests}
 	for i, d := range r.Durations {
 		s.Stops[i] = Stop{Least: d, Most: d, Count: 1}
 	}
@@ -155,6 +157,8 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 func (r *reading) cautions() {
 	r.suggestPattern()
 	switch {
+	case r.role != outages && r.requests:
+		r.remark("these look like durations of requests, and not like pauses of the holder; if they are the lock service's, give them to --outages")
 	case r.role != outages:
 	case r.requests:
 		r.remark("durations of requests understate outages, since clients time out; and one outage slows many requests, each of which " +

@@ -5,52 +5,67 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/fencekit/recordings"
+	"fence/internal/lists"
 )
 
 // Question is what advice is asked about.
 type Question struct {
 	Lease      Lease
-	Recordings []dist.Recording // of the pauses of processes like the holder, each with the time recorded
+	Recordings []dist.Recording // like Stops, without times and ranges
 	WriteEvery time.Duration    // from one write of the holder to its next
 	WriteTakes time.Duration    // from the look at the lease to the arrival of the write
 	Margin     time.Duration    // that a look may insist on, to be tried
 	Longer     time.Duration    // another length of the lease, to be tried; 0 is twice the length
+
+	Stops   []recordings.Stops // the pauses of processes like the holder, one recording for each
+	Outages []recordings.Stops // the stalls of the lock service, one recording for each of its servers
+	Target  float64            // how many times a year the lease may be lost, for settings to be proposed; 0 for none
 }
 
-// Advice is the answer.
+// Advice is the answer. Its Lease is the one in force: see [Lease.InForce].
 type Advice struct {
 	Question
 	Pauses   int           // that were recorded
 	Over     time.Duration // the time recorded, pauses included
-	Longest  time.Duration // pause
-	LostFrom time.Duration // the shortest pause that can lose the lease
-	Deciding int           // pauses of that length and more, on which all figures rest
-	Options  []Option      // the first as it is
-	pauses   []pause
-	heaviest float64 // pause, whether there was one or not
+	Longest  time.Duration // pause, or stretch of pauses back to back
+	LostFrom time.Duration // the shortest that can lose the lease
+	Deciding int           // incidents with one of that length and more, on which all figures on pauses rest
+	Options  []Option      // the first as it is; the last is that of Proposed, if there is one
+	Proposed *Lease        // the settings for the target; nil if there is no target, or no settings will do
+	Warnings []string      // what is unsafe about the settings, or is not in force as it was set
+	Remarks  []string      // what was assumed of the recordings
+
+	pauses, outages, work evidence
+	lengths               []length
+	today                 *trial
+	tried                 []*Lease // by option
 }
 
-// pause is one that was recorded. Its weight makes each recording count alike, however long it is.
-type pause struct {
-	time.Duration
-	weight float64
-}
-
-// Option is one thing to do, and what it comes to.
+// Option is one thing to do, and what it comes to. Where a recording gives only a range for a length, estimates are for its top and
+// lower limits for its bottom.
 type Option struct {
 	Name      string
-	Takeovers float64 // a year
+	Takeovers float64 // a year: another replica gets the lease while the holder is paused or at work
 	// Stale is how many times a year stale writes reach the store; Each is how many do each time.
 	Stale interval.Interval
 	Each  float64
 	// Leaderless is how long there is no holder after a crash, in half of all cases.
 	Leaderless time.Duration
+	// StepDowns is how many times a year the holder loses the lease and has stopped before another gets it. Without is for how
+	// many seconds a year there is then no holder.
+	StepDowns interval.Interval
+	Without   float64
+	// Lost is takeovers and step-downs together. Least is its estimate for the bottom of all ranges.
+	Lost  interval.Interval
+	Least float64
+	Note  string // what another lease needs of the system, or what is unsafe about it
 }
 
 // Gate is the option of a gate that closes once the elector has noticed its loss.
@@ -59,45 +74,45 @@ const Gate = "gate in the client"
 // Year is what rates are told by.
 const Year = 365 * 24 * time.Hour
 
-// samples are enough for chances of a pause to three digits.
-const samples = 100_000
+// samples are enough for chances of a pause to three digits, and few for a picture or a first guess.
+const samples, few = 100_000, 4000
+
+// lease is the one that is asked about. Whoever has a target wants settings for sections that are too long, and no refusal.
+func (q *Question) lease() Lease {
+	l := q.Lease
+	l.lenient = l.lenient || q.Target > 0
+	return l
+}
 
 // Validate returns everything that is wrong with the question.
 func (q *Question) Validate() error {
-	errs := []error{q.Lease.Validate()}
-	wrong := func(is bool, format string, values ...any) {
-		if is {
-			errs = append(errs, fmt.Errorf("renewal: "+format, values...))
-		}
-	}
-	wrong(q.WriteEvery <= 0, "write-every = %v: must be above 0", q.WriteEvery)
-	wrong(q.WriteTakes < 0 || q.WriteTakes > q.WriteEvery, "write-takes = %v: must be within [0s, %v], the time between two writes", q.WriteTakes, q.WriteEvery)
-	wrong(q.Margin < 0 || q.Margin >= q.Lease.Lasts, "margin = %v: must be at least 0s and below lease = %v", q.Margin, q.Lease.Lasts)
-	wrong(len(q.Recordings) == 0, "pauses: no recording; must have one at least")
-	wrong(len(q.Recordings) > q.Lease.Replicas, "pauses: %d recordings; must be at most one for each of replicas = %d", len(q.Recordings), q.Lease.Replicas)
+	l := q.lease()
+	f := faults{l.Validate()}
+	f.add(q.WriteEvery <= 0, "write-every = %v: must be above 0", q.WriteEvery)
+	f.add(q.WriteTakes < 0 || q.WriteTakes > q.WriteEvery, "write-takes = %v: must be within [0s, %v], the time between two writes",
+		q.WriteTakes, q.WriteEvery)
+	f.add(q.Margin < 0 || q.Margin >= l.Lasts, "margin = %v: must be at least 0s and below lease = %v", q.Margin, l.Lasts)
+	f.add(!(q.Target >= 0) || math.IsInf(q.Target, 1), "target = %v: must be a number of losses a year", q.Target)
+	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(), "pauses: no recording; must have one at least, or one of outages")
+	const timeless = `%s = %q: does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`
 	for _, r := range q.Recordings {
 		stopped := total(r.Durations)
-		wrong(r.Recorded <= 0, "pauses = %q: does not say over which time it was recorded; must have a line such as \"# recorded: 24h\", "+
-			"or recorded must be given", r.Name)
-		wrong(r.Recorded > 0 && stopped > r.Recorded, "pauses = %q: %v of pauses in recorded = %v of running time; must be less: the pauses "+
+		f.add(r.Recorded <= 0, timeless, "pauses", r.Name)
+		f.add(r.Recorded > 0 && stopped > r.Recorded, "pauses = %q: %v of pauses in recorded = %v of running time; must be less: the pauses "+
 			"are probably in another unit, or the machine was overloaded", r.Name, stopped.Round(time.Second), r.Recorded)
 	}
-	if errors.Join(errs...) == nil && q.Longer != 0 {
-		if err := q.Lease.scaled(q.Longer).Validate(); err != nil {
-			errs = append(errs, fmt.Errorf("with the lease to try: %w", err))
+	for _, s := range q.Stops {
+		f.add(s.Over <= 0, timeless, "pauses", s.Name)
+	}
+	for _, s := range q.Outages {
+		f.add(s.Over <= 0, timeless, "outages", s.Name)
+	}
+	if errors.Join(f...) == nil && q.Longer != 0 {
+		if err := l.scaled(q.Longer).Validate(); err != nil {
+			f = append(f, fmt.Errorf("with the lease to try: %w", err))
 		}
 	}
-	return errors.Join(errs...)
-}
-
-// total is a sum that stays at the largest duration.
-func total(all []time.Duration) (sum time.Duration) {
-	for _, d := range all {
-		if sum += d; sum < 0 {
-			return never
-		}
-	}
-	return sum
+	return errors.Join(f...)
 }
 
 // Advise answers a question.
@@ -105,91 +120,117 @@ func Advise(q Question) (*Advice, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
 	}
-	a := &Advice{Question: q}
-	for _, r := range q.Recordings {
-		a.Over += r.Recorded + total(r.Durations)
-	}
-	for _, r := range q.Recordings {
-		weight := float64(a.Over) / float64(len(q.Recordings)) / float64(r.Recorded+total(r.Durations))
-		a.heaviest = max(a.heaviest, weight)
-		for _, d := range r.Durations {
-			a.pauses, a.Longest = append(a.pauses, pause{d, weight}), max(a.Longest, d)
+	a, asked := &Advice{Question: q}, q.lease()
+	a.Lease, a.Warnings = asked.InForce()
+	l := &a.Lease
+	a.lengths = l.lengths()
+	a.pauses = newEvidence(slices.Concat(lists.Map(q.Recordings, stopsOf), q.Stops), l.Replicas)
+	a.outages, a.work = newEvidence(q.Outages, len(q.Outages)), l.jobs(a.lengths)
+	a.today = a.try(l, samples)
+	seen := a.pauses.summary
+	a.Pauses, a.Over, a.Longest, a.Deciding = int(seen.stops), seen.over, seen.longest.lasts, a.today.deciding(&a.today.pauses)
+	a.LostFrom = a.today.pauses.lost.quantile(0)
+	a.remedies()
+	if q.Target > 0 {
+		if t := a.propose(); t != nil {
+			a.Proposed = t.Lease
+			a.add(t, a.asItIs(t, "proposed, "+Seconds(t.Lasts)))
 		}
 	}
-	l, longer := &q.Lease, q.Lease.scaled(cmp.Or(q.Longer, 2*q.Lease.Lasts))
-	c := l.Curve(samples)
-	a.Pauses, a.LostFrom = len(a.pauses), c[0]
-	for _, p := range a.pauses {
-		if p.Duration >= c[0] {
-			a.Deciding++
-		}
-	}
-	// A write that was begun before the pause arrives after it, whatever is asked before.
-	begun := float64(q.WriteTakes) / float64(q.WriteEvery)
-	look := func(time.Duration) float64 { return begun }
-	insists := l.curve(samples, q.Margin)
-	a.Options = []Option{
-		a.option("as it is", c, c, a.asItIs(l)),
-		a.option("look before each write", c, c, look),
-		a.option("look, with a margin of "+Seconds(q.Margin), c, insists, look),
-	}
-	if l.Deadline > 0 { // an elector notices the loss
-		a.Options = append(a.Options, a.option(Gate, c, c, func(d time.Duration) float64 {
-			return min(1, begun+writes(d, noticed-q.WriteTakes, q.WriteEvery))
-		}))
-	}
-	a.Options = append(a.Options, a.longer(longer, samples), a.option("fence at the store", c, c, func(time.Duration) float64 { return 0 }))
+	a.Remarks = a.remarks()
 	return a, nil
 }
 
-// asItIs is how many writes of a holder are late after a pause that has lost it the lease.
-func (a *Advice) asItIs(l *Lease) func(pause time.Duration) float64 {
-	return func(d time.Duration) float64 { return writes(d, l.lingers(), a.WriteEvery) }
+func (a *Advice) add(t *trial, o Option) {
+	a.Options, a.tried = append(a.Options, o), append(a.tried, t.Lease)
 }
 
-func (a *Advice) longer(l *Lease, n int) Option {
-	c := l.Curve(n)
-	return a.option("lease of "+Seconds(l.Lasts), c, c, a.asItIs(l))
+// remedies fills the options.
+func (a *Advice) remedies() {
+	t := a.today
+	now := a.asItIs(t, "as it is")
+	a.add(t, now)
+	// remedy changes only how many writes are late, and after which takeovers.
+	remedy := func(name string, both func(*cause) chances, sent func(time.Duration) float64) {
+		o := now
+		o.Name = name
+		o.Stale, o.Each = t.stale(both, sent)
+		a.add(t, o)
+	}
+	// A write that was begun before the pause arrives after it, whatever is asked before.
+	begun := float64(a.WriteTakes) / float64(a.WriteEvery)
+	look := func(time.Duration) float64 { return begun }
+	remedy("look before each write", anyTakeover, look)
+	remedy("look, with a margin of "+Seconds(a.Margin), func(c *cause) chances { return t.despiteMargin(c, a.Margin, a.WriteTakes) }, look)
+	if t.Deadline > 0 && t.rules().notices == 0 { // an elector notices the loss
+		remedy(Gate, anyTakeover, func(d time.Duration) float64 { return min(1, begun+writes(d, noticed-a.WriteTakes, a.WriteEvery)) })
+	}
+	longer, warnings := t.scaled(cmp.Or(a.Longer, 2*t.Lasts)).InForce()
+	other := a.try(&longer, samples)
+	o := a.asItIs(other, "lease of "+Seconds(longer.Lasts))
+	o.Note = strings.Join(lists.Where(warnings, func(w string) bool { return !slices.Contains(a.Warnings, w) }), " ")
+	a.add(other, o)
+	remedy("fence at the store", func(*cause) chances { return nil }, func(time.Duration) float64 { return 0 })
 }
 
-// option adds up the recorded pauses: each one's chance to lose the lease, and to lose it so that a write is late. Sent says how
-// many late writes come after a pause, on average.
-func (a *Advice) option(name string, lost, late Curve, sent func(pause time.Duration) float64) Option {
-	years, taken, weights := float64(a.Over)/float64(Year), 0.0, []float64(nil)
-	for _, p := range a.pauses {
-		if p.Duration >= lost[0] {
-			taken += float64(p.weight * lost.Loses(p.Duration))
-			weights = append(weights, p.weight*late.Loses(p.Duration)*min(1, sent(p.Duration)))
+func anyTakeover(c *cause) chances { return c.both }
+
+// despiteMargin is the chance of a takeover that a look with a margin does not foresee: one within a pause that began while enough was
+// left of the lease. Without a pause the margin only has to be as long as a write takes.
+func (t *trial) despiteMargin(c *cause, margin, writeTakes time.Duration) chances {
+	switch {
+	case margin < writeTakes:
+		return c.both
+	case c != &t.pauses:
+		return nil
+	}
+	return from(t.moments, func(m *moment) time.Duration {
+		if m.phase > t.Lasts-margin {
+			return never
 		}
-	}
-	each, most := sent(a.Lease.Lasts), min(1, sent(Year)) // a longer pause is likelier to have a write fall due
-	return Option{name, taken / years, interval.Weighted(weights, a.heaviest*most, years, 0.95), each / cmp.Or(min(1, each), 1), lost[len(lost)/2]}
+		return m.meanwhile()
+	})
 }
 
-// ByLength returns how often stale writes reach the store with leases of other lengths, up to beyond the longest pause: rows for a
-// chart, in which the longest pause is a series of its own that goes straight up.
-func (a *Advice) ByLength() (frame.Frame, error) {
-	const steps, few = 30, 10_000
-	to, most := max(2*a.Lease.Lasts, a.Longest+a.Longest/4).Round(time.Second), 1.0
-	var lengths, rates, lows, highs []float64
-	var series []string
-	add := func(name string, x time.Duration, v interval.Interval) {
-		series, lengths = append(series, name), append(lengths, x.Seconds())
-		rates, lows, highs = append(rates, v.Estimate), append(lows, v.Low), append(highs, v.High)
+// asItIs is what a lease comes to if nothing else is done.
+func (a *Advice) asItIs(t *trial, name string) Option {
+	lost, o := t.allLosses(), Option{Name: name, Leaderless: t.failover()}
+	o.Lost, o.Least = lost.interval(), lost.sure()
+	for _, c := range t.causes() {
+		o.Takeovers += t.late(c, c.both, func(time.Duration) float64 { return 1 }).estimate()
 	}
-	for i := range steps {
-		if l := a.Lease.scaled((to / steps * time.Duration(i+1)).Round(100 * time.Millisecond)); l.Validate() == nil {
-			stale := a.longer(l, few).Stale
-			add("stale writes", l.Lasts, stale)
-			most = max(most, stale.High)
-		}
+	steps, seconds := t.stepDowns()
+	o.StepDowns, o.Without = steps.interval(), seconds
+	lingers := t.lingers(t.typicalPause())
+	o.Stale, o.Each = t.stale(anyTakeover, func(d time.Duration) float64 { return writes(d, lingers, a.WriteEvery) })
+	return o
+}
+
+// typicalPause is the mean length of those that lose the lease: 0 where it is mostly lost without one, and the lease where none does.
+func (t *trial) typicalPause() time.Duration {
+	c := &t.pauses
+	lost := t.losses(c).estimate()
+	switch {
+	case t.losses(&t.work).estimate() > lost:
+		return 0
+	case lost == 0:
+		return t.Lasts
 	}
-	for _, end := range []float64{0, most} {
-		add("longest pause, "+Span(a.Longest), a.Longest, interval.Interval{Estimate: end, Low: end, High: end})
+	seconds := c.count(c.lost, t.apart(), func(d time.Duration) float64 { return min(d, longest).Seconds() }).estimate()
+	return time.Duration(seconds / lost * float64(time.Second))
+}
+
+// stale is how often stale writes come, and how many each time. Sent says how many late writes follow a stretch, on average.
+func (t *trial) stale(both func(*cause) chances, sent func(time.Duration) float64) (interval.Interval, float64) {
+	var r rate
+	for _, c := range t.causes() {
+		r = r.plus(t.late(c, both(c), func(d time.Duration) float64 { return min(1, sent(d)) }))
 	}
-	f, err := frame.New(frame.Floats("lease_s", lengths), frame.Floats("stale_writes_per_year", rates),
-		frame.Floats("stale_writes_per_year_low", lows), frame.Floats("stale_writes_per_year_high", highs), frame.Strings("series", series))
-	return f.WithCaption(a.Summary()), err
+	each := sent(t.Lasts)
+	if r == (rate{}) {
+		each = 0
+	}
+	return r.interval(), each / cmp.Or(min(1, each), 1)
 }
 
 // writes is how many a process sends on average after a pause until it stops: the one that fell due meanwhile at once, the
@@ -202,79 +243,5 @@ func writes(pause, lingers, every time.Duration) float64 {
 	if rest == 0 {
 		return float64(n)
 	}
-	return float64(n) + min(1, float64(pause+rest)/float64(every))
-}
-
-// Frame returns the options as rows.
-func (a *Advice) Frame() (frame.Frame, error) {
-	column := func(name, unit, meaning string, value func(Option) float64) frame.Column {
-		return frame.ColumnOf(name, a.Options, value).WithMeta(frame.Meta{Unit: unit, Meaning: meaning})
-	}
-	f, err := frame.New(frame.ColumnOf("option", a.Options, func(o Option) string { return o.Name }),
-		column("takeovers_per_year", "a year", "pauses in which another replica takes the lease", func(o Option) float64 { return o.Takeovers }),
-		column("stale_writes_per_year", "times a year", "times that stale writes reach the store", func(o Option) float64 { return o.Stale.Estimate }),
-		column("stale_writes_per_year_low", "times a year", "lower limit of stale_writes_per_year, 95 %", func(o Option) float64 { return o.Stale.Low }),
-		column("stale_writes_per_year_high", "times a year", "upper limit of stale_writes_per_year, 95 %", func(o Option) float64 { return o.Stale.High }),
-		column("writes_each", "writes", "stale writes each time", func(o Option) float64 { return o.Each }),
-		column("leaderless_s", "s", "time without a holder after a crash, median", func(o Option) float64 { return o.Leaderless.Seconds() }))
-	return f, err
-}
-
-// Summary says what the recording is and what it can speak about.
-func (a *Advice) Summary() string {
-	if a.Pauses == 0 {
-		return fmt.Sprintf("No pause in %s. This lease can be lost by pauses from %s on.", Span(a.Over), Span(a.LostFrom))
-	}
-	text := fmt.Sprintf("%s in %s, the longest %s. ", frame.Counted(a.Pauses, "pause"), Span(a.Over), Span(a.Longest))
-	text += fmt.Sprintf("This lease can be lost by pauses from %s on: ", Span(a.LostFrom))
-	switch a.Deciding {
-	case 0:
-		return text + "there is none."
-	case 1:
-		return text + "there is one, and all figures rest on it."
-	}
-	return text + fmt.Sprintf("there are %d, and all figures rest on them.", a.Deciding)
-}
-
-// Sentence is the advice, and why.
-func (a *Advice) Sentence() string {
-	now, look := a.Options[0].Stale, a.Options[1].Stale
-	if now.Estimate == 0 {
-		ruledOut, more := time.Duration(float64(a.Over)/a.heaviest/3), ""
-		switch {
-		case ruledOut < 30*24*time.Hour:
-			more = " To rule out more than once a month, record 3 months without such a pause; more than once a year, 3 years."
-		case ruledOut < Year:
-			more = " To rule out more than once a year, record 3 years without such a pause."
-		}
-		return fmt.Sprintf("Need a fence? This recording cannot speak about a lease of %s. That no pause of %s came in %s rules out only that "+
-			"the lease is lost more often than every %s.%s", Span(a.Lease.Lasts), Span(a.LostFrom), Span(a.Over), Span(ruledOut), more)
-	}
-	text := fmt.Sprintf("Need a fence? Yes, unless stale writes every %s or so do no harm", Span(per(now.Estimate)))
-	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
-		text += fmt.Sprintf("; looking at the lease before each write leaves them every %s or so", Span(per(look.Estimate)))
-	}
-	return text + ". Only a fence at the store stops a write that was begun before the pause."
-}
-
-// per is the time between events that come so often a year.
-func per(year float64) time.Duration { return time.Duration(min(float64(Year)/year, math.MaxInt64/2)) }
-
-// Span writes a length of time in its largest fitting unit, to two or three digits.
-func Span(d time.Duration) string {
-	const day = 24 * time.Hour
-	for _, u := range []struct {
-		unit  time.Duration
-		least float64
-		name  string
-	}{{Year, 2, "years"}, {Year / 12, 4, "months"}, {day, 2, "days"}, {time.Hour, 2, "hours"}, {time.Minute, 2, "min"}, {time.Second, 1, "s"}} {
-		if x := float64(d) / float64(u.unit); x >= u.least {
-			digits := 0
-			if x < 99.95 && u.unit <= time.Second || x < 9.95 {
-				digits = 1
-			}
-			return strings.TrimSuffix(fmt.Sprintf("%.*f", digits, x), ".0") + " " + u.name
-		}
-	}
-	return fmt.Sprintf("%.3g ms", float64(d)/float64(time.Millisecond))
+	return float64(n) + min(1, float64(sum(pause, rest))/float64(every))
 }

@@ -33,5 +33,5 @@ func ExampleAdvise() {
 	// gate in the client           0.22 times a year (0.019 to 0.97)
 	// lease of 30 s                0 times a year (0 to 12)
 	// fence at the store           0 times a year (0 to 0)
-	// Need a fence? Yes, unless stale writes every 66 days or so do no harm; looking at the lease before each write leaves them every 4.5 years or so. Only a fence at the store stops a write that was begun before the pause.
+	// Need a fence? Yes, unless stale writes every 66 days or so do no harm; they may come as often as every 15 days, 24 times a year. Looking at the lease before each write leaves them every 4.5 years or so, at worst every 12 months. Only a fence at the store stops a write that was begun before the pause.
 }

@@ -1,14 +1,14 @@
 package renewal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/frame"
 )
 
 // Lease is a lease as its holder and those who wait for it are set.
@@ -37,48 +37,98 @@ type Lease struct {
 	// Redlock says that the holder counts on less than Lasts, by what [Validity] allows for.
 	Redlock  bool
 	Replicas int // one of which holds the lease
+	// Work, unless it is the constant 0, stands for Section where sections differ in length. A recording that says over which time it
+	// was made also says how often they come; otherwise they come back to back.
+	Work dist.Dist
+	// MaxSection is a second lease, which no renewal extends: after so much of one section the lock is gone. It is Kafka's
+	// max.poll.interval.ms; 0 where there is none.
+	MaxSection time.Duration
+
+	system  *system // nil for a lease that comes from no preset
+	lenient bool    // a section that outlasts the lease is answered, and not refused
 }
 
 // jitter is by how much client-go draws out the time between two attempts, and what a deadline must leave room for.
 const jitter = 1.2
 
+// faults collects what is wrong.
+type faults []error
+
+func (f *faults) add(is bool, format string, values ...any) {
+	if is {
+		*f = append(*f, fmt.Errorf("renewal: "+format, values...))
+	}
+}
+
 // Validate returns everything that is wrong with the lease: the field, its value, and the relation that does not hold.
 func (l *Lease) Validate() error {
-	var errs []error
-	wrong := func(is bool, format string, values ...any) {
-		if is {
-			errs = append(errs, fmt.Errorf("renewal: "+format, values...))
-		}
-	}
-	for _, f := range []struct {
+	var f faults
+	for _, s := range []struct {
 		name  string
 		value time.Duration
-	}{{"retry", l.Retry}, {"deadline", l.Deadline}, {"request-timeout", l.Timeout}, {"section", l.Section}, {"lock-delay", l.Delay}} {
-		wrong(f.value < 0, "%s = %v: must be 0 or more", f.name, f.value)
+	}{{"retry", l.Retry}, {"deadline", l.Deadline}, {"request-timeout", l.Timeout}, {"section", l.Section}, {"lock-delay", l.Delay},
+		{"max-poll-interval", l.MaxSection}} {
+		f.add(s.value < 0, "%s = %v: must be 0 or more", s.name, s.value)
 	}
-	wrong(l.Look.IsShare() || l.Look.IsZero() && l.Retry == 0, "look = %v: must be a time above 0", l.Look)
-	wrong(l.Lasts <= 0 || l.Lasts > longest, "lease = %v: must be above 0 and at most %v", l.Lasts, longest)
-	wrong(l.Replicas < 2 || l.Replicas > 1000, "replicas = %d: must be within [2, 1000], one that leads and others that wait", l.Replicas)
-	if len(errs) > 0 {
-		return errors.Join(errs...)
+	f.add(l.Look.IsShare() || l.Look.IsZero() && l.Retry == 0, "look = %v: must be a time above 0", l.Look)
+	f.add(!l.Work.IsZero() && (l.Work.IsShare() || l.Work.Mean() == 0 || l.Work.Mean() > longest),
+		"section = %v: must be times with their unit, on average above 0 and at most %v", l.Work, longest)
+	f.add(l.Lasts <= 0 || l.Lasts > longest, "lease = %v: must be above 0 and at most %v", l.Lasts, longest)
+	f.add(l.Replicas < 2 || l.Replicas > 1000, "replicas = %d: must be within [2, 1000], one that leads and others that wait", l.Replicas)
+	if f == nil && !l.rules().mends {
+		l.checkRelations(&f)
 	}
+	if refuse := l.rules().refuse; f == nil && refuse != nil {
+		refuse(l, &f)
+	}
+	return errors.Join(f...)
+}
+
+func (l *Lease) checkRelations(f *faults) {
 	stops := l.Deadline + l.Timeout
 	sum := fmt.Sprintf("deadline = %v", l.Deadline)
 	if l.Timeout > 0 {
 		stops += l.Retry
 		sum = fmt.Sprintf("deadline + request-timeout + retry = %v + %v + %v = %v", l.Deadline, l.Timeout, l.Retry, stops)
 	}
-	wrong(l.Retry >= l.Lasts, "retry = %v: must be below lease = %v, or the lease is over before it is renewed", l.Retry, l.Lasts)
-	wrong(l.Retry == 0 && l.Section >= l.valid(), "section = %v: must be below %v, for which a lease of %v that is never renewed is valid",
-		l.Section, l.valid(), l.Lasts)
-	wrong(l.Retry == 0 && l.Deadline > 0, "deadline = %v: must be 0s where retry = 0s: a lease that is never renewed has no deadline for it", l.Deadline)
-	wrong(l.Retry == 0 && l.Section == 0, "retry = 0s: must be above 0, or section must say how long the lock is held")
-	wrong(l.Deadline > 0 && stops == l.Lasts, "lease = %v: must be above %s; there is no margin at all", l.Lasts, sum)
-	wrong(l.Deadline > 0 && stops > l.Lasts, "lease = %v: must be above %s, or another leads before the holder stops", l.Lasts, sum)
-	wrong(l.Deadline > 0 && float64(l.Deadline) <= jitter*float64(l.Retry), "deadline = %v: must be above %v × retry = %v, or one late "+
-		"renewal ends the leadership", l.Deadline, jitter, l.Retry)
-	return errors.Join(errs...)
+	once := l.Retry == 0
+	f.add(l.Retry >= l.Lasts, "retry = %v: must be below lease = %v, or the lease is over before it is renewed", l.Retry, l.Lasts)
+	f.add(l.outlasted() && !l.lenient, "section = %v: must be below %v, for which a lease of %v that is never "+
+		"renewed is valid; with a target, a lease is found that is long enough", l.Section, l.valid(), l.Lasts)
+	f.add(once && l.Deadline > 0, "deadline = %v: must be 0s where retry = 0s: a lease that is never renewed has no deadline for it", l.Deadline)
+	f.add(once && l.Work.IsZero() && l.Section == 0, "retry = 0s: must be above 0, or section must say how long the lock is held")
+	f.add(l.Deadline > 0 && stops == l.Lasts, "lease = %v: must be above %s; there is no margin at all", l.Lasts, sum)
+	f.add(l.Deadline > 0 && stops > l.Lasts, "lease = %v: must be above %s, or another leads before the holder stops", l.Lasts, sum)
+	f.add(l.Deadline > 0 && float64(l.Deadline) <= jitter*float64(l.Retry), "deadline = %v: must be above %v × retry = %v, or one late "+
+		"renewal ends the leadership; that is client-go's rule, and the preset patroni has its own", l.Deadline, jitter, l.Retry)
 }
+
+// limitsWork reports whether a section can be too long by itself.
+func (l *Lease) limitsWork() bool {
+	return l.Retry == 0 || l.MaxSection > 0 && (l.Section > 0 || !l.Work.IsZero())
+}
+
+// recordedWork returns the recording that Work is, if it is one and no mixture with one.
+func (l *Lease) recordedWork() (dist.Recording, bool) {
+	if !strings.HasPrefix(l.Work.String(), "file(") {
+		return dist.Recording{}, false
+	}
+	return l.Work.Recordings()[0], true
+}
+
+// givesUp is how long after its last renewal a holder has lost the lease whose requests get no answer.
+func (l *Lease) givesUp() time.Duration {
+	if l.Deadline > 0 {
+		return l.Retry + l.Deadline + l.Timeout
+	}
+	return time.Duration(float64(l.Lasts) * cmp.Or(l.rules().patience, 1))
+}
+
+// overlaps reports whether a holder that is cut off may lead until its lease is over, or longer.
+func (l *Lease) overlaps() bool { return l.Deadline > 0 && l.givesUp() >= l.Lasts }
+
+// outlasted reports whether all sections are alike, and too long for a lease that is never renewed.
+func (l *Lease) outlasted() bool { return l.Retry == 0 && l.Work.IsZero() && l.Section >= l.valid() }
 
 // valid is how long the holder of a lease that is not renewed may count on it.
 func (l *Lease) valid() time.Duration {
@@ -90,38 +140,6 @@ func (l *Lease) valid() time.Duration {
 
 // longest keeps sums of lengths of time within their type.
 const longest = 1000 * time.Hour
-
-// Relations says what the settings promise while no process is paused: of each line, the settings stand before the colon.
-func (l *Lease) Relations() (out []string) {
-	add := func(format string, values ...any) {
-		for i, v := range values {
-			if d, ok := v.(time.Duration); ok {
-				values[i] = Seconds(d)
-			}
-		}
-		out = append(out, fmt.Sprintf(format, values...))
-	}
-	switch {
-	case l.Deadline > 0:
-		add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another", l.Lasts, l.Deadline,
-			l.Lasts-l.Deadline, float64(l.Lasts)/float64(l.Deadline))
-		add("deadline + retry = %v: a leader that is cut off may go on so long after its last renewal, so count on %.3g times only",
-			l.Deadline+l.Retry, float64(l.Lasts)/float64(l.Deadline+l.Retry))
-		add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry, l.Deadline/l.Retry*l.Retry-l.Retry)
-		add("lease + retry = %v: another leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
-	case l.Retry > 0:
-		// A millisecond, because a third of 10 s is rounded down.
-		add("lease %v > retry %v: %s in a row may fail", l.Lasts, l.Retry, frame.Counted(int((l.Lasts-time.Millisecond)/l.Retry-1), "renewal"))
-	case l.Redlock:
-		add("section %v < %v: the lease of %v, less 1 %% and 2 ms for clocks that run apart, and less what locking takes", l.Section, l.valid(), l.Lasts)
-	default:
-		add("section %v < lease %v: the lock is never renewed, so longer work loses it", l.Section, l.Lasts)
-	}
-	if l.Delay > 0 {
-		add("lock-delay %v: so long nobody gets a lock whose holder was lost", l.Delay)
-	}
-	return out
-}
 
 // Seconds writes a length of time in seconds, however long it is; above a second to the millisecond.
 func Seconds(d time.Duration) string {
@@ -140,86 +158,4 @@ func (l *Lease) scaled(to time.Duration) *Lease {
 		other.Retry = to / time.Duration(l.Renewals)
 	}
 	return &other
-}
-
-// lingers is how long a holder writes on that wakes up without its lease.
-func (l *Lease) lingers() time.Duration {
-	switch {
-	case l.Deadline > 0:
-		return l.Deadline + l.Timeout
-	case l.Section > 0:
-		return l.Section / 2 // of a section that was under way
-	}
-	return noticed
-}
-
-// noticed is how long a process that wakes up needs to learn that its lease is gone: two requests to the lock service.
-const noticed = 20 * time.Millisecond
-
-// needs draws how long a pause must be, from any instant on, for another replica to take the lease meanwhile. It is never
-// where less than the margin is left of the lease, since then the holder does not begin a write.
-func (l *Lease) needs(s *dist.Stream, look *dist.Dist, margin time.Duration) time.Duration {
-	period := l.Retry
-	if period == 0 {
-		period = l.Section
-	}
-	phase, taken, waiting := time.Duration(s.Float64()*float64(period)), time.Duration(never), l.Replicas-1
-	if l.Served {
-		waiting = 1
-	}
-	mean := look.Mean()
-	for range waiting {
-		at := next(s, look, 0, mean)
-		free := l.Lasts + l.Delay
-		if l.Seen {
-			free += at
-		}
-		if free-at > 50*mean { // its phase is as good as any by then
-			at = next(s, look, free, mean)
-		}
-		for at < free {
-			at += look.Draw(s)
-		}
-		taken = min(taken, at)
-	}
-	if phase > l.Lasts-margin {
-		return never
-	}
-	return taken - phase
-}
-
-// next draws the first look after an instant of one who has been looking for long.
-func next(s *dist.Stream, look *dist.Dist, after, mean time.Duration) time.Duration {
-	at := after - time.Duration((10+s.Float64())*float64(mean))
-	for at < after {
-		at += look.Draw(s)
-	}
-	return at
-}
-
-const never = 1<<63 - 1
-
-// Curve is the chance that a pause loses the lease, by its length: the lengths that were needed, the shortest first.
-type Curve []time.Duration
-
-// Curve draws how long a pause must be, so many times. The lease must be valid.
-func (l *Lease) Curve(n int) Curve { return l.curve(n, 0) }
-
-func (l *Lease) curve(n int, margin time.Duration) Curve {
-	look := l.Look
-	if look.IsZero() {
-		look = dist.Must(dist.Uniform(l.Retry, l.Retry+l.Retry*6/5))
-	}
-	s, c := dist.NewStream(1, "renewal"), make(Curve, n)
-	for i := range c {
-		c[i] = l.needs(&s, &look, margin)
-	}
-	slices.Sort(c)
-	return c
-}
-
-// Loses returns the chance that a pause of that length loses the lease.
-func (c Curve) Loses(pause time.Duration) float64 {
-	n, _ := slices.BinarySearch(c, pause+1)
-	return float64(n) / float64(len(c))
 }

@@ -2,7 +2,6 @@ package renewal
 
 import (
 	"math"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -171,9 +170,8 @@ func TestWrongQuestions(t *testing.T) {
 		return dist.Recording{Name: "a.csv", Durations: []time.Duration{20 * s, 30 * s}, Recorded: recorded}
 	}
 	for want, change := range map[string]func(*Question){
-		`pauses = "a.csv": does not say over which time it was recorded`:     func(q *Question) { q.Recordings = []dist.Recording{few(0)} },
-		`pauses = "a.csv": 50s of pauses in recorded = 10s`:                  func(q *Question) { q.Recordings = []dist.Recording{few(10 * s)} },
-		"pauses: 4 recordings; must be at most one for each of replicas = 3": func(q *Question) { q.Recordings = slices.Repeat(q.Recordings, 4) },
+		`pauses = "a.csv": does not say over which time it was recorded`: func(q *Question) { q.Recordings = []dist.Recording{few(0)} },
+		`pauses = "a.csv": 50s of pauses in recorded = 10s`:              func(q *Question) { q.Recordings = []dist.Recording{few(10 * s)} },
 		"pauses: no recording":                                                 func(q *Question) { q.Recordings = nil },
 		"write-every = 0s: must be above 0":                                    func(q *Question) { q.WriteEvery = 0 },
 		"write-takes = 2s: must be within [0s, 1s]":                            func(q *Question) { q.WriteTakes = 2 * s },

@@ -1,0 +1,236 @@
+package renewal
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/internal/lists"
+)
+
+// Answer says in a paragraph each whether the lease holds, what loses it, and what was not looked at.
+func (a *Advice) Answer() []string {
+	all := append([]string{a.verdict()}, a.summaries()...)
+	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
+		all = append(all, aboutStepDowns(now))
+	}
+	return append(all, a.notLookedAt())
+}
+
+func (a *Advice) verdict() string {
+	lost, all := a.Options[0].Lost, a.today.allLosses()
+	switch {
+	case lost.High == 0:
+		return "The lease holds for such sections, while nothing stands still."
+	case lost.Estimate == 0 && a.outages.requests && a.Lease.Retry > 0:
+		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it understates the outages."
+	case lost.Estimate == 0 && lost.High > cmp.Or(a.Target, 1):
+		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, but it may still be lost %s (95 %%).",
+			often(lost.High))
+	case lost.Estimate == 0:
+		return fmt.Sprintf("The lease holds, as far as was looked: nothing recorded loses it, and it is lost at most %s (95 %%).", often(lost.High))
+	}
+	var causes []string
+	for i, name := range []string{"pauses", "outages of the lock service", "sections that are too long"} {
+		if a.today.losses(a.today.causes()[i]).estimate() > 0 {
+			causes = append(causes, name)
+		}
+	}
+	text := "The lease may not hold"
+	if all.least.events >= 0.5 || all.exact >= 1 { // a loss is likelier than none within the recordings, or within a year
+		text = "The lease does not hold"
+	}
+	text += ": it is lost to " + lists.Said(causes, "and")
+	switch least := a.Options[0].Least; {
+	case Yearly(least) != Yearly(lost.Estimate):
+		return fmt.Sprintf("%s, between %s and %s times a year by what the recording leaves open (95 %%: %s to %s).", text, Yearly(least),
+			Yearly(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
+	case Yearly(lost.Low) == Yearly(lost.High):
+		return fmt.Sprintf("%s, about %s.", text, often(lost.Estimate))
+	case all.most.events < 0.5 && all.exact < 1:
+		return fmt.Sprintf("%s, perhaps %s, and possibly as often as %s (95 %%).", text, often(lost.Estimate), often(lost.High))
+	}
+	return fmt.Sprintf("%s, about %s (95 %%: %s to %s a year).", text, often(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
+}
+
+func aboutStepDowns(o Option) string {
+	about, without := "about", "for an unbounded time"
+	if Yearly(o.Least) != Yearly(o.Lost.Estimate) {
+		about = "up to"
+	}
+	if !math.IsNaN(o.Without) {
+		without = fmt.Sprintf("for %s %s a year", about, spanOf(o.Without/Year.Seconds()))
+	}
+	return fmt.Sprintf("The leader steps down %s %s (95 %%: %s to %s a year), and there is then none %s. A fence does not help "+
+		"against that.", about, often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
+}
+
+func (a *Advice) notLookedAt() string {
+	var all []string
+	if a.pauses.records == nil {
+		all = append(all, "pauses of the holder (--pauses)")
+	} else if a.pauses.untimed != nil {
+		all = append(all, "pauses back to back, for want of times")
+	}
+	if a.outages.records == nil && a.Lease.Retry > 0 {
+		all = append(all, "outages of the lock service, which is taken to be reachable (--outages)")
+	}
+	if a.Lease.limitsWork() && a.Lease.Work.IsZero() {
+		all = append(all, "sections longer than "+Span(a.Lease.Section)+" (--section takes a distribution or a file)")
+	}
+	all = append(all, "clocks that jump", "a network that cuts off only the holder")
+	if unseen := a.Lease.rules().unseen; unseen != "" {
+		all = append(all, unseen)
+	}
+	return "Not looked at: " + strings.Join(all, "; ") + "."
+}
+
+// Proposal says how [Advice.Proposed] meets the target, and after that what it costs; its [Lease.Settings] belong between the two.
+// Both are empty without a target, and the price is where no settings will do.
+func (a *Advice) Proposal() (text, price string) {
+	if a.Target == 0 {
+		return "", ""
+	}
+	text = "Target: at most " + often(a.Target) + ". "
+	if a.tooShort() {
+		text += fmt.Sprintf("The recording is too short to show that for any settings: record %s without a loss. ", spanOf(3/a.Target))
+	}
+	if a.Proposed == nil {
+		if a.pauses.unbounded+a.outages.unbounded > 0 {
+			return text + "No settings survive the bucket +Inf, which is unbounded: record with longer buckets, or from a log.", ""
+		}
+		return text + fmt.Sprintf("No valid settings will do, up to a lease of %s.", Span(a.Lease.rules().longestLease())), ""
+	}
+	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
+	figure := fmt.Sprintf("with an upper limit of %s a year (95 %%):", Yearly(then.Lost.High))
+	if then.Lost.Low == then.Lost.High {
+		figure = fmt.Sprintf("with %s a year if sections are as you say:", Yearly(then.Lost.High))
+	}
+	switch {
+	case a.tooShort() && same:
+		text += "Today's settings survive everything recorded:"
+	case a.tooShort():
+		text += "These survive everything recorded:"
+	case same:
+		text += "Today's settings are the shortest that meet it, " + figure
+	default:
+		text += "The shortest settings that meet it, " + figure
+	}
+	return text, a.price(then)
+}
+
+func (a *Advice) price(then Option) string {
+	l, now := a.Proposed, a.Options[0]
+	text := "Their price: after a crash there is no holder for " + Span(then.Leaderless)
+	if l.Lasts != a.Lease.Lasts {
+		text += ", instead of " + Span(now.Leaderless)
+	}
+	if l.MaxSection != a.Lease.MaxSection {
+		text += fmt.Sprintf("; a consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection), Span(a.Lease.MaxSection))
+	}
+	if spare := l.Lasts - l.givesUp(); l.Deadline > 0 && spare < a.Lease.Lasts-a.Lease.givesUp() {
+		text += fmt.Sprintf("; a leader that is cut off stops only %s before its lease ends", Span(spare))
+	}
+	if a.outages.requests {
+		text += ". Outages that were longer than their requests need more"
+	}
+	if l.Lasts < a.Lease.Lasts {
+		return text + ". Today's settings are longer; keep them unless you have ruled out what was not looked at."
+	}
+	return text + "."
+}
+
+// Sentence says whether a fence is needed, and why.
+func (a *Advice) Sentence() string {
+	now, look := a.Options[0].Stale, a.Options[1].Stale
+	switch {
+	case !a.KnowsStale():
+		return "Need a fence? Outages alone do not say: that depends on the pauses of the holder."
+	case now.Estimate == 0 && a.pauses.records == nil:
+		return "Need a fence? That depends on the pauses of the holder, which were not looked at."
+	case now.Estimate == 0:
+		return a.cannotSpeak()
+	}
+	text := fmt.Sprintf("Need a fence? Yes, unless stale writes every %s or so do no harm", spanOf(1/now.Estimate))
+	if a.Options[0].Least == 0 {
+		text = fmt.Sprintf("Need a fence? Perhaps: the recording leaves open whether stale writes come never, or every %s or so", spanOf(1/now.Estimate))
+	}
+	if now.High > 1.05*now.Estimate {
+		text += fmt.Sprintf("; they may come as often as every %s, %s", spanOf(1/now.High), often(now.High))
+	}
+	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
+		text += fmt.Sprintf(". Looking at the lease before each write leaves them every %s or so", spanOf(1/look.Estimate))
+		if look.High > 1.05*look.Estimate {
+			text += ", at worst every " + spanOf(1/look.High)
+		}
+	}
+	return text + ". Only a fence at the store stops a write that was begun before the pause."
+}
+
+// cannotSpeak extrapolates nothing from pauses that were too short.
+func (a *Advice) cannotSpeak() string {
+	years, more := 1/a.today.losses(&a.today.pauses).heaviest/3, ""
+	switch {
+	case years < 30./365:
+		more = " To rule out more than once a month, record 3 months without such a pause; more than once a year, 3 years."
+	case years < 1:
+		more = " To rule out more than once a year, record 3 years without such a pause."
+	}
+	return fmt.Sprintf("Need a fence? This recording cannot speak about a lease of %s. That no pause of %s came in %s rules out only that "+
+		"stale writes come more often than every %s.%s", Span(a.Lease.Lasts), Span(a.today.pauses.both.least()), Span(a.Over), spanOf(years), more)
+}
+
+// often writes a rate a year.
+func often(x float64) string {
+	switch n := Yearly(x); {
+	case n == "1":
+		return "once a year"
+	case x < 0.5:
+		return "once in " + spanOf(1/x)
+	default:
+		return n + " times a year"
+	}
+}
+
+// Yearly writes a rate with two digits.
+func Yearly(x float64) string {
+	if x >= 9.95 && x < 1e18 {
+		unit := math.Pow(10, max(0, math.Floor(math.Log10(x))-1))
+		return frame.Grouped(int64(math.Round(x/unit) * unit))
+	}
+	if x > 0 && x < 0.0001 {
+		return fmt.Sprintf("%.1g", x)
+	}
+	return strconv.FormatFloat(x, 'g', 2, 64)
+}
+
+// spanOf is Span for a number of years, which may be more than a duration holds.
+func spanOf(years float64) string {
+	if years >= 100 {
+		return Yearly(years) + " years"
+	}
+	return Span(time.Duration(years * float64(Year)))
+}
+
+// Span writes a length of time in its largest fitting unit, to two or three digits.
+func Span(d time.Duration) string {
+	const day = 24 * time.Hour
+	for _, u := range []struct {
+		unit  time.Duration
+		least float64
+		name  string
+	}{{Year, 2, "years"}, {Year / 12, 4, "months"}, {day, 2, "days"}, {time.Hour, 2, "hours"}, {time.Minute, 2, "min"}, {time.Second, 1, "s"}} {
+		if x := float64(d) / float64(u.unit); x >= u.least {
+			digits := 0
+			if x < 99.95 && u.unit <= time.Second || x < 9.95 {
+				digits = 1
+			}
+			return strings.TrimSuffix(fmt.Sprintf("%.*f", digits, x), ".0") + " " + u.name
+		}
+	}
+	return fmt.Sprintf("%.3g ms", float64(d)/float64(time.Millisecond))
+}

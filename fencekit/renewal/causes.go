@@ -1,0 +1,176 @@
+package renewal
+
+import (
+	"math"
+	"time"
+)
+
+// A cause is one way to lose a lease: what is known of it, and the chances that follow, by the length of a stretch.
+type cause struct {
+	*evidence
+	lost    chances                           // the holder loses the lease
+	both    chances                           // and is paused or at work when another gets it; the rest are step-downs
+	canStop bool                              // there can be step-downs
+	often   *rate                             // what losses has found
+	without func(time.Duration) time.Duration // a holder, after a step-down
+}
+
+// A trial holds a lease against the evidence.
+type trial struct {
+	*Lease
+	moments               []moment
+	pauses, outages, work cause
+	crash                 time.Duration // what failover has found
+}
+
+// try draws n moments of a lease, and finds the chances to lose it.
+func (a *Advice) try(l *Lease, n int) *trial {
+	t := &trial{Lease: l, moments: l.moments(n, a.lengths)}
+	t.pauses.evidence, t.outages.evidence, t.work.evidence = &a.pauses, &a.outages, &a.work
+	t.byPauses()
+	if a.outages.records != nil && l.Retry > 0 {
+		t.byOutages()
+	}
+	if a.work.records != nil {
+		t.work.lost = from(t.moments, func(m *moment) time.Duration { return m.limit })
+		t.work.both = t.work.lost
+	}
+	return t
+}
+
+func (t *trial) causes() []*cause { return []*cause{&t.pauses, &t.outages, &t.work} }
+
+// byPauses knows one kind of step-down: the lease has ended, and the holder wakes up and stops before another has it.
+func (t *trial) byPauses() {
+	c := &t.pauses
+	c.both = from(t.moments, t.needs)
+	c.lost, c.canStop = c.both, t.Section == 0 && !t.Seen && (!t.Served || t.Delay > 0)
+	if c.canStop {
+		failover := t.failover()
+		c.lost, c.without = from(t.moments, t.ends), func(time.Duration) time.Duration { return failover }
+	}
+}
+
+// byOutages lets the holder give up. One that is not stopped by that has the lease beside another, if its work goes on for longer
+// than the outage.
+func (t *trial) byOutages() {
+	c, givesUp := &t.outages, t.givesUp()
+	c.canStop = true
+	c.lost = from(t.moments, func(m *moment) time.Duration {
+		if m.section > 0 && !t.Served && m.rest < givesUp-m.phase { // it is done by then
+			return never
+		}
+		return givesUp - m.phase
+	})
+	c.both = chancesOf(t.moments, func(m *moment) (from, to time.Duration) {
+		if m.rest <= m.taken {
+			return 0, 0
+		}
+		return givesUp - m.phase, m.rest
+	})
+	// A renewal that was held up arrives when the service is back, and the others wait for that lease too.
+	back := t.failover()
+	if t.rules().resumes {
+		back = t.Look.Mean()
+	}
+	c.without = func(outage time.Duration) time.Duration { return sum(max(0, outage-(givesUp-t.Retry/2)), back) }
+}
+
+// failover is how long there is no holder after a crash, in half of all cases.
+func (t *trial) failover() time.Duration {
+	if t.crash == 0 {
+		t.crash = from(t.moments, func(m *moment) time.Duration { return m.taken }).quantile(0.5)
+	}
+	return t.crash
+}
+
+// apart is how far stretches must be from each other to be two incidents. Within that time the old holder has hardly got the lease
+// back, and what stopped it is hardly over.
+func (t *trial) apart() time.Duration { return max(time.Minute, t.Lasts) }
+
+// losses is how often a cause loses the lease, in whichever way.
+func (t *trial) losses(c *cause) rate {
+	if len(c.lost) == 0 {
+		return rate{}
+	}
+	if c.often == nil {
+		c.often = new(c.count(c.lost, t.apart(), func(time.Duration) float64 { return 1 }))
+	}
+	return *c.often
+}
+
+func (t *trial) allLosses() (r rate) {
+	for _, c := range t.causes() {
+		r = r.plus(t.losses(c))
+	}
+	return r
+}
+
+// share is that of the losses by stretches of some length which also do another harm.
+func (c *cause) share(harm chances, lasts time.Duration) float64 {
+	if len(harm) > 0 && len(c.lost) > 0 && &harm[0] == &c.lost[0] {
+		return 1
+	}
+	if lost := c.lost.of(lasts); lost > 0 {
+		return min(1, harm.of(lasts)/lost)
+	}
+	return 0
+}
+
+// late is how often a cause leaves two holders in such a way that a write is late. Sent is the chance of that after a stretch.
+func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) rate {
+	if len(both) == 0 {
+		return rate{}
+	}
+	r := c.count(c.lost, t.apart(), func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
+	r.heaviest *= sent(Year) // a longer pause is likelier to have a write fall due
+	return r
+}
+
+// stepDowns is how often a holder gives up or learns of its loss before another has the lease, and for how many seconds a year there
+// is then none.
+func (t *trial) stepDowns() (r rate, seconds float64) {
+	for _, c := range t.causes() {
+		if c.canStop {
+			alone := func(d time.Duration) float64 { return 1 - c.share(c.both, d) }
+			r = r.plus(c.count(c.lost, t.apart(), alone))
+			seconds += c.count(c.lost, 0, func(d time.Duration) float64 { return alone(d) * boundedSeconds(c.without(d)) }).estimate()
+		}
+	}
+	return r, seconds
+}
+
+// boundedSeconds is NaN for a time without a bound.
+func boundedSeconds(d time.Duration) float64 {
+	if d > never/2 {
+		return math.NaN()
+	}
+	return d.Seconds()
+}
+
+// lingers is how long a holder writes on that has lost its lease, after a pause of some length.
+func (t *trial) lingers(pause time.Duration) time.Duration {
+	switch {
+	case t.rules().notices > 0:
+		return t.rules().notices
+	case t.Deadline > 0:
+		return t.Deadline + t.Timeout
+	case t.Section == 0:
+		return noticed
+	}
+	var seconds, weights float64
+	for i := range t.moments {
+		if m := &t.moments[i]; t.needs(m) <= pause {
+			taken := m.meanwhile()
+			seconds += float64(m.weight * max(m.rest-taken, min(m.rest, pause+m.rest-taken)).Seconds())
+			weights += m.weight
+		}
+	}
+	if weights == 0 {
+		return t.Section / 2
+	}
+	return time.Duration(seconds / weights * float64(time.Second))
+}
+
+// noticed is how long a process that wakes up needs to learn that its lease is gone: two requests to the lock service.
+const noticed = 20 * time.Millisecond

@@ -1,0 +1,230 @@
+package renewal
+
+import (
+	"math/bits"
+	"slices"
+	"time"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/interval"
+	"fence/fencekit/recordings"
+	"fence/internal/lists"
+)
+
+// room is the least time between two stops in which a renewal gets through. A JVM with a full heap ran for 3 to 15 ms between its
+// collections, and its thread that renews got nothing out in seven seconds.
+const room = 50 * time.Millisecond
+
+// A stretch is a time in which no renewal gets through, or several of one length.
+type stretch struct {
+	at, lasts time.Duration
+	count     float64
+	stops     int // that came back to back
+}
+
+// A course is the stretches of a recording in its order.
+type course struct {
+	all  []stretch
+	long map[time.Duration][]stretch // those from a power of two on, or all if that is most of them
+}
+
+// from returns all stretches of some length and more, and some others. Hundreds of leases are held against a million pauses, of
+// which hardly any matters.
+func (c *course) from(least time.Duration) []stretch {
+	least = 1 << (bits.Len64(uint64(least)|1) - 1)
+	if _, known := c.long[least]; !known {
+		isLong := func(s stretch) bool { return s.lasts >= least }
+		if c.long[least] = c.all; lists.Count(c.all, isLong) < len(c.all)/2 {
+			c.long[least] = lists.Where(c.all, isLong)
+		}
+	}
+	return c.long[least]
+}
+
+func newCourse(all []stretch) *course { return &course{all, map[time.Duration][]stretch{}} }
+
+// A record is one recording as stretches.
+type record struct {
+	recordings.Stops
+	least, most *course // if its stops were as short and as long as it allows; the same where it leaves nothing open
+	yearly      float64 // to how many events a year one of its own comes
+}
+
+// evidence is all that is known about one cause of losses.
+type evidence struct {
+	records []record
+	summary
+	exact bool // it is a distribution and no sample, so that its rates have no interval
+}
+
+// newEvidence lets each recording count alike, however long it is, since each replica leads for its share of the time. More recordings
+// than replicas must be parts of theirs, and count by their time.
+func newEvidence(all []recordings.Stops, replicas int) (e evidence) {
+	years := 0.0
+	for _, s := range all {
+		years += inYears(s.Over)
+	}
+	for _, s := range all {
+		r := record{Stops: s, yearly: 1 / years}
+		if len(all) <= replicas {
+			r.yearly = 1 / float64(len(all)) / inYears(s.Over)
+		}
+		r.most = stretches(s, func(p *recordings.Stop) time.Duration { return p.Most })
+		if r.least = r.most; slices.ContainsFunc(s.Stops, isRange) {
+			r.least = stretches(s, func(p *recordings.Stop) time.Duration { return p.Least })
+		}
+		e.records = append(e.records, r)
+		e.note(&r)
+	}
+	return e
+}
+
+func isRange(s recordings.Stop) bool { return s.Least != s.Most }
+
+func inYears(d time.Duration) float64 { return float64(d) / float64(Year) }
+
+// stretches joins the stops that leave no room for a renewal between them. Gaps add up where the stops between them are shorter
+// still: a process that is stopped for 2 ms in every 30 renews as ever.
+func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *course {
+	all, ahead := make([]stretch, 0, len(s.Stops)), time.Duration(0) // by how much it has lately run more than it stood still
+	for i := range s.Stops {
+		p := &s.Stops[i]
+		next := stretch{p.At, lasts(p), float64(p.Count), 1}
+		if n := len(all); s.Timed && n > 0 {
+			last := &all[n-1]
+			if ahead += max(0, next.at-last.at-last.lasts); ahead < room {
+				last.lasts, last.stops = max(last.lasts, sum(next.at-last.at, next.lasts)), last.stops+1
+				ahead = max(0, ahead-next.lasts)
+				continue
+			}
+		}
+		all, ahead = append(all, next), 0
+	}
+	return newCourse(all)
+}
+
+// sum stays at the largest duration.
+func sum(a, b time.Duration) time.Duration { return min(a, never-b) + b }
+
+// stopsOf is a recording that has no times.
+func stopsOf(r dist.Recording) recordings.Stops {
+	s := recordings.Stops{Name: r.Name, Over: sum(r.Recorded, total(r.Durations)), Stops: make([]recordings.Stop, len(r.Durations))}
+	for i, d := range r.Durations {
+		s.Stops[i] = recordings.Stop{Least: d, Most: d, Count: 1}
+	}
+	return s
+}
+
+func total(all []time.Duration) (d time.Duration) {
+	for _, each := range all {
+		d = sum(d, each)
+	}
+	return d
+}
+
+// jobs is the evidence on sections that are too long by themselves. They come back to back, unless their file says over which time
+// they were recorded.
+func (l *Lease) jobs(lengths []length) evidence {
+	if !l.limitsWork() {
+		return evidence{}
+	}
+	if r, is := l.recordedWork(); is {
+		s := stopsOf(r)
+		if r.Recorded > 0 {
+			s.Over = r.Recorded
+		}
+		return newEvidence([]recordings.Stops{s}, 1)
+	}
+	all := newCourse(lists.Map(lengths, func(c length) stretch { return stretch{lasts: c.lasts, count: c.share} }))
+	return evidence{records: []record{{least: all, most: all, yearly: 1 / inYears(l.Section)}}, exact: true}
+}
+
+// A tally adds up events by their weights, in events a year.
+type tally struct {
+	sum, squares float64
+	events       float64 // expected within the recordings themselves
+	n            int
+}
+
+// A rate is how often something happens, as far as the evidence says.
+type rate struct {
+	least, most tally
+	exact       float64 // what has no sampling error
+	heaviest    float64 // event, whether there was one or not
+}
+
+// count finds how often the lease is lost, and what follows from that: lost is the chance of a loss, and harm is what a stretch of
+// some length then comes to. Stretches that are less than apart from each other are one incident. It counts once, since who has
+// lost the lease cannot lose it again.
+func (e *evidence) count(lost chances, apart time.Duration, harm func(time.Duration) float64) (r rate) {
+	for i := range e.records {
+		rec := &e.records[i]
+		most := rec.count(rec.most, lost, apart, harm)
+		least := most
+		if rec.least != rec.most {
+			least = rec.count(rec.least, lost, apart, harm)
+		}
+		if e.exact {
+			r.exact += most.sum
+			continue
+		}
+		r = r.plus(rate{least: least, most: most, heaviest: rec.yearly})
+	}
+	return r
+}
+
+func (r *record) count(c *course, lost chances, apart time.Duration, harm func(time.Duration) float64) (t tally) {
+	var last *stretch
+	weight, kept := 0.0, 1.0 // of the incident so far
+	end := func() {
+		if w := weight * r.yearly; w != 0 {
+			t = t.plus(tally{last.count * w, last.count * w * w, last.count * weight, 1})
+		}
+		weight, kept = 0, 1
+	}
+	least := lost.least()
+	all := c.from(least)
+	for i := range all {
+		s := &all[i]
+		if s.lasts < least {
+			continue
+		}
+		if last != nil && (!r.Timed || s.at-last.at-apart >= last.lasts) {
+			end()
+		}
+		if last = s; kept > 0 {
+			chance := lost.of(s.lasts)
+			weight += float64(kept * chance * harm(s.lasts))
+			kept *= 1 - chance
+		}
+	}
+	end()
+	return t
+}
+
+func (t tally) plus(u tally) tally {
+	return tally{t.sum + u.sum, t.squares + u.squares, t.events + u.events, t.n + u.n}
+}
+
+func (r rate) plus(s rate) rate {
+	return rate{r.least.plus(s.least), r.most.plus(s.most), r.exact + s.exact, max(r.heaviest, s.heaviest)}
+}
+
+// estimate takes each stop to be as long as its recording allows.
+func (r rate) estimate() float64 { return r.most.sum + r.exact }
+
+// sure takes each to be as short.
+func (r rate) sure() float64 { return r.least.sum + r.exact }
+
+// interval reaches over both, at 95 %.
+func (r rate) interval() interval.Interval {
+	of := func(t tally) interval.Interval {
+		return interval.WeightedSums(t.sum, t.squares, t.n, r.heaviest, 1, 0.95)
+	}
+	v := of(r.most)
+	if r.least != r.most {
+		v.Low = of(r.least).Low
+	}
+	v.Estimate, v.Low, v.High = v.Estimate+r.exact, v.Low+r.exact, v.High+r.exact
+	return v
+}

@@ -1,0 +1,137 @@
+package renewal
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/interval"
+)
+
+// Frame returns the options as rows. Figures on what was not looked at are missing.
+func (a *Advice) Frame() (frame.Frame, error) {
+	stale, steps := a.KnowsStale(), a.KnowsStepDowns()
+	column := func(name, unit, meaning string, known bool, value func(Option) float64) frame.Column {
+		return frame.ColumnOf(name, a.Options, func(o Option) float64 {
+			if !known {
+				return math.NaN()
+			}
+			return value(o)
+		}).WithMeta(frame.Meta{Unit: unit, Meaning: meaning})
+	}
+	rate := func(name, meaning string, known bool, of func(Option) interval.Interval) []frame.Column {
+		return []frame.Column{column(name, "times a year", meaning, known, func(o Option) float64 { return of(o).Estimate }),
+			column(name+"_low", "times a year", "lower limit of "+name+", 95 %", known, func(o Option) float64 { return of(o).Low }),
+			column(name+"_high", "times a year", "upper limit of "+name+", 95 %", known, func(o Option) float64 { return of(o).High })}
+	}
+	return frame.New(slices.Concat(
+		[]frame.Column{frame.ColumnOf("option", a.Options, func(o Option) string { return o.Name }),
+			column("takeovers_per_year", "a year", "times that another replica takes the lease from a holder that is paused or at work",
+				stale, func(o Option) float64 { return o.Takeovers })},
+		rate("stale_writes_per_year", "times that stale writes reach the store", stale, func(o Option) interval.Interval { return o.Stale }),
+		[]frame.Column{column("writes_each", "writes", "stale writes each time", stale, func(o Option) float64 { return o.Each }),
+			column("leaderless_s", "s", "time without a holder after a crash, median", true, func(o Option) float64 { return o.Leaderless.Seconds() })},
+		rate("step_downs_per_year", "times that the holder loses the lease and stops before another has it", steps,
+			func(o Option) interval.Interval { return o.StepDowns }),
+		[]frame.Column{column("without_leader_s_per_year", "s a year", "time without a holder after step-downs; missing if it is unbounded",
+			steps, func(o Option) float64 { return o.Without })},
+		rate("lost_per_year", "takeovers and step-downs", true, func(o Option) interval.Interval { return o.Lost }),
+		[]frame.Column{column("lost_per_year_least", "times a year", "lost_per_year if all stops were as short as their recording allows", true,
+			func(o Option) float64 { return o.Least }),
+			frame.ColumnOf("settings", a.tried, func(l *Lease) string { return strings.Join(l.Settings(), "\n") }).
+				WithMeta(frame.Meta{Meaning: "the lease of the option, in the syntax of its system"})})...)
+}
+
+// KnowsStale reports whether anything was looked at that can lead to stale writes.
+func (a *Advice) KnowsStale() bool {
+	return a.pauses.records != nil || a.work.records != nil || a.Lease.Section > 0
+}
+
+// KnowsStepDowns reports whether anything was looked at that can lead to a step-down.
+func (a *Advice) KnowsStepDowns() bool {
+	return a.outages.records != nil || a.pauses.records != nil && a.today.pauses.canStop
+}
+
+// ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart, in which the longest
+// pause is a series of its own that goes straight up. From the proposed lease on they are like that, and below it like today's.
+func (a *Advice) ByLength() (frame.Frame, error) {
+	type row struct {
+		series string
+		lease  time.Duration
+		Option
+	}
+	var rows []row
+	top := 1.0
+	for _, lasts := range a.otherLengths() {
+		like := &a.Lease
+		if a.Proposed != nil && lasts >= a.Proposed.Lasts && lasts > a.Lease.Lasts {
+			like = a.Proposed
+		}
+		l := like.scaled(lasts)
+		if l.lenient = true; l.Validate() != nil {
+			continue
+		}
+		if granted, _ := l.InForce(); granted.Lasts == lasts {
+			o := a.optionOf(&granted)
+			rows, top = append(rows, row{"stale writes", lasts, o}), max(top, o.Stale.High)
+		}
+	}
+	if a.pauses.records != nil && a.Longest != never {
+		for _, end := range []float64{0, top} {
+			at, none := interval.Interval{Estimate: end, Low: end, High: end}, math.NaN()
+			rows = append(rows, row{"longest pause, " + Span(a.Longest), a.Longest,
+				Option{Stale: at, Lost: interval.Interval{Estimate: none, Low: none, High: none}}})
+		}
+	}
+	column := func(name string, value func(row) float64) frame.Column { return frame.ColumnOf(name, rows, value) }
+	f, err := frame.New(column("lease_s", func(r row) float64 { return r.lease.Seconds() }),
+		column("stale_writes_per_year", func(r row) float64 { return r.Stale.Estimate }),
+		column("stale_writes_per_year_low", func(r row) float64 { return r.Stale.Low }),
+		column("stale_writes_per_year_high", func(r row) float64 { return r.Stale.High }),
+		frame.ColumnOf("series", rows, func(r row) string { return r.series }),
+		column("lost_per_year", func(r row) float64 { return r.Lost.Estimate }),
+		column("lost_per_year_low", func(r row) float64 { return r.Lost.Low }),
+		column("lost_per_year_high", func(r row) float64 { return r.Lost.High }),
+		column("leaderless_s", func(r row) float64 {
+			if r.Leaderless == 0 {
+				return math.NaN()
+			}
+			return r.Leaderless.Seconds()
+		}))
+	return f.WithCaption(a.Summary()), err
+}
+
+// optionOf is asItIs for any lease, quickly, with the figures of the table where that has the lease.
+func (a *Advice) optionOf(l *Lease) Option {
+	switch {
+	case l.Lasts == a.Lease.Lasts:
+		return a.Options[0]
+	case a.Proposed != nil && l.Lasts == a.Proposed.Lasts:
+		return a.Options[len(a.Options)-1]
+	}
+	return a.asItIs(a.try(l, few), "")
+}
+
+// otherLengths are thirty leases in even steps, with today's and the proposed one.
+func (a *Advice) otherLengths() []time.Duration {
+	const steps = 30
+	all, reach := []time.Duration{a.Lease.Lasts}, 2*a.Lease.Lasts
+	beyond := func(d time.Duration) {
+		if d < longest {
+			reach = max(reach, d+d/4)
+		}
+	}
+	if a.Proposed != nil {
+		all = append(all, a.Proposed.Lasts)
+		beyond(a.Proposed.Lasts)
+	}
+	beyond(a.Longest)
+	beyond(a.outages.longest.lasts)
+	for i := range steps {
+		all = append(all, (reach / steps * time.Duration(i+1)).Round(a.Lease.step()))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

@@ -1,0 +1,244 @@
+package renewal
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"time"
+
+	"fence/fencekit/dist"
+)
+
+const never time.Duration = 1<<63 - 1
+
+// A moment is an instant of a hold at which the renewals stop, with all that chance decides about what follows.
+type moment struct {
+	weight  float64
+	phase   time.Duration // since the last renewal
+	taken   time.Duration // until another replica has the lease, if no renewal comes
+	section time.Duration // how long the section takes that is under way; 0 where a holder stops that has lost its lease
+	rest    time.Duration // what is left of it
+	limit   time.Duration // after so much of a section another has the lease, renewed or not
+}
+
+// A length is one that sections have, and their share that has it.
+type length struct {
+	lasts time.Duration
+	share float64
+}
+
+// lengths cuts the sections into classes, the finer the longer they are: one job in a million may decide the answer, and drawing
+// would miss it.
+func (l *Lease) lengths() (all []length) {
+	const step, rarest = 0.995, 1e-10
+	if l.Work.IsZero() {
+		return []length{{l.Section, 1}}
+	}
+	tail, lasts := l.Work.Tail(), time.Duration(0)
+	for longer := 1.0; longer > rarest; longer *= step {
+		for high := 10 * longest; lasts < high; { // the length in the middle of the class
+			if middle := (lasts + high) / 2; tail(middle) > longer*(1+step)/2 {
+				lasts = middle + 1
+			} else {
+				high = middle
+			}
+		}
+		if len(all) == 0 || all[len(all)-1].lasts != lasts {
+			all = append(all, length{lasts: lasts})
+		}
+		all[len(all)-1].share += float64(longer * (1 - step))
+	}
+	return all
+}
+
+// moments draws about n of them. A section that takes twice as long is hit twice as often.
+func (l *Lease) moments(n int, lengths []length) []moment {
+	look := l.Look
+	if look.IsZero() {
+		look = dist.Must(dist.Uniform(l.Retry, l.Retry+l.Retry*6/5))
+	}
+	s, all := dist.NewStream(1, "renewal"), make([]moment, 0, n+len(lengths))
+	for len(all) < n {
+		for _, c := range lengths {
+			m := l.moment(&s, &look, c.lasts)
+			if m.weight = 1; len(lengths) > 1 {
+				m.weight = c.share * c.lasts.Seconds()
+			}
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+func (l *Lease) moment(s *dist.Stream, look *dist.Dist, section time.Duration) moment {
+	upTo := func(d time.Duration) time.Duration { return time.Duration(s.Float64() * float64(d)) }
+	m := moment{section: section, limit: never}
+	if section > 0 {
+		m.rest = section - upTo(section)
+	}
+	switch done := section - m.rest; {
+	case l.Retry == 0:
+		m.phase = done
+	case section > 0 && !l.Served: // each section begins with a whole lease, while a session goes on across them
+		m.phase = done % l.Retry
+	default:
+		m.phase = upTo(l.Retry)
+	}
+	taken := l.takeover(s, look)
+	m.taken = taken - m.phase
+	if l.Retry == 0 {
+		m.limit = taken
+	}
+	if l.MaxSection > 0 {
+		m.limit = min(m.limit, l.MaxSection)
+	}
+	return m
+}
+
+// takeover draws the time from the last renewal until another replica has the lease.
+func (l *Lease) takeover(s *dist.Stream, look *dist.Dist) time.Duration {
+	taken, waiting, mean := never, l.Replicas-1, look.Mean()
+	if l.Served {
+		waiting = 1
+	}
+	for range waiting {
+		at := next(s, look, 0, mean)
+		free := l.Lasts + l.Delay
+		if l.Seen {
+			free += at
+		}
+		if free-at > 50*mean { // its phase is as good as any by then
+			at = next(s, look, free, mean)
+		}
+		for at < free {
+			at += look.Draw(s)
+		}
+		taken = min(taken, at)
+	}
+	return taken
+}
+
+// next draws the first look after an instant of one who has been looking for long.
+func next(s *dist.Stream, look *dist.Dist, after, mean time.Duration) time.Duration {
+	at := after - time.Duration((10+s.Float64())*float64(mean))
+	for at < after {
+		at += look.Draw(s)
+	}
+	return at
+}
+
+// ends is how long after a moment a renewal comes too late, whether or not another has the lease by then.
+func (l *Lease) ends(m *moment) time.Duration {
+	switch {
+	case l.Seen:
+		return m.taken
+	case l.Served:
+		return m.taken - l.Delay
+	}
+	return l.Lasts - m.phase
+}
+
+// needs is how long a pause must be for another replica to get the lease while the holder is paused or still at work. It is not
+// above 0 where the section is too long by itself.
+func (l *Lease) needs(m *moment) time.Duration {
+	return min(max(l.ends(m), m.taken-m.rest), m.limit-m.section)
+}
+
+// meanwhile is how long a pause must be for another replica to get the lease before it is over.
+func (m *moment) meanwhile() time.Duration { return min(m.taken, m.limit-(m.section-m.rest)) }
+
+// chances is a chance by the length of a stretch: it holds from a step to the next, and is 0 before the first.
+type chances []step
+
+type step struct {
+	from   time.Duration
+	chance float64
+}
+
+// chancesOf is the share of the moments at which a stretch does some harm, given the lengths that do: from one to below another.
+func chancesOf(moments []moment, harms func(*moment) (from, to time.Duration)) chances {
+	c, total := make(chances, 0, len(moments)), 0.0
+	for i := range moments {
+		m := &moments[i]
+		total += m.weight
+		if from, to := harms(m); from < to && m.weight > 0 {
+			if c = append(c, step{from, m.weight}); to != never {
+				c = append(c, step{to, -m.weight})
+			}
+		}
+	}
+	slices.SortFunc(c, func(a, b step) int { return cmp.Compare(a.from, b.from) })
+	sum, open := 0.0, 0
+	for i, s := range c {
+		if sum, open = sum+s.chance, open+cmp.Compare(s.chance, 0); open == 0 {
+			sum = 0 // and not what rounding has left
+		}
+		if c[i].chance = sum / total; c[i].chance > 1-1e-12 {
+			c[i].chance = 1
+		}
+	}
+	return c
+}
+
+// from is chancesOf for harm that every longer stretch does too. Moments that need no stretch at all do not count.
+func from(moments []moment, needs func(*moment) time.Duration) chances {
+	return chancesOf(moments, func(m *moment) (from, to time.Duration) {
+		if d := needs(m); d > 0 {
+			return d, never
+		}
+		return 0, 0
+	})
+}
+
+func (c chances) of(lasts time.Duration) float64 {
+	switch {
+	case len(c) == 0 || lasts < c[0].from:
+		return 0
+	case lasts >= c[len(c)-1].from:
+		return c[len(c)-1].chance
+	}
+	for len(c) > 1 { // sort.Search would take twice as long, for each of a million pauses
+		if half := len(c) / 2; c[half].from <= lasts {
+			c = c[half:]
+		} else {
+			c = c[:half]
+		}
+	}
+	return c[0].chance
+}
+
+// least is the shortest length that has a chance.
+func (c chances) least() time.Duration {
+	if len(c) == 0 {
+		return never
+	}
+	return c[0].from
+}
+
+// quantile is the length at which chances that only rise pass a share of their last.
+func (c chances) quantile(share float64) time.Duration {
+	if len(c) == 0 {
+		return 0
+	}
+	return c[sort.Search(len(c)-1, func(i int) bool { return c[i].chance > share*c[len(c)-1].chance })].from
+}
+
+// Curve is the chance that a pause loses the lease to another replica, by its length: the lengths that were needed, the shortest
+// first. They are 0 for sections that outlast the lease by themselves.
+type Curve []time.Duration
+
+// Curve draws how long a pause must be, so many times. The lease must be valid.
+func (l *Lease) Curve(n int) Curve {
+	needed := chancesOf(l.moments(n, l.lengths()), func(m *moment) (from, to time.Duration) { return max(0, l.needs(m)), never })
+	c := make(Curve, n)
+	for i := range c {
+		c[i] = needed.quantile((float64(i) + 0.5) / float64(n))
+	}
+	return c
+}
+
+// Loses returns the chance that a pause of that length loses the lease.
+func (c Curve) Loses(pause time.Duration) float64 {
+	n, _ := slices.BinarySearch(c, pause+1)
+	return float64(n) / float64(len(c))
+}

@@ -1,0 +1,128 @@
+package renewal
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+)
+
+// lines are sentences in which lengths of time are written in seconds.
+type lines []string
+
+func (s *lines) add(format string, values ...any) {
+	for i, v := range values {
+		if d, ok := v.(time.Duration); ok {
+			values[i] = Seconds(d)
+		}
+	}
+	*s = append(*s, fmt.Sprintf(format, values...))
+}
+
+// InForce returns what the system of a preset makes of valid settings: it rounds, raises or cuts some, mostly without a word. The
+// warnings say what is unsafe, and then what was changed.
+func (l *Lease) InForce() (granted Lease, warnings []string) {
+	var changed, unsafe lines
+	granted = *l
+	g, rules := &granted, l.rules()
+	if !g.Work.IsZero() {
+		g.Section = g.Work.Mean()
+	}
+	if rules.grant != nil {
+		rules.grant(g, &changed)
+	}
+	if rules.renewals > 0 && g.Retry > 0 {
+		if derived := l.Lasts / time.Duration(rules.renewals); (l.Retry - derived).Abs() > time.Millisecond {
+			changed.add("A retry of %v cannot be set: the client renews every %v, as the length of the lease decides. That is what counts here.",
+				l.Retry, g.Lasts/time.Duration(rules.renewals))
+		}
+		g.Renewals, g.Retry = rules.renewals, g.Lasts/time.Duration(rules.renewals)
+	}
+	switch over := g.givesUp() - g.Lasts; {
+	case g.overlaps() && over > 0:
+		unsafe.add("Unsafe: two can lead at once, with perfect clocks. A leader that is cut off leads for deadline + retry = %v + %v = %v, "+
+			"up to %v beyond its lease of %v.", g.Deadline+g.Timeout, g.Retry, g.givesUp(), over, g.Lasts)
+	case g.overlaps():
+		unsafe.add("Unsafe: a leader that is cut off leads for deadline + retry = %v, to the very end of its lease. Any delay makes two leaders.", g.Lasts)
+	case g.MaxSection > 0 && g.Work.IsZero() && g.Section >= g.MaxSection:
+		unsafe.add("Unsafe: every batch loses its partitions. It takes %v, and max.poll.interval.ms allows %v from one poll to the next, "+
+			"whatever the heartbeats say.", g.Section, g.MaxSection)
+	case g.outlasted():
+		unsafe.add("Unsafe: every section outlasts its lease. It takes %v, and the lease is valid for %v and never renewed.", g.Section, g.valid())
+	}
+	return granted, append(unsafe, changed...)
+}
+
+// Relations says what the settings promise while no process is paused: of each line, the settings stand before the colon.
+func (l *Lease) Relations() []string {
+	var out lines
+	switch own := l.rules().relations; {
+	case own != nil && l.Retry > 0:
+		own(l, &out)
+	case l.Deadline > 0:
+		l.electorRelations(&out)
+	case l.Retry > 0:
+		// A millisecond, because a third of 10 s is rounded down.
+		out.add("lease %v > retry %v: %s in a row may fail", l.Lasts, l.Retry,
+			frame.Counted(int((l.Lasts-time.Millisecond)/l.Retry-1), "renewal"))
+	case !l.Work.IsZero() || l.outlasted():
+		out.add("lease %v: the lock is never renewed, so work of more than %v loses it", l.Lasts, l.valid())
+	case l.Redlock:
+		out.add("section %v < %v: the lease of %v, less 1 %% and 2 ms for clocks that run apart, and less what locking takes",
+			l.Section, l.valid(), l.Lasts)
+	default:
+		out.add("section %v < lease %v: the lock is never renewed, so longer work loses it", l.Section, l.Lasts)
+	}
+	if l.MaxSection > 0 {
+		out.add("max.poll.interval.ms %v: a longer batch loses its partitions, whatever the heartbeats say", l.MaxSection)
+	}
+	if l.Delay > 0 {
+		out.add("lock-delay %v: so long nobody gets a lock whose holder was lost", l.Delay)
+	}
+	return out
+}
+
+func (l *Lease) electorRelations(out *lines) {
+	const cutOff = "deadline + retry = %v: a leader that is cut off may go on so long after its last renewal, "
+	if l.overlaps() {
+		out.add("lease %v > deadline %v: client-go accepts that, but it is not enough", l.Lasts, l.Deadline)
+		out.add(cutOff+"so two can lead with perfect clocks", l.Deadline+l.Retry)
+	} else {
+		out.add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another", l.Lasts, l.Deadline,
+			l.Lasts-l.Deadline, float64(l.Lasts)/float64(l.Deadline))
+		out.add(cutOff+"so count on %.3g times only", l.Deadline+l.Retry, float64(l.Lasts)/float64(l.Deadline+l.Retry))
+	}
+	out.add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry, l.Deadline/l.Retry*l.Retry-l.Retry)
+	out.add("lease + retry = %v: another leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
+}
+
+// Phrase names the settings, as in "lease 15 s, deadline 10 s, retry 2 s, 3 replicas".
+func (l *Lease) Phrase() string {
+	var parts lines
+	named := func(name string, value time.Duration) {
+		if value > 0 {
+			parts.add("%s %v", name, value)
+		}
+	}
+	if named("lease", l.Lasts); l.system == consul {
+		parts[0] += " (TTL " + Seconds(l.Lasts/2) + ")"
+	}
+	named("deadline", l.Deadline)
+	if named("retry", l.Retry); l.Work.IsZero() {
+		named("section", l.Section)
+	} else {
+		parts.add("sections of %v", l.Work)
+	}
+	named("max.poll.interval.ms", l.MaxSection)
+	named("lock-delay", l.Delay)
+	return fmt.Sprintf("%s, %d replicas", strings.Join(parts, ", "), l.Replicas)
+}
+
+// Settings returns lines to paste, in the syntax of the lease's system.
+func (l *Lease) Settings() []string {
+	if paste := l.rules().paste; paste != nil {
+		return paste(l)
+	}
+	return []string{l.Phrase()}
+}

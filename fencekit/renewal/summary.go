@@ -1,0 +1,209 @@
+package renewal
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/recordings"
+	"fence/internal/display"
+)
+
+// A summary is what all recordings of one cause have.
+type summary struct {
+	stops     int64 // of whole processes
+	over      time.Duration
+	top       recordings.Stop // the longest of those
+	stall     recordings.Stop // the longest of a single thread
+	unbounded int64           // stops in a bucket +Inf
+	requests  bool            // some are durations of requests
+	longest   stretch
+	untimed   []string // recordings in which stops back to back cannot be seen
+}
+
+func (s *summary) note(r *record) {
+	before := s.stops
+	s.over, s.requests = sum(s.over, r.Over), s.requests || r.Requests
+	for _, p := range r.Stops.Stops {
+		s.add(p)
+	}
+	for _, each := range r.most.all {
+		if each.lasts > s.longest.lasts {
+			s.longest = each
+		}
+	}
+	if !r.Timed && s.stops > before+1 {
+		s.untimed = append(s.untimed, display.Line(r.Name))
+	}
+}
+
+func (s *summary) add(p recordings.Stop) {
+	if p.Thread != "" {
+		if p.Most > s.stall.Most {
+			s.stall = p
+		}
+		return
+	}
+	if s.stops += p.Count; p.Most > s.top.Most {
+		s.top = p
+	}
+	if p.Most == recordings.Unbounded {
+		s.unbounded += p.Count
+	}
+}
+
+// deciding counts the incidents that can lose the lease.
+func (t *trial) deciding(c *cause) (n int) {
+	can := chances{{c.lost.least(), 1}}
+	for i := range c.records {
+		r := &c.records[i]
+		n += int(r.count(r.most, can, t.apart(), func(time.Duration) float64 { return 1 }).events)
+	}
+	return n
+}
+
+// Summary says what the recordings are and what they can speak about.
+func (a *Advice) Summary() string { return strings.Join(a.summaries(), " ") }
+
+// summaries has a paragraph for each cause that was looked at.
+func (a *Advice) summaries() (all []string) {
+	if a.pauses.records != nil {
+		all = append(all, a.aboutPauses())
+	}
+	if a.outages.records != nil {
+		all = append(all, a.aboutOutages())
+	}
+	if text := a.aboutWork(); text != "" {
+		all = append(all, text)
+	}
+	return all
+}
+
+// about says how many stops there were, and how long.
+func (s *summary) about(noun string) string {
+	if s.stops == 0 {
+		return fmt.Sprintf("No %s in %s.", noun, Span(s.over))
+	}
+	text := fmt.Sprintf("%s in %s, ", frame.Counted(s.stops, noun), Span(s.over))
+	switch {
+	case s.unbounded > 0:
+		text += fmt.Sprintf("%s of them in the bucket +Inf: above %s, and unbounded.", frame.Grouped(s.unbounded), Span(s.top.Least))
+	case isRange(s.top):
+		text += fmt.Sprintf("the longest between %s and %s.", Span(s.top.Least), Span(s.top.Most))
+	default:
+		text += fmt.Sprintf("the longest %s.", Span(s.top.Most))
+	}
+	if s.longest.stops > 1 && s.longest.lasts/11*10 > max(s.top.Most, s.stall.Most) {
+		text += fmt.Sprintf(" %s came back to back, with no room for a renewal between them, and count as one of %s.",
+			frame.Grouped(int64(s.longest.stops)), Span(s.longest.lasts))
+	}
+	return text
+}
+
+// threshold says from which length on a cause loses the lease, and how many incidents had it.
+func (t *trial) threshold(c *cause, noun string, any bool) string {
+	if len(c.lost) == 0 {
+		return fmt.Sprintf(" These %s add no loss.", noun)
+	}
+	text := fmt.Sprintf(" This lease can be lost by %s from %s on", noun, Span(c.lost.least()))
+	if c == &t.pauses && t.losses(&t.work).estimate() > 0 {
+		return " Any of them can carry a section over the end of its lease."
+	}
+	switch n := t.deciding(c); {
+	case n == 0 && !any:
+		return text + "."
+	case n == 0:
+		return text + ": there is none."
+	case n == 1:
+		return text + ": there is one, and all figures rest on it."
+	default:
+		return text + fmt.Sprintf(": there are %s, and all figures rest on them.", frame.Grouped(int64(n)))
+	}
+}
+
+func (a *Advice) aboutPauses() string {
+	t, s := a.today, a.pauses.summary
+	text := s.about("pause") + t.threshold(&t.pauses, "pauses", s.stops > 0)
+	if both := t.pauses.both.least(); both > a.LostFrom+time.Second && t.pauses.canStop {
+		text += fmt.Sprintf(" Up to %s the holder wakes up and stops before another has the lease.", Span(both))
+	}
+	if s.stall.Most >= t.pauses.lost.least() {
+		text += fmt.Sprintf(" The thread %s alone stalled for %s: that can lose the lease if renewals need this thread.",
+			display.Line(s.stall.Thread), Span(s.stall.Most))
+	}
+	return text
+}
+
+func (a *Advice) aboutOutages() string {
+	t, text := a.today, a.outages.about("outage")
+	if t.Retry == 0 {
+		return text + " They do not end a lease that is never renewed, but nobody gets the lock meanwhile."
+	}
+	if text += t.threshold(&t.outages, "outages", a.outages.stops > 0); a.outages.requests {
+		text += " But these are durations of requests, which understate outages, since clients time out."
+	}
+	return text
+}
+
+// aboutWork is empty where all sections are alike and fit.
+func (a *Advice) aboutWork() string {
+	t := a.today
+	if a.work.records == nil || t.Work.IsZero() && t.losses(&t.work).estimate() == 0 {
+		return ""
+	}
+	limit, name := t.Lasts, "the lease"
+	if t.Retry > 0 {
+		limit, name = t.MaxSection, "max.poll.interval.ms"
+	}
+	if r, is := t.recordedWork(); is {
+		s, longer := a.work.summary, int64(0)
+		for _, d := range r.Durations {
+			if d > limit {
+				longer++
+			}
+		}
+		return fmt.Sprintf("%s Longer than %s, %s: %s.", s.about("section"), name, Span(limit), frame.Grouped(longer))
+	}
+	share := 1.0
+	if !t.Work.IsZero() {
+		share = t.Work.Tail()(limit)
+	}
+	switch {
+	case share == 0:
+		return fmt.Sprintf("No section is longer than %s, %s.", name, Span(limit))
+	case share == 1:
+		return fmt.Sprintf("Every section is longer than %s, %s.", name, Span(limit))
+	case share < 1e-9:
+		return fmt.Sprintf("Hardly any section is longer than %s, %s.", name, Span(limit))
+	case share < 0.01:
+		return fmt.Sprintf("One section in %s is longer than %s, %s.", Yearly(1/share), name, Span(limit))
+	}
+	return fmt.Sprintf("Of all sections %s %% are longer than %s, %s.", Yearly(100*share), name, Span(limit))
+}
+
+// remarks says what was assumed of the recordings, beyond what their readers say.
+func (a *Advice) remarks() (all []string) {
+	for _, c := range []struct {
+		*evidence
+		noun string
+	}{{&a.pauses, "pauses"}, {&a.outages, "outages"}} {
+		for _, r := range c.records {
+			all = append(all, r.Remarks...)
+		}
+		for _, name := range c.untimed {
+			all = append(all, fmt.Sprintf("%s has no times, so its %s count singly; if some came back to back, the lease is lost to "+
+				"shorter ones", name, c.noun))
+		}
+	}
+	if n := len(a.pauses.records); n > a.Lease.Replicas {
+		all = append(all, fmt.Sprintf("%d recordings of %d replicas: each counts for its own time; give the files of one process as one "+
+			"pattern in quotes, such as 'gc.log*'", n, a.Lease.Replicas))
+	}
+	all = append(all, a.Lease.Work.Remarks()...)
+	if r, is := a.Lease.recordedWork(); a.work.records != nil && (is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
+		all = append(all, "sections are taken to come back to back, all year; a file of them with a line such as \"# recorded: 720h\" "+
+			"says how often they come")
+	}
+	return all
+}

@@ -1,0 +1,126 @@
+package renewal
+
+import (
+	"time"
+)
+
+// tooShort reports whether even no loss at all in the recordings would leave more than the target possible.
+func (a *Advice) tooShort() bool {
+	return rate{heaviest: a.today.allLosses().heaviest}.interval().High > a.Target
+}
+
+// propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings are too short for any,
+// it finds the shortest that survive all that they have, but none shorter than today's: nothing speaks for those. It returns nil
+// where no settings will do.
+//
+// The time between two renewals stays, unless the system derives it, since it is the load on the lock service. A deadline keeps its
+// share of the lease, and a limit on sections its length, unless the target needs more.
+func (a *Advice) propose() *trial {
+	today, step, tooShort := &a.Lease, a.Lease.step(), a.tooShort()
+	meets := func(l *Lease, n int) bool {
+		if !l.sound() {
+			return false
+		}
+		lost := a.try(l, n).allLosses()
+		if tooShort {
+			return lost.most.sum == 0 && lost.exact <= a.Target
+		}
+		return lost.estimate() <= a.Target && lost.interval().High <= a.Target
+	}
+	// shortest varies one setting. Few samples find the place, and all of them settle it.
+	shortest := func(from, to, guess time.Duration, with func(time.Duration) *Lease) *Lease {
+		for _, n := range []int{few, samples} {
+			found, ok := search(from, to, guess, step, func(d time.Duration) bool { return meets(with(d), n) })
+			if !ok {
+				return nil
+			}
+			guess = found
+		}
+		return with(guess)
+	}
+	from := step
+	if tooShort {
+		from = today.Lasts
+	}
+	l := shortest(from, today.rules().longestLease(), today.Lasts, func(d time.Duration) *Lease { return today.scaled(d).lax(step) })
+	if l == nil {
+		return nil
+	}
+	if most := l.second(); most != nil {
+		least := min(*most, roundUp(*today.scaled(l.Lasts).second(), step))
+		l = shortest(least, *most, least, func(d time.Duration) *Lease {
+			other := *l
+			*other.second() = d
+			return &other
+		})
+	}
+	return a.try(l, samples)
+}
+
+// second is the setting besides its length on which the losses of a lease depend, or nil.
+func (l *Lease) second() *time.Duration {
+	switch {
+	case l.Deadline > 0:
+		return &l.Deadline
+	case l.MaxSection > 0:
+		return &l.MaxSection
+	}
+	return nil
+}
+
+// lax makes that setting as long as is safe, and returns l.
+func (l *Lease) lax(step time.Duration) *Lease {
+	if l.MaxSection > 0 {
+		l.MaxSection = longest
+	}
+	if l.Deadline > 0 {
+		l.Deadline = max(1, l.Lasts-l.Retry-l.Timeout-step)
+		if most := l.rules().longestDeadline; most != nil {
+			l.Deadline = max(1, most(l))
+		}
+	}
+	return l
+}
+
+// sound reports whether a system takes the settings as they are, and they are safe.
+func (l *Lease) sound() bool {
+	if l.Validate() != nil {
+		return false
+	}
+	if shortest := l.rules().shortest; shortest != nil && l.Lasts < shortest(l) {
+		return false
+	}
+	granted, _ := l.InForce()
+	return granted.Lasts == l.Lasts && granted.Deadline == l.Deadline && granted.Retry == l.Retry &&
+		!l.overlaps() && !l.outlasted()
+}
+
+// step is that between the settings to be tried: whole seconds, unless today's are finer.
+func (l *Lease) step() time.Duration {
+	for _, step := range []time.Duration{2 * time.Second, time.Second, 100 * time.Millisecond} {
+		if l.Lasts%step == 0 && step <= max(time.Second, l.rules().step) {
+			return step
+		}
+	}
+	return time.Millisecond
+}
+
+func roundUp(d, step time.Duration) time.Duration { return (d + step - 1).Truncate(step) }
+
+// search returns the least of from, from + step, … up to to that is enough, given that all greater ones are too. It takes the fewer
+// tries the better the guess is.
+func search(from, to, guess, step time.Duration, enough func(time.Duration) bool) (time.Duration, bool) {
+	low, high := from-step, to+step // not enough, and enough
+	at := min(max(guess, from), to)
+	for stride := step; high-low > step; stride = min(2*stride, longest) {
+		if enough(at) {
+			high, at = at, at-stride
+		} else {
+			low, at = at, at+stride
+		}
+		if at <= low || at >= high {
+			at = low + max(step, ((high-low)/2).Truncate(step))
+		}
+	}
+	return high, high <= to
+}
