@@ -5,63 +5,82 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"fence/fencekit/frame"
+	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
-	"fence/fencekit/trace"
 	"fence/internal/lists"
-	"fence/plots"
 )
 
 // advise holds the flags of the command.
 type advise struct {
-	a        *app
-	o        *output
-	preset   string
-	pauses   []string
-	replicas int
+	a               *app
+	o               *output
+	preset          string
+	pauses, outages []string
+	target          string
+	replicas        int
+	recorded        time.Duration
+	warnings        []string // about the flags themselves
+	remarks         []string
 }
 
-// adviseLength is a flag that is a length of time, and where it goes. Replicas may be set differently: it then has several.
+// adviseLength is a flag that is a length of time, and where it goes.
 type adviseLength struct {
 	name, value, meaning string
-	to                   func(*renewal.Question) *time.Duration
+	to                   *time.Duration
 }
 
 func adviseCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "advise",
-		Short: "Will your lease hold? From your own pauses, and what would help",
-		Long: `Advise reads how long your processes were stopped. It says how often a lease that is renewed is lost to such a pause, how
-many stale writes then reach the store, and what would help: a look before each write, a margin, a longer lease, a fence.
-A recording is any that --pause of the other commands takes: a CSV file, or a log of the JVM, of Go or of jHiccup.
-"fence measure pauses" makes one of this machine.
+		Short: "Will your lease hold? From your own pauses, outages and jobs, and which settings to use",
+		Long: `Advise says how often a lease is lost: to pauses of its holder, also back to back, to outages of the lock service, and to
+work that outlasts it. It says how many stale writes then reach the store, and what would help: a look before each write, a
+margin, a longer lease, a fence. With --target it finds the shortest settings that will do, ready to paste.
 
-A preset is a system with its defaults:
+Pauses come from a CSV file, a Prometheus histogram, or a log of the JVM, of Go, of jHiccup or of a pause monitor; "fence
+measure pauses" records this machine. Outages come from a CSV file, a histogram or etcd's log.
+
+A preset is a system with its defaults and its rules:
 ` + strings.Join(presetNames(), ", ") + `.
 Without a recording the command says what the settings of the preset promise.
 
-With -o it writes a page for a design review (.html, .md), or draws how often stale writes come by the length of the lease.`,
-		Example: `  fence advise --pauses pauses.csv --write-every 1s
+With -o it writes a page for a design review (.html, .md), or draws losses and failover time by the length of the lease.`,
+		Example: `  fence advise --pauses pauses.csv --target 1/year
   fence advise --preset openshift
-  fence advise --preset etcd --lease 10s --retry 3s --pauses pauses.csv -o review.html
+  journalctl -u etcd -o cat | fence advise --preset patroni --outages -
+  fence advise --preset shedlock --section 'lognormal(2m,0.5)' --target 1/year
+  fence advise --preset etcd --lease 10s --pauses pauses.csv -o review.html
   fence advise --pauses pauses.csv -o leases.svg`,
-		Args: noArgs,
 	}
 	c := &advise{a: a}
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 0 && c.pauses != nil {
+			return fmt.Errorf("%q stands without a flag: give --pauses for each replica, and the files of one process as a pattern in "+
+				"quotes, as in --pauses 'gc.log*'", args[0])
+		}
+		return noArgs(cmd, args)
+	}
 	fs := cmd.Flags()
 	fs.StringVar(&c.preset, "preset", "kubernetes", "the system whose lease it is")
 	complete(cmd, "preset", presetNames()...)
-	fs.StringArrayVar(&c.pauses, "pauses", nil, "`file` with pauses, or file(X,COLUMN); may be repeated, one for each replica")
+	fs.StringArrayVar(&c.pauses, "pauses", nil, "`file` with pauses, file(X,COLUMN), or 'gc.log*' for rotated logs; one for each replica")
+	fs.StringArrayVar(&c.outages, "outages", nil, "`file` with stalls of the lock service, given as pauses are; one for each of its servers")
+	fs.Var(&text{"", "duration"}, "section", "how long the lock is held, where nobody stops a holder that has lost it: a time, a "+
+		"distribution, or file(X) of job durations")
+	fs.StringVar(&c.target, "target", "", "find the shortest settings with which the lease is lost at most so often: a `rate` such as 1/year")
 	fs.IntVar(&c.replicas, "replicas", 3, "processes that want the lease: one leads, the others wait")
-	for _, f := range adviseLengths() {
+	for _, f := range c.lengths(&renewal.Question{}) {
 		fs.Var(&text{f.value, "duration"}, f.name, f.meaning)
 	}
 	c.o = addOutput(a, cmd, withPictures(tableForms)...)
@@ -70,20 +89,21 @@ With -o it writes a page for a design review (.html, .md), or draws how often st
 	return cmd
 }
 
-func adviseLengths() []adviseLength {
+func (c *advise) lengths(q *renewal.Question) []adviseLength {
+	l := &q.Lease
 	return []adviseLength{
-		{"write-every", "1s", "from one write of the holder to its next", func(q *renewal.Question) *time.Duration { return &q.WriteEvery }},
-		{"write-takes", "40ms", "from the look at the lease to the arrival of a write", func(q *renewal.Question) *time.Duration { return &q.WriteTakes }},
-		{"lease", "", "after a renewal nobody else gets it for so long: leaseDuration, TTL (default: the preset's, as of those below)",
-			func(q *renewal.Question) *time.Duration { return &q.Lease.Lasts }},
-		{"deadline", "", "a holder that cannot renew gives up after so long: renewDeadline", func(q *renewal.Question) *time.Duration { return &q.Lease.Deadline }},
-		{"retry", "", "from one renewal to the next: retryPeriod", func(q *renewal.Question) *time.Duration { return &q.Lease.Retry }},
-		{"request-timeout", "", "a renewal may go on for so long after the deadline", func(q *renewal.Question) *time.Duration { return &q.Lease.Timeout }},
-		{"section", "", "how long the lock is held, where nobody stops a holder that has lost it", func(q *renewal.Question) *time.Duration { return &q.Lease.Section }},
-		{"lock-delay", "", "a lost lease is kept from everybody for so long", func(q *renewal.Question) *time.Duration { return &q.Lease.Delay }},
-		{"margin", "", "what a look insists on, to be tried (default: a third of the lease, at most 5s)", func(q *renewal.Question) *time.Duration { return &q.Margin }},
-		{"longer", "", "another length of the lease, to be tried (default: twice the length)", func(q *renewal.Question) *time.Duration { return &q.Longer }},
-		{"recorded", "", "running time of each recording, whatever the file says", nil},
+		{"write-every", "1s", "from one write of the holder to its next", &q.WriteEvery},
+		{"write-takes", "40ms", "from the look at the lease to the arrival of a write", &q.WriteTakes},
+		{"lease", "", "after a renewal nobody else gets it for so long: leaseDuration, ttl, visibility timeout; of Consul twice the TTL " +
+			"(default: the preset's, as of those below)", &l.Lasts},
+		{"deadline", "", "a holder that cannot renew gives up after so long: renewDeadline, retry_timeout", &l.Deadline},
+		{"retry", "", "from one renewal to the next: retryPeriod, loop_wait, heartbeat", &l.Retry},
+		{"request-timeout", "", "a renewal may go on for so long after the deadline", &l.Timeout},
+		{"lock-delay", "", "a lost lease is kept from everybody for so long", &l.Delay},
+		{"max-poll-interval", "", "kafka: a batch that takes longer loses its partitions: max.poll.interval.ms", &l.MaxSection},
+		{"margin", "", "what a look insists on, to be tried (default: a third of the lease, at most 5s)", &q.Margin},
+		{"longer", "", "another length of the lease, to be tried (default: twice the length)", &q.Longer},
+		{"recorded", "", "running time of each recording, whatever the file says", &c.recorded},
 	}
 }
 
@@ -92,135 +112,163 @@ func presetNames() []string {
 }
 
 func (c *advise) run(fs *pflag.FlagSet) error {
-	all, given := renewal.Presets(), fs.Changed
 	i := slices.Index(presetNames(), c.preset)
 	if i < 0 {
 		return noneOf("preset", c.preset, presetNames())
 	}
-	p := all[i]
-	q := renewal.Question{Lease: p.Lease, WriteEvery: time.Second, WriteTakes: 40 * time.Millisecond}
-	if given("replicas") {
-		q.Lease.Replicas = c.replicas
-	}
-	recorded, err := c.set(fs, &q)
+	p := renewal.Presets()[i]
+	q, err := c.question(fs, p.Lease)
 	if err != nil {
 		return err
 	}
-	if given("retry") {
-		q.Lease.Renewals = 0
-	} else if q.Lease.Renewals > 0 {
-		q.Lease.Retry = q.Lease.Lasts / time.Duration(q.Lease.Renewals)
-	}
-	if q.Lease.Deadline > 0 && q.Lease.Retry > 0 {
-		if given("section") {
-			return fmt.Errorf("section = %v: must be left out with deadline = %v, after which the holder is stopped", q.Lease.Section, q.Lease.Deadline)
-		}
-		q.Lease.Section = 0
-	}
-	if third := q.Lease.Lasts / 3; !given("margin") {
-		q.Margin = min(5*time.Second, cmp.Or(third.Truncate(time.Second), third.Truncate(time.Millisecond)))
-	}
-	if p.Lease = q.Lease; c.pauses == nil {
-		if err := p.Validate(); err != nil {
-			return err
-		}
+	p.Lease = q.Lease
+	limitsWork := p.Retry == 0 || p.MaxSection > 0
+	if c.pauses == nil && c.outages == nil && q.Target == 0 && (p.Work.IsZero() || !limitsWork) {
 		return c.promises(&p)
 	}
-	if err := q.Lease.Validate(); err != nil { // before the recordings are read
+	// The settings and the output are checked before any large file is read.
+	unread := q
+	if c.pauses != nil || c.outages != nil {
+		unread.Stops = []recordings.Stops{{Over: 1}}
+	}
+	if err := unread.Validate(); err != nil {
 		return err
 	}
-	for _, name := range c.pauses {
-		r, remarks, err := recordings.Load(name, func(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) }, recorded)
-		if err != nil {
-			return fmt.Errorf("pauses = %q: %w", name, err)
-		}
-		for _, remark := range remarks {
-			c.o.remark("%s", remark)
-		}
-		q.Recordings = append(q.Recordings, r)
+	if err := c.o.ready(withPictures(tableForms)...); err != nil {
+		return err
+	}
+	defer c.o.close()
+	if q.Stops, err = c.load("pauses", c.pauses, recordings.LoadPauses); err != nil {
+		return err
+	}
+	if q.Outages, err = c.load("outages", c.outages, recordings.LoadOutages); err != nil {
+		return err
 	}
 	advice, err := renewal.Advise(q)
 	if err != nil {
 		return err
 	}
+	advice.Warnings, advice.Remarks = append(advice.Warnings, c.warnings...), append(advice.Remarks, c.remarks...)
+	p.Lease = advice.Lease
 	return c.write(&p, advice)
 }
 
-// set reads the lengths of time that are given, and returns the time recorded.
-func (c *advise) set(fs *pflag.FlagSet, q *renewal.Question) (recorded time.Duration, err error) {
-	var errs []error
-	for _, f := range adviseLengths() {
-		if f.value = fs.Lookup(f.name).Value.String(); f.value == "" || !fs.Changed(f.name) {
-			continue
-		}
-		to := &recorded
-		if f.to != nil {
-			to = f.to(q)
-		}
-		parts := strings.Split(f.value, ",")
-		for k, part := range parts {
-			d, err := time.ParseDuration(strings.TrimSpace(part))
-			switch {
-			case err != nil:
-				errs = append(errs, fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms or 15s", f.name, part))
-			case k > 0 && d != *to:
-				errs = append(errs, fmt.Errorf("%s = %q: must be the same for every replica: one that counts on %v takes the lease from one that "+
-					"counts on %v", f.name, f.value, min(d, *to), max(d, *to)))
-			}
-			*to = d
-		}
-	}
-	return recorded, errors.Join(errs...)
-}
+func (c *advise) open(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) }
 
-// promises writes what the settings of a preset come to while nothing is paused.
-func (c *advise) promises(p *renewal.Preset) error {
-	if err := c.o.ready(tableForms...); err != nil {
-		return err
-	}
-	defer c.o.close()
-	s := &sheet{head: []string{"settings", "what they promise"}, labels: 2, caption: []string{p.Title + ". " + p.Note, c.a.command()},
-		notes: []string{"Defaults from " + p.Source, "With --pauses FILE the command says how often a pause breaks the promise."}}
-	for _, r := range p.Relations() {
-		settings, promise, _ := strings.Cut(r, ": ")
-		s.rows = append(s.rows, []string{settings, promise})
-	}
-	if err := c.o.whole(func(w io.Writer) error { return c.o.sheet(w, s) }); err != nil {
-		return err
-	}
-	f, err := s.frame()
-	if err != nil {
-		return err
-	}
-	return c.o.commit(origin{Program: trace.Program, Command: c.a.command()}, f.Schema())
-}
-
-// write gives the advice in the form that is asked for.
-func (c *advise) write(p *renewal.Preset, advice *renewal.Advice) error {
-	if err := c.o.ready(withPictures(tableForms)...); err != nil {
-		return err
-	}
-	defer c.o.close()
-	if isPicture(c.o.format) {
-		f, err := lengthChart(advice)
+// load reads the recordings that a flag names.
+func (c *advise) load(flag string, names []string,
+	read func(string, recordings.Opener, time.Duration) (recordings.Stops, error)) (all []recordings.Stops, err error) {
+	for _, name := range names {
+		s, err := read(name, c.open, c.recorded)
 		if err != nil {
-			return err
+			return nil, fmt.Errorf("%s = %q: %w", flag, name, err)
 		}
-		return c.o.figureFrom(plots.Origin{Program: trace.Program, Command: c.a.command(), Params: "{}"}, f)
+		all = append(all, s)
 	}
-	rows, err := advice.Frame()
-	if err != nil {
-		return err
+	return all, nil
+}
+
+// question is that of the flags, without its recordings. What nobody set follows from what was set.
+func (c *advise) question(fs *pflag.FlagSet, preset renewal.Lease) (q renewal.Question, err error) {
+	q = renewal.Question{Lease: preset, WriteEvery: time.Second, WriteTakes: 40 * time.Millisecond}
+	l, given := &q.Lease, fs.Changed
+	if given("replicas") {
+		l.Replicas = c.replicas
 	}
-	err = c.o.whole(func(w io.Writer) error {
-		if c.o.format == "html" || c.o.format == "md" {
-			return c.review(w, p, advice)
+	var errs []error
+	for _, f := range c.lengths(&q) {
+		errs = append(errs, c.set(fs, f))
+	}
+	if given("target") {
+		q.Target, err = parseRate(c.target)
+	}
+	if given("max-poll-interval") && (preset.MaxSection == 0 || l.MaxSection == 0) {
+		errs = append(errs, fmt.Errorf("max-poll-interval = %v: must be above 0, and is a setting of --preset kafka alone", l.MaxSection))
+	}
+	if err := errors.Join(append(errs, err, c.setSection(fs, l))...); err != nil {
+		return q, err
+	}
+	if given("retry") {
+		l.Renewals = 0
+	} else if l.Renewals > 0 {
+		l.Retry = l.Lasts / time.Duration(l.Renewals)
+	}
+	if l.Deadline > 0 && l.Retry > 0 {
+		if given("section") {
+			return q, fmt.Errorf("section = %v: must be left out with deadline = %v, after which the holder is stopped",
+				fs.Lookup("section").Value, l.Deadline)
 		}
-		return c.o.write(w, rows.WithCaption(p.Title+", "+settings(&p.Lease)+". "+advice.Summary()),
-			func(frame.Frame) *sheet { return adviceSheet(advice) })
-	})
-	if err != nil {
-		return err
+		l.Section = 0
 	}
-	return c.o.commit(origin{Program: trace.Program, Command: c.a.command()}, rows.Schema())
+	if third := l.Lasts / 3; !given("margin") {
+		q.Margin = min(5*time.Second, cmp.Or(third.Truncate(time.Second), third.Truncate(time.Millisecond)))
+	}
+	return q, nil
+}
+
+// set reads a length of time, if it is given. It may be given for each replica, with commas between.
+func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
+	value := fs.Lookup(f.name).Value.String()
+	if value == "" || !fs.Changed(f.name) {
+		return nil
+	}
+	var all []time.Duration
+	for part := range strings.SplitSeq(value, ",") {
+		d, err := time.ParseDuration(strings.TrimSpace(part))
+		if err != nil {
+			return fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms or 15s", f.name, part)
+		}
+		all = append(all, d)
+	}
+	switch *f.to = slices.Min(all); {
+	case *f.to == slices.Max(all):
+	case f.name != "lease":
+		return fmt.Errorf("%s = %q: must be the same for every replica; ask once for each", f.name, value)
+	default:
+		warning := "The replicas have different leases. That of the holder counts, and all figures are for the shortest, " + renewal.Seconds(*f.to) + "."
+		if q := c.preset; q == "kubernetes" || q == "openshift" {
+			warning += " Only before client-go 0.27 does each count on its own, so that two can lead."
+		}
+		c.warnings = append(c.warnings, warning)
+	}
+	return nil
+}
+
+// setSection reads --section: a length of time, a file, or a distribution.
+func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
+	value := fs.Lookup("section").Value.String()
+	_, missing := os.Stat(value)
+	switch {
+	case strings.HasPrefix(value, "file(") || missing == nil:
+		var jobs dist.Recording
+		if jobs, c.remarks, err = recordings.Load(value, c.open, c.recorded); err == nil {
+			l.Work, err = dist.Empirical(jobs)
+		}
+	case strings.Contains(value, "("):
+		l.Work, err = recordings.ParseWith(value, c.open)
+	default:
+		if err := c.set(fs, adviseLength{name: "section", to: &l.Section}); err != nil {
+			return fmt.Errorf("%w, a distribution such as lognormal(2m,0.5), or a file that is there", err)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("section = %q: %w", value, err)
+	}
+	return nil
+}
+
+var rate = regexp.MustCompile(`^([\d.]+) */ *([\d.]*) *(hour|day|week|month|year)s?$`)
+
+// parseRate reads 1/year or 1/10years, and returns how many times a year that is.
+func parseRate(text string) (float64, error) {
+	if m := rate.FindStringSubmatch(strings.TrimSpace(text)); m != nil {
+		times, _ := strconv.ParseFloat(m[1], 64) // 0 if it is no number
+		units, _ := strconv.ParseFloat(cmp.Or(m[2], "1"), 64)
+		inYear := map[string]float64{"hour": 365 * 24, "day": 365, "week": 365. / 7, "month": 12, "year": 1}
+		if times > 0 && units > 0 {
+			return times / units * inYear[m[3]], nil
+		}
+	}
+	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/10years; no recording can show that a lease "+
+		"is never lost", text)
 }

@@ -13,6 +13,8 @@ func TestAdvise(t *testing.T) {
 		"advise.txt":       "advise --pauses data/drawn-pauses.csv",
 		"advise-short.txt": "advise --pauses data/pauses.csv --write-every 250ms --write-takes 1ms",
 		"advise.md":        "advise --preset dynamodb --pauses data/drawn-pauses.csv --lease 30s -f md",
+		"advise-all.txt":   "advise --pauses data/drawn-pauses.csv --outages data/drawn-outages.csv --target 20/year",
+		"advise-jobs.md":   "advise --preset sqs --section lognormal(5m,0.6) --target 1/month -f md",
 		"advise-preset.md": "advise --preset openshift -f md",
 	} {
 		golden(t, home, name, fine(t, words(args)...))
@@ -37,7 +39,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "gc.log", "# recorded: 240h\n[9.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
 	fine(t, "advise", "--pauses", "gc.log", "-o", "review.html")
-	fine(t, "advise", "--pauses", "gc.log", "-o", "review.svg")
+	fine(t, "advise", "--pauses", "gc.log", "--target", "1/year", "-o", "review.svg")
 	all := files(t)
 	if page := all["review.html"]; strings.Count(page, "data:image/svg+xml;base64,") != 1 || !strings.Contains(page, "Need a fence? Yes, unless") {
 		t.Errorf("got\n%.2000s", page)
@@ -47,8 +49,13 @@ func TestAdviseWritesAPage(t *testing.T) {
 	if text := files(t)["short.svg.txt"]; !strings.Contains(text, "Too short a recording for a lease of 15 s") || !strings.Contains(text, "upper limit") {
 		t.Errorf("got %s", text)
 	}
-	if !strings.Contains(all["review.svg.txt"], "longest pause, 17 s") {
-		t.Errorf("got %s", all["review.svg.txt"])
+	for _, want := range []string{"the longest 17 s", "today, 15 s", "proposed, 19 s", "note: 20.5 s", "The band"} {
+		if !strings.Contains(all["review.svg.txt"], want) {
+			t.Errorf("got %s, want %q", all["review.svg.txt"], want)
+		}
+	}
+	if !strings.Contains(all["review.html"], "Remark: gc.log is a log of the JVM") {
+		t.Error("the page lacks the remarks")
 	}
 }
 
@@ -62,7 +69,14 @@ func TestAdviseRefuses(t *testing.T) {
 		"advise --preset kubernets":                            `did you mean "kubernetes"?`,
 		"advise --retry 20s":                                   "retry = 20s: must be below lease = 15s",
 		"advise --lease 10s":                                   "lease = 10s: must be above deadline = 10s; there is no margin at all",
-		"advise --lease 15s,30s":                               `lease = "15s,30s": must be the same for every replica: one that counts on 15s takes the lease`,
+		"advise --retry 1s,2s":                                 `retry = "1s,2s": must be the same for every replica`,
+		"advise --target 1":                                    "must be a rate above 0, such as 1/year",
+		"advise --target 1/year":                               "pauses: no recording",
+		"advise --max-poll-interval 1m":                        "of --preset kafka alone",
+		"advise --preset sqs --section jobs.csv":               "or a file that is there",
+		"advise --preset sqs --section exp(0.5)":               "must be times with their unit",
+		"advise --preset redlock --section 9s":                 "with a target, a lease is found",
+		"advise --pauses rated.csv bare.csv":                   "as a pattern in quotes",
 		"advise --lease 15":                                    `lease = "15": must be a duration with its unit`,
 		"advise --section 5s":                                  "section = 5s: must be left out with deadline = 10s",
 		"advise --pauses none.csv":                             "none.csv: no such file",
@@ -89,14 +103,35 @@ func TestAdviseRefuses(t *testing.T) {
 func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 	t.Chdir("../..")
 	for args, want := range map[string]string{
-		"--lease 4s --deadline 3s --retry 1s": "look, with a margin of 1 s",
-		"--preset zookeeper --lease 10s":      "lease 10 s, retry 3.333 s",
-		"--preset etcd":                       "lease 60 s, retry 20 s",
-		"--preset etcd --lease 9s --retry 1s": "lease 9 s, retry 1 s",
+		"--lease 4s --deadline 3s --retry 1s":  "look, with a margin of 1 s",
+		"--preset zookeeper --lease 10s":       "lease 10 s, retry 3.333 s",
+		"--preset etcd":                        "lease 60 s, retry 20 s",
+		"--preset kafka --lease 9s --retry 1s": "lease 9 s, retry 1 s",
 	} {
 		out := fine(t, words("advise --pauses data/drawn-pauses.csv "+args)...)
 		if !strings.Contains(out, want) || strings.Contains(args, "--preset") && strings.Contains(out, "gate") {
 			t.Errorf("%s: got\n%s\nwant %q", args, out, want)
+		}
+	}
+}
+
+// What is unsafe comes first, and the answer next; the command goes on.
+func TestAdviseBeginsWithWhatMatters(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "calm.csv", "# recorded: 35040h\npause_ms\n120\n")
+	write(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
+	write(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
+	for args, want := range map[string]string{
+		"--lease 11s":     "Unsafe: two can lead at once, with perfect clocks.",
+		"--lease 15s,30s": "The replicas have different leases. That of the holder counts",
+		"--preset kafka --section 6m --pauses calm.csv":                        "Unsafe: every batch loses its partitions.",
+		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "The lease holds, as far as was looked",
+		"--pauses calm.csv --recorded 1h":                                      "The recording cannot say whether the lease holds",
+		"--outages slow.csv":                                                   "The recording cannot say whether the lease holds: nothing in it loses the lease, but it understates",
+		"--preset sqs --section jobs.csv":                                      "The lease does not hold: it is lost to sections that are too long, about once a year",
+	} {
+		if out := fine(t, words("advise "+args)...); !strings.HasPrefix(out, want) {
+			t.Errorf("%s: got\n%s\nwant it to begin with %q", args, out, want)
 		}
 	}
 }

@@ -5,90 +5,216 @@ import (
 	"fmt"
 	"html"
 	"io"
-	"math"
+	"slices"
 	"strings"
 	"time"
 
-	"fence/fencekit/frame"
+	"fence/fencekit/interval"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/lists"
 	"fence/plots"
 )
 
-// settings are those of a lease in a phrase.
-func settings(l *renewal.Lease) string {
-	var parts []string
-	for _, s := range []struct {
-		name  string
-		value time.Duration
-	}{{"lease", l.Lasts}, {"deadline", l.Deadline}, {"retry", l.Retry}, {"section", l.Section}, {"lock-delay", l.Delay}} {
-		if s.value > 0 {
-			parts = append(parts, s.name+" "+renewal.Seconds(s.value))
-		}
+// promises writes what the settings of a preset come to while nothing is paused.
+func (c *advise) promises(p *renewal.Preset) error {
+	if err := p.Validate(); err != nil {
+		return err
 	}
-	return fmt.Sprintf("%s, %d replicas", strings.Join(parts, ", "), l.Replicas)
+	if err := c.o.ready(tableForms...); err != nil {
+		return err
+	}
+	defer c.o.close()
+	l, warnings := p.InForce()
+	warnings = append(warnings, c.warnings...)
+	s := &sheet{head: []string{"settings", "what they promise"}, labels: 2, caption: []string{p.Title + ". " + p.Note, c.a.command()},
+		notes: []string{p.Token, "Defaults from " + p.Source, "With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
+	if warnings != nil {
+		s.caption[0], s.notes = strings.Join(warnings, " "), slices.Insert(s.notes, 0, s.caption[0])
+	}
+	for _, r := range l.Relations() {
+		settings, promise, _ := strings.Cut(r, ": ")
+		s.rows = append(s.rows, []string{settings, promise})
+	}
+	if c.o.isData() {
+		c.say(warnings)
+	}
+	if err := c.o.whole(func(w io.Writer) error { return c.o.sheet(w, s) }); err != nil {
+		return err
+	}
+	f, err := s.frame()
+	if err != nil {
+		return err
+	}
+	return c.o.commit(origin{Program: trace.Program, Command: c.a.command()}, f.Schema())
 }
 
-const adviceLegend = "Writes each: how many late writes there are each time. Leaderless: median time without a holder after a crash."
+func (c *advise) say(remarks []string) {
+	for _, r := range remarks {
+		c.o.remark("%s", r)
+	}
+}
 
-const gateLegend = " The gate is client-go's: it closes once the elector has noticed its loss, some 20 ms after waking, and a write that " +
-	"is sent before passes."
+// write gives the advice in the form that is asked for. What a form has no place for goes to standard error.
+func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
+	defer c.say(a.Remarks) // below the answer
+	if isPicture(c.o.format) || c.o.isData() {
+		proposal, price := a.Proposal()
+		if price != "" {
+			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
+		}
+		c.say(lists.Where(append(slices.Clone(a.Warnings), proposal), func(text string) bool { return text != "" }))
+	}
+	if isPicture(c.o.format) {
+		f, err := plots.Advice(a)
+		if err != nil {
+			return err
+		}
+		return c.o.figureFrom(plots.Origin{Program: trace.Program, Command: c.a.command(), Params: "{}"}, f)
+	}
+	rows, err := a.Frame()
+	if err != nil {
+		return err
+	}
+	err = c.o.whole(func(w io.Writer) error {
+		switch c.o.format {
+		case "html", "md":
+			return c.review(w, p, a)
+		case "table", "tex":
+			return c.plain(w, p, a)
+		}
+		return rows.WithCaption(p.Title+", "+p.Phrase()+". "+a.Summary()).WriteAs(w, c.o.format)
+	})
+	if err != nil {
+		return err
+	}
+	return c.o.commit(origin{Program: trace.Program, Command: c.a.command()}, rows.Schema())
+}
 
-// adviceSheet is the table of the options, with the advice below.
-func adviceSheet(a *renewal.Advice) *sheet {
-	s := &sheet{labels: 1, head: []string{"stale writes reach the store, times", "a day", "a year", "95 %", "writes each", "leaderless"},
-		notes: []string{a.Sentence()}, legend: adviceLegend}
+// plain writes the answer and then the tables, for a screen or for LaTeX.
+func (c *advise) plain(w io.Writer, p *renewal.Preset, a *renewal.Advice) error {
+	sheets := adviceSheets(a)
+	first, last := sheets[0], sheets[len(sheets)-1]
+	first.caption = []string{p.Title + ", " + p.Phrase() + ".", c.a.command()}
+	last.notes = append(last.notes, needFence(p, a), p.Note)
+	answer := slices.Concat(a.Warnings, a.Answer())
+	proposal, price := a.Proposal()
+	var settings []string
+	if a.Proposed != nil {
+		settings = a.Proposed.Settings()
+	}
+	if c.o.format == "tex" {
+		first.notes = slices.Concat(answer, []string{strings.Join(slices.Concat([]string{proposal}, settings, []string{price}), " ")}, first.notes)
+	} else {
+		text := strings.Join(lists.Map(answer, func(s string) string { return wrapped(s, c.o.width()) }), "")
+		if proposal != "" {
+			text += "\n" + wrapped(proposal, c.o.width())
+		}
+		if settings != nil { // never broken, since they are pasted
+			text += "\n" + strings.Join(settings, "\n") + "\n\n" + wrapped(price, c.o.width())
+		}
+		fmt.Fprintln(w, text)
+	}
+	for _, s := range sheets {
+		write := s.latex
+		if c.o.format == "table" {
+			write = func(w io.Writer) error { return s.text(w, c.o.width()) }
+		}
+		if err := write(w); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// needFence says whether a fence is needed, and where its token comes from.
+func needFence(p *renewal.Preset, a *renewal.Advice) string {
+	if !a.KnowsStale() {
+		return a.Sentence()
+	}
+	return a.Sentence() + " " + p.Token
+}
+
+// adviceSheets are the tables of the options: for stale writes and for step-downs, as far as those were looked at.
+func adviceSheets(a *renewal.Advice) (all []*sheet) {
+	legend := []string{"Leaderless: median time without a holder after a crash."}
+	if a.KnowsStale() {
+		all, legend = append(all, staleSheet(a)), append(legend, "Writes each: how many late writes there are each time.",
+			"The fence gives 0 only if a new holder raises the token at the store with its grant, and not with its first write.")
+	}
+	if a.KnowsStepDowns() {
+		all = append(all, stepDownSheet(a))
+	}
 	for _, o := range a.Options {
-		if o.Name == renewal.Gate {
-			s.legend += gateLegend
+		if o.Name == renewal.Gate && a.KnowsStale() {
+			legend = append(legend, "The gate is proposed for client-go (KEP-6361): it closes once the elector has noticed its loss, "+
+				"some 20 ms after waking, and a write that is sent before passes.")
 		}
-		row := []string{o.Name, yearly(o.Stale.Estimate / 365), yearly(o.Stale.Estimate), yearly(o.Stale.Low) + " to " + yearly(o.Stale.High),
-			fmt.Sprintf("%.0f", o.Each), renewal.Span(o.Leaderless)}
-		if o.Stale.Estimate == 0 {
-			row[3] = ""
+		if o.Note != "" {
+			legend = append(legend, lists.Capital(o.Name)+": "+o.Note)
 		}
+	}
+	all[len(all)-1].legend = strings.Join(legend, " ")
+	return all
+}
+
+func staleSheet(a *renewal.Advice) *sheet {
+	s := &sheet{labels: 1, head: []string{"stale writes reach the store, times", "a day", "a year", "95 %", "writes each", "leaderless"}}
+	for _, o := range a.Options {
+		day := renewal.Yearly(o.Stale.Estimate / 365)
 		if o.Stale.Estimate == 0 && o.Stale.High > 0 {
-			row[1], row[2], row[3] = "-", "none seen", "under "+yearly(o.Stale.High)
+			day = "-"
 		}
-		s.rows = append(s.rows, row)
+		s.rows = append(s.rows, slices.Concat([]string{o.Name, day}, rateCells(o.Stale),
+			[]string{fmt.Sprintf("%.0f", o.Each), renewal.Span(o.Leaderless)}))
 	}
 	return s
 }
 
-// yearly writes a rate with two digits.
-func yearly(x float64) string {
-	if x >= 10 {
-		unit := math.Pow(10, math.Floor(math.Log10(x))-1)
-		return frame.Grouped(int64(math.Round(x/unit) * unit))
+// stepDownSheet leaves out the looks and the gate, which like the fence change nothing here.
+func stepDownSheet(a *renewal.Advice) *sheet {
+	s := &sheet{labels: 1, head: []string{"the leader steps down, times", "a year", "95 %", "no leader, a year", "leaderless"}}
+	for _, o := range a.Options {
+		if strings.HasPrefix(o.Name, "look") || o.Name == renewal.Gate {
+			continue
+		}
+		without := "unbounded"
+		if o.Without == 0 {
+			without = "-"
+		} else if o.Without < renewal.Year.Seconds() {
+			without = renewal.Span(time.Duration(o.Without * float64(time.Second)))
+		}
+		s.rows = append(s.rows, slices.Concat([]string{o.Name}, rateCells(o.StepDowns), []string{without, renewal.Span(o.Leaderless)}))
 	}
-	return strings.TrimSuffix(fmt.Sprintf("%.2g", x), ".0")
+	return s
 }
 
-// lengthChart draws how often stale writes come by the length of the lease, and the longest pause recorded. Where no pause was long
-// enough for this lease, it draws what that rules out.
-func lengthChart(a *renewal.Advice) (*plots.Figure, error) {
-	f, err := a.ByLength()
-	if err != nil {
-		return nil, err
+// rateCells are a rate and its interval.
+func rateCells(v interval.Interval) []string {
+	switch {
+	case v.Low == v.High:
+		return []string{renewal.Yearly(v.Estimate), ""}
+	case v.Estimate == 0:
+		return []string{"none seen", "under " + renewal.Yearly(v.High)}
 	}
-	chart := plots.Curves{X: "lease_s", Y: "stale_writes_per_year", By: "series", Joined: true, LogY: true, XLabel: "lease [s]",
-		YLabel: "stale writes, times a year", Title: "What a longer lease buys"}
-	if a.Options[0].Stale.Estimate == 0 {
-		chart.Y, chart.YLabel = "stale_writes_per_year_high", "upper limit, times a year"
-		chart.Title = "Too short a recording for a lease of " + renewal.Span(a.Lease.Lasts)
-	}
-	return chart.Figure(f)
+	return []string{renewal.Yearly(v.Estimate), renewal.Yearly(v.Low) + " to " + renewal.Yearly(v.High)}
 }
 
-// assumptions is the table of what the figures rest on besides the recording.
+// assumptions is the table of what the figures rest on besides the recordings.
 func assumptions(a *renewal.Advice) *sheet {
+	service := "reachable, and its clock is right"
+	if a.Outages != nil {
+		service = "stalls as recorded, never during a pause; its clock is right"
+	}
 	return &sheet{labels: 2, head: []string{"assumed", "value"}, rows: [][]string{
 		{"a write every (--write-every)", renewal.Seconds(a.WriteEvery)},
 		{"from look to arrival (--write-takes)", renewal.Seconds(a.WriteTakes)},
 		{"replicas (--replicas)", fmt.Sprintf("%d: one leads, the others wait", a.Lease.Replicas)},
 		{"pauses", "those of the leader are like those recorded, and begin at any instant"},
-		{"the lock service", "reachable, and its clock is right"},
+		{"back to back", "less than 50 ms of running leaves no room for a renewal"},
+		{"one incident", "what is less than a minute apart, or less than a lease, loses it once"},
+		{"the lock service", service},
 		{"the lock", "held all the time"},
 	}}
 }
@@ -97,13 +223,19 @@ func assumptions(a *renewal.Advice) *sheet {
 func (c *advise) review(w io.Writer, p *renewal.Preset, a *renewal.Advice) error {
 	page := &page{title: "Will the lease hold? " + p.Title}
 	page.section("The answer")
-	page.paragraph(a.Sentence())
-	page.paragraph(a.Summary())
+	page.paragraphs(slices.Concat(a.Warnings, a.Answer(), []string{needFence(p, a)}))
+	if proposal, price := a.Proposal(); proposal != "" {
+		page.section("The settings to use")
+		if page.paragraph(proposal); a.Proposed != nil {
+			page.code(strings.Join(a.Proposed.Settings(), "\n"))
+			page.paragraph(price)
+		}
+	}
 	page.section("What would help")
-	s := adviceSheet(a)
-	s.notes = nil
-	if err := page.table(s); err != nil {
-		return err
+	for _, s := range adviceSheets(a) {
+		if err := page.table(s); err != nil {
+			return err
+		}
 	}
 	if c.o.format == "html" {
 		if err := page.inline(a); err != nil {
@@ -111,14 +243,12 @@ func (c *advise) review(w io.Writer, p *renewal.Preset, a *renewal.Advice) error
 		}
 	}
 	page.section("What the figures rest on")
+	page.paragraphs(lists.Map(a.Remarks, func(r string) string { return "Remark: " + r + "." }))
 	if err := page.table(assumptions(a)); err != nil {
 		return err
 	}
 	page.section("What the settings promise")
-	page.paragraph(lists.Capital(settings(&p.Lease)) + ".")
-	for _, r := range p.Relations() {
-		page.paragraph(lists.Capital(r) + ".")
-	}
+	page.paragraphs(lists.Map(append([]string{p.Phrase()}, p.Relations()...), func(r string) string { return lists.Capital(r) + "." }))
 	page.paragraph(p.Note + " Defaults from " + p.Source)
 	text := page.markdown(trace.Program, c.a.command())
 	if c.o.format == "html" {
@@ -128,9 +258,21 @@ func (c *advise) review(w io.Writer, p *renewal.Preset, a *renewal.Advice) error
 	return err
 }
 
+func (p *page) paragraphs(all []string) {
+	for _, text := range all {
+		p.paragraph(text)
+	}
+}
+
+// code writes lines to be pasted.
+func (p *page) code(text string) {
+	p.md.WriteString(display.CodeBlock("", text+"\n") + "\n")
+	fmt.Fprintf(&p.web, "<pre>%s</pre>\n", html.EscapeString(text))
+}
+
 // inline puts the picture into the page itself, which is one file.
 func (p *page) inline(a *renewal.Advice) error {
-	f, err := lengthChart(a)
+	f, err := plots.Advice(a)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,55 @@
+package plots
+
+import (
+	"fence/fencekit/frame"
+	"fence/fencekit/renewal"
+)
+
+// Advice draws what a longer lease buys and what it costs: how often it is lost, with a band for the interval, above the time without
+// a holder after a crash. Lines mark today's lease, the proposed one and the target.
+func Advice(a *renewal.Advice) (*Figure, error) {
+	f, err := a.ByLength()
+	if err != nil {
+		return nil, err
+	}
+	if f, err = frame.Where(f, "series", func(name string) bool { return name == "stale writes" }); err != nil {
+		return nil, err
+	}
+	marks := []Reference{{At: a.Lease.Lasts.Seconds(), Upright: true, Label: "today, " + renewal.Seconds(a.Lease.Lasts)}}
+	prices := []Note{{X: marks[0].At, Y: a.Options[0].Leaderless.Seconds(), Text: renewal.Span(a.Options[0].Leaderless)}}
+	if l := a.Proposed; l != nil && l.Lasts == a.Lease.Lasts {
+		marks[0].Label = "today and proposed, " + renewal.Seconds(l.Lasts)
+	} else if l != nil {
+		failover := a.Options[len(a.Options)-1].Leaderless
+		marks = append(marks, Reference{At: l.Lasts.Seconds(), Upright: true, Label: "proposed, " + renewal.Seconds(l.Lasts)})
+		prices = append(prices, Note{X: l.Lasts.Seconds(), Y: failover.Seconds(), Text: renewal.Span(failover)})
+	}
+	losses := Curves{X: "lease_s", Y: "lost_per_year", Joined: true, Bands: true, LogY: true, XLabel: "lease [s]",
+		YLabel: "lease lost, times a year", Finish: Finish{References: marks}}
+	if a.Target > 0 {
+		losses.Finish.References = append(marks[:len(marks):len(marks)], Reference{At: a.Target, Label: "target"})
+	}
+	failover := Curves{X: "lease_s", Y: "leaderless_s", Joined: true, XLabel: "lease [s]", YLabel: "failover after a crash [s]",
+		Finish: Finish{Notes: prices}}
+	for _, m := range marks {
+		failover.Finish.References = append(failover.Finish.References, Reference{At: m.At, Upright: true})
+	}
+	above, err := losses.Figure(f)
+	if err != nil {
+		return nil, err
+	}
+	below, err := failover.Figure(f)
+	if err != nil {
+		return nil, err
+	}
+	both, err := Layout{Columns: 1, ShareX: true, Unlettered: true}.Figure(above, below)
+	if err != nil {
+		return nil, err
+	}
+	both.Title = "What a longer lease buys, and what it costs"
+	if lost := a.Options[0].Lost; lost.Estimate == 0 && lost.High > max(a.Target, 1) {
+		both.Title = "Too short a recording for a lease of " + renewal.Span(a.Lease.Lasts)
+	}
+	both.Caption = a.Summary() + " The band reaches from the lower to the upper limit of the losses, at 95 %."
+	return both, nil
+}
