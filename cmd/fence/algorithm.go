@@ -154,7 +154,9 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 	if result != nil {
 		r.messages, r.verdict = result.Messages, result.Verdict
 	}
-	for _, v := range x.f.Judge(l, protocol.Ended(l)) {
+	verdicts := x.f.Judge(l, protocol.Ended(l))
+	r.excuses = x.f.Excuses(x.name, l, verdicts)
+	for _, v := range verdicts {
 		r.expected = append(r.expected, scenario.Expected{Text: v.Property, Verdict: v})
 		if v.Outcome == audit.Violated {
 			r.wrong = append(r.wrong, v.String())

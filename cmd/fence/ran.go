@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"fence/fencekit/audit"
@@ -40,6 +41,7 @@ type ran struct {
 	messages []sim.Count
 	expected []scenario.Expected // or rules, which have no line
 	wrong    []string            // what ends the command with 1
+	excuses  []string            // what was never promised, a note each
 	measured []string            // a note each
 	verdict  audit.Verdict       // on how the run ended
 }
@@ -173,7 +175,7 @@ func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
 	if s.drawing != "" {
 		s.drawing += "\n"
 	}
-	s.notes = append(append(s.notes, run.measured...), run.verdict.String())
+	s.notes = slices.Concat(s.notes, run.excuses, run.measured, []string{run.verdict.String()})
 	if r.twiceSentence != "" {
 		s.notes = append(s.notes, r.twiceSentence)
 	}

@@ -17,6 +17,7 @@ import (
 //
 //   - an algorithm keeps its rules in runs of four processes and in every order of three, and what a rule is about happens there;
 //   - a rule that it breaks is seen to be broken, in ten times as many runs at most, so that each rule is known to catch something;
+//   - it survives the faults that it is said to, with as many seeds;
 //   - its formulas agree with what is measured, and one seed is one run;
 //   - a rule knows nothing of an empty log, and accuses no right algorithm because a log is incomplete.
 //
@@ -33,7 +34,7 @@ func (f *Family) Check(ctx context.Context, seeds int) error {
 	}
 	for i := range f.Algorithms {
 		a := &f.Algorithms[i]
-		err := errors.Join(f.checkNames(a), f.checkRules(ctx, a, seeds))
+		err := errors.Join(f.checkNames(a), f.checkRules(ctx, a, seeds), f.checkFaults(ctx, a, seeds))
 		if f.keeps(a, f.Rules[0].Name) {
 			err = errors.Join(err, f.checkCosts(ctx, a, seeds))
 		}
@@ -47,7 +48,7 @@ func (f *Family) Check(ctx context.Context, seeds int) error {
 // checkNames finds names that stand for nothing, and a twin without a fault.
 func (f *Family) checkNames(a *Algorithm) error {
 	var errs []error
-	for _, name := range slices.Concat(a.Breaks, a.Waives) {
+	for _, name := range slices.Concat(a.Breaks, a.Waives, a.Survives.Waives) {
 		if !slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Name == name }) {
 			errs = append(errs, fmt.Errorf("breaks %q: must be a rule", name))
 		}
@@ -61,6 +62,14 @@ func (f *Family) checkNames(a *Algorithm) error {
 		errs = append(errs, errors.New("is a twin and breaks no rule: must break one"))
 	}
 	return errors.Join(errs...)
+}
+
+func (f *Family) checkFaults(ctx context.Context, a *Algorithm, seeds int) error {
+	found, err := f.Strain(ctx, a.Name, seeds)
+	if found != nil {
+		return fmt.Errorf("with %s: %v", found.Setting.Flags(), found.Verdict)
+	}
+	return err
 }
 
 // checkRules compares the rules that an algorithm keeps and breaks with what it is said to.
@@ -91,12 +100,7 @@ func (f *Family) checkRules(ctx context.Context, a *Algorithm, seeds int) error 
 // verdicts judges an algorithm by runs, by incomplete copies of their logs, and in every order.
 func (f *Family) verdicts(ctx context.Context, a *Algorithm, seeds int) ([]audit.Verdict, error) {
 	var all []audit.Verdict
-	settings := Sizes(4)
-	for _, knobs := range append(slices.Clone(f.Checked), a.Endures) {
-		if knobs != nil {
-			settings = append(settings, Setting{N: 4, Knobs: knobs})
-		}
-	}
+	settings := f.checked(a)
 	if !a.Timed {
 		x, err := f.explored(ctx, a)
 		if err != nil {
@@ -132,7 +136,7 @@ func breaksAll(a *Algorithm, verdicts []audit.Verdict) bool {
 
 // explored goes through every order of three processes. The log of a counterexample must show the violation too.
 func (f *Family) explored(ctx context.Context, a *Algorithm) (*Exploration, error) {
-	x, err := f.Explore(ctx, a.Name, Setting{N: 3, Seed: 1}, ExploreOptions{})
+	x, err := f.Explore(ctx, a.Name, Setting{N: 3, Seed: 1}, ExploreOptions{Twins: true})
 	if err != nil {
 		return nil, err
 	}

@@ -20,6 +20,8 @@ type ExploreOptions struct {
 	MaxStates       int64 // 0 is [sim.DefaultMaxStates]
 	// Progress, if there is one, is told from time to time how far it came; it begins anew after each violation.
 	Progress func(executions, states int64)
+	// Twins adds, for a right algorithm, the workloads that show the faults of the others.
+	Twins bool
 
 	_ struct{}
 }
@@ -32,6 +34,9 @@ type Exploration struct {
 	Executions, States int64
 	Deepest            int
 	Stopped            string
+	// Workloads are those that were gone through; the counts above are of the first. ShownBy is, by rule, that of its verdict.
+	Workloads []Workload
+	ShownBy   []Setting
 }
 
 // Violated reports whether some order violates a rule.
@@ -48,13 +53,8 @@ func (x *Exploration) Of(rule string) (audit.Verdict, *sim.Counterexample) {
 	return x.Verdicts[i], x.Counterexamples[i]
 }
 
-// Explore runs an algorithm in every order of messages and timers and judges the log after each move. Each rule that some order
-// violates has a counterexample of its own.
-func (f *Family) Explore(ctx context.Context, algorithm string, s Setting, o ExploreOptions) (*Exploration, error) {
-	a, err := f.Algorithm(algorithm)
-	if err != nil {
-		return nil, err
-	}
+// explore goes through every order of one workload.
+func (f *Family) explore(ctx context.Context, a *Algorithm, s Setting, o ExploreOptions) (*Exploration, error) {
 	space, err := f.space(a, s)
 	if err != nil {
 		return nil, err
@@ -76,9 +76,6 @@ func (f *Family) Explore(ctx context.Context, algorithm string, s Setting, o Exp
 		x.Executions, x.States, x.Deepest, x.Stopped = found.Executions, found.States, found.Deepest, found.Stopped
 		for k, i := range open {
 			x.Verdicts[i] = found.Verdicts[k]
-			if v := &x.Verdicts[i]; v.Outcome == audit.OK && slices.Contains(a.Breaks, v.Property) {
-				v.Sentence += "; with more processes, or other settings, it is known to be violated"
-			}
 		}
 		at := slices.IndexFunc(found.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.Violated })
 		if at < 0 {

@@ -78,6 +78,10 @@ type Algorithm struct {
 	Aliases []string // other names for it
 	// Waives are rules that its source does not promise, though it keeps them where little goes wrong, as in [Family.Check].
 	Waives []string
+	// Survives are the faults under which its source says that it keeps its rules: see [Family.Strain].
+	Survives Survival
+	// Endless, if there is one, ends a run with faults that would go on for ever: see [sim.Config].
+	Endless func(l *trace.Log, since int) string
 }
 
 // Formula is what the source predicts for a measure where nothing goes wrong, or NaN in a setting of which it says nothing.

@@ -73,7 +73,7 @@ func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
 	if c.Nodes, err = a.Nodes(s); err != nil {
 		return none, f.wrap(a, err)
 	}
-	c.Log = true
+	c.Log, c.Endless = true, a.Endless
 	if c.Header, err = f.header(a, s); err != nil {
 		return none, f.wrap(a, err)
 	}

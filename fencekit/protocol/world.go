@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
+	"time"
 
 	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
@@ -17,7 +19,7 @@ var delayKnob = Knob{Name: "delay", Default: "uniform(1ms,9ms)", Meaning: "how l
 // worldKnobs are what every family has.
 var worldKnobs = []Knob{
 	{Name: "loss", Default: "0.0", Meaning: "the share of messages that are lost"},
-	{Name: "fault", Meaning: "what goes wrong: at 50ms crash P2; at 90ms restart P2"},
+	{Name: "fault", Meaning: "what goes wrong: at 50ms crash P2; at 90ms restart P2; at 5ms lose 0.3 for 40ms"},
 	{Name: "until", Default: "10m", Meaning: "when the run ends at the latest"},
 }
 
@@ -58,7 +60,9 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	if c.Until == 0 {
 		return c, fmt.Errorf("until = 0s: must be above 0")
 	}
-	c.Faults, err = faults(s.Text("fault"))
+	var spells []sim.Rule
+	c.Faults, spells, err = faults(s.Text("fault"))
+	c.Network = append(spells, c.Network...)
 	if err == nil && f.World != nil {
 		err = f.World(s, &c)
 	}
@@ -68,14 +72,44 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 // lineOfFault is where a script has it, which is a single text here.
 var lineOfFault = regexp.MustCompile(`fault: line [0-9]+: `)
 
-// faults reads what goes wrong, in the words of a script.
-func faults(text string) ([]sim.Fault, error) {
-	script, err := sim.ReadScript(strings.NewReader("# fence-script 1\n"+strings.ReplaceAll(text, ";", "\n")), "fault")
+// faults reads what goes wrong: in the words of a script, and spells of loss and of duplicates.
+func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
+	var lines []string
+	for line := range strings.SplitSeq(text, ";") {
+		words := strings.Fields(line)
+		if len(words) < 3 || words[0] != "at" || words[2] != "lose" && words[2] != "duplicate" {
+			lines = append(lines, line)
+			continue
+		}
+		rule, err := spell(words)
+		if err != nil {
+			return nil, nil, err
+		}
+		spells = append(spells, rule)
+	}
+	script, err := sim.ReadScript(strings.NewReader("# fence-script 1\n"+strings.Join(lines, "\n")), "fault")
 	if err != nil {
-		return nil, errors.New(lineOfFault.ReplaceAllString(err.Error(), "fault: "))
+		return nil, nil, errors.New(lineOfFault.ReplaceAllString(err.Error(), "fault: "))
 	}
 	if len(script.Starts)+len(script.Messages)+len(script.Timers) > 0 {
-		return nil, fmt.Errorf("fault = %q: must be faults alone, such as at 50ms crash P2", text)
+		return nil, nil, fmt.Errorf("fault = %q: must be faults alone, such as at 50ms crash P2", text)
 	}
-	return script.Faults, nil
+	return script.Faults, spells, nil
+}
+
+// spell reads "at 5ms lose 0.3 for 40ms", or the same with duplicate.
+func spell(words []string) (sim.Rule, error) {
+	if len(words) == 6 && words[4] == "for" {
+		at, errAt := time.ParseDuration(words[1])
+		share, errShare := strconv.ParseFloat(words[3], 64)
+		lasts, errLasts := time.ParseDuration(words[5])
+		if errors.Join(errAt, errShare, errLasts) == nil && at >= 0 && at+lasts > at && share >= 0 && share <= 1 {
+			if words[2] == "lose" {
+				return sim.During(at, at+lasts, sim.Loss(share)), nil
+			}
+			return sim.During(at, at+lasts, sim.Duplicates(share)), nil
+		}
+	}
+	return nil, fmt.Errorf("fault: %q: must have a share of the messages from 0 to 1 and a time, as in at 5ms %s 0.3 for 40ms",
+		strings.Join(words, " "), words[2])
 }

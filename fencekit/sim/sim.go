@@ -50,6 +50,9 @@ type Config struct {
 	Header trace.Header
 	// Record says that what became of each message is kept as a script, with which the run can be had again.
 	Record bool
+	// Endless, if there is one, is asked from time to time once the last fault of a run with a log has happened, with the number of
+	// the first event after that. It returns "", or why the run would go on for ever, which then ends.
+	Endless func(l *trace.Log, since int) string
 
 	_ struct{}
 }
@@ -96,6 +99,7 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 		return nil, err
 	}
 	w.schedule(&c)
+	w.endless = c.Endless
 	most := c.MaxEvents
 	if most == 0 {
 		most = DefaultMaxEvents
@@ -124,6 +128,7 @@ const (
 	reachedUntil
 	reachedEvents
 	wasInterrupted
+	isEndless
 )
 
 func several(n int, what string) string {
@@ -149,6 +154,8 @@ func (w *world) verdict(why stopReason, until time.Duration) audit.Verdict {
 		v.Sentence = fmt.Sprintf("the limit until %v was reached %s", until, left)
 	case reachedEvents:
 		v.Sentence = fmt.Sprintf("the limit of %d events was reached at %v %s", w.events, w.now, left)
+	case isEndless:
+		v.Sentence = fmt.Sprintf("%s; stopped at %v", w.whyEndless, w.now)
 	case wasInterrupted:
 		v.Sentence = fmt.Sprintf("interrupted after %d events, at %v %s", w.events, w.now, left)
 	}

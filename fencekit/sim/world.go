@@ -27,6 +27,11 @@ type world struct {
 	seed    uint64
 	setOnce []timing   // what a script says about timers
 	free    *freeWorld // of an exploration; nil in a run
+
+	endless    func(*trace.Log, int) string
+	whyEndless string
+	applied    int // faults
+	calmSince  int // the first event of the log after them
 }
 
 // node is one node of a run.
@@ -72,11 +77,21 @@ func (w *world) run(ctx context.Context, until time.Duration, most int64) stopRe
 			return reachedEvents
 		case turn%4096 == 0 && ctx.Err() != nil:
 			return wasInterrupted
+		case turn%256 == 0 && w.goesOnForEver():
+			return isEndless
 		}
 		w.now = at
 		w.queue.pop(&it)
 		w.handle(&it)
 	}
+}
+
+// goesOnForEver asks what the config knows of that, once no fault is left that could end it.
+func (w *world) goesOnForEver() bool {
+	if w.endless != nil && w.log != nil && w.applied > 0 && w.applied == len(w.faults) {
+		w.whyEndless = w.endless(w.log, w.calmSince)
+	}
+	return w.whyEndless != ""
 }
 
 // nothingLeft reports whether all that is queued was called off: timers that were stopped or set again.
@@ -111,6 +126,9 @@ func (w *world) handle(it *item) {
 	case toFault:
 		w.happens()
 		w.apply(&w.faults[it.kind])
+		if w.applied++; w.log != nil {
+			w.calmSince = len(w.log.Events)
+		}
 	case toResume:
 		w.resume(n)
 	}

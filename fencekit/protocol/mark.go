@@ -1,0 +1,223 @@
+package protocol
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// MarkOptions say how hard [Family.Mark] looks.
+type MarkOptions struct {
+	Seeds     int   // for each setting, and for faults; 0 is 30
+	MaxStates int64 // of each exploration; 0 is a million
+
+	_ struct{}
+}
+
+// Marks are what an algorithm of one's own comes to.
+type Marks struct {
+	// Marks has one for each rule that the algorithm does not waive, one for ending, and one for going through every order.
+	Marks []Mark
+	// Costs has a row for it and for each of the family's right algorithms, with four processes. It is empty unless all runs ended.
+	Costs   frame.Frame
+	Remarks []string // what was not tried
+	cost    string   // the first measure of Costs in words
+}
+
+// Mark says whether an algorithm has passed one test, and why.
+type Mark struct {
+	Rule   string
+	Passed bool
+	Why    string
+	Log    *trace.Log // the smallest counterexample that was found, to be drawn; nil if there is none
+}
+
+// The marks that are not about a rule of the family.
+const (
+	ends       = "runs to its end"
+	everyOrder = "every order is gone through"
+)
+
+// Mark judges an algorithm that is not the family's by the family's rules and workload: in seeded runs of two to four processes, under
+// the faults that it claims to survive, and in every order of two and of three. A rule passes if nothing violates it and something shows
+// that it holds, so that to do nothing fails. An error is about the algorithm's declaration, or a panic in it.
+func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks, err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			m, err = nil, f.wrap(&a, fmt.Errorf("panics: %v", cause))
+		}
+	}()
+	if _, err := f.Algorithm(a.Name); err == nil || a.Name == "" || a.Nodes == nil {
+		return nil, f.wrap(&a, errors.New("must have nodes, and a name that none of the family's has"))
+	}
+	with := *f
+	with.Algorithms = append([]Algorithm{a}, f.Algorithms...)
+	g := &marking{Family: &with, a: &with.Algorithms[0], seeds: cmp.Or(o.Seeds, 30), states: cmp.Or(o.MaxStates, 1_000_000)}
+	g.begin()
+	for _, step := range []func(context.Context) error{g.byRuns, g.byFaults, g.byOrders, g.byCosts} {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return &g.Marks, nil
+}
+
+// marking is Mark at work.
+type marking struct {
+	*Family
+	Marks
+	a      *Algorithm
+	seeds  int
+	states int64
+}
+
+func (g *marking) begin() {
+	for _, r := range g.Rules {
+		if g.a.promises(r.Name) {
+			g.Marks.Marks = append(g.Marks.Marks, Mark{Rule: r.Name, Why: "what this rule is about never happened"})
+		}
+	}
+	g.Marks.Marks = append(g.Marks.Marks, Mark{Rule: ends})
+}
+
+func (g *marking) of(rule string) *Mark {
+	if i := slices.IndexFunc(g.Marks.Marks, func(m Mark) bool { return m.Rule == rule }); i >= 0 {
+		return &g.Marks.Marks[i]
+	}
+	return &Mark{} // of a rule that is waived
+}
+
+// note takes a verdict on a log into the marks. Where is what the log is of.
+func (g *marking) note(v audit.Verdict, l *trace.Log, where string) {
+	switch m := g.of(v.Property); {
+	case v.Outcome == audit.Violated && (m.Log == nil || len(l.Events) < len(m.Log.Events)):
+		m.Passed, m.Why, m.Log = false, v.Sentence+" ("+where+")", l
+	case v.Outcome == audit.OK && m.Log == nil:
+		m.Passed, m.Why = true, "nothing that was tried violates it"
+	}
+}
+
+// byRuns gives up at a run that does not end: more of those would only take long.
+func (g *marking) byRuns(ctx context.Context) error {
+	settings := Sizes(2, 3, 4)
+	for _, knobs := range g.Checked {
+		settings = append(settings, Setting{N: 4, Knobs: knobs})
+	}
+	for _, s := range settings {
+		for s.Seed = 1; s.Seed <= uint64(g.seeds); s.Seed++ {
+			r, err := g.bounded(ctx, g.a, s)
+			if err != nil {
+				return err
+			}
+			if !Ended(r.Log) {
+				r.Verdict.Outcome = audit.Violated
+				r.Log = Part(r.Log, func(e *trace.Event) bool { return e.Seq < 200 }) // as much as can be drawn
+			}
+			for _, v := range append(g.Judge(r.Log, Ended(r.Log)), r.Verdict) {
+				g.note(v, r.Log, s.Flags())
+			}
+			if !Ended(r.Log) {
+				return nil
+			}
+		}
+	}
+	return nil
+}
+
+func (g *marking) byFaults(ctx context.Context) error {
+	if g.a.Survives.Faults == 0 {
+		g.Remarks = append(g.Remarks, "No faults were thrown at it, since it claims to survive none: set Survives.")
+	}
+	if !g.of(ends).Passed {
+		return nil
+	}
+	found, err := g.Strain(ctx, g.a.Name, 10*g.seeds)
+	if found != nil {
+		g.note(found.Verdict, found.Log, found.Setting.Flags())
+	}
+	return err
+}
+
+// byOrders tries two processes first, for the smallest counterexample.
+func (g *marking) byOrders(ctx context.Context) error {
+	if g.a.Timed {
+		g.Remarks = append(g.Remarks, "It depends on durations, so it was judged by runs alone, and not in every order.")
+		return nil
+	}
+	all := Mark{Rule: everyOrder, Why: "not tried, since a run does not end"}
+	for n := 2; n <= 3 && g.of(ends).Passed; n++ {
+		x, err := g.Explore(ctx, g.a.Name, Setting{N: n, Seed: 1}, ExploreOptions{MaxStates: g.states, Twins: true})
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return err
+		}
+		for i, v := range x.Verdicts {
+			if c := x.Counterexamples[i]; c != nil {
+				g.note(v, c.Log, fmt.Sprintf("one order of %d processes", n))
+			}
+		}
+		all.Passed, all.Why = true, fmt.Sprintf("of 2 and 3 processes: %s states", frame.Grouped(x.States))
+		if x.Stopped != "" {
+			all.Passed, all.Why = false, fmt.Sprintf("with %d processes %s", n, x.Stopped)
+			break
+		}
+	}
+	g.Marks.Marks = append(g.Marks.Marks, all)
+	return nil
+}
+
+func (g *marking) byCosts(ctx context.Context) (err error) {
+	if !g.of(ends).Passed || len(g.Measures) == 0 {
+		return nil
+	}
+	right := lists.Where(g.Algorithms[1:], func(a Algorithm) bool { return !a.Twin && g.keeps(&a, g.Rules[0].Name) })
+	names := append([]string{g.a.Name}, lists.Map(right, func(a Algorithm) string { return a.Name })...)
+	if g.Marks.Costs, err = g.Family.Costs(ctx, CostOptions{Algorithms: names, Settings: Sizes(4), Runs: 10}); err != nil {
+		return err
+	}
+	means, err := frame.Col[float64](g.Marks.Costs, g.Measures[0].Name)
+	for i, mean := range means {
+		names[i] = strings.Replace(fmt.Sprintf("%s %.3g", names[i], mean), "NaN", "has none", 1)
+	}
+	g.cost = fmt.Sprintf("%s with 4 processes: %s.", g.Measures[0].Name, strings.Join(names, ", "))
+	return err
+}
+
+// Passed reports whether the algorithm has passed all.
+func (m *Marks) Passed() bool {
+	return !slices.ContainsFunc(m.Marks, func(x Mark) bool { return !x.Passed })
+}
+
+// Counterexample returns the log of the first mark that has one, or nil.
+func (m *Marks) Counterexample() *trace.Log {
+	for _, x := range m.Marks {
+		if x.Log != nil {
+			return x.Log
+		}
+	}
+	return nil
+}
+
+// String has a line for each mark, those that failed first, and then the cost beside the textbook's.
+func (m *Marks) String() string {
+	var failed, passed []string
+	for _, x := range m.Marks {
+		if x.Passed {
+			passed = append(passed, fmt.Sprintf("pass  %s: %s", x.Rule, x.Why))
+		} else {
+			failed = append(failed, fmt.Sprintf("FAIL  %s: %s", x.Rule, x.Why))
+		}
+	}
+	lines := slices.Concat(failed, passed, m.Remarks)
+	if m.cost != "" {
+		lines = append(lines, m.cost)
+	}
+	return strings.Join(lines, "\n")
+}
