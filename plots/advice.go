@@ -1,8 +1,11 @@
 package plots
 
 import (
+	"strings"
+
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
+	"fence/internal/lists"
 )
 
 // Advice draws what a longer lease buys and what it costs: how often it is lost, with a band for the interval, above the time without
@@ -12,7 +15,7 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f, err = frame.Where(f, "series", func(name string) bool { return name == "stale writes" }); err != nil {
+	if f, err = frame.Where(f, "series", func(name string) bool { return !strings.HasPrefix(name, "longest") }); err != nil {
 		return nil, err
 	}
 	marks := []Reference{{At: a.Lease.Lasts.Seconds(), Upright: true, Label: "today, " + renewal.Seconds(a.Lease.Lasts)}}
@@ -26,6 +29,17 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	}
 	losses := Curves{X: "lease_s", Y: "lost_per_year", Joined: true, Bands: true, LogY: true, XLabel: "lease [s]",
 		YLabel: "lease lost, times a year", Finish: Finish{References: marks}}
+	series, err := frame.Col[string](f, "series")
+	if err != nil {
+		return nil, err
+	}
+	if len(lists.Distinct(series)) > 1 {
+		setting := "deadline"
+		if a.Lease.MaxSection > 0 {
+			setting = "max.poll.interval.ms"
+		}
+		losses.By, losses.Names = "series", []string{setting + " as today", "as proposed"}
+	}
 	if a.Target > 0 {
 		losses.Finish.References = append(marks[:len(marks):len(marks)], Reference{At: a.Target, Label: "target"})
 	}
@@ -36,6 +50,9 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	}
 	above, err := losses.Figure(f)
 	if err != nil {
+		return nil, err
+	}
+	if f, err = frame.Where(f, "series", func(name string) bool { return name == series[0] }); err != nil {
 		return nil, err
 	}
 	below, err := failover.Figure(f)

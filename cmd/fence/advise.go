@@ -31,7 +31,6 @@ type advise struct {
 	replicas        int
 	recorded        time.Duration
 	warnings        []string // about the flags themselves
-	remarks         []string
 }
 
 // adviseLength is a flag that is a length of time, and where it goes.
@@ -103,7 +102,7 @@ func (c *advise) lengths(q *renewal.Question) []adviseLength {
 		{"max-poll-interval", "", "kafka: a batch that takes longer loses its partitions: max.poll.interval.ms", &l.MaxSection},
 		{"margin", "", "what a look insists on, to be tried (default: a third of the lease, at most 5s)", &q.Margin},
 		{"longer", "", "another length of the lease, to be tried (default: twice the length)", &q.Longer},
-		{"recorded", "", "running time of each recording, whatever the file says", &c.recorded},
+		{"recorded", "", "running time of each recording of pauses or outages, whatever the file says, and of jobs whose file does not say", &c.recorded},
 	}
 }
 
@@ -125,6 +124,12 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 	limitsWork := p.Retry == 0 || p.MaxSection > 0
 	if c.pauses == nil && c.outages == nil && q.Target == 0 && (p.Work.IsZero() || !limitsWork) {
 		return c.promises(&p)
+	}
+	if example := renewal.Presets()[i].Section; example > 0 && !fs.Changed("section") && q.Target > 0 {
+		if c.pauses == nil && c.outages == nil {
+			return errors.New("target: needs something to go by: --section, --pauses or --outages")
+		}
+		c.warnings = append(c.warnings, "The section of "+renewal.Span(example)+" is only the preset's example: give --section before you use these settings.")
 	}
 	// The settings and the output are checked before any large file is read.
 	unread := q
@@ -148,7 +153,7 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 	if err != nil {
 		return err
 	}
-	advice.Warnings, advice.Remarks = append(advice.Warnings, c.warnings...), append(advice.Remarks, c.remarks...)
+	advice.Warnings = append(advice.Warnings, c.warnings...)
 	p.Lease = advice.Lease
 	return c.write(&p, advice)
 }
@@ -195,7 +200,8 @@ func (c *advise) question(fs *pflag.FlagSet, preset renewal.Lease) (q renewal.Qu
 	}
 	if l.Deadline > 0 && l.Retry > 0 {
 		if given("section") {
-			return q, fmt.Errorf("section = %v: must be left out with deadline = %v, after which the holder is stopped",
+			return q, fmt.Errorf("section = %v: must be left out with deadline = %v, after which the holder is stopped; "+
+				"another system needs its --preset",
 				fs.Lookup("section").Value, l.Deadline)
 		}
 		l.Section = 0
@@ -216,7 +222,7 @@ func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
 	for part := range strings.SplitSeq(value, ",") {
 		d, err := time.ParseDuration(strings.TrimSpace(part))
 		if err != nil {
-			return fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms or 15s", f.name, part)
+			return fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms, 15s or 720h", f.name, part)
 		}
 		all = append(all, d)
 	}
@@ -239,10 +245,15 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 	value := fs.Lookup("section").Value.String()
 	_, missing := os.Stat(value)
 	switch {
-	case strings.HasPrefix(value, "file(") || missing == nil:
+	case strings.HasPrefix(value, "file(") || missing == nil || value == "-":
 		var jobs dist.Recording
-		if jobs, c.remarks, err = recordings.Load(value, c.open, c.recorded); err == nil {
+		var remarks []string
+		if jobs, remarks, err = recordings.Load(value, c.open, 0); err == nil {
+			jobs.Recorded = cmp.Or(jobs.Recorded, c.recorded)
 			l.Work, err = dist.Empirical(jobs)
+		}
+		for _, r := range remarks { // a wrong column or decimal mark would decide the whole answer
+			c.warnings = append(c.warnings, "Check: "+r+".")
 		}
 	case strings.Contains(value, "("):
 		l.Work, err = recordings.ParseWith(value, c.open)

@@ -72,6 +72,8 @@ func TestAdviseRefuses(t *testing.T) {
 		"advise --retry 1s,2s":                                 `retry = "1s,2s": must be the same for every replica`,
 		"advise --target 1":                                    "must be a rate above 0, such as 1/year",
 		"advise --target 1/year":                               "pauses: no recording",
+		"advise --preset sqs --target 1/year":                  "needs something to go by",
+		"advise -o a.png":                                      "a picture needs a recording",
 		"advise --max-poll-interval 1m":                        "of --preset kafka alone",
 		"advise --preset sqs --section jobs.csv":               "or a file that is there",
 		"advise --preset sqs --section exp(0.5)":               "must be times with their unit",
@@ -127,7 +129,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 		"--preset kafka --section 6m --pauses calm.csv":                        "Unsafe: every batch loses its partitions.",
 		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "The lease holds, as far as was looked",
 		"--pauses calm.csv --recorded 1h":                                      "The recording cannot say whether the lease holds",
-		"--outages slow.csv":                                                   "The recording cannot say whether the lease holds: nothing in it loses the lease, but it understates",
+		"--outages slow.csv":                                                   "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
 		"--preset sqs --section jobs.csv":                                      "The lease does not hold: it is lost to sections that are too long, about once a year",
 	} {
 		if out := fine(t, words("advise "+args)...); !strings.HasPrefix(out, want) {

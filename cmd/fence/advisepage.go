@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"html"
 	"io"
@@ -23,6 +24,9 @@ func (c *advise) promises(p *renewal.Preset) error {
 		return err
 	}
 	if err := c.o.ready(tableForms...); err != nil {
+		if c.o.settle(withPictures(tableForms)) == nil && isPicture(c.o.format) {
+			return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
+		}
 		return err
 	}
 	defer c.o.close()
@@ -213,7 +217,7 @@ func assumptions(a *renewal.Advice) *sheet {
 		{"replicas (--replicas)", fmt.Sprintf("%d: one leads, the others wait", a.Lease.Replicas)},
 		{"pauses", "those of the leader are like those recorded, and begin at any instant"},
 		{"back to back", "less than 50 ms of running leaves no room for a renewal"},
-		{"one incident", "what is less than a minute apart, or less than a lease, loses it once"},
+		{"one incident", "stretches less than a minute apart, for up to ten minutes, lose it once"},
 		{"the lock service", service},
 		{"the lock", "held all the time"},
 	}}
@@ -232,7 +236,10 @@ func (c *advise) review(w io.Writer, p *renewal.Preset, a *renewal.Advice) error
 		}
 	}
 	page.section("What would help")
-	for _, s := range adviceSheets(a) {
+	for i, s := range adviceSheets(a) {
+		if i > 0 {
+			page.paragraph("Against step-downs:")
+		}
 		if err := page.table(s); err != nil {
 			return err
 		}

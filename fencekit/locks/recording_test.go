@@ -158,7 +158,7 @@ func TestAdviceOnStormsIsWhatRunsFind(t *testing.T) {
 // The lease may be lost after the pause, while the work goes on.
 func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 	const s = time.Second
-	all := lists.Where(renewal.Presets(), func(p renewal.Preset) bool { return p.Section > 0 && !p.Served })
+	all := lists.Where(renewal.Presets(), func(p renewal.Preset) bool { return p.Section > 0 })
 	for _, c := range []struct {
 		name    string
 		section time.Duration
@@ -169,6 +169,7 @@ func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 		}
 		all = append(all, p)
 	}
+	var between wager // of all systems, since few runs of one prove nothing
 	for _, p := range all {
 		curve, look := p.Curve(4000), p.Look.Max()
 		for i, pause := range []time.Duration{curve[0] * 97 / 100, curve[2000], curve[3999] * 105 / 100} {
@@ -179,12 +180,17 @@ func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 				start := d.upTo(look)
 				l := run(t, p.Name, 3, seed, fmt.Sprintf("delay=10us on-loss=continue writes=0 P1.work=%v P1.pause=%v P1.start=%v "+
 					"start=uniform(%v,%v) until=%v", p.Section, pause, start, start+time.Millisecond, start+look, p.Section+pause+2*look))
-				w.add(curve.Loses(pause), twoHolders(l))
+				if w.add(curve.Loses(pause), twoHolders(l)); i == 1 {
+					between.add(curve.Loses(pause), twoHolders(l))
+				}
 			}
 			if !w.holds() {
 				t.Errorf("%s, a section of %v and a pause of %v: got %+v", p.Name, p.Section, pause, w)
 			}
 		}
+	}
+	if !between.holds() {
+		t.Errorf("with pauses of the median length: got %+v", between)
 	}
 }
 

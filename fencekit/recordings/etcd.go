@@ -24,10 +24,7 @@ var (
 )
 
 // etcd reads the stalls of etcd's write-ahead log.
-type etcd struct {
-	serviceLog
-	slowest time.Duration // of the requests
-}
+type etcd struct{ serviceLog }
 
 func (e *etcd) line(text string) {
 	m := oldSlowSync.find(text)
@@ -41,7 +38,7 @@ func (e *etcd) line(text string) {
 	if e.date(text, 0); slowSync.marks(text) || oldSlowSync.marks(text) {
 		e.skip()
 	} else if strings.Contains(text, "took too long") {
-		e.slowest = max(e.slowest, goDurationIn(oldTook.FindStringSubmatch(text)), goDurationIn(took.FindStringSubmatch(text)))
+		e.slowRequest = max(e.slowRequest, goDurationIn(oldTook.FindStringSubmatch(text)), goDurationIn(took.FindStringSubmatch(text)))
 	}
 }
 
@@ -59,8 +56,8 @@ func (e *etcd) finish() error {
 	}
 	e.remark("each slow fdatasync is an outage, of which it has %d; that overstates the stalls of a follower, and misses elections, the "+
 		"network and a frozen etcd", len(e.Durations))
-	if e.slowest > time.Second {
-		e.remark("requests that took too long are left out, since they may have been slow alone: up to %v", e.slowest)
+	if e.slowRequest > time.Second {
+		e.remark("requests that took too long are left out, since they may have been slow alone: up to %v", e.slowRequest)
 	}
 	e.complete()
 	return nil

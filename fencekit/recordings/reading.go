@@ -28,15 +28,16 @@ type reading struct {
 	remarks []string
 
 	// The rest is for [Stops].
-	times     sheet.Stamps  // of the durations
-	further   []Stop        // that are no single durations
-	stated    bool          // Recorded comes from the user
-	elapsed   time.Duration // by the time stamps, with the durations
-	doubts    []string      // of a table; each names the file
-	rotated   bool          // the log lacks the start of its process
-	matched   bool          // Name is a pattern
-	ofProcess bool          // the durations are pauses of a process
-	requests  bool          // the durations are those of requests
+	times       sheet.Stamps  // of the durations
+	further     []Stop        // that are no single durations
+	stated      bool          // Recorded comes from the user
+	elapsed     time.Duration // by the time stamps, with the durations
+	doubts      []string      // of a table; each names the file
+	rotated     bool          // the log lacks the start of its process
+	matched     bool          // Name is a pattern
+	ofProcess   bool          // the durations are pauses of a process
+	requests    bool          // the durations are those of requests
+	slowRequest time.Duration // the longest request that etcd has logged
 }
 
 // A file is one of a reading, with the number of lines before it.

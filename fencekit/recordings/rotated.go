@@ -62,7 +62,7 @@ func (q request) readAll(r *reading, names []string, open Opener) error {
 			return err
 		}
 	}
-	r.remark("its %d files, from %s to %s, count as one process without a file missing", len(parts), parts[0].name, parts[len(parts)-1].name)
+	r.remark("its %d files, from %s to %s, count as one process; if one between them is missing, its time counts as calm", len(parts), parts[0].name, parts[len(parts)-1].name)
 	return r.end(c, q.recorded)
 }
 

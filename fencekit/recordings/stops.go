@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,12 +15,13 @@ import (
 // Stops is what a recording says about the times in which a process, or a lock service, stood still. Unlike a distribution it
 // keeps their order, and what is not known about their lengths.
 type Stops struct {
-	Name     string        // of the file, as it was given
-	Over     time.Duration // the time observed, with the stops
-	Stops    []Stop
-	Timed    bool     // each stop has its At, and they are in that order
-	Requests bool     // the stops are durations of requests, which end when their clients time out
-	Remarks  []string // what was assumed, left out, or may be wrong
+	Name  string        // of the file, as it was given
+	Over  time.Duration // the time observed, with the stops
+	Stops []Stop
+	Timed bool // each stop has its At, and they are in that order
+	// Doubt, unless it is empty, says why the recording may show too little: no figure from it is then an all-clear.
+	Doubt   string
+	Remarks []string // what was assumed, left out, or may be wrong
 }
 
 // A Stop is one pause or outage, or several that the recording does not tell apart.
@@ -92,8 +94,7 @@ func (q request) readOne(r *reading, from io.Reader) error {
 
 // stops completes a reading.
 func (r *reading) stops() (Stops, error) {
-	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil,
-		Requests: r.requests}
+	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil}
 	for i, d := range r.Durations {
 		s.Stops[i] = Stop{Least: d, Most: d, Count: 1}
 	}
@@ -115,6 +116,7 @@ func (r *reading) stops() (Stops, error) {
 		return Stops{}, err
 	}
 	r.cautions()
+	s.Doubt = r.doubt(&s)
 	if s.Remarks = r.doubts; r.format != nil {
 		s.Remarks = append(s.Remarks, r.said())
 	} else if r.remarks != nil {
@@ -151,6 +153,20 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 		return max(r.elapsed, stopped), nil
 	}
 	return plus(r.Recorded, stopped), nil
+}
+
+// doubt is that of [Stops].
+func (r *reading) doubt(s *Stops) string {
+	const many = 20 // so many stops do not all come in one half of the time by chance
+	switch n := len(s.Stops); {
+	case r.role == outages && r.requests:
+		return "these are durations of requests, which understate outages, since clients time out"
+	case r.slowRequest > time.Second && !slices.ContainsFunc(s.Stops, func(p Stop) bool { return p.Most >= r.slowRequest/10*9 }):
+		return fmt.Sprintf("etcd also logs requests of up to %v, which no stall of its disk explains", r.slowRequest)
+	case r.stated && r.format != nil && r.role == pauses && s.Timed && n >= many && s.Stops[n-1].At < s.Over/2:
+		return fmt.Sprintf("the pauses of %s span only %v of the time that is given for it", r.Name, s.Stops[n-1].At.Round(time.Second))
+	}
+	return ""
 }
 
 // cautions remarks on a recording that shows less than its role needs.

@@ -62,7 +62,8 @@ type Option struct {
 	// many seconds a year there is then no holder.
 	StepDowns interval.Interval
 	Without   float64
-	// Lost is takeovers and step-downs together. Least is its estimate for the bottom of all ranges.
+	// Lost is all losses: takeovers, step-downs, and sections that outlast the lease while nobody asks for it.
+	// Least is its estimate for the bottom of all ranges.
 	Lost  interval.Interval
 	Least float64
 	Note  string // what another lease needs of the system, or what is unsafe about it
@@ -93,7 +94,8 @@ func (q *Question) Validate() error {
 		q.WriteTakes, q.WriteEvery)
 	f.add(q.Margin < 0 || q.Margin >= l.Lasts, "margin = %v: must be at least 0s and below lease = %v", q.Margin, l.Lasts)
 	f.add(!(q.Target >= 0) || math.IsInf(q.Target, 1), "target = %v: must be a number of losses a year", q.Target)
-	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(), "pauses: no recording; must have one at least, or one of outages")
+	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(), "pauses: no recording; must have one at least, or one of "+
+		"outages: this lease is renewed, so that no work is too long for it")
 	const timeless = `%s = %q: does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`
 	for _, r := range q.Recordings {
 		stopped := total(r.Durations)
@@ -125,7 +127,7 @@ func Advise(q Question) (*Advice, error) {
 	l := &a.Lease
 	a.lengths = l.lengths()
 	a.pauses = newEvidence(slices.Concat(lists.Map(q.Recordings, stopsOf), q.Stops), l.Replicas)
-	a.outages, a.work = newEvidence(q.Outages, len(q.Outages)), l.jobs(a.lengths)
+	a.outages, a.work = ofService(q.Outages), l.jobs(a.lengths)
 	a.today = a.try(l, samples)
 	seen := a.pauses.summary
 	a.Pauses, a.Over, a.Longest, a.Deciding = int(seen.stops), seen.over, seen.longest.lasts, a.today.deciding(&a.today.pauses)
@@ -216,7 +218,7 @@ func (t *trial) typicalPause() time.Duration {
 	case lost == 0:
 		return t.Lasts
 	}
-	seconds := c.count(c.lost, t.apart(), func(d time.Duration) float64 { return min(d, longest).Seconds() }).estimate()
+	seconds := c.count(c.lost, byIncidents, func(d time.Duration) float64 { return min(d, longest).Seconds() }).estimate()
 	return time.Duration(seconds / lost * float64(time.Second))
 }
 

@@ -23,12 +23,13 @@ func (a *Advice) Answer() []string {
 
 func (a *Advice) verdict() string {
 	lost, all := a.Options[0].Lost, a.today.allLosses()
+	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
 	case lost.High == 0:
 		return "The lease holds for such sections, while nothing stands still."
-	case lost.Estimate == 0 && a.outages.requests && a.Lease.Retry > 0:
-		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it understates the outages."
-	case lost.Estimate == 0 && lost.High > cmp.Or(a.Target, 1):
+	case lost.Estimate == 0 && a.doubted():
+		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little."
+	case lost.Estimate == 0 && !enough:
 		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, but it may still be lost %s (95 %%).",
 			often(lost.High))
 	case lost.Estimate == 0:
@@ -41,7 +42,12 @@ func (a *Advice) verdict() string {
 		}
 	}
 	text := "The lease may not hold"
-	if all.least.events >= 0.5 || all.exact >= 1 { // a loss is likelier than none within the recordings, or within a year
+	switch {
+	case enough && a.Target > 0:
+		text = "The lease meets the target"
+	case enough:
+		text = "The lease mostly holds"
+	case all.least.events >= 0.5 || all.exact >= 1: // a loss is likelier than none within the recordings, or within a year
 		text = "The lease does not hold"
 	}
 	text += ": it is lost to " + lists.Said(causes, "and")
@@ -98,6 +104,8 @@ func (a *Advice) Proposal() (text, price string) {
 	text = "Target: at most " + often(a.Target) + ". "
 	if a.tooShort() {
 		text += fmt.Sprintf("The recording is too short to show that for any settings: record %s without a loss. ", spanOf(3/a.Target))
+	} else if a.doubted() {
+		text += "A recording that may show too little cannot show that for any settings. "
 	}
 	if a.Proposed == nil {
 		if a.pauses.unbounded+a.outages.unbounded > 0 {
@@ -106,15 +114,18 @@ func (a *Advice) Proposal() (text, price string) {
 		return text + fmt.Sprintf("No valid settings will do, up to a lease of %s.", Span(a.Lease.rules().longestLease())), ""
 	}
 	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
+	unshown := a.tooShort() || a.doubted()
 	figure := fmt.Sprintf("with an upper limit of %s a year (95 %%):", Yearly(then.Lost.High))
 	if then.Lost.Low == then.Lost.High {
 		figure = fmt.Sprintf("with %s a year if sections are as you say:", Yearly(then.Lost.High))
 	}
 	switch {
-	case a.tooShort() && same:
+	case unshown && same:
 		text += "Today's settings survive everything recorded:"
-	case a.tooShort():
+	case unshown:
 		text += "These survive everything recorded:"
+	case same && !a.mayShorten():
+		text += "Today's settings meet it, " + figure
 	case same:
 		text += "Today's settings are the shortest that meet it, " + figure
 	default:
@@ -134,9 +145,6 @@ func (a *Advice) price(then Option) string {
 	}
 	if spare := l.Lasts - l.givesUp(); l.Deadline > 0 && spare < a.Lease.Lasts-a.Lease.givesUp() {
 		text += fmt.Sprintf("; a leader that is cut off stops only %s before its lease ends", Span(spare))
-	}
-	if a.outages.requests {
-		text += ". Outages that were longer than their requests need more"
 	}
 	if l.Lasts < a.Lease.Lasts {
 		return text + ". Today's settings are longer; keep them unless you have ruled out what was not looked at."
@@ -168,6 +176,10 @@ func (a *Advice) Sentence() string {
 			text += ", at worst every " + spanOf(1/look.High)
 		}
 	}
+	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
+		return text + ". A look with a margin stops these. But pauses were not looked at, and only a fence at the store stops a write that was " +
+			"begun before one."
+	}
 	return text + ". Only a fence at the store stops a write that was begun before the pause."
 }
 
@@ -180,8 +192,12 @@ func (a *Advice) cannotSpeak() string {
 	case years < 1:
 		more = " To rule out more than once a year, record 3 years without such a pause."
 	}
-	return fmt.Sprintf("Need a fence? This recording cannot speak about a lease of %s. That no pause of %s came in %s rules out only that "+
-		"stale writes come more often than every %s.%s", Span(a.Lease.Lasts), Span(a.today.pauses.both.least()), Span(a.Over), spanOf(years), more)
+	opening := "This recording cannot speak about a lease of " + Span(a.Lease.Lasts)
+	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
+		opening = "Not for the pauses that were recorded"
+	}
+	return fmt.Sprintf("Need a fence? %s. That no pause of %s came in %s rules out only that "+
+		"stale writes come more often than every %s.%s", opening, Span(a.today.pauses.both.least()), Span(a.Over), spanOf(years), more)
 }
 
 // often writes a rate a year.

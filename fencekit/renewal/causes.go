@@ -32,8 +32,8 @@ func (a *Advice) try(l *Lease, n int) *trial {
 		t.byOutages()
 	}
 	if a.work.records != nil {
-		t.work.lost = from(t.moments, func(m *moment) time.Duration { return m.limit })
-		t.work.both = t.work.lost
+		// A section that outlasts the lease has lost it, whether or not another replica comes in time to take it.
+		t.work.lost, t.work.both = chances{{l.workLimit(), 1}}, from(t.moments, func(m *moment) time.Duration { return m.limit })
 	}
 	return t
 }
@@ -84,17 +84,13 @@ func (t *trial) failover() time.Duration {
 	return t.crash
 }
 
-// apart is how far stretches must be from each other to be two incidents. Within that time the old holder has hardly got the lease
-// back, and what stopped it is hardly over.
-func (t *trial) apart() time.Duration { return max(time.Minute, t.Lasts) }
-
 // losses is how often a cause loses the lease, in whichever way.
 func (t *trial) losses(c *cause) rate {
 	if len(c.lost) == 0 {
 		return rate{}
 	}
 	if c.often == nil {
-		c.often = new(c.count(c.lost, t.apart(), func(time.Duration) float64 { return 1 }))
+		c.often = new(c.count(c.lost, byIncidents, func(time.Duration) float64 { return 1 }))
 	}
 	return *c.often
 }
@@ -122,7 +118,7 @@ func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) r
 	if len(both) == 0 {
 		return rate{}
 	}
-	r := c.count(c.lost, t.apart(), func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
+	r := c.count(c.lost, byIncidents, func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
 	r.heaviest *= sent(Year) // a longer pause is likelier to have a write fall due
 	return r
 }
@@ -133,8 +129,8 @@ func (t *trial) stepDowns() (r rate, seconds float64) {
 	for _, c := range t.causes() {
 		if c.canStop {
 			alone := func(d time.Duration) float64 { return 1 - c.share(c.both, d) }
-			r = r.plus(c.count(c.lost, t.apart(), alone))
-			seconds += c.count(c.lost, 0, func(d time.Duration) float64 { return alone(d) * boundedSeconds(c.without(d)) }).estimate()
+			r = r.plus(c.count(c.lost, byIncidents, alone))
+			seconds += c.count(c.lost, byStretches, func(d time.Duration) float64 { return alone(d) * boundedSeconds(c.without(d)) }).estimate()
 		}
 	}
 	return r, seconds

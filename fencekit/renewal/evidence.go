@@ -54,7 +54,8 @@ type record struct {
 type evidence struct {
 	records []record
 	summary
-	exact bool // it is a distribution and no sample, so that its rates have no interval
+	copies int  // how many of the records may show the same events, and are then no more evidence than one
+	exact  bool // it is a distribution and no sample, so that its rates have no interval
 }
 
 // newEvidence lets each recording count alike, however long it is, since each replica leads for its share of the time. More recordings
@@ -75,6 +76,15 @@ func newEvidence(all []recordings.Stops, replicas int) (e evidence) {
 		}
 		e.records = append(e.records, r)
 		e.note(&r)
+	}
+	return e
+}
+
+// ofService is the evidence of the servers of one lock service, which watch the same time.
+func ofService(all []recordings.Stops) evidence {
+	e := newEvidence(all, len(all))
+	if e.copies = len(all); e.copies > 0 {
+		e.over /= time.Duration(e.copies)
 	}
 	return e
 }
@@ -153,28 +163,42 @@ type rate struct {
 	heaviest    float64 // event, whether there was one or not
 }
 
+// counting says what one event is.
+type counting bool
+
+const byIncidents, byStretches counting = true, false
+
+// goesOnFrom reports whether a stretch belongs to the incident of those before it. Within a minute the old holder has hardly got the
+// lease back, and what stopped it is hardly over. But trouble that comes again and again for more than ten minutes is no single
+// incident, unless it leaves hardly any time between.
+func (s *stretch) goesOnFrom(first, last *stretch) bool {
+	gap := s.at - last.at - min(last.lasts, s.at-last.at)
+	return gap < time.Second || gap < time.Minute && s.at-first.at < 10*time.Minute
+}
+
 // count finds how often the lease is lost, and what follows from that: lost is the chance of a loss, and harm is what a stretch of
-// some length then comes to. Stretches that are less than apart from each other are one incident. It counts once, since who has
-// lost the lease cannot lose it again.
-func (e *evidence) count(lost chances, apart time.Duration, harm func(time.Duration) float64) (r rate) {
+// some length then comes to. By incidents each counts once, since who has lost the lease cannot lose it again.
+func (e *evidence) count(lost chances, by counting, harm func(time.Duration) float64) (r rate) {
 	for i := range e.records {
 		rec := &e.records[i]
-		most := rec.count(rec.most, lost, apart, harm)
+		most := rec.count(rec.most, lost, by, harm)
 		least := most
 		if rec.least != rec.most {
-			least = rec.count(rec.least, lost, apart, harm)
+			least = rec.count(rec.least, lost, by, harm)
 		}
 		if e.exact {
 			r.exact += most.sum
 			continue
 		}
-		r = r.plus(rate{least: least, most: most, heaviest: rec.yearly})
+		copies := float64(max(1, e.copies))
+		least.squares, most.squares = least.squares*copies, most.squares*copies
+		r = r.plus(rate{least: least, most: most, heaviest: rec.yearly * copies})
 	}
 	return r
 }
 
-func (r *record) count(c *course, lost chances, apart time.Duration, harm func(time.Duration) float64) (t tally) {
-	var last *stretch
+func (r *record) count(c *course, lost chances, by counting, harm func(time.Duration) float64) (t tally) {
+	var first, last *stretch
 	weight, kept := 0.0, 1.0 // of the incident so far
 	end := func() {
 		if w := weight * r.yearly; w != 0 {
@@ -189,8 +213,9 @@ func (r *record) count(c *course, lost chances, apart time.Duration, harm func(t
 		if s.lasts < least {
 			continue
 		}
-		if last != nil && (!r.Timed || s.at-last.at-apart >= last.lasts) {
+		if last == nil || !r.Timed || by == byStretches || !s.goesOnFrom(first, last) {
 			end()
+			first = s
 		}
 		if last = s; kept > 0 {
 			chance := lost.of(s.lasts)

@@ -37,10 +37,10 @@ func (a *Advice) Frame() (frame.Frame, error) {
 			func(o Option) interval.Interval { return o.StepDowns }),
 		[]frame.Column{column("without_leader_s_per_year", "s a year", "time without a holder after step-downs; missing if it is unbounded",
 			steps, func(o Option) float64 { return o.Without })},
-		rate("lost_per_year", "takeovers and step-downs", true, func(o Option) interval.Interval { return o.Lost }),
+		rate("lost_per_year", "takeovers, step-downs, and sections that outlast the lease", true, func(o Option) interval.Interval { return o.Lost }),
 		[]frame.Column{column("lost_per_year_least", "times a year", "lost_per_year if all stops were as short as their recording allows", true,
 			func(o Option) float64 { return o.Least }),
-			frame.ColumnOf("settings", a.tried, func(l *Lease) string { return strings.Join(l.Settings(), "\n") }).
+			frame.ColumnOf("settings", a.tried, func(l *Lease) string { return strings.Join(strings.Fields(strings.Join(l.Settings(), " ")), " ") }).
 				WithMeta(frame.Meta{Meaning: "the lease of the option, in the syntax of its system"})})...)
 }
 
@@ -54,8 +54,9 @@ func (a *Advice) KnowsStepDowns() bool {
 	return a.outages.records != nil || a.pauses.records != nil && a.today.pauses.canStop
 }
 
-// ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart, in which the longest
-// pause is a series of its own that goes straight up. From the proposed lease on they are like that, and below it like today's.
+// ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart. The series "stale writes"
+// has today's other settings in proportion, "as proposed" has the proposed ones if they differ from that, and the longest pause is a
+// series of its own that goes straight up.
 func (a *Advice) ByLength() (frame.Frame, error) {
 	type row struct {
 		series string
@@ -64,19 +65,18 @@ func (a *Advice) ByLength() (frame.Frame, error) {
 	}
 	var rows []row
 	top := 1.0
-	for _, lasts := range a.otherLengths() {
-		like := &a.Lease
-		if a.Proposed != nil && lasts >= a.Proposed.Lasts && lasts > a.Lease.Lasts {
-			like = a.Proposed
+	add := func(series string, like *Lease, known Option) {
+		for _, l := range a.otherLengths(like) {
+			o := known // so that the picture has the figures of the table
+			if l.Lasts != like.Lasts {
+				o = a.asItIs(a.try(l, few), "")
+			}
+			rows, top = append(rows, row{series, l.Lasts, o}), max(top, o.Stale.High)
 		}
-		l := like.scaled(lasts)
-		if l.lenient = true; l.Validate() != nil {
-			continue
-		}
-		if granted, _ := l.InForce(); granted.Lasts == lasts {
-			o := a.optionOf(&granted)
-			rows, top = append(rows, row{"stale writes", lasts, o}), max(top, o.Stale.High)
-		}
+	}
+	add("stale writes", &a.Lease, a.Options[0])
+	if l := a.Proposed; l != nil && l.second() != nil && *l.second() > roundUp(*a.Lease.scaled(l.Lasts).second(), l.step()) {
+		add("as proposed", l, a.Options[len(a.Options)-1])
 	}
 	if a.pauses.records != nil && a.Longest != never {
 		for _, end := range []float64{0, top} {
@@ -103,35 +103,35 @@ func (a *Advice) ByLength() (frame.Frame, error) {
 	return f.WithCaption(a.Summary()), err
 }
 
-// optionOf is asItIs for any lease, quickly, with the figures of the table where that has the lease.
-func (a *Advice) optionOf(l *Lease) Option {
-	switch {
-	case l.Lasts == a.Lease.Lasts:
-		return a.Options[0]
-	case a.Proposed != nil && l.Lasts == a.Proposed.Lasts:
-		return a.Options[len(a.Options)-1]
-	}
-	return a.asItIs(a.try(l, few), "")
-}
-
-// otherLengths are thirty leases in even steps, with today's and the proposed one.
-func (a *Advice) otherLengths() []time.Duration {
+// otherLengths returns a lease with up to thirty lengths in even steps that its system takes, and with today's and the proposed one.
+func (a *Advice) otherLengths(like *Lease) (all []*Lease) {
 	const steps = 30
-	all, reach := []time.Duration{a.Lease.Lasts}, 2*a.Lease.Lasts
+	lengths, reach := []time.Duration{a.Lease.Lasts}, 2*a.Lease.Lasts
 	beyond := func(d time.Duration) {
 		if d < longest {
 			reach = max(reach, d+d/4)
 		}
 	}
 	if a.Proposed != nil {
-		all = append(all, a.Proposed.Lasts)
+		lengths = append(lengths, a.Proposed.Lasts)
 		beyond(a.Proposed.Lasts)
 	}
 	beyond(a.Longest)
 	beyond(a.outages.longest.lasts)
-	for i := range steps {
-		all = append(all, (reach / steps * time.Duration(i+1)).Round(a.Lease.step()))
+	for i := range time.Duration(steps) {
+		lengths = append(lengths, (reach / steps * (i + 1)).Round(100*time.Millisecond))
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	slices.Sort(lengths)
+	for _, lasts := range lengths {
+		asked := like.scaled(lasts)
+		if asked.lenient = true; asked.Validate() != nil {
+			continue
+		}
+		granted, _ := asked.InForce()
+		if l := like.scaled(granted.Lasts); len(all) == 0 || l.Lasts > all[len(all)-1].Lasts {
+			granted, _ = l.InForce()
+			all = append(all, &granted)
+		}
+	}
+	return all
 }

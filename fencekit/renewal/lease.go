@@ -108,6 +108,14 @@ func (l *Lease) limitsWork() bool {
 	return l.Retry == 0 || l.MaxSection > 0 && (l.Section > 0 || !l.Work.IsZero())
 }
 
+// workLimit is the shortest section that is too long.
+func (l *Lease) workLimit() time.Duration {
+	if l.Retry > 0 {
+		return l.MaxSection
+	}
+	return l.Lasts
+}
+
 // recordedWork returns the recording that Work is, if it is one and no mixture with one.
 func (l *Lease) recordedWork() (dist.Recording, bool) {
 	if !strings.HasPrefix(l.Work.String(), "file(") {

@@ -58,7 +58,8 @@ func TestStretchesAndIncidents(t *testing.T) {
 		want      float64
 	}{
 		{49 * ms, 6 * second, 1}, {50 * ms, 6 * second, 0}, {-second, 6 * second, 1}, // room for a renewal, or not
-		{ms, 25 * second, 1}, {59 * second, 25 * second, 1}, {time.Minute, 25 * second, 10}, // who has lost it cannot lose it again
+		{ms, 25 * second, 1}, {30 * second, 25 * second, 1}, {time.Minute, 25 * second, 10}, // who has lost it cannot lose it again
+		{30 * second, 100 * second, 2}, {time.Second / 2, 100 * second, 1}, // but trouble that comes again and again is no single incident
 	} {
 		if got := quick(preset(t, "kubernetes"), year(c.gap, times(10, c.each)...), nil); math.Abs(got-c.want) > 1e-9 {
 			t.Errorf("ten pauses of %v, %v apart: got %v losses, want %v", c.each, c.gap, got, c.want)
@@ -158,10 +159,10 @@ func TestLongWork(t *testing.T) {
 	jobs := dist.Recording{Name: "jobs.csv", Durations: append(times(98, time.Minute), time.Hour, 2*time.Hour), Recorded: Year / 4}
 	l.Work = dist.Must(dist.Empirical(jobs))
 	a := advise(t, Question{Lease: l, Target: 1})
-	if o := a.Options[0]; o.Takeovers != 8 || o.Lost.High < 28 || a.Proposed.Lasts != 2*time.Hour {
+	if o := a.Options[0]; o.Takeovers != 8 || o.Lost.High < 28 || a.Proposed.Lasts != 2*time.Hour+second {
 		t.Errorf("got %+v and %v", o, a.Proposed)
 	}
-	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "Longer than the lease, 30 min: 2.", "'visibility_timeout': 7200")
+	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "Longer than the lease, 30 min: 2.", "'visibility_timeout': 7201")
 }
 
 func TestRanges(t *testing.T) {
@@ -196,7 +197,7 @@ func TestNoSentenceIsSurerThanItsInterval(t *testing.T) {
 func TestProposalIsTheShortest(t *testing.T) {
 	pauses, outages := year(time.Hour, 4*second, 21*second), year(time.Hour, 7*second, 17*second)
 	for _, p := range Presets() {
-		if os.Getenv("FENCE_LONG") == "" && !strings.Contains("kubernetes consul kafka patroni shedlock", p.Name) {
+		if os.Getenv("FENCE_LONG") == "" && !strings.Contains("kubernetes consul kafka patroni redlock", p.Name) {
 			continue
 		}
 		t.Run(p.Name, func(t *testing.T) {
@@ -206,6 +207,9 @@ func TestProposalIsTheShortest(t *testing.T) {
 			got.lenient = false
 			if _, warnings := got.InForce(); got.Validate() != nil || warnings != nil && p.Name != "zookeeper" || quick(got, pauses, outages) > 0 {
 				t.Fatalf("%s: %v, %v", got.Phrase(), got.Validate(), warnings)
+			}
+			if !a.mayShorten() && got.Lasts == p.Lasts {
+				return
 			}
 			shorter := got.scaled(got.Lasts - got.step())
 			for deadline := min(second, got.Deadline); deadline <= got.Deadline+second && deadline < shorter.Lasts; deadline += second {
@@ -226,6 +230,33 @@ func TestProposalFromAShortRecording(t *testing.T) {
 		a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: year(0, pause), Target: 0.5})
 		text, _ := a.Proposal()
 		says(t, strings.Join(append([]string{text}, a.Proposed.Settings()...), "\n"), "too short", "record 6 years", want)
+	}
+}
+
+// Nothing speaks for a shorter lease where its first enemy was not recorded, or a recording is in doubt.
+func TestProposalShortensOnlyOnEvidence(t *testing.T) {
+	calm, doubted := year(0, second), year(0, second)
+	doubted[0].Doubt = "it is made up"
+	l := preset(t, "kubernetes")
+	l.Retry = 2500 * time.Millisecond // so that the longest safe deadline is no whole second
+	for _, c := range []struct {
+		Question
+		shorter bool
+	}{{Question{Stops: calm}, true}, {Question{Stops: calm, Outages: doubted}, false}, {Question{Outages: year(0, 13200*time.Millisecond)}, false}} {
+		c.Lease, c.Target = l, 3
+		if a := advise(t, c.Question); a.Proposed.Lasts < l.Lasts != c.shorter || a.Options[len(a.Options)-1].Lost.Estimate > 0 {
+			t.Errorf("%+v: got %s", c, a.Proposed.Phrase())
+		}
+	}
+}
+
+func TestServersOfOneServiceAreNoMoreEvidenceThanOne(t *testing.T) {
+	one := year(0, 20*second)
+	e, three := ofService(one), ofService(slices.Repeat(one, 3))
+	always := func(time.Duration) float64 { return 1 }
+	want, got := e.count(chances{{1, 1}}, byIncidents, always).interval(), three.count(chances{{1, 1}}, byIncidents, always).interval()
+	if math.Abs(got.Low-want.Low)+math.Abs(got.High-want.High) > 1e-6 || three.over != Year {
+		t.Errorf("got %v in %v, want %v", got, three.over, want)
 	}
 }
 

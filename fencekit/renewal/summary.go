@@ -1,6 +1,7 @@
 package renewal
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/recordings"
 	"fence/internal/display"
+	"fence/internal/lists"
 )
 
 // A summary is what all recordings of one cause have.
@@ -17,14 +19,14 @@ type summary struct {
 	top       recordings.Stop // the longest of those
 	stall     recordings.Stop // the longest of a single thread
 	unbounded int64           // stops in a bucket +Inf
-	requests  bool            // some are durations of requests
+	doubt     string          // why one of the recordings may show too little
 	longest   stretch
 	untimed   []string // recordings in which stops back to back cannot be seen
 }
 
 func (s *summary) note(r *record) {
 	before := s.stops
-	s.over, s.requests = sum(s.over, r.Over), s.requests || r.Requests
+	s.over, s.doubt = sum(s.over, r.Over), cmp.Or(s.doubt, r.Doubt)
 	for _, p := range r.Stops.Stops {
 		s.add(p)
 	}
@@ -58,7 +60,7 @@ func (t *trial) deciding(c *cause) (n int) {
 	can := chances{{c.lost.least(), 1}}
 	for i := range c.records {
 		r := &c.records[i]
-		n += int(r.count(r.most, can, t.apart(), func(time.Duration) float64 { return 1 }).events)
+		n += int(r.count(r.most, can, byIncidents, func(time.Duration) float64 { return 1 }).events)
 	}
 	return n
 }
@@ -115,6 +117,8 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 		return text + "."
 	case n == 0:
 		return text + ": there is none."
+	case c != &t.pauses && t.pauses.records != nil:
+		return text + ": " + frame.Grouped(int64(n)) + " of them."
 	case n == 1:
 		return text + ": there is one, and all figures rest on it."
 	default:
@@ -132,7 +136,7 @@ func (a *Advice) aboutPauses() string {
 		text += fmt.Sprintf(" The thread %s alone stalled for %s: that can lose the lease if renewals need this thread.",
 			display.Line(s.stall.Thread), Span(s.stall.Most))
 	}
-	return text
+	return text + s.but()
 }
 
 func (a *Advice) aboutOutages() string {
@@ -140,10 +144,17 @@ func (a *Advice) aboutOutages() string {
 	if t.Retry == 0 {
 		return text + " They do not end a lease that is never renewed, but nobody gets the lock meanwhile."
 	}
-	if text += t.threshold(&t.outages, "outages", a.outages.stops > 0); a.outages.requests {
-		text += " But these are durations of requests, which understate outages, since clients time out."
+	if a.outages.copies > 1 {
+		text = fmt.Sprintf("Over %d servers: %s", a.outages.copies, text)
 	}
-	return text
+	return text + t.threshold(&t.outages, "outages", a.outages.stops > 0) + a.outages.but()
+}
+
+func (s *summary) but() string {
+	if s.doubt == "" {
+		return ""
+	}
+	return " But " + display.Line(s.doubt) + "."
 }
 
 // aboutWork is empty where all sections are alike and fit.
@@ -152,18 +163,26 @@ func (a *Advice) aboutWork() string {
 	if a.work.records == nil || t.Work.IsZero() && t.losses(&t.work).estimate() == 0 {
 		return ""
 	}
-	limit, name := t.Lasts, "the lease"
+	limit, name := t.workLimit(), "the lease"
 	if t.Retry > 0 {
-		limit, name = t.MaxSection, "max.poll.interval.ms"
+		name = "max.poll.interval.ms"
 	}
+	text := t.tooLong(limit, name)
+	if taken := t.late(&t.work, t.work.both, func(time.Duration) float64 { return 1 }); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
+		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, which each is taken to do every %s.", Span(t.Look.Mean()))
+	}
+	return text
+}
+
+// tooLong says how many sections reach a limit.
+func (t *trial) tooLong(limit time.Duration, name string) string {
 	if r, is := t.recordedWork(); is {
-		s, longer := a.work.summary, int64(0)
-		for _, d := range r.Durations {
-			if d > limit {
-				longer++
-			}
+		about := t.work.about("section")
+		if r.Recorded == 0 {
+			about = strings.Replace(about, " in ", " that took ", 1)
 		}
-		return fmt.Sprintf("%s Longer than %s, %s: %s.", s.about("section"), name, Span(limit), frame.Grouped(longer))
+		longer := lists.Count(r.Durations, func(d time.Duration) bool { return d >= limit })
+		return fmt.Sprintf("%s Longer than %s, %s: %s.", about, name, Span(limit), frame.Grouped(int64(longer)))
 	}
 	share := 1.0
 	if !t.Work.IsZero() {
@@ -173,7 +192,7 @@ func (a *Advice) aboutWork() string {
 	case share == 0:
 		return fmt.Sprintf("No section is longer than %s, %s.", name, Span(limit))
 	case share == 1:
-		return fmt.Sprintf("Every section is longer than %s, %s.", name, Span(limit))
+		return fmt.Sprintf("Every section outlasts %s, %s.", name, Span(limit))
 	case share < 1e-9:
 		return fmt.Sprintf("Hardly any section is longer than %s, %s.", name, Span(limit))
 	case share < 0.01:

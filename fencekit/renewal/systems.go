@@ -55,11 +55,11 @@ func clientGo(format string) *system {
 	return &system{
 		refuse: func(l *Lease, f *faults) {
 			counted := l.Lasts.Truncate(time.Second)
-			f.add(counted < l.Deadline || counted <= l.Retry, "lease = %v: must be whole seconds above deadline = %v: the others count only "+
+			f.add(counted < l.Deadline, "lease = %v: must be whole seconds above deadline = %v: the others count only "+
 				"%s, so another leads before the holder stops", l.Lasts, l.Deadline, Seconds(counted))
 		},
 		grant: func(l *Lease, changed *lines) {
-			if counted := l.Lasts.Truncate(time.Second); counted != l.Lasts {
+			if counted := l.Lasts.Truncate(time.Second); counted != l.Lasts && counted > l.Retry {
 				changed.add("A lease of %v counts as %v: its record has whole seconds (LeaseDurationSeconds).", l.Lasts, counted)
 				l.Lasts = counted
 			}
@@ -138,7 +138,8 @@ var zooKeeper = &system{
 	grant: func(l *Lease, changed *lines) {
 		switch {
 		case l.Lasts > mostSession:
-			changed.add("A session of %v needs maxSessionTimeout=%s on the servers. By default they cut it to %v, without an error.",
+			changed.add("A session of %v needs maxSessionTimeout=%s on the servers. By default they cut it to %v, without an error; "+
+				"the figures are for servers that do not.",
 				l.Lasts, inMillis(l.Lasts), mostSession)
 		case l.Lasts < 4*time.Second:
 			changed.add("A session of %v needs minSessionTimeout=%s on the servers. By default they raise it to 4 s.", l.Lasts, inMillis(l.Lasts))

@@ -1,6 +1,7 @@
 package renewal
 
 import (
+	"cmp"
 	"time"
 )
 
@@ -9,14 +10,27 @@ func (a *Advice) tooShort() bool {
 	return rate{heaviest: a.today.allLosses().heaviest}.interval().High > a.Target
 }
 
-// propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings are too short for any,
-// it finds the shortest that survive all that they have, but none shorter than today's: nothing speaks for those. It returns nil
-// where no settings will do.
+// doubted reports whether a recording that matters may show too little.
+func (a *Advice) doubted() bool {
+	return a.pauses.doubt != "" || a.outages.doubt != "" && a.Lease.Retry > 0
+}
+
+// mayShorten reports whether anything speaks for a lease below today's: a recording of what loses such a lease first, which is long
+// enough and not in doubt.
+func (a *Advice) mayShorten() bool {
+	if a.Lease.Retry == 0 && a.Lease.Work.IsZero() || a.Lease.Retry > 0 && a.pauses.records == nil {
+		return false
+	}
+	return !a.tooShort() && !a.doubted()
+}
+
+// propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings cannot show that for any,
+// it finds the shortest that survive all that they have. It returns nil where no settings will do.
 //
 // The time between two renewals stays, unless the system derives it, since it is the load on the lock service. A deadline keeps its
 // share of the lease, and a limit on sections its length, unless the target needs more.
 func (a *Advice) propose() *trial {
-	today, step, tooShort := &a.Lease, a.Lease.step(), a.tooShort()
+	today, step, tooShort := &a.Lease, a.Lease.step(), a.tooShort() || a.doubted()
 	meets := func(l *Lease, n int) bool {
 		if !l.sound() {
 			return false
@@ -39,7 +53,7 @@ func (a *Advice) propose() *trial {
 		return with(guess)
 	}
 	from := step
-	if tooShort {
+	if !a.mayShorten() {
 		from = today.Lasts
 	}
 	l := shortest(from, today.rules().longestLease(), today.Lasts, func(d time.Duration) *Lease { return today.scaled(d).lax(step) })
@@ -48,11 +62,11 @@ func (a *Advice) propose() *trial {
 	}
 	if most := l.second(); most != nil {
 		least := min(*most, roundUp(*today.scaled(l.Lasts).second(), step))
-		l = shortest(least, *most, least, func(d time.Duration) *Lease {
+		l = cmp.Or(shortest(least, *most, least, func(d time.Duration) *Lease {
 			other := *l
 			*other.second() = d
 			return &other
-		})
+		}), l)
 	}
 	return a.try(l, samples)
 }
@@ -74,7 +88,7 @@ func (l *Lease) lax(step time.Duration) *Lease {
 		l.MaxSection = longest
 	}
 	if l.Deadline > 0 {
-		l.Deadline = max(1, l.Lasts-l.Retry-l.Timeout-step)
+		l.Deadline = max(1, (l.Lasts - l.Retry - l.Timeout - step).Truncate(step))
 		if most := l.rules().longestDeadline; most != nil {
 			l.Deadline = max(1, most(l))
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	countWords = "count counts cnt n freq frequency occurrences observations samples times pauses outages stalls events"
+	countWords = "count counts cnt n freq frequency occurrences observations samples times pauses outages stalls events total"
 	edgeWords  = "le bucket bin upper to"
 
 	// MaxCount is the most that one row may count. A float holds it exactly.
@@ -49,7 +49,7 @@ const OnlyRanges = `the buckets of a histogram have ranges and no single duratio
 
 // mayBeCounts leaves out what counts other things, such as thread_count.
 func (c *column) mayBeCounts() bool {
-	return c.unit == 0 && c.called(countWords) && c.calledOnly(countWords+" number num no of pause outage stall event total cumulative bucket")
+	return c.unit == 0 && c.called(countWords) && c.calledOnly(countWords+" number num no of pause outage stall event gc cumulative bucket")
 }
 
 func (c *column) mayBeEdges() bool {
@@ -97,16 +97,22 @@ func (t *sheet) counts(used *column) ([]int64, error) {
 		return nil, err
 	}
 	// A table of counts has each duration once, and is often sorted by them. A running number may have been filtered.
-	sorted := slices.IsSorted(used.durations) || slices.IsSortedFunc(used.durations, func(a, b time.Duration) int { return cmp.Compare(b, a) })
-	sorted = sorted && len(slices.Compact(slices.Clone(used.durations))) == len(counts)
+	distinct := func(values []int64) bool {
+		return len(slices.Compact(slices.Sorted(slices.Values(values)))) == len(counts)
+	}
+	once := distinct(lists.Map(used.durations, func(d time.Duration) int64 { return int64(d) }))
+	sorted := once && (slices.IsSorted(used.durations) ||
+		slices.IsSortedFunc(used.durations, func(a, b time.Duration) int { return cmp.Compare(b, a) }))
 	rising := slices.IsSorted(counts) && counts[0] < counts[len(counts)-1]
+	byChance := once && len(counts) <= 4 // so few counts may rise
+	gapless := rising && counts[len(counts)-1]-counts[0] == int64(len(counts)-1)
 	vague := !c.called("count counts cnt freq frequency occurrences pauses outages stalls") // n may be a number of nodes
 	switch numbered := isNumbering(counts); {
 	case c.called("cumulative") && slices.IsSorted(counts):
 		subtract(counts)
-	case numbered && (len(counts) > 3 || !sorted):
+	case numbered && (!sorted || gapless && len(counts) > 3):
 		return nil, nil
-	case numbered, rising && (vague || !sorted), vague && !sorted:
+	case gapless, rising && (vague || !sorted && !byChance), vague && !sorted && !(once && distinct(counts)):
 		t.note("column %s looks like a running number or a setting, so each row is one duration; if it counts them, repeat the rows", listed(c))
 		return nil, nil
 	}

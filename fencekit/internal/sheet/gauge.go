@@ -18,8 +18,8 @@ func (t *sheet) gauge(c *column, out *Table) {
 	mayOverlap := !t.Pauses && !c.called("pause pauses gc") && c.called(requestWords+" duration took delay work job")
 	switch {
 	case named && (step > 0 || repeats), !named && !mayOverlap && cannotFit(c.durations, out.Stamps):
-	case t.Pauses && repeats && len(held) > 1:
-		t.note("the rows come every %v and most repeat the one before, but each counts as a pause; if they are samples of a gauge, put "+
+	case t.Pauses && step > 0 && len(held) > 1 && len(held) < len(c.durations)-1:
+		t.note("the rows come every %v and several repeat the one before, but each counts as a pause; if they are samples of a gauge, put "+
 			"the word gauge into the name of column %s", step, listed(c))
 		return
 	default:
