@@ -30,7 +30,7 @@ func (d Dist) tail() func(time.Duration) float64 {
 	case exponential:
 		return func(x time.Duration) float64 { return Exp(-float64(x) / d.x) }
 	case logNormal:
-		return func(x time.Duration) float64 { return math.Erfc(Log(float64(x)/d.x)/d.y/math.Sqrt2) / 2 }
+		return func(x time.Duration) float64 { return normalTail(Log(float64(x)/d.x) / d.y) }
 	case empirical:
 		sorted := slices.Sorted(slices.Values(d.rec.Durations))
 		return func(x time.Duration) float64 {
@@ -50,4 +50,27 @@ func (d Dist) tail() func(time.Duration) float64 {
 		}
 	}
 	return nil
+}
+
+// normalTail is the chance of a draw above z from the standard normal distribution. Unlike math.Erfc it has the same bits everywhere.
+//
+// Source: M. Abramowitz and I. Stegun, Handbook of Mathematical Functions, 26.2.11 near the mean and 26.2.14 far from it.
+func normalTail(z float64) float64 {
+	if z < 0 {
+		return 1 - normalTail(-z)
+	}
+	density := Exp(-float64(z*z)/2) / (math.Sqrt2 * math.SqrtPi)
+	if z < 3 {
+		sum := z
+		for term, n := z, 3.0; term > 1e-17; n += 2 {
+			term = float64(term*z) * z / n
+			sum += term
+		}
+		return 0.5 - float64(density*sum)
+	}
+	fraction := z
+	for n := 50.0; n > 0; n-- {
+		fraction = z + n/fraction
+	}
+	return density / fraction
 }

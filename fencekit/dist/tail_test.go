@@ -25,6 +25,11 @@ func TestTailIsWhatDrawsFind(t *testing.T) {
 			}
 		}
 	}
+	for z := -8.0; z < 8; z += 0.125 {
+		if got, want := normalTail(z), math.Erfc(z/math.Sqrt2)/2; math.Abs(got/want-1) > 1e-11 {
+			t.Errorf("above %v: got %v, want %v", z, got, want)
+		}
+	}
 	// Six standard deviations, from a table of the normal distribution.
 	if got := Must(LogNormal(s, math.Ln2)).Tail()(64 * s); math.Abs(got/9.8659e-10-1) > 1e-4 {
 		t.Errorf("got %v", got)

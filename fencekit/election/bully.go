@@ -31,7 +31,7 @@ func bullyMessages(s protocol.Setting) float64 {
 	return float64(m*(m-1) + s.N - 1)
 }
 
-func (b *bully) begin(env *sim.Env, m *member) {
+func (b *bully) Begin(env *sim.Env, m *Member) {
 	b.held = m.term
 	if int(env.Self()) == m.n-1 {
 		m.lead(env, b.held, coordinator{b.held})
@@ -43,23 +43,23 @@ func (b *bully) begin(env *sim.Env, m *member) {
 	m.wait(env, "answer", 2*m.bound)
 }
 
-func (b *bully) receive(env *sim.Env, m *member, from sim.NodeID, message sim.Message) {
+func (b *bully) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Message) {
 	switch message := message.(type) {
 	case election:
-		m.hear(env, message.Term)
+		m.Hear(env, message.Term)
 		env.Send(from, ok{m.term})
 		if message.Term > b.held {
-			b.begin(env, m)
+			b.Begin(env, m)
 		}
 	case ok:
-		m.hear(env, message.Term)
+		m.Hear(env, message.Term)
 		m.wait(env, "coordinator", 4*m.bound) // who took over may wait for two messages itself
 	case coordinator:
-		m.follow(env, from, message.Term)
+		m.Follow(env, from, message.Term)
 	}
 }
 
-func (b *bully) wake(env *sim.Env, m *member, timer string) {
+func (b *bully) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "answer" {
 		m.lead(env, b.held, coordinator{b.held})
 		return

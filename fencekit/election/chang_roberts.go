@@ -38,8 +38,8 @@ type changRoberts struct {
 	all  bool      // the twin's fault: it passes on lower ids too
 }
 
-func withIDs(all bool) func(protocol.Setting, []sim.NodeID, int) method {
-	return func(_ protocol.Setting, ring []sim.NodeID, i int) method {
+func withIDs(all bool) func(protocol.Setting, []sim.NodeID, int) Algorithm {
+	return func(_ protocol.Setting, ring []sim.NodeID, i int) Algorithm {
 		return &changRoberts{next: after(ring, sim.NodeID(i))[0], all: all}
 	}
 }
@@ -69,17 +69,17 @@ func changRobertsMessages(s protocol.Setting) float64 {
 	return math.NaN()
 }
 
-func (c *changRoberts) begin(env *sim.Env, m *member) { c.pass(env, candidate{m.term, env.Self()}) }
+func (c *changRoberts) Begin(env *sim.Env, m *Member) { c.pass(env, candidate{m.term, env.Self()}) }
 
 func (c *changRoberts) pass(env *sim.Env, best candidate) {
 	c.best = best
 	env.Send(c.next, best, passed(env, best.ID))
 }
 
-func (c *changRoberts) receive(env *sim.Env, m *member, _ sim.NodeID, message sim.Message) {
+func (c *changRoberts) Receive(env *sim.Env, m *Member, _ sim.NodeID, message sim.Message) {
 	switch message := message.(type) {
 	case candidate:
-		m.hear(env, message.Term)
+		m.Hear(env, message.Term)
 		own := candidate{message.Term, env.Self()}
 		switch {
 		case message == own:
@@ -95,10 +95,8 @@ func (c *changRoberts) receive(env *sim.Env, m *member, _ sim.NodeID, message si
 		}
 	case elected:
 		if message.ID != env.Self() {
-			m.follow(env, message.ID, message.Term)
+			m.Follow(env, message.ID, message.Term)
 			env.Send(c.next, message)
 		}
 	}
 }
-
-func (c *changRoberts) wake(*sim.Env, *member, string) {}

@@ -16,12 +16,12 @@ func (heartbeat) Type() string { return "heartbeat" }
 func (ping) Type() string      { return "ping" }
 
 // isSettled reports whether the process has a leader and need not watch it any more.
-func (m *member) isSettled(env *sim.Env) bool {
+func (m *Member) isSettled(env *sim.Env) bool {
 	return m.led > 0 && m.led == m.term && time.Duration(env.Elapsed()) >= m.watch
 }
 
 // listen waits until the next heartbeat or ping is due.
-func (m *member) listen(env *sim.Env) {
+func (m *Member) listen(env *sim.Env) {
 	m.idle = m.isSettled(env)
 	env.StopTimer("silence")
 	env.StopTimer("ping")
@@ -42,7 +42,7 @@ func (m *member) listen(env *sim.Env) {
 
 // check is called when a timer of the detector runs out. Silence is all that it can notice: a slow message, a pause of the leader and a
 // partition are as silent as a crash.
-func (m *member) check(env *sim.Env, timer string) {
+func (m *Member) check(env *sim.Env, timer string) {
 	switch {
 	case m.isSettled(env):
 		m.idle = true

@@ -10,6 +10,16 @@
 // Acknowledgements, heartbeats and pings are counted apart. In chang-roberts the ids stand in rising order here; if they stand in random order and
 // all start, there are n(1 + 1/2 + … + 1/n) messages on average, and n for the announcement.
 //
+// # Faults
+//
+// Bully and ring survive crashes and restarts while leaders are watched (the knob watch); raft also survives loss, duplicates and
+// partitions, as long as a majority is up. A process that is back holds an election at once, as in the textbooks, so in bully and ring
+// two may lead for a few messages. Garcia-Molina's own algorithm prevents that: it first halts all lower processes.
+//
+// # One's own algorithm
+//
+// Write an [Algorithm], and give it to [Own] and [protocol.Family.Mark].
+//
 // # What is not promised
 //
 // A crash is known only by silence, and a slow message, a long pause and a partition are as silent. So each algorithm can have two leaders at

@@ -17,17 +17,19 @@ var Family = protocol.Family{
 	Events: "begin and end of span leader, and announce: two leaders at once, processes that follow none or a dead one",
 	Reads:  "begin end announce applied", Tells: "announce:leader",
 	Algorithms: []protocol.Algorithm{
-		{Name: "bully", Source: "H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982", Timed: true, Endures: leaderCrashes,
-			Nodes: setup{by: newBully}.nodes, Formulas: messages(bullyMessages)},
+		{Name: "bully", Source: "textbooks, after H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982, who halts lower processes first",
+			Timed: true, Endures: leaderCrashes,
+			Survives: recovers, Waives: notRound, Nodes: setup{by: newBully}.nodes, Formulas: messages(bullyMessages)},
 		{Name: "ring", Source: "textbooks, after G. Le Lann, IFIP Congress, 1977; whoever finds its own id ends a round", Timed: true, Endures: leaderCrashes,
-			Nodes: setup{by: withRing(false)}.nodes, Formulas: messages(ringMessages)},
+			Survives: recovers, Nodes: setup{by: withRing(false)}.nodes, Formulas: messages(ringMessages)},
 		{Name: "ring-published", Source: "the same as published: only its initiator ends a round", Timed: true, Breaks: []string{NoCircle},
 			Endures: map[string]string{"fault": "at 500us crash P1", "until": "1s"}, Nodes: setup{by: withRing(true)}.nodes,
-			Formulas: messages(ringMessages)},
+			Formulas: messages(ringMessages), Endless: circles},
 		{Name: "chang-roberts", Source: "E. Chang and R. Roberts, CACM 22(5), 1979, with a second round for the winner", FIFO: true,
-			Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages)},
+			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages)},
 		{Name: "raft", Source: "D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2", Timed: true, Breaks: []string{Highest}, Endures: leaderCrashes,
-			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader}}, // a replaced leader learns it late
+			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle}, // a replaced leader learns it late
+			Survives: watched(protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority})},
 		{Name: "bully-impatient", Source: "it waits for half the time that an answer may take: a slow message is taken for a crash", Twin: true, Timed: true,
 			Breaks: []string{OneLeader, OneATerm}, Nodes: setup{by: newBully, hurry: 0.5}.nodes},
 		{Name: "bully-unfenced", Source: "the store takes every write, also that of a leader that was paused and replaced", Twin: true, Timed: true,
@@ -83,15 +85,38 @@ const perElection = "messages"
 // leaderCrashes is a world in which the highest of four crashes, and mostly leads.
 var leaderCrashes = map[string]string{"watch": "900ms", "fault": "at 400ms crash P4"}
 
+// notRound is waived where no message gathers the ids that it passes, so that the rule has nothing to judge.
+var notRound = []string{NoCircle}
+
+// recovers is what the textbooks claim of bully and ring. A process that is back takes over at once, so for a moment two may lead.
+var recovers = watched(protocol.Survival{Faults: protocol.Crash | protocol.Restart, Waives: []string{OneLeader, OneATerm}, By: protocol.Restart})
+
+// watched lets faults come while leaders are watched, and write.
+func watched(s protocol.Survival) protocol.Survival {
+	s.Spared, s.Knobs, s.Within = []string{"S"}, map[string]string{"watch": "2s", "writes": "3"}, "watch"
+	return s
+}
+
+// Own returns an algorithm of one's own for [protocol.Family.Mark]. Create makes the part of process i of n. The family starts the
+// elections, watches the leader, and records who leads and who follows. For faults, set Survives.Faults; if any id may win, add Highest
+// to Waives.
+func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
+	_, isTimed := create(0, 2).(timed)
+	by := func(s protocol.Setting, _ []sim.NodeID, i int) Algorithm { return create(i, s.N) }
+	return protocol.Algorithm{Name: name, Timed: isTimed, Waives: []string{NoCircle}, Survives: watched(protocol.Survival{}),
+		Nodes: setup{by: by, untimed: !isTimed, meek: true}.nodes}
+}
+
 func messages(of protocol.Formula) map[string]protocol.Formula {
 	return map[string]protocol.Formula{perElection: of}
 }
 
 // setup is how the members of an algorithm differ from those of others.
 type setup struct {
-	by       func(s protocol.Setting, ring []sim.NodeID, i int) method
+	by       func(s protocol.Setting, ring []sim.NodeID, i int) Algorithm
 	untimed  bool    // it never waits, and needs no limit of how long a message takes
 	random   bool    // it bears silence for a random time, and lets any id lead
+	meek     bool    // it holds no election because a lower id leads
 	hurry    float64 // the part of the time that it does not wait; a twin's fault
 	unfenced bool    // the store takes every write; likewise
 }
@@ -113,7 +138,7 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	like := member{n: s.N, bullies: !u.random && !u.untimed, beat: s.Duration("beat"), watch: s.Duration("watch"), asks: s.Text("detector") == "pings" && !u.random,
+	like := Member{n: s.N, bullies: !u.random && !u.untimed && !u.meek, beat: s.Duration("beat"), watch: s.Duration("watch"), asks: s.Text("detector") == "pings" && !u.random,
 		writer: writer{writes: s.Int("writes"), every: s.Duration("beat"), fenced: !u.unfenced}}
 	if like.bound, err = u.bound(s); err != nil {
 		return nil, err
@@ -147,4 +172,4 @@ func (u setup) bound(s protocol.Setting) (time.Duration, error) {
 	return time.Duration((1 - u.hurry) * s.Float("patience") * float64(min(delay.Max(), longest)+time.Millisecond)), nil
 }
 
-func newBully(protocol.Setting, []sim.NodeID, int) method { return &bully{} }
+func newBully(protocol.Setting, []sim.NodeID, int) Algorithm { return &bully{} }

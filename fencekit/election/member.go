@@ -10,20 +10,29 @@ import (
 	"fence/internal/lists"
 )
 
-// method is an algorithm: how processes agree on a leader. It calls member.lead where the process has won, and member.follow where it
-// hears of another winner.
-type method interface {
-	begin(env *sim.Env, m *member) // holds an election in the term m.term
-	receive(env *sim.Env, m *member, from sim.NodeID, message sim.Message)
-	wake(env *sim.Env, m *member, timer string)
+// Algorithm is how processes agree on a leader: the part of one process. It calls [Member.Follow] where it learns who has won. With
+// a method
+//
+//	Timeout(env *sim.Env, m *Member, timer string)
+//
+// it may set timers, under other names than heartbeat, ping, silence and write. It keeps its state in fields, and none in maps.
+type Algorithm interface {
+	// Begin holds an election in the term [Member.Term]: at the start, after a restart, and when the leader falls silent.
+	Begin(env *sim.Env, m *Member)
+	Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Message)
+}
+
+// timed is an algorithm with timers.
+type timed interface {
+	Timeout(env *sim.Env, m *Member, timer string)
 }
 
 // office is the span in which a process acts as the leader.
 const office = "leader"
 
-// member is what all algorithms share: a process that knows whom it follows, and holds an election when its leader falls silent.
-type member struct {
-	by      method
+// Member is what all algorithms share: a process that knows whom it follows, and holds an election when its leader falls silent.
+type Member struct {
+	by      Algorithm
 	n       int           // members; a store comes after them
 	starts  bool          // it notices at the start that nobody leads
 	bullies bool          // it lets nobody with a lower id lead
@@ -42,7 +51,7 @@ type member struct {
 	writer writer
 }
 
-func (m *member) Start(env *sim.Env) {
+func (m *Member) Start(env *sim.Env) {
 	if term, ok := env.Load("term"); ok {
 		m.term = term.(int)
 	}
@@ -55,13 +64,22 @@ func (m *member) Start(env *sim.Env) {
 }
 
 // elect holds an election in a new term.
-func (m *member) elect(env *sim.Env) {
-	m.hear(env, m.term+1)
-	m.by.begin(env, m)
+func (m *Member) elect(env *sim.Env) {
+	m.Hear(env, m.term+1)
+	m.by.Begin(env, m)
 }
 
-// hear keeps the latest term, which a process must not forget when it crashes.
-func (m *member) hear(env *sim.Env, term int) {
+// Term is the latest that the process has heard of. Terms count from 1.
+func (m *Member) Term() int { return m.term }
+
+// Members is how many processes take part. They are the nodes from 0, and the number is the id.
+func (m *Member) Members() int { return m.n }
+
+// Bound is the longest time that a message is believed to take.
+func (m *Member) Bound() time.Duration { return m.bound }
+
+// Hear keeps the latest term, which a process must not forget when it crashes.
+func (m *Member) Hear(env *sim.Env, term int) {
 	if term > m.term {
 		m.term = term
 		env.Save("term", term)
@@ -69,19 +87,22 @@ func (m *member) hear(env *sim.Env, term int) {
 }
 
 // lead makes the process the leader of a term and tells the others.
-func (m *member) lead(env *sim.Env, term int, news sim.Message) {
-	m.follow(env, env.Self(), term)
+func (m *Member) lead(env *sim.Env, term int, news sim.Message) {
+	m.Follow(env, env.Self(), term)
 	if m.leads && news != nil {
 		m.tell(env, news)
 	}
 }
 
-// follow accepts a leader, unless the process knows a later one. Of two in one term the higher id counts.
-func (m *member) follow(env *sim.Env, leader sim.NodeID, term int) {
+// Follow accepts a leader, which may be the process itself, unless it knows a later one. Of two in one term the higher id counts.
+func (m *Member) Follow(env *sim.Env, leader sim.NodeID, term int) {
 	if term < m.led || term == m.led && leader < m.leader {
+		if m.bullies && leader > m.leader && m.led == m.term {
+			m.elect(env) // a higher process is back, and has missed the terms since its crash
+		}
 		return
 	}
-	m.hear(env, term)
+	m.Hear(env, term)
 	if m.bullies && leader < env.Self() {
 		m.elect(env)
 		return
@@ -102,7 +123,7 @@ func (m *member) follow(env *sim.Env, leader sim.NodeID, term int) {
 }
 
 // wait sets the timer of an election, in place of the one before. It stops when the process learns who leads.
-func (m *member) wait(env *sim.Env, timer string, d time.Duration) {
+func (m *Member) wait(env *sim.Env, timer string, d time.Duration) {
 	env.StopTimer(m.waits)
 	if m.led < m.term {
 		env.StopTimer("silence") // that nobody leads is known
@@ -113,7 +134,7 @@ func (m *member) wait(env *sim.Env, timer string, d time.Duration) {
 }
 
 // resign ends the process's own time as the leader.
-func (m *member) resign(env *sim.Env) {
+func (m *Member) resign(env *sim.Env) {
 	if m.leads {
 		m.leads = false
 		env.Record(trace.KindEnd, trace.S("span", office), trace.N("term", int64(m.led)))
@@ -121,11 +142,11 @@ func (m *member) resign(env *sim.Env) {
 	}
 }
 
-func (m *member) Receive(env *sim.Env, from sim.NodeID, message sim.Message) {
+func (m *Member) Receive(env *sim.Env, from sim.NodeID, message sim.Message) {
 	switch message := message.(type) {
 	case heartbeat:
 		if message.Term >= m.term {
-			m.follow(env, from, message.Term)
+			m.Follow(env, from, message.Term)
 		}
 	case ping:
 		if m.leads {
@@ -134,23 +155,23 @@ func (m *member) Receive(env *sim.Env, from sim.NodeID, message sim.Message) {
 	case granted, refused:
 		m.writer.receive(env, m, message)
 	default:
-		m.by.receive(env, m, from, message)
+		m.by.Receive(env, m, from, message)
 	}
 }
 
-func (m *member) Timeout(env *sim.Env, timer string) {
+func (m *Member) Timeout(env *sim.Env, timer string) {
 	switch timer {
 	case "heartbeat", "ping", "silence":
 		m.check(env, timer)
 	case "write":
 		m.writer.write(env, m)
 	default:
-		m.by.wake(env, m, timer)
+		m.by.(timed).Timeout(env, m, timer)
 	}
 }
 
 // tell sends a message to all other members.
-func (m *member) tell(env *sim.Env, message sim.Message) {
+func (m *Member) tell(env *sim.Env, message sim.Message) {
 	for to := range sim.NodeID(m.n) {
 		if to != env.Self() {
 			env.Send(to, message)

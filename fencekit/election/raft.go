@@ -2,6 +2,7 @@ package election
 
 import (
 	"fmt"
+	"slices"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
@@ -31,18 +32,18 @@ func (v vote) String() string {
 // was replaced learns it from its successor's.
 type raft struct {
 	log      int
-	votes    int
-	generous bool // the twin's fault: it votes for all who ask
+	voters   []sim.NodeID // for it in this term, each once however often its vote arrives
+	generous bool         // the twin's fault: it votes for all who ask
 }
 
-func newRaft(generous bool) func(protocol.Setting, []sim.NodeID, int) method {
-	return func(s protocol.Setting, _ []sim.NodeID, i int) method {
+func newRaft(generous bool) func(protocol.Setting, []sim.NodeID, int) Algorithm {
+	return func(s protocol.Setting, _ []sim.NodeID, i int) Algorithm {
 		return &raft{log: i * s.Int("behind"), generous: generous}
 	}
 }
 
-func (r *raft) begin(env *sim.Env, m *member) {
-	r.votes = 1
+func (r *raft) Begin(env *sim.Env, m *Member) {
+	r.voters = []sim.NodeID{env.Self()}
 	env.Save("voted", m.term)
 	m.listen(env) // for another random time, after which the votes count as split
 	for to := range sim.NodeID(m.n) {
@@ -52,7 +53,7 @@ func (r *raft) begin(env *sim.Env, m *member) {
 	}
 }
 
-func (r *raft) receive(env *sim.Env, m *member, from sim.NodeID, message sim.Message) {
+func (r *raft) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Message) {
 	switch message := message.(type) {
 	case requestVote:
 		r.hear(env, m, message.Term)
@@ -65,26 +66,24 @@ func (r *raft) receive(env *sim.Env, m *member, from sim.NodeID, message sim.Mes
 		env.Send(from, vote{m.term, granted})
 	case vote:
 		r.hear(env, m, message.Term)
-		if !message.Granted || message.Term < m.term {
+		if !message.Granted || message.Term < m.term || slices.Contains(r.voters, from) {
 			return
 		}
-		if r.votes++; r.votes == m.n/2+1 && m.led < m.term {
+		if r.voters = append(r.voters, from); len(r.voters) == m.n/2+1 && m.led < m.term {
 			m.lead(env, m.term, heartbeat{m.term})
 		}
 	}
 }
 
 // hear goes over to a later term, in which the process follows nobody yet.
-func (r *raft) hear(env *sim.Env, m *member, term int) {
+func (r *raft) hear(env *sim.Env, m *Member, term int) {
 	if term <= m.term {
 		return
 	}
 	unwatched := m.leads || m.idle
-	m.hear(env, term)
+	m.Hear(env, term)
 	m.resign(env)
 	if unwatched {
 		m.listen(env)
 	}
 }
-
-func (r *raft) wake(*sim.Env, *member, string) {}

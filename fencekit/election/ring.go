@@ -3,10 +3,12 @@ package election
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/fencekit/trace"
 )
 
 // collecting goes round and gathers ids; winner goes round after it and names the highest of them. Both have an initiator.
@@ -51,8 +53,8 @@ type passing struct {
 	of     sim.Message
 }
 
-func withRing(published bool) func(protocol.Setting, []sim.NodeID, int) method {
-	return func(_ protocol.Setting, ring []sim.NodeID, i int) method {
+func withRing(published bool) func(protocol.Setting, []sim.NodeID, int) Algorithm {
+	return func(_ protocol.Setting, ring []sim.NodeID, i int) Algorithm {
 		return &collectingRing{next: after(ring, sim.NodeID(i)), published: published}
 	}
 }
@@ -60,18 +62,18 @@ func withRing(published bool) func(protocol.Setting, []sim.NodeID, int) method {
 // ringMessages are two rounds for each process that starts.
 func ringMessages(s protocol.Setting) float64 { return float64(2 * s.N * s.Int("starters")) }
 
-func (r *collectingRing) begin(env *sim.Env, m *member) {
+func (r *collectingRing) Begin(env *sim.Env, m *Member) {
 	r.pass(env, m, passing{of: collecting{m.term, env.Self(), []sim.NodeID{env.Self()}}})
 	r.wait(env, m)
 }
 
 // wait gives an election the time of two rounds in which every successor of each process is silent.
-func (r *collectingRing) wait(env *sim.Env, m *member) {
+func (r *collectingRing) wait(env *sim.Env, m *Member) {
 	m.wait(env, "rounds", time.Duration(6*m.n)*m.bound)
 }
 
 // pass sends a message to the next successor that has not been tried.
-func (r *collectingRing) pass(env *sim.Env, m *member, p passing) {
+func (r *collectingRing) pass(env *sim.Env, m *Member, p passing) {
 	r.number++
 	p.number = r.number
 	to := r.next[p.tried]
@@ -89,7 +91,7 @@ func (r *collectingRing) pass(env *sim.Env, m *member, p passing) {
 	env.Send(to, parcel{p.number, p.of}, passed(env, ids...))
 }
 
-func (r *collectingRing) receive(env *sim.Env, m *member, from sim.NodeID, message sim.Message) {
+func (r *collectingRing) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Message) {
 	switch message := message.(type) {
 	case ack:
 		r.take(message.Number)
@@ -124,9 +126,9 @@ func (r *collectingRing) isRound(env *sim.Env, by sim.NodeID, ids []sim.NodeID) 
 	return by == env.Self() || !r.published && slices.Contains(ids, env.Self())
 }
 
-func (r *collectingRing) collect(env *sim.Env, m *member, c collecting) {
+func (r *collectingRing) collect(env *sim.Env, m *Member, c collecting) {
 	if c.Term > m.term {
-		m.hear(env, c.Term)
+		m.Hear(env, c.Term)
 		r.wait(env, m)
 	}
 	if r.isRound(env, c.By, c.IDs) {
@@ -137,11 +139,11 @@ func (r *collectingRing) collect(env *sim.Env, m *member, c collecting) {
 	r.pass(env, m, passing{of: c})
 }
 
-func (r *collectingRing) announce(env *sim.Env, m *member, w winner) {
+func (r *collectingRing) announce(env *sim.Env, m *Member, w winner) {
 	if len(w.IDs) > 0 && r.isRound(env, w.By, w.IDs) {
 		return
 	}
-	m.follow(env, w.Leader, w.Term)
+	m.Follow(env, w.Leader, w.Term)
 	w.IDs = r.add(env, w.IDs)
 	r.pass(env, m, passing{of: w})
 }
@@ -152,7 +154,7 @@ func (r *collectingRing) add(env *sim.Env, ids []sim.NodeID) []sim.NodeID {
 }
 
 // wake takes a silent successor for crashed. If it is the one that was to lead, there is a new election.
-func (r *collectingRing) wake(env *sim.Env, m *member, timer string) {
+func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "rounds" { // a message was lost with the process that had it
 		m.elect(env)
 		return
@@ -171,4 +173,18 @@ func (r *collectingRing) wake(env *sim.Env, m *member, timer string) {
 	}
 	p.tried++
 	r.pass(env, m, p)
+}
+
+// circles finds a message of the published ring that nobody will end: it has gone round ten times with the ids of two whole rounds.
+func circles(l *trace.Log, since int) string {
+	n, full := len(l.Header.Actors), 0
+	for i := len(l.Events) - 1; i >= max(since, len(l.Events)-1000*n); i-- {
+		if e := l.Events[i]; e.Kind == trace.KindSend && strings.Count(field(e, "ids"), ",") >= 2*(n-1) {
+			full++
+		}
+	}
+	if full < 10*n {
+		return ""
+	}
+	return "a message circles for ever: the process that alone could end its round is down"
 }

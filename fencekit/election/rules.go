@@ -124,9 +124,17 @@ func agreed(l *trace.Log) audit.Verdict {
 		return protocol.Unknown("no process is up")
 	}
 	if !slices.ContainsFunc(all, func(f follower) bool { return f.name == leader }) {
-		return protocol.Broken([]int{first}, "all follow %s, which is down", leader)
+		return protocol.Broken([]int{first}, "all follow %s, which is down%s", leader, unwatched(l))
 	}
 	return protocol.Held("%d processes follow %s", len(all), leader)
+}
+
+// unwatched explains a crash that nobody notices in a run of this family.
+func unwatched(l *trace.Log) string {
+	if _, s, err := (&protocol.Family{Name: "election"}).Logged(l.Header); err == nil && s.Knobs["watch"] != "" {
+		return "; leaders are watched only until " + s.Knobs["watch"] + ": set watch for longer"
+	}
+	return ""
 }
 
 // highest holds if in the end nobody follows a process while one with a higher id is up.
@@ -156,7 +164,7 @@ func highest(l *trace.Log) audit.Verdict {
 func noCircle(l *trace.Log) audit.Verdict {
 	messages := 0
 	for i, e := range l.Events {
-		if e.Kind != trace.KindSend || field(e, "ids") == "" {
+		if e.Kind != trace.KindSend || !strings.Contains(field(e, "ids"), ",") {
 			continue
 		}
 		messages++
@@ -168,7 +176,7 @@ func noCircle(l *trace.Log) audit.Verdict {
 		}
 	}
 	if messages == 0 {
-		return protocol.Unknown("no message says which processes it has passed")
+		return protocol.Unknown("no message gathers the processes that it passes")
 	}
 	return protocol.Held("%d messages, none of which circles", messages)
 }

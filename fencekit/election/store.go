@@ -34,7 +34,7 @@ type writer struct {
 	token int64
 }
 
-func (w *writer) start(env *sim.Env, m *member) {
+func (w *writer) start(env *sim.Env, m *Member) {
 	w.left, w.token = w.writes, 0
 	env.StopTimer("write") // of an earlier office
 	switch {
@@ -46,7 +46,7 @@ func (w *writer) start(env *sim.Env, m *member) {
 	}
 }
 
-func (w *writer) receive(env *sim.Env, m *member, answer sim.Message) {
+func (w *writer) receive(env *sim.Env, m *Member, answer sim.Message) {
 	switch answer := answer.(type) {
 	case granted:
 		w.token = answer.Token
@@ -58,7 +58,7 @@ func (w *writer) receive(env *sim.Env, m *member, answer sim.Message) {
 	}
 }
 
-func (w *writer) write(env *sim.Env, m *member) {
+func (w *writer) write(env *sim.Env, m *Member) {
 	if !m.leads || w.left == 0 {
 		return
 	}

@@ -90,7 +90,7 @@ func (f *Family) checkRules(ctx context.Context, a *Algorithm, seeds int) error 
 		case !f.keeps(a, r.Name):
 		case violated >= 0:
 			errs = append(errs, errors.New(verdicts[violated].String()))
-		case find(audit.OK) < 0:
+		case find(audit.OK) < 0 && a.promises(r.Name):
 			errs = append(errs, fmt.Errorf("%s: what this rule is about never happened", r.Name))
 		}
 	}
