@@ -175,14 +175,23 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 }
 
 func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
+	// Whoever chooses a workload or faults gets just that.
+	twins := len(x.setting.Knobs) == 0 && o.Crashes+o.Losses == 0 && x.setting.N <= defaultProcesses
 	found, err := x.f.Explore(ctx, x.name, x.setting, protocol.ExploreOptions{Crashes: o.Crashes, Losses: o.Losses,
-		MaxStates: o.MaxStates, Progress: o.Progress})
+		MaxStates: o.MaxStates, Progress: o.Progress, Twins: twins})
 	if err != nil {
 		return nil, err
 	}
 	all := &explored{subjectIs: x.about(), executions: found.Executions, states: found.States, deepest: found.Deepest,
 		stopped: found.Stopped, rows: found.Frame}
-	small := x.f.Small(x.name, x.setting)
+	for i, w := range found.Workloads {
+		if i == 0 {
+			all.workloads = append(all.workloads, "explored: "+w.String())
+		} else {
+			all.workloads = append(all.workloads, "and also: "+w.String())
+		}
+	}
+	small := found.ShownBy[max(0, slices.IndexFunc(found.Counterexamples, func(c *sim.Counterexample) bool { return c != nil }))]
 	for _, k := range x.f.Knobs {
 		if _, given := x.setting.Knobs[k.Name]; !given && small.Knobs[k.Name] != "" {
 			all.with += " and with --set " + k.Name + "=" + small.Knobs[k.Name]

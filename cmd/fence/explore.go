@@ -209,7 +209,7 @@ func (r *scenarioRun) exploredSheet(x *explored) *sheet {
 		s.lead("line", func(row int) string { return strconv.Itoa(x.expected[row].Line) })
 	}
 	s.drawing = r.counterexamples(x)
-	s.notes = []string{covered(x)}
+	s.notes = slices.Insert(slices.Clone(x.workloads), min(1, len(x.workloads)), covered(x))
 	if len(x.expected) == 0 {
 		s.notes = append(s.notes, "the scenario expects nothing")
 	}

@@ -56,7 +56,8 @@ type explored struct {
 	interleavings      float64
 	stopped            string
 	rows               func() (frame.Frame, error)
-	with               string // further flags with which the script of a counterexample is replayed
+	workloads          []string // what was explored, a note each
+	with               string   // further flags with which the script of a counterexample is replayed
 }
 
 // counterexample is an execution that violates an expectation.

@@ -2,6 +2,7 @@ package families_test
 
 import (
 	"fmt"
+	"os"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -69,6 +70,23 @@ func TestFamiliesOfLogsThatNameNone(t *testing.T) {
 	} {
 		if got := audit.FamiliesOf(frame.Must(trace.Read(strings.NewReader(text)))); fmt.Sprint(got) != want {
 			t.Errorf("%q: got %v, want %s", text, got, want)
+		}
+	}
+}
+
+// TestFamilies throws 30 combinations of faults at each algorithm. This throws a thousand, in make long.
+func TestManyFaults(t *testing.T) {
+	if os.Getenv("FENCE_LONG") == "" {
+		t.Skip("takes minutes; set FENCE_LONG")
+	}
+	for _, f := range families.All {
+		for _, a := range f.Algorithms {
+			t.Run(f.Name+"/"+a.Name, func(t *testing.T) {
+				t.Parallel()
+				if found := frame.Must(f.Strain(t.Context(), a.Name, 1000)); found != nil {
+					t.Errorf("fence run %s/%s %s: %v", f.Name, a.Name, found.Setting.Flags(), found.Verdict)
+				}
+			})
 		}
 	}
 }

@@ -12,10 +12,10 @@ import (
 // stamped is a message with its Lamport time, and ack says that its sender has received one.
 type (
 	stamped struct {
-		post
+		Post
 		Time uint64
 	}
-	ack struct{ Of post }
+	ack struct{ Of Post }
 )
 
 func (s stamped) String() string { return fmt.Sprintf("post(%d)", s.Time) }
@@ -39,37 +39,37 @@ type acknowledged struct {
 
 // acks are those of one message, which may arrive before it.
 type acks struct {
-	of post
+	of Post
 	n  int
 }
 
-func (a *acknowledged) multicast(env *sim.Env, m *member, p post) {
+func (a *acknowledged) Multicast(env *sim.Env, m *Member, p Post) {
 	a.clock++
-	m.toAll(env, stamped{p, a.clock})
+	m.ToAll(env, stamped{p, a.clock})
 }
 
-func (a *acknowledged) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
+func (a *acknowledged) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
 	switch x := x.(type) {
 	case stamped:
 		a.clock = max(a.clock, x.Time)
 		a.queue = append(a.queue, x)
-		m.toAll(env, ack{x.post}, trace.S("acks", x.name(env)))
+		m.ToAll(env, ack{x.Post}, trace.S("acks", x.name(env)))
 	case ack:
 		a.count(x.Of)
 	}
 	for len(a.queue) > 0 {
 		first := slices.MinFunc(a.queue, stamped.compare)
-		all := acks{first.post, m.size}
+		all := acks{first.Post, m.size}
 		if !a.impatient && !slices.Contains(a.acks, all) {
 			return
 		}
 		a.queue = slices.DeleteFunc(a.queue, func(s stamped) bool { return s == first })
 		a.acks = slices.DeleteFunc(a.acks, func(x acks) bool { return x == all })
-		m.deliver(env, first.post)
+		m.Deliver(env, first.Post)
 	}
 }
 
-func (a *acknowledged) count(of post) {
+func (a *acknowledged) count(of Post) {
 	i := slices.IndexFunc(a.acks, func(x acks) bool { return x.of == of })
 	if i < 0 {
 		i, a.acks = len(a.acks), append(a.acks, acks{of: of})

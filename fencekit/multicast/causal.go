@@ -11,7 +11,7 @@ import (
 // dated is a message with its vector: its number among its sender's messages, and of each other process how many messages the sender
 // had delivered.
 type dated struct {
-	post
+	Post
 	Vector []int
 }
 
@@ -26,13 +26,13 @@ type causal struct {
 	held      []dated
 }
 
-func (c *causal) multicast(env *sim.Env, m *member, p post) {
+func (c *causal) Multicast(env *sim.Env, m *Member, p Post) {
 	vector := slices.Clone(c.delivered)
 	vector[p.By] = p.Nth
-	m.toAll(env, dated{p, vector})
+	m.ToAll(env, dated{p, vector})
 }
 
-func (c *causal) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
+func (c *causal) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
 	c.held = append(c.held, x.(dated))
 	for {
 		i := slices.IndexFunc(c.held, c.isNext)
@@ -42,7 +42,7 @@ func (c *causal) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
 		next := c.held[i]
 		c.held = slices.Delete(c.held, i, i+1)
 		c.delivered[next.By] = max(c.delivered[next.By], next.Nth)
-		m.deliver(env, next.post)
+		m.Deliver(env, next.Post)
 	}
 }
 
@@ -59,6 +59,6 @@ func (c *causal) isNext(d dated) bool {
 	return true
 }
 
-func withVectors(skips bool) func(n int) order {
-	return func(n int) order { return &causal{skips: skips, delivered: make([]int, n)} }
+func withVectors(skips bool) func(n int) Algorithm {
+	return func(n int) Algorithm { return &causal{skips: skips, delivered: make([]int, n)} }
 }

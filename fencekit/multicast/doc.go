@@ -16,6 +16,10 @@
 // Members of a group keep copies of one bank account of 1000. P1, P3 and so on deposit 100, P2, P4 and so on add 1 % interest. In
 // one order that makes 1111, in the other 1110. The first members to deliver P1's last message answer it, so that some messages depend on others.
 //
+// # One's own algorithm
+//
+// Write an [Algorithm], and give it to [Own] and [protocol.Family.Mark].
+//
 // # What is not promised
 //
 // A process that crashes while it sends the copies of a message leaves some members without it; only reliable makes good for that.

@@ -15,26 +15,28 @@ var Family = protocol.Family{
 	Reads:  "create deliver state:val", Tells: "send:acks", Reject: reject,
 	Algorithms: []protocol.Algorithm{
 		{Name: "unordered", Source: "a copy to each, and nothing more", Breaks: []string{FIFO, Causal, Total, Replicas},
-			Nodes: members(func(int) order { return unordered{} }), Formulas: costs(copies, 1)},
+			Nodes: members(func(int) Algorithm { return unordered{} }), Formulas: costs(copies, 1)},
 		{Name: "reliable", Source: "textbooks: whoever receives a message first sends it on, so that a sender may crash halfway",
-			Breaks: []string{FIFO, Causal, Total, Replicas}, Nodes: members(func(n int) order { return &reliable{had: make([][]bool, n)} }), Formulas: costs(relayed, 1)},
+			Breaks: []string{FIFO, Causal, Total, Replicas}, Survives: protocol.Survival{Faults: protocol.Crash | protocol.Duplicates, Knobs: halfway},
+			Nodes: members(func(n int) Algorithm { return &reliable{had: make([][]bool, n)} }), Formulas: costs(relayed, 1)},
 		{Name: "fifo", Source: "textbooks: the messages of each sender have numbers", Breaks: []string{Causal, Total, Replicas},
-			Nodes: members(func(n int) order { return &fifo{delivered: make([]int, n)} }), Formulas: costs(copies, 1)},
+			Nodes: members(func(n int) Algorithm { return &fifo{delivered: make([]int, n)} }), Formulas: costs(copies, 1)},
 		{Name: "causal", Source: "K. Birman, A. Schiper and P. Stephenson, ACM TOCS 9(3), 1991", Breaks: []string{Total, Replicas},
 			Nodes: members(withVectors(false)), Formulas: costs(copies, 1)},
 		{Name: "acknowledged", Source: "L. Lamport, CACM 21(7), 1978: by the time of sending, once all have acknowledged", FIFO: true,
-			Explored: concurrent, Nodes: members(func(int) order { return &acknowledged{} }),
+			Explored: concurrent, Nodes: members(func(int) Algorithm { return &acknowledged{} }),
 			Formulas: costs(func(n float64) (all, network float64) { return n + n*n, n*n - 1 }, 2)},
 		{Name: "sequencer", Source: "textbooks: a server sends on what reaches it", FIFO: true,
+			Survives: protocol.Survival{Faults: protocol.Crash, Spared: []string{"S"}},
 			Explored: concurrent, Nodes: withServer, Formulas: costs(func(n float64) (all, network float64) { return n + 1, n + 1 }, 2)},
 		{Name: "reliable-forgetful", Source: "every copy is delivered", Twin: true, Breaks: []string{Once},
-			Nodes: members(func(n int) order { return &reliable{forgetful: true, had: make([][]bool, n)} })},
+			Nodes: members(func(n int) Algorithm { return &reliable{forgetful: true, had: make([][]bool, n)} })},
 		{Name: "causal-with-gaps", Source: "nobody looks whether an earlier message of the sender is missing", Twin: true,
 			Breaks: []string{FIFO, Causal, Total, Replicas}, Nodes: members(withVectors(true))},
 		{Name: "acknowledged-impatient", Source: "the first of the queue is delivered without acknowledgements", Twin: true, FIFO: true,
-			Explored: concurrent, Breaks: []string{Causal, Total, Replicas}, Nodes: members(func(int) order { return &acknowledged{impatient: true} })},
+			Explored: concurrent, Breaks: []string{Causal, Total, Replicas}, Nodes: members(func(int) Algorithm { return &acknowledged{impatient: true} })},
 		{Name: "acknowledged-overtaken", Source: "acknowledgements overtake messages: channels do not keep their order", Twin: true,
-			Explored: concurrent, Breaks: []string{FIFO, Causal, Total, Replicas}, Nodes: members(func(int) order { return &acknowledged{} })},
+			Explored: concurrent, Breaks: []string{FIFO, Causal, Total, Replicas}, Nodes: members(func(int) Algorithm { return &acknowledged{} })},
 	},
 	Rules: []protocol.Rule{
 		{Name: Once, Judge: once, Compares: []trace.Kind{}},
@@ -59,6 +61,9 @@ var Family = protocol.Family{
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
+
+// halfway lets a sender crash between two copies.
+var halfway = map[string]string{"apart": "2ms", "every": "10ms"}
 
 // concurrent is an exploration with two messages that know nothing of each other, for algorithms that put those in order too.
 var concurrent = map[string]string{"senders": "2", "posts": "1", "answers": "0"}

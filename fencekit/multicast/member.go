@@ -11,26 +11,43 @@ import (
 	"fence/fencekit/trace"
 )
 
-// order is an algorithm: it sends what a member multicasts, and calls member.deliver when a message may be delivered.
-type order interface {
-	multicast(env *sim.Env, m *member, p post)
-	receive(env *sim.Env, m *member, from sim.NodeID, x sim.Message)
+// Algorithm is the part of one process: it sends what the member multicasts, and calls [Member.Deliver] when a message may be
+// delivered. With a method
+//
+//	Timeout(env *sim.Env, m *Member, timer string)
+//
+// it may set timers, under other names than post and copy. It keeps its state in fields, and none in maps.
+type Algorithm interface {
+	Multicast(env *sim.Env, m *Member, p Post)
+	Receive(env *sim.Env, m *Member, from sim.NodeID, x sim.Message)
 }
 
-// post is a message to the group: the nth of its sender, from 1.
-type post struct {
+// timed is an algorithm with timers.
+type timed interface {
+	Timeout(env *sim.Env, m *Member, timer string)
+}
+
+// Own returns an algorithm of one's own for [protocol.Family.Mark]. Create makes the part of process i of n. The family multicasts,
+// answers and keeps the accounts. Put the orders that it need not keep into Waives: for causal order, Total and Replicas.
+func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
+	_, isTimed := create(0, 2).(timed)
+	return protocol.Algorithm{Name: name, Timed: isTimed, Survives: protocol.Survival{Knobs: halfway}, Nodes: membersOf(create)}
+}
+
+// Post is a message to the group: the nth of its sender, from 1. It can be sent as it is, or within another message.
+type Post struct {
 	By  sim.NodeID
 	Nth int
 }
 
-func (post) Type() string { return "post" }
+func (Post) Type() string { return "post" }
 
 // name is how the log calls a post.
-func (p post) name(env *sim.Env) string { return fmt.Sprintf("%s.%d", env.Name(p.By), p.Nth) }
+func (p Post) name(env *sim.Env) string { return fmt.Sprintf("%s.%d", env.Name(p.By), p.Nth) }
 
-// member is the workload: a member of the group with its copy of the account.
-type member struct {
-	by      order
+// Member is the workload: a member of the group with its copy of the account.
+type Member struct {
+	by      Algorithm
 	size    int // of the group, whose members are the first nodes
 	left    int // multicasts to come by itself
 	sent    int
@@ -49,7 +66,11 @@ type letter struct {
 }
 
 // members returns the nodes of an algorithm without servers.
-func members(by func(n int) order) func(protocol.Setting) ([]sim.Node, error) {
+func members(by func(n int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
+	return membersOf(func(_, n int) Algorithm { return by(n) })
+}
+
+func membersOf(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		for _, knob := range []string{"senders", "posts"} {
 			if s.Int(knob) == 0 {
@@ -67,7 +88,7 @@ func members(by func(n int) order) func(protocol.Setting) ([]sim.Node, error) {
 			}
 		}
 		return protocol.Nodes(s.N, func(i int) sim.Process {
-			m := &member{by: by(s.N), size: s.N, every: every, apart: s.Duration("apart"), cents: 1000_00}
+			m := &Member{by: by(i, s.N), size: s.N, every: every, apart: s.Duration("apart"), cents: 1000_00}
 			if i < s.Int("senders") {
 				m.left = s.Int("posts")
 			}
@@ -79,7 +100,7 @@ func members(by func(n int) order) func(protocol.Setting) ([]sim.Node, error) {
 	}
 }
 
-func (m *member) Start(env *sim.Env) {
+func (m *Member) Start(env *sim.Env) {
 	if env.Restarts() > 0 {
 		m.left, m.answers = 0, 0 // it does not know how far it came
 	}
@@ -88,7 +109,7 @@ func (m *member) Start(env *sim.Env) {
 }
 
 // rest lets some time pass until the next multicast.
-func (m *member) rest(env *sim.Env) {
+func (m *Member) rest(env *sim.Env) {
 	if m.left == 0 {
 		return
 	}
@@ -99,44 +120,47 @@ func (m *member) rest(env *sim.Env) {
 	env.SetTimer("post", d)
 }
 
-func (m *member) Timeout(env *sim.Env, timer string) {
-	if timer == "copy" {
+func (m *Member) Timeout(env *sim.Env, timer string) {
+	switch timer {
+	case "copy":
 		next := m.outbox[0]
 		m.outbox = m.outbox[1:]
 		env.Send(next.to, next.m, next.fields...)
 		if len(m.outbox) > 0 {
 			env.SetTimer("copy", m.apart)
 		}
-		return
+	case "post":
+		m.left--
+		m.post(env)
+		m.rest(env)
+	default:
+		m.by.(timed).Timeout(env, m, timer)
 	}
-	m.left--
-	m.post(env)
-	m.rest(env)
 }
 
-func (m *member) Receive(env *sim.Env, from sim.NodeID, x sim.Message) { m.by.receive(env, m, from, x) }
+func (m *Member) Receive(env *sim.Env, from sim.NodeID, x sim.Message) { m.by.Receive(env, m, from, x) }
 
 // post multicasts the next message.
-func (m *member) post(env *sim.Env) {
+func (m *Member) post(env *sim.Env) {
 	m.sent++
-	p := post{env.Self(), m.sent}
+	p := Post{env.Self(), m.sent}
 	var to []string
 	for i := range m.size {
 		to = append(to, env.Name(sim.NodeID(i)))
 	}
 	env.Record(trace.KindCreate, trace.S("post", p.name(env)), trace.S("to", strings.Join(to, ",")))
-	m.by.multicast(env, m, p)
+	m.by.Multicast(env, m, p)
 }
 
-// toAll sends a copy to each member, first to itself.
-func (m *member) toAll(env *sim.Env, x sim.Message, fields ...trace.Field) {
+// ToAll sends a copy to each member, first to itself.
+func (m *Member) ToAll(env *sim.Env, x sim.Message, fields ...trace.Field) {
 	for i := range m.size {
-		m.send(env, (env.Self()+sim.NodeID(i))%sim.NodeID(m.size), x, fields...)
+		m.Send(env, (env.Self()+sim.NodeID(i))%sim.NodeID(m.size), x, fields...)
 	}
 }
 
-// send sends one copy, at once or some time after the one before. A process that crashes in between has sent half a multicast.
-func (m *member) send(env *sim.Env, to sim.NodeID, x sim.Message, fields ...trace.Field) {
+// Send sends one copy, at once or some time after the one before. A process that crashes in between has sent half a multicast.
+func (m *Member) Send(env *sim.Env, to sim.NodeID, x sim.Message, fields ...trace.Field) {
 	if to == env.Self() || m.apart == 0 {
 		env.Send(to, x, fields...)
 		return
@@ -147,8 +171,8 @@ func (m *member) send(env *sim.Env, to sim.NodeID, x sim.Message, fields ...trac
 	m.outbox = append(m.outbox, letter{to, x, fields})
 }
 
-// deliver hands a message to the application, which changes the account.
-func (m *member) deliver(env *sim.Env, p post) {
+// Deliver hands a message to the application, which changes the account.
+func (m *Member) Deliver(env *sim.Env, p Post) {
 	if p.By%2 == 0 {
 		m.cents += 100_00
 	} else {
@@ -163,6 +187,6 @@ func (m *member) deliver(env *sim.Env, p post) {
 }
 
 // show records the account.
-func (m *member) show(env *sim.Env) {
+func (m *Member) show(env *sim.Env) {
 	env.Record(trace.KindState, trace.S("val", strings.TrimSuffix(fmt.Sprintf("%d.%02d", m.cents/100, m.cents%100), ".00")))
 }

@@ -9,21 +9,21 @@ type reliable struct {
 	had       [][]bool // by sender and number
 }
 
-func (r *reliable) multicast(env *sim.Env, m *member, p post) { m.toAll(env, p) }
+func (r *reliable) Multicast(env *sim.Env, m *Member, p Post) { m.ToAll(env, p) }
 
-func (r *reliable) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
-	p := x.(post)
+func (r *reliable) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
+	p := x.(Post)
 	isNew := r.take(p)
 	if isNew {
 		r.relay(env, m, p)
 	}
 	if isNew || r.forgetful {
-		m.deliver(env, p)
+		m.Deliver(env, p)
 	}
 }
 
 // take notes a message, and reports whether it is new.
-func (r *reliable) take(p post) bool {
+func (r *reliable) take(p Post) bool {
 	had := r.had[p.By]
 	for len(had) <= p.Nth {
 		had = append(had, false)
@@ -33,10 +33,10 @@ func (r *reliable) take(p post) bool {
 	return isNew
 }
 
-func (r *reliable) relay(env *sim.Env, m *member, p post) {
+func (r *reliable) relay(env *sim.Env, m *Member, p Post) {
 	for i := range m.size {
 		if to := sim.NodeID(i); p.By != env.Self() && to != p.By && to != env.Self() {
-			m.send(env, to, p)
+			m.Send(env, to, p)
 		}
 	}
 }

@@ -6,17 +6,17 @@ import (
 )
 
 // wish asks the server to send a message to all.
-type wish struct{ post }
+type wish struct{ Post }
 
 func (wish) Type() string { return "wish" }
 
 // sequencer is a member's side of a central server, which gives messages their order by sending them on as they arrive.
 type sequencer struct{}
 
-func (sequencer) multicast(env *sim.Env, m *member, p post) { env.Send(sim.NodeID(m.size), wish{p}) }
+func (sequencer) Multicast(env *sim.Env, m *Member, p Post) { env.Send(sim.NodeID(m.size), wish{p}) }
 
-func (sequencer) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
-	m.deliver(env, x.(post))
+func (sequencer) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
+	m.Deliver(env, x.(Post))
 }
 
 // server is that server.
@@ -25,10 +25,10 @@ type server struct{}
 func (server) Start(*sim.Env)           {}
 func (server) Timeout(*sim.Env, string) {}
 
-func (server) Receive(env *sim.Env, _ sim.NodeID, x sim.Message) { env.Broadcast(x.(wish).post) }
+func (server) Receive(env *sim.Env, _ sim.NodeID, x sim.Message) { env.Broadcast(x.(wish).Post) }
 
 // withServer returns the members and a server S.
 func withServer(s protocol.Setting) ([]sim.Node, error) {
-	nodes, err := members(func(int) order { return sequencer{} })(s)
+	nodes, err := members(func(int) Algorithm { return sequencer{} })(s)
 	return append(nodes, sim.Node{Name: "S", New: func() sim.Process { return server{} }}), err
 }

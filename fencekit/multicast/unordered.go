@@ -5,8 +5,8 @@ import "fence/fencekit/sim"
 // unordered delivers each message as it arrives.
 type unordered struct{}
 
-func (unordered) multicast(env *sim.Env, m *member, p post) { m.toAll(env, p) }
+func (unordered) Multicast(env *sim.Env, m *Member, p Post) { m.ToAll(env, p) }
 
-func (unordered) receive(env *sim.Env, m *member, _ sim.NodeID, x sim.Message) {
-	m.deliver(env, x.(post))
+func (unordered) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
+	m.Deliver(env, x.(Post))
 }

@@ -32,14 +32,12 @@ const (
 
 func withMemory(careless bool) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
-		nodes, err := clients(func(s protocol.Setting, i int) entrance { return &bakery{careless: careless, n: s.N, self: i} })(s)
+		nodes, err := clients(func(s protocol.Setting, i int) Algorithm { return &bakery{careless: careless, n: s.N, self: i} })(s)
 		return append(nodes, sim.Node{Name: "M", New: func() sim.Process { return &memory{registers: make([]uint64, 2*s.N)} }}), err
 	}
 }
 
-func (b *bakery) start(*sim.Env, *client) {}
-
-func (b *bakery) ask(env *sim.Env, _ *client) {
+func (b *bakery) Ask(env *sim.Env, _ *Client) {
 	if b.wants = b.doing == leaves; b.wants {
 		return
 	}
@@ -47,7 +45,7 @@ func (b *bakery) ask(env *sim.Env, _ *client) {
 	b.set(env, begins, b.n+b.self, 1)
 }
 
-func (b *bakery) leave(env *sim.Env, _ *client) { b.set(env, leaves, b.self, 0) }
+func (b *bakery) Leave(env *sim.Env, _ *Client) { b.set(env, leaves, b.self, 0) }
 
 func (b *bakery) set(env *sim.Env, doing step, register int, to uint64) {
 	b.doing = doing
@@ -59,12 +57,12 @@ func (b *bakery) get(env *sim.Env, doing step, register int) {
 	env.Send(sim.NodeID(b.n), read{register})
 }
 
-func (b *bakery) receive(env *sim.Env, c *client, _ sim.NodeID, m sim.Message) {
+func (b *bakery) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 	got := m.(value).Value
 	switch b.doing {
 	case leaves:
 		if b.doing = outside; b.wants {
-			b.ask(env, c)
+			b.Ask(env, c)
 		}
 	case begins:
 		b.looks = -1
@@ -93,7 +91,7 @@ func (b *bakery) receive(env *sim.Env, c *client, _ sim.NodeID, m sim.Message) {
 }
 
 // look goes on to the next process.
-func (b *bakery) look(env *sim.Env, c *client, doing step) {
+func (b *bakery) look(env *sim.Env, c *Client, doing step) {
 	if b.looks++; b.looks == b.self {
 		b.looks++
 	}
@@ -108,6 +106,6 @@ func (b *bakery) look(env *sim.Env, c *client, doing step) {
 		b.own.Time++
 		b.set(env, takes, b.self, b.own.Time)
 	default:
-		c.enter(env)
+		c.Enter(env)
 	}
 }

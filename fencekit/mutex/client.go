@@ -10,21 +10,41 @@ import (
 	"fence/fencekit/trace"
 )
 
-// entrance is an algorithm: how a process gets into the section. It calls client.enter when the process may enter.
-type entrance interface {
-	start(env *sim.Env, c *client)
-	ask(env *sim.Env, c *client)
-	leave(env *sim.Env, c *client)
-	receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message)
+// Algorithm is how a process gets into the section: the part of one process. It calls [Client.Enter] when the process may enter.
+// It may also have the methods
+//
+//	Start(env *sim.Env, c *Client)
+//	Timeout(env *sim.Env, c *Client, timer string)
+//
+// and with the latter set timers, under other names than ask and leave. It keeps its state in fields, and none in maps.
+type Algorithm interface {
+	Ask(env *sim.Env, c *Client)   // the process wants to enter
+	Leave(env *sim.Env, c *Client) // it has left
+	Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Message)
+}
+
+// The methods that an algorithm may have.
+type (
+	starter interface{ Start(*sim.Env, *Client) }
+	timed   interface {
+		Timeout(*sim.Env, *Client, string)
+	}
+)
+
+// Own returns an algorithm of one's own for [protocol.Family.Mark]. Create makes the part of process i of n. The family asks for the
+// section, works in it and records that. If it need not be fair, put Fairness into Waives.
+func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
+	_, isTimed := create(0, 2).(timed)
+	return protocol.Algorithm{Name: name, Timed: isTimed, Nodes: clients(func(s protocol.Setting, i int) Algorithm { return create(i, s.N) })}
 }
 
 // section is the span of the critical section.
 const section = "section"
 
-// client is the workload: a process that asks for the section, works in it and leaves, again and again. It may tell its neighbour
+// Client is the workload: a process that asks for the section, works in it and leaves, again and again. It may tell its neighbour
 // that it asks. Without that, hardly any request depends on another, and an unfair algorithm looks fair.
-type client struct {
-	by        entrance
+type Client struct {
+	by        Algorithm
 	entries   int // still to come
 	work      time.Duration
 	think     dist.Dist // zero: it asks again at once
@@ -39,7 +59,7 @@ type told struct{ Time uint64 }
 func (told) Type() string { return "told" }
 
 // clients returns the nodes of an algorithm without servers.
-func clients(by func(s protocol.Setting, i int) entrance) func(protocol.Setting) ([]sim.Node, error) {
+func clients(by func(s protocol.Setting, i int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		if s.N < 2 {
 			return nil, fmt.Errorf("n = %d: must be 2 or more: one process excludes nobody", s.N)
@@ -49,7 +69,7 @@ func clients(by func(s protocol.Setting, i int) entrance) func(protocol.Setting)
 			return nil, err
 		}
 		return protocol.Nodes(s.N, func(i int) sim.Process {
-			return &client{by: by(s, i), entries: entriesOf(s, i), work: s.Duration("work"), think: think,
+			return &Client{by: by(s, i), entries: entriesOf(s, i), work: s.Duration("work"), think: think,
 				tells: i < s.Int("tellers"), neighbour: sim.NodeID((i + 1) % s.N)}
 		}), nil
 	}
@@ -79,13 +99,15 @@ func thinking(s protocol.Setting) (dist.Dist, error) {
 	return dist.Exponential(time.Duration(float64(work) * (float64(s.N)/load - 1)))
 }
 
-func (c *client) Start(env *sim.Env) {
-	c.by.start(env, c)
+func (c *Client) Start(env *sim.Env) {
+	if by, has := c.by.(starter); has {
+		by.Start(env, c)
+	}
 	c.rest(env)
 }
 
 // rest lets some time pass until the next request.
-func (c *client) rest(env *sim.Env) {
+func (c *Client) rest(env *sim.Env) {
 	if c.entries == 0 {
 		return
 	}
@@ -96,7 +118,7 @@ func (c *client) rest(env *sim.Env) {
 	env.SetTimer("ask", d)
 }
 
-func (c *client) Timeout(env *sim.Env, timer string) {
+func (c *Client) Timeout(env *sim.Env, timer string) {
 	switch timer {
 	case "ask":
 		c.entries--
@@ -105,32 +127,37 @@ func (c *client) Timeout(env *sim.Env, timer string) {
 		if c.tells {
 			env.Send(c.neighbour, told{c.clock})
 		}
-		c.by.ask(env, c)
+		c.by.Ask(env, c)
 	case "leave":
 		env.End(section)
-		c.by.leave(env, c)
+		c.by.Leave(env, c)
 		c.rest(env)
 	default:
-		c.by.(sleeper).wake(env, c)
+		c.by.(timed).Timeout(env, c, timer)
 	}
 }
 
-// sleeper is an algorithm with a timer of its own.
-type sleeper interface {
-	wake(env *sim.Env, c *client)
-}
+// Time is the process's Lamport clock. It has risen before each Ask, and with each message of the workload.
+func (c *Client) Time() uint64 { return c.clock }
 
-func (c *client) enter(env *sim.Env) {
+// Hear sets the clock forward to a time that a message has carried.
+func (c *Client) Hear(time uint64) { c.clock = max(c.clock, time) }
+
+// Left is how often the process will still ask, so that a token need not circle for ever.
+func (c *Client) Left() int { return c.entries }
+
+// Enter lets the process into the section.
+func (c *Client) Enter(env *sim.Env) {
 	env.Begin(section)
 	env.SetTimer("leave", c.work)
 }
 
-func (c *client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+func (c *Client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	if m, ok := m.(told); ok {
-		c.clock = max(c.clock, m.Time)
+		c.Hear(m.Time)
 		return
 	}
-	c.by.receive(env, c, from, m)
+	c.by.Receive(env, c, from, m)
 }
 
 // stamp is the place of a request: by time, and at the same time by process. The zero stamp is none.

@@ -64,12 +64,11 @@ type subject struct {
 // withCoordinator returns the clients and a coordinator C made by new.
 func withCoordinator(of coordinator) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
-		nodes, err := clients(func(protocol.Setting, int) entrance { return subject{sim.NodeID(s.N), of.token} })(s)
+		nodes, err := clients(func(protocol.Setting, int) Algorithm { return subject{sim.NodeID(s.N), of.token} })(s)
 		return append(nodes, sim.Node{Name: "C", New: func() sim.Process { c := of; return &c }}), err
 	}
 }
 
-func (s subject) start(*sim.Env, *client)                                      {}
-func (s subject) ask(env *sim.Env, c *client)                                  { env.Send(s.coordinator, wish{c.clock}) }
-func (s subject) receive(env *sim.Env, c *client, _ sim.NodeID, _ sim.Message) { c.enter(env) }
-func (s subject) leave(env *sim.Env, _ *client)                                { env.Send(s.coordinator, done{s.token}) }
+func (s subject) Ask(env *sim.Env, c *Client)                                  { env.Send(s.coordinator, wish{c.clock}) }
+func (s subject) Receive(env *sim.Env, c *Client, _ sim.NodeID, _ sim.Message) { c.Enter(env) }
+func (s subject) Leave(env *sim.Env, _ *Client)                                { env.Send(s.coordinator, done{s.token}) }

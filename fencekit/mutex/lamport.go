@@ -22,18 +22,16 @@ type queue struct {
 	waits    bool
 }
 
-func withQueue(s protocol.Setting, _ int) entrance {
+func withQueue(s protocol.Setting, _ int) Algorithm {
 	return &queue{requests: make([]stamp, s.N), heard: make([]uint64, s.N)}
 }
 
-func (q *queue) start(*sim.Env, *client) {}
-
-func (q *queue) ask(env *sim.Env, c *client) {
+func (q *queue) Ask(env *sim.Env, c *Client) {
 	q.requests[env.Self()], q.waits = stamp{c.clock, env.Self()}, true
 	env.Broadcast(request{c.clock})
 }
 
-func (q *queue) receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message) {
+func (q *queue) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case request:
 		q.hear(c, from, m.Time)
@@ -47,11 +45,11 @@ func (q *queue) receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message)
 	}
 	if q.waits && q.isFirst(env.Self()) {
 		q.waits = false
-		c.enter(env)
+		c.Enter(env)
 	}
 }
 
-func (q *queue) hear(c *client, from sim.NodeID, time uint64) {
+func (q *queue) hear(c *Client, from sim.NodeID, time uint64) {
 	c.clock, q.heard[from] = max(c.clock, time), time
 }
 
@@ -66,7 +64,7 @@ func (q *queue) isFirst(self sim.NodeID) bool {
 	return true
 }
 
-func (q *queue) leave(env *sim.Env, c *client) {
+func (q *queue) Leave(env *sim.Env, c *Client) {
 	q.requests[env.Self()] = stamp{}
 	env.Broadcast(release{c.clock})
 }

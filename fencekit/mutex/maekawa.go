@@ -69,18 +69,16 @@ type member struct {
 	waiting  []stamp // the earliest first
 }
 
-func withQuorum(naive bool) func(protocol.Setting, int) entrance {
-	return func(s protocol.Setting, i int) entrance { return &voter{naive: naive, quorum: quorum(s.N, i)} }
+func withQuorum(naive bool) func(protocol.Setting, int) Algorithm {
+	return func(s protocol.Setting, i int) Algorithm { return &voter{naive: naive, quorum: quorum(s.N, i)} }
 }
 
-func (v *voter) start(*sim.Env, *client) {}
-
-func (v *voter) ask(env *sim.Env, c *client) {
+func (v *voter) Ask(env *sim.Env, c *Client) {
 	v.own, v.votes = stamp{c.clock, env.Self()}, make([]vote, len(v.quorum))
 	v.tell(env, ask{v.own})
 }
 
-func (v *voter) leave(env *sim.Env, _ *client) {
+func (v *voter) Leave(env *sim.Env, _ *Client) {
 	left := v.own
 	v.own, v.pending = stamp{}, v.pending[:0]
 	v.tell(env, free{left})
@@ -92,10 +90,10 @@ func (v *voter) tell(env *sim.Env, m sim.Message) {
 	}
 }
 
-func (v *voter) receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message) {
+func (v *voter) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case ask:
-		c.clock = max(c.clock, m.Request.Time)
+		c.Hear(m.Request.Time)
 		v.member.asked(env, m.Request, v.naive)
 	case relinquish:
 		v.member.waits(m.Request)
@@ -115,13 +113,13 @@ func (v *voter) receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message)
 }
 
 // hear takes the answer of a member.
-func (v *voter) hear(env *sim.Env, c *client, from sim.NodeID, about stamp, is vote) {
+func (v *voter) hear(env *sim.Env, c *Client, from sim.NodeID, about stamp, is vote) {
 	if about != v.own {
 		return
 	}
 	v.votes[slices.Index(v.quorum, from)] = is
 	if !slices.ContainsFunc(v.votes, func(x vote) bool { return x != yes }) {
-		c.enter(env)
+		c.Enter(env)
 		return
 	}
 	v.yield(env)

@@ -27,26 +27,24 @@ type permission struct {
 	deferred []sim.NodeID
 }
 
-func (p *permission) start(*sim.Env, *client) {}
-
-func (p *permission) ask(env *sim.Env, c *client) {
+func (p *permission) Ask(env *sim.Env, c *Client) {
 	p.wants, p.own, p.missing = true, stamp{c.clock, env.Self()}, env.Nodes()-1
 	env.Broadcast(request{c.clock})
 }
 
-func (p *permission) receive(env *sim.Env, c *client, from sim.NodeID, m sim.Message) {
+func (p *permission) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case request:
-		c.clock = max(c.clock, m.Time)
+		c.Hear(m.Time)
 		if p.wants && p.isBefore(stamp{m.Time, from}) {
 			p.deferred = append(p.deferred, from)
 			return
 		}
 		p.reply(env, c, from)
 	case reply:
-		c.clock = max(c.clock, m.Time)
+		c.Hear(m.Time)
 		if p.missing--; p.missing == 0 {
-			c.enter(env)
+			c.Enter(env)
 		}
 	}
 }
@@ -56,7 +54,7 @@ func (p *permission) isBefore(other stamp) bool {
 	return p.own.before(other) && !(p.generous && p.own.Time == other.Time)
 }
 
-func (p *permission) reply(env *sim.Env, c *client, to sim.NodeID) {
+func (p *permission) reply(env *sim.Env, c *Client, to sim.NodeID) {
 	if p.published {
 		env.Send(to, reply{})
 		return
@@ -64,7 +62,7 @@ func (p *permission) reply(env *sim.Env, c *client, to sim.NodeID) {
 	env.Send(to, reply{c.clock})
 }
 
-func (p *permission) leave(env *sim.Env, c *client) {
+func (p *permission) Leave(env *sim.Env, c *Client) {
 	p.wants = false
 	for _, to := range p.deferred {
 		p.reply(env, c, to)

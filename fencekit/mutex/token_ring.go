@@ -7,6 +7,8 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // token goes round. Left is, by process, how many entries it still wants to make: where there are none P1 keeps the token, so that a
@@ -25,7 +27,7 @@ type ring struct {
 	patience time.Duration
 }
 
-func withRing(s protocol.Setting, i int) entrance {
+func withRing(s protocol.Setting, i int) Algorithm {
 	r := &ring{}
 	if i == 0 {
 		for k := range s.N {
@@ -39,16 +41,12 @@ func withRing(s protocol.Setting, i int) entrance {
 // part of that has two tokens.
 func regenerating(part float64) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
-		delay, err := s.Dist("delay")
+		delay, err := longestDelay(s)
 		if err != nil {
 			return nil, err
 		}
-		const longest = time.Minute
-		if delay.Max() > longest {
-			return nil, fmt.Errorf("delay = %v: must have a limit of %v at most, for P1 to know when the token is lost", delay, longest)
-		}
-		round := time.Duration(s.N)*(delay.Max()+s.Duration("work")) + time.Millisecond
-		return clients(func(s protocol.Setting, i int) entrance {
+		round := time.Duration(s.N)*(delay+s.Duration("work")) + time.Millisecond
+		return clients(func(s protocol.Setting, i int) Algorithm {
 			r := withRing(s, i).(*ring)
 			if i == 0 {
 				r.patience = time.Duration(part * float64(round))
@@ -58,13 +56,26 @@ func regenerating(part float64) func(protocol.Setting) ([]sim.Node, error) {
 	}
 }
 
-func (r *ring) start(env *sim.Env, c *client) {
+// longestDelay is that of a message, by which a ring knows that its token is lost.
+func longestDelay(s protocol.Setting) (time.Duration, error) {
+	const longest = time.Minute
+	delay, err := s.Dist("delay")
+	if err != nil {
+		return 0, err
+	}
+	if delay.Max() > longest {
+		return 0, fmt.Errorf("delay = %v: must have a limit of %v at most, for P1 to know when the token is lost", delay, longest)
+	}
+	return delay.Max(), nil
+}
+
+func (r *ring) Start(env *sim.Env, c *Client) {
 	if env.Self() == 0 {
 		r.pass(env, c)
 	}
 }
 
-func (r *ring) pass(env *sim.Env, c *client) {
+func (r *ring) pass(env *sim.Env, c *Client) {
 	left := c.entries
 	if r.wants {
 		left++
@@ -80,9 +91,9 @@ func (r *ring) pass(env *sim.Env, c *client) {
 	}
 }
 
-func (r *ring) ask(*sim.Env, *client) { r.wants = true }
+func (r *ring) Ask(*sim.Env, *Client) { r.wants = true }
 
-func (r *ring) receive(env *sim.Env, c *client, _ sim.NodeID, m sim.Message) {
+func (r *ring) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 	r.token = m.(token)
 	if r.patience > 0 {
 		env.StopTimer("regenerate")
@@ -92,10 +103,27 @@ func (r *ring) receive(env *sim.Env, c *client, _ sim.NodeID, m sim.Message) {
 		return
 	}
 	r.wants = false
-	c.enter(env)
+	c.Enter(env)
 }
 
-func (r *ring) leave(env *sim.Env, c *client) { r.pass(env, c) }
+func (r *ring) Leave(env *sim.Env, c *Client) { r.pass(env, c) }
 
-// wake makes a new token in place of one that did not come back.
-func (r *ring) wake(env *sim.Env, c *client) { r.pass(env, c) }
+// Timeout makes a new token in place of one that did not come back.
+func (r *ring) Timeout(env *sim.Env, c *Client, _ string) { r.pass(env, c) }
+
+// regeneratesInVain finds a ring whose new tokens are all lost at a process that is down.
+func regeneratesInVain(l *trace.Log, since int) string {
+	var down []string
+	for _, e := range l.Events[:since] {
+		if e.Kind == trace.KindCrash {
+			down = append(down, e.Actor)
+		} else if e.Kind == trace.KindRestart {
+			down = slices.DeleteFunc(down, func(name string) bool { return name == e.Actor })
+		}
+	}
+	regenerates := func(e trace.Event) bool { return e.Kind == trace.KindTimer && e.First("name") == "regenerate" }
+	if len(down) == 0 || lists.Count(l.Events[since:], regenerates) < 3 {
+		return ""
+	}
+	return "it circles for ever: P1 makes one token after another, and each is lost at " + down[0] + ", which is down"
+}

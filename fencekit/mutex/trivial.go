@@ -8,16 +8,15 @@ import (
 // trivial blocks everything, which is safe and not live, or nothing, which is live and not safe.
 type trivial struct{ blocks bool }
 
-func withoutThought(blocks bool) func(protocol.Setting, int) entrance {
-	return func(protocol.Setting, int) entrance { return trivial{blocks} }
+func withoutThought(blocks bool) func(protocol.Setting, int) Algorithm {
+	return func(protocol.Setting, int) Algorithm { return trivial{blocks} }
 }
 
-func (t trivial) start(*sim.Env, *client)                            {}
-func (t trivial) leave(*sim.Env, *client)                            {}
-func (t trivial) receive(*sim.Env, *client, sim.NodeID, sim.Message) {}
+func (t trivial) Leave(*sim.Env, *Client)                            {}
+func (t trivial) Receive(*sim.Env, *Client, sim.NodeID, sim.Message) {}
 
-func (t trivial) ask(env *sim.Env, c *client) {
+func (t trivial) Ask(env *sim.Env, c *Client) {
 	if !t.blocks {
-		c.enter(env)
+		c.Enter(env)
 	}
 }

@@ -2,11 +2,14 @@ package protocol
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/internal/lists"
 )
 
 // Workload is one setting that an exploration went through.
@@ -14,6 +17,15 @@ type Workload struct {
 	Setting Setting // with the knobs that are not as in a run
 	States  int64
 	Of      string // the algorithm whose fault it is made to show; "" for the one that was asked for
+}
+
+// String says what was explored, as flags.
+func (w Workload) String() string {
+	text := strings.Join(append([]string{fmt.Sprintf("-n %d", w.Setting.N)}, setFlags(w.Setting.Knobs)...), " ")
+	if w.Of != "" {
+		text += fmt.Sprintf(", the workload that catches %s: %s", w.Of, frame.Counted(w.States, "state"))
+	}
+	return text
 }
 
 // Explore runs an algorithm in every order of messages and timers and judges the log after each move. Each rule that some order
@@ -42,26 +54,30 @@ func (f *Family) Explore(ctx context.Context, algorithm string, s Setting, o Exp
 	return x, nil
 }
 
-// exploreAsTwins adds the workloads that were made to catch the family's twins. What a setting gives stays.
+// exploreAsTwins adds the workloads that were made to catch the family's twins. What a setting gives stays. They judge only
+// the rules that the algorithm promises.
 func (f *Family) exploreAsTwins(ctx context.Context, a *Algorithm, s Setting, o ExploreOptions, x *Exploration) error {
+	promised := *f
+	promised.Rules = lists.Where(f.Rules, func(r Rule) bool { return a.promises(r.Name) })
 	for _, twin := range f.Algorithms {
 		small := f.Small(a.Name, f.Small(twin.Name, s))
 		done := slices.ContainsFunc(x.Workloads, func(w Workload) bool { return maps.Equal(w.Setting.Knobs, small.Knobs) })
-		if len(twin.Breaks) == 0 || twin.Timed || len(twin.Explored) == 0 || done || x.Stopped != "" {
+		if len(twin.Breaks) == 0 || twin.Timed || len(twin.Explored) == 0 || done || x.Stopped != "" || len(promised.Rules) == 0 {
 			continue
 		}
 		if _, err := f.space(a, small); err != nil {
 			continue // it is about a knob that this algorithm does not take
 		}
-		other, err := f.explore(ctx, a, small, o)
+		other, err := promised.explore(ctx, a, small, o)
 		if err != nil {
 			return err
 		}
 		x.Workloads, x.Stopped = append(x.Workloads, Workload{small, other.States, twin.Name}), other.Stopped
-		for i, v := range other.Verdicts {
+		for k, v := range other.Verdicts {
+			i := slices.IndexFunc(f.Rules, func(r Rule) bool { return r.Name == v.Property })
 			was := x.Verdicts[i].Outcome
 			if v.Outcome == audit.Violated && was != audit.Violated || v.Outcome == audit.OK && was == audit.Unknown {
-				x.Verdicts[i], x.Counterexamples[i], x.ShownBy[i] = v, other.Counterexamples[i], small
+				x.Verdicts[i], x.Counterexamples[i], x.ShownBy[i] = v, other.Counterexamples[k], small
 			}
 		}
 	}
