@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
@@ -23,14 +24,15 @@ var Family = protocol.Family{
 		byCristian{several: true, averages: true}.algorithm("cristian-average", "the mean of k such estimates"),
 		byCristian{several: true}.algorithm("cristian-best", "of k such estimates the one with the shortest round trip"),
 		{Name: "berkeley", Source: "R. Gusella and S. Zatti, IEEE Transactions on Software Engineering 15(7), 1989", Timed: true,
-			Endures: map[string]string{"outliers": "1", "fault": "at 15s crash P1"}, Formulas: messages(func(p *params) int { return 3 * (p.n - 1) }),
+			Endures: map[string]string{"outliers": "1", "fault": "at 15s crash P1"}, Survives: pollsOn(protocol.Crash),
+			Formulas: messages(func(p *params) int { return 3 * (p.n - 1) }),
 			Nodes: nodes(func(p *params) []sim.Node {
 				return protocol.Nodes(p.n, func(int) sim.Process { return &berkeley{keeper: keeper{params: p}} })
 			})},
 		{Name: "ntp", Source: "D. Mills and others, RFC 5905, 2010: clock filter and selection", Timed: true, Endures: oneLiar,
-			Nodes: nodes(byNTP{}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n * p.servers })},
+			Survives: pollsOn(protocol.AllFaults), Nodes: nodes(byNTP{}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n * p.servers })},
 		{Name: "ntp-strata", Source: "the same in a tree: P1 asks the server at stratum 1, and each client serves two more", Timed: true,
-			Nodes: nodes(byNTP{tree: true}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n })},
+			Survives: pollsOn(badNetwork), Nodes: nodes(byNTP{tree: true}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n })},
 		oneWay("ntp-broadcast", "the server sends its time unasked, and clients ignore the delay", "S1", overNetwork),
 		oneWay("gps", "a receiver in each machine solves for position and time", "GPS", fromSatellites),
 		oneWay("atomic", "an atomic clock in each machine", "atomic", fromAtomic),
@@ -53,6 +55,13 @@ var Family = protocol.Family{
 			return !protocol.Is(trace.KindTimer, trace.KindRead, trace.KindCheck, trace.KindState, trace.KindBound)(*e)
 		})
 	},
+}
+
+const badNetwork = protocol.Loss | protocol.Duplicates | protocol.Partition
+
+// pollsOn is the survival of who asks again in the next round: the faults are over when half of the ten rounds are. Servers are spared.
+func pollsOn(faults protocol.Faults, spared ...string) protocol.Survival {
+	return protocol.Survival{Faults: faults, Spared: append(spared, "S"), Within: 25 * time.Second}
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
@@ -127,7 +136,8 @@ func (c byCristian) algorithm(name, source string) protocol.Algorithm {
 		}
 		return ms(asymmetry.Abs()) / 2
 	})
-	return protocol.Algorithm{Name: name, Source: source, Timed: true, Nodes: nodes(c.nodes), Formulas: formulas}
+	return protocol.Algorithm{Name: name, Source: source, Survives: pollsOn(protocol.AllFaults),
+		Timed: true, Nodes: nodes(c.nodes), Formulas: formulas}
 }
 
 type byNTP struct{ tree, trusting, stepsBack bool }
@@ -149,6 +159,7 @@ func (n byNTP) nodes(p *params) []sim.Node {
 
 func oneWay(name, source, sender string, signal func(*sim.Env, *params) (sim.Message, error)) protocol.Algorithm {
 	return protocol.Algorithm{Name: name, Source: source, Timed: true, Endures: map[string]string{"back": "uniform(100us,1ms)"},
+		Survives: pollsOn(protocol.Crash|protocol.Restart|protocol.Loss|protocol.Partition, sender),
 		Formulas: messages(func(p *params) int { return p.n }), Nodes: nodes(func(p *params) []sim.Node {
 			return append(protocol.Nodes(p.n, func(int) sim.Process { return &listener{keeper{params: p}} }),
 				sim.Node{Name: sender, New: func() sim.Process { return &beacon{params: p, signal: signal} }})

@@ -19,7 +19,9 @@ var Family = protocol.Family{
 	Reads:  "acked event-applied give-up begin end", Sketch: sketch, Defaults: story,
 	Algorithms: []protocol.Algorithm{
 		{Name: "raft", Source: "D. Ongaro and J. Ousterhout, USENIX ATC, 2014, as go.etcd.io/raft/v3 implements it",
-			Timed: true, FIFO: true, Nodes: cluster(service{}), Endures: map[string]string{"story": "figure-8"}},
+			Timed: true, FIFO: true, Nodes: cluster(service{}), Endures: map[string]string{"story": "figure-8"},
+			Survives: protocol.Survival{Faults: protocol.AllFaults, Spared: []string{"C"}, StayDown: protocol.Minority,
+				Knobs: map[string]string{"requests": "20"}, Within: 800 * time.Millisecond, GetsOn: answersAgain}},
 		{Name: "counts-copies", Source: "the leader applies an entry that a majority stores, even one of an earlier term",
 			Twin: true, Breaks: []string{TokensRise, OneLog}, Timed: true, FIFO: true,
 			Nodes: cluster(service{Replica: Replica{countsCopies: true}}), Endures: map[string]string{"story": "figure-8"}},

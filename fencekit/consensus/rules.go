@@ -1,6 +1,7 @@
 package consensus
 
 import (
+	"slices"
 	"strings"
 
 	"fence/fencekit/audit"
@@ -79,4 +80,17 @@ func appliedAnyway(l *trace.Log) float64 {
 		}
 	}
 	return protocol.Count(func(e trace.Event) bool { return e.Kind == trace.KindGiveUp && applied[e.First("id")] })(l)
+}
+
+// answersAgain holds if the client's last request gets its token.
+func answersAgain(l *trace.Log) audit.Verdict {
+	for i, e := range slices.Backward(l.Events) {
+		switch e.Kind {
+		case trace.KindAcked:
+			return protocol.Held("the last request is answered")
+		case trace.KindGiveUp:
+			return protocol.Broken([]int{i}, "the last request, %s, gets no token", e.First("id"))
+		}
+	}
+	return protocol.Unknown("nobody asks")
 }

@@ -21,9 +21,11 @@ var Family = protocol.Family{
 		{Name: "lease", Source: "a lease for each order, after C. Gray and D. Cheriton, SOSP, 1989",
 			Timed: true, FIFO: true, Breaks: []string{SoldOnce}, Nodes: sites(newHolder, servers(false))},
 		{Name: "fenced-lease", Source: "the same, and the store refuses old tokens, after M. Burrows, OSDI, 2006",
-			Timed: true, FIFO: true, Nodes: sites(newHolder, servers(true))},
+			Timed: true, FIFO: true, Nodes: sites(newHolder, servers(true)),
+			Survives: protocol.Survival{Faults: protocol.AllFaults, Spared: []string{"L", "S"}}},
 		{Name: "consensus", Source: "each order is an entry of a Raft log; D. Ongaro and J. Ousterhout, USENIX ATC, 2014",
-			Timed: true, FIFO: true, Nodes: sites(newReplicated, nil)},
+			Timed: true, FIFO: true, Nodes: sites(newReplicated, nil),
+			Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority}},
 	},
 	Rules: []protocol.Rule{{Name: SoldOnce, Judge: soldOnce}},
 	Measures: []protocol.Measure{

@@ -93,7 +93,7 @@ var recovers = watched(protocol.Survival{Faults: protocol.Crash | protocol.Resta
 
 // watched lets faults come while leaders are watched, and write.
 func watched(s protocol.Survival) protocol.Survival {
-	s.Spared, s.Knobs, s.Within = []string{"S"}, map[string]string{"watch": "2s", "writes": "3"}, "watch"
+	s.Spared, s.Knobs, s.Within = []string{"S"}, map[string]string{"watch": "2s", "writes": "3"}, 500*time.Millisecond
 	return s
 }
 

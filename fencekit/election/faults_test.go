@@ -65,6 +65,7 @@ func TestStrainFindsAndShrinks(t *testing.T) {
 		"restart":   changed("ring", func(a *protocol.Algorithm) { a.Survives.Waives = nil }),
 		"duplicate": changed("raft", func(a *protocol.Algorithm) {
 			a.Survives.Faults, a.Survives.Knobs = protocol.Duplicates, map[string]string{"watch": "400ms", "timeout": "uniform(30ms,35ms)"}
+			a.Survives.Within = 100 * time.Millisecond
 			a.Nodes = setup{by: func(protocol.Setting, []sim.NodeID, int) Algorithm { return &forgetful{} }, random: true}.nodes
 		}),
 	} {

@@ -23,8 +23,14 @@ var traits = map[string]string{
 // systems returns the presets of package renewal as algorithms.
 func systems() []protocol.Algorithm {
 	return lists.Map(renewal.Presets(), func(p renewal.Preset) protocol.Algorithm {
-		return preset(p.Name, p.Title+", with the defaults of fence advise", knobsOf(p.Lease)+" "+traits[p.Name])
+		return forCrashes(preset(p.Name, p.Title+", with the defaults of fence advise", knobsOf(p.Lease)+" "+traits[p.Name]))
 	})
+}
+
+// forCrashes declares what a lease is for: that a client which crashes blocks nobody.
+func forCrashes(a protocol.Algorithm) protocol.Algorithm {
+	a.Survives = protocol.Survival{Faults: protocol.Crash | protocol.Restart, Spared: []string{serviceName, storeName, "R"}}
+	return a
 }
 
 func knobsOf(l renewal.Lease) string {

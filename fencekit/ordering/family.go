@@ -18,15 +18,16 @@ var Family = protocol.Family{
 	Reads:  "event-applied event-dropped refused queue", Reject: reject,
 	Algorithms: []protocol.Algorithm{
 		{Name: "gap-buffer", Source: "G. Hohpe and B. Woolf, Enterprise Integration Patterns, 2003: resequencer; the broker loses nothing",
-			Nodes: withBuffer(buffered{}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.Duplicates), Nodes: withBuffer(buffered{}), Formulas: costs(1)},
 		{Name: "gap-buffer-replay", Source: "the same; what is missing is asked for", Timed: true, Endures: map[string]string{"loss": "0.1", "room": "1"},
-			Nodes: withBuffer(buffered{recovery: replays}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{recovery: replays}), Formulas: costs(1)},
 		{Name: "gap-buffer-read", Source: "the same; the state is asked for in place of what is missing", Timed: true,
-			Endures: map[string]string{"loss": "0.1"}, Nodes: withBuffer(buffered{recovery: reads}), Formulas: costs(1)},
+			Endures: map[string]string{"loss": "0.1"}, Survives: consumersBear(protocol.AllFaults),
+			Nodes: withBuffer(buffered{recovery: reads}), Formulas: costs(1)},
 		{Name: "snapshots", Source: "each change has the whole state, and the newest one wins", Breaks: []string{NoGap},
-			Nodes: withBuffer(buffered{snapshots: true}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{snapshots: true}), Formulas: costs(1)},
 		{Name: "partitions", Source: "an entity is the key of a partition, which keeps its order; consumers hold nothing", FIFO: true,
-			Nodes: withPartitions(byEntity), Formulas: costs(2)},
+			Survives: consumersBear(protocol.Duplicates), Nodes: withPartitions(byEntity), Formulas: costs(2)},
 		{Name: "arrival-order", Source: "whatever arrives is applied", Twin: true, Breaks: []string{Forward}, Nodes: withComparison(always, 0)},
 		{Name: "position-must-grow", Source: "what is not above the last version is taken for a replay", Twin: true,
 			Breaks: []string{NoneLost, NoGap}, Nodes: withComparison(byPosition, 0)},
@@ -54,6 +55,11 @@ var Family = protocol.Family{
 		{Name: "room", Default: "64", Meaning: "how many versions of an entity wait at most at a consumer"},
 		{Name: "patience", Default: "20ms", Meaning: "how long a version may be missing until a consumer asks for it"},
 	},
+}
+
+// consumersBear spares the authority and the broker.
+func consumersBear(faults protocol.Faults) protocol.Survival {
+	return protocol.Survival{Faults: faults, Spared: []string{"P1", "B"}}
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here

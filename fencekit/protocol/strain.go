@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -84,16 +85,24 @@ func (e episode) String() string {
 // drawEpisodes draws one to four. Protocols are weakest while they start and recover, so half of the times are short ones, and half
 // of the episodes begin soon after the one before has begun or ended.
 func (f *Family) drawEpisodes(ctx context.Context, a *Algorithm, s Setting) (all []episode, err error) {
-	calm, err := f.bounded(ctx, a, s)
+	c, err := f.Config(a.Name, s)
 	if err != nil {
 		return nil, err
 	}
-	window := max(calm.End, time.Millisecond)
-	if a.Survives.Within != "" {
-		_, settled, _ := f.Logged(calm.Log.Header)
-		window = settled.Duration(a.Survives.Within) / 4 // the rest is for recovery
+	window := a.Survives.Within
+	if window == 0 {
+		calm, err := f.bounded(ctx, a, s)
+		if err != nil {
+			return nil, err
+		}
+		window = calm.End
 	}
-	nodes := lists.Where(calm.Log.Header.Actors, func(name string) bool { return !slices.Contains(a.Survives.Spared, name) })
+	window = max(window, time.Millisecond)
+	names := lists.Map(c.Nodes, func(n sim.Node) string { return n.Name })
+	nodes := lists.Where(names, func(name string) bool { return !a.Survives.spares(name) })
+	if len(nodes) == 0 || len(names) < 2 {
+		return nil, f.wrap(a, errors.New("claims to survive faults: must have two nodes, and one that is not spared"))
+	}
 	random, kinds := dist.NewStream(s.Seed, "faults"), a.Survives.Faults.kinds()
 	pick := func(n int) int { return int(random.Uint64n(uint64(n))) }
 	span := func() time.Duration {
@@ -108,17 +117,27 @@ func (f *Family) drawEpisodes(ctx context.Context, a *Algorithm, s Setting) (all
 		case Crash, Restart:
 			e.what = nodes[pick(len(nodes))]
 		case Partition:
-			var sides [2][]string
-			for set, k := 1+pick(1<<len(nodes)-2), 0; k < len(nodes); k++ {
-				sides[set>>k&1] = append(sides[set>>k&1], nodes[k])
-			}
-			e.what = strings.Join(sides[0], ",") + " <-> " + strings.Join(sides[1], ",")
+			e.what = sides(names, pick)
 		default:
 			e.what = []string{"0.1", "0.3", "0.6", "1"}[pick(4)]
 		}
 		all = append(all, e)
 	}
 	return all, nil
+}
+
+// sides draws the two sides of a partition, of all nodes.
+func sides(nodes []string, pick func(int) int) string {
+	for {
+		var both [2][]string
+		for _, name := range nodes {
+			side := pick(2)
+			both[side] = append(both[side], name)
+		}
+		if both[0] != nil && both[1] != nil {
+			return strings.Join(both[0], ",") + " <-> " + strings.Join(both[1], ",")
+		}
+	}
 }
 
 // bounded runs an algorithm that may never end.
@@ -192,6 +211,12 @@ func (f *Family) under(ctx context.Context, a *Algorithm, s Setting, episodes []
 	if mustGetOn && !Ended(r.Log) {
 		r.Verdict.Outcome = audit.Violated
 		return &Failure{s, r.Verdict, r.Log}, nil
+	}
+	if mustGetOn && a.Survives.GetsOn != nil {
+		if v := a.Survives.GetsOn(r.Log); v.Outcome != audit.OK {
+			v.Property, v.Outcome = "gets on after the faults", audit.Violated
+			return &Failure{s, v, r.Log}, nil
+		}
 	}
 	return nil, nil
 }

@@ -3,6 +3,8 @@ package protocol
 import (
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
@@ -41,7 +43,7 @@ func (f Faults) String() string {
 // throughout, and those about the end once the faults have stopped. The zero value survives none.
 type Survival struct {
 	Faults Faults
-	// Spared are nodes that must not fail, such as a store. Their messages may.
+	// Spared are nodes that must not fail, such as a store; S also stands for S1, S2 and so on. Their messages may.
 	Spared []string
 	// StayDown is how many of n processes may be down for good without stopping the others; nil is all but one. With more the algorithm
 	// is only safe.
@@ -51,12 +53,18 @@ type Survival struct {
 	By     Faults
 	// Knobs are those of the runs at which faults are thrown, such as a time for which a detector watches.
 	Knobs map[string]string
-	// Within is the knob of the time in which the faults come and go; "" is the length of the run without them.
-	Within string
+	// Within is the time in which faults begin, and for which they last at most; 0 is the length of the run without them.
+	Within time.Duration
+	// GetsOn says what progress is where no rule about the end does. It may be nil.
+	GetsOn func(*trace.Log) audit.Verdict
 }
 
 // Minority is the StayDown of an algorithm that needs a majority.
 func Minority(n int) int { return (n - 1) / 2 }
+
+func (s *Survival) spares(node string) bool {
+	return slices.Contains(s.Spared, node) || slices.Contains(s.Spared, strings.TrimRight(node, "0123456789"))
+}
 
 func (s *Survival) stayDown(n int) int {
 	if s.StayDown == nil {
@@ -83,7 +91,7 @@ func (a *Algorithm) ordealOf(l *trace.Log) (o ordeal) {
 		case trace.KindCrash:
 			o.down = append(o.down, e.Actor)
 			o.note(e.First("lost") == "all", "a crash that loses the disk")
-			o.note(slices.Contains(a.Survives.Spared, e.Actor), "a crash of "+e.Actor)
+			o.note(a.Survives.spares(e.Actor), "a crash of "+e.Actor)
 		case trace.KindRestart:
 			o.faults, o.down = o.faults|Restart, slices.DeleteFunc(o.down, func(name string) bool { return name == e.Actor })
 		case trace.KindDrop:

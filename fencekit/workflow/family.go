@@ -14,8 +14,10 @@ var Family = protocol.Family{
 	Name: "workflow", Title: "a booking by agents", Notebook: "72-agents",
 	Events: "applied at a provider and state of a store, for one trip: bookings doubled, unapproved or lost", Reads: "applied refused state",
 	Algorithms: []protocol.Algorithm{
-		{Name: "keys", Source: "one idempotency key for a version of a trip; a successor asks by it", Nodes: setup{keys: true, trusts: true}.nodes},
-		{Name: "no-keys", Source: "the provider has no keys; a successor leaves the trip unresolved for a person", Nodes: setup{}.nodes},
+		{Name: "keys", Source: "one idempotency key for a version of a trip; a successor asks by it", Nodes: setup{keys: true, trusts: true}.nodes,
+			Survives: agentsFail(protocol.Crash | protocol.Restart | protocol.Duplicates)},
+		{Name: "no-keys", Source: "the provider has no keys; a successor leaves the trip unresolved for a person", Nodes: setup{}.nodes,
+			Survives: agentsFail(protocol.Crash | protocol.Restart)},
 		{Name: "fence-only", Source: "our store is fenced, the provider ignores keys, and a successor books again", Twin: true,
 			Breaks: []string{Once, Accounted}, Nodes: setup{trusts: true}.nodes},
 		{Name: "key-per-attempt", Source: "each agent makes up a key of its own", Twin: true,
@@ -44,6 +46,11 @@ var Family = protocol.Family{
 	Sketch: func(l *trace.Log) *trace.Log {
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindTimer && e.First("type") != start{}.Type() })
 	},
+}
+
+// agentsFail is what agents survive. The last two take over from the one that never gets its answer, so one of them must stay.
+func agentsFail(faults protocol.Faults) protocol.Survival {
+	return protocol.Survival{Faults: faults, Spared: []string{"traveller", "store", "provider"}, StayDown: func(int) int { return 1 }}
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
