@@ -91,9 +91,10 @@ var notRound = []string{NoCircle}
 // recovers is what the textbooks claim of bully and ring. A process that is back takes over at once, so for a moment two may lead.
 var recovers = watched(protocol.Survival{Faults: protocol.Crash | protocol.Restart, Waives: []string{OneLeader, OneATerm}, By: protocol.Restart})
 
-// watched lets faults come while leaders are watched, and write.
+// watched lets faults come while leaders are watched, and write. Heartbeats mend much by the way, and pings do not.
 func watched(s protocol.Survival) protocol.Survival {
 	s.Spared, s.Knobs, s.Within = []string{"S"}, map[string]string{"watch": "2s", "writes": "3"}, 500*time.Millisecond
+	s.Variants = []map[string]string{{"detector": "pings"}, {}, {"detector": "pings", "ring": "random", "starters": "2"}}
 	return s
 }
 

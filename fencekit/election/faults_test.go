@@ -37,17 +37,6 @@ func changed(name string, change func(*protocol.Algorithm)) *protocol.Family {
 	return &f
 }
 
-func TestFaultsAreSurvivedWithPingsAndAnyRing(t *testing.T) {
-	for _, name := range []string{"bully", "ring"} {
-		f := changed(name, func(a *protocol.Algorithm) {
-			a.Survives.Knobs = map[string]string{"watch": "2s", "detector": "pings", "ring": "random", "starters": "2"}
-		})
-		if found := frame.Must(f.Strain(t.Context(), name, 30)); found != nil {
-			t.Errorf("%s %s: %v", name, found.Setting.Flags(), found.Verdict)
-		}
-	}
-}
-
 // forgetful counts a vote as often as it arrives.
 type forgetful struct{ raft }
 

@@ -50,6 +50,12 @@ func (f *Family) Strain(ctx context.Context, algorithm string, seeds int) (*Fail
 		if a.N > 0 {
 			s.N = a.N
 		}
+		if variants := a.Survives.Variants; variants != nil {
+			variant := variants[int(seed/3)%len(variants)]
+			for _, knob := range slices.Sorted(maps.Keys(variant)) {
+				s = s.With(knob, variant[knob])
+			}
+		}
 		episodes, err := f.drawEpisodes(ctx, a, s)
 		if err != nil {
 			return nil, err

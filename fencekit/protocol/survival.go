@@ -53,6 +53,8 @@ type Survival struct {
 	By     Faults
 	// Knobs are those of the runs at which faults are thrown, such as a time for which a detector watches.
 	Knobs map[string]string
+	// Variants are further knobs, of which the seeds take one set after the other.
+	Variants []map[string]string
 	// Within is the time in which faults begin, and for which they last at most; 0 is the length of the run without them.
 	Within time.Duration
 	// GetsOn says what progress is where no rule about the end does. It may be nil.

@@ -15,9 +15,9 @@ var Family = protocol.Family{
 	Events: "applied at a provider and state of a store, for one trip: bookings doubled, unapproved or lost", Reads: "applied refused state",
 	Algorithms: []protocol.Algorithm{
 		{Name: "keys", Source: "one idempotency key for a version of a trip; a successor asks by it", Nodes: setup{keys: true, trusts: true}.nodes,
-			Survives: agentsFail(protocol.Crash | protocol.Restart | protocol.Duplicates)},
+			Survives: agentsFail(protocol.AllFaults)},
 		{Name: "no-keys", Source: "the provider has no keys; a successor leaves the trip unresolved for a person", Nodes: setup{}.nodes,
-			Survives: agentsFail(protocol.Crash | protocol.Restart)},
+			Survives: agentsFail(protocol.AllFaults &^ protocol.Duplicates)},
 		{Name: "fence-only", Source: "our store is fenced, the provider ignores keys, and a successor books again", Twin: true,
 			Breaks: []string{Once, Accounted}, Nodes: setup{trusts: true}.nodes},
 		{Name: "key-per-attempt", Source: "each agent makes up a key of its own", Twin: true,

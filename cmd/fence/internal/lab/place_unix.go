@@ -30,7 +30,7 @@ var examples embed.FS
 const starter, firstExample = "your-study.ipynb", "00-start.ipynb"
 
 // likeAnExample finds a name that is meant for an example, and not for a new folder.
-var likeAnExample = regexp.MustCompile(`^(\d\d(-|$)|your-study$)`)
+var likeAnExample = regexp.MustCompile(`^(\d\d(-|$)|your-(study|algorithm)$)`)
 
 // place is what Jupyter is to serve. Its paths are absolute.
 type place struct {
