@@ -35,6 +35,9 @@ func (f *freeWorld) place(w *world, of NodeID) []trace.Field {
 
 // learn takes what the sender of a message knew.
 func (s *seenNode) learn(know []int) {
+	if know == nil {
+		return
+	}
 	s.know = slices.Clone(s.know)
 	for i, n := range know {
 		s.know[i] = max(s.know[i], n)
@@ -42,10 +45,10 @@ func (s *seenNode) learn(know []int) {
 }
 
 // identify fills in the digest of a message, its link, and what its receiver learns by it.
-func (p *flight) identify() error {
-	is, err := digestOf(p.it.message)
+func (p *mail) identify() error {
+	is, err := digestOf(p.message)
 	m := mixer{d: is}
-	m.add(uint64(p.it.from)<<32 | uint64(p.it.node))
+	m.add(uint64(p.from)<<32 | uint64(p.to))
 	for _, n := range p.know {
 		m.add(uint64(n))
 	}

@@ -8,8 +8,19 @@ import (
 )
 
 // digest is 128 bits that stand for a value: two values that differ have different ones but for an accident of odds far
-// below that of a broken machine.
-type digest [2]uint64
+// below that of a broken machine. It is no array, which the compiler would not keep in registers.
+type digest struct{ a, b uint64 }
+
+// with returns the digest of what d stands for and then a number.
+func (d digest) with(x uint64) digest {
+	return digest{scramble(d.a ^ x), scramble(d.b + x*0x9ddfea08eb382d69)}
+}
+
+// then returns the digest of what two digests stand for, in this order.
+func (d digest) then(e digest) digest { return digest{scramble(d.a ^ e.a), scramble(d.b + e.b)} }
+
+// plus adds digests so that their order does not matter.
+func (d digest) plus(e digest) digest { return digest{d.a + e.a, d.b + e.b} }
 
 // mixer makes a digest of what is put into it, in order.
 type mixer struct {
@@ -24,10 +35,7 @@ type met struct {
 	is reflect.Type
 }
 
-func (m *mixer) add(x uint64) {
-	m.d[0] = scramble(m.d[0] ^ x)
-	m.d[1] = scramble(m.d[1] + x*0x9ddfea08eb382d69)
-}
+func (m *mixer) add(x uint64) { m.d = m.d.with(x) }
 
 func (m *mixer) text(s string) {
 	m.add(uint64(len(s)))
@@ -42,9 +50,6 @@ func (m *mixer) text(s string) {
 	}
 	m.add(rest)
 }
-
-// plus adds digests so that their order does not matter.
-func (d digest) plus(e digest) digest { return digest{d[0] + e[0], d[1] + e[1]} }
 
 // deepest is how far a value is followed.
 const deepest = 100

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"fmt"
-	"slices"
 
 	"fence/fencekit/trace"
 )
@@ -25,9 +24,6 @@ const slid = 8
 // that is no longer possible without another goes with it.
 func (x *explorer) minimised() (*Counterexample, error) {
 	path := x.path
-	for i := range path { // here a move is what happens to the nth message, whatever that says
-		path[i].name, path[i].at = 0, 0
-	}
 	for size := max(1, len(path)/2); size > 0; {
 		shorter, step := false, 1
 		if size > slid {
@@ -117,12 +113,9 @@ func (x *explorer) attempt(moves []move) (*world, []move, error) {
 // earlier one: the latest that there is.
 func like(w *world, m move) (found move, ok bool) {
 	possible, _ := w.moves()
-	if slices.Contains(possible, m) {
-		return m, true
-	}
 	for _, o := range possible {
-		same := o
-		if same.nth = m.nth; same == m && o.nth < m.nth && o.nth > found.nth {
+		if o.do == m.do && o.node == m.node && o.from == m.from && o.copy == m.copy && o.timer == m.timer &&
+			o.nth <= m.nth && (!ok || o.nth > found.nth) {
 			found, ok = o, true
 		}
 	}

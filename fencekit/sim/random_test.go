@@ -121,12 +121,12 @@ func written(w *world) string {
 	var pool []string
 	place := map[string]int{}
 	for _, p := range w.free.pool {
-		way := fmt.Sprint(p.it.from, ">", p.it.node)
+		way := fmt.Sprint(p.from, ">", p.to)
 		if w.free.space.FIFO {
 			way += fmt.Sprint("#", place[way])
-			place[fmt.Sprint(p.it.from, ">", p.it.node)]++
+			place[fmt.Sprint(p.from, ">", p.to)]++
 		}
-		pool = append(pool, fmt.Sprint(way, p.it.message, p.copy > 0))
+		pool = append(pool, fmt.Sprint(way, p.message, p.copy > 0))
 	}
 	slices.Sort(pool)
 	fmt.Fprint(&b, pool, w.free.left)
@@ -182,7 +182,7 @@ func slept(t *testing.T, s *Space, path, asleep []move, known map[string]map[str
 	name := func(m move) string {
 		text := fmt.Sprint(m.do, m.node, m.from, m.timer, m.copy > 0)
 		if at := w.free.find(m); m.nth > 0 {
-			text += fmt.Sprint(w.free.pool[at].it.message)
+			text += fmt.Sprint(w.free.pool[at].message)
 		}
 		return text
 	}
@@ -201,7 +201,7 @@ func slept(t *testing.T, s *Space, path, asleep []move, known map[string]map[str
 		if sleeping[name(m)] || seen && !before[name(m)] {
 			continue
 		}
-		still := slices.DeleteFunc(slices.Clone(asleep), func(a move) bool { return !s.commute(a, m) })
+		still := slices.DeleteFunc(slices.Clone(asleep), func(a move) bool { return a.node == m.node || !s.commutes(a) || !s.commutes(m) })
 		moves += 1 + slept(t, s, append(slices.Clone(path), m), still, known)
 		asleep = append(slices.Clone(asleep), m)
 	}

@@ -17,7 +17,7 @@ func TestStatesAgainstAMap(t *testing.T) {
 			plain[is] = int32(i)
 		}
 	}
-	if s.n != len(plain) || s.n < 5_000 {
+	if int(s.n) != len(plain) || s.n < 5_000 {
 		t.Errorf("%d states, want %d, and 5,000 at least", s.n, len(plain))
 	}
 }

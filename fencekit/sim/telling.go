@@ -51,14 +51,14 @@ func (t *telling) tell(w *world, m move) string {
 	}
 	p := w.free.pool[w.free.find(m)]
 	ends := t.script.Messages[t.fates[fated{m.from, m.node, m.nth}]].Ends
-	what := fmt.Sprintf("%s from %s to %s", labelOf(p.it.message), t.names[m.from], name)
+	what := fmt.Sprintf("%s from %s to %s", labelOf(p.message), t.names[m.from], name)
 	switch m.do {
 	case deliverMove:
 		ends[m.copy] = End{After: moment(t.step - p.sent)}
 		if w.nodes[m.node].down {
 			return what + " arrives while it is down"
 		}
-		return fmt.Sprintf("%s receives %s from %s", name, labelOf(p.it.message), t.names[m.from])
+		return fmt.Sprintf("%s receives %s from %s", name, labelOf(p.message), t.names[m.from])
 	case loseMove:
 		ends[m.copy] = End{Lost: "loss"}
 		return "lose " + what
@@ -69,7 +69,7 @@ func (t *telling) tell(w *world, m move) string {
 // note adds what is under way and not in the script yet, as if it arrived after the end, and what was lost at once.
 func (t *telling) note(w *world) {
 	for _, p := range w.free.lost {
-		key := fated{p.it.from, p.it.node, p.nth}
+		key := fated{p.from, p.to, p.nth}
 		if _, ok := t.fates[key]; !ok {
 			t.fates[key] = len(t.script.Messages)
 			t.script.Messages = append(t.script.Messages,
@@ -78,7 +78,7 @@ func (t *telling) note(w *world) {
 	}
 	for i := range w.free.pool {
 		p := &w.free.pool[i]
-		key := fated{p.it.from, p.it.node, p.nth}
+		key := fated{p.from, p.to, p.nth}
 		at, ok := t.fates[key]
 		if !ok {
 			at = len(t.script.Messages)
