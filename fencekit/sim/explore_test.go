@@ -295,6 +295,23 @@ func TestViewRecorded(t *testing.T) {
 	}
 }
 
+// What a property was shown stays as it was: package protocol knows by its address that it has judged it.
+func TestRecordsStayAsTheyWereShown(t *testing.T) {
+	var shown [][]trace.Event
+	var texts []string
+	s := causalSpace(correctly)
+	s.Properties = []sim.Property{{Name: "look", Always: func(v *sim.View) error {
+		shown, texts = append(shown, v.Recorded()), append(texts, fmt.Sprint(v.Recorded()))
+		return nil
+	}}}
+	explore(t, s)
+	for i, events := range shown {
+		if got := fmt.Sprint(events); got != texts[i] {
+			t.Fatalf("state %d: got %s, want %s", i, got, texts[i])
+		}
+	}
+}
+
 // What may be lost, what is lost at once, and who may crash, is as the space says. A counterexample's script has it all.
 func TestExploreRisks(t *testing.T) {
 	heard := func(n int) sim.Property {
