@@ -13,13 +13,23 @@ type memo struct {
 	outcomes map[string]audit.Outcome
 	bytes    int // of all keys
 	key      []byte
+	last     []trace.Event // what was asked about last, and the answer
+	was      audit.Outcome
 }
 
 const memoBytes = 32 << 20
 
-// outcome returns what a rule says of a log. Two logs are the same to it, as they are to the exploration, if each process has the same
-// records, and those that the rule compares are in the same order.
+// outcome returns what a rule says of a log. After a move that records nothing, an exploration shows the very same events again.
 func (m *memo) outcome(r *Rule, l *trace.Log) audit.Outcome {
+	if len(l.Events) == 0 || len(l.Events) != len(m.last) || &l.Events[0] != &m.last[0] {
+		m.last, m.was = l.Events, m.lookUp(r, l)
+	}
+	return m.was
+}
+
+// lookUp asks the rule unless it has judged the same log. Two logs are the same to it, as they are to the exploration, if each
+// process has the same records, and those that the rule compares are in the same order.
+func (m *memo) lookUp(r *Rule, l *trace.Log) audit.Outcome {
 	m.key = m.key[:0]
 	for _, actor := range l.Header.Actors {
 		compared := 0
