@@ -203,6 +203,9 @@ var inOneOrder = sim.Property{Name: "total order", Always: func(v *sim.View) err
 	var nth [3]int // by process, how many it has delivered
 	var order [3]string
 	for _, e := range v.RecordedComparing() {
+		if e.Kind != trace.KindDeliver {
+			continue
+		}
 		by := 0
 		for v.Name(sim.NodeID(by)) != e.Actor {
 			by++
