@@ -19,7 +19,8 @@ type memo struct {
 
 const memoBytes = 32 << 20
 
-// outcome returns what a rule says of a log. After a move that records nothing, an exploration shows the very same events again.
+// outcome returns what a rule says of a log. After a move that records nothing, an exploration shows the very same
+// events again.
 func (m *memo) outcome(r *Rule, l *trace.Log) audit.Outcome {
 	if len(l.Events) == 0 || len(l.Events) != len(m.last) || &l.Events[0] != &m.last[0] {
 		m.last, m.was = l.Events, m.lookUp(r, l)

@@ -201,7 +201,9 @@ func slept(t *testing.T, s *Space, path, asleep []move, known map[string]map[str
 		if sleeping[name(m)] || seen && !before[name(m)] {
 			continue
 		}
-		still := slices.DeleteFunc(slices.Clone(asleep), func(a move) bool { return a.node == m.node || !s.commutes(a) || !s.commutes(m) })
+		still := slices.DeleteFunc(slices.Clone(asleep), func(a move) bool {
+			return a.node == m.node || !s.commutes(a) || !s.commutes(m)
+		})
 		moves += 1 + slept(t, s, append(slices.Clone(path), m), still, known)
 		asleep = append(slices.Clone(asleep), m)
 	}

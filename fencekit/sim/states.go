@@ -1,8 +1,8 @@
 package sim
 
-// states keeps what is known of the states that were seen, by their digests. There are millions, and time goes into waiting for
-// memory. So they stand in the order in which they were seen, where those that are met again are mostly near the end, and the open
-// table that leads to them is small.
+// states keeps what is known of the states that were seen, by their digests. There are millions, and time goes into
+// waiting for memory. So they stand in the order in which they were seen, where those that are met again are mostly near
+// the end, and the open table that leads to them is small.
 type states struct {
 	slots  []slot // a power of two
 	blocks []*[block]visited
