@@ -208,6 +208,17 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 	return all, nil
 }
 
+// survived names the faults that an algorithm survives, if there are any.
+func survived(a protocol.Algorithm) string {
+	switch a.Survives.Faults {
+	case 0:
+		return ""
+	case protocol.AllFaults:
+		return "crashes, restarts, loss, duplicates, partitions"
+	}
+	return a.Survives.Faults.String()
+}
+
 // listFamily writes what a family has: its algorithms, and the knobs that --set turns.
 func (r *scenarioRun) listFamily(name string) error {
 	if err := r.o.ready(tableForms...); err != nil {
@@ -218,19 +229,19 @@ func (r *scenarioRun) listFamily(name string) error {
 	if err != nil {
 		return err
 	}
-	s := &sheet{caption: []string{f.Title, r.a.command()}, labels: 2, head: []string{"name", "is", "does not keep"}}
+	s := &sheet{caption: []string{f.Title, r.a.command()}, labels: 2, head: []string{"name", "is", "does not keep", "survives"}}
 	for _, a := range f.Algorithms {
 		source := a.Source
 		if a.Twin {
 			source = "broken on purpose: " + source
 		}
-		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", ")})
+		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", "), survived(a)})
 	}
 	for _, k := range f.AllKnobs() {
 		if k.Each {
 			k.Name = "[P1.]" + k.Name
 		}
-		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, ""})
+		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, "", ""})
 	}
 	return r.listed(s)
 }

@@ -123,7 +123,9 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 	}
 	before, _, _ := strings.Cut(string(text), title)
 	var b strings.Builder
-	b.WriteString(strings.TrimSpace(before) + "\n\n" + title + "\nThe rules of a family judge every algorithm in runs and in every order of three processes.\n")
+	b.WriteString(strings.TrimSpace(before) + "\n\n" + title + "\nThe rules of a family judge every algorithm in runs, under seeded " +
+		"combinations of the faults that it survives, and,\nunless it depends on durations, in every order of three processes. " +
+		"[your-algorithm](../notebooks/your-algorithm.ipynb) does the same with one of yours.\n")
 	for _, f := range families.All {
 		fmt.Fprintf(&b, "\n### %s\n\n", strings.ToUpper(f.Title[:1])+f.Title[1:])
 		if f.Notebook != "" {
@@ -133,10 +135,11 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 			}
 		}
 		fmt.Fprintf(&b, "costs beside formulas: `fence costs %s -n 2..8 --runs 5 -o %s.png`; held by `TestFamilies/%s`.\n\n", f.Name, f.Name, f.Name)
-		b.WriteString("| source | does not keep | command |\n|---|---|---|\n")
+		b.WriteString("| source | does not keep | survives | command |\n|---|---|---|---|\n")
 		for _, a := range f.Algorithms {
 			if !a.Twin {
-				fmt.Fprintf(&b, "| %s | %s | `fence run %s` |\n", a.Source, strings.Join(a.Breaks, ", "), well(f.Name+"/"+a.Name, a.Endures["graph"]))
+				fmt.Fprintf(&b, "| %s | %s | %s | `fence run %s` |\n", a.Source, strings.Join(a.Breaks, ", "), survived(a),
+					well(f.Name+"/"+a.Name, a.Endures["graph"]))
 			}
 		}
 	}

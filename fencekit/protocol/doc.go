@@ -13,7 +13,8 @@
 //	Knob           what a person may set; an exploration has smaller defaults
 //
 // [Family.Run] makes a log, [Family.Judge] judges any log, [Family.Explore] judges every order of messages and timers,
-// [Family.Costs] counts and sets the formulas beside it, and [Family.Check] is the test that every family passes.
+// [Family.Costs] counts and sets the formulas beside it, [Family.Strain] throws faults, and [Family.Check] is the test that every
+// family passes. [Family.Mark] does all of that with an algorithm of one's own.
 //
 // # Promises
 //
@@ -29,6 +30,7 @@
 //	delay  how long a message takes; a family with a network of its own has none
 //	loss   the share of messages that are lost
 //	fault  what goes wrong, in the words of a script: at 50ms crash P2; at 90ms restart P2
+//	       and spells of loss and duplicates: at 5ms lose 0.3 for 40ms; at 5ms duplicate 0.5 for 40ms
 //	until  when the run ends at the latest
 //
 // # Assumptions
