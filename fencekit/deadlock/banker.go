@@ -10,7 +10,7 @@ import (
 	"fence/internal/lists"
 )
 
-// unsafe is the reason of a wait for a lock that is free.
+// unsafe is the reason of a wait that is in no queue: the lock may be free, and a reader does not wait for the writers that asked before it.
 const unsafe = "unsafe"
 
 // banker avoids deadlock at one site that knows every transaction's items in advance. It grants a lock only if the state stays safe:
@@ -26,10 +26,10 @@ func (b *banker) request(env *sim.Env, p *process, r request) {
 		return
 	}
 	b.deferred = append(b.deferred, r)
-	if _, held := p.holder(r.Item); held {
-		p.record(env, trace.KindWait, r.Txn, r.Item)
+	if r.Write && p.holders(r) != nil {
+		p.record(env, trace.KindWait, r.lock())
 	} else {
-		p.record(env, trace.KindWait, r.Txn, r.Item, trace.S("reason", unsafe))
+		p.record(env, trace.KindWait, r.lock(), trace.S("reason", unsafe))
 	}
 }
 
@@ -43,28 +43,23 @@ func (b *banker) receive(env *sim.Env, p *process, m sim.Message) {
 			left = append(left, r)
 			continue
 		}
-		p.table.Acquire(r.Txn, r.Item, locktable.Exclusive)
-		p.record(env, trace.KindGot, r.Txn, r.Item)
+		p.table.Acquire(r.Txn, r.Item, r.lock().Mode)
+		p.record(env, trace.KindGot, r.lock())
 		p.send(env, r.Txn.Client, grant{r.Txn})
 	}
 	b.deferred = left
 }
 
-// isSafe reports whether a request can be granted. With one unit of each item, a state is safe exactly if "will need an item of" has no
+// isSafe reports whether a request can be granted. A state is safe exactly if "will need a lock that conflicts with one of" has no
 // cycle. A new cycle would pass through the requester.
 func isSafe(p *process, r request) bool {
-	if _, held := p.holder(r.Item); held {
+	if p.holders(r) != nil {
 		return false
 	}
 	_, cycle := lists.Topological([]attempt{r.Txn}, func(txn attempt) (holders []attempt) {
 		for _, op := range declaredOps(p.config(), txn) {
-			holder, held := p.holder(op.Item)
-			if op.Item == r.Item {
-				holder, held = r.Txn, true
-			}
-			if held && holder != txn {
-				holders = append(holders, holder)
-			}
+			need := request{Txn: txn, Item: op.Item, Write: op.Write}
+			holders = slices.Concat(holders, p.holders(need), need.conflicting([]locktable.Request[attempt]{r.lock()}))
 		}
 		return holders
 	})

@@ -14,7 +14,7 @@ func (alarm) Type() string { return "alarm" }
 // alarming is a site under central detection: it tells the detector of a wait that lasts, and answers its queries.
 type alarming struct{ watching }
 
-func (alarming) overdue(env *sim.Env, p *process, _ waiting) {
+func (alarming) overdue(env *sim.Env, p *process, _ request) {
 	env.Send(p.config().coordinator(), alarm{})
 }
 

@@ -38,7 +38,7 @@ func (c *centralStale) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 		victim := c.victim.of(cycle)
 		env.Send(victim.Txn.Client, declare(env, cycle, victim))
 		for site, view := range c.views {
-			c.views[site] = lists.Where(view, func(w waiting) bool { return w != victim })
+			c.views[site] = lists.Where(view, func(w waiting) bool { return w.request != victim.request })
 		}
 	}
 }

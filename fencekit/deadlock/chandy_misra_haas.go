@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 // probe follows the wait-for graph. It goes to a transaction's client, which knows where that waits, and then to that site, which knows
@@ -12,6 +13,7 @@ import (
 type probe struct {
 	Path   []waiting
 	Found  []waiting // on the second lap, the path of the first
+	Beside []attempt // those to whom the path's members have sent probes of their own
 	ToSite bool
 }
 
@@ -35,7 +37,7 @@ type chandyMisraHaas struct {
 	oneLap bool // the twin
 }
 
-func (c chandyMisraHaas) overdue(env *sim.Env, p *process, w waiting) { c.follow(env, p, probe{}, w) }
+func (c chandyMisraHaas) overdue(env *sim.Env, p *process, r request) { c.follow(env, p, probe{}, r) }
 
 func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) {
 	m, ok := message.(probe)
@@ -44,16 +46,16 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 	}
 	receiver := m.Path[len(m.Path)-1].Holder
 	if m.ToSite {
-		for _, w := range p.waits() {
-			if w.Txn == receiver {
-				c.follow(env, p, m, w)
+		for _, r := range p.queued {
+			if r.Txn == receiver {
+				c.follow(env, p, m, r)
 			}
 		}
 		return
 	}
 	item, blocked := p.asks(receiver)
 	switch isBack := receiver == m.Path[0].Txn; {
-	case !blocked, isBack && item != m.Path[0].Item:
+	case !blocked, isBack && p.done != m.Path[0].Done:
 	case isBack && (c.oneLap || m.Found != nil):
 		k := declare(env, m.Path, p.config().victim.of(m.Path))
 		p.send(env, k.Txn.Client, k)
@@ -63,15 +65,29 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 	}
 }
 
-// follow sends a probe along an edge.
-func (chandyMisraHaas) follow(env *sim.Env, p *process, m probe, w waiting) {
-	switch passed := slices.IndexFunc(m.Path, func(x waiting) bool { return x.Txn == w.Txn }); {
+// follow sends a probe along the edges of a request.
+func (chandyMisraHaas) follow(env *sim.Env, p *process, m probe, r request) {
+	switch passed := slices.IndexFunc(m.Path, func(x waiting) bool { return x.Txn == r.Txn }); {
 	case passed > 0:
 		return // a cycle without the initiator, which its own members find
 	case passed == 0:
 		m = probe{Found: m.Path}
 	}
-	if m.Found == nil || m.Found[len(m.Path)] == w {
-		p.send(env, w.Holder.Client, probe{Path: append(slices.Clip(m.Path), w), Found: m.Found})
+	next := m.onward(p.edges(r))
+	for i, w := range next {
+		beside := slices.Delete(lists.Map(next, func(x waiting) attempt { return x.Holder }), i, i+1)
+		p.send(env, w.Holder.Client, probe{Path: append(slices.Clip(m.Path), w), Found: m.Found, Beside: slices.Concat(m.Beside, beside)})
 	}
+}
+
+// onward chooses among the edges of a request. The first lap skips a path that has a shortcut, or n readers that all upgrade would send
+// n! probes. Whatever cycle lasts, one without a shortcut lasts too.
+func (m probe) onward(edges []waiting) []waiting {
+	if m.Found != nil {
+		return lists.Where(edges, func(w waiting) bool { return w == m.Found[len(m.Path)] })
+	}
+	if back := slices.IndexFunc(edges, func(w waiting) bool { return m.Path != nil && w.Holder == m.Path[0].Txn }); back >= 0 {
+		return edges[back : back+1]
+	}
+	return lists.Where(edges, func(w waiting) bool { return !slices.Contains(m.Beside, w.Holder) })
 }

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/fencekit/txn/locktable"
 	"fence/fencekit/txn/workload"
 	"fence/internal/lists"
 )
@@ -30,16 +31,21 @@ type (
 	request struct {
 		Txn        attempt
 		Item, Done int // Done counts the operations before this one
+		Write      bool
 	}
 	grant   struct{ Txn attempt }
 	release struct{ Txn attempt }
-	// kill tells a client to abort, if its attempt still asks for the item.
+	// kill tells a client to abort, if its attempt still waits in the same operation.
 	kill struct {
 		Txn    attempt
-		Item   int // or anyItem
+		Done   int // or anyTime
 		Reason string
 	}
 )
+
+func (r request) lock() locktable.Request[attempt] {
+	return locktable.Request[attempt]{Txn: r.Txn, Item: r.Item, Mode: locktable.For(r.Write)}
+}
 
 func (request) Type() string { return "request" }
 func (grant) Type() string   { return "grant" }
@@ -47,7 +53,7 @@ func (release) Type() string { return "release" }
 func (kill) Type() string    { return "kill" }
 
 const (
-	anyItem                  = -1
+	anyTime                  = -1
 	thinkTimer, backoffTimer = "think", "backoff"
 )
 
@@ -93,12 +99,13 @@ func (p *process) think(env *sim.Env) {
 }
 
 func (p *process) ask(env *sim.Env) {
-	item := p.ops()[p.done].Item
+	op := p.ops()[p.done]
+	covers := func(earlier workload.Op) bool { return earlier.Item == op.Item && (earlier.Write || !op.Write) }
 	p.asking = true
-	if slices.ContainsFunc(p.ops()[:p.done], func(op workload.Op) bool { return op.Item == item }) {
+	if slices.ContainsFunc(p.ops()[:p.done], covers) {
 		p.proceed(env, grant{p.txn})
 	} else {
-		p.send(env, p.siteOf(item), request{p.txn, item, p.done})
+		p.send(env, p.siteOf(op.Item), request{p.txn, op.Item, p.done, op.Write})
 	}
 }
 
@@ -116,7 +123,7 @@ func (p *process) proceed(env *sim.Env, g grant) {
 }
 
 func (p *process) obey(env *sim.Env, k kill) {
-	if item, asks := p.asks(k.Txn); !p.running || p.txn != k.Txn || k.Item != anyItem && (!asks || item != k.Item) {
+	if !p.running || p.txn != k.Txn || k.Done != anyTime && (!p.asking || p.done != k.Done) {
 		return
 	}
 	env.Record(trace.KindAbort, trace.S("txn", p.txn.String()), trace.S("reason", k.Reason), trace.S("ops", strconv.Itoa(p.done)))

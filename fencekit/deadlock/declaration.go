@@ -48,7 +48,7 @@ func (o *oracle) declare(at int) {
 		}
 	}
 	spelt := map[string]string{} // the latest member of each transaction
-	for name := range strings.FieldsFuncSeq(e.First("members"), func(r rune) bool { return strings.ContainsRune(", []", r) }) {
+	for name := range listed(e.First("members")) {
 		t := o.transaction(name)
 		if other, ok := spelt[t.name]; ok && other != name {
 			o.assume(merged, at, other, name, t.name)
@@ -80,8 +80,14 @@ func (o *oracle) judge(d *declaration) outcome {
 	}
 	byBranch, byTransaction := func(b *branch) string { return b.name }, func(b *branch) string { return b.txn.name }
 	brokeIt := func(t *transaction) bool {
-		var then declaration
-		return t.sacrificed != never && !o.exhausted() && then.findCycle(before(t.sacrificed), byBranch) && len(then.cycle) >= len(d.members)
+		if t.sacrificed == never || o.exhausted() {
+			return false
+		}
+		next := map[*branch][]*branch{}
+		for _, e := range before(t.sacrificed) {
+			next[e.waiter] = append(next[e.waiter], e.holder)
+		}
+		return len(deadlockedWith(t, func(b *branch) []*branch { return next[b] })) == len(d.members)
 	}
 	switch {
 	case d.findCycle(before(o.now), byBranch), o.allStuck(d):

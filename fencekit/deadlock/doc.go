@@ -7,14 +7,15 @@
 //
 // # Algorithms
 //
-// All run one workload with exclusive locks, over FIFO channels. Each process has a client, and the first few also keep the items.
+// All run one workload over FIFO channels. Each process has a client, and the first few also keep the items. Random transactions only
+// write. In given programs a read takes a shared lock, and a later write of the item upgrades it.
 //
 //	algorithm          strategy  aborts                          further messages
 //	ignore             ignore    nobody: it deadlocks            none
 //	chandy-misra-haas  detect    a member of the cycle           up to 2 for each edge and lap of a probe
 //	central            detect    a member of the cycle           2n for each survey, two surveys for a cycle
 //	wait-die           prevent   a younger requester             none
-//	wound-wait         prevent   a younger holder                1 for each wound
+//	wound-wait         prevent   the younger holders             1 for each wound
 //	snapshot           prevent   whoever would close a cycle     2n + 2 for each conflict
 //	banker             avoid     nobody                          none; one site, and all items known in advance
 //

@@ -26,7 +26,7 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "timestamp", Default: "kept", Meaning: "that of a transaction that restarts: kept or new"},
 		protocol.Knob{Name: "backoff", Default: "20ms", Meaning: "the mean pause before a restart"},
 		protocol.Knob{Name: "attempts", Default: "0", Explored: "1", Meaning: "how often a transaction is tried; 0 is until it commits"},
-	), func(k protocol.Knob) bool { return k.Name != "writes" }), // every lock is exclusive
+	), func(k protocol.Knob) bool { return k.Name != "writes" }), // random transactions only write
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here

@@ -95,18 +95,24 @@ func TestCrowdedRuns(t *testing.T) {
 		for seed := range seeds {
 			s := protocol.Setting{N: 3 + seed%5, Seed: uint64(seed), Knobs: map[string]string{"delay": "exp(5ms)",
 				"victim": []string{"initiator", "highest", "lowest", "cheapest"}[seed%4], "patience": fmt.Sprint(seed%3*5, "ms")}}
-			l := logOf(t, a.Name, s)
-			for _, v := range promising(a).Judge(l, protocol.Ended(l)) {
-				if v.Outcome != audit.OK {
-					t.Fatalf("%s, seed %d: %v", a.Name, seed, v)
-				}
-			}
-			checkExactCycles(t, observe(l))
-			if commits := lists.Count(l.Events, protocol.Is(kindCommit)); commits != 3*s.N || reject(l) != nil {
-				t.Fatalf("%s, seed %d: %d commits, %v", a.Name, seed, commits, reject(l))
-			}
+			checkExactCycles(t, observe(checkedRun(t, a, s)))
+			checkedRun(t, a, s.With("programs", mixedPrograms(seed, 3*s.N)))
 		}
 	}
+}
+
+func checkedRun(t *testing.T, a protocol.Algorithm, s protocol.Setting) *trace.Log {
+	t.Helper()
+	l := logOf(t, a.Name, s)
+	for _, v := range promising(a).Judge(l, protocol.Ended(l)) {
+		if v.Outcome != audit.OK {
+			t.Fatalf("%s, %v: %v", a.Name, s, v)
+		}
+	}
+	if commits := lists.Count(l.Events, protocol.Is(kindCommit)); commits != 3*s.N || reject(l) != nil || len(remarks(l)) > 0 {
+		t.Fatalf("%s, %v: %d commits, %v, %v", a.Name, s, commits, reject(l), remarks(l))
+	}
+	return l
 }
 
 // checkExactCycles asks more than the rule: the members of each declaration are exactly those of a cycle that has formed before it.

@@ -12,7 +12,7 @@ import (
 	"fence/fencekit/txn/workload"
 )
 
-// Interleave runs programs such as "w(x) w(y); w(y) w(x)" by hand, at one lock table, and returns the log. Each turn, a millisecond long,
+// Interleave runs programs such as "r(x) w(y); r(y) w(x)" by hand, at one lock table, and returns the log. Each turn, a millisecond long,
 // names a transaction, from 1. That asks for its next lock, or commits if it has them all. One that waits or has committed loses its turn.
 func Interleave(programs string, turns ...int) (*trace.Log, error) {
 	if strings.TrimSpace(programs) == "" {
@@ -33,8 +33,8 @@ func Interleave(programs string, turns ...int) (*trace.Log, error) {
 			return nil, fmt.Errorf("deadlock: turn %d is for transaction %d: must be from 1 to %d", i+1, txn, len(txns))
 		}
 		at, ops, step := time.Duration(i)*time.Millisecond, txns[txn-1].Ops, taken[txn]
-		record := func(txn int, kind trace.Kind, item int) {
-			l.Add(at, workload.Name(txn, 0), kind, trace.S("lock", w.Items[item]))
+		record := func(txn int, kind trace.Kind, item int, mode locktable.Mode) {
+			l.Add(at, workload.Name(txn, 0), kind, lockFields(w.Items[item], mode)...)
 		}
 		switch {
 		case step > len(ops) || table.WaitsFor(txn) != nil:
@@ -42,12 +42,12 @@ func Interleave(programs string, turns ...int) (*trace.Log, error) {
 		case step == len(ops):
 			l.Add(at, workload.Name(txn, 0), kindCommit)
 			for _, r := range table.ReleaseAll(txn) {
-				record(r.Txn, trace.KindGot, r.Item)
+				record(r.Txn, trace.KindGot, r.Item, r.Mode)
 			}
-		case table.Acquire(txn, ops[step].Item, locktable.Exclusive):
-			record(txn, trace.KindHold, ops[step].Item)
+		case table.Acquire(txn, ops[step].Item, locktable.For(ops[step].Write)):
+			record(txn, trace.KindHold, ops[step].Item, table.Holds(txn, ops[step].Item))
 		default:
-			record(txn, trace.KindWait, ops[step].Item)
+			record(txn, trace.KindWait, ops[step].Item, locktable.For(ops[step].Write))
 		}
 		taken[txn]++
 	}

@@ -51,6 +51,8 @@ type claim struct {
 	waits         bool
 	shared, toEnd bool // toEnd: it is held until all branches of the transaction have finished
 	orphan        bool
+	upgrade       bool // a holder's wait, which goes to the front of the queue
+	unqueued      bool // a wait for holders alone; see unsafe
 	from, to      int
 }
 
@@ -102,10 +104,10 @@ func (o *oracle) openClaims(t *transaction) (all []*claim) {
 }
 
 // blocks reports whether a claim is in the way of a wait for the same lock. A writer waits for all holders. A reader waits for writers:
-// those that hold the lock, and those that have asked before it.
+// those that hold the lock, and those that have asked before it or upgrade.
 func (c *claim) blocks(w *claim) bool {
 	if c.waits {
-		return c.by != w.by && w.shared && !c.shared && c.from < w.from
+		return c.by != w.by && w.shared && !w.unqueued && !c.shared && (c.from < w.from || c.upgrade)
 	}
 	return c.by != w.by && !(w.shared && c.shared)
 }
@@ -159,6 +161,38 @@ func (o *oracle) cycleThrough(start *branch) []*branch {
 		}
 	}
 	return nil
+}
+
+// deadlockedWith returns the transactions that wait for one and for which it waits, itself included; none if it is on no cycle. With shared
+// locks or branches, that can be several cycles.
+func deadlockedWith(t *transaction, next func(*branch) []*branch) (all []*transaction) {
+	for _, start := range t.branches {
+		waiters := map[*branch][]*branch{}
+		reached(start, func(b *branch) []*branch {
+			holders := next(b)
+			for _, h := range holders {
+				waiters[h] = append(waiters[h], b)
+			}
+			return holders
+		})
+		for _, b := range reached(start, func(b *branch) []*branch { return waiters[b] }) {
+			all = append(all, b.txn)
+		}
+	}
+	return lists.Distinct(all)
+}
+
+// reached returns the branches to which one edge or more lead from a start.
+func reached(start *branch, next func(*branch) []*branch) (all []*branch) {
+	seen := map[*branch]bool{}
+	for queue := []*branch{start}; len(queue) > 0; queue = queue[1:] {
+		for _, b := range next(queue[0]) {
+			if !seen[b] {
+				seen[b], all, queue = true, append(all, b), append(queue, b)
+			}
+		}
+	}
+	return all
 }
 
 // cycleAhead returns a cycle on which one of the branches is or for which it waits, or nil.

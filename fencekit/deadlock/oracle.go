@@ -3,6 +3,7 @@ package deadlock
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -102,6 +103,11 @@ func (o *oracle) subject(e *trace.Event) *branch {
 		o.branches[name], b.txn.branches = b, append(b.txn.branches, b)
 	}
 	return b
+}
+
+// listed returns the names in a field such as members.
+func listed(field string) iter.Seq[string] {
+	return strings.FieldsFuncSeq(field, func(r rune) bool { return strings.ContainsRune(", []", r) })
 }
 
 // owner returns the transaction of a branch: A for A.s1.
@@ -239,14 +245,16 @@ func (o *oracle) hold(e *trace.Event, b *branch, l *lock) {
 }
 
 func (o *oracle) wait(e *trace.Event, b *branch, l *lock) {
-	if own := o.current[claimKey{b, l, false}]; own != nil && !own.shared && !own.orphan && l.holds.count == 1 {
+	own := o.current[claimKey{b, l, false}]
+	if own != nil && !own.shared && !own.orphan && l.holds.count == 1 {
 		o.refuse("a wait for oneself: it holds %s since %s; a hold that is upgraded must have mode=shared", l.name,
 			o.log.Events[own.from].Place())
 	}
 	c, isNew := o.begin(claimKey{b, l, true})
 	if shared := o.isShared(e); isNew && shared {
-		c.shared, o.lastReader = true, o.now
+		c.shared, c.unqueued, o.lastReader = true, e.First("reason") == unsafe, o.now
 	} else if isNew {
+		c.upgrade = own != nil
 		l.writers.add(c)
 	}
 	b.txn.waited, b.txn.left, b.txn.queuedAt = true, never, min(b.txn.queuedAt, o.now)
@@ -260,7 +268,7 @@ func (o *oracle) wait(e *trace.Event, b *branch, l *lock) {
 			h.by.txn.wanted = true
 		}
 	}
-	if name := e.First("wounds"); name != "" {
+	for name := range listed(e.First("wounds")) {
 		o.transaction(name).wounded = true
 	}
 	if isNew {

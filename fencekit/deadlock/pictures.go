@@ -86,13 +86,21 @@ func sketch(l *trace.Log) *trace.Log {
 	history := observe(l).history
 	client := func(c *claim) string { return cmp.Or(l.Events[c.from].First("client"), l.Events[c.from].Actor) }
 	// Locks that overlap in one lane have no room for their names, so in a small run each gets a lane of its own: P1.x.
-	apart := inLanes(l, history, func(c *claim) (string, string) { return client(c) + "." + c.lock.name, c.by.name })
+	apart := inLanes(l, history, func(c *claim) (string, string) { return client(c) + "." + c.lock.name, c.who() })
 	lanes := lists.Map(apart.Events, func(e trace.Event) string { return e.Actor })
 	slices.Sort(lanes)
 	if apart.Header.Actors = slices.Compact(lanes); len(apart.Header.Actors) <= maxLanes {
 		return apart
 	}
-	return inLanes(l, history, func(c *claim) (string, string) { return client(c), c.by.name + ": " + c.lock.name })
+	return inLanes(l, history, func(c *claim) (string, string) { return client(c), c.who() + ": " + c.lock.name })
+}
+
+// who labels a claim. A reader that upgrades has two in one lane.
+func (c *claim) who() string {
+	if c.shared {
+		return c.by.name + " reads"
+	}
+	return c.by.name
 }
 
 func inLanes(l *trace.Log, history []*claim, place func(*claim) (lane, label string)) *trace.Log {

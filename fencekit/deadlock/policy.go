@@ -27,7 +27,7 @@ func (p policy) of(cycle []waiting) waiting { return slices.MinFunc(cycle, p) }
 func declare(env *sim.Env, cycle []waiting, victim waiting) kill {
 	members := lists.Map(cycle, func(w waiting) string { return w.Txn.String() })
 	env.Record(trace.KindDeclareDeadlock, trace.S("members", strings.Join(members, ",")), trace.S("victim", victim.Txn.String()))
-	return kill{victim.Txn, victim.Item, "victim"}
+	return kill{victim.Txn, victim.Done, "victim"}
 }
 
 // cycleIn returns a cycle of edges, or nil. The function says which node of the graph an attempt is.

@@ -12,7 +12,7 @@ type strategy interface {
 	// request decides about a request that has arrived at the site of its item.
 	request(env *sim.Env, p *process, r request)
 	// overdue is called once for a wait that the site was told to watch, when patience has run out.
-	overdue(env *sim.Env, p *process, w waiting)
+	overdue(env *sim.Env, p *process, r request)
 	// receive sees every message, after the client or the site has.
 	receive(env *sim.Env, p *process, m sim.Message)
 }
@@ -21,7 +21,7 @@ type strategy interface {
 type ignore struct{}
 
 func (ignore) request(env *sim.Env, p *process, r request) { p.acquire(env, r) }
-func (ignore) overdue(*sim.Env, *process, waiting)         {}
+func (ignore) overdue(*sim.Env, *process, request)         {}
 func (ignore) receive(*sim.Env, *process, sim.Message)     {}
 
 // watching lets every request wait, and has the wait watched. Detectors embed it.

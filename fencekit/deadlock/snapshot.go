@@ -1,11 +1,15 @@
 package deadlock
 
-import "fence/fencekit/sim"
+import (
+	"slices"
+
+	"fence/fencekit/sim"
+)
 
 type (
-	mayWait struct{ Edge waiting }
+	mayWait struct{ Edges []waiting } // those of one request
 	ruling  struct {
-		Edge    waiting
+		Edges   []waiting
 		Allowed bool
 	}
 )
@@ -17,8 +21,8 @@ func (ruling) Type() string  { return "ruling" }
 type askingFirst struct{ ignore }
 
 func (askingFirst) request(env *sim.Env, p *process, r request) {
-	if holder, held := p.holder(r.Item); held {
-		env.Send(p.config().coordinator(), mayWait{waiting{r, holder}})
+	if edges := p.edges(r); len(edges) > 0 {
+		env.Send(p.config().coordinator(), mayWait{edges})
 	} else {
 		p.acquire(env, r)
 	}
@@ -29,13 +33,13 @@ func (s askingFirst) receive(env *sim.Env, p *process, m sim.Message) {
 	case query:
 		p.report(env)
 	case ruling:
-		switch holder, _ := p.holder(m.Edge.Item); {
-		case holder != m.Edge.Holder: // the ruling is about a holder that has left
-			s.request(env, p, m.Edge.request)
+		switch r := m.Edges[0].request; {
+		case !slices.Equal(p.edges(r), m.Edges): // somebody has left or come since the question
+			s.request(env, p, r)
 		case m.Allowed:
-			p.acquire(env, m.Edge.request)
+			p.acquire(env, r)
 		default:
-			p.send(env, m.Edge.Txn.Client, kill{m.Edge.Txn, m.Edge.Item, "refused"})
+			p.send(env, r.Txn.Client, kill{r.Txn, r.Done, "refused"})
 		}
 	}
 }
@@ -50,18 +54,18 @@ type gatekeeper struct {
 }
 
 type question struct {
-	site sim.NodeID
-	edge waiting
+	site  sim.NodeID
+	edges []waiting
 }
 
 func (g *gatekeeper) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case mayWait:
-		g.queue = append(g.queue, question{from, m.Edge})
+		g.queue = append(g.queue, question{from, m.Edges})
 	case report:
 		if edges, complete := g.add(from, m); complete {
 			q := g.queue[0]
-			env.Send(q.site, ruling{q.edge, cycleIn(append(edges, q.edge), itself) == nil})
+			env.Send(q.site, ruling{q.edges, cycleIn(append(edges, q.edges...), itself) == nil})
 			g.queue = g.queue[1:]
 		}
 	}

@@ -8,7 +8,8 @@ import (
 // timeout is a twin. It takes every wait that lasts for a deadlock. It misses none, and cannot tell one from a slow holder.
 type timeout struct{ watching }
 
-func (timeout) overdue(env *sim.Env, p *process, w waiting) {
+func (timeout) overdue(env *sim.Env, p *process, r request) {
+	w := waiting{request: r}
 	p.send(env, w.Txn.Client, declare(env, []waiting{w}, w))
 }
 
@@ -19,10 +20,10 @@ func (timedOut) Type() string { return "timed-out" }
 // walkAway is a twin. A client whose wait lasts drops its transaction and tells no site, so its locks stay.
 type walkAway struct{ watching }
 
-func (walkAway) overdue(env *sim.Env, p *process, w waiting) {
-	p.dequeue(env, w.Txn, trace.KindFree)
-	p.table.Release(w.Txn, w.Item)
-	p.send(env, w.Txn.Client, timedOut{w.Txn})
+func (walkAway) overdue(env *sim.Env, p *process, r request) {
+	p.dequeue(env, r.Txn, trace.KindFree)
+	p.handOver(env, p.table.Release(r.Txn, r.Item)) // readers may have waited behind it
+	p.send(env, r.Txn.Client, timedOut{r.Txn})
 }
 
 func (walkAway) receive(env *sim.Env, p *process, m sim.Message) {

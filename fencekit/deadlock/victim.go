@@ -107,14 +107,12 @@ func (o *oracle) sacrifice(t *transaction, d *declaration) effect {
 	if d != nil {
 		d.hasVictim = true
 	}
-	onCycle := false
-	for _, b := range t.branches {
-		for _, member := range o.cycleThrough(b) {
-			member.txn.relieved, onCycle = true, true
-		}
+	members := deadlockedWith(t, o.blockers)
+	for _, member := range members {
+		member.relieved = true
 	}
 	switch {
-	case onCycle:
+	case len(members) > 0:
 		return breaksCycle
 	case t.relieved:
 		return redundant

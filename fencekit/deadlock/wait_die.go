@@ -11,10 +11,8 @@ import (
 type waitDie struct{ ignore }
 
 func (waitDie) request(env *sim.Env, p *process, r request) {
-	holder, held := p.holder(r.Item)
-	olderAhead := slices.ContainsFunc(p.queued, func(q request) bool { return q.Item == r.Item && q.Txn.olderThan(r.Txn) })
-	if held && holder.olderThan(r.Txn) || olderAhead {
-		p.send(env, r.Txn.Client, kill{r.Txn, r.Item, "died"})
+	if slices.ContainsFunc(append(p.holders(r), p.ahead(r)...), func(other attempt) bool { return other.olderThan(r.Txn) }) {
+		p.send(env, r.Txn.Client, kill{r.Txn, r.Done, "died"})
 	} else {
 		p.acquire(env, r)
 	}

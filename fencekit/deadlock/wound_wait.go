@@ -1,13 +1,14 @@
 package deadlock
 
 import (
+	"strings"
+
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/internal/lists"
 )
 
-// woundWait lets a transaction wait for older ones, and wounds a younger holder. Every edge leads from younger to older, or to a wounded
+// woundWait lets a transaction wait for older ones, and wounds the younger holders. Every edge leads from younger to older, or to a wounded
 // transaction, which ends without anybody's help.
 //
 // The wound is a message. Until it arrives the wounded goes on writing, and may even commit. So the older one waits for its release.
@@ -17,21 +18,18 @@ type woundWait struct {
 }
 
 func (w woundWait) request(env *sim.Env, p *process, r request) {
-	// The queue is kept in order of age, or an older transaction would come to wait for a younger one that was ahead of it.
-	younger := lists.Where(p.table.Waiting(), func(q locktable.Request[attempt]) bool { return q.Item == r.Item && r.Txn.olderThan(q.Txn) })
-	for _, q := range younger {
-		p.table.Release(q.Txn, q.Item)
+	younger := lists.Where(p.holders(r), r.Txn.olderThan)
+	var wounds []trace.Field
+	if len(younger) > 0 {
+		wounds = append(wounds, trace.S("wounds", strings.Join(lists.Map(younger, attempt.String), ",")))
 	}
-	if holder, held := p.holder(r.Item); held && r.Txn.olderThan(holder) {
-		p.acquire(env, r, trace.S("wounds", holder.String()))
-		p.send(env, holder.Client, kill{holder, anyItem, "wounded"})
+	// The queue is kept in order of age, or an older transaction would come to wait for a younger one that was ahead of it.
+	// That holds for an upgrade too: an older writer ahead of it has wounded it already.
+	p.answer(env, r, p.table.AcquireBefore(r.Txn, r.Item, r.lock().Mode, r.Txn.olderThan), wounds...)
+	for _, holder := range younger {
+		p.send(env, holder.Client, kill{holder, anyTime, "wounded"})
 		if w.takes {
 			p.handOver(env, p.table.Release(holder, r.Item))
 		}
-	} else {
-		p.acquire(env, r)
-	}
-	for _, q := range younger {
-		p.table.Acquire(q.Txn, q.Item, q.Mode)
 	}
 }

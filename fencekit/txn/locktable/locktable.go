@@ -108,13 +108,19 @@ func (t *Table[T]) HeldBy(txn T) (locks []Request[T]) {
 // Acquire reports whether the transaction has the lock now. If not, the request waits until a release returns it, and the transaction
 // must not ask for that item again before then.
 func (t *Table[T]) Acquire(txn T, item int, mode Mode) bool {
-	r, has := Request[T]{txn, item, mode}, t.Holds(txn, item)
-	if has >= mode {
+	upgrades := t.Holds(txn, item) == Shared
+	return t.AcquireBefore(txn, item, mode, func(T) bool { return upgrades })
+}
+
+// AcquireBefore is Acquire for a queue in another order, such as that of age. The request goes before the first one that it passes.
+func (t *Table[T]) AcquireBefore(txn T, item int, mode Mode, passes func(other T) bool) bool {
+	if t.Holds(txn, item) >= mode {
 		return true
 	}
-	front, place := span(t.waiting, item)
-	if has == Shared {
-		place = front
+	front, end := span(t.waiting, item)
+	r, place := Request[T]{txn, item, mode}, front
+	for place < end && !passes(t.waiting[place].Txn) {
+		place++
 	}
 	if place == front && t.grant(r) {
 		return true
