@@ -55,6 +55,15 @@ func TestLab(t *testing.T) {
 	}
 }
 
+func TestDroppedRepeatsAreJudged(t *testing.T) {
+	for _, sent := range []string{"2,1,2", "2,2,1"} {
+		_, l := told(t, "gap-buffer", protocol.Setting{}.With("sent", sent))
+		if v := Family.JudgeBy(NoneLost, l, true); v.Outcome != audit.OK {
+			t.Errorf("%s: %v", sent, v)
+		}
+	}
+}
+
 // Whatever is sent in whatever order, and lost, the buffers are accused of nothing but what they may do.
 func TestBuffersOnRandomDeliveries(t *testing.T) {
 	r := dist.NewStream(1, "sent")

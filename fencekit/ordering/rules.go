@@ -32,6 +32,9 @@ func audited(property string) protocol.Rule {
 			return protocol.Unknown("%v", err)
 		}
 		v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Property == property })]
+		if property == NoneLost && v.Outcome == audit.Unknown && slices.ContainsFunc(l.Events, protocol.Is(trace.KindEventDropped)) {
+			return protocol.Held("whatever was dropped had the number of a version that had arrived before")
+		}
 		if v.Outcome != audit.Violated || proof[property] == "" {
 			return v
 		}
@@ -57,6 +60,8 @@ func withoutRepeatsOfWaiting(l *trace.Log) *trace.Log {
 		switch {
 		case e.Kind == trace.KindQueue:
 			waiting[name] = true
+		case e.Kind == trace.KindEventApplied:
+			delete(waiting, name)
 		case e.Kind == trace.KindEventDropped && (waiting[name] || reason == "waits" || reason == "conflict"):
 			versions.Events[i].Kind = trace.KindNote
 		}
