@@ -22,7 +22,8 @@ type Costs struct {
 const formulaOf = "_formula"
 
 // Figure returns the chart of a frame. Algorithms that cost the same in all rows are one series, named by the first, and the caption
-// says which. Rows without the measure are left out. Its errors are those of Curves.
+// says which. Rows without the measure are left out. The legend counts the runs that hang, and a point with such runs has a ring.
+// Its errors are those of Curves.
 func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("costs", f)
 	names := f.Columns()
@@ -49,12 +50,14 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	if o.X == "" {
 		o.X = append(varied, "n")[0]
 	}
+	hung := hungRuns(t, o.X, o.Measure)
+	said := strings.Join(lists.Map(hung, func(w warning) string { return w.text }), "; ")
 	f, err := f.DropMissing(o.Measure)
 	if err != nil {
 		return nil, err
 	}
 	if f.Rows() == 0 {
-		t.fail("measure %q: no row has it; there is nothing to draw", o.Measure)
+		t.fail("measure %q: no row has it; there is nothing to draw%s", o.Measure, strings.TrimSuffix("; "+said, "; "))
 		return nil, t.err()
 	}
 	series, same := seriesOfCosts(f, o.Measure, slices.DeleteFunc(varied, func(name string) bool { return name == o.X }))
@@ -68,7 +71,7 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	t = tableOf("costs", named)
 	lined := len(finite(t.raw(o.Measure+formulaOf))) > len(distinct(t.texts("series"))) // a line needs two points
 	figure, err := Curves{X: o.X, Y: o.Measure, By: "series", Predicted: o.Measure + formulaOf, LogY: o.LogY, Joined: !lined,
-		XLabel: map[bool]string{true: "processes"}[o.X == "n"], Title: o.Title}.Figure(named)
+		XLabel: map[bool]string{true: "processes"}[o.X == "n"], Title: o.Title, warnings: hung}.Figure(named)
 	if err != nil {
 		return nil, err
 	}
@@ -79,8 +82,38 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	if lined {
 		what = "Points are counted, lines are formulas"
 	}
-	figure.Caption = sentences(figure.Caption, what, same)
+	figure.Caption = sentences(figure.Caption, what, same, said)
+	if slices.ContainsFunc(hung, func(w warning) bool { return w.points != nil }) {
+		figure.Caption = sentences(figure.Caption, "Rings mark where runs hang")
+	}
 	return figure, nil
+}
+
+// hungRuns returns a warning for each algorithm with runs that hang.
+func hungRuns(t *table, x, measure string) (all []warning) {
+	if !t.has("hung_runs") || !t.has("runs") || !t.has(x) {
+		return nil
+	}
+	algorithms, hung, runs, xs, ys := t.texts("algorithm"), t.raw("hung_runs"), t.raw("runs"), t.raw(x), t.raw(measure)
+	if t.errs != nil { // as where X is no number, which Curves reports
+		return nil
+	}
+	for _, name := range distinct(algorithms) {
+		var w warning
+		var some, of float64
+		for i := range algorithms {
+			if algorithms[i] != name {
+				continue
+			}
+			if some, of = some+hung[i], of+runs[i]; hung[i] > 0 && !math.IsNaN(ys[i]) {
+				w.points = append(w.points, xy{xs[i], ys[i]})
+			}
+		}
+		if w.text = name + ": " + short(some) + " of " + short(of) + " runs hang"; some > 0 {
+			all = append(all, w)
+		}
+	}
+	return all
 }
 
 // measuresOf returns the columns that have a formula beside them.

@@ -25,7 +25,9 @@ each algorithm several times and sets the mean beside the formula of its source.
 algorithms and their knobs; a knob that is set several times, or to from..to/step, is measured at each value.
 
 The table has the means and the formulas, and says if runs violated a rule or did not come to their end. --wide, CSV and
-JSON have all columns, with 95 % intervals and the share of runs that violate each rule. A picture shows one measure.`,
+JSON have all columns, with 95 % intervals and the share of runs that violate each rule. A picture shows one measure.
+
+A run hangs if it ends with somebody waiting for ever. It has no cost or speed, and tables and pictures count such runs.`,
 		Example: `  fence costs mutex
   fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
   fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1`,
@@ -178,16 +180,21 @@ func costTable(f *protocol.Family) func(frame.Frame) *sheet {
 			figures = append(figures, plainly("unfinished", "unfinished_runs"))
 			meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
 		}
+		hangs := slices.ContainsFunc(v.ints["hung_runs"], func(n int64) bool { return n > 0 })
+		if hangs {
+			meanings = append(meanings, "hung: runs that end with somebody waiting for ever; costs and speeds are those of the other runs")
+		}
 		for _, m := range f.Measures {
+			label := strings.ReplaceAll(m.Name, "_", " ") // with its unit, which no cell has
 			if !some(m.Name)(v) {
 				if slices.Contains(v.floats[m.Name], 0) {
-					zeros = append(zeros, inWords(m.Name))
+					zeros = append(zeros, label)
 				}
 				continue
 			}
-			figures = append(figures, figure{label: inWords(m.Name), cell: func(v *view, i int) string { return v.mean(m.Name, i) }},
+			figures = append(figures, figure{label: label, cell: func(v *view, i int) string { return v.mean(m.Name, i) }},
 				figure{label: "formula", cell: exact(m.Name + "_formula").cell, shown: some(m.Name + "_formula")})
-			meanings = append(meanings, inWords(m.Name)+": "+m.Meaning)
+			meanings = append(meanings, label+": "+m.Meaning)
 		}
 		names := rows.Columns()
 		var labels []figure
@@ -195,6 +202,9 @@ func costTable(f *protocol.Family) func(frame.Frame) *sheet {
 			if name != "twin" {
 				labels = append(labels, exact(name))
 			}
+		}
+		if hangs { // as a label, so that each part of a wide table has it
+			labels = append(labels, figure{label: "hung", cell: (*view).hung})
 		}
 		s := list(labels, figures...)(rows)
 		s.notes = []string{"In brackets: 95 % intervals over the runs, where these differ."}
@@ -206,12 +216,16 @@ func costTable(f *protocol.Family) func(frame.Frame) *sheet {
 	}
 }
 
-// mean is a mean with its interval, if that has a width.
+// mean is a mean with its interval, if the runs differ.
 func (v *view) mean(name string, i int) string {
-	if low, high := v.floats[name+"_low"][i], v.floats[name+"_high"][i]; high-low < 1e-9 {
+	if low, high := v.floats[name+"_low"][i], v.floats[name+"_high"][i]; high-low < 1e-9 || v.floats[name][i] == 0 {
 		return v.plain(name, i)
 	}
 	return v.share(name, i)
+}
+
+func (v *view) hung(i int) string {
+	return fmt.Sprintf("%d of %d", v.ints["hung_runs"][i], v.ints["runs"][i])
 }
 
 // violated says how many runs broke a promise. A share alone would hide how few may tell.

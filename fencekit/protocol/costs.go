@@ -40,6 +40,7 @@ type cost struct {
 	judged    bool   // by all rules, and not just by those with a column
 	sums      []sums // in the order of an outcome's values
 	ended     int    // runs that came to their end
+	hung      int    // those of them that left somebody waiting for ever
 	outcome          // where the row is of one run
 }
 
@@ -49,23 +50,27 @@ type outcome struct {
 	// kept. NaN is that the run does not tell.
 	values []float64
 	end    audit.Verdict
+	hangs  bool
 	err    error
 }
 
 // Costs measures algorithms in settings. It returns a row for each algorithm and setting, with the mean of each measure, its 95 %
-// limits and what the formula says. Where a measure was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
+// limits and what the formula says. Where a share was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
 // settings has a column. A rule with a [Rule.Column] is true there if no run violated it and at least one showed that it held.
 //
 // Runs that a limit ended are left out of the means, and the caption counts them. [CostOptions.Judged] adds their number as
 // unfinished_runs; violated_pct, the runs that violate a rule which the algorithm promises; and the same for each rule, promised
 // or not, as violated_<rule>_pct. A share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
+//
+// A run hangs if it ends with somebody waiting for ever, as in a deadlock. It is left out of costs and speeds, and stays in the counts
+// of what went wrong, such as deadlocks. In a family with a rule about waiting, the last column is hung_runs.
 func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) {
 	rows, err := f.planned(&o)
 	if err != nil {
 		return frame.Frame{}, err
 	}
 	var runs []cost
-	unfinished := 0
+	unfinished, hung := 0, 0
 	for i := range rows {
 		options := sweep.Options{Chunk: 1}
 		if o.Progress != nil {
@@ -79,7 +84,7 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		if err != nil {
 			return frame.Frame{}, err
 		}
-		unfinished += o.Runs - rows[i].ended
+		unfinished, hung = unfinished+o.Runs-rows[i].ended, hung+rows[i].hung
 	}
 	var columns []frame.Column
 	var shown []string // on a screen
@@ -93,6 +98,13 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 	if o.Judged && !o.EachRun {
 		shown = append(lists.Map(columns, func(c frame.Column) string { return c.Name }), "violated_pct")
 		columns = append(columns, f.shares(rows, o.Runs)...)
+	}
+	columns = append(columns, f.hungColumns(rows, runs)...)
+	if hung > 0 {
+		caption += fmt.Sprintf("; left out of costs and speeds, since they hang: %d of %d runs", hung, len(rows)*o.Runs)
+		if shown != nil {
+			shown = append(shown, "hung_runs")
+		}
 	}
 	if unfinished > 0 {
 		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs", unfinished, len(rows)*o.Runs)
@@ -197,9 +209,15 @@ func (k Knob) column(rows []cost) frame.Column {
 
 // columns returns what measure i came to, its limits and its formula.
 func (m Measure) columns(rows []cost, i int) []frame.Column {
-	most := math.Inf(1)
-	if m.Share {
-		most = 1
+	high := func(r cost) float64 {
+		switch v := r.sums[i].interval(0.95); {
+		case m.Share:
+			return min(v.High, 1)
+		case v.Estimate == 0: // 3/runs bounds a share of runs, and says nothing of milliseconds or messages
+			return 0
+		default:
+			return v.High
+		}
 	}
 	of := func(name, meaning string, value func(r cost) float64) frame.Column {
 		return frame.ColumnOf(m.Name+name, rows, value).WithMeta(frame.Meta{Unit: m.unit(), Meaning: meaning})
@@ -207,7 +225,7 @@ func (m Measure) columns(rows []cost, i int) []frame.Column {
 	return []frame.Column{
 		of("", m.Meaning, func(r cost) float64 { return r.sums[i].interval(0.95).Estimate }),
 		of("_low", "lower 95 % limit of "+m.Name, func(r cost) float64 { return r.sums[i].interval(0.95).Low }),
-		of("_high", "upper 95 % limit of "+m.Name, func(r cost) float64 { return min(r.sums[i].interval(0.95).High, most) }),
+		of("_high", "upper 95 % limit of "+m.Name, high),
 		of("_formula", "what the source says of "+m.Name, func(r cost) float64 { return r.algorithm.formula(m, r.setting) }),
 	}
 }
@@ -265,16 +283,17 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return outcome{err: err}
 		}
+		hangs := f.hangs(r.Log)
 		values := lists.Map(f.Measures, func(m Measure) float64 {
 			switch {
-			case r.Verdict.Outcome != audit.OK: // costs are those of whole runs
+			case r.Verdict.Outcome != audit.OK, hangs && !slices.Contains(troubleMeasures, m.Name): // costs are those of whole runs
 				return math.NaN()
 			case m.OfRun != nil:
 				return m.OfRun(r)
 			}
 			return m.Of(r.Log)
 		})
-		return outcome{values: append(values, f.violations(a, r.Log, row.judged)...), end: r.Verdict}
+		return outcome{values: append(values, f.violations(a, r.Log, row.judged)...), end: r.Verdict, hangs: hangs}
 	}
 	row.sums = make([]sums, len(f.Measures)+len(f.Rules)+1)
 	var failed error
@@ -289,6 +308,9 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		}
 		if o.end.Outcome == audit.OK {
 			row.ended++
+		}
+		if o.hangs {
+			row.hung++
 		}
 		each(cost{algorithm: a, setting: seeded(i), outcome: o})
 		return nil

@@ -62,8 +62,11 @@ func isResult(f *protocol.Family, name string) bool {
 // shownOf names the results that a screen shows: what went wrong, and the measures without their limits.
 func shownOf(f *protocol.Family, rows frame.Frame) []string {
 	names := lists.Where(rows.Columns(), func(name string) bool {
-		if name == "unfinished_runs" || name == "undecided_runs" {
+		if name == "unfinished_runs" || name == "undecided_runs" || name == "hung_runs" {
 			return slices.ContainsFunc(nb.Must(frame.Col[int64](rows, name)), func(n int64) bool { return n > 0 })
+		}
+		if name == "hung" {
+			return slices.Contains(nb.Must(frame.Col[bool](rows, name)), true)
 		}
 		return name == "ended" || name == "violated" || name == "violated_pct"
 	})
