@@ -145,6 +145,15 @@ func (r *scenarioRun) write(run *ran) error {
 		Expected: outcomes(run.expected)}, rows.Schema())
 }
 
+// ending says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.
+func (run *ran) ending() audit.Verdict {
+	v := run.verdict
+	if r := run.result; r != nil && v.Outcome == audit.OK && v.Sentence == r.Verdict.Sentence {
+		v.Sentence = fmt.Sprintf("nothing was left to happen at %v", r.End)
+	}
+	return v
+}
+
 // sheet is what a person is shown of a run.
 func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
 	s := h.sheet(h.all(), false)
@@ -173,7 +182,7 @@ func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
 	if s.drawing != "" {
 		s.drawing += "\n"
 	}
-	s.notes = append(append(s.notes, run.measured...), run.verdict.String())
+	s.notes = append(append(s.notes, run.measured...), run.ending().String())
 	if r.twiceSentence != "" {
 		s.notes = append(s.notes, r.twiceSentence)
 	}
