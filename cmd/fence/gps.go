@@ -20,7 +20,8 @@ Four satellites give position and clock. Five detect a satellite that lies, and 
   fence gps --geometry street -o sky.png
   fence gps --satellites 5 --lie 300
   fence gps --satellites 3 --trust-clock --offset 1us
-  fence gps --delay 2us --each -o fixes.csv`,
+  fence gps --delay 2us --each -o fixes.csv
+  fence gps mirror`,
 	}
 	e, fs := gps.Default(), cmd.Flags()
 	fs.IntVar(&e.Satellites, "satellites", e.Satellites, "the `number` of satellites in view")
@@ -49,5 +50,6 @@ Four satellites give position and clock. Five detect a satellite that lies, and 
 			return o.table(r.Summary, nil)
 		}
 	})
+	cmd.AddCommand(tableCommand(a, "mirror", "Show the two places that fit the ranges of a perfect clock", gps.Mirror))
 	return cmd
 }

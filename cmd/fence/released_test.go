@@ -55,7 +55,7 @@ func dataRuns() []dataRun {
 		"snapshot solve exam", "snapshot exercise -n 4", "snapshot cut snapshot/chandy-lamport", "snapshot lattice two-edits",
 		"time offsets clocksync/ntp -n 1", "time wedge clocksync/ntp -n 1", "time errors", "time precision", "time seismic",
 		"time resync", "time compiler", "time elapsed", "time budget", "time truetime", "time lease", "time evidence", "time scales",
-		"gps --fixes 3", "gps --fixes 3 --each", "atomicity crashes", "atomicity costs",
+		"gps --fixes 3", "gps --fixes 3 --each", "atomicity crashes", "atomicity costs", "atomicity nested", "gps mirror", "promises",
 		"clock" + log, "clock ../../data/clocks/drawn-tracking.log", "clock ../../data/clocks/drawn-syslog.log",
 		"clock" + kept + "peerstats", "clock" + kept + "chrony-statistics",
 	}

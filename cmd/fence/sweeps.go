@@ -25,7 +25,7 @@ func commands(a *app) []*cobra.Command {
 		scheduleCommand(a), lanesCommand(a), trialsCommand(a), explainCommand(a), auditCommand(a),
 		runCommand(a), costsCommand(a), causalityCommand(a), stepCommand(a), playerCommand(a),
 		graphCommand(a), snapshotCommand(a), historyCommand(a), timeCommand(a), gpsCommand(a), clockCommand(a), measureCommand(a), atomicityCommand(a),
-		claimsCommand(a), versionCommand(a), columnsCommand(a),
+		promisesCommand(a), claimsCommand(a), versionCommand(a), columnsCommand(a),
 	}
 }
 

@@ -17,7 +17,8 @@
 //	5           a lie is detected                                          [SolveChecked]
 //	6           the liar is excluded                                       [SolveChecked]
 //
-// An [Experiment] repeats a fix under one sky and returns frames. [Sample] is one fix with a hard bound on its clock error.
+// [Mirror] is a table of the first two rows. An [Experiment] repeats a fix under one sky and returns frames.
+// [Sample] is one fix with a hard bound on its clock error.
 //
 // # Assumptions
 //

@@ -36,6 +36,14 @@ func textbook(s *Store) error {
 	return errors.Join(s.Set("x", s.by.get(x)+1), s.Set("y", s.by.get(y)+2), s.Set("x", s.by.get(y)*s.by.get(y)))
 }
 
+// reopen cuts the power and recovers. The bits of lucky say which files get their unflushed writes.
+func reopen(dir string, m Method, d *disk, lucky int) (*Store, error) {
+	if err := d.powerOff(lucky); err != nil {
+		return nil, err
+	}
+	return open(dir, m, xy, new(disk).through)
+}
+
 // crash is what may be found after a crash in one step.
 type crash struct {
 	step   string
@@ -63,10 +71,7 @@ func Crashes(m Method, commits bool) (frame.Frame, error) {
 				} else if err != nil {
 					return err
 				}
-				if err := d.powerOff(lucky); err != nil {
-					return err
-				}
-				again, err := open(dir, m, xy, new(disk).through)
+				again, err := reopen(dir, m, d, lucky)
 				if err != nil {
 					return err
 				}

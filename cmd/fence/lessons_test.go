@@ -1,0 +1,51 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+// wantTexts runs command lines, and looks in each output for texts. Runs of blanks count as one.
+func wantTexts(t *testing.T, all map[string][]string) {
+	t.Helper()
+	for line, wants := range all {
+		got := fine(t, words(line)...)
+		for _, want := range wants {
+			if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
+				t.Errorf("fence %s: got %.2000s\nwant %q in it", line, got, want)
+			}
+		}
+	}
+}
+
+func TestLessonsShowTheirSentences(t *testing.T) {
+	nested := []string{"child of T1 commit x=1 y=2 x=0 y=0 T1 abort x=0 y=0 x=0 y=0",
+		"child of T2 abort x=3 y=0 x=0 y=0 T2 commit x=3 y=0 x=3 y=0"}
+	wantTexts(t, map[string][]string{
+		"atomicity nested": nested,
+		"atomicity nested --method private-workspace": nested,
+		"gps mirror": {"2 receiver 0 0 0 0 0 2 mirror 4,160 0 28,036 0 12,156", "3 receiver 0 0 0 0 0 3 mirror 2,555 4,032 27,716 0 11,464"},
+		"promises": {
+			"arrival reservation, create false", "timestamps reservation, create false", "dependencies create, reservation true",
+			"arrival shipped, paid, shipped false", "timestamps shipped, paid false", "versions paid, shipped true",
+			"arrival token 42, token 41 false", "timestamps token 42, token 41 false", "fencing tokens token 42 true"},
+	})
+}
+
+func TestCostsMarkRunsThatHang(t *testing.T) {
+	wantTexts(t, map[string][]string{
+		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6": {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
+		"costs deadlock --algorithms ignore -n 2 -f svg":            {"ignore: 10 of 20 runs hang", "Rings mark"},
+		"costs termination -n 2,4 --runs 2 -f svg":                  {">tanenbaum: 4 of 4 runs hang<"},
+	})
+	if r := fence(words("costs termination --algorithms tanenbaum -n 2 --measure control_messages -f svg")...); !strings.Contains(r.errors, "runs hang") {
+		t.Errorf("nothing to draw, and no word why: %s", r.errors)
+	}
+}
+
+func TestNumbersSayWhatTheyCount(t *testing.T) {
+	wantTexts(t, map[string][]string{
+		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"duration ms", "halted ms", "states-only 4 5 of 5 6 - 32 0 19.4"},
+		"run election/bully": {"nothing was left to happen at "},
+	})
+}
