@@ -283,7 +283,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return outcome{err: err}
 		}
-		hangs := f.hangs(r.Log)
+		violations, hangs := f.violations(a, r.Log, row.judged)
 		values := lists.Map(f.Measures, func(m Measure) float64 {
 			switch {
 			case r.Verdict.Outcome != audit.OK, hangs && !slices.Contains(troubleMeasures, m.Name): // costs are those of whole runs
@@ -293,7 +293,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 			}
 			return m.Of(r.Log)
 		})
-		return outcome{values: append(values, f.violations(a, r.Log, row.judged)...), end: r.Verdict, hangs: hangs}
+		return outcome{values: append(values, violations...), end: r.Verdict, hangs: hangs}
 	}
 	row.sums = make([]sums, len(f.Measures)+len(f.Rules)+1)
 	var failed error

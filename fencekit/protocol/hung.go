@@ -3,9 +3,7 @@ package protocol
 import (
 	"slices"
 
-	"fence/fencekit/audit"
 	"fence/fencekit/frame"
-	"fence/fencekit/trace"
 )
 
 // waitingRules are the final rules that say that nobody is left waiting. Other final rules, such as that replicas are equal, can be
@@ -23,11 +21,6 @@ var troubleMeasures = []string{
 }
 
 func isAboutWaiting(r Rule) bool { return slices.Contains(waitingRules, r.Name) }
-
-// hangs reports whether a run has ended with somebody waiting for ever.
-func (f *Family) hangs(l *trace.Log) bool {
-	return slices.ContainsFunc(f.Rules, func(r Rule) bool { return isAboutWaiting(r) && r.judge(l, Ended(l)).Outcome == audit.Violated })
-}
 
 // hungColumns returns the column that counts the runs that hang, or marks them if each run has a row. A family without a rule about
 // waiting has none.

@@ -28,22 +28,22 @@ func (f *Family) answersFor(a *Algorithm, rule string) bool {
 // violations judges the log of a run by each rule, and last by all that the algorithm answers for: 1 is violated, 0 kept,
 // and NaN unknown. A run has kept its promises if it came to its end, violated none, and showed that the first
 // held. The others need not: most runs give some rule nothing to judge, as where nobody writes. Unless all rules
-// are asked for, those without a column stay unknown.
-func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) []float64 {
-	var values []float64
+// are asked for, those without a column stay unknown, except for the rules about waiting: these tell whether the run hangs.
+func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) (values []float64, hangs bool) {
 	var promised []audit.Outcome
 	for _, r := range f.Rules {
 		v := audit.Verdict{Outcome: audit.Unknown}
-		if all || r.Column != "" {
+		if all || r.Column != "" || isAboutWaiting(r) {
 			v = r.judge(l, Ended(l))
 		}
+		hangs = hangs || isAboutWaiting(r) && v.Outcome == audit.Violated
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
 		if f.answersFor(a, r.Name) {
 			promised = append(promised, v.Outcome)
 		}
 	}
 	kept := Ended(l) && len(promised) > 0 && promised[0] == audit.OK
-	return append(values, violation(slices.Contains(promised, audit.Violated), kept))
+	return append(values, violation(slices.Contains(promised, audit.Violated), kept)), hangs
 }
 
 func violation(broken, held bool) float64 {
