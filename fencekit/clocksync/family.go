@@ -45,7 +45,7 @@ var Family = protocol.Family{
 	},
 	Rules: []protocol.Rule{
 		{Name: WithinBound, Judge: withinBound}, {Name: Forward, Judge: forward},
-		{Name: Corrected, Final: true, Judge: protocol.Answered(becomes(unsynchronised), func(e, start trace.Event) bool {
+		{Name: Corrected, Waiting: true, Final: true, Judge: protocol.Answered(becomes(unsynchronised), func(e, start trace.Event) bool {
 			return e.Actor == start.Actor && becomes(synchronised)(e)
 		})},
 	},

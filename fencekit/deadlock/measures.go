@@ -51,14 +51,14 @@ func victims(l *trace.Log) []audit.Verdict {
 func toldAsPhantoms(*trace.Log) []audit.Verdict { return nil }
 
 var measures = workload.Measures(
-	protocol.Measure{Name: "deadlocks", Meaning: "cycles that form in the wait-for graph in a run",
+	protocol.Measure{Name: "deadlocks", Trouble: true, Meaning: "cycles that form in the wait-for graph in a run",
 		Of: counted(func(o *oracle) int { return len(o.cycles) })},
-	protocol.Measure{Name: "phantoms", Meaning: "declared deadlocks that do not exist",
+	protocol.Measure{Name: "phantoms", Trouble: true, Meaning: "declared deadlocks that do not exist",
 		Of: counted(func(o *oracle) int { return len(o.declared(phantoms...)) })},
-	protocol.Measure{Name: "redundant_aborts", Meaning: "victims whose cycle another victim had already broken",
+	protocol.Measure{Name: "redundant_aborts", Trouble: true, Meaning: "victims whose cycle another victim had already broken",
 		Of: counted(func(o *oracle) int { return len(o.aborted(redundant)) })},
-	protocol.Measure{Name: "left_waiting", Meaning: "transactions that wait for ever", Of: counted(func(o *oracle) int { return o.waits.count })},
-	protocol.Measure{Name: "two_cycle_share", Meaning: "the share of cycles that have two transactions", Of: twoCycleShare, Share: true},
+	protocol.Measure{Name: "left_waiting", Trouble: true, Meaning: "transactions that wait for ever", Of: counted(func(o *oracle) int { return o.waits.count })},
+	protocol.Measure{Name: "two_cycle_share", Trouble: true, Meaning: "the share of cycles that have two transactions", Of: twoCycleShare, Share: true},
 	protocol.Measure{Name: "ops_per_abort", Meaning: "operations that an abort undoes", Of: opsPerAbort},
 	protocol.Measure{Name: "slowest_ms", Meaning: "the longest time that a transaction takes to commit, with its restarts", Of: slowest},
 )

@@ -53,7 +53,7 @@ var Family = protocol.Family{
 	Rules: []protocol.Rule{
 		{Name: Exclusion, Judge: alone, Compares: []trace.Kind{trace.KindBegin, trace.KindEnd, trace.KindCrash}},
 		{Name: Fairness, Judge: inTurn, Compares: []trace.Kind{trace.KindBegin, trace.KindCrash}, Causal: true},
-		{Name: Liveness, Judge: protocol.Answered(protocol.Is(trace.KindRequest), grants), Compares: []trace.Kind{}, Final: true},
+		{Name: Liveness, Waiting: true, Judge: protocol.Answered(protocol.Is(trace.KindRequest), grants), Compares: []trace.Kind{}, Final: true},
 	},
 	Measures: []protocol.Measure{
 		{Name: perEntry, Meaning: "messages between processes for each entry", Of: some(messages)},

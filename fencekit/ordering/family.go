@@ -41,11 +41,11 @@ var Family = protocol.Family{
 	Rules: []protocol.Rule{
 		audited(Forward), audited(NoGap), audited(Once), audited(NoneLost),
 		{Name: OnePayload, Judge: onePayload, Compares: []trace.Kind{}},
-		{Name: NoneWaits, Judge: noneWaits, Compares: []trace.Kind{}, Final: true},
+		{Name: NoneWaits, Waiting: true, Judge: noneWaits, Compares: []trace.Kind{}, Final: true},
 	},
 	Measures: []protocol.Measure{
 		{Name: "age_ms", Meaning: "from the first sending of a version to its application; the formula is for a constant delay", Of: age},
-		{Name: "most_waiting", Meaning: "the most versions that wait at one consumer", Of: mostWaiting},
+		{Name: "most_waiting", Trouble: true, Meaning: "the most versions that wait at one consumer", Of: mostWaiting},
 		{Name: "messages_per_version", Meaning: "messages for each version that is applied", Of: protocol.Per(protocol.Is(trace.KindSend), protocol.Is(trace.KindEventApplied))},
 	},
 	Knobs: []protocol.Knob{

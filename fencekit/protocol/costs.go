@@ -40,6 +40,7 @@ type cost struct {
 	judged    bool   // by all rules, and not just by those with a column
 	sums      []sums // in the order of an outcome's values
 	ended     int    // runs that came to their end
+	why       string // the first of the others did not
 	hung      int    // those of them that left somebody waiting for ever
 	outcome          // where the row is of one run
 }
@@ -70,7 +71,7 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		return frame.Frame{}, err
 	}
 	var runs []cost
-	unfinished, hung := 0, 0
+	unfinished, hung, why := 0, 0, ""
 	for i := range rows {
 		options := sweep.Options{Chunk: 1}
 		if o.Progress != nil {
@@ -85,6 +86,7 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 			return frame.Frame{}, err
 		}
 		unfinished, hung = unfinished+o.Runs-rows[i].ended, hung+rows[i].hung
+		why = cmp.Or(why, rows[i].why)
 	}
 	var columns []frame.Column
 	var shown []string // on a screen
@@ -107,7 +109,7 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		}
 	}
 	if unfinished > 0 {
-		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs", unfinished, len(rows)*o.Runs)
+		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs (%s)", unfinished, len(rows)*o.Runs, why)
 	}
 	all, err := frame.New(columns...)
 	if err != nil {
@@ -286,7 +288,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		violations, hangs := f.violations(a, r.Log, row.judged)
 		values := lists.Map(f.Measures, func(m Measure) float64 {
 			switch {
-			case r.Verdict.Outcome != audit.OK, hangs && !slices.Contains(troubleMeasures, m.Name): // costs are those of whole runs
+			case r.Verdict.Outcome != audit.OK, hangs && !m.Trouble: // costs are those of whole runs
 				return math.NaN()
 			case m.OfRun != nil:
 				return m.OfRun(r)
@@ -308,6 +310,8 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		}
 		if o.end.Outcome == audit.OK {
 			row.ended++
+		} else if row.why == "" {
+			row.why = a.Name + ": " + o.end.Sentence
 		}
 		if o.hangs {
 			row.hung++

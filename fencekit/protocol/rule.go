@@ -31,6 +31,9 @@ type Rule struct {
 	// Final says that the rule is about the end, such as that nobody still waits. It is judged only where nothing more can
 	// happen, and may say Broken of what would have been mended. Without such a rule, an algorithm that stands still passes.
 	Final bool
+	// Waiting says of a final rule that a run which breaks it hangs, and so has no cost. Others, such as that replicas are equal, can be
+	// broken by a run that has done all its work.
+	Waiting bool
 	// Lasting says of a final rule that nothing can break it once it holds, so that it can hold in a log that has not ended.
 	Lasting bool
 	// Column, if it is not "", is the column of [Family.Costs] that says whether the runs kept the rule. Beside it, promises_<Column> says

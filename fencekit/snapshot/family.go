@@ -44,7 +44,7 @@ var Family = protocol.Family{
 		{Name: Conserved, Judge: conserved, Compares: []trace.Kind{}},
 		{Name: Consistent, Judge: consistent, Compares: []trace.Kind{}},
 		{Name: OnePlace, Judge: onePlace, Compares: []trace.Kind{}},
-		{Name: Completes, Judge: completes, Compares: []trace.Kind{}, Final: true},
+		{Name: Completes, Waiting: true, Judge: completes, Compares: []trace.Kind{}, Final: true},
 	},
 	Counters: counters, Measures: measures, Graphs: Graphs, Sketch: sketch, Reject: reject,
 	Checked: []map[string]string{{"graph": "complete", "snapshots": "3", "every": "3ms", "starters": "2"}},

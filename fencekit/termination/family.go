@@ -41,14 +41,14 @@ var Family = protocol.Family{
 	},
 	Rules: []protocol.Rule{
 		{Name: NotEarly, Judge: notEarly, Compares: []trace.Kind{}},
-		{Name: Announced, Judge: announced, Compares: []trace.Kind{}, Final: true, Lasting: true},
+		{Name: Announced, Waiting: true, Judge: announced, Compares: []trace.Kind{}, Final: true, Lasting: true},
 	},
 	Measures: []protocol.Measure{
 		{Name: "control_messages", Meaning: "messages of the detector", Of: protocol.Count(protocol.IsControl)},
 		{Name: "job_messages", Meaning: "messages of the computation", Of: protocol.Count(protocol.Sends("job"))},
 		{Name: "detection_delay_ms", Meaning: "from the end of the computation to a true announcement", Of: detectionDelay},
-		{Name: "announcements", Meaning: "how often the end is announced in a run", Of: protocol.Count(announces)},
-		{Name: "false_announcements", Meaning: "announcements while a process is active or a job is on its way",
+		{Name: "announcements", Trouble: true, Meaning: "how often the end is announced in a run", Of: protocol.Count(announces)},
+		{Name: "false_announcements", Trouble: true, Meaning: "announcements while a process is active or a job is on its way",
 			Of: func(l *trace.Log) float64 { return float64(len(observe(l).early)) }},
 	},
 	Counters: counters, Graphs: Trees, Reject: reject,
