@@ -55,11 +55,20 @@ func (x *Exploration) Of(rule string) (audit.Verdict, *sim.Counterexample) {
 
 // explore goes through every order of one workload.
 func (f *Family) explore(ctx context.Context, a *Algorithm, s Setting, o ExploreOptions) (*Exploration, error) {
+	if lossless := o; a.Repeats && o.Crashes > 0 && o.Losses > 0 { // with losses, a blocked execution has no end at which to judge it
+		lossless.Losses = 0
+		if x, err := f.explore(ctx, a, s, lossless); err != nil || x.Violated() {
+			return x, err
+		}
+	}
 	space, err := f.space(a, s)
 	if err != nil {
 		return nil, err
 	}
 	space.Crashes, space.Losses, space.MaxStates, space.Progress = o.Crashes, o.Losses, o.MaxStates, o.Progress
+	if a.Repeats {
+		boundRepeats(&space)
+	}
 	x := &Exploration{Verdicts: make([]audit.Verdict, len(f.Rules)), Counterexamples: make([]*sim.Counterexample, len(f.Rules))}
 	open := lists.UpTo(len(f.Rules)) // rules that are not known to be violated
 

@@ -66,6 +66,9 @@ type Algorithm struct {
 	Breaks []string // rules that it does not keep
 	FIFO   bool     // it needs channels that keep their order
 	Timed  bool     // it depends on durations, which an exploration ignores: it is judged by runs alone
+	// Repeats says that it sends again until it is answered, best on the timer [Resend]. A run in which no answer can come then ends and
+	// says why, and an exploration has repeats only if it has losses.
+	Repeats bool
 	// Endures are values of knobs, such as a loss, with which it keeps its rules too.
 	Endures map[string]string
 	// Explored are defaults of its exploration, where those of the knobs make too much or too little of it.

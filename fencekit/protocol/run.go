@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/sim"
@@ -37,7 +38,10 @@ func (f *Family) RunConfig(ctx context.Context, c sim.Config) (*sim.Result, erro
 // RunConfig runs a config that comes from Config. The header of the log says whether the run came to its end: see [Ended].
 func RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	r, err := sim.RunContext(ctx, c)
-	if err == nil && r.Log != nil && r.Verdict.Outcome == audit.OK && !isCut(c.Script) {
+	if err != nil || r.Log == nil {
+		return r, err
+	}
+	if (r.Verdict.Outcome == audit.OK || strings.HasPrefix(r.Verdict.Sentence, blockedForEver)) && !isCut(c.Script) {
 		r.Log.Header.Extra = ended
 	}
 	return r, err
@@ -74,6 +78,9 @@ func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
 		return none, f.wrap(a, err)
 	}
 	c.Log, c.Endless = true, a.Endless
+	if a.Repeats && a.Endless == nil {
+		c.Endless = f.blocked(s)
+	}
 	if c.Header, err = f.header(a, s); err != nil {
 		return none, f.wrap(a, err)
 	}

@@ -1,0 +1,108 @@
+package protocol
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// Resend names the timer on which an algorithm that [Algorithm.Repeats] sends again what may have been lost.
+const Resend = "resend"
+
+// boundRepeats makes the space of an algorithm that repeats finite. Where nothing is lost a repeat tells nothing new, so there is none,
+// and a blocked execution has an end at which it is judged. With losses a timer overtakes a message once, and else waits for silence.
+func boundRepeats(space *sim.Space) {
+	if space.Losses > 0 {
+		space.Timers, space.StartFirst = 1, true
+		return
+	}
+	for i, node := range space.Nodes {
+		space.Nodes[i].New = func() sim.Process { return unrepeated{node.New()} }
+	}
+}
+
+// unrepeated is a process without the timer Resend, and whose other timers cannot set themselves again.
+type unrepeated struct{ sim.Process }
+
+func (p unrepeated) Start(env *sim.Env) {
+	p.Process.Start(env)
+	env.StopTimer(Resend)
+}
+
+func (p unrepeated) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+	p.Process.Receive(env, from, m)
+	env.StopTimer(Resend)
+}
+
+func (p unrepeated) Timeout(env *sim.Env, timer string) {
+	p.Process.Timeout(env, timer)
+	env.StopTimer(Resend)
+	env.StopTimer(timer)
+}
+
+// blockedForEver begins the verdict on a run in which only repeats are left. Rules about the end can judge it.
+const blockedForEver = "blocked for ever"
+
+// blocked returns the Endless of an algorithm that repeats: a message keeps failing to reach a node that is down or cut off, and
+// nothing else has happened for much longer than any duration of the setting.
+func (f *Family) blocked(s Setting) func(*trace.Log, int) string {
+	const times = 50
+	var longest time.Duration
+	for _, k := range f.Knobs {
+		if k.kind() == duration {
+			longest = max(longest, s.Duration(k.Name))
+		}
+	}
+	traffic := Is(trace.KindSend, trace.KindRecv, trace.KindDrop, trace.KindTimer)
+	return func(l *trace.Log, since int) string {
+		from := len(l.Events)
+		for from > since && traffic(l.Events[from-1]) {
+			from--
+		}
+		quiet := l.Events[from:]
+		if len(quiet) == 0 || (quiet[len(quiet)-1].At-quiet[0].At)/times < longest {
+			return ""
+		}
+		why := inVain(quiet)
+		if why == "" || stillFlying(l, from+len(quiet)/2) {
+			return ""
+		}
+		return blockedForEver + ": " + why
+	}
+}
+
+// inVain says which message is dropped again and again because its receiver is down or cut off, or returns "".
+func inVain(events []trace.Event) string {
+	const often = 10
+	count := map[[3]string]int{}
+	for _, e := range events {
+		why := map[string]string{"down": "is down", "partition": "is cut off"}[e.First("reason")]
+		if e.Kind != trace.KindDrop || why == "" {
+			continue
+		}
+		m := [3]string{e.Actor, e.First("type"), e.First("to")}
+		if count[m]++; count[m] == often {
+			return fmt.Sprintf("%s sends %s again and again to %s, which %s for good", m[0], m[1], m[2], why)
+		}
+	}
+	return ""
+}
+
+// stillFlying reports whether a message that was sent before an event has neither arrived nor been dropped.
+func stillFlying(l *trace.Log, before int) bool {
+	over := map[string]bool{}
+	for i, e := range slices.Backward(l.Events) {
+		switch e.Kind {
+		case trace.KindRecv, trace.KindDrop:
+			over[e.First("msg")] = true
+		case trace.KindSend:
+			if i < before && !over[e.First("msg")] {
+				return true
+			}
+		}
+	}
+	return false
+}
