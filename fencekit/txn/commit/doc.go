@@ -6,11 +6,14 @@
 // that has voted yes is in doubt until it hears it: it may neither commit nor abort, and keeps its locks. If C crashes in that window, the
 // site is blocked until C is back.
 //
-//	algorithm    messages  while C is down
-//	two-phase    3n        sites in doubt wait
-//	cooperative  3n        they ask each other, which helps if one knows or has not voted yes
+//	algorithm         messages  after a lost decision         while C is down
+//	two-phase         3n        the site stays in doubt       sites in doubt wait
+//	two-phase-resend  4n        C sends it again              sites in doubt wait
+//	cooperative       3n        the site asks until it knows  they ask each other, which helps if one knows or has not voted yes
+//
+// [Own] puts a protocol of your own under the same rules.
 //
 // # What is not promised
 //
-// Messages are not repeated, so a lost decision blocks its site until somebody restarts. Decisions are never forgotten, and so not acknowledged.
+// None of them gets on while a node that it needs stays down. Decisions are never forgotten.
 package commit

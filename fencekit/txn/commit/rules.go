@@ -1,0 +1,89 @@
+package commit
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/protocol"
+	"fence/fencekit/trace"
+)
+
+// agreement holds if nobody commits while another aborts or has voted to.
+func agreement(l *trace.Log) audit.Verdict {
+	commits := slices.IndexFunc(l.Events, func(e trace.Event) bool { return e.First("is") == committed })
+	aborts := slices.IndexFunc(l.Events, func(e trace.Event) bool { return e.First("is") == aborted || e.First("outcome") == string(abort) })
+	switch {
+	case commits >= 0 && aborts >= 0:
+		return protocol.Broken([]int{commits, aborts}, "%s commits and %s aborts", l.Events[commits].Actor, l.Events[aborts].Actor)
+	case commits >= 0:
+		return protocol.Held("all who decide commit")
+	case aborts >= 0:
+		return protocol.Held("all who decide abort")
+	}
+	return protocol.Unknown("nobody decides")
+}
+
+// validity holds if a commit follows a yes of every site, and an abort follows a no, a failure or a timeout. Only a commit counts as
+// evidence: an algorithm that always aborts would otherwise pass by waiting for a timer first.
+func validity(l *trace.Log) audit.Verdict {
+	silent := slices.DeleteFunc(slices.Clone(l.Header.Actors), func(name string) bool { return name == coordinatorName || name == "net" })
+	excuse := ""
+	for i, e := range l.Events {
+		switch is := e.First("is"); {
+		case e.Kind == trace.KindIntent && e.First("outcome") == string(commit):
+			silent = slices.DeleteFunc(silent, func(name string) bool { return name == e.Actor })
+		case is == committed && len(silent) > 0 && !slices.Contains(l.Header.Actors, coordinatorName):
+			return protocol.Unknown("the log does not say who has a vote: all but the coordinator %s", coordinatorName)
+		case is == committed && len(silent) > 0:
+			return protocol.Broken([]int{i}, "%s commits, and %s has not voted yes", e.Actor, silent[0])
+		case is == committed:
+			return protocol.Held("all sites vote yes, and then the transaction commits")
+		case is == aborted && excuse != "":
+			return protocol.Unknown("it aborts after %s, so it did not have to commit", excuse)
+		case is == aborted && ownRun(l):
+			return protocol.Broken([]int{i}, "%s aborts, though nobody has voted no and nothing has failed or timed out", e.Actor)
+		case is == aborted:
+			return protocol.Unknown("it aborts, and the log may not show all failures and timeouts")
+		case excuse == "":
+			excuse = excuses[e.Kind]
+		}
+	}
+	return protocol.Unknown("nobody decides")
+}
+
+var excuses = map[trace.Kind]string{
+	trace.KindIntent: "a no", trace.KindTimer: "a timeout", trace.KindCrash: "a crash", trace.KindDrop: "a lost message",
+}
+
+// ownRun reports whether a log is of the simulator, which records every timer and fault. An exploration does not.
+func ownRun(l *trace.Log) bool { return protocol.Ended(l) && l.Header.Params != nil }
+
+func blocked(l *trace.Log) []trace.Period {
+	return slices.DeleteFunc(protocol.Spans(l, inDoubt), func(p trace.Period) bool { return !p.Open })
+}
+
+func unblocked(l *trace.Log) audit.Verdict {
+	if all := blocked(l); len(all) > 0 {
+		return protocol.Broken([]int{all[0].Seq}, "%s has voted yes and never learns the decision", all[0].Actor)
+	}
+	if len(protocol.Spans(l, inDoubt)) == 0 {
+		return protocol.Unknown("nobody is in a span %q", inDoubt)
+	}
+	return protocol.Held("every site that voted yes and is up knows the decision")
+}
+
+func longestDoubt(l *trace.Log) float64 {
+	var longest time.Duration
+	voted := map[string]time.Duration{} // a crash ends a span, and not the doubt
+	for _, p := range protocol.Spans(l, inDoubt) {
+		if _, before := voted[p.Actor]; !before {
+			voted[p.Actor] = p.From
+		}
+		if longest = max(longest, p.To-voted[p.Actor]); p.Open {
+			return math.NaN()
+		}
+	}
+	return longest.Seconds() * 1e3
+}
