@@ -11,15 +11,15 @@ import (
 // route carries a client's requests to the sites.
 type route interface {
 	send(env *sim.Env, r request)
-	// receive takes a site's reply. Once the request is finished it returns the result.
-	receive(env *sim.Env, r reply) (result reply, finished bool)
+	// receive takes a site's answer. Once the request is finished it returns the result.
+	receive(env *sim.Env, from sim.NodeID, a answer) (result reply, finished bool)
 }
 
 // direct is the route to a single site.
 type direct sim.NodeID
 
-func (d direct) send(env *sim.Env, r request)            { env.Send(sim.NodeID(d), r) }
-func (direct) receive(_ *sim.Env, r reply) (reply, bool) { return r, true }
+func (d direct) send(env *sim.Env, r request)                           { env.Send(sim.NodeID(d), r) }
+func (direct) receive(_ *sim.Env, _ sim.NodeID, a answer) (reply, bool) { return a.reply, true }
 
 // client runs its transactions one request at a time. It is the same under every scheme.
 type client struct {
@@ -68,14 +68,14 @@ func (c *client) ask(env *sim.Env) {
 	} else if t.RollsBack {
 		v = abort
 	}
-	c.route.send(env, request{v, attempt{t.Number, c.retry}, t.Ops, c.done})
+	c.route.send(env, request{Verb: v, Txn: attempt{t.Number, c.retry}, Ops: t.Ops, Done: c.done})
 }
 
-func (c *client) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
+func (c *client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	if len(c.todo) == 0 {
 		return
 	}
-	switch result, finished := c.route.receive(env, m.(reply)); {
+	switch result, finished := c.route.receive(env, from, m.(answer)); {
 	case !finished:
 	case result == ok && c.done < len(c.todo[0].Ops):
 		c.done++

@@ -22,12 +22,18 @@
 //	primary-copy-2pl  locks at the item's primary    (2 - 1/k)r + w + k + the primaries used
 //	distributed-2pl   a write locks every copy       r + kw + 2k
 //
+// Two more schemes use several sites:
+//
+//	replicated-timestamp  Lamport timestamps; a write is checked at every copy  r + kw + k
+//	partitioned-2pl       each item at one site; two-phase commit               r + w + 2 * the sites used
+//
 // A site finds the deadlocks in its own lock table. A timeout ends those that span sites, and also some waits that were only long.
 //
 // [Interleave] runs programs in an order that you choose.
 //
 // # What is not promised
 //
-// No scheme here recovers from a crash or a lost message: a process that restarts stays silent. A transaction may be aborted until its
-// client gives up. There are no reads by predicate, and so no phantoms.
+// Only partitioned-2pl recovers from crashes and from lost or repeated messages, and it blocks while a node that it needs is down. In the
+// other schemes a process that restarts stays silent. A transaction may be aborted until its client gives up. There are no reads by
+// predicate, and so no phantoms.
 package txn

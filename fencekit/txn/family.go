@@ -50,7 +50,7 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "processors", Default: "0", Meaning: "how many requests a site works on at once; 0 is any number"},
 		protocol.Knob{Name: "retries", Default: "30", Explored: "0", Meaning: "how often a client repeats a transaction before it gives up"},
 		protocol.Knob{Name: "backoff", Default: "100ms", Meaning: "the kth retry follows a random pause of up to k times this"},
-		protocol.Knob{Name: "patience", Default: "200ms", Meaning: "how long a request waits for a lock where no site sees all deadlocks"},
+		protocol.Knob{Name: "patience", Default: "200ms", Meaning: "how long a request waits for a lock where no site sees all deadlocks, and before it is sent again"},
 	),
 }
 
@@ -60,8 +60,10 @@ var notSerialisable = []string{Serialisable}
 
 func exploring(programs string) map[string]string { return map[string]string{"programs": programs} }
 
-var threeClients = exploring("w(x); w(x) w(y); r(y) r(x)")
+// threeClients has one site, since with two the schemes that use both have hundreds of thousands of states.
+var threeClients = map[string]string{"programs": "w(x); w(x) w(y); r(y) r(x)", "sites": "1"}
 
+// Only partitioned-2pl survives faults: the sources of the others are about concurrency control, and leave recovery to another layer.
 var algorithms = []protocol.Algorithm{
 	{Name: "2pl", Source: "K. P. Eswaran, J. N. Gray, R. A. Lorie and I. L. Traiger, CACM 19(11), 1976",
 		Breaks: []string{Cascadeless}, Explored: exploring("r(x) w(y) abort; r(y) w(x)"), Nodes: locking(shrinking), Formulas: oneSiteMessages},
@@ -75,12 +77,17 @@ var algorithms = []protocol.Algorithm{
 		Nodes: replicas(distributed, ""), Formulas: distributedMessages},
 	{Name: "timestamp", Source: "timestamp ordering with tentative versions, after P. A. Bernstein and N. Goodman, VLDB 1980",
 		Explored: threeClients, Nodes: ordering(flawless), Formulas: oneSiteMessages},
-	{Name: "optimistic", Source: "after H. T. Kung and J. T. Robinson, ACM TODS 6(2), 1981", Formulas: oneSiteMessages,
-		Nodes: oneSite(func(items int) scheduler { return &optimistic{data: make([]version, items)} })},
+	{Name: "optimistic", Source: "after H. T. Kung and J. T. Robinson, ACM TODS 6(2), 1981, but it validates writes as well as reads",
+		Formulas: oneSiteMessages, Nodes: oneSite(func(items int) scheduler { return &optimistic{data: make([]version, items)} })},
 	{Name: "snapshot-isolation", Source: "H. Berenson and others, SIGMOD 1995", Breaks: notSerialisable, Formulas: oneSiteMessages,
 		Nodes: oneSite(func(items int) scheduler { return &snapshots{versions: make([][]version, items)} })},
 	{Name: "timestamp-literal", Source: "the lecture's table word for word: a transaction's own read aborts it, its own write blocks it",
 		Breaks: []string{Finishes}, Explored: exploring("w(x) r(x); r(y) w(y)"), Nodes: ordering(literal)},
+	{Name: "replicated-timestamp", Source: "Lamport timestamps, checked at one copy to read and at all to write; Bernstein and Goodman, 1981",
+		Nodes: stampedReplicas(false), Formulas: stampedMessages},
+	{Name: "partitioned-2pl", Source: "strict, with each item at one site, and two-phase commit with resending; J. Gray, 1978", Repeats: true,
+		Nodes: partitions(false), Formulas: partitionedMessages,
+		Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: func(int) int { return 0 }}},
 
 	{Name: "short-read-locks", Source: "locking that is not two-phase: it releases a read lock at once", Twin: true,
 		Breaks: notSerialisable, Explored: exploring("r(x) w(x); r(x) w(x)"), Nodes: locking(afterRead)},
@@ -92,4 +99,8 @@ var algorithms = []protocol.Algorithm{
 		Breaks: notSerialisable, Explored: exploring("w(x) abort; r(x)"), Nodes: ordering(keepsChoice)},
 	{Name: "timestamp-last-commit-wins", Source: "an older version that commits later replaces a newer one", Twin: true,
 		Breaks: notSerialisable, Explored: threeClients, Nodes: ordering(lastCommitWins)},
+	{Name: "replicated-timestamp-one-copy", Source: "a write is checked at the client's own copy alone", Twin: true,
+		Breaks: notSerialisable, Nodes: stampedReplicas(true)},
+	{Name: "partitioned-one-phase", Source: "it commits without votes, even where a crash has cost a site its part", Twin: true, Repeats: true,
+		Breaks: []string{history.RuleAtomic}, Preset: map[string]string{"fault": "at 30ms crash S1; at 31ms restart S1"}, Nodes: partitions(true)},
 }

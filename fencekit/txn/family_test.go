@@ -85,6 +85,11 @@ func TestCaseByCase(t *testing.T) {
 		{"a manager sees the cycle", "centralised-2pl", "w(x) w(y); w(y) w(x)", "", "w1x w2y wait1 wait2 w1y deadlock2 c1"},
 		{"no site sees the cycle", "primary-copy-2pl", "w(x) w(y); w(y) w(x)", "", "w1x w2y wait1 wait2 timeout1 w2x c2"},
 		{"a stale read", "optimistic", "r(x) w(y); w(x)", "1 2 2", "r1x<0 w2x c2 w1y validation1"},
+		{"two blind writes, which Kung and Robinson commit", "optimistic", "w(x); w(x)", "", "w1x w2x c1 validation2"},
+		{"a write meets a newer read at another copy", "replicated-timestamp", "w(x); r(x)", "2 1", "r2x<0 w1x late-write1 c2"},
+		{"a read waits at its own copy", "replicated-timestamp", "w(x); r(x)", "1 2", "w1x wait2 c1 r2x<1 c2"},
+		{"a lost update", "replicated-timestamp-one-copy", "r(x) w(x); r(x) w(x)", "", "r1x<0 r2x<0 w1x w2x c1 c2"},
+		{"a cycle over two partitions", "partitioned-2pl", "w(x) w(y); w(y) w(x)", "", "w1x w2y wait1 wait2 timeout1 w2x c2"},
 		{"a snapshot", "snapshot-isolation", "r(y) r(x); w(x)", "1 2 2", "r1y<0 w2x c2 r1x<0 c1"},
 		{"the first to commit wins", "snapshot-isolation", "w(x); w(x)", "1 2 2", "w1x w2x c2 validation1"},
 	} {
@@ -123,7 +128,7 @@ func costs(t *testing.T, runs int, s protocol.Setting, algorithm string) (only f
 
 func TestCostsCatchEveryTwin(t *testing.T) {
 	for _, a := range Family.Algorithms {
-		want := !a.Twin && a.Name != "snapshot-isolation"
+		want := !slices.Contains(a.Breaks, Serialisable)
 		if r := costs(t, 20, setting(2, ""), a.Name); r.Bool("promises_serialisable") != want || r.Bool("serialisable") != want {
 			t.Errorf("%s: both columns should be %v", a.Name, want)
 		}

@@ -27,6 +27,8 @@ var (
 	primaryCopyMessages = messages(func(t shape) float64 { // new items are dealt to the sites in turn
 		return (2-1/t.sites)*t.reads + t.writes + t.updates*t.sites + min(t.reads+t.writes, t.sites)
 	})
+	stampedMessages     = messages(func(t shape) float64 { return t.reads + t.writes*t.sites + 1 + t.updates*(t.sites-1) })
+	partitionedMessages = messages(func(t shape) float64 { return t.reads + t.writes + 2*min(t.reads+t.writes, t.sites) })
 	distributedMessages = messages(func(t shape) float64 {
 		return t.reads + t.writes*t.sites + t.updates*t.sites + (1 + t.updates*(t.sites-1))
 	})

@@ -36,10 +36,10 @@ func Interleave(ctx context.Context, algorithm, programs, order string) (*trace.
 	c.Header = trace.Header{Family: Family.Name} // the knobs alone would not give this run again
 	for i, node := range c.Nodes[:n] {
 		c.Nodes[i].New = func() sim.Process {
-			inner := node.New().(*client)
-			p := &paced{client: inner, next: inner.route, period: time.Duration(n) * time.Millisecond,
+			inner := node.New().(routed)
+			p := &paced{Process: inner, period: time.Duration(n) * time.Millisecond,
 				turns: append(turns[i], time.Duration(len(words)+i+1)*time.Millisecond)}
-			inner.route = p
+			p.next = inner.reroute(p)
 			return p
 		}
 	}
@@ -50,9 +50,20 @@ func Interleave(ctx context.Context, algorithm, programs, order string) (*trace.
 	return r.Log, nil
 }
 
+// routed is a client, or a process that is built on one.
+type routed interface {
+	sim.Process
+	reroute(by route) (before route)
+}
+
+func (c *client) reroute(by route) (before route) {
+	before, c.route = c.route, by
+	return before
+}
+
 // paced is a client that holds each request back until its next turn.
 type paced struct {
-	*client
+	sim.Process
 	next   route
 	turns  []time.Duration // the last one repeats
 	period time.Duration
@@ -72,5 +83,14 @@ func (p *paced) send(env *sim.Env, r request) {
 	env.SetTimer("turn", p.turns[0]-now)
 }
 
-func (p *paced) Timeout(env *sim.Env, _ string)              { p.next.send(env, p.held) }
-func (p *paced) receive(env *sim.Env, r reply) (reply, bool) { return p.next.receive(env, r) }
+func (p *paced) Timeout(env *sim.Env, timer string) {
+	if timer == "turn" {
+		p.next.send(env, p.held)
+	} else {
+		p.Process.Timeout(env, timer)
+	}
+}
+
+func (p *paced) receive(env *sim.Env, from sim.NodeID, a answer) (reply, bool) {
+	return p.next.receive(env, from, a)
+}

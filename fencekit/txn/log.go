@@ -22,6 +22,14 @@ func recordAbort(env *sim.Env, a attempt, why reply, ops int) {
 	env.Record(trace.KindAbort, a.field(), trace.S("reason", string(why)), trace.S("ops", strconv.Itoa(ops)))
 }
 
+// kindPrepared is the event from which on a site is in doubt.
+const kindPrepared trace.Kind = "prepared"
+
+// recordOutcome records how an attempt ends at one of its sites.
+func recordOutcome(env *sim.Env, a attempt, is string) {
+	env.Record(trace.KindOutcome, a.field(), trace.S("is", is))
+}
+
 // versionField orders the writes of a commit among the versions of their items, where the order of the log does not.
 func versionField(stamp int) trace.Field { return trace.S("ver", strconv.Itoa(stamp)) }
 

@@ -34,6 +34,9 @@ const (
 	fetch   verb = "fetch"
 	update  verb = "update"
 	release verb = "release"
+
+	prewrite verb = "prewrite" // a write at another copy than the client's own, under timestamp ordering
+	prepare  verb = "prepare"  // asks for a vote
 )
 
 func (v verb) locks() bool { return v == read || v == write || v == lock }
@@ -45,17 +48,43 @@ func verbOf(op workload.Op) verb {
 	return read
 }
 
-// request goes from a client to a site, which answers it exactly once.
+// request goes from a client to a site, which serves it once.
 type request struct {
 	Verb verb
 	Txn  attempt
 	Ops  []workload.Op // the program; only basic two-phase locking looks ahead in it
 	Done int           // how many of them are done
+
+	Stamp, Clock int // the attempt's timestamp and the client's Lamport clock, where clients have them
 }
 
 func (r request) Type() string { return string(r.Verb) }
 
 func (r request) op() workload.Op { return r.Ops[r.Done] }
+
+// tried returns the operations that are done, and the one that is asked for.
+func (r request) tried() []workload.Op { return r.Ops[:min(r.Done+1, len(r.Ops))] }
+
+func writes(ops []workload.Op) bool {
+	return slices.ContainsFunc(ops, func(op workload.Op) bool { return op.Write })
+}
+
+// place numbers the requests of a client in the order in which it makes them, to tell a new one from a late or repeated one.
+type place [3]int
+
+func (r request) place() place {
+	if r.Verb == commit || r.Verb == abort {
+		return place{r.Txn.Number, r.Txn.Retry, len(r.Ops) + 1}
+	}
+	return place{r.Txn.Number, r.Txn.Retry, r.Done}
+}
+
+// answer goes from a site to a client.
+type answer struct {
+	reply
+	To    place
+	Clock int // the site's Lamport clock, where clients have one
+}
 
 // ownWrite returns which earlier operation wrote the item of this one, or -1.
 func (r request) ownWrite() int {
@@ -74,6 +103,7 @@ const (
 	lateRead   reply = "late-read"
 	lateWrite  reply = "late-write"
 	conflicted reply = "validation"
+	crashed    reply = "crash"
 )
 
 func (r reply) Type() string {

@@ -27,18 +27,27 @@ func draw(s protocol.Setting) (*workload.Workload, error) {
 }
 
 func clients(s protocol.Setting, w *workload.Workload, by func(client int) route) []sim.Node {
-	return protocol.Nodes(s.N, func(i int) sim.Process {
-		return &client{route: by(i), todo: w.Clients[i], retries: s.Int("retries"), backoff: s.Duration("backoff")}
+	return protocol.Nodes(s.N, func(i int) sim.Process { return newClient(s, w.Clients[i], by(i)) })
+}
+
+func newClient(s protocol.Setting, todo []workload.Transaction, by route) *client {
+	return &client{route: by, todo: todo, retries: s.Int("retries"), backoff: s.Duration("backoff")}
+}
+
+func newSite(s protocol.Setting, w *workload.Workload, by scheduler, shared bool) *site {
+	return &site{scheduler: by, shared: shared, items: w.Items, check: s.Duration("check"), access: s.Duration("access"),
+		sessions: make([]session, s.N), idle: cmp.Or(s.Int("processors"), s.N)}
+}
+
+// siteNodes returns S1 to Sk, which come after the clients.
+func siteNodes(w *workload.Workload, create func(k int) sim.Process) []sim.Node {
+	return lists.Map(lists.UpTo(w.Sites), func(k int) sim.Node {
+		return sim.Node{Name: fmt.Sprintf("S%d", k+1), New: func() sim.Process { return create(k) }}
 	})
 }
 
-func siteNode(name string, s protocol.Setting, w *workload.Workload, create func(items int) scheduler) sim.Node {
-	return sim.Node{Name: name, New: func() sim.Process {
-		by := create(len(w.Items))
-		_, isReplica := by.(*replica)
-		return &site{scheduler: by, replica: isReplica, items: w.Items, check: s.Duration("check"), access: s.Duration("access"),
-			sessions: make([]session, s.N), idle: cmp.Or(s.Int("processors"), s.N)}
-	}}
+func siteIDs(s protocol.Setting, w *workload.Workload) []sim.NodeID {
+	return lists.Map(lists.UpTo(w.Sites), func(k int) sim.NodeID { return sim.NodeID(s.N + k) })
 }
 
 // oneSite returns the clients and the site S1.
@@ -48,7 +57,8 @@ func oneSite(create func(items int) scheduler) nodes {
 		if err != nil {
 			return nil, err
 		}
-		return append(clients(s, w, func(int) route { return direct(s.N) }), siteNode("S1", s, w, create)), nil
+		only := sim.Node{Name: "S1", New: func() sim.Process { return newSite(s, w, create(len(w.Items)), false) }}
+		return append(clients(s, w, func(int) route { return direct(s.N) }), only), nil
 	}
 }
 
@@ -60,6 +70,15 @@ func ordering(f flaw) nodes {
 	return oneSite(func(items int) scheduler { return &timestamps{flaw: f, items: make([]stamped, items)} })
 }
 
+// strict is the locking of one of several sites. It needs timeouts unless one table has all locks.
+func strict(s protocol.Setting, w *workload.Workload, central bool) twoPhase {
+	p := twoPhase{data: make([]attempt, len(w.Items))}
+	if !central && w.Sites > 1 {
+		p.patience = s.Duration("patience")
+	}
+	return p
+}
+
 // replicas returns the clients, the sites S1 to Sk, and the central lock manager if it is given a name.
 func replicas(managers placement, central string) nodes {
 	return func(s protocol.Setting) ([]sim.Node, error) {
@@ -67,23 +86,50 @@ func replicas(managers placement, central string) nodes {
 		if err != nil {
 			return nil, err
 		}
-		var patience time.Duration
-		if central == "" && w.Sites > 1 {
-			patience = s.Duration("patience")
-		}
-		create := func(items int) scheduler {
-			return &replica{twoPhase{locks: locks{patience: patience}, data: make([]attempt, items)}}
-		}
-		sites := lists.Map(lists.UpTo(w.Sites), func(k int) sim.NodeID { return sim.NodeID(s.N + k) })
-		all := clients(s, w, func(i int) route {
+		create := func(int) sim.Process { return newSite(s, w, &replica{strict(s, w, central != "")}, true) }
+		sites := siteIDs(s, w)
+		all := append(clients(s, w, func(i int) route {
 			return &replicated{managers: managers, primary: w.Site, sites: sites, home: sites[i%w.Sites]}
-		})
-		for k := range sites {
-			all = append(all, siteNode(fmt.Sprintf("S%d", k+1), s, w, create))
-		}
+		}), siteNodes(w, create)...)
 		if central != "" {
-			all = append(all, siteNode(central, s, w, create))
+			all = append(all, sim.Node{Name: central, New: func() sim.Process { return create(0) }})
 		}
 		return all, nil
+	}
+}
+
+func stampedReplicas(homeOnly bool) nodes {
+	return func(s protocol.Setting) ([]sim.Node, error) {
+		w, err := draw(s)
+		if err != nil {
+			return nil, err
+		}
+		sites := siteIDs(s, w)
+		all := clients(s, w, func(i int) route {
+			return &stamping{sites: sites, home: sites[i%w.Sites], clients: s.N, homeOnly: homeOnly}
+		})
+		return append(all, siteNodes(w, func(int) sim.Process {
+			return newSite(s, w, &timestamps{items: make([]stamped, len(w.Items))}, true)
+		})...), nil
+	}
+}
+
+func partitions(onePhase bool) nodes {
+	return func(s protocol.Setting) ([]sim.Node, error) {
+		w, err := draw(s)
+		if err != nil {
+			return nil, err
+		}
+		items, patience := lists.UpTo(len(w.Items)), s.Duration("patience")
+		siteOf := lists.Map(items, func(item int) sim.NodeID { return sim.NodeID(s.N + w.Site(item)) })
+		all := protocol.Nodes(s.N, func(i int) sim.Process {
+			m := &manager{siteOf: siteOf, patience: patience, onePhase: onePhase}
+			m.client = newClient(s, w.Clients[i], m)
+			return m
+		})
+		return append(all, siteNodes(w, func(k int) sim.Process {
+			part := &partition{strict(s, w, false), lists.Map(items, func(item int) bool { return w.Site(item) == k })}
+			return participant{newSite(s, w, part, true), part}
+		})...), nil
 	}
 }

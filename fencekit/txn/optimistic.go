@@ -23,6 +23,7 @@ func (private) access(s turn, t *session, stored version) {
 
 // optimistic validates backwards: a transaction commits if nobody has changed an item that it read or wrote since it started.
 // Validation and installation are one step, so the order of commits is the serial order.
+// That is the lecture's rule. Kung and Robinson validate only what was read, and so commit two blind writes of one item.
 type optimistic struct {
 	private
 	data []version // by item, stamped at its commit

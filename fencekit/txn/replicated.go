@@ -53,7 +53,7 @@ func (r *replicated) send(env *sim.Env, q request) {
 	switch r.request, r.result = q, ok; q.Verb {
 	case commit:
 		recordCommit(env, q.Txn)
-		if slices.ContainsFunc(q.Ops, func(op workload.Op) bool { return op.Write }) {
+		if writes(q.Ops) {
 			r.rounds = []round{{update, r.sites}}
 		}
 		r.rounds, r.locked = append(r.rounds, round{release, r.locked}), nil
@@ -97,9 +97,9 @@ func (r *replicated) nextRound(env *sim.Env) {
 	}
 }
 
-func (r *replicated) receive(env *sim.Env, answer reply) (reply, bool) {
-	if answer != ok && r.result == ok {
-		r.abort(env, answer)
+func (r *replicated) receive(env *sim.Env, _ sim.NodeID, a answer) (reply, bool) {
+	if a.reply != ok && r.result == ok {
+		r.abort(env, a.reply)
 	}
 	if r.awaited--; r.awaited == 0 && len(r.rounds) > 0 {
 		r.nextRound(env)

@@ -23,8 +23,9 @@ type scheduler interface {
 type session struct {
 	request // the latest
 	client  sim.NodeID
-	stamp   int   // the site's clock at its first request
+	stamp   int   // its timestamp: the client's, or else the site's count at its first request
 	ops     int   // reads and writes that the site has done for it
+	open    bool  // the site has taken the request and not answered
 	pending bool  // the scheduler has the request and has not answered
 	aborted reply // why, if it is
 }
@@ -34,10 +35,11 @@ type site struct {
 	scheduler     scheduler
 	items         []string
 	check, access time.Duration
-	replica       bool // it is one of several, so the client decides and records each outcome
+	shared        bool // it is one of several, so the client decides and records each outcome
 
 	sessions []session // by client
 	clock    int
+	lamport  int // the highest clock of a client that it has heard of
 	idle     int // processors
 	queue    []sim.NodeID
 }
@@ -59,11 +61,19 @@ func (s *site) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	if env.Restarts() > 0 {
 		return // it has lost its data and its locks, so any answer could be wrong
 	}
-	r, t := m.(request), &s.sessions[from]
+	s.take(env, from, m.(request))
+}
+
+func (s *site) take(env *sim.Env, from sim.NodeID, r request) {
+	t := &s.sessions[from]
 	if r.Txn != t.Txn {
-		*t = session{client: from, stamp: s.tick()}
+		*t = session{client: from, stamp: r.Stamp}
+		if !s.shared {
+			t.stamp = s.tick()
+		}
 	}
-	if t.request = r; s.cost(r.Verb) == 0 {
+	s.lamport = max(s.lamport, r.Clock)
+	if t.request, t.open = r, true; s.cost(r.Verb) == 0 {
 		turn{s, env}.serve(t)
 		return
 	}
@@ -75,7 +85,7 @@ func (s *site) cost(v verb) (sum time.Duration) {
 	if s.scheduler.checks(v) {
 		sum = s.check
 	}
-	if v == read || v == write || v == fetch || v == update {
+	if v == read || v == write || v == prewrite || v == fetch || v == update {
 		sum += s.access
 	}
 	return sum
@@ -116,14 +126,14 @@ func (s turn) serve(t *session) {
 }
 
 func (s turn) answer(t *session, r reply) {
-	t.pending = false
-	s.env.Send(t.client, r)
+	t.pending, t.open = false, false
+	s.env.Send(t.client, answer{r, t.place(), s.lamport})
 }
 
 // accessed records and answers a write, or a read that saw a version.
 func (s turn) accessed(t *session, saw attempt) {
 	switch obj := trace.S("obj", s.items[t.op().Item]); {
-	case !s.env.Recording():
+	case !s.env.Recording(), t.Verb == prewrite:
 	case t.op().Write:
 		s.env.Record(trace.KindWrite, t.Txn.field(), obj)
 	default:
@@ -135,13 +145,15 @@ func (s turn) accessed(t *session, saw attempt) {
 
 // committed records and answers a commit.
 func (s turn) committed(t *session, fields ...trace.Field) {
-	recordCommit(s.env, t.Txn, fields...)
+	if !s.shared {
+		recordCommit(s.env, t.Txn, fields...)
+	}
 	s.answer(t, ok)
 }
 
 // refuse records an abort. The client hears of it in the answer to this request or the next.
 func (s turn) refuse(t *session, why reply) {
-	if t.aborted = why; !s.replica {
+	if t.aborted = why; !s.shared {
 		recordAbort(s.env, t.Txn, why, t.ops)
 	}
 	if t.pending {

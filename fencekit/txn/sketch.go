@@ -75,6 +75,8 @@ func label(e trace.Event) string {
 		return "r(" + obj + ") waits for " + from
 	case e.Kind == trace.KindWait:
 		return "waits to commit"
+	case e.Kind == kindPrepared || e.Kind == trace.KindOutcome:
+		return cmp.Or(e.First("is"), string(e.Kind)) + " at " + e.Actor
 	}
 	return string(e.Kind)
 }

@@ -52,7 +52,7 @@ type waitingRead struct {
 	chosen version
 }
 
-func (*timestamps) checks(v verb) bool { return v == read || v == write }
+func (*timestamps) checks(v verb) bool { return v == read || v == write || v == prewrite }
 
 func (o *timestamps) serve(s turn, t *session) {
 	switch t.Verb {
@@ -60,7 +60,7 @@ func (o *timestamps) serve(s turn, t *session) {
 		if chosen, waits := o.read(s, t); waits {
 			s.env.Record(trace.KindWait, t.Txn.field(), trace.S("obj", s.items[t.op().Item]), trace.S("from", chosen.writer.String()))
 		}
-	case write:
+	case write, prewrite:
 		o.write(s, t)
 	default:
 		o.commit(s, t)
@@ -128,7 +128,7 @@ func (o *timestamps) abort(s turn, t *session, why reply) {
 
 // end drops the tentative versions of a session, and resumes the reads that waited for them.
 func (o *timestamps) end(s turn, t *session) {
-	for _, op := range t.Ops[:t.Done] {
+	for _, op := range t.tried() {
 		x := &o.items[op.Item]
 		x.tentative = slices.DeleteFunc(x.tentative, func(v version) bool { return v.writer == t.Txn })
 	}
