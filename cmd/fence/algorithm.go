@@ -175,14 +175,23 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 }
 
 func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
+	// Whoever chooses a workload or faults gets just that.
+	twins := len(x.setting.Knobs) == 0 && o.Crashes+o.Losses == 0 && x.setting.N <= defaultProcesses
 	found, err := x.f.Explore(ctx, x.name, x.setting, protocol.ExploreOptions{Crashes: o.Crashes, Losses: o.Losses,
-		MaxStates: o.MaxStates, Progress: o.Progress})
+		MaxStates: o.MaxStates, Progress: o.Progress, Twins: twins})
 	if err != nil {
 		return nil, err
 	}
 	all := &explored{subjectIs: x.about(), executions: found.Executions, states: found.States, deepest: found.Deepest,
 		stopped: found.Stopped, rows: found.Frame}
-	small := x.f.Small(x.name, x.setting)
+	for i, w := range found.Workloads {
+		if i == 0 {
+			all.workloads = append(all.workloads, "explored: "+w.String())
+		} else {
+			all.workloads = append(all.workloads, "and also: "+w.String())
+		}
+	}
+	small := found.ShownBy[max(0, slices.IndexFunc(found.Counterexamples, func(c *sim.Counterexample) bool { return c != nil }))]
 	for _, k := range x.f.Knobs {
 		if _, given := x.setting.Knobs[k.Name]; !given && small.Knobs[k.Name] != "" {
 			all.with += " and with --set " + k.Name + "=" + small.Knobs[k.Name]
@@ -199,6 +208,17 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 	return all, nil
 }
 
+// survived names the faults that an algorithm survives, if there are any.
+func survived(a protocol.Algorithm) string {
+	switch a.Survives.Faults {
+	case 0:
+		return ""
+	case protocol.AllFaults:
+		return "crashes, restarts, loss, duplicates, partitions"
+	}
+	return a.Survives.Faults.String()
+}
+
 // listFamily writes what a family has: its algorithms, and the knobs that --set turns.
 func (r *scenarioRun) listFamily(name string) error {
 	if err := r.o.ready(tableForms...); err != nil {
@@ -209,19 +229,19 @@ func (r *scenarioRun) listFamily(name string) error {
 	if err != nil {
 		return err
 	}
-	s := &sheet{caption: []string{f.Title, r.a.command()}, labels: 2, head: []string{"name", "is", "does not keep"}}
+	s := &sheet{caption: []string{f.Title, r.a.command()}, labels: 2, head: []string{"name", "is", "does not keep", "survives"}}
 	for _, a := range f.Algorithms {
 		source := a.Source
 		if a.Twin {
 			source = "broken on purpose: " + source
 		}
-		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", ")})
+		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", "), survived(a)})
 	}
 	for _, k := range f.AllKnobs() {
 		if k.Each {
 			k.Name = "[P1.]" + k.Name
 		}
-		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, ""})
+		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, "", ""})
 	}
 	return r.listed(s)
 }
