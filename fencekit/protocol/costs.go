@@ -284,6 +284,9 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 			return outcome{err: err}
 		}
 		violations, hangs := f.violations(a, r.Log, row.judged)
+		if isBlocked(r) { // it hangs like a run that falls silent
+			r.Verdict.Outcome, hangs = audit.OK, true
+		}
 		values := lists.Map(f.Measures, func(m Measure) float64 {
 			switch {
 			case r.Verdict.Outcome != audit.OK, hangs && !slices.Contains(troubleMeasures, m.Name): // costs are those of whole runs

@@ -3,6 +3,7 @@ package protocol
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/sim"
@@ -45,6 +46,8 @@ func (p unrepeated) Timeout(env *sim.Env, timer string) {
 
 // blockedForEver begins the verdict on a run in which only repeats are left. Rules about the end can judge it.
 const blockedForEver = "blocked for ever"
+
+func isBlocked(r *sim.Result) bool { return strings.HasPrefix(r.Verdict.Sentence, blockedForEver) }
 
 // blocked returns the Endless of an algorithm that repeats: a message keeps failing to reach a node that is down or cut off, and
 // nothing else has happened for much longer than any duration of the setting.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/sim"
@@ -41,7 +40,7 @@ func RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	if err != nil || r.Log == nil {
 		return r, err
 	}
-	if (r.Verdict.Outcome == audit.OK || strings.HasPrefix(r.Verdict.Sentence, blockedForEver)) && !isCut(c.Script) {
+	if (r.Verdict.Outcome == audit.OK || isBlocked(r)) && !isCut(c.Script) {
 		r.Log.Header.Extra = ended
 	}
 	return r, err

@@ -87,7 +87,8 @@ var algorithms = []protocol.Algorithm{
 		Nodes: stampedReplicas(false), Formulas: stampedMessages},
 	{Name: "partitioned-2pl", Source: "strict, with each item at one site, and two-phase commit with resending; J. Gray, 1978", Repeats: true,
 		Nodes: partitions(false), Formulas: partitionedMessages,
-		Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: func(int) int { return 0 }}},
+		Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: func(int) int { return 0 },
+			Variants: []map[string]string{nil, {"patience": "8ms", "processors": "1", "access": "2ms"}, {"sites": "1"}}}},
 
 	{Name: "short-read-locks", Source: "locking that is not two-phase: it releases a read lock at once", Twin: true,
 		Breaks: notSerialisable, Explored: exploring("r(x) w(x); r(x) w(x)"), Nodes: locking(afterRead)},

@@ -65,7 +65,8 @@ var oneImpatient = map[string]string{"impatient": "1"}
 
 // blocking is the survival of a protocol that waits for as long as a node that it needs is down.
 func blocking(faults protocol.Faults) protocol.Survival {
-	return protocol.Survival{Faults: faults, StayDown: func(int) int { return 0 }}
+	return protocol.Survival{Faults: faults, StayDown: func(int) int { return 0 },
+		Variants: []map[string]string{nil, {"refusing": "1"}, {"timeout": "12ms"}}}
 }
 
 func rounds(k float64) map[string]protocol.Formula {

@@ -3,6 +3,7 @@ package commit
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 
@@ -85,9 +86,29 @@ func TestABlockedRunEndsAndSaysWhy(t *testing.T) {
 	}
 }
 
+func TestABlockedRunCountsItsSitesAndHasNoCost(t *testing.T) {
+	s := protocol.Setting{N: 3}.With("delay", "5ms").With("fault", "at 7ms crash C")
+	costs := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"cooperative"}, Settings: []protocol.Setting{s}, Runs: 1}))
+	if sites, messages := frame.Must(frame.Col[float64](costs, "blocked")), frame.Must(frame.Col[float64](costs, "messages")); sites[0] != 3 ||
+		!math.IsNaN(messages[0]) {
+		t.Errorf("%v blocked, %v messages", sites, messages)
+	}
+}
+
 func TestASecondPrepareIsNoSecondVote(t *testing.T) {
 	if l := under(t, "two-phase", "at 0ms duplicate 1 for 1ms").Log; unblocked(l).Outcome != audit.OK {
 		t.Error(unblocked(l))
+	}
+}
+
+func TestASiteThatRestartsBeforeItsVoteAborts(t *testing.T) {
+	if v := agreement(under(t, "two-phase", "at 1ms crash P1; at 2ms restart P1").Log); v.Sentence != "all who decide abort" {
+		t.Error(v)
+	}
+	// The abort overtakes the prepare, and reaches P3 while it is down.
+	s := protocol.Setting{N: 4, Seed: 2957}.With("refusing", "1").With("fault", "at 5ms crash P3; at 6ms restart P3")
+	if v := unblocked(frame.Must(Family.Run(t.Context(), "two-phase", s)).Log); v.Outcome == audit.Violated {
+		t.Error(v)
 	}
 }
 

@@ -88,9 +88,12 @@ type site struct {
 }
 
 func (s *site) Start(env Env) {
-	if env.InDoubt() {
+	switch {
+	case env.InDoubt():
 		s.wait(env)
 		env.Send(env.Coordinator(), ask)
+	case env.Restarts() > 0: // it may have missed an abort, and must not vote yes to a prepare that comes later
+		settle(env, abort)
 	}
 }
 
