@@ -26,8 +26,8 @@ func recordAbort(env *sim.Env, a attempt, why reply, ops int) {
 const kindPrepared trace.Kind = "prepared"
 
 // recordOutcome records how an attempt ends at one of its sites.
-func recordOutcome(env *sim.Env, a attempt, is string) {
-	env.Record(trace.KindOutcome, a.field(), trace.S("is", is))
+func recordOutcome(env *sim.Env, a attempt, is string, fields ...trace.Field) {
+	env.Record(trace.KindOutcome, append([]trace.Field{a.field(), trace.S("is", is)}, fields...)...)
 }
 
 // versionField orders the writes of a commit among the versions of their items, where the order of the log does not.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"fence/fencekit/sim"
+	"fence/fencekit/trace"
 	"fence/fencekit/txn/locktable"
 )
 
@@ -29,7 +30,7 @@ func (p participant) Start(env *sim.Env) {
 			p.part.restore(t)
 		default:
 			turn{p.site, env}.refuse(t, crashed)
-			recordOutcome(env, t.Txn, "aborted")
+			recordOutcome(env, t.Txn, "aborted", trace.S("reason", string(crashed)))
 		}
 	}
 }

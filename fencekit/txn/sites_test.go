@@ -55,6 +55,10 @@ func TestPartitionsCommitAllOrNothing(t *testing.T) {
 	if v := history.Atomic(clockwork(t, "partitioned-one-phase", "w(x) w(y)", lostPart)); v.Outcome != audit.Violated {
 		t.Errorf("without votes: %v", v)
 	}
+	drawn := Family.Drawn(clockwork(t, "partitioned-2pl", "w(x) w(y)", lostPart))
+	if frees := protocol.Count(protocol.Is(trace.KindFree))(drawn); frees != 4 {
+		t.Errorf("%v of 4 locks end in the picture", frees)
+	}
 	l := clockwork(t, "partitioned-2pl", "w(x) w(y)", "at 27ms crash P1")
 	if v := history.Decided(l); v.Outcome != audit.Violated {
 		t.Errorf("with the manager down: %v", v)

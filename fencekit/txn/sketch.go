@@ -18,7 +18,7 @@ func sketch(l *trace.Log) *trace.Log {
 		return l
 	}
 	severalSites := slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindHold && e.Actor == "S2" })
-	drawn := protocol.Part(l, func(e *trace.Event) bool {
+	drawn := protocol.Part(withLostLocks(l), func(e *trace.Event) bool {
 		switch item := e.First("lock"); {
 		case e.First("txn") == "" || e.Kind == trace.KindGiveUp:
 			return e.Kind == trace.KindCrash || e.Kind == trace.KindRestart
@@ -45,6 +45,28 @@ func sketch(l *trace.Log) *trace.Log {
 	}
 	drawn.Header.Actors = lanesOf(drawn)
 	return drawn
+}
+
+// withLostLocks frees the locks of an attempt that a site aborts at its restart. The site cannot record that: it has forgotten them.
+func withLostLocks(l *trace.Log) *trace.Log {
+	with := &trace.Log{Header: l.Header}
+	held := map[[2]string][]trace.Event{} // by attempt and site
+	for _, e := range l.Events {
+		with.Events = append(with.Events, e)
+		switch part := [2]string{e.First("txn"), e.Actor}; {
+		case e.Kind == trace.KindHold || e.Kind == trace.KindGot:
+			held[part] = append(held[part], e)
+		case e.Kind == trace.KindFree:
+			delete(held, part)
+		case e.Kind == trace.KindOutcome && e.First("reason") == string(crashed):
+			for _, hold := range held[part] {
+				e.Kind, e.Fields = trace.KindFree, hold.Fields
+				with.Events = append(with.Events, e)
+			}
+			delete(held, part)
+		}
+	}
+	return with
 }
 
 const maxLanes = 16
