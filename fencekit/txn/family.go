@@ -29,13 +29,13 @@ var Family = protocol.Family{
 		{Name: Cascadeless, Judge: history.Cascadeless, Compares: []trace.Kind{}},
 		{Name: history.RuleAtomic, Judge: history.Atomic, Compares: []trace.Kind{}},
 		{Name: history.RuleDecided, Judge: history.Decided, Compares: []trace.Kind{}, Final: true},
-		{Name: Finishes, Judge: finishes, Compares: []trace.Kind{}, Final: true, Column: "finishes"},
+		{Name: Finishes, Waiting: true, Judge: finishes, Compares: []trace.Kind{}, Final: true, Column: "finishes"},
 	},
 	Measures: workload.Measures(
 		protocol.Measure{Name: "deadlocks_per_commit", Meaning: "aborts that break a cycle at one site", Of: abortsPerCommit(deadlocked)},
 		protocol.Measure{Name: "timeouts_per_commit", Meaning: "aborts after too long a wait for a lock", Of: abortsPerCommit(timedOut)},
 		protocol.Measure{Name: "cascades_per_commit", Meaning: "aborts after reading from an attempt that aborts", Of: abortsPerCommit(cascaded)},
-		protocol.Measure{Name: "given_up", Meaning: "transactions that run out of retries", Of: protocol.Count(protocol.Is(trace.KindGiveUp))},
+		protocol.Measure{Name: "given_up", Trouble: true, Meaning: "transactions that run out of retries", Of: protocol.Count(protocol.Is(trace.KindGiveUp))},
 	),
 	Counters: history.Counters, Graphs: history.Graphs, Reject: history.Reject, Sketch: sketch,
 	Knobs: workload.Knobs(
