@@ -17,7 +17,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		code int
 		want string
 	}{
-		{"run --list", 0, "mutual exclusion: 16 algorithms"},
+		{"run --list", 0, "mutual exclusion: 17 algorithms"},
 		{"run --list mutex", 0, "--set delay=uniform(1ms,9ms)"},
 		{"run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5", 0, "mutual exclusion: OK: 25 entries, one at a time"},
 		{"run mutex/ricart-agrawala -n 4 --twice", 0, "the same, byte for byte"},
