@@ -166,8 +166,15 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 		r.measured = x.f.Summary(l)
 		return r
 	}
+	hangs := false
+	for i, rule := range x.f.Rules {
+		hangs = hangs || rule.Waiting && verdicts[i].Outcome == audit.Violated
+	}
+	if hangs {
+		r.measured = []string{"the run hangs, so it has no cost or speed"}
+	}
 	for _, m := range x.f.Measures {
-		if is := m.Of(l); is == is {
+		if is := m.Of(l); is == is && (!hangs || m.Trouble) {
 			r.measured = append(r.measured, fmt.Sprintf("%s = %s: %s", m.Name, short(is), m.Meaning))
 		}
 	}

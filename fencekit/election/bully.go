@@ -11,7 +11,10 @@ import (
 type (
 	election    struct{ Term int }
 	ok          struct{ Term int }
-	coordinator struct{ Term int }
+	coordinator struct {
+		Term int
+		Back bool // its sender has restarted
+	}
 )
 
 func (election) Type() string        { return "election" }
@@ -34,7 +37,7 @@ func bullyMessages(s protocol.Setting) float64 {
 func (b *bully) Begin(env *sim.Env, m *Member) {
 	b.held = m.term
 	if int(env.Self()) == m.n-1 {
-		m.lead(env, b.held, coordinator{b.held})
+		m.lead(env, b.held, coordinator{b.held, env.Restarts() > 0})
 		return
 	}
 	for to := env.Self() + 1; int(to) < m.n; to++ {
@@ -55,13 +58,13 @@ func (b *bully) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Me
 		m.Hear(env, message.Term)
 		m.wait(env, "coordinator", 4*m.bound) // who took over may wait for two messages itself
 	case coordinator:
-		m.Follow(env, from, message.Term)
+		m.welcome(env, from, message.Term, message.Back)
 	}
 }
 
 func (b *bully) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "answer" {
-		m.lead(env, b.held, coordinator{b.held})
+		m.lead(env, b.held, coordinator{b.held, env.Restarts() > 0})
 		return
 	}
 	m.elect(env) // who took over has crashed too

@@ -99,13 +99,17 @@ func watched(s protocol.Survival) protocol.Survival {
 }
 
 // Own returns an algorithm of one's own for [protocol.Family.Mark]. Create makes the part of process i of n. The family starts the
-// elections, watches the leader, and records who leads and who follows. For faults, set Survives.Faults; if any id may win, add Highest
+// elections, watches the leader, and records who leads and who follows. For faults, set Survives.Faults: after a restart two
+// may then lead for a moment, as in bully, unless you clear Survives.Waives. If any id may win, add Highest
 // to Waives.
 func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
 	_, isTimed := create(0, 2).(timed)
+	survives := recovers
+	survives.Faults = 0
 	by := func(s protocol.Setting, _ []sim.NodeID, i int) Algorithm { return create(i, s.N) }
-	return protocol.Algorithm{Name: name, Timed: isTimed, Waives: []string{NoCircle}, Survives: watched(protocol.Survival{}),
-		Nodes: setup{by: by, untimed: !isTimed, meek: true}.nodes}
+	return protocol.Algorithm{Name: name, Timed: isTimed, Waives: []string{NoCircle}, Survives: survives,
+		Endures: map[string]string{"first": "2"},
+		Nodes:   setup{by: by, untimed: !isTimed, meek: true}.nodes}
 }
 
 func messages(of protocol.Formula) map[string]protocol.Formula {
@@ -143,6 +147,9 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 		writer: writer{writes: s.Int("writes"), every: s.Duration("beat"), fenced: !u.unfenced}}
 	if like.bound, err = u.bound(s); err != nil {
 		return nil, err
+	}
+	if delay, _ := s.Dist("delay"); !u.random && !u.untimed { // bound has read it
+		like.patient = time.Duration(20*s.N) * max(like.bound, delay.Max()+time.Millisecond) // far longer than any election
 	}
 	if u.random {
 		if like.timeout, err = s.Dist("timeout"); err != nil || like.timeout.Min() <= 0 {

@@ -29,6 +29,15 @@ func TestTheHighestTakesOverWhenItIsBack(t *testing.T) {
 	}
 }
 
+func TestOthersNoticeWhenTheStarterIsDown(t *testing.T) {
+	for _, name := range []string{"bully", "ring"} {
+		l := frame.Must(Family.Run(t.Context(), name, protocol.Setting{N: 3, Seed: 1}.With("watch", "2s").With("fault", "at 0ms crash P1"))).Log
+		if v := Family.JudgeBy(Agreed, l, protocol.Ended(l)); v.Outcome != audit.OK {
+			t.Errorf("%s: %v", name, v)
+		}
+	}
+}
+
 // changed is the family with one algorithm, of which something is changed.
 func changed(name string, change func(*protocol.Algorithm)) *protocol.Family {
 	f := Family

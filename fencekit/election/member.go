@@ -1,6 +1,7 @@
 package election
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -38,6 +39,7 @@ type Member struct {
 	bullies bool          // it lets nobody with a lower id lead
 	bound   time.Duration // the longest time that a message is believed to take
 	timeout dist.Dist     // how long it bears silence; zero: until a heartbeat is late
+	patient time.Duration // until it notices by itself that nobody leads, since who should have has crashed; 0 is never
 	beat    time.Duration // between two heartbeats, or two questions
 	asks    bool          // it asks its leader whether it is up, in place of waiting for heartbeats
 	watch   time.Duration // until when leaders are watched, so that a run has an end
@@ -60,6 +62,8 @@ func (m *Member) Start(env *sim.Env) {
 		m.listen(env)
 	case m.starts || env.Restarts() > 0:
 		m.elect(env)
+	case m.watch > 0 && m.patient > 0:
+		env.SetTimer("silence", m.patient)
 	}
 }
 
@@ -94,12 +98,19 @@ func (m *Member) lead(env *sim.Env, term int, news sim.Message) {
 	}
 }
 
+// welcome is Follow for news from a process that is back, and may have missed the terms since its crash. If it names a higher leader
+// than today's in a term that is over, there is a new election.
+func (m *Member) welcome(env *sim.Env, leader sim.NodeID, term int, back bool) {
+	if back && term < m.led && leader > m.leader && m.led == m.term {
+		m.elect(env)
+		return
+	}
+	m.Follow(env, leader, term)
+}
+
 // Follow accepts a leader, which may be the process itself, unless it knows a later one. Of two in one term the higher id counts.
 func (m *Member) Follow(env *sim.Env, leader sim.NodeID, term int) {
 	if term < m.led || term == m.led && leader < m.leader {
-		if m.bullies && leader > m.leader && m.led == m.term {
-			m.elect(env) // a higher process is back, and has missed the terms since its crash
-		}
 		return
 	}
 	m.Hear(env, term)
@@ -166,7 +177,11 @@ func (m *Member) Timeout(env *sim.Env, timer string) {
 	case "write":
 		m.writer.write(env, m)
 	default:
-		m.by.(timed).Timeout(env, m, timer)
+		by, has := m.by.(timed)
+		if !has {
+			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", m.by, timer))
+		}
+		by.Timeout(env, m, timer)
 	}
 }
 

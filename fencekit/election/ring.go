@@ -17,11 +17,13 @@ type (
 		Term int
 		By   sim.NodeID
 		IDs  []sim.NodeID // that it has passed
+		Back bool         // its initiator has restarted
 	}
 	winner struct {
 		Term   int
 		By     sim.NodeID
 		Leader sim.NodeID
+		Back   bool
 		IDs    []sim.NodeID
 	}
 	// parcel is a message on the ring with a number, which an ack repeats.
@@ -63,7 +65,7 @@ func withRing(published bool) func(protocol.Setting, []sim.NodeID, int) Algorith
 func ringMessages(s protocol.Setting) float64 { return float64(2 * s.N * s.Int("starters")) }
 
 func (r *collectingRing) Begin(env *sim.Env, m *Member) {
-	r.pass(env, m, passing{of: collecting{m.term, env.Self(), []sim.NodeID{env.Self()}}})
+	r.pass(env, m, passing{of: collecting{m.term, env.Self(), []sim.NodeID{env.Self()}, env.Restarts() > 0}})
 	r.wait(env, m)
 }
 
@@ -132,7 +134,7 @@ func (r *collectingRing) collect(env *sim.Env, m *Member, c collecting) {
 		r.wait(env, m)
 	}
 	if r.isRound(env, c.By, c.IDs) {
-		r.announce(env, m, winner{Term: c.Term, By: env.Self(), Leader: slices.Max(c.IDs)})
+		r.announce(env, m, winner{Term: c.Term, By: env.Self(), Leader: slices.Max(c.IDs), Back: c.Back})
 		return
 	}
 	c.IDs = r.add(env, c.IDs)
@@ -143,7 +145,7 @@ func (r *collectingRing) announce(env *sim.Env, m *Member, w winner) {
 	if len(w.IDs) > 0 && r.isRound(env, w.By, w.IDs) {
 		return
 	}
-	m.Follow(env, w.Leader, w.Term)
+	m.welcome(env, w.Leader, w.Term, w.Back)
 	w.IDs = r.add(env, w.IDs)
 	r.pass(env, m, passing{of: w})
 }
@@ -186,5 +188,5 @@ func circles(l *trace.Log, since int) string {
 	if full < 10*n {
 		return ""
 	}
-	return "a message circles for ever: the process that alone could end its round is down"
+	return "a message circles for ever: the process that alone could end its round is down or cut off"
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
@@ -124,24 +125,27 @@ func agreed(l *trace.Log) audit.Verdict {
 		return protocol.Unknown("no process is up")
 	}
 	if !slices.ContainsFunc(all, func(f follower) bool { return f.name == leader }) {
-		return protocol.Broken([]int{first}, "all follow %s, which is down%s", leader, unwatched(l))
+		return protocol.Broken([]int{first}, "all follow %s, which is down%s", leader, unwatched(l, leader))
 	}
 	return protocol.Held("%d processes follow %s", len(all), leader)
 }
 
-// unwatched explains a crash that nobody notices in a run of this family.
-func unwatched(l *trace.Log) string {
-	if _, s, err := (&protocol.Family{Name: "election"}).Logged(l.Header); err == nil && s.Knobs["watch"] != "" {
-		return "; leaders are watched only until " + s.Knobs["watch"] + ": set watch for longer"
+// unwatched explains a crash that came too late to be noticed in a run of this family.
+func unwatched(l *trace.Log, leader string) string {
+	_, s, err := (&protocol.Family{Name: "election"}).Logged(l.Header)
+	watch, _ := time.ParseDuration(s.Knobs["watch"])
+	isLate := func(e trace.Event) bool { return e.Kind == trace.KindCrash && e.Actor == leader && e.At >= watch*9/10 }
+	if err != nil || !slices.ContainsFunc(l.Events, isLate) {
+		return ""
 	}
-	return ""
+	return "; leaders are watched only until " + s.Knobs["watch"] + ": set watch for longer"
 }
 
 // highest holds if in the end nobody follows a process while one with a higher id is up.
 func highest(l *trace.Log) audit.Verdict {
 	all := followers(l)
 	if len(all) == 0 {
-		return protocol.Unknown("no process has a number in its name")
+		return protocol.Unknown("no process is up that has a number in its name")
 	}
 	top := slices.MaxFunc(all, func(a, b follower) int { return a.id - b.id })
 	known := false

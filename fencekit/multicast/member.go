@@ -31,7 +31,8 @@ type timed interface {
 // answers and keeps the accounts. Put the orders that it need not keep into Waives: for causal order, Total and Replicas.
 func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
 	_, isTimed := create(0, 2).(timed)
-	return protocol.Algorithm{Name: name, Timed: isTimed, Survives: protocol.Survival{Knobs: halfway}, Nodes: membersOf(create)}
+	return protocol.Algorithm{Name: name, Timed: isTimed, Survives: protocol.Survival{Knobs: halfway}, Nodes: membersOf(create),
+		Endures: map[string]string{"posts": "6", "every": "1ms"}} // so that many overtake each other
 }
 
 // Post is a message to the group: the nth of its sender, from 1. It can be sent as it is, or within another message.
@@ -134,7 +135,11 @@ func (m *Member) Timeout(env *sim.Env, timer string) {
 		m.post(env)
 		m.rest(env)
 	default:
-		m.by.(timed).Timeout(env, m, timer)
+		by, has := m.by.(timed)
+		if !has {
+			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", m.by, timer))
+		}
+		by.Timeout(env, m, timer)
 	}
 }
 

@@ -136,6 +136,9 @@ func allOrNone(l *trace.Log) audit.Verdict {
 		}
 	}
 	for i, m := range h.messages {
+		if m.nth == 0 && l.Header.Params != nil && protocol.Ended(l) { // a whole run of the simulator
+			return protocol.Broken([]int{m.delivery}, "%s delivers %s, which nobody has multicast", l.Events[m.delivery].Actor, m.name)
+		}
 		if h.crashed[m.by] {
 			continue
 		}

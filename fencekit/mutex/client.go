@@ -32,10 +32,12 @@ type (
 )
 
 // Own returns an algorithm of one's own for [protocol.Family.Mark]. Create makes the part of process i of n. The family asks for the
-// section, works in it and records that. If it need not be fair, put Fairness into Waives.
+// section, works in it and records that. If it need not be fair, put Fairness into Waives. A run must end, so a token
+// must come to rest: see [Client.Left].
 func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
 	_, isTimed := create(0, 2).(timed)
-	return protocol.Algorithm{Name: name, Timed: isTimed, Nodes: clients(func(s protocol.Setting, i int) Algorithm { return create(i, s.N) })}
+	return protocol.Algorithm{Name: name, Timed: isTimed, Endures: map[string]string{"work": "20ms"}, // which outlasts any message
+		Nodes: clients(func(s protocol.Setting, i int) Algorithm { return create(i, s.N) })}
 }
 
 // section is the span of the critical section.
@@ -133,7 +135,11 @@ func (c *Client) Timeout(env *sim.Env, timer string) {
 		c.by.Leave(env, c)
 		c.rest(env)
 	default:
-		c.by.(timed).Timeout(env, c, timer)
+		by, has := c.by.(timed)
+		if !has {
+			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", c.by, timer))
+		}
+		by.Timeout(env, c, timer)
 	}
 }
 

@@ -100,8 +100,32 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 		}
 	}
 	_, err := mutex.Family.Mark(t.Context(), mutex.Own("mine", func(int, int) mutex.Algorithm { return odd{panics: true} }), protocol.MarkOptions{})
-	if err == nil || !strings.Contains(err.Error(), "panics: oh") {
+	if err == nil || !strings.Contains(err.Error(), "panics at own_test.go:") {
 		t.Errorf("got %v", err)
+	}
+}
+
+// hasty has a timer, so that it is not explored, and gives the section up as it enters.
+type hasty struct{ asking }
+
+func (*hasty) Timeout(*sim.Env, *mutex.Client, string) {}
+
+func (h *hasty) Receive(env *sim.Env, c *mutex.Client, from sim.NodeID, m sim.Message) {
+	if h.asking.Receive(env, c, from, m); h.missing == 0 {
+		h.Leave(env, c)
+	}
+}
+
+func TestMarkIsNotEvaded(t *testing.T) {
+	a := mutex.Own("mine", func(int, int) mutex.Algorithm { return &hasty{} })
+	if marks := frame.Must(mutex.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 3})); !strings.Contains(marks.String(), "FAIL  "+mutex.Exclusion) {
+		t.Errorf("got\n%v", marks)
+	}
+	for waived, want := range map[string]string{mutex.Exclusion: "must keep the rule", "fairness": "must be a rule"} {
+		a.Waives = []string{waived}
+		if _, err := mutex.Family.Mark(t.Context(), a, protocol.MarkOptions{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v", waived, err)
+		}
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/internal/lists"
 )
 
 // token goes round. Left is, by process, how many entries it still wants to make: where there are none P1 keeps the token, so that a
@@ -64,7 +63,7 @@ func longestDelay(s protocol.Setting) (time.Duration, error) {
 		return 0, err
 	}
 	if delay.Max() > longest {
-		return 0, fmt.Errorf("delay = %v: must have a limit of %v at most, for P1 to know when the token is lost", delay, longest)
+		return 0, fmt.Errorf("delay = %v: must have a limit of %v at most, or nobody can know when the token is lost", delay, longest)
 	}
 	return delay.Max(), nil
 }
@@ -113,17 +112,14 @@ func (r *ring) Timeout(env *sim.Env, c *Client, _ string) { r.pass(env, c) }
 
 // regeneratesInVain finds a ring whose new tokens are all lost at a process that is down.
 func regeneratesInVain(l *trace.Log, since int) string {
-	var down []string
-	for _, e := range l.Events[:since] {
-		if e.Kind == trace.KindCrash {
-			down = append(down, e.Actor)
-		} else if e.Kind == trace.KindRestart {
-			down = slices.DeleteFunc(down, func(name string) bool { return name == e.Actor })
+	lost, at := 0, ""
+	for _, e := range l.Events[since:] {
+		if e.Kind == trace.KindDrop && e.First("type") == "token" && e.First("reason") == "down" {
+			lost, at = lost+1, e.First("to")
 		}
 	}
-	regenerates := func(e trace.Event) bool { return e.Kind == trace.KindTimer && e.First("name") == "regenerate" }
-	if len(down) == 0 || lists.Count(l.Events[since:], regenerates) < 3 {
+	if lost < 2*len(l.Header.Actors) { // more than may have been under way
 		return ""
 	}
-	return "it circles for ever: P1 makes one token after another, and each is lost at " + down[0] + ", which is down"
+	return "it circles for ever: P1 makes one token after another, and each is lost at " + at + ", which is down"
 }

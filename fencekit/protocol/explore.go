@@ -23,6 +23,8 @@ type ExploreOptions struct {
 	// Twins adds, for a right algorithm, the workloads that show the faults of the others.
 	Twins bool
 
+	again int // how often the timers of a process may set themselves again, where an algorithm repeats
+
 	_ struct{}
 }
 
@@ -55,19 +57,32 @@ func (x *Exploration) Of(rule string) (audit.Verdict, *sim.Counterexample) {
 
 // explore goes through every order of one workload.
 func (f *Family) explore(ctx context.Context, a *Algorithm, s Setting, o ExploreOptions) (*Exploration, error) {
-	if lossless := o; a.Repeats && o.Crashes > 0 && o.Losses > 0 { // with losses, a blocked execution has no end at which to judge it
-		lossless.Losses = 0
-		if x, err := f.explore(ctx, a, s, lossless); err != nil || x.Violated() {
-			return x, err
+	x, err := f.search(ctx, a, s, o)
+	if err != nil || !a.Repeats || o.Crashes == 0 || o.Losses == 0 {
+		return x, err
+	}
+	// With losses there are repeats, so a blocked execution has no end at which to judge it. Without them it has.
+	o.Losses = 0
+	lossless, err := f.search(ctx, a, s, o)
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range lossless.Counterexamples {
+		if c != nil && x.Counterexamples[i] == nil {
+			x.Verdicts[i], x.Counterexamples[i] = lossless.Verdicts[i], c
 		}
 	}
+	return x, nil
+}
+
+func (f *Family) search(ctx context.Context, a *Algorithm, s Setting, o ExploreOptions) (*Exploration, error) {
 	space, err := f.space(a, s)
 	if err != nil {
 		return nil, err
 	}
 	space.Crashes, space.Losses, space.MaxStates, space.Progress = o.Crashes, o.Losses, o.MaxStates, o.Progress
 	if a.Repeats {
-		boundRepeats(&space)
+		boundRepeats(&space, o.again)
 	}
 	x := &Exploration{Verdicts: make([]audit.Verdict, len(f.Rules)), Counterexamples: make([]*sim.Counterexample, len(f.Rules))}
 	open := lists.UpTo(len(f.Rules)) // rules that are not known to be violated
@@ -157,9 +172,13 @@ func (x *Exploration) Frame() (frame.Frame, error) {
 			return of(c)
 		})
 	}
-	return frame.New(frame.ColumnOf("rule", x.Verdicts, func(v audit.Verdict) string { return v.Property }),
+	all, err := frame.New(frame.ColumnOf("rule", x.Verdicts, func(v audit.Verdict) string { return v.Property }),
 		frame.ColumnOf("outcome", x.Verdicts, func(v audit.Verdict) string { return v.Outcome.String() }),
 		frame.ColumnOf("why", x.Verdicts, func(v audit.Verdict) string { return v.Sentence }),
 		found("moves", func(c *sim.Counterexample) string { return strings.Join(c.Moves, "; ") }),
 		found("script", func(c *sim.Counterexample) string { return c.Config.Script.String() }))
+	if err != nil {
+		return all, err
+	}
+	return all.Front("rule", "outcome", "why")
 }

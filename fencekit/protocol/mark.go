@@ -5,11 +5,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
+	"path"
+	"runtime"
 	"slices"
 	"strings"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
+	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 )
@@ -26,7 +30,7 @@ type MarkOptions struct {
 type Marks struct {
 	// Marks has one for each rule that the algorithm does not waive, one for ending, and one for going through every order.
 	Marks []Mark
-	// Costs has a row for it and for each of the family's right algorithms, with four processes. It is empty unless all runs ended.
+	// Costs has a row for it and for each of the family's that is no twin, with four processes. It is empty unless all runs ended.
 	Costs   frame.Frame
 	Remarks []string // what was not tried
 	cost    string   // the first measure of Costs in words
@@ -52,11 +56,19 @@ const (
 func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			m, err = nil, f.wrap(&a, fmt.Errorf("panics: %v", cause))
+			m, err = nil, f.wrap(&a, fmt.Errorf("panics%s: %v", panicked(), cause))
 		}
 	}()
 	if _, err := f.Algorithm(a.Name); err == nil || a.Name == "" || a.Nodes == nil {
 		return nil, f.wrap(&a, errors.New("must have nodes, and a name that none of the family's has"))
+	}
+	switch err := f.checkNames(&a); {
+	case err != nil:
+		return nil, f.wrap(&a, fmt.Errorf("%w, one of: %s", err, strings.Join(lists.Map(f.Rules, func(r Rule) string { return r.Name }), "; ")))
+	case !a.promises(f.Rules[0].Name):
+		return nil, f.wrap(&a, fmt.Errorf("waives %q: must keep the rule that the family is for", f.Rules[0].Name))
+	case o.Seeds < 0 || o.MaxStates < 0:
+		return nil, f.wrap(&a, fmt.Errorf("seeds = %d, max states = %d: must both be 0 or more", o.Seeds, o.MaxStates))
 	}
 	with := *f
 	with.Algorithms = append([]Algorithm{a}, f.Algorithms...)
@@ -68,6 +80,18 @@ func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks
 		}
 	}
 	return &g.Marks, nil
+}
+
+// panicked says in which file and line, for a deferred function.
+func panicked() string {
+	callers := make([]uintptr, 16)
+	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
+	for f, more := frames.Next(); more; f, more = frames.Next() {
+		if !strings.HasPrefix(f.Function, "runtime.") {
+			return fmt.Sprintf(" at %s:%d", path.Base(f.File), f.Line)
+		}
+	}
+	return ""
 }
 
 // marking is Mark at work.
@@ -83,6 +107,8 @@ func (g *marking) begin() {
 	for _, r := range g.Rules {
 		if g.a.promises(r.Name) {
 			g.Marks.Marks = append(g.Marks.Marks, Mark{Rule: r.Name, Why: "what this rule is about never happened"})
+		} else {
+			g.Remarks = append(g.Remarks, fmt.Sprintf("It was not held to %q.", r.Name))
 		}
 	}
 	g.Marks.Marks = append(g.Marks.Marks, Mark{Rule: ends})
@@ -105,31 +131,50 @@ func (g *marking) note(v audit.Verdict, l *trace.Log, where string) {
 	}
 }
 
-// byRuns gives up at a run that does not end: more of those would only take long.
+// byRuns gives up at a run that does not end: more of those would only take long. With each number of processes, some run must show
+// the first rule at work.
 func (g *marking) byRuns(ctx context.Context) error {
-	settings := Sizes(2, 3, 4)
-	for _, knobs := range g.Checked {
-		settings = append(settings, Setting{N: 4, Knobs: knobs})
-	}
-	for _, s := range settings {
+	var sizes [][]string // the rules that held, for 2, 3 and 4 processes
+	for _, s := range append(Sizes(2, 3), g.checked(g.a)...) {
+		var held []string
 		for s.Seed = 1; s.Seed <= uint64(g.seeds); s.Seed++ {
 			r, err := g.bounded(ctx, g.a, s)
 			if err != nil {
 				return err
 			}
 			if !Ended(r.Log) {
-				r.Verdict.Outcome = audit.Violated
-				r.Log = Part(r.Log, func(e *trace.Event) bool { return e.Seq < 200 }) // as much as can be drawn
-			}
-			for _, v := range append(g.Judge(r.Log, Ended(r.Log)), r.Verdict) {
-				g.note(v, r.Log, s.Flags())
-			}
-			if !Ended(r.Log) {
+				g.neverEnds(r, s)
 				return nil
 			}
+			for _, v := range append(g.Judge(r.Log, true), r.Verdict) {
+				if g.note(v, r.Log, s.Flags()); v.Outcome == audit.OK {
+					held = append(held, v.Property)
+				}
+			}
+		}
+		if s.Knobs == nil {
+			sizes = append(sizes, held)
+		}
+	}
+	for i, held := range sizes {
+		if m := g.of(g.Rules[0].Name); m.Passed && !slices.Contains(held, m.Rule) {
+			m.Passed, m.Why = false, fmt.Sprintf("with %d processes what this rule is about never happened", i+2)
 		}
 	}
 	return nil
+}
+
+func (g *marking) neverEnds(r *sim.Result, s Setting) {
+	for _, v := range g.Judge(r.Log, false) {
+		g.note(v, r.Log, s.Flags())
+	}
+	for _, rule := range g.Rules {
+		if m := g.of(rule.Name); rule.Final && m.Log == nil {
+			m.Passed, m.Why = false, "not judged, since a run does not end"
+		}
+	}
+	r.Verdict.Outcome = audit.Violated
+	g.note(r.Verdict, Part(r.Log, func(e *trace.Event) bool { return e.Seq < 200 }), s.Flags()) // as much as can be drawn
 }
 
 func (g *marking) byFaults(ctx context.Context) error {
@@ -149,14 +194,21 @@ func (g *marking) byFaults(ctx context.Context) error {
 // byOrders tries two processes first, for the smallest counterexample.
 func (g *marking) byOrders(ctx context.Context) error {
 	if g.a.Timed {
-		g.Remarks = append(g.Remarks, "It depends on durations, so it was judged by runs alone, and not in every order.")
+		g.Remarks = append(g.Remarks, "It has timers and is taken to depend on durations, so it was judged by runs alone, and not in every order.")
 		return nil
+	}
+	if g.a.Repeats {
+		g.Remarks = append(g.Remarks, "In the orders that were gone through, a timer that sets itself again ran out three times at most.")
 	}
 	all := Mark{Rule: everyOrder, Why: "not tried, since a run does not end"}
 	for n := 2; n <= 3 && g.of(ends).Passed; n++ {
-		x, err := g.Explore(ctx, g.a.Name, Setting{N: n, Seed: 1}, ExploreOptions{MaxStates: g.states, Twins: true})
-		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return err
+		x, err := g.Explore(ctx, g.a.Name, Setting{N: n, Seed: 1}, ExploreOptions{MaxStates: g.states, Twins: true, again: 2})
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err != nil { // such as a map in its state; the runs have had their say
+			all.Passed, all.Why = false, err.Error()
+			break
 		}
 		for i, v := range x.Verdicts {
 			if c := x.Counterexamples[i]; c != nil {
@@ -183,10 +235,13 @@ func (g *marking) byCosts(ctx context.Context) (err error) {
 		return err
 	}
 	means, err := frame.Col[float64](g.Marks.Costs, g.Measures[0].Name)
+	var said []string
 	for i, mean := range means {
-		names[i] = strings.Replace(fmt.Sprintf("%s %.3g", names[i], mean), "NaN", "has none", 1)
+		if i == 0 || !math.IsNaN(mean) {
+			said = append(said, strings.Replace(fmt.Sprintf("%s %.3g", names[i], mean), "NaN", "has none", 1))
+		}
 	}
-	g.cost = fmt.Sprintf("%s with 4 processes: %s.", g.Measures[0].Name, strings.Join(names, ", "))
+	g.cost = fmt.Sprintf("%s with 4 processes: %s.", g.Measures[0].Name, strings.Join(said, ", "))
 	return err
 }
 

@@ -15,33 +15,39 @@ const Resend = "resend"
 
 // boundRepeats makes the space of an algorithm that repeats finite. Where nothing is lost a repeat tells nothing new, so there is none,
 // and a blocked execution has an end at which it is judged. With losses a timer overtakes a message once, and else waits for silence.
-func boundRepeats(space *sim.Space) {
+func boundRepeats(space *sim.Space, again int) {
 	if space.Losses > 0 {
 		space.Timers, space.StartFirst = 1, true
 		return
 	}
 	for i, node := range space.Nodes {
-		space.Nodes[i].New = func() sim.Process { return unrepeated{node.New()} }
+		space.Nodes[i].New = func() sim.Process { return &unrepeated{node.New(), again} }
 	}
 }
 
-// unrepeated is a process without the timer Resend, and whose other timers cannot set themselves again.
-type unrepeated struct{ sim.Process }
+// unrepeated is a process without the timer Resend, and whose other timers set themselves again only so often.
+type unrepeated struct {
+	sim.Process
+	again int
+}
 
-func (p unrepeated) Start(env *sim.Env) {
+func (p *unrepeated) Start(env *sim.Env) {
 	p.Process.Start(env)
 	env.StopTimer(Resend)
 }
 
-func (p unrepeated) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+func (p *unrepeated) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	p.Process.Receive(env, from, m)
 	env.StopTimer(Resend)
 }
 
-func (p unrepeated) Timeout(env *sim.Env, timer string) {
+func (p *unrepeated) Timeout(env *sim.Env, timer string) {
 	p.Process.Timeout(env, timer)
 	env.StopTimer(Resend)
-	env.StopTimer(timer)
+	if p.again == 0 {
+		env.StopTimer(timer)
+	}
+	p.again = max(0, p.again-1)
 }
 
 // blockedForEver begins the verdict on a run in which only repeats are left. Rules about the end can judge it.
@@ -70,7 +76,8 @@ func (f *Family) blocked(s Setting) func(*trace.Log, int) string {
 			return ""
 		}
 		why := inVain(quiet)
-		if why == "" || stillFlying(l, from+len(quiet)/2) {
+		isLost := func(e trace.Event) bool { return e.Kind == trace.KindDrop && e.First("reason") == "loss" } // and might have helped
+		if why == "" || slices.ContainsFunc(quiet[len(quiet)/2:], isLost) || stillFlying(l, from+len(quiet)/2) {
 			return ""
 		}
 		return blockedForEver + ": " + why

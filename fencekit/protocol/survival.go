@@ -105,8 +105,11 @@ func (a *Algorithm) ordealOf(l *trace.Log) (o ordeal) {
 				o.faults |= Duplicates
 			}
 		case trace.KindPartition:
-			o.faults, cuts = o.faults|Partition, cuts+1
+			cuts++
 		case trace.KindHeal:
+			if cuts > 0 {
+				o.faults |= Partition
+			}
 			if cuts = max(0, cuts-1); len(e.Fields) == 0 { // of all
 				cuts = 0
 			}

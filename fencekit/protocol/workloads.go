@@ -99,7 +99,7 @@ func (f *Family) showing(ctx context.Context, a *Algorithm, rule string) string 
 			return ": fence run " + f.Name + "/" + a.Name + " " + s.Flags()
 		}
 	}
-	if len(a.Explored) > 0 {
+	if len(a.Explored) > 0 { // then it is by this exploration that Check sees the rule broken
 		return ": " + strings.Join(append([]string{"fence run", f.Name + "/" + a.Name, "--explore"}, setFlags(a.Explored)...), " ")
 	}
 	return ""

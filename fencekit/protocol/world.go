@@ -89,7 +89,8 @@ func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
 	}
 	script, err := sim.ReadScript(strings.NewReader("# fence-script 1\n"+strings.Join(lines, "\n")), "fault")
 	if err != nil {
-		return nil, nil, errors.New(lineOfFault.ReplaceAllString(err.Error(), "fault: "))
+		text := strings.Replace(err.Error(), "hold, release", "hold, release, lose, duplicate", 1)
+		return nil, nil, errors.New(lineOfFault.ReplaceAllString(text, "fault: "))
 	}
 	if len(script.Starts)+len(script.Messages)+len(script.Timers) > 0 {
 		return nil, nil, fmt.Errorf("fault = %q: must be faults alone, such as at 50ms crash P2", text)

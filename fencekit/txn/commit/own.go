@@ -17,19 +17,27 @@ type Process interface {
 }
 
 // Own returns an algorithm for [protocol.Family.Mark], with a coordinator and n sites that are numbered from 0. It is explored with its
-// timers, as if each could run out at any moment; set Timed if it relies on their durations.
+// timers, as if each could run out at any moment, three times at most; set Timed if it relies on their durations. For faults, set
+// Survives.Faults. It may then block while a node is down, as two-phase commit does; Survives.StayDown claims more.
 func Own(name string, coordinator func(n int) Process, site func(i, n int) Process) protocol.Algorithm {
-	return protocol.Algorithm{Name: name, Source: "your own", Repeats: true,
-		Nodes: func(s protocol.Setting) ([]sim.Node, error) { return nodes(s, coordinator, site) }}
+	return protocol.Algorithm{Name: name, Source: "your own", Repeats: true, Survives: blocking(0), Endures: map[string]string{"refusing": "2"},
+		Nodes: func(s protocol.Setting) ([]sim.Node, error) {
+			return nodesFrom(int(s.Seed%uint64(s.N)), s, coordinator, site) // so that any site may be the one that refuses
+		}}
 }
 
 const coordinatorName = "C"
 
 func nodes(s protocol.Setting, coordinator func(n int) Process, site func(i, n int) Process) ([]sim.Node, error) {
+	return nodesFrom(0, s, coordinator, site)
+}
+
+// nodesFrom counts the sites from one of them on, to find the last ones, which refuse.
+func nodesFrom(first int, s protocol.Setting, coordinator func(n int) Process, site func(i, n int) Process) ([]sim.Node, error) {
 	if s.Int("refusing") > s.N {
 		return nil, fmt.Errorf("refusing = %s: must be n = %d at most", s.Text("refusing"), s.N)
 	}
-	all := protocol.Nodes(s.N, func(i int) sim.Process { return host{site(i, s.N), i < s.N-s.Int("refusing")} })
+	all := protocol.Nodes(s.N, func(i int) sim.Process { return host{site(i, s.N), (i+s.N-first)%s.N < s.N-s.Int("refusing")} })
 	return append(all, sim.Node{Name: coordinatorName, New: func() sim.Process { return host{Process: coordinator(s.N)} }}), nil
 }
 

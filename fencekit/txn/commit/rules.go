@@ -3,11 +3,13 @@ package commit
 import (
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // agreement holds if nobody commits while another aborts or has voted to.
@@ -28,14 +30,14 @@ func agreement(l *trace.Log) audit.Verdict {
 // validity holds if a commit follows a yes of every site, and an abort follows a no, a failure or a timeout. Only a commit counts as
 // evidence: an algorithm that always aborts would otherwise pass by waiting for a timer first.
 func validity(l *trace.Log) audit.Verdict {
-	silent := slices.DeleteFunc(slices.Clone(l.Header.Actors), func(name string) bool { return name == coordinatorName || name == "net" })
+	silent := lists.Where(l.Header.Actors, func(name string) bool { return strings.TrimRight(name, "0123456789") == "P" })
 	excuse := ""
 	for i, e := range l.Events {
 		switch is := e.First("is"); {
 		case e.Kind == trace.KindIntent && e.First("outcome") == string(commit):
 			silent = slices.DeleteFunc(silent, func(name string) bool { return name == e.Actor })
-		case is == committed && len(silent) > 0 && !slices.Contains(l.Header.Actors, coordinatorName):
-			return protocol.Unknown("the log does not say who has a vote: all but the coordinator %s", coordinatorName)
+		case is == committed && !showsVotes(l):
+			return protocol.Unknown("the log does not show who has a vote: sites P1, P2 and so on, with their intents, and a coordinator C")
 		case is == committed && len(silent) > 0:
 			return protocol.Broken([]int{i}, "%s commits, and %s has not voted yes", e.Actor, silent[0])
 		case is == committed:
@@ -51,6 +53,11 @@ func validity(l *trace.Log) audit.Verdict {
 		}
 	}
 	return protocol.Unknown("nobody decides")
+}
+
+func showsVotes(l *trace.Log) bool {
+	return slices.Contains(l.Header.Actors, coordinatorName) && slices.Contains(l.Header.Actors, protocol.Name(0)) &&
+		(l.Header.Params != nil || slices.ContainsFunc(l.Events, protocol.Is(trace.KindIntent)))
 }
 
 var excuses = map[trace.Kind]string{
