@@ -53,6 +53,15 @@ type idle struct{}
 func (idle) Begin(*sim.Env, *election.Member)                            {}
 func (idle) Receive(*sim.Env, *election.Member, sim.NodeID, sim.Message) {}
 
+// waitsForFirst holds no election unless P1 begins it.
+type waitsForFirst struct{ rollCall }
+
+func (w *waitsForFirst) Begin(env *sim.Env, m *election.Member) {
+	if env.Self() == 0 {
+		w.rollCall.Begin(env, m)
+	}
+}
+
 // waiting has timers, so it is not explored.
 type waiting struct{ rollCall }
 
@@ -65,6 +74,7 @@ func TestOwnAlgorithmsAreMarked(t *testing.T) {
 	for want, a := range map[string]protocol.Algorithm{
 		"FAIL  one leader at a time: what this rule is about never": election.Own("mine", func(int, int) election.Algorithm { return idle{} }),
 		"FAIL  all follow one leader":                               election.Own("mine", func(_, n int) election.Algorithm { return &rollCall{need: n - 1} }),
+		"never happened with -n 4 --set first=2":                    election.Own("mine", func(_, n int) election.Algorithm { return &waitsForFirst{rollCall{need: n}} }),
 		"crash P":                                                   boasts,
 		"judged by runs alone":                                      election.Own("mine", func(_, n int) election.Algorithm { return &waiting{rollCall{need: n}} }),
 	} {

@@ -131,12 +131,12 @@ func (g *marking) note(v audit.Verdict, l *trace.Log, where string) {
 	}
 }
 
-// byRuns gives up at a run that does not end: more of those would only take long. With each number of processes, some run must show
+// byRuns gives up at a run that does not end: more of those would only take long. In each setting, some run must show
 // the first rule at work.
 func (g *marking) byRuns(ctx context.Context) error {
-	var sizes [][]string // the rules that held, for 2, 3 and 4 processes
+	idle := "" // a setting in which none does
 	for _, s := range append(Sizes(2, 3), g.checked(g.a)...) {
-		var held []string
+		shown := false
 		for s.Seed = 1; s.Seed <= uint64(g.seeds); s.Seed++ {
 			r, err := g.bounded(ctx, g.a, s)
 			if err != nil {
@@ -147,19 +147,16 @@ func (g *marking) byRuns(ctx context.Context) error {
 				return nil
 			}
 			for _, v := range append(g.Judge(r.Log, true), r.Verdict) {
-				if g.note(v, r.Log, s.Flags()); v.Outcome == audit.OK {
-					held = append(held, v.Property)
-				}
+				g.note(v, r.Log, s.Flags())
+				shown = shown || v.Property == g.Rules[0].Name && v.Outcome != audit.Unknown
 			}
 		}
-		if s.Knobs == nil {
-			sizes = append(sizes, held)
+		if !shown && idle == "" {
+			idle = Workload{Setting: s}.String()
 		}
 	}
-	for i, held := range sizes {
-		if m := g.of(g.Rules[0].Name); m.Passed && !slices.Contains(held, m.Rule) {
-			m.Passed, m.Why = false, fmt.Sprintf("with %d processes what this rule is about never happened", i+2)
-		}
+	if m := g.of(g.Rules[0].Name); m.Passed && idle != "" {
+		m.Passed, m.Why = false, "what this rule is about never happened with "+idle
 	}
 	return nil
 }
