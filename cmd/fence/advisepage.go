@@ -33,7 +33,8 @@ func (c *advise) promises(p *renewal.Preset) error {
 	l, warnings := p.InForce()
 	warnings = append(warnings, c.warnings...)
 	s := &sheet{head: []string{"settings", "what they promise"}, labels: 2, caption: []string{p.Title + ". " + p.Note, c.a.command()},
-		notes: []string{p.Token, "Defaults from " + p.Source, "With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
+		notes: []string{p.Token, "Defaults from " + p.Source,
+			"With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
 	if warnings != nil {
 		s.caption[0], s.notes = strings.Join(warnings, " "), slices.Insert(s.notes, 0, s.caption[0])
 	}
@@ -109,7 +110,8 @@ func (c *advise) plain(w io.Writer, p *renewal.Preset, a *renewal.Advice) error 
 		settings = a.Proposed.Settings()
 	}
 	if c.o.format == "tex" {
-		first.notes = slices.Concat(answer, []string{strings.Join(slices.Concat([]string{proposal}, settings, []string{price}), " ")}, first.notes)
+		first.notes = slices.Concat(answer, []string{strings.Join(slices.Concat([]string{proposal}, settings,
+			[]string{price}), " ")}, first.notes)
 	} else {
 		text := strings.Join(lists.Map(answer, func(s string) string { return wrapped(s, c.o.width()) }), "")
 		if proposal != "" {

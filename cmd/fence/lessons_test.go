@@ -24,7 +24,8 @@ func TestLessonsShowTheirSentences(t *testing.T) {
 	wantTexts(t, map[string][]string{
 		"atomicity nested": nested,
 		"atomicity nested --method private-workspace": nested,
-		"gps mirror": {"2 receiver 0 0 0 0 0 2 mirror 4,160 0 28,036 0 12,156", "3 receiver 0 0 0 0 0 3 mirror 2,555 4,032 27,716 0 11,464"},
+		"gps mirror": {"2 receiver 0 0 0 0 0 2 mirror 4,160 0 28,036 0 12,156",
+			"3 receiver 0 0 0 0 0 3 mirror 2,555 4,032 27,716 0 11,464"},
 		"promises": {
 			"arrival reservation, create false", "timestamps reservation, create false", "dependencies create, reservation true",
 			"arrival shipped, paid, shipped false", "timestamps shipped, paid false", "versions paid, shipped true",
@@ -45,7 +46,8 @@ func TestCostsMarkRunsThatHang(t *testing.T) {
 
 func TestNumbersSayWhatTheyCount(t *testing.T) {
 	wantTexts(t, map[string][]string{
-		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"duration ms", "halted ms", "states-only 4 5 of 5 6 - 32 0 19.4"},
+		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"duration ms", "halted ms",
+			"states-only 4 5 of 5 6 - 32 0 19.4"},
 		"run election/bully": {"nothing was left to happen at "},
 	})
 }

@@ -73,7 +73,8 @@ func reservationTries(context.Context) ([]promiseTry, error) {
 	}
 	about := func(kind trace.Kind, actor string) []trace.Event {
 		return lists.Where(run.Log.Events, func(e trace.Event) bool {
-			return e.Kind == kind && (actor == "" || e.Actor == actor) && slices.Contains([]string{"create", "reservation"}, e.First("msg"))
+			return e.Kind == kind && (actor == "" || e.Actor == actor) &&
+				slices.Contains([]string{"create", "reservation"}, e.First("msg"))
 		})
 	}
 	try := func(by string, events []trace.Event) promiseTry {

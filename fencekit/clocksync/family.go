@@ -30,9 +30,11 @@ var Family = protocol.Family{
 				return protocol.Nodes(p.n, func(int) sim.Process { return &berkeley{keeper: keeper{params: p}} })
 			})},
 		{Name: "ntp", Source: "D. Mills and others, RFC 5905, 2010: clock filter and selection", Timed: true, Endures: oneLiar,
-			Survives: pollsOn(protocol.AllFaults), Nodes: nodes(byNTP{}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n * p.servers })},
+			Survives: pollsOn(protocol.AllFaults), Nodes: nodes(byNTP{}.nodes),
+			Formulas: messages(func(p *params) int { return 2 * p.n * p.servers })},
 		{Name: "ntp-strata", Source: "the same in a tree: P1 asks the server at stratum 1, and each client serves two more", Timed: true,
-			Survives: pollsOn(badNetwork), Nodes: nodes(byNTP{tree: true}.nodes), Formulas: messages(func(p *params) int { return 2 * p.n })},
+			Survives: pollsOn(badNetwork), Nodes: nodes(byNTP{tree: true}.nodes),
+			Formulas: messages(func(p *params) int { return 2 * p.n })},
 		oneWay("ntp-broadcast", "the server sends its time unasked, and clients ignore the delay", "S1", overNetwork),
 		oneWay("gps", "a receiver in each machine solves for position and time", "GPS", fromSatellites),
 		oneWay("atomic", "an atomic clock in each machine", "atomic", fromAtomic),

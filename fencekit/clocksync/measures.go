@@ -19,9 +19,10 @@ var measures = []protocol.Measure{
 	{Name: "bound_ms_p50", Meaning: "the median bound promised for them", Of: func(l *trace.Log) float64 {
 		return lists.NearestRank(lists.Map(claimsOf(l, trace.KindCheck), claim.boundMS), 0.5)
 	}},
-	{Name: "bound_violations", Trouble: true, Meaning: "estimates and clocks that are further from the truth than promised", Of: func(l *trace.Log) float64 {
-		return float64(lists.Count(promises(l), claim.broken))
-	}},
+	{Name: "bound_violations", Trouble: true, Meaning: "estimates and clocks that are further from the truth than promised",
+		Of: func(l *trace.Log) float64 {
+			return float64(lists.Count(promises(l), claim.broken))
+		}},
 	{Name: "skew_ms", Meaning: "the largest difference between two clients' clocks at their last corrections", Of: skew},
 	{Name: "skipped", Trouble: true, Meaning: "answers that were late, impossible or from an unsynchronised server, and rounds without a majority",
 		Of: protocol.Count(protocol.Is(trace.KindDiscard))},

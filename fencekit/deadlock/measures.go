@@ -57,8 +57,10 @@ var measures = workload.Measures(
 		Of: counted(func(o *oracle) int { return len(o.declared(phantoms...)) })},
 	protocol.Measure{Name: "redundant_aborts", Trouble: true, Meaning: "victims whose cycle another victim had already broken",
 		Of: counted(func(o *oracle) int { return len(o.aborted(redundant)) })},
-	protocol.Measure{Name: "left_waiting", Trouble: true, Meaning: "transactions that wait for ever", Of: counted(func(o *oracle) int { return o.waits.count })},
-	protocol.Measure{Name: "two_cycle_share", Trouble: true, Meaning: "the share of cycles that have two transactions", Of: twoCycleShare, Share: true},
+	protocol.Measure{Name: "left_waiting", Trouble: true, Meaning: "transactions that wait for ever",
+		Of: counted(func(o *oracle) int { return o.waits.count })},
+	protocol.Measure{Name: "two_cycle_share", Trouble: true, Meaning: "the share of cycles that have two transactions",
+		Of: twoCycleShare, Share: true},
 	protocol.Measure{Name: "ops_per_abort", Meaning: "operations that an abort undoes", Of: opsPerAbort},
 	protocol.Measure{Name: "slowest_ms", Meaning: "the longest time that a transaction takes to commit, with its restarts", Of: slowest},
 )

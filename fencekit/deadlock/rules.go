@@ -25,7 +25,8 @@ var decisive = []trace.Kind{trace.KindWait, trace.KindAbort, trace.KindDeclareDe
 
 var rules = []protocol.Rule{
 	{Name: NoPhantom, Judge: about(trace.KindDeclareDeadlock, "no deadlock is declared", noPhantom), Compares: decisive},
-	{Name: Resolved, Waiting: true, Judge: about(trace.KindWait, "nobody waits", resolved), Compares: decisive, Final: true, Lasting: true},
+	{Name: Resolved, Waiting: true, Judge: about(trace.KindWait, "nobody waits", resolved), Compares: decisive, Final: true,
+		Lasting: true},
 	{Name: RightVictim, Judge: about(trace.KindAbort, "nobody is aborted", rightVictim), Compares: decisive},
 	{Name: LocksKept, Judge: about(kindCommit, "nobody commits", locksKept), Compares: []trace.Kind{trace.KindGot, kindCommit}},
 	{Name: NoOrphan, Judge: about(trace.KindGiveUp, "nobody gives up", noOrphan), Compares: decisive},

@@ -16,7 +16,8 @@ import (
 func TestReadersNeverWaitForReaders(t *testing.T) {
 	for _, a := range Family.Algorithms {
 		l := logOf(t, a.Name, protocol.Setting{N: 2, Seed: 1}.With("programs", "r(x) r(y); r(y) r(x)"))
-		if slices.ContainsFunc(l.Events, protocol.Is(trace.KindWait, trace.KindAbort)) || protocol.Count(protocol.Is(kindCommit))(l) != 2 {
+		if slices.ContainsFunc(l.Events, protocol.Is(trace.KindWait, trace.KindAbort)) ||
+			protocol.Count(protocol.Is(kindCommit))(l) != 2 {
 			t.Errorf("%s: both must commit without a wait or an abort", a.Name)
 		}
 	}

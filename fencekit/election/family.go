@@ -28,7 +28,8 @@ var Family = protocol.Family{
 		{Name: "chang-roberts", Source: "E. Chang and R. Roberts, CACM 22(5), 1979, with a second round for the winner", FIFO: true,
 			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages)},
 		{Name: "raft", Source: "D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2", Timed: true, Breaks: []string{Highest}, Endures: leaderCrashes,
-			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle}, // a replaced leader learns it late
+			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle},
+			// a replaced leader learns it late
 			Survives: watched(protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority})},
 		{Name: "bully-impatient", Source: "it waits for half the time that an answer may take: a slow message is taken for a crash", Twin: true, Timed: true,
 			Breaks: []string{OneLeader, OneATerm}, Nodes: setup{by: newBully, hurry: 0.5}.nodes},
@@ -89,7 +90,8 @@ var leaderCrashes = map[string]string{"watch": "900ms", "fault": "at 400ms crash
 var notRound = []string{NoCircle}
 
 // recovers is what the textbooks claim of bully and ring. A process that is back takes over at once, so for a moment two may lead.
-var recovers = watched(protocol.Survival{Faults: protocol.Crash | protocol.Restart, Waives: []string{OneLeader, OneATerm}, By: protocol.Restart})
+var recovers = watched(protocol.Survival{Faults: protocol.Crash | protocol.Restart, Waives: []string{OneLeader, OneATerm},
+	By: protocol.Restart})
 
 // watched lets faults come while leaders are watched, and write. Heartbeats mend much by the way, and pings do not.
 func watched(s protocol.Survival) protocol.Survival {
@@ -143,7 +145,8 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	like := Member{n: s.N, bullies: !u.random && !u.untimed && !u.meek, beat: s.Duration("beat"), watch: s.Duration("watch"), asks: s.Text("detector") == "pings" && !u.random,
+	like := Member{n: s.N, bullies: !u.random && !u.untimed && !u.meek, beat: s.Duration("beat"), watch: s.Duration("watch"),
+		asks:   s.Text("detector") == "pings" && !u.random,
 		writer: writer{writes: s.Int("writes"), every: s.Duration("beat"), fenced: !u.unfenced}}
 	if like.bound, err = u.bound(s); err != nil {
 		return nil, err

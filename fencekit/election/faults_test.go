@@ -31,7 +31,8 @@ func TestTheHighestTakesOverWhenItIsBack(t *testing.T) {
 
 func TestOthersNoticeWhenTheStarterIsDown(t *testing.T) {
 	for _, name := range []string{"bully", "ring"} {
-		l := frame.Must(Family.Run(t.Context(), name, protocol.Setting{N: 3, Seed: 1}.With("watch", "2s").With("fault", "at 0ms crash P1"))).Log
+		l := frame.Must(Family.Run(t.Context(), name, protocol.Setting{N: 3, Seed: 1}.With("watch", "2s").With("fault",
+			"at 0ms crash P1"))).Log
 		if v := Family.JudgeBy(Agreed, l, protocol.Ended(l)); v.Outcome != audit.OK {
 			t.Errorf("%s: %v", name, v)
 		}
@@ -62,7 +63,8 @@ func TestStrainFindsAndShrinks(t *testing.T) {
 		"partition": changed("bully", func(a *protocol.Algorithm) { a.Survives.Faults |= protocol.Partition }),
 		"restart":   changed("ring", func(a *protocol.Algorithm) { a.Survives.Waives = nil }),
 		"duplicate": changed("raft", func(a *protocol.Algorithm) {
-			a.Survives.Faults, a.Survives.Knobs = protocol.Duplicates, map[string]string{"watch": "400ms", "timeout": "uniform(30ms,35ms)"}
+			a.Survives.Faults, a.Survives.Knobs = protocol.Duplicates,
+				map[string]string{"watch": "400ms", "timeout": "uniform(30ms,35ms)"}
 			a.Survives.Within = 100 * time.Millisecond
 			a.Nodes = setup{by: func(protocol.Setting, []sim.NodeID, int) Algorithm { return &forgetful{} }, random: true}.nodes
 		}),
@@ -80,7 +82,8 @@ func TestARunSaysWhatItCannotBeBlamedFor(t *testing.T) {
 	for _, c := range [][3]string{
 		{"bully", "at 50ms crash P4", "leaders are watched only until 0ms"},
 		{"bully", "at 0ms crash P4; at 100ms restart P4", `never promised: bully does not claim "one leader at a time" under such faults`},
-		{"bully", "at 0ms partition P1 <-> P2,P3,P4; at 1s heal", "this run has a healed partition, and bully survives a crash and a restart"},
+		{"bully", "at 0ms partition P1 <-> P2,P3,P4; at 1s heal",
+			"this run has a healed partition, and bully survives a crash and a restart"},
 		{"chang-roberts", "at 0ms lose 1 for 1s", "this run has loss, and chang-roberts survives no fault"},
 		{"raft", "at 0ms crash P1; at 0ms crash P2", "with P1 and P2 down for good raft is safe, but need not get on"},
 		{"ring-published", "at 2ms crash P1", "a message circles for ever"},

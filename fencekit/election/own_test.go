@@ -72,18 +72,21 @@ func TestOwnAlgorithmsAreMarked(t *testing.T) {
 	boasts := election.Own("mine", right)
 	boasts.Survives.Faults = protocol.Crash
 	for want, a := range map[string]protocol.Algorithm{
-		"FAIL  one leader at a time: what this rule is about never": election.Own("mine", func(int, int) election.Algorithm { return idle{} }),
-		"FAIL  all follow one leader":                               election.Own("mine", func(_, n int) election.Algorithm { return &rollCall{need: n - 1} }),
-		"never happened with -n 4 --set first=2":                    election.Own("mine", func(_, n int) election.Algorithm { return &waitsForFirst{rollCall{need: n}} }),
-		"crash P":                                                   boasts,
-		"judged by runs alone":                                      election.Own("mine", func(_, n int) election.Algorithm { return &waiting{rollCall{need: n}} }),
+		"FAIL  one leader at a time: what this rule is about never": election.Own("mine",
+			func(int, int) election.Algorithm { return idle{} }),
+		"FAIL  all follow one leader":            election.Own("mine", func(_, n int) election.Algorithm { return &rollCall{need: n - 1} }),
+		"never happened with -n 4 --set first=2": election.Own("mine", func(_, n int) election.Algorithm { return &waitsForFirst{rollCall{need: n}} }),
+		"crash P":                                boasts,
+		"judged by runs alone":                   election.Own("mine", func(_, n int) election.Algorithm { return &waiting{rollCall{need: n}} }),
 	} {
 		marks := frame.Must(election.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 5}))
-		if !strings.Contains(marks.String(), want) || marks.Passed() != a.Timed || (marks.Counterexample() == nil) != (a.Timed || strings.Contains(want, "never")) {
+		if !strings.Contains(marks.String(), want) || marks.Passed() != a.Timed ||
+			(marks.Counterexample() == nil) != (a.Timed || strings.Contains(want, "never")) {
 			t.Errorf("got\n%v\nwant %q", marks, want)
 		}
 	}
-	if marks := frame.Must(election.Family.Mark(t.Context(), election.Own("mine", right), protocol.MarkOptions{Seeds: 1, MaxStates: 5})); marks.Passed() {
+	if marks := frame.Must(election.Family.Mark(t.Context(), election.Own("mine", right),
+		protocol.MarkOptions{Seeds: 1, MaxStates: 5})); marks.Passed() {
 		t.Errorf("an exploration that is cut short passes:\n%v", marks)
 	}
 }

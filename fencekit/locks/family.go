@@ -33,7 +33,8 @@ var Family = protocol.Family{
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
-var presets = slices.Concat([]protocol.Algorithm{forCrashes(preset("plain", "a lease that is never renewed: the defaults of all knobs", ""))},
+var presets = slices.Concat([]protocol.Algorithm{forCrashes(preset("plain",
+	"a lease that is never renewed: the defaults of all knobs", ""))},
 	systems(), incidents())
 
 // preset returns an algorithm whose knobs are words such as lease=30s or P2.offset=3m.

@@ -57,7 +57,8 @@ func play(t *testing.T, p renewal.Preset, seed uint64, node string, s recordings
 		faults, end = faults+fmt.Sprintf("at %v pause %s for %v;", from+stop.At, node, stop.Most), from+stop.At+stop.Most
 	}
 	c := frame.Must(Family.Config(p.Name, setting(p.Replicas, seed, fmt.Sprintf("delay=10us work=1h writes=0 P1.start=%v "+
-		"start=uniform(%v,%v) until=%v %s%s", start, start+time.Millisecond, start+look, end+2*p.Lasts, knobs, strings.TrimSuffix(faults, ";")))))
+		"start=uniform(%v,%v) until=%v %s%s", start, start+time.Millisecond, start+look, end+2*p.Lasts, knobs,
+		strings.TrimSuffix(faults, ";")))))
 	holder := c.Nodes[0].New
 	c.Nodes[0].New = func() sim.Process { return &starved{client: holder().(*client)} }
 	return frame.Must(Family.RunConfig(t.Context(), c)).Log

@@ -49,7 +49,8 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 		return a
 	}
 	for want, a := range map[string]protocol.Algorithm{
-		multicast.AllOrNone: own(true, true, 0), multicast.Total: own(false, false, 0), multicast.Once: own(false, true, protocol.Duplicates),
+		multicast.AllOrNone: own(true, true, 0), multicast.Total: own(false, false, 0),
+		multicast.Once: own(false, true, protocol.Duplicates),
 	} {
 		marks := frame.Must(multicast.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 5}))
 		if marks.Passed() || !strings.Contains(marks.String(), "FAIL  "+want) || marks.Counterexample() == nil {

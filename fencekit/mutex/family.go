@@ -39,7 +39,8 @@ var Family = protocol.Family{
 		{Name: "bakery", Source: "L. Lamport, CACM 17(8), 1974; over shared registers; in turn only from the choice of a number on", Breaks: []string{Fairness},
 			Nodes: withMemory(false), Formulas: map[string]protocol.Formula{accessesPerEntry: alone1(func(s protocol.Setting) float64 { return float64(3*s.N + 1) })}},
 		{Name: "token-ring-closing", Source: "textbooks: the token is acknowledged, and the ring closes around who does not answer", Timed: true,
-			Breaks: []string{Fairness}, Survives: protocol.Survival{Faults: protocol.Crash, Knobs: map[string]string{"load": "0.5"}}, Nodes: closing},
+			Breaks: []string{Fairness}, Survives: protocol.Survival{Faults: protocol.Crash,
+				Knobs: map[string]string{"load": "0.5"}}, Nodes: closing},
 		{Name: "ricart-agrawala-no-tie-break", Source: "two requests of the same time let each other pass", Twin: true, Breaks: []string{Exclusion},
 			Nodes: clients(func(protocol.Setting, int) Algorithm { return &permission{generous: true} })},
 		{Name: "token-ring-impatient", Source: "P1 takes the token for lost too early, and there are two", Twin: true, Timed: true, Breaks: []string{Exclusion},
@@ -53,7 +54,8 @@ var Family = protocol.Family{
 	Rules: []protocol.Rule{
 		{Name: Exclusion, Judge: alone, Compares: []trace.Kind{trace.KindBegin, trace.KindEnd, trace.KindCrash}},
 		{Name: Fairness, Judge: inTurn, Compares: []trace.Kind{trace.KindBegin, trace.KindCrash}, Causal: true},
-		{Name: Liveness, Waiting: true, Judge: protocol.Answered(protocol.Is(trace.KindRequest), grants), Compares: []trace.Kind{}, Final: true},
+		{Name: Liveness, Waiting: true, Judge: protocol.Answered(protocol.Is(trace.KindRequest), grants),
+			Compares: []trace.Kind{}, Final: true},
 	},
 	Measures: []protocol.Measure{
 		{Name: perEntry, Meaning: "messages between processes for each entry", Of: some(messages)},

@@ -99,7 +99,8 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 			}
 		}
 	}
-	_, err := mutex.Family.Mark(t.Context(), mutex.Own("mine", func(int, int) mutex.Algorithm { return odd{panics: true} }), protocol.MarkOptions{})
+	_, err := mutex.Family.Mark(t.Context(), mutex.Own("mine", func(int, int) mutex.Algorithm { return odd{panics: true} }),
+		protocol.MarkOptions{})
 	if err == nil || !strings.Contains(err.Error(), "panics at own_test.go:") {
 		t.Errorf("got %v", err)
 	}
@@ -118,7 +119,8 @@ func (h *hasty) Receive(env *sim.Env, c *mutex.Client, from sim.NodeID, m sim.Me
 
 func TestMarkIsNotEvaded(t *testing.T) {
 	a := mutex.Own("mine", func(int, int) mutex.Algorithm { return &hasty{} })
-	if marks := frame.Must(mutex.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 3})); !strings.Contains(marks.String(), "FAIL  "+mutex.Exclusion) {
+	if marks := frame.Must(mutex.Family.Mark(t.Context(), a,
+		protocol.MarkOptions{Seeds: 3})); !strings.Contains(marks.String(), "FAIL  "+mutex.Exclusion) {
 		t.Errorf("got\n%v", marks)
 	}
 	for waived, want := range map[string]string{mutex.Exclusion: "must keep the rule", "fairness": "must be a rule"} {
@@ -131,7 +133,8 @@ func TestMarkIsNotEvaded(t *testing.T) {
 
 func TestRingsWithACrash(t *testing.T) {
 	s := protocol.Setting{N: 4, Seed: 1}.With("fault", "at 12ms crash P3")
-	if r := frame.Must(mutex.Family.Run(t.Context(), "token-ring-regenerating", s)); !strings.Contains(r.Verdict.Sentence, "circles for ever") || r.Events > 600 {
+	if r := frame.Must(mutex.Family.Run(t.Context(), "token-ring-regenerating", s)); !strings.Contains(r.Verdict.Sentence,
+		"circles for ever") || r.Events > 600 {
 		t.Errorf("got %v after %d events", r.Verdict, r.Events)
 	}
 	l := frame.Must(mutex.Family.Run(t.Context(), "token-ring-closing", s)).Log

@@ -109,7 +109,8 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		}
 	}
 	if unfinished > 0 {
-		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs (%s)", unfinished, len(rows)*o.Runs, why)
+		caption += fmt.Sprintf("; not measured, since they did not come to their end: %d of %d runs (%s)", unfinished,
+			len(rows)*o.Runs, why)
 	}
 	all, err := frame.New(columns...)
 	if err != nil {

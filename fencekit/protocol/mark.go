@@ -64,7 +64,8 @@ func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks
 	}
 	switch err := f.checkNames(&a); {
 	case err != nil:
-		return nil, f.wrap(&a, fmt.Errorf("%w, one of: %s", err, strings.Join(lists.Map(f.Rules, func(r Rule) string { return r.Name }), "; ")))
+		return nil, f.wrap(&a, fmt.Errorf("%w, one of: %s", err,
+			strings.Join(lists.Map(f.Rules, func(r Rule) string { return r.Name }), "; ")))
 	case !a.promises(f.Rules[0].Name):
 		return nil, f.wrap(&a, fmt.Errorf("waives %q: must keep the rule that the family is for", f.Rules[0].Name))
 	case o.Seeds < 0 || o.MaxStates < 0:

@@ -168,7 +168,8 @@ func (f *Family) shrunk(ctx context.Context, a *Algorithm, s Setting, episodes [
 	for found != nil && err == nil {
 		var simpler *Failure
 		for _, fewer := range simplerThan(episodes) {
-			if simpler, err = f.under(ctx, a, s, fewer); err != nil || simpler != nil && simpler.Verdict.Property == found.Verdict.Property {
+			if simpler, err = f.under(ctx, a, s, fewer); err != nil || simpler != nil &&
+				simpler.Verdict.Property == found.Verdict.Property {
 				episodes = fewer
 				break
 			}

@@ -35,7 +35,8 @@ func (f Faults) String() string {
 	if f == 0 {
 		return "no fault"
 	}
-	names := map[Faults]string{Crash: "a crash", Restart: "a restart", Loss: "loss", Duplicates: "duplicates", Partition: "a healed partition"}
+	names := map[Faults]string{Crash: "a crash", Restart: "a restart", Loss: "loss", Duplicates: "duplicates",
+		Partition: "a healed partition"}
 	return lists.Said(lists.Map(f.kinds(), func(k Faults) string { return names[k] }), "and")
 }
 
@@ -138,9 +139,11 @@ func (f *Family) Excuses(algorithm string, l *trace.Log, verdicts []audit.Verdic
 	}
 	o, s := a.ordealOf(l), &a.Survives
 	if outside := append(lists.Map((o.faults&^s.Faults).kinds(), Faults.String), o.beyond...); len(outside) > 0 {
-		all = append(all, fmt.Sprintf("outside what it survives: this run has %s, and %s survives %v", lists.Said(outside, "and"), a.Name, s.Faults))
+		all = append(all, fmt.Sprintf("outside what it survives: this run has %s, and %s survives %v",
+			lists.Said(outside, "and"), a.Name, s.Faults))
 	} else if _, setting, err := f.Logged(l.Header); err == nil && len(o.down) > s.stayDown(setting.N) {
-		all = append(all, fmt.Sprintf("outside what it survives: with %s down for good %s is safe, but need not get on", lists.Said(o.down, "and"), a.Name))
+		all = append(all, fmt.Sprintf("outside what it survives: with %s down for good %s is safe, but need not get on",
+			lists.Said(o.down, "and"), a.Name))
 	}
 	for _, v := range verdicts {
 		switch {

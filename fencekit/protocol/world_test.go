@@ -10,7 +10,8 @@ func TestSpellsOfLossAndDuplicates(t *testing.T) {
 	if err != nil || len(all) != 1 || len(spells) != 2 || spells[0].String() != "loss 0.3 from 5ms until 45ms" {
 		t.Errorf("got %v, %v, %v", all, spells, err)
 	}
-	for _, text := range []string{"at 5ms lose", "at 5ms lose 30% for 1s", "at 5ms lose 2 for 1s", "at 5ms duplicate 0.5 for 0s", "at -1s lose 1 for 2s"} {
+	for _, text := range []string{"at 5ms lose", "at 5ms lose 30% for 1s", "at 5ms lose 2 for 1s",
+		"at 5ms duplicate 0.5 for 0s", "at -1s lose 1 for 2s"} {
 		if _, _, err := faults(text); err == nil || !strings.Contains(err.Error(), "a share of the messages") {
 			t.Errorf("%s: got %v", text, err)
 		}

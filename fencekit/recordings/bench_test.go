@@ -25,7 +25,8 @@ func BenchmarkLoadPauses(b *testing.B) {
 				"Reaching safepoint: 9000 ns, Cleanup: 1000 ns, At safepoint: %d ns, Total: %[2]d ns", end.Seconds(), d)
 		}},
 		{"collections", "", func(i int, end, d time.Duration) string {
-			return fmt.Sprintf("[%.3fs][info][gc] GC(%d) Pause Young (Normal) (G1 Evacuation Pause) 900M->300M(2048M) %.3fms", end.Seconds(), i,
+			return fmt.Sprintf("[%.3fs][info][gc] GC(%d) Pause Young (Normal) (G1 Evacuation Pause) 900M->300M(2048M) %.3fms",
+				end.Seconds(), i,
 				1e3*d.Seconds())
 		}},
 	} {

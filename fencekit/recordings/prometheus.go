@@ -100,7 +100,8 @@ func (s *scrape) add(name, labels, le, value string) {
 	case badCount != nil || !(count >= 0 && count <= sheet.MaxCount) || count != math.Trunc(count):
 		s.err = fmt.Errorf("%q is not a count; want the counters as the process serves them, and no rates", textfile.Clip(value))
 	case twice:
-		s.err = fmt.Errorf("the bucket le=%q of %s comes a second time; want one scrape, the last", textfile.Clip(le), textfile.Clip(name))
+		s.err = fmt.Errorf("the bucket le=%q of %s comes a second time; want one scrape, the last", textfile.Clip(le),
+			textfile.Clip(name))
 	default:
 		s.histograms[name][labels][edge] = int64(count)
 	}
@@ -123,7 +124,8 @@ func (s *scrape) choose() (string, error) {
 		all = fit
 	}
 	if all != nil {
-		want = fmt.Sprintf("name one of its histograms, as in %s: %s", sheet.FileText(s.Name, all[0]), strings.Join(all[:min(len(all), 20)], ", "))
+		want = fmt.Sprintf("name one of its histograms, as in %s: %s", sheet.FileText(s.Name, all[0]),
+			strings.Join(all[:min(len(all), 20)], ", "))
 	}
 	switch {
 	case s.others[name] != "":

@@ -62,7 +62,8 @@ func (q request) readAll(r *reading, names []string, open Opener) error {
 			return err
 		}
 	}
-	r.remark("its %d files, from %s to %s, count as one process; if one between them is missing, its time counts as calm", len(parts), parts[0].name, parts[len(parts)-1].name)
+	r.remark("its %d files, from %s to %s, count as one process; if one between them is missing, its time counts as calm",
+		len(parts), parts[0].name, parts[len(parts)-1].name)
 	return r.end(c, q.recorded)
 }
 
@@ -84,7 +85,8 @@ func (q request) parts(r *reading, names []string, open Opener) ([]part, *format
 		case known.format == nil:
 			known = *p
 		case p.format != nil && p.format != known.format:
-			return nil, nil, fmt.Errorf("recording: %s: %s is %s, and %s is %s; want the files of one log", r.Name, known.name, known.format.name,
+			return nil, nil, fmt.Errorf("recording: %s: %s is %s, and %s is %s; want the files of one log", r.Name,
+				known.name, known.format.name,
 				name, p.format.name)
 		}
 	}

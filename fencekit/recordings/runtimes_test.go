@@ -189,7 +189,8 @@ func FuzzLoad(f *testing.F) {
 	f.Add(hiccupLog(f, time.Millisecond, 40*time.Millisecond))
 	f.Fuzz(func(t *testing.T, text string) {
 		r, remarks, err := Load("a.log", holding(text), 0)
-		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(formats, text, len(text)) != nil && strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
+		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(formats, text, len(text)) != nil &&
+			strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
 			t.Errorf("got %v, %q, %q", r, remarks, err)
 		}
 	})

@@ -129,7 +129,8 @@ func (s *stamps) rate(r *reading) {
 			s.runs[i].from.Seconds(), advice)
 	}
 	if s.restarts != nil {
-		r.remark("the uptime falls back at %s, which counts as a restart: if processes wrote side by side, %s", r.lineNumbers(s.restarts), advice)
+		r.remark("the uptime falls back at %s, which counts as a restart: if processes wrote side by side, %s",
+			r.lineNumbers(s.restarts), advice)
 	}
 }
 

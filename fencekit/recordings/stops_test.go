@@ -69,15 +69,21 @@ const (
 )
 
 var logsOfPauses = []stopCase{
-	{"a storm, with exact gaps", stopLine("[26.000s]", 20*sec, 6*sec) + stopLine("[32.100s]", 400_000, 6*sec), "[6s@0s 6s@6.0004s] over 32.0004s", ""},
+	{"a storm, with exact gaps", stopLine("[26.000s]", 20*sec, 6*sec) + stopLine("[32.100s]", 400_000, 6*sec),
+		"[6s@0s 6s@6.0004s] over 32.0004s", ""},
 	{"safepoints without stamps", stopLine("", sec, 6*sec) + stopLine("", sec, 2*sec), "[6s@0s 2s@7s] over 10s", ""},
 	{"filtered safepoints", stopLine("[10.000s]", 1e6, 6*sec) + stopLine("[16.500s]", 1e6, 6*sec) + stopLine("[100.000s]", 1e6, 6*sec),
 		"[6s@0s 6s@6.5s 6s@1m30s] over 1m36s", "filtered"},
-	{"collections are stamped at the end", fullLine("[10.000s]", 0, 1000) + fullLine("[15.001s]", 1, 5000), "[1s@0s 5s@1.001s] over 15.001s", ""},
-	{"and in JDK 8 at the start", "10.000: [Full GC 9K, 1.0 secs]\n11.001: [Full GC 9K, 5.0 secs]\n", "[1s@0s 5s@1.001s] over 16.001s", ""},
-	{"but not its stops", "11.000: " + stoppedFor + "1.0 seconds\n16.001: " + stoppedFor + "5.0 seconds\n", "[1s@0s 5s@1.001s] over 16.001s", ""},
-	{"rounded stamps leave no running time", fullLine("[900.000s]", 7, 1000) + fullLine("[904.999s]", 8, 5000), "[1s@0s 5s@999ms] over 6s", ""},
-	{"whole seconds", fullLine("2026-03-02 10:00:06", 0, 6200) + fullLine("2026-03-02 10:00:13", 1, 6200), "[6.2s@0s 6.2s@6.2s]", "steps of 1s"},
+	{"collections are stamped at the end", fullLine("[10.000s]", 0, 1000) + fullLine("[15.001s]", 1, 5000),
+		"[1s@0s 5s@1.001s] over 15.001s", ""},
+	{"and in JDK 8 at the start", "10.000: [Full GC 9K, 1.0 secs]\n11.001: [Full GC 9K, 5.0 secs]\n",
+		"[1s@0s 5s@1.001s] over 16.001s", ""},
+	{"but not its stops", "11.000: " + stoppedFor + "1.0 seconds\n16.001: " + stoppedFor + "5.0 seconds\n",
+		"[1s@0s 5s@1.001s] over 16.001s", ""},
+	{"rounded stamps leave no running time", fullLine("[900.000s]", 7, 1000) + fullLine("[904.999s]", 8, 5000),
+		"[1s@0s 5s@999ms] over 6s", ""},
+	{"whole seconds", fullLine("2026-03-02 10:00:06", 0, 6200) + fullLine("2026-03-02 10:00:13", 1, 6200),
+		"[6.2s@0s 6.2s@6.2s]", "steps of 1s"},
 	{"a restart", fullLine("[10.000s]", 0, 1000) + fullLine("[3.000s]", 0, 1000), "[1s@0s 1s@3s] over 13s", "restart"},
 	{"rotated", fullLine("[9001.000s]", 88, 1000) + fullLine("[12600.000s]", 89, 1000), "[1s@0s 1s@59m59s] over 1h0m0s", "such as 'a*'"},
 	{"a late first collection", fullLine("[9001.000s]", 0, 1000), "[1s@0s] over 2h30m1s", ""},
@@ -88,8 +94,10 @@ var logsOfPauses = []stopCase{
 	{"GCViewer", exported + "9.0,9,20,1,GC\n10.0,1,20,0,NONE\n10.01,9,20,5,GC\n", "[1s@0s 5s@1.01s]", "ends of the pauses"},
 	{"a stall", fullLine("[10.000s]", 0, 1) + "[50.000s] Allocation Stall (elector (1)) 24000.000ms\n" + fullLine("[60.000s]", 1, 1),
 		"[1ms@0s 0s-24s/elector (1)@16.001s 1ms@50s] over 1m0s", "up to 24s"},
-	{"a stall among safepoints", stopLine("[2.000s]", sec, sec) + "[9.000s] Allocation Stall (main) 3000.000ms\n", "[1s@0s 0s-3s/main@5s]", ""},
-	{"only stalls", "[0.010s] Using The Z Garbage Collector\n[50.000s] Allocation Stall (main) 24000.000ms\n", "[0s-24s/main@0s] over 50s", ""},
+	{"a stall among safepoints", stopLine("[2.000s]", sec, sec) + "[9.000s] Allocation Stall (main) 3000.000ms\n",
+		"[1s@0s 0s-3s/main@5s]", ""},
+	{"only stalls", "[0.010s] Using The Z Garbage Collector\n[50.000s] Allocation Stall (main) 24000.000ms\n",
+		"[0s-24s/main@0s] over 50s", ""},
 	{"a pause monitor", hour + "2026-03-02 10:00:52,400" + paused + "52300ms\nNo GCs detected\n2026-03-02 10:00:52,401" + unheard,
 		"[52.3s@0s] over 1h0m52.3s", "are not counted"},
 	{"a monitor sleeps through the gaps of a storm", "2026-03-02 10:00:00,000 INFO up\nCompiled by x on 2017-08-01T01:00:00Z\n" +
@@ -105,10 +113,12 @@ var tablesOfPauses = []stopCase{
 	{"ordinary", hour + "pause_s\n3\n3\n3\n", "[3s 3s 3s] over 1h0m9s: []", ""},
 	{"our own", hour + "pause_ms,start_ms\n5000,1000\n20,7000\n", "[5s@0s 20ms@6s] over 1h0m5.02s: []", ""},
 	{"equal pauses at even steps", hour + "pause_s,start_s\n3,100\n3,200\n3,300\n", "[3s@0s 3s@1m40s 3s@3m20s] over 1h0m9s: []", ""},
-	{"ends by name, newest first", hour + "end,pause_s\n2026-03-02T11:00:09.5+01:00,2\n2026-03-02T10:00:05.0Z,5\n", "[5s@0s 2s@7.5s] over 1h0m7s: []", ""},
+	{"ends by name, newest first", hour + "end,pause_s\n2026-03-02T11:00:09.5+01:00,2\n2026-03-02T10:00:05.0Z,5\n",
+		"[5s@0s 2s@7.5s] over 1h0m7s: []", ""},
 	{"starts, or they would overlap", hour + "timestamp,pause_s\n1800000000000,1\n1800000001001,9\n", "[1s@0s 9s@1.001s]", "the starts"},
 	{"ends, or they would overlap", hour + "time_s,pause_s\n10.000,9\n11.001,1\n", "[9s@0s 1s@9.001s]", "the ends"},
-	{"whole seconds in a storm", hour + "start_s,pause_s\n0,6.2\n7,6.2\n13,6.2\n22,1\n", "[6.2s@0s 6.2s@6.2s 6.2s@12.4s 1s@22s]", "too coarse"},
+	{"whole seconds in a storm", hour + "start_s,pause_s\n0,6.2\n7,6.2\n13,6.2\n22,1\n",
+		"[6.2s@0s 6.2s@6.2s 6.2s@12.4s 1s@22s]", "too coarse"},
 	{"short pauses do not add up", hour + "start_s,pause_ms\n0,1\n1,2\n2,3\n3,4\n", "[1ms@0s 2ms@1ms 3ms@2s 4ms@2.003s]", ""},
 	{"uptimes begin again", hour + "uptime_s,pause_s\n100.00,1\n5.00,1\n", "[1s@0s 1s@5s]", ""},
 	{"stamps without a unit", hour + "time,pause_s\n1,1\n5,2\n", "[1s 2s]", "not used for the times"},
@@ -125,7 +135,8 @@ var tablesOfPauses = []stopCase{
 	{"counts of other things", hour + "pause_s,thread_count\n1,30\n2,7\n", "[1s 2s] over 1h0m3s: []", ""},
 	{"shares", hour + "pause_s,frequency\n1,0.9\n", `recording: a:3: column frequency: "0.9" is not a count`, ""},
 	{"grouped counts", hour + "pause_s,count\n1,9.000\n", `recording: a:3: column count: "9.000" is not a count`, ""},
-	{"cumulative buckets", hour + "le,count\n10ms,90\n1s,99\n10s,99\n+Inf,100\n", "[0s-10ms*90 10ms-1s*9 10s-inf] over 1h0m10.09s: [a: the rows", "never fall"},
+	{"cumulative buckets", hour + "le,count\n10ms,90\n1s,99\n10s,99\n+Inf,100\n",
+		"[0s-10ms*90 10ms-1s*9 10s-inf] over 1h0m10.09s: [a: the rows", "never fall"},
 	{"plain buckets", hour + "upper_ms,count\n10,90\n1000,9\n", "[0s-10ms*90 10ms-1s*9]", "only its own"},
 	{"buckets of a query", hour + "le,Value\n+Inf,7\n0.1,5\n", "[0s-100ms*5 100ms-inf*2]", "taken for seconds"},
 	{"a bucket of a store", hour + "bucket,pause_s\nlogs,1\n", "[1s] over 1h0m1s: []", ""},
@@ -164,7 +175,8 @@ apiserver_request_duration_seconds_bucket{verb="WATCH",le="+Inf"} 99
 )
 
 var scrapes = []stopCase{
-	{"labels are summed", hour + gcBuckets + requestBuckets + summary, "[0s-100ms*1200003 100ms-inf*2] over 1h0m0.2s", "since the process started"},
+	{"labels are summed", hour + gcBuckets + requestBuckets + summary, "[0s-100ms*1200003 100ms-inf*2] over 1h0m0.2s",
+		"since the process started"},
 	{"a summary", summary, "recording: a: a scrape of Prometheus in which go_gc_duration_seconds is a summary", "want a histogram"},
 	{"a gauge", "jvm_gc_pause_seconds_max 7\n", "recording: a:", "jvm_gc_pause_seconds_max is a gauge"},
 	{"none fits", requestBuckets, "recording: a:", "file(a,apiserver_request_duration_seconds)"},
@@ -178,7 +190,8 @@ var scrapes = []stopCase{
 var filesOfOutages = []stopCase{
 	{"etcd 3.5", slowJSON + calmJSON, "[12.5s@0s] over 1h0m0s", "first line to its last"},
 	{"in Docker's file", hour + fmt.Sprintf(`{"log":%q,"time":"2026-03-02T03:00:12.6Z"}`, slowJSON), "[12.5s@0s] over 1h0m0s", ""},
-	{"for the console", hour + "2026-03-02T03:00:12.500Z\twarn\twal/wal.go:802\tslow fdatasync\t{\"took\": \"1m2.5s\"}\n", "[1m2.5s@0s]", ""},
+	{"for the console", hour + "2026-03-02T03:00:12.500Z\twarn\twal/wal.go:802\tslow fdatasync\t{\"took\": \"1m2.5s\"}\n",
+		"[1m2.5s@0s]", ""},
 	{"etcd 3.3, overlapping", "2026-03-02 03:00:10.000000 W | wal: sync duration of 10s, expected less than 1s\n" +
 		"2026-03-02 03:00:11.000000 W | wal: sync duration of 9s, expected less than 1s\n" +
 		"2026-03-02 03:00:11.000000 W | etcdserver: read-only range request \"a\" took too long (8.5s) to execute\n",
@@ -201,7 +214,8 @@ func TestLoadPauses(t *testing.T) {
 func TestLoadOutages(t *testing.T) { check(t, LoadOutages, filesOfOutages) }
 
 func TestANameChoosesTheHistogram(t *testing.T) {
-	if got := described(LoadOutages("file(a,wal_fsync_ms)", holding(requestBuckets+syncBuckets), time.Hour)); !strings.HasPrefix(got, "[0s-8ms*4]") {
+	if got := described(LoadOutages("file(a,wal_fsync_ms)", holding(requestBuckets+syncBuckets),
+		time.Hour)); !strings.HasPrefix(got, "[0s-8ms*4]") {
 		t.Error(got)
 	}
 }
@@ -251,7 +265,8 @@ func TestAPatternReadsTheFilesOfOneProcess(t *testing.T) {
 		{"x.*", "recording:", "want the files of one log"},
 		{"none*", "open ", ""},
 	} {
-		if got := described(LoadPauses(filepath.Join(dir, c[0]), Open, 0)); !strings.HasPrefix(got, c[1]) || !strings.Contains(got, c[2]) {
+		if got := described(LoadPauses(filepath.Join(dir, c[0]), Open, 0)); !strings.HasPrefix(got, c[1]) ||
+			!strings.Contains(got, c[2]) {
 			t.Errorf("%s: got %s, want %s and %q", c[0], got, c[1], c[2])
 		}
 	}

@@ -94,8 +94,9 @@ func (q *Question) Validate() error {
 		q.WriteTakes, q.WriteEvery)
 	f.add(q.Margin < 0 || q.Margin >= l.Lasts, "margin = %v: must be at least 0s and below lease = %v", q.Margin, l.Lasts)
 	f.add(!(q.Target >= 0) || math.IsInf(q.Target, 1), "target = %v: must be a number of losses a year", q.Target)
-	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(), "pauses: no recording; must have one at least, or one of "+
-		"outages: this lease is renewed, so that no work is too long for it")
+	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(),
+		"pauses: no recording; must have one at least, or one of "+
+			"outages: this lease is renewed, so that no work is too long for it")
 	const timeless = `%s = %q: does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`
 	for _, r := range q.Recordings {
 		stopped := total(r.Durations)

@@ -141,7 +141,8 @@ func (a *Advice) price(then Option) string {
 		text += ", instead of " + Span(now.Leaderless)
 	}
 	if l.MaxSection != a.Lease.MaxSection {
-		text += fmt.Sprintf("; a consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection), Span(a.Lease.MaxSection))
+		text += fmt.Sprintf("; a consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection),
+			Span(a.Lease.MaxSection))
 	}
 	if spare := l.Lasts - l.givesUp(); l.Deadline > 0 && spare < a.Lease.Lasts-a.Lease.givesUp() {
 		text += fmt.Sprintf("; a leader that is cut off stops only %s before its lease ends", Span(spare))
@@ -239,7 +240,8 @@ func Span(d time.Duration) string {
 		unit  time.Duration
 		least float64
 		name  string
-	}{{Year, 2, "years"}, {Year / 12, 4, "months"}, {day, 2, "days"}, {time.Hour, 2, "hours"}, {time.Minute, 2, "min"}, {time.Second, 1, "s"}} {
+	}{{Year, 2, "years"}, {Year / 12, 4, "months"}, {day, 2, "days"}, {time.Hour, 2, "hours"}, {time.Minute, 2, "min"},
+		{time.Second, 1, "s"}} {
 		if x := float64(d) / float64(u.unit); x >= u.least {
 			digits := 0
 			if x < 99.95 && u.unit <= time.Second || x < 9.95 {

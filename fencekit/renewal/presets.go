@@ -50,7 +50,8 @@ var presets = []Preset{{
 	Token:  "The revision at which the lock's key was created rises with each holder: that is a token.",
 }, {
 	Name: "redlock", Title: "Redlock, redsync",
-	Lease:  Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3, system: redlock},
+	Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
+		system: redlock},
 	Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
 	Note:   "Nothing is renewed unless the program extends the lock. Set --section to how long it is held; 2 s is an example.",
 	Token:  noToken,
@@ -71,7 +72,8 @@ var presets = []Preset{{
 	Token: "The key's LockIndex rises with each holder, unless the key is deleted: that is a token.",
 }, {
 	Name: "zookeeper", Title: "ZooKeeper, a lock of Curator",
-	Lease: Lease{Lasts: 40 * second, Retry: 40 * second / 3, Renewals: 3, Look: every("2s"), Served: true, Replicas: 3, system: zooKeeper},
+	Lease: Lease{Lasts: 40 * second, Retry: 40 * second / 3, Renewals: 3, Look: every("2s"), Served: true, Replicas: 3,
+		system: zooKeeper},
 	Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/main/java/org/apache/curator/" +
 		"framework/CuratorFrameworkFactory.java",
 	Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). To stop at a loss takes a " +
@@ -80,7 +82,8 @@ var presets = []Preset{{
 	Token: "The czxid of the lock's node rises with each holder: that is a token.",
 }, {
 	Name: "dynamodb", Title: "DynamoDB lock client",
-	Lease: Lease{Lasts: 20 * second, Retry: 5 * second, Section: 10 * second, Look: every("1s"), Seen: true, Replicas: 3, system: dynamoDB},
+	Lease: Lease{Lasts: 20 * second, Retry: 5 * second, Section: 10 * second, Look: every("1s"), Seen: true, Replicas: 3,
+		system: dynamoDB},
 	Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
 		"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
 	Note:  "Unless the program asks isExpired or sets a session monitor, its section goes on. Set --section; 10 s is an example.",

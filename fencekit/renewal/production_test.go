@@ -59,7 +59,8 @@ func TestStretchesAndIncidents(t *testing.T) {
 	}{
 		{49 * ms, 6 * second, 1}, {50 * ms, 6 * second, 0}, {-second, 6 * second, 1}, // room for a renewal, or not
 		{ms, 25 * second, 1}, {30 * second, 25 * second, 1}, {time.Minute, 25 * second, 10}, // who has lost it cannot lose it again
-		{30 * second, 100 * second, 2}, {time.Second / 2, 100 * second, 1}, // but trouble that comes again and again is no single incident
+		{30 * second, 100 * second, 2}, {time.Second / 2, 100 * second, 1},
+		// but trouble that comes again and again is no single incident
 	} {
 		if got := quick(preset(t, "kubernetes"), year(c.gap, times(10, c.each)...), nil); math.Abs(got-c.want) > 1e-9 {
 			t.Errorf("ten pauses of %v, %v apart: got %v losses, want %v", c.each, c.gap, got, c.want)
@@ -72,7 +73,8 @@ func TestStretchesAndIncidents(t *testing.T) {
 	}
 	a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: year(ms, times(12, 25*second)...)})
 	// The exact interval of one event.
-	if v := a.Options[0].Stale; math.Abs(v.Low-0.0253) > 1e-4 || math.Abs(v.High-5.572) > 1e-3 || a.Options[4].Takeovers != 1 || a.Deciding != 1 {
+	if v := a.Options[0].Stale; math.Abs(v.Low-0.0253) > 1e-4 || math.Abs(v.High-5.572) > 1e-3 ||
+		a.Options[4].Takeovers != 1 || a.Deciding != 1 {
 		t.Errorf("got %+v", a.Options)
 	}
 	says(t, a.Summary(), "the longest 25 s. 12 came back to back", "count as one of 5 min")
@@ -132,7 +134,8 @@ func TestSections(t *testing.T) {
 		l := preset(t, c.name)
 		l.Section = c.section
 		a := advise(t, Question{Lease: l, Stops: year(time.Hour, times(10, c.pause)...)})
-		if o := a.Options[0]; math.Abs(a.LostFrom.Seconds()-c.from) > 0.05 || o.Stale.Estimate < c.low-1e-9 || o.Stale.Estimate > c.high+1e-9 ||
+		if o := a.Options[0]; math.Abs(a.LostFrom.Seconds()-c.from) > 0.05 || o.Stale.Estimate < c.low-1e-9 ||
+			o.Stale.Estimate > c.high+1e-9 ||
 			c.section == 0 && o.StepDowns.Estimate != 10 {
 			t.Errorf("%+v: lost from %v on, %+v", c, a.LostFrom, o)
 		}
@@ -162,7 +165,8 @@ func TestLongWork(t *testing.T) {
 	if o := a.Options[0]; o.Takeovers != 8 || o.Lost.High < 28 || a.Proposed.Lasts != 2*time.Hour+second {
 		t.Errorf("got %+v and %v", o, a.Proposed)
 	}
-	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "Longer than the lease, 30 min: 2.", "'visibility_timeout': 7201")
+	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "Longer than the lease, 30 min: 2.",
+		"'visibility_timeout': 7201")
 }
 
 func TestRanges(t *testing.T) {
@@ -190,7 +194,8 @@ func TestNoSentenceIsSurerThanItsInterval(t *testing.T) {
 	s := year(0, 14*second)
 	s[0].Over = 90 * 24 * time.Hour
 	a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: s})
-	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year", "as often as every 24 days", "every 380 years")
+	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year", "as often as every 24 days",
+		"every 380 years")
 }
 
 // The oracle tries every lease in turn, and for each every deadline.
@@ -205,7 +210,8 @@ func TestProposalIsTheShortest(t *testing.T) {
 			a := advise(t, Question{Lease: p.Lease, Stops: pauses, Outages: outages, Target: 3}) // which only no loss at all meets
 			got := *a.Proposed
 			got.lenient = false
-			if _, warnings := got.InForce(); got.Validate() != nil || warnings != nil && p.Name != "zookeeper" || quick(got, pauses, outages) > 0 {
+			if _, warnings := got.InForce(); got.Validate() != nil || warnings != nil && p.Name != "zookeeper" ||
+				quick(got, pauses, outages) > 0 {
 				t.Fatalf("%s: %v, %v", got.Phrase(), got.Validate(), warnings)
 			}
 			if !a.mayShorten() && got.Lasts == p.Lasts {
@@ -242,7 +248,8 @@ func TestProposalShortensOnlyOnEvidence(t *testing.T) {
 	for _, c := range []struct {
 		Question
 		shorter bool
-	}{{Question{Stops: calm}, true}, {Question{Stops: calm, Outages: doubted}, false}, {Question{Outages: year(0, 13200*time.Millisecond)}, false}} {
+	}{{Question{Stops: calm}, true}, {Question{Stops: calm, Outages: doubted}, false},
+		{Question{Outages: year(0, 13200*time.Millisecond)}, false}} {
 		c.Lease, c.Target = l, 3
 		if a := advise(t, c.Question); a.Proposed.Lasts < l.Lasts != c.shorter || a.Options[len(a.Options)-1].Lost.Estimate > 0 {
 			t.Errorf("%+v: got %s", c, a.Proposed.Phrase())
@@ -279,8 +286,10 @@ func TestSystemsObeyTheirRules(t *testing.T) {
 		want   string // the error, or the settings in force and the warnings
 	}{
 		{"kubernetes", func(l *Lease) { l.Lasts, l.Deadline, l.Retry = 2900*ms, 2200*ms, 500*ms }, "the others count only 2 s"},
-		{"kubernetes", func(l *Lease) { l.Lasts = 15900 * ms }, "lease 15 s, deadline 10 s, retry 2 s, 3 replicas A lease of 15.9 s counts as 15 s"},
-		{"kubernetes", func(l *Lease) { l.Deadline, l.Retry = 14*second, 5*second }, "14 s + 5 s = 19 s, up to 4 s beyond its lease of 15 s"},
+		{"kubernetes", func(l *Lease) { l.Lasts = 15900 * ms },
+			"lease 15 s, deadline 10 s, retry 2 s, 3 replicas A lease of 15.9 s counts as 15 s"},
+		{"kubernetes", func(l *Lease) { l.Deadline, l.Retry = 14*second, 5*second },
+			"14 s + 5 s = 19 s, up to 4 s beyond its lease of 15 s"},
 		{"etcd", func(l *Lease) { l.Lasts, l.Retry = second, second/3 }, "lease 2 s, retry 0.666666666 s"},
 		{"etcd", func(l *Lease) { l.Retry = second }, "retry 20 s, 3 replicas A retry of 1 s cannot be set"},
 		{"consul", func(l *Lease) { l.Lasts, l.Retry = 15*second, 3750*ms }, "Consul refuses a TTL of 7.5 s"},

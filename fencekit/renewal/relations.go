@@ -49,7 +49,8 @@ func (l *Lease) InForce() (granted Lease, warnings []string) {
 		unsafe.add("Unsafe: every batch loses its partitions. It takes %v, and max.poll.interval.ms allows %v from one poll to the next, "+
 			"whatever the heartbeats say.", g.Section, g.MaxSection)
 	case g.outlasted():
-		unsafe.add("Unsafe: every section outlasts its lease. It takes %v, and the lease is valid for %v and never renewed.", g.Section, g.valid())
+		unsafe.add("Unsafe: every section outlasts its lease. It takes %v, and the lease is valid for %v and never renewed.",
+			g.Section, g.valid())
 	}
 	return granted, append(unsafe, changed...)
 }
@@ -89,11 +90,13 @@ func (l *Lease) electorRelations(out *lines) {
 		out.add("lease %v > deadline %v: client-go accepts that, but it is not enough", l.Lasts, l.Deadline)
 		out.add(cutOff+"so two can lead with perfect clocks", l.Deadline+l.Retry)
 	} else {
-		out.add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another", l.Lasts, l.Deadline,
+		out.add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another",
+			l.Lasts, l.Deadline,
 			l.Lasts-l.Deadline, float64(l.Lasts)/float64(l.Deadline))
 		out.add(cutOff+"so count on %.3g times only", l.Deadline+l.Retry, float64(l.Lasts)/float64(l.Deadline+l.Retry))
 	}
-	out.add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry, l.Deadline/l.Retry*l.Retry-l.Retry)
+	out.add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry,
+		l.Deadline/l.Retry*l.Retry-l.Retry)
 	out.add("lease + retry = %v: another leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
 }
 

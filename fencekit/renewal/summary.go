@@ -220,7 +220,8 @@ func (a *Advice) remarks() (all []string) {
 			"pattern in quotes, such as 'gc.log*'", n, a.Lease.Replicas))
 	}
 	all = append(all, a.Lease.Work.Remarks()...)
-	if r, is := a.Lease.recordedWork(); a.work.records != nil && (is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
+	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
+		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
 		all = append(all, "sections are taken to come back to back, all year; a file of them with a line such as \"# recorded: 720h\" "+
 			"says how often they come")
 	}

@@ -87,7 +87,8 @@ var etcd = &system{
 }
 
 var (
-	redlock  = &system{paste: one("redsync.WithExpiry(LEASE * time.Millisecond)", inMillis), unseen: "a Redis that restarts without its keys"}
+	redlock = &system{paste: one("redsync.WithExpiry(LEASE * time.Millisecond)", inMillis),
+		unseen: "a Redis that restarts without its keys"}
 	redisson = &system{renewals: 3, paste: one("config.setLockWatchdogTimeout(LEASE);", inMillis),
 		unseen: "a failover of Redis, and a watchdog before 3.44 that stops at its first error"}
 )
@@ -142,7 +143,8 @@ var zooKeeper = &system{
 				"the figures are for servers that do not.",
 				l.Lasts, inMillis(l.Lasts), mostSession)
 		case l.Lasts < 4*time.Second:
-			changed.add("A session of %v needs minSessionTimeout=%s on the servers. By default they raise it to 4 s.", l.Lasts, inMillis(l.Lasts))
+			changed.add("A session of %v needs minSessionTimeout=%s on the servers. By default they raise it to 4 s.",
+				l.Lasts, inMillis(l.Lasts))
 		}
 	},
 	paste: func(l *Lease) []string {
@@ -158,7 +160,8 @@ const mostSession = 40 * time.Second
 
 var dynamoDB = &system{
 	refuse: func(l *Lease, f *faults) {
-		f.add(2*l.Retry > l.Lasts, "retry = %v: must be at most half of lease = %v, or the lock client throws an exception", l.Retry, l.Lasts)
+		f.add(2*l.Retry > l.Lasts, "retry = %v: must be at most half of lease = %v, or the lock client throws an exception",
+			l.Retry, l.Lasts)
 	},
 	paste: func(l *Lease) []string {
 		return []string{".withLeaseDuration(" + inMillis(l.Lasts) + "L)", ".withHeartbeatPeriod(" + inMillis(l.Retry) + "L)",
@@ -191,7 +194,8 @@ var patroni = &system{
 	relations: func(l *Lease, out *lines) {
 		out.add("loop_wait + 2 × retry_timeout = %v ≤ ttl %v: valid; a primary that is cut off is demoted before another is promoted",
 			l.Retry+2*l.Deadline, l.Lasts)
-		out.add("retry_timeout %v: the lock service may be away for so long; after %v the primary is always demoted", l.Deadline, l.givesUp())
+		out.add("retry_timeout %v: the lock service may be away for so long; after %v the primary is always demoted",
+			l.Deadline, l.givesUp())
 		out.add("ttl %v: another is promoted at most about so long after a crash", l.Lasts)
 	},
 }

@@ -16,7 +16,8 @@ var measures = []protocol.Measure{
 	{Name: "in_transit", Meaning: "transfers recorded in the channels of a snapshot", Of: perSnapshot(listed("msgs"))},
 	{Name: "duration_ms", Meaning: "from the first save of a snapshot to its last record", Of: perSnapshot(durations)},
 	{Name: "halted_ms", Meaning: "how long branches stand still for a snapshot, added up", Of: perSnapshot(haltedTime)},
-	{Name: "wrong_totals", Trouble: true, Meaning: "the share of snapshots that have too much or too little money", Of: perSnapshot(wrongTotals), Share: true},
+	{Name: "wrong_totals", Trouble: true, Meaning: "the share of snapshots that have too much or too little money",
+		Of: perSnapshot(wrongTotals), Share: true},
 }
 
 func perSnapshot(of func(*trace.Log) float64) func(*trace.Log) float64 {

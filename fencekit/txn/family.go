@@ -35,7 +35,8 @@ var Family = protocol.Family{
 		protocol.Measure{Name: "deadlocks_per_commit", Meaning: "aborts that break a cycle at one site", Of: abortsPerCommit(deadlocked)},
 		protocol.Measure{Name: "timeouts_per_commit", Meaning: "aborts after too long a wait for a lock", Of: abortsPerCommit(timedOut)},
 		protocol.Measure{Name: "cascades_per_commit", Meaning: "aborts after reading from an attempt that aborts", Of: abortsPerCommit(cascaded)},
-		protocol.Measure{Name: "given_up", Trouble: true, Meaning: "transactions that run out of retries", Of: protocol.Count(protocol.Is(trace.KindGiveUp))},
+		protocol.Measure{Name: "given_up", Trouble: true, Meaning: "transactions that run out of retries",
+			Of: protocol.Count(protocol.Is(trace.KindGiveUp))},
 	),
 	Counters: history.Counters, Graphs: history.Graphs, Reject: history.Reject, Sketch: sketch,
 	Knobs: workload.Knobs(
@@ -50,7 +51,8 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "processors", Default: "0", Meaning: "how many requests a site works on at once; 0 is any number"},
 		protocol.Knob{Name: "retries", Default: "30", Explored: "0", Meaning: "how often a client repeats a transaction before it gives up"},
 		protocol.Knob{Name: "backoff", Default: "100ms", Meaning: "the kth retry follows a random pause of up to k times this"},
-		protocol.Knob{Name: "patience", Default: "200ms", Meaning: "how long a request waits for a lock where no site sees all deadlocks, and before it is sent again"},
+		protocol.Knob{Name: "patience", Default: "200ms",
+			Meaning: "how long a request waits for a lock where no site sees all deadlocks, and before it is sent again"},
 	),
 }
 
@@ -102,6 +104,8 @@ var algorithms = []protocol.Algorithm{
 		Breaks: notSerialisable, Explored: threeClients, Nodes: ordering(lastCommitWins)},
 	{Name: "replicated-timestamp-one-copy", Source: "a write is checked at the client's own copy alone", Twin: true,
 		Breaks: notSerialisable, Nodes: stampedReplicas(true)},
-	{Name: "partitioned-one-phase", Source: "it commits without votes, even where a crash has cost a site its part", Twin: true, Repeats: true,
-		Breaks: []string{history.RuleAtomic}, Preset: map[string]string{"fault": "at 30ms crash S1; at 31ms restart S1"}, Nodes: partitions(true)},
+	{Name: "partitioned-one-phase", Source: "it commits without votes, even where a crash has cost a site its part",
+		Twin: true, Repeats: true,
+		Breaks: []string{history.RuleAtomic}, Preset: map[string]string{"fault": "at 30ms crash S1; at 31ms restart S1"},
+		Nodes: partitions(true)},
 }

@@ -39,7 +39,8 @@ func TestPartitionsCommitAllOrNothing(t *testing.T) {
 		{"a prepared site keeps its lock and its write", "w(x) w(y); r(z) r(z) r(z) r(z) r(x)", "at 31ms crash S1; at 32ms restart S1; " +
 			"at 29ms partition P1 <-> S1; at 40ms heal", "w1x r2z<0 w1y r2z<0 r2z<0 c1 r2z<0 wait2 r2x<1 c2"},
 		{"the manager crashes before it decides", "w(x) w(y)", "at 27ms crash P1; at 50ms restart P1", "w1x w1y crash1 w1r1x w1r1y c1r1"},
-		{"the manager crashes after it decides", "w(x) w(y)", "at 29ms lose 1 for 2ms; at 32ms crash P1; at 50ms restart P1", "w1x w1y c1"},
+		{"the manager crashes after it decides", "w(x) w(y)", "at 29ms lose 1 for 2ms; at 32ms crash P1; at 50ms restart P1",
+			"w1x w1y c1"},
 		{"every message comes twice", "w(x) r(y)", "at 0ms duplicate 1 for 1s", "w1x r1y<0 c1"},
 	} {
 		l := clockwork(t, "partitioned-2pl", c.programs, c.fault)

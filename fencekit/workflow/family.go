@@ -14,7 +14,8 @@ var Family = protocol.Family{
 	Name: "workflow", Title: "a booking by agents", Notebook: "72-agents",
 	Events: "applied at a provider and state of a store, for one trip: bookings doubled, unapproved or lost", Reads: "applied refused state",
 	Algorithms: []protocol.Algorithm{
-		{Name: "keys", Source: "one idempotency key for a version of a trip; a successor asks by it", Nodes: setup{keys: true, trusts: true}.nodes,
+		{Name: "keys", Source: "one idempotency key for a version of a trip; a successor asks by it",
+			Nodes:    setup{keys: true, trusts: true}.nodes,
 			Survives: agentsFail(protocol.AllFaults)},
 		{Name: "no-keys", Source: "the provider has no keys; a successor leaves the trip unresolved for a person", Nodes: setup{}.nodes,
 			Survives: agentsFail(protocol.AllFaults &^ protocol.Duplicates)},

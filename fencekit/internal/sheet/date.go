@@ -10,7 +10,8 @@ import (
 //
 // It is written by hand because time.Parse needs the layout and the end of the date, and does not tell the resolution.
 func Date(text string) (at, resolution time.Duration) {
-	if len(text) < len("2026-03-02 10:00") || text[4] != '-' && text[4] != '/' || text[7] != text[4] || text[10] != 'T' && text[10] != ' ' {
+	if len(text) < len("2026-03-02 10:00") || text[4] != '-' && text[4] != '/' || text[7] != text[4] || text[10] != 'T' &&
+		text[10] != ' ' {
 		return 0, 0
 	}
 	year, month, day, hour, minute := digits(text, 0, 4), digits(text, 5, 2), digits(text, 8, 2), digits(text, 11, 2), digits(text, 14, 2)

@@ -130,7 +130,8 @@ func (t *sheet) read() error {
 
 // mayExplain reports whether a column, by its name and first cell, may say when or how often the durations were.
 func (t *sheet) mayExplain(c *column, first string) bool {
-	return c.mayBeStamps(first) || c.mayBeEdges() || c.mayBeCounts() || c.name != "" && len(t.columns) == 2 && t.columns[1-c.at].mayBeEdges()
+	return c.mayBeStamps(first) || c.mayBeEdges() || c.mayBeCounts() || c.name != "" && len(t.columns) == 2 &&
+		t.columns[1-c.at].mayBeEdges()
 }
 
 // add reads the cell of a column.

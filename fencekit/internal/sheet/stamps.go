@@ -68,7 +68,8 @@ func (t *sheet) stamps(used *column) (best Stamps) {
 
 // stampsIn reads a column of dates or numbers. It returns none for a column such as wait_time_ms, which holds durations.
 func (t *sheet) stampsIn(c *column) (Stamps, error) {
-	s := Stamps{At: make([]time.Duration, len(c.cells)), Side: c.side(), Resolution: time.Hour, Uptimes: c.called("uptime"), Column: listed(c)}
+	s := Stamps{At: make([]time.Duration, len(c.cells)), Side: c.side(), Resolution: time.Hour, Uptimes: c.called("uptime"),
+		Column: listed(c)}
 	_, dated := Date(c.cells[0])
 	unit, known := cmp.Or(c.unit, t.epochUnit(c)), len(c.durations) == len(c.cells)
 	for i, cell := range c.cells {

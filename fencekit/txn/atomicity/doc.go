@@ -11,7 +11,8 @@
 //	Workspace  a new block, in a private index       writes the index   drops the private index
 //	Log        a record, flushed; then in place      writes one record  writes the old values back
 //
-// Transactions nest. Only the outermost commit is durable: a committed child is undone with its parent, as [Nested] shows. [Crashes] crashes the textbook's
+// Transactions nest. Only the outermost commit is durable: a committed child is undone with its parent, as [Nested] shows.
+// [Crashes] crashes the textbook's
 // transaction at every step, and [Costs] counts bytes against the share of aborts.
 //
 // # What is not promised

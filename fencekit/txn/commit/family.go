@@ -13,13 +13,15 @@ var Family = protocol.Family{
 	Events: "intent and outcome of one transaction: sites that decide differently, or stay in doubt", Reads: "intent outcome begin end",
 	Algorithms: algorithms,
 	Rules: []protocol.Rule{
-		{Name: Agreement, Judge: agreement, Compares: []trace.Kind{}}, {Name: Unblocked, Waiting: true, Judge: unblocked, Compares: []trace.Kind{}, Final: true},
+		{Name: Agreement, Judge: agreement, Compares: []trace.Kind{}},
+		{Name: Unblocked, Waiting: true, Judge: unblocked, Compares: []trace.Kind{}, Final: true},
 		{Name: Validity, Judge: validity, Compares: []trace.Kind{}, Final: true}, // final, since it needs the whole log
 	},
 	Measures: []protocol.Measure{
 		{Name: "messages", Meaning: "all messages for one transaction", Of: protocol.Count(protocol.Is(trace.KindSend))},
 		{Name: "in_doubt_ms", Meaning: "the longest time from a site's yes to its decision, if all decide", Of: longestDoubt},
-		{Name: "blocked", Trouble: true, Meaning: "sites that are still in doubt at the end", Of: func(l *trace.Log) float64 { return float64(len(blocked(l))) }},
+		{Name: "blocked", Trouble: true, Meaning: "sites that are still in doubt at the end",
+			Of: func(l *trace.Log) float64 { return float64(len(blocked(l))) }},
 	},
 	Checked: []map[string]string{{"refusing": "1"}},
 	Knobs: []protocol.Knob{

@@ -61,7 +61,8 @@ func TestALostDecisionIsRepeatedOrAskedFor(t *testing.T) {
 		if v := unblocked(l); (v.Outcome == audit.OK) == (algorithm == "two-phase") {
 			t.Errorf("%s: %v", algorithm, v)
 		}
-		x := frame.Must(Family.Explore(t.Context(), algorithm, protocol.Setting{N: 2}.With("impatient", "2"), protocol.ExploreOptions{Losses: 1, MaxStates: 1e5}))
+		x := frame.Must(Family.Explore(t.Context(), algorithm, protocol.Setting{N: 2}.With("impatient", "2"),
+			protocol.ExploreOptions{Losses: 1, MaxStates: 1e5}))
 		if x.Violated() != (algorithm == "two-phase") || x.Stopped != "" {
 			t.Errorf("%s, in every order with a loss: %v %s", algorithm, x.Verdicts, x.Stopped)
 		}
@@ -88,8 +89,10 @@ func TestABlockedRunEndsAndSaysWhy(t *testing.T) {
 
 func TestABlockedRunCountsItsSitesAndHasNoCost(t *testing.T) {
 	s := protocol.Setting{N: 3}.With("delay", "5ms").With("fault", "at 7ms crash C")
-	costs := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"cooperative"}, Settings: []protocol.Setting{s}, Runs: 1}))
-	if sites, messages := frame.Must(frame.Col[float64](costs, "blocked")), frame.Must(frame.Col[float64](costs, "messages")); sites[0] != 3 ||
+	costs := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"cooperative"},
+		Settings: []protocol.Setting{s}, Runs: 1}))
+	if sites, messages := frame.Must(frame.Col[float64](costs, "blocked")),
+		frame.Must(frame.Col[float64](costs, "messages")); sites[0] != 3 ||
 		!math.IsNaN(messages[0]) {
 		t.Errorf("%v blocked, %v messages", sites, messages)
 	}

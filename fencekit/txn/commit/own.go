@@ -20,7 +20,8 @@ type Process interface {
 // timers, as if each could run out at any moment, three times at most; set Timed if it relies on their durations. For faults, set
 // Survives.Faults. It may then block while a node is down, as two-phase commit does; Survives.StayDown claims more.
 func Own(name string, coordinator func(n int) Process, site func(i, n int) Process) protocol.Algorithm {
-	return protocol.Algorithm{Name: name, Source: "your own", Repeats: true, Survives: blocking(0), Endures: map[string]string{"refusing": "2"},
+	return protocol.Algorithm{Name: name, Source: "your own", Repeats: true, Survives: blocking(0),
+		Endures: map[string]string{"refusing": "2"},
 		Nodes: func(s protocol.Setting) ([]sim.Node, error) {
 			return nodesFrom(int(s.Seed%uint64(s.N)), s, coordinator, site) // so that any site may be the one that refuses
 		}}
