@@ -17,7 +17,7 @@ type Preset struct {
 }
 
 // Presets returns the systems whose defaults are known.
-func Presets() []Preset { return slices.Clone(presets) }
+func Presets() []Preset { return slices.Concat(firstPresets(), laterPresets()) }
 
 func every(text string) dist.Dist { return dist.Must(dist.Parse(text)) }
 
@@ -30,92 +30,100 @@ const (
 	noLeaseToken = "client-go gives no token, and leaseTransitions is not meant as one." + ownToken
 )
 
-var presets = []Preset{{
-	Name: "kubernetes", Title: "Kubernetes, client-go",
-	Lease:  Lease{Lasts: 15 * second, Deadline: 10 * second, Retry: 2 * second, Seen: true, Replicas: 3, system: kubernetes},
-	Source: github + "kubernetes/client-go/blob/v0.34.1/tools/leaderelection/leaderelection.go",
-	Note:   "client-go promises no fencing: after a pause the old leader leads on for up to renewDeadline.",
-	Token:  noLeaseToken,
-}, {
-	Name: "openshift", Title: "OpenShift, library-go",
-	Lease:  Lease{Lasts: 137 * second, Deadline: 107 * second, Retry: 26 * second, Seen: true, Replicas: 3, system: openShift},
-	Source: github + "openshift/library-go/blob/da7c1856cca173a36e3bbf3aa2511d0874517f35/pkg/config/leaderelection/leaderelection.go",
-	Note:   "The same elector, set to outlive an API server that is away for a minute.",
-	Token:  noLeaseToken,
-}, {
-	Name: "etcd", Title: "etcd, a session of package concurrency",
-	Lease:  Lease{Lasts: 60 * second, Retry: 20 * second, Renewals: 3, Look: every("500ms"), Served: true, Replicas: 3, system: etcd},
-	Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/session.go",
-	Note:   "The client renews after a third of the TTL. The program must stop when the session is done.",
-	Token:  "The revision at which the lock's key was created rises with each holder: that is a token.",
-}, {
-	Name: "redlock", Title: "Redlock, redsync",
-	Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
-		system: redlock},
-	Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
-	Note:   "Nothing is renewed unless the program extends the lock. Set --section to how long it is held; 2 s is an example.",
-	Token:  noToken,
-}, {
-	Name: "redisson", Title: "Redisson, a lock with its watchdog",
-	Lease: Lease{Lasts: 30 * second, Retry: 10 * second, Renewals: 3, Section: 10 * second, Look: every("10ms"), Replicas: 3,
-		system: redisson},
-	Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/java/org/redisson/config/Config.java",
-	Note:   "The watchdog stops renewing a lock that is gone, and the section goes on. Set --section to how long it takes; 10 s is an example.",
-	Token:  "RLock gives no rising token. RFencedLock does, from 3.19 on, unless Redis loses its counter in a failover.",
-}, {
-	Name: "consul", Title: "Consul, a lock of package api",
-	Lease: Lease{Lasts: 30 * second, Retry: 7500 * time.Millisecond, Renewals: 4, Delay: 15 * second, Look: every("5s"), Replicas: 3,
-		system: consul},
-	Source: github + "hashicorp/consul/blob/api/v1.32.1/api/session.go",
-	Note: "The servers wait for two TTLs: --lease is twice the TTL. By default a session also ends with its health check, serfHealth, " +
-		"within seconds. Set MonitorRetries, or the lock is given up at the first error of the servers.",
-	Token: "The key's LockIndex rises with each holder, unless the key is deleted: that is a token.",
-}, {
-	Name: "zookeeper", Title: "ZooKeeper, a lock of Curator",
-	Lease: Lease{Lasts: 40 * second, Retry: 40 * second / 3, Renewals: 3, Look: every("2s"), Served: true, Replicas: 3,
-		system: zooKeeper},
-	Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/main/java/org/apache/curator/" +
-		"framework/CuratorFrameworkFactory.java",
-	Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). To stop at a loss takes a " +
-		"ConnectionStateListener of your own, and a look takes your own count of the lease's age: isAcquiredInThisProcess() stays true. " +
-		"By itself the section goes on; set --section for that.",
-	Token: "The czxid of the lock's node rises with each holder: that is a token.",
-}, {
-	Name: "dynamodb", Title: "DynamoDB lock client",
-	Lease: Lease{Lasts: 20 * second, Retry: 5 * second, Section: 10 * second, Look: every("1s"), Seen: true, Replicas: 3,
-		system: dynamoDB},
-	Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
-		"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
-	Note:  "Unless the program asks isExpired or sets a session monitor, its section goes on. Set --section; 10 s is an example.",
-	Token: "The lock gives no rising token: its record version number is random." + ownToken,
-}, {
-	Name: "shedlock", Title: "ShedLock",
-	Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m"), Replicas: 3, system: shedLock},
-	Source: github + "lukas-krecan/ShedLock/blob/00bc847746081aa9556666eaec262fb502baebfa/README.md",
-	Note:   "lockAtMostFor has no default; 10 min is the example of its README. Set --section to how long the task takes; 2 min is an example.",
-	Token:  noToken,
-}, {
-	Name: "kafka", Title: "Kafka, a consumer of a group",
-	Lease: Lease{Lasts: 45 * second, Retry: 3 * second, Section: 10 * second, MaxSection: 300 * second, Look: every("3s"), Served: true,
-		Replicas: 3, system: kafka},
-	Source: github + "apache/kafka/blob/0025adef0001fec3522a0e6ee12dc1601fc8eb4f/clients/src/main/java/org/apache/kafka/clients/consumer/" +
-		"ConsumerConfig.java",
-	Note:  "With group.protocol=consumer the brokers set session and heartbeat. Set --section to how long a batch takes; 10 s is an example.",
-	Token: "The generation of the group fences commits of offsets, and not what a consumer writes elsewhere: send it along as a token.",
-}, {
-	Name: "patroni", Title: "Patroni, a primary of PostgreSQL",
-	Lease: Lease{Lasts: 30 * second, Deadline: 10 * second, Retry: 10 * second, Look: every("1s"), Served: true, Replicas: 3,
-		system: patroni},
-	Source: github + "patroni/patroni/blob/de6b22c800a4e5edb351482f0bf64415271003f6/patroni/config.py",
-	Note: "--lease is ttl, --retry is loop_wait, --deadline is retry_timeout. If only Patroni stands still, PostgreSQL takes writes all " +
-		"the while. With failsafe_mode a primary outlives an outage, as long as it reaches all members.",
-	Token: "There is no token, since the primary is itself the store. Its fence is a watchdog that resets the machine (watchdog.mode: " +
-		"required), or synchronous_mode_strict, under which an old primary can acknowledge no commit.",
-}, {
-	Name: "sqs", Title: "Celery on SQS, a task with acks_late",
-	Lease:  Lease{Lasts: 1800 * second, Section: 60 * second, Look: every("1s"), Replicas: 3, system: sqs, lenient: true},
-	Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
-	Note: "Celery never extends the visibility timeout. Its 30 min hold for queues that it creates; others have their own, by default 30 s. " +
-		"Set --section to the time from receiving a task to its end, with the wait for a free process or an ETA; 1 min is an example.",
-	Token: "Celery hands a task no rising token. Make the task safe to run twice, or let the store issue a token.",
-}}
+// They are functions, since a variable would link the parser of distributions into every notebook cell.
+
+func firstPresets() []Preset {
+	return []Preset{{
+		Name: "kubernetes", Title: "Kubernetes, client-go",
+		Lease:  Lease{Lasts: 15 * second, Deadline: 10 * second, Retry: 2 * second, Seen: true, Replicas: 3, system: kubernetes},
+		Source: github + "kubernetes/client-go/blob/v0.34.1/tools/leaderelection/leaderelection.go",
+		Note:   "client-go promises no fencing: after a pause the old leader leads on for up to renewDeadline.",
+		Token:  noLeaseToken,
+	}, {
+		Name: "openshift", Title: "OpenShift, library-go",
+		Lease:  Lease{Lasts: 137 * second, Deadline: 107 * second, Retry: 26 * second, Seen: true, Replicas: 3, system: openShift},
+		Source: github + "openshift/library-go/blob/da7c1856cca173a36e3bbf3aa2511d0874517f35/pkg/config/leaderelection/leaderelection.go",
+		Note:   "The same elector, set to outlive an API server that is away for a minute.",
+		Token:  noLeaseToken,
+	}, {
+		Name: "etcd", Title: "etcd, a session of package concurrency",
+		Lease:  Lease{Lasts: 60 * second, Retry: 20 * second, Renewals: 3, Look: every("500ms"), Served: true, Replicas: 3, system: etcd},
+		Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/session.go",
+		Note:   "The client renews after a third of the TTL. The program must stop when the session is done.",
+		Token:  "The revision at which the lock's key was created rises with each holder: that is a token.",
+	}, {
+		Name: "redlock", Title: "Redlock, redsync",
+		Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
+			system: redlock},
+		Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
+		Note:   "Nothing is renewed unless the program extends the lock. Set --section to how long it is held; 2 s is an example.",
+		Token:  noToken,
+	}, {
+		Name: "redisson", Title: "Redisson, a lock with its watchdog",
+		Lease: Lease{Lasts: 30 * second, Retry: 10 * second, Renewals: 3, Section: 10 * second, Look: every("10ms"), Replicas: 3,
+			system: redisson},
+		Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/java/org/redisson/config/Config.java",
+		Note:   "The watchdog stops renewing a lock that is gone, and the section goes on. Set --section to how long it takes; 10 s is an example.",
+		Token:  "RLock gives no rising token. RFencedLock does, from 3.19 on, unless Redis loses its counter in a failover.",
+	}, {
+		Name: "consul", Title: "Consul, a lock of package api",
+		Lease: Lease{Lasts: 30 * second, Retry: 7500 * time.Millisecond, Renewals: 4, Delay: 15 * second, Look: every("5s"), Replicas: 3,
+			system: consul},
+		Source: github + "hashicorp/consul/blob/api/v1.32.1/api/session.go",
+		Note: "The servers wait for two TTLs: --lease is twice the TTL. By default a session also ends with its health check, serfHealth, " +
+			"within seconds. Set MonitorRetries, or the lock is given up at the first error of the servers.",
+		Token: "The key's LockIndex rises with each holder, unless the key is deleted: that is a token.",
+	}}
+}
+
+func laterPresets() []Preset {
+	return []Preset{{
+		Name: "zookeeper", Title: "ZooKeeper, a lock of Curator",
+		Lease: Lease{Lasts: 40 * second, Retry: 40 * second / 3, Renewals: 3, Look: every("2s"), Served: true, Replicas: 3,
+			system: zooKeeper},
+		Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/main/java/org/apache/curator/" +
+			"framework/CuratorFrameworkFactory.java",
+		Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). To stop at a loss takes a " +
+			"ConnectionStateListener of your own, and a look takes your own count of the lease's age: isAcquiredInThisProcess() stays true. " +
+			"By itself the section goes on; set --section for that.",
+		Token: "The czxid of the lock's node rises with each holder: that is a token.",
+	}, {
+		Name: "dynamodb", Title: "DynamoDB lock client",
+		Lease: Lease{Lasts: 20 * second, Retry: 5 * second, Section: 10 * second, Look: every("1s"), Seen: true, Replicas: 3,
+			system: dynamoDB},
+		Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
+			"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
+		Note:  "Unless the program asks isExpired or sets a session monitor, its section goes on. Set --section; 10 s is an example.",
+		Token: "The lock gives no rising token: its record version number is random." + ownToken,
+	}, {
+		Name: "shedlock", Title: "ShedLock",
+		Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m"), Replicas: 3, system: shedLock},
+		Source: github + "lukas-krecan/ShedLock/blob/00bc847746081aa9556666eaec262fb502baebfa/README.md",
+		Note:   "lockAtMostFor has no default; 10 min is the example of its README. Set --section to how long the task takes; 2 min is an example.",
+		Token:  noToken,
+	}, {
+		Name: "kafka", Title: "Kafka, a consumer of a group",
+		Lease: Lease{Lasts: 45 * second, Retry: 3 * second, Section: 10 * second, MaxSection: 300 * second, Look: every("3s"), Served: true,
+			Replicas: 3, system: kafka},
+		Source: github + "apache/kafka/blob/0025adef0001fec3522a0e6ee12dc1601fc8eb4f/clients/src/main/java/org/apache/kafka/clients/consumer/" +
+			"ConsumerConfig.java",
+		Note:  "With group.protocol=consumer the brokers set session and heartbeat. Set --section to how long a batch takes; 10 s is an example.",
+		Token: "The generation of the group fences commits of offsets, and not what a consumer writes elsewhere: send it along as a token.",
+	}, {
+		Name: "patroni", Title: "Patroni, a primary of PostgreSQL",
+		Lease: Lease{Lasts: 30 * second, Deadline: 10 * second, Retry: 10 * second, Look: every("1s"), Served: true, Replicas: 3,
+			system: patroni},
+		Source: github + "patroni/patroni/blob/de6b22c800a4e5edb351482f0bf64415271003f6/patroni/config.py",
+		Note: "--lease is ttl, --retry is loop_wait, --deadline is retry_timeout. If only Patroni stands still, PostgreSQL takes writes all " +
+			"the while. With failsafe_mode a primary outlives an outage, as long as it reaches all members.",
+		Token: "There is no token, since the primary is itself the store. Its fence is a watchdog that resets the machine (watchdog.mode: " +
+			"required), or synchronous_mode_strict, under which an old primary can acknowledge no commit.",
+	}, {
+		Name: "sqs", Title: "Celery on SQS, a task with acks_late",
+		Lease:  Lease{Lasts: 1800 * second, Section: 60 * second, Look: every("1s"), Replicas: 3, system: sqs, lenient: true},
+		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
+		Note: "Celery never extends the visibility timeout. Its 30 min hold for queues that it creates; others have their own, by default 30 s. " +
+			"Set --section to the time from receiving a task to its end, with the wait for a free process or an ETA; 1 min is an example.",
+		Token: "Celery hands a task no rising token. Make the task safe to run twice, or let the store issue a token.",
+	}}
+}
