@@ -28,8 +28,7 @@ var Family = protocol.Family{
 		{Name: "chang-roberts", Source: "E. Chang and R. Roberts, CACM 22(5), 1979, with a second round for the winner", FIFO: true,
 			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages)},
 		{Name: "raft", Source: "D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2", Timed: true, Breaks: []string{Highest}, Endures: leaderCrashes,
-			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle},
-			// a replaced leader learns it late
+			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle}, // a replaced leader learns it late
 			Survives: watched(protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority})},
 		{Name: "bully-impatient", Source: "it waits for half the time that an answer may take: a slow message is taken for a crash", Twin: true, Timed: true,
 			Breaks: []string{OneLeader, OneATerm}, Nodes: setup{by: newBully, hurry: 0.5}.nodes},

@@ -6,13 +6,11 @@ import (
 	"fence/fencekit/frame"
 )
 
-func isAboutWaiting(r Rule) bool { return r.Waiting }
-
 // hungColumns returns the column that counts the runs that hang, or marks them if each run has a row. A family without a rule about
 // waiting has none.
 func (f *Family) hungColumns(rows, eachRun []cost) []frame.Column {
 	switch {
-	case !slices.ContainsFunc(f.Rules, isAboutWaiting):
+	case !slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Waiting }):
 		return nil
 	case eachRun != nil:
 		return []frame.Column{frame.ColumnOf("hung", eachRun, func(r cost) bool { return r.hangs }).WithMeta(

@@ -235,8 +235,10 @@ func (g *marking) byCosts(ctx context.Context) (err error) {
 	means, err := frame.Col[float64](g.Marks.Costs, g.Measures[0].Name)
 	var said []string
 	for i, mean := range means {
-		if i == 0 || !math.IsNaN(mean) {
-			said = append(said, strings.Replace(fmt.Sprintf("%s %.3g", names[i], mean), "NaN", "has none", 1))
+		if !math.IsNaN(mean) {
+			said = append(said, fmt.Sprintf("%s %.3g", names[i], mean))
+		} else if i == 0 {
+			said = append(said, names[i]+" has none")
 		}
 	}
 	g.cost = fmt.Sprintf("%s with 4 processes: %s.", g.Measures[0].Name, strings.Join(said, ", "))

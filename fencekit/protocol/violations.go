@@ -33,10 +33,10 @@ func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) (values []floa
 	var promised []audit.Outcome
 	for _, r := range f.Rules {
 		v := audit.Verdict{Outcome: audit.Unknown}
-		if all || r.Column != "" || isAboutWaiting(r) {
+		if all || r.Column != "" || r.Waiting {
 			v = r.judge(l, Ended(l))
 		}
-		hangs = hangs || isAboutWaiting(r) && v.Outcome == audit.Violated
+		hangs = hangs || r.Waiting && v.Outcome == audit.Violated
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
 		if f.answersFor(a, r.Name) {
 			promised = append(promised, v.Outcome)

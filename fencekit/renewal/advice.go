@@ -200,7 +200,7 @@ func (a *Advice) asItIs(t *trial, name string) Option {
 	lost, o := t.allLosses(), Option{Name: name, Leaderless: t.failover()}
 	o.Lost, o.Least = lost.interval(), lost.sure()
 	for _, c := range t.causes() {
-		o.Takeovers += t.late(c, c.both, func(time.Duration) float64 { return 1 }).estimate()
+		o.Takeovers += t.late(c, c.both, always).estimate()
 	}
 	steps, seconds := t.stepDowns()
 	o.StepDowns, o.Without = steps.interval(), seconds

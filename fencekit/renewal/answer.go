@@ -114,7 +114,7 @@ func (a *Advice) Proposal() (text, price string) {
 		return text + fmt.Sprintf("No valid settings will do, up to a lease of %s.", Span(a.Lease.rules().longestLease())), ""
 	}
 	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
-	unshown := a.tooShort() || a.doubted()
+	unshown := !a.canShow()
 	figure := fmt.Sprintf("with an upper limit of %s a year (95 %%):", Yearly(then.Lost.High))
 	if then.Lost.Low == then.Lost.High {
 		figure = fmt.Sprintf("with %s a year if sections are as you say:", Yearly(then.Lost.High))

@@ -90,7 +90,7 @@ func (t *trial) losses(c *cause) rate {
 		return rate{}
 	}
 	if c.often == nil {
-		c.often = new(c.count(c.lost, byIncidents, func(time.Duration) float64 { return 1 }))
+		c.often = new(c.count(c.lost, byIncidents, always))
 	}
 	return *c.often
 }

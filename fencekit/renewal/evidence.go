@@ -163,6 +163,9 @@ type rate struct {
 	heaviest    float64 // event, whether there was one or not
 }
 
+// always is the harm that every loss does.
+func always(time.Duration) float64 { return 1 }
+
 // counting says what one event is.
 type counting bool
 

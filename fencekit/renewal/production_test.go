@@ -260,7 +260,6 @@ func TestProposalShortensOnlyOnEvidence(t *testing.T) {
 func TestServersOfOneServiceAreNoMoreEvidenceThanOne(t *testing.T) {
 	one := year(0, 20*second)
 	e, three := ofService(one), ofService(slices.Repeat(one, 3))
-	always := func(time.Duration) float64 { return 1 }
 	want, got := e.count(chances{{1, 1}}, byIncidents, always).interval(), three.count(chances{{1, 1}}, byIncidents, always).interval()
 	if math.Abs(got.Low-want.Low)+math.Abs(got.High-want.High) > 1e-6 || three.over != Year {
 		t.Errorf("got %v in %v, want %v", got, three.over, want)

@@ -60,7 +60,7 @@ func (t *trial) deciding(c *cause) (n int) {
 	can := chances{{c.lost.least(), 1}}
 	for i := range c.records {
 		r := &c.records[i]
-		n += int(r.count(r.most, can, byIncidents, func(time.Duration) float64 { return 1 }).events)
+		n += int(r.count(r.most, can, byIncidents, always).events)
 	}
 	return n
 }
@@ -168,7 +168,7 @@ func (a *Advice) aboutWork() string {
 		name = "max.poll.interval.ms"
 	}
 	text := t.tooLong(limit, name)
-	if taken := t.late(&t.work, t.work.both, func(time.Duration) float64 { return 1 }); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
+	if taken := t.late(&t.work, t.work.both, always); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
 		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, which each is taken to do every %s.", Span(t.Look.Mean()))
 	}
 	return text

@@ -15,13 +15,16 @@ func (a *Advice) doubted() bool {
 	return a.pauses.doubt != "" || a.outages.doubt != "" && a.Lease.Retry > 0
 }
 
+// canShow reports whether the recordings can show of any settings that they meet the target.
+func (a *Advice) canShow() bool { return !a.tooShort() && !a.doubted() }
+
 // mayShorten reports whether anything speaks for a lease below today's: a recording of what loses such a lease first, which is long
 // enough and not in doubt.
 func (a *Advice) mayShorten() bool {
 	if a.Lease.Retry == 0 && a.Lease.Work.IsZero() || a.Lease.Retry > 0 && a.pauses.records == nil {
 		return false
 	}
-	return !a.tooShort() && !a.doubted()
+	return a.canShow()
 }
 
 // propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings cannot show that for any,
@@ -30,13 +33,13 @@ func (a *Advice) mayShorten() bool {
 // The time between two renewals stays, unless the system derives it, since it is the load on the lock service. A deadline keeps its
 // share of the lease, and a limit on sections its length, unless the target needs more.
 func (a *Advice) propose() *trial {
-	today, step, tooShort := &a.Lease, a.Lease.step(), a.tooShort() || a.doubted()
+	today, step, canShow := &a.Lease, a.Lease.step(), a.canShow()
 	meets := func(l *Lease, n int) bool {
 		if !l.sound() {
 			return false
 		}
 		lost := a.try(l, n).allLosses()
-		if tooShort {
+		if !canShow {
 			return lost.most.sum == 0 && lost.exact <= a.Target
 		}
 		return lost.estimate() <= a.Target && lost.interval().High <= a.Target
