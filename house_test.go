@@ -49,9 +49,13 @@ var layers = [][]string{
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
-	5: {"plots", "fencekit/nb", "internal/wording"},
-	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
-	7: {"cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
+	5:  {"plots", "fencekit/nb", "internal/wording"},
+	6:  {"fencekit/picker", "fencekit/study", "internal/document", "cmd/shell"},
+	7:  {"internal/views"},
+	8:  {"internal/published", "internal/causes"},
+	9:  {"report"},
+	10: {"player"},
+	11: {"cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
 
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".

@@ -19,6 +19,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/display"
 	"fence/plots"
+	"fence/report"
 )
 
 //go:embed player.css
@@ -37,7 +38,7 @@ type Page struct {
 	scenes         []*scene
 	races          []found
 	board          *board
-	report         string                        // the HTML of an incident, shown in place of the scenes
+	report         *report.Report                // of an incident, shown in place of the scenes
 	picture        func() (*plots.Figure, error) // for where the page cannot be shown
 }
 
@@ -181,13 +182,9 @@ func newBoard(ctx context.Context, e fencekit.Experiment) (*board, error) {
 
 // Write writes the page.
 func (p *Page) Write(w io.Writer) error {
-	const opening = `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
-<meta http-equiv=Content-Security-Policy content="default-src 'none'; `
-	if p.report != "" {
-		_, err := fmt.Fprintf(w, opening+`img-src data:; style-src '%s'"><title>%s</title><style>%s</style>
-<body><main class=report><h1>%[2]s</h1>%[4]s<footer><p>%s<p><code>%s</code></footer></main></html>
-`, digest(style), escaped(p.heading), style, p.report, escaped(p.about), escaped(p.Command))
-		return err
+	if p.report != nil {
+		p.report.Command = p.Command
+		return p.report.Write(w, "html")
 	}
 	data, err := json.Marshal(map[string]any{"races": p.races, "board": p.board})
 	if err != nil {
@@ -195,7 +192,8 @@ func (p *Page) Write(w io.Writer) error {
 	}
 	var b strings.Builder
 	sheet := style + fits()
-	fmt.Fprintf(&b, opening+`script-src '%s'; style-src '%s'; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'">
+	fmt.Fprintf(&b, `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
+<meta http-equiv=Content-Security-Policy content="default-src 'none'; script-src '%s'; style-src '%s'; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types 'none'">
 <title>%s</title><style>%s</style>
 <body><main><h1 id=title>%[3]s</h1><p id=say role=status></p>
 <svg class=defs aria-hidden=true><marker id=tip viewBox="0 0 10 10" refX=9 refY=5 markerWidth=11 markerHeight=11 markerUnits=userSpaceOnUse orient=auto><path d="M0 0L10 5L0 10z" fill=context-stroke /></marker>

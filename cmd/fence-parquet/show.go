@@ -19,7 +19,7 @@ func (c *conversion) show(name string, t table) error {
 	width := shell.Columns(c.a.stdout, shell.Screen)
 	for _, line := range []string{t.Caption(), name + ": " + sizeOf(t.Frame), t.origin.String()} {
 		if line != "" {
-			b.WriteString(strings.Join(shell.Lines(display.Line(line), width), "\n") + "\n")
+			b.WriteString(strings.Join(display.Wrap(display.Line(line), width), "\n") + "\n")
 		}
 	}
 	if len(t.Columns()) > 0 {
@@ -70,7 +70,7 @@ func listed(b *strings.Builder, rows [][]string, width int) {
 		widths[last] = max(leastText, widths[last]-(total-width))
 	}
 	for _, row := range rows {
-		lines := shell.Lines(row[last], widths[last])
+		lines := display.Wrap(row[last], widths[last])
 		for k, text := range lines {
 			var line strings.Builder
 			for j := range last {

@@ -41,7 +41,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 	fine(t, "advise", "--pauses", "gc.log", "-o", "review.html")
 	fine(t, "advise", "--pauses", "gc.log", "--target", "1/year", "-o", "review.svg")
 	all := files(t)
-	if page := all["review.html"]; strings.Count(page, "data:image/svg+xml;base64,") != 1 || !strings.Contains(page, "Need a fence? Yes, unless") {
+	if page := all["review.html"]; strings.Count(page, `src="data:image/svg+xml;base64,`) != 1 || !strings.Contains(page, "Need a fence? Yes, unless") {
 		t.Errorf("got\n%.2000s", page)
 	}
 	write(t, "short.csv", "# recorded: 1h\npause_ms\n1600\n")

@@ -17,7 +17,9 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/document"
 	"fence/internal/lists"
+	"fence/internal/views"
 	"fence/internal/wording"
 )
 
@@ -175,7 +177,7 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 	}
 	for _, m := range x.f.Measures {
 		if is := m.Of(l); is == is && (!hangs || m.Trouble) {
-			r.measured = append(r.measured, fmt.Sprintf("%s = %s: %s", m.Name, short(is), m.Meaning))
+			r.measured = append(r.measured, fmt.Sprintf("%s = %s: %s", m.Name, views.Short(is), m.Meaning))
 		}
 	}
 	return r
@@ -236,19 +238,19 @@ func (r *scenarioRun) listFamily(name string) error {
 	if err != nil {
 		return err
 	}
-	s := &sheet{caption: []string{f.Title, r.a.command()}, labels: 2, head: []string{"name", "is", "does not keep", "survives"}}
+	s := &document.Table{Caption: f.Title, Fit: true, Labels: 2, Head: []string{"name", "is", "does not keep", "survives"}}
 	for _, a := range f.Algorithms {
 		source := a.Source
 		if a.Twin {
 			source = "broken on purpose: " + source
 		}
-		s.rows = append(s.rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", "), survived(a)})
+		s.Rows = append(s.Rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", "), survived(a)})
 	}
 	for _, k := range f.AllKnobs() {
 		if k.Each {
 			k.Name = "[P1.]" + k.Name
 		}
-		s.rows = append(s.rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, "", ""})
+		s.Rows = append(s.Rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, "", ""})
 	}
-	return r.listed(s)
+	return r.o.cells(s)
 }

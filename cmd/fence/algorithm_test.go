@@ -22,7 +22,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5", 0, "mutual exclusion: OK: 25 entries, one at a time"},
 		{"run mutex/ricart-agrawala -n 4 --twice", 0, "the same, byte for byte"},
 		{"run mutex/block-nothing -o run.log", 1, ""},
-		{"audit run.log", 1, "mutual exclusion: P2 enters while P1 is inside"},
+		{"audit run.log --all", 1, "mutual exclusion: P2 enters while P1 is inside"},
 		{"run run.log", 1, "fence run run.log"},
 		{"run run.log --set entries=1", 1, "3 waits, all over"},
 		{"causality run.log --edges", 0, "message"},

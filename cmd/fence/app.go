@@ -83,7 +83,7 @@ func quotedCommand(args []string) string {
 	return strings.Join(lists.Map(append([]string{"fence"}, args...), shell.Quoted), " ")
 }
 
-func init() { cobra.EnableCommandSorting = false } // help lists the commands as commands does
+func init() { cobra.EnableCommandSorting = false } // help lists the commands in the order in which they are added
 
 const about = `Fence shows what goes wrong with locks, leases and messages in distributed systems. It simulates what an expired lock
 does to data, runs and explores protocols, and finds errors and causes in your own logs and traces.
@@ -126,13 +126,31 @@ func newRoot(a *app) *cobra.Command {
 	root.SetErr(a.stderr)
 	root.SetFlagErrorFunc(shell.UnknownFlag)
 	root.SetUsageFunc(shell.Usage)
-	for _, c := range commands(a) {
-		c.Flags().SortFlags = false
-		root.AddCommand(c)
-	}
+	addCommands(a, root)
 	root.SetHelpCommand(helpCommand(root))
 	refuseShells(root)
 	return root
+}
+
+// addCommands adds every command, under what a person wants to do with it.
+func addCommands(a *app, root *cobra.Command) {
+	add := func(wish string, commands ...func(*app) *cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: wish, Title: wish})
+		for _, command := range commands {
+			c := command(a)
+			c.GroupID, c.Flags().SortFlags = wish, false
+			root.AddCommand(c)
+		}
+	}
+	add("Find out what happened in your system", auditCommand, causalityCommand, historyCommand, clockCommand, graphCommand,
+		stepCommand)
+	add("Choose a lease, and how to protect the data", adviseCommand, measureCommand, compareCommand, sourcesCommand,
+		marginCommand, driftCommand, failoverCommand, gridCommand)
+	add("Look into single runs of a lease", lanesCommand, explainCommand, trialsCommand, scheduleCommand)
+	add("Learn or teach an algorithm", runCommand, costsCommand, snapshotCommand, timeCommand, gpsCommand, atomicityCommand,
+		promisesCommand)
+	add("Show it to others, or work in a notebook", playerCommand, reportCommand, labCommand)
+	add("Check Fence itself", claimsCommand, controlCommand, versionCommand, columnsCommand)
 }
 
 // helpCommand is help that knows when it is asked about something that is not there.

@@ -1,11 +1,10 @@
 package main
 
 import (
-	"bufio"
 	"fmt"
-	"path/filepath"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,8 +13,11 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
-	"fence/player"
+	"fence/internal/lists"
+	"fence/internal/textfile"
+	"fence/internal/views"
 	"fence/plots"
+	"fence/report"
 )
 
 func auditCommand(a *app) *cobra.Command {
@@ -57,7 +59,7 @@ log of which no row is understood, and with --strict 3 if nothing is found but t
   fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
 		Args: oneFile,
 	}
-	forms := withPictures([]string{"table", "json", "md", "html"})
+	forms := withPictures([]string{"table", "json", "md", "html", "tex"})
 	o := addOutput(a, cmd, forms...)
 	addAll(o, cmd, "every case, hold, write and finding, and what the counters mean")
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
@@ -111,23 +113,17 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	if number, _ := cmd.Flags().GetInt("case"); drawn {
-		if err := o.incident(name, logs[0], stories[0], number); err != nil {
-			return err
-		}
-		return o.audited(false, logs, stories)
+	r := report.Audit(name, stories...)
+	r.Case, _ = cmd.Flags().GetInt("case")
+	if o.all = o.full(); isPicture(o.format) {
+		err = o.picture(plots.Incident(logs[0], stories[0], r.Case))
+	} else {
+		err = o.report(r)
 	}
-	w := bufio.NewWriterSize(o.w, 1<<16) // the rows of a long log would not fit in memory beside it
-	if err := o.audit(w, name, logs, stories); err != nil {
+	if err != nil {
 		return err
 	}
-	if err := w.Flush(); err != nil {
-		return err
-	}
-	if err := o.commitAlone(); err != nil { // what made an audit is the log, whose header stands in it
-		return err
-	}
-	return o.audited(!o.isFile(), logs, stories)
+	return o.audited(!drawn && !o.isFile(), stories)
 }
 
 // tell audits one log.
@@ -135,13 +131,13 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, e
 	if skew > 0 {
 		l.Header.Doubt.Skew = skew
 		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
-			o.remark("only the rules of leases allow for --skew, and this log is%s", ofFamily(l))
+			o.remark("only the rules of leases allow for --skew, and this log is%s", views.OfFamily(l))
 		}
 	}
 	s, err := audit.Tell(l, margin)
 	switch {
 	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
-		return nil, fmt.Errorf("%w; %s", err, whatCausalityDoes)
+		return nil, fmt.Errorf("%w; %s", err, views.WhatCausalityDoes)
 	case err == nil && o.a.mapped && len(s.Report.Ignored) > 0 && saysNothing(&s.Report):
 		return nil, notUnderstood(s.Report.Ignored)
 	}
@@ -149,69 +145,21 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, e
 }
 
 // audited returns the error that stands for the exit code of an audit.
-func (o *output) audited(shown bool, logs []*trace.Log, stories []*audit.Story) error {
-	found := 0
+func (o *output) audited(shown bool, stories []*audit.Story) error {
+	found, findings := 0, []string{}
 	for _, s := range stories {
 		found += s.Report.Found
+		for _, f := range s.Report.Findings {
+			findings = append(findings, "at "+s.Log().When(f.At)+", "+views.Finding(s.Log(), f))
+		}
 	}
-	err := o.found(shown, found, auditFindings(logs, stories))
+	err := o.found(shown, found, findings)
 	for _, s := range stories {
 		if err == nil && len(s.Report.Verdicts) > 0 {
 			err = o.decided(shown, s.Report.Verdicts[0])
 		}
 	}
 	return err
-}
-
-// incident writes the picture of a case, or the page with it.
-func (o *output) incident(name string, l *trace.Log, s *audit.Story, number int) error {
-	if isPicture(o.format) {
-		return o.picture(plots.Incident(l, s, number))
-	}
-	page, err := player.Incident(l, s, number, "Audit of "+filepath.Base(name))
-	if err != nil {
-		return err
-	}
-	page.Command = o.a.command()
-	if err := page.Write(o.w); err != nil {
-		return err
-	}
-	return o.commitAlone()
-}
-
-func (o *output) audit(w *bufio.Writer, name string, logs []*trace.Log, stories []*audit.Story) error {
-	if o.format == "json" {
-		return auditJSON(w, logs, stories)
-	}
-	for i := range stories {
-		title := name
-		if len(stories) > 1 {
-			title = fmt.Sprintf("%s, timeline %d", name, i+1)
-		}
-		title += fmt.Sprintf(": %s%s; %s", several(len(logs[i].Events), "event"), ofFamily(logs[i]), trace.Program)
-		if i > 0 {
-			fmt.Fprintln(w)
-		}
-		if err := o.auditText(w, title, logs[i], stories[i]); err != nil {
-			return err
-		}
-	}
-	if !o.full() {
-		fmt.Fprintln(w, "\n--all shows every finding, and explains the counters")
-	}
-	return nil
-}
-
-// ofFamily names the families that a log was judged by, unless it is the usual one.
-func ofFamily(l *trace.Log) string {
-	names := audit.FamiliesOf(l)
-	switch {
-	case len(names) > 1:
-		return " of the families " + strings.Join(names, ", ")
-	case names[0] != audit.Families()[0]:
-		return " of family " + names[0]
-	}
-	return ""
 }
 
 func several(n int, what string) string { return plural(n, what, "s") }
@@ -222,4 +170,20 @@ func plural(n int, what, ending string) string {
 		return "1 " + what
 	}
 	return fmt.Sprintf("%d %s%s", n, what, ending)
+}
+
+// saysNothing reports whether a report has neither a count nor a verdict.
+func saysNothing(r *audit.Report) bool {
+	return !slices.ContainsFunc(r.Counters, func(c audit.Counter) bool { return c.Value != 0 }) &&
+		!slices.ContainsFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Outcome != audit.Unknown })
+}
+
+// notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
+func notUnderstood(words []audit.Ignored) error {
+	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })
+	quoted := lists.Map(words[:min(len(words), mostSaid)], func(x audit.Ignored) string {
+		return strconv.Quote(textfile.Clip(string(x.Kind)))
+	})
+	return fmt.Errorf("no row was understood; the commonest events are %s; say what they mean, each by its whole text, "+
+		"as in --words 'acquired lock=grant,released lock=release'", lists.Said(quoted, "and"))
 }

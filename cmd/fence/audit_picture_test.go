@@ -29,7 +29,7 @@ func TestAuditDrawsACase(t *testing.T) {
 	}{
 		{"audit x.log -f svg", 1, "destroyed B|>12:00:10<|1 applied under a live lease, 1 applied without", "svc L"},
 		{"audit x.log -f svg --case 3", 1, "idle2|case 3 of 61", "idle1"},
-		{"audit x.log -f html --case 30", 1, "open><summary>Case 30 of|&lt;i&gt;|fence on writes|11 more rows", "<i>"},
+		{"audit x.log -f html --case 30", 1, `open=""><summary>Case 30 of|&lt;i&gt;|fence on writes|12 more rows|50 more cases`, "<i>"},
 		{"audit x.log -f svg --case 62", 2, "has 61 cases", "<svg"},
 		{"audit x.log --case 1", 2, "add -o incident.svg", "Case"},
 		{"audit healthy.log -f svg", 0, "Closest call: 7 ms more at 5 ms", "without the lock"},

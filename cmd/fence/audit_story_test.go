@@ -11,7 +11,7 @@ import (
 
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
-		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "-f", format).out), " ")
+		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).out), " ")
 		for _, want := range []string{"expired at 12:03:10", "noticed 4 s after", "margin 2 s", "unlocked writes is 3 s", "ran over",
 			"destroyed B's write 19", "180 ms more at 12:03:07, and A's write 18"} {
 			if !strings.Contains(out, want) {
@@ -34,7 +34,7 @@ func TestAuditOfManyCases(t *testing.T) {
 	log += "600|svc|grant|to=B token=51\n601|S|applied|id=b by=B token=51\n602|S|applied|id=last by=WHO token=50\n"
 	write(t, "x.log", strings.ReplaceAll(log, "WHO", `"# <b>\x1b[2J"`))
 	brief, all, md := fence("audit", "x.log").out, fence("audit", "x.log", "--all").out, fence("audit", "x.log", "-f", "md").out
-	if strings.Count(brief, "\nCase ") != mostCases || !strings.Contains(brief, "Case 50 of 50") || strings.Count(all, "\nCase ") != 50 {
+	if strings.Count(brief, "\nCase ") != 3 || !strings.Contains(brief, "Case 50 of 50") || strings.Count(all, "\nCase ") != 50 {
 		t.Errorf("want the worst cases, and 50 with --all; got\n%s", brief)
 	}
 	if strings.Contains(brief+all+md, "\x1b") || strings.Contains(md, "<b>") || strings.Contains(md, "- # ") {

@@ -8,6 +8,27 @@ import (
 	"fence/fencekit/audit"
 )
 
+// auditRow is what a script reads of an audit in JSON.
+type auditRow struct {
+	Family   string
+	Counters json.RawMessage
+	Found    int
+	Findings []struct {
+		Counter       string
+		Events, Lines []int
+	}
+	Ignored []ignoredRow
+	Remarks []struct{ Count, First, Line int }
+}
+
+type ignoredRow struct {
+	Kind               string
+	Count, First, Line int
+	Nearest            string
+}
+
+const nothingJudged = "findings: none, because no rule judges any event of this log"
+
 // postmortem is a timeline with misspelt words and a grant that leaves its end open.
 const postmortem = "# What happened\n\n```timeline family=lease\n" +
 	"0 | svc | grant | lock=L to=A token=1\n0 | A | begin | lock=L\n10 | A | watchdog-starved | for=5\n" +
@@ -32,7 +53,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 			}
 		}
 	}
-	if out := fence("audit", "p.md").out; !strings.Contains(out,
+	if out := fence("audit", "p.md", "--all").out; !strings.Contains(out,
 		"\n          120 ms  both_held: B began to act as holder of L while A still did; A had begun at 0 ms (lines 5, 8)\n") {
 		t.Errorf("a finding does not name its lines:\n%s", out)
 	}
@@ -121,7 +142,8 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 		want []string
 	}{
 		{[]string{"audit", "early.md"}, exitFound, []string{"early.md: 5 events of family causal; ",
-			"\ncounters: deliveries=2 causal_violation=1 ", "\ncausal delivery                    Violated  at 5 ms R delivered a before",
+			"\ncounters: deliveries=2 causal_violation=1 ", "\nfindings: 1\ncausal delivery                    Violated  lines "}},
+		{[]string{"audit", "early.md", "--all"}, exitFound, []string{"\ncausal delivery                    Violated  at 5 ms R delivered a before",
 			"\n            5 ms  causal_violation: R delivered a before what it depends on: q, which came 4 ms late, at 9 ms (lines",
 			"\nignored: 1 event of unknown kinds: typng (line 8"}},
 		{[]string{"audit", "early.md", "-f", "md"}, exitFound, []string{"## early.md: 5 events of family causal; ",

@@ -15,7 +15,9 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
+	"fence/internal/document"
 	"fence/internal/lists"
+	"fence/internal/views"
 )
 
 // causality holds the flags of questions about what happened before what.
@@ -223,7 +225,7 @@ func (c *causality) named(text string) (int, error) {
 }
 
 // answer returns the table that answers a question.
-func (c *causality) answer(question string) (*sheet, error) {
+func (c *causality) answer(question string) (*document.Table, error) {
 	switch question {
 	case "of":
 		return c.cone()
@@ -246,7 +248,7 @@ func (c *causality) answer(question string) (*sheet, error) {
 const mostPictured = 25_000
 
 // write writes the answer, or the whole log in the form that is asked for.
-func (c *causality) write(question string, s *sheet) error {
+func (c *causality) write(question string, s *document.Table) error {
 	if isPicture(c.o.format) {
 		if n := len(c.log.Events); c.names != nil && n > mostPictured {
 			return fmt.Errorf("format = %s: %s has %s events; a picture of traces must have at most %s: --trace ID draws only one",
@@ -262,37 +264,25 @@ func (c *causality) write(question string, s *sheet) error {
 		}
 		return c.o.lanes(fromLog(c.a, c.log), drawing)
 	}
-	var rows frame.Frame
-	var err error
-	switch {
-	case c.o.isData() && question == "":
-		rows, err = c.rows()
-	case c.o.isData():
-		rows, err = s.frame()
-	}
-	if err != nil {
-		return err
+	if write := logWriters[c.o.format]; write != nil {
+		return c.o.log(write, c.log)
 	}
 	if left := "left out: " + c.noVectors(); c.tooWide && c.happened.stamps == "both" {
-		switch stamped := s != nil && slices.Contains(s.head, "Lamport"); {
+		switch stamped := s != nil && slices.Contains(s.Head, "Lamport"); {
 		case c.o.isData() && (stamped || question == ""):
 			c.o.remark("%s", left)
 		case stamped:
-			s.notes = append(s.notes, left)
+			s.Notes = append(s.Notes, left)
 		}
 	}
-	if writer := logWriters[c.o.format]; writer != nil {
-		err = writer(c.o.w, c.log)
-	} else {
-		err = c.o.rows(c.o.w, rows, func() *sheet {
-			s.caption = []string{c.about(), c.a.command()}
-			return s
-		})
+	if s == nil {
+		return c.o.table(c.rows())
 	}
-	if err != nil {
-		return err
+	s.Caption, s.Fit = c.about(), true
+	if !c.o.isData() { // a table of a million events need not be copied
+		return c.o.rows(views.Origin{}, frame.Frame{}, func(frame.Frame) *document.Table { return s })
 	}
-	return c.o.commit(origin{Program: trace.Program, Command: c.a.command()}, rows.Schema())
+	return c.o.cells(s)
 }
 
 // title names the log in a picture.
@@ -311,17 +301,17 @@ func (c *causality) about() string {
 }
 
 // whole is the table of all events, what is to be said of them, and the lanes.
-func (c *causality) whole() *sheet {
+func (c *causality) whole() *document.Table {
 	s := c.sheet(c.all(), true)
-	s.notes = append(c.contradictions(), c.noted()...)
+	s.Notes = append(c.contradictions(), c.noted()...)
 	for _, r := range c.order.Remarks() {
-		s.notes = append(s.notes, fmt.Sprintf("assumed: %s (%s)", r.Sentence, c.log.Places(r.Event)))
+		s.Notes = append(s.Notes, fmt.Sprintf("assumed: %s (%s)", r.Sentence, c.log.Places(r.Event)))
 	}
-	s.notes = append(append(append(s.notes, c.unclocked()...), c.unknown()...), c.stated()...)
-	if len(s.notes) == 0 {
-		s.notes = []string{"timestamps agree with the order of events, and nothing had to be assumed"}
+	s.Notes = append(append(append(s.Notes, c.unclocked()...), c.unknown()...), c.stated()...)
+	if len(s.Notes) == 0 {
+		s.Notes = []string{"timestamps agree with the order of events, and nothing had to be assumed"}
 	}
-	s.drawing = c.o.textLanes(c.log, c.width)
+	s.Drawing = c.o.textLanes(c.log, c.width)
 	return s
 }
 
@@ -392,7 +382,7 @@ func (c *causality) unknown() []string {
 	words := make([]string, len(kinds))
 	for i, k := range kinds {
 		total += count[k]
-		words[i] = unknownKind(c.log, k, count[k], first[k])
+		words[i] = views.UnknownKind(c.log, k, count[k], first[k])
 	}
 	return []string{fmt.Sprintf("assumed: %s of kinds that this program does not know, taken as steps of whoever did them: %s",
 		several(total, "event"), strings.Join(words, ", "))}
@@ -457,7 +447,7 @@ func (c *causality) stated() []string {
 }
 
 // cone is every other event, and how it stands to one.
-func (c *causality) cone() (*sheet, error) {
+func (c *causality) cone() (*document.Table, error) {
 	e, err := c.event("of", c.of)
 	if err != nil {
 		return nil, err
@@ -466,14 +456,14 @@ func (c *causality) cone() (*sheet, error) {
 	s := c.sheet(slices.Concat(past, []int{e}, future, beside), false)
 	relation := slices.Concat(slices.Repeat([]string{"may have caused it"}, len(past)), []string{"itself"},
 		slices.Repeat([]string{"it may have caused"}, len(future)), slices.Repeat([]string{"concurrent"}, len(beside)))
-	s.lead("relation", func(row int) string { return relation[row] })
-	s.notes = []string{fmt.Sprintf("of %s (%s): %s in its past, %d in its future, %d concurrent with it", c.called(e), c.on(e),
+	s.Lead("relation", func(row int) string { return relation[row] })
+	s.Notes = []string{fmt.Sprintf("of %s (%s): %s in its past, %d in its future, %d concurrent with it", c.called(e), c.on(e),
 		several(len(past), "event"), len(future), len(beside))}
 	return s, nil
 }
 
 // path is the shortest causal path between two events.
-func (c *causality) path() (*sheet, error) {
+func (c *causality) path() (*document.Table, error) {
 	a, err1 := c.event("from", c.from)
 	b, err2 := c.event("to", c.to)
 	if err := errors.Join(err1, err2); err != nil {
@@ -490,7 +480,7 @@ func (c *causality) path() (*sheet, error) {
 			"other through anything that the log shows", c.called(a), c.called(b)), nil
 	}
 	s := c.along(c.order.Path(a, b), fmt.Sprintf("%s happened before %s", c.called(a), c.called(b)))
-	s.notes = append(s.notes, c.also(a, b)...)
+	s.Notes = append(s.Notes, c.also(a, b)...)
 	return s, nil
 }
 
@@ -511,23 +501,23 @@ func (c *causality) also(a, b int) []string {
 }
 
 // none is an answer without a table: a sentence, which is a row where a form has nothing but rows.
-func (c *causality) none(format string, args ...any) *sheet {
+func (c *causality) none(format string, args ...any) *document.Table {
 	answer := fmt.Sprintf(format, args...)
 	if slices.Contains([]string{"csv", "json", "tex"}, c.o.format) {
-		return &sheet{head: []string{"answer"}, labels: 1, rows: [][]string{{answer}}}
+		return &document.Table{Head: []string{"answer"}, Labels: 1, Rows: [][]string{{answer}}}
 	}
-	return &sheet{notes: []string{answer}}
+	return &document.Table{Notes: []string{answer}}
 }
 
 // along is the events of a path, and the path in words.
-func (c *causality) along(path []int, why string) *sheet {
+func (c *causality) along(path []int, why string) *document.Table {
 	s := c.sheet(path, false)
-	s.notes = append([]string{why + ", in " + several(len(path)-1, "step") + ":"}, c.order.Words(path)...)
+	s.Notes = append([]string{why + ", in " + several(len(path)-1, "step") + ":"}, c.order.Words(path)...)
 	return s
 }
 
 // reasons is the path to an event from the earliest that led to it.
-func (c *causality) reasons() (*sheet, error) {
+func (c *causality) reasons() (*document.Table, error) {
 	e, err := c.event("why", c.why)
 	if err != nil {
 		return nil, err
@@ -541,7 +531,7 @@ func (c *causality) reasons() (*sheet, error) {
 }
 
 // ofTwo is how a table of two events a row fits a terminal: who did them gives way.
-var ofTwo = &giving{first: []int{1, 3}, below: 5}
+var ofTwo = &document.Giving{First: []int{1, 3}, Below: 5}
 
 // mostPairs is how many pairs of concurrent events are listed where people read them. Data are whole, up to mostData: more
 // would take gigabytes, and tell no more than a few events asked about.
@@ -552,8 +542,8 @@ const mostPairs, mostData = 10_000, 2_000_000
 const mostCompared = 1 << 32
 
 // concurrent is the pairs of concurrent events.
-func (c *causality) concurrent() (*sheet, error) {
-	s := &sheet{head: []string{"event", "of", "concurrent with", "and of"}, labels: 4, gives: ofTwo}
+func (c *causality) concurrent() (*document.Table, error) {
+	s := &document.Table{Head: []string{"event", "of", "concurrent with", "and of"}, Labels: 4, Gives: ofTwo}
 	if c.names != nil && c.order.Components() > mostCompared {
 		return nil, fmt.Errorf("concurrent: a trace of %s has too many spans to compare all pairs of events; must be some 30,000 at most: "+
 			"--of EVENT tells which are concurrent with one", c.name)
@@ -567,21 +557,21 @@ func (c *causality) concurrent() (*sheet, error) {
 		}
 	}
 	for _, p := range c.order.ConcurrentPairs(most) {
-		s.rows = append(s.rows, []string{c.called(p[0]), c.on(p[0]), c.called(p[1]), c.on(p[1])})
+		s.Rows = append(s.Rows, []string{c.called(p[0]), c.on(p[0]), c.called(p[1]), c.on(p[1])})
 	}
-	s.notes = []string{fmt.Sprintf("%s of concurrent events, of %s", several(int(pairs.Concurrent), "pair"), frame.Grouped(pairs.All()))}
-	if pairs.Concurrent > int64(len(s.rows)) {
-		s.notes = append(s.notes, fmt.Sprintf("the first %s are listed", frame.Grouped(mostPairs)))
+	s.Notes = []string{fmt.Sprintf("%s of concurrent events, of %s", several(int(pairs.Concurrent), "pair"), frame.Grouped(pairs.All()))}
+	if pairs.Concurrent > int64(len(s.Rows)) {
+		s.Notes = append(s.Notes, fmt.Sprintf("the first %s are listed", frame.Grouped(mostPairs)))
 	}
 	return s, nil
 }
 
 // steps is the direct steps of the relation.
-func (c *causality) steps() *sheet {
-	s := &sheet{head: []string{"from", "of", "to", "and of", "reason"}, labels: 5, gives: ofTwo}
+func (c *causality) steps() *document.Table {
+	s := &document.Table{Head: []string{"from", "of", "to", "and of", "reason"}, Labels: 5, Gives: ofTwo}
 	for _, e := range c.order.Edges() {
-		s.rows = append(s.rows, []string{c.called(e.From), c.on(e.From), c.called(e.To), c.on(e.To), e.Why.String()})
+		s.Rows = append(s.Rows, []string{c.called(e.From), c.on(e.From), c.called(e.To), c.on(e.To), e.Why.String()})
 	}
-	s.notes = []string{several(len(s.rows), "direct step")}
+	s.Notes = []string{several(len(s.Rows), "direct step")}
 	return s
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"unicode/utf8"
 )
 
 // What is said besides the table of a log: what was assumed, whose clock is wrong, and the way that messages took.
@@ -158,21 +157,6 @@ func TestAuditShowsControlCharactersAsText(t *testing.T) {
 		r := fence(words(args)...)
 		if strings.Contains(r.out+r.errors, "\x1b") {
 			t.Errorf("%s: writes an escape sequence of the file:\n%q\n%q", args, r.out, r.errors)
-		}
-	}
-}
-
-// A sheet that was fitted to a width has no wider line, also where cells are written as escapes.
-func TestFittedTablesAreNoWiderWithEscapes(t *testing.T) {
-	s := &sheet{head: []string{"event", "about"}, labels: 2, gives: &giving{first: []int{1}, below: 2},
-		rows: [][]string{{"send", strings.Repeat("\x1b", 60)}}}
-	var b strings.Builder
-	if err := s.fitted(70).text(&b, 70); err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(b.String()) {
-		if utf8.RuneCountInString(line) > 71 {
-			t.Errorf("a line of %d on a terminal of 70", len(line))
 		}
 	}
 }

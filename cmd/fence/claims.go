@@ -15,7 +15,9 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/document"
 	"fence/internal/lists"
+	"fence/internal/views"
 )
 
 func claimsCommand(a *app) *cobra.Command {
@@ -154,15 +156,9 @@ func (o *output) claims(opt claims.Options, wipe func()) error {
 		return bad
 	}
 	f = f.WithCaption(fmt.Sprintf("seed %d; %s", opt.Seed, trace.Program))
-	if bad := o.write(o.w, f, func(frame.Frame) *sheet { return o.firstClaims(results) }); bad != nil {
-		return bad
-	}
-	if err != nil {
-		return o.a.ctx.Err()
-	}
-	from := origin{Program: trace.Program, Command: o.a.command(), Seed: &opt.Seed}
-	if bad := o.commit(from, f.Schema()); bad != nil {
-		return bad
+	show := func(frame.Frame) *document.Table { return o.firstClaims(results) }
+	if err := cmp.Or(o.rows(views.Origin{Seed: &opt.Seed}, f, show), err); err != nil {
+		return err
 	}
 	return o.summary(results)
 }
@@ -174,8 +170,8 @@ func (o *output) summary(results []claims.Result) error {
 		return err
 	}
 	if o.format == "csv" || o.format == "json" || o.file != "" {
-		o.a.say("%s", scope)
-		o.a.say("%s", claims.Summary(results))
+		o.remark("%s", scope)
+		o.remark("%s", claims.Summary(results))
 	} else {
 		fmt.Fprintf(o.a.stdout, "\n%s\n%s\n", scope, claims.Summary(results))
 	}
@@ -190,40 +186,15 @@ func failed(results []claims.Result) int {
 }
 
 // firstClaims is the sheet of the claims: for a terminal of the first ones, those that fail before those that hold.
-func (o *output) firstClaims(results []claims.Result) *sheet {
+func (o *output) firstClaims(results []claims.Result) *document.Table {
 	if !o.full() {
 		slices.SortStableFunc(results, func(a, b claims.Result) int { return cmp.Compare(a.Verdict, b.Verdict) })
 	}
-	s := claimSheet(results)
-	if more := len(s.rows) - mostSaid; more > 1 && !o.full() {
-		s.rows, s.notes = s.rows[:mostSaid], append(s.notes, fmt.Sprintf("and %d more; --all shows every claim", more))
+	s := views.Claims(results)
+	if more := len(s.Rows) - mostSaid; more > 1 && !o.full() {
+		s.Rows, s.Notes = s.Rows[:mostSaid], append(s.Notes, fmt.Sprintf("and %d more; --all shows every claim", more))
 	}
 	return s
-}
-
-// claimSheet has a row for each claim, and a note for each that fails.
-func claimSheet(results []claims.Result) *sheet {
-	s := &sheet{head: []string{"verdict", "claim", "published", "ours", "99.9 % interval"}, labels: 2, clip: 28}
-	for _, r := range results {
-		interval := "-"
-		if !math.IsNaN(r.Low) {
-			interval = strings.TrimSpace(limits(r.Low, r.High, short))
-		}
-		s.rows = append(s.rows, []string{string(r.Verdict), r.ID, r.Published, r.Ours, interval})
-		if r.Verdict != claims.Holds {
-			s.notes = append(s.notes, r.ID+" fails: "+r.Reason)
-		}
-	}
-	return s
-}
-
-// counted is progress of something else than trials.
-func (a *app) counted(quiet bool, what string) (func(done, total int), func()) {
-	report, wipe := a.progress(quiet)
-	if a.meter != nil {
-		a.meter.what = what
-	}
-	return report, wipe
 }
 
 // columnsCommand writes what every column means; docs/results.md is made by it.
@@ -232,25 +203,18 @@ func columnsCommand(a *app) *cobra.Command {
 		Long:    "Columns explains every column of the experiments. With -f md it writes the page docs/results.md.",
 		Example: "  fence columns -f md -o docs/results.md"}
 	o := addOutput(a, cmd, tableForms...)
-	cmd.RunE = func(*cobra.Command, []string) error {
-		if err := o.ready(tableForms...); err != nil {
-			return err
-		}
-		defer o.close()
+	cmd.RunE = o.running(tableForms, func([]string) error {
 		f := fencekit.Columns()
-		var err error
 		switch o.format {
 		case "md":
-			err = resultsPage(o.w)
+			return o.verbatim(resultsPage())
 		case "table":
-			err = f.WriteText(o.w)
-		default:
-			err = o.write(o.w, f, wide(len(f.Columns())))
+			if err := f.WriteText(o.w); err != nil {
+				return err
+			}
+			return o.commitAlone()
 		}
-		if err != nil {
-			return err
-		}
-		return o.commit(origin{Program: trace.Program, Command: a.command()}, f.Schema())
-	}
+		return o.rows(views.Origin{}, f, views.Wide(len(f.Columns())))
+	})
 	return cmd
 }

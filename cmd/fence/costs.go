@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -11,7 +10,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
-	"fence/fencekit/trace"
+	"fence/internal/document"
+	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
 )
@@ -115,15 +115,12 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions,
 	if err != nil {
 		return err
 	}
-	v, unfinished := newView(rows), int64(0)
-	for _, n := range v.ints["unfinished_runs"] {
-		unfinished += n
-	}
-	if unfinished > 0 {
-		o.remark("runs that did not come to their end, and are left out of the means: %d; fence run says why", unfinished)
+	v := views.Of(rows)
+	if n := v.Sum("unfinished_runs"); n > 0 {
+		o.remark("runs that did not come to their end, and are left out of the means: %.0f; fence run says why", n)
 	}
 	if isPicture(o.format) {
-		if slices.ContainsFunc(v.floats["violated_pct"], func(x float64) bool { return x > 0 }) {
+		if slices.ContainsFunc(v.Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
 			o.remark("some runs violate a rule, which the picture does not show; the table does")
 		}
 		figure, err := plots.Costs{Measure: measure}.Figure(rows)
@@ -135,14 +132,9 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions,
 		}
 		return o.picture(figure, nil)
 	}
-	show := costTable(f)
-	if o.wide {
-		show = wide(3)
-	}
-	if err := o.whole(func(w io.Writer) error { return o.write(w, rows, show) }); err != nil {
-		return err
-	}
-	return o.commit(origin{Program: trace.Program, Command: a.command()}, rows.Schema())
+	s := shown{table: func(rows frame.Frame) *document.Table { return views.Costs(f, rows) }, wide: views.Wide(3),
+		answer: func(rows frame.Frame) string { return views.CostsAnswer(f, rows) }}
+	return o.rows(views.Origin{}, rows, func(rows frame.Frame) *document.Table { return s.of(rows, o.wide, true) })
 }
 
 // nameKnob says with which value of a knob everything was counted. Algorithms that are cheap under full load may be dear without.
@@ -154,85 +146,4 @@ func nameKnob(figure *plots.Figure, k *protocol.Knob, settings []protocol.Settin
 	with := k.Name + " " + cmp.Or(value, k.Default)
 	figure.Title += ", " + with
 	figure.Caption += fmt.Sprintf(" All of this is for %s (%s).", with, k.Meaning)
-}
-
-// costTable shows the measures that are not the same nothing in every row, each with its formula where there is one.
-func costTable(f *protocol.Family) func(frame.Frame) *sheet {
-	return func(rows frame.Frame) *sheet {
-		v := newView(rows)
-		some := func(name string) func(*view) bool {
-			return func(*view) bool {
-				return slices.ContainsFunc(v.floats[name], func(x float64) bool { return x > 0 })
-			}
-		}
-		var figures []figure
-		for _, r := range f.Rules {
-			if r.Column != "" {
-				figures = append(figures, exact(r.Column))
-			}
-		}
-		var meanings, zeros []string
-		if some("violated_pct")(v) {
-			figures = append(figures, figure{label: "violated", cell: (*view).violated})
-			meanings = append(meanings, "violated: runs that break a rule which the algorithm promises, of those that tell")
-		}
-		if slices.ContainsFunc(v.ints["unfinished_runs"], func(n int64) bool { return n > 0 }) {
-			figures = append(figures, plainly("unfinished", "unfinished_runs"))
-			meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
-		}
-		hangs := slices.ContainsFunc(v.ints["hung_runs"], func(n int64) bool { return n > 0 })
-		if hangs {
-			meanings = append(meanings, "hung: runs that end with somebody waiting for ever; costs and speeds are those of the other runs")
-		}
-		for _, m := range f.Measures {
-			label := strings.ReplaceAll(m.Name, "_", " ") // with its unit, which no cell has
-			if !some(m.Name)(v) {
-				if slices.Contains(v.floats[m.Name], 0) {
-					zeros = append(zeros, label)
-				}
-				continue
-			}
-			figures = append(figures, figure{label: label, cell: func(v *view, i int) string { return v.mean(m.Name, i) }},
-				figure{label: "formula", cell: exact(m.Name + "_formula").cell, shown: some(m.Name + "_formula")})
-			meanings = append(meanings, label+": "+m.Meaning)
-		}
-		names := rows.Columns()
-		var labels []figure
-		for _, name := range names[:slices.Index(names, f.Measures[0].Name)] {
-			if name != "twin" {
-				labels = append(labels, exact(name))
-			}
-		}
-		if hangs { // as a label, so that each part of a wide table has it
-			labels = append(labels, figure{label: "hung", cell: (*view).hung})
-		}
-		s := list(labels, figures...)(rows)
-		s.notes = []string{"In brackets: 95 % intervals over the runs, where these differ."}
-		if zeros != nil {
-			s.notes = append(s.notes, "0 in every run: "+strings.Join(zeros, ", ")+".")
-		}
-		s.legend = strings.Join(meanings, ". ") + "."
-		return s
-	}
-}
-
-// mean is a mean with its interval, if the runs differ.
-func (v *view) mean(name string, i int) string {
-	if low, high := v.floats[name+"_low"][i], v.floats[name+"_high"][i]; high-low < 1e-9 || v.floats[name][i] == 0 {
-		return v.plain(name, i)
-	}
-	return v.share(name, i)
-}
-
-func (v *view) hung(i int) string {
-	return fmt.Sprintf("%d of %d", v.ints["hung_runs"][i], v.ints["runs"][i])
-}
-
-// violated says how many runs broke a promise. A share alone would hide how few may tell.
-func (v *view) violated(i int) string {
-	told := v.ints["runs"][i] - v.ints["undecided_runs"][i]
-	if told == 0 {
-		return "-"
-	}
-	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }

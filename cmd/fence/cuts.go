@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/snapshot"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -56,7 +57,7 @@ that is not consistent.`,
 func (o *output) cutsOf(l *trace.Log) (*snapshot.Cuts, error) {
 	cuts, err := snapshot.CutsOf(l)
 	if err == nil && len(cuts.Remarks()) > 0 {
-		o.remark("%s", few(printables(lists.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence })), 3))
+		o.remark("%s", views.Few(lists.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence }), 3))
 	}
 	if i := slices.IndexFunc(l.Events, func(e trace.Event) bool { return !e.Kind.Known() && e.First("msg") != "" }); i >= 0 {
 		o.remark("%s: %q is not taken for a receipt; the words for messages are send and recv", l.Places(i), l.Events[i].Kind)

@@ -12,12 +12,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
 )
-
-// dialTrials are so many that the intervals are narrower than what the curve shows. They take half a second.
-const dialTrials = 20_000
 
 // dial holds the flags of the picture of a sweep over margins.
 type dial struct {
@@ -102,10 +100,10 @@ func durations(name, list string) (out []time.Duration, err error) {
 // chart draws the dial, or what its margins cost and leave.
 func (d *dial) chart(f frame.Frame) (*plots.Figure, error) {
 	if d.pareto {
-		return paretoChart(f)
+		return views.Pareto(f)
 	}
-	m := plots.Margin{Chosen: d.chosen, Corruption: d.per.columns(), Title: "What a margin stops, and what it lets through"}
-	if m.Corruption != nil {
+	m := views.Dial(d.chosen)
+	if m.Corruption = d.per.columns(); m.Corruption != nil {
 		m.CorruptionLabel = "writes " + perWhat[d.per.unit]
 	}
 	if d.wild {

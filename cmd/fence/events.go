@@ -9,14 +9,15 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
-	"fence/cmd/shell"
 	"fence/fencekit/export"
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/scenario"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
+	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/plots"
 )
@@ -274,7 +275,7 @@ func (h *happened) causes() []string {
 }
 
 // sheet is a table of some events, with the columns that they need; direct adds what each came directly after.
-func (h *happened) sheet(events []int, direct bool) *sheet {
+func (h *happened) sheet(events []int, direct bool) *document.Table {
 	type column struct {
 		name  string
 		shown bool
@@ -305,10 +306,10 @@ func (h *happened) sheet(events []int, direct bool) *sheet {
 		stamps = append(stamps, column{strings.Replace(clock, "lamport", "Lamport", 1), true,
 			func(e int) string { return h.reading(clock, e) }})
 	}
-	s := &sheet{clip: 60, rows: make([][]string, len(events))}
-	s.gives = &giving{}
-	for k := range s.rows {
-		s.rows[k] = make([]string, 0, len(labels)+len(stamps))
+	s := &document.Table{Fit: true, Clip: 60, Rows: make([][]string, len(events))}
+	s.Gives = &document.Giving{}
+	for k := range s.Rows {
+		s.Rows[k] = make([]string, 0, len(labels)+len(stamps))
 	}
 	for i, c := range append(labels, stamps...) {
 		if !c.shown {
@@ -316,17 +317,17 @@ func (h *happened) sheet(events []int, direct bool) *sheet {
 		}
 		switch c.name {
 		case "about":
-			s.gives.below = len(s.head)
+			s.Gives.Below = len(s.Head)
 			fallthrough
 		case "directly after":
-			s.gives.first = append(s.gives.first, len(s.head))
+			s.Gives.First = append(s.Gives.First, len(s.Head))
 		}
-		s.head = append(s.head, c.name)
+		s.Head = append(s.Head, c.name)
 		if i < len(labels) {
-			s.labels++
+			s.Labels++
 		}
 		for k, e := range events {
-			s.rows[k] = append(s.rows[k], c.cell(e))
+			s.Rows[k] = append(s.Rows[k], c.cell(e))
 		}
 	}
 	return s
@@ -381,31 +382,11 @@ func (h *happened) picture(title string, byOrder bool) (*plots.Lanes, error) {
 	return drawing, nil
 }
 
-// sheet writes a sheet in a form of tables, its cells as text where the form is one of rows.
-func (o *output) sheet(w io.Writer, s *sheet) error {
-	switch o.format {
-	case "csv", "json":
-		f, err := s.frame()
-		if err != nil {
-			return err
-		}
-		return f.WriteAs(w, o.format)
-	case "md":
-		s.command = s.caption[1]
-		return s.markdown(w)
-	case "html":
-		return s.html(w)
-	case "tex":
-		return s.latex(w)
-	}
-	if o.main == nil && shell.IsTerminal(o.a.stdout) {
-		s = s.fitted(o.a.width())
-	}
-	return s.text(w, o.width())
-}
-
 // fromLog says what a picture of a log was made from.
 func fromLog(a *app, l *trace.Log) plots.Origin {
 	return plots.Origin{Program: trace.Program, Command: a.command(), Seed: strconv.FormatUint(l.Header.Seed, 10),
 		Params: cmp.Or(string(l.Header.Params), "{}")}
 }
+
+// millis writes a time as logs and the sentences of the audit do.
+func millis(d time.Duration) string { return trace.D("", d).Value }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strconv"
@@ -16,6 +15,8 @@ import (
 	"fence/cmd/shell"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/document"
+	"fence/internal/views"
 )
 
 // exploredStates bounds an exploration that names no limit: some 100 MB.
@@ -160,7 +161,7 @@ func (x *explored) violation() *counterexample { return cmp.Or(x.counterexamples
 func (r *scenarioRun) counterexample(x *explored) error {
 	first := x.violation()
 	if first == nil {
-		r.a.say("no order violates what is expected, as far as was looked: there is no counterexample; nothing was written%s",
+		r.o.remark("no order violates what is expected, as far as was looked: there is no counterexample; nothing was written%s",
 			r.o.toFile())
 		return nil
 	}
@@ -186,33 +187,28 @@ func (r *scenarioRun) table(x *explored) error {
 	if err != nil {
 		return err
 	}
-	show := func() *sheet { return r.exploredSheet(x) }
-	if err := r.o.whole(func(w io.Writer) error { return r.o.rows(w, rows, show) }); err != nil {
-		return err
-	}
-	if r.a.ctx.Err() != nil {
-		return nil
-	}
-	return r.o.commit(origin{Program: trace.Program, Command: r.a.command(), Scenario: x.params}, rows.Schema())
+	return r.o.rows(views.Origin{Scenario: x.params}, rows, func(frame.Frame) *document.Table { return r.exploredSheet(x) })
 }
 
 // exploredSheet is what a person is shown of an exploration. Rules have no line.
-func (r *scenarioRun) exploredSheet(x *explored) *sheet {
-	s := &sheet{caption: []string{fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program), r.a.command()}}
+func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
+	where := "Over all orders"
+	if x.stopped != "" {
+		where = "Over the orders that were reached"
+	}
+	s := &document.Table{Answer: views.VerdictAnswer(where, x.expected), Fit: true,
+		Caption: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
 	if len(x.expected) > 0 {
-		s.head, s.labels = []string{"expected", "outcome", "why"}, 3
+		s.Head, s.Labels = []string{"expected", "outcome", "why"}, 3
 	}
 	for _, e := range x.expected {
-		s.rows = append(s.rows, []string{e.Text, e.Verdict.Outcome.String(), e.Verdict.Sentence})
+		s.Rows = append(s.Rows, []string{e.Text, e.Verdict.Outcome.String(), e.Verdict.Sentence})
 	}
 	if len(x.expected) > 0 && x.expected[0].Line > 0 {
-		s.lead("line", func(row int) string { return strconv.Itoa(x.expected[row].Line) })
+		s.Lead("line", func(row int) string { return strconv.Itoa(x.expected[row].Line) })
 	}
-	s.drawing = r.counterexamples(x)
-	s.notes = slices.Insert(slices.Clone(x.workloads), min(1, len(x.workloads)), covered(x))
-	if len(x.expected) == 0 {
-		s.notes = append(s.notes, "the scenario expects nothing")
-	}
+	s.Drawing = r.counterexamples(x)
+	s.Notes = slices.Insert(slices.Clone(x.workloads), min(1, len(x.workloads)), covered(x))
 	return s
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/trace"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -60,7 +61,7 @@ func TestExploreInEveryForm(t *testing.T) {
 		case !strings.Contains(text, "rumour") || strings.Contains(text, "%!"):
 			t.Errorf("%s: got\n%s", form, text)
 		}
-		if beside, ok := all["x"+besideEnding]; ok != (form == "csv" || form == "json") || ok && !strings.Contains(beside, `"scenario": {`) {
+		if beside, ok := all["x"+views.Beside]; ok != (form == "csv" || form == "json") || ok && !strings.Contains(beside, `"scenario": {`) {
 			t.Errorf("%s: beside it stands\n%s", form, beside)
 		}
 		for name := range all {

@@ -17,6 +17,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/internal/textfile"
+	"fence/internal/views"
 	"fence/internal/wording"
 )
 
@@ -131,7 +132,7 @@ func (a *app) offerWords(cmd *cobra.Command) {
 	}
 }
 
-func postureNames() string { return strings.Join(postureList(lease.Postures()), ",") }
+func postureNames() string { return strings.Join(views.PostureNames(lease.Postures()), ",") }
 
 // experiment reads the flags, the parameter file first. All that is wrong is reported at once.
 func (m *model) experiment() (fencekit.Experiment, error) {
@@ -416,7 +417,7 @@ func runOut(s *lease.Schedule) string {
 			out = append(out, fmt.Sprintf("%s is idle from %s", lease.ClientName(int32(i)), idle[i].Round(time.Millisecond)))
 		}
 	}
-	return few(out, 5)
+	return views.Few(out, 5)
 }
 
 // open opens a file to read, or standard input for "-".

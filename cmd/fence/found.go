@@ -7,13 +7,14 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/scenario"
+	"fence/internal/views"
 )
 
 // mostSaid is how many findings are said one by one.
 const mostSaid = 5
 
-// found returns errFound if there are findings. Unless the output has shown them it prints them, even with --quiet: an exit
-// code alone explains nothing. Total counts all findings; the list may hold only the first ones.
+// found returns errFound if there are findings. Unless the output has shown them it remarks on them: an exit code
+// alone explains nothing. Total counts all findings; the list may hold only the first ones.
 func (o *output) found(shown bool, total int, findings []string) error {
 	if total == 0 {
 		return nil
@@ -25,10 +26,10 @@ func (o *output) found(shown bool, total int, findings []string) error {
 		findings = findings[:mostSaid]
 	}
 	for _, f := range findings {
-		o.a.say("%s", f)
+		o.remark("%s", f)
 	}
 	if more := total - len(findings); more > 0 {
-		o.a.say("and %s more", frame.Grouped(int64(more)))
+		o.remark("and %s more", frame.Grouped(int64(more)))
 	}
 	return errFound
 }
@@ -56,17 +57,9 @@ func failing(all []scenario.Expected) (out []string) {
 	return out
 }
 
-// outcomeRow is what became of an expectation, in the file beside a file of data.
-type outcomeRow struct {
-	Line     int    `json:"line,omitempty"`
-	Expected string `json:"expected"`
-	Outcome  string `json:"outcome"`
-	Why      string `json:"why"`
-}
-
-func outcomes(all []scenario.Expected) (rows []outcomeRow) {
+func outcomes(all []scenario.Expected) (rows []views.Outcome) {
 	for _, e := range all {
-		rows = append(rows, outcomeRow{e.Line, e.Text, e.Verdict.Outcome.String(), e.Verdict.Sentence})
+		rows = append(rows, views.Outcome{Line: e.Line, Expected: e.Text, Outcome: e.Verdict.Outcome.String(), Why: e.Verdict.Sentence})
 	}
 	return rows
 }

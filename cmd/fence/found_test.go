@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -24,7 +25,7 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 	for args, want := range map[string]string{
 		"run mine.yaml": "", "run mine.yaml -f md": "", "run mine.yaml -f html": "", "run mine.yaml -f tex": "",
 		"run mine.yaml -f json": runs, "run mine.yaml -f csv": runs, "run mine.yaml -f mermaid": runs, "run mine.yaml -f log": runs,
-		"run mine.yaml -o x.svg": runs, "run mine.yaml -o x.csv": runs, "run mine.yaml -o x.txt --quiet": runs,
+		"run mine.yaml -o x.svg": runs, "run mine.yaml -o x.csv": runs, "run mine.yaml -o x.txt": runs,
 		"run rumour.yaml --explore": "", "run rumour.yaml --explore -o x.csv": explores, "run rumour.yaml --explore -f mermaid": explores,
 		"causality hand.txt": "", "causality hand.txt --from #0 --to #1": stamp, "causality hand.txt -f csv": stamp,
 		"causality hand.txt -o x.md": stamp,
@@ -49,11 +50,11 @@ func TestOutcomesStandBesideData(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "mine.yaml", mine)
 	fence(words("run mine.yaml -o x.csv")...)
-	var beside struct{ Expected []outcomeRow }
-	if err := json.Unmarshal([]byte(files(t)["x.csv"+besideEnding]), &beside); err != nil {
+	var beside struct{ Expected []views.Outcome }
+	if err := json.Unmarshal([]byte(files(t)["x.csv"+views.Beside]), &beside); err != nil {
 		t.Fatal(err)
 	}
-	want := outcomeRow{6, "b -> end", "Violated", "b and end are concurrent: neither could have influenced the other"}
+	want := views.Outcome{Line: 6, Expected: "b -> end", Outcome: "Violated", Why: "b and end are concurrent: neither could have influenced the other"}
 	if len(beside.Expected) != 1 || beside.Expected[0] != want {
 		t.Errorf("got %+v, want %+v", beside.Expected, want)
 	}

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/graph"
 	"fence/fencekit/trace"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -50,7 +51,7 @@ each phantom deadlock as it was declared and as it was, or else the first cycles
 func remarkOnReading(o *output, l *trace.Log) {
 	r, err := audit.Of(l)
 	r.Unjudged = nil
-	notes := auditNotes(l, &r)
+	notes := views.AuditNotes(l, &r)
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}

@@ -12,6 +12,9 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
+	"fence/internal/display"
+	"fence/internal/lists"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -72,7 +75,7 @@ func showHistory(o *output, l *trace.Log) error {
 		}
 		err = o.picture(plots.Graph(graphs...))
 	case o.format == "table":
-		err = o.verbatim(strings.Join(printables(c.Lines(o.full())), "\n") + "\n")
+		err = o.verbatim(strings.Join(lists.Map(c.Lines(o.full()), display.Line), "\n") + "\n")
 	default:
 		err = o.table(c.Frame())
 	}
@@ -104,7 +107,7 @@ func doubtHistory(o *output, c *history.Conflicts) error {
 		return err
 	}
 	c.Doubt(report)
-	for _, note := range printables(auditNotes(asTxn, &report)) {
+	for _, note := range views.AuditNotes(asTxn, &report) {
 		o.remark("%s", note)
 	}
 	return nil

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"time"
@@ -14,9 +13,11 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit"
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/display"
+	"fence/internal/document"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -112,7 +113,7 @@ func (l *lanes) run() error {
 	if isPicture(l.o.format) {
 		return l.picture(&e, log)
 	}
-	if err := l.o.whole(func(w io.Writer) error { return l.write(w, &e, log) }); err != nil {
+	if err := l.write(&e, log); err != nil {
 		return err
 	}
 	return l.o.commitAlone() // a log carries its parameters
@@ -166,20 +167,16 @@ func (l *lanes) read(horizon time.Duration) error {
 }
 
 // write writes the drawing in text, or the log.
-func (l *lanes) write(w io.Writer, e *fencekit.Experiment, log *trace.Log) error {
+func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 	if write := logWriters[l.o.format]; write != nil {
-		return write(w, log)
+		return write(l.o.w, log)
 	}
 	about := outcome(e)
 	if l.window.From > 0 || l.window.To > 0 {
 		about = "in the whole run " + about
 	}
-	about, command, drawing := wrapped(e.Describe()+"; "+about, l.o.width()), l.a.command(), trace.ASCII(log, l.window)
-	if l.o.format == "md" {
-		about, command, drawing = display.Paragraphs(about)+"\n", display.Code(command), display.CodeBlock("", drawing)
-	}
-	_, err := fmt.Fprintf(w, "%s%s\n\n%s", about, command, drawing)
-	return err
+	t := &document.Table{Caption: e.Describe() + "; " + about, Drawing: trace.ASCII(log, l.window)}
+	return l.o.shown(frame.Frame{}, t)
 }
 
 // columns is the width of the terminal that standard output is, or 100.
@@ -230,7 +227,7 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	case l.story && l.byOrder:
 		return errors.New("--by-order cannot be given with --story: a story goes over time")
 	case l.story:
-		f, err := raceChart(scheduleOf(e), e.Postures[0], plots.Race{From: l.window.From, To: l.window.To,
+		f, err := views.Race(scheduleOf(e), e.Postures[0], plots.Race{From: l.window.From, To: l.window.To,
 			Names: l.o.look.names})
 		if err != nil {
 			return err
@@ -246,28 +243,11 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 		l.o.look.theme.Width = plots.DoubleColumn
 		drawing.LegendBelow = l.o.look.height == 0 // a height that is given is for the lanes
 	}
-	from, err := madeFrom(l.a, e)
+	from, err := views.OriginOf(e).By(l.a.command()).Picture()
 	if err != nil {
 		return err
 	}
 	return l.o.lanes(from, drawing)
-}
-
-// raceChart tells a race of a schedule, beside the same one with a fence where the posture has none.
-func raceChart(s *lease.Schedule, p lease.Posture, race plots.Race) (*plots.Figure, error) {
-	postures := []lease.Posture{p}
-	if i := slices.Index([]lease.Posture{lease.Unprotected, lease.Check}, p); i >= 0 {
-		postures = append(postures, []lease.Posture{lease.Fencing, lease.CheckFencing}[i])
-	}
-	var runs []*trace.Log
-	for _, p := range postures {
-		log, err := lease.Log(s, p)
-		if err != nil {
-			return nil, err
-		}
-		runs = append(runs, log)
-	}
-	return race.Figure(runs...)
 }
 
 // lanes writes lanes as a picture, in pages where they do not fit.
@@ -293,11 +273,4 @@ func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
 	o.remark("%d of %d lanes fit into a height of %.3g in: %d pages, %s to %s", fit, of, float64(high/vg.Inch),
 		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
 	return err
-}
-
-// remark writes a line to standard error unless --quiet is given.
-func (o *output) remark(format string, args ...any) {
-	if !o.quiet {
-		o.a.say(format, args...)
-	}
 }

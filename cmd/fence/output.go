@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -16,12 +15,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/cmd/shell"
-	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -221,7 +219,7 @@ func (o *output) aim() (err error) {
 	switch {
 	case o.main.Direct():
 	case o.isData():
-		beside = besideEnding
+		beside = views.Beside
 	case isPicture(o.format):
 		beside = plots.Beside
 	}
@@ -260,32 +258,12 @@ func unwritten(err error) error {
 	return fmt.Errorf("output = %q: cannot be written: %w", e.Name, e.Err)
 }
 
-// origin says what made a file that cannot say so itself, and what its columns are, so that frame.ReadFile gives back
-// the frame that was written.
-type origin struct {
-	Program  string        `json:"program"`
-	Command  string        `json:"command"`
-	Seed     *uint64       `json:"seed,omitempty"` // nil where nothing is drawn
-	Trials   int           `json:"trials,omitempty"`
-	Postures []string      `json:"postures,omitempty"`
-	Params   *lease.Params `json:"params,omitempty"` // of all but claims, each of which has its own
-	// Scenario is what was run, for a scenario.
-	Scenario json.RawMessage `json:"scenario,omitempty"`
-	Expected []outcomeRow    `json:"expected,omitempty"` // what became of what it expects
-	Frame    *frame.Schema   `json:"frame,omitempty"`
-}
-
-func originOf(a *app, e *fencekit.Experiment) origin {
-	return origin{Program: trace.Program, Command: a.command(),
-		Seed: &e.Seed, Trials: e.Trials, Postures: postureList(e.Postures), Params: &e.Params}
-}
-
 // commit writes the origin and moves both files to their places.
-func (o *output) commit(from origin, rows frame.Schema) error {
+func (o *output) commit(from views.Origin, rows frame.Schema) error {
 	if o.meta == nil {
 		return o.commitAlone()
 	}
-	b, err := from.beside(rows)
+	b, err := from.By(o.a.command()).File(rows)
 	if err != nil {
 		return err
 	}
@@ -293,13 +271,6 @@ func (o *output) commit(from origin, rows frame.Schema) error {
 		return err
 	}
 	return outfile.Commit(o.meta, o.main)
-}
-
-// beside returns the content of the file beside a file of rows.
-func (from origin) beside(rows frame.Schema) ([]byte, error) {
-	from.Frame = &rows
-	b, err := json.MarshalIndent(from, "", "  ")
-	return append(b, '\n'), err
 }
 
 // commitAlone moves a file to its place that is no table of rows, or says itself what made it. The file that an earlier
@@ -310,7 +281,7 @@ func (o *output) commitAlone() error {
 	if err := outfile.Commit(o.main); err != nil || o.main == nil || o.main.Direct() {
 		return err
 	}
-	if beside := o.file + besideEnding; isOurs(beside) {
+	if beside := o.file + views.Beside; isOurs(beside) {
 		if err := os.Remove(beside); err != nil {
 			return fmt.Errorf("output = %q: the file of an earlier result beside it cannot be removed: %w", o.file,
 				errors.Unwrap(err))
@@ -319,128 +290,9 @@ func (o *output) commitAlone() error {
 	return nil
 }
 
-// besideEnding is what the name of the file beside a file adds to its name.
-const besideEnding = ".meta.json"
-
 // isOurs says whether a file beside another is one that this program has written.
 func isOurs(name string) bool {
 	b, err := os.ReadFile(name)
 	var o struct{ Program string }
 	return err == nil && json.Unmarshal(b, &o) == nil && strings.HasPrefix(o.Program, "fence ")
-}
-
-// frame writes an experiment's frame in the form asked for, and an interrupted one to the screen alone.
-func (o *output) frame(e *fencekit.Experiment, f frame.Frame, err error, show func(frame.Frame) *sheet) error {
-	var stopped *fencekit.Interrupted
-	picture := isPicture(o.format)
-	if errors.As(err, &stopped) {
-		o.interrupted(stopped, f.Rows() > 0 && !picture)
-	}
-	if err != nil && (stopped == nil || f.Rows() == 0 || o.main != nil || picture) {
-		return err
-	}
-	if picture {
-		figure, err := o.chart(f)
-		if err != nil {
-			return err
-		}
-		return o.figure(e, figure)
-	}
-	if err := cmp.Or(o.whole(func(w io.Writer) error { return o.write(w, f, show) }), err); err != nil {
-		return err
-	}
-	return o.commit(originOf(o.a, e), f.Schema())
-}
-
-// whole writes what a function writes, or nothing if that fails.
-func (o *output) whole(write func(w io.Writer) error) error {
-	var b bytes.Buffer
-	if err := write(&b); err != nil {
-		return err
-	}
-	_, err := o.w.Write(b.Bytes())
-	return err
-}
-
-// rows writes a frame in a form of rows, and in any other the sheet that a person is shown of it.
-func (o *output) rows(w io.Writer, f frame.Frame, show func() *sheet) error {
-	if o.isData() {
-		return f.WriteAs(w, o.format)
-	}
-	return o.sheet(w, show())
-}
-
-// interrupted says how far an experiment came.
-func (o *output) interrupted(s *fencekit.Interrupted, some bool) {
-	done, total := frame.Grouped(int64(s.Done)), frame.Grouped(int64(s.Total))
-	switch {
-	case o.main != nil:
-		o.a.say("interrupted after %s of %s trials; nothing was written to %s", done, total, o.file)
-	case some && len(s.NotBegun) > 0:
-		o.a.say("interrupted after %s of %s trials; figures below cover those; not begun: %s", done, total,
-			few(s.NotBegun, 3))
-	case some:
-		o.a.say("interrupted after %s of %s trials; figures below cover those", done, total)
-	default:
-		o.a.say("interrupted after %s of %s trials; there is nothing to show", done, total)
-	}
-}
-
-// few lists the first of many names, and says how many more there are. Names with commas stand between semicolons.
-func few(names []string, n int) string {
-	between := ", "
-	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ", ") }) {
-		between = "; "
-	}
-	if more := len(names) - n; more > 1 {
-		return strings.Join(names[:n], between) + " and " + frame.Grouped(int64(more)) + " more"
-	}
-	return strings.Join(names, between)
-}
-
-// spelled are signs of captions and cells in ASCII. Go reads us as it does µs.
-var spelled = strings.NewReplacer("…", "...", "µ", "u")
-
-// isData says whether the form is one of rows for programs.
-func (o *output) isData() bool { return o.format == "csv" || o.format == "json" }
-
-// write is rows for the frame of an experiment: its sheet gets the caption, and the heat map if there is one.
-func (o *output) write(w io.Writer, f frame.Frame, show func(frame.Frame) *sheet) error {
-	if o.isData() {
-		return f.WriteAs(w, o.format)
-	}
-	s := show(f)
-	s.caption = []string{f.Caption(), o.a.command()}
-	if o.ascii {
-		s.caption[0] = spelled.Replace(s.caption[0])
-		for _, line := range s.rows {
-			for j := range line {
-				line[j] = spelled.Replace(line[j])
-			}
-		}
-	}
-	if o.draw != nil {
-		var err error
-		if s.drawing, err = o.draw(f); err != nil {
-			return err
-		}
-		if o.ascii {
-			s.drawing = strings.ReplaceAll(s.drawing, "µ", "u") // of the same width, so that nothing moves
-		}
-	}
-	switch o.format {
-	case "heat":
-		return s.drawn(w, o.width())
-	case "table": // not fitted to the terminal: figures are never cut
-		return s.text(w, o.width())
-	}
-	return o.sheet(w, s)
-}
-
-// width is how wide text may be: as wide as a screen, or as the terminal that it goes to if that is less.
-func (o *output) width() int {
-	if o.main != nil {
-		return screen
-	}
-	return min(screen, o.a.width())
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"strings"
 
 	"fence/fencekit"
@@ -53,8 +52,8 @@ kind of picture.
 - fails: it does not, and a sentence says why.
 `
 
-// resultsPage writes docs/results.md.
-func resultsPage(w io.Writer) error {
+// resultsPage is docs/results.md.
+func resultsPage() string {
 	var b strings.Builder
 	b.WriteString(pageHead + markdownOf(fencekit.Columns(), nil))
 	all := frame.Must(claims.Frame(nil)).Info()
@@ -64,8 +63,7 @@ func resultsPage(w io.Writer) error {
 		"What the audit counts depends on the family of the log. Counters that the experiments have too share their names.\n")
 	auditMeanings(&b)
 	eventWords(&b)
-	_, err := io.WriteString(w, b.String()+pageTail)
-	return err
+	return b.String() + pageTail
 }
 
 // markdownOf returns a table of the page. These depend on no input, so an error is a mistake in the program.

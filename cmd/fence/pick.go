@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/lists"
+	"fence/internal/views"
 )
 
 // seeker holds the flags that look for a run worth seeing.
@@ -97,7 +98,7 @@ func (s *seeker) say(l *lanes, e *fencekit.Experiment) {
 		l.m.remark("%s", s.picked.Note)
 	}
 	if !slices.ContainsFunc(s.picked.Postures, func(p lease.Posture) bool { return p.Name == posture.Name }) {
-		l.m.remark("under %s it does not show; it does under %s", posture.Name, listed(postureList(s.picked.Postures)))
+		l.m.remark("under %s it does not show; it does under %s", posture.Name, lists.Said(views.PostureNames(s.picked.Postures), "and"))
 	}
 	l.m.remark("without looking for it: %s", quotedCommand(s.direct(l, e)))
 }

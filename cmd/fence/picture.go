@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -16,10 +15,9 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit"
-	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
-	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
 )
@@ -177,24 +175,9 @@ func (l *look) on(f *plots.Figure) {
 	}
 }
 
-// madeFrom says what a picture is made from.
-func madeFrom(a *app, e *fencekit.Experiment) (plots.Origin, error) {
-	params, err := json.Marshal(struct {
-		Trials   int           `json:"trials,omitempty"`
-		Postures []string      `json:"postures,omitempty"`
-		Params   *lease.Params `json:"params"`
-	}{e.Trials, postureList(e.Postures), &e.Params})
-	return plots.Origin{Program: trace.Program, Command: a.command(), Seed: strconv.FormatUint(e.Seed, 10),
-		Params: string(params)}, err
-}
-
-func postureList(postures []lease.Posture) (names []string) {
-	return lists.Map(postures, func(p lease.Posture) string { return p.Name })
-}
-
 // figure writes a picture of an experiment.
 func (o *output) figure(e *fencekit.Experiment, f *plots.Figure) error {
-	from, err := madeFrom(o.a, e)
+	from, err := views.OriginOf(e).By(o.a.command()).Picture()
 	if err != nil {
 		return err
 	}

@@ -28,6 +28,13 @@ func (a *app) progress(quiet bool) (report func(done, total int), wipe func()) {
 	}
 }
 
+// counted is progress of something else than trials.
+func (a *app) counted(quiet bool, what string) (report func(done, total int), wipe func()) {
+	report, wipe = a.progress(quiet)
+	a.meter.count(what)
+	return report, wipe
+}
+
 // paging returns a function that shows how many pages are drawn.
 func (a *app) paging(quiet bool) func(done, total int) {
 	report, over := a.counted(quiet, pageByPage)
@@ -65,6 +72,13 @@ func (m *meter) report(done, total int) {
 		count += " " + m.what
 	}
 	m.show(fmt.Sprintf("%s, %s left", count, left.Round(time.Second)))
+}
+
+// count wipes the line, and names what is counted next. No meter counts nothing.
+func (m *meter) count(what string) {
+	if m.wipe(); m != nil {
+		m.what = what
+	}
 }
 
 // covered shows how far something came whose end is not known.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -14,6 +13,9 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/display"
+	"fence/internal/document"
+	"fence/internal/views"
 )
 
 // subject is what run runs: a scenario, or an algorithm of a family.
@@ -126,26 +128,20 @@ func (r *scenarioRun) write(run *ran) error {
 			return err
 		}
 		if r.violated != nil {
-			drawing.Title = "Violated: " + few(r.violated, 3)
+			drawing.Title = "Violated: " + views.Few(r.violated, 3)
 			drawing.Legend = strings.TrimSuffix(run.title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
 		}
 		return r.o.lanes(fromLog(r.a, run.log), drawing)
+	}
+	if write := logWriters[r.o.format]; write != nil {
+		return r.o.log(write, run.log)
 	}
 	rows, err := h.rows()
 	if err != nil {
 		return err
 	}
-	err = r.o.whole(func(w io.Writer) error {
-		if writer := logWriters[r.o.format]; writer != nil {
-			return writer(w, run.log)
-		}
-		return r.o.rows(w, rows, func() *sheet { return r.sheet(h, run) })
-	})
-	if err != nil {
-		return err
-	}
-	return r.o.commit(origin{Program: trace.Program, Command: r.a.command(), Seed: &run.log.Header.Seed, Scenario: run.params,
-		Expected: outcomes(run.expected)}, rows.Schema())
+	from := views.Origin{Seed: &run.log.Header.Seed, Scenario: run.params, Expected: outcomes(run.expected)}
+	return r.o.rows(from, rows, func(frame.Frame) *document.Table { return r.sheet(h, run) })
 }
 
 // ending says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.
@@ -158,11 +154,15 @@ func (run *ran) ending() audit.Verdict {
 }
 
 // sheet is what a person is shown of a run.
-func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
+func (r *scenarioRun) sheet(h *happened, run *ran) *document.Table {
 	s := h.sheet(h.all(), false)
-	s.caption = []string{fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program), r.a.command()}
+	s.Answer = views.VerdictAnswer("In this run", run.expected)
+	if run.verdict.Outcome != audit.OK {
+		s.Answer = views.VerdictAnswer("In this run, which did not come to its end", run.expected)
+	}
+	s.Caption = fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
 	if legend := h.legend(); legend != "" {
-		s.notes = append(s.notes, legend)
+		s.Notes = append(s.Notes, legend)
 	}
 	for _, c := range run.messages {
 		text := fmt.Sprintf("messages of type %s: %d sent, %d received", c.Type, c.Sent, c.Received)
@@ -172,23 +172,23 @@ func (r *scenarioRun) sheet(h *happened, run *ran) *sheet {
 		if c.Duplicated > 0 {
 			text += fmt.Sprintf(", %d of them copies that the network made", c.Duplicated)
 		}
-		s.notes = append(s.notes, text)
+		s.Notes = append(s.Notes, text)
 	}
 	for _, e := range run.expected {
 		text := judged(e)
 		if r.o.format == "tex" { // a caption is no place for a list
-			s.drawing += wrapped(text, typewritten)
+			s.Drawing += display.Hang(document.Typewritten, "", text)
 			continue
 		}
-		s.notes = append(s.notes, text)
+		s.Notes = append(s.Notes, text)
 	}
-	if s.drawing != "" {
-		s.drawing += "\n"
+	if s.Drawing != "" {
+		s.Drawing += "\n"
 	}
-	s.notes = slices.Concat(s.notes, run.excuses, run.measured, []string{run.ending().String()})
+	s.Notes = slices.Concat(s.Notes, run.excuses, run.measured, []string{run.ending().String()})
 	if r.twiceSentence != "" {
-		s.notes = append(s.notes, r.twiceSentence)
+		s.Notes = append(s.Notes, r.twiceSentence)
 	}
-	s.drawing += r.o.textLanes(run.log, r.width)
+	s.Drawing += r.o.textLanes(run.log, r.width)
 	return s
 }

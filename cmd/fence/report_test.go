@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,11 +15,14 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"fence/data"
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/plots"
+	"fence/report"
 )
 
 // brokenParts is an engine whose fence admits whatever comes.
@@ -27,6 +31,25 @@ func brokenParts() lease.Parts {
 		p.Rule = lease.Always
 		return lease.Fates(t, p, t.Schedule.Params.Margin, each)
 	}}
+}
+
+// section is a table of the report, and how many trials it was published with.
+type section struct {
+	name, title string
+	trials      int
+}
+
+func sections() []section {
+	return []section{
+		{"compare", "The postures side by side", 150}, {"postures", "All postures", 150},
+		{"sources", "Each source of failure on its own", 150}, {"pauses", "Pauses alone: the window between check and send", 150},
+		{"steps", "Clock steps alone: what a margin is worth", 150}, {"delay", "Delay alone: a write in flight", 150},
+		{"drift", "What a margin absorbs: drift, and not a step", fencekit.DriftTrials}, {"margin", "The dial of the expiry check", 80},
+		{"lease-margin", "Lease and margin together", 40}, {"failover", "A lock service that fails over", 150},
+		{"failover-two-writes", "What strict fencing costs: two writes a hold", 150}, {"control", "The control", fencekit.ControlTrials},
+		{"read-modify-write", "Sections that read, modify and write", 150},
+		{"published", "Where the published text is silent or slips", 20_000},
+	}
 }
 
 // reported is what "fence report -o out" writes, by name without the folder. It is run once for the tests that only read.
@@ -115,7 +138,7 @@ func TestReportIsWhole(t *testing.T) {
 	}
 	for i, s := range sections() {
 		o := origins[i]
-		if o.Table != s.name || o.Trials != (&app{most: fewTrials()}).atMost(s.experiment().Trials) || o.Command != "fence report -o deep/out" ||
+		if o.Table != s.name || o.Trials != (&app{most: fewTrials()}).atMost(s.trials) || o.Command != "fence report -o deep/out" ||
 			(o.Params["writes"] == 2.0) != (s.name == "failover-two-writes") {
 			t.Errorf("%s: origin: got %+v", s.name, o)
 		}
@@ -248,34 +271,6 @@ func TestParagraphsAboutMargins(t *testing.T) {
 	}
 }
 
-func TestTheCostOfTheLastCorruption(t *testing.T) {
-	dial := func(aborted, destroyed []int64) string {
-		f, err := frame.New(frame.Floats("margin_ms", []float64{0, 250, 500, 1000}), frame.Ints("aborted", aborted),
-			frame.Ints("work_destroyed", destroyed))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return costs(newView(f))
-	}
-	for _, c := range []struct {
-		aborted, destroyed []int64
-		want               string
-	}{
-		{[]int64{10, 20, 50, 2000}, []int64{9, 9, 4, 3}, "Each destroyed write that a wider margin saves has its price in " +
-			"aborts: from 0 to 500 ms 5 for 40 aborts more, 8 each; from 500 to 1,000 ms 1 for 1,950 aborts more."},
-		{[]int64{10, 20, 50, 2000}, []int64{9, 9, 4, 4}, "Each destroyed write that a wider margin saves has its price in " +
-			"aborts: from 0 to 500 ms 5 for 40 aborts more, 8 each. Of the rest, 4, none is saved by the 1,950 aborts more " +
-			"from 500 ms to the end of the dial."},
-		{[]int64{10, 20, 50, 90}, []int64{1, 0, 1, 0}, "Each destroyed write that a wider margin saves has its price in " +
-			"aborts: from 0 to 250 ms 1 for 10 aborts more."},
-		{[]int64{10, 20, 50, 90}, []int64{1, 1, 1, 1}, "No wider margin saves a destroyed write, for 80 aborts more."},
-	} {
-		if got := dial(c.aborted, c.destroyed); got != c.want {
-			t.Errorf("got  %s\nwant %s", got, c.want)
-		}
-	}
-}
-
 func TestClaims(t *testing.T) {
 	t.Chdir(t.TempDir())
 	out := fine(t, "claims", "--all")
@@ -324,12 +319,12 @@ func TestAudit(t *testing.T) {
 	fine(t, "lanes", "--seed", "7", "-o", "run.ndjson")
 	fine(t, "lanes", "--seed", "7", "--sources", "none", "-o", "quiet.log")
 	fine(t, "lanes", "--seed", "7", "-o", "lanes.md")
-	log, ndjson := fence("audit", "run.log"), fence("audit", "run.ndjson")
+	log, ndjson := fence("audit", "run.log", "--all"), fence("audit", "run.ndjson", "--all")
 	if log.code != exitFound || tale(log.out) != tale(ndjson.out) || !strings.Contains(log.out, "work_destroyed") {
 		t.Errorf("got %d and %d:\n%s\n%s", log.code, ndjson.code, log.out, ndjson.out)
 	}
 	if r := fenceWith(context.Background(), files(t)["run.ndjson"], "audit",
-		"-"); r.code != exitFound || tale(r.out) != tale(log.out) {
+		"-", "--all"); r.code != exitFound || tale(r.out) != tale(log.out) {
 		t.Errorf("standard input: got %d", r.code)
 	}
 	quiet := fence("audit", "quiet.log")
@@ -460,4 +455,35 @@ func cell(t *testing.T, rows []map[string]any, where, column string) float64 {
 		t.Fatalf("%s, %s: got %v, want a number", where, column, found[0][column])
 	}
 	return x
+}
+
+// A program gets the tables and figures that the command writes.
+func TestTheLibraryWritesTheSameReport(t *testing.T) {
+	t.Chdir(t.TempDir())
+	e := fencekit.New()
+	e.Params.Horizon = 10 * time.Second
+	r := frame.Must(report.Experiment(t.Context(), e))
+	if err := r.Save("go"); err != nil {
+		t.Fatal(err)
+	}
+	if code := (&app{ctx: t.Context(), args: words("report -o cmd --horizon 10s"), stdout: io.Discard, stderr: os.Stderr, dpi: 20}).run(); code != 0 {
+		t.Fatalf("exit code %d", code)
+	}
+	all, compared := files(t), 0
+	for name, want := range all {
+		name, ofCommand := strings.CutPrefix(name, "cmd/")
+		got, there := all["go/"+name]
+		if ofCommand && !strings.HasSuffix(name, ".png") && !strings.Contains(want, "fence report -o cmd") {
+			compared++
+			there = got == want
+		} else if strings.HasSuffix(name, ".txt") { // what a figure shows stands before the command that made it
+			there = strings.HasPrefix(got, want[:strings.LastIndex(strings.TrimSpace(want), "\n\n")])
+		}
+		if ofCommand && !there {
+			t.Errorf("%s is missing or differs", name)
+		}
+	}
+	if compared < 20 {
+		t.Errorf("only %d files were compared", compared)
+	}
 }

@@ -137,15 +137,6 @@ func TestFindingsOfAPage(t *testing.T) {
 	}
 }
 
-func TestAnchors(t *testing.T) {
-	for _, c := range [][2]string{{"The control", "the-control"}, {"What a margin absorbs: drift, and not a step",
-		"what-a-margin-absorbs-drift-and-not-a-step"}, {"µ 1", "-1"}} {
-		if got := anchor(c[0]); got != c[1] {
-			t.Errorf("%s: got %s, want %s", c[0], got, c[1])
-		}
-	}
-}
-
 // A report that cannot draw in its folder writes nothing.
 func TestAReportWhoseFiguresHaveNoPlace(t *testing.T) {
 	t.Chdir(t.TempDir())

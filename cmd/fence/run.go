@@ -18,6 +18,8 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/internal/document"
+	"fence/internal/views"
 )
 
 // scenarioRun holds the flags of a run of a scenario.
@@ -131,27 +133,19 @@ func (r *scenarioRun) lists() error {
 		return err
 	}
 	defer r.o.close()
-	s := &sheet{caption: []string{"scenarios and families that come with the program", r.a.command()}, labels: 2,
-		head: []string{"name", "title"}}
+	s := &document.Table{Caption: "scenarios and families that come with the program", Fit: true, Labels: 2,
+		Head: []string{"name", "title"}}
 	for _, name := range scenario.Shipped() {
 		loaded, err := scenario.Load(name)
 		if err != nil {
 			return err
 		}
-		s.rows = append(s.rows, []string{name, loaded.Title()})
+		s.Rows = append(s.Rows, []string{name, loaded.Title()})
 	}
 	for _, f := range families.All {
-		s.rows = append(s.rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title, len(f.Algorithms), f.Name)})
+		s.Rows = append(s.Rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title, len(f.Algorithms), f.Name)})
 	}
-	return r.listed(s)
-}
-
-// listed writes a list.
-func (r *scenarioRun) listed(s *sheet) error {
-	if err := r.o.whole(func(w io.Writer) error { return r.o.sheet(w, s) }); err != nil {
-		return err
-	}
-	return r.o.commitAlone()
+	return r.o.cells(s)
 }
 
 // source writes the file of a scenario.
@@ -207,7 +201,7 @@ func (r *scenarioRun) changed(s *scenario.Scenario) (*scenario.Scenario, error) 
 			errs = append(errs, fmt.Errorf("delay = %q: must be MESSAGE=DELAY, such as m1=80ms", text))
 		case !slices.Contains(s.Messages(), of):
 			errs = append(errs, fmt.Errorf("delay = %q: there is no message %q; must be one of %s", text, of,
-				few(s.Messages(), 10)))
+				views.Few(s.Messages(), 10)))
 		default:
 			changes = append(changes, change{of + ".delay", delay})
 		}
@@ -287,7 +281,7 @@ func (r *scenarioRun) run(name string) error {
 		return err
 	}
 	if unmet := run.result.Unmet; len(unmet) > 0 {
-		r.o.remark("%s decides about what never was: %s", r.script, few(unmet, 5))
+		r.o.remark("%s decides about what never was: %s", r.script, views.Few(unmet, 5))
 	}
 	run.log.Header.Command = r.a.command()
 	if err := r.again(s); err != nil {

@@ -15,6 +15,7 @@ import (
 	"unicode/utf8"
 
 	"fence/fencekit"
+	"fence/internal/document"
 )
 
 var update = flag.Bool("update", false, "write the golden files of testdata anew; commit only differences that you can explain")
@@ -174,7 +175,7 @@ func TestTablesFitAScreen(t *testing.T) {
 			t.Errorf("%s: got exit code %d and %d bytes", args, r.code, len(r.out))
 		}
 		for line := range strings.Lines(r.out) {
-			if n := utf8.RuneCountInString(strings.TrimRight(line, "\n")); n > screen && !strings.HasPrefix(line,
+			if n := utf8.RuneCountInString(strings.TrimRight(line, "\n")); n > document.Wide && !strings.HasPrefix(line,
 				"fence ") {
 				t.Errorf("%s: a line of %d columns: %s", args, n, line)
 			}
@@ -578,7 +579,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 	if got, want := fine(t, "version"), "fence 0.1.0, log format 1\n"; got != want {
 		t.Errorf("version: got %q, want %q", got, want)
 	}
-	if got := fine(t); !strings.Contains(got, "Commands:") {
+	if got := fine(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {
 		t.Errorf("no argument: got\n%s", got)
 	}
 }

@@ -8,11 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/document"
+	"fence/internal/views"
 )
 
 // single makes a command about one run under one posture. What act writes goes where the output goes, once it is whole.
@@ -78,7 +79,7 @@ func outcome(e *fencekit.Experiment) string {
 		switch {
 		case n == 0:
 		case lease.Counter(k) == lease.BothHeldTime:
-			parts = append(parts, lease.Counter(k).String()+" "+short(float64(n)/1e6))
+			parts = append(parts, lease.Counter(k).String()+" "+views.Short(float64(n)/1e6))
 		default:
 			parts = append(parts, lease.Counter(k).String()+" "+strconv.FormatInt(n, 10))
 		}
@@ -162,19 +163,19 @@ func chosen(hold, did string) string {
 func tell(w io.Writer, a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) error {
 	var b strings.Builder
 	if format == "md" {
-		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), paragraph(e.Describe()), display.Code(a.command()))
+		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()), display.Code(a.command()))
 	} else {
-		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, wrapped(e.Describe(), screen), a.command())
+		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, display.Hang(document.Wide, "", e.Describe()), a.command())
 	}
 	if why != "" {
-		b.WriteString(wrapped(why, screen) + "\n")
+		b.WriteString(display.Hang(document.Wide, "", why) + "\n")
 	}
 	for _, sentence := range story.Sentences {
 		if format == "md" {
-			b.WriteString("- " + paragraph(sentence) + "\n")
+			b.WriteString("- " + display.Paragraphs(sentence) + "\n")
 			continue
 		}
-		shell.Hang(&b, screen, sentence[:14], sentence[14:])
+		b.WriteString(display.Hang(document.Wide, sentence[:14], sentence[14:]))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -256,7 +256,7 @@ func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 // The descriptions of the flags stand below one another.
 func TestHelpIsAligned(t *testing.T) {
 	flag := regexp.MustCompile(`^ +(?:-[a-z], )?--[a-z-]+(?: [^ ]+)?   +`)
-	for _, c := range commands(&app{}) {
+	for _, c := range newRoot(new(app)).Commands() {
 		at := map[int]bool{}
 		for line := range strings.Lines(fine(t, c.Name(), "-h")) {
 			if m := flag.FindString(line); m != "" {

@@ -2,16 +2,13 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/plots"
 )
 
 // This file has what commands share whose result is one table, one picture or one text.
@@ -95,57 +92,4 @@ func (r *scenarioRun) logOf(name string) (*trace.Log, error) {
 		return nil, fmt.Errorf("-n, --set and --seed are for a run: must not be given with the log %s", name)
 	}
 	return r.o.timeline(r.cmd, name, logs)
-}
-
-// table writes every column of a frame; on a terminal its first rows.
-func (o *output) table(f frame.Frame, err error) error {
-	const firstRows = 20
-	if err != nil {
-		return err
-	}
-	show := func(f frame.Frame) *sheet {
-		s := everyColumn(f)
-		if len(s.rows) > firstRows && !o.full() {
-			s.rows, s.notes = s.rows[:firstRows], []string{fmt.Sprintf("--all shows all %s rows.", frame.Grouped(int64(len(s.rows))))}
-		}
-		return s
-	}
-	if err := o.whole(func(w io.Writer) error { return o.write(w, f, show) }); err != nil {
-		return err
-	}
-	return o.commit(origin{Program: trace.Program, Command: o.a.command()}, f.Schema())
-}
-
-// everyColumn shows the leading columns of text as labels, and each interval beside its figure.
-func everyColumn(f frame.Frame) *sheet {
-	var labels, figures []figure
-	numbers := newView(f).floats
-	for _, name := range f.Columns() {
-		_, notText := frame.Cell[string](f, name, 0)
-		switch of := strings.TrimSuffix(strings.TrimSuffix(name, "_low"), "_high"); {
-		case labels == nil || figures == nil && notText == nil:
-			labels = append(labels, exact(name))
-		case numbers[of] == nil || numbers[of+"_low"] == nil || numbers[of+"_high"] == nil:
-			figures = append(figures, exact(name))
-		case name == of:
-			figures = append(figures, figure{label: name + " [95 %]", cell: func(v *view, i int) string { return v.mean(name, i) }})
-		}
-	}
-	s := list(labels, figures...)(f)
-	s.notes = nil
-	return s
-}
-
-func (o *output) picture(f *plots.Figure, err error) error {
-	if err != nil {
-		return err
-	}
-	return o.figureFrom(plots.Origin{Program: trace.Program, Command: o.a.command(), Params: "{}"}, f)
-}
-
-func (o *output) verbatim(text string) error {
-	if _, err := io.WriteString(o.w, text); err != nil {
-		return err
-	}
-	return o.commitAlone()
 }

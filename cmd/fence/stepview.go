@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"fence/cmd/shell"
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/lists"
@@ -212,7 +211,7 @@ func (v *stepper) eventLines(width int) []string {
 	parts = append(parts, v.stamps()...)
 	var lines []string
 	for _, p := range parts {
-		lines = append(lines, shell.Lines(display.Line(p), width)...)
+		lines = append(lines, display.Wrap(display.Line(p), width)...)
 	}
 	return lines
 }
@@ -262,5 +261,5 @@ func (v *stepper) helpLines(width int) []string {
 	e := v.event()
 	lines := strings.Split(strings.TrimSuffix(stepKeys, "\n"), "\n")
 	meaning := cmp.Or(e.Kind.Doc(), "A word that this program does not know; it is shown and passed over.")
-	return append(append(lines, ""), shell.Lines(string(e.Kind)+": "+meaning, width)...)
+	return append(append(lines, ""), display.Wrap(string(e.Kind)+": "+meaning, width)...)
 }

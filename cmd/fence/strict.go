@@ -23,7 +23,7 @@ func (o *output) decided(shown bool, v audit.Verdict) error {
 		return nil
 	}
 	if !shown {
-		o.a.say("%s", v)
+		o.remark("%s", v)
 	}
 	return errUnknown
 }

@@ -12,22 +12,11 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/document"
+	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
 )
-
-// commands returns every command, in the order of help.
-func commands(a *app) []*cobra.Command {
-	return []*cobra.Command{
-		reportCommand(a), labCommand(a),
-		compareCommand(a), sourcesCommand(a), marginCommand(a), driftCommand(a), failoverCommand(a), controlCommand(a),
-		gridCommand(a), adviseCommand(a),
-		scheduleCommand(a), lanesCommand(a), trialsCommand(a), explainCommand(a), auditCommand(a),
-		runCommand(a), costsCommand(a), causalityCommand(a), stepCommand(a), playerCommand(a),
-		graphCommand(a), snapshotCommand(a), historyCommand(a), timeCommand(a), gpsCommand(a), clockCommand(a), measureCommand(a), atomicityCommand(a),
-		promisesCommand(a), claimsCommand(a), versionCommand(a), columnsCommand(a),
-	}
-}
 
 var tableForms = []string{"table", "csv", "json", "md", "html", "tex"}
 
@@ -43,10 +32,24 @@ type shown struct {
 	trials   int
 	drawn    int // trials of a picture, if others are not asked for; 0 is the same
 	postures string
-	table    func(frame.Frame) *sheet
-	wide     func(frame.Frame) *sheet
+	table    func(frame.Frame) *document.Table
+	wide     func(frame.Frame) *document.Table
+	answer   func(frame.Frame) string                 // nil for a command that has no one question
 	chart    func(frame.Frame) (*plots.Figure, error) // nil for a command that draws no picture
 	pictured []string                                 // flags of the command that are of its picture alone
+}
+
+// of returns the table of a frame. Only a whole experiment has an answer.
+func (s shown) of(f frame.Frame, wide, whole bool) *document.Table {
+	show := s.table
+	if wide {
+		show = s.wide
+	}
+	t := show(f)
+	if s.answer != nil && whole {
+		t.Answer = s.answer(f)
+	}
+	return t
 }
 
 // sweep makes a command of an experiment that returns a frame.
@@ -106,10 +109,7 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 		e.Progress = report
 		f, err := experiment(a.ctx, m, e)
 		wipe()
-		if o.wide {
-			return o.frame(&e, f, err, s.wide)
-		}
-		return o.frame(&e, f, err, s.table)
+		return o.frame(&e, f, err, func(f frame.Frame) *document.Table { return s.of(f, o.wide, err == nil) })
 	}
 	return cmd
 }
@@ -127,8 +127,8 @@ func compareCommand(a *app) *cobra.Command {
   fence compare --pause 'file(pauses.csv,pause_ms)'     the column pause_ms of the file`,
 	}
 	p.add(cmd)
-	return sweep(a, cmd, wantsSchedule, shown{trials: 150, postures: "unprotected,check,fencing", table: scoreboard, wide: transposed,
-		chart: p.postures, pictured: []string{"per"}}, fencekit.Compare)
+	return sweep(a, cmd, wantsSchedule, shown{trials: 150, postures: "unprotected,check,fencing", table: views.Compare,
+		wide: views.CompareWide, answer: views.CompareAnswer, chart: p.postures, pictured: []string{"per"}}, fencekit.Compare)
 }
 
 func sourcesCommand(a *app) *cobra.Command {
@@ -138,13 +138,9 @@ func sourcesCommand(a *app) *cobra.Command {
 		Long:  "Sources shows which faults do the damage. It runs the experiment without faults, with each kind alone, and with the\npublished three together.",
 		Example: `  fence sources
   fence sources --postures unprotected --drift 1000 -f csv`,
-	}, 0, shown{trials: 150, postures: "unprotected,check,fencing", table: sourceSheet, wide: wide(2), chart: sourceChart},
-		fencekit.Sources)
+	}, 0, shown{trials: 150, postures: "unprotected,check,fencing", table: views.Sources, wide: views.Wide(2),
+		answer: views.SourcesAnswer, chart: plots.Sources{}.Figure}, fencekit.Sources)
 }
-
-var sourceSheet = list([]figure{plainly("sources", "sources"), plainly("posture", "posture")},
-	shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"), counted("both held, moments", "both_held"))
 
 func marginCommand(a *app) *cobra.Command {
 	var d dial
@@ -161,8 +157,8 @@ chosen margin, and uses 20,000 trials by default.`,
   fence margin --chosen 1s -o dial.svg`,
 	}
 	d.add(cmd)
-	return sweepOf(a, cmd, 0, shown{trials: 80, drawn: dialTrials, postures: "check", table: marginSheet, wide: wide(2), chart: d.chart,
-		pictured: []string{"chosen", "wild", "pareto", "per"}},
+	return sweepOf(a, cmd, 0, shown{trials: 80, drawn: views.DialTrials, postures: "check", table: views.Margins,
+		wide: views.Wide(2), answer: views.MarginAnswer, chart: d.chart, pictured: []string{"chosen", "wild", "pareto", "per"}},
 		func(ctx context.Context, m *model, e fencekit.Experiment) (frame.Frame, error) {
 			list, err := d.margins(m, &e)
 			if err != nil {
@@ -200,21 +196,11 @@ one just larger than what the slowest clock loses during a lease.`,
 		Example: `  fence drift
   fence drift --lease 30s
   fence drift --step 5ms`,
-	}, 0, shown{trials: fencekit.DriftTrials, postures: "check", table: driftSheet, wide: wide(3), chart: driftChart},
+	}, 0, shown{trials: fencekit.DriftTrials, postures: "check", table: views.Drift, wide: views.Wide(3), chart: views.DriftChart},
 		func(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
 			return fencekit.Drift(ctx, e, fencekit.DefaultRates())
 		})
 }
-
-var driftSheet = list([]figure{plainly("sources", "sources"), plainly("rate error, ppm", "drift_ppm"),
-	plainly("margin ms", "margin_ms")}, plainly("sent", "sent"), plainly("aborted", "aborted"),
-	counted("sent though over", "sent_over"))
-
-var marginSheet = list([]figure{plainly("margin ms", "margin_ms"), plainly("posture", "posture")},
-	shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"), plainly("an hour", "work_destroyed_per_hour"),
-	plainly("of a million sent", "work_destroyed_per_million"), counted("margins cancelled", "margins_cancelled"),
-	plainly("both held, ms", "both_held_ms"))
 
 func failoverCommand(a *app) *cobra.Command {
 	return sweep(a, &cobra.Command{
@@ -226,14 +212,9 @@ it shows what strict fencing costs.`,
 		Example: `  fence failover
   fence failover --writes 2
   fence failover --release owner+token --failover-loses 1-5`,
-	}, 0, shown{trials: 150, postures: "fencing,strict", table: failoverSheet, wide: wide(2), chart: failoverChart},
-		fencekit.Failover)
+	}, 0, shown{trials: 150, postures: "fencing,strict", table: views.Failover, wide: views.Wide(2),
+		answer: views.FailoverAnswer, chart: plots.Failover{}.Figure}, fencekit.Failover)
 }
-
-var failoverSheet = list([]figure{plainly("failover", "failover"), plainly("posture", "posture")},
-	plainly("sent", "sent"), counted("refused", "refused"), counted("refused within promise", "refused_live"),
-	counted("same-token overwrites", "same_token"), counted("newer overwritten", "newer_overwritten"),
-	counted("work destroyed", "work_destroyed"))
 
 func controlCommand(a *app) *cobra.Command {
 	return sweep(a, &cobra.Command{
@@ -243,17 +224,8 @@ func controlCommand(a *app) *cobra.Command {
 		Example: `  fence control
   fence control --postures all --trials 1000
   fence control --early-release      the control that this option breaks`,
-	}, 0, shown{trials: fencekit.ControlTrials, postures: "unprotected,check,fencing", table: controlSheet,
-		wide: controlSheet}, fencekit.Control)
-}
-
-func controlSheet(f frame.Frame) *sheet {
-	s := list([]figure{plainly("posture", "posture")}, plainly("trials", "trials"),
-		plainly("seeds differing", "seeds_differing"),
-		plainly("schedules differing", "schedules_differing"), plainly("both held, moments", "both_held"),
-		plainly("both held, ms", "both_held_ms"), plainly("identical", "identical"))(f)
-	s.notes, s.legend = nil, ""
-	return s
+	}, 0, shown{trials: fencekit.ControlTrials, postures: "unprotected,check,fencing", table: views.Control,
+		wide: views.Control}, fencekit.Control)
 }
 
 func gridCommand(a *app) *cobra.Command {
@@ -277,22 +249,15 @@ posture and each combination of the others. Darker means more. -f heat writes on
 	cmd.Flags().StringArrayVar(&vary, "vary", nil,
 		"a parameter and its values: `name=value,...`, or name=from..to/step; may be given several times")
 	h.add(cmd)
-	show := func(f frame.Frame) *sheet {
-		var labels []figure
-		for _, name := range append(h.axes[:len(h.axes):len(h.axes)], "posture") {
-			labels = append(labels, plainly(strings.ReplaceAll(name, "_", " "), name))
-		}
-		return list(labels, shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-			counted("work destroyed", "work_destroyed"), counted("lost updates", "lost_updates").where("lost_updates"),
-			plainly("both held, ms", "both_held_ms"))(f)
-	}
-	return sweepOf(a, cmd, 0, shown{trials: 150, postures: "unprotected,check,fencing", table: show,
-		wide: func(f frame.Frame) *sheet { return wide(len(axes) + 1)(f) }, chart: h.chart},
+	return sweepOf(a, cmd, 0, shown{trials: 150, postures: "unprotected,check,fencing",
+		table: func(f frame.Frame) *document.Table { return views.Grid(f, h.Axes) },
+		wide:  func(f frame.Frame) *document.Table { return views.Wide(len(axes) + 1)(f) },
+		chart: func(f frame.Frame) (*plots.Figure, error) { return h.Figure(f) }},
 		func(ctx context.Context, m *model, e fencekit.Experiment) (f frame.Frame, err error) {
 			if axes, err = m.axes(vary, e); err != nil {
 				return f, err
 			}
-			h.axes, h.varies = columnsOf(axes), axes[0].Name
+			h.Axes, h.varies = columnsOf(axes), axes[0].Name
 			if err := h.ready(m, m.out); err != nil {
 				return f, err
 			}

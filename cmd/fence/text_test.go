@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"fence/internal/display"
 )
 
 // oddName is markup in every format, and acts on a terminal.
@@ -105,23 +103,6 @@ func notText(format, out string) string {
 		out = verbatim[format].ReplaceAllString(out, "")
 	}
 	return markup[format].FindString(out)
-}
-
-func TestColumnsLineUpAndCutNamesDiffer(t *testing.T) {
-	s, long := &sheet{head: []string{"name", "n"}, labels: 1, clip: 12}, strings.Repeat("x", 20)
-	for _, name := range []string{"注文係", "e\u0301", "👨\u200d🔬", long + "1", long + "2", long + "a" + long, long + "b" + long} {
-		s.rows = append(s.rows, []string{name, "1"})
-	}
-	var b strings.Builder
-	if err := s.text(&b, screen); err != nil {
-		t.Fatal(err)
-	}
-	table, notes, _ := strings.Cut(strings.TrimSpace(b.String()), "\n\n")
-	for line := range strings.SplitSeq(table, "\n") {
-		if display.Width(line) != 15 || strings.Count(table, line) > 1 || !strings.Contains(notes, "[2] "+long+"b") {
-			t.Fatalf("%q is not 15 wide, comes twice or lacks its note:\n%s", line, &b)
-		}
-	}
 }
 
 func TestNoMessageFloods(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/document"
+	"fence/internal/views"
 )
 
 // shownSeeds is how many seeds a table of trials shows; the other forms hold all.
@@ -130,26 +132,15 @@ func (o *output) distribution(e *fencekit.Experiment, r *ranking, wipe func()) e
 	}
 	f, err := fencekit.Trials(o.a.ctx, *e)
 	wipe()
-	o.chart = distributionChart(counter, r.ecdf)
+	o.chart = views.Distribution(counter, r.ecdf)
 	return o.frame(e, f, err, nil)
 }
 
-var trialSheet = list([]figure{plainly("seed", "seed"), plainly("posture", "posture")},
-	plainly("attempts", "attempts"), plainly("sent", "sent"), plainly("aborted", "aborted"),
-	plainly("unlocked arrived", "unlocked_arrived"), plainly("unlocked applied", "unlocked_applied"),
-	plainly("work destroyed", "work_destroyed"), plainly("refused", "refused"), plainly("same token", "same_token"),
-	plainly("margins cancelled", "margins_cancelled"), plainly("lost updates", "lost_updates").where("lost_updates"),
-	plainly("both held", "both_held"), plainly("both held, ms", "both_held_ms"))
-
-func (o *output) trialView() func(frame.Frame) *sheet {
+func (o *output) trialView() func(frame.Frame) *document.Table {
 	if o.wide {
-		return wide(2)
+		return views.Wide(2)
 	}
-	return func(f frame.Frame) *sheet {
-		s := trialSheet(f)
-		s.notes, s.legend = nil, ""
-		return s
-	}
+	return views.Trials
 }
 
 func (o *output) top(e *fencekit.Experiment, counter string, n int, wipe func()) error {
@@ -172,10 +163,10 @@ func (o *output) trials(e *fencekit.Experiment, wipe func()) error {
 	}
 	f, err := fencekit.Trials(o.a.ctx, shown)
 	wipe()
-	return o.frame(e, f, err, func(f frame.Frame) *sheet {
+	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
 		s := o.trialView()(f)
 		if shown.Trials < e.Trials {
-			s.notes = []string{fmt.Sprintf("the first %d of %s seeds; %s", shown.Trials, frame.Grouped(int64(e.Trials)), rest)}
+			s.Notes = []string{fmt.Sprintf("the first %d of %s seeds; %s", shown.Trials, frame.Grouped(int64(e.Trials)), rest)}
 		}
 		return s
 	})
@@ -211,7 +202,7 @@ func (o *output) stream(e *fencekit.Experiment, wipe func()) error {
 	if err != nil {
 		return err
 	}
-	return o.commit(originOf(o.a, e), f.WithCaption(e.Describe()).Schema())
+	return o.commit(views.OriginOf(e), f.WithCaption(e.Describe()).Schema())
 }
 
 // rowStream writes batches of rows so that together they are what one frame of them all would be.

@@ -2,16 +2,11 @@ package shell_test
 
 import (
 	"fmt"
-	"strings"
 
 	"fence/cmd/shell"
 )
 
-func ExampleHang() {
-	var b strings.Builder
-	shell.Hang(&b, 40, "  trials  ", "runs an experiment and writes one row for each posture")
-	fmt.Print(b.String())
-	// Output:
-	//   trials  runs an experiment and writes
-	//           one row for each posture
+func ExampleQuoted() {
+	fmt.Println(shell.Quoted("run.log"), shell.Quoted("uniform(1s,4s)"))
+	// Output: run.log 'uniform(1s,4s)'
 }

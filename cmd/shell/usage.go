@@ -3,12 +3,14 @@ package shell
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"fence/fencekit/frame"
+	"fence/internal/display"
 )
 
 // Usage writes how a command is used, no wider than a screen. It is written out here and not as a template of cobra's,
@@ -22,11 +24,16 @@ func Usage(c *cobra.Command) error {
 	if c.HasExample() {
 		fmt.Fprintf(&b, "\nExamples:\n%s\n", c.Example)
 	}
-	if c.HasAvailableSubCommands() {
-		b.WriteString("\nCommands:\n")
+	rest := &cobra.Group{Title: "Commands"}
+	if len(c.Groups()) > 0 {
+		rest.Title = "Other commands"
+	}
+	for _, g := range append(slices.Clip(c.Groups()), rest) {
+		title := "\n" + g.Title + ":\n"
 		for _, s := range c.Commands() {
-			if s.IsAvailableCommand() {
-				Hang(&b, Screen, fmt.Sprintf("  %-*s ", s.NamePadding(), s.Name()), s.Short)
+			if s.IsAvailableCommand() && s.GroupID == g.ID {
+				b.WriteString(title + display.Hang(Screen, fmt.Sprintf("  %-*s ", s.NamePadding(), s.Name()), s.Short))
+				title = ""
 			}
 		}
 	}

@@ -3,11 +3,8 @@ package shell
 import (
 	"io"
 	"os"
-	"strings"
 
 	"golang.org/x/term"
-
-	"fence/internal/display"
 )
 
 // Screen is how wide text is that nobody gave a width, and Narrowest and Widest are what a width may be, in characters.
@@ -31,28 +28,4 @@ func Columns(w io.Writer, otherwise int) int {
 		}
 	}
 	return otherwise
-}
-
-// Lines breaks a text between words into lines of at most a width, as far as its words allow.
-func Lines(text string, width int) []string {
-	lines := []string{""}
-	for word := range strings.FieldsSeq(text) {
-		at := &lines[len(lines)-1]
-		switch {
-		case *at == "":
-			*at = word
-		case display.Width(*at)+1+display.Width(word) > width:
-			lines = append(lines, word)
-		default:
-			*at += " " + word
-		}
-	}
-	return lines
-}
-
-// Hang writes a text after a prefix, its further lines below the first one's beginning.
-func Hang(b *strings.Builder, width int, prefix, text string) {
-	indent := display.Width(prefix)
-	lines := Lines(display.Line(text), width-indent)
-	b.WriteString(prefix + strings.Join(lines, "\n"+strings.Repeat(" ", indent)) + "\n")
 }

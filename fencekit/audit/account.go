@@ -36,9 +36,13 @@ func about(d time.Duration) string {
 func (s *Story) summarise() {
 	h := s.history
 	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
+	doubt := func(format string, args ...any) {
+		say(format, args...)
+		s.Doubts = append(s.Doubts, s.Summary[len(s.Summary)-1])
+	}
 	unknown := lists.Count(h.holds, func(x *hold) bool { return x.outcome == holdUnknown })
 	if h.doubt != nil && h.counts[bothHeld] == 0 && h.doubt.open[bothHeld] != "" {
-		say("Whether two clients held a lock at once is unknown: %s.", h.doubt.open[bothHeld])
+		doubt("Whether two clients held a lock at once is unknown: %s.", h.doubt.open[bothHeld])
 	}
 	if failed := lists.Count(h.holds, (*hold).failed); failed > 0 {
 		say("%s of %s went wrong.", frame.Grouped(int64(failed)), frame.Counted(len(h.holds), "hold"))
@@ -61,10 +65,10 @@ func (s *Story) summarise() {
 			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(lists.Count(h.writes, h.overNewer))))
 	}
 	if h.doubt != nil && h.doubt.weakest.across && h.doubt.weakest.margin > 0 {
-		say("Every finding stands unless the hosts' clocks differ by more than %s.", about(h.doubt.weakest.margin))
+		doubt("Every finding stands unless the hosts' clocks differ by more than %s.", about(h.doubt.weakest.margin))
 	}
 	if h.doubt != nil && h.doubt.weakest.unrenewed {
-		say("The log has no renewals; if its workers renew without a line, leases lasted longer than it says.")
+		doubt("The log has no renewals; if its workers renew without a line, leases lasted longer than it says.")
 	}
 	var needed time.Duration
 	for _, x := range h.holds {
@@ -83,7 +87,7 @@ func (s *Story) summarise() {
 		say("%s", h.sayClosest(s.Closest))
 	}
 	if s.Report.Unless != "" {
-		say("All this changes if %s.", s.Report.Unless)
+		doubt("All this changes if %s.", s.Report.Unless)
 	}
 	if h.total == 0 && h.tightest != none {
 		say("The least that a lease had left at a write or a renewal was %s, at %s (%s).", about(h.slack), h.when(h.tightest),

@@ -14,12 +14,14 @@ import (
 type Story struct {
 	Report  Report   `json:"-"`       // as [Of] gives it
 	Summary []string `json:"summary"` // a few sentences on the whole log
+	Doubts  []string `json:"-"`       // those of them that say how sure the findings are
 	Cases   []Case   `json:"cases"`   // in order of time
 
 	// The rest is only for leases with writes.
-	Guards  []Guard    `json:"guards,omitempty"` // the first is the log as it happened
-	Margins []Margin   `json:"smallest_margins,omitempty"`
-	Closest *CloseCall `json:"closest,omitempty"` // nil if work was overwritten, or if no delay of one write would destroy any
+	Guards  []Guard       `json:"guards,omitempty"` // the first is the log as it happened
+	Tried   time.Duration `json:"-"`                // the margin among the guards
+	Margins []Margin      `json:"smallest_margins,omitempty"`
+	Closest *CloseCall    `json:"closest,omitempty"` // nil if work was overwritten, or if no delay of one write would destroy any
 
 	log     *trace.Log
 	history *history // empty if the rules of leases do not judge the log
@@ -40,7 +42,7 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 		return nil, err
 	}
 	r.doubt(l)
-	s, findings := &Story{Report: r, Summary: []string{}, log: l, history: &history{}}, slices.Clone(r.Findings)
+	s, findings := &Story{Report: r, Summary: []string{}, Tried: margin, log: l, history: &history{}}, slices.Clone(r.Findings)
 	if h.finished {
 		s.history = h
 		for _, found := range h.found {
@@ -63,6 +65,9 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 	}
 	return s, nil
 }
+
+// Log returns the log that the story is of.
+func (s *Story) Log() *trace.Log { return s.log }
 
 // Worst returns at most n cases, the worst first: those that lost data, then those with the most kinds of findings.
 func (s *Story) Worst(n int) []Case {

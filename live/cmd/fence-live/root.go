@@ -19,6 +19,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/live/backend"
 	"fence/live/replay"
 	"fence/live/worker"
@@ -109,7 +110,7 @@ func (c *comparison) run(cmd *cobra.Command) (err error) {
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s\n\n", strings.Join(shell.Lines(opening, shell.Screen), "\n"))
+			fmt.Fprintf(cmd.OutOrStdout(), "%s\n\n", strings.Join(display.Wrap(opening, shell.Screen), "\n"))
 			return c.report(results, cmd.OutOrStdout(), cmd.OutOrStdout())
 		}
 		return c.report(results, cmd.OutOrStdout(), cmd.ErrOrStderr())

@@ -1,4 +1,4 @@
-package main
+package published
 
 import (
 	"context"
@@ -12,7 +12,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/document"
 	"fence/internal/lists"
+	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -22,7 +24,7 @@ import (
 const within = 1000
 
 // pickRun looks for the run that shows a phenomenon best. The rarest shows in one seed of thirteen.
-func (r *report) pickRun(ctx context.Context, p fencekit.Phenomenon) (*fencekit.Picked, error) {
+func (r *Report) pickRun(ctx context.Context, p fencekit.Phenomenon) (*fencekit.Picked, error) {
 	e := fencekit.New()
 	e.Params, e.Seed, e.Workers, e.Trials = r.base, r.opt.Seed, r.opt.Workers, within
 	found, err := fencekit.Pick(ctx, e, p)
@@ -30,7 +32,7 @@ func (r *report) pickRun(ctx context.Context, p fencekit.Phenomenon) (*fencekit.
 }
 
 // unseen passes over what no run shows with parameters of the reader's. The published ones show everything.
-func (r *report) unseen(err error) error {
+func (r *Report) unseen(err error) error {
 	var none *fencekit.NotSeen
 	if r.custom && errors.As(err, &none) {
 		return nil
@@ -39,17 +41,15 @@ func (r *report) unseen(err error) error {
 }
 
 // race tells one race twice, without protection and with a fence, and draws it.
-func (r *report) race(ctx context.Context) error {
+func (r *Report) race(ctx context.Context) error {
 	found, err := r.pickRun(ctx, fencekit.Destroyed)
 	if err != nil {
 		return r.unseen(err)
 	}
 	s := lease.Draw(&found.Params, found.Seed)
-	r.page.section("One race, twice")
-	r.page.paragraph(fmt.Sprintf("Seed %d, the same schedule with a resource that checks nothing and with one that "+
-		"checks tokens. %s", s.Seed, found.Why))
-	r.page.md.WriteByte('\n')
-	one, err := raceChart(s, lease.Unprotected, plots.Race{From: found.From, To: found.To})
+	r.Page.Add(document.Section("One race, twice"), document.Paragraph(fmt.Sprintf(
+		"Seed %d, the same schedule with a resource that checks nothing and with one that checks tokens. %s", s.Seed, found.Why)))
+	one, err := views.Race(s, lease.Unprotected, plots.Race{From: found.From, To: found.To})
 	if err != nil {
 		return err
 	}
@@ -59,8 +59,8 @@ func (r *report) race(ctx context.Context) error {
 	return r.tell(s, found)
 }
 
-// tell writes the race in words, and on the Markdown page and standard output as lanes in text.
-func (r *report) tell(s *lease.Schedule, found *fencekit.Picked) error {
+// tell writes the race as lanes in text, and in words.
+func (r *Report) tell(s *lease.Schedule, found *fencekit.Picked) error {
 	for _, p := range []lease.Posture{lease.Unprotected, lease.Fencing} {
 		log, err := lease.Log(s, p)
 		if err != nil {
@@ -70,9 +70,8 @@ func (r *report) tell(s *lease.Schedule, found *fencekit.Picked) error {
 		if err != nil {
 			return err
 		}
-		drawing := strings.TrimRight(trace.ASCII(log, trace.Lanes{Width: 100, From: found.From, To: found.To}), "\n")
-		r.page.text(lists.Capital(p.Name), drawing, story.String())
-		fmt.Fprintf(&r.printed, "%s, seed %d\n\n%s\n\n", p.Name, s.Seed, drawing)
+		lanes := trace.ASCII(log, trace.Lanes{Width: 100, From: found.From, To: found.To})
+		r.Page.Add(document.Heading(lists.Capital(p.Name)), document.Code(lanes), document.List{Title: story.Title, Items: story.Sentences})
 	}
 	return nil
 }
@@ -84,7 +83,7 @@ type aborted struct {
 }
 
 // drawnAbort draws a check that stops a write: among some seeds the one with least else to see about it.
-func drawnAbort(ctx context.Context, r *report, _ *fencekit.Experiment, _ frame.Frame) error {
+func drawnAbort(ctx context.Context, r *Report, _ *fencekit.Experiment, _ frame.Frame) error {
 	var best *aborted
 	for seed := r.opt.Seed; seed < r.opt.Seed+within/10 && ctx.Err() == nil; seed++ {
 		log, err := lease.Log(lease.Draw(&r.base, seed), lease.Check)
@@ -132,7 +131,7 @@ func inSeconds(d time.Duration) string {
 }
 
 // window puts the lanes of a run that was found on the page.
-func (r *report) window(name, title string, found *fencekit.Picked, p lease.Posture) error {
+func (r *Report) window(name, title string, found *fencekit.Picked, p lease.Posture) error {
 	log, err := lease.Log(lease.Draw(&found.Params, found.Seed), p)
 	if err != nil {
 		return err

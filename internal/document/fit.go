@@ -1,62 +1,60 @@
-package main
+package document
 
 import (
 	"slices"
 
-	"fence/cmd/shell"
 	"fence/internal/display"
 	"fence/internal/lists"
 )
 
-// giving is how a sheet of long rows comes to fit a terminal.
-type giving struct {
-	first []int // columns that are cut first, in this order: what they say can be asked for apart
-	below int   // where that is not enough, columns from this one on stand in a second line of each row
+// Giving is how a table of long rows comes to fit a terminal.
+type Giving struct {
+	First []int // columns that are cut first, in this order: what they say can be asked for apart
+	Below int   // where that is not enough, columns from this one on stand in a second line of each row
 }
 
 // leastCell is how far a column that gives way is cut before rows take a second line. No column goes there before all have
 // come down to a legible width.
 const leastCell, legible = 10, 24
 
-// fitted is the sheet as it fits a terminal: no line is wider, and no column of text comes twice.
-func (s *sheet) fitted(width int) *sheet {
-	s = s.printable()
-	all, widths := lists.UpTo(len(s.head)), s.widths()
-	if s.labels < len(s.head) && s.gives == nil {
+// fitted is the table as it fits a terminal: no line is wider, and no column of text comes twice.
+func (s *Table) fitted(width int) *Table {
+	all, widths := lists.UpTo(len(s.Head)), s.widths()
+	if s.Labels < len(s.Head) && s.Gives == nil {
 		return s // figures that do not fit come below
 	}
 	if across(widths, all) <= width {
 		whole := *s
-		whole.clip = 0
+		whole.Clip = 0
 		return &whole
 	}
 	if out := s.hung(widths, width); out != nil {
 		return out
 	}
 	out := *s
-	if out.gives == nil {
-		out.gives = &giving{below: len(all)}
+	if out.Gives == nil {
+		out.Gives = &Giving{Below: len(all)}
 	}
 	out.lines = [][]int{all}
-	if !out.gives.cut(widths, all, width) && out.gives.below < len(all) {
+	if !out.Gives.cut(widths, all, width) && out.Gives.Below < len(all) {
 		widths = s.widths()
-		out.lines = [][]int{all[:out.gives.below], all[out.gives.below:]}
+		out.lines = [][]int{all[:out.Gives.Below], all[out.Gives.Below:]}
 	}
 	for k, cols := range out.lines {
-		if room := width - k*indent; !out.gives.cut(widths, cols, room) {
+		if room := width - k*indent; !out.Gives.cut(widths, cols, room) {
 			squeeze(widths, cols, room)
 		}
 	}
-	out.clip = 0
+	out.Clip = 0
 	out.cut(widths)
 	return &out
 }
 
 // cut narrows the columns that give way until a line fits, and reports whether it does.
-func (g *giving) cut(widths, cols []int, room int) bool {
+func (g *Giving) cut(widths, cols []int, room int) bool {
 	over := across(widths, cols) - room
 	for _, least := range []int{legible, leastCell} {
-		for _, i := range g.first {
+		for _, i := range g.First {
 			if over > 0 && slices.Contains(cols, i) {
 				by := min(over, max(0, widths[i]-least))
 				widths[i] -= by
@@ -88,18 +86,18 @@ func across(widths, cols []int) int {
 }
 
 // cut cuts the cells to the widths of their columns. Names that would look alike get numbers, which notes explain.
-func (s *sheet) cut(widths []int) {
+func (s *Table) cut(widths []int) {
 	var key display.Key
 	ambiguous := func(cell string, width int) bool {
 		short := display.Cut(cell, width)
 		return short != cell && width >= leastCell && display.IsName(cell) && key.Ambiguous(cell, short)
 	}
-	for _, row := range s.rows {
+	for _, row := range s.Rows {
 		for i, cell := range row {
 			ambiguous(cell, widths[i])
 		}
 	}
-	for _, row := range s.rows {
+	for _, row := range s.Rows {
 		for i, cell := range row {
 			number := ""
 			if ambiguous(cell, widths[i]) {
@@ -109,28 +107,28 @@ func (s *sheet) cut(widths []int) {
 		}
 	}
 	for _, name := range key.Texts {
-		s.notes = append(s.notes, key.Label(name)+" "+display.Cut(name, 2*screen))
+		s.Notes = append(s.Notes, key.Label(name)+" "+display.Cut(name, 2*Wide))
 	}
 }
 
-// hung is the sheet with its last column broken into lines, where that is a text beside labels that leave room for it, and
+// hung is the table with its last column broken into lines, where that is a text beside labels that leave room for it, and
 // nil elsewhere.
-func (s *sheet) hung(widths []int, width int) *sheet {
-	last := len(s.head) - 1
+func (s *Table) hung(widths []int, width int) *Table {
+	last := len(s.Head) - 1
 	room := width - (across(widths, lists.UpTo(last+1)) - widths[last])
-	if s.gives != nil || room < 2*leastCell {
+	if s.Gives != nil || room < 2*leastCell {
 		return nil
 	}
 	out := *s
-	out.rows = nil
-	for _, row := range s.rows {
-		for k, part := range shell.Lines(row[last], room) {
+	out.Rows = nil
+	for _, row := range s.Rows {
+		for k, part := range display.Wrap(row[last], room) {
 			line := make([]string, len(row))
 			if k == 0 {
 				copy(line, row)
 			}
 			line[last] = part
-			out.rows = append(out.rows, line)
+			out.Rows = append(out.Rows, line)
 		}
 	}
 	return &out

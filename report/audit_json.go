@@ -1,4 +1,4 @@
-package main
+package report
 
 import (
 	"bufio"
@@ -69,15 +69,15 @@ type findingRow struct {
 }
 
 // auditJSON writes an array with an object a timeline.
-func auditJSON(w *bufio.Writer, logs []*trace.Log, stories []*audit.Story) error {
+func auditJSON(w *bufio.Writer, stories []*audit.Story) error {
 	const end = "\n  }"
 	separator := "["
 	for i, s := range stories {
-		row, err := newAuditRow(logs[i], &s.Report)
+		row, err := newAuditRow(s.Log(), &s.Report)
 		if err != nil {
 			return err
 		}
-		row.Timeline, row.Family, row.Story = i+1, audit.FamilyOf(logs[i]), s
+		row.Timeline, row.Family, row.Story = i+1, audit.FamilyOf(s.Log()), s
 		object, err := json.MarshalIndent(row, "  ", "  ")
 		if err != nil {
 			return err

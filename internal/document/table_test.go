@@ -1,14 +1,16 @@
-package main
+package document
 
 import (
-	"math"
 	"strings"
 	"testing"
+	"unicode/utf8"
+
+	"fence/internal/display"
 )
 
-func TestSheetIsCutWhereItDoesNotFit(t *testing.T) {
-	s := &sheet{caption: []string{"about it"}, head: []string{"name", "first figure", "second", "third"}, labels: 1,
-		rows: [][]string{{"a", "1", "20", "300"}, {"long name", "1,000", "2", "3"}}, notes: []string{"a note"}}
+func TestTableIsCutWhereItDoesNotFit(t *testing.T) {
+	s := &Table{Caption: "about it", Head: []string{"name", "first figure", "second", "third"}, Labels: 1,
+		Rows: [][]string{{"a", "1", "20", "300"}, {"long name", "1,000", "2", "3"}}, Notes: []string{"a note"}}
 	for _, c := range []struct {
 		width int
 		want  string
@@ -57,7 +59,7 @@ note
 `},
 	} {
 		var b strings.Builder
-		if err := s.text(&b, c.width); err != nil {
+		if err := Of(s).Write(&b, "txt", Screen{Width: c.width}); err != nil {
 			t.Fatal(err)
 		}
 		if got := "\n" + b.String(); got != c.want {
@@ -65,7 +67,7 @@ note
 		}
 	}
 	var b strings.Builder
-	if err := s.markdown(&b); err != nil {
+	if err := Of(s).Write(&b, "md", Screen{}); err != nil {
 		t.Fatal(err)
 	}
 	want := "about it\n\n| name | first figure | second | third |\n| :--- | ---: | ---: | ---: |\n| a | 1 | 20 | 300 |\n| long name | 1,000 | 2 | 3 |\n\na note\n"
@@ -74,25 +76,12 @@ note
 	}
 }
 
-func TestShortNumbers(t *testing.T) {
-	for x, want := range map[float64]string{0: "0", 1: "1", 25.329: "25.3", 0.0791: "0.079", -0.5: "-0.5",
-		1234.4: "1,234", -98765.4: "-98,765", 99.96: "100.0", 0.00012: "0.00012", 1e-7: "<0.0001",
-		-1e-7: ">-0.0001", 7.5e-6: "<0.0001"} {
-		if got := short(x); got != want {
-			t.Errorf("%v: got %s, want %s", x, got, want)
-		}
-	}
-	if got := short(math.NaN()); got != "-" {
-		t.Errorf("NaN: got %s, want -", got)
-	}
-}
-
 // Labels that are numbers, such as margins, stand below one another by their last digits, in every form.
 func TestLabelsThatAreNumbersAreAlignedToTheRight(t *testing.T) {
-	s := &sheet{caption: []string{"", "fence margin"}, head: []string{"margin ms", "posture", "sent"}, labels: 2,
-		rows: [][]string{{"0", "check", "1"}, {"-1,500", "check", "2"}, {"-", "x", "3"}}}
+	s := &Table{Command: "fence margin", Head: []string{"margin ms", "posture", "sent"}, Labels: 2,
+		Rows: [][]string{{"0", "check", "1"}, {"-1,500", "check", "2"}, {"-", "x", "3"}}}
 	var text, md, html, tex strings.Builder
-	for _, err := range []error{s.text(&text, screen), s.markdown(&md), s.html(&html), s.latex(&tex)} {
+	for _, err := range []error{Of(s).Write(&text, "txt", Screen{Width: Wide}), Of(s).Write(&md, "md", Screen{}), Of(s).Write(&html, "html", Screen{}), Of(s).Write(&tex, "tex", Screen{})} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -119,45 +108,71 @@ func TestLabelsThatAreNumbersAreAlignedToTheRight(t *testing.T) {
 	}
 }
 
-func TestFewNames(t *testing.T) {
-	for _, c := range []struct {
-		names []string
-		want  string
-	}{
-		{[]string{"lease 2s", "lease 3s"}, "lease 2s, lease 3s"},
-		{[]string{"lease 2s, margin 0s", "lease 3s, margin 0s"}, "lease 2s, margin 0s; lease 3s, margin 0s"},
-		{[]string{"a, b", "c", "d", "e", "f"}, "a, b; c; d and 2 more"}, {[]string{"a", "b", "c", "d"}, "a, b, c, d"},
-	} {
-		if got := few(c.names, 3); got != c.want {
-			t.Errorf("%q: got %q, want %q", c.names, got, c.want)
-		}
-	}
-}
-
 // Rows that say much give way where it hurts least, take a second line if that is not enough, and are cut at last.
 func TestRowsFitATerminal(t *testing.T) {
 	long := strings.Repeat("much ", 8)
-	s := &sheet{caption: []string{"", ""}, head: []string{"at", "about", "vector"}, labels: 2, gives: &giving{first: []int{1}, below: 1},
-		rows: [][]string{{"1", long, "[1,0,0,0,0]"}, {"2", "b", "[1,1,0,0,0]"}}}
+	s := &Table{Fit: true, Head: []string{"at", "about", "vector"}, Labels: 2, Gives: &Giving{First: []int{1}, Below: 1},
+		Rows: [][]string{{"1", long, "[1,0,0,0,0]"}, {"2", "b", "[1,1,0,0,0]"}}}
 	for width, want := range map[int]string{
 		60: "at  about                                          vector\n 1  " + long + "  [1,0,0,0,0]\n",
 		30: "at  about               vector\n 1  much much mu…  [1,0,0,0,0]\n",
 		24: "at\n      about       vector\n 1\n      much mu…  [1,0,0,…\n",
 	} {
 		var b strings.Builder
-		if err := s.fitted(width).text(&b, width); err != nil {
+		if err := Of(s).Write(&b, "txt", Screen{width, true}); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("width %d: got\n%s\nwant it to have\n%s", width, b.String(), want)
 		}
 	}
-	list := &sheet{caption: []string{"", ""}, head: []string{"name", "title"}, labels: 2, rows: [][]string{{"a", long}, {"b", "short"}}}
+	list := &Table{Fit: true, Head: []string{"name", "title"}, Labels: 2, Rows: [][]string{{"a", long}, {"b", "short"}}}
 	var b strings.Builder
-	if err := list.fitted(30).text(&b, 30); err != nil {
+	if err := Of(list).Write(&b, "txt", Screen{30, true}); err != nil {
 		t.Fatal(err)
 	}
 	if want := "a     much much much much much\n      much much much\nb     short\n"; !strings.Contains(b.String(), want) {
 		t.Errorf("a text at the end: got\n%s\nwant it to have\n%s", b.String(), want)
+	}
+}
+
+// A table that was fitted to a width has no wider line, also where cells are written as escapes.
+func TestFittedTablesAreNoWiderWithEscapes(t *testing.T) {
+	s := &Table{Fit: true, Head: []string{"event", "about"}, Labels: 2, Gives: &Giving{First: []int{1}, Below: 2},
+		Rows: [][]string{{"send", strings.Repeat("\x1b", 60)}}}
+	var b strings.Builder
+	if err := Of(s).Write(&b, "txt", Screen{70, true}); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(b.String()) {
+		if utf8.RuneCountInString(line) > 71 {
+			t.Errorf("a line of %d on a terminal of 70", len(line))
+		}
+	}
+}
+
+func TestColumnsLineUpAndCutNamesDiffer(t *testing.T) {
+	s, long := &Table{Head: []string{"name", "n"}, Labels: 1, Clip: 12}, strings.Repeat("x", 20)
+	for _, name := range []string{"注文係", "e\u0301", "👨\u200d🔬", long + "1", long + "2", long + "a" + long, long + "b" + long} {
+		s.Rows = append(s.Rows, []string{name, "1"})
+	}
+	var b strings.Builder
+	if err := Of(s).Write(&b, "txt", Screen{Width: Wide}); err != nil {
+		t.Fatal(err)
+	}
+	table, notes, _ := strings.Cut(strings.TrimSpace(b.String()), "\n\n")
+	for line := range strings.SplitSeq(table, "\n") {
+		if display.Width(line) != 15 || strings.Count(table, line) > 1 || !strings.Contains(notes, "[2] "+long+"b") {
+			t.Fatalf("%q is not 15 wide, comes twice or lacks its note:\n%s", line, &b)
+		}
+	}
+}
+
+func TestAnchors(t *testing.T) {
+	for _, c := range [][2]string{{"The control", "the-control"}, {"What a margin absorbs: drift, and not a step",
+		"what-a-margin-absorbs-drift-and-not-a-step"}, {"µ 1", "-1"}} {
+		if got := anchor(Section(c[0])); got != c[1] {
+			t.Errorf("%s: got %s, want %s", c[0], got, c[1])
+		}
 	}
 }

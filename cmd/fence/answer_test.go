@@ -1,0 +1,89 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"fence/fencekit/families"
+)
+
+// readmeAudit is the README's audit of four rows.
+const readmeAudit = "audit data/incident.csv --map time=ts,actor=worker,event=action,token=fence --words acquired=grant,saved=applied"
+
+func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
+	t.Chdir("../..")
+	if !strings.Contains(stored(t, "README.md"), readmeAudit) {
+		t.Fatal("the README has another command")
+	}
+	r := fence(words(readmeAudit)...)
+	first, _, _ := strings.Cut(r.out, "\n")
+	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first, "destroyed w2's write.") {
+		t.Errorf("exit code %d and %d lines:\n%s%s", r.code, n, r.out, r.errors)
+	}
+	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
+	for _, once := range []string{"destroyed w2's", "clocks differ by more than", "5 12:00:40.250 store applies", "fence on writes",
+		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2", "taken to be the worker"} {
+		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {
+			t.Errorf("%q is not said once and in its place:\n%s%s", once, r.out, r.errors)
+		}
+		at = strings.Index(said, once)
+	}
+	all := fence(words(readmeAudit + " --all")...).out
+	for _, rest := range []string{"Who held what", "What each guard would have done", "stale_token_applied: ", "to explain this away"} {
+		if !strings.Contains(all, rest) {
+			t.Errorf("--all lacks %q", rest)
+		}
+	}
+}
+
+// Who tries a margin wants to see what it does.
+func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
+	for args, want := range map[string]string{"": "unlocked writes is 3 s", " --margin 2s": "\nmargin 2 s  "} {
+		if out := fence(words("audit ../../docs/incidents.md" + args)...).out; !strings.Contains(out, want) {
+			t.Errorf("%q: want %q in\n%s", args, want, out)
+		}
+	}
+}
+
+func TestCommandsBeginWithTheirAnswer(t *testing.T) {
+	for args, want := range map[string]string{
+		"compare --trials 3 --sources none": "In 3 runs, newer work is never destroyed under unprotected, check or fencing",
+		"sources --trials 3 --wide":         "In 3 runs under unprotected, newer work is destroyed ",
+		"margin --trials 3 --margins 1s":    "In 3 runs under check, a margin of 1,000 ms aborts ",
+		"failover --trials 3 -f md":         "In 3 runs, a newer grant's work is ",
+		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With n = 5, the mean of messages per entry goes " +
+			"from 3 (coordinator) to 8 (ricart-agrawala).\n",
+		"run checkout":                          "In this run, all 12 expectations hold.\n",
+		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
+		"run mutex/coordinator --until 3ms":     "In this run, which did not come to its end, ",
+		"run partition --explore":               "Over all orders, 2 of 5 expectations are violated",
+		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
+	} {
+		if r := fence(words(args)...); !strings.HasPrefix(r.out, want) {
+			t.Errorf("%s: want %q first, got\n%.300s%s", args, want, r.out, r.errors)
+		}
+	}
+	for _, f := range families.All { // their frames have different columns
+		if out := fine(t, "costs", f.Name, "-n", "3", "--runs", "1", "--algorithms", f.Algorithms[0].Name, "--quiet"); !strings.HasPrefix(out, "With n = ") {
+			t.Errorf("costs %s: got\n%.300s", f.Name, out)
+		}
+	}
+}
+
+// With --quiet only an error is said on standard error. The exit code is the same.
+func TestQuietIsQuiet(t *testing.T) {
+	t.Chdir("../..")
+	out := " -o " + filepath.Join(t.TempDir(), "x")
+	for _, args := range []string{
+		readmeAudit + " -f json", readmeAudit + out + ".html", readmeAudit + out + ".svg", "run mutex/block-nothing -f csv",
+		"run three-processes --explore -f log", "claims --only pause.destroyed -f csv", "compare --trials 2 --margin 9s",
+		"advise --pauses data/drawn-pauses.csv -f csv", "history txn/snapshot-isolation --seed 2 -f csv",
+		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv", "run checkout --explore --max-states 3 --strict -f csv",
+	} {
+		loud, quiet := fence(words(args)...), fence(words(args+" --quiet")...)
+		if loud.code == exitBadInput || quiet.code != loud.code || quiet.errors != "" {
+			t.Errorf("%s: exit codes %d and %d, and with --quiet\n%s", args, loud.code, quiet.code, quiet.errors)
+		}
+	}
+}

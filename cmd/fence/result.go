@@ -1,0 +1,185 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"fence/cmd/shell"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/document"
+	"fence/internal/lists"
+	"fence/internal/views"
+	"fence/plots"
+	"fence/report"
+)
+
+// frame writes an experiment's frame in the form asked for, and an interrupted one to the screen alone.
+func (o *output) frame(e *fencekit.Experiment, f frame.Frame, err error, show func(frame.Frame) *document.Table) error {
+	var stopped *fencekit.Interrupted
+	picture := isPicture(o.format)
+	if errors.As(err, &stopped) {
+		o.interrupted(stopped, f.Rows() > 0 && !picture)
+	}
+	if err != nil && (stopped == nil || f.Rows() == 0 || o.main != nil || picture) {
+		return err
+	}
+	if picture {
+		figure, err := o.chart(f)
+		if err != nil {
+			return err
+		}
+		return o.figure(e, figure)
+	}
+	return cmp.Or(o.rows(views.OriginOf(e), f, show), err)
+}
+
+// interrupted says how far an experiment came.
+func (o *output) interrupted(s *fencekit.Interrupted, some bool) {
+	done, total := frame.Grouped(int64(s.Done)), frame.Grouped(int64(s.Total))
+	switch {
+	case o.main != nil:
+		o.a.say("interrupted after %s of %s trials; nothing was written to %s", done, total, o.file)
+	case some && len(s.NotBegun) > 0:
+		o.a.say("interrupted after %s of %s trials; figures below cover those; not begun: %s", done, total,
+			views.Few(s.NotBegun, 3))
+	case some:
+		o.a.say("interrupted after %s of %s trials; figures below cover those", done, total)
+	default:
+		o.a.say("interrupted after %s of %s trials; there is nothing to show", done, total)
+	}
+}
+
+// isData says whether the form is one of rows for programs.
+func (o *output) isData() bool { return o.format == "csv" || o.format == "json" }
+
+// rows writes a frame for programs, or the table that people are shown of it, and commits it.
+func (o *output) rows(from views.Origin, f frame.Frame, show func(frame.Frame) *document.Table) error {
+	var err error
+	if o.isData() {
+		err = f.WriteAs(o.w, o.format)
+	} else {
+		err = o.shown(f, show(f))
+	}
+	if err != nil {
+		return err
+	}
+	return o.commit(from, f.Schema())
+}
+
+// cells is rows for a table that has no frame behind it: programs get its cells as text.
+func (o *output) cells(t *document.Table) error {
+	f, err := t.Frame()
+	if err != nil {
+		return err
+	}
+	return o.rows(views.Origin{}, f, func(frame.Frame) *document.Table { return t })
+}
+
+// spelled are signs of captions and cells in ASCII. Go reads us as it does µs.
+var spelled = strings.NewReplacer("…", "...", "µ", "u")
+
+// shown writes a table with its command, the caption of its frame unless it has one, and the heat map if there is one.
+func (o *output) shown(f frame.Frame, t *document.Table) (err error) {
+	t.Caption, t.Command = cmp.Or(t.Caption, f.Caption()), o.a.command()
+	if o.draw != nil {
+		if t.Drawing, err = o.draw(f); err != nil {
+			return err
+		}
+	}
+	if o.ascii {
+		t.Caption, t.Drawing = spelled.Replace(t.Caption), strings.ReplaceAll(t.Drawing, "µ", "u") // so that nothing moves
+		t.Rows = lists.Map(t.Rows, func(row []string) []string { return lists.Map(row, spelled.Replace) })
+	}
+	if o.format == "heat" {
+		t = &document.Table{Caption: t.Caption, Command: t.Command, Drawing: t.Drawing}
+	}
+	return document.Of(t).Write(o.w, o.form(), o.screen())
+}
+
+// log writes a log for another program, and commits it. It carries its parameters.
+func (o *output) log(write func(io.Writer, *trace.Log) error, l *trace.Log) error {
+	if err := o.whole(func(w io.Writer) error { return write(w, l) }); err != nil {
+		return err
+	}
+	return o.commitAlone()
+}
+
+// report writes a report and commits it. It says itself what made it.
+func (o *output) report(r *report.Report) error {
+	r.Command, r.Width, r.All = o.a.command(), o.screen().Width, o.all
+	if err := r.Write(o.w, o.form()); err != nil {
+		return err
+	}
+	return o.commitAlone()
+}
+
+// form is the format as the library calls it.
+func (o *output) form() string {
+	if o.format == "table" || o.format == "heat" {
+		return "txt"
+	}
+	return o.format
+}
+
+// screen is where text goes.
+func (o *output) screen() document.Screen {
+	if o.main != nil {
+		return document.Screen{Width: document.Wide}
+	}
+	return document.Screen{Width: o.a.width(), Terminal: shell.IsTerminal(o.a.stdout)}
+}
+
+// width is how wide running text may be.
+func (o *output) width() int { return min(document.Wide, o.screen().Width) }
+
+// whole writes what a function writes, or nothing if that fails.
+func (o *output) whole(write func(w io.Writer) error) error {
+	var b bytes.Buffer
+	if err := write(&b); err != nil {
+		return err
+	}
+	_, err := o.w.Write(b.Bytes())
+	return err
+}
+
+// table writes every column of a frame; on a terminal its first rows.
+func (o *output) table(f frame.Frame, err error) error {
+	const firstRows = 20
+	if err != nil {
+		return err
+	}
+	return o.rows(views.Origin{}, f, func(f frame.Frame) *document.Table {
+		s := views.EveryColumn(f)
+		if len(s.Rows) > firstRows && !o.full() {
+			s.Rows, s.Notes = s.Rows[:firstRows], []string{fmt.Sprintf("--all shows all %s rows.", frame.Grouped(int64(len(s.Rows))))}
+		}
+		return s
+	})
+}
+
+func (o *output) picture(f *plots.Figure, err error) error {
+	if err != nil {
+		return err
+	}
+	return o.figureFrom(plots.Origin{Program: trace.Program, Command: o.a.command(), Params: "{}"}, f)
+}
+
+func (o *output) verbatim(text string) error {
+	if _, err := io.WriteString(o.w, text); err != nil {
+		return err
+	}
+	return o.commitAlone()
+}
+
+// remark writes a line to standard error unless --quiet is given.
+func (o *output) remark(format string, args ...any) {
+	if !o.quiet {
+		o.a.say(format, args...)
+	}
+}

@@ -1,0 +1,76 @@
+package published
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"runtime"
+	"slices"
+	"sync"
+
+	"fence/fencekit/outfile"
+	"fence/internal/document"
+	"fence/internal/views"
+)
+
+// figureFolder is where a report has its pictures.
+const figureFolder = "figures/"
+
+// Save writes every table in three forms, every figure in two with its text, the two pages and what made everything.
+// Then it moves them all to their place.
+func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
+	page := *r.Page
+	page.Folder = figureFolder
+	files := map[string]func() ([]byte, error){
+		"report.md": written(&page, "md"), "index.html": written(&page, "html"),
+		"report" + views.Beside: func() ([]byte, error) {
+			b, err := json.MarshalIndent(r.origins, "", "  ")
+			return append(b, '\n'), err
+		},
+	}
+	for _, t := range r.tables {
+		t.shown.Command = page.Command
+		files[t.name+".md"] = written(document.Of(&t.shown), "md")
+		for _, format := range []string{"csv", "json"} {
+			files[t.name+"."+format] = func() ([]byte, error) { return t.rows.Bytes(format) }
+			files[t.name+"."+format+views.Beside] = func() ([]byte, error) { return t.from.File(t.rows.Schema()) }
+		}
+	}
+	for _, part := range page.Parts {
+		for _, format := range []string{"png", "svg", "txt"} {
+			if f, ok := part.(document.Figure); ok {
+				files[figureFolder+f.Name+"."+format] = func() ([]byte, error) { return f.Bytes(format) }
+			}
+		}
+	}
+	names := slices.Sorted(maps.Keys(files))
+	contents, errs := make([][]byte, len(names)), make([]error, len(names))
+	var group sync.WaitGroup
+	free := make(chan bool, runtime.GOMAXPROCS(0)) // drawing takes most of the time
+	for i, name := range names {
+		free <- true
+		group.Go(func() {
+			if errs[i] = ctx.Err(); errs[i] == nil {
+				contents[i], errs[i] = files[name]()
+			}
+			<-free
+		})
+	}
+	group.Wait()
+	for i, name := range names {
+		if err := cmp.Or(errs[i], ctx.Err(), folder.WriteFile(name, contents[i])); err != nil {
+			return err
+		}
+	}
+	return folder.Commit()
+}
+
+func written(d *document.Document, format string) func() ([]byte, error) {
+	return func() ([]byte, error) {
+		var b bytes.Buffer
+		err := d.Write(&b, format, document.Screen{})
+		return b.Bytes(), err
+	}
+}

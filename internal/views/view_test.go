@@ -1,0 +1,34 @@
+package views
+
+import (
+	"math"
+	"testing"
+)
+
+func TestShortNumbers(t *testing.T) {
+	for x, want := range map[float64]string{0: "0", 1: "1", 25.329: "25.3", 0.0791: "0.079", -0.5: "-0.5",
+		1234.4: "1,234", -98765.4: "-98,765", 99.96: "100.0", 0.00012: "0.00012", 1e-7: "<0.0001",
+		-1e-7: ">-0.0001", 7.5e-6: "<0.0001"} {
+		if got := Short(x); got != want {
+			t.Errorf("%v: got %s, want %s", x, got, want)
+		}
+	}
+	if got := Short(math.NaN()); got != "-" {
+		t.Errorf("NaN: got %s, want -", got)
+	}
+}
+
+func TestFewNames(t *testing.T) {
+	for _, c := range []struct {
+		names []string
+		want  string
+	}{
+		{[]string{"lease 2s", "lease 3s"}, "lease 2s, lease 3s"},
+		{[]string{"lease 2s, margin 0s", "lease 3s, margin 0s"}, "lease 2s, margin 0s; lease 3s, margin 0s"},
+		{[]string{"a, b", "c", "d", "e", "f"}, "a, b; c; d and 2 more"}, {[]string{"a", "b", "c", "d"}, "a, b, c, d"},
+	} {
+		if got := Few(c.names, 3); got != c.want {
+			t.Errorf("%q: got %q, want %q", c.names, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,182 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/interval"
+	"fence/fencekit/renewal"
+	"fence/internal/document"
+	"fence/internal/lists"
+	"fence/plots"
+)
+
+// Advice reports whether the lease of a preset will hold, as [renewal.Advise] has found: the answer, the settings to use and
+// what would help. As Markdown and HTML it is a page for a design review, with what the figures rest on.
+func Advice(p renewal.Preset, a *renewal.Advice) *Report {
+	p.Lease = a.Lease
+	return &Report{Title: "Will the lease hold? " + p.Title, compose: func(r *Report, format string) (*document.Document, error) {
+		if format == "md" || format == "html" || r.All {
+			parts, err := review(&p, a)
+			return &document.Document{Title: r.Title, Command: r.Command, Parts: parts}, err
+		}
+		tables := adviceTables(a)
+		first, last := tables[0], tables[len(tables)-1]
+		first.Caption, first.Command = p.Title+", "+p.Phrase()+".", r.Command
+		last.Notes = append(last.Notes, needFence(&p, a), p.Note)
+		d, answer := document.Of(), slices.Concat(a.Warnings, a.Answer())
+		if format == "tex" { // only tables, for a paper
+			proposal, price := a.Proposal()
+			first.Notes = slices.Concat(answer, []string{strings.Join(slices.Concat([]string{proposal}, settings(a),
+				[]string{price}), " ")}, first.Notes)
+		} else {
+			d.Parts = append([]document.Part{document.Lines(answer)}, proposed(a)...)
+		}
+		for _, t := range tables {
+			d.Add(t)
+		}
+		return d, nil
+	}}
+}
+
+func settings(a *renewal.Advice) []string {
+	if a.Proposed == nil {
+		return nil
+	}
+	return a.Proposed.Settings()
+}
+
+// proposed is what to do about a target. The settings are never wrapped, since they are pasted.
+func proposed(a *renewal.Advice) []document.Part {
+	switch proposal, price := a.Proposal(); {
+	case a.Proposed != nil:
+		return []document.Part{document.Paragraph(proposal), document.Code(strings.Join(settings(a), "\n") + "\n"),
+			document.Paragraph(price)}
+	case proposal != "":
+		return []document.Part{document.Paragraph(proposal)}
+	}
+	return nil
+}
+
+// needFence says whether a fence is needed, and where its token comes from.
+func needFence(p *renewal.Preset, a *renewal.Advice) string {
+	if !a.KnowsStale() {
+		return a.Sentence()
+	}
+	return a.Sentence() + " " + p.Token
+}
+
+// adviceTables are the tables of the options: for stale writes and for step-downs, as far as those were looked at.
+func adviceTables(a *renewal.Advice) (all []*document.Table) {
+	legend := []string{"Leaderless: median time without a holder after a crash."}
+	if a.KnowsStale() {
+		all, legend = append(all, staleTable(a)), append(legend, "Writes each: how many late writes there are each time.",
+			"The fence gives 0 only if a new holder raises the token at the store with its grant, and not with its first write.")
+	}
+	if a.KnowsStepDowns() {
+		all = append(all, stepDownTable(a))
+	}
+	for _, o := range a.Options {
+		if o.Name == renewal.Gate && a.KnowsStale() {
+			legend = append(legend, "The gate is proposed for client-go (KEP-6361): it closes once the elector has noticed its loss, "+
+				"some 20 ms after waking, and a write that is sent before passes.")
+		}
+		if o.Note != "" {
+			legend = append(legend, lists.Capital(o.Name)+": "+o.Note)
+		}
+	}
+	all[len(all)-1].Legend = strings.Join(legend, " ")
+	return all
+}
+
+func staleTable(a *renewal.Advice) *document.Table {
+	s := &document.Table{Labels: 1, Head: []string{"stale writes reach the store, times", "a day", "a year", "95 %", "writes each", "leaderless"}}
+	for _, o := range a.Options {
+		day := renewal.Yearly(o.Stale.Estimate / 365)
+		if o.Stale.Estimate == 0 && o.Stale.High > 0 {
+			day = "-"
+		}
+		s.Rows = append(s.Rows, slices.Concat([]string{o.Name, day}, rateCells(o.Stale),
+			[]string{fmt.Sprintf("%.0f", o.Each), renewal.Span(o.Leaderless)}))
+	}
+	return s
+}
+
+// stepDownTable leaves out the looks and the gate, which like the fence change nothing here.
+func stepDownTable(a *renewal.Advice) *document.Table {
+	s := &document.Table{Labels: 1, Head: []string{"the leader steps down, times", "a year", "95 %", "no leader, a year", "leaderless"}}
+	for _, o := range a.Options {
+		if strings.HasPrefix(o.Name, "look") || o.Name == renewal.Gate {
+			continue
+		}
+		without := "unbounded"
+		if o.Without == 0 {
+			without = "-"
+		} else if o.Without < renewal.Year.Seconds() {
+			without = renewal.Span(time.Duration(o.Without * float64(time.Second)))
+		}
+		s.Rows = append(s.Rows, slices.Concat([]string{o.Name}, rateCells(o.StepDowns), []string{without, renewal.Span(o.Leaderless)}))
+	}
+	return s
+}
+
+// rateCells are a rate and its interval.
+func rateCells(v interval.Interval) []string {
+	switch {
+	case v.Low == v.High:
+		return []string{renewal.Yearly(v.Estimate), ""}
+	case v.Estimate == 0:
+		return []string{"none seen", "under " + renewal.Yearly(v.High)}
+	}
+	return []string{renewal.Yearly(v.Estimate), renewal.Yearly(v.Low) + " to " + renewal.Yearly(v.High)}
+}
+
+// assumptions is the table of what the figures rest on besides the recordings.
+func assumptions(a *renewal.Advice) *document.Table {
+	service := "reachable, and its clock is right"
+	if a.Outages != nil {
+		service = "stalls as recorded, never during a pause; its clock is right"
+	}
+	return &document.Table{Labels: 2, Head: []string{"assumed", "value"}, Rows: [][]string{
+		{"a write every (--write-every)", renewal.Seconds(a.WriteEvery)},
+		{"from look to arrival (--write-takes)", renewal.Seconds(a.WriteTakes)},
+		{"replicas (--replicas)", fmt.Sprintf("%d: one leads, the others wait", a.Lease.Replicas)},
+		{"pauses", "those of the leader are like those recorded, and begin at any instant"},
+		{"back to back", "less than 50 ms of running leaves no room for a renewal"},
+		{"one incident", "stretches less than a minute apart, for up to ten minutes, lose it once"},
+		{"the lock service", service},
+		{"the lock", "held all the time"},
+	}}
+}
+
+// review is a page for a design review: the advice first, then what it rests on.
+func review(p *renewal.Preset, a *renewal.Advice) ([]document.Part, error) {
+	d := document.Of(section("The answer", slices.Concat(a.Warnings, a.Answer(), []string{needFence(p, a)}))...)
+	if parts := proposed(a); parts != nil {
+		d.Add(document.Section("The settings to use"))
+		d.Add(parts...)
+	}
+	d.Add(document.Section("What would help"))
+	for i, t := range adviceTables(a) {
+		if i > 0 {
+			t.Answer = "Against step-downs:"
+		}
+		d.Add(t)
+	}
+	f, err := plots.Advice(a)
+	if err != nil {
+		return nil, err
+	}
+	f.Width = plots.DoubleColumn
+	remarks := lists.Map(a.Remarks, func(r string) string { return "Remark: " + r + "." })
+	promises := lists.Map(append([]string{p.Phrase()}, p.Relations()...), func(r string) string { return lists.Capital(r) + "." })
+	return slices.Concat(d.Parts, []document.Part{document.Figure{Figure: f}}, section("What the figures rest on", remarks),
+		[]document.Part{assumptions(a)}, section("What the settings promise", append(promises, p.Note+" Defaults from "+p.Source))), nil
+}
+
+func section(title string, paragraphs []string) []document.Part {
+	return append([]document.Part{document.Section(title)},
+		lists.Map(paragraphs, func(text string) document.Part { return document.Paragraph(text) })...)
+}

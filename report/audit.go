@@ -1,0 +1,182 @@
+package report
+
+import (
+	"bufio"
+	"fmt"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/document"
+	"fence/internal/lists"
+	"fence/internal/views"
+	"fence/plots"
+)
+
+// Audit reports the stories that [audit.Tell] gave for the logs of a file: what went wrong, the rows that show it, what
+// would have prevented it, the verdicts, and what was assumed. HTML has the picture of a case, and is short enough to be
+// mailed. The logs must not change meanwhile.
+func Audit(name string, stories ...*audit.Story) *Report {
+	compose := func(r *Report, format string) (*document.Document, error) {
+		d := &document.Document{}
+		if format == "html" {
+			d.Title, d.Command = r.Title, r.Command
+		}
+		for i, s := range stories {
+			title := name
+			if len(stories) > 1 {
+				title = fmt.Sprintf("%s, timeline %d", name, i+1)
+			}
+			title += fmt.Sprintf(": %s%s; %s", frame.Counted(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
+			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, len(stories) > 1)
+			if err != nil {
+				return nil, err
+			}
+			d.Add(parts...)
+		}
+		return d, nil
+	}
+	return &Report{Title: "Audit of " + filepath.Base(name), compose: compose,
+		json: func(w *bufio.Writer) error { return auditJSON(w, stories) }}
+}
+
+// telling is a story, and how much of it is told.
+type telling struct {
+	*audit.Story
+	log  *trace.Log
+	rows int // of each table and list
+}
+
+// parts tells as much as a form has room for. The answer comes before the title, unless that tells several logs apart.
+func (t telling) parts(r *Report, format, title string, several bool) (parts []document.Part, err error) {
+	above, below := document.Section(""), title
+	if several {
+		above, below = document.Section(title), ""
+	}
+	switch {
+	case format == "html":
+		parts, err = t.page(r.Case)
+		parts = append(parts, document.Caption{Text: below})
+	case format == "txt" && !r.All:
+		parts = t.brief(strings.TrimPrefix(below+"; --all has every finding, hold and guard", "; "), r.Command)
+	default:
+		return append([]document.Part{document.Section(title), document.Caption{Command: r.Command}}, t.whole(t.Cases)...), nil
+	}
+	return append([]document.Part{above}, parts...), err
+}
+
+// page is the story below its picture, with the worst cases.
+func (t telling) page(number int) ([]document.Part, error) {
+	const mostCases, mostRows = 10, 50
+	f, err := plots.Incident(t.log, t.Story, number)
+	if err != nil {
+		return nil, err
+	}
+	lead, _, _ := f.Words()
+	f.Title = "" // as text it wraps and can be copied
+	cases := t.Worst(mostCases)
+	if number > 0 {
+		cases = slices.Insert(lists.Where(cases, func(c audit.Case) bool { return c.Number != number }), 0, t.Cases[number-1])
+	}
+	t.rows = mostRows
+	return append([]document.Part{document.Heading(lead), document.Figure{Figure: f}}, t.whole(cases)...), nil
+}
+
+// whole is the summary, some cases, the tables of leases, the judgement, and last what was not judged.
+func (t telling) whole(cases []audit.Case) []document.Part {
+	parts := []document.Part{document.Lines{strings.Join(t.Summary, " ")}}
+	for i, c := range cases {
+		parts = append(parts, document.Fold{Title: t.numbered(c), Open: i == 0, Parts: []document.Part{
+			document.List{Items: first(c.Account, t.rows)}, t.steps(c.Steps, t.log.When),
+			document.Lines{"Counts as: " + strings.Join(c.Counters, ", ") + "."}, t.prevention(c)}})
+	}
+	if more := len(t.Cases) - len(cases); more > 0 {
+		parts = append(parts, document.Notes{"And " + andMore(more, "case")})
+	}
+	parts = slices.Concat(parts, t.guards(), t.holds(), t.writes())
+	notes := t.notes("assumed in reading")
+	if views.Unjudged(t.log, &t.Report) {
+		return append(parts, document.Lines{nothingJudged}, notes)
+	}
+	return append(parts, document.Heading("Findings and verdicts"), t.findings(), t.verdicts("", t.Report.Verdicts), t.counters(),
+		notes)
+}
+
+func (t telling) numbered(c audit.Case) string {
+	return fmt.Sprintf("Case %d of %d", c.Number, len(t.Cases))
+}
+
+func (t telling) prevention(c audit.Case) document.List {
+	return document.List{Title: "What would have prevented it:", Items: first(c.Prevention, t.rows)}
+}
+
+// notes says what the reader of the file assumed, behind a word, and what the rules assumed or passed over.
+func (t telling) notes(assumed string) document.Lines {
+	read := lists.Map(t.log.Header.Remarks, func(remark string) string { return assumed + ": " + remark })
+	return append(read, views.AuditNotes(t.log, &t.Report)...)
+}
+
+// nothingJudged is said in place of findings, so that nobody takes a log without a verdict for a sound one.
+const nothingJudged = "findings: none, because no rule judges any event of this log"
+
+// found is the line that scripts look for, above so many findings.
+func (t telling) found(listed int) string {
+	switch r := &t.Report; {
+	case r.Found == 0 && r.Unless != "":
+		return "findings: none, unless " + r.Unless
+	case r.Found == 0:
+		return "findings: none"
+	case r.Found > listed && listed > 0:
+		return fmt.Sprintf("findings: %d, of which the first %d follow", r.Found, listed)
+	}
+	return fmt.Sprintf("findings: %d", t.Report.Found)
+}
+
+func (t telling) findings() document.Part {
+	listed := t.Report.Findings[:min(len(t.Report.Findings), t.rows)]
+	if len(listed) == 0 {
+		return document.Lines{t.found(0)}
+	}
+	rows := rowsOf(slices.Values(listed), math.MaxInt, "at|counter|what happened|where", nil, func(f audit.Finding) []string {
+		return []string{t.log.When(f.At), f.Counter, f.Sentence, views.FirstPlaces(t.log, f.Events)}
+	})
+	rows.Title, rows.Hang = t.found(len(listed)), func(c []string) (string, string) {
+		return fmt.Sprintf("%16s  ", c[0]), fmt.Sprintf("%s: %s (%s)", c[1], c[2], c[3])
+	}
+	return rows
+}
+
+func (t telling) verdicts(title string, all []audit.Verdict) document.Rows {
+	width := 0
+	for _, v := range all {
+		width = max(width, len(v.Property))
+	}
+	violated := func(v audit.Verdict) bool { return v.Outcome == audit.Violated }
+	rows := rowsOf(slices.Values(all), math.MaxInt, "property|verdict|because", violated, func(v audit.Verdict) []string {
+		return []string{v.Property, v.Outcome.String(), v.Sentence}
+	})
+	rows.Title, rows.Hang = title, func(c []string) (string, string) { return fmt.Sprintf("%-*s %-9s ", width, c[0], c[1]), c[2] }
+	return rows
+}
+
+// allZero is said in place of the counters, of which those that are not 0 are shown.
+const allZero = "counters: all 0"
+
+func (t telling) counted() []audit.Counter {
+	return lists.Where(t.Report.Counters, func(c audit.Counter) bool { return c.Value != 0 })
+}
+
+func (t telling) counters() document.Part {
+	if t.counted() == nil {
+		return document.Lines{allZero}
+	}
+	rows := rowsOf(slices.Values(t.counted()), math.MaxInt, "counter|count|meaning", nil, func(c audit.Counter) []string {
+		return []string{c.Name, views.Short(c.Float()), c.Meaning}
+	})
+	rows.Hang = func(c []string) (string, string) { return fmt.Sprintf("%-21s %10s  ", c[0], c[1]), c[2] }
+	return rows
+}

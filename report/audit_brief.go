@@ -1,0 +1,101 @@
+package report
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/internal/document"
+	"fence/internal/lists"
+	"fence/internal/views"
+)
+
+// How much of a story is told briefly.
+const (
+	briefCases = 3
+	briefItems = 4  // of a list
+	briefSteps = 20 // of the worst case
+)
+
+// brief is the answer, with everything said once: the worst case, the next ones by name, the verdicts and what was assumed.
+// Its last lines say what was read.
+func (t telling) brief(last ...string) []document.Part {
+	t.rows = briefItems
+	cases := t.Worst(briefCases)
+	parts := []document.Part{document.Lines{strings.Join(t.Summary, " ")}}
+	switch {
+	case len(t.Cases) == 1: // the case and the counters say the rest of the summary
+		parts = t.worst(cases[0], t.Doubts)
+	case len(t.Cases) > 1:
+		others := lists.Map(cases[1:], func(c audit.Case) string { return t.numbered(c) + ": " + c.Account[0] })
+		parts = slices.Concat(t.worst(cases[0], nil), parts,
+			[]document.Part{append(document.Lines{t.numbered(cases[0]) + " is the worst, and is told above."}, others...)})
+	}
+	if t.Tried > 0 {
+		parts = append(parts, t.guards()...)
+	}
+	notes := append(t.notes("assumed"), last...)
+	if views.Unjudged(t.log, &t.Report) {
+		return append(parts, document.Lines{nothingJudged}, notes)
+	}
+	counters := allZero
+	if some := t.counted(); some != nil {
+		counters = "counters: " + strings.Join(lists.Map(some, func(c audit.Counter) string {
+			return c.Name + "=" + views.Short(c.Float())
+		}), " ")
+	}
+	return append(parts, t.verdicts(t.found(0), t.once(cases)), document.Lines{counters}, notes)
+}
+
+// worst tells a case by the lines of the file. What the reader added to a line stands among the assumptions.
+func (t telling) worst(c audit.Case, doubts []string) []document.Part {
+	account := first(c.Account, briefItems)
+	if t.log.IsLease() { // the damage and its cause; what follows are other sides of them
+		account = account[:min(2, len(account))]
+	}
+	written := map[int]bool{}
+	isAssumed := func(s audit.Step) bool { return t.log.Events[s.Event].First("assumed") == "1" }
+	for _, s := range c.Steps {
+		written[s.Line] = written[s.Line] || !isAssumed(s)
+	}
+	steps := lists.Where(c.Steps, func(s audit.Step) bool { return !isAssumed(s) || !written[s.Line] })
+	t.rows = briefSteps
+	table := t.steps(steps, t.shortTimes(steps))
+	t.rows = briefItems
+	prevention := t.prevention(c)
+	for _, m := range t.Margins {
+		if m.Helps && t.Tried == 0 { // otherwise it stands with the guards
+			prevention.Items = append(slices.Clip(prevention.Items), m.Sentence)
+		}
+	}
+	return []document.Part{append(document.Lines(slices.Clip(account)), strings.Join(doubts, " ")), table, prevention}
+}
+
+// shortTimes writes times of day with as many decimals as some steps need, unless one would come round again.
+func (t telling) shortTimes(steps []audit.Step) func(time.Duration) string {
+	origin, unit := t.log.Header.Origin, time.Second
+	if origin.IsZero() || len(steps) == 0 || steps[len(steps)-1].At-steps[0].At >= 24*time.Hour {
+		return t.log.When
+	}
+	for _, s := range steps {
+		for origin.Add(s.At).OfDay()%unit != 0 {
+			unit /= 1000
+		}
+	}
+	return func(at time.Duration) string { return origin.Add(at).Tick(unit) }
+}
+
+// once returns the verdicts with their places instead of the reasons that a case or an earlier verdict has given.
+func (t telling) once(cases []audit.Case) []audit.Verdict {
+	verdicts := slices.Clone(t.Report.Verdicts)
+	for i, v := range verdicts {
+		shows := func(f audit.Finding) bool { return slices.Equal(f.Events, v.Witness) }
+		told := slices.ContainsFunc(cases, func(c audit.Case) bool { return slices.ContainsFunc(c.Findings, shows) }) ||
+			slices.ContainsFunc(verdicts[:i], func(o audit.Verdict) bool { return slices.Equal(o.Witness, v.Witness) })
+		if told && v.Outcome == audit.Violated && len(v.Witness) > 0 {
+			verdicts[i].Sentence = views.FirstPlaces(t.log, v.Witness)
+		}
+	}
+	return verdicts
+}
