@@ -102,8 +102,8 @@ func (t telling) whole(cases []audit.Case) []document.Part {
 	if views.Unjudged(t.log, &t.Report) {
 		return append(parts, document.Lines{nothingJudged}, notes)
 	}
-	return append(parts, document.Heading("Findings and verdicts"), t.findings(), t.verdicts("", t.Report.Verdicts), t.counters(),
-		notes)
+	return append(parts, document.Fold{Title: "Findings", Parts: []document.Part{t.findings()}},
+		document.Heading("Verdicts and counters"), t.verdicts("", t.Report.Verdicts), t.counters(), notes)
 }
 
 func (t telling) numbered(c audit.Case) string {
