@@ -122,7 +122,7 @@ func (r *reader) take(line int, row []cell) error {
 	e := trace.Event{Line: line, Fields: r.fields[:0]}
 	var times timeCells
 	for _, c := range row {
-		if c.text = strings.TrimSpace(c.text); isMissing(c.text) {
+		if c.text = strings.TrimSpace(textfile.Uncoloured(c.text)); isMissing(c.text) {
 			continue
 		}
 		for _, field := range c.fields {

@@ -46,7 +46,8 @@ func (r *reader) readRows(file io.Reader) error {
 	case jsonWhole.Match(head):
 		return errors.New("this JSON is an array or spans lines; must have one object a line, as jq -c writes it")
 	}
-	for line := range strings.FieldsFuncSeq(string(head), func(c rune) bool { return c == '\n' || c == '\r' }) {
+	plain := textfile.Uncoloured(string(head))
+	for line := range strings.FieldsFuncSeq(plain, func(c rune) bool { return c == '\n' || c == '\r' }) {
 		switch {
 		case jsonLine.MatchString(line):
 			return r.readLines(in, r.jsonCells)
@@ -54,8 +55,6 @@ func (r *reader) readRows(file io.Reader) error {
 			return r.readLines(in, r.logfmtCells)
 		case (headerLine.MatchString(line) || r.maps("event") && strings.Count(line, "|") >= 2) && r.namesEvent(line, ""):
 			return r.readTable(in)
-		case strings.Count(line, "|") >= 2:
-			return errors.New("this is a timeline, which needs no map; must be CSV, logfmt or JSON lines")
 		}
 	}
 	return r.readTable(in)
@@ -108,7 +107,7 @@ func (r *reader) readLines(in io.Reader, split func(room []cell, line string) ([
 		if err != nil {
 			return err
 		}
-		text := strings.TrimSpace(line.Text)
+		text := strings.TrimSpace(textfile.Uncoloured(line.Text))
 		if text == "" || text[0] == '#' {
 			continue
 		}

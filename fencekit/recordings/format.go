@@ -36,6 +36,7 @@ var formats = []format{
 }
 
 // services write logs that may also have lines of their runtime, which are the better record of pauses.
+// The first is the only one of outages.
 var services = []format{
 	{"etcd's log", []pattern{slowSync, oldSlowSync, etcdCaller, oldEtcdCaller}, []string{""},
 		func(r *reading) converter { return &etcd{serviceLog: serviceLog{reading: r}} }},
@@ -69,16 +70,11 @@ const (
 	shortestSign = len("0.100: [GC") // most rows of a table need no closer look
 )
 
-var colour = newPattern("\x1b", `\x1b\[[\d;]*[mK]`)
-
 // lines yields the lines of a log, without the no-break spaces of a web page and the colours of a terminal.
 func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
 	return func(yield func(textfile.Line, error) bool) {
 		for line, err := range textfile.Lines(r, maxLine) {
-			line.Text = strings.ReplaceAll(line.Text, "\u00a0", " ")
-			if colour.marks(line.Text) {
-				line.Text = colour.re.ReplaceAllString(line.Text, "")
-			}
+			line.Text = textfile.Uncoloured(strings.ReplaceAll(line.Text, "\u00a0", " "))
 			if !yield(line, err) {
 				return
 			}

@@ -166,6 +166,16 @@ func (q request) identify(r io.Reader, name, column string) (io.Reader, *format,
 	return r, f, nil
 }
 
+// Identify names the kind of a recording, such as "a log of the JVM", and reports whether it is one of outages.
+// The name is empty for a table, for the log of a time daemon, and for what is no recording.
+func Identify(text []byte) (name string, ofOutages bool) {
+	_, f, _ := request{}.identify(bytes.NewReader(text), "", "")
+	if f == nil || f == clockFormat {
+		return "", false
+	}
+	return f.name, f == &services[0]
+}
+
 func (q request) read(from io.Reader, name, column string) (dist.Source, error) {
 	from, f, err := q.identify(from, name, column)
 	r := &reading{Recording: dist.Recording{Name: name, Column: strings.TrimSpace(column)}}

@@ -14,7 +14,7 @@
 //	         name. Also as Grafana Tempo answers, {"batches":[…]} or {"trace":{…}}, and Jaeger's API v3, {"result":{…}}
 //	Jaeger   the answer of Jaeger's query API and the download of its page: {"data":[{"spans":[…],"processes":{…}}]},
 //	         times in microseconds; references CHILD_OF and FOLLOWS_FROM; span.kind, error and otel.status_code as tags
-//	         Also one trace without data around it, and spans with their process inside
+//	         Also one trace, as data or without data around it, and spans with their process inside
 //	Zipkin   spans of API v2. Fragments of a span are merged, and a trace id of 64 bits joins the longer one that ends in it
 //	stdout   what stdouttrace, the exporter of OpenTelemetry for Go, prints, indented or not
 //

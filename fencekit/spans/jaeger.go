@@ -14,7 +14,11 @@ func (x *reader) jaeger(d *value) {
 	for e := range x.objects(d, "errors") {
 		x.fail(e.line, "errors", "the query failed%s; must be an answer", quoted(x.text(e, "msg")))
 	}
-	for t := range x.objects(d, "data") {
+	traces := x.objects(d, "data")
+	if one := d.get("data"); one.is('{') { // as Kiali passes a single trace on
+		traces = slices.Values([]*value{one})
+	}
+	for t := range traces {
 		x.jaegerTrace(t)
 	}
 	x.jaegerTrace(d)

@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"strings"
 )
-
-// ErrLongLine is in the error for a line past its limit, so that a caller need not try another format.
-var ErrLongLine = errors.New("the line is longer")
 
 // Line is one line of a text, without its end.
 type Line struct {
@@ -64,9 +62,29 @@ func readLine(in *bufio.Reader, end byte, limit int) (text string, ended bool, e
 	line = bytes.TrimSuffix(line, []byte("\r"))
 	switch {
 	case len(line) > limit:
-		return "", false, fmt.Errorf("%w than %d bytes", ErrLongLine, limit)
+		return "", false, fmt.Errorf("the line is longer than %d bytes", limit)
 	case err != nil && err != io.EOF:
 		return "", false, err
 	}
 	return string(line), ended, nil
+}
+
+// Uncoloured removes the colours that journalctl, grep and loggers write for a terminal.
+func Uncoloured(text string) string {
+	var plain strings.Builder
+	for {
+		before, after, found := strings.Cut(text, "\x1b[")
+		if !found && plain.Len() == 0 {
+			return text
+		}
+		if plain.WriteString(before); !found {
+			return plain.String()
+		}
+		if text = strings.TrimLeft(after, "0123456789;:"); text != "" && (text[0] == 'm' || text[0] == 'K') {
+			text = text[1:]
+		} else {
+			plain.WriteString("\x1b[")
+			text = after
+		}
+	}
 }

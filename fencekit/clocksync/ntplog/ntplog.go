@@ -18,10 +18,11 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/textfile"
 )
 
 // Sample is one line of a log. A number that the line does not have is NaN.
@@ -76,9 +77,6 @@ var ErrUnknown = errors.New(`must be chrony's tracking, measurements or statisti
 
 var errBackwards = errors.New("the time runs backwards, and no step explains it; the line before may be the wrong one")
 
-// colours are in what journalctl and grep write to a terminal.
-var colours = regexp.MustCompile(`\x1b\[[\d;:]*[mK]`)
-
 // maxSeconds is about 250 years. It fits into a time.Duration, and a clock that starts in 1970 is wrong by less.
 const maxSeconds = 8e9
 
@@ -86,9 +84,7 @@ const maxSeconds = 8e9
 // is left, or if the times mostly run backwards.
 func Parse(text, name string) (*Log, error) {
 	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\r\n", "\n", "\r", "\n").Replace(text)
-	if strings.Contains(text, "\x1b") {
-		text = colours.ReplaceAllString(text, "")
-	}
+	text = textfile.Uncoloured(text)
 	f := formatOf(text)
 	if f == nil {
 		return nil, fmt.Errorf("%s: %w", name, ErrUnknown)

@@ -21,6 +21,7 @@ var (
 	itemsLine  = regexp.MustCompile(`(?i)^items\b\s*[:=]?`)
 	operation  = regexp.MustCompile(`^([a-zA-Z]+)_?0*(\d+)(?: ?(\([^()]*\)|\[[^\[\]]*\]))?`)
 	argument   = regexp.MustCompile(`^\s*([\pL\pN_.'-]+)(?:@0*(\d+))?\s*(?:(?:,|:?=)\s*(-?[\d.]+)\s*)?$`)
+	prefixed   = regexp.MustCompile(`(?i)\bT(\d+) ?: ?(?:([rw])(?:ead|rite)? ?([(\[])|(c)(?:ommit)?\b|(a)(?:bort)?\b)`)
 	subscripts = strings.NewReplacer("₀", "0", "₁", "1", "₂", "2", "₃", "3", "₄", "4", "₅", "5", "₆", "6", "₇", "7", "₈", "8", "₉", "9")
 )
 
@@ -36,9 +37,11 @@ var verbs = map[string]trace.Kind{
 //	w1(x=5) r2(x,5)        with values
 //	r2(x@1) r2(y@0)        the version that T1 wrote, and the initial one
 //	rl1(x) wl1(x) u1(x)    lock (also l, sl, xl) and unlock (also ru, wu, ul)
+//	T1:R(x) T1:Commit      the transaction first; also W and Abort
 //	items: x, y            a line that names all items
 //
-// A name such as "H1:" may stand first, and # begins a comment. If no transaction commits or aborts, all count as committed.
+// A name such as "H1:" may stand first, brackets may stand around all, and # begins a comment.
+// If no transaction commits or aborts, all count as committed.
 func Parse(text string) (*trace.Log, error) {
 	p := parser{log: newLog(), ended: map[string]bool{}, begun: map[string]time.Duration{}}
 	p.log.Events = make([]trace.Event, 0, len(text)/len("r12345(x123) ")) // growing a long log takes a third of the time
@@ -89,6 +92,9 @@ func (p *parser) take(line string) error {
 		p.add("S", trace.KindState, trace.S("items", strings.Join(trace.List(line[len(word):]), ",")))
 		return nil
 	}
+	if strings.Contains(line, ":") {
+		line = prefixed.ReplaceAllString(line, "$2$4$5$1$3")
+	}
 	if name := labelled.FindString(line); p.txns == nil {
 		line = line[len(name):]
 	}
@@ -107,7 +113,9 @@ func (p *parser) take(line string) error {
 	}
 }
 
-func separates(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;.→->", r) }
+func separates(r rune) bool {
+	return unicode.IsSpace(r) || strings.ContainsRune(",;.→-<>⟨⟩{}[]()", r)
+}
 
 func (p *parser) operation(verb, txn, bracketed string) error {
 	kind, fields := verbs[verb], []trace.Field{trace.S("txn", txn)}

@@ -14,11 +14,15 @@ import (
 	"fence/internal/textfile"
 )
 
-// How the three forms begin.
+// How the forms begin.
 var (
 	ednStart      = regexp.MustCompile(`^(?:[\s,]|;.*\n)*[\[(]?(?:[\s,]|;.*\n)*(?:#[\w./-]+\s*)?\{\s*:`)
 	jsonStart     = regexp.MustCompile(`(?s)^\s*\[?\s*\{.*"type"\s*:\s*":?(?:invoke|ok|fail|info)"`)
-	notationStart = regexp.MustCompile(`(?i)^(?:[\s\pZ]|#[^\r\n]*[\r\n])*(?:items\b|(?:` + label + `)?(?:b\d+\W+)*[a-z]{1,2}_?[\d₀-₉]+ ?[(\[])`)
+	notationStart = regexp.MustCompile(`(?i)^(?:[\s\pZ]|#[^\r\n]*[\r\n])*(?:items\b|(?:` + label + `)?` +
+		`(?:(?:b\d+\W+)*[a-z]{1,2}|[<⟨{\[(]\s*(?:b\d+\W+)*(?:[rw]|[rwsx]?l))_?[\d₀-₉]+ ?[(\[]|` +
+		`(?:` + label + `)?[<⟨{\[(]?\s*T\d+ ?: ?(?:r|w|read|write) ?[(\[])`)
+	// textEntry is a line of Jepsen's history.txt: process, type, f, value, and perhaps an error.
+	textEntry = regexp.MustCompile(`(?m)^ *(\d+|:nemesis)[ \t]+(:invoke|:ok|:fail|:info)[ \t]+(:\S+)[ \t]+([^\t\r\n]+).*`)
 )
 
 // readerOf returns the reader for the form of a text, or nil.
@@ -35,16 +39,29 @@ func readerOf(text []byte) func(string) (*trace.Log, error) {
 		return func(text string) (*trace.Log, error) { return readJepsen(text, eachEDN) }
 	case jsonStart.Match(head):
 		return func(text string) (*trace.Log, error) { return readJepsen(text, eachJSON) }
+	case isText(string(head)):
+		return func(text string) (*trace.Log, error) { return readJepsen(asEDN(text), eachEDN) }
 	case notationStart.Match(head):
 		return Parse
 	}
 	return nil
 }
 
+// isText reports whether the first line is one of history.txt.
+func isText(text string) bool {
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	return textEntry.MatchString(first)
+}
+
+// asEDN rewrites history.txt line for line, so that errors name the right one.
+func asEDN(text string) string {
+	return textEntry.ReplaceAllString(text, "{:process $1 :type $2 :f $3 :value $4}")
+}
+
 // Recognises reports whether a text begins like one that Read takes.
 func Recognises(text []byte) bool { return readerOf(text) != nil }
 
-// Read reads a history in the notation of [Parse], or one of Jepsen's list-append and rw-register workloads as EDN or JSON.
+// Read reads a history in the notation of [Parse], or one of Jepsen's list-append and rw-register workloads as EDN, JSON or text.
 // A Jepsen history of locks becomes a log of family lease. Errors name the line.
 func Read(text []byte) (*trace.Log, error) {
 	read := readerOf(text)
@@ -58,8 +75,9 @@ func Read(text []byte) (*trace.Log, error) {
 	return read(s)
 }
 
-// EachEntry calls take for each entry of a Jepsen history of any workload, in EDN or JSON. Entries have the types of encoding/json;
-// in EDN every scalar but nil is a string, a keyword without its colon. Errors name the line, those of take too.
+// EachEntry calls take for each entry of a Jepsen history of any workload, in EDN, JSON or text. Entries have the types of
+// encoding/json; in EDN and text every scalar but nil is a string, a keyword without its colon.
+// Errors name the line, those of take too.
 func EachEntry(text []byte, take func(line int, entry any) error) error {
 	s, err := decode(text)
 	switch {
@@ -69,6 +87,8 @@ func EachEntry(text []byte, take func(line int, entry any) error) error {
 		return eachEDN(s, take)
 	case jsonStart.MatchString(s):
 		return eachJSON(s, take)
+	case isText(s):
+		return eachEDN(asEDN(s), take)
 	}
 	return errors.New("line 1: not a Jepsen history: must be maps with process, type, f and value, in EDN or JSON")
 }
