@@ -16,7 +16,7 @@ import (
 	"fence/plots"
 )
 
-// MostEvents is how many events of a log the page shows.
+// MostEvents is how many events of a log the page shows: the first, or those that lead to the gravest finding.
 const MostEvents = 500
 
 // pixel is the time on the page that a pixel takes. Events stand in their order, since many share an instant.
@@ -25,14 +25,21 @@ const pixel = time.Second / 40
 // Log plays a log event by event: processes as lines, messages as arrows, what lasts as bars, and what an audit finds on the event that
 // completes it. The notes stand below; if there are none, the verdicts of the audit do. A log without events is an error.
 func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
-	n := min(len(l.Events), MostEvents)
-	if n == 0 {
+	if len(l.Events) == 0 {
 		return nil, fmt.Errorf("player: %s: the log has no events", cmp.Or(title, "log"))
 	}
 	s := &scene{messages: true}
 	p := &Page{heading: cmp.Or(title, "A log of "+fmt.Sprint(len(l.Events))+" events"), notes: notes, scenes: []*scene{s}, Command: l.Header.Command}
 	p.about = "Events are in their order; their times stand below; " + trace.Program
-	if n < len(l.Events) {
+	found, worst := p.judge(l)
+	n := min(len(l.Events), MostEvents)
+	if worst >= n {
+		n = min(len(l.Events), worst+MostEvents/10)
+	}
+	first := max(0, n-MostEvents)
+	if first > 0 {
+		p.about = fmt.Sprintf("Events %d to %d of %d. %s", first+1, n, len(l.Events), p.about)
+	} else if n < len(l.Events) {
 		p.about = fmt.Sprintf("The first %d of %d events. %s", n, len(l.Events), p.about)
 	}
 	p.picture = func() (*plots.Figure, error) {
@@ -40,20 +47,21 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 		if err != nil {
 			return nil, err
 		}
-		lanes.Title = p.heading
+		if lanes.Title = p.heading; first > 0 {
+			lanes.From = l.Events[first].At
+		}
 		return lanes.Figure()
 	}
-	found := p.judge(l)
 	lanes := map[string]int{}
 	for i, a := range l.Actors() {
 		lanes[a.Name] = i
 		s.lanes, s.tall = append(s.lanes, a.Name), append(s.tall, true)
 	}
-	all := moments(l, n, found)
+	all := moments(l, first, n, found)
 	at := s.places(l, all, n)
-	s.passages(l, lanes, at)
-	s.lasting(l, lanes, at)
-	s.leases(l, lanes, at)
+	s.passages(l, lanes, first, at)
+	s.lasting(l, lanes, first, at)
+	s.leases(l, lanes, first, at)
 	s.add([]mark{{shape: heading, text: p.heading}}, off, points)
 	for _, m := range all {
 		s.add([]mark{{shape: dot, lane: lanes[m.actor], at: at[m.first], look: m.look, text: m.name}, {shape: step, at: at[m.first], text: m.text}}, off, points)
@@ -68,10 +76,11 @@ type moment struct {
 	time                    time.Duration
 }
 
-// moments divides the first n events. Of each moment only what tells most is said: not that a timer ran out, nor the messages of a request.
-func moments(l *trace.Log, n int, found map[int][]string) (all []moment) {
+// moments divides the events from first to before n. Of each moment only what tells most is said: not that a timer ran out, nor the messages of a request.
+func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) {
 	weight, begun := 0, false
-	for i, e := range l.Events[:n] {
+	for i := first; i < n; i++ {
+		e := l.Events[i]
 		name, look, tells, text := label(&e), "", 2, lists.Capital(l.Timed(e).Sentence())+"."
 		switch f := found[i]; {
 		case f != nil:
@@ -82,7 +91,7 @@ func moments(l *trace.Log, n int, found map[int][]string) (all []moment) {
 			look, tells = "small", 1
 		}
 		m := &moment{time: -1}
-		if i > 0 {
+		if i > first {
 			m = &all[len(all)-1]
 		}
 		if m.actor != e.Actor || m.time != e.At || m.name != "" && name != "" || begun && e.Kind == trace.KindEnd {
@@ -126,10 +135,11 @@ var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked
 	{"both_held", "two act as holders"}, {"outlived", "its lease was over"}, {"both_held_ms", "two acted as holders"}}
 
 // judge audits a log. For each event that completes a finding it returns the gravest one's name, and up to two sentences.
-func (p *Page) judge(l *trace.Log) map[int][]string {
+// Worst is the event that completes the finding of the heading.
+func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
 	report, err := audit.Of(l)
 	if err != nil {
-		return nil // there are no rules for such a log
+		return nil, 0 // there are no rules for such a log
 	}
 	if p.notes == nil {
 		known := slices.DeleteFunc(report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.Unknown })
@@ -142,7 +152,7 @@ func (p *Page) judge(l *trace.Log) map[int][]string {
 		return len(gravest)
 	}
 	slices.SortStableFunc(report.Findings, func(f, g audit.Finding) int { return cmp.Compare(rank(f), rank(g)) })
-	found := map[int][]string{}
+	found = map[int][]string{}
 	for i, f := range report.Findings {
 		name := strings.ReplaceAll(f.Counter, "_", " ")
 		if k := rank(f); k < len(gravest) {
@@ -157,6 +167,9 @@ func (p *Page) judge(l *trace.Log) map[int][]string {
 			continue // such as a process that never ran
 		}
 		last, text := f.Events[len(f.Events)-1], "✗ "+f.Sentence+"."
+		if len(found) == 0 {
+			worst = last
+		}
 		if found[last] == nil {
 			found[last] = []string{name}
 		}
@@ -164,23 +177,26 @@ func (p *Page) judge(l *trace.Log) map[int][]string {
 			found[last] = append(found[last], text)
 		}
 	}
-	return found
+	return found, worst
 }
 
 // leases adds what the lock service grants, and the times for which a client acts as holder without it.
-func (s *scene) leases(l *trace.Log, lanes map[string]int, at []time.Duration) {
+func (s *scene) leases(l *trace.Log, lanes map[string]int, first int, at []time.Duration) {
 	n := len(at) - 1
 	if !l.IsLease() {
 		return
 	}
+	shown := l.Events[first:n]
 	during := func(lane int, x trace.Span, since, until int, look, text string) { // until is the event that ends it, or -1
-		from := slices.IndexFunc(l.Events[:n], func(e trace.Event) bool { return e.Seq >= since && e.At >= x.From })
-		to := slices.IndexFunc(l.Events[:n], func(e trace.Event) bool { return e.Seq == until || until < 0 && e.Seq > since && e.At >= x.To })
+		from := slices.IndexFunc(shown, func(e trace.Event) bool { return e.Seq >= since && e.At >= x.From })
+		to := slices.IndexFunc(shown, func(e trace.Event) bool {
+			return e.Seq >= until && until >= 0 || until < 0 && e.Seq > since && e.At >= x.To
+		})
 		if to < 0 {
-			to = n
+			to = len(shown)
 		}
 		if 0 <= from && from < to {
-			s.add([]mark{{shape: bar, lane: lane, at: at[from], end: at[to], look: look, text: text}}, off, points)
+			s.add([]mark{{shape: bar, lane: lane, at: at[first+from], end: at[first+to], look: look, text: text}}, off, points)
 		}
 	}
 	story := trace.ReadStory(l)
@@ -202,10 +218,10 @@ func (s *scene) leases(l *trace.Log, lanes map[string]int, at []time.Duration) {
 func colour(lane int) string { return fmt.Sprintf("c%d", lane%5+1) }
 
 // passages adds the messages, as far as both ends are shown; one that is under way at the end has none.
-func (s *scene) passages(l *trace.Log, lanes map[string]int, at []time.Duration) {
+func (s *scene) passages(l *trace.Log, lanes map[string]int, first int, at []time.Duration) {
 	n := len(at) - 1
 	for _, x := range logical.Passages(l) {
-		if x.Send < 0 || x.End < 0 || x.Send >= n || x.End >= n {
+		if x.Send < first || x.End < first || x.Send >= n || x.End >= n {
 			continue
 		}
 		sent, end := &l.Events[x.Send], &l.Events[x.End]
@@ -222,7 +238,7 @@ func (s *scene) passages(l *trace.Log, lanes map[string]int, at []time.Duration)
 }
 
 // lasting adds what goes on for a time: spans, such as a critical section, and pauses.
-func (s *scene) lasting(l *trace.Log, lanes map[string]int, at []time.Duration) {
+func (s *scene) lasting(l *trace.Log, lanes map[string]int, first int, at []time.Duration) {
 	n := len(at) - 1
 	for _, p := range trace.Periods(l) {
 		if p.Seq >= n || p.Kind != trace.KindBegin && p.Kind != trace.KindPause {
@@ -231,6 +247,9 @@ func (s *scene) lasting(l *trace.Log, lanes map[string]int, at []time.Duration) 
 		end, look := min(p.EndSeq, n), colour(lanes[p.Actor])
 		if end < 0 {
 			end = sort.Search(n, func(i int) bool { return i >= p.Seq && l.Events[i].At >= p.To })
+		}
+		if end < first {
+			continue
 		}
 		if p.Kind == trace.KindPause {
 			look = "stopped"

@@ -22,7 +22,7 @@ func TestWhereBarsEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		var s scene
-		s.lasting(l, map[string]int{"A": 0, "B": 1}, []time.Duration{0, 1, 2, 3})
+		s.lasting(l, map[string]int{"A": 0, "B": 1}, 0, []time.Duration{0, 1, 2, 3})
 		if len(s.marks) != 1 || s.marks[0].end != want {
 			t.Errorf("%q: got %+v, want one bar that ends at %d", text, s.marks, want)
 		}
