@@ -49,7 +49,7 @@ var layers = [][]string{
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
-	5: {"plots", "fencekit/nb", "internal/wording"},
+	5: {"plots", "fencekit/nb", "fencekit/logfile", "internal/wording"},
 	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
 	7: {"cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
 }
@@ -74,7 +74,7 @@ var sameLayer = []string{
 	"fencekit/txn imports fencekit/txn/history",  // which judges its logs
 	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",
 	"notebooks/run imports scripts/notebooks", "notebooks imports scripts/notebooks", // its command, and its released names
-	"cmd/fence imports cmd/fence/internal/lab",
+	"cmd/fence imports cmd/fence/internal/lab", "cmd/fence imports cmd/fence/internal/stepper",
 	"fencekit/claims imports fencekit", // a claim is checked on the experiment that a notebook would run
 
 	"fencekit/lease imports fencekit/recordings",       // stored parameters may name a log

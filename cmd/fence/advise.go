@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"regexp"
 	"slices"
@@ -158,15 +157,13 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 	return c.write(&p, advice)
 }
 
-func (c *advise) open(name string) (io.ReadCloser, error) { return open(name, c.a.stdin) }
-
 // load reads the recordings that a flag names.
 func (c *advise) load(flag string, names []string,
 	read func(string, recordings.Opener, time.Duration) (recordings.Stops, error)) (all []recordings.Stops, err error) {
 	for _, name := range names {
-		s, err := read(name, c.open, c.recorded)
+		s, err := read(name, c.a.open, c.recorded)
 		if err != nil {
-			return nil, fmt.Errorf("%s = %q: %w", flag, name, err)
+			return nil, misplaced("advise", name, fmt.Errorf("%s = %q: %w", flag, name, err))
 		}
 		all = append(all, s)
 	}
@@ -248,7 +245,7 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 	case strings.HasPrefix(value, "file(") || missing == nil || value == "-":
 		var jobs dist.Recording
 		var remarks []string
-		if jobs, remarks, err = recordings.Load(value, c.open, 0); err == nil {
+		if jobs, remarks, err = recordings.Load(value, c.a.open, 0); err == nil {
 			jobs.Recorded = cmp.Or(jobs.Recorded, c.recorded)
 			l.Work, err = dist.Empirical(jobs)
 		}
@@ -256,7 +253,7 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 			c.warnings = append(c.warnings, "Check: "+r+".")
 		}
 	case strings.Contains(value, "("):
-		l.Work, err = recordings.ParseWith(value, c.open)
+		l.Work, err = recordings.ParseWith(value, c.a.open)
 	default:
 		if err := c.set(fs, adviseLength{name: "section", to: &l.Section}); err != nil {
 			return fmt.Errorf("%w, a distribution such as lognormal(2m,0.5), or a file that is there", err)

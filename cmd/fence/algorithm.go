@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -45,26 +44,6 @@ func findFamily(name string) (*protocol.Family, error) {
 	return nil, fmt.Errorf("there is no family %q; must be one of %s", name, strings.Join(names, ", "))
 }
 
-// loggedRun returns what the log of an algorithm's run is of, or nil if a text is none.
-func loggedRun(text []byte) (*protocol.Family, string, protocol.Setting) {
-	if first, _, _ := bytes.Cut(text, []byte("\n")); !bytes.Contains(first, []byte("fence-log")) {
-		return nil, "", protocol.Setting{}
-	}
-	l, err := trace.Read(bytes.NewReader(text))
-	if err != nil {
-		return nil, "", protocol.Setting{}
-	}
-	f := families.Named(l.Header.Family)
-	if f == nil {
-		return nil, "", protocol.Setting{}
-	}
-	algorithm, s, err := f.Logged(l.Header)
-	if err != nil {
-		return nil, "", s
-	}
-	return f, algorithm, s
-}
-
 // ofAlgorithm reports whether a log is that of a run of one of the families' algorithms.
 func ofAlgorithm(l *trace.Log) bool {
 	return slices.ContainsFunc(families.All, func(f *protocol.Family) bool { _, _, err := f.Logged(l.Header); return err == nil })
@@ -79,12 +58,12 @@ type algorithm struct {
 }
 
 // algorithm returns the subject with what flags say about it.
-func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Setting) (subject, error) {
+func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) (subject, error) {
 	if name == "" {
 		return nil, fmt.Errorf("%s: is a family; must be one of its algorithms, such as %s/%s; run --list %s names them",
 			f.Name, f.Name, f.Algorithms[0].Name, f.Name)
 	}
-	flags := r.cmd.Flags()
+	flags := in.cmd.Flags()
 	if flags.Changed("delay") {
 		return nil, errors.New("--delay: of the messages of a scenario; must be --set delay=5ms for an algorithm")
 	}
@@ -93,27 +72,27 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 		return nil, err
 	}
 	if flags.Changed("n") {
-		s.N = r.n
-	} else if a.N > 0 && r.text == nil {
+		s.N = in.n
+	} else if a.N > 0 && in.file == nil {
 		s.N = a.N
 	}
-	for _, text := range r.set {
+	for _, text := range in.set {
 		knob, value, ok := strings.Cut(text, "=")
 		if !ok {
 			return nil, fmt.Errorf("set = %q: must be KNOB=VALUE, such as %s=%s", text, f.AllKnobs()[0].Name, f.AllKnobs()[0].Default)
 		}
-		if _, twice := s.Knobs[knob]; twice && r.text == nil {
+		if _, twice := s.Knobs[knob]; twice && in.file == nil {
 			return nil, fmt.Errorf("set = %q: is set twice; fence costs measures a knob at several values", text)
 		}
 		s = s.With(knob, value)
 	}
-	r.o.knobRemarks(r.set)
-	if r.until != "" {
-		s = s.With("until", r.until)
+	in.o.knobRemarks(in.set)
+	if in.until != "" {
+		s = s.With("until", in.until)
 	}
 	if flags.Changed("seed") {
-		if s.Seed, err = strconv.ParseUint(r.seed, 10, 64); err != nil {
-			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", r.seed)
+		if s.Seed, err = strconv.ParseUint(in.seed, 10, 64); err != nil {
+			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", in.seed)
 		}
 	}
 	if s.N > wording.MostProcesses {
@@ -123,7 +102,7 @@ func (r *scenarioRun) algorithm(f *protocol.Family, name string, s protocol.Sett
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
 	}
 	x := &algorithm{f: f, name: a.Name, setting: s}
-	if !r.explores { // whose knobs have other defaults
+	if !in.explores { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
 	}
 	return x, err

@@ -13,7 +13,6 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit"
-	"fence/fencekit/applog"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/internal/lists"
@@ -33,11 +32,7 @@ type app struct {
 	parts          func() lease.Parts    // of the engine that claims are checked on; nil is the engine's own
 	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
 	dpi            int                   // of the report's figures as PNG; 0 is what plots has
-	names          applog.Options        // of the log that is read
-	mapped         bool                  // that log is an application's
-
-	showsRemarks bool // the answer has the remarks on a log, so standard error need not
-	strict       bool // an Unknown verdict has an exit code of its own
+	strict         bool                  // an Unknown verdict has an exit code of its own
 }
 
 // atMost bounds trials that nobody has asked for.

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/audit"
-	"fence/fencekit/spans"
+	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
 	"fence/player"
 	"fence/plots"
@@ -28,7 +28,7 @@ came to harm (docs/incidents.md). Then come the findings, a verdict on each prop
 no rule judges. On a terminal it shows the worst cases and a few rows of each list; --all shows the rest.
 With -o incident.svg (or png, pdf) it draws the worst case, and with -o incident.html it writes a page to send.
 
-The file is text, NDJSON, or Markdown with one or more timeline blocks; - is standard input. A text has lines like
+The file is text, NDJSON, or Markdown with one or more timeline blocks. A text has lines like
 these, and docs/logs.md shows how to write a log for each family:
 
   0  | Ann | create  | msg=question
@@ -63,11 +63,10 @@ log of which no row is understood, and with --strict 3 if nothing is found but t
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
 	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
 	a.addStrict(cmd, "the first verdict")
-	a.addMap(cmd.Flags())
+	in := addInput(o, cmd)
 	cmd.Flags().Int("case", 0, "pictures and pages: the `number` of the case to draw (default: the worst)")
-	addTimeline(cmd.Flags())
 	addLook(o, cmd)
-	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(cmd, o, args[0], *margin, *skew) })
+	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(in, args[0], *margin, *skew) })
 	return cmd
 }
 
@@ -81,7 +80,8 @@ func familiesHelp() string {
 }
 
 // audit judges the logs of a file.
-func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew time.Duration) error {
+func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
+	cmd, o := in.cmd, in.o
 	if margin < 0 {
 		return fmt.Errorf("margin = %v: must be 0 or more", margin)
 	}
@@ -89,25 +89,25 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 		return fmt.Errorf("skew = %v: must be 0 or more", skew)
 	}
 	drawn := isPicture(o.format) || o.format == "html"
-	if !drawn && (cmd.Flags().Changed("case") || cmd.Flags().Changed("timeline")) {
-		return fmt.Errorf("--case and --timeline choose what is drawn, and the format is %s; add -o incident.svg or -o incident.html", o.format)
+	if !drawn && in.given("case") {
+		return fmt.Errorf("--case chooses what is drawn, and the format is %s; add -o incident.svg or -o incident.html", o.format)
 	}
 	defer limitMemory()()
-	logs, err := a.readLogs(name, spans.Options{})
-	if err == nil && drawn {
-		logs[0], err = o.timeline(cmd, name, logs)
-		logs = logs[:1]
-	}
+	in.shown = o.tells()
+	logs, err := in.read(name, !drawn)
 	if err != nil {
 		return err
+	}
+	if in.is(logfile.Traces) {
+		return in.file.Refuse("audit", nil)
 	}
 	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
 	stories := make([]*audit.Story, len(logs))
 	for i, l := range logs {
-		if len(l.Events) == 0 {
-			return fmt.Errorf("%s: timeline %d has no events; must have one at least", name, i+1)
-		}
-		if stories[i], err = o.tell(l, margin, skew); err != nil {
+		if stories[i], err = o.tell(l, margin, skew, in.is(logfile.Application)); err != nil {
+			if in.shown { // by an answer that there will not be
+				in.remarks(name, logs)
+			}
 			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
@@ -131,7 +131,7 @@ func (a *app) audit(cmd *cobra.Command, o *output, name string, margin, skew tim
 }
 
 // tell audits one log.
-func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, error) {
+func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*audit.Story, error) {
 	if skew > 0 {
 		l.Header.Doubt.Skew = skew
 		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
@@ -142,7 +142,7 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration) (*audit.Story, e
 	switch {
 	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
 		return nil, fmt.Errorf("%w; %s", err, whatCausalityDoes)
-	case err == nil && o.a.mapped && len(s.Report.Ignored) > 0 && saysNothing(&s.Report):
+	case err == nil && mapped && len(s.Report.Ignored) > 0 && saysNothing(&s.Report):
 		return nil, notUnderstood(s.Report.Ignored)
 	}
 	return s, err

@@ -28,7 +28,7 @@ type causality struct {
 	pairs, edges bool
 	stamps, wide string
 	participants string
-	traces       *spans.Options
+	in           *input
 	byOrder      bool
 	width        int
 	*happened
@@ -46,7 +46,7 @@ before its receive, and the log can declare more with after= and deps=. Each eve
 its direct causes. Notes below the table say where timestamps contradict this order, and what had to be assumed.
 
 FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), traces (JSON of OTLP,
-Jaeger, Zipkin v2 or Go's stdouttrace), a ShiViz log, or what -f chrome wrote; - is standard input.
+Jaeger, Zipkin v2 or Go's stdouttrace), a ShiViz log, or what -f chrome wrote.
 
 Name an event by its id, by its line in the file, 12, or by its number counted from 0, '#12' (quoted for the shell). In
 traces the names of spans work too: 'charge card starts'. Faults, clock changes, losses and notes are not ordered.
@@ -73,13 +73,11 @@ Timestamps that contradict the order are reported but do not count as errors.`,
 		"; pictures of traces and leases have none unless they are asked for")
 	fs.StringVar(&c.participants, "participants", "",
 		"`names` of the processes, in the order of the vectors that the log states")
-	addTimeline(fs)
-	c.a.addMap(fs)
-	c.traces = addTraces(fs)
 	fs.StringVar(&c.wide, "width", "0", laneWidthHelp)
 	fs.BoolVar(&c.byOrder, "by-order", false, "pictures: place events in order at equal distances instead of by time")
 	complete(c.cmd, "stamps", stampModes...)
 	c.o = addOutput(a, c.cmd, eventForms()...)
+	c.in = addInput(c.o, c.cmd)
 	addMessageLook(c.o, c.cmd)
 	c.cmd.RunE = func(_ *cobra.Command, args []string) error { return c.run(args[0]) }
 	return c.cmd
@@ -98,7 +96,7 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return err
 	}
-	c.a.showsRemarks = question == "" && c.o.tells()
+	c.in.shown = question == "" && c.o.tells()
 	if err := c.read(); err != nil {
 		return err
 	}
@@ -146,15 +144,11 @@ func (c *causality) question() (string, error) {
 
 // read reads the log and computes what happened before what.
 func (c *causality) read() error {
-	logs, err := c.a.readLogs(c.name, *c.traces)
+	logs, err := c.in.read(c.name, false)
 	if err != nil {
 		return err
 	}
-	l, err := c.o.timeline(c.cmd, c.name, logs)
-	if err != nil {
-		return err
-	}
-	if c.happened, err = newHappened(l, c.stamps, c.o); err != nil {
+	if c.happened, err = newHappened(logs[0], c.stamps, c.o); err != nil {
 		return fmt.Errorf("%s: %w", c.name, err)
 	}
 	if c.numbersMessages() {
@@ -421,7 +415,7 @@ func (c *causality) noted() (notes []string) {
 		} else if e.First("input") == "file" {
 			whose = "the file"
 		}
-		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !c.traces.TrustStatus &&
+		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !c.in.options.TrustStatus &&
 			strings.Contains(text, ": by the timestamps") {
 			text += "; --trust-status decides by the status of the call instead"
 		}

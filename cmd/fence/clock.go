@@ -11,8 +11,8 @@ import (
 
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/clocksync/ownclock"
-	"fence/fencekit/spans"
-	"fence/internal/textfile"
+	"fence/fencekit/logfile"
+	"fence/fencekit/trace"
 	"fence/plots"
 )
 
@@ -20,7 +20,7 @@ func clockCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "clock FILE", Short: "Show how wrong clocks were, from logs of chrony or ntpd, or from messages", Args: oneFile,
 		Long: `FILE is chrony's tracking, measurements or statistics log, ntpd's loopstats or peerstats, or a log with the steps of
-chrony, ntpd, NTPsec or ntpdate; - is standard input. A positive offset always means that the clock is ahead.
+chrony, ntpd, NTPsec or ntpdate. A positive offset always means that the clock is ahead.
 
 FILE may also be a trace or a log of messages. A message arrives after it was sent, which bounds each clock against a
 reference. Where the bounds contradict each other, a clock jumped; you get the interval and the least size of the jump.
@@ -35,43 +35,41 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 	flags.StringVar(&assumed.Reference, "reference", "", "messages: the `actor` to compare with (default: the busiest)")
 	flags.Float64Var(&assumed.Drift, "drift", 200, "messages: how many `ppm` a clock may drift against the reference")
 	flags.DurationVar(&assumed.Resolution, "resolution", 0, "messages: the tick of the timestamps (default: their last digit, up to 1ms)")
-	a.addMap(flags)
-	traces, o := addTraces(flags), addClockOutput(a, cmd)
+	o := addClockOutput(a, cmd)
+	in := addInput(o, cmd)
+	in.trusts = true // else the very timestamps that are in doubt decide which calls had a reply
 	cmd.RunE = o.running(withPictures(tableForms), func(args []string) error {
-		name := args[0]
-		text, err := readAll(name, a.stdin)
-		if err != nil {
-			return err
-		}
-		if !flags.Changed("trust-status") {
-			traces.TrustStatus = spans.Recognises(text) // else the very timestamps that are in doubt decide which calls had a reply
-		}
-		logs, notMessages := a.logsOf(text, name, *traces)
-		if notMessages == nil {
-			if len(logs) != 1 {
-				return fmt.Errorf("%s: has %d timelines; must have one", name, len(logs))
-			}
-			r, err := ownclock.OfMessages(logs[0], assumed)
-			if err != nil {
-				return fmt.Errorf("%s: %w", name, err)
-			}
-			return o.clockReport(r, nil)
-		}
-		if a.hasMap() || errors.Is(notMessages, textfile.ErrLongLine) {
-			return notMessages
-		}
-		l, err := ntplog.Parse(string(text), name)
-		switch {
-		case errors.Is(err, ntplog.ErrUnknown):
-			return fmt.Errorf("%w\nif it is not a trace or a log of messages, it %w", notMessages, ntplog.ErrUnknown)
-		case err != nil:
-			return err
-		case flags.Changed("reference") || flags.Changed("drift") || flags.Changed("resolution") || *traces != spans.Options{}:
-			return fmt.Errorf("%s: is the log of a time daemon; flags for messages and traces must not be given", name)
-		}
-		return o.clockReport(ownclock.OfDaemon(l))
+		return in.open(args[0], func() error { return o.clockReport(in.clocks(args[0], assumed)) })
 	})
 	return cmd
+}
+
+// clocks reads what is open as the log of a time daemon, or of messages.
+func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.Report, err error) {
+	if !in.is(logfile.ClockLog) {
+		logs, err := in.logs(name, false)
+		if errors.Is(err, trace.ErrNotLog) {
+			return r, fmt.Errorf("%w\nif it is not a trace or a log of messages, it %w", err, ntplog.ErrUnknown)
+		} else if err != nil {
+			return r, err
+		}
+		if r, err = ownclock.OfMessages(logs[0], assumed); err != nil {
+			err = fmt.Errorf("%s: %w", name, err)
+		}
+		return r, err
+	}
+	if in.given("reference", "drift", "resolution", "trace", "trust-status", "allow-missing-parents", "timeline", "n", "set", "seed") {
+		return r, fmt.Errorf("%s: is the log of a time daemon; flags for messages and traces must not be given", name)
+	}
+	text, err := in.file.Text()
+	if err != nil {
+		return r, err
+	}
+	l, err := ntplog.Parse(string(text), name)
+	if err != nil {
+		return r, err
+	}
+	return ownclock.OfDaemon(l)
 }
 
 func measureCommand(a *app) *cobra.Command {

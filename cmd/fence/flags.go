@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -16,7 +15,6 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/textfile"
 	"fence/internal/wording"
 )
 
@@ -242,7 +240,8 @@ func (m *model) parameters(p *lease.Params) error {
 	var errs []error
 	m.filed = map[string]bool{}
 	if m.file != "" {
-		errs = append(errs, readParams(m.file, m.a.stdin, p, m.filed))
+		filed, err := wording.BelowFlags(p, m.file, m.a.open)
+		m.filed, errs = filed, append(errs, misplaced("--params", m.file, err))
 	}
 	for i, a := range fencekit.Parameters() {
 		if m.flags.Changed(a.Name) {
@@ -364,14 +363,14 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 				"parameters", name)
 		}
 	}
-	file, err := open(m.schedule, m.a.stdin)
+	file, err := m.a.open(m.schedule)
 	if err != nil {
 		return e, err
 	}
 	defer file.Close()
 	s, err := lease.ReadSchedule(file)
 	if err != nil {
-		return e, fmt.Errorf("%s: %w", m.schedule, err)
+		return e, misplaced("--schedule", m.schedule, fmt.Errorf("%s: %w", m.schedule, err))
 	}
 	workers := e.Workers
 	e = fencekit.Replay(s)
@@ -420,9 +419,9 @@ func runOut(s *lease.Schedule) string {
 }
 
 // open opens a file to read, or standard input for "-".
-func open(name string, stdin io.Reader) (io.ReadCloser, error) {
+func (a *app) open(name string) (io.ReadCloser, error) {
 	if name == "-" {
-		return io.NopCloser(stdin), nil
+		return io.NopCloser(a.stdin), nil
 	}
 	f, err := os.Open(name)
 	if err != nil {
@@ -433,25 +432,4 @@ func open(name string, stdin io.Reader) (io.ReadCloser, error) {
 		return nil, fmt.Errorf("%s: is a directory", name)
 	}
 	return f, nil
-}
-
-// readAll reads all of what open opens, as UTF-8.
-func readAll(name string, stdin io.Reader) ([]byte, error) {
-	file, err := open(name, stdin)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	var text bytes.Buffer
-	if info, err := os.Stat(name); err == nil {
-		text.Grow(int(min(info.Size(), textfile.MaxUnpacked)) + bytes.MinRead) // growing by steps would need twice the memory
-	}
-	decoded, err := textfile.Decode(file)
-	if err == nil {
-		_, err = text.ReadFrom(decoded)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return text.Bytes(), nil
 }

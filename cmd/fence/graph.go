@@ -50,7 +50,7 @@ each phantom deadlock as it was declared and as it was, or else the first cycles
 func remarkOnReading(o *output, l *trace.Log) {
 	r, err := audit.Of(l)
 	r.Unjudged = nil
-	notes := auditNotes(l, &r)
+	notes := auditNotes(l, &r)[len(l.Header.Remarks):] // those of reading have been said
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}

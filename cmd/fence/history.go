@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -33,24 +32,13 @@ serialisable (in an order that keeps real time) and recoverable. Isolation level
   echo 'r1(x) r2(x) w1(x) w2(x) c1 c2' | fence history -`,
 	}, showHistory, "edn", "jsonl", "log")
 	a.addStrict(cmd, "the first verdict")
-	run := cmd.RunE
-	cmd.RunE = func(cmd *cobra.Command, args []string) error { return withHistoryAdvice(run(cmd, args)) }
 	return cmd
-}
-
-// withHistoryAdvice adds to the errors of the reader of logs, which gets every text that does not begin like a history.
-func withHistoryAdvice(err error) error {
-	if errors.Is(err, trace.ErrNotLog) {
-		return fmt.Errorf("%w; a history in textbook notation must stand alone, without Markdown, "+
-			"and each operation must have its transaction's number, as in r1(x) w2(x) c1 c2", err)
-	}
-	return err
 }
 
 func showHistory(o *output, l *trace.Log) error {
 	c := history.Of(l).Conflicts()
 	if len(c.Ops) == 0 {
-		return errors.New("no read or write of this log names a transaction (txn) and an item (obj); fence audit judges other logs")
+		return errors.New("no read or write of this log names a transaction (txn) and an item (obj); fence step shows any log")
 	}
 	err := history.Reject(l)
 	if err == nil {
@@ -98,7 +86,7 @@ func doubtHistory(o *output, c *history.Conflicts) error {
 		return nil
 	}
 	asTxn := &trace.Log{Header: c.Log.Header, Events: c.Log.Events}
-	asTxn.Header.Family = "txn"
+	asTxn.Header.Family, asTxn.Header.Remarks = "txn", nil // those of reading have been said
 	report, err := audit.Of(asTxn)
 	if err != nil {
 		return err

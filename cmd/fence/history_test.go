@@ -13,7 +13,7 @@ func TestHistory(t *testing.T) {
 	write(t, "slip.log", "0|a|read|txn=A obj=x\n1|b|write|txn=B obj=x\n2|a|write|txn=A obj=x\n3|a|commit|txn=A\n4|b|outcom|txn=B is=commit\n")
 	write(t, "dirty.txt", "w1(x) r2(x) c2 a1")
 	write(t, "wide.txt", "\xff\xfer\x001\x00(\x00x\x00)\x00 \x00c\x001\x00")
-	write(t, "rows.txt", "T1: r(x) w(x)")
+	write(t, "rows.txt", "r(x) w(x)")
 	write(t, "open.txt", "w1(x) r2(x) c2")
 	write(t, "stale.txt", "w1(x) c1 r2(x@0) c2")
 	for _, c := range []struct {

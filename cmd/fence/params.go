@@ -13,18 +13,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
-	"fence/internal/wording"
 )
-
-// readParams reads a parameter file, or standard input, over p, and notes in set what it names.
-func readParams(name string, stdin io.Reader, p *lease.Params, set map[string]bool) error {
-	file, err := open(name, stdin)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	return wording.ReadParams(name, file, p, set, wording.Beside(name, recordings.Open))
-}
 
 // knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
 func (o *output) knobRemarks(set []string) {
@@ -115,7 +104,7 @@ func word(text string) (name, rest string) {
 	return text[:end], text[end:]
 }
 
-// writeParams writes every parameter as YAML that readParams reads back, with its meaning. What is in moved stands for
+// writeParams writes every parameter as YAML that fencekit.ReadParams reads back, with its meaning. What is in moved stands for
 // the value in p.
 func writeParams(w io.Writer, p *lease.Params, moved map[string]string) error {
 	var b strings.Builder
@@ -127,7 +116,7 @@ func writeParams(w io.Writer, p *lease.Params, moved map[string]string) error {
 	return err
 }
 
-// writeParamsJSON writes every parameter as JSON that readParams reads back.
+// writeParamsJSON writes every parameter as JSON that fencekit.ReadParams reads back.
 func writeParamsJSON(w io.Writer, p *lease.Params, moved map[string]string) error {
 	var b strings.Builder
 	for i, a := range fencekit.Parameters() {

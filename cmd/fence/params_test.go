@@ -1,6 +1,8 @@
 package main
 
 import (
+	"io"
+	"os"
 	"strings"
 	"testing"
 
@@ -12,6 +14,17 @@ import (
 )
 
 // FuzzParams reads any text as a parameter file. What is accepted must come back the same from what is then written.
+// paramsOf reads a text as a parameter file beside which there is no other.
+func paramsOf(text string, p *lease.Params) error {
+	_, err := fencekit.ReadParams(p, "p.yaml", func(name string) (io.ReadCloser, error) {
+		if name != "p.yaml" {
+			return nil, os.ErrNotExist
+		}
+		return io.NopCloser(strings.NewReader(text)), nil
+	})
+	return err
+}
+
 func FuzzParams(f *testing.F) {
 	for _, text := range []string{
 		"lease: 3s\n", "sources: [pauses, delay]\n", `{"lease": "3s", "failover-loses": [1, 2]}`, "think: 'uniform(1s,2s)'\nrmw: true\n", "- 1\n", "a: &a b\nc: *a\n",
@@ -27,7 +40,7 @@ func FuzzParams(f *testing.F) {
 	f.Add(whole.String())
 	f.Fuzz(func(t *testing.T, text string) {
 		p := lease.Default()
-		if wording.ReadParams("fuzz", strings.NewReader(text), &p, map[string]bool{}, nil) != nil {
+		if paramsOf(text, &p) != nil {
 			return
 		}
 		var first, second strings.Builder
@@ -35,7 +48,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		q := lease.Default()
-		if err := wording.ReadParams("again", strings.NewReader(first.String()), &q, map[string]bool{}, nil); err != nil {
+		if err := paramsOf(first.String(), &q); err != nil {
 			t.Fatalf("%q was read, and what was then written is not: %v\n%s", text, err, first.String())
 		}
 		if err := writeParams(&second, &q, nil); err != nil {
@@ -49,7 +62,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatal(err)
 		}
 		r := lease.Default()
-		if err := wording.ReadParams("json", strings.NewReader(js.String()), &r, map[string]bool{}, nil); err != nil {
+		if err := paramsOf(js.String(), &r); err != nil {
 			t.Fatalf("%q was read, and what was then written as JSON is not: %v\n%s", text, err, js.String())
 		}
 		second.Reset()

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -11,38 +10,29 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/outfile"
-	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 )
 
 // scenarioRun holds the flags of a run of a scenario.
 type scenarioRun struct {
-	a             *app
-	o             *output
-	cmd           *cobra.Command
+	input
 	list, twice   bool
-	seed, until   string
-	delays, set   []string
 	stamps, wide  string
 	byOrder       bool
 	script        string
 	width         int
-	replays       bool   // the script is there already
-	text          []byte // of the scenario, as it stands in its file
+	replays       bool // the script is there already
 	twiceSentence string
-	explores      bool
 	space         scenario.ExploreOptions
 	violated      []string // what the counterexample violates that is written, nil for a run
-	n             int
 }
 
 func runCommand(a *app) *cobra.Command {
-	r := &scenarioRun{a: a}
+	r := &scenarioRun{input: input{a: a}}
 	r.cmd = &cobra.Command{
 		Use:   "run SCENARIO | FAMILY/ALGORITHM",
 		Short: "Run a scenario or an algorithm, and check what is expected of it",
@@ -159,48 +149,25 @@ func (r *scenarioRun) source(name string) error {
 	if f, _ := familyNamed(name); f != nil {
 		return errors.New("--source: of a scenario; an algorithm is Go, in the package of its family")
 	}
-	if _, err := r.read(name); err != nil {
-		return err
+	var text []byte
+	if err := r.open(name, func() (err error) { _, text, err = r.scenario(name); return err }); err != nil {
+		return misplaced("run FILE", name, err)
 	}
 	for _, flag := range []string{"format", "output"} {
 		if r.cmd.Flags().Changed(flag) {
 			return fmt.Errorf("%s: the source is a file as it stands, on standard output; must not be given with --source", flag)
 		}
 	}
-	_, err := r.a.stdout.Write(r.text)
+	_, err := r.a.stdout.Write(text)
 	return err
 }
 
-// read reads the scenario: a file, standard input, or one that comes with the program.
-func (r *scenarioRun) read(name string) (*scenario.Scenario, error) {
-	_, err := os.Stat(name)
-	if name != "-" && os.IsNotExist(err) {
-		if r.text, err = scenario.Source(name); err == nil {
-			return scenario.Load(name)
-		}
-		if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
-			_, err := findFamily(family)
-			return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
-		}
-		if strings.ContainsAny(name, `./\`) {
-			return nil, fmt.Errorf("%s: there is no such file", name)
-		}
-		hint := shell.Hint(", the nearest is %q", name, scenario.Shipped())
-		return nil, fmt.Errorf("%q: is no file, and no scenario of that name comes with the program%s; run --list names them",
-			name, hint)
-	}
-	if r.text, err = readAll(name, r.a.stdin); err != nil {
-		return nil, err
-	}
-	return scenario.ReadFile(bytes.NewReader(r.text), name)
-}
-
 // changed sets what flags change about the scenario.
-func (r *scenarioRun) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
+func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 	type change struct{ name, value string }
 	var changes []change
 	var errs []error
-	for _, text := range r.delays {
+	for _, text := range in.delays {
 		of, delay, ok := strings.Cut(text, "=")
 		switch {
 		case !ok || delay == "":
@@ -212,7 +179,7 @@ func (r *scenarioRun) changed(s *scenario.Scenario) (*scenario.Scenario, error) 
 			changes = append(changes, change{of + ".delay", delay})
 		}
 	}
-	for _, text := range r.set {
+	for _, text := range in.set {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok {
 			errs = append(errs, fmt.Errorf("set = %q: must be NAME=VALUE, such as P2.offset=-3s", text))
@@ -220,8 +187,8 @@ func (r *scenarioRun) changed(s *scenario.Scenario) (*scenario.Scenario, error) 
 		}
 		changes = append(changes, change{name, value})
 	}
-	for _, flag := range []change{{"seed", r.seed}, {"until", r.until}} {
-		if r.cmd.Flags().Changed(flag.name) {
+	for _, flag := range []change{{"seed", in.seed}, {"until", in.until}} {
+		if in.cmd.Flags().Changed(flag.name) {
 			changes = append(changes, flag)
 		}
 	}
@@ -244,29 +211,8 @@ func (r *scenarioRun) settled(name string) (s subject, err error) {
 	if r.width, err = r.o.settleEvents(r.wide); err != nil {
 		return nil, err
 	}
-	return r.subject(name)
-}
-
-// subject reads what is named, with what flags change about it.
-func (r *scenarioRun) subject(name string) (subject, error) {
-	if f, algorithm := familyNamed(name); f != nil {
-		return r.algorithm(f, algorithm, protocol.Setting{N: r.n, Seed: 1})
-	}
-	s, err := r.read(name)
-	if f, algorithm, setting := loggedRun(r.text); f != nil {
-		return r.algorithm(f, algorithm, setting)
-	}
-	if err != nil {
-		return nil, err
-	}
-	switch flags := r.cmd.Flags(); {
-	case flags.Changed("n"):
-		return nil, errors.New("--n: of an algorithm; a scenario says which nodes it has")
-	case r.explores && flags.Changed("set"):
-		return nil, notExploring("set")
-	}
-	s, err = r.changed(s)
-	return scenarioSubject{s}, err
+	err = r.open(name, func() error { s, err = r.subject(name); return err })
+	return s, err
 }
 
 func (r *scenarioRun) run(name string) error {
@@ -351,7 +297,8 @@ func (r *scenarioRun) replayed() (*sim.Script, error) {
 	}
 	defer file.Close()
 	r.replays = true
-	return sim.ReadScript(file, r.script)
+	script, err := sim.ReadScript(file, r.script)
+	return script, misplaced("--script", r.script, err)
 }
 
 // record writes the script of a run, where none was there.

@@ -257,7 +257,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run empty.yaml", "empty.yaml: the file is empty; must have nodes and processes"},
 		{"run bad.yaml", `fence: bad.yaml: line 4: locl: is no key of a step, the nearest is "local"; must be one of local, send`},
 		{"run bad.yaml", `fence: bad.yaml: line 5: after: "soon" is no duration; must be a number with its unit, such as 20ms or 1.5s`},
-		{"run lease.log", "lease.log: carries no scenario; must be the log of one, with family scenario"},
+		{"run lease.log", "lease.log: is a timeline; `fence audit FILE` reads it"},
 		{"run checkout --delay reserve", `delay = "reserve": must be MESSAGE=DELAY, such as m1=80ms`},
 		{"run checkout --delay m1=80ms", `delay = "m1=80ms": there is no message "m1"; must be one of reserve, confirmation`},
 		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: "-1s": at character 1: -1s is below 0; must be`},

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/plots"
@@ -55,46 +54,19 @@ func tableCommand(a *app, name, short string, run func() (frame.Frame, error)) *
 // onLog completes a command that makes a table or a picture of one log, which is read or comes from a run.
 func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, moreForms ...string) *cobra.Command {
 	forms := slices.Concat(withPictures(tableForms), moreForms)
-	cmd.Long += "\n\nLOG is a log or a trace, - for standard input, or a scenario or an algorithm as \"fence run\" takes it."
 	cmd.Args = oneFile
-	r := &scenarioRun{a: a, cmd: cmd}
-	r.addSubjectFlags()
-	addTimeline(cmd.Flags())
-	a.addMap(cmd.Flags())
-	cmd.Flags().StringVar(&r.seed, "seed", "", "scenarios and algorithms: the `seed` of the run")
-	r.o = addOutput(a, cmd, forms...)
-	addAll(r.o, cmd, "every row")
-	addLook(r.o, cmd)
-	cmd.RunE = r.o.running(forms, func(args []string) error {
-		l, err := r.logOf(args[0])
+	o := addOutput(a, cmd, forms...)
+	in := addInput(o, cmd)
+	addAll(o, cmd, "every row")
+	addLook(o, cmd)
+	cmd.RunE = o.running(forms, func(args []string) error {
+		logs, err := in.read(args[0], false)
 		if err != nil {
 			return err
 		}
-		return show(r.o, l)
+		return show(o, logs[0])
 	})
 	return cmd
-}
-
-// logOf reads the one log of a file, or runs a scenario or an algorithm.
-func (r *scenarioRun) logOf(name string) (*trace.Log, error) {
-	s, err := r.subject(name)
-	logs, err := r.orLogs(name, err)
-	switch {
-	case err != nil:
-		return nil, err
-	case logs == nil:
-		run, err := s.run(r.a.ctx, nil)
-		if err != nil {
-			return nil, err
-		}
-		if run.verdict.Outcome == audit.Unknown {
-			r.o.remark("the run is not complete: %s; for an algorithm, --set until=… gives it longer", run.verdict.Sentence)
-		}
-		return run.log, r.a.ctx.Err()
-	case r.set != nil || r.seed != "" || r.cmd.Flags().Changed("n"):
-		return nil, fmt.Errorf("-n, --set and --seed are for a run: must not be given with the log %s", name)
-	}
-	return r.o.timeline(r.cmd, name, logs)
 }
 
 // table writes every column of a frame; on a terminal its first rows.

@@ -47,7 +47,7 @@ The file is YAML. "exam" is the exercise that comes with the program, and with -
 	addAll(o, cmd, "every outcome")
 	addLook(o, cmd)
 	cmd.RunE = o.running(exerciseForms, func(args []string) error {
-		file, err := open(args[0], a.stdin)
+		file, err := a.open(args[0])
 		if err != nil && args[0] == "exam" {
 			file, err = io.NopCloser(bytes.NewReader(data.Exam)), nil
 		}
@@ -56,6 +56,7 @@ The file is YAML. "exam" is the exercise that comes with the program, and with -
 		}
 		defer file.Close()
 		x, err := snapshot.ReadExercise(file, args[0])
+		err = misplaced("solve", args[0], err)
 		for i := 0; i < len(*speeds) && err == nil; i++ {
 			of, speed, _ := strings.Cut((*speeds)[i], "=")
 			err = x.SetSpeed(of, speed)

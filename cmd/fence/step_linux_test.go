@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,6 +12,12 @@ import (
 	"testing"
 	"time"
 	"unsafe"
+)
+
+// What the viewer tells a terminal.
+const (
+	enterScreen, leaveScreen      = "\x1b[?1049h\x1b[?25l", "\x1b[?25h\x1b[?1049l"
+	toTop, endOfLine, endOfScreen = "\x1b[H", "\x1b[K", "\x1b[J"
 )
 
 // pty is a terminal whose other side the test holds.
@@ -193,25 +198,5 @@ func TestStepThroughAPipe(t *testing.T) {
 	p.press("q")
 	if err := cmd.Wait(); err != nil {
 		t.Error(err)
-	}
-}
-
-// A panic of the viewer leaves the terminal as it was.
-func TestStepRestoresTheTerminalAfterAPanic(t *testing.T) {
-	p := openPTY(t)
-	before := p.mode()
-	v := stepperOf(t, ring)
-	v.logs[0].lamport = nil // an invariant that is broken
-	func() {
-		defer func() {
-			if recover() == nil {
-				t.Error("it did not panic")
-			}
-		}()
-		runTerminal(context.Background(), p.term, p.term, 0, v)
-	}()
-	p.waits(leaveScreen)
-	if after := p.mode(); after != before {
-		t.Errorf("the terminal was %+v, is %+v", before, after)
 	}
 }

@@ -64,11 +64,7 @@ func ReadGrid(texts []string, open fencekit.Opener) (Grid, error) {
 	p, filed := &g.Experiment.Params, map[string]bool{}
 	for _, w := range words { // the file comes first, wherever it stands
 		if w.name == "params" {
-			file, err := open(w.list)
-			if err == nil {
-				err = errors.Join(ReadParams(w.list, file, p, filed, Beside(w.list, open)), file.Close())
-			}
-			if err != nil {
+			if filed, err = BelowFlags(p, w.list, open); err != nil {
 				return g, fmt.Errorf("params: %w", err)
 			}
 		}
@@ -259,4 +255,22 @@ func once(name string, values []string) error {
 		seen[v] = true
 	}
 	return nil
+}
+
+// Rated says whether a recording of pauses brings its rate along. It does not where a given parameter says how often
+// pauses come, or the parameter file does; but what a file says together with another pause belongs to that pause, and
+// goes with it.
+func Rated(given func(name string) bool, filed map[string]bool) bool {
+	inFile := filed["pause-p"] || filed["pause-rate"]
+	return !given("pause-p") && !given("pause-rate") && (!inFile || given("pause") && filed["pause"])
+}
+
+// BelowFlags is [fencekit.ReadParams] without the rate of a recording, which [Rated] settles once all flags are known.
+func BelowFlags(p *lease.Params, name string, open fencekit.Opener) (map[string]bool, error) {
+	rate := p.PauseRate
+	filed, err := fencekit.ReadParams(p, name, open)
+	if !filed["pause-rate"] {
+		p.PauseRate = rate
+	}
+	return filed, err
 }

@@ -43,3 +43,28 @@ func TestExperimentsRefuseBadInput(t *testing.T) {
 		}
 	}
 }
+
+func TestLinearTakesWhatOthersSendAndNamesWhatTheyRead(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "history")
+	const writes = "2\t:invoke\t:write\t5\n2\t:ok\t:write\t5\n4\t:invoke\t:read\tnil\n4\t:ok\t:read\t"
+	for _, c := range []struct {
+		text string
+		code int
+		want string
+	}{
+		{writes + "5\n", exitFine, "OK"},
+		{writes + "nil\n", exitFinding, "Violated"},
+		{"{:process 0 :type :invoke :f :add :value 1}", exitBadInput, "no checker"},
+		{"r1(x) c1", exitBadInput, "`fence history FILE` reads it"},
+		{"nodes: [A]", exitBadInput, "`fence run FILE` reads it"},
+		{"time,actor,event,lock,token\n1,A,grant,L,1\n2,A,release,L,1\n", exitBadInput, "`fence audit FILE` reads it"},
+	} {
+		if err := os.WriteFile(file, []byte(c.text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		var out strings.Builder
+		if code := run(t.Context(), new(backend.Ledger), []string{"linear", file}, &out, &out); code != c.code || !strings.Contains(out.String(), c.want) {
+			t.Errorf("%q: got exit code %d and\n%s\nwant %d and %q", c.text, code, &out, c.code, c.want)
+		}
+	}
+}

@@ -1,11 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
+	"os"
 	"slices"
 	"time"
 
@@ -13,9 +12,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
-	"fence/fencekit/trace"
-	"fence/fencekit/txn/history"
-	"fence/internal/textfile"
+	"fence/fencekit/logfile"
 	"fence/live/linear"
 )
 
@@ -31,7 +28,7 @@ func newLinear() *cobra.Command {
 	c.Long = c.Short + `.
 
 A lease log is judged three times: the lock as a mutex, the lock as a lease, and the store as a fenced register.
-A Jepsen history, in EDN or JSON, is one of locks or of registers. The exit code is 1 if a model is violated.`
+A Jepsen history, in EDN, JSON or text, is one of locks or of registers. The exit code is 1 if a model is violated.`
 	c.Args = func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
 			return fmt.Errorf("linear was given %d files: must have one, a lease log or a Jepsen history", len(args))
@@ -50,13 +47,9 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 	if o.limit <= 0 {
 		return frame.Frame{}, fmt.Errorf("--limit %v: must be above 0", o.limit)
 	}
-	text, err := textfile.ReadFile(o.file)
+	histories, err := o.histories()
 	if err != nil {
 		return frame.Frame{}, err
-	}
-	histories, err := o.histories(text)
-	if err != nil {
-		return frame.Frame{}, fmt.Errorf("%s: %w", o.file, err)
 	}
 	var results []linear.Result
 	for _, h := range histories {
@@ -78,35 +71,37 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 	return f, err
 }
 
-func (o *linearOptions) histories(text []byte) ([]linear.History, error) {
-	if history.Recognises(text) || filepath.Ext(o.file) == ".edn" {
-		return linear.OfJepsen(text, o.initial)
-	}
-	log, err := o.log(text)
+func (o *linearOptions) histories() (all []linear.History, err error) {
+	file, err := os.Open(o.file)
 	if err != nil {
 		return nil, err
 	}
-	if !slices.Contains(audit.FamiliesOf(log), "lease") {
-		return nil, errors.New("this is not a lease log: must have events such as grant, begin and applied; `fence audit` judges others")
+	defer file.Close()
+	f := logfile.Options{}.Open(file, o.file)
+	if f.Kind == logfile.Jepsen {
+		text, err := f.Text()
+		if err != nil {
+			return nil, err
+		}
+		if all, err = linear.OfJepsen(text, o.initial); err != nil {
+			return nil, fmt.Errorf("%s: %w", o.file, err)
+		}
+		return all, nil
+	}
+	logs, err := f.Logs()
+	if err != nil {
+		return nil, err
+	}
+	if o.timeline < 0 || o.timeline > len(logs) || o.timeline == 0 && len(logs) > 1 {
+		return nil, fmt.Errorf("%s: it has %s: --timeline must choose one, counting from 1", o.file, frame.Counted(len(logs), "timeline"))
+	}
+	log := logs[max(o.timeline-1, 0)]
+	if !slices.Contains(audit.FamiliesOf(log), "lease") || f.Kind == logfile.Application { // whose times are in doubt
+		wrong := fmt.Errorf("%s: this is not a lease log: must be a timeline with events such as grant, begin and applied", o.file)
+		return nil, errors.Join(wrong, f.Refuse("linear", nil))
 	}
 	if _, err := audit.Lease(log); err != nil { // it names the fields that are missing or malformed
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", o.file, err)
 	}
 	return linear.OfLog(log), nil
-}
-
-func (o *linearOptions) log(text []byte) (*trace.Log, error) {
-	if filepath.Ext(o.file) != ".md" {
-		return trace.Read(bytes.NewReader(text))
-	}
-	switch logs, err := trace.ReadMarkdown(bytes.NewReader(text)); {
-	case err != nil:
-		return nil, err
-	case o.timeline == 0 && len(logs) == 1:
-		return logs[0], nil
-	case o.timeline < 1 || o.timeline > len(logs):
-		return nil, fmt.Errorf("it has %s: --timeline must choose one, counting from 1", frame.Counted(len(logs), "timeline"))
-	default:
-		return logs[o.timeline-1], nil
-	}
 }

@@ -1,6 +1,7 @@
-package main
+package stepper
 
 import (
+	"bufio"
 	"context"
 	"fmt"
 	"io"
@@ -10,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/term"
+
+	"fence/fencekit/trace"
 )
 
 // What a terminal is told. The alternate screen leaves what stood there, and its scrollback, as they were.
@@ -24,10 +27,10 @@ const (
 // escapeWait is how long the rest of a key that begins with an escape may take to come.
 const escapeWait = 50 * time.Millisecond
 
-// runTerminal shows the viewer on a terminal until it is left. The terminal is as it was before when it returns, also
+// Terminal shows the viewer on a terminal until it is left. The terminal is as it was before when it returns, also
 // when it is interrupted or panics. Width is that of the screen, or 0 for the terminal's.
 // It needs x/term and a few escape sequences, and no library for terminal programs.
-func runTerminal(ctx context.Context, keys, out *os.File, width int, v *stepper) (err error) {
+func (v *Viewer) Terminal(ctx context.Context, keys, out *os.File, width int) (err error) {
 	before, err := term.MakeRaw(int(keys.Fd()))
 	if err != nil {
 		return fmt.Errorf("step: the keys of the terminal: %w", err)
@@ -79,7 +82,7 @@ func readKeys(keys io.Reader, typed chan<- []byte, left <-chan struct{}) {
 
 // stepLoop draws, and draws again after each key and when the window has another size. It ends with q, the end of the
 // keyboard, Ctrl-C or the end of the context; the last two are context.Canceled.
-func stepLoop(ctx context.Context, v *stepper, typed <-chan []byte, resized <-chan os.Signal, draw func() error) error {
+func stepLoop(ctx context.Context, v *Viewer, typed <-chan []byte, resized <-chan os.Signal, draw func() error) error {
 	var pending []byte
 	for {
 		if err := draw(); err != nil {
@@ -183,4 +186,36 @@ func parseEscape(b []byte, late bool) (int, string) {
 		return len(b), ""
 	}
 	return 0, ""
+}
+
+// Lines reads commands, one a line, and prints a screen after each.
+func (v *Viewer) Lines(ctx context.Context, commands io.Reader, out io.Writer, width int) error {
+	show := func() error {
+		_, err := io.WriteString(out, v.screen(width, 0)+"\n")
+		return err
+	}
+	if err := show(); err != nil {
+		return err
+	}
+	in := bufio.NewScanner(commands)
+	in.Buffer(nil, trace.MaxLine)
+	for n := 1; in.Scan(); n++ {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		line := strings.TrimSpace(in.Text())
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		if err := v.command(line); err != nil {
+			return fmt.Errorf("step: line %d: %w", n, err)
+		}
+		if v.done {
+			return nil
+		}
+		if err := show(); err != nil {
+			return err
+		}
+	}
+	return in.Err()
 }

@@ -1,4 +1,7 @@
-package main
+// Package stepper shows a log event by event, on a terminal or screen after screen in a pipe.
+//
+// It assumes a terminal that knows the escape sequences of xterm. What is not promised: that all lanes fit a screen.
+package stepper
 
 import (
 	"fmt"
@@ -11,10 +14,20 @@ import (
 	"fence/cmd/shell"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
-// stepper is where a viewer of logs stands, and how keys move it. It knows no terminal.
-type stepper struct {
+// Keys lists the keys, as the help of the command and of the viewer show them.
+const Keys = `  n, right, space  the next event      g NUMBER   to an event by its number
+  p, left          the one before      g NAME     to an id, or a message's first
+  N, down          ten forward         / TEXT     to the next line with the text
+  P, up            ten back            a ACTOR    only its events; empty: all
+  Home, End        the first, last     + -        fewer, more events drawn
+  t, T             timelines, and back ? q        help, quit
+`
+
+// Viewer is where a reader of logs stands, and how keys move it.
+type Viewer struct {
 	name  string
 	logs  []stepLog
 	which int // of the logs
@@ -47,29 +60,34 @@ const (
 	leap      = 10 // events, of the keys up and down
 )
 
-// newStepper returns a viewer at the first event. No log may be empty.
-func newStepper(name string, logs []*trace.Log) (*stepper, error) {
-	v := &stepper{name: name, zoom: usualZoom}
-	for i, l := range logs {
-		if len(l.Events) == 0 && len(logs) > 1 {
-			return nil, fmt.Errorf("%s: timeline %d has no event", name, i+1)
-		} else if len(l.Events) == 0 {
-			return nil, fmt.Errorf("%s: the log has no event", name)
-		}
-		v.logs = append(v.logs, stepLogOf(l))
+// New returns a viewer at the first event. No log may be empty. Plain words the reason why a log has no logical time.
+func New(name string, logs []*trace.Log, plain func(error) string) *Viewer {
+	stepped := lists.Map(logs, func(l *trace.Log) stepLog { return stepLogOf(l, plain) })
+	return &Viewer{name: name, logs: stepped, zoom: usualZoom}
+}
+
+// Begin goes to an event, and from there to one of an actor, unless that is empty.
+func (v *Viewer) Begin(at, actor string) error {
+	i, why := v.find(at)
+	if why != "" {
+		return fmt.Errorf("at = %q: %s", at, why)
 	}
-	return v, nil
+	v.at = i
+	if v.choose(actor); v.actor != actor {
+		return fmt.Errorf("actor = %q: %s", actor, v.said)
+	}
+	return nil
 }
 
 // stepLogOf computes what the screens say of a log.
-func stepLogOf(l *trace.Log) stepLog {
+func stepLogOf(l *trace.Log, plain func(error) string) stepLog {
 	t := stepLog{Log: l, receipts: make([][]int, len(l.Events)), send: slices.Repeat([]int{-1}, len(l.Events))}
 	for _, a := range l.Actors() {
 		t.actors = append(t.actors, a.Name)
 	}
 	o, err := logical.OrderOf(l)
 	if err != nil {
-		t.why = plain(err.Error())
+		t.why = plain(err)
 		return t
 	}
 	t.order, t.lamport = o, o.Lamport()
@@ -82,21 +100,21 @@ func stepLogOf(l *trace.Log) stepLog {
 	return t
 }
 
-func (v *stepper) log() *stepLog { return &v.logs[v.which] }
+func (v *Viewer) log() *stepLog { return &v.logs[v.which] }
 
-func (v *stepper) event() *trace.Event { return &v.log().Events[v.at] }
+func (v *Viewer) event() *trace.Event { return &v.log().Events[v.at] }
 
-// key takes one key: a character, or the name of a key that has none. Keys that mean nothing say so.
-func (v *stepper) key(k string) {
+// key takes one key: a character, or the name of a key that has none. It reports whether the key means anything.
+func (v *Viewer) key(k string) bool {
 	v.said = ""
 	if v.prompt != 0 {
 		v.typing(k)
-		return
+		return true
 	}
 	if v.help {
 		v.help = false // any key leaves the help, q not only the help
 		if k != "q" {
-			return
+			return true
 		}
 	}
 	switch k {
@@ -129,11 +147,13 @@ func (v *stepper) key(k string) {
 	case "esc", "enter", "backspace":
 	default:
 		v.said = fmt.Sprintf("%q is no key of this viewer; ? lists them", k)
+		return false
 	}
+	return true
 }
 
 // typing takes a key while a word is typed.
-func (v *stepper) typing(k string) {
+func (v *Viewer) typing(k string) {
 	switch k {
 	case "enter":
 		what := v.prompt
@@ -152,7 +172,7 @@ func (v *stepper) typing(k string) {
 }
 
 // answer does what was asked for with a word.
-func (v *stepper) answer(what rune, word string) {
+func (v *Viewer) answer(what rune, word string) {
 	switch what {
 	case 'a':
 		v.choose(word)
@@ -172,7 +192,7 @@ func (v *stepper) answer(what rune, word string) {
 }
 
 // command takes a line: a key, or g, / or a with a word.
-func (v *stepper) command(line string) error {
+func (v *Viewer) command(line string) error {
 	v.said, v.help, v.prompt = "", false, 0
 	for _, what := range "g/a" {
 		rest, ok := strings.CutPrefix(line, string(what))
@@ -184,14 +204,14 @@ func (v *stepper) command(line string) error {
 	if line == "" {
 		line = "n"
 	}
-	if v.key(line); strings.HasSuffix(v.said, "? lists them") {
+	if !v.key(line) {
 		return fmt.Errorf("unknown command %q; fence step -h lists them", line)
 	}
 	return nil
 }
 
 // move goes some events on, of those that are stepped through. At an end it stays and says so.
-func (v *stepper) move(by int) {
+func (v *Viewer) move(by int) {
 	at, way := v.at, 1
 	if by < 0 {
 		by, way = -by, -1
@@ -212,10 +232,10 @@ func (v *stepper) move(by int) {
 }
 
 // passes reports whether an event is stepped through.
-func (v *stepper) passes(i int) bool { return v.actor == "" || v.log().Events[i].Actor == v.actor }
+func (v *Viewer) passes(i int) bool { return v.actor == "" || v.log().Events[i].Actor == v.actor }
 
 // turn goes to another timeline of the file.
-func (v *stepper) turn(by int) {
+func (v *Viewer) turn(by int) {
 	if to := v.which + by; to >= 0 && to < len(v.logs) {
 		v.which, v.at, v.actor = to, 0, ""
 		return
@@ -224,7 +244,7 @@ func (v *stepper) turn(by int) {
 }
 
 // find returns the event that a word means: a number from 0 on, an id, or a message. Otherwise it says why there is none.
-func (v *stepper) find(word string) (int, string) {
+func (v *Viewer) find(word string) (int, string) {
 	l := v.log()
 	if n, err := strconv.Atoi(strings.TrimPrefix(word, "#")); err == nil {
 		if n < 0 || n >= len(l.Events) {
@@ -243,7 +263,7 @@ func (v *stepper) find(word string) (int, string) {
 }
 
 // look goes to the next event whose line has a text, in whatever case, and begins again at the first.
-func (v *stepper) look(text string) {
+func (v *Viewer) look(text string) {
 	if text == "" {
 		text = v.search
 	}
@@ -270,7 +290,7 @@ func (v *stepper) look(text string) {
 }
 
 // choose steps through the events of one actor only, or of all for "".
-func (v *stepper) choose(actor string) {
+func (v *Viewer) choose(actor string) {
 	l := v.log()
 	if actor != "" && !slices.Contains(l.actors, actor) {
 		v.said = fmt.Sprintf("there is no actor %q", actor) + shell.Hint("; did you mean %q?", actor, l.actors)

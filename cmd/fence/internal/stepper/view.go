@@ -1,4 +1,4 @@
-package main
+package stepper
 
 import (
 	"cmp"
@@ -16,7 +16,7 @@ import (
 
 // screen returns what the viewer shows: lines of at most so many columns, and of at most so many lines unless height is
 // 0. What a log says can hold no control character: it would reach the terminal.
-func (v *stepper) screen(width, height int) string {
+func (v *Viewer) screen(width, height int) string {
 	below := v.eventLines(width)
 	if v.help {
 		below = v.helpLines(width)
@@ -44,7 +44,7 @@ func (v *stepper) screen(width, height int) string {
 }
 
 // title says where the viewer stands.
-func (v *stepper) title() string {
+func (v *Viewer) title() string {
 	l := v.log()
 	parts := []string{v.name}
 	if len(v.logs) > 1 {
@@ -84,7 +84,7 @@ func ordinal(n int) string {
 var prompts = map[rune]string{'g': "go to event (number, id, message): ", '/': "look for: ", 'a': "only the events of: "}
 
 // foot is the last line: what is typed, or what there is to say, or the keys.
-func (v *stepper) foot() string {
+func (v *Viewer) foot() string {
 	if v.prompt != 0 {
 		return prompts[v.prompt] + v.typed
 	}
@@ -93,9 +93,9 @@ func (v *stepper) foot() string {
 
 // lanes draws what has happened, around the event, in at most so many lines unless room is 0. Where they do not fit,
 // the legend is left out, and then lanes, but for those nearest to the event's.
-func (v *stepper) lanes(width, room int) []string {
+func (v *Viewer) lanes(width, room int) []string {
 	l := v.log()
-	opt := trace.Lanes{Width: min(max(width, narrowest), widest), Happened: v.at + 1, Unicode: true}
+	opt := trace.Lanes{Width: min(max(width, shell.Narrowest), shell.Widest), Happened: v.at + 1, Unicode: true}
 	opt.From, opt.To = v.window()
 	most := len(l.actors)
 	if room > 0 {
@@ -129,7 +129,7 @@ func bottom(lines []string) int {
 
 // window is the stretch of time that the lanes show: that of some events before and after. It moves by half its length,
 // so that the lanes stay where they are for a while.
-func (v *stepper) window() (from, to time.Duration) {
+func (v *Viewer) window() (from, to time.Duration) {
 	events := v.log().Events
 	half := v.zoom / 2
 	first := max(0, (v.at/half-1)*half)
@@ -145,7 +145,7 @@ func (v *stepper) window() (from, to time.Duration) {
 }
 
 // nearest returns so many lanes, in their order: the event's, that of the other end of its message, and those around.
-func (v *stepper) nearest(most int) []string {
+func (v *Viewer) nearest(most int) []string {
 	l := v.log()
 	own := slices.Index(l.actors, v.event().Actor)
 	other := own
@@ -173,7 +173,7 @@ func (v *stepper) nearest(most int) []string {
 }
 
 // counterpart returns the other end of the event's message, or -1.
-func (v *stepper) counterpart() int {
+func (v *Viewer) counterpart() int {
 	l := v.log()
 	if l.send[v.at] >= 0 {
 		return l.send[v.at]
@@ -185,7 +185,7 @@ func (v *stepper) counterpart() int {
 }
 
 // eventLines says what the event is.
-func (v *stepper) eventLines(width int) []string {
+func (v *Viewer) eventLines(width int) []string {
 	l, e := v.log(), v.event()
 	when := "At " + l.When(e.At)
 	if e.Clock != e.At {
@@ -218,18 +218,18 @@ func (v *stepper) eventLines(width int) []string {
 }
 
 // end says where the other end of a message is.
-func (v *stepper) end(verb string, i int) string {
+func (v *Viewer) end(verb string, i int) string {
 	l := v.log()
 	e, here := &l.Events[i], v.event()
 	apart, word := e.At-here.At, "later"
 	if apart < 0 {
 		apart, word = -apart, "before"
 	}
-	return fmt.Sprintf("%s %s at %s, %s ms %s, event #%d", verb, e.Actor, l.When(e.At), millis(apart), word, i)
+	return fmt.Sprintf("%s %s at %s, %s ms %s, event #%d", verb, e.Actor, l.When(e.At), trace.D("", apart).Value, word, i)
 }
 
 // stamps says the event's logical time, and how many events are before, after and beside it.
-func (v *stepper) stamps() []string {
+func (v *Viewer) stamps() []string {
 	l := v.log()
 	switch {
 	case l.order == nil:
@@ -258,9 +258,9 @@ func (v *stepper) stamps() []string {
 }
 
 // helpLines are the keys, and what the event's kind means.
-func (v *stepper) helpLines(width int) []string {
+func (v *Viewer) helpLines(width int) []string {
 	e := v.event()
-	lines := strings.Split(strings.TrimSuffix(stepKeys, "\n"), "\n")
+	lines := strings.Split(strings.TrimSuffix(Keys, "\n"), "\n")
 	meaning := cmp.Or(e.Kind.Doc(), "A word that this program does not know; it is shown and passed over.")
 	return append(append(lines, ""), shell.Lines(string(e.Kind)+": "+meaning, width)...)
 }

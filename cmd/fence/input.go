@@ -1,0 +1,243 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/shell"
+	"fence/fencekit/audit"
+	"fence/fencekit/families"
+	"fence/fencekit/logfile"
+	"fence/fencekit/protocol"
+	"fence/fencekit/scenario"
+	"fence/fencekit/trace"
+)
+
+// input finds what an argument names: a file, a scenario or an algorithm. It holds the flags that say how to take it.
+type input struct {
+	a   *app
+	o   *output
+	cmd *cobra.Command
+
+	options       logfile.Options
+	timeline      int
+	n             int
+	seed, until   string
+	delays, set   []string
+	explores      bool
+	small, reruns bool // an algorithm gets a small workload; the log of a run stands for that run
+	trusts        bool // --trust-status is on unless it is given
+	shown         bool // the answer has the reader's remarks, so standard error need not
+
+	file *logfile.File // that was opened; nil for an algorithm
+	ran  *ran          // nil for a log that was read
+}
+
+// addInput adds the flags of a command that takes a log.
+func addInput(o *output, cmd *cobra.Command) *input {
+	in, fs := &input{a: o.a, o: o, cmd: cmd}, cmd.Flags()
+	cmd.Long += "\n\nIn place of a file, name a scenario or an algorithm as \"fence run\" takes it, or - for standard input."
+	fs.StringSliceVar(&in.options.Map, "map", nil, "CSV, logfmt, JSON lines: `FIELD=COLUMN` for time, actor, event, token, …")
+	fs.StringSliceVar(&in.options.Words, "words", nil, "CSV, logfmt, JSON lines: `WORD=EVENT`, such as acquired=grant,saved=applied")
+	fs.IntVar(&in.timeline, "timeline", 1, "Markdown with several timelines: `which` one, counted from 1")
+	fs.StringVar(&in.options.Trace, "trace", "", "traces: read only the one with this `id`")
+	fs.BoolVar(&in.options.TrustStatus, "trust-status", false,
+		"traces: a call that did not fail had its reply, whatever the labels of its ends say")
+	fs.Bool("allow-missing-parents", false, "traces: not needed; a span whose parent is missing is always a root")
+	fs.IntVarP(&in.n, "n", "n", defaultProcesses, "algorithms: the number of `processes`")
+	fs.StringArrayVar(&in.set, "set", nil, "`NAME=VALUE`: of a scenario or an algorithm, as run takes it; may be repeated")
+	if fs.Lookup("seed") == nil { // the player's is also that of its races
+		fs.StringVar(&in.seed, "seed", "", "scenarios and algorithms: the `seed` of the run")
+	}
+	return in
+}
+
+// given reports whether one of some flags is.
+func (in *input) given(flags ...string) bool {
+	return slices.ContainsFunc(flags, in.cmd.Flags().Changed)
+}
+
+// open opens what an argument names, unless that is an algorithm, and calls use while it is open.
+func (in *input) open(name string, use func() error) error {
+	if f, _ := familyNamed(name); f != nil {
+		return use()
+	}
+	file, err := in.a.open(name)
+	if os.IsNotExist(err) {
+		file, err = shipped(name)
+	}
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	options := in.options
+	options.TrustStatus = options.TrustStatus || in.trusts && !in.given("trust-status")
+	in.file = options.Open(file, name)
+	return use()
+}
+
+// shipped opens a scenario that comes with the program.
+func shipped(name string) (io.ReadCloser, error) {
+	if text, err := scenario.Source(name); err == nil {
+		return io.NopCloser(bytes.NewReader(text)), nil
+	}
+	if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
+		_, err := findFamily(family)
+		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
+	}
+	if strings.ContainsAny(name, `./\`) {
+		return nil, fmt.Errorf("%s: there is no such file", name)
+	}
+	hint := shell.Hint(", the nearest is %q", name, scenario.Shipped())
+	return nil, fmt.Errorf("%q: is no file, and no scenario of that name comes with the program%s; run --list names them",
+		name, hint)
+}
+
+func (in *input) is(kind logfile.Kind) bool { return in.file != nil && in.file.Kind == kind }
+
+// read returns the logs that an argument stands for: the one that --timeline chooses, or else all, or else the first.
+func (in *input) read(name string, all bool) (logs []*trace.Log, err error) {
+	err = in.open(name, func() error { logs, err = in.logs(name, all); return err })
+	return logs, err
+}
+
+// logs is read for what is open.
+func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
+	switch o := in.options; {
+	case !regexp.MustCompile(`^[0-9a-fA-F]{0,32}$`).MatchString(o.Trace):
+		return nil, fmt.Errorf("trace = %q: must be 1 to 32 hexadecimal digits", o.Trace)
+	case in.given("allow-missing-parents", "trust-status", "trace") && !in.is(logfile.Traces):
+		return nil, fmt.Errorf("allow-missing-parents, trust-status, trace: of files of traces; "+
+			"must not be given for %s, which is none", name)
+	}
+	logs, err := in.readOrRun(name)
+	switch n := in.timeline; {
+	case err != nil:
+		return nil, err
+	case n < 1 || n > len(logs):
+		return nil, fmt.Errorf("timeline = %d: must be within [1, %d], as %s has %s", n, len(logs), name, several(len(logs), "timeline"))
+	case in.given("timeline"):
+		logs = logs[n-1 : n]
+	case !all && len(logs) > 1:
+		in.o.remark("%s has %d timelines; this is the first, and --timeline chooses another", name, len(logs))
+		logs = logs[:1]
+	}
+	switch i := slices.IndexFunc(logs, func(l *trace.Log) bool { return len(l.Events) == 0 }); {
+	case i >= 0 && len(logs) > 1:
+		return nil, fmt.Errorf("%s: timeline %d has no events; must have one at least", name, i+1)
+	case i >= 0:
+		return nil, fmt.Errorf("%s: the log has no events; must have one at least", name)
+	case !in.shown:
+		in.remarks(name, logs)
+	}
+	return logs, nil
+}
+
+// remarks says what was assumed in reading.
+func (in *input) remarks(name string, logs []*trace.Log) {
+	for _, l := range logs {
+		for _, said := range l.Header.Remarks {
+			in.o.remark("%s: %s", name, said)
+		}
+	}
+}
+
+// readOrRun reads a log, or runs a scenario or an algorithm.
+func (in *input) readOrRun(name string) (logs []*trace.Log, err error) {
+	_, missing := os.Stat(name)
+	if in.given("map", "words") && missing != nil && name != "-" {
+		return nil, fmt.Errorf("--map and --words are for a log: must not be given with %s", name)
+	}
+	changed := in.given("n", "set", "seed")
+	if in.file != nil && !in.is(logfile.Scenario) {
+		if logs, err = in.file.Logs(); err != nil {
+			return nil, err
+		}
+		if again := in.reruns && (ofAlgorithm(logs[0]) || logs[0].Header.Family == scenario.Family); !again && changed {
+			return nil, fmt.Errorf("-n, --set and --seed are for a run: must not be given with the log %s", name)
+		} else if !again {
+			return logs, nil
+		}
+	}
+	s, err := in.subject(name)
+	if err == nil {
+		in.ran, err = s.run(in.a.ctx, nil)
+	}
+	same := func(a, b trace.Event) bool { return a.String() == b.String() }
+	switch {
+	case logs != nil && !changed && (err != nil || !slices.EqualFunc(logs[0].Events, in.ran.log.Events, same)):
+		in.ran = nil // it followed a script, or was edited
+		return logs, in.a.ctx.Err()
+	case err != nil:
+		return nil, err
+	case in.ran.verdict.Outcome == audit.Unknown:
+		in.o.remark("the run is not complete: %s; for an algorithm, --set until=… gives it longer", in.ran.verdict.Sentence)
+	}
+	return []*trace.Log{in.ran.log}, in.a.ctx.Err()
+}
+
+// subject returns what is open as something to run, with what flags change about it.
+func (in *input) subject(name string) (subject, error) {
+	if f, algorithm := familyNamed(name); f != nil {
+		s := protocol.Setting{N: in.n, Seed: 1}
+		if in.small && algorithm != "" {
+			s = f.Small(algorithm, protocol.Setting{N: in.n})
+		}
+		return in.algorithm(f, algorithm, s)
+	}
+	var s *scenario.Scenario
+	var err error
+	if in.is(logfile.Timeline) {
+		var logs []*trace.Log
+		if logs, err = in.file.Logs(); err != nil {
+			return nil, err
+		}
+		for _, f := range families.All {
+			if algorithm, setting, err := f.Logged(logs[0].Header); err == nil {
+				return in.algorithm(f, algorithm, setting)
+			}
+		}
+		s, err = scenario.FromLog(logs[0], name)
+	} else {
+		s, _, err = in.scenario(name)
+	}
+	switch {
+	case err != nil:
+		return nil, in.file.Refuse("run FILE", err)
+	case in.given("n"):
+		return nil, errors.New("--n: of an algorithm; a scenario says which nodes it has")
+	case in.explores && in.given("set"):
+		return nil, notExploring("set")
+	}
+	s, err = in.changed(s)
+	return scenarioSubject{s}, err
+}
+
+// scenario reads what is open as a scenario.
+func (in *input) scenario(name string) (s *scenario.Scenario, text []byte, err error) {
+	if text, err = in.file.Text(); err == nil {
+		s, err = scenario.ReadFile(bytes.NewReader(text), name)
+	}
+	return s, text, err
+}
+
+// misplaced explains why a command could not read a file, if that is one for another command. A pipe cannot be read again.
+func misplaced(command, name string, err error) error {
+	if info, missing := os.Stat(name); err == nil || missing != nil || !info.Mode().IsRegular() {
+		return err
+	}
+	file, missing := os.Open(name)
+	if missing != nil {
+		return err
+	}
+	defer file.Close()
+	return logfile.Options{}.Open(file, name).Refuse(command, err)
+}

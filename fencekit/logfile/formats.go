@@ -1,0 +1,221 @@
+package logfile
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"fence/fencekit"
+	"fence/fencekit/applog"
+	"fence/fencekit/clocksync/ntplog"
+	"fence/fencekit/export"
+	"fence/fencekit/recordings"
+	"fence/fencekit/spans"
+	"fence/fencekit/trace"
+	"fence/fencekit/txn/history"
+	"fence/internal/yamlfile"
+)
+
+// A Kind is what a file is, as far as commands treat files differently.
+type Kind int
+
+// The kinds of files. The first five are read as logs.
+const (
+	Other       Kind = iota // any other log, or none of these kinds
+	Timeline                // Fence's own log, as text or NDJSON
+	Application             // CSV, logfmt or JSON lines
+	Traces
+	Jepsen
+	Scenario
+	ClockLog // of a time daemon
+)
+
+// A format is a row of the table.
+type format struct {
+	kind    Kind
+	what    string
+	command string // that reads it
+	is      func(*File) bool
+	read    func(*File) ([]*trace.Log, error) // nil for what is no log
+}
+
+const audit, causality, pauses = "fence audit FILE", "fence causality FILE", "fence advise --pauses FILE"
+
+// formats decides what a file is: the first that fits. Signs that are certain come before those that a log may quote.
+var formats = []format{
+	{Other, "Markdown with a timeline", audit, hasBlock, readMarkdown},
+	{Other, "a snapshot exercise", "fence snapshot solve FILE", hasKey("initiator"), nil},
+	{Scenario, "a scenario", "fence run FILE", hasKey("nodes"), nil},
+	{Other, "a parameter file", "fence compare --params FILE", isParameters, nil},
+	{Other, "a schedule", "fence lanes --schedule FILE", begins(`\s*\{\s*"format"\s*:\s*"fence-schedule"`), nil},
+	{Other, "the script of a run", "fence run SCENARIO --script FILE", begins(`# fence-script `), nil},
+	{Other, "a log of ShiViz or a Chrome trace", causality, byText(export.Recognises), whole(export.Read)},
+	{Jepsen, "a Jepsen history", audit, isJepsen, whole(history.Read)},
+	{Traces, "a file of traces", causality, byText(spans.Recognises), readTraces},
+	{Other, "a history of transactions", audit, byText(history.Recognises), whole(history.Read)},
+	{Timeline, "a timeline", audit, isTimeline, readTimeline},
+	{Application, "an application's log", audit, func(f *File) bool { return f.tryColumns() == nil }, readApplication},
+	{Other, "a recording", pauses, isRecording, nil},
+	{ClockLog, "the log of a time daemon", "fence clock FILE", isClockLog, nil},
+	{Other, "a table of durations", pauses, isDurations, nil},
+	{Scenario, "a damaged scenario or other YAML, and must be a log", "", isYAML, nil},
+	{Other, "a log of ShiViz, which needs its regular expression in line 1, with (?<host>…), (?<clock>…) and (?<event>…)",
+		"", begins(`(.*\n){0,3}[^|#\n]*\S +\{( *"[^"\n]+" *: *\d+ *,?)+ *\}`), nil},
+	{Other, "a history in textbook notation, which must stand alone, without Markdown, and have a transaction's number " +
+		"in each operation, as in r1(x) w2(x) c1 c2", "", begins(`(?i)[^|=]*\b[rw]\d*[(\[]\w+[)\]]`), nil},
+}
+
+// identify finds the format of what has been read. A map says it, since the columns of an application may be anything.
+func (f *File) identify() {
+	f.keys = nil
+	if top, err := yamlfile.Read(bytes.NewReader(f.text.Bytes()), 256<<10, ""); err == nil && top.Kind == yaml.MappingNode {
+		for pair := range slices.Chunk(top.Content, 2) {
+			f.keys = append(f.keys, pair[0].Value)
+		}
+	}
+	for _, f.format = range formats {
+		if f.is(f) {
+			break
+		}
+		f.format = format{}
+	}
+	if f.Kind = f.kind; f.options.Map != nil || f.options.Words != nil {
+		if f.read == nil || f.kind == Application {
+			f.format = format{}
+		}
+		f.Kind, f.read = Application, readApplication
+	}
+}
+
+func (f *File) head(size int) []byte { return f.text.Bytes()[:min(f.text.Len(), size)] }
+
+// firstLines returns the whole lines of the beginning.
+func (f *File) firstLines() io.Reader {
+	head := f.head(16 << 10)
+	if end := bytes.LastIndexAny(head, "\r\n"); end > 0 && len(head) < f.text.Len() {
+		head = head[:end]
+	}
+	return bytes.NewReader(head)
+}
+
+func byText(is func([]byte) bool) func(*File) bool {
+	return func(f *File) bool { return is(f.text.Bytes()) }
+}
+
+func begins(pattern string) func(*File) bool {
+	return func(f *File) bool { return regexp.MustCompile(`\A(?:` + pattern + `)`).Match(f.head(16 << 10)) }
+}
+
+func hasKey(key string) func(*File) bool {
+	return func(f *File) bool { return slices.Contains(f.keys, key) }
+}
+
+func hasBlock(f *File) bool {
+	const block = "(?m)^ {0,3}(```+|~~~+)[ \t]*timeline"
+	text := f.text.Bytes()
+	return bytes.Contains(text, []byte("timeline")) && regexp.MustCompile(block).Match(text) // the word is found sooner
+}
+
+func isParameters(f *File) bool {
+	unknown := func(key string) bool { _, err := fencekit.LookupParameter(key); return err != nil }
+	return f.keys != nil && !slices.ContainsFunc(f.keys, unknown)
+}
+
+func isYAML(f *File) bool { return filepath.Ext(f.name) == ".yaml" || filepath.Ext(f.name) == ".yml" }
+
+// isJepsen looks at the first entry, since the attributes of a span may have a type too.
+func isJepsen(f *File) (is bool) {
+	if history.Recognises(f.text.Bytes()) {
+		_ = history.EachEntry(bytes.ToValidUTF8(f.text.Bytes(), nil), func(_ int, first any) error {
+			entry, _ := first.(map[string]any)
+			is = entry["type"] != nil
+			return io.EOF
+		})
+	}
+	return is
+}
+
+func isTimeline(f *File) bool {
+	_, err := trace.Read(f.firstLines())
+	return err == nil || begins(`\s*(# fence-log |\{\s*"format"\s*:\s*"fence-log")`)(f)
+}
+
+func (f *File) tryColumns() error {
+	_, err := applog.Options{}.Read(f.firstLines())
+	return err
+}
+
+func isClockLog(f *File) bool { return ntplog.Is(f.text.String()) }
+
+// isRecording also says which one it is.
+func isRecording(f *File) bool {
+	name, ofOutages := recordings.Identify(f.text.Bytes())
+	if f.what = name; ofOutages {
+		f.command = "fence advise --outages FILE"
+	}
+	if name != "" && isClockLog(f) { // a system log may have lines of both
+		f.kind = ClockLog
+	}
+	return name != "" && filepath.Ext(f.name) != ".md" // a post-mortem quotes such lines
+}
+
+// isDurations leaves out a table with room for events, which may be a log that lacks its map.
+func isDurations(f *File) bool {
+	open := func(string) (io.ReadCloser, error) { return io.NopCloser(f.firstLines()), nil }
+	_, _, err := recordings.Load("table", open, time.Hour)
+	return err == nil && errors.Is(f.tryColumns(), trace.ErrNotLog)
+}
+
+func (f *File) one(l *trace.Log, err error) ([]*trace.Log, error) {
+	return []*trace.Log{l}, f.named(err)
+}
+
+func whole(read func([]byte) (*trace.Log, error)) func(*File) ([]*trace.Log, error) {
+	return func(f *File) ([]*trace.Log, error) {
+		text, err := f.Text()
+		if err != nil {
+			return nil, err
+		}
+		return f.one(read(text))
+	}
+}
+
+func readTimeline(f *File) ([]*trace.Log, error) { return f.one(trace.Read(f.stream())) }
+
+func readMarkdown(f *File) ([]*trace.Log, error) {
+	logs, err := trace.ReadMarkdown(f.stream())
+	return logs, f.named(err)
+}
+
+func readTraces(f *File) ([]*trace.Log, error) {
+	l, err := spans.Options{Trace: f.options.Trace, TrustStatus: f.options.TrustStatus}.Read(f.stream(), f.name)
+	return []*trace.Log{l}, err // which names the file
+}
+
+func readApplication(f *File) ([]*trace.Log, error) {
+	l, err := applog.Options{Map: f.options.Map, Words: f.options.Words}.Read(f.stream())
+	if err != nil && f.what != "" && f.kind != Application {
+		err = fmt.Errorf("%w\nit looks like %s, which needs no map", err, f.what)
+	}
+	return f.one(l, err)
+}
+
+// readUnknown tries the two formats that have no sure sign. Bars make a timeline the likelier one.
+func readUnknown(f *File) ([]*trace.Log, error) {
+	logs, err := readTimeline(f)
+	if errors.Is(err, trace.ErrNotLog) {
+		rows, wrong := readApplication(f)
+		if wrong == nil || !errors.Is(wrong, trace.ErrNotLog) && !begins(`(?m)(?s:.*)^[^,;\t{=\n]*\|.*\|`)(f) {
+			f.Kind = Application
+			return rows, wrong
+		}
+	}
+	return logs, err
+}

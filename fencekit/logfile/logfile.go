@@ -1,0 +1,156 @@
+// Package logfile opens any log that Fence reads, as its commands do: a timeline, also in Markdown, NDJSON, CSV, logfmt
+// or JSON lines of an application, traces, a history of transactions or locks, a log of ShiViz, or Fence's Chrome export.
+//
+// The problem: people have a file, and need not know its format. One table tells it by the content. For a file that is
+// no log, the error says what it is, and which command reads it. What a reader had to assume is in the Remarks of the
+// log's header. What is not promised: that a damaged file is recognised; it gets the error of the likeliest reader.
+package logfile
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"fence/fencekit/scenario"
+	"fence/fencekit/spans"
+	"fence/fencekit/trace"
+	"fence/internal/textfile"
+)
+
+// Options are the flags of the same names.
+type Options struct {
+	// Map has entries FIELD=COLUMN, and Words has entries WORD=EVENT. With either, the file is an application's log.
+	Map, Words []string
+	// Trace and TrustStatus are those of [spans.Options]. Other files ignore them.
+	Trace       string
+	TrustStatus bool
+}
+
+// Read returns the log of a file; of several timelines, the first.
+func Read(name string) (*trace.Log, error) { return Options{}.Read(name) }
+
+// Read is the function Read with options.
+func (o Options) Read(name string) (*trace.Log, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	logs, err := o.Open(file, name).Logs()
+	if err != nil {
+		return nil, err
+	}
+	return logs[0], nil
+}
+
+// A File is a text of which enough has been read to know its kind.
+type File struct {
+	Kind Kind
+	format
+	name    string
+	options Options
+	text    bytes.Buffer // what has been read
+	rest    io.Reader
+	size    int      // of all, if that is known
+	keys    []string // at the top, if it is a document of YAML or JSON
+	logs    []*trace.Log
+	err     error
+}
+
+// Open looks at the beginning of r, and reads on only if that is no log's. The name is for errors, which the methods
+// of the file return.
+func (o Options) Open(r io.Reader, name string) *File {
+	f := &File{name: name, options: o}
+	if file, ok := r.(*os.File); ok {
+		if info, err := file.Stat(); err == nil {
+			f.size = int(min(info.Size(), textfile.MaxUnpacked))
+		}
+	}
+	if f.rest, f.err = textfile.Decode(r); f.err == nil {
+		more := f.readOn()
+		if f.identify(); more && f.read == nil { // a timeline block, a step or a pause may stand anywhere
+			for f.text.Grow(f.size); f.readOn(); {
+			}
+			f.identify()
+		}
+	}
+	f.err = f.named(f.err)
+	return f
+}
+
+// readOn reads more than the longest line of a log. It reports whether there may be more, and no line is too long.
+func (f *File) readOn() bool {
+	n, err := io.CopyN(&f.text, f.rest, trace.MaxLine+2)
+	if err != io.EOF {
+		f.err = err
+	}
+	return err == nil && bytes.ContainsAny(f.text.Bytes()[f.text.Len()-int(n):], "\r\n")
+}
+
+// stream returns the whole text, once, without keeping it in memory.
+func (f *File) stream() io.Reader { return io.MultiReader(bytes.NewReader(f.text.Bytes()), f.rest) }
+
+func (f *File) named(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", f.name, err)
+}
+
+// Text returns the whole text as UTF-8, for a reader of the file's kind. It must not be called after [File.Logs].
+func (f *File) Text() ([]byte, error) {
+	if f.err == nil {
+		f.text.Grow(max(0, f.size-f.text.Len()) + bytes.MinRead) // growing by steps would need twice the memory
+		_, err := f.text.ReadFrom(f.rest)
+		f.err = f.named(err)
+	}
+	return f.text.Bytes(), f.err
+}
+
+// Logs returns the log of the file, or every timeline of Markdown.
+func (f *File) Logs() ([]*trace.Log, error) {
+	switch {
+	case f.err != nil || f.logs != nil:
+	case f.read != nil:
+		f.logs, f.err = f.read(f)
+	case f.what != "":
+		return nil, f.refusal()
+	default:
+		f.logs, f.err = readUnknown(f)
+	}
+	if f.err != nil {
+		return nil, f.err
+	}
+	f.text = bytes.Buffer{} // a large log needs the room
+	return f.logs, nil
+}
+
+// Refuse is for a command that could not use the file, and has an error that says so. Command is a part of its command
+// line, such as "--params". If another command does read the file, Refuse returns an error that names that one instead.
+func (f *File) Refuse(command string, err error) error {
+	if f.read != nil {
+		switch logs, wrong := f.Logs(); {
+		case wrong != nil && f.Kind == Jepsen: // it names the workload, and what judges that
+			return wrong
+		case wrong != nil:
+			return err
+		default:
+			byFamily := map[string]string{spans.Family: causality, scenario.Family: causality, "txn": "fence history FILE"}
+			f.command = cmp.Or(byFamily[logs[0].Header.Family], f.command)
+		}
+	}
+	if f.command == "" || strings.Contains(f.command, command) {
+		return err
+	}
+	return f.refusal()
+}
+
+func (f *File) refusal() error {
+	if f.command == "" {
+		return fmt.Errorf("%s: looks like %s", f.name, f.what)
+	}
+	return fmt.Errorf("%s: is %s; `%s` reads it", f.name, f.what, f.command)
+}

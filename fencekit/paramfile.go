@@ -1,0 +1,72 @@
+package fencekit
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"fence/fencekit/lease"
+	"fence/internal/lists"
+	"fence/internal/yamlfile"
+)
+
+// ReadParams reads a parameter file in YAML or JSON over p, as --params does, and returns the parameters that it names.
+// Its recordings are looked for in its own folder, and one of pauses brings its rate along unless the file says how
+// often they come. A nil open reads from the file system.
+func ReadParams(p *lease.Params, name string, open Opener) (named map[string]bool, err error) {
+	if open == nil {
+		open = openFile
+	}
+	file, err := open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	const limit = 1 << 20 // all parameters with their comments take 2 kB
+	top, err := yamlfile.Read(file, limit, "parameters, each as name: value")
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if top.Kind != yaml.MappingNode {
+		return nil, fmt.Errorf("%s: line %d: must hold parameters, each as name: value", name, top.Line)
+	}
+	beside := func(file string) (io.ReadCloser, error) {
+		if !filepath.IsAbs(file) {
+			file = filepath.Join(filepath.Dir(name), file)
+		}
+		return open(file)
+	}
+	named = map[string]bool{}
+	for i := 0; i+1 < len(top.Content); i += 2 {
+		if wrong := setParam(p, top.Content[i], top.Content[i+1], named, beside); wrong != nil {
+			err = errors.Join(err, fmt.Errorf("%s: line %d: %w", name, top.Content[i].Line, wrong))
+		}
+	}
+	if rate := p.Pause.Rate(); rate > 0 && named["pause"] && !named["pause-p"] && !named["pause-rate"] {
+		p.PauseRate = rate
+	}
+	return named, err
+}
+
+func setParam(p *lease.Params, key, value *yaml.Node, set map[string]bool, open Opener) error {
+	a, err := LookupParameter(key.Value)
+	if err != nil {
+		return err
+	}
+	if set[a.Name] {
+		return fmt.Errorf("%s is given twice", a.Name)
+	}
+	set[a.Name] = true
+	switch value.Kind {
+	case yaml.ScalarNode:
+		return a.SetWith(p, value.Value, open)
+	case yaml.SequenceNode:
+		words := lists.Map(value.Content, func(item *yaml.Node) string { return item.Value })
+		return a.SetWith(p, strings.Join(words, ","), open)
+	}
+	return fmt.Errorf("%s must be a value or a list", a.Name)
+}
