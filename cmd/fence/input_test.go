@@ -190,6 +190,8 @@ func TestFilesThatWereTakenForOthers(t *testing.T) {
 		{mapped, twoMessages, exitBadInput, "a timeline, which needs no map"},
 		{"player", late, exitFine, "overwrote"},
 		{"player", late, exitFine, "plays 500 of 702 events"},
+		{"audit", "# r1(x) w2(x)\n0 | A | note\n1 | B\n", exitBadInput, "line 3"},
+		{"causality", strings.Repeat("[0.1s][info][gc] Using G1\n", 1000) + "time=1 actor=A event=note\n", exitFine, "1 event"},
 		{"audit", "%PDF-1.7", exitBadInput, "a PDF"},
 		{"audit", "PAR1\x15\x00", exitBadInput, "fence-parquet"},
 	} {

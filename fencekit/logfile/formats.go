@@ -142,9 +142,11 @@ func isJepsen(f *File) (is bool) {
 	return is
 }
 
+// isTimeline also takes one with a mistake, so that the error names its line.
 func isTimeline(f *File) bool {
 	_, err := trace.Read(f.firstLines())
-	return err == nil || begins(`\s*(# fence-log |\{\s*"format"\s*:\s*"fence-log")`)(f)
+	return err == nil || !errors.Is(err, trace.ErrNotLog) &&
+		begins(`\s*(# fence-log |\{\s*"format"\s*:\s*"fence-log")|(\s|#.*\n)*[^#|\n]*\|.*\|`)(f)
 }
 
 func (f *File) tryColumns() error {
@@ -212,8 +214,10 @@ func readUnknown(f *File) ([]*trace.Log, error) {
 	logs, err := readTimeline(f)
 	if errors.Is(err, trace.ErrNotLog) {
 		rows, wrong := readApplication(f)
-		if wrong == nil || !errors.Is(wrong, trace.ErrNotLog) && !begins(`(?m)(?s:.*)^[^,;\t{=\n]*\|.*\|`)(f) {
+		if wrong == nil {
 			f.Kind = Application
+		}
+		if wrong == nil || !errors.Is(wrong, trace.ErrNotLog) && !begins(`(?m)(?s:.*)^[^,;\t{=\n]*\|.*\|`)(f) {
 			return rows, wrong
 		}
 	}

@@ -116,10 +116,10 @@ func (f *File) Logs() ([]*trace.Log, error) {
 	case f.err != nil || f.logs != nil:
 	case f.read != nil:
 		f.logs, f.err = f.read(f)
-	case f.what != "":
-		return nil, f.refusal()
-	default:
-		f.logs, f.err = readUnknown(f)
+	default: // what looks like another file may be a log that quotes one
+		if f.logs, f.err = readUnknown(f); f.err != nil && f.what != "" {
+			f.err = f.refusal()
+		}
 	}
 	if f.err != nil {
 		return nil, f.err
