@@ -76,7 +76,8 @@ type moment struct {
 	time                    time.Duration
 }
 
-// moments divides the events from first to before n. Of each moment only what tells most is said: not that a timer ran out, nor the messages of a request.
+// moments divides the events from first to before n. Of each moment only what tells most is said:
+// not that a timer ran out, nor the messages of a request.
 func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) {
 	weight, begun := 0, false
 	for i := first; i < n; i++ {

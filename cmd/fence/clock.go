@@ -58,7 +58,8 @@ func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.R
 		}
 		return r, err
 	}
-	if in.given("reference", "drift", "resolution", "trace", "trust-status", "allow-missing-parents", "timeline", "n", "set", "seed") {
+	if in.given("reference", "drift", "resolution", "trace", "trust-status", "allow-missing-parents",
+		"timeline", "n", "set", "seed") {
 		return r, fmt.Errorf("%s: is the log of a time daemon; flags for messages and traces must not be given", name)
 	}
 	text, err := in.file.Text()

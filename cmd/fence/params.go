@@ -104,8 +104,8 @@ func word(text string) (name, rest string) {
 	return text[:end], text[end:]
 }
 
-// writeParams writes every parameter as YAML that fencekit.ReadParams reads back, with its meaning. What is in moved stands for
-// the value in p.
+// writeParams writes every parameter as YAML that fencekit.ReadParams reads back, with its meaning.
+// What is in moved stands for the value in p.
 func writeParams(w io.Writer, p *lease.Params, moved map[string]string) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# Parameters of the lease model; a line left out means the published value.\n")

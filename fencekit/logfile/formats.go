@@ -26,7 +26,7 @@ import (
 // A Kind is what a file is, as far as commands treat files differently.
 type Kind int
 
-// The kinds of files. The first five are read as logs.
+// The kinds of files.
 const (
 	Other       Kind = iota // any other log, or none of these kinds
 	Timeline                // Fence's own log, as text or NDJSON

@@ -61,8 +61,8 @@ func asEDN(text string) string {
 // Recognises reports whether a text begins like one that Read takes.
 func Recognises(text []byte) bool { return readerOf(text) != nil }
 
-// Read reads a history in the notation of [Parse], or one of Jepsen's list-append and rw-register workloads as EDN, JSON or text.
-// A Jepsen history of locks becomes a log of family lease. Errors name the line.
+// Read reads a history in the notation of [Parse], or one of Jepsen's list-append and rw-register workloads as EDN,
+// JSON or text. A Jepsen history of locks becomes a log of family lease. Errors name the line.
 func Read(text []byte) (*trace.Log, error) {
 	read := readerOf(text)
 	if read == nil {
