@@ -162,16 +162,6 @@ func (o *output) audited(shown bool, stories []*audit.Story) error {
 	return err
 }
 
-func several(n int, what string) string { return plural(n, what, "s") }
-
-// plural is several for a word with another ending.
-func plural(n int, what, ending string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %s%s", n, what, ending)
-}
-
 // saysNothing reports whether a report has neither a count nor a verdict.
 func saysNothing(r *audit.Report) bool {
 	return !slices.ContainsFunc(r.Counters, func(c audit.Counter) bool { return c.Value != 0 }) &&

@@ -15,6 +15,7 @@ import (
 	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
+	"fence/fencekit/frame"
 	"fence/fencekit/logfile"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
@@ -123,7 +124,7 @@ func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
 	case err != nil:
 		return nil, err
 	case n < 1 || n > len(logs):
-		return nil, fmt.Errorf("timeline = %d: must be within [1, %d], as %s has %s", n, len(logs), name, several(len(logs), "timeline"))
+		return nil, fmt.Errorf("timeline = %d: must be within [1, %d], as %s has %s", n, len(logs), name, frame.Counted(len(logs), "timeline"))
 	case in.given("timeline"):
 		logs = logs[n-1 : n]
 	case !all && len(logs) > 1:

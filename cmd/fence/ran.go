@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/causes"
 	"fence/internal/display"
 	"fence/internal/document"
 	"fence/internal/views"
@@ -76,7 +77,7 @@ func (t scenarioSubject) config() sim.Config { return t.s.Config() }
 
 func (t scenarioSubject) about() subjectIs {
 	return subjectIs{cmp.Or(t.s.Title(), t.s.Name()),
-		several(len(t.s.Nodes()), "node") + ", " + several(len(t.s.Events()), "step"), t.s.Params()}
+		frame.Counted(len(t.s.Nodes()), "node") + ", " + frame.Counted(len(t.s.Events()), "step"), t.s.Params()}
 }
 
 func (t scenarioSubject) run(_ context.Context, script *sim.Script) (*ran, error) {
@@ -118,12 +119,12 @@ func (r *scenarioRun) write(run *ran) error {
 	} else if shown.IsLease() && !r.cmd.Flags().Changed("stamps") { // leases are about time, not causes
 		stamps = "none"
 	}
-	h, err := newHappened(shown, stamps, r.o)
+	h, err := r.causes(shown, "", stamps)
 	if err != nil {
 		return err
 	}
 	if isPicture(r.o.format) {
-		drawing, err := h.picture(run.title, r.byOrder)
+		drawing, err := h.Picture(run.title, r.byOrder)
 		if err != nil {
 			return err
 		}
@@ -136,7 +137,7 @@ func (r *scenarioRun) write(run *ran) error {
 	if write := logWriters[r.o.format]; write != nil {
 		return r.o.log(write, run.log)
 	}
-	rows, err := h.rows()
+	rows, err := h.Rows()
 	if err != nil {
 		return err
 	}
@@ -154,16 +155,13 @@ func (run *ran) ending() audit.Verdict {
 }
 
 // sheet is what a person is shown of a run.
-func (r *scenarioRun) sheet(h *happened, run *ran) *document.Table {
-	s := h.sheet(h.all(), false)
+func (r *scenarioRun) sheet(h *causes.Log, run *ran) *document.Table {
+	s := h.Events()
 	s.Answer = views.VerdictAnswer("In this run", run.expected)
 	if run.verdict.Outcome != audit.OK {
 		s.Answer = views.VerdictAnswer("In this run, which did not come to its end", run.expected)
 	}
 	s.Caption = fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
-	if legend := h.legend(); legend != "" {
-		s.Notes = append(s.Notes, legend)
-	}
 	for _, c := range run.messages {
 		text := fmt.Sprintf("messages of type %s: %d sent, %d received", c.Type, c.Sent, c.Received)
 		if c.Dropped > 0 {

@@ -74,9 +74,12 @@ func (o *output) rows(from views.Origin, f frame.Frame, show func(frame.Frame) *
 
 // cells is rows for a table that has no frame behind it: programs get its cells as text.
 func (o *output) cells(t *document.Table) error {
-	f, err := t.Frame()
-	if err != nil {
-		return err
+	var f frame.Frame
+	if o.isData() { // otherwise a table of a million events need not be copied
+		var err error
+		if f, err = t.Frame(); err != nil {
+			return err
+		}
 	}
 	return o.rows(views.Origin{}, f, func(frame.Frame) *document.Table { return t })
 }

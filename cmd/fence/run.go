@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/outfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/internal/causes"
 	"fence/internal/document"
 	"fence/internal/views"
 )
@@ -75,7 +76,7 @@ or crashes unless --losses and --crashes allow them.`,
 		},
 	}
 	source := r.addFlags()
-	complete(r.cmd, "stamps", stampModes...)
+	complete(r.cmd, "stamps", causes.StampModes...)
 	r.o = addOutput(a, r.cmd, eventForms()...)
 	addMessageLook(r.o, r.cmd)
 	r.cmd.RunE = func(_ *cobra.Command, args []string) error {
@@ -105,7 +106,7 @@ func (r *scenarioRun) addFlags() (source *bool) {
 	fs.StringArrayVar(&r.set, "set", nil,
 		"`NAME=VALUE`: NODE.offset, NODE.drift, NODE.start, EVENT.after or EVENT.at, or a knob of an algorithm; may be repeated")
 	fs.StringVar(&r.until, "until", "", "stop the run at this time, a `duration`")
-	fs.StringVar(&r.stamps, "stamps", "both", "logical clocks to show: "+strings.Join(stampModes, ", "))
+	fs.StringVar(&r.stamps, "stamps", "both", "logical clocks to show: "+strings.Join(causes.StampModes, ", "))
 	fs.StringVar(&r.wide, "width", "0", laneWidthHelp)
 	fs.BoolVar(&r.byOrder, "by-order", false, "pictures: place events in order at equal distances instead of by time")
 	fs.StringVar(&r.script, "script", "",

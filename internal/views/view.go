@@ -3,6 +3,7 @@
 package views
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -292,4 +293,12 @@ func Few(names []string, n int) string {
 		return strings.Join(names[:n], between) + " and " + frame.Grouped(int64(more)) + " more"
 	}
 	return strings.Join(names, between)
+}
+
+// Processes counts processes of a kind, which is empty or ends in a blank.
+func Processes(n int, kind string) string {
+	if n == 1 {
+		return "1 " + kind + "process"
+	}
+	return fmt.Sprintf("%d %sprocesses", n, kind)
 }
