@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -128,6 +129,9 @@ var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked
 // judge audits a log. For each event that completes a finding it returns the gravest one's name, and up to two sentences.
 func (p *Page) judge(l *trace.Log) map[int][]string {
 	report, err := audit.Of(l)
+	if errors.Is(err, errors.ErrUnsupported) && p.notes == nil {
+		p.notes = []string{err.Error()}
+	}
 	if err != nil {
 		return nil // there are no rules for such a log
 	}

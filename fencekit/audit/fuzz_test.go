@@ -69,7 +69,7 @@ func FuzzOf(f *testing.F) {
 		if err != nil {
 			return
 		}
-		for _, family := range families {
+		for _, family := range families[:ownFamilies] {
 			log.Header.Family = family.Name
 			r, err := Of(log)
 			if err != nil {

@@ -2,8 +2,11 @@ package audit
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"iter"
+	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -28,23 +31,46 @@ type Family struct {
 	Needs func(trace.Event) bool
 }
 
+// family is a row of the table.
+type family struct {
+	Family
+	room string // the package below fencekit that brings its rules; "" if this one has them
+}
+
 // families is the table, in the order in which families are listed. The first one stands in where a log tells of none.
-var families []Family
+var families []family
 
 // tellers are the events that tell of a family, by their kinds.
 var tellers = map[trace.Kind][]teller{}
 
 type teller struct{ field, family string }
 
-// Register adds a family to the table, so that [Of] judges its logs. It is for the init function of a package with rules of its
-// own.
+// Register adds a family to the table, so that [Of] judges its logs. It is for the init function of a package with
+// rules of its own. A family that is there already keeps its place and what tells of it, and gets the new rules, unless
+// its rules are this package's.
 func Register(f Family) {
-	families = append(families, f)
-	for kind := range eventsOf(f.Reads) {
-		fieldsOf[kind] = append(fieldsOf[kind], strings.Fields(f.Fields)...)
+	known := familyNamed(f.Name)
+	switch {
+	case known == nil:
+		enter(f, "")
+	case known.Audit != nil || known.room != "":
+		known.About, known.Audit, known.Reads = f.About, f.Audit, f.Reads
+		f.spells()
 	}
+}
+
+func enter(f Family, room string) {
+	families = append(families, family{f, room})
+	f.spells()
 	for kind, field := range eventsOf(f.Tells) {
 		tellers[kind] = append(tellers[kind], teller{field, f.Name})
+	}
+}
+
+// spells notes the fields that a slip may be meant for.
+func (f Family) spells() {
+	for kind := range eventsOf(f.Reads) {
+		fieldsOf[kind] = append(fieldsOf[kind], strings.Fields(f.Fields)...)
 	}
 }
 
@@ -89,13 +115,43 @@ func init() {
 			"event-applied event-dropped deleted:ver refused:ver refused:obj",
 			"event-applied:ver event-dropped:ver deleted:ver refused:ver", "obj ver dense reason", nil},
 	} {
-		Register(f)
+		enter(f, "")
+	}
+	// The others are known before they are imported, so that a log is of the same family in every program.
+	for _, f := range []struct {
+		name, room, tells string
+		needs             func(trace.Event) bool
+	}{
+		{"mutex", "mutex", "request:span", nil},
+		{"ordering", "ordering", "", nil},
+		{"multicast", "multicast", "send:acks", nil},
+		{"election", "election", "announce:leader", nil},
+		{"cut", "snapshot", "snapshot channel-recorded",
+			func(e trace.Event) bool { return e.Kind == trace.KindSend && e.First("msg") != "" }},
+		{"termination", "termination", "announce",
+			func(e trace.Event) bool { return e.Kind == trace.KindProcess || e.First("span") == "active" }},
+		{"clocksync", "clocksync", "", nil},
+		{"txn", "txn", "commit outcome intent", func(e trace.Event) bool { return e.First("txn") != "" }},
+		{"commit", "txn/commit", "", nil},
+		{"waits", "deadlock", "declare-deadlock hold:lock",
+			func(e trace.Event) bool { return slices.Contains([]trace.Kind{"hold", "wait", "got"}, e.Kind) }},
+		{"consensus", "consensus", "", nil},
+		{"coordination", "coordination", "", nil},
+		{"workflow", "workflow", "", nil},
+	} {
+		enter(Family{Name: f.name, Tells: f.tells, Needs: f.needs}, f.room)
 	}
 }
 
+// linked reports whether the program has the family's rules.
+func (f family) linked() bool { return f.Audit != nil || f.room == "" }
+
 // apply judges a log by the family's rules. Those of leases fill the history, unless it is nil.
-func (f Family) apply(l *trace.Log, h *history) (Report, error) {
+func (f family) apply(l *trace.Log, h *history) (Report, error) {
 	switch {
+	case !f.linked():
+		return Report{}, fmt.Errorf("audit: %s: %w", f.Name, fmt.Errorf("%w: the program lacks these rules; add import _ %q",
+			errors.ErrUnsupported, path.Join(reflect.TypeFor[Family]().PkgPath(), "..", f.room)))
 	case f.Audit != nil:
 		return f.Audit(l)
 	case f.Name == "lease":
@@ -107,8 +163,8 @@ func (f Family) apply(l *trace.Log, h *history) (Report, error) {
 }
 
 // familyNamed returns a family of the table, or nil.
-func familyNamed(name string) *Family {
-	i := slices.IndexFunc(families, func(f Family) bool { return f.Name == name })
+func familyNamed(name string) *family {
+	i := slices.IndexFunc(families, func(f family) bool { return f.Name == name })
 	if i < 0 {
 		return nil
 	}
@@ -118,6 +174,9 @@ func familyNamed(name string) *Family {
 // Of audits a log by the rules of its families: see [FamiliesOf]. The report of several has the counters of all; one that two
 // families have is their sum. A family that there is no audit for is an error that lists those that there are. A verdict that
 // depends on what a misspelt word means is Unknown.
+//
+// The rules of a protocol family, such as deadlock, come with its package, and all with package families. Without them
+// the error is [errors.ErrUnsupported] and names the import; of a family beside the first, a remark does.
 func Of(l *trace.Log) (Report, error) {
 	r, err := judge(l, nil)
 	if err == nil {
@@ -145,8 +204,8 @@ func judge(l *trace.Log, h *history) (Report, error) {
 			return Report{}, err
 		default: // another family's words may mean something else here
 			about := func(e trace.Event) bool { return besides(e) == name }
-			all.Remarks = append(all.Remarks, Remark{fmt.Sprintf("the rules of %s do not apply: %s", name,
-				strings.TrimPrefix(err.Error(), "audit: "+name+": ")), 1, slices.IndexFunc(l.Events, about)})
+			all.Remarks = append(all.Remarks, Remark{fmt.Sprintf("the rules of %s do not apply: %v", name,
+				cmp.Or(errors.Unwrap(err), err)), 1, slices.IndexFunc(l.Events, about)})
 		}
 	}
 	slices.SortStableFunc(all.Findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })
@@ -170,7 +229,7 @@ func (r *Report) add(o Report) {
 
 // Families returns the names of the families that there is an audit for, in a fixed order.
 func Families() []string {
-	return lists.Map(families, func(f Family) string { return f.Name })
+	return lists.Map(lists.Where(families, family.linked), func(f family) string { return f.Name })
 }
 
 // About returns what logs of a family tell of and what its rules find, in a line, or "" if there is no such family.

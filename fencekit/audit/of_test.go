@@ -38,10 +38,13 @@ func TestFamilyOf(t *testing.T) {
 	}
 }
 
+// ownFamilies is how many families have their rules in this package.
+const ownFamilies = 8
+
 // Of takes the audit of the family; each audit refuses the logs of the others.
 func TestOfTakesTheFamilysAudit(t *testing.T) {
 	seen := map[string]bool{}
-	for _, f := range families {
+	for _, f := range families[:ownFamilies] {
 		l := trace.New(trace.Header{Family: f.Name})
 		r, err := Of(l)
 		if err != nil || len(r.Counters) == 0 || len(r.Verdicts) == 0 || r.Violated() || r.Found > 0 {
@@ -57,7 +60,7 @@ func TestOfTakesTheFamilysAudit(t *testing.T) {
 		} else {
 			seen[head] = true
 		}
-		for _, other := range families {
+		for _, other := range families[:ownFamilies] {
 			l.Header.Family = other.Name
 			if _, err := f.apply(l, nil); (err == nil) != (f.Name == other.Name) {
 				t.Errorf("%s of a log of %s: got %v", f.Name, other.Name, err)
@@ -123,7 +126,7 @@ func TestBadEventsOfEveryFamily(t *testing.T) {
 
 // Every family's audit looks at the order of events, and names what nobody knows.
 func TestOrderAndIgnoredOfEveryFamily(t *testing.T) {
-	for _, f := range families {
+	for _, f := range families[:ownFamilies] {
 		l := trace.New(trace.Header{Family: f.Name})
 		l.Add(5, "A", "dliver")
 		l.Add(5, "A", trace.KindNote)

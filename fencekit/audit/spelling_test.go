@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -56,7 +57,7 @@ func TestMayBe(t *testing.T) {
 	}
 	for _, file := range append(reportFiles(t), ownFiles(t)...) {
 		l := readReport(t, file)
-		if familyNamed(l.Header.Family) == nil {
+		if !slices.Contains(Families(), l.Header.Family) {
 			continue
 		}
 		before, _ := judge(l, nil)

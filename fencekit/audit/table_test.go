@@ -59,7 +59,7 @@ func TestUnreadEventsChangeNothing(t *testing.T) {
 	engine, _ := run(t, lease.Draw(&p, 7), lease.CheckFencing)
 	logs := map[string]*trace.Log{"an engine's run": engine}
 	for _, file := range append(reportFiles(t), ownFiles(t)...) {
-		if l := readReport(t, file); familyNamed(l.Header.Family) != nil {
+		if l := readReport(t, file); slices.Contains(Families(), l.Header.Family) {
 			logs[file] = l
 		}
 	}

@@ -59,6 +59,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 const badNetwork = protocol.Loss | protocol.Duplicates | protocol.Partition
 
 // pollsOn is the survival of who asks again in the next round: the faults are over when half of the ten rounds are. Servers are spared.

@@ -47,6 +47,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // cluster returns what makes the nodes: members like the one given, and the client.

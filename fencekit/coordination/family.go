@@ -43,6 +43,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // sites returns what makes the nodes: the sites with their sellers, and then the servers.

@@ -14,8 +14,8 @@ import (
 // Family is the family of strategies against deadlock.
 var Family = protocol.Family{
 	Name: "deadlock", Title: "deadlock handling", Notebook: "51-deadlock", Logs: "waits",
-	Events: "hold, wait, got, free and declare-deadlock: phantom deadlocks, wrong victims and orphan locks",
-	Reads:  "hold wait got free declare-deadlock abort give-up commit", Tells: "declare-deadlock hold:lock", Needs: locking,
+	Events:     "hold, wait, got, free and declare-deadlock: phantom deadlocks, wrong victims and orphan locks",
+	Reads:      "hold wait got free declare-deadlock abort give-up commit",
 	Fields:     "lock members victim txn mode scope reason wounds",
 	Algorithms: algorithms, Rules: rules, Measures: measures, Counters: counters, Reject: reject, Sketch: sketch, Graphs: Graphs,
 	Knobs: lists.Where(workload.Knobs(
@@ -28,6 +28,8 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "attempts", Default: "0", Explored: "1", Meaning: "how often a transaction is tried; 0 is until it commits"},
 	), func(k protocol.Knob) bool { return k.Name != "writes" }), // random transactions only write
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

@@ -15,7 +15,7 @@ import (
 var Family = protocol.Family{
 	Name: "election", Title: "election of a leader", Notebook: "31-election",
 	Events: "begin and end of span leader, and announce: two leaders at once, processes that follow none or a dead one",
-	Reads:  "begin end announce applied", Tells: "announce:leader",
+	Reads:  "begin end announce applied",
 	Algorithms: []protocol.Algorithm{
 		{Name: "bully", Source: "textbooks, after H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982, who halts lower processes first",
 			Timed: true, Endures: leaderCrashes,
@@ -67,6 +67,8 @@ var Family = protocol.Family{
 		{Name: "writes", Default: "0", Meaning: "how often a leader writes to a store S, which gives it a token and refuses older ones"},
 	},
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

@@ -1,11 +1,11 @@
 // Package families lists the families of protocols that come with the program. A family that is in the list is run, explored,
 // counted, judged and tested by everything that goes through it.
 //
-// A notebook that needs one family imports that family's own package, and links no other.
+// Importing it lets package audit judge the logs of all of them. A notebook that needs one family imports that family's
+// own package, and links no other.
 package families
 
 import (
-	"fence/fencekit/audit"
 	"fence/fencekit/clocksync"
 	"fence/fencekit/consensus"
 	"fence/fencekit/coordination"
@@ -27,14 +27,6 @@ import (
 var All = []*protocol.Family{&mutex.Family, &ordering.Family, &multicast.Family, &election.Family, &snapshot.Family,
 	&termination.Family, &clocksync.Family, &txn.Family, &commit.Family, &deadlock.Family, &consensus.Family, &coordination.Family,
 	&workflow.Family, &locks.Family}
-
-func init() {
-	for _, f := range All {
-		if f != &locks.Family { // its logs are lease logs, which have their audit
-			audit.Register(f.Audited())
-		}
-	}
-}
 
 // Named returns the family that has a name, or whose logs have it, or nil.
 func Named(name string) *protocol.Family {

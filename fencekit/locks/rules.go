@@ -21,11 +21,22 @@ const (
 	TokensMonotone = "tokens monotone"
 )
 
+type judgement struct {
+	audit.Report
+	err error
+}
+
+// audited serves all rules and measures of a log.
+var audited = trace.Once(func(l *trace.Log) *judgement {
+	r, err := audit.Lease(l)
+	return &judgement{r, err}
+})
+
 func rule(name string) protocol.Rule {
 	return protocol.Rule{Name: name, Judge: func(l *trace.Log) audit.Verdict {
-		r, err := audit.Lease(l)
-		if err != nil {
-			return protocol.Unknown("%v", err)
+		r := audited(l)
+		if r.err != nil {
+			return protocol.Unknown("%v", r.err)
 		}
 		v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Property == name })]
 		if name == NoUnlocked && v.Outcome == audit.Violated && beginsLate(l, slices.Max(v.Witness)) {
@@ -50,8 +61,7 @@ func measure(name, meaning string) protocol.Measure {
 
 func counter(name string) func(*trace.Log) float64 {
 	return func(l *trace.Log) float64 {
-		r, _ := audit.Lease(l) // a log that it refuses has no counters
-		if n, ok := r.Get(name); ok {
+		if n, ok := audited(l).Get(name); ok { // a log that is refused has no counters
 			return float64(n)
 		}
 		return math.NaN()

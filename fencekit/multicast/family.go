@@ -12,7 +12,7 @@ import (
 var Family = protocol.Family{
 	Name: "multicast", Title: "multicast to a group", Notebook: "12-multicast",
 	Events: "create, deliver and state: messages to a group that come twice, to some alone, or in different orders",
-	Reads:  "create deliver state:val", Tells: "send:acks", Reject: reject,
+	Reads:  "create deliver state:val", Reject: reject,
 	Algorithms: []protocol.Algorithm{
 		{Name: "unordered", Source: "a copy to each, and nothing more", Breaks: []string{FIFO, Causal, Total, Replicas},
 			Nodes: members(func(int) Algorithm { return unordered{} }), Formulas: costs(copies, 1)},
@@ -62,6 +62,8 @@ var Family = protocol.Family{
 		{Name: "apart", Default: "0ms", Meaning: "the time between two copies of a message, in which a sender may crash"},
 	},
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

@@ -12,7 +12,7 @@ import (
 var Family = protocol.Family{
 	Name: "mutex", Title: "mutual exclusion", Notebook: "30-mutual-exclusion",
 	Events: "request, begin and end: processes that are in a section at once, out of turn, or never",
-	Reads:  "request begin end give-up", Tells: "request:span",
+	Reads:  "request begin end give-up",
 	Algorithms: []protocol.Algorithm{
 		{Name: "coordinator", Source: "textbooks: first come, first served", Breaks: []string{Fairness},
 			Nodes: withCoordinator(coordinator{}), Formulas: costs(always(3), 2, 2)},
@@ -71,6 +71,8 @@ var Family = protocol.Family{
 		{Name: "tellers", Default: "1000", Explored: "1", Meaning: "how many processes tell their neighbour when they ask, which tests fairness and counts for no cost"},
 	},
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

@@ -57,6 +57,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 // consumersBear spares the authority and the broker.
 func consumersBear(faults protocol.Faults) protocol.Survival {
 	return protocol.Survival{Faults: faults, Spared: []string{"P1", "B"}}

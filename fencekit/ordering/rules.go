@@ -24,12 +24,23 @@ const (
 // before. Only what lies between versions that the log has is proof.
 var proof = map[string]string{NoGap: "gap", NoneLost: "unique_dropped"}
 
+type judgement struct {
+	audit.Report
+	err error
+}
+
+// judged serves all rules of a log.
+var judged = trace.Once(func(l *trace.Log) *judgement {
+	r, err := audit.Versions(withoutRepeatsOfWaiting(l))
+	return &judgement{r, err}
+})
+
 // audited returns a rule that gives a verdict of [audit.Versions].
 func audited(property string) protocol.Rule {
 	return protocol.Rule{Name: property, Compares: []trace.Kind{}, Judge: func(l *trace.Log) audit.Verdict {
-		r, err := audit.Versions(withoutRepeatsOfWaiting(l))
-		if err != nil {
-			return protocol.Unknown("%v", err)
+		r := judged(l)
+		if r.err != nil {
+			return protocol.Unknown("%v", r.err)
 		}
 		v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Property == property })]
 		if property == NoneLost && v.Outcome == audit.Unknown && slices.ContainsFunc(l.Events, protocol.Is(trace.KindEventDropped)) {

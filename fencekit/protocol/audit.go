@@ -28,6 +28,9 @@ func (f *Family) Audited() audit.Family {
 		Fields: f.Fields}
 }
 
+// Register lets [audit.Of] judge logs by the family's rules. Those that come with Fence do it when they are imported.
+func (f *Family) Register() { audit.Register(f.Audited()) }
+
 // audit reports what the rules and measures say of a log. A violation is a finding.
 func (f *Family) audit(l *trace.Log) (audit.Report, error) {
 	l = l.Frozen()

@@ -286,6 +286,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return outcome{err: err}
 		}
+		r.Log = r.Log.Frozen()
 		violations, hangs := f.violations(a, r.Log, row.judged)
 		if isBlocked(r) { // it hangs like a run that falls silent
 			r.Verdict.Outcome, hangs = audit.OK, true

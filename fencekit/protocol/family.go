@@ -35,6 +35,7 @@ type Family struct {
 	// Events says in a line which events tell of the problem and what the rules find, and Reads has their kinds, with blanks between.
 	Events, Reads string
 	// Tells are those that only its logs have, as in [audit.Family], so that a log that names no family is judged too.
+	// Of the families that come with Fence, package audit has them, and their Needs.
 	Tells string
 	// Needs and Fields are as in [audit.Family], and may be left out.
 	Needs  func(trace.Event) bool

@@ -18,8 +18,7 @@ import (
 var Family = protocol.Family{
 	Name: "snapshot", Logs: "cut", Title: "a global snapshot", Notebook: "40-snapshots",
 	Events: "send, recv, snapshot and channel-recorded: messages that a restore would repeat or lose",
-	Reads:  "snapshot channel-recorded create deliver process state announce:sum begin end", Tells: "snapshot channel-recorded", Fields: "ckpt",
-	Needs: func(e trace.Event) bool { return e.Kind == trace.KindSend && e.First("msg") != "" },
+	Reads:  "snapshot channel-recorded create deliver process state announce:sum begin end", Fields: "ckpt",
 	Algorithms: []protocol.Algorithm{
 		{Name: "chandy-lamport", Source: "K. M. Chandy and L. Lamport, ACM TOCS 3(1), 1985", FIFO: true,
 			Nodes: setup{by: plain}.nodes, Formulas: markerPerChannel},
@@ -59,6 +58,8 @@ var Family = protocol.Family{
 		{Name: "fifo", Default: "true", Meaning: "whether channels keep their order for an algorithm that needs it"},
 	},
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

@@ -16,8 +16,7 @@ import (
 var Family = protocol.Family{
 	Name: "termination", Title: "termination detection", Notebook: "41-termination",
 	Events: "send, process and announce: an end that is announced while work is left",
-	Reads:  "create process announce begin end state:parent", Tells: "announce",
-	Needs: func(e trace.Event) bool { return e.Kind == trace.KindProcess || e.First("span") == active },
+	Reads:  "create process announce begin end state:parent",
 	Algorithms: []protocol.Algorithm{
 		{Name: "snapshot", Source: "repeated snapshots after K. M. Chandy and L. Lamport, ACM TOCS 3(1), 1985", FIFO: true,
 			Nodes: workers(strongly, func(bool) detector { return &bySnapshot{} })},
@@ -65,6 +64,8 @@ var Family = protocol.Family{
 		{Name: "rest", Default: "1ms", Meaning: "the time between two rounds of a detector"},
 	},
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

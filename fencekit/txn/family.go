@@ -20,9 +20,7 @@ var Family = protocol.Family{
 	Name: "txn", Title: "concurrency control", Notebook: "50-transactions",
 	Events:     "read, write, commit, abort, intent and outcome: cycles of conflicts, dirty reads, torn transactions",
 	Reads:      "read write commit abort outcome intent marker hold wait got free give-up begin end state:items prepared in-doubt blocked",
-	Tells:      "commit outcome intent",
 	Fields:     "value when onto assumes invoked answered",
-	Needs:      func(e trace.Event) bool { return e.First("txn") != "" },
 	Algorithms: algorithms,
 	Rules: []protocol.Rule{
 		{Name: Serialisable, Judge: history.Serialisable, Compares: []trace.Kind{}, Column: "serialisable"},
@@ -55,6 +53,8 @@ var Family = protocol.Family{
 			Meaning: "how long a request waits for a lock where no site sees all deadlocks, and before it is sent again"},
 	),
 }
+
+func init() { Family.Register() }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 

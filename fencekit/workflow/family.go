@@ -49,6 +49,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 // agentsFail is what agents survive. The last two take over from the one that never gets its answer, so one of them must stay.
 func agentsFail(faults protocol.Faults) protocol.Survival {
 	return protocol.Survival{Faults: faults, Spared: []string{"traveller", "store", "provider"}, StayDown: func(int) int { return 1 }}

@@ -34,6 +34,8 @@ var Family = protocol.Family{
 	},
 }
 
+func init() { Family.Register() }
+
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // The rules of the family.
