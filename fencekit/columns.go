@@ -1,7 +1,6 @@
 package fencekit
 
 import (
-	"fmt"
 	"math"
 	"strings"
 	"time"
@@ -252,7 +251,7 @@ func table(rows []row, lead ...frame.Column) (frame.Frame, error) {
 	}
 	f, err := frame.New(cols...)
 	if err != nil {
-		return frame.Frame{}, fmt.Errorf("fencekit: table: %w", err)
+		return frame.Frame{}, pkg.Errorf("table: %w", err)
 	}
 	return f, nil
 }

@@ -213,7 +213,7 @@ func checking(postures []lease.Posture) (out []lease.Posture, err error) {
 		}
 	}
 	if out == nil {
-		return nil, fmt.Errorf("fencekit: margin: none of the postures checks: %s", strings.Join(names, ", "))
+		return nil, pkg.Errorf("margin: none of the postures checks: %s", strings.Join(names, ", "))
 	}
 	return out, nil
 }

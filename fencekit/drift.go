@@ -2,7 +2,6 @@ package fencekit
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -65,14 +64,14 @@ type driftRow struct {
 // driftRows makes an experiment of each rate error, and one of steps.
 func driftRows(e *Experiment, ppm []float64) ([]driftRow, error) {
 	if e.Params.EarlyRelease {
-		return nil, errors.New("fencekit: drift: early-release = true: an abort would change the run; must be false")
+		return nil, pkg.Errorf("drift: early-release = true: an abort would change the run; must be false")
 	}
 	var rows []driftRow
 	all := []time.Duration{0}
 	for _, r := range ppm {
 		rate, err := clock.PPM(r)
 		if err != nil {
-			return nil, fmt.Errorf("fencekit: drift: drift = %v: must be within [-1e6, 1e6] ppm", r)
+			return nil, pkg.Errorf("drift: drift = %v: must be within [-1e6, 1e6] ppm", r)
 		}
 		one := *e
 		one.Params.Sources, one.Params.Drift, one.Params.Margin = lease.Pauses|lease.Drift, r, 0

@@ -1,8 +1,6 @@
 package fencekit
 
 import (
-	"errors"
-
 	"fence/fencekit/frame"
 )
 
@@ -32,7 +30,7 @@ func Exchange(dial frame.Frame) (frame.Frame, error) {
 		return frame.Frame{}, err
 	}
 	if steps.Rows() == 0 {
-		return frame.Frame{}, errors.New("fencekit: exchange: one margin: must be two or more")
+		return frame.Frame{}, pkg.Errorf("exchange: one margin: must be two or more")
 	}
 	for _, d := range []struct {
 		name, of string

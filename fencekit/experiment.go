@@ -3,7 +3,6 @@ package fencekit
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -49,13 +48,13 @@ func New() Experiment {
 func (e *Experiment) Validate() error {
 	var errs []error
 	if e.Trials < 1 || e.Trials > MaxTrials {
-		errs = append(errs, fmt.Errorf("fencekit: trials = %d: must be within [1, %d]", e.Trials, MaxTrials))
+		errs = append(errs, pkg.Errorf("trials = %d: must be within [1, %d]", e.Trials, MaxTrials))
 	} else if e.Seed > math.MaxUint64-uint64(e.Trials) {
-		errs = append(errs, fmt.Errorf("fencekit: seed = %d: seed + trials must not exceed %d",
+		errs = append(errs, pkg.Errorf("seed = %d: seed + trials must not exceed %d",
 			e.Seed, uint64(math.MaxUint64)))
 	}
 	if len(e.Postures) == 0 {
-		errs = append(errs, errors.New("fencekit: postures: must name at least one"))
+		errs = append(errs, pkg.Errorf("postures: must name at least one"))
 	}
 	return errors.Join(append(errs, e.Params.Validate())...)
 }
@@ -141,14 +140,14 @@ func (e Experiment) MarginTallies(ctx context.Context, posture lease.Posture, ma
 
 func validMargins(margins []time.Duration) error {
 	if len(margins) == 0 {
-		return errors.New("fencekit: margins: must name at least one")
+		return pkg.Errorf("margins: must name at least one")
 	}
 	for i, m := range margins {
 		if m < 0 || m > lease.Longest {
-			return fmt.Errorf("fencekit: margin = %v: must be at least 0 and at most %v", m, lease.Longest)
+			return pkg.Errorf("margin = %v: must be at least 0 and at most %v", m, lease.Longest)
 		}
 		if slices.Contains(margins[:i], m) {
-			return fmt.Errorf("fencekit: margin %v is named twice", m)
+			return pkg.Errorf("margin %v is named twice", m)
 		}
 	}
 	return nil

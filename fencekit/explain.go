@@ -38,7 +38,7 @@ func (s Story) Bytes(format string) ([]byte, error) {
 		}
 		return []byte(b.String() + "</table>\n"), nil
 	}
-	return nil, fmt.Errorf("fencekit: story: format = %q: must be txt or html", format)
+	return nil, pkg.Errorf("story: format = %q: must be txt or html", format)
 }
 
 // Explain runs a schedule under a posture and tells one attempt of a client, both counted from 0: its request and grant,
@@ -52,7 +52,7 @@ func Explain(s *lease.Schedule, posture lease.Posture, client, attempt int32) (S
 	at := slices.IndexFunc(n.t.Grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })
 	if at < 0 {
 		reached := lists.Count(n.t.Grants, func(g lease.Grant) bool { return g.Client == client })
-		return Story{}, fmt.Errorf("fencekit: explain: attempt %s: %s is granted %d attempts before the horizon, "+
+		return Story{}, pkg.In("explain").Errorf("attempt %s: %s is granted %d attempts before the horizon, "+
 			"counted from 0", lease.HoldID(client, attempt), lease.ClientName(client), reached)
 	}
 	return n.tell(int32(at)), nil
@@ -449,7 +449,7 @@ func MostDamaging(s *lease.Schedule, posture lease.Posture) (client, attempt int
 		}
 	}
 	if best < 0 {
-		return 0, 0, "", fmt.Errorf("fencekit: explain: seed %d: no attempt ends before the horizon %v", s.Seed,
+		return 0, 0, "", pkg.In("explain").Errorf("seed %d: no attempt ends before the horizon %v", s.Seed,
 			s.Params.Horizon)
 	}
 	g := &n.t.Grants[best]

@@ -129,7 +129,7 @@ func (a Parameter) column(experiments []Experiment, of [][2]int) frame.Column {
 // or has no values, a value cannot be read, there are more than MaxGrid, or a combination is not valid.
 func Combinations(e Experiment, axes []Axis) ([]Experiment, error) {
 	if len(axes) == 0 {
-		return nil, errors.New("fencekit: grid: must vary at least one parameter")
+		return nil, pkg.Errorf("grid: must vary at least one parameter")
 	}
 	out := []Experiment{e}
 	seen := map[string]bool{}
@@ -139,11 +139,11 @@ func Combinations(e Experiment, axes []Axis) ([]Experiment, error) {
 		case err != nil:
 			return nil, err
 		case seen[a.Name]:
-			return nil, fmt.Errorf("fencekit: grid: %s is varied twice", a.Name)
+			return nil, pkg.Errorf("grid: %s is varied twice", a.Name)
 		case len(axis.Values) == 0:
-			return nil, fmt.Errorf("fencekit: grid: %s has no values", a.Name)
+			return nil, pkg.Errorf("grid: %s has no values", a.Name)
 		case len(axis.Values) > MaxGrid/len(out):
-			return nil, fmt.Errorf("fencekit: grid: %d times %d combinations: must be at most %d", len(out),
+			return nil, pkg.Errorf("grid: %d times %d combinations: must be at most %d", len(out),
 				len(axis.Values), MaxGrid)
 		}
 		seen[a.Name] = true
@@ -154,7 +154,7 @@ func Combinations(e Experiment, axes []Axis) ([]Experiment, error) {
 	var errs []error
 	for i := range out {
 		if err := out[i].Validate(); err != nil {
-			errs = append(errs, fmt.Errorf("fencekit: grid: %s: %w", at(&out[i], axes), err))
+			errs = append(errs, pkg.Errorf("grid: %s: %w", at(&out[i], axes), err))
 		}
 	}
 	return out, errors.Join(errs...)
@@ -199,7 +199,7 @@ func (a Parameter) spread(experiments []Experiment, axis Axis) ([]Experiment, er
 			}
 			value := a.cell(&e.Params)
 			if seen[value] && errs == nil { // after a value that cannot be read it may be the one before
-				errs = append(errs, fmt.Errorf("fencekit: grid: %s %s is named twice", a.Name, value))
+				errs = append(errs, pkg.Errorf("grid: %s %s is named twice", a.Name, value))
 			}
 			seen[value] = true
 			out = append(out, e)

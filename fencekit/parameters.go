@@ -18,10 +18,10 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // Parameter is one parameter of the model as text knows it: its name is a key of a parameter file, a flag of the
@@ -104,7 +104,7 @@ var said sync.Map
 // SetWith is Set with another way to open files.
 func (a Parameter) SetWith(p *lease.Params, text string, open Opener) error {
 	if err := a.set(p, strings.TrimSpace(text), open); err != nil {
-		return fmt.Errorf("fencekit: parameter %s = %q: %w", a.Name, text, err)
+		return pkg.Errorf("%v%s = %q: %w", refusal.Words{Go: "parameter "}, a.Name, text, err)
 	}
 	return nil
 }
@@ -185,11 +185,8 @@ func LookupParameter(name string) (Parameter, error) {
 
 // unknown is the error for a name that is none of the known ones. It suggests the nearest.
 func unknown(what, plural, name string, known []string) error {
-	hint := ""
-	if near := frame.Nearest(name, known); near != "" {
-		hint = fmt.Sprintf("did you mean %q? ", near)
-	}
-	return fmt.Errorf("fencekit: unknown %s %q; %sthe %s are %s", what, name, hint, plural, strings.Join(known, ", "))
+	hint := refusal.Hint("did you mean %q? ", name, known)
+	return pkg.Errorf("unknown %s %q; %sthe %s are %s", what, name, hint, plural, strings.Join(known, ", "))
 }
 
 var parameters = []Parameter{

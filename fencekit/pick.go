@@ -55,7 +55,7 @@ const (
 // if there is none.
 func Pick(ctx context.Context, e Experiment, p Phenomenon) (Picked, error) {
 	if p < 0 || int(p) >= len(phenomena) {
-		return Picked{}, fmt.Errorf("fencekit: pick: phenomenon = %d: must be within [0, %d]", int(p), len(phenomena)-1)
+		return Picked{}, pkg.In("pick").Errorf("phenomenon = %d: must be within [0, %d]", int(p), len(phenomena)-1)
 	}
 	if err := e.Validate(); err != nil {
 		return Picked{}, err
@@ -77,14 +77,18 @@ func Pick(ctx context.Context, e Experiment, p Phenomenon) (Picked, error) {
 		why = "; " + missing
 	}
 	last := e.Seed + uint64(e.Trials) - 1
-	return Picked{}, &NotSeen{fmt.Sprintf("fencekit: pick: no seed from %d to %d shows %v: %s%s", e.Seed, last, p, p.Meaning(), why)}
+	return Picked{}, &NotSeen{pkg.In("pick").Errorf("no seed from %d to %d shows %v: %s%s",
+		e.Seed, last, p, p.Meaning(), why)}
 }
 
 // NotSeen is the error of [Pick] where no seed shows the phenomenon.
-type NotSeen struct{ text string }
+type NotSeen struct{ err error }
 
 // Error names the seeds, and says why if the parameters rule it out.
-func (e *NotSeen) Error() string { return e.text }
+func (e *NotSeen) Error() string { return e.err.Error() }
+
+// Unwrap returns the error that has the text.
+func (e *NotSeen) Unwrap() error { return e.err }
 
 // found is the best sight of one seed.
 type found struct {

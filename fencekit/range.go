@@ -8,7 +8,11 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "fencekit"
 
 // Range returns the axis of a parameter from one value to another in equal steps, both ends included, as in
 // Range("margin", "0s", "2s", "250ms"). The parameter is a duration, a distribution whose values are durations, a number
@@ -34,13 +38,16 @@ func Range(name, from, to, step string) (Axis, error) {
 		}
 	case kindNumber, kindWhole:
 	default:
-		return Axis{}, fmt.Errorf("fencekit: range: %s has no ranges: its values are %s", a.Name, valuesOf(a.Kind))
+		return Axis{}, pkg.In("range").Errorf("%s has no ranges: its values are %s", a.Name, valuesOf(a.Kind))
+	}
+	refuse := func(why error) error {
+		return &refusal.Error{Op: pkg.In("range"), Parameter: a.Name, Value: from + ".." + to + "/" + step, Err: why}
 	}
 	var ends [3]*big.Int
 	var errs [3]error
 	for i, text := range []string{from, to, step} {
 		if ends[i], errs[i] = read(strings.TrimSpace(text)); errs[i] != nil {
-			errs[i] = fmt.Errorf("fencekit: range: %s = %s..%s/%s: %q %w", a.Name, from, to, step, text, errs[i])
+			errs[i] = refuse(fmt.Errorf("%q %w", text, errs[i]))
 		}
 	}
 	if err := errors.Join(errs[:]...); err != nil {
@@ -48,7 +55,7 @@ func Range(name, from, to, step string) (Axis, error) {
 	}
 	values, err := between(ends[0], ends[1], ends[2], write)
 	if err != nil {
-		return Axis{}, fmt.Errorf("fencekit: range: %s = %s..%s/%s: %w", a.Name, from, to, step, err)
+		return Axis{}, refuse(err)
 	}
 	return Axis{Name: a.Name, Values: values}, nil
 }

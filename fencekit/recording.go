@@ -17,7 +17,7 @@ import (
 func Recorded(path string) (frame.Frame, error) {
 	r, remarks, err := recordings.Load(path, openFile, 0)
 	if err != nil {
-		return frame.Frame{}, fmt.Errorf("fencekit: recording: %w", err)
+		return frame.Frame{}, pkg.Errorf("recording: %w", err)
 	}
 	column := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
 	f, err := frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"}))

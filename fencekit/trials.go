@@ -27,7 +27,7 @@ func EachTrial(ctx context.Context, e Experiment, emit func(Trial) error) (int, 
 		return 0, err
 	}
 	if last := e.Seed + uint64(e.Trials) - 1; last > math.MaxInt64 {
-		return 0, fmt.Errorf("fencekit: trials: seed = %d: seed + trials must not exceed %d, the largest seed that a table holds",
+		return 0, pkg.In("trials").Errorf("seed = %d: seed + trials must not exceed %d, the largest seed that a table holds",
 			e.Seed, int64(math.MaxInt64))
 	}
 	done := 0
@@ -75,7 +75,7 @@ func TrialFrame(trials []Trial) (frame.Frame, error) {
 	seeds, names := make([]int64, len(trials)), make([]string, len(trials))
 	for i, t := range trials {
 		if t.Seed > math.MaxInt64 {
-			return frame.Frame{}, fmt.Errorf("fencekit: trials: seed = %d: a table holds seeds up to %d", t.Seed,
+			return frame.Frame{}, pkg.In("trials").Errorf("seed = %d: a table holds seeds up to %d", t.Seed,
 				int64(math.MaxInt64))
 		}
 		seeds[i], names[i] = int64(t.Seed), t.Posture.Name
@@ -96,7 +96,7 @@ func TrialFrame(trials []Trial) (frame.Frame, error) {
 // first, then by seed. Seeds with none are left out. Memory grows with n alone. For an interrupted run see [Compare].
 func Top(ctx context.Context, e Experiment, by lease.Counter, n int) (frame.Frame, error) {
 	if n < 1 || n > 1_000_000 {
-		return frame.Frame{}, fmt.Errorf("fencekit: top: n = %d: must be within [1, 1000000]", n)
+		return frame.Frame{}, pkg.In("top").Errorf("n = %d: must be within [1, 1000000]", n)
 	}
 	var best []ranked
 	var seed ranked

@@ -14,8 +14,11 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/plots"
 )
+
+const pkg refusal.Op = "player"
 
 // MostEvents is how many events of a log the page shows.
 const MostEvents = 500
@@ -28,7 +31,7 @@ const pixel = time.Second / 40
 func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 	n := min(len(l.Events), MostEvents)
 	if n == 0 {
-		return nil, fmt.Errorf("player: %s: the log has no events", cmp.Or(title, "log"))
+		return nil, pkg.Errorf("%s: the log has no events", cmp.Or(title, "log"))
 	}
 	s := &scene{messages: true}
 	p := &Page{heading: cmp.Or(title, "A log of "+fmt.Sprint(len(l.Events))+" events"), notes: notes, scenes: []*scene{s}, Command: l.Header.Command}

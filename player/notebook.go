@@ -23,7 +23,7 @@ func (p *Page) Bytes(format string) ([]byte, error) {
 		return fmt.Appendf(nil, `<iframe class="fence-player" title="%s" width="100%%" height="1000" style="border:0" srcdoc="%s"></iframe>%s`,
 			escaped(p.heading), html.EscapeString(b.String()), p.still()), nil
 	}
-	return nil, fmt.Errorf("player: format = %q: must be txt or html", format)
+	return nil, pkg.Errorf("format = %q: must be txt or html", format)
 }
 
 // still is the picture for an untrusted notebook and for sites that remove frames. It is part of the HTML because they

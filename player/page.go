@@ -91,7 +91,7 @@ func Lease(ctx context.Context, e fencekit.Experiment) (*Page, error) {
 		}
 	}
 	if len(p.scenes) == 0 {
-		return nil, fmt.Errorf("player: there is no race to show: %w", missing)
+		return nil, pkg.Errorf("there is no race to show: %w", missing)
 	}
 	p.heading = p.scenes[0].story()[0].text
 	return p, nil

@@ -148,7 +148,7 @@ func (r *race) frame(posture lease.Posture) error {
 		return strings.HasPrefix(a.ID, r.hold+".") && (a.At == r.at || sentAt(story, &a) == r.at)
 	})
 	if i < 0 {
-		return fmt.Errorf("player: %s: has no write at %v", r.id, r.at)
+		return pkg.Errorf("%s: has no write at %v", r.id, r.at)
 	}
 	w := &story.Arrivals[i]
 	x := &story.Leases[w.Lease]

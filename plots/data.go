@@ -28,7 +28,7 @@ func tableOf(chart string, f frame.Frame) *table {
 }
 
 func (t *table) fail(format string, values ...any) {
-	t.errs = append(t.errs, fmt.Errorf("plots: "+t.chart+": "+format, values...))
+	t.errs = append(t.errs, pkg.Errorf(t.chart+": "+format, values...))
 }
 
 // err returns everything that is wrong, at once.
@@ -62,7 +62,7 @@ func (t *table) set(fields ...string) bool {
 func (t *table) column(name string) (c frame.Column, ok bool) {
 	c, err := t.f.Column(name)
 	if err != nil {
-		t.errs = append(t.errs, fmt.Errorf("plots: %s: %w", t.chart, err))
+		t.errs = append(t.errs, pkg.Errorf("%s: %w", t.chart, err))
 	}
 	return c, err == nil
 }

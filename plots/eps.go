@@ -26,7 +26,7 @@ func (f *Figure) writeEPS(w io.Writer) error {
 	}
 	var b bytes.Buffer
 	if _, err := c.WriteTo(&b); err != nil {
-		return fmt.Errorf("plots: figure: %w", err)
+		return pkg.In("figure").Errorf("%w", err)
 	}
 	const end = "%%EndComments\n"
 	_, drawing, found := bytes.Cut(b.Bytes(), []byte(end))

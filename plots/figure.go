@@ -2,8 +2,6 @@ package plots
 
 import (
 	"bytes"
-	"errors"
-	"fmt"
 	"io"
 	"math"
 	"slices"
@@ -137,7 +135,7 @@ func (f *Figure) drawOn(on surface) error {
 // size is Size with the key as it is so far.
 func (f *Figure) size() (w, h vg.Length, err error) {
 	if f.body == nil {
-		return 0, 0, errors.New("plots: figure: there is nothing to draw; make one with a chart's Figure")
+		return 0, 0, pkg.In("figure").Errorf("there is nothing to draw; make one with a chart's Figure")
 	}
 	p := f.press()
 	w, h = f.Width, f.Height
@@ -145,7 +143,7 @@ func (f *Figure) size() (w, h vg.Length, err error) {
 		w = p.Width
 	}
 	if narrowest := narrowest * p.LabelSize; !(w >= narrowest && w <= largest) {
-		return 0, 0, fmt.Errorf("plots: figure: width = %.4g in: must be within [%.3g, 100]",
+		return 0, 0, pkg.In("figure").Errorf("width = %.4g in: must be within [%.3g, 100]",
 			float64(w/vg.Inch), upwards(narrowest))
 	}
 	natural := min(f.body.height(p, w-2*p.margin())+f.around(p, w), largest)
@@ -153,7 +151,7 @@ func (f *Figure) size() (w, h vg.Length, err error) {
 	case h == 0:
 		h = natural
 	case !(h >= lowestShare(f.body)*natural && h <= largest), h < natural && f.crowded(w, h):
-		return 0, 0, fmt.Errorf("plots: figure: height = %.4g in: must leave room for what is in it, and not be above 100; "+
+		return 0, 0, pkg.In("figure").Errorf("height = %.4g in: must leave room for what is in it, and not be above 100; "+
 			"%.3g would do at a width of %.3g in", float64(h/vg.Inch), upwards(natural), float64(w/vg.Inch))
 	}
 	return w, h, nil
@@ -405,7 +403,7 @@ func (f *Figure) Bytes(format string) ([]byte, error) {
 	}
 	write := map[string]func(io.Writer) error{"png": f.writePNG, "svg": f.writeSVG, "pdf": f.writePDF, "eps": f.writeEPS}[format]
 	if write == nil {
-		return nil, fmt.Errorf("plots: figure: format = %q: must be one of %s, txt", format, strings.Join(Formats(), ", "))
+		return nil, pkg.In("figure").Errorf("format = %q: must be one of %s, txt", format, strings.Join(Formats(), ", "))
 	}
 	var b bytes.Buffer
 	err := write(&b)

@@ -1,8 +1,6 @@
 package plots
 
 import (
-	"errors"
-	"fmt"
 	"image/color"
 
 	"gonum.org/v1/plot"
@@ -17,7 +15,7 @@ import (
 // an error. What is changed in the plot afterwards is not in the figure.
 func FromGonum(of *plot.Plot) (fig *Figure, err error) {
 	if of == nil {
-		return nil, errors.New("plots: gonum: there is no plot")
+		return nil, pkg.Errorf("gonum: there is no plot")
 	}
 	pl := *of
 	fig = newFigure(single{aspect: 0.66, finished: func(p *press, _ common) *chart {
@@ -29,7 +27,7 @@ func FromGonum(of *plot.Plot) (fig *Figure, err error) {
 	}
 	defer func() {
 		if r := recover(); r != nil {
-			fig, err = nil, fmt.Errorf("plots: gonum: the plot cannot be drawn: %v", r)
+			fig, err = nil, pkg.Errorf("gonum: the plot cannot be drawn: %v", r)
 		}
 	}()
 	if _, _, err := fig.Size(); err != nil {

@@ -29,7 +29,7 @@ func Graph(graphs ...*graph.Graph) (*Figure, error) {
 	for _, g := range graphs {
 		b, err := newGraphBody(g)
 		if err != nil {
-			return nil, fmt.Errorf("plots: graph: %w", err)
+			return nil, pkg.Errorf("graph: %w", err)
 		}
 		f := newFigure(b)
 		f.Title, f.Caption, f.Alt = literal(g.Title), literal(g.Caption), graphAlt(g)

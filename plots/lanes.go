@@ -1,8 +1,6 @@
 package plots
 
 import (
-	"errors"
-	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -79,15 +77,15 @@ const defaultLimit = 20_000
 // NewLanes returns the lanes of a whole log, by time. No log, a log without events, and events out of order are errors.
 func NewLanes(l *trace.Log) (*Lanes, error) {
 	if l == nil || len(l.Events) == 0 {
-		return nil, errors.New("plots: lanes: the log has no events; there is nothing to draw")
+		return nil, pkg.In("lanes").Errorf("the log has no events; there is nothing to draw")
 	}
 	for i := range l.Events {
 		e := &l.Events[i]
 		if e.Seq != i {
-			return nil, fmt.Errorf("plots: lanes: event #%d has sequence number %d: must be its place in the log", i, e.Seq)
+			return nil, pkg.In("lanes").Errorf("event #%d has sequence number %d: must be its place in the log", i, e.Seq)
 		}
 		if i > 0 && e.At < l.Events[i-1].At {
-			return nil, fmt.Errorf("plots: lanes: event #%d is at %v, before event #%d at %v: must be in order of time",
+			return nil, pkg.In("lanes").Errorf("event #%d is at %v, before event #%d at %v: must be in order of time",
 				i, e.At, i-1, l.Events[i-1].At)
 		}
 	}
@@ -194,7 +192,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	if most := float64(largest/Paper().NoteSize) / 20; float64(len(settled.laneNames())) > most {
 		p := (&Figure{}).press()
 		if chart := charts.of(p); chart.natural(p) > largest-2*vg.Inch {
-			return nil, fmt.Errorf("plots: lanes: %d lanes need %.4g in: must fit into 98; Pages divides them among figures",
+			return nil, pkg.In("lanes").Errorf("%d lanes need %.4g in: must fit into 98; Pages divides them among figures",
 				len(chart.scene.lanes), float64(chart.natural(p)/vg.Inch))
 		}
 	}

@@ -90,7 +90,7 @@ func (l *Lanes) perPage(w *window, height vg.Length, fixed, moving []string) (in
 		n--
 	}
 	if least := of(still + float64(min(n, 1))*each); least > height {
-		return 0, fmt.Errorf("plots: lanes: height = %.3g in: must be %.3g or more for a page with one of %s",
+		return 0, pkg.In("lanes").Errorf("height = %.3g in: must be %.3g or more for a page with one of %s",
 			float64(height/vg.Inch), float64(least/vg.Inch), counted(len(moving), "lane"))
 	}
 	return max(n, 1), nil

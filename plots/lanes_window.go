@@ -12,7 +12,10 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "plots"
 
 // window is the part of a log that is drawn.
 type window struct {
@@ -52,19 +55,19 @@ func (l *Lanes) window() (*window, error) {
 	errs := l.unknown()
 	switch {
 	case l.To != 0 && l.From > l.To:
-		errs = append(errs, fmt.Errorf("plots: lanes: from = %v: must not be after to = %v", l.From, l.To))
+		errs = append(errs, pkg.In("lanes").Errorf("from = %v: must not be after to = %v", l.From, l.To))
 	case w.from > last || w.to < first:
-		errs = append(errs, fmt.Errorf("plots: lanes: window %v..%v: is outside the run, whose events are from %v to %v",
+		errs = append(errs, pkg.In("lanes").Errorf("window %v..%v: is outside the run, whose events are from %v to %v",
 			w.from, w.to, first, last))
 	}
 	if l.ByOwnClocks && l.ByOrder {
-		errs = append(errs, errors.New("plots: lanes: by own clocks and by order: must be one of the two"))
+		errs = append(errs, pkg.In("lanes").Errorf("by own clocks and by order: must be one of the two"))
 	}
 	if l.ByOwnClocks && l.log.IsLease() {
-		errs = append(errs, errors.New("plots: lanes: by own clocks: this is a lease log; must be a log of messages"))
+		errs = append(errs, pkg.In("lanes").Errorf("by own clocks: this is a lease log; must be a log of messages"))
 	}
 	if l.Limit < 0 {
-		errs = append(errs, fmt.Errorf("plots: lanes: limit = %d: must be 1 or more, or 0 for %d", l.Limit, defaultLimit))
+		errs = append(errs, pkg.In("lanes").Errorf("limit = %d: must be 1 or more, or 0 for %d", l.Limit, defaultLimit))
 	}
 	if err := errors.Join(errs...); err != nil {
 		return nil, err
@@ -103,13 +106,13 @@ func (l *Lanes) unknown() (errs []error) {
 	for i, name := range l.Actors {
 		switch {
 		case !slices.Contains(names, name):
-			errs = append(errs, fmt.Errorf("plots: lanes: actor %q is not in the log; it has %s", name, listed(names)))
+			errs = append(errs, pkg.In("lanes").Errorf("actor %q is not in the log; it has %s", name, listed(names)))
 		case slices.Contains(l.Actors[:i], name):
-			errs = append(errs, fmt.Errorf("plots: lanes: actor %q has two lanes: must have one", name))
+			errs = append(errs, pkg.In("lanes").Errorf("actor %q has two lanes: must have one", name))
 		}
 	}
 	if l.Actors != nil && len(l.Actors) == 0 {
-		errs = append(errs, fmt.Errorf("plots: lanes: no actor is named; the log has %s", listed(names)))
+		errs = append(errs, pkg.In("lanes").Errorf("no actor is named; the log has %s", listed(names)))
 	}
 	return errs
 }

@@ -32,12 +32,12 @@ const mostMarginLanes = 8
 // lane. It is an error if the window has no write or more than eight, or if the log does not say when their leases end.
 func (o MarginLanes) Figure(run *trace.Log) (*Figure, error) {
 	if o.Margin < 0 {
-		return nil, fmt.Errorf("plots: margin lanes: margin = %v: must be 0 or more", o.Margin)
+		return nil, pkg.Errorf("margin lanes: margin = %v: must be 0 or more", o.Margin)
 	}
 	t := &raceTeller{story: trace.ReadStory(run), actors: run.Actors()}
 	writes := o.replay(run, t.story)
 	if n := len(writes); n < 1 || n > mostMarginLanes {
-		return nil, fmt.Errorf("plots: margin lanes: the window has %s under a lease with a known end: must have 1 to %d",
+		return nil, pkg.Errorf("margin lanes: the window has %s under a lease with a known end: must have 1 to %d",
 			counted(n, "write"), mostMarginLanes)
 	}
 	b := newMarginBody(t, writes, o.Margin)

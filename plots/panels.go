@@ -142,7 +142,7 @@ func (o Layout) sharedAxis(figures []*Figure) ([]float64, error) {
 			why = first.differs(s.across)
 		}
 		if why != "" && o.ShareX {
-			return nil, fmt.Errorf("plots: panels: figure %s cannot share the horizontal axis: %s", panelLabel(i), why)
+			return nil, pkg.Errorf("panels: figure %s cannot share the horizontal axis: %s", panelLabel(i), why)
 		} else if why != "" {
 			return nil, nil
 		}

@@ -6,7 +6,6 @@ import (
 	"compress/flate"
 	"compress/zlib"
 	"encoding/binary"
-	"fmt"
 	"hash/adler32"
 	"hash/crc32"
 	"image"
@@ -41,7 +40,7 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 	f, err := f.paint(false, func(p *press, width, height vg.Length) (vg.Canvas, error) {
 		pixels := float64(width/vg.Inch) * float64(dpi) * float64(height/vg.Inch) * float64(dpi)
 		if dpi < 20 || pixels > mostPixels {
-			return nil, fmt.Errorf("plots: figure: %d dpi at %.3g × %.3g in: must be 20 or more, and not above %d pixels in all",
+			return nil, pkg.In("figure").Errorf("%d dpi at %.3g × %.3g in: must be 20 or more, and not above %d pixels in all",
 				dpi, float64(width/vg.Inch), float64(height/vg.Inch), mostPixels)
 		}
 		p.pixel = vg.Inch / vg.Length(dpi)
@@ -60,7 +59,7 @@ func (f *Figure) EncodePNG(w io.Writer, dpi int, level png.CompressionLevel) err
 	}
 	var b bytes.Buffer
 	if err := encodePNG(&b, m, level); err != nil {
-		return fmt.Errorf("plots: figure: %w", err)
+		return pkg.In("figure").Errorf("%w", err)
 	}
 	return f.annotatePNG(w, b.Bytes(), dpi)
 }
@@ -87,7 +86,7 @@ func blankCanvas(width, height vg.Length, dpi int, background color.NRGBA) *vgim
 // compressed as fast as can be.
 func (f *Figure) EncodeScreen(w io.Writer, scale int) error {
 	if scale < 1 {
-		return fmt.Errorf("plots: figure: screen: scale = %d: must be 1 or more", scale)
+		return pkg.In("figure").Errorf("screen: scale = %d: must be 1 or more", scale)
 	}
 	page, dpi := *f, 96
 	if t := f.press().Theme; t.Name == Paper().Name {

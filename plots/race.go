@@ -2,7 +2,6 @@ package plots
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,11 +27,11 @@ type Race struct {
 // It is an error if there is none.
 func (o Race) Figure(runs ...*trace.Log) (*Figure, error) {
 	if len(runs) == 0 {
-		return nil, errors.New("plots: race: no run is given")
+		return nil, pkg.Errorf("race: no run is given")
 	}
 	t, b, found := o.tell(runs)
 	if !found {
-		return nil, errors.New("plots: race: no write arrives after its lock expired; take another seed, or draw every event as lanes")
+		return nil, pkg.Errorf("race: no write arrives after its lock expired; take another seed, or draw every event as lanes")
 	}
 	f, h := newFigure(b), runs[0].Header
 	f.Title, f.Caption, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), strings.Join(madeOf(h, ""), "; ")+".", b.alt(), originOf(h)

@@ -1,8 +1,6 @@
 package plots
 
 import (
-	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -22,7 +20,7 @@ func FormatOf(path string) (string, error) {
 	ending := filepath.Ext(path)
 	format := strings.ToLower(strings.TrimPrefix(ending, "."))
 	if !slices.Contains(Formats(), format) {
-		return "", fmt.Errorf("plots: figure: file %q: its ending is %q; must be one of .%s",
+		return "", pkg.In("figure").Errorf("file %q: its ending is %q; must be one of .%s",
 			path, ending, strings.Join(Formats(), ", ."))
 	}
 	return format, nil
@@ -76,7 +74,7 @@ func (f *Figure) SaveForPaper(path string) error {
 
 func (f *Figure) saveAll(paths []string) error {
 	if len(paths) == 0 {
-		return errors.New("plots: figure: export: no file is named")
+		return pkg.In("figure").Errorf("export: no file is named")
 	}
 	for _, path := range paths { // before any is written
 		if _, err := FormatOf(path); err != nil {
@@ -97,4 +95,4 @@ func (f *Figure) saveAll(paths []string) error {
 // ExportColumn is Export at the width of a column of a paper.
 func (f *Figure) ExportColumn(path string) error { return f.Export(SingleColumn, path) }
 
-func unsaved(err error) error { return fmt.Errorf("plots: figure: save: %w", err) }
+func unsaved(err error) error { return pkg.In("figure").Errorf("save: %w", err) }

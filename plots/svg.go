@@ -32,7 +32,7 @@ func (f *Figure) writeSVG(w io.Writer) error {
 	}
 	var b bytes.Buffer
 	if _, err := c.WriteTo(&b); err != nil {
-		return fmt.Errorf("plots: figure: %w", err)
+		return pkg.In("figure").Errorf("%w", err)
 	}
 	_, err = w.Write(f.annotateSVG(b.Bytes(), widths))
 	return err

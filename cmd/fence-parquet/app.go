@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -34,7 +33,7 @@ func (a *app) exit(err error) int {
 		return exitInterrupted
 	}
 	for _, line := range shell.Messages(err) {
-		a.say("%s", shell.Unprefixed(rooms, line))
+		a.say("%s", line)
 	}
 	return exitBadInput
 }
@@ -43,11 +42,6 @@ func (a *app) exit(err error) int {
 func (a *app) say(format string, args ...any) {
 	fmt.Fprintln(a.stderr, "fence-parquet:", shell.Brief(fmt.Sprintf(format, args...)))
 }
-
-// rooms are the packages, and what they were doing, at the head of an error or of one that it wraps. The error names
-// the file, so that they tell nothing more.
-var rooms = regexp.MustCompile(`(^|: )(?:frame|arrowio|parquetio): (?:(?:read|write)(?: file "(?:[^"\\]|\\.)*")?: )?` +
-	`(?:(?:csv|json): )?`)
 
 const about = `Turns a table into another form: CSV, JSON, Parquet or Arrow IPC, which is Feather. The endings of the names
 tell the forms; the flags go before. Without OUT it shows the columns of IN: name, kind, missing cells, unit, meaning.

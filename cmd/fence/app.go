@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -17,6 +19,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // app is what a command runs in.
@@ -65,10 +68,14 @@ func (a *app) exit(err error) int {
 		return exitInterrupted // the command has said how far it came
 	}
 	for _, line := range shell.Messages(unwritten(err)) {
-		a.say("%s", plain(line))
+		a.say("%s", spellings.Replace(line))
 	}
 	return exitBadInput
 }
+
+// spellings are lengths of time that nobody can read as they are.
+var spellings = strings.NewReplacer(time.Duration(math.MaxInt64).String(), "292 years",
+	lease.Longest.String(), "80,063h (nine years)", (lease.Longest / 1000).String(), "80h")
 
 // say writes a line to standard error.
 func (a *app) say(format string, args ...any) {
@@ -176,7 +183,7 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 		return nil
 	}
 	names := lists.Map(cmd.Commands(), func(c *cobra.Command) string { return c.Name() })
-	hint := shell.Hint(" did you mean %q?", args[0], names)
+	hint := refusal.Hint(" did you mean %q?", args[0], names)
 	for _, c := range cmd.Commands() {
 		if below, _, _ := c.Find(args[:1]); below != c {
 			hint = fmt.Sprintf(" did you mean %q?", c.Name()+" "+below.Name())

@@ -255,7 +255,7 @@ func TestBadInput(t *testing.T) {
 			t.Errorf("%s: got %q, want it to say %q", c.args, r.errors, c.want)
 		}
 		for line := range strings.Lines(r.errors) {
-			if room := rooms.FindString(strings.TrimPrefix(line, "fence: ")); room != "" {
+			if room := leaked(t, c.args, line); room != "" {
 				t.Errorf("%s: names a package, %q: %s", c.args, room, line)
 			}
 			if !strings.HasPrefix(line, "fence: ") {

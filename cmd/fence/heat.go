@@ -11,6 +11,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/plots"
 )
 
@@ -79,7 +80,7 @@ func (h *heat) known() error {
 	if h.column == noHeat || slices.Contains(all, h.column) {
 		return nil
 	}
-	hint := shell.Hint("did you mean %q? ", h.column, all)
+	hint := refusal.Hint("did you mean %q? ", h.column, all)
 	what := "there is no such figure"
 	if h.column == "posture" || slices.Contains(h.axes, h.column) {
 		what, hint = "is no figure: it says what a row is about", ""

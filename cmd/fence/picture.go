@@ -14,12 +14,12 @@ import (
 	"github.com/spf13/pflag"
 	"gonum.org/v1/plot/vg"
 
-	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/wording"
 	"fence/plots"
 )
@@ -131,7 +131,7 @@ func themeNamed(name string) (plots.Theme, error) {
 
 // noneOf is the error about a flag whose value is none of some names.
 func noneOf(flag, value string, names []string) error {
-	hint := shell.Hint("did you mean %q? ", value, names)
+	hint := refusal.Hint("did you mean %q? ", value, names)
 	return fmt.Errorf("%s = %q: %smust be one of %s", flag, value, hint, strings.Join(names, ", "))
 }
 

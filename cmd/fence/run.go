@@ -11,13 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/outfile"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/internal/refusal"
 )
 
 // scenarioRun holds the flags of a run of a scenario.
@@ -185,7 +185,7 @@ func (r *scenarioRun) read(name string) (*scenario.Scenario, error) {
 		if strings.ContainsAny(name, `./\`) {
 			return nil, fmt.Errorf("%s: there is no such file", name)
 		}
-		hint := shell.Hint(", the nearest is %q", name, scenario.Shipped())
+		hint := refusal.Hint(", the nearest is %q", name, scenario.Shipped())
 		return nil, fmt.Errorf("%q: is no file, and no scenario of that name comes with the program%s; run --list names them",
 			name, hint)
 	}

@@ -1,12 +1,18 @@
 package main
 
 import (
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"unicode/utf8"
+
+	house "fence"
 
 	"fence/fencekit/lease"
 )
@@ -25,33 +31,49 @@ func says(t *testing.T, args string, want ...string) result {
 }
 
 func TestPlainWords(t *testing.T) {
-	const gamma = `unknown distribution "gamma", want one of exp, mix`
-	for _, c := range [][2]string{
-		{`fencekit: parameter pause = "gamma(1s,2)": dist: parse: "gamma(1s,2)": at 1: ` + gamma,
-			`pause = "gamma(1s,2)": at character 1: ` + gamma},
-		{`r.yaml: line 2: fencekit: parameter lease = "x": must be a duration`,
-			`r.yaml: line 2: lease = "x": must be a duration`},
-		{`lease: parameters: gap = 90h0m0s: must be within [0, 80h3m50.376151711s]`,
-			`gap = 90h0m0s: must be within [0, 80h]`},
-		{`s.json: lease: schedule: client 0 attempt 3: work -1s: must be within`,
-			`s.json: schedule: C1.3: work -1s: must be within`},
-		{`s.json: lease: schedule: client 1 step 0 at -1s: must be within`,
-			`s.json: schedule: C2 step 0 at -1s: must be within`},
-		{`lease: schedule: client 99999999999 attempt 0`, `schedule: client 99999999999 attempt 0`},
-		{`fencekit: unknown parameter "x"; the parameters are clients`,
-			`unknown parameter "x"; the parameters are clients`},
-		{`lease: unknown clock "walll"; must be one of wall, monotonic`,
-			`unknown clock "walll"; did you mean "wall"? must be one of wall, monotonic`},
-		{`lease: unknown source "al"; must be a list of pauses, steps, or all, or none`,
-			`unknown source "al"; did you mean "all"? must be a list of pauses, steps, or all, or none`},
-		{`clients = 3, lease = 3s`, `clients = 3, lease = 3s`}, // a parameter of a package's name stays
-		{``, ``},
+	t.Chdir(t.TempDir())
+	write(t, "trace", "0 | A | begin\nsoon | A | end\n")
+	for args, want := range map[string]string{
+		"audit trace":                 "trace: line 2: ",
+		"run mutex/nope":              `mutex has no algorithm "nope"`,
+		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": at character 1: unknown distribution "gamma", want one of `,
+		"compare --pause expo(1s)":    `pause = "expo(1s)": at character 1: unknown distribution "expo"; did you mean "exp"?`,
+		"compare --clock walll":       `clock = "walll": unknown clock "walll"; did you mean "wall"? must be one of wall,`,
+		"compare --sources al":        `sources = "al": unknown source "al"; did you mean "all"? must be a list of`,
+		"margin --margins 0s..1s/0s":  `margins = 0s..1s/0s: `,
 	} {
-		if got := plain(c[0]); got != c[1] {
-			t.Errorf("%s\ngot  %s\nwant %s", c[0], got, c[1])
+		if r := fence(strings.Fields(args)...); r.code != exitBadInput || !strings.HasPrefix(r.errors, "fence: "+want) {
+			t.Errorf("%s: got %d and %q, want it to begin with %q", args, r.code, r.errors, want)
 		}
 	}
 }
+
+// leaked returns the name of a package of the tree that stands before a colon in an error, unless it was typed.
+func leaked(t *testing.T, args, line string) string {
+	t.Helper()
+	packages, err := packageNames()
+	if err != nil || !packages["protocol"] {
+		t.Fatalf("the packages of the tree: got %v, %v", packages, err)
+	}
+	typed := strings.FieldsFunc(args, func(r rune) bool { return r == ' ' || r == '/' })
+	parts := strings.Split(strings.TrimPrefix(line, "fence: "), ": ")
+	for _, part := range parts[:len(parts)-1] {
+		if packages[part] && !slices.Contains(typed, part) {
+			return part
+		}
+	}
+	return ""
+}
+
+var packageNames = sync.OnceValues(func() (map[string]bool, error) {
+	names := map[string]bool{}
+	return names, fs.WalkDir(house.Sources, ".", func(name string, _ fs.DirEntry, err error) error {
+		if path.Ext(name) == ".go" {
+			names[path.Base(path.Dir(name))] = true
+		}
+		return err
+	})
+})
 
 func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
 	const share = "work is a share of the lease: "

@@ -260,7 +260,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run lease.log", "lease.log: carries no scenario; must be the log of one, with family scenario"},
 		{"run checkout --delay reserve", `delay = "reserve": must be MESSAGE=DELAY, such as m1=80ms`},
 		{"run checkout --delay m1=80ms", `delay = "m1=80ms": there is no message "m1"; must be one of reserve, confirmation`},
-		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: "-1s": at character 1: -1s is below 0; must be`},
+		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: at character 1: -1s is below 0; must be`},
 		{"run checkout --set Checkout.skew=1s", `there is nothing "Checkout.skew"; must be MESSAGE.delay`},
 		{"run checkout --set offset", `set = "offset": must be NAME=VALUE, such as P2.offset=-3s`},
 		{"run checkout --seed x", `set seed = "x": seed: is "x"; must be a whole number`},
@@ -297,7 +297,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 			t.Errorf("%s: got exit code %d, %d bytes and\n%s\nwant 2, none and %q", c.args, r.code, len(r.out), r.errors, c.want)
 		}
 		for line := range strings.Lines(r.errors) {
-			if room := rooms.FindString(strings.TrimPrefix(line, "fence: ")); room != "" || !strings.HasPrefix(line, "fence: ") {
+			if room := leaked(t, c.args, line); room != "" || !strings.HasPrefix(line, "fence: ") {
 				t.Errorf("%s: names a package, or does not begin with the program's name: %q", c.args, line)
 			}
 		}

@@ -8,9 +8,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"fence/cmd/shell"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // stepper is where a viewer of logs stands, and how keys move it. It knows no terminal.
@@ -69,7 +69,7 @@ func stepLogOf(l *trace.Log) stepLog {
 	}
 	o, err := logical.OrderOf(l)
 	if err != nil {
-		t.why = plain(err.Error())
+		t.why = refusal.Plain(err)
 		return t
 	}
 	t.order, t.lamport = o, o.Lamport()
@@ -273,7 +273,7 @@ func (v *stepper) look(text string) {
 func (v *stepper) choose(actor string) {
 	l := v.log()
 	if actor != "" && !slices.Contains(l.actors, actor) {
-		v.said = fmt.Sprintf("there is no actor %q", actor) + shell.Hint("; did you mean %q?", actor, l.actors)
+		v.said = fmt.Sprintf("there is no actor %q", actor) + refusal.Hint("; did you mean %q?", actor, l.actors)
 		return
 	}
 	v.actor = actor

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/internal/display"
+	"fence/internal/refusal"
 )
 
 // The most that is said of a value and on a line, in bytes, and the most lines of an error.
@@ -29,9 +30,9 @@ func ends(s string, most int) string {
 	return strings.ToValidUTF8(s[:most/3]+"…"+s[len(s)-most/3:], "")
 }
 
-// Messages returns the first lines of an error, each of them brief.
+// Messages returns the first lines of an error in plain words, each of them brief.
 func Messages(err error) []string {
-	lines := strings.SplitN(err.Error(), "\n", mostLines)
+	lines := strings.SplitN(refusal.Plain(err), "\n", mostLines)
 	if last := len(lines) - 1; strings.Contains(lines[last], "\n") {
 		lines[last] = fmt.Sprintf("and %d more lines", strings.Count(lines[last], "\n")+1)
 	}

@@ -2,13 +2,12 @@ package shell
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+
+	"fence/internal/refusal"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"fence/fencekit/frame"
 )
 
 // Usage writes how a command is used, no wider than a screen. It is written out here and not as a template of cobra's,
@@ -48,23 +47,6 @@ func UnknownFlag(cmd *cobra.Command, err error) error {
 	}
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	hint := Hint("did you mean --%s? ", name, names)
+	hint := refusal.Hint("did you mean --%s? ", name, names)
 	return fmt.Errorf("unknown flag --%s; %s%s -h lists them", name, hint, cmd.CommandPath())
-}
-
-// Hint formats the known word that is nearest to a mistyped one. It returns "" if none is near.
-func Hint(format, word string, known []string) string {
-	if near := frame.Nearest(word, known); near != "" {
-		return fmt.Sprintf(format, near)
-	}
-	return ""
-}
-
-// Unprefixed removes the prefixes that packages put before an error, however many there are in a row. The first group of
-// the pattern is what stands before a prefix, and stays.
-func Unprefixed(prefix *regexp.Regexp, line string) string {
-	for prefix.MatchString(line) {
-		line = prefix.ReplaceAllString(line, "$1")
-	}
-	return line
 }

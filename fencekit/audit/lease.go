@@ -2,13 +2,13 @@ package audit
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
 
@@ -261,19 +261,11 @@ func number(e trace.Event, key string) (n int64, ok bool, err error) {
 		return 0, false, nil
 	}
 	n, err = e.Int(key)
-	return n, err == nil, own(err)
+	return n, err == nil, refusal.Bare(err)
 }
 
 // duration returns the duration in a field that an event must have.
 func duration(e trace.Event, key string) (time.Duration, error) {
 	d, err := e.Duration(key)
-	return d, own(err)
-}
-
-// own takes the name of package trace from the front of an error about an event: audit puts its own there.
-func own(err error) error {
-	if err == nil {
-		return nil
-	}
-	return errors.New(strings.TrimPrefix(err.Error(), "trace: "))
+	return d, refusal.Bare(err)
 }

@@ -12,7 +12,10 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "audit"
 
 // Family is a kind of story that logs tell, with the rules that judge it. The help, the pages of docs and what a report says
 // of events that no rule read follow from the table of families.
@@ -150,8 +153,8 @@ func (f family) linked() bool { return f.Audit != nil || f.room == "" }
 func (f family) apply(l *trace.Log, h *history) (Report, error) {
 	switch {
 	case !f.linked():
-		return Report{}, fmt.Errorf("audit: %s: %w", f.Name, fmt.Errorf("%w: the program lacks these rules; add import _ %q",
-			errors.ErrUnsupported, path.Join(reflect.TypeFor[Family]().PkgPath(), "..", f.room)))
+		return Report{}, pkg.In(f.Name).Errorf("%w: the program lacks these rules; add import _ %q",
+			errors.ErrUnsupported, path.Join(reflect.TypeFor[Family]().PkgPath(), "..", f.room))
 	case f.Audit != nil:
 		return f.Audit(l)
 	case f.Name == "lease":
@@ -192,7 +195,7 @@ func judge(l *trace.Log, h *history) (Report, error) {
 	for i, name := range FamiliesOf(l) {
 		f := familyNamed(name)
 		if f == nil {
-			return Report{}, fmt.Errorf("audit: header: family is %q, and there is no audit of it: must be one of %s",
+			return Report{}, pkg.Errorf("header: family is %q, and there is no audit of it: must be one of %s",
 				name, strings.Join(Families(), ", "))
 		}
 		r, err := f.apply(l, h)
@@ -205,7 +208,7 @@ func judge(l *trace.Log, h *history) (Report, error) {
 		default: // another family's words may mean something else here
 			about := func(e trace.Event) bool { return besides(e) == name }
 			all.Remarks = append(all.Remarks, Remark{fmt.Sprintf("the rules of %s do not apply: %v", name,
-				cmp.Or(errors.Unwrap(err), err)), 1, slices.IndexFunc(l.Events, about)})
+				refusal.Bare(err)), 1, slices.IndexFunc(l.Events, about)})
 		}
 	}
 	slices.SortStableFunc(all.Findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })

@@ -32,7 +32,7 @@ const maxTold = 1000
 // while, by its own clock, more than that is left of its lease. The story reads the log later, so the log must not change.
 func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 	if margin < 0 {
-		return nil, fmt.Errorf("audit: margin = %v: must be 0 or more", margin)
+		return nil, pkg.Errorf("margin = %v: must be 0 or more", margin)
 	}
 	h := &history{}
 	r, err := judge(l, h)

@@ -54,7 +54,7 @@ func newTally(l *trace.Log, family string, meanings []meaning, assumed []string)
 }
 
 // wrap puts the name of the audit before an error.
-func (t *tally) wrap(err error) error { return fmt.Errorf("audit: %s: %w", t.family, err) }
+func (t *tally) wrap(err error) error { return pkg.In(t.family).Errorf("%w", err) }
 
 // walk takes the events in order and stops at the first error.
 func (t *tally) walk(take func(e trace.Event) error) error {

@@ -169,7 +169,7 @@ func (a *versions) event(e trace.Event) error {
 			return fmt.Sprintf("version %s of %s was deleted while it was in use", v.text, o), []int{o.current.seq, e.Seq}
 		})
 	case refused && (o.current == nil || o.empty || o.current.compare(r) < 0):
-		a.find(repairRefused, e.At, func() (string, []int) { return refusal(o, v) })
+		a.find(repairRefused, e.At, func() (string, []int) { return sayRefusal(o, v) })
 	}
 	return nil
 }
@@ -187,8 +187,8 @@ func (a *versions) refusedRepair(e trace.Event) {
 // fellBack reports whether an object is at an older version than it has been.
 func (o *versioned) fellBack() bool { return o.current != nil && o.current.compare(o.newest.rank) != 0 }
 
-// refusal tells of a newer version that an object refused.
-func refusal(o *versioned, v *appliedVersion) (string, []int) {
+// sayRefusal tells of a newer version that an object refused.
+func sayRefusal(o *versioned, v *appliedVersion) (string, []int) {
 	said := fmt.Sprintf("version %s of %s was refused", v.text, o)
 	switch {
 	case o.current == nil:

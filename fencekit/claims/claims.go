@@ -12,7 +12,10 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "claims"
 
 // Options say which engine to check and how. The zero value checks every claim of the engine as it is, at the
 // published seeds.
@@ -128,11 +131,11 @@ func checkRows(ctx context.Context, o Options, rows []Row, intervals []Interval)
 func (o *Options) validate(trials uint64) error {
 	var errs []error
 	if o.Seed > math.MaxUint64-trials {
-		errs = append(errs, fmt.Errorf("claims: seed = %d: seed + %d trials must not exceed %d",
+		errs = append(errs, pkg.Errorf("seed = %d: seed + %d trials must not exceed %d",
 			o.Seed, trials, uint64(math.MaxUint64)))
 	}
 	if o.Workers < 0 {
-		errs = append(errs, fmt.Errorf("claims: workers = %d: must not be negative", o.Workers))
+		errs = append(errs, pkg.Errorf("workers = %d: must not be negative", o.Workers))
 	}
 	return errors.Join(errs...)
 }
@@ -141,7 +144,7 @@ func (o *Options) validate(trials uint64) error {
 func (c *checker) check(row Row, measure checkFunc) (Result, error) {
 	r := Result{Row: row, Low: math.NaN(), High: math.NaN(), Verdict: Holds}
 	if measure == nil {
-		return r, fmt.Errorf("claims: check: nothing measures %s", row.ID)
+		return r, pkg.In("check").Errorf("nothing measures %s", row.ID)
 	}
 	var interval *Interval
 	if v, ok := c.intervals[row.ID]; ok {
@@ -168,11 +171,12 @@ func choose(rows []Row, only []string) ([]Row, error) {
 		return rows, nil
 	}
 	var errs []error
+	ids := lists.Map(rows, func(r Row) string { return r.ID })
 	for _, id := range only {
-		if slices.ContainsFunc(rows, func(r Row) bool { return r.ID == id }) {
-			continue
+		if !slices.Contains(ids, id) {
+			errs = append(errs, pkg.Errorf("only %q: there is no such claim%v", id,
+				refusal.Words{Plain: refusal.Hint("; did you mean %q?", id, ids)}))
 		}
-		errs = append(errs, fmt.Errorf("claims: only %q: there is no such claim", id))
 	}
 	chosen := slices.DeleteFunc(slices.Clone(rows), func(r Row) bool { return !slices.Contains(only, r.ID) })
 	return chosen, errors.Join(errs...)

@@ -1,8 +1,6 @@
 package claims
 
 import (
-	"fmt"
-
 	"fence/fencekit/frame"
 )
 
@@ -26,7 +24,7 @@ func Frame(results []Result) (frame.Frame, error) {
 		texts("verdict", "whether the claim holds", func(r Result) string { return string(r.Verdict) }),
 	)
 	if err != nil {
-		return f, fmt.Errorf("claims: frame: %w", err)
+		return f, pkg.Errorf("frame: %w", err)
 	}
 	return f.WithCaption(Summary(results)), nil
 }

@@ -37,7 +37,7 @@ const (
 func Intervals(ctx context.Context, o Options) ([]Interval, error) {
 	o.Seed, o.Blocks = cmp.Or(o.Seed, intervalSeed), cmp.Or(o.Blocks, intervalBlocks)
 	if rank(o.Blocks) < 1 || o.Blocks > mostBlocks {
-		return nil, fmt.Errorf("claims: intervals: blocks = %d: must be within [%d, %d]; fewer cannot leave 99.9 %% between "+
+		return nil, pkg.Errorf("intervals: blocks = %d: must be within [%d, %d]; fewer cannot leave 99.9 %% between "+
 			"two of them", o.Blocks, outside-1, mostBlocks)
 	}
 	if err := o.validate(uint64(o.Blocks) * block); err != nil {
@@ -50,7 +50,7 @@ func Intervals(ctx context.Context, o Options) ([]Interval, error) {
 	out := make([]Interval, len(figures))
 	for i, f := range figures {
 		if out[i], err = intervalOf(values[i]); err != nil {
-			return nil, fmt.Errorf("claims: intervals: %s: %w", f.id, err)
+			return nil, pkg.Errorf("intervals: %s: %w", f.id, err)
 		}
 		out[i].ID, out[i].BlockTrials, out[i].Version = f.id, f.trials, trace.Program
 	}
@@ -69,7 +69,7 @@ func blockFigures(ctx context.Context, o Options) ([][]float64, error) {
 			return nil
 		})
 	if err != nil {
-		return nil, fmt.Errorf("claims: intervals: after %d of %d blocks: %w", n, o.Blocks, err)
+		return nil, pkg.Errorf("intervals: after %d of %d blocks: %w", n, o.Blocks, err)
 	}
 	return values, nil
 }
@@ -150,7 +150,7 @@ func WriteIntervals(w io.Writer, intervals []Interval) error {
 			f(v.Mean), f(v.SD), v.Version})
 	}
 	if err := out.WriteAll(records); err != nil {
-		return fmt.Errorf("claims: write intervals: %w", err)
+		return pkg.Errorf("write intervals: %w", err)
 	}
 	return nil
 }

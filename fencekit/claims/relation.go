@@ -63,7 +63,7 @@ func (r Row) judge(m measured, interval *Interval) (reason string, err error) {
 	case hasBound:
 		return r.against(m, operator, bound)
 	}
-	return "", fmt.Errorf("claims: %s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
+	return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
 }
 
 // bound splits a relation such as "<= 0.95" or "= 1 refused" into the comparison and the number it names.
@@ -95,7 +95,7 @@ func (r Row) against(m measured, operator string, bound float64) (string, error)
 	case "<=":
 		ok = m.value <= bound
 	default:
-		return "", fmt.Errorf("claims: %s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
+		return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
 	}
 	if !ok {
 		return fmt.Sprintf("Found %v, which is not %s.", m, r.Relation), nil
@@ -121,7 +121,7 @@ func (r Row) comparison(m measured) string {
 // equals compares at the precision of the published figure.
 func (r Row) equals(m measured) (string, error) {
 	if r.Relation != "=" {
-		return "", fmt.Errorf("claims: %s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
+		return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
 	}
 	if got := rounded(m.value, r.Published); got != r.Published {
 		return fmt.Sprintf("Found %s where %s was published.", got, r.Published), nil
@@ -141,7 +141,7 @@ const (
 func (r Row) insideOf(m measured, v *Interval) (string, error) {
 	published, err := strconv.ParseFloat(r.Published, 64)
 	if err != nil {
-		return "", fmt.Errorf("claims: %s: published figure %q: must be a number", r.ID, r.Published)
+		return "", pkg.Errorf("%s: published figure %q: must be a number", r.ID, r.Published)
 	}
 	if v == nil {
 		return "There is no stored interval for it: compute the intervals anew.", nil

@@ -110,15 +110,15 @@ func eachRecord(what string, text []byte, columns []string, each func(line int, 
 	r := csv.NewReader(bytes.NewReader(text))
 	header, err := r.Read()
 	if err == io.EOF {
-		return fmt.Errorf("claims: read %s: no header; it must name %s", what, strings.Join(columns, ", "))
+		return pkg.Errorf("read %s: no header; it must name %s", what, strings.Join(columns, ", "))
 	}
 	if err != nil {
-		return fmt.Errorf("claims: read %s: %w", what, err)
+		return pkg.Errorf("read %s: %w", what, err)
 	}
 	place := make([]int, len(columns))
 	for i, name := range columns {
 		if place[i] = slices.Index(header, name); place[i] < 0 {
-			return fmt.Errorf("claims: read %s: line 1: no column %q", what, name)
+			return pkg.Errorf("read %s: line 1: no column %q", what, name)
 		}
 	}
 	for {
@@ -127,7 +127,7 @@ func eachRecord(what string, text []byte, columns []string, each func(line int, 
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("claims: read %s: %w", what, err)
+			return pkg.Errorf("read %s: %w", what, err)
 		}
 		cells := make([]string, len(columns))
 		for i, k := range place {
@@ -135,7 +135,7 @@ func eachRecord(what string, text []byte, columns []string, each func(line int, 
 		}
 		line, _ := r.FieldPos(0)
 		if err := each(line, cells); err != nil {
-			return fmt.Errorf("claims: read %s: line %d: %w", what, line, err)
+			return pkg.Errorf("read %s: line %d: %w", what, line, err)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func (c *checker) tell(on *setup, trials int, visit func(v *view, l *trace.Log) 
 		for _, v := range views {
 			l, err := lease.Log(v.schedule, v.posture)
 			if err != nil {
-				c.err = fmt.Errorf("claims: check: %s: %w", on.name, err)
+				c.err = pkg.In("check").Errorf("%s: %w", on.name, err)
 				return "no log"
 			}
 			if finding := visit(v, l); finding != "" {

@@ -2,7 +2,6 @@ package claims
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -170,7 +169,7 @@ func (c *checker) each(name string, trials int, worker func() func(int) []lease.
 	_, err := sweep.Each(c.ctx, trials, sweep.Options{Workers: c.opt.Workers, Chunk: 32}, worker,
 		func(_ int, counts []lease.Counts) error { take(counts); return nil })
 	if err != nil {
-		c.err = fmt.Errorf("claims: check: %s: %w", name, err)
+		c.err = pkg.In("check").Errorf("%s: %w", name, err)
 	}
 }
 
@@ -183,7 +182,7 @@ func (c *checker) dial() []lease.Tally {
 	e.Seed, e.Trials, e.Workers, e.Parts = c.opt.Seed, dialBlock, c.opt.Workers, c.opt.Parts
 	var err error
 	if c.turned, _, err = e.MarginTallies(c.ctx, lease.Check, margins); err != nil {
-		c.err = fmt.Errorf("claims: check: dial: %w", err)
+		c.err = pkg.In("check").Errorf("dial: %w", err)
 	}
 	return c.turned
 }

@@ -63,7 +63,7 @@ func (c *checker) watch(trials int, from []stand, visit func(v []*view) (finding
 	}
 	for n := range trials {
 		if err := c.ctx.Err(); err != nil {
-			c.err = fmt.Errorf("claims: check: after %d of %d trials: %w", n, trials, err)
+			c.err = pkg.In("check").Errorf("after %d of %d trials: %w", n, trials, err)
 			return ""
 		}
 		seed := c.opt.Seed + uint64(n)

@@ -17,7 +17,6 @@
 package clock
 
 import (
-	"fmt"
 	"math"
 	"math/bits"
 	"slices"
@@ -48,7 +47,7 @@ const MaxRate Rate = 1_000_000_000
 func PPM(ppm float64) (Rate, error) {
 	ppb := math.Round(float64(ppm * 1000))
 	if !(math.Abs(ppb) <= float64(MaxRate)) {
-		return 0, fmt.Errorf("clock: drift %v ppm is outside [%d, %d] ppm", ppm, -MaxRate/1000, MaxRate/1000)
+		return 0, pkg.Errorf("drift %v ppm is outside [%d, %d] ppm", ppm, -MaxRate/1000, MaxRate/1000)
 	}
 	return Rate(ppb), nil
 }
@@ -149,11 +148,11 @@ func (c *Clock) WhenMonotonic(t MonotonicTime) (time.Duration, bool) {
 // Validate reports steps that are out of order and a drift beyond [MaxRate].
 func (c *Clock) Validate() error {
 	if c.Drift < -MaxRate || c.Drift > MaxRate {
-		return fmt.Errorf("clock: drift %v ppm is outside [%d, %d] ppm", c.Drift.PPM(), -MaxRate/1000, MaxRate/1000)
+		return pkg.Errorf("drift %v ppm is outside [%d, %d] ppm", c.Drift.PPM(), -MaxRate/1000, MaxRate/1000)
 	}
 	for i := 1; i < len(c.Steps); i++ {
 		if c.Steps[i].At < c.Steps[i-1].At {
-			return fmt.Errorf("clock: step %d at %v is before step %d at %v; steps are in ascending order",
+			return pkg.Errorf("step %d at %v is before step %d at %v; steps are in ascending order",
 				i, c.Steps[i].At, i-1, c.Steps[i-1].At)
 		}
 	}

@@ -23,7 +23,7 @@ func (m *Model) ReadMonotonic(at time.Duration) Reading {
 // Sub returns the time from an earlier reading to this one, as their clock saw it.
 func (r Reading) Sub(earlier Reading) (time.Duration, error) {
 	if r.of != earlier.of || r.monotonic != earlier.monotonic {
-		return 0, fmt.Errorf("clock: %v minus %v: must be readings of one clock", r, earlier)
+		return 0, pkg.Errorf("%v minus %v: must be readings of one clock", r, earlier)
 	}
 	return r.shows - earlier.shows, nil
 }

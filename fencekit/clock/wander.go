@@ -1,7 +1,6 @@
 package clock
 
 import (
-	"fmt"
 	"math/bits"
 	"time"
 )
@@ -40,7 +39,7 @@ type Walk struct {
 // it stays as it is. The function gives random bits, as the method Uint64 of a stream does.
 func RandomWalk(random func() uint64, step, limit Rate, every time.Duration, intervals int) (Walk, error) {
 	if step < 0 || limit < step || limit > MaxRate || every <= 0 {
-		return Walk{}, fmt.Errorf("clock: walk of %v ppm every %v within %v ppm: must have 0 <= step <= limit <= %v ppm, and an interval above 0",
+		return Walk{}, pkg.Errorf("walk of %v ppm every %v within %v ppm: must have 0 <= step <= limit <= %v ppm, and an interval above 0",
 			step.PPM(), every, limit.PPM(), MaxRate.PPM())
 	}
 	w := Walk{every, []Rate{0}, []time.Duration{0}}

@@ -14,7 +14,10 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "clocksync"
 
 // methods are the rows of the usual table of precision. The delays are our assumption: each direction of each machine's path has a fixed
 // part between shortest and longest, and queues with a heavy tail on top.
@@ -89,7 +92,7 @@ func Errors(ctx context.Context) (frame.Frame, error) {
 // Precision returns the table of precision, and the share of events on two machines, so far apart, whose timestamps have the wrong order.
 func Precision(ctx context.Context, apart time.Duration) (frame.Frame, error) {
 	if apart <= 0 {
-		return frame.Frame{}, fmt.Errorf("clocksync: apart = %v: must be above 0", apart)
+		return frame.Frame{}, pkg.Errorf("apart = %v: must be above 0", apart)
 	}
 	all, err := machineErrors(ctx)
 	if err != nil {
@@ -110,7 +113,7 @@ func Precision(ctx context.Context, apart time.Duration) (frame.Frame, error) {
 func Seismic(ctx context.Context, speed, distance float64) (frame.Frame, error) {
 	allowed := 1e3 * distance / speed
 	if !(speed > 0 && allowed > 0) || math.IsInf(allowed, 0) {
-		return frame.Frame{}, fmt.Errorf("clocksync: speed = %v, distance = %v: must both be finite and above 0", speed, distance)
+		return frame.Frame{}, pkg.Errorf("speed = %v, distance = %v: must both be finite and above 0", speed, distance)
 	}
 	all, err := machineErrors(ctx)
 	if err != nil {

@@ -1,8 +1,6 @@
 package deadlock
 
 import (
-	"errors"
-	"fmt"
 	"strings"
 	"time"
 
@@ -10,13 +8,16 @@ import (
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/locktable"
 	"fence/fencekit/txn/workload"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "deadlock"
 
 // Interleave runs programs such as "r(x) w(y); r(y) w(x)" by hand, at one lock table, and returns the log. Each turn, a millisecond long,
 // names a transaction, from 1. That asks for its next lock, or commits if it has them all. One that waits or has committed loses its turn.
 func Interleave(programs string, turns ...int) (*trace.Log, error) {
 	if strings.TrimSpace(programs) == "" {
-		return nil, errors.New("deadlock: no programs: must be such as w(x) w(y); w(y) w(x)")
+		return nil, pkg.Errorf("no programs: must be such as w(x) w(y); w(y) w(x)")
 	}
 	s := protocol.Setting{N: 1, Knobs: map[string]string{}}
 	for _, k := range workload.Knobs(protocol.Knob{Name: "programs", Default: programs}) {
@@ -24,13 +25,13 @@ func Interleave(programs string, turns ...int) (*trace.Log, error) {
 	}
 	w, err := workload.Draw(s)
 	if err != nil {
-		return nil, fmt.Errorf("deadlock: %w", err)
+		return nil, pkg.Errorf("%w", err)
 	}
 	var table locktable.Table[int]
 	l, txns, taken := trace.New(trace.Header{Family: Family.Logs}), w.Clients[0], map[int]int{}
 	for i, txn := range turns {
 		if txn < 1 || txn > len(txns) {
-			return nil, fmt.Errorf("deadlock: turn %d is for transaction %d: must be from 1 to %d", i+1, txn, len(txns))
+			return nil, pkg.Errorf("turn %d is for transaction %d: must be from 1 to %d", i+1, txn, len(txns))
 		}
 		at, ops, step := time.Duration(i)*time.Millisecond, txns[txn-1].Ops, taken[txn]
 		record := func(txn int, kind trace.Kind, item int, mode locktable.Mode) {

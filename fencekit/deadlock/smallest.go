@@ -3,7 +3,6 @@ package deadlock
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -35,7 +34,7 @@ func SmallestPhantom(ctx context.Context, algorithm string, operations int) (*Ph
 					return &Phantom{s, found}, nil
 				}
 				if x.Stopped != "" {
-					return nil, fmt.Errorf("deadlock: %s on %s: not every order was explored: %s", algorithm, programs, x.Stopped)
+					return nil, pkg.Errorf("%s on %s: not every order was explored: %s", algorithm, programs, x.Stopped)
 				}
 			}
 		}

@@ -74,7 +74,7 @@ func Must(d Dist, err error) Dist {
 // prefixed puts the package's name before an error of the constructors below, which the parser uses bare.
 func prefixed(d Dist, err error) (Dist, error) {
 	if err != nil {
-		return Dist{}, fmt.Errorf("dist: %w", err)
+		return Dist{}, pkg.Errorf("%w", err)
 	}
 	return d, nil
 }

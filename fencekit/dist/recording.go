@@ -50,7 +50,7 @@ func (r Recording) Rate() float64 {
 func ReadRecording(r io.Reader, name, column string) (Recording, error) {
 	rec, err := readRecording(r, name, column)
 	if err != nil {
-		return Recording{}, fmt.Errorf("dist: %w", err)
+		return Recording{}, pkg.Errorf("%w", err)
 	}
 	return rec.Recording, nil
 }

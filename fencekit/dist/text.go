@@ -1,6 +1,7 @@
 package dist
 
 import (
+	"cmp"
 	"encoding"
 	"errors"
 	"fmt"
@@ -14,7 +15,10 @@ import (
 	"fence/fencekit/internal/sheet"
 
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "dist"
 
 var (
 	_ encoding.TextMarshaler   = Dist{}
@@ -41,7 +45,7 @@ func (p *parser) all() (Dist, error) {
 		p.fail(p.pos, "want the end of the text, have %.20q", p.text[p.pos:])
 	}
 	if p.err != nil {
-		return Dist{}, fmt.Errorf("dist: parse: %.80q: %w", p.text, p.err)
+		return Dist{}, &refusal.Error{Op: pkg.In("parse"), Value: fmt.Sprintf("%.80q", p.text), Err: p.err}
 	}
 	return d, nil
 }
@@ -117,7 +121,7 @@ func (p *parser) fail(at int, format string, args ...any) { p.check(at, fmt.Erro
 // check is fail for an error that may be nil.
 func (p *parser) check(at int, err error) {
 	if err != nil && p.err == nil {
-		p.err = fmt.Errorf("at %d: %w", at+1, err)
+		p.err = refusal.Op("").Errorf("at %v%d: %w", refusal.Words{Plain: "character "}, at+1, err)
 	}
 }
 
@@ -204,7 +208,12 @@ func (p *parser) call(name string) (Dist, error) {
 	case "file":
 		return p.file(), nil
 	}
-	return Dist{}, fmt.Errorf("unknown distribution %.20q, want one of %s", name, known)
+	return Dist{}, unknown(name, "")
+}
+
+func unknown(name, more string) error {
+	hint := refusal.Words{Go: ",", Plain: cmp.Or(refusal.Hint("; did you mean %q?", name, strings.Split(known, ", ")), ",")}
+	return refusal.Op("").Errorf("unknown distribution %.20q%v want one of %s%s", name, hint, known, more)
 }
 
 // An amount is a duration, or a number without a unit.
@@ -241,7 +250,7 @@ func parseAmount(word string) (amount, error) {
 // scalar is a constant, written as an amount alone.
 func scalar(word string) (Dist, error) {
 	if _, err := strconv.ParseFloat(word, 64); err != nil && unicode.IsLetter(rune(word[0])) {
-		return Dist{}, fmt.Errorf("unknown distribution %.20q, want one of %s and then its arguments in brackets", word, known)
+		return Dist{}, unknown(word, " and then its arguments in brackets")
 	}
 	a, err := parseAmount(word)
 	if err != nil {

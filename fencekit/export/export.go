@@ -3,7 +3,6 @@ package export
 import (
 	"bufio"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -30,7 +29,7 @@ func write(w io.Writer, form string, l *trace.Log, draw func(out *bufio.Writer) 
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("export: %s: %w", form, err)
+		return pkg.Errorf("%s: %w", form, err)
 	}
 	return nil
 }

@@ -2,11 +2,13 @@ package export
 
 import (
 	"bytes"
-	"fmt"
 	"regexp"
 
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "export"
 
 // headSize is how much of a text is searched for what it is.
 const headSize = 16 << 10
@@ -33,7 +35,7 @@ func Read(text []byte) (*trace.Log, error) {
 	}
 	l, err := read(text)
 	if err != nil {
-		return nil, fmt.Errorf("export: read: %w", err)
+		return nil, pkg.In("read").Errorf("%w", err)
 	}
 	return l, nil
 }

@@ -21,10 +21,10 @@ func Cell[T Value](f Frame, name string, row int) (T, error) {
 	var zero T
 	_, v, err := typed[T](f, name)
 	if err != nil {
-		return zero, fmt.Errorf("frame: cell: %w", err)
+		return zero, pkg.Errorf("cell: %w", err)
 	}
 	if row < 0 || row >= len(v) {
-		return zero, fmt.Errorf("frame: cell: row %d of column %q: %s", row, name, f.rowRange())
+		return zero, pkg.Errorf("cell: row %d of column %q: %s", row, name, f.rowRange())
 	}
 	return v[row], nil
 }

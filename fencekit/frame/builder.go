@@ -1,7 +1,6 @@
 package frame
 
 import (
-	"fmt"
 	"math"
 )
 
@@ -82,7 +81,7 @@ func (b *Builder) Frame() (Frame, error) {
 		cols[i] = c.column()
 	}
 	if err := check(cols); err != nil {
-		return Frame{}, fmt.Errorf("frame: builder: %w", err)
+		return Frame{}, pkg.Errorf("builder: %w", err)
 	}
 	return Frame{cols: cols}, nil
 }

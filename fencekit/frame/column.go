@@ -2,7 +2,6 @@ package frame
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -157,7 +156,7 @@ func (c Column) Text(i int) string {
 func Values[T Value](c Column) ([]T, error) {
 	v, ok := c.data.([]T)
 	if !ok {
-		return nil, fmt.Errorf("frame: values: column %q holds %v, not %v", c.Name, c.Kind(), kindOf[T]())
+		return nil, pkg.Errorf("values: column %q holds %v, not %v", c.Name, c.Kind(), kindOf[T]())
 	}
 	return slices.Clone(v), nil
 }

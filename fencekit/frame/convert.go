@@ -26,11 +26,11 @@ import (
 func Convert[T Value](f Frame, name string) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: convert: %w", err)
+		return Frame{}, pkg.Errorf("convert: %w", err)
 	}
 	c, err := f.cols[i].to(kindOf[T]())
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: convert: column %q to %v: %w", name, kindOf[T](), err)
+		return Frame{}, pkg.Errorf("convert: column %q to %v: %w", name, kindOf[T](), err)
 	}
 	f.cols = slices.Clone(f.cols)
 	f.cols[i] = c

@@ -1,7 +1,5 @@
 package frame
 
-import "fmt"
-
 // ValueCounts returns the different rows of the named columns, or of all columns when none is named, with the number of
 // rows that have each (count) and their share of all rows (share): the most frequent first, equally frequent ones in
 // the order of first appearance. A missing cell is a value of its own. A name that is not there or that comes twice is
@@ -12,7 +10,7 @@ func (f Frame) ValueCounts(names ...string) (Frame, error) {
 	}
 	keys, err := f.keysOf(names)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: value counts: %w", err)
+		return Frame{}, pkg.Errorf("value counts: %w", err)
 	}
 	groups := f.grouped(keys)
 	counts, shares := make([]int64, groups.Len()), make([]float64, groups.Len())
@@ -25,7 +23,7 @@ func (f Frame) ValueCounts(names ...string) (Frame, error) {
 	share.Name, share.Meta.Meaning = "share", "share of all rows"
 	out := Frame{cols: append(groups.Keys().cols, count, share)}
 	if err := check(out.cols); err != nil {
-		return Frame{}, fmt.Errorf("frame: value counts: %w", err)
+		return Frame{}, pkg.Errorf("value counts: %w", err)
 	}
 	return out.Sort(Key{Name: "count", Descending: true})
 }

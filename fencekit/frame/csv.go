@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"fence/internal/refusal"
 	"fence/internal/table"
 )
 
@@ -116,8 +117,8 @@ func markedSchema(text string, line int) (*Schema, error) {
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		column += max(int(syntax.Offset)-1, 0)
 	}
-	reason := strings.TrimPrefix(err.Error(), "frame: schema: ")
-	return nil, &ParseError{Line: line, Column: column, Reason: fmt.Sprintf("the schema behind %q: %s", typedMark, reason)}
+	reason := fmt.Sprintf("the schema behind %q: %v", typedMark, refusal.Bare(err))
+	return nil, &ParseError{Line: line, Column: column, Reason: reason}
 }
 
 func cellError(row table.Row, cell int, name, reason string) error {

@@ -1,17 +1,12 @@
 package frame
 
-import (
-	"errors"
-	"fmt"
-)
-
 // Derive returns the frame with the column of what value gives for each row, added last or put in the place of the
 // column of that name. The type of the column is that of the function's result. A NaN is a missing cell, and so is the
 // result for a row in which value read a missing cell that is no float, without asking Missing for it: see Row. The
 // column has no Meta. Derive fails when value asks a row for a column that is not there or is of another kind.
 func Derive[T Value](f Frame, name string, value func(Row) T) (Frame, error) {
 	if value == nil {
-		return Frame{}, fmt.Errorf("frame: derive %q: the function is nil", name)
+		return Frame{}, pkg.Errorf("derive %q: the function is nil", name)
 	}
 	return DerivePresent(f, name, func(r Row) (T, bool) { return value(r), true })
 }
@@ -20,14 +15,14 @@ func Derive[T Value](f Frame, name string, value func(Row) T) (Frame, error) {
 // missing.
 func DerivePresent[T Value](f Frame, name string, value func(Row) (v T, present bool)) (Frame, error) {
 	if value == nil {
-		return Frame{}, fmt.Errorf("frame: derive %q: the function is nil", name)
+		return Frame{}, pkg.Errorf("derive %q: the function is nil", name)
 	}
 	w := newWalk(f)
 	values, mask := make([]T, f.Rows()), make([]bool, f.Rows())
 	for i := range values {
 		v, present := value(w.row(i))
 		if w.err != nil {
-			return Frame{}, fmt.Errorf("frame: derive %q: row %d: %w", name, i, w.err)
+			return Frame{}, pkg.Errorf("derive %q: row %d: %w", name, i, w.err)
 		}
 		values[i], mask[i] = v, !w.known() || !present
 	}
@@ -41,11 +36,11 @@ func DerivePresent[T Value](f Frame, name string, value func(Row) (v T, present 
 // errors.
 func Map[A, B Value](f Frame, from, to string, value func(A) B) (Frame, error) {
 	if value == nil {
-		return Frame{}, errors.New("frame: map: the function is nil")
+		return Frame{}, pkg.Errorf("map: the function is nil")
 	}
 	c, cells, err := typed[A](f, from)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: map: %w", err)
+		return Frame{}, pkg.Errorf("map: %w", err)
 	}
 	values := make([]B, len(cells))
 	for i, v := range cells {

@@ -34,7 +34,7 @@ func describedFigures(values []float64) [7]float64 {
 func (f Frame) Describe(names ...string) (Frame, error) {
 	cols, err := f.describable(names)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: describe: %w", err)
+		return Frame{}, pkg.Errorf("describe: %w", err)
 	}
 	labels, units := make([]string, len(cols)), make([]string, len(cols))
 	counts, gaps := make([]int64, len(cols)), make([]int64, len(cols))

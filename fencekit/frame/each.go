@@ -1,15 +1,10 @@
 package frame
 
-import (
-	"errors"
-	"fmt"
-)
-
 // Each calls do for every row in order, until it returns an error. The error of Each is that one, with the number of
 // the row, or says that do asked a row for a column that is not there or is of another kind.
 func (f Frame) Each(do func(Row) error) error {
 	if do == nil {
-		return errors.New("frame: each: the function is nil")
+		return pkg.Errorf("each: the function is nil")
 	}
 	w := newWalk(f)
 	for i := range f.Rows() {
@@ -19,7 +14,7 @@ func (f Frame) Each(do func(Row) error) error {
 			err = w.err
 		}
 		if err != nil {
-			return fmt.Errorf("frame: each: row %d: %w", i, err)
+			return pkg.Errorf("each: row %d: %w", i, err)
 		}
 	}
 	return nil

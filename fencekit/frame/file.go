@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"fence/fencekit/outfile"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
 
@@ -70,7 +71,7 @@ func unknownEnding(what, path string, known []string) error {
 func ReadFile(path string) (Frame, error) {
 	read := readerOf(ending(textfile.Unpacked(path)))
 	if read == nil {
-		return Frame{}, fmt.Errorf("frame: read file %q: %w", path, unknownEnding("read", path, readEndings))
+		return Frame{}, onFile("read", path).Errorf("%w", unknownEnding("read", path, readEndings))
 	}
 	return readFile(path, read)
 }
@@ -88,11 +89,13 @@ func (o CSV) ReadFile(path string) (Frame, error) {
 // does not matter.
 func (o JSON) ReadFile(path string) (Frame, error) { return readFile(path, o.read) }
 
+func onFile(doing, path string) refusal.Op { return pkg.In(fmt.Sprintf("%s file %q", doing, path)) }
+
 // readFile reads a file with the one beside it.
 func readFile(path string, read fileReader) (Frame, error) {
 	f, err := openFile(path, read)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: read file %q: %w", path, cause(err))
+		return Frame{}, onFile("read", path).Errorf("%w", cause(err))
 	}
 	return f, nil
 }
@@ -162,7 +165,7 @@ func readSidecar(path string) (*Schema, error) {
 // .csv or .tsv strings that are not or that have a NUL byte, and in JSON an infinity. Errors have the path.
 func (f Frame) WriteFile(path string) error {
 	if err := f.writeFile(path); err != nil {
-		return fmt.Errorf("frame: write file %q: %w", path, cause(err))
+		return onFile("write", path).Errorf("%w", cause(err))
 	}
 	return nil
 }
@@ -204,7 +207,7 @@ func begin(path string, content []byte) (*outfile.File, error) {
 // beside. Errors are those of WriteFile.
 func (f Frame) FileContent(path string) (content, beside []byte, err error) {
 	if content, beside, err = f.fileContent(path); err != nil {
-		return nil, nil, fmt.Errorf("frame: write file %q: %w", path, err)
+		return nil, nil, onFile("write", path).Errorf("%w", err)
 	}
 	return content, beside, nil
 }

@@ -47,7 +47,7 @@ func Formats() []string {
 func (f Frame) Bytes(format string) ([]byte, error) {
 	form, err := formNamed(format)
 	if err != nil {
-		return nil, fmt.Errorf("frame: bytes: %w", err)
+		return nil, pkg.Errorf("bytes: %w", err)
 	}
 	if form.screen != nil {
 		return []byte(form.screen(f)), nil
@@ -64,7 +64,7 @@ func (f Frame) Bytes(format string) ([]byte, error) {
 func (f Frame) WriteAs(w io.Writer, format string) error {
 	form, err := formNamed(format)
 	if err != nil {
-		return fmt.Errorf("frame: write: %w", err)
+		return pkg.In("write").Errorf("%w", err)
 	}
 	return form.whole(f, w)
 }

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "frame"
 
 // Frame is an immutable table: columns of equal length with distinct names, and a caption. The zero Frame has no rows
 // and no columns and can be used.
@@ -24,7 +26,7 @@ type Frame struct {
 // the first five and how many more.
 func New(cols ...Column) (Frame, error) {
 	if err := check(cols); err != nil {
-		return Frame{}, fmt.Errorf("frame: new: %w", err)
+		return Frame{}, pkg.Errorf("new: %w", err)
 	}
 	return Frame{cols: slices.Clone(cols)}, nil
 }
@@ -136,7 +138,7 @@ func (f Frame) Columns() []string { return mapped(f.cols, func(c Column) string 
 func (f Frame) Column(name string) (Column, error) {
 	i, err := f.index(name)
 	if err != nil {
-		return Column{}, fmt.Errorf("frame: column: %w", err)
+		return Column{}, pkg.Errorf("column: %w", err)
 	}
 	return f.cols[i], nil
 }
@@ -203,7 +205,7 @@ func (f Frame) reshaped(cols []Column) (Frame, error) {
 func (f Frame) WithMeta(name string, m Meta) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: meta: %w", err)
+		return Frame{}, pkg.Errorf("meta: %w", err)
 	}
 	f.cols = slices.Clone(f.cols)
 	f.cols[i].Meta = m
@@ -214,12 +216,12 @@ func (f Frame) WithMeta(name string, m Meta) (Frame, error) {
 func (f Frame) Rename(old, new string) (Frame, error) {
 	i, err := f.index(old)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: rename: %w", err)
+		return Frame{}, pkg.Errorf("rename: %w", err)
 	}
 	cols := slices.Clone(f.cols)
 	cols[i].Name = new
 	if err := check(cols); err != nil {
-		return Frame{}, fmt.Errorf("frame: rename: %w", err)
+		return Frame{}, pkg.Errorf("rename: %w", err)
 	}
 	if at := slices.Index(f.front, old); at >= 0 {
 		f.front = slices.Clone(f.front)
@@ -234,7 +236,7 @@ func (f Frame) Rename(old, new string) (Frame, error) {
 func (f Frame) Select(names ...string) (Frame, error) {
 	at, err := f.indices(names)
 	if err := errors.Join(err, repeated(names)); err != nil {
-		return Frame{}, fmt.Errorf("frame: select: %w", err)
+		return Frame{}, pkg.Errorf("select: %w", err)
 	}
 	f.cols, f.front = picked(f.cols, at), nil
 	return f, nil
@@ -258,7 +260,7 @@ func repeated(names []string) error {
 func (f Frame) Drop(names ...string) (Frame, error) {
 	at, err := f.indices(names)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: drop: %w", err)
+		return Frame{}, pkg.Errorf("drop: %w", err)
 	}
 	gone := make([]bool, len(f.cols))
 	for _, i := range at {
@@ -359,45 +361,11 @@ func firstNames(names []string, most int) string {
 
 // near names the column that a name may have been meant for.
 func (f Frame) near(name string) string {
-	if n := Nearest(name, f.Columns()); n != "" {
-		return fmt.Sprintf(", the nearest is %q", n)
-	}
-	return ""
+	return refusal.Hint(", the nearest is %q", name, f.Columns())
 }
 
 // Nearest returns the candidate that takes the fewest edits to reach from a mistyped word, the first of several, and ""
 // when none is near. Capital letters count as small ones. Near is within two edits, or a third of a longer word's
 // characters, and in no more than half of the characters of the longer of the two, so that "nn" is near "n" and "x" is
 // not.
-func Nearest(word string, candidates []string) string {
-	word = strings.ToLower(word)
-	size := len([]rune(word))
-	best, least := "", max(2, size/3)+1
-	for _, c := range candidates {
-		low := strings.ToLower(c)
-		if d := editDistance(word, low); d < least && 2*d <= max(size, len([]rune(low))) {
-			best, least = c, d
-		}
-	}
-	return best
-}
-
-// editDistance returns the number of single-character insertions, deletions and substitutions that turn a into b
-// (Levenshtein), in the one-row form of the table.
-func editDistance(a, b string) int {
-	x, y := []rune(a), []rune(b)
-	row := lists.UpTo(len(y) + 1)
-	for i := range x {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range y {
-			cost := diagonal + 1
-			if x[i] == y[j] {
-				cost = diagonal
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(cost, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(y)]
-}
+func Nearest(word string, candidates []string) string { return refusal.Nearest(word, candidates) }

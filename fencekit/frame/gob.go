@@ -2,7 +2,6 @@ package frame
 
 import (
 	"encoding/binary"
-	"errors"
 	"math"
 	"time"
 )
@@ -23,7 +22,7 @@ func (f *Frame) GobDecode(data []byte) error {
 	var read Frame
 	c := coder{data: data, reads: true}
 	if c.frame(&read); c.bad || len(c.data) > 0 {
-		return errors.New("frame: gob: the bytes are damaged, or of another version")
+		return pkg.Errorf("gob: the bytes are damaged, or of another version")
 	}
 	if err := check(read.cols); err != nil {
 		return wrap("gob", err)

@@ -25,7 +25,7 @@ type Groups struct {
 func (f Frame) GroupBy(names ...string) (Groups, error) {
 	keys, err := f.keysOf(names)
 	if err != nil {
-		return Groups{}, fmt.Errorf("frame: group by: %w", err)
+		return Groups{}, pkg.Errorf("group by: %w", err)
 	}
 	return f.grouped(keys), nil
 }
@@ -102,7 +102,7 @@ func (g Groups) All() iter.Seq2[int, Frame] {
 // key columns remain, without rows.
 func (g Groups) Apply(function func(group Frame) (Frame, error)) (Frame, error) {
 	if function == nil {
-		return Frame{}, errors.New("frame: apply: the function is nil")
+		return Frame{}, pkg.Errorf("apply: the function is nil")
 	}
 	results := []Frame{}
 	for i, group := range g.All() {
@@ -112,7 +112,7 @@ func (g Groups) Apply(function func(group Frame) (Frame, error)) (Frame, error) 
 			results = append(results, result)
 		}
 		if err != nil {
-			return Frame{}, fmt.Errorf("frame: apply: %s: %w", g.label(i), err)
+			return Frame{}, pkg.Errorf("apply: %s: %w", g.label(i), err)
 		}
 	}
 	if len(results) == 0 {

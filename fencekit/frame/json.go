@@ -234,7 +234,7 @@ func (f Frame) writeObjects(w io.Writer, before, between, behind string) error {
 	keys := make([][]byte, len(f.cols))
 	for j, c := range f.cols {
 		if err := c.finite(); err != nil {
-			return fmt.Errorf("frame: json: %w", err)
+			return pkg.In("json").Errorf("%w", err)
 		}
 		keys[j] = jsonString(c.Name)
 	}

@@ -49,7 +49,7 @@ func (f Frame) WriteLaTeX(w io.Writer) error { return LaTeX{}.Write(w, f) }
 // writer.
 func (l LaTeX) Write(w io.Writer, f Frame) error {
 	if err := l.check(); err != nil {
-		return fmt.Errorf("frame: latex: %w", err)
+		return pkg.Errorf("latex: %w", err)
 	}
 	if len(f.cols) == 0 {
 		return nil

@@ -11,7 +11,7 @@ import (
 func (f Frame) DropMissing(names ...string) (Frame, error) {
 	cols, err := f.columnsOrAll(names)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: drop missing: %w", err)
+		return Frame{}, pkg.Errorf("drop missing: %w", err)
 	}
 	keep := slices.Repeat([]bool{true}, f.Rows())
 	for _, c := range cols {
@@ -27,7 +27,7 @@ func (f Frame) DropMissing(names ...string) (Frame, error) {
 // belong to a column of another kind are errors, all reported at once, and so is a NaN.
 func Fill[T Value](f Frame, value T, names ...string) (Frame, error) {
 	if value != value {
-		return Frame{}, errors.New("frame: fill: NaN is itself a missing cell")
+		return Frame{}, pkg.Errorf("fill: NaN is itself a missing cell")
 	}
 	at, err := f.indices(names)
 	errs := []error{err, repeated(names)}
@@ -37,7 +37,7 @@ func Fill[T Value](f Frame, value T, names ...string) (Frame, error) {
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
-		return Frame{}, fmt.Errorf("frame: fill: %w", err)
+		return Frame{}, pkg.Errorf("fill: %w", err)
 	}
 	f.cols = slices.Clone(f.cols)
 	for i, c := range f.cols {

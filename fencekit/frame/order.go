@@ -2,7 +2,6 @@ package frame
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -30,7 +29,7 @@ func (f Frame) Sort(keys ...Key) (Frame, error) {
 	for k, key := range keys {
 		i, err := f.index(key.Name)
 		if err != nil {
-			return Frame{}, fmt.Errorf("frame: sort: %w", err)
+			return Frame{}, pkg.Errorf("sort: %w", err)
 		}
 		by[k] = f.cols[i]
 	}

@@ -16,7 +16,7 @@ import "fmt"
 // A window of less than one row is an error, as is all that Summarise calls one and a new column of an old one's name.
 func (f Frame) Roll(window int, summaries ...Summary) (Frame, error) {
 	if window < 1 {
-		return Frame{}, fmt.Errorf("frame: roll: a window of %d rows", window)
+		return Frame{}, pkg.Errorf("roll: a window of %d rows", window)
 	}
 	out, err := windowed(f, windows(f.Rows(), window), summaries, fmt.Sprintf("over %d rows, up to this one", window))
 	return out, wrap("roll", err)

@@ -1,7 +1,6 @@
 package frame
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -122,7 +121,7 @@ func (r Row) unknown(column int) { r.walk.read = append(r.walk.read, column) }
 // when keep asks a row for a column that is not there or is of another kind.
 func (f Frame) Filter(keep func(Row) bool) (Frame, error) {
 	if keep == nil {
-		return Frame{}, errors.New("frame: filter: the function is nil")
+		return Frame{}, pkg.Errorf("filter: the function is nil")
 	}
 	var rows []int
 	w := newWalk(f)
@@ -131,7 +130,7 @@ func (f Frame) Filter(keep func(Row) bool) (Frame, error) {
 			rows = append(rows, i)
 		}
 		if w.err != nil {
-			return Frame{}, fmt.Errorf("frame: filter: row %d: %w", i, w.err)
+			return Frame{}, pkg.Errorf("filter: row %d: %w", i, w.err)
 		}
 	}
 	return f.pick(rows), nil
@@ -160,7 +159,7 @@ func (f Frame) slice(lo, hi int) Frame {
 func (f Frame) Transpose(label string) (Frame, error) {
 	at, err := f.index(label)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: transpose: %w", err)
+		return Frame{}, pkg.Errorf("transpose: %w", err)
 	}
 	rest := slices.Delete(slices.Clone(f.cols), at, at+1)
 	cells := mapped(rest, Column.display)

@@ -1,7 +1,6 @@
 package frame
 
 import (
-	"fmt"
 	"math/bits"
 	"math/rand/v2"
 )
@@ -14,7 +13,7 @@ const sampleStream = 0x612073616d706c65
 // negative n, and one above the number of rows, is an error.
 func (f Frame) Sample(n int, seed uint64) (Frame, error) {
 	if n < 0 || n > f.Rows() {
-		return Frame{}, fmt.Errorf("frame: sample: %d of %s without replacement", n, Counted(f.Rows(), "row"))
+		return Frame{}, pkg.Errorf("sample: %d of %s without replacement", n, Counted(f.Rows(), "row"))
 	}
 	return f.pick(drawn(n, f.Rows(), seed)), nil
 }

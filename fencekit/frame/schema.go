@@ -72,7 +72,7 @@ var kindNames = [256]string{Float: "float64", Int: "int64", String: "string", Bo
 // MarshalText returns the name of the kind in files: float64, int64, string, bool or duration.
 func (k Kind) MarshalText() ([]byte, error) {
 	if kindNames[k] == "" {
-		return nil, fmt.Errorf("frame: kind: %v has no name", k)
+		return nil, pkg.Errorf("kind: %v has no name", k)
 	}
 	return []byte(kindNames[k]), nil
 }
@@ -81,7 +81,7 @@ func (k Kind) MarshalText() ([]byte, error) {
 func (k *Kind) UnmarshalText(text []byte) error {
 	kind, err := kindNamed(string(text))
 	if err != nil {
-		return fmt.Errorf("frame: kind: %w", err)
+		return pkg.Errorf("kind: %w", err)
 	}
 	*k = kind
 	return nil
@@ -134,22 +134,22 @@ func (s *Schema) UnmarshalJSON(text []byte) error {
 		} `json:"columns"`
 	}
 	if err := json.Unmarshal(text, &form); err != nil {
-		return fmt.Errorf("frame: schema: %w", err)
+		return pkg.In("schema").Errorf("%w", err)
 	}
 	switch {
 	case form.Version == 0:
-		return errors.New("frame: schema: it has no version")
+		return pkg.In("schema").Errorf("it has no version")
 	case form.Version < 0 || form.Version > schemaVersion:
-		return fmt.Errorf("frame: schema: version %d: this program reads version %d", form.Version, schemaVersion)
+		return pkg.In("schema").Errorf("version %d: this program reads version %d", form.Version, schemaVersion)
 	case form.Columns == nil:
-		return errors.New("frame: schema: it has no columns")
+		return pkg.In("schema").Errorf("it has no columns")
 	}
 	read := Schema{Caption: form.Caption, Columns: make([]ColumnSchema, len(*form.Columns))}
 	for i, c := range *form.Columns {
 		read.Columns[i] = ColumnSchema{Name: c.Name, Meta: Meta{c.Unit, c.Meaning, c.Method}}
 		kind, err := kindNamed(c.Kind)
 		if err != nil {
-			return fmt.Errorf("frame: schema: column %d, %s: %w", i, quoted(c.Name), err)
+			return pkg.In("schema").Errorf("column %d, %s: %w", i, quoted(c.Name), err)
 		}
 		read.Columns[i].Kind = kind
 	}

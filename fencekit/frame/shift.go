@@ -2,7 +2,6 @@ package frame
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 )
 
@@ -14,7 +13,7 @@ import (
 func (f Frame) Shift(name, as string, by int) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: shift: %w", err)
+		return Frame{}, pkg.Errorf("shift: %w", err)
 	}
 	rows := make([]int, f.Rows())
 	for k := range rows {

@@ -63,7 +63,7 @@ func (f Frame) WriteText(w io.Writer) error {
 
 func wrap(operation string, err error) error {
 	if err != nil {
-		return fmt.Errorf("frame: %s: %w", operation, err)
+		return pkg.In(operation).Errorf("%w", err)
 	}
 	return nil
 }

@@ -1,20 +1,15 @@
 package frame
 
-import (
-	"errors"
-	"fmt"
-)
-
 // Where returns the frame with the rows for whose cell in the named column keep is true, in their order: a Filter by
 // one column, and faster. A missing cell is not kept and keep is not asked about it. A name that is not there and a
 // column of another kind are errors.
 func Where[T Value](f Frame, name string, keep func(T) bool) (Frame, error) {
 	if keep == nil {
-		return Frame{}, errors.New("frame: where: the function is nil")
+		return Frame{}, pkg.Errorf("where: the function is nil")
 	}
 	c, values, err := typed[T](f, name)
 	if err != nil {
-		return Frame{}, fmt.Errorf("frame: where: %w", err)
+		return Frame{}, pkg.Errorf("where: %w", err)
 	}
 	rows, n := make([]int, len(values)), 0
 	for i, v := range values {
@@ -29,7 +24,7 @@ func Where[T Value](f Frame, name string, keep func(T) bool) (Frame, error) {
 // Mask returns the frame with the rows for which keep is true, in their order. The mask must be as long as the frame.
 func (f Frame) Mask(keep []bool) (Frame, error) {
 	if len(keep) != f.Rows() {
-		return Frame{}, fmt.Errorf("frame: mask: a mask of %d for %s", len(keep), Counted(f.Rows(), "row"))
+		return Frame{}, pkg.Errorf("mask: a mask of %d for %s", len(keep), Counted(f.Rows(), "row"))
 	}
 	rows, n := make([]int, len(keep)), 0
 	for i, k := range keep {
@@ -49,7 +44,7 @@ func (f Frame) Take(rows ...int) (Frame, error) {
 		}
 	}
 	if err := none.err("rows that are not there"); err != nil {
-		return Frame{}, fmt.Errorf("frame: take: %w", err)
+		return Frame{}, pkg.Errorf("take: %w", err)
 	}
 	return f.pick(rows), nil
 }
@@ -58,7 +53,7 @@ func (f Frame) Take(rows ...int) (Frame, error) {
 // frame or in the wrong order are an error.
 func (f Frame) Slice(lo, hi int) (Frame, error) {
 	if lo < 0 || hi < lo || hi > f.Rows() {
-		return Frame{}, fmt.Errorf("frame: slice: rows %d to before %d of a frame of %s", lo, hi, Counted(f.Rows(), "row"))
+		return Frame{}, pkg.Errorf("slice: rows %d to before %d of a frame of %s", lo, hi, Counted(f.Rows(), "row"))
 	}
 	return f.slice(lo, hi), nil
 }

@@ -33,7 +33,7 @@ const (
 func Log(s *Schedule, posture Posture) (*trace.Log, error) {
 	params, err := json.Marshal(s.Params)
 	if err != nil {
-		return nil, fmt.Errorf("lease: log: %w", err)
+		return nil, pkg.Errorf("log: %w", err)
 	}
 	b := logger{s: s, posture: posture}
 	b.server.plain = true // it keeps the writes that are still under way at the horizon

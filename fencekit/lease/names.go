@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"fence/internal/refusal"
 )
 
 // Sources is a set of the things that open the gap between a client's belief and the lock service's record.
@@ -51,8 +53,8 @@ func ParseSources(text string) (Sources, error) {
 			s |= AllSources
 		case name == "none" && strings.TrimSpace(text) == "none":
 		default:
-			return 0, fmt.Errorf("lease: unknown source %q; must be a list of %s, or all, or none",
-				name, strings.Join(sourceNames[:], ", "))
+			return 0, pkg.Errorf("unknown source %q; %vmust be a list of %s, or all, or none",
+				name, meant(name, append(sourceNames[:], "all", "none")), strings.Join(sourceNames[:], ", "))
 		}
 	}
 	return s, nil
@@ -122,9 +124,13 @@ func nameOf(names []string, i int) string {
 func parseName(what string, names []string, text string) (int, error) {
 	i := slices.Index(names, strings.TrimSpace(text))
 	if i < 0 {
-		return 0, fmt.Errorf("lease: unknown %s %q; must be one of %s", what, text, strings.Join(names, ", "))
+		return 0, pkg.Errorf("unknown %s %q; %vmust be one of %s", what, text, meant(text, names), strings.Join(names, ", "))
 	}
 	return i, nil
+}
+
+func meant(word string, names []string) refusal.Words {
+	return refusal.Words{Plain: refusal.Hint("did you mean %q? ", word, names)}
 }
 
 // String returns the flag's word.

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
+	"fence/internal/refusal"
 )
 
 // Params are the parameters of a run. [Default] gives the published experiment; a zero Params is not valid.
@@ -149,7 +150,7 @@ func (p *Params) Warnings() []string {
 type violations []error
 
 func (v *violations) add(format string, args ...any) {
-	*v = append(*v, fmt.Errorf("lease: parameters: "+format, args...))
+	*v = append(*v, pkg.In("parameters").Errorf(format, args...))
 }
 
 func (v *violations) counts(p *Params) {
@@ -266,8 +267,8 @@ func (v *violations) pauses(p *Params, attempt float64) {
 
 func (v *violations) bounded(p *Params, name string, mean, each float64) {
 	if n := p.Horizon.Seconds() / mean * each; !(n <= most) {
-		v.add("%s = %v on average: too short for the horizon %v, which would take more than %d of them",
-			name, time.Duration(math.Round(mean*1e9)), p.Horizon, most)
+		v.add("%s = %v on average: too short for the horizon %v, which would take more than %v of them",
+			name, time.Duration(math.Round(mean*1e9)), p.Horizon, refusal.Words{Go: fmt.Sprint(most), Plain: "10,000,000"})
 	}
 }
 

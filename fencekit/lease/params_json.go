@@ -3,7 +3,6 @@ package lease
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"strings"
 	"time"
 
@@ -49,7 +48,7 @@ func (d *duration) UnmarshalJSON(b []byte) error {
 	text := strings.Trim(string(b), `"`)
 	v, err := time.ParseDuration(text)
 	if err != nil {
-		return fmt.Errorf("lease: duration %s: must have a unit, like \"2.5s\" or \"250ms\"", b)
+		return pkg.Errorf("duration %s: must have a unit, like \"2.5s\" or \"250ms\"", b)
 	}
 	*d = duration(v)
 	return nil
@@ -108,7 +107,7 @@ func (p *Params) UnmarshalJSON(b []byte) error {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&j); err != nil {
-		return fmt.Errorf("lease: parameters: %w", err)
+		return inParams{pkg.In("parameters").Errorf("%w", err)}
 	}
 	*p = j.params()
 	return nil

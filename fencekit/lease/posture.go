@@ -1,8 +1,9 @@
 package lease
 
 import (
-	"fmt"
 	"strings"
+
+	"fence/internal/lists"
 )
 
 // Posture is a way of protecting the resource: when a client sends a write, and when the resource applies one.
@@ -47,14 +48,12 @@ func Published() []Posture { return []Posture{Unprotected, Check, Fencing} }
 
 // ParsePosture finds a posture by its name.
 func ParsePosture(name string) (Posture, error) {
-	var known []string
-	for _, p := range Postures() {
-		if p.Name == strings.TrimSpace(name) {
-			return p, nil
-		}
-		known = append(known, p.Name)
+	all := Postures()
+	i, err := parseName("posture", lists.Map(all, func(p Posture) string { return p.Name }), name)
+	if err != nil {
+		return Posture{}, err
 	}
-	return Posture{}, fmt.Errorf("lease: unknown posture %q; must be one of %s", name, strings.Join(known, ", "))
+	return all[i], nil
 }
 
 // ParsePostures reads a comma-separated list of names; "all" stands for every posture. Naming one twice is an error.
@@ -70,7 +69,7 @@ func ParsePostures(list string) ([]Posture, error) {
 		}
 		for _, q := range out {
 			if q.Name == p.Name {
-				return nil, fmt.Errorf("lease: posture %q is named twice", p.Name)
+				return nil, pkg.Errorf("posture %q is named twice", p.Name)
 			}
 		}
 		out = append(out, p)

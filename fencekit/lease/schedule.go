@@ -7,7 +7,10 @@ import (
 
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "lease"
 
 // Schedule is everything that chance decides about a run, drawn once per seed before anything runs. It knows nothing
 // of postures: the same schedule is replayed under each. It is a value that can be printed, stored as JSON, edited
@@ -242,13 +245,13 @@ func bounded(d time.Duration) time.Duration { return min(d, Longest) }
 // Validate reports what a hand-edited schedule must not hold, naming client and attempt.
 func (s *Schedule) Validate() error {
 	if s.Params == nil {
-		return fmt.Errorf("lease: schedule: no parameters")
+		return pkg.Errorf("schedule: no parameters")
 	}
 	if err := s.Params.Validate(); err != nil {
 		return err
 	}
 	if len(s.Clients) < 1 || len(s.Clients) > MaxClients {
-		return fmt.Errorf("lease: schedule: %d clients: must be within [1, %d]", len(s.Clients), MaxClients)
+		return pkg.Errorf("schedule: %d clients: must be within [1, %d]", len(s.Clients), MaxClients)
 	}
 	for i := range s.Clients {
 		if err := s.Clients[i].validate(i, s.Params); err != nil {
@@ -258,21 +261,27 @@ func (s *Schedule) Validate() error {
 	for i, f := range s.Failovers {
 		switch {
 		case f.At < 0 || f.At > Longest:
-			return fmt.Errorf("lease: schedule: failover %d at %v: must be within [0, %v]", i, f.At, Longest)
+			return pkg.Errorf("schedule: failover %d at %v: must be within [0, %v]", i, f.At, Longest)
 		case f.Lost < 0:
-			return fmt.Errorf("lease: schedule: failover %d loses %d tokens: must not be negative", i, f.Lost)
+			return pkg.Errorf("schedule: failover %d loses %d tokens: must not be negative", i, f.Lost)
 		case i > 0 && f.At < s.Failovers[i-1].At:
-			return fmt.Errorf("lease: schedule: failover %d at %v is before the one at %v", i, f.At, s.Failovers[i-1].At)
+			return pkg.Errorf("schedule: failover %d at %v is before the one at %v", i, f.At, s.Failovers[i-1].At)
 		}
 	}
 	return nil
+}
+
+// whose names a client by its place in a schedule, or plainly as the logs do.
+func whose(i int) refusal.Words {
+	return refusal.Words{Go: fmt.Sprint("client ", i), Plain: ClientName(int32(i))}
 }
 
 func (c *Client) validate(i int, p *Params) error {
 	in := func(d time.Duration) bool { return d >= 0 && d <= Longest }
 	for k, a := range c.Attempts {
 		at := func(format string, args ...any) error {
-			return fmt.Errorf("lease: schedule: client %d attempt %d: "+format, append([]any{i, k}, args...)...)
+			return pkg.Errorf("schedule: %v%v%d: %w", whose(i), refusal.Words{Go: " attempt ", Plain: "."}, k,
+				fmt.Errorf(format, args...))
 		}
 		if !in(a.Think) || !in(a.Work) {
 			return at("think %v, work %v: must be within [0, %v]", a.Think, a.Work, Longest)
@@ -300,12 +309,12 @@ func (c *Client) validate(i int, p *Params) error {
 	}
 	for k, step := range c.Steps {
 		if !in(step.At) || step.By < -Longest || step.By > Longest {
-			return fmt.Errorf("lease: schedule: client %d step %d at %v by %v: must be within %v",
-				i, k, step.At, step.By, Longest)
+			return pkg.Errorf("schedule: %v step %d at %v by %v: must be within %v",
+				whose(i), k, step.At, step.By, Longest)
 		}
 	}
 	if err := (&clock.Clock{Drift: c.Drift, Steps: c.Steps}).Validate(); err != nil {
-		return fmt.Errorf("lease: schedule: client %d: %w", i, err)
+		return pkg.Errorf("schedule: %v: %w", whose(i), err)
 	}
 	return nil
 }

@@ -100,17 +100,17 @@ func (s *Schedule) UnmarshalJSON(b []byte) error {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&j); err != nil {
-		return fmt.Errorf("lease: schedule: %w", err)
+		return pkg.Errorf("schedule: %w", err)
 	}
 	if j.Format != scheduleFormat || j.Version != scheduleVersion {
-		return fmt.Errorf("lease: schedule: format %q version %d: must be %q version %d",
+		return pkg.Errorf("schedule: format %q version %d: must be %q version %d",
 			j.Format, j.Version, scheduleFormat, scheduleVersion)
 	}
 	out := Schedule{Params: &p, Seed: j.Seed}
 	for i := range j.Clients {
 		c, err := j.Clients[i].client()
 		if err != nil {
-			return fmt.Errorf("lease: schedule: client %d: %w", i, err)
+			return pkg.Errorf("schedule: %v: %w", whose(i), err)
 		}
 		out.Clients = append(out.Clients, c)
 	}
@@ -150,10 +150,10 @@ func (j *clientJSON) client() (Client, error) {
 func ReadSchedule(r io.Reader) (*Schedule, error) {
 	b, err := textfile.ReadAll(r, textfile.MaxUnpacked)
 	if err != nil {
-		return nil, fmt.Errorf("lease: schedule: %w", err)
+		return nil, pkg.Errorf("schedule: %w", err)
 	}
 	if len(bytes.TrimSpace(b)) == 0 {
-		return nil, fmt.Errorf("lease: schedule: the file is empty")
+		return nil, pkg.Errorf("schedule: the file is empty")
 	}
 	s := new(Schedule)
 	if err := json.Unmarshal(b, s); err != nil {
@@ -172,7 +172,7 @@ func located(b []byte, err error) error {
 		err = fmt.Errorf("%w; must be plain JSON, without comments, trailing commas or Markdown around it", err)
 	} else if errors.As(err, &kind) {
 		offset = kind.Offset
-		if strings.Contains(err.Error(), "lease: parameters: ") { // they are read as a text of their own
+		if errors.As(err, new(inParams)) { // they are read as a text of their own
 			offset += int64(max(0, valueOf(b, "params")))
 		}
 		err = wrongType{kind}
@@ -180,8 +180,13 @@ func located(b []byte, err error) error {
 	if offset < 0 || offset > int64(len(b)) {
 		return err
 	}
-	return fmt.Errorf("lease: schedule: line %d: %w", 1+bytes.Count(b[:offset], []byte("\n")), err)
+	return pkg.Errorf("schedule: line %d: %w", 1+bytes.Count(b[:offset], []byte("\n")), err)
 }
+
+// inParams is an error in reading parameters.
+type inParams struct{ error }
+
+func (e inParams) Unwrap() error { return e.error }
 
 // wrongType words an error of package json without the names of Go's types.
 type wrongType struct{ cause *json.UnmarshalTypeError }
@@ -245,7 +250,7 @@ func unknownField(b []byte, err error) int {
 func WriteSchedule(w io.Writer, s *Schedule) error {
 	b, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
-		return fmt.Errorf("lease: schedule: %w", err)
+		return pkg.Errorf("schedule: %w", err)
 	}
 	_, err = w.Write(append(b, '\n'))
 	return err

@@ -20,15 +20,15 @@ type GrowthConfig struct {
 func (c GrowthConfig) Validate() error {
 	var errs []error
 	if len(c.Participants) == 0 {
-		errs = append(errs, errors.New("logical: growth: Participants is empty; must name a number of participants"))
+		errs = append(errs, pkg.Errorf("growth: Participants is empty; must name a number of participants"))
 	}
 	for i, n := range c.Participants {
 		if n < 2 || n > 1024 {
-			errs = append(errs, fmt.Errorf("logical: growth: Participants[%d] is %d; must be from 2 to 1024", i, n))
+			errs = append(errs, pkg.Errorf("growth: Participants[%d] is %d; must be from 2 to 1024", i, n))
 		}
 	}
 	if c.Messages < 1 || c.Messages > 100 {
-		errs = append(errs, fmt.Errorf("logical: growth: Messages is %d; must be from 1 to 100", c.Messages))
+		errs = append(errs, pkg.Errorf("growth: Messages is %d; must be from 1 to 100", c.Messages))
 	}
 	return errors.Join(errs...)
 }

@@ -11,8 +11,11 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
+
+const pkg refusal.Op = "logical"
 
 // HybridStamp is a reading of a hybrid logical clock: a wall time, and a counter that tells events apart which have the
 // same. Wall is in nanoseconds since whatever instant the wall clocks count from.
@@ -37,25 +40,26 @@ func (s HybridStamp) String() string {
 func ParseHybridStamp(text string) (HybridStamp, error) {
 	i := strings.LastIndexByte(text, '+')
 	if i < 0 {
-		return HybridStamp{}, fmt.Errorf(
-			"logical: hybrid stamp %q: must be a wall time in milliseconds and a counter, as 1500.000001+2", textfile.Clip(text))
+		return HybridStamp{}, pkg.Errorf(
+			"hybrid stamp %q: must be a wall time in milliseconds and a counter, as 1500.000001+2", textfile.Clip(text))
 	}
 	wall, err := trace.Event{Fields: []trace.Field{trace.S("wall", text[:i])}}.Duration("wall")
 	if err != nil || strings.Trim(text[:i], "-.0123456789") != "" {
-		return HybridStamp{}, fmt.Errorf(
-			"logical: hybrid stamp %q: wall time is %q; must be milliseconds with six decimals at most, within 64 bits of nanoseconds",
+		return HybridStamp{}, pkg.Errorf(
+			"hybrid stamp %q: wall time is %q; must be milliseconds with six decimals at most, within 64 bits of nanoseconds",
 			textfile.Clip(text), textfile.Clip(text[:i]))
 	}
 	counter, err := strconv.ParseUint(text[i+1:], 10, 16)
 	if err != nil {
-		return HybridStamp{}, fmt.Errorf("logical: hybrid stamp %q: counter is %q; must be a whole number from 0 to %d",
+		return HybridStamp{}, pkg.Errorf("hybrid stamp %q: counter is %q; must be a whole number from 0 to %d",
 			textfile.Clip(text), textfile.Clip(text[i+1:]), math.MaxUint16)
 	}
 	return HybridStamp{int64(wall), uint16(counter)}, nil
 }
 
 // errNoStamp is returned when there is no stamp above the last that 64 bits could hold.
-var errNoStamp = errors.New("logical: hybrid: there is no later stamp; wall times must stay below 2⁶³ nanoseconds")
+var errNoStamp error = &refusal.Error{Op: pkg,
+	Err: errors.New("hybrid: there is no later stamp; wall times must stay below 2⁶³ nanoseconds")}
 
 // next returns the least stamp above s.
 func (s HybridStamp) next() (HybridStamp, error) {
@@ -106,14 +110,14 @@ type HybridConfig struct {
 func (c HybridConfig) Validate() error {
 	var errs []error
 	if c.MaxAhead <= 0 {
-		errs = append(errs, fmt.Errorf("logical: hybrid: MaxAhead is %v; must be above 0", c.MaxAhead))
+		errs = append(errs, pkg.Errorf("hybrid: MaxAhead is %v; must be above 0", c.MaxAhead))
 	}
 	if c.Save != nil && (c.Step <= 0 || c.Step >= c.MaxAhead) {
-		errs = append(errs, fmt.Errorf(
-			"logical: hybrid: Step is %v; must be above 0 and below MaxAhead, %v", c.Step, c.MaxAhead))
+		errs = append(errs, pkg.Errorf(
+			"hybrid: Step is %v; must be above 0 and below MaxAhead, %v", c.Step, c.MaxAhead))
 	}
 	if c.Save == nil && c.Step != 0 {
-		errs = append(errs, fmt.Errorf("logical: hybrid: Step is %v without Save; must be 0", c.Step))
+		errs = append(errs, pkg.Errorf("hybrid: Step is %v without Save; must be 0", c.Step))
 	}
 	return errors.Join(errs...)
 }
@@ -143,8 +147,8 @@ func (h *Hybrid) Now(wall int64) (HybridStamp, error) { return h.give(wall, h.la
 // clock is an error that says by how much, and leaves the clock as it was. Other errors are those of Now.
 func (h *Hybrid) Receive(wall int64, sent HybridStamp) (HybridStamp, error) {
 	if ahead := uint64(sent.Wall) - uint64(wall); sent.Wall > wall && ahead > uint64(h.config.MaxAhead) {
-		return HybridStamp{}, fmt.Errorf(
-			"logical: hybrid: received stamp %v is %v ahead of the own wall clock; must be at most %v",
+		return HybridStamp{}, pkg.Errorf(
+			"hybrid: received stamp %v is %v ahead of the own wall clock; must be at most %v",
 			sent, time.Duration(min(ahead, math.MaxInt64)), h.config.MaxAhead)
 	}
 	if h.last.Before(sent) {
@@ -166,7 +170,7 @@ func (h *Hybrid) give(wall int64, known HybridStamp) (HybridStamp, error) {
 		// Ahead of the wall clock, not of the stamp: a process that restarts again and again would run away otherwise.
 		mark := max(s.Wall+1, wall+int64(h.config.Step))
 		if err := h.config.Save(mark); err != nil {
-			return HybridStamp{}, fmt.Errorf("logical: hybrid: save mark %d: %w", mark, err)
+			return HybridStamp{}, pkg.Errorf("hybrid: save mark %d: %w", mark, err)
 		}
 		h.mark = mark
 	}

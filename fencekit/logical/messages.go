@@ -492,9 +492,9 @@ func (o *Order) declarations() error {
 			from, ok := o.ids[id]
 			switch {
 			case !ok:
-				return fmt.Errorf("logical: %s: after: %q is the id of no event; must be one", e.Place(), id)
+				return pkg.Errorf("%s: after: %q is the id of no event; must be one", e.Place(), id)
 			case from == i:
-				return fmt.Errorf("logical: %s: after: %q is its own id; must be another's", e.Place(), id)
+				return pkg.Errorf("%s: after: %q is its own id; must be another's", e.Place(), id)
 			}
 			o.add(from, i, ByDeclaration)
 		}

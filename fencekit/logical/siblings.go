@@ -214,7 +214,7 @@ func (t Turns) Validate() error {
 		value, least int
 	}{{"Clients", t.Clients, 1}, {"Servers", t.Servers, 1}, {"Writes", t.Writes, 1}, {"SyncEvery", t.SyncEvery, 0}} {
 		if f.value < f.least {
-			errs = append(errs, fmt.Errorf("logical: turns: %s is %d; must be at least %d", f.name, f.value, f.least))
+			errs = append(errs, pkg.Errorf("turns: %s is %d; must be at least %d", f.name, f.value, f.least))
 		}
 	}
 	return errors.Join(errs...)

@@ -47,7 +47,7 @@ func CheckStamps(o *Order, participants ...string) ([]StampFinding, error) {
 	}
 	if c.first >= 0 {
 		if n := o.Components(); n > MaxComponents {
-			return nil, fmt.Errorf("logical: check stamps: vectors have %d components; must be %d at most", n, MaxComponents)
+			return nil, pkg.In("check stamps").Errorf("vectors have %d components; must be %d at most", n, MaxComponents)
 		}
 		c.vectors = o.Sparse()
 	}
@@ -79,14 +79,14 @@ func newStampCheck(o *Order, participants []string) (*stampCheck, error) {
 	places := map[string]int{}
 	for i, name := range c.names {
 		if _, twice := places[name]; twice {
-			return nil, fmt.Errorf("logical: check stamps: participant %q is named twice; must be named once", textfile.Clip(name))
+			return nil, pkg.In("check stamps").Errorf("participant %q is named twice; must be named once", textfile.Clip(name))
 		}
 		places[name] = i
 	}
 	for i, chain := range o.chains {
 		var ok bool
 		if c.place[i], ok = places[chain.String()]; !ok {
-			return nil, fmt.Errorf("logical: check stamps: process %s of the log is no participant; must be one of %s",
+			return nil, pkg.In("check stamps").Errorf("process %s of the log is no participant; must be one of %s",
 				textfile.Clip(chain.String()), textfile.Clip(strings.Join(c.names, ", ")))
 		}
 	}
@@ -129,7 +129,7 @@ func (c *stampCheck) read(e int, field, text string) error {
 }
 
 func (c *stampCheck) errorf(e int, field, format string, args ...any) error {
-	return fmt.Errorf("logical: check stamps: %s: field %s: %w", c.log.Events[e].Place(), field, fmt.Errorf(format, args...))
+	return pkg.In("check stamps").Errorf("%s: field %s: %w", c.log.Events[e].Place(), field, fmt.Errorf(format, args...))
 }
 
 // compare returns the findings.

@@ -64,7 +64,7 @@ func ParseVector(text string) (Vector, error) {
 		inner, ok = strings.CutSuffix(inner, "]")
 	}
 	if !ok {
-		return nil, fmt.Errorf("logical: vector %q: must be whole numbers in brackets, as [2,1,0]", text)
+		return nil, pkg.Errorf("vector %q: must be whole numbers in brackets, as [2,1,0]", text)
 	}
 	v := Vector{}
 	if strings.TrimSpace(inner) == "" {
@@ -73,7 +73,7 @@ func ParseVector(text string) (Vector, error) {
 	for i, part := range strings.Split(inner, ",") {
 		n, err := strconv.ParseUint(strings.TrimSpace(part), 10, 64)
 		if err != nil {
-			return nil, fmt.Errorf("logical: vector %q: component %d is %q; must be a whole number from 0 on", text, i, strings.TrimSpace(part))
+			return nil, pkg.Errorf("vector %q: component %d is %q; must be a whole number from 0 on", text, i, strings.TrimSpace(part))
 		}
 		v = append(v, n)
 	}
@@ -108,7 +108,7 @@ func (c *VectorClock) Tick() Vector {
 // own. [rule 4] A reading of another width is an error and changes nothing.
 func (c *VectorClock) Receive(sent Vector) (Vector, error) {
 	if len(sent) != len(c.value) {
-		return nil, fmt.Errorf("logical: vector clock of process %d: received %v with %d components; must have %d",
+		return nil, pkg.Errorf("vector clock of process %d: received %v with %d components; must have %d",
 			c.self, sent, len(sent), len(c.value))
 	}
 	for i, n := range sent {

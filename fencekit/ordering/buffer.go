@@ -6,7 +6,11 @@ import (
 	"iter"
 	"slices"
 	"strings"
+
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "ordering"
 
 // The errors of [Buffer.Add] on which a consumer decides. Either names the version.
 var (
@@ -55,19 +59,19 @@ type change[P comparable] struct {
 // applied now is in [Buffer.Ready].
 func (b *Buffer[P]) Add(version int64, payload P) (isNew bool, err error) {
 	if version < 1 {
-		return false, fmt.Errorf("ordering: version %d: must be 1 or more", version)
+		return false, pkg.Errorf("version %d: must be 1 or more", version)
 	}
 	at := b.above(version - 1)
 	switch known := at < len(b.changes) && b.changes[at].version == version; {
 	case known && b.changes[at].payload != payload && (version > b.last || !b.changes[at].disputed):
 		b.changes[at].disputed = version > b.last
-		return false, fmt.Errorf("ordering: version %d is %v and was %v: %w", version, payload, b.changes[at].payload, ErrConflict)
+		return false, pkg.Errorf("version %d is %v and was %v: %w", version, payload, b.changes[at].payload, ErrConflict)
 	case known || version <= b.last:
 		return false, nil
 	}
 	b.highest = max(b.highest, version)
 	if waiting := len(b.waiting()); version > b.last+1 && !b.Snapshots && waiting >= limit(b.Room, DefaultRoom) {
-		return false, fmt.Errorf("ordering: version %d comes while %d wait for version %d: %w", version, waiting, b.last+1, ErrFull)
+		return false, pkg.Errorf("version %d comes while %d wait for version %d: %w", version, waiting, b.last+1, ErrFull)
 	}
 	b.changes = slices.Insert(b.changes, at, change[P]{version: version, payload: payload})
 	if waiting := b.waiting(); b.Snapshots && len(waiting) > max(1, limit(b.Room, DefaultRoom)) {

@@ -1,11 +1,11 @@
 package protocol
 
 import (
-	"fmt"
 	"math"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // simulated are events that tell of the run and not of the problem.
@@ -37,7 +37,7 @@ func (f *Family) audit(l *trace.Log) (audit.Report, error) {
 	var r audit.Report
 	if f.Reject != nil {
 		if err := f.Reject(l); err != nil {
-			return r, fmt.Errorf("audit: %s: %w", f.LogName(), err)
+			return r, refusal.Op("audit").In(f.LogName()).Errorf("%w", err)
 		}
 	}
 	listed := map[string]bool{} // rules whose violations a counter has listed

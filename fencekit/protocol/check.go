@@ -24,12 +24,12 @@ import (
 // An algorithm that breaks the first rule is held to nothing else.
 func (f *Family) Check(ctx context.Context, seeds int) error {
 	if len(f.Rules) == 0 {
-		return fmt.Errorf("protocol: %s has no rule: must have one", f.Name)
+		return pkg.Errorf("%s has no rule: must have one", f.Name)
 	}
 	var errs []error
 	for i := range f.Rules {
 		if v := f.Rules[i].judge(trace.New(trace.Header{}), true); v.Outcome != audit.Unknown {
-			errs = append(errs, fmt.Errorf("protocol: %s: of an empty log a rule says %v: must be Unknown", f.Name, v))
+			errs = append(errs, pkg.Errorf("%s: of an empty log a rule says %v: must be Unknown", f.Name, v))
 		}
 	}
 	for i := range f.Algorithms {

@@ -166,10 +166,10 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 		o.Runs = defaultRuns
 	}
 	if o.Runs < 0 {
-		return nil, fmt.Errorf("protocol: %s: runs = %d: must be 1 or more", f.Name, o.Runs)
+		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
 	}
 	if len(o.Settings) == 0 {
-		return nil, fmt.Errorf("protocol: %s: no setting: must have one at least", f.Name)
+		return nil, pkg.Errorf("%s: no setting: must have one at least", f.Name)
 	}
 	names := o.Algorithms
 	if names == nil {

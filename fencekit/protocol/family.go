@@ -121,7 +121,7 @@ func (f *Family) Algorithm(name string) (*Algorithm, error) {
 			return &f.Algorithms[i], nil
 		}
 	}
-	return nil, fmt.Errorf("protocol: %s has no algorithm %q%s", f.Name, name, mustBe(name, f.AlgorithmNames()))
+	return nil, pkg.Errorf("%s has no algorithm %q%s", f.Name, name, mustBe(name, f.AlgorithmNames()))
 }
 
 // AlgorithmNames lists the names of the algorithms, twins included.
@@ -146,5 +146,5 @@ func (f *Family) keeps(a *Algorithm, rule string) bool {
 }
 
 func (f *Family) wrap(a *Algorithm, err error) error {
-	return fmt.Errorf("protocol: %s/%s: %w", f.Name, a.Name, err)
+	return pkg.Errorf("%s/%s: %w", f.Name, a.Name, err)
 }

@@ -14,7 +14,10 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "protocol"
 
 // Knob is something that a person may set. Its default says what its values are: whole numbers as 5, numbers as 0.5, durations
 // as 5ms, none of them negative; else text, which the family reads.
@@ -156,7 +159,7 @@ func (f *Family) AllKnobs() []Knob {
 func (f *Family) settle(a *Algorithm, s Setting) (Setting, error) {
 	var errs []error
 	if s.N = cmp.Or(s.N, a.N); s.N < 1 {
-		errs = append(errs, fmt.Errorf("protocol: %s: n = %d: must be 1 or more", f.Name, s.N))
+		errs = append(errs, pkg.Errorf("%s: n = %d: must be 1 or more", f.Name, s.N))
 	}
 	knobs := f.AllKnobs()
 	names := lists.Map(knobs, func(k Knob) string { return k.Name })
@@ -164,16 +167,16 @@ func (f *Family) settle(a *Algorithm, s Setting) (Setting, error) {
 		_, knob, _ := strings.Cut(name, ".")
 		switch i := slices.Index(names, knob); {
 		case i >= 0 && !knobs[i].Each:
-			errs = append(errs, fmt.Errorf("protocol: %s: %s: is the same for all processes: must be set as %s", f.Name, name, knob))
+			errs = append(errs, pkg.Errorf("%s: %s: is the same for all processes: must be set as %s", f.Name, name, knob))
 		case i < 0 && !slices.Contains(names, name):
-			errs = append(errs, fmt.Errorf("protocol: %s has no knob %q%s", f.Name, name, mustBe(cmp.Or(knob, name), names)))
+			errs = append(errs, pkg.Errorf("%s has no knob %q%s", f.Name, name, mustBe(cmp.Or(knob, name), names)))
 		}
 	}
 	var defaults map[string]string
 	if f.Defaults != nil {
 		var err error
 		if defaults, err = f.Defaults(s); err != nil {
-			errs = append(errs, fmt.Errorf("protocol: %s: %w", f.Name, err))
+			errs = append(errs, pkg.Errorf("%s: %w", f.Name, err))
 		}
 	}
 	settled := a.presetOfEach(s)
@@ -184,7 +187,7 @@ func (f *Family) settle(a *Algorithm, s Setting) (Setting, error) {
 			value = cmp.Or(a.Preset[k.Name], defaults[k.Name], k.Default)
 		}
 		if err := k.kind().check(value); err != nil {
-			errs = append(errs, fmt.Errorf("protocol: %s: %s = %q: %w", f.Name, k.Name, value, err))
+			errs = append(errs, pkg.Errorf("%s: %s = %q: %w", f.Name, k.Name, value, err))
 		}
 		settled[k.Name] = value
 	}
@@ -221,7 +224,7 @@ func (f *Family) header(a *Algorithm, s Setting) (trace.Header, error) {
 func (f *Family) Logged(h trace.Header) (algorithm string, s Setting, err error) {
 	var x stored
 	if err := json.Unmarshal(h.Params, &x); err != nil || h.Family != f.LogName() || x.Algorithm == "" {
-		return "", s, fmt.Errorf("protocol: the log does not say which run of %s it is of", f.Name)
+		return "", s, pkg.Errorf("the log does not say which run of %s it is of", f.Name)
 	}
 	return x.Algorithm, Setting{N: x.N, Seed: h.Seed, Knobs: x.Set}, nil
 }

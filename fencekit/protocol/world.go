@@ -3,7 +3,7 @@ package protocol
 import (
 	"errors"
 	"fmt"
-	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -11,6 +11,8 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
 	"fence/fencekit/sim"
+	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // delayKnob is there where the family has no network of its own.
@@ -69,17 +71,18 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	return c, err
 }
 
-// lineOfFault is where a script has it, which is a single text here.
-var lineOfFault = regexp.MustCompile(`fault: line [0-9]+: `)
-
 // faults reads what goes wrong: in the words of a script, and spells of loss and of duplicates.
 func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
 	var lines []string
+	scripted := lists.Map(lists.UpTo(int(sim.ReleaseFault)+1), func(i int) string { return sim.FaultKind(i).String() })
 	for line := range strings.SplitSeq(text, ";") {
 		words := strings.Fields(line)
-		if len(words) < 3 || words[0] != "at" || words[2] != "lose" && words[2] != "duplicate" {
+		if len(words) < 3 || words[0] != "at" || slices.Contains(scripted, strings.Trim(words[2], `"`)) {
 			lines = append(lines, line)
 			continue
+		}
+		if words[2] != "lose" && words[2] != "duplicate" {
+			return nil, nil, fmt.Errorf("fault: %q; must be one of %s, lose, duplicate", words[2], strings.Join(scripted, ", "))
 		}
 		rule, err := spell(words)
 		if err != nil {
@@ -89,8 +92,7 @@ func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
 	}
 	script, err := sim.ReadScript(strings.NewReader("# fence-script 1\n"+strings.Join(lines, "\n")), "fault")
 	if err != nil {
-		text := strings.Replace(err.Error(), "hold, release", "hold, release, lose, duplicate", 1)
-		return nil, nil, errors.New(lineOfFault.ReplaceAllString(text, "fault: "))
+		return nil, nil, fmt.Errorf("fault: %w", refusal.Causes(err)) // a knob has no lines
 	}
 	if len(script.Starts)+len(script.Messages)+len(script.Timers) > 0 {
 		return nil, nil, fmt.Errorf("fault = %q: must be faults alone, such as at 50ms crash P2", text)

@@ -14,8 +14,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
 
@@ -39,7 +39,7 @@ const (
 // problem is one thing that is wrong with a file.
 type problem struct {
 	line int
-	text string
+	err  error
 }
 
 // reader reads a document and collects what is wrong with it.
@@ -53,7 +53,7 @@ type reader struct {
 
 // bad adds a problem: what a field is, and what it must be.
 func (r *reader) bad(line int, field, format string, args ...any) {
-	r.problems = append(r.problems, problem{line, field + ": " + fmt.Sprintf(format, args...)})
+	r.problems = append(r.problems, problem{line, fmt.Errorf("%s: %w", field, fmt.Errorf(format, args...))})
 }
 
 // err returns everything that is wrong, in the order of the file.
@@ -68,7 +68,7 @@ func (r *reader) err() error {
 			errs = append(errs, fmt.Errorf("%s: and %d more like these", r.name, len(r.problems)-i))
 			break
 		}
-		errs = append(errs, fmt.Errorf("%s: line %d: %s", r.name, p.line, p.text))
+		errs = append(errs, fmt.Errorf("%s: line %d: %w", r.name, p.line, p.err))
 	}
 	return errors.Join(errs...)
 }
@@ -327,8 +327,5 @@ func (t *table) truth(key string, otherwise bool) bool {
 
 // nearest names the word that was meant, if one is near.
 func nearest(word string, known []string) string {
-	if near := frame.Nearest(word, known); near != "" && near != word {
-		return fmt.Sprintf(", the nearest is %q", near)
-	}
-	return ""
+	return refusal.Hint(", the nearest is %q", word, known)
 }

@@ -85,7 +85,7 @@ func (x *Exploration) Violated() bool {
 func (s *Scenario) Explore(ctx context.Context, o ExploreOptions) (*Exploration, error) {
 	space, err := s.space(o)
 	if err != nil {
-		return nil, fmt.Errorf("scenario: %s: explore: %w", s.name, err)
+		return nil, pkg.Errorf("%s: explore: %w", s.name, err)
 	}
 	own, err := s.Run()
 	if err != nil {
@@ -102,7 +102,7 @@ func (s *Scenario) Explore(ctx context.Context, o ExploreOptions) (*Exploration,
 	}
 	for more := true; more; {
 		if more, err = e.round(ctx); err != nil {
-			return nil, fmt.Errorf("scenario: %s: explore: %w", s.name, err)
+			return nil, pkg.Errorf("%s: explore: %w", s.name, err)
 		}
 	}
 	return e.x, nil

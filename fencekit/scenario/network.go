@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/sim"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
 
@@ -181,7 +182,7 @@ func (t *table) dist(key string) dist.Dist {
 	d, err := dist.ParseWith(text, nil)
 	switch {
 	case err != nil:
-		t.bad(key, "%s; must be %s", strings.TrimPrefix(err.Error(), "dist: parse: "), must)
+		t.bad(key, "%w; must be %s", refusal.Bare(err), must)
 	case d.IsShare():
 		t.bad(key, "%q has no units; must be %s", textfile.Clip(text), must)
 	case d.Min() < 0:

@@ -87,7 +87,7 @@ func (s *Scenario) Replay(script *sim.Script) (*Run, error) {
 	}
 	result, err := sim.Run(c)
 	if err != nil {
-		return nil, fmt.Errorf("scenario: %s: %w", s.name, err)
+		return nil, pkg.Errorf("%s: %w", s.name, err)
 	}
 	r := &Run{Scenario: s, Result: result}
 	if err := r.read(result.Log); err != nil {
@@ -104,7 +104,7 @@ func (r *Run) read(raw *trace.Log) (err error) {
 	r.told = r.Scenario.tell(raw)
 	r.Log, r.happened = r.told.log, r.told.happened
 	if r.Order, err = logical.OrderOf(r.Log); err != nil {
-		err = fmt.Errorf("scenario: %s: %w", r.Scenario.name, err)
+		err = pkg.Errorf("%s: %w", r.Scenario.name, err)
 	}
 	return err
 }

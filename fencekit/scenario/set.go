@@ -1,15 +1,16 @@
 package scenario
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 
 	"go.yaml.in/yaml/v3"
 )
+
+const pkg refusal.Op = "scenario"
 
 // Set returns the scenario with one thing changed; the scenario itself stays as it is. Names of what can be set, by
 // example:
@@ -35,19 +36,16 @@ func (s *Scenario) Set(name, value string) (*Scenario, error) {
 	case dotted && (what == "after" || what == "at") && s.stepNamed(of) >= 0:
 		setStep(top, of, what, text)
 	default:
-		return nil, fmt.Errorf("scenario: set: there is nothing %q; must be MESSAGE.delay (%s), NODE.offset, NODE.drift or "+
+		return nil, pkg.In("set").Errorf("there is nothing %q; must be MESSAGE.delay (%s), NODE.offset, NODE.drift or "+
 			"NODE.start (%s), EVENT.after or EVENT.at (%s), seed, until, max-events or title", textfile.Clip(name), short(s.Messages()),
 			short(s.Nodes()), short(s.Events()))
 	}
 	next, err := read(top, s.name)
-	if err != nil {
-		return nil, fmt.Errorf("scenario: set %s = %q: %s", name, textfile.Clip(value), lineOf.ReplaceAllString(err.Error(), ""))
+	if err != nil { // its lines are those of a file that has not what was set
+		return nil, pkg.Errorf("set %s = %q: %w", name, textfile.Clip(value), refusal.Causes(err))
 	}
 	return next, nil
 }
-
-// lineOf is where an error begins; the lines are those of a file that has not what was set.
-var lineOf = regexp.MustCompile(`(?m)^[^\n]*?: line [0-9]+: `)
 
 // short lists the first of some names.
 func short(names []string) string {

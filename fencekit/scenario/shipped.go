@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 
 	"fence/data"
@@ -26,7 +25,7 @@ func Source(name string) ([]byte, error) {
 	text, err := data.Scenarios.ReadFile("scenarios/" + name + ".yaml")
 	if err != nil {
 		known := Shipped()
-		return nil, fmt.Errorf("scenario: no scenario %q comes with the program%s; must be one of %s", name, nearest(name, known),
+		return nil, pkg.Errorf("no scenario %q comes with the program%s; must be one of %s", name, nearest(name, known),
 			joined(known))
 	}
 	return text, nil

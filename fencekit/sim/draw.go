@@ -2,7 +2,6 @@ package sim
 
 import (
 	"errors"
-	"fmt"
 	"sort"
 	"time"
 
@@ -62,7 +61,7 @@ func DrawFaults(seed uint64, nodes []string, p FaultPlan) ([]Fault, error) {
 func (p *FaultPlan) check() error {
 	var errs []error
 	if p.Until <= 0 {
-		errs = append(errs, fmt.Errorf("sim: fault plan: until %v; must be above 0", p.Until))
+		errs = append(errs, pkg.Errorf("fault plan: until %v; must be above 0", p.Until))
 	}
 	for _, d := range []struct {
 		name string
@@ -75,9 +74,9 @@ func (p *FaultPlan) check() error {
 	} {
 		switch {
 		case d.dist.IsShare():
-			errs = append(errs, fmt.Errorf("sim: fault plan: %s = %v: is a share of something; must be durations", d.name, d.dist))
+			errs = append(errs, pkg.Errorf("fault plan: %s = %v: is a share of something; must be durations", d.name, d.dist))
 		case d.gap && !d.dist.IsZero() && d.dist.Mean() < time.Microsecond:
-			errs = append(errs, fmt.Errorf("sim: fault plan: %s = %v: must be 1µs or more on average", d.name, d.dist))
+			errs = append(errs, pkg.Errorf("fault plan: %s = %v: must be 1µs or more on average", d.name, d.dist))
 		}
 	}
 	return errors.Join(errs...)

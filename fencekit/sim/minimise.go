@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"fmt"
-
 	"fence/fencekit/trace"
 )
 
@@ -57,7 +55,7 @@ func (x *explorer) minimised() (*Counterexample, error) {
 		return nil, err
 	}
 	if w == nil {
-		return nil, fmt.Errorf("sim: explore: a violation did not come again; processes must be a function of what they are told")
+		return nil, pkg.Errorf("explore: a violation did not come again; processes must be a function of what they are told")
 	}
 	_, x.why = x.space.broken(w, false)
 	if x.why == nil {

@@ -34,16 +34,16 @@ func RunTwice(c Config) (hash string, r *Result, err error) {
 		}
 		var b bytes.Buffer
 		if err := trace.Write(&b, r.Log); err != nil {
-			return "", nil, fmt.Errorf("sim: run %d: %w", run+1, err)
+			return "", nil, pkg.Errorf("run %d: %w", run+1, err)
 		}
 		if run == 0 {
 			first, text = r, b.Bytes()
 		}
 		if !bytes.Equal(text, b.Bytes()) {
-			return "", nil, fmt.Errorf("sim: two runs of one config differ: %s", firstDifference(text, b.Bytes()))
+			return "", nil, pkg.Errorf("two runs of one config differ: %s", firstDifference(text, b.Bytes()))
 		}
 		if i := differentProcess(first, r); i >= 0 {
-			return "", nil, fmt.Errorf("sim: two runs of one config differ: their logs are the same, and the process of %s is not",
+			return "", nil, pkg.Errorf("two runs of one config differ: their logs are the same, and the process of %s is not",
 				c.Nodes[i].Name)
 		}
 	}

@@ -188,7 +188,7 @@ func (c *Config) begin() (*world, error) {
 	w := &world{seed: c.Seed}
 	problems := c.problems()
 	if len(problems) > 0 {
-		return nil, fmt.Errorf("sim: %w", errors.Join(problems...))
+		return nil, pkg.Errorf("%w", errors.Join(problems...))
 	}
 	names := c.names()
 	n := len(names)
@@ -202,7 +202,7 @@ func (c *Config) begin() (*world, error) {
 	w.net.nth, w.net.links = make([]int, n*n), make([]link, n*n)
 	var err error
 	if w.net.judges, err = c.judges(names); err != nil {
-		return nil, fmt.Errorf("sim: %w", err)
+		return nil, pkg.Errorf("%w", err)
 	}
 	if c.Log {
 		h := c.Header

@@ -61,7 +61,7 @@ func (c *Cuts) At(times map[string]time.Duration) (Cut, error) {
 	last := map[string]int{}
 	for _, actor := range slices.Sorted(maps.Keys(times)) {
 		if err := c.checkActor(actor); err != nil {
-			return nil, fmt.Errorf("snapshot: cut: %w", err)
+			return nil, pkg.Errorf("cut: %w", err)
 		}
 		last[actor] = sort.Search(len(c.log.Events), func(i int) bool { return c.log.Events[i].At > times[actor] }) - 1
 	}
@@ -78,7 +78,7 @@ func (c *Cuts) upTo(last map[string]int, lacks string) (Cut, error) {
 	for p, chain := range c.Processes {
 		seq, ok := last[chain.Actor]
 		if !ok && c.events[p] != nil {
-			return nil, fmt.Errorf("snapshot: cut: %s %s: a cut must go through every process", chain.Actor, lacks)
+			return nil, pkg.Errorf("cut: %s %s: a cut must go through every process", chain.Actor, lacks)
 		}
 		cut[p], _ = slices.BinarySearch(c.events[p], seq+1)
 	}

@@ -12,7 +12,7 @@ import (
 func Generate(seed uint64, nodes int, spurious bool) (*Exercise, error) {
 	const names = "ABCDEFGH"
 	if nodes < 3 || nodes > len(names) {
-		return nil, fmt.Errorf("snapshot: exercise: n = %d: must be from 3 to %d", nodes, len(names))
+		return nil, pkg.Errorf("exercise: n = %d: must be from 3 to %d", nodes, len(names))
 	}
 	stream := dist.NewStream(seed, "exercise")
 	below := func(n int) int { return int(stream.Uint64n(uint64(n))) }

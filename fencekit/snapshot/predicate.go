@@ -36,7 +36,7 @@ func (c *Cuts) Predicate(text string) (Predicate, error) {
 		for part := range strings.SplitSeq(alternative, " and ") {
 			p, err := c.comparison(part)
 			if err != nil {
-				return nil, fmt.Errorf("snapshot: predicate %.60q: %w", part, err)
+				return nil, pkg.Errorf("predicate %.60q: %w", part, err)
 			}
 			all = append(all, p)
 		}

@@ -8,7 +8,10 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "snapshot"
 
 // Restart runs the bank on from a snapshot of one of the family's runs, as after a crash of all branches. Each loads what it saved, takes
 // what was recorded in its channels, and sends the transfers that it had not sent.
@@ -18,7 +21,7 @@ func Restart(ctx context.Context, s Snapshot) (*sim.Result, error) {
 		return nil, err
 	}
 	if !s.complete(setting.N) {
-		return nil, fmt.Errorf("snapshot: restart: snapshot %s is not complete", s.Name)
+		return nil, pkg.Errorf("restart: snapshot %s is not complete", s.Name)
 	}
 	c, err := Family.Config(algorithm, setting.With("fault", ""))
 	if err != nil {
@@ -37,7 +40,7 @@ func Restart(ctx context.Context, s Snapshot) (*sim.Result, error) {
 	for i, e := range s.log.Events { // earlier saves too, since an incremental one has only the changes
 		if b := branches[e.Actor]; b != nil && e.Kind == trace.KindSnapshot && i <= s.save[e.Actor] {
 			if err := b.load(e); err != nil {
-				return nil, fmt.Errorf("snapshot: restart: %s: %w", e.Place(), err)
+				return nil, pkg.Errorf("restart: %s: %w", e.Place(), err)
 			}
 		}
 	}
@@ -46,7 +49,7 @@ func Restart(ctx context.Context, s Snapshot) (*sim.Result, error) {
 		for _, name := range trace.List(e.First("msgs")) {
 			t, known := transfers[name]
 			if !known || protocol.Name(int(t.To)) != e.Actor {
-				return nil, fmt.Errorf("snapshot: restart: %s: %q: must be a transfer to %s", e.Place(), name, e.Actor)
+				return nil, pkg.Errorf("restart: %s: %q: must be a transfer to %s", e.Place(), name, e.Actor)
 			}
 			branches[e.Actor].replay = append(branches[e.Actor].replay, t)
 		}

@@ -1,7 +1,6 @@
 package snapshot
 
 import (
-	"fmt"
 	"slices"
 
 	"fence/internal/lists"
@@ -42,7 +41,7 @@ func (x *Exercise) Solve() (*Solution, error) {
 	s := newSolver(x)
 	usual := s.tokensFirst()
 	if s.choose(s.free); len(s.found) > MaxOutcomes {
-		return nil, fmt.Errorf("snapshot: the exercise has more than %d outcomes: must have fewer messages, or speeds that decide races", MaxOutcomes)
+		return nil, pkg.Errorf("the exercise has more than %d outcomes: must have fewer messages, or speeds that decide races", MaxOutcomes)
 	}
 	others := slices.DeleteFunc(s.found, func(taken []int) bool { return slices.Equal(taken, usual) })
 	races := lists.Where(s.free, func(c int) bool { return usual[c] == 0 })

@@ -2,7 +2,6 @@ package snapshot
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -47,9 +46,9 @@ func Find(l *trace.Log, name string) (Snapshot, error) {
 		return all[i], nil
 	}
 	if all == nil {
-		return Snapshot{}, fmt.Errorf("snapshot: the log has no event %s", trace.KindSnapshot)
+		return Snapshot{}, pkg.Errorf("the log has no event %s", trace.KindSnapshot)
 	}
-	return Snapshot{}, fmt.Errorf("snapshot: the log has no snapshot %q: its first is %q and its last %q", name, all[0].Name, all[len(all)-1].Name)
+	return Snapshot{}, pkg.Errorf("the log has no snapshot %q: its first is %q and its last %q", name, all[0].Name, all[len(all)-1].Name)
 }
 
 // Total returns the money in the saved states and the recorded channels.

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
 
@@ -73,7 +74,7 @@ func (o Options) read(r io.Reader, name, only string) (*trace.Log, error) {
 	if o.Trace != "" {
 		var err error
 		if x.Trace, err = hexID(o.Trace, 32); err != nil {
-			return nil, fmt.Errorf("spans: read: Options.Trace: %w", err)
+			return nil, refusal.Op("spans").In("read").Errorf("Options.Trace: %w", err)
 		}
 	}
 	data, err := textfile.ReadAll(r, maxFile)

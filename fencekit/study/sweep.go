@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/nb"
 	"fence/internal/kept"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/slider"
 	"fence/internal/wording"
 )
@@ -53,7 +54,7 @@ const longTrials, longRuns = 200_000, 1000
 // checkWords ends the cell if words were wrong, and says what there is to remark about them.
 func checkWords(err error, remarks []string) {
 	if err != nil {
-		fail("%s", wording.Hinted(err.Error()))
+		fail("%s", refusal.Plain(err))
 	}
 	for _, text := range remarks {
 		if _, again := remarked.LoadOrStore(text, true); !again {

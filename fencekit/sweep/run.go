@@ -5,7 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "sweep"
 
 const (
 	defaultChunk = 256
@@ -78,7 +82,7 @@ func Run[A any](ctx context.Context, n int, opt Options, newWorker func() func(i
 	merge func(into, from *A)) (A, int, error) {
 	var result A
 	if err := checkArguments(n, opt, newWorker == nil || merge == nil); err != nil {
-		return result, 0, fmt.Errorf("sweep: run: %w", err)
+		return result, 0, pkg.Errorf("run: %w", err)
 	}
 	p := newPool(ctx, n, opt)
 	accs := make([]padded[A], p.window)
@@ -102,7 +106,7 @@ func Run[A any](ctx context.Context, n int, opt Options, newWorker func() func(i
 		return nil
 	})
 	if err != nil {
-		return result, done, fmt.Errorf("sweep: run: %w", err)
+		return result, done, pkg.Errorf("run: %w", err)
 	}
 	return result, done, nil
 }
@@ -128,7 +132,7 @@ func clearAcc[A any](acc *A) {
 func Each[R any](ctx context.Context, n int, opt Options, newWorker func() func(i int) R,
 	emit func(i int, r R) error) (int, error) {
 	if err := checkArguments(n, opt, newWorker == nil || emit == nil); err != nil {
-		return 0, fmt.Errorf("sweep: each: %w", err)
+		return 0, pkg.Errorf("each: %w", err)
 	}
 	p := newPool(ctx, n, opt)
 	rows := make([]R, p.window*p.size)
@@ -153,7 +157,7 @@ func Each[R any](ctx context.Context, n int, opt Options, newWorker func() func(
 		return nil
 	})
 	if err != nil {
-		return done, fmt.Errorf("sweep: each: %w", err)
+		return done, pkg.Errorf("each: %w", err)
 	}
 	return done, nil
 }

@@ -21,7 +21,7 @@ import (
 func WriteNDJSON(w io.Writer, l *Log) error {
 	first, err := headerJSON(l.Header, `"format":"`+formatName+`","version":`+strconv.Itoa(Version))
 	if err != nil {
-		return fmt.Errorf("trace: write: %w", err)
+		return pkg.Errorf("write: %w", err)
 	}
 	return writeLines(w, l, first, appendJSON, fmt.Sprintf(`{"end":%d}`, len(l.Events)))
 }

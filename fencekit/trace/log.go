@@ -195,7 +195,7 @@ func (e Event) missing(key string) error { return e.errorf("field %s is missing"
 
 // errorf returns an error about the event.
 func (e Event) errorf(format string, args ...any) error {
-	return fmt.Errorf("trace: %s (%s %s): %w", e.Place(), shown(e.Actor), shown(string(e.Kind)), fmt.Errorf(format, args...))
+	return pkg.Errorf("%s (%s %s): %w", e.Place(), shown(e.Actor), shown(string(e.Kind)), fmt.Errorf(format, args...))
 }
 
 // String returns the line of the event in the text form, without a line end:

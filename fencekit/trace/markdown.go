@@ -2,7 +2,6 @@ package trace
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -69,7 +68,7 @@ func (m *markdown) finish() error {
 	case m.block != nil:
 		return m.opened.errorf("timeline block is not closed by %s", textfile.Clip(m.open.mark))
 	case len(m.logs) == 0:
-		return notLog{fmt.Errorf("trace: read: %s in %d lines", noBlock, m.lines)}
+		return notLog{pkg.In("read").Errorf("%s in %d lines", noBlock, m.lines)}
 	}
 	return nil
 }

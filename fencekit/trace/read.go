@@ -18,7 +18,7 @@ var ErrNotLog = errors.New("not a log")
 
 type notLog struct{ error }
 
-func (notLog) Is(target error) bool { return target == ErrNotLog }
+func (e notLog) Unwrap() []error { return []error{e.error, ErrNotLog} }
 
 // Read reads a log in any of its forms and tells them apart by their content: text with our header, NDJSON, Markdown
 // (the first timeline block of it), or a timeline of bare event lines. It reads line by line, from UTF-8, UTF-16 or gzip.
@@ -56,9 +56,9 @@ func Read(r io.Reader) (*Log, error) {
 	case m.block != nil:
 		return nil, m.finish()
 	case p.last.number == 0:
-		return nil, errors.New("trace: read: nothing to read: no line")
+		return nil, pkg.In("read").Errorf("nothing to read: no line")
 	case empty && wrong == nil:
-		return nil, notLog{fmt.Errorf("trace: read: no event in %d lines, and %s", p.last.number, noBlock)}
+		return nil, notLog{pkg.In("read").Errorf("no event in %d lines, and %s", p.last.number, noBlock)}
 	case empty && !p.timed:
 		return nil, notLog{fmt.Errorf("%w; as Markdown the text has %s", wrong, noBlock)}
 	case wrong != nil:
@@ -75,7 +75,7 @@ type line struct {
 }
 
 func (l line) errorf(format string, args ...any) error {
-	return fmt.Errorf("trace: read: line %d: %w", l.number, fmt.Errorf(format, args...))
+	return pkg.In("read").Errorf("line %d: %w", l.number, fmt.Errorf(format, args...))
 }
 
 // lines yields the lines of r, and refuses what no form can hold.
@@ -85,7 +85,7 @@ func lines(r io.Reader) iter.Seq2[line, error] {
 			l := line{read.Number, read.Text, read.Ended}
 			switch nul := strings.IndexByte(l.text, 0); {
 			case err != nil:
-				err = fmt.Errorf("trace: read: %w", err)
+				err = pkg.In("read").Errorf("%w", err)
 			case nul >= 0:
 				err = l.errorf("NUL byte at column %d: not a text file; if it is UTF-16, save it as UTF-8", nul+1)
 			case !l.whole && !utf8.ValidString(l.text): // perhaps cut inside a character

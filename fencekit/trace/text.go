@@ -10,8 +10,11 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
+
+const pkg refusal.Op = "trace"
 
 const (
 	magic      = "# fence-log "
@@ -28,7 +31,7 @@ const (
 func Write(w io.Writer, l *Log) error {
 	header, err := headerJSON(l.Header, "")
 	if err != nil {
-		return fmt.Errorf("trace: write: %w", err)
+		return pkg.Errorf("write: %w", err)
 	}
 	first := append([]byte(magic+strconv.Itoa(Version)+" "), header...)
 	return writeLines(w, l, first, func(b []byte, e Event) []byte { return appendEvent(b, e) },
@@ -38,24 +41,24 @@ func Write(w io.Writer, l *Log) error {
 // writeLines is what both forms share: the first line, a checked line an event, the last line.
 func writeLines(w io.Writer, l *Log, first []byte, line func([]byte, Event) []byte, last string) error {
 	if len(first) > MaxLine {
-		return fmt.Errorf("trace: write: header of %d bytes is longer than a line's %d", len(first), MaxLine)
+		return pkg.Errorf("write: header of %d bytes is longer than a line's %d", len(first), MaxLine)
 	}
 	out := bufio.NewWriter(w)
 	out.Write(append(first, '\n')) // a bufio.Writer keeps the first error for Flush
 	var buffer []byte
 	for i, e := range l.Events {
 		if err := l.checkEvent(i, e); err != nil {
-			return fmt.Errorf("trace: write: event #%d: %w", i, err)
+			return pkg.Errorf("write: event #%d: %w", i, err)
 		}
 		buffer = line(buffer[:0], e)
 		if len(buffer) > MaxLine {
-			return fmt.Errorf("trace: write: event #%d: line of %d bytes is longer than %d", i, len(buffer), MaxLine)
+			return pkg.Errorf("write: event #%d: line of %d bytes is longer than %d", i, len(buffer), MaxLine)
 		}
 		out.Write(append(buffer, '\n'))
 	}
 	out.WriteString(last + "\n")
 	if err := out.Flush(); err != nil {
-		return fmt.Errorf("trace: write: %w", err)
+		return pkg.Errorf("write: %w", err)
 	}
 	return nil
 }

@@ -2,7 +2,8 @@ package workflow
 
 import (
 	"context"
-	"fmt"
+
+	"fence/internal/refusal"
 )
 
 // step is what an agent does next: a change at the store, or one of the calls to the provider. The zero step is to stop.
@@ -69,11 +70,11 @@ func Book(ctx context.Context, store Store, provider Provider, trip string) (t T
 			t, err = store.Change(ctx, trip, s.Change)
 		}
 		if err != nil {
-			return t, fmt.Errorf("workflow: %s%s: %w", s.Do, s.call, err)
+			return t, refusal.Op("workflow").Errorf("%s%s: %w", s.Do, s.call, err)
 		}
 	}
 	if t.Status == Unresolved {
-		return t, fmt.Errorf("workflow: %s: %w", trip, ErrUnresolved)
+		return t, refusal.Op("workflow").Errorf("%s: %w", trip, ErrUnresolved)
 	}
 	return t, nil
 }

@@ -2,7 +2,6 @@ package wording
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -57,19 +56,4 @@ func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string
 		return ": " + reasons[0]
 	}
 	return " at any of the values of " + strings.Join(lists.Distinct(deciding), " and ")
-}
-
-var unknown = regexp.MustCompile(`unknown ([a-z ]+) "([^"]*)"[;,] ((?:must be|want)(?: one of| a list of)?) ` +
-	`([a-z+]+(?:,? (?:or )?[a-z+]+)*)`)
-
-// Hinted adds the word that was meant to an error that lists the words there are.
-func Hinted(line string) string {
-	return unknown.ReplaceAllStringFunc(line, func(text string) string {
-		m := unknown.FindStringSubmatch(text)
-		near := frame.Nearest(m[2], strings.FieldsFunc(m[4], func(r rune) bool { return r == ',' || r == ' ' }))
-		if near == "" || near == m[2] {
-			return text
-		}
-		return "unknown " + m[1] + ` "` + m[2] + `"; did you mean "` + near + `"? ` + m[3] + " " + m[4]
-	})
 }

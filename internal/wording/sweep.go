@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"fence/fencekit"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
 	"fence/fencekit/recordings"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // word is name=values.
@@ -32,10 +32,7 @@ func cut(texts, known []string, aliases map[string]string) (all []word, err erro
 		case slices.ContainsFunc(all, func(o word) bool { return o.name == w.name }):
 			return nil, fmt.Errorf("%s is given twice; commas stand between several values", w.name)
 		case !slices.Contains(known, w.name[strings.LastIndex(w.name, ".")+1:]): // P2.offset is a knob of one process
-			hint := ""
-			if near := frame.Nearest(w.name, known); near != "" {
-				hint = fmt.Sprintf("did you mean %q? ", near)
-			}
+			hint := refusal.Hint("did you mean %q? ", w.name, known)
 			return nil, fmt.Errorf("unknown name %q; %sthe names are %s", w.name, hint, strings.Join(known, ", "))
 		}
 		all = append(all, w)

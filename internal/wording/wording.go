@@ -5,7 +5,6 @@
 package wording
 
 import (
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/protocol"
+	"fence/internal/refusal"
 )
 
 // Axis reads the values of a parameter: a list, whose items may be ranges.
@@ -69,10 +69,12 @@ func Like(parameter, name, item string) ([]string, error) {
 		return nil, fmt.Errorf("%s = %q: a range must be from..to/step, such as 0s..2s/250ms", name, item)
 	}
 	x, err := fencekit.Range(parameter, from, to, step)
-	if err != nil {
-		return nil, errors.New(strings.ReplaceAll(err.Error(), parameter+" = ", name+" = "))
+	for _, each := range refusal.Each(err) {
+		if e, ok := each.(*refusal.Error); ok && e.Parameter != "" {
+			e.Parameter = name
+		}
 	}
-	return x.Values, nil
+	return x.Values, err
 }
 
 // Steps returns the values that one value of a knob stands for: those of a range of numbers or durations, or itself.

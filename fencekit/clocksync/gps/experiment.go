@@ -2,7 +2,6 @@ package gps
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"time"
 
@@ -42,7 +41,7 @@ func within[T int | float64 | time.Duration](name string, value, low, high T) er
 	if value >= low && value <= high {
 		return nil
 	}
-	return fmt.Errorf("gps: %s = %v: must be within [%v, %v]", name, value, low, high)
+	return pkg.Errorf("%s = %v: must be within [%v, %v]", name, value, low, high)
 }
 
 // Run makes the fixes. Too few satellites, coplanar ones, and ranges that fit no position at all are errors.

@@ -11,7 +11,7 @@ import (
 // taken to be perfect. Nothing in the signals says which point is right.
 func Range2D(a, b Signal) ([2]Point, error) {
 	if a.From.Z != 0 || b.From.Z != 0 {
-		return [2]Point{}, fmt.Errorf("gps: satellites at Z = %v and %v: must be at 0 for ranging in a plane", a.From.Z, b.From.Z)
+		return [2]Point{}, pkg.Errorf("satellites at Z = %v and %v: must be at 0 for ranging in a plane", a.From.Z, b.From.Z)
 	}
 	if a.From == b.From {
 		return [2]Point{}, fmt.Errorf("%w: both satellites are at %v; they must be apart", ErrGeometry, a.From)
@@ -30,7 +30,7 @@ func Range3D(a, b, c Signal) ([2]Point, error) {
 		return [2]Point{}, err
 	}
 	if least := min(a.Range, b.Range, c.Range); least < 0 {
-		return [2]Point{}, fmt.Errorf("gps: range = %v m: must not be negative with a perfect clock", least)
+		return [2]Point{}, pkg.Errorf("range = %v m: must not be negative with a perfect clock", least)
 	}
 	u, v := r3.Sub(b.From, a.From), r3.Sub(c.From, a.From)
 	normal := r3.Cross(u, v)

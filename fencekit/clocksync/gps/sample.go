@@ -2,7 +2,6 @@ package gps
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"time"
 
@@ -22,7 +21,7 @@ const (
 // up to 1,000 m.
 func Sample(stream *dist.Stream, satellites int, noise float64) (clockError, bound time.Duration, err error) {
 	if !(noise >= 0 && noise <= mostNoise) {
-		return 0, 0, fmt.Errorf("gps: noise = %v m: must be within [0, %d]", noise, mostNoise)
+		return 0, 0, pkg.Errorf("noise = %v m: must be within [0, %d]", noise, mostNoise)
 	}
 	for { // few tries are needed, even with four satellites
 		sky, err := NewSky(stream, satellites, "random")

@@ -1,7 +1,6 @@
 package gps
 
 import (
-	"fmt"
 	"math"
 	"strings"
 	"time"
@@ -53,7 +52,7 @@ func Geometries() []string { return []string{"spread", "random", "street", "clus
 //	coplanar  all at one elevation, where height and clock cannot be told apart
 func NewSky(stream *dist.Stream, satellites int, geometry string) (Sky, error) {
 	if satellites < 1 || satellites > mostSatellites {
-		return nil, fmt.Errorf("gps: satellites = %d: must be within [1, %d]", satellites, mostSatellites)
+		return nil, pkg.Errorf("satellites = %d: must be within [1, %d]", satellites, mostSatellites)
 	}
 	sky := make(Sky, satellites)
 	for i := range sky {
@@ -72,7 +71,7 @@ func NewSky(stream *dist.Stream, satellites int, geometry string) (Sky, error) {
 		case "coplanar":
 			sky[i] = Satellite{360 * share, 40}
 		default:
-			return nil, fmt.Errorf("gps: geometry = %q: must be one of %s", geometry, strings.Join(Geometries(), ", "))
+			return nil, pkg.Errorf("geometry = %q: must be one of %s", geometry, strings.Join(Geometries(), ", "))
 		}
 	}
 	return sky, nil

@@ -7,9 +7,13 @@ import (
 	"slices"
 	"time"
 
+	"fence/internal/refusal"
+
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/spatial/r3"
 )
+
+const pkg refusal.Op = "gps"
 
 // C is the speed of light in metres a second.
 const C = 299_792_458
@@ -55,9 +59,9 @@ func (f Fix) DOP() DOP {
 
 // The reasons why signals give no fix.
 var (
-	ErrTooFew       = errors.New("gps: too few satellites")
-	ErrGeometry     = errors.New("gps: bad geometry")
-	ErrInconsistent = errors.New("gps: the ranges contradict each other")
+	ErrTooFew       = pkg.Errorf("too few satellites")
+	ErrGeometry     = pkg.Errorf("bad geometry")
+	ErrInconsistent = pkg.Errorf("the ranges contradict each other")
 )
 
 const (
@@ -93,7 +97,7 @@ func SolveTrustingClock(signals []Signal) (Fix, error) {
 // blame, the error is ErrInconsistent. n ranges that each err by at most e never exceed a tolerance of e√n.
 func SolveChecked(signals []Signal, tolerance float64) (Fix, error) {
 	if !(tolerance >= precision) {
-		return Fix{}, fmt.Errorf("gps: tolerance = %v m: must be %v or more", tolerance, precision)
+		return Fix{}, pkg.Errorf("tolerance = %v m: must be %v or more", tolerance, precision)
 	}
 	if fix, err := Solve(signals); !errors.Is(err, ErrInconsistent) && fix.Residual <= tolerance {
 		return fix, err
@@ -119,11 +123,11 @@ func usable(signals []Signal, least int, unknowns string) error {
 	case n < least:
 		return fmt.Errorf("%w: found %d; %s need %d", ErrTooFew, n, unknowns, least)
 	case n > mostSatellites:
-		return fmt.Errorf("gps: %d satellites: must be %d at most", n, mostSatellites)
+		return pkg.Errorf("%d satellites: must be %d at most", n, mostSatellites)
 	}
 	for i, s := range signals {
 		if size := r3.Norm2(s.From) + s.Range*s.Range; math.IsNaN(size) || math.IsInf(size, 0) {
-			return fmt.Errorf("gps: satellite %d: position %v, range %v: must be finite", i+1, s.From, s.Range)
+			return pkg.Errorf("satellite %d: position %v, range %v: must be finite", i+1, s.From, s.Range)
 		}
 	}
 	return nil

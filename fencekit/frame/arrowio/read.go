@@ -13,8 +13,11 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
+
+const pkg refusal.Op = "arrowio"
 
 // Read reads an Arrow IPC file or stream, whichever the first bytes say, to its end. It refuses more than MaxBytes of
 // input, and cells that would take more than MaxBytes. Damage, a column of a type that frames do not have, a number
@@ -34,13 +37,13 @@ func read(r io.Reader, limit int64) (frame.Frame, map[string]string, error) {
 	data, err := io.ReadAll(io.LimitReader(r, limit+1))
 	switch {
 	case err != nil:
-		return frame.Frame{}, nil, fmt.Errorf("arrowio: read: %w", err)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("%w", err)
 	case int64(len(data)) > limit:
-		return frame.Frame{}, nil, fmt.Errorf("arrowio: read: more than %d bytes, the most that is read", limit)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("more than %d bytes, the most that is read", limit)
 	}
 	f, metadata, err := decode(data, limit)
 	if err != nil {
-		return frame.Frame{}, nil, fmt.Errorf("arrowio: read: %w", err)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("%w", err)
 	}
 	return f, metadata, nil
 }
@@ -104,7 +107,7 @@ func drain(next func() (arrow.RecordBatch, error)) ([]arrow.RecordBatch, error) 
 func Frame(r arrow.RecordBatch) (frame.Frame, error) {
 	f, err := frameOf(r.Schema(), []arrow.RecordBatch{r}, &budget{Budget: columnar.Budget{Limit: MaxBytes}})
 	if err != nil {
-		return frame.Frame{}, fmt.Errorf("arrowio: frame: %w", err)
+		return frame.Frame{}, pkg.Errorf("frame: %w", err)
 	}
 	return f, nil
 }

@@ -24,7 +24,7 @@ import (
 func Record(f frame.Frame) (arrow.RecordBatch, error) {
 	record, err := record(f, nil)
 	if err != nil {
-		return nil, fmt.Errorf("arrowio: record: %w", err)
+		return nil, pkg.Errorf("record: %w", err)
 	}
 	return record, nil
 }

@@ -1,7 +1,6 @@
 package arrowio
 
 import (
-	"fmt"
 	"io"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -36,7 +35,7 @@ type recordWriter interface {
 func write(f frame.Frame, metadata map[string]string, open func(*arrow.Schema) (recordWriter, error)) error {
 	r, err := record(f, metadata)
 	if err != nil {
-		return fmt.Errorf("arrowio: write: %w", err)
+		return pkg.In("write").Errorf("%w", err)
 	}
 	w, err := open(r.Schema())
 	if err == nil {
@@ -46,7 +45,7 @@ func write(f frame.Frame, metadata map[string]string, open func(*arrow.Schema) (
 		err = w.Close()
 	}
 	if err != nil {
-		return fmt.Errorf("arrowio: write: %w", err)
+		return pkg.In("write").Errorf("%w", err)
 	}
 	return nil
 }

@@ -15,8 +15,11 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/internal/columnar"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
+
+const pkg refusal.Op = "parquetio"
 
 // Read reads a Parquet file of the given size. It refuses one of more than MaxBytes, and cells that would take more
 // than MaxBytes. Damage, a column of a type that frames do not have, a number that does not fit, text that is not
@@ -35,15 +38,15 @@ func ReadWith(r io.ReaderAt, size int64) (frame.Frame, map[string]string, error)
 
 func read(r io.ReaderAt, size, limit int64) (frame.Frame, map[string]string, error) {
 	if size < 0 || size > limit {
-		return frame.Frame{}, nil, fmt.Errorf("parquetio: read: %d bytes, of which at most %d are read", size, limit)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("%d bytes, of which at most %d are read", size, limit)
 	}
 	data := make([]byte, size)
 	if n, err := r.ReadAt(data, 0); n < len(data) {
-		return frame.Frame{}, nil, fmt.Errorf("parquetio: read: %d of %d bytes: %w", n, size, err)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("%d of %d bytes: %w", n, size, err)
 	}
 	f, metadata, err := decode(data, limit)
 	if err != nil {
-		return frame.Frame{}, nil, fmt.Errorf("parquetio: read: %w", err)
+		return frame.Frame{}, nil, pkg.In("read").Errorf("%w", err)
 	}
 	return f, metadata, nil
 }

@@ -38,7 +38,7 @@ func WriteWith(w io.Writer, f frame.Frame, metadata map[string]string) error {
 func writeGroups(w io.Writer, f frame.Frame, metadata map[string]string, most int) error {
 	cols := lists.Map(f.Columns(), func(name string) frame.Column { return frame.Must(f.Column(name)) })
 	if err := errors.Join(check(f, cols), columnar.CheckMetadata(metadata, SchemaKey, "schema")); err != nil {
-		return fmt.Errorf("parquetio: write: %w", err)
+		return pkg.In("write").Errorf("%w", err)
 	}
 	schema, err := json.Marshal(f.Schema())
 	if err == nil {
@@ -49,7 +49,7 @@ func writeGroups(w io.Writer, f frame.Frame, metadata map[string]string, most in
 		err = writeColumns(parquet.NewGenericWriter[any](w, options...), cols, f.Rows(), most)
 	}
 	if err != nil {
-		return fmt.Errorf("parquetio: write: %w", err)
+		return pkg.In("write").Errorf("%w", err)
 	}
 	return nil
 }

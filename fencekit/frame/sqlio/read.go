@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // ReadOptions says how rows are read. The zero ReadOptions takes every row and every column as it comes.
@@ -144,10 +145,7 @@ func checkReadOptions(names []string, o ReadOptions) error {
 			errs = append(errs, fmt.Errorf("column %q of Kinds: %v is no kind", name, kind))
 		}
 		if !slices.Contains(names, name) {
-			near := ""
-			if n := frame.Nearest(name, names); n != "" {
-				near = fmt.Sprintf(", the nearest is %q", n)
-			}
+			near := refusal.Hint(", the nearest is %q", name, names)
 			errs = append(errs, fmt.Errorf("no column %q to give a kind%s; there are %s", name, near, strings.Join(names, ", ")))
 		}
 	}

@@ -8,7 +8,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "atomicity"
 
 // Method is how a store keeps transactions whole.
 type Method string
@@ -54,12 +58,12 @@ func Open(dir string, m Method, items ...string) (*Store, error) {
 
 func open(dir string, m Method, items []string, through func(*os.File) file) (_ *Store, err error) {
 	if m != Workspace && m != Log && m != LogBehind {
-		return nil, fmt.Errorf("atomicity: method %q: must be %s, %s or %s", m, Workspace, Log, LogBehind)
+		return nil, pkg.Errorf("method %q: must be %s, %s or %s", m, Workspace, Log, LogBehind)
 	}
 	s := &Store{items: slices.Clone(items)}
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("atomicity: %s: %w", filepath.Join(dir, JournalName), errors.Join(err, s.Close()))
+			err = pkg.Errorf("%s: %w", filepath.Join(dir, JournalName), errors.Join(err, s.Close()))
 		}
 	}()
 	for i, item := range items {
@@ -110,7 +114,7 @@ func (s *Store) place(item string) (int, error) {
 	if i := slices.Index(s.items, item); i >= 0 {
 		return i, nil
 	}
-	return 0, fmt.Errorf("atomicity: unknown item %q: must be one of %s", item, strings.Join(s.items, ", "))
+	return 0, pkg.Errorf("unknown item %q: must be one of %s", item, strings.Join(s.items, ", "))
 }
 
 // Get returns an item as the open transaction sees it, or as it is committed.
@@ -122,7 +126,7 @@ func (s *Store) Get(item string) (int64, error) {
 	return s.by.get(i), nil
 }
 
-var errNoTransaction = errors.New("atomicity: no transaction is open: must begin one first")
+var errNoTransaction = pkg.Errorf("no transaction is open: must begin one first")
 
 // Set changes an item in the open transaction.
 func (s *Store) Set(item string, value int64) error {

@@ -19,6 +19,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 	"fence/live/backend"
 	"fence/live/replay"
 	"fence/live/worker"
@@ -69,7 +70,7 @@ func noUnknownCommand(cmd *cobra.Command, args []string) error {
 			names = append(names, c.Name())
 		}
 	}
-	return fmt.Errorf("unknown command %q; %sfence-live -h lists them", args[0], shell.Hint("did you mean %q? ", args[0], names))
+	return fmt.Errorf("unknown command %q; %sfence-live -h lists them", args[0], refusal.Hint("did you mean %q? ", args[0], names))
 }
 
 // newLockClient is the command as which a comparison starts this program for each client.

@@ -16,9 +16,9 @@ import (
 	"strings"
 
 	house "fence"
-	"fence/cmd/shell"
 	"fence/fencekit/frame"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // examples are the notebooks without their outputs, which would double the program's size. make notebooks writes them.
@@ -71,7 +71,7 @@ func findPlace(target string) (place, error) {
 		p.notebook = filepath.Join(p.examples, name)
 	default:
 		return place{}, fmt.Errorf("%s: there is no such notebook;%s fence lab alone opens the folder, where you can make one",
-			target, shell.Hint(" did you mean the example %q?", name, exampleNames()))
+			target, refusal.Hint(" did you mean the example %q?", name, exampleNames()))
 	}
 	return p, nil
 }
