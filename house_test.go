@@ -57,7 +57,7 @@ var layers = [][]string{
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
-	"internal/table imports internal/lists",
+	"internal/table imports internal/lists", "internal/refusal imports internal/lists",
 
 	"fencekit/dist imports fencekit/internal/sheet", // it reads tables by the same rules as package recordings
 
@@ -70,6 +70,7 @@ var sameLayer = []string{
 	"fencekit/protocol imports fencekit/sim",     // it is what families on the simulator share
 	"fencekit/protocol imports fencekit/audit",   // whose verdicts their rules give
 	"fencekit/protocol imports fencekit/sweep",   // and whose costs are counted over many runs
+	"fencekit/applog imports fencekit/audit",     // which knows what a misspelt event may mean
 	"fencekit/txn imports fencekit/txn/workload", // which it shares with the deadlock family
 	"fencekit/txn imports fencekit/txn/history",  // which judges its logs
 	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",

@@ -1,7 +1,7 @@
 package plots
 
 import (
-	"strings"
+	"math"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
@@ -15,7 +15,7 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f, err = frame.Where(f, "series", func(name string) bool { return !strings.HasPrefix(name, "longest") }); err != nil {
+	if f, err = frame.Where(f, "lost_per_year", func(n float64) bool { return !math.IsNaN(n) }); err != nil { // the longest pause
 		return nil, err
 	}
 	marks := []Reference{{At: a.Lease.Lasts.Seconds(), Upright: true, Label: "today, " + renewal.Seconds(a.Lease.Lasts)}}

@@ -32,7 +32,7 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	lanes.Title, lanes.ByOrder, lanes.incident = literal(display.Cut(c.Account[0], 300)), !l.IsLease(), true
+	lanes.Title, lanes.ByOrder, lanes.incident = literal(display.Cut(c.Headline, 300)), !l.IsLease(), true
 	if c.Number > 0 {
 		lanes.Legend = fmt.Sprintf("case %d of %d", c.Number, len(s.Cases))
 	}
@@ -61,31 +61,28 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 
 // caseOf returns what to draw, with at least one step if the log has an event.
 func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
-	c := audit.Case{Account: []string{"The audit has no finding."}}
+	c := audit.Case{Headline: "The audit has no finding.", Event: -1}
 	switch near := s.Closest; {
 	case number > 0:
 		c = s.Cases[number-1]
 	case len(s.Cases) > 0:
 		c = s.Worst(1)[0]
 	case s.Report.Unless != "":
-		c.Account[0] = "The audit has no finding, unless " + s.Report.Unless + "."
+		c.Headline = "The audit has no finding, unless " + s.Report.Unless + "."
 	case near != nil:
-		c.Account[0] = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
+		c.Headline = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
 			briefly(near.Delay), l.When(near.At), l.Events[near.Event].First("by"), l.Events[near.Victim].First("by"))
 		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{"closest call"}}, {Event: near.Victim}}
 	case !slices.ContainsFunc(s.Report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK }):
-		c.Account[0] = "The log lacks what the audit needs for a verdict."
+		c.Headline = "The log lacks what the audit needs for a verdict."
 	}
 	if len(c.Steps) == 0 {
 		c.Steps = lists.Map(lists.UpTo(min(shortLog, len(l.Events))), func(seq int) audit.Step { return audit.Step{Event: seq} })
 	}
-	if len(c.Account) > 1 && c.Counters[0] == "gap" { // the damage is what comes of it
-		c.Account = c.Account[1:]
-	}
-	// A long case is drawn around the damage that its first sentence tells.
-	told := slices.IndexFunc(c.Steps, func(x audit.Step) bool { return strings.Contains(c.Account[0], "At "+l.When(x.At)+",") })
-	if told >= 0 && c.Steps[told].At >= time.Minute && l.Header.Origin.IsZero() { // the axis is not in ms then
-		c.Account = []string{strings.Replace(c.Account[0], " ms,", " ms ("+briefly(c.Steps[told].At)+"),", 1)}
+	told := slices.IndexFunc(c.Steps, func(x audit.Step) bool { return x.Event == c.Event }) // a long case is drawn around it
+	if told >= 0 && c.Steps[told].At >= time.Minute && l.Header.Origin.IsZero() {            // the axis is not in ms then
+		at := c.Steps[told].At
+		c.Headline = strings.Replace(c.Headline, l.When(at), l.When(at)+" ("+briefly(at)+")", 1)
 	}
 	end := min(len(c.Steps), max(shortLog, told+shortLog/3))
 	c.Steps = c.Steps[max(0, end-shortLog):end]

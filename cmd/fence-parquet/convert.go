@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
+	cells "fence/internal/table"
 	"fence/internal/textfile"
 )
 
@@ -64,10 +65,7 @@ func (c *conversion) run(args []string) error {
 	for _, remark := range t.Remarks() {
 		fmt.Fprintf(c.a.stderr, "fence-parquet: %s: %s\n", frame.Printable(args[0], false), remark)
 	}
-	cautious := func(remark string) bool {
-		return strings.Contains(remark, "is kept") || strings.HasSuffix(remark, "or units")
-	}
-	if !c.sheet && slices.ContainsFunc(t.Remarks(), cautious) {
+	if !c.sheet && slices.ContainsFunc(t.Remarks(), cells.IsCautious) {
 		c.a.say("with --sheet, totals that add up are left out, and cells such as 12 ms are read as durations")
 	}
 	if to == "" {

@@ -121,8 +121,7 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 		return err
 	}
 	p.Lease = q.Lease
-	limitsWork := p.Retry == 0 || p.MaxSection > 0
-	if c.pauses == nil && c.outages == nil && q.Target == 0 && (p.Work.IsZero() || !limitsWork) {
+	if c.pauses == nil && c.outages == nil && q.Target == 0 && (p.Work.IsZero() || !p.LimitsWork()) {
 		return c.promises(&p)
 	}
 	if example := renewal.Presets()[i].Section; example > 0 && !fs.Changed("section") && q.Target > 0 {

@@ -154,6 +154,7 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 	if result != nil {
 		r.messages, r.verdict = result.Messages, result.Verdict
 	}
+	l = l.Frozen() // its rules and measures share their passes
 	verdicts := x.f.Judge(l, protocol.Ended(l))
 	r.excuses = x.f.Excuses(x.name, l, verdicts)
 	for _, v := range verdicts {
@@ -166,10 +167,7 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 		r.measured = x.f.Summary(l)
 		return r
 	}
-	hangs := false
-	for i, rule := range x.f.Rules {
-		hangs = hangs || rule.Waiting && verdicts[i].Outcome == audit.Violated
-	}
+	hangs := x.f.Hangs(verdicts)
 	if hangs {
 		r.measured = []string{"the run hangs, so it has no cost or speed"}
 	}

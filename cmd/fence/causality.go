@@ -422,7 +422,7 @@ func (c *causality) noted() (notes []string) {
 			whose = "the file"
 		}
 		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !c.traces.TrustStatus &&
-			strings.Contains(text, ": by the timestamps") {
+			e.First("doubt") == "timestamps" {
 			text += "; --trust-status decides by the status of the call instead"
 		}
 		notes = append(notes, "note: "+whose+": "+text)

@@ -285,7 +285,7 @@ func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
 	if len(pages) == 1 {
 		return o.figureFrom(from, pages[0])
 	}
-	o.look.height = 0 // of each page what its lanes need
+	o.look.height, o.look.title = 0, "" // each page has what its lanes need, and the title with its number
 	if err := o.pages(from, pages); err != nil {
 		return err
 	}

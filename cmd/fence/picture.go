@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -165,10 +166,7 @@ func (l *look) length(name, text string, least float64) (vg.Length, error) {
 
 // on gives a figure the look that the flags ask for.
 func (l *look) on(f *plots.Figure) {
-	f.Theme, f.DPI = l.theme, l.dpi
-	if !strings.HasPrefix(f.Title, l.title) { // that of a page has its number too
-		f.Title = l.title
-	}
+	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
 	if l.width != 0 {
 		f.Width = l.width
 	}

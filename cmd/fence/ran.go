@@ -151,7 +151,7 @@ func (r *scenarioRun) write(run *ran) error {
 // ending says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.
 func (run *ran) ending() audit.Verdict {
 	v := run.verdict
-	if r := run.result; r != nil && v.Outcome == audit.OK && v.Sentence == r.Verdict.Sentence {
+	if r := run.result; r != nil && v.Outcome == audit.OK && v.Property == r.Verdict.Property {
 		v.Sentence = fmt.Sprintf("nothing was left to happen at %v", r.End)
 	}
 	return v

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"fence/fencekit/frame"
+	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 	"fence/internal/table"
@@ -83,11 +83,8 @@ func (r *reader) setWords(entries []string) error {
 			return fmt.Errorf("words = %q: must be WORD=EVENT, such as acquired=grant, and name each word once", textfile.Clip(entry))
 		}
 		// The holds that are filled in depend on the words, so the audit could not tell later what a slip has changed.
-		if !kind.Known() {
-			known := lists.Map(trace.Kinds(), func(k trace.Kind) string { return string(k) })
-			if near := frame.Nearest(strings.ToLower(string(kind)), known); near != "" {
-				return fmt.Errorf("words = %q: there is no such event; did you mean %s?", textfile.Clip(entry), near)
-			}
+		if near := audit.Nearest(kind); near != "" && !kind.Known() {
+			return fmt.Errorf("words = %q: there is no such event; did you mean %s?", textfile.Clip(entry), near)
 		}
 		r.words[word] = kind
 	}

@@ -225,7 +225,7 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 	if x := worst.hold; x != nil && x.failed() {
 		c.Account = slices.Insert(c.Account, 0, h.sayHold(x))
 	}
-	c.Account = slices.Insert(c.Account, 0, said)
+	c.Account, c.Event = slices.Insert(c.Account, 0, said), worst.seq
 	said = "None of the guards that could be computed stops " + them + "."
 	if names := s.guardsIn(stoppedBy); names != nil {
 		said = fmt.Sprintf("Guards that stop %s: %s.", them, strings.Join(names, ", "))

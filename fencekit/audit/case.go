@@ -21,6 +21,9 @@ type Case struct {
 	Counters   []string  `json:"counts_as"`  // of its findings, each once
 	Prevention []string  `json:"prevention"` // what would have prevented it
 	Findings   []Finding `json:"-"`
+	// Headline is the paragraph of the account that tells the damage, and Event the step at which that was done, or -1.
+	Headline string `json:"-"`
+	Event    int    `json:"-"`
 }
 
 // Step is one event of a case.
@@ -43,7 +46,7 @@ func (s *Story) cases(findings []Finding) []Case {
 	}
 	background := backgroundOf(s.log)
 	for i, group := range s.groups(findings) {
-		c := Case{Number: i + 1, Findings: group, Prevention: []string{}, Steps: []Step{}}
+		c := Case{Number: i + 1, Findings: group, Prevention: []string{}, Steps: []Step{}, Event: s.completing(group[0])}
 		var events []int
 		completes := map[int][]string{}
 		for _, f := range group {
@@ -55,7 +58,7 @@ func (s *Story) cases(findings []Finding) []Case {
 		if s.history.finished {
 			events = append(events, s.explain(&c, ascending(events))...)
 		}
-		explained := c.Account != nil
+		explained, lead := c.Account != nil, 0
 		for _, f := range group {
 			if slices.Contains(c.Counters, f.Counter) {
 				continue
@@ -66,10 +69,14 @@ func (s *Story) cases(findings []Finding) []Case {
 			} else if !explained || !slices.Contains(toldByHolds, f.Counter) {
 				c.Account = append(c.Account, "At "+s.log.When(f.At)+", "+f.Sentence+".")
 			}
+			if !explained && len(c.Counters) == 2 && c.Counters[0] == versionMeanings[versionGap].name { // the damage comes of it
+				lead, c.Event = len(c.Account)-1, s.completing(f)
+			}
 			if remedy := Remedy(f.Counter); remedy != "" {
 				c.Prevention = append(c.Prevention, remedy)
 			}
 		}
+		c.Headline = c.Account[lead]
 		c.Account, c.Prevention = unique(c.Account), unique(c.Prevention)
 		for _, seq := range ascending(append(events, background.around(s.log, events)...)) {
 			e := s.log.Events[seq]

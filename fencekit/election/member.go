@@ -1,7 +1,6 @@
 package election
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -9,6 +8,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // Algorithm is how processes agree on a leader: the part of one process. It calls [Member.Follow] where it learns who has won. With
@@ -177,11 +177,7 @@ func (m *Member) Timeout(env *sim.Env, timer string) {
 	case "write":
 		m.writer.write(env, m)
 	default:
-		by, has := m.by.(timed)
-		if !has {
-			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", m.by, timer))
-		}
-		by.Timeout(env, m, timer)
+		refusal.Timed[timed](m.by, timer, "*sim.Env, *election.Member, string").Timeout(env, m, timer)
 	}
 }
 

@@ -77,7 +77,7 @@ func (t *csvTable) infer(j int, cells *textCells, gap func(string, uint8) bool) 
 		}
 	}
 	if t.text.Ignore(j); numbers >= words {
-		why = cmp.Or(why, refused, errors.New("as numbers its cells would lose zeros, digits, separators or units"))
+		why = cmp.Or(why, refused, errors.New(table.Lossy))
 		t.remarks = append(t.remarks, fmt.Sprintf("column %s is read as text: %v", quoted(t.columns[j].name), why))
 	}
 	return Column{}, false

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // Algorithm is the part of one process: it sends what the member multicasts, and calls [Member.Deliver] when a message may be
@@ -135,11 +136,7 @@ func (m *Member) Timeout(env *sim.Env, timer string) {
 		m.post(env)
 		m.rest(env)
 	default:
-		by, has := m.by.(timed)
-		if !has {
-			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", m.by, timer))
-		}
-		by.Timeout(env, m, timer)
+		refusal.Timed[timed](m.by, timer, "*sim.Env, *multicast.Member, string").Timeout(env, m, timer)
 	}
 }
 

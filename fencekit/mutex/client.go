@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // Algorithm is how a process gets into the section: the part of one process. It calls [Client.Enter] when the process may enter.
@@ -135,11 +136,7 @@ func (c *Client) Timeout(env *sim.Env, timer string) {
 		c.by.Leave(env, c)
 		c.rest(env)
 	default:
-		by, has := c.by.(timed)
-		if !has {
-			panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout", c.by, timer))
-		}
-		by.Timeout(env, c, timer)
+		refusal.Timed[timed](c.by, timer, "*sim.Env, *mutex.Client, string").Timeout(env, c, timer)
 	}
 }
 

@@ -288,7 +288,7 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		}
 		r.Log = r.Log.Frozen()
 		violations, hangs := f.violations(a, r.Log, row.judged)
-		if isBlocked(r) { // it hangs like a run that falls silent
+		if r.Verdict.Outcome != audit.OK && Ended(r.Log) { // it is blocked, and hangs like a run that falls silent
 			r.Verdict.Outcome, hangs = audit.OK, true
 		}
 		values := lists.Map(f.Measures, func(m Measure) float64 {

@@ -3,7 +3,6 @@ package protocol
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/sim"
@@ -50,11 +49,6 @@ func (p *unrepeated) Timeout(env *sim.Env, timer string) {
 	p.again = max(0, p.again-1)
 }
 
-// blockedForEver begins the verdict on a run in which only repeats are left. Rules about the end can judge it.
-const blockedForEver = "blocked for ever"
-
-func isBlocked(r *sim.Result) bool { return strings.HasPrefix(r.Verdict.Sentence, blockedForEver) }
-
 // blocked returns the Endless of an algorithm that repeats: a message keeps failing to reach a node that is down or cut off, and
 // nothing else has happened for much longer than any duration of the setting.
 func (f *Family) blocked(s Setting) func(*trace.Log, int) string {
@@ -80,7 +74,8 @@ func (f *Family) blocked(s Setting) func(*trace.Log, int) string {
 		if why == "" || slices.ContainsFunc(quiet[len(quiet)/2:], isLost) || stillFlying(l, from+len(quiet)/2) {
 			return ""
 		}
-		return blockedForEver + ": " + why
+		l.Header.Extra = ended // only repeats are left, so rules about the end can judge it
+		return "blocked for ever: " + why
 	}
 }
 

@@ -40,7 +40,9 @@ func RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	if err != nil || r.Log == nil {
 		return r, err
 	}
-	if (r.Verdict.Outcome == audit.OK || isBlocked(r)) && !isCut(c.Script) {
+	if isCut(c.Script) {
+		r.Log.Header.Extra = c.Header.Extra // even if it is blocked
+	} else if r.Verdict.Outcome == audit.OK {
 		r.Log.Header.Extra = ended
 	}
 	return r, err

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // promises reports whether the algorithm claims to keep a rule.
@@ -31,19 +32,27 @@ func (f *Family) answersFor(a *Algorithm, rule string) bool {
 // are asked for, those without a column stay unknown, except for the rules about waiting: these tell whether the run hangs.
 func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) (values []float64, hangs bool) {
 	var promised []audit.Outcome
+	var verdicts []audit.Verdict
 	for _, r := range f.Rules {
 		v := audit.Verdict{Outcome: audit.Unknown}
 		if all || r.Column != "" || r.Waiting {
 			v = r.judge(l, Ended(l))
 		}
-		hangs = hangs || r.Waiting && v.Outcome == audit.Violated
+		verdicts = append(verdicts, v)
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
 		if f.answersFor(a, r.Name) {
 			promised = append(promised, v.Outcome)
 		}
 	}
 	kept := Ended(l) && len(promised) > 0 && promised[0] == audit.OK
-	return append(values, violation(slices.Contains(promised, audit.Violated), kept)), hangs
+	return append(values, violation(slices.Contains(promised, audit.Violated), kept)), f.Hangs(verdicts)
+}
+
+// Hangs reports whether the verdicts of [Family.Judge] say that somebody waits for ever, so that the run has no cost.
+func (f *Family) Hangs(verdicts []audit.Verdict) bool {
+	return slices.ContainsFunc(lists.UpTo(len(verdicts)), func(i int) bool {
+		return f.Rules[i].Waiting && verdicts[i].Outcome == audit.Violated
+	})
 }
 
 func violation(broken, held bool) float64 {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
 )
 
 // countGaps takes the running time from "Time since last", which is exact. But that also counts from a safepoint whose line was
@@ -15,7 +16,7 @@ func (j *jvm) countGaps() (filtered bool) {
 	}
 	var between time.Duration
 	for _, d := range j.since {
-		between = plus(between, d)
+		between = lists.Plus(between, d)
 	}
 	covered := j.clocks.length()
 	if j.runs != nil {
@@ -27,7 +28,7 @@ func (j *jvm) countGaps() (filtered bool) {
 		covered = max(covered, all.length())
 	}
 	stamped := j.without(covered)
-	filtered = stamped-time.Second > plus(between, between/10)
+	filtered = stamped-time.Second > lists.Plus(between, between/10)
 	if j.Recorded == 0 && filtered {
 		j.Recorded = stamped
 		j.remark("the running time is %.1f s by the time stamps, although the safepoints cover only %.1f s, as in a filtered log: "+
@@ -57,7 +58,7 @@ func (j *jvm) useGaps(filtered bool) {
 				gap = shown
 			}
 		}
-		ends[i] = plus(ends[max(0, i-1)], plus(gap, j.Durations[i]))
+		ends[i] = lists.Plus(ends[max(0, i-1)], lists.Plus(gap, j.Durations[i]))
 	}
 	j.times = sheet.Stamps{At: ends, Side: sheet.End}
 }

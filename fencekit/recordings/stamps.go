@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
 )
 
 // stamps collects what the time stamps of a log say about how long its process ran, and puts them on one line of time.
@@ -108,7 +109,7 @@ func (s *stamps) elapsed() (sum time.Duration) {
 		if r.rotated() {
 			r.to -= r.from
 		}
-		sum = plus(sum, r.to)
+		sum = lists.Plus(sum, r.to)
 	}
 	return sum
 }
@@ -169,12 +170,4 @@ func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
 	if r.times = (sheet.Stamps{At: at, Side: side, Resolution: s.resolution[kind]}); missing > 0 {
 		r.assume("%d without a time stamp are taken to follow the one before at once", missing)
 	}
-}
-
-// plus is a sum of durations that stays at the largest one.
-func plus(a, b time.Duration) time.Duration {
-	if a+b < 0 {
-		return Unbounded
-	}
-	return a + b
 }

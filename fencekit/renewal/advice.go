@@ -67,6 +67,8 @@ type Option struct {
 	Lost  interval.Interval
 	Least float64
 	Note  string // what another lease needs of the system, or what is unsafe about it
+	// InClient says that the client looks or has a gate, which changes only how many writes are late.
+	InClient bool
 }
 
 // Gate is the option of a gate that closes once the elector has noticed its loss.
@@ -94,7 +96,7 @@ func (q *Question) Validate() error {
 		q.WriteTakes, q.WriteEvery)
 	f.add(q.Margin < 0 || q.Margin >= l.Lasts, "margin = %v: must be at least 0s and below lease = %v", q.Margin, l.Lasts)
 	f.add(!(q.Target >= 0) || math.IsInf(q.Target, 1), "target = %v: must be a number of losses a year", q.Target)
-	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.limitsWork(),
+	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.LimitsWork(),
 		"pauses: no recording; must have one at least, or one of "+
 			"outages: this lease is renewed, so that no work is too long for it")
 	const timeless = `%s = %q: does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`
@@ -156,7 +158,7 @@ func (a *Advice) remedies() {
 	// remedy changes only how many writes are late, and after which takeovers.
 	remedy := func(name string, both func(*cause) chances, sent func(time.Duration) float64) {
 		o := now
-		o.Name = name
+		o.Name, o.InClient = name, true
 		o.Stale, o.Each = t.stale(both, sent)
 		a.add(t, o)
 	}
@@ -246,5 +248,5 @@ func writes(pause, lingers, every time.Duration) float64 {
 	if rest == 0 {
 		return float64(n)
 	}
-	return float64(n) + min(1, float64(sum(pause, rest))/float64(every))
+	return float64(n) + min(1, float64(lists.Plus(pause, rest))/float64(every))
 }

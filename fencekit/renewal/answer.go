@@ -85,7 +85,7 @@ func (a *Advice) notLookedAt() string {
 	if a.outages.records == nil && a.Lease.Retry > 0 {
 		all = append(all, "outages of the lock service, which is taken to be reachable (--outages)")
 	}
-	if a.Lease.limitsWork() && a.Lease.Work.IsZero() {
+	if a.Lease.LimitsWork() && a.Lease.Work.IsZero() {
 		all = append(all, "sections longer than "+Span(a.Lease.Section)+" (--section takes a distribution or a file)")
 	}
 	all = append(all, "clocks that jump", "a network that cuts off only the holder")

@@ -103,7 +103,7 @@ func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *
 		if n := len(all); s.Timed && n > 0 {
 			last := &all[n-1]
 			if ahead += max(0, next.at-last.at-last.lasts); ahead < room {
-				last.lasts, last.stops = max(last.lasts, sum(next.at-last.at, next.lasts)), last.stops+1
+				last.lasts, last.stops = max(last.lasts, lists.Plus(next.at-last.at, next.lasts)), last.stops+1
 				ahead = max(0, ahead-next.lasts)
 				continue
 			}
@@ -113,12 +113,9 @@ func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *
 	return newCourse(all)
 }
 
-// sum stays at the largest duration.
-func sum(a, b time.Duration) time.Duration { return min(a, never-b) + b }
-
 // stopsOf is a recording that has no times.
 func stopsOf(r dist.Recording) recordings.Stops {
-	s := recordings.Stops{Name: r.Name, Over: sum(r.Recorded, total(r.Durations)), Stops: make([]recordings.Stop, len(r.Durations))}
+	s := recordings.Stops{Name: r.Name, Over: lists.Plus(r.Recorded, total(r.Durations)), Stops: make([]recordings.Stop, len(r.Durations))}
 	for i, d := range r.Durations {
 		s.Stops[i] = recordings.Stop{Least: d, Most: d, Count: 1}
 	}
@@ -127,7 +124,7 @@ func stopsOf(r dist.Recording) recordings.Stops {
 
 func total(all []time.Duration) (d time.Duration) {
 	for _, each := range all {
-		d = sum(d, each)
+		d = lists.Plus(d, each)
 	}
 	return d
 }
@@ -135,7 +132,7 @@ func total(all []time.Duration) (d time.Duration) {
 // jobs is the evidence on sections that are too long by themselves. They come back to back, unless their file says over which time
 // they were recorded.
 func (l *Lease) jobs(lengths []length) evidence {
-	if !l.limitsWork() {
+	if !l.LimitsWork() {
 		return evidence{}
 	}
 	if r, is := l.recordedWork(); is {

@@ -104,8 +104,8 @@ func (l *Lease) checkRelations(f *faults) {
 		"renewal ends the leadership; that is client-go's rule, and the preset patroni has its own", l.Deadline, jitter, l.Retry)
 }
 
-// limitsWork reports whether a section can be too long by itself.
-func (l *Lease) limitsWork() bool {
+// LimitsWork reports whether a section can be too long by itself.
+func (l *Lease) LimitsWork() bool {
 	return l.Retry == 0 || l.MaxSection > 0 && (l.Section > 0 || !l.Work.IsZero())
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/lists"
 )
 
 // lines are sentences in which lengths of time are written in seconds.
@@ -55,9 +56,14 @@ func (l *Lease) InForce() (granted Lease, warnings []string) {
 	return granted, append(unsafe, changed...)
 }
 
-// Relations says what the settings promise while no process is paused: of each line, the settings stand before the colon.
+// Relations has the rows of [Lease.Promises] as lines: the settings stand before the colon.
 func (l *Lease) Relations() []string {
-	var out lines
+	return lists.Map(l.Promises(), func(row []string) string { return strings.Join(row, ": ") })
+}
+
+// Promises says what the settings promise while no process is paused: a row has some settings, and then their promise.
+func (l *Lease) Promises() [][]string {
+	var out lines // with a tab between the cells
 	switch own := l.rules().relations; {
 	case own != nil && l.Retry > 0:
 		own(l, &out)
@@ -65,39 +71,39 @@ func (l *Lease) Relations() []string {
 		l.electorRelations(&out)
 	case l.Retry > 0:
 		// A millisecond, because a third of 10 s is rounded down.
-		out.add("lease %v > retry %v: %s in a row may fail", l.Lasts, l.Retry,
+		out.add("lease %v > retry %v\t%s in a row may fail", l.Lasts, l.Retry,
 			frame.Counted(int((l.Lasts-time.Millisecond)/l.Retry-1), "renewal"))
 	case !l.Work.IsZero() || l.outlasted():
-		out.add("lease %v: the lock is never renewed, so work of more than %v loses it", l.Lasts, l.valid())
+		out.add("lease %v\tthe lock is never renewed, so work of more than %v loses it", l.Lasts, l.valid())
 	case l.Redlock:
-		out.add("section %v < %v: the lease of %v, less 1 %% and 2 ms for clocks that run apart, and less what locking takes",
+		out.add("section %v < %v\tthe lease of %v, less 1 %% and 2 ms for clocks that run apart, and less what locking takes",
 			l.Section, l.valid(), l.Lasts)
 	default:
-		out.add("section %v < lease %v: the lock is never renewed, so longer work loses it", l.Section, l.Lasts)
+		out.add("section %v < lease %v\tthe lock is never renewed, so longer work loses it", l.Section, l.Lasts)
 	}
 	if l.MaxSection > 0 {
-		out.add("max.poll.interval.ms %v: a longer batch loses its partitions, whatever the heartbeats say", l.MaxSection)
+		out.add("max.poll.interval.ms %v\ta longer batch loses its partitions, whatever the heartbeats say", l.MaxSection)
 	}
 	if l.Delay > 0 {
-		out.add("lock-delay %v: so long nobody gets a lock whose holder was lost", l.Delay)
+		out.add("lock-delay %v\tso long nobody gets a lock whose holder was lost", l.Delay)
 	}
-	return out
+	return lists.Map(out, func(row string) []string { return strings.Split(row, "\t") })
 }
 
 func (l *Lease) electorRelations(out *lines) {
-	const cutOff = "deadline + retry = %v: a leader that is cut off may go on so long after its last renewal, "
+	const cutOff = "deadline + retry = %v\ta leader that is cut off may go on so long after its last renewal, "
 	if l.overlaps() {
-		out.add("lease %v > deadline %v: client-go accepts that, but it is not enough", l.Lasts, l.Deadline)
+		out.add("lease %v > deadline %v\tclient-go accepts that, but it is not enough", l.Lasts, l.Deadline)
 		out.add(cutOff+"so two can lead with perfect clocks", l.Deadline+l.Retry)
 	} else {
-		out.add("lease %v > deadline %v: clocks may run apart by %v in a lease, or one %.3g times as fast as another",
+		out.add("lease %v > deadline %v\tclocks may run apart by %v in a lease, or one %.3g times as fast as another",
 			l.Lasts, l.Deadline,
 			l.Lasts-l.Deadline, float64(l.Lasts)/float64(l.Deadline))
 		out.add(cutOff+"so count on %.3g times only", l.Deadline+l.Retry, float64(l.Lasts)/float64(l.Deadline+l.Retry))
 	}
-	out.add("deadline %v > %v × retry %v: the lock service may be away for %v", l.Deadline, jitter, l.Retry,
+	out.add("deadline %v > %v × retry %v\tthe lock service may be away for %v", l.Deadline, jitter, l.Retry,
 		l.Deadline/l.Retry*l.Retry-l.Retry)
-	out.add("lease + retry = %v: another leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
+	out.add("lease + retry = %v\tanother leads about so long after a crash, and about %v after a release", l.Lasts+l.Retry, l.Retry)
 }
 
 // Phrase names the settings, as in "lease 15 s, deadline 10 s, retry 2 s, 3 replicas".

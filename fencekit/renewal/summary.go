@@ -26,7 +26,7 @@ type summary struct {
 
 func (s *summary) note(r *record) {
 	before := s.stops
-	s.over, s.doubt = sum(s.over, r.Over), cmp.Or(s.doubt, r.Doubt)
+	s.over, s.doubt = lists.Plus(s.over, r.Over), cmp.Or(s.doubt, r.Doubt)
 	for _, p := range r.Stops.Stops {
 		s.add(p)
 	}
@@ -83,11 +83,11 @@ func (a *Advice) summaries() (all []string) {
 }
 
 // about says how many stops there were, and how long.
-func (s *summary) about(noun string) string {
+func (s *summary) about(noun, in string) string {
 	if s.stops == 0 {
-		return fmt.Sprintf("No %s in %s.", noun, Span(s.over))
+		return fmt.Sprintf("No %s %s %s.", noun, in, Span(s.over))
 	}
-	text := fmt.Sprintf("%s in %s, ", frame.Counted(s.stops, noun), Span(s.over))
+	text := fmt.Sprintf("%s %s %s, ", frame.Counted(s.stops, noun), in, Span(s.over))
 	switch {
 	case s.unbounded > 0:
 		text += fmt.Sprintf("%s of them in the bucket +Inf: above %s, and unbounded.", frame.Grouped(s.unbounded), Span(s.top.Least))
@@ -128,7 +128,7 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 
 func (a *Advice) aboutPauses() string {
 	t, s := a.today, a.pauses.summary
-	text := s.about("pause") + t.threshold(&t.pauses, "pauses", s.stops > 0)
+	text := s.about("pause", "in") + t.threshold(&t.pauses, "pauses", s.stops > 0)
 	if both := t.pauses.both.least(); both > a.LostFrom+time.Second && t.pauses.canStop {
 		text += fmt.Sprintf(" Up to %s the holder wakes up and stops before another has the lease.", Span(both))
 	}
@@ -140,7 +140,7 @@ func (a *Advice) aboutPauses() string {
 }
 
 func (a *Advice) aboutOutages() string {
-	t, text := a.today, a.outages.about("outage")
+	t, text := a.today, a.outages.about("outage", "in")
 	if t.Retry == 0 {
 		return text + " They do not end a lease that is never renewed, but nobody gets the lock meanwhile."
 	}
@@ -177,9 +177,9 @@ func (a *Advice) aboutWork() string {
 // tooLong says how many sections reach a limit.
 func (t *trial) tooLong(limit time.Duration, name string) string {
 	if r, is := t.recordedWork(); is {
-		about := t.work.about("section")
+		about := t.work.about("section", "in")
 		if r.Recorded == 0 {
-			about = strings.Replace(about, " in ", " that took ", 1)
+			about = t.work.about("section", "that took")
 		}
 		longer := lists.Count(r.Durations, func(d time.Duration) bool { return d >= limit })
 		return fmt.Sprintf("%s Longer than %s, %s: %s.", about, name, Span(limit), frame.Grouped(int64(longer)))

@@ -123,8 +123,8 @@ var consul = &system{
 		return []string{`SessionTTL: "` + inSeconds(l.Lasts/2) + `s",`, "LockDelay:  " + inMillis(l.Delay) + " * time.Millisecond,"}
 	},
 	relations: func(l *Lease, out *lines) {
-		out.add("lease %v = 2 × TTL %v: the servers end a session so long after its last renewal", l.Lasts, l.Lasts/2)
-		out.add("TTL %v > retry %v: the client tries every second and gives up one TTL after its last success, so the servers may be away for %v",
+		out.add("lease %v = 2 × TTL %v\tthe servers end a session so long after its last renewal", l.Lasts, l.Lasts/2)
+		out.add("TTL %v > retry %v\tthe client tries every second and gives up one TTL after its last success, so the servers may be away for %v",
 			l.Lasts/2, l.Retry, l.Lasts/2-l.Retry)
 	},
 	unseen: "the session's health check (serfHealth, by default), by which a machine that is frozen or cut off loses the lock within " +
@@ -192,11 +192,11 @@ var patroni = &system{
 		return []string{"ttl: " + inSeconds(l.Lasts), "loop_wait: " + inSeconds(l.Retry), "retry_timeout: " + inSeconds(l.Deadline)}
 	},
 	relations: func(l *Lease, out *lines) {
-		out.add("loop_wait + 2 × retry_timeout = %v ≤ ttl %v: valid; a primary that is cut off is demoted before another is promoted",
+		out.add("loop_wait + 2 × retry_timeout = %v ≤ ttl %v\tvalid; a primary that is cut off is demoted before another is promoted",
 			l.Retry+2*l.Deadline, l.Lasts)
-		out.add("retry_timeout %v: the lock service may be away for so long; after %v the primary is always demoted",
+		out.add("retry_timeout %v\tthe lock service may be away for so long; after %v the primary is always demoted",
 			l.Deadline, l.givesUp())
-		out.add("ttl %v: another is promoted at most about so long after a crash", l.Lasts)
+		out.add("ttl %v\tanother is promoted at most about so long after a crash", l.Lasts)
 	},
 }
 

@@ -64,7 +64,8 @@
 //   - the server's end is later than the client's by the labels. Where the callee's clock must be behind its caller's,
 //     since some child of the one in the other starts before its parent, the least that it must be behind is added first.
 //
-// A note says so at each such end. A callee whose clock is ahead loses its replies by the second rule, though they came.
+// A note after each such end says so, with doubt=status, length or timestamps.
+// A callee whose clock is ahead loses its replies by the second rule, though they came.
 // [Options.TrustStatus] replaces it: a call that did not fail had its reply, if only it took no less time, by its own
 // clock, than the server did.
 //

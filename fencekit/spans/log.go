@@ -276,8 +276,8 @@ func (b *builder) write(order []int) *trace.Log {
 				put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
 			}
 		case trace.KindEnd:
-			for _, note := range s.span.endNotes {
-				put(trace.KindNote, trace.S("span", s.span.thread), trace.S("text", note))
+			if s.span.endNote != nil {
+				put(trace.KindNote, s.span.endNote...)
 			}
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"fence/fencekit/trace"
 )
 
 // resolve finds what the spans refer to, and what follows from it.
@@ -162,9 +164,9 @@ func (x *reader) ends(s *span, lags map[clocks]int64) {
 	if isCall(p, s) {
 		lag = lags[clocks{p.clock, s.clock}]
 	}
-	if doubt := x.doubt(p, s, lag); doubt != "" {
-		s.endNotes = append(s.endNotes, fmt.Sprintf(
-			"may have ended after its parent, %s of %s: %s", p.thread, p.service, doubt))
+	if code, doubt := x.doubt(p, s, lag); doubt != "" {
+		s.endNote = []trace.Field{trace.S("span", s.thread), trace.S("doubt", code),
+			trace.S("text", fmt.Sprintf("may have ended after its parent, %s of %s: %s", p.thread, p.service, doubt))}
 		return
 	}
 	s.waited = true
@@ -177,20 +179,19 @@ func (x *reader) ends(s *span, lags map[clocks]int64) {
 	p.back = append(p.back, m)
 }
 
-// doubt returns what speaks against a parent having waited for its child, or "".
-func (x *reader) doubt(p, s *span, lag int64) string {
+// doubt returns what speaks against a parent having waited for its child, in a word and for a person, or "".
+func (x *reader) doubt(p, s *span, lag int64) (code, why string) {
 	switch {
 	case isCall(p, s) && p.failed:
-		return "the parent failed, perhaps without waiting for it"
+		return "status", "the parent failed, perhaps without waiting for it"
 	case isCall(p, s) && x.TrustStatus && p.start != 0 && s.start != 0:
 		if s.end-s.start > p.end-p.start {
-			return "the parent took less time"
+			return "length", "the parent took less time"
 		}
-		return ""
 	case s.end+lag > p.end && lag > 0:
-		return "by the timestamps it did, even after correcting its clock"
+		return "timestamps", "by the timestamps it did, even after correcting its clock"
 	case s.end > p.end:
-		return "by the timestamps it did"
+		return "timestamps", "by the timestamps it did"
 	}
-	return ""
+	return "", ""
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"fence/fencekit/trace"
 	"fence/internal/lists"
 )
 
@@ -65,9 +66,9 @@ type span struct {
 	message    string // of the status
 	events     []happening
 	links      []link
-	notes      []string // what is odd about it, and how that was taken
-	warnings   []string // Jaeger's own, which ordinary traces have too
-	endNotes   []string // why its end is not put before that of its parent
+	notes      []string      // what is odd about it, and how that was taken
+	warnings   []string      // Jaeger's own, which ordinary traces have too
+	endNote    []trace.Field // why its end is not put before that of its parent
 
 	up     *span      // the parent
 	thread string     // its name, its own within its service

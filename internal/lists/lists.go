@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 )
@@ -130,4 +131,12 @@ func NearestRank(values []float64, share float64) float64 {
 		return math.NaN()
 	}
 	return slices.Sorted(slices.Values(values))[max(0, int(math.Ceil(share*float64(len(values))))-1)]
+}
+
+// Plus is a sum of lengths of time that stays at the longest one.
+func Plus(a, b time.Duration) time.Duration {
+	if a+b < 0 {
+		return math.MaxInt64
+	}
+	return a + b
 }

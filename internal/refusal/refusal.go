@@ -107,3 +107,12 @@ func Bare(err error) error {
 	}
 	return err
 }
+
+// Timed returns somebody's own algorithm, which has set a timer, as a T. It panics if the method Timeout is missing.
+func Timed[T any](algorithm any, timer, parameters string) T {
+	timed, has := algorithm.(T)
+	if !has {
+		panic(fmt.Sprintf("%T sets the timer %q: must have a method Timeout(%s)", algorithm, timer, parameters))
+	}
+	return timed
+}

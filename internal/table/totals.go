@@ -11,6 +11,17 @@ import (
 // mostSummed is how many rows are added up where the sums can only lead to a remark. Adding parses each number a second time.
 const mostSummed = 5000
 
+// The ends of the remarks on what is left as it is, for fear that Fence wrote the file.
+const (
+	kept  = ", and is kept"
+	Lossy = "as numbers its cells would lose zeros, digits, separators or units"
+)
+
+// IsCautious reports whether a remark is one of those.
+func IsCautious(remark string) bool {
+	return strings.Contains(remark, kept) || strings.HasSuffix(remark, Lossy)
+}
+
 // keepsAll reports whether Fence may have written the file from a frame. Then every row is data, whatever it looks like.
 func (t *Reader) keepsAll() bool { return t.in.KeepRows && !t.Foreign && !t.CRLF }
 
@@ -21,7 +32,7 @@ func (t *Reader) isData(row Row) bool {
 			t.note(row, "repeats the header and is left out")
 			return false
 		}
-		t.note(row, "repeats the header, and is kept")
+		t.note(row, "repeats the header"+kept)
 	}
 	if t.summed = t.isTotals(row); t.summed {
 		t.note(row, "is left out as a row of totals")
@@ -70,7 +81,7 @@ func (t *Reader) isTotals(row Row) bool {
 	case t.addsUp(row, label) && (t.rows > 1 || strings.TrimSpace(t.in.text) == ""): // the second row may equal the first by chance
 		return true
 	}
-	t.note(row, "may be a row of totals, and is kept")
+	t.note(row, "may be a row of totals"+kept)
 	return false
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/frame"
@@ -193,8 +192,8 @@ func (n *network) readSpans() {
 		switch e := &n.log.Events[i]; {
 		case e.Kind == trace.KindBegin:
 			n.begins[[2]string{e.Actor, e.First("thread")}] = e
-		case e.Kind == trace.KindNote && strings.HasPrefix(e.First("text"), "may have ended after its parent"):
-			doubted++
+		case e.Kind == trace.KindNote && e.First("span") != "" && i > 0 && n.log.Events[i-1].Kind == trace.KindEnd:
+			doubted++ // by its place, since logs of earlier versions have no field doubt
 		}
 	}
 	if doubted > 0 {

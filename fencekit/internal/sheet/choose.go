@@ -34,8 +34,6 @@ func (t *sheet) choose(name string, rows int) (*column, error) {
 		return nil, fmt.Errorf("%s: no column %q; columns: %s", t.name, name, t.names(", "))
 	case timed == nil:
 		return nil, fmt.Errorf("%s: no column has a unit in its name (_ns, _us, _ms, _s) or its cells; columns: %s", t.name, t.names(", "))
-	case t.names(",") == "pause_ms,start_ms": // our own recordings, whose first pause may by chance be as long as its start
-		return timed[0], t.check(timed[0])
 	case len(timed) == 1 || rows == 0:
 		return timed[0], cmp.Or(t.check(timed[0]), t.forgotten(timed[0]))
 	}
@@ -261,15 +259,15 @@ func (c *column) spans(other *column) bool {
 	return (slices.Max(c.durations) - slices.Min(c.durations)).Seconds() >= sum-longest
 }
 
-// pairs reports whether two columns may hold the begins and ends of the same pauses: their values are nearly the same, or in
-// three rows or more each pause ends before the next begins.
+// pairs reports whether two columns may hold the begins and ends of the same pauses: their values are nearly the same, or
+// each pause ends before the next begins. Two rows do not tell.
 func (c *column) pairs(other *column) bool {
 	sum, apart, rows := 0.0, 0.0, min(len(c.durations), len(other.durations))
-	inTurn := rows >= 3
+	inTurn := true
 	for i := range rows {
 		a, b := c.durations[i], other.durations[i]
 		sum, apart = sum+b.Seconds(), apart+(a-b).Abs().Seconds()
 		inTurn = inTurn && (i == 0 || min(a, b) >= max(c.durations[i-1], other.durations[i-1]))
 	}
-	return c != other && sum > 0 && (inTurn || apart <= sum/4)
+	return c != other && rows >= 3 && sum > 0 && (inTurn || apart <= sum/4)
 }

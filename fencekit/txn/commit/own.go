@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // Process is the coordinator or a site of a commit protocol. One that sets timers also has the method Timeout(env Env, timer string).
@@ -62,10 +63,7 @@ func (h host) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 }
 
 func (h host) Timeout(env *sim.Env, timer string) {
-	timed, ok := h.Process.(interface{ Timeout(Env, string) })
-	if !ok {
-		panic(fmt.Sprintf("%T sets the timer %q: must have the method Timeout(env commit.Env, timer string)", h.Process, timer))
-	}
+	timed := refusal.Timed[interface{ Timeout(Env, string) }](h.Process, timer, "commit.Env, string")
 	timed.Timeout(h.env(env), timer)
 }
 

@@ -120,7 +120,7 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 		}
 	}
 	_, err := commit.Family.Mark(t.Context(), led(only(func(env commit.Env) { env.SetTimer("t", 0) })), protocol.MarkOptions{})
-	if err == nil || !strings.Contains(err.Error(), "must have the method Timeout") {
+	if err == nil || !strings.Contains(err.Error(), "must have a method Timeout(commit.Env, string)") {
 		t.Errorf("a timer without Timeout: got %v", err)
 	}
 }
