@@ -130,10 +130,7 @@ func finish(e *Experiment, rows []row, interrupted error, lead ...frame.Column) 
 // answers are the columns that a reader sees first: what tells the rows apart, what was written, and what was lost. A loss that only some
 // experiments know comes with them where there was one.
 func answers(rows []row, lead []frame.Column) []string {
-	var names []string
-	for _, c := range lead {
-		names = append(names, c.Name)
-	}
+	names := lists.Map(lead, func(c frame.Column) string { return c.Name })
 	names = append(names, "posture")
 	for _, k := range []lease.Counter{lease.Sent, lease.Aborted, lease.UnlockedApplied, lease.Refused, lease.WorkDestroyed} {
 		names = append(names, k.String())

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -67,9 +68,7 @@ func scaleOfBars(b groupedBars) barScale {
 	for _, v := range b.values() {
 		s.top, ends = max(s.top, v.end()), append(ends, v.mean, v.end())
 	}
-	if s.top == 0 {
-		s.top = 1
-	}
+	s.top = cmp.Or(s.top, 1)
 	if s.log = slices.Max(means) > decadesFrom*leastAbove0(means); s.log {
 		s.floor, _ = logFloor(append(ends, 0))
 	}

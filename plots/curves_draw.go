@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -177,9 +178,7 @@ func (p *press) scale(axis *plot.Axis, log, upright bool, values []float64) []pl
 	if room == 0 {
 		room = math.Abs(axis.Max) / 2
 	}
-	if room == 0 {
-		room = 1
-	}
+	room = cmp.Or(room, 1)
 	axis.Max += room
 	if axis.Min != 0 {
 		axis.Min -= room

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"math"
 	"slices"
@@ -139,9 +140,7 @@ func (f *Figure) size() (w, h vg.Length, err error) {
 	}
 	p := f.press()
 	w, h = f.Width, f.Height
-	if w == 0 {
-		w = p.Width
-	}
+	w = cmp.Or(w, p.Width)
 	if narrowest := narrowest * p.LabelSize; !(w >= narrowest && w <= largest) {
 		return 0, 0, pkg.In("figure").Errorf("width = %.4g in: must be within [%.3g, 100]",
 			float64(w/vg.Inch), upwards(narrowest))

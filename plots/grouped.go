@@ -91,10 +91,7 @@ func medians(groups []valueGroup) string {
 	if len(groups) == 1 {
 		return "Median " + short(groups[0].quantile(0.5))
 	}
-	parts := make([]string, len(groups))
-	for i, g := range groups {
-		parts[i] = g.name + " " + short(g.quantile(0.5))
-	}
+	parts := lists.Map(groups, func(g valueGroup) string { return g.name + " " + short(g.quantile(0.5)) })
 	return unmarked("Medians: " + strings.Join(parts, ", "))
 }
 

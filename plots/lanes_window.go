@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -46,9 +47,7 @@ func (l *Lanes) window() (*window, error) {
 	if w.from == 0 && first > last/2 {
 		w.from = first
 	}
-	if w.to == 0 {
-		w.to = last
-	}
+	w.to = cmp.Or(w.to, last)
 	if l.Playhead != 0 {
 		w.playhead = l.Playhead
 	}
@@ -129,9 +128,7 @@ func listed(names []string) string {
 // limit finds the events of the window, and ends it with the last one that may be drawn.
 func (l *Lanes) limit(w *window) {
 	limit := l.Limit
-	if limit == 0 {
-		limit = defaultLimit
-	}
+	limit = cmp.Or(limit, defaultLimit)
 	events := l.log.Events
 	shown := map[string]bool{}
 	for _, name := range l.laneNames() {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -63,7 +64,7 @@ func contextsAreCounts(l *trace.Log) (counts bool) {
 func (a *siblings) context(e trace.Event, p *put) error {
 	object, words := e.First("obj"), a.values(e, e.First("ctx"))
 	for i, word := range words {
-		copy, number, dotted := cutLast(word, ":=")
+		copy, number, dotted := lists.CutLast(word, ":=")
 		switch old := a.byValue[valueKey{object, word}]; {
 		case a.byCounts:
 			copy, number = a.copyOf(e), word
@@ -84,15 +85,6 @@ func (a *siblings) context(e trace.Event, p *put) error {
 		p.cover(putRange{list, 0, int(min(n, uint64(len(list.all))))})
 	}
 	return nil
-}
-
-// cutLast cuts a text at the last of some characters.
-func cutLast(s, any string) (before, after string, found bool) {
-	i := strings.LastIndexAny(s, any)
-	if i < 0 {
-		return s, "", false
-	}
-	return s[:i], s[i+1:], true
 }
 
 // cover notes that a put's writer had read some values.

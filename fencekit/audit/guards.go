@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // Guard is what one protection would have done with the writes that reached the resource, in place of whatever the resource did.
@@ -96,7 +97,7 @@ func (h *history) replay(stops rule, mark uint8) *Effect {
 		if stop {
 			w.stoppedBy |= mark
 			n.Refused++
-			n.RefusedGood += one(w.live)
+			n.RefusedGood += lists.One[int64](w.live)
 			continue
 		}
 		top := current[w.object]
@@ -105,23 +106,15 @@ func (h *history) replay(stops rule, mark uint8) *Effect {
 				break
 			}
 		}
-		n.UnlockedApplied += one(w.unlocked())
+		n.UnlockedApplied += lists.One[int64](w.unlocked())
 		if top != none && h.writes[top].client != w.client {
-			n.WorkDestroyed += one(w.destroys(&h.writes[top].author))
-			n.NewerOverwritten += one(w.precedes(&h.writes[top].author))
+			n.WorkDestroyed += lists.One[int64](w.destroys(&h.writes[top].author))
+			n.NewerOverwritten += lists.One[int64](w.precedes(&h.writes[top].author))
 		}
 		token, _ := h.tokenOf(&w.author)
 		current[w.object], below[i], highest[w.object] = int32(i), top, max(highest[w.object], token)
 	}
 	return &sum
-}
-
-// one counts a condition.
-func one(holds bool) int64 {
-	if holds {
-		return 1
-	}
-	return 0
 }
 
 // ofFirst puts the first write that meets a condition into a text, or returns "".
@@ -182,7 +175,7 @@ func (h *history) margins() (all []Margin) {
 	tried, good := []time.Duration{0}, int64(0)
 	for i := range h.writes {
 		w := &h.writes[i]
-		if good += one(w.live && w.counted); w.left > 0 && w.checkable() {
+		if good += lists.One[int64](w.live && w.counted); w.left > 0 && w.checkable() {
 			tried = append(tried, w.left)
 		}
 	}

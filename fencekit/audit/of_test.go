@@ -31,7 +31,7 @@ func TestFamilyOf(t *testing.T) {
 		}
 	}
 	named := timeline(t, "0 | A | create | msg=m")
-	for _, name := range append(Families(), "txn") {
+	for _, name := range append(Families(), "tnx") {
 		if named.Header.Family = name; FamilyOf(named) != name {
 			t.Errorf("family %s: got %s", name, FamilyOf(named))
 		}
@@ -67,8 +67,8 @@ func TestOfTakesTheFamilysAudit(t *testing.T) {
 			}
 		}
 	}
-	_, err := Of(trace.New(trace.Header{Family: "txn"}))
-	want := `audit: header: family is "txn", and there is no audit of it: must be one of lease, causal, hlc, clock, siblings, total, lww, versions`
+	_, err := Of(trace.New(trace.Header{Family: "tnx"}))
+	want := `audit: header: family is "tnx", and there is no audit of it: must be one of lease, causal, hlc, clock, siblings, total, lww, versions`
 	if err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // The counters of [Siblings].
@@ -156,7 +157,7 @@ func (a *siblings) put(e trace.Event) error {
 // values splits a list of values of an event's object, or of copies with their numbers.
 func (a *siblings) values(e trace.Event, list string) []string {
 	return trace.Names(list, func(word string) bool {
-		copy, _, _ := cutLast(word, ":=")
+		copy, _, _ := lists.CutLast(word, ":=")
 		return a.byValue[valueKey{e.First("obj"), word}] != nil || copy != word && a.isCopy[copy]
 	})
 }

@@ -155,8 +155,8 @@ func TestGuardsEqualTheEngine(t *testing.T) {
 				}
 				return c[lease.UnlockedApplied]
 			}
-			rounding := time.Duration(2 * one(p.Drift != 0))
-			if helped += int(one(m.Helps)); m.Helps && (damage(m.Margin+rounding) > 0 || m.Margin > rounding && damage(m.Margin-1-rounding) == 0) {
+			rounding := time.Duration(2 * lists.One[int64](p.Drift != 0))
+			if helped += int(lists.One[int64](m.Helps)); m.Helps && (damage(m.Margin+rounding) > 0 || m.Margin > rounding && damage(m.Margin-1-rounding) == 0) {
 				t.Fatalf("seed %d: %+v is not the smallest margin", seed, m)
 			}
 		}

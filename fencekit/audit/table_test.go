@@ -91,7 +91,7 @@ func TestUnreadEventsChangeNothing(t *testing.T) {
 func TestLogsOfSeveralFamilies(t *testing.T) {
 	const log = "0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=7 dense=0\n2 | A | send | msg=m\n" +
 		"2 | A | send | id=w\n3 | shop | event-applied | obj=x ver=5"
-	send, applied := Unjudged{trace.KindSend, 1, 2, "", "deps"}, Unjudged{trace.KindEventApplied, 2, 1, "versions", ""}
+	send, applied := Unjudged{trace.KindSend, 1, 2, "", "deps or acks"}, Unjudged{trace.KindEventApplied, 2, 1, "versions", ""}
 	for _, c := range []struct {
 		name, family, log, want string
 		unjudged                []Unjudged

@@ -1,6 +1,7 @@
 package claims
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -103,9 +104,7 @@ func checkRows(ctx context.Context, o Options, rows []Row, intervals []Interval)
 	if err != nil {
 		return nil, err
 	}
-	if o.Seed == 0 {
-		o.Seed = 1
-	}
+	o.Seed = cmp.Or(o.Seed, 1)
 	if err := o.validate(uint64(slowClocksMost)); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,10 @@
 package frame
 
-import "time"
+import (
+	"time"
+
+	"fence/internal/lists"
+)
 
 // codes numbers the rows by their cells in the key columns. Rows whose keys are equal share a number, a missing cell
 // being equal to a missing cell and -0 to 0, and numbers are given in the order of first appearance. It returns the
@@ -45,7 +49,7 @@ func (c Column) codes() (of []int32, first []int) {
 	case []float64:
 		return numbered(mapped(v, func(x float64) int64 { return int64(floatKey(x)) }), c.missing)
 	case []bool:
-		return numbered(mapped(v, func(x bool) int64 { return int64(asInt(x)) }), c.missing)
+		return numbered(mapped(v, func(x bool) int64 { return int64(lists.One[int](x)) }), c.missing)
 	}
 	return nil, nil
 }

@@ -214,10 +214,3 @@ func (c Column) stack(others []Column) Column {
 	}
 	return c
 }
-
-func asInt(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
-}

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // Convert returns the frame with the values of the named column as another kind, in its place and with its Meta.
@@ -86,9 +88,9 @@ func (c Column) numbered(kind Kind) (Column, error) {
 		return eachTo(c, func(n int64) (bool, error) { return n == 1, truthOf(n != 0 && n != 1, n) })
 	}
 	if kind == Float {
-		return eachTo(c, func(b bool) (float64, error) { return float64(asInt(b)), nil })
+		return eachTo(c, func(b bool) (float64, error) { return float64(lists.One[int](b)), nil })
 	}
-	return eachTo(c, func(b bool) (int64, error) { return int64(asInt(b)), nil })
+	return eachTo(c, func(b bool) (int64, error) { return int64(lists.One[int](b)), nil })
 }
 
 func truthOf(neither bool, x any) error {

@@ -123,12 +123,10 @@ func ending(path string) string { return strings.ToLower(filepath.Ext(path)) }
 
 // cause leaves out the path of an error of the file system, which the caller names.
 func cause(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*fs.PathError](err); ok {
 		return p.Err
 	}
-	var o *outfile.Error
-	if errors.As(err, &o) {
+	if o, ok := errors.AsType[*outfile.Error](err); ok {
 		return o.Err
 	}
 	return err

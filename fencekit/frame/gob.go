@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"math"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // gobForm begins the bytes of a frame, and changes when their form does.
@@ -92,7 +94,7 @@ func (c *coder) length(n int) int {
 	return int(read)
 }
 
-func (c *coder) flag(b *bool) { decoded(c, b, c.number(int64(asInt(*b))) != 0) }
+func (c *coder) flag(b *bool) { decoded(c, b, c.number(int64(lists.One[int](*b))) != 0) }
 
 func (c *coder) text(s *string) {
 	if n := c.length(len(*s)); c.reads {

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // gatherer collects the cells of one column while a text is read.
@@ -59,7 +61,7 @@ func (c *textCells) add(text string, quoted bool) error {
 	c.text.Grow(len(text)) // doubles, where append adds a quarter
 	c.text.WriteString(text)
 	c.ends = append(c.ends, c.text.Len())
-	c.flags = append(c.flags, uint8(asInt(quoted)*flagQuoted))
+	c.flags = append(c.flags, uint8(lists.One[int](quoted)*flagQuoted))
 	return nil
 }
 

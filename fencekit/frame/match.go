@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"fence/internal/lists"
 )
 
 // matching holds which rows of two frames have equal keys. Keys are numbered over both frames.
@@ -93,7 +95,7 @@ func (m *matching) count(kind JoinKind) (rows int) {
 	}
 	if kind == Right || kind == Full {
 		for _, key := range m.right {
-			rows += asInt(!m.hasLeft(key))
+			rows += lists.One[int](!m.hasLeft(key))
 		}
 	}
 	return rows

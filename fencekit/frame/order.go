@@ -83,7 +83,7 @@ func (c *Column) keyOf() func(row int) uint64 {
 	case []time.Duration:
 		return func(i int) uint64 { return uint64(v[i]) ^ 1<<63 }
 	case []bool:
-		return func(i int) uint64 { return uint64(asInt(v[i])) }
+		return func(i int) uint64 { return uint64(lists.One[int](v[i])) }
 	}
 	return nil
 }

@@ -116,7 +116,7 @@ func (c Column) floats() []float64 {
 	case []time.Duration:
 		return mapped(v, func(x time.Duration) float64 { return float64(x) })
 	case []bool:
-		return mapped(v, func(x bool) float64 { return float64(asInt(x)) })
+		return mapped(v, func(x bool) float64 { return float64(lists.One[int](x)) })
 	}
 	panic("frame: floats: column " + c.Name + " holds " + c.Kind().String())
 }

@@ -1,5 +1,7 @@
 package frame
 
+import "fence/internal/lists"
+
 // Where returns the frame with the rows for whose cell in the named column keep is true, in their order: a Filter by
 // one column, and faster. A missing cell is not kept and keep is not asked about it. A name that is not there and a
 // column of another kind are errors.
@@ -15,7 +17,7 @@ func Where[T Value](f Frame, name string, keep func(T) bool) (Frame, error) {
 	for i, v := range values {
 		if c.missing == nil || !c.missing[i] {
 			rows[n] = i
-			n += asInt(keep(v))
+			n += lists.One[int](keep(v))
 		}
 	}
 	return f.pick(rows[:n]), nil
@@ -29,7 +31,7 @@ func (f Frame) Mask(keep []bool) (Frame, error) {
 	rows, n := make([]int, len(keep)), 0
 	for i, k := range keep {
 		rows[n] = i
-		n += asInt(k)
+		n += lists.One[int](k)
 	}
 	return f.pick(rows[:n]), nil
 }

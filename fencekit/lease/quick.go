@@ -3,6 +3,8 @@ package lease
 import (
 	"math"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // quick says that a schedule can be run by [Server.serveQuick]: one write a hold, a release that frees nothing but
@@ -149,20 +151,20 @@ func quickJudge(t *Timeline, posture Posture, margin time.Duration) Counts {
 	}
 	for i := range t.Writes {
 		w := &t.Writes[i]
-		counts := one(w.Counted)
+		counts := lists.One[int64](w.Counted)
 		if w.Believed <= least {
 			aborted += counts
 			continue
 		}
 		sent += counts
-		late := counts &^ one(w.Live)
+		late := counts &^ lists.One[int64](w.Live)
 		unlocked += late
 		if w.Remaining <= least {
 			cancelled += counts
 		}
 		if !posture.Rule.admits(w, over.Token) {
 			refused += counts
-			refusedLive += counts & one(w.Promised)
+			refusedLive += counts & lists.One[int64](w.Promised)
 			continue
 		}
 		applied += late
@@ -175,12 +177,4 @@ func quickJudge(t *Timeline, posture Posture, margin time.Duration) Counts {
 	c[Refused], c[RefusedLive], c[MarginsCancelled] = refused, refusedLive, cancelled
 	c.late(t, posture, margin)
 	return c
-}
-
-// one is 1 for true and 0 for false, without a branch that would be guessed wrong.
-func one(b bool) int64 {
-	if b {
-		return 1
-	}
-	return 0
 }

@@ -21,24 +21,19 @@ const (
 	TokensMonotone = "tokens monotone"
 )
 
-type judgement struct {
-	audit.Report
-	err error
-}
-
-// audited serves all rules and measures of a log.
-var audited = trace.Once(func(l *trace.Log) *judgement {
+// audited serves all rules and measures of a log. One that is refused has no counters, and one verdict for all rules.
+var audited = trace.Once(func(l *trace.Log) *audit.Report {
 	r, err := audit.Lease(l)
-	return &judgement{r, err}
+	if err != nil {
+		r.Verdicts = []audit.Verdict{protocol.Unknown("%v", err)}
+	}
+	return &r
 })
 
 func rule(name string) protocol.Rule {
 	return protocol.Rule{Name: name, Judge: func(l *trace.Log) audit.Verdict {
-		r := audited(l)
-		if r.err != nil {
-			return protocol.Unknown("%v", r.err)
-		}
-		v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Property == name })]
+		all := audited(l).Verdicts
+		v := all[max(0, slices.IndexFunc(all, func(v audit.Verdict) bool { return v.Property == name }))]
 		if name == NoUnlocked && v.Outcome == audit.Violated && beginsLate(l, slices.Max(v.Witness)) {
 			return protocol.Unknown("the log begins after a writer asked for the lock")
 		}
@@ -61,7 +56,7 @@ func measure(name, meaning string) protocol.Measure {
 
 func counter(name string) func(*trace.Log) float64 {
 	return func(l *trace.Log) float64 {
-		if n, ok := audited(l).Get(name); ok { // a log that is refused has no counters
+		if n, ok := audited(l).Get(name); ok {
 			return float64(n)
 		}
 		return math.NaN()

@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // alone holds if no two processes are in one section at once. Logs of others may tell of several.
@@ -82,11 +83,7 @@ func inTurn(l *trace.Log) audit.Verdict {
 		granted := func(r int) bool { return grants(e, l.Events[r]) }
 		switch e.Kind {
 		case trace.KindRequest:
-			for _, other := range open {
-				if ordered(other, i) {
-					pairs++
-				}
-			}
+			pairs += lists.Count(open, func(other int) bool { return ordered(other, i) })
 			open = append(open, i)
 		case trace.KindBegin:
 			at := slices.IndexFunc(open, granted)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/lists"
 	"fence/internal/refusal"
 )
 
@@ -132,10 +133,7 @@ func (b *Buffer[P]) Missing() (from, to int64) {
 
 // String returns the changes that wait: {2: shipped}.
 func (b *Buffer[P]) String() string {
-	var waiting []string
-	for _, c := range b.waiting() {
-		waiting = append(waiting, fmt.Sprintf("%d: %v", c.version, c.payload))
-	}
+	waiting := lists.Map(b.waiting(), func(c change[P]) string { return fmt.Sprintf("%d: %v", c.version, c.payload) })
 	return "{" + strings.Join(waiting, ", ") + "}"
 }
 

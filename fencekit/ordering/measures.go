@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // age returns the mean time from the first sending of a version to its application, in ms.
@@ -42,11 +43,7 @@ func mostWaiting(l *trace.Log) float64 {
 			waiting = left
 		}
 		here := 0.0
-		for _, w := range waiting {
-			if w.Actor == e.Actor {
-				here++
-			}
-		}
+		here += lists.Count(waiting, func(w trace.Event) bool { return w.Actor == e.Actor })
 		most = max(here, most)
 	}
 	return most

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 	"fence/plots"
 )
 
@@ -21,10 +22,7 @@ func Race(e fencekit.Experiment, postures ...lease.Posture) *plots.Figure {
 	if len(postures) == 0 {
 		postures = []lease.Posture{lease.Unprotected}
 	}
-	logs := make([]*trace.Log, len(postures))
-	for i, posture := range postures {
-		logs[i] = nb.Must(e.Log(pick.Seed, posture))
-	}
+	logs := lists.Map(postures, func(posture lease.Posture) *trace.Log { return nb.Must(e.Log(pick.Seed, posture)) })
 	return nb.Must(race.Figure(logs...))
 }
 

@@ -162,9 +162,7 @@ func (f *Family) means(rows []cost, runs int) (columns []frame.Column) {
 
 // planned checks the options, fills in what they leave out, and returns the rows without their sums.
 func (f *Family) planned(o *CostOptions) ([]cost, error) {
-	if o.Runs == 0 {
-		o.Runs = defaultRuns
-	}
+	o.Runs = cmp.Or(o.Runs, defaultRuns)
 	if o.Runs < 0 {
 		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
 	}

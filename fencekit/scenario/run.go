@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,9 +53,7 @@ func (r *Run) Messages() []sim.Count {
 func (s *Scenario) Config() sim.Config {
 	c := sim.Config{Seed: s.seed, Nodes: s.processes(false), Network: s.network(), Faults: slices.Clone(s.faults),
 		Until: s.until, MaxEvents: s.events, Header: trace.Header{Family: Family, Params: s.Params()}}
-	if c.Until == 0 {
-		c.Until = longest
-	}
+	c.Until = cmp.Or(c.Until, longest)
 	return c
 }
 

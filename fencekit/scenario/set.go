@@ -2,8 +2,8 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
+	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
 
@@ -25,7 +25,7 @@ const pkg refusal.Op = "scenario"
 func (s *Scenario) Set(name, value string) (*Scenario, error) {
 	top := unaliased(s.top)
 	text := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: value, Line: 1}
-	of, what, dotted := cutLast(name)
+	of, what, dotted := lists.CutLast(name, ".")
 	switch {
 	case !dotted && slices.Contains([]string{"seed", "until", "max-events", "title"}, name):
 		put(top, name, text)
@@ -53,15 +53,6 @@ func short(names []string) string {
 		return joined(names[:mostListed]) + ", …"
 	}
 	return joined(names)
-}
-
-// cutLast cuts a name at its last dot.
-func cutLast(name string) (of, what string, ok bool) {
-	at := strings.LastIndexByte(name, '.')
-	if at < 0 {
-		return name, "", false
-	}
-	return name[:at], name[at+1:], true
 }
 
 // under returns the value of a key of a mapping, or nil.

@@ -2,9 +2,11 @@ package scenario
 
 import (
 	"bytes"
+	"io/fs"
 	"strings"
 
 	"fence/data"
+	"fence/internal/lists"
 )
 
 // Shipped returns the names of the scenarios that come with the program, in alphabetical order.
@@ -13,10 +15,7 @@ func Shipped() []string {
 	if err != nil {
 		panic("scenario: the embedded folder cannot be read: " + err.Error())
 	}
-	var names []string
-	for _, e := range entries {
-		names = append(names, strings.TrimSuffix(e.Name(), ".yaml"))
-	}
+	names := lists.Map(entries, func(e fs.DirEntry) string { return strings.TrimSuffix(e.Name(), ".yaml") })
 	return names
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // records reports whether what processes record is kept.
@@ -105,9 +106,6 @@ func (w *world) logMessage(it *item, of NodeID, kind trace.Kind, end trace.Field
 
 // names joins the names of nodes for a field.
 func (w *world) names(ids []NodeID) string {
-	all := make([]string, len(ids))
-	for i, id := range ids {
-		all[i] = w.nodes[id].name
-	}
+	all := lists.Map(ids, func(id NodeID) string { return w.nodes[id].name })
 	return strings.Join(all, ",")
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // Node is one node of a run.
@@ -101,9 +103,7 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 	w.schedule(&c)
 	w.endless = c.Endless
 	most := c.MaxEvents
-	if most == 0 {
-		most = DefaultMaxEvents
-	}
+	most = cmp.Or(most, DefaultMaxEvents)
 	why := w.run(ctx, c.Until, most)
 	if why == ranOut {
 		w.now = w.last
@@ -131,24 +131,17 @@ const (
 	isEndless
 )
 
-func several(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
-
 // verdict says whether a run came to its end.
 func (w *world) verdict(why stopReason, until time.Duration) audit.Verdict {
 	v := audit.Verdict{Property: "runs to its end", Outcome: audit.Unknown}
-	left := "with " + several(int(w.flying), "message") + " under way and " + several(w.timersSet(), "timer") + " set"
+	left := "with " + lists.Several(int(w.flying), "message") + " under way and " + lists.Several(w.timersSet(), "timer") + " set"
 	switch why {
 	case ranOut:
 		v.Outcome = audit.OK
 		v.Sentence = fmt.Sprintf("nothing was left to happen after %d events, at %v", w.events, w.now)
 		if n := w.waiting(); n > 0 {
 			v.Outcome = audit.Unknown
-			v.Sentence = fmt.Sprintf("nothing could happen any more at %v, with %s held back", w.now, several(n, "message"))
+			v.Sentence = fmt.Sprintf("nothing could happen any more at %v, with %s held back", w.now, lists.Several(n, "message"))
 		}
 	case reachedUntil:
 		v.Sentence = fmt.Sprintf("the limit until %v was reached %s", until, left)
@@ -174,11 +167,7 @@ func (w *world) waiting() int {
 func (w *world) timersSet() int {
 	n := 0
 	for i := range w.nodes {
-		for _, t := range w.nodes[i].timers {
-			if t.set {
-				n++
-			}
-		}
+		n += lists.Count(w.nodes[i].timers, func(t timer) bool { return t.set })
 	}
 	return n
 }
@@ -210,9 +199,7 @@ func (c *Config) begin() (*world, error) {
 		if h.Actors == nil {
 			h.Actors = names
 		}
-		if h.Program == "" {
-			h.Program = trace.Program
-		}
+		h.Program = cmp.Or(h.Program, trace.Program)
 		w.log = trace.New(h)
 	}
 	return w, nil
@@ -249,11 +236,7 @@ func (c *Config) judges(names []string) ([]ruling, error) {
 }
 
 func (c *Config) names() []string {
-	names := make([]string, len(c.Nodes))
-	for i, n := range c.Nodes {
-		names[i] = n.Name
-	}
-	return names
+	return lists.Map(c.Nodes, func(n Node) string { return n.Name })
 }
 
 // Validate reports everything that is wrong with a config, as Run would.
@@ -360,10 +343,7 @@ func (c *Config) wrong(f Fault) []error {
 // schedule puts faults and starts into the queue.
 func (w *world) schedule(c *Config) {
 	ids := func(names []string) []NodeID {
-		all := make([]NodeID, len(names))
-		for i, name := range names {
-			all[i] = NodeID(indexOf(c.Nodes, name))
-		}
+		all := lists.Map(names, func(name string) NodeID { return NodeID(indexOf(c.Nodes, name)) })
 		return all
 	}
 	for _, f := range c.allFaults() {

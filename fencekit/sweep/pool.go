@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -62,9 +63,7 @@ type pool struct {
 
 func newPool(ctx context.Context, n int, opt Options) *pool {
 	p := &pool{ctx: ctx, n: n, size: opt.Chunk, progress: opt.Progress, reported: -1}
-	if p.size == 0 {
-		p.size = defaultChunk
-	}
+	p.size = cmp.Or(p.size, defaultChunk)
 	p.size = min(p.size, n)
 	p.chunks = (n-1)/p.size + 1
 	p.workers = opt.workers(p.chunks)

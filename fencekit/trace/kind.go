@@ -1,5 +1,7 @@
 package trace
 
+import "fence/internal/lists"
+
 // Kind is the word for what happened. The constants below are the closed list that checkers understand; a log may use
 // other words to tell its story, and they are kept and passed over.
 type Kind string
@@ -187,11 +189,7 @@ var byKind = func() map[Kind]*entry {
 // Kinds returns the closed list in a fixed order: leases, faults and clocks, messages, versions, waiting and
 // transactions.
 func Kinds() []Kind {
-	kinds := make([]Kind, len(list))
-	for i, e := range list {
-		kinds[i] = e.kind
-	}
-	return kinds
+	return lists.Map(list, func(e entry) Kind { return e.kind })
 }
 
 // Known reports whether k is in the closed list.

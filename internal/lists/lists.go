@@ -7,6 +7,7 @@ package lists
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -140,3 +141,22 @@ func Plus(a, b time.Duration) time.Duration {
 	}
 	return a + b
 }
+
+// One is 1 for true and 0 for false. It is compiled without a branch that could be guessed wrong.
+func One[N int | int64 | uint64](b bool) N {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+// CutLast cuts a text around the last of some ASCII characters.
+func CutLast(s, any string) (before, after string, found bool) {
+	if i := strings.LastIndexAny(s, any); i >= 0 {
+		return s[:i], s[i+1:], true
+	}
+	return s, "", false
+}
+
+// Several writes a number of things whose plural ends in s.
+func Several(n int, what string) string { return strconv.Itoa(n) + " " + what + "s"[:One[int](n != 1)] }

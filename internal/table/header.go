@@ -35,7 +35,7 @@ func (t *Reader) preface() (err error) {
 	}
 	for n := range s.SkipLines {
 		if !s.more() {
-			return cmp.Or(s.failed(), s.fault(0, -1, "skip rows = %d: the input has %s", s.SkipLines, counted(n, "line")))
+			return cmp.Or(s.failed(), s.fault(0, -1, "skip rows = %d: the input has %s", s.SkipLines, lists.Several(n, "line")))
 		}
 		s.skipLine()
 	}
@@ -91,7 +91,7 @@ func (t *Reader) header() (err error) {
 	}
 	if n := len(s.Header) - len(t.Names); n > 0 {
 		t.Foreign = true
-		t.note(Row{}, counted(n, "empty column")+" left out")
+		t.note(Row{}, lists.Several(n, "empty column")+" left out")
 		return t.fit(&t.Header)
 	}
 	return nil

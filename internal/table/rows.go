@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"fence/internal/lists"
 )
 
 // column is what the rows so far have shown of a column.
@@ -124,7 +126,7 @@ func (t *Reader) fit(row *Row) error {
 	}
 	filled := row.filled()
 	if t.in.Exact || n <= t.columns[len(t.columns)-1].at || slices.ContainsFunc(row.Cells[min(n, width):], Cell.filled) {
-		return &Error{Line: row.Line, Column: 1, Reason: fmt.Sprintf("%s, the header has %d", counted(n, "field"), width)}
+		return &Error{Line: row.Line, Column: 1, Reason: fmt.Sprintf("%s, the header has %d", lists.Several(n, "field"), width)}
 	}
 	if n > width { // a stray separator may have shifted its cells
 		t.note(*row, "has more fields than the header; they are empty and left out")
@@ -136,11 +138,4 @@ func (t *Reader) fit(row *Row) error {
 		t.note(*row, "has a cell in a column without a name, which is left out")
 	}
 	return nil
-}
-
-func counted(n int, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return fmt.Sprint(n, " ", what)
 }

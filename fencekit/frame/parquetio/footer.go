@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 
+	"fence/internal/lists"
+
 	"github.com/parquet-go/parquet-go/deprecated"
 	"github.com/parquet-go/parquet-go/encoding/thrift"
 	"github.com/parquet-go/parquet-go/format"
@@ -49,11 +51,7 @@ func checkGroups(meta *format.FileMetaData, limit int64) error {
 		return errors.New("the file has no schema")
 	}
 	leaves, rows := 0, int64(0)
-	for _, e := range meta.Schema {
-		if e.Type.Valid {
-			leaves++
-		}
-	}
+	leaves += lists.Count(meta.Schema, func(e format.SchemaElement) bool { return e.Type.Valid })
 	for i, g := range meta.RowGroups {
 		if len(g.Columns) != leaves {
 			return fmt.Errorf("row group %d has %d columns, the schema %d", i, len(g.Columns), leaves)

@@ -260,14 +260,18 @@ func (c *column) spans(other *column) bool {
 }
 
 // pairs reports whether two columns may hold the begins and ends of the same pauses: their values are nearly the same, or
-// each pause ends before the next begins. Two rows do not tell.
+// in three rows or more each pause ends before the next begins. One or two rows may be alike by chance, so they do not
+// overrule a name of durations, unless the names may be those of moments too.
 func (c *column) pairs(other *column) bool {
 	sum, apart, rows := 0.0, 0.0, min(len(c.durations), len(other.durations))
-	inTurn := true
+	if rows < 3 && c.holds() == durations && !c.called("paused stopped stalled suspended") && !other.called("resume resumed") {
+		return false
+	}
+	inTurn := rows >= 3
 	for i := range rows {
 		a, b := c.durations[i], other.durations[i]
 		sum, apart = sum+b.Seconds(), apart+(a-b).Abs().Seconds()
 		inTurn = inTurn && (i == 0 || min(a, b) >= max(c.durations[i-1], other.durations[i-1]))
 	}
-	return c != other && rows >= 3 && sum > 0 && (inTurn || apart <= sum/4)
+	return c != other && sum > 0 && (inTurn || apart <= sum/4)
 }

@@ -9,6 +9,8 @@ package locktable
 import (
 	"slices"
 	"strings"
+
+	"fence/internal/lists"
 )
 
 // Mode is how an item is locked. A higher mode includes the lower ones.
@@ -97,12 +99,7 @@ func (t *Table[T]) Waiting() []Request[T] { return slices.Clip(t.waiting) }
 
 // HeldBy returns the locks of a transaction, by item.
 func (t *Table[T]) HeldBy(txn T) (locks []Request[T]) {
-	for _, r := range t.held {
-		if r.Txn == txn {
-			locks = append(locks, r)
-		}
-	}
-	return locks
+	return lists.Where(t.held, func(r Request[T]) bool { return r.Txn == txn })
 }
 
 // Acquire reports whether the transaction has the lock now. If not, the request waits until a release returns it, and the transaction
