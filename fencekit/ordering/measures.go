@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
-	"fence/internal/lists"
 )
 
 // age returns the mean time from the first sending of a version to its application, in ms.
@@ -43,7 +42,11 @@ func mostWaiting(l *trace.Log) float64 {
 			waiting = left
 		}
 		here := 0.0
-		here += lists.Count(waiting, func(w trace.Event) bool { return w.Actor == e.Actor })
+		for _, w := range waiting {
+			if w.Actor == e.Actor {
+				here++
+			}
+		}
 		most = max(here, most)
 	}
 	return most

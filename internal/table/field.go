@@ -54,8 +54,9 @@ func NeedsGuardedHeader(text string, comma byte) bool {
 	return isFormula(text) && needsQuotes("'"+text, comma)
 }
 
-// HeaderLine returns the names with their line end. A guarded header looks as none of an earlier version does: all names are in
-// quotes, and if all need them anyway, an empty line follows.
+// HeaderLine returns the names with their line end. A cell such as "'=1,2" is ambiguous: its apostrophe is ours today, and
+// was the text's own in earlier versions. So a file that has one gets a guarded header, which no earlier version wrote:
+// all names are in quotes, and if all need them anyway, an empty line follows.
 func HeaderLine(names []string, comma byte, guarded bool) string {
 	fields := lists.Map(names, func(name string) string {
 		if guarded && !isFormula(name) {
