@@ -64,7 +64,7 @@ func TestOneJudgeWhateverIsLinked(t *testing.T) {
 				t.Errorf("%s:\n%s\ngot  %swant %s", room, text, lines[i], want)
 			}
 		}
-		found, named := strings.Count(string(out), "{phantom_deadlock 1 "), strings.Count(string(out), root+`/deadlock"`)
+		found, named := strings.Count(string(out), "phantom_deadlock=1 "), strings.Count(string(out), root+`/deadlock"`)
 		if findsPhantom && (found != 2 || named != 0) || !findsPhantom && (found != 0 || named != 2) {
 			t.Errorf("%s: the phantom deadlock is found %d times, and its package named %d times", room, found, named)
 		}
