@@ -2,6 +2,7 @@ package player
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -13,8 +14,11 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/plots"
 )
+
+const pkg refusal.Op = "player"
 
 // MostEvents is how many events of a log the page shows: the first, or those that lead to the gravest finding.
 const MostEvents = 500
@@ -26,7 +30,7 @@ const pixel = time.Second / 40
 // completes it. The notes stand below; if there are none, the verdicts of the audit do. A log without events is an error.
 func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 	if len(l.Events) == 0 {
-		return nil, fmt.Errorf("player: %s: the log has no events", cmp.Or(title, "log"))
+		return nil, pkg.Errorf("%s: the log has no events", cmp.Or(title, "log"))
 	}
 	s := &scene{messages: true}
 	p := &Page{heading: cmp.Or(title, "A log of "+fmt.Sprint(len(l.Events))+" events"), notes: notes, scenes: []*scene{s}, Command: l.Header.Command}
@@ -139,6 +143,9 @@ var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked
 // Worst is the event that completes the finding of the heading.
 func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
 	report, err := audit.Of(l)
+	if errors.Is(err, errors.ErrUnsupported) && p.notes == nil {
+		p.notes = []string{err.Error()}
+	}
 	if err != nil {
 		return nil, 0 // there are no rules for such a log
 	}

@@ -108,7 +108,7 @@ func staleTable(a *renewal.Advice) *document.Table {
 func stepDownTable(a *renewal.Advice) *document.Table {
 	s := &document.Table{Labels: 1, Head: []string{"the leader steps down, times", "a year", "95 %", "no leader, a year", "leaderless"}}
 	for _, o := range a.Options {
-		if strings.HasPrefix(o.Name, "look") || o.Name == renewal.Gate {
+		if o.InClient {
 			continue
 		}
 		without := "unbounded"

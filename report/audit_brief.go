@@ -28,7 +28,7 @@ func (t telling) brief(last ...string) []document.Part {
 	case len(t.Cases) == 1: // the case and the counters say the rest of the summary
 		parts = t.worst(cases[0], t.Doubts)
 	case len(t.Cases) > 1:
-		others := lists.Map(cases[1:], func(c audit.Case) string { return t.numbered(c) + ": " + c.Account[0] })
+		others := lists.Map(cases[1:], func(c audit.Case) string { return t.numbered(c) + ": " + c.Headline })
 		parts = slices.Concat(t.worst(cases[0], nil), parts,
 			[]document.Part{append(document.Lines{t.numbered(cases[0]) + " is the worst, and is told above."}, others...)})
 	}
@@ -50,7 +50,8 @@ func (t telling) brief(last ...string) []document.Part {
 
 // worst tells a case by the lines of the file. What the reader added to a line stands among the assumptions.
 func (t telling) worst(c audit.Case, doubts []string) []document.Part {
-	account := first(c.Account, briefItems)
+	rest := lists.Where(c.Account, func(paragraph string) bool { return paragraph != c.Headline })
+	account := first(append([]string{c.Headline}, rest...), briefItems)
 	if t.log.IsLease() { // the damage and its cause; what follows are other sides of them
 		account = account[:min(2, len(account))]
 	}

@@ -12,7 +12,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"path/filepath"
 	"strings"
@@ -22,6 +21,7 @@ import (
 	"fence/fencekit/outfile"
 	"fence/internal/document"
 	"fence/internal/published"
+	"fence/internal/refusal"
 )
 
 // Report is a result in words, tables and figures.
@@ -107,7 +107,7 @@ func (r *Report) Save(name string) error {
 	}
 	defer file.Abort()
 	if err := r.Write(file, format); err != nil {
-		return fmt.Errorf("report: %s: %w", name, err)
+		return refusal.Op("report").Errorf("%s: %w", name, err)
 	}
 	return file.Commit()
 }

@@ -28,14 +28,10 @@ func (c *advise) promises(p *renewal.Preset) error {
 	l, warnings := p.InForce()
 	warnings = append(warnings, c.warnings...)
 	s := &document.Table{Caption: p.Title + ". " + p.Note, Head: []string{"settings", "what they promise"}, Labels: 2, Fit: true,
-		Notes: []string{p.Token, "Defaults from " + p.Source,
+		Rows: l.Promises(), Notes: []string{p.Token, "Defaults from " + p.Source,
 			"With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
 	if warnings != nil {
 		s.Caption, s.Notes = strings.Join(warnings, " "), slices.Insert(s.Notes, 0, s.Caption)
-	}
-	for _, r := range l.Relations() {
-		settings, promise, _ := strings.Cut(r, ": ")
-		s.Rows = append(s.Rows, []string{settings, promise})
 	}
 	if c.o.isData() {
 		c.say(warnings)

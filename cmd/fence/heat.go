@@ -11,6 +11,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/document"
+	"fence/internal/refusal"
 	"fence/internal/views"
 )
 
@@ -78,7 +79,7 @@ func (h *heat) known() error {
 	if h.Column == noHeat || slices.Contains(all, h.Column) {
 		return nil
 	}
-	hint := shell.Hint("did you mean %q? ", h.Column, all)
+	hint := refusal.Hint("did you mean %q? ", h.Column, all)
 	what := "there is no such figure"
 	if h.Column == "posture" || slices.Contains(h.Axes, h.Column) {
 		what, hint = "is no figure: it says what a row is about", ""

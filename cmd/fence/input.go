@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
@@ -20,6 +19,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // input finds what an argument names: a file, a scenario or an algorithm. It holds the flags that say how to take it.
@@ -97,7 +97,7 @@ func shipped(name string) (io.ReadCloser, error) {
 	if strings.ContainsAny(name, `./\`) {
 		return nil, fmt.Errorf("%s: there is no such file", name)
 	}
-	hint := shell.Hint(", the nearest is %q", name, scenario.Shipped())
+	hint := refusal.Hint(", the nearest is %q", name, scenario.Shipped())
 	return nil, fmt.Errorf("%q: is no file, and no scenario of that name comes with the program%s; run --list names them",
 		name, hint)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,10 +14,10 @@ import (
 	"github.com/spf13/pflag"
 	"gonum.org/v1/plot/vg"
 
-	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/outfile"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
@@ -129,7 +130,7 @@ func themeNamed(name string) (plots.Theme, error) {
 
 // noneOf is the error about a flag whose value is none of some names.
 func noneOf(flag, value string, names []string) error {
-	hint := shell.Hint("did you mean %q? ", value, names)
+	hint := refusal.Hint("did you mean %q? ", value, names)
 	return fmt.Errorf("%s = %q: %smust be one of %s", flag, value, hint, strings.Join(names, ", "))
 }
 
@@ -163,10 +164,7 @@ func (l *look) length(name, text string, least float64) (vg.Length, error) {
 
 // on gives a figure the look that the flags ask for.
 func (l *look) on(f *plots.Figure) {
-	f.Theme, f.DPI = l.theme, l.dpi
-	if !strings.HasPrefix(f.Title, l.title) { // that of a page has its number too
-		f.Title = l.title
-	}
+	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
 	if l.width != 0 {
 		f.Width = l.width
 	}

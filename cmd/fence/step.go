@@ -62,7 +62,7 @@ func (s *steps) run(name string) error {
 	if err != nil {
 		return err
 	}
-	v := stepper.New(name, logs, func(err error) string { return plain(err.Error()) })
+	v := stepper.New(name, logs)
 	if err := v.Begin(s.at, s.actor); err != nil {
 		return err
 	}

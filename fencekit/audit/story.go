@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // Story is the first page of a post-mortem: what went wrong in a log, case by case, and what would have prevented it.
@@ -34,7 +35,7 @@ const maxTold = 1000
 // while, by its own clock, more than that is left of its lease. The story reads the log later, so the log must not change.
 func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 	if margin < 0 {
-		return nil, fmt.Errorf("audit: margin = %v: must be 0 or more", margin)
+		return nil, pkg.Errorf("margin = %v: must be 0 or more", margin)
 	}
 	h := &history{}
 	r, err := judge(l, h)
@@ -72,7 +73,7 @@ func (s *Story) Log() *trace.Log { return s.log }
 // Worst returns at most n cases, the worst first: those that lost data, then those with the most kinds of findings.
 func (s *Story) Worst(n int) []Case {
 	lost := func(c Case) int64 {
-		return one(slices.ContainsFunc([]counter{workDestroyed, newerOverwritten, lostUpdates, ackedLost},
+		return lists.One[int64](slices.ContainsFunc([]counter{workDestroyed, newerOverwritten, lostUpdates, ackedLost},
 			func(k counter) bool { return slices.Contains(c.Counters, leaseMeanings[k].name) }))
 	}
 	return first(slices.SortedStableFunc(slices.Values(s.Cases), func(a, b Case) int {

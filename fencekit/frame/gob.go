@@ -2,9 +2,10 @@ package frame
 
 import (
 	"encoding/binary"
-	"errors"
 	"math"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // gobForm begins the bytes of a frame, and changes when their form does.
@@ -23,7 +24,7 @@ func (f *Frame) GobDecode(data []byte) error {
 	var read Frame
 	c := coder{data: data, reads: true}
 	if c.frame(&read); c.bad || len(c.data) > 0 {
-		return errors.New("frame: gob: the bytes are damaged, or of another version")
+		return pkg.Errorf("gob: the bytes are damaged, or of another version")
 	}
 	if err := check(read.cols); err != nil {
 		return wrap("gob", err)
@@ -93,7 +94,7 @@ func (c *coder) length(n int) int {
 	return int(read)
 }
 
-func (c *coder) flag(b *bool) { decoded(c, b, c.number(int64(asInt(*b))) != 0) }
+func (c *coder) flag(b *bool) { decoded(c, b, c.number(int64(lists.One[int](*b))) != 0) }
 
 func (c *coder) text(s *string) {
 	if n := c.length(len(*s)); c.reads {

@@ -21,13 +21,19 @@ const (
 	TokensMonotone = "tokens monotone"
 )
 
+// audited serves all rules and measures of a log. One that is refused has no counters, and one verdict for all rules.
+var audited = trace.Once(func(l *trace.Log) *audit.Report {
+	r, err := audit.Lease(l)
+	if err != nil {
+		r.Verdicts = []audit.Verdict{protocol.Unknown("%v", err)}
+	}
+	return &r
+})
+
 func rule(name string) protocol.Rule {
 	return protocol.Rule{Name: name, Judge: func(l *trace.Log) audit.Verdict {
-		r, err := audit.Lease(l)
-		if err != nil {
-			return protocol.Unknown("%v", err)
-		}
-		v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Property == name })]
+		all := audited(l).Verdicts
+		v := all[max(0, slices.IndexFunc(all, func(v audit.Verdict) bool { return v.Property == name }))]
 		if name == NoUnlocked && v.Outcome == audit.Violated && beginsLate(l, slices.Max(v.Witness)) {
 			return protocol.Unknown("the log begins after a writer asked for the lock")
 		}
@@ -50,8 +56,7 @@ func measure(name, meaning string) protocol.Measure {
 
 func counter(name string) func(*trace.Log) float64 {
 	return func(l *trace.Log) float64 {
-		r, _ := audit.Lease(l) // a log that it refuses has no counters
-		if n, ok := r.Get(name); ok {
+		if n, ok := audited(l).Get(name); ok {
 			return float64(n)
 		}
 		return math.NaN()

@@ -6,7 +6,12 @@ import (
 	"iter"
 	"slices"
 	"strings"
+
+	"fence/internal/lists"
+	"fence/internal/refusal"
 )
+
+const pkg refusal.Op = "ordering"
 
 // The errors of [Buffer.Add] on which a consumer decides. Either names the version.
 var (
@@ -55,19 +60,19 @@ type change[P comparable] struct {
 // applied now is in [Buffer.Ready].
 func (b *Buffer[P]) Add(version int64, payload P) (isNew bool, err error) {
 	if version < 1 {
-		return false, fmt.Errorf("ordering: version %d: must be 1 or more", version)
+		return false, pkg.Errorf("version %d: must be 1 or more", version)
 	}
 	at := b.above(version - 1)
 	switch known := at < len(b.changes) && b.changes[at].version == version; {
 	case known && b.changes[at].payload != payload && (version > b.last || !b.changes[at].disputed):
 		b.changes[at].disputed = version > b.last
-		return false, fmt.Errorf("ordering: version %d is %v and was %v: %w", version, payload, b.changes[at].payload, ErrConflict)
+		return false, pkg.Errorf("version %d is %v and was %v: %w", version, payload, b.changes[at].payload, ErrConflict)
 	case known || version <= b.last:
 		return false, nil
 	}
 	b.highest = max(b.highest, version)
 	if waiting := len(b.waiting()); version > b.last+1 && !b.Snapshots && waiting >= limit(b.Room, DefaultRoom) {
-		return false, fmt.Errorf("ordering: version %d comes while %d wait for version %d: %w", version, waiting, b.last+1, ErrFull)
+		return false, pkg.Errorf("version %d comes while %d wait for version %d: %w", version, waiting, b.last+1, ErrFull)
 	}
 	b.changes = slices.Insert(b.changes, at, change[P]{version: version, payload: payload})
 	if waiting := b.waiting(); b.Snapshots && len(waiting) > max(1, limit(b.Room, DefaultRoom)) {
@@ -128,10 +133,7 @@ func (b *Buffer[P]) Missing() (from, to int64) {
 
 // String returns the changes that wait: {2: shipped}.
 func (b *Buffer[P]) String() string {
-	var waiting []string
-	for _, c := range b.waiting() {
-		waiting = append(waiting, fmt.Sprintf("%d: %v", c.version, c.payload))
-	}
+	waiting := lists.Map(b.waiting(), func(c change[P]) string { return fmt.Sprintf("%d: %v", c.version, c.payload) })
 	return "{" + strings.Join(waiting, ", ") + "}"
 }
 

@@ -1,11 +1,11 @@
 package protocol
 
 import (
-	"fmt"
 	"math"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/refusal"
 )
 
 // simulated are events that tell of the run and not of the problem.
@@ -28,13 +28,16 @@ func (f *Family) Audited() audit.Family {
 		Fields: f.Fields}
 }
 
+// Register lets [audit.Of] judge logs by the family's rules. Those that come with Fence do it when they are imported.
+func (f *Family) Register() { audit.Register(f.Audited()) }
+
 // audit reports what the rules and measures say of a log. A violation is a finding.
 func (f *Family) audit(l *trace.Log) (audit.Report, error) {
 	l = l.Frozen()
 	var r audit.Report
 	if f.Reject != nil {
 		if err := f.Reject(l); err != nil {
-			return r, fmt.Errorf("audit: %s: %w", f.LogName(), err)
+			return r, refusal.Op("audit").In(f.LogName()).Errorf("%w", err)
 		}
 	}
 	listed := map[string]bool{} // rules whose violations a counter has listed

@@ -162,14 +162,12 @@ func (f *Family) means(rows []cost, runs int) (columns []frame.Column) {
 
 // planned checks the options, fills in what they leave out, and returns the rows without their sums.
 func (f *Family) planned(o *CostOptions) ([]cost, error) {
-	if o.Runs == 0 {
-		o.Runs = defaultRuns
-	}
+	o.Runs = cmp.Or(o.Runs, defaultRuns)
 	if o.Runs < 0 {
-		return nil, fmt.Errorf("protocol: %s: runs = %d: must be 1 or more", f.Name, o.Runs)
+		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
 	}
 	if len(o.Settings) == 0 {
-		return nil, fmt.Errorf("protocol: %s: no setting: must have one at least", f.Name)
+		return nil, pkg.Errorf("%s: no setting: must have one at least", f.Name)
 	}
 	names := o.Algorithms
 	if names == nil {
@@ -286,8 +284,9 @@ func (f *Family) measure(ctx context.Context, row *cost, runs int, options sweep
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return outcome{err: err}
 		}
+		r.Log = r.Log.Frozen()
 		violations, hangs := f.violations(a, r.Log, row.judged)
-		if isBlocked(r) { // it hangs like a run that falls silent
+		if r.Verdict.Outcome != audit.OK && Ended(r.Log) { // it is blocked, and hangs like a run that falls silent
 			r.Verdict.Outcome, hangs = audit.OK, true
 		}
 		values := lists.Map(f.Measures, func(m Measure) float64 {

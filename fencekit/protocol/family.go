@@ -35,6 +35,7 @@ type Family struct {
 	// Events says in a line which events tell of the problem and what the rules find, and Reads has their kinds, with blanks between.
 	Events, Reads string
 	// Tells are those that only its logs have, as in [audit.Family], so that a log that names no family is judged too.
+	// Of the families that come with Fence, package audit has them, and their Needs.
 	Tells string
 	// Needs and Fields are as in [audit.Family], and may be left out.
 	Needs  func(trace.Event) bool
@@ -120,7 +121,7 @@ func (f *Family) Algorithm(name string) (*Algorithm, error) {
 			return &f.Algorithms[i], nil
 		}
 	}
-	return nil, fmt.Errorf("protocol: %s has no algorithm %q%s", f.Name, name, mustBe(name, f.AlgorithmNames()))
+	return nil, pkg.Errorf("%s has no algorithm %q%s", f.Name, name, mustBe(name, f.AlgorithmNames()))
 }
 
 // AlgorithmNames lists the names of the algorithms, twins included.
@@ -145,5 +146,5 @@ func (f *Family) keeps(a *Algorithm, rule string) bool {
 }
 
 func (f *Family) wrap(a *Algorithm, err error) error {
-	return fmt.Errorf("protocol: %s/%s: %w", f.Name, a.Name, err)
+	return pkg.Errorf("%s/%s: %w", f.Name, a.Name, err)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/refusal"
 )
 
 // Lease is a lease as its holder and those who wait for it are set.
@@ -56,7 +57,7 @@ type faults []error
 
 func (f *faults) add(is bool, format string, values ...any) {
 	if is {
-		*f = append(*f, fmt.Errorf("renewal: "+format, values...))
+		*f = append(*f, refusal.Op("renewal").Errorf(format, values...))
 	}
 }
 
@@ -103,8 +104,8 @@ func (l *Lease) checkRelations(f *faults) {
 		"renewal ends the leadership; that is client-go's rule, and the preset patroni has its own", l.Deadline, jitter, l.Retry)
 }
 
-// limitsWork reports whether a section can be too long by itself.
-func (l *Lease) limitsWork() bool {
+// LimitsWork reports whether a section can be too long by itself.
+func (l *Lease) LimitsWork() bool {
 	return l.Retry == 0 || l.MaxSection > 0 && (l.Section > 0 || !l.Work.IsZero())
 }
 

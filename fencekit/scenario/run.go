@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -52,9 +53,7 @@ func (r *Run) Messages() []sim.Count {
 func (s *Scenario) Config() sim.Config {
 	c := sim.Config{Seed: s.seed, Nodes: s.processes(false), Network: s.network(), Faults: slices.Clone(s.faults),
 		Until: s.until, MaxEvents: s.events, Header: trace.Header{Family: Family, Params: s.Params()}}
-	if c.Until == 0 {
-		c.Until = longest
-	}
+	c.Until = cmp.Or(c.Until, longest)
 	return c
 }
 
@@ -87,7 +86,7 @@ func (s *Scenario) Replay(script *sim.Script) (*Run, error) {
 	}
 	result, err := sim.Run(c)
 	if err != nil {
-		return nil, fmt.Errorf("scenario: %s: %w", s.name, err)
+		return nil, pkg.Errorf("%s: %w", s.name, err)
 	}
 	r := &Run{Scenario: s, Result: result}
 	if err := r.read(result.Log); err != nil {
@@ -104,7 +103,7 @@ func (r *Run) read(raw *trace.Log) (err error) {
 	r.told = r.Scenario.tell(raw)
 	r.Log, r.happened = r.told.log, r.told.happened
 	if r.Order, err = logical.OrderOf(r.Log); err != nil {
-		err = fmt.Errorf("scenario: %s: %w", r.Scenario.name, err)
+		err = pkg.Errorf("%s: %w", r.Scenario.name, err)
 	}
 	return err
 }

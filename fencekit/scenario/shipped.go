@@ -2,10 +2,11 @@ package scenario
 
 import (
 	"bytes"
-	"fmt"
+	"io/fs"
 	"strings"
 
 	"fence/data"
+	"fence/internal/lists"
 )
 
 // Shipped returns the names of the scenarios that come with the program, in alphabetical order.
@@ -14,10 +15,7 @@ func Shipped() []string {
 	if err != nil {
 		panic("scenario: the embedded folder cannot be read: " + err.Error())
 	}
-	var names []string
-	for _, e := range entries {
-		names = append(names, strings.TrimSuffix(e.Name(), ".yaml"))
-	}
+	names := lists.Map(entries, func(e fs.DirEntry) string { return strings.TrimSuffix(e.Name(), ".yaml") })
 	return names
 }
 
@@ -26,7 +24,7 @@ func Source(name string) ([]byte, error) {
 	text, err := data.Scenarios.ReadFile("scenarios/" + name + ".yaml")
 	if err != nil {
 		known := Shipped()
-		return nil, fmt.Errorf("scenario: no scenario %q comes with the program%s; must be one of %s", name, nearest(name, known),
+		return nil, pkg.Errorf("no scenario %q comes with the program%s; must be one of %s", name, nearest(name, known),
 			joined(known))
 	}
 	return text, nil

@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/refusal"
 	"fence/live/backend"
 	"fence/live/replay"
 	"fence/live/worker"
@@ -70,7 +71,7 @@ func noUnknownCommand(cmd *cobra.Command, args []string) error {
 			names = append(names, c.Name())
 		}
 	}
-	return fmt.Errorf("unknown command %q; %sfence-live -h lists them", args[0], shell.Hint("did you mean %q? ", args[0], names))
+	return fmt.Errorf("unknown command %q; %sfence-live -h lists them", args[0], refusal.Hint("did you mean %q? ", args[0], names))
 }
 
 // newLockClient is the command as which a comparison starts this program for each client.

@@ -11,10 +11,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"fence/cmd/shell"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/refusal"
 )
 
 // Keys lists the keys, as the help of the command and of the viewer show them.
@@ -61,8 +61,8 @@ const (
 )
 
 // New returns a viewer at the first event. No log may be empty. Plain words the reason why a log has no logical time.
-func New(name string, logs []*trace.Log, plain func(error) string) *Viewer {
-	stepped := lists.Map(logs, func(l *trace.Log) stepLog { return stepLogOf(l, plain) })
+func New(name string, logs []*trace.Log) *Viewer {
+	stepped := lists.Map(logs, stepLogOf)
 	return &Viewer{name: name, logs: stepped, zoom: usualZoom}
 }
 
@@ -80,14 +80,14 @@ func (v *Viewer) Begin(at, actor string) error {
 }
 
 // stepLogOf computes what the screens say of a log.
-func stepLogOf(l *trace.Log, plain func(error) string) stepLog {
+func stepLogOf(l *trace.Log) stepLog {
 	t := stepLog{Log: l, receipts: make([][]int, len(l.Events)), send: slices.Repeat([]int{-1}, len(l.Events))}
 	for _, a := range l.Actors() {
 		t.actors = append(t.actors, a.Name)
 	}
 	o, err := logical.OrderOf(l)
 	if err != nil {
-		t.why = plain(err)
+		t.why = refusal.Plain(err)
 		return t
 	}
 	t.order, t.lamport = o, o.Lamport()
@@ -293,7 +293,7 @@ func (v *Viewer) look(text string) {
 func (v *Viewer) choose(actor string) {
 	l := v.log()
 	if actor != "" && !slices.Contains(l.actors, actor) {
-		v.said = fmt.Sprintf("there is no actor %q", actor) + shell.Hint("; did you mean %q?", actor, l.actors)
+		v.said = fmt.Sprintf("there is no actor %q", actor) + refusal.Hint("; did you mean %q?", actor, l.actors)
 		return
 	}
 	v.actor = actor

@@ -20,7 +20,7 @@ var update = flag.Bool("update", false, "write the golden files anew")
 
 func ExampleViewer_Lines() {
 	l, _ := trace.Read(strings.NewReader("0 | A | note | text=hello"))
-	v := New("a.log", []*trace.Log{l}, error.Error)
+	v := New("a.log", []*trace.Log{l})
 	fmt.Println(v.Lines(context.Background(), strings.NewReader("n\njump\n"), io.Discard, 80))
 	// Output: step: line 2: unknown command "jump"; fence step -h lists them
 }
@@ -51,7 +51,7 @@ func stepperOf(t *testing.T, texts ...string) *Viewer {
 		}
 		logs = append(logs, l)
 	}
-	return New("ring.log", logs, error.Error)
+	return New("ring.log", logs)
 }
 
 // Keys, where they lead (counted from 1, while events are numbered from 0), and what is said then.
