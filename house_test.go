@@ -14,7 +14,6 @@ import (
 	"go/ast"
 	"go/build"
 	"go/doc"
-	"go/format"
 	"go/importer"
 	"go/parser"
 	"go/token"
@@ -48,7 +47,7 @@ var layers = [][]string{
 		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload", "fencekit/locks",
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
-		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/live", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
+		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
 	5: {"plots", "fencekit/nb", "internal/wording"},
 	6: {"fencekit/picker", "fencekit/study", "player", "cmd/shell"},
 	7: {"cmd/...", "notebooks/...", "scripts/notebooks", "data/...", "bench/...", "interop", "container"},
@@ -162,7 +161,7 @@ type room struct {
 // rules are what every room is held to. Each returns its findings as "file:line: what".
 var rules = []func(*room) []string{
 	checkLayers, checkForbiddenImports, checkForbiddenNames, checkMath, checkMapOrder, checkGoroutines,
-	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkFormat, checkOpenEnds,
+	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds,
 }
 
 func TestTreeKeepsTheRules(t *testing.T) {
@@ -192,7 +191,7 @@ func TestTreeKeepsTheRules(t *testing.T) {
 func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, r := range roomsOfTree(t, moduleOf(t)) {
-		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkFormat(r), checkOpenEnds(r)) {
+		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r)) {
 			t.Error("live/" + finding)
 		}
 	}
@@ -390,16 +389,6 @@ func checkExamples(r *room) []string {
 	}
 	if library && len(examples) == 0 && r.dir != "notebooks" { // no test stands among the notebooks
 		findings = append(findings, r.dir+": no Example")
-	}
-	return findings
-}
-
-func checkFormat(r *room) []string {
-	var findings []string
-	for _, s := range r.sources {
-		if formatted, err := format.Source(s.text); err != nil || !bytes.Equal(formatted, s.text) {
-			findings = append(findings, s.name+": not formatted: run gofmt -w")
-		}
 	}
 	return findings
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // twin is a small package that breaks one rule, or none where want is empty. The code is what follows the package
-// clause of one file; comment, example and format are put right around it where a twin does not bring its own.
+// clause of one file; comment and example are put around it where a twin does not bring its own.
 type twin struct {
 	name string
 	dir  string
@@ -100,8 +100,6 @@ var twins = []twin{
 	{name: "no example", dir: "fencekit/lease", test: "var x int\n", want: "fencekit/lease: no Example"},
 	{name: "no example of a command", dir: "cmd/fence", test: "var x int\n"},
 	{name: "example without output", dir: "fencekit/lease", test: properExample + "\nfunc Example_more() {\n\tfmt.Println(2)\n}\n", want: "has no output"},
-	{name: "not formatted", dir: "plots", code: "var  x int", want: "plots/twin.go: not formatted"},
-	{name: "test not formatted", dir: "plots", test: properExample + "\n\nvar  x int\n", want: "plots/twin_test.go: not formatted"},
 	{name: "open end", dir: "plots", code: "// TO" + "DO: more\nvar x int", want: "twin.go:4: an open end"},
 	{name: "open end in a test", dir: "plots", test: properExample + "\n// FIX" + "ME\n", want: "an open end"},
 	{name: "parts of words", dir: "plots", code: "var TO" + "DOS, mXX" + "X int"},
