@@ -59,11 +59,15 @@ func TestPagesOfAnyParameters(t *testing.T) {
 	}
 }
 
-// Who looks for a shared token finds one, also where the same seed has another race without failovers.
+// Both seeds share a token. Seed 27 shows it, although it has another race without failovers. Seed 2 has no button:
+// there the storage without a fence, which the page shows first, holds no work of the same token to overwrite.
 func TestSharedTokensAreShown(t *testing.T) {
-	for _, seed := range []uint64{2, 27} {
+	for seed, want := range map[uint64]bool{2: false, 27: true} {
 		e := fencekit.New()
 		e.Seed, e.Trials = seed, 1
+		if _, err := fencekit.Pick(t.Context(), e, fencekit.SameToken); err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
 		page, err := player.Lease(t.Context(), e)
 		if err != nil {
 			t.Fatal(err)
@@ -72,8 +76,10 @@ func TestSharedTokensAreShown(t *testing.T) {
 		if err := page.Write(&b); err != nil {
 			t.Fatal(err)
 		}
-		if found, told := strings.Contains(b.String(), "data-find=same-token"), strings.Contains(b.String(), "One overwrote the other"); found != told {
-			t.Errorf("seed %d: there is a button: %t; there is a race: %t", seed, found, told)
+		for _, part := range []string{"data-find=same-token", "One overwrote the other"} {
+			if got := strings.Contains(b.String(), part); got != want {
+				t.Errorf("seed %d: the page has %q: got %t, want %t", seed, part, got, want)
+			}
 		}
 	}
 }
