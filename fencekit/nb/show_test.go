@@ -189,12 +189,11 @@ func TestOutsideANotebookOutputsAreFiles(t *testing.T) {
 	if files, err := os.ReadDir(Folder); len(files) != 2 || err != nil {
 		t.Errorf("there are %d files, %v: a text needs none", len(files), err)
 	}
-	if err := os.Chmod(Folder, 0o555); err != nil {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile(Folder, nil, 0o600); err != nil { // in the way of the folder, also for root
 		t.Fatal(err)
 	}
-	if os.Geteuid() != 0 { // who is root may write anywhere
-		if line := failing(t, func() { Show("x") }); !strings.Contains(line, "nb: show") {
-			t.Errorf("a folder that cannot be written: got %q", line)
-		}
+	if line := failing(t, func() { Show(table) }); !strings.Contains(line, "nb: show") {
+		t.Errorf("a folder that cannot be written: got %q", line)
 	}
 }
