@@ -1,4 +1,4 @@
-# What can be done here. `make` lists the targets; `make test` is what CI runs.
+# What can be done here. `make` lists the targets; CI runs `make install-tools`, then `make test test-all`.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -14,15 +14,31 @@ FLOOR := 95
 FUZZTIME := 10s
 SCREENSHOTS := $(CURDIR)/out/screenshots
 # The packages that take a minute each to build with what they import: Arrow, Parquet, SQLite. They start no goroutine and
-# name no system, so `make test` builds them once, here and without the race detector; `make long` does the rest.
+# name no system, so `make test-all` builds them once, here and without the race detector; `make long` does the rest.
 HEAVY := frame/arrowio|frame/parquetio|frame/sqlio|cmd/fence-parquet
 # The race detector finds nothing where one goroutine does all the work. It runs the packages that start goroutines, and of those that
 # only hand them work the tests that do so in each way. `make long` runs everything under it.
 CONCURRENT := ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./internal/resident
 PARTLY_CONCURRENT := ./cmd/fence ./plots ./player ./fencekit ./fencekit/claims ./fencekit/families
 CONCURRENT_TESTS := SideBySide|Interrupt|Signal|StepOn|StepThrough|StepRestores|StepLoop|Progress|ReportIsWhole|BlocksAre|ExampleLease|NumberOfCores
-light = $(shell go list ./... | grep -vE '/($(HEAVY))$$')
+PACKAGES := go list -find ./... | sed "s,^$$(go list -m),.,"
+light = $(shell $(PACKAGES) | grep -vE '/($(HEAVY))$$')
+# `make test` has six minutes. It leaves these packages to the step "slow" of test-all.
+SLOW_PACKAGES := /($(HEAVY)|sqlitestore|plots|claims)$$
+# And these tests: those that compile more, that do all the manual says, that write a whole report again, and long
+# searches. A name here moves a test and never drops it.
+SLOW := ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
+	PagesCommandsRun ExamplesRun RecomputeWritesTheStoredIntervals FiguresOfThePagesAreCurrent SnippetsOfFiguresRun \
+	AClaimThatFailsIsExitCodeOne AReportWhoseFiguresHaveNoPlace AReportOnYourLease ParagraphsFollowTheFigures \
+	ReportOverAnEarlierOne ReportIsBriefOnATerminal PicturesAreWritten \
+	Families VerdictsOnSpoiledLogs SpoiledLogsCatchBrokenAudits ObservedHistoriesAgainstEverySerialRun \
+	ProposalIsTheShortest ProposalShortensOnlyOnEvidence BankOverTenThousandSeeds PagesOfAnyParameters
+SLOW_TESTS := Test($(subst $() ,|,$(SLOW)))
+quick = $(filter-out $(COVERED:%=./%),$(shell $(PACKAGES) | grep -vE '$(SLOW_PACKAGES)'))
+with_slow_tests = $(sort $(dir $(shell grep -lE '^func $(SLOW_TESTS)\b' $(wildcard $(quick:%=%/*_test.go)))))
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy
+NEEDS := node npm gcc pandas matplotlib chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
+TOOLS := $(NEEDS) simpy
 TAGS := manual,interop,browser,notebook,container
 # The notebook kernel without gopls, which only completion needs.
 KERNEL := go run ./cmd/fence lab --setup-only --no-completion
@@ -31,27 +47,35 @@ GOTEST := go test -vet=off -count=1
 # The detector needs everything compiled again. That is quicker without debugging data.
 RACE := CGO_ENABLED=1 $(GOTEST) -race -short -gcflags=all=-dwarf=false
 
-.PHONY: help test long long-browser page site bench race-peers race-pandas race-sim race-plots link-cost wasm interop browser latency lint fuzz golden
+.PHONY: help test test-all long long-browser page site bench race-peers race-pandas race-sim race-plots link-cost wasm interop browser latency lint fuzz golden
 .PHONY: figures cover lab lab-kernel notebooks notebooks-test container-test traces clientgo live live-long
 .PHONY: dist dist-test rename clean install-tools
-.PHONY: needs fmt vet systems staticcheck tidy scripts unit floor race report record
+.PHONY: needs fmt vet systems staticcheck tidy scripts unit floor slow race report record comparisons get-tools get-staticcheck
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 # All steps build with the flags of a release, so that each package is compiled once: also for the release, and for the kernels that
 # dist-test sets up in other folders. Compiler, linker and tests have small heaps, which they need not collect so often.
-test: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
-test: export CGO_ENABLED := 0
-test: export GOGC := 400
-# Steps run two at a time, those that wait for downloads beside unit, the shortest last. The browsers have the machine to themselves.
-test: ## everything that must hold, in minutes
-	$(MAKE) -j2 -O needs lint
-	$(MAKE) -j2 -O unit interop page traces floor live dist-test race site wasm report scripts
-	$(MAKE) -j1 browser notebooks-test SCREENSHOTS=
-	@echo "make test: all steps passed"
+test test-all install-tools: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
+test test-all install-tools: export CGO_ENABLED := 0
+test test-all install-tools: export GOGC := 400
+# The build comes first, or both steps, and the tests that call go, would each compile the same packages.
+test: ## the Go tests but the slowest; needs only Go, git and make
+	go build -o /dev/null ./cmd/fence
+	$(MAKE) -j2 unit floor
+	@echo "make test: passed"
 
-long: ## all tests at full size under the race detector and beside client-go, then a minute of every fuzz target
+# Steps run two at a time, those that wait for downloads beside slow, the shortest last. The browsers have the machine to themselves.
+test-all: needs test ## and the slowest, linters, the race detector, browsers, notebooks, servers and packages
+	$(MAKE) lint
+	$(MAKE) -j2 -O slow interop page traces live dist-test race site wasm report scripts
+	$(MAKE) -j1 browser notebooks-test SCREENSHOTS=
+	@echo "make test-all: all steps passed"
+
+long: ## every comparison, all tests at full size under the race detector and beside client-go, a minute of every fuzz target
+	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin chromium jupyter jupyterlab
+	$(MAKE) comparisons
 	$(MAKE) $(SYSTEMS:%=everything/%) clientgo
 	FENCE_LONG=1 go test -race -tags manual -count=1 -timeout 120m ./...
 	$(MAKE) long-browser
@@ -70,17 +94,16 @@ bench: ## the absolute figures; docs/performance.md quotes them with the machine
 	go test -run=NONE -bench=. -benchmem ./...
 
 race-peers: ## race the engine, the frames and the simulator against the programs of bench/peers on one core
-	$(MAKE) -j1 race-pandas race-sim
-	scripts/race-peers.sh
+	scripts/race.sh pandas sim lease
 
 race-pandas: ## only the frames: group-by with summaries against pandas
-	scripts/race-pandas.sh
+	scripts/race.sh pandas
 
 race-sim: ## only the message simulator: two queues of events against SimPy and ns-3, and an exploration against SPIN
-	scripts/race-sim.sh
+	scripts/race.sh sim
 
 race-plots: ## lanes of 10,000 events and two figures of sweeps, drawn and encoded, against matplotlib; make race-plots OUT=dir keeps the pictures
-	scripts/race-plots.sh $(OUT)
+	OUT=$(OUT) scripts/race.sh plots
 
 link-cost: ## what it costs a notebook cell to import frames, and frames, plots and nb together
 	scripts/link-cost.sh
@@ -92,7 +115,6 @@ fuzz: ## every fuzz target for FUZZTIME each (10s)
 	scripts/fuzz.sh $(FUZZTIME)
 
 lab: ## fence lab for this checkout; make lab PORT=8889 NOTEBOOK=03-margin.ipynb
-	@[[ $$(id -u) != 0 ]] || command -v jupyter-lab >/dev/null || scripts/needs.sh jupyter
 	go build -o out/fence ./cmd/fence
 	exec out/fence lab $(if $(PORT),--port "$(PORT)") $(if $(LAB),--jupyter "$(LAB)") "$(NOTEBOOK:~/%=$(HOME)/%)"
 
@@ -179,14 +201,24 @@ rename: ## publish under another module path: make rename MODULE=example.org/fen
 clean: ## remove what the targets wrote
 	rm -rf out
 
-install-tools: ## what the targets need beyond Go and git
-	scripts/needs.sh node npm gcc simpy pandas matplotlib chromium firefox jupyter jupyterlab $(LIVE_NEEDS)
+install-tools: ## what test-all needs beyond Go, on Debian as root; make install-tools TOOLS="ns3 spin" for others
+	$(MAKE) -j2 get-tools get-staticcheck
+
+# The steps of the targets above, each a target of its own.
+
+get-tools:
+	scripts/needs.sh --install $(TOOLS)
+
+get-staticcheck:
 	go run $(STATICCHECK) -version
 
-# The steps of lint and test, each a target of its own.
-
 needs:
-	scripts/needs.sh node npm gcc pandas matplotlib chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
+	scripts/needs.sh $(NEEDS)
+
+# Only a broken comparison fails here. One that misses its ratio says so, and ends with 1: the machine may be busy.
+comparisons:
+	scripts/race.sh lease pandas sim plots || [[ $$? == 1 ]]
+	scripts/link-cost.sh || [[ $$? == 1 ]]
 
 fmt:
 	@echo "gofmt: every Go file"
@@ -212,8 +244,13 @@ tidy:
 scripts:
 	scripts/selftest.sh
 
+# The longest starts first, so that no core idles at the end. Both steps have the tag, so that they compile the same.
 unit:
-	@$(GOTEST) -tags manual -timeout 30m $(filter-out $(addprefix %/,$(COVERED)),$(shell go list ./...))
+	@$(GOTEST) -tags manual -timeout 30m -skip '^$(SLOW_TESTS)$$' ./cmd/fence $(quick)
+
+slow:
+	@$(GOTEST) -tags manual -timeout 30m -run '^$(SLOW_TESTS)$$' $(with_slow_tests)
+	@$(GOTEST) -tags manual -timeout 30m $$($(PACKAGES) | grep -E '$(SLOW_PACKAGES)')
 
 floor:
 	@mkdir -p out

@@ -15,7 +15,7 @@ export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
 rm -rf "$out"
 mkdir -p "$out"
 
-# build FOLDER: the program for GOOS and GOARCH. make test compiles with the same flags, so that it compiles only once.
+# build FOLDER: the program for GOOS and GOARCH. The tests compile with the same flags, so that they compile only once.
 build() { go build -trimpath -gcflags=all=-dwarf=false -ldflags='-s -w' -o "$1/" ./cmd/fence; }
 build "$work"
 

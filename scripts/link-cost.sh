@@ -2,10 +2,11 @@
 # What it costs a notebook cell to import our packages: builds the programs of two cells in turns, each after a change of
 # one line, and compares the medians. A cell with a frame stands against one with a table made by hand; a cell that shows a
 # frame and a figure through package nb against one that shows an empty plot of gonum's through gonbui. Exits with 1 above a
-# limit.
+# limit, with 2 when a cell is broken.
 # A cell that uses a kept sweep stands against a trivial one with the same imports, both built and run.
 # usage: scripts/link-cost.sh [ROUNDS]      ROUNDS of each, 21 by default
-set -euo pipefail
+set -Eeuo pipefail
+trap 'exit 2' ERR
 cd "$(dirname "$0")/.."
 rounds=${1:-21}
 module=$(go list -m)
@@ -118,7 +119,7 @@ study '1 + 1' >"$work/idle/main.go"
 study 'sweep().Frame().Rows()' >"$work/kept/main.go"
 export FENCE_CACHE="$work/sweeps"
 cd "$work"
-go mod tidy >"$work/tidy" 2>&1 || { cat "$work/tidy" >&2; exit 1; }
+go mod tidy >"$work/tidy" 2>&1 || { cat "$work/tidy" >&2; exit 2; }
 
 TIMEFORMAT='%3R %3U %3S'
 build() { # KIND ROUND: the seconds that building the changed cell takes, elapsed and of the processor
@@ -126,7 +127,7 @@ build() { # KIND ROUND: the seconds that building the changed cell takes, elapse
   { time go build -o "$1.bin" "./$1" 2>&3; } 3>&2 2>&1 | awk '{ print $1, $2 + $3 }'
 }
 
-compare() { # WITHOUT WITH LIMIT: builds both in turns; 1 where the second takes more than LIMIT times as long
+compare() { # WITHOUT WITH LIMIT: builds both in turns; status is 1 where the second takes more than LIMIT times as long
   local kind i order
   for kind in "$1" "$2"; do build "$kind" 0 >/dev/null; done # the packages themselves
   for ((i = 1; i <= rounds; i++)); do
@@ -148,15 +149,15 @@ compare() { # WITHOUT WITH LIMIT: builds both in turns; 1 where the second takes
       ratio = median(r, NR)
       printf "  ratio  %.3f    processor %.3f    must be at most %.2f\n", ratio, median(cr, NR), limit
       exit ratio > limit
-    }'
+    }' || status=$?
 }
 
 status=0
-compare table frame 1.10 || status=1
-compare plot nb 1.30 || status=1
+compare table frame 1.10
+compare plot nb 1.30
 build() { # as above, and the cell runs too; its round 0 computes the sweep
   printf '\nvar _ = %d\n' "$2" >>"$1/main.go"
   { time { go build -o "$1.bin" "./$1" && "./$1.bin" >/dev/null; } 2>&3; } 3>&2 2>&1 | awk '{ print $1, $2 + $3 }'
 }
-compare idle kept 1.15 || status=1
+compare idle kept 1.15
 exit "$status"

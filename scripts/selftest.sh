@@ -32,71 +32,45 @@ expect 0 "95.00 %  (95 of 100)" "coverage at the floor" scripts/cover.sh "$work/
 expect 1 "fencekit/lease is below 95 %" "coverage below the floor" scripts/cover.sh "$work/little" 95 fencekit/lease
 expect 1 "fencekit/audit is not in the profile" "coverage of no tests" scripts/cover.sh "$work/enough" 95 fencekit/audit
 
-# verdict OURS TICK SIMPY: three rounds around these medians.
-verdict() {
-  printf 'ours %s\nours 0.01\nours 99999\ntick %s\ntick 1\ntick 1e9\nsimpy %s\nsimpy 1\nsimpy 1e9\n' "$@" | scripts/race-verdict.sh
+# judged RACE 'TASK WHO MEDIAN'...: the verdict on three rounds around each median, with single spaces.
+judged() {
+  printf '%s\n' "${@:2}" | awk '{ print $1, $2, "9e9"; print; print $1, $2, 0.01 }' |
+    scripts/race.sh --judge "$1" | tr -s ' '
 }
-expect 0 "2000       2000  yes" "race at the ratios" verdict 2.5 5000 200
-expect 1 "1996       2000  no" "race lost to the tick loop" verdict 2.5 4990 400
-expect 1 "79         80  no" "race lost to SimPy" verdict 2.5 10000 198
-expect 2 "simpy: got 2 times, want 3" "race with a time missing" verdict 2.5 5000 none
-
-# pandas_verdict OURS PANDAS: three rounds of two cases around these medians, the second twice as slow for both.
-pandas_verdict() {
-  local case factor
-  for case in 100-groups 10^5-groups; do
-    for factor in 1 0.5 7; do
-      awk -v c="$case" -v f="$factor" -v ours="$1" -v theirs="$2" 'BEGIN {
-        f *= c == "100-groups" ? 1 : 2; print c, "ours", ours * f; print c, "pandas", theirs * f }'
-    done
-  done | grep -v "${3:-^$}" | scripts/race-pandas-verdict.sh
+expect 0 "tick 5000.0 2000.0 2000 yes" "times at the ratios" judged lease trial\ {'ours 2.5','tick 5000','simpy 200'}
+expect 1 "tick 4990.0 1996.0 2000 no" "the first row lost" judged lease trial\ {'ours 2.5','tick 4990','simpy 400'}
+expect 1 "simpy 198.0 79.2 80 no" "the last row lost" judged lease trial\ {'ours 2.5','tick 9000','simpy 198'}
+expect 2 "simpy: got 2 figures, want 3" "a round missing" judged lease trial\ {'ours 2.5','tick 1','simpy none'}
+expect 0 "pandas 50.0 1.0 1 yes" "as fast as pandas" judged pandas {100,10^5}-groups\ {ours,pandas}\ 50
+expect 1 "pandas 49.0 1.0 1 no" "lost to pandas" judged pandas {100,10^5}-groups\ {'ours 50','pandas 49'}
+expect 2 "10^5-groups, ours: got 0 figures" "a task missing" judged pandas 100-groups\ {ours,pandas}\ 50
+rates() { judged sim {ping-pong,mm1}\ {'ours 2e6',"simpy $1",'ns3 2e6'} total-order\ {'ours 2e6',"spin $2"}; }
+expect 0 "simpy 100000.0 20.0 20 yes" "rates at the ratios" rates 1e5 2e6
+expect 1 "simpy 100500.0 19.9 20 no" "a rate below the ratio" rates 100500 2e6
+expect 1 "spin 2100000.0 1.0 1 no" "lost to SPIN" rates 1e5 2.1e6
+charts() { # SLOW FAST FAST FAST: at the first, matplotlib takes less than twice our time
+  judged plots {"$1","$2","$3","$4"}\ {'ours 100','matplotlib-plain 900'} \
+    "$1 matplotlib-fastest 199" {"$2","$3","$4"}' matplotlib-fastest 200'
 }
-expect 0 "10^5-groups        100.0      100.0    1.0  yes" "race as fast as pandas" pandas_verdict 50 50
-expect 1 "100-groups          50.0       49.0    1.0  no" "race lost to pandas" pandas_verdict 50 49
-expect 2 "10^5-groups, pandas: got 0 times, want 3" "race with pandas missing" pandas_verdict 50 60 '5-groups pandas'
-
-# plots_verdict OURS FASTEST: three rounds of four charts around these medians, the plain way ten times as slow.
-plots_verdict() {
-  local chart factor
-  for chart in lease-lanes protocol-lanes margin paper; do
-    for factor in 1 0.5 7; do
-      awk -v c="$chart" -v f="$factor" -v ours="$1" -v theirs="$2" 'BEGIN {
-        print c, "ours", ours * f; print c, "fastest", theirs * f; print c, "plain", theirs * f * 10 }'
-    done
-  done | grep -v "${3:-^$}" | scripts/race-plots-verdict.sh
-}
-expect 0 "100.0                2000.0   20.0                   200.0    2.0  2: yes" \
-  "charts twice as fast" plots_verdict 0.1 0.2
-expect 1 "100.0                1990.0   19.9                   199.0    2.0  2: no" \
-  "charts not twice as fast" plots_verdict 0.1 0.199
-plots_slow_at() { # CHART: only there is ours as slow as matplotlib
-  printf '%s\n' {lease-lanes,protocol-lanes,margin,paper}\ {'ours 1','plain 9','fastest 3'}{,,} |
-    sed "s/^$1 ours 1/$1 ours 3/" | scripts/race-plots-verdict.sh
-}
-for chart in lease-lanes margin paper; do expect 1 "2: no" "$chart alone not twice as fast" plots_slow_at "$chart"; done
-expect 2 "margin, fastest: got 2 times, want 3" "charts with a time missing" plots_verdict 0.1 0.3 'margin fastest 0.3$'
-
-# sim_verdict OURS SIMPY OTHERS: three rounds of all races around these medians.
-sim_verdict() {
-  local race
-  for race in "ping-pong ours $1" "ping-pong simpy $2" "ping-pong ns3 $3" "mm1 ours $1" "mm1 simpy $2" "mm1 ns3 $3" "states ours $1" "states spin $3"; do
-    printf "$race\n${race% *} 1\n${race% *} 9e9\n"
-  done | grep -v "${4:-^$}" | scripts/race-sim-verdict.sh
-}
-expect 0 "customers, M/M/1         simpy         2000000         100000     20.0         20  yes" "simulator at the ratio" sim_verdict 2e6 1e5 2e6
-expect 1 "messages, ping-pong      simpy         1990000         100000     19.9         20  no" "simulator below the ratio" sim_verdict 1.99e6 1e5 1e6
-expect 1 "states, total order      spin          2000000        2100000      1.0          1  no" "explorer below the ratio" sim_verdict 2e6 1e5 2.1e6
-expect 2 "mm1 against simpy: got 3 and 2 figures, want 3 of each" "simulator with a figure missing" sim_verdict 3e6 1e5 1e6 'mm1 simpy 1$'
+expect 0 "199.0 2.0 - -" "a row that is only shown" charts protocol-lanes lease-lanes margin paper
+expect 1 "199.0 2.0 2 no" "slow lanes" charts lease-lanes margin paper protocol-lanes
+expect 1 "199.0 2.0 2 no" "a slow sweep" charts margin paper protocol-lanes lease-lanes
+expect 1 "199.0 2.0 2 no" "a slow figure for a paper" charts paper protocol-lanes lease-lanes margin
+expect 2 "want lease, pandas, sim or plots" "an unknown race" scripts/race.sh elephant
 
 expect 2 "MODULE is empty" "rename to nothing" scripts/rename.sh ""
 expect 2 "is no module path" "rename to nonsense" scripts/rename.sh "a b"
 expect 2 "unknown tool: elephant" "an unknown tool" scripts/needs.sh elephant
 
-# A machine without any tools, and a person who may not install them.
+# A machine without any tools. Nothing is installed unasked, even by root; nor by a person who may not.
 mkdir "$work/bare"
-printf '#!/bin/sh\necho 1000\n' >"$work/bare/id"
-chmod +x "$work/bare/id"
-expect 1 "apt-get install nodejs npm" "a missing tool" env PATH="$work/bare" "$(command -v bash)" scripts/needs.sh npm
+printf '#!/bin/sh\necho $WHO\n' >"$work/bare/id"
+printf '#!/bin/sh\necho "called apt-get $*"; exit 9\n' >"$work/bare/apt-get"
+chmod +x "$work/bare/"*
+bare() { WHO=$1 PATH="$work/bare" "$BASH" scripts/needs.sh "${@:2}"; }
+expect 1 'make install-tools TOOLS="npm"' "a missing tool" bare 0 npm
+expect 1 "apt-get install nodejs npm" "installing without the right to" bare 1000 --install npm
+expect 9 "called apt-get" "installing as root" bare 0 --install npm
 
 ((failed == 0)) && echo "selftest: the scripts judge as they should"
 exit "$failed"

@@ -105,7 +105,7 @@ func TestAlgorithmCommandsBadInput(t *testing.T) {
 		"costs mutex -n 8..2":                               "must be numbers from 1 to",
 		"costs mutex --runs 0":                              "runs = 0: must be 1 or more",
 		"costs mutex --algorithms ring":                     "has no algorithm",
-		"costs mutex --measure messages -o x.png":           `measure "messages"`,
+		"costs mutex -n 2 --measure messages -o x.png":      `measure "messages"`,
 		"costs mutex --algorithms block-everything -f svg":  "no row has it",
 	} {
 		if r := fence(words(args)...); r.code != exitBadInput || r.out != "" || !strings.Contains(r.errors, want) {

@@ -1,6 +1,6 @@
 //go:build manual
 
-// The tests with this tag do all that the manual tells a reader to do, at full size. make test runs them.
+// The tests with this tag do all that the manual tells a reader to do, at full size. make test-all runs them.
 
 package main
 

@@ -81,7 +81,7 @@ const controlWords = `
 	pictures = i => [...area(i).querySelectorAll("img")].filter(p => p.offsetParent);
 	true`
 
-// path returns the program. scripts/needs.sh installs a JupyterLab where the system has none.
+// path returns the program. make install-tools installs a JupyterLab where the system has none.
 func (f front) path(t *testing.T) string {
 	t.Helper()
 	path, err := exec.LookPath(f.program)

@@ -1,7 +1,7 @@
 // Command plotsrace is our side of the race of charts: it writes what both sides draw, and times how
 // long package plots takes to draw and encode it.
 //
-// The rival is bench/peers/matplotlib_plots.py; scripts/race-plots.sh runs both in turn. Both draw the same logs and
+// The rival is bench/peers/matplotlib_plots.py; scripts/race.sh runs both in turn. Both draw the same logs and
 // the same tables at the same number of pixels, in process, and what is timed is the processor's time for building the
 // chart, drawing and encoding.
 //
