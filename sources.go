@@ -10,6 +10,6 @@ import "embed"
 //
 //go:embed go.mod go.sum engine.go LICENSE data docs
 //go:embed fencekit/*.go fencekit/*/*.go fencekit/*/*/*.go fencekit/*/*/*/*.go fencekit/audit/*.txt fencekit/nb/*.js
-//go:embed plots/*.go player/*.go player/*.css player/*.js internal/*/*.go
+//go:embed plots/*.go player/*.go player/*.css player/*.js report/*.go internal/*/*.go internal/document/*.css
 //go:embed cmd/fence-kernel/*.go cmd/fence-kernel/stay/*.go
 var Sources embed.FS

@@ -21,7 +21,7 @@ func TestSourcesAreWhole(t *testing.T) {
 	const format = `{{if and .Module .Module.Main}}{{$p := .ImportPath}}` +
 		`{{range .GoFiles}}{{$p}}/{{.}} {{end}}{{range .EmbedFiles}}{{$p}}/{{.}} {{end}}{{range .SFiles}}{{$p}}/{{.}} {{end}}{{end}}`
 	listed, err := exec.Command("go", "list", "-deps", "-f", format,
-		"./fencekit/...", "./plots/...", "./player/...", "./data", "./cmd/fence-kernel/...").Output()
+		"./fencekit/...", "./plots/...", "./player/...", "./report", "./data", "./cmd/fence-kernel/...").Output()
 	files := strings.Fields(string(listed))
 	if err != nil || len(files) < 500 {
 		t.Fatalf("go list: %d files, %v", len(files), err)

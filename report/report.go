@@ -18,6 +18,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/claims"
+	_ "fence/fencekit/families" // so that a program which reports an audit has every rule, as the command has
 	"fence/fencekit/outfile"
 	"fence/internal/document"
 	"fence/internal/published"

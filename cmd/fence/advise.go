@@ -137,7 +137,7 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 	if err := unread.Validate(); err != nil {
 		return err
 	}
-	if err := c.o.ready(withPictures(tableForms)...); err != nil {
+	if err := c.o.ready(); err != nil {
 		return err
 	}
 	defer c.o.close()

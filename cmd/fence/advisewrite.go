@@ -18,13 +18,13 @@ func (c *advise) promises(p *renewal.Preset) error {
 	if err := p.Validate(); err != nil {
 		return err
 	}
-	if err := c.o.ready(tableForms...); err != nil {
-		if c.o.settle(withPictures(tableForms)) == nil && isPicture(c.o.format) {
-			return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
-		}
+	if err := c.o.ready(); err != nil {
 		return err
 	}
 	defer c.o.close()
+	if isPicture(c.o.format) {
+		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
+	}
 	l, warnings := p.InForce()
 	warnings = append(warnings, c.warnings...)
 	s := &document.Table{Caption: p.Title + ". " + p.Note, Head: []string{"settings", "what they promise"}, Labels: 2, Fit: true,

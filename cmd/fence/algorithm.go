@@ -207,10 +207,6 @@ func survived(a protocol.Algorithm) string {
 
 // listFamily writes what a family has: its algorithms, and the knobs that --set turns.
 func (r *scenarioRun) listFamily(name string) error {
-	if err := r.o.ready(tableForms...); err != nil {
-		return err
-	}
-	defer r.o.close()
 	f, err := findFamily(name)
 	if err != nil {
 		return err

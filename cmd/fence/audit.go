@@ -24,10 +24,9 @@ func auditCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "audit FILE",
 		Short: "Tell what went wrong in a log, and what would have prevented it",
-		Long: `Audit tells what went wrong in a log, case by case: what happened, in which lines, and what would have prevented it.
-For leases it adds what each guard would have done, every hold and write with its verdict, and how close a healthy log
-came to harm (docs/incidents.md). Then come the findings, a verdict on each property, the counters, and the events that
-no rule judges. On a terminal it shows the worst cases and a few rows of each list; --all shows the rest.
+		Long: `Audit tells what went wrong in a log: the worst case, the rows that show it, what would have prevented it, a verdict
+on each property, the counters, and what was assumed. Of a healthy log of leases it says how close it came to harm.
+--all, Markdown and files add every case and finding, and for leases each guard, hold and write (docs/incidents.md).
 With -o incident.svg (or png, pdf) it draws the worst case, and with -o incident.html it writes a page to send.
 
 The file is text, NDJSON, or Markdown with one or more timeline blocks. A text has lines like
@@ -59,16 +58,15 @@ log of which no row is understood, and with --strict 3 if nothing is found but t
   fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
 		Args: oneFile,
 	}
-	forms := withPictures([]string{"table", "json", "md", "html", "tex"})
-	o := addOutput(a, cmd, forms...)
-	addAll(o, cmd, "every case, hold, write and finding, and what the counters mean")
+	o := addOutput(a, cmd, withPictures([]string{"table", "json", "md", "html", "tex"})...)
+	addAll(o, cmd, "every case, guard, hold, write, finding and reason, and what the counters mean")
 	margin := cmd.Flags().Duration("margin", 0, "leases: try a holder that writes only while it sees more than this left")
 	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
 	a.addStrict(cmd, "the first verdict")
 	in := addInput(o, cmd)
 	cmd.Flags().Int("case", 0, "pictures and pages: the `number` of the case to draw (default: the worst)")
 	addLook(o, cmd)
-	cmd.RunE = o.running(forms, func(args []string) error { return a.audit(in, args[0], *margin, *skew) })
+	cmd.RunE = o.running(func(args []string) error { return a.audit(in, args[0], *margin, *skew) })
 	return cmd
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"slices"
 	"strconv"
@@ -58,17 +59,16 @@ On a terminal the table shows the first claims, those that fail before the other
 			return errors.New("blocks can be given with recompute alone: a check runs one block, of the published size")
 		}
 		report, wipe := a.counted(o.quiet, "claims")
-		forms := tableForms
 		if recompute {
 			if only != "" || fs.Changed("seed") {
 				return errors.New("recompute cannot be given with only or seed: the intervals are those of all " +
 					"claims, on seeds of their own")
 			}
 			opt.Seed = 0 // the intervals' own
-			forms = []string{"csv"}
+			o.forms = []string{"csv"}
 			report, wipe = a.counted(o.quiet, "blocks")
 		}
-		if err := o.ready(forms...); err != nil {
+		if err := o.ready(); err != nil {
 			return err
 		}
 		defer o.close()
@@ -105,10 +105,7 @@ func (o *output) recompute(opt claims.Options, wipe func()) error {
 	if err != nil {
 		return o.stopped(err, done("blocks"))
 	}
-	if err := claims.WriteIntervals(o.w, intervals); err != nil {
-		return err
-	}
-	return o.commitAlone() // each line says what it comes from
+	return o.whole(func(w io.Writer) error { return claims.WriteIntervals(w, intervals) })
 }
 
 // counting keeps how far the claims or the blocks have come, and returns what says it: " after 3 of 118 claims", or
@@ -203,16 +200,13 @@ func columnsCommand(a *app) *cobra.Command {
 		Long:    "Columns explains every column of the experiments. With -f md it writes the page docs/results.md.",
 		Example: "  fence columns -f md -o docs/results.md"}
 	o := addOutput(a, cmd, tableForms...)
-	cmd.RunE = o.running(tableForms, func([]string) error {
+	cmd.RunE = o.running(func([]string) error {
 		f := fencekit.Columns()
 		switch o.format {
 		case "md":
 			return o.verbatim(resultsPage())
 		case "table":
-			if err := f.WriteText(o.w); err != nil {
-				return err
-			}
-			return o.commitAlone()
+			return o.whole(f.WriteText)
 		}
 		return o.rows(views.Origin{}, f, views.Wide(len(f.Columns())))
 	})

@@ -38,7 +38,7 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 	o := addClockOutput(a, cmd)
 	in := addInput(o, cmd)
 	in.trusts = true // else the very timestamps that are in doubt decide which calls had a reply
-	cmd.RunE = o.running(withPictures(tableForms), func(args []string) error {
+	cmd.RunE = o.running(func(args []string) error {
 		return in.open(args[0], func() error { return o.clockReport(in.clocks(args[0], assumed)) })
 	})
 	return cmd
@@ -93,7 +93,7 @@ Ten minutes (-d 10m) cover several corrections. Ctrl-C ends the measurement and 
 	}
 	d := cmd.Flags().DurationP("duration", "d", 10*time.Second, "how long to measure")
 	o := addClockOutput(a, cmd)
-	cmd.RunE = o.running(withPictures(tableForms), func([]string) error {
+	cmd.RunE = o.running(func([]string) error {
 		ctx := a.ctx
 		progress, wipe := a.counted(o.quiet, "seconds")
 		r, err := ownclock.Measure(ctx, ownclock.System(), *d, progress)

@@ -47,7 +47,7 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
 	addLook(o, cmd, "measure")
-	cmd.RunE = func(_ *cobra.Command, args []string) error {
+	cmd.RunE = o.running(func(args []string) error {
 		f, err := findFamily(args[0])
 		if err != nil {
 			return err
@@ -68,7 +68,7 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 		}
 		o.knobRemarks(*set)
 		return a.costs(o, f, options, *measure)
-	}
+	})
 	return cmd
 }
 
@@ -100,19 +100,11 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 }
 
 func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions, measure string) error {
-	if err := o.ready(withPictures(tableForms)...); err != nil {
-		return err
-	}
-	defer o.close()
 	report, wipe := a.counted(o.quiet, "runs")
 	options.Progress = report
 	rows, err := f.Costs(a.ctx, options)
 	wipe()
-	if a.ctx.Err() != nil {
-		a.say("interrupted; nothing was written%s", o.toFile())
-		return a.ctx.Err()
-	}
-	if err != nil {
+	if err := cmp.Or(a.ctx.Err(), err); err != nil {
 		return err
 	}
 	v := views.Of(rows)

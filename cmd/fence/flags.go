@@ -132,6 +132,22 @@ func (a *app) offerWords(cmd *cobra.Command) {
 
 func postureNames() string { return strings.Join(views.PostureNames(lease.Postures()), ",") }
 
+// running runs the experiment of the flags, once the output is known to be writable, or prints its parameters.
+func (m *model) running(o *output, run func(e *fencekit.Experiment) error) error {
+	e, err := m.experiment()
+	if err != nil {
+		return err
+	}
+	if m.print {
+		return o.params(m, &e)
+	}
+	if err := o.ready(); err != nil {
+		return err
+	}
+	defer o.close()
+	return run(&e)
+}
+
 // experiment reads the flags, the parameter file first. All that is wrong is reported at once.
 func (m *model) experiment() (fencekit.Experiment, error) {
 	read := m.drawn

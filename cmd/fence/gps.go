@@ -38,7 +38,7 @@ Four satellites give position and clock. Five detect a satellite that lies, and 
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addAll(o, cmd, "every row of --each")
 	addLook(o, cmd)
-	cmd.RunE = o.running(withPictures(tableForms), func([]string) error {
+	cmd.RunE = o.running(func([]string) error {
 		switch r, err := e.Run(); {
 		case err != nil:
 			return err

@@ -53,9 +53,7 @@ func showHistory(o *output, l *trace.Log) error {
 	v, _ := c.Verdict()
 	switch write := historyWriters[o.format]; {
 	case write != nil:
-		if err = write(o.w, l); err == nil {
-			err = o.commitAlone()
-		}
+		err = o.log(write, l)
 	case isPicture(o.format):
 		graphs := c.Graphs()
 		if graphs == nil {

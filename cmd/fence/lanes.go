@@ -13,7 +13,6 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/document"
@@ -85,7 +84,7 @@ func (l *lanes) run() error {
 	if l.m.print {
 		return l.o.params(l.m, &e)
 	}
-	if err := l.o.settle(withPictures(laneForms)); err != nil {
+	if err := l.o.settle(); err != nil {
 		return err
 	}
 	if l.story && !slices.ContainsFunc([]string{"seed", "pick", "schedule", "from", "to"}, l.cmd.Flags().Changed) {
@@ -113,10 +112,7 @@ func (l *lanes) run() error {
 	if isPicture(l.o.format) {
 		return l.picture(&e, log)
 	}
-	if err := l.write(&e, log); err != nil {
-		return err
-	}
-	return l.o.commitAlone() // a log carries its parameters
+	return l.write(&e, log)
 }
 
 // legible takes the seed whose race has most room for its words.
@@ -169,14 +165,14 @@ func (l *lanes) read(horizon time.Duration) error {
 // write writes the drawing in text, or the log.
 func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 	if write := logWriters[l.o.format]; write != nil {
-		return write(l.o.w, log)
+		return l.o.log(write, log)
 	}
 	about := outcome(e)
 	if l.window.From > 0 || l.window.To > 0 {
 		about = "in the whole run " + about
 	}
 	t := &document.Table{Caption: e.Describe() + "; " + about, Drawing: trace.ASCII(log, l.window)}
-	return l.o.shown(frame.Frame{}, t)
+	return l.o.cells(t)
 }
 
 // columns is the width of the terminal that standard output is, or 100.

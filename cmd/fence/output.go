@@ -27,6 +27,7 @@ import (
 type output struct {
 	a      *app
 	format string
+	forms  []string // that it may be; the first is the usual one
 	file   string
 	wide   bool
 	all    bool
@@ -60,13 +61,13 @@ func ending(name string, formats []string) string {
 }
 
 func addOutput(a *app, cmd *cobra.Command, formats ...string) *output {
-	o := &output{a: a}
+	o := &output{a: a, forms: formats}
 	fs := cmd.Flags()
 	fs.StringVarP(&o.format, "format", "f", "",
 		"output format: "+strings.Join(formats, "|")+" (default: by the extension of the file, else "+formats[0]+")")
 	fs.StringVarP(&o.file, "output", "o", "", "write to a `file` instead of standard output; an interrupted run leaves no partial file")
 	o.named = func() bool { return fs.Changed("output") }
-	fs.BoolVar(&o.quiet, "quiet", false, "no progress and no remarks on standard error")
+	fs.BoolVar(&o.quiet, "quiet", false, "nothing on standard error but errors")
 	complete(cmd, "format", formats...)
 	return o
 }
@@ -94,8 +95,8 @@ func addAll(o *output, cmd *cobra.Command, what string) {
 func (o *output) full() bool { return o.all || o.isFile() || o.format != "table" }
 
 // ready settles the form and makes sure that the file can be written, before anything runs. The caller closes.
-func (o *output) ready(formats ...string) error {
-	if err := o.settle(formats); err != nil {
+func (o *output) ready() error {
+	if err := o.settle(); err != nil {
 		return err
 	}
 	return o.begin()
@@ -145,7 +146,8 @@ func (o *output) textLanes(l *trace.Log, width int) string {
 func (o *output) isFile() bool { return o.file != "" && o.file != "-" }
 
 // settle finds the form: the one asked for, or that of the file's name, which must agree.
-func (o *output) settle(formats []string) error {
+func (o *output) settle() error {
+	formats := o.forms
 	if o.format == "latex" && slices.Contains(formats, "tex") {
 		o.format = "tex"
 	}

@@ -141,3 +141,45 @@ func quoted(value string) string {
 	}
 	return value
 }
+
+// params writes the parameters instead of running anything.
+func (o *output) params(m *model, e *fencekit.Experiment) error {
+	if o.file == "" && o.named() {
+		return errNoName
+	}
+	write, err := o.paramsForm()
+	if err != nil {
+		return err
+	}
+	if o.file == "" || o.file == "-" {
+		return write(o.a.stdout, &e.Params, nil)
+	}
+	moved, err := m.moved(&e.Params, filepath.Dir(o.file))
+	if err != nil {
+		return err
+	}
+	if o.main, err = o.a.unfinished.Create(o.file); err != nil {
+		return err
+	}
+	defer o.close()
+	if err := write(o.main, &e.Params, moved); err != nil {
+		return err
+	}
+	return o.commitAlone()
+}
+
+// paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
+func (o *output) paramsForm() (func(io.Writer, *lease.Params, map[string]string) error, error) {
+	ext := strings.ToLower(filepath.Ext(o.file))
+	named := o.file != "" && o.file != "-"
+	switch yaml := ext == ".yaml" || ext == ".yml"; {
+	case o.format == "json" && (!named || !yaml && extensions[ext] == "" || ext == ".json"), o.format == "" && ext == ".json":
+		return writeParamsJSON, nil
+	case (o.format == "" || o.format == "yaml") && (!named || yaml):
+		return writeParams, nil
+	case named:
+		return nil, fmt.Errorf("output = %q: parameters are written as YAML, to a file that ends in .yaml or .yml, or as "+
+			"JSON", o.file)
+	}
+	return nil, fmt.Errorf("format = %s: parameters are written as YAML, or with -f json as JSON", o.format)
+}

@@ -35,7 +35,7 @@ if that is a terminal, to pauses-DATE-TIME.csv. Ctrl-C ends the recording and ke
 			o.file = time.Now().Format("pauses-20060102-150405.csv")
 		}
 	}
-	cmd.RunE = o.running([]string{"csv"}, func([]string) error { return o.recordPauses(s) })
+	cmd.RunE = o.running(func([]string) error { return o.recordPauses(s) })
 	return cmd
 }
 

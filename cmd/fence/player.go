@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/fencekit"
 	"fence/internal/lists"
 	"fence/player"
 )
@@ -43,35 +44,20 @@ With an argument it plays a log, from this program or from your own system; of a
 		if err := playable(m.flags, args); err != nil {
 			return err
 		}
-		play := func() (*player.Page, error) { return in.plays(args[0]) }
-		if in.seed = m.seed.value; len(args) == 0 {
-			e, err := m.experiment()
-			if err != nil {
-				return err
-			}
-			if m.print {
-				return o.params(m, &e)
-			}
-			play = func() (*player.Page, error) { return player.Lease(a.ctx, e) }
+		if in.seed = m.seed.value; len(args) > 0 {
+			return o.running(func([]string) error { return o.page(in.plays(args[0])) })(cmd, args)
 		}
-		if err := o.ready("html"); err != nil {
-			return err
-		}
-		defer o.close()
-		page, err := play()
-		if a.ctx.Err() != nil {
-			a.say("interrupted; nothing was written")
-		}
-		if err != nil {
-			return err
-		}
-		page.Command = a.command()
-		if err := page.Write(o.w); err != nil {
-			return err
-		}
-		return o.commitAlone()
+		return m.running(o, func(e *fencekit.Experiment) error { return o.aborted(o.page(player.Lease(a.ctx, *e))) })
 	}
 	return cmd
+}
+
+func (o *output) page(p *player.Page, err error) error {
+	if err != nil {
+		return err
+	}
+	p.Command = o.a.command()
+	return o.whole(p.Write)
 }
 
 // playable refuses flags that would mean nothing.

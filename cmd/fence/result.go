@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -105,14 +104,6 @@ func (o *output) shown(f frame.Frame, t *document.Table) (err error) {
 	return document.Of(t).Write(o.w, o.form(), o.screen())
 }
 
-// log writes a log for another program, and commits it. It carries its parameters.
-func (o *output) log(write func(io.Writer, *trace.Log) error, l *trace.Log) error {
-	if err := o.whole(func(w io.Writer) error { return write(w, l) }); err != nil {
-		return err
-	}
-	return o.commitAlone()
-}
-
 // report writes a report and commits it. It says itself what made it.
 func (o *output) report(r *report.Report) error {
 	r.Command, r.Width, r.All = o.a.command(), o.screen().Width, o.all
@@ -141,14 +132,17 @@ func (o *output) screen() document.Screen {
 // width is how wide running text may be.
 func (o *output) width() int { return min(document.Wide, o.screen().Width) }
 
-// whole writes what a function writes, or nothing if that fails.
+// whole writes what a function writes, or nothing if that fails, and commits it. It must say itself what made it.
 func (o *output) whole(write func(w io.Writer) error) error {
-	var b bytes.Buffer
+	var b strings.Builder
 	if err := write(&b); err != nil {
 		return err
 	}
-	_, err := o.w.Write(b.Bytes())
-	return err
+	return o.verbatim(b.String())
+}
+
+func (o *output) log(write func(io.Writer, *trace.Log) error, l *trace.Log) error {
+	return o.whole(func(w io.Writer) error { return write(w, l) })
 }
 
 // table writes every column of a frame; on a terminal its first rows.

@@ -81,10 +81,9 @@ or crashes unless --losses and --crashes allow them.`,
 	addMessageLook(r.o, r.cmd)
 	r.cmd.RunE = func(_ *cobra.Command, args []string) error {
 		switch {
-		case r.list && len(args) > 0:
-			return r.listFamily(args[0])
 		case r.list:
-			return r.lists()
+			r.o.forms = tableForms
+			return r.o.running(r.lists)(r.cmd, args)
 		case *source:
 			return r.source(args[0])
 		case r.explores:
@@ -117,13 +116,11 @@ func (r *scenarioRun) addFlags() (source *bool) {
 	return source
 }
 
-// lists writes the names and titles of the scenarios that come with the program.
-func (r *scenarioRun) lists() error {
-	forms := tableForms
-	if err := r.o.ready(forms...); err != nil {
-		return err
+// lists writes the names and titles of the scenarios that come with the program, or what a family has.
+func (r *scenarioRun) lists(args []string) error {
+	if len(args) > 0 {
+		return r.listFamily(args[0])
 	}
-	defer r.o.close()
 	s := &document.Table{Caption: "scenarios and families that come with the program", Fit: true, Labels: 2,
 		Head: []string{"name", "title"}}
 	for _, name := range scenario.Shipped() {
@@ -265,7 +262,7 @@ func (r *scenarioRun) decided(all []scenario.Expected, stopped string) error {
 // of a picture is a length, which its look reads.
 func (o *output) settleEvents(width string) (int, error) {
 	o.look.across = width
-	if err := o.settle(eventForms()); err != nil || isPicture(o.format) {
+	if err := o.settle(); err != nil || isPicture(o.format) {
 		return 0, err
 	}
 	n, err := textWidth(width)

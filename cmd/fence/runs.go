@@ -23,22 +23,10 @@ func single(a *app, cmd *cobra.Command, posture string, forms []string,
 	o := addOutput(a, cmd, forms...)
 	cmd.Args = noArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
-		e, err := m.experiment()
-		if err != nil {
-			return err
-		}
-		e.Trials = 1
-		if m.print {
-			return o.params(m, &e)
-		}
-		if err := o.ready(forms...); err != nil {
-			return err
-		}
-		defer o.close()
-		if err := o.whole(func(w io.Writer) error { return act(w, o.format, &e, scheduleOf(&e)) }); err != nil {
-			return err
-		}
-		return o.commitAlone() // a schedule and a log carry their parameters
+		return m.running(o, func(e *fencekit.Experiment) error {
+			e.Trials = 1
+			return o.whole(func(w io.Writer) error { return act(w, o.format, e, scheduleOf(e)) })
+		})
 	}
 	return cmd, m
 }

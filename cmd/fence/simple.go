@@ -1,8 +1,6 @@
 package main
 
 import (
-	"slices"
-
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/frame"
@@ -23,19 +21,23 @@ func group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
 }
 
 // running returns the body of a command, which runs once the output is known to be writable.
-func (o *output) running(forms []string, run func(args []string) error) func(*cobra.Command, []string) error {
+func (o *output) running(run func(args []string) error) func(*cobra.Command, []string) error {
 	return func(_ *cobra.Command, args []string) error {
-		if err := o.ready(forms...); err != nil {
+		if err := o.ready(); err != nil {
 			return err
 		}
 		defer o.close()
-		err := run(args)
-		if err != nil && o.a.ctx.Err() != nil {
-			o.a.say("interrupted; nothing was written%s", o.toFile())
-			return o.a.ctx.Err()
-		}
+		return o.aborted(run(args))
+	}
+}
+
+// aborted says that nothing was written, if an interruption is why a command has failed.
+func (o *output) aborted(err error) error {
+	if err == nil || o.a.ctx.Err() == nil {
 		return err
 	}
+	o.a.say("interrupted; nothing was written%s", o.toFile())
+	return o.a.ctx.Err()
 }
 
 // tableCommand returns a command without arguments whose result is a short table.
@@ -43,19 +45,18 @@ func tableCommand(a *app, name, short string, run func() (frame.Frame, error)) *
 	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
 	o := addOutput(a, cmd, tableForms...)
 	o.all = true
-	cmd.RunE = o.running(tableForms, func([]string) error { return o.table(run()) })
+	cmd.RunE = o.running(func([]string) error { return o.table(run()) })
 	return cmd
 }
 
 // onLog completes a command that makes a table or a picture of one log, which is read or comes from a run.
 func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, moreForms ...string) *cobra.Command {
-	forms := slices.Concat(withPictures(tableForms), moreForms)
 	cmd.Args = oneFile
-	o := addOutput(a, cmd, forms...)
+	o := addOutput(a, cmd, append(withPictures(tableForms), moreForms...)...)
 	in := addInput(o, cmd)
 	addAll(o, cmd, "every row")
 	addLook(o, cmd)
-	cmd.RunE = o.running(forms, func(args []string) error {
+	cmd.RunE = o.running(func(args []string) error {
 		logs, err := in.read(args[0], false)
 		if err != nil {
 			return err

@@ -46,7 +46,7 @@ The file is YAML. "exam" is the exercise that comes with the program, and with -
 	o := addOutput(a, cmd, exerciseForms...)
 	addAll(o, cmd, "every outcome")
 	addLook(o, cmd)
-	cmd.RunE = o.running(exerciseForms, func(args []string) error {
+	cmd.RunE = o.running(func(args []string) error {
 		file, err := a.open(args[0])
 		if err != nil && args[0] == "exam" {
 			file, err = io.NopCloser(bytes.NewReader(data.Exam)), nil
@@ -81,10 +81,9 @@ solution. The same seed gives the same exercise as a picture for paper, or as YA
 	seed := cmd.Flags().Uint64("seed", 1, "which exercise")
 	n := cmd.Flags().IntP("n", "n", 6, "the number of `nodes`, from 3 to 8")
 	spurious := cmd.Flags().Bool("spurious", true, "add a token that nobody can have sent")
-	forms := slices.Clone(exerciseForms[1:])
-	o := addOutput(a, cmd, forms...)
+	o := addOutput(a, cmd, exerciseForms[1:]...)
 	addLook(o, cmd)
-	cmd.RunE = o.running(forms, func([]string) error {
+	cmd.RunE = o.running(func([]string) error {
 		x, err := snapshot.Generate(*seed, *n, *spurious)
 		if err != nil {
 			return err

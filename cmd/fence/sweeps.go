@@ -3,15 +3,12 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/fencekit/lease"
 	"fence/internal/document"
 	"fence/internal/views"
 	"fence/internal/wording"
@@ -88,28 +85,19 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 				return fmt.Errorf("--%s cannot be given to %s: the command sets it by itself", name, cmd.CommandPath())
 			}
 		}
-		e, err := m.experiment()
-		if err != nil {
-			return err
+		if m.print && len(m.varied()) > 0 {
+			m.remark("--vary is no parameter and is not written; give it again with --params")
 		}
-		if m.print {
-			if len(m.varied()) > 0 {
-				m.remark("--vary is no parameter and is not written; give it again with --params")
+		return m.running(o, func(e *fencekit.Experiment) error {
+			if s.drawn > 0 && isPicture(o.format) && !m.flags.Changed("trials") {
+				e.Trials = a.atMost(s.drawn)
 			}
-			return o.params(m, &e)
-		}
-		if err := o.ready(forms...); err != nil {
-			return err
-		}
-		defer o.close()
-		if s.drawn > 0 && isPicture(o.format) && !m.flags.Changed("trials") {
-			e.Trials = a.atMost(s.drawn)
-		}
-		report, wipe := a.progress(o.quiet)
-		e.Progress = report
-		f, err := experiment(a.ctx, m, e)
-		wipe()
-		return o.frame(&e, f, err, func(f frame.Frame) *document.Table { return s.of(f, o.wide, err == nil) })
+			report, wipe := a.progress(o.quiet)
+			e.Progress = report
+			f, err := experiment(a.ctx, m, *e)
+			wipe()
+			return o.frame(e, f, err, func(f frame.Frame) *document.Table { return s.of(f, o.wide, err == nil) })
+		})
 	}
 	return cmd
 }
@@ -331,46 +319,4 @@ func readAxes(vary []string) ([]fencekit.Axis, error) {
 		return nil, fmt.Errorf("vary: must name at least one parameter, such as --vary lease=2s,3s")
 	}
 	return axes, nil
-}
-
-// params writes the parameters instead of running anything.
-func (o *output) params(m *model, e *fencekit.Experiment) error {
-	if o.file == "" && o.named() {
-		return errNoName
-	}
-	write, err := o.paramsForm()
-	if err != nil {
-		return err
-	}
-	if o.file == "" || o.file == "-" {
-		return write(o.a.stdout, &e.Params, nil)
-	}
-	moved, err := m.moved(&e.Params, filepath.Dir(o.file))
-	if err != nil {
-		return err
-	}
-	if o.main, err = o.a.unfinished.Create(o.file); err != nil {
-		return err
-	}
-	defer o.close()
-	if err := write(o.main, &e.Params, moved); err != nil {
-		return err
-	}
-	return o.commitAlone()
-}
-
-// paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
-func (o *output) paramsForm() (func(io.Writer, *lease.Params, map[string]string) error, error) {
-	ext := strings.ToLower(filepath.Ext(o.file))
-	named := o.file != "" && o.file != "-"
-	switch yaml := ext == ".yaml" || ext == ".yml"; {
-	case o.format == "json" && (!named || !yaml && extensions[ext] == "" || ext == ".json"), o.format == "" && ext == ".json":
-		return writeParamsJSON, nil
-	case (o.format == "" || o.format == "yaml") && (!named || yaml):
-		return writeParams, nil
-	case named:
-		return nil, fmt.Errorf("output = %q: parameters are written as YAML, to a file that ends in .yaml or .yml, or as "+
-			"JSON", o.file)
-	}
-	return nil, fmt.Errorf("format = %s: parameters are written as YAML, or with -f json as JSON", o.format)
 }

@@ -70,7 +70,7 @@ func errorsCommand(a *app) *cobra.Command {
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addAll(o, cmd, "every machine")
 	addLook(o, cmd)
-	cmd.RunE = o.running(withPictures(tableForms), func([]string) error {
+	cmd.RunE = o.running(func([]string) error {
 		f, err := clocksync.Errors(a.ctx)
 		if err == nil && isPicture(o.format) {
 			return o.picture(plots.ECDF{Title: "The errors of all methods",

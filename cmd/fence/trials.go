@@ -44,44 +44,33 @@ how a counter is distributed over all trials.`,
 		Args: noArgs,
 	}
 	m := addModel(a, cmd, wantsTrials|wantsPostures, 150, "unprotected,check,fencing")
-	forms := withPictures(tableForms)
-	o := addOutput(a, cmd, forms...)
+	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
 	addAll(o, cmd, "up to 1,000 seeds instead of the first ones")
 	r.add(cmd)
 	addLook(o, cmd, "counter", "ecdf")
 	cmd.RunE = func(*cobra.Command, []string) error {
-		e, err := m.experiment()
-		if err != nil {
-			return err
-		}
-		if m.print {
-			return o.params(m, &e)
-		}
-		if err := o.settle(forms); err != nil {
-			return err
-		}
-		if err := r.check(m, o, &e); err != nil {
-			return err
-		}
-		if err := o.begin(); err != nil {
-			return err
-		}
-		defer o.close()
-		report, wipe := a.progress(o.quiet)
-		defer wipe()
-		e.Progress = report
-		switch {
-		case isPicture(o.format):
-			return o.distribution(&e, &r, wipe)
-		case r.top != "":
-			return o.top(&e, r.top, r.n, wipe)
-		case o.isData():
-			return o.stream(&e, wipe)
-		}
-		return o.trials(&e, wipe)
+		return m.running(o, func(e *fencekit.Experiment) error { return r.run(m, o, e) })
 	}
 	return cmd
+}
+
+func (r *ranking) run(m *model, o *output, e *fencekit.Experiment) error {
+	if err := r.check(m, o, e); err != nil {
+		return err
+	}
+	report, wipe := o.a.progress(o.quiet)
+	defer wipe()
+	e.Progress = report
+	switch {
+	case isPicture(o.format):
+		return o.distribution(e, r, wipe)
+	case r.top != "":
+		return o.top(e, r.top, r.n, wipe)
+	case o.isData():
+		return o.stream(e, wipe)
+	}
+	return o.trials(e, wipe)
 }
 
 func (r *ranking) add(cmd *cobra.Command) {

@@ -65,7 +65,7 @@ func unpack(dir string) error {
 // importable returns the packages that a cell need not import itself.
 func importable(source string) ([]string, error) {
 	module := ours("module")
-	packages := []string{module + "/plots", module + "/player", module + "/data"}
+	packages := []string{module + "/plots", module + "/player", module + "/report", module + "/data"}
 	err := fs.WalkDir(os.DirFS(source), "fencekit", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
