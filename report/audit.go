@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"fence/fencekit/audit"
-	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/document"
 	"fence/internal/lists"
@@ -31,7 +30,7 @@ func Audit(name string, stories ...*audit.Story) *Report {
 			if len(stories) > 1 {
 				title = fmt.Sprintf("%s, timeline %d", name, i+1)
 			}
-			title += fmt.Sprintf(": %s%s; %s", frame.Counted(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
+			title += fmt.Sprintf(": %s%s; %s", views.Several(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
 			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, len(stories) > 1)
 			if err != nil {
 				return nil, err

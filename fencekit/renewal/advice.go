@@ -175,7 +175,10 @@ func (a *Advice) remedies() {
 	o := a.asItIs(other, "lease of "+Seconds(longer.Lasts))
 	o.Note = strings.Join(lists.Where(warnings, func(w string) bool { return !slices.Contains(a.Warnings, w) }), " ")
 	a.add(other, o)
-	remedy("fence at the store", func(*cause) chances { return nil }, func(time.Duration) float64 { return 0 })
+	fence := now
+	fence.Name = "fence at the store"
+	fence.Stale, fence.Each = t.stale(func(*cause) chances { return nil }, func(time.Duration) float64 { return 0 })
+	a.add(t, fence)
 }
 
 func anyTakeover(c *cause) chances { return c.both }

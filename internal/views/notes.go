@@ -20,7 +20,7 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	}
 	if passed > 0 {
 		notes = append(notes, fmt.Sprintf("ignored: %s of unknown kinds: %s",
-			frame.Counted(passed, "event"), strings.Join(words, ", ")))
+			Several(passed, "event"), strings.Join(words, ", ")))
 	}
 	for _, x := range r.Remarks {
 		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", x.Sentence, places(l, x.Count, x.First)))
@@ -79,7 +79,7 @@ func places(l *trace.Log, count, first int) string {
 	if count == 1 {
 		return l.Places(first)
 	}
-	return fmt.Sprintf("%s, the first in %s", frame.Counted(count, "event"), l.Places(first))
+	return fmt.Sprintf("%s, the first in %s", Several(count, "event"), l.Places(first))
 }
 
 // Finding says a finding, and where in the file it is.

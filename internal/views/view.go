@@ -3,7 +3,6 @@
 package views
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -295,10 +294,14 @@ func Few(names []string, n int) string {
 	return strings.Join(names, between)
 }
 
-// Processes counts processes of a kind, which is empty or ends in a blank.
-func Processes(n int, kind string) string {
-	if n == 1 {
-		return "1 " + kind + "process"
+// Several is a number with its noun. Unlike [frame.Counted] it has no commas, since it stands beside numbers of lines.
+func Several(n int, noun string) string {
+	switch {
+	case n == 1:
+	case strings.HasSuffix(noun, "s"):
+		noun += "es"
+	default:
+		noun += "s"
 	}
-	return fmt.Sprintf("%d %sprocesses", n, kind)
+	return strconv.Itoa(n) + " " + noun
 }
