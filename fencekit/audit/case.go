@@ -46,7 +46,7 @@ func (s *Story) cases(findings []Finding) []Case {
 	}
 	background := backgroundOf(s.log)
 	for i, group := range s.groups(findings) {
-		c := Case{Number: i + 1, Findings: group, Prevention: []string{}, Steps: []Step{}, Event: s.completing(group[0])}
+		c := Case{Number: i + 1, Findings: group, Steps: []Step{}, Event: s.completing(group[0])}
 		var events []int
 		completes := map[int][]string{}
 		for _, f := range group {
@@ -77,10 +77,11 @@ func (s *Story) cases(findings []Finding) []Case {
 			}
 		}
 		c.Headline = c.Account[lead]
-		c.Account, c.Prevention = unique(c.Account), unique(c.Prevention)
+		c.Account = lists.Distinct(c.Account)
+		c.Prevention = append([]string{}, lists.Distinct(c.Prevention)...) // JSON has a list even of none
 		for _, seq := range ascending(append(events, background.around(s.log, events)...)) {
 			e := s.log.Events[seq]
-			c.Steps = append(c.Steps, Step{e.At, seq, e.Line, happened(s.log, e), unique(completes[seq])})
+			c.Steps = append(c.Steps, Step{e.At, seq, e.Line, happened(s.log, e), lists.Distinct(completes[seq])})
 		}
 		all = append(all, c)
 	}
@@ -88,15 +89,6 @@ func (s *Story) cases(findings []Finding) []Case {
 }
 
 func ascending(events []int) []int { return slices.Compact(slices.Sorted(slices.Values(events))) }
-
-// unique removes repeated texts, in linear time.
-func unique(texts []string) []string {
-	seen := map[string]bool{}
-	return slices.DeleteFunc(texts, func(text string) (again bool) {
-		again, seen[text] = seen[text], true
-		return again
-	})
-}
 
 // completing returns the last event of a finding that is not after it, or none.
 func (s *Story) completing(f Finding) int {

@@ -83,10 +83,7 @@ var causalAssumed = []string{
 //
 // Its cost is that of the dependencies and, where messages are missing, of those times the replicas.
 func Causal(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "causal", causalMeanings, causalAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "causal", causalMeanings, causalAssumed)
 	a := &causal{tally: t, ids: map[string]bool{}, of: map[int]*message{}, delivery: trace.KindDeliver,
 		first: map[arrival]int{}, arrived: map[arrival]int{}, dropped: map[arrival]int{}}
 	if !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindDeliver }) {

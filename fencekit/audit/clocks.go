@@ -62,10 +62,7 @@ var shutdowns = []trace.Kind{kindSelfShutdown, "shutdown", "self-terminate", "te
 //
 // It is an error if a clock has no offset, a step no by, a bound no ms, or one of them no number.
 func Clock(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "clock", clockMeanings, clockAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "clock", clockMeanings, clockAssumed)
 	a := &clocks{tally: t, bounds: newBounds(), over: map[[2]*node]bool{}}
 	for _, e := range l.Events {
 		if e.Kind == trace.KindClock {

@@ -60,10 +60,7 @@ var hlcAssumed = []string{
 //
 // It is an error if a stamp event has no hlc, if an hlc or wall is no number, or if a bound is none or negative.
 func HLC(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "hlc", hlcMeanings, hlcAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "hlc", hlcMeanings, hlcAssumed)
 	a := &hlc{tally: t, bounds: newBounds(), carries: map[string]*seenStamp{}, refused: map[arrivedMsg]bool{},
 		senders: map[string]string{}, origin: map[instant]int{}}
 	a.prepare()

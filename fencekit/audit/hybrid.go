@@ -73,18 +73,6 @@ func (h hybrid) compare(o hybrid) int {
 	return cmp.Or(h.wall.compare(o.wall), cmp.Compare(h.logical, o.logical))
 }
 
-// hybridOf reads the stamp in a field of an event.
-func hybridOf(e trace.Event, key string) (hybrid, error) {
-	if _, err := name(e, key); err != nil {
-		return hybrid{}, err
-	}
-	h, err := parseHybrid(e.First(key))
-	if err != nil {
-		return hybrid{}, fieldError(e, key, err.Error())
-	}
-	return h, nil
-}
-
 // parseHybrid reads a stamp: the wall part, and after a separator the logical part, with brackets around it or none. What
 // comes after a second separator, the name of a node, is passed over. If the separator is a point, both parts are whole
 // numbers, so that 1000.10 is the stamp after 1000.9; after any other one the wall part may have decimals.
@@ -100,11 +88,9 @@ func parseHybrid(s string) (hybrid, error) {
 	if strings.HasPrefix(s, "-") || strings.HasPrefix(s, "+") {
 		sign = 1
 	}
-	wall, rest, more := s, "", false
+	wall, rest, more := strings.Cut(s, ".")
 	if i := strings.IndexAny(s[sign:], ",;:+/_@- "); i >= 0 {
 		wall, rest, more = s[:sign+i], s[sign+i+1:], true
-	} else {
-		wall, rest, more = strings.Cut(s, ".")
 	}
 	var h hybrid
 	var err error

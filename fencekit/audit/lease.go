@@ -23,9 +23,9 @@ func Lease(l *trace.Log) (Report, error) { return auditLease(l, nil) }
 
 // auditLease is [Lease]. It also fills a history, unless that is nil.
 func auditLease(l *trace.Log, h *history) (Report, error) {
-	t, err := newTally(l, "lease", leaseMeanings, leaseAssumed)
-	if err != nil {
-		return Report{}, err
+	t := newTally(l, "lease", leaseMeanings, leaseAssumed)
+	if t.unfit != nil { // what comes before the walk relies on the order of events
+		return Report{}, t.wrap(t.unfit)
 	}
 	a := &auditor{
 		tally: t, ledger: trace.NewLedger(), close: trace.HoldEnds(l), until: map[int][]*belief{},
@@ -119,17 +119,6 @@ func horizonOf(params json.RawMessage) (horizon time.Duration, ok bool, err erro
 		return 0, false, fmt.Errorf("params: horizon = %q: must be a duration like \"2m0s\"", *p.Horizon)
 	}
 	return horizon, true, nil
-}
-
-func checkOrder(events []trace.Event, i int) error {
-	switch e := events[i]; {
-	case e.Seq != i:
-		return fmt.Errorf("event #%d: sequence number %d is not its place", i, e.Seq)
-	case i > 0 && e.At < events[i-1].At:
-		return fmt.Errorf("%s: time %s ms is before %s ms of the event above it",
-			e.Place(), millis(e.At), millis(events[i-1].At))
-	}
-	return nil
 }
 
 // event takes the next event.

@@ -42,10 +42,7 @@ var lwwAssumed = []string{lwwNoObject: leaseAssumed[noObject]}
 //
 // It is an error if an acked has no ts, or if that is no number.
 func LWW(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "lww", lwwMeanings, lwwAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "lww", lwwMeanings, lwwAssumed)
 	a := &lww{tally: t, times: readingsOf(l, "ts")}
 	if err := t.walk(a.event); err != nil {
 		return Report{}, err

@@ -55,7 +55,7 @@ func (r *readings) rank(e trace.Event, key string) (rank, error) {
 
 const mixedForms = "must be a time in all events, or a number in all"
 
-// hybrid is hybridOf for stamps whose wall part may be a time: 12:03:04.100/2, or with any separator after a Z.
+// hybrid reads the stamp of an event. Its wall part may be a time: 12:03:04.100/2, or with any separator after a Z.
 func (r *readings) hybrid(e trace.Event) (h hybrid, err error) {
 	text := e.First("hlc")
 	end := strings.IndexAny(text+"/", "/_@;")
@@ -68,7 +68,13 @@ func (r *readings) hybrid(e trace.Event) (h hybrid, err error) {
 		return h, fieldError(e, "hlc", mixedForms)
 	}
 	if !isTime {
-		return hybridOf(e, "hlc")
+		if _, err := name(e, "hlc"); err != nil {
+			return h, err
+		}
+		if h, err = parseHybrid(text); err != nil {
+			return h, fieldError(e, "hlc", err.Error())
+		}
+		return h, nil
 	}
 	d, err := r.place(e, t)
 	if err == nil {

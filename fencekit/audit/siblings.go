@@ -65,10 +65,7 @@ const (
 //
 // It is an error if a put has no val, or if its ctx gives a copy no number.
 func Siblings(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "siblings", siblingMeanings, siblingAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "siblings", siblingMeanings, siblingAssumed)
 	a := &siblings{tally: t, byValue: map[valueKey]*put{}, isCopy: map[string]bool{}, byCounts: contextsAreCounts(l)}
 	for _, e := range l.Events {
 		if e.Kind == trace.KindPut && has(e, "at") && !a.isCopy[e.First("at")] {

@@ -20,6 +20,7 @@ type meaning struct{ name, unit, text string }
 type tally struct {
 	family   string
 	log      *trace.Log
+	unfit    error // why the log cannot be walked
 	meanings []meaning
 	counts   []int64
 	found    [][]Finding
@@ -36,21 +37,29 @@ type counter int
 // assumption is the place of a remark in a report.
 type assumption int
 
-// newTally refuses a log of another family and one whose events are out of order.
-func newTally(l *trace.Log, family string, meanings []meaning, assumed []string) (*tally, error) {
-	t := &tally{
+func newTally(l *trace.Log, family string, meanings []meaning, assumed []string) *tally {
+	return &tally{
 		family: family, log: l, meanings: meanings, counts: make([]int64, len(meanings)), keep: MaxFindings,
 		found: make([][]Finding, len(meanings)), assumed: assumed, remarks: make([]Remark, len(assumed)),
+		unfit: checkLog(l, family),
 	}
+}
+
+// checkLog refuses a log of another family and one whose events are out of order.
+func checkLog(l *trace.Log, family string) error {
 	if f := l.Header.Family; f != "" && f != family {
-		return nil, t.wrap(fmt.Errorf("header: family is %q, not %s", f, family))
+		return fmt.Errorf("header: family is %q, not %s", f, family)
 	}
 	for i := range l.Events {
-		if err := checkOrder(l.Events, i); err != nil {
-			return nil, t.wrap(err)
+		switch e := &l.Events[i]; {
+		case e.Seq != i:
+			return fmt.Errorf("event #%d: sequence number %d is not its place", i, e.Seq)
+		case i > 0 && e.At < l.Events[i-1].At:
+			return fmt.Errorf("%s: time %s ms is before %s ms of the event above it",
+				e.Place(), millis(e.At), millis(l.Events[i-1].At))
 		}
 	}
-	return t, nil
+	return nil
 }
 
 // wrap puts the name of the audit before an error.
@@ -58,6 +67,9 @@ func (t *tally) wrap(err error) error { return pkg.In(t.family).Errorf("%w", err
 
 // walk takes the events in order and stops at the first error.
 func (t *tally) walk(take func(e trace.Event) error) error {
+	if t.unfit != nil {
+		return t.wrap(t.unfit)
+	}
 	for _, e := range t.log.Events {
 		if err := take(e); err != nil {
 			return t.wrap(err)
@@ -116,11 +128,7 @@ func (t *tally) report(verdicts ...Verdict) Report {
 		r.Findings = append(r.Findings, first(t.found[c], MaxFindings)...)
 	}
 	r.Ignored, r.Unjudged = passedOver(t.log, familyNamed(t.family).Reads)
-	for _, x := range t.remarks {
-		if x.Count > 0 {
-			r.Remarks = append(r.Remarks, x)
-		}
-	}
+	r.Remarks = lists.Where(t.remarks, func(x Remark) bool { return x.Count > 0 })
 	slices.SortStableFunc(r.Findings, func(f, g Finding) int { return cmp.Compare(f.At, g.At) })
 	return r
 }

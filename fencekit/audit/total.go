@@ -46,10 +46,7 @@ var totalAssumed = []string{
 //
 // It is an error if an order has no msg or num, a deliver no msg, or if a num is no number.
 func Total(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "total", totalMeanings, totalAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "total", totalMeanings, totalAssumed)
 	a := &total{tally: t, numbers: map[string]*numbered{}, taken: map[string]*numbered{}, done: map[arrivedMsg]bool{}}
 	if err := t.walk(a.order); err != nil {
 		return Report{}, err

@@ -53,10 +53,7 @@ var versionsAssumed = []string{
 //
 // It is an error if an event-applied or event-dropped has no ver, if a ver is no number from 0, or if its event has no obj.
 func Versions(l *trace.Log) (Report, error) {
-	t, err := newTally(l, "versions", versionMeanings, versionsAssumed)
-	if err != nil {
-		return Report{}, err
-	}
+	t := newTally(l, "versions", versionMeanings, versionsAssumed)
 	a := &versions{tally: t, times: readingsOf(l, "ver"), byName: map[storedName]*versioned{}, ids: map[storedName]bool{}}
 	for _, e := range l.Events {
 		if e.First("dense") == "0" {
