@@ -20,6 +20,7 @@ import (
 	"unicode"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -142,10 +143,7 @@ func (r *reader) take(line int, row []cell) error {
 		return fmt.Errorf("line %d: %w", line, err)
 	}
 	r.fields, e.Fields = e.Fields, append(make([]trace.Field, 0, len(e.Fields)+spare(e)), e.Fields...)
-	if n := len(r.log.Events); n == cap(r.log.Events) {
-		r.log.Events = slices.Grow(r.log.Events, n) // append grows by a quarter, and would copy a long log five times
-	}
-	r.log.Events = append(r.log.Events, e)
+	r.log.Events = lists.Push(r.log.Events, e)
 	return nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/jsonobject"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -92,14 +93,7 @@ func headerJSON(h Header, members string) ([]byte, error) {
 		if err := checkActors(h.Actors); err != nil {
 			return nil, fmt.Errorf("header: %w", err)
 		}
-		names := []byte("[")
-		for i, name := range h.Actors {
-			if i > 0 {
-				names = append(names, ',')
-			}
-			names = append(names, quote(name)...)
-		}
-		member("actors", append(names, ']'))
+		member("actors", fmt.Appendf(nil, "[%s]", bytes.Join(lists.Map(h.Actors, quote), []byte(","))))
 	}
 	if !h.Doubt.equal(Doubt{}) {
 		doubt, _ := json.Marshal(h.Doubt) // numbers and strings always have one
@@ -190,11 +184,16 @@ func decodeObject(text []byte) ([]pair, error) {
 	}
 	var pairs []pair
 	for decoder.More() {
-		p, err := nextPair(decoder)
+		token, err := decoder.Token()
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("JSON: %w", err)
 		}
-		pairs = append(pairs, p)
+		key := token.(string) // the decoder takes nothing else for a key
+		var value json.RawMessage
+		if err := decoder.Decode(&value); err != nil {
+			return nil, fmt.Errorf("JSON: key %q: %w", textfile.Clip(key), err)
+		}
+		pairs = append(pairs, pair{key, string(value)})
 	}
 	if _, err := decoder.Token(); err != nil {
 		return nil, fmt.Errorf("JSON object does not end: %w", err)
@@ -235,22 +234,6 @@ func distinct(pairs []pair) ([]pair, error) {
 	return pairs, nil
 }
 
-func nextPair(decoder *json.Decoder) (pair, error) {
-	token, err := decoder.Token()
-	if err != nil {
-		return pair{}, fmt.Errorf("JSON: %w", err)
-	}
-	key, ok := token.(string)
-	if !ok {
-		return pair{}, fmt.Errorf("JSON: %v is not a key", token)
-	}
-	var value json.RawMessage
-	if err := decoder.Decode(&value); err != nil {
-		return pair{}, fmt.Errorf("JSON: key %q: %w", textfile.Clip(key), err)
-	}
-	return pair{key, string(value)}, nil
-}
-
 // compact removes the blanks of a text that is known to be JSON.
 func compact(text string) []byte {
 	var buffer bytes.Buffer
@@ -274,12 +257,9 @@ func parseHeader(text []byte, withFormat bool) (Header, error) {
 	h := Header{Version: Version}
 	var extra []pair
 	for _, p := range pairs {
-		if slices.Contains(headerKeys, p.key) {
-			err = h.set(p)
-		} else {
+		if !slices.Contains(headerKeys, p.key) {
 			extra = append(extra, p)
-		}
-		if err != nil {
+		} else if err := h.set(p); err != nil {
 			return Header{}, fmt.Errorf("header: %w", err)
 		}
 	}
@@ -306,7 +286,6 @@ func takeFormat(pairs []pair) ([]pair, error) {
 
 // set stores one known member.
 func (h *Header) set(p pair) error {
-	var to any
 	switch p.key {
 	case "imported":
 		if p.value != "true" {
@@ -318,27 +297,18 @@ func (h *Header) set(p pair) error {
 		h.Params = compact(p.value)
 		_, err := members(nil, p.value)
 		return err
-	case doubtKey:
-		to = &h.Doubt
 	case originKey:
 		text, _ := word(p.value)
 		if h.Origin, _ = ParseTime(text); h.Origin.IsZero() {
 			return fmt.Errorf("%s is %s, not a time such as 2026-12-24T12:03:04Z", p.key, textfile.Clip(p.value))
 		}
 		return nil
-	case "program":
-		to = &h.Program
-	case "family":
-		to = &h.Family
-	case "seed":
-		to = &h.Seed
-	case "posture":
-		to = &h.Posture
-	case "command":
-		to = &h.Command
-	case "actors":
-		to = &h.Actors
-	default:
+	}
+	to, ok := map[string]any{
+		"program": &h.Program, "family": &h.Family, "seed": &h.Seed, "posture": &h.Posture, "command": &h.Command,
+		"actors": &h.Actors, doubtKey: &h.Doubt,
+	}[p.key]
+	if !ok {
 		return fmt.Errorf("%q does not belong into the JSON of this line", p.key)
 	}
 	if err := json.Unmarshal([]byte(p.value), to); err != nil || p.value == "null" {
@@ -359,14 +329,8 @@ func joinPairs(pairs []pair) json.RawMessage {
 		return nil
 	}
 	slices.SortFunc(pairs, func(a, b pair) int { return strings.Compare(a.key, b.key) })
-	b := []byte("{")
-	for i, p := range pairs {
-		if i > 0 {
-			b = append(b, ',')
-		}
-		b = append(append(append(b, quote(p.key)...), ':'), compact(p.value)...)
-	}
-	return append(b, '}')
+	member := func(p pair) []byte { return fmt.Appendf(nil, "%s:%s", quote(p.key), compact(p.value)) }
+	return fmt.Appendf(nil, "{%s}", bytes.Join(lists.Map(pairs, member), []byte(",")))
 }
 
 // noHeader reports whether a line is a whole JSON object that names neither a format nor a version.

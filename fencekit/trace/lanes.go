@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"bytes"
 	"fmt"
 	"math"
 	"math/bits"
@@ -11,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/display"
+	"fence/internal/lists"
 )
 
 func init() {
@@ -217,13 +219,8 @@ func (r row) fill(first, last int, b byte) {
 
 // place writes text from the cell at on, if all of it fits into cells that hold free.
 func (r row) place(at int, text string, free byte) bool {
-	if at+len(text) > len(r) {
+	if at+len(text) > len(r) || bytes.Count(r[at:at+len(text)], []byte{free}) < len(text) {
 		return false
-	}
-	for i := range len(text) {
-		if r[at+i] != free {
-			return false
-		}
 	}
 	copy(r[at:], text)
 	return true
@@ -492,12 +489,8 @@ func (c *canvas) explainKinds(events []Event, drawn func(Event) bool) {
 			used = append(used, e.Kind)
 		}
 	}
-	var others []string
-	for _, k := range used {
-		if !k.Known() {
-			others = append(others, c.letters(string(k)))
-		}
-	}
+	unknown := lists.Where(used, func(k Kind) bool { return !k.Known() })
+	others := lists.Map(unknown, func(k Kind) string { return c.letters(string(k)) })
 	for _, e := range list {
 		if slices.Contains(used, e.kind) {
 			c.explain(fmt.Sprintf("%c %s", e.glyph, e.kind))

@@ -277,18 +277,16 @@ func (l *Log) Places(seqs ...int) string {
 		}
 	}
 	var parts []string
-	for _, p := range []struct {
-		what  string
-		which []string
-	}{{"line", slices.Compact(lines)}, {"event", numbers}} { // one line may stand for several events
-		switch len(p.which) {
-		case 0:
-		case 1:
-			parts = append(parts, p.what+" "+p.which[0])
-		default:
-			parts = append(parts, p.what+"s "+strings.Join(p.which, ", "))
+	add := func(what string, which []string) {
+		if len(which) > 1 {
+			what += "s"
+		}
+		if len(which) > 0 {
+			parts = append(parts, what+" "+strings.Join(which, ", "))
 		}
 	}
+	add("line", slices.Compact(lines)) // one line may stand for several events
+	add("event", numbers)
 	return strings.Join(parts, ", ")
 }
 

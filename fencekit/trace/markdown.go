@@ -40,13 +40,13 @@ type markdown struct {
 }
 
 func (m *markdown) take(l line) error {
-	m.lines = l.number
+	m.lines = l.Number
 	switch {
 	case m.open.mark == "":
-		if m.open, _ = openFence(l.text); m.open.isTimeline() {
+		if m.open = openFence(l.Text); m.open.isTimeline() {
 			m.opened, m.block = l, &parser{}
 		}
-	case m.open.closedBy(l.text):
+	case m.open.closedBy(l.Text):
 		if m.block != nil {
 			m.block.ended = m.block.ended || slices.Contains(m.open.info, "ended")
 			log, err := m.block.finish()
@@ -80,28 +80,25 @@ type fence struct {
 }
 
 // openFence reads an opening fence: at most three blanks, three or more backticks or tildes, and an info string.
-func openFence(s string) (fence, bool) {
+// Any other line has no mark.
+func openFence(s string) fence {
 	body := strings.TrimLeft(s, " ")
-	if len(s)-len(body) > 3 || body == "" {
-		return fence{}, false
+	if len(s)-len(body) > 3 || !strings.HasPrefix(body, "```") && !strings.HasPrefix(body, "~~~") {
+		return fence{}
 	}
 	rest := strings.TrimLeft(body, body[:1])
-	mark := body[:len(body)-len(rest)]
-	if len(mark) < 3 || mark[0] != '`' && mark[0] != '~' {
-		return fence{}, false
+	if body[0] == '`' && strings.Contains(rest, "`") {
+		return fence{} // inline code, not a fence
 	}
-	if mark[0] == '`' && strings.Contains(rest, "`") {
-		return fence{}, false // inline code, not a fence
-	}
-	return fence{mark, strings.Fields(rest)}, true
+	return fence{body[:len(body)-len(rest)], strings.Fields(rest)}
 }
 
 func (f fence) isTimeline() bool { return len(f.info) > 0 && f.info[0] == "timeline" }
 
 // closedBy reports whether s ends the block: the same character, at least as often, and nothing else.
 func (f fence) closedBy(s string) bool {
-	c, ok := openFence(s)
-	return ok && len(c.info) == 0 && strings.HasPrefix(c.mark, f.mark)
+	c := openFence(s)
+	return len(c.info) == 0 && strings.HasPrefix(c.mark, f.mark)
 }
 
 func (f fence) family() string {

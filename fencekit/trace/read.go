@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -55,10 +56,10 @@ func Read(r io.Reader) (*Log, error) {
 	switch empty := !p.headed && len(p.log.Events) == 0; {
 	case m.block != nil:
 		return nil, m.finish()
-	case p.last.number == 0:
+	case p.last.Number == 0:
 		return nil, pkg.In("read").Errorf("nothing to read: no line")
 	case empty && wrong == nil:
-		return nil, notLog{pkg.In("read").Errorf("no event in %d lines, and %s", p.last.number, noBlock)}
+		return nil, notLog{pkg.In("read").Errorf("no event in %d lines, and %s", p.last.Number, noBlock)}
 	case empty && !p.timed:
 		return nil, notLog{fmt.Errorf("%w; as Markdown the text has %s", wrong, noBlock)}
 	case wrong != nil:
@@ -68,29 +69,25 @@ func Read(r io.Reader) (*Log, error) {
 }
 
 // line is one line of a file, with its number there.
-type line struct {
-	number int
-	text   string
-	whole  bool // it has its line end
-}
+type line textfile.Line
 
 func (l line) errorf(format string, args ...any) error {
-	return pkg.In("read").Errorf("line %d: %w", l.number, fmt.Errorf(format, args...))
+	return pkg.In("read").Errorf("line %d: %w", l.Number, fmt.Errorf(format, args...))
 }
 
 // lines yields the lines of r, and refuses what no form can hold.
 func lines(r io.Reader) iter.Seq2[line, error] {
 	return func(yield func(line, error) bool) {
 		for read, err := range textfile.Lines(r, MaxLine) {
-			l := line{read.Number, read.Text, read.Ended}
-			switch nul := strings.IndexByte(l.text, 0); {
+			l := line(read)
+			switch nul := strings.IndexByte(l.Text, 0); {
 			case err != nil:
 				err = pkg.In("read").Errorf("%w", err)
 			case nul >= 0:
 				err = l.errorf("NUL byte at column %d: not a text file; if it is UTF-16, save it as UTF-8", nul+1)
-			case !l.whole && !utf8.ValidString(l.text): // perhaps cut inside a character
+			case !l.Ended && !utf8.ValidString(l.Text): // perhaps cut inside a character
 				err = l.errorf("text is truncated: the last line has no line end and is not UTF-8")
-			case !utf8.ValidString(l.text):
+			case !utf8.ValidString(l.Text):
 				err = l.errorf("text is not UTF-8")
 			}
 			if !yield(l, err) {
@@ -116,29 +113,29 @@ type parser struct {
 func (p *parser) take(l line) (err error) {
 	p.last = l
 	switch {
-	case isBlank(l.text):
+	case isBlank(l.Text):
 		return nil
 	case p.endLine > 0:
 		return l.errorf("text after the end of the log in line %d", p.endLine)
-	case !p.begun && strings.HasPrefix(l.text, magic):
+	case !p.begun && strings.HasPrefix(l.Text, magic):
 		p.headed = true
-		p.log.Header, err = parseTextHeader(l.text)
-	case !p.begun && strings.HasPrefix(strings.TrimLeft(l.text, " \t"), "{"):
+		p.log.Header, err = parseTextHeader(l.Text)
+	case !p.begun && strings.HasPrefix(strings.TrimLeft(l.Text, " \t"), "{"):
 		p.headed, p.json = true, true
-		if noHeader(l.text) {
+		if noHeader(l.Text) {
 			return notLog{l.errorf(`is no log: its first line is not a header, {"format":%q,"version":%d,…}`, formatName, Version)}
 		}
-		p.log.Header, err = parseHeader([]byte(l.text), true)
+		p.log.Header, err = parseHeader([]byte(l.Text), true)
 	case p.json:
-		err = p.jsonLine(l.text)
+		err = p.jsonLine(l.Text)
 	default:
-		err = p.textLine(l.text)
+		err = p.textLine(l.Text)
 	}
 	p.begun = true
 	switch {
 	case err == nil:
 		return nil
-	case p.headed && !l.whole && p.endLine == 0:
+	case p.headed && !l.Ended && p.endLine == 0:
 		return l.errorf("log is truncated: the last line has no line end and cannot be read: %w", err)
 	}
 	return l.errorf("%w", err)
@@ -146,21 +143,18 @@ func (p *parser) take(l line) (err error) {
 
 // add appends an event, whose fields lie in the parser's room.
 func (p *parser) add(e Event) error {
-	e.Seq, e.Line = len(p.log.Events), p.last.number
+	e.Seq, e.Line = len(p.log.Events), p.last.Number
 	if err := p.log.checkEvent(e.Seq, e); err != nil {
 		return err
 	}
 	p.fields, e.Fields = e.Fields, append([]Field(nil), e.Fields...)
-	if n := len(p.log.Events); n == cap(p.log.Events) { // append grows by a quarter, and would copy a long log five times
-		p.log.Events = append(make([]Event, 0, 2*n), p.log.Events...)
-	}
-	p.log.Events = append(p.log.Events, e)
+	p.log.Events = lists.Push(p.log.Events, e)
 	return nil
 }
 
 // end takes the last line. It needs no line end: a count that was cut short does not agree.
 func (p *parser) end(count string) error {
-	p.endLine = p.last.number
+	p.endLine = p.last.Number
 	if n, err := strconv.Atoi(count); err != nil || n != len(p.log.Events) {
 		return fmt.Errorf("log is truncated: it has %d events and its last line says %s", len(p.log.Events), textfile.Clip(count))
 	}

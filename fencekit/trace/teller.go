@@ -43,11 +43,12 @@ func (t *teller) event(i int, e Event) {
 	case KindBegin, KindEnd, KindCrash, KindRestart:
 		t.believe(i, e)
 	case KindPause:
-		length := e.length("for")
+		length, _ := e.Duration("for") // one that is not told is 0
 		stop := Span{e.At, later(e.At, max(0, length))}
 		t.Pauses = append(t.Pauses, Pause{Span: stop, Actor: e.Actor, For: length, Seq: e.Seq})
 	case KindClockStep:
-		t.Steps = append(t.Steps, ClockStep{e.At, e.Actor, e.length("by"), e.Seq})
+		by, _ := e.Duration("by")
+		t.Steps = append(t.Steps, ClockStep{e.At, e.Actor, by, e.Seq})
 	case KindCheck:
 		t.check(e)
 	case KindAbort:
@@ -61,15 +62,6 @@ func (t *teller) event(i int, e Event) {
 			t.see(e)
 		}
 	}
-}
-
-// length returns the duration in a field, or 0.
-func (e Event) length(key string) time.Duration {
-	d, err := e.Duration(key)
-	if err != nil {
-		return 0
-	}
-	return d
 }
 
 // number returns the whole number in a field, or 0 and false.

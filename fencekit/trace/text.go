@@ -34,8 +34,7 @@ func Write(w io.Writer, l *Log) error {
 		return pkg.Errorf("write: %w", err)
 	}
 	first := append([]byte(magic+strconv.Itoa(Version)+" "), header...)
-	return writeLines(w, l, first, func(b []byte, e Event) []byte { return appendEvent(b, e) },
-		endMark+strconv.Itoa(len(l.Events)))
+	return writeLines(w, l, first, appendEvent, endMark+strconv.Itoa(len(l.Events)))
 }
 
 // writeLines is what both forms share: the first line, a checked line an event, the last line.
@@ -262,21 +261,14 @@ func (s *scanner) quoted() string {
 		return ""
 	}
 	s.rest = s.rest[len(prefix):]
-	word, err := strconv.Unquote(prefix)
-	if err != nil {
-		s.fail("quoted text cannot be read: %q", textfile.Clip(prefix))
-	}
+	word, _ := strconv.Unquote(prefix) // QuotedPrefix has checked it
 	return word
 }
 
 func (s *scanner) field() Field {
-	var f Field
-	f.Key = s.word('=')
-	if s.err == nil && !strings.HasPrefix(s.rest, "=") {
+	f := Field{Key: s.word('=')}
+	if s.err != nil || !strings.HasPrefix(s.rest, "=") {
 		s.fail("field %q is not key=value", textfile.Clip(f.Key))
-		return f
-	}
-	if s.err != nil {
 		return f
 	}
 	s.rest = s.rest[1:]

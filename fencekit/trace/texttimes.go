@@ -128,6 +128,6 @@ func (p *parser) setUntil(e *Event, now Time) error {
 // remark notes an assumption, with the first line that needs it.
 func (p *parser) remark(text string) {
 	if h := &p.log.Header; !slices.ContainsFunc(h.Remarks, func(r string) bool { return strings.HasSuffix(r, text) }) {
-		h.Remarks = append(h.Remarks, fmt.Sprintf("line %d: %s", p.last.number, text))
+		h.Remarks = append(h.Remarks, fmt.Sprintf("line %d: %s", p.last.Number, text))
 	}
 }
