@@ -49,9 +49,7 @@ func (o *object) add(s *step) error {
 	if len(s.values) == 0 {
 		return nil
 	}
-	if o.typed == nil {
-		o.typed = s
-	}
+	o.typed = cmp.Or(o.typed, s)
 	earlier, twice := o.writes[s.values[0]]
 	switch {
 	case s.list != o.typed.list:
@@ -64,10 +62,8 @@ func (o *object) add(s *step) error {
 		return fmt.Errorf("appends %s to %s, as line %d does: the elements of a list must be unique", s.values[0], s.key, earlier.call.line)
 	case twice && s.call.status == Aborted:
 		o.last = s
-	case twice:
-		s.repeats = earlier.repeats || earlier.call.status != Aborted && earlier.call != s.call
-		o.last, o.writes[s.values[0]] = s, s
 	default:
+		s.repeats = twice && (earlier.repeats || earlier.call.status != Aborted && earlier.call != s.call)
 		o.last, o.writes[s.values[0]] = s, s
 	}
 	return nil

@@ -55,7 +55,7 @@ type observer struct {
 	untimed, unsorted bool // an entry has no time; one has a time before that of an earlier entry
 }
 
-func readJepsen(text string, each func(string, func(int, any) error) error) (*trace.Log, error) {
+func readJepsen(text string, each entries) (*trace.Log, error) {
 	o := &observer{invoked: map[string]*call{}, named: map[string]bool{}}
 	if err := each(text, o.take); errors.Is(err, errLocks) {
 		return readLocks(text, each)
@@ -187,7 +187,7 @@ func (c *call) notATransaction(f string, value any) error {
 }
 
 // otherWorkload says what a history is of, and what judges it. One operation cannot tell: counters, sets and banks have reads too.
-func otherWorkload(text string, each func(string, func(int, any) error) error) string {
+func otherWorkload(text string, each entries) string {
 	other := ""
 	_ = each(text, func(_ int, value any) error { // it is refused anyway, so damage further on does not matter
 		entry, _ := value.(map[string]any)

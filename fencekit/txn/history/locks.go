@@ -46,7 +46,7 @@ type turn struct {
 
 type hold struct{ client, lock string }
 
-func readLocks(text string, each func(string, func(int, any) error) error) (*trace.Log, error) {
+func readLocks(text string, each entries) (*trace.Log, error) {
 	h := holds{asked: map[string]string{}, known: map[string]bool{}, releasing: map[string]*turn{}}
 	if err := each(text, h.take); err != nil {
 		return nil, err

@@ -25,6 +25,23 @@ var (
 	textEntry = regexp.MustCompile(`(?m)^ *(\d+|:nemesis)[ \t]+(:invoke|:ok|:fail|:info)[ \t]+(:\S+)[ \t]+([^\t\r\n]+).*`)
 )
 
+// entries calls take for each entry of a Jepsen history in one form.
+type entries func(text string, take func(line int, value any) error) error
+
+// entriesOf returns the form of a Jepsen history that a text begins with, or nil.
+func entriesOf(text string) entries {
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	switch {
+	case ednStart.MatchString(text):
+		return eachEDN
+	case jsonStart.MatchString(text):
+		return eachJSON
+	case textEntry.MatchString(first):
+		return eachText
+	}
+	return nil
+}
+
 // readerOf returns the reader for the form of a text, or nil.
 func readerOf(text []byte) func(string) (*trace.Log, error) {
 	r, err := textfile.Decode(bytes.NewReader(text))
@@ -32,30 +49,20 @@ func readerOf(text []byte) func(string) (*trace.Log, error) {
 		return nil
 	}
 	head, _ := io.ReadAll(io.LimitReader(r, 1<<16)) // the reader of the whole text reports a damaged file
-	switch {
+	switch each := entriesOf(string(head)); {
 	case bytes.Contains(head, []byte(`"fence-log"`)):
 		return nil
-	case ednStart.Match(head):
-		return func(text string) (*trace.Log, error) { return readJepsen(text, eachEDN) }
-	case jsonStart.Match(head):
-		return func(text string) (*trace.Log, error) { return readJepsen(text, eachJSON) }
-	case isText(string(head)):
-		return func(text string) (*trace.Log, error) { return readJepsen(asEDN(text), eachEDN) }
+	case each != nil:
+		return func(text string) (*trace.Log, error) { return readJepsen(text, each) }
 	case notationStart.Match(head):
 		return Parse
 	}
 	return nil
 }
 
-// isText reports whether the first line is one of history.txt.
-func isText(text string) bool {
-	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	return textEntry.MatchString(first)
-}
-
-// asEDN rewrites history.txt line for line, so that errors name the right one.
-func asEDN(text string) string {
-	return textEntry.ReplaceAllString(text, "{:process $1 :type $2 :f $3 :value $4}")
+// eachText reads history.txt, rewritten as EDN line for line, so that errors name the right one.
+func eachText(text string, take func(line int, value any) error) error {
+	return eachEDN(textEntry.ReplaceAllString(text, "{:process $1 :type $2 :f $3 :value $4}"), take)
 }
 
 // Recognises reports whether a text begins like one that Read takes.
@@ -80,15 +87,11 @@ func Read(text []byte) (*trace.Log, error) {
 // Errors name the line, those of take too.
 func EachEntry(text []byte, take func(line int, entry any) error) error {
 	s, err := decode(text)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case ednStart.MatchString(s):
-		return eachEDN(s, take)
-	case jsonStart.MatchString(s):
-		return eachJSON(s, take)
-	case isText(s):
-		return eachEDN(asEDN(s), take)
+	}
+	if each := entriesOf(s); each != nil {
+		return each(s, take)
 	}
 	return errors.New("line 1: not a Jepsen history: must be maps with process, type, f and value, in EDN or JSON")
 }
