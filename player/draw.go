@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // shape is what a mark looks like; what comes later is drawn over what comes before.
@@ -121,12 +123,8 @@ func (s *scene) render(b *strings.Builder) {
 }
 
 // story returns the headings and the sentences, in order.
-func (s *scene) story() (out []shown) {
-	for _, m := range s.marks {
-		if m.shape == step || m.shape == heading {
-			out = append(out, m)
-		}
-	}
+func (s *scene) story() []shown {
+	out := lists.Where(s.marks, func(m shown) bool { return m.shape == step || m.shape == heading })
 	slices.SortStableFunc(out, func(a, b shown) int { return cmp.Compare(a.at, b.at) })
 	return out
 }

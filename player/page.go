@@ -216,12 +216,10 @@ func (p *Page) Write(w io.Writer) error {
 		fmt.Fprintf(&b, "<p><code>%s</code></p>", escaped(p.Command))
 	}
 	b.WriteString("</footer></main>\n")
-	for i, s := range p.scenes {
-		if i > 0 { // the first is on the page
-			fmt.Fprintf(&b, "<template id=race-%d>", i)
-			s.render(&b)
-			b.WriteString("</template>\n")
-		}
+	for i, s := range p.scenes[1:] { // the first is on the page
+		fmt.Fprintf(&b, "<template id=race-%d>", i+1)
+		s.render(&b)
+		b.WriteString("</template>\n")
 	}
 	fmt.Fprintf(&b, "<script type=application/json id=data>%s</script>\n<script>%s</script>\n</html>\n", data, script)
 	_, err = io.WriteString(w, b.String())

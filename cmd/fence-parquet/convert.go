@@ -194,8 +194,7 @@ func readParquet(in io.Reader) (frame.Frame, map[string]string, error) {
 
 // unread leaves out the path of an error of the file system, which the caller names.
 func unread(err error) error {
-	var p *fs.PathError
-	if errors.As(err, &p) {
+	if p, ok := errors.AsType[*fs.PathError](err); ok {
 		return fmt.Errorf("cannot be read: %w", p.Err)
 	}
 	return err

@@ -96,10 +96,7 @@ func readOrigin(text []byte) (origin, error) {
 func (o origin) json() (string, error) {
 	var b bytes.Buffer
 	for i, m := range o {
-		key, err := json.Marshal(m.key)
-		if err != nil {
-			return "", err
-		}
+		key, _ := json.Marshal(m.key) // a text cannot fail
 		b.WriteString(map[bool]string{true: "{", false: ","}[i == 0] + string(key) + ":")
 		if err := json.Compact(&b, m.value); err != nil {
 			return "", err

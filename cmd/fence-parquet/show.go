@@ -19,7 +19,7 @@ func (c *conversion) show(name string, t table) error {
 	width := shell.Columns(c.a.stdout, shell.Screen)
 	for _, line := range []string{t.Caption(), name + ": " + sizeOf(t.Frame), t.origin.String()} {
 		if line != "" {
-			b.WriteString(strings.Join(display.Wrap(display.Line(line), width), "\n") + "\n")
+			b.WriteString(display.Hang(width, "", line))
 		}
 	}
 	if len(t.Columns()) > 0 {
@@ -70,21 +70,18 @@ func listed(b *strings.Builder, rows [][]string, width int) {
 		widths[last] = max(leastText, widths[last]-(total-width))
 	}
 	for _, row := range rows {
-		lines := display.Wrap(row[last], widths[last])
-		for k, text := range lines {
-			var line strings.Builder
-			for j := range last {
-				cell := ""
-				if k == 0 {
-					cell = row[j]
-				}
-				pad := strings.Repeat(" ", widths[j]-display.Width(cell))
-				if head[j] == "missing" {
-					cell, pad = pad, cell
-				}
-				line.WriteString(cell + pad + "  ")
+		front, indent := "", ""
+		for j, cell := range row[:last] {
+			pad := display.Padding(cell, widths[j])
+			if head[j] == "missing" {
+				cell, pad = pad, cell
 			}
-			b.WriteString(strings.TrimRight(line.String()+text, " ") + "\n")
+			front += cell + pad + "  "
+			indent += display.Padding("", widths[j]+2)
+		}
+		for _, text := range display.Wrap(row[last], widths[last]) {
+			b.WriteString(strings.TrimRight(front+text, " ") + "\n")
+			front = indent
 		}
 	}
 }

@@ -111,11 +111,7 @@ type Values struct {
 }
 
 func initialValues(controls []Control) Values {
-	v := Values{controls: controls}
-	for _, c := range controls {
-		v.texts = append(v.texts, c.initial)
-	}
-	return v
+	return Values{controls, lists.Map(controls, func(c Control) string { return c.initial })}
 }
 
 // check returns why the texts that a page has sent, one for each control, do not suit them.
@@ -180,7 +176,7 @@ func (v Values) find(name string, kinds ...kind) string {
 		}
 		names[i] = c.name + " (" + c.kind.String() + ")"
 	}
-	asked := lists.Map(kinds, func(k kind) string { return k.String() })
+	asked := lists.Map(kinds, kind.String)
 	Check(fmt.Errorf("nb: interact: %q: there is no %s of this name; there are %s", name, strings.Join(asked, " or "),
 		strings.Join(names, ", ")))
 	return ""

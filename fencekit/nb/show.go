@@ -3,6 +3,7 @@ package nb
 import (
 	"bytes"
 	"encoding/base64"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"html"
@@ -219,10 +220,7 @@ func pngSize(image []byte) (width, height int, err error) {
 	if len(image) < 24 || string(image[12:16]) != "IHDR" {
 		return 0, 0, fmt.Errorf("nb: show: the picture is not a PNG: %d bytes", len(image))
 	}
-	read := func(at int) int {
-		return int(image[at])<<24 | int(image[at+1])<<16 | int(image[at+2])<<8 | int(image[at+3])
-	}
-	return read(16), read(20), nil
+	return int(binary.BigEndian.Uint32(image[16:])), int(binary.BigEndian.Uint32(image[20:])), nil
 }
 
 var strong = regexp.MustCompile(`\*\*(.+?)\*\*`)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"image"
 	_ "image/png" // pictures of outputs
+	"maps"
 	"slices"
 	"strings"
 )
@@ -53,14 +54,7 @@ func differences(a, b *Output) []string {
 	if a.Text != b.Text {
 		found = append(found, differs("its text", a.Text, b.Text))
 	}
-	mimes := func(o *Output) []string {
-		names := make([]string, 0, len(o.Data))
-		for mime := range o.Data {
-			names = append(names, mime)
-		}
-		slices.Sort(names)
-		return names
-	}
+	mimes := func(o *Output) []string { return slices.Sorted(maps.Keys(o.Data)) }
 	if !slices.Equal(mimes(a), mimes(b)) {
 		return append(found, fmt.Sprintf("has %v, and a run has %v", mimes(a), mimes(b)))
 	}

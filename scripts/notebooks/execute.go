@@ -1,6 +1,7 @@
 package notebooks
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -40,7 +41,8 @@ func Execute(ctx context.Context, root, name string) (*Notebook, error) {
 		"TMPDIR="+filepath.Join(dir, "tmp"))         // where the kernel works too
 	cmd.WaitDelay = time.Second
 	if said, err := cmd.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("notebooks: execute: %s: %w\n%s", name, errors.Join(ctx.Err(), err), tail(said, 2000))
+		tail := strings.TrimSpace(string(said[max(0, len(said)-2000):]))
+		return nil, fmt.Errorf("notebooks: execute: %s: %w\n%s", name, errors.Join(ctx.Err(), err), tail)
 	}
 	n, err := Read(path)
 	if err != nil {
@@ -76,18 +78,11 @@ func workplace(root, name string) (string, error) {
 		return "", err
 	}
 	content, err := os.ReadFile(name)
-	if err == nil {
-		err = os.Mkdir(filepath.Join(dir, "notebooks"), 0o777)
-	}
-	if err == nil {
-		err = os.Mkdir(filepath.Join(dir, "tmp"), 0o777)
-	}
-	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, "notebooks", filepath.Base(name)), content, 0o666)
-	}
-	if err == nil {
-		err = os.Symlink(filepath.Join(root, "data"), filepath.Join(dir, "data"))
-	}
+	err = cmp.Or(err,
+		os.Mkdir(filepath.Join(dir, "notebooks"), 0o777),
+		os.Mkdir(filepath.Join(dir, "tmp"), 0o777),
+		os.WriteFile(filepath.Join(dir, "notebooks", filepath.Base(name)), content, 0o666),
+		os.Symlink(filepath.Join(root, "data"), filepath.Join(dir, "data")))
 	if err != nil {
 		os.RemoveAll(dir)
 		return "", err
@@ -110,14 +105,6 @@ func endWithin(dir string) {
 			_ = p.Kill() // it may have ended by itself
 		}
 	}
-}
-
-// tail is the end of a long text.
-func tail(text []byte, most int) string {
-	if len(text) > most {
-		text = text[len(text)-most:]
-	}
-	return strings.TrimSpace(string(text))
 }
 
 // exitLine is all that the kernel says of a program that panicked or left with a status.

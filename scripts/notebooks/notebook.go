@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 
 	"fence/fencekit/outfile"
@@ -125,12 +126,7 @@ func (o *Output) Picture() ([]byte, error) {
 // HasTag reports whether the cell has a tag.
 func (c *Cell) HasTag(tag string) bool {
 	tags, _ := c.Metadata["tags"].([]any)
-	for _, t := range tags {
-		if t == tag {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(tags, any(tag))
 }
 
 // lines is a text that a notebook stores as the list of its lines.

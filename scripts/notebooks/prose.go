@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"fence/fencekit/frame"
+	"fence/internal/lists"
 )
 
 // A mark is a number of prose and where it comes from.
@@ -111,14 +113,9 @@ func newMark(text string, at []int) (mark, error) {
 // agrees returns why a mark of a cell does not agree with a table: the nearest above in which it is found, or the first
 // below.
 func (n *Notebook) agrees(at int, m mark) error {
-	order := make([]int, 0, len(n.Cells))
-	for i := at - 1; i >= 0; i-- {
-		order = append(order, i)
-	}
-	for i := at + 1; i < len(n.Cells); i++ {
-		order = append(order, i)
-	}
-	for _, i := range order {
+	order := lists.UpTo(len(n.Cells))
+	slices.Reverse(order[:at])
+	for _, i := range slices.Delete(order, at, at+1) {
 		outputs := n.Cells[i].Outputs
 		for j := range outputs {
 			if i < at {
@@ -176,11 +173,7 @@ func (o *Output) lookup(m mark) (value float64, there bool, err error) {
 func keyed(f frame.Frame, row int, keys []string) bool {
 	names := f.Columns()
 	for i, key := range keys {
-		if i >= len(names) {
-			return false
-		}
-		c, err := f.Column(names[i])
-		if err != nil || c.Text(row) != key {
+		if i >= len(names) || frame.Must(f.Column(names[i])).Text(row) != key {
 			return false
 		}
 	}

@@ -4,6 +4,7 @@
 package stepper
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -60,7 +61,7 @@ const (
 	leap      = 10 // events, of the keys up and down
 )
 
-// New returns a viewer at the first event. No log may be empty. Plain words the reason why a log has no logical time.
+// New returns a viewer at the first event. No log may be empty.
 func New(name string, logs []*trace.Log) *Viewer {
 	stepped := lists.Map(logs, stepLogOf)
 	return &Viewer{name: name, logs: stepped, zoom: usualZoom}
@@ -173,21 +174,17 @@ func (v *Viewer) typing(k string) {
 
 // answer does what was asked for with a word.
 func (v *Viewer) answer(what rune, word string) {
-	switch what {
-	case 'a':
+	switch {
+	case what == 'a':
 		v.choose(word)
-	case '/':
+	case what == '/':
 		v.look(word)
-	default:
-		if word == "" {
-			return
-		}
-		i, why := v.find(word)
-		if why != "" {
+	case word != "":
+		if i, why := v.find(word); why != "" {
 			v.said = why
-			return
+		} else {
+			v.at = i
 		}
-		v.at = i
 	}
 }
 
@@ -201,10 +198,7 @@ func (v *Viewer) command(line string) error {
 			return nil
 		}
 	}
-	if line == "" {
-		line = "n"
-	}
-	if !v.key(line) {
+	if !v.key(cmp.Or(line, "n")) {
 		return fmt.Errorf("unknown command %q; fence step -h lists them", line)
 	}
 	return nil
@@ -264,9 +258,7 @@ func (v *Viewer) find(word string) (int, string) {
 
 // look goes to the next event whose line has a text, in whatever case, and begins again at the first.
 func (v *Viewer) look(text string) {
-	if text == "" {
-		text = v.search
-	}
+	text = cmp.Or(text, v.search)
 	if text == "" {
 		v.said = "there is nothing to look for"
 		return

@@ -67,15 +67,8 @@ func (v *Viewer) title() string {
 // ordinal returns 1st, 2nd, 3rd, 4th and so on.
 func ordinal(n int) string {
 	ending := "th"
-	if n/10%10 != 1 {
-		switch n % 10 {
-		case 1:
-			ending = "st"
-		case 2:
-			ending = "nd"
-		case 3:
-			ending = "rd"
-		}
+	if last := n % 10; last < 4 && n/10%10 != 1 {
+		ending = [...]string{"th", "st", "nd", "rd"}[last]
 	}
 	return strconv.Itoa(n) + ending
 }
@@ -165,11 +158,7 @@ func (v *Viewer) nearest(most int) []string {
 	slices.SortStableFunc(byDistance, func(a, b int) int { return distance(a) - distance(b) })
 	chosen := byDistance[:most]
 	slices.Sort(chosen)
-	names := make([]string, most)
-	for i, n := range chosen {
-		names[i] = l.actors[n]
-	}
-	return names
+	return lists.Map(chosen, func(n int) string { return l.actors[n] })
 }
 
 // counterpart returns the other end of the event's message, or -1.
