@@ -18,20 +18,24 @@ import (
 
 // Audit reports the stories that [audit.Tell] gave for the logs of a file: what went wrong, the rows that show it, what
 // would have prevented it, the verdicts, and what was assumed. HTML has the picture of a case, and is short enough to be
-// mailed. The logs must not change meanwhile.
+// mailed. The logs must not change meanwhile. Nil stands for a timeline that is left out.
 func Audit(name string, stories ...*audit.Story) *Report {
+	told := lists.Count(stories, func(s *audit.Story) bool { return s != nil })
 	compose := func(r *Report, format string) (*document.Document, error) {
 		d := &document.Document{}
 		if format == "html" {
 			d.Title, d.Command = r.Title, r.Command
 		}
 		for i, s := range stories {
+			if s == nil {
+				continue
+			}
 			title := name
 			if len(stories) > 1 {
 				title = fmt.Sprintf("%s, timeline %d", name, i+1)
 			}
 			title += fmt.Sprintf(": %s%s; %s", views.Several(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
-			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, len(stories) > 1)
+			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, told > 1)
 			if err != nil {
 				return nil, err
 			}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/lease"
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/internal/views"
@@ -25,10 +26,15 @@ func (t telling) brief(last ...string) []document.Part {
 	cases := t.Worst(briefCases)
 	parts := []document.Part{document.Lines{strings.Join(t.Summary, " ")}}
 	switch {
+	case len(t.Cases)+len(t.Summary) == 0 && !views.Unjudged(t.log, &t.Report):
+		parts[0] = document.Lines{views.VerdictAnswer("In this log", "rule", t.Report.Verdicts)}
 	case len(t.Cases) == 1: // the case and the counters say the rest of the summary
 		parts = t.worst(cases[0], t.Doubts)
 	case len(t.Cases) > 1:
 		others := lists.Map(cases[1:], func(c audit.Case) string { return t.numbered(c) + ": " + c.Headline })
+		if more := len(t.Cases) - len(cases); more > 0 {
+			others = append(others, "And "+andMore(more, "case"))
+		}
 		parts = slices.Concat(t.worst(cases[0], nil), parts,
 			[]document.Part{append(document.Lines{t.numbered(cases[0]) + " is the worst, and is told above."}, others...)})
 	}
@@ -50,6 +56,10 @@ func (t telling) brief(last ...string) []document.Part {
 
 // worst tells a case by the lines of the file. What the reader added to a line stands among the assumptions.
 func (t telling) worst(c audit.Case, doubts []string) []document.Part {
+	overlap := slices.IndexFunc(c.Findings, func(f audit.Finding) bool { return f.Counter == lease.BothHeld.String() })
+	if overlap >= 0 && t.Guards == nil { // without writes, two holders are the damage
+		c.Headline = "At " + t.log.When(c.Findings[overlap].At) + ", " + c.Findings[overlap].Sentence + "."
+	}
 	rest := lists.Where(c.Account, func(paragraph string) bool { return paragraph != c.Headline })
 	account := first(append([]string{c.Headline}, rest...), briefItems)
 	if t.log.IsLease() { // the damage and its cause; what follows are other sides of them
@@ -73,10 +83,17 @@ func (t telling) worst(c audit.Case, doubts []string) []document.Part {
 	return []document.Part{append(document.Lines(slices.Clip(account)), strings.Join(doubts, " ")), table, prevention}
 }
 
-// shortTimes writes times of day with as many decimals as some steps need, unless one would come round again.
+// shortTimes writes the times of some steps without the digits that they do not need, and without the date within a day.
 func (t telling) shortTimes(steps []audit.Step) func(time.Duration) string {
 	origin, unit := t.log.Header.Origin, time.Second
-	if origin.IsZero() || len(steps) == 0 || steps[len(steps)-1].At-steps[0].At >= 24*time.Hour {
+	var span time.Duration
+	if len(steps) > 0 {
+		span = steps[len(steps)-1].At - steps[0].At
+	}
+	switch {
+	case origin.IsZero() && span >= 10*time.Second:
+		return func(at time.Duration) string { return t.log.When(at.Truncate(time.Millisecond)) }
+	case origin.IsZero() || span >= 24*time.Hour:
 		return t.log.When
 	}
 	for _, s := range steps {
@@ -96,6 +113,8 @@ func (t telling) once(cases []audit.Case) []audit.Verdict {
 			slices.ContainsFunc(verdicts[:i], func(o audit.Verdict) bool { return slices.Equal(o.Witness, v.Witness) })
 		if told && v.Outcome == audit.Violated && len(v.Witness) > 0 {
 			verdicts[i].Sentence = views.FirstPlaces(t.log, v.Witness)
+		} else if i > 0 && v.Sentence == t.Report.Verdicts[i-1].Sentence {
+			verdicts[i].Sentence = "likewise"
 		}
 	}
 	return verdicts

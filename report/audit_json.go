@@ -73,6 +73,9 @@ func auditJSON(w *bufio.Writer, stories []*audit.Story) error {
 	const end = "\n  }"
 	separator := "["
 	for i, s := range stories {
+		if s == nil {
+			continue
+		}
 		row, err := newAuditRow(s.Log(), &s.Report)
 		if err != nil {
 			return err

@@ -51,10 +51,10 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"compare --trials 3 --sources none": "In 3 runs, newer work is never destroyed under unprotected, check or fencing",
 		"sources --trials 3 --wide":         "In 3 runs under unprotected, newer work is destroyed ",
 		"margin --trials 3 --margins 1s":    "In 3 runs under check, a margin of 1,000 ms aborts ",
-		"failover --trials 3 -f md":         "In 3 runs, a newer grant's work is ",
-		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With n = 5, the mean of messages per entry goes " +
-			"from 3 (coordinator) to 8 (ricart-agrawala).\n",
-		"run checkout":                          "In this run, all 12 expectations hold.\n",
+		"failover --trials 3 -f md":         "In 3 runs where failovers lose tokens, a newer",
+		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With n = 5, the mean of \"messages per entry\" goes " +
+			"from 3 (coordinator; not every rule is kept) to 8 (ricart-agrawala)",
+		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
 		"run mutex/coordinator --until 3ms":     "In this run, which did not come to its end, ",
 		"run partition --explore":               "Over all orders, 2 of 5 expectations are violated",

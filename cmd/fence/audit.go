@@ -12,6 +12,8 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/logfile"
+	"fence/fencekit/scenario"
+	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 	"fence/internal/textfile"
@@ -98,7 +100,7 @@ func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
 	if err != nil {
 		return err
 	}
-	if in.is(logfile.Traces) {
+	if family := logs[0].Header.Family; len(logs) == 1 && (family == spans.Family || family == scenario.Family) {
 		return in.file.Refuse("audit", nil)
 	}
 	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
@@ -111,7 +113,7 @@ func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	r := report.Audit(name, stories...)
+	r := report.Audit(name, append(make([]*audit.Story, in.timeline-1), stories...)...)
 	r.Case, _ = cmd.Flags().GetInt("case")
 	if o.all = o.full(); isPicture(o.format) {
 		err = o.picture(plots.Incident(logs[0], stories[0], r.Case))
@@ -144,14 +146,12 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*a
 
 // audited returns the error that stands for the exit code of an audit.
 func (o *output) audited(shown bool, stories []*audit.Story) error {
-	found, findings := 0, []string{}
+	cases, worst := 0, []string{}
 	for _, s := range stories {
-		found += s.Report.Found
-		for _, f := range s.Report.Findings {
-			findings = append(findings, "at "+s.Log().When(f.At)+", "+views.Finding(s.Log(), f))
-		}
+		cases += len(s.Cases)
+		worst = append(worst, lists.Map(s.Worst(mostSaid+1), func(c audit.Case) string { return c.Headline })...)
 	}
-	err := o.found(shown, found, findings)
+	err := o.found(shown, cases, worst)
 	for _, s := range stories {
 		if err == nil && len(s.Report.Verdicts) > 0 {
 			err = o.decided(shown, s.Report.Verdicts[0])

@@ -55,6 +55,9 @@ func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.R
 		}
 		if r, err = ownclock.OfMessages(logs[0], assumed); err != nil {
 			err = fmt.Errorf("%s: %w", name, err)
+			if in.is(logfile.Jepsen) {
+				err = in.elsewhere(misfit{err})
+			}
 		}
 		return r, err
 	}

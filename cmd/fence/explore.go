@@ -196,7 +196,7 @@ func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
 	if x.stopped != "" {
 		where = "Over the orders that were reached"
 	}
-	s := &document.Table{Answer: views.VerdictAnswer(where, x.expected), Fit: true,
+	s := &document.Table{Answer: answer(where, x.expected), Fit: true,
 		Caption: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
 	if len(x.expected) > 0 {
 		s.Head, s.Labels = []string{"expected", "outcome", "why"}, 3

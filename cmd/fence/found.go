@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/scenario"
+	"fence/internal/lists"
 	"fence/internal/views"
 )
 
@@ -62,4 +63,13 @@ func outcomes(all []scenario.Expected) (rows []views.Outcome) {
 		rows = append(rows, views.Outcome{Line: e.Line, Expected: e.Text, Outcome: e.Verdict.Outcome.String(), Why: e.Verdict.Sentence})
 	}
 	return rows
+}
+
+// answer says what became of what a scenario expects, or of the rules of a family, which stand in no file.
+func answer(where string, all []scenario.Expected) string {
+	noun := "expectation"
+	if len(all) > 0 && all[0].Line == 0 {
+		noun = "rule"
+	}
+	return views.VerdictAnswer(where, noun, lists.Map(all, func(e scenario.Expected) audit.Verdict { return e.Verdict }))
 }

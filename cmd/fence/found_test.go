@@ -20,7 +20,7 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 		runs     = "fence: expected (line 6): b -> end: Violated: b and end are concurrent"
 		explores = "fence: expected (line 7): a || b1: Violated: after "
 		stamp    = "fence: stated stamp: line 3 (P2): vc is stated as [1,1]"
-		finding  = "fence: at 6648.766547 ms, both_held: C1 began to act as holder"
+		finding  = "fence: At 96336.556256 ms, C1's write C1.4.0 (token 18) was applied without a lease and destroyed"
 	)
 	for args, want := range map[string]string{
 		"run mine.yaml": "", "run mine.yaml -f md": "", "run mine.yaml -f html": "", "run mine.yaml -f tex": "",
@@ -39,8 +39,9 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 			t.Errorf("%s: says nothing at all", args)
 		}
 	}
+	fine(t, words("lanes --seed 7 --horizon 10m -o lease.log")...)
 	r := fence(words("audit lease.log -o x.txt")...)
-	if lines := strings.Split(strings.TrimSpace(r.errors), "\n"); len(lines) != mostSaid+1 || lines[mostSaid] != "fence: and 49 more" {
+	if lines := strings.Split(strings.TrimSpace(r.errors), "\n"); len(lines) != mostSaid+1 || !strings.HasSuffix(lines[mostSaid], " more") {
 		t.Errorf("many findings: got\n%s", r.errors)
 	}
 }

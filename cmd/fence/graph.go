@@ -29,7 +29,7 @@ each phantom deadlock as it was declared and as it was, or else the first cycles
 			graphs = f.Graphs(l)
 		}
 		if graphs == nil {
-			return fmt.Errorf("this log of the family %s implies no graph; fence graph -h says which do", audit.FamilyOf(l))
+			return misfit{fmt.Errorf("this log of the family %s implies no graph; fence graph -h says which do", audit.FamilyOf(l))}
 		}
 		remarkOnReading(o, l)
 		if isPicture(o.format) {

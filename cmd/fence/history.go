@@ -41,7 +41,7 @@ serialisable (in an order that keeps real time) and recoverable. Isolation level
 func showHistory(o *output, l *trace.Log) error {
 	c := history.Of(l).Conflicts()
 	if len(c.Ops) == 0 {
-		return errors.New("no read or write of this log names a transaction (txn) and an item (obj); fence step shows any log")
+		return misfit{errors.New("no read or write of this log names a transaction (txn) and an item (obj)")}
 	}
 	err := history.Reject(l)
 	if err == nil {

@@ -34,6 +34,7 @@ type input struct {
 	seed, until   string
 	delays, set   []string
 	explores      bool
+	lenient       bool // --allow-missing-parents, which every file of traces is read with
 	small, reruns bool // an algorithm gets a small workload; the log of a run stands for that run
 	trusts        bool // --trust-status is on unless it is given
 	shown         bool // the answer has the reader's remarks, so standard error need not
@@ -52,7 +53,7 @@ func addInput(o *output, cmd *cobra.Command) *input {
 	fs.StringVar(&in.options.Trace, "trace", "", "traces: read only the one with this `id`")
 	fs.BoolVar(&in.options.TrustStatus, "trust-status", false,
 		"traces: a call that did not fail had its reply, whatever the labels of its ends say")
-	fs.Bool("allow-missing-parents", false, "traces: not needed; a span whose parent is missing is always a root")
+	fs.BoolVar(&in.lenient, "allow-missing-parents", false, "traces: not needed; a span whose parent is missing is always a root")
 	fs.IntVarP(&in.n, "n", "n", defaultProcesses, "algorithms: the number of `processes`")
 	fs.StringArrayVar(&in.set, "set", nil, "`NAME=VALUE`: of a scenario or an algorithm, as run takes it; may be repeated")
 	if fs.Lookup("seed") == nil { // the player's is also that of its races
@@ -115,7 +116,7 @@ func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
 	switch o := in.options; {
 	case !regexp.MustCompile(`^[0-9a-fA-F]{0,32}$`).MatchString(o.Trace):
 		return nil, fmt.Errorf("trace = %q: must be 1 to 32 hexadecimal digits", o.Trace)
-	case in.given("allow-missing-parents", "trust-status", "trace") && !in.is(logfile.Traces):
+	case (in.lenient || o.TrustStatus || o.Trace != "") && !in.is(logfile.Traces):
 		return nil, fmt.Errorf("allow-missing-parents, trust-status, trace: of files of traces; "+
 			"must not be given for %s, which is none", name)
 	}
@@ -162,9 +163,11 @@ func (in *input) readOrRun(name string) (logs []*trace.Log, err error) {
 		if logs, err = in.file.Logs(); err != nil {
 			return nil, err
 		}
-		if again := in.reruns && (ofAlgorithm(logs[0]) || logs[0].Header.Family == scenario.Family); !again && changed {
+		switch {
+		case in.reruns && (ofAlgorithm(logs[0]) || logs[0].Header.Family == scenario.Family):
+		case changed && !in.reruns: // the player has always let them pass
 			return nil, fmt.Errorf("-n, --set and --seed are for a run: must not be given with the log %s", name)
-		} else if !again {
+		default:
 			return logs, nil
 		}
 	}
@@ -196,6 +199,7 @@ func (in *input) subject(name string) (subject, error) {
 	}
 	var s *scenario.Scenario
 	var err error
+	ofScenario := false
 	if in.is(logfile.Timeline) {
 		var logs []*trace.Log
 		if logs, err = in.file.Logs(); err != nil {
@@ -207,10 +211,13 @@ func (in *input) subject(name string) (subject, error) {
 			}
 		}
 		s, err = scenario.FromLog(logs[0], name)
+		ofScenario = logs[0].Header.Family == scenario.Family
 	} else {
 		s, _, err = in.scenario(name)
 	}
 	switch {
+	case err != nil && ofScenario:
+		return nil, err
 	case err != nil:
 		return nil, in.file.Refuse("run FILE", err)
 	case in.given("n"):
@@ -228,6 +235,17 @@ func (in *input) scenario(name string) (s *scenario.Scenario, text []byte, err e
 		s, err = scenario.ReadFile(bytes.NewReader(text), name)
 	}
 	return s, text, err
+}
+
+// misfit is the error of a command that has read a log, and finds nothing of its subject there.
+type misfit struct{ error }
+
+// elsewhere adds to a misfit which command is for the file.
+func (in *input) elsewhere(err error) error {
+	if _, is := errors.AsType[misfit](err); !is || in.file == nil {
+		return err
+	}
+	return errors.Join(err, in.file.Refuse(in.cmd.Name(), nil))
 }
 
 // misplaced explains why a command could not read a file, if that is one for another command. A pipe cannot be read again.

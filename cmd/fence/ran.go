@@ -157,9 +157,9 @@ func (run *ran) ending() audit.Verdict {
 // sheet is what a person is shown of a run.
 func (r *scenarioRun) sheet(h *causes.Log, run *ran) *document.Table {
 	s := h.Events()
-	s.Answer = views.VerdictAnswer("In this run", run.expected)
+	s.Answer = answer("In this run", run.expected)
 	if run.verdict.Outcome != audit.OK {
-		s.Answer = views.VerdictAnswer("In this run, which did not come to its end", run.expected)
+		s.Answer = answer("In this run, which did not come to its end", run.expected)
 	}
 	s.Caption = fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
 	for _, c := range run.messages {

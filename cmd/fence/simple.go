@@ -61,7 +61,7 @@ func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, mor
 		if err != nil {
 			return err
 		}
-		return show(o, logs[0])
+		return in.elsewhere(show(o, logs[0]))
 	})
 	return cmd
 }

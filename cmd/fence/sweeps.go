@@ -44,7 +44,7 @@ func (s shown) of(f frame.Frame, wide, whole bool) *document.Table {
 	}
 	t := show(f)
 	if s.answer != nil && whole {
-		t.Answer = s.answer(f)
+		t.Answer = views.Answer(f, s.answer)
 	}
 	return t
 }

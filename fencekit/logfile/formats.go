@@ -51,11 +51,13 @@ const audit, causality, pauses = "fence audit FILE", "fence causality FILE", "fe
 // formats decides what a file is: the first that fits. Signs that are certain come before those that a log may quote.
 var formats = []format{
 	{Other, "Markdown with a timeline", audit, hasBlock, readMarkdown},
-	{Other, "a snapshot exercise", "fence snapshot solve FILE", hasKey("initiator"), nil},
-	{Scenario, "a scenario", "fence run FILE", hasKey("nodes"), nil},
+	{Other, "a snapshot exercise", "fence snapshot solve FILE", isExercise, nil},
+	{Scenario, "a scenario", "fence run FILE", isScenario, nil},
 	{Other, "a parameter file", "fence compare --params FILE", isParameters, nil},
 	{Other, "a schedule", "fence lanes --schedule FILE", begins(`\s*\{\s*"format"\s*:\s*"fence-schedule"`), nil},
 	{Other, "the script of a run", "fence run SCENARIO --script FILE", begins(`# fence-script `), nil},
+	{Other, "a web page or a picture, which is for people", "", begins(`(?i)\s*<(!doctype|html|\?xml|svg)`), nil},
+	{Other, "the result of an audit, and not the log", "", begins(`\s*\[\s*\{\s*"timeline": \d+,\s*"family"`), nil},
 	{Other, "a log of ShiViz or a Chrome trace", causality, byText(export.Recognises), whole(export.Read)},
 	{Jepsen, "a Jepsen history", audit, isJepsen, whole(history.Read)},
 	{Traces, "a file of traces", causality, byText(spans.Recognises), readTraces},
@@ -69,7 +71,7 @@ var formats = []format{
 	{Other, "a log of ShiViz, which needs its regular expression in line 1, with (?<host>…), (?<clock>…) and (?<event>…)",
 		"", begins(`(.*\n){0,3}[^|#\n]*\S +\{( *"[^"\n]+" *: *\d+ *,?)+ *\}`), nil},
 	{Other, "a history in textbook notation, which must stand alone, without Markdown, and have a transaction's number " +
-		"in each operation, as in r1(x) w2(x) c1 c2", "", begins(`(?i)[^|=]*\b[rw]\d*[(\[]\w+[)\]]`), nil},
+		"in each operation, as in r1(x) w2(x) c1 c2", "", begins(`(?im)(?s:[^|=]*)^[^;\t\n]{0,12}\b[rw]\d*[(\[]\w+[)\]]`), nil},
 }
 
 // identify finds the format of what has been read. A map says it, since the columns of an application may be anything.
@@ -117,6 +119,13 @@ func hasKey(key string) func(*File) bool {
 	return func(f *File) bool { return slices.Contains(f.keys, key) }
 }
 
+func isExercise(f *File) bool { return hasKey("initiator")(f) && !hasKey("processes")(f) }
+
+// isScenario leaves out one row of JSON lines that has a field of that name.
+func isScenario(f *File) bool {
+	return hasKey("nodes")(f) && (hasKey("processes")(f) || f.tryColumns() != nil)
+}
+
 func hasBlock(f *File) bool {
 	const block = "(?m)^ {0,3}(```+|~~~+)[ \t]*timeline"
 	text := f.text.Bytes()
@@ -154,7 +163,13 @@ func (f *File) tryColumns() error {
 	return err
 }
 
-func isClockLog(f *File) bool { return ntplog.Is(f.text.String()) }
+// hasColumns reports whether the file begins like a table, which a map may make a log.
+func (f *File) hasColumns() bool { return !errors.Is(f.tryColumns(), trace.ErrNotLog) }
+
+// quotes reports whether the file is a post-mortem or the like, whose lines from other logs do not make it one.
+func (f *File) quotes() bool { return filepath.Ext(f.name) == ".md" }
+
+func isClockLog(f *File) bool { return !f.quotes() && ntplog.Is(f.text.String()) }
 
 // isRecording also says which one it is.
 func isRecording(f *File) bool {
@@ -165,14 +180,14 @@ func isRecording(f *File) bool {
 	if name != "" && isClockLog(f) { // a system log may have lines of both
 		f.kind = ClockLog
 	}
-	return name != "" && filepath.Ext(f.name) != ".md" // a post-mortem quotes such lines
+	return name != "" && !f.quotes()
 }
 
 // isDurations leaves out a table with room for events, which may be a log that lacks its map.
 func isDurations(f *File) bool {
 	open := func(string) (io.ReadCloser, error) { return io.NopCloser(f.firstLines()), nil }
 	_, _, err := recordings.Load("table", open, time.Hour)
-	return err == nil && errors.Is(f.tryColumns(), trace.ErrNotLog)
+	return err == nil && !f.hasColumns()
 }
 
 func (f *File) one(l *trace.Log, err error) ([]*trace.Log, error) {
@@ -214,10 +229,8 @@ func readUnknown(f *File) ([]*trace.Log, error) {
 	logs, err := readTimeline(f)
 	if errors.Is(err, trace.ErrNotLog) {
 		rows, wrong := readApplication(f)
-		if wrong == nil {
-			f.Kind = Application
-		}
 		if wrong == nil || !errors.Is(wrong, trace.ErrNotLog) && !begins(`(?m)(?s:.*)^[^,;\t{=\n]*\|.*\|`)(f) {
+			f.Kind = Application
 			return rows, wrong
 		}
 	}

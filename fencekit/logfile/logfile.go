@@ -8,13 +8,14 @@ package logfile
 
 import (
 	"bytes"
-	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"strings"
 
 	"fence/fencekit/scenario"
+	"fence/fencekit/snapshot"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/internal/textfile"
@@ -29,7 +30,7 @@ type Options struct {
 	TrustStatus bool
 }
 
-// Read returns the log of a file; of several timelines, the first.
+// Read returns the log of a file; of several timelines, the first, with a remark.
 func Read(name string) (*trace.Log, error) { return Options{}.Read(name) }
 
 // Read is the function Read with options.
@@ -42,6 +43,9 @@ func (o Options) Read(name string) (*trace.Log, error) {
 	logs, err := o.Open(file, name).Logs()
 	if err != nil {
 		return nil, err
+	}
+	if h := &logs[0].Header; len(logs) > 1 {
+		h.Remarks = append(h.Remarks, fmt.Sprintf("this is the first of %d timelines; Options.Open gives all", len(logs)))
 	}
 	return logs[0], nil
 }
@@ -137,15 +141,30 @@ func (f *File) Refuse(command string, err error) error {
 			return wrong
 		case wrong != nil:
 			return err
-		default:
-			byFamily := map[string]string{spans.Family: causality, scenario.Family: causality, "txn": "fence history FILE"}
-			f.command = cmp.Or(byFamily[logs[0].Header.Family], f.command)
+		case logs[0].Header.Family == scenario.Family:
+			f.what, f.command = "the log of a scenario", causality
+		case logs[0].Header.Family == spans.Family:
+			f.what, f.command = "a file of traces", causality
+		case logs[0].Header.Family == "txn":
+			f.command = "fence history FILE"
 		}
 	}
-	if f.command == "" || strings.Contains(f.command, command) {
+	switch {
+	case f.command == "" || strings.Contains(f.command, command):
+		return err
+	case f.Kind == Application: // a table may be meant for both
+		return errors.Join(err, f.refusal())
+	case f.read == nil && f.mistaken() && err != nil: // its own mistake may be what makes it look like another's
 		return err
 	}
 	return f.refusal()
+}
+
+// mistaken reports whether YAML that has been taken for a scenario or an exercise, by one key, is none.
+func (f *File) mistaken() bool {
+	_, noScenario := scenario.ReadFile(bytes.NewReader(f.text.Bytes()), f.name)
+	_, noExercise := snapshot.ReadExercise(bytes.NewReader(f.text.Bytes()), f.name)
+	return (hasKey("nodes")(f) || hasKey("initiator")(f)) && noScenario != nil && noExercise != nil
 }
 
 func (f *File) refusal() error {

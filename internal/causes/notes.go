@@ -132,7 +132,7 @@ func (h *Log) noted() (notes []string) {
 			whose = "the file"
 		}
 		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !h.Trusted &&
-			e.First("doubt") == "timestamps" {
+			(e.First("doubt") == "timestamps" || strings.Contains(text, ": by the timestamps")) { // older logs have only the words
 			text += "; --trust-status decides by the status of the call instead"
 		}
 		notes = append(notes, "note: "+whose+": "+text)

@@ -24,7 +24,7 @@ func (r *Report) figure(name string, f *plots.Figure, found *fencekit.Picked, po
 
 // illustrate puts a figure on the page and notes what made it.
 func (r *Report) illustrate(name string, f *plots.Figure, e *fencekit.Experiment) (err error) {
-	from := views.OriginOf(e).By(r.Page.Command)
+	from := views.OriginOf(e).By("") // Save adds the command
 	f.DPI = r.opt.DPI
 	f.Origin, err = from.Picture()
 	r.origins = append(r.origins, madeOrigin{Figure: name, Origin: from})

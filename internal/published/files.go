@@ -23,6 +23,9 @@ const figureFolder = "figures/"
 func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 	page := *r.Page
 	page.Folder = figureFolder
+	for i, made := range r.origins {
+		r.origins[i].Origin = made.By(page.Command)
+	}
 	files := map[string]func() ([]byte, error){
 		"report.md": written(&page, "md"), "index.html": written(&page, "html"),
 		"report" + views.Beside: func() ([]byte, error) {
@@ -35,12 +38,13 @@ func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 		files[t.name+".md"] = written(document.Of(&t.shown), "md")
 		for _, format := range []string{"csv", "json"} {
 			files[t.name+"."+format] = func() ([]byte, error) { return t.rows.Bytes(format) }
-			files[t.name+"."+format+views.Beside] = func() ([]byte, error) { return t.from.File(t.rows.Schema()) }
+			files[t.name+"."+format+views.Beside] = func() ([]byte, error) { return t.from.By(page.Command).File(t.rows.Schema()) }
 		}
 	}
 	for _, part := range page.Parts {
-		for _, format := range []string{"png", "svg", "txt"} {
-			if f, ok := part.(document.Figure); ok {
+		if f, ok := part.(document.Figure); ok {
+			f.Origin.Command = page.Command
+			for _, format := range []string{"png", "svg", "txt"} {
 				files[figureFolder+f.Name+"."+format] = func() ([]byte, error) { return f.Bytes(format) }
 			}
 		}

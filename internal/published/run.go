@@ -122,7 +122,7 @@ func (r *Report) section(ctx context.Context, s *section) error {
 
 // add adds a section with its table.
 func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
-	from, t.Caption = from.By(r.Page.Command), f.Caption()
+	t.Caption = f.Caption()
 	r.origins = append(r.origins, madeOrigin{Table: name, Origin: from})
 	if r.tables = append(r.tables, table{name, from, f, *t}); len(r.tables) > 1 {
 		t.Legend = "" // the first table of the page has said it

@@ -8,7 +8,6 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
-	"fence/fencekit/scenario"
 	"fence/internal/lists"
 )
 
@@ -17,8 +16,8 @@ import (
 
 // often writes how often something happened.
 func often(n float64) string {
-	if n == 1 {
-		return "once"
+	if n < 3 {
+		return []string{"never", "once", "twice"}[int(n)]
 	}
 	return Short(n) + " times"
 }
@@ -69,13 +68,15 @@ func CompareAnswer(f frame.Frame) string {
 func SourcesAnswer(f frame.Frame) string {
 	v := Of(f)
 	rows := v.Having("posture", v.Plain("posture", 0)) // without faults, each alone, and all
-	none, alone := rows[0], rows[1:len(rows)-1]
-	said := fmt.Sprintf("%s under %s, newer work is %s", v.inRuns(), v.Plain("posture", 0),
-		v.counts("destroyed", "work_destroyed", alone, "with %s alone", "sources"))
-	if n := v.Number("work_destroyed", none); n > 0 {
-		said += ", but also " + often(n) + " without any fault"
+	alone := func(done, column string) string {
+		said := v.counts(done, column, rows[1:len(rows)-1], "with %s alone", "sources")
+		if n := v.Number(column, rows[0]); n > 0 {
+			said += ", but also " + often(n) + " with none of them"
+		}
+		return said
 	}
-	return said + "; a write without a lease is " + v.counts("applied", "unlocked_applied", alone, "with %s", "sources") + "."
+	return fmt.Sprintf("%s under %s, newer work is %s; a write without a lease is %s.", v.inRuns(), v.Plain("posture", 0),
+		alone("destroyed", "work_destroyed"), alone("applied", "unlocked_applied"))
 }
 
 // MarginAnswer compares the first margin with the narrowest one that destroys least, under the first posture.
@@ -95,7 +96,7 @@ func MarginAnswer(f frame.Frame) string {
 	case len(rows) == 1:
 		return said + "."
 	case best == 0:
-		return said + "; no other margin that was tried does better."
+		return said + "; no other margin that was tried lets fewer."
 	case destroyed[best] < destroyed[0] && !(v.Number("work_destroyed_diff_high", best) < 0):
 		return said + "; one of " + at(best) + ", but so few runs cannot show that this is less damage."
 	}
@@ -105,34 +106,39 @@ func MarginAnswer(f frame.Frame) string {
 // FailoverAnswer says how often lost tokens let old work replace newer, and whether consensus prevents that.
 func FailoverAnswer(f frame.Frame) string {
 	v := Of(f)
-	with := func(kind string) string {
-		return v.counts("overwritten", "newer_overwritten", v.Having("failover", kind), "under %s", "posture")
+	with := func(kind, done, column string) string {
+		return v.counts(done, column, v.Having("failover", kind), "under %s", "posture")
 	}
-	return fmt.Sprintf("%s, a newer grant's work is %s when failovers lose tokens, and it is %s when they keep them "+
-		"by consensus.", v.inRuns(), with("lossy"), with("consensus"))
+	return fmt.Sprintf("%s where failovers lose tokens, a newer grant's work is %s, and a write within its lease is %s; where "+
+		"consensus keeps the tokens, such work is %s.", v.inRuns(), with("lossy", "overwritten", "newer_overwritten"),
+		with("lossy", "refused", "refused_live"), with("consensus", "overwritten", "newer_overwritten"))
 }
 
-// VerdictAnswer says what became of what a scenario expects, or of the rules of a family. It begins with where that was judged.
-func VerdictAnswer(where string, all []scenario.Expected) string {
-	noun := "expectation"
-	if len(all) > 0 && all[0].Line == 0 { // it stands in no file
-		noun = "rule"
+// Answer returns what one of the functions above says of a frame, unless its runs had nothing to show.
+func Answer(f frame.Frame, of func(frame.Frame) string) string {
+	if v := Of(f); v.ints["sent"] != nil && v.Sum("sent")+v.Sum("aborted") == 0 {
+		return v.inRuns() + " nobody comes to write, so they show nothing."
 	}
+	return of(f)
+}
+
+// VerdictAnswer says what became of some rules or expectations, as the noun has it. It begins with where they were judged.
+func VerdictAnswer(where, noun string, all []audit.Verdict) string {
 	var said []string
-	for _, outcome := range []audit.Outcome{audit.Violated, audit.Unknown} {
-		some := lists.Where(all, func(e scenario.Expected) bool { return e.Verdict.Outcome == outcome })
-		if names := lists.Map(some, func(e scenario.Expected) string { return e.Text }); some != nil {
-			said = append(said, fmt.Sprintf("%d of %s %s %s (%s)", len(some), frame.Counted(len(all), noun),
-				map[bool]string{true: "is", false: "are"}[len(some) == 1], strings.ToLower(outcome.String()), Few(names, 3)))
+	of := " of " + frame.Counted(len(all), noun)
+	for _, group := range []struct {
+		outcome   audit.Outcome
+		one, many string
+	}{{audit.Violated, "is violated", "are violated"}, {audit.OK, "holds", "hold"}, {audit.Unknown, "is unknown", "are unknown"}} {
+		some := lists.Where(all, func(v audit.Verdict) bool { return v.Outcome == group.outcome })
+		if len(some) == 0 {
+			continue
 		}
+		text := fmt.Sprintf("%d%s %s", len(some), of, map[bool]string{true: group.one, false: group.many}[len(some) == 1])
+		if group.outcome != audit.OK {
+			text += " (" + Few(lists.Map(some, func(v audit.Verdict) string { return v.Property }), 3) + ")"
+		}
+		said, of = append(said, text), ""
 	}
-	switch {
-	case said != nil:
-		return where + ", " + lists.Said(said, "and") + "."
-	case len(all) == 0:
-		return where + ", nothing is expected, so nothing is judged."
-	case len(all) == 1:
-		return where + ", the one " + noun + " holds."
-	}
-	return where + ", all " + frame.Counted(len(all), noun) + " hold."
+	return where + ", " + cmp.Or(lists.Said(said, "and"), "nothing is expected, so nothing is judged") + "."
 }

@@ -78,23 +78,23 @@ func (v *View) violated(i int) string {
 	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }
 
-// CostsAnswer says what the first measure that has a value comes to, and whether anything went wrong.
+// CostsAnswer says between which algorithms the first measure lies that tells them apart: with the most processes, and at the
+// first and the last value of the knobs that vary. Then it says which runs went wrong.
 func CostsAnswer(f *protocol.Family, rows frame.Frame) string {
-	v, said := Of(rows), "No run has a cost"
-	for _, m := range f.Measures {
-		if slices.ContainsFunc(v.floats[m.Name], func(x float64) bool { return !math.IsNaN(x) }) {
-			said = v.span(m.Name, settingsOf(f, rows)[1:])
-			break
-		}
+	v, settings := Of(rows), settingsOf(f, rows)[1:]
+	largest := v.Having("n", int(slices.Max(v.Numbers("n"))))
+	said := v.span(f, settings, largest[0])
+	if last := v.span(f, settings, largest[len(largest)-1]); last != said {
+		said += "; " + last
 	}
-	for _, trouble := range [][2]string{{"violated_pct", "violate a rule"}, {"hung_runs", "hang"}, {"unfinished_runs", "do not end"}} {
+	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"}, {"hung_runs", "hang"}, {"unfinished_runs", "do not end"}} {
 		if slices.Contains(rows.Columns(), trouble[0]) {
 			if some := lists.Where(v.Having(), func(i int) bool { return v.Number(trouble[0], i) > 0 }); some != nil {
 				said += "; runs of " + v.algorithms(some) + " " + trouble[1]
 			}
 		}
 	}
-	return said + "."
+	return lists.Capital(said) + "."
 }
 
 // settingsOf names the columns that say what a row is about. The first is the algorithm.
@@ -103,26 +103,37 @@ func settingsOf(f *protocol.Family, rows frame.Frame) []string {
 	return lists.Where(names[:slices.Index(names, f.Measures[0].Name)], func(name string) bool { return name != "twin" })
 }
 
-// span says between which algorithms a measure lies with the most processes, and with the last value of each knob.
-func (v *View) span(measure string, settings []string) string {
-	n, mean := v.Numbers("n"), v.Numbers(measure)
-	rows := lists.Where(v.Having(), func(i int) bool { return !math.IsNaN(mean[i]) })
-	slices.SortStableFunc(rows, func(i, j int) int { return cmp.Compare(n[i], n[j]) })
-	last, with := rows[len(rows)-1], []string{}
+// span compares the algorithms at the settings of one row.
+func (v *View) span(f *protocol.Family, settings []string, row int) string {
+	with, rows := []string{}, v.Having()
 	for _, name := range settings {
-		with = append(with, name+" = "+v.Plain(name, last))
-		rows = lists.Where(rows, func(i int) bool { return v.Plain(name, i) == v.Plain(name, last) })
+		with = append(with, name+" = "+v.Plain(name, row))
+		rows = lists.Where(rows, func(i int) bool { return v.Plain(name, i) == v.Plain(name, row) })
 	}
-	at := func(x float64) string {
-		same := lists.Where(rows, func(i int) bool { return Short(mean[i]) == Short(x) })
-		return Short(x) + " (" + v.algorithms(same) + ")"
+	keepsAll := func(i int) bool {
+		return !slices.ContainsFunc(f.Algorithms, func(a protocol.Algorithm) bool { return a.Name == v.Plain("algorithm", i) && a.Breaks != nil })
 	}
-	means := lists.Map(rows, func(i int) float64 { return mean[i] })
-	is := "is " + at(means[0])
-	if least, most := at(slices.Min(means)), at(slices.Max(means)); least != most {
-		is = "goes from " + least + " to " + most
+	said := ""
+	for _, m := range f.Measures {
+		known := lists.Where(rows, func(i int) bool { return v.floats[m.Name] != nil && !math.IsNaN(v.floats[m.Name][i]) })
+		if known == nil {
+			continue
+		}
+		means, name := lists.Map(known, func(i int) float64 { return v.Number(m.Name, i) }), strings.ReplaceAll(m.Name, "_", " ")
+		at := func(x float64) string {
+			same := lists.Where(known, func(i int) bool { return v.Plain(m.Name, i) == Short(x) })
+			if !slices.ContainsFunc(same, keepsAll) { // which may be why it is cheap
+				return Short(x) + " (" + v.algorithms(same) + "; not every rule is kept)"
+			}
+			return Short(x) + " (" + v.algorithms(same) + ")"
+		}
+		if least, most := at(slices.Min(means)), at(slices.Max(means)); least != most {
+			said = fmt.Sprintf("the mean of %q goes from %s to %s", name, least, most)
+			break
+		}
+		said = cmp.Or(said, fmt.Sprintf("the mean of %q is %s", name, at(means[0])))
 	}
-	return fmt.Sprintf("With %s, the mean of %s %s", lists.Said(with, "and"), strings.ReplaceAll(measure, "_", " "), is)
+	return "with " + lists.Said(with, "and") + ", " + cmp.Or(said, "no run has a cost")
 }
 
 func (v *View) algorithms(rows []int) string {

@@ -82,11 +82,6 @@ func places(l *trace.Log, count, first int) string {
 	return fmt.Sprintf("%s, the first in %s", Several(count, "event"), l.Places(first))
 }
 
-// Finding says a finding, and where in the file it is.
-func Finding(l *trace.Log, f audit.Finding) string {
-	return fmt.Sprintf("%s: %s (%s)", f.Counter, f.Sentence, FirstPlaces(l, f.Events))
-}
-
 // FirstPlaces says where events are. A finding on all holders at once can have thousands.
 func FirstPlaces(l *trace.Log, events []int) string {
 	const most = 20

@@ -89,6 +89,9 @@ func (o *linearOptions) histories() (all []linear.History, err error) {
 		return all, nil
 	}
 	logs, err := f.Logs()
+	if f.Kind == logfile.Application { // whose times are in doubt
+		return nil, fmt.Errorf("%s: is an application's log, and not a lease log; `fence audit FILE` reads it", o.file)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +99,7 @@ func (o *linearOptions) histories() (all []linear.History, err error) {
 		return nil, fmt.Errorf("%s: it has %s: --timeline must choose one, counting from 1", o.file, frame.Counted(len(logs), "timeline"))
 	}
 	log := logs[max(o.timeline-1, 0)]
-	if !slices.Contains(audit.FamiliesOf(log), "lease") || f.Kind == logfile.Application { // whose times are in doubt
+	if !slices.Contains(audit.FamiliesOf(log), "lease") {
 		wrong := fmt.Errorf("%s: this is not a lease log: must be a timeline with events such as grant, begin and applied", o.file)
 		return nil, errors.Join(wrong, f.Refuse("linear", nil))
 	}

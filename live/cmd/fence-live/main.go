@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"fence/cmd/shell"
+	"fence/internal/refusal"
 	"fence/live/backend"
 )
 
@@ -79,7 +80,7 @@ func run(ctx context.Context, spaces *backend.Ledger, args []string, stdout, std
 	case errors.Is(err, errFinding):
 		return exitFinding
 	default:
-		fmt.Fprintln(stderr, "fence-live:", strings.ReplaceAll(backend.Redact(err.Error()), "\n", "; "))
+		fmt.Fprintln(stderr, "fence-live:", strings.ReplaceAll(backend.Redact(refusal.Plain(err)), "\n", "; "))
 		return exitBadInput
 	}
 }
