@@ -59,16 +59,11 @@ func bothWays(c *checker) measured {
 // secondWrite is how many of two writes of one live owner a strict fence refuses.
 func secondWrite(c *checker) measured {
 	fates, flaw := c.written(lease.Strict, [2]int64{0, 7}, [2]int64{0, 7})
-	m := measured{flaw: flaw}
-	for i, v := range fates {
-		if v == lease.IsRefused {
-			m.value++
-			if i == 0 {
-				m.flaw = "The first write is refused"
-			}
-		}
+	if len(fates) > 0 && fates[0] == lease.IsRefused {
+		flaw = "The first write is refused"
 	}
-	return m
+	refused := lists.Count(fates, func(v lease.Fate) bool { return v == lease.IsRefused })
+	return measured{value: float64(refused), flaw: flaw}
 }
 
 // lost is how many milliseconds a clock with a rate error loses on a lease: by arithmetic, and as the client of a slow

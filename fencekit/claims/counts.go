@@ -2,6 +2,7 @@ package claims
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -50,10 +51,7 @@ func sum(on *setup, postures []lease.Posture, counters ...lease.Counter) checkFu
 func least(on *setup, postures []lease.Posture, k lease.Counter) checkFunc {
 	return func(c *checker) measured {
 		s := c.sample(on)
-		n := s.total(postures[0], k)
-		for _, p := range postures[1:] {
-			n = min(n, s.total(p, k))
-		}
+		n := slices.Min(lists.Map(postures, func(p lease.Posture) int64 { return s.total(p, k) }))
 		m := number(n)
 		m.text = text(k, n)
 		return m

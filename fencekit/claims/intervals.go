@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 const (
@@ -61,7 +62,7 @@ func Intervals(ctx context.Context, o Options) ([]Interval, error) {
 func blockFigures(ctx context.Context, o Options) ([][]float64, error) {
 	values := make([][]float64, len(figures))
 	n, err := sweep.Each(ctx, o.Blocks, sweep.Options{Workers: o.Workers, Chunk: 4, Progress: o.Progress},
-		func() func(int) []float64 { return newBlocks(o).figures },
+		func() func(int) []float64 { return blockRunner(o) },
 		func(_ int, of []float64) error {
 			for i, x := range of {
 				values[i] = append(values[i], x)
@@ -74,45 +75,33 @@ func blockFigures(ctx context.Context, o Options) ([][]float64, error) {
 	return values, nil
 }
 
-// blocks runs one block after the other, for one goroutine.
-type blocks struct {
-	seed    uint64
-	setups  []*setup
-	runners []*lease.Runner
-	tallies [][]lease.Tally
+// blockRunner returns a function, for one goroutine, that runs a block and returns its figures in their order.
+func blockRunner(o Options) func(n int) []float64 {
+	runners := map[*setup]*lease.Runner{}
+	return func(n int) []float64 {
+		done := map[*setup][]lease.Tally{}
+		of := func(on *setup) []lease.Tally {
+			if runners[on] == nil {
+				runners[on] = lease.NewRunner(new(on.params()), judged, o.parts())
+			}
+			if done[on] == nil {
+				done[on] = tallyOf(runners[on], o.Seed+uint64(n)*block, on.trials)
+			}
+			return done[on]
+		}
+		return lists.Map(figures, func(f figure) float64 { return f.of(of) })
+	}
 }
 
-func newBlocks(o Options) *blocks {
-	b := &blocks{seed: o.Seed}
-	for _, f := range figures {
-		for _, on := range f.setups {
-			if !slices.Contains(b.setups, on) {
-				p := on.params()
-				b.setups = append(b.setups, on)
-				b.runners = append(b.runners, lease.NewRunner(&p, judged, o.parts()))
-				b.tallies = append(b.tallies, make([]lease.Tally, len(judged)))
-			}
+// tallyOf adds up so many trials from a seed on, as judged.
+func tallyOf(r *lease.Runner, first uint64, trials int) []lease.Tally {
+	sums := make([]lease.Tally, len(judged))
+	for k := range uint64(trials) {
+		for j, counts := range r.Trial(first + k) {
+			sums[j].Add(&counts, &counts)
 		}
 	}
-	return b
-}
-
-// figures runs a block and returns its figures, in their order.
-func (b *blocks) figures(n int) []float64 {
-	first := b.seed + uint64(n)*block
-	for i, on := range b.setups {
-		clear(b.tallies[i])
-		for k := range on.trials {
-			for j, counts := range b.runners[i].Trial(first + uint64(k)) {
-				b.tallies[i][j].Add(&counts, &counts)
-			}
-		}
-	}
-	out := make([]float64, len(figures))
-	for i, f := range figures {
-		out[i] = f.of(func(on *setup) []lease.Tally { return b.tallies[slices.Index(b.setups, on)] })
-	}
-	return out
+	return sums
 }
 
 // rank returns k such that of so many blocks and one block more the one more lies between the k-th smallest and the

@@ -104,8 +104,7 @@ func once(on *setup, p lease.Posture, not string, found func(v *view) bool) need
 // stepped needs a clock that steps between a grant and its check, and with it what a client of a wall clock reads.
 func stepped(on *setup) need {
 	return once(on, lease.Check, "no clock steps within a hold", func(v *view) bool {
-		for i := range v.writes {
-			w := &v.writes[i]
+		for _, w := range v.writes {
 			moved := v.schedule.Params.Clock == lease.Monotonic || w.Believed > w.Remaining
 			for _, s := range v.schedule.Clients[w.Client].Steps {
 				if moved && s.By < 0 && s.At > v.grant(w).At && s.At <= w.Check {

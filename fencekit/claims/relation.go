@@ -56,10 +56,17 @@ func (r Row) judge(m measured, interval *Interval) (reason string, err error) {
 		return "", nil
 	case r.Relation == inside:
 		return r.insideOf(m, interval)
-	case r.Relation == "ordered", r.Relation == "<=", r.Relation == "< lease":
-		return r.comparison(m), nil
-	case operator == "=" && !hasBound:
-		return r.equals(m)
+	case r.Relation == "ordered":
+		return r.unless(m.differ == "", m), nil
+	case r.Relation == "<=":
+		return r.unless(m.value <= m.other, m), nil
+	case r.Relation == "< lease":
+		return r.unless(m.value < m.other, m), nil
+	case r.Relation == "=": // at the precision of the published figure
+		if got := rounded(m.value, r.Published); got != r.Published {
+			return fmt.Sprintf("Found %s where %s was published.", got, r.Published), nil
+		}
+		return "", nil
 	case hasBound:
 		return r.against(m, operator, bound)
 	}
@@ -86,47 +93,23 @@ func (r Row) against(m measured, operator string, bound float64) (string, error)
 	if nonzero != (r.Published == "nonzero") || !nonzero && r.Published != rounded(bound, r.Published) {
 		return fmt.Sprintf("The published figure %s is not the %s of the relation.", r.Published, r.Relation), nil
 	}
-	ok := false
 	switch operator {
 	case "=":
-		ok = m.value == bound
+		return r.unless(m.value == bound, m), nil
 	case ">":
-		ok = m.value > bound
+		return r.unless(m.value > bound, m), nil
 	case "<=":
-		ok = m.value <= bound
-	default:
-		return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
+		return r.unless(m.value <= bound, m), nil
 	}
-	if !ok {
-		return fmt.Sprintf("Found %v, which is not %s.", m, r.Relation), nil
-	}
-	return "", nil
+	return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
 }
 
-// comparison compares the figure with another one that the check found beside it.
-func (r Row) comparison(m measured) string {
-	ok := m.value < m.other
-	switch r.Relation {
-	case "<=":
-		ok = m.value <= m.other
-	case "ordered":
-		ok = m.differ == ""
-	}
-	if ok {
+// unless says what was found, unless the relation holds.
+func (r Row) unless(holds bool, m measured) string {
+	if holds {
 		return ""
 	}
 	return fmt.Sprintf("Found %v, which is not %s.", m, r.Relation)
-}
-
-// equals compares at the precision of the published figure.
-func (r Row) equals(m measured) (string, error) {
-	if r.Relation != "=" {
-		return "", pkg.Errorf("%s: relation %q: nobody knows how to compare it", r.ID, r.Relation)
-	}
-	if got := rounded(m.value, r.Published); got != r.Published {
-		return fmt.Sprintf("Found %s where %s was published.", got, r.Published), nil
-	}
-	return "", nil
 }
 
 // The engine at hand is held to what is stored by its mean over so many blocks, to within so many standard errors; a
@@ -164,10 +147,6 @@ func (r Row) insideOf(m measured, v *Interval) (string, error) {
 
 // rounded writes a figure with as many decimals as a published one has.
 func rounded(x float64, published string) string {
-	return strconv.FormatFloat(x, 'f', decimals(published), 64)
-}
-
-func decimals(published string) int {
-	_, after, _ := strings.Cut(published, ".")
-	return len(after)
+	_, decimals, _ := strings.Cut(published, ".")
+	return strconv.FormatFloat(x, 'f', len(decimals), 64)
 }

@@ -5,9 +5,12 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
+
+	"fence/internal/lists"
 )
 
 // Row is a published claim, as data/claims.csv has it.
@@ -26,24 +29,17 @@ var rowColumns = []string{"id", "run", "posture", "figure", "relation", "publish
 // ReadRows reads claims from CSV with a header. Further columns are ignored. It is an error if a column is missing,
 // a cell that must not be empty is, a kind is unknown, or an id stands there twice; it names the line.
 func ReadRows(text []byte) ([]Row, error) {
-	var rows []Row
-	seen := map[string]int{}
-	err := eachRecord("claims", text, rowColumns, func(line int, cells []string) error {
+	return readRecords("claims", text, rowColumns, func(cells []string) (Row, error) {
 		r := Row{ID: cells[0], Run: cells[1], Posture: cells[2], Figure: cells[3],
 			Relation: cells[4], Published: cells[5], Kind: cells[6]}
 		switch {
 		case r.ID == "" || r.Relation == "" || r.Published == "":
-			return fmt.Errorf("id %q, relation %q, published %q: must not be empty", r.ID, r.Relation, r.Published)
+			return r, fmt.Errorf("id %q, relation %q, published %q: must not be empty", r.ID, r.Relation, r.Published)
 		case !slices.Contains([]string{structural, sampled, exact}, r.Kind):
-			return fmt.Errorf("kind %q of %s: must be %s, %s or %s", r.Kind, r.ID, structural, sampled, exact)
-		case seen[r.ID] > 0:
-			return fmt.Errorf("id %q stands in line %d already", r.ID, seen[r.ID])
+			return r, fmt.Errorf("kind %q of %s: must be %s, %s or %s", r.Kind, r.ID, structural, sampled, exact)
 		}
-		seen[r.ID] = line
-		rows = append(rows, r)
-		return nil
+		return r, nil
 	})
-	return rows, err
 }
 
 // The kinds of claim.
@@ -68,74 +64,64 @@ var intervalColumns = []string{"id", "low", "high", "blocks", "block_trials", "m
 // ReadIntervals reads what [WriteIntervals] wrote. It is an error if a column is missing, a cell is not a number, low
 // is above high, or an id stands there twice; it names the line.
 func ReadIntervals(text []byte) ([]Interval, error) {
-	var out []Interval
-	seen := map[string]int{}
-	err := eachRecord("intervals", text, intervalColumns, func(line int, cells []string) error {
-		v := Interval{ID: cells[0], Version: cells[7]}
-		for _, n := range []struct {
-			cell int
-			into *float64
-		}{{1, &v.Low}, {2, &v.High}, {5, &v.Mean}, {6, &v.SD}} {
-			x, err := strconv.ParseFloat(cells[n.cell], 64)
-			if err != nil || x != x {
-				return fmt.Errorf("%s %q of %s: must be a number", intervalColumns[n.cell], cells[n.cell], v.ID)
+	return readRecords("intervals", text, intervalColumns, func(cells []string) (v Interval, first error) {
+		need := func(ok bool, i int, what string) {
+			if !ok && first == nil {
+				first = fmt.Errorf("%s %q of %s: must be %s", intervalColumns[i], cells[i], cells[0], what)
 			}
-			*n.into = x
 		}
-		for _, n := range []struct {
-			cell int
-			into *int
-		}{{3, &v.Blocks}, {4, &v.BlockTrials}} {
-			x, err := strconv.Atoi(cells[n.cell])
-			if err != nil || x < 1 {
-				return fmt.Errorf("%s %q of %s: must be a whole number above 0", intervalColumns[n.cell], cells[n.cell], v.ID)
-			}
-			*n.into = x
+		number := func(i int) float64 {
+			x, err := strconv.ParseFloat(cells[i], 64)
+			need(err == nil && !math.IsNaN(x), i, "a number")
+			return x
 		}
-		if v.Low > v.High {
-			return fmt.Errorf("low %v of %s is above high %v", v.Low, v.ID, v.High)
+		whole := func(i int) int {
+			n, err := strconv.Atoi(cells[i])
+			need(err == nil && n > 0, i, "a whole number above 0")
+			return n
 		}
-		if seen[v.ID] > 0 {
-			return fmt.Errorf("id %q stands in line %d already", v.ID, seen[v.ID])
+		v = Interval{ID: cells[0], Low: number(1), High: number(2), Mean: number(5), SD: number(6),
+			Blocks: whole(3), BlockTrials: whole(4), Version: cells[7]}
+		if first == nil && v.Low > v.High {
+			return v, fmt.Errorf("low %v of %s is above high %v", v.Low, v.ID, v.High)
 		}
-		seen[v.ID] = line
-		out = append(out, v)
-		return nil
+		return v, first
 	})
-	return out, err
 }
 
-// eachRecord calls each with the named columns of every line of a CSV with a header, in order.
-func eachRecord(what string, text []byte, columns []string, each func(line int, cells []string) error) error {
+// readRecords parses the named columns of every line of a CSV with a header. The first is an id, which must not repeat.
+func readRecords[T any](what string, text []byte, columns []string, parse func([]string) (T, error)) ([]T, error) {
 	r := csv.NewReader(bytes.NewReader(text))
 	header, err := r.Read()
 	if err == io.EOF {
-		return pkg.Errorf("read %s: no header; it must name %s", what, strings.Join(columns, ", "))
+		return nil, pkg.Errorf("read %s: no header; it must name %s", what, strings.Join(columns, ", "))
 	}
 	if err != nil {
-		return pkg.Errorf("read %s: %w", what, err)
+		return nil, pkg.Errorf("read %s: %w", what, err)
 	}
-	place := make([]int, len(columns))
-	for i, name := range columns {
-		if place[i] = slices.Index(header, name); place[i] < 0 {
-			return pkg.Errorf("read %s: line 1: no column %q", what, name)
-		}
+	places := lists.Map(columns, func(name string) int { return slices.Index(header, name) })
+	if i := slices.Index(places, -1); i >= 0 {
+		return nil, pkg.Errorf("read %s: line 1: no column %q", what, columns[i])
 	}
+	var all []T
+	seen := map[string]int{}
 	for {
 		record, err := r.Read()
 		if err == io.EOF {
-			return nil
+			return all, nil
 		}
 		if err != nil {
-			return pkg.Errorf("read %s: %w", what, err)
-		}
-		cells := make([]string, len(columns))
-		for i, k := range place {
-			cells[i] = record[k]
+			return all, pkg.Errorf("read %s: %w", what, err)
 		}
 		line, _ := r.FieldPos(0)
-		if err := each(line, cells); err != nil {
-			return pkg.Errorf("read %s: line %d: %w", what, line, err)
+		id := record[places[0]]
+		one, err := parse(lists.Map(places, func(k int) string { return record[k] }))
+		if err == nil && seen[id] > 0 {
+			err = fmt.Errorf("id %q stands in line %d already", id, seen[id])
 		}
+		if err != nil {
+			return all, pkg.Errorf("read %s: line %d: %w", what, line, err)
+		}
+		seen[id], all = line, append(all, one)
 	}
 }

@@ -2,12 +2,14 @@ package claims
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // What is on the screen. A drawing of a run is made from the story of its log, and a test of package plots holds the
@@ -144,25 +146,15 @@ func beyondPlayhead(c *checker) measured {
 		}
 		whole := marks(story)
 		for k := range time.Duration(playheads) {
-			at, happened, later := v.horizon()*(k+2)/(playheads+3), 0, 0
-			for _, s := range whole {
-				if s.From <= at {
-					happened++
-				}
-				if s.To > at {
-					later++
-				}
-			}
+			at := v.horizon() * (k + 2) / (playheads + 3)
+			beyond := func(s trace.Span) bool { return s.To > at }
+			happened := lists.Count(whole, func(s trace.Span) bool { return s.From <= at })
 			part := marks(c.story(l, at))
-			for _, s := range part {
-				if s.To > at {
-					n++
-				}
-			}
+			n += int64(lists.Count(part, beyond))
 			if len(part) != happened || happened == 0 {
 				flaw = fmt.Sprintf("At %v %d marks are drawn where %d had begun", at, len(part), happened)
 			}
-			if later > 0 {
+			if slices.ContainsFunc(whole, beyond) {
 				ahead++
 			}
 		}

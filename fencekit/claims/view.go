@@ -21,6 +21,7 @@ func stands(on *setup, postures ...lease.Posture) []stand {
 
 // view is one run, a trial as seen from a stand: its schedule, its timeline, and what became of every write.
 type view struct {
+	runner   *lease.Runner
 	posture  lease.Posture
 	schedule *lease.Schedule
 	timeline *lease.Timeline
@@ -36,10 +37,10 @@ type seen struct {
 }
 
 // sent says whether the write left its client.
-func (w *seen) sent() bool { return w.fate != lease.IsAborted }
+func (w seen) sent() bool { return w.fate != lease.IsAborted }
 
 // grant returns the grant of a write.
-func (v *view) grant(w *seen) *lease.Grant { return &v.timeline.Grants[w.Grant] }
+func (v *view) grant(w seen) *lease.Grant { return &v.timeline.Grants[w.Grant] }
 
 // attempt returns what was drawn for a hold.
 func (v *view) attempt(g *lease.Grant) *lease.Attempt {
@@ -47,7 +48,7 @@ func (v *view) attempt(g *lease.Grant) *lease.Attempt {
 }
 
 // name names a write for people.
-func (v *view) name(w *seen) string { return lease.WriteID(v.grant(w), w.Index) }
+func (v *view) name(w seen) string { return lease.WriteID(v.grant(w), w.Index) }
 
 // watch runs trials from every stand and shows the views of each to visit. It stops at the first finding that visit
 // returns, and returns it with the seed.
@@ -55,20 +56,15 @@ func (c *checker) watch(trials int, from []stand, visit func(v []*view) (finding
 	if c.err != nil {
 		return ""
 	}
-	watchers := make([]watcher, len(from))
-	views := make([]*view, len(from))
-	for i := range from {
-		watchers[i].Runner = c.runner(&from[i])
-		views[i] = &watchers[i].view
-	}
+	views := lists.Map(from, func(s stand) *view { return &view{runner: c.runner(s), posture: s.posture} })
 	for n := range trials {
 		if err := c.ctx.Err(); err != nil {
 			c.err = pkg.In("check").Errorf("after %d of %d trials: %w", n, trials, err)
 			return ""
 		}
 		seed := c.opt.Seed + uint64(n)
-		for i := range watchers {
-			watchers[i].run(seed, from[i].posture)
+		for _, v := range views {
+			v.run(seed)
 		}
 		if finding := visit(views); finding != "" {
 			return fmt.Sprintf("seed %d: %s", seed, finding)
@@ -93,20 +89,14 @@ func (c *checker) runs(on *setup, postures ...lease.Posture) iter.Seq[*view] {
 
 // runner returns what runs trials from one stand. Its parts are its own: each run is drawn, served and judged for
 // itself, so that a posture that reaches back into the schedule or the timeline is seen to.
-func (c *checker) runner(from *stand) *lease.Runner {
+func (c *checker) runner(from stand) *lease.Runner {
 	return lease.NewRunner(&from.params, nil, c.opt.parts())
 }
 
-// watcher runs one trial after the other from a stand and keeps the view of the last.
-type watcher struct {
-	*lease.Runner
-	view view
-}
-
-func (w *watcher) run(seed uint64, posture lease.Posture) {
-	v := &w.view
-	v.posture, v.writes = posture, v.writes[:0]
-	v.timeline, v.counts = w.Run(seed, posture, func(w *lease.Write, fate lease.Fate, after *lease.Resource) {
+// run makes the view that of a seed.
+func (v *view) run(seed uint64) {
+	v.writes = v.writes[:0]
+	v.timeline, v.counts = v.runner.Run(seed, v.posture, func(w *lease.Write, fate lease.Fate, after *lease.Resource) {
 		v.writes = append(v.writes, seen{*w, fate, after.Stored(), after.Highest()})
 	})
 	v.schedule = v.timeline.Schedule
@@ -116,10 +106,7 @@ func (w *watcher) run(seed uint64, posture lease.Posture) {
 func (c *checker) apart(name string, trials int, from []stand) [][]lease.Counts {
 	var all [][]lease.Counts
 	c.each(name, trials, func() func(int) []lease.Counts {
-		runners := make([]*lease.Runner, len(from))
-		for i := range from {
-			runners[i] = c.runner(&from[i])
-		}
+		runners := lists.Map(from, c.runner)
 		return func(n int) []lease.Counts {
 			counts := make([]lease.Counts, len(from))
 			for i := range from {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/lease"
+	"fence/internal/lists"
 )
 
 // compared returns what a claim that two things are identical measures, and the flaw if nothing was compared.
@@ -93,15 +94,15 @@ func sameAttempt(a, b lease.Attempt) bool {
 func abortHolds(c *checker) measured {
 	aborted := 0
 	differ := c.watch(seeds, stands(control, lease.Unprotected, lease.Check), func(v []*view) string {
-		for i := range v[1].writes {
-			w := &v[1].writes[i]
+		for _, w := range v[1].writes {
 			if w.sent() {
 				continue
 			}
 			aborted++
 			g := v[1].grant(w)
-			written := v[0].hold(g.Client, g.Attempt)
-			if written == nil || written.LetGo != g.LetGo {
+			if !slices.ContainsFunc(v[0].timeline.Grants, func(written lease.Grant) bool {
+				return written.Client == g.Client && written.Attempt == g.Attempt && written.LetGo == g.LetGo
+			}) {
 				return fmt.Sprintf("%s aborts and lets go at %v, not when it would have had it written", v[1].name(w), g.LetGo)
 			}
 		}
@@ -110,23 +111,12 @@ func abortHolds(c *checker) measured {
 	return compared(differ, aborted, "aborts", "Nothing aborted")
 }
 
-// hold returns the grant of a client's attempt, nil if there is none.
-func (v *view) hold(client, attempt int32) *lease.Grant {
-	for i := range v.timeline.Grants {
-		if g := &v.timeline.Grants[i]; g.Client == client && g.Attempt == attempt {
-			return g
-		}
-	}
-	return nil
-}
-
 // staircase counts the instants at which the resource holds a value below the highest token that it ever served.
 func staircase(c *checker) measured {
 	n, writes := int64(0), 0
 	for v := range c.runs(control, lease.Fencing) {
 		highest := int64(0)
-		for i := range v.writes {
-			w := &v.writes[i]
+		for _, w := range v.writes {
 			writes++
 			if w.fate == lease.IsApplied {
 				highest = max(highest, w.Token)
@@ -155,15 +145,15 @@ func belowStaircase(c *checker) measured {
 	differ := c.watch(seeds, stands(control, lease.Unprotected, lease.Fencing), func(v []*view) string {
 		var below, refused []string
 		highest := int64(0)
-		for i := range v[0].writes {
-			if w := &v[0].writes[i]; w.Token < highest {
+		for _, w := range v[0].writes {
+			if w.Token < highest {
 				below = append(below, v[0].name(w))
 			} else if w.fate == lease.IsApplied {
 				highest = w.Token
 			}
 		}
-		for i := range v[1].writes {
-			if w := &v[1].writes[i]; w.fate == lease.IsRefused {
+		for _, w := range v[1].writes {
+			if w.fate == lease.IsRefused {
 				refused = append(refused, v[1].name(w))
 			}
 		}
@@ -224,8 +214,7 @@ func stopsOutside(c *checker) measured {
 func windowOnly(c *checker) measured {
 	n, unlocked := int64(0), 0
 	for v := range c.runs(beyondWire, lease.Check) {
-		for i := range v.writes {
-			w := &v.writes[i]
+		for _, w := range v.writes {
 			if !w.sent() || w.Live {
 				continue
 			}
@@ -242,8 +231,8 @@ func windowOnly(c *checker) measured {
 
 // overAtCheck counts the writes that were sent although the lease was over at the check.
 func (v *view) overAtCheck() (n int64) {
-	for i := range v.writes {
-		if w := &v.writes[i]; w.sent() && w.Check >= v.grant(w).Until {
+	for _, w := range v.writes {
+		if w.sent() && w.Check >= v.grant(w).Until {
 			n++
 		}
 	}
@@ -285,8 +274,8 @@ func absorbed(c *checker) measured {
 func sentLate(c *checker) measured {
 	n, unlocked := int64(0), 0
 	for v := range c.runs(delayOnly, published...) {
-		for i := range v.writes {
-			if w := &v.writes[i]; w.sent() && !w.Live {
+		for _, w := range v.writes {
+			if w.sent() && !w.Live {
 				unlocked++
 				if g := v.grant(w); w.Send >= g.Until || w.Check >= g.Until {
 					n++
@@ -321,8 +310,8 @@ func nested(c *checker) measured {
 // sentBy returns the names of the writes that are sent, sorted.
 func sentBy(v *view) []string {
 	var out []string
-	for i := range v.writes {
-		if w := &v.writes[i]; w.sent() {
+	for _, w := range v.writes {
+		if w.sent() {
 			out = append(out, v.name(w))
 		}
 	}
@@ -334,8 +323,7 @@ func sentBy(v *view) []string {
 func beyondSixth(c *checker) measured {
 	n, sent, late := int64(0), 0, 0
 	for v := range c.runs(lastMarginEven, lease.Check) {
-		for i := range v.writes {
-			w := &v.writes[i]
+		for _, w := range v.writes {
 			beyond := w.Check-v.grant(w).At >= v.schedule.Params.Lease/6
 			switch {
 			case w.sent() && beyond:
@@ -413,15 +401,12 @@ func driftAlone(c *checker) measured {
 		if one.flaw != "" {
 			m.flaw = one.flaw
 		}
-		still := c.watch(1, stands(on, lease.Check), func(v []*view) string {
-			for i := range v[0].writes {
-				if w := &v[0].writes[i]; w.Believed != w.Remaining {
-					return "a clock runs wrong"
-				}
-			}
+		wrong := false
+		c.watch(1, stands(on, lease.Check), func(v []*view) string {
+			wrong = slices.ContainsFunc(v[0].writes, func(w seen) bool { return w.Believed != w.Remaining })
 			return ""
 		})
-		if still == "" {
+		if !wrong {
 			m.flaw = "No clock ran fast or slow"
 		}
 	}
@@ -431,14 +416,8 @@ func driftAlone(c *checker) measured {
 // reissued counts the grants of a set-up whose token an earlier grant of the trial had carried.
 func (c *checker) reissued(on *setup) (grants int64) {
 	for v := range c.runs(on, lease.Fencing) {
-		tokens := map[int64]bool{}
-		for i := range v.timeline.Grants {
-			t := v.timeline.Grants[i].Token
-			if tokens[t] {
-				grants++
-			}
-			tokens[t] = true
-		}
+		tokens := lists.Map(v.timeline.Grants, func(g lease.Grant) int64 { return g.Token })
+		grants += int64(len(tokens) - len(lists.Distinct(tokens)))
 	}
 	return grants
 }
