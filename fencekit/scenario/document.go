@@ -114,15 +114,12 @@ func (r *reader) table(n *yaml.Node, what string, known ...string) (*table, bool
 	}
 	for i := 0; i+1 < len(n.Content) && r.flooded == nil; i += 2 {
 		key, value := r.seen(n.Content[i]), r.seen(n.Content[i+1])
-		switch first, there := t.find(key.Value); {
-		case key.Kind != yaml.ScalarNode || !slices.Contains(known, key.Value):
+		if key.Kind != yaml.ScalarNode || !slices.Contains(known, key.Value) {
 			r.bad(key.Line, shown(key), "is no key of %s%s; must be one of %s", what, nearest(key.Value, known),
-				strings.Join(known, ", "))
-		case there:
-			r.bad(key.Line, key.Value, "is given twice, first on line %d; must be given once", t.keys[first].Line)
-		default:
-			t.keys, t.values = append(t.keys, key), append(t.values, value)
+				joined(known))
+			continue
 		}
+		t.add(key, value)
 	}
 	return t, true
 }
@@ -140,14 +137,18 @@ func (r *reader) entries(n *yaml.Node, what string) *table {
 		return t
 	}
 	for i := 0; i+1 < len(n.Content) && r.flooded == nil; i += 2 {
-		key, value := r.seen(n.Content[i]), r.seen(n.Content[i+1])
-		if first, there := t.find(key.Value); there {
-			r.bad(key.Line, shown(key), "is given twice, first on line %d; must be given once", t.keys[first].Line)
-			continue
-		}
-		t.keys, t.values = append(t.keys, key), append(t.values, value)
+		t.add(r.seen(n.Content[i]), r.seen(n.Content[i+1]))
 	}
 	return t
+}
+
+// add adds an entry, unless its key is there already.
+func (t *table) add(key, value *yaml.Node) {
+	if t.has(key.Value) {
+		t.r.bad(key.Line, shown(key), "is given twice, first on line %d; must be given once", t.at(key.Value))
+		return
+	}
+	t.keys, t.values = append(t.keys, key), append(t.values, value)
 }
 
 // shown is a key as an error names it.

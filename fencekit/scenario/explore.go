@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -132,10 +133,7 @@ func (e *exploring) round(ctx context.Context) (again bool, err error) {
 			Finally: func(v *sim.View) error { return e.judge(v, i) }})
 	}
 	found, err := sim.Explore(ctx, space)
-	if err == nil {
-		err = e.err
-	}
-	if err != nil {
+	if err := cmp.Or(err, e.err); err != nil {
 		return false, err
 	}
 	if found.Violated() {

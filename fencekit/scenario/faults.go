@@ -7,62 +7,50 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
-// faultKeys are the kinds of faults, and what each has besides at.
-var faultKeys = []struct {
-	kind string
-	keys []string
-}{
-	{"crash", []string{"stable"}}, {"restart", nil}, {"pause", []string{"for!", "what"}}, {"step", []string{"by!"}},
-	{"partition", nil}, {"heal", nil}, {"hold", nil}, {"release", nil},
+// faultKeys are what each kind of fault has besides at.
+var faultKeys = [sim.ReleaseFault + 1][]string{
+	sim.CrashFault: {"stable"}, sim.PauseFault: {"for!", "what"}, sim.ClockStepFault: {"by!"},
 }
 
 // readFaults reads what goes wrong.
 func (s *Scenario) readFaults(r *reader, t *table) {
-	known := []string{"at"}
-	var kinds []string
-	for _, k := range faultKeys {
-		kinds = append(kinds, k.kind)
-	}
-	known = append(append(known, kinds...), "stable", "for", "what", "by")
+	kinds := lists.Map(lists.UpTo(len(faultKeys)), func(k int) string { return sim.FaultKind(k).String() })
+	known := slices.Concat([]string{"at"}, kinds, []string{"stable", "for", "what", "by"})
+	lines := map[int]int{} // by fault; those of rules have none
 	for _, n := range r.list(t.get("faults"), "faults", "faults", maxEntries) {
-		for len(s.lines) < len(s.faults) {
-			s.lines = append(s.lines, 0)
-		}
 		f, ok := r.table(n, "a fault", known...)
 		if !ok {
 			continue
 		}
 		if at := f.oneOf("fault", kinds); at >= 0 {
-			s.readFault(r, f, kinds[at], faultKeys[at].keys)
-		}
-		if len(s.lines) < len(s.faults) {
-			s.lines = append(s.lines, f.line)
+			lines[len(s.faults)] = f.line
+			s.readFault(r, f, sim.FaultKind(at))
 		}
 	}
 	if len(r.problems) == 0 {
-		s.refuseIdle(r)
+		s.refuseIdle(r, lines)
 	}
 }
 
 // readFault reads one fault whose kind is known.
-func (s *Scenario) readFault(r *reader, t *table, kind string, keys []string) {
-	if !t.fits(kind, append([]string{"at!", kind}, keys...)) {
+func (s *Scenario) readFault(r *reader, t *table, do sim.FaultKind) {
+	kind := do.String()
+	if !t.fits(kind, append([]string{"at!", kind}, faultKeys[do]...)) {
 		return
 	}
-	f := sim.Fault{At: t.duration("at", false)}
-	switch kind {
-	case "crash":
-		f.Do, f.Lose = sim.CrashFault, !t.truth("stable", true)
-	case "restart":
-		f.Do = sim.RestartFault
-	case "pause":
-		f.Do, f.For, f.What = sim.PauseFault, t.length("for"), readStop(t)
-	case "step":
-		f.Do, f.By = sim.ClockStepFault, t.length("by")
-	default:
+	f := sim.Fault{Do: do, At: t.duration("at", false)}
+	switch do {
+	case sim.CrashFault:
+		f.Lose = !t.truth("stable", true)
+	case sim.PauseFault:
+		f.For, f.What = t.length("for"), readStop(t)
+	case sim.ClockStepFault:
+		f.By = t.length("by")
+	case sim.PartitionFault, sim.HealFault, sim.HoldFault, sim.ReleaseFault:
 		s.readSides(r, t, kind, f)
 		return
 	}
@@ -95,8 +83,6 @@ func readStop(t *table) sim.Stop {
 
 // readSides reads a partition, its healing, a hold or its release.
 func (s *Scenario) readSides(r *reader, t *table, kind string, f sim.Fault) {
-	f.Do = map[string]sim.FaultKind{"partition": sim.PartitionFault, "heal": sim.HealFault, "hold": sim.HoldFault,
-		"release": sim.ReleaseFault}[kind]
 	n := r.seen(t.get(kind))
 	ends := kind == "heal" || kind == "release"
 	if n.Kind == yaml.ScalarNode {
@@ -144,10 +130,7 @@ func (s *Scenario) side(r *reader, t *table, key string) (names []string) {
 }
 
 // readSided reads a partition or a hold in the form of a rule: it begins at from, and is over at until.
-func (s *Scenario) readSided(r *reader, t *table, kind string, ok bool) {
-	if !ok {
-		return
-	}
+func (s *Scenario) readSided(r *reader, t *table, kind string) {
 	begin := sim.Fault{Do: sim.PartitionFault, At: t.duration("from", false)}
 	end := sim.HealFault
 	if kind == "hold" {

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -13,16 +14,13 @@ type ways map[[2]string]bool
 
 // refuseIdle goes through the faults in the order of their times and refuses those that find nothing to do: a restart of
 // a node that is up, a healing where nothing is cut. Whoever wrote them had something else in mind.
-func (s *Scenario) refuseIdle(r *reader) {
+func (s *Scenario) refuseIdle(r *reader, lines map[int]int) {
 	order := lists.UpTo(len(s.faults))
-	slices.SortStableFunc(order, func(a, b int) int { return int(min(1, max(-1, s.faults[a].At-s.faults[b].At))) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(s.faults[a].At, s.faults[b].At) })
 	down, cut, held := map[string]bool{}, ways{}, ways{}
 	for _, i := range order {
 		f := &s.faults[i]
-		idle, line := "", 0
-		if i < len(s.lines) {
-			line = s.lines[i]
-		}
+		idle := ""
 		switch f.Do {
 		case sim.CrashFault, sim.RestartFault, sim.PauseFault:
 			idle = idleOf(f, down)
@@ -31,8 +29,8 @@ func (s *Scenario) refuseIdle(r *reader) {
 		case sim.HoldFault, sim.ReleaseFault:
 			idle = s.turn(f, held, "hold")
 		}
-		if idle != "" && line > 0 { // a rule that ends has begun
-			r.bad(line, f.Do.String(), "%s", idle)
+		if idle != "" && lines[i] > 0 { // a rule that ends has begun
+			r.bad(lines[i], f.Do.String(), "%s", idle)
 		}
 	}
 }

@@ -6,11 +6,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 	"fence/internal/textfile"
 )
 
@@ -22,63 +25,31 @@ func unaliased(n *yaml.Node) *yaml.Node {
 	for n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}
-	c := &yaml.Node{Kind: n.Kind, Tag: n.Tag, Value: n.Value, Line: n.Line}
-	for _, item := range n.Content {
-		c.Content = append(c.Content, unaliased(item))
-	}
-	return c
+	return &yaml.Node{Kind: n.Kind, Tag: n.Tag, Value: n.Value, Line: n.Line, Content: lists.Map(n.Content, unaliased)}
 }
 
-// asJSON writes a document without aliases as one line of JSON, keys in their order.
-func asJSON(n *yaml.Node) json.RawMessage {
-	var b bytes.Buffer
-	writeJSON(&b, n)
-	return b.Bytes()
-}
-
-func writeJSON(b *bytes.Buffer, n *yaml.Node) {
-	brackets := "[]"
-	switch n.Kind {
-	case yaml.ScalarNode:
-		writeScalar(b, n)
-		return
-	case yaml.MappingNode:
-		brackets = "{}"
-	}
-	b.WriteByte(brackets[0])
-	for i, item := range n.Content {
-		switch {
-		case n.Kind == yaml.MappingNode && i%2 == 1:
-			b.WriteByte(':')
-		case i > 0:
-			b.WriteByte(',')
+// asJSON writes a document without aliases as one line of JSON, keys in their order. Numbers and truths stay as they
+// are, where JSON has them so too, and every other word becomes text.
+func asJSON(n *yaml.Node) string {
+	switch {
+	case n.Kind == yaml.MappingNode:
+		var members []string
+		for pair := range slices.Chunk(n.Content, 2) {
+			members = append(members, quoted(pair[0].Value)+":"+asJSON(pair[1]))
 		}
-		if n.Kind == yaml.MappingNode && i%2 == 0 {
-			b.Write(quoted(item.Value))
-			continue
-		}
-		writeJSON(b, item)
+		return "{" + strings.Join(members, ",") + "}"
+	case n.Kind != yaml.ScalarNode:
+		return "[" + strings.Join(lists.Map(n.Content, asJSON), ",") + "]"
+	case n.Tag == "!!null": // a word such as ~, or nothing at all
+		return "null"
+	case (n.Tag == "!!int" || n.Tag == "!!float" || n.Tag == "!!bool") && json.Valid([]byte(n.Value)):
+		return n.Value
 	}
-	b.WriteByte(brackets[1])
-}
-
-// writeScalar writes numbers and truths as they are, where JSON has them so too, and everything else as text.
-func writeScalar(b *bytes.Buffer, n *yaml.Node) {
-	switch n.Tag {
-	case "!!null": // a word such as ~, or nothing at all
-		b.WriteString("null")
-		return
-	case "!!int", "!!float", "!!bool":
-		if json.Valid([]byte(n.Value)) {
-			b.WriteString(n.Value)
-			return
-		}
-	}
-	b.Write(quoted(n.Value))
+	return quoted(n.Value)
 }
 
 // quoted is a text as JSON, which has a form for every string.
-func quoted(text string) []byte { return frame.Must(json.Marshal(text)) }
+func quoted(text string) string { return string(frame.Must(json.Marshal(text))) }
 
 // FromLog returns the scenario that the header of a log carries, and the name in its errors.
 func FromLog(l *trace.Log, name string) (*Scenario, error) {

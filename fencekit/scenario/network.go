@@ -91,15 +91,13 @@ func (s *Scenario) readRule(r *reader, n *yaml.Node) {
 		return
 	}
 	allowed := append([]string{"rule"}, ruleKeys[at].keys...)
-	sided := kind == "partition" || kind == "hold"
-	if !sided {
-		allowed = append(allowed, restricting...)
-	}
-	ok = t.fits(kind, allowed)
-	if sided {
-		s.readSided(r, t, kind, ok)
+	if kind == "partition" || kind == "hold" {
+		if t.fits(kind, allowed) {
+			s.readSided(r, t, kind)
+		}
 		return
 	}
+	ok = t.fits(kind, append(allowed, restricting...))
 	before := len(r.problems)
 	if x := s.readPlainRule(r, t, kind); ok && len(r.problems) == before {
 		s.rules = append(s.rules, x)

@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // message is what goes from one node to another: the step that sends it says the rest.
@@ -63,9 +64,7 @@ type place struct {
 func (p *process) Start(env *sim.Env) {
 	p.threads = make([]place, len(p.s().nodes[p.node].threads))
 	for i := range p.threads {
-		if next, ok := env.Load(stored(i)); ok {
-			p.threads[i].next = next.(int)
-		}
+		p.threads[i].next = sim.LoadOr(env, stored(i), 0)
 	}
 	p.goOn(env)
 }
@@ -130,12 +129,12 @@ func (p *process) done(i int) bool {
 // what it takes has arrived.
 func (p *process) enabled(env *sim.Env, x *step) bool {
 	return p.thought(env, x) && !slices.ContainsFunc(x.syncs, func(i int) bool { return !p.done(i) }) &&
-		(!x.verb.takes() || p.waiting(x.sender) >= 0)
+		(!x.verb.takes() || p.holds(x.sender))
 }
 
-// waiting returns the place in the mailbox of what came first of what a step has sent, or -1.
-func (p *process) waiting(sender int) int {
-	return slices.IndexFunc(p.mailbox, func(m mail) bool { return m.step == sender })
+// holds says whether the mailbox has something that a step has sent.
+func (p *process) holds(sender int) bool {
+	return slices.ContainsFunc(p.mailbox, func(m mail) bool { return m.step == sender })
 }
 
 // thought says whether the time of a step has come, and sets a timer if it has not.
@@ -177,7 +176,7 @@ func (p *process) try(env *sim.Env, thread int) bool {
 		p.take(env, i, x.sender)
 		return true
 	}
-	p.record(env, trace.N(stepKey, int64(i)))
+	env.Record(trace.KindNote, trace.N(stepKey, int64(i)))
 	if x.verb.sends() {
 		m := p.s().messageOf(i, env.Restarts())
 		for _, to := range x.to {
@@ -189,16 +188,11 @@ func (p *process) try(env *sim.Env, thread int) bool {
 
 // take takes what came first of what a step waits for out of the mailbox; what else has come of it is received at once.
 func (p *process) take(env *sim.Env, i, sender int) {
-	first := p.waiting(sender)
-	p.record(env, mail{i, p.mailbox[first].restarts}.fields()...)
-	var more []mail
-	for k, m := range p.mailbox {
-		if k != first && m.step == sender {
-			more = append(more, m)
-		}
-	}
-	p.mailbox = slices.DeleteFunc(p.mailbox, func(m mail) bool { return m.step == sender })
-	for _, m := range more {
+	sent := func(m mail) bool { return m.step == sender }
+	came := lists.Where(p.mailbox, sent)
+	p.mailbox = slices.DeleteFunc(p.mailbox, sent)
+	env.Record(trace.KindNote, mail{i, came[0].restarts}.fields()...)
+	for _, m := range came[1:] {
 		p.arrival(env, m)
 	}
 }
@@ -222,12 +216,5 @@ func (m mail) fields() []trace.Field {
 
 // arrival notes that something was received without a step.
 func (p *process) arrival(env *sim.Env, m mail) {
-	p.record(env, append(m.fields(), trace.S(arrivalKey, "1"))...)
-}
-
-// record notes what happened.
-func (p *process) record(env *sim.Env, fields ...trace.Field) {
-	if env.Recording() {
-		env.Record(trace.KindNote, fields...)
-	}
+	env.Record(trace.KindNote, append(m.fields(), trace.S(arrivalKey, "1"))...)
 }

@@ -31,12 +31,7 @@ func (s *Scenario) resolve(r *reader) {
 // resolveReceivers fills in all, and refuses a process that sends to itself.
 func (s *Scenario) resolveReceivers(r *reader, x *step) {
 	if len(x.to) == 1 && x.to[0] < 0 {
-		x.to = nil
-		for n := range s.nodes {
-			if n != x.node {
-				x.to = append(x.to, n)
-			}
-		}
+		x.to = lists.Where(lists.UpTo(len(s.nodes)), func(n int) bool { return n != x.node })
 		if x.to == nil {
 			r.bad(x.line, "to", "all is no one, as there is one node; must be another node")
 		}
@@ -50,13 +45,10 @@ func (s *Scenario) resolveReceivers(r *reader, x *step) {
 // messages.
 func (s *Scenario) resolveNames(r *reader) {
 	s.named, s.sent, s.takers = map[string]int{}, map[string]int{}, map[taking]int{}
-	types := map[string]bool{"": true}
+	types := lists.Distinct(lists.Map(s.steps, func(x step) string { return x.kind }))
+	s.types = lists.Where(types, func(kind string) bool { return kind != "" })
 	for i := range s.steps {
 		x := &s.steps[i]
-		if !types[x.kind] {
-			types[x.kind] = true
-			s.types = append(s.types, x.kind)
-		}
 		if first, there := s.named[x.id]; there {
 			r.bad(x.line, x.verb.String(), "%s is the name of two events, the first on line %d; must be of one", x.id,
 				s.steps[first].line)

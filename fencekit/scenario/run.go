@@ -51,10 +51,8 @@ func (r *Run) Messages() []sim.Count {
 // Config returns the scenario as package sim runs it. The log of such a run tells of each message to each receiver, and
 // of the steps in notes with their numbers; Run tells of them by their names.
 func (s *Scenario) Config() sim.Config {
-	c := sim.Config{Seed: s.seed, Nodes: s.processes(false), Network: s.network(), Faults: slices.Clone(s.faults),
-		Until: s.until, MaxEvents: s.events, Header: trace.Header{Family: Family, Params: s.Params()}}
-	c.Until = cmp.Or(c.Until, longest)
-	return c
+	return sim.Config{Seed: s.seed, Nodes: s.processes(false), Network: s.network(), Faults: slices.Clone(s.faults),
+		Until: cmp.Or(s.until, longest), MaxEvents: s.events, Header: trace.Header{Family: Family, Params: s.Params()}}
 }
 
 // processes returns the nodes; free, their times are no more than an order.
@@ -177,7 +175,7 @@ func (r *Run) reason(x *step) string {
 			return s.steps[i].id
 		}
 	}
-	if !x.verb.takes() || p.waiting(x.sender) >= 0 {
+	if !x.verb.takes() || p.holds(x.sender) {
 		return "its time"
 	}
 	from := &s.steps[x.sender]
@@ -197,15 +195,9 @@ func (r *Run) reason(x *step) string {
 
 // lost says why a message was lost on its way to a node, or "".
 func (r *Run) lost(message, to string) string {
-	for i := range r.Log.Events {
-		e := &r.Log.Events[i]
-		if e.Kind != trace.KindDrop {
-			continue
-		}
-		msg, _ := e.Get("msg")
-		if receiver, _ := e.Get("to"); msg == message && receiver == to {
-			why, _ := e.Get("reason")
-			return why
+	for _, e := range r.Log.Events {
+		if e.Kind == trace.KindDrop && e.First("msg") == message && e.First("to") == to {
+			return e.First("reason")
 		}
 	}
 	return ""

@@ -27,7 +27,6 @@ type Scenario struct {
 	steps  []step // of all nodes, in the order of the file
 	rules  []rule
 	faults []sim.Fault
-	lines  []int // of the faults; 0 for those of rules
 	expect []expectation
 
 	named  map[string]int // steps by their names
@@ -89,7 +88,7 @@ func read(top *yaml.Node, name string) (*Scenario, error) {
 		return nil, err
 	}
 	s.top = unaliased(top)
-	s.params = asJSON(s.top)
+	s.params = []byte(asJSON(s.top))
 	if len(s.params) > maxParams {
 		r.bad(top.Line, "the file", "holds %d bytes when aliases are written out; must be at most %d", len(s.params), maxParams)
 		return nil, r.err()
@@ -99,8 +98,7 @@ func read(top *yaml.Node, name string) (*Scenario, error) {
 
 // readNodes reads the nodes.
 func (s *Scenario) readNodes(r *reader, t *table) {
-	if !t.has("nodes") {
-		r.bad(t.line, "nodes", "is missing; must be a list of nodes")
+	if !t.needs("nodes", "a list of nodes") {
 		return
 	}
 	for _, n := range r.list(t.get("nodes"), "nodes", "nodes", maxNodes) {
@@ -136,10 +134,7 @@ func (s *Scenario) readNode(r *reader, n *yaml.Node) (node, bool) {
 		if next.start = t.duration("start", false); t.has("clock") {
 			next.clock = readClock(r, t.get("clock"))
 		}
-		if !t.has("name") {
-			r.bad(t.line, "name", "is missing; must be the name of the node")
-			return next, false
-		}
+		t.needs("name", "the name of the node")
 		next.name = t.name("name", "a node")
 		ok = next.name != ""
 	}

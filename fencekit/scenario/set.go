@@ -24,7 +24,7 @@ const pkg refusal.Op = "scenario"
 // stay in force. An error is about the name, or is Read's about the value, without a line.
 func (s *Scenario) Set(name, value string) (*Scenario, error) {
 	top := unaliased(s.top)
-	text := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: value, Line: 1}
+	text := word(1, value)
 	of, what, dotted := lists.CutLast(name, ".")
 	switch {
 	case !dotted && slices.Contains([]string{"seed", "until", "max-events", "title"}, name):
@@ -73,7 +73,7 @@ func put(m *yaml.Node, key string, value *yaml.Node) {
 			return
 		}
 	}
-	m.Content = append(m.Content, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: key, Line: value.Line}, value)
+	m.Content = append(m.Content, word(value.Line, key), value)
 }
 
 // without takes a key away from a mapping.
@@ -107,11 +107,10 @@ func (s *Scenario) setDelay(top *yaml.Node, message string, delay *yaml.Node) {
 		return kind != nil && kind.Value == "delay"
 	}
 	first := slices.IndexFunc(rules.Content, isDelay)
+	line := rules.Line
 	if first < 0 {
 		first = len(rules.Content)
-	}
-	line := rules.Line
-	if first < len(rules.Content) {
+	} else {
 		line = rules.Content[first].Line
 	}
 	delay.Line = line

@@ -6,17 +6,14 @@ import (
 	"strings"
 
 	"fence/data"
+	"fence/fencekit/frame"
 	"fence/internal/lists"
 )
 
 // Shipped returns the names of the scenarios that come with the program, in alphabetical order.
 func Shipped() []string {
-	entries, err := data.Scenarios.ReadDir("scenarios")
-	if err != nil {
-		panic("scenario: the embedded folder cannot be read: " + err.Error())
-	}
-	names := lists.Map(entries, func(e fs.DirEntry) string { return strings.TrimSuffix(e.Name(), ".yaml") })
-	return names
+	entries := frame.Must(data.Scenarios.ReadDir("scenarios")) // it is embedded
+	return lists.Map(entries, func(e fs.DirEntry) string { return strings.TrimSuffix(e.Name(), ".yaml") })
 }
 
 // Source returns the file of a scenario that comes with the program, with its comments.

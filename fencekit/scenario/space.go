@@ -95,7 +95,7 @@ func (s *Scenario) risk(from, to int, m message) sim.Risk {
 		}
 	}
 	for _, x := range s.rules {
-		if m.calls || !x.isFor(s, from, to, m) {
+		if m.calls || !x.isFor(from, to, m) {
 			continue
 		}
 		always := x.during == [2]time.Duration{}
@@ -114,7 +114,7 @@ func (s *Scenario) risk(from, to int, m message) sim.Risk {
 }
 
 // isFor says whether a rule is asked about a message, at some time.
-func (x rule) isFor(s *Scenario, from, to int, m message) bool {
+func (x rule) isFor(from, to int, m message) bool {
 	return (x.from < 0 || x.from == from) && (x.to < 0 || x.to == to) && (x.message < 0 || x.message == m.step) &&
 		(x.word == "" || x.word == m.Type())
 }

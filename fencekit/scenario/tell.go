@@ -41,13 +41,11 @@ func (s *Scenario) tell(raw *trace.Log) *teller {
 		case e.Kind == trace.KindNote && ours:
 			t.step(e)
 		case e.Kind == trace.KindSend:
-			name, _ := e.Get("msg")
-			t.sent[name] = mail{stepOf(e), t.restarts[s.nodeNamed(e.Actor)]}
+			t.sent[e.First("msg")] = mail{stepOf(e), t.restarts[s.nodeNamed(e.Actor)]}
 		case e.Kind == trace.KindDrop:
 			t.drop(e)
 		case e.Kind == trace.KindRecv: // the steps tell of it, and of timers
-			name, _ := e.Get("msg")
-			t.arrived[t.receiptOf(t.sent[name], s.nodeNamed(e.Actor))] = true
+			t.arrived[t.receiptOf(t.sent[e.First("msg")], s.nodeNamed(e.Actor))] = true
 		case e.Kind == trace.KindTimer:
 		default:
 			t.fault(e)
@@ -61,7 +59,7 @@ func (s *Scenario) tell(raw *trace.Log) *teller {
 func (t *teller) fault(e *trace.Event) {
 	switch e.Kind {
 	case trace.KindCrash:
-		if lost, _ := e.Get("lost"); lost == "all" {
+		if e.First("lost") == "all" {
 			t.lost[t.s.nodeNamed(e.Actor)] = true
 		}
 	case trace.KindRestart:
@@ -129,23 +127,18 @@ func (t *teller) step(e *trace.Event) {
 }
 
 // name is what an event is called: by its step, and with a number from the second time on.
-func (t *teller) name(i int) string {
-	if t.times[i] > 1 {
-		return again(t.s.steps[i].id, t.times[i], t.s.named)
-	}
-	return t.s.steps[i].id
-}
+func (t *teller) name(i int) string { return again(t.s.steps[i].id, t.times[i], t.s.named) }
 
 // message is what the nth sending of a step is called.
 func (t *teller) message(sender, nth int) string {
-	if nth > 1 {
-		return again(t.s.steps[sender].message, nth, t.s.sent)
-	}
-	return t.s.steps[sender].message
+	return again(t.s.steps[sender].message, nth, t.s.sent)
 }
 
-// again names what has happened for the nth time: m.2, or m.2' if the file has a name m.2 already.
+// again names what has happened for the nth time: m, then m.2, or m.2' if the file has a name m.2 already.
 func again(name string, nth int, taken map[string]int) string {
+	if nth <= 1 {
+		return name
+	}
 	name += "." + strconv.Itoa(nth)
 	for _, there := taken[name]; there; _, there = taken[name] {
 		name += "'"
@@ -188,10 +181,7 @@ func (t *teller) arrival(e *trace.Event, sender int) {
 
 // drop tells of a message that was lost, or of a call that did not get through.
 func (t *teller) drop(e *trace.Event) {
-	name, _ := e.Get("msg")
-	to, _ := e.Get("to")
-	reason, _ := e.Get("reason")
-	m := t.sent[name]
+	m, to := t.sent[e.First("msg")], e.First("to")
 	x, message := &t.s.steps[m.step], t.message(m.step, t.nth[m])
 	fields := []trace.Field{trace.S("msg", message), trace.S("to", to)}
 	if x.verb == call {
@@ -200,7 +190,7 @@ func (t *teller) drop(e *trace.Event) {
 		return
 	}
 	fields = appendWord(fields, "type", x.kind)
-	t.add(e, trace.KindDrop, append(fields, trace.S("reason", reason)))
+	t.add(e, trace.KindDrop, append(fields, trace.S("reason", e.First("reason"))))
 }
 
 // millis writes a time as logs do, with its unit.
