@@ -1,11 +1,13 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
-	"sort"
+	"slices"
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/lists"
 )
 
 // FaultPlan says how faults come about by chance. The gap before each fault is drawn from a distribution; a zero
@@ -38,22 +40,21 @@ func DrawFaults(seed uint64, nodes []string, p FaultPlan) ([]Fault, error) {
 	}
 	var all []Fault
 	for _, name := range nodes {
-		node := []string{name}
 		crash := Crash(name)
 		crash.Lose = p.LoseSaved
 		all = append(all, p.alternate(seed, "faults crash "+name, p.CrashEvery, p.DownFor,
 			func(time.Duration, *dist.Stream) Fault { return crash }, func(Fault) Fault { return Restart(name) })...)
 		all = append(all, p.alternate(seed, "faults pause "+name, p.PauseEvery, p.PauseFor,
-			func(d time.Duration, _ *dist.Stream) Fault { return Pause(node[0], d) }, nil)...)
+			func(d time.Duration, _ *dist.Stream) Fault { return Pause(name, d) }, nil)...)
 		all = append(all, p.alternate(seed, "faults step "+name, p.StepEvery, dist.Dist{},
-			func(_ time.Duration, s *dist.Stream) Fault { return ClockStep(node[0], p.step(s)) }, nil)...)
+			func(_ time.Duration, s *dist.Stream) Fault { return ClockStep(name, p.step(s)) }, nil)...)
 	}
 	if len(nodes) > 1 {
 		all = append(all, p.alternate(seed, "faults partition", p.PartitionEvery, p.PartitionFor,
 			func(_ time.Duration, s *dist.Stream) Fault { return Partition(split(nodes, s)) },
 			func(begun Fault) Fault { return Heal(begun.A, begun.B) })...)
 	}
-	sort.SliceStable(all, func(i, j int) bool { return all[i].At < all[j].At })
+	slices.SortStableFunc(all, func(a, b Fault) int { return cmp.Compare(a.At, b.At) })
 	return all, nil
 }
 
@@ -90,11 +91,11 @@ func (p *FaultPlan) alternate(seed uint64, label string, every, lasts dist.Dist,
 	}
 	var all []Fault
 	s := dist.NewStream(seed, label)
-	for at := every.Draw(&s); at < p.Until; at = later(at, every.Draw(&s)) {
+	for at := every.Draw(&s); at < p.Until; at = lists.Plus(at, every.Draw(&s)) {
 		d := lasts.Draw(&s)
 		begun := begin(d, &s)
 		all = append(all, At(at, begun))
-		at = later(at, d)
+		at = lists.Plus(at, d)
 		if end != nil {
 			all = append(all, At(at, end(begun)))
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // Stop says what stands still while a node does.
@@ -104,33 +105,30 @@ func Release(a, b []string) Fault { return Fault{Do: ReleaseFault, A: a, B: b} }
 
 // String returns the fault as a line of a script: "at 5s pause P1 for 8s".
 func (f Fault) String() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "at %v %v", f.At, f.Do)
+	text := fmt.Sprintf("at %v %v", f.At, f.Do)
 	switch f.Do {
-	case CrashFault:
-		b.WriteString(" " + f.Node)
-		if f.Lose {
-			b.WriteString(" lose")
+	case CrashFault, RestartFault:
+		text += " " + f.Node
+		if f.Do == CrashFault && f.Lose {
+			text += " lose"
 		}
-	case RestartFault:
-		b.WriteString(" " + f.Node)
 	case PauseFault:
-		fmt.Fprintf(&b, " %s for %v", f.Node, f.For)
+		text += fmt.Sprintf(" %s for %v", f.Node, f.For)
 		if f.What == TimersOnly {
-			b.WriteString(" timers")
+			text += " timers"
 		}
 	case ClockStepFault:
-		fmt.Fprintf(&b, " %s by %v", f.Node, f.By)
+		text += fmt.Sprintf(" %s by %v", f.Node, f.By)
 	default:
 		if f.A != nil || f.B != nil {
-			arrow := "<->"
+			arrow := " <-> "
 			if f.OneWay {
-				arrow = "->"
+				arrow = " -> "
 			}
-			fmt.Fprintf(&b, " %s %s %s", strings.Join(f.A, ","), arrow, strings.Join(f.B, ","))
+			text += " " + strings.Join(f.A, ",") + arrow + strings.Join(f.B, ",")
 		}
 	}
-	return b.String()
+	return text
 }
 
 // fault is a Fault with its nodes found.
@@ -193,7 +191,7 @@ func (w *world) pause(n *node, f *fault) {
 	if n.down {
 		return
 	}
-	till := later(w.now, f.For)
+	till := lists.Plus(w.now, f.For)
 	if !n.stopped[f.What] || till > n.till[f.What] {
 		n.till[f.What] = till
 		w.queue.push(till, item{what: toResume, node: f.node})
@@ -245,13 +243,13 @@ func (w *world) partition(f *fault) {
 	if f.Do == HealFault {
 		kind = trace.KindHeal
 	}
-	w.addNet(kind, w.sides(f)...)
+	w.addNet(kind, f.sides()...)
 }
 
-func (w *world) sides(f *fault) []trace.Field {
+func (f *fault) sides() []trace.Field {
 	var fields []trace.Field
 	if f.A != nil || f.B != nil {
-		fields = append(fields, trace.S("a", w.names(f.a)), trace.S("b", w.names(f.b)))
+		fields = append(fields, trace.S("a", strings.Join(f.A, ",")), trace.S("b", strings.Join(f.B, ",")))
 	}
 	if f.OneWay {
 		fields = append(fields, trace.S("way", "one"))
@@ -262,11 +260,10 @@ func (w *world) sides(f *fault) []trace.Field {
 // hold changes what links hold their messages, and lets those go on that no longer are held.
 func (w *world) hold(f *fault) {
 	w.eachLink(f, func(l *link) { l.hold.change(f.Do == HoldFault, f.A == nil && f.B == nil) })
+	w.addNet(trace.KindNote, append([]trace.Field{trace.S("text", f.Do.String())}, f.sides()...)...)
 	if f.Do == HoldFault {
-		w.addNet(trace.KindNote, append([]trace.Field{trace.S("text", "hold")}, w.sides(f)...)...)
 		return
 	}
-	w.addNet(trace.KindNote, append([]trace.Field{trace.S("text", "release")}, w.sides(f)...)...)
 	held := w.net.held
 	w.net.held = nil
 	for _, h := range held {

@@ -4,10 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"fence/fencekit/trace"
-	"fence/internal/lists"
 )
 
 // records reports whether what processes record is kept.
@@ -102,10 +100,4 @@ func (w *world) logMessage(it *item, of NodeID, kind trace.Kind, end trace.Field
 		f = append(f, trace.S("label", it.told.label))
 	}
 	w.add(of, kind, w.keep(append(f, more...)))
-}
-
-// names joins the names of nodes for a field.
-func (w *world) names(ids []NodeID) string {
-	all := lists.Map(ids, func(id NodeID) string { return w.nodes[id].name })
-	return strings.Join(all, ",")
 }

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"fence/fencekit/trace"
 )
 
@@ -31,7 +33,7 @@ func (x *explorer) minimised() (*Counterexample, error) {
 			if i+size > len(path) { // it became shorter by more than one
 				continue
 			}
-			less := append(append([]move(nil), path[:i]...), path[i+size:]...)
+			less := slices.Concat(path[:i], path[i+size:])
 			w, done, err := x.attempt(less)
 			if err != nil {
 				return nil, err

@@ -2,9 +2,11 @@ package sim
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/lists"
 )
 
 // Packet is one message on its way from one node to another, as the rules of the network see it.
@@ -83,32 +85,25 @@ type Adjuster interface {
 type Begin struct {
 	Names []string // of the nodes
 
-	kinds []string
-	only  string // what the rule is restricted to that begins now
+	begun map[string]uint64 // how many rules of each kind
+	only  string            // what the rule is restricted to that begins now
 }
 
 // Node returns the node of that name, and whether there is one.
 func (b *Begin) Node(name string) (NodeID, bool) {
-	for i, n := range b.Names {
-		if n == name {
-			return NodeID(i), true
-		}
-	}
-	return 0, false
+	i := slices.Index(b.Names, name)
+	return NodeID(max(i, 0)), i >= 0
 }
 
 // Label returns the name of a stream for a kind of rule, to be handed to [Packet.Rand]: another one for the second rule
 // of the same kind, and for one that is restricted to other packets, so that a rule for a few changes nothing for the rest.
 func (b *Begin) Label(kind string) uint64 {
 	kind += b.only
-	nth := 1
-	for _, k := range b.kinds {
-		if k == kind {
-			nth++
-		}
+	if b.begun == nil {
+		b.begun = map[string]uint64{}
 	}
-	b.kinds = append(b.kinds, kind)
-	return scramble(dist.LabelHash("net "+kind) + uint64(nth))
+	b.begun[kind]++
+	return scramble(dist.LabelHash("net "+kind) + b.begun[kind])
 }
 
 // restricted begins a rule that is only for some packets.
@@ -160,7 +155,7 @@ func (n *network) judge(p *Packet, first int) (arrival time.Duration, lost strin
 		case Drop:
 			return 0, cmp.Or(a.Reason, "loss"), copies
 		case Deliver:
-			return n.adjusted(p, i, later(p.At, max(a.Delay, 0))), "", copies
+			return n.adjusted(p, i, lists.Plus(p.At, max(a.Delay, 0))), "", copies
 		}
 	}
 	return n.adjusted(p, len(n.judges), p.At), "", copies
@@ -174,12 +169,4 @@ func (n *network) adjusted(p *Packet, rule int, arrival time.Duration) time.Dura
 		}
 	}
 	return arrival
-}
-
-// later returns t + d, or the last time there is.
-func later(t, d time.Duration) time.Duration {
-	if s := t + d; s >= t {
-		return s
-	}
-	return 1<<63 - 1
 }

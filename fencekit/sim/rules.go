@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/lists"
 )
 
 // Delay delivers every packet after a duration that is drawn for it.
@@ -137,7 +138,7 @@ func (j *reorderJudge) Adjust(p *Packet, arrival time.Duration) time.Duration {
 	if s.Float64() >= j.p {
 		return arrival
 	}
-	return later(arrival, j.extra.Draw(&s))
+	return lists.Plus(arrival, j.extra.Draw(&s))
 }
 
 // Match says which packets a rule is for. What is empty matches all.

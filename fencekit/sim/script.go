@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // Script is what chance decided in a run, as if it had been written by hand: run again with it, the same config comes
@@ -80,21 +82,14 @@ func (s *Script) String() string {
 		fmt.Fprintf(&b, "start %s at %v\n", x.Node, x.At)
 	}
 	for _, x := range s.Messages {
-		fmt.Fprintf(&b, "message %s -> %s #%d ", x.From, x.To, x.Nth)
-		for i, e := range x.Ends {
-			if i > 0 {
-				b.WriteString(", ")
-			}
-			b.WriteString(e.String())
-		}
-		b.WriteByte('\n')
+		fmt.Fprintf(&b, "%s %s\n", x.name(), strings.Join(lists.Map(x.Ends, End.String), ", "))
 	}
 	for _, x := range s.Timers {
 		when := "after " + x.After.String()
 		if x.Never {
 			when = "never"
 		}
-		fmt.Fprintf(&b, "timer %s %s #%d %s\n", x.Node, strconv.Quote(x.Timer), x.Nth, when)
+		fmt.Fprintf(&b, "%s %s\n", x.name(), when)
 	}
 	for _, x := range s.Faults {
 		b.WriteString(x.String() + "\n")
@@ -113,22 +108,23 @@ func (s *Script) wrong(c *Config) []error {
 			add("%s: there is no node %q; must be one of %s", what, name, strings.Join(c.names(), ", "))
 		}
 	}
-	for i, x := range s.Starts {
-		node("start", x.Node)
-		if slices.ContainsFunc(s.Starts[:i], func(y Start) bool { return y.Node == x.Node }) {
-			add("start %s stands there twice", x.Node)
+	seen := map[string]bool{}
+	once := func(what string) {
+		if seen[what] {
+			add("%s stands there twice", what)
 		}
+		seen[what] = true
+	}
+	for _, x := range s.Starts {
+		node("start", x.Node)
+		once("start " + x.Node)
 		if x.At < 0 {
 			add("start %s at %v; must be 0 or later", x.Node, x.At)
 		}
 	}
-	messages := map[string]bool{}
 	for _, x := range s.Messages {
 		what := x.name()
-		if messages[what] {
-			add("%s stands there twice", what)
-		}
-		messages[what] = true
+		once(what)
 		node(what, x.From)
 		node(what, x.To)
 		if x.Nth < 1 || len(x.Ends) == 0 {
@@ -140,13 +136,9 @@ func (s *Script) wrong(c *Config) []error {
 			}
 		}
 	}
-	timers := map[string]bool{}
 	for _, x := range s.Timers {
 		what := x.name()
-		if timers[what] {
-			add("%s stands there twice", what)
-		}
-		timers[what] = true
+		once(what)
 		node(what, x.Node)
 		if x.Nth < 1 || x.After < 0 {
 			add("%s after %v; must have a number from 1 on and not be negative", what, x.After)
@@ -252,28 +244,19 @@ func (j *scriptJudge) fate(p *Packet) *Fate {
 	return nil
 }
 
-// timing is a Timing with its node found.
+// timing is a Timing, and whether the run came to it.
 type timing struct {
 	Timing
-	node NodeID
-	met  bool
-}
-
-func (s *Script) timings(c *Config) []timing {
-	var all []timing
-	for _, x := range s.Timers {
-		all = append(all, timing{Timing: x, node: NodeID(indexOf(c.Nodes, x.Node))})
-	}
-	return all
+	met bool
 }
 
 // scripted returns when a timer runs out that was set just now for the nth time, and false if it never does: as the script has
 // it, or else as the clock did.
 func (w *world) scripted(of NodeID, name string, nth uint64, due time.Duration, ever bool) (time.Duration, bool) {
 	for i := range w.setOnce {
-		if x := &w.setOnce[i]; x.node == of && x.Timer == name && uint64(x.Nth) == nth {
+		if x := &w.setOnce[i]; x.Node == w.nodes[of].name && x.Timer == name && uint64(x.Nth) == nth {
 			x.met = true
-			return later(w.now, x.After), !x.Never
+			return lists.Plus(w.now, x.After), !x.Never
 		}
 	}
 	return due, ever
@@ -300,43 +283,31 @@ func (w *world) unmet(s *Script) (all []string) {
 
 // fates records what becomes of messages. The nil fates records nothing.
 type fates struct {
-	nodes int
-	place [][]int // by link, where in all the message of each number is; -1 if it was not told
-	all   []fate
+	names []string // of the nodes
+	place [][]int  // by link, where in all the message of each number is; -1 if it was not told
+	all   []Fate
 }
-
-type fate struct {
-	from, to NodeID
-	nth      int
-	ends     []End
-}
-
-func newFates(nodes int) *fates { return &fates{nodes: nodes, place: make([][]int, nodes*nodes)} }
 
 // note records the end of a packet, which is an original or the next copy of one.
 func (f *fates) note(p *Packet, after time.Duration, lost string) {
 	if f == nil {
 		return
 	}
-	way := &f.place[int(p.From)*f.nodes+int(p.To)]
+	way := &f.place[int(p.From)*len(f.names)+int(p.To)]
 	for len(*way) < p.Nth {
 		*way = append(*way, -1)
 	}
 	at := &(*way)[p.Nth-1]
 	if *at < 0 {
 		*at = len(f.all)
-		f.all = append(f.all, fate{from: p.From, to: p.To, nth: p.Nth})
+		f.all = append(f.all, Fate{From: f.names[p.From], To: f.names[p.To], Nth: p.Nth})
 	}
-	f.all[*at].ends = append(f.all[*at].ends, End{after, lost})
+	f.all[*at].Ends = append(f.all[*at].Ends, End{after, lost})
 }
 
 // script returns what was recorded, with the config's faults and starts.
 func (f *fates) script(c *Config) *Script {
-	s := &Script{Faults: slices.Clone(c.allFaults())}
-	names := c.names()
-	for _, x := range f.all {
-		s.Messages = append(s.Messages, Fate{names[x.from], names[x.to], x.nth, x.ends})
-	}
+	s := &Script{Messages: f.all, Faults: slices.Clone(c.allFaults())}
 	for _, n := range c.Nodes {
 		if at := c.startOf(n); at != n.StartAt || at != 0 {
 			s.Starts = append(s.Starts, Start{n.Name, at})

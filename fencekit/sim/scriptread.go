@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -186,12 +187,7 @@ func (p *scriptLine) message() Fate {
 func (p *scriptLine) fault() Fault {
 	f := Fault{At: p.duration()}
 	word := p.word("a fault")
-	f.Do = FaultKind(len(faultWords))
-	for i, w := range faultWords {
-		if w == word {
-			f.Do = FaultKind(i)
-		}
-	}
+	f.Do = FaultKind(slices.Index(faultWords[:], word)) // -1 becomes no kind that there is
 	switch f.Do {
 	case CrashFault:
 		f.Node = p.word("a node")

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -102,9 +103,7 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 	}
 	w.schedule(&c)
 	w.endless = c.Endless
-	most := c.MaxEvents
-	most = cmp.Or(most, DefaultMaxEvents)
-	why := w.run(ctx, c.Until, most)
+	why := w.run(ctx, c.Until, cmp.Or(c.MaxEvents, DefaultMaxEvents))
 	if why == ranOut {
 		w.now = w.last
 	}
@@ -285,12 +284,7 @@ func (c *Config) problems() []error {
 }
 
 func indexOf(nodes []Node, name string) int {
-	for i, n := range nodes {
-		if n.Name == name {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(nodes, func(n Node) bool { return n.Name == name })
 }
 
 // wrong lists what is wrong with a fault.
@@ -342,23 +336,20 @@ func (c *Config) wrong(f Fault) []error {
 
 // schedule puts faults and starts into the queue.
 func (w *world) schedule(c *Config) {
-	ids := func(names []string) []NodeID {
-		all := lists.Map(names, func(name string) NodeID { return NodeID(indexOf(c.Nodes, name)) })
-		return all
-	}
+	id := func(name string) NodeID { return NodeID(indexOf(c.Nodes, name)) }
 	for _, f := range c.allFaults() {
-		at := fault{Fault: f, a: ids(f.A), b: ids(f.B)}
+		at := fault{Fault: f, a: lists.Map(f.A, id), b: lists.Map(f.B, id)}
 		if f.Node != "" {
-			at.node = NodeID(indexOf(c.Nodes, f.Node))
+			at.node = id(f.Node)
 		}
 		w.faults = append(w.faults, at)
 		w.queue.push(f.At, item{what: toFault, node: at.node, kind: int32(len(w.faults) - 1)})
 	}
 	if c.Script != nil {
-		w.setOnce = c.Script.timings(c)
+		w.setOnce = lists.Map(c.Script.Timers, func(x Timing) timing { return timing{Timing: x} })
 	}
 	if c.Record {
-		w.net.fates = newFates(len(c.Nodes))
+		w.net.fates = &fates{names: c.names(), place: make([][]int, len(w.net.links))}
 	}
 	for i, n := range c.Nodes {
 		w.queue.push(c.startOf(n), item{what: toStart, node: NodeID(i)})

@@ -2,7 +2,10 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"time"
+
+	"fence/internal/lists"
 )
 
 // telling writes the moves of an execution as a script, move k at k milliseconds.
@@ -21,11 +24,8 @@ type fated struct {
 }
 
 func newTelling(w *world, moves int) *telling {
-	t := &telling{script: &Script{}, end: moves + 1, fates: map[fated]int{}}
-	for i := range w.nodes {
-		t.names = append(t.names, w.nodes[i].name)
-	}
-	return t
+	names := lists.Map(w.nodes, func(n node) string { return n.name })
+	return &telling{script: &Script{}, names: names, end: moves + 1, fates: map[fated]int{}}
 }
 
 func moment(step int) time.Duration { return time.Duration(step) * time.Millisecond }
@@ -69,26 +69,23 @@ func (t *telling) tell(w *world, m move) string {
 // note adds what is under way and not in the script yet, as if it arrived after the end, and what was lost at once.
 func (t *telling) note(w *world) {
 	for _, p := range w.free.lost {
-		key := fated{p.from, p.to, p.nth}
-		if _, ok := t.fates[key]; !ok {
-			t.fates[key] = len(t.script.Messages)
-			t.script.Messages = append(t.script.Messages,
-				Fate{t.names[key.from], t.names[key.to], p.nth, []End{{Lost: "loss"}}})
-		}
+		t.add(p, End{Lost: "loss"})
 	}
-	for i := range w.free.pool {
-		p := &w.free.pool[i]
-		key := fated{p.from, p.to, p.nth}
-		at, ok := t.fates[key]
-		if !ok {
-			at = len(t.script.Messages)
-			t.fates[key] = at
-			t.script.Messages = append(t.script.Messages, Fate{From: t.names[key.from], To: t.names[key.to], Nth: p.nth})
-		}
-		f := &t.script.Messages[at]
-		for len(f.Ends) <= p.copy {
-			f.Ends = append(f.Ends, End{After: moment(t.end - p.sent)})
-		}
+	for _, p := range w.free.pool {
+		t.add(p, End{After: moment(t.end - p.sent)})
+	}
+}
+
+// add gives a message or a copy an end in the script, unless it has one.
+func (t *telling) add(p flight, end End) {
+	key := fated{p.from, p.to, p.nth}
+	if _, ok := t.fates[key]; !ok {
+		t.fates[key] = len(t.script.Messages)
+		t.script.Messages = append(t.script.Messages, Fate{From: t.names[p.from], To: t.names[p.to], Nth: p.nth})
+	}
+	f := &t.script.Messages[t.fates[key]]
+	for len(f.Ends) <= p.copy {
+		f.Ends = append(f.Ends, end)
 	}
 }
 
@@ -96,13 +93,9 @@ func (t *telling) note(w *world) {
 // not.
 func (t *telling) open(w *world) {
 	t.note(w)
-	for i := range w.nodes {
-		started := false
-		for _, s := range t.script.Starts {
-			started = started || s.Node == t.names[i]
-		}
-		if !started {
-			t.script.Starts = append(t.script.Starts, Start{t.names[i], moment(t.end)})
+	for _, name := range t.names {
+		if !slices.ContainsFunc(t.script.Starts, func(s Start) bool { return s.Node == name }) {
+			t.script.Starts = append(t.script.Starts, Start{name, moment(t.end)})
 		}
 	}
 	for _, s := range w.free.sets {

@@ -279,7 +279,9 @@ func (w *world) send(from, to NodeID, m Message, fields []trace.Field) {
 func (w *world) route(p *Packet, it *item, first int) {
 	arrival, lost, copies := w.net.judge(p, first)
 	if lost != "" {
-		w.lose(p, it, lost)
+		w.flying--
+		w.net.fates.note(p, 0, lost)
+		w.drop(it, lost)
 	} else {
 		w.net.fates.note(p, arrival-p.At, "")
 		w.queue.push(arrival, *it)
@@ -293,13 +295,6 @@ func (w *world) route(p *Packet, it *item, first int) {
 		it.copied = true
 		w.route(&further, it, from)
 	}
-}
-
-// lose drops a packet at the sender's end of its way.
-func (w *world) lose(p *Packet, it *item, reason string) {
-	w.flying--
-	w.net.fates.note(p, 0, reason)
-	w.drop(it, reason)
 }
 
 // drop counts and logs a message that no one will receive.
