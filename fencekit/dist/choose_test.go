@@ -116,9 +116,9 @@ func TestRemarks(t *testing.T) {
 		{"time_ms\n14\n12\n13\n", "", "time_ms", ""},
 		{"interval_ms\n1\n2\n3\n4\n", "", "interval_ms", ""},
 	} {
-		r, err := readRecording(strings.NewReader(c.csv), "f.csv", c.column)
+		r, err := ReadTable(strings.NewReader(c.csv), "f.csv", c.column)
 		want := strings.ReplaceAll(c.want, "%s", c.used)
-		if got := r.remark; got != want || r.Column != c.used || err != nil {
+		if got := r.Remark; got != want || r.Column != c.used || err != nil {
 			t.Errorf("%q: got %s, %q and error %v, want %s and %q", c.csv, r.Column, got, err, c.used, want)
 		}
 	}

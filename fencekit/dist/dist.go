@@ -15,12 +15,12 @@ import (
 type Dist struct {
 	_       [0]func() // forbids ==, which would compare mixtures and recordings by address
 	kind    kind
-	forward bool      // clock steps: they go forward
-	lo      int64     // durations: the constant, the low end, the mean or the median, in ns
-	span    uint64    // uniform durations: how many nanoseconds there are to choose from
-	x, y    float64   // shares: the constant, low and high, the mean; both: mean or median in ns or shares, and sigma
-	mix     *mixed    // mixtures
-	rec     *remarked // recordings
+	forward bool    // clock steps: they go forward
+	lo      int64   // durations: the constant, the low end, the mean or the median, in ns
+	span    uint64  // uniform durations: how many nanoseconds there are to choose from
+	x, y    float64 // shares: the constant, low and high, the mean; both: mean or median in ns or shares, and sigma
+	mix     *mixed  // mixtures
+	rec     *Source // recordings
 }
 
 type kind uint8
@@ -122,7 +122,7 @@ func Mixture(parts ...Part) (Dist, error) { return prefixed(newMixture(parts)) }
 
 // Empirical returns the distribution that draws one of the recording's durations, each as likely as the next. It
 // keeps a copy. A recording without a name, without durations, or with a negative one is an error.
-func Empirical(r Recording) (Dist, error) { return prefixed(newEmpirical(remarked{Recording: r})) }
+func Empirical(r Recording) (Dist, error) { return prefixed(newEmpirical(Source{Recording: r})) }
 
 func newConstant(d time.Duration) (Dist, error) {
 	return Dist{lo: int64(d)}, notNegative("constant: value", d)
@@ -241,7 +241,7 @@ func (m *mixed) kind() (kind, error) {
 	return mixture, nil
 }
 
-func newEmpirical(r remarked) (Dist, error) {
+func newEmpirical(r Source) (Dist, error) {
 	if r.Name == "" {
 		return Dist{}, errors.New("empirical: the recording has no name, want that of its file")
 	}
@@ -460,8 +460,8 @@ func (d Dist) Recordings() (out []Recording) {
 
 // Remarks says what was assumed in reading the recordings that d draws from, and what may be wrong about them.
 func (d Dist) Remarks() (out []string) {
-	if d.kind == empirical && d.rec.remark != "" {
-		return []string{d.rec.remark}
+	if d.kind == empirical && d.rec.Remark != "" {
+		return []string{d.rec.Remark}
 	}
 	if d.mix != nil {
 		for _, c := range d.mix.parts {
@@ -492,7 +492,7 @@ func (d Dist) Equal(e Dist) bool {
 		})
 	case empirical:
 		return d.rec.Name == e.rec.Name && d.rec.Column == e.rec.Column && d.rec.Recorded == e.rec.Recorded &&
-			slices.Equal(d.rec.Durations, e.rec.Durations) && slices.Equal(d.rec.steps, e.rec.steps)
+			slices.Equal(d.rec.Durations, e.rec.Durations) && slices.Equal(d.rec.Steps, e.rec.Steps)
 	}
 	return true
 }

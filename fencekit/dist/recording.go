@@ -18,13 +18,6 @@ type Recording struct {
 	Recorded  time.Duration   // running time over which they were observed; 0 when unknown
 }
 
-// remarked is a recording as it was read. The remark is no field of [Recording], which programs write without names of fields.
-type remarked struct {
-	Recording
-	remark string
-	steps  []time.Duration // of the log of a time daemon: the durations with their signs
-}
-
 // Rate returns the events per running second: the number of durations over the time recorded, 0 when that is
 // unknown.
 func (r Recording) Rate() float64 {
@@ -48,31 +41,25 @@ func (r Recording) Rate() float64 {
 // It is an error when the rows are the buckets of a histogram, when there is no header, no duration, no such column, several of
 // which any may be meant, or a cell that is not a duration from 0 up to the largest; the error then names file, line and column.
 func ReadRecording(r io.Reader, name, column string) (Recording, error) {
-	rec, err := readRecording(r, name, column)
+	rec, err := ReadTable(r, name, column)
 	if err != nil {
 		return Recording{}, pkg.Errorf("%w", err)
 	}
 	return rec.Recording, nil
 }
 
-func readRecording(r io.Reader, name, column string) (remarked, error) {
-	rec, err := readTable(r, name, strings.TrimSpace(column))
-	if err != nil {
-		return remarked{}, fmt.Errorf("recording: %w", err)
-	}
-	return rec, nil
-}
-
-// readTable reads a recording from CSV or TSV.
-func readTable(r io.Reader, name, column string) (remarked, error) {
+// ReadTable is [ReadRecording] for a [Parser]: it keeps the remark.
+func ReadTable(r io.Reader, name, column string) (Source, error) {
 	rec := Recording{Name: name}
-	t, err := sheet.Read(r, name, sheet.Options{Column: column, Comment: rec.ReadComment})
-	if err != nil {
-		return remarked{}, err
+	t, err := sheet.Read(r, name, sheet.Options{Column: strings.TrimSpace(column), Comment: rec.ReadComment})
+	if err == nil {
+		rec.Column = t.Column
+		rec.Durations, err = t.Singly()
 	}
-	rec.Column = t.Column
-	rec.Durations, err = t.Singly()
-	return remarked{Recording: rec, remark: t.Remark}, err
+	if err != nil {
+		return Source{}, fmt.Errorf("recording: %w", err)
+	}
+	return Source{Recording: rec, Remark: t.Remark}, nil
 }
 
 // ReadComment sets Recorded from a comment such as "recorded: 600s", given without its #. It ignores other comments.

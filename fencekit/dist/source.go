@@ -32,19 +32,13 @@ func (p Parser) Parse(text string) (Dist, error) {
 	return (&parser{Parser: p, text: text}).all()
 }
 
-// ReadTable is [ReadRecording] for a [Parser]: it keeps the remark.
-func ReadTable(r io.Reader, name, column string) (Source, error) {
-	rec, err := readRecording(r, name, column)
-	return Source{Recording: rec.Recording, Remark: rec.remark}, err
-}
-
-func (p *parser) recording(name, column string) (remarked, error) {
+func (p *parser) recording(name, column string) (Source, error) {
 	if p.Open == nil {
-		return remarked{}, fmt.Errorf("file %s cannot be read: no files can be opened here", name)
+		return Source{}, fmt.Errorf("file %s cannot be read: no files can be opened here", name)
 	}
 	f, err := p.Open(name)
 	if err != nil {
-		return remarked{}, err
+		return Source{}, err
 	}
 	s, err := p.Read(f, name, column)
 	switch {
@@ -53,5 +47,5 @@ func (p *parser) recording(name, column string) (remarked, error) {
 	case p.Steps && s.Column == "jump_ms": // in the tables of "fence clock" a positive jump goes forward
 		s.Remark = name + ": the values of jump_ms count as steps back; if they went forward, write forward(file(...))"
 	}
-	return remarked{Recording: s.Recording, remark: s.Remark, steps: s.Steps}, errors.Join(err, f.Close())
+	return s, errors.Join(err, f.Close())
 }

@@ -12,8 +12,8 @@ func (d *Dist) DrawStep(s *Stream) time.Duration {
 		return d.Draw(s)
 	case d.kind == mixture:
 		return d.mix.choose(s.Uint64()).DrawStep(s)
-	case d.kind == empirical && d.rec.steps != nil:
-		return d.rec.steps[s.Uint64n(uint64(len(d.rec.steps)))]
+	case d.kind == empirical && d.rec.Steps != nil:
+		return d.rec.Steps[s.Uint64n(uint64(len(d.rec.Steps)))]
 	}
 	return -d.Draw(s)
 }
