@@ -38,9 +38,7 @@ func Chrome(w io.Writer, l *trace.Log) error {
 			return err
 		}
 		c := &chrome{l: l, post: postOf(l, o), pids: map[string]int{}, tids: map[thread]int{}}
-		if first := l.Events[0].At; first < 0 {
-			c.origin = first
-		}
+		c.origin = min(0, l.Events[0].At)
 		c.processes()
 		c.events()
 		fmt.Fprintf(out, "{\"displayTimeUnit\":\"ms\",\"otherData\":%s,\"traceEvents\":[\n", c.about())
@@ -78,12 +76,8 @@ func threadOf(e *trace.Event) thread { return thread{e.Actor, e.First("thread")}
 // processes numbers processes and threads, names them, and draws the spans.
 func (c *chrome) processes() {
 	threads, stretches := map[string][]thread{}, map[string][]span{}
-	seen := map[thread]bool{}
-	for i := range c.l.Events {
-		if t := threadOf(&c.l.Events[i]); !seen[t] {
-			seen[t] = true
-			threads[t.actor] = append(threads[t.actor], t)
-		}
+	for _, t := range lists.Distinct(lists.Map(c.l.Events, func(e trace.Event) thread { return threadOf(&e) })) {
+		threads[t.actor] = append(threads[t.actor], t)
 	}
 	for _, s := range spansOf(c.l) {
 		stretches[s.Actor] = append(stretches[s.Actor], s)
@@ -96,7 +90,7 @@ func (c *chrome) processes() {
 		for _, t := range threads[a.Name] {
 			tid++
 			c.tids[t] = tid
-			c.thread(i+1, tid, map[bool]string{true: "steps", false: t.name}[t.name == ""])
+			c.thread(i+1, tid, cmp.Or(t.name, "steps"))
 		}
 		tid += c.tracks(stretches[a.Name], i+1, tid)
 	}

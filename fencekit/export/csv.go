@@ -84,28 +84,19 @@ func columnsOf(l *trace.Log) *columns {
 
 // row writes the cells of an event.
 func (t *columns) row(out *bufio.Writer, e *trace.Event) {
+	cells := make([]string, len(t.names))
 	own := [ownColumns]string{strconv.Itoa(e.Seq), trace.D("", e.At).Value, trace.D("", e.Clock).Value, e.Actor, string(e.Kind)}
-	values, given := make([]string, len(t.names)), make([]bool, len(t.names))
-	for _, f := range e.Fields {
-		values[t.place[f.Key]], given[t.place[f.Key]] = f.Value, true
+	for i, value := range own {
+		cells[i] = table.Field(value, ',')
 	}
-	t.line(out, func(i int) (string, bool) {
-		if i < ownColumns {
-			return own[i], true
-		}
-		return values[i], given[i]
-	})
-}
-
-// line writes one line of cells.
-func (t *columns) line(out *bufio.Writer, cell func(i int) (value string, given bool)) {
-	for i := range t.names {
+	for _, f := range e.Fields {
+		cells[t.place[f.Key]] = table.Field(f.Value, ',')
+	}
+	for i, cell := range cells {
 		if i > 0 {
 			out.WriteByte(',')
 		}
-		if value, given := cell(i); given {
-			out.WriteString(table.Field(value, ','))
-		}
+		out.WriteString(cell)
 	}
 	out.WriteByte('\n')
 }

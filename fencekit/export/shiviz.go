@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
@@ -91,10 +92,4 @@ func appendClock(b []byte, quotedHosts []string, v logical.Sparse) []byte {
 }
 
 // quote returns a string in JSON, in which <, > and & are escaped too.
-func quote(s string) string {
-	b, err := json.Marshal(s)
-	if err != nil {
-		panic("export: a string has no JSON: " + err.Error()) // every string has one
-	}
-	return string(b)
-}
+func quote(s string) string { return string(frame.Must(json.Marshal(s))) }
