@@ -26,11 +26,9 @@ func Contradictions(o *logical.Order) []string {
 
 // subject says what an event is the start or the end of.
 func subject(e *trace.Event) string {
-	kind, _ := e.Get("type")
-	switch {
+	switch kind := e.First("type"); {
 	case e.Kind == trace.KindLocal:
-		text, _ := e.Get("text")
-		return fmt.Sprintf("%s in %s comes", text, name(e))
+		return fmt.Sprintf("%s in %s comes", e.First("text"), name(e))
 	case e.Kind == trace.KindEnd, e.Kind == trace.KindRecv && (kind == "reply" || kind == "link"):
 		return name(e) + " ends"
 	}
@@ -39,11 +37,9 @@ func subject(e *trace.Event) string {
 
 // cause says what the earlier event of a step is to the later one.
 func cause(from, to *trace.Event, why logical.Reason) string {
-	kind, _ := to.Get("type")
-	switch {
+	switch kind := to.First("type"); {
 	case why == logical.ByProgram && from.Kind == trace.KindLocal:
-		text, _ := from.Get("text")
-		return text + ", which precedes it in the span"
+		return from.First("text") + ", which precedes it in the span"
 	case why == logical.ByProgram:
 		return "it starts"
 	case kind == "reply":
@@ -59,7 +55,4 @@ func cause(from, to *trace.Event, why logical.Reason) string {
 }
 
 // name names the span of an event.
-func name(e *trace.Event) string {
-	thread, _ := e.Get("thread")
-	return thread + " of " + e.Actor
-}
+func name(e *trace.Event) string { return e.First("thread") + " of " + e.Actor }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 	"fence/internal/textfile"
@@ -134,10 +135,7 @@ func afters(starts, ends []*span) []trace.Field {
 // join adds the order between spans.
 func (b *builder) join() {
 	for _, s := range b.spans {
-		for _, m := range s.in {
-			b.edge(m.sent, m.received)
-		}
-		for _, m := range s.back {
+		for _, m := range slices.Concat(s.in, s.back) {
 			b.edge(m.sent, m.received)
 		}
 		for _, c := range s.after {
@@ -244,7 +242,8 @@ func (q *queue) Pop() any {
 func (b *builder) write(order []int) *trace.Log {
 	zero := b.steps[order[0]].at
 	l := &trace.Log{Header: b.header(zero)}
-	lines := b.linesDiffer()
+	// Lines tell spans apart only if each begins in one of its own.
+	lines := len(lists.Distinct(lists.Map(b.spans, func(s *span) int { return s.line }))) == len(b.spans)
 	messages := 0
 	shown := map[clock]bool{}
 	for _, i := range order {
@@ -288,18 +287,6 @@ func (b *builder) write(order []int) *trace.Log {
 	return l
 }
 
-// linesDiffer reports whether each span begins in a line of its own, so that lines tell them apart.
-func (b *builder) linesDiffer() bool {
-	seen := map[int]bool{}
-	for _, s := range b.spans {
-		if seen[s.line] {
-			return false
-		}
-		seen[s.line] = true
-	}
-	return true
-}
-
 // header says what the log was read from. The time that its labels count from is that of the earliest event, by its
 // label as it is shown.
 func (b *builder) header(zero int64) trace.Header {
@@ -315,20 +302,13 @@ func (b *builder) header(zero int64) trace.Header {
 		Zero   string    `json:"zero"`
 		Shifts []shifted `json:"shifts,omitempty"`
 	}{Source: strings.Join(b.sources, ", "), Spans: len(b.spans), Zero: time.Unix(0, zero).UTC().Format(time.RFC3339Nano)}
-	traces := map[string]bool{}
-	for _, s := range b.spans {
-		traces[s.trace] = true
-	}
-	params.Traces = len(traces)
+	params.Traces = len(lists.Distinct(lists.Map(b.spans, func(s *span) string { return s.trace })))
 	for _, s := range b.clocks {
 		if s.by > 0 && !s.loose {
 			params.Shifts = append(params.Shifts, shifted{s.service, s.host, float64(s.by) / 1e6})
 		}
 	}
-	text, err := json.Marshal(params)
-	if err != nil {
-		panic("spans: parameters have no JSON: " + err.Error()) // they are texts and numbers
-	}
+	text := frame.Must(json.Marshal(params)) // they are texts and numbers
 	return trace.Header{Program: trace.Program, Family: Family, Params: text, Remarks: b.oddities()}
 }
 

@@ -42,14 +42,7 @@ func (b *builder) findShifts() {
 	}
 	b.constrain()
 	callersFirst, _ := lists.Topological(b.spans, (*span).causes) // cycles are broken by now
-	var order []*shift
-	seen := map[clock]bool{}
-	for _, s := range callersFirst {
-		if !seen[s.clock] {
-			seen[s.clock], order = true, append(order, b.shifts[s.clock])
-		}
-	}
-	settle(order)
+	settle(lists.Distinct(lists.Map(callersFirst, func(s *span) *shift { return b.shifts[s.clock] })))
 	for _, by := range b.clocks {
 		if by.loose {
 			by.by = 0 // its spans are not placed yet
