@@ -1,6 +1,10 @@
 package logical
 
-import "slices"
+import (
+	"slices"
+
+	"fence/internal/lists"
+)
 
 // Closure is happens-before written out: for each pair of events, whether there is a way along edges. It is computed as
 // slowly and plainly as can be (S. Warshall, JACM 9(1), 1962), in time cubic and memory quadratic in the number of events,
@@ -35,11 +39,5 @@ func (c *Closure) HappenedBefore(a, b int) bool { return c.reach[a][b] }
 
 // Row returns the events that a happened before, ascending.
 func (c *Closure) Row(a int) []int {
-	var all []int
-	for b, before := range c.reach[a] {
-		if before {
-			all = append(all, b)
-		}
-	}
-	return slices.Clip(all)
+	return slices.Clip(lists.Where(lists.UpTo(len(c.reach)), func(b int) bool { return c.reach[a][b] }))
 }

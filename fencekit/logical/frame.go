@@ -16,10 +16,7 @@ func (o *Order) Frame() (frame.Frame, error) { return o.FrameOf(o.VectorTexts())
 func (o *Order) FrameOf(vectors []string) (frame.Frame, error) {
 	events := o.which(o.Has)
 	field := func(key string) frame.Column {
-		return frame.ColumnOf(key, events, func(e int) string {
-			v, _ := o.log.Events[e].Get(key)
-			return v
-		})
+		return frame.ColumnOf(key, events, func(e int) string { return o.log.Events[e].First(key) })
 	}
 	millis := func(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 	return frame.New(

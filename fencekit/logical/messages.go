@@ -123,22 +123,18 @@ func (p *post) begins(msg string) int {
 // two ends of them: a grant answers the last request of whom it is to, and a belief begins with the grant of its token. It
 // reports whether the event is such an end.
 func (p *post) claims(i int, e *trace.Event) bool {
-	field := func(key string) string {
-		v, _ := e.Get(key)
-		return v
-	}
 	switch e.Kind {
 	case trace.KindRequest:
-		p.asked[claim{by: e.Actor, lock: field("lock")}] = i
+		p.asked[claim{by: e.Actor, lock: e.First("lock")}] = i
 	case trace.KindGrant:
-		request := claim{by: field("to"), lock: field("lock")}
+		request := claim{by: e.First("to"), lock: e.First("lock")}
 		if from, ok := p.asked[request]; ok {
 			p.link(from, i)
 			delete(p.asked, request)
 		}
-		p.leases[claim{field("to"), field("lock"), field("token")}] = i
+		p.leases[claim{e.First("to"), e.First("lock"), e.First("token")}] = i
 	case trace.KindBegin:
-		if from, ok := p.leases[claim{e.Actor, field("lock"), field("token")}]; ok {
+		if from, ok := p.leases[claim{e.Actor, e.First("lock"), e.First("token")}]; ok {
 			p.link(from, i)
 		}
 	default:
@@ -232,7 +228,7 @@ func (p *post) receive(i int, msg string) {
 // untold remarks that a receipt has no send, and why.
 func (p *post) untold(i int, msg string) {
 	e := &p.log.Events[i]
-	from, _ := e.Get("from")
+	from := e.First("from")
 	why := "whose sending the log does not tell"
 	for _, s := range p.sends[msg] {
 		sender := &p.log.Events[s]
@@ -321,7 +317,7 @@ func (p *post) deliver(i int, msg string) {
 // sendOf returns the send that a receipt is of, or -1.
 func (p *post) sendOf(i int, msg string) int {
 	e := &p.log.Events[i]
-	from, _ := e.Get("from")
+	from := e.First("from")
 	sends := p.sends[msg]
 	switch {
 	case len(sends) == 0:

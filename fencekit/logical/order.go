@@ -160,7 +160,7 @@ func (o *Order) findChains() {
 		if o.chain[i] = -1; slices.Contains(outside, e.Kind) {
 			continue
 		}
-		c := chainOf(e)
+		c := Chain{e.Actor, e.First("thread")}
 		n, ok := numbers[c]
 		if !ok {
 			n = len(found)
@@ -188,11 +188,6 @@ func (o *Order) findChains() {
 			o.chain[i] = places[n]
 		}
 	}
-}
-
-func chainOf(e *trace.Event) Chain {
-	thread, _ := e.Get("thread")
-	return Chain{e.Actor, thread}
 }
 
 // ofWrites are the kinds whose id is the name of a write, which several events may be about.

@@ -68,20 +68,16 @@ func (o *Order) shortest(a, b int, across bool) []int {
 			}
 		}
 		if _, found := next[stop{a, true}]; found {
-			break
+			var path []int
+			for at := (stop{a, true}); at.event >= 0; at = next[at] {
+				path = append(path, at.event)
+			}
+			return path
 		}
 		slices.SortFunc(further, func(x, y stop) int { return x.event - y.event })
 		ring = further
 	}
-	at, found := stop{a, true}, false
-	if _, found = next[at]; !found {
-		return nil
-	}
-	var path []int
-	for ; at.event >= 0; at = next[at] {
-		path = append(path, at.event)
-	}
-	return path
+	return nil
 }
 
 // Why returns the answer to "why did this happen?": a way to e, along edges, from an event that has no cause in the log.

@@ -93,14 +93,6 @@ func newStampCheck(o *Order, participants []string) (*stampCheck, error) {
 	return c, nil
 }
 
-// components says how many components a vector has.
-func components(v Vector) string {
-	if len(v) == 1 {
-		return "1 component"
-	}
-	return fmt.Sprintf("%d components", len(v))
-}
-
 // read reads one stated stamp.
 func (c *stampCheck) read(e int, field, text string) error {
 	if field == "lamport" {
@@ -112,15 +104,15 @@ func (c *stampCheck) read(e int, field, text string) error {
 		return nil
 	}
 	v, err := ParseVector(text)
-	switch {
+	switch has := lists.Several(len(v), "component"); {
 	case err != nil:
 		return c.errorf(e, field, "%w", err)
 	case c.first >= 0 && len(v) != len(c.names):
 		return c.errorf(e, field, "%s has %s; must have %d, as %s has",
-			textfile.Clip(v.String()), components(v), len(c.names), c.log.Events[c.first].Place())
+			textfile.Clip(v.String()), has, len(c.names), c.log.Events[c.first].Place())
 	case len(v) != len(c.names):
 		return c.errorf(e, field, "%s has %s; must have %d, one for each of %s",
-			textfile.Clip(v.String()), components(v), len(c.names), textfile.Clip(strings.Join(c.names, ", ")))
+			textfile.Clip(v.String()), has, len(c.names), textfile.Clip(strings.Join(c.names, ", ")))
 	case c.first < 0:
 		c.first = e
 	}
