@@ -61,17 +61,14 @@ func compared(e Experiment, what string) group {
 // in it. Progress counts over all groups. When ctx is done the rows are those of the trials done, and the error is
 // *Interrupted.
 func run(ctx context.Context, groups []group) (rows []row, of [][2]int, err error) {
-	for i := range groups {
-		if err := groups[i].e.Validate(); err != nil {
+	total, done := 0, 0
+	for _, g := range groups {
+		if err := g.e.Validate(); err != nil {
 			return nil, nil, err
 		}
+		total += g.e.Trials
 	}
-	total, done := 0, 0
-	for i := range groups {
-		total += groups[i].e.Trials
-	}
-	for i := range groups {
-		g := groups[i]
+	for i, g := range groups {
 		if report := g.e.Progress; report != nil {
 			before := done
 			g.e.Progress = func(d, _ int) { report(before+d, total) }
@@ -198,18 +195,13 @@ func MarginSweep(ctx context.Context, e Experiment, margins []time.Duration) (fr
 }
 
 // checking returns the postures that check.
-func checking(postures []lease.Posture) (out []lease.Posture, err error) {
+func checking(postures []lease.Posture) ([]lease.Posture, error) {
 	if len(postures) == 0 {
 		return []lease.Posture{lease.Check}, nil
 	}
-	var names []string
-	for _, p := range postures {
-		names = append(names, p.Name)
-		if p.Check {
-			out = append(out, p)
-		}
-	}
+	out := lists.Where(postures, func(p lease.Posture) bool { return p.Check })
 	if out == nil {
+		names := lists.Map(postures, func(p lease.Posture) string { return p.Name })
 		return nil, pkg.Errorf("margin: none of the postures checks: %s", strings.Join(names, ", "))
 	}
 	return out, nil

@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
+	"fence/internal/lists"
 )
 
 // ControlTrials is the number of seeds of the published control.
@@ -36,11 +37,7 @@ func Control(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err = e.interrupted(ctx, n, err); err != nil && n == 0 {
 		return frame.Frame{}, err
 	}
-	f, bad := controlFrame(sums, &e, int64(n))
-	if bad != nil {
-		return frame.Frame{}, bad
-	}
-	return f.WithCaption(e.caption(err)), err
+	return controlFrame(sums, &e, int64(n)).WithCaption(e.caption(err)), err
 }
 
 // control is what one posture's runs add up to.
@@ -70,14 +67,9 @@ func (e *Experiment) controller() func(int, *controls) {
 			if k == 0 {
 				first, firstRun = c, t
 			}
-			one := control{moments: c[lease.BothHeld], ns: c[lease.BothHeldTime]}
-			if c[lease.BothHeldTime] != first[lease.BothHeldTime] {
-				one.seeds = 1
-			}
-			if !same(t, firstRun) {
-				one.schedules = 1
-			}
-			all[k].add(one)
+			all[k].add(control{moments: c[lease.BothHeld], ns: c[lease.BothHeldTime],
+				seeds:     lists.One[int64](c[lease.BothHeldTime] != first[lease.BothHeldTime]),
+				schedules: lists.One[int64](!same(t, firstRun))})
 		}
 	}
 }
@@ -87,11 +79,11 @@ func same(a, b *lease.Timeline) bool {
 	return slices.Equal(a.Grants, b.Grants) && slices.Equal(a.Writes, b.Writes)
 }
 
-func controlFrame(c controls, e *Experiment, trials int64) (frame.Frame, error) {
+func controlFrame(c controls, e *Experiment, trials int64) frame.Frame {
 	whole := func(name string, meta frame.Meta, of func(control) int64) frame.Column {
 		return frame.ColumnOf(name, c, of).WithMeta(meta)
 	}
-	return frame.New(
+	return frame.Must(frame.New(
 		frame.ColumnOf("posture", e.Postures, func(p lease.Posture) string { return p.Name }).WithMeta(sums[0].meta),
 		whole("trials", sums[1].meta, func(control) int64 { return trials }),
 		whole("seeds_differing", leads["seeds_differing"], func(k control) int64 { return k.seeds }),
@@ -101,5 +93,5 @@ func controlFrame(c controls, e *Experiment, trials int64) (frame.Frame, error) 
 			WithMeta(summed(lease.BothHeldTime)),
 		frame.ColumnOf("identical", c, func(k control) bool { return k.seeds == 0 && k.schedules == 0 }).
 			WithMeta(leads["identical"]),
-	)
+	))
 }

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // Describe says in a line what was run: trials, seeds, the parameters that are not the published ones, and the
@@ -110,14 +111,12 @@ func shares(experiments []Experiment) string {
 		if work.Max() > 20*work.Mean() { // a long tail, whose end says nothing
 			text = fmt.Sprintf("%v on average at %v", work.Mean(), p.Lease)
 		}
-		if !slices.Contains(lengths, text) {
-			lengths = append(lengths, text)
-		}
+		lengths = append(lengths, text)
 	}
 	if lengths == nil {
 		return ""
 	}
-	return "work is a share of the lease: " + some(lengths)
+	return "work is a share of the lease: " + some(lists.Distinct(lengths))
 }
 
 func grouped(n int) string { return frame.Grouped(int64(n)) }

@@ -45,10 +45,7 @@ func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error
 	if done == nil && err != nil {
 		return frame.Frame{}, err
 	}
-	f, bad := driftFrame(rows, done, of)
-	if bad != nil {
-		return frame.Frame{}, bad
-	}
+	f := driftFrame(rows, done, of)
 	published := lease.Default()
 	e.Params.Sources, e.Params.Drift, e.Params.Margin = published.Sources, published.Drift, published.Margin
 	return f.WithCaption(e.caption(err) + "; every row sets its own sources, drift and margin"), err
@@ -125,7 +122,7 @@ func overRate(name, meaning string, of func(interval.Interval) float64) column {
 	return newColumn(name, meta, func(r row) float64 { return of(r.perTrial(lease.MarginsCancelled, 1)) })
 }
 
-func driftFrame(kinds []driftRow, rows []row, of [][2]int) (frame.Frame, error) {
+func driftFrame(kinds []driftRow, rows []row, of [][2]int) frame.Frame {
 	cols := []frame.Column{
 		frame.ColumnOf("sources", of, func(at [2]int) string { return kinds[at[0]].e.Params.Sources.String() }),
 		frame.ColumnOf("drift_ppm", of, func(at [2]int) float64 { return kinds[at[0]].e.Params.Drift }),
@@ -142,5 +139,5 @@ func driftFrame(kinds []driftRow, rows []row, of [][2]int) (frame.Frame, error) 
 	for i := range sentOver {
 		cols = append(cols, sentOver[i].of(rows))
 	}
-	return frame.New(cols...)
+	return frame.Must(frame.New(cols...))
 }

@@ -63,8 +63,22 @@ type fate struct {
 	w       *lease.Write
 	fate    lease.Fate
 	over    *lease.Write // whose value it met, nil for none
+	overAt  int          // its place among the writes
 	highest int64        // the highest token applied before
 	lost    bool         // it replaced what another client wrote after its read
+}
+
+// noteFates returns an observer that appends what becomes of each write.
+func noteFates(all *[]fate) lease.Observer {
+	var held fate // what the next write meets
+	return func(w *lease.Write, v lease.Fate, after *lease.Resource) {
+		held.w, held.fate = w, v
+		*all = append(*all, held)
+		held.highest = after.Highest()
+		if v == lease.IsApplied {
+			held.over, held.overAt = w, len(*all)-1
+		}
+	}
 }
 
 func (f *fate) met() bool { return f.over != nil && f.over.Client != f.w.Client }
@@ -92,25 +106,13 @@ func newNarrator(s *lease.Schedule, posture lease.Posture) (*narrator, error) {
 		return nil, err
 	}
 	n := &narrator{s: s, posture: posture, t: lease.Serve(s, posture.Check), log: log, names: map[string]int{}}
-	applied := []int32{0}         // after so many writes
-	var value, nth = -1, int32(0) // the write that left the value held, and how many had been applied with it
-	highest := int64(0)
-	lease.Fates(n.t, posture, s.Params.Margin, func(w *lease.Write, v lease.Fate, after *lease.Resource) {
-		f := fate{w: w, fate: v, highest: highest}
-		if value >= 0 {
-			f.over = n.fates[value].w
-		}
-		count := applied[len(applied)-1]
-		if v == lease.IsApplied {
-			saw := applied[n.t.Grants[w.Grant].WritesBefore]
-			f.lost = s.Params.ReadModifyWrite && f.met() && nth > saw
-			count++
-			value, nth = len(n.fates), count
-		}
-		highest = after.Highest()
-		n.names[lease.WriteID(&n.t.Grants[w.Grant], w.Index)] = len(n.fates)
-		applied, n.fates = append(applied, count), append(n.fates, f)
-	})
+	lease.Fates(n.t, posture, s.Params.Margin, noteFates(&n.fates))
+	for i := range n.fates {
+		f := &n.fates[i]
+		g := &n.t.Grants[f.w.Grant]
+		f.lost = s.Params.ReadModifyWrite && f.applied() && f.met() && f.overAt >= int(g.WritesBefore)
+		n.names[lease.WriteID(g, f.w.Index)] = i
+	}
 	return n, nil
 }
 
@@ -154,7 +156,9 @@ func (n *narrator) tell(at int32) Story {
 				n.granted(at)
 			}
 		case !inside && begins >= g.Attempt && (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused):
-			n.late(e, g, hold)
+			if strings.HasPrefix(e.First("id"), hold+".") { // an early release leaves its own writes to arrive later
+				n.arrives(e, hold)
+			}
 		case !inside:
 		case mine && e.Kind == trace.KindEnd:
 			inside = false
@@ -162,7 +166,7 @@ func (n *narrator) tell(at int32) Story {
 		case mine:
 			n.own(e, g)
 		case e.Kind == trace.KindApplied || e.Kind == trace.KindRefused:
-			n.arrives(e, g, hold)
+			n.arrives(e, hold)
 		default:
 			n.service(e, at)
 		}
@@ -307,15 +311,8 @@ func (n *narrator) believers(at time.Duration) string {
 	return lists.Said(names, "and") + " all"
 }
 
-// late tells of the hold's own writes that arrive after it let go, as an early release leaves them.
-func (n *narrator) late(e trace.Event, g *lease.Grant, hold string) {
-	if id, _ := e.Get("id"); strings.HasPrefix(id, hold+".") {
-		n.arrives(e, g, hold)
-	}
-}
-
 // arrives tells a write's arrival at the resource: at length if it is the hold's own.
-func (n *narrator) arrives(e trace.Event, g *lease.Grant, hold string) {
+func (n *narrator) arrives(e trace.Event, hold string) {
 	id, _ := e.Get("id")
 	i, ok := n.names[id]
 	if !ok {

@@ -2,10 +2,12 @@ package fencekit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/lease"
+	"fence/internal/lists"
 )
 
 // Phenomenon is something that a run may show and that a reader wants to see once: [Pick] finds the seed that shows it
@@ -49,22 +51,15 @@ var phenomena = [...]struct {
 
 // Phenomena returns all phenomena, in the order in which help shows them.
 func Phenomena() []Phenomenon {
-	all := make([]Phenomenon, len(phenomena))
-	for i := range all {
-		all[i] = Phenomenon(i)
-	}
-	return all
+	return lists.Map(lists.UpTo(len(phenomena)), func(i int) Phenomenon { return Phenomenon(i) })
 }
 
 // ParsePhenomenon finds a phenomenon by its name: destroyed, overlap, cancelled, window, delay, same-token or
 // lone-delay. The error for another word lists them and names the nearest.
 func ParsePhenomenon(name string) (Phenomenon, error) {
-	var known []string
-	for i := range phenomena {
-		if phenomena[i].name == strings.TrimSpace(name) {
-			return Phenomenon(i), nil
-		}
-		known = append(known, phenomena[i].name)
+	known := lists.Map(Phenomena(), Phenomenon.String)
+	if i := slices.Index(known, strings.TrimSpace(name)); i >= 0 {
+		return Phenomenon(i), nil
 	}
 	return 0, unknown("phenomenon", "phenomena", name, known)
 }
@@ -105,17 +100,7 @@ type judgedRun struct {
 // runUnder runs a seed. What it returns is overwritten by the runner's next run.
 func runUnder(r *lease.Runner, seed uint64, posture lease.Posture) *judgedRun {
 	x := &judgedRun{}
-	value := -1
-	x.timeline, _ = r.Run(seed, posture, func(w *lease.Write, v lease.Fate, after *lease.Resource) {
-		f := fate{w: w, fate: v}
-		if value >= 0 {
-			f.over = x.fates[value].w
-		}
-		if v == lease.IsApplied {
-			value = len(x.fates)
-		}
-		x.fates = append(x.fates, f)
-	})
+	x.timeline, _ = r.Run(seed, posture, noteFates(&x.fates))
 	x.schedule = x.timeline.Schedule
 	x.params = x.schedule.Params
 	return x

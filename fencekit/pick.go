@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
+	"fence/internal/lists"
 )
 
 // Picked is where a phenomenon is seen best.
@@ -144,11 +145,7 @@ func (f *found) weigh(x *judgedRun, all []sight, p Phenomenon) {
 	from := max(0, f.from-x.params.Lease) / unit * unit
 	to := min(x.params.Horizon, (f.to+x.params.Lease+unit-1)/unit*unit)
 	f.window = [2]time.Duration{from, to}
-	for _, s := range all {
-		if s.at != f.at && from <= s.at && s.at < to {
-			f.others++
-		}
-	}
+	f.others = lists.Count(all, func(s sight) bool { return s.at != f.at && from <= s.at && s.at < to })
 	f.rest = x.restIn(&f.sight, from, to)
 	length := to - from
 	f.cost = int64(costLease*float64(length)/float64(x.params.Lease)) + costMark*int64(f.rest) + costOther*int64(f.others)
@@ -211,11 +208,7 @@ func (e *Experiment) picked(p Phenomenon, f *found, note string) Picked {
 	g := x.timeline.Grants[f.hold]
 	out := Picked{Phenomenon: p, Seed: f.seed, Params: e.Params, From: f.window[0], To: f.window[1], At: f.at,
 		Client: g.Client, Attempt: g.Attempt, Why: x.why(p, f), Note: note, Cost: f.cost}
-	for _, posture := range lease.Postures() {
-		if showsAlike(r, p, posture, f, &g) {
-			out.Postures = append(out.Postures, posture)
-		}
-	}
+	out.Postures = lists.Where(lease.Postures(), func(q lease.Posture) bool { return showsAlike(r, p, q, f, &g) })
 	return out
 }
 
@@ -283,20 +276,19 @@ func left(remaining time.Duration) string {
 	return fmt.Sprintf("it was over %s before", span(-remaining))
 }
 
-// companions are what more of a phenomenon is called.
-var companions = map[Phenomenon][2]string{Destroyed: {"write", "writes"}, Overlap: {"overlap", "overlaps"},
-	Cancelled: {"check", "checks"}, PauseWindow: {"pause", "pauses"}, WireDelay: {"delay", "delays"},
-	SameToken: {"write", "writes"}, LoneDelay: {"delay", "delays"}}
+// companions are what one more of a phenomenon is called.
+var companions = [...]string{Destroyed: "write", Overlap: "overlap", Cancelled: "check", PauseWindow: "pause",
+	WireDelay: "delay", SameToken: "write", LoneDelay: "delay"}
 
-// company says what else the window has, in a word for one and one for several.
-func (f *found) company(words [2]string) string {
+// company says what else the window has.
+func (f *found) company(word string) string {
 	switch f.others {
 	case 0:
-		return fmt.Sprintf("It is the only such %s in the window", words[0])
+		return fmt.Sprintf("It is the only such %s in the window", word)
 	case 1:
-		return fmt.Sprintf("The window has one more such %s", words[0])
+		return "The window has one more such " + word
 	}
-	return fmt.Sprintf("The window has %d more such %s", f.others, words[1])
+	return fmt.Sprintf("The window has %d more such %ss", f.others, word)
 }
 
 // write returns the write of a sight; an overlap has none, and gets an empty one.

@@ -112,25 +112,15 @@ func readDecimal(text string) (*big.Int, error) {
 		return new(big.Int), errors.New("must be a number in decimals, such as 0.25")
 	}
 	after := m[3] + m[4]
-	x, ok := new(big.Int).SetString(m[1]+m[2]+after+strings.Repeat("0", places-len(after)), 10)
-	if !ok {
-		panic("fencekit: range: digits are not a number: " + text)
-	}
+	x, _ := new(big.Int).SetString(m[1]+m[2]+after+strings.Repeat("0", places-len(after)), 10) // they are digits
 	return x, nil
 }
 
 // writeDecimal writes all the decimals there are.
 func writeDecimal(x *big.Int) string {
-	sign, digits := "", new(big.Int).Abs(x).String()
-	if x.Sign() < 0 {
-		sign = "-"
-	}
-	digits = strings.Repeat("0", max(0, places+1-len(digits))) + digits
-	whole, after := digits[:len(digits)-places], strings.TrimRight(digits[len(digits)-places:], "0")
-	if after != "" {
-		after = "." + after
-	}
-	return sign + whole + after
+	one, _ := readDecimal("1")
+	text := new(big.Rat).SetFrac(x, one).FloatString(places)
+	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
 }
 
 func readNanoseconds(text string) (*big.Int, error) {

@@ -20,20 +20,14 @@ func Recorded(path string) (frame.Frame, error) {
 		return frame.Frame{}, pkg.Errorf("recording: %w", err)
 	}
 	column := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
-	f, err := frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"}))
-	if err != nil {
-		return frame.Frame{}, err
-	}
+	f := frame.Must(frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"})))
 	caption := fmt.Sprintf("%s pauses of %s", grouped(len(r.Durations)), r.Name)
 	if rate := r.Rate(); rate > 0 {
 		caption += fmt.Sprintf(", %.4g in a second of running time", rate)
 	} else {
 		caption += ", which does not say over which time it was recorded"
 	}
-	for _, remark := range remarks {
-		caption += "; " + remark
-	}
-	return f.WithCaption(caption), nil
+	return f.WithCaption(strings.Join(append([]string{caption}, remarks...), "; ")), nil
 }
 
 // Remarks says what was assumed in reading the recordings that the parameter draws from.

@@ -30,8 +30,6 @@ func EachTrial(ctx context.Context, e Experiment, emit func(Trial) error) (int, 
 		return 0, pkg.In("trials").Errorf("seed = %d: seed + trials must not exceed %d, the largest seed that a table holds",
 			e.Seed, int64(math.MaxInt64))
 	}
-	done := 0
-	report := e.Progress
 	opt := e.options()
 	opt.Progress = nil // it counts chunks; this one counts what was handed over
 	n, err := sweep.Each(ctx, e.Trials, opt, func() func(int) []lease.Counts {
@@ -43,9 +41,8 @@ func EachTrial(ctx context.Context, e Experiment, emit func(Trial) error) (int, 
 				return err
 			}
 		}
-		done++
-		if report != nil && (done%256 == 0 || done == e.Trials) {
-			report(done, e.Trials)
+		if done := i + 1; e.Progress != nil && (done%256 == 0 || done == e.Trials) {
+			e.Progress(done, e.Trials)
 		}
 		return nil
 	})
@@ -63,11 +60,7 @@ func Trials(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err != nil && all == nil {
 		return frame.Frame{}, err
 	}
-	f, bad := TrialFrame(all)
-	if bad != nil {
-		return frame.Frame{}, bad
-	}
-	return f.WithCaption(e.caption(err)), err
+	return frame.Must(TrialFrame(all)).WithCaption(e.caption(err)), err // EachTrial has checked the seeds
 }
 
 // TrialFrame returns the rows of trials as a frame. Seeds above the largest int64 are an error.
@@ -120,10 +113,7 @@ func Top(ctx context.Context, e Experiment, by lease.Counter, n int) (frame.Fram
 	for _, s := range best {
 		rows = append(rows, s.rows...)
 	}
-	f, bad := TrialFrame(rows)
-	if bad != nil {
-		return frame.Frame{}, bad
-	}
+	f := frame.Must(TrialFrame(rows)) // EachTrial has checked the seeds
 	return f.WithCaption(rankedSeeds(len(best), by, &e) + "; " + e.caption(err)), err
 }
 
