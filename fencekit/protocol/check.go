@@ -27,8 +27,8 @@ func (f *Family) Check(ctx context.Context, seeds int) error {
 		return pkg.Errorf("%s has no rule: must have one", f.Name)
 	}
 	var errs []error
-	for i := range f.Rules {
-		if v := f.Rules[i].judge(trace.New(trace.Header{}), true); v.Outcome != audit.Unknown {
+	for _, v := range f.Judge(trace.New(trace.Header{}), true) {
+		if v.Outcome != audit.Unknown {
 			errs = append(errs, pkg.Errorf("%s: of an empty log a rule says %v: must be Unknown", f.Name, v))
 		}
 	}

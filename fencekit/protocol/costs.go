@@ -171,11 +171,8 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 	}
 	names := o.Algorithms
 	if names == nil {
-		for _, a := range f.Algorithms {
-			if !a.Twin {
-				names = append(names, a.Name)
-			}
-		}
+		right := lists.Where(f.Algorithms, func(a Algorithm) bool { return !a.Twin })
+		names = lists.Map(right, func(a Algorithm) string { return a.Name })
 	}
 	var rows []cost
 	for _, name := range names {

@@ -82,9 +82,8 @@ func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
 	if a.Repeats && a.Endless == nil {
 		c.Endless = f.blocked(s)
 	}
-	if c.Header, err = f.header(a, s); err != nil {
-		return none, f.wrap(a, err)
-	}
+	params, _ := json.Marshal(stored{Algorithm: a.Name, N: s.N, Set: s.Knobs}) // texts and a number cannot fail
+	c.Header = trace.Header{Family: f.LogName(), Params: params}
 	if err := c.Validate(); err != nil {
 		return none, f.wrap(a, err)
 	}

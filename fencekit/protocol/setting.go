@@ -47,13 +47,7 @@ func (s Setting) With(knob, value string) Setting {
 }
 
 // Sizes returns a setting for each number of processes.
-func Sizes(n ...int) []Setting {
-	all := make([]Setting, len(n))
-	for i := range n {
-		all[i].N = n[i]
-	}
-	return all
-}
+func Sizes(n ...int) []Setting { return lists.Map(n, func(n int) Setting { return Setting{N: n} }) }
 
 // Vary returns each setting with each value of a knob.
 func Vary(settings []Setting, knob string, values ...string) []Setting {
@@ -213,11 +207,6 @@ type stored struct {
 	Algorithm string            `json:"algorithm"`
 	N         int               `json:"n"`
 	Set       map[string]string `json:"set"`
-}
-
-func (f *Family) header(a *Algorithm, s Setting) (trace.Header, error) {
-	params, err := json.Marshal(stored{Algorithm: a.Name, N: s.N, Set: s.Knobs})
-	return trace.Header{Family: f.LogName(), Params: params}, err
 }
 
 // Logged returns the algorithm and the setting of the run that a log is of, so that it can be run again.

@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,10 +47,7 @@ func (f *Family) Strain(ctx context.Context, algorithm string, seeds int) (*Fail
 		return nil, err
 	}
 	for seed := range uint64(seeds) {
-		s := Setting{N: 3 + int(seed%3), Seed: seed + 1, Knobs: a.Survives.Knobs}
-		if a.N > 0 {
-			s.N = a.N
-		}
+		s := Setting{N: cmp.Or(a.N, 3+int(seed%3)), Seed: seed + 1, Knobs: a.Survives.Knobs}
 		if variants := a.Survives.Variants; variants != nil {
 			variant := variants[int(seed/3)%len(variants)]
 			for _, knob := range slices.Sorted(maps.Keys(variant)) {
@@ -165,20 +163,15 @@ func (f *Family) bounded(ctx context.Context, a *Algorithm, s Setting) (*sim.Res
 // for as long as the same promise is broken.
 func (f *Family) shrunk(ctx context.Context, a *Algorithm, s Setting, episodes []episode) (*Failure, error) {
 	found, err := f.under(ctx, a, s, episodes)
-	for found != nil && err == nil {
-		var simpler *Failure
-		for _, fewer := range simplerThan(episodes) {
-			if simpler, err = f.under(ctx, a, s, fewer); err != nil || simpler != nil &&
-				simpler.Verdict.Property == found.Verdict.Property {
-				episodes = fewer
-				break
-			}
-			simpler = nil
+	for tries := simplerThan(episodes); found != nil && len(tries) > 0; {
+		switch simpler, err := f.under(ctx, a, s, tries[0]); {
+		case err != nil:
+			return found, err
+		case simpler != nil && simpler.Verdict.Property == found.Verdict.Property:
+			found, tries = simpler, simplerThan(tries[0])
+		default:
+			tries = tries[1:]
 		}
-		if simpler == nil {
-			break
-		}
-		found = simpler
 	}
 	return found, err
 }

@@ -122,10 +122,7 @@ func (f *Family) ofRuns(runs []cost) []frame.Column {
 		columns = append(columns, column.WithMeta(frame.Meta{Unit: m.unit(), Meaning: m.Meaning}))
 	}
 	for _, v := range f.verdictColumns() {
-		unknown := make([]bool, len(runs))
-		for i := range runs {
-			unknown[i] = math.IsNaN(runs[i].values[v.at])
-		}
+		unknown := lists.Map(runs, func(r cost) bool { return math.IsNaN(r.values[v.at]) })
 		column := frame.ColumnOf(v.name, runs, func(r cost) bool { return r.values[v.at] == 1 }).WithMissing(unknown)
 		columns = append(columns, column.WithMeta(frame.Meta{Meaning: "the run violates " + v.rule + "; missing if it does not tell"}))
 	}
