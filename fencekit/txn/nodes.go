@@ -14,16 +14,23 @@ import (
 
 type nodes = func(protocol.Setting) ([]sim.Node, error)
 
-func draw(s protocol.Setting) (*workload.Workload, error) {
-	for _, knob := range []string{"check", "access", "backoff", "patience"} {
-		if s.Duration(knob) > time.Hour {
-			return nil, fmt.Errorf("%s = %s: must be 1h at most", knob, s.Text(knob))
+// drawn returns the nodes that create makes for the workload of a setting.
+func drawn(create func(protocol.Setting, *workload.Workload) []sim.Node) nodes {
+	return func(s protocol.Setting) ([]sim.Node, error) {
+		for _, knob := range []string{"check", "access", "backoff", "patience"} {
+			if s.Duration(knob) > time.Hour {
+				return nil, fmt.Errorf("%s = %s: must be 1h at most", knob, s.Text(knob))
+			}
 		}
+		if s.Duration("patience") == 0 {
+			return nil, errors.New("patience = 0s: must be above 0")
+		}
+		w, err := workload.Draw(s)
+		if err != nil {
+			return nil, err
+		}
+		return create(s, w), nil
 	}
-	if s.Duration("patience") == 0 {
-		return nil, errors.New("patience = 0s: must be above 0")
-	}
-	return workload.Draw(s)
 }
 
 func clients(s protocol.Setting, w *workload.Workload, by func(client int) route) []sim.Node {
@@ -52,14 +59,10 @@ func siteIDs(s protocol.Setting, w *workload.Workload) []sim.NodeID {
 
 // oneSite returns the clients and the site S1.
 func oneSite(create func(items int) scheduler) nodes {
-	return func(s protocol.Setting) ([]sim.Node, error) {
-		w, err := draw(s)
-		if err != nil {
-			return nil, err
-		}
+	return drawn(func(s protocol.Setting, w *workload.Workload) []sim.Node {
 		only := sim.Node{Name: "S1", New: func() sim.Process { return newSite(s, w, create(len(w.Items)), false) }}
-		return append(clients(s, w, func(int) route { return direct(s.N) }), only), nil
-	}
+		return append(clients(s, w, func(int) route { return direct(s.N) }), only)
+	})
 }
 
 func locking(early func(*locks, lockRequest, []workload.Op) bool) nodes {
@@ -81,11 +84,7 @@ func strict(s protocol.Setting, w *workload.Workload, central bool) twoPhase {
 
 // replicas returns the clients, the sites S1 to Sk, and the central lock manager if it is given a name.
 func replicas(managers placement, central string) nodes {
-	return func(s protocol.Setting) ([]sim.Node, error) {
-		w, err := draw(s)
-		if err != nil {
-			return nil, err
-		}
+	return drawn(func(s protocol.Setting, w *workload.Workload) []sim.Node {
 		create := func(int) sim.Process { return newSite(s, w, &replica{strict(s, w, central != "")}, true) }
 		sites := siteIDs(s, w)
 		all := append(clients(s, w, func(i int) route {
@@ -94,32 +93,24 @@ func replicas(managers placement, central string) nodes {
 		if central != "" {
 			all = append(all, sim.Node{Name: central, New: func() sim.Process { return create(0) }})
 		}
-		return all, nil
-	}
+		return all
+	})
 }
 
 func stampedReplicas(homeOnly bool) nodes {
-	return func(s protocol.Setting) ([]sim.Node, error) {
-		w, err := draw(s)
-		if err != nil {
-			return nil, err
-		}
+	return drawn(func(s protocol.Setting, w *workload.Workload) []sim.Node {
 		sites := siteIDs(s, w)
 		all := clients(s, w, func(i int) route {
 			return &stamping{sites: sites, home: sites[i%w.Sites], clients: s.N, homeOnly: homeOnly}
 		})
 		return append(all, siteNodes(w, func(int) sim.Process {
 			return newSite(s, w, &timestamps{items: make([]stamped, len(w.Items))}, true)
-		})...), nil
-	}
+		})...)
+	})
 }
 
 func partitions(onePhase bool) nodes {
-	return func(s protocol.Setting) ([]sim.Node, error) {
-		w, err := draw(s)
-		if err != nil {
-			return nil, err
-		}
+	return drawn(func(s protocol.Setting, w *workload.Workload) []sim.Node {
 		items, patience := lists.UpTo(len(w.Items)), s.Duration("patience")
 		siteOf := lists.Map(items, func(item int) sim.NodeID { return sim.NodeID(s.N + w.Site(item)) })
 		all := protocol.Nodes(s.N, func(i int) sim.Process {
@@ -130,6 +121,6 @@ func partitions(onePhase bool) nodes {
 		return append(all, siteNodes(w, func(k int) sim.Process {
 			part := &partition{strict(s, w, false), lists.Map(items, func(item int) bool { return w.Site(item) == k })}
 			return participant{newSite(s, w, part, true), part}
-		})...), nil
-	}
+		})...)
+	})
 }

@@ -1,11 +1,14 @@
 package txn
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/fencekit/txn/workload"
+	"fence/internal/lists"
 )
 
 // manager is a client that is its own transaction manager over partitioned data. It sends each operation to the one site that has the
@@ -83,10 +86,7 @@ func (m *manager) round(env *sim.Env) {
 	if m.request.Verb.locks() {
 		ops = ops[len(ops)-1:]
 	}
-	m.awaited = nil
-	for _, op := range ops {
-		m.awaited = append(m.awaited, m.siteOf[op.Item])
-	}
+	m.awaited = lists.Map(ops, func(op workload.Op) sim.NodeID { return m.siteOf[op.Item] })
 	slices.Sort(m.awaited)
 	m.awaited = slices.Compact(m.awaited)
 	m.transmit(env)
@@ -112,10 +112,7 @@ func (m *manager) receive(env *sim.Env, from sim.NodeID, a answer) (reply, bool)
 		m.decide(env, ok)
 	default:
 		env.StopTimer(protocol.Resend)
-		if m.result == "" {
-			return ok, true
-		}
-		return m.result, true
+		return cmp.Or(m.result, ok), true
 	}
 	return "", false
 }

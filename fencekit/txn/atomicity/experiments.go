@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
@@ -36,12 +37,26 @@ func textbook(s *Store) error {
 	return errors.Join(s.Set("x", s.by.get(x)+1), s.Set("y", s.by.get(y)+2), s.Set("x", s.by.get(y)*s.by.get(y)))
 }
 
-// reopen cuts the power and recovers. The bits of lucky say which files get their unflushed writes.
-func reopen(dir string, m Method, d *disk, lucky int) (*Store, error) {
-	if err := d.powerOff(lucky); err != nil {
-		return nil, err
+// afterCrash runs something and cuts the power, once for each choice of the files that get their unflushed writes.
+// It returns the states that recovery finds, and whether it met a torn record.
+func afterCrash(m Method, run func(*Store, *disk) error) (states []string, torn bool, err error) {
+	for lucky := 0; lucky < 4 && err == nil; lucky++ {
+		err = inTemp(m, xy, func(dir string, s *Store, d *disk) error {
+			if err := run(s, d); err != nil {
+				return err
+			}
+			if err := d.powerOff(lucky); err != nil {
+				return err
+			}
+			again, err := open(dir, m, xy, new(disk).through)
+			if err != nil {
+				return err
+			}
+			states, torn = append(states, again.String()), torn || again.Torn
+			return again.Close()
+		})
 	}
-	return open(dir, m, xy, new(disk).through)
+	return lists.Distinct(states), torn, err
 }
 
 // crash is what may be found after a crash in one step.
@@ -62,31 +77,23 @@ func Crashes(m Method, commits bool) (frame.Frame, error) {
 	}
 	var rows []crash
 	for rows == nil || rows[len(rows)-1].step != last {
-		c := crash{step: last, whole: true}
-		for lucky := range 4 {
-			err := inTemp(m, xy, func(dir string, s *Store, d *disk) error {
-				d.crashAt = len(rows) + 1
-				if err := errors.Join(textbook(s), end(s)); d.crashed() {
-					c.step = d.steps[len(rows)]
-				} else if err != nil {
-					return err
-				}
-				again, err := reopen(dir, m, d, lucky)
-				if err != nil {
-					return err
-				}
-				found := again.String()
-				c.states, c.torn, c.whole = append(c.states, found), c.torn || again.Torn, c.whole && (found == final || found == before && d.crashed())
-				return again.Close()
-			})
-			if err != nil {
-				return frame.Frame{}, err
+		step := last
+		states, torn, err := afterCrash(m, func(s *Store, d *disk) error {
+			d.crashAt = len(rows) + 1
+			if err := errors.Join(textbook(s), end(s)); !d.crashed() {
+				return err
 			}
+			step = d.steps[len(rows)]
+			return nil
+		})
+		if err != nil {
+			return frame.Frame{}, err
 		}
-		rows = append(rows, c)
+		partial := func(found string) bool { return found != final && (found != before || step == last) }
+		rows = append(rows, crash{step, states, torn, !slices.ContainsFunc(states, partial)})
 	}
 	f, err := frame.New(frame.ColumnOf("crash_in", rows, func(c crash) string { return c.step }),
-		frame.ColumnOf("recovered", rows, func(c crash) string { return strings.Join(lists.Distinct(c.states), " or ") }),
+		frame.ColumnOf("recovered", rows, func(c crash) string { return strings.Join(c.states, " or ") }),
 		frame.ColumnOf("torn_record", rows, func(c crash) bool { return c.torn }), frame.ColumnOf("atomic", rows, func(c crash) bool { return c.whole }))
 	return f.WithCaption(fmt.Sprintf("%s: x = x + 1; y = y + 2; x = y * y, with a crash in each step", m)), err
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/lists"
 )
 
 // nestedStep is what a transaction or its child does next.
@@ -37,27 +36,19 @@ var nestedSteps = []nestedStep{
 func Nested(m Method) (frame.Frame, error) {
 	seen, recovered := make([]string, len(nestedSteps)), make([]string, len(nestedSteps))
 	for i := range nestedSteps {
-		var states []string
-		for lucky := range 4 {
-			err := inTemp(m, xy, func(dir string, s *Store, d *disk) error {
-				for _, step := range nestedSteps[:i+1] {
-					if err := step.do(s); err != nil {
-						return err
-					}
-				}
-				seen[i] = s.String()
-				again, err := reopen(dir, m, d, lucky)
-				if err != nil {
+		states, _, err := afterCrash(m, func(s *Store, _ *disk) error {
+			for _, step := range nestedSteps[:i+1] {
+				if err := step.do(s); err != nil {
 					return err
 				}
-				states = append(states, again.String())
-				return again.Close()
-			})
-			if err != nil {
-				return frame.Frame{}, err
 			}
+			seen[i] = s.String()
+			return nil
+		})
+		if err != nil {
+			return frame.Frame{}, err
 		}
-		recovered[i] = strings.Join(lists.Distinct(states), " or ")
+		recovered[i] = strings.Join(states, " or ")
 	}
 	f, err := frame.New(frame.ColumnOf("transaction", nestedSteps, func(s nestedStep) string { return s.by }),
 		frame.ColumnOf("step", nestedSteps, func(s nestedStep) string { return s.does }),

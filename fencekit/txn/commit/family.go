@@ -79,7 +79,7 @@ func rounds(k float64) map[string]protocol.Formula {
 
 func twoPhase(impatient func(*site, Env)) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
-		return nodes(s, func(int) Process { return newCoordinator(s) }, func(i, _ int) Process {
+		return nodesFrom(0, s, func(int) Process { return newCoordinator(s) }, func(i, _ int) Process {
 			if i >= s.Int("impatient") {
 				return &site{}
 			}
@@ -89,6 +89,6 @@ func twoPhase(impatient func(*site, Env)) func(protocol.Setting) ([]sim.Node, er
 }
 
 func resending(s protocol.Setting) ([]sim.Node, error) {
-	return nodes(s, func(n int) Process { return &resender{*newCoordinator(s), make([]bool, n)} },
+	return nodesFrom(0, s, func(n int) Process { return &resender{*newCoordinator(s), make([]bool, n)} },
 		func(int, int) Process { return &acknowledger{} })
 }

@@ -30,10 +30,6 @@ func Own(name string, coordinator func(n int) Process, site func(i, n int) Proce
 
 const coordinatorName = "C"
 
-func nodes(s protocol.Setting, coordinator func(n int) Process, site func(i, n int) Process) ([]sim.Node, error) {
-	return nodesFrom(0, s, coordinator, site)
-}
-
 // nodesFrom counts the sites from one of them on, to find the last ones, which refuse.
 func nodesFrom(first int, s protocol.Setting, coordinator func(n int) Process, site func(i, n int) Process) ([]sim.Node, error) {
 	if s.Int("refusing") > s.N {
