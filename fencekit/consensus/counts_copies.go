@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
 
+	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 )
 
@@ -17,12 +18,9 @@ func (r *Replica) applyByCount(env *sim.Env) {
 	var matched []uint64
 	r.node.WithProgress(func(_ uint64, _ raft.ProgressType, p tracker.Progress) { matched = append(matched, p.Match) })
 	slices.Sort(matched)
-	if stored := matched[minority(r.Members)]; stored > r.applied {
+	if stored := matched[protocol.Minority(r.Members)]; stored > r.applied {
 		entries, err := r.disk.Entries(r.applied+1, stored+1, math.MaxUint64)
 		must(err)
 		r.apply(env, entries)
 	}
 }
-
-// minority returns how many of n members a majority can do without.
-func minority(n int) int { return (n - 1) / 2 }

@@ -36,9 +36,7 @@ func openDisk(env *sim.Env, members int) *disk {
 	for n := range sim.NodeID(members) {
 		d.voters = append(d.voters, raftID(n))
 	}
-	if saved, ok := env.Load("wal"); ok {
-		d.wal = saved.([]record)
-	}
+	d.wal = sim.LoadOr[[]record](env, "wal", nil)
 	for _, r := range d.wal {
 		d.state = r.state
 		must(d.Append(r.entries))

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"fence/fencekit/protocol"
+	"fence/internal/lists"
 )
 
 const storyNames = "majority, minority, leader-change, timed-out, failover or figure-8"
@@ -20,7 +21,7 @@ func story(s protocol.Setting) (map[string]string, error) {
 		return nil, fmt.Errorf("n = %d: must be 3 or more in a story, so that a majority can do without a member", n)
 	}
 	knobs := map[string]string{"delay": "10ms"}
-	followers, majority := members(2, n), n-minority(n)
+	followers, majority := members(2, n), n-protocol.Minority(n)
 	switch name {
 	case "majority":
 		knobs["requests"], knobs["every"] = "1", "100ms"
@@ -46,10 +47,10 @@ func story(s protocol.Setting) (map[string]string, error) {
 // figure8 returns the elections and faults of figure 8 of the paper, which has five members. The last member is P1's rival. After a
 // restart each of the two needs two elections, because the first is for a term that the other has won already.
 func figure8(n int) (campaigns, faults string) {
-	rival := protocol.Name(n - 1)
+	rival, minority := protocol.Name(n-1), protocol.Minority(n)
 	return fmt.Sprintf("P1@0ms,%[1]s@200ms,P1@250ms,P1@280ms,%[1]s@360ms,%[1]s@390ms", rival), strings.Join([]string{
 		// (a) In term 1, r1 reaches index 2 of a minority.
-		"at 140ms partition " + members(1, minority(n)) + " <-> " + members(minority(n)+1, n), "at 190ms crash P1",
+		"at 140ms partition " + members(1, minority) + " <-> " + members(minority+1, n), "at 190ms crash P1",
 		// (b) The rival wins term 2. Its own entry at index 2 reaches nobody.
 		"at 215ms partition " + rival + " -> " + members(1, n-1), "at 235ms crash " + rival,
 		// (c) P1 wins term 3 and copies r1 to a majority, but not its entry of term 3.
@@ -61,9 +62,5 @@ func figure8(n int) (campaigns, faults string) {
 
 // members lists the members with the numbers from first to last: P2,P3.
 func members(first, last int) string {
-	var names []string
-	for i := first; i <= last; i++ {
-		names = append(names, protocol.Name(i-1))
-	}
-	return strings.Join(names, ",")
+	return strings.Join(lists.Map(lists.UpTo(last)[first-1:], protocol.Name), ",")
 }

@@ -64,9 +64,7 @@ type client struct {
 }
 
 func (c *client) Start(env *sim.Env) {
-	if sent, ok := env.Load("sent"); ok { // an id is never used twice
-		c.sent = sent.(int)
-	}
+	c.sent = sim.LoadOr(env, "sent", 0) // an id is never used twice
 	env.SetTimer("next", c.every/2)
 }
 

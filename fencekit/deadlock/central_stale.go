@@ -23,7 +23,7 @@ func (s *pushing) receive(env *sim.Env, p *process, _ sim.Message) {
 // centralStale is a twin. It joins the latest report of each site into a graph of processes, and believes it. If the news of a wait
 // overtakes the news that another one has ended, it sees a cycle that never was.
 type centralStale struct {
-	reactive
+	sim.Passive
 	victim policy
 	views  [][]waiting // by site
 }

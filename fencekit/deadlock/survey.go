@@ -21,15 +21,9 @@ func (report) Type() string { return "report" }
 
 func (p *process) report(env *sim.Env) { env.Send(p.config().coordinator(), report{p.waits(), p.txn}) }
 
-// reactive is a process that only answers messages.
-type reactive struct{}
-
-func (reactive) Start(*sim.Env)           {}
-func (reactive) Timeout(*sim.Env, string) {}
-
 // survey is how a coordinator collects the wait-for graph. Each process reports at another moment.
 type survey struct {
-	reactive
+	sim.Passive
 	reports []report // by process; nil between surveys
 	missing int
 }

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // effect is what an abort does about a declared deadlock. Its value continues the sentence "T1 is aborted".
@@ -125,13 +126,10 @@ func (o *oracle) sacrifice(t *transaction, d *declaration) effect {
 }
 
 func (r rollback) explain() audit.Verdict {
-	witness, locks := []int{r.at}, "locks"
+	witness := []int{r.at}
 	if r.cause != nil && r.is != unrelated {
 		witness = append(witness, r.cause.at)
 	}
-	if r.locks == 1 {
-		locks = "lock"
-	}
-	return protocol.Broken(witness, "%s is aborted%s; it loses %d %s and %v of work", r.txn.name, r.is, r.locks, locks,
-		r.work.Round(time.Microsecond))
+	return protocol.Broken(witness, "%s is aborted%s; it loses %s and %v of work", r.txn.name, r.is,
+		lists.Several(r.locks, "lock"), r.work.Round(time.Microsecond))
 }

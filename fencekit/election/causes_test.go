@@ -48,7 +48,7 @@ func seenBy(name string, l *trace.Log) (seen []string) {
 		if e.Actor != name || e.Kind == trace.KindDrop { // nobody sees that a message is lost
 			continue
 		}
-		seen = append(seen, e.At.String()+" "+string(e.Kind)+" "+field(e, "from")+" "+field(e, "type"))
+		seen = append(seen, e.At.String()+" "+string(e.Kind)+" "+e.First("from")+" "+e.First("type"))
 		if e.Kind == trace.KindNote {
 			return seen
 		}

@@ -15,10 +15,7 @@ type (
 		Term int
 		ID   sim.NodeID
 	}
-	elected struct {
-		Term int
-		ID   sim.NodeID
-	}
+	elected candidate
 )
 
 func (candidate) Type() string     { return "election" }
@@ -83,7 +80,7 @@ func (c *changRoberts) Receive(env *sim.Env, m *Member, _ sim.NodeID, message si
 		own := candidate{message.Term, env.Self()}
 		switch {
 		case message == own:
-			m.lead(env, own.Term, nil)
+			m.Follow(env, own.ID, own.Term)
 			env.Send(c.next, elected(own))
 		case c.all:
 			c.pass(env, message)

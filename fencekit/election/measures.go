@@ -16,7 +16,7 @@ var ofStore = []string{"claim", "granted", "write", "refused"}
 
 // ofElections reports whether an event sends a message of an election to another process.
 func ofElections(e trace.Event) bool {
-	return field(e, "to") != e.Actor && protocol.SendsOther(append(ofDetectors, ofStore...)...)(e)
+	return e.First("to") != e.Actor && protocol.SendsOther(append(ofDetectors, ofStore...)...)(e)
 }
 
 // leaderless is how long there was no leader: from the start, or, if one crashed, from the last crash of one, until the next leader.

@@ -54,9 +54,7 @@ type Member struct {
 }
 
 func (m *Member) Start(env *sim.Env) {
-	if term, ok := env.Load("term"); ok {
-		m.term = term.(int)
-	}
+	m.term = sim.LoadOr(env, "term", 0)
 	switch {
 	case !m.timeout.IsZero():
 		m.listen(env)
@@ -93,7 +91,7 @@ func (m *Member) Hear(env *sim.Env, term int) {
 // lead makes the process the leader of a term and tells the others.
 func (m *Member) lead(env *sim.Env, term int, news sim.Message) {
 	m.Follow(env, env.Self(), term)
-	if m.leads && news != nil {
+	if m.leads {
 		m.tell(env, news)
 	}
 }
@@ -182,10 +180,10 @@ func (m *Member) Timeout(env *sim.Env, timer string) {
 }
 
 // tell sends a message to all other members.
-func (m *Member) tell(env *sim.Env, message sim.Message) {
+func (m *Member) tell(env *sim.Env, message sim.Message, fields ...trace.Field) {
 	for to := range sim.NodeID(m.n) {
 		if to != env.Self() {
-			env.Send(to, message)
+			env.Send(to, message, fields...)
 		}
 	}
 }

@@ -46,11 +46,7 @@ func (r *raft) Begin(env *sim.Env, m *Member) {
 	r.voters = []sim.NodeID{env.Self()}
 	env.Save("voted", m.term)
 	m.listen(env) // for another random time, after which the votes count as split
-	for to := range sim.NodeID(m.n) {
-		if to != env.Self() {
-			env.Send(to, requestVote{m.term, r.log}, passed(env, env.Self()))
-		}
-	}
+	m.tell(env, requestVote{m.term, r.log}, passed(env, env.Self()))
 }
 
 func (r *raft) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Message) {

@@ -155,7 +155,7 @@ func (r *collectingRing) add(env *sim.Env, ids []sim.NodeID) []sim.NodeID {
 	return append(slices.Clone(ids[max(0, len(ids)-2*len(r.next)):]), env.Self())
 }
 
-// wake takes a silent successor for crashed. If it is the one that was to lead, there is a new election.
+// Timeout takes a silent successor for crashed. If it is the one that was to lead, there is a new election.
 func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "rounds" { // a message was lost with the process that had it
 		m.elect(env)
@@ -181,7 +181,7 @@ func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 func circles(l *trace.Log, since int) string {
 	n, full := len(l.Header.Actors), 0
 	for i := len(l.Events) - 1; i >= max(since, len(l.Events)-1000*n); i-- {
-		if e := l.Events[i]; e.Kind == trace.KindSend && strings.Count(field(e, "ids"), ",") >= 2*(n-1) {
+		if e := l.Events[i]; e.Kind == trace.KindSend && strings.Count(e.First("ids"), ",") >= 2*(n-1) {
 			full++
 		}
 	}

@@ -8,14 +8,12 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 // ringOf returns the members in the order of the ring that the knob says.
 func ringOf(s protocol.Setting) ([]sim.NodeID, error) {
-	order := make([]sim.NodeID, s.N)
-	for i := range order {
-		order[i] = sim.NodeID(i)
-	}
+	order := lists.Map(lists.UpTo(s.N), func(i int) sim.NodeID { return sim.NodeID(i) })
 	text := s.Text("ring")
 	switch text {
 	case "":
@@ -37,9 +35,7 @@ func ringOf(s protocol.Setting) ([]sim.NodeID, error) {
 		if first := slices.Index(names[:i], name); first >= 0 {
 			return nil, fmt.Errorf("ring = %q: place %d: %s has place %d already: ids must be unique", text, i+1, name, first+1)
 		}
-		if i < s.N {
-			order[i] = sim.NodeID(id - 1)
-		}
+		order[i] = sim.NodeID(id - 1)
 	}
 	if len(names) < s.N {
 		return nil, fmt.Errorf("ring = %q: has %d of %d processes: must have each once, or it is no ring", text, len(names), s.N)

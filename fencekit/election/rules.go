@@ -12,12 +12,7 @@ import (
 )
 
 // takesOffice reports whether an event makes its actor the leader.
-func takesOffice(e trace.Event) bool { return e.Kind == trace.KindBegin && field(e, "span") == office }
-
-func field(e trace.Event, name string) string {
-	value, _ := e.Get(name)
-	return value
-}
+func takesOffice(e trace.Event) bool { return e.Kind == trace.KindBegin && e.First("span") == office }
 
 // oneLeader holds if no two processes lead at once.
 func oneLeader(l *trace.Log) audit.Verdict {
@@ -33,7 +28,7 @@ func oneLeader(l *trace.Log) audit.Verdict {
 			}
 			leading = append(leading, i)
 			offices++
-		case e.Kind == trace.KindCrash, e.Kind == trace.KindEnd && field(e, "span") == office:
+		case e.Kind == trace.KindCrash, e.Kind == trace.KindEnd && e.First("span") == office:
 			leading = slices.DeleteFunc(leading, func(o int) bool { return l.Events[o].Actor == e.Actor })
 		}
 	}
@@ -47,12 +42,12 @@ func oneLeader(l *trace.Log) audit.Verdict {
 func oneATerm(l *trace.Log) audit.Verdict {
 	var offices []int
 	for i, e := range l.Events {
-		term := field(e, "term")
+		term := e.First("term")
 		if !takesOffice(e) || term == "" {
 			continue
 		}
 		for _, other := range offices {
-			if o := l.Events[other]; o.Actor != e.Actor && field(o, "term") == term {
+			if o := l.Events[other]; o.Actor != e.Actor && o.First("term") == term {
 				return protocol.Broken([]int{other, i}, "%s and %s both lead in term %s", o.Actor, e.Actor, term)
 			}
 		}
@@ -97,7 +92,7 @@ func followers(l *trace.Log) (all []follower) {
 			f.down, f.news = true, -1
 		case e.Kind == trace.KindRestart:
 			f.down = false
-		case e.Kind == trace.KindAnnounce && field(e, "leader") != "":
+		case e.Kind == trace.KindAnnounce && e.First("leader") != "":
 			f.news = i
 		}
 	}
@@ -115,7 +110,7 @@ func agreed(l *trace.Log) audit.Verdict {
 		if f.news < 0 {
 			return protocol.Broken(nil, "%s never learns who leads", f.name)
 		}
-		is := field(l.Events[f.news], "leader")
+		is := l.Events[f.news].First("leader")
 		if first >= 0 && is != leader {
 			return protocol.Broken([]int{first, f.news}, "%s follows %s, and %s follows %s", l.Events[first].Actor, leader, f.name, is)
 		}
@@ -154,7 +149,7 @@ func highest(l *trace.Log) audit.Verdict {
 			continue
 		}
 		known = true
-		if is := field(l.Events[f.news], "leader"); is != top.name {
+		if is := l.Events[f.news].First("leader"); is != top.name {
 			return protocol.Broken([]int{f.news}, "%s follows %s, though %s is up", f.name, is, top.name)
 		}
 	}
@@ -168,11 +163,11 @@ func highest(l *trace.Log) audit.Verdict {
 func noCircle(l *trace.Log) audit.Verdict {
 	messages := 0
 	for i, e := range l.Events {
-		if e.Kind != trace.KindSend || !strings.Contains(field(e, "ids"), ",") {
+		if e.Kind != trace.KindSend || !strings.Contains(e.First("ids"), ",") {
 			continue
 		}
 		messages++
-		ids := strings.Split(field(e, "ids"), ",")
+		ids := strings.Split(e.First("ids"), ",")
 		for k, id := range ids {
 			if slices.Contains(ids[:k], id) {
 				return protocol.Broken([]int{i}, "a message passes %s again: nobody ends its round", id)
@@ -191,16 +186,16 @@ func oneWriter(l *trace.Log) audit.Verdict {
 	applied := 0
 	for i, e := range l.Events {
 		if takesOffice(e) {
-			writes = slices.DeleteFunc(writes, func(w int) bool { return field(l.Events[w], "by") == e.Actor })
+			writes = slices.DeleteFunc(writes, func(w int) bool { return l.Events[w].First("by") == e.Actor })
 		}
-		by := field(e, "by")
+		by := e.First("by")
 		if e.Kind != trace.KindApplied || by == "" {
 			continue
 		}
 		applied++
-		at := slices.IndexFunc(writes, func(w int) bool { return field(l.Events[w], "by") == by })
+		at := slices.IndexFunc(writes, func(w int) bool { return l.Events[w].First("by") == by })
 		if at >= 0 && at < len(writes)-1 {
-			return protocol.Broken([]int{writes[at], writes[at+1], i}, "%s writes on, after %s has replaced it", by, field(l.Events[writes[at+1]], "by"))
+			return protocol.Broken([]int{writes[at], writes[at+1], i}, "%s writes on, after %s has replaced it", by, l.Events[writes[at+1]].First("by"))
 		}
 		if at >= 0 {
 			writes = writes[:at]

@@ -71,11 +71,7 @@ func (w *writer) write(env *sim.Env, m *Member) {
 // store takes the writes of leaders. With a fence it has given each a token, and refuses writes with an older one than the latest.
 type store struct{ latest int64 }
 
-func (s *store) Start(env *sim.Env) {
-	if latest, ok := env.Load("latest"); ok {
-		s.latest = latest.(int64)
-	}
-}
+func (s *store) Start(env *sim.Env) { s.latest = sim.LoadOr[int64](env, "latest", 0) }
 
 func (s *store) Receive(env *sim.Env, from sim.NodeID, message sim.Message) {
 	switch message := message.(type) {

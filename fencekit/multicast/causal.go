@@ -59,6 +59,6 @@ func (c *causal) isNext(d dated) bool {
 	return true
 }
 
-func withVectors(skips bool) func(n int) Algorithm {
-	return func(n int) Algorithm { return &causal{skips: skips, delivered: make([]int, n)} }
+func withVectors(skips bool) func(_, n int) Algorithm {
+	return func(_, n int) Algorithm { return &causal{skips: skips, delivered: make([]int, n)} }
 }

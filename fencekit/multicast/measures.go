@@ -8,10 +8,7 @@ import (
 )
 
 // toOthers reports whether an event sends a message to another process.
-func toOthers(e trace.Event) bool {
-	to, _ := e.Get("to")
-	return e.Kind == trace.KindSend && to != e.Actor
-}
+func toOthers(e trace.Event) bool { return e.Kind == trace.KindSend && e.First("to") != e.Actor }
 
 // deliveryTime returns the mean time from a multicast to its last delivery, in milliseconds.
 func deliveryTime(l *trace.Log) float64 {

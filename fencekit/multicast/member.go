@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 	"fence/internal/refusal"
 )
 
@@ -32,7 +33,7 @@ type timed interface {
 // answers and keeps the accounts. Put the orders that it need not keep into Waives: for causal order, Total and Replicas.
 func Own(name string, create func(i, n int) Algorithm) protocol.Algorithm {
 	_, isTimed := create(0, 2).(timed)
-	return protocol.Algorithm{Name: name, Timed: isTimed, Survives: protocol.Survival{Knobs: halfway}, Nodes: membersOf(create),
+	return protocol.Algorithm{Name: name, Timed: isTimed, Survives: protocol.Survival{Knobs: halfway}, Nodes: members(create),
 		Endures: map[string]string{"posts": "6", "every": "1ms"}} // so that many overtake each other
 }
 
@@ -68,11 +69,7 @@ type letter struct {
 }
 
 // members returns the nodes of an algorithm without servers.
-func members(by func(n int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
-	return membersOf(func(_, n int) Algorithm { return by(n) })
-}
-
-func membersOf(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
+func members(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		for _, knob := range []string{"senders", "posts"} {
 			if s.Int(knob) == 0 {
@@ -146,10 +143,7 @@ func (m *Member) Receive(env *sim.Env, from sim.NodeID, x sim.Message) { m.by.Re
 func (m *Member) post(env *sim.Env) {
 	m.sent++
 	p := Post{env.Self(), m.sent}
-	var to []string
-	for i := range m.size {
-		to = append(to, env.Name(sim.NodeID(i)))
-	}
+	to := lists.Map(lists.UpTo(m.size), func(i int) string { return env.Name(sim.NodeID(i)) })
 	env.Record(trace.KindCreate, trace.S("post", p.name(env)), trace.S("to", strings.Join(to, ",")))
 	m.by.Multicast(env, m, p)
 }

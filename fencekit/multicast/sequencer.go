@@ -20,15 +20,12 @@ func (sequencer) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
 }
 
 // server is that server.
-type server struct{}
-
-func (server) Start(*sim.Env)           {}
-func (server) Timeout(*sim.Env, string) {}
+type server struct{ sim.Passive }
 
 func (server) Receive(env *sim.Env, _ sim.NodeID, x sim.Message) { env.Broadcast(x.(wish).Post) }
 
 // withServer returns the members and a server S.
 func withServer(s protocol.Setting) ([]sim.Node, error) {
-	nodes, err := members(func(int) Algorithm { return sequencer{} })(s)
+	nodes, err := members(func(_, _ int) Algorithm { return sequencer{} })(s)
 	return append(nodes, sim.Node{Name: "S", New: func() sim.Process { return server{} }}), err
 }

@@ -26,14 +26,12 @@ func tokenOr(isToken bool, name string) string {
 // coordinator lets processes in one by one: in the order in which their wishes reach it, or, among those that wait, the earliest
 // by its timestamp.
 type coordinator struct {
+	sim.Passive
 	byTime  bool
 	token   bool // it hands out a token
 	busy    bool
 	waiting []stamp
 }
-
-func (c *coordinator) Start(*sim.Env)           {}
-func (c *coordinator) Timeout(*sim.Env, string) {}
 
 func (c *coordinator) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {

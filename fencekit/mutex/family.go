@@ -29,15 +29,15 @@ var Family = protocol.Family{
 		{Name: "lamport-queue", Source: "L. Lamport, CACM 21(7), 1978", FIFO: true,
 			Nodes: clients(withQueue), Formulas: costs(perOther(3), 2, 1)},
 		{Name: "token-ring", Source: "G. Le Lann, IFIP Congress, 1977", Breaks: []string{Fairness},
-			Nodes: clients(withRing), Formulas: costs(saturated(1), math.NaN(), 1)},
+			Nodes: clients(withRing), Formulas: costs(atLoad(1, always(1)), math.NaN(), 1)},
 		{Name: "token-ring-regenerating", Source: "the same; P1 makes a new token when the old one does not come back", Timed: true,
 			Breaks: []string{Fairness}, Endures: map[string]string{"loss": "0.02"},
 			Survives: protocol.Survival{Faults: protocol.Loss}, Endless: regeneratesInVain,
-			Nodes: regenerating(1), Formulas: costs(saturated(1), math.NaN(), 1)},
+			Nodes: regenerating(1), Formulas: costs(atLoad(1, always(1)), math.NaN(), 1)},
 		{Name: "maekawa", Source: "M. Maekawa, ACM TOCS 3(2), 1985, as mended by B. A. Sanders, 1987", FIFO: true, Breaks: []string{Fairness},
 			Nodes: clients(withQuorum(false)), Formulas: costs(votes, 2, math.NaN())},
 		{Name: "bakery", Source: "L. Lamport, CACM 17(8), 1974; over shared registers; in turn only from the choice of a number on", Breaks: []string{Fairness},
-			Nodes: withMemory(false), Formulas: map[string]protocol.Formula{accessesPerEntry: alone1(func(s protocol.Setting) float64 { return float64(3*s.N + 1) })}},
+			Nodes: withMemory(false), Formulas: map[string]protocol.Formula{accessesPerEntry: atLoad(0, accessesAlone)}},
 		{Name: "token-ring-closing", Source: "textbooks: the token is acknowledged, and the ring closes around who does not answer", Timed: true,
 			Breaks: []string{Fairness}, Survives: protocol.Survival{Faults: protocol.Crash,
 				Knobs: map[string]string{"load": "0.5"}}, Nodes: closing},
@@ -110,25 +110,17 @@ func perOther(x float64) protocol.Formula {
 	return func(s protocol.Setting) float64 { return x * float64(s.N-1) }
 }
 
-// saturated is x where all processes always want to enter.
-func saturated(x float64) protocol.Formula {
+// atLoad is a formula that holds at one load: at 0 nobody competes, and at 1 all processes always want to enter.
+func atLoad(load float64, of protocol.Formula) protocol.Formula {
 	return func(s protocol.Setting) float64 {
-		if s.Float("load") < 1 {
-			return math.NaN()
-		}
-		return x
-	}
-}
-
-// alone1 is a formula that holds where nobody competes.
-func alone1(of protocol.Formula) protocol.Formula {
-	return func(s protocol.Setting) float64 {
-		if s.Float("load") > 0 {
+		if s.Float("load") != load {
 			return math.NaN()
 		}
 		return of(s)
 	}
 }
 
+func accessesAlone(s protocol.Setting) float64 { return float64(3*s.N + 1) }
+
 // votes are three messages for each other member of the quorum, where nobody competes.
-var votes = alone1(func(s protocol.Setting) float64 { return 3 * float64(len(quorum(s.N, 0))-1) })
+var votes = atLoad(0, func(s protocol.Setting) float64 { return 3 * float64(len(quorum(s.N, 0))-1) })

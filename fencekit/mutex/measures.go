@@ -13,8 +13,7 @@ var accesses = []string{"read", "await", "write", "value"}
 
 // messages reports whether an event sends a message of an algorithm to another process.
 func messages(e trace.Event) bool {
-	to, _ := e.Get("to")
-	return to != e.Actor && protocol.SendsOther(append([]string{"told"}, accesses...)...)(e)
+	return e.First("to") != e.Actor && protocol.SendsOther(append([]string{"told"}, accesses...)...)(e)
 }
 
 // some is a count for each entry, and none where there is nothing to count: the algorithm is of another kind.
@@ -51,8 +50,7 @@ func delaysOf(l *trace.Log) (d delays) {
 	inside := map[string]bool{}
 	lone := "" // who waits, if nobody else has asked or been inside since it asked
 	for _, e := range l.Events {
-		msg, _ := e.Get("msg")
-		switch e.Kind {
+		switch msg := e.First("msg"); e.Kind {
 		case trace.KindRequest:
 			requests++
 			lone = ""

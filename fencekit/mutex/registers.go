@@ -28,6 +28,7 @@ func (value) Type() string { return "value" }
 // memory has the registers that all processes share. Who waits for one to change is told, as by a cache, and does not ask again and
 // again.
 type memory struct {
+	sim.Passive
 	registers []uint64
 	waiting   []waiter
 }
@@ -36,9 +37,6 @@ type waiter struct {
 	who sim.NodeID
 	await
 }
-
-func (m *memory) Start(*sim.Env)           {}
-func (m *memory) Timeout(*sim.Env, string) {}
 
 func (m *memory) Receive(env *sim.Env, from sim.NodeID, msg sim.Message) {
 	switch msg := msg.(type) {

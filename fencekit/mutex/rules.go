@@ -41,10 +41,10 @@ func left(l *trace.Log, inside []int, e trace.Event) []int {
 	if e.Kind == trace.KindCrash {
 		return slices.DeleteFunc(inside, func(b int) bool { return l.Events[b].Actor == e.Actor })
 	}
-	token, _ := e.Get("token")
+	token := e.First("token")
 	at := slices.IndexFunc(inside, func(i int) bool {
 		b := l.Events[i]
-		own, _ := b.Get("token")
+		own := b.First("token")
 		return b.Actor == e.Actor && sectionOf(b) == sectionOf(e) && (own == token || own == "" || token == "")
 	})
 	if at < 0 {
@@ -58,8 +58,7 @@ func sectionOf(e trace.Event) string {
 	if lock, ok := e.Get("lock"); ok {
 		return lock
 	}
-	span, _ := e.Get("span")
-	return span
+	return e.First("span")
 }
 
 // grants reports whether an event lets in who made a request, which need not name its section.

@@ -48,9 +48,7 @@ type buffered struct {
 // Start goes on with what was applied before a crash. What waited then is lost, and missing again.
 func (b *buffered) Start(env *sim.Env) {
 	for i := range b.orders {
-		if last, ok := env.Load(entity(i)); ok {
-			b.orders[i].Resume(last.(int64))
-		}
+		b.orders[i].Resume(sim.LoadOr[int64](env, entity(i), 0))
 	}
 }
 

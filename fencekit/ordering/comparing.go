@@ -7,6 +7,7 @@ import (
 
 // comparing is a consumer that applies an update at once if it wins against the last one, and forgets it otherwise.
 type comparing struct {
+	sim.Passive
 	wins func(u, last update) bool
 	last []update // by entity
 }
@@ -19,9 +20,6 @@ func byPosition(u, last update) bool { return u.Version > last.Version }
 
 // byStamp lets the last writer win, by the clocks of the writers.
 func byStamp(u, last update) bool { return u.Stamp > last.Stamp || last.Version == 0 }
-
-func (c *comparing) Start(*sim.Env)           {}
-func (c *comparing) Timeout(*sim.Env, string) {}
 
 func (c *comparing) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	u := m.(update)

@@ -62,11 +62,7 @@ func readDelivery(line []byte) (Delivery, error) {
 		return Delivery{}, fmt.Errorf("must be a JSON object with id, entity, version and payload: %w", err)
 	}
 	var payload bytes.Buffer
-	if len(d.Payload) > 0 {
-		if err := json.Compact(&payload, d.Payload); err != nil {
-			return Delivery{}, fmt.Errorf("payload: %w", err)
-		}
-	}
+	_ = json.Compact(&payload, d.Payload) // Unmarshal has checked it, and one that is missing stays empty
 	d.Delivery.Payload = payload.String()
 	return d.Delivery, d.Validate()
 }

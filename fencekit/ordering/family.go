@@ -3,6 +3,7 @@ package ordering
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"fence/fencekit/protocol"
@@ -97,10 +98,8 @@ func withBuffer(like buffered) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		return nodes(s, authority{}, func(entities int) sim.Process {
 			b := like
-			b.patience, b.orders = s.Duration("patience"), make([]Buffer[string], entities)
-			for i := range b.orders {
-				b.orders[i] = Buffer[string]{Snapshots: b.snapshots, Room: s.Int("room")}
-			}
+			b.patience = s.Duration("patience")
+			b.orders = slices.Repeat([]Buffer[string]{{Snapshots: b.snapshots, Room: s.Int("room")}}, entities)
 			return &b
 		})
 	}

@@ -1,9 +1,11 @@
 package ordering
 
 import (
+	"slices"
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // age returns the mean time from the first sending of a version to its application, in ms.
@@ -27,27 +29,15 @@ func age(l *trace.Log) float64 {
 // mostWaiting returns how many versions wait at one consumer at most.
 func mostWaiting(l *trace.Log) float64 {
 	var waiting []trace.Event
-	most := 0.0
+	most := 0
 	for _, e := range l.Events {
 		switch e.Kind {
 		case trace.KindQueue:
 			waiting = append(waiting, e)
+			most = max(most, lists.Count(waiting, func(w trace.Event) bool { return w.Actor == e.Actor }))
 		case trace.KindEventApplied:
-			left := waiting[:0]
-			for _, w := range waiting {
-				if !covers(e, w) {
-					left = append(left, w)
-				}
-			}
-			waiting = left
+			waiting = slices.DeleteFunc(waiting, func(w trace.Event) bool { return covers(e, w) })
 		}
-		here := 0.0
-		for _, w := range waiting {
-			if w.Actor == e.Actor {
-				here++
-			}
-		}
-		most = max(here, most)
 	}
-	return most
+	return float64(most)
 }

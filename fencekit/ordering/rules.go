@@ -65,9 +65,8 @@ func withoutRepeatsOfWaiting(l *trace.Log) *trace.Log {
 	versions.Header.Family, versions.Events = "versions", slices.Clone(l.Events)
 	waiting := map[[3]string]bool{}
 	for i, e := range l.Events {
-		version, _ := e.Get("ver")
-		reason, _ := e.Get("reason")
-		name := [3]string{e.Actor, objectOf(e), version}
+		reason := e.First("reason")
+		name := [3]string{e.Actor, objectOf(e), e.First("ver")}
 		switch {
 		case e.Kind == trace.KindQueue:
 			waiting[name] = true
@@ -89,10 +88,7 @@ func follows(l *trace.Log, at int) bool {
 	})
 }
 
-func objectOf(e trace.Event) string {
-	obj, _ := e.Get("obj")
-	return obj
-}
+func objectOf(e trace.Event) string { return e.First("obj") }
 
 // onePayload holds if nobody has seen a version of an object with another payload than anybody else.
 func onePayload(l *trace.Log) audit.Verdict {

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // crossings are the messages that a restore from some snapshot of a log would get wrong.
@@ -134,10 +135,10 @@ func (c *crossings) checkRecorded(s Snapshot, near []Message) map[Message]bool {
 
 // narrow returns the messages that fit, or all of them if none does.
 func narrow(all []Message, fits func(Message) bool) []Message {
-	if !slices.ContainsFunc(all, fits) {
-		return all
+	if some := lists.Where(all, fits); some != nil {
+		return some
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(m Message) bool { return !fits(m) })
+	return all
 }
 
 func (s Snapshot) mayBeInTransit(m Message) bool {

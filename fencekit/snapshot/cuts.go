@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -141,10 +142,7 @@ func (x Crossing) String() string {
 	}
 	if !x.Consistent() {
 		m := x.Orphans[0]
-		name := m.Name
-		if name == "" {
-			name = "the " + string(x.log.Events[m.Send].Kind)
-		}
+		name := cmp.Or(m.Name, "the "+string(x.log.Events[m.Send].Kind))
 		said = fmt.Sprintf("Inconsistent: %s receives %s inside the cut, and %s sends it outside (%s).", m.To, name, m.From,
 			x.log.Places(m.Send, m.Receipt))
 	}
