@@ -127,7 +127,7 @@ func (b Backend) version(ctx context.Context) (string, error) {
 		return "", err
 	}
 	defer s.close()
-	return s.version(ctx)
+	return s.(single).version(ctx)
 }
 
 func (p product) advice(err error) string {

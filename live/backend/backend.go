@@ -12,6 +12,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -78,10 +79,14 @@ func (w Write) Limit() int64 {
 
 // A session is a connection that works in one space. It is a Lock, a Store or both.
 type session interface {
-	version(context.Context) (string, error)
 	create(context.Context) error
-	remove(context.Context) error
 	close() error
+}
+
+// A single is a session with one server or folder. The servers of a Redlock are greeted and cleared one by one.
+type single interface {
+	version(context.Context) (string, error)
+	remove(context.Context) error
 }
 
 func (b Backend) connect(ctx context.Context, space string) (session, error) {
@@ -102,7 +107,7 @@ func (b Backend) connect(ctx context.Context, space string) (session, error) {
 	case "sqlite":
 		return connectSQLite(ctx, address, space)
 	case "file":
-		return newFile(address, space), nil
+		return file{filepath.Join(address, space)}, nil
 	}
 	return nil, fmt.Errorf("%q is not a kind of server", b.Kind)
 }
@@ -177,7 +182,7 @@ func (b Backend) remove(space string) error {
 	defer cancel()
 	fresh, err := b.connect(ctx, space)
 	if err == nil {
-		err = errors.Join(fresh.remove(ctx), fresh.close())
+		err = errors.Join(fresh.(single).remove(ctx), fresh.close())
 	}
 	if err != nil {
 		return fmt.Errorf("%s: cannot remove %s: %w", b.Kind, space, err)

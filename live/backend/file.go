@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -23,8 +22,6 @@ func readRecord(text []byte) (Write, error) {
 // A file is replaced by an atomic rename. Nobody sees half a value, but a rename has no condition: the writer must compare tokens
 // beforehand, and a newer write that comes between its comparison and its rename is lost.
 type file struct{ path string }
-
-func newFile(folder, space string) file { return file{filepath.Join(folder, space)} }
 
 func (f file) version(context.Context) (string, error) { return "", nil }
 func (f file) create(context.Context) error            { return f.replace(Write{}) }

@@ -75,23 +75,7 @@ func connectRedlock(ctx context.Context, addresses []string, space string) (*red
 	return r, nil
 }
 
-func (r *redlock) version(ctx context.Context) (version string, err error) {
-	_, err = r.servers[0].ask(ctx, func(ctx context.Context, s *redisSession) (_ int64, err error) {
-		version, err = s.version(ctx)
-		return 0, err
-	})
-	return version, err
-}
-
 func (r *redlock) create(context.Context) error { return nil }
-
-func (r *redlock) remove(ctx context.Context) (err error) {
-	for _, s := range r.servers {
-		_, failure := s.ask(ctx, func(ctx context.Context, s *redisSession) (int64, error) { return 0, s.remove(ctx) })
-		err = errors.Join(err, failure)
-	}
-	return err
-}
 
 func (r *redlock) close() (err error) {
 	for _, s := range r.servers {

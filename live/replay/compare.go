@@ -6,6 +6,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // A Cause is a reason why a real counter differs from the simulated one.
@@ -91,11 +92,7 @@ func Add(sum, rows []Row) []Row {
 		} else {
 			s.Real, s.Simulated = s.Real+row.Real, s.Simulated+row.Simulated
 		}
-		for _, cause := range row.Causes {
-			if !slices.Contains(sum[i].Causes, cause) {
-				sum[i].Causes = append(sum[i].Causes, cause)
-			}
-		}
+		sum[i].Causes = lists.Distinct(slices.Concat(sum[i].Causes, row.Causes))
 	}
 	return sum
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/live/backend"
 	"fence/live/replay"
@@ -65,12 +67,8 @@ func noUnknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	var names []string
-	for _, c := range cmd.Commands() {
-		if !c.Hidden {
-			names = append(names, c.Name())
-		}
-	}
+	shown := lists.Where(cmd.Commands(), func(c *cobra.Command) bool { return !c.Hidden })
+	names := lists.Map(shown, (*cobra.Command).Name)
 	return fmt.Errorf("unknown command %q; %sfence-live -h lists them", args[0], refusal.Hint("did you mean %q? ", args[0], names))
 }
 
@@ -212,14 +210,8 @@ func (c *comparison) writeTable(w io.Writer, rows []replay.Row) error {
 		frame.ColumnOf("real", rows, func(r replay.Row) int64 { return int64(math.Round(r.Real)) }),
 		frame.ColumnOf("simulated", rows, func(r replay.Row) int64 { return int64(math.Round(r.Simulated)) }),
 		frame.ColumnOf("difference", rows, func(r replay.Row) string {
-			if len(r.Causes) == 0 {
-				return "none"
-			}
-			var names []string
-			for _, cause := range r.Causes {
-				names = append(names, cause.Name)
-			}
-			return strings.Join(names, ", ")
+			names := lists.Map(r.Causes, func(c replay.Cause) string { return c.Name })
+			return cmp.Or(strings.Join(names, ", "), "none")
 		}))
 	if err != nil {
 		return err
