@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -87,12 +86,6 @@ func (r *receiver) document(services ...string) ([]byte, error) {
 		}
 		export.ResourceSpans = append(export.ResourceSpans, r.parts[name])
 	}
-	text, err := json.Marshal(export)
-	if err != nil {
-		return nil, err
-	}
-	var b bytes.Buffer
-	err = json.Indent(&b, text, "", " ")
-	b.WriteByte('\n')
-	return b.Bytes(), err
+	text, err := json.MarshalIndent(export, "", " ")
+	return append(text, '\n'), err
 }

@@ -16,15 +16,11 @@ type letter struct {
 	at      time.Duration
 }
 
-// shop is the three services and the queue between two of them.
-type shop struct {
-	checkout, inventory, payment *service
-	queue                        chan letter
-	shipped                      chan struct{}
-}
+// shop is the three services.
+type shop struct{ checkout, inventory, payment *service }
 
 func newShop(ctx context.Context, seed uint64, receiver string) (*shop, error) {
-	s := &shop{queue: make(chan letter), shipped: make(chan struct{})}
+	s := &shop{}
 	for i, c := range []struct {
 		service **service
 		name    string
@@ -71,7 +67,6 @@ func (s *shop) routes() {
 
 // sell runs one order, from the request of a customer to the parcel.
 func (s *shop) sell(ctx context.Context) error {
-	go s.ship(ctx)
 	ctx = withNow(ctx, &now{})
 	ctx, span := s.checkout.start(ctx, "POST /orders", trace.SpanKindServer, trace.WithAttributes(
 		attribute.String("http.request.method", http.MethodPost), attribute.String("url.path", "/orders")))
@@ -90,39 +85,25 @@ func (s *shop) sell(ctx context.Context) error {
 		return err
 	}
 	nowOf(ctx).pass(100 * time.Microsecond)
-	s.publish(ctx)
+	s.ship(ctx, s.publish(ctx))
 	nowOf(ctx).pass(8 * time.Millisecond) // the parcel is begun meanwhile
 	s.checkout.end(ctx, span)
-	select {
-	case <-s.shipped:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return nil
 }
 
-// publish puts the order into the queue, as a producer span whose context travels with the message.
-func (s *shop) publish(ctx context.Context) {
+// publish returns the order for the queue, as a producer span whose context travels with the message.
+func (s *shop) publish(ctx context.Context) letter {
 	ctx, span := s.checkout.start(ctx, "publish order", trace.SpanKindProducer,
 		trace.WithAttributes(attribute.String("messaging.destination.name", "orders")))
 	nowOf(ctx).pass(600 * time.Microsecond)
 	l := letter{propagation.MapCarrier{}, nowOf(ctx).at + wire}
 	w3c.Inject(ctx, l.context)
-	select {
-	case s.queue <- l:
-	case <-ctx.Done():
-	}
 	s.checkout.end(ctx, span)
+	return l
 }
 
 // ship takes the order from the queue. It is work of its own, so that it begins a trace, with a link to who sent it.
-func (s *shop) ship(ctx context.Context) {
-	var l letter
-	select {
-	case l = <-s.queue:
-	case <-ctx.Done():
-		return
-	}
+func (s *shop) ship(ctx context.Context, l letter) {
 	sender := trace.SpanContextFromContext(w3c.Extract(ctx, l.context))
 	ctx = withNow(ctx, &now{l.at})
 	ctx, span := s.inventory.start(ctx, "ship order", trace.SpanKindConsumer, trace.WithNewRoot(),
@@ -131,5 +112,4 @@ func (s *shop) ship(ctx context.Context) {
 	nowOf(ctx).pass(400 * time.Microsecond)
 	s.inventory.work(ctx, "print label", 5*time.Millisecond, "label printed")
 	s.inventory.end(ctx, span)
-	close(s.shipped)
 }
