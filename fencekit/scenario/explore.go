@@ -236,31 +236,25 @@ func (e *exploring) violated(i int, found *sim.Counterexample) error {
 	}
 	got.Sentence = fmt.Sprintf("after %s: %s", frame.Counted(len(found.Moves), "move"), got.Sentence)
 	e.x.Expected[i].Verdict = got
-	e.x.Expected[i].Counterexample = &Counterexample{Moves: e.s.told(found.Moves), Script: found.Config.Script, Run: run}
+	e.x.Expected[i].Counterexample = &Counterexample{Moves: found.Moves, Script: found.Config.Script, Run: run}
 	return nil
 }
 
-// told says what timers stand for: steps.
-func (s *Scenario) told(moves []string) []string {
-	words := map[string]string{}
-	for i := range s.steps {
-		x := &s.steps[i]
-		name, does := s.nodes[x.node].name, " does "
-		if x.verb.takes() || len(x.syncs) > 0 {
-			does = " is ready for "
-		}
-		words[fmt.Sprintf("timer %s of %s runs out", x.id, name)] = name + does + x.id
+// told words a move. Timers stand for steps, and a message only reaches a mailbox: its step recv may come later.
+func (s *Scenario) told(node, what, from string) string {
+	if from != "" {
+		return what + " from " + from + " arrives at " + node
 	}
-	all := slices.Clone(moves)
-	for i, m := range all {
-		if w, ok := words[m]; ok {
-			all[i] = w
-		} else if who, rest, ok := strings.Cut(m, " receives "); ok { // into its mailbox: its step recv may come later
-			what, from, _ := strings.Cut(rest, " from ")
-			all[i] = what + " from " + from + " arrives at " + who
+	for _, x := range s.steps {
+		switch {
+		case x.id != what || s.nodes[x.node].name != node:
+		case x.verb.takes() || len(x.syncs) > 0:
+			return node + " is ready for " + what
+		default:
+			return node + " does " + what
 		}
 	}
-	return all
+	return fmt.Sprintf("timer %s of %s runs out", what, node)
 }
 
 // Frame returns a row an expectation: its line in the file, its text, the outcome, why, and, where it is violated, the moves

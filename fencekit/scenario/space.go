@@ -10,7 +10,8 @@ import (
 
 // space is the scenario as an exploration has it.
 func (s *Scenario) space(o ExploreOptions) (sim.Space, error) {
-	p := sim.Space{Seed: s.seed, Nodes: s.processes(true), Timers: -1, MaxStates: o.MaxStates, MaxMoves: o.MaxMoves,
+	p := sim.Space{Seed: s.seed, Nodes: s.processes(true), Timers: -1, Tell: s.told,
+		MaxStates: o.MaxStates, MaxMoves: o.MaxMoves,
 		Count: o.Count, Progress: o.Progress, Losses: o.Losses, Crashes: o.Crashes}
 	for _, n := range []struct {
 		name  string

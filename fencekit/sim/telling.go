@@ -40,6 +40,9 @@ func (t *telling) tell(w *world, m move) string {
 		t.script.Starts = append(t.script.Starts, Start{name, moment(t.step)})
 		return "start " + name
 	case timeoutMove:
+		if tell := w.free.space.Tell; tell != nil {
+			return tell(name, m.timer, "")
+		}
 		return fmt.Sprintf("timer %s of %s runs out", m.timer, name)
 	case crashMove:
 		how, _ := w.free.space.crash(name)
@@ -57,6 +60,9 @@ func (t *telling) tell(w *world, m move) string {
 		ends[m.copy] = End{After: moment(t.step - p.sent)}
 		if w.nodes[m.node].down {
 			return what + " arrives while it is down"
+		}
+		if tell := w.free.space.Tell; tell != nil {
+			return tell(name, labelOf(p.message), t.names[m.from])
 		}
 		return fmt.Sprintf("%s receives %s from %s", name, labelOf(p.message), t.names[m.from])
 	case loseMove:

@@ -134,8 +134,8 @@ func costs(v *views.View) string {
 }
 
 // saysPublished sets what the published text says about itself beside what the tables show.
-func saysPublished(v *views.View, tables map[string]*views.View) string {
-	sources, delay := tables["sources"], tables["delay"]
+func (r *Report) saysPublished(v *views.View) string {
+	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
 	steps := func(name string) string { return views.Short(sources.Sum(name, "sources", "steps")) }
 	per80 := func(name string) string { return views.Short(80 * v.Number(name+"_per_trial", 0)) }

@@ -62,10 +62,8 @@ type section struct {
 	experiment  func() fencekit.Experiment
 	run         func(context.Context, fencekit.Experiment) (frame.Frame, error)
 	show        func(frame.Frame) *document.Table
-	// says puts into words what the figures show; it may look at the tables before.
-	says func(v *views.View, tables map[string]*views.View) string
-	// draw adds the figures, if there are any.
-	draw illustrator
+	says        func(*views.View) string // puts into words what the table shows
+	draw        illustrator              // adds the figures; may be nil
 }
 
 // manySeeds is more than any table of the report takes.
@@ -86,7 +84,7 @@ func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
 	if err == nil {
 		err = r.race(ctx)
 	}
-	for _, s := range sectionsOf(p) {
+	for _, s := range r.sections() {
 		if err == nil && !(r.custom && s.name == "published") {
 			err = r.section(ctx, &s)
 		}
@@ -98,7 +96,7 @@ func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
 }
 
 // Tables says how many tables are made, and how many the report on the published parameters has.
-func (r *Report) Tables() (done, all int) { return len(r.tables), len(sectionsOf(r.base)) + 1 }
+func (r *Report) Tables() (done, all int) { return len(r.tables), len(r.sections()) + 1 }
 
 func (r *Report) atMost(trials int) int { return min(trials, cmp.Or(r.opt.Trials, trials)) }
 
@@ -112,7 +110,7 @@ func (r *Report) section(ctx context.Context, s *section) error {
 	r.views[s.name] = views.Of(f)
 	says := "" // the paragraphs are about the published figures
 	if !r.custom {
-		says = s.says(r.views[s.name], r.views)
+		says = s.says(r.views[s.name])
 	}
 	if r.add(s.name, s.title, says, views.OriginOf(&e), f, s.show(f)); s.draw == nil {
 		return nil

@@ -15,12 +15,12 @@ import (
 	"fence/plots"
 )
 
-// sectionsOf are the tables of a report on some parameters, in order; each section changes what it is about.
-func sectionsOf(base lease.Params) []section {
+// sections are the tables of the report, in order; each section changes what it is about.
+func (r *Report) sections() []section {
 	with := func(trials int, change func(e *fencekit.Experiment)) func() fencekit.Experiment {
 		return func() fencekit.Experiment {
 			e := fencekit.New()
-			e.Trials, e.Params = trials, base
+			e.Trials, e.Params = trials, r.base
 			if change != nil {
 				change(&e)
 			}
@@ -42,39 +42,36 @@ func sectionsOf(base lease.Params) []section {
 		e.Params.Sources, e.Postures = lease.Steps, []lease.Posture{lease.Check}
 	}
 	delay := func(e *fencekit.Experiment) { e.Params.Sources, e.Postures = lease.Delay, lease.Postures() }
-	one := func(says func(*views.View) string) func(*views.View, map[string]*views.View) string {
-		return func(v *views.View, _ map[string]*views.View) string { return says(v) }
-	}
 	return []section{
-		{"compare", "The postures side by side", with(150, nil), fencekit.Compare, views.Compare, one(saysCompare),
+		{"compare", "The postures side by side", with(150, nil), fencekit.Compare, views.Compare, saysCompare,
 			drawn(charted("compare", plots.Postures{}.Figure), drawnTrials, drawnAbort)},
-		{"postures", "All postures", with(150, all), fencekit.Compare, views.Compare, one(saysPostures),
+		{"postures", "All postures", with(150, all), fencekit.Compare, views.Compare, saysPostures,
 			charted("postures", plots.Postures{}.Figure)},
-		{"sources", "Each source of failure on its own", with(150, nil), fencekit.Sources, views.Sources, one(saysSources),
+		{"sources", "Each source of failure on its own", with(150, nil), fencekit.Sources, views.Sources, saysSources,
 			charted("sources", plots.Sources{}.Figure)},
 		{"pauses", "Pauses alone: the window between check and send", with(150, only(lease.Pauses)), pauseMargins,
-			views.Margins, one(saysPauses),
+			views.Margins, saysPauses,
 			drawn(shows("window", "The window that no margin covers", fencekit.PauseWindow), drawnPauses)},
-		{"steps", "Clock steps alone: what a margin is worth", with(150, steps), stepMargins, views.Steps, one(saysSteps),
+		{"steps", "Clock steps alone: what a margin is worth", with(150, steps), stepMargins, views.Steps, saysSteps,
 			shows("cancelled", "A margin that a clock step cancels", fencekit.Cancelled)},
-		{"delay", "Delay alone: a write in flight", with(150, delay), fencekit.Compare, views.Delay, one(saysDelay),
+		{"delay", "Delay alone: a write in flight", with(150, delay), fencekit.Compare, views.Delay, saysDelay,
 			shows("delay", "A write that its wire makes late", fencekit.WireDelay)},
 		{"drift", "What a margin absorbs: drift, and not a step", with(fencekit.DriftTrials, nil), rateErrors, views.Drift,
-			one(saysDrift), charted("drift", views.DriftChart)},
-		{"margin", "The dial of the expiry check", with(80, nil), margins, views.Margins, one(saysMargin),
+			saysDrift, charted("drift", views.DriftChart)},
+		{"margin", "The dial of the expiry check", with(80, nil), margins, views.Margins, saysMargin,
 			drawnDial},
-		{"lease-margin", "Lease and margin together", with(40, checks), leaseMargins, views.LeaseMargins, one(saysLeases),
+		{"lease-margin", "Lease and margin together", with(40, checks), leaseMargins, views.LeaseMargins, saysLeases,
 			charted("lease-margin", leaseMarginChart)},
 		{"failover", "A lock service that fails over", with(150, fences), fencekit.Failover, views.Failover,
-			one(saysFailover), drawn(charted("failover", plots.Failover{}.Figure),
+			saysFailover, drawn(charted("failover", plots.Failover{}.Figure),
 				shows("same-token", "A token that is handed out twice", fencekit.SameToken))},
 		{"failover-two-writes", "What strict fencing costs: two writes a hold", with(150, twice), fencekit.Failover,
-			views.Failover, one(saysStrict), nil},
-		{"control", "The control", with(fencekit.ControlTrials, nil), fencekit.Control, views.Control, one(saysControl), nil},
+			views.Failover, saysStrict, nil},
+		{"control", "The control", with(fencekit.ControlTrials, nil), fencekit.Control, views.Control, saysControl, nil},
 		{"read-modify-write", "Sections that read, modify and write", with(150, reads), fenceScopes, views.Scopes,
-			one(saysScopes), nil},
+			saysScopes, nil},
 		{"published", "Where the published text is silent or slips", with(lastMarginTrials, nil), lastMargin, views.Margins,
-			saysPublished, nil},
+			r.saysPublished, nil},
 	}
 }
 

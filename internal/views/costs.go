@@ -16,11 +16,6 @@ import (
 // Costs shows the measures that are not the same nothing in every row, each with its formula where there is one.
 func Costs(f *protocol.Family, rows frame.Frame) *document.Table {
 	v := Of(rows)
-	some := func(name string) func(*View) bool {
-		return func(*View) bool {
-			return slices.ContainsFunc(v.floats[name], func(x float64) bool { return x > 0 })
-		}
-	}
 	var figures []figure
 	for _, r := range f.Rules {
 		if r.Column != "" {
@@ -28,35 +23,35 @@ func Costs(f *protocol.Family, rows frame.Frame) *document.Table {
 		}
 	}
 	var meanings, zeros []string
-	if some("violated_pct")(v) {
-		figures = append(figures, figure{label: "violated", cell: (*View).violated})
+	if v.some("violated_pct") {
+		figures = append(figures, figureOf("violated", (*View).violated))
 		meanings = append(meanings, "violated: runs that break a rule which the algorithm promises, of those that tell")
 	}
-	if slices.ContainsFunc(v.ints["unfinished_runs"], func(n int64) bool { return n > 0 }) {
-		figures = append(figures, plainly("unfinished", "unfinished_runs"))
+	if v.some("unfinished_runs") {
+		figures = append(figures, plainly("unfinished_runs").as("unfinished"))
 		meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
 	}
-	hangs := slices.ContainsFunc(v.ints["hung_runs"], func(n int64) bool { return n > 0 })
+	hangs := v.some("hung_runs")
 	if hangs {
 		meanings = append(meanings, "hung: runs that end with somebody waiting for ever; costs and speeds are those of the other runs")
 	}
 	for _, m := range f.Measures {
 		label := strings.ReplaceAll(m.Name, "_", " ") // with its unit, which no cell has
-		if !some(m.Name)(v) {
+		if !v.some(m.Name) {
 			if slices.Contains(v.floats[m.Name], 0) {
 				zeros = append(zeros, label)
 			}
 			continue
 		}
-		figures = append(figures, figure{label: label, cell: func(v *View, i int) string { return v.mean(m.Name, i) }},
-			figure{label: "formula", cell: exact(m.Name + "_formula").cell, shown: some(m.Name + "_formula")})
+		figures = append(figures, figureOf(m.Name, (*View).mean).as(label),
+			exact(m.Name+"_formula").as("formula").where(m.Name+"_formula"))
 		meanings = append(meanings, label+": "+m.Meaning)
 	}
 	labels := lists.Map(settingsOf(f, rows), exact)
 	if hangs { // as a label, so that each part of a wide table has it
-		labels = append(labels, figure{label: "hung", cell: (*View).hung})
+		labels = append(labels, figureOf("hung", (*View).hung))
 	}
-	s := list(labels, figures...)(rows)
+	s := v.table(labels, figures)
 	s.Notes = []string{"In brackets: 95 % intervals over the runs, where these differ."}
 	if zeros != nil {
 		s.Notes = append(s.Notes, "0 in every run: "+strings.Join(zeros, ", ")+".")
@@ -65,12 +60,12 @@ func Costs(f *protocol.Family, rows frame.Frame) *document.Table {
 	return s
 }
 
-func (v *View) hung(i int) string {
+func (v *View) hung(_ string, i int) string {
 	return fmt.Sprintf("%d of %d", v.ints["hung_runs"][i], v.ints["runs"][i])
 }
 
 // violated says how many runs broke a promise. A share alone would hide how few may tell.
-func (v *View) violated(i int) string {
+func (v *View) violated(_ string, i int) string {
 	told := v.ints["runs"][i] - v.ints["undecided_runs"][i]
 	if told == 0 {
 		return "-"
@@ -88,10 +83,9 @@ func CostsAnswer(f *protocol.Family, rows frame.Frame) string {
 		said += "; " + last
 	}
 	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"}, {"hung_runs", "hang"}, {"unfinished_runs", "do not end"}} {
-		if slices.Contains(rows.Columns(), trouble[0]) {
-			if some := lists.Where(v.Having(), func(i int) bool { return v.Number(trouble[0], i) > 0 }); some != nil {
-				said += "; runs of " + v.algorithms(some) + " " + trouble[1]
-			}
+		if v.some(trouble[0]) {
+			some := lists.Where(v.Having(), func(i int) bool { return v.Number(trouble[0], i) > 0 })
+			said += "; runs of " + v.algorithms(some) + " " + trouble[1]
 		}
 	}
 	return lists.Capital(said) + "."

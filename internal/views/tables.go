@@ -11,33 +11,39 @@ import (
 	"fence/internal/lists"
 )
 
+// labels are those of the columns whose names in words would say too little.
+var labels = map[string]string{
+	"abort_pct": "aborted %", "refused_live": "refused within promise", "same_token": "same-token overwrites",
+	"both_held": "both held, moments", "both_held_ms": "both held, ms", "sent_over": "sent though over",
+}
+
 // scores are the lines of the scoreboard.
 var scores = []figure{
-	plainly("grants", "grants"),
-	plainly("attempts", "attempts"),
-	plainly("writes sent", "sent"),
-	plainly("writes aborted", "aborted"),
-	shared("  % of writes", "abort_pct"),
-	counted("unlocked writes arrived", "unlocked_arrived"),
-	counted("unlocked writes applied", "unlocked_applied"),
-	shared("  % of those arrived", "applied_pct"),
-	shared("  % of trials with any", "trials_unlocked_applied_pct"),
-	shared("  an hour", "unlocked_applied_per_hour"),
-	shared("  of a million sent", "unlocked_applied_per_million"),
+	plainly("grants"),
+	plainly("attempts"),
+	plainly("sent").as("writes sent"),
+	plainly("aborted").as("writes aborted"),
+	shared("abort_pct").as("  % of writes"),
+	counted("unlocked_arrived").as("unlocked writes arrived"),
+	counted("unlocked_applied").as("unlocked writes applied"),
+	shared("applied_pct").as("  % of those arrived"),
+	shared("trials_unlocked_applied_pct").as("  % of trials with any"),
+	shared("unlocked_applied_per_hour").as("  an hour"),
+	shared("unlocked_applied_per_million").as("  of a million sent"),
 	against("unlocked_applied"),
-	counted("work destroyed", "work_destroyed"),
-	shared("  an hour", "work_destroyed_per_hour"),
-	shared("  of a million sent", "work_destroyed_per_million"),
+	counted("work_destroyed"),
+	shared("work_destroyed_per_hour").as("  an hour"),
+	shared("work_destroyed_per_million").as("  of a million sent"),
 	against("work_destroyed"),
-	counted("newer overwritten", "newer_overwritten"),
-	counted("refused", "refused"),
-	counted("refused within promise", "refused_live"),
-	counted("same-token overwrites", "same_token"),
-	counted("strangers released", "released_stranger"),
-	counted("margins cancelled", "margins_cancelled"),
-	counted("lost updates", "lost_updates").where("lost_updates"),
-	counted("both held, moments", "both_held"),
-	plainly("both held, ms", "both_held_ms"),
+	counted("newer_overwritten"),
+	counted("refused"),
+	counted("refused_live"),
+	counted("same_token"),
+	counted("released_stranger").as("strangers released"),
+	counted("margins_cancelled"),
+	counted("lost_updates").where("lost_updates"),
+	counted("both_held"),
+	plainly("both_held_ms"),
 }
 
 const bracketNote = "In brackets: 95 % confidence intervals for the same number of trials. Where nothing happened, the upper limit is 3 " +
@@ -81,8 +87,8 @@ func Compare(f frame.Frame) *document.Table {
 // Damage is the four lines of a comparison that say most.
 func Damage(f frame.Frame) *document.Table {
 	v := Of(f)
-	s := v.byPosture([]figure{plainly("writes sent", "sent"), plainly("writes aborted", "aborted"),
-		counted("work destroyed", "work_destroyed"), counted("refused", "refused")})
+	s := v.byPosture([]figure{plainly("sent").as("writes sent"), plainly("aborted").as("writes aborted"),
+		counted("work_destroyed"), counted("refused")})
 	s.Notes = v.notes()
 	return s
 }
@@ -93,77 +99,63 @@ func CompareWide(f frame.Frame) *document.Table {
 }
 
 // Sources is the table of each source of failure alone.
-var Sources = list([]figure{plainly("sources", "sources"), plainly("posture", "posture")},
-	shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"), counted("both held, moments", "both_held"))
+var Sources = list("sources posture", shared("abort_pct"), counted("unlocked_applied"), counted("work_destroyed"),
+	counted("both_held"))
 
 // Margins is the table of a sweep over margins.
-var Margins = list([]figure{plainly("margin ms", "margin_ms"), plainly("posture", "posture")},
-	shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"), plainly("an hour", "work_destroyed_per_hour"),
-	plainly("of a million sent", "work_destroyed_per_million"), counted("margins cancelled", "margins_cancelled"),
-	plainly("both held, ms", "both_held_ms"))
+var Margins = list("margin_ms posture", shared("abort_pct"), counted("unlocked_applied"), counted("work_destroyed"),
+	plainly("work_destroyed_per_hour").as("an hour"), plainly("work_destroyed_per_million").as("of a million sent"),
+	counted("margins_cancelled"), plainly("both_held_ms"))
 
 // Drift is the table of clocks that drift or step.
-var Drift = list([]figure{plainly("sources", "sources"), plainly("rate error, ppm", "drift_ppm"),
-	plainly("margin ms", "margin_ms")}, plainly("sent", "sent"), plainly("aborted", "aborted"),
-	counted("sent though over", "sent_over"))
+func Drift(f frame.Frame) *document.Table {
+	s := list("sources drift_ppm margin_ms", plainly("sent"), plainly("aborted"), counted("sent_over"))(f)
+	s.Head[1] = "rate error, ppm"
+	return s
+}
 
 // Failover is the table of the kinds of failover.
-var Failover = list([]figure{plainly("failover", "failover"), plainly("posture", "posture")},
-	plainly("sent", "sent"), counted("refused", "refused"), counted("refused within promise", "refused_live"),
-	counted("same-token overwrites", "same_token"), counted("newer overwritten", "newer_overwritten"),
-	counted("work destroyed", "work_destroyed"))
+var Failover = list("failover posture", plainly("sent"), counted("refused"), counted("refused_live"),
+	counted("same_token"), counted("newer_overwritten"), counted("work_destroyed"))
 
 // LeaseMargins is the table of leases against margins.
-var LeaseMargins = list([]figure{plainly("lease ms", "lease_ms"), plainly("margin ms", "margin_ms")},
-	shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"))
+var LeaseMargins = list("lease_ms margin_ms", shared("abort_pct"), counted("unlocked_applied"),
+	counted("work_destroyed"))
 
 // Steps is the table of clock steps against margins.
-var Steps = list([]figure{plainly("clock", "clock"), plainly("margin ms", "margin_ms")}, plainly("sent", "sent"),
-	plainly("aborted", "aborted"), counted("unlocked applied", "unlocked_applied"),
-	counted("work destroyed", "work_destroyed"), counted("margins cancelled", "margins_cancelled"))
+var Steps = list("clock margin_ms", plainly("sent"), plainly("aborted"), counted("unlocked_applied"),
+	counted("work_destroyed"), counted("margins_cancelled"))
 
 // Delay is the table of delay alone.
-var Delay = list([]figure{plainly("posture", "posture")}, plainly("sent", "sent"), plainly("aborted", "aborted"),
-	counted("unlocked applied", "unlocked_applied"), plainly("trials with any", "trials_unlocked_applied"),
-	counted("both held, moments", "both_held"), counted("work destroyed", "work_destroyed"), counted("refused", "refused"))
+var Delay = list("posture", plainly("sent"), plainly("aborted"), counted("unlocked_applied"),
+	plainly("trials_unlocked_applied").as("trials with any"), counted("both_held"), counted("work_destroyed"),
+	counted("refused"))
 
 // Scopes is the table of what a fence covers.
-var Scopes = list([]figure{plainly("fence", "fence"), plainly("posture", "posture")},
-	plainly("sent", "sent"), counted("lost updates", "lost_updates"), counted("work destroyed", "work_destroyed"),
-	counted("refused", "refused"), counted("refused within promise", "refused_live"))
+var Scopes = list("fence posture", plainly("sent"), counted("lost_updates"), counted("work_destroyed"),
+	counted("refused"), counted("refused_live"))
 
 // Control is the table of the runs that must not differ.
 func Control(f frame.Frame) *document.Table {
-	s := list([]figure{plainly("posture", "posture")}, plainly("trials", "trials"),
-		plainly("seeds differing", "seeds_differing"),
-		plainly("schedules differing", "schedules_differing"), plainly("both held, moments", "both_held"),
-		plainly("both held, ms", "both_held_ms"), plainly("identical", "identical"))(f)
+	s := list("posture", plainly("trials"), plainly("seeds_differing"), plainly("schedules_differing"),
+		plainly("both_held"), plainly("both_held_ms"), plainly("identical"))(f)
 	s.Notes, s.Legend = nil, ""
 	return s
 }
 
 // Grid is the table of a grid whose parameters have these columns.
 func Grid(f frame.Frame, axes []string) *document.Table {
-	var labels []figure
-	for _, name := range append(slices.Clip(axes), "posture") {
-		labels = append(labels, plainly(strings.ReplaceAll(name, "_", " "), name))
-	}
-	return list(labels, shared("aborted %", "abort_pct"), counted("unlocked applied", "unlocked_applied"),
-		counted("work destroyed", "work_destroyed"), counted("lost updates", "lost_updates").where("lost_updates"),
-		plainly("both held, ms", "both_held_ms"))(f)
+	return list(strings.Join(axes, " ")+" posture", shared("abort_pct"), counted("unlocked_applied"),
+		counted("work_destroyed"), counted("lost_updates").where("lost_updates"), plainly("both_held_ms"))(f)
 }
 
 // Trials is the table of single runs, which have no intervals.
 func Trials(f frame.Frame) *document.Table {
-	s := list([]figure{plainly("seed", "seed"), plainly("posture", "posture")},
-		plainly("attempts", "attempts"), plainly("sent", "sent"), plainly("aborted", "aborted"),
-		plainly("unlocked arrived", "unlocked_arrived"), plainly("unlocked applied", "unlocked_applied"),
-		plainly("work destroyed", "work_destroyed"), plainly("refused", "refused"), plainly("same token", "same_token"),
-		plainly("margins cancelled", "margins_cancelled"), plainly("lost updates", "lost_updates").where("lost_updates"),
-		plainly("both held", "both_held"), plainly("both held, ms", "both_held_ms"))(f)
+	s := list("seed posture", plainly("attempts"), plainly("sent"), plainly("aborted"), plainly("unlocked_arrived"),
+		plainly("unlocked_applied"), plainly("work_destroyed"), plainly("refused"),
+		plainly("same_token").as("same token"), plainly("margins_cancelled"),
+		plainly("lost_updates").where("lost_updates"), plainly("both_held").as("both held"),
+		plainly("both_held_ms"))(f)
 	s.Notes, s.Legend = nil, ""
 	return s
 }

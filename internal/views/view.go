@@ -3,6 +3,7 @@
 package views
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -157,33 +158,39 @@ func Short(x float64) string {
 type figure struct {
 	label string
 	name  string // of the column
-	cell  func(v *View, i int) string
+	cell  func(v *View, name string, i int) string
 	shown func(v *View) bool // nil: always
 }
 
-func plainly(label, name string) figure {
-	return figure{label: label, name: name, cell: func(v *View, i int) string { return v.Plain(name, i) }}
+// figureOf shows a column under its name in words.
+func figureOf(name string, cell func(*View, string, int) string) figure {
+	return figure{label: cmp.Or(labels[name], strings.ReplaceAll(name, "_", " ")), name: name, cell: cell}
 }
 
-func counted(label, name string) figure {
-	return figure{label: label, name: name, cell: func(v *View, i int) string { return v.counted(name, i) }}
-}
+func plainly(name string) figure { return figureOf(name, (*View).Plain) }
+func counted(name string) figure { return figureOf(name, (*View).counted) }
+func shared(name string) figure  { return figureOf(name, (*View).share) }
+func exact(name string) figure   { return figureOf(name, (*View).exact).as(name) }
 
-func shared(label, name string) figure {
-	return figure{label: label, name: name, cell: func(v *View, i int) string { return v.share(name, i) }}
+func (g figure) as(label string) figure {
+	g.label = label
+	return g
 }
 
 // against is shown where there is another row to compare with.
 func against(name string) figure {
-	return figure{label: "  against the first", cell: func(v *View, i int) string { return v.against(name, i) },
-		shown: func(v *View) bool { return v.Rows() > 1 }}
+	return figure{"  against the first", name, (*View).against, func(v *View) bool { return v.Rows() > 1 }}
+}
+
+// some reports whether there is such a column, with a number above 0.
+func (v *View) some(name string) bool {
+	return slices.ContainsFunc(v.floats[name], func(x float64) bool { return x > 0 }) ||
+		slices.ContainsFunc(v.ints[name], func(n int64) bool { return n > 0 })
 }
 
 // where makes a figure show only where any row has something in a column.
 func (g figure) where(name string) figure {
-	g.shown = func(v *View) bool {
-		return slices.ContainsFunc(v.Numbers(name), func(x float64) bool { return x != 0 })
-	}
+	g.shown = func(v *View) bool { return v.some(name) }
 	return g
 }
 
@@ -204,53 +211,53 @@ func (v *View) byPosture(figures []figure) *document.Table {
 		}
 		line := []string{strings.Replace(g.label, "the first", v.texts["posture"][0], 1)}
 		for i := range v.Rows() {
-			line = append(line, g.cell(v, i))
+			line = append(line, g.cell(v, g.name, i))
 		}
 		s.Rows = append(s.Rows, line)
 	}
 	return s
 }
 
-// list is a table for people with a line a row: the columns that say what a row is about, then figures.
-func list(labels []figure, figures ...figure) func(f frame.Frame) *document.Table {
+// list is a table for people with a line a row: the columns that say what a row is about, with blanks between their
+// names, and then figures.
+func list(labels string, figures ...figure) func(frame.Frame) *document.Table {
 	return func(f frame.Frame) *document.Table {
 		v := Of(f)
-		s := &document.Table{Labels: len(labels), Rows: make([][]string, f.Rows())}
-		for _, g := range append(append([]figure(nil), labels...), figures...) {
-			if g.shown != nil && !g.shown(v) {
-				continue
-			}
-			s.Head = append(s.Head, g.label)
-			for i := range s.Rows {
-				s.Rows[i] = append(s.Rows[i], g.cell(v, i))
-			}
-		}
+		s := v.table(lists.Map(strings.Fields(labels), plainly), figures)
 		s.Notes, s.Legend = v.notes(), legend(figures)
 		return s
 	}
 }
 
-// exact is a cell as the CSV form has it.
-func exact(name string) figure {
-	return figure{label: name, cell: func(v *View, i int) string {
-		c, err := v.Column(name)
-		if err != nil || c.Missing(i) {
-			return "-"
+func (v *View) table(labels, figures []figure) *document.Table {
+	s := &document.Table{Labels: len(labels), Rows: make([][]string, v.Rows())}
+	for _, g := range slices.Concat(labels, figures) {
+		if g.shown == nil || g.shown(v) {
+			s.Head = append(s.Head, g.label)
+			for i := range s.Rows {
+				s.Rows[i] = append(s.Rows[i], g.cell(v, g.name, i))
+			}
 		}
-		if c.Kind() == frame.Float || c.Kind() == frame.Int {
-			return v.Plain(name, i)
-		}
+	}
+	return s
+}
+
+// exact is a cell as the CSV form has it, but for the commas of numbers.
+func (v *View) exact(name string, i int) string {
+	switch c, err := v.Column(name); {
+	case err != nil || c.Missing(i):
+		return "-"
+	case c.Kind() != frame.Float && c.Kind() != frame.Int:
 		return c.Text(i)
-	}}
+	}
+	return v.Plain(name, i)
 }
 
 // Wide is a table of every column of a frame, of which the first ones are labels.
 func Wide(labels int) func(f frame.Frame) *document.Table {
 	return func(f frame.Frame) *document.Table {
 		figures := lists.Map(f.Columns(), exact)
-		s := list(figures[:labels], figures[labels:]...)(f)
-		s.Notes = nil
-		return s
+		return Of(f).table(figures[:labels], figures[labels:])
 	}
 }
 
@@ -266,12 +273,10 @@ func EveryColumn(f frame.Frame) *document.Table {
 		case numbers[of] == nil || numbers[of+"_low"] == nil || numbers[of+"_high"] == nil:
 			figures = append(figures, exact(name))
 		case name == of:
-			figures = append(figures, figure{label: name + " [95 %]", cell: func(v *View, i int) string { return v.mean(name, i) }})
+			figures = append(figures, figureOf(name, (*View).mean).as(name+" [95 %]"))
 		}
 	}
-	s := list(labels, figures...)(f)
-	s.Notes = nil
-	return s
+	return Of(f).table(labels, figures)
 }
 
 // mean is a mean with its interval, if the runs differ.
