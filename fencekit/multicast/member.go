@@ -109,14 +109,9 @@ func (m *Member) Start(env *sim.Env) {
 
 // rest lets some time pass until the next multicast.
 func (m *Member) rest(env *sim.Env) {
-	if m.left == 0 {
-		return
+	if m.left != 0 {
+		env.SetTimer("post", m.every.Draw(env.Rand()))
 	}
-	var d time.Duration
-	if !m.every.IsZero() {
-		d = m.every.Draw(env.Rand())
-	}
-	env.SetTimer("post", d)
 }
 
 func (m *Member) Timeout(env *sim.Env, timer string) {

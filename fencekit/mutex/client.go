@@ -111,14 +111,9 @@ func (c *Client) Start(env *sim.Env) {
 
 // rest lets some time pass until the next request.
 func (c *Client) rest(env *sim.Env) {
-	if c.entries == 0 {
-		return
+	if c.entries != 0 {
+		env.SetTimer("ask", c.think.Draw(env.Rand()))
 	}
-	var d time.Duration
-	if !c.think.IsZero() {
-		d = c.think.Draw(env.Rand())
-	}
-	env.SetTimer("ask", d)
 }
 
 func (c *Client) Timeout(env *sim.Env, timer string) {
