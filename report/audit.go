@@ -34,7 +34,7 @@ func Audit(name string, stories ...*audit.Story) *Report {
 			if len(stories) > 1 {
 				title = fmt.Sprintf("%s, timeline %d", name, i+1)
 			}
-			title += fmt.Sprintf(": %s%s; %s", views.Several(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
+			title += fmt.Sprintf(": %s%s; %s", lists.Several(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
 			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, told > 1)
 			if err != nil {
 				return nil, err

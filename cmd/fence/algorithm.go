@@ -113,7 +113,7 @@ func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 func (x *algorithm) config() sim.Config { return x.once }
 
 func (x *algorithm) about() subjectIs {
-	return subjectIs{x.f.Title + ": " + x.name, views.Several(x.setting.N, "process"), x.once.Header.Params}
+	return subjectIs{x.f.Title + ": " + x.name, lists.Several(x.setting.N, "process"), x.once.Header.Params}
 }
 
 func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {

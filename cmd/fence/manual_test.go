@@ -95,6 +95,7 @@ func TestExamplesRun(t *testing.T) {
 	write(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n")
 	write(t, "postmortem.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
 	write(t, "checkout.log", fine(t, "run", "checkout", "-f", "log"))
+	fine(t, "lanes", "--seed", "7", "-o", "run.log")
 	all := newRoot(&app{}).Commands()
 	for _, c := range all {
 		all = append(all, c.Commands()...)

@@ -16,8 +16,8 @@ import (
 // About says in a line what the log is.
 func (h *Log) About() string {
 	inside := lists.Count(h.all(), h.order.Has)
-	return fmt.Sprintf("%s: %s, %d of them steps of %s: %s; %s", h.Name, views.Several(len(h.log.Events), "event"), inside,
-		views.Several(len(h.procs), "sequential process"), h.chains(), trace.Program)
+	return fmt.Sprintf("%s: %s, %d of them steps of %s: %s; %s", h.Name, lists.Several(len(h.log.Events), "event"), inside,
+		lists.Several(len(h.procs), "sequential process"), h.chains(), trace.Program)
 }
 
 // Whole is the table of all events, what is to be said of them, and the lanes.
@@ -105,7 +105,7 @@ func (h *Log) unknown() []string {
 		words[i] = views.UnknownKind(h.log, k, count[k], first[k])
 	}
 	return []string{fmt.Sprintf("assumed: %s of kinds that this program does not know, taken as steps of whoever did them: %s",
-		views.Several(total, "event"), strings.Join(words, ", "))}
+		lists.Several(total, "event"), strings.Join(words, ", "))}
 }
 
 // noted says how the file was taken. The reader of traces says it in notes of the log, which a cell has no room for.

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/document"
 	"fence/internal/lists"
-	"fence/internal/views"
 )
 
 // event finds the event that a flag names.
@@ -77,7 +76,7 @@ func (h *Log) Cone(of string) (*document.Table, error) {
 		slices.Repeat([]string{"it may have caused"}, len(future)), slices.Repeat([]string{"concurrent"}, len(beside)))
 	s.Lead("relation", func(row int) string { return relation[row] })
 	s.Notes = []string{fmt.Sprintf("of %s (%s): %s in its past, %d in its future, %d concurrent with it", h.called(e), h.on(e),
-		views.Several(len(past), "event"), len(future), len(beside))}
+		lists.Several(len(past), "event"), len(future), len(beside))}
 	return s, nil
 }
 
@@ -115,7 +114,7 @@ func (h *Log) also(a, b int) []string {
 	if others == nil {
 		return nil
 	}
-	return append([]string{"", fmt.Sprintf("also through %s, in %s:", strings.Join(others, ", "), views.Several(len(path)-1, "step"))},
+	return append([]string{"", fmt.Sprintf("also through %s, in %s:", strings.Join(others, ", "), lists.Several(len(path)-1, "step"))},
 		h.order.Words(path)...)
 }
 
@@ -127,7 +126,7 @@ func none(format string, args ...any) *document.Table {
 // along is the events of a path, and the path in words.
 func (h *Log) along(path []int, why string) *document.Table {
 	s := h.table(path, false)
-	s.Notes = append([]string{why + ", in " + views.Several(len(path)-1, "step") + ":"}, h.order.Words(path)...)
+	s.Notes = append([]string{why + ", in " + lists.Several(len(path)-1, "step") + ":"}, h.order.Words(path)...)
 	return s
 }
 
@@ -174,7 +173,7 @@ func (h *Log) Concurrent() (*document.Table, error) {
 	for _, p := range h.order.ConcurrentPairs(most) {
 		s.Rows = append(s.Rows, []string{h.called(p[0]), h.on(p[0]), h.called(p[1]), h.on(p[1])})
 	}
-	s.Notes = []string{fmt.Sprintf("%s of concurrent events, of %s", views.Several(int(pairs.Concurrent), "pair"), frame.Grouped(pairs.All()))}
+	s.Notes = []string{fmt.Sprintf("%s of concurrent events, of %s", lists.Several(int(pairs.Concurrent), "pair"), frame.Grouped(pairs.All()))}
 	if pairs.Concurrent > int64(len(s.Rows)) {
 		s.Notes = append(s.Notes, fmt.Sprintf("the first %s are listed", frame.Grouped(mostPairs)))
 	}
@@ -187,6 +186,6 @@ func (h *Log) Steps() *document.Table {
 	for _, e := range h.order.Edges() {
 		s.Rows = append(s.Rows, []string{h.called(e.From), h.on(e.From), h.called(e.To), h.on(e.To), e.Why.String()})
 	}
-	s.Notes = []string{views.Several(len(s.Rows), "direct step")}
+	s.Notes = []string{lists.Several(len(s.Rows), "direct step")}
 	return s
 }

@@ -16,7 +16,6 @@ import (
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
-	"fence/internal/views"
 	"fence/plots"
 )
 
@@ -91,7 +90,7 @@ const mostShownProcesses = 100
 // noVectors says why no vectors are shown, and how to get them.
 func (h *Log) noVectors() string {
 	return fmt.Sprintf("the vectors of %s would have a component for each of %s sequential processes: -f shiviz writes those that are "+
-		"not 0, and of traces --trace ID reads only one", views.Several(len(h.log.Events), "event"), frame.Grouped(int64(len(h.procs))))
+		"not 0, and of traces --trace ID reads only one", lists.Several(len(h.log.Events), "event"), frame.Grouped(int64(len(h.procs))))
 }
 
 // LeftOut says that vectors would be shown if there were fewer processes, or nothing.

@@ -159,4 +159,13 @@ func CutLast(s, any string) (before, after string, found bool) {
 }
 
 // Several writes a number of things whose plural ends in s.
-func Several(n int, what string) string { return strconv.Itoa(n) + " " + what + "s"[:One[int](n != 1)] }
+func Several(n int, noun string) string {
+	switch {
+	case n == 1:
+	case strings.HasSuffix(noun, "s"):
+		noun += "es"
+	default:
+		noun += "s"
+	}
+	return strconv.Itoa(n) + " " + noun
+}

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // AuditNotes says what of a log was passed over, and what the rules assumed; mostly there is nothing to say.
@@ -20,7 +21,7 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	}
 	if passed > 0 {
 		notes = append(notes, fmt.Sprintf("ignored: %s of unknown kinds: %s",
-			Several(passed, "event"), strings.Join(words, ", ")))
+			lists.Several(passed, "event"), strings.Join(words, ", ")))
 	}
 	for _, x := range r.Remarks {
 		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", x.Sentence, places(l, x.Count, x.First)))
@@ -79,7 +80,7 @@ func places(l *trace.Log, count, first int) string {
 	if count == 1 {
 		return l.Places(first)
 	}
-	return fmt.Sprintf("%s, the first in %s", Several(count, "event"), l.Places(first))
+	return fmt.Sprintf("%s, the first in %s", lists.Several(count, "event"), l.Places(first))
 }
 
 // FirstPlaces says where events are. A finding on all holders at once can have thousands.

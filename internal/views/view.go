@@ -298,15 +298,3 @@ func Few(names []string, n int) string {
 	}
 	return strings.Join(names, between)
 }
-
-// Several is a number with its noun. Unlike [frame.Counted] it has no commas, since it stands beside numbers of lines.
-func Several(n int, noun string) string {
-	switch {
-	case n == 1:
-	case strings.HasSuffix(noun, "s"):
-		noun += "es"
-	default:
-		noun += "s"
-	}
-	return strconv.Itoa(n) + " " + noun
-}
