@@ -5,23 +5,18 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/jsonobject"
 	"fence/internal/textfile"
 )
 
 // origin is what made a table, as the file beside one has it: the members of a JSON object, in their order, without the
 // schema of the frame, which the forms write themselves. It is carried along and not looked into.
-type origin []member
-
-type member struct {
-	key   string
-	value json.RawMessage
-}
+type origin []jsonobject.Member
 
 // originKey is the key of the metadata of Parquet and Arrow files under which the origin stands, as a JSON object.
 const originKey = "fence.origin"
@@ -64,45 +59,23 @@ func originIn(metadata map[string]string) (origin, error) {
 
 // readOrigin reads a JSON object. Of a member that comes twice the last one stands, as where others read JSON.
 func readOrigin(text []byte) (origin, error) {
-	d := json.NewDecoder(bytes.NewReader(text))
-	if t, err := d.Token(); err != nil || t != json.Delim('{') {
+	var object json.RawMessage
+	switch err := json.NewDecoder(bytes.NewReader(text)).Decode(&object); {
+	case !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")):
 		return nil, errors.New("it is not a JSON object")
-	}
-	var o origin
-	for d.More() {
-		var m member
-		key, err := d.Token()
-		if err == nil {
-			m.key = key.(string) // the decoder takes nothing else for a key
-			err = d.Decode(&m.value)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if m.key != schemaMember {
-			o = append(slices.DeleteFunc(o, func(earlier member) bool { return earlier.key == m.key }), m)
-		}
-	}
-	if _, err := d.Token(); err != nil {
+	case err != nil:
 		return nil, err
-	}
-	if _, err := d.Token(); !errors.Is(err, io.EOF) {
+	case !json.Valid(text):
 		return nil, errors.New("something stands behind the JSON object")
 	}
-	return o, nil
-}
-
-// json returns the origin as an object on one line.
-func (o origin) json() (string, error) {
-	var b bytes.Buffer
-	for i, m := range o {
-		key, _ := json.Marshal(m.key) // a text cannot fail
-		b.WriteString(map[bool]string{true: "{", false: ","}[i == 0] + string(key) + ":")
-		if err := json.Compact(&b, m.value); err != nil {
-			return "", err
+	var o origin
+	for key, value := range jsonobject.Members(string(object)) {
+		if key = strings.ToValidUTF8(key, "\ufffd"); key != schemaMember {
+			o = slices.DeleteFunc(o, func(earlier jsonobject.Member) bool { return earlier.Key == key })
+			o = append(o, jsonobject.Member{Key: key, Value: value})
 		}
 	}
-	return b.String() + "}", nil
+	return o, nil
 }
 
 // beside returns the content of the file beside a file: the origin, and the schema behind it.
@@ -111,22 +84,18 @@ func (t table) beside() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	line, err := append(t.origin[:len(t.origin):len(t.origin)], member{schemaMember, schema}).json()
-	if err != nil {
-		return nil, err
-	}
+	line := jsonobject.Join(slices.Concat(t.origin, origin{{Key: schemaMember, Value: string(schema)}}))
 	var b bytes.Buffer
 	err = json.Indent(&b, []byte(line), "", "  ")
 	return append(b.Bytes(), '\n'), err
 }
 
 // metadata returns what a Parquet or Arrow file has of the origin.
-func (t table) metadata() (map[string]string, error) {
+func (t table) metadata() map[string]string {
 	if t.origin == nil {
-		return nil, nil
+		return nil
 	}
-	text, err := t.origin.json()
-	return map[string]string{originKey: text}, err
+	return map[string]string{originKey: jsonobject.Join(t.origin)}
 }
 
 // String says in a line what made a table, as far as that is known.
@@ -135,7 +104,7 @@ func (o origin) String() string {
 	for _, key := range []string{"program", "command"} {
 		var text string
 		for _, m := range o {
-			if m.key == key && json.Unmarshal(m.value, &text) == nil && text != "" {
+			if m.Key == key && json.Unmarshal([]byte(m.Value), &text) == nil && text != "" {
 				said = append(said, text)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/jsonobject"
 )
 
 // made is the file beside a result as fence writes it, with a number that no float holds and keys in an order of its own.
@@ -32,9 +33,9 @@ func TestWhatMadeAResultGoesAlong(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := o.json()
-		if compact := strings.ReplaceAll(made, "[1, 2]", "[1,2]"); err != nil || got != compact {
-			t.Errorf("%s: got %s, %v, want %s", out, got, err, compact)
+		got := jsonobject.Join(o)
+		if compact := strings.ReplaceAll(made, "[1, 2]", "[1,2]"); got != compact {
+			t.Errorf("%s: got %s, want %s", out, got, compact)
 		}
 		same(t, out, want, func() (frame.Frame, error) { return frame.ReadFile(out) })
 		var members map[string]any
@@ -67,7 +68,7 @@ func TestOriginsThatAreNone(t *testing.T) {
 	}
 	for text, want := range map[string]string{`{}`: "}", `{"a":1,"frame":{"x":1},"b":2,"a":3}`: `{"b":2,"a":3}`} {
 		o, err := readOrigin([]byte(text))
-		if got, _ := o.json(); err != nil || len(o) > 0 && got != want {
+		if got := jsonobject.Join(o); err != nil || len(o) > 0 && got != want {
 			t.Errorf("%s: got %s, %v, want %s", text, got, err, want)
 		}
 	}
@@ -85,16 +86,13 @@ func FuzzOrigin(f *testing.F) {
 		if err != nil || o == nil {
 			return
 		}
-		line, err := o.json()
-		if err != nil {
-			t.Fatal(err)
-		}
+		line := jsonobject.Join(o)
 		again, err := readOrigin([]byte(line))
 		if err != nil || len(again) != len(o) {
 			t.Fatalf("%q: got %v, %v from %s", text, again, err, line)
 		}
-		if twice, err := again.json(); err != nil || twice != line {
-			t.Errorf("%q: got %s, %v, want %s", text, twice, err, line)
+		if twice := jsonobject.Join(again); twice != line {
+			t.Errorf("%q: got %s, want %s", text, twice, line)
 		}
 	})
 }

@@ -92,14 +92,10 @@ func encode(w io.Writer, form string, t table) error {
 	case "json":
 		return t.WriteJSON(w)
 	}
-	metadata, err := t.metadata()
-	if err != nil {
-		return err
-	}
 	if form == "arrow" {
-		return arrowio.WriteWith(w, t.Frame, metadata)
+		return arrowio.WriteWith(w, t.Frame, t.metadata())
 	}
-	return parquetio.WriteWith(w, t.Frame, metadata)
+	return parquetio.WriteWith(w, t.Frame, t.metadata())
 }
 
 // place writes a file beside its place and moves it there when it is whole. What is no regular file, such as a pipe, is

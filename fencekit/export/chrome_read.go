@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/jsonobject"
 	"fence/internal/lists"
 )
 
@@ -71,8 +72,9 @@ func readChrome(text []byte) (*trace.Log, error) {
 		if r.Args.Seq != i || r.Pid < 1 || r.Pid > len(actors) || errors.Join(err1, err2, err3) != nil {
 			return nil, fmt.Errorf("event #%d is missing, repeated or without its time or process; must be a Chrome trace as fence wrote it", i)
 		}
+		fields := cmp.Or(string(jsonobject.Compact(r.Args.Fields)), "{}")
 		fmt.Fprintf(&lines, `{"at_ns":%d,"clock_ns":%d,"actor":%s,"kind":%s,"fields":%s}`+"\n",
-			start+at, clock, quote(actors[r.Pid-1]), quote(r.kind()), cmp.Or(string(compact(r.Args.Fields)), "{}"))
+			start+at, clock, quote(actors[r.Pid-1]), quote(r.kind()), fields)
 	}
 	fmt.Fprintf(&lines, "{\"end\":%d}\n", len(records))
 	l, err := trace.Read(&lines)
@@ -83,7 +85,8 @@ func readChrome(text []byte) (*trace.Log, error) {
 		l.Events[i].Line = 0
 	}
 	l.Header = trace.Header{Version: h.Version, Origin: l.Header.Origin, Program: h.Program, Family: h.Family, Seed: h.Seed,
-		Posture: h.Posture, Command: h.Command, Actors: h.Actors, Params: compact(h.Params), Extra: compact(h.Extra)}
+		Posture: h.Posture, Command: h.Command, Actors: h.Actors,
+		Params: jsonobject.Compact(h.Params), Extra: jsonobject.Compact(h.Extra)}
 	if !slices.Equal(actors, lists.Map(l.Actors(), func(a trace.Actor) string { return a.Name })) {
 		l.Header.Actors = actors // older exports have them only as the order of their processes
 	}
@@ -113,13 +116,4 @@ func (f *chromeFile) events() (records []*chromeRecord, actors []string) {
 func (r *chromeRecord) kind() string {
 	word, _, _ := strings.Cut(r.Name, " ")
 	return cmp.Or(r.Cat, r.Args.Kind, word)
-}
-
-// compact returns valid JSON without white space, and nil for none.
-func compact(raw json.RawMessage) json.RawMessage {
-	var b bytes.Buffer
-	if json.Compact(&b, raw) != nil {
-		return nil
-	}
-	return b.Bytes()
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"fence/internal/jsonobject"
 	"fence/internal/lists"
 )
 
@@ -63,10 +64,9 @@ func (v *value) parts() iter.Seq[*value] {
 	return func(yield func(*value) bool) {
 		rest, line := v.raw[1:], v.line
 		next := func() value {
-			from := len(rest) - len(bytes.TrimLeft(rest, ",:"+space))
-			to := from + extent(rest[from:])
-			part := value{line: line + lineEnds(rest[:from]), raw: rest[from:to]}
-			rest, line = rest[to:], part.line+lineEnds(part.raw)
+			raw, after := jsonobject.Next(rest)
+			part := value{line: line + lineEnds(rest[:len(rest)-len(raw)-len(after)]), raw: raw}
+			rest, line = after, part.line+lineEnds(raw)
 			return part
 		}
 		for part := next(); len(part.raw) > 0; part = next() {
@@ -85,30 +85,6 @@ func (v *value) parts() iter.Seq[*value] {
 const space = " \t\r\n"
 
 func lineEnds(text []byte) int { return bytes.Count(text, []byte("\n")) }
-
-// extent returns the length of the value at the front of the rest of a valid array or object; 0 at its closing bracket.
-func extent(rest []byte) int {
-	for i, depth := 0, 0; ; i++ {
-		switch rest[i] {
-		case '"':
-			for i++; rest[i] != '"'; i++ {
-				if rest[i] == '\\' {
-					i++
-				}
-			}
-		case '{', '[':
-			depth++
-		case '}', ']':
-			if depth--; depth < 0 {
-				return i
-			}
-		case ',', ':', ' ', '\t', '\r', '\n':
-			if depth == 0 {
-				return i
-			}
-		}
-	}
-}
 
 // documents hands on the JSON objects and arrays of a text. After anything else it goes on at the next line that begins one: exporters
 // are killed in the middle of a line, and share standard output with their program.

@@ -20,7 +20,8 @@ import (
 // WriteNDJSON writes l as one JSON value a line: the header, each event, and {"end":N} with the number of events.
 // Read of what it wrote gives an equal log. Its errors are those of Write.
 func WriteNDJSON(w io.Writer, l *Log) error {
-	first, err := headerJSON(l.Header, `"format":"`+formatName+`","version":`+strconv.Itoa(Version))
+	first, err := headerJSON(l.Header, pair{Key: "format", Value: jsonobject.Quote(formatName)},
+		pair{Key: "version", Value: strconv.Itoa(Version)})
 	if err != nil {
 		return pkg.Errorf("write: %w", err)
 	}
@@ -32,49 +33,28 @@ func appendJSON(b []byte, e Event) []byte {
 	if e.Clock != e.At {
 		b = strconv.AppendInt(append(b, `,"clock_ns":`...), int64(e.Clock), 10)
 	}
-	b = append(append(b, `,"actor":`...), quote(e.Actor)...)
-	b = append(append(b, `,"kind":`...), quote(string(e.Kind))...)
+	b = append(append(b, `,"actor":`...), jsonobject.Quote(e.Actor)...)
+	b = append(append(b, `,"kind":`...), jsonobject.Quote(string(e.Kind))...)
 	if len(e.Fields) == 0 {
 		return append(b, '}')
 	}
 	separator := `,"fields":{`
 	for _, f := range e.Fields {
-		b = append(append(b, separator...), quote(f.Key)...)
-		b = append(append(b, ':'), quote(f.Value)...)
+		b = append(append(b, separator...), jsonobject.Quote(f.Key)...)
+		b = append(append(b, ':'), jsonobject.Quote(f.Value)...)
 		separator = ","
 	}
 	return append(b, "}}"...)
 }
 
-// quote returns s as a JSON string, with <, > and & as they are.
-func quote(s string) []byte {
-	plain := func(r rune) bool { return ' ' <= r && r <= '~' && r != '"' && r != '\\' }
-	if !strings.ContainsFunc(s, func(r rune) bool { return !plain(r) }) {
-		return []byte(`"` + s + `"`)
-	}
-	var buffer bytes.Buffer
-	encoder := json.NewEncoder(&buffer)
-	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(s); err != nil {
-		panic("trace: a string has no JSON: " + err.Error()) // every string has one
-	}
-	return bytes.TrimSuffix(buffer.Bytes(), []byte("\n"))
-}
-
 // headerJSON returns the header as a JSON object that starts with the members given.
-func headerJSON(h Header, members string) ([]byte, error) {
+func headerJSON(h Header, all ...pair) ([]byte, error) {
 	if h.Version != Version && h.Version != 0 {
 		return nil, fmt.Errorf("header: version %d is neither %d nor 0 (an imported timeline)", h.Version, Version)
 	}
-	b := []byte("{" + members)
-	member := func(name string, value []byte) {
-		if len(b) > 1 {
-			b = append(b, ',')
-		}
-		b = append(append(append(b, quote(name)...), ':'), value...)
-	}
+	member := func(key, value string) { all = append(all, pair{Key: key, Value: value}) }
 	if h.Version == 0 {
-		member("imported", []byte("true"))
+		member("imported", "true")
 	}
 	words := []Field{{"program", h.Program}, {"family", h.Family}, {"posture", h.Posture}, {"command", h.Command},
 		{originKey, h.Origin.String()}}
@@ -83,26 +63,26 @@ func headerJSON(h Header, members string) ([]byte, error) {
 			return nil, fmt.Errorf("header: %s %q is not UTF-8", s.Key, textfile.Clip(s.Value))
 		}
 		if s.Value != "" {
-			member(s.Key, quote(s.Value))
+			member(s.Key, jsonobject.Quote(s.Value))
 		}
 	}
 	if h.Version != 0 || h.Seed != 0 {
-		member("seed", strconv.AppendUint(nil, h.Seed, 10))
+		member("seed", strconv.FormatUint(h.Seed, 10))
 	}
 	if len(h.Actors) > 0 {
 		if err := checkActors(h.Actors); err != nil {
 			return nil, fmt.Errorf("header: %w", err)
 		}
-		member("actors", fmt.Appendf(nil, "[%s]", bytes.Join(lists.Map(h.Actors, quote), []byte(","))))
+		member("actors", "["+strings.Join(lists.Map(h.Actors, jsonobject.Quote), ",")+"]")
 	}
 	if !h.Doubt.equal(Doubt{}) {
 		doubt, _ := json.Marshal(h.Doubt) // numbers and strings always have one
-		member(doubtKey, doubt)
+		member(doubtKey, string(doubt))
 	}
 	if err := memberObjects(h, member); err != nil {
 		return nil, err
 	}
-	return append(b, '}'), nil
+	return []byte(jsonobject.Join(all)), nil
 }
 
 // checkActors says what is wrong with the actors of a header.
@@ -119,12 +99,12 @@ func checkActors(names []string) error {
 }
 
 // memberObjects adds the parts of a header that are JSON already.
-func memberObjects(h Header, member func(string, []byte)) error {
+func memberObjects(h Header, member func(key, value string)) error {
 	if len(h.Params) > 0 {
 		if _, err := object(h.Params); err != nil {
 			return fmt.Errorf("header: params: %w", err)
 		}
-		member("params", compact(string(h.Params)))
+		member("params", string(h.Params))
 	}
 	if len(h.Extra) == 0 {
 		return nil
@@ -134,10 +114,10 @@ func memberObjects(h Header, member func(string, []byte)) error {
 		return fmt.Errorf("header: extra: %w", err)
 	}
 	for _, p := range extra {
-		if slices.Contains(headerKeys, p.key) {
-			return fmt.Errorf("header: extra: %q is a field of every header", p.key)
+		if slices.Contains(headerKeys, p.Key) {
+			return fmt.Errorf("header: extra: %q is a field of every header", p.Key)
 		}
-		member(p.key, compact(p.value))
+		member(p.Key, p.Value)
 	}
 	return nil
 }
@@ -151,11 +131,7 @@ const (
 	doubtKey  = "time_doubt"
 )
 
-// pair is one member of a JSON object.
-type pair struct {
-	key   string
-	value string // JSON
-}
+type pair = jsonobject.Member
 
 // object returns the members of a JSON object in their order. A key twice and anything after the object are errors.
 func object(text []byte) ([]pair, error) {
@@ -171,7 +147,7 @@ func members(room []pair, text string) ([]pair, error) {
 		return decodeObject([]byte(text))
 	}
 	for key, value := range jsonobject.Members(text) {
-		room = append(room, pair{key, value})
+		room = append(room, pair{Key: key, Value: value})
 	}
 	return distinct(room)
 }
@@ -193,7 +169,7 @@ func decodeObject(text []byte) ([]pair, error) {
 		if err := decoder.Decode(&value); err != nil {
 			return nil, fmt.Errorf("JSON: key %q: %w", textfile.Clip(key), err)
 		}
-		pairs = append(pairs, pair{key, string(value)})
+		pairs = append(pairs, pair{Key: key, Value: string(value)})
 	}
 	if _, err := decoder.Token(); err != nil {
 		return nil, fmt.Errorf("JSON object does not end: %w", err)
@@ -228,19 +204,10 @@ func twice(n int, key func(i int) string) int {
 
 // distinct returns the members unless one has the key of another.
 func distinct(pairs []pair) ([]pair, error) {
-	if i := twice(len(pairs), func(i int) string { return pairs[i].key }); i >= 0 {
-		return nil, fmt.Errorf("key %q is given twice", textfile.Clip(pairs[i].key))
+	if i := twice(len(pairs), func(i int) string { return pairs[i].Key }); i >= 0 {
+		return nil, fmt.Errorf("key %q is given twice", textfile.Clip(pairs[i].Key))
 	}
 	return pairs, nil
-}
-
-// compact removes the blanks of a text that is known to be JSON.
-func compact(text string) []byte {
-	var buffer bytes.Buffer
-	if err := json.Compact(&buffer, []byte(text)); err != nil {
-		panic("trace: JSON that was read is not JSON: " + err.Error())
-	}
-	return buffer.Bytes()
 }
 
 // parseHeader reads the JSON of a header. In NDJSON the object also names format and version; in text the line does.
@@ -257,24 +224,27 @@ func parseHeader(text []byte, withFormat bool) (Header, error) {
 	h := Header{Version: Version}
 	var extra []pair
 	for _, p := range pairs {
-		if !slices.Contains(headerKeys, p.key) {
+		if !slices.Contains(headerKeys, p.Key) {
 			extra = append(extra, p)
 		} else if err := h.set(p); err != nil {
 			return Header{}, fmt.Errorf("header: %w", err)
 		}
 	}
-	h.Extra = joinPairs(extra)
+	if extra != nil {
+		slices.SortFunc(extra, func(a, b pair) int { return strings.Compare(a.Key, b.Key) })
+		h.Extra = json.RawMessage(jsonobject.Join(extra))
+	}
 	return h, nil
 }
 
 // takeFormat checks format and version and returns the other members.
 func takeFormat(pairs []pair) ([]pair, error) {
 	find := func(key string) string {
-		i := slices.IndexFunc(pairs, func(p pair) bool { return p.key == key })
+		i := slices.IndexFunc(pairs, func(p pair) bool { return p.Key == key })
 		if i < 0 {
 			return ""
 		}
-		value := pairs[i].value
+		value := pairs[i].Value
 		pairs = slices.Delete(pairs, i, i+1)
 		return value
 	}
@@ -286,35 +256,35 @@ func takeFormat(pairs []pair) ([]pair, error) {
 
 // set stores one known member.
 func (h *Header) set(p pair) error {
-	switch p.key {
+	switch p.Key {
 	case "imported":
-		if p.value != "true" {
-			return fmt.Errorf("imported is %s, not true", textfile.Clip(p.value))
+		if p.Value != "true" {
+			return fmt.Errorf("imported is %s, not true", textfile.Clip(p.Value))
 		}
 		h.Version = 0
 		return nil
 	case "params":
-		h.Params = compact(p.value)
-		_, err := members(nil, p.value)
+		h.Params = jsonobject.Compact([]byte(p.Value))
+		_, err := members(nil, p.Value)
 		return err
 	case originKey:
-		text, _ := word(p.value)
+		text, _ := word(p.Value)
 		if h.Origin, _ = ParseTime(text); h.Origin.IsZero() {
-			return fmt.Errorf("%s is %s, not a time such as 2026-12-24T12:03:04Z", p.key, textfile.Clip(p.value))
+			return fmt.Errorf("%s is %s, not a time such as 2026-12-24T12:03:04Z", p.Key, textfile.Clip(p.Value))
 		}
 		return nil
 	}
 	to, ok := map[string]any{
 		"program": &h.Program, "family": &h.Family, "seed": &h.Seed, "posture": &h.Posture, "command": &h.Command,
 		"actors": &h.Actors, doubtKey: &h.Doubt,
-	}[p.key]
+	}[p.Key]
 	if !ok {
-		return fmt.Errorf("%q does not belong into the JSON of this line", p.key)
+		return fmt.Errorf("%q does not belong into the JSON of this line", p.Key)
 	}
-	if err := json.Unmarshal([]byte(p.value), to); err != nil || p.value == "null" {
-		return fmt.Errorf("%s is %s: wrong type or size", p.key, textfile.Clip(p.value))
+	if err := json.Unmarshal([]byte(p.Value), to); err != nil || p.Value == "null" {
+		return fmt.Errorf("%s is %s: wrong type or size", p.Key, textfile.Clip(p.Value))
 	}
-	if p.key == "actors" {
+	if p.Key == "actors" {
 		if len(h.Actors) == 0 {
 			h.Actors = nil
 		}
@@ -323,20 +293,10 @@ func (h *Header) set(p pair) error {
 	return nil
 }
 
-// joinPairs returns the members as one object, ordered by key, or nil when there are none.
-func joinPairs(pairs []pair) json.RawMessage {
-	if len(pairs) == 0 {
-		return nil
-	}
-	slices.SortFunc(pairs, func(a, b pair) int { return strings.Compare(a.key, b.key) })
-	member := func(p pair) []byte { return fmt.Appendf(nil, "%s:%s", quote(p.key), compact(p.value)) }
-	return fmt.Appendf(nil, "{%s}", bytes.Join(lists.Map(pairs, member), []byte(",")))
-}
-
 // noHeader reports whether a line is a whole JSON object that names neither a format nor a version.
 func noHeader(text string) bool {
 	pairs, err := object([]byte(text))
-	return err == nil && !slices.ContainsFunc(pairs, func(p pair) bool { return p.key == "format" || p.key == "version" })
+	return err == nil && !slices.ContainsFunc(pairs, func(p pair) bool { return p.Key == "format" || p.Key == "version" })
 }
 
 // jsonLine takes a line of the JSON form.
@@ -344,8 +304,8 @@ func (p *parser) jsonLine(text string) (err error) {
 	if p.pairs, err = members(p.pairs[:0], text); err != nil {
 		return err
 	}
-	if len(p.pairs) == 1 && p.pairs[0].key == "end" {
-		return p.end(p.pairs[0].value)
+	if len(p.pairs) == 1 && p.pairs[0].Key == "end" {
+		return p.end(p.pairs[0].Value)
 	}
 	e, err := eventOf(p.pairs, p.fields[:0])
 	if err != nil {
@@ -361,26 +321,26 @@ func eventOf(pairs []pair, room []Field) (Event, error) {
 	var err error
 	for _, p := range pairs {
 		fits := true
-		switch p.key {
+		switch p.Key {
 		case "at_ns":
-			e.At, timed, fits = nanos(p.value)
+			e.At, timed, fits = nanos(p.Value)
 		case "clock_ns":
-			e.Clock, clocked, fits = nanos(p.value)
+			e.Clock, clocked, fits = nanos(p.Value)
 		case "actor":
-			e.Actor, fits = word(p.value)
+			e.Actor, fits = word(p.Value)
 		case "kind":
 			var kind string
-			kind, fits = word(p.value)
+			kind, fits = word(p.Value)
 			e.Kind = Kind(kind)
 		case "fields":
-			if e.Fields, err = fieldsOf(p.value, room); err != nil {
+			if e.Fields, err = fieldsOf(p.Value, room); err != nil {
 				return Event{}, err
 			}
 		default:
-			return Event{}, fmt.Errorf("key %q is unknown; what an event carries goes into fields", textfile.Clip(p.key))
+			return Event{}, fmt.Errorf("key %q is unknown; what an event carries goes into fields", textfile.Clip(p.Key))
 		}
 		if !fits {
-			return Event{}, fmt.Errorf("%s is %s: wrong type or size", p.key, textfile.Clip(p.value))
+			return Event{}, fmt.Errorf("%s is %s: wrong type or size", p.Key, textfile.Clip(p.Value))
 		}
 	}
 	if !timed {

@@ -21,7 +21,7 @@ func sameObject(t *testing.T, text []byte) {
 	if (gotErr == nil) != (wantErr == nil) || gotErr != nil && gotErr.Error() != wantErr.Error() {
 		t.Fatalf("%q: got error %v, want %v", text, gotErr, wantErr)
 	}
-	same := func(a, b pair) bool { return a.key == b.key && bytes.Equal(compact(a.value), compact(b.value)) }
+	same := func(a, b pair) bool { return a == b }
 	if !slices.EqualFunc(got, want, same) {
 		t.Fatalf("%q: got %q, want %q", text, got, want)
 	}

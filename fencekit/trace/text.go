@@ -29,7 +29,7 @@ const (
 // not be read back: events out of order, an empty name, a key twice, text that is not UTF-8, a line above MaxLine, a
 // version other than Version and 0, or Params or Extra that are not JSON objects.
 func Write(w io.Writer, l *Log) error {
-	header, err := headerJSON(l.Header, "")
+	header, err := headerJSON(l.Header)
 	if err != nil {
 		return pkg.Errorf("write: %w", err)
 	}

@@ -1,9 +1,10 @@
-// Package jsonobject cuts a JSON object into its members, in their order and without copying.
+// Package jsonobject cuts a JSON object into its members, in their order and without copying, and joins them.
 //
 // The problem: a log has an object a line, and encoding/json either forgets the order of members or allocates for every token.
 package jsonobject
 
 import (
+	"bytes"
 	"encoding/json"
 	"iter"
 	"strings"
@@ -11,63 +12,83 @@ import (
 
 // Valid reports whether text is one JSON object.
 func Valid(text string) bool {
-	return strings.HasPrefix(strings.TrimLeft(text, blanks), "{") && json.Valid([]byte(text))
+	return strings.HasPrefix(strings.TrimLeft(text, " \t\r\n"), "{") && json.Valid([]byte(text))
 }
 
-// Members yields each key and the JSON of its value. The object must be Valid: then quotes and brackets alone show where a member ends.
+// Members yields each key and the JSON of its value. The object must be Valid.
 func Members(object string) iter.Seq2[string, string] {
 	return func(yield func(key, value string) bool) {
-		for rest := object; rest[0] != '}'; {
-			start := strings.IndexByte(rest, '"')
-			if start < 0 {
+		_, rest, _ := strings.Cut(object, "{")
+		for {
+			var key, value string
+			if key, rest = Next(rest); key == "" {
 				return
 			}
-			end := start + stringEnd(rest[start:])
-			key := Unquote(rest[start:end])
-			_, rest, _ = strings.Cut(rest[end:], ":")
-			end = valueEnd(rest)
-			if !yield(key, strings.TrimSpace(rest[:end])) {
+			if value, rest = Next(rest); !yield(Unquote(key), value) {
 				return
 			}
-			rest = rest[end:]
 		}
 	}
 }
 
-const blanks = " \t\r\n"
-
-// stringEnd returns the length of the JSON string that s begins with.
-func stringEnd(s string) int {
-	for i := 1; ; i++ {
-		switch s[i] {
-		case '\\':
-			i++
+// Next cuts the next key or value, if any, off the rest of an array or object. That must be valid: then quotes and
+// brackets alone show where a part ends.
+func Next[T string | []byte](text T) (part, rest T) {
+	for from, i, depth := 0, 0, 0; ; i++ {
+		switch text[i] {
 		case '"':
-			return i + 1
-		}
-	}
-}
-
-// valueEnd returns where the value that s begins with ends: at the next comma or bracket that is not inside it.
-func valueEnd(s string) int {
-	depth := 0
-	for i := 0; ; i++ {
-		switch s[i] {
-		case '"':
-			i += stringEnd(s[i:]) - 1
+			for i++; text[i] != '"'; i++ {
+				if text[i] == '\\' {
+					i++
+				}
+			}
 		case '{', '[':
 			depth++
 		case '}', ']':
-			if depth == 0 {
-				return i
+			if depth--; depth < 0 {
+				return text[from:i], text[i:]
 			}
-			depth--
-		case ',':
-			if depth == 0 {
-				return i
+		case ',', ':', ' ', '\t', '\r', '\n':
+			if i == from {
+				from++
+			} else if depth == 0 {
+				return text[from:i], text[i:]
 			}
 		}
 	}
+}
+
+// A Member is a key and the JSON of its value.
+type Member struct{ Key, Value string }
+
+// Join returns the members as an object on one line.
+func Join(members []Member) string {
+	var parts []string
+	for _, m := range members {
+		parts = append(parts, Quote(m.Key)+":"+string(Compact([]byte(m.Value))))
+	}
+	return "{" + strings.Join(parts, ",") + "}"
+}
+
+// Compact returns JSON without its blanks, and nil for anything else.
+func Compact(text []byte) []byte {
+	var b bytes.Buffer
+	if json.Compact(&b, text) != nil {
+		return nil
+	}
+	return b.Bytes()
+}
+
+// Quote returns s as a JSON string, with <, > and & as they are.
+func Quote(s string) string {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
+		return `"` + s + `"`
+	}
+	var b strings.Builder
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(s) // every string has JSON
+	return strings.TrimSuffix(b.String(), "\n")
 }
 
 // Unquote returns the text of a JSON string that is known to be one.
