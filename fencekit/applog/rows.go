@@ -1,7 +1,6 @@
 package applog
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -32,14 +31,9 @@ var (
 
 // readRows lets the first line that has one of the forms decide. A banner or the rest of a stack trace may stand before it.
 func (r *reader) readRows(file io.Reader) error {
-	file, err := textfile.Decode(file)
-	if err != nil {
-		return err
-	}
-	in := bufio.NewReaderSize(file, 64<<10)
-	head, err := in.Peek(in.Size())
+	in, head, err := textfile.Head(file)
 	switch {
-	case err != nil && err != io.EOF:
+	case err != nil:
 		return err
 	case len(head) == 0:
 		return errors.New("the file is empty")

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
@@ -61,15 +60,11 @@ func FromLog(l *trace.Log, name string) (*Scenario, error) {
 
 // ReadFile reads a scenario: from its file, or from the header of the log of one of its runs.
 func ReadFile(r io.Reader, name string) (*Scenario, error) {
-	r, err := textfile.Decode(r)
+	in, head, err := textfile.Head(r)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	in := bufio.NewReader(r)
-	switch head, err := in.Peek(32); {
-	case err != nil && err != io.EOF:
-		return nil, fmt.Errorf("%s: %w", name, err)
-	case !isLog(head):
+	if !isLog(head) {
 		return Read(in, name)
 	}
 	l, err := trace.Read(in)

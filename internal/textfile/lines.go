@@ -21,17 +21,12 @@ type Line struct {
 // and is not read to its end.
 func Lines(r io.Reader, limit int) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
-		r, err := Decode(r)
+		in, head, err := Head(r)
 		if err != nil {
 			yield(Line{}, err)
 			return
 		}
-		in, end := bufio.NewReaderSize(r, 64<<10), byte('\n')
-		head, err := in.Peek(in.Size())
-		if err != nil && err != io.EOF {
-			yield(Line{}, err)
-			return
-		}
+		end := byte('\n')
 		if onlyReturns(head) {
 			end = '\r'
 		}

@@ -85,6 +85,18 @@ func peek(r io.Reader) (*bufio.Reader, string, error) {
 	return in, string(head), err
 }
 
+// Head is Decode for a reader that goes by the first 64 KiB. They are valid until it reads.
+func Head(r io.Reader) (in *bufio.Reader, head []byte, err error) {
+	if r, err = Decode(r); err != nil {
+		return nil, nil, err
+	}
+	in = bufio.NewReaderSize(r, 64<<10)
+	if head, err = in.Peek(in.Size()); err == io.EOF {
+		err = nil
+	}
+	return in, head, err
+}
+
 // zeroInTurn reports whether exactly every second byte is zero, from the given one on: Latin letters in UTF-16 without a mark.
 func zeroInTurn(head string, first int) bool {
 	for i := range len(head) {

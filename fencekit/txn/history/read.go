@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"strings"
 
@@ -44,11 +43,7 @@ func entriesOf(text string) entries {
 
 // readerOf returns the reader for the form of a text, or nil.
 func readerOf(text []byte) func(string) (*trace.Log, error) {
-	r, err := textfile.Decode(bytes.NewReader(text))
-	if err != nil {
-		return nil
-	}
-	head, _ := io.ReadAll(io.LimitReader(r, 1<<16)) // the reader of the whole text reports a damaged file
+	_, head, _ := textfile.Head(bytes.NewReader(text)) // the reader of the whole text reports a damaged file
 	switch each := entriesOf(string(head)); {
 	case bytes.Contains(head, []byte(`"fence-log"`)):
 		return nil
