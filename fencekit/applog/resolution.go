@@ -2,7 +2,6 @@ package applog
 
 import (
 	"math"
-	"strings"
 	"time"
 
 	"fence/fencekit/trace"
@@ -44,13 +43,4 @@ func (r *resolutions) doubt() trace.Doubt {
 		}
 	}
 	return d
-}
-
-// stepOf returns the step of the last digit of a number.
-func stepOf(number string, unit time.Duration) time.Duration {
-	_, decimals, _ := strings.Cut(plainNumber(number), ".")
-	for range decimals {
-		unit /= 10
-	}
-	return max(unit, 1)
 }

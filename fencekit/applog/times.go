@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/internal/sheet"
 	"fence/fencekit/trace"
 	"fence/internal/table"
 	"fence/internal/textfile"
@@ -161,7 +162,8 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 			}
 			r.assume(line, e.remark)
 			d, err := scale(number, e.unit)
-			return moment{Time: trace.TimeOf(time.Unix(0, int64(d))), step: stepOf(number, e.unit)}, err
+			at := trace.TimeOf(time.Unix(0, int64(d)))
+			return moment{Time: at, step: sheet.Resolution(plainNumber(number), e.unit)}, err
 		}
 	}
 	if unit == 0 && usual == 0 {
@@ -169,7 +171,7 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	}
 	unit = cmp.Or(unit, usual, time.Millisecond)
 	d, err := scale(number, unit)
-	return moment{count: d, step: stepOf(number, unit)}, err
+	return moment{count: d, step: sheet.Resolution(plainNumber(number), unit)}, err
 }
 
 // amount returns the number in a cell, and its unit or that of its column.

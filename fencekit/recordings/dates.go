@@ -17,7 +17,7 @@ var (
 // jvmStamp finds the uptime in a line of the JVM, or else a counter such as timenanos.
 func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 	for _, rest, found := strings.Cut(text, "["); found; _, rest, found = strings.Cut(rest, "[") {
-		n, after := cutNumber(rest, true)
+		n, after := cutNumber(rest)
 		if n == "" {
 			continue
 		}
@@ -33,7 +33,7 @@ func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 		}
 	}
 	if before, _, found := strings.Cut(text, ": Total time"); found { // what uptime8 finds, but fast
-		if n, rest := cutNumber(before[strings.LastIndexByte(before, ' ')+1:], true); rest == "" && len(n) > 4 && n[len(n)-4] < '0' {
+		if n, rest := cutNumber(before[strings.LastIndexByte(before, ' ')+1:]); rest == "" && len(n) > 4 && n[len(n)-4] < '0' {
 			return n, time.Second, byUptime
 		}
 	}

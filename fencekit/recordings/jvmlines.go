@@ -1,6 +1,10 @@
 package recordings
 
-import "strings"
+import (
+	"strings"
+
+	"fence/internal/table"
+)
 
 // A log may have a million lines of a kind, and a regular expression takes 10 µs for each. So the patterns only tell the format, and
 // these functions find the same by hand.
@@ -8,7 +12,7 @@ import "strings"
 // safepointTimes returns the nanoseconds in a line that matches safepoint.
 func safepointTimes(text string) (since, total string, ok bool) {
 	nanos := func(text string) (number, rest string, ok bool) {
-		number, rest = cutNumber(strings.TrimLeft(text, " "), false)
+		number, rest = table.CutDigits(strings.TrimLeft(text, " "))
 		return number, rest, number != "" && strings.HasPrefix(rest, " ns")
 	}
 	_, text, _ = strings.Cut(text, safepoint.mark)
@@ -22,14 +26,14 @@ func safepointTimes(text string) (since, total string, ok bool) {
 // stoppedTime returns the seconds in a line that matches stopped.
 func stoppedTime(text string) (seconds string, ok bool) {
 	_, text, _ = strings.Cut(text, "were stopped: ")
-	seconds, text = cutNumber(text, true)
+	seconds, text = cutNumber(text)
 	return seconds, seconds != "" && strings.HasPrefix(text, " seconds")
 }
 
 // collectionParts returns the parts of a line that matches collection, unless it is about a part of a pause.
 func collectionParts(text string) (number, kind, ms string, ok bool) {
 	_, text, _ = strings.Cut(text, "GC(")
-	number, text = cutNumber(text, false)
+	number, text = table.CutDigits(text)
 	generation, text, _ := strings.Cut(text, "Pause ")
 	if number == "" || generation != ") " && generation != ") y: " && generation != ") Y: " && generation != ") O: " {
 		return "", "", "", false
@@ -38,7 +42,7 @@ func collectionParts(text string) (number, kind, ms string, ok bool) {
 		if text[end] != ' ' {
 			continue
 		}
-		if ms, rest := cutNumber(text[end+1:], true); ms != "" && strings.HasPrefix(rest, "ms") {
+		if ms, rest := cutNumber(text[end+1:]); ms != "" && strings.HasPrefix(rest, "ms") {
 			kind = text[:end]
 			byThread := strings.HasSuffix(kind, "Thread)") || strings.Contains(kind, "#")
 			return number, kind, ms, !byThread || !partOfPause.MatchString(kind)
@@ -47,16 +51,13 @@ func collectionParts(text string) (number, kind, ms string, ok bool) {
 	return "", "", "", false
 }
 
-// cutNumber splits a text behind the digits with which it begins, and their fraction if that is wanted.
-func cutNumber(text string, fraction bool) (number, rest string) {
-	n := 0
-	for n < len(text) && text[n]-'0' <= 9 {
-		n++
-	}
-	if fraction && n > 0 && n+1 < len(text) && (text[n] == '.' || text[n] == ',') {
-		if digits, _ := cutNumber(text[n+1:], false); digits != "" {
-			n += 1 + len(digits)
+// cutNumber splits a text behind the digits with which it begins, and their fraction.
+func cutNumber(text string) (number, rest string) {
+	number, rest = table.CutDigits(text)
+	if number != "" && rest != "" && (rest[0] == '.' || rest[0] == ',') {
+		if fraction, after := table.CutDigits(rest[1:]); fraction != "" {
+			rest = after
 		}
 	}
-	return text[:n], text[n:]
+	return text[:len(text)-len(rest)], rest
 }

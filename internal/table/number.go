@@ -15,7 +15,7 @@ import (
 // does, 1,234 is an error except between semicolons. A remark shows each reading but that of plain CSV.
 func (t *Reader) Number(column int, text string) (string, error) {
 	c := &t.columns[column]
-	if _, rest := cutDigits(text); rest == "" {
+	if _, rest := CutDigits(text); rest == "" {
 		return text, nil
 	} else if _, _, plain := Decimal(text); plain && c.mark == '.' {
 		return text, nil
@@ -104,12 +104,12 @@ func respell(text string, mark byte) string {
 	} else if text != "" && (text[0] == '-' || text[0] == '+') {
 		sign, rest = text[:1], text[1:]
 	}
-	whole, rest := cutDigits(rest)
+	whole, rest := CutDigits(rest)
 	if len(rest) > 3 && rest[0] != mark && len(whole) > 0 && len(whole) <= 3 && whole[0] != '0' {
 		for _, between := range []string{",", ".", " ", "'", "’", "\u00a0", "\u202f"} {
 			for between[0] != mark && len(whole) < 30 && strings.HasPrefix(rest, between) {
 				var group string
-				if group, rest = cutDigits(rest[len(between):]); len(group) != 3 {
+				if group, rest = CutDigits(rest[len(between):]); len(group) != 3 {
 					return ""
 				}
 				whole += group
@@ -122,7 +122,7 @@ func respell(text string, mark byte) string {
 	point, fraction := "", ""
 	if rest != "" && rest[0] == mark {
 		point = "."
-		fraction, rest = cutDigits(rest[1:])
+		fraction, rest = CutDigits(rest[1:])
 	}
 	if whole == "" && fraction == "" || rest != "" && rest[0] != 'e' && rest[0] != 'E' {
 		return ""
@@ -138,7 +138,8 @@ func respell(text string, mark byte) string {
 	return sign + whole + point + fraction + rest
 }
 
-func cutDigits(text string) (digits, rest string) {
+// CutDigits splits a text behind the digits with which it begins.
+func CutDigits(text string) (digits, rest string) {
 	n := 0
 	for n < len(text) && '0' <= text[n] && text[n] <= '9' {
 		n++
