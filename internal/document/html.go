@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"regexp"
 	"strings"
 
 	"fence/fencekit/trace"
@@ -112,15 +113,7 @@ func escaped(text string) string { return html.EscapeString(display.Line(text)) 
 
 // anchor is what a link within the page names a section by.
 func anchor(title Section) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9':
-			return r
-		case r == ' ':
-			return '-'
-		}
-		return -1
-	}, strings.ToLower(string(title)))
+	return regexp.MustCompile(`[^a-z0-9-]`).ReplaceAllString(strings.ReplaceAll(strings.ToLower(string(title)), " ", "-"), "")
 }
 
 // html aligns figures by attribute, so that they need no style sheet.

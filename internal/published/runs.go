@@ -33,8 +33,7 @@ func (r *Report) pickRun(ctx context.Context, p fencekit.Phenomenon) (*fencekit.
 
 // unseen passes over what no run shows with parameters of the reader's. The published ones show everything.
 func (r *Report) unseen(err error) error {
-	var none *fencekit.NotSeen
-	if r.custom && errors.As(err, &none) {
+	if _, none := errors.AsType[*fencekit.NotSeen](err); none && r.custom {
 		return nil
 	}
 	return err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"fence/fencekit"
 	"fence/fencekit/dist"
@@ -27,18 +28,14 @@ func (r *Report) summary(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	v, says := views.Of(f), "Late writes destroy newer work"
+	v, rates := views.Of(f), []string{}
 	for i := range v.Rows() {
-		between := ", "
-		if i == 0 {
-			between = " "
-		}
 		hourly := views.Short(v.Number("work_destroyed_per_hour", i))
 		if hourly == "0" {
 			hourly += " (at most " + views.Short(v.Number("work_destroyed_per_hour_high", i)) + ")"
 		}
-		says += fmt.Sprintf("%s%s times an hour under %s (%s of a million writes)", between, hourly, v.Plain("posture", i),
-			views.Short(math.Round(v.Number("work_destroyed_per_million", i))))
+		rates = append(rates, fmt.Sprintf("%s times an hour under %s (%s of a million writes)", hourly, v.Plain("posture", i),
+			views.Short(math.Round(v.Number("work_destroyed_per_million", i)))))
 	}
 	s := &document.Table{Fit: true, Labels: 3, Head: []string{"assumed", "value", "what it is"}}
 	for _, a := range fencekit.Parameters() {
@@ -46,7 +43,7 @@ func (r *Report) summary(ctx context.Context) error {
 			s.Rows = append(s.Rows, []string{a.Name, a.Get(&r.base), a.Meaning})
 		}
 	}
-	says += ". " + r.assumes()
+	says := "Late writes destroy newer work " + strings.Join(rates, ", ") + ". " + r.assumes()
 	r.Page.Add(document.Section("Summary"), document.Paragraph(says), s)
 	r.Brief = document.Of(document.Paragraph(says), views.Damage(f))
 	return nil

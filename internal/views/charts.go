@@ -18,18 +18,13 @@ import (
 // trials up to each value.
 func Distribution(counter string, ecdf bool) func(frame.Frame) (*plots.Figure, error) {
 	return func(f frame.Frame) (*plots.Figure, error) {
+		words, _, _ := strings.Cut(plots.Label(f, counter), " [") // without its unit
+		title := lists.Capital(words) + ", trial by trial"
 		if ecdf {
-			return plots.ECDF{Column: counter, By: "posture", Title: counterTitle(f, counter)}.Figure(f)
+			return plots.ECDF{Column: counter, By: "posture", Title: title}.Figure(f)
 		}
-		return plots.Histogram{Column: counter, By: "posture", YLabel: "trials",
-			Title: counterTitle(f, counter)}.Figure(f)
+		return plots.Histogram{Column: counter, By: "posture", YLabel: "trials", Title: title}.Figure(f)
 	}
-}
-
-// counterTitle says what is counted, and that it is of each trial.
-func counterTitle(f frame.Frame, counter string) string {
-	words, _, _ := strings.Cut(plots.Label(f, counter), " [")
-	return lists.Capital(words) + ", trial by trial"
 }
 
 // DriftChart shows what a margin absorbs: a line for each clock that is slow, which falls to nothing at a margin just

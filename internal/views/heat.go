@@ -78,16 +78,9 @@ func (h Heat) over(x, y, title string) plots.Heatmap {
 
 // facetTitle says which of the maps one is.
 func facetTitle(f frame.Frame, facets []string) string {
-	var parts []string
-	v := Of(f)
-	for _, name := range facets {
-		if name == "posture" {
-			parts = append(parts, v.Plain(name, 0))
-			continue
-		}
-		parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+v.Plain(name, 0))
-	}
-	return strings.Join(parts, ", ")
+	return strings.Join(lists.Map(facets, func(name string) string {
+		return strings.TrimPrefix(strings.ReplaceAll(name, "_", " ")+" ", "posture ") + Of(f).Plain(name, 0)
+	}), ", ")
 }
 
 // inWords is the name of a column in words, without its unit.

@@ -177,9 +177,9 @@ func (g figure) as(label string) figure {
 	return g
 }
 
-// against is shown where there is another row to compare with.
+// against is shown where there is another row to compare with. Its label takes the name of the first.
 func against(name string) figure {
-	return figure{"  against the first", name, (*View).against, func(v *View) bool { return v.Rows() > 1 }}
+	return figure{"  against %s", name, (*View).against, func(v *View) bool { return v.Rows() > 1 }}
 }
 
 // some reports whether there is such a column, with a number above 0.
@@ -204,16 +204,11 @@ func (v *View) notes() []string {
 
 // byPosture is a table with a line for each figure and a column for each posture.
 func (v *View) byPosture(figures []figure) *document.Table {
-	s := &document.Table{Head: append([]string{""}, v.texts["posture"]...), Labels: 1}
-	for _, g := range figures {
-		if g.shown != nil && !g.shown(v) {
-			continue
-		}
-		line := []string{strings.Replace(g.label, "the first", v.texts["posture"][0], 1)}
-		for i := range v.Rows() {
-			line = append(line, g.cell(v, g.name, i))
-		}
-		s.Rows = append(s.Rows, line)
+	postures, upright := v.texts["posture"], v.table(nil, figures)
+	s := &document.Table{Head: append([]string{""}, postures...), Labels: 1}
+	for k, label := range upright.Head {
+		cells := lists.Map(upright.Rows, func(row []string) string { return row[k] })
+		s.Rows = append(s.Rows, append([]string{strings.Replace(label, "%s", postures[0], 1)}, cells...))
 	}
 	return s
 }
