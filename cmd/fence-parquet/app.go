@@ -71,7 +71,6 @@ func newRoot(a *app) *cobra.Command {
 		Example: `  fence compare -o compare.csv && fence-parquet compare.csv compare.parquet
   fence-parquet compare.parquet                       its columns
   fence-parquet --to csv compare.parquet - | head     its rows`,
-		SilenceErrors: true, SilenceUsage: true,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
 	}
 	fs := root.Flags()
@@ -93,10 +92,6 @@ func newRoot(a *app) *cobra.Command {
 		}
 		return c.run(args)
 	}
-	root.SetIn(a.stdin)
-	root.SetOut(a.stdout)
-	root.SetErr(a.stderr)
-	root.SetFlagErrorFunc(shell.UnknownFlag)
-	root.SetUsageFunc(shell.Usage)
+	shell.Prepare(root, a.args, a.stdout, a.stderr)
 	return root
 }

@@ -34,11 +34,7 @@ const (
 )
 
 // run is the whole program, apart from the process that it runs in. It returns the exit code.
-func (a *app) run() int {
-	root := newRoot(a)
-	root.SetArgs(append([]string{}, a.args...)) // nil would mean the arguments of the process
-	return a.exit(root.ExecuteContext(a.ctx))
-}
+func (a *app) run() int { return a.exit(newRoot(a).ExecuteContext(a.ctx)) }
 
 // giveUp ends a program that does not stop, and leaves nothing half written behind.
 func (a *app) giveUp() {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -35,6 +34,7 @@ type app struct {
 	parts          func() lease.Parts    // of the engine that claims are checked on; nil is the engine's own
 	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
 	dpi            int                   // of the report's figures as PNG; 0 is what plots has
+	quiet          bool                  // no remarks and no progress
 	strict         bool                  // an Unknown verdict has an exit code of its own
 }
 
@@ -77,10 +77,24 @@ func (a *app) say(format string, args ...any) {
 	fmt.Fprintln(a.stderr, "fence:", shell.Brief(fmt.Sprintf(format, args...)))
 }
 
+// remark says something unless --quiet is given.
+func (a *app) remark(format string, args ...any) {
+	if !a.quiet {
+		a.say(format, args...)
+	}
+}
+
+// remarkEach makes a remark of each text.
+func (a *app) remarkEach(texts []string) {
+	for _, text := range texts {
+		a.remark("%s", text)
+	}
+}
+
 // command returns the command line as it was given.
 func (a *app) command() string { return quotedCommand(a.args) }
 
-// quoted writes a command line, quoted for a shell.
+// quotedCommand writes a command line, quoted for a shell.
 func quotedCommand(args []string) string {
 	return strings.Join(lists.Map(append([]string{"fence"}, args...), shell.Quoted), " ")
 }
@@ -113,8 +127,7 @@ func newRoot(a *app) *cobra.Command {
   fence causality run.log            what happened before what, and why
   fence step run.log                 the same log event by event
   fence report                       the whole published experiment`,
-		SilenceErrors: true, SilenceUsage: true,
-		Args: func(cmd *cobra.Command, args []string) error { return unknownCommand(cmd, args) },
+		Args: unknownCommand,
 	}
 	version := root.Flags().Bool("version", false, "the version of the program and of its log format")
 	root.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -123,11 +136,7 @@ func newRoot(a *app) *cobra.Command {
 		}
 		return cmd.Help()
 	}
-	root.SetIn(a.stdin)
-	root.SetOut(a.stdout)
-	root.SetErr(a.stderr)
-	root.SetFlagErrorFunc(shell.UnknownFlag)
-	root.SetUsageFunc(shell.Usage)
+	shell.Prepare(root, a.args, a.stdout, a.stderr)
 	addCommands(a, root)
 	root.SetHelpCommand(helpCommand(root))
 	refuseShells(root)
@@ -178,17 +187,14 @@ func helpCommand(root *cobra.Command) *cobra.Command {
 // refuseShells makes the completion command refuse a shell that it does not know, where it would show its help.
 func refuseShells(root *cobra.Command) {
 	root.InitDefaultCompletionCmd()
-	for _, c := range root.Commands() {
-		if c.Name() == "completion" {
-			c.Args = func(c *cobra.Command, args []string) error {
-				if len(args) > 0 {
-					return fmt.Errorf("%s knows no shell %q; %s -h lists them", c.CommandPath(), args[0], c.CommandPath())
-				}
-				return nil
-			}
-			c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
+	c, _, _ := root.Find([]string{"completion"}) // it was just added
+	c.Args = func(c *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return fmt.Errorf("%s knows no shell %q; %s -h lists them", c.CommandPath(), args[0], c.CommandPath())
 		}
+		return nil
 	}
+	c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 }
 
 func unknownCommand(cmd *cobra.Command, args []string) error {
@@ -208,7 +214,7 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 // noArgs refuses arguments of a command that takes flags alone.
 func noArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return fmt.Errorf("%s takes no argument, got %s", cmd.CommandPath(), strconv.Quote(args[0]))
+		return fmt.Errorf("%s takes no argument, got %q", cmd.CommandPath(), args[0])
 	}
 	return nil
 }

@@ -131,7 +131,7 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*a
 	if skew > 0 {
 		l.Header.Doubt.Skew = skew
 		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
-			o.remark("only the rules of leases allow for --skew, and this log is%s", views.OfFamily(l))
+			o.a.remark("only the rules of leases allow for --skew, and this log is%s", views.OfFamily(l))
 		}
 	}
 	s, err := audit.Tell(l, margin)

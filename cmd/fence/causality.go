@@ -24,7 +24,6 @@ import (
 
 // causality holds the flags of questions about what happened before what.
 type causality struct {
-	a            *app
 	o            *output
 	cmd          *cobra.Command
 	of, why      string
@@ -38,7 +37,7 @@ type causality struct {
 }
 
 func causalityCommand(a *app) *cobra.Command {
-	c := &causality{a: a}
+	c := new(causality)
 	c.cmd = &cobra.Command{
 		Use:   "causality FILE",
 		Short: "Show what happened before what in a log or trace",
@@ -137,12 +136,7 @@ func (c *causality) run(name string) error {
 
 // question returns the flag that asks something, "" for none, and refuses several.
 func (c *causality) question() (string, error) {
-	var asked []string
-	for _, flag := range []string{"of", "from", "to", "concurrent", "edges", "why"} {
-		if c.cmd.Flags().Changed(flag) {
-			asked = append(asked, flag)
-		}
-	}
+	asked := givenOf(c.cmd.Flags(), "of", "from", "to", "concurrent", "edges", "why")
 	if len(asked) == 2 && asked[0] == "from" && asked[1] == "to" {
 		asked = asked[:1]
 	} else if slices.Contains(asked, "from") != slices.Contains(asked, "to") {
@@ -154,7 +148,7 @@ func (c *causality) question() (string, error) {
 	if len(asked) == 0 {
 		return "", nil
 	}
-	if _, log := logWriters[c.o.format]; log || isPicture(c.o.format) {
+	if !c.o.isTable() {
 		return "", fmt.Errorf("format = %s: is of the whole log; the answer to --%s is a table", c.o.format, asked[0])
 	}
 	return asked[0], nil
@@ -180,7 +174,7 @@ func (c *causality) answer(h *causes.Log, l *trace.Log, question string) (*docum
 	case "edges":
 		return h.Steps(), nil
 	}
-	if slices.Contains(tableForms, c.o.format) && !c.o.isData() {
+	if c.o.isTable() && !c.o.isData() {
 		return h.Whole(c.o.textLanes(l, c.width)), nil
 	}
 	return nil, nil
@@ -206,14 +200,14 @@ func (c *causality) picture(h *causes.Log, l *trace.Log) error {
 	if err != nil {
 		return err
 	}
-	return c.o.lanes(fromLog(c.a, l), drawing)
+	return c.o.lanes(fromLog(c.o.a, l), drawing)
 }
 
 // table writes an answer, or without one all events as data.
 func (c *causality) table(h *causes.Log, t *document.Table) error {
 	if left := h.LeftOut(); left != "" && (t == nil || slices.Contains(t.Head, "Lamport")) {
 		if c.o.isData() {
-			c.o.remark("%s", left)
+			c.o.a.remark("%s", left)
 		} else {
 			t.Notes = append(t.Notes, left)
 		}

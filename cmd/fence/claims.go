@@ -58,7 +58,6 @@ On a terminal the table shows the first claims, those that fail before the other
 		if !recompute && fs.Changed("blocks") {
 			return errors.New("blocks can be given with recompute alone: a check runs one block, of the published size")
 		}
-		report, wipe := a.counted(o.quiet, "claims")
 		if recompute {
 			if only != "" || fs.Changed("seed") {
 				return errors.New("recompute cannot be given with only or seed: the intervals are those of all " +
@@ -66,17 +65,16 @@ On a terminal the table shows the first claims, those that fail before the other
 			}
 			opt.Seed = 0 // the intervals' own
 			o.forms = []string{"csv"}
-			report, wipe = a.counted(o.quiet, "blocks")
 		}
 		if err := o.ready(); err != nil {
 			return err
 		}
 		defer o.close()
-		opt.Progress, opt.Parts = report, a.parts
+		opt.Parts = a.parts
 		if recompute {
-			return o.recompute(opt, wipe)
+			return o.recompute(opt)
 		}
-		return o.claims(opt, wipe)
+		return o.claims(opt)
 	}
 	return cmd
 }
@@ -98,32 +96,29 @@ func claimOptions(seed, workers, only string) (claims.Options, error) {
 	return opt, errors.Join(errs[:]...)
 }
 
-func (o *output) recompute(opt claims.Options, wipe func()) error {
-	done := counting(&opt)
+func (o *output) recompute(opt claims.Options) error {
+	far := o.a.counting(&opt, "blocks")
 	intervals, err := claims.Intervals(o.a.ctx, opt)
-	wipe()
+	o.a.finished()
 	if err != nil {
-		return o.stopped(err, done("blocks"))
+		return o.stopped(err, *far)
 	}
 	return o.whole(func(w io.Writer) error { return claims.WriteIntervals(w, intervals) })
 }
 
-// counting keeps how far the claims or the blocks have come, and returns what says it: " after 3 of 118 claims", or
+// counting shows the progress of claims or blocks, and keeps how far they have come: " after 3 of 118 claims", or
 // nothing before the first is done.
-func counting(opt *claims.Options) func(what string) string {
-	report, done, total := opt.Progress, 0, 0
-	opt.Progress = func(d, t int) {
-		done, total = d, t
+func (a *app) counting(opt *claims.Options, what string) *string {
+	report, far := a.progress(what), new(string)
+	opt.Progress = func(done, total int) {
+		if done > 0 {
+			*far = after(done, total, what)
+		}
 		if report != nil {
-			report(d, t)
+			report(done, total)
 		}
 	}
-	return func(what string) string {
-		if done == 0 {
-			return ""
-		}
-		return fmt.Sprintf(" after %s of %s %s", frame.Grouped(int64(done)), frame.Grouped(int64(total)), what)
-	}
+	return far
 }
 
 // stopped says how far a command had come that was interrupted and has nothing to show for it.
@@ -131,22 +126,18 @@ func (o *output) stopped(err error, after string) error {
 	if o.a.ctx.Err() == nil {
 		return err
 	}
-	if o.main != nil {
-		o.a.say("interrupted%s; nothing was written to %s", after, o.file)
-	} else {
-		o.a.say("interrupted%s; there is nothing to show", after)
-	}
+	o.nothingShown(after)
 	return o.a.ctx.Err()
 }
 
-func (o *output) claims(opt claims.Options, wipe func()) error {
-	done := counting(&opt)
+func (o *output) claims(opt claims.Options) error {
+	far := o.a.counting(&opt, "claims")
 	results, err := claims.Check(o.a.ctx, opt)
-	wipe()
+	o.a.finished()
 	if err != nil && o.a.ctx.Err() != nil && o.main == nil && len(results) > 0 {
-		o.a.say("interrupted%s; those below were checked", done("claims"))
+		o.a.say("interrupted%s; those below were checked", *far)
 	} else if err != nil {
-		return o.stopped(err, done("claims"))
+		return o.stopped(err, *far)
 	}
 	f, bad := claims.Frame(results)
 	if bad != nil {
@@ -166,9 +157,9 @@ func (o *output) summary(results []claims.Result) error {
 	if err != nil {
 		return err
 	}
-	if o.format == "csv" || o.format == "json" || o.file != "" {
-		o.remark("%s", scope)
-		o.remark("%s", claims.Summary(results))
+	if o.isData() || o.file != "" {
+		o.a.remark("%s", scope)
+		o.a.remark("%s", claims.Summary(results))
 	} else {
 		fmt.Fprintf(o.a.stdout, "\n%s\n%s\n", scope, claims.Summary(results))
 	}

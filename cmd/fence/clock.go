@@ -16,6 +16,8 @@ import (
 	"fence/plots"
 )
 
+const everySample = "every sample instead of the summary"
+
 func clockCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "clock FILE", Short: "Show how wrong clocks were, from logs of chrony or ntpd, or from messages", Args: oneFile,
@@ -35,7 +37,7 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 	flags.StringVar(&assumed.Reference, "reference", "", "messages: the `actor` to compare with (default: the busiest)")
 	flags.Float64Var(&assumed.Drift, "drift", 200, "messages: how many `ppm` a clock may drift against the reference")
 	flags.DurationVar(&assumed.Resolution, "resolution", 0, "messages: the tick of the timestamps (default: their last digit, up to 1ms)")
-	o := addClockOutput(a, cmd)
+	o := addDrawable(a, cmd, everySample)
 	in := addInput(o, cmd)
 	in.trusts = true // else the very timestamps that are in doubt decide which calls had a reply
 	cmd.RunE = o.running(func(args []string) error {
@@ -95,12 +97,11 @@ Ten minutes (-d 10m) cover several corrections. Ctrl-C ends the measurement and 
 		Example: "  fence measure clock -d 200ms -o clock.csv",
 	}
 	d := cmd.Flags().DurationP("duration", "d", 10*time.Second, "how long to measure")
-	o := addClockOutput(a, cmd)
+	o := addDrawable(a, cmd, everySample)
 	cmd.RunE = o.running(func([]string) error {
 		ctx := a.ctx
-		progress, wipe := a.counted(o.quiet, "seconds")
-		r, err := ownclock.Measure(ctx, ownclock.System(), *d, progress)
-		wipe()
+		r, err := ownclock.Measure(ctx, ownclock.System(), *d, a.progress("seconds"))
+		a.finished()
 		if ctx.Err() != nil {
 			a.say("interrupted; the result covers the time until then")
 		}
@@ -110,20 +111,11 @@ Ten minutes (-d 10m) cover several corrections. Ctrl-C ends the measurement and 
 	return cmd
 }
 
-func addClockOutput(a *app, cmd *cobra.Command) *output {
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addAll(o, cmd, "every sample instead of the summary")
-	addLook(o, cmd)
-	return o
-}
-
 func (o *output) clockReport(r ownclock.Report, err error) error {
 	if err != nil {
 		return err
 	}
-	for _, remark := range r.Remarks {
-		o.remark("%s", remark)
-	}
+	o.a.remarkEach(r.Remarks)
 	switch {
 	case isPicture(o.format):
 		drawn, err := r.Drawable(len(plots.Paper().Series))

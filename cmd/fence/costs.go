@@ -100,29 +100,25 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 }
 
 func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions, measure string) error {
-	report, wipe := a.counted(o.quiet, "runs")
-	options.Progress = report
+	options.Progress = a.progress("runs")
 	rows, err := f.Costs(a.ctx, options)
-	wipe()
+	a.finished()
 	if err := cmp.Or(a.ctx.Err(), err); err != nil {
 		return err
 	}
 	v := views.Of(rows)
 	if n := v.Sum("unfinished_runs"); n > 0 {
-		o.remark("runs that did not come to their end, and are left out of the means: %.0f; fence run says why", n)
+		o.a.remark("runs that did not come to their end, and are left out of the means: %.0f; fence run says why", n)
 	}
 	if isPicture(o.format) {
 		if slices.ContainsFunc(v.Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
-			o.remark("some runs violate a rule, which the picture does not show; the table does")
+			o.a.remark("some runs violate a rule, which the picture does not show; the table does")
 		}
 		figure, err := plots.Costs{Measure: measure}.Figure(rows)
-		if err != nil {
-			return err
-		}
-		if len(f.Knobs) > 0 {
+		if err == nil && len(f.Knobs) > 0 {
 			nameKnob(figure, &f.Knobs[0], options.Settings)
 		}
-		return o.picture(figure, nil)
+		return o.picture(figure, err)
 	}
 	s := shown{table: func(rows frame.Frame) *document.Table { return views.Costs(f, rows) }, wide: views.Wide(3),
 		answer: func(rows frame.Frame) string { return views.CostsAnswer(f, rows) }}

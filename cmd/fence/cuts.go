@@ -39,7 +39,7 @@ that is not consistent.`,
 			return err
 		}
 		if all := snapshot.Taken(l); len(all) > 1 && *at == nil && *name == "" {
-			o.remark("the log has %d snapshots; this is %q, and --snapshot chooses another", len(all), all[0].Name)
+			o.a.remark("the log has %d snapshots; this is %q, and --snapshot chooses another", len(all), all[0].Name)
 		}
 		across := cuts.Across(cut)
 		if isPicture(o.format) {
@@ -57,10 +57,11 @@ that is not consistent.`,
 func (o *output) cutsOf(l *trace.Log) (*snapshot.Cuts, error) {
 	cuts, err := snapshot.CutsOf(l)
 	if err == nil && len(cuts.Remarks()) > 0 {
-		o.remark("%s", views.Few(lists.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence }), 3))
+		o.a.remark("%s", views.Few(lists.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence }), 3))
 	}
 	if i := slices.IndexFunc(l.Events, func(e trace.Event) bool { return !e.Kind.Known() && e.First("msg") != "" }); i >= 0 {
-		o.remark("%s: %q is not taken for a receipt; the words for messages are send and recv", l.Places(i), l.Events[i].Kind)
+		o.a.remark("%s: %q is not taken for a receipt; the words for messages are send and recv",
+			l.Places(i), l.Events[i].Kind)
 	}
 	return cuts, err
 }

@@ -12,10 +12,13 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
 )
+
+// This file has the flags of the pictures of compare and margin.
 
 // dial holds the flags of the picture of a sweep over margins.
 type dial struct {
@@ -29,10 +32,7 @@ type dial struct {
 
 func (d *dial) add(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	var defaults []string
-	for _, m := range fencekit.DefaultMargins() {
-		defaults = append(defaults, m.String())
-	}
+	defaults := lists.Map(fencekit.DefaultMargins(), time.Duration.String)
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
 		"list of `durations`, and of ranges such as 0s..2s/250ms")
 	fs.StringVar(&d.text, "chosen", "", "pictures: mark a margin, a `duration` such as 500ms, with the values at it")
@@ -50,12 +50,9 @@ func (d *dial) ready(fs *pflag.FlagSet) error {
 	if !chosen {
 		return nil
 	}
-	margin, err := time.ParseDuration(d.text)
-	if err != nil || margin < 0 {
-		return fmt.Errorf("chosen = %q: must be a duration that is not negative, such as 500ms", d.text)
-	}
+	margin, err := notNegative("chosen", d.text, "500ms")
 	d.chosen = &margin
-	return nil
+	return err
 }
 
 // margins returns the margins to measure. In a picture the chosen one is among them, in its place, so that what stands
@@ -73,7 +70,7 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 		list = slices.Insert(list, at, *c)
 	}
 	if last := slices.Max(list); !m.flags.Changed("margins") && last < e.Params.Lease/3 {
-		m.remark("the margins end at %v, and the lease is %v; name others with --margins, such as 0s..20s/4s", last,
+		m.a.remark("the margins end at %v, and the lease is %v; name others with --margins, such as 0s..20s/4s", last,
 			e.Params.Lease)
 	}
 	return list, nil
@@ -110,4 +107,38 @@ func (d *dial) chart(f frame.Frame) (*plots.Figure, error) {
 		m.Wild = plots.WildMargins()
 	}
 	return m.Figure(f)
+}
+
+// per is the flag that says by what a picture counts.
+type per struct{ unit string }
+
+// perWhat are the units besides a trial.
+var perWhat = map[string]string{"hour": "per hour", "million": "per million sent"}
+
+func (p *per) String() string { return p.unit }
+func (p *per) Type() string   { return "word" }
+func (p *per) Set(s string) error {
+	if p.unit = s; s != "trial" && perWhat[s] == "" {
+		return errors.New("must be trial, hour or million")
+	}
+	return nil
+}
+
+func (p *per) add(cmd *cobra.Command) {
+	p.unit = "trial"
+	cmd.Flags().Var(p, "per", "pictures: count unlocked and destroyed writes by trial, by hour, or by million writes sent")
+	complete(cmd, "per", "trial", "hour", "million")
+}
+
+// columns are what is then drawn, nil for what a chart draws by itself.
+func (p *per) columns() []string {
+	if perWhat[p.unit] == "" {
+		return nil
+	}
+	return []string{"unlocked_applied_per_" + p.unit, "work_destroyed_per_" + p.unit}
+}
+
+// postures draws a comparison.
+func (p *per) postures(f frame.Frame) (*plots.Figure, error) {
+	return plots.Postures{Counters: p.columns()}.Figure(f)
 }

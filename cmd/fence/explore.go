@@ -8,11 +8,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
-	"fence/cmd/shell"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/document"
@@ -32,32 +30,22 @@ func (r *scenarioRun) addExplore(fs *pflag.FlagSet) {
 	fs.Int64Var(&r.space.MaxStates, "max-states", exploredStates, "explore: stop after this many `states`, about 100 bytes each")
 }
 
-// Flags that go with an exploration only, and those that do not go with one.
-var (
-	ofExploring    = []string{"losses", "crashes", "max-states"}
-	notOfExploring = []string{"seed", "delay", "until", "twice"}
-)
-
 // fitting refuses flags that would mean nothing.
 func (r *scenarioRun) fitting() error {
-	if r.explores {
-		for _, name := range notOfExploring {
-			if r.cmd.Flags().Changed(name) {
-				return notExploring(name)
-			}
-		}
-		if r.space.MaxStates < 1 {
-			return fmt.Errorf("max-states = %d: must be 1 or more", r.space.MaxStates)
-		}
-		if _, err := os.Stat(r.script); r.script != "" && err == nil {
-			return fmt.Errorf("script = %q: is there already; must be a new file, for the script of a counterexample", r.script)
-		}
+	ofExploring := givenOf(r.cmd.Flags(), "losses", "crashes", "max-states")
+	ofOneRun := givenOf(r.cmd.Flags(), "seed", "delay", "until", "twice")
+	switch {
+	case !r.explores && ofExploring != nil:
+		return fmt.Errorf("--%s: of an exploration; must be given with --explore", ofExploring[0])
+	case !r.explores:
 		return nil
+	case ofOneRun != nil:
+		return notExploring(ofOneRun[0])
+	case r.space.MaxStates < 1:
+		return fmt.Errorf("max-states = %d: must be 1 or more", r.space.MaxStates)
 	}
-	for _, name := range ofExploring {
-		if r.cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s: of an exploration; must be given with --explore", name)
-		}
+	if _, err := os.Stat(r.script); r.script != "" && err == nil {
+		return fmt.Errorf("script = %q: is there already; must be a new file, for the script of a counterexample", r.script)
 	}
 	return nil
 }
@@ -67,20 +55,10 @@ func notExploring(flag string) error {
 }
 
 // explore goes through every order of a scenario.
-func (r *scenarioRun) explore(name string) error {
-	s, err := r.settled(name)
-	if err != nil {
-		return err
-	}
-	if err := r.o.begin(); err != nil {
-		return err
-	}
-	defer r.o.close()
-	r.space.Count = true
-	progress, wipe := r.a.covering(r.o.quiet, r.space.MaxStates)
-	r.space.Progress = progress
+func (r *scenarioRun) explore(s subject) error {
+	r.space.Count, r.space.Progress = true, r.a.covering(r.space.MaxStates)
 	x, err := s.explore(r.a.ctx, r.space)
-	wipe()
+	r.a.finished()
 	if err != nil {
 		return err
 	}
@@ -90,24 +68,10 @@ func (r *scenarioRun) explore(name string) error {
 	return r.explored(x)
 }
 
-// covering is progress of an exploration.
-func (a *app) covering(quiet bool, most int64) (report func(executions, states int64), wipe func()) {
-	if a.observe != nil {
-		return func(_, states int64) { a.observe(int(states), int(most)) }, func() {}
-	}
-	if quiet || !shell.IsTerminal(a.stderr) {
-		return nil, func() {}
-	}
-	a.meter = &meter{w: a.stderr, now: time.Now, start: time.Now()}
-	return func(executions, states int64) {
-		a.meter.covered(fmt.Sprintf("%s and %s", frame.Counted(states, "state"), frame.Counted(executions, "different execution")))
-	}, a.meter.wipe
-}
-
 // interrupted shows what an exploration has come to that was interrupted, on the screen alone.
 func (r *scenarioRun) interrupted(x *explored) error {
 	states := frame.Counted(x.states, "state")
-	if _, log := logWriters[r.o.format]; log || isPicture(r.o.format) || r.o.isFile() {
+	if !r.o.isTable() || r.o.isFile() {
 		r.a.say("interrupted after %s; nothing was written%s", states, r.o.toFile())
 		return context.Canceled
 	}
@@ -118,18 +82,10 @@ func (r *scenarioRun) interrupted(x *explored) error {
 	return context.Canceled
 }
 
-// toFile is the end of a sentence about the file that is named, if one is.
-func (o *output) toFile() string {
-	if !o.isFile() {
-		return ""
-	}
-	return " to " + o.file
-}
-
 // explored writes what an exploration came to, and its exit code.
 func (r *scenarioRun) explored(x *explored) error {
 	write := r.table
-	if _, log := logWriters[r.o.format]; log || isPicture(r.o.format) {
+	if !r.o.isTable() {
 		write = r.counterexample
 	}
 	if err := write(x); err != nil {
@@ -161,8 +117,8 @@ func (x *explored) violation() *counterexample { return cmp.Or(x.counterexamples
 func (r *scenarioRun) counterexample(x *explored) error {
 	first := x.violation()
 	if first == nil {
-		r.o.remark("no order violates what is expected, as far as was looked: there is no counterexample; nothing was written%s",
-			r.o.toFile())
+		r.a.remark("no order violates what is expected, as far as was looked: there is no counterexample; "+
+			"nothing was written%s", r.o.toFile())
 		return nil
 	}
 	first.run.log.Header.Command = r.a.command()

@@ -15,6 +15,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
 )
@@ -30,7 +31,6 @@ func (t *text) Type() string       { return t.kind }
 type model struct {
 	a        *app
 	flags    *pflag.FlagSet
-	params   []*text // one for each of fencekit.Parameters
 	trials   text
 	seed     text
 	workers  text
@@ -84,12 +84,10 @@ func addModel(a *app, cmd *cobra.Command, w wants, trials int, postures string) 
 		if !ok {
 			kind, meaning = "word", meaning+": "+p.Kind
 		}
-		t := &text{p.Get(&published), kind}
-		fs.Var(t, p.Name, meaning)
+		fs.Var(&text{p.Get(&published), kind}, p.Name, meaning)
 		if kind == "bool" {
 			fs.Lookup(p.Name).NoOptDefVal = "true"
 		}
-		m.params = append(m.params, t)
 	}
 	fs.StringVar(&m.file, "params", "", "parameter `file` in YAML or JSON; flags override it; recordings in it are relative to its folder")
 	fs.BoolVar(&m.print, "print-params", false, "print the parameters as a file for --params (YAML, or JSON with -f json), and run nothing")
@@ -108,6 +106,9 @@ func addModel(a *app, cmd *cobra.Command, w wants, trials int, postures string) 
 // kinds are the names of the parameters' kinds in help. The others say which words they are.
 var kinds = map[string]string{"duration": "duration", "distribution": "dist", "whole number": "int", "number": "float",
 	"true or false": "bool"}
+
+// givenOf returns those of some flags that are given.
+func givenOf(fs *pflag.FlagSet, names ...string) []string { return lists.Where(names, fs.Changed) }
 
 // complete offers words for a flag to the shell, if the command has it.
 func complete(cmd *cobra.Command, name string, words ...string) {
@@ -161,7 +162,7 @@ func (m *model) experiment() (fencekit.Experiment, error) {
 	if err := e.Validate(); err != nil {
 		return e, err
 	}
-	m.warned(e.Params.Warnings())
+	m.a.remarkEach(wording.Warned(e.Params.Warnings()))
 	if len(m.varied()) == 0 { // else what varies is looked at too
 		m.idle([]fencekit.Experiment{e})
 	}
@@ -180,30 +181,15 @@ func (m *model) drawn() (fencekit.Experiment, error) {
 	return e, errors.Join(errs...)
 }
 
-// warned says what is allowed and probably not meant.
-func (m *model) warned(warnings []string) {
-	for _, w := range wording.Warned(warnings) {
-		m.remark("%s", w)
-	}
-}
-
 // idle says which parameters are given, or vary, and decide nothing in any of the experiments.
 func (m *model) idle(experiments []fencekit.Experiment) {
-	varied := m.varied()
 	for _, a := range fencekit.Parameters() {
-		if !varied[a.Name] && !m.flags.Changed(a.Name) {
+		if !m.given(a.Name) {
 			continue
 		}
 		if why := wording.Idle(a, experiments, m.sets); why != "" {
-			m.remark("%s has no effect%s", a.Name, why)
+			m.a.remark("%s has no effect%s", a.Name, why)
 		}
-	}
-}
-
-// remark writes a line to standard error unless --quiet is given.
-func (m *model) remark(format string, args ...any) {
-	if quiet, err := m.flags.GetBool("quiet"); err != nil || !quiet {
-		m.a.say(format, args...)
 	}
 }
 
@@ -244,6 +230,15 @@ func (m *model) names(e *fencekit.Experiment) (err error) {
 	return nil
 }
 
+// notNegative reads a flag that is a length of time.
+func notNegative(flag, value, example string) (time.Duration, error) {
+	d, err := time.ParseDuration(value)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%s = %q: must be a duration that is not negative, such as %s", flag, value, example)
+	}
+	return d, nil
+}
+
 // ofFlag adds to an error the flag that it is about, and its value.
 func ofFlag(flag, value string, err error) error {
 	if err == nil {
@@ -260,9 +255,9 @@ func (m *model) parameters(p *lease.Params) error {
 		filed, err := wording.BelowFlags(p, m.file, m.a.open)
 		m.filed, errs = filed, append(errs, misplaced("--params", m.file, err))
 	}
-	for i, a := range fencekit.Parameters() {
+	for _, a := range fencekit.Parameters() {
 		if m.flags.Changed(a.Name) {
-			errs = append(errs, a.Set(p, m.params[i].value))
+			errs = append(errs, a.Set(p, m.flags.Lookup(a.Name).Value.String()))
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -272,51 +267,48 @@ func (m *model) parameters(p *lease.Params) error {
 	if len(varied) == 0 { // else what varies is looked at too
 		m.columns([]fencekit.Experiment{{Params: *p}})
 	}
-	m.overruled(p, varied)
-	m.inherited(p, varied)
+	m.overruled(p)
+	m.inherited(p)
 	if !varied["pause"] && (m.filed["pause"] || m.flags.Changed("pause")) {
-		if rate := p.Pause.Rate(); rate > 0 && m.rated(varied) {
+		if rate := p.Pause.Rate(); rate > 0 && m.rated() {
 			p.PauseRate = rate
 		}
-		m.recorded(p, varied)
+		m.recorded(p)
 	}
 	return nil
 }
 
 // columns says once which columns were read of recordings that have several with durations.
 func (m *model) columns(experiments []fencekit.Experiment) {
-	said := map[string]bool{}
+	var remarks []string
 	for i := range experiments {
 		for _, a := range fencekit.Parameters() {
-			for _, remark := range a.Remarks(&experiments[i].Params) {
-				if !said[remark] {
-					m.remark("%s", remark)
-				}
-				said[remark] = true
-			}
+			remarks = append(remarks, a.Remarks(&experiments[i].Params)...)
 		}
 	}
+	m.a.remarkEach(lists.Distinct(remarks))
 }
 
 // overruled says that a pause-p is given and has no effect, since there is a pause-rate.
-func (m *model) overruled(p *lease.Params, varied map[string]bool) {
-	if p.PauseRate <= 0 || varied["pause-rate"] || !m.flags.Changed("pause-p") && !varied["pause-p"] {
+func (m *model) overruled(p *lease.Params) {
+	if p.PauseRate <= 0 || m.varied()["pause-rate"] || !m.given("pause-p") {
 		return
 	}
 	from := "which is given too"
 	if !m.flags.Changed("pause-rate") {
 		from = "as " + m.file + " has it"
 	}
-	m.remark("pause-p has no effect: pause-rate = %.4g, %s, takes its place; with --pause-rate 0 it counts", p.PauseRate, from)
+	m.a.remark("pause-p has no effect: pause-rate = %.4g, %s, takes its place; with --pause-rate 0 it counts",
+		p.PauseRate, from)
 }
 
 // inherited says that the parameter file's rate of pauses stays in force for other pauses than the file's. Recordings without a
 // rate say so themselves.
-func (m *model) inherited(p *lease.Params, varied map[string]bool) {
-	other := varied["pause"] || m.flags.Changed("pause") && p.Pause.Recordings() == nil
-	if other && p.PauseRate > 0 && m.filed["pause"] && m.filed["pause-rate"] && !m.asked(varied) {
-		m.remark("pause-rate = %.4g, as %s has it, stays in force for pauses without a rate of their own; --pause-p or --pause-rate "+
-			"sets another", p.PauseRate, m.file)
+func (m *model) inherited(p *lease.Params) {
+	other := m.varied()["pause"] || m.flags.Changed("pause") && p.Pause.Recordings() == nil
+	if other && p.PauseRate > 0 && m.filed["pause"] && m.filed["pause-rate"] && !m.asked() {
+		m.a.remark("pause-rate = %.4g, as %s has it, stays in force for pauses without a rate of their own; "+
+			"--pause-p or --pause-rate sets another", p.PauseRate, m.file)
 	}
 }
 
@@ -332,35 +324,29 @@ func (m *model) varied() map[string]bool {
 	return names
 }
 
-// asked says whether a flag says how often pauses come.
-func (m *model) asked(varied map[string]bool) bool {
-	return m.flags.Changed("pause-p") || m.flags.Changed("pause-rate") || varied["pause-p"] || varied["pause-rate"]
-}
+// given says whether a flag sets or varies a parameter.
+func (m *model) given(name string) bool { return m.flags.Changed(name) || m.varied()[name] }
 
-// later says whether a flag names pauses, and not the parameter file alone.
-func (m *model) later(varied map[string]bool) bool {
-	return m.flags.Changed("pause") || varied["pause"]
-}
+// asked says whether a flag says how often pauses come.
+func (m *model) asked() bool { return m.given("pause-p") || m.given("pause-rate") }
 
 // rated says whether a recording of pauses brings its rate along.
-func (m *model) rated(varied map[string]bool) bool {
-	return wording.Rated(func(name string) bool { return varied[name] || m.flags.Changed(name) }, m.filed)
-}
+func (m *model) rated() bool { return wording.Rated(m.given, m.filed) }
 
 // recorded says what a recording of pauses does to how often they come: it brings its rate along, or has none, or the
 // parameter file's stays in force.
-func (m *model) recorded(p *lease.Params, varied map[string]bool) {
+func (m *model) recorded(p *lease.Params) {
 	rate, text := p.Pause.Rate(), p.Pause.String()
 	switch inForce, which := fencekit.RateOf(p); {
-	case which == "" || m.asked(varied):
-	case rate > 0 && m.rated(varied):
-		m.remark("pause-rate = %.4g a second, as the recording of %s carries it; --pause-p or --pause-rate sets another",
-			rate, text)
-	case rate > 0 && rate != p.PauseRate && m.later(varied):
-		m.remark("%s stays in force, as %s has it; the recording of %s carries a pause-rate of %.4g a second, which "+
+	case which == "" || m.asked():
+	case rate > 0 && m.rated():
+		m.a.remark("pause-rate = %.4g a second, as the recording of %s carries it; "+
+			"--pause-p or --pause-rate sets another", rate, text)
+	case rate > 0 && rate != p.PauseRate && m.given("pause"):
+		m.a.remark("%s stays in force, as %s has it; the recording of %s carries a pause-rate of %.4g a second, which "+
 			"--pause-rate would set", inForce, m.file, text, rate)
-	case rate == 0 && m.rated(varied):
-		m.remark("%s", fencekit.Unrated(p))
+	case rate == 0 && m.rated():
+		m.a.remark("%s", fencekit.Unrated(p))
 	}
 }
 
@@ -374,11 +360,9 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 	if err := m.numbers(&e); err != nil {
 		return e, err
 	}
-	for _, name := range []string{"seed", "trials", "params"} {
-		if m.flags.Changed(name) {
-			return e, fmt.Errorf("--%s cannot be given with --schedule: the file holds one schedule and its "+
-				"parameters", name)
-		}
+	if given := givenOf(m.flags, "seed", "trials", "params"); given != nil {
+		return e, fmt.Errorf("--%s cannot be given with --schedule: the file holds one schedule and its "+
+			"parameters", given[0])
 	}
 	file, err := m.a.open(m.schedule)
 	if err != nil {
@@ -397,7 +381,7 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 		return e, err
 	}
 	if out := runOut(s); out != "" {
-		m.remark("no attempt is left before the horizon %v: %s", s.Params.Horizon, out)
+		m.a.remark("no attempt is left before the horizon %v: %s", s.Params.Horizon, out)
 	}
 	return e, nil
 }
@@ -405,14 +389,14 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 // turned sets what flags may change about a replay.
 func (m *model) turned(p *lease.Params) error {
 	var errs []error
-	for i, a := range fencekit.Parameters() {
+	for _, a := range fencekit.Parameters() {
 		switch {
 		case !m.flags.Changed(a.Name):
 		case !slices.Contains(replays, a.Name):
 			errs = append(errs, fmt.Errorf("--%s cannot be given with --schedule: what it decides has been drawn; "+
 				"edit the file", a.Name))
 		default:
-			errs = append(errs, a.Set(p, m.params[i].value))
+			errs = append(errs, a.Set(p, m.flags.Lookup(a.Name).Value.String()))
 		}
 	}
 	return errors.Join(errs...)

@@ -1,8 +1,11 @@
 package main
 
 import (
+	"errors"
 	"slices"
 	"strconv"
+
+	"github.com/spf13/cobra"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
@@ -26,11 +29,9 @@ func (o *output) found(shown bool, total int, findings []string) error {
 	if total > mostSaid+1 {
 		findings = findings[:mostSaid]
 	}
-	for _, f := range findings {
-		o.remark("%s", f)
-	}
+	o.a.remarkEach(findings)
 	if more := total - len(findings); more > 0 {
-		o.remark("and %s more", frame.Grouped(int64(more)))
+		o.a.remark("and %s more", frame.Grouped(int64(more)))
 	}
 	return errFound
 }
@@ -48,21 +49,12 @@ func judged(e scenario.Expected) string {
 	return "expected (line " + strconv.Itoa(e.Line) + "): " + e.Verdict.String()
 }
 
-// failing says what became of the expectations that do not hold.
-func failing(all []scenario.Expected) (out []string) {
-	for _, e := range all {
-		if e.Verdict.Outcome != audit.OK {
-			out = append(out, judged(e))
-		}
-	}
-	return out
-}
+// fails reports whether an expectation is not known to hold.
+func fails(e scenario.Expected) bool { return e.Verdict.Outcome != audit.OK }
 
-func outcomes(all []scenario.Expected) (rows []views.Outcome) {
-	for _, e := range all {
-		rows = append(rows, views.Outcome{Line: e.Line, Expected: e.Text, Outcome: e.Verdict.Outcome.String(), Why: e.Verdict.Sentence})
-	}
-	return rows
+// outcomeOf is what became of an expectation, as the file beside a table has it.
+func outcomeOf(e scenario.Expected) views.Outcome {
+	return views.Outcome{Line: e.Line, Expected: e.Text, Outcome: e.Verdict.Outcome.String(), Why: e.Verdict.Sentence}
 }
 
 // answer says what became of what a scenario expects, or of the rules of a family, which stand in no file.
@@ -72,4 +64,24 @@ func answer(where string, all []scenario.Expected) string {
 		noun = "rule"
 	}
 	return views.VerdictAnswer(where, noun, lists.Map(all, func(e scenario.Expected) audit.Verdict { return e.Verdict }))
+}
+
+// errUnknown ends a command that found nothing, and was asked not to pass what it could not decide.
+var errUnknown = errors.New("a verdict is unknown")
+
+// addStrict adds the flag --strict. Which names the verdict that must be known, as in "the first verdict".
+func (a *app) addStrict(cmd *cobra.Command, which string) {
+	cmd.Flags().BoolVar(&a.strict, "strict", false, "exit with 3 if nothing is found but "+which+" is Unknown")
+}
+
+// decided returns errUnknown if --strict is given and a verdict is Unknown. Call it once nothing is found, since a finding
+// comes first. Like found, it gives the reason unless the output has shown it.
+func (o *output) decided(shown bool, v audit.Verdict) error {
+	if !o.a.strict || v.Outcome != audit.Unknown {
+		return nil
+	}
+	if !shown {
+		o.a.remark("%s", v)
+	}
+	return errUnknown
 }

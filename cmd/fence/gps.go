@@ -35,9 +35,7 @@ Four satellites give position and clock. Five detect a satellite that lies, and 
 	fs.Uint64Var(&e.Seed, "seed", e.Seed, "the `seed` of the sky and the noise")
 	each := fs.Bool("each", false, "a row for each fix instead of the summary")
 	complete(cmd, "geometry", gps.Geometries()...)
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addAll(o, cmd, "every row of --each")
-	addLook(o, cmd)
+	o := addDrawable(a, cmd, "every row of --each")
 	cmd.RunE = o.running(func([]string) error {
 		switch r, err := e.Run(); {
 		case err != nil:

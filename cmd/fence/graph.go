@@ -55,7 +55,5 @@ func remarkOnReading(o *output, l *trace.Log) {
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}
-	for _, note := range notes {
-		o.remark("%s", note)
-	}
+	o.a.remarkEach(notes)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"fence/cmd/shell"
 	"fence/fencekit"
@@ -41,10 +42,10 @@ func figures() []string {
 
 // ready checks what is asked for before anything runs, and hands the drawing to the output. It says so when a map is
 // asked for and cannot be.
-func (h *heat) ready(m *model, o *output) error {
+func (h *heat) ready(fs *pflag.FlagSet, o *output) error {
 	alone, varies := o.format == "heat", h.varies
 	o.ascii = h.ascii
-	asked := m.flags.Changed("heat") || m.flags.Changed("heat-log") || m.flags.Changed("ascii")
+	asked := givenOf(fs, "heat", "heat-log", "ascii") != nil
 	if err := h.known(); err != nil {
 		return err
 	}
@@ -63,11 +64,11 @@ func (h *heat) ready(m *model, o *output) error {
 		return nil
 	case len(h.Axes) < 2:
 		if asked {
-			m.remark("no heat map: it takes two parameters or more, and --vary names %s alone", varies)
+			o.a.remark("no heat map: it takes two parameters or more, and --vary names %s alone", varies)
 		}
 		return nil
-	case asked && (o.format == "csv" || o.format == "json"):
-		m.remark("no heat map: %s holds rows alone", o.format)
+	case asked && o.isData():
+		o.a.remark("no heat map: %s holds rows alone", o.format)
 	}
 	o.draw = h.draw(o)
 	return nil

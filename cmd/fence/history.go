@@ -93,8 +93,6 @@ func doubtHistory(o *output, c *history.Conflicts) error {
 		return err
 	}
 	c.Doubt(report)
-	for _, note := range views.AuditNotes(asTxn, &report) {
-		o.remark("%s", note)
-	}
+	o.a.remarkEach(views.AuditNotes(asTxn, &report))
 	return nil
 }

@@ -129,7 +129,7 @@ func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
 	case in.given("timeline"):
 		logs = logs[n-1 : n]
 	case !all && len(logs) > 1:
-		in.o.remark("%s has %d timelines; this is the first, and --timeline chooses another", name, len(logs))
+		in.a.remark("%s has %d timelines; this is the first, and --timeline chooses another", name, len(logs))
 		logs = logs[:1]
 	}
 	switch i := slices.IndexFunc(logs, func(l *trace.Log) bool { return len(l.Events) == 0 }); {
@@ -147,7 +147,7 @@ func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
 func (in *input) remarks(name string, logs []*trace.Log) {
 	for _, l := range logs {
 		for _, said := range l.Header.Remarks {
-			in.o.remark("%s: %s", name, said)
+			in.a.remark("%s: %s", name, said)
 		}
 	}
 }
@@ -183,7 +183,8 @@ func (in *input) readOrRun(name string) (logs []*trace.Log, err error) {
 	case err != nil:
 		return nil, err
 	case in.ran.verdict.Outcome == audit.Unknown:
-		in.o.remark("the run is not complete: %s; for an algorithm, --set until=… gives it longer", in.ran.verdict.Sentence)
+		in.a.remark("the run is not complete: %s; for an algorithm, --set until=… gives it longer",
+			in.ran.verdict.Sentence)
 	}
 	return []*trace.Log{in.ran.log}, in.a.ctx.Err()
 }

@@ -70,7 +70,7 @@ the run, for fence audit.`,
 }
 
 func (l *lanes) run() error {
-	if _, err := l.seek.asked(l.m); err != nil {
+	if err := l.seek.asked(l.m); err != nil {
 		return err
 	}
 	e, err := l.m.experiment()
@@ -129,7 +129,7 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 		e.Seed++
 	}
 	if e.Seed = seed; most > 0 {
-		l.m.remark("seed %d of the first 1,000 leaves most room for words; --seed or --pick takes another", seed)
+		l.a.remark("seed %d of the first 1,000 leaves most room for words; --seed or --pick takes another", seed)
 	}
 	return nil
 }
@@ -185,12 +185,8 @@ const narrowest, widest = shell.Narrowest, shell.Widest
 func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, error) {
 	var window trace.Lanes
 	var errs [3]error
-	if window.From, errs[0] = time.ParseDuration(from); errs[0] != nil || window.From < 0 {
-		errs[0] = fmt.Errorf("from = %q: must be a duration that is not negative, such as 20s", from)
-	}
-	if window.To, errs[1] = time.ParseDuration(to); errs[1] != nil || window.To < 0 {
-		errs[1] = fmt.Errorf("to = %q: must be a duration that is not negative, such as 60s", to)
-	}
+	window.From, errs[0] = notNegative("from", from, "20s")
+	window.To, errs[1] = notNegative("to", to, "60s")
 	if window.From >= horizon && errs[0] == nil {
 		errs[0] = fmt.Errorf("from = %s: must be before the horizon %v", from, horizon)
 	}
@@ -225,10 +221,7 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	case l.story:
 		f, err := views.Race(scheduleOf(e), e.Postures[0], plots.Race{From: l.window.From, To: l.window.To,
 			Names: l.o.look.names})
-		if err != nil {
-			return err
-		}
-		return l.o.figure(e, f)
+		return l.o.pictureOf(views.OriginOf(e), f, err)
 	}
 	drawing, err := plots.NewLanes(log)
 	if err != nil {
@@ -266,7 +259,7 @@ func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
 		return err
 	}
 	fit, of, err := drawing.Fit(high)
-	o.remark("%d of %d lanes fit into a height of %.3g in: %d pages, %s to %s", fit, of, float64(high/vg.Inch),
+	o.a.remark("%d of %d lanes fit into a height of %.3g in: %d pages, %s to %s", fit, of, float64(high/vg.Inch),
 		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
 	return err
 }

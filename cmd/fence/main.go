@@ -46,7 +46,6 @@ const (
 func (a *app) run() int {
 	root := newRoot(a)
 	a.offerWords(root)
-	root.SetArgs(append([]string{}, a.args...)) // nil would mean the arguments of the process
 	return a.exit(root.ExecuteContext(a.ctx))
 }
 

@@ -31,7 +31,6 @@ type output struct {
 	file   string
 	wide   bool
 	all    bool
-	quiet  bool
 	w      io.Writer                         // main, or standard output
 	main   *outfile.File                     // nil for standard output
 	meta   *outfile.File                     // what made the file, beside a file that cannot say so itself
@@ -67,7 +66,7 @@ func addOutput(a *app, cmd *cobra.Command, formats ...string) *output {
 		"output format: "+strings.Join(formats, "|")+" (default: by the extension of the file, else "+formats[0]+")")
 	fs.StringVarP(&o.file, "output", "o", "", "write to a `file` instead of standard output; an interrupted run leaves no partial file")
 	o.named = func() bool { return fs.Changed("output") }
-	fs.BoolVar(&o.quiet, "quiet", false, "nothing on standard error but errors")
+	fs.BoolVar(&a.quiet, "quiet", false, "nothing on standard error but errors")
 	complete(cmd, "format", formats...)
 	return o
 }

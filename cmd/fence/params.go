@@ -20,9 +20,7 @@ func (o *output) knobRemarks(set []string) {
 	for _, text := range set {
 		_, value, _ := strings.Cut(text, "=")
 		d, _ := recordings.Parse(value)
-		for _, remark := range d.Remarks() {
-			o.remark("%s", remark)
-		}
+		o.a.remarkEach(d.Remarks())
 	}
 }
 
@@ -151,7 +149,7 @@ func (o *output) params(m *model, e *fencekit.Experiment) error {
 	if err != nil {
 		return err
 	}
-	if o.file == "" || o.file == "-" {
+	if !o.isFile() {
 		return write(o.a.stdout, &e.Params, nil)
 	}
 	moved, err := m.moved(&e.Params, filepath.Dir(o.file))
@@ -171,7 +169,7 @@ func (o *output) params(m *model, e *fencekit.Experiment) error {
 // paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
 func (o *output) paramsForm() (func(io.Writer, *lease.Params, map[string]string) error, error) {
 	ext := strings.ToLower(filepath.Ext(o.file))
-	named := o.file != "" && o.file != "-"
+	named := o.isFile()
 	switch yaml := ext == ".yaml" || ext == ".yml"; {
 	case o.format == "json" && (!named || !yaml && extensions[ext] == "" || ext == ".json"), o.format == "" && ext == ".json":
 		return writeParamsJSON, nil

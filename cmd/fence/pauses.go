@@ -41,10 +41,9 @@ if that is a terminal, to pauses-DATE-TIME.csv. Ctrl-C ends the recording and ke
 
 func (o *output) recordPauses(s measure.Settings) error {
 	ctx := o.a.ctx
-	progress, wipe := o.a.counted(o.quiet, "seconds")
-	s.Progress = progress
+	s.Progress = o.a.progress("seconds")
 	r, err := measure.Pauses(ctx, s)
-	if wipe(); err != nil {
+	if o.a.finished(); err != nil {
 		return err
 	}
 	o.a.ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
@@ -54,13 +53,13 @@ func (o *output) recordPauses(s measure.Settings) error {
 	if ctx.Err() != nil {
 		o.a.say("interrupted; the recording covers the time until then")
 	}
-	o.remark("%v", r)
+	o.a.remark("%v", r)
 	name := "FILE"
 	if o.isFile() {
 		name = o.file
 	}
 	if r.Pauses != nil {
-		o.remark("to see whether your lease holds: fence advise --pauses %q", name)
+		o.a.remark("to see whether your lease holds: fence advise --pauses %q", name)
 	}
 	return ctx.Err()
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/lists"
 	"fence/internal/views"
@@ -19,7 +18,8 @@ import (
 type seeker struct {
 	name   string
 	within int
-	picked *fencekit.Picked // what was found, nil where nothing was looked for
+	sought fencekit.Phenomenon // what the name means
+	picked *fencekit.Picked    // what was found, nil where nothing was looked for
 }
 
 // mostWithin is the most seeds that are looked at.
@@ -36,27 +36,19 @@ func (s *seeker) add(cmd *cobra.Command) {
 // find looks for the run and gives it to the experiment, to the posture and to the window, as far as those are not
 // given.
 func (s *seeker) find(m *model, e *fencekit.Experiment) error {
-	p, err := s.asked(m)
-	if err != nil || s.name == "" {
-		return err
+	if s.name == "" {
+		return nil
 	}
 	looked := *e
 	looked.Trials = s.within
 	if err := looked.Validate(); err != nil {
 		return err
 	}
-	quiet, err := m.flags.GetBool("quiet")
-	if err != nil {
-		return err
-	}
-	report, wipe := m.a.progress(quiet)
-	looked.Progress = report
-	found, err := fencekit.Pick(m.a.ctx, looked, p)
-	wipe()
-	var stopped *fencekit.Interrupted
-	if errors.As(err, &stopped) {
-		m.a.say("interrupted after %s of %s seeds; nothing was drawn", frame.Grouped(int64(stopped.Done)),
-			frame.Grouped(int64(stopped.Total)))
+	looked.Progress = m.a.progress("trials")
+	found, err := fencekit.Pick(m.a.ctx, looked, s.sought)
+	m.a.finished()
+	if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
+		m.a.say("interrupted%s; nothing was drawn", after(stopped.Done, stopped.Total, "seeds"))
 	}
 	if err != nil {
 		return err
@@ -64,27 +56,27 @@ func (s *seeker) find(m *model, e *fencekit.Experiment) error {
 	s.picked = &found
 	e.Seed, e.Params = found.Seed, found.Params
 	if !m.flags.Changed("posture") {
-		e.Postures = []lease.Posture{p.Posture()}
+		e.Postures = []lease.Posture{s.sought.Posture()}
 	}
 	return nil
 }
 
 // asked reads the flags.
-func (s *seeker) asked(m *model) (fencekit.Phenomenon, error) {
+func (s *seeker) asked(m *model) (err error) {
 	switch {
 	case s.name == "" && m.flags.Changed("pick"):
-		return 0, errors.New(`pick = "": must be the name of a phenomenon`)
+		return errors.New(`pick = "": must be the name of a phenomenon`)
 	case s.name == "" && m.flags.Changed("within"):
-		return 0, fmt.Errorf("within = %d: needs --pick, what to look for", s.within)
+		return fmt.Errorf("within = %d: needs --pick, what to look for", s.within)
 	case s.name == "":
-		return 0, nil
+		return nil
 	case m.schedule != "":
-		return 0, errors.New("--pick cannot be given with --schedule: the file holds one schedule, and there is none to pick")
+		return errors.New("--pick cannot be given with --schedule: the file holds one schedule, and there is none to pick")
 	case s.within < 1 || s.within > mostWithin:
-		return 0, fmt.Errorf("within = %d: must be within [1, %d]", s.within, mostWithin)
+		return fmt.Errorf("within = %d: must be within [1, %d]", s.within, mostWithin)
 	}
-	p, err := fencekit.ParsePhenomenon(s.name)
-	return p, ofFlag("pick", s.name, err)
+	s.sought, err = fencekit.ParsePhenomenon(s.name)
+	return ofFlag("pick", s.name, err)
 }
 
 // say says which run was found, why, and the command that draws it without looking for it.
@@ -93,14 +85,15 @@ func (s *seeker) say(l *lanes, e *fencekit.Experiment) {
 		return
 	}
 	posture := e.Postures[0]
-	l.m.remark("seed %d shows %s best: %s", s.picked.Seed, s.picked.Phenomenon, s.picked.Why)
+	l.a.remark("seed %d shows %s best: %s", s.picked.Seed, s.picked.Phenomenon, s.picked.Why)
 	if s.picked.Note != "" {
-		l.m.remark("%s", s.picked.Note)
+		l.a.remark("%s", s.picked.Note)
 	}
 	if !slices.ContainsFunc(s.picked.Postures, func(p lease.Posture) bool { return p.Name == posture.Name }) {
-		l.m.remark("under %s it does not show; it does under %s", posture.Name, lists.Said(views.PostureNames(s.picked.Postures), "and"))
+		l.a.remark("under %s it does not show; it does under %s", posture.Name,
+			lists.Said(views.PostureNames(s.picked.Postures), "and"))
 	}
-	l.m.remark("without looking for it: %s", quotedCommand(s.direct(l, e)))
+	l.a.remark("without looking for it: %s", quotedCommand(s.direct(l, e)))
 }
 
 // direct is the command line that draws what was found.

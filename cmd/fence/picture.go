@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/pflag"
 	"gonum.org/v1/plot/vg"
 
-	"fence/fencekit"
 	"fence/fencekit/outfile"
 	"fence/internal/lists"
 	"fence/internal/refusal"
@@ -106,17 +105,12 @@ const leastDPI, mostDPI = 20, 2400
 
 // refused says which flags of pictures were given though no picture is made.
 func (l *look) refused(format string) error {
-	var given []string
-	for _, name := range l.only {
-		if l.flags.Changed(name) {
-			given = append(given, "--"+name)
-		}
-	}
+	given := givenOf(l.flags, l.only...)
 	if given == nil {
 		return nil
 	}
-	return fmt.Errorf("%s: of pictures alone, and the format is %s; add -o %s.png, or another name that ends in .%s",
-		strings.Join(given, ", "), format, l.flags.Name(), strings.Join(plots.Formats(), ", ."))
+	return fmt.Errorf("--%s: of pictures alone, and the format is %s; add -o %s.png, or another name that ends in .%s",
+		strings.Join(given, ", --"), format, l.flags.Name(), strings.Join(plots.Formats(), ", ."))
 }
 
 func themeNamed(name string) (plots.Theme, error) {
@@ -173,10 +167,15 @@ func (l *look) on(f *plots.Figure) {
 	}
 }
 
-// figure writes a picture of an experiment.
-func (o *output) figure(e *fencekit.Experiment, f *plots.Figure) error {
-	from, err := views.OriginOf(e).By(o.a.command()).Picture()
-	if err != nil {
+// picture writes a picture that no experiment has made.
+func (o *output) picture(f *plots.Figure, err error) error {
+	return o.pictureOf(views.Origin{}, f, err)
+}
+
+// pictureOf writes a picture with its origin, unless making it has failed.
+func (o *output) pictureOf(origin views.Origin, f *plots.Figure, failure error) error {
+	from, err := origin.By(o.a.command()).Picture()
+	if err := cmp.Or(failure, err); err != nil {
 		return err
 	}
 	return o.figureFrom(from, f)
@@ -203,9 +202,8 @@ func (o *output) drawn(from plots.Origin, f *plots.Figure) ([]byte, error) {
 	f.Origin = from
 	b, err := f.Bytes(o.format)
 	if o.a.ctx.Err() != nil {
-		o.a.meter.wipe()
-		o.a.say("interrupted; nothing was written%s", o.toFile())
-		return nil, o.a.ctx.Err()
+		o.a.finished()
+		return nil, o.aborted(o.a.ctx.Err())
 	}
 	return b, err
 }
@@ -224,7 +222,7 @@ func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
 			f.Abort()
 		}
 	}()
-	report := o.a.paging(o.quiet)
+	report := o.a.progress(pageByPage)
 	for i, f := range figures {
 		b, err := o.drawn(from, f)
 		if err != nil {
@@ -246,9 +244,11 @@ func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
 				return err
 			}
 		}
-		report(i+1, len(figures))
+		if report != nil {
+			report(i+1, len(figures))
+		}
 	}
-	o.a.meter.wipe()
+	o.a.finished()
 	return outfile.Commit(files...)
 }
 

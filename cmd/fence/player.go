@@ -92,7 +92,7 @@ func (in *input) plays(name string) (*player.Page, error) {
 		return nil, err
 	}
 	if n := len(logs[0].Events); n > player.MostEvents {
-		in.o.remark("the page plays %d of %d events; fence step shows all", player.MostEvents, n)
+		in.a.remark("the page plays %d of %d events; fence step shows all", player.MostEvents, n)
 	}
 	if in.ran == nil {
 		return player.Log(logs[0], filepath.Base(name))

@@ -10,45 +10,46 @@ import (
 	"fence/fencekit/frame"
 )
 
-// progress returns a function that shows how far an experiment has come and how long it will take, and one that wipes
-// the line. It shows nothing unless standard error is a terminal, and nothing within the first second.
-func (a *app) progress(quiet bool) (report func(done, total int), wipe func()) {
-	a.running.Store(true)
-	over := func() { a.running.Store(false) }
-	if a.observe != nil {
-		return a.observe, over
+// progress returns a function that shows how many of something are done and how long the rest will take, until
+// finished is called. It is nil where nobody watches.
+func (a *app) progress(what string) func(done, total int) {
+	a.running.Store(what != pageByPage)
+	if a.observe != nil || !a.metered(what) {
+		return a.observe
 	}
-	if quiet || !shell.IsTerminal(a.stderr) {
-		return nil, over
-	}
-	a.meter = &meter{w: a.stderr, now: time.Now, start: time.Now(), what: "trials"}
-	return a.meter.report, func() {
-		over()
-		a.meter.wipe()
-	}
+	return a.meter.report
 }
 
-// counted is progress of something else than trials.
-func (a *app) counted(quiet bool, what string) (report func(done, total int), wipe func()) {
-	report, wipe = a.progress(quiet)
-	a.meter.count(what)
-	return report, wipe
+// covering is progress of an exploration.
+func (a *app) covering(most int64) func(executions, states int64) {
+	switch {
+	case a.observe != nil:
+		return func(_, states int64) { a.observe(int(states), int(most)) }
+	case a.metered("states"):
+		return a.meter.covered
+	}
+	return nil
 }
 
-// paging returns a function that shows how many pages are drawn.
-func (a *app) paging(quiet bool) func(done, total int) {
-	report, over := a.counted(quiet, pageByPage)
-	over() // no trial runs
-	if report == nil {
-		return func(int, int) {}
+// metered begins a meter if standard error is a terminal, and reports whether it has.
+func (a *app) metered(what string) bool {
+	a.meter = nil
+	if !a.quiet && shell.IsTerminal(a.stderr) {
+		a.meter = &meter{w: a.stderr, now: time.Now, start: time.Now(), what: what}
 	}
-	return report
+	return a.meter != nil
+}
+
+// finished ends the progress that is shown.
+func (a *app) finished() {
+	a.running.Store(false)
+	a.meter.wipe()
 }
 
 // pageByPage is what a meter counts whose line says which page is drawn.
 const pageByPage = "page"
 
-// meter writes one line again and again.
+// meter writes one line again and again, but nothing within the first second.
 type meter struct {
 	w           io.Writer
 	now         func() time.Time
@@ -65,13 +66,18 @@ func (m *meter) report(done, total int) {
 	}
 	m.last = t
 	left := time.Duration(float64(spent) / float64(done) * float64(total-done))
-	count := frame.Grouped(int64(done)) + " of " + frame.Grouped(int64(total))
+	count := outOf(done, total)
 	if m.what == pageByPage {
 		count = "page " + count
 	} else {
 		count += " " + m.what
 	}
 	m.show(fmt.Sprintf("%s, %s left", count, left.Round(time.Second)))
+}
+
+// outOf says how far something has come, as in "200 of 1,000".
+func outOf(done, total int) string {
+	return frame.Grouped(int64(done)) + " of " + frame.Grouped(int64(total))
 }
 
 // count wipes the line, and names what is counted next. No meter counts nothing.
@@ -82,10 +88,11 @@ func (m *meter) count(what string) {
 }
 
 // covered shows how far something came whose end is not known.
-func (m *meter) covered(what string) {
+func (m *meter) covered(executions, states int64) {
 	if t := m.now(); t.Sub(m.start) >= time.Second && t.Sub(m.last) >= 200*time.Millisecond {
 		m.last = t
-		m.show(fmt.Sprintf("%s, after %s", what, t.Sub(m.start).Round(time.Second)))
+		m.show(fmt.Sprintf("%s and %s, after %s", frame.Counted(states, "state"),
+			frame.Counted(executions, "different execution"), t.Sub(m.start).Round(time.Second)))
 	}
 }
 
@@ -97,11 +104,8 @@ func (m *meter) show(line string) {
 
 // wipe clears the line. No meter has none.
 func (m *meter) wipe() {
-	if m == nil {
-		return
-	}
-	if m.width > 0 {
+	if m != nil && m.width > 0 {
 		fmt.Fprintf(m.w, "\r%s\r", strings.Repeat(" ", m.width))
+		m.width = 0
 	}
-	m.width = 0
 }

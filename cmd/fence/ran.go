@@ -16,6 +16,7 @@ import (
 	"fence/internal/causes"
 	"fence/internal/display"
 	"fence/internal/document"
+	"fence/internal/lists"
 	"fence/internal/views"
 )
 
@@ -90,7 +91,7 @@ func (t scenarioSubject) run(_ context.Context, script *sim.Script) (*ran, error
 
 func (t scenarioSubject) ran(run *scenario.Run) *ran {
 	return &ran{subjectIs: t.about(), log: run.Log, result: run.Result, messages: run.Messages(), expected: run.Expected,
-		wrong: failing(run.Expected), verdict: run.Verdict}
+		wrong: lists.Map(lists.Where(run.Expected, fails), judged), verdict: run.Verdict}
 }
 
 func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
@@ -114,9 +115,9 @@ func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions)
 // write writes the run in the form that is asked for.
 func (r *scenarioRun) write(run *ran) error {
 	shown, stamps := run.log, r.stamps
-	if isPicture(r.o.format) && run.sketch != nil && !r.cmd.Flags().Changed("stamps") {
+	if isPicture(r.o.format) && run.sketch != nil && !r.given("stamps") {
 		shown, stamps = run.sketch(shown), "none"
-	} else if shown.IsLease() && !r.cmd.Flags().Changed("stamps") { // leases are about time, not causes
+	} else if shown.IsLease() && !r.given("stamps") { // leases are about time, not causes
 		stamps = "none"
 	}
 	h, err := r.causes(shown, "", stamps)
@@ -141,7 +142,7 @@ func (r *scenarioRun) write(run *ran) error {
 	if err != nil {
 		return err
 	}
-	from := views.Origin{Seed: &run.log.Header.Seed, Scenario: run.params, Expected: outcomes(run.expected)}
+	from := views.Origin{Seed: &run.log.Header.Seed, Scenario: run.params, Expected: lists.Map(run.expected, outcomeOf)}
 	return r.o.rows(from, rows, func(frame.Frame) *document.Table { return r.sheet(h, run) })
 }
 

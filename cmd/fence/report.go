@@ -16,7 +16,7 @@ import (
 )
 
 func reportCommand(a *app) *cobra.Command {
-	dir, quiet := "fence-report", false
+	dir := "fence-report"
 	workers := text{"0", "int"}
 	cmd := &cobra.Command{
 		Use:   "report",
@@ -39,7 +39,7 @@ With parameters of yours it is the same report on your lease, without the claims
 	fs.Lookup("seed").Usage = "the first seed of every run"
 	fs.Lookup("print-params").Hidden = true // compare writes them
 	fs.Var(&workers, "workers", "trials that run in parallel; 0 means one per core; results do not depend on it")
-	fs.BoolVar(&quiet, "quiet", false, "no progress on standard error")
+	fs.BoolVar(&a.quiet, "quiet", false, "no progress on standard error")
 	cmd.RunE = func(*cobra.Command, []string) error {
 		opt, err := claimOptions(m.seed.value, workers.value, "")
 		if err != nil {
@@ -56,22 +56,22 @@ With parameters of yours it is the same report on your lease, without the claims
 			return errors.New(`output = "": must be the name of a folder`)
 		}
 		opt.Parts = a.parts
-		return a.report(dir, quiet, e.Params, published.Options{Options: opt, Command: a.command(), Trials: a.most, DPI: a.dpi})
+		return a.report(dir, e.Params, published.Options{Options: opt, Command: a.command(), Trials: a.most, DPI: a.dpi})
 	}
 	return cmd
 }
 
 // report writes a report and then prints it, so that whoever reads the first lines and no more has the files all the same.
-func (a *app) report(dir string, quiet bool, p lease.Params, opt published.Options) error {
+func (a *app) report(dir string, p lease.Params, opt published.Options) error {
 	folder, err := a.unfinished.CreateFolder(dir)
 	if err != nil {
 		return err
 	}
 	defer folder.Abort()
-	progress, wipe := a.counted(quiet, "trials")
-	opt.Progress, opt.Counting = progress, a.meter.count
+	opt.Progress = a.progress("trials")
+	opt.Counting = a.meter.count
 	r, err := published.Run(a.ctx, p, opt)
-	if wipe(); err == nil {
+	if a.finished(); err == nil {
 		err = r.Save(a.ctx, folder)
 	}
 	screen := document.Screen{Width: a.width(), Terminal: true}

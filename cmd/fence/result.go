@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"fence/cmd/shell"
@@ -14,45 +15,48 @@ import (
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/internal/views"
-	"fence/plots"
 	"fence/report"
 )
 
-// frame writes an experiment's frame in the form asked for, and an interrupted one to the screen alone.
+// frame ends an experiment's progress, and writes its frame in the form asked for; an interrupted one to the screen
+// alone.
 func (o *output) frame(e *fencekit.Experiment, f frame.Frame, err error, show func(frame.Frame) *document.Table) error {
-	var stopped *fencekit.Interrupted
+	o.a.finished()
 	picture := isPicture(o.format)
-	if errors.As(err, &stopped) {
-		o.interrupted(stopped, f.Rows() > 0 && !picture)
-	}
-	if err != nil && (stopped == nil || f.Rows() == 0 || o.main != nil || picture) {
+	if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
+		if f.Rows() == 0 || o.main != nil || picture {
+			o.nothingShown(after(stopped.Done, stopped.Total, "trials"))
+			return err
+		}
+		left := ""
+		if len(stopped.NotBegun) > 0 {
+			left = "; not begun: " + views.Few(stopped.NotBegun, 3)
+		}
+		o.a.say("interrupted%s; figures below cover those%s", after(stopped.Done, stopped.Total, "trials"), left)
+	} else if err != nil {
 		return err
 	}
 	if picture {
 		figure, err := o.chart(f)
-		if err != nil {
-			return err
-		}
-		return o.figure(e, figure)
+		return o.pictureOf(views.OriginOf(e), figure, err)
 	}
 	return cmp.Or(o.rows(views.OriginOf(e), f, show), err)
 }
 
-// interrupted says how far an experiment came.
-func (o *output) interrupted(s *fencekit.Interrupted, some bool) {
-	done, total := frame.Grouped(int64(s.Done)), frame.Grouped(int64(s.Total))
-	switch {
-	case o.main != nil:
-		o.a.say("interrupted after %s of %s trials; nothing was written to %s", done, total, o.file)
-	case some && len(s.NotBegun) > 0:
-		o.a.say("interrupted after %s of %s trials; figures below cover those; not begun: %s", done, total,
-			views.Few(s.NotBegun, 3))
-	case some:
-		o.a.say("interrupted after %s of %s trials; figures below cover those", done, total)
-	default:
-		o.a.say("interrupted after %s of %s trials; there is nothing to show", done, total)
+// after says how far something came before it was interrupted.
+func after(done, total int, what string) string { return " after " + outOf(done, total) + " " + what }
+
+// nothingShown says of a command that was interrupted after something that it has nothing to show for it.
+func (o *output) nothingShown(after string) {
+	if o.main != nil {
+		o.a.say("interrupted%s; nothing was written to %s", after, o.file)
+	} else {
+		o.a.say("interrupted%s; there is nothing to show", after)
 	}
 }
+
+// isTable says whether the form is one of a table, for people or for programs.
+func (o *output) isTable() bool { return slices.Contains(tableForms, o.format) }
 
 // isData says whether the form is one of rows for programs.
 func (o *output) isData() bool { return o.format == "csv" || o.format == "json" }
@@ -129,9 +133,6 @@ func (o *output) screen() document.Screen {
 	return document.Screen{Width: o.a.width(), Terminal: shell.IsTerminal(o.a.stdout)}
 }
 
-// width is how wide running text may be.
-func (o *output) width() int { return min(document.Wide, o.screen().Width) }
-
 // whole writes what a function writes, or nothing if that fails, and commits it. It must say itself what made it.
 func (o *output) whole(write func(w io.Writer) error) error {
 	var b strings.Builder
@@ -160,23 +161,9 @@ func (o *output) table(f frame.Frame, err error) error {
 	})
 }
 
-func (o *output) picture(f *plots.Figure, err error) error {
-	if err != nil {
-		return err
-	}
-	return o.figureFrom(plots.Origin{Program: trace.Program, Command: o.a.command(), Params: "{}"}, f)
-}
-
 func (o *output) verbatim(text string) error {
 	if _, err := io.WriteString(o.w, text); err != nil {
 		return err
 	}
 	return o.commitAlone()
-}
-
-// remark writes a line to standard error unless --quiet is given.
-func (o *output) remark(format string, args ...any) {
-	if !o.quiet {
-		o.a.say(format, args...)
-	}
 }

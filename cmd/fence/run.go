@@ -28,7 +28,6 @@ type scenarioRun struct {
 	byOrder       bool
 	script        string
 	width         int
-	replays       bool // the script is there already
 	twiceSentence string
 	space         scenario.ExploreOptions
 	violated      []string // what the counterexample violates that is written, nil for a run
@@ -86,8 +85,6 @@ or crashes unless --losses and --crashes allow them.`,
 			return r.o.running(r.lists)(r.cmd, args)
 		case *source:
 			return r.source(args[0])
-		case r.explores:
-			return r.explore(args[0])
 		}
 		return r.run(args[0])
 	}
@@ -145,10 +142,9 @@ func (r *scenarioRun) source(name string) error {
 	if err := r.open(name, func() (err error) { _, text, err = r.scenario(name); return err }); err != nil {
 		return misplaced("run FILE", name, err)
 	}
-	for _, flag := range []string{"format", "output"} {
-		if r.cmd.Flags().Changed(flag) {
-			return fmt.Errorf("%s: the source is a file as it stands, on standard output; must not be given with --source", flag)
-		}
+	if given := givenOf(r.cmd.Flags(), "format", "output"); given != nil {
+		return fmt.Errorf("%s: the source is a file as it stands, on standard output; must not be given with --source",
+			given[0])
 	}
 	_, err := r.a.stdout.Write(text)
 	return err
@@ -195,21 +191,16 @@ func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 	return s, errors.Join(errs...)
 }
 
-// settled checks the flags, settles the form and reads the subject.
-func (r *scenarioRun) settled(name string) (s subject, err error) {
+// run checks the flags, settles the form, reads the subject, and runs or explores it.
+func (r *scenarioRun) run(name string) (err error) {
 	if err := r.fitting(); err != nil {
-		return nil, err
+		return err
 	}
 	if r.width, err = r.o.settleEvents(r.wide); err != nil {
-		return nil, err
+		return err
 	}
-	err = r.open(name, func() error { s, err = r.subject(name); return err })
-	return s, err
-}
-
-func (r *scenarioRun) run(name string) error {
-	s, err := r.settled(name)
-	if err != nil {
+	var s subject
+	if err := r.open(name, func() error { s, err = r.subject(name); return err }); err != nil {
 		return err
 	}
 	script, err := r.replayed()
@@ -220,12 +211,20 @@ func (r *scenarioRun) run(name string) error {
 		return err
 	}
 	defer r.o.close()
+	if r.explores {
+		return r.explore(s)
+	}
+	return r.once(s, script)
+}
+
+// once makes a single run. Its script is written where one is named and none was there.
+func (r *scenarioRun) once(s subject, script *sim.Script) error {
 	run, err := s.run(r.a.ctx, script)
 	if err != nil {
 		return err
 	}
 	if unmet := run.result.Unmet; len(unmet) > 0 {
-		r.o.remark("%s decides about what never was: %s", r.script, views.Few(unmet, 5))
+		r.a.remark("%s decides about what never was: %s", r.script, views.Few(unmet, 5))
 	}
 	run.log.Header.Command = r.a.command()
 	if err := r.again(s); err != nil {
@@ -234,8 +233,11 @@ func (r *scenarioRun) run(name string) error {
 	if err := r.write(run); err != nil {
 		return err
 	}
-	if err := r.record(run); err != nil {
-		return err
+	if r.script != "" && script == nil {
+		const remark = "what became of each message is in %s, and decides again if the file is named again"
+		if err := r.keep(run.result.Script, remark); err != nil {
+			return err
+		}
 	}
 	if len(run.wrong) > 0 {
 		return r.o.found(r.o.tells(), len(run.wrong), run.wrong)
@@ -274,7 +276,7 @@ func (o *output) settleEvents(width string) (int, error) {
 
 // replayed reads the script, if there is one.
 func (r *scenarioRun) replayed() (*sim.Script, error) {
-	if !r.cmd.Flags().Changed("script") {
+	if r.explores || !r.given("script") {
 		return nil, nil
 	}
 	if r.script == "" {
@@ -288,17 +290,8 @@ func (r *scenarioRun) replayed() (*sim.Script, error) {
 		return nil, err
 	}
 	defer file.Close()
-	r.replays = true
 	script, err := sim.ReadScript(file, r.script)
 	return script, misplaced("--script", r.script, err)
-}
-
-// record writes the script of a run, where none was there.
-func (r *scenarioRun) record(run *ran) error {
-	if r.script == "" || r.replays {
-		return nil
-	}
-	return r.keep(run.result.Script, "what became of each message is in %s, and decides again if the file is named again")
 }
 
 // keep writes a script to the file that is named for it.
@@ -311,7 +304,7 @@ func (r *scenarioRun) keep(script *sim.Script, remark string) error {
 	if _, err := io.WriteString(file, script.String()); err != nil {
 		return err
 	}
-	r.o.remark(remark, r.script)
+	r.a.remark(remark, r.script)
 	return outfile.Commit(file)
 }
 

@@ -17,9 +17,9 @@ import (
 )
 
 // single makes a command about one run under one posture. What act writes goes where the output goes, once it is whole.
-func single(a *app, cmd *cobra.Command, posture string, forms []string,
-	act func(w io.Writer, format string, e *fencekit.Experiment, s *lease.Schedule) error) (*cobra.Command, *model) {
-	m := addModel(a, cmd, wantsPosture|wantsSchedule, 1, posture)
+func single(a *app, cmd *cobra.Command, forms []string,
+	act func(w io.Writer, format string, e *fencekit.Experiment, s *lease.Schedule) error) *cobra.Command {
+	m := addModel(a, cmd, wantsPosture|wantsSchedule, 1, lease.Unprotected.Name)
 	o := addOutput(a, cmd, forms...)
 	cmd.Args = noArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
@@ -28,15 +28,14 @@ func single(a *app, cmd *cobra.Command, posture string, forms []string,
 			return o.whole(func(w io.Writer) error { return act(w, o.format, e, scheduleOf(e)) })
 		})
 	}
-	return cmd, m
+	return cmd
 }
 
 // scheduleOf draws the schedule of an experiment's first seed, or returns the one to replay.
 func scheduleOf(e *fencekit.Experiment) *lease.Schedule { return e.Runner().Schedule(e.Seed) }
 
 func scheduleCommand(a *app) *cobra.Command {
-	var m *model
-	cmd, m := single(a, &cobra.Command{
+	cmd := &cobra.Command{
 		Use:   "schedule",
 		Short: "Print the random schedule of a run, to read, edit and replay",
 		Long: `Schedule shows what is random in a run: think and work times, pauses, network delays, clock steps and failovers. As
@@ -45,18 +44,18 @@ that posture.`,
 		Example: `  fence schedule --seed 7
   fence schedule --seed 7 -o seven.json
   fence lanes --schedule seven.json --posture fencing`,
-	}, "unprotected", []string{"table", "json"}, func(w io.Writer, format string, e *fencekit.Experiment,
+	}
+	return single(a, cmd, []string{"table", "json"}, func(w io.Writer, format string, e *fencekit.Experiment,
 		s *lease.Schedule) error {
 		if format == "json" {
 			return lease.WriteSchedule(w, s)
 		}
 		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.command(), s)
-		if m.flags.Changed("posture") {
+		if cmd.Flags().Changed("posture") {
 			fmt.Fprintf(w, "\n%s\n", outcome(e))
 		}
 		return nil
 	})
-	return cmd
 }
 
 // outcome says in a line what a run comes to under its posture: the counters that are not 0.
@@ -91,7 +90,7 @@ An attempt has the name that the log gives it (C2.3 is the fourth of client C2).
 	}
 	cmd.Flags().StringVar(&attempt, "attempt", "", "the attempt to tell: C2.3, or a `number`")
 	cmd.Flags().StringVar(&client, "client", "", "the client whose attempt it is: `C1`, C2, …")
-	cmd, _ = single(a, cmd, "unprotected", []string{"table", "md"},
+	return single(a, cmd, []string{"table", "md"},
 		func(w io.Writer, format string, e *fencekit.Experiment, s *lease.Schedule) error {
 			c, n, why, err := pick(s, e.Postures[0], attempt, client)
 			if err != nil {
@@ -101,9 +100,9 @@ An attempt has the name that the log gives it (C2.3 is the fourth of client C2).
 			if err != nil {
 				return err
 			}
-			return tell(w, a, e, story, why, format)
+			_, err = io.WriteString(w, told(a, e, story, why, format))
+			return err
 		})
-	return cmd
 }
 
 // pick finds the attempt that is meant: by name, by client and number, by its place among the grants, or the worst.
@@ -148,7 +147,7 @@ func chosen(hold, did string) string {
 	return fmt.Sprintf("The most damaging attempt of this run is %s: %s.", hold, did)
 }
 
-func tell(w io.Writer, a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) error {
+func told(a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) string {
 	var b strings.Builder
 	if format == "md" {
 		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()), display.Code(a.command()))
@@ -165,8 +164,7 @@ func tell(w io.Writer, a *app, e *fencekit.Experiment, story fencekit.Story, why
 		}
 		b.WriteString(display.Hang(document.Wide, sentence[:14], sentence[14:]))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 func versionCommand(a *app) *cobra.Command {

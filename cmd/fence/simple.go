@@ -40,6 +40,14 @@ func (o *output) aborted(err error) error {
 	return o.a.ctx.Err()
 }
 
+// toFile is the end of a sentence about the file that is named, if one is.
+func (o *output) toFile() string {
+	if !o.isFile() {
+		return ""
+	}
+	return " to " + o.file
+}
+
 // tableCommand returns a command without arguments whose result is a short table.
 func tableCommand(a *app, name, short string, run func() (frame.Frame, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
@@ -47,6 +55,14 @@ func tableCommand(a *app, name, short string, run func() (frame.Frame, error)) *
 	o.all = true
 	cmd.RunE = o.running(func([]string) error { return o.table(run()) })
 	return cmd
+}
+
+// addDrawable adds the output of a command whose result is a table or a picture. All is what --all shows.
+func addDrawable(a *app, cmd *cobra.Command, all string) *output {
+	o := addOutput(a, cmd, withPictures(tableForms)...)
+	addAll(o, cmd, all)
+	addLook(o, cmd)
+	return o
 }
 
 // onLog completes a command that makes a table or a picture of one log, which is read or comes from a run.

@@ -12,6 +12,7 @@ import (
 	"fence/data"
 	"fence/fencekit/snapshot"
 	"fence/internal/display"
+	"fence/internal/document"
 	"fence/plots"
 )
 
@@ -111,7 +112,7 @@ func (o *output) exercise(x *snapshot.Exercise) error {
 	}
 	var b strings.Builder
 	for _, step := range slices.Insert(s.Steps(), 0, x.Graph().Title) {
-		b.WriteString(display.Hang(o.width(), "", step) + "\n")
+		b.WriteString(display.Hang(min(document.Wide, o.screen().Width), "", step) + "\n")
 	}
 	b.WriteString(s.Table(s.Outcomes[0]))
 	for i := 1; i < len(s.Outcomes) && o.all; i++ {

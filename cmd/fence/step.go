@@ -25,7 +25,6 @@ the letters above and next, back, up, down, home and end; an empty line is n, an
 log comes from standard input and the keys from the terminal.`
 
 func stepCommand(a *app) *cobra.Command {
-	s := &steps{a: a}
 	cmd := &cobra.Command{
 		Use:   "step FILE",
 		Short: "Step through a log event by event in the terminal",
@@ -37,53 +36,45 @@ func stepCommand(a *app) *cobra.Command {
 		Args: oneFile,
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&s.at, "at", "#0", "start at this `event`: its number, its id, or the name of a message")
-	fs.StringVar(&s.actor, "actor", "", "show only the events of one `actor`")
-	fs.IntVar(&s.width, "width", 0, "`columns` of the screen; 0 for the terminal's width, or 100 without one")
-	s.in = addInput(&output{a: a}, cmd)
-	fs.BoolVar(&s.in.o.quiet, "quiet", false, "no remarks on standard error")
-	cmd.RunE = func(_ *cobra.Command, args []string) error { return s.run(args[0]) }
+	at := fs.String("at", "#0", "start at this `event`: its number, its id, or the name of a message")
+	actor := fs.String("actor", "", "show only the events of one `actor`")
+	width := fs.Int("width", 0, "`columns` of the screen; 0 for the terminal's width, or 100 without one")
+	in := addInput(&output{a: a}, cmd)
+	fs.BoolVar(&a.quiet, "quiet", false, "no remarks on standard error")
+	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.step(in, args[0], *at, *actor, *width) }
 	return cmd
 }
 
-// steps holds the flags of the command.
-type steps struct {
-	a         *app
-	at, actor string
-	width     int
-	in        *input
-}
-
-func (s *steps) run(name string) error {
-	if s.width != 0 && (s.width < narrowest || s.width > widest) {
-		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", s.width, narrowest, widest)
+func (a *app) step(in *input, name, at, actor string, width int) error {
+	if width != 0 && (width < narrowest || width > widest) {
+		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", width, narrowest, widest)
 	}
-	logs, err := s.in.read(name, true)
+	logs, err := in.read(name, true)
 	if err != nil {
 		return err
 	}
 	v := stepper.New(name, logs)
-	if err := v.Begin(s.at, s.actor); err != nil {
+	if err := v.Begin(at, actor); err != nil {
 		return err
 	}
-	keys, err := s.keyboard(name)
+	keys, err := a.keyboard(name)
 	if err != nil {
 		return err
 	}
 	if keys != nil {
-		if keys != s.a.stdin {
+		if keys != a.stdin {
 			defer keys.Close()
 		}
-		return v.Terminal(s.a.ctx, keys, s.a.stdout.(*os.File), s.width)
+		return v.Terminal(a.ctx, keys, a.stdout.(*os.File), width)
 	}
-	return v.Lines(s.a.ctx, s.a.stdin, s.a.stdout, cmp.Or(s.width, 100))
+	return v.Lines(a.ctx, a.stdin, a.stdout, cmp.Or(width, 100))
 }
 
 // keyboard returns the terminal whose keys are read, or nil where lines are.
-func (s *steps) keyboard(name string) (*os.File, error) {
-	in, file := s.a.stdin.(*os.File)
+func (a *app) keyboard(name string) (*os.File, error) {
+	in, file := a.stdin.(*os.File)
 	switch {
-	case name == "-" && !shell.IsTerminal(s.a.stdout):
+	case name == "-" && !shell.IsTerminal(a.stdout):
 		return nil, errors.New("step: a log from standard input leaves nothing to read commands from; " +
 			"name a file, or show it in a terminal")
 	case name == "-":
@@ -92,7 +83,7 @@ func (s *steps) keyboard(name string) (*os.File, error) {
 			return nil, fmt.Errorf("step: a log from standard input needs the keys of a terminal: %w", err)
 		}
 		return keys, nil
-	case file && shell.IsTerminal(in) && shell.IsTerminal(s.a.stdout):
+	case file && shell.IsTerminal(in) && shell.IsTerminal(a.stdout):
 		return in, nil
 	}
 	return nil, nil

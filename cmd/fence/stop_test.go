@@ -338,7 +338,7 @@ func TestMeter(t *testing.T) {
 	if got, want := b.String(), "\r"+strings.Repeat(" ", len("1,000 of 1,000 trials, 0s left"))+"\r"; got != want {
 		t.Errorf("wipe: got %q, want %q", got, want)
 	}
-	if report, _ := (&app{stderr: &b}).progress(false); report != nil {
+	if (&app{stderr: &b}).progress("trials") != nil {
 		t.Error("progress where standard error is not a terminal")
 	}
 }

@@ -9,7 +9,9 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/internal/document"
+	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
 	"fence/plots"
@@ -62,7 +64,7 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 	experiment func(context.Context, *model, fencekit.Experiment) (frame.Frame, error)) *cobra.Command {
 	m := addModel(a, cmd, w|wantsTrials|wantsPostures, s.trials, s.postures)
 	m.sets = varied[cmd.Name()]
-	for _, name := range varied[cmd.Name()] {
+	for _, name := range m.sets {
 		m.flags.Lookup(name).Hidden = true
 	}
 	forms := tableForms
@@ -80,22 +82,18 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 	}
 	cmd.Args = noArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
-		for _, name := range varied[cmd.Name()] {
-			if m.flags.Changed(name) {
-				return fmt.Errorf("--%s cannot be given to %s: the command sets it by itself", name, cmd.CommandPath())
-			}
+		if given := givenOf(m.flags, m.sets...); given != nil {
+			return fmt.Errorf("--%s cannot be given to %s: the command sets it by itself", given[0], cmd.CommandPath())
 		}
 		if m.print && len(m.varied()) > 0 {
-			m.remark("--vary is no parameter and is not written; give it again with --params")
+			m.a.remark("--vary is no parameter and is not written; give it again with --params")
 		}
 		return m.running(o, func(e *fencekit.Experiment) error {
 			if s.drawn > 0 && isPicture(o.format) && !m.flags.Changed("trials") {
 				e.Trials = a.atMost(s.drawn)
 			}
-			report, wipe := a.progress(o.quiet)
-			e.Progress = report
+			e.Progress = a.progress("trials")
 			f, err := experiment(a.ctx, m, *e)
-			wipe()
 			return o.frame(e, f, err, func(f frame.Frame) *document.Table { return s.of(f, o.wide, err == nil) })
 		})
 	}
@@ -159,16 +157,11 @@ chosen margin, and uses 20,000 trials by default.`,
 					warnings = append(warnings, one.Warnings()...)
 				}
 			}
-			m.warned(warnings)
-			var idle []string
-			for _, p := range e.Postures {
-				if !p.Check {
-					idle = append(idle, p.Name)
-				}
-			}
+			a.remarkEach(wording.Warned(warnings))
+			idle := views.PostureNames(lists.Where(e.Postures, func(p lease.Posture) bool { return !p.Check }))
 			f, err := fencekit.MarginSweep(ctx, e, list)
-			if err == nil && idle != nil {
-				m.remark("left out, since no margin matters to what checks nothing: %s", strings.Join(idle, ", "))
+			if err == nil && len(idle) > 0 {
+				m.a.remark("left out, since no margin matters to what checks nothing: %s", strings.Join(idle, ", "))
 			}
 			return f, err
 		})
@@ -246,7 +239,7 @@ posture and each combination of the others. Darker means more. -f heat writes on
 				return f, err
 			}
 			h.Axes, h.varies = columnsOf(axes), axes[0].Name
-			if err := h.ready(m, m.out); err != nil {
+			if err := h.ready(m.flags, m.out); err != nil {
 				return f, err
 			}
 			return fencekit.Grid(ctx, e, axes...)
@@ -260,7 +253,7 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 		return nil, err
 	}
 	for i := range axes {
-		axes[i].Rated = axes[i].Name == "pause" && m.rated(m.varied())
+		axes[i].Rated = axes[i].Name == "pause" && m.rated()
 	}
 	combinations, err := fencekit.Combinations(e, axes)
 	if err != nil {
@@ -273,7 +266,7 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 	}
 	m.columns(combinations)
 	m.recordings(combinations)
-	m.warned(wording.NewWarnings(combinations, e.Params.Warnings()))
+	m.a.remarkEach(wording.Warned(wording.NewWarnings(combinations, e.Params.Warnings())))
 	m.idle(combinations)
 	return axes, nil
 }
@@ -297,7 +290,7 @@ func (m *model) recordings(combinations []fencekit.Experiment) {
 		p := &combinations[i].Params
 		if text := p.Pause.String(); varied["pause"] && !said[text] {
 			said[text] = true
-			m.recorded(p, varied)
+			m.recorded(p)
 		}
 	}
 }

@@ -67,9 +67,7 @@ func bandCommand(a *app, name, question string, rows func(*trace.Log) (frame.Fra
 
 func errorsCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{Use: "errors", Short: "How are the errors of all methods distributed? Best as a picture", Args: noArgs}
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addAll(o, cmd, "every machine")
-	addLook(o, cmd)
+	o := addDrawable(a, cmd, "every machine")
 	cmd.RunE = o.running(func([]string) error {
 		f, err := clocksync.Errors(a.ctx)
 		if err == nil && isPicture(o.format) {

@@ -25,6 +25,7 @@ type ranking struct {
 	n       int    // how many seeds are kept
 	counter string // of the picture
 	ecdf    bool
+	by      lease.Counter // what top names
 }
 
 func trialsCommand(a *app) *cobra.Command {
@@ -59,18 +60,19 @@ func (r *ranking) run(m *model, o *output, e *fencekit.Experiment) error {
 	if err := r.check(m, o, e); err != nil {
 		return err
 	}
-	report, wipe := o.a.progress(o.quiet)
-	defer wipe()
-	e.Progress = report
+	e.Progress = o.a.progress("trials")
 	switch {
 	case isPicture(o.format):
-		return o.distribution(e, r, wipe)
+		o.chart = views.Distribution(cmp.Or(r.counter, r.top, lease.WorkDestroyed.String()), r.ecdf)
+		f, err := fencekit.Trials(o.a.ctx, *e)
+		return o.frame(e, f, err, nil)
 	case r.top != "":
-		return o.top(e, r.top, r.n, wipe)
+		f, err := fencekit.Top(o.a.ctx, *e, r.by, r.n)
+		return o.frame(e, f, err, o.trialView())
 	case o.isData():
-		return o.stream(e, wipe)
+		return o.stream(e)
 	}
-	return o.trials(e, wipe)
+	return o.trials(e)
 }
 
 func (r *ranking) add(cmd *cobra.Command) {
@@ -92,7 +94,7 @@ func (r *ranking) add(cmd *cobra.Command) {
 const mostDrawn = 1_000_000
 
 // check checks the flags against each other and against the form.
-func (r *ranking) check(m *model, o *output, e *fencekit.Experiment) error {
+func (r *ranking) check(m *model, o *output, e *fencekit.Experiment) (err error) {
 	picture, numbered := isPicture(o.format), m.flags.Changed("number")
 	switch {
 	case r.top == "" && numbered:
@@ -105,24 +107,13 @@ func (r *ranking) check(m *model, o *output, e *fencekit.Experiment) error {
 		return fmt.Errorf("counter = %q: a picture shows one counter, and top = %q", r.counter, r.top)
 	case picture && e.Trials > mostDrawn:
 		return fmt.Errorf("trials = %d: a picture holds them all: must be within [1, %d]", e.Trials, mostDrawn)
-	}
-	if picture && r.counter != "" {
-		_, err := fencekit.ParseCounter(r.counter)
+	case picture && r.counter != "":
+		_, err = fencekit.ParseCounter(r.counter)
 		return ofFlag("counter", r.counter, err)
+	case r.top != "":
+		r.by, err = fencekit.ParseCounter(r.top)
 	}
-	return nil
-}
-
-// distribution draws how a counter is distributed over the trials.
-func (o *output) distribution(e *fencekit.Experiment, r *ranking, wipe func()) error {
-	counter := cmp.Or(r.counter, r.top, lease.WorkDestroyed.String())
-	if _, err := fencekit.ParseCounter(counter); err != nil {
-		return ofFlag("top", counter, err)
-	}
-	f, err := fencekit.Trials(o.a.ctx, *e)
-	wipe()
-	o.chart = views.Distribution(counter, r.ecdf)
-	return o.frame(e, f, err, nil)
+	return ofFlag("top", r.top, err)
 }
 
 func (o *output) trialView() func(frame.Frame) *document.Table {
@@ -132,18 +123,8 @@ func (o *output) trialView() func(frame.Frame) *document.Table {
 	return views.Trials
 }
 
-func (o *output) top(e *fencekit.Experiment, counter string, n int, wipe func()) error {
-	k, err := fencekit.ParseCounter(counter)
-	if err != nil {
-		return ofFlag("top", counter, err)
-	}
-	f, err := fencekit.Top(o.a.ctx, *e, k, n)
-	wipe()
-	return o.frame(e, f, err, o.trialView())
-}
-
 // trials shows the first seeds as a table.
-func (o *output) trials(e *fencekit.Experiment, wipe func()) error {
+func (o *output) trials(e *fencekit.Experiment) error {
 	shown := *e
 	shown.Trials = min(e.Trials, shownSeeds)
 	rest := "-f csv or json writes all"
@@ -151,7 +132,6 @@ func (o *output) trials(e *fencekit.Experiment, wipe func()) error {
 		shown.Trials, rest = min(e.Trials, mostSaid), "--all shows more, and "+rest
 	}
 	f, err := fencekit.Trials(o.a.ctx, shown)
-	wipe()
 	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
 		s := o.trialView()(f)
 		if shown.Trials < e.Trials {
@@ -162,7 +142,7 @@ func (o *output) trials(e *fencekit.Experiment, wipe func()) error {
 }
 
 // stream writes rows as they come, so that memory does not grow with them.
-func (o *output) stream(e *fencekit.Experiment, wipe func()) error {
+func (o *output) stream(e *fencekit.Experiment) error {
 	w := bufio.NewWriterSize(o.w, 1<<16)
 	s := &rowStream{w: w, format: o.format, batch: make([]fencekit.Trial, 0, 4096)}
 	_, err := fencekit.EachTrial(o.a.ctx, *e, func(t fencekit.Trial) error {
@@ -172,15 +152,14 @@ func (o *output) stream(e *fencekit.Experiment, wipe func()) error {
 		}
 		return s.flush()
 	})
-	wipe()
-	var stopped *fencekit.Interrupted
-	if errors.As(err, &stopped) {
+	o.a.finished()
+	if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
+		far := after(stopped.Done, stopped.Total, "trials")
 		if o.main != nil {
-			o.interrupted(stopped, false)
+			o.nothingShown(far)
 			return err
 		}
-		o.a.say("interrupted after %s of %s trials; the rows cover those", frame.Grouped(int64(stopped.Done)),
-			frame.Grouped(int64(stopped.Total)))
+		o.a.say("interrupted%s; the rows cover those", far)
 	} else if err != nil {
 		return err
 	}

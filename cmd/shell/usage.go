@@ -2,20 +2,31 @@ package shell
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
-
-	"fence/internal/refusal"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"fence/internal/display"
+	"fence/internal/refusal"
 )
 
-// Usage writes how a command is used, no wider than a screen. It is written out here and not as a template of cobra's,
+// Prepare gives the command of a program its arguments and streams, and the manners that all the programs have.
+// Errors are left to the caller to say.
+func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
+	root.SilenceErrors, root.SilenceUsage = true, true
+	root.SetArgs(append([]string{}, args...)) // nil would mean the arguments of the process
+	root.SetOut(stdout)
+	root.SetErr(stderr)
+	root.SetFlagErrorFunc(unknownFlag)
+	root.SetUsageFunc(usage)
+}
+
+// usage writes how a command is used, no wider than a screen. It is written out here and not as a template of cobra's,
 // since templates make a program half as big again.
-func Usage(c *cobra.Command) error {
+func usage(c *cobra.Command) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Usage:\n  %s\n", c.UseLine())
 	if c.HasAvailableSubCommands() {
@@ -47,8 +58,8 @@ func Usage(c *cobra.Command) error {
 	return err
 }
 
-// UnknownFlag adds the nearest flag to the error for one that is not there.
-func UnknownFlag(cmd *cobra.Command, err error) error {
+// unknownFlag adds the nearest flag to the error for one that is not there.
+func unknownFlag(cmd *cobra.Command, err error) error {
 	name, unknown := strings.CutPrefix(err.Error(), "unknown flag: --")
 	if !unknown {
 		return err

@@ -65,12 +65,8 @@ func run(ctx context.Context, spaces *backend.Ledger, args []string, stdout, std
 	defer nameSpaces(stderr, spaces, spaceLeft)
 	root := newRoot(spaces)
 	root.AddCommand(experiments()...)
-	root.SilenceErrors, root.SilenceUsage, root.CompletionOptions.DisableDefaultCmd = true, true, true
-	root.SetUsageFunc(shell.Usage)
-	root.SetFlagErrorFunc(shell.UnknownFlag)
-	root.SetOut(stdout)
-	root.SetErr(stderr)
-	root.SetArgs(append([]string{}, args...)) // nil would mean the arguments of the process
+	root.CompletionOptions.DisableDefaultCmd = true
+	shell.Prepare(root, args, stdout, stderr)
 	switch err := root.ExecuteContext(ctx); {
 	case err == nil:
 		return exitFine
