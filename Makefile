@@ -32,10 +32,11 @@ SLOW := ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
 	AClaimThatFailsIsExitCodeOne AReportWhoseFiguresHaveNoPlace AReportOnYourLease ParagraphsFollowTheFigures \
 	ReportOverAnEarlierOne ReportIsBriefOnATerminal TheLibraryWritesTheSameReport PicturesAreWritten \
 	Families VerdictsOnSpoiledLogs SpoiledLogsCatchBrokenAudits ObservedHistoriesAgainstEverySerialRun \
-	ProposalIsTheShortest ProposalShortensOnlyOnEvidence BankOverTenThousandSeeds PagesOfAnyParameters
+	EngineEqualsOracle TrialsDrawWhatIsGranted InterleavingsAgainstPlainEnumeration ExploreAgainstPlainStates \
+	EveryCommandAgainstEveryFormat AlgorithmCommands ProposalIsTheShortest ProposalShortensOnlyOnEvidence BankOverTenThousandSeeds PagesOfAnyParameters
 SLOW_TESTS := Test($(subst $() ,|,$(SLOW)))
 quick = $(filter-out $(COVERED:%=./%),$(shell $(PACKAGES) | grep -vE '$(SLOW_PACKAGES)'))
-with_slow_tests = $(sort $(dir $(shell grep -lE '^func $(SLOW_TESTS)\b' $(wildcard $(quick:%=%/*_test.go)))))
+with_slow_tests = $(sort $(dir $(shell grep -lE '^func $(SLOW_TESTS)\b' $(wildcard $(addsuffix /*_test.go,$(quick) $(COVERED:%=./%))))))
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy
 NEEDS := node npm gcc pandas matplotlib chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
 TOOLS := $(NEEDS) simpy
@@ -254,7 +255,7 @@ slow:
 
 floor:
 	@mkdir -p out
-	$(GOTEST) -coverprofile=out/floor.out $(COVERED:%=./%)
+	$(GOTEST) -skip '^$(SLOW_TESTS)$$' -coverprofile=out/floor.out $(COVERED:%=./%)
 	scripts/cover.sh out/floor.out $(FLOOR) $(COVERED)
 
 race:

@@ -24,7 +24,8 @@ const (
 // of the case are drawn. Leases are drawn by time. Other events stand in their order, because the decisive ones are often close together.
 func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	if number < 0 || number > len(s.Cases) {
-		return nil, pkg.Errorf("case = %d: the log has %s; must be one of them, or 0 for the worst", number, counted(len(s.Cases), "case"))
+		return nil, pkg.Errorf("case = %d: the log has %s; must be one of them, or 0 for the worst", number,
+			counted(len(s.Cases), "case"))
 	}
 	c := caseOf(l, s, number)
 	part, steps := excerpt(l, s, c.Steps)

@@ -92,7 +92,8 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 }
 
 func staleTable(a *renewal.Advice) *document.Table {
-	s := &document.Table{Labels: 1, Head: []string{"stale writes reach the store, times", "a day", "a year", "95 %", "writes each", "leaderless"}}
+	s := &document.Table{Labels: 1, Head: []string{"stale writes reach the store, times", "a day", "a year", "95 %",
+		"writes each", "leaderless"}}
 	for _, o := range a.Options {
 		day := renewal.Yearly(o.Stale.Estimate / 365)
 		if o.Stale.Estimate == 0 && o.Stale.High > 0 {
@@ -106,7 +107,8 @@ func staleTable(a *renewal.Advice) *document.Table {
 
 // stepDownTable leaves out the looks and the gate, which like the fence change nothing here.
 func stepDownTable(a *renewal.Advice) *document.Table {
-	s := &document.Table{Labels: 1, Head: []string{"the leader steps down, times", "a year", "95 %", "no leader, a year", "leaderless"}}
+	s := &document.Table{Labels: 1, Head: []string{"the leader steps down, times", "a year", "95 %", "no leader, a year",
+		"leaderless"}}
 	for _, o := range a.Options {
 		if o.InClient {
 			continue
@@ -117,7 +119,8 @@ func stepDownTable(a *renewal.Advice) *document.Table {
 		} else if o.Without < renewal.Year.Seconds() {
 			without = renewal.Span(time.Duration(o.Without * float64(time.Second)))
 		}
-		s.Rows = append(s.Rows, slices.Concat([]string{o.Name}, rateCells(o.StepDowns), []string{without, renewal.Span(o.Leaderless)}))
+		s.Rows = append(s.Rows, slices.Concat([]string{o.Name}, rateCells(o.StepDowns),
+			[]string{without, renewal.Span(o.Leaderless)}))
 	}
 	return s
 }
@@ -173,7 +176,8 @@ func review(p *renewal.Preset, a *renewal.Advice) ([]document.Part, error) {
 	remarks := lists.Map(a.Remarks, func(r string) string { return "Remark: " + r + "." })
 	promises := lists.Map(append([]string{p.Phrase()}, p.Relations()...), func(r string) string { return lists.Capital(r) + "." })
 	return slices.Concat(d.Parts, []document.Part{document.Figure{Figure: f}}, section("What the figures rest on", remarks),
-		[]document.Part{assumptions(a)}, section("What the settings promise", append(promises, p.Note+" Defaults from "+p.Source))), nil
+		[]document.Part{assumptions(a)}, section("What the settings promise",
+			append(promises, p.Note+" Defaults from "+p.Source))), nil
 }
 
 func section(title string, paragraphs []string) []document.Part {

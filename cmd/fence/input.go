@@ -125,7 +125,8 @@ func (in *input) logs(name string, all bool) ([]*trace.Log, error) {
 	case err != nil:
 		return nil, err
 	case n < 1 || n > len(logs):
-		return nil, fmt.Errorf("timeline = %d: must be within [1, %d], as %s has %s", n, len(logs), name, frame.Counted(len(logs), "timeline"))
+		return nil, fmt.Errorf("timeline = %d: must be within [1, %d], as %s has %s", n, len(logs), name,
+			frame.Counted(len(logs), "timeline"))
 	case in.given("timeline"):
 		logs = logs[n-1 : n]
 	case !all && len(logs) > 1:

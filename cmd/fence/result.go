@@ -155,7 +155,8 @@ func (o *output) table(f frame.Frame, err error) error {
 	return o.rows(views.Origin{}, f, func(f frame.Frame) *document.Table {
 		s := views.EveryColumn(f)
 		if len(s.Rows) > firstRows && !o.full() {
-			s.Rows, s.Notes = s.Rows[:firstRows], []string{fmt.Sprintf("--all shows all %s rows.", frame.Grouped(int64(len(s.Rows))))}
+			s.Rows, s.Notes = s.Rows[:firstRows], []string{fmt.Sprintf("--all shows all %s rows.",
+				frame.Grouped(int64(len(s.Rows))))}
 		}
 		return s
 	})

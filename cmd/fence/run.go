@@ -128,7 +128,8 @@ func (r *scenarioRun) lists(args []string) error {
 		s.Rows = append(s.Rows, []string{name, loaded.Title()})
 	}
 	for _, f := range families.All {
-		s.Rows = append(s.Rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title, len(f.Algorithms), f.Name)})
+		s.Rows = append(s.Rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title,
+			len(f.Algorithms), f.Name)})
 	}
 	return r.o.cells(s)
 }

@@ -150,7 +150,8 @@ func chosen(hold, did string) string {
 func told(a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) string {
 	var b strings.Builder
 	if format == "md" {
-		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()), display.Code(a.command()))
+		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()),
+			display.Code(a.command()))
 	} else {
 		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, display.Hang(document.Wide, "", e.Describe()), a.command())
 	}

@@ -118,7 +118,8 @@ func (m *Model) Clone() *Model {
 func (m *Model) Validate() error {
 	errs := []error{m.Clock.Validate()}
 	if t := m.Triangle; t.Amplitude != 0 && (t.Period < 4 || max(t.Amplitude, -t.Amplitude) > MaxRate) {
-		errs = append(errs, pkg.Errorf("triangle of %v ppm in %v: must have a period, and %v ppm at most", t.Amplitude.PPM(), t.Period, MaxRate.PPM()))
+		errs = append(errs, pkg.Errorf("triangle of %v ppm in %v: must have a period, and %v ppm at most", t.Amplitude.PPM(),
+			t.Period, MaxRate.PPM()))
 	}
 	if m.Tick < 0 {
 		errs = append(errs, pkg.Errorf("tick = %v: must not be negative", m.Tick))
@@ -126,7 +127,8 @@ func (m *Model) Validate() error {
 	var free time.Duration
 	for i, f := range m.Freezes {
 		if f.At < free || f.For < 0 {
-			errs = append(errs, pkg.Errorf("freeze %d at %v for %v: must begin at %v or later, and last 0s or more", i, f.At, f.For, free))
+			errs = append(errs, pkg.Errorf("freeze %d at %v for %v: must begin at %v or later, and last 0s or more", i, f.At,
+				f.For, free))
 		}
 		free = f.At + f.For
 	}

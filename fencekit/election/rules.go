@@ -195,7 +195,8 @@ func oneWriter(l *trace.Log) audit.Verdict {
 		applied++
 		at := slices.IndexFunc(writes, func(w int) bool { return l.Events[w].First("by") == by })
 		if at >= 0 && at < len(writes)-1 {
-			return protocol.Broken([]int{writes[at], writes[at+1], i}, "%s writes on, after %s has replaced it", by, l.Events[writes[at+1]].First("by"))
+			return protocol.Broken([]int{writes[at], writes[at+1], i}, "%s writes on, after %s has replaced it", by,
+				l.Events[writes[at+1]].First("by"))
 		}
 		if at >= 0 {
 			writes = writes[:at]

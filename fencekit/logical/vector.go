@@ -73,7 +73,8 @@ func ParseVector(text string) (Vector, error) {
 	for i, part := range strings.Split(inner, ",") {
 		n, err := strconv.ParseUint(strings.TrimSpace(part), 10, 64)
 		if err != nil {
-			return nil, pkg.Errorf("vector %q: component %d is %q; must be a whole number from 0 on", text, i, strings.TrimSpace(part))
+			return nil, pkg.Errorf("vector %q: component %d is %q; must be a whole number from 0 on", text, i,
+				strings.TrimSpace(part))
 		}
 		v = append(v, n)
 	}

@@ -115,7 +115,8 @@ func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *
 
 // stopsOf is a recording that has no times.
 func stopsOf(r dist.Recording) recordings.Stops {
-	s := recordings.Stops{Name: r.Name, Over: lists.Plus(r.Recorded, total(r.Durations)), Stops: make([]recordings.Stop, len(r.Durations))}
+	s := recordings.Stops{Name: r.Name, Over: lists.Plus(r.Recorded, total(r.Durations)),
+		Stops: make([]recordings.Stop, len(r.Durations))}
 	for i, d := range r.Durations {
 		s.Stops[i] = recordings.Stop{Least: d, Most: d, Count: 1}
 	}

@@ -48,7 +48,8 @@ func Find(l *trace.Log, name string) (Snapshot, error) {
 	if all == nil {
 		return Snapshot{}, pkg.Errorf("the log has no event %s", trace.KindSnapshot)
 	}
-	return Snapshot{}, pkg.Errorf("the log has no snapshot %q: its first is %q and its last %q", name, all[0].Name, all[len(all)-1].Name)
+	return Snapshot{}, pkg.Errorf("the log has no snapshot %q: its first is %q and its last %q", name, all[0].Name,
+		all[len(all)-1].Name)
 }
 
 // Total returns the money in the saved states and the recorded channels.

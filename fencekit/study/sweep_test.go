@@ -191,6 +191,18 @@ func TestWhatIsNotKept(t *testing.T) {
 	}
 }
 
+// TestMain removes the folder that GoNB's cache makes when it is imported. It would stop another user's tests in this checkout.
+func TestMain(m *testing.M) {
+	m.Run()
+	here, _ := os.Getwd()
+	notes, _ := filepath.Glob(filepath.Join(os.TempDir(), "gonb_cache_*", "current_directory.txt"))
+	for _, note := range notes {
+		if of, _ := os.ReadFile(note); strings.TrimSpace(string(of)) == here {
+			os.RemoveAll(filepath.Dir(note))
+		}
+	}
+}
+
 func TestCacheOfGoNB(t *testing.T) {
 	store, want := cache.MustNew(t.TempDir()), Sweep("lease=3s,5s", "trials=2")
 	for _, given := range []Table{want, {}} { // the second is not asked for

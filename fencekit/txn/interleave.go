@@ -24,7 +24,8 @@ func Interleave(ctx context.Context, algorithm, programs, order string) (*trace.
 	for i, word := range words {
 		t, err := strconv.Atoi(word)
 		if err != nil || t < 1 || t > n {
-			return nil, refusal.Op("txn").Errorf("order, turn %d: %q: must be the number of a transaction, from 1 to %d", i+1, word, n)
+			return nil, refusal.Op("txn").Errorf("order, turn %d: %q: must be the number of a transaction, from 1 to %d", i+1,
+				word, n)
 		}
 		turns[t-1] = append(turns[t-1], time.Duration(i+1)*time.Millisecond)
 	}

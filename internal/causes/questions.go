@@ -114,7 +114,8 @@ func (h *Log) also(a, b int) []string {
 	if others == nil {
 		return nil
 	}
-	return append([]string{"", fmt.Sprintf("also through %s, in %s:", strings.Join(others, ", "), lists.Several(len(path)-1, "step"))},
+	return append([]string{"", fmt.Sprintf("also through %s, in %s:", strings.Join(others, ", "),
+		lists.Several(len(path)-1, "step"))},
 		h.order.Words(path)...)
 }
 
@@ -173,7 +174,8 @@ func (h *Log) Concurrent() (*document.Table, error) {
 	for _, p := range h.order.ConcurrentPairs(most) {
 		s.Rows = append(s.Rows, []string{h.called(p[0]), h.on(p[0]), h.called(p[1]), h.on(p[1])})
 	}
-	s.Notes = []string{fmt.Sprintf("%s of concurrent events, of %s", lists.Several(int(pairs.Concurrent), "pair"), frame.Grouped(pairs.All()))}
+	s.Notes = []string{fmt.Sprintf("%s of concurrent events, of %s", lists.Several(int(pairs.Concurrent), "pair"),
+		frame.Grouped(pairs.All()))}
 	if pairs.Concurrent > int64(len(s.Rows)) {
 		s.Notes = append(s.Notes, fmt.Sprintf("the first %s are listed", frame.Grouped(mostPairs)))
 	}

@@ -90,7 +90,8 @@ const mostShownProcesses = 100
 // noVectors says why no vectors are shown, and how to get them.
 func (h *Log) noVectors() string {
 	return fmt.Sprintf("the vectors of %s would have a component for each of %s sequential processes: -f shiviz writes those that are "+
-		"not 0, and of traces --trace ID reads only one", lists.Several(len(h.log.Events), "event"), frame.Grouped(int64(len(h.procs))))
+		"not 0, and of traces --trace ID reads only one", lists.Several(len(h.log.Events), "event"),
+		frame.Grouped(int64(len(h.procs))))
 }
 
 // LeftOut says that vectors would be shown if there were fewer processes, or nothing.
@@ -223,7 +224,8 @@ func (h *Log) chains() string {
 	var names []string
 	for _, c := range h.procs {
 		if len(names) == mostNames && len(h.procs) > 2*mostNames {
-			return fmt.Sprintf("%s and %s more, which -f csv lists", strings.Join(names, ", "), frame.Grouped(int64(len(h.procs)-mostNames)))
+			return fmt.Sprintf("%s and %s more, which -f csv lists", strings.Join(names, ", "),
+				frame.Grouped(int64(len(h.procs)-mostNames)))
 		}
 		names = append(names, c.String())
 	}

@@ -70,7 +70,8 @@ func (r *Report) tell(s *lease.Schedule, found *fencekit.Picked) error {
 			return err
 		}
 		lanes := trace.ASCII(log, trace.Lanes{Width: 100, From: found.From, To: found.To})
-		r.Page.Add(document.Heading(lists.Capital(p.Name)), document.Code(lanes), document.List{Title: story.Title, Items: story.Sentences})
+		r.Page.Add(document.Heading(lists.Capital(p.Name)), document.Code(lanes),
+			document.List{Title: story.Title, Items: story.Sentences})
 	}
 	return nil
 }

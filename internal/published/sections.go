@@ -210,7 +210,8 @@ func saysFailover(v *views.View) string {
 		"the writes that fencing applies destroy work; but it refuses %s writes within the time promised, and %s land on another "+
 		"client's value of the same token. Strict fencing lets %s of those through. When failovers keep the counter "+
 		"by consensus, there are %s refused within the time promised and %s on the same token.", v.Count("work_destroyed", f),
-		v.Count("refused_live", f), v.Count("same_token", f), v.Count("same_token", s), v.Count("refused_live", c), v.Count("same_token", c))
+		v.Count("refused_live", f), v.Count("same_token", f), v.Count("same_token", s), v.Count("refused_live", c),
+		v.Count("same_token", c))
 }
 
 func saysStrict(v *views.View) string {

@@ -43,7 +43,8 @@ func DriftChart(f frame.Frame) (*plots.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	figure, err := plots.Curves{X: "margin_ms", Y: "sent_over_per_trial", By: "clock", Joined: true, LogX: true, LogY: true, Shades: true,
+	figure, err := plots.Curves{X: "margin_ms", Y: "sent_over_per_trial", By: "clock", Joined: true, LogX: true, LogY: true,
+		Shades: true,
 		YLabel: "writes sent too late, per trial", Title: "What a margin absorbs, by what the clocks do"}.Figure(drawn)
 	if err != nil {
 		return nil, err

@@ -82,7 +82,8 @@ func CostsAnswer(f *protocol.Family, rows frame.Frame) string {
 	if last := v.span(f, settings, largest[len(largest)-1]); last != said {
 		said += "; " + last
 	}
-	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"}, {"hung_runs", "hang"}, {"unfinished_runs", "do not end"}} {
+	troubles := [][2]string{{"violated_pct", "violate a promised rule"}, {"hung_runs", "hang"}, {"unfinished_runs", "do not end"}}
+	for _, trouble := range troubles {
 		if v.some(trouble[0]) {
 			some := lists.Where(v.Having(), func(i int) bool { return v.Number(trouble[0], i) > 0 })
 			said += "; runs of " + v.algorithms(some) + " " + trouble[1]
@@ -105,7 +106,8 @@ func (v *View) span(f *protocol.Family, settings []string, row int) string {
 		rows = lists.Where(rows, func(i int) bool { return v.Plain(name, i) == v.Plain(name, row) })
 	}
 	keepsAll := func(i int) bool {
-		return !slices.ContainsFunc(f.Algorithms, func(a protocol.Algorithm) bool { return a.Name == v.Plain("algorithm", i) && a.Breaks != nil })
+		a, err := f.Algorithm(v.Plain("algorithm", i))
+		return err != nil || a.Breaks == nil
 	}
 	said := ""
 	for _, m := range f.Measures {

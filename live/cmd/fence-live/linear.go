@@ -96,7 +96,8 @@ func (o *linearOptions) histories() (all []linear.History, err error) {
 		return nil, err
 	}
 	if o.timeline < 0 || o.timeline > len(logs) || o.timeline == 0 && len(logs) > 1 {
-		return nil, fmt.Errorf("%s: it has %s: --timeline must choose one, counting from 1", o.file, frame.Counted(len(logs), "timeline"))
+		return nil, fmt.Errorf("%s: it has %s: --timeline must choose one, counting from 1", o.file,
+			frame.Counted(len(logs), "timeline"))
 	}
 	log := logs[max(o.timeline-1, 0)]
 	if !slices.Contains(audit.FamiliesOf(log), "lease") {
