@@ -210,3 +210,41 @@ func TestPlayerPlaysTheLogItself(t *testing.T) {
 		t.Error("the page lacks the violation that the log has")
 	}
 }
+
+// A mistake in a file is named. It does not make the file one for another command, which would refuse it too.
+func TestAMistakeDoesNotChangeWhatAFileIs(t *testing.T) {
+	exam, checkout := fine(t, words("snapshot solve exam -f yaml")...), fine(t, words("run checkout --source")...)
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ args, text, want string }{
+		{"snapshot solve x", strings.Replace(exam, "initiator:", "initator:", 1), "initator"},
+		{"run x", checkout + "initiator: A\n", "initiator"},
+		{"compare --params x", "lease: 3s\nnodes: 5\n", `unknown parameter "nodes"`},
+		{"advise --pauses x", "time,actor,event,pause_ms\n1,a,grant,5\n2,a,release,x\n", `"x" is not a number`},
+		{"audit x", "ts;who;what\n1;a;w(x)\n", "--map"},
+		{"audit x", "<!DOCTYPE html>\n<p>a, b\n", "looks like a web page"},
+		{"audit x", fence(words("audit mutex/coordinator -f json")...).out, "the result of an audit"},
+		{"audit x", fine(t, words("run checkout -f log")...), "the log of a scenario; `fence causality"},
+		{"history x", fine(t, words("lanes -f log")...), "`fence audit"},
+	} {
+		write(t, "x", c.text)
+		if r := fence(words(c.args)...); r.code != exitBadInput || !strings.Contains(r.errors, c.want) {
+			t.Errorf("%s on %.40q: got %d and %q, want %q", c.args, c.text, r.code, r.errors, c.want)
+		}
+	}
+}
+
+// Flags that change nothing have always passed here.
+func TestIdleFlagsOfReadingPass(t *testing.T) {
+	for _, args := range []string{"player --seed 3 -n 3", "causality --trust-status=false --trace="} {
+		fine(t, words(args+" testdata/released/lease.log")...)
+	}
+}
+
+func TestAChosenTimelineKeepsItsNumber(t *testing.T) {
+	for format, want := range map[string]string{"json": `"timeline": 2,`, "table": "incidents.md, timeline 2: "} {
+		out := fine(t, words("audit ../../docs/incidents.md --timeline 2 -f "+format)...)
+		if !strings.Contains(out, want) || strings.Contains(out, "Violated") {
+			t.Errorf("%s: got\n%s", format, out)
+		}
+	}
+}
