@@ -24,10 +24,11 @@ CONCURRENT_TESTS := SideBySide|Interrupt|Signal|StepOn|StepThrough|Progress|Repo
 PACKAGES := go list -find ./... | sed "s,^$$(go list -m),.,"
 light = $(shell $(PACKAGES) | grep -vE '/($(HEAVY))$$')
 # `make test` has six minutes. It leaves these packages to the step "slow" of test-all.
-SLOW_PACKAGES := /($(HEAVY)|sqlitestore|plots|claims)$$
+OF_NOTEBOOKS := nb|picker|study|fence-kernel|lab|notebooks
+SLOW_PACKAGES := /($(HEAVY)|$(OF_NOTEBOOKS)|frame|frame/.*|sqlitestore|plots|claims|renewal|locks|mutex|election)$$
 # And these tests: those that compile more, that do all the manual says, that write a whole report again, and long
 # searches. A name here moves a test and never drops it.
-SLOW := ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
+SLOW := SourcesAreWhole ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
 	PagesCommandsRun ExamplesRun RecomputeWritesTheStoredIntervals FiguresOfThePagesAreCurrent SnippetsOfFiguresRun \
 	AClaimThatFailsIsExitCodeOne AReportWhoseFiguresHaveNoPlace AReportOnYourLease ParagraphsFollowTheFigures \
 	ReportOverAnEarlierOne ReportIsBriefOnATerminal TheLibraryWritesTheSameReport PicturesAreWritten \
