@@ -71,9 +71,7 @@ func (t telling) worst(c audit.Case, doubts []string) []document.Part {
 		written[s.Line] = written[s.Line] || !isAssumed(s)
 	}
 	steps := lists.Where(c.Steps, func(s audit.Step) bool { return !isAssumed(s) || !written[s.Line] })
-	t.rows = briefSteps
-	table := t.steps(steps, t.shortTimes(steps))
-	t.rows = briefItems
+	table := stepRows(steps, briefSteps, t.shortTimes(steps))
 	prevention := t.prevention(c)
 	for _, m := range t.Margins {
 		if m.Helps && t.Tried == 0 { // otherwise it stands with the guards

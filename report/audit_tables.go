@@ -14,9 +14,9 @@ import (
 	"fence/internal/lists"
 )
 
-func (t telling) steps(steps []audit.Step, when func(time.Duration) string) document.Rows {
+func stepRows(steps []audit.Step, most int, when func(time.Duration) string) document.Rows {
 	completes := func(s audit.Step) bool { return s.Counters != nil }
-	return rowsOf(slices.Values(steps), t.rows, "line|at|what happened", completes, func(s audit.Step) []string {
+	return rowsOf(slices.Values(steps), most, "line|at|what happened", completes, func(s audit.Step) []string {
 		return []string{strconv.Itoa(s.Line), when(s.At), s.Sentence}
 	})
 }

@@ -154,7 +154,7 @@ func (f *File) Refuse(command string, err error) error {
 		return err
 	case f.Kind == Application: // a table may be meant for both
 		return errors.Join(err, f.refusal())
-	case f.read == nil && f.mistaken() && err != nil: // its own mistake may be what makes it look like another's
+	case f.read == nil && err != nil && f.mistaken(): // its own mistake may be what makes it look like another's
 		return err
 	}
 	return f.refusal()
@@ -162,9 +162,12 @@ func (f *File) Refuse(command string, err error) error {
 
 // mistaken reports whether YAML that has been taken for a scenario or an exercise, by one key, is none.
 func (f *File) mistaken() bool {
+	if !hasKey("nodes")(f) && !hasKey("initiator")(f) {
+		return false
+	}
 	_, noScenario := scenario.ReadFile(bytes.NewReader(f.text.Bytes()), f.name)
 	_, noExercise := snapshot.ReadExercise(bytes.NewReader(f.text.Bytes()), f.name)
-	return (hasKey("nodes")(f) || hasKey("initiator")(f)) && noScenario != nil && noExercise != nil
+	return noScenario != nil && noExercise != nil
 }
 
 func (f *File) refusal() error {

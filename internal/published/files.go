@@ -63,10 +63,16 @@ func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 		})
 	}
 	group.Wait()
+	if err := cmp.Or(errs...); err != nil {
+		return err
+	}
 	for i, name := range names {
-		if err := cmp.Or(errs[i], ctx.Err(), folder.WriteFile(name, contents[i])); err != nil {
+		if err := folder.WriteFile(name, contents[i]); err != nil {
 			return err
 		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
 	}
 	return folder.Commit()
 }
