@@ -25,16 +25,17 @@ var Family = protocol.Family{
 		byCristian{several: true}.algorithm("cristian-best", "of k such estimates the one with the shortest round trip"),
 		{Name: "berkeley", Source: "R. Gusella and S. Zatti, IEEE Transactions on Software Engineering 15(7), 1989", Timed: true,
 			Endures: map[string]string{"outliers": "1", "fault": "at 15s crash P1"}, Survives: pollsOn(protocol.Crash),
-			Formulas: messages(func(p *params) int { return 3 * (p.n - 1) }),
+			Formulas: messages(func(p *params) int { return 3 * (p.n - 1) }), Written: formulaTexts("3(n−1)·rounds"),
 			Nodes: nodes(func(p *params) []sim.Node {
 				return protocol.Nodes(p.n, func(int) sim.Process { return &berkeley{keeper: keeper{params: p}} })
 			})},
 		{Name: "ntp", Source: "D. Mills and others, RFC 5905, 2010: clock filter and selection", Timed: true, Endures: oneLiar,
 			Survives: pollsOn(protocol.AllFaults), Nodes: nodes(byNTP{}.nodes),
-			Formulas: messages(func(p *params) int { return 2 * p.n * p.servers })},
+			Formulas: messages(func(p *params) int { return 2 * p.n * p.servers }),
+			Written:  formulaTexts("2n·servers·rounds")},
 		{Name: "ntp-strata", Source: "the same in a tree: P1 asks the server at stratum 1, and each client serves two more", Timed: true,
 			Survives: pollsOn(badNetwork), Nodes: nodes(byNTP{tree: true}.nodes),
-			Formulas: messages(func(p *params) int { return 2 * p.n })},
+			Formulas: messages(func(p *params) int { return 2 * p.n }), Written: formulaTexts("2n·rounds")},
 		oneWay("ntp-broadcast", "the server sends its time unasked, and clients ignore the delay", "S1", overNetwork),
 		oneWay("gps", "a receiver in each machine solves for position and time", "GPS", fromSatellites),
 		oneWay("atomic", "an atomic clock in each machine", "atomic", fromAtomic),
@@ -57,6 +58,8 @@ var Family = protocol.Family{
 			return !protocol.Is(trace.KindTimer, trace.KindRead, trace.KindCheck, trace.KindState, trace.KindBound)(*e)
 		})
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }
@@ -141,7 +144,7 @@ func (c byCristian) algorithm(name, source string) protocol.Algorithm {
 		return ms(asymmetry.Abs()) / 2
 	})
 	return protocol.Algorithm{Name: name, Source: source, Survives: pollsOn(protocol.AllFaults),
-		Timed: true, Nodes: nodes(c.nodes), Formulas: formulas}
+		Timed: true, Nodes: nodes(c.nodes), Formulas: formulas, Written: c.formulaTexts()}
 }
 
 type byNTP struct{ tree, trusting, stepsBack bool }
@@ -164,6 +167,7 @@ func (n byNTP) nodes(p *params) []sim.Node {
 func oneWay(name, source, sender string, signal func(*sim.Env, *params) (sim.Message, error)) protocol.Algorithm {
 	return protocol.Algorithm{Name: name, Source: source, Timed: true, Endures: map[string]string{"back": "uniform(100us,1ms)"},
 		Survives: pollsOn(protocol.Crash|protocol.Restart|protocol.Loss|protocol.Partition, sender),
+		Written:  formulaTexts("n·rounds"),
 		Formulas: messages(func(p *params) int { return p.n }), Nodes: nodes(func(p *params) []sim.Node {
 			return append(protocol.Nodes(p.n, func(int) sim.Process { return &listener{keeper{params: p}} }),
 				sim.Node{Name: sender, New: func() sim.Process { return &beacon{params: p, signal: signal} }})

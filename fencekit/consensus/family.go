@@ -45,6 +45,8 @@ var Family = protocol.Family{
 		{Name: "timeout", Default: "uniform(150ms,300ms)", Meaning: "the election timeout, a distribution"},
 		{Name: "campaigns", Default: "P1@0ms", Meaning: "elections at fixed times, separated by commas; empty leaves all to the timeouts"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

@@ -41,6 +41,8 @@ var Family = protocol.Family{
 		{Name: "stalls", Default: "0.1", Meaning: "the share of messages of the last phase that stall for twice the time of a lease"},
 		{Name: "delay", Default: "uniform(1ms,9ms)", Meaning: "how long a message takes, a distribution"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

@@ -27,6 +27,8 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "backoff", Default: "20ms", Meaning: "the mean pause before a restart"},
 		protocol.Knob{Name: "attempts", Default: "0", Explored: "1", Meaning: "how often a transaction is tried; 0 is until it commits"},
 	), func(k protocol.Knob) bool { return k.Name != "writes" }), // random transactions only write
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }
@@ -47,17 +49,21 @@ var algorithms = []protocol.Algorithm{
 	{Name: "ignore", Source: "two-phase locking, and nothing against deadlock", FIFO: true, Breaks: []string{Resolved},
 		Nodes: design{site: always(ignore{})}.nodes},
 	{Name: "chandy-misra-haas", Source: "K. M. Chandy, J. Misra and L. M. Haas, ACM TOCS 1(2), 1983, with a second lap that confirms",
-		FIFO: true, Formulas: none("phantoms"), Nodes: design{site: always(chandyMisraHaas{})}.nodes},
+		FIFO: true, Formulas: none("phantoms"), Nodes: design{site: always(chandyMisraHaas{})}.nodes,
+		Written: zeroText("phantoms")},
 	{Name: "central", Source: "two surveys, after G. S. Ho and C. V. Ramamoorthy, IEEE TSE 8(6), 1982", FIFO: true, Formulas: none("phantoms"),
-		Nodes: design{site: always(alarming{}), coordinator: func(c *config) sim.Process { return &central{victim: c.victim} }}.nodes},
-	{Name: "wait-die", Source: rosenkrantz, FIFO: true, Formulas: none("deadlocks"),
+		Written: zeroText("phantoms"),
+		Nodes:   design{site: always(alarming{}), coordinator: func(c *config) sim.Process { return &central{victim: c.victim} }}.nodes},
+	{Name: "wait-die", Source: rosenkrantz, FIFO: true, Formulas: none("deadlocks"), Written: zeroText("deadlocks"),
 		Nodes: design{site: always(waitDie{}), stamped: true}.nodes},
-	{Name: "wound-wait", Source: rosenkrantz, FIFO: true, Formulas: none("deadlocks"),
+	{Name: "wound-wait", Source: rosenkrantz, FIFO: true, Formulas: none("deadlocks"), Written: zeroText("deadlocks"),
 		Nodes: design{site: always(woundWait{}), stamped: true}.nodes},
 	{Name: "snapshot", Source: "prevention by a snapshot of the wait-for graph before each wait", FIFO: true, Formulas: none("deadlocks"),
-		Nodes: design{site: always(askingFirst{}), coordinator: func(*config) sim.Process { return &gatekeeper{} }}.nodes},
+		Written: zeroText("deadlocks"),
+		Nodes:   design{site: always(askingFirst{}), coordinator: func(*config) sim.Process { return &gatekeeper{} }}.nodes},
 	{Name: "banker", Source: "avoidance at one site, after E. W. Dijkstra, EWD 123, 1965", FIFO: true, Formulas: none("deadlocks"),
-		Nodes: design{site: func() strategy { return &banker{} }, oneSite: true}.nodes},
+		Written: zeroText("deadlocks"),
+		Nodes:   design{site: func() strategy { return &banker{} }, oneSite: true}.nodes},
 
 	{Name: "one-lap", Source: "probes that are believed at once, although victims are aborted meanwhile", Twin: true, FIFO: true,
 		Breaks: []string{NoPhantom}, Explored: map[string]string{"programs": vanishing, "victim": "initiator"},

@@ -19,14 +19,17 @@ var Family = protocol.Family{
 	Algorithms: []protocol.Algorithm{
 		{Name: "bully", Source: "textbooks, after H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982, who halts lower processes first",
 			Timed: true, Endures: leaderCrashes,
-			Survives: recovers, Waives: notRound, Nodes: setup{by: newBully}.nodes, Formulas: messages(bullyMessages)},
+			Survives: recovers, Waives: notRound, Nodes: setup{by: newBully}.nodes, Formulas: messages(bullyMessages),
+			Written: formulaTexts("n²−1")},
 		{Name: "ring", Source: "textbooks, after G. Le Lann, IFIP Congress, 1977; whoever finds its own id ends a round", Timed: true, Endures: leaderCrashes,
-			Survives: recovers, Nodes: setup{by: withRing(false)}.nodes, Formulas: messages(ringMessages)},
+			Survives: recovers, Nodes: setup{by: withRing(false)}.nodes, Formulas: messages(ringMessages),
+			Written: formulaTexts("2n")},
 		{Name: "ring-published", Source: "the same as published: only its initiator ends a round", Timed: true, Breaks: []string{NoCircle},
 			Endures: map[string]string{"fault": "at 500us crash P1", "until": "1s"}, Nodes: setup{by: withRing(true)}.nodes,
-			Formulas: messages(ringMessages), Endless: circles},
+			Formulas: messages(ringMessages), Endless: circles, Written: formulaTexts("2n")},
 		{Name: "chang-roberts", Source: "E. Chang and R. Roberts, CACM 22(5), 1979, with a second round for the winner", FIFO: true,
-			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages)},
+			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages),
+			Written: formulaTexts("3n−1")},
 		{Name: "raft", Source: "D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2", Timed: true, Breaks: []string{Highest}, Endures: leaderCrashes,
 			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle}, // a replaced leader learns it late
 			Survives: watched(protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority})},
@@ -66,6 +69,8 @@ var Family = protocol.Family{
 		{Name: "behind", Default: "0", Meaning: "by how many entries the log of each process of raft is behind that of the next"},
 		{Name: "writes", Default: "0", Meaning: "how often a leader writes to a store S, which gives it a token and refuses older ones"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

@@ -19,16 +19,20 @@ var Family = protocol.Family{
 	Reads:  "event-applied event-dropped refused queue", Reject: reject,
 	Algorithms: []protocol.Algorithm{
 		{Name: "gap-buffer", Source: "G. Hohpe and B. Woolf, Enterprise Integration Patterns, 2003: resequencer; the broker loses nothing",
-			Survives: consumersBear(protocol.Duplicates), Nodes: withBuffer(buffered{}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.Duplicates), Nodes: withBuffer(buffered{}), Formulas: costs(1),
+			Written: formulaTexts("delay")},
 		{Name: "gap-buffer-replay", Source: "the same; what is missing is asked for", Timed: true, Endures: map[string]string{"loss": "0.1", "room": "1"},
-			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{recovery: replays}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{recovery: replays}), Formulas: costs(1),
+			Written: formulaTexts("delay")},
 		{Name: "gap-buffer-read", Source: "the same; the state is asked for in place of what is missing", Timed: true,
 			Endures: map[string]string{"loss": "0.1"}, Survives: consumersBear(protocol.AllFaults),
-			Nodes: withBuffer(buffered{recovery: reads}), Formulas: costs(1)},
+			Nodes: withBuffer(buffered{recovery: reads}), Formulas: costs(1), Written: formulaTexts("delay")},
 		{Name: "snapshots", Source: "each change has the whole state, and the newest one wins", Breaks: []string{NoGap},
-			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{snapshots: true}), Formulas: costs(1)},
+			Survives: consumersBear(protocol.AllFaults), Nodes: withBuffer(buffered{snapshots: true}), Formulas: costs(1),
+			Written: formulaTexts("delay")},
 		{Name: "partitions", Source: "an entity is the key of a partition, which keeps its order; consumers hold nothing", FIFO: true,
-			Survives: consumersBear(protocol.Duplicates), Nodes: withPartitions(byEntity), Formulas: costs(2)},
+			Survives: consumersBear(protocol.Duplicates), Nodes: withPartitions(byEntity), Formulas: costs(2),
+			Written: formulaTexts("2·delay")},
 		{Name: "arrival-order", Source: "whatever arrives is applied", Twin: true, Breaks: []string{Forward}, Nodes: withComparison(always, 0)},
 		{Name: "position-must-grow", Source: "what is not above the last version is taken for a replay", Twin: true,
 			Breaks: []string{NoneLost, NoGap}, Nodes: withComparison(byPosition, 0)},
@@ -56,6 +60,8 @@ var Family = protocol.Family{
 		{Name: "room", Default: "64", Meaning: "how many versions of an entity wait at most at a consumer"},
 		{Name: "patience", Default: "20ms", Meaning: "how long a version may be missing until a consumer asks for it"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

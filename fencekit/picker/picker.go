@@ -77,7 +77,8 @@ func draw(f *protocol.Family, in nb.Values) []any {
 	for i := range sizes {
 		sizes[i].Knobs = calm.Knobs
 	}
-	costs := nb.Must(f.Costs(nb.Context(), protocol.CostOptions{Algorithms: []string{name}, Settings: sizes, Runs: runs}))
+	options := protocol.CostOptions{Algorithms: []string{name}, Settings: sizes, Runs: runs, Written: true}
+	costs := nb.Must(f.Costs(nb.Context(), options))
 	all := []any{nb.Must(lanes.Figure()), strings.TrimSpace(says.String())}
 	if figure, err := (plots.Costs{}).Figure(costs); err == nil {
 		return append(all, figure)

@@ -27,6 +27,8 @@ type CostOptions struct {
 	Judged bool
 	// EachRun asks for a row for each run, with its seed, its measures and its verdicts, in place of means and shares.
 	EachRun bool
+	// Written adds <measure>_written to the rows of means: the formula as text, which a chart writes at its line.
+	Written bool
 
 	_ struct{}
 }
@@ -102,6 +104,9 @@ func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) 
 		columns = append(columns, f.shares(rows, o.Runs)...)
 	}
 	columns = append(columns, f.hungColumns(rows, runs)...)
+	if o.Written && !o.EachRun {
+		columns = append(columns, f.written(rows)...)
+	}
 	if hung > 0 {
 		caption += fmt.Sprintf("; left out of costs and speeds, since they hang: %d of %d runs", hung, len(rows)*o.Runs)
 		if shown != nil {

@@ -57,6 +57,8 @@ type Family struct {
 	Defaults func(Setting) (map[string]string, error)
 	// Checked are values of knobs with which Check runs the algorithms too, besides the defaults.
 	Checked []map[string]string
+	// Question is what its chart of costs answers. It may be left out.
+	Question Question
 }
 
 // Algorithm is one way to solve the problem.
@@ -76,6 +78,9 @@ type Algorithm struct {
 	Explored map[string]string
 	Nodes    func(Setting) ([]sim.Node, error)
 	Formulas map[string]Formula // by measure
+	// Written are its formulas as a book writes them, by measure: 2(n−1). A text in n alone may be that for the
+	// default knobs; any other must hold wherever its formula does. [Family.FormulaText] tells where a text holds.
+	Written map[string]string
 	// Preset are its own defaults of knobs. A knob that is set for all processes replaces what the preset says of single ones.
 	Preset  map[string]string
 	N       int      // how many processes it has where a setting says 0

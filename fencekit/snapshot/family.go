@@ -21,17 +21,21 @@ var Family = protocol.Family{
 	Reads:  "snapshot channel-recorded create deliver process state announce:sum begin end", Fields: "ckpt",
 	Algorithms: []protocol.Algorithm{
 		{Name: "chandy-lamport", Source: "K. M. Chandy and L. Lamport, ACM TOCS 3(1), 1985", FIFO: true,
-			Nodes: setup{by: plain}.nodes, Formulas: markerPerChannel},
+			Nodes: setup{by: plain}.nodes, Formulas: markerPerChannel, Written: onePerChannel},
 		{Name: "blocking", Source: "Chandy-Lamport, and a branch stops from its first marker to its last", FIFO: true,
-			Nodes: setup{by: func(place) method { return &blocking{} }}.nodes, Formulas: markerPerChannel},
+			Nodes: setup{by: func(place) method { return &blocking{} }}.nodes, Formulas: markerPerChannel,
+			Written: onePerChannel},
 		{Name: "collected", Source: "Chandy-Lamport, and P1 collects the parts", FIFO: true,
-			Nodes: setup{by: func(p place) method { return &collected{next: p.next} }}.nodes, Formulas: markerPerChannel},
+			Nodes: setup{by: func(p place) method { return &collected{next: p.next} }}.nodes, Formulas: markerPerChannel,
+			Written: onePerChannel},
 		{Name: "incremental", Source: "Chandy-Lamport, saving only the accounts that changed since the last snapshot", FIFO: true,
-			Nodes: setup{by: plain, snapshots: 3, incremental: true}.nodes, Formulas: markerPerChannel, Explored: twoSnapshots},
+			Nodes: setup{by: plain, snapshots: 3, incremental: true}.nodes, Formulas: markerPerChannel, Explored: twoSnapshots,
+			Written: onePerChannel},
 		{Name: "concurrent", Source: "Chandy-Lamport, with snapshots that different branches start at once", FIFO: true,
-			Nodes: setup{by: plain, snapshots: 3, starts: atOnce}.nodes, Formulas: markerPerChannel, Explored: twoSnapshots},
+			Nodes: setup{by: plain, snapshots: 3, starts: atOnce}.nodes, Formulas: markerPerChannel, Explored: twoSnapshots,
+			Written: onePerChannel},
 		{Name: "lai-yang", Source: "T. H. Lai and T. H. Yang, Information Processing Letters 25(3), 1987, with counts for histories",
-			Nodes: setup{by: newLaiYang, anyOrder: true}.nodes, Formulas: markerPerChannel},
+			Nodes: setup{by: newLaiYang, anyOrder: true}.nodes, Formulas: markerPerChannel, Written: onePerChannel},
 		{Name: "save-when-you-like", Source: "each branch saves at a time of its own, and nobody looks at the channels", Twin: true, FIFO: true,
 			Breaks: []string{Conserved, Consistent, OnePlace}, Nodes: setup{by: func(place) method { return &careless{} }, starts: atWill}.nodes},
 		{Name: "states-only", Source: "the cut is consistent, and the channels are taken for empty", Twin: true, FIFO: true,
@@ -57,6 +61,8 @@ var Family = protocol.Family{
 		{Name: "starters", Default: "1", Meaning: "how many branches start each snapshot"},
 		{Name: "fifo", Default: "true", Meaning: "whether channels keep their order for an algorithm that needs it"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

@@ -27,7 +27,8 @@ var Family = protocol.Family{
 			Nodes: workers(fromRoot, func(bool) detector { return &tanenbaum{mended: true} })},
 		{Name: "dijkstra-scholten", Source: "E. W. Dijkstra and C. S. Scholten, Information Processing Letters 11(1), 1980",
 			Nodes:    workers(fromRoot, func(isRoot bool) detector { return &dijkstraScholten{engaged: isRoot} }),
-			Formulas: map[string]protocol.Formula{"control_messages": onePerJob}},
+			Formulas: map[string]protocol.Formula{"control_messages": onePerJob},
+			Written:  map[string]string{"control_messages": "1 per job"}},
 		{Name: "safra", Source: "E. W. Dijkstra, Shmuel Safra's version of termination detection, EWD 998, 1987",
 			Nodes: workers(fromRoot, func(bool) detector { return &safra{} })},
 		{Name: "tanenbaum-late-look", Source: "mended, but a process need only be idle when it answers", Twin: true, FIFO: true,
@@ -63,6 +64,8 @@ var Family = protocol.Family{
 		{Name: "busy", Default: "3ms", Meaning: "the mean time that a job takes: the shorter, the higher the rate of messages"},
 		{Name: "rest", Default: "1ms", Meaning: "the time between two rounds of a detector"},
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

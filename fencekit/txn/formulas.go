@@ -33,3 +33,17 @@ var (
 		return t.reads + t.writes*t.sites + t.updates*t.sites + (1 + t.updates*(t.sites-1))
 	})
 )
+
+// The same as text. Reads and writes are those of a transaction, and updates is the chance that it writes at all.
+var (
+	oneSiteText     = formulaTexts("2(reads+writes+1)")
+	centralisedText = formulaTexts("2(2·reads+writes+updates·sites+1)")
+	primaryCopyText = formulaTexts("2((2−1/sites)·reads+writes+updates·sites+min(reads+writes, sites))")
+	stampedText     = formulaTexts("2(reads+writes·sites+1+updates·(sites−1))")
+	partitionedText = formulaTexts("2(reads+writes+2·min(reads+writes, sites))")
+	distributedText = formulaTexts("2(reads+writes·sites+1+updates·(2·sites−1))")
+)
+
+func formulaTexts(messages string) map[string]string {
+	return map[string]string{"messages_per_commit": messages}
+}

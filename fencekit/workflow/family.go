@@ -47,6 +47,8 @@ var Family = protocol.Family{
 	Sketch: func(l *trace.Log) *trace.Log {
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindTimer && e.First("type") != start{}.Type() })
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }

@@ -32,6 +32,8 @@ var Family = protocol.Family{
 	Sketch: func(l *trace.Log) *trace.Log {
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindIntent })
 	},
+
+	Question: costQuestion,
 }
 
 func init() { Family.Register() }
@@ -54,11 +56,13 @@ const (
 
 var algorithms = []protocol.Algorithm{
 	{Name: "two-phase", Source: "J. Gray, Notes on Data Base Operating Systems, 1978, but without acknowledgements and resending",
-		Nodes: twoPhase(nil), Formulas: rounds(3), Survives: blocking(protocol.Crash | protocol.Restart | protocol.Duplicates)},
+		Nodes: twoPhase(nil), Formulas: rounds(3), Survives: blocking(protocol.Crash | protocol.Restart | protocol.Duplicates),
+		Written: formulaTexts("3n")},
 	{Name: "two-phase-resend", Source: "as Gray has it: the decision is sent again until all have acknowledged it", Repeats: true,
-		Nodes: resending, Formulas: rounds(4), Survives: blocking(protocol.AllFaults)},
+		Nodes: resending, Formulas: rounds(4), Survives: blocking(protocol.AllFaults), Written: formulaTexts("4n")},
 	{Name: "cooperative", Source: "two-phase, and a site in doubt asks the others until one knows", FIFO: true, Repeats: true,
-		Explored: oneImpatient, Nodes: twoPhase(askAll), Formulas: rounds(3), Survives: blocking(protocol.AllFaults)},
+		Explored: oneImpatient, Nodes: twoPhase(askAll), Formulas: rounds(3), Survives: blocking(protocol.AllFaults),
+		Written: formulaTexts("3n")},
 	{Name: "timeout-aborts", Source: "a site in doubt gives up and aborts", Twin: true, Breaks: []string{Agreement},
 		Explored: oneImpatient, Nodes: twoPhase(func(_ *site, env Env) { env.Abort() })},
 	{Name: "timeout-commits", Source: "a site in doubt hopes for the best and commits", Twin: true, Breaks: []string{Agreement, Validity},

@@ -1,0 +1,41 @@
+package protocol
+
+import (
+	"math"
+	"strings"
+	"unicode"
+
+	"fence/fencekit/frame"
+)
+
+// FormulaText returns an algorithm's formula of a measure as a book writes it. It returns "" if there is none for the
+// setting: bully's n²−1 is only for an election that the lowest process starts.
+func (f *Family) FormulaText(a *Algorithm, measure string, s Setting) string {
+	s, err := f.settle(a, s)
+	if err != nil {
+		return ""
+	}
+	text, m := a.Written[measure], Measure{Name: measure}
+	value := a.formula(m, s)
+	if math.IsNaN(value) {
+		return ""
+	}
+	if strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) && r != 'n' }) {
+		return text
+	}
+	if plain, err := f.settle(a, Setting{N: s.N}); err == nil {
+		if usual := a.formula(m, plain); !math.IsNaN(usual) && usual != value {
+			return ""
+		}
+	}
+	return text
+}
+
+// written returns a column for each measure with the texts of its formulas.
+func (f *Family) written(rows []cost) (columns []frame.Column) {
+	for _, m := range f.Measures {
+		text := func(r cost) string { return f.FormulaText(r.algorithm, m.Name, r.setting) }
+		columns = append(columns, frame.ColumnOf(m.Name+"_written", rows, text))
+	}
+	return columns
+}
