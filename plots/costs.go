@@ -1,119 +1,82 @@
 package plots
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
+
+	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
 	"fence/internal/lists"
 )
 
-// Costs draws a frame of a protocol family's Costs: what algorithms cost, as points over the lines of their formulas. The zero value
-// draws the first measure against the number of processes, or against the knob that varies where that is always the same.
+// Costs draws a frame of a protocol family's Costs: what algorithms cost, as joined marks over the lines of their
+// formulas. The zero value draws the first measure against the number of processes, or against the knob that varies
+// where that is always the same. If no number varies, each algorithm gets a row with a dot.
 type Costs struct {
 	Measure string // default the first that some row has
-	X       string // default n, or the first column after it that is not the same in all rows
-	LogY    bool
+	X       string // default the first column of numbers, from n on, that is not the same in all rows
+	LogY    bool   // the axis of the measure is logarithmic
 	Title   string // default the measure in words
+	// XLabel and YLabel name X and the measure, with units. Default the columns' names and units.
+	XLabel, YLabel string
+	// Note stands below the chart in every theme, after what the chart says of algorithms without a value. Each of
+	// its lines starts a new one.
+	Note string
 }
 
-// formulaOf is what the name of a measure's formula adds to its own.
-const formulaOf = "_formula"
+// What the columns of a measure's formula add to its name.
+const (
+	formulaOf = "_formula"
+	writtenOf = "_written"
+)
 
-// Figure returns the chart of a frame. Algorithms that cost the same in all rows are one series, named by the first, and the caption
-// says which. Rows without the measure are left out. The legend counts the runs that hang, and a point with such runs has a ring.
-// Its errors are those of Curves.
+// costsWidth leaves the plot most of the figure, beside the names at the lines.
+const costsWidth = 6 * vg.Inch
+
+// Figure returns the chart of a frame. Algorithms that cost the same in all rows share a line, and its label names them
+// all. A formula is written there if the frame has its text, as CostOptions.Written asks. A note names the algorithms
+// without a value and counts the runs that hang; a point with such runs has a ring. A measure that no row has, an X
+// that is no column of finite numbers, and limits on the wrong side of their value are errors.
 func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("costs", f)
 	names := f.Columns()
 	measures := measuresOf(names)
 	if o.Measure == "" && len(measures) > 0 {
-		o.Measure = measures[max(0, slices.IndexFunc(measures, func(name string) bool {
-			return slices.ContainsFunc(t.raw(name), func(x float64) bool { return !math.IsNaN(x) })
-		}))]
+		o.Measure = measures[max(0, slices.IndexFunc(measures, func(m string) bool { return len(finite(t.raw(m))) > 0 }))]
 	}
 	at, n := slices.Index(names, o.Measure), slices.Index(names, "n")
-	if at < 0 || n < 0 || n > at || !t.has(o.Measure+formulaOf) || !t.has("algorithm") {
+	if at < 0 || n < 0 || n > slices.Index(names, append(measures, "")[0]) || !t.has(o.Measure+formulaOf) ||
+		!t.has("algorithm") {
 		t.fail("measure %q: must be one of the costs of algorithms: %s", o.Measure, strings.Join(measures, ", "))
 		return nil, t.err()
 	}
-	var varied []string // of n and the knobs, which stand between it and the measures
-	for _, name := range names[n:slices.Index(names, measures[0])] {
-		if len(distinct(t.texts(name))) > 1 {
-			varied = append(varied, name)
-		}
-	}
+	varied := lists.Where(names[n:slices.Index(names, measures[0])], func(name string) bool { // n and the knobs
+		return len(distinct(t.texts(name))) > 1
+	})
+	o.X = cmp.Or(o.X, append(lists.Where(varied, t.isNumber), "")[0])
+	d := o.read(t, lists.Where(varied, func(name string) bool { return name != o.X }))
 	if err := t.err(); err != nil {
 		return nil, err
 	}
-	if o.X == "" {
-		o.X = append(varied, "n")[0]
-	}
-	hung := hungRuns(t, o.X, o.Measure)
-	said := strings.Join(lists.Map(hung, func(w warning) string { return w.text }), "; ")
-	f, err := f.DropMissing(o.Measure)
-	if err != nil {
-		return nil, err
-	}
-	if f.Rows() == 0 {
-		t.fail("measure %q: no row has it; there is nothing to draw%s", o.Measure, strings.TrimSuffix("; "+said, "; "))
+	missing := costNotes(t, o.Measure, measures)
+	if len(d.series) == 0 {
+		t.fail("measure %q: no row has it; there is nothing to draw; %s", o.Measure, strings.Join(missing, "; "))
 		return nil, t.err()
 	}
-	series, same := seriesOfCosts(f, o.Measure, slices.DeleteFunc(varied, func(name string) bool { return name == o.X }))
-	named, err := f.With(frame.Strings("series", series))
-	if err == nil {
-		named, err = named.Filter(func(r frame.Row) bool { return r.String("series") != "" })
+	body := single{build: d.dots, high: d.dotsHeight, below: true}
+	if o.X != "" {
+		body = single{finished: d.lines, high: d.linesHeight, below: true, names: d.names(),
+			across: &across{d.o.XLabel, false, Axis{}, d.xs()}}
 	}
-	if err != nil {
-		return nil, err
-	}
-	t = tableOf("costs", named)
-	lined := len(finite(t.raw(o.Measure+formulaOf))) > len(distinct(t.texts("series"))) // a line needs two points
-	figure, err := Curves{X: o.X, Y: o.Measure, By: "series", Predicted: o.Measure + formulaOf, LogY: o.LogY, Joined: !lined,
-		XLabel: map[bool]string{true: "processes"}[o.X == "n"], Title: o.Title, warnings: hung}.Figure(named)
-	if err != nil {
-		return nil, err
-	}
-	if o.Title == "" {
-		figure.Title = lists.Capital(inWords(o.Measure))
-	}
-	what := "Points are counted; there are no formulas to draw"
-	if lined {
-		what = "Points are counted, lines are formulas"
-	}
-	figure.Caption = sentences(figure.Caption, what, same, said)
-	if slices.ContainsFunc(hung, func(w warning) bool { return w.points != nil }) {
-		figure.Caption = sentences(figure.Caption, "Rings mark where runs hang")
-	}
-	return figure, nil
-}
-
-// hungRuns returns a warning for each algorithm with runs that hang.
-func hungRuns(t *table, x, measure string) (all []warning) {
-	if !t.has("hung_runs") || !t.has("runs") || !t.has(x) {
-		return nil
-	}
-	algorithms, hung, runs, xs, ys := t.texts("algorithm"), t.raw("hung_runs"), t.raw("runs"), t.raw(x), t.raw(measure)
-	if t.errs != nil { // as where X is no number, which Curves reports
-		return nil
-	}
-	for _, name := range distinct(algorithms) {
-		var w warning
-		var some, of float64
-		for i := range algorithms {
-			if algorithms[i] != name {
-				continue
-			}
-			if some, of = some+hung[i], of+runs[i]; hung[i] > 0 && !math.IsNaN(ys[i]) {
-				w.points = append(w.points, xy{xs[i], ys[i]})
-			}
-		}
-		if w.text = name + ": " + short(some) + " of " + short(of) + " runs hang"; some > 0 {
-			all = append(all, w)
-		}
-	}
-	return all
+	fig := newFigure(body)
+	fig.widen(costsWidth)
+	fig.Title, fig.Alt = cmp.Or(o.Title, lists.Capital(inWords(o.Measure))), d.alt()
+	fig.notes = append(missing, lists.Where(strings.Split(o.Note, "\n"), func(s string) bool { return s != "" })...)
+	fig.Caption = sentences(append([]string{d.lead(), f.Caption(), d.key()}, fig.notes...)...)
+	return fig, nil
 }
 
 // measuresOf returns the columns that have a formula beside them.
@@ -126,37 +89,60 @@ func measuresOf(names []string) (all []string) {
 	return all
 }
 
-func isEmpty(s string) bool { return s == "" }
+func (t *table) isNumber(name string) bool {
+	c, _ := t.column(name)
+	_, err := numbersOf(c)
+	return err == nil
+}
 
-// seriesOfCosts names the series of each row: the algorithm, and what else varies. An algorithm that costs the same as one before it
-// has none, and a sentence says so.
-func seriesOfCosts(f frame.Frame, measure string, others []string) (series []string, same string) {
-	cells := func(name string) func(row int) string {
-		c, _ := f.Column(name) // it was read before
-		return c.Text
+// optional returns a column of numbers, or zeros if the frame lacks it.
+func (t *table) optional(name string) []float64 {
+	if !t.has(name) {
+		return make([]float64, t.f.Rows())
 	}
-	algorithm, costs := cells("algorithm"), map[string]string{}
-	for i := range f.Rows() {
-		costs[algorithm(i)] += cells("n")(i) + ": " + cells(measure)(i) + "; "
+	return t.raw(name)
+}
+
+// costNotes says which algorithms have runs that hang or do not end, and which have no value for another reason.
+func costNotes(t *table, measure string, measures []string) (notes []string) {
+	algorithms, ys := t.texts("algorithm"), t.raw(measure)
+	runs, hung, unfinished := t.optional("runs"), t.optional("hung_runs"), t.optional("unfinished_runs")
+	if t.errs != nil {
+		return nil
 	}
-	first, notes := map[string]string{}, []string{}
-	for i := range f.Rows() {
-		name := algorithm(i)
-		if first[costs[name]] == "" {
-			first[costs[name]] = name
-		}
-		if as := first[costs[name]]; as != name {
-			series = append(series, "")
-			notes = append(notes, name+" costs the same as "+as)
-			continue
-		}
-		for _, other := range others {
-			name += ", " + strings.ReplaceAll(other, "_", " ") + " " + cells(other)(i)
-		}
-		if drawn := distinct(slices.DeleteFunc(slices.Clone(series), isEmpty)); len(drawn) == len(Paper().Series) && !slices.Contains(drawn, name) {
-			notes, name = append(notes, name+" is not drawn"), ""
-		}
-		series = append(series, name)
+	all := lists.UpTo(len(ys))
+	drawn := lists.Where(all, func(i int) bool { return !math.IsNaN(ys[i]) })
+	has := func(rows []int, values []float64) bool {
+		return slices.ContainsFunc(rows, func(i int) bool { return !math.IsNaN(values[i]) })
 	}
-	return series, strings.Join(distinct(notes), "; ")
+	for _, name := range distinct(algorithms) {
+		rows := lists.Where(all, func(i int) bool { return algorithms[i] == name })
+		sum := func(values []float64) (total float64) {
+			for _, i := range rows {
+				total += values[i]
+			}
+			return total
+		}
+		var why []string
+		if sum(hung) > 0 {
+			why = append(why, short(sum(hung))+" of "+short(sum(runs))+" runs hang")
+		}
+		if sum(unfinished) > 0 {
+			why = append(why, short(sum(unfinished))+" of "+short(sum(runs))+" runs do not end")
+		}
+		if why == nil && !has(rows, ys) {
+			why = append(why, "no run has "+inWords(measure))
+			own := lists.Where(measures, func(m string) bool { return has(rows, t.raw(m)) && !has(drawn, t.raw(m)) })
+			if own != nil {
+				why = append(why, "see "+inWords(own[0]))
+			}
+		}
+		if why != nil && !has(rows, ys) {
+			name += " is not drawn"
+		}
+		if why != nil {
+			notes = append(notes, name+": "+strings.Join(why, "; "))
+		}
+	}
+	return notes
 }

@@ -44,14 +44,6 @@ type Curves struct {
 	XLabel, YLabel string
 	Title          string
 	Finish         Finish
-
-	warnings []warning
-}
-
-// warning is a line of the legend about points that need care, which get a ring. Without points it says why there are none.
-type warning struct {
-	text   string
-	points []xy
 }
 
 // Formula is a function of the horizontal axis.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/internal/lists"
@@ -45,9 +44,6 @@ func (d curvesData) chart(p *press, with common) *chart {
 		ch.mark(curve{p: p, points: line.points, style: line.style, joined: d.o.Joined, marked: d.marked(s)})
 	}
 	ch.legend = d.legend(p, colours)
-	for _, w := range d.o.warnings {
-		w.addTo(p, ch)
-	}
 	ch.addFinish(p, d.o.LogX)
 	xs, _ := d.o.Finish.needs()
 	ys := finite(heights(formulas))
@@ -58,20 +54,6 @@ func (d curvesData) chart(p *press, with common) *chart {
 	besides = append(besides, p.fit(&ch.Y, d.o.Finish.Y, d.o.LogY, true, append(ys, d.shown()...))...)
 	ch.Add(besides...)
 	return ch
-}
-
-func (w warning) addTo(p *press, ch *chart) {
-	ring := func(c vg.Canvas, at vg.Point) { Ring.draw(c, at, 2*p.Mark, p.Thin, p.Ink) }
-	ch.Add(painter(func(c draw.Canvas, pl *plot.Plot) {
-		for _, at := range project(&c, pl, w.points) {
-			ring(c, at)
-		}
-	}))
-	ch.legend.add(w.text, func(_ *press, c vg.Canvas, r vg.Rectangle) {
-		if w.points != nil {
-			ring(c, r.Min.Add(r.Max).Scale(0.5))
-		}
-	})
 }
 
 // across returns the horizontal axis. A logarithmic one over values that double, as sizes often do, has its ticks at those.

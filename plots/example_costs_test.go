@@ -22,6 +22,7 @@ func costsOfMutex() (*plots.Figure, error) {
 		frame.Floats("messages_per_entry_low", []float64{3, 3, 3, 3, 6, 30, 7.6, 23.5}),
 		frame.Floats("messages_per_entry_high", []float64{3, 3, 3, 3, 6, 30, 8.2, 24.3}),
 		frame.Floats("messages_per_entry_formula", []float64{3, 3, 3, 3, 6, 30, nan, nan}),
+		frame.Strings("messages_per_entry_written", []string{"3", "3", "3", "3", "2(n−1)", "2(n−1)", "", ""}),
 	)
 	if err != nil {
 		return nil, err
@@ -39,7 +40,7 @@ func ExampleCosts() {
 	// Output:
 	// Messages per entry
 	//
-	// Messages per entry: coordinator 3; everybody from 6 to 30; quorum from 7.9 to 23.9. What mutual exclusion costs. Whiskers are the intervals. Points are counted, lines are formulas. with-token costs the same as coordinator.
+	// Messages per entry: coordinator and with-token 3 (formula 3); everybody from 6 to 30 (formula 2(n−1)); quorum from 7.9 to 23.9. What mutual exclusion costs. Marks are measured, wide lines are formulas. Whiskers are the intervals.
 	//
-	// messages per entry against processes from 4 to 16: 6 points; coordinator 3; everybody from 6 to 30; quorum from 7.9 to 23.9.
+	// messages per entry against processes (n) from 4 to 16: coordinator and with-token 3 (formula 3); everybody from 6 to 30 (formula 2(n−1)); quorum from 7.9 to 23.9.
 }

@@ -37,6 +37,7 @@ type Figure struct {
 
 	body     body
 	wide     vg.Length // the width that the chart itself has chosen, if any
+	notes    []string  // stand below the body where no caption does, which has them too
 	key      *key      // only in the copy that is being drawn
 	fleeting bool      // likewise: it is seen for a moment, while a control moves
 }
@@ -215,6 +216,9 @@ func (f *Figure) captionLines(p *press, w, height vg.Length) []string {
 		legend = p.wrap(p.NoteSize, f.key.legend, w-2*p.margin())
 	}
 	if !p.Captioned || f.Caption == "" {
+		for _, note := range f.notes {
+			legend = append(legend, p.wrap(p.NoteSize, note, w-2*p.margin())...)
+		}
 		return legend
 	}
 	lines := slices.Concat(legend, p.wrap(p.NoteSize, f.Caption, w-2*p.margin()))

@@ -70,7 +70,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"run coordination/fenced-lease", 0, "no seat is sold twice: OK"},
 		{"costs termination -n 2,4 --runs 5", 0, "0 in every run: false announcements"},
 		{"costs mutex -n 2,4 --runs 2 -o costs.png", 0, ""},
-		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "Messages per entry, load 1.0"},
+		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "2 runs with load = 1.0"},
 		{"costs mutex --algorithms bakery -n 2,4 --runs 2 -o bakery.png", 0, ""},
 	} {
 		r := fence(words(c.args)...)
@@ -134,7 +134,7 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 				t.Errorf("%s: %v", f.Name, err)
 			}
 		}
-		fmt.Fprintf(&b, "costs beside formulas: `fence costs %s -n 2..8 --runs 5 -o %s.png`; held by `TestFamilies/%s`.\n\n", f.Name, f.Name, f.Name)
+		fmt.Fprintf(&b, "chart of costs: `fence costs %s --runs 5 -o %s.png`; held by `TestFamilies/%s`.\n\n", f.Name, f.Name, f.Name)
 		b.WriteString("| source | does not keep | survives | command |\n|---|---|---|---|\n")
 		for _, a := range f.Algorithms {
 			if !a.Twin {

@@ -13,7 +13,6 @@ import (
 	"fence/internal/document"
 	"fence/internal/views"
 	"fence/internal/wording"
-	"fence/plots"
 )
 
 func costsCommand(a *app) *cobra.Command {
@@ -25,7 +24,10 @@ each algorithm several times and sets the mean beside the formula of its source.
 algorithms and their knobs; a knob that is set several times, or to from..to/step, is measured at each value.
 
 The table has the means and the formulas, and says if runs violated a rule or did not come to their end. --wide, CSV and
-JSON have all columns, with 95 % intervals and the share of runs that violate each rule. A picture shows one measure.
+JSON have all columns, with 95 % intervals and the share of runs that violate each rule.
+
+A picture answers the family's question, such as how throughput falls with contention, with sizes and knobs that suit
+it. -n, --set, --algorithms and --measure replace those; what you vary becomes the axis.
 
 A run hangs if it ends with somebody waiting for ever. It has no cost or speed, and tables and pictures count such runs.`,
 		Example: `  fence costs mutex
@@ -43,7 +45,7 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 	n := fs.StringP("n", "n", "2,4,8,16", "numbers of `processes`: a list, or from..to")
 	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
 	runs := fs.Int("runs", wording.Runs, "runs of each algorithm with each setting")
-	measure := fs.String("measure", "", "pictures: the `column` to draw (default: the first)")
+	measure := fs.String("measure", "", "pictures: the `column` to draw (default: that of the family's question)")
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
 	addLook(o, cmd, "measure")
@@ -67,7 +69,10 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 			return err
 		}
 		o.knobRemarks(*set)
-		return a.costs(o, f, options, *measure)
+		if isPicture(o.format) {
+			return a.drawCosts(o, newCostPicture(f, options, fs.Changed("n"), *measure))
+		}
+		return a.costs(o, f, options)
 	})
 	return cmd
 }
@@ -99,39 +104,37 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 	return all, nil
 }
 
-func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions, measure string) error {
+// measureCosts runs the algorithms, and remarks on runs that did not end.
+func (a *app) measureCosts(f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
 	options.Progress = a.progress("runs")
 	rows, err := f.Costs(a.ctx, options)
 	a.finished()
 	if err := cmp.Or(a.ctx.Err(), err); err != nil {
+		return rows, err
+	}
+	if n := views.Of(rows).Sum("unfinished_runs"); n > 0 {
+		a.remark("runs that did not come to their end, and are left out of the means: %.0f; fence run says why", n)
+	}
+	return rows, nil
+}
+
+func (a *app) drawCosts(o *output, p costPicture) error {
+	rows, err := a.measureCosts(p.family, p.options)
+	if err != nil {
 		return err
 	}
-	v := views.Of(rows)
-	if n := v.Sum("unfinished_runs"); n > 0 {
-		o.a.remark("runs that did not come to their end, and are left out of the means: %.0f; fence run says why", n)
+	if slices.ContainsFunc(views.Of(rows).Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
+		a.remark("some runs violate a rule; a table with the same settings counts them")
 	}
-	if isPicture(o.format) {
-		if slices.ContainsFunc(v.Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
-			o.a.remark("some runs violate a rule, which the picture does not show; the table does")
-		}
-		figure, err := plots.Costs{Measure: measure}.Figure(rows)
-		if err == nil && len(f.Knobs) > 0 {
-			nameKnob(figure, &f.Knobs[0], options.Settings)
-		}
-		return o.picture(figure, err)
+	return o.picture(p.figure(rows))
+}
+
+func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions) error {
+	rows, err := a.measureCosts(f, options)
+	if err != nil {
+		return err
 	}
 	s := shown{table: func(rows frame.Frame) *document.Table { return views.Costs(f, rows) }, wide: views.Wide(3),
 		answer: func(rows frame.Frame) string { return views.CostsAnswer(f, rows) }}
 	return o.rows(views.Origin{}, rows, func(rows frame.Frame) *document.Table { return s.of(rows, o.wide, true) })
-}
-
-// nameKnob says with which value of a knob everything was counted. Algorithms that are cheap under full load may be dear without.
-func nameKnob(figure *plots.Figure, k *protocol.Knob, settings []protocol.Setting) {
-	value := settings[0].Knobs[k.Name]
-	if slices.ContainsFunc(settings, func(s protocol.Setting) bool { return s.Knobs[k.Name] != value }) {
-		return // it is in the picture
-	}
-	with := k.Name + " " + cmp.Or(value, k.Default)
-	figure.Title += ", " + with
-	figure.Caption += fmt.Sprintf(" All of this is for %s (%s).", with, k.Meaning)
 }

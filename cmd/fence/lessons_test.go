@@ -35,9 +35,9 @@ func TestLessonsShowTheirSentences(t *testing.T) {
 
 func TestCostsMarkRunsThatHang(t *testing.T) {
 	wantTexts(t, map[string][]string{
-		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6": {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
-		"costs deadlock --algorithms ignore -n 2 -f svg":            {"ignore: 10 of 20 runs hang", "Rings mark"},
-		"costs termination -n 2,4 --runs 2 -f svg":                  {">tanenbaum: 4 of 4 runs hang<"},
+		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6":           {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
+		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 -f svg": {"ignore: 10 of 20 runs hang", "Rings mark"},
+		"costs termination -n 2,4 --runs 2 -f svg":                            {">tanenbaum is not drawn: 4 of 4 runs hang<"},
 	})
 	if r := fence(words("costs termination --algorithms tanenbaum -n 2 --measure control_messages -f svg")...); !strings.Contains(r.errors, "runs hang") {
 		t.Errorf("nothing to draw, and no word why: %s", r.errors)

@@ -63,6 +63,20 @@ func TestTheAnswerOnCostsIsOfTheMostProcesses(t *testing.T) {
 	}
 }
 
+func TestTheAnswerOnCostsIsToTheQuestionOfTheFamily(t *testing.T) {
+	family := &protocol.Family{Measures: []protocol.Measure{{Name: "first"}, {Name: "same"}, {Name: "last"}}}
+	f := table(t, "algorithm,n,first,same,last a,2,1.5,.5,4.5 b,2,2.5,.5,3.5")
+	for measure, want := range map[string]string{
+		"last": `With n = 2, the mean of "last" goes from 3.5 (b) to 4.5 (a).`,
+		"same": `With n = 2, the mean of "same" is 0.5 (a, b), and the mean of "first" goes from 1.5 (a) to 2.5 (b).`,
+	} {
+		family.Question.Measure = measure
+		if got := CostsAnswer(family, f); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
 func TestAnUnknownVerdictDoesNotHold(t *testing.T) {
 	got := VerdictAnswer("Here", "rule", []audit.Verdict{{Property: "a", Outcome: audit.OK}, {Property: "b", Outcome: audit.Unknown},
 		{Property: "c", Outcome: audit.Violated}})

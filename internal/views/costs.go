@@ -73,8 +73,9 @@ func (v *View) violated(_ string, i int) string {
 	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }
 
-// CostsAnswer says between which algorithms the first measure lies that tells them apart: with the most processes, and at the
-// first and the last value of the knobs that vary. Then it says which runs went wrong.
+// CostsAnswer says between which algorithms the measure of the family's question lies: with the most processes, and at
+// the first and the last value of the knobs that vary. If that is the same for all, it adds the first measure that tells
+// them apart. Then it says which runs went wrong.
 func CostsAnswer(f *protocol.Family, rows frame.Frame) string {
 	v, settings := Of(rows), settingsOf(f, rows)[1:]
 	largest := v.Having("n", int(slices.Max(v.Numbers("n"))))
@@ -109,8 +110,9 @@ func (v *View) span(f *protocol.Family, settings []string, row int) string {
 		a, err := f.Algorithm(v.Plain("algorithm", i))
 		return err != nil || a.Breaks == nil
 	}
-	said := ""
-	for _, m := range f.Measures {
+	asked := func(m protocol.Measure) bool { return m.Name == f.Question.Measure }
+	said, answer := "", ""
+	for _, m := range append(lists.Where(f.Measures, asked), f.Measures...) {
 		known := lists.Where(rows, func(i int) bool { return v.floats[m.Name] != nil && !math.IsNaN(v.floats[m.Name][i]) })
 		if known == nil {
 			continue
@@ -124,10 +126,13 @@ func (v *View) span(f *protocol.Family, settings []string, row int) string {
 			return Short(x) + " (" + v.algorithms(same) + ")"
 		}
 		if least, most := at(slices.Min(means)), at(slices.Max(means)); least != most {
-			said = fmt.Sprintf("the mean of %q goes from %s to %s", name, least, most)
+			said = answer + fmt.Sprintf("the mean of %q goes from %s to %s", name, least, most)
 			break
 		}
 		said = cmp.Or(said, fmt.Sprintf("the mean of %q is %s", name, at(means[0])))
+		if asked(m) {
+			answer = said + ", and "
+		}
 	}
 	return "with " + lists.Said(with, "and") + ", " + cmp.Or(said, "no run has a cost")
 }
