@@ -3,6 +3,7 @@ package plots
 import (
 	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
@@ -22,8 +23,6 @@ type arrowPlaces struct {
 	room func(vg.Rectangle) bool
 	// mark takes up what a line covers, if it is not nil.
 	mark func(a, b vg.Point)
-	// events are the places of marks, which no arrow of another event must seem to touch.
-	events []eventPlace
 }
 
 // drawArrows draws arrows, cut to the canvas: their lines first and the heads over them. It returns them for their
@@ -31,7 +30,6 @@ type arrowPlaces struct {
 func drawArrows(p *press, c draw.Canvas, arrows []arrow, at arrowPlaces) *quiver {
 	q := &quiver{p: p, c: c, arrowPlaces: at, width: p.Hair + p.Thin/4, length: 1.9 * p.Mark}
 	q.aim(arrows)
-	q.bend()
 	q.shafts()
 	q.heads()
 	return q
@@ -40,10 +38,9 @@ func drawArrows(p *press, c draw.Canvas, arrows []arrow, at arrowPlaces) *quiver
 // shot is an arrow on the canvas.
 type shot struct {
 	*arrow
-	from, to vg.Point  // of the arrow
-	a, b     vg.Point  // of the part of it that is on the canvas
-	whole    [2]bool   // whether its ends are on the canvas
-	bow      vg.Length // how far its middle is from the straight line, to the left of its way
+	from, to vg.Point // of the arrow
+	a, b     vg.Point // of the part of it that is on the canvas
+	whole    [2]bool  // whether its ends are on the canvas
 }
 
 // quiver draws arrows.
@@ -166,7 +163,7 @@ func (q *quiver) shafts() {
 	var style Style
 	for i, s := range q.shots {
 		next := q.styled(s, s.tail())
-		if i == 0 || next.Color != style.Color || len(next.Dash) != len(style.Dash) {
+		if i == 0 || next.Color != style.Color || !slices.Equal(next.Dash, style.Dash) {
 			q.stroke()
 			q.c.SetColor(next.Color)
 			q.c.SetLineDash(next.line(q.p.Thin).Dashes, 0)
@@ -214,12 +211,8 @@ func (s shot) hasHead() bool { return s.whole[1] && !s.lost && s.part != outgoin
 
 // shaft adds the line of an arrow to the path, up to where its head begins.
 func (q *quiver) shaft(s shot) {
-	switch {
-	case s.isLoop():
-		q.curve(s, 1)
-		return
-	case s.bow != 0:
-		q.curve(s, 1-q.headShare(s))
+	if s.isLoop() {
+		q.loop(s)
 		return
 	}
 	end := s.b
@@ -240,11 +233,11 @@ func (q *quiver) shaft(s shot) {
 // curveSteps is how many straight pieces a curve is drawn with.
 const curveSteps = 12
 
-// curve adds the line of an arrow that is not straight, up to a share of it.
-func (q *quiver) curve(s shot, end float64) {
+// loop adds the line of a message of a process to itself. All other arrows are straight.
+func (q *quiver) loop(s shot) {
 	before := s.from
 	for i := 1; i <= curveSteps; i++ {
-		next := q.on(s, end*float64(i)/curveSteps)
+		next := q.onLoop(s, float64(i)/curveSteps)
 		if a, b, ok := q.clip(before, next); ok {
 			q.path = segment(q.path, a.X, a.Y, b.X, b.Y)
 			if q.mark != nil {
@@ -257,21 +250,18 @@ func (q *quiver) curve(s shot, end float64) {
 
 // on returns the point of an arrow at a share of it.
 func (q *quiver) on(s shot, t float64) vg.Point {
-	switch {
-	case s.isLoop():
+	if s.isLoop() {
 		return q.onLoop(s, t)
-	case s.bow != 0:
-		return s.onBow(t)
 	}
 	return along(s.a, s.b.Sub(s.a), t)
 }
 
 // onLoop returns a point of the line of a message of a process to itself: a cubic curve above its lane's line.
+// Its control points stand straight above its ends, so that it never turns back in time.
 func (q *quiver) onLoop(s shot, t float64) vg.Point {
 	rise := 0.45 * (q.y(s.fromLane, 1) - q.y(s.fromLane, 0))
-	out := max(0, rise-(s.to.X-s.from.X)) / 2 // a loop of a short time is wider than that
-	first := vg.Point{X: s.from.X - out, Y: s.from.Y + rise}
-	second := vg.Point{X: s.to.X + out, Y: s.to.Y + rise}
+	first := vg.Point{X: s.from.X, Y: s.from.Y + rise}
+	second := vg.Point{X: s.to.X, Y: s.to.Y + rise}
 	u := 1 - t
 	return vg.Point{
 		X: weighted(t, u, s.from.X, first.X, second.X, s.to.X),
@@ -302,11 +292,8 @@ func (q *quiver) heads() {
 			colour = next
 		}
 		back := s.from
-		switch {
-		case s.isLoop():
+		if s.isLoop() {
 			back = q.onLoop(s, 1-1./curveSteps)
-		case s.bow != 0:
-			back = s.onBow(1 - q.headShare(s))
 		}
 		q.head(s.to, s.to.Sub(back))
 	}
@@ -338,7 +325,8 @@ func (q *quiver) head(tip, way vg.Point) {
 	half := 0.38 * q.length
 	corners := [...]vg.Point{tip, {X: base.X - along.Y*half, Y: base.Y + along.X*half},
 		{X: base.X + along.Y*half, Y: base.Y - along.X*half}}
-	if base.X < q.c.Min.X || base.X > q.c.Max.X { // a part of it is beyond the edge
+	low, high := min(corners[1].X, corners[2].X), max(corners[1].X, corners[2].X)
+	if low < q.c.Min.X || high > q.c.Max.X { // a part of it is beyond the edge
 		q.polygon(q.c.ClipPolygonXY(corners[:]))
 		return
 	}
@@ -388,12 +376,15 @@ func (q *quiver) labels() {
 	}
 }
 
+// manyArrows is from how many arrows on their labels try fewer places.
+const manyArrows = 100
+
 // label writes a label above the middle of what is to be seen of an arrow, or nearer to an end of it, and reports
 // whether there was room.
 func (q *quiver) label(s shot, style text.Style, width vg.Length) bool {
 	size := vg.Point{X: width, Y: capital * style.Font.Size}
 	shares := []float64{0.5, 0.35, 0.65, 0.2, 0.8}
-	if len(q.shots) > mostBent {
+	if len(q.shots) > manyArrows {
 		shares = shares[:3] // there is no room anyway
 	}
 	for _, share := range shares {
@@ -401,7 +392,7 @@ func (q *quiver) label(s shot, style text.Style, width vg.Length) bool {
 			share = 0.5
 		}
 		at, way := q.on(s, share), s.b.Sub(s.a)
-		if s.isLoop() || s.bow != 0 {
+		if s.isLoop() {
 			way = q.on(s, share+0.1).Sub(q.on(s, share-0.1))
 		}
 		box := boxAbove(at, way, size, q.p.NoteSize/3)

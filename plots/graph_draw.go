@@ -44,14 +44,18 @@ func (b *graphBody) draw(p *press, c draw.Canvas) {
 
 // line returns the points of an edge outside its two nodes. One that has an opposite is bent to its left.
 func (b *graphBody) line(e graph.Edge, at []vg.Point, r vg.Point) (points []vg.Point) {
-	s := shot{from: at[e.From], to: at[e.To]}
+	from, to := at[e.From], at[e.To]
+	way, bow := to.Sub(from), vg.Length(0)
 	if slices.ContainsFunc(b.edges, func(o graph.Edge) bool { return o.From == e.To && o.To == e.From }) {
-		s.bow = 0.8 * r.Y
+		bow = 0.8 * r.Y
 	}
 	outside := func(d vg.Point) bool { return math.Hypot(float64(d.X/r.X), float64(d.Y/r.Y)) > 1.05 }
 	const steps = 100
 	for i := range steps {
-		if point := s.onBow(float64(i) / steps); outside(point.Sub(s.from)) && outside(point.Sub(s.to)) {
+		t := float64(i) / steps
+		on, out := along(from, way, t), bow*vg.Length(4*t*(1-t))/length(way)
+		point := vg.Point{X: on.X - way.Y*out, Y: on.Y + way.X*out}
+		if outside(point.Sub(from)) && outside(point.Sub(to)) {
 			points = append(points, point)
 		}
 	}

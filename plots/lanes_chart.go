@@ -21,7 +21,7 @@ type laneChart struct {
 
 func newLaneChart(p *press, l *Lanes, w *window) *laneChart {
 	c := &laneChart{p: p, l: l, w: w}
-	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values, named: l.incident}
+	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values, named: l.incident, byOrder: w.byOrder}
 	if l.log.IsLease() {
 		c.scene = leaseScene(w, l.actors, o)
 	} else {
@@ -65,7 +65,7 @@ func (c *laneChart) plot() (*plot.Plot, legend) {
 		if c.l.NoLegend {
 			break
 		}
-		l.add(e.text, e.thumb())
+		l = append(l, entry{text: e.text, thumb: e.thumb()}) // an arrow and a mark may have one name
 	}
 	return pl, l
 }

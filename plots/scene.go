@@ -140,6 +140,8 @@ type sceneOptions struct {
 	// values returns the clock value to be written beside an event, or "".
 	values func(trace.Event) string
 	named  bool // the values of a lease log are names, each with a place of its own
+	// byOrder says that events of one instant stand side by side, so that none has to leave its line.
+	byOrder bool
 	// open is where spans end whose ends the log does not have, if that is after the last event.
 	open time.Duration
 }

@@ -146,12 +146,16 @@ func (d *sceneDrawer) drawArrows() *quiver {
 	if d.restyle != nil {
 		at.look = d.styleOf
 	}
-	if n := len(d.scene.arrows); n > 0 && n <= mostBent && len(d.scene.glyphs) <= 4*mostBent {
-		at.events = d.events() // no arrow could keep clear of more
-	}
 	c := d.c
 	c.Max.X = d.end
 	return drawArrows(d.p, c, d.scene.arrows, at)
+}
+
+// eventPlace is where an event stands.
+type eventPlace struct {
+	at   vg.Point
+	lane int
+	seq  int
 }
 
 // events returns the places of the events that marks and the ends of arrows show.

@@ -43,14 +43,14 @@ type protocol struct {
 	ends   map[int]float64
 	taken  []instant
 	lines  []explained
-	ranks  map[string]int // of the legend's lines, by their text
-	others []string       // the words outside the list
+	ranks  map[legendKey]int // of the legend's lines
+	others []string          // the words outside the list
 }
 
 func newProtocol(l *trace.Log, o sceneOptions) *protocol {
 	b := &protocol{
 		sceneOptions: o, log: l.Events, scene: &scene{}, lanes: map[string]int{}, drawn: make([]bool, len(l.Events)),
-		ranks: map[string]int{}, ends: map[int]float64{}, threads: map[thread][]bar{},
+		ranks: map[legendKey]int{}, ends: map[int]float64{}, threads: map[thread][]bar{},
 	}
 	names := o.actors
 	if names == nil {
@@ -199,8 +199,9 @@ func (b *protocol) endsOfBar(e *trace.Event) bool {
 	return (e.Kind == trace.KindBegin || e.Kind == trace.KindEnd) && id != "" && nameOf(e) == "" && !met
 }
 
-// tell gives a mark the label of its event, which has a place of its own where it is a name, says what was done, is a word
-// outside the list, or has a clock value: "A [1,0,0]" for an event with a name, "crash (5)" elsewhere.
+// tell gives a mark the label of its event, which has a place of its own where it is a name, says what was done or
+// saved, is a word outside the list, or has a clock value: "A [1,0,0]" for an event with a name,
+// "crash (5)" elsewhere.
 func (g *glyph) tell(label, name, value string, e *trace.Event) {
 	thread := ""
 	switch {
@@ -211,7 +212,7 @@ func (g *glyph) tell(label, name, value string, e *trace.Event) {
 			thread = "(" + t + ")"
 			label = strings.TrimSuffix(label, " "+thread)
 		}
-	case value == "" && e.Kind.Known() && e.Kind != trace.KindLocal:
+	case value == "" && e.Kind.Known() && e.Kind != trace.KindLocal && e.Kind != trace.KindSnapshot:
 		g.label = label
 		return
 	case value == "":
@@ -232,6 +233,9 @@ func (b *protocol) endOf(i, on int) float64 {
 
 // freeHeight returns the height for a mark: its own, or another one where that has a mark of the same instant already.
 func (b *protocol) freeHeight(on int, at time.Duration, own float64) float64 {
+	if b.byOrder {
+		return own
+	}
 	taken := &b.taken[on]
 	if taken.at != at {
 		*taken = instant{at: at}
@@ -276,13 +280,22 @@ const (
 	rankOthers = 1000
 )
 
+// legendKey tells the lines of the legend apart: a type of message and a kind of event may have one name.
+type legendKey struct {
+	text  string
+	arrow bool
+}
+
+func (e explained) key() legendKey { return legendKey{e.text, e.as == asArrow} }
+
 // explain adds a line to the legend, once.
 func (b *protocol) explain(rank int, text string, s Style, as sample) {
-	if _, ok := b.ranks[text]; ok {
+	line := explained{text, s, as}
+	if _, ok := b.ranks[line.key()]; ok {
 		return
 	}
-	b.ranks[text] = rank
-	b.lines = append(b.lines, explained{text, s, as})
+	b.ranks[line.key()] = rank
+	b.lines = append(b.lines, line)
 }
 
 func (b *protocol) explainKind(k trace.Kind, s Style) {
@@ -309,6 +322,6 @@ func (b *protocol) legend() []explained {
 		}
 		b.explain(rankOthers, names, markOf("").style(b.p), asMark)
 	}
-	slices.SortStableFunc(b.lines, func(x, y explained) int { return cmp.Compare(b.ranks[x.text], b.ranks[y.text]) })
+	slices.SortStableFunc(b.lines, func(x, y explained) int { return cmp.Compare(b.ranks[x.key()], b.ranks[y.key()]) })
 	return b.lines
 }

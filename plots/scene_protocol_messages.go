@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // mail draws the messages of a log.
@@ -15,12 +16,13 @@ type mail struct {
 	*protocol
 	numbered map[string]int    // names of messages that are one word and a number, by the word
 	short    map[string]string // labels by their whole text: thousands of messages have a few
+	styles   map[string]Style  // by type; nil where all messages look alike
 }
 
 // messages adds an arrow for every message: from its send to its receipt, or to where it was lost. Of some the log tells one end
 // only. What is given to an application has a mark anyway, and needs no arrow where no one is known to have sent it.
 func (b *protocol) messages(l *trace.Log) {
-	m := &mail{b, numberedNames(b.log), map[string]string{}}
+	m := &mail{b, numberedNames(b.log), map[string]string{}, typeStyles(b.p, b.log)}
 	for _, x := range logical.Passages(l) {
 		switch {
 		case x.End < 0:
@@ -116,13 +118,16 @@ func (m *mail) neighbour(on int) int {
 // add adds an arrow, with its style, its heights and its line of the legend.
 func (m *mail) add(a arrow) {
 	a.style = m.p.Roles.Message
-	switch {
+	switch own, typed := m.styleOf(a); {
 	case a.lost:
 		a.style = m.p.Roles.Lost
 		m.explain(rankLost, "lost message", a.style, asLost)
 	case a.part != wholeArrow:
 		a.style.Dash = []vg.Length{2, 2}
 		m.explain(rankPart, "end not known", a.style, asArrow)
+	case typed:
+		a.style = own
+		m.explain(rankMessage, own.Name, own, asArrow)
 	default:
 		m.explain(rankMessage, "message", a.style, asArrow)
 	}
@@ -143,6 +148,43 @@ func (m *mail) add(a arrow) {
 	m.scene.arrows = append(m.scene.arrows, a)
 }
 
+// styleOf returns the style of the type of a whole arrow's message, if it has one.
+func (m *mail) styleOf(a arrow) (Style, bool) {
+	if m.styles == nil || a.part != wholeArrow {
+		return Style{}, false
+	}
+	s, ok := m.styles[m.log[a.from.seq].First("type")]
+	return s, ok
+}
+
+// typeStyles gives each type of message a colour and a dash, in the order in which the types are first sent. It returns
+// nil where styles would not group the messages: no type comes twice, or there are too many.
+func typeStyles(p *press, log []trace.Event) map[string]Style {
+	series := lists.Where(p.Series, func(s Style) bool { return s.Color != p.Roles.Lost.Color })
+	dashes := [][]vg.Length{nil, {6, 2}, {8, 2, 1.5, 2}, {3, 1.5}, {12, 3}} // dots would be too faint in so thin a line
+	styles, sent := map[string]Style{}, 0
+	for i := range log {
+		kind := log[i].First("type")
+		if log[i].Kind != trace.KindSend || kind == "" {
+			continue
+		}
+		sent++
+		if _, ok := styles[kind]; ok {
+			continue
+		}
+		n := len(styles)
+		if n == 2*len(series) {
+			return nil
+		}
+		styles[kind] = Style{Name: p.shortName(kind, longestLabel), Color: series[n%len(series)].Color,
+			Dash: dashes[n%len(dashes)]}
+	}
+	if len(styles) == sent {
+		return nil
+	}
+	return styles
+}
+
 // meets notes the height at which an arrow meets an event, which is the first one's where there are several.
 func (m *mail) meets(seq int, y float64) {
 	if _, ok := m.ends[seq]; !ok && seq != noEvent {
@@ -150,10 +192,12 @@ func (m *mail) meets(seq int, y float64) {
 	}
 }
 
-// label returns what is written along a message: its type, or its name. Where the log has so many of one word and a number
-// that the numbers would only crowd, the word is the type.
+// label returns what is written along a message: its own label where its style tells its type, else its type, or its
+// name. Where the log has so many of one word and a number that the numbers would only crowd, the word is the type.
 func (m *mail) label(e *trace.Event, id string) string {
-	if kind := the("type", "label")(e); kind != "" {
+	if own := e.First("label"); own != "" && m.styles != nil {
+		id = own
+	} else if kind := the("type", "label")(e); kind != "" {
 		id = kind
 	} else if word := stem(id); m.numbered[word] > mostNumbered {
 		id = word

@@ -216,7 +216,9 @@ func (r *spanReader) alike() {
 			s.style = style
 		}
 	}
-	r.protocol.lines = slices.DeleteFunc(r.protocol.lines, func(e explained) bool { return r.ranks[e.text] == rankNamed })
+	r.protocol.lines = slices.DeleteFunc(r.protocol.lines, func(e explained) bool {
+		return r.ranks[e.key()] == rankNamed
+	})
 	r.explain(rankNamed, "span, named if it fits", style, asBar)
 }
 

@@ -52,13 +52,7 @@ var Family = protocol.Family{
 			return e.Actor == start.Actor && becomes(synchronised)(e)
 		})},
 	},
-	Measures: measures, Knobs: knobs, Network: network, Clocks: clocks, Reject: reject,
-	Sketch: func(l *trace.Log) *trace.Log {
-		return protocol.Part(l, func(e *trace.Event) bool {
-			return !protocol.Is(trace.KindTimer, trace.KindRead, trace.KindCheck, trace.KindState, trace.KindBound)(*e)
-		})
-	},
-
+	Measures: measures, Knobs: knobs, Network: network, Clocks: clocks, Reject: reject, Sketch: sketch,
 	Question: costQuestion,
 }
 

@@ -5,15 +5,16 @@ import (
 	"fence/fencekit/trace"
 )
 
-// sketch keeps who leads, what fails, and the way of each request. Votes, heartbeats and acknowledgements would hide those.
+// sketch keeps who leads, what fails, the way of each request, and the votes and acknowledgements that make majorities.
+// Heartbeats would hide those.
 func sketch(l *trace.Log) *trace.Log {
-	carriesRequest := protocol.Sends("request", "forward", "append", "token")
+	decides := protocol.Sends("request-vote", "vote", "request", "forward", "append", "ack", "token")
 	shown := map[string]bool{} // messages
 	used := map[string]bool{}  // indexes of requests; a no-op matters only where it replaces one
 	return protocol.Part(l, func(e *trace.Event) bool {
 		switch e.Kind {
 		case trace.KindSend:
-			shown[e.First("msg")] = carriesRequest(*e) && e.First("label") != "append("+noOp+")"
+			shown[e.First("msg")] = decides(*e)
 			return shown[e.First("msg")]
 		case trace.KindRecv, trace.KindDrop:
 			return shown[e.First("msg")]

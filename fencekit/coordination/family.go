@@ -68,10 +68,21 @@ func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers [
 	}
 }
 
-// sketch keeps what the customers see. A run has too many messages for one picture.
+// sketch keeps what the customers see, the faults, and of the messages those that grant, write or are lost. A run
+// has too many others for one picture.
 func sketch(l *trace.Log) *trace.Log {
-	shown := protocol.Is(trace.KindGiveUp, trace.KindBegin, trace.KindEnd, trace.KindCrash, trace.KindRestart, trace.KindPause)
+	shown := protocol.Is(trace.KindGiveUp, trace.KindBegin, trace.KindEnd, trace.KindCrash, trace.KindRestart,
+		trace.KindPause, trace.KindPartition, trace.KindHeal)
+	decides, sent := protocol.Sends("granted", "write"), map[string]bool{}
+	for _, e := range l.Events {
+		if decides(e) || e.Kind == trace.KindDrop {
+			sent[e.First("msg")] = true
+		}
+	}
 	return protocol.Part(l, func(e *trace.Event) bool {
+		if msg := e.First("msg"); msg != "" {
+			return sent[msg]
+		}
 		if e.Kind != trace.KindAcked {
 			return shown(*e)
 		}

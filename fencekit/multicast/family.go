@@ -12,7 +12,7 @@ import (
 var Family = protocol.Family{
 	Name: "multicast", Title: "multicast to a group", Notebook: "12-multicast",
 	Events: "create, deliver and state: messages to a group that come twice, to some alone, or in different orders",
-	Reads:  "create deliver state:val", Reject: reject,
+	Reads:  "create deliver state:val", Reject: reject, Sketch: sketch,
 	Algorithms: []protocol.Algorithm{
 		{Name: "unordered", Source: "a copy to each, and nothing more", Breaks: []string{FIFO, Causal, Total, Replicas},
 			Nodes: members(func(_, _ int) Algorithm { return unordered{} }), Formulas: costs(copies, 1),

@@ -12,7 +12,7 @@ import (
 var Family = protocol.Family{
 	Name: "mutex", Title: "mutual exclusion", Notebook: "30-mutual-exclusion",
 	Events: "request, begin and end: processes that are in a section at once, out of turn, or never",
-	Reads:  "request begin end give-up",
+	Reads:  "request begin end give-up", Sketch: sketch,
 	Algorithms: []protocol.Algorithm{
 		{Name: "coordinator", Source: "textbooks: first come, first served", Breaks: []string{Fairness},
 			Nodes: withCoordinator(coordinator{}), Formulas: costs(always(3), 2, 2),

@@ -17,6 +17,9 @@ var Family = protocol.Family{
 	Name: "ordering", Title: "versions of one entity", Notebook: "11-order-o17",
 	Events: "event-applied, event-dropped and queue: as versions, two payloads of a version, one that waits for ever",
 	Reads:  "event-applied event-dropped refused queue", Reject: reject,
+	Sketch: func(l *trace.Log) *trace.Log {
+		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindTimer })
+	},
 	Algorithms: []protocol.Algorithm{
 		{Name: "gap-buffer", Source: "G. Hohpe and B. Woolf, Enterprise Integration Patterns, 2003: resequencer; the broker loses nothing",
 			Survives: consumersBear(protocol.Duplicates), Nodes: withBuffer(buffered{}), Formulas: costs(1),

@@ -28,7 +28,7 @@ type Family struct {
 	Logs string
 	// Counters are what an audit counts and lists case by case, where a rule gives only the first case.
 	Counters []Counter
-	// Sketch returns the log of a run without the records that only rules need, for a picture; nil draws all of them, with their stamps.
+	// Sketch returns the log of a run without the records that only rules need, for a picture; nil draws all of them.
 	Sketch func(*trace.Log) *trace.Log
 	// Graphs returns the graphs that a log implies, such as a tree at several moments; nil is a family without any.
 	Graphs func(*trace.Log) []*graph.Graph

@@ -120,7 +120,8 @@ func sketch(l *trace.Log) *trace.Log {
 		switch e.Kind {
 		case trace.KindSend:
 			if post := e.First("post"); post != "" {
-				e.Fields = []trace.Field{trace.S("msg", e.First("msg")), trace.S("to", e.First("to")), trace.S("type", post+" "+e.First("label"))}
+				e.Fields = []trace.Field{trace.S("msg", e.First("msg")), trace.S("to", e.First("to")),
+					trace.S("type", e.First("type")), trace.S("label", post+" "+e.First("label"))}
 			}
 		case trace.KindChannelRecorded:
 			return e.First("msgs", "msg") != ""
