@@ -131,7 +131,7 @@ func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {
 
 // ran judges and measures a log.
 func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
-	r := &ran{subjectIs: x.about(), log: l, sketch: x.f.Sketch, result: result}
+	r := &ran{subjectIs: x.about(), log: l, algorithm: x.f.Name + "/" + x.name, sketch: x.f.Drawn, result: result}
 	if result != nil {
 		r.messages, r.verdict = result.Messages, result.Verdict
 	}

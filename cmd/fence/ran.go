@@ -18,6 +18,7 @@ import (
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/internal/views"
+	"fence/plots"
 )
 
 // subject is what run runs: a scenario, or an algorithm of a family.
@@ -39,15 +40,16 @@ type subjectIs struct {
 // ran is a run of a subject.
 type ran struct {
 	subjectIs
-	log      *trace.Log
-	sketch   func(*trace.Log) *trace.Log // for pictures; nil draws the whole log
-	result   *sim.Result
-	messages []sim.Count
-	expected []scenario.Expected // or rules, which have no line
-	wrong    []string            // what ends the command with 1
-	excuses  []string            // what was never promised, a note each
-	measured []string            // a note each
-	verdict  audit.Verdict       // on how the run ended
+	log       *trace.Log
+	algorithm string                      // FAMILY/ALGORITHM, "" for a scenario
+	sketch    func(*trace.Log) *trace.Log // for pictures; nil draws the whole log with its stamps
+	result    *sim.Result
+	messages  []sim.Count
+	expected  []scenario.Expected // or rules, which have no line
+	wrong     []string            // what ends the command with 1
+	excuses   []string            // what was never promised, a note each
+	measured  []string            // a note each
+	verdict   audit.Verdict       // on how the run ended
 }
 
 // explored is what all orders of a subject came to.
@@ -112,12 +114,17 @@ func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions)
 	return all, nil
 }
 
+// mostInAColumn is how many events of an algorithm have room for their labels in a picture of one column.
+const mostInAColumn = 30
+
 // write writes the run in the form that is asked for.
 func (r *scenarioRun) write(run *ran) error {
 	shown, stamps := run.log, r.stamps
 	if isPicture(r.o.format) && run.sketch != nil && !r.given("stamps") {
 		shown, stamps = run.sketch(shown), "none"
 	} else if shown.IsLease() && !r.given("stamps") { // leases are about time, not causes
+		stamps = "none"
+	} else if r.isBrief() && run.algorithm != "" && !r.given("stamps") { // they would be taken for the algorithm's
 		stamps = "none"
 	}
 	h, err := r.causes(shown, "", stamps)
@@ -133,10 +140,16 @@ func (r *scenarioRun) write(run *ran) error {
 			drawing.Title = "Violated: " + views.Few(r.violated, 3)
 			drawing.Legend = strings.TrimSuffix(run.title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
 		}
+		if run.algorithm != "" && r.violated == nil && len(shown.Events) > mostInAColumn {
+			r.o.look.theme.Width, drawing.LegendBelow = plots.DoubleColumn, r.o.look.height == 0
+		}
 		return r.o.lanes(fromLog(r.a, run.log), drawing)
 	}
 	if write := logWriters[r.o.format]; write != nil {
 		return r.o.log(write, run.log)
+	}
+	if r.isBrief() {
+		return r.o.cells(r.brief(h, run))
 	}
 	rows, err := h.Rows()
 	if err != nil {
@@ -155,24 +168,53 @@ func (run *ran) ending() audit.Verdict {
 	return v
 }
 
-// sheet is what a person is shown of a run.
-func (r *scenarioRun) sheet(h *causes.Log, run *ran) *document.Table {
-	s := h.Events()
-	s.Answer = answer("In this run", run.expected)
+// heading returns the answer and the caption of a run.
+func (run *ran) heading() (string, string) {
+	where := "In this run"
 	if run.verdict.Outcome != audit.OK {
-		s.Answer = answer("In this run, which did not come to its end", run.expected)
+		where += ", which did not come to its end"
 	}
-	s.Caption = fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
-	for _, c := range run.messages {
-		text := fmt.Sprintf("messages of type %s: %d sent, %d received", c.Type, c.Sent, c.Received)
-		if c.Dropped > 0 {
-			text += fmt.Sprintf(", %d lost", c.Dropped)
-		}
-		if c.Duplicated > 0 {
-			text += fmt.Sprintf(", %d of them copies that the network made", c.Duplicated)
-		}
-		s.Notes = append(s.Notes, text)
+	return answer(where, run.expected),
+		fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
+}
+
+// events is the table of all events, with how their stamps are read.
+func (run *ran) events(h *causes.Log) *document.Table {
+	s := h.Events()
+	if run.algorithm != "" && h.Stamps != "none" {
+		which := map[string]string{"both": "Lamport and vector", "lamport": "Lamport"}[h.Stamps]
+		s.Notes = append(s.Notes, "the "+cmp.Or(which, h.Stamps)+
+			" stamps are computed from the log; they are not the algorithm's own")
 	}
+	return s
+}
+
+// counted says what became of the messages of a type.
+func counted(c sim.Count) string {
+	text := fmt.Sprintf("messages of type %s: %d sent, %d received", c.Type, c.Sent, c.Received)
+	if c.Dropped > 0 {
+		text += fmt.Sprintf(", %d lost", c.Dropped)
+	}
+	if c.Duplicated > 0 {
+		text += fmt.Sprintf(", %d of them copies that the network made", c.Duplicated)
+	}
+	return text
+}
+
+// afterVerdicts returns the notes that follow the verdicts.
+func (r *scenarioRun) afterVerdicts(run *ran) []string {
+	notes := slices.Concat(run.excuses, run.measured, []string{run.ending().String()})
+	if r.twiceSentence != "" {
+		notes = append(notes, r.twiceSentence)
+	}
+	return notes
+}
+
+// sheet is all that a person is shown of a run.
+func (r *scenarioRun) sheet(h *causes.Log, run *ran) *document.Table {
+	s := run.events(h)
+	s.Answer, s.Caption = run.heading()
+	s.Notes = append(s.Notes, lists.Map(run.messages, counted)...)
 	for _, e := range run.expected {
 		text := judged(e)
 		if r.o.format == "tex" { // a caption is no place for a list
@@ -184,10 +226,7 @@ func (r *scenarioRun) sheet(h *causes.Log, run *ran) *document.Table {
 	if s.Drawing != "" {
 		s.Drawing += "\n"
 	}
-	s.Notes = slices.Concat(s.Notes, run.excuses, run.measured, []string{run.ending().String()})
-	if r.twiceSentence != "" {
-		s.Notes = append(s.Notes, r.twiceSentence)
-	}
+	s.Notes = append(s.Notes, r.afterVerdicts(run)...)
 	s.Drawing += r.o.textLanes(run.log, r.width)
 	return s
 }

@@ -42,6 +42,9 @@ func runCommand(a *app) *cobra.Command {
 runs in virtual time and lists the events with their Lamport and vector stamps. The exit code is 1 if an expectation is
 violated. Otherwise it is 3 with --strict if the first verdict is Unknown, or if a limit cuts the run or exploration short.
 
+A terminal gets at most 60 lines: the verdicts, the measures, and the events if they fit. --all, a pipe or a file gets
+every event. The stamps are computed from the log, so an algorithm's pictures have them only with --stamps.
+
 SCENARIO is a file in YAML or JSON, the log of an earlier run, - for standard input, or the name of a built-in scenario:
 --list names them, and --source prints the file of one. docs/scenarios.md explains how to write your own.
 
@@ -77,6 +80,7 @@ or crashes unless --losses and --crashes allow them.`,
 	source := r.addFlags()
 	complete(r.cmd, "stamps", causes.StampModes...)
 	r.o = addOutput(a, r.cmd, eventForms()...)
+	addAll(r.o, r.cmd, "show every event and stamp on a terminal too")
 	addMessageLook(r.o, r.cmd)
 	r.cmd.RunE = func(_ *cobra.Command, args []string) error {
 		switch {
