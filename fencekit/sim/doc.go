@@ -41,6 +41,12 @@
 // faults, and what processes record themselves. A message is named m1, m2, … in the order of sending; its type and, where
 // it says more, its label stand beside it. Lamport and vector stamps are computed from the log, not carried.
 //
+// # Lessons
+//
+// A process tells why it decides as it does with [Env.Say] and [Env.Show], which only a run with Config.Explain keeps. A [Cue]
+// is a step that a person asks for, such as "P2 receives request from P1" or "crash C after the votes": a run follows its cues
+// in order, and refuses one that cannot happen.
+//
 // # Exploration
 //
 // [Explore] runs the same processes under every order of starts, arrivals, timeouts and a few faults, keeps a digest of

@@ -78,6 +78,9 @@ func labelOf(m Message) string {
 func (w *world) logSend(it *item, more []trace.Field) {
 	it.told = &told{"m" + strconv.FormatUint(it.number, 10), labelOf(it.message)}
 	w.logMessage(it, it.from, trace.KindSend, trace.S("to", w.nodes[it.node].name), more)
+	if w.explains {
+		w.sayWords(it)
+	}
 }
 
 func (w *world) logReceive(it *item) {

@@ -56,6 +56,11 @@ type Config struct {
 	// Endless, if there is one, is asked from time to time once the last fault of a run with a log has happened, with the number of
 	// the first event after that. It returns "", or why the run would go on for ever, which then ends.
 	Endless func(l *trace.Log, since int) string
+	// Explain adds to the log what processes say ([Env.Say], [Env.Show], [Worded]), as events of kind say. Nothing else changes.
+	Explain bool
+	// Cues are steps that happen in this order, each as soon as it can. A message, timer or start that a cue names waits for it.
+	// Everything else happens at its time: while the next cue cannot happen yet, and after the last. Cues need Log and Explain.
+	Cues []Cue
 
 	_ struct{}
 }
@@ -92,7 +97,7 @@ func (r *Result) Count(kind string) Count {
 }
 
 // Run runs the processes until nothing is left to happen or a limit is reached. The same config gives the same run, to
-// the byte of the log. An error is about the config, and names everything that is wrong with it.
+// the byte of the log. An error is about the config, and names everything that is wrong with it, or the first cue that cannot happen.
 func Run(c Config) (*Result, error) { return RunContext(context.Background(), c) }
 
 // RunContext is Run that ends early, with a verdict that says so, when the context is done.
@@ -103,7 +108,15 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 	}
 	w.schedule(&c)
 	w.endless = c.Endless
-	why := w.run(ctx, c.Until, cmp.Or(c.MaxEvents, DefaultMaxEvents))
+	most, why, stop := cmp.Or(c.MaxEvents, DefaultMaxEvents), wasStopped, false
+	if c.Cues != nil {
+		if stop, err = w.direct(ctx, &c, most); err != nil {
+			return nil, pkg.Errorf("%w", err)
+		}
+	}
+	if !stop {
+		why = w.run(ctx, c.Until, most)
+	}
 	if why == ranOut {
 		w.now = w.last
 	}
@@ -128,6 +141,7 @@ const (
 	reachedEvents
 	wasInterrupted
 	isEndless
+	wasStopped
 )
 
 // verdict says whether a run came to its end.
@@ -148,6 +162,8 @@ func (w *world) verdict(why stopReason, until time.Duration) audit.Verdict {
 		v.Sentence = fmt.Sprintf("the limit of %d events was reached at %v %s", w.events, w.now, left)
 	case isEndless:
 		v.Sentence = fmt.Sprintf("%s; stopped at %v", w.whyEndless, w.now)
+	case wasStopped:
+		v.Sentence = fmt.Sprintf("stopped at %v %s", w.now, left)
 	case wasInterrupted:
 		v.Sentence = fmt.Sprintf("interrupted after %d events, at %v %s", w.events, w.now, left)
 	}
@@ -199,7 +215,7 @@ func (c *Config) begin() (*world, error) {
 			h.Actors = names
 		}
 		h.Program = cmp.Or(h.Program, trace.Program)
-		w.log = trace.New(h)
+		w.log, w.explains = trace.New(h), c.Explain
 	}
 	return w, nil
 }
@@ -280,7 +296,10 @@ func (c *Config) problems() []error {
 	if c.Script != nil {
 		errs = append(errs, c.Script.wrong(c)...)
 	}
-	return errs
+	if c.Cues != nil && (!c.Log || !c.Explain || c.Record) {
+		add("a run with cues must have Log and Explain, and cannot be recorded as a script")
+	}
+	return append(errs, c.wrongCues()...)
 }
 
 func indexOf(nodes []Node, name string) int {
@@ -334,14 +353,16 @@ func (c *Config) wrong(f Fault) []error {
 	return errs
 }
 
+// resolved returns a fault with its nodes found.
+func (c *Config) resolved(f Fault) fault {
+	id := func(name string) NodeID { return NodeID(max(0, indexOf(c.Nodes, name))) }
+	return fault{Fault: f, node: id(f.Node), a: lists.Map(f.A, id), b: lists.Map(f.B, id)}
+}
+
 // schedule puts faults and starts into the queue.
 func (w *world) schedule(c *Config) {
-	id := func(name string) NodeID { return NodeID(indexOf(c.Nodes, name)) }
 	for _, f := range c.allFaults() {
-		at := fault{Fault: f, a: lists.Map(f.A, id), b: lists.Map(f.B, id)}
-		if f.Node != "" {
-			at.node = id(f.Node)
-		}
+		at := c.resolved(f)
 		w.faults = append(w.faults, at)
 		w.queue.push(f.At, item{what: toFault, node: at.node, kind: int32(len(w.faults) - 1)})
 	}

@@ -28,6 +28,9 @@ type world struct {
 	setOnce []timing   // what a script says about timers
 	free    *freeWorld // of an exploration; nil in a run
 
+	explains bool      // the log keeps what processes say
+	director *director // while cues are left; nil otherwise
+
 	endless    func(*trace.Log, int) string
 	whyEndless string
 	applied    int // faults
@@ -121,6 +124,7 @@ func (w *world) handle(it *item) {
 	case toStart:
 		if n.process == nil && !n.down {
 			w.happens()
+			w.beginTurn(it.node, "start")
 			w.start(n)
 		}
 	case toFault:
@@ -268,6 +272,7 @@ func (w *world) send(from, to NodeID, m Message, fields []trace.Field) {
 	case l.cut > 0:
 		w.flying--
 		w.drop(&it, "partition") // which the faults of a script say, and not its messages
+	case w.director != nil && w.director.claims(it):
 	case l.hold > 0:
 		w.net.held = append(w.net.held, heldPacket{*p, it})
 	default:

@@ -62,6 +62,9 @@ const (
 	KindNote            Kind = "note"
 )
 
+// KindSay is what a process says about its own step, in a run that is explained. Such logs are not stored, so [Kinds] leaves it out.
+const KindSay Kind = "say"
+
 // Stored values and their versions.
 const (
 	KindEventApplied Kind = "event-applied"

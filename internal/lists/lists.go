@@ -169,3 +169,19 @@ func Several(n int, noun string) string {
 	}
 	return strconv.Itoa(n) + " " + noun
 }
+
+// HasWords reports whether a text has some words, in either case, and not as parts of longer ones: "P12 leaves" does not have "P1".
+func HasWords(text, words string) bool {
+	text, words = strings.ToLower(text), strings.ToLower(words)
+	joins := func(before, after string) bool {
+		a, _ := utf8.DecodeLastRuneInString(before)
+		b, _ := utf8.DecodeRuneInString(after)
+		return unicode.In(a, unicode.Letter, unicode.Digit) && unicode.In(b, unicode.Letter, unicode.Digit)
+	}
+	for at := range len(text) {
+		if strings.HasPrefix(text[at:], words) && !joins(text[:at], words) && !joins(words, text[at+len(words):]) {
+			return true
+		}
+	}
+	return false
+}

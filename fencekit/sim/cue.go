@@ -1,0 +1,199 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Cue is a step that a person asks for, such as "P2 receives request from P1". Where a [Script] says when things happen, cues say
+// in which order: see [Config.Cues]. [ParseCue] makes one.
+type Cue struct {
+	Line int    // of the file that it comes from, for errors
+	Text string // as it was written
+	Node string // who takes the step; "" for the network, and for stop
+	// Act are the words after the node's name if they are for its [Actor], such as "asks", "at", "8"; else nil.
+	Act []string
+
+	do         cueKind
+	what, from string // which message, and from whom; or which timer
+	fault      Fault
+	when       condition
+}
+
+// Actor is a process that does what a cue tells it, in place of a workload of its own. Its error says why it cannot.
+type Actor interface {
+	Act(env *Env, words []string) error
+}
+
+type cueKind uint8
+
+const (
+	actCue cueKind = iota
+	startCue
+	receiveCue
+	againCue
+	loseCue
+	timeOutCue
+	faultCue
+	stopCue
+)
+
+// condition is what a cue waits for, besides the cues before it.
+type condition struct {
+	kind        conditionKind
+	time        time.Duration
+	node, words string
+}
+
+type conditionKind uint8
+
+const (
+	atOnce     conditionKind = iota
+	atTime                   // at 7ms
+	afterTime                // after 5ms
+	afterSent                // after the votes
+	afterWords               // after P1 leaves
+)
+
+// ParseCue reads a step:
+//
+//	P1 asks at 8                 any other words are for the process, which must be an Actor
+//	P1 starts                    and not before
+//	P2 receives [request] [from P1] [again]
+//	P2 loses [request] [from P1]
+//	P1 times out [on retry]
+//	P1 crashes, P1 restarts      or a fault of a script: crash P1, pause P1 for 8s, partition P1 <-> P2,P3, heal
+//	stop                         the run ends here
+//
+// A message is named by its type or by words on its arrow, and is the first such that no earlier cue names. A step may end in
+// a condition, or begin with the first:
+//
+//	at 7ms            at that time
+//	after 5ms         so long after the step before
+//	after the votes   when messages of that type have been sent, and no others are in flight
+//	after P1 leaves   when P1 has said these words
+func ParseCue(line int, text string) (Cue, error) {
+	c := Cue{Line: line, Text: strings.Join(strings.Fields(text), " ")}
+	rest, err := c.when.read(c.Text)
+	if err == nil {
+		err = c.read(strings.Fields(rest))
+	}
+	if err != nil {
+		return c, c.Errorf("%w", err)
+	}
+	return c, nil
+}
+
+// Errorf returns an error about the cue, with its line and its text.
+func (c *Cue) Errorf(format string, args ...any) error {
+	return fmt.Errorf("line %d: %q: %w", c.Line, c.Text, fmt.Errorf(format, args...))
+}
+
+// read takes the condition off a step, and returns the rest.
+func (w *condition) read(text string) (rest string, err error) {
+	const duration = `(-?[\d.]+ ?[a-zµ]{1,2}(?:[\d.]+[a-zµ]{1,2})*)`
+	rest = text
+	if before, after, has := strings.Cut(text, " after "); has {
+		rest, w.kind = before, afterWords
+		switch w.node, w.words, _ = strings.Cut(after, " "); {
+		case regexp.MustCompile(`^` + duration + `$`).MatchString(after):
+			w.kind = afterTime
+			w.time, err = readTime(after)
+		case w.words == "":
+			err = errors.New(`must wait for a duration, for messages or for words, as in "after 5ms", "after the votes" or ` +
+				`"after P1 leaves"`)
+		case w.node == "the":
+			w.kind = afterSent
+		}
+	}
+	at := regexp.MustCompile(`^at ` + duration + `,? | at ` + duration + `$`).FindStringSubmatch(rest)
+	switch {
+	case at == nil || err != nil:
+		return rest, err
+	case w.kind != atOnce:
+		return rest, errors.New(`has both "at" and "after"; must have one at most`)
+	}
+	w.kind = atTime
+	w.time, err = readTime(at[1] + at[2])
+	return strings.TrimSuffix(strings.TrimPrefix(rest, at[0]), at[0]), err
+}
+
+func readTime(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(strings.ReplaceAll(text, " ", ""))
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%q must be a duration such as 250ms, from 0", text)
+	}
+	return d, nil
+}
+
+// read reads a step without its condition.
+func (c *Cue) read(words []string) error {
+	switch {
+	case len(words) == 1 && words[0] == "stop":
+		c.do = stopCue
+		return nil
+	case len(words) > 0 && slices.Contains(faultWords[:], words[0]):
+		return c.readFault(words)
+	case len(words) < 2:
+		return errors.New(`must say who does what, as in "P2 receives request from P1"`)
+	}
+	c.Node = words[0]
+	switch verb, rest := words[1], words[2:]; {
+	case verb == "crashes" || verb == "restarts" || verb == "pauses":
+		fault := map[string]string{"crashes": "crash", "restarts": "restart", "pauses": "pause"}[verb]
+		return c.readFault(append([]string{fault, c.Node}, rest...))
+	case verb == "starts" && len(rest) == 0:
+		c.do = startCue
+	case verb == "receives" || verb == "loses":
+		c.readMessage(verb, rest)
+	case verb == "times" && len(rest) > 0 && rest[0] == "out":
+		c.do, c.what = timeOutCue, strings.TrimPrefix(strings.Join(rest[1:], " "), "on ")
+	default:
+		c.Act = words[1:]
+	}
+	return nil
+}
+
+func (c *Cue) readFault(words []string) error {
+	p := &scriptLine{rest: "0s " + strings.ReplaceAll(strings.Join(words, " "), ", ", ",")}
+	c.do, c.fault = faultCue, p.fault()
+	c.Node = c.fault.Node
+	return p.err
+}
+
+func (c *Cue) readMessage(verb string, words []string) {
+	c.do = receiveCue
+	if verb == "loses" {
+		c.do = loseCue
+	} else if n := len(words); n > 0 && words[n-1] == "again" {
+		c.do, words = againCue, words[:n-1]
+	}
+	if n := len(words); n > 1 && words[n-2] == "from" {
+		c.from, words = words[n-1], words[:n-2]
+	}
+	if len(words) > 1 && slices.Contains([]string{"a", "an", "the"}, words[0]) {
+		words = words[1:]
+	}
+	c.what = strings.Join(words, " ")
+}
+
+// wrongCues lists the cues that name nodes which the config does not have.
+func (c *Config) wrongCues() (errs []error) {
+	for _, cue := range c.Cues {
+		names := slices.Concat([]string{cue.Node, cue.from}, cue.fault.A, cue.fault.B)
+		if cue.when.kind == afterWords {
+			names = append(names, cue.when.node)
+		}
+		at := slices.IndexFunc(names, func(name string) bool { return name != "" && indexOf(c.Nodes, name) < 0 })
+		if at >= 0 {
+			errs = append(errs, cue.Errorf("there is no process %q; must be one of %s", names[at], strings.Join(c.names(), ", ")))
+		} else if wrong := c.wrong(cue.fault); cue.do == faultCue && wrong != nil {
+			errs = append(errs, cue.Errorf("%w", errors.Unwrap(wrong[0])))
+		}
+	}
+	return errs
+}
