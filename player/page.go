@@ -17,6 +17,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/steps"
 	"fence/internal/display"
 	"fence/plots"
 	"fence/report"
@@ -39,6 +40,8 @@ type Page struct {
 	races          []found
 	board          *board
 	report         *report.Report                // of an incident, shown in place of the scenes
+	steps          *steps.Diagram                // likewise,
+	frames         []*plots.Figure               // with a picture for each step
 	picture        func() (*plots.Figure, error) // for where the page cannot be shown
 }
 
@@ -182,6 +185,9 @@ func newBoard(ctx context.Context, e fencekit.Experiment) (*board, error) {
 
 // Write writes the page.
 func (p *Page) Write(w io.Writer) error {
+	if p.steps != nil {
+		return p.writeSteps(w)
+	}
 	if p.report != nil {
 		p.report.Command = p.Command
 		return p.report.Write(w, "html")
@@ -270,6 +276,9 @@ var protections = []struct {
 func (p *Page) String() string {
 	var b strings.Builder
 	fmt.Fprintln(&b, p.heading)
+	if p.steps != nil {
+		return b.String() + p.steps.String()
+	}
 	for _, m := range p.scenes[0].story() {
 		if m.shape == step && m.low == off && m.fence != fences[1] {
 			fmt.Fprintln(&b, "- "+m.text)

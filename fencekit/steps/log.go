@@ -1,0 +1,256 @@
+package steps
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// Of returns the steps of a log, with a lane for each actor that its header lists, in that order.
+func Of(l *trace.Log) *Diagram {
+	r := &reader{d: &Diagram{Stressed: None}, lanes: map[string]int{}, sent: map[string]int{}, shown: map[int]int{},
+		silent: !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindSay && e.First("text") != "" })}
+	for _, name := range l.Header.Actors {
+		r.lane(name)
+	}
+	for i, e := range l.Events {
+		e.Seq = i
+		r.read(e)
+	}
+	r.prune()
+	return r.d
+}
+
+// reader makes a step of every turn. Those that show nothing go afterwards.
+type reader struct {
+	d      *Diagram
+	silent bool           // no process says anything
+	lanes  map[string]int // by name
+	sent   map[string]int // the message, by its name in the log
+	shown  map[int]int    // by lane, the state that it is in
+	at     time.Duration  // of the last step
+	starts []int          // the steps in which processes start
+}
+
+func (r *reader) lane(name string) int {
+	if _, has := r.lanes[name]; !has {
+		r.lanes[name], r.d.Lanes = len(r.d.Lanes), append(r.d.Lanes, Lane{Name: name})
+	}
+	return r.lanes[name]
+}
+
+func (r *reader) last() int { return len(r.d.Steps) - 1 }
+
+// begin begins a step, which ends a pause.
+func (r *reader) begin(lane int, e trace.Event, words ...string) {
+	r.d.Steps, r.at = append(r.d.Steps, Step{Lane: lane, Words: words, Event: e.Seq}), e.At
+	if at, has := r.shown[lane]; has && r.d.States[at].Stopped && r.d.States[at].Words == "paused" {
+		before := ""
+		for _, s := range r.d.States[:at] {
+			if s.Lane == lane && s.To == r.d.States[at].From && !s.Stopped {
+				before = s.Words
+			}
+		}
+		r.show(lane, before, false)
+	}
+}
+
+// goOn begins a step unless the event comes at once after one of the same process.
+func (r *reader) goOn(lane int, e trace.Event) {
+	if r.last() < 0 || r.d.Steps[r.last()].Lane != lane || r.at != e.At {
+		r.begin(lane, e)
+	}
+}
+
+func (r *reader) say(words string) {
+	if step := &r.d.Steps[r.last()]; words != "" && !slices.Contains(step.Words, words) {
+		step.Words = append(step.Words, words)
+	}
+}
+
+// show ends the state of a lane at the last step, and begins another there unless its words are empty.
+func (r *reader) show(lane int, words string, stopped bool) {
+	if at, has := r.shown[lane]; has {
+		if r.d.States[at].Words == words {
+			return
+		}
+		r.d.States[at].To = r.last()
+		delete(r.shown, lane)
+	}
+	if words != "" {
+		r.shown[lane] = len(r.d.States)
+		r.d.States = append(r.d.States, State{Lane: lane, Words: words, From: r.last(), To: None, Stopped: stopped})
+	}
+}
+
+func (r *reader) read(e trace.Event) {
+	if _, isLane := r.lanes[e.Actor]; !isLane && e.Actor == "net" {
+		r.begin(None, e, ofNetwork(e))
+		return
+	}
+	switch lane := r.lane(e.Actor); e.Kind {
+	case trace.KindDrop:
+		if at, has := r.arrow(e); has {
+			r.d.Messages[at].Lost, r.d.Messages[at].LostAfter = cmp.Or(e.First("reason"), "loss"), r.last()
+		}
+	case trace.KindRecv:
+		r.receive(lane, e)
+	case trace.KindCrash:
+		r.begin(lane, e, "crashes")
+		r.show(lane, "down", true)
+	case trace.KindRestart:
+		r.begin(lane, e, "restarts")
+		r.show(lane, "", false)
+	case trace.KindPause:
+		r.pause(lane, e)
+	case trace.KindClockStep:
+		by, _ := e.Duration("by")
+		r.begin(lane, e, "its clock jumps by "+by.String())
+	case trace.KindSay:
+		r.said(lane, e)
+	case trace.KindSend:
+		r.goOn(lane, e)
+		if to := e.First("to"); to != e.Actor {
+			r.sent[e.First("msg")] = len(r.d.Messages)
+			r.d.Messages = append(r.d.Messages, Message{Type: e.First("type"), Words: e.First("label", "type", "msg"),
+				To: r.lane(to), Sent: r.last(), Received: None, LostAfter: None})
+		}
+	default:
+		if r.silent || e.Kind == trace.KindTimer {
+			r.goOn(lane, e)
+		}
+		if r.silent {
+			r.recorded(lane, e)
+		}
+	}
+}
+
+// arrow returns the message that an event ends. A copy that the network made is a further one.
+func (r *reader) arrow(e trace.Event) (int, bool) {
+	at, has := r.sent[e.First("msg")]
+	if has && (r.d.Messages[at].Received != None || r.d.Messages[at].Lost != "") {
+		again := r.d.Messages[at]
+		if again.Received, again.Lost, again.LostAfter = None, "", None; again.Words != "" {
+			again.Words += " again"
+		}
+		at, r.d.Messages = len(r.d.Messages), append(r.d.Messages, again)
+	}
+	return at, has
+}
+
+func (r *reader) receive(lane int, e trace.Event) {
+	at, has := r.arrow(e)
+	if !has { // from the process itself
+		r.goOn(lane, e)
+		return
+	}
+	r.begin(lane, e)
+	r.d.Messages[at].Received = r.last()
+}
+
+func (r *reader) pause(lane int, e trace.Event) {
+	lasts, _ := e.Duration("for")
+	if e.First("what") == "timers" {
+		r.begin(lane, e, "its timers stall for "+lasts.String())
+		return
+	}
+	r.begin(lane, e, "pauses for "+lasts.String())
+	r.show(lane, "paused", true)
+}
+
+func (r *reader) said(lane int, e trace.Event) {
+	if why, begins := e.Get("turn"); begins {
+		if r.begin(lane, e); why == "start" {
+			r.starts = append(r.starts, r.last())
+		}
+		return
+	}
+	r.goOn(lane, e)
+	r.say(e.First("text"))
+	if state, has := e.Get("state"); has {
+		r.show(lane, state, false)
+	}
+	if at, has := r.sent[e.First("msg")]; has {
+		r.d.Messages[at].Words = e.First("words")
+	}
+}
+
+// recorded makes words of what a process recorded.
+func (r *reader) recorded(lane int, e trace.Event) {
+	switch e.Kind {
+	case trace.KindBegin:
+		r.say("enters")
+		r.show(lane, e.First("span", "lock"), false)
+	case trace.KindEnd:
+		r.say("leaves")
+		r.show(lane, "", false)
+	case trace.KindState:
+		r.show(lane, e.First("to", "val"), false)
+	case trace.KindTimer:
+		r.say("timer " + e.First("name"))
+	case trace.KindLocal, trace.KindNote:
+		r.say(e.First("text", "id"))
+	default:
+		values := lists.Map(e.Fields, func(f trace.Field) string { return f.Value })
+		r.say(strings.Join(append([]string{string(e.Kind)}, values...), " "))
+	}
+}
+
+// ofNetwork tells a partition, a hold, or the end of one.
+func ofNetwork(e trace.Event) string {
+	words, between := cmp.Or(e.First("text"), string(e.Kind)), " | "
+	if e.First("way") == "one" {
+		between = " → "
+	}
+	if a := e.First("a"); a != "" {
+		words += ": " + strings.ReplaceAll(a+between+e.First("b"), ",", ", ")
+	}
+	return words
+}
+
+// prune leaves out the messages and steps that show nothing, and numbers the others anew.
+func (r *reader) prune() {
+	d := r.d
+	shows := lists.Map(d.Steps, func(s Step) bool { return len(s.Words) > 0 })
+	d.Messages = slices.DeleteFunc(d.Messages, func(m Message) bool {
+		return m.Words == "" && m.Lost != "loss" && (m.Received == None || !shows[m.Received])
+	})
+	for i := range d.Messages {
+		m := &d.Messages[i]
+		if m.Words, shows[m.Sent] = cmp.Or(m.Words, m.Type), true; m.Received != None {
+			shows[m.Received] = true
+		}
+	}
+	d.States = slices.DeleteFunc(d.States, func(s State) bool { return s.From == s.To })
+	for i := range d.States {
+		s := &d.States[i]
+		if slices.Contains(r.starts, s.From) && (!shows[s.From] || len(d.Steps[s.From].Words) == 0) {
+			s.From = None // it is how the process starts
+		}
+		for _, step := range []int{s.From, s.To} {
+			if step != None {
+				shows[step] = true
+			}
+		}
+	}
+	var kept []Step
+	number := map[int]int{None: None} // of a step that goes, that of the one before it
+	for i, s := range d.Steps {
+		if shows[i] {
+			kept = append(kept, s)
+		}
+		number[i] = len(kept) - 1
+	}
+	d.Steps = kept
+	for i := range d.Messages {
+		m := &d.Messages[i]
+		m.Sent, m.Received, m.LostAfter = number[m.Sent], number[m.Received], number[m.LostAfter]
+	}
+	for i := range d.States {
+		d.States[i].From, d.States[i].To = number[d.States[i].From], number[d.States[i].To]
+	}
+}

@@ -1,0 +1,83 @@
+package player
+
+import (
+	"cmp"
+	"encoding/base64"
+	"fmt"
+	"io"
+	"strings"
+
+	"fence/fencekit/steps"
+	"fence/plots"
+)
+
+// stepsStyle shows the picture of the step that is chosen. Radio buttons choose it, so the page needs no script, and the arrow
+// keys work.
+const stepsStyle = `body{font:16px/1.4 system-ui,sans-serif;margin:0 auto;padding:0 1em 2em;max-width:64em;color:#111;background:#fff}
+h1{font-size:1.3em}
+form{display:grid;grid-template-columns:auto 1fr;gap:0 .5em;align-items:baseline}
+figure{display:none;grid-area:1/1/2/3;margin:0 0 .5em;position:sticky;top:0;background:#fff;border-bottom:1px solid #ccc}
+img{display:block;width:100%;max-height:65vh}
+input{grid-column:1;scroll-margin-top:80vh}
+input:checked+label{font-weight:bold}
+input:checked+label+figure{display:block}
+label[for]{cursor:pointer}
+figcaption{display:flex;gap:.7em;align-items:center;padding:.4em 0;min-height:2.9em}
+figcaption label{border:1px solid #777;border-radius:.3em;padding:.3em .8em;white-space:nowrap;user-select:none}
+figcaption label:not([for]){color:#888;border-color:#ccc}
+footer{color:#444;font-size:.9em}`
+
+// Steps returns a page that goes through a diagram step by step. The notes stand below it.
+func Steps(d *steps.Diagram, notes ...string) (*Page, error) {
+	figures, err := plots.StepByStep(d)
+	if err != nil {
+		return nil, err
+	}
+	whole := func() (*plots.Figure, error) { return plots.Steps(d) }
+	return &Page{heading: d.Title, notes: notes, picture: whole, steps: d, frames: figures}, nil
+}
+
+func (p *Page) writeSteps(w io.Writer) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
+<meta http-equiv=Content-Security-Policy content="default-src 'none'; img-src data:; style-src '%s'; base-uri 'none'; form-action 'none'">
+<title>%s</title><style>%s</style>
+<body><main><h1>%[2]s</h1><form aria-label=Steps>
+`, digest(stepsStyle), escaped(p.heading), stepsStyle)
+	for i, f := range p.frames {
+		frame := *f
+		frame.Title, frame.Alt = "", ""
+		svg, err := frame.Bytes("svg")
+		if err != nil {
+			return err
+		}
+		sentence, chosen := cmp.Or(p.steps.Outcome, "The whole run."), ""
+		if i < len(p.steps.Steps) {
+			sentence = fmt.Sprintf("%d. %s: %s", i+1, p.steps.Who(i), p.steps.Sentence(i))
+		}
+		if i == 0 {
+			chosen = " checked autofocus"
+		}
+		fmt.Fprintf(&b, `<input type=radio name=step id=s%d%s><label for=s%[1]d>%[3]s</label><figure>
+<img alt="The lanes up to this step" src="data:image/svg+xml;base64,%s">
+<figcaption>%s%s<span>%[3]s</span></figcaption></figure>
+`, i, chosen, escaped(sentence), base64.StdEncoding.EncodeToString(svg), p.button(i-1, "◂ Back"), p.button(i+1, "Next ▸"))
+	}
+	b.WriteString("</form><footer>\n")
+	for _, note := range p.notes {
+		fmt.Fprintf(&b, "<p>%s</p>\n", escaped(note))
+	}
+	if p.Command != "" {
+		fmt.Fprintf(&b, "<p><code>%s</code></p>\n", escaped(p.Command))
+	}
+	_, err := io.WriteString(w, b.String()+"</footer></main></html>\n")
+	return err
+}
+
+// button chooses a frame, if there is one of that number.
+func (p *Page) button(frame int, text string) string {
+	if frame < 0 || frame >= len(p.frames) {
+		return "<label>" + text + "</label>"
+	}
+	return fmt.Sprintf("<label for=s%d>%s</label>", frame, text)
+}

@@ -1,0 +1,104 @@
+package plots
+
+import (
+	"fmt"
+	"strings"
+	"sync"
+
+	"gonum.org/v1/plot/vg"
+
+	"fence/fencekit/steps"
+)
+
+// The largest diagram of steps that is drawn.
+const mostStepLanes, mostSteps = 32, 150
+
+// Steps draws a run as a teacher would: a dot for each step in a column of its own, with its reason, straight labelled arrows in a
+// style for each type of message, and a bar for each state. Steps that do not fit one row go on in the next.
+func Steps(d *steps.Diagram) (*Figure, error) {
+	all, err := StepByStep(d)
+	if err != nil {
+		return nil, err
+	}
+	return all[len(all)-1], nil
+}
+
+// StepByStep returns the figure of [Steps] as it is after each step, with that step stressed, and last the whole figure.
+// Nothing moves from one to the next.
+func StepByStep(d *steps.Diagram) ([]*Figure, error) {
+	if err := checkSteps(d); err != nil {
+		return nil, pkg.In("steps").Errorf("%w", err)
+	}
+	shared := &stepLayouts{d: d}
+	alt := strings.Join(strings.Fields(strings.ReplaceAll(d.String(), "\n", ". ")+d.Outcome), " ")
+	var all []*Figure
+	for shown := 1; shown <= len(d.Steps)+1; shown++ {
+		f := newFigure(&stepsBody{stepLayouts: shared, shown: shown})
+		f.Title, f.Alt = literal(d.Title), alt
+		f.widen(DoubleColumn)
+		all = append(all, f)
+	}
+	return all, nil
+}
+
+// checkSteps refuses a diagram that is too large, or that refers to what it does not have.
+func checkSteps(d *steps.Diagram) error {
+	if len(d.Lanes) == 0 || len(d.Lanes) > mostStepLanes || len(d.Steps) > mostSteps {
+		return fmt.Errorf("%d lanes and %d steps: must be 1 to %d lanes, and %d steps at most", len(d.Lanes), len(d.Steps),
+			mostStepLanes, mostSteps)
+	}
+	fits := true
+	among := func(least, n int, values ...int) {
+		for _, v := range values {
+			fits = fits && least <= v && v < n
+		}
+	}
+	for _, s := range d.Steps {
+		among(steps.None, len(d.Lanes), s.Lane)
+	}
+	for _, m := range d.Messages {
+		among(0, len(d.Lanes), m.To)
+		among(0, len(d.Steps), m.Sent)
+		among(steps.None, len(d.Steps), m.Received, m.LostAfter)
+		fits = fits && (m.Received == steps.None || m.Received > m.Sent)
+	}
+	for _, s := range d.States {
+		among(0, len(d.Lanes), s.Lane)
+		among(steps.None, len(d.Steps), s.From, s.To)
+	}
+	if !fits {
+		return fmt.Errorf("the diagram refers to a lane or a step that it does not have, or a message goes backwards")
+	}
+	return nil
+}
+
+// stepsBody is a diagram up to some step. Shown counts the steps, and is one more for the whole with its outcome.
+type stepsBody struct {
+	*stepLayouts
+	shown int
+}
+
+// stepLayouts keeps the last layout of a diagram, since finding one takes a search.
+type stepLayouts struct {
+	d *steps.Diagram
+
+	mu    sync.Mutex
+	last  *stepLayout
+	asked layoutKey
+}
+
+type layoutKey struct {
+	width, label, tick, mark vg.Length
+	serif                    bool
+}
+
+func (s *stepLayouts) at(p *press, width vg.Length) *stepLayout {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if key := (layoutKey{vg.Length(int(width + 0.01)), p.LabelSize, p.TickSize, p.Mark, p.Serif}); s.last == nil || key != s.asked {
+		s.last, s.asked = layOutSteps(p, s.d, key.width), key
+	}
+	return s.last
+}
+
+func (b *stepsBody) height(p *press, width vg.Length) vg.Length { return b.at(p, width).height() }

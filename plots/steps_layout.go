@@ -1,0 +1,353 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/text"
+	"gonum.org/v1/plot/vg"
+
+	"fence/fencekit/steps"
+	"fence/internal/display"
+	"fence/internal/lists"
+)
+
+// stepLayout says where everything of a diagram stands. Its rows are pieces of one long strip: x goes on from row to row, and y is 0
+// on the first lane and negative below.
+type stepLayout struct {
+	d          *steps.Diagram
+	size, mark vg.Length // of type, and the radius of a dot
+	left, wide vg.Length // the room for the names of the lanes, and that for the steps of a row
+
+	names, notes []block // by lane
+	labels       []block // by step
+	arrowWords   []block // by message
+	stateWords   []block // by state
+	outcome      block
+	touching     [][]int // by step, the messages that it sends or receives
+
+	spots        []labelSpot // by step
+	starts       []int       // by row, its first step
+	x            []vg.Length // by step
+	y            []vg.Length // by lane
+	above, below vg.Length   // the room for the labels of the outer lanes
+	tags         []arrowTag
+}
+
+// block is lines of text with their size.
+type block struct {
+	lines []string
+	size  vg.Point
+}
+
+// labelSpot is where the label of a step stands: above (1) or below (-1) its dot, and to its left (-1), on it (0) or to its right (1).
+type labelSpot struct{ side, shift vg.Length }
+
+// layOutSteps tries ever smaller type and narrower labels to get by with few rows, and then ever more room until no two texts meet.
+func layOutSteps(p *press, d *steps.Diagram, width vg.Length) *stepLayout {
+	var base *stepLayout
+	rows := 0
+	for _, try := range []struct{ size, ems vg.Length }{{p.LabelSize, 8.5}, {p.TickSize, 8}, {p.TickSize, 6}} {
+		l := newStepLayout(p, d, width, try.size, try.ems)
+		if n := len(l.cut(1)); base == nil || n < rows {
+			base, rows = l, n
+		}
+	}
+	var best *stepLayout
+	least := 0
+	for more := range 3 {
+		for _, height := range []vg.Length{1, 1.3, 1.7} {
+			l := *base
+			l.spots, l.starts = slices.Clone(base.spots), base.cut(rows+more)
+			l.spread()
+			l.stack(height)
+			clashes := l.tidy()
+			if best == nil || clashes < least {
+				best, least = &l, clashes
+			}
+			if least == 0 {
+				return best
+			}
+		}
+	}
+	return best
+}
+
+func newStepLayout(p *press, d *steps.Diagram, width, size, ems vg.Length) *stepLayout {
+	l := &stepLayout{d: d, size: size, mark: p.Mark, touching: make([][]int, len(d.Steps))}
+	plain := p.style(size, p.Ink)
+	for _, lane := range d.Lanes {
+		name, note := blockOf(p.style(p.LabelSize, p.Ink), 8*size, lane.Name), blockOf(plain, 8*size, lane.Note)
+		l.names, l.notes = append(l.names, name), append(l.notes, note)
+		l.left = min(max(l.left, name.size.X+size, note.size.X+size), width/3)
+	}
+	l.wide = width - l.left
+	for i, s := range d.Steps {
+		style := plain
+		if i == d.Stressed {
+			style = p.bold(size, p.Ink)
+		}
+		l.labels = append(l.labels, blockOf(style, ems*size, s.Words...))
+	}
+	for i, m := range d.Messages {
+		l.arrowWords = append(l.arrowWords, blockOf(plain, 1.3*ems*size, onArrow(m)))
+		if l.touching[m.Sent] = append(l.touching[m.Sent], i); m.Received != steps.None {
+			l.touching[m.Received] = append(l.touching[m.Received], i)
+		}
+	}
+	l.stateWords = lists.Map(d.States, func(s steps.State) block { return blockOf(plain, l.wide, display.Cut(s.Words, 40)) })
+	l.outcome = blockOf(p.style(p.LabelSize, p.Ink), width, d.Outcome)
+	l.chooseSpots()
+	return l
+}
+
+// onArrow is what stands on the arrow of a message. One that reaches a process which is down needs no word for that.
+func onArrow(m steps.Message) string {
+	switch {
+	case m.Received != steps.None || m.Lost == "down":
+		return m.Words
+	case m.Lost == "":
+		return m.Words + " (in flight)"
+	}
+	return m.Words + " (lost)"
+}
+
+// blockOf breaks each of some texts into lines of a width, by preference after the colon that ends a reason.
+func blockOf(style text.Style, width vg.Length, texts ...string) (b block) {
+	const mostLines, longest = 8, 30
+	for _, whole := range texts {
+		parts := []string{whole}
+		if style.Width(literal(whole)) > width && width < 20*style.Font.Size {
+			parts = strings.SplitAfterN(whole, ": ", 2)
+		}
+		for _, part := range parts {
+			words := lists.Map(strings.Fields(part), func(w string) string { return literal(display.Cut(w, longest)) })
+			b.lines = append(b.lines, evenLines(style, width, words)...)
+		}
+	}
+	if len(b.lines) > mostLines {
+		b.lines = append(b.lines[:mostLines-1], "…")
+	}
+	for _, line := range b.lines {
+		b.size = vg.Point{X: max(b.size.X, style.Width(line)), Y: b.size.Y + leading*style.Font.Size}
+	}
+	return b
+}
+
+// leading is the distance between two lines of a label, in sizes of its type.
+const leading = 1.15
+
+// evenLines breaks words into as few lines of a width as can be, and those into about equal lengths.
+func evenLines(style text.Style, width vg.Length, words []string) []string {
+	widths, blank := lists.Map(words, style.Width), style.Width("i i")-style.Width("ii")
+	fill := func(width vg.Length) (lines []string) {
+		var used vg.Length
+		for i, w := range words {
+			if used += blank + widths[i]; lines == nil || used > width {
+				lines, used = append(lines, w), widths[i]
+			} else {
+				lines[len(lines)-1] += " " + w
+			}
+		}
+		return lines
+	}
+	lines := fill(width)
+	for len(lines) > 1 && width > style.Font.Size && len(fill(width-2)) == len(lines) {
+		width -= 2
+	}
+	return fill(width)
+}
+
+// laneOf returns the lane beside which the label of a step stands. What the network does is written above the first.
+func (l *stepLayout) laneOf(step int) int { return max(0, l.d.Steps[step].Lane) }
+
+// chooseSpots puts each label on the side of its lane that has fewer of its arrows, and out of their way.
+func (l *stepLayout) chooseSpots() {
+	last := make([]vg.Length, len(l.d.Lanes)) // by lane, the side of the label before
+	for i := range l.d.Steps {
+		lane, in, out := l.laneOf(i), map[vg.Length]int{}, map[vg.Length]int{}
+		for _, k := range l.touching[i] {
+			if m := l.d.Messages[k]; m.Sent == i {
+				out[sideOf(lane, m.To)] = 1
+			} else {
+				in[sideOf(lane, l.laneOf(m.Sent))] = 1
+			}
+		}
+		s := labelSpot{side: 1}
+		switch up, down := in[1]+out[1], in[-1]+out[-1]; {
+		case lane == 0:
+		case lane == len(l.d.Lanes)-1, down < up, down == up && last[lane] == 1:
+			s.side = -1
+		}
+		if s.shift = vg.Length(in[s.side] - out[s.side]); l.labels[i].lines != nil {
+			last[lane] = s.side
+		}
+		l.spots = append(l.spots, s)
+	}
+}
+
+// sideOf returns whether another lane is above (1) or below (-1) a lane.
+func sideOf(lane, other int) vg.Length {
+	if other < lane {
+		return 1
+	}
+	return -1
+}
+
+// reach returns how far the label of a step goes to the left and to the right of its dot.
+func (l *stepLayout) reach(step int) (left, right vg.Length) {
+	half := l.labels[step].size.X / 2
+	middle := l.spots[step].shift * (half + l.mark)
+	return half - middle, half + middle
+}
+
+// roomAfter returns the distance that the next dot of a lane must keep from a step, so that the word of a state fits between them.
+func (l *stepLayout) roomAfter(lane, step int) vg.Length {
+	for i, s := range l.d.States {
+		if s.Lane == lane && s.From == step {
+			return l.stateWords[i].size.X + 5*l.mark
+		}
+	}
+	return 4 * l.mark
+}
+
+// run is the least that an arrow goes forward.
+func (l *stepLayout) run() vg.Length { return 2 * l.size }
+
+// pack places some steps in one row as far left as they can stand, at least a gap apart, and returns the width that they need.
+// With a small gap, steps that have nothing to do with each other nearly share a column.
+func (l *stepLayout) pack(from, to int, gap vg.Length) (x []vg.Length, width vg.Length) {
+	free := make([]vg.Length, len(l.d.Lanes))     // by lane, where its next dot may stand
+	clear := make([][2]vg.Length, len(l.d.Lanes)) // and where its next label may begin, below and above
+	for lane := range free {
+		if free[lane] = l.size; from == 0 {
+			free[lane] = l.roomAfter(lane, steps.None)
+		}
+	}
+	for i := from; i < to; i++ {
+		lane, side := l.laneOf(i), lists.One[int](l.spots[i].side > 0)
+		left, right := l.reach(i)
+		at := free[lane]
+		if i > from {
+			at = max(at, x[i-from-1]+gap)
+		}
+		if l.labels[i].lines != nil {
+			at = max(at, clear[lane][side]+left)
+		}
+		for _, k := range l.touching[i] {
+			if sent := l.d.Messages[k].Sent; from <= sent && sent < i {
+				at = max(at, x[sent-from]+l.run())
+			} else if sent < from {
+				at = max(at, l.run())
+			}
+		}
+		if x, free[lane] = append(x, at), at+l.roomAfter(l.d.Steps[i].Lane, i); l.labels[i].lines != nil {
+			clear[lane][side] = at + right + 0.8*l.size
+		}
+		width = max(width, at+right, free[lane], at+1.5*l.run()*vg.Length(lists.One[int](l.sends(i))))
+	}
+	return x, width
+}
+
+func (l *stepLayout) sends(step int) bool {
+	return slices.ContainsFunc(l.touching[step], func(k int) bool { return l.d.Messages[k].Sent == step })
+}
+
+// cut returns the first step of each row. There are as many rows as asked for, or more if they do not fit. Rows are about equally full,
+// and end where few messages are in flight.
+func (l *stepLayout) cut(rows int) []int {
+	n := len(l.d.Steps)
+	needs := func(from, to int) vg.Length { _, width := l.pack(from, to, l.size/2); return width }
+	starts := []int{0}
+	for from := 0; from < n-1; from = starts[len(starts)-1] {
+		all := needs(from, n)
+		left := max(rows-len(starts)+1, int(all/l.wide)+1)
+		if left == 1 {
+			break
+		}
+		best, least := from+1, vg.Length(-1)
+		for to := from + 1; to < n; to++ {
+			width := needs(from, to)
+			if width > l.wide {
+				break
+			}
+			crossing := lists.Count(l.d.Messages, func(m steps.Message) bool { return m.Sent < to && to <= m.Received })
+			uneven := (width - all/vg.Length(left)) / l.wide
+			cost := vg.Length(crossing) + 40*uneven*uneven
+			if left <= 3 && needs(to, n) > vg.Length(left-1)*l.wide {
+				cost += 100
+			}
+			if least < 0 || cost < least {
+				best, least = to, cost
+			}
+		}
+		starts = append(starts, best)
+	}
+	return starts
+}
+
+// row returns the steps of a row.
+func (l *stepLayout) row(r int) (from, to int) {
+	if r+1 < len(l.starts) {
+		return l.starts[r], l.starts[r+1]
+	}
+	return l.starts[r], len(l.d.Steps)
+}
+
+// rowOf returns the row of a step.
+func (l *stepLayout) rowOf(step int) int {
+	return lists.Count(l.starts, func(first int) bool { return first <= step }) - 1
+}
+
+// spread gives the steps of each row the widest gap with which they fit.
+func (l *stepLayout) spread() {
+	l.x = nil
+	for r := range l.starts {
+		from, to := l.row(r)
+		fits, fails := l.size/2, 12*l.size
+		for fails-fits > 0.1 {
+			gap := (fits + fails) / 2
+			if _, width := l.pack(from, to, gap); width <= l.wide-l.size {
+				fits = gap
+			} else {
+				fails = gap
+			}
+		}
+		x, _ := l.pack(from, to, fits)
+		l.x = append(l.x, lists.Map(x, func(x vg.Length) vg.Length { return x + vg.Length(r)*l.wide })...)
+	}
+}
+
+// bar is half the height of a state.
+func (l *stepLayout) bar() vg.Length { return 0.65 * l.size }
+
+// stack sets the lanes apart by what their labels and the arrows between them need, times a factor.
+func (l *stepLayout) stack(factor vg.Length) {
+	tallest := func(lane int, side vg.Length) (h vg.Length) {
+		for i, label := range l.labels {
+			if l.laneOf(i) == lane && l.spots[i].side == side {
+				h = max(h, label.size.Y)
+			}
+		}
+		return h + l.bar()
+	}
+	lanes := len(l.d.Lanes)
+	usual := max(4, 9.5-0.75*vg.Length(lanes*len(l.starts))) * l.size // many lanes must be closer
+	if l.d.Messages == nil {
+		usual = 3 * l.size
+	}
+	l.y = []vg.Length{0}
+	for lane := 1; lane < lanes; lane++ {
+		down, up := tallest(lane-1, -1), tallest(lane, 1)
+		apart := max(usual, max(down, up)+2.6*l.size, down+up, l.notes[lane-1].size.Y+2*l.size)
+		l.y = append(l.y, l.y[lane-1]-factor*apart)
+	}
+	l.above, l.below = tallest(0, 1)+l.size, max(tallest(lanes-1, -1), l.notes[lanes-1].size.Y+l.size/2)+l.size/2
+}
+
+func (l *stepLayout) rowHeight() vg.Length { return l.above - l.y[len(l.y)-1] + l.below }
+
+func (l *stepLayout) height() vg.Length {
+	rows := vg.Length(len(l.starts))
+	return rows*l.rowHeight() + (rows-1)*l.size + l.outcome.size.Y + l.size/2
+}
