@@ -39,12 +39,14 @@ var layers = [][]string{
 		"fencekit/outfile", "fencekit/graph", "fencekit/clocksync/ntplog", "fencekit/txn/locktable", "fencekit/internal/sheet", "data"},
 	2: {"fencekit/lease", "fencekit/sim", "fencekit/sweep", "fencekit/audit", "fencekit/export", "fencekit/spans", "fencekit/protocol",
 		"fencekit/frame/arrowio", "fencekit/frame/parquetio", "fencekit/frame/internal/columnar",
-		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings", "fencekit/applog"},
+		"fencekit/frame/sqlio", "fencekit/frame/frametest", "fencekit/clocksync/gps", "fencekit/recordings", "fencekit/applog",
+		"fencekit/steps"},
 	3: {
 		"fencekit/clocksync", "fencekit/ordering", "fencekit/multicast", "fencekit/mutex", "fencekit/election",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
 		"fencekit/workflow", "fencekit/measure", "fencekit/scenario", "fencekit/renewal", "fencekit/clocksync/ownclock",
 		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload", "fencekit/locks",
+		"fencekit/lesson",
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
@@ -97,7 +99,7 @@ var engine = []string{
 	"fencekit/dist", "fencekit/clock", "fencekit/trace", "fencekit/lease", "fencekit/interval", "fencekit/sweep", "fencekit/audit",
 	"fencekit/sim", "fencekit/logical", "fencekit/export", "fencekit/spans", "fencekit/scenario", "fencekit/protocol", "fencekit/mutex",
 	"fencekit/ordering", "fencekit/multicast", "fencekit/election", "fencekit/graph", "fencekit/snapshot", "fencekit/termination",
-	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks",
+	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks", "fencekit/steps", "fencekit/lesson",
 	"fencekit/clocksync", "fencekit/clocksync/gps", "fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history",
 }
 

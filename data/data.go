@@ -51,3 +51,8 @@ var Live embed.FS
 //
 //go:embed exam-13-5.yaml
 var Exam []byte
+
+// Lessons has a file lessons/FAMILY/ALGORITHM.yaml for each algorithm, as package lesson reads it.
+//
+//go:embed lessons
+var Lessons embed.FS

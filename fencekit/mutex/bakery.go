@@ -5,8 +5,7 @@ import (
 	"fence/fencekit/sim"
 )
 
-// bakery is Lamport's bakery: a process takes a number above all that it sees, and waits for those with smaller ones. Process i
-// has the register i, in which its number stands, and n+i, which is 1 while it chooses.
+// bakery is Lamport's bakery: a process takes a number above all that it sees, and waits for those with smaller ones.
 type bakery struct {
 	careless bool // the twin's fault: nobody sees who is choosing
 	n, self  int
@@ -30,10 +29,15 @@ const (
 	compares             // it has read the number of another
 )
 
+func number(of int) register   { return register{Of: sim.NodeID(of)} }
+func choosing(of int) register { return register{Of: sim.NodeID(of), Choosing: true} }
+
 func withMemory(careless bool) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		nodes, err := clients(func(s protocol.Setting, i int) Algorithm { return &bakery{careless: careless, n: s.N, self: i} })(s)
-		return append(nodes, sim.Node{Name: "M", New: func() sim.Process { return &memory{registers: make([]uint64, 2*s.N)} }}), err
+		return append(nodes, sim.Node{Name: "M", New: func() sim.Process {
+			return &memory{numbers: make([]uint64, s.N), choosing: make([]uint64, s.N)}
+		}}), err
 	}
 }
 
@@ -42,19 +46,19 @@ func (b *bakery) Ask(env *sim.Env, _ *Client) {
 		return
 	}
 	b.own = stamp{0, sim.NodeID(b.self)}
-	b.set(env, begins, b.n+b.self, 1)
+	b.set(env, begins, choosing(b.self), 1)
 }
 
-func (b *bakery) Leave(env *sim.Env, _ *Client) { b.set(env, leaves, b.self, 0) }
+func (b *bakery) Leave(env *sim.Env, _ *Client) { b.set(env, leaves, number(b.self), 0) }
 
-func (b *bakery) set(env *sim.Env, doing step, register int, to uint64) {
+func (b *bakery) set(env *sim.Env, doing step, r register, to uint64) {
 	b.doing = doing
-	env.Send(sim.NodeID(b.n), write{register, to})
+	env.Send(sim.NodeID(b.n), write{r, to})
 }
 
-func (b *bakery) get(env *sim.Env, doing step, register int) {
+func (b *bakery) get(env *sim.Env, doing step, r register) {
 	b.doing = doing
-	env.Send(sim.NodeID(b.n), read{register})
+	env.Send(sim.NodeID(b.n), read{r})
 }
 
 func (b *bakery) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
@@ -71,20 +75,27 @@ func (b *bakery) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 		b.own.Time = max(b.own.Time, got)
 		b.look(env, c, chooses)
 	case takes:
-		b.set(env, chosen, b.n+b.self, 0)
+		b.set(env, chosen, choosing(b.self), 0)
 	case chosen:
 		b.looks = -1
 		b.look(env, c, compares)
 	case lets:
 		if got == 1 {
-			env.Send(sim.NodeID(b.n), await{b.n + b.looks, got})
+			env.Say("waits until %v has chosen", sim.NodeID(b.looks))
+			env.Send(sim.NodeID(b.n), await{choosing(b.looks), got})
 			return
 		}
-		b.get(env, compares, b.looks)
+		b.get(env, compares, number(b.looks))
 	case compares:
-		if got > 0 && (stamp{got, sim.NodeID(b.looks)}).before(b.own) {
-			env.Send(sim.NodeID(b.n), await{b.looks, got})
+		switch other := (stamp{got, sim.NodeID(b.looks)}); {
+		case got == 0:
+			env.Say("%v has no number", other.Of)
+		case other.before(b.own):
+			b.own.compare(env, other, "waits for", other.Of)
+			env.Send(sim.NodeID(b.n), await{number(b.looks), got})
 			return
+		default:
+			b.own.compare(env, other, "goes before", other.Of)
 		}
 		b.look(env, c, compares)
 	}
@@ -97,14 +108,15 @@ func (b *bakery) look(env *sim.Env, c *Client, doing step) {
 	}
 	switch {
 	case b.looks < b.n && doing == chooses:
-		b.get(env, chooses, b.looks)
+		b.get(env, chooses, number(b.looks))
 	case b.looks < b.n && b.careless:
-		b.get(env, compares, b.looks)
+		b.get(env, compares, number(b.looks))
 	case b.looks < b.n:
-		b.get(env, lets, b.n+b.looks)
+		b.get(env, lets, choosing(b.looks))
 	case doing == chooses:
 		b.own.Time++
-		b.set(env, takes, b.self, b.own.Time)
+		env.Say("takes max + 1 = %d", b.own.Time)
+		b.set(env, takes, number(b.self), b.own.Time)
 	default:
 		c.Enter(env)
 	}

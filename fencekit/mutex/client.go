@@ -59,7 +59,8 @@ type Client struct {
 // told says that its sender has asked for the section.
 type told struct{ Time uint64 }
 
-func (told) Type() string { return "told" }
+func (told) Type() string  { return "told" }
+func (told) Words() string { return "I have asked" }
 
 // clients returns the nodes of an algorithm without servers.
 func clients(by func(s protocol.Setting, i int) Algorithm) func(protocol.Setting) ([]sim.Node, error) {
@@ -72,14 +73,21 @@ func clients(by func(s protocol.Setting, i int) Algorithm) func(protocol.Setting
 			return nil, err
 		}
 		return protocol.Nodes(s.N, func(i int) sim.Process {
-			return &Client{by: by(s, i), entries: entriesOf(s, i), work: s.Duration("work"), think: think,
-				tells: i < s.Int("tellers"), neighbour: sim.NodeID((i + 1) % s.N)}
+			c := &Client{by: by(s, i), entries: entriesOf(s, i), work: s.Duration("work"), think: think,
+				tells: i < s.Int("tellers"), neighbour: sim.NodeID((i + 1) % s.N), clock: uint64(s.Lesson.IntOf(i, "clock"))}
+			if s.Lesson != nil {
+				return &pupil{Client: c}
+			}
+			return c
 		}), nil
 	}
 }
 
 // entriesOf returns how often a process enters. Without load P1 alone does, so that nobody competes.
 func entriesOf(s protocol.Setting, i int) int {
+	if s.Lesson != nil {
+		return len(s.Lesson.Acts(protocol.Name(i), "asks"))
+	}
 	if s.Float("load") == 0 && i > 0 {
 		return 0
 	}
@@ -103,10 +111,32 @@ func thinking(s protocol.Setting) (dist.Dist, error) {
 }
 
 func (c *Client) Start(env *sim.Env) {
+	c.begin(env)
+	c.rest(env)
+}
+
+func (c *Client) begin(env *sim.Env) {
 	if by, has := c.by.(starter); has {
 		by.Start(env, c)
 	}
-	c.rest(env)
+}
+
+func (c *Client) ask(env *sim.Env) {
+	c.entries--
+	c.clock++
+	env.Record(trace.KindRequest, trace.S("span", section))
+	env.Say("asks")
+	if c.tells {
+		env.Send(c.neighbour, told{c.clock})
+	}
+	c.by.Ask(env, c)
+}
+
+func (c *Client) leave(env *sim.Env) {
+	env.End(section)
+	env.Say("leaves")
+	env.Show("")
+	c.by.Leave(env, c)
 }
 
 // rest lets some time pass until the next request.
@@ -119,16 +149,9 @@ func (c *Client) rest(env *sim.Env) {
 func (c *Client) Timeout(env *sim.Env, timer string) {
 	switch timer {
 	case "ask":
-		c.entries--
-		c.clock++
-		env.Record(trace.KindRequest, trace.S("span", section))
-		if c.tells {
-			env.Send(c.neighbour, told{c.clock})
-		}
-		c.by.Ask(env, c)
+		c.ask(env)
 	case "leave":
-		env.End(section)
-		c.by.Leave(env, c)
+		c.leave(env)
 		c.rest(env)
 	default:
 		refusal.Timed[timed](c.by, timer, "*sim.Env, *mutex.Client, string").Timeout(env, c, timer)
@@ -147,12 +170,15 @@ func (c *Client) Left() int { return c.entries }
 // Enter lets the process into the section.
 func (c *Client) Enter(env *sim.Env) {
 	env.Begin(section)
+	env.Say("enters")
+	env.Show("inside")
 	env.SetTimer("leave", c.work)
 }
 
 func (c *Client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	if m, ok := m.(told); ok {
 		c.Hear(m.Time)
+		env.Say("knows that %v asked", from)
 		return
 	}
 	c.by.Receive(env, c, from, m)
@@ -165,3 +191,16 @@ type stamp struct {
 }
 
 func (s stamp) before(o stamp) bool { return s.Time < o.Time || s.Time == o.Time && s.Of < o.Of }
+
+// compare says how a stamp compares with another, and what follows from that: "8 < 12: defers P3".
+func (s stamp) compare(env *sim.Env, o stamp, then string, whom sim.NodeID) {
+	sign := ">"
+	if s.before(o) {
+		sign = "<"
+	}
+	if s.Time == o.Time {
+		env.Say("%d = %d, %v %s %v: %s %v", s.Time, o.Time, s.Of, sign, o.Of, then, whom)
+		return
+	}
+	env.Say("%d %s %d: %s %v", s.Time, sign, o.Time, then, whom)
+}

@@ -70,7 +70,8 @@ var Family = protocol.Family{
 		{Name: entryDelay, Meaning: "from the request to the entry where nobody competes, in the time of a message; the formula is for a constant delay and load 0", Of: inMessages(func(d delays) mean { return d.alone })},
 		{Name: handover, Meaning: "from one leaving to the next entering where one waits, in the time of a message; the formula is for a constant delay and load 1", Of: inMessages(func(d delays) mean { return d.handover })},
 	},
-	Checked: []map[string]string{{"load": "0.5"}},
+	Teaching: teaching,
+	Checked:  []map[string]string{{"load": "0.5"}},
 	Knobs: []protocol.Knob{
 		{Name: "load", Default: "1.0", Meaning: "how much of the time the section is wanted, up to 1: all ask again at once; at 0 P1 alone asks"},
 		{Name: "work", Default: "1ms", Meaning: "how long a process stays in the section"},

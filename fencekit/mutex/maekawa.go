@@ -1,10 +1,12 @@
 package mutex
 
 import (
+	"fmt"
 	"slices"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 // The messages between a process and the members of its quorum. Each has the request that it is about.
@@ -23,6 +25,9 @@ func (failed) Type() string     { return "failed" }
 func (inquire) Type() string    { return "inquire" }
 func (relinquish) Type() string { return "relinquish" }
 func (free) Type() string       { return "release" }
+
+func (m ask) Words() string  { return fmt.Sprint("request ", m.Request.Time) }
+func (locked) Words() string { return "vote" }
 
 // quorum returns whom a process asks, itself included: the row and the column of a square in which the processes stand. Any two
 // quorums have a member in common, also where the last row is not full.
@@ -75,6 +80,7 @@ func withQuorum(naive bool) func(protocol.Setting, int) Algorithm {
 
 func (v *voter) Ask(env *sim.Env, c *Client) {
 	v.own, v.votes = stamp{c.clock, env.Self()}, make([]vote, len(v.quorum))
+	env.Say("needs %v", v.quorum)
 	v.tell(env, ask{v.own})
 }
 
@@ -118,7 +124,13 @@ func (v *voter) hear(env *sim.Env, c *Client, from sim.NodeID, about stamp, is v
 		return
 	}
 	v.votes[slices.Index(v.quorum, from)] = is
-	if !slices.ContainsFunc(v.votes, func(x vote) bool { return x != yes }) {
+	votes := lists.Count(v.votes, func(x vote) bool { return x == yes })
+	if is == no {
+		env.Say("cannot enter first")
+	} else if from != env.Self() || votes == len(v.votes) {
+		env.Say("%d of %d votes", votes, len(v.votes))
+	}
+	if votes == len(v.votes) {
 		c.Enter(env)
 		return
 	}
@@ -132,6 +144,7 @@ func (v *voter) yield(env *sim.Env) {
 	}
 	for _, to := range v.pending {
 		v.votes[slices.Index(v.quorum, to)] = no
+		env.Say("gives the vote of %v back", to)
 		env.Send(to, relinquish{v.own})
 	}
 	v.pending = v.pending[:0]
@@ -144,12 +157,19 @@ func (m *member) asked(env *sim.Env, r stamp, naive bool) {
 	case m.votedFor == stamp{}:
 		m.next(env)
 	case naive:
-	case m.votedFor.before(r) || m.waiting[0] != r:
+		env.Say("has voted for %v: %v waits", m.votedFor.Of, r.Of)
+	case m.votedFor.before(r):
+		m.votedFor.compare(env, r, "refuses", r.Of)
+		env.Send(r.Of, failed{r})
+	case m.waiting[0] != r:
+		m.waiting[0].compare(env, r, "refuses", r.Of)
 		env.Send(r.Of, failed{r})
 	case m.inquired: // the one that had come before all others does not any more
+		r.compare(env, m.waiting[1], "refuses", m.waiting[1].Of)
 		env.Send(m.waiting[1].Of, failed{m.waiting[1]})
 	default:
 		m.inquired = true
+		r.compare(env, m.votedFor, "wants its vote back from", m.votedFor.Of)
 		env.Send(m.votedFor.Of, inquire{m.votedFor})
 	}
 }
@@ -167,9 +187,11 @@ func (m *member) waits(r stamp) {
 func (m *member) next(env *sim.Env) {
 	m.votedFor, m.inquired = stamp{}, false
 	if len(m.waiting) == 0 {
+		env.Say("its vote is free")
 		return
 	}
 	m.votedFor = m.waiting[0]
 	m.waiting = slices.Delete(m.waiting, 0, 1)
+	env.Say("votes for %v", m.votedFor.Of)
 	env.Send(m.votedFor.Of, locked{m.votedFor})
 }

@@ -1,6 +1,10 @@
 package mutex
 
-import "fence/fencekit/sim"
+import (
+	"fmt"
+
+	"fence/fencekit/sim"
+)
 
 // request asks for permission to enter, and reply gives it.
 type (
@@ -10,6 +14,8 @@ type (
 
 func (request) Type() string { return "request" }
 func (reply) Type() string   { return "reply" }
+
+func (m request) Words() string { return fmt.Sprint("request ", m.Time) }
 
 // permission is Ricart and Agrawala's algorithm: a process enters when all others have replied, and replies at once unless its
 // own request comes first.
@@ -36,14 +42,25 @@ func (p *permission) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Mes
 	switch m := m.(type) {
 	case request:
 		c.Hear(m.Time)
-		if p.wants && p.isBefore(stamp{m.Time, from}) {
+		other := stamp{m.Time, from}
+		switch {
+		case !p.wants:
+			env.Say("not asking: replies")
+		case p.isBefore(other):
+			p.own.compare(env, other, "defers", from)
 			p.deferred = append(p.deferred, from)
 			return
+		case p.generous && p.own.Time == other.Time:
+			env.Say("%d = %d, no tie-break: replies", p.own.Time, other.Time)
+		default:
+			p.own.compare(env, other, "replies to", from)
 		}
 		p.reply(env, c, from)
 	case reply:
 		c.Hear(m.Time)
-		if p.missing--; p.missing == 0 {
+		p.missing--
+		env.Say("%d of %d replies", env.Nodes()-1-p.missing, env.Nodes()-1)
+		if p.missing == 0 {
 			c.Enter(env)
 		}
 	}
@@ -63,7 +80,9 @@ func (p *permission) reply(env *sim.Env, c *Client, to sim.NodeID) {
 }
 
 func (p *permission) Leave(env *sim.Env, c *Client) {
-	p.wants = false
+	if p.wants = false; len(p.deferred) > 0 {
+		env.Say("replies to %v", p.deferred)
+	}
 	for _, to := range p.deferred {
 		p.reply(env, c, to)
 	}

@@ -70,6 +70,7 @@ func longestDelay(s protocol.Setting) (time.Duration, error) {
 
 func (r *ring) Start(env *sim.Env, c *Client) {
 	if env.Self() == 0 {
+		env.Say("has the token first")
 		r.pass(env, c)
 	}
 }
@@ -82,6 +83,7 @@ func (r *ring) pass(env *sim.Env, c *Client) {
 	r.token.Left = slices.Clone(r.token.Left) // a message is not changed once it is sent
 	r.token.Left[env.Self()] = left
 	if env.Self() == 0 && r.token.isDone() {
+		env.Say("nobody will ask: the run ends")
 		return
 	}
 	env.Send((env.Self()+1)%sim.NodeID(env.Nodes()), r.token)
@@ -98,6 +100,7 @@ func (r *ring) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 		env.StopTimer("regenerate")
 	}
 	if !r.wants {
+		env.Say("not asking")
 		r.pass(env, c)
 		return
 	}
@@ -108,7 +111,10 @@ func (r *ring) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 func (r *ring) Leave(env *sim.Env, c *Client) { r.pass(env, c) }
 
 // Timeout makes a new token in place of one that did not come back.
-func (r *ring) Timeout(env *sim.Env, c *Client, _ string) { r.pass(env, c) }
+func (r *ring) Timeout(env *sim.Env, c *Client, _ string) {
+	env.Say("no token for %v: makes a new one", r.patience)
+	r.pass(env, c)
+}
 
 // regeneratesInVain finds a ring whose new tokens are all lost at a process that is down.
 func regeneratesInVain(l *trace.Log, since int) string {

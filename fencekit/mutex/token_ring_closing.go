@@ -47,6 +47,7 @@ func closing(s protocol.Setting) ([]sim.Node, error) {
 func (r *closingRing) Start(env *sim.Env, c *Client) {
 	env.SetTimer("round", time.Duration(env.Self()+1)*r.round)
 	if env.Self() == 0 && env.Restarts() == 0 {
+		env.Say("has the token first")
 		r.pass(env, c)
 	}
 }
@@ -69,6 +70,7 @@ func (r *closingRing) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Me
 	}
 	env.Send(from, receipt{})
 	if r.over && t.isDone() { // the news has been round
+		env.Say("nobody will ask: the run ends")
 		return
 	}
 	r.token = t
@@ -78,6 +80,7 @@ func (r *closingRing) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Me
 func (r *closingRing) take(env *sim.Env, c *Client) {
 	r.seen, r.idle = time.Duration(env.Elapsed()), false
 	if !r.wants {
+		env.Say("not asking")
 		r.pass(env, c)
 		return
 	}
@@ -113,6 +116,7 @@ func (r *closingRing) after(env *sim.Env, id sim.NodeID) sim.NodeID {
 func (r *closingRing) Timeout(env *sim.Env, c *Client, timer string) {
 	if timer == "ack" {
 		env.Note("hears nothing from " + env.Name(r.next) + " and closes the ring around it")
+		env.Say("no ack for %v: skips %v", r.answer, r.next)
 		r.next, r.unanswered = r.after(env, r.next), 0
 		r.pass(env, c)
 		return
@@ -120,6 +124,7 @@ func (r *closingRing) Timeout(env *sim.Env, c *Client, timer string) {
 	env.SetTimer("round", time.Duration(env.Nodes())*r.round)
 	if !r.idle && time.Duration(env.Elapsed())-r.seen >= r.round {
 		env.Note("has not seen the token for a round and makes a new one")
+		env.Say("no token for a round: makes a new one")
 		r.take(env, c)
 	}
 }

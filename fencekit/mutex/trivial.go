@@ -16,7 +16,11 @@ func (t trivial) Leave(*sim.Env, *Client)                            {}
 func (t trivial) Receive(*sim.Env, *Client, sim.NodeID, sim.Message) {}
 
 func (t trivial) Ask(env *sim.Env, c *Client) {
-	if !t.blocks {
-		c.Enter(env)
+	if t.blocks {
+		env.Say("nobody ever lets it in")
+		env.Show("waiting")
+		return
 	}
+	env.Say("consults nobody")
+	c.Enter(env)
 }

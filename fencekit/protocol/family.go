@@ -59,6 +59,8 @@ type Family struct {
 	Checked []map[string]string
 	// Question is what its chart of costs answers. It may be left out.
 	Question Question
+	// Teaching says how lessons of the family are written and told; nil is a family whose lessons have only knobs and messages.
+	Teaching *Teaching
 }
 
 // Algorithm is one way to solve the problem.

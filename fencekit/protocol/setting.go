@@ -33,6 +33,8 @@ type Setting struct {
 	N     int // processes, without servers that an algorithm adds
 	Seed  uint64
 	Knobs map[string]string // those left out have their defaults
+	// Lesson is what a lesson gives, or nil. Its steps take the place of the family's workload.
+	Lesson *Instance `json:",omitempty"`
 }
 
 // With returns the setting with another value of a knob.
@@ -119,6 +121,9 @@ func (k Knob) kind() kind {
 	return text
 }
 
+// Check returns an error if a text is no value of the knob.
+func (k Knob) Check(value string) error { return k.kind().check(value) }
+
 // check returns an error if a text is no value of the kind.
 func (k kind) check(value string) error {
 	switch k {
@@ -180,7 +185,7 @@ func (f *Family) settle(a *Algorithm, s Setting) (Setting, error) {
 		if !given {
 			value = cmp.Or(a.Preset[k.Name], defaults[k.Name], k.Default)
 		}
-		if err := k.kind().check(value); err != nil {
+		if err := k.Check(value); err != nil {
 			errs = append(errs, pkg.Errorf("%s: %s = %q: %w", f.Name, k.Name, value, err))
 		}
 		settled[k.Name] = value

@@ -62,6 +62,9 @@ func explain(text string, err error) error {
 	if at := strings.Index("\n"+text, "\n```"); at >= 0 {
 		return fmt.Errorf("line %d: ``` is Markdown; keep only the YAML between such lines", line(at))
 	}
+	if strings.Contains(said, "mapping values are not allowed") {
+		said += "; a text with a colon in it must stand in quotes, and keys of one level must be indented alike"
+	}
 	if !strings.HasPrefix(said, "line ") {
 		said = "is not YAML: " + said
 	}

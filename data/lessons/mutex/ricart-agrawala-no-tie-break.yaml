@@ -1,0 +1,8 @@
+algorithm: mutex/ricart-agrawala-no-tie-break
+title: Two requests have the same timestamp. Without a tie-break each lets the other pass.
+processes: [P1, P2]
+steps:
+  - P1 asks at 8
+  - P2 asks at 8
+  - stop after P1 enters
+expect: {violates: mutual exclusion}

@@ -1,0 +1,180 @@
+package lesson
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/steps"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// Solution is a lesson that has run. All its texts have the lesson's names.
+type Solution struct {
+	// Diagram has the steps, and the title: the lesson's if all went as expected, else the outcome.
+	Diagram *steps.Diagram
+	// Log is that of the run, with the family's names for the processes and without their words.
+	Log *trace.Log
+	// About names the algorithm and its source, and Given is the instance, a part each.
+	About string
+	Given []string
+	// Outcome is what the run came to, Rules the verdicts on it, and Cost its messages beside their formula.
+	Outcome []protocol.Fact
+	Rules   []Verdict
+	Cost    string
+	// Unexpected is what went otherwise than the lesson expects, a sentence each.
+	Unexpected []string
+	// Remarks say what else a reader should know, such as that the run does not end.
+	Remarks []string
+
+	// Exercise is the question: only the steps that the file gives. Its title is what is asked.
+	Exercise *steps.Diagram
+}
+
+// Verdict is that of a rule.
+type Verdict struct {
+	audit.Verdict
+	Step     int  // at which it is violated, or steps.None
+	Promised bool // the algorithm claims to keep it
+}
+
+// Run runs the lesson. A step that cannot happen is an error, with its line and the reason.
+func (l *Lesson) Run(ctx context.Context) (*Solution, error) {
+	s, err := l.stage()
+	if err != nil {
+		return nil, l.named(err)
+	}
+	result, err := protocol.RunConfig(ctx, s.config)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err != nil {
+		return nil, l.named(s.retold(err))
+	}
+	solution, err := s.solve(result)
+	if err != nil {
+		return nil, l.named(err)
+	}
+	return solution, nil
+}
+
+func (s *stage) solve(result *sim.Result) (*Solution, error) {
+	f, explained := s.family, result.Log
+	_, setting, err := f.Logged(explained.Header)
+	if err != nil {
+		return nil, err
+	}
+	if setting.Lesson = s.in; f.Retell != nil {
+		f.Retell(explained, setting)
+	}
+	out := &Solution{About: about(f, s.algorithm), Given: s.givenParts(), Diagram: s.diagram(explained), Exercise: s.exercise()}
+	if s.teaching.Outcome != nil {
+		for _, fact := range s.teaching.Outcome(explained, s.in) {
+			fact.Name, fact.Value = s.told(fact.Name), cmp.Or(s.told(fact.Value), none)
+			out.Outcome = append(out.Outcome, fact)
+		}
+	}
+	var places []int
+	out.Log, places = withoutWords(explained)
+	for _, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
+		v.Sentence = s.told(v.Sentence)
+		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)
+		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram, places), promised})
+	}
+	out.Cost = s.cost(out, setting)
+	if out.Unexpected, err = s.compare(out); err != nil {
+		return nil, err
+	}
+	out.Outcome = lists.Where(out.Outcome, func(f protocol.Fact) bool { return !f.Minor })
+	stops := slices.ContainsFunc(s.in.Cues, func(c sim.Cue) bool { return strings.HasPrefix(c.Text, "stop") })
+	if _, limited := s.in.Knobs["until"]; result.Verdict.Outcome != audit.OK && !stops && !limited {
+		out.Remarks = append(out.Remarks, "The run does not come to an end: "+s.told(result.Verdict.Sentence)+".")
+	}
+	s.finish(out)
+	return out, nil
+}
+
+// none is the value of a fact that has none.
+const none = "none"
+
+func about(f *protocol.Family, a *protocol.Algorithm) string {
+	if a.Twin {
+		return fmt.Sprintf("%s/%s, broken on purpose: %s", f.Name, a.Name, a.Source)
+	}
+	return fmt.Sprintf("%s/%s: %s", f.Name, a.Name, a.Source)
+}
+
+// withoutWords returns a log as it would be if nobody had asked for words, and the place that each of its events had.
+func withoutWords(explained *trace.Log) (plain *trace.Log, places []int) {
+	plain = &trace.Log{Header: explained.Header}
+	for i, e := range explained.Events {
+		if e.Kind != trace.KindSay {
+			e.Seq = len(plain.Events)
+			plain.Events, places = append(plain.Events, e), append(places, i)
+		}
+	}
+	return plain, places
+}
+
+// stepOf returns the step of the last event that shows a violation.
+func stepOf(v audit.Verdict, d *steps.Diagram, places []int) int {
+	if v.Outcome != audit.Violated || len(v.Witness) == 0 {
+		return steps.None
+	}
+	return d.StepOf(places[slices.Max(v.Witness)])
+}
+
+// violated returns the rules that are violated, first those that the lesson expects to be.
+func (s *stage) violated(out *Solution) []Verdict {
+	all := lists.Where(out.Rules, func(v Verdict) bool { return v.Outcome == audit.Violated })
+	expected := func(v Verdict) int { return lists.One[int](slices.Contains(s.violations(), v.Property)) }
+	slices.SortStableFunc(all, func(a, b Verdict) int { return expected(b) - expected(a) })
+	return all
+}
+
+// finish gives the diagram its title, its outcome and its stressed step.
+func (s *stage) finish(out *Solution) {
+	d := out.Diagram
+	sentences := lists.Map(out.Outcome, func(f protocol.Fact) string { return lists.Capital(f.Name) + ": " + f.Value + "." })
+	if violated := s.violated(out); violated != nil {
+		d.Stressed = violated[0].Step
+		rules := lists.Map(violated, func(v Verdict) string { return "“" + v.Property + "”" })
+		sentences = append(sentences, "Violates "+lists.Said(rules, "and")+".")
+	}
+	d.Outcome = strings.Join(sentences, " ")
+	if d.Title = s.title.value; d.Title == "" || out.Unexpected != nil {
+		d.Title = strings.TrimSpace(s.family.Name + "/" + s.algorithm.Name + ". " + d.Outcome)
+	}
+	if s.stress.value != "" {
+		if at := s.stressed(d); at != steps.None {
+			d.Stressed = at
+		} else {
+			out.Remarks = append(out.Remarks, fmt.Sprintf("No step says %q, which line %d stresses.", s.stress.value, s.stress.line))
+		}
+	}
+	if len(d.Steps) > mostSteps {
+		out.Remarks = append(out.Remarks, fmt.Sprintf("These are the first %d of %d steps; the outcome is that of all.",
+			mostSteps, len(d.Steps)))
+		d.Cut(mostSteps)
+	}
+}
+
+// stressed returns the first step that has the words of the key stress, which may begin with who takes it.
+func (s *stage) stressed(d *steps.Diagram) int {
+	who, words, _ := strings.Cut(s.spelled(s.stress.value), " ")
+	if !slices.Contains(s.own, who) {
+		who, words = "", s.stress.value
+	}
+	for i, step := range d.Steps {
+		if (who == "" || d.Who(i) == who) && lists.HasWords(strings.Join(step.Words, "; "), words) {
+			return i
+		}
+	}
+	return steps.None
+}

@@ -1,0 +1,124 @@
+package lesson
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/steps"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// diagram returns the steps of a run, with the lesson's names and lanes.
+func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
+	l := *explained
+	l.Header.Actors = s.lanes(explained)
+	d := steps.Of(&l)
+	for i := range d.Lanes {
+		d.Lanes[i] = s.lane(d.Lanes[i].Name)
+	}
+	for i := range d.Steps {
+		d.Steps[i].Words = lists.Map(d.Steps[i].Words, s.told)
+	}
+	for i := range d.Messages {
+		d.Messages[i].Words = s.told(d.Messages[i].Words)
+	}
+	for i := range d.States {
+		d.States[i].Words = s.told(d.States[i].Words)
+	}
+	return d
+}
+
+// lanes returns the nodes from top to bottom: the processes as they are listed, and the servers that take part. These stand in the
+// middle, where their arrows cross the fewest lanes.
+func (s *stage) lanes(l *trace.Log) []string {
+	servers := lists.Where(s.usual[len(s.in.Names):], func(name string) bool {
+		return l == nil || slices.ContainsFunc(l.Events, func(e trace.Event) bool {
+			return e.Actor == name && e.First("turn") != "start" || e.First("to") == name
+		})
+	})
+	return slices.Insert(lists.Map(s.in.Listed, protocol.Name), (len(s.in.Listed)+1)/2, servers...)
+}
+
+// lane returns the lane of a node, with the starting state that the lesson gives it.
+func (s *stage) lane(node string) steps.Lane {
+	lane := steps.Lane{Name: s.told(node)}
+	for _, p := range slices.Concat(s.processes, s.servers) {
+		if proper(p.name) == lane.Name {
+			lane.Note = strings.Join(lists.Map(p.state, func(e entry) string { return e.key + " " + e.value }), ", ")
+		}
+	}
+	return lane
+}
+
+// givenParts tells the instance.
+func (s *stage) givenParts() []string {
+	parts := []string{strings.Join(lists.Map(s.lanes(nil), func(node string) string {
+		lane := s.lane(node)
+		if lane.Note == "" {
+			return lane.Name
+		}
+		return lane.Name + " (" + lane.Note + ")"
+	}), ", ")}
+	for _, e := range slices.Concat(s.given, s.knobs) {
+		parts = append(parts, e.key+": "+e.value)
+	}
+	return parts
+}
+
+// exercise returns what the file gives, as steps without their consequences.
+func (s *stage) exercise() *steps.Diagram {
+	lanes := s.lanes(nil)
+	d := &steps.Diagram{Lanes: lists.Map(lanes, s.lane), Stressed: steps.None,
+		Title:   cmp.Or(s.question.value, s.teaching.Question, "What happens?"),
+		Outcome: strings.Join(slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts()[1:]), "; ") + "."}
+	for _, e := range s.steps {
+		cue, _ := s.cue(e) // it was read before
+		words := strings.TrimPrefix(s.told(cue.Text), s.told(cue.Node)+" ")
+		d.Steps = append(d.Steps, steps.Step{Lane: slices.Index(lanes, cue.Node), Words: []string{words}})
+	}
+	return d
+}
+
+// cost counts the messages that are drawn, and sets the family's measure beside its formula.
+func (s *stage) cost(out *Solution, setting protocol.Setting) string {
+	text := counted(out.Diagram.Messages)
+	measures := s.family.Measures
+	at := slices.IndexFunc(measures, func(m protocol.Measure) bool { return m.Name == s.teaching.Cost })
+	if at < 0 || !protocol.Ended(out.Log) || math.IsNaN(measures[at].Of(out.Log)) {
+		return text
+	}
+	short := func(x float64) string { return strconv.FormatFloat(math.Round(100*x)/100, 'f', -1, 64) }
+	text += fmt.Sprintf(" %s: %s", lists.Capital(strings.ReplaceAll(s.teaching.Cost, "_", " ")), short(measures[at].Of(out.Log)))
+	if formula := s.algorithm.Formulas[s.teaching.Cost]; formula != nil && !math.IsNaN(formula(setting)) {
+		written := s.family.FormulaText(s.algorithm, s.teaching.Cost, setting)
+		if value := short(formula(setting)); written == "" || written == value {
+			text += "; the formula gives " + value
+		} else {
+			text += "; the formula is " + written + " = " + value
+		}
+	}
+	return strings.TrimSpace(text) + "."
+}
+
+// counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if there is one.
+func counted(messages []steps.Message) string {
+	var counts []string
+	for _, kind := range lists.Distinct(lists.Map(messages, func(m steps.Message) string { return m.Type })) {
+		of := lists.Where(messages, func(m steps.Message) bool { return m.Type == kind })
+		first := lists.Distinct(lists.Map(of, func(m steps.Message) string { return word.FindString(m.Words) }))
+		if len(first) == 1 && first[0] != "" && !strings.ContainsAny(first[0], "0123456789") {
+			kind = first[0]
+		}
+		counts = append(counts, fmt.Sprintf("%d %s", len(of), kind))
+	}
+	if counts == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s shown: %s.", lists.Several(len(messages), "message"), strings.Join(counts, ", "))
+}

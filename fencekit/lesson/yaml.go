@@ -1,0 +1,93 @@
+package lesson
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// pair is a key of a mapping with its value.
+type pair struct {
+	key   string
+	line  int
+	value *yaml.Node
+}
+
+func isEmpty(n *yaml.Node) bool { return n.Tag == "!!null" }
+
+// pairs returns the keys of a mapping, which may be empty.
+func pairs(n *yaml.Node, of string) (all []pair, err error) {
+	if isEmpty(n) {
+		return nil, nil
+	}
+	if n.Kind != yaml.MappingNode {
+		return nil, fmt.Errorf("line %d: %s must have keys with values, as in {key: value}", n.Line, of)
+	}
+	for both := range slices.Chunk(n.Content, 2) {
+		p := pair{both[0].Value, both[0].Line, both[1]}
+		if p.value.Kind == yaml.AliasNode {
+			p.value = p.value.Alias
+		}
+		if first := slices.IndexFunc(all, func(o pair) bool { return o.key == p.key }); first >= 0 {
+			return nil, fmt.Errorf("line %d: %s: stands in line %d too; must be given once", p.line, p.key, all[first].line)
+		}
+		all = append(all, p)
+	}
+	return all, nil
+}
+
+// items returns the texts of a list, or the lines of one text.
+func (p pair) items() (all []entry, err error) {
+	if isEmpty(p.value) {
+		return nil, nil
+	}
+	if p.value.Kind == yaml.ScalarNode {
+		first := p.value.Line
+		if p.value.Style&yaml.LiteralStyle != 0 {
+			first++
+		}
+		for i, line := range strings.Split(p.value.Value, "\n") {
+			if line = strings.TrimSpace(line); line != "" {
+				all = append(all, entry{p.key, line, first + i})
+			}
+		}
+		return all, nil
+	}
+	for _, item := range p.value.Content {
+		if p.value.Kind != yaml.SequenceNode || item.Kind != yaml.ScalarNode {
+			return nil, fmt.Errorf("line %d: %s: must be a text or a list of texts; put a text with a colon in quotes", item.Line, p.key)
+		}
+		all = append(all, entry{p.key, item.Value, item.Line})
+	}
+	return all, nil
+}
+
+// entry returns a value as one text.
+func (p pair) entry() (entry, error) {
+	items, err := p.items()
+	texts, between := make([]string, len(items)), " "
+	for i, item := range items {
+		texts[i] = item.value
+	}
+	if p.value.Kind == yaml.SequenceNode {
+		between = ", "
+	}
+	return entry{p.key, strings.Join(texts, between), p.line}, err
+}
+
+// entries returns the values of a mapping as texts.
+func (p pair) entries() (all []entry, err error) {
+	inner, err := pairs(p.value, p.key)
+	errs := []error{err}
+	for i, one := range inner {
+		e, err := one.entry()
+		if isEmpty(one.value) && i > 0 && p.value.Style&yaml.FlowStyle != 0 { // {order: P1, P3} has a second key to YAML
+			err = e.errorf("has no value; a list must stand in brackets, as in {%s: [a, b]}", inner[i-1].key)
+		}
+		all, errs = append(all, e), append(errs, err)
+	}
+	return all, errors.Join(errs...)
+}

@@ -1,0 +1,94 @@
+package mutex
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "Which messages are sent, and in which order do the processes enter?",
+	Given:    []protocol.Knob{{Name: "clock", Default: "7", Each: true, Meaning: "its Lamport clock before its first request"}},
+	Acts:     []string{"asks", "asks at N", "tells P"},
+	Stage:    stage,
+	Outcome:  outcome,
+	Cost:     perEntry,
+}
+
+func stage(in *protocol.Instance) error {
+	in.Default("tellers", "0")
+	in.Default("work", "20ms") // so that requests which are in flight arrive while it is inside
+	// The steps are the workload. The load only decides which formulas apply.
+	switch lists.Count(lists.UpTo(len(in.Names)), func(i int) bool { return in.Acts(protocol.Name(i), "asks") != nil }) {
+	case len(in.Names):
+		in.Default("load", "1")
+	case 1:
+		in.Default("load", "0")
+	default:
+		in.Default("load", "0.5")
+	}
+	return nil
+}
+
+// pupil is a client that asks when a lesson tells it to.
+type pupil struct {
+	*Client
+	asking bool // from its request until it leaves
+}
+
+func (p *pupil) Start(env *sim.Env) { p.begin(env) }
+
+func (p *pupil) Timeout(env *sim.Env, timer string) {
+	if timer != "leave" {
+		p.Client.Timeout(env, timer)
+		return
+	}
+	p.asking = false
+	p.leave(env)
+}
+
+func (p *pupil) Act(env *sim.Env, words []string) error {
+	switch {
+	case words[0] == "tells" && !p.asking:
+		return errors.New("it has no request to tell of")
+	case words[0] == "tells":
+		env.Say("tells %s", words[1])
+		env.Send(protocol.ID(words[1]), told{p.clock})
+		return nil
+	case p.asking:
+		return fmt.Errorf(`it has not left the section since it last asked; add "after %s leaves"`, env.Name(env.Self()))
+	case len(words) > 1:
+		at, _ := strconv.ParseUint(words[2], 10, 64)
+		if at <= p.clock {
+			return fmt.Errorf("its clock is at %d by then, and the timestamp of a request must be higher", p.clock)
+		}
+		p.clock = at - 1
+	}
+	p.asking = true
+	p.ask(env)
+	return nil
+}
+
+func outcome(l *trace.Log, _ *protocol.Instance) []protocol.Fact {
+	var entered, waiting []string
+	for _, e := range l.Events {
+		switch e.Kind {
+		case trace.KindRequest:
+			waiting = append(waiting, e.Actor)
+		case trace.KindBegin, trace.KindCrash:
+			waiting = slices.DeleteFunc(waiting, func(who string) bool { return who == e.Actor })
+		}
+		if e.Kind == trace.KindBegin {
+			entered = append(entered, e.Actor)
+		}
+	}
+	return []protocol.Fact{{Name: "order of entry", Value: strings.Join(entered, ", ")},
+		{Name: "still waiting", Value: strings.Join(lists.Distinct(waiting), ", "), Minor: len(waiting) == 0}}
+}
