@@ -16,21 +16,6 @@ import (
 	"fence/internal/views"
 )
 
-// single makes a command about one run under one posture. What act writes goes where the output goes, once it is whole.
-func single(a *app, cmd *cobra.Command, forms []string,
-	act func(w io.Writer, format string, e *fencekit.Experiment, s *lease.Schedule) error) *cobra.Command {
-	m := addModel(a, cmd, wantsPosture|wantsSchedule, 1, lease.Unprotected.Name)
-	o := addOutput(a, cmd, forms...)
-	cmd.Args = noArgs
-	cmd.RunE = func(*cobra.Command, []string) error {
-		return m.running(o, func(e *fencekit.Experiment) error {
-			e.Trials = 1
-			return o.whole(func(w io.Writer) error { return act(w, o.format, e, scheduleOf(e)) })
-		})
-	}
-	return cmd
-}
-
 // scheduleOf draws the schedule of an experiment's first seed, or returns the one to replay.
 func scheduleOf(e *fencekit.Experiment) *lease.Schedule { return e.Runner().Schedule(e.Seed) }
 
@@ -45,9 +30,11 @@ that posture.`,
   fence schedule --seed 7 -o seven.json
   fence lanes --schedule seven.json --posture fencing`,
 	}
-	return single(a, cmd, []string{"table", "json"}, func(w io.Writer, format string, e *fencekit.Experiment,
-		s *lease.Schedule) error {
-		if format == "json" {
+	m := addModel(a, cmd, wantsPosture|wantsSchedule, 1, lease.Unprotected.Name)
+	o := addOutput(a, cmd, "table", "json")
+	write := func(w io.Writer, e *fencekit.Experiment) error {
+		s := scheduleOf(e)
+		if o.format == "json" {
 			return lease.WriteSchedule(w, s)
 		}
 		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.command(), s)
@@ -55,7 +42,15 @@ that posture.`,
 			fmt.Fprintf(w, "\n%s\n", outcome(e))
 		}
 		return nil
-	})
+	}
+	cmd.Args = noArgs
+	cmd.RunE = func(*cobra.Command, []string) error {
+		return m.running(o, func(e *fencekit.Experiment) error {
+			e.Trials = 1
+			return o.whole(func(w io.Writer) error { return write(w, e) })
+		})
+	}
+	return cmd
 }
 
 // outcome says in a line what a run comes to under its posture: the counters that are not 0.
@@ -74,35 +69,25 @@ func outcome(e *fencekit.Experiment) string {
 	return "under " + e.Postures[0].Name + ": " + strings.Join(parts, ", ")
 }
 
-func explainCommand(a *app) *cobra.Command {
-	attempt, client := "", ""
-	cmd := &cobra.Command{
-		Use:   "explain",
-		Short: "Tell step by step what happened in one attempt of a run",
-		Long: `Explain tells step by step what happened in one attempt to write under the lock: request, grant, pauses, expiry check,
-write and release. Without --attempt it takes the attempt that did the most damage.
-
-An attempt has the name that the log gives it (C2.3 is the fourth of client C2). It can also be given by its number with
---client, or by its place among all grants of the run, counted from 1.`,
-		Example: `  fence explain --seed 7
-  fence explain --seed 7 --posture check --attempt 12
-  fence explain --seed 7 --client C2 --attempt 3`,
+// explainAttempt is explain without an argument.
+func (x *explainer) explainAttempt(m *model) error {
+	if given := givenOf(x.cmd.Flags(), "print", "question"); given != nil {
+		return fmt.Errorf("--%s: of a lesson; must be given with one, such as mutex/ricart-agrawala", given[0])
 	}
-	cmd.Flags().StringVar(&attempt, "attempt", "", "the attempt to tell: C2.3, or a `number`")
-	cmd.Flags().StringVar(&client, "client", "", "the client whose attempt it is: `C1`, C2, …")
-	return single(a, cmd, []string{"table", "md"},
-		func(w io.Writer, format string, e *fencekit.Experiment, s *lease.Schedule) error {
-			c, n, why, err := pick(s, e.Postures[0], attempt, client)
-			if err != nil {
-				return err
-			}
-			story, err := fencekit.Explain(s, e.Postures[0], c, n)
-			if err != nil {
-				return err
-			}
-			_, err = io.WriteString(w, told(a, e, story, why, format))
+	x.o.forms = []string{"table", "md"}
+	return m.running(x.o, func(e *fencekit.Experiment) error {
+		e.Trials = 1
+		s := scheduleOf(e)
+		c, n, why, err := pick(s, e.Postures[0], x.attempt, x.client)
+		if err != nil {
 			return err
-		})
+		}
+		story, err := fencekit.Explain(s, e.Postures[0], c, n)
+		if err != nil {
+			return err
+		}
+		return x.o.verbatim(told(x.a, e, story, why, x.o.format))
+	})
 }
 
 // pick finds the attempt that is meant: by name, by client and number, by its place among the grants, or the worst.

@@ -52,6 +52,7 @@ const audit, causality, pauses = "fence audit FILE", "fence causality FILE", "fe
 var formats = []format{
 	{Other, "Markdown with a timeline", audit, hasBlock, readMarkdown},
 	{Other, "a snapshot exercise", "fence snapshot solve FILE", isExercise, nil},
+	{Other, "a lesson", "fence explain FILE", isLesson, nil},
 	{Scenario, "a scenario", "fence run FILE", isScenario, nil},
 	{Other, "a parameter file", "fence compare --params FILE", isParameters, nil},
 	{Other, "a schedule", "fence lanes --schedule FILE", begins(`\s*\{\s*"format"\s*:\s*"fence-schedule"`), nil},
@@ -120,6 +121,11 @@ func hasKey(key string) func(*File) bool {
 }
 
 func isExercise(f *File) bool { return hasKey("initiator")(f) && !hasKey("processes")(f) }
+
+// isLesson leaves out one row of JSON lines that has a field of that name, and takes YAML with a mistake.
+func isLesson(f *File) bool {
+	return begins(`(?m)(?s:.*)^algorithm: *["']?\w+/`)(f) && !f.quotes() || hasKey("algorithm")(f) && f.tryColumns() != nil
+}
 
 // isScenario leaves out one row of JSON lines that has a field of that name.
 func isScenario(f *File) bool {
