@@ -14,7 +14,8 @@ import (
 const mostStepLanes, mostSteps = 32, 150
 
 // Steps draws a run as a teacher would: a dot for each step in a column of its own, with its reason, straight labelled arrows in a
-// style for each type of message, and a bar for each state. Steps that do not fit one row go on in the next.
+// style for each type of message, and a bar for each state. Steps that do not fit one row go on in the next. A diagram about
+// leases is drawn as [Lanes] by time, with its steps numbered above them and told below.
 func Steps(d *steps.Diagram) (*Figure, error) {
 	all, err := StepByStep(d)
 	if err != nil {
@@ -34,6 +35,12 @@ func StepByStep(d *steps.Diagram) ([]*Figure, error) {
 	var all []*Figure
 	for shown := 1; shown <= len(d.Steps)+1; shown++ {
 		f := newFigure(&stepsBody{stepLayouts: shared, shown: shown})
+		if d.Leases != nil {
+			var err error
+			if f.body, err = newLeaseSteps(d, shown); err != nil {
+				return nil, err
+			}
+		}
 		f.Title, f.Alt = literal(d.Title), alt
 		f.widen(DoubleColumn)
 		all = append(all, f)

@@ -42,7 +42,7 @@ var Family = protocol.Family{
 		{Name: "delay", Default: "uniform(1ms,9ms)", Meaning: "how long a message takes, a distribution"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -50,7 +50,7 @@ func init() { Family.Register() }
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // sites returns what makes the nodes: the sites with their sellers, and then the servers.
-func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers []sim.Node) func(protocol.Setting) ([]sim.Node, error) {
+func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers func(witness) []sim.Node) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		workload := s.Text("workload")
 		if workload != "seats" && workload != "likes" {
@@ -60,11 +60,15 @@ func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers [
 		if err != nil {
 			return nil, err
 		}
-		return append(protocol.Nodes(s.N, func(i int) sim.Process {
+		nodes := protocol.Nodes(s.N, func(i int) sim.Process {
 			at := &site{seats: workload == "seats", orders: orders[i]}
 			at.seller = newSeller(s, i, at)
 			return at
-		}), servers...), nil
+		})
+		if servers != nil {
+			nodes = append(nodes, servers(s.Lesson != nil)...)
+		}
+		return nodes, nil
 	}
 }
 

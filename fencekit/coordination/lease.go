@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/fencekit/trace"
 )
 
 // call is every message of an order under a lease. Each reply repeats what the request said, so the site keeps no state for it.
@@ -39,12 +40,13 @@ func (c call) as(step string) call {
 // holder takes the lease, reads the last seat sold, writes the next, and releases. A like needs no read.
 type holder struct {
 	sim.Passive
+	witness
 	site        *site
 	lock, store sim.NodeID
 }
 
 func newHolder(s protocol.Setting, _ int, at *site) seller {
-	return &holder{site: at, lock: sim.NodeID(s.N), store: sim.NodeID(s.N + 1)}
+	return &holder{witness: s.Lesson != nil, site: at, lock: sim.NodeID(s.N), store: sim.NodeID(s.N + 1)}
 }
 
 func (h *holder) sell(env *sim.Env, id string) {
@@ -52,21 +54,37 @@ func (h *holder) sell(env *sim.Env, id string) {
 }
 
 func (h *holder) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
-	switch c := m.(call); {
+	c := m.(call)
+	if c.Step == granted {
+		h.record(env, trace.KindBegin, c.Token)
+	}
+	switch {
 	case c.Step == written:
 		h.site.answer(env, c.ID, c.Seat)
-		env.Send(h.lock, c.as(release))
+		h.release(env, c)
 	case c.Step == refused, now(env)-c.Asked >= leaseTime: // counted from the request, so the site never overestimates its lease
-		env.Send(h.lock, c.as(release))
+		env.Say("its lease is over: starts again")
+		h.release(env, c)
 		if slices.Contains(h.site.open, c.ID) {
 			h.sell(env, c.ID)
 		}
 	case c.Step == value:
 		c.Seat++
-		env.Send(h.store, c.as(write))
+		env.Say("has %v of its lease left: sends the write for seat %d", leaseTime-(now(env)-c.Asked), c.Seat)
+		h.write(env, c)
 	case h.site.seats:
 		env.Send(h.store, c.as(read))
 	default:
-		env.Send(h.store, c.as(write))
+		h.write(env, c)
 	}
+}
+
+func (h *holder) write(env *sim.Env, c call) {
+	h.record(env, trace.KindSend, c.Token, trace.S("id", c.ID))
+	env.Send(h.store, c.as(write))
+}
+
+func (h *holder) release(env *sim.Env, c call) {
+	h.record(env, trace.KindEnd, c.Token)
+	env.Send(h.lock, c.as(release))
 }

@@ -1,6 +1,8 @@
 package coordination
 
 import (
+	"fmt"
+
 	"fence/fencekit/consensus"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
@@ -9,7 +11,8 @@ import (
 // sold tells the other sites of an order.
 type sold struct{ Seat int64 }
 
-func (sold) Type() string { return "sold" }
+func (sold) Type() string    { return "sold" }
+func (m sold) Words() string { return fmt.Sprint("sold = ", m.Seat) }
 
 // independent answers from its own copy, and tells the others afterwards.
 type independent struct {
@@ -21,6 +24,7 @@ func newIndependent(_ protocol.Setting, _ int, at *site) seller { return &indepe
 
 func (i *independent) sell(env *sim.Env, id string) {
 	seat := sim.LoadOr[int64](env, "sold", 0) + 1
+	env.Say("its copy has sold = %d", seat-1)
 	consensus.Fsync(env, "sold", seat)
 	i.site.answer(env, id, seat)
 	env.Broadcast(sold{seat})
@@ -33,5 +37,6 @@ func (i *independent) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	} else {
 		known++ // likes add up in any order
 	}
+	env.Say("sold = %d", known)
 	consensus.Fsync(env, "sold", known)
 }

@@ -40,6 +40,7 @@ func (s *site) Timeout(env *sim.Env, timer string) {
 		s.orders = s.orders[1:]
 		s.awaitOrder(env)
 	case s.close(timer):
+		env.Say("no answer for %v: gives the order up", deadline)
 		env.Record(trace.KindGiveUp, trace.S("order", timer))
 	default:
 		s.seller.Timeout(env, timer)
@@ -52,6 +53,11 @@ func (s *site) take(env *sim.Env, o order) {
 		return
 	}
 	env.Save("taken", o.at)
+	s.begin(env, o)
+}
+
+func (s *site) begin(env *sim.Env, o order) {
+	env.Say("takes an order")
 	env.Record(trace.KindRequest, trace.S("order", o.id), trace.S("phase", o.phase.String()))
 	left := o.at + deadline - now(env)
 	s.open = append(s.open, o.id)
@@ -70,6 +76,9 @@ func (s *site) answer(env *sim.Env, id string, seat int64) {
 	fields := []trace.Field{trace.S("order", id)}
 	if s.seats {
 		fields = append(fields, trace.N("seat", seat))
+		env.Say("sells seat %d", seat)
+	} else {
+		env.Say("confirms the like")
 	}
 	env.Record(trace.KindAcked, fields...)
 }

@@ -43,6 +43,9 @@ type order struct {
 
 // drawOrders returns the orders of each site. They are drawn before the run, so that all algorithms get the same.
 func drawOrders(s protocol.Setting) ([][]order, error) {
+	if s.Lesson != nil {
+		return make([][]order, s.N), nil
+	}
 	if n := s.Float("orders"); n < 1 || n > mostOrders {
 		return nil, fmt.Errorf("orders = %s: must be from 1 to %d", s.Text("orders"), mostOrders)
 	}
@@ -69,6 +72,9 @@ func network(s protocol.Setting) ([]sim.Rule, error) {
 	}
 	if s.Float("stalls") > 1 {
 		return nil, fmt.Errorf("stalls = %s: must be from 0 to 1", s.Text("stalls"))
+	}
+	if s.Lesson != nil {
+		return []sim.Rule{sim.Delay(delay)}, nil
 	}
 	alone, sites := drawCutOff(s), sim.NodeID(s.N)
 	cutOff := func(n sim.NodeID) bool { return n == alone || n >= sites && alone == 0 }

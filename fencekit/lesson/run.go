@@ -82,6 +82,9 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 	}
 	var places []int
 	out.Log, places = withoutWords(explained)
+	if s.teaching.Leases != nil {
+		s.byTime(out.Diagram, s.teaching.Leases(out.Log))
+	}
 	for _, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
 		v.Sentence = s.told(v.Sentence)
 		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)

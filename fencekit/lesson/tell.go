@@ -34,6 +34,35 @@ func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 	return d
 }
 
+// byTime makes a diagram one about leases, if there is a lease log. A step that only repeats the one before it on its lane, as
+// a client does that asks again and again, is left out.
+func (s *stage) byTime(d *steps.Diagram, leases *trace.Log) {
+	if leases == nil || len(leases.Events) == 0 {
+		return
+	}
+	d.Leases, d.Messages, d.States = &trace.Log{Header: leases.Header}, nil, nil
+	for _, e := range leases.Events {
+		e.Fields = lists.Map(e.Fields, func(f trace.Field) trace.Field {
+			if f.Key != "lock" { // which may be called as a server is
+				f.Value = s.told(f.Value)
+			}
+			return f
+		})
+		if e.Actor = s.told(e.Actor); e.Actor == "net" {
+			e.Actor = "network" // as its steps call it
+		}
+		d.Leases.Events = append(d.Leases.Events, e)
+	}
+	last := map[int][]string{}
+	d.Steps = lists.Where(d.Steps, func(step steps.Step) bool {
+		if step.Words == nil || slices.Equal(step.Words, last[step.Lane]) {
+			return false
+		}
+		last[step.Lane] = step.Words
+		return true
+	})
+}
+
 // lanes returns the nodes from top to bottom: the processes as they are listed, and the servers that take part. These stand in the
 // middle, where their arrows cross the fewest lanes.
 func (s *stage) lanes(l *trace.Log) []string {

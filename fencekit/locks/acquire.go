@@ -32,6 +32,7 @@ func (c *client) acquireAnswered(env *sim.Env, from sim.NodeID, r reply) {
 	case c.servers == 1 && r.outcome == done, c.asking.won(): // a single server's grant is good however late it comes
 		c.acquired(env, r)
 	case r.outcome == expired:
+		env.Say("its session has expired: starts over")
 		c.startOver(env)
 	case r.outcome == queued && c.queue == "session" && !c.renews:
 		c.renewed(env)
@@ -51,7 +52,12 @@ func (c *client) acquired(env *sim.Env, r reply) {
 		c.acquireFailed(env)
 		return
 	}
-	c.granted = true
+	if c.granted = true; c.servers > 1 {
+		env.Say("%d of %d servers grant it: has the lock for %v, and no token", c.asking.yes, c.servers, about(c.valid-c.now(env)))
+	}
+	if delay := c.turns[0].startDelay; delay > 0 {
+		env.Say("has the lock, and will start only in %v", about(delay))
+	}
 	c.cancel(env, "look", "acquire-timeout")
 	if !c.renews {
 		c.renewed(env)
@@ -82,6 +88,7 @@ func (c *client) acquireFailed(env *sim.Env) {
 	c.asking = ballot{}
 	switch {
 	case givesUp:
+		env.Say("the lock is taken: skips its turn")
 		env.Record(trace.KindGiveUp, theLock)
 		c.endTurn(env, "")
 	case c.servers > 1: // under a new name, or the unlock could remove the keys of the next try

@@ -17,6 +17,7 @@ func (c *client) checkLease(env *sim.Env) {
 	}
 	env.Record(trace.KindCheck, c.writeID(), trace.D("remaining", left), trace.D("margin", c.margin))
 	if left <= c.margin {
+		env.Say("%v left ≤ margin %v: does not write", about(left), c.margin)
 		c.abort(env)
 	}
 }

@@ -62,6 +62,7 @@ func (c *client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	case r.to.op == opRenew:
 		c.renewAnswered(env, from, r)
 	case r.to.op == opWatch:
+		env.Say("is told that its lease is gone")
 		c.learn(env, true)
 	case awaited:
 		c.storeAnswered(env, r)
@@ -84,6 +85,7 @@ func (c *client) Timeout(env *sim.Env, timer string) {
 	case "renew-timeout":
 		c.renewalFailed(env)
 	case "deadline":
+		env.Say("has not renewed within its deadline of %v", about(c.deadline))
 		c.learn(env, true)
 	case "notice":
 		c.noticeLoss(env)
@@ -96,6 +98,7 @@ func (c *client) Timeout(env *sim.Env, timer string) {
 	case "wake":
 		c.wake(env)
 	case "quit":
+		env.Say("exits")
 		c.leave(env, "quit")
 		c.exited = true
 	default:
@@ -115,6 +118,7 @@ func (c *client) startTurn(env *sim.Env) {
 	from := elapsed(env) + c.turns[0].stallAt
 	c.failures, c.stalls = 0, trace.Span{From: from, To: from + c.turns[0].stall}
 	env.Record(trace.KindRequest, theLock)
+	env.Say("asks for the lock")
 	c.ask(env, 0)
 }
 
@@ -129,7 +133,10 @@ func (c *client) endTurn(env *sim.Env, reason string) {
 func (c *client) finish(env *sim.Env, reason string) {
 	unlock := c.request(env, opUnlock)
 	c.endTurn(env, reason)
-	if c.unlock != "none" {
+	if c.unlock == "none" {
+		env.Say("is done, and lets its lease run out")
+	} else {
+		env.Say("unlocks")
 		c.callServers(env, unlock)
 	}
 }

@@ -29,7 +29,9 @@ func (s *service) fail(env *sim.Env) {
 	s.failed++
 	s.down, s.counter = true, max(0, s.counter-lost)
 	env.Record(trace.KindFailover, theLock, trace.N("lost", lost), trace.N("remembers", s.counter))
+	env.Say("fails over to a standby whose last token is %d", s.counter)
 	if s.holder.token > s.counter {
+		env.Say("the lock of %v is forgotten", s.holder.client)
 		s.held = false
 		env.StopTimer("revoke")
 	}

@@ -30,7 +30,7 @@ var Family = protocol.Family{
 	Knobs: knobs(), World: surround, Retell: retell, Sketch: sketch, Summary: summary,
 	Checked: []map[string]string{{"read": "plain", "servers": "1"}},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here

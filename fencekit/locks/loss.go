@@ -22,7 +22,9 @@ func (c *client) noticeLoss(env *sim.Env) {
 	if !c.noticed {
 		env.Record(kindNoticed, theLock)
 	}
-	c.noticed = true
+	if c.noticed = true; c.onLoss != "stop" {
+		env.Say("works on all the same")
+	}
 	if c.final && c.onLoss == "stop" {
 		env.SetTimer("stop", c.stopDelay.Draw(env.Rand()))
 	}
@@ -31,6 +33,7 @@ func (c *client) noticeLoss(env *sim.Env) {
 // stop ends a hold that is lost, so there is nothing to unlock. A waiter has not had its turn yet.
 func (c *client) stop(env *sim.Env) {
 	if c.granted {
+		env.Say("stops its work")
 		c.endTurn(env, "lost")
 	} else {
 		c.startOver(env)

@@ -36,6 +36,7 @@ func (s *service) prolong(env *sim.Env, r request) {
 			s.record(env, trace.KindExtend, "of", s.left(env))
 		}
 	case i < 0 && o.renewBy == "overwrite":
+		env.Say("a renewal of %v overwrites the lock", r.client)
 		s.grant(env, entry{r, now, now + o.lease})
 		return
 	default:
@@ -53,13 +54,18 @@ func (s *service) release(env *sim.Env, r request) {
 		s.waiting = slices.Delete(s.waiting, i, i+1)
 		return
 	case !s.matches(r, s.of[r.client].unlock):
+		if s.servers == 1 {
+			env.Say("%v does not hold the lock: ignores its unlock", r.client)
+		}
 		env.Record(trace.KindReleaseRefused, s.about(r, "of")...)
 		return
 	case r.hold == s.holder.hold:
 		s.record(env, trace.KindRelease, "of")
 	case r.client == s.holder.client:
+		env.Say("the old unlock for token %d has the same owner: it deletes the lock with token %d", r.token, s.holder.token)
 		s.record(env, trace.KindRevoke, "of", trace.S("reason", "old-unlock"), trace.N("meant", r.token))
 	default:
+		env.Say("the unlock of %v deletes the lock of %v", r.client, s.holder.client)
 		s.record(env, trace.KindRelease, "of", trace.S("by", s.names[r.client]))
 	}
 	s.vacate(env)

@@ -35,6 +35,7 @@ func (c *client) defers(in input) bool {
 
 // wake lets the work go on first: it does not wait for the library to catch up.
 func (c *client) wake(env *sim.Env) {
+	env.Say("wakes, and goes on as the holder")
 	c.paused, c.opened = false, c.opened && !c.reopen
 	c.proceed(env)
 	c.catchUp(env)

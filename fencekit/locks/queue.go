@@ -18,6 +18,7 @@ func (s *service) enqueue(env *sim.Env, e entry) {
 			e = s.issue(env, e)
 		}
 		s.waiting = append(s.waiting, e)
+		env.Say("the lock is taken: queues %v", e.client)
 		env.Record(trace.KindQueue, s.about(e.request, "of")...)
 	}
 	answer(env, reply{to: e.request, outcome: queued})
@@ -34,6 +35,7 @@ func (s *service) serveQueue(env *sim.Env) {
 		case !s.isOver(env, e):
 			s.grant(env, e)
 		case s.wakeDead: // its key is gone, so the next waiter gets the lock too
+			env.Say("the session of %v has expired, yet tells it that it has the lock", e.client)
 			env.Record(kindWakeDead, s.about(e.request, "of")...)
 			answer(env, e.granted())
 		default:

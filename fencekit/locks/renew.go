@@ -14,6 +14,7 @@ type renewer struct {
 	renewing  ballot
 	renewedAt time.Duration
 	trying    bool // it has sent a renewal since then
+	failing   bool // and one has failed
 }
 
 // renewed starts the wait for the next renewal, after a grant or a renewal.
@@ -35,6 +36,7 @@ func (c *client) renewAfter(env *sim.Env, wait time.Duration) {
 func (c *client) sendRenewal(env *sim.Env) {
 	if now := elapsed(env); c.stalls.From <= now && now < c.stalls.To {
 		env.Record(kindStall, trace.D("for", c.stalls.To-now))
+		env.Say("its renewals stall for %v", about(c.stalls.To-now))
 		env.SetTimer("renew", c.stalls.To-now)
 		return
 	}
@@ -48,16 +50,21 @@ func (c *client) renewAnswered(env *sim.Env, from sim.NodeID, r reply) {
 	switch {
 	case !c.renewing.count(from, r):
 	case c.renewing.won():
+		if c.failing {
+			env.Say("a renewal succeeds again")
+		}
 		c.countOn(env, r)
 		c.renewed(env)
 	case c.renewing.lost():
+		env.Say("its renewal is refused")
 		c.learn(env, c.deadline == 0 || c.deadlineFrom != "attempt")
 	}
 }
 
 func (c *client) renewalFailed(env *sim.Env) {
-	c.renewing = ballot{}
+	c.renewing, c.failing = ballot{}, true
 	env.Record(kindRenewFailed, theLock)
+	env.Say("its renewal gets no answer: keeps trying")
 	if c.deadline > 0 && c.deadlineFrom == "between" && elapsed(env)-c.renewedAt >= c.deadline {
 		c.learn(env, true)
 		return

@@ -56,6 +56,7 @@ func (c *client) callFailed(env *sim.Env, timer string) {
 		x.left--
 		x.wire = 0 // what holds up the first does not hold up this one
 		env.Record(kindResend, trace.S("request", x.op), trace.N("token", x.token))
+		env.Say("no answer: sends its %s again", x.op)
 		c.transmit(env, x)
 		return
 	}

@@ -36,8 +36,11 @@ type entry struct {
 
 func (s *service) now(env *sim.Env) time.Duration { return reading(env, s.serviceClock) }
 
+// speaks reports whether a lesson quotes the server. Those of Redlock would all say the same.
+func (s *service) speaks(env *sim.Env) bool { return env.Self() == s.server(0) }
+
 func (s *service) Start(env *sim.Env) {
-	s.durable = sim.LoadOr(env, "lock", durable{})
+	s.durable = sim.LoadOr(env, "lock", durable{counter: s.issued})
 	s.served = map[string]bool{}
 	s.resume(env)
 	s.settle(env)
@@ -68,6 +71,7 @@ func (s *service) Timeout(env *sim.Env, timer string) {
 	case "promote":
 		s.promote(env)
 	case "revoke":
+		env.Say("takes the lock back from %v", s.holder.client)
 		s.takeBack(env, trace.KindRevoke)
 	}
 	if !s.down {
@@ -78,6 +82,9 @@ func (s *service) Timeout(env *sim.Env, timer string) {
 // advance ends what has run out, and passes a free lock on.
 func (s *service) advance(env *sim.Env) {
 	if s.held && s.expiry == "service" && s.isOver(env, s.holder) {
+		if s.speaks(env) {
+			env.Say("%v has not renewed for %v: its lease expires", s.holder.client, s.of[s.holder.client].lease)
+		}
 		s.takeBack(env, trace.KindExpire)
 	}
 	s.delayed = s.delayed && s.now(env) < s.closed
@@ -137,6 +144,9 @@ func (s *service) grant(env *sim.Env, e entry) {
 	s.holder, s.held, s.served[e.hold] = e, true, true
 	s.version++
 	s.record(env, trace.KindGrant, "to", s.left(env))
+	if s.servers == 1 {
+		env.Say("grants %v a lease of %v, token %d", e.client, s.of[e.client].lease, e.token)
+	}
 	if after := s.of[e.client].revokeAfter.Draw(env.Rand()); after > 0 {
 		env.SetTimer("revoke", after)
 	}
@@ -154,7 +164,9 @@ func (e entry) granted() reply {
 func (s *service) takeBack(env *sim.Env, how trace.Kind) {
 	s.record(env, how, "of")
 	s.vacate(env)
-	s.delayed, s.closed = true, s.now(env)+s.lockDelay
+	if s.delayed, s.closed = true, s.now(env)+s.lockDelay; s.lockDelay > 0 {
+		env.Say("nobody gets the lock for a lock-delay of %v", s.lockDelay)
+	}
 }
 
 // vacate frees the lock, and tells a holder that watches it.

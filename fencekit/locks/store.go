@@ -61,6 +61,7 @@ func (s *store) Timeout(env *sim.Env, timer string) {
 // rollBack loses the last write, and with it what the fence has learnt since.
 func (s *store) rollBack(env *sim.Env) {
 	if s.value != s.replica.value {
+		env.Say("fails over to a copy that lacks the last write")
 		env.Record(trace.KindDiscard, trace.S("id", s.value), theObject)
 	}
 	if s.highest > s.replica.highest {
@@ -72,6 +73,7 @@ func (s *store) rollBack(env *sim.Env) {
 func (s *store) serve(env *sim.Env, r request, admitted bool) {
 	by := trace.S("by", s.names[r.client])
 	if !admitted {
+		s.sayRefusal(env, r)
 		if r.op == opWrite {
 			env.Record(trace.KindRefused, trace.S("id", r.id), by, theObject, trace.N("token", r.token))
 		} else {
@@ -82,6 +84,7 @@ func (s *store) serve(env *sim.Env, r request, admitted bool) {
 	}
 	switch r.op {
 	case opWrite:
+		s.sayWrite(env, r)
 		s.replica = s.contents
 		s.value = r.id
 		s.raiseFence(env, r)
@@ -90,11 +93,13 @@ func (s *store) serve(env *sim.Env, r request, admitted bool) {
 		if s.guards(r) {
 			s.raiseFence(env, r)
 		}
+		env.Say("%v reads", r.client)
 		env.Record(trace.KindRead, trace.S("id", r.hold), by, theObject, trace.N("token", r.token), trace.S("saw", s.value))
 	default:
 		if s.token == "store" {
 			s.epoch++
 			r.token = s.epoch
+			env.Say("%v opens the store, which gives it token %d", r.client, r.token)
 		}
 		if s.raiseFence(env, r) {
 			env.Record(trace.KindFenceRaised, by, theObject, trace.N("token", r.token))
@@ -102,5 +107,27 @@ func (s *store) serve(env *sim.Env, r request, admitted bool) {
 	}
 	if r.op != opRaise {
 		answer(env, reply{to: r, outcome: done, token: r.token, value: s.value})
+	}
+}
+
+func (s *store) sayRefusal(env *sim.Env, r request) {
+	switch {
+	case s.fence == "validated":
+		env.Say("%v has no live lease: refuses its %s", r.client, r.op)
+	case r.token < s.highest:
+		env.Say("token %d < %d: refuses the %s of %v", r.token, s.highest, r.op, r.client)
+	default:
+		env.Say("token %d is used already: refuses the %s of %v", r.token, r.op, r.client)
+	}
+}
+
+func (s *store) sayWrite(env *sim.Env, r request) {
+	switch {
+	case r.token == 0:
+		env.Say("applies the write of %v", r.client)
+	case s.fence == "none" && r.token < s.highest:
+		env.Say("has no fence: applies the write of %v, although token %d < %d", r.client, r.token, s.highest)
+	default:
+		env.Say("applies the write of %v, token %d", r.client, r.token)
 	}
 }

@@ -21,13 +21,23 @@ func (c *client) findsExpired(env *sim.Env, holder sighting) bool {
 	if holder != c.seen {
 		c.seen, c.seenAt = holder, c.now(env)
 	}
-	switch {
-	case c.expiry == "service" || holder.version == 0:
+	if c.expiry == "service" || holder.version == 0 {
 		return false
-	case c.expiry == "stamp":
-		return reading(env, "wall") >= holder.stamp
-	case c.expiry == "seen-own":
-		return c.now(env)-c.seenAt >= c.lease
 	}
-	return c.now(env)-c.seenAt >= holder.lease
+	if c.expiry == "stamp" {
+		over := reading(env, "wall") - holder.stamp
+		if over >= 0 {
+			env.Say("its clock reads %v, and the lease ended at %v: takes over", about(holder.stamp+over), about(holder.stamp))
+		}
+		return over >= 0
+	}
+	lease, whose := holder.lease, "the holder's"
+	if c.expiry == "seen-own" {
+		lease, whose = c.lease, "its own"
+	}
+	unchanged := c.now(env) - c.seenAt
+	if unchanged >= lease {
+		env.Say("has seen no renewal for %v ≥ %s lease of %v: takes over", about(unchanged), whose, lease)
+	}
+	return unchanged >= lease
 }

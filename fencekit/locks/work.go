@@ -23,6 +23,11 @@ type worker struct {
 func (c *client) begin(env *sim.Env) {
 	c.acts, c.opened, c.hasRead = true, c.raise != "open" && c.token != "store", c.read == "none"
 	env.Record(trace.KindBegin, theLock, trace.N("token", c.number))
+	if c.renew > 0 {
+		env.Say("starts %v of work, and renews every %v", about(c.turns[0].work), about(c.renew))
+	} else {
+		env.Say("starts %v of work, and never renews", about(c.turns[0].work))
+	}
 	c.proceed(env)
 }
 
@@ -118,6 +123,7 @@ func (c *client) storeAnswered(env *sim.Env, r reply) {
 	case r.outcome == done:
 		c.copy = r.value
 	case c.onRefusal == "stop":
+		env.Say("is refused: stops")
 		c.finish(env, "refused")
 		return
 	case c.onRefusal == "reopen" && r.to.op != opOpen:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -28,6 +29,7 @@ type world struct {
 	clients int
 	names   []string
 	of      []*options // by node
+	issued  int64      // the last token before the run
 }
 
 func (w *world) store() sim.NodeID       { return sim.NodeID(w.clients) }
@@ -35,6 +37,7 @@ func (w *world) server(i int) sim.NodeID { return sim.NodeID(w.clients + 1 + i) 
 
 func newWorld(s protocol.Setting) (*world, error) {
 	w := &world{seed: s.Seed, clients: s.N}
+	w.issued, _ = strconv.ParseInt(s.Lesson.Text(lastToken), 10, 64) // 0 if it is not given
 	if err := setAll(append(w.ofClient(), w.ofServers()...), s, ""); err != nil {
 		return nil, err
 	}
@@ -105,7 +108,13 @@ func nodes(s protocol.Setting) ([]sim.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := protocol.Nodes(s.N, func(i int) sim.Process { return &client{options: w.of[i], world: w, turns: w.drawTurns(i)} })
+	all := protocol.Nodes(s.N, func(i int) sim.Process {
+		c := &client{options: w.of[i], world: w, turns: w.drawTurns(i)}
+		if isCued(s.Lesson) {
+			return &pupil{client: c}
+		}
+		return c
+	})
 	all = append(all, sim.Node{Name: storeName, New: func() sim.Process { return &store{world: w} }})
 	for _, name := range w.names[w.server(0):] {
 		all = append(all, sim.Node{Name: name, New: func() sim.Process { return &service{world: w, coming: w.drawFailovers(name)} }})

@@ -31,6 +31,8 @@ type Teaching struct {
 	Outcome func(l *trace.Log, in *Instance) []Fact
 	// Cost names the measure that is shown beside its formula.
 	Cost string
+	// Leases returns the lease log of a run, if it is to be drawn as lease lanes and told by time; else nil.
+	Leases func(*trace.Log) *trace.Log
 }
 
 // Fact is a part of the outcome of a lesson, such as "order of entry" and "P1, P3".

@@ -62,7 +62,7 @@ func (e *Env) copyOf(v reflect.Value) any {
 	case v.CanInt() && v.Type() == reflect.TypeFor[NodeID]() && 0 <= v.Int() && v.Int() < int64(e.Nodes()):
 		return e.Name(NodeID(v.Int()))
 	case v.CanInt() && v.Type() == reflect.TypeFor[time.Duration]():
-		return time.Duration(v.Int())
+		return lists.Brief(time.Duration(v.Int()))
 	case v.CanInt():
 		return v.Int()
 	case v.CanUint():

@@ -47,7 +47,7 @@ func (r *reader) last() int { return len(r.d.Steps) - 1 }
 
 // begin begins a step, which ends a pause.
 func (r *reader) begin(lane int, e trace.Event, words ...string) {
-	r.d.Steps, r.at = append(r.d.Steps, Step{Lane: lane, Words: words, Event: e.Seq}), e.At
+	r.d.Steps, r.at = append(r.d.Steps, Step{Lane: lane, Words: words, At: e.At, Event: e.Seq}), e.At
 	if at, has := r.shown[lane]; has && r.d.States[at].Stopped && r.d.States[at].Words == "paused" {
 		before := ""
 		for _, s := range r.d.States[:at] {
@@ -109,21 +109,18 @@ func (r *reader) read(e trace.Event) {
 		r.pause(lane, e)
 	case trace.KindClockStep:
 		by, _ := e.Duration("by")
-		r.begin(lane, e, "its clock jumps by "+by.String())
+		r.begin(lane, e, "its clock jumps by "+lists.Brief(by))
 	case trace.KindSay:
 		r.said(lane, e)
 	case trace.KindSend:
 		r.goOn(lane, e)
-		if to := e.First("to"); to != e.Actor {
+		if to := e.First("to"); to != e.Actor && to != "" {
 			r.sent[e.First("msg")] = len(r.d.Messages)
 			r.d.Messages = append(r.d.Messages, Message{Type: e.First("type"), Words: e.First("label", "type", "msg"),
 				To: r.lane(to), Sent: r.last(), Received: None, LostAfter: None})
 		}
 	default:
-		if r.silent || e.Kind == trace.KindTimer {
-			r.goOn(lane, e)
-		}
-		if r.silent {
+		if r.goOn(lane, e); r.silent {
 			r.recorded(lane, e)
 		}
 	}
@@ -155,10 +152,10 @@ func (r *reader) receive(lane int, e trace.Event) {
 func (r *reader) pause(lane int, e trace.Event) {
 	lasts, _ := e.Duration("for")
 	if e.First("what") == "timers" {
-		r.begin(lane, e, "its timers stall for "+lasts.String())
+		r.begin(lane, e, "its timers stall for "+lists.Brief(lasts))
 		return
 	}
-	r.begin(lane, e, "pauses for "+lasts.String())
+	r.begin(lane, e, "pauses for "+lists.Brief(lasts))
 	r.show(lane, "paused", true)
 }
 
@@ -202,7 +199,9 @@ func (r *reader) recorded(lane int, e trace.Event) {
 
 // ofNetwork tells a partition, a hold, or the end of one.
 func ofNetwork(e trace.Event) string {
-	words, between := cmp.Or(e.First("text"), string(e.Kind)), " | "
+	what := cmp.Or(e.First("text"), string(e.Kind))
+	told := map[string]string{"heal": "partition heals", "hold": "messages are held up", "release": "held messages go on"}
+	words, between := cmp.Or(told[what], what), " | "
 	if e.First("way") == "one" {
 		between = " → "
 	}

@@ -10,14 +10,16 @@
 //
 // # What is not promised
 //
-// A diagram has order and no durations. It needs a log of the simulator, whose messages have names.
+// A diagram needs a log of the simulator, whose messages have names.
 package steps
 
 import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"fence/fencekit/trace"
 	"fence/internal/lists"
 )
 
@@ -30,6 +32,8 @@ type Diagram struct {
 	Messages []Message
 	States   []State
 	Stressed int // the step that the title is about, or None
+	// Leases, if the run is about leases, is its lease log. Durations are then the point, and the steps have no messages or states.
+	Leases *trace.Log
 }
 
 // None stands for no step or no lane.
@@ -42,7 +46,8 @@ type Lane struct{ Name, Note string }
 type Step struct {
 	Lane  int      // None for what the network does
 	Words []string // what it decided, and why
-	Event int      // the first event of the log that belongs to it
+	At    time.Duration
+	Event int // the first event of the log that belongs to it
 }
 
 // Message is an arrow from one step to another.

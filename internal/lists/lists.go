@@ -185,3 +185,15 @@ func HasWords(text, words string) bool {
 	}
 	return false
 }
+
+// Brief writes a duration without the zeros at its end: 1h for 1h0m0s.
+func Brief(d time.Duration) string {
+	text := d.String()
+	if strings.HasSuffix(text, "m0s") {
+		text = strings.TrimSuffix(text, "0s")
+	}
+	if strings.HasSuffix(text, "h0m") {
+		text = strings.TrimSuffix(text, "0m")
+	}
+	return text
+}

@@ -2,6 +2,7 @@ package views
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -72,10 +73,15 @@ func StepRows(d *steps.Diagram) []document.Part {
 	for i := range d.Steps {
 		widest = max(widest, display.Width(d.Who(i)))
 	}
-	return []document.Part{document.Rows{Head: []string{"step", "who", "what happens"},
+	head, at := []string{"step", "who", "what happens"}, func(int) []string { return nil }
+	if d.Leases != nil {
+		head = slices.Insert(head, 1, "at")
+		at = func(i int) []string { return []string{fmt.Sprintf("%8.3f s", d.Steps[i].At.Seconds())} }
+	}
+	return []document.Part{document.Rows{Head: head,
 		All: func(yield func([]string, bool) bool) {
 			for i := range d.Steps {
-				if !yield([]string{strconv.Itoa(i + 1), d.Who(i), d.Sentence(i)}, i == d.Stressed) {
+				if !yield(slices.Concat([]string{strconv.Itoa(i + 1)}, at(i), []string{d.Who(i), d.Sentence(i)}), i == d.Stressed) {
 					return
 				}
 			}
@@ -85,6 +91,8 @@ func StepRows(d *steps.Diagram) []document.Part {
 			if cells[0] == strconv.Itoa(d.Stressed+1) {
 				mark = ">"
 			}
-			return fmt.Sprintf("%s%3s  %s%s  ", mark, cells[0], cells[1], display.Padding(cells[1], widest)), cells[2]
+			n := len(cells) - 1
+			return fmt.Sprintf("%s%3s  %s%s  ", mark, cells[0], strings.Join(cells[1:n], "  "), display.Padding(cells[n-1], widest)),
+				cells[n]
 		}}}
 }

@@ -1,0 +1,12 @@
+algorithm: locks/openshift
+title: The API server is away for a minute. The leader outlasts that within its deadline, and nobody takes over.
+processes: [A, B]
+servers: [store, apiserver]
+set: {writes: 1, look: 26s, A.work: 150s, B.work: 20s, timeout: 10s}
+steps:
+  - A asks
+  - B asks at 1s
+  - partition A, B <-> apiserver at 30s
+  - heal at 90s
+expect: {holders: [A, B], applied writes: [A, B]}
+stress: A succeeds again

@@ -1,0 +1,12 @@
+algorithm: locks/redlock
+title: A has a majority and then pauses. The keys expire, B gets a majority, and no token stops the late write.
+processes: [A, B]
+servers: [store]
+set: {writes: 1, look: 200ms, A.pause: 10s, A.pause-at: 1s}
+steps:
+  - A asks
+  - B asks at 1s
+expect:
+  applied writes: [B, A]
+  violates: [mutual exclusion, no unlocked write applied, no work destroyed, no newer grant's work overwritten]
+stress: A wakes

@@ -1,0 +1,9 @@
+algorithm: locks/shedlock-three-minute-skew
+title: B's clock is three minutes ahead. To B a lock of two minutes has expired as soon as it is taken.
+# What the file does not set is as the preset has it.
+processes: [A, B]
+servers: [store, database]
+set: {B.offset: 3m}
+expect:
+  violates: [mutual exclusion, no unlocked write applied]
+stress: B takes over

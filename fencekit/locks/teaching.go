@@ -1,0 +1,85 @@
+package locks
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "Who holds the lock when, and which writes are applied?",
+	Given:    []protocol.Knob{{Name: lastToken, Default: "40", Meaning: "the last token that the service has issued before"}},
+	Acts:     []string{"asks"},
+	Stage:    stage,
+	Outcome:  facts,
+	Leases:   sketch,
+}
+
+const lastToken = "last-token"
+
+// isCued reports whether the steps of a lesson say when clients ask. Otherwise the knobs do, as in the presets of incidents.
+func isCued(in *protocol.Instance) bool {
+	return in != nil && lists.Count(in.Cues, func(c sim.Cue) bool { return c.Act != nil }) > 0
+}
+
+func stage(in *protocol.Instance) error {
+	if !isCued(in) {
+		return nil
+	}
+	for i := range in.Names {
+		name := protocol.Name(i)
+		for _, knob := range []string{"holds", "start", "think", name + ".holds", name + ".start", name + ".think"} {
+			if _, given := in.Knobs[knob]; given {
+				return in.Errorf(knob, "must not be set where the steps say when clients ask")
+			}
+		}
+		in.Knobs[name+".holds"] = strconv.Itoa(len(in.Acts(name, "asks")))
+	}
+	return nil
+}
+
+// pupil is a client that asks when a lesson tells it to.
+type pupil struct {
+	*client
+	askedAt int // how many turns were left when it last asked; 0 before that
+}
+
+func (p *pupil) Timeout(env *sim.Env, timer string) {
+	if timer != "think" {
+		p.client.Timeout(env, timer)
+	}
+}
+
+func (p *pupil) Act(env *sim.Env, _ []string) error {
+	if p.exited || p.askedAt == len(p.turns) {
+		return errors.New("it has quit, or its last turn is not over")
+	}
+	p.askedAt = len(p.turns)
+	p.startTurn(env)
+	return nil
+}
+
+func facts(l *trace.Log, _ *protocol.Instance) []protocol.Fact {
+	who := func(kind trace.Kind) string {
+		events := lists.Where(l.Events, protocol.Is(kind))
+		return strings.Join(lists.Map(events, func(e trace.Event) string { return e.First("by") }), ", ")
+	}
+	holders := lists.Map(lists.Where(l.Events, protocol.Is(trace.KindBegin)), func(e trace.Event) string { return e.Actor })
+	refused := who(trace.KindRefused)
+	return []protocol.Fact{{Name: "holders", Value: strings.Join(holders, ", ")}, {Name: "applied writes", Value: who(trace.KindApplied)},
+		{Name: "refused writes", Value: refused, Minor: refused == ""}}
+}
+
+// about returns a duration as a lesson says it: without the milliseconds that messages add to seconds.
+func about(d time.Duration) time.Duration {
+	if d.Abs() < time.Second {
+		return d.Round(time.Millisecond)
+	}
+	return d.Round(100 * time.Millisecond)
+}

@@ -1,0 +1,144 @@
+package plots
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"fence/fencekit/steps"
+	"fence/internal/lists"
+)
+
+// leaseSteps is a diagram about leases, where durations are the point: the lease lanes by time, the numbers of the steps above
+// them, and the steps in words below.
+type leaseSteps struct {
+	d     *steps.Diagram
+	shown int // as in stepsBody
+	lanes single
+}
+
+func newLeaseSteps(d *steps.Diagram, shown int) (body, error) {
+	l, err := NewLanes(d.Leases)
+	if err != nil {
+		return nil, err
+	}
+	l.To = d.Leases.Events[len(d.Leases.Events)-1].At
+	if n := len(d.Steps); n > 0 {
+		l.To = max(l.To, d.Steps[n-1].At)
+	}
+	if l.From, l.To = -1, l.To+l.To/50+1; shown <= len(d.Steps) { // a zero From would leave out a quiet beginning
+		l.Playhead = d.Steps[shown-1].At + 1
+	}
+	w, err := l.window()
+	if err != nil {
+		return nil, err
+	}
+	b, charts := &leaseSteps{d: d, shown: shown}, &chartOnce{l: l, w: w}
+	b.lanes = single{below: true,
+		high: func(p *press) vg.Length { c := charts.of(p); return c.natural(p) + c.around(p) },
+		build: func(p *press, _ vg.Length) (*plot.Plot, legend) {
+			chart := charts.of(p)
+			pl, key := chart.plot()
+			pl.Add(painter(func(c draw.Canvas, pl *plot.Plot) { b.drawNumbers(p, c, pl, chart) }))
+			return pl, key
+		}}
+	return b, nil
+}
+
+func (b *leaseSteps) isStressed(step int) bool {
+	return step == b.shown-1 || step == b.d.Stressed && b.shown > len(b.d.Steps)
+}
+
+// drawNumbers writes the number of each step above the lanes, with a line to where it happens. Numbers that would meet move apart.
+func (b *leaseSteps) drawNumbers(p *press, c draw.Canvas, pl *plot.Plot, chart *laneChart) {
+	x, y := pl.Transforms(&c)
+	at := lists.Map(b.d.Steps, func(s steps.Step) vg.Length { return x(chart.w.x(place{s.At, noEvent})) })
+	places, room := slices.Clone(at), 1.5*p.TickSize
+	for i := 1; i < len(places); i++ {
+		places[i] = max(places[i], places[i-1]+room)
+	}
+	for i, most := len(places)-1, c.Max.X-room/3; i >= 0; i-- {
+		places[i] = min(places[i], most)
+		most = places[i] - room
+	}
+	for i := range min(b.shown, len(at)) {
+		lane := max(0, slices.Index(chart.l.laneNames(), b.d.Who(i))) // servers that act as one have the first lane together
+		end := vg.Point{X: at[i], Y: y(chart.bottoms[lane] + chart.scene.lanes[lane].height/2)}
+		style, line := p.style(p.TickSize, p.Ink), Style{Color: p.Muted, Dash: []vg.Length{2, 3}}.line(p.Hair)
+		if b.isStressed(i) {
+			style, line = p.bold(p.TickSize, p.Roles.Lost.Color), draw.LineStyle{Color: p.Roles.Lost.Color, Width: p.Thin}
+		}
+		top := vg.Point{X: places[i], Y: c.Max.Y + 0.9*p.TickSize}
+		c.StrokeLines(line, []vg.Point{top, {X: at[i], Y: c.Max.Y}, end})
+		p.write(c, style, top.Add(vg.Point{Y: 0.6 * p.TickSize}), centre, strconv.Itoa(i+1))
+	}
+}
+
+// columns returns the steps in words, and how many of them stand in the first of two columns.
+func (b *leaseSteps) columns(p *press, width vg.Length) (all []block, first int, height vg.Length) {
+	var whole, upper vg.Length
+	for i, s := range b.d.Steps {
+		style := p.style(p.TickSize, p.Ink)
+		if i == b.d.Stressed {
+			style = p.bold(p.TickSize, p.Ink)
+		}
+		text := fmt.Sprintf("%s, %s: %s", strings.Replace(briefly(s.At), "0 ns", "0 s", 1), b.d.Who(i), strings.Join(s.Words, "; "))
+		all = append(all, blockOf(style, width/2-3*p.TickSize, text))
+		whole += all[i].size.Y
+	}
+	for ; upper < whole/2; first++ {
+		upper += all[first].size.Y
+	}
+	return all, first, upper
+}
+
+func (b *leaseSteps) outcome(p *press, width vg.Length) block {
+	return blockOf(p.style(p.LabelSize, p.Ink), width, b.d.Outcome)
+}
+
+// readable returns a press without the smallest type, which is too small for a slide.
+func readable(p *press) *press {
+	q := *p
+	q.NoteSize = max(p.NoteSize, p.TickSize)
+	return &q
+}
+
+// The room above the lanes, and that between the parts below them, in sizes of type.
+const numbersHeight, partsGap = 2.4, 0.7
+
+func (b *leaseSteps) height(p *press, width vg.Length) vg.Length {
+	_, _, words := b.columns(p, width)
+	return b.lanes.height(readable(p), width) + words + b.outcome(p, width).size.Y + (numbersHeight+2*partsGap)*p.TickSize
+}
+
+func (b *leaseSteps) draw(p *press, c draw.Canvas) {
+	width := c.Size().X
+	all, first, height := b.columns(p, width)
+	outcome := b.outcome(p, width)
+	top := outcome.size.Y + partsGap*p.TickSize + height
+	b.lanes.draw(readable(p), draw.Crop(c, 0, 0, top+partsGap*p.TickSize, -numbersHeight*p.TickSize))
+	at := vg.Point{X: c.Min.X + 1.3*p.TickSize, Y: c.Min.Y + top}
+	for i, words := range all[:min(b.shown, len(all))] {
+		if i == first {
+			at = vg.Point{X: at.X + width/2, Y: c.Min.Y + top}
+		}
+		style := p.style(p.TickSize, p.Ink)
+		if i == b.d.Stressed {
+			style = p.bold(p.TickSize, p.Ink)
+		}
+		if b.isStressed(i) {
+			style.Color = p.Roles.Lost.Color
+		}
+		p.write(c, p.bold(p.TickSize, style.Color), at.Sub(vg.Point{Y: leading * p.TickSize / 2}), right, strconv.Itoa(i+1))
+		words.write(p, c, style, at.Add(vg.Point{X: 0.6 * p.TickSize, Y: -words.size.Y / 2}), left)
+		at.Y -= words.size.Y
+	}
+	if b.shown > len(all) {
+		outcome.write(p, c, p.style(p.LabelSize, p.Ink), c.Min.Add(vg.Point{Y: outcome.size.Y / 2}), left)
+	}
+}
