@@ -74,6 +74,7 @@ var sameLayer = []string{
 	"fencekit/sim imports fencekit/audit",        // a run and an exploration end in its verdicts
 	"fencekit/protocol imports fencekit/sim",     // it is what families on the simulator share
 	"fencekit/protocol imports fencekit/audit",   // whose verdicts their rules give
+	"fencekit/protocol imports fencekit/steps",   // and whose counterexamples are drawn
 	"fencekit/protocol imports fencekit/sweep",   // and whose costs are counted over many runs
 	"fencekit/applog imports fencekit/audit",     // which knows what a misspelt event may mean
 	"fencekit/txn imports fencekit/txn/workload", // which it shares with the deadlock family

@@ -15,10 +15,11 @@ import (
 // keys work.
 const stepsStyle = `body{font:16px/1.4 system-ui,sans-serif;margin:0 auto;padding:0 1em 2em;max-width:64em;color:#111;background:#fff}
 h1{font-size:1.3em}
-form{display:grid;grid-template-columns:auto 1fr;gap:0 .5em;align-items:baseline}
-figure{display:none;grid-area:1/1/2/3;margin:0 0 .5em;position:sticky;top:0;background:#fff;border-bottom:1px solid #ccc}
+form{display:flex;flex-wrap:wrap;align-items:baseline}
+form>label{width:calc(100% - 2em)}
+figure{display:none;order:-1;width:100%;margin:0 0 .5em;position:sticky;top:0;background:#fff;border-bottom:1px solid #ccc}
 img{display:block;width:100%;max-height:65vh}
-input{grid-column:1;scroll-margin-top:80vh}
+input{width:1em;margin:0 .6em 0 0;font:inherit;scroll-margin-top:80vh}
 input:checked+label{font-weight:bold}
 input:checked+label+figure{display:block}
 label[for]{cursor:pointer}

@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/steps"
 )
 
-// The largest diagram of steps that is drawn.
-const mostStepLanes, mostSteps = 32, 150
+// mostStepLanes is how many lanes a diagram of steps may have.
+const mostStepLanes = 32
 
 // Steps draws a run as a teacher would: a dot for each step in a column of its own, with its reason, straight labelled arrows in a
 // style for each type of message, and a bar for each state. Steps that do not fit one row go on in the next. A diagram about
@@ -50,9 +50,9 @@ func StepByStep(d *steps.Diagram) ([]*Figure, error) {
 
 // checkSteps refuses a diagram that is too large, or that refers to what it does not have.
 func checkSteps(d *steps.Diagram) error {
-	if len(d.Lanes) == 0 || len(d.Lanes) > mostStepLanes || len(d.Steps) > mostSteps {
+	if len(d.Lanes) == 0 || len(d.Lanes) > mostStepLanes || len(d.Steps) > steps.Most {
 		return fmt.Errorf("%d lanes and %d steps: must be 1 to %d lanes, and %d steps at most", len(d.Lanes), len(d.Steps),
-			mostStepLanes, mostSteps)
+			mostStepLanes, steps.Most)
 	}
 	fits := true
 	among := func(least, n int, values ...int) {

@@ -15,7 +15,9 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/fencekit/steps"
 	"fence/fencekit/trace"
+	"fence/internal/causes"
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/internal/views"
@@ -188,6 +190,7 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 		var c *counterexample
 		if e := found.Counterexamples[i]; e != nil {
 			c = &counterexample{e.Moves, e.Config.Script, x.ran(e.Log, nil)}
+			c.run.steps = func(*causes.Log) (*steps.Diagram, error) { return x.f.Steps(ctx, e.Config, v.Property) }
 		}
 		all.counterexamples = append(all.counterexamples, c)
 	}

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/causes"
 	"fence/internal/display"
@@ -41,8 +42,9 @@ type subjectIs struct {
 type ran struct {
 	subjectIs
 	log       *trace.Log
-	algorithm string                      // FAMILY/ALGORITHM, "" for a scenario
-	sketch    func(*trace.Log) *trace.Log // for pictures; nil draws the whole log with its stamps
+	algorithm string                                    // FAMILY/ALGORITHM, "" for a scenario
+	sketch    func(*trace.Log) *trace.Log               // for pictures; nil draws the whole log with its stamps
+	steps     func(*causes.Log) (*steps.Diagram, error) // for pictures of a run whose times mean nothing; else nil
 	result    *sim.Result
 	messages  []sim.Count
 	expected  []scenario.Expected // or rules, which have no line
@@ -88,12 +90,16 @@ func (t scenarioSubject) run(_ context.Context, script *sim.Script) (*ran, error
 	if err != nil {
 		return nil, err
 	}
-	return t.ran(run), nil
+	return t.ran(run, script != nil || t.s.IsTimed()), nil
 }
 
-func (t scenarioSubject) ran(run *scenario.Run) *ran {
-	return &ran{subjectIs: t.about(), log: run.Log, result: run.Result, messages: run.Messages(), expected: run.Expected,
+func (t scenarioSubject) ran(run *scenario.Run, timed bool) *ran {
+	r := &ran{subjectIs: t.about(), log: run.Log, result: run.Result, messages: run.Messages(), expected: run.Expected,
 		wrong: lists.Map(lists.Where(run.Expected, fails), judged), verdict: run.Verdict}
+	if !timed {
+		r.steps = func(h *causes.Log) (*steps.Diagram, error) { return h.Diagram(r.title, false), nil }
+	}
+	return r
 }
 
 func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
@@ -107,7 +113,7 @@ func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions)
 		all.expected = append(all.expected, e.Expected)
 		var c *counterexample
 		if e.Counterexample != nil {
-			c = &counterexample{e.Counterexample.Moves, e.Counterexample.Script, t.ran(e.Counterexample.Run)}
+			c = &counterexample{e.Counterexample.Moves, e.Counterexample.Script, t.ran(e.Counterexample.Run, false)}
 		}
 		all.counterexamples = append(all.counterexamples, c)
 	}
@@ -132,18 +138,7 @@ func (r *scenarioRun) write(run *ran) error {
 		return err
 	}
 	if isPicture(r.o.format) {
-		drawing, err := h.Picture(run.title, r.byOrder)
-		if err != nil {
-			return err
-		}
-		if r.violated != nil {
-			drawing.Title = "Violated: " + views.Few(r.violated, 3)
-			drawing.Legend = strings.TrimSuffix(run.title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
-		}
-		if run.algorithm != "" && r.violated == nil && len(shown.Events) > mostInAColumn {
-			r.o.look.theme.Width, drawing.LegendBelow = plots.DoubleColumn, r.o.look.height == 0
-		}
-		return r.o.lanes(fromLog(r.a, run.log), drawing)
+		return r.draw(h, run, len(shown.Events))
 	}
 	if write := logWriters[r.o.format]; write != nil {
 		return r.o.log(write, run.log)
@@ -157,6 +152,38 @@ func (r *scenarioRun) write(run *ran) error {
 	}
 	from := views.Origin{Seed: &run.log.Header.Seed, Scenario: run.params, Expected: lists.Map(run.expected, outcomeOf)}
 	return r.o.rows(from, rows, func(frame.Frame) *document.Table { return r.sheet(h, run) })
+}
+
+// draw draws a run: as steps if its times mean nothing, unless that is too large or a flag asks for what only lanes by time have.
+func (r *scenarioRun) draw(h *causes.Log, run *ran, events int) error {
+	title := run.title
+	if r.violated != nil {
+		title = "Violated: " + views.Few(r.violated, 3)
+	}
+	const mostLanes = 12
+	if run.steps != nil && !r.given("own-clocks", "lane-names", "height") && (run.algorithm == "" || !r.given("stamps")) {
+		d, err := run.steps(h)
+		if err != nil {
+			return err
+		}
+		if d.Title = title; len(d.Steps) < steps.Most && len(d.Lanes) <= mostLanes {
+			figure, err := plots.Steps(d)
+			if err != nil {
+				return err
+			}
+			return r.o.figureFrom(fromLog(r.a, run.log), figure)
+		}
+	}
+	drawing, err := h.Picture(title, r.byOrder)
+	if err != nil {
+		return err
+	}
+	if r.violated != nil {
+		drawing.Legend = strings.TrimSuffix(run.title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
+	} else if run.algorithm != "" && events > mostInAColumn {
+		r.o.look.theme.Width, drawing.LegendBelow = plots.DoubleColumn, r.o.look.height == 0
+	}
+	return r.o.lanes(fromLog(r.a, run.log), drawing)
 }
 
 // ending says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.

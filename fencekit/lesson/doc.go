@@ -31,6 +31,5 @@ const pkg refusal.Op = "lesson"
 const (
 	mostBytes     = 64 << 10
 	mostProcesses = 16
-	mostSteps     = 150
 	mostEvents    = 50_000 // of the simulator, among them heartbeats that are no steps
 )

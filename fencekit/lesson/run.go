@@ -80,28 +80,29 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 			out.Outcome = append(out.Outcome, fact)
 		}
 	}
-	var places []int
-	out.Log, places = withoutWords(explained)
+	out.Log = protocol.Part(explained, func(e *trace.Event) bool { return e.Kind != trace.KindSay })
 	if s.teaching.Leases != nil {
 		s.byTime(out.Diagram, s.teaching.Leases(out.Log))
 	}
 	for _, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
 		v.Sentence = s.told(v.Sentence)
 		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)
-		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram, places), promised})
+		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram), promised})
 	}
 	out.Cost = s.cost(out, setting)
 	if out.Unexpected, err = s.compare(out); err != nil {
 		return nil, err
 	}
 	out.Outcome = lists.Where(out.Outcome, func(f protocol.Fact) bool { return !f.Minor })
-	stops := slices.ContainsFunc(s.in.Cues, func(c sim.Cue) bool { return strings.HasPrefix(c.Text, "stop") })
+	stops := slices.ContainsFunc(s.in.Cues, isStop)
 	if _, limited := s.in.Knobs["until"]; result.Verdict.Outcome != audit.OK && !stops && !limited {
 		out.Remarks = append(out.Remarks, "The run does not come to an end: "+s.told(result.Verdict.Sentence)+".")
 	}
 	s.finish(out)
 	return out, nil
 }
+
+func isStop(c sim.Cue) bool { return c.Node == "" && lists.HasWords(c.Text, "stop") }
 
 // none is the value of a fact that has none.
 const none = "none"
@@ -113,24 +114,12 @@ func about(f *protocol.Family, a *protocol.Algorithm) string {
 	return fmt.Sprintf("%s/%s: %s", f.Name, a.Name, a.Source)
 }
 
-// withoutWords returns a log as it would be if nobody had asked for words, and the place that each of its events had.
-func withoutWords(explained *trace.Log) (plain *trace.Log, places []int) {
-	plain = &trace.Log{Header: explained.Header}
-	for i, e := range explained.Events {
-		if e.Kind != trace.KindSay {
-			e.Seq = len(plain.Events)
-			plain.Events, places = append(plain.Events, e), append(places, i)
-		}
-	}
-	return plain, places
-}
-
 // stepOf returns the step of the last event that shows a violation.
-func stepOf(v audit.Verdict, d *steps.Diagram, places []int) int {
+func stepOf(v audit.Verdict, d *steps.Diagram) int {
 	if v.Outcome != audit.Violated || len(v.Witness) == 0 {
 		return steps.None
 	}
-	return d.StepOf(places[slices.Max(v.Witness)])
+	return d.StepOf(slices.Max(v.Witness))
 }
 
 // violated returns the rules that are violated, first those that the lesson expects to be.
@@ -161,10 +150,10 @@ func (s *stage) finish(out *Solution) {
 			out.Remarks = append(out.Remarks, fmt.Sprintf("No step says %q, which line %d stresses.", s.stress.value, s.stress.line))
 		}
 	}
-	if len(d.Steps) > mostSteps {
+	if len(d.Steps) > steps.Most {
 		out.Remarks = append(out.Remarks, fmt.Sprintf("These are the first %d of %d steps; the outcome is that of all.",
-			mostSteps, len(d.Steps)))
-		d.Cut(mostSteps)
+			steps.Most, len(d.Steps)))
+		d.Cut(steps.Most)
 	}
 }
 

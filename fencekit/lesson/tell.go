@@ -108,6 +108,9 @@ func (s *stage) exercise() *steps.Diagram {
 		Outcome: strings.Join(slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts()[1:]), "; ") + "."}
 	for _, e := range s.steps {
 		cue, _ := s.cue(e) // it was read before
+		if isStop(cue) {   // where the solution ends would give it away
+			continue
+		}
 		words := strings.TrimPrefix(s.told(cue.Text), s.told(cue.Node)+" ")
 		d.Steps = append(d.Steps, steps.Step{Lane: slices.Index(lanes, cue.Node), Words: []string{words}})
 	}

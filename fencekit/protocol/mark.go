@@ -34,6 +34,9 @@ type Marks struct {
 	Costs   frame.Frame
 	Remarks []string // what was not tried
 	cost    string   // the first measure of Costs in words
+
+	family  *Family
+	configs map[string]sim.Config // by rule, what makes its counterexample again
 }
 
 // Mark says whether an algorithm has passed one test, and why.
@@ -74,6 +77,7 @@ func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks
 	with := *f
 	with.Algorithms = append([]Algorithm{a}, f.Algorithms...)
 	g := &marking{Family: &with, a: &with.Algorithms[0], seeds: cmp.Or(o.Seeds, 30), states: cmp.Or(o.MaxStates, 1_000_000)}
+	g.family, g.configs = &with, map[string]sim.Config{}
 	g.begin()
 	for _, step := range []func(context.Context) error{g.byRuns, g.byFaults, g.byOrders, g.byCosts} {
 		if err := step(ctx); err != nil {
@@ -122,14 +126,25 @@ func (g *marking) of(rule string) *Mark {
 	return &Mark{} // of a rule that is waived
 }
 
-// note takes a verdict on a log into the marks. Where is what the log is of.
-func (g *marking) note(v audit.Verdict, l *trace.Log, where string) {
+// note takes a verdict on a log into the marks. Where is what the log is of, and c makes it again.
+func (g *marking) note(v audit.Verdict, l *trace.Log, where string, c sim.Config) {
 	switch m := g.of(v.Property); {
 	case v.Outcome == audit.Violated && (m.Log == nil || len(l.Events) < len(m.Log.Events)):
 		m.Passed, m.Why, m.Log = false, v.Sentence+" ("+where+")", l
+		g.configs[v.Property] = c
 	case v.Outcome == audit.OK && m.Log == nil:
 		m.Passed, m.Why = true, "nothing that was tried violates it"
 	}
+}
+
+// noteRun is note for the run of a setting.
+func (g *marking) noteRun(v audit.Verdict, l *trace.Log, s Setting) {
+	var c sim.Config
+	if v.Outcome == audit.Violated {
+		c, _ = g.Config(g.a.Name, s)                      // it has run before
+		c.MaxEvents = int64(len(l.Events) + len(c.Nodes)) // the run may have no end
+	}
+	g.note(v, l, s.Flags(), c)
 }
 
 // byRuns gives up at a run that does not end: more of those would only take long. In each setting, some run must show
@@ -148,7 +163,7 @@ func (g *marking) byRuns(ctx context.Context) error {
 				return nil
 			}
 			for _, v := range append(g.Judge(r.Log, true), r.Verdict) {
-				g.note(v, r.Log, s.Flags())
+				g.noteRun(v, r.Log, s)
 				shown = shown || v.Property == g.Rules[0].Name && v.Outcome != audit.Unknown
 			}
 		}
@@ -164,7 +179,7 @@ func (g *marking) byRuns(ctx context.Context) error {
 
 func (g *marking) neverEnds(r *sim.Result, s Setting) {
 	for _, v := range g.Judge(r.Log, false) {
-		g.note(v, r.Log, s.Flags())
+		g.noteRun(v, r.Log, s)
 	}
 	for _, rule := range g.Rules {
 		if m := g.of(rule.Name); rule.Final && m.Log == nil {
@@ -172,7 +187,7 @@ func (g *marking) neverEnds(r *sim.Result, s Setting) {
 		}
 	}
 	r.Verdict.Outcome = audit.Violated
-	g.note(r.Verdict, Part(r.Log, func(e *trace.Event) bool { return e.Seq < 200 }), s.Flags()) // as much as can be drawn
+	g.noteRun(r.Verdict, Part(r.Log, func(e *trace.Event) bool { return e.Seq < 200 }), s) // as much as can be drawn
 }
 
 func (g *marking) byFaults(ctx context.Context) error {
@@ -184,7 +199,7 @@ func (g *marking) byFaults(ctx context.Context) error {
 	}
 	found, err := g.Strain(ctx, g.a.Name, 10*g.seeds)
 	if found != nil {
-		g.note(found.Verdict, found.Log, found.Setting.Flags())
+		g.noteRun(found.Verdict, found.Log, found.Setting)
 	}
 	return err
 }
@@ -210,7 +225,7 @@ func (g *marking) byOrders(ctx context.Context) error {
 		}
 		for i, v := range x.Verdicts {
 			if c := x.Counterexamples[i]; c != nil {
-				g.note(v, c.Log, fmt.Sprintf("one order of %d processes", n))
+				g.note(v, c.Log, fmt.Sprintf("one order of %d processes", n), c.Config)
 			}
 		}
 		all.Passed, all.Why = true, fmt.Sprintf("of 2 and 3 processes: %s states", frame.Grouped(x.States))

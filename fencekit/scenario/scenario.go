@@ -244,3 +244,12 @@ func (s *Scenario) sentBy(v verb) []string {
 
 // Params returns the whole scenario as one line of JSON, as the header of its log carries it. Read takes it.
 func (s *Scenario) Params() json.RawMessage { return slices.Clone(s.params) }
+
+// IsTimed reports whether the scenario says anything about time, clocks, the network or faults. Otherwise it has only an order.
+func (s *Scenario) IsTimed() bool {
+	return s.rules != nil || s.faults != nil || s.until > 0 ||
+		slices.ContainsFunc(s.steps, func(x step) bool { return x.timed || x.after > 0 }) ||
+		slices.ContainsFunc(s.nodes, func(n node) bool {
+			return n.start > 0 || n.clock.Offset != 0 || n.clock.Drift != 0 || n.clock.Steps != nil
+		})
+}

@@ -12,14 +12,16 @@ import (
 
 // Of returns the steps of a log, with a lane for each actor that its header lists, in that order.
 func Of(l *trace.Log) *Diagram {
-	r := &reader{d: &Diagram{Stressed: None}, lanes: map[string]int{}, sent: map[string]int{}, shown: map[int]int{},
+	r := &reader{d: &Diagram{Stressed: None}, lanes: map[string]int{}, sent: map[string][]int{}, shown: map[int]int{},
 		silent: !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindSay && e.First("text") != "" })}
 	for _, name := range l.Header.Actors {
 		r.lane(name)
 	}
-	for i, e := range l.Events {
-		e.Seq = i
+	plain := 0
+	for _, e := range l.Events {
+		e.Seq = plain
 		r.read(e)
+		plain += lists.One[int](e.Kind != trace.KindSay)
 	}
 	r.prune()
 	return r.d
@@ -28,12 +30,12 @@ func Of(l *trace.Log) *Diagram {
 // reader makes a step of every turn. Those that show nothing go afterwards.
 type reader struct {
 	d      *Diagram
-	silent bool           // no process says anything
-	lanes  map[string]int // by name
-	sent   map[string]int // the message, by its name in the log
-	shown  map[int]int    // by lane, the state that it is in
-	at     time.Duration  // of the last step
-	starts []int          // the steps in which processes start
+	silent bool             // no process says anything
+	lanes  map[string]int   // by name
+	sent   map[string][]int // by the name of a message in the log, its arrow to each receiver
+	shown  map[int]int      // by lane, the state that it is in
+	at     time.Duration    // of the last step
+	starts []int            // the steps in which processes start
 }
 
 func (r *reader) lane(name string) int {
@@ -94,7 +96,7 @@ func (r *reader) read(e trace.Event) {
 	}
 	switch lane := r.lane(e.Actor); e.Kind {
 	case trace.KindDrop:
-		if at, has := r.arrow(e); has {
+		if at, has := r.arrow(e, e.First("to")); has {
 			r.d.Messages[at].Lost, r.d.Messages[at].LostAfter = cmp.Or(e.First("reason"), "loss"), r.last()
 		}
 	case trace.KindRecv:
@@ -114,11 +116,7 @@ func (r *reader) read(e trace.Event) {
 		r.said(lane, e)
 	case trace.KindSend:
 		r.goOn(lane, e)
-		if to := e.First("to"); to != e.Actor && to != "" {
-			r.sent[e.First("msg")] = len(r.d.Messages)
-			r.d.Messages = append(r.d.Messages, Message{Type: e.First("type"), Words: e.First("label", "type", "msg"),
-				To: r.lane(to), Sent: r.last(), Received: None, LostAfter: None})
-		}
+		r.send(e)
 	default:
 		if r.goOn(lane, e); r.silent {
 			r.recorded(lane, e)
@@ -126,21 +124,40 @@ func (r *reader) read(e trace.Event) {
 	}
 }
 
-// arrow returns the message that an event ends. A copy that the network made is a further one.
-func (r *reader) arrow(e trace.Event) (int, bool) {
-	at, has := r.sent[e.First("msg")]
-	if has && (r.d.Messages[at].Received != None || r.d.Messages[at].Lost != "") {
+// send adds an arrow to each other process that a message is for.
+func (r *reader) send(e trace.Event) {
+	receivers, name := e.Receivers(), e.First("msg")
+	if e.First("to") == "all" {
+		receivers = lists.Map(r.d.Lanes, func(l Lane) string { return l.Name })
+	}
+	for _, to := range receivers {
+		if to != e.Actor {
+			r.sent[name] = append(r.sent[name], len(r.d.Messages))
+			r.d.Messages = append(r.d.Messages, Message{Type: e.First("type"), Words: e.First("label", "type", "msg"),
+				To: r.lane(to), Sent: r.last(), Received: None, LostAfter: None})
+		}
+	}
+}
+
+// arrow returns the message to a process that an event ends, if there is one. A copy that the network made is a further one.
+func (r *reader) arrow(e trace.Event, to string) (int, bool) {
+	arrows := lists.Where(r.sent[e.First("msg")], func(at int) bool { return r.d.Lanes[r.d.Messages[at].To].Name == to })
+	if arrows == nil {
+		return 0, false
+	}
+	at := arrows[0]
+	if r.d.Messages[at].Received != None || r.d.Messages[at].Lost != "" {
 		again := r.d.Messages[at]
 		if again.Received, again.Lost, again.LostAfter = None, "", None; again.Words != "" {
 			again.Words += " again"
 		}
 		at, r.d.Messages = len(r.d.Messages), append(r.d.Messages, again)
 	}
-	return at, has
+	return at, true
 }
 
 func (r *reader) receive(lane int, e trace.Event) {
-	at, has := r.arrow(e)
+	at, has := r.arrow(e, e.Actor)
 	if !has { // from the process itself
 		r.goOn(lane, e)
 		return
@@ -171,7 +188,7 @@ func (r *reader) said(lane int, e trace.Event) {
 	if state, has := e.Get("state"); has {
 		r.show(lane, state, false)
 	}
-	if at, has := r.sent[e.First("msg")]; has {
+	for _, at := range r.sent[e.First("msg")] {
 		r.d.Messages[at].Words = e.First("words")
 	}
 }

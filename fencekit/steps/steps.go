@@ -36,6 +36,9 @@ type Diagram struct {
 	Leases *trace.Log
 }
 
+// Most is how many steps a diagram may have to be drawn.
+const Most = 150
+
 // None stands for no step or no lane.
 const None = -1
 
@@ -47,7 +50,7 @@ type Step struct {
 	Lane  int      // None for what the network does
 	Words []string // what it decided, and why
 	At    time.Duration
-	Event int // the first event of the log that belongs to it
+	Event int // its first event, counted without those of kind say
 }
 
 // Message is an arrow from one step to another.

@@ -29,7 +29,9 @@ func (h *Log) Diagram(title string, reasons bool) *steps.Diagram {
 		if !h.order.Has(e.Seq) || !named && e.Kind != trace.KindRecv {
 			continue
 		}
-		say(trace.S("text", strings.TrimSpace(id+" "+e.First("text"))))
+		if say(trace.S("text", id)); reasons {
+			say(trace.S("text", e.First("text")))
+		}
 		chain := h.order.ChainOf(e.Seq)
 		if last, has := before[chain]; reasons && e.Kind == trace.KindRecv && has && h.stamp(e) != "" {
 			say(trace.S("text", fmt.Sprintf("max(%s, %s), and a tick", h.stamp(last), h.stamp(sends[e.First("msg")]))))

@@ -1,0 +1,43 @@
+package protocol
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/sim"
+	"fence/fencekit/steps"
+	"fence/fencekit/trace"
+)
+
+// Steps runs a counterexample again with the words of its processes, and returns it as steps to draw. It ends with the step that
+// violates a rule, which is stressed. If the rule is about the end, all steps are there, up to [steps.Most].
+func (f *Family) Steps(ctx context.Context, c sim.Config, rule string) (*steps.Diagram, error) {
+	c.Log, c.Explain = true, true
+	r, err := sim.RunContext(ctx, c)
+	if err := errors.Join(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	d := steps.Of(r.Log)
+	plain := Part(r.Log, func(e *trace.Event) bool { return e.Kind != trace.KindSay })
+	d.Title = "Violated: " + rule
+	if v := f.JudgeBy(rule, plain, true); v.Outcome == audit.Violated && v.Witness != nil {
+		d.Stressed, d.Outcome = d.StepOf(slices.Max(v.Witness)), v.Sentence+"."
+		if !slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Name == rule && r.Final }) {
+			d.Cut(d.Stressed + 1)
+		}
+	}
+	d.Cut(steps.Most)
+	return d, nil
+}
+
+// Steps returns the counterexample of the first mark that has one, as [Family.Steps] does.
+func (m *Marks) Steps(ctx context.Context) (*steps.Diagram, error) {
+	for _, x := range m.Marks {
+		if x.Log != nil {
+			return m.family.Steps(ctx, m.configs[x.Rule], x.Rule)
+		}
+	}
+	return nil, pkg.Errorf("the marks have no counterexample")
+}
