@@ -176,7 +176,7 @@ browser: ## the pages that fence writes, and the notebooks with their slider, in
 	FENCE_SCREENSHOTS=$(SCREENSHOTS) $(GOTEST) -tags browser -timeout 20m -run '^TestBrowser' -skip 'Latency|Soak|EveryControl' \
 		./cmd/fence ./scripts/notebooks
 
-site: ## a folder that any web server can host, out/site: pages to play with, the report, the notebooks as stored, the figures
+site: ## a folder that any web server can host, out/site: pages to play with, all lessons, the report, the notebooks as stored, the figures
 	scripts/needs.sh jupyter
 	scripts/site.sh
 

@@ -46,10 +46,9 @@ var layers = [][]string{
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
 		"fencekit/workflow", "fencekit/measure", "fencekit/scenario", "fencekit/renewal", "fencekit/clocksync/ownclock",
 		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload", "fencekit/locks",
-		"fencekit/lesson",
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
-		"fencekit", "fencekit/families", "fencekit/claims", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
+		"fencekit", "fencekit/families", "fencekit/lesson", "fencekit/claims", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
 	5:  {"plots", "fencekit/nb", "fencekit/logfile", "internal/wording"},
 	6:  {"fencekit/picker", "fencekit/study", "internal/document", "cmd/shell"},
 	7:  {"internal/views"},
@@ -82,7 +81,8 @@ var sameLayer = []string{
 	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",
 	"notebooks/run imports scripts/notebooks", "notebooks imports scripts/notebooks", // its command, and its released names
 	"cmd/fence imports cmd/fence/internal/lab", "cmd/fence imports cmd/fence/internal/stepper",
-	"fencekit/claims imports fencekit", // a claim is checked on the experiment that a notebook would run
+	"fencekit/lesson imports fencekit/families", // in its tests alone: a program links only the families that it teaches
+	"fencekit/claims imports fencekit",          // a claim is checked on the experiment that a notebook would run
 
 	"fencekit/lease imports fencekit/recordings",       // stored parameters may name a log
 	"fencekit/protocol imports fencekit/recordings",    // and so may a knob

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes a folder of pages that any web server can host: pages to play with, the report, the notebooks as they are stored, the figures.
+# Makes a folder of pages that any web server can host: pages to play with, all lessons, the report, the notebooks as they are stored, the figures.
 # usage: scripts/site.sh      the folder is out/site
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -28,12 +28,37 @@ jupyter nbconvert --log-level=ERROR --to html --embed-images --HTMLExporter.math
   --output-dir="$site/notebooks" notebooks/*.ipynb
 sed -i -E 's/(href="[0-9][^"]*)\.ipynb/\1.html/g' "$site"/notebooks/*.html
 cp docs/figures/* "$site/figures/"
-{
-  cat <<'HEAD'
+
+# head_of TITLE: the beginning of a page.
+head_of() {
+  cat <<HEAD
 <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-<title>Fence</title><style>:root{color-scheme:light dark}body{max-width:46em;margin:auto;padding:1em;font:16px/1.5 system-ui,sans-serif}</style>
-<h1>Fence</h1><p>Time, ordering and coordination in distributed systems.</p><ul>
+<title>$1</title><style>:root{color-scheme:light dark}body{max-width:46em;margin:auto;padding:1em;font:16px/1.5 system-ui,sans-serif}
+img{width:100%}</style><h1>$1</h1>
 HEAD
+}
+
+cp -r data/lessons "$site/lessons"
+{
+  head_of "Every algorithm, step by step"
+  echo '<p>A picture leads to a page that steps through it. Change a file, and <code>fence explain FILE</code> solves it.</p><p>'
+  for family in $(ls data/lessons); do echo "<a href=\"#$family\">$family</a>"; done
+  for family in $(ls data/lessons); do
+    echo "<h2 id=\"$family\">$family</h2>"
+    for name in $("$fence" run --list "$family" -f csv | sed -n "s|^\($family/[^,]*\),.*|\1|p"); do
+      "$fence" explain "$name" -o "$site/lessons/$name.html"
+      "$fence" explain "$name" -f svg >"$site/lessons/$name.svg"
+      echo "<h3>$name (<a href=\"$name.yaml\">file</a>)</h3>"
+      echo "<a href=\"$name.html\"><img loading=\"lazy\" src=\"$name.svg\" alt=\"The steps of $name\"></a>"
+    done
+  done
+  echo '</html>'
+} >"$site/lessons/index.html"
+
+{
+  head_of Fence
+  echo '<p>Time, ordering and coordination in distributed systems.</p><ul>'
+  link lessons/ "Every algorithm, step by step: a gallery of lessons"
   link race.html "A lock that expires, and what it does to the data: play it"
   link report/ "The published experiment: tables and figures"
   echo '</ul><h2>Messages, event by event</h2><ul>'

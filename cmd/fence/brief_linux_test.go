@@ -94,7 +94,7 @@ func TestPicturesOfAlgorithmsHaveStampsOnRequest(t *testing.T) {
 	}
 	for name, want := range map[string]bool{"ricart-agrawala": false, "token-ring --explore": true} {
 		r := fence(words("run -f svg mutex/" + name)...)
-		if got := strings.Contains(r.out, ">told<"); got != want || (r.code == exitFound) != want {
+		if got := strings.Contains(r.out, ">I have asked"); got != want || (r.code == exitFound) != want {
 			t.Errorf("%s: exit code %d, and shows told is %v; want it only in an unfair run", name, r.code, got)
 		}
 	}

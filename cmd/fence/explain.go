@@ -24,16 +24,17 @@ import (
 	"fence/plots"
 )
 
-const explainHelp = `Explain runs an algorithm on a small example and tells each step with its reason. Every algorithm of "fence run --list
-FAMILY" comes with a lesson. --print writes its file: change it, and explain solves your exercise. docs/lessons.md has the
-format. The exit code is 1 if the outcome is not what the file expects.
+const explainHelp = `Explain runs an algorithm on a small example and tells each step with its reason. Every algorithm that
+"fence run --list FAMILY" names comes with a lesson. --print writes its file: change it, and explain solves your
+exercise. docs/lessons.md has the format. The exit code is 1 if the outcome is not what the file expects.
 
--o draws the steps for a slide (.png, .svg, .pdf) or writes a page that steps through them (.html). A scenario is told with
-its vector clocks.
+-o draws the steps for a slide (.png, .svg, .pdf) or writes a page that steps through them (.html). A scenario is told
+with its vector clocks.
 
 Without an argument, explain tells one attempt to write under the lock in a run of the lease experiment: request, grant,
-pauses, expiry check, write and release. It takes the attempt that did the most damage, unless --attempt names one: as the
-log does (C2.3 is the fourth of client C2), by its number with --client, or by its place among all grants, from 1.`
+pauses, expiry check, write and release. It takes the attempt that did the most damage, unless --attempt names one: as
+the log does (C2.3 is the fourth of client C2), by its number with --client, or by its place among all grants, from 1.
+The flags of the experiment, such as --lease and --seed, are only for this.`
 
 // explainer holds the flags of explain.
 type explainer struct {

@@ -68,7 +68,7 @@ func TestCounterexampleIsCalledOne(t *testing.T) {
 	fence(words("run rumour.yaml --explore -o x.svg")...)
 	beside := files(t)["x.svg"+plots.Beside]
 	if !strings.HasPrefix(beside, "Violated: a || b1") || strings.Contains(beside, "seed") ||
-		!strings.Contains(beside, "A rumour: one order of all, a move a millisecond; vectors count") {
+		!strings.Contains(beside, "A rumour: one order of all.") {
 		t.Errorf("got\n%s", beside)
 	}
 	fine(t, words("run two-edits -o x.svg")...) // a run is called one

@@ -171,6 +171,9 @@ func (r *scenarioRun) draw(h *causes.Log, run *ran, events int) error {
 			if err != nil {
 				return err
 			}
+			if figure.Caption = fmt.Sprintf("One run, seed %d.", run.log.Header.Seed); r.violated != nil {
+				figure.Caption = run.title + ": one order of all."
+			}
 			return r.o.figureFrom(fromLog(r.a, run.log), figure)
 		}
 	}

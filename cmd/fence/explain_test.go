@@ -1,0 +1,82 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestALessonIsPrintedEditedAndSolved(t *testing.T) {
+	t.Chdir(t.TempDir())
+	file := fence(words("explain mutex/ricart-agrawala --print")...).out
+	write(t, "mine.yaml", file)
+	if own, shipped := fence("explain", "mine.yaml"), fence("explain", "mutex/ricart-agrawala"); own.code != 0 || own.out != shipped.out ||
+		!strings.Contains(own.out, "8 < 12: defers P3") || !strings.Contains(own.out, "2(n−1) = 4") {
+		t.Errorf("got exit code %d and\n%s%s", own.code, own.out, own.errors)
+	}
+	write(t, "mine.yaml", strings.Replace(file, "asks at 8", "asks at 80", 1))
+	if r := fence("explain", "mine.yaml"); r.code != exitFound || !strings.Contains(r.out, "12 < 80: defers P1") ||
+		!strings.Contains(r.out, "Not as expected: line 7 expects order of entry: P1, P3; it is P3, P1") {
+		t.Errorf("edited: got exit code %d and\n%s", r.code, r.out)
+	}
+	if r := fence(words("explain mine.yaml -o x.svg")...); r.code != exitFound || !strings.Contains(r.errors, "it is P3, P1") {
+		t.Errorf("picture: got exit code %d and %s", r.code, r.errors)
+	}
+	for _, form := range []string{"table", "md", "html", "svg"} {
+		r := fence("explain", "mine.yaml", "--question", "-f", form)
+		if r.code != 0 || !strings.Contains(r.out, "asks at 80") || strings.Contains(r.out, "defers") || strings.Contains(r.out, "older") {
+			t.Errorf("question as %s: got exit code %d and\n%.2000s", form, r.code, r.out)
+		}
+	}
+}
+
+func TestThePageOfALessonHasEveryStepAndNoMarkupOfTheFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "mine.yaml", "algorithm: mutex/block-nothing\ntitle: <script>x</script>\nsteps: [P1 asks]\n")
+	page := fence(words("explain mine.yaml -f html")...).out
+	if strings.Contains(page, "<script") || strings.Count(page, "<img ") != 3 || !strings.Contains(page, "2. P1: leaves") {
+		t.Errorf("got %.3000s", page)
+	}
+}
+
+func TestAScenarioIsExplainedWithItsStamps(t *testing.T) {
+	const file = "../../data/exercises/vector-clocks.yaml"
+	if r := fence("explain", file); r.code != 0 || !strings.Contains(r.out, "D; max([3,0,0], [2,3,1]), and a tick; [4,3,1]; Lamport 5") {
+		t.Errorf("got exit code %d and\n%s%s", r.code, r.out, r.errors)
+	}
+	if r := fence("explain", file, "--question"); r.code != 0 || strings.Contains(r.out, "[") {
+		t.Errorf("question: got exit code %d and\n%s", r.code, r.out)
+	}
+	picture := fence("run", file, "-f", "svg").out
+	for _, vector := range strings.Fields("1,0,0 2,0,0 3,0,0 4,3,1 5,3,1 0,1,1 2,2,1 2,3,1 0,0,1 0,0,2 5,3,3") {
+		if !strings.Contains(picture, ">["+vector+"]<") {
+			t.Errorf("the picture of run lacks [%s]", vector)
+		}
+	}
+}
+
+func TestExplainRefuses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "mine.yaml", "algorithm: mutex/coordinator\nsteps:\n  - P2 receives grant\n")
+	write(t, "exam.yaml", fence(words("snapshot solve exam -f yaml")...).out)
+	for args, want := range map[string]string{
+		"explain mine.yaml -o x.png":                   `mine.yaml: line 3: "P2 receives grant": cannot happen: nothing is sent to P2`,
+		"explain mutex":                                "must be one of its algorithms: mutex/coordinator,",
+		"explain mutex/ricart":                         `did you mean "ricart-agrawala"`,
+		"explain mutex/coordinator --seed 3":           "--seed: of the lease experiment",
+		"explain mutex/coordinator --print --question": "must be one of them",
+		"explain mutex/coordinator -o x.csv":           "x.csv",
+		"explain --question":                           "--question: of a lesson",
+		"explain --seed 7 -o x.png":                    "x.png",
+		"explain a b":                                  "one algorithm or file at most",
+		"explain exam.yaml":                            "`fence snapshot solve FILE` reads it",
+		"run mine.yaml":                                "is a lesson; `fence explain FILE` reads it",
+		"audit mine.yaml":                              "is a lesson; `fence explain FILE` reads it",
+	} {
+		if r := fence(words(args)...); r.code != 2 || r.out != "" || !strings.Contains(r.errors, want) {
+			t.Errorf("%s: got exit code %d and %s; want 2 and %s", args, r.code, r.errors, want)
+		}
+	}
+	if left := files(t); len(left) != 2 {
+		t.Errorf("%d files are left, want the two that were there", len(left))
+	}
+}
