@@ -19,6 +19,7 @@ func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 	l := *explained
 	l.Header.Actors = s.lanes(explained)
 	d := steps.Of(&l)
+	d.Lanes = d.Lanes[:len(l.Header.Actors)] // the others are servers that only start
 	for i := range d.Lanes {
 		d.Lanes[i] = s.lane(d.Lanes[i].Name)
 	}
