@@ -23,6 +23,9 @@ func (coordinator) Type() string     { return "coordinator" }
 func (m election) String() string    { return fmt.Sprintf("election(%d)", m.Term) }
 func (m coordinator) String() string { return fmt.Sprintf("coordinator(%d)", m.Term) }
 
+func (election) Words() string    { return "election" }
+func (coordinator) Words() string { return "coordinator" }
+
 // bully is Garcia-Molina's algorithm: a process asks all with higher ids, and wins if none of them answers in time. Each process holds
 // one election a term at most, however many ask it.
 type bully struct{ held int } // the term of its last election
@@ -37,9 +40,11 @@ func bullyMessages(s protocol.Setting) float64 {
 func (b *bully) Begin(env *sim.Env, m *Member) {
 	b.held = m.term
 	if int(env.Self()) == m.n-1 {
+		env.Say("no id is higher")
 		m.lead(env, b.held, coordinator{b.held, env.Restarts() > 0})
 		return
 	}
+	env.Say("asks the higher ids")
 	for to := env.Self() + 1; int(to) < m.n; to++ {
 		env.Send(to, election{b.held}, passed(env, env.Self()))
 	}
@@ -50,12 +55,16 @@ func (b *bully) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Me
 	switch message := message.(type) {
 	case election:
 		m.Hear(env, message.Term)
+		env.Say("%v > %v: ok", env.Self(), from)
 		env.Send(from, ok{m.term})
 		if message.Term > b.held {
 			b.Begin(env, m)
 		}
 	case ok:
 		m.Hear(env, message.Term)
+		if m.led < m.term {
+			env.Say("yields to %v", from)
+		}
 		m.wait(env, "coordinator", 4*m.bound) // who took over may wait for two messages itself
 	case coordinator:
 		m.welcome(env, from, message.Term, message.Back)
@@ -64,8 +73,10 @@ func (b *bully) Receive(env *sim.Env, m *Member, from sim.NodeID, message sim.Me
 
 func (b *bully) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "answer" {
+		env.Say("no ok in %v", 2*m.bound)
 		m.lead(env, b.held, coordinator{b.held, env.Restarts() > 0})
 		return
 	}
+	env.Say("no winner in %v", 4*m.bound)
 	m.elect(env) // who took over has crashed too
 }

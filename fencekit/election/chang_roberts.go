@@ -23,6 +23,9 @@ func (elected) Type() string       { return "elected" }
 func (c candidate) String() string { return fmt.Sprintf("election(P%d)", c.ID+1) }
 func (e elected) String() string   { return fmt.Sprintf("elected(P%d)", e.ID+1) }
 
+func (c candidate) Words() string { return "election " + protocol.Name(int(c.ID)) }
+func (e elected) Words() string   { return "elected " + protocol.Name(int(e.ID)) }
+
 func (c candidate) isAbove(o candidate) bool {
 	return c.Term > o.Term || c.Term == o.Term && c.ID > o.ID
 }
@@ -80,20 +83,29 @@ func (c *changRoberts) Receive(env *sim.Env, m *Member, _ sim.NodeID, message si
 		own := candidate{message.Term, env.Self()}
 		switch {
 		case message == own:
+			env.Say("its own id is back")
 			m.Follow(env, own.ID, own.Term)
 			env.Send(c.next, elected(own))
 		case c.all:
+			env.Say("does not compare: passes %v on", message.ID)
 			c.pass(env, message)
+		case message.Term < c.best.Term:
+			env.Say("of an earlier election: drops it")
 		case !message.isAbove(c.best):
+			env.Say("has sent %v: drops %v", c.best.ID, message.ID)
 		case own.isAbove(message):
+			env.Say("%v < %v: sends its own", message.ID, own.ID)
 			c.pass(env, own)
 		default:
+			env.Say("%v > %v: passes it on", message.ID, own.ID)
 			c.pass(env, message)
 		}
 	case elected:
-		if message.ID != env.Self() {
-			m.Follow(env, message.ID, message.Term)
-			env.Send(c.next, message)
+		if message.ID == env.Self() {
+			env.Say("all know")
+			return
 		}
+		m.Follow(env, message.ID, message.Term)
+		env.Send(c.next, message)
 	}
 }

@@ -15,6 +15,9 @@ type (
 func (heartbeat) Type() string { return "heartbeat" }
 func (ping) Type() string      { return "ping" }
 
+func (heartbeat) Words() string { return "" }
+func (ping) Words() string      { return "" }
+
 // isSettled reports whether the process has a leader and need not watch it any more.
 func (m *Member) isSettled(env *sim.Env) bool {
 	return m.led > 0 && m.led == m.term && time.Duration(env.Elapsed()) >= m.watch
@@ -55,6 +58,7 @@ func (m *Member) check(env *sim.Env, timer string) {
 	default:
 		if m.led == m.term && m.led > 0 {
 			env.Note("hears nothing from " + env.Name(m.leader) + " and takes it for crashed")
+			env.Say("hears nothing from %v", m.leader)
 		}
 		m.elect(env)
 	}

@@ -70,7 +70,7 @@ var Family = protocol.Family{
 		{Name: "writes", Default: "0", Meaning: "how often a leader writes to a store S, which gives it a token and refuses older ones"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -168,6 +168,9 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	nodes := protocol.Nodes(s.N, func(i int) sim.Process {
 		m := like
 		m.by, m.starts = u.by(s, ring, i), first <= i+1 && i+1 <= last
+		if s.Lesson != nil {
+			return newPupil(&m, s.Lesson)
+		}
 		return &m
 	})
 	if like.writer.writes > 0 {

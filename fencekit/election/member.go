@@ -100,6 +100,7 @@ func (m *Member) lead(env *sim.Env, term int, news sim.Message) {
 // than today's in a term that is over, there is a new election.
 func (m *Member) welcome(env *sim.Env, leader sim.NodeID, term int, back bool) {
 	if back && term < m.led && leader > m.leader && m.led == m.term {
+		env.Say("%v is back and has missed a term", leader)
 		m.elect(env)
 		return
 	}
@@ -109,10 +110,12 @@ func (m *Member) welcome(env *sim.Env, leader sim.NodeID, term int, back bool) {
 // Follow accepts a leader, which may be the process itself, unless it knows a later one. Of two in one term the higher id counts.
 func (m *Member) Follow(env *sim.Env, leader sim.NodeID, term int) {
 	if term < m.led || term == m.led && leader < m.leader {
+		env.Say("knows better: stays with %v", m.leader)
 		return
 	}
 	m.Hear(env, term)
 	if m.bullies && leader < env.Self() {
+		env.Say("%v > %v: does not follow", env.Self(), leader)
 		m.elect(env)
 		return
 	}
@@ -121,14 +124,25 @@ func (m *Member) Follow(env *sim.Env, leader sim.NodeID, term int) {
 		if term == m.term {
 			env.StopTimer(m.waits)
 		}
-		m.led, m.leader, m.leads = term, leader, leader == env.Self()
-		env.Record(trace.KindAnnounce, trace.S("leader", env.Name(leader)), trace.N("term", int64(term)))
-		if m.leads {
-			env.Record(trace.KindBegin, trace.S("span", office), trace.N("term", int64(term)))
-			m.writer.start(env, m)
+		if leader == env.Self() {
+			env.Say("wins")
+		} else {
+			env.Say("follows %v", leader)
 		}
+		m.accept(env, leader, term)
 	}
 	m.listen(env)
+}
+
+// accept records who leads, and takes office if that is the process itself.
+func (m *Member) accept(env *sim.Env, leader sim.NodeID, term int) {
+	m.led, m.leader, m.leads = term, leader, leader == env.Self()
+	env.Record(trace.KindAnnounce, trace.S("leader", env.Name(leader)), trace.N("term", int64(term)))
+	if m.leads {
+		env.Record(trace.KindBegin, trace.S("span", office), trace.N("term", int64(term)))
+		env.Show(office)
+		m.writer.start(env, m)
+	}
 }
 
 // wait sets the timer of an election, in place of the one before. It stops when the process learns who leads.
@@ -147,6 +161,7 @@ func (m *Member) resign(env *sim.Env) {
 	if m.leads {
 		m.leads = false
 		env.Record(trace.KindEnd, trace.S("span", office), trace.N("term", int64(m.led)))
+		env.Show("")
 		env.StopTimer("heartbeat")
 	}
 }

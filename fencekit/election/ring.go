@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // collecting goes round and gathers ids; winner goes round after it and names the highest of them. Both have an initiator.
@@ -38,6 +39,16 @@ func (collecting) Type() string { return "election" }
 func (winner) Type() string     { return "leader" }
 func (p parcel) Type() string   { return p.Of.Type() }
 func (ack) Type() string        { return "ack" }
+
+func (ack) Words() string { return "" }
+
+func (p parcel) Words() string {
+	name := func(id sim.NodeID) string { return protocol.Name(int(id)) }
+	if w, ok := p.Of.(winner); ok {
+		return "leader " + name(w.Leader)
+	}
+	return "election " + strings.Join(lists.Map(p.Of.(collecting).IDs, name), ",")
+}
 
 // collectingRing is the textbooks' algorithm: an election passes every process that is up, comes back with their ids, and the highest of
 // them is announced on a second round. A process that does not acknowledge a message in time is taken for crashed and skipped.
@@ -134,8 +145,14 @@ func (r *collectingRing) collect(env *sim.Env, m *Member, c collecting) {
 		r.wait(env, m)
 	}
 	if r.isRound(env, c.By, c.IDs) {
+		env.Say("finds its own id: the highest is %v", slices.Max(c.IDs))
 		r.announce(env, m, winner{Term: c.Term, By: env.Self(), Leader: slices.Max(c.IDs), Back: c.Back})
 		return
+	}
+	if env.Explains() && slices.Contains(c.IDs, env.Self()) {
+		env.Say("only %v may end it: adds its id again", c.By)
+	} else {
+		env.Say("adds its id")
 	}
 	c.IDs = r.add(env, c.IDs)
 	r.pass(env, m, passing{of: c})
@@ -143,7 +160,11 @@ func (r *collectingRing) collect(env *sim.Env, m *Member, c collecting) {
 
 func (r *collectingRing) announce(env *sim.Env, m *Member, w winner) {
 	if len(w.IDs) > 0 && r.isRound(env, w.By, w.IDs) {
+		env.Say("has been round: ends")
 		return
+	}
+	if m.led == w.Term && m.leader == w.Leader {
+		env.Say("knows already: passes it on")
 	}
 	m.welcome(env, w.Leader, w.Term, w.Back)
 	w.IDs = r.add(env, w.IDs)
@@ -158,6 +179,7 @@ func (r *collectingRing) add(env *sim.Env, ids []sim.NodeID) []sim.NodeID {
 // Timeout takes a silent successor for crashed. If it is the one that was to lead, there is a new election.
 func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 	if timer == "rounds" { // a message was lost with the process that had it
+		env.Say("no winner in time: starts again")
 		m.elect(env)
 		return
 	}
@@ -168,11 +190,13 @@ func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 		return
 	}
 	if w, ok := p.of.(winner); ok && w.Leader == r.next[p.tried] {
+		env.Say("no ack from the winner %v", w.Leader)
 		if m.term == w.Term {
 			m.elect(env)
 		}
 		return
 	}
+	env.Say("no ack: skips %v", r.next[p.tried])
 	p.tried++
 	r.pass(env, m, p)
 }

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"fmt"
 	"time"
 
 	"fence/fencekit/sim"
@@ -22,6 +23,15 @@ func (claim) Type() string   { return "claim" }
 func (granted) Type() string { return "granted" }
 func (write) Type() string   { return "write" }
 func (refused) Type() string { return "refused" }
+
+func (g granted) Words() string { return fmt.Sprint("token ", g.Token) }
+
+func (w write) Words() string {
+	if w.Token == 0 {
+		return "write"
+	}
+	return fmt.Sprintf("write (token %d)", w.Token)
+}
 
 // writer is what a leader does with its office: it writes to a store.
 type writer struct {
@@ -53,6 +63,7 @@ func (w *writer) receive(env *sim.Env, m *Member, answer sim.Message) {
 		w.write(env, m)
 	case refused:
 		if answer.Token == w.token { // somebody else leads
+			env.Say("its token is old: steps down")
 			m.resign(env)
 		}
 	}
@@ -61,6 +72,11 @@ func (w *writer) receive(env *sim.Env, m *Member, answer sim.Message) {
 func (w *writer) write(env *sim.Env, m *Member) {
 	if !m.leads || w.left == 0 {
 		return
+	}
+	if w.left == w.writes {
+		env.Say("writes")
+	} else {
+		env.Say("knows of no other leader: writes again")
 	}
 	w.left--
 	w.count++
@@ -79,15 +95,22 @@ func (s *store) Receive(env *sim.Env, from sim.NodeID, message sim.Message) {
 		s.latest++
 		env.Save("latest", s.latest)
 		env.Record(trace.KindGrant, trace.S("lock", office), trace.S("to", env.Name(from)), trace.N("token", s.latest))
+		env.Say("gives %v token %d", from, s.latest)
 		env.Send(from, granted{s.latest})
 	case write:
 		about := []trace.Field{trace.S("id", message.ID), trace.S("by", env.Name(from)), trace.N("token", message.Token)}
 		if message.Token < s.latest {
 			env.Record(trace.KindRefused, about...)
+			env.Say("token %d < %d: refuses", message.Token, s.latest)
 			env.Send(from, refused{message.Token})
 			return
 		}
 		env.Record(trace.KindApplied, about...)
+		if message.Token == 0 {
+			env.Say("checks no token: takes %v's write", from)
+		} else {
+			env.Say("token %d is the latest: takes it", message.Token)
+		}
 	}
 }
 

@@ -1,0 +1,14 @@
+algorithm: election/bully-unfenced
+title: P2 is paused and replaced. It wakes and writes on, and the store has no token to refuse it by.
+processes: [1, 2]
+servers: [store]
+leader: P2
+set: {writes: 2, beat: 30ms}
+steps:
+  - P2 pauses for 30ms after store takes
+  - P1 calls an election
+  - P2 loses election
+  - P2 loses coordinator
+  - stop at 41ms
+expect: {writes taken: [P2, P1, P2], violates: [a replaced leader writes no more, one leader at a time]}
+stress: P2 writes again

@@ -1,0 +1,8 @@
+algorithm: election/chang-roberts-passes-all
+title: P32 passes the lower id on. Both ids come back, and both processes lead.
+processes: [3, 32, 5]
+steps:
+  - P32 calls an election
+  - P5 calls an election
+  - stop after P5 wins
+expect: {leader: [P32, P5], violates: [one leader at a time, one leader a term]}

@@ -1,0 +1,9 @@
+# The number in a name is the id, and the order of processes is the ring.
+algorithm: election/chang-roberts
+title: Two start at once. A lower id is dropped on its way, so only the highest comes back.
+processes: [3, 32, 5]
+steps:
+  - P32 calls an election
+  - P5 calls an election
+expect: {leader: P32}
+stress: P32 drops

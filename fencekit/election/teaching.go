@@ -1,0 +1,139 @@
+package election
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "Which messages are sent, and who leads in the end?",
+	Given: []protocol.Knob{
+		{Name: "leader", Default: "P4", Meaning: "who leads at the start, in term 1"},
+		{Name: "log", Default: "3", Each: true, Meaning: "in raft, how many entries its log has"},
+	},
+	Acts:    []string{"calls an election"},
+	Cast:    byID,
+	Stage:   stage,
+	Outcome: outcome,
+}
+
+// byID sorts processes by the numbers in which their names end. Without numbers, ids rise in the order of the list.
+func byID(listed []string, _ *protocol.Instance) ([]string, error) {
+	digits := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
+	if !slices.ContainsFunc(listed, func(name string) bool { return digits(name) != "" }) {
+		return listed, nil
+	}
+	id := func(name string) int {
+		n, err := strconv.Atoi(digits(name))
+		if err != nil {
+			return -1
+		}
+		return n
+	}
+	slices.SortStableFunc(listed, func(a, b string) int { return cmp.Compare(id(a), id(b)) })
+	for i, name := range listed {
+		switch {
+		case id(name) < 0:
+			return nil, fmt.Errorf("processes: %s has no id; all names must end in a number, or none", name)
+		case i > 0 && id(name) == id(listed[i-1]):
+			return nil, fmt.Errorf("processes: %s and %s have the same id; each must have its own", listed[i-1], name)
+		}
+	}
+	return listed, nil
+}
+
+func stage(in *protocol.Instance) error {
+	const bySteps = `a step says who starts, as in "P1 calls an election"`
+	for _, knob := range [][2]string{{"starters", bySteps}, {"first", bySteps}, {"timeout", bySteps},
+		{"ring", "the ring is the order of processes"}, {"behind", "give a process its log, as in P1: {log: 3}"}} {
+		if _, set := in.Knobs[knob[0]]; set {
+			return in.Errorf(knob[0], "is not for lessons; %s", knob[1])
+		}
+	}
+	members := lists.Map(in.Listed, protocol.Name)
+	for _, key := range slices.Sorted(maps.Keys(in.Given)) {
+		switch who, _, isLog := strings.Cut(key, "."); {
+		case !isLog && !slices.Contains(members, in.Text(key)):
+			return in.Errorf(key, "%q must be one of %s", in.Text(key), strings.Join(members, ", "))
+		case isLog && (!slices.Contains(members, who) || !strings.HasPrefix(in.Algorithm, "raft")):
+			return in.Errorf(key, "only the processes of raft have a log")
+		}
+	}
+	in.Knobs["ring"] = strings.Join(members, ",")
+	return nil
+}
+
+// pupil is a member that calls an election when a lesson tells it to.
+type pupil struct {
+	*Member
+	first string // who leads at the start, if anybody does
+}
+
+func newPupil(m *Member, in *protocol.Instance) *pupil {
+	m.starts = false
+	return &pupil{m, in.Text("leader")}
+}
+
+func (p *pupil) Start(env *sim.Env) {
+	defer p.neverAtRandom(env)
+	if p.first == "" || env.Restarts() > 0 {
+		p.Member.Start(env)
+		return
+	}
+	p.Hear(env, 1)
+	p.accept(env, protocol.ID(p.first), 1)
+	p.listen(env)
+}
+
+func (p *pupil) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+	p.Member.Receive(env, from, m)
+	p.neverAtRandom(env)
+}
+
+func (p *pupil) Act(env *sim.Env, _ []string) error {
+	if p.leads {
+		return errors.New("it is the leader, and misses nobody")
+	}
+	env.Say("calls an election")
+	p.elect(env)
+	p.neverAtRandom(env)
+	return nil
+}
+
+// neverAtRandom stops the random timer of raft, whose place the steps take.
+func (p *pupil) neverAtRandom(env *sim.Env) {
+	if !p.timeout.IsZero() {
+		env.StopTimer("silence")
+	}
+}
+
+func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
+	var leading, winners, writers []string
+	for _, e := range l.Events {
+		switch {
+		case takesOffice(e):
+			leading = append(leading, e.Actor)
+			if in.Text("leader") == "" || e.First("term") != "1" {
+				winners = append(winners, e.Actor)
+			}
+		case e.Kind == trace.KindCrash, e.Kind == trace.KindEnd:
+			leading = slices.DeleteFunc(leading, func(who string) bool { return who == e.Actor })
+		case e.Kind == trace.KindApplied:
+			writers = append(writers, e.First("by"))
+		}
+	}
+	winners = slices.Compact(winners) // who is back may win twice, the second time in the right term
+	return []protocol.Fact{{Name: "leader", Value: strings.Join(leading, ", ")},
+		{Name: "winners", Value: strings.Join(winners, ", "), Minor: winners == nil || slices.Equal(winners, leading)},
+		{Name: "writes taken", Value: strings.Join(writers, ", "), Minor: writers == nil}}
+}

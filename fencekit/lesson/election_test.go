@@ -1,0 +1,73 @@
+package lesson_test
+
+import (
+	"strings"
+	"testing"
+
+	"fence/fencekit/election"
+	"fence/fencekit/lesson"
+)
+
+func electionSolve(t *testing.T, file string) (*lesson.Solution, error) {
+	t.Helper()
+	l, err := lesson.Read(strings.NewReader("algorithm: election/"+file), "mine.yaml", &election.Family)
+	if err != nil {
+		return nil, err
+	}
+	return l.Run(t.Context())
+}
+
+func TestElectionSolvesInstancesThatAreNotShipped(t *testing.T) {
+	for _, c := range []struct{ file, says string }{
+		{`chang-roberts
+processes: [n20, n100, n3]
+steps: [n3 calls an election]
+expect: {leader: n100}`, "n20 < n100: sends its own"},
+		{`bully
+processes: [Ann, Bob, Cy]
+leader: Bob
+steps: [Ann calls an election]
+expect: {leader: Cy, violates: one leader at a time}`, "Cy > Ann: ok"},
+		{`raft
+processes: {P1: {log: 1}, P2: {log: 2}, P3: {log: 2}}
+steps: [P1 calls an election]
+expect: {leader: none, violates: all follow one leader}`, "log 1 < 2: refuses P1"},
+		{`bully
+processes: 2
+leader: P2
+set: {writes: 2, beat: 30ms}
+steps: [P2 pauses for 30ms after S takes, P1 calls an election, P2 loses election, P2 loses coordinator]
+expect:
+  writes taken: [P2, P1, P1]
+  violates: [one leader at a time, all follow one leader, the highest id leads]`, "token 1 < 2: refuses"},
+	} {
+		s, err := electionSolve(t, c.file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var said []string
+		for _, step := range s.Diagram.Steps {
+			said = append(said, step.Words...)
+		}
+		if s.Unexpected != nil || !strings.Contains(strings.Join(said, "; "), c.says) {
+			t.Errorf("%s\nmust go as expected and say %q: %q, %q", c.file, c.says, s.Unexpected, said)
+		}
+	}
+}
+
+func TestElectionRefusesWithTheLineAndTheReason(t *testing.T) {
+	for _, c := range [][3]string{
+		{"bully\nprocesses: [1, Bob]", "processes", "Bob has no id"},
+		{"bully\nprocesses: [a1, b1]", "processes", "the same id"},
+		{"bully\nleader: Bob", "line 2", "must be one of P1, P2, P3"},
+		{"bully\nprocesses: {P1: {log: 2}, P2: {}}", "line 2", "only the processes of raft"},
+		{"ring\nset: {starters: 2}", "line 2", "is not for lessons"},
+		{"bully\nleader: P3\nsteps: [P3 calls an election]", "line 3", "it is the leader"},
+		{"bully\nset: {writes: 1}\nsteps: [S calls an election]", "line 3", "does nothing by itself"},
+	} {
+		_, err := electionSolve(t, c[0])
+		if err == nil || !strings.Contains(err.Error(), c[1]) || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("%q: got %v; must have %q and %q", c[0], err, c[1], c[2])
+		}
+	}
+}
