@@ -33,7 +33,7 @@ var Family = protocol.Family{
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindIntent })
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -64,9 +64,9 @@ var algorithms = []protocol.Algorithm{
 		Explored: oneImpatient, Nodes: twoPhase(askAll), Formulas: rounds(3), Survives: blocking(protocol.AllFaults),
 		Written: formulaTexts("3n")},
 	{Name: "timeout-aborts", Source: "a site in doubt gives up and aborts", Twin: true, Breaks: []string{Agreement},
-		Explored: oneImpatient, Nodes: twoPhase(func(_ *site, env Env) { env.Abort() })},
+		Explored: oneImpatient, Nodes: twoPhase(giveUp)},
 	{Name: "timeout-commits", Source: "a site in doubt hopes for the best and commits", Twin: true, Breaks: []string{Agreement, Validity},
-		Explored: oneImpatient, Nodes: twoPhase(func(_ *site, env Env) { env.Commit() })},
+		Explored: oneImpatient, Nodes: twoPhase(hope)},
 }
 
 var oneImpatient = map[string]string{"impatient": "1"}

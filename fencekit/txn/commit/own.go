@@ -35,8 +35,14 @@ func nodesFrom(first int, s protocol.Setting, coordinator func(n int) Process, s
 	if s.Int("refusing") > s.N {
 		return nil, fmt.Errorf("refusing = %s: must be n = %d at most", s.Text("refusing"), s.N)
 	}
-	all := protocol.Nodes(s.N, func(i int) sim.Process { return host{site(i, s.N), (i+s.N-first)%s.N < s.N-s.Int("refusing")} })
-	return append(all, sim.Node{Name: coordinatorName, New: func() sim.Process { return host{Process: coordinator(s.N)} }}), nil
+	all := protocol.Nodes(s.N, func(i int) sim.Process {
+		return host{site(i, s.N), (i+s.N-first)%s.N < s.N-s.Int("refusing") && s.Lesson.Of(i, "vote") != string(no)}
+	})
+	name := coordinatorName
+	if s.Lesson != nil {
+		name = coordinatorInLessons
+	}
+	return append(all, sim.Node{Name: name, New: func() sim.Process { return host{Process: coordinator(s.N)} }}), nil
 }
 
 // host runs a process on the simulator.
@@ -50,6 +56,7 @@ func (h host) env(env *sim.Env) Env { return Env{env, env, h.willing} }
 func (h host) Start(env *sim.Env) {
 	if h.env(env).InDoubt() {
 		env.Begin(inDoubt)
+		env.Show(inDoubt)
 	}
 	h.Process.Start(h.env(env))
 }
@@ -105,12 +112,15 @@ func (e Env) Vote() bool {
 	case e.willing && e.stored(decisionKey) != abort:
 		e.Save(voteKey, yes)
 		e.sim.Record(trace.KindIntent, trace.S("outcome", string(commit)))
+		e.sim.Say("votes yes")
 		if e.InDoubt() {
 			e.sim.Begin(inDoubt)
+			e.sim.Show(inDoubt)
 		}
 	default:
 		e.Save(voteKey, no)
 		e.sim.Record(trace.KindIntent, trace.S("outcome", string(abort)))
+		e.sim.Say("votes no")
 		e.Abort()
 	}
 	return e.stored(voteKey) == yes
@@ -128,7 +138,9 @@ func (e Env) decide(decision word) {
 	}
 	if e.InDoubt() {
 		e.sim.End(inDoubt)
+		e.sim.Show("")
 	}
+	e.sim.Say("%ss", decision)
 	e.Save(decisionKey, decision)
 	e.sim.Record(trace.KindOutcome, trace.S("is", map[word]string{commit: committed, abort: aborted}[decision]))
 }

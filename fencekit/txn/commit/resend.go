@@ -34,7 +34,10 @@ func (r *resender) Receive(env Env, from sim.NodeID, m sim.Message) {
 	case m != ack:
 		r.coordinator.Receive(env, from, m)
 	case r.acked != nil:
-		if r.acked[from] = true; !slices.Contains(r.acked, false) {
+		r.acked[from] = true
+		sayCount(env, r.acked, "acks")
+		if !slices.Contains(r.acked, false) {
+			env.sim.Say("is done")
 			env.Save(complete, true)
 			env.StopTimer(protocol.Resend)
 		}
@@ -42,9 +45,13 @@ func (r *resender) Receive(env Env, from sim.NodeID, m sim.Message) {
 }
 
 func (r *resender) Timeout(env Env, _ string) {
+	if !env.Decided() {
+		env.sim.Say("a vote is missing after %v", r.timeout)
+	}
 	settle(env, abort)
 	for site, acked := range r.acked {
 		if !acked {
+			env.sim.Say("no ack from %v: resends", sim.NodeID(site))
 			env.Send(sim.NodeID(site), decision(env))
 		}
 	}

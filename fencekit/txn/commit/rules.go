@@ -56,6 +56,9 @@ func validity(l *trace.Log) audit.Verdict {
 }
 
 func showsVotes(l *trace.Log) bool {
+	if l.Header.Params != nil && slices.Contains(l.Header.Actors, coordinatorInLessons) {
+		return true
+	}
 	return slices.Contains(l.Header.Actors, coordinatorName) && slices.Contains(l.Header.Actors, protocol.Name(0)) &&
 		(l.Header.Params != nil || slices.ContainsFunc(l.Events, protocol.Is(trace.KindIntent)))
 }

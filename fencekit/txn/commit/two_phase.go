@@ -1,16 +1,25 @@
 package commit
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 type word string
 
 func (w word) Type() string { return string(w) }
+
+func (w word) Words() string {
+	if w == yes || w == no {
+		return "vote " + string(w)
+	}
+	return string(w)
+}
 
 const (
 	prepare word = "prepare"
@@ -52,9 +61,11 @@ func newCoordinator(s protocol.Setting) *coordinator {
 
 func (c *coordinator) Start(env Env) {
 	if env.Restarts() > 0 {
+		env.sim.Say("has stored %s", cmp.Or(env.stored(decisionKey), "no decision"))
 		announce(env, abort) // without a stored decision, nobody can have heard commit
 		return
 	}
+	env.sim.Say("asks for votes")
 	env.Broadcast(prepare)
 	env.SetTimer("wait", c.timeout)
 }
@@ -62,18 +73,35 @@ func (c *coordinator) Start(env Env) {
 func (c *coordinator) Receive(env Env, from sim.NodeID, m sim.Message) {
 	switch {
 	case env.Decided() && m == ask:
+		env.sim.Say("knows: tells %v", from)
 		env.Send(from, decision(env))
 	case env.Decided():
+		env.sim.Say("has decided already")
+	case m == ask:
+		env.sim.Say("has not decided yet")
 	case m == no:
+		env.sim.Say("one no is enough")
 		announce(env, abort)
 	case m == yes:
-		if c.ready[from] = true; !slices.Contains(c.ready, false) {
+		c.ready[from] = true
+		sayCount(env, c.ready, "yes")
+		if !slices.Contains(c.ready, false) {
 			announce(env, commit)
 		}
 	}
 }
 
-func (c *coordinator) Timeout(env Env, _ string) { announce(env, abort) }
+func (c *coordinator) Timeout(env Env, _ string) {
+	env.sim.Say("a vote is missing after %v", c.timeout)
+	announce(env, abort)
+}
+
+// sayCount says how many sites have answered: "1 of 2 yes".
+func sayCount(env Env, answered []bool, what string) {
+	if env.sim.Explains() {
+		env.sim.Say("%d of %d %s", lists.Count(answered, func(has bool) bool { return has }), len(answered), what)
+	}
+}
 
 func announce(env Env, proposed word) {
 	settle(env, proposed)
@@ -90,9 +118,11 @@ type site struct {
 func (s *site) Start(env Env) {
 	switch {
 	case env.InDoubt():
+		env.sim.Say("has voted yes: must ask")
 		s.wait(env)
 		env.Send(env.Coordinator(), ask)
 	case env.Restarts() > 0: // it may have missed an abort, and must not vote yes to a prepare that comes later
+		env.sim.Say("has stored %s", cmp.Or(env.stored(decisionKey), "no vote"))
 		settle(env, abort)
 	}
 }
@@ -111,9 +141,18 @@ func (s *site) Receive(env Env, from sim.NodeID, m sim.Message) {
 	case m == prepare:
 		env.Send(from, no)
 	case m != ask:
+		if env.Decided() {
+			env.sim.Say("has decided already")
+		}
 		settle(env, m.(word))
-	case !env.InDoubt():
+	case env.InDoubt():
+		env.sim.Say("in doubt too: cannot tell")
+	default:
+		if !env.Decided() {
+			env.sim.Say("has not voted")
+		}
 		settle(env, abort)
+		env.sim.Say("knows: tells %v", from)
 		env.Send(from, decision(env))
 	}
 }
@@ -122,6 +161,19 @@ func (s *site) Timeout(env Env, _ string) { s.impatient(s, env) }
 
 // askAll is the cooperative termination protocol. Every round costs n messages of each site in doubt, so it is repeated slowly.
 func askAll(s *site, env Env) {
+	env.sim.Say("no decision in time: asks all")
 	env.Broadcast(ask)
 	env.SetTimer("wait", max(s.timeout, time.Second))
+}
+
+// giveUp is a twin's fault.
+func giveUp(s *site, env Env) {
+	env.sim.Say("no decision in %v: guesses", s.timeout)
+	env.Abort()
+}
+
+// hope is the other twin's.
+func hope(s *site, env Env) {
+	env.sim.Say("no decision in %v: guesses", s.timeout)
+	env.Commit()
 }
