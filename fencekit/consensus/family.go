@@ -46,7 +46,7 @@ var Family = protocol.Family{
 		{Name: "campaigns", Default: "P1@0ms", Meaning: "elections at fixed times, separated by commas; empty leaves all to the timeouts"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -56,6 +56,9 @@ func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the fa
 // cluster returns what makes the nodes: members like the one given, and the client.
 func cluster(like service) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
+		if s.Lesson != nil {
+			return pupils(like, s), nil
+		}
 		timers, err := timersOf(s)
 		if err != nil {
 			return nil, err

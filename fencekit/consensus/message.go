@@ -11,7 +11,10 @@ import (
 )
 
 // message carries a message of the library through the simulator.
-type message struct{ raft *raftpb.Message }
+type message struct {
+	raft *raftpb.Message
+	late bool // it acknowledges what its sender knows to be committed
+}
 
 var messageTypes = map[raftpb.MessageType]string{
 	raftpb.MsgVote: "request-vote", raftpb.MsgVoteResp: "vote",
@@ -36,6 +39,27 @@ func (m message) String() string {
 		return fmt.Sprintf("%s(%s)", m.Type(), commandOf(m.raft.Entries[0]))
 	}
 	return m.Type()
+}
+
+// Words leaves out what adds nothing to a majority: heartbeats, news of a commit, and the answers to them.
+func (m message) Words() string {
+	switch kind := m.Type(); {
+	case kind == "request-vote":
+		return fmt.Sprintf("request (term %d)", m.raft.GetTerm())
+	case kind == "vote" && m.raft.GetReject():
+		return "vote no"
+	case kind == "vote":
+		return "vote yes"
+	case kind == "append":
+		return fmt.Sprintf("append #%d", m.raft.Entries[0].GetIndex())
+	case kind == "ack" && m.raft.GetReject():
+		return fmt.Sprintf("lacks #%d", m.raft.GetIndex())
+	case kind == "ack" && !m.late:
+		return fmt.Sprintf("ack #%d", m.raft.GetIndex())
+	case kind == "forward":
+		return "forward " + commandOf(m.raft.Entries[0])
+	}
+	return ""
 }
 
 // open returns a copy for the receiver, as a real network would: the library changes a message that it forwards.

@@ -82,7 +82,7 @@ func (r *Replica) step(env *sim.Env, input func() error) {
 			if m.GetType() == raftpb.MsgVoteResp && !m.GetReject() {
 				r.Timers.awaitLeader(env)
 			}
-			env.Send(nodeID(m.GetTo()), message{m})
+			env.Send(nodeID(m.GetTo()), message{m, m.GetIndex() <= r.disk.state.GetCommit()})
 		}
 		r.apply(env, ready.CommittedEntries)
 		r.node.Advance(ready)

@@ -22,6 +22,9 @@ func (token) Type() string       { return "token" }
 func (r request) String() string { return fmt.Sprintf("request(%s)", r.ID) }
 func (t token) String() string   { return fmt.Sprintf("token(%d)", t.Number) }
 
+func (r request) Words() string { return r.ID }
+func (t token) Words() string   { return fmt.Sprint("token ", t.Number) }
+
 // service is a member of the token service. Its counter needs no storage of its own, because the log rebuilds it.
 type service struct {
 	Replica
@@ -39,6 +42,7 @@ func (s *service) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	}
 	if s.forgetful && s.leads {
 		s.promised = max(s.promised, s.counter) + 1
+		env.Say("no majority yet: issues token %d", s.promised)
 		env.Send(from, token{r.ID, s.promised})
 	}
 	s.Propose(env, r.ID)
@@ -69,23 +73,37 @@ func (c *client) Start(env *sim.Env) {
 }
 
 func (c *client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
-	if t := m.(token); t.ID == c.open {
-		env.Record(trace.KindAcked, trace.S("id", t.ID), trace.N("token", t.Number))
-		c.open, c.asks = "", from
+	t := m.(token)
+	if t.ID != c.open {
+		env.Say("no longer waits for %s", t.ID)
+		return
 	}
+	env.Record(trace.KindAcked, trace.S("id", t.ID), trace.N("token", t.Number))
+	env.Say("%s has token %d", t.ID, t.Number)
+	c.open, c.asks = "", from
 }
 
 func (c *client) Timeout(env *sim.Env, _ string) {
+	c.giveUp(env)
+	if c.sent != c.requests {
+		c.ask(env)
+		env.SetTimer("next", c.every)
+	}
+}
+
+// giveUp ends the open request, if there is one.
+func (c *client) giveUp(env *sim.Env) {
 	if c.open != "" {
+		env.Say("gives up %s", c.open)
 		env.Record(trace.KindGiveUp, trace.S("id", c.open))
 		c.open, c.asks = "", (c.asks+1)%sim.NodeID(c.members)
 	}
-	if c.sent == c.requests {
-		return
-	}
+}
+
+func (c *client) ask(env *sim.Env) {
 	c.sent++
 	env.Save("sent", c.sent)
 	c.open = fmt.Sprint("r", c.sent)
+	env.Say("asks for a token")
 	env.Send(c.asks, request{c.open})
-	env.SetTimer("next", c.every)
 }

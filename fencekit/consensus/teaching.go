@@ -1,0 +1,159 @@
+package consensus
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "Who leads, what is in each log, and which tokens does the client get?",
+	Given: []protocol.Knob{{Name: "log", Default: "1, 1, 2", Each: true,
+		Meaning: "the terms of its entries, none known as committed; all start in the highest term of any log"}},
+	Acts:    []string{"calls an election", "sends heartbeats", "asks P"},
+	Stage:   stage,
+	Outcome: facts,
+}
+
+func stage(in *protocol.Instance) error {
+	for _, knob := range []string{"requests", "story", "every", "beat", "timeout", "campaigns"} {
+		if _, set := in.Knobs[knob]; set {
+			return in.Errorf(knob, `is not for lessons; write steps, as in "P1 calls an election" or "client asks P1"`)
+		}
+	}
+	_, err := logsOf(in)
+	return err
+}
+
+// logsOf returns the terms of the entries with which each member starts.
+func logsOf(in *protocol.Instance) ([][]uint64, error) {
+	logs := make([][]uint64, len(in.Names))
+	for _, key := range slices.Sorted(maps.Keys(in.Given)) {
+		who := strings.TrimSuffix(key, ".log")
+		if !slices.Contains(lists.Map(in.Listed, protocol.Name), who) {
+			return nil, in.Errorf(key, "only members have a log")
+		}
+		var terms []uint64
+		for text := range strings.FieldsSeq(strings.ReplaceAll(in.Text(key), ",", " ")) {
+			term, err := strconv.ParseUint(text, 10, 31)
+			if terms = append(terms, term); err != nil || term == 0 || !slices.IsSorted(terms) {
+				return nil, in.Errorf(key, "%q must be terms from 1 that never fall, such as [1, 1, 2]", in.Text(key))
+			}
+		}
+		for other, theirs := range logs {
+			for _, term := range lists.Distinct(terms) {
+				at := slices.Index(theirs, term)
+				if at >= 0 && !slices.Equal(theirs[:at], terms[:slices.Index(terms, term)]) {
+					return nil, in.Errorf(key, "%s has term %d too, so the entries before that term must be the same",
+						protocol.Name(other), term)
+				}
+			}
+		}
+		logs[protocol.ID(who)] = terms
+	}
+	return logs, nil
+}
+
+// pupils returns the nodes of a lesson. No timer runs in them: the steps say who calls an election.
+func pupils(like service, s protocol.Setting) []sim.Node {
+	logs, _ := logsOf(s.Lesson) // stage has checked them
+	term := slices.Max(append(slices.Concat(logs...), 0))
+	nodes := protocol.Nodes(s.N, func(i int) sim.Process {
+		p := &pupil{service: like, first: record{state: &raftpb.HardState{Term: new(term)}}}
+		p.Members, p.Timers, p.Apply = s.N, Timers{Until: -time.Nanosecond}, p.issue
+		for at, term := range logs[i] {
+			p.first.entries = append(p.first.entries, &raftpb.Entry{Index: new(uint64(at + 1)), Term: new(term)})
+		}
+		return p
+	})
+	return append(nodes, sim.Node{Name: "client", New: func() sim.Process { return pupilClient{&client{members: s.N}} }})
+}
+
+// pupil is a member that acts when a lesson tells it to, and says what the library has made of each input.
+type pupil struct {
+	service
+	first  record       // what its disk has at the start
+	voters []sim.NodeID // for it in its last election; the library keeps its own count to itself
+}
+
+func (p *pupil) Start(env *sim.Env) {
+	if env.Restarts() == 0 {
+		env.Save("wal", []record{p.first})
+	}
+	p.service.Start(env)
+	p.tell(env, func() {}, func(_, _ status) {})
+}
+
+func (p *pupil) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+	p.tell(env, func() { p.service.Receive(env, from, m) }, func(before, after status) {
+		switch m := m.(type) {
+		case request:
+			sayProposal(env, m.ID, after)
+		case message:
+			p.sayMessage(env, from, m.raft, before, after)
+		}
+	})
+}
+
+func (p *pupil) Act(env *sim.Env, words []string) error {
+	switch {
+	case words[0] == "asks":
+		return errors.New("only the client asks for tokens")
+	case words[0] == "calls" && p.leads:
+		return errors.New("it is the leader, and misses nobody")
+	case words[0] == "sends" && !p.leads:
+		return errors.New("it is not the leader")
+	}
+	p.tell(env, func() { p.Timeout(env, roleTimer) }, func(before, after status) {
+		if env.Say("%s", strings.Join(words, " ")); !before.leads {
+			p.voters = []sim.NodeID{env.Self()}
+			env.Say("term %d: votes for itself", after.term)
+		}
+	})
+	return nil
+}
+
+type pupilClient struct{ *client }
+
+func (c pupilClient) Start(env *sim.Env) { c.sent = sim.LoadOr(env, "sent", 0) }
+
+func (c pupilClient) Act(env *sim.Env, words []string) error {
+	if words[0] != "asks" {
+		return errors.New("the client is no member: it only asks for tokens")
+	}
+	c.giveUp(env)
+	c.asks = protocol.ID(words[1])
+	c.ask(env)
+	return nil
+}
+
+func facts(l *trace.Log, in *protocol.Instance) []protocol.Fact {
+	var leading, tokens []string
+	logs := map[string]string{}
+	for _, e := range l.Events {
+		switch e.Kind {
+		case trace.KindBegin:
+			leading = append(leading, e.Actor)
+		case trace.KindEnd, trace.KindCrash:
+			leading = slices.DeleteFunc(leading, func(who string) bool { return who == e.Actor })
+		case trace.KindAcked:
+			tokens = append(tokens, e.First("token"))
+		case trace.KindState:
+			logs[e.Actor] = e.First("val")
+		}
+	}
+	each := lists.Map(in.Listed, func(i int) string { return protocol.Name(i) + " [" + logs[protocol.Name(i)] + "]" })
+	return []protocol.Fact{{Name: "leader", Value: strings.Join(leading, ", ")},
+		{Name: "terms in the logs", Value: strings.Join(each, ", ")},
+		{Name: "tokens", Value: strings.Join(tokens, ", "), Minor: in.Acts("client", "asks") == nil}}
+}

@@ -1,0 +1,63 @@
+package lesson_test
+
+import (
+	"strings"
+	"testing"
+
+	"fence/fencekit/consensus"
+	"fence/fencekit/lesson"
+)
+
+func consensusSolve(t *testing.T, file string) (*lesson.Solution, error) {
+	t.Helper()
+	l, err := lesson.Read(strings.NewReader("algorithm: consensus/"+file), "mine.yaml", &consensus.Family)
+	if err != nil {
+		return nil, err
+	}
+	return l.Run(t.Context())
+}
+
+func TestConsensusSolvesInstancesThatAreNotShipped(t *testing.T) {
+	for _, c := range []struct{ file, says string }{
+		{`raft
+processes: {P1: {log: [1]}, P2: {}, P3: {log: [2]}}
+steps: [P1 calls an election]
+expect: {leader: P1, terms in the logs: "P1 [1,3], P2 [1,3], P3 [1,3]"}`, "#1 on 2 of 3, but term 1 < 3: waits"},
+		{`raft
+processes: 5
+steps: ["partition P1,P2 <-> P3,P4,P5", P1 calls an election, client asks P1]
+expect: {leader: none, tokens: none}`, "2 of 5 votes"},
+		{`raft
+steps: [P3 crashes, P1 calls an election, client asks P2 after 50ms, P3 restarts after 50ms, P1 sends heartbeats]
+expect: {tokens: 1, terms in the logs: "P1 [1,1], P2 [1,1], P3 [1,1]"}`, "not the leader: forwards r1"},
+	} {
+		s, err := consensusSolve(t, c.file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var said []string
+		for _, step := range s.Diagram.Steps {
+			said = append(said, step.Words...)
+		}
+		if s.Unexpected != nil || !strings.Contains(strings.Join(said, "; "), c.says) {
+			t.Errorf("%s\nmust go as expected and say %q: %q, %q", c.file, c.says, s.Unexpected, said)
+		}
+	}
+}
+
+func TestConsensusRefusesWithTheLineAndTheReason(t *testing.T) {
+	for _, c := range [][3]string{
+		{"raft\nprocesses: {P1: {log: [2, 1]}}", "line 2", "never fall"},
+		{"raft\nprocesses: {P1: {log: [1, 2]}, P2: {log: [2]}}", "line 2", "must be the same"},
+		{"raft\nservers: {user: {log: [1]}}", "line 2", "only members"},
+		{"raft\nset: {story: figure-8}", "line 2", "is not for lessons"},
+		{"raft\nsteps: [P1 asks P2]", "line 2", "only the client"},
+		{"raft\nsteps: [client calls an election]", "line 2", "no member"},
+		{"raft\nsteps: [P1 sends heartbeats]", "line 2", "not the leader"},
+	} {
+		_, err := consensusSolve(t, c[0])
+		if err == nil || !strings.Contains(err.Error(), c[1]) || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("%q: got %v; must have %q and %q", c[0], err, c[1], c[2])
+		}
+	}
+}
