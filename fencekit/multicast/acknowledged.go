@@ -48,15 +48,45 @@ func (a *acknowledged) Multicast(env *sim.Env, m *Member, p Post) {
 	m.ToAll(env, stamped{p, a.clock})
 }
 
-func (a *acknowledged) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
+func (a *acknowledged) Receive(env *sim.Env, m *Member, from sim.NodeID, x sim.Message) {
 	switch x := x.(type) {
 	case stamped:
 		a.clock = max(a.clock, x.Time)
 		a.queue = append(a.queue, x)
-		m.ToAll(env, ack{x.Post}, trace.S("acks", x.name(env)))
+		if x.By != env.Self() && env.Explains() {
+			a.sayOrder(env, m)
+		}
+		m.ToAll(env, ack{x.Post}, trace.S("acks", m.lesson.name(env, x.Post)))
 	case ack:
-		a.count(x.Of)
+		if n := a.count(x.Of); env.Explains() && !a.impatient && (from != env.Self() || n == m.size) {
+			a.sayAcks(env, m, x.Of, n)
+		}
 	}
+	a.deliver(env, m)
+	if env.Explains() {
+		showHeld(env, m, slices.SortedFunc(slices.Values(a.queue), stamped.compare))
+	}
+}
+
+// sayOrder says why the first of the queue is the first.
+func (a *acknowledged) sayOrder(env *sim.Env, m *Member) {
+	if q := slices.SortedFunc(slices.Values(a.queue), stamped.compare); len(q) > 1 {
+		env.Say("(%d,%v) < (%d,%v): %s first", q[0].Time, q[0].By, q[1].Time, q[1].By, m.said(env, q[0].Post))
+	}
+}
+
+// sayAcks says how many acknowledgements a message has, and why all of them are not enough if another is before it.
+func (a *acknowledged) sayAcks(env *sim.Env, m *Member, of Post, n int) {
+	env.Say("%s: %d of %d acks", m.said(env, of), n, m.size)
+	if n == m.size && len(a.queue) > 0 {
+		if first := slices.MinFunc(a.queue, stamped.compare); first.Post != of {
+			env.Say("but %s is first", m.said(env, first.Post))
+		}
+	}
+}
+
+// deliver delivers from the head of the queue what all have acknowledged.
+func (a *acknowledged) deliver(env *sim.Env, m *Member) {
 	for len(a.queue) > 0 {
 		first := slices.MinFunc(a.queue, stamped.compare)
 		all := acks{first.Post, m.size}
@@ -65,14 +95,19 @@ func (a *acknowledged) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Mess
 		}
 		a.queue = slices.DeleteFunc(a.queue, func(s stamped) bool { return s == first })
 		a.acks = slices.DeleteFunc(a.acks, func(x acks) bool { return x == all })
+		if a.impatient {
+			env.Say("waits for no ack")
+		}
 		m.Deliver(env, first.Post)
 	}
 }
 
-func (a *acknowledged) count(of Post) {
+// count counts an acknowledgement, and returns how many its message has.
+func (a *acknowledged) count(of Post) int {
 	i := slices.IndexFunc(a.acks, func(x acks) bool { return x.of == of })
 	if i < 0 {
 		i, a.acks = len(a.acks), append(a.acks, acks{of: of})
 	}
 	a.acks[i].n++
+	return a.acks[i].n
 }

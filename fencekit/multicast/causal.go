@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 // dated is a message with its vector: its number among its sender's messages, and of each other process how many messages the sender
@@ -33,30 +34,53 @@ func (c *causal) Multicast(env *sim.Env, m *Member, p Post) {
 }
 
 func (c *causal) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
-	c.held = append(c.held, x.(dated))
+	d := x.(dated)
+	if env.Explains() && !c.isNext(d) {
+		c.sayHeld(env, m, d)
+	}
+	c.held = append(c.held, d)
 	for {
 		i := slices.IndexFunc(c.held, c.isNext)
 		if i < 0 {
+			showHeld(env, m, c.held)
 			return
 		}
 		next := c.held[i]
 		c.held = slices.Delete(c.held, i, i+1)
+		if next.Nth != c.delivered[next.By]+1 {
+			env.Say("%v after %v, no check for a gap", next.Vector, c.delivered)
+		} else if next.By != env.Self() {
+			env.Say("%v is next after %v", next.Vector, c.delivered)
+		}
 		c.delivered[next.By] = max(c.delivered[next.By], next.Nth)
 		m.Deliver(env, next.Post)
 	}
 }
 
 // isNext reports whether a message may be delivered.
-func (c *causal) isNext(d dated) bool {
+func (c *causal) isNext(d dated) bool { return c.waitsFor(d) < 0 }
+
+// waitsFor returns a process whose messages keep this one from being delivered, or -1.
+func (c *causal) waitsFor(d dated) sim.NodeID {
 	for i, n := range d.Vector {
 		switch {
 		case sim.NodeID(i) != d.By && n > c.delivered[i]: // the sender had delivered what is missing here
-			return false
+			return sim.NodeID(i)
 		case sim.NodeID(i) == d.By && n != c.delivered[i]+1 && !c.skips: // an earlier one of the sender is missing
-			return false
+			return d.By
 		}
 	}
-	return true
+	return -1
+}
+
+// sayHeld says why a message cannot be delivered.
+func (c *causal) sayHeld(env *sim.Env, m *Member, d dated) {
+	of := c.waitsFor(d)
+	if needs := d.Vector[of] - lists.One[int](of == d.By); needs > c.delivered[of] {
+		env.Say("%v needs %d from %v, has %d: holds %s", d.Vector, needs, of, c.delivered[of], m.said(env, d.Post))
+		return
+	}
+	env.Say("has delivered %s already", m.said(env, d.Post))
 }
 
 func withVectors(skips bool) func(_, n int) Algorithm {

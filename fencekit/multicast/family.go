@@ -67,7 +67,7 @@ var Family = protocol.Family{
 		{Name: "apart", Default: "0ms", Meaning: "the time between two copies of a message, in which a sender may crash"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }

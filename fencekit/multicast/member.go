@@ -45,6 +45,8 @@ type Post struct {
 
 func (Post) Type() string { return "post" }
 
+func (p Post) post() Post { return p }
+
 // name is how the log calls a post.
 func (p Post) name(env *sim.Env) string { return fmt.Sprintf("%s.%d", env.Name(p.By), p.Nth) }
 
@@ -59,6 +61,7 @@ type Member struct {
 	apart   time.Duration
 	outbox  []letter // copies to come
 	cents   int64    // the account
+	lesson  *plan    // nil outside lessons
 }
 
 // letter is one copy of a message.
@@ -88,6 +91,10 @@ func members(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, er
 		}
 		return protocol.Nodes(s.N, func(i int) sim.Process {
 			m := &Member{by: by(i, s.N), size: s.N, every: every, apart: s.Duration("apart"), cents: 1000_00}
+			if s.Lesson != nil {
+				m.lesson, _ = planOf(s.Lesson) // stage has checked it
+				return pupil{m}
+			}
 			if i < s.Int("senders") {
 				m.left = s.Int("posts")
 			}
@@ -139,7 +146,7 @@ func (m *Member) post(env *sim.Env) {
 	m.sent++
 	p := Post{env.Self(), m.sent}
 	to := lists.Map(lists.UpTo(m.size), func(i int) string { return env.Name(sim.NodeID(i)) })
-	env.Record(trace.KindCreate, trace.S("post", p.name(env)), trace.S("to", strings.Join(to, ",")))
+	env.Record(trace.KindCreate, trace.S("post", m.lesson.name(env, p)), trace.S("to", strings.Join(to, ",")))
 	m.by.Multicast(env, m, p)
 }
 
@@ -152,7 +159,7 @@ func (m *Member) ToAll(env *sim.Env, x sim.Message, fields ...trace.Field) {
 
 // Send sends one copy, at once or some time after the one before. A process that crashes in between has sent half a multicast.
 func (m *Member) Send(env *sim.Env, to sim.NodeID, x sim.Message, fields ...trace.Field) {
-	if to == env.Self() || m.apart == 0 {
+	if x = m.lesson.label(env, x); to == env.Self() || m.apart == 0 {
 		env.Send(to, x, fields...)
 		return
 	}
@@ -164,16 +171,39 @@ func (m *Member) Send(env *sim.Env, to sim.NodeID, x sim.Message, fields ...trac
 
 // Deliver hands a message to the application, which changes the account.
 func (m *Member) Deliver(env *sim.Env, p Post) {
+	env.Record(trace.KindDeliver, trace.S("post", m.lesson.name(env, p)))
+	env.Say("delivers %s", m.said(env, p))
+	if m.lesson != nil {
+		m.lesson.apply(env, p)
+		return
+	}
 	if p.By%2 == 0 {
 		m.cents += 100_00
 	} else {
 		m.cents += m.cents / 100
 	}
-	env.Record(trace.KindDeliver, trace.S("post", p.name(env)))
 	m.show(env)
 	if p.By == 0 && p.Nth == m.answers {
 		m.answers = 0
 		m.post(env)
+	}
+}
+
+// said returns the name of a post for the words of a run, and costs nothing if nobody asks for them.
+func (m *Member) said(env *sim.Env, p Post) string {
+	if !env.Explains() {
+		return ""
+	}
+	return m.lesson.name(env, p)
+}
+
+// showHeld draws the messages that a member has received and not delivered.
+func showHeld[T interface{ post() Post }](env *sim.Env, m *Member, held []T) {
+	switch {
+	case len(held) == 0:
+		env.Show("")
+	case env.Explains():
+		env.Show("holds %s", lists.Map(held, func(x T) string { return m.said(env, x.post()) }))
 	}
 }
 

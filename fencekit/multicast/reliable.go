@@ -16,6 +16,8 @@ func (r *reliable) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message)
 	isNew := r.take(p)
 	if isNew {
 		r.relay(env, m, p)
+	} else {
+		env.Say("has had %s already", m.said(env, p))
 	}
 	if isNew || r.forgetful {
 		m.Deliver(env, p)
@@ -36,6 +38,7 @@ func (r *reliable) take(p Post) bool {
 func (r *reliable) relay(env *sim.Env, m *Member, p Post) {
 	for i := range m.size {
 		if to := sim.NodeID(i); p.By != env.Self() && to != p.By && to != env.Self() {
+			env.Say("%s is new: sends it on", m.said(env, p))
 			m.Send(env, to, p)
 		}
 	}

@@ -1,0 +1,9 @@
+algorithm: multicast/causal-with-gaps
+title: b overtakes a. P2 does not check the sender's own entry of the vector, and delivers b first.
+processes: [P1, P2]
+steps:
+  - P1 multicasts a
+  - P1 multicasts b
+  - P2 receives b
+  - P2 receives a
+expect: {P2 delivers: [b, a], violates: [FIFO order, causal order, total order]}

@@ -1,0 +1,147 @@
+package multicast
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+)
+
+// plan is what a lesson says of its messages, with one process's copy of the account. A [Post] has only numbers, so
+// its name is looked up here.
+type plan struct {
+	posts      [][]planned // by sender and number
+	numbered   bool        // the algorithm decides by the numbers of messages
+	hasAccount bool
+	account    float64
+}
+
+// planned is a message of a lesson, and what it adds to the account.
+type planned struct {
+	name    string
+	change  string // as it is written; "" is none
+	amount  float64
+	percent bool
+}
+
+// planOf reads the steps of a lesson. Without a lesson there is no plan.
+func planOf(in *protocol.Instance) (*plan, error) {
+	if in == nil {
+		return nil, nil
+	}
+	l := &plan{posts: make([][]planned, len(in.Names)), numbered: in.Algorithm == "fifo",
+		hasAccount: in.Text("account") != ""}
+	l.account, _ = strconv.ParseFloat(in.Text("account"), 64) // the reader of the lesson has checked it
+	taken := []string{"ack", "post", "wish"}                  // a step would mean any message of that type
+	for i := range in.Names {
+		taken = append(taken, strings.ToLower(protocol.Name(i)))
+	}
+	for i := range in.Names {
+		for _, cue := range in.Acts(protocol.Name(i), "multicasts") {
+			p, err := l.read(cue.Act[1:])
+			if err == nil && slices.Contains(taken, strings.ToLower(p.name)) {
+				err = fmt.Errorf("the name %s is taken; each message must have its own", p.name)
+			}
+			if err != nil {
+				return nil, cue.Errorf("%w", err)
+			}
+			l.posts[i], taken = append(l.posts[i], p), append(taken, strings.ToLower(p.name))
+		}
+	}
+	return l, nil
+}
+
+// read reads the name of a message, and its change if it has one.
+func (l *plan) read(words []string) (planned, error) {
+	p := planned{name: words[0], change: strings.Join(words[1:], " ")}
+	switch {
+	case !regexp.MustCompile(`^\pL[\pL\pN\pM_*']{0,23}$`).MatchString(p.name):
+		return p, errors.New("a message's name must be one word of at most 24 letters and digits, a letter first")
+	case p.change == "":
+		return p, nil
+	case !regexp.MustCompile(`^[+-]\d{1,9}(\.\d{1,2})?%?$`).MatchString(p.change):
+		return p, errors.New("only a change of the account may follow the name, such as +100, -20 or +1%")
+	case !l.hasAccount:
+		return p, errors.New("there is no account to change; give one, as in account: 1000")
+	}
+	amount, percent := strings.CutSuffix(p.change, "%")
+	p.amount, _ = strconv.ParseFloat(amount, 64)
+	p.percent = percent
+	return p, nil
+}
+
+// name returns what a post is called, also without a plan.
+func (l *plan) name(env *sim.Env, p Post) string {
+	if l == nil {
+		return p.name(env)
+	}
+	return l.posts[p.By][p.Nth-1].name
+}
+
+// apply changes the account as a message says.
+func (l *plan) apply(env *sim.Env, of Post) {
+	p, before := l.posts[of.By][of.Nth-1], l.balance()
+	if p.change == "" {
+		return
+	}
+	if p.percent {
+		p.amount *= l.account / 100
+	}
+	l.account = math.Round(100*(l.account+p.amount)) / 100
+	env.Say("%s %s %s = %s", before, p.change[:1], p.change[1:], l.balance())
+	l.record(env)
+}
+
+func (l *plan) balance() string { return strings.TrimSuffix(fmt.Sprintf("%.2f", l.account), ".00") }
+
+// record records the account, if there is one.
+func (l *plan) record(env *sim.Env) {
+	if l.hasAccount {
+		env.Record(trace.KindState, trace.S("val", l.balance()))
+	}
+}
+
+// labelled is a message with the words for its arrow, which it cannot know by itself.
+type labelled struct {
+	sim.Message
+	words string
+}
+
+func (x labelled) Words() string { return x.words }
+
+// label gives a message its words. Without a plan it stays as it is.
+func (l *plan) label(env *sim.Env, x sim.Message) sim.Message {
+	if l == nil {
+		return x
+	}
+	switch m := x.(type) {
+	case Post:
+		if l.numbered {
+			return labelled{x, fmt.Sprintf("%s (no. %d)", l.name(env, m), m.Nth)}
+		}
+		return labelled{x, l.name(env, m)}
+	case wish:
+		return labelled{x, l.name(env, m.Post)}
+	case dated:
+		return labelled{x, l.name(env, m.Post) + " " + strings.TrimPrefix(m.String(), m.Type())}
+	case stamped:
+		return labelled{x, fmt.Sprintf("%s (ts %d)", l.name(env, m.Post), m.Time)}
+	case ack:
+		return labelled{x, "ack " + l.name(env, m.Of)}
+	}
+	return x
+}
+
+func unlabelled(x sim.Message) sim.Message {
+	if l, is := x.(labelled); is {
+		return l.Message
+	}
+	return x
+}

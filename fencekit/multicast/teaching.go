@@ -1,0 +1,71 @@
+package multicast
+
+import (
+	"errors"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "Which messages are held back, and in which order does each process deliver?",
+	Given: []protocol.Knob{{Name: "account", Default: "1000.00",
+		Meaning: "what each copy of an account has at the start; a message may change it by +100, -20 or +1%"}},
+	Acts:    []string{"multicasts NAME", "multicasts NAME CHANGE"},
+	Stage:   stage,
+	Outcome: outcome,
+	Cost:    onNetwork,
+}
+
+func stage(in *protocol.Instance) error {
+	for _, knob := range []string{"senders", "posts", "answers", "every"} {
+		if _, set := in.Knobs[knob]; set {
+			return in.Errorf(knob, `is not for lessons; write a step for each message, such as "P1 multicasts a"`)
+		}
+	}
+	_, err := planOf(in)
+	return err
+}
+
+// pupil is a member that multicasts when a lesson tells it to.
+type pupil struct{ *Member }
+
+func (p pupil) Start(env *sim.Env) { p.lesson.record(env) }
+
+func (p pupil) Receive(env *sim.Env, from sim.NodeID, x sim.Message) {
+	p.Member.Receive(env, from, unlabelled(x))
+}
+
+func (p pupil) Act(env *sim.Env, words []string) error {
+	if env.Restarts() > 0 {
+		return errors.New("it has restarted, and no longer knows the number of its next message")
+	}
+	env.Say("%s", strings.Join(words, " "))
+	p.post(env)
+	return nil
+}
+
+func outcome(l *trace.Log, in *protocol.Instance) (facts []protocol.Fact) {
+	var accounts []string
+	for _, who := range lists.Map(in.Listed, protocol.Name) {
+		var delivered []string
+		account := ""
+		for _, e := range l.Events {
+			switch {
+			case e.Actor != who:
+			case e.Kind == trace.KindDeliver:
+				delivered = append(delivered, nameOf(e))
+			case e.Kind == trace.KindState:
+				account = e.First("val")
+			}
+		}
+		facts = append(facts, protocol.Fact{Name: who + " delivers", Value: strings.Join(delivered, ", ")})
+		if account != "" {
+			accounts = append(accounts, account+" at "+who)
+		}
+	}
+	return append(facts, protocol.Fact{Name: "accounts", Value: strings.Join(accounts, ", "), Minor: accounts == nil})
+}
