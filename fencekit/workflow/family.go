@@ -48,7 +48,7 @@ var Family = protocol.Family{
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindTimer && e.First("type") != start{}.Type() })
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -92,6 +92,9 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	}
 	for _, name := range agentNames[:s.N] {
 		all = append(all, sim.Node{Name: string(name), New: func() sim.Process { return &agent{turn: s.Duration("turn"), keys: u.trusts, ownKey: u.ownKey} }})
+	}
+	if s.Lesson != nil {
+		return pupils(all), nil
 	}
 	return all, nil
 }

@@ -2,6 +2,7 @@ package workflow
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	"fence/fencekit/sim"
@@ -33,6 +34,20 @@ func (answer) Type() string      { return "answer" }
 func (a answer) String() string  { return cmp.Or(a.Booking, "none") }
 func (start) Type() string       { return "start" }
 
+func (c changing) Words() string {
+	switch {
+	case c.Version > 0:
+		return fmt.Sprintf("%s v%d", c.Do, c.Version)
+	case c.Token > 0:
+		return fmt.Sprintf("%s (token %d)", c.Do, c.Token)
+	}
+	return c.String()
+}
+
+func (s stored) Words() string { return s.Type() }
+func (a answer) Words() string { return a.String() }
+func (start) Words() string    { return "" }
+
 // The nodes. The agents follow.
 const (
 	travellerNode sim.NodeID = iota
@@ -57,6 +72,7 @@ func (t *traveller) Start(env *sim.Env) { env.Send(storeNode, changing{t.changes
 func (t *traveller) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	switch found, _ := m.(answer); {
 	case found.Booking != "":
+		env.Say("enters %s by hand", found.Booking)
 		env.Send(storeNode, changing{Change{Do: Reconcile, Booking: found.Booking}})
 	case m.Type() == string(Unresolved) && t.reconcile > 0:
 		env.SetTimer("reconcile", t.reconcile)
@@ -72,6 +88,7 @@ func (t *traveller) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 }
 
 func (*traveller) Timeout(env *sim.Env, _ string) {
+	env.Say("looks into it")
 	env.Send(providerNode, calling{Call: statement, Key: "of all bookings"})
 }
 
@@ -91,7 +108,10 @@ func (a *agent) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	switch found, _ := m.(answer); {
 	case m == start{}:
 		env.SetTimer("turn", time.Duration(env.Self()-firstAgent)*a.turn)
-	case a.last == step{} || m.Type() == "refused": // it has crashed since it asked, or may not go on
+	case a.last == step{}: // it has crashed since it asked
+		env.Say("waits for nothing: ignores it")
+	case m.Type() == "refused":
+		env.Say("may not go on")
 	default:
 		if s, ok := m.(stored); ok {
 			a.trip = s.Trip
@@ -105,9 +125,31 @@ func (a *agent) do(env *sim.Env, s step) {
 	if a.ownKey {
 		key += "-" + env.Name(env.Self())
 	}
+	env.Say("%s", a.why(s))
 	if a.last = s; s.call != "" {
 		env.Send(providerNode, calling{s.call, key, a.trip.Proposal})
 	} else if s.Do != "" {
 		env.Send(storeNode, changing{s.Change})
 	}
+}
+
+// why returns the reason for the step that follows the last one.
+func (a *agent) why(s step) string {
+	switch {
+	case s.Do == Take:
+		return "takes over"
+	case s.Do == Request:
+		return "open: notes its request first"
+	case s.Do == Flag:
+		return "may be booked, no key to ask by: flags it"
+	case s.Do == Record:
+		return "records it"
+	case s.call == lookUp:
+		return "may be booked: asks by key"
+	case s.call == book && a.last.call == lookUp:
+		return "none found: books"
+	case s.call == book:
+		return "books"
+	}
+	return "stops"
 }

@@ -1,0 +1,9 @@
+# The processes are agents. Version 3 of the trip is approved at the start.
+algorithm: workflow/any-approval
+title: The traveller has approved v3. The store lets that cover v4, and A books what nobody has approved.
+processes: [A]
+steps:
+  - traveller proposes 4
+  - A takes over after 10ms
+  - stop after provider makes
+expect: {bookings: 1, violates: booked as approved}

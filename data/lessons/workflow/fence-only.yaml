@@ -1,0 +1,10 @@
+# The processes are agents. Version 3 of the trip is approved at the start.
+algorithm: workflow/fence-only
+title: Tokens fence our store, but the provider keeps no keys. B finds nothing, and the trip is booked twice.
+processes: [A, B]
+steps:
+  - A takes over
+  - A loses answer
+  - B takes over
+  - stop after provider makes booking-2
+expect: {bookings: 2, violates: booked at most once}

@@ -1,0 +1,56 @@
+package lesson_test
+
+import (
+	"strings"
+	"testing"
+
+	"fence/fencekit/lesson"
+	"fence/fencekit/workflow"
+)
+
+func workflowSolve(t *testing.T, file string) (*lesson.Solution, error) {
+	t.Helper()
+	l, err := lesson.Read(strings.NewReader("algorithm: workflow/"+file), "mine.yaml", &workflow.Family)
+	if err != nil {
+		return nil, err
+	}
+	return l.Run(t.Context())
+}
+
+func TestWorkflowSolvesInstancesThatAreNotShipped(t *testing.T) {
+	for _, c := range []struct{ file, says string }{
+		{`keys
+processes: [Ann, Bob]
+steps: [Ann takes over, Bob takes over after provider makes, Ann receives answer after Bob stops]
+expect: {bookings: 1, trip in the store: booked}`, "token 1 < 2: refuses Ann"},
+		{`keys
+steps: [traveller proposes 4, P1 takes over, traveller approves 4 after P1 may not, P2 takes over]
+expect: {bookings: 1}`, "v3 is approved, v4 is not: refuses"},
+	} {
+		s, err := workflowSolve(t, c.file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var said []string
+		for _, step := range s.Diagram.Steps {
+			said = append(said, step.Words...)
+		}
+		if s.Unexpected != nil || !strings.Contains(strings.Join(said, "; "), c.says) {
+			t.Errorf("%s\nmust go as expected and say %q: %q, %q", c.file, c.says, s.Unexpected, said)
+		}
+	}
+}
+
+func TestWorkflowRefusesWithTheLineAndTheReason(t *testing.T) {
+	for _, c := range [][3]string{
+		{"keys\nsteps: [traveller takes over]", "line 2", "only an agent"},
+		{"keys\nsteps: [P1 approves 3]", "line 2", "only the traveller"},
+		{"keys\nsteps: [P1 takes over, P1 takes over]", "line 2", "has taken over before"},
+		{"keys\nset: {lost: 1}", "line 2", "is not for lessons"},
+	} {
+		_, err := workflowSolve(t, c[0])
+		if err == nil || !strings.Contains(err.Error(), c[1]) || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("%q: got %v; must have %q and %q", c[0], err, c[1], c[2])
+		}
+	}
+}
