@@ -19,6 +19,7 @@ type (
 		Came, Left time.Duration
 		Bound      time.Duration // of the server's own time
 		Stratum    int           // 0 if it has none
+		words      wording
 	}
 )
 
@@ -44,30 +45,42 @@ type question struct {
 	came time.Duration
 }
 
-func (a *answering) take(env *sim.Env, from sim.NodeID, r request, handling time.Duration) {
+func (a *answering) take(env *sim.Env, from sim.NodeID, r request, p *params) {
 	a.queue = append(a.queue, question{r, from, monotonic(env)})
 	a.asked++
-	env.SetTimer(strconv.Itoa(a.asked), handling)
+	env.SetTimer(strconv.Itoa(a.asked), p.handling)
+	if p.handling > 0 {
+		env.Show("handling")
+	}
 }
 
 // answer replies to the oldest request with the time that the server reads now.
-func (a *answering) answer(env *sim.Env, now, bound time.Duration, stratum int) {
+func (a *answering) answer(env *sim.Env, p *params, now, bound time.Duration, stratum int) {
 	q := a.queue[0]
-	a.queue = a.queue[1:]
-	env.Send(q.from, reply{q.request, now - (monotonic(env) - q.came), now, bound, stratum})
+	if a.queue = a.queue[1:]; len(a.queue) == 0 {
+		env.Show("")
+	}
+	r := reply{q.request, now - (monotonic(env) - q.came), now, bound, stratum, p.wording}
+	if env.Explains() {
+		r.say(env)
+	}
+	env.Send(q.from, r)
 }
 
 // server stands at a reference clock.
 type server struct {
 	answering
-	handling, lie time.Duration
+	*params
+	ahead time.Duration // if it lies
 }
 
 func (*server) Start(*sim.Env) {}
 func (s *server) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
-	s.take(env, from, m.(request), s.handling)
+	s.take(env, from, m.(request), s.params)
 }
-func (s *server) Timeout(env *sim.Env, _ string) { s.answer(env, env.Now().Sub(0)+s.lie, 0, 1) }
+func (s *server) Timeout(env *sim.Env, _ string) {
+	s.answer(env, s.params, env.Now().Sub(0)+s.ahead, 0, 1)
+}
 
 // asking is one round of requests after the other.
 type asking struct {
@@ -79,6 +92,9 @@ type asking struct {
 
 func (a *asking) ask(env *sim.Env, p *params, servers []sim.NodeID) {
 	a.request, a.awaited = request{a.Round + 1, monotonic(env)}, slices.Clone(servers)
+	if p.sayStamp(env, 1, env.Now().Sub(0)); !p.stamps {
+		env.Say("asks")
+	}
 	for _, to := range servers {
 		env.Send(to, a.request)
 	}
@@ -101,6 +117,9 @@ func (a *asking) measure(env *sim.Env, p *params, from sim.NodeID, r reply) (e e
 	}
 	if a.awaited = slices.Delete(a.awaited, i, i+1); len(a.awaited) == 0 {
 		env.SetTimer(waitTimer, 0)
+	}
+	if r.request != a.request {
+		env.Say("takes it for the answer to request %d", a.Round)
 	}
 	if a.oneStamp {
 		r.Came = r.Left

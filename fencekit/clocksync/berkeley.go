@@ -12,8 +12,17 @@ import (
 // Average returns the correction for each of some clocks that brings it to their mean. The mean is that of the largest set of clocks that
 // differ by no more than a tolerance, and of several such sets the closest. If no two agree, it is the median. Outliers are corrected too.
 func Average(clocks []time.Duration, tolerance time.Duration) []time.Duration {
+	best := agreeing(clocks, tolerance)
+	var sum time.Duration
+	for _, t := range best {
+		sum += t - best[0]
+	}
+	return lists.Map(clocks, func(t time.Duration) time.Duration { return best[0] + sum/time.Duration(len(best)) - t })
+}
+
+// agreeing returns the clocks whose mean counts, in ascending order.
+func agreeing(clocks []time.Duration, tolerance time.Duration) (best []time.Duration) {
 	sorted := slices.Sorted(slices.Values(clocks))
-	var best []time.Duration
 	for low, high := 0, 0; high < len(sorted); high++ {
 		for sorted[high]-sorted[low] > max(tolerance, 0) {
 			low++
@@ -25,11 +34,7 @@ func Average(clocks []time.Duration, tolerance time.Duration) []time.Duration {
 	if len(best) == 1 {
 		best = sorted[(len(sorted)-1)/2 : len(sorted)/2+1]
 	}
-	var sum time.Duration
-	for _, t := range best {
-		sum += t - best[0]
-	}
-	return lists.Map(clocks, func(t time.Duration) time.Duration { return best[0] + sum/time.Duration(len(best)) - t })
+	return best
 }
 
 // adjust tells a machine by how much to correct its clock. Unlike a time, a difference does not age on its way.
@@ -67,7 +72,7 @@ func (b *berkeley) watch(env *sim.Env) {
 func (b *berkeley) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case request:
-		b.take(env, from, m, b.handling)
+		b.take(env, from, m, b.params)
 		if !b.daemon || from < env.Self() {
 			b.daemon, b.Round, b.awaited = false, max(b.Round, m.Round), nil
 			env.StopTimer(waitTimer)
@@ -77,6 +82,9 @@ func (b *berkeley) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 		if e, ok := b.measure(env, b.params, from, m); ok {
 			e.record(env, trace.S("of", env.Name(from)))
 			b.heard, b.ahead = append(b.heard, from), append(b.ahead, e.ahead(env))
+			if env.Explains() {
+				env.Say("%v is %s", from, signed(e.ahead(env)))
+			}
 		}
 	case adjust:
 		b.correct(env, m.By)
@@ -92,13 +100,15 @@ func (b *berkeley) Timeout(env *sim.Env, timer string) {
 		b.daemon, b.heard, b.ahead = true, nil, nil
 		b.ask(env, b.params, slices.DeleteFunc(ids(0, env.Nodes()), func(n sim.NodeID) bool { return n == env.Self() }))
 	case waitTimer:
-		b.awaited = nil
+		if b.awaited = nil; env.Explains() {
+			b.sayAverage(env)
+		}
 		corrections := Average(append(b.ahead, 0), b.tolerance)
 		for i, to := range b.heard {
 			env.Send(to, adjust{corrections[i]})
 		}
 		b.correct(env, corrections[len(b.heard)])
 	default:
-		b.answer(env, env.Now().Sub(0), 0, 1)
+		b.answer(env, b.params, env.Now().Sub(0), 0, 1)
 	}
 }

@@ -29,10 +29,13 @@ func (c *client) Start(env *sim.Env) {
 func (c *client) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case request:
-		c.take(env, from, m, c.handling)
+		c.take(env, from, m, c.params)
 	case reply:
 		if e, ok := c.measure(env, c.params, from, m); ok {
 			env.Record(trace.KindRead, trace.S("from", env.Name(from)), trace.D("offset", e.ahead(env)), trace.D("delay", e.delay))
+			if env.Explains() {
+				c.sayExchange(env, e)
+			}
 			c.by.add(from, e)
 		}
 	}
@@ -50,9 +53,9 @@ func (c *client) Timeout(env *sim.Env, timer string) {
 	case timer == slewTimer:
 		c.promise(env)
 	case c.last == nil:
-		c.answer(env, 0, 0, 0)
+		c.answer(env, c.params, 0, 0, 0)
 	default:
 		e := c.aged(env, *c.last)
-		c.answer(env, e.at+e.Offset, e.Bound, e.stratum+1)
+		c.answer(env, c.params, e.at+e.Offset, e.Bound, e.stratum+1)
 	}
 }

@@ -12,6 +12,7 @@ import (
 // that, so the error is at most half the round trip less the shortest delay.
 type cristian struct {
 	shortest time.Duration
+	several  bool // a round has more than one request
 	averages bool // otherwise it takes the quickest of a round's answers
 	answers  []estimate
 }
@@ -21,7 +22,7 @@ func (c *cristian) add(_ sim.NodeID, e estimate) {
 	c.answers = append(c.answers, e)
 }
 
-func (c *cristian) choose(_ *sim.Env, aged func(estimate) estimate) (estimate, bool) {
+func (c *cristian) choose(env *sim.Env, aged func(estimate) estimate) (estimate, bool) {
 	answers := c.answers
 	if c.answers = nil; answers == nil {
 		return estimate{}, false
@@ -35,6 +36,9 @@ func (c *cristian) choose(_ *sim.Env, aged func(estimate) estimate) (estimate, b
 		}
 		k := time.Duration(len(answers))
 		chosen.Interval = Interval{sum.Offset / k, sum.Bound / k}
+	}
+	if env.Explains() {
+		c.sayChoice(env, answers, chosen)
 	}
 	return chosen, true
 }

@@ -53,7 +53,7 @@ var Family = protocol.Family{
 		})},
 	},
 	Measures: measures, Knobs: knobs, Network: network, Clocks: clocks, Reject: reject, Sketch: sketch,
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -82,6 +82,9 @@ func nodes(of func(*params) []sim.Node) func(protocol.Setting) ([]sim.Node, erro
 		if err != nil {
 			return nil, err
 		}
+		if s.Lesson != nil {
+			return p.pupils(of(p), s.Lesson), nil
+		}
 		return of(p), nil
 	}
 }
@@ -105,7 +108,8 @@ func ids(first, n int) []sim.NodeID {
 // withServers returns the clients, and behind them so many servers.
 func (p *params) withServers(servers int, client func(i int) sim.Process) []sim.Node {
 	return append(protocol.Nodes(p.n, client), lists.Map(lists.UpTo(servers), func(i int) sim.Node {
-		return sim.Node{Name: fmt.Sprintf("S%d", i+1), New: func() sim.Process { return &server{handling: p.handling, lie: p.lieOf(i)} }}
+		return sim.Node{Name: fmt.Sprintf("S%d", i+1),
+			New: func() sim.Process { return &server{params: p, ahead: p.lieOf(i)} }}
 	})...)
 }
 
@@ -121,7 +125,8 @@ func (c byCristian) requests(p *params) int {
 func (c byCristian) nodes(p *params) []sim.Node {
 	return p.withServers(1, func(int) sim.Process {
 		return &client{keeper: keeper{params: p}, asking: asking{oneStamp: c.oneStamp, anyAnswer: c.anyAnswer},
-			servers: slices.Repeat(ids(p.n, 1), c.requests(p)), by: &cristian{shortest: min(p.there.Min(), p.back.Min()), averages: c.averages}}
+			servers: slices.Repeat(ids(p.n, 1), c.requests(p)),
+			by:      &cristian{shortest: p.shortest(), several: c.several, averages: c.averages}}
 	})
 }
 

@@ -65,6 +65,9 @@ func (k *keeper) adopt(env *sim.Env, e estimate) {
 	e.record(env, trace.N("stratum", int64(e.stratum+1)))
 	k.last = &e
 	k.correct(env, e.ahead(env))
+	if e.Bound < unbounded && env.Explains() {
+		env.Say("±%s", span(e.Bound))
+	}
 	k.promise(env)
 	// The end of a slew is a corner in the clock's course, which a picture needs.
 	if takes := float64(e.ahead(env).Abs()) * float64(clock.MaxRate) / float64(k.slew); 0 < takes && takes < float64(k.poll) {
@@ -75,7 +78,11 @@ func (k *keeper) adopt(env *sim.Env, e estimate) {
 // correct steps a clock that is far behind, and otherwise slews it, so that it never runs backwards.
 func (k *keeper) correct(env *sim.Env, by time.Duration) {
 	way, rest := "slew", by
-	if by > k.step || k.stepsBack && -by > k.step {
+	steps := by > k.step || k.stepsBack && -by > k.step
+	if env.Explains() {
+		k.sayCorrection(env, by, steps)
+	}
+	if steps {
 		env.StepClock(by)
 		way, rest = "step", 0
 	}
@@ -95,7 +102,10 @@ func (k *keeper) promise(env *sim.Env) {
 	}
 }
 
-func skip(env *sim.Env, reason string) { env.Record(trace.KindDiscard, trace.S("reason", reason)) }
+func skip(env *sim.Env, reason string) {
+	env.Say("%s: skips it", reason)
+	env.Record(trace.KindDiscard, trace.S("reason", reason))
+}
 
 // drifts returns how far a clock may drift while it counts a duration. A slow clock counts less than has passed, hence ρ/(1-ρ). The few
 // nanoseconds more are for roundings.

@@ -36,11 +36,17 @@ func (n *ntp) choose(env *sim.Env, aged func(estimate) estimate) (estimate, bool
 	}
 	chosen := quickest(peers)
 	if n.trusting {
+		if env.Explains() {
+			env.Say("trusts the nearest: delay %s", span(chosen.delay))
+		}
 		return chosen, true
 	}
-	var err error
-	if chosen.Interval, _, err = Select(lists.Map(peers, func(e estimate) Interval { return e.Interval }), len(n.servers)); err != nil {
+	intervals := lists.Map(peers, func(e estimate) Interval { return e.Interval })
+	combined, falsetickers, err := Select(intervals, len(n.servers))
+	if chosen.Interval = combined; err != nil {
 		skip(env, err.Error())
+	} else if env.Explains() {
+		n.sayVote(env, falsetickers)
 	}
 	return chosen, err == nil
 }

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/lists"
 )
 
 var knobs = []protocol.Knob{
@@ -42,11 +43,13 @@ var ranges = []struct {
 	knob        string
 	least, most int
 }{
-	{"rounds", 1, 10_000}, {"k", 1, 100}, {"servers", 1, 15}, {"satellites", 4, 32}, {"noise", 0, 1000}, {"slew", 1, 1e6},
+	{"rounds", 1, 10_000}, {"k", 1, 100}, {"servers", 1, mostServers}, {"satellites", 4, 32}, {"noise", 0, 1000},
+	{"slew", 1, 1e6},
 	{"drift", 0, 1e5}, {"walk", 0, 1e5}, {"swing", 0, 1e5}, {"rho", 0, 5e5},
 }
 
 const (
+	mostServers = 15
 	maxRequests = 500_000
 	maxDuration = 1000 * time.Hour
 )
@@ -58,12 +61,18 @@ type params struct {
 	n, rounds, k, servers, liars, satellites   int
 	rho, slew                                  clock.Rate
 	noise                                      float64
+	wording
+	lesson *given // or nil
 }
 
 func paramsOf(s protocol.Setting) (*params, error) {
 	p := &params{poll: s.Duration("poll"), handling: s.Duration("handling"), tick: s.Duration("tick"), step: s.Duration("step"),
 		lie: s.Duration("lie"), tolerance: s.Duration("tolerance"), n: s.N, rounds: s.Int("rounds"), k: s.Int("k"), servers: s.Int("servers"),
 		liars: s.Int("liars"), satellites: s.Int("satellites"), rho: rate(s, "rho"), slew: rate(s, "slew"), noise: s.Float("noise")}
+	if s.Lesson != nil {
+		p.lesson, _ = readGiven(s.Lesson, p.servers) // stage has checked it
+		p.wording = p.lesson.wording
+	}
 	errs := make([]error, 3)
 	p.there, errs[0] = s.Dist("there")
 	p.back, errs[1] = s.Dist("back")
@@ -94,7 +103,18 @@ func rate(s protocol.Setting, knob string) clock.Rate {
 // patience is how long a round waits for answers.
 func (p *params) patience() time.Duration { return p.poll / 2 }
 
+// shortest is the least time that a message is known to take.
+func (p *params) shortest() time.Duration {
+	if p.lesson != nil {
+		return p.lesson.minimum
+	}
+	return min(p.there.Min(), p.back.Min())
+}
+
 func (p *params) lieOf(server int) time.Duration {
+	if p.lesson != nil {
+		return p.lesson.servers[server]
+	}
 	if server < p.liars {
 		return p.lie
 	}
@@ -109,6 +129,12 @@ func network(s protocol.Setting) ([]sim.Rule, error) {
 
 // clocks draws the clients' clocks. Those of servers are right.
 func clocks(s protocol.Setting) (all []clock.Model, err error) {
+	if s.Lesson != nil {
+		g, _ := readGiven(s.Lesson, s.Int("servers")) // stage has checked it
+		return lists.Map(g.clients, func(ahead time.Duration) clock.Model {
+			return clock.Model{Clock: clock.Clock{Offset: ahead}, Tick: s.Duration("tick")}
+		}), nil
+	}
 	poll := s.Duration("poll")
 	for i := range s.N {
 		stream := dist.NewStream(s.Seed, "clock "+protocol.Name(i))

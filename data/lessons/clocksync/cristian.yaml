@@ -1,0 +1,9 @@
+algorithm: clocksync/cristian
+title: The client adds half the round trip to the time in the reply. It is wrong by that half at most.
+processes: {client: {clock: 9:59:59.000}}
+servers: {server: {clock: 10:00:00.000}}
+set: {there: 6ms, handling: 8ms, back: 6ms}
+steps:
+  - client asks
+expect: {correction: +1.004s, reading: 10:00:00.024, bound: ±10ms, error: +4ms}
+stress: client steps

@@ -1,0 +1,104 @@
+package clocksync
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const day = 24 * time.Hour
+
+// dial is how readings of clocks are written. The zero dial writes them as durations since the start.
+type dial struct {
+	epoch time.Duration // the reading of a right clock at the start
+	unit  time.Duration // the last place of a time of day; 0 is that readings are durations
+}
+
+// readReading reads 2:50, 10:54:23.674 or 120ms. The unit is that of a dial.
+func readReading(text string) (t, unit time.Duration, err error) {
+	text = strings.TrimSpace(text)
+	parts := regexp.MustCompile(`^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.(\d{1,9}))?))?$`).FindStringSubmatch(text)
+	if parts == nil {
+		if t, err = readSpan(text); err != nil {
+			err = fmt.Errorf("%.40q must be a time such as 2:50, 10:54:23.674 or 120ms, within a day", text)
+		}
+		return t, 0, err
+	}
+	t, _ = time.ParseDuration(parts[1] + "h" + parts[2] + "m0" + parts[3] + "s") // the pattern has checked it
+	if parts[3] == "" {
+		return t, time.Minute, nil
+	}
+	unit = time.Second
+	for range parts[4] {
+		unit /= 10
+	}
+	return t, unit, nil
+}
+
+func readSpan(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(strings.ReplaceAll(text, " ", ""))
+	if err != nil || d < 0 || d >= day {
+		return 0, fmt.Errorf("%.40q must be a duration such as 20ms, within a day", text)
+	}
+	return d, nil
+}
+
+// since returns how far a reading is from the epoch. A time of day is taken for the nearest, as around midnight.
+func (d dial) since(reading time.Duration) time.Duration {
+	if d.unit == 0 {
+		return reading - d.epoch
+	}
+	return (reading-d.epoch+day+day/2)%day - day/2
+}
+
+// reads writes what a clock shows that has counted so much since the epoch.
+func (d dial) reads(t time.Duration) string {
+	if t += d.epoch; d.unit == 0 {
+		return inMilliseconds(t)
+	}
+	t = (t.Round(min(d.unit, time.Second))%day + day) % day
+	text := fmt.Sprintf("%d:%02d", t/time.Hour, t/time.Minute%60)
+	if d.unit < time.Minute || t%time.Minute != 0 {
+		text += fmt.Sprintf(":%02d", t/time.Second%60)
+	}
+	if d.unit < time.Second {
+		text += "." + strconv.Itoa(int((time.Second + t%time.Second) / d.unit))[1:]
+	}
+	return text
+}
+
+func inMilliseconds(d time.Duration) string {
+	return strings.Replace(strconv.FormatFloat(ms(d.Round(time.Microsecond)), 'f', -1, 64), "-", "−", 1) + "ms"
+}
+
+// span writes a duration in few places: 10ms, 1.5s, 20min. The few nanoseconds that bounds allow for roundings go.
+func span(d time.Duration) string {
+	switch rounded := d.Round(time.Microsecond); {
+	case isNothing(d):
+		return "0"
+	case d < 0:
+		return "−" + span(-d)
+	case d < time.Microsecond:
+		return fmt.Sprintf("%dns", d)
+	case rounded < time.Second:
+		return inMilliseconds(d)
+	case rounded < time.Minute:
+		return strconv.FormatFloat(float64(rounded)/1e9, 'f', -1, 64) + "s"
+	case rounded%time.Minute == 0:
+		return fmt.Sprintf("%dmin", rounded/time.Minute)
+	default:
+		return span(rounded-rounded%time.Minute) + " " + span(rounded%time.Minute)
+	}
+}
+
+// isNothing reports whether a duration is no more than what the rounding of a mean leaves.
+func isNothing(d time.Duration) bool { return d.Abs() <= time.Nanosecond }
+
+func signed(d time.Duration) string {
+	if d > 0 && !isNothing(d) {
+		return "+" + span(d)
+	}
+	return span(d)
+}

@@ -1,0 +1,179 @@
+package clocksync
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "By how much is each clock corrected, what does it read then, and how wrong can it be?",
+	Given: []protocol.Knob{
+		{Name: clockKey, Default: "10:54:23.674", Each: true, Free: true,
+			Meaning: "its reading at first, also as 2:50 or 120ms; the median of the servers' is true time"},
+		{Name: tripsKey, Default: "22ms, 25ms", Meaning: "Cristian: how long each exchange takes, in place of steps"},
+		{Name: timesKey, Default: "10:54:23.674, 10:54:25.450", Meaning: "Cristian: what the server answers in each"},
+		{Name: minimumKey, Default: "8ms", Free: true, Meaning: "Cristian: the least time that a message takes"},
+	},
+	Acts:    []string{"asks", "sends the time"},
+	Stage:   stage,
+	Outcome: outcome,
+}
+
+// knobsOf returns the knobs of the family that have an effect on a lesson. The others draw what a lesson gives.
+func knobsOf(in *protocol.Instance) []string {
+	all, asking := []string{"tick", "slew", "step"}, []string{"there", "back", "handling", "poll", "rho"}
+	switch {
+	case in.Text(tripsKey) != "":
+		return append(all, "poll", "rho")
+	case in.Algorithm == "gps" || in.Algorithm == "atomic":
+		return append(all, "internal")
+	case in.Algorithm == "ntp-broadcast":
+		return append(all, "back")
+	case in.Algorithm == "berkeley":
+		all = append(all, "tolerance")
+	case len(serversOf(in, 2)) == 2:
+		all = append(all, "servers")
+	}
+	return append(all, asking...)
+}
+
+func stage(in *protocol.Instance) error {
+	for _, k := range knobs {
+		if _, given := in.Knobs[k.Name]; given && !slices.Contains(knobsOf(in), k.Name) {
+			return in.Errorf(k.Name, "has no effect on this lesson; must be left out, or be one of %s",
+				strings.Join(knobsOf(in), ", "))
+		}
+	}
+	// Nothing is random, nobody polls unasked, and berkeley averages all clocks.
+	for _, pair := range [][2]string{{"there", "5ms"}, {"back", "5ms"}, {"internal", "20ns"}, {"handling", "0s"},
+		{"rho", "0"}, {"noise", "0"}, {"rounds", "1"}, {"servers", "3"}, {"tolerance", maxDuration.String()}} {
+		in.Default(pair[0], pair[1])
+	}
+	servers, err := strconv.Atoi(in.Knobs["servers"])
+	if err != nil || servers < 1 || servers > mostServers {
+		return in.Errorf("servers", "must be from 1 to %d", mostServers)
+	}
+	g, err := readGiven(in, servers)
+	if err != nil {
+		return err
+	}
+	return g.cueExchanges(in)
+}
+
+// pupil is a machine that asks, or sends the time, when a lesson tells it to.
+type pupil struct {
+	sim.Process
+	*params
+	asks     int // that the lesson has still to come
+	answered int
+}
+
+// pupils makes pupils of all nodes.
+func (p *params) pupils(nodes []sim.Node, in *protocol.Instance) []sim.Node {
+	for i, node := range nodes {
+		nodes[i].New = func() sim.Process {
+			return &pupil{Process: node.New(), params: p, asks: len(in.Acts(node.Name, "asks"))}
+		}
+	}
+	return nodes
+}
+
+func (p *pupil) Start(env *sim.Env) {
+	p.asks -= sim.LoadOr(env, "asked", 0)
+	if k, keeps := p.Process.(interface{ start(*sim.Env) }); keeps {
+		k.start(env)
+	}
+}
+
+func (p *pupil) Act(env *sim.Env, words []string) error {
+	var can string
+	switch m := p.Process.(type) {
+	case *client:
+		can, m.servers = "asks", lists.Distinct(m.servers) // one request a step
+	case *berkeley:
+		can = "asks"
+	case *beacon:
+		can = "sends"
+	}
+	switch {
+	case can == words[0]:
+		p.asks--
+		env.Save("asked", sim.LoadOr(env, "asked", 0)+1)
+		p.Process.Timeout(env, pollTimer)
+		return nil
+	case words[0] == "asks":
+		return errors.New("only a client of cristian, berkeley or ntp asks")
+	}
+	return errors.New("only the server of ntp-broadcast, gps or atomic sends the time unasked")
+}
+
+// Receive answers in the same step where that takes no time.
+func (p *pupil) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
+	p.Process.Receive(env, from, m)
+	if _, asked := m.(request); asked && p.handling == 0 {
+		p.answered++
+		env.StopTimer(strconv.Itoa(p.answered))
+		p.Process.Timeout(env, strconv.Itoa(p.answered))
+	}
+}
+
+// Timeout lets all requests of a client that combines several answers be one round.
+func (p *pupil) Timeout(env *sim.Env, timer string) {
+	if c, is := p.Process.(*client); is && timer == waitTimer && p.asks > 0 {
+		if by, is := c.by.(*cristian); is && by.several {
+			return
+		}
+	}
+	if timer == waitTimer { // the decision would else share a step with the last answer, and have too many words
+		env.Record(trace.KindSay, trace.S("turn", "decide"))
+	}
+	p.Process.Timeout(env, timer)
+}
+
+// outcome tells of the last correction of each clock. A reading is that of the moment, with all of a slew added.
+func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
+	servers, _ := strconv.Atoi(in.Knobs["servers"])
+	g, _ := readGiven(in, servers) // stage has checked both
+	var corrections, readings, bounds, wrong []string
+	for _, i := range in.Listed {
+		var last *trace.Event
+		who, bound := "", time.Duration(unbounded)
+		for at := range l.Events {
+			if e := &l.Events[at]; e.Actor == protocol.Name(i) && isCorrection(e) {
+				last = e
+			} else if e.Actor == protocol.Name(i) && e.Kind == trace.KindCheck && e.First("of") == "" {
+				bound = field(e, "bound", unbounded)
+			}
+		}
+		if last == nil {
+			continue
+		}
+		if len(in.Names) > 1 {
+			who = last.Actor + " "
+		}
+		by, reads := field(last, "by", 0), last.Clock
+		if last.First("text") == "slew" {
+			reads += by
+		}
+		corrections, readings = append(corrections, who+signed(by)), append(readings, who+g.reads(reads))
+		if bound < unbounded {
+			bounds = append(bounds, who+"±"+span(bound))
+		}
+		if g.servers != nil && g.trips == nil { // else nobody knows true time
+			wrong = append(wrong, who+signed(reads-last.At))
+		}
+	}
+	return []protocol.Fact{
+		{Name: "correction", Value: strings.Join(corrections, ", "), Minor: in.Of(0, clockKey) == ""},
+		{Name: "reading", Value: strings.Join(readings, ", ")},
+		{Name: "bound", Value: strings.Join(bounds, ", "), Minor: bounds == nil},
+		{Name: "error", Value: strings.Join(wrong, ", "), Minor: wrong == nil}}
+}

@@ -1,0 +1,77 @@
+package lesson_test
+
+import (
+	"strings"
+	"testing"
+
+	"fence/fencekit/clocksync"
+	"fence/fencekit/lesson"
+	"fence/fencekit/protocol"
+)
+
+// clocksyncCase is a lesson without its family, and words that its error, or else its steps and outcome, must have.
+type clocksyncCase struct{ file, want string }
+
+// clocksyncCheck also serves ordering, snapshot and termination.
+func clocksyncCheck(t *testing.T, f *protocol.Family, refused bool, cases []clocksyncCase) {
+	t.Helper()
+	for _, c := range cases {
+		var s *lesson.Solution
+		l, err := lesson.Read(strings.NewReader("algorithm: "+f.Name+"/"+c.file), "mine", f)
+		if err == nil {
+			s, err = l.Run(t.Context())
+		}
+		var got string
+		if err != nil {
+			got = err.Error()
+		} else {
+			for _, step := range s.Diagram.Steps {
+				got += strings.Join(step.Words, "; ") + "\n"
+			}
+			got += s.Diagram.Outcome
+		}
+		if (err != nil) != refused || !strings.Contains(got, c.want) {
+			t.Errorf("%s\ngives\n%s\nwant %q, as an error: %v", c.file, got, c.want, refused)
+		}
+	}
+}
+
+const (
+	clocksyncPeers = "processes: {A: {clock: 3:00}, B: {clock: 2:50}, C: {clock: 3:25}}\nsteps: [A asks]\n"
+	clocksyncPair  = "processes: {A: {clock: 0ms}}\nservers: {S: {clock: 1s}}\n"
+	clocksyncTrips = "cristian-best\nprocesses: 1\nround trips: [10ms, 30ms]\n"
+)
+
+func TestClocksyncSolvesOtherInstances(t *testing.T) {
+	clocksyncCheck(t, &clocksync.Family, false, []clocksyncCase{
+		{"berkeley\n" + clocksyncPeers + "set: {tolerance: 15m}",
+			"leaves out C: not within 15min; mean of the other 2: −5min"},
+		{"berkeley\n" + clocksyncPeers + "set: {tolerance: 1m}", "no two within 1min: median 0"},
+		{"berkeley\nprocesses: {A: {clock: 23:58}, B: {clock: 0:04}}\nsteps: [B asks]", "Reading: A 0:01, B 0:01."},
+		{"berkeley\nprocesses: {A: {clock: 3:00}, B: {clock: 3:01}}\nsteps: [A asks]", "A 3:00:30, B 3:00:30"},
+		{"berkeley\nprocesses: {A: {clock: 3:00}, B: {clock: 3:10}, C: {clock: 9:00}}\nsteps: [C crashes, A asks]",
+			"Correction: A +5min, B −5min."},
+		{clocksyncTrips + "server times: [8:00:00, 8:20:00]", "Reading: 8:20:00.015. Bound: ±5.001ms."},
+		{"cristian\n" + clocksyncPair + "steps: [A asks, A loses reply, A asks after 1s]", "Correction: +1s."},
+		{"cristian\n" + clocksyncPair + "steps: [A asks, A asks, A receives reply]", "another request: skips it"},
+		{"ntp\nprocesses: {A: {clock: 0s}}\nservers: {X: {clock: 1s}, Y: {clock: 2s}, Z: {clock: 3s}}\nsteps: [A asks]",
+			"no majority of the servers agrees"},
+	})
+}
+
+func TestClocksyncRefuses(t *testing.T) {
+	clocksyncCheck(t, &clocksync.Family, true, []clocksyncCase{
+		{"berkeley\nprocesses: {A: {clock: 3:70}}", `line 2: A.clock: "3:70" must be a time`},
+		{"berkeley\nprocesses: {A: {clock: 3:00}, B: {clock: 5ms}}", "all must have one form"},
+		{"berkeley\nprocesses: [A, B]", "A has no clock"},
+		{"berkeley\n" + clocksyncPeers + "minimum: 1ms", "line 4: minimum: is only for Cristian"},
+		{"berkeley\n" + clocksyncPeers + "set: {offset: 1s}", "line 4: offset: has no effect"},
+		{"ntp\n" + clocksyncPair, "has 3 servers here"},
+		{"ntp\n" + clocksyncPair + "set: {servers: 0}", "must be from 1 to 15"},
+		{"cristian\n" + clocksyncPair + "steps: [S asks]", "only a client"},
+		{"cristian\n" + clocksyncPair + "steps: [A sends the time]", "only the server"},
+		{clocksyncTrips + "server times: [8:00:00]", "must have as many"},
+		{clocksyncTrips + "server times: [8:00:01, 8:00:00]", "exchange 2 begins before"},
+		{clocksyncTrips + "server times: [8:00:00, 8:00:01]\nminimum: 6ms", "twice the minimum"},
+	})
+}
