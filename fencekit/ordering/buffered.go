@@ -2,10 +2,12 @@ package ordering
 
 import (
 	"errors"
+	"fmt"
 	"time"
 
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // replay asks the authority to send versions again, and read for the state as it is now, which the authority answers with state.
@@ -25,6 +27,15 @@ type (
 func (replay) Type() string { return "replay" }
 func (read) Type() string   { return "read" }
 func (state) Type() string  { return "state" }
+
+func (m state) Words() string { return fmt.Sprintf("state at v%d", m.Version) }
+
+func (m replay) Words() string {
+	if m.From == m.To {
+		return fmt.Sprintf("replay v%d", m.From)
+	}
+	return fmt.Sprintf("replay v%d to v%d", m.From, m.To)
+}
 
 // recovery is how a consumer comes by what it misses.
 type recovery uint8
@@ -49,6 +60,9 @@ type buffered struct {
 func (b *buffered) Start(env *sim.Env) {
 	for i := range b.orders {
 		b.orders[i].Resume(sim.LoadOr[int64](env, entity(i), 0))
+		if last := b.orders[i].Last(); last > 0 {
+			env.Say("has saved v%d", last)
+		}
 	}
 }
 
@@ -58,11 +72,15 @@ func (b *buffered) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 		b.take(env, m)
 	case state:
 		if order := &b.orders[m.Entity]; m.Version > order.Last() {
+			env.Say("jumps from v%d to v%d: %s", order.Last(), m.Version, m.Status)
 			order.Resume(m.Version)
 			applied(env, update{Entity: m.Entity, Version: m.Version, Status: m.Status}, trace.N("dense", 0))
 			b.apply(env, m.Entity)
+		} else {
+			env.Say("has v%d: ignores it", order.Last())
 		}
 	}
+	b.show(env)
 	if !b.asks && b.recovery != waits && b.misses() {
 		b.asks = true
 		env.SetTimer("recover", b.patience)
@@ -74,15 +92,22 @@ func (b *buffered) take(env *sim.Env, u update) {
 	isNew, err := order.Add(u.Version, u.Status)
 	switch {
 	case errors.Is(err, ErrConflict):
+		env.Say("has another v%d: conflict, drops “%s”", u.Version, u.Status)
 		env.Record(trace.KindEventDropped, u.fields(trace.S("reason", "conflict"))...)
 	case err != nil:
+		env.Say("buffer full: refuses v%d", u.Version)
 		env.Record(trace.KindRefused, u.fields(trace.S("reason", "full"))...)
 	case !isNew && u.Version > order.Last():
+		env.Say("holds v%d already: ignores it", u.Version)
 		env.Record(trace.KindEventDropped, u.fields(trace.S("reason", "waits"))...)
 	case !isNew:
+		env.Say("has v%d: ignores it", order.Last())
 		env.Record(trace.KindEventDropped, u.fields(trace.S("reason", "replay"))...)
 	case !b.snapshots && u.Version > order.Last()+1:
+		env.Say("expects v%d: holds v%d", order.Last()+1, u.Version)
 		env.Record(trace.KindQueue, u.fields()...)
+	case u.Version > order.Last()+1:
+		env.Say("v%d has the whole state", u.Version)
 	}
 	b.apply(env, u.Entity)
 }
@@ -92,10 +117,16 @@ func (b *buffered) apply(env *sim.Env, i int) {
 	order := &b.orders[i]
 	before := order.Last()
 	for version, status := range order.Ready() {
+		if order.Last() == before {
+			env.Say("applies v%d: %s", version, status)
+		} else {
+			env.Say("then v%d: %s", version, status)
+		}
 		applied(env, update{Entity: i, Version: version, Status: status})
 	}
 	if b.invents && before == 0 && order.Last() == 1 {
 		own := update{Entity: i, Version: 2, Status: "cancelled"}
+		env.Say("makes up a v2 of its own")
 		b.take(env, own)
 		for to := sim.NodeID(1); int(to) < env.Nodes(); to++ {
 			if to != env.Self() {
@@ -103,6 +134,24 @@ func (b *buffered) apply(env *sim.Env, i int) {
 			}
 		}
 	}
+}
+
+// show names the versions that wait.
+func (b *buffered) show(env *sim.Env) {
+	if !env.Explains() {
+		return
+	}
+	var held []string
+	for i := range b.orders {
+		held = append(held, lists.Map(b.orders[i].waiting(), func(c change[string]) string {
+			return fmt.Sprintf("v%d", c.version)
+		})...)
+	}
+	if held == nil {
+		env.Show("")
+		return
+	}
+	env.Show("buffer: %v", held)
 }
 
 // applied records that an update is applied, and keeps its version with it over a crash.
@@ -127,8 +176,10 @@ func (b *buffered) Timeout(env *sim.Env, _ string) {
 		switch from, to := b.orders[i].Missing(); {
 		case to == 0:
 		case b.recovery == replays:
+			env.Say("still no v%d: asks for it", from)
 			env.Send(0, replay{i, from, to})
 		default:
+			env.Say("still no v%d: asks for the state", from)
 			env.Send(0, read{i})
 		}
 	}

@@ -8,26 +8,53 @@ import (
 // comparing is a consumer that applies an update at once if it wins against the last one, and forgets it otherwise.
 type comparing struct {
 	sim.Passive
-	wins func(u, last update) bool
+	wins comparison
 	last []update // by entity
 }
 
+// comparison reports whether an update wins against the last one, and says why.
+type comparison func(env *sim.Env, u, last update) bool
+
 // always applies whatever arrives.
-func always(update, update) bool { return true }
+func always(env *sim.Env, u, last update) bool {
+	if u.Version <= last.Version {
+		env.Say("has v%d, does not compare", last.Version)
+	}
+	return true
+}
 
 // byPosition takes what is not above the last one for a replay, which is right where nothing is overtaken.
-func byPosition(u, last update) bool { return u.Version > last.Version }
+func byPosition(env *sim.Env, u, last update) bool {
+	if u.Version <= last.Version {
+		env.Say("v%d ≤ v%d: takes it for a replay", u.Version, last.Version)
+	} else if last.Version > 0 {
+		env.Say("v%d > v%d", u.Version, last.Version)
+	}
+	return u.Version > last.Version
+}
 
 // byStamp lets the last writer win, by the clocks of the writers.
-func byStamp(u, last update) bool { return u.Stamp > last.Stamp || last.Version == 0 }
+func byStamp(env *sim.Env, u, last update) bool {
+	switch {
+	case last.Version == 0:
+	case u.Stamp > last.Stamp:
+		env.Say("stamp %v > %v", u.Stamp, last.Stamp)
+	default:
+		env.Say("stamp %v ≤ %v", u.Stamp, last.Stamp)
+		return false
+	}
+	return true
+}
 
 func (c *comparing) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	u := m.(update)
-	if !c.wins(u, c.last[u.Entity]) {
+	if !c.wins(env, u, c.last[u.Entity]) {
+		env.Say("drops v%d", u.Version)
 		env.Record(trace.KindEventDropped, u.fields(trace.S("reason", "duplicate"))...)
 		return
 	}
 	c.last[u.Entity] = u
+	env.Say("applies v%d: %s", u.Version, u.Status)
 	applied(env, u)
 }
 
@@ -38,6 +65,7 @@ func (p partition) Start(*sim.Env)           {}
 func (p partition) Timeout(*sim.Env, string) {}
 
 func (p partition) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	env.Say("passes v%d on", m.(update).Version)
 	for to := range p.consumers {
 		env.Send(sim.NodeID(1+to), m, m.(update).fields()...)
 	}

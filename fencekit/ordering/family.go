@@ -64,7 +64,7 @@ var Family = protocol.Family{
 		{Name: "patience", Default: "20ms", Meaning: "how long a version may be missing until a consumer asks for it"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -96,6 +96,9 @@ func nodes(s protocol.Setting, a authority, create func(entities int) sim.Proces
 	return protocol.Nodes(s.N, func(i int) sim.Process {
 		if i == 0 {
 			first := a
+			if s.Lesson != nil {
+				return pupil{&first}
+			}
 			return &first
 		}
 		return create(a.entities)
@@ -114,7 +117,7 @@ func withBuffer(like buffered) func(protocol.Setting) ([]sim.Node, error) {
 	}
 }
 
-func withComparison(wins func(u, last update) bool, behind time.Duration) func(protocol.Setting) ([]sim.Node, error) {
+func withComparison(wins comparison, behind time.Duration) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		return nodes(s, authority{behind: behind}, func(entities int) sim.Process {
 			return &comparing{wins: wins, last: make([]update, entities)}
