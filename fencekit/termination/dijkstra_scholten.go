@@ -20,13 +20,19 @@ type dijkstraScholten struct {
 	deficit int // answers that it waits for
 }
 
-func (d *dijkstraScholten) sent() { d.deficit++ }
+func (d *dijkstraScholten) sent(env *sim.Env) {
+	d.deficit++
+	env.Say("deficit %d", d.deficit)
+}
 
-func (d *dijkstraScholten) receive(env *sim.Env, _ *worker, from sim.NodeID, m sim.Message) {
+func (d *dijkstraScholten) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Message) {
 	switch _, isJob := m.(job); {
 	case !isJob:
-		d.deficit--
+		if d.deficit--; !w.idle() {
+			env.Say("deficit %d", d.deficit)
+		}
 	case d.engaged:
+		env.Say("in the tree already: answers at once")
 		tell(env, from, answer)
 	default:
 		d.engage(env, from)
@@ -35,6 +41,7 @@ func (d *dijkstraScholten) receive(env *sim.Env, _ *worker, from sim.NodeID, m s
 
 func (d *dijkstraScholten) engage(env *sim.Env, parent sim.NodeID) {
 	d.engaged, d.parent = true, parent
+	env.Say("joins the tree: parent %v", parent)
 	env.Record(trace.KindState, trace.S("to", "child of "+env.Name(parent)), trace.S("parent", env.Name(parent)))
 }
 
@@ -42,20 +49,25 @@ func (d *dijkstraScholten) mayLeave(w *worker) bool { return d.engaged && w.idle
 
 func (d *dijkstraScholten) act(env *sim.Env, w *worker) {
 	if !d.mayLeave(w) {
+		if d.engaged && w.idle() {
+			env.Say("deficit %d: waits", d.deficit)
+		}
 		return
 	}
 	if d.engaged = false; env.Self() == root {
+		env.Say("idle, deficit 0")
 		w.conclude(env, true)
 		return
 	}
 	env.Record(trace.KindState, trace.S("to", "leaves"), trace.S("parent", noParent))
+	env.Say("idle, deficit 0: leaves the tree")
 	tell(env, d.parent, answer)
 }
 
 // knownChildren is the twin that waits only for those who have said that they are its children. Nobody waits for a job on its way.
 type knownChildren struct{ dijkstraScholten }
 
-func (*knownChildren) sent() {}
+func (k *knownChildren) sent(env *sim.Env) { env.Say("does not count it: deficit %d", k.deficit) }
 
 func (k *knownChildren) receive(env *sim.Env, _ *worker, from sim.NodeID, m sim.Message) {
 	switch word, _ := m.(signal); {

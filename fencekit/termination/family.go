@@ -65,7 +65,7 @@ var Family = protocol.Family{
 		{Name: "rest", Default: "1ms", Meaning: "the time between two rounds of a detector"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -118,6 +118,9 @@ func workers(connected func(*graph.Graph) error, by func(isRoot bool) detector) 
 			w := &worker{by: by(isRoot), in: in[i], out: out[i], due: isRoot, rest: s.Duration("rest")}
 			if isRoot {
 				w.jobs = []job{first}
+			}
+			if s.Lesson != nil {
+				return newPupil(w, s.Lesson, i)
 			}
 			return w
 		}), nil

@@ -30,8 +30,23 @@ func (s localState) String() string {
 	return fmt.Sprintf("idle, %d in transit", s.InTransit)
 }
 
+func (s localState) Words() string {
+	switch {
+	case s.Active:
+		return "report: busy"
+	case s.InTransit == 0:
+		return "report: idle"
+	}
+	return fmt.Sprintf("report: %d in transit", s.InTransit)
+}
+
 func (v *wave) save(env *sim.Env, w *worker) {
 	*v = wave{saved: true, state: localState{Active: !w.idle()}, open: slices.Clone(w.in)}
+	if v.state.Active {
+		env.Say("notes: busy")
+	} else {
+		env.Say("notes: idle")
+	}
 	for _, to := range w.out {
 		tell(env, to, marker)
 	}
@@ -51,13 +66,14 @@ type bySnapshot struct {
 	work    bool // some report has shown work
 }
 
-func (*bySnapshot) sent() {}
+func (*bySnapshot) sent(*sim.Env) {}
 
 func (s *bySnapshot) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case job:
 		if slices.Contains(s.open, from) {
 			s.state.InTransit++
+			env.Say("before the marker: in transit")
 		}
 	case signal:
 		if !s.saved {
@@ -70,12 +86,13 @@ func (s *bySnapshot) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Mes
 }
 
 func (s *bySnapshot) act(env *sim.Env, w *worker) {
-	if w.startsRound() {
+	if w.startsRound(env) {
 		s.save(env, w)
 	}
 	if !s.complete() {
 		return
 	}
+	env.Say("has all markers")
 	if env.Self() == root {
 		s.collect(env, w, s.state)
 	} else {
@@ -87,6 +104,11 @@ func (s *bySnapshot) act(env *sim.Env, w *worker) {
 func (s *bySnapshot) collect(env *sim.Env, w *worker, state localState) {
 	s.work = s.work || state != localState{}
 	if s.reports++; s.reports == env.Nodes() {
+		if s.work {
+			env.Say("the snapshot has work")
+		} else {
+			env.Say("all idle, channels empty")
+		}
 		w.conclude(env, !s.work)
 		s.reports, s.work = 0, false
 	}

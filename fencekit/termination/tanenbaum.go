@@ -22,11 +22,13 @@ type tanenbaum struct {
 	disturbed   bool // a job has come, or a successor said CONTINUE
 }
 
-func (*tanenbaum) sent() {}
+func (*tanenbaum) sent(*sim.Env) {}
 
 func (t *tanenbaum) join(env *sim.Env, w *worker, predecessor sim.NodeID) {
 	t.save(env, w)
-	t.predecessor, t.awaited = predecessor, len(w.out)
+	if t.predecessor, t.awaited = predecessor, len(w.out); t.awaited > 0 {
+		env.Say("waits for %v", w.out)
+	}
 }
 
 func (t *tanenbaum) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Message) {
@@ -34,15 +36,20 @@ func (t *tanenbaum) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Mess
 	case marker:
 		switch {
 		case !t.saved:
+			env.Say("predecessor %v", from)
 			t.join(env, w, from)
 		case t.mended:
+			env.Say("not the first marker: tells %v so", from)
 			tell(env, from, notFirst)
 		default:
+			env.Say("not the first marker: never answers %v", from)
 			env.Local("", "never answers "+env.Name(from))
 		}
 		t.close(from)
 	case done, goOn, notFirst:
-		t.awaited--
+		if t.awaited--; t.awaited > 0 {
+			env.Say("waits for %d more", t.awaited)
+		}
 		t.disturbed = t.disturbed || word == goOn
 	default:
 		t.disturbed = t.disturbed || len(t.open) > 0
@@ -50,7 +57,7 @@ func (t *tanenbaum) receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Mess
 }
 
 func (t *tanenbaum) act(env *sim.Env, w *worker) {
-	if w.startsRound() {
+	if w.startsRound(env) {
 		t.join(env, w, root)
 	}
 	if !t.complete() || t.awaited > 0 {
@@ -59,6 +66,7 @@ func (t *tanenbaum) act(env *sim.Env, w *worker) {
 	if t.lateLook {
 		t.state.Active = !w.idle()
 	}
+	t.explain(env)
 	switch quiet := !t.state.Active && !t.disturbed; {
 	case env.Self() == root:
 		w.conclude(env, quiet)
@@ -68,4 +76,20 @@ func (t *tanenbaum) act(env *sim.Env, w *worker) {
 		tell(env, t.predecessor, goOn)
 	}
 	*t = tanenbaum{mended: t.mended, lateLook: t.lateLook}
+}
+
+// explain gives the reason for an answer.
+func (t *tanenbaum) explain(env *sim.Env) {
+	switch {
+	case t.disturbed:
+		env.Say("saw a job, or “continue”")
+	case t.lateLook && t.state.Active:
+		env.Say("busy now")
+	case t.lateLook:
+		env.Say("idle now, all answers in")
+	case t.state.Active:
+		env.Say("was busy at the marker")
+	default:
+		env.Say("stayed idle, all answers in")
+	}
 }

@@ -27,19 +27,24 @@ type twoPass struct {
 	held *tally
 }
 
-func (p *twoPass) sent() { p.own.Sent++ }
+func (p *twoPass) sent(env *sim.Env) {
+	p.own.Sent++
+	env.Say("has sent %d", p.own.Sent)
+}
 
-func (p *twoPass) receive(_ *sim.Env, _ *worker, _ sim.NodeID, m sim.Message) {
+func (p *twoPass) receive(env *sim.Env, w *worker, _ sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case job:
 		p.own.Received++
+		env.Say("has received %d", p.own.Received)
 	case tally:
 		p.held = &m
+		w.holdsToken(env)
 	}
 }
 
 func (p *twoPass) act(env *sim.Env, w *worker) {
-	if w.startsRound() {
+	if w.startsRound(env) {
 		p.pass(env, tally{})
 	}
 	if p.held == nil || !w.idle() {
@@ -51,6 +56,7 @@ func (p *twoPass) act(env *sim.Env, w *worker) {
 	case !t.Second:
 		p.pass(env, tally{Second: true, Sent: t.Sent})
 	default:
+		env.Say("%d sent, %d received", t.Sent, t.Received)
 		w.conclude(env, t.Sent == t.Received)
 	}
 	p.held = nil
@@ -59,8 +65,10 @@ func (p *twoPass) act(env *sim.Env, w *worker) {
 func (p *twoPass) pass(env *sim.Env, t tally) {
 	if t.Second {
 		t.Received += p.own.Received
+		env.Say("pass 2: adds %d received", p.own.Received)
 	} else {
 		t.Sent += p.own.Sent
+		env.Say("pass 1: adds %d sent", p.own.Sent)
 	}
 	tell(env, next(env), t)
 }

@@ -46,7 +46,7 @@ const root sim.NodeID = 0
 // detector is an algorithm at one process. It watches the computation and never changes it.
 type detector interface {
 	// sent is told of each job that leaves.
-	sent()
+	sent(env *sim.Env)
 	// receive is told of each message. For a job, the process is still as it was before.
 	receive(env *sim.Env, w *worker, from sim.NodeID, m sim.Message)
 	// act is called after every step, and does whatever is enabled.
@@ -60,6 +60,7 @@ type worker struct {
 	jobs    []job         // the first is being worked on
 	due     bool          // at the root: the next round may start
 	rest    time.Duration // between two rounds
+	cued    bool          // a lesson says when it finishes
 }
 
 // active is the span in which a process has work.
@@ -69,18 +70,36 @@ func (w *worker) idle() bool { return len(w.jobs) == 0 }
 
 func (w *worker) Start(env *sim.Env) {
 	if !w.idle() {
-		env.Begin(active)
-		env.SetTimer("work", w.jobs[0].Takes)
+		w.wakes(env, w.jobs[0])
 	}
 	w.by.act(env, w)
+}
+
+func (w *worker) wakes(env *sim.Env, j job) {
+	env.Begin(active)
+	env.Show("busy")
+	if !w.cued {
+		env.SetTimer("work", j.Takes)
+	}
+}
+
+func (w *worker) rests(env *sim.Env) {
+	env.End(active)
+	env.Say("finishes")
+	env.Show("")
+}
+
+func (w *worker) send(env *sim.Env, j job) {
+	env.Record(trace.KindCreate, trace.S("post", j.Name), trace.S("to", env.Name(j.At)))
+	env.Send(j.At, j, trace.S("post", j.Name))
+	w.by.sent(env)
 }
 
 func (w *worker) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	w.by.receive(env, w, from, m)
 	if j, ok := m.(job); ok {
 		if w.idle() {
-			env.Begin(active)
-			env.SetTimer("work", j.Takes)
+			w.wakes(env, j)
 		}
 		env.Record(trace.KindProcess, trace.S("post", j.Name))
 		w.jobs = append(w.jobs, j)
@@ -99,29 +118,32 @@ func (w *worker) Timeout(env *sim.Env, timer string) {
 
 func (w *worker) finish(env *sim.Env) {
 	for _, j := range w.jobs[0].Sends {
-		env.Record(trace.KindCreate, trace.S("post", j.Name), trace.S("to", env.Name(j.At)))
-		env.Send(j.At, j, trace.S("post", j.Name))
-		w.by.sent()
+		w.send(env, j)
 	}
 	if w.jobs = w.jobs[1:]; w.idle() {
-		env.End(active)
+		w.rests(env)
 	} else {
 		env.SetTimer("work", w.jobs[0].Takes)
 	}
 }
 
 // startsRound reports, once for each round, that the root is to start it. While the root works a round would be in vain.
-func (w *worker) startsRound() bool {
+func (w *worker) startsRound(env *sim.Env) bool {
 	starts := w.due && w.idle()
-	w.due = w.due && !starts
+	if starts {
+		w.due = false
+		env.Say("starts a round")
+	}
 	return starts
 }
 
 // conclude announces the end, or plans another round.
 func (w *worker) conclude(env *sim.Env, terminated bool) {
 	if terminated {
+		env.Say("announces the end")
 		env.Record(trace.KindAnnounce, trace.S("text", "terminated"))
 	} else {
+		env.Say("must try again")
 		env.SetTimer("round", w.rest)
 	}
 }

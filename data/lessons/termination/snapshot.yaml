@@ -1,0 +1,9 @@
+algorithm: termination/snapshot
+title: The first snapshot finds P2 busy. The second finds all idle and the channels empty, and that lasts.
+processes: [P1, P2]
+steps:
+  - P1 sends a job to P2
+  - P1 finishes
+  - P2 finishes after P1 must try again
+expect: {announcement: after the end}
+stress: P1 announces
