@@ -25,8 +25,9 @@ type Exercise struct {
 // queue is the content of a channel, front first.
 type queue struct {
 	values   []int
-	token    int // how many values are ahead of the token, or noToken
-	slowness int // 0 is normal
+	names    []string // by place among the values, of those that are messages with a name and no number
+	token    int      // how many values are ahead of the token, or noToken
+	slowness int      // 0 is normal
 }
 
 const noToken = -1
@@ -36,8 +37,17 @@ var speeds = []string{"very fast", "fast", "normal", "slow", "very slow"}
 
 func (q queue) speed() string { return speeds[q.slowness+2] }
 
-func (q queue) String() string {
+// words returns the messages as they are written.
+func (q queue) words() []string {
 	words := lists.Map(q.values, strconv.Itoa)
+	for i, name := range q.names {
+		words[i] = cmp.Or(name, words[i])
+	}
+	return words
+}
+
+func (q queue) String() string {
+	words := q.words()
 	if q.token != noToken {
 		words = slices.Insert(words, q.token, "T")
 	}

@@ -142,6 +142,12 @@ func (x *Exercise) readStates(file map[string]*yaml.Node) error {
 	return nil
 }
 
+// isMessageName reports whether a text is a name such as m1. Such a message adds nothing to a state.
+func isMessageName(text string) bool {
+	_, err := strconv.ParseUint(strings.TrimLeft(text, "mM"), 10, 16)
+	return err == nil && strings.LastIndexAny(text, "mM") == 0
+}
+
 func amount(n *yaml.Node) (int, bool) {
 	value, err := strconv.Atoi(n.Value)
 	return value, err == nil && n.Kind == yaml.ScalarNode && -maxValue <= value && value <= maxValue
@@ -179,9 +185,12 @@ func (x *Exercise) readChannel(key, list *yaml.Node) error {
 	for _, item := range list.Content {
 		switch value, ok := amount(item); {
 		case ok:
-			q.values = append(q.values, value)
+			q.values, q.names = append(q.values, value), append(q.names, "")
+		case isMessageName(item.Value):
+			q.values, q.names = append(q.values, 0), append(q.names, item.Value)
 		case !strings.EqualFold(item.Value, "T"):
-			return fmt.Errorf("%s has %.40q: must be T or a whole number within ±%d", name, item.Value, maxValue)
+			return fmt.Errorf("%s has %.40q: must be T or a whole number within ±%d, or a name such as m1",
+				name, item.Value, maxValue)
 		case q.token != noToken:
 			return fmt.Errorf("%s has two tokens: must have one at most, since a node saves once", name)
 		default:

@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -48,7 +49,13 @@ func (x *Exercise) speedsInWords() string {
 // recorded returns the incoming channels of a node: B→C={}, F→C={9,2}.
 func (s *Solution) recorded(o Outcome, node int) string {
 	return strings.Join(lists.Map(s.x.into(node), func(c int) string {
-		return s.x.channel(c) + "={" + strings.Join(lists.Map(o.Recorded[c], strconv.Itoa), ",") + "}"
+		words, ahead := lists.Map(o.Recorded[c], strconv.Itoa), len(s.x.ahead(c))
+		if s.x.queues[c].names != nil && len(words) <= ahead { // what is recorded is the end of what is ahead
+			for i, name := range s.x.queues[c].names[ahead-len(words) : ahead] {
+				words[i] = cmp.Or(name, words[i])
+			}
+		}
+		return s.x.channel(c) + "={" + strings.Join(words, ",") + "}"
 	}), ", ")
 }
 

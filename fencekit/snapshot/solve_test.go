@@ -140,3 +140,20 @@ func FuzzExercise(f *testing.F) {
 		}
 	})
 }
+
+func TestAMessageMayHaveANameInPlaceOfANumber(t *testing.T) {
+	const file = "nodes: [A, B]\ninitiator: A\nsaved: {A: 1}\nrunning: {B: 2}\n" +
+		"channels: {A->B: [m1, 4, T], B->A: [3, m2]}"
+	x, err := ReadExercise(strings.NewReader(file), "mine")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := x.Solve()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := s.Table(s.Outcomes[0])
+	if got != "A 1  B→A={3,m2}\nB 6  A→B={}\n" || !strings.Contains(x.YAML(), "[m1, 4, T]") {
+		t.Errorf("got\n%s\nof\n%s", got, x.YAML())
+	}
+}
