@@ -23,10 +23,16 @@ type transfer struct {
 	Account, Amount int
 	After           time.Duration // since its sender's last transfer
 	Colour          int           // for Lai and Yang: how many snapshots its sender had saved
+	Written         string        // its amount with the unit, in a lesson
 }
 
-func (transfer) Type() string     { return "transfer" }
-func (t transfer) String() string { return fmt.Sprintf("$%d", t.Amount) }
+func (transfer) Type() string { return "transfer" }
+func (t transfer) String() string {
+	if t.Written != "" {
+		return t.Written
+	}
+	return fmt.Sprintf("$%d", t.Amount)
+}
 
 func (t transfer) send(env *sim.Env) { env.Send(t.To, t, trace.S("post", t.Name)) }
 
@@ -35,6 +41,7 @@ type bank struct {
 	accounts Accounts
 	plan     []transfer
 	paid     int // transfers of the plan that are sent
+	words    *wording
 }
 
 const payTimer = "pay"
@@ -66,6 +73,7 @@ func (b *bank) pay(env *sim.Env) transfer {
 	t := b.plan[b.paid]
 	b.paid++
 	b.accounts[t.Account] -= t.Amount
+	b.sayBalance(env, "−", t)
 	env.Record(trace.KindCreate, trace.S("post", t.Name), trace.S("to", env.Name(t.To)), number("amount", t.Amount), b.balance())
 	b.planNext(env)
 	return t
@@ -73,6 +81,7 @@ func (b *bank) pay(env *sim.Env) transfer {
 
 func (b *bank) credit(env *sim.Env, t transfer) {
 	b.accounts[t.Account] += t.Amount
+	b.sayBalance(env, "+", t)
 	env.Record(trace.KindDeliver, trace.S("post", t.Name), b.balance())
 }
 

@@ -1,10 +1,6 @@
 package snapshot
 
-import (
-	"slices"
-
-	"fence/fencekit/sim"
-)
+import "fence/fencekit/sim"
 
 // halted is the span in which the bank of a branch stands still.
 const halted = "halted"
@@ -29,9 +25,9 @@ func (h *blocking) begin(env *sim.Env, b *branch, snap int) {
 	}
 	h.chandyLamport.begin(env, b, snap)
 	for _, a := range h.buffer { // held up by an earlier snapshot, and so not in the saved state
-		h.recording(snap).catch(a.from, a.transfer)
+		h.recording(snap).catch(env, a.from, a.transfer)
 	}
-	if !h.halted {
+	if env.Show(halted); !h.halted {
 		h.halted = true
 		env.Begin(halted)
 	}
@@ -43,24 +39,30 @@ func (h *blocking) receive(env *sim.Env, b *branch, from sim.NodeID, m sim.Messa
 		h.begin(env, b, m.Snap)
 		h.recording(m.Snap).close(env, from)
 	case transfer:
-		h.catch(from, m)
+		h.catch(env, from, m)
 		h.buffer = append(h.buffer, arrival{from, m})
+		if h.halted {
+			env.Say("holds it back")
+		}
 	}
 	h.resume(env, b)
 }
 
 func (h *blocking) pay(env *sim.Env, b *branch) {
-	h.due = true
+	if h.due = true; h.halted {
+		env.Say("halted: its transfer waits")
+	}
 	h.resume(env, b)
 }
 
 // resume does what has waited, unless a marker is still missing.
 func (h *blocking) resume(env *sim.Env, b *branch) {
-	if slices.ContainsFunc(h.recordings, func(r recording) bool { return !r.complete() }) {
+	if h.incomplete() {
 		return
 	}
 	if h.halted {
 		env.End(halted)
+		env.Show("")
 	}
 	for _, a := range h.buffer {
 		b.credit(env, a.transfer)

@@ -27,6 +27,7 @@ type branch struct {
 	in, out []sim.NodeID
 	total   int     // the money of all branches, for the log
 	starts  []start // snapshots that it has still to start
+	saved   int     // the highest snapshot that it has saved for
 
 	incremental bool
 	stored      *Accounts  // what the last snapshot saved, if the next saves only the changes
@@ -71,6 +72,7 @@ type recording struct {
 	snap     int
 	sum      int       // of the saved accounts and the closed channels
 	channels []channel // those that are still being recorded
+	words    *wording
 }
 
 // channel is what has been recorded of an incoming channel.
@@ -81,6 +83,9 @@ type channel struct {
 
 // save writes the state of the branch into the log, and begins to record channels.
 func (b *branch) save(env *sim.Env, snap int, channels []sim.NodeID) recording {
+	if b.saved = max(b.saved, snap); env.Explains() {
+		b.saySaved(env, snap)
+	}
 	var changed []string
 	for i, money := range b.accounts {
 		if b.stored == nil || b.stored[i] != money {
@@ -92,7 +97,8 @@ func (b *branch) save(env *sim.Env, snap int, channels []sim.NodeID) recording {
 	}
 	env.Record(trace.KindSnapshot, number("snap", snap), number("state", b.accounts.Sum()), number("channels", len(channels)),
 		number("paid", b.paid), trace.S("accounts", strings.Join(changed, ",")))
-	return recording{snap, b.accounts.Sum(), lists.Map(channels, func(from sim.NodeID) channel { return channel{from: from} })}
+	open := lists.Map(channels, func(from sim.NodeID) channel { return channel{from: from} })
+	return recording{snap, b.accounts.Sum(), open, b.words}
 }
 
 func (r *recording) find(from sim.NodeID) int {
@@ -100,9 +106,12 @@ func (r *recording) find(from sim.NodeID) int {
 }
 
 // catch records a transfer if its channel is open.
-func (r *recording) catch(from sim.NodeID, t transfer) {
+func (r *recording) catch(env *sim.Env, from sim.NodeID, t transfer) {
 	if i := r.find(from); i >= 0 {
 		r.channels[i].caught = append(r.channels[i].caught, t)
+		if env.Explains() {
+			r.words.say(env, r.snap, "records "+t.String())
+		}
 	}
 }
 
@@ -111,6 +120,9 @@ func (r *recording) close(env *sim.Env, from sim.NodeID) {
 	i := r.find(from)
 	if i < 0 {
 		return
+	}
+	if env.Explains() {
+		r.sayClosed(env, r.channels[i])
 	}
 	var names []string
 	sum := 0

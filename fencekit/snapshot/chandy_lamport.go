@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"fmt"
 	"slices"
 
 	"fence/fencekit/protocol"
@@ -9,9 +10,19 @@ import (
 
 // marker separates what was sent on a channel before its sender saved from what was sent after. It names its snapshot, so that several
 // can be under way at once.
-type marker struct{ Snap int }
+type marker struct {
+	Snap     int
+	Numbered bool // its arrow has the number
+}
 
 func (marker) Type() string { return "marker" }
+
+func (m marker) Words() string {
+	if m.Numbered {
+		return fmt.Sprint("marker #", m.Snap)
+	}
+	return "marker"
+}
 
 // chandyLamport follows the two rules of the paper. The state of a channel is the sequence of messages received along it after the
 // receiver's state was recorded and before the marker arrived.
@@ -24,8 +35,9 @@ func (c *chandyLamport) begin(env *sim.Env, b *branch, snap int) {
 	}
 	c.recordings = append(c.recordings, b.save(env, snap, b.in))
 	for _, to := range b.out {
-		env.Send(to, marker{snap}, protocol.Control)
+		env.Send(to, marker{snap, b.words.numbers()}, protocol.Control)
 	}
+	c.show(env)
 }
 
 // receive is the marker-receiving rule. The channel of the first marker is closed as soon as it is opened, and so is empty.
@@ -35,16 +47,29 @@ func (c *chandyLamport) receive(env *sim.Env, b *branch, from sim.NodeID, m sim.
 		c.begin(env, b, m.Snap)
 		c.recording(m.Snap).close(env, from)
 	case transfer:
-		c.catch(from, m)
+		c.catch(env, from, m)
 		b.credit(env, m)
 	}
+	c.show(env)
+}
+
+// show tells for how long some channel is recorded.
+func (c *chandyLamport) show(env *sim.Env) {
+	if env.Explains() {
+		showRecording(env, c.incomplete())
+	}
+}
+
+// incomplete reports whether a marker is still missing.
+func (c *chandyLamport) incomplete() bool {
+	return slices.ContainsFunc(c.recordings, func(r recording) bool { return !r.complete() })
 }
 
 func (c *chandyLamport) pay(env *sim.Env, b *branch) { b.pay(env).send(env) }
 
-func (c *chandyLamport) catch(from sim.NodeID, t transfer) {
+func (c *chandyLamport) catch(env *sim.Env, from sim.NodeID, t transfer) {
 	for i := range c.recordings {
-		c.recordings[i].catch(from, t)
+		c.recordings[i].catch(env, from, t)
 	}
 }
 

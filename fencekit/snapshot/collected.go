@@ -14,6 +14,8 @@ type report struct{ Snap, Sum int }
 func (report) Type() string     { return "report" }
 func (r report) String() string { return fmt.Sprintf("report(%d)", r.Sum) }
 
+func (r report) Words() string { return fmt.Sprint("report ", r.Sum) }
+
 // collected sends each complete part to P1, which announces the total. Reports travel along the channels by a shortest path.
 type collected struct {
 	chandyLamport
@@ -46,7 +48,9 @@ func (c *collected) collect(env *sim.Env, r report) {
 	t := &c.tallies[r.Snap-1]
 	t.reports++
 	t.sum += r.Sum
+	env.Say("part %d of %d: %d", t.reports, env.Nodes(), r.Sum)
 	if t.reports == env.Nodes() {
+		env.Say("announces %d", t.sum)
 		env.Record(trace.KindAnnounce, number("sum", t.sum), number("snap", r.Snap))
 	}
 }

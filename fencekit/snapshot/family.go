@@ -62,7 +62,7 @@ var Family = protocol.Family{
 		{Name: "fifo", Default: "true", Meaning: "whether channels keep their order for an algorithm that needs it"},
 	},
 
-	Question: costQuestion,
+	Question: costQuestion, Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -128,9 +128,18 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	back := g.Reversed()
 	in, out := protocol.Neighbours(back), protocol.Neighbours(g)
 	_, next := back.Search(0)
+	var lesson *given
+	if s.Lesson != nil {
+		lesson, _ = readGiven(s.Lesson) // stage has checked it
+	}
 	return protocol.Nodes(s.N, func(i int) sim.Process {
-		return &branch{bank: newBank(s, i, out[i]), by: u.by(place{len(in[i]), len(out[i]), sim.NodeID(next[i])}), in: in[i], out: out[i],
+		b := &branch{bank: newBank(s, i, out[i]), by: u.by(place{len(in[i]), len(out[i]), sim.NodeID(next[i])}),
+			in: in[i], out: out[i],
 			total: s.Int("money"), starts: u.startsOf(s, i), incremental: u.incremental}
+		if lesson != nil {
+			return lesson.pupil(b, i, u.starts == atOnce)
+		}
+		return b
 	}), nil
 }
 

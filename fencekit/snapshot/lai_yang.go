@@ -14,6 +14,8 @@ type count struct{ Snap, Sent int }
 func (count) Type() string     { return "marker" }
 func (c count) String() string { return fmt.Sprintf("marker(%d sent)", c.Sent) }
 
+func (c count) Words() string { return fmt.Sprintf("marker: %d sent", c.Sent) }
+
 // laiYang needs no order on channels. A transfer is white if its sender had not saved, else red, and a branch saves before it takes a red
 // one. In transit are the white transfers that reach a red branch. With several snapshots the colour is the number of those saved.
 //
@@ -36,12 +38,17 @@ func (y *laiYang) begin(env *sim.Env, b *branch, snap int) {
 		for i, to := range b.out {
 			env.Send(to, count{next, y.sent[i]}, protocol.Control)
 		}
+		y.show(env)
 	}
 }
 
 func (y *laiYang) pay(env *sim.Env, b *branch) {
 	t := b.pay(env)
-	t.Colour = len(y.parts)
+	if t.Colour = len(y.parts); t.Colour == 0 {
+		env.Say("sends it white")
+	} else {
+		env.Say("sends it red")
+	}
 	y.sent[slices.Index(b.out, t.To)]++
 	t.send(env)
 }
@@ -53,17 +60,31 @@ func (y *laiYang) receive(env *sim.Env, b *branch, from sim.NodeID, m sim.Messag
 		y.begin(env, b, m.Snap)
 		y.parts[m.Snap-1].sent[in] = m.Sent
 	case transfer:
+		if m.Colour > len(y.parts) {
+			env.Say("red: must save first")
+		}
 		y.begin(env, b, m.Colour)
 		y.received[in]++
 		for i := m.Colour; i < len(y.parts); i++ { // the snapshots for which it is white
-			y.parts[i].catch(from, m)
+			y.parts[i].catch(env, from, m)
 			y.parts[i].received[in]++
 		}
 		b.credit(env, m)
 	}
 	for i := range y.parts {
-		if p := &y.parts[i]; p.received[in] == p.sent[in] {
+		p := &y.parts[i]
+		if p.sent[in] >= 0 && p.find(from) >= 0 {
+			env.Say("white: %d of %d", p.received[in], p.sent[in])
+		}
+		if p.received[in] == p.sent[in] {
 			p.close(env, from)
 		}
+	}
+	y.show(env)
+}
+
+func (y *laiYang) show(env *sim.Env) {
+	if env.Explains() {
+		showRecording(env, slices.ContainsFunc(y.parts, func(p part) bool { return !p.complete() }))
 	}
 }

@@ -1,0 +1,161 @@
+package snapshot
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/internal/lists"
+)
+
+var teaching = &protocol.Teaching{
+	Question: "What does each process save, what is recorded in each channel, and what is the total?",
+	Given: []protocol.Knob{{Name: "balance", Default: "$1000, 0 widgets", Each: true,
+		Meaning: "what it has at first: a number, or an amount of each of several things"}},
+	Acts:    []string{"sends AMOUNT to P", "sends N UNIT to P", "starts a snapshot"},
+	Stage:   stage,
+	Outcome: outcome,
+	Cost:    "markers",
+}
+
+func stage(in *protocol.Instance) error {
+	for _, knob := range []string{"density", "money", "transfers", "gap", "snapshots", "every", "starters"} {
+		if _, given := in.Knobs[knob]; given {
+			return in.Errorf(knob, "has no effect on a lesson, which has balances and steps; must be left out")
+		}
+	}
+	if in.Default("graph", "complete"); in.Knobs["graph"] == "random" {
+		return in.Errorf("graph", "nothing is random in a lesson; must be ring, complete or a list of channels")
+	}
+	g, err := readGiven(in)
+	if err != nil {
+		return err
+	}
+	in.Default("money", strconv.Itoa(sum(lists.Map(g.balances, Accounts.Sum))))
+	return nil
+}
+
+// given is what a lesson gives.
+type given struct {
+	wording
+	balances  []Accounts   // by branch, with an account for each unit
+	transfers [][]transfer // by branch, those that its steps send
+	starts    [][]int      // by branch, the places of its starts among all, from 1
+}
+
+func readGiven(in *protocol.Instance) (*given, error) {
+	n := len(in.Names)
+	g := &given{balances: make([]Accounts, n), transfers: make([][]transfer, n), starts: make([][]int, n)}
+	for i := range n {
+		if err := g.readBalance(i, in.Of(i, "balance"), in.Algorithm == "collected"); err != nil {
+			return nil, in.Errorf(protocol.Name(i)+".balance", "%w", err)
+		}
+	}
+	if g.units == nil {
+		return nil, errors.New("nobody has a balance; must be given as in processes: {P1: {balance: 70}, P2: {}}")
+	}
+	sent, started := 0, 0
+	for _, c := range in.Cues {
+		i := slices.Index(lists.Map(lists.UpTo(n), protocol.Name), c.Node)
+		switch {
+		case c.Act == nil || i < 0: // the simulator reports an unknown process
+		case c.Act[0] == "starts":
+			started++
+			g.starts[i] = append(g.starts[i], started)
+		default:
+			t, err := g.readTransfer(c.Act)
+			if err != nil {
+				return nil, c.Errorf("%w", err)
+			}
+			sent++
+			t.Name = fmt.Sprint("t", sent)
+			g.transfers[i] = append(g.transfers[i], t)
+		}
+	}
+	if g.several = started > 1; in.Algorithm == "save-when-you-like" { // where all must start each snapshot
+		g.several = slices.ContainsFunc(g.starts, func(own []int) bool { return len(own) > 1 })
+	}
+	return g, nil
+}
+
+func (g *given) readBalance(i int, text string, oneUnit bool) error {
+	if text == "" {
+		return nil
+	}
+	var seen []int
+	for part := range strings.SplitSeq(text, ",") {
+		n, u, err := readAmount(part)
+		at := slices.IndexFunc(g.units, u.is)
+		switch {
+		case err != nil:
+			return err
+		case slices.Contains(seen, at):
+			return fmt.Errorf("%q has two amounts of the same thing; must have one", text)
+		case at < 0 && oneUnit && g.units != nil:
+			return errors.New("a report has one sum, so all balances must be amounts of one thing")
+		case at < 0 && len(g.units) == len(Accounts{}):
+			return fmt.Errorf("balances must be of %d things at most", len(Accounts{}))
+		case at < 0:
+			at, g.units = len(g.units), append(g.units, u)
+		}
+		g.balances[i][at], seen = n, append(seen, at)
+	}
+	return nil
+}
+
+// readTransfer reads "sends 5 widgets to P2".
+func (g *given) readTransfer(words []string) (transfer, error) {
+	text := strings.Join(words[1:len(words)-2], " ")
+	n, u, err := readAmount(text)
+	at := slices.IndexFunc(g.units, u.is)
+	if err == nil && at < 0 {
+		err = fmt.Errorf("no balance has such a thing; must be %s",
+			lists.Said(lists.Map(g.units, func(u unit) string { return u.of(n) }), "or"))
+	}
+	return transfer{To: protocol.ID(words[len(words)-1]), Account: at, Amount: n, Written: u.of(n)}, err
+}
+
+// pupil is a branch that sends and starts snapshots when a lesson tells it to.
+type pupil struct {
+	*branch
+	given *given
+	// ownNumbers says that each start is of a snapshot of its own. Else it is of the one after the last that the branch
+	// has saved for, so that branches which start before they hear of each other take the same snapshot.
+	ownNumbers bool
+}
+
+func (g *given) pupil(b *branch, i int, ownNumbers bool) pupil {
+	b.bank, b.starts = bank{accounts: g.balances[i], words: &g.wording}, nil
+	return pupil{b, g, ownNumbers}
+}
+
+func (p pupil) Act(env *sim.Env, words []string) error {
+	before := sim.LoadOr(env, words[0], 0) // such steps, also those before a crash
+	env.Save(words[0], before+1)
+	if words[0] == "starts" {
+		snap := p.saved + 1
+		if p.ownNumbers {
+			snap = p.given.starts[env.Self()][before]
+		}
+		p.by.begin(env, p.branch, snap)
+		return nil
+	}
+	switch t := p.given.transfers[env.Self()][before]; {
+	case t.To == env.Self():
+		return errors.New("a transfer must go to another process")
+	case !slices.Contains(p.out, t.To):
+		return fmt.Errorf("the graph has no channel from it to %s", env.Name(t.To))
+	case p.paid < len(p.plan):
+		return errors.New("it is halted, and its last transfer still waits; only one can")
+	case t.Amount > p.accounts[t.Account]:
+		return fmt.Errorf("it has only %s by then", p.words.units[t.Account].of(p.accounts[t.Account]))
+	default:
+		p.plan = append(p.plan, t)
+		p.by.pay(env, p.branch)
+		return nil
+	}
+}
