@@ -19,6 +19,11 @@ func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 	l := *explained
 	l.Header.Actors = s.lanes(explained)
 	d := steps.Of(&l)
+	for lane := len(d.Lanes) - 1; lane >= 0; lane-- {
+		if slices.Contains(s.usual[len(s.in.Names):], d.Lanes[lane].Name) {
+			dropIfEmpty(d, lane)
+		}
+	}
 	for i := range d.Lanes {
 		d.Lanes[i] = s.lane(d.Lanes[i].Name)
 	}
@@ -32,6 +37,27 @@ func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 		d.States[i].Words = s.told(d.States[i].Words)
 	}
 	return d
+}
+
+// dropIfEmpty removes a lane that shows nothing, as that of a server whose words all stand on the lanes of its clients.
+func dropIfEmpty(d *steps.Diagram, lane int) {
+	var uses []*int
+	for i := range d.Steps {
+		uses = append(uses, &d.Steps[i].Lane)
+	}
+	for i := range d.Messages {
+		uses = append(uses, &d.Messages[i].To)
+	}
+	for i := range d.States {
+		uses = append(uses, &d.States[i].Lane)
+	}
+	if slices.ContainsFunc(uses, func(use *int) bool { return *use == lane }) {
+		return
+	}
+	for _, use := range uses {
+		*use -= lists.One[int](*use > lane)
+	}
+	d.Lanes = slices.Delete(d.Lanes, lane, lane+1)
 }
 
 // lanes returns the nodes from top to bottom: the processes as they are listed, and the servers that take part. These stand in the

@@ -39,6 +39,17 @@ func (e *Env) Show(format string, args ...any) {
 	}
 }
 
+// SayOf is [Env.Say] on the lane of another node. A server uses it for what it decides about a client, where the round trip is
+// not the point.
+func (e *Env) SayOf(node NodeID, format string, args ...any) {
+	e.w.nodes[node].env.Say(format, args...)
+}
+
+// ShowOf is [Env.Show] on the lane of another node.
+func (e *Env) ShowOf(node NodeID, format string, args ...any) {
+	e.w.nodes[node].env.Show(format, args...)
+}
+
 func (e *Env) say(key, format string, args []any) {
 	copies := make([]any, len(args))
 	for i, arg := range args {
