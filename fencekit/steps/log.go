@@ -28,12 +28,13 @@ func Of(l *trace.Log) *Diagram {
 // reader makes a step of every turn. Those that show nothing go afterwards.
 type reader struct {
 	d      *Diagram
-	silent bool           // no process says anything
-	lanes  map[string]int // by name
-	sent   map[string]int // the message, by its name in the log
-	shown  map[int]int    // by lane, the state that it is in
-	at     time.Duration  // of the last step
-	starts []int          // the steps in which processes start
+	silent bool            // no process says anything
+	lanes  map[string]int  // by name
+	sent   map[string]int  // the message, by its name in the log
+	shown  map[int]int     // by lane, the state that it is in
+	starts []int           // the steps in which processes start
+	goesOn []int           // the steps that goOn began
+	times  []time.Duration // of each step
 }
 
 func (r *reader) lane(name string) int {
@@ -47,7 +48,7 @@ func (r *reader) last() int { return len(r.d.Steps) - 1 }
 
 // begin begins a step, which ends a pause.
 func (r *reader) begin(lane int, e trace.Event, words ...string) {
-	r.d.Steps, r.at = append(r.d.Steps, Step{Lane: lane, Words: words, Event: e.Seq}), e.At
+	r.d.Steps, r.times = append(r.d.Steps, Step{Lane: lane, Words: words, Event: e.Seq}), append(r.times, e.At)
 	if at, has := r.shown[lane]; has && r.d.States[at].Stopped && r.d.States[at].Words == "paused" {
 		before := ""
 		for _, s := range r.d.States[:at] {
@@ -61,8 +62,9 @@ func (r *reader) begin(lane int, e trace.Event, words ...string) {
 
 // goOn begins a step unless the event comes at once after one of the same process.
 func (r *reader) goOn(lane int, e trace.Event) {
-	if r.last() < 0 || r.d.Steps[r.last()].Lane != lane || r.at != e.At {
+	if r.last() < 0 || r.d.Steps[r.last()].Lane != lane || r.times[r.last()] != e.At {
 		r.begin(lane, e)
+		r.goesOn = append(r.goesOn, r.last())
 	}
 }
 
@@ -239,9 +241,16 @@ func (r *reader) prune() {
 	}
 	var kept []Step
 	number := map[int]int{None: None} // of a step that goes, that of the one before it
+	before := None                    // the last step that is kept
 	for i, s := range d.Steps {
-		if shows[i] {
-			kept = append(kept, s)
+		_, goesOn := slices.BinarySearch(r.goesOn, i)
+		switch {
+		case !shows[i]:
+		case goesOn && before != None && d.Steps[before].Lane == s.Lane && r.times[before] == r.times[i]:
+			last := &kept[len(kept)-1] // only steps that go stood between the two
+			last.Words = lists.Distinct(slices.Concat(last.Words, s.Words))
+		default:
+			kept, before = append(kept, s), i
 		}
 		number[i] = len(kept) - 1
 	}
@@ -253,4 +262,5 @@ func (r *reader) prune() {
 	for i := range d.States {
 		d.States[i].From, d.States[i].To = number[d.States[i].From], number[d.States[i].To]
 	}
+	d.States = slices.DeleteFunc(d.States, func(s State) bool { return s.From == s.To && s.To != None })
 }
