@@ -78,6 +78,9 @@ var sameLayer = []string{
 	"fencekit/applog imports fencekit/audit",     // which knows what a misspelt event may mean
 	"fencekit/txn imports fencekit/txn/workload", // which it shares with the deadlock family
 	"fencekit/txn imports fencekit/txn/history",  // which judges its logs
+
+	"fencekit/txn/workload imports fencekit/txn/history", // which reads the notation of schedules
+
 	"internal/yamlfile imports internal/textfile", "internal/yamlfile imports internal/lists",
 	"notebooks/run imports scripts/notebooks", "notebooks imports scripts/notebooks", // its command, and its released names
 	"cmd/fence imports cmd/fence/internal/lab", "cmd/fence imports cmd/fence/internal/stepper",

@@ -26,6 +26,7 @@ func (b *banker) request(env *sim.Env, p *process, r request) {
 		return
 	}
 	b.deferred = append(b.deferred, r)
+	sayDeferred(env, p, r)
 	if r.Write && p.holders(r) != nil {
 		p.record(env, trace.KindWait, r.lock())
 	} else {
@@ -44,6 +45,8 @@ func (b *banker) receive(env *sim.Env, p *process, m sim.Message) {
 			continue
 		}
 		p.table.Acquire(r.Txn, r.Item, r.lock().Mode)
+		p.say(env, r, "is safe now")
+		p.sayGranted(env, r)
 		p.record(env, trace.KindGot, r.lock())
 		p.send(env, r.Txn.Client, grant{r.Txn})
 	}
@@ -53,9 +56,10 @@ func (b *banker) receive(env *sim.Env, p *process, m sim.Message) {
 // isSafe reports whether a request can be granted. A state is safe exactly if "will need a lock that conflicts with one of" has no
 // cycle. A new cycle would pass through the requester.
 func isSafe(p *process, r request) bool {
-	if p.holders(r) != nil {
-		return false
-	}
+	return p.holders(r) == nil && cycleOfNeeds(p, r) == nil
+}
+
+func cycleOfNeeds(p *process, r request) []attempt {
 	_, cycle := lists.Topological([]attempt{r.Txn}, func(txn attempt) (holders []attempt) {
 		for _, op := range declaredOps(p.config(), txn) {
 			need := request{Txn: txn, Item: op.Item, Write: op.Write}
@@ -63,7 +67,21 @@ func isSafe(p *process, r request) bool {
 		}
 		return holders
 	})
-	return cycle == nil
+	return cycle
+}
+
+func sayDeferred(env *sim.Env, p *process, r request) {
+	if !env.Explains() {
+		return
+	}
+	if p.holders(r) != nil {
+		p.sayWaits(env, r)
+		return
+	}
+	item := p.config().Items[r.Item]
+	p.say(env, r, "%s is free, but later needs could close %s", item, around(cycleOfNeeds(p, r)))
+	p.say(env, r, "unsafe: waits")
+	p.show(env, r.Txn, r.Done, "waits for "+item)
 }
 
 func declaredOps(c *config, txn attempt) []workload.Op {

@@ -14,7 +14,8 @@ func (alarm) Type() string { return "alarm" }
 // alarming is a site under central detection: it tells the detector of a wait that lasts, and answers its queries.
 type alarming struct{ watching }
 
-func (alarming) overdue(env *sim.Env, p *process, _ request) {
+func (alarming) overdue(env *sim.Env, p *process, r request) {
+	env.Say("%v has waited %v", r.Txn.Client, p.config().patience)
 	env.Send(p.config().coordinator(), alarm{})
 }
 
@@ -60,18 +61,23 @@ func (c *central) resolve(env *sim.Env, edges []waiting) {
 		if cycle == nil {
 			break
 		}
-		victim := c.choose(cycle, stable)
+		env.Say("seen twice")
+		victim := c.choose(env, cycle, stable)
 		env.Send(victim.Txn.Client, declare(env, cycle, victim))
 		c.killed = append(c.killed, victim.request)
 	}
 	if c.previous = nil; cycleIn(edges, itself) != nil {
+		env.Say("sees a cycle: asks again")
 		c.previous, c.due = edges, true
+	} else if c.killed == nil {
+		env.Say("sees no cycle")
 	}
 }
 
-func (c *central) choose(cycle, edges []waiting) waiting {
+func (c *central) choose(env *sim.Env, cycle, edges []waiting) waiting {
 	for _, w := range edges {
 		if c.bystanders && !slices.Contains(cycle, w) && slices.ContainsFunc(cycle, func(on waiting) bool { return on.Txn == w.Holder }) {
+			env.Say("%v only waits for the cycle", w.Txn.Client)
 			return w
 		}
 	}

@@ -30,6 +30,9 @@ type centralStale struct {
 
 func (c *centralStale) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	c.views[from] = m.(report).Waits
+	if env.Explains() {
+		defer func() { env.Show("believes %s", edgeWords(slices.Concat(c.views...))) }()
+	}
 	for {
 		cycle := cycleIn(slices.Concat(c.views...), func(a attempt) sim.NodeID { return a.Client })
 		if cycle == nil {

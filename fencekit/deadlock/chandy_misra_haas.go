@@ -19,12 +19,22 @@ type probe struct {
 
 func (probe) Type() string { return "probe" }
 
-func (m probe) String() string {
+func (m probe) String() string { return m.triple("%s(%s,%s,%s)", attempt.String) }
+
+func (m probe) triple(format string, name func(attempt) string) string {
 	word, last := "probe", m.Path[len(m.Path)-1]
 	if m.Found != nil {
 		word = "confirm"
 	}
-	return fmt.Sprintf("%s(%v,%v,%v)", word, m.Path[0].Txn, last.Txn, last.Holder)
+	return fmt.Sprintf(format, word, name(m.Path[0].Txn), name(last.Txn), name(last.Holder))
+}
+
+func (m probe) Words() string {
+	words := m.triple("%s (%s, %s, %s)", attempt.lane)
+	if m.ToSite {
+		return words + " to the lock"
+	}
+	return words
 }
 
 // chandyMisraHaas sends a probe for each wait that lasts. Nothing is missed: a cycle is closed by a new wait, whose probe finds all other
@@ -37,7 +47,10 @@ type chandyMisraHaas struct {
 	oneLap bool // the twin
 }
 
-func (c chandyMisraHaas) overdue(env *sim.Env, p *process, r request) { c.follow(env, p, probe{}, r) }
+func (c chandyMisraHaas) overdue(env *sim.Env, p *process, r request) {
+	env.Say("%v has waited %v", r.Txn.Client, p.config().patience)
+	c.follow(env, p, probe{}, r)
+}
 
 func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) {
 	m, ok := message.(probe)
@@ -55,11 +68,20 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 	}
 	item, blocked := p.asks(receiver)
 	switch isBack := receiver == m.Path[0].Txn; {
-	case !blocked, isBack && p.done != m.Path[0].Done:
+	case !blocked:
+		env.Say("does not wait: drops the probe")
+	case isBack && p.done != m.Path[0].Done:
+		env.Say("that wait is over: drops the probe")
 	case isBack && (c.oneLap || m.Found != nil):
+		env.Say("its probe is back")
 		k := declare(env, m.Path, p.config().victim.of(m.Path))
 		p.send(env, k.Txn.Client, k)
 	default:
+		if isBack {
+			env.Say("its probe is back: checks again")
+		} else {
+			env.Say("passes it on")
+		}
 		m.ToSite = true
 		p.send(env, p.siteOf(item), m)
 	}
@@ -69,6 +91,7 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 func (chandyMisraHaas) follow(env *sim.Env, p *process, m probe, r request) {
 	switch passed := slices.IndexFunc(m.Path, func(x waiting) bool { return x.Txn == r.Txn }); {
 	case passed > 0:
+		env.Say("it has passed %v before: drops it", r.Txn.Client)
 		return // a cycle without the initiator, which its own members find
 	case passed == 0:
 		m = probe{Found: m.Path}

@@ -85,13 +85,17 @@ func (p *process) beginAttempt(env *sim.Env) {
 	// The first transactions are all from time 0. Not looking at the clock for them keeps an exploration small.
 	if c := p.config(); c.stamped && (p.txn.Try == 0 && p.finished > 0 || p.txn.Try > 0 && c.restamp) {
 		p.txn.Stamp = env.Now()
+	} else if c.Schedule != nil {
+		p.txn.Stamp = clock.WallTime(c.Schedule.Stamps[env.Self()])
 	}
 	p.running = true
 	p.think(env)
 }
 
 func (p *process) think(env *sim.Env) {
-	if d := p.ops()[p.done].Think; d > 0 {
+	if p.turns != nil {
+		p.turns.Ready(env)
+	} else if d := p.ops()[p.done].Think; d > 0 {
 		env.SetTimer(thinkTimer, d)
 	} else {
 		p.ask(env)
@@ -103,6 +107,7 @@ func (p *process) ask(env *sim.Env) {
 	covers := func(earlier workload.Op) bool { return earlier.Item == op.Item && (earlier.Write || !op.Write) }
 	p.asking = true
 	if slices.ContainsFunc(p.ops()[:p.done], covers) {
+		p.say(env, request{p.txn, op.Item, p.done, op.Write}, "has the lock already")
 		p.proceed(env, grant{p.txn})
 	} else {
 		p.send(env, p.siteOf(op.Item), request{p.txn, op.Item, p.done, op.Write})
@@ -113,10 +118,15 @@ func (p *process) proceed(env *sim.Env, g grant) {
 	if _, ok := p.asks(g.Txn); !ok {
 		return
 	}
-	if p.done, p.asking = p.done+1, false; p.done < len(p.ops()) {
+	if p.done, p.asking = p.done+1, false; p.done < len(p.ops()) || p.turns != nil {
 		p.think(env)
-		return
+	} else {
+		p.commit(env)
 	}
+}
+
+func (p *process) commit(env *sim.Env) {
+	env.Say("commits")
 	env.Record(kindCommit, trace.S("txn", p.txn.String()))
 	p.releaseAll(env)
 	p.nextTransaction(env)
@@ -124,8 +134,10 @@ func (p *process) proceed(env *sim.Env, g grant) {
 
 func (p *process) obey(env *sim.Env, k kill) {
 	if !p.running || p.txn != k.Txn || k.Done != anyTime && (!p.asking || p.done != k.Done) {
+		env.Say("too late: ignores it")
 		return
 	}
+	env.Say("%s", abortWords(k.Reason))
 	env.Record(trace.KindAbort, trace.S("txn", p.txn.String()), trace.S("reason", k.Reason), trace.S("ops", strconv.Itoa(p.done)))
 	env.StopTimer(thinkTimer)
 	p.releaseAll(env)
@@ -148,6 +160,8 @@ func (p *process) pause(env *sim.Env) time.Duration {
 }
 
 func (p *process) releaseAll(env *sim.Env) {
+	p.sayHeld(env, "releases")
+	env.Show("")
 	asked := p.ops()[:p.done]
 	if p.asking {
 		asked = p.ops()[:p.done+1]
@@ -158,6 +172,9 @@ func (p *process) releaseAll(env *sim.Env) {
 }
 
 func (p *process) nextTransaction(env *sim.Env) {
+	if p.turns != nil {
+		p.turns.End()
+	}
 	p.client = client{finished: p.finished + 1}
 	p.beginTransaction(env)
 }

@@ -29,6 +29,7 @@ var Family = protocol.Family{
 	), func(k protocol.Knob) bool { return k.Name != "writes" }), // random transactions only write
 
 	Question: costQuestion,
+	Teaching: teaching,
 }
 
 func init() { Family.Register() }
@@ -120,10 +121,23 @@ func (d design) nodes(s protocol.Setting) ([]sim.Node, error) {
 	if w.Sites = min(w.Sites, s.N); d.oneSite {
 		w.Sites = 1
 	}
-	shared := func() *config { return c }
-	nodes := protocol.Nodes(s.N, func(int) sim.Process { return &process{config: shared, by: d.site()} })
+	shared, coordinator := func() *config { return c }, "D"
+	if w.Schedule != nil {
+		coordinator = "coordinator" // books have an item D
+		if !d.oneSite {
+			c.keepers = keepers(w)
+		}
+	}
+	nodes := protocol.Nodes(s.N, func(i int) sim.Process {
+		p := &process{config: shared, by: d.site()}
+		if w.Schedule != nil {
+			p.turns = w.Schedule.Turns(i)
+			return pupil{p}
+		}
+		return p
+	})
 	if d.coordinator != nil {
-		nodes = append(nodes, sim.Node{Name: "D", New: func() sim.Process { return d.coordinator(c) }})
+		nodes = append(nodes, sim.Node{Name: coordinator, New: func() sim.Process { return d.coordinator(c) }})
 	}
 	return nodes, nil
 }

@@ -40,6 +40,8 @@ type config struct {
 	attempts          int
 	victim            policy
 	stamped, restamp  bool // transactions have timestamps; a restart takes a new one
+
+	keepers []sim.NodeID // by item, where a lesson has its lock; else nil
 }
 
 // coordinator is the process that some strategies add after the clients.
@@ -52,6 +54,8 @@ type process struct {
 	client
 	site
 	local []sim.Message // between its own client and site: these cost nothing and take no time
+
+	turns *workload.Turns // in a lesson, when the client may go on; else nil
 }
 
 func (p *process) Start(env *sim.Env) {
@@ -103,4 +107,9 @@ func (p *process) drain(env *sim.Env) {
 	p.local = nil
 }
 
-func (p *process) siteOf(item int) sim.NodeID { return sim.NodeID(p.config().Site(item)) }
+func (p *process) siteOf(item int) sim.NodeID {
+	if keepers := p.config().keepers; keepers != nil {
+		return keepers[item]
+	}
+	return sim.NodeID(p.config().Site(item))
+}

@@ -81,10 +81,12 @@ func (p *process) acquire(env *sim.Env, r request) bool {
 // answer follows what the table has decided about a request. The fields are for the record of a wait.
 func (p *process) answer(env *sim.Env, r request, granted bool, fields ...trace.Field) {
 	if granted {
+		p.sayGranted(env, r)
 		p.record(env, trace.KindHold, r.lock())
 		p.send(env, r.Txn.Client, grant{r.Txn})
 	} else {
 		p.queued = append(p.queued, r)
+		p.sayWaits(env, r)
 		p.record(env, trace.KindWait, r.lock(), fields...)
 	}
 }
@@ -107,6 +109,9 @@ func (p *process) handOver(env *sim.Env, granted []locktable.Request[attempt]) {
 // dequeue ends the wait of an attempt, if it has one here, and records how.
 func (p *process) dequeue(env *sim.Env, txn attempt, how trace.Kind) {
 	if i := slices.IndexFunc(p.queued, func(r request) bool { return r.Txn == txn }); i >= 0 {
+		if how == trace.KindGot {
+			p.sayGranted(env, p.queued[i])
+		}
 		p.record(env, how, p.queued[i].lock())
 		p.queued = slices.Delete(p.queued, i, i+1)
 		env.StopTimer(patienceTimer(env, txn))

@@ -17,11 +17,22 @@ type (
 func (mayWait) Type() string { return "may-wait" }
 func (ruling) Type() string  { return "ruling" }
 
+func (m mayWait) Words() string { return "may wait? " + edgeWords(m.Edges) }
+
+func (m ruling) Words() string {
+	if m.Allowed {
+		return "may wait"
+	}
+	return "must not wait"
+}
+
 // askingFirst is a site that lets nobody wait without the gatekeeper's permission.
 type askingFirst struct{ ignore }
 
 func (askingFirst) request(env *sim.Env, p *process, r request) {
 	if edges := p.edges(r); len(edges) > 0 {
+		p.say(env, r, "%v is in the way", edges[0].Holder.Client)
+		p.sayKeeper(env, r, r.Txn)
 		env.Send(p.config().coordinator(), mayWait{edges})
 	} else {
 		p.acquire(env, r)
@@ -65,7 +76,13 @@ func (g *gatekeeper) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	case report:
 		if edges, complete := g.add(from, m); complete {
 			q := g.queue[0]
-			env.Send(q.site, ruling{q.edges, cycleIn(append(edges, q.edges...), itself) == nil})
+			cycle := cycleIn(append(edges, q.edges...), itself)
+			if cycle == nil {
+				env.Say("the wait closes no cycle")
+			} else {
+				sayCycle(env, "it would close %s", cycle)
+			}
+			env.Send(q.site, ruling{q.edges, cycle == nil})
 			g.queue = g.queue[1:]
 		}
 	}

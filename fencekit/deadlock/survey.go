@@ -19,6 +19,8 @@ type (
 func (query) Type() string  { return "query" }
 func (report) Type() string { return "report" }
 
+func (r report) Words() string { return "report: " + edgeWords(r.Waits) }
+
 func (p *process) report(env *sim.Env) { env.Send(p.config().coordinator(), report{p.waits(), p.txn}) }
 
 // survey is how a coordinator collects the wait-for graph. Each process reports at another moment.

@@ -9,6 +9,8 @@ import (
 type timeout struct{ watching }
 
 func (timeout) overdue(env *sim.Env, p *process, r request) {
+	env.SayOf(r.Txn.Client, "has waited %v: takes it for a deadlock", p.config().patience)
+	p.sayKeeper(env, r, r.Txn)
 	w := waiting{request: r}
 	p.send(env, w.Txn.Client, declare(env, []waiting{w}, w))
 }
@@ -21,13 +23,18 @@ func (timedOut) Type() string { return "timed-out" }
 type walkAway struct{ watching }
 
 func (walkAway) overdue(env *sim.Env, p *process, r request) {
+	env.SayOf(r.Txn.Client, "has waited %v", p.config().patience)
 	p.dequeue(env, r.Txn, trace.KindFree)
 	p.handOver(env, p.table.Release(r.Txn, r.Item)) // readers may have waited behind it
+	p.sayKeeper(env, r, r.Txn)
 	p.send(env, r.Txn.Client, timedOut{r.Txn})
 }
 
 func (walkAway) receive(env *sim.Env, p *process, m sim.Message) {
 	if m, ok := m.(timedOut); ok && m.Txn == p.txn {
+		env.Say("gives up")
+		p.sayHeld(env, "does not release")
+		p.show(env, p.txn, p.done, "gone")
 		env.Record(trace.KindGiveUp, trace.S("txn", p.txn.String()))
 		p.nextTransaction(env)
 	}

@@ -11,9 +11,13 @@ import (
 type waitDie struct{ ignore }
 
 func (waitDie) request(env *sim.Env, p *process, r request) {
-	if slices.ContainsFunc(append(p.holders(r), p.ahead(r)...), func(other attempt) bool { return other.olderThan(r.Txn) }) {
+	others := append(p.holders(r), p.ahead(r)...)
+	if at := slices.IndexFunc(others, func(other attempt) bool { return other.olderThan(r.Txn) }); at >= 0 {
+		p.sayAges(env, r, others[at:at+1])
+		p.sayKeeper(env, r, r.Txn)
 		p.send(env, r.Txn.Client, kill{r.Txn, r.Done, "died"})
 	} else {
+		p.sayAges(env, r, others)
 		p.acquire(env, r)
 	}
 }

@@ -19,16 +19,22 @@ type woundWait struct {
 
 func (w woundWait) request(env *sim.Env, p *process, r request) {
 	younger := lists.Where(p.holders(r), r.Txn.olderThan)
+	p.sayAges(env, r, p.holders(r))
 	var wounds []trace.Field
 	if len(younger) > 0 {
 		wounds = append(wounds, trace.S("wounds", strings.Join(lists.Map(younger, attempt.String), ",")))
+	}
+	for _, holder := range younger {
+		p.say(env, r, "wounds %v", holder.Client)
 	}
 	// The queue is kept in order of age, or an older transaction would come to wait for a younger one that was ahead of it.
 	// That holds for an upgrade too: an older writer ahead of it has wounded it already.
 	p.answer(env, r, p.table.AcquireBefore(r.Txn, r.Item, r.lock().Mode, r.Txn.olderThan), wounds...)
 	for _, holder := range younger {
+		p.sayKeeper(env, r, holder)
 		p.send(env, holder.Client, kill{holder, anyTime, "wounded"})
 		if w.takes {
+			p.say(env, r, "but takes it at once")
 			p.handOver(env, p.table.Release(holder, r.Item))
 		}
 	}

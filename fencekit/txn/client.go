@@ -18,7 +18,11 @@ type route interface {
 // direct is the route to a single site.
 type direct sim.NodeID
 
-func (d direct) send(env *sim.Env, r request)                           { env.Send(sim.NodeID(d), r) }
+func (d direct) send(env *sim.Env, r request) {
+	r.direct = true
+	env.Send(sim.NodeID(d), r)
+}
+
 func (direct) receive(_ *sim.Env, _ sim.NodeID, a answer) (reply, bool) { return a.reply, true }
 
 // client runs its transactions one request at a time. It is the same under every scheme.

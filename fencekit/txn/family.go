@@ -54,6 +54,7 @@ var Family = protocol.Family{
 	),
 
 	Question: costQuestion,
+	Teaching: teaching,
 }
 
 func init() { Family.Register() }

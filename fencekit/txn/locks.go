@@ -30,9 +30,11 @@ func (l *locks) acquire(s turn, t *session) bool {
 	case l.table.Holds(r.Txn, r.Item) >= r.Mode:
 		return true
 	case l.table.Acquire(r.Txn, r.Item, r.Mode):
+		l.sayGranted(s, r)
 		s.recordLock(trace.KindHold, r)
 		return true
 	}
+	l.sayWaits(s, t)
 	s.recordLock(trace.KindWait, r)
 	if l.patience > 0 {
 		s.env.SetTimer(t.timer(), l.patience)
@@ -48,19 +50,25 @@ func (l *locks) deadlocked(t *session) bool {
 
 // free releases a lock and returns the requests that get it.
 func (l *locks) free(s turn, r lockRequest) []lockRequest {
+	s.say(&s.sessions[r.Txn], "releases %s early", s.items[r.Item])
 	s.recordLock(trace.KindFree, r)
-	return l.granted(s, l.table.Release(r.Txn, r.Item))
+	granted := l.table.Release(r.Txn, r.Item)
+	l.show(s, r.Txn)
+	return l.granted(s, granted)
 }
 
 // freeAll is free for all locks of a session, and ends its wait.
 func (l *locks) freeAll(s turn, t *session) []lockRequest {
+	l.sayReleases(s, t)
 	if s.env.Recording() {
 		for _, r := range l.table.HeldBy(t.client) {
 			s.recordLock(trace.KindFree, r)
 		}
 	}
 	l.stopTimer(s, t)
-	return l.granted(s, l.table.ReleaseAll(t.client))
+	granted := l.table.ReleaseAll(t.client)
+	l.show(s, t.client)
+	return l.granted(s, granted)
 }
 
 func (l *locks) granted(s turn, all []lockRequest) []lockRequest {

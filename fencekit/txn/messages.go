@@ -56,6 +56,9 @@ type request struct {
 	Done int           // how many of them are done
 
 	Stamp, Clock int // the attempt's timestamp and the client's Lamport clock, where clients have them
+
+	item   string // the name of the operation's item, in a lesson
+	direct bool   // it goes to the only site, and a lesson does not draw it
 }
 
 func (r request) Type() string { return string(r.Verb) }

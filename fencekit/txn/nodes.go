@@ -29,7 +29,13 @@ func drawn(create func(protocol.Setting, *workload.Workload) []sim.Node) nodes {
 		if err != nil {
 			return nil, err
 		}
-		return create(s, w), nil
+		all := create(s, w)
+		if w.Schedule != nil {
+			for i, node := range all[:s.N] {
+				all[i].New = func() sim.Process { return newPupil(node.New().(routed), w, i, isStamped(s.Lesson)) }
+			}
+		}
+		return all, nil
 	}
 }
 

@@ -15,6 +15,9 @@ func (private) abort(s turn, t *session, why reply) { s.refuse(t, why) }
 
 // access answers a read from the workspace if the item is there, and else with a stored version.
 func (private) access(s turn, t *session, stored version) {
+	if t.op().Write {
+		s.say(t, "writes a private %s", s.items[t.op().Item])
+	}
 	if t.ownWrite() >= 0 {
 		stored.writer = t.Txn
 	}
@@ -35,8 +38,11 @@ func (o *optimistic) serve(s turn, t *session) {
 	case t.Verb != commit:
 		o.access(s, t, o.data[t.op().Item])
 	case slices.ContainsFunc(t.Ops, changed):
+		item := t.Ops[slices.IndexFunc(t.Ops, changed)].Item
+		s.say(t, "%s has changed %s since it began: aborts", s.who(o.data[item].writer), s.items[item])
 		o.abort(s, t, conflicted)
 	default:
+		s.say(t, "nothing that it used has changed")
 		v := version{t.Txn, s.tick()}
 		for _, op := range t.Ops {
 			if op.Write {

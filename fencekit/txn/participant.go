@@ -27,8 +27,11 @@ func (p participant) Start(env *sim.Env) {
 		switch t.pending, t.open = false, false; {
 		case t.Verb == "" || t.Verb == commit || t.aborted != "":
 		case t.Verb == prepare:
+			env.Say("%v is prepared: keeps its locks", t.client)
 			p.part.restore(t)
+			p.part.show(turn{p.site, env}, t.client)
 		default:
+			env.Say("%v is not prepared: its part is lost", t.client)
 			turn{p.site, env}.refuse(t, crashed)
 			recordOutcome(env, t.Txn, "aborted", trace.S("reason", string(crashed)))
 		}
@@ -58,6 +61,7 @@ type partition struct {
 func (p *partition) serve(s turn, t *session) {
 	switch t.Verb {
 	case prepare:
+		s.say(t, "votes yes")
 		s.env.Record(kindPrepared, t.Txn.field())
 		s.answer(t, ok)
 	case commit:

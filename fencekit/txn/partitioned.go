@@ -40,6 +40,7 @@ func (m *manager) Start(env *sim.Env) {
 	env.Begin(running)
 	m.todo, m.retry, m.done = m.todo[len(m.todo)-m.left:], m.request.Txn.Retry, m.request.Done
 	if m.result == "" {
+		env.Say("its log has no decision")
 		m.decide(env, crashed) // without a stored decision, nobody can have heard commit
 	} else {
 		m.round(env)
@@ -59,6 +60,7 @@ func (m *manager) send(env *sim.Env, r request) {
 	case r.Verb == abort:
 		m.decide(env, rolledBack)
 	case r.Verb == commit && m.onePhase:
+		env.Say("asks for no votes")
 		m.decide(env, ok)
 	case r.Verb == commit:
 		m.request.Verb = prepare
@@ -71,9 +73,11 @@ func (m *manager) send(env *sim.Env, r request) {
 func (m *manager) decide(env *sim.Env, result reply) {
 	if m.result = result; result == ok {
 		m.request.Verb = commit
+		env.Say("commits")
 		recordCommit(env, m.request.Txn)
 	} else {
 		m.request.Verb = abort
+		env.Say("aborts")
 		recordAbort(env, m.request.Txn, result, m.request.Done)
 	}
 	m.round(env)
@@ -109,6 +113,7 @@ func (m *manager) receive(env *sim.Env, from sim.NodeID, a answer) (reply, bool)
 		m.decide(env, a.reply)
 	case len(m.awaited) > 0:
 	case m.request.Verb == prepare:
+		env.Say("all vote yes")
 		m.decide(env, ok)
 	default:
 		env.StopTimer(protocol.Resend)

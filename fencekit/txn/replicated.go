@@ -52,6 +52,7 @@ type round struct {
 func (r *replicated) send(env *sim.Env, q request) {
 	switch r.request, r.result = q, ok; q.Verb {
 	case commit:
+		env.Say("commits")
 		recordCommit(env, q.Txn)
 		if writes(q.Ops) {
 			r.rounds = []round{{update, r.sites}}
@@ -82,6 +83,7 @@ func (r *replicated) plan(q request) []round {
 }
 
 func (r *replicated) abort(env *sim.Env, why reply) {
+	env.Say("aborts")
 	recordAbort(env, r.request.Txn, why, r.request.Done)
 	r.result, r.rounds, r.locked = why, []round{{release, r.locked}}, nil
 }
@@ -102,9 +104,22 @@ func (r *replicated) receive(env *sim.Env, _ sim.NodeID, a answer) (reply, bool)
 		r.abort(env, a.reply)
 	}
 	if r.awaited--; r.awaited == 0 && len(r.rounds) > 0 {
+		r.sayRound(env)
 		r.nextRound(env)
 	}
 	return r.result, r.awaited == 0
+}
+
+// sayRound says why the next round can begin.
+func (r *replicated) sayRound(env *sim.Env) {
+	switch next := r.rounds[0].verb; {
+	case next == fetch:
+		env.Say("reads its nearest copy")
+	case next.locks():
+		env.Say("locks the next copy")
+	case r.result == ok:
+		env.Say("all copies are updated")
+	}
 }
 
 // replica is the site's side.
@@ -117,6 +132,7 @@ func (r *replica) serve(s turn, t *session) {
 	case update:
 		for _, op := range t.Ops {
 			if op.Write {
+				s.say(t, "updates its copy of %s", s.items[op.Item])
 				r.data[op.Item] = t.Txn
 			}
 		}

@@ -1,6 +1,7 @@
 package txn
 
 import (
+	"cmp"
 	"fmt"
 
 	"fence/fencekit/sim"
@@ -26,8 +27,8 @@ type stamping struct {
 }
 
 func (r *stamping) send(env *sim.Env, q request) {
-	stamp := r.request.Stamp
-	if q.Txn != r.request.Txn {
+	stamp := cmp.Or(q.Stamp, r.request.Stamp) // a lesson gives it
+	if q.Txn != r.request.Txn && q.Stamp == 0 {
 		r.clock++
 		stamp = r.clock*r.clients + int(env.Self())
 		if env.Recording() {
@@ -38,11 +39,15 @@ func (r *stamping) send(env *sim.Env, q request) {
 	r.request, r.result = q, ok
 	switch q.Verb {
 	case commit:
+		env.Say("commits")
 		recordCommit(env, q.Txn, versionField(stamp))
 		r.toCopies(env, commit, commit, writes(q.Ops))
 	case abort:
 		r.abort(env, rolledBack)
 	default:
+		if q.Verb == write && r.homeOnly {
+			env.Say("asks its own copy alone")
+		}
 		r.toCopies(env, q.Verb, prewrite, q.Verb == write && !r.homeOnly)
 	}
 }
@@ -61,6 +66,7 @@ func (r *stamping) toCopies(env *sim.Env, home, others verb, all bool) {
 }
 
 func (r *stamping) abort(env *sim.Env, why reply) {
+	env.Say("aborts")
 	recordAbort(env, r.request.Txn, why, r.request.Done)
 	r.request.Verb, r.result = abort, why
 	r.toCopies(env, abort, abort, writes(r.request.tried()))

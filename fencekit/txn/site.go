@@ -68,7 +68,7 @@ func (s *site) take(env *sim.Env, from sim.NodeID, r request) {
 	t := &s.sessions[from]
 	if r.Txn != t.Txn {
 		*t = session{client: from, stamp: r.Stamp}
-		if !s.shared {
+		if !s.shared && r.Stamp == 0 {
 			t.stamp = s.tick()
 		}
 	}
@@ -106,6 +106,7 @@ func (s *site) Timeout(env *sim.Env, timer string) {
 	client, _ := strconv.Atoi(timer)
 	now, t := turn{s, env}, &s.sessions[client]
 	if t.pending {
+		now.say(t, "has waited too long: aborts")
 		s.scheduler.abort(now, t, timedOut)
 		return
 	}
@@ -117,8 +118,10 @@ func (s *site) Timeout(env *sim.Env, timer string) {
 func (s turn) serve(t *session) {
 	switch t.pending = true; {
 	case t.aborted != "":
+		s.sayAborted(t)
 		s.answer(t, t.aborted)
 	case t.Verb == abort:
+		s.sayEnd(t, "aborts")
 		s.scheduler.abort(s, t, rolledBack)
 	default:
 		s.scheduler.serve(s, t)
@@ -132,6 +135,7 @@ func (s turn) answer(t *session, r reply) {
 
 // accessed records and answers a write, or a read that saw a version.
 func (s turn) accessed(t *session, saw attempt) {
+	s.sayAccess(t, saw)
 	switch obj := trace.S("obj", s.items[t.op().Item]); {
 	case !s.env.Recording(), t.Verb == prewrite:
 	case t.op().Write:
@@ -145,7 +149,7 @@ func (s turn) accessed(t *session, saw attempt) {
 
 // committed records and answers a commit.
 func (s turn) committed(t *session, fields ...trace.Field) {
-	if !s.shared {
+	if s.sayEnd(t, "commits"); !s.shared {
 		recordCommit(s.env, t.Txn, fields...)
 	}
 	s.answer(t, ok)

@@ -28,8 +28,11 @@ func (o *snapshots) serve(s turn, t *session) {
 	case t.Verb != commit:
 		o.access(s, t, o.asOf(t.op().Item, t.stamp))
 	case slices.ContainsFunc(t.Ops, overwritten):
+		item := t.Ops[slices.IndexFunc(t.Ops, overwritten)].Item
+		s.say(t, "%s has committed %s first: aborts", s.who(o.asOf(item, s.clock).writer), s.items[item])
 		o.abort(s, t, conflicted)
 	default:
+		s.say(t, "nothing that it wrote has changed")
 		v := version{t.Txn, s.tick()}
 		for _, op := range t.Ops {
 			if op.Write {

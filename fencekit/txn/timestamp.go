@@ -70,12 +70,28 @@ func (o *timestamps) serve(s turn, t *session) {
 func (o *timestamps) write(s turn, t *session) {
 	x := &o.items[t.op().Item]
 	inTime := t.stamp >= x.lastRead && t.stamp > x.committed.stamp
-	if !inTime && o.flaw != uncheckedWrite || t.stamp == x.lastRead && o.flaw == literal {
+	aborts := !inTime && o.flaw != uncheckedWrite || t.stamp == x.lastRead && o.flaw == literal
+	if x.sayWrite(s, t, aborts); aborts {
 		o.abort(s, t, lateWrite)
 		return
 	}
 	x.tentative = append(x.tentative, version{t.Txn, t.stamp})
+	o.show(s, t)
 	s.accessed(t, t.Txn)
+}
+
+// sayWrite compares the timestamp of a write with the one that decides about it.
+func (x *stamped) sayWrite(s turn, t *session, aborts bool) {
+	which, other, then := "read", x.lastRead, "accepted"
+	if t.stamp >= x.lastRead && x.committed.stamp > x.lastRead && !(aborts && t.stamp == x.lastRead) {
+		which, other = "write", x.committed.stamp
+	}
+	if aborts {
+		then = "aborts"
+	} else if t.stamp < other {
+		then = "accepted unchecked"
+	}
+	s.say(t, "ts %d %s %s ts %d: %s", t.stamp, sign(t.stamp, other), which, other, then)
 }
 
 // read chooses the latest version that is not newer than the reader.
@@ -87,6 +103,8 @@ func (o *timestamps) read(s turn, t *session) (chosen version, waits bool) {
 		if own && o.flaw != skipsOwn {
 			chosen = v
 			break
+		} else if own {
+			s.say(t, "ignores its own version")
 		}
 		if chosen.stamp < v.stamp && v.stamp < t.stamp {
 			chosen = v
@@ -94,13 +112,16 @@ func (o *timestamps) read(s turn, t *session) (chosen version, waits bool) {
 	}
 	switch {
 	case chosen.stamp > t.stamp:
+		s.say(t, "ts %d < write ts %d: aborts", t.stamp, chosen.stamp)
 		o.abort(s, t, lateRead)
 	case chosen == x.committed:
 		o.deliver(s, t, chosen)
 	case chosen.writer == t.Txn && o.flaw != literal:
 		s.accessed(t, t.Txn) // no older write can change what it saw, so ts_read stays
 	default:
+		s.say(t, "%s's %s is tentative: waits", s.who(chosen.writer), s.items[t.op().Item])
 		o.waiting, waits = append(o.waiting, waitingRead{t.client, chosen}), true
+		o.show(s, t)
 	}
 	return chosen, waits
 }
@@ -109,12 +130,22 @@ func (o *timestamps) deliver(s turn, t *session, v version) {
 	x := &o.items[t.op().Item]
 	x.lastRead = max(x.lastRead, t.stamp)
 	s.accessed(t, v.writer)
+	s.say(t, "read ts(%s) = %d", s.items[t.op().Item], x.lastRead)
+	o.show(s, t)
 }
 
 func (o *timestamps) commit(s turn, t *session) {
 	for _, op := range t.Ops {
-		if x := &o.items[op.Item]; op.Write && (t.stamp > x.committed.stamp || o.flaw == lastCommitWins) {
+		switch x, name := &o.items[op.Item], s.items[op.Item]; {
+		case !op.Write || x.committed.writer == t.Txn:
+		case t.stamp > x.committed.stamp:
+			s.say(t, "write ts(%s) = %d", name, t.stamp)
 			x.committed = version{t.Txn, t.stamp}
+		case o.flaw == lastCommitWins:
+			s.say(t, "ts %d < write ts %d, yet replaces %s", t.stamp, x.committed.stamp, name)
+			x.committed = version{t.Txn, t.stamp}
+		default:
+			s.say(t, "ts %d < write ts %d: drops its %s", t.stamp, x.committed.stamp, name)
 		}
 	}
 	s.committed(t, versionField(t.stamp))
@@ -135,8 +166,10 @@ func (o *timestamps) end(s turn, t *session) {
 	waited := func(w waitingRead) bool { return w.chosen.writer == t.Txn }
 	resumed := lists.Where(o.waiting, waited)
 	o.waiting = slices.DeleteFunc(o.waiting, waited)
+	o.show(s, t)
 	for _, w := range resumed {
 		if reader := &s.sessions[w.client]; o.flaw == keepsChoice {
+			s.say(reader, "does not choose again")
 			o.deliver(s, reader, w.chosen)
 		} else {
 			o.read(s, reader)

@@ -48,12 +48,14 @@ func (*twoPhase) checks(v verb) bool { return v.locks() }
 func (p *twoPhase) serve(s turn, t *session) {
 	switch {
 	case t.Verb == commit && p.depends(t):
+		s.say(t, "has read uncommitted data: waits")
 		s.env.Record(trace.KindWait, t.Txn.field(), trace.S("reason", "dirty-read"))
 	case t.Verb == commit:
 		p.commit(s, t)
 	case p.acquire(s, t):
 		p.access(s, t)
 	case p.deadlocked(t):
+		p.sayCycle(s, t)
 		p.abort(s, t, deadlocked)
 	}
 }
@@ -81,6 +83,7 @@ func (p *twoPhase) access(s turn, t *session) {
 
 func (p *twoPhase) resume(s turn, granted []lockRequest) {
 	for _, r := range granted {
+		p.sayGranted(s, r)
 		p.access(s, &s.sessions[r.Txn])
 	}
 }
@@ -120,6 +123,7 @@ func (p *twoPhase) abort(s turn, t *session, why reply) {
 	s.refuse(t, why)
 	for _, reader := range p.end(s, t) {
 		if reader.aborted == "" {
+			s.env.SayOf(reader.client, "has read from %v: aborts too", t.client)
 			p.abort(s, reader, cascaded)
 		}
 	}

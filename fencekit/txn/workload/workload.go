@@ -45,6 +45,8 @@ type Workload struct {
 	Clients [][]Transaction
 	Items   []string // the names of those that some operation uses
 	Sites   int
+
+	Schedule *Schedule // of a lesson, or nil
 }
 
 // Site returns the site, from 0, that keeps an item or its primary copy.
@@ -83,6 +85,9 @@ const MaxOperations = 10_000_000
 func Draw(s protocol.Setting) (*Workload, error) {
 	if err := validate(s); err != nil {
 		return nil, err
+	}
+	if s.Lesson != nil {
+		return given(s)
 	}
 	w := &Workload{Clients: make([][]Transaction, s.N), Sites: s.Int("sites")}
 	if text := s.Text("programs"); text == "" {

@@ -1,0 +1,8 @@
+algorithm: deadlock/central-stale
+title: T1 aborts before T2 waits, but that news is slow. The coordinator sees a cycle that never was.
+schedule: w1(x) w2(y) w1(y) w2(x) c2
+steps:
+  - T1 aborts at 3.5s
+  - T2 receives release from T1 after coordinator deadlock
+  - coordinator receives no waits from T1
+expect: {aborted: [T1], violates: no phantom deadlock}

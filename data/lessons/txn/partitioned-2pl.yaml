@@ -1,0 +1,9 @@
+algorithm: txn/partitioned-2pl
+title: A crash costs S1 its part of T1. It votes no, so T1 aborts at both sites.
+schedule: w1(x) w1(y) c1
+set: {sites: 2}
+steps:
+  - S1 crashes after S2 locks y
+  - S1 restarts
+expect: {aborted: [T1]}
+stress: S1 votes no

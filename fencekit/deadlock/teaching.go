@@ -1,0 +1,78 @@
+package deadlock
+
+import (
+	"errors"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/txn/workload"
+	"fence/internal/lists"
+)
+
+var teaching = func() *protocol.Teaching {
+	t := workload.Teaching(ignored, func(in *protocol.Instance, _ *workload.Schedule) { in.Default("attempts", "1") })
+	t.Acts = []string{"aborts"}
+	return t
+}()
+
+// ignored returns what has no effect in a lesson. Nothing that aborts is repeated there.
+func ignored(in *protocol.Instance) []string {
+	names := []string{"attempts", "backoff", "timestamp", "sites"}
+	switch in.Algorithm {
+	case "wait-die", "wound-wait", "wound-and-take":
+		return append(names, "patience", "victim")
+	case "chandy-misra-haas", "one-lap", "central", "central-bystander":
+		return append(names, "ts")
+	case "central-stale":
+		return append(names, "ts", "patience")
+	case "timeout", "walk-away":
+		return append(names, "ts", "victim")
+	}
+	return append(names, "ts", "patience", "victim")
+}
+
+// keepers puts the lock of each item at the first transaction that can come to wait for it. So a transaction knows for whom it
+// waits, and messages go from waiter to holder, as books draw them.
+func keepers(w *workload.Workload) []sim.NodeID {
+	return lists.Map(w.Items, func(item string) sim.NodeID {
+		users := w.Schedule.Users(item)
+		return sim.NodeID(users[min(1, len(users)-1)])
+	})
+}
+
+// pupil is a process whose client submits each operation when the schedule of a lesson says so.
+type pupil struct{ *process }
+
+func (p pupil) Start(env *sim.Env) {
+	p.turns.Start(env)
+	p.process.Start(env)
+}
+
+func (p pupil) Timeout(env *sim.Env, timer string) {
+	switch own, now := p.turns.Timeout(env, timer); {
+	case !own:
+		p.process.Timeout(env, timer)
+	case !now:
+	case p.done < len(p.ops()):
+		p.ask(env)
+	case p.config().Clients[env.Self()][0].RollsBack:
+		env.Say("a%d", p.txn.Number)
+		p.obey(env, kill{p.txn, anyTime, rolledBack})
+	default:
+		env.Say("c%d", p.txn.Number)
+		p.commit(env)
+	}
+	p.drain(env)
+}
+
+// Act aborts the transaction at once. An abort in the schedule would be put off while it waits.
+func (p pupil) Act(env *sim.Env, _ []string) error {
+	if !p.running {
+		return errors.New("it has ended by then")
+	}
+	p.obey(env, kill{p.txn, anyTime, rolledBack})
+	p.drain(env)
+	return nil
+}
+
+const rolledBack = "rollback"

@@ -1,0 +1,133 @@
+package deadlock
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/txn/workload"
+	"fence/internal/lists"
+)
+
+// The round trip for a lock is not drawn: what its site decides stands on the lane of the transaction.
+func (request) Words() string { return "" }
+func (grant) Words() string   { return "" }
+func (release) Words() string { return "" }
+
+func (k kill) Words() string {
+	if k.Reason == "wounded" {
+		return "wound " + k.Txn.lane()
+	}
+	return "abort " + k.Txn.lane()
+}
+
+// lane names an attempt in words: by its client, which a lesson calls after the transaction.
+func (a attempt) lane() string { return protocol.Name(int(a.Client)) }
+
+func abortWords(reason string) string {
+	switch reason {
+	case "died":
+		return "dies"
+	case "wounded":
+		return "is wounded: aborts"
+	case rolledBack:
+		return "aborts by itself"
+	}
+	return "aborts"
+}
+
+// say tells what is decided about a request, after the operation as books write it.
+func (p *process) say(env *sim.Env, r request, format string, args ...any) {
+	if !env.Explains() {
+		return
+	}
+	verb := "r"
+	if r.Write {
+		verb = "w"
+	}
+	env.SayOf(r.Txn.Client, "%s%d(%s)", verb, r.Txn.Number, p.config().Items[r.Item])
+	env.SayOf(r.Txn.Client, format, args...)
+}
+
+// sayKeeper explains why a process that has no part in a conflict sends a message about it.
+func (p *process) sayKeeper(env *sim.Env, r request, to attempt) {
+	if env.Self() != r.Txn.Client && env.Self() != to.Client {
+		env.Say("manages the lock of %s", p.config().Items[r.Item])
+	}
+}
+
+// held names the items of the first operations of a transaction.
+func (p *process) held(txn attempt, done int) string {
+	name := func(op workload.Op) string { return p.config().Items[op.Item] }
+	return strings.Join(lists.Distinct(lists.Map(declaredOps(p.config(), txn)[:done], name)), ", ")
+}
+
+// show draws what a transaction holds after some operations, and what else it does.
+func (p *process) show(env *sim.Env, txn attempt, done int, more ...string) {
+	if !env.Explains() {
+		return
+	}
+	if done > 0 {
+		more = slices.Insert(more, 0, "holds "+p.held(txn, done))
+	}
+	env.ShowOf(txn.Client, "%s", strings.Join(more, "; "))
+}
+
+func (p *process) sayHeld(env *sim.Env, verb string) {
+	if env.Explains() && p.done > 0 {
+		env.Say("%s %s", verb, p.held(p.txn, p.done))
+	}
+}
+
+func (p *process) sayGranted(env *sim.Env, r request) {
+	if r.Write {
+		p.say(env, r, "locks %s", p.config().Items[r.Item])
+	} else {
+		p.say(env, r, "read-locks %s", p.config().Items[r.Item])
+	}
+	p.show(env, r.Txn, r.Done+1)
+}
+
+func (p *process) sayWaits(env *sim.Env, r request) {
+	if !env.Explains() {
+		return
+	}
+	others := p.holders(r)
+	if others == nil {
+		others = r.conflicting(p.table.Waiting()[:slices.Index(p.table.Waiting(), r.lock())])
+	}
+	p.say(env, r, "waits for %s", strings.Join(lists.Map(lists.Distinct(others), attempt.lane), ", "))
+	p.show(env, r.Txn, r.Done, "waits for "+p.config().Items[r.Item])
+}
+
+// sayAges compares the timestamp of a request with those of the transactions in its way.
+func (p *process) sayAges(env *sim.Env, r request, others []attempt) {
+	for _, other := range others {
+		sign, than := ">", "younger"
+		if r.Txn.olderThan(other) {
+			sign, than = "<", "older"
+		}
+		if r.Txn.Stamp == other.Stamp {
+			sign = "="
+		}
+		p.say(env, r, "ts %d %s %d: %s than %v", r.Txn.Stamp, sign, other.Stamp, than, other.Client)
+	}
+}
+
+// around writes a cycle: T1 → T2 → T1.
+func around(cycle []attempt) string {
+	return strings.Join(lists.Map(append(slices.Clip(cycle), cycle[0]), attempt.lane), " → ")
+}
+
+func sayCycle(env *sim.Env, format string, cycle []waiting) {
+	if env.Explains() {
+		env.Say(format, around(lists.Map(cycle, func(w waiting) attempt { return w.Txn })))
+	}
+}
+
+func edgeWords(edges []waiting) string {
+	words := lists.Map(edges, func(w waiting) string { return w.Txn.lane() + " → " + w.Holder.lane() })
+	return cmp.Or(strings.Join(words, ", "), "no waits")
+}

@@ -1,0 +1,104 @@
+package lesson_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"fence/fencekit/deadlock"
+	"fence/fencekit/dist"
+	"fence/fencekit/lesson"
+	"fence/fencekit/protocol"
+	"fence/fencekit/txn"
+)
+
+func txnSolve(t *testing.T, algorithm, schedule, more string) (*lesson.Solution, error) {
+	text := fmt.Sprintf("algorithm: %s\nschedule: %s\n%s\n", algorithm, schedule, more)
+	l, err := lesson.Read(strings.NewReader(text), "mine", &txn.Family, &deadlock.Family)
+	if err != nil {
+		return nil, err
+	}
+	return l.Run(t.Context())
+}
+
+func txnStory(s *lesson.Solution) (story string) {
+	for i := range s.Diagram.Steps {
+		story += s.Diagram.Who(i) + " " + s.Diagram.Sentence(i) + "\n"
+	}
+	return story + s.Diagram.Outcome
+}
+
+func TestTxnLessonsRefuse(t *testing.T) {
+	for _, c := range [][4]string{
+		{"txn/2pl", "", "", "line 2: schedule: is missing"},
+		{"txn/2pl", "r1(x) c1 w1(x)", "", `line 2: schedule: "w1(x)": T1 has ended`},
+		{"txn/2pl", "r1(x) c2", "", "T2 has no operation before it"},
+		{"txn/2pl", "r0(x)", "", "must be from 1"},
+		{"txn/2pl", "b1 r1(x)", "", "must have no b"},
+		{"txn/2pl", "r1(x) b2", "", "must have no b"},
+		{"txn/2pl", "l1(x) r1(x)", "", "has a lock"},
+		{"txn/2pl", "w1(x=5)", "", "a value"},
+		{"txn/2pl", "r1(x)", "processes: [T2]", "has no transaction T2"},
+		{"txn/2pl", "r1(x)", "processes: {T1: {ts: 5}}", "line 3: T1.ts: has no effect"},
+		{"txn/2pl", "r1(x)", "set: {sites: 2}", "line 3: sites: has no effect"},
+		{"txn/2pl", "r1(x)", "set: {length: 2}", "the schedule is the workload"},
+		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}}", "T2 has none"},
+		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}, T2: {ts: 5}}", "T1 has 5 too"},
+		{"txn/timestamp", "r1(x)", "processes: {T1: {ts: 0}}", "must be from 1"},
+		{"txn/replicated-timestamp", "r1(x)", "servers: {A: {}, B: {ts: 5}}", "only a transaction"},
+		{"deadlock/wait-die", "r1(x)", "set: {victim: lowest}", "has no effect"},
+		{"deadlock/ignore", "r1(x) c1", "steps: [T1 aborts at 3s]", "it has ended"},
+		{"deadlock/central", "r1(x)", "steps: [coordinator aborts]", "does nothing by itself"},
+	} {
+		if _, err := txnSolve(t, c[0], c[1], c[2]); err == nil || !strings.Contains(err.Error(), c[3]) {
+			t.Errorf("%q: got %v", c, err)
+		}
+	}
+}
+
+func TestTxnLessonsSolveOtherSchedules(t *testing.T) {
+	for _, c := range [][4]string{
+		{"txn/strict-2pl", "W3[A]; R7[A], W7[B]; C3", "", "T7 w7(B) is put off"},
+		{"txn/strict-2pl", "T1:W(b2), T2:R(b2), T1:Commit", "", "Added at the end: c2. Committed: T1, T2."},
+		{"txn/timestamp", "r2(x) r1(x) w2(x) r2(y)", "", "ts 1 < read ts 2: aborts\nT2 r2(y) is skipped"},
+		{"txn/timestamp", "w1(x) c1 w2(x)", "processes: {T1: {ts: 200}, T2: {ts: 175}}", "ts 175 < write ts 200: aborts"},
+		{"txn/primary-copy-2pl", "w1(x) w2(y) w1(y) w2(x)", "", "Committed: T2. Aborted: T1."},
+		{"txn/partitioned-2pl", "w1(x) w1(y)", "steps: [S1 crashes after S1 votes yes, S1 restarts]", "Committed: T1."},
+		{"deadlock/wound-wait", "w2(x) w1(x) a2", "", "ts 2 > 1: younger than T2; waits for T2"},
+		{"deadlock/chandy-misra-haas", "r1(x) r2(x) w1(x) w2(x)", "set: {victim: lowest}", "Committed: T2. Aborted: T1."},
+	} {
+		s, err := txnSolve(t, c[0], c[1], c[2])
+		if err != nil {
+			t.Errorf("%q: %v", c, err)
+		} else if !strings.Contains(txnStory(s), c[3]) {
+			t.Errorf("%q: got\n%s", c, txnStory(s))
+		}
+	}
+}
+
+func TestTxnLessonsKeepTheirPromisesOnAnyScheduleAndSeed(t *testing.T) {
+	random := dist.NewStream(1, "schedules")
+	for range 5 {
+		var ops []string
+		for range 9 {
+			ops = append(ops, fmt.Sprintf("%c%d(%c)", "rw"[random.Uint64n(2)], 1+random.Uint64n(4), "xyz"[random.Uint64n(3)]))
+		}
+		schedule := strings.Join(ops, " ") + " a" + ops[0][1:2]
+		for _, f := range []*protocol.Family{&txn.Family, &deadlock.Family} {
+			for _, a := range f.Algorithms {
+				one, err := txnSolve(t, f.Name+"/"+a.Name, schedule, "")
+				other, _ := txnSolve(t, f.Name+"/"+a.Name, schedule, "seed: 2")
+				if err != nil {
+					t.Fatal(err)
+				}
+				broken := slices.ContainsFunc(one.Rules, func(v lesson.Verdict) bool {
+					return v.Promised && !a.Twin && v.Outcome.String() == "Violated"
+				})
+				if story := txnStory(one); broken || story != txnStory(other) || strings.Contains(story, "%!") {
+					t.Errorf("%s on %s:\n%s", a.Name, schedule, story)
+				}
+			}
+		}
+	}
+}

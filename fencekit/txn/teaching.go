@@ -1,0 +1,110 @@
+package txn
+
+import (
+	"strings"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
+	"fence/fencekit/trace"
+	"fence/fencekit/txn/history"
+	"fence/fencekit/txn/workload"
+)
+
+var teaching = func() *protocol.Teaching {
+	t := workload.Teaching(ignored, stage)
+	shared := t.Outcome
+	t.Outcome = func(l *trace.Log, in *protocol.Instance) []protocol.Fact {
+		return append(shared(l, in), serialOrder(l)...)
+	}
+	return t
+}()
+
+func isStamped(in *protocol.Instance) bool { return strings.Contains(in.Algorithm, "timestamp") }
+
+// ignored returns what has no effect in a lesson. Nothing that aborts is repeated there.
+func ignored(in *protocol.Instance) []string {
+	names := []string{"retries", "backoff"}
+	if !isStamped(in) {
+		names = append(names, "ts")
+	}
+	switch kind, _, _ := strings.Cut(in.Algorithm, "-"); kind {
+	case "primary", "distributed", "partitioned":
+		return names
+	case "centralised", "replicated":
+		return append(names, "patience")
+	}
+	return append(names, "patience", "sites")
+}
+
+func stage(in *protocol.Instance, s *workload.Schedule) {
+	in.Default("retries", "0")
+	in.Default("check", "0s")
+	in.Default("sites", "2")
+	in.Default("fault", "")
+	in.Default("patience", (s.Length() + time.Second/2).String()) // only a wait that outlasts the schedule is too long
+}
+
+// serialOrder returns the order to which a run is equivalent, or why there is none.
+func serialOrder(l *trace.Log) []protocol.Fact {
+	c := history.Of(l).Conflicts()
+	v, order := c.Verdict()
+	anomaly := ""
+	if v.Outcome == audit.Violated {
+		order, anomaly = nil, v.Sentence
+	}
+	return []protocol.Fact{{Name: "serial order", Value: strings.Join(c.Names(order), ", "), Minor: len(order) < 2},
+		{Name: "anomaly", Value: anomaly, Minor: anomaly == ""}}
+}
+
+// pupil is a client that submits each request when the schedule of a lesson says so.
+type pupil struct {
+	sim.Process
+	next  route
+	turns *workload.Turns
+	items []string
+	stamp int // 0 where the scheme has none
+	held  request
+}
+
+func newPupil(c routed, w *workload.Workload, client int, stamped bool) *pupil {
+	p := &pupil{Process: c, turns: w.Schedule.Turns(client), items: w.Items}
+	if p.next = c.reroute(p); stamped {
+		p.stamp = w.Schedule.Stamps[client]
+	}
+	return p
+}
+
+func (p *pupil) Start(env *sim.Env) {
+	p.turns.Start(env)
+	p.Process.Start(env)
+}
+
+func (p *pupil) send(env *sim.Env, r request) {
+	if r.Stamp = p.stamp; r.Done < len(r.Ops) {
+		r.item = p.items[r.op().Item]
+	}
+	p.held = r
+	p.turns.Ready(env)
+}
+
+func (p *pupil) Timeout(env *sim.Env, timer string) {
+	switch own, now := p.turns.Timeout(env, timer); {
+	case !own:
+		p.Process.Timeout(env, timer)
+	case now:
+		if _, oneSite := p.next.(direct); !oneSite {
+			env.Say("%s", p.held.notation(p.items))
+		}
+		p.next.send(env, p.held)
+	}
+}
+
+func (p *pupil) receive(env *sim.Env, from sim.NodeID, a answer) (reply, bool) {
+	result, finished := p.next.receive(env, from, a)
+	if finished && result != ok {
+		p.turns.End()
+	}
+	return result, finished
+}

@@ -1,0 +1,129 @@
+package workload
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// asWritten is the key under which Cast keeps the schedule. In that of the file, T1:R(x) gets the family's name for T1.
+const asWritten = "schedule as written"
+
+// Teaching returns what the lessons on schedules share. Ignored returns the knobs that an algorithm has no use for, and ts if so.
+// Stage sets the family's own knobs.
+func Teaching(ignored func(*protocol.Instance) []string, stage func(*protocol.Instance, *Schedule)) *protocol.Teaching {
+	return &protocol.Teaching{
+		Question: "Which operations wait, and which transactions commit or abort?",
+		Given: []protocol.Knob{
+			{Name: "schedule", Default: "r1(x) w2(x) c1 a2", Meaning: "the operations, in the order in which they are submitted"},
+			{Name: "ts", Default: "200", Each: true, Meaning: "its timestamp; the smaller is older"},
+		},
+		Cast: cast,
+		Stage: func(in *protocol.Instance) error {
+			s, err := scheduleOf(in)
+			if err = errors.Join(err, refuse(in, ignored(in))); err == nil {
+				stage(in, s)
+			}
+			return err
+		},
+		Outcome: outcome,
+	}
+}
+
+func cast(listed []string, in *protocol.Instance) ([]string, error) {
+	if in.Text("schedule") == "" {
+		return nil, in.Errorf("schedule", "is missing; must be as in schedule: r1(x) w2(x) c1 c2")
+	}
+	in.Given[asWritten] = in.Text("schedule")
+	s, err := readSchedule(in.Text(asWritten))
+	if err != nil {
+		return nil, in.Errorf("schedule", "%w", err)
+	}
+	for i, name := range listed {
+		if !slices.Contains(s.names(), name) {
+			return nil, in.Errorf("schedule", "has no transaction %s; processes must be among %s", name,
+				strings.Join(s.names(), ", "))
+		} else if slices.Contains(listed[:i], name) {
+			return nil, in.Errorf("processes", "has %s twice; must have it once", name)
+		}
+	}
+	return s.names(), nil
+}
+
+// refuse returns an error for each thing in a lesson that would have no effect.
+func refuse(in *protocol.Instance, ignored []string) error {
+	var errs []error
+	for _, knob := range []string{"contention", "length", "writes", "think", "transactions", "programs", "rollbacks"} {
+		if _, set := in.Knobs[knob]; set {
+			errs = append(errs, in.Errorf(knob, "has no effect, since the schedule is the workload"))
+		}
+	}
+	for _, name := range ignored {
+		_, set := in.Knobs[name]
+		if first := stamped(in); name == "ts" && first >= 0 {
+			name, set = protocol.Name(first)+".ts", true
+		}
+		if set {
+			errs = append(errs, in.Errorf(name, "has no effect in a lesson on %s", in.Algorithm))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// stamped returns the first client that is given a timestamp, or -1.
+func stamped(in *protocol.Instance) int {
+	return slices.IndexFunc(lists.UpTo(len(in.Names)), func(i int) bool { return in.Of(i, "ts") != "" })
+}
+
+// scheduleOf returns the schedule of a lesson.
+func scheduleOf(in *protocol.Instance) (*Schedule, error) {
+	s, err := readSchedule(in.Text(asWritten))
+	if err != nil {
+		return nil, in.Errorf("schedule", "%w", err)
+	}
+	for _, key := range slices.Sorted(maps.Keys(in.Given)) {
+		if of, is := strings.CutSuffix(key, ".ts"); is && protocol.Name(int(protocol.ID(of))) != of {
+			return nil, in.Errorf(key, "only a transaction has a timestamp")
+		}
+	}
+	first := stamped(in)
+	for i := 0; first >= 0 && i < len(s.Stamps); i++ {
+		key, ts := protocol.Name(i)+".ts", in.IntOf(i, "ts")
+		switch same := slices.Index(s.Stamps[:i], ts); {
+		case in.Text(key) == "":
+			return nil, in.Errorf(protocol.Name(first)+".ts", "%s has none; all must have one, or none", protocol.Name(i))
+		case ts == 0:
+			return nil, in.Errorf(key, "must be from 1, since the initial values have 0")
+		case same >= 0:
+			return nil, in.Errorf(key, "%s has %d too; each must have its own", protocol.Name(same), ts)
+		}
+		s.Stamps[i] = ts
+	}
+	return s, nil
+}
+
+func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
+	s, _ := scheduleOf(in) // it was read before the run
+	who := func(kinds ...trace.Kind) []string {
+		events := lists.Where(l.Events, func(e trace.Event) bool { return slices.Contains(kinds, e.Kind) })
+		return lists.Distinct(lists.Map(events, func(e trace.Event) string { return e.First("txn") }))
+	}
+	committed, aborted := who("commit"), who(trace.KindAbort, trace.KindGiveUp)
+	unfinished := lists.Where(s.names(), func(name string) bool {
+		return !slices.Contains(committed, name) && !slices.Contains(aborted, name)
+	})
+	added := lists.Map(lists.Where(s.entries, func(e entry) bool {
+		return e.added && slices.Contains(committed, Name(e.number, 0))
+	}), entry.String)
+	fact := func(name string, values []string, minor bool) protocol.Fact {
+		return protocol.Fact{Name: name, Value: strings.Join(values, ", "), Minor: minor}
+	}
+	return []protocol.Fact{fact("added at the end", added, len(added) == 0), fact("waited", who(trace.KindWait), true),
+		fact("committed", committed, false), fact("aborted", aborted, len(aborted) == 0),
+		fact("unfinished", unfinished, len(unfinished) == 0)}
+}
