@@ -45,9 +45,11 @@ func (e *Env) SayOf(node NodeID, format string, args ...any) {
 	e.w.nodes[node].env.Say(format, args...)
 }
 
-// ShowOf is [Env.Show] on the lane of another node.
+// ShowOf is [Env.Show] on the lane of another node, unless that is down.
 func (e *Env) ShowOf(node NodeID, format string, args ...any) {
-	e.w.nodes[node].env.Show(format, args...)
+	if n := &e.w.nodes[node]; !n.down {
+		n.env.Show(format, args...)
+	}
 }
 
 func (e *Env) say(key, format string, args []any) {
