@@ -29,7 +29,9 @@ or JSON, or a log of transactions. A picture shows the conflict graph; edn and j
 for a history that is not serialisable, and with --strict 3 if that is Unknown.
 
 The other verdicts do not change the exit code: view and final-state serialisable, no cascading aborts, strictly
-serialisable (in an order that keeps real time) and recoverable. Isolation levels and other workloads are a job for Elle.`,
+serialisable (in an order that keeps real time) and recoverable. For a schedule such as r1(x) w2(x), the text also says
+whether it is strict, and two-phase: whether its locks are, or without locks whether two-phase locking could have let it
+pass. Isolation levels and other workloads are a job for Elle.`,
 		Example: `  fence history txn/snapshot-isolation --seed 2 -o cycle.png
   fence history txn/strict-2pl -f edn
   echo 'r1(x) r2(x) w1(x) w2(x) c1 c2' | fence history -`,

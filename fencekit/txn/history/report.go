@@ -33,9 +33,10 @@ func (h *History) places(v audit.Verdict) string {
 }
 
 // Lines returns the verdicts for a person to read. Full adds the whole serial order or cycle where a sentence has only its start.
+// Of a schedule in the notation of textbooks they also say whether it is strict and two-phase.
 func (c *Conflicts) Lines(full bool) (lines []string) {
 	all, names := c.verdicts()
-	for i, v := range all {
+	for i, v := range append(all, c.classes()...) {
 		lines = append(lines, v.Property+": "+v.Outcome.String())
 		for part := range strings.SplitSeq(v.Sentence, "; ") {
 			lines = append(lines, "  "+part)
