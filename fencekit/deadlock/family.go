@@ -125,7 +125,7 @@ func (d design) nodes(s protocol.Setting) ([]sim.Node, error) {
 	if w.Schedule != nil {
 		coordinator = "coordinator" // books have an item D
 		if !d.oneSite {
-			c.keepers = keepers(w)
+			c.keepers, w.Sites = keepers(w), s.N
 		}
 	}
 	nodes := protocol.Nodes(s.N, func(i int) sim.Process {

@@ -95,6 +95,9 @@ func (p *process) release(env *sim.Env, txn attempt) {
 	for _, held := range p.table.HeldBy(txn) {
 		p.record(env, trace.KindFree, held)
 	}
+	if p.turns != nil {
+		env.ShowOf(txn.Client, "") // it may have been granted a lock while its release was in flight
+	}
 	p.dequeue(env, txn, trace.KindFree)
 	p.handOver(env, p.table.ReleaseAll(txn))
 }

@@ -10,7 +10,10 @@ import (
 )
 
 var teaching = func() *protocol.Teaching {
-	t := workload.Teaching(ignored, func(in *protocol.Instance, _ *workload.Schedule) { in.Default("attempts", "1") })
+	t := workload.Teaching(ignored, func(in *protocol.Instance, _ *workload.Schedule) error {
+		in.Default("attempts", "1")
+		return nil
+	})
 	t.Acts = []string{"aborts"}
 	return t
 }()

@@ -43,6 +43,7 @@ func TestTxnLessonsRefuse(t *testing.T) {
 		{"txn/2pl", "r1(x)", "processes: {T1: {ts: 5}}", "line 3: T1.ts: has no effect"},
 		{"txn/2pl", "r1(x)", "set: {sites: 2}", "line 3: sites: has no effect"},
 		{"txn/2pl", "r1(x)", "set: {length: 2}", "the schedule is the workload"},
+		{"txn/2pl", "r1(x)", "steps: [T1 receives ok again]", "no message arrives twice"},
 		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}}", "T2 has none"},
 		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}, T2: {ts: 5}}", "T1 has 5 too"},
 		{"txn/timestamp", "r1(x)", "processes: {T1: {ts: 0}}", "must be from 1"},

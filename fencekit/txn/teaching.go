@@ -1,6 +1,7 @@
 package txn
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -38,12 +39,24 @@ func ignored(in *protocol.Instance) []string {
 	return append(names, "patience", "sites")
 }
 
-func stage(in *protocol.Instance, s *workload.Schedule) {
+func stage(in *protocol.Instance, s *workload.Schedule) error {
+	if !strings.HasPrefix(in.Algorithm, "partitioned") {
+		const why = "%s assumes that no message arrives twice; partitioned-2pl does not"
+		for _, c := range in.Cues {
+			if words := strings.Fields(c.Text); slices.Contains(words, "again") || slices.Contains(words, "duplicate") {
+				return c.Errorf(why, in.Algorithm)
+			}
+		}
+		if strings.Contains(in.Knobs["fault"], "duplicate") {
+			return in.Errorf("fault", why, in.Algorithm)
+		}
+	}
 	in.Default("retries", "0")
 	in.Default("check", "0s")
 	in.Default("sites", "2")
 	in.Default("fault", "")
 	in.Default("patience", (s.Length() + time.Second/2).String()) // only a wait that outlasts the schedule is too long
+	return nil
 }
 
 // serialOrder returns the order to which a run is equivalent, or why there is none.

@@ -16,7 +16,8 @@ const asWritten = "schedule as written"
 
 // Teaching returns what the lessons on schedules share. Ignored returns the knobs that an algorithm has no use for, and ts if so.
 // Stage sets the family's own knobs.
-func Teaching(ignored func(*protocol.Instance) []string, stage func(*protocol.Instance, *Schedule)) *protocol.Teaching {
+func Teaching(ignored func(*protocol.Instance) []string,
+	stage func(*protocol.Instance, *Schedule) error) *protocol.Teaching {
 	return &protocol.Teaching{
 		Question: "Which operations wait, and which transactions commit or abort?",
 		Given: []protocol.Knob{
@@ -26,10 +27,10 @@ func Teaching(ignored func(*protocol.Instance) []string, stage func(*protocol.In
 		Cast: cast,
 		Stage: func(in *protocol.Instance) error {
 			s, err := scheduleOf(in)
-			if err = errors.Join(err, refuse(in, ignored(in))); err == nil {
-				stage(in, s)
+			if err = errors.Join(err, refuse(in, ignored(in))); err != nil {
+				return err
 			}
-			return err
+			return stage(in, s)
 		},
 		Outcome: outcome,
 	}
