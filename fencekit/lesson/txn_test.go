@@ -63,11 +63,13 @@ func TestTxnLessonsSolveOtherSchedules(t *testing.T) {
 		{"txn/strict-2pl", "W3[A]; R7[A], W7[B]; C3", "", "T7 w7(B) is put off"},
 		{"txn/strict-2pl", "T1:W(b2), T2:R(b2), T1:Commit", "", "Added at the end: c2. Committed: T1, T2."},
 		{"txn/timestamp", "r2(x) r1(x) w2(x) r2(y)", "", "ts 1 < read ts 2: aborts\nT2 r2(y) is skipped"},
-		{"txn/timestamp", "w1(x) c1 w2(x)", "processes: {T1: {ts: 200}, T2: {ts: 175}}", "ts 175 < write ts 200: aborts"},
+		{"txn/timestamp", "w1(x) c1 w2(x)", "processes: {T1: {ts: 200}, T2: {ts: 175}}",
+			"ts 175 < write ts 200: aborts"},
 		{"txn/primary-copy-2pl", "w1(x) w2(y) w1(y) w2(x)", "", "Committed: T2. Aborted: T1."},
 		{"txn/partitioned-2pl", "w1(x) w1(y)", "steps: [S1 crashes after S1 votes yes, S1 restarts]", "Committed: T1."},
 		{"deadlock/wound-wait", "w2(x) w1(x) a2", "", "ts 2 > 1: younger than T2; waits for T2"},
-		{"deadlock/chandy-misra-haas", "r1(x) r2(x) w1(x) w2(x)", "set: {victim: lowest}", "Committed: T2. Aborted: T1."},
+		{"deadlock/chandy-misra-haas", "r1(x) r2(x) w1(x) w2(x)", "set: {victim: lowest}",
+			"Committed: T2. Aborted: T1."},
 	} {
 		s, err := txnSolve(t, c[0], c[1], c[2])
 		if err != nil {
@@ -83,7 +85,8 @@ func TestTxnLessonsKeepTheirPromisesOnAnyScheduleAndSeed(t *testing.T) {
 	for range 5 {
 		var ops []string
 		for range 9 {
-			ops = append(ops, fmt.Sprintf("%c%d(%c)", "rw"[random.Uint64n(2)], 1+random.Uint64n(4), "xyz"[random.Uint64n(3)]))
+			verb, item := "rw"[random.Uint64n(2)], "xyz"[random.Uint64n(3)]
+			ops = append(ops, fmt.Sprintf("%c%d(%c)", verb, 1+random.Uint64n(4), item))
 		}
 		schedule := strings.Join(ops, " ") + " a" + ops[0][1:2]
 		for _, f := range []*protocol.Family{&txn.Family, &deadlock.Family} {

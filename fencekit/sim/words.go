@@ -39,8 +39,8 @@ func (e *Env) Show(format string, args ...any) {
 	}
 }
 
-// SayOf is [Env.Say] on the lane of another node. A server uses it for what it decides about a client, where the round trip is
-// not the point.
+// SayOf is [Env.Say] on the lane of another node. A server uses it for what it decides about a client, where the round
+// trip is not the point.
 func (e *Env) SayOf(node NodeID, format string, args ...any) {
 	e.w.nodes[node].env.Say(format, args...)
 }

@@ -40,15 +40,9 @@ func ignored(in *protocol.Instance) []string {
 }
 
 func stage(in *protocol.Instance, s *workload.Schedule) error {
-	if !strings.HasPrefix(in.Algorithm, "partitioned") {
-		const why = "%s assumes that no message arrives twice; partitioned-2pl does not"
-		for _, c := range in.Cues {
-			if words := strings.Fields(c.Text); slices.Contains(words, "again") || slices.Contains(words, "duplicate") {
-				return c.Errorf(why, in.Algorithm)
-			}
-		}
-		if strings.Contains(in.Knobs["fault"], "duplicate") {
-			return in.Errorf("fault", why, in.Algorithm)
+	for _, c := range in.Cues {
+		if slices.Contains(strings.Fields(c.Text), "again") && !strings.HasPrefix(in.Algorithm, "partitioned") {
+			return c.Errorf("%s assumes that no message arrives twice; partitioned-2pl does not", in.Algorithm)
 		}
 	}
 	in.Default("retries", "0")

@@ -39,8 +39,8 @@ func (r request) notation(items []string) string {
 	return fmt.Sprintf("%.1s%d(%s)", verbOf(r.op()), r.Txn.Number, items[r.op().Item])
 }
 
-// say tells what the site decides about the request of a session. The only site does that on the client's lane, so that each
-// operation is one step.
+// say tells what the site decides about the request of a session. The only site does that on the client's lane, so that
+// each operation is one step.
 func (s turn) say(t *session, format string, args ...any) {
 	if !s.env.Explains() {
 		return

@@ -10,8 +10,8 @@ import (
 	"fence/internal/lists"
 )
 
-// classes returns the verdicts that are defined only where there is one order of all operations and one version of each item:
-// on a schedule as textbooks write it. They count the operations of aborted transactions too.
+// classes returns the verdicts that are defined only where there is one order of all operations and one version of each
+// item: on a schedule as textbooks write it. They count the operations of aborted transactions too.
 func (h *History) classes() []audit.Verdict {
 	for op := range h.Ops {
 		if !h.textbook(op) || h.event(op).First("from", "ver") != "" {
@@ -34,8 +34,8 @@ func (h *History) strictSchedule() audit.Verdict {
 			switch {
 			case len(writer.Ends) > 0 && writer.Ends[0] < o.Event:
 			case placed || slices.Max(writer.Ops) > i:
-				return protocol.Broken(nil, "%s %s %s before its writer %s had ended", h.txnOf(i).Name, verb, h.itemOf(i),
-					writer.Name)
+				return protocol.Broken(nil, "%s %s %s before its writer %s had ended", h.txnOf(i).Name, verb,
+					h.itemOf(i), writer.Name)
 			case v.Outcome == audit.OK:
 				v = protocol.Unknown("the schedule does not show whether %s had committed when %s %s %s", writer.Name,
 					h.txnOf(i).Name, verb, h.itemOf(i))
@@ -58,16 +58,18 @@ func (h *History) twoPhase() audit.Verdict {
 		if e.Kind == trace.KindFree {
 			freed[e.Actor] = e.First("lock")
 		} else if e.Kind == trace.KindHold && freed[e.Actor] != "" {
-			return protocol.Broken(nil, "%s locked %s after it had unlocked %s", e.Actor, e.First("lock"), freed[e.Actor])
+			return protocol.Broken(nil, "%s locked %s after it had unlocked %s", e.Actor, e.First("lock"),
+				freed[e.Actor])
 		}
 	}
 	return protocol.Held("no transaction took a lock after it had released one")
 }
 
-// lockable holds if shared and exclusive locks can be added to a schedule in two phases. A lock may be upgraded, not downgraded.
+// lockable holds if shared and exclusive locks can be added to a schedule in two phases. A lock may be upgraded, not
+// downgraded.
 //
-// Each transaction needs a lock point, at which it holds all its locks. Where an operation of T conflicts with a later one of U, T's
-// point comes before that operation and before U's point, and U's point after T's last use of the item.
+// Each transaction needs a lock point, at which it holds all its locks. Where an operation of T conflicts with a later
+// one of U, T's point comes before that operation and before U's point, and U's point after T's last use of the item.
 func (h *History) lockable() audit.Verdict {
 	const most = 1000 // since every pair is compared
 	if len(h.Ops) > most {
@@ -84,8 +86,8 @@ func (h *History) lockable() audit.Verdict {
 				continue
 			}
 			if b < last {
-				return protocol.Broken(nil, "%s would have to unlock %s for %s, and lock it again", h.txnOf(a).Name, h.itemOf(a),
-					h.txnOf(b).Name)
+				return protocol.Broken(nil, "%s would have to unlock %s for %s, and lock it again", h.txnOf(a).Name,
+					h.itemOf(a), h.txnOf(b).Name)
 			}
 			before[first.Txn], after[second.Txn] = min(before[first.Txn], b), max(after[second.Txn], last)
 			follows[second.Txn] = append(follows[second.Txn], first.Txn)
@@ -100,8 +102,8 @@ func (h *History) lockable() audit.Verdict {
 			after[t] = max(after[t], after[earlier])
 		}
 		if b := before[t]; after[t] >= b {
-			return protocol.Broken(nil, "%s would have to unlock %s for %s before it can have all its locks", h.Txns[t].Name,
-				h.itemOf(b), h.txnOf(b).Name)
+			return protocol.Broken(nil, "%s would have to unlock %s for %s before it can have all its locks",
+				h.Txns[t].Name, h.itemOf(b), h.txnOf(b).Name)
 		}
 	}
 	return protocol.Held("two-phase locking could have let all operations pass in this order")

@@ -15,8 +15,9 @@ import (
 	"fence/internal/lists"
 )
 
-// Schedule is the order in which a lesson submits operations: the kth after k seconds. Each transaction has a client of its own.
-// One that the schedule does not end commits after the last operation, and several do so in the order of their own last ones.
+// Schedule is the order in which a lesson submits operations: the kth after k seconds. Each transaction has a client of
+// its own. One that the schedule does not end commits after the last operation, and several do so in the order of their
+// own last ones.
 type Schedule struct {
 	Stamps []int // by client: as given, or else the order of the first operations
 
@@ -51,7 +52,8 @@ func (s *Schedule) Users(item string) []int {
 	return lists.Distinct(lists.Map(uses, func(e entry) int { return slices.Index(s.numbers, e.number) }))
 }
 
-// readSchedule reads the notation of [history.Parse], without what only a scheduler decides: locks, values and versions.
+// readSchedule reads the notation of [history.Parse], without what only a scheduler decides: locks, values and
+// versions.
 func readSchedule(text string) (*Schedule, error) {
 	l, err := history.Parse(text)
 	if err != nil {

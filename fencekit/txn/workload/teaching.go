@@ -14,14 +14,14 @@ import (
 // asWritten is the key under which Cast keeps the schedule. In that of the file, T1:R(x) gets the family's name for T1.
 const asWritten = "schedule as written"
 
-// Teaching returns what the lessons on schedules share. Ignored returns the knobs that an algorithm has no use for, and ts if so.
-// Stage sets the family's own knobs.
+// Teaching returns what the lessons on schedules share. Ignored returns the knobs that an algorithm has no use for, and
+// ts if so. Stage sets the family's own knobs.
 func Teaching(ignored func(*protocol.Instance) []string,
 	stage func(*protocol.Instance, *Schedule) error) *protocol.Teaching {
 	return &protocol.Teaching{
 		Question: "Which operations wait, and which transactions commit or abort?",
 		Given: []protocol.Knob{
-			{Name: "schedule", Default: "r1(x) w2(x) c1 a2", Meaning: "the operations, in the order in which they are submitted"},
+			{Name: "schedule", Default: "r1(x) w2(x) c1 a2", Meaning: "the operations, in the order of submission"},
 			{Name: "ts", Default: "200", Each: true, Meaning: "its timestamp; the smaller is older"},
 		},
 		Cast: cast,
@@ -97,7 +97,8 @@ func scheduleOf(in *protocol.Instance) (*Schedule, error) {
 		key, ts := protocol.Name(i)+".ts", in.IntOf(i, "ts")
 		switch same := slices.Index(s.Stamps[:i], ts); {
 		case in.Text(key) == "":
-			return nil, in.Errorf(protocol.Name(first)+".ts", "%s has none; all must have one, or none", protocol.Name(i))
+			return nil, in.Errorf(protocol.Name(first)+".ts", "%s has none; all must have one, or none",
+				protocol.Name(i))
 		case ts == 0:
 			return nil, in.Errorf(key, "must be from 1, since the initial values have 0")
 		case same >= 0:

@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/sim"
 )
 
-// Turns tells a client when a schedule lets it go on. An operation whose time comes while the client waits is put off until it can
-// go on, and one of a transaction that has aborted is skipped.
+// Turns tells a client when a schedule lets it go on. An operation whose time comes while the client waits is put off
+// until it can go on, and one of a transaction that has aborted is skipped.
 type Turns struct {
 	own         []entry
 	times       []time.Duration
