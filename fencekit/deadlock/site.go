@@ -95,11 +95,11 @@ func (p *process) release(env *sim.Env, txn attempt) {
 	for _, held := range p.table.HeldBy(txn) {
 		p.record(env, trace.KindFree, held)
 	}
+	p.dequeue(env, txn, trace.KindFree)
+	p.handOver(env, p.table.ReleaseAll(txn))
 	if p.turns != nil {
 		env.ShowOf(txn.Client, "") // it may have been granted a lock while its release was in flight
 	}
-	p.dequeue(env, txn, trace.KindFree)
-	p.handOver(env, p.table.ReleaseAll(txn))
 }
 
 func (p *process) handOver(env *sim.Env, granted []locktable.Request[attempt]) {
