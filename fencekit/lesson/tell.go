@@ -17,9 +17,13 @@ import (
 // diagram returns the steps of a run, with the lesson's names and lanes.
 func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 	l := *explained
-	l.Header.Actors = s.lanes(explained)
+	l.Header.Actors = s.lanes()
 	d := steps.Of(&l)
-	d.Lanes = d.Lanes[:len(l.Header.Actors)] // the others are servers that only start
+	for lane := len(d.Lanes) - 1; lane >= 0; lane-- {
+		if slices.Contains(s.usual[len(s.in.Names):], d.Lanes[lane].Name) {
+			dropIfEmpty(d, lane)
+		}
+	}
 	for i := range d.Lanes {
 		d.Lanes[i] = s.lane(d.Lanes[i].Name)
 	}
@@ -64,15 +68,31 @@ func (s *stage) byTime(d *steps.Diagram, leases *trace.Log) {
 	})
 }
 
-// lanes returns the nodes from top to bottom: the processes as they are listed, and the servers that take part. These stand in the
+// dropIfEmpty removes a lane that shows nothing, as that of a server whose words all stand on the lanes of its clients.
+func dropIfEmpty(d *steps.Diagram, lane int) {
+	var uses []*int
+	for i := range d.Steps {
+		uses = append(uses, &d.Steps[i].Lane)
+	}
+	for i := range d.Messages {
+		uses = append(uses, &d.Messages[i].To)
+	}
+	for i := range d.States {
+		uses = append(uses, &d.States[i].Lane)
+	}
+	if slices.ContainsFunc(uses, func(use *int) bool { return *use == lane }) {
+		return
+	}
+	for _, use := range uses {
+		*use -= lists.One[int](*use > lane)
+	}
+	d.Lanes = slices.Delete(d.Lanes, lane, lane+1)
+}
+
+// lanes returns the nodes from top to bottom: the processes as they are listed, and the servers. These stand in the
 // middle, where their arrows cross the fewest lanes.
-func (s *stage) lanes(l *trace.Log) []string {
-	servers := lists.Where(s.usual[len(s.in.Names):], func(name string) bool {
-		return l == nil || slices.ContainsFunc(l.Events, func(e trace.Event) bool {
-			return e.Actor == name && e.First("turn") != "start" || e.First("to") == name
-		})
-	})
-	return slices.Insert(lists.Map(s.in.Listed, protocol.Name), (len(s.in.Listed)+1)/2, servers...)
+func (s *stage) lanes() []string {
+	return slices.Insert(lists.Map(s.in.Listed, protocol.Name), (len(s.in.Listed)+1)/2, s.usual[len(s.in.Names):]...)
 }
 
 // lane returns the lane of a node, with the starting state that the lesson gives it.
@@ -88,7 +108,7 @@ func (s *stage) lane(node string) steps.Lane {
 
 // givenParts tells the instance.
 func (s *stage) givenParts() []string {
-	parts := []string{strings.Join(lists.Map(s.lanes(nil), func(node string) string {
+	parts := []string{strings.Join(lists.Map(s.lanes(), func(node string) string {
 		lane := s.lane(node)
 		if lane.Note == "" {
 			return lane.Name
@@ -103,7 +123,7 @@ func (s *stage) givenParts() []string {
 
 // exercise returns what the file gives, as steps without their consequences.
 func (s *stage) exercise() *steps.Diagram {
-	lanes := s.lanes(nil)
+	lanes := s.lanes()
 	d := &steps.Diagram{Lanes: lists.Map(lanes, s.lane), Stressed: steps.None,
 		Title:   cmp.Or(s.question.value, s.teaching.Question, "What happens?"),
 		Outcome: strings.Join(slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts()[1:]), "; ") + "."}

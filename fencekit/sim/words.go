@@ -39,6 +39,19 @@ func (e *Env) Show(format string, args ...any) {
 	}
 }
 
+// SayOf is [Env.Say] on the lane of another node. A server uses it for what it decides about a client, where the round
+// trip is not the point.
+func (e *Env) SayOf(node NodeID, format string, args ...any) {
+	e.w.nodes[node].env.Say(format, args...)
+}
+
+// ShowOf is [Env.Show] on the lane of another node, unless that is down.
+func (e *Env) ShowOf(node NodeID, format string, args ...any) {
+	if n := &e.w.nodes[node]; !n.down {
+		n.env.Show(format, args...)
+	}
+}
+
 func (e *Env) say(key, format string, args []any) {
 	copies := make([]any, len(args))
 	for i, arg := range args {
