@@ -26,10 +26,9 @@ var teaching = &protocol.Teaching{
 }
 
 func stage(in *protocol.Instance) error {
-	for _, knob := range []string{"requests", "story", "every", "beat", "timeout", "campaigns"} {
-		if _, set := in.Knobs[knob]; set {
-			return in.Errorf(knob, `is not for lessons; write steps, as in "P1 calls an election" or "client asks P1"`)
-		}
+	if err := in.Unused(`write steps, as in "P1 calls an election" or "client asks P1"`,
+		"requests", "story", "every", "beat", "timeout", "campaigns"); err != nil {
+		return err
 	}
 	_, err := logsOf(in)
 	return err

@@ -34,6 +34,7 @@ func newReplicated(s protocol.Setting, i int, at *site) seller {
 
 func (r *replicated) sell(env *sim.Env, id string) {
 	env.SetTimer("retry", beat)
+	env.Say("proposes it for the log")
 	r.Propose(env, id)
 }
 
@@ -51,6 +52,7 @@ func (r *replicated) Timeout(env *sim.Env, timer string) {
 func (r *replicated) assignSeat(env *sim.Env, id string) {
 	if !r.applied[id] {
 		r.applied[id] = true
+		env.Say("a majority has the order %s: it gets seat %d", id, len(r.applied))
 		r.site.answer(env, id, int64(len(r.applied)))
 	}
 }

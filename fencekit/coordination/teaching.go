@@ -14,12 +14,7 @@ var teaching = &protocol.Teaching{
 	Question: "Which seats are sold, and by whom?",
 	Acts:     []string{"takes an order"},
 	Stage: func(in *protocol.Instance) error {
-		for _, knob := range []string{"orders", "stalls"} {
-			if _, given := in.Knobs[knob]; given {
-				return in.Errorf(knob, "must not be set in a lesson, whose steps say which orders come and which messages stall")
-			}
-		}
-		return nil
+		return in.Unused("the steps say which orders come and which messages stall", "orders", "stalls")
 	},
 	Outcome: sales,
 	Leases:  leaseLog,

@@ -3,7 +3,6 @@ package election
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -28,7 +27,7 @@ var teaching = &protocol.Teaching{
 }
 
 // byID sorts processes by the numbers in which their names end. Without numbers, ids rise in the order of the list.
-func byID(listed []string, _ *protocol.Instance) ([]string, error) {
+func byID(listed []string, in *protocol.Instance) ([]string, error) {
 	digits := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
 	if !slices.ContainsFunc(listed, func(name string) bool { return digits(name) != "" }) {
 		return listed, nil
@@ -44,21 +43,19 @@ func byID(listed []string, _ *protocol.Instance) ([]string, error) {
 	for i, name := range listed {
 		switch {
 		case id(name) < 0:
-			return nil, fmt.Errorf("processes: %s has no id; all names must end in a number, or none", name)
+			return nil, in.Errorf("processes", "%s has no id; all names must end in a number, or none", name)
 		case i > 0 && id(name) == id(listed[i-1]):
-			return nil, fmt.Errorf("processes: %s and %s have the same id; each must have its own", listed[i-1], name)
+			return nil, in.Errorf("processes", "%s and %s have the same id; each must have its own", listed[i-1], name)
 		}
 	}
 	return listed, nil
 }
 
 func stage(in *protocol.Instance) error {
-	const bySteps = `a step says who starts, as in "P1 calls an election"`
-	for _, knob := range [][2]string{{"starters", bySteps}, {"first", bySteps}, {"timeout", bySteps},
-		{"ring", "the ring is the order of processes"}, {"behind", "give a process its log, as in P1: {log: 3}"}} {
-		if _, set := in.Knobs[knob[0]]; set {
-			return in.Errorf(knob[0], "is not for lessons; %s", knob[1])
-		}
+	if err := errors.Join(in.Unused(`a step says who starts, as in "P1 calls an election"`, "starters", "first", "timeout"),
+		in.Unused("the ring is the order of processes", "ring"),
+		in.Unused("give a process its log, as in P1: {log: 3}", "behind")); err != nil {
+		return err
 	}
 	members := lists.Map(in.Listed, protocol.Name)
 	for _, key := range slices.Sorted(maps.Keys(in.Given)) {

@@ -49,7 +49,7 @@ func TestCommitRefusesWithTheLineAndTheReason(t *testing.T) {
 	for _, c := range [][3]string{
 		{"two-phase\nprocesses: {P1: {vote: maybe}}", "line 2", "must be yes or no"},
 		{"two-phase\nservers: {boss: {vote: no}}", "line 2", "only sites have a vote"},
-		{"two-phase\nset: {refusing: 1}", "line 2", "is not for lessons"},
+		{"two-phase\nset: {refusing: 1}", "line 2", "has no effect"},
 	} {
 		_, err := commitSolve(t, c[0])
 		if err == nil || !strings.Contains(err.Error(), c[1]) || !strings.Contains(err.Error(), c[2]) {

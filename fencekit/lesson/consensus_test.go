@@ -50,7 +50,7 @@ func TestConsensusRefusesWithTheLineAndTheReason(t *testing.T) {
 		{"raft\nprocesses: {P1: {log: [2, 1]}}", "line 2", "never fall"},
 		{"raft\nprocesses: {P1: {log: [1, 2]}, P2: {log: [2]}}", "line 2", "must be the same"},
 		{"raft\nservers: {user: {log: [1]}}", "line 2", "only members"},
-		{"raft\nset: {story: figure-8}", "line 2", "is not for lessons"},
+		{"raft\nset: {story: figure-8}", "line 2", "has no effect"},
 		{"raft\nsteps: [P1 asks P2]", "line 2", "only the client"},
 		{"raft\nsteps: [client calls an election]", "line 2", "no member"},
 		{"raft\nsteps: [P1 sends heartbeats]", "line 2", "not the leader"},

@@ -61,7 +61,7 @@ func TestElectionRefusesWithTheLineAndTheReason(t *testing.T) {
 		{"bully\nprocesses: [a1, b1]", "processes", "the same id"},
 		{"bully\nleader: Bob", "line 2", "must be one of P1, P2, P3"},
 		{"bully\nprocesses: {P1: {log: 2}, P2: {}}", "line 2", "only the processes of raft"},
-		{"ring\nset: {starters: 2}", "line 2", "is not for lessons"},
+		{"ring\nset: {starters: 2}", "line 2", "has no effect"},
 		{"bully\nleader: P3\nsteps: [P3 calls an election]", "line 3", "it is the leader"},
 		{"bully\nset: {writes: 1}\nsteps: [S calls an election]", "line 3", "does nothing by itself"},
 	} {

@@ -36,7 +36,7 @@ func (s *stage) compare(out *Solution) (unexpected []string, err error) {
 		case e.key == violates:
 			errs = append(errs, s.checkRules(e))
 		case at < 0:
-			errs = append(errs, e.errorf("is no part of the outcome; must be one of %s", strings.Join(append(facts, violates), ", ")))
+			errs = append(errs, e.errorf("is no part of the outcome; must be one of %s", strings.ToLower(strings.Join(append(facts, violates), ", "))))
 		case !s.same(e.value, out.Outcome[at].Value):
 			unexpected = append(unexpected, fmt.Sprintf("line %d expects %s: %s; it is %s", e.line, e.key, e.value, out.Outcome[at].Value))
 		}

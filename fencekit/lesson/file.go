@@ -36,6 +36,15 @@ type Lesson struct {
 type entry struct {
 	key, value string
 	line       int
+	isList     bool
+}
+
+// written returns the value with the brackets of a list.
+func (e entry) written() string {
+	if e.isList {
+		return "[" + e.value + "]"
+	}
+	return e.value
 }
 
 func (e entry) errorf(format string, args ...any) error {

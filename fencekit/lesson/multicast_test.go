@@ -49,7 +49,7 @@ func TestMulticastRefusesWithTheLineAndTheReason(t *testing.T) {
 		{"fifo\nsteps: [P1 multicasts a to P2]", "line 2", "only a change"},
 		{"fifo\nsteps: [P1 multicasts 1]", "line 2", "a letter first"},
 		{"fifo\nsteps: [P1 crashes, P1 restarts, P1 multicasts a]", "line 2", "has restarted"},
-		{"fifo\nset: {posts: 2}", "line 2", "is not for lessons"},
+		{"fifo\nset: {posts: 2}", "line 2", "has no effect"},
 		{"sequencer\nsteps: [S multicasts a]", "line 2", "does nothing by itself"},
 	} {
 		_, err := multicastSolve(t, c[0])

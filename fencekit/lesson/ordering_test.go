@@ -9,7 +9,7 @@ import (
 func TestOrderingSolvesOtherInstances(t *testing.T) {
 	clocksyncCheck(t, &ordering.Family, false, []clocksyncCase{
 		{"gap-buffer\nprocesses: [a, b, c]\nsteps: [a publishes new, a publishes on hold, c loses v1]",
-			"B applies: v1, v2. B ends with: on hold. C applies: none."},
+			"b applies: v1, v2. b ends with: on hold. c applies: none."},
 		{"gap-buffer-replay\nprocesses: 2\n" +
 			"steps: [P1 publishes x, P1 publishes y, P2 loses v1, P1 crashes, P1 restarts]",
 			"applies v1: x; then v2: y"},

@@ -76,7 +76,7 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 	out := &Solution{About: about(f, s.algorithm), Given: s.givenParts(), Diagram: s.diagram(explained), Exercise: s.exercise()}
 	if s.teaching.Outcome != nil {
 		for _, fact := range s.teaching.Outcome(explained, s.in) {
-			fact.Name, fact.Value = s.told(fact.Name), cmp.Or(s.told(fact.Value), none)
+			fact.Name, fact.Value = s.told(lists.Capital(fact.Name)), cmp.Or(s.told(fact.Value), none)
 			out.Outcome = append(out.Outcome, fact)
 		}
 	}
@@ -133,7 +133,7 @@ func (s *stage) violated(out *Solution) []Verdict {
 // finish gives the diagram its title, its outcome and its stressed step.
 func (s *stage) finish(out *Solution) {
 	d := out.Diagram
-	sentences := lists.Map(out.Outcome, func(f protocol.Fact) string { return lists.Capital(f.Name) + ": " + f.Value + "." })
+	sentences := lists.Map(out.Outcome, func(f protocol.Fact) string { return f.Name + ": " + f.Value + "." })
 	if violated := s.violated(out); violated != nil {
 		d.Stressed = violated[0].Step
 		rules := lists.Map(violated, func(v Verdict) string { return "“" + v.Property + "”" })

@@ -32,6 +32,9 @@ func (l *Lesson) stage() (*stage, error) {
 	for _, e := range l.given {
 		s.in.Given[e.key], s.in.Lines[e.key] = e.value, e.line
 	}
+	if l.processes != nil {
+		s.in.Lines["processes"] = l.processes[0].line
+	}
 	if err := s.cast(); err != nil {
 		return nil, err
 	}

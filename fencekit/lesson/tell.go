@@ -100,7 +100,7 @@ func (s *stage) lane(node string) steps.Lane {
 	lane := steps.Lane{Name: s.told(node)}
 	for _, p := range slices.Concat(s.processes, s.servers) {
 		if proper(p.name) == lane.Name {
-			lane.Note = strings.Join(lists.Map(p.state, func(e entry) string { return e.key + " " + e.value }), ", ")
+			lane.Note = strings.Join(lists.Map(p.state, func(e entry) string { return e.key + " " + e.written() }), ", ")
 		}
 	}
 	return lane
@@ -159,13 +159,15 @@ func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 	return strings.TrimSpace(text) + "."
 }
 
-// counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if there is one.
+// counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if that is its own.
 func counted(messages []steps.Message) string {
+	firstWord := func(m steps.Message) string { first, _, _ := strings.Cut(m.Words, " "); return first }
 	var counts []string
 	for _, kind := range lists.Distinct(lists.Map(messages, func(m steps.Message) string { return m.Type })) {
 		of := lists.Where(messages, func(m steps.Message) bool { return m.Type == kind })
-		first := lists.Distinct(lists.Map(of, func(m steps.Message) string { return word.FindString(m.Words) }))
-		if len(first) == 1 && first[0] != "" && !strings.ContainsAny(first[0], "0123456789") {
+		first := lists.Distinct(lists.Map(of, func(m steps.Message) string { return firstWord(m) }))
+		others := lists.Count(messages, func(m steps.Message) bool { return firstWord(m) == first[0] || m.Type == first[0] }) - len(of)
+		if len(first) == 1 && others == 0 && len(first[0]) > 3 && strings.Trim(first[0], "abcdefghijklmnopqrstuvwxyz") == "" {
 			kind = first[0]
 		}
 		counts = append(counts, fmt.Sprintf("%d %s", len(of), kind))

@@ -46,7 +46,7 @@ func TestWorkflowRefusesWithTheLineAndTheReason(t *testing.T) {
 		{"keys\nsteps: [traveller takes over]", "line 2", "only an agent"},
 		{"keys\nsteps: [P1 approves 3]", "line 2", "only the traveller"},
 		{"keys\nsteps: [P1 takes over, P1 takes over]", "line 2", "has taken over before"},
-		{"keys\nset: {lost: 1}", "line 2", "is not for lessons"},
+		{"keys\nset: {lost: 1}", "line 2", "has no effect"},
 	} {
 		_, err := workflowSolve(t, c[0])
 		if err == nil || !strings.Contains(err.Error(), c[1]) || !strings.Contains(err.Error(), c[2]) {

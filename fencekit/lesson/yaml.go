@@ -51,7 +51,7 @@ func (p pair) items() (all []entry, err error) {
 		}
 		for i, line := range strings.Split(p.value.Value, "\n") {
 			if line = strings.TrimSpace(line); line != "" {
-				all = append(all, entry{p.key, line, first + i})
+				all = append(all, entry{key: p.key, value: line, line: first + i})
 			}
 		}
 		return all, nil
@@ -60,7 +60,7 @@ func (p pair) items() (all []entry, err error) {
 		if p.value.Kind != yaml.SequenceNode || item.Kind != yaml.ScalarNode {
 			return nil, fmt.Errorf("line %d: %s: must be a text or a list of texts; put a text with a colon in quotes", item.Line, p.key)
 		}
-		all = append(all, entry{p.key, item.Value, item.Line})
+		all = append(all, entry{key: p.key, value: item.Value, line: item.Line})
 	}
 	return all, nil
 }
@@ -75,7 +75,7 @@ func (p pair) entry() (entry, error) {
 	if p.value.Kind == yaml.SequenceNode {
 		between = ", "
 	}
-	return entry{p.key, strings.Join(texts, between), p.line}, err
+	return entry{p.key, strings.Join(texts, between), p.line, between == ", "}, err
 }
 
 // entries returns the values of a mapping as texts.

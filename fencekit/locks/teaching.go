@@ -34,10 +34,9 @@ func stage(in *protocol.Instance) error {
 	}
 	for i := range in.Names {
 		name := protocol.Name(i)
-		for _, knob := range []string{"holds", "start", "think", name + ".holds", name + ".start", name + ".think"} {
-			if _, given := in.Knobs[knob]; given {
-				return in.Errorf(knob, "must not be set where the steps say when clients ask")
-			}
+		if err := in.Unused("the steps say when clients ask",
+			"holds", "start", "think", name+".holds", name+".start", name+".think"); err != nil {
+			return err
 		}
 		in.Knobs[name+".holds"] = strconv.Itoa(len(in.Acts(name, "asks")))
 	}

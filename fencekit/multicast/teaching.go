@@ -21,10 +21,9 @@ var teaching = &protocol.Teaching{
 }
 
 func stage(in *protocol.Instance) error {
-	for _, knob := range []string{"senders", "posts", "answers", "every"} {
-		if _, set := in.Knobs[knob]; set {
-			return in.Errorf(knob, `is not for lessons; write a step for each message, such as "P1 multicasts a"`)
-		}
+	if err := in.Unused(`write a step for each message, such as "P1 multicasts a"`,
+		"senders", "posts", "answers", "every"); err != nil {
+		return err
 	}
 	_, err := planOf(in)
 	return err

@@ -23,6 +23,9 @@ var teaching = &protocol.Teaching{
 }
 
 func stage(in *protocol.Instance) error {
+	if err := in.Unused(`write steps, such as "P1 asks" or "P1 tells P2"`, "entries", "load", "tellers"); err != nil {
+		return err
+	}
 	in.Default("tellers", "0")
 	in.Default("work", "20ms") // so that requests which are in flight arrive while it is inside
 	// The steps are the workload. The load only decides which formulas apply.

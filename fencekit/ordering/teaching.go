@@ -27,10 +27,9 @@ func stage(in *protocol.Instance) error {
 	if !asks && in.Algorithm != "gap-buffer" && in.Algorithm != "two-authorities" {
 		unused = append(unused, "room")
 	}
-	for _, knob := range unused {
-		if _, given := in.Knobs[knob]; given {
-			return in.Errorf(knob, "has no effect on a lesson of %s; must be left out", in.Algorithm)
-		}
+	if err := in.Unused("must be left out",
+		unused...); err != nil {
+		return err
 	}
 	for _, c := range in.Cues {
 		if c.Act != nil && c.Node != protocol.Name(0) {

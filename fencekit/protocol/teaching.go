@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -88,6 +89,17 @@ func (in *Instance) Default(knob, value string) {
 	if _, given := in.Knobs[knob]; !given {
 		in.Knobs[knob] = value
 	}
+}
+
+// Unused returns an error for each of some knobs that the lesson sets, although they have no effect on it. Why says what takes
+// their place.
+func (in *Instance) Unused(why string, knobs ...string) error {
+	return errors.Join(lists.Map(knobs, func(knob string) error {
+		if _, set := in.Knobs[knob]; !set {
+			return nil
+		}
+		return in.Errorf(knob, "has no effect on a lesson of %s; %s", in.Algorithm, why)
+	})...)
 }
 
 // Errorf returns an error about a key, with its line if the file has the key.

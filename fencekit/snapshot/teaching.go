@@ -23,10 +23,9 @@ var teaching = &protocol.Teaching{
 }
 
 func stage(in *protocol.Instance) error {
-	for _, knob := range []string{"density", "money", "transfers", "gap", "snapshots", "every", "starters"} {
-		if _, given := in.Knobs[knob]; given {
-			return in.Errorf(knob, "has no effect on a lesson, which has balances and steps; must be left out")
-		}
+	if err := in.Unused("give balances and steps",
+		"density", "money", "transfers", "gap", "snapshots", "every", "starters"); err != nil {
+		return err
 	}
 	if in.Default("graph", "complete"); in.Knobs["graph"] == "random" {
 		return in.Errorf("graph", "nothing is random in a lesson; must be ring, complete or a list of channels")

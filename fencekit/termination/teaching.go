@@ -26,10 +26,9 @@ func stage(in *protocol.Instance) error {
 	if in.Algorithm == "dijkstra-scholten" || in.Algorithm == "known-children" {
 		unused = append(unused, "rest")
 	}
-	for _, knob := range unused {
-		if _, given := in.Knobs[knob]; given {
-			return in.Errorf(knob, "has no effect on a lesson of %s; must be left out", in.Algorithm)
-		}
+	if err := in.Unused("must be left out",
+		unused...); err != nil {
+		return err
 	}
 	if in.Default("graph", "complete"); in.Knobs["graph"] == "random" {
 		return in.Errorf("graph", "nothing is random in a lesson; must be ring, complete or a list of channels")

@@ -18,11 +18,9 @@ var teaching = &protocol.Teaching{
 }
 
 func stage(in *protocol.Instance) error {
-	for _, knob := range [][2]string{{"lost", "P1 loses answer"}, {"turn", "P1 takes over"},
-		{"revisions", "traveller proposes 4"}, {"reconcile", "traveller reconciles"}} {
-		if _, set := in.Knobs[knob[0]]; set {
-			return in.Errorf(knob[0], "is not for lessons; write a step, such as %q", knob[1])
-		}
+	if err := in.Unused(`write steps, such as "P1 loses answer", "P1 takes over" or "traveller reconciles"`,
+		"lost", "turn", "revisions", "reconcile"); err != nil {
+		return err
 	}
 	in.Knobs["lost"] = "0"
 	return nil

@@ -40,7 +40,7 @@ func LessonGiven(s *lesson.Solution) []string {
 
 // LessonResults tells the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
-	lines := lists.Map(s.Outcome, func(f protocol.Fact) string { return lists.Capital(f.Name) + ": " + f.Value + "." })
+	lines := lists.Map(s.Outcome, func(f protocol.Fact) string { return f.Name + ": " + f.Value + "." })
 	var kept []string
 	for _, v := range s.Rules {
 		if v.Outcome == audit.OK {

@@ -21,8 +21,8 @@ var teaching = &protocol.Teaching{
 const coordinatorInLessons = "coordinator"
 
 func stage(in *protocol.Instance) error {
-	if _, set := in.Knobs["refusing"]; set {
-		return in.Errorf("refusing", "is not for lessons; give a site its vote, as in P1: {vote: no}")
+	if err := in.Unused("give a site its vote, as in P1: {vote: no}", "refusing"); err != nil {
+		return err
 	}
 	for _, key := range slices.Sorted(maps.Keys(in.Given)) {
 		switch vote := word(in.Text(key)); {

@@ -59,11 +59,8 @@ func cast(listed []string, in *protocol.Instance) ([]string, error) {
 // refuse returns an error for each thing in a lesson that would have no effect.
 func refuse(in *protocol.Instance, ignored []string) error {
 	var errs []error
-	for _, knob := range []string{"contention", "length", "writes", "think", "transactions", "programs", "rollbacks"} {
-		if _, set := in.Knobs[knob]; set {
-			errs = append(errs, in.Errorf(knob, "has no effect, since the schedule is the workload"))
-		}
-	}
+	errs = append(errs, in.Unused("the schedule is the workload",
+		"contention", "length", "writes", "think", "transactions", "programs", "rollbacks"))
 	for _, name := range ignored {
 		_, set := in.Knobs[name]
 		if first := stamped(in); name == "ts" && first >= 0 {
