@@ -61,7 +61,7 @@ func (r *stepRow) draw(row int) {
 	happened := lists.UpTo(min(to, r.shown))[min(from, r.shown):]
 	r.drawLanes(row == 0)
 	r.eachState(func(i int, bar vg.Rectangle) {
-		r.c.SetColor(r.fillOf(r.d.States[i]))
+		r.c.SetColor(r.fillOf(i))
 		r.c.Fill(vg.Rectangle{Min: r.place(bar.Min), Max: r.place(bar.Max)}.Path())
 	})
 	for k, m := range r.d.Messages {
@@ -114,9 +114,15 @@ func (r *stepRow) eachState(do func(state int, bar vg.Rectangle)) {
 	}
 }
 
-func (r *stepRow) fillOf(s steps.State) color.NRGBA {
+// fillOf returns the colour of a state. Of two that touch one is paler, so that the change is seen.
+func (r *stepRow) fillOf(state int) color.NRGBA {
+	s := r.d.States[state]
 	if s.Stopped {
 		return r.p.Roles.Stopped.Fill
+	}
+	before := slices.IndexFunc(r.d.States[:state], func(o steps.State) bool { return o.Lane == s.Lane && o.To == s.From })
+	if before >= 0 && r.fillOf(before) == r.p.Roles.Lease.Fill {
+		return mix(r.p.Roles.Lease.Fill, r.p.Background, 0.5)
 	}
 	return r.p.Roles.Lease.Fill
 }
@@ -128,20 +134,19 @@ func (r *stepRow) drawStateWords(state int, bar vg.Rectangle) {
 	least := vg.Length(-1)
 	for x := bar.Min.X + r.mark; x+words.size.X+r.mark <= bar.Max.X; x += r.mark / 2 {
 		box := boxAt(x, r.y[s.Lane]-words.size.Y/2, words.size)
-		off := x + words.size.X/2 - (bar.Min.X+bar.Max.X)/2
-		cost := max(off, -off) / r.wide
-		for step := range r.d.Steps {
-			cost += clashCost * vg.Length(lists.One[int](overlap(box, about(r.dot(step), 1.8*r.mark))))
-		}
+		off := x - min(bar.Min.X+2*r.size, (bar.Min.X+bar.Max.X-words.size.X)/2) // near where it begins
+		cost := 4 * max(off, -off) / r.size
+		onDot := slices.ContainsFunc(lists.UpTo(len(r.x)), func(step int) bool { return overlap(box, about(r.dot(step), 2.2*r.mark)) })
 		for k := range r.d.Messages {
-			cost += r.behind(r.arrow(k), box)
+			cost += r.behind(r.arrow(k), grown(box, r.mark, 0))
 		}
-		if cost < clashCost && (least < 0 || cost < least) {
+		if !onDot && (least < 0 || cost < least) {
 			best, least = box, cost
 		}
 	}
 	if least >= 0 {
-		r.drawWords(words, best, r.p.style(r.size, r.p.legible(r.fillOf(s))), r.fillOf(s), 0)
+		at := r.place(vg.Point{X: best.Min.X, Y: r.y[s.Lane]})
+		words.write(r.p, r.c, r.p.style(r.size, r.p.legible(r.fillOf(state))), at, left)
 	}
 }
 

@@ -43,16 +43,27 @@ type block struct {
 // labelSpot is where the label of a step stands: above (1) or below (-1) its dot, and to its left (-1), on it (0) or to its right (1).
 type labelSpot struct{ side, shift vg.Length }
 
-// layOutSteps tries ever smaller type and narrower labels to get by with few rows, and then ever more room until no two texts meet.
-func layOutSteps(p *press, d *steps.Diagram, width vg.Length) *stepLayout {
-	var base *stepLayout
-	rows := 0
-	for _, try := range []struct{ size, ems vg.Length }{{p.LabelSize, 8.5}, {p.TickSize, 8}, {p.TickSize, 6}} {
-		l := newStepLayout(p, d, width, try.size, try.ems)
-		if n := len(l.cut(1)); base == nil || n < rows {
-			base, rows = l, n
+// typeFor tries ever narrower labels and smaller type, and returns the first layout that needs the fewest rows. Wide labels are
+// only for a diagram that has room to spare.
+func typeFor(p *press, d *steps.Diagram, width vg.Length) (best *stepLayout, rows int) {
+	for _, ems := range []vg.Length{16, 12} {
+		l := newStepLayout(p, d, width, p.LabelSize, ems)
+		if _, needs := l.pack(0, len(d.Steps), 4*l.size); needs <= l.wide {
+			return l, 1
 		}
 	}
+	for _, try := range []struct{ size, ems vg.Length }{{p.LabelSize, 9}, {p.TickSize, 8}, {p.TickSize, 6}} {
+		l := newStepLayout(p, d, width, try.size, try.ems)
+		if n := len(l.cut(1)); best == nil || n < rows {
+			best, rows = l, n
+		}
+	}
+	return best, rows
+}
+
+// layOutSteps gives a diagram ever more room until no two texts meet.
+func layOutSteps(p *press, d *steps.Diagram, width vg.Length) *stepLayout {
+	base, rows := typeFor(p, d, width)
 	var best *stepLayout
 	least := 0
 	for more := range 3 {
@@ -77,7 +88,7 @@ func newStepLayout(p *press, d *steps.Diagram, width, size, ems vg.Length) *step
 	l := &stepLayout{d: d, size: size, mark: p.Mark, touching: make([][]int, len(d.Steps))}
 	plain := p.style(size, p.Ink)
 	for _, lane := range d.Lanes {
-		name, note := blockOf(p.style(p.LabelSize, p.Ink), 8*size, lane.Name), blockOf(plain, 8*size, lane.Note)
+		name, note := blockOf(p.style(p.LabelSize, p.Ink), 8*size, lane.Name), blockOf(plain, 9.5*size, lane.Note)
 		l.names, l.notes = append(l.names, name), append(l.notes, note)
 		l.left = min(max(l.left, name.size.X+size, note.size.X+size), width/3)
 	}
@@ -90,7 +101,7 @@ func newStepLayout(p *press, d *steps.Diagram, width, size, ems vg.Length) *step
 		l.labels = append(l.labels, blockOf(style, ems*size, s.Words...))
 	}
 	for i, m := range d.Messages {
-		l.arrowWords = append(l.arrowWords, blockOf(plain, 1.3*ems*size, onArrow(m)))
+		l.arrowWords = append(l.arrowWords, blockOf(plain, 1.3*min(ems, 10)*size, onArrow(m)))
 		if l.touching[m.Sent] = append(l.touching[m.Sent], i); m.Received != steps.None {
 			l.touching[m.Received] = append(l.touching[m.Received], i)
 		}
@@ -112,17 +123,21 @@ func onArrow(m steps.Message) string {
 	return m.Words + " (lost)"
 }
 
-// blockOf breaks each of some texts into lines of a width, by preference after the colon that ends a reason.
+// blockOf breaks each of some texts into lines of a width, by preference after the colon that ends a reason. If one takes several
+// lines, semicolons show where each ends.
 func blockOf(style text.Style, width vg.Length, texts ...string) (b block) {
-	const mostLines, longest = 8, 30
-	for _, whole := range texts {
+	const mostLines = 8
+	wraps := slices.ContainsFunc(texts, func(text string) bool { return style.Width(literal(text)) > width })
+	for i, whole := range texts {
+		if wraps && i < len(texts)-1 {
+			whole += ";"
+		}
 		parts := []string{whole}
-		if style.Width(literal(whole)) > width && width < 20*style.Font.Size {
+		if style.Width(literal(texts[i])) > width && width < 20*style.Font.Size {
 			parts = strings.SplitAfterN(whole, ": ", 2)
 		}
 		for _, part := range parts {
-			words := lists.Map(strings.Fields(part), func(w string) string { return literal(display.Cut(w, longest)) })
-			b.lines = append(b.lines, evenLines(style, width, words)...)
+			b.lines = append(b.lines, evenLines(style, width+style.Width(";"), unbroken(part))...)
 		}
 	}
 	if len(b.lines) > mostLines {
@@ -134,10 +149,27 @@ func blockOf(style text.Style, width vg.Length, texts ...string) (b block) {
 	return b
 }
 
+// unbroken returns the pieces of a text between which a line may end: its words, and comparisons such as 8 < 12.
+func unbroken(text string) (pieces []string) {
+	const longest = 30
+	joins := false
+	for word := range strings.FieldsSeq(text) {
+		word = literal(display.Cut(word, longest))
+		isSign := slices.Contains([]string{"<", ">", "=", "≤", "≥", "→"}, word)
+		if last := len(pieces) - 1; (joins || isSign) && last >= 0 && display.Width(pieces[last]) < longest/2 {
+			pieces[last] += " " + word
+		} else {
+			pieces = append(pieces, word)
+		}
+		joins = isSign
+	}
+	return pieces
+}
+
 // leading is the distance between two lines of a label, in sizes of its type.
 const leading = 1.15
 
-// evenLines breaks words into as few lines of a width as can be, and those into about equal lengths.
+// evenLines breaks words into as few lines of a width as can be, and those of a label into about equal lengths.
 func evenLines(style text.Style, width vg.Length, words []string) []string {
 	widths, blank := lists.Map(words, style.Width), style.Width("i i")-style.Width("ii")
 	fill := func(width vg.Length) (lines []string) {
@@ -152,7 +184,7 @@ func evenLines(style text.Style, width vg.Length, words []string) []string {
 		return lines
 	}
 	lines := fill(width)
-	for len(lines) > 1 && width > style.Font.Size && len(fill(width-2)) == len(lines) {
+	for len(lines) > 1 && width < 20*style.Font.Size && width > style.Font.Size && len(fill(width-2)) == len(lines) {
 		width -= 2
 	}
 	return fill(width)
@@ -205,7 +237,7 @@ func (l *stepLayout) reach(step int) (left, right vg.Length) {
 func (l *stepLayout) roomAfter(lane, step int) vg.Length {
 	for i, s := range l.d.States {
 		if s.Lane == lane && s.From == step {
-			return l.stateWords[i].size.X + 5*l.mark
+			return l.stateWords[i].size.X + 5.5*l.mark
 		}
 	}
 	return 4 * l.mark
@@ -242,7 +274,7 @@ func (l *stepLayout) pack(from, to int, gap vg.Length) (x []vg.Length, width vg.
 			}
 		}
 		if x, free[lane] = append(x, at), at+l.roomAfter(l.d.Steps[i].Lane, i); l.labels[i].lines != nil {
-			clear[lane][side] = at + right + 0.8*l.size
+			clear[lane][side] = at + right + 1.2*l.size
 		}
 		width = max(width, at+right, free[lane], at+1.5*l.run()*vg.Length(lists.One[int](l.sends(i))))
 	}
@@ -304,7 +336,7 @@ func (l *stepLayout) spread() {
 	l.x = nil
 	for r := range l.starts {
 		from, to := l.row(r)
-		fits, fails := l.size/2, 12*l.size
+		fits, fails := l.size/2, 24*l.size
 		for fails-fits > 0.1 {
 			gap := (fits + fails) / 2
 			if _, width := l.pack(from, to, gap); width <= l.wide-l.size {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -79,6 +80,17 @@ func (b *leaseSteps) drawNumbers(p *press, c draw.Canvas, pl *plot.Plot, chart *
 	}
 }
 
+// precision is how exactly the times of the steps are written: to about a hundredth of the run.
+func (b *leaseSteps) precision() time.Duration {
+	switch last := b.d.Steps[len(b.d.Steps)-1].At; {
+	case last < 2*time.Second:
+		return time.Millisecond
+	case last < 2*time.Minute:
+		return 100 * time.Millisecond
+	}
+	return time.Second
+}
+
 // columns returns the steps in words, and how many of them stand in the first of two columns.
 func (b *leaseSteps) columns(p *press, width vg.Length) (all []block, first int, height vg.Length) {
 	var whole, upper vg.Length
@@ -87,7 +99,7 @@ func (b *leaseSteps) columns(p *press, width vg.Length) (all []block, first int,
 		if i == b.d.Stressed {
 			style = p.bold(p.TickSize, p.Ink)
 		}
-		text := fmt.Sprintf("%s, %s: %s", strings.Replace(briefly(s.At), "0 ns", "0 s", 1), b.d.Who(i), strings.Join(s.Words, "; "))
+		text := fmt.Sprintf("%s, %s: %s", lists.Brief(s.At.Round(b.precision())), b.d.Who(i), strings.Join(s.Words, "; "))
 		all = append(all, blockOf(style, width/2-3*p.TickSize, text))
 		whole += all[i].size.Y
 	}

@@ -62,21 +62,27 @@ func (l *stepLayout) rowBox(r int) vg.Rectangle {
 	return rect(vg.Length(r)*l.wide, l.above-l.rowHeight(), vg.Length(r+1)*l.wide, l.above)
 }
 
-// arrow returns the line of a message. One that is not received ends short of its lane.
+// arrow returns the line of a message. One that is still in flight goes on to the end of its row, and one that is lost ends short
+// of its lane, or on the bar of a process that is down.
 func (l *stepLayout) arrow(message int) straight {
 	m := l.d.Messages[message]
 	from := l.dot(m.Sent)
 	if m.Received != steps.None {
 		return straight{from, l.dot(m.Received)}
 	}
-	to, short := vg.Point{X: from.X + 1.3*l.run(), Y: l.y[m.To]}, 1.4*l.size
-	if m.Lost == "down" {
-		short = l.bar() + l.mark
-		crash := slices.IndexFunc(l.d.States, func(s steps.State) bool {
-			return s.Lane == m.To && s.Stopped && s.From > m.Sent && s.From <= m.LostAfter
-		})
-		if crash >= 0 {
-			to.X = max(to.X, l.x[l.d.States[crash].From]+l.size)
+	earlier := vg.Length(lists.Count(l.touching[m.Sent], func(k int) bool { // they must not lie on one another
+		return k < message && l.d.Messages[k].To == m.To && l.d.Messages[k].Received == steps.None
+	}))
+	to, short := vg.Point{X: from.X + (1.3+earlier/2)*l.run(), Y: l.y[m.To]}, (1.4+earlier/2)*l.size
+	switch m.Lost {
+	case "":
+		to.X, short = l.rowBox(l.rowOf(m.Sent)).Max.X-1, (1.4+1.5*earlier)*l.size
+	case "down":
+		short = 0
+		for _, s := range l.d.States {
+			if s.Lane == m.To && s.Stopped && s.From > m.Sent && s.From <= m.LostAfter {
+				to.X = max(to.X, l.x[s.From]+1.5*l.size)
+			}
 		}
 	}
 	to.Y += sideOf(m.To, l.laneOf(m.Sent)) * short
@@ -106,7 +112,7 @@ func (l *stepLayout) blame(step int) (cost vg.Length) {
 			continue
 		}
 		theirs := l.labelBox(other)
-		if labelled && overlap(grown(box, 0.7*l.size, 0), theirs) {
+		if labelled && overlap(grown(box, 1.1*l.size, 0), theirs) {
 			cost += clashCost
 		}
 		for _, k := range l.touching[step] {
@@ -272,6 +278,8 @@ func (l *stepLayout) tagCost(box vg.Rectangle, own []int) (cost vg.Length) {
 	for step := range l.d.Steps {
 		if l.labels[step].lines != nil && overlap(roomy, l.labelBox(step)) || overlap(box, about(l.dot(step), 2*l.mark)) {
 			cost += clashCost
+		} else if l.labels[step].lines != nil && overlap(grown(roomy, 0, l.size/2), l.labelBox(step)) { // it seems a part of it
+			cost += crossCost
 		}
 	}
 	for _, t := range l.tags {
@@ -290,6 +298,9 @@ func (l *stepLayout) tagCost(box vg.Rectangle, own []int) (cost vg.Length) {
 	for k := range l.d.Messages {
 		if hidden := l.behind(l.arrow(k), box); !slices.Contains(own, k) || hidden > crossCost {
 			cost += hidden
+			if !slices.Contains(own, k) && l.arrow(k).meets(grown(box, l.size, l.size/2)) { // it might be that one's label
+				cost += crossCost / 3
+			}
 		} else if hidden == 0 {
 			cost += 4 // a copy that the label does not touch
 		}

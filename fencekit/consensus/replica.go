@@ -98,9 +98,11 @@ func (r *Replica) setRole(env *sim.Env, leads bool) {
 	switch {
 	case leads && !r.leads:
 		env.Record(trace.KindBegin, trace.S("span", "leader"), trace.N("term", int64(r.term())))
+		env.Show("leader")
 		r.Timers.awaitBeat(env)
 	case !leads && r.leads:
 		env.Record(trace.KindEnd, trace.S("span", "leader"))
+		env.Show("")
 		r.Timers.awaitLeader(env)
 	}
 	r.leads = leads

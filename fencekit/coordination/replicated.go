@@ -52,7 +52,7 @@ func (r *replicated) Timeout(env *sim.Env, timer string) {
 func (r *replicated) assignSeat(env *sim.Env, id string) {
 	if !r.applied[id] {
 		r.applied[id] = true
-		env.Say("a majority has the order %s: it gets seat %d", id, len(r.applied))
+		env.Say("%s is committed: seat %d", id, len(r.applied))
 		r.site.answer(env, id, int64(len(r.applied)))
 	}
 }

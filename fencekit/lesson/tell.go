@@ -46,7 +46,7 @@ func (s *stage) byTime(d *steps.Diagram, leases *trace.Log) {
 		return
 	}
 	d.Leases, d.Messages, d.States = &trace.Log{Header: leases.Header}, nil, nil
-	for _, e := range leases.Events {
+	for _, e := range protocol.Part(leases, func(e *trace.Event) bool { return e.Kind != trace.KindNote }).Events { // steps tell those
 		e.Fields = lists.Map(e.Fields, func(f trace.Field) trace.Field {
 			if f.Key != "lock" { // which may be called as a server is
 				f.Value = s.told(f.Value)
