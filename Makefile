@@ -29,6 +29,7 @@ SLOW_PACKAGES := /($(HEAVY)|$(OF_NOTEBOOKS)|frame|frame/.*|sqlitestore|plots|cla
 # And these tests: those that compile more, that do all the manual says, that write a whole report again, and long
 # searches. A name here moves a test and never drops it.
 SLOW := SourcesAreWhole ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
+	SystemsShowTheirClaims \
 	PagesCommandsRun ExamplesRun RecomputeWritesTheStoredIntervals FiguresOfThePagesAreCurrent SnippetsOfFiguresRun \
 	AClaimThatFailsIsExitCodeOne AReportWhoseFiguresHaveNoPlace AReportOnYourLease ParagraphsFollowTheFigures \
 	ReportOverAnEarlierOne ReportIsBriefOnATerminal TheLibraryWritesTheSameReport PicturesAreWritten \

@@ -1,13 +1,9 @@
 package main
 
 import (
-	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
-
-	"fence/fencekit/families"
 )
 
 func TestAlgorithmCommands(t *testing.T) {
@@ -112,54 +108,4 @@ func TestAlgorithmCommandsBadInput(t *testing.T) {
 			t.Errorf("fence %s: got exit code %d and\n%s%s\nwant %q", args, r.code, r.out, r.errors, want)
 		}
 	}
-}
-
-// TestSystemsPageHasTheFamilies holds the page's rows of algorithms to the list of families; go test -update writes them.
-func TestSystemsPageHasTheFamilies(t *testing.T) {
-	const page, title = "../../docs/systems.md", "## Protocol families\n"
-	text, err := os.ReadFile(page)
-	if err != nil {
-		t.Fatal(err)
-	}
-	before, _, _ := strings.Cut(string(text), title)
-	var b strings.Builder
-	b.WriteString(strings.TrimSpace(before) + "\n\n" + title + "\nThe rules of a family judge every algorithm in runs, under seeded " +
-		"combinations of the faults that it survives, and,\nunless it depends on durations, in every order of three processes. " +
-		"[your-algorithm](../notebooks/your-algorithm.ipynb) does the same with one of yours.\n")
-	for _, f := range families.All {
-		fmt.Fprintf(&b, "\n### %s\n\n", strings.ToUpper(f.Title[:1])+f.Title[1:])
-		if f.Notebook != "" {
-			fmt.Fprintf(&b, "Notebook [%s](../notebooks/%s.ipynb); ", f.Notebook, f.Notebook)
-			if _, err := os.Stat(filepath.Join("../../notebooks", f.Notebook+".ipynb")); err != nil {
-				t.Errorf("%s: %v", f.Name, err)
-			}
-		}
-		fmt.Fprintf(&b, "chart of costs: `fence costs %s --runs 5 -o %s.png`; held by `TestFamilies/%s`.\n\n", f.Name, f.Name, f.Name)
-		b.WriteString("| source | does not keep | survives | command |\n|---|---|---|---|\n")
-		for _, a := range f.Algorithms {
-			if !a.Twin {
-				fmt.Fprintf(&b, "| %s | %s | %s | `fence run %s` |\n", a.Source, strings.Join(a.Breaks, ", "), survived(a),
-					well(f.Name+"/"+a.Name, a.Endures["graph"]))
-			}
-		}
-	}
-	if *update {
-		if err := os.WriteFile(page, []byte(b.String()), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	} else if b.String() != string(text) {
-		t.Errorf("%s does not have the families as they are; go test ./cmd/fence -run SystemsPage -update writes them", page)
-	}
-}
-
-// well adds the graph, if it needs one, and the first seed with which a run violates nothing, since the page's commands end well.
-func well(run, graph string) string {
-	if graph != "" {
-		run += " -n 4 --set 'graph=" + graph + "'"
-	}
-	args := run
-	for seed := 2; seed < 100 && fence(append([]string{"run", "--quiet"}, words(args)...)...).code != exitFine; seed++ {
-		args = fmt.Sprintf("%s --seed %d", run, seed)
-	}
-	return args
 }

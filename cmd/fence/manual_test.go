@@ -20,9 +20,9 @@ import (
 // command finds a command line of the program in a page: in a table's cell, or in a block of shell lines.
 var command = regexp.MustCompile("(?m)`fence ([^`]+)`|^go run \\./cmd/fence ([^#\n]+)")
 
-// The pages' commands run as they stand, from the root of the project.
+// The pages' commands run as they stand, from the root of the project. docs/systems.md has a stricter test.
 func TestPagesCommandsRun(t *testing.T) {
-	pages := map[string]int{"README.md": 12, "docs/workflow.md": 5, "docs/systems.md": 16, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
+	pages := map[string]int{"README.md": 12, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
 		"docs/histories.md": 3, "docs/recordings.md": 1, "docs/player.md": 6, "docs/advise.md": 5, "docs/locks.md": 5, "docs/snapshots.md": 14,
 		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
 		"docs/incidents.md": 3}
@@ -61,12 +61,7 @@ func runs(t *testing.T, page, scratch, line string) {
 	if strings.Contains(line, "COMMAND") {
 		return // the name of a command stands there
 	}
-	args := words(line)
-	for i, a := range args {
-		if a == "run.log" || a == "mine.yaml" || i > 0 && args[i-1] == "-o" {
-			args[i] = filepath.Join(scratch, filepath.Base(a))
-		}
-	}
+	args := inScratch(words(line), scratch)
 	want := exitFine
 	switch args[0] {
 	case "lab": // it would become Jupyter; its flags are checked here, and make browser starts it
@@ -81,6 +76,16 @@ func runs(t *testing.T, page, scratch, line string) {
 	if r := fence(args...); r.code != want {
 		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", page, line, r.code, want, r.errors)
 	}
+}
+
+// inScratch moves the files that a page's commands write, and read again, to a scratch folder.
+func inScratch(args []string, scratch string) []string {
+	for i, a := range args {
+		if a == "run.log" || a == "mine.yaml" || i > 0 && args[i-1] == "-o" {
+			args[i] = filepath.Join(scratch, filepath.Base(a))
+		}
+	}
+	return args
 }
 
 // TestExamplesRun runs what help shows, apart from those that need a file of the user's.
