@@ -103,7 +103,7 @@ var engine = []string{
 	"fencekit/dist", "fencekit/clock", "fencekit/trace", "fencekit/lease", "fencekit/interval", "fencekit/sweep", "fencekit/audit",
 	"fencekit/sim", "fencekit/logical", "fencekit/export", "fencekit/spans", "fencekit/scenario", "fencekit/protocol", "fencekit/mutex",
 	"fencekit/ordering", "fencekit/multicast", "fencekit/election", "fencekit/graph", "fencekit/snapshot", "fencekit/termination",
-	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks", "fencekit/steps", "fencekit/lesson",
+	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks", "fencekit/steps",
 	"fencekit/clocksync", "fencekit/clocksync/gps", "fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history",
 }
 

@@ -145,6 +145,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/lesson"
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"

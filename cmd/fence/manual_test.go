@@ -25,7 +25,7 @@ func TestPagesCommandsRun(t *testing.T) {
 	pages := map[string]int{"README.md": 12, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
 		"docs/histories.md": 3, "docs/recordings.md": 1, "docs/player.md": 6, "docs/advise.md": 5, "docs/locks.md": 5, "docs/snapshots.md": 14,
 		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
-		"docs/incidents.md": 3}
+		"docs/incidents.md": 3, "docs/lessons.md": 8}
 	scratch := t.TempDir()
 	t.Chdir("../..")
 	for page, least := range pages {

@@ -68,7 +68,7 @@ func (c *client) sayExchange(env *sim.Env, e estimate) {
 	if trip > e.delay {
 		env.Say("less %s held", span(trip-e.delay))
 	}
-	env.Say("adds %s: %s", span(e.delay/2), w.reads(e.at+e.Offset))
+	env.Say("adds half, %s: %s", span(e.delay/2), w.reads(e.at+e.Offset))
 	if ahead := e.ahead(env); ahead != 0 {
 		env.Say("offset %s", signed(ahead))
 	}

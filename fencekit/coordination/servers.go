@@ -86,7 +86,7 @@ func (s *store) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	c, r := m.(call), sim.LoadOr(env, "row", row{})
 	switch {
 	case s.fenced && c.Token < r.fence:
-		env.Say("token %d < %d: refuses the %s of %v", c.Token, r.fence, c.Step, from)
+		env.Say("token %d < %d: refuses the delayed %s of %v", c.Token, r.fence, c.Step, from)
 		if c.Step == write {
 			s.record(env, trace.KindRefused, c.Token, trace.S("id", c.ID), trace.S("by", env.Name(from)))
 		}
@@ -101,7 +101,7 @@ func (s *store) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	default:
 		consensus.Fsync(env, "row", row{cmp.Or(c.Seat, r.sold+1), c.Token})
 		if c.Token < r.fence {
-			env.Say("has no fence: accepts token %d < %d", c.Token, r.fence)
+			env.Say("a delayed write arrives; has no fence: accepts token %d < %d", c.Token, r.fence)
 		}
 		env.Say("applies the write of %v: sold = %d", from, cmp.Or(c.Seat, r.sold+1))
 		s.record(env, trace.KindApplied, c.Token, trace.S("id", c.ID), trace.S("by", env.Name(from)))

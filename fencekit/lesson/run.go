@@ -41,7 +41,8 @@ type Solution struct {
 type Verdict struct {
 	audit.Verdict
 	Step     int  // at which it is violated, or steps.None
-	Promised bool // the algorithm claims to keep it
+	AtEnd    bool // the rule is about the end, and that step is where the trouble begins
+	promised bool // the algorithm claims to keep it
 }
 
 // Run runs the lesson. A step that cannot happen is an error, with its line and the reason.
@@ -84,10 +85,10 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 	if s.teaching.Leases != nil {
 		s.byTime(out.Diagram, s.teaching.Leases(out.Log))
 	}
-	for _, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
+	for i, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
 		v.Sentence = s.told(v.Sentence)
 		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)
-		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram), promised})
+		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram), f.Rules[i].Final, promised})
 	}
 	out.Cost = s.cost(out, setting)
 	if out.Unexpected, err = s.compare(out); err != nil {
@@ -142,6 +143,9 @@ func (s *stage) finish(out *Solution) {
 	d.Outcome = strings.Join(sentences, " ")
 	if d.Title = s.title.value; d.Title == "" || out.Unexpected != nil {
 		d.Title = strings.TrimSpace(s.family.Name + "/" + s.algorithm.Name + ". " + d.Outcome)
+	}
+	if first := out.Rules[0]; first.Outcome == audit.OK && s.violated(out) == nil {
+		d.Outcome += " Keeps “" + first.Property + "”."
 	}
 	if s.stress.value != "" {
 		if at := s.stressed(d); at != steps.None {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -133,6 +134,9 @@ func (s *stage) build(whole bool) error {
 	return nil
 }
 
+// minutes are written as lessons on clocks print them, and not as Go reads them.
+var minutes = regexp.MustCompile(`(\d) ?min\b`)
+
 // fill gives the instance what the file says, with the family's names.
 func (s *stage) fill() error {
 	var errs []error
@@ -158,7 +162,8 @@ func (s *stage) fill() error {
 		if of, knob, each := strings.Cut(key, "."); each {
 			key = meant(e, proper(of)) + "." + knob
 		}
-		s.in.Knobs[key], s.in.Lines[key] = meant(e, strings.ReplaceAll(e.value, ", ", ",")), e.line
+		value := minutes.ReplaceAllString(strings.ReplaceAll(e.value, ", ", ","), "${1}m")
+		s.in.Knobs[key], s.in.Lines[key] = meant(e, value), e.line
 	}
 	for _, e := range s.steps {
 		cue, err := s.cue(e)

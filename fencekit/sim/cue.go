@@ -95,7 +95,7 @@ func (c *Cue) Errorf(format string, args ...any) error {
 
 // read takes the condition off a step, and returns the rest.
 func (w *condition) read(text string) (rest string, err error) {
-	const duration = `(-?[\d.]+ ?[a-zµ]{1,2}(?:[\d.]+[a-zµ]{1,2})*)`
+	const duration = `(-?[\d.]+ ?[a-zµ]{1,3}(?:[\d.]+[a-zµ]{1,3})*)`
 	rest = text
 	if before, after, has := strings.Cut(text, " after "); has {
 		rest, w.kind = before, afterWords
@@ -123,7 +123,7 @@ func (w *condition) read(text string) (rest string, err error) {
 }
 
 func readTime(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(strings.ReplaceAll(text, " ", ""))
+	d, err := time.ParseDuration(strings.NewReplacer(" ", "", "min", "m").Replace(text))
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%q must be a duration such as 250ms, from 0", text)
 	}

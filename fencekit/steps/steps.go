@@ -118,7 +118,7 @@ func (m Message) fate() string {
 	case m.Lost == "":
 		return " (in flight)"
 	case m.Lost == "down":
-		return " (down)"
+		return " (down by then)"
 	}
 	return " (lost)"
 }

@@ -28,7 +28,7 @@ func ExampleOf() {
 `))
 	// Output:
 	//  1  A: sends request to B
-	//  2  B: gets request from A; enters; sends reply to A (down)
+	//  2  B: gets request from A; enters; sends reply to A (down by then)
 	//  3  A: crashes
 }
 

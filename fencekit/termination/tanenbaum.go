@@ -64,6 +64,9 @@ func (t *tanenbaum) act(env *sim.Env, w *worker) {
 		return
 	}
 	if t.lateLook {
+		if t.state.Active && w.idle() {
+			env.Say("ignores that it was busy at the marker")
+		}
 		t.state.Active = !w.idle()
 	}
 	t.explain(env)

@@ -137,9 +137,9 @@ func (a *agent) do(env *sim.Env, s step) {
 func (a *agent) why(s step) string {
 	switch {
 	case s.Do == Take:
-		return "takes over"
+		return "takes over the trip"
 	case s.Do == Request:
-		return "open: notes its request first"
+		return "not booked yet: tells the store first"
 	case s.Do == Flag:
 		return "may be booked, no key to ask by: flags it"
 	case s.Do == Record:

@@ -56,11 +56,13 @@ func sayChange(env *sim.Env, by sim.NodeID, c Change, t Trip, err error) {
 	case err != nil:
 		env.Say("v%d is %s: cannot %s", t.Proposal, t.Status, c.Do)
 	case c.Do == Take:
-		env.Say("gives %v token %d", by, t.Token)
+		env.Say("%v is in charge now, token %d", by, t.Token)
 	case c.Do == Propose:
 		env.Say("v%d is the proposal", t.Proposal)
-	case c.Do == Approve, c.Do == Request:
-		env.Say("v%d counts as approved", t.Approved)
+	case c.Do == Approve:
+		env.Say("v%d is approved", t.Approved)
+	case c.Do == Request:
+		env.Say("notes that v%d is being booked", t.Proposal)
 	case c.Do == Flag:
 		env.Say("calls for a person")
 	default:

@@ -50,7 +50,9 @@ func LessonResults(s *lesson.Solution) []string {
 			continue
 		}
 		where := ""
-		if v.Step != steps.None {
+		if v.AtEnd {
+			where = " in the end"
+		} else if v.Step != steps.None {
 			where = fmt.Sprintf(" at step %d", v.Step+1)
 		}
 		lines = append(lines, fmt.Sprintf("Violates “%s”%s: %s.", v.Property, where, strings.TrimSuffix(v.Sentence, ".")))

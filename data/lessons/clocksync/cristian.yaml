@@ -6,4 +6,4 @@ set: {there: 6ms, handling: 8ms, back: 6ms}
 steps:
   - client asks
 expect: {correction: +1.004s, reading: 10:00:00.024, bound: ±10ms, error: +4ms}
-stress: client steps
+stress: client adds half

@@ -6,4 +6,4 @@ servers: [store, redis]
 set: {A.stall-at: 15s, A.stall: 45s, A.work: 80s, B.start: 45s, B.work: 20s, B.writes: 1}
 expect:
   violates: [mutual exclusion, no unlocked write applied, no work destroyed, no newer grant's work overwritten]
-stress: redis expires
+stress: A works on

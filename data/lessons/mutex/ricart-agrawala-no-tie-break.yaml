@@ -6,3 +6,4 @@ steps:
   - P2 asks at 8
   - stop after P1 enters
 expect: {violates: mutual exclusion}
+stress: P1 no tie-break

@@ -11,3 +11,4 @@ steps:
   - P3 receives job after P1 announces
   - stop
 expect: {announcement: too early, violates: no false announcement}
+stress: P2 idle now

@@ -8,3 +8,4 @@ steps:
   - B takes over
   - stop after provider makes booking-2
 expect: {bookings: 2, violates: booked at most once}
+stress: provider has no such booking

@@ -168,12 +168,12 @@ func askAll(s *site, env Env) {
 
 // giveUp is a twin's fault.
 func giveUp(s *site, env Env) {
-	env.sim.Say("no decision in %v: guesses", s.timeout)
+	env.sim.Say("no decision in %v: stops waiting", s.timeout)
 	env.Abort()
 }
 
 // hope is the other twin's.
 func hope(s *site, env Env) {
-	env.sim.Say("no decision in %v: guesses", s.timeout)
+	env.sim.Say("no decision in %v: stops waiting", s.timeout)
 	env.Commit()
 }
