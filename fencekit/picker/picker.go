@@ -4,6 +4,7 @@
 //	picker.Best(e, fencekit.PauseWindow, lease.Check)   every event around what a reader wants to see once
 //	picker.Lanes(e, 296, lease.Check)                   a whole run, and what was lost in it
 //	picker.Messages(picker.Scenario("checkout"), "")    a run of messages
+//	picker.Lesson(&mutex.Family, "maekawa")             the textbook example of an algorithm, step by step
 //	picker.Margin(e)                                    a slider for the margin, over the writes that it saves and costs
 //	picker.Lease(e, nb.Selector("failover", …))         controls for any parameter of an experiment
 //	picker.Show(&mutex.Family)                          controls for an algorithm, its size, its delays and what goes wrong

@@ -1,6 +1,7 @@
 package picker
 
 import (
+	"strings"
 	"testing"
 
 	"fence/fencekit/mutex"
@@ -17,6 +18,14 @@ func TestEveryChoiceIsDrawn(t *testing.T) {
 				}
 				return nil
 			}, nb.Selector("algorithm", algorithm), nb.Slider("n", 2, 9, 1, 3), nb.Selector("fault", fault.name), nb.Selector("delay", "5ms"))
+		}
+	}
+}
+
+func TestLessonIsThatOfTheAlgorithm(t *testing.T) {
+	for algorithm, want := range map[string]string{"ricart-agrawala": "8 < 12: defers P3", "token-ring": "token"} {
+		if got := Lesson(&mutex.Family, algorithm).Text(); !strings.Contains(got, want) {
+			t.Errorf("%s: the picture lacks %q:\n%s", algorithm, want, got)
 		}
 	}
 }
