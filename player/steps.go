@@ -26,6 +26,9 @@ label[for]{cursor:pointer}
 figcaption{display:flex;gap:.7em;align-items:center;padding:.4em 0;min-height:2.9em}
 figcaption label{border:1px solid #777;border-radius:.3em;padding:.3em .8em;white-space:nowrap;user-select:none}
 figcaption label:not([for]){color:#888;border-color:#ccc}
+.tall figure{position:static}
+.tall img{max-height:none}
+.tall figcaption{position:sticky;bottom:0;background:#fff}
 footer{color:#444;font-size:.9em}`
 
 // Steps returns a page that goes through a diagram step by step. The notes stand below it.
@@ -39,12 +42,20 @@ func Steps(d *steps.Diagram, notes ...string) (*Page, error) {
 }
 
 func (p *Page) writeSteps(w io.Writer) error {
+	width, height, err := p.frames[0].Size()
+	if err != nil {
+		return err
+	}
+	class := ""
+	if height > 0.8*width { // it would be too small to read if it had to fit the window
+		class = " class=tall"
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, `<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content="width=device-width,initial-scale=1">
 <meta http-equiv=Content-Security-Policy content="default-src 'none'; img-src data:; style-src '%s'; base-uri 'none'; form-action 'none'">
 <title>%s</title><style>%s</style>
-<body><main><h1>%[2]s</h1><form aria-label=Steps>
-`, digest(stepsStyle), escaped(p.heading), stepsStyle)
+<body><main><h1>%[2]s</h1><form aria-label=Steps%[4]s>
+`, digest(stepsStyle), escaped(p.heading), stepsStyle, class)
 	for i, f := range p.frames {
 		frame := *f
 		frame.Title, frame.Alt = "", ""
@@ -57,7 +68,7 @@ func (p *Page) writeSteps(w io.Writer) error {
 			sentence = fmt.Sprintf("%d. %s: %s", i+1, p.steps.Who(i), p.steps.Sentence(i))
 		}
 		if i == 0 {
-			chosen = " checked autofocus"
+			chosen = " checked"
 		}
 		fmt.Fprintf(&b, `<input type=radio name=step id=s%d%s><label for=s%[1]d>%[3]s</label><figure>
 <img alt="The lanes up to this step" src="data:image/svg+xml;base64,%s">
@@ -71,7 +82,7 @@ func (p *Page) writeSteps(w io.Writer) error {
 	if p.Command != "" {
 		fmt.Fprintf(&b, "<p><code>%s</code></p>\n", escaped(p.Command))
 	}
-	_, err := io.WriteString(w, b.String()+"</footer></main></html>\n")
+	_, err = io.WriteString(w, b.String()+"</footer></main></html>\n")
 	return err
 }
 

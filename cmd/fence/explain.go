@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 
@@ -104,13 +105,20 @@ func (x *explainer) explain(args []string) error {
 		}
 		return x.lesson(text, name)
 	}
-	return x.open(name, func() error {
-		if x.is(logfile.Scenario) {
-			return x.explainScenario(name)
+	if _, missing := os.Stat(name); missing != nil {
+		for _, f := range families.All {
+			if _, err := f.Algorithm(name); err == nil {
+				return fmt.Errorf("%s: is no file; an algorithm is named with its family, as in %s/%s", name, f.Name, name)
+			}
 		}
+	}
+	return x.open(name, func() error {
 		text, err := x.file.Text()
 		if err != nil {
 			return err
+		}
+		if x.is(logfile.Scenario) && bytes.Contains(text, []byte("nodes")) { // any damaged YAML is taken for a scenario
+			return x.explainScenario(name)
 		}
 		return x.lesson(text, name)
 	})

@@ -57,9 +57,12 @@ func TestAScenarioIsExplainedWithItsStamps(t *testing.T) {
 func TestExplainRefuses(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "mine.yaml", "algorithm: mutex/coordinator\nsteps:\n  - P2 receives grant\n")
+	write(t, "plain.yaml", "processes: 2\nsteps: [P1 asks]\n")
 	write(t, "exam.yaml", fence(words("snapshot solve exam -f yaml")...).out)
 	for args, want := range map[string]string{
 		"explain mine.yaml -o x.png":                   `mine.yaml: line 3: "P2 receives grant": cannot happen: nothing is sent to P2`,
+		"explain bully":                                "as in election/bully",
+		"explain plain.yaml":                           "plain.yaml: has no algorithm",
 		"explain mutex":                                "must be one of its algorithms: mutex/coordinator,",
 		"explain mutex/ricart":                         `did you mean "ricart-agrawala"`,
 		"explain mutex/coordinator --seed 3":           "--seed: of the lease experiment",
@@ -76,7 +79,7 @@ func TestExplainRefuses(t *testing.T) {
 			t.Errorf("%s: got exit code %d and %s; want 2 and %s", args, r.code, r.errors, want)
 		}
 	}
-	if left := files(t); len(left) != 2 {
-		t.Errorf("%d files are left, want the two that were there", len(left))
+	if left := files(t); len(left) != 3 {
+		t.Errorf("%d files are left, want the three that were there", len(left))
 	}
 }

@@ -55,7 +55,7 @@ replay with --script, and the lanes. If a limit is reached first, the verdict is
 
 An algorithm runs with -n processes and is judged by the rules of its family, such as mutual exclusion. --set changes
 its knobs, such as load, message delay, losses and crashes; --list FAMILY names them. With --explore there are no losses
-or crashes unless --losses and --crashes allow them.`,
+or crashes unless --losses and --crashes allow them, and an algorithm that depends on durations cannot be explored.`,
 		Example: `  fence run --list
   fence run three-processes
   fence run three-processes --delay m1=80ms --stamps vector -o late.svg

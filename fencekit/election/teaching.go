@@ -1,11 +1,9 @@
 package election
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"fence/fencekit/protocol"
@@ -21,34 +19,9 @@ var teaching = &protocol.Teaching{
 		{Name: "log", Default: "3", Each: true, Meaning: "in raft, how many entries its log has"},
 	},
 	Acts:    []string{"calls an election"},
-	Cast:    byID,
+	Cast:    protocol.ByID,
 	Stage:   stage,
 	Outcome: outcome,
-}
-
-// byID sorts processes by the numbers in which their names end. Without numbers, ids rise in the order of the list.
-func byID(listed []string, in *protocol.Instance) ([]string, error) {
-	digits := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
-	if !slices.ContainsFunc(listed, func(name string) bool { return digits(name) != "" }) {
-		return listed, nil
-	}
-	id := func(name string) int {
-		n, err := strconv.Atoi(digits(name))
-		if err != nil {
-			return -1
-		}
-		return n
-	}
-	slices.SortStableFunc(listed, func(a, b string) int { return cmp.Compare(id(a), id(b)) })
-	for i, name := range listed {
-		switch {
-		case id(name) < 0:
-			return nil, in.Errorf("processes", "%s has no id; all names must end in a number, or none", name)
-		case i > 0 && id(name) == id(listed[i-1]):
-			return nil, in.Errorf("processes", "%s and %s have the same id; each must have its own", listed[i-1], name)
-		}
-	}
-	return listed, nil
 }
 
 func stage(in *protocol.Instance) error {

@@ -21,7 +21,7 @@
 // # What is not promised
 //
 // A lesson is one order of events. It shows that something can happen, not that it always does: that takes an exploration.
-// A file has at most 64 KiB and 16 processes, and only the first 150 steps of a run are told.
+// A file has at most 64 KiB and 16 processes, and only the first 150 steps or 300 messages of a run are told.
 package lesson
 
 import "fence/internal/refusal"
@@ -31,5 +31,6 @@ const pkg refusal.Op = "lesson"
 const (
 	mostBytes     = 64 << 10
 	mostProcesses = 16
-	mostEvents    = 50_000 // of the simulator, among them heartbeats that are no steps
+	mostArrows    = 300
+	mostEvents    = 20_000 // of the simulator, among them heartbeats that are no steps
 )

@@ -45,7 +45,7 @@ func (s *stage) compare(out *Solution) (unexpected []string, err error) {
 		switch is, expected := v.Outcome == audit.Violated, slices.Contains(s.violations(), v.Property); {
 		case expected && !is:
 			unexpected = append(unexpected, fmt.Sprintf("the lesson expects a violation of “%s”; there is none", v.Property))
-		case is && !expected && v.promised && s.expected != nil:
+		case is && !expected && v.Promised && s.expected != nil:
 			unexpected = append(unexpected, fmt.Sprintf("“%s” is violated, which the lesson does not expect", v.Property))
 		}
 	}
@@ -70,7 +70,7 @@ func (s *stage) same(expected, is string) bool {
 			}
 			return w
 		})
-		return strings.NewReplacer(" ", "", "−", "-", "[", "", "]", "").Replace(strings.ToLower(text))
+		return strings.NewReplacer(" ", "", "−", "-", "±", "", "[", "", "]", "").Replace(strings.ToLower(text))
 	}
 	return plain(expected) == plain(is) || expected == "" && is == none
 }

@@ -69,10 +69,10 @@ func TestWordsAndOutcomeFollowTheInstance(t *testing.T) {
 
 func TestProcessesKeepTheirNames(t *testing.T) {
 	for names, want := range map[string]string{
-		"[0, 1]\nsteps: [1 asks, 0 asks]\nexpect: {order of entry: [0, 1]}":                  "P1: asks; sends request 1 to P0",
-		"[P2, P1]\nsteps: [P1 asks, P2 asks]\nexpect: {order of entry: [P2, P1]}":            "P1: asks; sends request 1 to P2",
-		"[Zoë, pod-a]\nsteps: [pod-a asks]\nexpect: {Order of entry: pod-a}":                 "pod-a: asks; sends request 1 to Zoë",
-		"{A: {clock: 40}, B: }\nsteps: |\n  A asks\n  B receives request from A\nexpect: {}": "A: asks; sends request 41 to B",
+		"[0, 1]\nsteps: [1 asks, 0 asks]\nexpect: {order of entry: [0, 1]}":                     "P1: asks; sends request 1 to P0",
+		"[P2, P1]\nsteps: [P1 asks., P2 asks]\nexpect: {order of entry: [P1, P2], messages: 4}": "P1: asks; sends request 1 to P2",
+		"[Zoë, pod-a]\nsteps: [pod-a asks]\nexpect: {Order of entry: pod-a}":                    "pod-a: asks; sends request 1 to Zoë",
+		"{A: {clock: 40}, B: }\nsteps: |\n  A asks\n  B receives request from A\nexpect: {}":    "A: asks; sends request 41 to B",
 	} {
 		s, err := solve(ricart + "processes: " + names)
 		if err != nil {
@@ -102,29 +102,31 @@ func TestWhatIsNotAsExpectedIsSaid(t *testing.T) {
 
 func TestMistakesAreRefusedWithTheirLines(t *testing.T) {
 	for text, want := range map[string]string{
-		"steps: [P1 asks]":                               "x.yaml: has no algorithm",
-		"algorithm: ricart-agrawala":                     "line 1: algorithm: \"ricart-agrawala\" must be FAMILY/ALGORITHM",
-		"algorithm: mutex/ricart-agarwala":               `did you mean "ricart-agrawala"?`,
-		ricart + "step: [P1 asks]":                       `line 2: step: is unknown (did you mean "steps"?)`,
-		ricart + "work: 1ms":                             "line 2: work: is a knob; must stand under set",
-		ricart + "set: {work: soon}":                     `line 2: mutex: work = "soon": must be a duration`,
-		ricart + "title: a\ntitle: b":                    "line 3: title: stands in line 2 too",
-		ricart + "title: why: because":                   "must stand in quotes",
-		ricart + "processes: [A, A]":                     "line 2: two processes are called A",
-		ricart + "processes: 17":                         "must be within [1, 16]",
-		ricart + "processes: [a.b, c]":                   "a name must be one word",
-		ricart + "processes: {A: {clock: late}, B: }":    `line 2: clock: "late" must be a whole number`,
-		ricart + "processes: {A: {time: 1}, B: }":        "line 2: time: is unknown; must be one of clock",
-		ricart + "servers: [S]":                          "line 2: servers: has 1, and ricart-agrawala has none",
-		ricart + "steps:\n- P1 asks\n- P1 enters":        `line 4: "P1 enters": is no step of mutex; a process "asks"`,
-		ricart + "steps:\n- P1 asks\n- P1 asks":          `line 4: "P1 asks": it has not left the section`,
-		ricart + "steps:\n- P4 asks":                     `line 3: "P4 asks": there is no process "P4"`,
-		ricart + "processes: [A, B]\nsteps: [P1 asks]":   `there is no process "P1"; must be one of A, B`,
-		ricart + "processes: [A, B]\nsteps: [C asks]":    `there is no process "C"; must be one of A, B`,
-		ricart + "expect: {order: P1}":                   "line 2: order: is no part of the outcome; must be one of order of entry",
-		ricart + "expect: {order of entry: P1, P3}":      "a list must stand in brackets",
-		ricart + "expect: {violates: safety}":            `"safety" must be rules of mutex`,
-		"algorithm: mutex/coordinator\nprocesses: A B C": "rename one, as in servers: [server]",
+		"steps: [P1 asks]":                                 "x.yaml: has no algorithm",
+		"algorithm: ricart-agrawala":                       "line 1: algorithm: \"ricart-agrawala\" must be FAMILY/ALGORITHM",
+		"algorithm: mutex/ricart-agarwala":                 `did you mean "ricart-agrawala"?`,
+		ricart + "step: [P1 asks]":                         `line 2: step: is unknown (did you mean "steps"?)`,
+		ricart + "work: 1ms":                               "line 2: work: is a knob; must stand under set",
+		ricart + "set: {work: soon}":                       `line 2: mutex: work = "soon": must be a duration`,
+		ricart + "title: a\ntitle: b":                      "line 3: title: stands in line 2 too",
+		ricart + "title: why: because":                     "must stand in quotes",
+		ricart + "processes: [A, A]":                       "line 2: two processes are called A",
+		ricart + "processes: 17":                           "must be within [1, 16]",
+		ricart + "processes: [a.b, c]":                     "a name must be one word",
+		ricart + "processes: {A: {clock: late}, B: }":      `line 2: clock: "late" must be a whole number`,
+		ricart + "processes: {A: {time: 1}, B: }":          "line 2: time: is unknown; must be one of clock",
+		ricart + "servers: [S]":                            "line 2: servers: has 1, and ricart-agrawala has none",
+		ricart + "steps:\n- P1 asks\n- P1 enters":          `line 4: "P1 enters": is no step of mutex; a process "asks"`,
+		ricart + "steps:\n- P1 asks\n- P1 asks":            `line 4: "P1 asks": it has not left the section`,
+		ricart + "steps:\n- P4 asks":                       `line 3: "P4 asks": there is no process "P4"`,
+		ricart + "processes: [A, B]\nsteps: [P1 asks]":     `there is no process "P1"; must be one of A, B`,
+		ricart + "processes: [A, B]\nsteps: [C asks]":      `there is no process "C"; must be one of A, B`,
+		ricart + "expect: {order: P1}":                     "line 2: order: is no part of the outcome; must be one of order of entry",
+		ricart + "expect: {order of entry: P1, P3}":        "a list must stand in brackets",
+		ricart + "expect: {violates: safety}":              `"safety" must be rules of mutex`,
+		ricart + "steps: [P1 crashes before P2 asks]":      "must be put in order",
+		ricart + "steps: [P1 crashes at 10]":               "a time needs its unit",
+		ricart + "steps: [P1 asks, P2 asks after P1 wins]": `no step of P1 says "wins", only "asks", "1 of 2 replies"`,
 		ricart + "processes: [A, B]\nsteps:\n- A asks at 9\n- B receives request\n- B asks at 5": `line 6: "B asks at 5": its clock is at 9`,
 		ricart + "processes: [A, B]\nsteps:\n- A asks\n- B receives reply from A":                `B was sent "request 1" from A`,
 	} {
@@ -144,12 +146,29 @@ func TestTheQuestionHasNothingOfTheSolution(t *testing.T) {
 	}
 }
 
+func TestAConditionDoesNotGiveTheAnswerAway(t *testing.T) {
+	s, err := solve(ricart + "steps: [P1 asks at 8, P3 asks at 12, P2 crashes after P1 defers]")
+	if err != nil || !strings.HasSuffix(s.Exercise.String(), "P2: crashes after P1 receives request from P3\n") {
+		t.Errorf("got %+v, %v", s, err)
+	}
+}
+
+func TestEveryWriteOfALeaseIsAStep(t *testing.T) {
+	s, err := solve("algorithm: locks/plain\nset: {writes: 2, work: 14s}\nsteps: [P1 asks]")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if at := s.Diagram.Stressed; strings.Count(s.Diagram.String(), "applies") != 2 || !strings.Contains(s.Diagram.Sentence(at), "applies") {
+		t.Errorf("step %d is stressed of\n%s", at+1, s.Diagram)
+	}
+}
+
 func TestARunWithoutEndIsCutAndSaysSo(t *testing.T) {
 	s, err := solve("algorithm: mutex/token-ring-regenerating\nsteps: [P3 asks, crash P2]")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(s.Diagram.Steps) > steps.Most || !strings.Contains(strings.Join(s.Remarks, " "), "does not come to an end") {
+	if len(s.Diagram.Steps) > steps.Most || !strings.Contains(strings.Join(s.Remarks, " "), "cut short") {
 		t.Errorf("%d steps, and the remarks %q", len(s.Diagram.Steps), s.Remarks)
 	}
 }

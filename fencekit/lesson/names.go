@@ -76,6 +76,14 @@ func (n *names) meant(text string) (string, error) {
 // spelled returns a step in which the processes that are named by numbers have their P.
 func (n *names) spelled(step string) string {
 	words := strings.Fields(step)
+	if len(words) > 0 && slices.Contains([]string{"partition", "heal", "hold", "release"}, words[0]) {
+		return word.ReplaceAllStringFunc(step, func(w string) string {
+			if slices.Contains(n.own, proper(w)) {
+				return proper(w)
+			}
+			return w
+		})
+	}
 	for i, w := range words {
 		isSubject := i == 0 || slices.Contains([]string{"from", "to", "after", "crash", "restart", "pause", "step"}, words[i-1])
 		if isSubject && slices.Contains(n.own, proper(w)) {

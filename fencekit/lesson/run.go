@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/audit"
@@ -17,7 +18,9 @@ import (
 
 // Solution is a lesson that has run. All its texts have the lesson's names.
 type Solution struct {
-	// Diagram has the steps, and the title: the lesson's if all went as expected, else the outcome.
+	// Answer is the lesson's title if it has one and all went as expected, else the outcome.
+	Answer string
+	// Diagram has the steps, with that title or else the name of the algorithm.
 	Diagram *steps.Diagram
 	// Log is that of the run, with the family's names for the processes and without their words.
 	Log *trace.Log
@@ -42,7 +45,7 @@ type Verdict struct {
 	audit.Verdict
 	Step     int  // at which it is violated, or steps.None
 	AtEnd    bool // the rule is about the end, and that step is where the trouble begins
-	promised bool // the algorithm claims to keep it
+	Promised bool // the algorithm claims to keep it
 }
 
 // Run runs the lesson. A step that cannot happen is an error, with its line and the reason.
@@ -74,7 +77,8 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 	if setting.Lesson = s.in; f.Retell != nil {
 		f.Retell(explained, setting)
 	}
-	out := &Solution{About: about(f, s.algorithm), Given: s.givenParts(), Diagram: s.diagram(explained), Exercise: s.exercise()}
+	out := &Solution{About: about(f, s.algorithm), Diagram: s.diagram(explained)}
+	out.Given, out.Exercise = s.givenParts(out.Diagram), s.exercise(out.Diagram)
 	if s.teaching.Outcome != nil {
 		for _, fact := range s.teaching.Outcome(explained, s.in) {
 			fact.Name, fact.Value = s.told(lists.Capital(fact.Name)), cmp.Or(s.told(fact.Value), none)
@@ -90,20 +94,19 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)
 		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram), f.Rules[i].Final, promised})
 	}
+	out.Outcome = append(out.Outcome, protocol.Fact{Name: "messages", Value: strconv.Itoa(len(out.Diagram.Messages)), Minor: true})
 	out.Cost = s.cost(out, setting)
 	if out.Unexpected, err = s.compare(out); err != nil {
 		return nil, err
 	}
 	out.Outcome = lists.Where(out.Outcome, func(f protocol.Fact) bool { return !f.Minor })
-	stops := slices.ContainsFunc(s.in.Cues, isStop)
+	stops := slices.ContainsFunc(s.in.Cues, sim.Cue.Stops)
 	if _, limited := s.in.Knobs["until"]; result.Verdict.Outcome != audit.OK && !stops && !limited {
-		out.Remarks = append(out.Remarks, "The run does not come to an end: "+s.told(result.Verdict.Sentence)+".")
+		out.Remarks = append(out.Remarks, "The run is cut short, and the outcome is what it had come to: "+s.told(result.Verdict.Sentence)+".")
 	}
 	s.finish(out)
 	return out, nil
 }
-
-func isStop(c sim.Cue) bool { return c.Node == "" && lists.HasWords(c.Text, "stop") }
 
 // none is the value of a fact that has none.
 const none = "none"
@@ -141,8 +144,9 @@ func (s *stage) finish(out *Solution) {
 		sentences = append(sentences, "Violates "+lists.Said(rules, "and")+".")
 	}
 	d.Outcome = strings.Join(sentences, " ")
-	if d.Title = s.title.value; d.Title == "" || out.Unexpected != nil {
-		d.Title = strings.TrimSpace(s.family.Name + "/" + s.algorithm.Name + ". " + d.Outcome)
+	if d.Title, out.Answer = s.title.value, s.title.value; d.Title == "" || out.Unexpected != nil {
+		d.Title = s.family.Name + "/" + s.algorithm.Name
+		out.Answer = cmp.Or(d.Outcome, d.Title)
 	}
 	if first := out.Rules[0]; first.Outcome == audit.OK && s.violated(out) == nil {
 		d.Outcome += " Keeps “" + first.Property + "”."
@@ -154,12 +158,17 @@ func (s *stage) finish(out *Solution) {
 			out.Remarks = append(out.Remarks, fmt.Sprintf("No step says %q, which line %d stresses.", s.stress.value, s.stress.line))
 		}
 	}
-	if len(d.Steps) > steps.Most {
-		out.Remarks = append(out.Remarks, fmt.Sprintf("These are the first %d of %d steps; the outcome is that of all.",
-			steps.Most, len(d.Steps)))
-		d.Cut(steps.Most)
+	most := steps.Most
+	if arrows := slices.SortedFunc(slices.Values(d.Messages), bySender); len(arrows) > mostArrows {
+		most = min(most, arrows[mostArrows].Sent)
+	}
+	if len(d.Steps) > most {
+		out.Remarks = append(out.Remarks, fmt.Sprintf("These are only the first %d of %d steps.", most, len(d.Steps)))
+		d.Cut(most)
 	}
 }
+
+func bySender(a, b steps.Message) int { return a.Sent - b.Sent }
 
 // stressed returns the first step that has the words of the key stress, which may begin with who takes it.
 func (s *stage) stressed(d *steps.Diagram) int {
@@ -167,6 +176,11 @@ func (s *stage) stressed(d *steps.Diagram) int {
 	if !slices.Contains(s.own, who) {
 		who, words = "", s.stress.value
 	}
+	return find(d, who, words)
+}
+
+// find returns the first step that has some words, of somebody or else of anybody.
+func find(d *steps.Diagram, who, words string) int {
 	for i, step := range d.Steps {
 		if (who == "" || d.Who(i) == who) && lists.HasWords(strings.Join(step.Words, "; "), words) {
 			return i

@@ -98,9 +98,8 @@ func (s *stage) castServers() error {
 		p := process{name: name}
 		if i < len(s.servers) {
 			p = s.servers[i]
-		} else if slices.Contains(s.own, name) {
-			return fmt.Errorf("%s has a server %s, and a process has that name too; rename one, as in servers: [server]",
-				s.algorithm.Name, name)
+		} else if slices.Contains(s.own, name) { // as the third of A, B and C
+			p.name = "server-" + name
 		}
 		if err := s.add(p, name); err != nil {
 			return err
@@ -121,6 +120,9 @@ func (s *stage) build(whole bool) error {
 	}
 	isDelay := func(k protocol.Knob) bool { return k.Name == "delay" }
 	if slices.ContainsFunc(s.family.AllKnobs(), isDelay) && s.algorithm.Preset["delay"] == "" {
+		if s.in.Knobs["delay"] == "" && s.algorithm.Timed {
+			s.in.Assume("a message takes " + usualDelay)
+		}
 		s.in.Default("delay", usualDelay)
 	}
 	var err error
@@ -150,6 +152,10 @@ func (s *stage) fill() error {
 	s.in.Cues, s.in.Knobs = nil, map[string]string{}
 	for _, e := range s.given {
 		s.in.Given[e.key] = meant(e, e.value)
+		isProcess := func(k protocol.Knob) bool { return k.Name == e.key && numbered.MatchString(k.Default) }
+		if slices.ContainsFunc(s.teaching.Given, isProcess) {
+			s.in.Given[e.key] = meant(e, proper(e.value))
+		}
 	}
 	for _, p := range slices.Concat(s.processes, s.servers) {
 		for _, e := range p.state {
@@ -174,7 +180,7 @@ func (s *stage) fill() error {
 
 // cue reads a step.
 func (s *stage) cue(e entry) (sim.Cue, error) {
-	text, err := s.meant(s.spelled(e.value))
+	text, err := s.meant(s.spelled(strings.TrimSuffix(e.value, ".")))
 	if err != nil {
 		return sim.Cue{}, fmt.Errorf("line %d: %q: %w", e.line, e.value, err)
 	}

@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -39,8 +38,7 @@ func (s *stage) diagram(explained *trace.Log) *steps.Diagram {
 	return d
 }
 
-// byTime makes a diagram one about leases, if there is a lease log. A step that only repeats the one before it on its lane, as
-// a client does that asks again and again, is left out.
+// byTime makes a diagram one about leases, if there is a lease log.
 func (s *stage) byTime(d *steps.Diagram, leases *trace.Log) {
 	if leases == nil || len(leases.Events) == 0 {
 		return
@@ -58,14 +56,7 @@ func (s *stage) byTime(d *steps.Diagram, leases *trace.Log) {
 		}
 		d.Leases.Events = append(d.Leases.Events, e)
 	}
-	last := map[int][]string{}
-	d.Steps = lists.Where(d.Steps, func(step steps.Step) bool {
-		if step.Words == nil || slices.Equal(step.Words, last[step.Lane]) {
-			return false
-		}
-		last[step.Lane] = step.Words
-		return true
-	})
+	d.Steps = lists.Where(d.Steps, func(step steps.Step) bool { return step.Words != nil })
 }
 
 // dropIfEmpty removes a lane that shows nothing, as that of a server whose words all stand on the lanes of its clients.
@@ -106,38 +97,6 @@ func (s *stage) lane(node string) steps.Lane {
 	return lane
 }
 
-// givenParts tells the instance.
-func (s *stage) givenParts() []string {
-	parts := []string{strings.Join(lists.Map(s.lanes(), func(node string) string {
-		lane := s.lane(node)
-		if lane.Note == "" {
-			return lane.Name
-		}
-		return lane.Name + " (" + lane.Note + ")"
-	}), ", ")}
-	for _, e := range slices.Concat(s.given, s.knobs) {
-		parts = append(parts, e.key+": "+e.value)
-	}
-	return parts
-}
-
-// exercise returns what the file gives, as steps without their consequences.
-func (s *stage) exercise() *steps.Diagram {
-	lanes := s.lanes()
-	d := &steps.Diagram{Lanes: lists.Map(lanes, s.lane), Stressed: steps.None,
-		Title:   cmp.Or(s.question.value, s.teaching.Question, "What happens?"),
-		Outcome: strings.Join(slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts()[1:]), "; ") + "."}
-	for _, e := range s.steps {
-		cue, _ := s.cue(e) // it was read before
-		if isStop(cue) {   // where the solution ends would give it away
-			continue
-		}
-		words := strings.TrimPrefix(s.told(cue.Text), s.told(cue.Node)+" ")
-		d.Steps = append(d.Steps, steps.Step{Lane: slices.Index(lanes, cue.Node), Words: []string{words}})
-	}
-	return d
-}
-
 // cost counts the messages that are drawn, and sets the family's measure beside its formula.
 func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 	text := counted(out.Diagram.Messages)
@@ -159,9 +118,13 @@ func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 	return strings.TrimSpace(text) + "."
 }
 
+func firstWord(m steps.Message) string {
+	first, _, _ := strings.Cut(m.Words, " ")
+	return strings.TrimSuffix(first, ":")
+}
+
 // counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if that is its own.
 func counted(messages []steps.Message) string {
-	firstWord := func(m steps.Message) string { first, _, _ := strings.Cut(m.Words, " "); return first }
 	var counts []string
 	for _, kind := range lists.Distinct(lists.Map(messages, func(m steps.Message) string { return m.Type })) {
 		of := lists.Where(messages, func(m steps.Message) bool { return m.Type == kind })

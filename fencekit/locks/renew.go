@@ -62,10 +62,13 @@ func (c *client) renewAnswered(env *sim.Env, from sim.NodeID, r reply) {
 }
 
 func (c *client) renewalFailed(env *sim.Env) {
+	if !c.failing {
+		env.Say("its renewals get no answer")
+	}
 	c.renewing, c.failing = ballot{}, true
 	env.Record(kindRenewFailed, theLock)
-	env.Say("its renewal gets no answer: keeps trying")
 	if c.deadline > 0 && c.deadlineFrom == "between" && elapsed(env)-c.renewedAt >= c.deadline {
+		env.Say("has not renewed within its deadline of %v", about(c.deadline))
 		c.learn(env, true)
 		return
 	}

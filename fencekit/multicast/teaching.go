@@ -15,6 +15,7 @@ var teaching = &protocol.Teaching{
 	Given: []protocol.Knob{{Name: "account", Default: "1000.00",
 		Meaning: "what each copy of an account has at the start; a message may change it by +100, -20 or +1%"}},
 	Acts:    []string{"multicasts NAME", "multicasts NAME CHANGE"},
+	Cast:    protocol.ByID,
 	Stage:   stage,
 	Outcome: outcome,
 	Cost:    onNetwork,

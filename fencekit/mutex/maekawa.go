@@ -124,13 +124,13 @@ func (v *voter) hear(env *sim.Env, c *Client, from sim.NodeID, about stamp, is v
 		return
 	}
 	v.votes[slices.Index(v.quorum, from)] = is
-	votes := lists.Count(v.votes, func(x vote) bool { return x == yes })
+	hasAll := !slices.ContainsFunc(v.votes, func(x vote) bool { return x != yes })
 	if is == no {
 		env.Say("cannot enter first")
-	} else if from != env.Self() || votes == len(v.votes) {
-		env.Say("%d of %d votes", votes, len(v.votes))
+	} else if env.Explains() && (from != env.Self() || hasAll) {
+		env.Say("%d of %d votes", lists.Count(v.votes, func(x vote) bool { return x == yes }), len(v.votes))
 	}
-	if votes == len(v.votes) {
+	if hasAll {
 		c.Enter(env)
 		return
 	}

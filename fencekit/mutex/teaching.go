@@ -17,9 +17,18 @@ var teaching = &protocol.Teaching{
 	Question: "Which messages are sent, and in which order do the processes enter?",
 	Given:    []protocol.Knob{{Name: "clock", Default: "7", Each: true, Meaning: "its Lamport clock before its first request"}},
 	Acts:     []string{"asks", "asks at N", "tells P"},
+	Cast:     cast,
 	Stage:    stage,
 	Outcome:  outcome,
 	Cost:     perEntry,
+}
+
+// cast keeps the order of a ring, where ids play no part.
+func cast(listed []string, in *protocol.Instance) ([]string, error) {
+	if strings.HasPrefix(in.Algorithm, "token-ring") || strings.HasPrefix(in.Algorithm, "block") {
+		return listed, nil
+	}
+	return protocol.ByID(listed, in)
 }
 
 func stage(in *protocol.Instance) error {

@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -36,6 +37,35 @@ type Teaching struct {
 	Leases func(*trace.Log) *trace.Log
 }
 
+// ByID is a [Teaching.Cast] for algorithms that compare ids.
+// It sorts processes by the numbers in which their names end. Without numbers, ids rise in the order of the list.
+func ByID(listed []string, in *Instance) ([]string, error) {
+	digits := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
+	if !slices.ContainsFunc(listed, func(name string) bool { return digits(name) != "" }) {
+		if listed != nil {
+			in.Assume("ids rise from " + listed[0] + " to " + listed[len(listed)-1])
+		}
+		return listed, nil
+	}
+	id := func(name string) int {
+		n, err := strconv.Atoi(digits(name))
+		if err != nil {
+			return -1
+		}
+		return n
+	}
+	slices.SortStableFunc(listed, func(a, b string) int { return cmp.Compare(id(a), id(b)) })
+	for i, name := range listed {
+		switch {
+		case id(name) < 0:
+			return nil, in.Errorf("processes", "%s has no id; all names must end in a number, or none", name)
+		case i > 0 && id(name) == id(listed[i-1]):
+			return nil, in.Errorf("processes", "%s and %s have the same id; each must have its own", listed[i-1], name)
+		}
+	}
+	return listed, nil
+}
+
 // Fact is a part of the outcome of a lesson, such as "order of entry" and "P1, P3".
 type Fact struct {
 	Name, Value string
@@ -57,6 +87,15 @@ type Instance struct {
 	Lines     map[string]int    // of the keys in the file
 	Knobs     map[string]string
 	Cues      []sim.Cue
+	Assumed   []string // see [Instance.Assume]
+}
+
+// Assume notes something that the lesson does not say and that the outcome depends on. It is shown with what is given, as it
+// stands: so it must have the names that the lesson gives.
+func (in *Instance) Assume(what string) {
+	if !slices.Contains(in.Assumed, what) {
+		in.Assumed = append(in.Assumed, what)
+	}
 }
 
 // Text returns what is given for a key, or "".

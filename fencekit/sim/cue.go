@@ -75,7 +75,7 @@ const (
 //	at 7ms            at that time
 //	after 5ms         so long after the step before
 //	after the votes   when messages of that type have been sent, and no others are in flight
-//	after P1 leaves   when P1 has said these words
+//	after P1 leaves   when P1 has said these words, or "crashes", "restarts", "sends vote", "receives vote"
 func ParseCue(line int, text string) (Cue, error) {
 	c := Cue{Line: line, Text: strings.Join(strings.Fields(text), " ")}
 	rest, err := c.when.read(c.Text)
@@ -87,6 +87,9 @@ func ParseCue(line int, text string) (Cue, error) {
 	}
 	return c, nil
 }
+
+// Stops reports whether the cue ends the run.
+func (c Cue) Stops() bool { return c.do == stopCue }
 
 // Errorf returns an error about the cue, with its line and its text.
 func (c *Cue) Errorf(format string, args ...any) error {
@@ -142,7 +145,7 @@ func (c *Cue) read(words []string) error {
 		return errors.New(`must say who does what, as in "P2 receives request from P1"`)
 	}
 	c.Node = words[0]
-	switch verb, rest := words[1], words[2:]; {
+	switch verb, rest := strings.ToLower(words[1]), words[2:]; {
 	case verb == "crashes" || verb == "restarts" || verb == "pauses":
 		fault := map[string]string{"crashes": "crash", "restarts": "restart", "pauses": "pause"}[verb]
 		return c.readFault(append([]string{fault, c.Node}, rest...))
@@ -153,12 +156,19 @@ func (c *Cue) read(words []string) error {
 	case verb == "times" && len(rest) > 0 && rest[0] == "out":
 		c.do, c.what = timeOutCue, strings.TrimPrefix(strings.Join(rest[1:], " "), "on ")
 	default:
-		c.Act = words[1:]
+		c.Act = append([]string{verb}, rest...)
 	}
 	return nil
 }
 
 func (c *Cue) readFault(words []string) error {
+	switch n := len(words); {
+	case slices.Contains(words, "before"):
+		return errors.New(`a step cannot wait for what has not happened; the steps must be put in order, as in "P1 crashes" and ` +
+			`then "P2 receives vote"`)
+	case n > 2 && words[n-2] == "at":
+		return errors.New("a time needs its unit, as in at 10ms")
+	}
 	p := &scriptLine{rest: "0s " + strings.ReplaceAll(strings.Join(words, " "), ", ", ",")}
 	c.do, c.fault = faultCue, p.fault()
 	c.Node = c.fault.Node
@@ -183,7 +193,10 @@ func (c *Cue) readMessage(verb string, words []string) {
 
 // wrongCues lists the cues that name nodes which the config does not have.
 func (c *Config) wrongCues() (errs []error) {
-	for _, cue := range c.Cues {
+	for i, cue := range c.Cues {
+		if i > 0 && c.Cues[i-1].Stops() {
+			errs = append(errs, cue.Errorf("cannot happen: the step before it stops the run"))
+		}
 		names := slices.Concat([]string{cue.Node, cue.from}, cue.fault.A, cue.fault.B)
 		if cue.when.kind == afterWords {
 			names = append(names, cue.when.node)

@@ -76,16 +76,17 @@ func heard(l *trace.Log) (all []string) {
 func TestCuesDecideTheOrder(t *testing.T) {
 	for steps, want := range map[string]string{
 		"A writes x": "5 B reads x, 5 C reads x, 10 A reads rex, 10 A reads rex, 30 A rings",
-		"A writes x; C receives x; B receives letter; stop":               "0 C reads x, 0 B reads x",
-		"A writes x; A writes y; B receives y; B receives x from A; stop": "0 B reads y, 0 B reads x",
-		"A writes x; B loses x; stop after 7ms":                           "0 A drop, 5 C reads x",
-		"A writes x; B receives x again; stop":                            "5 B reads x, 5 C reads x, 5 B reads x",
-		"A writes x; A times out; B receives x; stop":                     "5 C reads x, 10 A reads rex, 30 A rings, 30 B reads x",
-		"A writes x; A receives reply from B at 40 ms; stop":              "5 B reads x, 5 C reads x, 10 A reads rex, 30 A rings, 40 A reads rex",
-		"A writes x; crash A after the replies":                           "5 B reads x, 5 C reads x, 5 A crash, 10 B drop, 10 C drop",
-		"A writes x; at 5ms crash B; B restarts after 1ms; stop":          "5 B crash, 5 A drop, 5 C reads x, 6 B restart",
-		"A writes x; B starts after A reads rex; stop":                    "5 C reads x, 10 A reads rex, 10 B reads x",
-		"A writes x; pause B for 20ms; B receives x; stop":                "5 C reads x, 10 A reads rex, 20 B reads x",
+		"A writes x; C receives x; B receives letter; stop":                      "0 C reads x, 0 B reads x",
+		"A writes x; A writes y; B receives y; B receives x from A; stop":        "0 B reads y, 0 B reads x",
+		"A writes x; B loses x; stop after 7ms":                                  "0 A drop, 5 C reads x",
+		"A writes x; B receives x again; stop":                                   "5 B reads x, 5 C reads x, 5 B reads x",
+		"A writes x; A times out; B receives x; stop":                            "5 C reads x, 10 A reads rex, 30 A rings, 30 B reads x",
+		"A writes x; A receives reply from B at 40 ms; stop":                     "5 B reads x, 5 C reads x, 10 A reads rex, 30 A rings, 40 A reads rex",
+		"A writes x; crash A after the replies":                                  "5 B reads x, 5 C reads x, 5 A crash, 10 B drop, 10 C drop",
+		"A writes x; at 5ms crash B; B restarts after 1ms; stop":                 "5 B crash, 5 A drop, 5 C reads x, 6 B restart",
+		"A writes x; B starts after A reads rex; stop":                           "5 C reads x, 10 A reads rex, 10 B reads x",
+		"A writes x; crash B after B sends reply; crash C after B crashes; stop": "5 B reads x, 5 C reads x, 5 B crash, 5 C crash",
+		"A writes x; pause B for 20ms; B receives x; stop":                       "5 C reads x, 10 A reads rex, 20 B reads x",
 	} {
 		r, err := cued(false, strings.Split(steps, ";")...)
 		if err != nil {
@@ -109,6 +110,9 @@ func TestACueThatCannotHappenIsRefused(t *testing.T) {
 		"A writes x; A times out on bell":                    "A has no such timer, only alarm",
 		"A writes x; crash A after the votes":                "no votes are sent, only letter and reply",
 		"A writes x after B sings":                           `no step of B says "sings"`,
+		"hold A <-> B; A writes x; B receives x":             "the message is held, and must be released first",
+		"A writes x; B receives x; B starts":                 "B has not started",
+		"stop; A writes x":                                   "the step before it stops the run",
 		"A sings":                                            "it can only write",
 		"A restarts":                                         "A has not crashed",
 		"heal":                                               "there is no partition",
@@ -135,6 +139,12 @@ func TestCuedRunsArePossible(t *testing.T) {
 		for range 1 + random.Uint64n(4) {
 			steps = append(steps, one("A", "B", "C")+" "+one("receives", "receives", "loses")+" "+one("x", "y", "z", "reply", "letter")+
 				one("", "", " after 4ms", " after 40ms"))
+		}
+		trouble := strings.Split(one("", "hold A <-> B;release after 7ms", "pause B for 9ms", ";C starts after 2ms"), ";")
+		for i, step := range trouble {
+			if step != "" {
+				steps = slices.Insert(steps, i*(len(steps)-2)+int(random.Uint64n(3)), step)
+			}
 		}
 		r, err := cued(true, steps...)
 		if err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -255,12 +256,41 @@ func (d *director) latest(c *pending) *item {
 func (d *director) said(c *pending) int {
 	events, when := d.w.log.Events, c.when
 	for i := d.heard[c.Text]; i < len(events); i++ {
-		if e := &events[i]; e.Kind == trace.KindSay && e.Actor == when.node && lists.HasWords(e.First("text"), when.words) {
+		if e := &events[i]; e.Actor == when.node && lists.HasWords(inWords(e), when.words) {
 			return i
 		}
 	}
 	d.heard[c.Text] = len(events) // so that nothing is searched twice
 	return -1
+}
+
+// sayings returns what a process has said early in the run, for an error.
+func (d *director) sayings(node string) (all []string) {
+	for _, e := range d.w.log.Events[:min(len(d.w.log.Events), 500)] {
+		if text := e.First("text"); e.Kind == trace.KindSay && e.Actor == node && text != "" {
+			all = append(all, strconv.Quote(text))
+		}
+	}
+	return lists.Distinct(all)
+}
+
+// inWords returns the ways in which a person may say that an event has happened.
+func inWords(e *trace.Event) string {
+	switch what := e.First("type"); {
+	case e.Kind == trace.KindCrash:
+		return "crashes"
+	case e.Kind == trace.KindRestart:
+		return "restarts"
+	case e.Kind == trace.KindSend:
+		return "sends " + what + " to " + e.First("to")
+	case e.Kind == trace.KindRecv:
+		return "receives " + what + " from " + e.First("from")
+	case e.Kind != trace.KindSay:
+		return ""
+	case e.First("words") != "":
+		return "sends " + e.First("words")
+	}
+	return e.First("text")
 }
 
 // lacks says why a cue cannot happen now, or returns "".
@@ -286,6 +316,8 @@ func (d *director) lacks(c *pending) string {
 	case d.w.nodes[c.node].stopped[Everything]:
 		return c.Node + " is paused"
 	case c.do != receiveCue:
+	case !d.w.nodes[c.node].started():
+		return c.Node + " has not started"
 	case d.heldAhead(c.held) != nil:
 		return fmt.Sprintf("the channel keeps its order, and %s was sent first", wordsOf(d.heldAhead(c.held).held.message))
 	case d.isQueued(func(it *item) bool { return d.precedes(it, c.held) }):
@@ -300,7 +332,7 @@ func (d *director) awaits(c *pending) string {
 	case timed && due > d.w.now:
 		return fmt.Sprintf("the run ends before %v", due)
 	case c.when.kind == afterWords && d.said(c) < 0:
-		return fmt.Sprintf("no step of %s says %q", c.when.node, c.when.words)
+		return fmt.Sprintf("no step of %s says %q", c.when.node, c.when.words) + listed(", only ", d.sayings(c.when.node))
 	case c.when.kind != afterSent:
 		return ""
 	}
@@ -325,6 +357,9 @@ func (d *director) noSuchMessage(c *pending, why string) string {
 		if it.node == c.node {
 			sent = append(sent, fmt.Sprintf("%q from %s", wordsOf(it.message), d.w.nodes[it.from].name))
 		}
+	}
+	if slices.ContainsFunc(d.w.net.held, func(h heldPacket) bool { return d.names(c, h.it) }) {
+		return "the message is held, and must be released first"
 	}
 	if sent == nil {
 		return "nothing is sent to " + c.Node

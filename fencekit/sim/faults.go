@@ -276,6 +276,8 @@ func (w *world) hold(f *fault) {
 			w.flying--
 			w.drop(&h.it, "partition")
 			continue
+		case w.director != nil && w.director.claims(h.it):
+			continue
 		}
 		h.packet.At = w.now
 		w.net.copies = 0

@@ -272,9 +272,9 @@ func (w *world) send(from, to NodeID, m Message, fields []trace.Field) {
 	case l.cut > 0:
 		w.flying--
 		w.drop(&it, "partition") // which the faults of a script say, and not its messages
-	case w.director != nil && w.director.claims(it):
 	case l.hold > 0:
 		w.net.held = append(w.net.held, heldPacket{*p, it})
+	case w.director != nil && w.director.claims(it):
 	default:
 		w.route(p, &it, 0)
 	}

@@ -12,7 +12,7 @@ import (
 // Of returns the steps of a log, with a lane for each actor that its header lists, in that order.
 func Of(l *trace.Log) *Diagram {
 	r := &reader{d: &Diagram{Stressed: None}, lanes: map[string]int{}, sent: map[string][]int{}, shown: map[int]int{},
-		silent: !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindSay && e.First("text") != "" })}
+		silent: !slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindSay })}
 	for _, name := range l.Header.Actors {
 		r.lane(name)
 	}
@@ -29,7 +29,7 @@ func Of(l *trace.Log) *Diagram {
 // reader makes a step of every turn. Those that show nothing go afterwards.
 type reader struct {
 	d      *Diagram
-	silent bool             // no process says anything
+	silent bool             // the run was not explained
 	lanes  map[string]int   // by name
 	sent   map[string][]int // by the name of a message in the log, its arrow to each receiver
 	shown  map[int]int      // by lane, the state that it is in
@@ -148,7 +148,7 @@ func (r *reader) arrow(e trace.Event, to string) (int, bool) {
 	at := arrows[0]
 	if r.d.Messages[at].Received != None || r.d.Messages[at].Lost != "" {
 		again := r.d.Messages[at]
-		if again.Received, again.Lost, again.LostAfter = None, "", None; again.Words != "" {
+		if again.Received, again.Lost, again.LostAfter, again.Copy = None, "", None, true; again.Words != "" {
 			again.Words += " again"
 		}
 		at, r.d.Messages = len(r.d.Messages), append(r.d.Messages, again)

@@ -4,7 +4,7 @@
 //
 // A log has an event for every send, receipt, timer and record, and hides the few decisions that matter among them. A step is one
 // turn of one process: what it received, what it decided and what it sent. Its words are those that the process said (sim.Env.Say).
-// In a log in which nobody says anything, they are made from what the processes recorded.
+// In the log of a run that was not explained, they are made from what the processes recorded.
 //
 // Turns that show nothing are left out: timers without effect, and messages whose words are empty (sim.Worded).
 //
@@ -60,6 +60,7 @@ type Message struct {
 	Sent        int    // the step
 	Received    int    // the step, or None
 	Lost        string // why it was lost: loss, partition, down; "" if it arrived or is still in flight
+	Copy        bool   // the network made it
 	LostAfter   int    // the last step before it was lost
 }
 
@@ -87,7 +88,7 @@ func (d *Diagram) Sentence(step int) string {
 		if m.Received == step {
 			parts = append(parts, fmt.Sprintf("gets %s from %s", m.Words, d.Who(m.Sent)))
 		}
-		if m.Sent == step {
+		if m.Sent == step && !m.Copy {
 			sent = append(sent, m.Words)
 			receivers[m.Words] = append(receivers[m.Words], d.Lanes[m.To].Name+m.fate())
 		}

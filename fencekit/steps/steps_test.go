@@ -76,7 +76,7 @@ func TestACutLeavesMessagesInFlight(t *testing.T) {
 
 func TestAMessageToSeveralHasAnArrowToEach(t *testing.T) {
 	d := of("0 | A | send | msg=m to=B,C\n1 | C | recv | msg=m\n2 | C | recv | msg=m\n3 | B | recv | msg=m\n")
-	if want := " 1  A: sends m to B, C and m again to C\n 2  C: gets m from A\n 3  C: gets m again from A\n 4  B: gets m from A\n"; d.String() != want {
+	if want := " 1  A: sends m to B, C\n 2  C: gets m from A\n 3  C: gets m again from A\n 4  B: gets m from A\n"; d.String() != want {
 		t.Errorf("got\n%swant\n%s", d, want)
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // Lesson tells a solution: its point, what is given, a line for each step, and what it comes to.
 func Lesson(s *lesson.Solution) *document.Document {
-	d := document.Of(document.Heading(s.Diagram.Title), document.Lines(lists.Map(s.Unexpected, notAsExpected)),
+	d := document.Of(document.Heading(s.Answer), document.Lines(lists.Map(s.Unexpected, notAsExpected)),
 		document.Notes(LessonGiven(s)))
 	d.Add(StepRows(s.Diagram)...)
 	d.Add(document.Lines(LessonResults(s)))
