@@ -11,8 +11,8 @@ import (
 	"fence/plots"
 )
 
-// stepsStyle shows the picture of the step that is chosen. Radio buttons choose it, so the page needs no script, and the arrow
-// keys work.
+// stepsStyle shows the picture of the step that is chosen. Radio buttons choose it, so the page needs no script, and
+// the arrow keys work.
 const stepsStyle = `body{font:16px/1.4 system-ui,sans-serif;margin:0 auto;padding:0 1em 2em;max-width:64em;color:#111;background:#fff}
 h1{font-size:1.3em}
 form{display:flex;flex-wrap:wrap;align-items:baseline}

@@ -13,9 +13,9 @@ import (
 // mostStepLanes is how many lanes a diagram of steps may have.
 const mostStepLanes = 32
 
-// Steps draws a run as a teacher would: a dot for each step in a column of its own, with its reason, straight labelled arrows in a
-// style for each type of message, and a bar for each state. Steps that do not fit one row go on in the next. A diagram about
-// leases is drawn as [Lanes] by time, with its steps numbered above them and told below.
+// Steps draws a run as a teacher would: a dot for each step in a column of its own, with its reason, straight labelled
+// arrows in a style for each type of message, and a bar for each state. Steps that do not fit one row go on in the
+// next. A diagram about leases is drawn as [Lanes] by time, with its steps numbered above them and told below.
 func Steps(d *steps.Diagram) (*Figure, error) {
 	all, err := StepByStep(d)
 	if err != nil {
@@ -24,8 +24,8 @@ func Steps(d *steps.Diagram) (*Figure, error) {
 	return all[len(all)-1], nil
 }
 
-// StepByStep returns the figure of [Steps] as it is after each step, with that step stressed, and last the whole figure.
-// Nothing moves from one to the next.
+// StepByStep returns the figure of [Steps] as it is after each step, with that step stressed, and last the whole
+// figure. Nothing moves from one to the next.
 func StepByStep(d *steps.Diagram) ([]*Figure, error) {
 	if err := checkSteps(d); err != nil {
 		return nil, pkg.In("steps").Errorf("%w", err)

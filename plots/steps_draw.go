@@ -91,7 +91,8 @@ func (r *stepRow) draw(row int) {
 func (r *stepRow) drawLanes(withNotes bool) {
 	for lane, y := range r.y {
 		start, end := r.place(vg.Point{X: r.box.Min.X, Y: y}), r.place(vg.Point{X: r.box.Max.X, Y: y})
-		r.c.StrokeLine2(draw.LineStyle{Color: mix(r.p.Muted, r.p.Background, 0.45), Width: r.p.Thin}, start.X, start.Y, end.X, end.Y)
+		r.c.StrokeLine2(draw.LineStyle{Color: mix(r.p.Muted, r.p.Background, 0.45), Width: r.p.Thin}, start.X, start.Y,
+			end.X, end.Y)
 		at := vg.Point{X: start.X - 0.7*r.size, Y: start.Y}
 		r.names[lane].write(r.p, r.c, r.p.style(r.p.LabelSize, r.p.Ink), at, right)
 		if at.Y -= (r.names[lane].size.Y + r.notes[lane].size.Y) / 2; withNotes {
@@ -136,7 +137,8 @@ func (r *stepRow) drawStateWords(state int, bar vg.Rectangle) {
 		box := boxAt(x, r.y[s.Lane]-words.size.Y/2, words.size)
 		off := x - min(bar.Min.X+2*r.size, (bar.Min.X+bar.Max.X-words.size.X)/2) // near where it begins
 		cost := 4 * max(off, -off) / r.size
-		onDot := slices.ContainsFunc(lists.UpTo(len(r.x)), func(step int) bool { return overlap(box, about(r.dot(step), 2.2*r.mark)) })
+		onDot := slices.ContainsFunc(lists.UpTo(len(r.x)),
+			func(step int) bool { return overlap(box, about(r.dot(step), 2.2*r.mark)) })
 		for k := range r.d.Messages {
 			cost += r.behind(r.arrow(k), grown(box, r.mark, 0))
 		}
@@ -150,7 +152,8 @@ func (r *stepRow) drawStateWords(state int, bar vg.Rectangle) {
 	}
 }
 
-// drawWords writes a block on a ground that hides the lines behind it. One that stands beside its dot is flush towards it.
+// drawWords writes a block on a ground that hides the lines behind it. One that stands beside its dot is flush towards
+// it.
 func (r *stepRow) drawWords(b block, box vg.Rectangle, style text.Style, ground color.NRGBA, shift vg.Length) {
 	at := r.place(vg.Point{X: (box.Min.X+box.Max.X)/2 - shift*b.size.X/2, Y: (box.Min.Y + box.Max.Y) / 2})
 	align := [...]text.XAlignment{right, centre, left}[int(shift)+1]

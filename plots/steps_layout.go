@@ -12,8 +12,8 @@ import (
 	"fence/internal/lists"
 )
 
-// stepLayout says where everything of a diagram stands. Its rows are pieces of one long strip: x goes on from row to row, and y is 0
-// on the first lane and negative below.
+// stepLayout says where everything of a diagram stands. Its rows are pieces of one long strip: x goes on from row to
+// row, and y is 0 on the first lane and negative below.
 type stepLayout struct {
 	d          *steps.Diagram
 	size, mark vg.Length // of type, and the radius of a dot
@@ -40,11 +40,12 @@ type block struct {
 	size  vg.Point
 }
 
-// labelSpot is where the label of a step stands: above (1) or below (-1) its dot, and to its left (-1), on it (0) or to its right (1).
+// labelSpot is where the label of a step stands: above (1) or below (-1) its dot, and to its left (-1), on it (0) or to
+// its right (1).
 type labelSpot struct{ side, shift vg.Length }
 
-// typeFor tries ever narrower labels and smaller type, and returns the first layout that needs the fewest rows. Wide labels are
-// only for a diagram that has room to spare.
+// typeFor tries ever narrower labels and smaller type, and returns the first layout that needs the fewest rows. Wide
+// labels are only for a diagram that has room to spare.
 func typeFor(p *press, d *steps.Diagram, width vg.Length) (best *stepLayout, rows int) {
 	for _, ems := range []vg.Length{16, 12} {
 		l := newStepLayout(p, d, width, p.LabelSize, ems)
@@ -64,6 +65,7 @@ func typeFor(p *press, d *steps.Diagram, width vg.Length) (best *stepLayout, row
 // layOutSteps gives a diagram ever more room until no two texts meet.
 func layOutSteps(p *press, d *steps.Diagram, width vg.Length) *stepLayout {
 	base, rows := typeFor(p, d, width)
+	const tangle = 120 // messages, from which on more room takes seconds to try and helps little
 	var best *stepLayout
 	least := 0
 	for more := range 3 {
@@ -76,7 +78,7 @@ func layOutSteps(p *press, d *steps.Diagram, width vg.Length) *stepLayout {
 			if best == nil || clashes < least {
 				best, least = &l, clashes
 			}
-			if least == 0 {
+			if least == 0 || len(d.Messages) > tangle {
 				return best
 			}
 		}
@@ -123,8 +125,8 @@ func onArrow(m steps.Message) string {
 	return m.Words + " (lost)"
 }
 
-// blockOf breaks each of some texts into lines of a width, by preference after the colon that ends a reason. If one takes several
-// lines, semicolons show where each ends.
+// blockOf breaks each of some texts into lines of a width, by preference after the colon that ends a reason. If one
+// takes several lines, semicolons show where each ends.
 func blockOf(style text.Style, width vg.Length, texts ...string) (b block) {
 	const mostLines = 8
 	wraps := slices.ContainsFunc(texts, func(text string) bool { return style.Width(literal(text)) > width })
@@ -233,7 +235,8 @@ func (l *stepLayout) reach(step int) (left, right vg.Length) {
 	return half - middle, half + middle
 }
 
-// roomAfter returns the distance that the next dot of a lane must keep from a step, so that the word of a state fits between them.
+// roomAfter returns the distance that the next dot of a lane must keep from a step, so that the word of a state fits
+// between them.
 func (l *stepLayout) roomAfter(lane, step int) vg.Length {
 	for i, s := range l.d.States {
 		if s.Lane == lane && s.From == step {
@@ -246,8 +249,8 @@ func (l *stepLayout) roomAfter(lane, step int) vg.Length {
 // run is the least that an arrow goes forward.
 func (l *stepLayout) run() vg.Length { return 2 * l.size }
 
-// pack places some steps in one row as far left as they can stand, at least a gap apart, and returns the width that they need.
-// With a small gap, steps that have nothing to do with each other nearly share a column.
+// pack places some steps in one row as far left as they can stand, at least a gap apart, and returns the width that
+// they need. With a small gap, steps that have nothing to do with each other nearly share a column.
 func (l *stepLayout) pack(from, to int, gap vg.Length) (x []vg.Length, width vg.Length) {
 	free := make([]vg.Length, len(l.d.Lanes))     // by lane, where its next dot may stand
 	clear := make([][2]vg.Length, len(l.d.Lanes)) // and where its next label may begin, below and above
@@ -285,8 +288,8 @@ func (l *stepLayout) sends(step int) bool {
 	return slices.ContainsFunc(l.touching[step], func(k int) bool { return l.d.Messages[k].Sent == step })
 }
 
-// cut returns the first step of each row. There are as many rows as asked for, or more if they do not fit. Rows are about equally full,
-// and end where few messages are in flight.
+// cut returns the first step of each row. There are as many rows as asked for, or more if they do not fit. Rows are
+// about equally full, and end where few messages are in flight.
 func (l *stepLayout) cut(rows int) []int {
 	n := len(l.d.Steps)
 	needs := func(from, to int) vg.Length { _, width := l.pack(from, to, l.size/2); return width }

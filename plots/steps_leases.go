@@ -15,8 +15,8 @@ import (
 	"fence/internal/lists"
 )
 
-// leaseSteps is a diagram about leases, where durations are the point: the lease lanes by time, the numbers of the steps above
-// them, and the steps in words below.
+// leaseSteps is a diagram about leases, where durations are the point: the lease lanes by time, the numbers of the
+// steps above them, and the steps in words below.
 type leaseSteps struct {
 	d     *steps.Diagram
 	shown int // as in stepsBody
@@ -55,7 +55,8 @@ func (b *leaseSteps) isStressed(step int) bool {
 	return step == b.shown-1 || step == b.d.Stressed && b.shown > len(b.d.Steps)
 }
 
-// drawNumbers writes the number of each step above the lanes, with a line to where it happens. Numbers that would meet move apart.
+// drawNumbers writes the number of each step above the lanes, with a line to where it happens. Numbers that would meet
+// move apart.
 func (b *leaseSteps) drawNumbers(p *press, c draw.Canvas, pl *plot.Plot, chart *laneChart) {
 	x, y := pl.Transforms(&c)
 	at := lists.Map(b.d.Steps, func(s steps.Step) vg.Length { return x(chart.w.x(place{s.At, noEvent})) })

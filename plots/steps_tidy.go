@@ -22,7 +22,8 @@ type straight struct{ from, to vg.Point }
 
 func (s straight) at(share vg.Length) vg.Point { return toward(s.from, s.to, share) }
 
-// inside returns the part of a line that lies in a box, as shares of its length. It has none if the first is not below the second.
+// inside returns the part of a line that lies in a box, as shares of its length. It has none if the first is not below
+// the second.
 func (s straight) inside(box vg.Rectangle) (enter, leave vg.Length) {
 	enter, leave = 0, 1
 	clip := func(from, way, low, high vg.Length) {
@@ -62,8 +63,8 @@ func (l *stepLayout) rowBox(r int) vg.Rectangle {
 	return rect(vg.Length(r)*l.wide, l.above-l.rowHeight(), vg.Length(r+1)*l.wide, l.above)
 }
 
-// arrow returns the line of a message. One that is still in flight goes on to the end of its row, and one that is lost ends short
-// of its lane, or on the bar of a process that is down.
+// arrow returns the line of a message. One that is still in flight goes on to the end of its row, and one that is lost
+// ends short of its lane, or on the bar of a process that is down.
 func (l *stepLayout) arrow(message int) straight {
 	m := l.d.Messages[message]
 	from := l.dot(m.Sent)
@@ -160,7 +161,8 @@ func (l *stepLayout) slack(step int) (low, high vg.Length) {
 	return low, high
 }
 
-// tidy moves labels, and columns a little, until none can do better, and then labels the arrows. It returns how many texts clash.
+// tidy moves labels, and columns a little, until none can do better, and then labels the arrows. It returns how many
+// texts clash.
 func (l *stepLayout) tidy() (clashes int) {
 	home := slices.Clone(l.x)
 	for range 3 {
@@ -211,8 +213,8 @@ type arrowTag struct {
 	box     vg.Rectangle
 }
 
-// tagArrows labels the arrows. Copies that leave a step to the same side share a label, and an arrow has one in each row in which it
-// starts or ends. It returns how many have no free place.
+// tagArrows labels the arrows. Copies that leave a step to the same side share a label, and an arrow has one in each
+// row in which it starts or ends. It returns how many have no free place.
 func (l *stepLayout) tagArrows() (clashes int) {
 	type fan struct {
 		sent, row int

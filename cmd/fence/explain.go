@@ -165,7 +165,8 @@ func (x *explainer) explainScenario(name string) error {
 	}
 	options := causes.Options{Stamps: "both"}
 	if x.question {
-		options.Stamps, run.title, run.expected, run.wrong = "none", "Give the Lamport and vector timestamps of each event.", nil, nil
+		options.Stamps, run.title, run.expected, run.wrong = "none",
+			"Give the Lamport and vector timestamps of each event.", nil, nil
 	}
 	if s.Title() == "" && !x.question {
 		run.title = "Each event counts itself, and a receipt takes the maximum with the stamp that the message carries."

@@ -2,8 +2,8 @@
 //
 // # The problem
 //
-// A run with a random workload has hundreds of events, and teaches nobody. A textbook has one instance that makes the point, and an
-// exercise has another. A lesson is such an instance as a file:
+// A run with a random workload has hundreds of events, and teaches nobody. A textbook has one instance that makes the
+// point, and an exercise has another. A lesson is such an instance as a file:
 //
 //	algorithm: mutex/ricart-agrawala
 //	title: Two ask at once. The older timestamp enters first.
@@ -14,14 +14,15 @@
 //	expect: {order of entry: [P1, P3]}
 //	stress: P1 defers
 //
-// It runs the real algorithm on the simulator. The steps are cues (see [sim.ParseCue]), and a family adds its own keys and acts (see
-// [protocol.Teaching]). The words come from the algorithm where it decides, never from the file, so they are true of any instance.
-// docs/lessons.md has the whole format.
+// It runs the real algorithm on the simulator. The steps are cues (see [sim.ParseCue]), and a family adds its own keys
+// and acts (see [protocol.Teaching]). The words come from the algorithm where it decides, never from the file, so they
+// are true of any instance. docs/lessons.md has the whole format.
 //
 // # What is not promised
 //
-// A lesson is one order of events. It shows that something can happen, not that it always does: that takes an exploration.
-// A file has at most 64 KiB and 16 processes, and only the first 150 steps or 300 messages of a run are told.
+// A lesson is one order of events. It shows that something can happen, not that it always does: that takes an
+// exploration. A file has at most 64 KiB and 16 processes, and only the first 150 steps or 300 messages of a run are
+// told.
 package lesson
 
 import "fence/internal/refusal"

@@ -9,7 +9,8 @@ import (
 	"fence/fencekit/steps"
 )
 
-// givenParts tells the instance: who takes part, the keys of the file, and the knobs that it or the algorithm's preset sets.
+// givenParts tells the instance: who takes part, the keys of the file, and the knobs that it or the algorithm's preset
+// sets.
 func (s *stage) givenParts(solution *steps.Diagram) []string {
 	var processes, servers []string
 	for _, lane := range solution.Lanes {
@@ -63,7 +64,8 @@ func (s *stage) exercise(solution *steps.Diagram) *steps.Diagram {
 	return d
 }
 
-// withoutAnswer replaces a condition such as "after P3 holds b", which is part of the answer, by the receipt that leads to it.
+// withoutAnswer replaces a condition such as "after P3 holds b", which is part of the answer, by the receipt that leads
+// to it.
 func withoutAnswer(step string, solution *steps.Diagram) string {
 	what, condition, _ := strings.Cut(step, " after ")
 	who, words, _ := strings.Cut(condition, " ")

@@ -36,9 +36,11 @@ func (s *stage) compare(out *Solution) (unexpected []string, err error) {
 		case e.key == violates:
 			errs = append(errs, s.checkRules(e))
 		case at < 0:
-			errs = append(errs, e.errorf("is no part of the outcome; must be one of %s", strings.ToLower(strings.Join(append(facts, violates), ", "))))
+			errs = append(errs, e.errorf("is no part of the outcome; must be one of %s",
+				strings.ToLower(strings.Join(append(facts, violates), ", "))))
 		case !s.same(e.value, out.Outcome[at].Value):
-			unexpected = append(unexpected, fmt.Sprintf("line %d expects %s: %s; it is %s", e.line, e.key, e.value, out.Outcome[at].Value))
+			unexpected = append(unexpected, fmt.Sprintf("line %d expects %s: %s; it is %s", e.line, e.key, e.value,
+				out.Outcome[at].Value))
 		}
 	}
 	for _, v := range out.Rules {
@@ -61,7 +63,8 @@ func (s *stage) checkRules(e entry) error {
 	return e.errorf("%q must be rules of %s: %s", e.value, s.family.Name, strings.Join(rules, "; "))
 }
 
-// same reports whether what is expected is what a run gave, but for case, blanks, and the P of a process that has a number.
+// same reports whether what is expected is what a run gave, but for case, blanks, and the P of a process that has a
+// number.
 func (s *stage) same(expected, is string) bool {
 	plain := func(text string) string {
 		text = word.ReplaceAllStringFunc(text, func(w string) string {

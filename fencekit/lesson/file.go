@@ -191,7 +191,8 @@ func (l *Lesson) readGiven(p pair, each bool) (entry, error) {
 	case !each:
 		names = slices.Concat(keys, names)
 	}
-	return e, e.errorf("is unknown%s; must be one of %s", refusal.Hint(" (did you mean %q?)", p.key, names), strings.Join(names, ", "))
+	return e, e.errorf("is unknown%s; must be one of %s", refusal.Hint(" (did you mean %q?)", p.key, names),
+		strings.Join(names, ", "))
 }
 
 // readProcesses reads a number, a list of names, or names with their starting states.

@@ -8,8 +8,8 @@ import (
 	"unicode"
 )
 
-// names translates between what a lesson calls its processes and what the family does: P1, P2, and its servers. The run has the
-// family's names, since rules and algorithms read them.
+// names translates between what a lesson calls its processes and what the family does: P1, P2, and its servers. The run
+// has the family's names, since rules and algorithms read them.
 type names struct{ own, usual []string }
 
 var (
@@ -62,8 +62,8 @@ func translate(text string, from, to []string) string {
 // told returns a text of the family with the lesson's names.
 func (n *names) told(text string) string { return translate(text, n.usual, n.own) }
 
-// meant returns a text of the lesson with the family's names. One of those that the lesson has not given to anybody is an error,
-// or it would stand for some other process.
+// meant returns a text of the lesson with the family's names. One of those that the lesson has not given to anybody is
+// an error, or it would stand for some other process.
 func (n *names) meant(text string) (string, error) {
 	for _, w := range nameLike.FindAllString(text, -1) {
 		if numbered.MatchString(w) && !slices.Contains(n.own, w) {

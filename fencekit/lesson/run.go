@@ -94,7 +94,8 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 		promised := !slices.Contains(s.algorithm.Breaks, v.Property) && !slices.Contains(s.algorithm.Waives, v.Property)
 		out.Rules = append(out.Rules, Verdict{v, stepOf(v, out.Diagram), f.Rules[i].Final, promised})
 	}
-	out.Outcome = append(out.Outcome, protocol.Fact{Name: "messages", Value: strconv.Itoa(len(out.Diagram.Messages)), Minor: true})
+	out.Outcome = append(out.Outcome, protocol.Fact{Name: "messages", Value: strconv.Itoa(len(out.Diagram.Messages)),
+		Minor: true})
 	out.Cost = s.cost(out, setting)
 	if out.Unexpected, err = s.compare(out); err != nil {
 		return nil, err
@@ -155,7 +156,8 @@ func (s *stage) finish(out *Solution) {
 		if at := s.stressed(d); at != steps.None {
 			d.Stressed = at
 		} else {
-			out.Remarks = append(out.Remarks, fmt.Sprintf("No step says %q, which line %d stresses.", s.stress.value, s.stress.line))
+			out.Remarks = append(out.Remarks, fmt.Sprintf("No step says %q, which line %d stresses.", s.stress.value,
+				s.stress.line))
 		}
 	}
 	most := steps.Most

@@ -39,7 +39,8 @@ func (l *Lesson) stage() (*stage, error) {
 	if err := s.cast(); err != nil {
 		return nil, err
 	}
-	// The names of servers are known only from the nodes, which depend on the rest. So they stand under their own until then.
+	// The names of servers are known only from the nodes, which depend on the rest. So they stand under their own until
+	// then.
 	if err := s.build(false); err != nil {
 		return nil, err
 	}
@@ -186,7 +187,8 @@ func (s *stage) cue(e entry) (sim.Cue, error) {
 	}
 	cue, err := sim.ParseCue(e.line, text)
 	if err == nil && cue.Act != nil && !s.teaching.Allows(cue.Act, len(s.in.Names)) {
-		can := slices.Concat(s.teaching.Acts, []string{"receives MESSAGE from P", "loses MESSAGE from P", "times out", "crashes", "restarts"})
+		can := slices.Concat(s.teaching.Acts, []string{"receives MESSAGE from P", "loses MESSAGE from P", "times out",
+			"crashes", "restarts"})
 		err = cue.Errorf("is no step of %s; a process %s", s.family.Name, lists.Said(lists.Map(can, strconv.Quote), "or"))
 	}
 	if err != nil {

@@ -106,7 +106,8 @@ func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 		return text
 	}
 	short := func(x float64) string { return strconv.FormatFloat(math.Round(100*x)/100, 'f', -1, 64) }
-	text += fmt.Sprintf(" %s: %s", lists.Capital(strings.ReplaceAll(s.teaching.Cost, "_", " ")), short(measures[at].Of(out.Log)))
+	text += fmt.Sprintf(" %s: %s", lists.Capital(strings.ReplaceAll(s.teaching.Cost, "_", " ")),
+		short(measures[at].Of(out.Log)))
 	if formula := s.algorithm.Formulas[s.teaching.Cost]; formula != nil && !math.IsNaN(formula(setting)) {
 		written := s.family.FormulaText(s.algorithm, s.teaching.Cost, setting)
 		if value := short(formula(setting)); written == "" || written == value {
@@ -123,7 +124,8 @@ func firstWord(m steps.Message) string {
 	return strings.TrimSuffix(first, ":")
 }
 
-// counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if that is its own.
+// counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if
+// that is its own.
 func counted(messages []steps.Message) string {
 	var counts []string
 	for _, kind := range lists.Distinct(lists.Map(messages, func(m steps.Message) string { return m.Type })) {

@@ -58,7 +58,8 @@ func (p pair) items() (all []entry, err error) {
 	}
 	for _, item := range p.value.Content {
 		if p.value.Kind != yaml.SequenceNode || item.Kind != yaml.ScalarNode {
-			return nil, fmt.Errorf("line %d: %s: must be a text or a list of texts; put a text with a colon in quotes", item.Line, p.key)
+			return nil, fmt.Errorf("line %d: %s: must be a text or a list of texts; put a text with a colon in quotes",
+				item.Line, p.key)
 		}
 		all = append(all, entry{key: p.key, value: item.Value, line: item.Line})
 	}

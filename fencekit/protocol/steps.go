@@ -11,8 +11,8 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Steps runs a counterexample again with the words of its processes, and returns it as steps to draw. It ends with the step that
-// violates a rule, which is stressed. If the rule is about the end, all steps are there, up to [steps.Most].
+// Steps runs a counterexample again with the words of its processes, and returns it as steps to draw. It ends with the
+// step that violates a rule, which is stressed. If the rule is about the end, all steps are there, up to [steps.Most].
 func (f *Family) Steps(ctx context.Context, c sim.Config, rule string) (*steps.Diagram, error) {
 	c.Log, c.Explain = true, true
 	r, err := sim.RunContext(ctx, c)

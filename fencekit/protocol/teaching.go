@@ -13,23 +13,26 @@ import (
 	"fence/internal/lists"
 )
 
-// Teaching is what a family adds to lessons: see package lesson. Everything here calls the processes P1, P2 and so on, whatever
-// their names in the lesson are. All fields may be left out.
+// Teaching is what a family adds to lessons: see package lesson. Everything here calls the processes P1, P2 and so on,
+// whatever their names in the lesson are. All fields may be left out.
 type Teaching struct {
 	// Question is what an exercise asks, unless its file has a question of its own.
 	Question string
-	// Given are the family's keys in the file of a lesson; with Each, those of a process's starting state. The default of one is
-	// only an example, which says what its values are. They are not knobs, since the header of a log names every knob.
+	// Given are the family's keys in the file of a lesson; with Each, those of a process's starting state. The default
+	// of one is only an example, which says what its values are. They are not knobs, since the header of a log names
+	// every knob.
 	Given []Knob
-	// Acts are what a step can tell a process to do, which its [sim.Actor] then does: "asks", "asks at N", "sends N to P".
-	// N stands for a whole number, P for a process, and any other word in capitals for one word or, as the last, for several.
+	// Acts are what a step can tell a process to do, which its [sim.Actor] then does: "asks", "asks at N", "sends N to
+	// P". N stands for a whole number, P for a process, and any other word in capitals for one word or, as the last,
+	// for several.
 	Acts []string
-	// Cast returns the names of P1, P2 and so on, from the names that the lesson lists, if any, and its keys that are not of a
-	// process. Without it they are as listed.
+	// Cast returns the names of P1, P2 and so on, from the names that the lesson lists, if any, and its keys that are
+	// not of a process. Without it they are as listed.
 	Cast func(listed []string, in *Instance) ([]string, error)
 	// Stage checks an instance, sets the knobs that follow from it, and may add cues.
 	Stage func(in *Instance) error
-	// Outcome says what an explained run came to. A lesson expects facts by their names, so it always returns the same names.
+	// Outcome says what an explained run came to. A lesson expects facts by their names, so it always returns the same
+	// names.
 	Outcome func(l *trace.Log, in *Instance) []Fact
 	// Cost names the measure that is shown beside its formula.
 	Cost string
@@ -90,8 +93,8 @@ type Instance struct {
 	Assumed   []string // see [Instance.Assume]
 }
 
-// Assume notes something that the lesson does not say and that the outcome depends on. It is shown with what is given, as it
-// stands: so it must have the names that the lesson gives.
+// Assume notes something that the lesson does not say and that the outcome depends on. It is shown with what is given,
+// as it stands: so it must have the names that the lesson gives.
 func (in *Instance) Assume(what string) {
 	if !slices.Contains(in.Assumed, what) {
 		in.Assumed = append(in.Assumed, what)
@@ -130,8 +133,8 @@ func (in *Instance) Default(knob, value string) {
 	}
 }
 
-// Unused returns an error for each of some knobs that the lesson sets, although they have no effect on it. Why says what takes
-// their place.
+// Unused returns an error for each of some knobs that the lesson sets, although they have no effect on it. Why says
+// what takes their place.
 func (in *Instance) Unused(why string, knobs ...string) error {
 	return errors.Join(lists.Map(knobs, func(knob string) error {
 		if _, set := in.Knobs[knob]; !set {

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// Cue is a step that a person asks for, such as "P2 receives request from P1". Where a [Script] says when things happen, cues say
-// in which order: see [Config.Cues]. [ParseCue] makes one.
+// Cue is a step that a person asks for, such as "P2 receives request from P1". Where a [Script] says when things
+// happen, cues say in which order: see [Config.Cues]. [ParseCue] makes one.
 type Cue struct {
 	Line int    // of the file that it comes from, for errors
 	Text string // as it was written
@@ -69,8 +69,8 @@ const (
 //	P1 crashes, P1 restarts      or a fault of a script: crash P1, pause P1 for 8s, partition P1 <-> P2,P3, heal
 //	stop                         the run ends here
 //
-// A message is named by its type or by words on its arrow, and is the first such that no earlier cue names. A step may end in
-// a condition, or begin with the first:
+// A message is named by its type or by words on its arrow, and is the first such that no earlier cue names. A step may
+// end in a condition, or begin with the first:
 //
 //	at 7ms            at that time
 //	after 5ms         so long after the step before
@@ -203,7 +203,8 @@ func (c *Config) wrongCues() (errs []error) {
 		}
 		at := slices.IndexFunc(names, func(name string) bool { return name != "" && indexOf(c.Nodes, name) < 0 })
 		if at >= 0 {
-			errs = append(errs, cue.Errorf("there is no process %q; must be one of %s", names[at], strings.Join(c.names(), ", ")))
+			errs = append(errs, cue.Errorf("there is no process %q; must be one of %s", names[at],
+				strings.Join(c.names(), ", ")))
 		} else if wrong := c.wrong(cue.fault); cue.do == faultCue && wrong != nil {
 			errs = append(errs, cue.Errorf("%w", errors.Unwrap(wrong[0])))
 		}

@@ -13,8 +13,8 @@ import (
 	"fence/internal/lists"
 )
 
-// director makes a run follow its cues. It only holds messages and timers back, and lets a message arrive early, so that the run is
-// one that the network could have made.
+// director makes a run follow its cues. It only holds messages and timers back, and lets a message arrive early, so
+// that the run is one that the network could have made.
 type director struct {
 	w     *world
 	c     *Config
@@ -68,8 +68,8 @@ func (w *world) direct(ctx context.Context, c *Config, most int64) (stop bool, e
 	return false, nil
 }
 
-// isBusy reports whether something is due at this instant, which comes before a cue. As in a script, a fault at a given time
-// comes first.
+// isBusy reports whether something is due at this instant, which comes before a cue. As in a script, a fault at a given
+// time comes first.
 func (d *director) isBusy(next *pending) bool {
 	at, more := d.w.queue.next()
 	return more && at <= d.w.now && !(next.do == faultCue && next.when.kind == atTime)
@@ -252,7 +252,8 @@ func (d *director) latest(c *pending) *item {
 	return nil
 }
 
-// said returns where in the log a process says the words that a cue waits for, or -1. A cue that is repeated waits for the next time.
+// said returns where in the log a process says the words that a cue waits for, or -1. A cue that is repeated waits for
+// the next time.
 func (d *director) said(c *pending) int {
 	events, when := d.w.log.Events, c.when
 	for i := d.heard[c.Text]; i < len(events); i++ {

@@ -10,29 +10,32 @@ import (
 	"fence/internal/lists"
 )
 
-// Worded is a message that says what a lesson writes on its arrow, such as "request 8". Without the method that is its label.
-// Empty words leave a message out of a lesson, unless its receiver says something about it: heartbeats, or the test bench's own.
+// Worded is a message that says what a lesson writes on its arrow, such as "request 8". Without the method that is its
+// label. Empty words leave a message out of a lesson, unless its receiver says something about it: heartbeats, or the
+// test bench's own.
 type Worded interface {
 	Message
 	Words() string
 }
 
-// Explains reports whether the run keeps what processes say: see [Config.Explain]. Ask it before words that are dear to make.
+// Explains reports whether the run keeps what processes say: see [Config.Explain]. Ask it before words that are dear to
+// make.
 func (e *Env) Explains() bool { return e.w.explains }
 
 // Say tells what the process has just decided and why, in a few words about its own state: "8 < 12: defers P3".
 //
-// The format is that of package fmt. Arguments are numbers, durations, booleans, strings, and slices of these. A [NodeID] becomes
-// its name, a slice of them or of strings a list with commas, and a slice of numbers [1,0,2]. Methods such as String are not called.
-// So no argument escapes to the heap, and a run that is not explained pays for one test of a flag.
+// The format is that of package fmt. Arguments are numbers, durations, booleans, strings, and slices of these. A
+// [NodeID] becomes its name, a slice of them or of strings a list with commas, and a slice of numbers [1,0,2]. Methods
+// such as String are not called. So no argument escapes to the heap, and a run that is not explained pays for one test
+// of a flag.
 func (e *Env) Say(format string, args ...any) {
 	if e.w.explains {
 		e.say("text", format, args)
 	}
 }
 
-// Show names the state that the process is in from now on, which a lesson draws as a bar: "inside", "buffer: v2". It replaces
-// the state shown before, and an empty format ends that. Arguments are as for [Env.Say].
+// Show names the state that the process is in from now on, which a lesson draws as a bar: "inside", "buffer: v2". It
+// replaces the state shown before, and an empty format ends that. Arguments are as for [Env.Say].
 func (e *Env) Show(format string, args ...any) {
 	if e.w.explains {
 		e.say("state", format, args)

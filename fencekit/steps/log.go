@@ -139,7 +139,8 @@ func (r *reader) send(e trace.Event) {
 	}
 }
 
-// arrow returns the message to a process that an event ends, if there is one. A copy that the network made is a further one.
+// arrow returns the message to a process that an event ends, if there is one. A copy that the network made is a further
+// one.
 func (r *reader) arrow(e trace.Event, to string) (int, bool) {
 	arrows := lists.Where(r.sent[e.First("msg")], func(at int) bool { return r.d.Lanes[r.d.Messages[at].To].Name == to })
 	if arrows == nil {

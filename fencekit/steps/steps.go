@@ -2,9 +2,10 @@
 //
 // # The problem
 //
-// A log has an event for every send, receipt, timer and record, and hides the few decisions that matter among them. A step is one
-// turn of one process: what it received, what it decided and what it sent. Its words are those that the process said (sim.Env.Say).
-// In the log of a run that was not explained, they are made from what the processes recorded.
+// A log has an event for every send, receipt, timer and record, and hides the few decisions that matter among them. A
+// step is one turn of one process: what it received, what it decided and what it sent. Its words are those that the
+// process said (sim.Env.Say). In the log of a run that was not explained, they are made from what the processes
+// recorded.
 //
 // Turns that show nothing are left out: timers without effect, and messages whose words are empty (sim.Worded).
 //
@@ -32,7 +33,8 @@ type Diagram struct {
 	Messages []Message
 	States   []State
 	Stressed int // the step that the title is about, or None
-	// Leases, if the run is about leases, is its lease log. Durations are then the point, and the steps have no messages or states.
+	// Leases, if the run is about leases, is its lease log. Durations are then the point, and the steps have no
+	// messages or states.
 	Leases *trace.Log
 }
 

@@ -10,8 +10,9 @@ import (
 	"fence/internal/lists"
 )
 
-// Diagram returns the log of a scenario with a step for each event that has a name. A step shows its stamp, and an arrow the stamp
-// that it carries. With reasons a receipt also says how its stamp follows, which is too long for a picture.
+// Diagram returns the log of a scenario with a step for each event that has a name. A step shows its stamp, and an
+// arrow the stamp that it carries. With reasons a receipt also says how its stamp follows, which is too long for a
+// picture.
 func (h *Log) Diagram(title string, reasons bool) *steps.Diagram {
 	told := &trace.Log{Header: h.log.Header}
 	sends, before := map[string]trace.Event{}, map[int]trace.Event{} // by message, and by chain

@@ -94,7 +94,8 @@ func StepRows(d *steps.Diagram) []document.Part {
 				mark = ">"
 			}
 			n := len(cells) - 1
-			return fmt.Sprintf("%s%3s  %s%s  ", mark, cells[0], strings.Join(cells[1:n], "  "), display.Padding(cells[n-1], widest)),
+			return fmt.Sprintf("%s%3s  %s%s  ", mark, cells[0], strings.Join(cells[1:n], "  "),
+					display.Padding(cells[n-1], widest)),
 				cells[n]
 		}}}
 }

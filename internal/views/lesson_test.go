@@ -110,7 +110,8 @@ func TestNoTextOfALessonsPictureHidesAnother(t *testing.T) {
 	})
 }
 
-// A lesson shows the algorithm that run judges only if its words change nothing. Random workloads also reach words that no lesson does.
+// A lesson shows the algorithm that run judges only if its words change nothing. Random workloads also reach words that
+// no lesson does.
 func TestWordsChangeNothing(t *testing.T) {
 	eachAlgorithm(t, func(t *testing.T, f *protocol.Family, a *protocol.Algorithm) {
 		c, err := f.Config(a.Name, protocol.Setting{N: 3, Seed: 1})
