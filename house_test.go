@@ -61,6 +61,7 @@ var layers = [][]string{
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
+	"internal/envelope imports internal/textfile",
 	"internal/table imports internal/lists", "internal/refusal imports internal/lists",
 
 	"fencekit/dist imports fencekit/internal/sheet", // it reads tables by the same rules as package recordings

@@ -44,6 +44,8 @@ type Event struct {
 	// Line is the line, from 1, of the file that the event was read from, and 0 for an event that was made. It is
 	// not a part of the event: Equal does not look at it and no form writes it.
 	Line int
+	// File is the name of the file with that line, where a log was read from several; else "".
+	File string
 }
 
 // Place says where the event stands, for a person who looks for it: "line 12" of the file that it was read from, or
