@@ -92,7 +92,8 @@ type asking struct {
 
 func (a *asking) ask(env *sim.Env, p *params, servers []sim.NodeID) {
 	a.request, a.awaited = request{a.Round + 1, monotonic(env)}, slices.Clone(servers)
-	if p.sayStamp(env, 1, env.Now().Sub(0)); !p.stamps {
+	p.sayStamp(env, 1, env.Now().Sub(0))
+	if !p.stamps {
 		env.Say("asks")
 	}
 	for _, to := range servers {

@@ -122,6 +122,9 @@ func (g *given) hasClocks(in *protocol.Instance, clients, servers []string) erro
 	case exchanges:
 	case missing >= 0:
 		return fmt.Errorf("%s has no clock; must be given as in processes: {%[1]s: {clock: 2:50}}", clients[missing])
+	case len(ofServers) < len(servers) && ofServers != nil:
+		return fmt.Errorf("%s has %d servers here; each must have a clock, or there must be set: {servers: %d}",
+			in.Algorithm, len(servers), len(ofServers))
 	case len(ofServers) < len(servers):
 		return fmt.Errorf("%s has %s here, and each must have a clock, as in servers: {server: {clock: 3:00}}",
 			in.Algorithm, lists.Several(len(servers), "server"))

@@ -46,15 +46,18 @@ func knobsOf(in *protocol.Instance) []string {
 }
 
 func stage(in *protocol.Instance) error {
-	for _, k := range knobs {
-		if _, given := in.Knobs[k.Name]; given && !slices.Contains(knobsOf(in), k.Name) {
-			return in.Errorf(k.Name, "has no effect on this lesson; must be left out, or be one of %s",
-				strings.Join(knobsOf(in), ", "))
-		}
+	used := knobsOf(in)
+	unused := lists.Where(lists.Map(knobs, func(k protocol.Knob) string { return k.Name }), func(name string) bool {
+		return !slices.Contains(used, name)
+	})
+	if err := in.Unused("must be left out, or be one of "+strings.Join(used, ", "), unused...); err != nil {
+		return err
 	}
+	assume(in)
 	// Nothing is random, nobody polls unasked, and berkeley averages all clocks.
-	for _, pair := range [][2]string{{"there", "5ms"}, {"back", "5ms"}, {"internal", "20ns"}, {"handling", "0s"},
-		{"rho", "0"}, {"noise", "0"}, {"rounds", "1"}, {"servers", "3"}, {"tolerance", maxDuration.String()}} {
+	for _, pair := range [][2]string{{"there", usualDelay}, {"back", usualDelay}, {"internal", usualInternal},
+		{"handling", "0s"}, {"rho", "0"}, {"noise", "0"}, {"rounds", "1"}, {"servers", "3"},
+		{"tolerance", maxDuration.String()}} {
 		in.Default(pair[0], pair[1])
 	}
 	servers, err := strconv.Atoi(in.Knobs["servers"])
@@ -66,6 +69,31 @@ func stage(in *protocol.Instance) error {
 		return err
 	}
 	return g.cueExchanges(in)
+}
+
+// The delays of a lesson that gives none.
+const usualDelay, usualInternal = "5ms", "20ns"
+
+// assume notes the knobs that decide the outcome, and that the lesson leaves out.
+func assume(in *protocol.Instance) {
+	lacks := func(knob string) bool { return in.Knobs[knob] == "" && slices.Contains(knobsOf(in), knob) }
+	takes := " takes " + usualDelay
+	if slices.ContainsFunc(in.Cues, func(c sim.Cue) bool { return lists.HasWords(c.Text, "receives") }) {
+		takes += " unless a step names it"
+	}
+	switch {
+	case lacks("back") && in.Knobs["there"] == "":
+		in.Assume("a message" + takes)
+	case lacks("back"):
+		in.Assume("a reply" + takes)
+	case lacks("there"):
+		in.Assume("a request" + takes)
+	case lacks("internal"):
+		in.Assume("the time takes " + usualInternal + " to reach the clock")
+	}
+	if lacks("tolerance") {
+		in.Assume("every clock counts in the mean, since the knob tolerance is not set")
+	}
 }
 
 // pupil is a machine that asks, or sends the time, when a lesson tells it to.

@@ -20,7 +20,7 @@ var teaching = &protocol.Teaching{
 	Question: "Who leads, what is in each log, and which tokens does the client get?",
 	Given: []protocol.Knob{{Name: "log", Default: "1, 1, 2", Each: true,
 		Meaning: "the terms of its entries, none known as committed; all start in the highest term of any log"}},
-	Acts:    []string{"calls an election", "sends heartbeats", "asks P"},
+	Acts:    []string{"calls an election", "starts an election", "sends heartbeats", "asks P"},
 	Stage:   stage,
 	Outcome: facts,
 }
@@ -29,6 +29,11 @@ func stage(in *protocol.Instance) error {
 	if err := in.Unused(`write steps, as in "P1 calls an election" or "client asks P1"`,
 		"requests", "story", "every", "beat", "timeout", "campaigns"); err != nil {
 		return err
+	}
+	for _, c := range in.Cues {
+		if c.Act != nil && c.Act[0] == "starts" {
+			c.Act[0] = "calls"
+		}
 	}
 	_, err := logsOf(in)
 	return err
@@ -114,7 +119,8 @@ func (p *pupil) Act(env *sim.Env, words []string) error {
 		return errors.New("it is not the leader")
 	}
 	p.tell(env, func() { p.Timeout(env, roleTimer) }, func(before, after status) {
-		if env.Say("%s", strings.Join(words, " ")); !before.leads {
+		env.Say("%s", strings.Join(words, " "))
+		if !before.leads {
 			p.voters = []sim.NodeID{env.Self()}
 			env.Say("term %d: votes for itself", after.term)
 		}

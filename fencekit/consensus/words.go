@@ -155,7 +155,8 @@ func sayCopies(env *sim.Env, index uint64, before, after status) {
 	case index <= after.commit:
 		env.Say("#%d on %d of %d: commits", index, copies, members)
 	case index <= after.applied:
-		env.Say("#%d on %d of %d: takes that for a commit, though it is of term %d, not %d", index, copies, members, term, after.term)
+		env.Say("#%d on %d of %d: takes that for a commit, though it is of term %d, not %d",
+			index, copies, members, term, after.term)
 	default:
 		env.Say("#%d on %d of %d, but term %d < %d: waits", index, copies, members, term, after.term)
 	}

@@ -50,7 +50,8 @@ func init() { Family.Register() }
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
 // sites returns what makes the nodes: the sites with their sellers, and then the servers.
-func sites(newSeller func(s protocol.Setting, i int, at *site) seller, servers func(witness) []sim.Node) func(protocol.Setting) ([]sim.Node, error) {
+func sites(newSeller func(s protocol.Setting, i int, at *site) seller,
+	servers func(witness) []sim.Node) func(protocol.Setting) ([]sim.Node, error) {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		workload := s.Text("workload")
 		if workload != "seats" && workload != "likes" {

@@ -15,7 +15,7 @@ func (alarm) Type() string { return "alarm" }
 type alarming struct{ watching }
 
 func (alarming) overdue(env *sim.Env, p *process, r request) {
-	env.Say("%v has waited %v", r.Txn.Client, p.config().patience)
+	p.sayOverdue(env, r)
 	env.Send(p.config().coordinator(), alarm{})
 }
 
@@ -77,7 +77,7 @@ func (c *central) resolve(env *sim.Env, edges []waiting) {
 func (c *central) choose(env *sim.Env, cycle, edges []waiting) waiting {
 	for _, w := range edges {
 		if c.bystanders && !slices.Contains(cycle, w) && slices.ContainsFunc(cycle, func(on waiting) bool { return on.Txn == w.Holder }) {
-			env.Say("%v only waits for the cycle", w.Txn.Client)
+			sayOf(env, "%s only waits for the cycle", w.Txn)
 			return w
 		}
 	}

@@ -30,7 +30,7 @@ func (m probe) triple(format string, name func(attempt) string) string {
 }
 
 func (m probe) Words() string {
-	words := m.triple("%s (%s, %s, %s)", attempt.lane)
+	words := m.triple("%s (%s, %s, %s)", attempt.name)
 	if m.ToSite {
 		return words + " to the lock"
 	}
@@ -48,7 +48,7 @@ type chandyMisraHaas struct {
 }
 
 func (c chandyMisraHaas) overdue(env *sim.Env, p *process, r request) {
-	env.Say("%v has waited %v", r.Txn.Client, p.config().patience)
+	p.sayOverdue(env, r)
 	c.follow(env, p, probe{}, r)
 }
 
@@ -91,7 +91,7 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 func (chandyMisraHaas) follow(env *sim.Env, p *process, m probe, r request) {
 	switch passed := slices.IndexFunc(m.Path, func(x waiting) bool { return x.Txn == r.Txn }); {
 	case passed > 0:
-		env.Say("it has passed %v before: drops it", r.Txn.Client)
+		sayOf(env, "it has passed %s before: drops it", r.Txn)
 		return // a cycle without the initiator, which its own members find
 	case passed == 0:
 		m = probe{Found: m.Path}

@@ -19,6 +19,7 @@ type attempt struct {
 	Client      sim.NodeID
 	Number, Try int
 	Stamp       clock.WallTime
+	scheduled   bool // it is of a lesson: see name
 }
 
 func (a attempt) String() string { return workload.Name(a.Number, a.Try) }
@@ -76,7 +77,7 @@ func (p *process) asks(txn attempt) (item int, ok bool) {
 
 func (p *process) beginTransaction(env *sim.Env) {
 	if all := p.config().Clients[env.Self()]; p.finished < len(all) {
-		p.txn = attempt{Client: env.Self(), Number: all[p.finished].Number}
+		p.txn = attempt{Client: env.Self(), Number: all[p.finished].Number, scheduled: p.turns != nil}
 		p.beginAttempt(env)
 	}
 }

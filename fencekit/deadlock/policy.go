@@ -27,7 +27,7 @@ func (p policy) of(cycle []waiting) waiting { return slices.MinFunc(cycle, p) }
 func declare(env *sim.Env, cycle []waiting, victim waiting) kill {
 	if victim.Holder.Number != 0 { // a timeout knows of no edge
 		sayCycle(env, "deadlock %s", cycle)
-		env.Say("the victim is %v", victim.Txn.Client)
+		sayOf(env, "the victim is %s", victim.Txn)
 	}
 	members := lists.Map(cycle, func(w waiting) string { return w.Txn.String() })
 	env.Record(trace.KindDeclareDeadlock, trace.S("members", strings.Join(members, ",")), trace.S("victim", victim.Txn.String()))

@@ -31,7 +31,7 @@ type askingFirst struct{ ignore }
 
 func (askingFirst) request(env *sim.Env, p *process, r request) {
 	if edges := p.edges(r); len(edges) > 0 {
-		p.say(env, r, "%v is in the way", edges[0].Holder.Client)
+		p.sayAbout(env, r, "%s is in the way", edges[0].Holder)
 		p.sayKeeper(env, r, r.Txn)
 		env.Send(p.config().coordinator(), mayWait{edges})
 	} else {

@@ -9,7 +9,8 @@ import (
 type timeout struct{ watching }
 
 func (timeout) overdue(env *sim.Env, p *process, r request) {
-	env.SayOf(r.Txn.Client, "has waited %v: takes it for a deadlock", p.config().patience)
+	p.sayImpatient(env, r)
+	env.SayOf(r.Txn.Client, "takes it for a deadlock")
 	p.sayKeeper(env, r, r.Txn)
 	w := waiting{request: r}
 	p.send(env, w.Txn.Client, declare(env, []waiting{w}, w))
@@ -23,7 +24,7 @@ func (timedOut) Type() string { return "timed-out" }
 type walkAway struct{ watching }
 
 func (walkAway) overdue(env *sim.Env, p *process, r request) {
-	env.SayOf(r.Txn.Client, "has waited %v", p.config().patience)
+	p.sayImpatient(env, r)
 	p.dequeue(env, r.Txn, trace.KindFree)
 	p.handOver(env, p.table.Release(r.Txn, r.Item)) // readers may have waited behind it
 	p.sayKeeper(env, r, r.Txn)

@@ -18,13 +18,18 @@ func (release) Words() string { return "" }
 
 func (k kill) Words() string {
 	if k.Reason == "wounded" {
-		return "wound " + k.Txn.lane()
+		return "wound " + k.Txn.name()
 	}
-	return "abort " + k.Txn.lane()
+	return "abort " + k.Txn.name()
 }
 
-// lane names an attempt in words: by its client, which a lesson calls after the transaction.
-func (a attempt) lane() string { return protocol.Name(int(a.Client)) }
+// name is what words call an attempt. In a lesson that is its client, which the lesson calls after the transaction.
+func (a attempt) name() string {
+	if a.scheduled {
+		return protocol.Name(int(a.Client))
+	}
+	return a.String()
+}
 
 func abortWords(reason string) string {
 	switch reason {
@@ -51,10 +56,50 @@ func (p *process) say(env *sim.Env, r request, format string, args ...any) {
 	env.SayOf(r.Txn.Client, format, args...)
 }
 
+// sayAbout is say for words that name another attempt.
+func (p *process) sayAbout(env *sim.Env, r request, format string, other attempt) {
+	if env.Explains() {
+		p.say(env, r, format, other.name())
+	}
+}
+
 // sayKeeper explains why a process that has no part in a conflict sends a message about it.
 func (p *process) sayKeeper(env *sim.Env, r request, to attempt) {
 	if env.Self() != r.Txn.Client && env.Self() != to.Client {
 		env.Say("manages the lock of %s", p.config().Items[r.Item])
+	}
+}
+
+// sayOf says something that names an attempt.
+func sayOf(env *sim.Env, format string, a attempt) {
+	if env.Explains() {
+		env.Say(format, a.name())
+	}
+}
+
+// sayOverdue says why a site begins to look for a deadlock.
+func (p *process) sayOverdue(env *sim.Env, r request) {
+	if !env.Explains() {
+		return
+	}
+	switch item, patience := p.config().Items[r.Item], p.config().patience; {
+	case env.Self() == r.Txn.Client && patience == 0:
+		env.Say("checks at once")
+	case env.Self() == r.Txn.Client:
+		env.Say("has waited %v", patience)
+	case patience == 0:
+		env.Say("manages %s, for which %s waits", item, r.Txn.name())
+	default:
+		env.Say("manages %s, for which %s has waited %v", item, r.Txn.name(), patience)
+	}
+}
+
+// sayImpatient says that a transaction will wait no longer.
+func (p *process) sayImpatient(env *sim.Env, r request) {
+	if patience := p.config().patience; patience > 0 {
+		env.SayOf(r.Txn.Client, "has waited %v", patience)
+	} else {
+		env.SayOf(r.Txn.Client, "has no patience")
 	}
 }
 
@@ -98,12 +143,15 @@ func (p *process) sayWaits(env *sim.Env, r request) {
 	if others == nil {
 		others = r.conflicting(p.table.Waiting()[:slices.Index(p.table.Waiting(), r.lock())])
 	}
-	p.say(env, r, "waits for %s", strings.Join(lists.Map(lists.Distinct(others), attempt.lane), ", "))
+	p.say(env, r, "waits for %s", strings.Join(lists.Map(lists.Distinct(others), attempt.name), ", "))
 	p.show(env, r.Txn, r.Done, "waits for "+p.config().Items[r.Item])
 }
 
 // sayAges compares the timestamp of a request with those of the transactions in its way.
 func (p *process) sayAges(env *sim.Env, r request, others []attempt) {
+	if !env.Explains() {
+		return
+	}
 	for _, other := range others {
 		sign, than := ">", "younger"
 		if r.Txn.olderThan(other) {
@@ -112,13 +160,13 @@ func (p *process) sayAges(env *sim.Env, r request, others []attempt) {
 		if r.Txn.Stamp == other.Stamp {
 			sign = "="
 		}
-		p.say(env, r, "ts %d %s %d: %s than %v", r.Txn.Stamp, sign, other.Stamp, than, other.Client)
+		p.say(env, r, "ts %d %s %d: %s than %s", r.Txn.Stamp, sign, other.Stamp, than, other.name())
 	}
 }
 
 // around writes a cycle: T1 → T2 → T1.
 func around(cycle []attempt) string {
-	return strings.Join(lists.Map(append(slices.Clip(cycle), cycle[0]), attempt.lane), " → ")
+	return strings.Join(lists.Map(append(slices.Clip(cycle), cycle[0]), attempt.name), " → ")
 }
 
 func sayCycle(env *sim.Env, format string, cycle []waiting) {
@@ -128,6 +176,6 @@ func sayCycle(env *sim.Env, format string, cycle []waiting) {
 }
 
 func edgeWords(edges []waiting) string {
-	words := lists.Map(edges, func(w waiting) string { return w.Txn.lane() + " → " + w.Holder.lane() })
+	words := lists.Map(edges, func(w waiting) string { return w.Txn.name() + " → " + w.Holder.name() })
 	return cmp.Or(strings.Join(words, ", "), "no waits")
 }

@@ -25,7 +25,7 @@ func (w woundWait) request(env *sim.Env, p *process, r request) {
 		wounds = append(wounds, trace.S("wounds", strings.Join(lists.Map(younger, attempt.String), ",")))
 	}
 	for _, holder := range younger {
-		p.say(env, r, "wounds %v", holder.Client)
+		p.sayAbout(env, r, "wounds %s", holder)
 	}
 	// The queue is kept in order of age, or an older transaction would come to wait for a younger one that was ahead of it.
 	// That holds for an upgrade too: an older writer ahead of it has wounded it already.

@@ -18,7 +18,7 @@ var teaching = &protocol.Teaching{
 		{Name: "leader", Default: "P4", Meaning: "who leads at the start, in term 1"},
 		{Name: "log", Default: "3", Each: true, Meaning: "in raft, how many entries its log has"},
 	},
-	Acts:    []string{"calls an election"},
+	Acts:    []string{"calls an election", "starts an election"},
 	Cast:    protocol.ByID,
 	Stage:   stage,
 	Outcome: outcome,
@@ -40,6 +40,20 @@ func stage(in *protocol.Instance) error {
 		}
 	}
 	in.Knobs["ring"] = strings.Join(members, ",")
+	return timesOutIdle(in)
+}
+
+// timesOutIdle refuses a timeout that is meant to begin the first election. Unless leaders are watched, no timer runs then.
+func timesOutIdle(in *protocol.Instance) error {
+	at := slices.IndexFunc(in.Cues, func(c sim.Cue) bool {
+		return !lists.HasWords(c.Text, "crashes") && !strings.HasPrefix(c.Text, "crash ")
+	})
+	if at < 0 || in.Knobs["watch"]+in.Knobs["fault"] != "" {
+		return nil
+	}
+	if c := in.Cues[at]; c.Node != in.Text("leader") && strings.HasPrefix(c.Text, c.Node+" times out") {
+		return c.Errorf(`no timer runs yet; must be "%s calls an election"`, c.Node)
+	}
 	return nil
 }
 

@@ -9,10 +9,11 @@ import (
 	"fence/fencekit/protocol"
 )
 
-// clocksyncCase is a lesson without its family, and words that its error, or else its steps and outcome, must have.
+// clocksyncCase is a lesson without its family, and words that its error, or else its steps, outcome and
+// what is given, must have.
 type clocksyncCase struct{ file, want string }
 
-// clocksyncCheck also serves ordering, snapshot and termination.
+// clocksyncCheck also serves other families.
 func clocksyncCheck(t *testing.T, f *protocol.Family, refused bool, cases []clocksyncCase) {
 	t.Helper()
 	for _, c := range cases {
@@ -28,7 +29,7 @@ func clocksyncCheck(t *testing.T, f *protocol.Family, refused bool, cases []cloc
 			for _, step := range s.Diagram.Steps {
 				got += strings.Join(step.Words, "; ") + "\n"
 			}
-			got += s.Diagram.Outcome
+			got += s.Diagram.Outcome + "\n" + strings.Join(s.Given, "; ")
 		}
 		if (err != nil) != refused || !strings.Contains(got, c.want) {
 			t.Errorf("%s\ngives\n%s\nwant %q, as an error: %v", c.file, got, c.want, refused)
@@ -46,6 +47,8 @@ func TestClocksyncSolvesOtherInstances(t *testing.T) {
 	clocksyncCheck(t, &clocksync.Family, false, []clocksyncCase{
 		{"berkeley\n" + clocksyncPeers + "set: {tolerance: 15m}",
 			"leaves out C: not within 15min; mean of the other 2: −5min"},
+		{"berkeley\n" + clocksyncPeers, "assumed: a message takes 5ms, and every clock counts in the mean"},
+		{"cristian\n" + clocksyncPair + "set: {there: 1ms}\nsteps: [A asks]", "assumed: a reply takes 5ms"},
 		{"berkeley\n" + clocksyncPeers + "set: {tolerance: 1m}", "no two within 1min: median 0"},
 		{"berkeley\nprocesses: {A: {clock: 23:58}, B: {clock: 0:04}}\nsteps: [B asks]", "Reading: A 0:01, B 0:01."},
 		{"berkeley\nprocesses: {A: {clock: 3:00}, B: {clock: 3:01}}\nsteps: [A asks]", "A 3:00:30, B 3:00:30"},
@@ -66,7 +69,7 @@ func TestClocksyncRefuses(t *testing.T) {
 		{"berkeley\nprocesses: [A, B]", "A has no clock"},
 		{"berkeley\n" + clocksyncPeers + "minimum: 1ms", "line 4: minimum: is only for Cristian"},
 		{"berkeley\n" + clocksyncPeers + "set: {offset: 1s}", "line 4: offset: has no effect"},
-		{"ntp\n" + clocksyncPair, "has 3 servers here"},
+		{"ntp\n" + clocksyncPair, "there must be set: {servers: 1}"},
 		{"ntp\n" + clocksyncPair + "set: {servers: 0}", "must be from 1 to 15"},
 		{"cristian\n" + clocksyncPair + "steps: [S asks]", "only a client"},
 		{"cristian\n" + clocksyncPair + "steps: [A sends the time]", "only the server"},

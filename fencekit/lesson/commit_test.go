@@ -57,3 +57,10 @@ func TestCommitRefusesWithTheLineAndTheReason(t *testing.T) {
 		}
 	}
 }
+
+func TestCommitTakesVotesAsDecisions(t *testing.T) {
+	clocksyncCheck(t, &commit.Family, false, []clocksyncCase{
+		{"two-phase\nprocesses: {A: {vote: commit}, B: {vote: abort}}", "Decision: abort."},
+		{"two-phase\nprocesses: {A: {vote: commit}}", "Decision: commit."},
+	})
+}

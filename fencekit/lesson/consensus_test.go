@@ -61,3 +61,9 @@ func TestConsensusRefusesWithTheLineAndTheReason(t *testing.T) {
 		}
 	}
 }
+
+func TestConsensusElectionMayBeStarted(t *testing.T) {
+	clocksyncCheck(t, &consensus.Family, false, []clocksyncCase{
+		{"raft\nsteps: [P2 starts an election]", "Leader: P2."},
+	})
+}

@@ -59,6 +59,7 @@ func TestElectionRefusesWithTheLineAndTheReason(t *testing.T) {
 	for _, c := range [][3]string{
 		{"bully\nprocesses: [1, Bob]", "processes", "Bob has no id"},
 		{"bully\nprocesses: [a1, b1]", "processes", "the same id"},
+		{"bully\nleader: P3\nsteps: [P3 crashes, P1 times out]", "line 3", `must be "P1 calls an election"`},
 		{"bully\nleader: Bob", "line 2", "must be one of P1, P2, P3"},
 		{"bully\nprocesses: {P1: {log: 2}, P2: {}}", "line 2", "only the processes of raft"},
 		{"ring\nset: {starters: 2}", "line 2", "has no effect"},
@@ -70,4 +71,10 @@ func TestElectionRefusesWithTheLineAndTheReason(t *testing.T) {
 			t.Errorf("%q: got %v; must have %q and %q", c[0], err, c[1], c[2])
 		}
 	}
+}
+
+func TestElectionMayBeStarted(t *testing.T) {
+	clocksyncCheck(t, &election.Family, false, []clocksyncCase{
+		{"bully\nsteps: [P1 starts an election]", "Leader: P3."},
+	})
 }

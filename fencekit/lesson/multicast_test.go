@@ -58,3 +58,10 @@ func TestMulticastRefusesWithTheLineAndTheReason(t *testing.T) {
 		}
 	}
 }
+
+func TestMulticastTakesMoney(t *testing.T) {
+	clocksyncCheck(t, &multicast.Family, false, []clocksyncCase{
+		{"fifo\nprocesses: 2\naccount: $1000\nsteps: [P1 multicasts a +$100, P1 multicasts b +1%]",
+			"$1111 at P1, $1111 at P2"},
+	})
+}

@@ -24,6 +24,8 @@ func TestSnapshotRefuses(t *testing.T) {
 		{"chandy-lamport\nsteps: [P1 starts a snapshot]", "nobody has a balance"},
 		{"chandy-lamport\nprocesses: {A: {balance: much}, B: {}}", `line 2: A.balance: "much" must be a whole number`},
 		{"chandy-lamport\nprocesses: {A: {balance: [$1, $2]}, B: {}}", "two amounts of the same thing"},
+		{"chandy-lamport\nprocesses: {A: {balance: [$1,000, 5 pens]}, B: {}}", "must have no comma"},
+		{"chandy-lamport\nprocesses: {A: {balance: [$5, 1,500 pens]}, B: {}}", "must have no comma"},
 		{"collected\nprocesses: {A: {balance: [$1, 2 pens]}, B: {}}", "amounts of one thing"},
 		{"chandy-lamport\nprocesses: {A: {balance: $5}, B: {}}\nsteps: [A sends 2 pens to B]", "must be $2"},
 		{"chandy-lamport\nprocesses: {A: {balance: 5}, B: {}}\nsteps: [A sends 6 to B]", "it has only 5"},

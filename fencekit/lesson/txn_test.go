@@ -26,7 +26,7 @@ func txnStory(s *lesson.Solution) (story string) {
 	for i := range s.Diagram.Steps {
 		story += s.Diagram.Who(i) + " " + s.Diagram.Sentence(i) + "\n"
 	}
-	return story + s.Diagram.Outcome
+	return story + s.Diagram.Outcome + "\n" + strings.Join(s.Given, "; ")
 }
 
 func TestTxnLessonsRefuse(t *testing.T) {
@@ -40,7 +40,7 @@ func TestTxnLessonsRefuse(t *testing.T) {
 		{"txn/2pl", "l1(x) r1(x)", "", "has a lock"},
 		{"txn/2pl", "w1(x=5)", "", "a value"},
 		{"txn/2pl", "r1(x)", "processes: [T2]", "has no transaction T2"},
-		{"txn/2pl", "r1(x)", "processes: {T1: {ts: 5}}", "line 3: T1.ts: has no effect"},
+		{"txn/2pl", "r1(x)", "processes: {T1: {ts: 5}}", "line 3: T1.ts: 2pl has no timestamps"},
 		{"txn/2pl", "r1(x)", "set: {sites: 2}", "line 3: sites: has no effect"},
 		{"txn/2pl", "r1(x)", "set: {length: 2}", "the schedule is the workload"},
 		{"txn/2pl", "r1(x)", "steps: [T1 receives ok again]", "no message arrives twice"},
@@ -62,12 +62,18 @@ func TestTxnLessonsSolveOtherSchedules(t *testing.T) {
 	for _, c := range [][4]string{
 		{"txn/strict-2pl", "W3[A]; R7[A], W7[B]; C3", "", "T7 w7(B) is put off"},
 		{"txn/strict-2pl", "T1:W(b2), T2:R(b2), T1:Commit", "", "Added at the end: c2. Committed: T1, T2."},
-		{"txn/timestamp", "r2(x) r1(x) w2(x) r2(y)", "", "ts 1 < read ts 2: aborts\nT2 r2(y) is skipped"},
+		{"txn/timestamp", "r2(x) w1(x) r1(y)", "", "ts 1 < read ts 2: aborts\nT1 r1(y) is skipped"},
+		{"txn/timestamp", "r7(x) r3(x)", "", "assumed: ts(T3) = 3, ts(T7) = 7"},
+		{"deadlock/wait-die", "w2(x) w1(x)", "", "ts 1 < 2: older than T2; waits for T2"},
+		{"txn/2pl", "w1(x) r1(y) r2(x) a1 w2(z) c2", "", "aborts too; releases x"},
+		{"txn/snapshot-isolation", "r1(x) r2(y) w1(y) w2(x)", "", "Anomaly: write skew."},
+		{"txn/short-read-locks", "r1(x) r2(x) w1(x) c1 w2(x)", "", "Anomaly: lost update."},
+		{"deadlock/ignore", "w1(x) c1 w2(x)", "steps: [stop after T2 locks x]", "Committed: T1. Keeps"},
 		{"txn/timestamp", "w1(x) c1 w2(x)", "processes: {T1: {ts: 200}, T2: {ts: 175}}",
 			"ts 175 < write ts 200: aborts"},
 		{"txn/primary-copy-2pl", "w1(x) w2(y) w1(y) w2(x)", "", "Committed: T2. Aborted: T1."},
 		{"txn/partitioned-2pl", "w1(x) w1(y)", "steps: [S1 crashes after S1 votes yes, S1 restarts]", "Committed: T1."},
-		{"deadlock/wound-wait", "w2(x) w1(x) a2", "", "ts 2 > 1: younger than T2; waits for T2"},
+		{"deadlock/wound-wait", "w1(x) w2(x) a1", "", "ts 2 > 1: younger than T1; waits for T1"},
 		{"deadlock/chandy-misra-haas", "r1(x) r2(x) w1(x) w2(x)", "set: {victim: lowest}",
 			"Committed: T2. Aborted: T1."},
 	} {
@@ -76,6 +82,36 @@ func TestTxnLessonsSolveOtherSchedules(t *testing.T) {
 			t.Errorf("%q: %v", c, err)
 		} else if !strings.Contains(txnStory(s), c[3]) {
 			t.Errorf("%q: got\n%s", c, txnStory(s))
+		}
+	}
+}
+
+func TestCounterexamplesCallTransactionsByTheirOwnNames(t *testing.T) {
+	for _, c := range []struct {
+		family    *protocol.Family
+		algorithm string
+		knobs     map[string]string
+	}{
+		{&txn.Family, "strict-2pl", nil},
+		{&deadlock.Family, "one-lap", map[string]string{"patience": "0s"}},
+		{&deadlock.Family, "timeout", map[string]string{"patience": "0s"}},
+		{&deadlock.Family, "wound-wait", nil},
+	} {
+		setting := protocol.Setting{N: 2, Seed: 1, Knobs: c.knobs}.With("programs", "w(x) w(y); w(y) w(x)")
+		config, err := c.family.Config(c.algorithm, setting)
+		if err != nil {
+			t.Fatal(err)
+		}
+		d, err := c.family.Steps(t.Context(), config, c.family.Rules[0].Name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var said string
+		for _, step := range d.Steps {
+			said += strings.Join(step.Words, "; ") + "\n"
+		}
+		if strings.Contains(said, "P") || strings.Contains(said, " 0s") || !strings.Contains(said, "waits for T") {
+			t.Errorf("%s says\n%s", c.algorithm, said)
 		}
 	}
 }

@@ -53,7 +53,8 @@ func (c *client) acquired(env *sim.Env, r reply) {
 		return
 	}
 	if c.granted = true; c.servers > 1 {
-		env.Say("%d of %d servers grant it: has the lock for %v, and no token", c.asking.yes, c.servers, about(c.valid-c.now(env)))
+		env.Say("%d of %d servers grant it: has the lock for %v, and no token",
+			c.asking.yes, c.servers, about(c.valid-c.now(env)))
 	}
 	if delay := c.turns[0].startDelay; delay > 0 {
 		env.Say("has the lock, and will start only in %v", about(delay))

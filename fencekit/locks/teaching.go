@@ -71,7 +71,8 @@ func facts(l *trace.Log, _ *protocol.Instance) []protocol.Fact {
 	}
 	holders := lists.Map(lists.Where(l.Events, protocol.Is(trace.KindBegin)), func(e trace.Event) string { return e.Actor })
 	refused := who(trace.KindRefused)
-	return []protocol.Fact{{Name: "holders", Value: strings.Join(holders, ", ")}, {Name: "applied writes", Value: who(trace.KindApplied)},
+	return []protocol.Fact{{Name: "holders", Value: strings.Join(holders, ", ")},
+		{Name: "applied writes", Value: who(trace.KindApplied)},
 		{Name: "refused writes", Value: refused, Minor: refused == ""}}
 }
 

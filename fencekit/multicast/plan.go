@@ -21,6 +21,7 @@ type plan struct {
 	numbered   bool        // the algorithm decides by the numbers of messages
 	hasAccount bool
 	account    float64
+	currency   string // the sign before the account, if it is given with one
 }
 
 // planned is a message of a lesson, and what it adds to the account.
@@ -38,8 +39,13 @@ func planOf(in *protocol.Instance) (*plan, error) {
 	}
 	l := &plan{posts: make([][]planned, len(in.Names)), numbered: in.Algorithm == "fifo",
 		hasAccount: in.Text("account") != ""}
-	l.account, _ = strconv.ParseFloat(in.Text("account"), 64) // the reader of the lesson has checked it
-	taken := []string{"ack", "post", "wish"}                  // a step would mean any message of that type
+	if parts := regexp.MustCompile(`^(\p{Sc}?)(\d{1,12}(\.\d+)?)$`).FindStringSubmatch(in.Text("account")); parts != nil {
+		l.currency = parts[1]
+		l.account, _ = strconv.ParseFloat(parts[2], 64)
+	} else if l.hasAccount {
+		return nil, in.Errorf("account", "%.40q must be a number from 0, such as 1000 or $1000", in.Text("account"))
+	}
+	taken := []string{"ack", "post", "wish"} // a step would mean any message of that type
 	for i := range in.Names {
 		taken = append(taken, strings.ToLower(protocol.Name(i)))
 	}
@@ -61,19 +67,21 @@ func planOf(in *protocol.Instance) (*plan, error) {
 // read reads the name of a message, and its change if it has one.
 func (l *plan) read(words []string) (planned, error) {
 	p := planned{name: words[0], change: strings.Join(words[1:], " ")}
+	parts := regexp.MustCompile(`^([+-])(\p{Sc}?)(\d{1,9}(?:\.\d{1,2})?)(%?)$`).FindStringSubmatch(p.change)
 	switch {
 	case !regexp.MustCompile(`^\pL[\pL\pN\pM_*']{0,23}$`).MatchString(p.name):
 		return p, errors.New("a message's name must be one word of at most 24 letters and digits, a letter first")
 	case p.change == "":
 		return p, nil
-	case !regexp.MustCompile(`^[+-]\d{1,9}(\.\d{1,2})?%?$`).MatchString(p.change):
+	case parts == nil || parts[2] != "" && parts[4] != "":
 		return p, errors.New("only a change of the account may follow the name, such as +100, -20 or +1%")
 	case !l.hasAccount:
 		return p, errors.New("there is no account to change; give one, as in account: 1000")
+	case parts[2] != "" && l.currency != "" && parts[2] != l.currency:
+		return p, fmt.Errorf("the account is in %s, and so must a change be", l.currency)
 	}
-	amount, percent := strings.CutSuffix(p.change, "%")
-	p.amount, _ = strconv.ParseFloat(amount, 64)
-	p.percent = percent
+	p.amount, _ = strconv.ParseFloat(parts[1]+parts[3], 64)
+	p.percent = parts[4] != ""
 	return p, nil
 }
 
@@ -99,7 +107,9 @@ func (l *plan) apply(env *sim.Env, of Post) {
 	l.record(env)
 }
 
-func (l *plan) balance() string { return strings.TrimSuffix(fmt.Sprintf("%.2f", l.account), ".00") }
+func (l *plan) balance() string {
+	return strings.TrimSuffix(fmt.Sprintf("%s%.2f", l.currency, l.account), ".00")
+}
 
 // record records the account, if there is one.
 func (l *plan) record(env *sim.Env) {

@@ -58,7 +58,10 @@ func (p *permission) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Mes
 		p.reply(env, c, from)
 	case reply:
 		c.Hear(m.Time)
-		p.missing--
+		if p.missing--; p.missing < 0 {
+			env.Say("awaits no reply: ignores it")
+			return
+		}
 		env.Say("%d of %d replies", env.Nodes()-1-p.missing, env.Nodes()-1)
 		if p.missing == 0 {
 			c.Enter(env)

@@ -3,6 +3,7 @@ package mutex
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +17,7 @@ import (
 var teaching = &protocol.Teaching{
 	Question: "Which messages are sent, and in which order do the processes enter?",
 	Given:    []protocol.Knob{{Name: "clock", Default: "7", Each: true, Meaning: "its Lamport clock before its first request"}},
-	Acts:     []string{"asks", "asks at N", "tells P"},
+	Acts:     []string{"asks", "asks at N", "requests", "requests at N", "tells P"},
 	Cast:     cast,
 	Stage:    stage,
 	Outcome:  outcome,
@@ -35,6 +36,12 @@ func stage(in *protocol.Instance) error {
 	if err := in.Unused(`write steps, such as "P1 asks" or "P1 tells P2"`, "entries", "load", "tellers"); err != nil {
 		return err
 	}
+	for _, c := range in.Cues {
+		if c.Act != nil && c.Act[0] == "requests" {
+			c.Act[0] = "asks"
+		}
+	}
+	assume(in)
 	in.Default("tellers", "0")
 	in.Default("work", "20ms") // so that requests which are in flight arrive while it is inside
 	// The steps are the workload. The load only decides which formulas apply.
@@ -47,6 +54,30 @@ func stage(in *protocol.Instance) error {
 		in.Default("load", "0.5")
 	}
 	return nil
+}
+
+// assume notes what the algorithm chooses where an exercise would give it.
+func assume(in *protocol.Instance) {
+	if strings.HasPrefix(in.Algorithm, "token-ring") {
+		in.Assume(in.Names[0] + " has the token first")
+	}
+	for i, name := range in.Names {
+		if strings.HasPrefix(in.Algorithm, "maekawa") && in.Acts(protocol.Name(i), "asks") != nil {
+			members := lists.Map(quorum(len(in.Names), i), func(id sim.NodeID) string { return in.Names[id] })
+			in.Assume(fmt.Sprintf("the quorum of %s is {%s}", name, strings.Join(members, ", ")))
+		}
+	}
+}
+
+// asksAtOnce reports whether P1 asks in a lesson before any step has to wait, and so before a token could move.
+func asksAtOnce(in *protocol.Instance) bool {
+	if in == nil {
+		return false
+	}
+	const step = `P\d+ ((asks|requests)( at \d+)?|tells P\d+|crashes)|(crash|partition|hold) [P\d <>,-]+`
+	atOnce := regexp.MustCompile(`(?i)^(at 0 ?m?s,? )?(` + step + `)( at 0 ?m?s)?$`)
+	at := slices.IndexFunc(in.Cues, func(c sim.Cue) bool { return c.Node == "P1" || !atOnce.MatchString(c.Text) })
+	return at >= 0 && in.Cues[at].Act != nil && atOnce.MatchString(in.Cues[at].Text)
 }
 
 // pupil is a client that asks when a lesson tells it to.

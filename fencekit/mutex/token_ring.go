@@ -22,6 +22,7 @@ func (t token) isDone() bool { return !slices.ContainsFunc(t.Left, func(n int) b
 type ring struct {
 	token token // as the process saw it last
 	wants bool  // it waits
+	keeps bool  // it has the token first, and its request is about to come
 	// patience is, for P1 alone, how long it waits for the token to come back until it makes a new one; 0 is for ever.
 	patience time.Duration
 }
@@ -29,6 +30,7 @@ type ring struct {
 func withRing(s protocol.Setting, i int) Algorithm {
 	r := &ring{}
 	if i == 0 {
+		r.keeps = asksAtOnce(s.Lesson)
 		for k := range s.N {
 			r.token.Left = append(r.token.Left, entriesOf(s, k))
 		}
@@ -69,8 +71,11 @@ func longestDelay(s protocol.Setting) (time.Duration, error) {
 }
 
 func (r *ring) Start(env *sim.Env, c *Client) {
-	if env.Self() == 0 {
-		env.Say("has the token first")
+	if env.Self() != 0 {
+		return
+	}
+	env.Say("has the token first")
+	if r.keeps = r.keeps && env.Restarts() == 0; !r.keeps {
 		r.pass(env, c)
 	}
 }
@@ -92,7 +97,12 @@ func (r *ring) pass(env *sim.Env, c *Client) {
 	}
 }
 
-func (r *ring) Ask(*sim.Env, *Client) { r.wants = true }
+func (r *ring) Ask(env *sim.Env, c *Client) {
+	if r.wants = !r.keeps; r.keeps {
+		r.keeps = false
+		c.Enter(env)
+	}
+}
 
 func (r *ring) Receive(env *sim.Env, c *Client, _ sim.NodeID, m sim.Message) {
 	r.token = m.(token)

@@ -27,7 +27,8 @@ type closingRing struct {
 	next       sim.NodeID
 	unanswered int // passes to it
 	wants      bool
-	idle       bool // it keeps the token, since it is the last one left
+	idle       bool // it keeps the token, as the last one left or for its first request
+	keeps      bool // it has the token first, and its request is about to come
 	over       bool // it knows that nobody wants to enter any more
 }
 
@@ -40,7 +41,7 @@ func closing(s protocol.Setting) ([]sim.Node, error) {
 	return clients(func(s protocol.Setting, i int) Algorithm {
 		// Until the token has been there, each process may still want to enter.
 		return &closingRing{answer: answer, round: time.Duration(s.N) * (answer + s.Duration("work")), next: sim.NodeID((i + 1) % s.N),
-			token: token{slices.Repeat([]int{1}, s.N)}}
+			token: token{slices.Repeat([]int{1}, s.N)}, keeps: i == 0 && asksAtOnce(s.Lesson)}
 	})(s)
 }
 
@@ -48,7 +49,9 @@ func (r *closingRing) Start(env *sim.Env, c *Client) {
 	env.SetTimer("round", time.Duration(env.Self()+1)*r.round)
 	if env.Self() == 0 && env.Restarts() == 0 {
 		env.Say("has the token first")
-		r.pass(env, c)
+		if r.idle = r.keeps; !r.idle {
+			r.pass(env, c)
+		}
 	}
 }
 

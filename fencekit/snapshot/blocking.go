@@ -27,7 +27,8 @@ func (h *blocking) begin(env *sim.Env, b *branch, snap int) {
 	for _, a := range h.buffer { // held up by an earlier snapshot, and so not in the saved state
 		h.recording(snap).catch(env, a.from, a.transfer)
 	}
-	if env.Show(halted); !h.halted {
+	env.Show(halted)
+	if !h.halted {
 		h.halted = true
 		env.Begin(halted)
 	}

@@ -82,7 +82,8 @@ func TestWorkedExample(t *testing.T) {
 	m := func(name string) sim.Message { return transfer{Name: name, Amount: 1} }
 	run := must(sim.Run(sim.Config{Log: true, Nodes: []sim.Node{
 		{Name: "Q", New: func() sim.Process { return &branch{by: &chandyLamport{}, in: []sim.NodeID{1, 2}, out: []sim.NodeID{1}} }},
-		{Name: "C1", StartAt: time.Millisecond, New: func() sim.Process { return neighbour{m("A"), m("B"), m("C"), m("D"), marker{Snap: 1}} }},
+		{Name: "C1", StartAt: time.Millisecond,
+			New: func() sim.Process { return neighbour{m("A"), m("B"), m("C"), m("D"), marker{Snap: 1}} }},
 		{Name: "C2", New: func() sim.Process { return neighbour{marker{Snap: 1}, m("X")} }},
 	}}))
 	var steps []string

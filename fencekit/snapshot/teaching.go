@@ -92,6 +92,8 @@ func (g *given) readBalance(i int, text string, oneUnit bool) error {
 		switch {
 		case err != nil:
 			return err
+		case u == unit{} && part != text: // a comma in $1,000 makes two amounts of it
+			return errors.New("a number must have no comma, and each of several amounts its unit: [$1000, 5 widgets]")
 		case slices.Contains(seen, at):
 			return fmt.Errorf("%q has two amounts of the same thing; must have one", text)
 		case at < 0 && oneUnit && g.units != nil:

@@ -71,8 +71,9 @@ var threeClients = map[string]string{"programs": "w(x); w(x) w(y); r(y) r(x)", "
 // Only partitioned-2pl survives faults: the sources of the others are about concurrency control, and leave recovery to another layer.
 var algorithms = []protocol.Algorithm{
 	{Name: "2pl", Source: "K. P. Eswaran, J. N. Gray, R. A. Lorie and I. L. Traiger, CACM 19(11), 1976",
-		Breaks: []string{Cascadeless}, Explored: exploring("r(x) w(y) abort; r(y) w(x)"), Nodes: locking(shrinking), Formulas: oneSiteMessages,
-		Written: oneSiteText},
+		Breaks: []string{Cascadeless}, Explored: exploring("r(x) w(y) abort; r(y) w(x)"), Nodes: locking(shrinking),
+		Formulas: oneSiteMessages,
+		Written:  oneSiteText},
 	{Name: "strict-2pl", Source: "two-phase locking that keeps all locks to the end",
 		Explored: threeClients, Nodes: locking(nil), Formulas: oneSiteMessages, Written: oneSiteText},
 	{Name: "centralised-2pl", Source: "strict, with replicas and one lock manager; P. A. Bernstein and N. Goodman, ACM CSUR 13(2), 1981",

@@ -27,11 +27,11 @@ func (p participant) Start(env *sim.Env) {
 		switch t.pending, t.open = false, false; {
 		case t.Verb == "" || t.Verb == commit || t.aborted != "":
 		case t.Verb == prepare:
-			env.Say("%v is prepared: keeps its locks", t.client)
+			env.Say("%s is prepared: keeps its locks", turn{p.site, env}.who(t.Txn))
 			p.part.restore(t)
 			p.part.show(turn{p.site, env}, t.client)
 		default:
-			env.Say("%v is not prepared: its part is lost", t.client)
+			env.Say("%s is not prepared: its part is lost", turn{p.site, env}.who(t.Txn))
 			turn{p.site, env}.refuse(t, crashed)
 			recordOutcome(env, t.Txn, "aborted", trace.S("reason", string(crashed)))
 		}

@@ -35,6 +35,7 @@ type site struct {
 	scheduler     scheduler
 	items         []string
 	check, access time.Duration
+	lesson        bool // its clients have the names of their transactions
 	shared        bool // it is one of several, so the client decides and records each outcome
 
 	sessions []session // by client
@@ -149,7 +150,8 @@ func (s turn) accessed(t *session, saw attempt) {
 
 // committed records and answers a commit.
 func (s turn) committed(t *session, fields ...trace.Field) {
-	if s.sayEnd(t, "commits"); !s.shared {
+	s.sayEnd(t, "commits")
+	if !s.shared {
 		recordCommit(s.env, t.Txn, fields...)
 	}
 	s.answer(t, ok)

@@ -1,6 +1,7 @@
 package txn
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -59,10 +60,26 @@ func serialOrder(l *trace.Log) []protocol.Fact {
 	v, order := c.Verdict()
 	anomaly := ""
 	if v.Outcome == audit.Violated {
-		order, anomaly = nil, v.Sentence
+		order, anomaly = nil, cmp.Or(anomalyOf(c), v.Sentence)
 	}
 	return []protocol.Fact{{Name: "serial order", Value: strings.Join(c.Names(order), ", "), Minor: len(order) < 2},
 		{Name: "anomaly", Value: anomaly, Minor: anomaly == ""}}
+}
+
+// anomalyOf returns the name that books have for a cycle of two conflicts, or "".
+func anomalyOf(c *history.Conflicts) string {
+	if len(c.Cycle) != 2 {
+		return ""
+	}
+	kindA, itemA, _ := strings.Cut(c.Label(c.Cycle[0]), " ")
+	kindB, itemB, _ := strings.Cut(c.Label(c.Cycle[1]), " ")
+	switch kinds := min(kindA, kindB) + " " + max(kindA, kindB); {
+	case itemA == itemB && (kinds == "rw ww" || kinds == "rw rw"):
+		return "lost update"
+	case kinds == "rw rw":
+		return "write skew"
+	}
+	return ""
 }
 
 // pupil is a client that submits each request when the schedule of a lesson says so.

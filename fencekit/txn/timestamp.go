@@ -71,7 +71,8 @@ func (o *timestamps) write(s turn, t *session) {
 	x := &o.items[t.op().Item]
 	inTime := t.stamp >= x.lastRead && t.stamp > x.committed.stamp
 	aborts := !inTime && o.flaw != uncheckedWrite || t.stamp == x.lastRead && o.flaw == literal
-	if x.sayWrite(s, t, aborts); aborts {
+	x.sayWrite(s, t, aborts)
+	if aborts {
 		o.abort(s, t, lateWrite)
 		return
 	}

@@ -123,7 +123,7 @@ func (p *twoPhase) abort(s turn, t *session, why reply) {
 	s.refuse(t, why)
 	for _, reader := range p.end(s, t) {
 		if reader.aborted == "" {
-			s.env.SayOf(reader.client, "has read from %v: aborts too", t.client)
+			s.env.SayOf(reader.client, "has read from %s: aborts too", s.who(t.Txn))
 			p.abort(s, reader, cascaded)
 		}
 	}

@@ -40,7 +40,7 @@ func (r request) notation(items []string) string {
 }
 
 // say tells what the site decides about the request of a session. The only site does that on the client's lane, so that
-// each operation is one step.
+// each operation is one step. The operation comes first, unless it has had its answer.
 func (s turn) say(t *session, format string, args ...any) {
 	if !s.env.Explains() {
 		return
@@ -49,7 +49,7 @@ func (s turn) say(t *session, format string, args ...any) {
 	if s.shared {
 		lane = s.env.Self()
 	}
-	if !s.shared || t.Done < len(t.Ops) && t.Verb != abort && t.Verb != release {
+	if t.pending && (!s.shared || t.Done < len(t.Ops) && t.Verb != abort && t.Verb != release) {
 		s.env.SayOf(lane, "%s", t.notation(s.items))
 	}
 	s.env.SayOf(lane, format, args...)
@@ -71,7 +71,7 @@ func (s turn) sayAccess(t *session, saw attempt) {
 // sayEnd says that an attempt commits or aborts. On a lane of its own the site must name it.
 func (s turn) sayEnd(t *session, verb string) {
 	if s.shared {
-		s.say(t, "%s %v", verb, t.client)
+		s.say(t, "%s %s", verb, s.who(t.Txn))
 	} else {
 		s.say(t, "%s", verb)
 	}
@@ -83,18 +83,18 @@ func (s turn) sayAborted(t *session) {
 	case !s.shared:
 		s.say(t, "is skipped")
 	case t.Verb == prepare:
-		s.say(t, "has aborted %v: votes no", t.client)
+		s.say(t, "has aborted %s: votes no", s.who(t.Txn))
 	default:
-		s.say(t, "has aborted %v already", t.client)
+		s.say(t, "has aborted %s already", s.who(t.Txn))
 	}
 }
 
-// who names an attempt by its client while that has begun no other.
+// who names an attempt. In a lesson that is its client, which the lesson calls after the transaction.
 func (s turn) who(a attempt) string {
 	if !s.env.Explains() {
 		return ""
 	}
-	if client := slices.IndexFunc(s.sessions, func(t session) bool { return t.Txn == a }); client >= 0 {
+	if client := slices.IndexFunc(s.sessions, func(t session) bool { return t.Txn == a }); s.lesson && client >= 0 {
 		return s.env.Name(sim.NodeID(client))
 	}
 	return a.String()
@@ -109,14 +109,15 @@ func (s turn) show(changed sim.NodeID, state func(client sim.NodeID) []string) {
 	var all []string
 	for client := range s.sessions {
 		if parts := state(sim.NodeID(client)); parts != nil {
-			all = append(all, s.env.Name(sim.NodeID(client))+" "+strings.Join(parts, " and "))
+			all = append(all, s.who(s.sessions[client].Txn)+" "+strings.Join(parts, " and "))
 		}
 	}
 	s.env.Show("%s", strings.Join(all, "; "))
 }
 
 func (s turn) named(clients []sim.NodeID, between string) string {
-	return strings.Join(lists.Map(clients, s.env.Name), between)
+	name := func(client sim.NodeID) string { return s.who(s.sessions[client].Txn) }
+	return strings.Join(lists.Map(clients, name), between)
 }
 
 func sign(a, b int) string { return [...]string{"<", "=", ">"}[cmp.Compare(a, b)+1] }
@@ -151,7 +152,7 @@ func (l *locks) sayGranted(s turn, r lockRequest) {
 
 func (l *locks) sayWaits(s turn, t *session) {
 	if s.env.Explains() {
-		s.say(t, "waits for %v", l.table.WaitsFor(t.client))
+		s.say(t, "waits for %s", s.named(l.table.WaitsFor(t.client), ", "))
 		l.show(s, t.client)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 var teaching = &protocol.Teaching{
 	Question: "Who commits, who aborts, and who stays in doubt?",
-	Given:    []protocol.Knob{{Name: "vote", Default: "no", Each: true, Meaning: "yes or no; yes if left out"}},
+	Given:    []protocol.Knob{{Name: "vote", Default: "no", Each: true, Meaning: "yes or no, or commit or abort; else yes"}},
 	Stage:    stage,
 	Outcome:  outcome,
 }
@@ -28,8 +28,10 @@ func stage(in *protocol.Instance) error {
 		switch vote := word(in.Text(key)); {
 		case !slices.Contains(lists.Map(in.Listed, protocol.Name), strings.TrimSuffix(key, ".vote")):
 			return in.Errorf(key, "only sites have a vote")
-		case vote != yes && vote != no:
-			return in.Errorf(key, "%q must be yes or no", vote)
+		case vote == abort:
+			in.Given[key] = string(no)
+		case vote != yes && vote != no && vote != commit:
+			return in.Errorf(key, "%q must be yes or no, or commit or abort", vote)
 		}
 	}
 	return nil

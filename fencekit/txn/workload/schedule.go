@@ -19,7 +19,7 @@ import (
 // its own. One that the schedule does not end commits after the last operation, and several do so in the order of their
 // own last ones.
 type Schedule struct {
-	Stamps []int // by client: as given, or else the order of the first operations
+	Stamps []int // by client: as given, or else the number of its transaction
 
 	numbers []int // by client, that of its transaction
 	entries []entry
@@ -85,9 +85,9 @@ func readSchedule(text string) (*Schedule, error) {
 
 // complete numbers the clients, and adds the commits and stamps that are missing.
 func (s *Schedule) complete() error {
-	byFirst := lists.Distinct(lists.Map(s.entries, func(e entry) int { return e.number }))
-	s.numbers = slices.Sorted(slices.Values(byFirst))
-	s.Stamps = lists.Map(s.numbers, func(number int) int { return slices.Index(byFirst, number) + 1 })
+	s.numbers = lists.Distinct(lists.Map(s.entries, func(e entry) int { return e.number }))
+	slices.Sort(s.numbers)
+	s.Stamps = slices.Clone(s.numbers)
 	written := s.entries
 	for i, e := range written {
 		same := func(other entry) bool { return other.number == e.number }

@@ -2,11 +2,13 @@ package workload
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"fence/fencekit/protocol"
+	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 )
@@ -22,13 +24,18 @@ func Teaching(ignored func(*protocol.Instance) []string,
 		Question: "Which operations wait, and which transactions commit or abort?",
 		Given: []protocol.Knob{
 			{Name: "schedule", Default: "r1(x) w2(x) c1 a2", Meaning: "the operations, in the order of submission"},
-			{Name: "ts", Default: "200", Each: true, Meaning: "its timestamp; the smaller is older"},
+			{Name: "ts", Default: "200", Each: true, Meaning: "its timestamp; the smaller is older; else its number"},
 		},
 		Cast: cast,
 		Stage: func(in *protocol.Instance) error {
 			s, err := scheduleOf(in)
 			if err = errors.Join(err, refuse(in, ignored(in))); err != nil {
 				return err
+			}
+			if stamped(in) < 0 && !slices.Contains(ignored(in), "ts") {
+				in.Assume(strings.Join(lists.Map(s.numbers, func(number int) string {
+					return fmt.Sprintf("ts(%s) = %d", Name(number, 0), number)
+				}), ", "))
 			}
 			return stage(in, s)
 		},
@@ -58,19 +65,12 @@ func cast(listed []string, in *protocol.Instance) ([]string, error) {
 
 // refuse returns an error for each thing in a lesson that would have no effect.
 func refuse(in *protocol.Instance, ignored []string) error {
-	var errs []error
-	errs = append(errs, in.Unused("the schedule is the workload",
-		"contention", "length", "writes", "think", "transactions", "programs", "rollbacks"))
-	for _, name := range ignored {
-		_, set := in.Knobs[name]
-		if first := stamped(in); name == "ts" && first >= 0 {
-			name, set = protocol.Name(first)+".ts", true
-		}
-		if set {
-			errs = append(errs, in.Errorf(name, "has no effect in a lesson on %s", in.Algorithm))
-		}
+	var ts error
+	if first := stamped(in); first >= 0 && slices.Contains(ignored, "ts") {
+		ts = in.Errorf(protocol.Name(first)+".ts", "%s has no timestamps; must be left out", in.Algorithm)
 	}
-	return errors.Join(errs...)
+	return errors.Join(ts, in.Unused("must be left out", ignored...), in.Unused("the schedule is the workload",
+		"contention", "length", "writes", "think", "transactions", "programs", "rollbacks"))
 }
 
 // stamped returns the first client that is given a timestamp, or -1.
@@ -119,10 +119,11 @@ func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
 	added := lists.Map(lists.Where(s.entries, func(e entry) bool {
 		return e.added && slices.Contains(committed, Name(e.number, 0))
 	}), entry.String)
+	stopped := slices.ContainsFunc(in.Cues, sim.Cue.Stops) // who is unfinished then need not be stuck
 	fact := func(name string, values []string, minor bool) protocol.Fact {
 		return protocol.Fact{Name: name, Value: strings.Join(values, ", "), Minor: minor}
 	}
 	return []protocol.Fact{fact("added at the end", added, len(added) == 0), fact("waited", who(trace.KindWait), true),
 		fact("committed", committed, false), fact("aborted", aborted, len(aborted) == 0),
-		fact("unfinished", unfinished, len(unfinished) == 0)}
+		fact("unfinished", unfinished, len(unfinished) == 0 || stopped)}
 }
