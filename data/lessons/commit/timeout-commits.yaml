@@ -1,6 +1,8 @@
 algorithm: commit/timeout-commits
-title: P2 has voted yes, hears nothing and commits. But P1 has voted no.
-processes: {P1: {vote: no}, P2: {vote: yes}}
+title: P1 has voted yes, hears nothing and commits. But its vote was lost, and the decision is abort.
+processes: {P1: {vote: yes}}
 steps:
-  - crash coordinator after the votes
-expect: {committed: [P2], aborted: [P1], violates: all commit or none}
+  - coordinator loses vote
+  - P1 loses abort
+expect: {decision: abort, committed: [P1], violates: all commit or none}
+stress: P1 stops waiting

@@ -13,3 +13,4 @@ steps:
   - client asks P2
   - stop after client r2 has token
 expect: {tokens: [1, 1], violates: tokens rise}
+stress: P1 no majority yet

@@ -5,3 +5,4 @@ set: {patience: 2.5s}
 steps:
   - stop after T2 aborts
 expect: {aborted: [T3, T2], violates: victims are on the cycle}
+stress: coordinator only waits for the cycle

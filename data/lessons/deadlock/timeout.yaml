@@ -1,5 +1,7 @@
 algorithm: deadlock/timeout
-title: T1 is only slow. T2 takes its long wait for a deadlock, and aborts for nothing.
-schedule: w1(x) w2(x) c1
+title: T1 waits for nobody. T2 takes its own long wait for a deadlock, and aborts for nothing.
+schedule: w1(x) w2(x)
 set: {patience: 500ms}
-expect: {aborted: [T2], committed: [T1], violates: no phantom deadlock}
+steps:
+  - stop after T2 aborts
+expect: {aborted: [T2], violates: no phantom deadlock}

@@ -6,3 +6,4 @@ steps:
   - P5 calls an election
   - stop after P5 wins
 expect: {leader: [P32, P5], violates: [one leader at a time, one leader a term]}
+stress: P32 does not compare

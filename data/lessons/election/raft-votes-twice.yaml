@@ -8,3 +8,4 @@ steps:
   - P3 loses request from P1
   - stop after P1 wins
 expect: {leader: [P3, P1], violates: [one leader at a time, one leader a term]}
+stress: P2 yet votes

@@ -5,5 +5,5 @@ steps:
   - P1 multicasts a
   - P1 multicasts b
   - P2 receives b
-  - P2 receives a
-expect: {P2 delivers: [b, a], violates: [FIFO order, causal order, total order]}
+  - stop
+expect: {P2 delivers: [b], violates: [FIFO order, causal order]}

@@ -9,3 +9,4 @@ steps:
   - memory receives number from P1 after P2 enters
   - stop after P1 enters
 expect: {violates: mutual exclusion}
+stress: P2 has no number

@@ -7,3 +7,4 @@ steps:
   - P3 receives token after P2 enters
   - stop
 expect: {violates: mutual exclusion}
+stress: P1 makes a new one

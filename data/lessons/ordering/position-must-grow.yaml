@@ -1,5 +1,5 @@
 algorithm: ordering/position-must-grow
-title: Version 2 arrives after version 3 and is taken for a replay. It is never applied.
+title: Version 3 overtakes version 2. Shipping takes any higher version, and so skips one.
 processes: [orders, shipping]
 steps:
   - orders publishes paid
@@ -7,9 +7,6 @@ steps:
   - orders publishes shipped
   - orders publishes delivered
   - shipping receives v3
-  - shipping receives v2
-expect:
-  shipping applies: [v1, v3]
-  shipping ends with: delivered
-  violates: [no new version dropped, no version skipped]
-stress: shipping drops
+  - stop
+expect: {shipping applies: [v1, v3], violates: no version skipped}
+stress: shipping applies v3

@@ -5,8 +5,9 @@ steps:
   - orders publishes paid
   - shipping receives v1
   - orders publishes shipped
+  - stop
 expect:
   shipping applies: [v1, v2]
   shipping ends with: cancelled
   violates: [one payload a version]
-stress: shipping conflict
+stress: shipping makes up

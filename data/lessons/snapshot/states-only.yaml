@@ -4,7 +4,6 @@ processes: {P1: {balance: 70}, P2: {balance: 50}}
 steps:
   - P1 starts a snapshot
   - P2 sends 10 to P1
-  - P1 sends 20 to P2
 expect:
   P1 saved: 70
   P2 saved: 40

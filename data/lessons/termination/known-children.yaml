@@ -4,6 +4,6 @@ processes: [P1, P2]
 steps:
   - P1 sends a job to P2
   - P1 finishes
-  - P2 receives job
   - stop
 expect: {announcement: too early, violates: no false announcement}
+stress: P1 does not count it

@@ -6,3 +6,4 @@ steps:
   - S1 crashes after S2 locks y
   - S1 restarts
 expect: {committed: [T1], violates: all or nothing}
+stress: T1 asks for no votes

@@ -7,3 +7,4 @@ steps:
   - A takes over after 10ms
   - stop after provider makes
 expect: {bookings: 1, violates: booked as approved}
+stress: store lets the approval
