@@ -43,7 +43,8 @@ func stage(in *protocol.Instance) error {
 	return timesOutIdle(in)
 }
 
-// timesOutIdle refuses a timeout that is meant to begin the first election. Unless leaders are watched, no timer runs then.
+// timesOutIdle refuses a timeout that is meant to begin the first election.
+// Unless leaders are watched, no timer runs then.
 func timesOutIdle(in *protocol.Instance) error {
 	at := slices.IndexFunc(in.Cues, func(c sim.Cue) bool {
 		return !lists.HasWords(c.Text, "crashes") && !strings.HasPrefix(c.Text, "crash ")

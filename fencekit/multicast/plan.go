@@ -39,7 +39,8 @@ func planOf(in *protocol.Instance) (*plan, error) {
 	}
 	l := &plan{posts: make([][]planned, len(in.Names)), numbered: in.Algorithm == "fifo",
 		hasAccount: in.Text("account") != ""}
-	if parts := regexp.MustCompile(`^(\p{Sc}?)(\d{1,12}(\.\d+)?)$`).FindStringSubmatch(in.Text("account")); parts != nil {
+	parts := regexp.MustCompile(`^(\p{Sc}?)(\d{1,12}(\.\d+)?)$`).FindStringSubmatch(in.Text("account"))
+	if parts != nil {
 		l.currency = parts[1]
 		l.account, _ = strconv.ParseFloat(parts[2], 64)
 	} else if l.hasAccount {

@@ -1,8 +1,6 @@
 algorithm: txn/timestamp-keeps-choice
 title: T2 waits for T1's version and keeps that choice. It reads a write that was undone.
-schedule: w1(x) r2(x) a1
+schedule: w1(x) r2(x) a1 c2
 processes: {T1: {ts: 10}, T2: {ts: 20}}
-steps:
-  - stop after T2 reads
-expect: {aborted: [T1], violates: no cascading aborts}
+expect: {aborted: [T1], committed: [T2], violates: [serialisable, no cascading aborts]}
 stress: T2 choose

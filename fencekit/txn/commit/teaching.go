@@ -12,7 +12,7 @@ import (
 
 var teaching = &protocol.Teaching{
 	Question: "Who commits, who aborts, and who stays in doubt?",
-	Given:    []protocol.Knob{{Name: "vote", Default: "no", Each: true, Meaning: "yes or no, or commit or abort; else yes"}},
+	Given:    []protocol.Knob{{Name: "vote", Default: "no", Each: true, Meaning: "yes, no, commit or abort; else yes"}},
 	Stage:    stage,
 	Outcome:  outcome,
 }
