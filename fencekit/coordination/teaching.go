@@ -40,7 +40,8 @@ func sales(l *trace.Log, _ *protocol.Instance) []protocol.Fact {
 		{Name: "unanswered", Value: strings.Join(late, ", "), Minor: late == nil}}
 }
 
-// witness records the events of a lease log, from which a lesson is drawn. Other runs keep the logs that they were released with.
+// witness records the events of a lease log, from which a lesson is drawn. Other runs keep the logs that they were
+// released with.
 type witness bool
 
 func (w witness) record(env *sim.Env, kind trace.Kind, token int64, fields ...trace.Field) {

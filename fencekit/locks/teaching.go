@@ -23,7 +23,8 @@ var teaching = &protocol.Teaching{
 
 const lastToken = "last-token"
 
-// isCued reports whether the steps of a lesson say when clients ask. Otherwise the knobs do, as in the presets of incidents.
+// isCued reports whether the steps of a lesson say when clients ask. Otherwise the knobs do, as in the presets of
+// incidents.
 func isCued(in *protocol.Instance) bool {
 	return in != nil && lists.Count(in.Cues, func(c sim.Cue) bool { return c.Act != nil }) > 0
 }

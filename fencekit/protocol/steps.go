@@ -24,8 +24,13 @@ func (f *Family) Steps(ctx context.Context, c sim.Config, rule string) (*steps.D
 	d.Title = "Violated: " + rule
 	if v := f.JudgeBy(rule, plain, true); v.Outcome == audit.Violated && v.Witness != nil {
 		d.Stressed, d.Outcome = d.StepOf(slices.Max(v.Witness)), v.Sentence+"."
-		if !slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Name == rule && r.Final }) {
-			d.Cut(d.Stressed + 1)
+		// A violation may need steps after its witness, such as the commits of a cycle.
+		final := slices.ContainsFunc(f.Rules, func(r Rule) bool { return r.Name == rule && r.Final })
+		for n := d.Stressed + 1; !final && n < min(len(d.Steps), steps.Most); n++ {
+			sofar := Part(plain, func(e *trace.Event) bool { return d.StepOf(e.Seq) < n })
+			if f.JudgeBy(rule, sofar, false).Outcome == audit.Violated {
+				d.Cut(n)
+			}
 		}
 	}
 	d.Cut(steps.Most)
