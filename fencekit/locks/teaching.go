@@ -23,7 +23,8 @@ var teaching = &protocol.Teaching{
 
 const lastToken = "last-token"
 
-// isCued reports whether the steps of a lesson say when clients ask. Otherwise the knobs do, as in the presets of incidents.
+// isCued reports whether the steps of a lesson say when clients ask. Otherwise the knobs do, as in the presets of
+// incidents.
 func isCued(in *protocol.Instance) bool {
 	return in != nil && lists.Count(in.Cues, func(c sim.Cue) bool { return c.Act != nil }) > 0
 }
@@ -71,7 +72,8 @@ func facts(l *trace.Log, _ *protocol.Instance) []protocol.Fact {
 	}
 	holders := lists.Map(lists.Where(l.Events, protocol.Is(trace.KindBegin)), func(e trace.Event) string { return e.Actor })
 	refused := who(trace.KindRefused)
-	return []protocol.Fact{{Name: "holders", Value: strings.Join(holders, ", ")}, {Name: "applied writes", Value: who(trace.KindApplied)},
+	return []protocol.Fact{{Name: "holders", Value: strings.Join(holders, ", ")},
+		{Name: "applied writes", Value: who(trace.KindApplied)},
 		{Name: "refused writes", Value: refused, Minor: refused == ""}}
 }
 
