@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
+	"fence/fencekit/trace"
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/internal/views"
@@ -65,12 +66,13 @@ func (t telling) worst(c audit.Case, doubts []string) []document.Part {
 	if t.log.IsLease() { // the damage and its cause; what follows are other sides of them
 		account = account[:min(2, len(account))]
 	}
-	written := map[int]bool{}
+	written := map[string]bool{}
+	row := func(s audit.Step) string { return trace.Cite(s.File, s.Line) }
 	isAssumed := func(s audit.Step) bool { return t.log.Events[s.Event].First("assumed") == "1" }
 	for _, s := range c.Steps {
-		written[s.Line] = written[s.Line] || !isAssumed(s)
+		written[row(s)] = written[row(s)] || !isAssumed(s)
 	}
-	steps := lists.Where(c.Steps, func(s audit.Step) bool { return !isAssumed(s) || !written[s.Line] })
+	steps := lists.Where(c.Steps, func(s audit.Step) bool { return !isAssumed(s) || !written[row(s)] })
 	table := stepRows(steps, briefSteps, t.shortTimes(steps))
 	prevention := t.prevention(c)
 	for _, m := range t.Margins {

@@ -3,6 +3,7 @@ package report
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,28 +30,32 @@ type auditRow struct {
 	*audit.Story
 }
 
+// firstEvent says where the first of the events that a row counts stands.
+type firstEvent struct {
+	First int    `json:"first"`
+	Line  int    `json:"line"`
+	File  string `json:"file,omitempty"`
+}
+
 type ignoredRow struct {
-	Kind    trace.Kind `json:"kind"`
-	Count   int        `json:"count"`
-	First   int        `json:"first"`
-	Line    int        `json:"line"`
+	Kind  trace.Kind `json:"kind"`
+	Count int        `json:"count"`
+	firstEvent
 	Nearest trace.Kind `json:"nearest,omitempty"`
 }
 
 type unjudgedRow struct {
-	Kind   trace.Kind `json:"kind"`
-	Count  int        `json:"count"`
-	First  int        `json:"first"`
-	Line   int        `json:"line"`
-	Family string     `json:"family,omitempty"` // whose rules judge it
-	Lacks  string     `json:"lacks,omitempty"`  // the fields of which it needs one to be judged
+	Kind  trace.Kind `json:"kind"`
+	Count int        `json:"count"`
+	firstEvent
+	Family string `json:"family,omitempty"` // whose rules judge it
+	Lacks  string `json:"lacks,omitempty"`  // the fields of which it needs one to be judged
 }
 
 type remarkRow struct {
 	Remark string `json:"remark"`
 	Count  int    `json:"count"`
-	First  int    `json:"first"`
-	Line   int    `json:"line"`
+	firstEvent
 }
 
 type verdictRow struct {
@@ -61,11 +66,12 @@ type verdictRow struct {
 }
 
 type findingRow struct {
-	Counter  string `json:"counter"`
-	AtNS     int64  `json:"at_ns"`
-	Sentence string `json:"sentence"`
-	Events   []int  `json:"events"`
-	Lines    []int  `json:"lines"`
+	Counter  string   `json:"counter"`
+	AtNS     int64    `json:"at_ns"`
+	Sentence string   `json:"sentence"`
+	Events   []int    `json:"events"`
+	Lines    []int    `json:"lines"`
+	Files    []string `json:"files,omitempty"` // one for each line, if the log was read from several
 }
 
 // auditJSON writes an array with an object a timeline.
@@ -130,16 +136,22 @@ func newAuditRow(l *trace.Log, r *audit.Report) (auditRow, error) {
 	}
 	for _, f := range r.Findings {
 		lines := lists.Map(f.Events, func(seq int) int { return l.Events[seq].Line })
-		row.Findings = append(row.Findings, findingRow{f.Counter, f.At.Nanoseconds(), f.Sentence, f.Events, lines})
+		files := lists.Map(f.Events, func(seq int) string { return l.Events[seq].File })
+		if cmp.Or(files...) == "" {
+			files = nil
+		}
+		row.Findings = append(row.Findings,
+			findingRow{f.Counter, f.At.Nanoseconds(), f.Sentence, f.Events, lines, files})
 	}
+	first := func(seq int) firstEvent { return firstEvent{seq, l.Events[seq].Line, l.Events[seq].File} }
 	for _, x := range r.Ignored {
-		row.Ignored = append(row.Ignored, ignoredRow{x.Kind, x.Count, x.First, l.Events[x.First].Line, audit.Nearest(x.Kind)})
+		row.Ignored = append(row.Ignored, ignoredRow{x.Kind, x.Count, first(x.First), audit.Nearest(x.Kind)})
 	}
 	for _, x := range r.Unjudged {
-		row.Unjudged = append(row.Unjudged, unjudgedRow{x.Kind, x.Count, x.First, l.Events[x.First].Line, x.Family, x.Lacks})
+		row.Unjudged = append(row.Unjudged, unjudgedRow{x.Kind, x.Count, first(x.First), x.Family, x.Lacks})
 	}
 	for _, x := range r.Remarks {
-		row.Remarks = append(row.Remarks, remarkRow{x.Sentence, x.Count, x.First, l.Events[x.First].Line})
+		row.Remarks = append(row.Remarks, remarkRow{x.Sentence, x.Count, first(x.First)})
 	}
 	return row, nil
 }

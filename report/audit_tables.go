@@ -4,12 +4,12 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
+	"fence/fencekit/trace"
 	"fence/internal/document"
 	"fence/internal/lists"
 )
@@ -17,7 +17,7 @@ import (
 func stepRows(steps []audit.Step, most int, when func(time.Duration) string) document.Rows {
 	completes := func(s audit.Step) bool { return s.Counters != nil }
 	return rowsOf(slices.Values(steps), most, "line|at|what happened", completes, func(s audit.Step) []string {
-		return []string{strconv.Itoa(s.Line), when(s.At), s.Sentence}
+		return []string{trace.Cite(s.File, s.Line), when(s.At), s.Sentence}
 	})
 }
 
@@ -48,7 +48,8 @@ func (t telling) holds() []document.Part {
 	return headed("Who held what", rowsOf(t.Holds(), t.rows, head, failed, func(h audit.Hold) []string {
 		granted, ended := t.log.Between(h.Granted, h.Ended)
 		began, stopped := t.log.Between(h.Began, h.Stopped)
-		return []string{strconv.Itoa(h.Line), h.Client, h.Lock, h.Token, granted, ended, began, stopped, h.Verdict}
+		line := trace.Cite(h.File, h.Line)
+		return []string{line, h.Client, h.Lock, h.Token, granted, ended, began, stopped, h.Verdict}
 	}))
 }
 
@@ -56,7 +57,7 @@ func (t telling) writes() []document.Part {
 	const head = "line|at|write|client|object|token|verdict"
 	failed := func(w audit.Write) bool { return w.Failed }
 	return headed("Writes", rowsOf(t.Writes(), t.rows, head, failed, func(w audit.Write) []string {
-		return []string{strconv.Itoa(w.Line), t.log.When(w.At), w.ID, w.Client, w.Object, w.Token, w.Verdict}
+		return []string{trace.Cite(w.File, w.Line), t.log.When(w.At), w.ID, w.Client, w.Object, w.Token, w.Verdict}
 	}))
 }
 

@@ -31,6 +31,7 @@ type Step struct {
 	At       time.Duration `json:"at_ns"`
 	Event    int           `json:"event"`
 	Line     int           `json:"line"`
+	File     string        `json:"file,omitempty"` // of the line, if the log was read from several
 	Sentence string        `json:"sentence"`
 	Counters []string      `json:"counts_as,omitempty"` // of the findings that it completes
 }
@@ -81,7 +82,8 @@ func (s *Story) cases(findings []Finding) []Case {
 		c.Prevention = append([]string{}, lists.Distinct(c.Prevention)...) // JSON has a list even of none
 		for _, seq := range ascending(append(events, background.around(s.log, events)...)) {
 			e := s.log.Events[seq]
-			c.Steps = append(c.Steps, Step{e.At, seq, e.Line, happened(s.log, e), lists.Distinct(completes[seq])})
+			step := Step{e.At, seq, e.Line, e.File, happened(s.log, e), lists.Distinct(completes[seq])}
+			c.Steps = append(c.Steps, step)
 		}
 		all = append(all, c)
 	}

@@ -19,6 +19,7 @@ type Hold struct {
 	Token  string `json:"token,omitempty"`
 	Event  int    `json:"event"` // its begin, or else its grant
 	Line   int    `json:"line"`
+	File   string `json:"file,omitempty"` // of the line, if the log was read from several
 
 	Granted *time.Duration `json:"granted_ns,omitempty"`
 	Ended   *time.Duration `json:"ended_ns,omitempty"`   // the end of its lease; if the hold failed, the loss
@@ -40,6 +41,7 @@ type Write struct {
 	At     time.Duration `json:"at_ns"`
 	Event  int           `json:"event"`
 	Line   int           `json:"line"`
+	File   string        `json:"file,omitempty"` // of the line, if the log was read from several
 	ID     string        `json:"id"`
 	Client string        `json:"client"`
 	Object string        `json:"object"`
@@ -78,7 +80,8 @@ func (h *history) holdRow(x *hold) Hold {
 	if x.begin == none {
 		row.Event = x.grant.GrantSeq
 	}
-	row.Line, row.Token = h.log.Events[row.Event].Line, h.log.Events[row.Event].First("token")
+	e := &h.log.Events[row.Event]
+	row.Line, row.File, row.Token = e.Line, e.File, e.First("token")
 	if l := x.lease; x.grant != nil {
 		row.Token, row.Granted, row.Ended, row.How = x.grant.Token, h.timeOf(x.grant.GrantSeq), known(l.To, l.To != forever), h.ending(l)
 		row.Early = known(apart(l.Until, l.To), x.lost() && l.To < l.Until && l.Until != forever)
@@ -95,7 +98,7 @@ func (s *Story) Writes() iter.Seq[Write] {
 		h, arrivals := s.history, s.history.writes
 		for i := range h.holdAt {
 			e := &h.log.Events[i]
-			row := Write{At: e.At, Event: i, Line: e.Line, Client: e.Actor}
+			row := Write{At: e.At, Event: i, Line: e.Line, File: e.File, Client: e.Actor}
 			switch {
 			case len(arrivals) > 0 && arrivals[0].seq == i:
 				w := &arrivals[0]

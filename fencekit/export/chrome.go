@@ -225,6 +225,10 @@ func args(e *trace.Event) string {
 	if e.Line > 0 {
 		s += fmt.Sprintf(`,"line":%d`, e.Line)
 	}
+	if e.File != "" {
+		name, _ := json.Marshal(e.File) // a string always has a JSON form
+		s += `,"file":` + string(name)
+	}
 	if e.Clock != e.At {
 		s += `,"clock_ms":` + trace.D("", e.Clock).Value
 	}

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"fence/fencekit/trace"
 )
 
 // Past returns the events that happened before e, ascending: its causes, as far as the log can tell.
@@ -158,5 +156,5 @@ func (o *Order) what(e int) string {
 			break
 		}
 	}
-	return fmt.Sprintf("%s (%s)", strings.Join(parts, " "), trace.Event{Seq: x.Seq, Line: x.Line}.Place())
+	return fmt.Sprintf("%s (%s)", strings.Join(parts, " "), x.Place())
 }

@@ -48,13 +48,24 @@ type Event struct {
 	File string
 }
 
-// Place says where the event stands, for a person who looks for it: "line 12" of the file that it was read from, or
-// "event #4", by its Seq, if it was made.
+// Place says where the event stands, for a person who looks for it: "line 12" of the file that it was read from,
+// "pod-a.log:12" if that is one of several, or "event #4", by its Seq, if it was made.
 func (e Event) Place() string {
-	if e.Line > 0 {
+	switch {
+	case e.Line <= 0:
+		return "event #" + strconv.Itoa(e.Seq)
+	case e.File == "":
 		return "line " + strconv.Itoa(e.Line)
 	}
-	return "event #" + strconv.Itoa(e.Seq)
+	return Cite(e.File, e.Line)
+}
+
+// Cite writes the File and Line of an event for a column of lines: "pod-a.log:12", or "12" without a file.
+func Cite(file string, line int) string {
+	if file == "" {
+		return strconv.Itoa(line)
+	}
+	return file + ":" + strconv.Itoa(line)
 }
 
 // Get returns the value of the field named key, and whether there is one.
@@ -267,18 +278,22 @@ func (l *Log) Add(at time.Duration, actor string, kind Kind, fields ...Field) *E
 	return &l.Events[len(l.Events)-1]
 }
 
-// Places says where events stand, given by their sequence numbers: "line 12", "lines 12, 14", or, in a log that was
-// made, "event #4", "events #4, #6". A number that no event has is shown as "event #9".
+// Places says where events stand, given by their sequence numbers: "line 12", "lines 12, 14",
+// "a.log:12, b.log:3", or, in a log that was made, "event #4", "events #4, #6".
+// A number that no event has is shown as "event #9".
 func (l *Log) Places(seqs ...int) string {
-	var lines, numbers []string
+	var parts, lines, numbers []string
 	for _, seq := range seqs {
-		if 0 <= seq && seq < len(l.Events) && l.Events[seq].Line > 0 {
-			lines = append(lines, strconv.Itoa(l.Events[seq].Line))
-		} else {
+		switch {
+		case seq < 0 || seq >= len(l.Events) || l.Events[seq].Line <= 0:
 			numbers = append(numbers, "#"+strconv.Itoa(seq))
+		case l.Events[seq].File == "":
+			lines = append(lines, strconv.Itoa(l.Events[seq].Line))
+		default:
+			parts = append(parts, l.Events[seq].Place())
 		}
 	}
-	var parts []string
+	parts = slices.Compact(parts)
 	add := func(what string, which []string) {
 		if len(which) > 1 {
 			what += "s"

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/trace"
 	"fence/internal/document"
 	"fence/internal/lists"
 )
@@ -35,9 +36,17 @@ func (h *Log) named(text string) (int, error) {
 		}
 		return 0, fmt.Errorf("there is no such event; must be within [#0, #%d]", len(h.log.Events)-1)
 	}
+	cited := func(e trace.Event) bool { return e.File != "" && e.Place() == text }
+	if e := slices.IndexFunc(h.log.Events, cited); e >= 0 {
+		return e, nil
+	}
 	if n, err := strconv.Atoi(text); err == nil {
-		for e := range h.log.Events {
-			if h.log.Events[e].Line == n {
+		for e, x := range h.log.Events {
+			switch {
+			case x.Line != n:
+			case x.File != "":
+				return 0, fmt.Errorf("the log has several files; must name one, as in %s", x.Place())
+			default:
 				return e, nil
 			}
 		}

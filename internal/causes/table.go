@@ -3,7 +3,6 @@ package causes
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
@@ -110,7 +109,7 @@ func (h *Log) table(events []int, direct bool) *document.Table {
 		unit, when = "", h.log.When
 	}
 	labels := []column{
-		{"line", lined, func(e int) string { return strconv.Itoa(at(e).Line) }},
+		{"line", lined, func(e int) string { return trace.Cite(at(e).File, at(e).Line) }},
 		{"at" + unit, true, func(e int) string { return when(at(e).At) }},
 		{"own clock" + unit, h.wrong(), func(e int) string { return when(at(e).Clock) }},
 		{"actor", true, h.on},
