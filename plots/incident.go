@@ -33,6 +33,14 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(l.Events) > shortLog { // a client whose events are left out is not silent
+		involved := map[string]bool{}
+		for _, seq := range slices.Sorted(maps.Keys(steps)) {
+			involved[clientIn(&part.Events[seq])] = true
+		}
+		lanes.actors = part.Actors()
+		lanes.addSilent(lists.Where(silentClients(l, l.Actors()), func(name string) bool { return involved[name] }))
+	}
 	lanes.Title, lanes.ByOrder, lanes.incident = literal(display.Cut(c.Headline, 300)), !l.IsLease(), true
 	if c.Number > 0 {
 		lanes.Legend = fmt.Sprintf("case %d of %d", c.Number, len(s.Cases))

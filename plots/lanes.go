@@ -20,7 +20,8 @@ import (
 // In a lease log the lock service has a bar for each grant with its token, and a tick where the lease dies; a client has
 // a bar while it believes that it holds the lock, hatched once no lease covers it, and below that its stops, its checks
 // and its sends; a resource has a staircase of the highest token that it has served, with each write at the height of
-// its own token. Across all lanes a wash marks where two clients believe at once.
+// its own token. Across all lanes a wash marks where two clients believe at once. A client that logs no begin has its
+// leases and its writes in its lane. An edge that is only assumed is dashed, and a hold that may have been is pale.
 //
 // In any other log an actor has a lane with a line: an arrow is a message, in the style of its type and with a cross
 // where it was lost; a bar is a span, such as a critical section, a stop, the time that a process is down, or a lock
@@ -68,7 +69,8 @@ type Lanes struct {
 
 	log      *trace.Log
 	actors   []trace.Actor
-	incident bool // an axis by order has times, and the Values of a lease log replace its labels
+	silent   map[string]bool // the clients of a lease log that never say that they act as holder
+	incident bool            // an axis by order has times, and the Values of a lease log replace its labels
 }
 
 // defaultLimit is the most events that are drawn if nothing else is said.
@@ -89,7 +91,9 @@ func NewLanes(l *trace.Log) (*Lanes, error) {
 				i, e.At, i-1, l.Events[i-1].At)
 		}
 	}
-	return &Lanes{Limit: defaultLimit, log: l, actors: l.Actors()}, nil
+	lanes := &Lanes{Limit: defaultLimit, log: l, actors: l.Actors()}
+	lanes.addSilent(silentClients(l, lanes.actors))
+	return lanes, nil
 }
 
 // Check reports everything that is wrong with the fields, as Figure would. A plotter that does not pass draws nothing.

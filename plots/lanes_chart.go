@@ -21,7 +21,8 @@ type laneChart struct {
 
 func newLaneChart(p *press, l *Lanes, w *window) *laneChart {
 	c := &laneChart{p: p, l: l, w: w}
-	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values, named: l.incident, byOrder: w.byOrder}
+	o := sceneOptions{p: p, actors: l.laneNames(), values: l.Values, named: l.incident, byOrder: w.byOrder,
+		silent: l.silent}
 	if l.log.IsLease() {
 		c.scene = leaseScene(w, l.actors, o)
 	} else {
@@ -88,6 +89,11 @@ func (e explained) thumb() func(p *press, c vg.Canvas, r vg.Rectangle) {
 		return arrowThumb(e.style)
 	case asLost:
 		return lostThumb(e.style)
+	case asAssumed:
+		return func(p *press, c vg.Canvas, r vg.Rectangle) {
+			x := (r.Min.X + r.Max.X) / 2
+			(&draw.Canvas{Canvas: c, Rectangle: r}).StrokeLine2(p.assumedEdge(), x, r.Min.Y-p.Line, x, r.Max.Y+p.Line)
+		}
 	}
 	return markThumb(e.style)
 }

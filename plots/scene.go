@@ -59,6 +59,7 @@ type bar struct {
 	style       Style
 	label       string  // within the bar where it fits; beside it where wanted and there is room
 	capped      [2]bool // whether the ends are drawn as edges: the span began, and ended, within the log
+	assumed     [2]bool // whether no row of the log shows those edges
 	tick        *Style  // an upright stroke over the height of the lane at its end, in this style
 	labelBeside bool
 	named       bool // whether its label stands near it where it does not fit into it
@@ -130,7 +131,8 @@ const (
 	asBar
 	asLine
 	asArrow
-	asLost // an arrow that ends in a cross
+	asLost    // an arrow that ends in a cross
+	asAssumed // the dashed edge of a bar
 )
 
 // sceneOptions are what the builders of scenes are told.
@@ -139,7 +141,8 @@ type sceneOptions struct {
 	actors []string // the lanes, in order; nil means all
 	// values returns the clock value to be written beside an event, or "".
 	values func(trace.Event) string
-	named  bool // the values of a lease log are names, each with a place of its own
+	named  bool            // the values of a lease log are names, each with a place of its own
+	silent map[string]bool // see Lanes
 	// byOrder says that events of one instant stand side by side, so that none has to leave its line.
 	byOrder bool
 	// open is where spans end whose ends the log does not have, if that is after the last event.
@@ -156,6 +159,7 @@ func (s *scene) trim(w *window) {
 		b := &s.bars[i]
 		b.capped[0] = b.capped[0] && w.sees(b.from)
 		b.capped[1] = b.capped[1] && w.sees(b.to)
+		b.assumed = [2]bool{b.assumed[0] && w.sees(b.from), b.assumed[1] && w.sees(b.to)}
 		if !w.sees(b.to) {
 			b.tick = nil
 		}
@@ -172,6 +176,8 @@ func (s *scene) occurs(e explained) bool {
 		return slices.ContainsFunc(s.arrows, func(x arrow) bool { return x.style.looks(e.style) })
 	case asLost:
 		return slices.ContainsFunc(s.arrows, func(x arrow) bool { return x.lost })
+	case asAssumed:
+		return slices.ContainsFunc(s.bars, func(x bar) bool { return x.assumed[0] || x.assumed[1] })
 	case asBar:
 		return slices.ContainsFunc(s.bars, func(x bar) bool { return x.style.looks(e.style) }) ||
 			slices.ContainsFunc(s.washes, func(x wash) bool { return x.style.looks(e.style) })

@@ -43,6 +43,7 @@ func (d *sceneDrawer) draw() {
 	d.drawBars()
 	d.drawStairs()
 	d.drawEnds()
+	d.drawAssumed()
 	d.drawCuts()
 	arrows := d.drawArrows()
 	d.drawGlyphs()

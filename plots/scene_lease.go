@@ -53,10 +53,13 @@ func leaseScene(w *window, actors []trace.Actor, o sceneOptions) *scene {
 	b.layOut()
 	b.races()
 	b.leases()
+	b.perhapsHeld()
 	b.beliefs()
+	b.assumeEdges()
 	b.stops()
 	b.doings()
 	b.resources()
+	b.silentWrites()
 	b.rest()
 	b.values()
 	b.legend = b.looks.legend()
@@ -113,8 +116,9 @@ func (b *leaseBuilder) at(t time.Duration, seq int) place {
 
 // races makes the washes. A race begins with a belief and ends with one, or with a lane that is cut.
 func (b *leaseBuilder) races() {
-	ends := make(map[time.Duration]int, len(b.Beliefs))
+	ends, doubtful := make(map[time.Duration]int, len(b.Beliefs)), false
 	for i := range b.Beliefs {
+		doubtful = doubtful || b.inDoubt(&b.Beliefs[i])
 		if x := &b.Beliefs[i]; x.EndSeq >= 0 {
 			ends[x.To] = x.EndSeq
 		}
@@ -127,7 +131,7 @@ func (b *leaseBuilder) races() {
 		if seq, ok := ends[r.To]; ok {
 			to.seq = seq
 		}
-		b.washes = append(b.washes, wash{from, to, b.looks.race})
+		b.washes = append(b.washes, wash{from, to, b.raceLook(r, doubtful)})
 	}
 }
 
@@ -136,11 +140,17 @@ func (b *leaseBuilder) leases() {
 		x := &b.Leases[i]
 		key := serviceLock{x.Holder, x.Lock}
 		b.held[key] = append(b.held[key], i)
-		n, shown := b.services[serviceLock{x.Service, x.Lock}]
-		if !shown {
+		var lanes []int
+		if n, shown := b.services[serviceLock{x.Service, x.Lock}]; shown {
+			lanes = append(lanes, n)
+		}
+		if b.o.silent[x.Holder] {
+			lanes = append(lanes, b.lanesOf[x.Holder]...)
+		}
+		if lanes == nil {
 			continue
 		}
-		out := bar{lane: n, low: barLow, high: barHigh, from: b.at(x.From, x.Seq), to: b.at(x.To, x.EndSeq),
+		out := bar{low: barLow, high: barHigh, from: b.at(x.From, x.Seq), to: b.at(x.To, x.EndSeq),
 			style: b.looks.Lease, label: literal(x.Token), capped: [2]bool{true, !x.Open}, rank: 4}
 		switch {
 		case x.Open:
@@ -149,7 +159,9 @@ func (b *leaseBuilder) leases() {
 		default:
 			out.tick = &b.looks.death
 		}
-		b.bars = append(b.bars, out)
+		for _, out.lane = range lanes {
+			b.bars = append(b.bars, out)
+		}
 	}
 }
 
@@ -164,6 +176,9 @@ func (b *leaseBuilder) beliefs() {
 		begun := len(b.bars)
 		from, end := b.at(x.From, x.Seq), b.at(x.To, x.EndSeq)
 		add := func(to place, style Style) {
+			if b.inDoubt(x) {
+				style = b.looks.perhaps
+			}
 			b.bars = append(b.bars, bar{lane: lanes[0], low: barLow, high: barHigh, from: from, to: to, style: style})
 			from = to
 		}

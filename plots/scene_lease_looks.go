@@ -8,6 +8,7 @@ import (
 type leaseLooks struct {
 	Roles
 	death, taken, send, request, failover, race Style
+	perhaps, perhapsRace                        Style
 	others                                      map[trace.Kind]otherLook
 }
 
@@ -28,6 +29,8 @@ func looksOf(p *press) leaseLooks {
 		Roles: r, death: small(r.Step, TickMark), taken: small(r.Lost, Times), failover: small(r.Lost, Diamond),
 		send: small(muted, Square), request: small(muted, Plus), race: Style{Color: p.Wash, Fill: p.Wash},
 	}
+	pale, paler := mix(p.Background, r.Belief.Color, 0.22), mix(p.Background, p.Muted, 0.12)
+	k.perhaps, k.perhapsRace = Style{Color: pale, Fill: pale}, Style{Color: paler, Fill: paler}
 	k.others = map[trace.Kind]otherLook{
 		trace.KindRequest:        {k.request, "request"},
 		trace.KindRenew:          {small(r.Lease, Plus), "renewed"},
@@ -49,7 +52,9 @@ func (k leaseLooks) legend() []explained {
 		{"lease", k.Lease, asBar}, {"lease ends", k.death, asMark}, {"lease taken", k.taken, asMark},
 		{"failover", k.failover, asMark},
 		{"thinks it has the lock", k.Belief, asBar}, {"thinks so, lease over", k.Bare, asBar},
-		{"two think so", k.race, asBar}, {"thread stopped", k.Stopped, asBar}, {"clock set", k.Step, asMark},
+		{"may think so", k.perhaps, asBar}, {"assumed, not logged", Style{}, asAssumed},
+		{"two think so", k.race, asBar}, {"two may think so", k.perhapsRace, asBar},
+		{"thread stopped", k.Stopped, asBar}, {"clock set", k.Step, asMark},
 		{k.others[trace.KindRequest].text, k.request, asMark},
 		{"check", k.Check, asMark}, {"abort", k.Abort, asMark}, {"write sent", k.send, asMark},
 		{"highest token", k.Highest, asLine}, {"written", k.Applied, asMark},
