@@ -21,8 +21,9 @@ const everySample = "every sample instead of the summary"
 func clockCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "clock FILE", Short: "Show how wrong clocks were, from logs of chrony or ntpd, or from messages", Args: oneFile,
-		Long: `FILE is chrony's tracking, measurements or statistics log, ntpd's loopstats or peerstats, or a log with the steps of
-chrony, ntpd, NTPsec or ntpdate. A positive offset always means that the clock is ahead.
+		Long: `FILE is chrony's tracking, measurements or statistics log, the output of chronyc tracking,
+ntpd's loopstats or peerstats, or a log with the steps of chrony, ntpd, NTPsec or ntpdate.
+A positive offset always means that the clock is ahead.
 
 FILE may also be a trace or a log of messages. A message arrives after it was sent, which bounds each clock against a
 reference. Where the bounds contradict each other, a clock jumped; you get the interval and the least size of the jump.
@@ -30,6 +31,7 @@ For traces --trust-status is on, unless you give --trust-status=false.
 
 The table is a summary. CSV, JSON and pictures have every sample.`,
 		Example: `  fence clock data/traces/checkout.otlp.json --reference checkout
+  chronyc tracking | fence clock -
   journalctl -t chronyd -o short-iso | fence clock - -o offsets.png`,
 	}
 	var assumed ownclock.Assumptions

@@ -53,6 +53,9 @@ func formatOf(text string) *format {
 	if w, _ := wordingIn(text); w != nil {
 		return messages
 	}
+	if isChronyc(text[:min(len(text), head)]) {
+		return chronyc
+	}
 	return nil
 }
 

@@ -5,6 +5,8 @@
 //
 //	log                   a positive offset in the file   source
 //	chrony tracking       ahead                           chrony.conf(5), directive log
+//	chronyc tracking      "fast" is ahead                 process_cmd_tracking in client.c
+//	chronyc -c tracking   behind                          the same; print_report writes the correction
 //	chrony statistics     ahead                           the same
 //	chrony measurements   behind                          the same; θ of RFC 5905
 //	chrony messages       behind                          maybe_log_offset in reference.c prints the correction
@@ -73,7 +75,7 @@ type Skip struct {
 
 // ErrUnknown says that a text is none of the logs that the package reads.
 var ErrUnknown = errors.New(`must be chrony's tracking, measurements or statistics log, its "System clock wrong" lines, ` +
-	"ntpd's loopstats or peerstats, or a log with steps of ntpd, NTPsec or ntpdate")
+	"the output of chronyc tracking, ntpd's loopstats or peerstats, or a log with steps of ntpd, NTPsec or ntpdate")
 
 var errBackwards = errors.New("the time runs backwards, and no step explains it; the line before may be the wrong one")
 
@@ -86,6 +88,9 @@ func Parse(text, name string) (*Log, error) {
 	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\r\n", "\n", "\r", "\n").Replace(text)
 	text = textfile.Uncoloured(text)
 	f := formatOf(text)
+	if f == chronyc {
+		return readChronyc(text, name)
+	}
 	if f == nil {
 		return nil, fmt.Errorf("%s: %w", name, ErrUnknown)
 	}
