@@ -56,3 +56,8 @@ var Exam []byte
 //
 //go:embed lessons
 var Lessons embed.FS
+
+// Patterns has a file patterns/PROGRAM.yaml for each program whose log package leaders reads.
+//
+//go:embed patterns
+var Patterns embed.FS

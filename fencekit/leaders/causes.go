@@ -1,0 +1,261 @@
+package leaders
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// A Cause is why a term ended, as far as the lines show it.
+type Cause string
+
+// The causes.
+const (
+	Clean       Cause = "clean handover"
+	Unreachable Cause = "lock service unreachable"
+	Silent      Cause = "holder silent"
+	Outlasted   Cause = "job outlasted its lease"
+	Unknown     Cause = "unknown"
+)
+
+// An inquiry finds the cause of one change.
+type inquiry struct {
+	*Story
+	*Change
+	a     *Term // that ended
+	lease time.Duration
+	// lines are the last ones of that term: from some leases before it ended, or before its rival began.
+	lines []trace.Event
+}
+
+// explain gives a change its cause, its remedy and its evidence.
+func (s *Story) explain(c *Change) {
+	c.Cause = Unknown
+	if c.To != nil {
+		c.Evidence = []int{c.To.First}
+	}
+	if c.From == nil {
+		c.Because, c.Remedy = "The log of the leader before it would tell.", []string{previousLogs}
+		return
+	}
+	a := c.From
+	q := inquiry{Story: s, Change: c, a: a, lease: s.leaseOf(a)}
+	q.lines = s.between(a, max(a.From, min(a.To, c.At)-2*max(q.lease, 15*time.Second)), a.To)
+	c.Evidence = append(c.Evidence, a.First, a.Last)
+	switch {
+	case a.overran() > 0:
+		q.outlasted()
+	case a.Ending == Released && c.Between != Overlap:
+		c.Cause, c.Because = Clean, a.Host+" stepped down of its own will."
+	case q.unreachable(), q.silent():
+	default:
+		q.unknown()
+	}
+	if c.Between == Overlap && c.Cause != Outlasted {
+		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. What must not be written "+
+			"by two needs a fencing token, or a write that is conditional on the version it read.")
+	}
+	for _, e := range q.lines {
+		if roleOf(e) == loses {
+			c.Evidence = append(c.Evidence, e.Seq)
+			break
+		}
+	}
+	slices.Sort(c.Evidence)
+	c.Evidence = slices.Compact(c.Evidence)
+}
+
+// leaseOf returns the length of a term's lease: as its host has logged it, or its program's default, or 0.
+func (s *Story) leaseOf(t *Term) time.Duration {
+	if t.Expires != Never {
+		return t.Expires - t.From
+	}
+	lease, _ := s.setting(t)
+	return lease
+}
+
+// setting returns the length of the lease that a host has logged when it last started, or else the default.
+func (s *Story) setting(t *Term) (lease time.Duration, logged bool) {
+	settings := s.settings[seat{t.Lock, t.Host}]
+	for _, e := range slices.Backward(settings) {
+		if lease, err := time.ParseDuration(e.First("lease")); err == nil && e.At <= t.From {
+			return lease, true
+		}
+	}
+	return s.about.programOf(s.log.Events[t.Last]).Lease, false
+}
+
+// advise returns the command that takes the next step, for the preset and the lease of the term.
+func (q inquiry) advise(flags string) string {
+	command := "fence advise"
+	if preset := q.about.programOf(q.log.Events[q.a.Last]).Preset; preset != "" {
+		command += " --preset " + preset
+	}
+	if lease, logged := q.setting(q.a); logged && lease != q.about.programOf(q.log.Events[q.a.Last]).Lease {
+		command += " --lease " + lists.Brief(lease)
+	}
+	return command + " " + flags
+}
+
+func (q inquiry) outlasted() {
+	ran := q.a.To - q.a.From
+	q.Cause = Outlasted
+	q.Because = fmt.Sprintf("%s ran for %s, %s beyond its lease of %s, which ended at %s.", q.a.Host, spoken(ran),
+		spoken(q.a.overran()), spoken(q.lease), q.When(q.a.Expires))
+	q.Remedy = []string{
+		fmt.Sprintf("Make the lease (lockAtMostFor) longer than the longest run: this one needed more than %s.", spoken(ran)),
+		"Make the job safe to run twice, since no length is enough for every pause.",
+	}
+	q.Advise = q.advise("--section " + lists.Brief((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
+}
+
+// unreachable looks for requests that got no answer since the holder last led, and before a rival took over.
+func (q inquiry) unreachable() bool {
+	var failed []trace.Event
+	for _, e := range q.lines {
+		switch {
+		case q.Between == Overlap && e.At > q.At:
+		case roleOf(e) == unreachable:
+			failed = append(failed, e)
+		case roleOf(e) == leads || roleOf(e) == answered:
+			failed = nil
+		}
+	}
+	if failed == nil {
+		return false
+	}
+	q.Cause, q.Evidence = Unreachable, append(q.Evidence, failed[0].Seq)
+	q.Because = fmt.Sprintf("From %s, %s of %s to the lock service got no answer.", q.When(failed[0].At),
+		lists.Several(len(failed), "request"), q.a.Host)
+	if others, first := q.alsoCutOff(failed[0].At-max(q.lease, 15*time.Second), q.a.To+q.lease); others != nil {
+		q.Evidence = append(q.Evidence, first)
+		q.Because += fmt.Sprintf(" Nor did those of %s, so the fault lay with the service or near it; these logs do not show where.",
+			lists.Said(others, "and"))
+	} else {
+		q.Because += " No other host logs the like, so the fault may lie with the service, the network or this host."
+	}
+	if q.a.Ending == Unlogged {
+		q.Because += " It did not log that it stepped down."
+	}
+	q.Remedy = []string{"Find out why the lock service did not answer: its own log and the latency of its disk are the place to begin.",
+		"A longer deadline for renewals rides out longer outages, and makes every failover slower. A fence does not help."}
+	if q.Between == Overlap {
+		q.Remedy[1] = "It stepped down too late: its deadline for renewals must leave room before the lease ends, and its work must stop at once."
+	}
+	q.Advise = q.advise("--outages FILE --target 1/year")
+	return true
+}
+
+// alsoCutOff returns the other hosts whose requests got no answer in some time, and the first event that shows it.
+func (q inquiry) alsoCutOff(from, to time.Duration) (hosts []string, first int) {
+	for _, host := range q.Hosts {
+		lines := q.between(&Term{Lock: q.a.Lock, Host: host}, from, to)
+		if i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == unreachable }); i >= 0 && host != q.a.Host {
+			if hosts = append(hosts, host); len(hosts) == 1 {
+				first = lines[i].Seq
+			}
+		}
+	}
+	return hosts, first
+}
+
+// silent looks for a holder that came back after its lease had run out, and had not complained before.
+func (q inquiry) silent() bool {
+	a := q.a
+	if a.Ending == Unlogged && q.Between != Overlap || a.Expires != Never {
+		return false
+	}
+	before, after := q.longestSilence()
+	switch quiet := after.At - before.At; {
+	case a.renews && q.lease > 0 && quiet > q.lease, a.renews && q.lease == 0 && q.Between == Overlap:
+		q.Silence, q.Evidence = [2]int{before.Seq, after.Seq}, append(q.Evidence, before.Seq, after.Seq)
+		q.Because = fmt.Sprintf("%s logged nothing about its lease for %s, from %s%s.", a.Host, spoken(quiet), q.When(before.At),
+			q.against())
+	case !a.renews && q.Between == Overlap && !slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At < q.At }):
+		q.Because = fmt.Sprintf("%s logged no failed request while its lease ran out, as it would have if it had tried to renew.", a.Host)
+	default:
+		return false
+	}
+	if i := slices.IndexFunc(q.lines, func(e trace.Event) bool { return roleOf(e) == answered && e.At > q.At }); i >= 0 {
+		q.Evidence = append(q.Evidence, q.lines[i].Seq)
+		q.Because += " When it tried again, the lock service answered."
+	}
+	q.Cause = Silent
+	q.Because += " This suggests that it stood still; no line says why."
+	q.Remedy = []string{"Find out what held " + a.Host + " up: throttled CPU, swapping, a frozen machine or a long garbage collection."}
+	q.Advise = q.advise("--pauses FILE --target 1/year")
+	return true
+}
+
+func isFailure(e trace.Event) bool {
+	return roleOf(e) == fails || roleOf(e) == unreachable || roleOf(e) == answered
+}
+
+// longestSilence returns the two lines of the holder around the start of its rival, or else the two last ones that are
+// furthest apart.
+func (q inquiry) longestSilence() (before, after trace.Event) {
+	lines := q.between(q.a, q.a.From, q.a.To)
+	for i := len(lines) - 1; i > 0; i-- {
+		if q.Between == Overlap && lines[i-1].At <= q.At {
+			return lines[i-1], lines[i]
+		}
+		if lines[i].At-lines[i-1].At > after.At-before.At {
+			before, after = lines[i-1], lines[i]
+		}
+		if q.Between != Overlap && roleOf(lines[i-1]) == leads {
+			break
+		}
+	}
+	return before, after
+}
+
+func (q inquiry) against() string {
+	switch _, logged := q.setting(q.a); {
+	case q.lease == 0:
+		return ""
+	case logged:
+		return "; the lease lasts " + spoken(q.lease)
+	}
+	return "; by default the lease lasts " + spoken(q.lease)
+}
+
+const previousLogs = "Add the logs of all hosts, from before their last restart too: kubectl logs --previous has those."
+
+// unknown says what is missing.
+func (q inquiry) unknown() {
+	a := q.a
+	q.Remedy = []string{fmt.Sprintf("Find out what happened to %s: its exit code, and the log of its machine.", a.Host)}
+	failed := slices.IndexFunc(q.lines, isFailure)
+	switch last := q.ends[a.Host]; {
+	case a.Expires != Never && q.Between == Overlap:
+		q.Because = fmt.Sprintf("%s's lease was to last until %s, so nobody else should have got it.", a.Host, q.When(a.Expires))
+		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock table."}
+	case a.Ending == Unlogged && a.Latest != Never:
+		again := q.between(a, a.Latest, a.Latest)[0]
+		q.Evidence = append(q.Evidence, again.Seq)
+		q.Because = fmt.Sprintf("%s did not log the end of its term, and was without the lease by %s: it may have been killed and "+
+			"started again.", a.Host, q.When(a.Latest))
+	case a.Ending == Unlogged && last.At > q.At:
+		q.Evidence = append(q.Evidence, last.Seq)
+		q.Because = fmt.Sprintf("The log of %s goes on until %s, and does not say that it stepped down: it may not have noticed yet.",
+			a.Host, q.When(last.At))
+		q.Remedy = []string{"Collect the log of " + a.Host + " again, so that it shows how this ended."}
+	case a.Ending == Unlogged:
+		q.Evidence = append(q.Evidence, last.Seq)
+		q.Because = fmt.Sprintf("The log of %s ends at %s, while it leads: it was killed, it stands still, or the log is cut short.",
+			a.Host, q.When(last.At))
+	case failed >= 0:
+		q.Evidence = append(q.Evidence, q.lines[failed].Seq)
+		q.Because = fmt.Sprintf("Requests of %s failed from %s, but the lines do not show that the lock service was unreachable.",
+			a.Host, q.When(q.lines[failed].At))
+		q.Remedy = []string{"Read the error in " + q.lines[failed].Place() + "."}
+	default:
+		q.Because = a.Host + " logged no failed request before it lost the lease. It may have stood still, or one request hung."
+	}
+	if q.To == nil && a.Ending != Released {
+		q.Remedy = append(q.Remedy, previousLogs)
+	}
+}

@@ -1,0 +1,187 @@
+package leaders
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// about is what the header of a log says for [Tell].
+type about struct {
+	Programs []program `json:"programs"`
+	// Day is the month and the day of the origin, where the files have no year. The origin is then a time of day.
+	Day string `json:"day,omitempty"`
+}
+
+// extra is the form of Header.Extra.
+type extra struct {
+	Elections *about `json:"elections"`
+}
+
+// Log returns one log of all that was added. Each line that matters is a note, whose field shows has the key of its
+// pattern. Each term adds a begin and an end, and a grant if the end of its lease is known, for the rules of leases.
+func (r *Reader) Log() (*trace.Log, error) {
+	if r.streams == nil {
+		return nil, ErrNone
+	}
+	r.remarks = nil
+	lines, known, err := r.timeline()
+	if err != nil {
+		return nil, err
+	}
+	origin := lines[0].at.Truncate(time.Second)
+	if lines[len(lines)-1].at.Sub(origin) > 100*365*day {
+		return nil, fmt.Errorf("%s:%d and %s:%d must be less than 100 years apart", lines[0].file, lines[0].number,
+			lines[len(lines)-1].file, lines[len(lines)-1].number)
+	}
+	l := &trace.Log{Header: trace.Header{Family: "lease"}}
+	a, locks, matched := new(about), locksOf(lines), 0
+	for _, x := range lines {
+		if x.Patterns != nil {
+			a.Programs, matched = lists.Distinct(append(a.Programs, x.program)), matched+1
+			l.Header.Doubt.Resolution = max(l.Header.Doubt.Resolution, x.step)
+		}
+		l.Header.Actors = lists.Distinct(append(l.Header.Actors, x.host))
+		addNotes(l, x, origin, locks[wanting{x.Patterns, x.host}])
+	}
+	slices.Sort(l.Header.Actors)
+	layout := "2006-01-02 15:04:05"
+	if !slices.ContainsFunc(lines, func(x line) bool { return !x.zoned }) && known == wholeDate {
+		layout += "Z"
+	}
+	if known < wholeDate {
+		layout = time.TimeOnly
+	}
+	if l.Header.Origin, _ = trace.ParseTime(origin.Format(layout)); known == monthAndDay {
+		a.Day = origin.Format(time.DateOnly)
+	}
+	l.Header.Extra, _ = json.Marshal(extra{a})
+	l.Header.Remarks = append(r.remarks, fmt.Sprintf("%s of %s are about leases; the others are skipped",
+		frame.Grouped(int64(matched)), frame.Counted(r.lines, "line")))
+	addTerms(l, termsOf(l))
+	return l, nil
+}
+
+// wanting is one program on one host.
+type wanting struct {
+	*Patterns
+	host string
+}
+
+// locksOf returns the locks that each host names.
+func locksOf(lines []line) map[wanting][]string {
+	locks, ofAll := map[wanting][]string{}, map[*Patterns][]string{}
+	for _, x := range lines {
+		if w := (wanting{x.Patterns, x.host}); x.lock != "" && !slices.Contains(locks[w], x.lock) {
+			locks[w], ofAll[x.Patterns] = append(locks[w], x.lock), append(ofAll[x.Patterns], x.lock)
+		}
+	}
+	for _, x := range lines {
+		if w := (wanting{x.Patterns, x.host}); locks[w] == nil && x.Patterns != nil {
+			if locks[w] = lists.Distinct(ofAll[x.Patterns]); len(locks[w]) != 1 {
+				locks[w] = []string{x.Patterns.lock}
+			}
+		}
+	}
+	return locks
+}
+
+// addNotes adds a line. One that names no lock is about each of its host's.
+func addNotes(l *trace.Log, x line, origin time.Time, locks []string) {
+	fields := []trace.Field{trace.S("shows", string(x.role))}
+	if x.Patterns == nil {
+		locks = []string{""}
+	} else {
+		fields = append(fields, trace.S("program", x.Name), trace.S("said", x.said), trace.S("leader", x.leader),
+			trace.S("lease", x.lease))
+	}
+	if !x.ends.IsZero() {
+		fields = append(fields, trace.D("until", x.ends.Sub(origin)))
+	}
+	if x.lock != "" {
+		locks = []string{x.lock}
+	} else if x.role == releases { // a host that does not lead may say so too when it shuts down
+		fields = append(fields, trace.S("guessed", "lock"))
+	}
+	for _, lock := range locks {
+		all := slices.DeleteFunc(append([]trace.Field{trace.S("lock", lock)}, fields...), func(f trace.Field) bool { return f.Value == "" })
+		e := l.Add(x.at.Sub(origin), x.host, trace.KindNote, all...)
+		e.File, e.Line = x.file, x.number
+	}
+}
+
+// addTerms adds the events by which the rules of leases know a term, each behind the line that shows it.
+func addTerms(l *trace.Log, terms []*Term) {
+	added := map[int][]trace.Event{}
+	for _, t := range terms {
+		actor, shared := t.Host, []trace.Field{trace.S("lock", t.Lock)}
+		if t.second {
+			actor, shared = t.Host+"/2", append(shared, trace.S("logged-by", t.Host))
+		}
+		add := func(behind, cited int, actor string, kind trace.Kind, fields ...trace.Field) {
+			e := l.Events[cited]
+			e.At, e.Clock = l.Events[behind].At, l.Events[behind].At
+			e.Actor, e.Kind, e.Fields = actor, kind, slices.Concat(shared, fields)
+			added[behind] = append(added[behind], e)
+		}
+		assumed := trace.S("assumed", "1")
+		if t.Expires != Never {
+			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor), trace.D("until", t.Expires), assumed)
+			l.Header.Doubt.StandIns = []string{service}
+		}
+		if t.Acquired {
+			add(t.First, t.First, actor, trace.KindBegin)
+		} else {
+			add(t.First, t.First, actor, trace.KindBegin, assumed, trace.S("earliest", "unknown"))
+		}
+		end := t.Last
+		for end+1 < len(l.Events) && l.Events[end].At < t.assumedTo {
+			end++
+		}
+		switch {
+		case t.Ending == Released:
+			add(end, t.Last, actor, trace.KindEnd, trace.D("earliest", max(t.From, t.To-handover)))
+		case t.Ending == Lost:
+			add(end, t.Last, actor, trace.KindEnd)
+		case t.Latest == Never:
+			add(end, t.Last, actor, trace.KindEnd, assumed, trace.S("latest", "unknown"))
+		default:
+			add(end, t.Last, actor, trace.KindEnd, assumed, trace.D("latest", t.Latest))
+		}
+	}
+	var all []trace.Event
+	for _, e := range l.Events {
+		all = append(append(all, e), added[e.Seq]...)
+	}
+	for i := range all {
+		all[i].Seq = i
+	}
+	l.Events = all
+}
+
+// service stands for the lock service, which kept none of the logs.
+const service = "svc"
+
+// aboutOf returns nil for a log that no [Reader] has made.
+func aboutOf(l *trace.Log) *about {
+	var x extra
+	_ = json.Unmarshal(l.Header.Extra, &x) // any other log has nothing there, or something else
+	return x.Elections
+}
+
+// Is reports whether a log was made by a [Reader], so that [Tell] takes it.
+func Is(l *trace.Log) bool { return aboutOf(l) != nil }
+
+func (a *about) programOf(e trace.Event) program {
+	i := slices.IndexFunc(a.Programs, func(p program) bool { return p.Name == e.First("program") })
+	if i < 0 {
+		return program{Name: cmp.Or(e.First("program"), "the program")}
+	}
+	return a.Programs[i]
+}

@@ -1,0 +1,252 @@
+package leaders
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"fence/data"
+	"fence/fencekit/renewal"
+	"fence/internal/lists"
+	"fence/internal/refusal"
+	"fence/internal/textfile"
+	"fence/internal/yamlfile"
+)
+
+// A role is what a line shows. Its word is a key in a file of patterns, and the field shows of an event.
+type role string
+
+const (
+	asks     role = "asks"     // it begins to want the lease, so it has none
+	acquires role = "acquires" // it leads from now on
+	leads    role = "leads"    // it still leads
+	follows  role = "follows"  // it does not lead
+	loses    role = "loses"    // it stops leading, against its will
+	releases role = "releases" // it stops leading, of its own will
+	exits    role = "exits"    // it stops working, which may be some time after it has lost
+	fails    role = "fails"    // a request to the lock service failed
+	other    role = "other"    // it runs, and may name something
+
+	// Words in a line that fails say why.
+	unreachable role = "unreachable"
+	answered    role = "answered"
+
+	// Any line may be the first or the last of a host.
+	logBegins role = "first-line"
+	logEnds   role = "last-line"
+)
+
+// roles are those of a file of patterns.
+var roles = []role{asks, acquires, leads, follows, loses, releases, exits, fails, other, unreachable, answered}
+
+// program is what a story needs to know about the writer of a log.
+type program struct {
+	Name      string        `json:"name"`
+	Preset    string        `json:"preset,omitempty"`
+	Lease     time.Duration `json:"lease_ns,omitempty"` // by default
+	NeverLogs string        `json:"never_logs,omitempty"`
+}
+
+// Patterns say how one program words what happens to its leases. docs/elections.md has the form of their file.
+type Patterns struct {
+	program
+	lock    string    // its name where no line gives one
+	lines   []pattern // the most exact first
+	reasons []pattern // for a line that fails
+}
+
+// A pattern is a part of a line.
+type pattern struct {
+	role   role
+	phrase string // every line that matches has it, however it is quoted; in lower case
+	fixed  int    // how many bytes are not left open
+	form   *regexp.Regexp
+}
+
+const (
+	mostPatterns   = 200
+	longestPattern = 300
+	shortestPhrase = 4
+)
+
+// ReadPatterns reads a file of patterns. Errors name the line.
+func ReadPatterns(r io.Reader) (*Patterns, error) {
+	top, err := yamlfile.Read(r, 64<<10, "patterns")
+	if err != nil {
+		return nil, err
+	}
+	if top.Kind != yaml.MappingNode {
+		return nil, errors.New("must have keys with patterns, such as acquires: became leader")
+	}
+	p := &Patterns{program: program{Name: "the program"}, lock: "the lock"}
+	var keys []string
+	for pair := range slices.Chunk(top.Content, 2) {
+		key := pair[0].Value
+		if slices.Contains(keys, key) {
+			return nil, fmt.Errorf("line %d: %s: must be given once, with a list of patterns", pair[0].Line, key)
+		}
+		if err := p.set(pair[0], pair[1]); err != nil {
+			return nil, err
+		}
+		keys = append(keys, key)
+	}
+	if !slices.ContainsFunc(p.lines, func(x pattern) bool { return x.role == acquires || x.role == leads }) {
+		return nil, errors.New("no line would show a leader; there must be a pattern under acquires or leads")
+	}
+	slices.SortStableFunc(p.lines, func(a, b pattern) int { return b.fixed - a.fixed })
+	return p, nil
+}
+
+func (p *Patterns) set(key, value *yaml.Node) (err error) {
+	if slices.Contains(roles, role(key.Value)) {
+		return p.add(role(key.Value), value)
+	}
+	switch text := value.Value; key.Value {
+	case "program":
+		p.Name = text
+	case "lock":
+		p.lock = text
+	case "never logs":
+		p.NeverLogs = text
+	case "preset":
+		p.Preset = text
+		_, err = renewal.Preset(text)
+	case "lease":
+		if p.Lease, err = time.ParseDuration(text); err != nil || p.Lease <= 0 {
+			err = errors.New("must be a length with a unit, such as 15s")
+		}
+	default:
+		known := append(lists.Map(roles, func(r role) string { return string(r) }),
+			"program", "lock", "never logs", "preset", "lease")
+		return fmt.Errorf("line %d: %q is no key%s; must be one of %s", key.Line, textfile.Clip(key.Value),
+			refusal.Hint(", the nearest is %q", key.Value, known), strings.Join(known, ", "))
+	}
+	if value.Kind != yaml.ScalarNode || value.Value == "" {
+		err = errors.New("must be one text")
+	}
+	if err != nil {
+		return fmt.Errorf("line %d: %s: %w", key.Line, key.Value, err)
+	}
+	return nil
+}
+
+// add adds one pattern or a list.
+func (p *Patterns) add(shows role, value *yaml.Node) error {
+	items := []*yaml.Node{value}
+	if value.Kind == yaml.SequenceNode {
+		items = value.Content
+	} else if value.Tag == "!!null" {
+		return nil
+	}
+	for _, item := range items {
+		x, err := compile(shows, item.Value)
+		switch {
+		case item.Kind != yaml.ScalarNode:
+			err = errors.New("a pattern that has a colon or begins with a brace must stand in quotes")
+		case len(p.lines)+len(p.reasons) == mostPatterns:
+			err = fmt.Errorf("a file must have at most %d patterns", mostPatterns)
+		}
+		if err != nil {
+			return fmt.Errorf("line %d: %s: %w", item.Line, shows, err)
+		}
+		if shows == unreachable || shows == answered {
+			p.reasons = append(p.reasons, x)
+		} else {
+			p.lines = append(p.lines, x)
+		}
+	}
+	return nil
+}
+
+// gaps are the expressions for what a pattern may leave open. One for the end of a pattern, where no text follows to
+// stop it, comes second.
+var gaps = map[string][2]string{
+	"*":        {`.*?`, ``},
+	"{lock}":   {`(?P<lock>.+?)`, `(?P<lock>\S+)`},
+	"{host}":   {`(?P<host>\S+?)`, `(?P<host>\S+)`},
+	"{leader}": {`(?P<leader>\S+?)`, `(?P<leader>\S+)`},
+	"{lease}":  {`(?P<lease>\d[\d.hms]*)`, `(?P<lease>\d[\d.hms]*)`},
+	"{until}":  {`(?P<until>\d\S*(?: \d\d:\S*)?)`, `(?P<until>\d\S*(?: \d\d:\S*)?)`},
+}
+
+// compile turns a pattern into an expression for lines that are [plain].
+func compile(shows role, text string) (pattern, error) {
+	x := pattern{role: shows}
+	if len(text) > longestPattern {
+		return x, fmt.Errorf("a pattern must have at most %d bytes", longestPattern)
+	}
+	gap := regexp.MustCompile(`\*|\{\w*\}`)
+	for _, fixed := range gap.Split(text, -1) {
+		x.fixed += len(fixed)
+		for part := range strings.FieldsFuncSeq(fixed, isRewritten) {
+			if part = longestRun(part); len(part) > len(x.phrase) {
+				x.phrase = strings.ToLower(part)
+			}
+		}
+	}
+	if len(x.phrase) < shortestPhrase {
+		return x, fmt.Errorf("%q: must have %d or more fixed letters in a row", text, shortestPhrase)
+	}
+	text = plain(text)
+	fixed, open := gap.Split(text, -1), gap.FindAllString(text, -1)
+	form := "(?i)" + wordEdge(text[:1])
+	for i, name := range open {
+		last := i == len(open)-1 && fixed[i+1] == ""
+		switch expressions, known := gaps[name]; {
+		case !known:
+			return x, fmt.Errorf("%s stands for nothing; must be *, {lock}, {host}, {leader}, {lease} or {until}", name)
+		case name != "*" && slices.Contains(open[:i], name):
+			return x, fmt.Errorf("%s must stand once in a pattern", name)
+		case name == "{lock}" && last && strings.HasSuffix(fixed[i], " "): // the line may name it in a field instead
+			before := strings.TrimSuffix(fixed[i], " ")
+			form += regexp.QuoteMeta(before) + wordEdge(before) + `(?: (?P<lock>[^\s={]+)(?: |$))?`
+		case last, i == 0 && fixed[0] == "":
+			form += regexp.QuoteMeta(fixed[i]) + expressions[1]
+		default:
+			form += regexp.QuoteMeta(fixed[i]) + expressions[0]
+		}
+	}
+	var err error
+	x.form, err = regexp.Compile(form + regexp.QuoteMeta(fixed[len(open)]) + wordEdge(fixed[len(open)]))
+	return x, err
+}
+
+// isRewritten reports whether a character may look different in a file than in a pattern, because JSON escapes it or
+// because [plain] has changed it.
+func isRewritten(c rune) bool { return c > '~' || c < ' ' || strings.ContainsRune(`"'\/<>&=`, c) }
+
+// longestRun returns the longest part of a text that has single blanks only, and none at its ends.
+func longestRun(text string) string {
+	return slices.MaxFunc(lists.Map(strings.Split(text, "  "), strings.TrimSpace), func(a, b string) int { return len(a) - len(b) })
+}
+
+// wordEdge keeps a pattern from matching a part of a word, if the last character of a text is a word's.
+func wordEdge(text string) string {
+	if matches, _ := regexp.MatchString(`\w$`, text); matches {
+		return `\b`
+	}
+	return ""
+}
+
+// builtIn returns the patterns that come with the program.
+var builtIn = sync.OnceValue(func() (all []*Patterns) {
+	names, _ := fs.Glob(data.Patterns, "patterns/*.yaml")
+	for _, name := range names {
+		text, _ := data.Patterns.ReadFile(name)
+		p, err := ReadPatterns(bytes.NewReader(text))
+		if err != nil {
+			panic(name + ": " + err.Error())
+		}
+		all = append(all, p)
+	}
+	return all
+})

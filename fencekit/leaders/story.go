@@ -1,0 +1,301 @@
+package leaders
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// Story says who led when, and what happened at each change.
+type Story struct {
+	// Audit is the judgement by the rules of leases. Its first verdict is that on mutual exclusion.
+	Audit   *audit.Story `json:"-"`
+	Answer  string       `json:"answer"`
+	Hosts   []string     `json:"hosts"`
+	Terms   []*Term      `json:"terms"`   // in the order in which they began
+	Changes []*Change    `json:"changes"` // in order of time
+	Notes   []string     `json:"notes"`   // what the logs cannot show
+
+	log   *trace.Log
+	about *about
+	lines map[seat][]trace.Event
+	settings map[seat][]trace.Event // those of them that say how long the lease is
+	ends  map[string]trace.Event // the last line of each host
+}
+
+// A Change is the end of one term and the beginning of the next.
+type Change struct {
+	Number int           `json:"number"` // from 1
+	At     time.Duration `json:"at_ns"`
+	From   *Term         `json:"from"` // nil if these logs do not show who led before
+	To     *Term         `json:"to"`   // nil if they do not show who led next
+	// Between says what lay between the two, and Length how long it lasted.
+	Between  Between       `json:"between"`
+	Length   time.Duration `json:"length_ns"`
+	Cause    Cause         `json:"cause"`
+	Headline string        `json:"headline"`
+	Because  string        `json:"because"`            // the cause, as far as the lines show it
+	Remedy   []string      `json:"remedy,omitempty"`   // nil where nothing went wrong
+	Advise   string        `json:"advise,omitempty"`   // the command to run next
+	Evidence []int         `json:"evidence"`           // the events of the lines that show it
+	Silence  [2]int        `json:"silence,omitzero"` // the events between which the first host said nothing, if it did
+}
+
+// Between is what lay between two terms.
+type Between string
+
+// What may lie between two terms.
+const (
+	Gap     Between = "gap"     // none of the hosts led
+	Overlap Between = "overlap" // both led
+	Unsure  Between = "unknown" // a line is missing, or the times are too close to tell
+)
+
+// Tell tells the story of a log that a [Reader] has made. Set the log's Header.Doubt.Skew before, if clocks may differ.
+func Tell(l *trace.Log) (*Story, error) {
+	s := &Story{log: l, about: aboutOf(l), Hosts: l.Header.Actors, Terms: []*Term{}, Changes: []*Change{}, Notes: []string{},
+		lines: map[seat][]trace.Event{}, settings: map[seat][]trace.Event{}, ends: map[string]trace.Event{}}
+	if s.about == nil {
+		return nil, errors.New("leaders: the log must be one of a Reader; audit.Tell takes any other")
+	}
+	var err error
+	if s.Audit, err = audit.Tell(l, 0); err != nil {
+		return nil, err
+	}
+	s.Audit.Report.Ignored, s.Audit.Report.Unjudged = nil, nil // the notes, which this story tells
+	for _, e := range l.Events {
+		if at := (seat{e.First("lock"), e.Actor}); roleOf(e) == logEnds {
+			s.ends[e.Actor] = e
+		} else if roleOf(e) != "" {
+			s.lines[at] = append(s.lines[at], e)
+			if e.First("lease") != "" {
+				s.settings[at] = append(s.settings[at], e)
+			}
+		}
+	}
+	s.Terms = append(s.Terms, termsOf(l)...)
+	s.findChanges()
+	s.note()
+	s.Answer = s.answer()
+	return s, nil
+}
+
+// findChanges pairs each term with the one before it that lasted longest. A term that ends badly is a change too if
+// no other follows.
+func (s *Story) findChanges() {
+	longest, paired := map[string]*Term{}, map[*Term]bool{}
+	for _, t := range s.Terms {
+		before := longest[t.Lock]
+		if before != nil {
+			s.Changes, paired[before] = append(s.Changes, &Change{At: t.From, From: before, To: t}), true
+		} else if t.Acquired && s.waited(t) {
+			s.Changes = append(s.Changes, &Change{At: t.From, To: t})
+		}
+		if before == nil || t.assumedTo >= before.To {
+			longest[t.Lock] = t
+		}
+	}
+	for _, t := range s.Terms {
+		if !paired[t] && (t.Ending == Lost || t.Ending == Unlogged && t.Latest != Never || t.overran() > 0) {
+			s.Changes = append(s.Changes, &Change{At: t.To, From: t})
+		}
+	}
+	slices.SortStableFunc(s.Changes, func(a, b *Change) int { return cmp.Compare(a.At, b.At) })
+	for i, c := range s.Changes {
+		c.Number = i + 1
+		s.measure(c)
+		s.explain(c)
+	}
+}
+
+// waited reports whether the first leader of the logs had to wait for somebody else.
+func (s *Story) waited(t *Term) bool {
+	lines := s.between(t, -Never, t.From)
+	i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == asks || roleOf(e) == follows })
+	return i >= 0 && t.From-lines[i].At > max(time.Second, s.leaseOf(t)/2)
+}
+
+// between returns the lines of a term's host about its lock, within some time.
+func (s *Story) between(t *Term, from, to time.Duration) []trace.Event {
+	lines := s.lines[seat{t.Lock, t.Host}]
+	index := func(at time.Duration) int {
+		i, _ := slices.BinarySearchFunc(lines, at, func(e trace.Event, at time.Duration) int { return cmp.Compare(e.At, at) })
+		return i
+	}
+	return lines[index(from):max(index(from), index(min(to, Never-1)+1))]
+}
+
+// overran returns for how long a host went on after the end of its lease.
+func (t *Term) overran() time.Duration { return max(0, t.To-min(t.To, t.Expires)) }
+
+// measure says what lay between the two terms of a change, and gives it its headline.
+func (s *Story) measure(c *Change) {
+	a, b := c.From, c.To
+	c.Between = Unsure
+	switch {
+	case a == nil:
+		c.Headline = fmt.Sprintf("%s took over %s at %s; who had it before is not in these logs.", b.Host, b.Lock, s.When(b.From))
+		return
+	case b == nil && a.overran() > 0:
+		c.Headline = fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.", a.Host,
+			spoken(a.overran()), a.Lock)
+		return
+	case b == nil:
+		c.Headline = fmt.Sprintf("%s lost %s %s; these logs show no leader after it.", a.Host, a.Lock, s.ended(a))
+		return
+	}
+	doubt := s.log.Header.Doubt.Skew + s.log.Header.Doubt.Resolution
+	if a.Host == b.Host {
+		doubt = 0
+	}
+	late := time.Duration(lists.One[int64](a.Ending == Released)) * handover
+	switch {
+	case a.To-late-doubt > b.From:
+		c.Between, c.Length = Overlap, min(a.To, b.assumedTo)-b.From
+		c.Headline = fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock, spoken(c.Length),
+			s.When(b.From), s.When(b.From+c.Length))
+	case !b.Acquired:
+		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot be ruled out.",
+			b.Host, a.Lock, s.When(b.From), a.Host)
+	case a.Latest <= b.From-doubt || a.Ending == Released && a.To-late <= b.From:
+		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
+		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s%s.", c.move(), s.When(b.From), spoken(c.Length),
+			map[bool]string{true: " or more"}[a.Ending == Unlogged])
+	case a.Ending == Unlogged:
+		c.Headline = fmt.Sprintf("%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.", c.move(),
+			s.When(b.From), a.Host)
+	default:
+		c.Headline = fmt.Sprintf("%s at %s; the times are too close to tell a gap from an overlap, since they may be off by %s.",
+			c.move(), s.When(b.From), spoken(doubt))
+	}
+}
+
+func (t *Term) rival(other *Term) string {
+	if t.Host == other.Host {
+		return "a second thread of it"
+	}
+	return t.Host
+}
+
+func (c *Change) move() string {
+	if c.From.Host == c.To.Host {
+		return fmt.Sprintf("%s got %s again", c.To.Host, c.To.Lock)
+	}
+	return fmt.Sprintf("%s took over %s from %s", c.To.Host, c.To.Lock, c.From.Host)
+}
+
+func (s *Story) ended(t *Term) string {
+	if t.Ending == Unlogged {
+		return "between " + s.When(t.To) + " and " + s.When(t.Latest)
+	}
+	return "at " + s.When(t.To)
+}
+
+// gravity orders changes: overlaps first, then what else went wrong, then what is not known.
+func (c *Change) gravity() int {
+	return slices.Index([]bool{c.Between == Overlap, c.Cause != Clean && c.Cause != Unknown, c.Cause == Unknown && c.From != nil,
+		c.Between == Unsure && c.From != nil, c.From != nil, true}, true)
+}
+
+// Worst returns the n gravest changes, the gravest first. Of equal ones the longer comes first, and then the later.
+func (s *Story) Worst(n int) []*Change {
+	sorted := slices.SortedFunc(slices.Values(s.Changes), func(a, b *Change) int {
+		return cmp.Or(a.gravity()-b.gravity(), cmp.Compare(b.Length, a.Length), b.Number-a.Number)
+	})
+	return sorted[:min(n, len(sorted))]
+}
+
+func (s *Story) answer() string {
+	switch worst := s.Worst(1); {
+	case len(s.Terms) == 0:
+		return "None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."
+	case len(s.Changes) > 1 && worst[0].Cause == Clean && worst[0].Between == Gap:
+		return fmt.Sprintf("No two hosts held a lock at once: each of %s was a clean handover.",
+			lists.Several(lists.Count(s.Changes, func(c *Change) bool { return c.From != nil }), "change"))
+	case len(s.Changes) > 0:
+		return worst[0].Headline
+	}
+	held := lists.Map(s.Terms[:min(3, len(s.Terms))], func(t *Term) string {
+		if t.Ending == Released {
+			return fmt.Sprintf("%s held %s until it stepped down at %s", t.Host, t.Lock, s.When(t.To))
+		}
+		return fmt.Sprintf("%s holds %s since %s%s", t.Host, t.Lock, s.When(t.From), map[bool]string{false: " or before"}[t.Acquired])
+	})
+	return "These logs show no change of leader: " + strings.Join(held, "; ") + "."
+}
+
+// note says what the logs cannot show, and keeps the verdict from being surer than they are.
+func (s *Story) note() {
+	for _, t := range s.Terms {
+		if t.assumedTo > t.To && len(s.Notes) < 3 {
+			s.Notes = append(s.Notes, fmt.Sprintf("%s is taken to lead on after %s, since it logs no end", t.Host, s.When(t.To)))
+		}
+	}
+	var named []string
+	for _, e := range s.log.Events {
+		if leader := e.First("leader"); leader != "" && leader != "None" && !slices.Contains(s.Hosts, leader) && !slices.Contains(named, leader) {
+			named = append(named, leader)
+		}
+	}
+	lacks := ""
+	if named != nil {
+		lacks = "the log of " + lists.Said(named, "and") + " is missing, whom others name as leader"
+	} else if len(s.Hosts) == 1 {
+		lacks = "there is only the log of " + s.Hosts[0] + "; give those of all hosts"
+	}
+	if v := &s.Audit.Report.Verdicts[0]; lacks != "" && v.Outcome != audit.Violated {
+		v.Outcome, v.Sentence = audit.Unknown, lacks
+	} else if lacks != "" {
+		s.Notes = append(s.Notes, lacks)
+	}
+	for _, p := range s.about.Programs {
+		if p.NeverLogs != "" {
+			s.Notes = append(s.Notes, p.Name+" never logs "+p.NeverLogs)
+		}
+	}
+}
+
+// When writes an instant of the log: as a time of day, and with its date if the log has more than one day.
+func (s *Story) When(at time.Duration) string {
+	origin := s.log.Header.Origin
+	text := origin.Add(at).Tick(max(time.Millisecond, s.log.Header.Doubt.Resolution))
+	if origin.OfDay()+s.log.Events[len(s.log.Events)-1].At < day {
+		return text
+	}
+	return s.Day(at) + " " + text
+}
+
+// Day writes the date of an instant as far as the files have it: 2026-12-24, Dec 24, or day 1.
+func (s *Story) Day(at time.Duration) string {
+	origin := s.log.Header.Origin
+	if origin.HasDate() {
+		return origin.Add(at).String()[:len(time.DateOnly)]
+	}
+	if start, err := time.Parse(time.DateOnly, s.about.Day); err == nil {
+		return start.Add(origin.OfDay() + at).Format("Jan 2")
+	}
+	return "day " + strconv.Itoa(1+int((origin.OfDay()+at)/day))
+}
+
+// spoken writes a length with a tenth of a second, or more finely if it is short.
+func spoken(d time.Duration) string {
+	decimals := 1
+	switch {
+	case d >= time.Hour:
+		return lists.Brief(d.Round(time.Minute))
+	case d < 10*time.Millisecond:
+		decimals = 3
+	case d < time.Second:
+		decimals = 2
+	}
+	text := strconv.FormatFloat(d.Seconds(), 'f', decimals, 64)
+	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".") + " s"
+}
