@@ -12,6 +12,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"strings"
 )
@@ -47,14 +48,19 @@ const longestMagic = 8
 
 // Decode returns the text of r without gzip, UTF-16 or a byte order mark. The error names a file of a known kind that is no text.
 // Decoding a second time changes nothing.
-func Decode(r io.Reader) (io.Reader, error) {
+func Decode(r io.Reader) (io.Reader, error) { return decode(r, MaxUnpacked) }
+
+// Stream is Decode for a reader that keeps little of the text, so a gzip file may hold any amount.
+func Stream(r io.Reader) (io.Reader, error) { return decode(r, math.MaxInt64) }
+
+func decode(r io.Reader, limit int64) (io.Reader, error) {
 	in, head, err := peek(r)
 	if err == nil && strings.HasPrefix(head, "\x1f\x8b") {
 		var packed *gzip.Reader
 		if packed, err = gzip.NewReader(in); err != nil {
 			return nil, damaged(err)
 		}
-		in, head, err = peek(&unpacker{r: packed})
+		in, head, err = peek(&unpacker{r: packed, left: limit})
 	}
 	if err != nil {
 		return nil, err
@@ -107,15 +113,15 @@ func zeroInTurn(head string, first int) bool {
 	return len(head) == longestMagic
 }
 
-// unpacker keeps gzip to MaxUnpacked, and says whose its errors are.
+// unpacker keeps gzip to a limit, and says whose its errors are.
 type unpacker struct {
 	r    *gzip.Reader
-	size int
+	left int64
 }
 
 func (u *unpacker) Read(p []byte) (int, error) {
 	n, err := u.r.Read(p)
-	if u.size += n; u.size > MaxUnpacked {
+	if u.left -= int64(n); u.left < 0 {
 		return 0, fmt.Errorf("the gzip file holds more than %d MiB; unpack it first", MaxUnpacked>>20)
 	}
 	if err != nil && err != io.EOF {
