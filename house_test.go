@@ -46,6 +46,7 @@ var layers = [][]string{
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/deadlock", "fencekit/consensus", "fencekit/coordination",
 		"fencekit/workflow", "fencekit/measure", "fencekit/scenario", "fencekit/renewal", "fencekit/clocksync/ownclock",
 		"fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history", "fencekit/txn/workload", "fencekit/locks",
+		"fencekit/leaders",
 	},
 	4: {"bench/lanelogs", // so low that the benchmarks of package plots may use it
 		"fencekit", "fencekit/families", "fencekit/lesson", "fencekit/claims", "fencekit/ordering/sqlitestore", "fencekit/workflow/sqlitestore"},
@@ -96,6 +97,7 @@ var sameLayer = []string{
 	"fencekit/frame/arrowio imports fencekit/frame/internal/columnar", // both formats are read by the same rules
 	"fencekit/frame/parquetio imports fencekit/frame/internal/columnar",
 	"fencekit/locks imports fencekit/renewal", // whose presets it runs
+	"fencekit/leaders imports fencekit/renewal", // whose presets its remedies name
 }
 
 // engine is what a run is made of. There the seed alone decides: no clock, no other randomness, no order of a map.

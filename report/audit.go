@@ -44,7 +44,7 @@ func Audit(name string, stories ...*audit.Story) *Report {
 		return d, nil
 	}
 	return &Report{Title: "Audit of " + filepath.Base(name), compose: compose,
-		json: func(w *bufio.Writer) error { return auditJSON(w, stories) }}
+		json: func(w *bufio.Writer) error { return auditJSON(w, stories, "") }}
 }
 
 // telling is a story, and how much of it is told.

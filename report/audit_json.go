@@ -74,8 +74,8 @@ type findingRow struct {
 	Files    []string `json:"files,omitempty"` // one for each line, if the log was read from several
 }
 
-// auditJSON writes an array with an object a timeline.
-func auditJSON(w *bufio.Writer, stories []*audit.Story) error {
+// auditJSON writes an array with an object a timeline. More is further fields for each, behind a comma.
+func auditJSON(w *bufio.Writer, stories []*audit.Story, more string) error {
 	const end = "\n  }"
 	separator := "["
 	for i, s := range stories {
@@ -95,7 +95,7 @@ func auditJSON(w *bufio.Writer, stories []*audit.Story) error {
 		if err := errors.Join(streamField(w, "holds", s.Holds()), streamField(w, "writes", s.Writes())); err != nil {
 			return err
 		}
-		w.WriteString(end)
+		w.WriteString(more + end)
 		separator = ","
 	}
 	_, err := w.WriteString("\n]\n")

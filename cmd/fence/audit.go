@@ -24,14 +24,18 @@ import (
 
 func auditCommand(a *app) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "audit FILE",
+		Use:   "audit FILE...",
 		Short: "Tell what went wrong in a log, and what would have prevented it",
 		Long: `Audit tells what went wrong in a log: the worst case, the rows that show it, what would have prevented it, a verdict
 on each property, the counters, and what was assumed. Of a healthy log of leases it says how close it came to harm.
 --all, Markdown and files add every case and finding, and for leases each guard, hold and write (docs/incidents.md).
 With -o incident.svg (or png, pdf) it draws the worst case, and with -o incident.html it writes a page to send.
 
-The file is text, NDJSON, or Markdown with one or more timeline blocks. A text has lines like
+Logs of client-go's leader election, Patroni and ShedLock are read as the incident left them: a file for each host, a
+folder, gzip, or the output of kubectl logs --prefix. The answer is who led when, each change with its gap or overlap,
+its cause and its remedy. --patterns teaches the words of another program (docs/elections.md).
+
+Any other file is text, NDJSON, or Markdown with one or more timeline blocks. A text has lines like
 these, and docs/logs.md shows how to write a log for each family:
 
   0  | Ann | create  | msg=question
@@ -53,12 +57,13 @@ The exit code is 1 if there is any finding, which includes every violated verdic
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except max_holders from 2
 on. A write that arrived without a lease is a finding even if the resource refused it. It is 2 for an application's
 log of which no row is understood, and with --strict 3 if nothing is found but the first verdict is Unknown.`,
-		Example: `  fence lanes --seed 7 -o run.log && fence audit run.log
+		Example: `  fence audit pod-a.log pod-b.log
+  fence lanes --seed 7 -o run.log && fence audit run.log
   fence audit postmortem.md
   fence audit run.log --margin 2s --all
   fence audit run.log -o incident.html
   fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
-		Args: oneFile,
+		Args: func(cmd *cobra.Command, args []string) error { return oneFile(cmd, args[:min(1, len(args))]) },
 	}
 	o := addOutput(a, cmd, withPictures([]string{"table", "json", "md", "html", "tex"})...)
 	addAll(o, cmd, "every case, guard, hold, write, finding and reason, and what the counters mean")
@@ -66,9 +71,16 @@ log of which no row is understood, and with --strict 3 if nothing is found but t
 	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
 	a.addStrict(cmd, "the first verdict")
 	in := addInput(o, cmd)
+	cmd.Flags().StringArrayVar(&in.options.Patterns, "patterns", nil, "text logs: a `file` that says which lines show a leader")
+	offsets := cmd.Flags().StringSlice("offset", nil, "`HOST=DURATION` is added to the times of a host, such as pod-b=-2h")
 	cmd.Flags().Int("case", 0, "pictures and pages: the `number` of the case to draw (default: the worst)")
 	addLook(o, cmd)
-	cmd.RunE = o.running(func(args []string) error { return a.audit(in, args[0], *margin, *skew) })
+	cmd.RunE = o.running(func(args []string) (err error) {
+		if in.options.Offsets, err = parseOffsets(*offsets); err != nil {
+			return err
+		}
+		return a.audit(in, args, *margin, *skew)
+	})
 	return cmd
 }
 
@@ -81,9 +93,9 @@ func familiesHelp() string {
 	return b.String()
 }
 
-// audit judges the logs of a file.
-func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
-	cmd, o := in.cmd, in.o
+// audit judges the logs of a file, or the one that several files make.
+func (a *app) audit(in *input, names []string, margin, skew time.Duration) error {
+	cmd, o, name := in.cmd, in.o, views.Few(names, 3)
 	if margin < 0 {
 		return fmt.Errorf("margin = %v: must be 0 or more", margin)
 	}
@@ -96,9 +108,12 @@ func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
 	}
 	defer limitMemory()()
 	in.shown = o.tells()
-	logs, err := in.read(name, !drawn)
+	logs, err := in.readAll(names, !drawn)
 	if err != nil {
-		return err
+		return o.offerPatterns(err)
+	}
+	if leaders.Is(logs[0]) {
+		return o.tellLeaders(name, logs[0], skew)
 	}
 	if family := logs[0].Header.Family; len(logs) == 1 && (family == spans.Family || family == scenario.Family) {
 		return in.file.Refuse("audit", nil)
@@ -106,7 +121,7 @@ func (a *app) audit(in *input, name string, margin, skew time.Duration) error {
 	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
 	stories := make([]*audit.Story, len(logs))
 	for i, l := range logs {
-		if stories[i], err = o.tell(l, margin, skew, in.is(logfile.Application)); err != nil {
+		if stories[i], err = o.tell(l, margin, skew, in.several || in.is(logfile.Application)); err != nil {
 			if in.shown { // by an answer that there will not be
 				in.remarks(name, logs)
 			}
@@ -173,5 +188,6 @@ func notUnderstood(words []audit.Ignored) error {
 		return strconv.Quote(textfile.Clip(string(x.Kind)))
 	})
 	return fmt.Errorf("no row was understood; the commonest events are %s; say what they mean, each by its whole text, "+
-		"as in --words 'acquired lock=grant,released lock=release'", lists.Said(quoted, "and"))
+		"as in --words 'acquired lock=grant,released lock=release', or by a part of it with --patterns (docs/elections.md)",
+		lists.Said(quoted, "and"))
 }

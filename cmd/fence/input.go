@@ -41,6 +41,7 @@ type input struct {
 
 	file *logfile.File // that was opened; nil for an algorithm
 	ran  *ran          // nil for a log that was read
+	several bool // the log was read from several files, or a folder
 }
 
 // addInput adds the flags of a command that takes a log.
@@ -109,6 +110,33 @@ func (in *input) is(kind logfile.Kind) bool { return in.file != nil && in.file.K
 func (in *input) read(name string, all bool) (logs []*trace.Log, err error) {
 	err = in.open(name, func() error { logs, err = in.logs(name, all); return err })
 	return logs, err
+}
+
+// readAll is read for one file, several or a folder. It shows its progress.
+func (in *input) readAll(names []string, all bool) (logs []*trace.Log, err error) {
+	if in.a.metered("MB") {
+		in.options.Progress = in.a.meter.report
+		defer in.a.finished()
+	}
+	if info, err := os.Stat(names[0]); len(names) == 1 && (err != nil || !info.IsDir()) {
+		if logs, err = in.read(names[0], all); err == nil && in.given("offset") && !in.is(logfile.Application) && !in.is(logfile.Election) {
+			return nil, fmt.Errorf("--offset is for logs of applications: must not be given with %s", names[0])
+		}
+		return logs, err
+	}
+	for _, flag := range []string{"timeline", "trace", "trust-status", "allow-missing-parents", "n", "set", "seed"} {
+		if in.given(flag) {
+			return nil, fmt.Errorf("--%s is for one file: must not be given with several", flag)
+		}
+	}
+	in.several, in.options.Stdin = true, in.a.stdin
+	l, err := in.options.ReadAll(names...)
+	if err == nil && !in.shown {
+		for _, said := range l.Header.Remarks {
+			in.a.remark("%s", said)
+		}
+	}
+	return []*trace.Log{l}, err
 }
 
 // logs is read for what is open.

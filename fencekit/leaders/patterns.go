@@ -119,7 +119,9 @@ func (p *Patterns) set(key, value *yaml.Node) (err error) {
 		p.NeverLogs = text
 	case "preset":
 		p.Preset = text
-		_, err = renewal.Preset(text)
+		if known := lists.Map(renewal.Presets(), func(p renewal.Preset) string { return p.Name }); !slices.Contains(known, text) {
+			err = fmt.Errorf("must be one of %s", strings.Join(known, ", "))
+		}
 	case "lease":
 		if p.Lease, err = time.ParseDuration(text); err != nil || p.Lease <= 0 {
 			err = errors.New("must be a length with a unit, such as 15s")

@@ -167,8 +167,7 @@ func (s *Story) measure(c *Change) {
 			b.Host, a.Lock, s.When(b.From), a.Host)
 	case a.Latest <= b.From-doubt || a.Ending == Released && a.To-late <= b.From:
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
-		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s%s.", c.move(), s.When(b.From), spoken(c.Length),
-			map[bool]string{true: " or more"}[a.Ending == Unlogged])
+		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
 	case a.Ending == Unlogged:
 		c.Headline = fmt.Sprintf("%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.", c.move(),
 			s.When(b.From), a.Host)
@@ -199,6 +198,14 @@ func (s *Story) ended(t *Term) string {
 	return "at " + s.When(t.To)
 }
 
+// Spoken writes the length of the gap or the overlap, as the headline does.
+func (c *Change) Spoken() string {
+	if c.Between == Gap && c.From.Ending == Unlogged {
+		return spoken(c.Length) + " or more"
+	}
+	return spoken(c.Length)
+}
+
 // gravity orders changes: overlaps first, then what else went wrong, then what is not known.
 func (c *Change) gravity() int {
 	return slices.Index([]bool{c.Between == Overlap, c.Cause != Clean && c.Cause != Unknown, c.Cause == Unknown && c.From != nil,
@@ -227,7 +234,10 @@ func (s *Story) answer() string {
 		if t.Ending == Released {
 			return fmt.Sprintf("%s held %s until it stepped down at %s", t.Host, t.Lock, s.When(t.To))
 		}
-		return fmt.Sprintf("%s holds %s since %s%s", t.Host, t.Lock, s.When(t.From), map[bool]string{false: " or before"}[t.Acquired])
+		if !t.Acquired {
+			return fmt.Sprintf("%s has held %s since %s or before", t.Host, t.Lock, s.When(t.From))
+		}
+		return fmt.Sprintf("%s has held %s since %s", t.Host, t.Lock, s.When(t.From))
 	})
 	return "These logs show no change of leader: " + strings.Join(held, "; ") + "."
 }

@@ -35,6 +35,7 @@ const (
 	Jepsen
 	Scenario
 	ClockLog // of a time daemon
+	Election // lines of text, in which patterns find who leads
 )
 
 // A format is a row of the table.
@@ -62,6 +63,7 @@ var formats = []format{
 	{Other, "a log of ShiViz or a Chrome trace", causality, byText(export.Recognises), whole(export.Read)},
 	{Jepsen, "a Jepsen history", audit, isJepsen, whole(history.Read)},
 	{Traces, "a file of traces", causality, byText(spans.Recognises), readTraces},
+	{Election, "the log of an election", audit, isElection, readElection},
 	{Other, "a history of transactions", audit, byText(history.Recognises), whole(history.Read)},
 	{Timeline, "a timeline", audit, isTimeline, readTimeline},
 	{Application, "an application's log", audit, func(f *File) bool { return f.tryColumns() == nil }, readApplication},
@@ -92,7 +94,9 @@ func (f *File) identify() {
 		}
 		f.format = format{}
 	}
-	if f.Kind = f.kind; f.options.Map != nil || f.options.Words != nil {
+	if f.Kind = f.kind; f.options.Patterns != nil {
+		f.Kind, f.read = Election, readElection
+	} else if f.options.isMapped() {
 		if f.read == nil || f.kind == Application {
 			f.format = format{}
 		}
@@ -226,7 +230,7 @@ func readTraces(f *File) ([]*trace.Log, error) {
 }
 
 func readApplication(f *File) ([]*trace.Log, error) {
-	l, err := applog.Options{Map: f.options.Map, Words: f.options.Words}.Read(f.stream())
+	l, err := f.options.rowOptions().Read(f.stream())
 	if err != nil && f.what != "" && f.kind != Application {
 		err = fmt.Errorf("%w\nit looks like %s, which needs no map", err, f.what)
 	}

@@ -1,5 +1,5 @@
 // Package logfile opens any log that Fence reads, as its commands do: a timeline, also in Markdown, NDJSON, CSV, logfmt
-// or JSON lines of an application, traces, a history of transactions or locks, a log of ShiViz, or Fence's Chrome export.
+// or JSON lines of an application, the log of an election, traces, a history of transactions or locks, a log of ShiViz, or Fence's Chrome export.
 //
 // The problem: people have a file, and need not know its format. One table tells it by the content. For a file that is
 // no log, the error says what it is, and which command reads it. What a reader had to assume is in the Remarks of the
@@ -28,6 +28,16 @@ type Options struct {
 	// Trace and TrustStatus are those of [spans.Options]. Other files ignore them.
 	Trace       string
 	TrustStatus bool
+	// Patterns are files for [leaders.ReadPatterns]. With one, the file is the log of an election.
+	Patterns []string
+	// Offsets are added to the times of hosts, in logs of applications and elections.
+	Offsets map[string]time.Duration
+	// Progress, if it is set, is told how many megabytes have been read.
+	Progress func(done, total int)
+	// Stdin is what [Options.ReadAll] reads for the name -. Nil is that of the process.
+	Stdin io.Reader
+
+	meter *meter // that several files share
 }
 
 // Read returns the log of a file; of several timelines, the first, with a remark.
@@ -58,6 +68,8 @@ type File struct {
 	options Options
 	text    bytes.Buffer // what has been read
 	rest    io.Reader
+	more    bool     // there may be a rest
+	start   func() (io.Reader, error) // returns the file from its start; nil for a pipe
 	size    int      // of all, if that is known
 	keys    []string // at the top, if it is a document of YAML or JSON
 	logs    []*trace.Log
@@ -69,14 +81,23 @@ type File struct {
 func (o Options) Open(r io.Reader, name string) *File {
 	f := &File{name: name, options: o}
 	if file, ok := r.(*os.File); ok {
-		if info, err := file.Stat(); err == nil {
+		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
 			f.size = int(min(info.Size(), textfile.MaxUnpacked))
+			r = metered{file, cmp.Or(o.meter, &meter{total: info.Size(), show: o.Progress})}
+			at, err := file.Seek(0, io.SeekCurrent)
+			f.start = func() (io.Reader, error) { return io.NewSectionReader(file, at, info.Size()), err }
 		}
 	}
 	if f.rest, f.err = textfile.Decode(r); f.err == nil {
-		more := f.readOn()
-		if f.identify(); more && f.read == nil { // a timeline block, a step or a pause may stand anywhere
-			for f.text.Grow(f.size); f.readOn(); {
+		f.more = f.readOn()
+		if f.identify(); f.more && f.read == nil { // a timeline block, a step or a pause may stand anywhere
+			most := mostText
+			if !leaders.IsText(f.text.Bytes()) {
+				most = math.MaxInt
+				f.text.Grow(f.size)
+			}
+			for f.more && f.text.Len() < most {
+				f.more = f.readOn()
 			}
 			f.identify()
 		}
@@ -116,20 +137,43 @@ func (f *File) Text() ([]byte, error) {
 
 // Logs returns the log of the file, or every timeline of Markdown.
 func (f *File) Logs() ([]*trace.Log, error) {
-	switch {
-	case f.err != nil || f.logs != nil:
-	case f.read != nil:
-		f.logs, f.err = f.read(f)
-	default: // what looks like another file may be a log that quotes one
-		if f.logs, f.err = readUnknown(f); f.err != nil && f.what != "" {
-			f.err = f.refusal()
-		}
+	if f.err == nil && f.logs == nil {
+		f.logs, f.err = f.readLogs()
 	}
 	if f.err != nil {
 		return nil, f.err
 	}
 	f.text = bytes.Buffer{} // a large log needs the room
 	return f.logs, nil
+}
+
+func (f *File) readLogs() ([]*trace.Log, error) {
+	if f.Kind == Election || f.mayElectLater() {
+		logs, err := readElection(f)
+		if !errors.Is(err, leaders.ErrNone) {
+			f.Kind = Election
+			return logs, err
+		}
+		if f.rewind(); f.Kind == Election {
+			return nil, f.options.unknownText(f.name, f.stream(), nil)
+		}
+	}
+	if f.read != nil {
+		return f.read(f)
+	}
+	logs, err := readUnknown(f) // what looks like another file may be a log that quotes one
+	switch {
+	case err == nil:
+		return logs, nil
+	case f.what != "":
+		return nil, f.refusal()
+	case f.quotes() || !leaders.IsText(f.text.Bytes()):
+		return nil, err
+	case f.Kind != Application:
+		err = nil
+	}
+	f.rewind()
+	return nil, f.options.unknownText(f.name, f.stream(), err)
 }
 
 // Refuse is for a command that could not use the file, and has an error that says so. Command is a part of its command

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"fence/fencekit/leaders"
+	"fence/fencekit/logfile"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+	"fence/plots"
+	"fence/report"
+)
+
+// parseOffsets reads the entries of --offset.
+func parseOffsets(entries []string) (map[string]time.Duration, error) {
+	if entries == nil {
+		return nil, nil
+	}
+	offsets := map[string]time.Duration{}
+	for _, entry := range entries {
+		host, text, _ := lists.CutLast(entry, "=")
+		offset, err := time.ParseDuration(strings.TrimSpace(text))
+		if err != nil || host == "" || offset.Abs() > 366*24*time.Hour {
+			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION of at most a year, such as pod-b=-2h or pod-b=350ms", entry)
+		}
+		if _, twice := offsets[host]; twice {
+			return nil, fmt.Errorf("offset = %q: must be given once for a host", entry)
+		}
+		offsets[host] = offset
+	}
+	return offsets, nil
+}
+
+// offerPatterns prints a file of patterns to start from, if the error is for a log that needs one.
+func (o *output) offerPatterns(err error) error {
+	unknown, is := errors.AsType[*logfile.UnknownText](err)
+	if !is {
+		return err
+	}
+	if o.form() != "txt" || o.isFile() {
+		return fmt.Errorf("%w\nwithout -f and -o, a file to start from is printed", err)
+	}
+	io.WriteString(o.a.stdout, unknown.Starter)
+	return fmt.Errorf("%w\nstandard output has a file to start from: add > mine.yaml, and check its guesses", err)
+}
+
+// tellLeaders tells who led when.
+func (o *output) tellLeaders(name string, l *trace.Log, skew time.Duration) error {
+	if o.cmd.Flags().Changed("margin") {
+		return errors.New("--margin tries a check before each write: must not be given for logs of an election, which have no writes")
+	}
+	l.Header.Doubt.Skew = skew
+	s, err := leaders.Tell(l)
+	if err != nil {
+		return err
+	}
+	r := report.Leaders(name, s)
+	r.Case, _ = o.cmd.Flags().GetInt("case")
+	if o.all = o.full(); isPicture(o.format) {
+		err = o.picture(plots.Leaders(s, r.Case))
+	} else {
+		err = o.report(r)
+	}
+	if err != nil {
+		return err
+	}
+	shown := !o.isFile() && !isPicture(o.format) && o.format != "html"
+	if s.Audit.Report.Found > 0 {
+		return o.found(shown, 1, []string{s.Answer})
+	}
+	return o.decided(shown, s.Audit.Report.Verdicts[0])
+}

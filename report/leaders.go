@@ -1,0 +1,209 @@
+package report
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/leaders"
+	"fence/fencekit/trace"
+	"fence/internal/display"
+	"fence/internal/document"
+	"fence/internal/lists"
+	"fence/internal/refusal"
+	"fence/plots"
+)
+
+// Leaders reports the story that [leaders.Tell] gave for some files: the gravest change of leader with its cause, its
+// lines and its remedy, then who led when. HTML is the post-mortem, with the picture. A report's Case is a change.
+func Leaders(name string, s *leaders.Story) *Report {
+	t := election{s, telling{s.Audit, s.Audit.Log(), math.MaxInt}}
+	compose := func(r *Report, format string) (*document.Document, error) {
+		if r.Case < 0 || r.Case > len(s.Changes) {
+			return nil, refusal.Op("report").Errorf("case = %d: the logs have %s; must be one of them, or 0 for the worst",
+				r.Case, lists.Several(len(s.Changes), "change"))
+		}
+		source := fmt.Sprintf("%s: %s from %s; %s", name, lists.Several(len(s.Hosts), "host"), s.Day(0), trace.Program)
+		switch {
+		case format == "html":
+			parts, err := t.postMortem(r.Case)
+			return &document.Document{Title: r.Title, Command: r.Command, Parts: append(parts, document.Caption{Text: source})}, err
+		case format == "txt" && !r.All:
+			return document.Of(t.briefly(source, r.Command)...), nil
+		}
+		return document.Of(slices.Concat([]document.Part{document.Section(source), document.Caption{Command: r.Command},
+			document.Lines{s.Answer}}, t.everything(s.Changes, math.MaxInt))...), nil
+	}
+	return &Report{Title: "Who led: " + name, compose: compose, json: t.writeJSON}
+}
+
+// election is the story of some leaders, and the audit that goes with it.
+type election struct {
+	*leaders.Story
+	audited telling
+}
+
+// briefly tells the gravest change, and the terms around it.
+func (t election) briefly(source, command string) []document.Part {
+	const mostTerms, longestQuote = 6, 150
+	parts := []document.Part{document.Lines{t.Answer}}
+	worst := t.Worst(briefCases)
+	if len(worst) > 0 && (worst[0].Headline == t.Answer || worst[0].Remedy != nil) {
+		parts = t.change(worst[0], longestQuote)
+		others := lists.Map(lists.Where(worst[1:], hasRemedy), func(c *leaders.Change) string {
+			return fmt.Sprintf("Change %d of %d: %s Cause: %s.", c.Number, len(t.Changes), c.Headline, c.Cause)
+		})
+		if more := lists.Count(t.Changes, hasRemedy) - 1 - len(others); more > 0 {
+			others = append(others, "And "+andMore(more, "troubled change"))
+		}
+		parts = append(parts, document.Lines(others))
+	}
+	if len(t.Changes) > 1 {
+		source += "; --all tells every change"
+	}
+	return slices.Concat(parts, t.terms(mostTerms, worst), []document.Part{t.verdict(), append(t.limits(), source, command)})
+}
+
+func hasRemedy(c *leaders.Change) bool { return c.Remedy != nil }
+
+// postMortem is the story below its picture, with the gravest changes.
+func (t election) postMortem(number int) ([]document.Part, error) {
+	const mostChanges, mostRows = 10, 50
+	f, err := plots.Leaders(t.Story, number)
+	if err != nil {
+		return nil, err
+	}
+	lead, _, _ := f.Words()
+	f.Title = "" // as text it wraps and can be copied
+	changes := t.Worst(mostChanges)
+	if number > 0 {
+		changes = lists.Distinct(slices.Insert(changes, 0, t.Changes[number-1]))
+	}
+	return append([]document.Part{document.Heading(lead), document.Figure{Figure: f}}, t.everything(changes, mostRows)...), nil
+}
+
+// everything tells some changes whole, and lists the terms.
+func (t election) everything(changes []*leaders.Change, mostRows int) (parts []document.Part) {
+	for i, c := range changes {
+		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d: %s", c.Number, len(t.Changes), c.Cause),
+			Open: i == 0, Parts: t.change(c, math.MaxInt)})
+	}
+	if more := len(t.Changes) - len(changes); more > 0 {
+		parts = append(parts, document.Notes{"And " + andMore(more, "change")})
+	}
+	if len(t.Terms) > 0 {
+		parts = append(append(parts, document.Heading("Who led when")), t.terms(mostRows, changes)...)
+	}
+	return append(parts, document.Heading("Verdict and limits"), t.verdict(), t.limits())
+}
+
+// change tells what happened and why, by the lines that show it.
+func (t election) change(c *leaders.Change, longestQuote int) []document.Part {
+	lines := rowsOf(slices.Values(c.Evidence), math.MaxInt, "line|at|host|said", nil, func(seq int) []string {
+		e := t.audited.log.Events[seq]
+		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")
+		return []string{trace.Cite(e.File, e.Line), t.When(e.At), e.Actor, display.Cut(said, min(longestQuote, len(said)))}
+	})
+	remedy := slices.Clone(c.Remedy)
+	if strings.Contains(c.Advise, "FILE") {
+		remedy = append(remedy, "With a recording of these in FILE, this finds settings that lose the lease once a year at most:")
+	} else if c.Advise != "" {
+		remedy = append(remedy, "This finds a length for the lease; give it file(X) for a file of the job's durations:")
+	}
+	parts := []document.Part{document.Lines{c.Headline, "Cause: " + string(c.Cause) + ". " + c.Because}, lines,
+		document.List{Title: "What to do:", Items: remedy}}
+	if c.Advise != "" {
+		parts = append(parts, document.Code("  "+c.Advise+"\n"))
+	}
+	return parts
+}
+
+// terms lists who led when. If there are too many, those of some changes come first.
+func (t election) terms(most int, changes []*leaders.Change) []document.Part {
+	before := map[*leaders.Term]*leaders.Change{}
+	for _, c := range t.Changes {
+		before[c.To] = c
+	}
+	told := map[*leaders.Term]bool{}
+	for _, c := range changes {
+		told[c.From], told[c.To] = most < len(t.Terms), most < len(t.Terms)
+	}
+	byLock := slices.SortedStableFunc(slices.Values(t.Terms), func(a, b *leaders.Term) int { return cmp.Compare(a.Lock, b.Lock) })
+	marked := func(x *leaders.Term) bool { return told[x] }
+	rows := rowsOf(slices.Values(byLock), most, "lock|leader|from|to|before it", marked, func(x *leaders.Term) []string {
+		from, to, between := t.When(x.From), t.When(x.To), ""
+		if !x.Acquired {
+			from += " or before"
+		}
+		if x.Ending == leaders.Unlogged {
+			to += " or later"
+		} else if x.Ending == leaders.Leading {
+			to = "the log's end"
+		}
+		if c := before[x]; c != nil && c.Between != leaders.Unsure {
+			between = fmt.Sprintf("%s of %s; %s", c.Between, c.Spoken(), c.Cause)
+		} else if c != nil {
+			between = "not known"
+		}
+		return []string{x.Lock, x.Host, from, to, between}
+	})
+	if rows.All == nil {
+		return nil
+	}
+	return []document.Part{rows}
+}
+
+// verdict is the one that such logs can give: they have no writes and no tokens.
+func (t election) verdict() document.Part {
+	v := t.Audit.Report.Verdicts[0]
+	if v.Outcome == audit.Violated {
+		v.Sentence = t.audited.log.Places(v.Witness...)
+	}
+	return t.audited.verdicts(t.audited.found(0), []audit.Verdict{v})
+}
+
+func (t election) limits() document.Lines {
+	assumed := lists.Map(t.audited.log.Header.Remarks, func(remark string) string { return "assumed: " + remark })
+	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
+		assumed = append(assumed, "assumed: the clocks of the hosts agree; --offset corrects one, and --skew allows for a difference")
+	}
+	return append(assumed, lists.Map(t.Notes, func(note string) string { return "note: " + note })...)
+}
+
+// writeJSON writes the audit's object, with the story and the lines that its events stand for.
+func (t election) writeJSON(w *bufio.Writer) error {
+	type lineRow struct {
+		File string `json:"file"`
+		Line int    `json:"line"`
+		Time string `json:"time"`
+		Host string `json:"host"`
+		Said string `json:"said,omitempty"`
+	}
+	cited := map[string]lineRow{}
+	cite := func(events ...int) {
+		for _, seq := range events {
+			e := t.audited.log.Events[seq]
+			cited[strconv.Itoa(seq)] = lineRow{e.File, e.Line, t.audited.log.When(e.At), e.Actor, e.First("said")}
+		}
+	}
+	for _, x := range t.Terms {
+		cite(x.First, x.Last)
+	}
+	for _, c := range t.Changes {
+		cite(c.Evidence...)
+	}
+	story, err := json.MarshalIndent(struct {
+		*leaders.Story
+		Events map[string]lineRow `json:"events"`
+	}{t.Story, cited}, "    ", "  ")
+	if err != nil {
+		return err
+	}
+	return auditJSON(w, []*audit.Story{t.Audit}, ",\n    \"leaders\": "+string(story))
+}
