@@ -17,6 +17,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"fence/fencekit/trace"
@@ -31,16 +32,24 @@ type Options struct {
 	Map []string
 	// Words has entries WORD=EVENT, such as "lock acquired=grant". Other words are kept.
 	Words []string
+	// Offsets correct clocks and zones: each is added to every time that its host has stamped. The host of a row is
+	// the one that its envelope names, that of its [File], or its actor, whichever is the first to have an offset.
+	Offsets map[string]time.Duration
 }
 
 // Read reads a log. Errors name the line. For a file that has nothing like the columns of a log, the error is [trace.ErrNotLog].
-func (o Options) Read(in io.Reader) (*trace.Log, error) {
+func (o Options) Read(in io.Reader) (*trace.Log, error) { return o.ReadAll(File{Reader: in}) }
+
+// ReadAll reads files as one log, whatever their order, forms and columns. If there are several, events, errors and
+// remarks name their file.
+func (o Options) ReadAll(files ...File) (*trace.Log, error) {
 	r := &reader{words: map[string]trace.Kind{}, seen: map[string]bool{}, byName: map[string]*column{},
-		wordRoles: map[string]role{}, stamps: resolutions{byActor: map[string]*stamps{}}}
+		wordRoles: map[string]role{}, stamps: resolutions{byActor: map[string]*stamps{}},
+		hosts: hosts{offsets: o.Offsets, stamped: map[string]bool{}}}
 	if err := cmp.Or(r.setMap(o.Map), r.setWords(o.Words)); err != nil {
 		return nil, err
 	}
-	err := r.readRows(in)
+	err := r.readFiles(files)
 	if err != nil && r.columns == nil && o.Map == nil {
 		return nil, fmt.Errorf("%w: %w", trace.ErrNotLog, err)
 	}
@@ -49,6 +58,9 @@ func (o Options) Read(in io.Reader) (*trace.Log, error) {
 	}
 	if len(r.log.Events) == 0 {
 		return nil, fmt.Errorf("no row has a time, an actor and an event; the columns are %s", names(r.columns))
+	}
+	if err := cmp.Or(r.checkActors(), r.checkOffsets()); err != nil {
+		return nil, err
 	}
 	r.ofLeases, r.timeline = slices.ContainsFunc(r.log.Events, isOfLease), isTimeline(r.log.Events)
 	r.sort()
@@ -64,12 +76,13 @@ func (o Options) Read(in io.Reader) (*trace.Log, error) {
 		if a.count > 1 {
 			more = fmt.Sprintf(" and %d more", a.count-1)
 		}
-		r.remark("line %d%s: %s", a.line, more, a.text)
+		r.remark("%s%s: %s", r.place(a.line), more, a.text)
 	}
+	r.nameFiles()
 	return new(r.log), nil // a pointer into the reader would keep all of it in memory
 }
 
-// reader collects the events of a file.
+// reader collects the events of files. Until its end, it counts lines through all of them.
 type reader struct {
 	log     trace.Log
 	mapped  []mapping
@@ -78,7 +91,10 @@ type reader struct {
 	columns []*column // in order of appearance
 	byName  map[string]*column
 	decoder lineDecoder
+	files   []*source // in order of their names
+	file    *source   // the one that is being read
 	axis
+	hosts
 	stamps resolutions
 
 	wordRoles          map[string]role
@@ -115,36 +131,80 @@ type cell struct {
 
 const noEvent = "skipped, for lack of a time, an actor or an event"
 
+// A record is the values of a row, and what is known about it besides.
+type record struct {
+	line       int // in its file
+	cells      []cell
+	host, time string // of its envelope
+	flaw       error  // that matters only if the row is of interest
+}
+
+// A draft is the event of a row before it has its time.
+type draft struct {
+	trace.Event
+	times timeCells
+	record
+}
+
 // take adds the event of a row.
-func (r *reader) take(line int, row []cell) error {
-	if len(row) > maxCells {
-		return fmt.Errorf("line %d: the row has %d values; must have at most %d", line, len(row), maxCells)
+func (r *reader) take(row record) error {
+	if len(row.cells) > maxCells {
+		return fmt.Errorf("line %d: the row has %d values; must have at most %d", row.line, len(row.cells), maxCells)
 	}
-	e := trace.Event{Line: line, Fields: r.fields[:0]}
-	var times timeCells
-	for _, c := range row {
+	d := draft{Event: trace.Event{Line: r.number(row.line), Fields: r.fields[:0]}, record: row}
+	for _, c := range row.cells {
 		if c.text = strings.TrimSpace(textfile.Uncoloured(c.text)); isMissing(c.text) {
 			continue
 		}
-		for _, field := range c.fields {
-			if err := r.set(&e, &times, field, c); err != nil {
-				return fmt.Errorf("line %d: %w", line, err)
+		for _, field := range r.fieldsOf(c, row.cells) {
+			if err := r.set(&d.Event, &d.times, field, c); err != nil && d.flaw == nil {
+				d.flaw = err
 			}
 		}
 	}
-	if e.Kind == "" || e.Actor == "" || times.time.text == "" {
-		if e.Kind.Known() && r.incomplete == nil {
-			r.incomplete = fmt.Errorf("line %d: this %s lacks its time or its actor; must have both", line, e.Kind)
-		}
-		r.assume(line, noEvent)
+	r.fields, d.cells = d.Fields, nil
+	if d.Kind == "" && d.flaw == nil {
+		r.assume(d.Line, noEvent)
 		return nil
 	}
-	if err := r.setTimes(&e, times); err != nil {
-		return fmt.Errorf("line %d: %w", line, err)
+	d.Fields = append(make([]trace.Field, 0, len(d.Fields)+spare(d.Event)), d.Fields...)
+	return r.complete(&d)
+}
+
+// add places an event in time. A flaw refuses the file only if the row may tell of a lease or a known event.
+func (r *reader) add(d *draft) error {
+	if d.flaw == nil && (d.Actor == "" || d.times.time.text == "") {
+		if d.Kind.Known() && r.incomplete == nil {
+			r.incomplete = fmt.Errorf("%s: this %s lacks its time or its actor; must have both", r.place(d.Line),
+				d.Kind)
+		}
+		r.assume(d.Line, noEvent)
+		return nil
 	}
-	r.fields, e.Fields = e.Fields, append(make([]trace.Field, 0, len(e.Fields)+spare(e)), e.Fields...)
-	r.log.Events = lists.Push(r.log.Events, e)
+	if d.flaw == nil {
+		d.flaw = r.setTimes(&d.Event, d.times)
+	}
+	if d.flaw == nil {
+		r.correct(&d.Event, d.host)
+		r.log.Events = lists.Push(r.log.Events, d.Event)
+		return nil
+	}
+	err := fmt.Errorf("line %d: %w", d.line, d.flaw)
+	if r.matters(&d.Event) || d.First("token", "lock") != "" {
+		return err
+	}
+	r.file.flaw = cmp.Or(r.file.flaw, err)
+	r.assume(d.Line, "skipped, since the row has no known event and one of its values cannot be used")
 	return nil
+}
+
+// matters reports whether a row has a known event, or a word that may tell of a lease's beginning or loss.
+func (r *reader) matters(e *trace.Event) bool {
+	if e.Kind.Known() {
+		return true
+	}
+	is := r.roleOf(e)
+	return is == loses || is == unclear && lockWord.MatchString(string(e.Kind))
 }
 
 func isMissing(text string) bool {
@@ -164,7 +224,9 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 		before, e.Actor = e.Actor, c.kept()
 	} else if field == "event" {
 		c.text = string(r.kindOf(c.kept()))
-		before, e.Kind = string(e.Kind), trace.Kind(c.text)
+		if before = string(e.Kind); !e.Kind.Known() {
+			e.Kind = trace.Kind(c.text)
+		}
 	} else if before = e.First(field); before == "" {
 		if field == "token" {
 			c.text = strings.TrimSuffix(c.number(), ".0") // as pandas writes whole numbers in a column with gaps

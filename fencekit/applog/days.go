@@ -3,6 +3,7 @@ package applog
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 
 	"fence/fencekit/trace"
@@ -51,13 +52,17 @@ func (r *reader) alignDays() {
 		parts = partsOf(events, named)
 	}
 	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) || !isAscending(events)
-	if joined && len(parts) > 1 {
+	if len(r.files) > 1 {
+		overlay(partsOf(events, func(e *trace.Event) string { return strconv.Itoa(r.fileOf(e.Line).before) }), origin)
+		r.remark("the times have no date: the files are taken to start on the same day, or around one midnight")
+	} else if joined && len(parts) > 1 {
 		overlay(parts, origin)
 		r.remark("the times have no date, and the rows come actor by actor: they are taken for joined files of the same day")
 	}
 	for i := 1; i < len(events); i++ {
 		before, at := events[i-1].At, events[i].At
-		if origin.Add(at).OfDay()-origin.Add(before).OfDay() != at-before {
+		crosses := origin.Add(at).OfDay()-origin.Add(before).OfDay() != at-before
+		if crosses && r.fileOf(events[i].Line) == r.fileOf(events[i-1].Line) {
 			r.assume(events[i].Line, "midnight lies between this row and the one above, since rows are taken to be less than 12 hours apart")
 		}
 	}

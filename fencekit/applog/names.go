@@ -29,6 +29,7 @@ type column struct {
 	name   string
 	fields []string // what it stands for
 	mapped bool
+	own    []string      // the field of its name, if the map gives that to another column
 	unit   time.Duration // of its numbers; 0 if nobody says
 	table  *table.Reader // nil for a key
 	index  int
@@ -76,6 +77,31 @@ func (r *reader) maps(field string) bool {
 	return slices.ContainsFunc(r.mapped, func(m mapping) bool { return m.field == field })
 }
 
+// columnOf returns the name of the column that stands for a field.
+func (r *reader) columnOf(field string) string {
+	if i := slices.IndexFunc(r.mapped, func(m mapping) bool { return m.field == field }); i >= 0 {
+		return r.mapped[i].column
+	}
+	return field
+}
+
+// inMap reports whether the map names a column.
+func (r *reader) inMap(name string) bool {
+	return slices.ContainsFunc(r.mapped, func(m mapping) bool { return strings.EqualFold(m.column, name) })
+}
+
+// fieldsOf returns what a cell stands for. Of several files, one may have our own name where the map has another's.
+func (r *reader) fieldsOf(c cell, row []cell) []string {
+	if c.own != nil && len(r.files) > 1 && !hasField(row, c.own[0]) {
+		return c.own
+	}
+	return c.fields
+}
+
+func hasField(row []cell, field string) bool {
+	return slices.ContainsFunc(row, func(c cell) bool { return slices.Contains(c.fields, field) })
+}
+
 func (r *reader) setWords(entries []string) error {
 	for _, entry := range entries {
 		word, kind := cutWord(entry)
@@ -119,6 +145,8 @@ func (r *reader) column(name string) *column {
 	}
 	if !c.mapped && own != "" && !r.maps(own) {
 		c.fields = []string{own}
+	} else if !c.mapped && r.columnOf(own) != "" {
+		c.own = []string{own}
 	}
 	r.byName[name], r.columns = c, append(r.columns, c)
 	return c
@@ -126,6 +154,11 @@ func (r *reader) column(name string) *column {
 
 func (r *reader) has(field string) bool {
 	return slices.ContainsFunc(r.columns, func(c *column) bool { return slices.Contains(c.fields, field) })
+}
+
+// lacks reports whether neither a column nor an envelope or file gives a field.
+func (r *reader) lacks(field string) bool {
+	return !r.has(field) && !(field == "actor" && r.anyHost) && !(field == "time" && r.anyTime)
 }
 
 // usual are parts of the names that other logs have for our fields, the likeliest first. They are only ever suggested.
@@ -154,7 +187,7 @@ func (r *reader) suggest() (entries []string) {
 		if quoted := strconv.Quote(name); strings.ContainsAny(quoted, ` \([`) {
 			name = quoted
 		}
-		if !r.has(field) && (name != "" || slices.Contains(needed, field)) {
+		if !r.has(field) && (name != "" || slices.Contains(needed, field) && r.lacks(field)) {
 			entries = append(entries, field+"="+cmp.Or(name, "COLUMN"))
 		}
 	}
@@ -164,12 +197,12 @@ func (r *reader) suggest() (entries []string) {
 // checkColumns says what the file lacks, and what it has.
 func (r *reader) checkColumns() error {
 	for _, m := range r.mapped {
-		if m.column != "" && !r.has(m.field) {
+		if m.column != "" && !r.has(m.field) && (m.column != "time" || r.lacks(m.field)) {
 			return fmt.Errorf("map: there is no column %q for %s; must be FIELD=COLUMN with one of %s",
 				textfile.Clip(m.column), m.field, names(r.columns))
 		}
 	}
-	missing := lists.Where(needed, func(field string) bool { return !r.has(field) })
+	missing := lists.Where(needed, func(field string) bool { return r.lacks(field) })
 	if len(missing) == 0 {
 		return nil
 	}
@@ -182,9 +215,15 @@ func (r *reader) checkColumns() error {
 }
 
 func names(columns []*column) string {
+	return quoted(lists.Map(columns, func(c *column) string { return c.name }))
+}
+
+// quoted lists the first few of a user's names.
+func quoted(all []string) string {
 	const most = 20
-	names := lists.Map(columns[:min(len(columns), most)], func(c *column) string { return strconv.Quote(textfile.Clip(c.name)) })
-	if len(columns) > most {
+	names := lists.Map(all[:min(len(all), most)],
+		func(name string) string { return strconv.Quote(textfile.Clip(name)) })
+	if len(all) > most {
 		names = append(names, "…")
 	}
 	return cmp.Or(strings.Join(names, ", "), "none")

@@ -10,23 +10,28 @@ import (
 	"fence/fencekit/trace"
 )
 
+// turn puts the events of a file oldest first.
+func (r *reader) turn(events []trace.Event) {
+	if r.file.reversed = !isAscending(events) && r.isNewestFirst(events); r.file.reversed {
+		slices.Reverse(events)
+		r.remarkOnFile("the newest rows come first: they are sorted by time, " +
+			"and those of one time are read from the bottom up")
+	}
+}
+
 // sort puts the events in order of time, and moves the origin to the first.
 func (r *reader) sort() {
 	events := r.log.Events
-	newestFirst := !isAscending(events) && r.isNewestFirst(events)
-	if newestFirst {
-		slices.Reverse(events)
-		r.remark("the newest rows come first: they are sorted by time, and those of one time are read from the bottom up")
-	}
+	newestFirst := len(r.files) == 1 && r.files[0].reversed
 	r.alignDays()
 	for i := range events {
 		events[i].Seq = i
 	}
 	sorted := isAscending(events)
 	// Hosts share no start to count from. So one program wrote such times, unless the rows come actor by actor.
-	r.stamps.inOrder = sorted && r.log.Header.Origin.IsZero() && len(partsOf(events, named)) == 1
+	r.stamps.inOrder = sorted && len(r.files) == 1 && r.log.Header.Origin.IsZero() && len(partsOf(events, named)) == 1
 	if !sorted {
-		if !newestFirst {
+		if !newestFirst && len(r.files) == 1 {
 			r.remark("the rows are not in order: they are sorted by time")
 		}
 		if r.ofLeases && !r.timeline {
@@ -77,7 +82,7 @@ func (r *reader) isNewestFirst(events []trace.Event) bool {
 		}
 		last[e.Actor] = e
 	}
-	return own < 0 || own == 0 && all < 0 && (grants < 0 || !r.ofLeases)
+	return own < 0 || own == 0 && all < 0 && (grants < 0 || !slices.ContainsFunc(events, isOfLease))
 }
 
 // putStartsLast serves the files of one actor that are joined in any order. If one file begins within the time stamp at

@@ -35,14 +35,16 @@ func (t *timeCells) of(field string) *cell {
 // moment is a time or, if that is zero, a count from a start that the file does not name.
 type moment struct {
 	trace.Time
-	count time.Duration
-	step  time.Duration // of its last digit
+	count    time.Duration
+	step     time.Duration // of its last digit
+	yearless bool
 }
 
 // axis is where the rows have been so far.
 type axis struct {
-	last moment
-	at   time.Duration // of last
+	last  moment
+	at    time.Duration // of last
+	dated time.Time     // the last time without a year, with the one that it was given
 }
 
 var errMixed = errors.New("must be of the same kind as the times before it: with a date, a time of day, or a number from the start")
@@ -50,6 +52,9 @@ var errMixed = errors.New("must be of the same kind as the times before it: with
 // setTimes places an event, at first relative to the first row. The end of a lease waits in ttl until the rows are sorted.
 func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	now, err := r.moment(e.Line, cells.time, 0)
+	if err != nil {
+		now, err = r.withYear(e.Line, cells.time.text, err)
+	}
 	if date := e.First("date"); date != "" && !now.IsZero() && !now.HasDate() {
 		if t, ok := trace.ParseTime(date + " " + cells.time.text); ok {
 			now.Time = t
@@ -95,7 +100,11 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	ttl, err := left(end)
 	switch {
 	case errors.Is(err, errNoUnit) && !end.mapped:
-		r.assume(e.Line, "ttl has no unit and is not used; --map ttl=ttl:s or ttl=ttl:ms gives it one")
+		maps := "ttl=ttl:s or ttl=ttl:ms"
+		if likeNanoseconds(end) {
+			maps = "ttl=ttl:ns"
+		}
+		r.assume(e.Line, "ttl has no unit and is not used; --map "+maps+" gives it one")
 		return nil
 	case err != nil:
 		return end.wrap(err)
@@ -104,9 +113,18 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		return nil
 	case end == cells.ttl:
 		r.assume(e.Line, "a lease is taken to last for its ttl from the time of its row")
+		if ttl > 10*day && likeNanoseconds(end) {
+			r.assume(e.Line, "the ttl is more than 10 days; if it counts nanoseconds, as slog does, say ttl=COLUMN:ns")
+		}
 	}
 	e.Fields = append(e.Fields, trace.D("ttl", ttl))
 	return nil
+}
+
+// likeNanoseconds reports whether the length of a lease is too large a number for another unit.
+func likeNanoseconds(c cell) bool {
+	x, _ := strconv.ParseFloat(c.number(), 64) // 0 if it is no number
+	return x >= 1e8
 }
 
 func (c cell) wrap(err error) error {
@@ -122,6 +140,8 @@ func (r *reader) step(now moment) (err error) {
 	switch origin := r.log.Header.Origin; {
 	case now.IsZero() != origin.IsZero() || now.HasDate() != origin.HasDate():
 		return errMixed
+	case now.yearless != r.last.yearless:
+		return errors.New("must have a year if other times have one, and none if they have none")
 	case now.HasDate():
 		at, err = now.Sub(origin)
 	case !now.IsZero():
@@ -172,6 +192,26 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	unit = cmp.Or(unit, usual, time.Millisecond)
 	d, err := scale(number, unit)
 	return moment{count: d, step: sheet.Resolution(plainNumber(number), unit)}, err
+}
+
+// withYear reads "Mar  2 10:00:00", as syslog and klog have it, into the year that brings it nearest to the row
+// before. For any other text it returns the given error.
+func (r *reader) withYear(line int, text string, otherwise error) (moment, error) {
+	t, err := time.Parse(time.Stamp, text)
+	if err != nil {
+		return moment{}, otherwise
+	}
+	if len(r.log.Events) == 0 {
+		r.dated = t.AddDate(2000, 0, 0) // a leap year, so that every date exists
+	}
+	dated := t.AddDate(r.dated.Year(), 0, 0)
+	if ahead := dated.Sub(r.dated); ahead.Abs() > 183*day {
+		dated = t.AddDate(r.dated.Year()-cmp.Compare(ahead, 0), 0, 0)
+	}
+	r.dated = dated
+	r.assume(line, "the time has no year: the log is shown as one of the year 2000")
+	at, _ := trace.ParseTime(dated.Format(time.DateOnly) + text[strings.LastIndexByte(text, ' '):])
+	return moment{Time: at, step: at.Resolution(), yearless: true}, nil
 }
 
 // amount returns the number in a cell, and its unit or that of its column.

@@ -42,7 +42,8 @@ func (f *reading) blocks() error {
 	return nil
 }
 
-// search opens those lines of a block that may have a phrase. It gets the number of the line before and returns that of the last.
+// search opens those lines of a block that may have a phrase. It gets the number of the line before and returns that of
+// the last.
 func (f *reading) search(block []byte, number int) int {
 	feed := []byte("\n")
 	plain := f.finder.uncoloured(block) // has the same lines

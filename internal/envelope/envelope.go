@@ -1,9 +1,9 @@
 // Package envelope takes off what log collectors put around the lines of a program.
 //
-// The problem: a line reaches its reader inside Docker's JSON, behind a prefix of syslog or as an entry of an export, often
-// inside several of these, and in pieces if it is long. Every reader of other programs' logs starts here and sees the line as
-// it was written. What is not promised: the lines come in the order of the file, which for Loki is newest first, and a prefix
-// that looks like a program's own words, such as stern's, stays on.
+// The problem: a line reaches its reader inside Docker's JSON, behind a prefix of syslog or as an entry of an export,
+// often inside several of these, and in pieces if it is long. Every reader of other programs' logs starts here and sees
+// the line as it was written. What is not promised: the lines come in the order of the file, which for Loki is newest
+// first, and a prefix that looks like a program's own words, such as stern's, stays on.
 package envelope
 
 import (
@@ -18,7 +18,8 @@ import (
 // MaxLine is the length at which a line is cut.
 const MaxLine = 1 << 20
 
-// Line is a line as its program wrote it, with what its envelopes say about it. Where they disagree, the innermost counts.
+// Line is a line as its program wrote it, with what its envelopes say about it. Where they disagree, the innermost
+// counts.
 type Line struct {
 	Number  int    // in the file, from 1; of a line in pieces, that of the first
 	Text    string // without envelopes and colours
@@ -33,10 +34,12 @@ type Line struct {
 
 // Reader reads the lines of one file. The zero Reader yields all.
 type Reader struct {
-	// Phrases, if there are any, let the reader pass over lines that have none of them, in either case. It may still yield such
-	// lines, and always yields those at the beginning and the end of the file. It is fastest if all have 7 bytes or more.
+	// Phrases, if there are any, let the reader pass over lines that have none of them, in either case. It may still
+	// yield such lines, and always yields those at the beginning and the end of the file. It is fastest if all have 7
+	// bytes or more.
 	Phrases []string
-	// Count is how many lines the file has had so far, those that were passed over included. Of an export it counts entries.
+	// Count is how many lines the file has had so far, those that were passed over included. Of an export it counts
+	// entries.
 	Count int
 }
 
@@ -96,7 +99,8 @@ func (f *reading) read(phrases []string) error {
 	return f.blocks()
 }
 
-// wantsAll reports whether the next lines are opened whatever they say: near either end, and until pieces have their last.
+// wantsAll reports whether the next lines are opened whatever they say: near either end, and until pieces have their
+// last.
 func (f *reading) wantsAll() bool {
 	if f.finder == nil || len(f.waiting) > 0 || f.source.size-int64(f.in.Buffered()) < int64(f.head) {
 		return true

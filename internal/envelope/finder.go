@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// finder looks for many phrases at once. It reads four bytes, a gram, at every stride-th place of a text. For each phrase it
-// knows as many grams in a row as the stride is long, so it cannot step over all of them.
+// finder looks for many phrases at once. It reads four bytes, a gram, at every stride-th place of a text. For each
+// phrase it knows as many grams in a row as the stride is long, so it cannot step over all of them.
 type finder struct {
 	stride         int
 	slots          [1 << 16]uint32 // by the hash of a gram: which list of places has it, from 1
@@ -64,7 +64,9 @@ func byLength(a, b string) int { return len(a) - len(b) }
 
 // neverEscaped returns the longest part of a phrase that looks the same inside JSON and CSV.
 func neverEscaped(phrase string) string {
-	parts := strings.FieldsFunc(phrase, func(r rune) bool { return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&`, r) })
+	parts := strings.FieldsFunc(phrase, func(r rune) bool {
+		return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&`, r)
+	})
 	return slices.MaxFunc(append(parts, ""), byLength)
 }
 
@@ -93,7 +95,8 @@ func (f *finder) add(phrase string, seen []int32) {
 func (f *finder) index(text []byte) int {
 	for i := f.next(text, 0); i >= 0; i = f.next(text, i+f.stride) {
 		for _, p := range f.places[f.slots[slot(text[i:])]-1] {
-			if start := i - p.offset; start >= 0 && beginsWith(text[start:], p.phrase) && !isWhole(text[:start], p.phrase) {
+			start := i - p.offset
+			if start >= 0 && beginsWith(text[start:], p.phrase) && !isWhole(text[:start], p.phrase) {
 				return start
 			}
 		}
@@ -138,7 +141,8 @@ func isWhole(before []byte, found string) bool {
 	return !bytes.Contains(before[bytes.LastIndexByte(before, '\n')+1:], []byte(`"log`))
 }
 
-// uncoloured returns a text without colours, since grep puts them in the middle of a phrase. It is valid until the next call.
+// uncoloured returns a text without colours, since grep puts them in the middle of a phrase. It is valid until the next
+// call.
 func (f *finder) uncoloured(text []byte) []byte {
 	if text = f.without(text, "\x1b["); f.escapedColours {
 		text = f.without(text, `\u001b[`)

@@ -59,7 +59,8 @@ func (l *layer) json(text string) bool {
 	if !strings.HasPrefix(text, "{") {
 		return false
 	}
-	for _, sign := range [...]string{`"log"`, `"MESSAGE"`, `"line"`, `"@message"`, `"ingestionTime"`, `"logStreamName"`} {
+	for _, sign := range [...]string{`"log"`, `"MESSAGE"`, `"line"`, `"@message"`, `"ingestionTime"`,
+		`"logStreamName"`} {
 		if strings.Contains(text, sign) {
 			var o object
 			return decode(text, &o) && l.fields(o, text)
@@ -68,7 +69,8 @@ func (l *layer) json(text string) bool {
 	return false
 }
 
-// fields reads an envelope with named fields. A program's own line may have one of the names, so each form needs a second sign.
+// fields reads an envelope with named fields. A program's own line may have one of the names, so each form needs a
+// second sign.
 func (l *layer) fields(o object, written string) bool {
 	switch stream := o.text("stream"); {
 	case o.isText("log") && (stream == "stdout" || stream == "stderr" || o.inner("kubernetes") != nil):
@@ -77,7 +79,8 @@ func (l *layer) fields(o object, written string) bool {
 		l.partial = o.count("log", "stream", "time", "attrs") == len(o) && !strings.HasSuffix(o.text("log"), "\n")
 	case o.count("MESSAGE") > 0 && o.count("__REALTIME_TIMESTAMP", "__CURSOR", "_HOSTNAME") > 0:
 		l.journal(o)
-	case o.isText("line") && o.count("timestamp") > 0 && o.count("line", "timestamp", "labels", "fields", "date") == len(o):
+	case o.isText("line") && o.count("timestamp") > 0 && o.count("line", "timestamp", "labels", "fields",
+		"date") == len(o):
 		l.key, l.time = "line", stampOf(o.text("timestamp"))
 		l.host = cmp.Or(hostOf(o.inner("labels")), hostOf(o.inner("fields")))
 	case o.isText("message") && o.count("timestamp") > 0 && o.count("ingestionTime", "logStreamName") > 0:

@@ -29,9 +29,10 @@ func habitsOf(head []byte) habits {
 	var l layer
 	stamp, rest := cutStamp(first)
 	name, _, hasBar := strings.Cut(first, "|")
+	name = strings.TrimSpace(name)
 	return habits{
 		feeds:   bytes.Contains(head, []byte(`\n"`)) || bytes.Contains(head, []byte(`\n\"`)),
-		columns: hasBar && span(strings.TrimSpace(name), isName) == len(strings.TrimSpace(name)) && name != "" && !l.compose(first),
+		columns: hasBar && span(name, isName) == len(name) && name != "" && !l.compose(first),
 		awsTail: stamp != "" && l.awsTail(stamp, strings.TrimPrefix(rest, " ")),
 	}
 }

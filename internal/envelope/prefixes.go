@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// prefix reads an envelope that stands before the text. Like the other methods of layer, it changes nothing if there is none.
+// prefix reads an envelope that stands before the text. Like the other methods of layer, it changes nothing if there is
+// none.
 func (l *layer) prefix(text string, h habits) bool {
 	switch {
 	case text == "":
@@ -34,12 +35,14 @@ func (l *layer) kubectl(text string) bool {
 	return ok
 }
 
-// compose reads "web-1  | ". The first column of a table looks alike, so it takes two signs of Compose, or one and no other bar.
+// compose reads "web-1  | ". The first column of a table looks alike, so it takes two signs of Compose, or one and no
+// other bar.
 func (l *layer) compose(text string) bool {
 	name := text[:span(text, isName)]
 	rest := strings.TrimLeft(text[len(name):], " ")
 	blanks := len(text) - len(name) - len(rest)
-	if name == "" || !isLetter(name[0]) || blanks == 0 || rest != "|" && !strings.HasPrefix(rest, "| ") || isLevel(name) {
+	if name == "" || !isLetter(name[0]) || blanks == 0 || rest != "|" && !strings.HasPrefix(rest, "| ") ||
+		isLevel(name) {
 		return false
 	}
 	rest = rest[min(2, len(rest)):]
@@ -114,7 +117,8 @@ func (l *layer) labelled(text string) bool {
 	return true
 }
 
-// awsTail reads the name of a stream behind a stamp in UTC with whole milliseconds, as Python prints it for `aws logs tail`.
+// awsTail reads the name of a stream behind a stamp in UTC with whole milliseconds, as Python prints it for `aws logs
+// tail`.
 func (l *layer) awsTail(stamp, text string) bool {
 	if !strings.HasSuffix(stamp, "+00:00") || fraction(stamp) != 0 && (fraction(stamp) != 6 || stamp[23:26] != "000") {
 		return false

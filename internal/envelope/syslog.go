@@ -42,7 +42,8 @@ func behindData(text string) string {
 
 // oldSyslog reads "Mar  2 10:00:00 host program[1]: ". journalctl pads the day with a zero and may add a fraction.
 func (l *layer) oldSyslog(text string) bool {
-	if len(text) < 4 || text[3] != ' ' || !strings.Contains("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ", text[:4]) {
+	if len(text) < 4 || text[3] != ' ' || !strings.Contains("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ",
+		text[:4]) {
 		return false
 	}
 	rest := strings.TrimPrefix(text[4:], " ")

@@ -36,7 +36,8 @@ func fits(text, shape string) bool {
 
 // isLevel reports whether a word is a level, which programs write where envelopes have a host.
 func isLevel(word string) bool {
-	for _, level := range [...]string{"trace", "debug", "info", "notice", "warn", "warning", "error", "severe", "critical",
+	for _, level := range [...]string{"trace", "debug", "info", "notice", "warn", "warning", "error", "severe",
+		"critical",
 		"fatal", "panic", "log", "dbg", "inf", "wrn", "err"} {
 		if len(word) == len(level) && strings.EqualFold(word, level) {
 			return true
@@ -55,7 +56,8 @@ func fraction(stamp string) int {
 	return span(stamp[len(toSeconds)+1:], isDigit)
 }
 
-// cutStamp returns the stamp of RFC 3339 that a text begins with, or "". It adds the colon that journalctl omits in the zone.
+// cutStamp returns the stamp of RFC 3339 that a text begins with, or "". It adds the colon that journalctl omits in the
+// zone.
 func cutStamp(text string) (stamp, rest string) {
 	if !fits(text, toSeconds) {
 		return "", text
@@ -75,7 +77,8 @@ func cutStamp(text string) (stamp, rest string) {
 	return "", text
 }
 
-// stampOf turns the time in a field into RFC 3339, or "". Insights writes UTC without a zone; the others count from 1970.
+// stampOf turns the time in a field into RFC 3339, or "". Insights writes UTC without a zone; the others count from
+// 1970.
 func stampOf(text string) string {
 	if fits(text, "0000-00-00 00:00:00") {
 		text = text[:10] + "T" + text[11:] + "Z"

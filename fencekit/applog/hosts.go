@@ -1,0 +1,119 @@
+package applog
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/textfile"
+)
+
+// hosts are what is known of those who wrote the files.
+type hosts struct {
+	offsets          map[string]time.Duration
+	stamped          map[string]bool // those with a row, if there are offsets
+	anyHost, anyTime bool            // a file or an envelope has one to lend
+}
+
+// lending decides about rows without a known event that lack an actor or a time. Beside rows that have both, they are
+// the chatter of libraries. In a file whose events borrow them, they borrow too.
+type lending struct {
+	decided, lends bool
+	waiting        []draft // until it is decided
+}
+
+// complete adds an event, with the host and time of its envelope or file where it has none.
+func (r *reader) complete(d *draft) error {
+	r.anyHost, r.anyTime = r.anyHost || d.host != "", r.anyTime || d.time != ""
+	whole := d.Actor != "" && d.times.time.text != ""
+	matters := !whole && r.matters(&d.Event)
+	if !r.file.decided {
+		if !whole && !matters && d.host+d.time+r.file.Host != "" {
+			r.file.waiting = append(r.file.waiting, *d)
+			return nil
+		}
+		if whole || matters {
+			if err := r.settle(matters); err != nil {
+				return err
+			}
+		}
+	}
+	if r.file.lends = r.file.lends || matters; r.file.lends && !whole {
+		r.lend(d)
+	}
+	return r.add(d)
+}
+
+// settle decides whether the file lends, and adds the rows that have waited for that.
+func (r *reader) settle(lends bool) error {
+	waiting := r.file.waiting
+	r.file.lending = lending{decided: true, lends: lends}
+	for i := range waiting {
+		if lends {
+			r.lend(&waiting[i])
+		}
+		if err := r.add(&waiting[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *reader) lend(d *draft) {
+	if host := cmp.Or(d.host, r.file.Host); d.Actor == "" && host != "" {
+		d.Actor = strings.Clone(host)
+		r.assume(d.Line, "the row names no actor: its host is taken for it")
+	}
+	if d.times.time.text == "" && d.time != "" {
+		d.times.time = cell{&column{name: "time"}, d.time}
+		r.assume(d.Line, "the row has no time: the stamp before or around it is taken")
+	}
+}
+
+// correct adds the offset of the host that has stamped an event.
+func (r *reader) correct(e *trace.Event, envelopeHost string) {
+	if len(r.offsets) == 0 {
+		return
+	}
+	corrected := false
+	for _, host := range [...]string{envelopeHost, r.file.Host, e.Actor} {
+		offset, has := r.offsets[host]
+		if host == "" || has && corrected {
+			continue
+		}
+		if r.stamped[host] = true; has {
+			e.At, e.Clock, corrected = e.At+offset, e.Clock+offset, true
+		}
+	}
+}
+
+// checkActors refuses to take one host for all rows if a column may name several workers: one actor never overlaps.
+func (r *reader) checkActors() error {
+	events := r.log.Events
+	other := func(e trace.Event) bool { return e.Actor != events[0].Actor }
+	if r.has("actor") || r.maps("actor") || slices.ContainsFunc(events, other) {
+		return nil
+	}
+	for _, entry := range r.suggest() {
+		if strings.HasPrefix(entry, "actor=") {
+			return fmt.Errorf("the columns are %s; say which holds the actor, as in --map %s, or that the host is the "+
+				"actor, with --map actor=", names(r.columns), strings.Join(r.suggest(), ","))
+		}
+	}
+	return nil
+}
+
+func (r *reader) checkOffsets() error {
+	for _, host := range slices.Sorted(maps.Keys(r.offsets)) {
+		if !r.stamped[host] {
+			known := slices.Sorted(maps.Keys(r.stamped))
+			return fmt.Errorf("offset: no row is stamped by %q; the hosts are %s", textfile.Clip(host), quoted(known))
+		}
+		r.remark("%v is added to the times of %q", r.offsets[host], textfile.Clip(host))
+	}
+	return nil
+}

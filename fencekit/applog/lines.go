@@ -1,0 +1,212 @@
+package applog
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/go-logfmt/logfmt"
+
+	"fence/fencekit/trace"
+	"fence/internal/envelope"
+	"fence/internal/jsonobject"
+)
+
+// split finds the cells of a line. The form is that of most lines: programs that share a file may differ.
+func (r *reader) split(row *record, line envelope.Line, form form) (err error) {
+	switch text := line.Text; {
+	case line.Cut:
+		return fmt.Errorf("the line is longer than %d bytes", envelope.MaxLine)
+	case strings.HasPrefix(text, `{"`), form == asJSON && (strings.Contains(text, "{") || !r.namesEvent(text, "=")):
+		err = r.jsonCells(row, text, line.Key)
+	default:
+		err = r.logfmtCells(row, text, line.Key)
+	}
+	if line.Object != "" && r.outerCells(row, line) {
+		return nil
+	}
+	return err
+}
+
+// inner returns the column of a key. The map may name it by its path in the envelope, log.worker.
+func (r *reader) inner(envelopeKey, name string) *column {
+	if envelopeKey != "" && r.inMap(envelopeKey+"."+name) {
+		name = envelopeKey + "." + name
+	}
+	return r.column(name)
+}
+
+// outerCells adds the fields of the envelope that the map names and the line lacks. If the event is among them, the
+// envelope is the row, which it reports.
+func (r *reader) outerCells(row *record, line envelope.Line) (isRow bool) {
+	event := r.columnOf("event")
+	if !hasField(row.cells, "event") {
+		members("", line.Object, func(name, _ string) { isRow = isRow || strings.EqualFold(name, event) })
+	}
+	if isRow {
+		row.cells = row.cells[:0]
+	}
+	members("", line.Object, func(name, value string) {
+		if name == line.Key {
+			value = line.Text
+		}
+		if isRow || r.inMap(name) && !slices.ContainsFunc(row.cells, func(c cell) bool { return c.name == name }) {
+			row.cells = append(row.cells, cell{r.column(name), value})
+		}
+	})
+	return isRow
+}
+
+// lineDecoder feeds a decoder of logfmt one line at a time, and replaces it when it has stopped at an error or is too small.
+type lineDecoder struct {
+	*logfmt.Decoder
+	in   bytes.Buffer
+	size int
+}
+
+func (d *lineDecoder) on(line string) *logfmt.Decoder {
+	if len(line) >= d.size || d.Err() != nil {
+		d.size = 2 * (len(line) + 1)
+		d.Decoder = logfmt.NewDecoderSize(&d.in, d.size)
+	}
+	d.in.WriteString(line)
+	d.in.WriteByte('\n')
+	return d.Decoder
+}
+
+// logfmtCells also takes what stands before the first key: a time as the column time, and a message as msg, unless the
+// line has such keys.
+func (r *reader) logfmtCells(row *record, line, envelopeKey string) error {
+	stamp, message, keys := cutLead(line)
+	d := r.decoder.on(keys)
+	for d.ScanRecord(); d.ScanKeyval(); {
+		if d.Value() == nil {
+			continue
+		}
+		c := r.byName[string(d.Key())] // which copies nothing
+		if c == nil || envelopeKey != "" {
+			c = r.inner(envelopeKey, string(d.Key()))
+		}
+		row.cells = append(row.cells, cell{c, string(d.Value())})
+	}
+	// Without a map, msg names a message that was sent; and words without keys may be a line of a stack trace.
+	wanted := r.inMap("msg") || r.inMap(envelopeKey+".msg") || !r.maps("event")
+	if message != "" && wanted && !hasField(row.cells, "event") && (keys != "" || r.kindOf(message).Known()) {
+		row.cells = append(row.cells, cell{r.inner(envelopeKey, "msg"), message})
+	}
+	// A stamp without a year is worth less than that of an envelope.
+	if stamp != "" && !strings.Contains(line, " time=") && (row.time == "" || stamp[0] <= '9' || row.time[0] > '9') {
+		row.cells = append(row.cells, cell{r.column("time"), stamp})
+	}
+	if syntax, ok := errors.AsType[*logfmt.SyntaxError](d.Err()); ok {
+		return fmt.Errorf("%s at column %d; must be key=value, with quotes around a value that has a blank or =",
+			syntax.Msg, len(line)-len(keys)+syntax.Pos)
+	}
+	return d.Err()
+}
+
+// cutLead splits a line of logfmt into the time and the message before its first key, and the rest.
+func cutLead(line string) (stamp, message, keys string) {
+	stamp, line = cutKlog(line)
+	if stamp != "" && strings.HasPrefix(line, `"`) {
+		quoted, _ := strconv.QuotedPrefix(line) // "" if it has no end
+		message, _ = strconv.Unquote(quoted)
+		return stamp, message, line[len(quoted):]
+	}
+	message = line
+	if i := strings.IndexByte(line, '='); i >= 0 {
+		i = strings.LastIndexAny(line[:i], " \t") + 1
+		message, keys = line[:i], line[i:]
+	}
+	if stamp == "" {
+		stamp, message = cutTime(message)
+	}
+	switch level, rest, _ := strings.Cut(message, " "); strings.Trim(level, "[]:") {
+	case "DEBUG", "INFO", "WARN", "WARNING", "ERROR":
+		message = rest
+	}
+	return stamp, strings.TrimSpace(message), keys
+}
+
+// cutTime returns the time with which a text begins, or that behind a name and a bar, and the rest.
+func cutTime(text string) (stamp, rest string) {
+	text = strings.ReplaceAll(text, "\t", " ")
+	_, behindBar, _ := strings.Cut(text, "|")
+	for _, text := range [...]string{text, behindBar} {
+		head := text[:min(len(text), 128)]
+		for end := strings.LastIndexByte(head, ' '); end > 0; end = strings.LastIndexByte(head[:end], ' ') {
+			if t, ok := trace.ParseTime(strings.Trim(head[:end], "[] ")); ok {
+				return t.String(), strings.TrimLeft(text[end:], " ")
+			}
+		}
+	}
+	return "", text
+}
+
+var klogHeader = regexp.MustCompile(`^[IWEF](\d{4}) (\d\d:\d\d:\d\d\.\d+) +\d+ \S+\] `)
+
+// cutKlog returns the time in klog's header, as syslog would write it, and the rest.
+func cutKlog(line string) (stamp, rest string) {
+	if len(line) < 6 || line[5] != ' ' { // spares other lines the pattern
+		return "", line
+	}
+	if m := klogHeader.FindStringSubmatch(line); m != nil {
+		if date, err := time.Parse("0102", m[1]); err == nil {
+			return date.Format("Jan _2 ") + m[2], line[len(m[0]):]
+		}
+	}
+	return "", line
+}
+
+// objectAt returns where the JSON object begins that ends a line, or -1. What stands before it may have braces too, but
+// an object inside a broken one does not count.
+func objectAt(line string) int {
+	for at, tries := 0, 0; tries < 8; at, tries = at+1, tries+1 {
+		i := strings.IndexByte(line[at:], '{')
+		if i < 0 {
+			break
+		}
+		if at += i; jsonobject.Valid(line[at:]) {
+			return at
+		} else if strings.HasPrefix(strings.TrimLeft(line[at+1:], " "), `"`) {
+			break
+		}
+	}
+	return -1
+}
+
+func (r *reader) jsonCells(row *record, line, envelopeKey string) error {
+	at := objectAt(line)
+	if at < 0 {
+		return errors.New("must be one whole JSON object")
+	}
+	if stamp, _ := cutTime(line[:at]); stamp != "" {
+		row.time = stamp
+	}
+	members("", line[at:], func(name, value string) {
+		row.cells = append(row.cells, cell{r.inner(envelopeKey, name), value})
+	})
+	return nil
+}
+
+// members names the members of inner objects by their path, lock.token. Below a long path they stay JSON, which bounds
+// the work.
+func members(path, object string, add func(name, value string)) {
+	for key, value := range jsonobject.Members(object) {
+		switch {
+		case value[0] == '{' && len(path)+len(key) < 64:
+			members(path+key+".", value, add)
+			continue
+		case value[0] == '"':
+			value = jsonobject.Unquote(value)
+		case value[0] == '[': // a list of names, as deps has
+			value = strings.ReplaceAll(value, `"`, "")
+		}
+		add(path+key, value)
+	}
+}
