@@ -45,7 +45,7 @@ func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 	return number, unit, k
 }
 
-// findDate returns the most exact of the dates in a line, as [sheet.Date] does. That of a journal may be coarser than the program's.
+// findDate returns the most exact of the dates in a line, as [sheet.Date] does.
 func findDate(text string) (at, resolution time.Duration) {
 	for i := 0; i+10 < len(text) && (resolution == 0 || resolution > time.Millisecond); i++ {
 		if text[i+4] == '-' || text[i+4] == '/' {
@@ -79,6 +79,28 @@ func leadingDate(text string, latest time.Duration) (at, resolution time.Duratio
 		}
 	}
 	return 0, 0
+}
+
+// dateOf finds the date of a line, or else that of its envelope. The two may differ in zone, so they are never mixed:
+// the program's first date replaces those before it, unless a duration has been placed by them.
+func (r *reading) dateOf(text string, s *stamps, placed bool,
+	find func(string) (_, _ time.Duration)) (at, resolution time.Duration) {
+	if r.around == "" {
+		return find(text)
+	}
+	if !r.ownDates && !placed {
+		borrowed := s.clocks
+		s.clocks = stamps{}.clocks
+		if _, resolution = find(text); resolution > 0 {
+			r.ownDates = true
+		} else {
+			s.clocks = borrowed
+		}
+	}
+	if r.ownDates {
+		return find(text)
+	}
+	return find(r.around)
 }
 
 // nearest reads a date of syslog, which names no year, as the one that is nearest to another.

@@ -1,13 +1,14 @@
 package recordings
 
 import (
+	"fmt"
 	"io"
 	"iter"
 	"regexp"
 	"slices"
 	"strings"
 
-	"fence/internal/textfile"
+	"fence/internal/envelope"
 )
 
 // A format is one kind of log.
@@ -45,7 +46,7 @@ var services = []format{
 	{"a scrape of Prometheus", []pattern{sampleLine}, nil, newScrape},
 }
 
-// A pattern matches anywhere in a line, since containers and journals put their own words around it.
+// A pattern matches anywhere in a line, since loggers and grep put their own words around it.
 type pattern struct {
 	mark string // is in every line that matches, and is found far faster
 	re   *regexp.Regexp
@@ -66,16 +67,18 @@ func (p pattern) find(line string) []string {
 }
 
 const (
-	maxLine      = 1 << 20
+	maxLine      = envelope.MaxLine
 	shortestSign = len("0.100: [GC") // most rows of a table need no closer look
 )
 
-// lines yields the lines of a log, without the no-break spaces of a web page and the colours of a terminal.
-func lines(r io.Reader) iter.Seq2[textfile.Line, error] {
-	return func(yield func(textfile.Line, error) bool) {
-		for line, err := range textfile.Lines(r, maxLine) {
-			line.Text = textfile.Uncoloured(strings.ReplaceAll(line.Text, "\u00a0", " "))
-			if !yield(line, err) {
+// lines yields the lines of a log, without envelopes and the no-break spaces of a web page.
+func lines(r io.Reader) iter.Seq2[envelope.Line, error] {
+	return func(yield func(envelope.Line, error) bool) {
+		for line, err := range new(envelope.Reader).Lines(r) {
+			if line.Text = strings.ReplaceAll(line.Text, "\u00a0", " "); line.Cut {
+				err = fmt.Errorf("line %d: the line is longer than %d bytes", line.Number, maxLine)
+			}
+			if !yield(line, err) || err != nil {
 				return
 			}
 		}

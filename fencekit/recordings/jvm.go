@@ -162,7 +162,7 @@ func (j *jvm) stamp(text string, length, later time.Duration) stamp {
 	case byClock:
 		return j.clock(j.duration(number, unit)+later, length, unit)
 	}
-	if at, resolution := findDate(text); resolution > 0 {
+	if at, resolution := j.dateOf(text, &j.stamps, len(j.stops)+len(j.collections) > 0, findDate); resolution > 0 {
 		return j.clock(at+later, length, resolution)
 	}
 	return stamp{}

@@ -22,9 +22,10 @@ type reading struct {
 	role    role
 	format  *format // nil for a table
 	files   []file
-	at      int   // number of the line, counted through all files
-	err     error // about that line; it ends the reading
-	skipped []int // lines that are meant to hold a duration and do not
+	at      int    // number of the line, counted through all files
+	around  string // the time that its envelope gives it
+	err     error  // about that line; it ends the reading
+	skipped []int  // lines that are meant to hold a duration and do not
 	remarks []string
 
 	// The rest is for [Stops].
@@ -33,6 +34,7 @@ type reading struct {
 	stated      bool          // Recorded comes from the user
 	elapsed     time.Duration // by the time stamps, with the durations
 	doubts      []string      // of a table; each names the file
+	ownDates    bool          // the program dates its lines, so the times of envelopes are not used
 	rotated     bool          // the log lacks the start of its process
 	matched     bool          // Name is a pattern
 	ofProcess   bool          // the durations are pauses of a process
@@ -70,12 +72,15 @@ func (f *format) begin(r *reading) (converter, error) {
 
 // feed gives a converter the lines of one file.
 func (r *reading) feed(c converter, from io.Reader, name string) error {
-	r.files = append(r.files, file{name, r.at})
+	before := r.at
+	r.files = append(r.files, file{name, before})
+	last := before // a line in pieces may come behind later ones
 	for line, err := range lines(from) {
 		if err != nil {
 			return fmt.Errorf("recording: %s: %w", name, err)
 		}
-		r.at++
+		r.at, r.around = before+line.Number, line.Time
+		last = max(last, r.at)
 		if comment, is := strings.CutPrefix(line.Text, "#"); is {
 			r.err = r.ReadComment(strings.TrimRight(comment, ",; \t"))
 		}
@@ -86,6 +91,7 @@ func (r *reading) feed(c converter, from io.Reader, name string) error {
 			return fmt.Errorf("recording: %s:%d: %w", name, line.Number, r.err)
 		}
 	}
+	r.at = last
 	return nil
 }
 

@@ -117,7 +117,11 @@ func (p *part) findStamps(from io.Reader) {
 		if m := goCycle.find(line.Text); m != nil {
 			p.uptime, _ = parseDuration(m[2], time.Second)
 		}
-		if date, _ := leadingDate(line.Text, 0); date != 0 && (p.date == 0 || p.uptime > 0) { // JDK 8's first line has no zone
+		date, _ := leadingDate(line.Text, 0)
+		if date == 0 && p.date == 0 {
+			date, _ = leadingDate(line.Time, 0)
+		}
+		if date != 0 && (p.date == 0 || p.uptime > 0) { // JDK 8's first line has no zone
 			p.date = date
 		}
 		if p.date != 0 {

@@ -38,12 +38,18 @@ var tables = []*format{
 }
 
 // Is reports whether a text is a log that [Parse] knows, or the start of one.
-func Is(text string) bool { return formatOf(text) != nil }
+func Is(text string) bool {
+	if w, _ := wordingIn(text); w != nil {
+		return true
+	}
+	head, _, _ := unwrapped(text[:min(len(text), 1<<16)]) // an export that is cut here still has its first lines
+	return formatOf(head) != nil
+}
 
 // formatOf returns nil for a text of no known format.
 func formatOf(text string) *format {
 	const head = 1 << 14
-	for line := range strings.Lines(strings.ReplaceAll(text[:min(len(text), head)], "\r", "\n")) {
+	for line := range strings.Lines(text[:min(len(text), head)]) {
 		for _, f := range tables {
 			if f.match(line) != nil {
 				return f

@@ -61,7 +61,7 @@ func wordingIn(text string) (*wording, string) {
 }
 
 var (
-	host = regexp.MustCompile(` (\w[\w.-]*) (?:/\S*/)?(?:chronyd|x?ntpd|ntpdate|ntpdig|ntpsec)\b|"_HOSTNAME" ?: ?"([^"]*)"`)
+	host = regexp.MustCompile(` (\w[\w.-]*) (?:/\S*/)?(?:chronyd|x?ntpd|ntpdate|ntpdig|ntpsec)\b`)
 
 	// otherStep is a net for wordings that are not listed, so that no step is left out in silence.
 	otherStep = regexp.MustCompile(`(?:chronyd|ntp\w*|timesyncd)[\[: ].*(?i:\b(?:step(?:ped|ping|_systime)?|jump(?:ed)?|` +
@@ -97,13 +97,16 @@ func (e *entry) message(line, above string) (err error) {
 	e.Offset, e.Stepped = -number(size[1]), w.stepped || strings.Contains(rest, " (step)")
 	// ntpd -q logs a step and also prints it. The two differ only by the space before the unit.
 	e.daemon, e.said = w.daemon, []string{w.mark + size[2]}
-	if m := host.FindStringSubmatch(line); m != nil {
-		e.Source = m[1] + m[2]
+	e.Source = e.host
+	if m := host.FindStringSubmatch(line); m != nil && e.program == "" {
+		e.Source = m[1]
 	}
 	if m := dateAbove.FindStringSubmatch(above); m != nil && strings.HasPrefix(line, "CLOCK:") {
 		line = m[1] + m[2]
 	}
-	e.Time, e.Stamp, err = timeOf(line)
+	if e.Time, e.Stamp, err = timeOf(line); err == nil && e.Stamp == "" {
+		e.Time, e.Stamp, err = timeOf(singleSpaced(e.stamp))
+	}
 	return err
 }
 

@@ -21,8 +21,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"fence/internal/textfile"
 )
 
 // Sample is one line of a log. A number that the line does not have is NaN.
@@ -44,6 +42,7 @@ type Sample struct {
 // An entry is a sample with what is needed to understand the next one of its series.
 type entry struct {
 	Sample
+	wrapping
 	daemon string   // of a message
 	said   []string // the wordings in which this correction has been logged
 	jitter float64  // of loopstats
@@ -83,22 +82,26 @@ const maxSeconds = 8e9
 // Parse reads a log, whose format it tells from its lines. Lines that cannot be used are counted in Skipped. It is an error if none
 // is left, or if the times mostly run backwards.
 func Parse(text, name string) (*Log, error) {
-	text = strings.NewReplacer("\ufeff", "", "\u00a0", " ", "\r\n", "\n", "\r", "\n").Replace(text)
-	text = textfile.Uncoloured(text)
+	text, wrappings, err := unwrapped(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
 	f := formatOf(text)
 	if f == nil {
 		return nil, fmt.Errorf("%s: %w", name, ErrUnknown)
 	}
 	l := &Log{Name: name, Format: f.name, Bound: f.bound, PerSource: f.perSource}
 	previous, daemons := map[string]entry{}, map[string]bool{}
-	n, forwards, backwards, none := 0, 0, 0, math.NaN()
+	i, forwards, backwards, none := -1, 0, 0, math.NaN()
 	var above, line string
 	for next := range strings.Lines(text) {
-		n, above, line = n+1, line, next
+		i, above, line = i+1, line, next
+		w, n := wrappings[i], wrappings[i].number
 		if f.ignores(line) {
 			continue
 		}
 		e := entry{Sample: Sample{Line: n, Low: none, High: none, RoundTrip: none, Drift: none, Residual: none, Remaining: none}}
+		e.wrapping = w
 		if err := f.parse(line, above, &e); err != nil {
 			l.skip(n, err)
 			continue

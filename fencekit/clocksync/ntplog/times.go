@@ -14,7 +14,7 @@ var (
 	syslogTime  = regexp.MustCompile(`\b` + month + ` \d\d? \d\d:\d\d:\d\d(?:\.\d+)?`)
 	ntpdTime    = regexp.MustCompile(`\b\d\d? ` + month + ` \d\d:\d\d:\d\d`) // of its own log file
 	julianTime  = regexp.MustCompile(`^(\d{5}) (\d+\.\d+)(?: |$)`)
-	journalTime = regexp.MustCompile(`^(\d{10})\.(\d{6}) |"__REALTIME_TIMESTAMP" ?: ?"(\d{10})(\d{6})"`) // short-unix and json
+	journalTime = regexp.MustCompile(`^(\d{10})\.(\d{6}) `) // short-unix
 )
 
 // unixDay is the Modified Julian Day of 1 January 1970.
@@ -32,7 +32,7 @@ func timeOf(line string) (t time.Time, stamp string, err error) {
 		return t, t.UTC().Format(time.RFC3339Nano), nil
 	}
 	if m := journalTime.FindStringSubmatch(line); m != nil {
-		t = time.Unix(int64(number(m[1]+m[3])), int64(number(m[2]+m[4]))*1000)
+		t = time.Unix(int64(number(m[1])), int64(number(m[2]))*1000)
 		return t, t.UTC().Format(time.RFC3339Nano), nil
 	}
 	if m := isoTime.FindStringSubmatch(line); m != nil {
