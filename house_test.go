@@ -96,7 +96,7 @@ var sameLayer = []string{
 
 	"fencekit/frame/arrowio imports fencekit/frame/internal/columnar", // both formats are read by the same rules
 	"fencekit/frame/parquetio imports fencekit/frame/internal/columnar",
-	"fencekit/locks imports fencekit/renewal", // whose presets it runs
+	"fencekit/locks imports fencekit/renewal",   // whose presets it runs
 	"fencekit/leaders imports fencekit/renewal", // whose presets its remedies name
 }
 

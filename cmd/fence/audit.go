@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/leaders"
 	"fence/fencekit/logfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/spans"
@@ -113,7 +114,7 @@ func (a *app) audit(in *input, names []string, margin, skew time.Duration) error
 		return o.offerPatterns(err)
 	}
 	if leaders.Is(logs[0]) {
-		return o.tellLeaders(name, logs[0], skew)
+		return o.tellLeaders(cmd, name, logs[0], skew)
 	}
 	if family := logs[0].Header.Family; len(logs) == 1 && (family == spans.Family || family == scenario.Family) {
 		return in.file.Refuse("audit", nil)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"fence/fencekit/leaders"
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
@@ -49,8 +51,8 @@ func (o *output) offerPatterns(err error) error {
 }
 
 // tellLeaders tells who led when.
-func (o *output) tellLeaders(name string, l *trace.Log, skew time.Duration) error {
-	if o.cmd.Flags().Changed("margin") {
+func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew time.Duration) error {
+	if cmd.Flags().Changed("margin") {
 		return errors.New("--margin tries a check before each write: must not be given for logs of an election, which have no writes")
 	}
 	l.Header.Doubt.Skew = skew
@@ -59,7 +61,7 @@ func (o *output) tellLeaders(name string, l *trace.Log, skew time.Duration) erro
 		return err
 	}
 	r := report.Leaders(name, s)
-	r.Case, _ = o.cmd.Flags().GetInt("case")
+	r.Case, _ = cmd.Flags().GetInt("case")
 	if o.all = o.full(); isPicture(o.format) {
 		err = o.picture(plots.Leaders(s, r.Case))
 	} else {

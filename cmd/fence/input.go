@@ -39,9 +39,9 @@ type input struct {
 	trusts        bool // --trust-status is on unless it is given
 	shown         bool // the answer has the reader's remarks, so standard error need not
 
-	file *logfile.File // that was opened; nil for an algorithm
-	ran  *ran          // nil for a log that was read
-	several bool // the log was read from several files, or a folder
+	file    *logfile.File // that was opened; nil for an algorithm
+	ran     *ran          // nil for a log that was read
+	several bool          // the log was read from several files, or a folder
 }
 
 // addInput adds the flags of a command that takes a log.

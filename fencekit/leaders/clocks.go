@@ -64,7 +64,9 @@ func (r *Reader) ownName(name string) string {
 func (r *Reader) anchor() (time.Time, detail) {
 	best := slices.MaxFunc(r.streams, func(a, b *stream) int { return int(a.last.has - b.last.has) }).last
 	leapDay := func(l line) bool { return l.wall.Month() == time.February && l.wall.Day() == 29 }
-	hasLeapDay := func(s *stream) bool { return slices.ContainsFunc(s.lines, leapDay) || leapDay(s.first) || leapDay(s.last) }
+	hasLeapDay := func(s *stream) bool {
+		return slices.ContainsFunc(s.lines, leapDay) || leapDay(s.first) || leapDay(s.last)
+	}
 	if best.has == monthAndDay && !slices.ContainsFunc(r.streams, hasLeapDay) {
 		return best.wall.AddDate(2, 0, 0), best.has // neither 2002 nor the years beside it have one
 	}

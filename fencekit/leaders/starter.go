@@ -16,7 +16,7 @@ import (
 
 const (
 	mostShapes = 10_000 // that are counted
-	mostShown = 4 // under one key
+	mostShown  = 4      // under one key
 	shapeWords = 8
 )
 

@@ -24,11 +24,11 @@ type Story struct {
 	Changes []*Change    `json:"changes"` // in order of time
 	Notes   []string     `json:"notes"`   // what the logs cannot show
 
-	log   *trace.Log
-	about *about
-	lines map[seat][]trace.Event
+	log      *trace.Log
+	about    *about
+	lines    map[seat][]trace.Event
 	settings map[seat][]trace.Event // those of them that say how long the lease is
-	ends  map[string]trace.Event // the last line of each host
+	ends     map[string]trace.Event // the last line of each host
 }
 
 // A Change is the end of one term and the beginning of the next.
@@ -42,10 +42,10 @@ type Change struct {
 	Length   time.Duration `json:"length_ns"`
 	Cause    Cause         `json:"cause"`
 	Headline string        `json:"headline"`
-	Because  string        `json:"because"`            // the cause, as far as the lines show it
-	Remedy   []string      `json:"remedy,omitempty"`   // nil where nothing went wrong
-	Advise   string        `json:"advise,omitempty"`   // the command to run next
-	Evidence []int         `json:"evidence"`           // the events of the lines that show it
+	Because  string        `json:"because"`          // the cause, as far as the lines show it
+	Remedy   []string      `json:"remedy,omitempty"` // nil where nothing went wrong
+	Advise   string        `json:"advise,omitempty"` // the command to run next
+	Evidence []int         `json:"evidence"`         // the events of the lines that show it
 	Silence  [2]int        `json:"silence,omitzero"` // the events between which the first host said nothing, if it did
 }
 

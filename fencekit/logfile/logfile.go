@@ -8,12 +8,16 @@ package logfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"strings"
+	"time"
 
+	"fence/fencekit/leaders"
 	"fence/fencekit/scenario"
 	"fence/fencekit/snapshot"
 	"fence/fencekit/spans"
@@ -68,10 +72,10 @@ type File struct {
 	options Options
 	text    bytes.Buffer // what has been read
 	rest    io.Reader
-	more    bool     // there may be a rest
+	more    bool                      // there may be a rest
 	start   func() (io.Reader, error) // returns the file from its start; nil for a pipe
-	size    int      // of all, if that is known
-	keys    []string // at the top, if it is a document of YAML or JSON
+	size    int                       // of all, if that is known
+	keys    []string                  // at the top, if it is a document of YAML or JSON
 	logs    []*trace.Log
 	err     error
 }
