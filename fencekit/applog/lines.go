@@ -62,7 +62,8 @@ func (r *reader) outerCells(row *record, line envelope.Line) (isRow bool) {
 	return isRow
 }
 
-// lineDecoder feeds a decoder of logfmt one line at a time, and replaces it when it has stopped at an error or is too small.
+// lineDecoder feeds a decoder of logfmt one line at a time, and replaces it when it has stopped at an error or is
+// too small.
 type lineDecoder struct {
 	*logfmt.Decoder
 	in   bytes.Buffer

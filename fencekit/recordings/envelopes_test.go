@@ -43,9 +43,11 @@ func TestAWrappedLogIsReadAsTheBareOne(t *testing.T) {
 	}{
 		{pauses, "Picked up options\n[0.010s][info][gc] Using G1\n[100.000s]" + young, "1.5s"},
 		{pauses,
-			"Picked up options\n[2026-03-02T10:00:00.000+0000][info][gc] Using G1\n[2026-03-02T11:00:00.000+0000]" + young, "1.5s"},
+			"Picked up options\n[2026-03-02T10:00:00.000+0000][info][gc] Using G1\n" +
+				"[2026-03-02T11:00:00.000+0000]" + young, "1.5s"},
 		{pauses, "Picked up options\n2026-03-02 10:00:00,000 INFO Starting JVM pause monitor\n\tat a.B.c(B.java:7)\n" +
-			"2026-03-02 11:00:00,000 WARN Detected pause in JVM or host machine (eg GC): pause of approximately 1500ms", "1.5s"},
+			"2026-03-02 11:00:00,000 WARN Detected pause in JVM or host machine (eg GC): " +
+			"pause of approximately 1500ms", "1.5s"},
 		{outages, `{"ts":"2026-03-02T10:00:00.000Z","caller":"etcdmain/etcd.go:1","msg":"up"}` + "\n" +
 			`{"ts":"2026-03-02T11:00:00.000Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"1.5s"}`, "1.5s"},
 		{steps, "2026-03-02T10:00:00Z System clock was stepped by 1.500000 seconds", "1.5s"},
