@@ -70,10 +70,10 @@ func (b *leadersBody) chooseWindow() {
 			b.from, b.to = min(b.from, e.At), max(b.to, e.At)
 		}
 	}
-	if a := c.From; a != nil && (a.Expires != leaders.Never || b.from-a.From <= b.to-b.from) {
+	if a := c.From; a != nil && (a.Expires != leaders.Never || b.from-a.From <= max(2*(b.to-b.from), time.Minute)) {
 		b.from = min(b.from, a.From)
 	}
-	room := max((b.to-b.from)/4, time.Second)
+	room := max((b.to-b.from)/5, 2*time.Second)
 	b.from, b.to = b.from-room, b.to+room
 }
 
@@ -123,6 +123,6 @@ func (b *leadersBody) ticks(parts int) (at []time.Duration, labels []string) {
 }
 
 // leaderWords are what a line is called in the picture, by what it shows.
-var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it", "releases": "steps down",
+var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it", "releases": "releases",
 	"exits": "exits", "unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
 	"follows": "follows", "other": "logs again", "last-line": "log ends", "first-line": "log begins"}

@@ -119,7 +119,7 @@ func (l leaderLanes) drawBetween() {
 	if words == "" {
 		return
 	}
-	ink, wash := l.p.Ink, l.p.Wash
+	ink, wash := l.p.Ink, mix(l.p.Muted, l.p.Background, 0.88)
 	if l.change.Between == leaders.Overlap {
 		ink, wash = l.p.Roles.Lost.Color, mix(l.p.Roles.Lost.Color, l.p.Background, 0.88)
 	}

@@ -51,11 +51,11 @@ type election struct {
 
 // briefly tells the gravest change, and the terms around it.
 func (t election) briefly(source, command string) []document.Part {
-	const mostTerms, longestQuote = 6, 150
+	const mostTerms = 6
 	parts := []document.Part{document.Lines{t.Answer}}
 	worst := t.Worst(briefCases)
 	if len(worst) > 0 && (worst[0].Headline == t.Answer || worst[0].Remedy != nil) {
-		parts = t.change(worst[0], longestQuote)
+		parts = t.change(worst[0], shortQuote)
 		others := lists.Map(lists.Where(worst[1:], hasRemedy), func(c *leaders.Change) string {
 			return fmt.Sprintf("Change %d of %d: %s Cause: %s.", c.Number, len(t.Changes), c.Headline, c.Cause)
 		})
@@ -68,6 +68,12 @@ func (t election) briefly(source, command string) []document.Part {
 		source += "; --all tells every change"
 	}
 	return slices.Concat(parts, t.terms(mostTerms, worst), []document.Part{t.verdict(), append(t.limits(), source, command)})
+}
+
+// shortQuote cuts the addresses of a line first, since its reason stands at its end.
+func shortQuote(said string) string {
+	words := lists.Map(strings.Fields(said), func(word string) string { return display.Cut(word, 40) })
+	return display.Cut(strings.Join(words, " "), 200)
 }
 
 func hasRemedy(c *leaders.Change) bool { return c.Remedy != nil }
@@ -92,7 +98,7 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 func (t election) everything(changes []*leaders.Change, mostRows int) (parts []document.Part) {
 	for i, c := range changes {
 		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d: %s", c.Number, len(t.Changes), c.Cause),
-			Open: i == 0, Parts: t.change(c, math.MaxInt)})
+			Open: i == 0, Parts: t.change(c, strings.TrimSpace)})
 	}
 	if more := len(t.Changes) - len(changes); more > 0 {
 		parts = append(parts, document.Notes{"And " + andMore(more, "change")})
@@ -104,11 +110,11 @@ func (t election) everything(changes []*leaders.Change, mostRows int) (parts []d
 }
 
 // change tells what happened and why, by the lines that show it.
-func (t election) change(c *leaders.Change, longestQuote int) []document.Part {
+func (t election) change(c *leaders.Change, quote func(string) string) []document.Part {
 	lines := rowsOf(slices.Values(c.Evidence), math.MaxInt, "line|at|host|said", nil, func(seq int) []string {
 		e := t.audited.log.Events[seq]
 		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")
-		return []string{trace.Cite(e.File, e.Line), t.When(e.At), e.Actor, display.Cut(said, min(longestQuote, len(said)))}
+		return []string{trace.Cite(e.File, e.Line), t.When(e.At), e.Actor, quote(said)}
 	})
 	remedy := slices.Clone(c.Remedy)
 	if strings.Contains(c.Advise, "FILE") {

@@ -8,5 +8,5 @@ mkdir -p docs/figures out
 go build -o out/fence ./cmd/fence
 grep -hE '^go run \./cmd/fence .* -o docs/figures/' README.md docs/figures.md | sed 's/ *#.*//' | while read -r line; do
   echo "figures: $line"
-  eval "out/fence ${line#go run ./cmd/fence }"
+  eval "out/fence ${line#go run ./cmd/fence }" || [[ $? == 1 && $line == *" audit "* ]] # an audit that finds something
 done

@@ -8,15 +8,15 @@ import (
 	"fence/fencekit/families"
 )
 
-// readmeAudit is the README's audit of four rows.
-const readmeAudit = "audit data/incident.csv --map time=ts,actor=worker,event=action,token=fence --words acquired=grant,saved=applied"
+// rowsAudit is the manual's audit of four rows.
+const rowsAudit = "audit data/incident.csv --map time=ts,actor=worker,event=action,token=fence --words acquired=grant,saved=applied"
 
 func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	t.Chdir("../..")
-	if !strings.Contains(stored(t, "README.md"), readmeAudit) {
-		t.Fatal("the README has another command")
+	if !strings.Contains(stored(t, "docs/logs.md"), rowsAudit) {
+		t.Fatal("the manual has another command")
 	}
-	r := fence(words(readmeAudit)...)
+	r := fence(words(rowsAudit)...)
 	first, _, _ := strings.Cut(r.out, "\n")
 	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first, "destroyed w2's write.") {
 		t.Errorf("exit code %d and %d lines:\n%s%s", r.code, n, r.out, r.errors)
@@ -29,7 +29,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 		}
 		at = strings.Index(said, once)
 	}
-	all := fence(words(readmeAudit + " --all")...).out
+	all := fence(words(rowsAudit + " --all")...).out
 	for _, rest := range []string{"Who held what", "What each guard would have done", "stale_token_applied: ", "to explain this away"} {
 		if !strings.Contains(all, rest) {
 			t.Errorf("--all lacks %q", rest)
@@ -76,7 +76,7 @@ func TestQuietIsQuiet(t *testing.T) {
 	t.Chdir("../..")
 	out := " -o " + filepath.Join(t.TempDir(), "x")
 	for _, args := range []string{
-		readmeAudit + " -f json", readmeAudit + out + ".html", readmeAudit + out + ".svg", "run mutex/block-nothing -f csv",
+		rowsAudit + " -f json", rowsAudit + out + ".html", rowsAudit + out + ".svg", "run mutex/block-nothing -f csv",
 		"run three-processes --explore -f log", "claims --only pause.destroyed -f csv", "compare --trials 2 --margin 9s",
 		"advise --pauses data/drawn-pauses.csv -f csv", "history txn/snapshot-isolation --seed 2 -f csv",
 		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv", "run checkout --explore --max-states 3 --strict -f csv",

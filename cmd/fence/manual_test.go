@@ -25,7 +25,7 @@ func TestPagesCommandsRun(t *testing.T) {
 	pages := map[string]int{"README.md": 12, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
 		"docs/histories.md": 3, "docs/recordings.md": 1, "docs/player.md": 6, "docs/advise.md": 5, "docs/locks.md": 5, "docs/snapshots.md": 14,
 		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
-		"docs/incidents.md": 3, "docs/lessons.md": 8}
+		"docs/incidents.md": 3, "docs/lessons.md": 8, "docs/elections.md": 4}
 	scratch := t.TempDir()
 	t.Chdir("../..")
 	for page, least := range pages {
@@ -100,6 +100,8 @@ func TestExamplesRun(t *testing.T) {
 	write(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n")
 	write(t, "postmortem.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
 	write(t, "checkout.log", fine(t, "run", "checkout", "-f", "log"))
+	write(t, "pod-a.log", "I0302 10:00:00.120000 1 l.go:1] successfully acquired lease n/l\n")
+	write(t, "pod-b.log", "I0302 10:20:17.000000 1 l.go:1] successfully acquired lease n/l\n")
 	fine(t, "lanes", "--seed", "7", "-o", "run.log")
 	all := newRoot(&app{}).Commands()
 	for _, c := range all {

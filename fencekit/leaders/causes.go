@@ -54,7 +54,7 @@ func (s *Story) explain(c *Change) {
 	default:
 		q.unknown()
 	}
-	if c.Between == Overlap && c.Cause != Outlasted {
+	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) {
 		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. What must not be written "+
 			"by two needs a fencing token, or a write that is conditional on the version it read.")
 	}
@@ -128,8 +128,7 @@ func (q inquiry) unreachable() bool {
 		return false
 	}
 	q.Cause, q.Evidence = Unreachable, append(q.Evidence, failed[0].Seq)
-	q.Because = fmt.Sprintf("From %s, %s of %s to the lock service got no answer.", q.When(failed[0].At),
-		lists.Several(len(failed), "request"), q.a.Host)
+	q.Because = fmt.Sprintf("From %s, requests of %s to the lock service got no answer.", q.When(failed[0].At), q.a.Host)
 	if others, first := q.alsoCutOff(failed[0].At-max(q.lease, 15*time.Second), q.a.To+q.lease); others != nil {
 		q.Evidence = append(q.Evidence, first)
 		q.Because += fmt.Sprintf(" Nor did those of %s, so the fault lay with the service or near it; these logs do not show where.",
@@ -170,7 +169,7 @@ func (q inquiry) silent() bool {
 	}
 	before, after := q.longestSilence()
 	switch quiet := after.At - before.At; {
-	case a.renews && q.lease > 0 && quiet > q.lease, a.renews && q.lease == 0 && q.Between == Overlap:
+	case a.renews && (q.lease > 0 && quiet > q.lease || q.Between == Overlap && quiet > q.pace(before)*3/2):
 		q.Silence, q.Evidence = [2]int{before.Seq, after.Seq}, append(q.Evidence, before.Seq, after.Seq)
 		q.Because = fmt.Sprintf("%s logged nothing about its lease for %s, from %s%s.", a.Host, spoken(quiet), q.When(before.At),
 			q.against())
@@ -188,6 +187,15 @@ func (q inquiry) silent() bool {
 	q.Remedy = []string{"Find out what held " + a.Host + " up: throttled CPU, swapping, a frozen machine or a long garbage collection."}
 	q.Advise = q.advise("--pauses FILE --target 1/year")
 	return true
+}
+
+// pace returns the time between the holder's two last renewals up to a line, or 0.
+func (q inquiry) pace(last trace.Event) time.Duration {
+	renewals := lists.Where(q.between(q.a, last.At-time.Hour, last.At), func(e trace.Event) bool { return roleOf(e) == leads })
+	if n := len(renewals); n > 1 {
+		return renewals[n-1].At - renewals[n-2].At
+	}
+	return 0
 }
 
 func isFailure(e trace.Event) bool {
@@ -233,6 +241,9 @@ func (q inquiry) unknown() {
 	case a.Expires != Never && q.Between == Overlap:
 		q.Because = fmt.Sprintf("%s's lease was to last until %s, so nobody else should have got it.", a.Host, q.When(a.Expires))
 		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock table."}
+	case a.renews && q.Between == Overlap && failed < 0:
+		q.Because = fmt.Sprintf("%s logged at its usual pace that it leads, while %s took over.", a.Host, q.To.Host)
+		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock."}
 	case a.Ending == Unlogged && a.Latest != Never:
 		again := q.between(a, a.Latest, a.Latest)[0]
 		q.Evidence = append(q.Evidence, again.Seq)
@@ -244,7 +255,9 @@ func (q inquiry) unknown() {
 			a.Host, q.When(last.At))
 		q.Remedy = []string{"Collect the log of " + a.Host + " again, so that it shows how this ended."}
 	case a.Ending == Unlogged:
-		q.Evidence = append(q.Evidence, last.Seq)
+		if last.At > a.To {
+			q.Evidence = append(q.Evidence, last.Seq)
+		}
 		q.Because = fmt.Sprintf("The log of %s ends at %s, while it leads: it was killed, it stands still, or the log is cut short.",
 			a.Host, q.When(last.At))
 	case failed >= 0:

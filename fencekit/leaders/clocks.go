@@ -17,10 +17,10 @@ func (r *Reader) timeline() (all []line, known detail, err error) {
 	end, known := r.anchor()
 	used := map[string]bool{}
 	for _, s := range r.streams {
-		lines := s.placed(end)
+		lines, host := s.placed(end), cmp.Or(s.own, r.ownName(s.name))
 		for i := range lines {
 			l := &lines[i]
-			l.host = cmp.Or(l.host, s.own, r.ownName(s.name))
+			l.host = cmp.Or(l.host, host)
 			for _, name := range lists.Distinct([]string{l.host, s.name}) {
 				if offset, given := r.Offsets[name]; given {
 					l.at, l.zoned, used[name] = l.at.Add(offset), true, true
@@ -41,6 +41,7 @@ func (r *Reader) timeline() (all []line, known detail, err error) {
 	}
 	for i := range all {
 		if until := stampOf(all[i].until); until.has != 0 {
+			until.has = min(until.has, all[i].has) // the line's own year or day is made up
 			all[i].ends = until.near(all[i].at)
 		}
 	}

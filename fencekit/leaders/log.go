@@ -136,7 +136,7 @@ func addTerms(l *trace.Log, terms []*Term) {
 			l.Header.Doubt.StandIns = []string{service}
 		}
 		if t.Acquired {
-			add(t.First, t.First, actor, trace.KindBegin)
+			add(t.First, t.First, actor, trace.KindBegin, assumed)
 		} else {
 			add(t.First, t.First, actor, trace.KindBegin, assumed, trace.S("earliest", "unknown"))
 		}
@@ -146,9 +146,9 @@ func addTerms(l *trace.Log, terms []*Term) {
 		}
 		switch {
 		case t.Ending == Released:
-			add(end, t.Last, actor, trace.KindEnd, trace.D("earliest", max(t.From, t.To-handover)))
+			add(end, t.Last, actor, trace.KindEnd, assumed, trace.D("earliest", max(t.From, t.To-handover)))
 		case t.Ending == Lost:
-			add(end, t.Last, actor, trace.KindEnd)
+			add(end, t.Last, actor, trace.KindEnd, assumed)
 		case t.Latest == Never:
 			add(end, t.Last, actor, trace.KindEnd, assumed, trace.S("latest", "unknown"))
 		default:

@@ -3,9 +3,9 @@
 //
 //	a text file from each host → [Reader] → a log of leases → [Tell] → [Story]
 //
-// The problem: after an incident there is a large file from each host, nearly all noise, in the words of somebody else's
-// program. [Patterns] find the few lines that matter; those of client-go, Patroni and ShedLock are built in. Package
-// logfile opens the files, and package report tells the story.
+// The problem: after an incident there is a large file from each host, nearly all noise, in the words of somebody
+// else's program. [Patterns] find the few lines that matter; those of client-go, Patroni and ShedLock are built in.
+// Package logfile opens the files, and package report tells the story.
 //
 // What is not promised: anything about a host whose log is missing, or about what a leader did while it led. Clocks are
 // taken to agree, unless offsets or a skew are given.

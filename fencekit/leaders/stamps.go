@@ -117,7 +117,8 @@ func (s stamp) near(t time.Time) time.Time {
 	return s.wall
 }
 
-// before returns the time of a line that stands above one of the time t. Lines may be far apart, and a little out of order.
+// before returns the time of a line that stands above one of the time t. Lines may be far apart, and a little out of
+// order.
 func (s stamp) before(t time.Time) time.Time {
 	if s.has == clockOnly {
 		return s.near(t.Add(-10 * time.Hour))

@@ -239,7 +239,19 @@ func (s *Story) answer() string {
 		}
 		return fmt.Sprintf("%s has held %s since %s", t.Host, t.Lock, s.When(t.From))
 	})
-	return "These logs show no change of leader: " + strings.Join(held, "; ") + "."
+	return "These logs show no change of leader: " + strings.Join(held, "; ") + "." + s.closeCall()
+}
+
+// closeCall tells of requests that got no answer, in a term that survived them.
+func (s *Story) closeCall() string {
+	for _, t := range s.Terms {
+		failed := lists.Where(s.between(t, t.From, t.To), func(e trace.Event) bool { return roleOf(e) == unreachable })
+		if failed != nil {
+			return fmt.Sprintf(" %s of %s got no answer from the lock service, from %s (%s).",
+				lists.Several(len(failed), "request"), t.Host, s.When(failed[0].At), failed[0].Place())
+		}
+	}
+	return ""
 }
 
 // note says what the logs cannot show, and keeps the verdict from being surer than they are.
@@ -247,6 +259,17 @@ func (s *Story) note() {
 	for _, t := range s.Terms {
 		if t.assumedTo > t.To && len(s.Notes) < 3 {
 			s.Notes = append(s.Notes, fmt.Sprintf("%s is taken to lead on after %s, since it logs no end", t.Host, s.When(t.To)))
+		}
+	}
+	for _, c := range s.Worst(1) {
+		if zones := c.Length.Round(30 * time.Minute); zones > 0 && zones < day && (c.Length-zones).Abs() < 2*time.Minute &&
+			c.From.Host != c.To.Host && c.From.Expires == Never {
+			sign := "-"
+			if c.Between == Overlap {
+				sign = ""
+			}
+			s.Notes = append(s.Notes, fmt.Sprintf("the %s is about %s; if the hosts are in different zones, add --offset %s=%s%s",
+				c.Between, lists.Brief(zones), c.To.Host, sign, lists.Brief(zones)))
 		}
 	}
 	var named []string

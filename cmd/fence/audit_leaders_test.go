@@ -1,0 +1,126 @@
+package main
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+)
+
+const frozenAnswer = "both held kube-system/kube-scheduler for 17.5 s"
+
+// frozenLogs returns the files of an incident, and goes to an empty folder.
+func frozenLogs(t testing.TB) (a, b string) {
+	read := func(host string) string {
+		text, err := os.ReadFile("../../data/elections/k8s-sigstop/" + host + ".log")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	a, b = read("cp-a"), read("cp-b")
+	t.Chdir(t.TempDir())
+	return a, b
+}
+
+func eachLine(text string, wrap func(line string) string) (wrapped string) {
+	for line := range strings.Lines(text) {
+		wrapped += wrap(line)
+	}
+	return wrapped
+}
+
+func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
+	a, b := frozenLogs(t)
+	behind := func(prefix, text string) string {
+		return eachLine(text, func(line string) string { return prefix + line })
+	}
+	docker := func(line string) string {
+		text, _ := json.Marshal(map[string]string{"log": line, "stream": "stderr", "time": "2026-12-25T" + line[6:21] + "Z"})
+		return string(text) + "\n"
+	}
+	var packed bytes.Buffer
+	packer := gzip.NewWriter(&packed)
+	packer.Write([]byte(b))
+	packer.Close()
+	noise := strings.Repeat(`{"ts":"2026-12-25T12:14:00Z","host":"cp-a","msg":"synced 12 orders"}`+"\n", 60_000)
+	os.MkdirAll("pods/cp-a", 0o777)
+	os.MkdirAll("pods/cp-b", 0o777)
+	for name, text := range map[string]string{"cp-a.log": a, "cp-b.log.gz": packed.String(), "cp-a.json": eachLine(a, docker),
+		"pods/cp-a/0.log": a, "pods/cp-b/0.log": b, "pods/notes.md": "We restarted it.\n", "pods/core": "\x00\x01\x02",
+		"kubectl.txt": behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
+		"compose.txt": behind("\x1b[36mcp-a  | \x1b[0m", a) + behind("cp-b  | ", b),
+		"late.txt":    noise + behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
+		"east.log":    strings.ReplaceAll(b, "1225 12:", "1225 14:")} {
+		write(t, name, text)
+	}
+	for args, cited := range map[string]string{"cp-b.log.gz cp-a.log": "cp-b.log.gz:10", "cp-a.json cp-b.log.gz": "cp-a.json:11",
+		"pods": "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25", "late.txt": "late.txt:60025",
+		"cp-a.log east.log --offset east=-2h": "east.log:10"} {
+		r := fence(words("audit " + args)...)
+		first, _, _ := strings.Cut(r.out, "\n")
+		if r.code != exitFound || !strings.HasPrefix(first, "cp-a and ") || !strings.Contains(first, frozenAnswer) ||
+			!strings.Contains(r.out, cited) || strings.Count(r.out+r.errors, "\n") > 40 {
+			t.Errorf("%s: exit code %d\n%s%s", args, r.code, r.out, r.errors)
+		}
+	}
+	var rows []struct {
+		Found   int
+		Leaders struct {
+			Changes []struct{ Cause, Advise string }
+		}
+	}
+	if err := json.Unmarshal([]byte(fence("audit", "pods", "-f", "json").out), &rows); err != nil || rows[0].Found == 0 ||
+		rows[0].Leaders.Changes[0].Cause != "holder silent" {
+		t.Fatalf("%v: %+v", err, rows)
+	}
+	write(t, "FILE", "# recorded: 100h\npause_s\n25\n")
+	fine(t, words(rows[0].Leaders.Changes[0].Advise)[1:]...)
+}
+
+func TestAnUnknownLogGetsPatternsToStartFrom(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a.log", "2026-03-02 10:00:00,100 INFO Became leader\n2026-03-02 10:00:30,100 WARN Lost leadership\n")
+	write(t, "b.log", "2026-03-02 10:00:25,100 INFO Became leader\n")
+	for _, files := range []string{"a.log", "a.log b.log"} {
+		r := fence(words("audit " + files)...)
+		if write(t, "mine.yaml", r.out); r.code != exitBadInput || !strings.Contains(r.errors, "--patterns") {
+			t.Fatalf("exit code %d\n%s%s", r.code, r.out, r.errors)
+		}
+	}
+	if r := fence(words("audit a.log b.log --patterns mine.yaml")...); r.code != exitFound || !strings.Contains(r.out, "for 5 s") {
+		t.Errorf("exit code %d\n%s%s", r.code, r.out, r.errors)
+	}
+}
+
+func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
+	a, _ := frozenLogs(t)
+	write(t, "cp-a.log", a)
+	write(t, "a.csv", "time,event,lock\n08:00:00,grant,L\n08:10:00,release,L\n")
+	write(t, "b.csv", "time,event,lock\n08:05:00,grant,L\n08:15:00,release,L\n")
+	write(t, "run.log", "0 | a | begin | lock=L\n")
+	for args, want := range map[string]string{"a.csv b.csv": "both_held_ms=300,000", "a.csv b.csv --offset b=10m": "findings: none",
+		"a.csv cp-a.log": "must be audited apart", "a.csv run.log": "must be given alone", "a.csv c.csv": "no such file",
+		"cp-a.log --offset b": "HOST=DURATION", "cp-a.log --offset b=1s": "must be cp-a", "run.log --offset a=1s": "must not be given",
+		"cp-a.log --margin 1s": "no writes", "cp-a.log --case 7 -o x.svg": "have 1 change"} {
+		if r := fence(words("audit " + args)...); !strings.Contains(r.out+r.errors, want) {
+			t.Errorf("%s: want %q in\n%s%s", args, want, r.out, r.errors)
+		}
+	}
+}
+
+func TestTextOfAnElectionStaysText(t *testing.T) {
+	a, b := frozenLogs(t)
+	hostile := strings.NewReplacer("kube-system/kube-scheduler", "<script>alert(1)</script>\x1b]0;x\x07\u202e")
+	write(t, "<b>a.log", hostile.Replace(a))
+	write(t, "b.log", hostile.Replace(b))
+	for _, format := range []string{"table", "md", "html", "svg", "tex"} {
+		r := fence("audit", "<b>a.log", "b.log", "-f", format)
+		markup := format != "table" && format != "tex" && strings.Contains(r.out, "<script>")
+		if r.code != exitFound || markup || strings.ContainsAny(r.out+r.errors, "\x1b\x07\u202e") {
+			t.Errorf("%s: exit code %d\n%.2000q%q", format, r.code, r.out, r.errors)
+		}
+	}
+}

@@ -1,0 +1,100 @@
+package leaders_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/leaders"
+)
+
+var own = files{
+	"a": "2026-03-02 10:00:00,100 INFO [main] c.s.Latch - Became leader of shard-7\n" +
+		"2026-03-02 10:00:01,100 INFO [main] c.s.Shop - sold 3 clocks\n" +
+		"2026-03-02 10:00:30,100 WARN [main] c.s.Latch - Lost leadership of shard-7\n",
+	"b": "2026-03-02 10:00:25,100 INFO [main] c.s.Latch - Became leader of shard-7\n",
+}
+
+func withPatterns(t *testing.T, text string) leaders.Reader {
+	p, err := leaders.ReadPatterns(strings.NewReader(text))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	return leaders.Reader{Patterns: []*leaders.Patterns{p}}
+}
+
+func TestOwnPatternsAndTheirStarter(t *testing.T) {
+	starter, err := leaders.Starter(strings.NewReader(own["a"] + own["b"]))
+	if err != nil || strings.Contains(starter, "sold") {
+		t.Fatalf("%v\n%s", err, starter)
+	}
+	for text, lock := range map[string]string{starter: "the lock",
+		"acquires: became leader of {lock}\nloses: [lost leadership of *]": "shard-7"} {
+		s := own.tell(t, withPatterns(t, text))
+		if c := s.Worst(1)[0]; c.Spoken() != "5 s" || c.From.Lock != lock || s.Audit.Report.Verdicts[0].Outcome != audit.Violated {
+			t.Errorf("%s\ngives %s", text, s.Answer)
+		}
+	}
+}
+
+func TestBadPatternsAreRefusedWithTheirLine(t *testing.T) {
+	for text, want := range map[string]string{
+		"aquires: became leader":                     `line 1: "aquires" is no key, the nearest is "acquires"`,
+		"loses: lost it":                             "no line would show a leader",
+		"acquires:\n  - owner: me":                   "line 2: acquires: a pattern that has a colon",
+		"acquires: '{lock} *'":                       "4 or more fixed letters",
+		"acquires: took {name}":                      "{name} stands for nothing",
+		"acquires: took {lock} {lock}":               "must stand once",
+		"acquires: took it\nlease: 15":               "line 2: lease: must be a length",
+		"acquires: took it\npreset: chubby":          "line 2: preset: must be one of kubernetes",
+		"acquires: took it\nacquires: took it again": "line 2: acquires: must be given once",
+		"- took it":                                  "must have keys",
+	} {
+		if _, err := leaders.ReadPatterns(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestALineWithoutATimeIsRefused(t *testing.T) {
+	_, err := files{"a": "successfully acquired lease n/l\n"}.read(new(leaders.Reader))
+	if err == nil || !strings.Contains(err.Error(), "line 1") || !strings.Contains(err.Error(), "--timestamps") {
+		t.Errorf("got %v", err)
+	}
+}
+
+// Whatever the patterns and the files, there is a story or an error, and the story agrees with the audit.
+func FuzzPatterns(f *testing.F) {
+	for program, name := range map[string]string{"client-go": "k8s-sigstop", "patroni": "patroni-etcd-brief", "shedlock": "k8sjson-clean"} {
+		patterns, _ := os.ReadFile("../../data/patterns/" + program + ".yaml")
+		for _, text := range recording(f, name) {
+			f.Add(string(patterns), text, locked("10:00:00.010", "10:01:00.005")+finished("10:05:00.010"))
+		}
+	}
+	f.Add("acquires: became leader of {lock}\nloses: lost leadership", own["a"], own["b"])
+	f.Fuzz(func(t *testing.T, patterns, a, b string) {
+		var r leaders.Reader
+		if p, err := leaders.ReadPatterns(strings.NewReader(patterns)); err == nil {
+			r.Patterns = append(r.Patterns, p)
+		}
+		if starter, _ := leaders.Starter(strings.NewReader(a)); starter != "" {
+			if _, err := leaders.ReadPatterns(strings.NewReader(starter)); err != nil && !strings.Contains(err.Error(), "no line would") {
+				t.Fatalf("%v\n%s", err, starter)
+			}
+		}
+		l, err := files{"a": a, "b": b}.read(&r)
+		if err != nil {
+			return
+		}
+		s, err := leaders.Tell(l)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range s.Changes {
+			if c.Length < 0 || c.Between == leaders.Overlap && s.Audit.Report.Verdicts[0].Outcome != audit.Violated {
+				t.Fatalf("%s, but %v", c.Headline, s.Audit.Report.Verdicts[0])
+			}
+		}
+	})
+}

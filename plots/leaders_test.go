@@ -1,0 +1,44 @@
+package plots_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"fence/fencekit/leaders"
+	"fence/plots"
+)
+
+func electionOf(incident string) func() (*plots.Figure, error) {
+	return func() (*plots.Figure, error) {
+		var r leaders.Reader
+		paths, _ := filepath.Glob("../data/elections/" + incident + "/*.log")
+		for _, path := range paths {
+			text, _ := os.ReadFile(path)
+			r.Add(filepath.Base(path), strings.TrimSuffix(filepath.Base(path), ".log"), strings.NewReader(string(text)))
+		}
+		l, err := r.Log()
+		if err != nil {
+			return nil, err
+		}
+		story, err := leaders.Tell(l)
+		if err != nil {
+			return nil, err
+		}
+		return plots.Leaders(story, 0)
+	}
+}
+
+func init() {
+	gallery = append(gallery, drawn{"leaders-overlap", electionOf("patroni-sigstop")}, drawn{"leaders-gap", electionOf("k8s-etcd-long")})
+}
+
+func ExampleLeaders() {
+	figure, err := electionOf("patroni-clean")()
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(figure.Alt)
+	// Output: pg-b took over the leader lock from pg-a at 12:13:52.592, after a gap of 1.4 s. pg-a stepped down of its own will.
+}
