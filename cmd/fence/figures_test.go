@@ -30,6 +30,9 @@ func TestFiguresOfThePagesAreCurrent(t *testing.T) {
 	if err := os.MkdirAll("docs/figures", 0o777); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.CopyFS("data/elections", os.DirFS(filepath.Join(home, "data/elections"))); err != nil {
+		t.Fatal(err)
+	}
 	drawn := map[string]bool{}
 	for _, page := range []string{"docs/figures.md", "README.md"} { // the README shows pictures of the other
 		text, err := os.ReadFile(filepath.Join(home, page))
@@ -37,7 +40,9 @@ func TestFiguresOfThePagesAreCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, m := range drawsInto.FindAllStringSubmatch(string(text), -1) {
-			fine(t, words(m[1])...)
+			if r := fence(words(m[1])...); r.code != exitFine && (r.code != exitFound || !strings.HasPrefix(m[1], "audit ")) {
+				t.Fatalf("%s: exit code %d: %s", m[1], r.code, r.errors)
+			}
 			drawn[m[2]], drawn[m[2]+".txt"] = true, true
 		}
 		for _, m := range showsPicture.FindAllStringSubmatch(string(text), -1) {
@@ -144,8 +149,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/leaders"
 	"fence/fencekit/lease"
 	"fence/fencekit/lesson"
+	"fence/fencekit/logfile"
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"

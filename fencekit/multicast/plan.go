@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
@@ -67,21 +66,16 @@ func planOf(in *protocol.Instance) (*plan, error) {
 }
 
 var (
-	changeForm = lazy(`^([+-])(\p{Sc}?)(\d{1,9}(?:\.\d{1,2})?)(%?)$`)
-	nameForm   = lazy(`^\pL[\pL\pN\pM_*']{0,23}$`)
+	changeForm = regexp.MustCompile(`^([+-])(\p{Sc}?)(\d{1,9}(?:\.\d{1,2})?)(%?)$`)
+	nameForm   = regexp.MustCompile(`^\pL[\pL\pN\pM_*']{0,23}$`)
 )
-
-// lazy compiles an expression once, and only if there is a lesson.
-func lazy(form string) func() *regexp.Regexp {
-	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(form) })
-}
 
 // read reads the name of a message, and its change if it has one.
 func (l *plan) read(words []string) (planned, error) {
 	p := planned{name: words[0], change: strings.Join(words[1:], " ")}
-	parts := changeForm().FindStringSubmatch(p.change)
+	parts := changeForm.FindStringSubmatch(p.change)
 	switch {
-	case !nameForm().MatchString(p.name):
+	case !nameForm.MatchString(p.name):
 		return p, errors.New("a message's name must be one word of at most 24 letters and digits, a letter first")
 	case p.change == "":
 		return p, nil
