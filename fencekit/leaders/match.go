@@ -126,3 +126,10 @@ func startOfMessage(text string, place int) int {
 	}
 	return ends[len(ends)-1][1]
 }
+
+// Shows returns the key under which a pattern matches a line, such as acquires or loses, or "". It is for those who
+// follow a program while it runs, and may be called by several goroutines.
+func (r *Reader) Shows(line string) string {
+	m, _ := matchOf(slices.Concat(r.Patterns, builtIn()), messageOf(line).text)
+	return string(m.role)
+}

@@ -10,7 +10,12 @@ import (
 )
 
 // Redis starts a Redis that keeps nothing on disk.
-func Redis(ctx context.Context) (*Server, error) {
+func Redis(ctx context.Context) (*Server, error) { return startRedis(ctx, rand.Text()) }
+
+// OpenRedis is [Redis] without a password, for programs that are given only a host and a port.
+func OpenRedis(ctx context.Context) (*Server, error) { return startRedis(ctx, "") }
+
+func startRedis(ctx context.Context, password string) (*Server, error) {
 	s, err := newServer("redis-server", "redis-server")
 	if err != nil {
 		return nil, err
@@ -22,12 +27,15 @@ func Redis(ctx context.Context) (*Server, error) {
 		}
 		return c.Close()
 	}
-	password := rand.Text() // goes into a file, since every user can read the arguments of a process
-	if err := os.WriteFile(s.file("redis.conf"), []byte("requirepass "+password+"\n"), 0o600); err != nil {
+	account, settings := "", ""
+	if password != "" { // it goes into a file, since every user can read the arguments of a process
+		account, settings = ":"+password+"@", "requirepass "+password+"\n"
+	}
+	if err := os.WriteFile(s.file("redis.conf"), []byte(settings), 0o600); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	err = onFreePorts(1, func(ports []string) error {
-		s.URL = "redis://:" + password + "@127.0.0.1:" + ports[0]
+		s.URL = "redis://" + account + "127.0.0.1:" + ports[0]
 		s.args = []string{s.file("redis.conf"), "--bind", "127.0.0.1", "--port", ports[0], "--save", ""}
 		return s.Start(ctx)
 	})

@@ -2,7 +2,7 @@
 //
 // The problem: an experiment needs real servers, and must not touch those that a machine already runs. Each server here has a
 // temporary folder and free ports on loopback. It ends with the process that started it, however that ends, and its folder is
-// removed. Redis and PostgreSQL get a random password.
+// removed. Redis and PostgreSQL get a random password, unless [OpenRedis] is asked for.
 //
 // What is not promised: any system but Linux, and that data survive a power cut.
 package servers

@@ -28,11 +28,15 @@ const (
 	exitFine        = 0
 	exitFinding     = 1
 	exitBadInput    = 2
+	exitUntested    = 3 // only with --strict
 	exitInterrupted = 130
 )
 
 // errFinding ends a command that has already printed what it found.
 var errFinding = errors.New("a finding")
+
+// errUntested ends a command that has already printed what it could not test.
+var errUntested = errors.New("not tested")
 
 func main() {
 	var spaces backend.Ledger
@@ -75,6 +79,8 @@ func run(ctx context.Context, spaces *backend.Ledger, args []string, stdout, std
 		return exitInterrupted
 	case errors.Is(err, errFinding):
 		return exitFinding
+	case errors.Is(err, errUntested):
+		return exitUntested
 	default:
 		fmt.Fprintln(stderr, "fence-live:", strings.ReplaceAll(backend.Redact(refusal.Plain(err)), "\n", "; "))
 		return exitBadInput

@@ -59,7 +59,7 @@ The exit code is 1 if a difference is unexplained or a rule of locks is broken.`
 	c.addFlags(cmd, 1)
 	cmd.Flags().StringVar(&c.posture, "posture", "fencing", "the protection: unprotected, check, fencing, strict, check+fencing")
 	cmd.Flags().StringVarP(&c.format, "format", "f", "txt", "the form of the table: "+strings.Join(frame.Formats(), ", "))
-	cmd.AddCommand(newTrial(spaces), newLockClient())
+	cmd.AddCommand(newDrill(), newTrial(spaces), newLockClient())
 	return cmd
 }
 
