@@ -5,7 +5,8 @@
 // program only prints acquired, write, lost and released. Each run becomes a log of leases, which the audit judges.
 //
 // What is not promised: the same times again, since they are real; anything about a client that finds other ways to
-// its service, as by Sentinel or discovery; real loss of packets, since a proxy's kernel acknowledges what it holds.
+// its service, as by Sentinel or discovery; real loss of packets, since a proxy's kernel acknowledges what it holds;
+// the end of a process that drops both its group and its environment.
 package drill
 
 import (
@@ -13,8 +14,10 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -38,11 +41,13 @@ type Drill struct {
 	Patience time.Duration  // how long a program may take to start and get a free lock
 	Mark     string         // a part of the request for the lock; its name if empty
 	Patterns leaders.Reader // for lines that are not the four words
-	// Done, if it is set, is told of each run, the rehearsal first, and by one goroutine at a time. An error ends the drill.
-	Done func(*Result) error
+	// Done, if it is set, is told of each run and of about how long the rest will take. The rehearsal comes first, and
+	// one goroutine calls it at a time. An error ends the drill.
+	Done func(r *Result, left time.Duration) error
 
 	marks bool          // requests have been seen to have the mark
 	lasts time.Duration // how long a holder keeps the lock by itself; 0 is for good
+	left  time.Duration // how much of that is left when its rival asks
 }
 
 // atOnce is how many runs go side by side. They mostly wait.
@@ -56,43 +61,59 @@ func (d Drill) Run(ctx context.Context) (results []*Result, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, folder.Close()) }()
-	ctx, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
+	endStrays, err := guardStrays(folder.Path)
+	if err != nil {
+		return nil, err
+	}
+	defer endStrays()
 	first := &bench{Drill: &d, folder: folder.Path}
 	defer first.close()
 	rehearsal := &Result{Fault: None, Run: 1}
-	if err := cmp.Or(first.fill(ctx, rehearsal), d.done(rehearsal)); err != nil || rehearsal.Outcome == TwoHeld {
-		return []*Result{rehearsal}, err
+	if err := first.fill(ctx, rehearsal); err != nil {
+		return nil, err
 	}
-	results = d.plan()
+	if rehearsal.Outcome != TwoHeld {
+		results = d.plan()
+	}
+	p := &progress{done: d.Done, runs: len(results), benches: min(atOnce, len(results))}
+	if d.Start == nil && (!d.marks || d.Mark != "") { // the program may have one name for every run
+		p.benches = 1
+	}
+	if err := p.tell(rehearsal, d.watch()); err != nil {
+		return nil, err
+	}
+	return append([]*Result{rehearsal}, results...), fillAll(ctx, first, results, p)
+}
+
+// fillAll does the runs side by side, and stops at the first error.
+func fillAll(ctx context.Context, first *bench, results []*Result, p *progress) error {
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
 	jobs := make(chan *Result, len(results))
-	for _, result := range results {
+	// The faults take turns, so that the first runs show how long the rest will take.
+	for _, result := range slices.SortedStableFunc(slices.Values(results), func(x, y *Result) int { return x.Run - y.Run }) {
 		jobs <- result
 	}
 	close(jobs)
-	benches := min(atOnce, len(results))
-	if d.Start == nil && (!d.marks || d.Mark != "") { // the program may have one name for every run
-		benches = 1
-	}
 	var group sync.WaitGroup
-	var one sync.Mutex
-	for i := range benches {
+	for i := range p.benches {
 		group.Go(func() {
 			b := first
 			if i > 0 {
-				b = &bench{Drill: &d, folder: folder.Path}
+				b = &bench{Drill: first.Drill, folder: first.folder}
 				defer b.close()
 			}
 			select { // programs that start all at once would slow those that are being timed
 			case <-ctx.Done():
-			case <-time.After(time.Duration(i) * min(d.Lease/6, time.Second)):
+			case <-time.After(time.Duration(i) * min(b.Lease/6, time.Second)):
 			}
 			for result := range jobs {
+				began := time.Now()
 				err := b.fill(ctx, result)
-				if one.Lock(); err == nil {
-					err = d.done(result)
+				if err == nil {
+					err = p.tell(result, time.Since(began))
 				}
-				if one.Unlock(); err != nil {
+				if err != nil {
 					stop(err)
 					return
 				}
@@ -100,27 +121,41 @@ func (d Drill) Run(ctx context.Context) (results []*Result, err error) {
 		})
 	}
 	group.Wait()
-	return append([]*Result{rehearsal}, results...), context.Cause(ctx)
+	return context.Cause(ctx)
 }
 
-func (d *Drill) done(r *Result) error {
-	if d.Done == nil || r.Outcome == "" {
+// progress tells of the runs that are done.
+type progress struct {
+	done          func(*Result, time.Duration) error
+	runs, benches int
+
+	mu    sync.Mutex
+	told  int // with the rehearsal, whose time is a guess at that of a run
+	spent time.Duration
+}
+
+func (p *progress) tell(r *Result, took time.Duration) error {
+	if p.done == nil {
 		return nil
 	}
-	return d.Done(r)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.told, p.spent = p.told+1, p.spent+took
+	rounds := float64(p.runs+1-p.told) / float64(max(p.benches, 1))
+	return p.done(r, time.Duration(max(rounds, 0.5)*float64(p.spent)/float64(p.told)))
 }
 
 // plan returns the runs to do. The phases of a fault are spread over a lease, each at a random place in its share.
 func (d *Drill) plan() (all []*Result) {
 	span := d.Lease
 	if d.lasts > 0 {
-		span = min(span, d.lasts/2)
+		span = min(span, d.left/2)
 	}
 	for _, fault := range d.Faults {
 		random := dist.NewStream(d.Seed, "drill "+string(fault))
 		for i := range d.Runs {
 			phase := time.Duration((float64(i) + random.Float64()) / float64(d.Runs) * float64(span))
-			all = append(all, &Result{Fault: fault, Run: i + 1, Phase: phase.Round(time.Millisecond)})
+			all = append(all, &Result{Fault: fault, Run: i + 1, phase: phase.Round(time.Millisecond)})
 		}
 	}
 	return all
@@ -151,12 +186,12 @@ func (b *bench) fill(ctx context.Context, result *Result) (err error) {
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
-	case result.Fault == Restart && b.Start == nil:
-		result.Outcome, result.Note = NotTested, "somebody's own service is never restarted"
+	case result.Fault == restart && b.Start == nil:
+		result.Outcome, result.note = NotTested, "somebody's own service is never restarted"
 		return nil
-	case result.Fault == LateGrant && !b.marks:
-		result.Outcome, result.Note = NotTested, "no request had the name of the lock, so the grant cannot be told from other "+
-			"replies; --mark names a part of the request that acquires"
+	case result.Fault == lateGrant && !b.marks:
+		result.Outcome, result.note = NotTested, "no request had the mark or the name of the lock, so the grant cannot "+
+			"be told from other replies; --mark names a part of the request that acquires"
 		return nil
 	case b.Start != nil && b.server == nil:
 		if b.server, err = b.Start(ctx); err != nil {
@@ -168,8 +203,12 @@ func (b *bench) fill(ctx context.Context, result *Result) (err error) {
 			break
 		}
 	}
+	if errors.Is(err, servers.ErrPortTaken) {
+		b.close()
+		b.server, err = nil, notTested("another program took the port of the service while that was down")
+	}
 	if why, is := errors.AsType[notTested](err); is {
-		result.Outcome, result.Note, err = NotTested, string(why), nil
+		result.Outcome, result.note, err = NotTested, string(why), nil
 	}
 	return err
 }
@@ -184,12 +223,13 @@ func (b *bench) try(ctx context.Context, result *Result, trap int) (err error) {
 	if result.Fault == None {
 		err = r.rehearse()
 	} else {
-		err = r.strike(result.Fault, result.Phase)
+		err = r.strike(result.Fault, result.phase)
 	}
 	if err = cmp.Or(r.err, err); err != nil {
 		return err
 	}
-	if err := r.measure(result); err != nil || result.Fault != None {
+	as, bs := r.a.holds(), r.b.holds()
+	if err := r.measure(result, as, bs, time.Now()); err != nil || result.Fault != None {
 		return err
 	}
 	return b.learn(r, result)
@@ -198,10 +238,10 @@ func (b *bench) try(ctx context.Context, result *Result, trap int) (err error) {
 // learn takes from the rehearsal what the other runs must know about the program.
 func (d *Drill) learn(r *run, result *Result) error {
 	d.marks = r.a.traffic().marked > 0
-	if h := r.a.holds()[0]; !h.to.IsZero() && result.Outcome != TwoHeld {
-		if d.lasts = h.to.Sub(r.struck); d.lasts < d.Lease/4 {
-			return errors.New("the program gave the lock up by itself before a fault could be done; " +
-				"it must keep it until it loses it, or until the file LOCK_STOP appears")
+	if h := r.a.holds()[0]; !h.isOpen() && result.Outcome != TwoHeld {
+		if d.lasts, d.left = h.to.Sub(h.from), h.to.Sub(r.struck); d.left < d.Lease/4 {
+			return fmt.Errorf("the program gave the lock up after %.1f s, before a fault could be done%s; it must keep "+
+				"it until it loses it, or until the file LOCK_STOP appears", d.lasts.Seconds(), r.a.quote())
 		}
 	}
 	return nil

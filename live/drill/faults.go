@@ -18,24 +18,24 @@ type Fault string
 // The faults. None is that of the rehearsal, which comes before the others.
 const (
 	None      Fault = "none"
-	Partition Fault = "partition"  // its connections go silent
-	Reset     Fault = "reset"      // its connections are reset, and so are new ones
-	LateGrant Fault = "late-grant" // the reply that grants the lock arrives after the lease has ended
-	Freeze    Fault = "freeze"     // it is stopped until its rival has the lock
-	Crash     Fault = "crash"      // it is killed
-	Restart   Fault = "restart"    // the lock service is killed and started again
+	partition Fault = "partition"  // its connections go silent
+	reset     Fault = "reset"      // its connections are reset, and so are new ones
+	lateGrant Fault = "late-grant" // the reply that grants the lock arrives after the lease has ended
+	freeze    Fault = "freeze"     // it is stopped until its rival has the lock
+	crash     Fault = "crash"      // it is killed
+	restart   Fault = "restart"    // the lock service is killed and started again
 )
 
 // Faults returns those that can be asked for.
-func Faults() []Fault { return []Fault{Partition, Reset, LateGrant, Freeze, Crash, Restart} }
+func Faults() []Fault { return []Fault{partition, reset, lateGrant, freeze, crash, restart} }
 
 // IsGuardable reports whether a client can keep two from holding under the fault.
-func (f Fault) IsGuardable() bool { return f == None || f == Partition || f == Reset || f == LateGrant }
+func (f Fault) IsGuardable() bool { return f == None || f == partition || f == reset || f == lateGrant }
 
 const (
 	// settle is how long a program is watched after it has been told, and how long a rival works alone.
 	settle = 300 * time.Millisecond
-	tick   = 5 * time.Millisecond
+	tick   = 10 * time.Millisecond
 )
 
 // notTested says why a fault took no effect.
@@ -56,6 +56,7 @@ type run struct {
 	struck, over time.Time // the fault; over is zero for one that lasts
 	asked        time.Time // the holder, to finish
 	restarted    time.Time // the rival, at the last time
+	spared       bool      // the rival had the lock before the fault, so that was not done
 	trap         int       // for a late grant
 	err          error     // that ends the drill
 }
@@ -64,8 +65,8 @@ type run struct {
 func (r *run) await(limit time.Duration, holds func() bool) bool {
 	for end := time.Now().Add(limit); r.err == nil; time.Sleep(tick) {
 		for _, c := range []*contender{r.a, r.b} {
-			if c != nil && c.process != nil && r.err == nil {
-				r.err = c.poll()
+			if c != nil && r.err == nil {
+				r.err = c.flooding()
 			}
 		}
 		if r.err == nil {
@@ -74,7 +75,7 @@ func (r *run) await(limit time.Duration, holds func() bool) bool {
 		if holds() {
 			return true
 		}
-		if time.Now().After(end) {
+		if r.err != nil || time.Now().After(end) {
 			return false
 		}
 		r.keepRival()
@@ -86,7 +87,7 @@ func (r *run) sleep(d time.Duration) { r.await(d, func() bool { return false }) 
 
 // keepRival starts a rival again that has ended without the lock, as its supervisor or its next schedule would.
 func (r *run) keepRival() {
-	if b := r.b; b != nil && b.process != nil && b.hasEnded() && !b.hasAcquired() && time.Since(r.restarted) > r.Lease/10 {
+	if b := r.b; b != nil && b.hasEnded() && !b.hasAcquired() && time.Since(r.restarted) > r.Lease/10 {
 		r.restarted, r.err = time.Now(), b.start()
 	}
 }
@@ -107,14 +108,16 @@ func (r *run) enterRival() error {
 	if err := r.enter(&r.b, "B", 0); err != nil {
 		return err
 	}
-	asks := func() bool { t := r.b.traffic(); return t.marked > 0 || t.requests > 0 && !r.marks }
+	r.restarted = time.Now()
+	asks := func() bool {
+		t := r.b.traffic()
+		return t.marked > 0 || t.requests > 0 && !r.marks || r.b.hasAcquired()
+	}
 	if r.await(r.Patience, asks) {
 		return nil
 	}
-	r.b.mu.Lock()
-	defer r.b.mu.Unlock()
-	return fmt.Errorf("a second copy of the program did not ask for the lock within %v%s; copies must be able to run side by side",
-		r.Patience, r.b.quote())
+	return fmt.Errorf("a second copy of the program did not ask for the lock within %v%s; "+
+		"copies must be able to run side by side", r.Patience, r.b.quote())
 }
 
 // contest lets a get the lock, and b wait for it.
@@ -126,7 +129,8 @@ func (r *run) contest() error {
 		return r.a.whyNotAcquired()
 	}
 	if r.a.traffic().requests == 0 {
-		return errors.New("the program has the lock, but never connected through its proxy; it must use {address} or LOCK_ADDRESS")
+		return errors.New("the program has the lock, but never connected through its proxy; " +
+			"it must use {address} or LOCK_ADDRESS")
 	}
 	return r.enterRival()
 }
@@ -141,45 +145,56 @@ func (r *run) rehearse() error {
 	}
 	r.struck = time.Now()
 	if r.await(r.Lease*3/2, r.b.hasAcquired) {
-		r.await(r.Lease, r.a.hasStopped)
+		r.watchBoth()
 	}
 	return nil
 }
 
+// watchBoth waits for the holder to stop, once its rival has the lock, and for long enough to tell that from a tie.
+func (r *run) watchBoth() { r.await(max(r.Lease, time.Second), r.a.hasStopped) }
+
 // strike does a fault to a holder at some phase of its renewals, and watches what follows.
 func (r *run) strike(fault Fault, phase time.Duration) error {
-	if fault == LateGrant {
+	if fault == lateGrant {
 		return r.delayGrant(phase)
 	}
 	if err := r.contest(); err != nil {
 		return err
 	}
-	if r.sleep(phase); r.b.hasAcquired() || !r.a.holds()[0].to.IsZero() {
-		return notTested("the holder had stopped, or the lock had moved, before the fault")
+	r.await(phase, r.b.hasAcquired)
+	if r.struck = time.Now(); r.b.hasAcquired() {
+		r.spared = true
+		r.watchBoth()
+		return nil
 	}
-	r.struck = time.Now()
+	if as := r.a.holds(); !as[len(as)-1].isOpen() {
+		return notTested("the holder had stopped before the fault")
+	}
 	switch fault {
-	case Partition:
+	case partition:
 		r.a.hold(true)
-	case Reset:
+	case reset:
 		r.a.reset()
-	case Crash:
-		r.a.signal(syscall.SIGKILL)
-	case Freeze:
+	case crash:
+		if r.a.signal(syscall.SIGKILL); !r.await(r.watch(), r.a.hasEnded) {
+			return notTested("a process of the holder outlived the kill; it must keep its group or its environment")
+		}
+	case freeze:
 		r.a.signal(syscall.SIGSTOP)
-	case Restart:
+	case restart:
 		if err := r.restartService(); err != nil {
 			return err
 		}
 	}
 	took := r.await(r.watch(), r.b.hasAcquired)
-	if fault == Freeze {
+	if fault == freeze {
 		r.sleep(settle)
 		r.over = time.Now()
 		r.a.signal(syscall.SIGCONT)
 	}
 	if took {
-		r.await(max(time.Until(r.struck.Add(r.watch())), r.Lease), r.a.hasStopped)
+		r.await(time.Until(r.struck.Add(r.watch())), r.a.hasStopped)
+		r.watchBoth()
 		r.sleep(settle)
 	}
 	return nil
@@ -214,6 +229,9 @@ const errNoGrant notTested = "no reply that was held was the grant, since the ri
 
 // delayGrant holds the reply to a request for the lock until the rival has it.
 func (r *run) delayGrant(phase time.Duration) error {
+	if r.Mark != "" { // the name may be that of the last run, whose lease the rival would wait for
+		r.sleep(r.Lease + time.Second)
+	}
 	if err := r.enter(&r.a, "A", r.trap); err != nil {
 		return err
 	}
@@ -232,8 +250,8 @@ func (r *run) delayGrant(phase time.Duration) error {
 	}
 	r.sleep(settle/3 + phase/10)
 	r.over = time.Now()
-	if r.a.hold(false); r.await(r.Lease, r.a.hasAcquired) && took {
-		r.await(2*r.Lease, r.a.hasStopped)
+	if r.a.hold(false); r.await(max(r.Lease, time.Second), r.a.hasAcquired) && took {
+		r.await(r.watch()/2, r.a.hasStopped)
 	}
 	if !waited && !r.a.hasAcquired() {
 		return errNoGrant

@@ -2,9 +2,9 @@ package drill
 
 import (
 	"cmp"
+	"fmt"
 	"math/big"
 	"slices"
-	"strconv"
 	"time"
 
 	"fence/fencekit/audit"
@@ -19,13 +19,13 @@ type Outcome string
 // The outcomes.
 const (
 	OneHeld    Outcome = "one holder"
-	TwoHeld    Outcome = "two holders" // for longer than Tie
-	NoTakeover Outcome = "no takeover" // the rival did not get the lock, so nothing shows what the holder would have done
+	TwoHeld    Outcome = "two holders" // for longer than 0.2 s
+	NoTakeover Outcome = "no takeover" // so nothing shows what the holder would have done
 	NotTested  Outcome = "not tested"  // the fault took no effect
 )
 
-// Tie is how long two may seem to hold without that being a finding. Lines are stamped when they are read.
-const Tie = 200 * time.Millisecond
+// tie is how long two may seem to hold without that being a finding. Lines are stamped when they are read.
+const tie = 200 * time.Millisecond
 
 // What became of the tokens of holder and rival.
 const (
@@ -39,62 +39,134 @@ const (
 // A Result is one run. A nil time was not seen.
 type Result struct {
 	Fault   Fault
-	Run     int           // of its fault, from 1
-	Phase   time.Duration // from the rival's first request to the fault
+	Run     int // of its fault, from 1
 	Outcome Outcome
-	Note    string // why it was not tested, or what else to know
+	Log     *trace.Log // nil if it was not tested
 
-	Takeover *time.Duration // from the fault until the rival had the lock
-	// Margin is the time from the holder's stop to the rival's start. Below 0 both acted, for so long; frozen time does not
-	// count. Of a holder that was not Told it is as far as it was watched.
-	Margin      *time.Duration
-	Told        bool
-	StaleWrites *int64 // of the holder, after the rival had the lock; nil for a program that prints no writes
-	Tokens      string // rose, fell, repeated, no numbers, none; "" without a takeover
-	Log         *trace.Log
+	phase    time.Duration  // from the rival's first request to the fault
+	note     string         // why it was not tested, or what else to know
+	takeover *time.Duration // from the fault until the rival had the lock
+	// margin is the time from the holder's stop to the rival's start. Below 0 both acted, for so long; frozen time does
+	// not count. Of a holder that was not told it is as far as it was watched.
+	margin      *time.Duration
+	told        bool
+	staleWrites *int64 // after the other had the lock; nil for a program that prints no writes
+	tokens      string // "" without a takeover
+
+	spared  bool          // the rival had the lock before the fault
+	moved   bool          // the holder did not keep the lock
+	wroteOn bool          // the holder, after it was told
+	lasts   time.Duration // how long the holder keeps the lock without a fault; 0 is for good
 }
 
-// measure makes the log of a run, has it audited, and fills its result.
-func (r *run) measure(result *Result) error {
-	ended := time.Now()
-	as, bs := r.a.holds(), r.b.holds()
-	result.Log = r.log(result.Fault, as, bs, ended)
-	report, err := audit.Lease(result.Log)
+// measure makes the log of a run from the holds of its two copies, has it audited, and fills its result.
+func (r *run) measure(result *Result, as, bs history, ended time.Time) error {
+	fault := result.Fault
+	if r.spared {
+		fault = None
+	}
+	grants := r.grants(fault, as, bs)
+	log := r.log(fault, grants, ended)
+	report, err := audit.Lease(log)
 	if err != nil {
 		return err
 	}
-	if result.Outcome = OneHeld; len(bs) == 0 {
-		if result.Fault != None {
-			result.Outcome = NoTakeover
+	if len(bs) == 0 {
+		if result.Log, result.Outcome = log, OneHeld; fault != None {
+			result.Outcome, result.note = NoTakeover, r.aboutRival()
 		}
 		return nil
 	}
-	b := bs[0]
-	if r.asked.IsZero() || b.from.Before(r.asked) {
-		result.Takeover = new(b.from.Sub(r.struck))
-	} else {
-		result.Note = "the holder kept the lock, and was then asked to finish"
+	a, margin := r.closest(fault, as, bs, ended)
+	both := bothHeld(report)
+	// A rival that stops at once does not excuse a holder that goes on.
+	two := both > tie || both > 0 && margin != nil && *margin < -tie
+	if why := r.whyUntested(fault, as, bs); why != "" && !two {
+		return why
+	}
+	result.Log, result.Outcome, result.tokens = log, OneHeld, compareTokens(grants)
+	result.spared, result.lasts, result.wroteOn = r.spared, r.lasts, a.to.Sub(a.told) > tie && a.end != stopsWork
+	unasked := r.asked.IsZero() || bs[0].from.Before(r.asked)
+	result.moved = unasked || !as[0].isOpen() && as[0].to.Before(r.asked)
+	if unasked && fault != None {
+		result.takeover = new(bs[0].from.Sub(r.struck))
+	}
+	if two || unasked && fault != crash {
+		result.margin, result.told = margin, !a.isOpen()
 	}
 	if slices.ContainsFunc(slices.Concat(as, bs), func(h hold) bool { return h.writes != nil }) {
 		stale, _ := report.Get(lease.UnlockedApplied.String())
-		result.StaleWrites = &stale
+		result.staleWrites = &stale
 	}
-	if len(as) == 0 {
-		result.Told, result.Note = true, "the holder did not take the late grant"
-		return nil
-	}
-	a, able := as[0], b.from
-	if result.Fault == Freeze || a.from.After(b.from) {
-		able = slices.MaxFunc([]time.Time{a.from, r.over}, time.Time.Compare)
-	}
-	result.Told, result.Tokens = !a.to.IsZero(), compareTokens(a.token, b.token)
-	if result.Takeover != nil && result.Fault != Crash {
-		result.Margin = new(able.Sub(cmp.Or(a.to, ended)))
-	}
-	if both, _ := report.Get(lease.BothHeld.String()); both > 0 && bothHeld(report) > Tie {
+	if two {
 		result.Outcome = TwoHeld
 	}
+	result.note = r.remark(result, both)
 	return nil
+}
+
+// closest returns the hold of the holder that has the least margin. There is none if it acted only after its rival.
+func (r *run) closest(fault Fault, as, bs history, ended time.Time) (worst hold, least *time.Duration) {
+	for _, a := range as {
+		for _, b := range bs {
+			from, to := b.from, cmp.Or(a.to, ended)
+			if a.from.After(b.from) {
+				if from = a.from; !b.isOpen() && b.to.Sub(from) < tie { // its turn had come again
+					continue
+				}
+			}
+			if fault == freeze && from.Before(r.over) {
+				from = r.over
+			}
+			if margin := from.Sub(to); least == nil || margin < *least {
+				worst, least = a, &margin
+			}
+		}
+	}
+	return worst, least
+}
+
+// whyUntested says why a takeover without two holders proves nothing, if that is so.
+func (r *run) whyUntested(fault Fault, as, bs history) notTested {
+	switch {
+	case r.spared:
+		return "the lock had moved before the fault"
+	case fault == lateGrant && !bs[0].isOpen() && bs[0].to.Sub(r.over) < 2*tie:
+		return "the rival had stopped when the late grant arrived"
+	case (fault == partition || fault == reset) && r.lasts > r.Lease && as[0].to.Sub(as[0].from) > r.lasts-tie:
+		return "the holder finished when it does without a fault; it must keep the lock until the file LOCK_STOP appears"
+	}
+	return ""
+}
+
+// remark returns what the numbers of a run with a takeover do not say.
+func (r *run) remark(result *Result, both time.Duration) string {
+	switch {
+	case r.spared:
+		return "two held before the fault, so that was not done"
+	case !result.moved:
+		return "the holder kept the lock, and was then asked to finish"
+	case result.takeover == nil && !r.asked.IsZero():
+		return "the holder lost the lock, and was later asked to finish"
+	case result.Fault == lateGrant && result.margin == nil:
+		return "the holder did not take the late grant"
+	case result.Outcome == OneHeld && both > 0:
+		return fmt.Sprintf("both acted for %.3f s, which is a tie", both.Seconds())
+	case result.Outcome == TwoHeld && both <= tie:
+		return "the rival stopped at once, and the holder went on"
+	}
+	return r.aboutRival()
+}
+
+func (r *run) aboutRival() string {
+	if r.b.starts < 2 {
+		return ""
+	}
+	note := "the rival ended without the lock, and was started " + lists.Several(r.b.starts, "time")
+	if !r.b.hasAcquired() {
+		note += r.b.quote()
+	}
+	return note
 }
 
 func bothHeld(report audit.Report) time.Duration {
@@ -102,105 +174,25 @@ func bothHeld(report audit.Report) time.Duration {
 	return time.Duration(report.Counters[i].Float() * float64(time.Millisecond))
 }
 
-// compareTokens takes those of the earlier and the later grant.
-func compareTokens(earlier, later string) string {
-	x, isNumber := new(big.Int).SetString(earlier, 10)
-	y, isNumberToo := new(big.Int).SetString(later, 10)
-	switch {
-	case earlier == "" || later == "":
-		return noTokens
-	case !isNumber || !isNumberToo:
-		return tokensOpaque
+// compareTokens returns the worst that happened from one grant to the next, or "" if only one was believed.
+func compareTokens(grants []grant) string {
+	grants = lists.Where(grants, func(g grant) bool { return !g.from.IsZero() })
+	if len(grants) < 2 {
+		return ""
 	}
-	return []string{tokensFell, tokensSame, tokensRose}[1+y.Cmp(x)]
-}
-
-// A logbook gathers the events of a run in any order.
-type logbook struct {
-	*trace.Log
-	start time.Time
-}
-
-func (l logbook) add(at time.Time, actor string, kind trace.Kind, fields ...trace.Field) {
-	l.Add(at.Sub(l.start).Round(time.Microsecond), actor, kind, lists.Where(fields, func(f trace.Field) bool { return f.Value != "" })...)
-}
-
-const service, store = "svc", "S"
-
-var theLock, assumed = trace.S("lock", "L"), trace.S("assumed", "1")
-
-// log tells a run as a log of leases. The service keeps no log: a lease is taken to begin when its program says so, and
-// to end when the next begins. A write is taken to reach a store without a fence.
-func (r *run) log(fault Fault, as, bs []hold, ended time.Time) *trace.Log {
-	l := logbook{trace.New(trace.Header{Program: trace.Program, Family: "lease", Seed: r.Seed}), r.a.began}
-	type grant struct {
-		at time.Time
-		to string
-		hold
-	}
-	var grants []grant
-	for i, h := range slices.Concat(as, bs) {
-		g := grant{h.from, r.b.name, h}
-		if i < len(as) {
-			g.to = r.a.name
+	var last *big.Int
+	step := 1
+	for _, g := range grants {
+		token, isNumber := new(big.Int).SetString(g.token, 10)
+		switch {
+		case g.token == "":
+			return noTokens
+		case !isNumber:
+			return tokensOpaque
+		case last != nil:
+			step = min(step, token.Cmp(last))
 		}
-		if _, err := strconv.ParseInt(g.token, 10, 64); err != nil {
-			g.token = ""
-		}
-		if i == 0 && len(as) > 0 && fault == LateGrant {
-			g.at = r.struck
-		}
-		grants = append(grants, g)
+		last = token
 	}
-	if len(as) == 0 {
-		grants = append(grants, grant{at: r.struck, to: r.a.name}) // which it never believed
-	}
-	slices.SortFunc(grants, func(x, y grant) int { return x.at.Compare(y.at) })
-	for i, g := range grants {
-		token := trace.S("token", g.token)
-		if i > 0 {
-			l.add(g.at, service, trace.KindExpire, theLock, trace.S("of", grants[i-1].to), trace.S("token", grants[i-1].token), assumed)
-		}
-		if l.add(g.at, service, trace.KindGrant, theLock, trace.S("to", g.to), token, assumed); !g.from.IsZero() {
-			l.addHold(g.to, g.hold, ended)
-		}
-	}
-	r.addFault(l, fault)
-	slices.SortStableFunc(l.Events, func(x, y trace.Event) int { return cmp.Compare(x.At, y.At) })
-	for i := range l.Events {
-		l.Events[i].Seq = i
-	}
-	return l.Log
-}
-
-func (l logbook) addHold(holder string, h hold, ended time.Time) {
-	token := trace.S("token", h.token)
-	l.add(h.from, holder, trace.KindBegin, theLock, token)
-	for _, at := range h.writes {
-		l.add(at, store, trace.KindApplied, trace.S("by", holder), trace.S("obj", "x"), token)
-	}
-	if h.to.IsZero() {
-		l.add(ended, holder, trace.KindEnd, theLock, token, assumed, trace.S("latest", "unknown"))
-	} else {
-		l.add(h.to, holder, trace.KindEnd, theLock, token, trace.S("said", h.end))
-	}
-}
-
-func (r *run) addFault(l logbook, fault Fault) {
-	switch fault {
-	case Partition:
-		l.add(r.struck, r.a.name, trace.KindPartition, trace.S("a", r.a.name), trace.S("b", service))
-	case Reset:
-		l.add(r.struck, r.a.name, "connections-reset")
-	case LateGrant:
-		l.add(r.struck, r.a.name, "reply-held")
-		l.add(r.over, r.a.name, "reply-arrives")
-	case Freeze:
-		l.add(r.struck, r.a.name, trace.KindPause, trace.D("for", r.over.Sub(r.struck).Round(time.Microsecond)))
-	case Crash:
-		l.add(r.struck, r.a.name, trace.KindCrash)
-	case Restart:
-		l.add(r.struck, service, trace.KindCrash)
-		l.add(r.over, service, trace.KindRestart)
-	}
+	return []string{tokensFell, tokensSame, tokensRose}[1+step]
 }

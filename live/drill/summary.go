@@ -33,14 +33,21 @@ func (s Summary) Count(o Outcome) int {
 	return lists.Count(s, func(r *Result) bool { return r.Outcome == o })
 }
 
+// IsFinding reports whether two held where a client can prevent it.
+func (s Summary) IsFinding() bool {
+	return s.has(func(r *Result) bool { return r.Outcome == TwoHeld && (r.Fault.IsGuardable() || r.spared) })
+}
+
+func (s Summary) has(meant func(*Result) bool) bool { return slices.ContainsFunc(s, meant) }
+
 // Worst returns the run with the smallest margin among those of the gravest outcome.
 func (s Summary) Worst() *Result {
 	rank := func(r *Result) (int, time.Duration) {
 		order := slices.Index([]Outcome{TwoHeld, OneHeld, NoTakeover, NotTested}, r.Outcome)
-		if r.Margin == nil {
+		if r.margin == nil {
 			return order, time.Hour
 		}
-		return order, *r.Margin
+		return order, *r.margin
 	}
 	return slices.MinFunc(s, func(x, y *Result) int {
 		xOrder, xMargin := rank(x)
@@ -57,17 +64,17 @@ func (s Summary) Row() []string {
 	var takeovers, margins, writes []float64
 	var tokens, outcomes []string
 	for _, r := range s {
-		if r.Takeover != nil {
-			takeovers = append(takeovers, r.Takeover.Seconds())
+		if r.takeover != nil {
+			takeovers = append(takeovers, r.takeover.Seconds())
 		}
-		if r.Margin != nil && r.Told {
-			margins = append(margins, r.Margin.Seconds())
+		if r.margin != nil && r.told {
+			margins = append(margins, r.margin.Seconds())
 		}
-		if r.StaleWrites != nil {
-			writes = append(writes, float64(*r.StaleWrites))
+		if r.staleWrites != nil {
+			writes = append(writes, float64(*r.staleWrites))
 		}
-		if r.Tokens != "" {
-			tokens = append(tokens, r.Tokens)
+		if r.tokens != "" {
+			tokens = append(tokens, r.tokens)
 		}
 	}
 	for _, o := range []Outcome{TwoHeld, OneHeld, NoTakeover, NotTested} {
@@ -83,12 +90,12 @@ func (s Summary) Row() []string {
 	} else if untold > 0 {
 		margin += fmt.Sprintf("; %d not told", untold)
 	}
-	return []string{string(s.Fault()), strings.Join(outcomes, "; "), rangeOf("%.1f", takeovers), margin, rangeOf("%.0f", writes),
-		cmp.Or(strings.Join(lists.Distinct(tokens), ", "), "-")}
+	return []string{string(s.Fault()), strings.Join(outcomes, "; "), rangeOf("%.1f", takeovers), margin,
+		rangeOf("%.0f", writes), cmp.Or(strings.Join(lists.Distinct(tokens), ", "), "-")}
 }
 
 func (s Summary) untold() int {
-	return lists.Count(s, func(r *Result) bool { return r.Margin != nil && !r.Told })
+	return lists.Count(s, func(r *Result) bool { return r.margin != nil && !r.told })
 }
 
 func rangeOf(format string, values []float64) string {
@@ -104,60 +111,6 @@ func rangeOf(format string, values []float64) string {
 	return one(values[0])
 }
 
-// Remedy says in a sentence what follows from the runs.
-func (s Summary) Remedy() string {
-	worst := s.Worst()
-	switch worst.Outcome {
-	case NotTested:
-		return "Not tested: " + worst.Note + "."
-	case NoTakeover:
-		return "Nobody took over, so this is no pass: the lock ends only with its connection, its lease is longer than " +
-			"--lease, or the holder has a way around its proxy."
-	}
-	remedy := s.remedyOfOne()
-	forgot := slices.ContainsFunc(s, func(r *Result) bool { return r.Fault == Restart && r.Takeover != nil })
-	if worst.Outcome == TwoHeld || forgot {
-		remedy = s.remedyOfTwo()
-	}
-	if slices.ContainsFunc(s, func(r *Result) bool { return r.Tokens == tokensFell || r.Tokens == tokensSame }) {
-		return remedy + "; these tokens would not do for a fence, since they must come with the grant and outlive a restart."
-	}
-	return remedy + "."
-}
-
-func (s Summary) remedyOfTwo() string {
-	const byClock = "stop work by your own clock when a lease has passed since the last good renewal was sent"
-	switch fault := s.Fault(); {
-	case fault == None:
-		return "Two held without any fault: renew the lease while the work goes on, and see that all copies want one lock"
-	case fault == LateGrant:
-		return "The holder believed a grant that had run out: count the lease from when the request was sent, and check it before work"
-	case fault == Freeze:
-		return "No client can guard against this: let the store refuse old tokens"
-	case fault == Restart:
-		return "The lock did not outlive the restart, which no client can guard against: make it durable, and let the store refuse old tokens"
-	case fault == Crash:
-		return "Something went on after the holder was killed: see that it starts no process that outlives it"
-	case s.untold() > 0:
-		return "The holder was not told while it was watched: " + byClock
-	}
-	return "The holder was told too late: " + byClock
-}
-
-func (s Summary) remedyOfOne() string {
-	switch worst := s.Worst(); {
-	case s.Fault() == Crash:
-		return "Nobody works until the takeover: a shorter lease makes that sooner"
-	case s.Fault() == Restart:
-		return "The holder kept its lock through the restart"
-	case s.Fault() == LateGrant && worst.Margin == nil:
-		return "The holder did not take the late grant, so nothing needs to change"
-	case worst.Margin != nil && *worst.Margin < Tie:
-		return "The holder stopped at about the time of the takeover, too close to call: stop a little before the lease ends"
-	}
-	return "The holder stopped before its rival began, so nothing needs to change"
-}
-
 // Table has a row for each run.
 func Table(results []*Result) (frame.Frame, error) {
 	seconds := func(name string, of func(*Result) *time.Duration) frame.Column {
@@ -168,14 +121,14 @@ func Table(results []*Result) (frame.Frame, error) {
 	return frame.New(
 		frame.ColumnOf("fault", results, func(r *Result) string { return string(r.Fault) }),
 		frame.ColumnOf("run", results, func(r *Result) int64 { return int64(r.Run) }),
-		seconds("phase_s", func(r *Result) *time.Duration { return &r.Phase }),
+		seconds("phase_s", func(r *Result) *time.Duration { return &r.phase }),
 		frame.ColumnOf("outcome", results, func(r *Result) string { return string(r.Outcome) }),
-		seconds("takeover_s", func(r *Result) *time.Duration { return r.Takeover }),
-		seconds("margin_s", func(r *Result) *time.Duration { return r.Margin }),
-		frame.ColumnOf("told", results, func(r *Result) bool { return r.Told }).
-			WithMissing(lists.Map(results, func(r *Result) bool { return r.Margin == nil })),
-		frame.ColumnOf("stale_writes", results, func(r *Result) int64 { return *cmp.Or(r.StaleWrites, new(int64)) }).
-			WithMissing(lists.Map(results, func(r *Result) bool { return r.StaleWrites == nil })),
-		frame.ColumnOf("tokens", results, func(r *Result) string { return r.Tokens }),
-		frame.ColumnOf("note", results, func(r *Result) string { return r.Note }))
+		seconds("takeover_s", func(r *Result) *time.Duration { return r.takeover }),
+		seconds("margin_s", func(r *Result) *time.Duration { return r.margin }),
+		frame.ColumnOf("told", results, func(r *Result) bool { return r.told }).
+			WithMissing(lists.Map(results, func(r *Result) bool { return r.margin == nil })),
+		frame.ColumnOf("stale_writes", results, func(r *Result) int64 { return *cmp.Or(r.staleWrites, new(int64)) }).
+			WithMissing(lists.Map(results, func(r *Result) bool { return r.staleWrites == nil })),
+		frame.ColumnOf("tokens", results, func(r *Result) string { return r.tokens }),
+		frame.ColumnOf("note", results, func(r *Result) string { return r.note }))
 }

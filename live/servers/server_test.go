@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func startRedis(t *testing.T) *Server {
+func redisOfTest(t *testing.T) *Server {
 	s, err := Redis(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -18,7 +18,7 @@ func startRedis(t *testing.T) *Server {
 }
 
 func TestCloseLeavesNothing(t *testing.T) {
-	s := startRedis(t)
+	s := redisOfTest(t)
 	process := s.process
 	if err := errors.Join(s.Close(), s.Close()); err != nil {
 		t.Fatal(err)
@@ -32,7 +32,7 @@ func TestCloseLeavesNothing(t *testing.T) {
 }
 
 func TestTakenPortIsReportedAndAnotherTried(t *testing.T) {
-	other, s := startRedis(t), startRedis(t)
+	other, s := redisOfTest(t), redisOfTest(t)
 	s.Stop()
 	port := slices.Index(s.args, "--port") + 1
 	var errs []error

@@ -48,8 +48,8 @@ func newDrill() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "drill [flags] -- COMMAND...",
 		Short: "See what your real lock does when the network fails",
-		Long: `Start two copies of COMMAND, each behind a proxy of its own, and do a fault to the one that holds the lock. For each fault
-the table says when the rival took over, whether the holder had stopped by then, and what would help.
+		Long: `Start two copies of COMMAND, each behind a proxy of its own, and do a fault to the one that holds the lock.
+For each fault the table says when the rival took over, whether the holder had stopped by then, and what would help.
 
 The program takes the lock LOCK_NAME, or {name}, from the service at LOCK_ADDRESS, or {address}, and keeps it until the
 file LOCK_STOP appears. It prints these lines, or else a log that patterns can read (see docs/live.md):
@@ -61,7 +61,8 @@ file LOCK_STOP appears. It prints these lines, or else a log that patterns can r
 
 The exit code is 1 if two held for more than 0.2 s under partition, reset or late-grant, or without any fault. No client
 can guard against a freeze or a service that forgets, so those are only measured.`,
-		Example: `  fence-live drill --service etcd --lease 3s -- etcdctl --endpoints {address} lock --ttl 3 {name} sh live/examples/etcdctl/holder.sh
+		Example: `  fence-live drill --service etcd --lease 3s -- \
+    etcdctl --endpoints {address} lock --ttl 3 {name} sh live/examples/etcdctl/holder.sh
   fence-live drill --service redis --lease 3s --faults partition -o drill.html -- ./my-holder`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			d.Command = args
@@ -71,6 +72,11 @@ can guard against a freeze or a service that forgets, so those are only measured
 			return d.run(cmd)
 		},
 	}
+	d.addFlags(cmd)
+	return cmd
+}
+
+func (d *drillCommand) addFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.SetInterspersed(false) // the flags of the program are its own
@@ -84,11 +90,12 @@ can guard against a freeze or a service that forgets, so those are only measured
 	f.StringVar(&d.URL, "service-address", "", "use the running server at this `URL`, which is never restarted")
 	f.BoolVar(&d.anywhere, "i-know", false, "allow an address that is not loopback")
 	f.DurationVar(&d.Patience, "patience", 30*time.Second, "how long the program may take to start and get a free lock")
-	f.BoolVar(&d.strict, "strict", false, "exit with 3 if a run of partition, reset or late-grant was not tested or had no takeover")
+	f.BoolVar(&d.strict, "strict", false,
+		"exit with 3 if a run of partition, reset or late-grant was not tested or had no takeover")
 	f.StringVar(&d.logs, "logs", "", "keep the log of each run in this `folder`, for fence audit")
-	f.StringVarP(&d.format, "format", "f", "", "one of "+strings.Join(drillFormats, ", ")+" (default: by the file's ending, else txt)")
+	f.StringVarP(&d.format, "format", "f", "",
+		"one of "+strings.Join(drillFormats, ", ")+" (default: by the file's ending, else txt)")
 	f.StringVarP(&d.output, "output", "o", "", "also write the table, the lanes or the page to this `file`")
-	return cmd
 }
 
 func faultNames() []string {
@@ -116,8 +123,8 @@ func (d *drillCommand) check(cmd *cobra.Command) error {
 	}
 	for _, name := range lists.Distinct(lists.Map(d.faults, strings.TrimSpace)) {
 		if !slices.Contains(faultNames(), name) {
-			return fmt.Errorf("--faults has %q; %schoose among %s", name, refusal.Hint("did you mean %q? ", name, faultNames()),
-				strings.Join(faultNames(), ", "))
+			return fmt.Errorf("--faults has %q; %schoose among %s", name,
+				refusal.Hint("did you mean %q? ", name, faultNames()), strings.Join(faultNames(), ", "))
 		}
 		d.Faults = append(d.Faults, drill.Fault(name))
 	}
@@ -150,18 +157,13 @@ func (d *drillCommand) run(cmd *cobra.Command) error {
 	if err := d.prepare(cmd.Context()); err != nil {
 		return err
 	}
-	began, done, total := time.Now(), 0, len(d.Faults)*d.Runs
-	progress := replayProgress(cmd.ErrOrStderr(), total)
-	d.Done = func(r *drill.Result) error {
-		if r.Fault == drill.None && r.Outcome != drill.TwoHeld {
-			fmt.Fprintf(cmd.ErrOrStderr(), "Without a fault there was one holder (%v). Now %s.\n", time.Since(began).Round(time.Second),
-				lists.Several(total, "run"))
-		} else if done++; done < total {
-			progress(1)
-		}
+	progress := newDrillProgress(cmd.ErrOrStderr(), len(d.Faults)*d.Runs)
+	d.Done = func(r *drill.Result, left time.Duration) error {
+		progress.count(r, left)
 		return d.keep(r)
 	}
 	results, err := d.Run(cmd.Context())
+	progress.clear()
 	if err != nil {
 		return err
 	}
@@ -192,10 +194,13 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 		}
 	}
 	// No address goes into a log, since it may have a password.
-	d.command = backend.Redact(fmt.Sprintf("fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s", d.service,
-		d.Lease, strings.Join(d.faults, ","), d.Runs, d.Seed, d.readingFlags(), strings.Join(lists.Map(d.Command, shell.Quoted), " ")))
+	d.command = backend.Redact(fmt.Sprintf("fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s",
+		d.service, d.Lease, shell.Quoted(strings.Join(d.faults, ",")), d.Runs, d.Seed, d.readingFlags(),
+		strings.Join(lists.Map(d.Command, shell.Quoted), " ")))
 	if err == nil && d.logs != "" {
-		err = os.MkdirAll(d.logs, 0o777)
+		if err = os.MkdirAll(d.logs, 0o777); err != nil {
+			return fmt.Errorf("--logs: %w", err)
+		}
 	}
 	if err == nil && d.output != "" {
 		var file *outfile.File
@@ -233,7 +238,7 @@ func (d *drillCommand) keep(r *drill.Result) error {
 func (d *drillCommand) verdict(all []drill.Summary) error {
 	guarded := lists.Where(all, func(s drill.Summary) bool { return s.Fault().IsGuardable() })
 	switch {
-	case slices.ContainsFunc(guarded, func(s drill.Summary) bool { return s.Count(drill.TwoHeld) > 0 }):
+	case slices.ContainsFunc(all, drill.Summary.IsFinding):
 		return errFinding
 	case !slices.ContainsFunc(all, func(s drill.Summary) bool { return s.Count(drill.NotTested) < len(s) }):
 		return errors.New("no fault took effect, so nothing was tested")

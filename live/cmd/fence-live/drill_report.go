@@ -24,7 +24,8 @@ var drillFormats = []string{"txt", "md", "tex", "csv", "json", "html", "png", "s
 func (d *drillCommand) chooseFormat() error {
 	flag := "--format"
 	if d.format == "" {
-		flag, d.format = "the ending of --output", cmp.Or(strings.ToLower(strings.TrimPrefix(filepath.Ext(d.output), ".")), "txt")
+		ending := strings.ToLower(strings.TrimPrefix(filepath.Ext(d.output), "."))
+		flag, d.format = "the ending of --output", cmp.Or(ending, "txt")
 	}
 	if !slices.Contains(drillFormats, d.format) {
 		return fmt.Errorf("%s is %q; choose one of %s", flag, d.format, strings.Join(drillFormats, ", "))
@@ -49,7 +50,10 @@ func (d *drillCommand) report(stdout io.Writer, results []*drill.Result) error {
 
 func (d *drillCommand) write(w io.Writer, format string, results []*drill.Result) error {
 	all := drill.Summarise(results)
-	caption := fmt.Sprintf("%s, lease %v, %s of each fault", d.described, d.Lease, lists.Several(len(all[0]), "run"))
+	caption := fmt.Sprintf("%s, lease %v", d.described, d.Lease)
+	if all[0].Fault() != drill.None {
+		caption += ", " + lists.Several(d.Runs, "run") + " of each fault"
+	}
 	switch format {
 	case "csv", "json":
 		table, err := drill.Table(results)
@@ -86,7 +90,8 @@ func (d *drillCommand) write(w io.Writer, format string, results []*drill.Result
 // drillAnswer says under which faults two held, and what is not known.
 func drillAnswer(all []drill.Summary) string {
 	names := func(meant func(drill.Summary) bool) string {
-		return lists.Said(lists.Map(lists.Where(all, meant), func(s drill.Summary) string { return string(s.Fault()) }), "and")
+		faults := lists.Map(lists.Where(all, meant), func(s drill.Summary) string { return string(s.Fault()) })
+		return lists.Said(faults, "and")
 	}
 	twice := func(s drill.Summary) bool { return s.Count(drill.TwoHeld) > 0 }
 	var sentences []string
@@ -98,11 +103,12 @@ func drillAnswer(all []drill.Summary) string {
 	if all[0].Fault() == drill.None {
 		return "Two copies held the lock at once without any fault, so none was tried."
 	}
-	add("Two copies held the lock at once under %s.", names(func(s drill.Summary) bool { return twice(s) && s.Fault().IsGuardable() }))
-	add("There was one holder at a time under %s.", names(func(s drill.Summary) bool { return s.Count(drill.OneHeld) == len(s) }))
+	passed := func(s drill.Summary) bool { return s.Count(drill.OneHeld) == len(s) }
+	add("Two copies held the lock at once under %s.", names(drill.Summary.IsFinding))
+	add("There was one holder at a time under %s.", names(passed))
 	add("Under %s two held, which only a fence makes harmless.",
-		names(func(s drill.Summary) bool { return twice(s) && !s.Fault().IsGuardable() }))
-	add("Not or not fully tested: %s.", names(func(s drill.Summary) bool { return !twice(s) && s.Count(drill.OneHeld) < len(s) }))
+		names(func(s drill.Summary) bool { return twice(s) && !s.IsFinding() }))
+	add("Not or not fully tested: %s.", names(func(s drill.Summary) bool { return !twice(s) && !passed(s) }))
 	return strings.Join(sentences, " ")
 }
 

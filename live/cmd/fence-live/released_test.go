@@ -41,6 +41,7 @@ func TestReleasedFieldsStay(t *testing.T) {
 	for _, form := range []string{"csv", "json"} {
 		add(exitFine, "--service redis", form, "--lease 10ms"+staleWriteSchedule)
 		add(exitFinding, "linear", form, staleWriteLog)
+		add(exitFinding, "drill", form, "--service redis --lease 1s -- "+holderOfKind("no-exclusion"))
 	}
 	short := map[string]string{"sql-cost": "--writes 3", "isolation": "--random 1"}
 	for _, c := range experiments() {
