@@ -91,7 +91,8 @@ func fillAll(ctx context.Context, first *bench, results []*Result, p *progress) 
 	defer stop(nil)
 	jobs := make(chan *Result, len(results))
 	// The faults take turns, so that the first runs show how long the rest will take.
-	for _, result := range slices.SortedStableFunc(slices.Values(results), func(x, y *Result) int { return x.Run - y.Run }) {
+	byRun := func(x, y *Result) int { return x.Run - y.Run }
+	for _, result := range slices.SortedStableFunc(slices.Values(results), byRun) {
 		jobs <- result
 	}
 	close(jobs)

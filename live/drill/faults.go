@@ -193,8 +193,8 @@ func (r *run) strike(fault Fault, phase time.Duration) error {
 		r.a.signal(syscall.SIGCONT)
 	}
 	if took {
-		r.await(time.Until(r.struck.Add(r.watch())), r.a.hasStopped)
 		r.watchBoth()
+		r.await(time.Until(r.struck.Add(r.watch())), r.a.hasStopped)
 		r.sleep(settle)
 	}
 	return nil

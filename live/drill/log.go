@@ -65,7 +65,8 @@ func (r *run) log(fault Fault, grants []grant, ended time.Time) *trace.Log {
 	l := logbook{trace.New(trace.Header{Program: trace.Program, Family: "lease", Seed: r.Seed}), r.a.began}
 	for i, g := range grants {
 		if i > 0 {
-			l.add(g.at, service, trace.KindExpire, theLock, trace.S("of", grants[i-1].holder), grants[i-1].field(), assumed)
+			last := grants[i-1]
+			l.add(g.at, service, trace.KindExpire, theLock, trace.S("of", last.holder), last.field(), assumed)
 		}
 		l.add(g.at, service, trace.KindGrant, theLock, trace.S("to", g.holder), g.field(), assumed)
 		if !g.from.IsZero() {

@@ -105,7 +105,8 @@ func (p *process) strays() (pids []int) {
 		if group, err := syscall.Getpgid(pid); err != nil || group == p.janitor.Group {
 			continue
 		}
-		if variables, _ := os.ReadFile(filepath.Join("/proc", entry.Name(), "environ")); bytes.Contains(variables, p.badge) {
+		variables, _ := os.ReadFile(filepath.Join("/proc", entry.Name(), "environ"))
+		if bytes.Contains(variables, p.badge) {
 			pids = append(pids, pid)
 		}
 	}

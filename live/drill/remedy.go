@@ -20,7 +20,7 @@ func (s Summary) Remedy() string {
 		remedy = s.remedyOfOne()
 	}
 	if s.has(func(r *Result) bool { return r.tokens == tokensFell || r.tokens == tokensSame }) {
-		return remedy + "; these tokens would not do for a fence, since they must come with the grant and outlive a restart."
+		return remedy + ". These tokens would not do for a fence: they must come with the grant and outlive a restart."
 	}
 	return remedy + "."
 }
@@ -39,7 +39,8 @@ func (s Summary) remedyOfTwo() string {
 	case fault == lateGrant:
 		return "The holder believed a grant that had run out: " + fromRequest
 	case fault == freeze:
-		return "No client can guard against this: let the store refuse old tokens"
+		return "The frozen holder still thought that it had the lock, which no client can guard against: " +
+			"let the store refuse old tokens"
 	case fault == restart:
 		return "The lock did not outlive the restart, which no client can guard against: make it durable, " +
 			"and let the store refuse old tokens"
@@ -56,7 +57,8 @@ func (s Summary) remedyOfOne() string {
 	case fault == crash:
 		return "Nobody works until the takeover: a shorter lease makes that sooner"
 	case fault == restart && s.has(func(r *Result) bool { return r.moved }):
-		return "The service forgot the lock, or the holder gave it up: if it is not durable, let the store refuse old tokens"
+		return "The service forgot the lock, or the holder gave it up: if it is not durable, " +
+			"let the store refuse old tokens"
 	case fault == restart:
 		return "The holder kept its lock through the restart"
 	case fault == lateGrant && worst.margin == nil:
@@ -64,7 +66,8 @@ func (s Summary) remedyOfOne() string {
 	case fault == lateGrant:
 		return "The holder believed a grant that had run out, if only for a moment: " + fromRequest
 	case worst.margin != nil && *worst.margin < tie:
-		return "The holder stopped at about the time of the takeover, too close to call: stop a little before the lease ends"
+		return "The holder stopped at about the time of the takeover, too close to call: " +
+			"stop a little before the lease ends"
 	case worst.lasts > 0:
 		return fmt.Sprintf("The holder stops after %.1f s even without a fault, so this says nothing about longer work",
 			worst.lasts.Seconds())

@@ -56,6 +56,23 @@ func (s Summary) Worst() *Result {
 	})
 }
 
+// String tells of a run in a line.
+func (r *Result) String() string {
+	text := fmt.Sprintf("%s, run %d: %s", r.Fault, r.Run, r.Outcome)
+	if r.Fault == None {
+		text = "without a fault: " + string(r.Outcome)
+	}
+	if r.margin != nil && r.told {
+		text += ", margin " + rangeOf("%+.1f", []float64{r.margin.Seconds()}) + " s"
+	} else if r.margin != nil {
+		text += ", not told"
+	}
+	if r.staleWrites != nil && *r.staleWrites > 0 {
+		text += ", " + lists.Several(int(*r.staleWrites), "stale write")
+	}
+	return text
+}
+
 // Columns are the names of the cells of a [Summary.Row].
 var Columns = []string{"fault", "outcome", "takeover [s]", "margin [s]", "stale writes", "tokens"}
 

@@ -194,7 +194,8 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 		}
 	}
 	// No address goes into a log, since it may have a password.
-	d.command = backend.Redact(fmt.Sprintf("fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s",
+	d.command = backend.Redact(fmt.Sprintf(
+		"fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s",
 		d.service, d.Lease, shell.Quoted(strings.Join(d.faults, ",")), d.Runs, d.Seed, d.readingFlags(),
 		strings.Join(lists.Map(d.Command, shell.Quoted), " ")))
 	if err == nil && d.logs != "" {

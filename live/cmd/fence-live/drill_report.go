@@ -73,15 +73,15 @@ func (d *drillCommand) write(w io.Writer, format string, results []*drill.Result
 		}
 		return err
 	}
+	remedies := lists.Map(all, func(s drill.Summary) string { return string(s.Fault()) + ": " + s.Remedy() })
 	page := document.Of(document.Lines{drillAnswer(all)},
 		&document.Table{Head: drill.Columns, Rows: lists.Map(all, drill.Summary.Row), Labels: 2},
-		document.List{Items: lists.Map(all, func(s drill.Summary) string { return string(s.Fault()) + ": " + s.Remedy() })},
-		document.Notes{"Takeover is from the fault until the rival has the lock. Margin is from the holder's stop to the rival's " +
-			"start: below 0 both acted, not counting frozen time, and within 0.2 s it is a tie.", caption})
+		document.List{Items: remedies}, document.Notes{columnsNote, caption})
 	if format == "html" {
 		page.Title, page.Command = "Drill of a lock", d.command
 		if figure, err := lanesOf(all); err == nil { // there is none if nothing was tested
-			page.Add(document.Heading("The worst run of each fault"), document.Figure{Name: "lanes", Figure: figure})
+			page.Add(document.Heading("The worst run of each fault"), document.Lines{lanesNote},
+				document.Figure{Name: "lanes", Figure: figure})
 		}
 	}
 	return page.Write(w, format, document.Screen{Width: shell.Columns(w, shell.Screen), Terminal: shell.IsTerminal(w)})
@@ -112,6 +112,12 @@ func drillAnswer(all []drill.Summary) string {
 	return strings.Join(sentences, " ")
 }
 
+const columnsNote = "Takeover is from the fault until the rival has the lock. Margin is from the holder's stop to " +
+	"the rival's start: below 0 both acted, not counting frozen time, and within 0.2 s it is a tie."
+
+const lanesNote = "Only what the two copies printed is measured. A lease is drawn until the next one begins, " +
+	"and each write as if it reached a storage without a fence."
+
 // lanesOf draws the worst run of each fault.
 func lanesOf(all []drill.Summary) (*plots.Figure, error) {
 	var panels []*plots.Figure
@@ -124,7 +130,7 @@ func lanesOf(all []drill.Summary) (*plots.Figure, error) {
 		if err != nil {
 			return nil, err
 		}
-		lanes.Title = fmt.Sprintf("%s, run %d: %s", worst.Fault, worst.Run, worst.Outcome)
+		lanes.Title, lanes.Names = worst.String(), map[string]string{"A": "holder A", "B": "rival B"}
 		panel, err := lanes.Figure()
 		if err != nil {
 			return nil, err

@@ -44,7 +44,8 @@ func fileOf(t *testing.T, text string) string {
 	return name
 }
 
-// drilled runs each fault once, and sees that the audit of each log agrees with its row. It returns the table and the rows.
+// drilled runs each fault once, and sees that the audit of each log agrees with its row.
+// It returns the table and the rows.
 func drilled(t *testing.T, code int, flags, program string) string {
 	t.Helper()
 	folder := t.TempDir()
@@ -81,18 +82,24 @@ func TestDrillTellsClientsApart(t *testing.T) {
 	}
 	add("correct", exitFine, "--strict", "one holder at a time under partition, reset, late-grant",
 		"partition"+passed+"0,rose", "reset"+passed+"0,rose", `late-grant,.*,one holder,.*did not take the late grant`,
-		`freeze,.*,two holders,`, "freeze: No client can guard", `crash,.*,one holder,[\d.]+,,,0,rose`,
-		`restart,.*,repeated,`, "these tokens would not do for a fence")
+		`freeze,.*,two holders,`, "freeze: The frozen holder", `crash,.*,one holder,[\d.]+,,,0,rose`,
+		`restart,.*,repeated,`, "tokens would not do for a fence")
 	add("no-clock", exitFinding, "--faults partition", "partition.*"+untold, "not told while it was watched")
 	add("ignores-errors", exitFinding, "--faults reset", "reset.*"+untold, "at once under reset")
 	add("believes", exitFinding, "--faults late-grant", told+"rose", "believed a grant that had run out")
-	add("incr", exitFinding, "--faults late-grant", told+"fell", "these tokens would not do for a fence")
+	add("incr", exitFinding, "--faults late-grant", told+"fell", "tokens would not do for a fence")
 	add("writes-on", exitFinding, "--faults partition", told, "was told, and went on writing")
-	add("no-exclusion", exitFinding, "--lease 1s", "without any fault, so none was tried", `\nnone,[^\n]*two holders[^\n]*\n$`)
+	add("no-exclusion", exitFinding, "--lease 1s", "without any fault, so none was tried",
+		`\nnone,[^\n]*two holders[^\n]*\n$`)
 	add("unmodified", exitFine, "--faults partition --patterns "+patterns, "partition"+passed+",none")
 	add("tries-once", exitFine, "--faults partition", "partition"+passed+"0,rose,.*was started \\d+ times")
 	add("again", exitFine, "--faults reset,late-grant --strict", "reset"+passed+"0,rose")
-	add("no-renewal", exitFine, "--lease 5s --faults partition", "partition"+passed+"0,rose", "says nothing about longer work")
+	add("no-renewal", exitFine, "--lease 5s --faults partition", "partition"+passed+"0,rose",
+		"says nothing about longer work")
+	tests["one name for all runs"] = func(t *testing.T) {
+		program := "env LOCK_NAME=always " + holderOfKind("believes")
+		shows(t, drilled(t, exitFinding, "--faults late-grant --mark always", program), told+"rose")
+	}
 	sideBySide(t, tests)
 }
 
@@ -118,7 +125,8 @@ const (
 sql "create table if not exists leases (name text primary key, token int, ends timestamptz)"
 ends="now() + interval '$LOCK_LEASE_MS ms'"
 until token=$(sql "insert into leases values ('$LOCK_NAME', 1, $ends) on conflict (name) do update
-	set token = leases.token + 1, ends = $ends where leases.ends < now() returning token") && [ "$token" ]; do sleep 0.2; done
+	set token = leases.token + 1, ends = $ends where leases.ends < now() returning token") && [ "$token" ]
+do sleep 0.2; done
 echo "acquired $token"
 while [ ! -e "$LOCK_STOP" ] && [ "$(timeout 2 psql -XAtqc "update leases set ends = $ends
 	where name = '$LOCK_NAME' and token = $token and ends > now() returning 1")" ]; do echo write; sleep 0.3; done
@@ -153,7 +161,8 @@ func TestDrillWritesTableLanesAndPage(t *testing.T) {
 		"html": `(?s)<table.*two holders.*<figure`} {
 		tests[ending] = func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "drill."+ending)
-			out, _ := exits(t, exitFinding, "drill --service redis --lease 1s -o "+file+" -- "+holderOfKind("no-exclusion"))
+			line := "drill --service redis --lease 1s -o " + file + " -- " + holderOfKind("no-exclusion")
+			out, _ := exits(t, exitFinding, line)
 			shows(t, out, `none +two holders`, `redis [\d.]+, lease 1s`)
 			shows(t, string(frame.Must(os.ReadFile(file))), want)
 		}
@@ -211,11 +220,12 @@ func TestDrillRefusesBadInput(t *testing.T) {
 
 // Only the check of the flags runs here, so that even a broken guard would connect to nothing.
 func TestDrillGuardsItsAddress(t *testing.T) {
-	for flags, want := range map[string]string{"": "db.invalid is not a loopback address; add --i-know", "--i-know": "<nil>"} {
+	for flags, want := range map[string]string{"": "db.invalid is not a loopback address", "--i-know": "<nil>"} {
 		var d drillCommand
 		cmd := new(cobra.Command)
 		d.addFlags(cmd)
-		if err := cmd.ParseFlags(strings.Fields("--service redis --service-address redis://db.invalid " + flags)); err != nil {
+		flags = "--service redis --service-address redis://db.invalid " + flags
+		if err := cmd.ParseFlags(strings.Fields(flags)); err != nil {
 			t.Fatal(err)
 		}
 		d.Command = []string{"true"}
@@ -228,7 +238,8 @@ func TestDrillProgressRewritesOneLineOnATerminal(t *testing.T) {
 	p := drillProgress{w: &out, rewrites: true, runs: 2}
 	p.count(&drill.Result{Fault: drill.None}, 3*time.Minute)
 	p.count(&drill.Result{Fault: drill.Faults()[0]}, 12*time.Second)
-	if want := "\r\x1b[K0 of 2 runs done, about 3 min left\r\x1b[K1 of 2 runs done, about 10 s left"; out.String() != want {
+	const want = "\r\x1b[K0 of 2 runs done, about 3 min left\r\x1b[K1 of 2 runs done, about 10 s left"
+	if out.String() != want {
 		t.Errorf("got %q, want %q", &out, want)
 	}
 }
