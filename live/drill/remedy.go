@@ -38,6 +38,9 @@ func (s Summary) remedyOfTwo() string {
 		return "The holder was told, and went on writing: stop the work when the lock is lost"
 	case fault == lateGrant:
 		return "The holder believed a grant that had run out: " + fromRequest
+	case fault == freeze && s.untold() > 0:
+		return "The holder woke and was not told while it was watched: let the store refuse old tokens, " +
+			"since even a client that checks can freeze before its write"
 	case fault == freeze:
 		return "The frozen holder still thought that it had the lock, which no client can guard against: " +
 			"let the store refuse old tokens"

@@ -67,6 +67,9 @@ func (r *Result) String() string {
 	} else if r.margin != nil {
 		text += ", not told"
 	}
+	if r.Fault == restart && r.Outcome == OneHeld && !r.moved {
+		text += ", which kept the lock until it was asked to finish"
+	}
 	if r.staleWrites != nil && *r.staleWrites > 0 {
 		text += ", " + lists.Several(int(*r.staleWrites), "stale write")
 	}

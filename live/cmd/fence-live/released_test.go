@@ -41,8 +41,9 @@ func TestReleasedFieldsStay(t *testing.T) {
 	for _, form := range []string{"csv", "json"} {
 		add(exitFine, "--service redis", form, "--lease 10ms"+staleWriteSchedule)
 		add(exitFinding, "linear", form, staleWriteLog)
-		add(exitFinding, "drill", form, "--service redis --lease 1s -- "+holderOfKind("no-exclusion"))
 	}
+	add(exitFinding, "drill", "csv", "--service redis --lease 1s -- "+holderOfKind("no-exclusion"))
+	add(exitFine, "drill", "json", "--service redis --faults reset --runs 1 -- "+holderOfKind("correct")) // no field is null
 	short := map[string]string{"sql-cost": "--writes 3", "isolation": "--random 1"}
 	for _, c := range experiments() {
 		if c.Name() != "linear" {
