@@ -77,13 +77,18 @@ func (b *leadersBody) chooseWindow() {
 	b.from, b.to = b.from-room, b.to+room
 }
 
-// chooseHosts keeps the order of hosts. Of very many it leaves out those that have no part.
+// chooseHosts takes those that want the lock, in their order. Of very many it leaves out those that have no part.
 func (b *leadersBody) chooseHosts() {
 	parts := lists.Map(b.change.Evidence, func(seq int) string { return b.log.Events[seq].Actor })
 	for _, t := range b.terms() {
 		parts = append(parts, t.Host)
 	}
-	parts = lists.Distinct(slices.Concat(parts, b.Hosts))
+	for _, e := range b.log.Events {
+		if e.Kind == trace.KindNote && e.First("lock") == b.lock && !slices.Contains(parts, e.Actor) {
+			parts = append(parts, e.Actor)
+		}
+	}
+	parts = lists.Distinct(parts)
 	b.hosts = lists.Where(b.Hosts, func(host string) bool { return slices.Contains(parts[:min(len(parts), mostHosts)], host) })
 }
 
@@ -101,6 +106,8 @@ func (b *leadersBody) between() (from, to time.Duration, words string) {
 		return c.At, c.At + c.Length, "both lead: " + c.Spoken()
 	case c.Between == leaders.Gap:
 		return c.At - c.Length, c.At, "neither leads: " + c.Spoken()
+	case c.From != nil && c.To != nil && c.From.Latest > max(c.From.To, c.At):
+		return c.At, min(c.From.Latest, b.to), "both may lead: not known"
 	case c.From != nil && c.To != nil:
 		return min(c.From.To, c.At), max(c.From.To, c.At), "gap or overlap: not known"
 	}

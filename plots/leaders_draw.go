@@ -134,6 +134,9 @@ func (l leaderLanes) drawTerm(t *leaders.Term) {
 		return
 	}
 	y, half := l.y(t.Host), 0.45*l.p.LabelSize
+	if t == l.change.To && l.change.Between == leaders.Overlap && t.Host == l.change.From.Host { // a second thread
+		y -= 2.2 * half
+	}
 	bar := func(from, to time.Duration, look Style) {
 		fillRect(l.c, rect(l.x(from), y-half, l.x(to), y+half), look, l.p.Gap, l.p.Thin)
 	}

@@ -87,6 +87,7 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 	}
 	lead, _, _ := f.Words()
 	f.Title = "" // as text it wraps and can be copied
+	f.Caption = "Each host has a lane, and each dot is a line of its log."
 	changes := t.Worst(mostChanges)
 	if number > 0 {
 		changes = lists.Distinct(slices.Insert(changes, 0, t.Changes[number-1]))
@@ -97,7 +98,7 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 // everything tells some changes whole, and lists the terms.
 func (t election) everything(changes []*leaders.Change, mostRows int) (parts []document.Part) {
 	for i, c := range changes {
-		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d: %s", c.Number, len(t.Changes), c.Cause),
+		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d, at %s: %s", c.Number, len(t.Changes), t.When(c.At), c.Cause),
 			Open: i == 0, Parts: t.change(c, strings.TrimSpace)})
 	}
 	if more := len(t.Changes) - len(changes); more > 0 {
@@ -118,7 +119,8 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 	})
 	remedy := slices.Clone(c.Remedy)
 	if strings.Contains(c.Advise, "FILE") {
-		remedy = append(remedy, "With a recording of these in FILE, this finds settings that lose the lease once a year at most:")
+		remedy = append(remedy, "Record how long such stalls last, in FILE (docs/recordings.md). "+
+			"This then finds settings that lose the lease once a year at most:")
 	} else if c.Advise != "" {
 		remedy = append(remedy, "This finds a length for the lease; give it file(X) for a file of the job's durations:")
 	}
@@ -171,7 +173,12 @@ func (t election) verdict() document.Part {
 	if v.Outcome == audit.Violated {
 		v.Sentence = t.audited.log.Places(v.Witness...)
 	}
-	return t.audited.verdicts(t.audited.found(0), []audit.Verdict{v})
+	found := "findings: none"
+	if t.Audit.Report.Found > 0 {
+		harm := func(c *leaders.Change) bool { return c.Between == leaders.Overlap || c.Cause == leaders.Outlasted }
+		found = fmt.Sprintf("findings: %d", max(1, lists.Count(t.Changes, harm)))
+	}
+	return t.audited.verdicts(found, []audit.Verdict{v})
 }
 
 func (t election) limits() document.Lines {

@@ -40,7 +40,7 @@ func parseOffsets(entries []string) (map[string]time.Duration, error) {
 // offerPatterns prints a file of patterns to start from, if the error is for a log that needs one.
 func (o *output) offerPatterns(err error) error {
 	unknown, is := errors.AsType[*logfile.UnknownText](err)
-	if !is {
+	if !is || unknown.Starter == "" {
 		return err
 	}
 	if o.form() != "txt" || o.isFile() {

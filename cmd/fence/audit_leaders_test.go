@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 const frozenAnswer = "both held kube-system/kube-scheduler for 17.5 s"
@@ -41,6 +44,16 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 		text, _ := json.Marshal(map[string]string{"log": line, "stream": "stderr", "time": "2026-12-25T" + line[6:21] + "Z"})
 		return string(text) + "\n"
 	}
+	stream := func(pod, text string) string {
+		var values [][2]string
+		for line := range strings.Lines(text) {
+			at, _ := time.Parse("2006 0102 15:04:05.000000", "2026 "+line[1:21])
+			values = append(values, [2]string{fmt.Sprint(at.UnixNano()), strings.TrimSpace(line)})
+		}
+		slices.Reverse(values)
+		export, _ := json.Marshal(map[string]any{"stream": map[string]string{"pod": pod}, "values": values})
+		return string(export)
+	}
 	var packed bytes.Buffer
 	packer := gzip.NewWriter(&packed)
 	packer.Write([]byte(b))
@@ -53,11 +66,12 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 		"kubectl.txt": behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
 		"compose.txt": behind("\x1b[36mcp-a  | \x1b[0m", a) + behind("cp-b  | ", b),
 		"late.txt":    noise + behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
+		"loki.json":   `{"status":"success","data":{"resultType":"streams","result":[` + stream("cp-a", a) + "," + stream("cp-b", b) + "]}}",
 		"east.log":    strings.ReplaceAll(b, "1225 12:", "1225 14:")} {
 		write(t, name, text)
 	}
 	for args, cited := range map[string]string{"cp-b.log.gz cp-a.log": "cp-b.log.gz:10", "cp-a.json cp-b.log.gz": "cp-a.json:11",
-		"pods": "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25", "late.txt": "late.txt:60025",
+		"pods": "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25", "late.txt": "late.txt:60025", "loki.json": "loki.json:",
 		"cp-a.log east.log --offset east=-2h": "east.log:10"} {
 		r := fence(words("audit " + args)...)
 		first, _, _ := strings.Cut(r.out, "\n")
@@ -108,6 +122,18 @@ func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
 		if r := fence(words("audit " + args)...); !strings.Contains(r.out+r.errors, want) {
 			t.Errorf("%s: want %q in\n%s%s", args, want, r.out, r.errors)
 		}
+	}
+}
+
+// A system's log is that of a time daemon too, wherever its lines stand.
+func TestASystemLogServesTheAuditAndTheClock(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "syslog", "Dec 24 10:00:00 db patroni[1]: no action. I am (db), the leader with the lock\n"+
+		strings.Repeat("Dec 24 11:00:00 db cron[2]: nothing to do\n", 60_000)+
+		"Dec 24 12:15:00 db chronyd[3]: System clock wrong by 1.999308 seconds\n")
+	if clock, audit := fine(t, "clock", "syslog"), fine(t, "audit", "syslog"); !strings.Contains(clock, "-1,999") ||
+		!strings.Contains(audit, "db has held") {
+		t.Errorf("got\n%s%s", clock, audit)
 	}
 }
 

@@ -147,7 +147,7 @@ func TestBadInput(t *testing.T) {
 		{"audit plain.md", "plain.md"},
 		{"audit half.md", "line 3"},
 		{"audit", "needs one file"},
-		{"audit a b", "needs one file"},
+		{"audit a b", "a: there is no such file"}, {"causality a b", "needs one file"},
 		{"audit truncated.log -f csv", `format = "csv"`},
 		// Windows of a drawing.
 		{"lanes --from 20s --to 10s", "to = 10s: must be after from = 20s"},

@@ -50,6 +50,11 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 
 // clocks reads what is open as the log of a time daemon, or of messages.
 func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.Report, err error) {
+	if in.is(logfile.Other) { // a daemon may speak late in the log of a system
+		if _, err := in.file.Text(); err != nil {
+			return r, err
+		}
+	}
 	if !in.is(logfile.ClockLog) {
 		logs, err := in.logs(name, false)
 		if errors.Is(err, trace.ErrNotLog) {

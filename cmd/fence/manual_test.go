@@ -68,6 +68,10 @@ func runs(t *testing.T, page, scratch, line string) {
 		args = append(args, "-h")
 	case "report":
 		args = append(args, "-o", filepath.Join(scratch, "report"))
+	case "history":
+		if strings.Contains(line, "view-serialisable") { // it is not conflict serialisable
+			want = exitFound
+		}
 	case "audit":
 		if !strings.Contains(line, "incidents.md --timeline 2") { // the only healthy log that a page audits
 			want = exitFound

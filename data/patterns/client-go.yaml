@@ -15,11 +15,10 @@ loses:
   - failed to renew lease {lock} # its reason is the same whatever the cause
 releases:
   - Requested to terminate, exiting
-  - Stopping and waiting for leader election runnables
+  - Wait completed, proceeding to shutdown the manager
 exits:
   - leaderelection lost
   - leader election lost
-  - leaderelection/lease lost
   - stopped leading
 fails:
   - error retrieving resource lock {lock}

@@ -17,27 +17,29 @@ leads:
   - no action. I am ({host}), the standby leader with the lock
   - no action. I am ({host}) the standby leader with the lock
   - no action. I am the standby leader with the lock
+  - continue to run as primary without lock
+  - continue to run as master without lock
 follows:
+  - starting as a secondary
+  - following a different leader
+  - following new leader
   - I am ({host}), a secondary, and following a leader ({leader})
   - I am ({host}), a secondary, and following a standby leader ({leader})
   - I am a secondary ({host}) and following a leader ({leader})
   - I am a secondary and I am following a leader
 loses:
   - Demoting self
-  - demoted self because failed to update leader lock
+  - failed to update leader lock # the demotion begins at once
   - demoted self because DCS is not accessible
 releases:
   - Demoting self (graceful)
+  - Demoting self (immediate)
   - 'failover: demoting myself'
   - 'switchover: demoting myself'
   - Leader key released
 fails:
   - Error communicating with DCS
   - Request to server * failed
-  - failed to update leader lock
-unreachable:
-  - Error communicating with DCS
-  - Request to server
 other:
   - 'Lock owner: {leader}; I am {host}'
   - updated leader lock during

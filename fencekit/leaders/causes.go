@@ -1,6 +1,7 @@
 package leaders
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -43,12 +44,12 @@ func (s *Story) explain(c *Change) {
 	}
 	a := c.From
 	q := inquiry{Story: s, Change: c, a: a, lease: s.leaseOf(a)}
-	q.lines = s.between(a, max(a.From, min(a.To, c.At)-2*max(q.lease, 15*time.Second)), a.To)
+	q.lines = q.lastLines()
 	c.Evidence = append(c.Evidence, a.First, a.Last)
 	switch {
 	case a.overran() > 0:
 		q.outlasted()
-	case a.Ending == Released && c.Between != Overlap:
+	case a.Ending == Released && c.Between != Overlap && !q.failedAtTheEnd():
 		c.Cause, c.Because = Clean, a.Host+" stepped down of its own will."
 	case q.unreachable(), q.silent():
 	default:
@@ -88,16 +89,42 @@ func (s *Story) setting(t *Term) (lease time.Duration, logged bool) {
 	return s.about.programOf(s.log.Events[t.Last]).Lease, false
 }
 
+func (q inquiry) program() program { return q.about.programOf(q.log.Events[q.a.Last]) }
+
 // advise returns the command that takes the next step, for the preset and the lease of the term.
 func (q inquiry) advise(flags string) string {
 	command := "fence advise"
-	if preset := q.about.programOf(q.log.Events[q.a.Last]).Preset; preset != "" {
+	if preset := q.program().Preset; preset != "" {
 		command += " --preset " + preset
 	}
-	if lease, logged := q.setting(q.a); logged && lease != q.about.programOf(q.log.Events[q.a.Last]).Lease {
+	if lease, logged := q.setting(q.a); logged && lease != q.program().Lease {
 		command += " --lease " + lists.Brief(lease)
 	}
 	return command + " " + flags
+}
+
+// failedAtTheEnd reports whether a request got no answer just before a release. A loss may shut a program down in the
+// same words as a signal.
+func (q inquiry) failedAtTheEnd() bool {
+	return slices.ContainsFunc(q.lines, func(e trace.Event) bool { return roleOf(e) == unreachable && q.a.To-e.At < q.lease/3 })
+}
+
+// lastLines returns those from some leases before a term ended or its rival began, and from the first of a run of
+// failures.
+func (q inquiry) lastLines() []trace.Event {
+	reach := 2 * max(q.lease, 15*time.Second)
+	end := q.a.To
+	if q.a.Ending == Unlogged {
+		end = min(q.a.Latest, max(q.At, q.a.To))
+	}
+	lines, from := q.between(q.a, q.a.From, end), min(q.a.To, q.At)-reach
+	i := len(lines)
+	for ; i > 0 && lines[i-1].At >= from; i-- {
+		if isFailure(lines[i-1]) {
+			from = min(from, lines[i-1].At-reach)
+		}
+	}
+	return lines[i:]
 }
 
 func (q inquiry) outlasted() {
@@ -109,7 +136,7 @@ func (q inquiry) outlasted() {
 		fmt.Sprintf("Make the lease (lockAtMostFor) longer than the longest run: this one needed more than %s.", spoken(ran)),
 		"Make the job safe to run twice, since no length is enough for every pause.",
 	}
-	q.Advise = q.advise("--section " + lists.Brief((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
+	q.Advise = q.advise("--lease " + lists.Brief(q.lease.Round(time.Second)) + " --section " + lists.Brief((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
 }
 
 // unreachable looks for requests that got no answer since the holder last led, and before a rival took over.
@@ -164,16 +191,17 @@ func (q inquiry) alsoCutOff(from, to time.Duration) (hosts []string, first int) 
 // silent looks for a holder that came back after its lease had run out, and had not complained before.
 func (q inquiry) silent() bool {
 	a := q.a
-	if a.Ending == Unlogged && q.Between != Overlap || a.Expires != Never {
+	if a.Ending == Unlogged && q.Between != Overlap || a.Ending == Released && !a.renews || a.Expires != Never {
 		return false
 	}
 	before, after := q.longestSilence()
 	switch quiet := after.At - before.At; {
-	case a.renews && (q.lease > 0 && quiet > q.lease || q.Between == Overlap && quiet > q.pace(before)*3/2):
+	case a.renews && (q.lease > 0 && quiet > q.lease || q.Between == Overlap && quiet > cmp.Or(q.pace(before)*3/2, q.lease)):
 		q.Silence, q.Evidence = [2]int{before.Seq, after.Seq}, append(q.Evidence, before.Seq, after.Seq)
 		q.Because = fmt.Sprintf("%s logged nothing about its lease for %s, from %s%s.", a.Host, spoken(quiet), q.When(before.At),
 			q.against())
-	case !a.renews && q.Between == Overlap && !slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At < q.At }):
+	case !a.renews && q.Between == Overlap && q.program().Complains &&
+		!slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At <= q.At }):
 		q.Because = fmt.Sprintf("%s logged no failed request while its lease ran out, as it would have if it had tried to renew.", a.Host)
 	default:
 		return false
@@ -241,14 +269,19 @@ func (q inquiry) unknown() {
 	case a.Expires != Never && q.Between == Overlap:
 		q.Because = fmt.Sprintf("%s's lease was to last until %s, so nobody else should have got it.", a.Host, q.When(a.Expires))
 		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock table."}
+	case a.Ending == Released && q.Between == Overlap:
+		q.Because = fmt.Sprintf("%s stepped down of its own will, but by these times only after %s had taken over.", a.Host, q.To.Host)
+		q.Remedy = []string{"Compare the clocks of the hosts, which --offset corrects. If they agree, " + a.Host + " had lost the lease unawares."}
 	case a.renews && q.Between == Overlap && failed < 0:
 		q.Because = fmt.Sprintf("%s logged at its usual pace that it leads, while %s took over.", a.Host, q.To.Host)
-		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock."}
+		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they belong to one cluster."}
 	case a.Ending == Unlogged && a.Latest != Never:
 		again := q.between(a, a.Latest, a.Latest)[0]
 		q.Evidence = append(q.Evidence, again.Seq)
 		q.Because = fmt.Sprintf("%s did not log the end of its term, and was without the lease by %s: it may have been killed and "+
 			"started again.", a.Host, q.When(a.Latest))
+	case a.Ending == Unlogged && last.Actor == "":
+		q.Because = fmt.Sprintf("%s logs nothing more about its lease: it was killed, it stands still, or it has not noticed yet.", a.Host)
 	case a.Ending == Unlogged && last.At > q.At:
 		q.Evidence = append(q.Evidence, last.Seq)
 		q.Because = fmt.Sprintf("The log of %s goes on until %s, and does not say that it stepped down: it may not have noticed yet.",
@@ -265,6 +298,8 @@ func (q inquiry) unknown() {
 		q.Because = fmt.Sprintf("Requests of %s failed from %s, but the lines do not show that the lock service was unreachable.",
 			a.Host, q.When(q.lines[failed].At))
 		q.Remedy = []string{"Read the error in " + q.lines[failed].Place() + "."}
+	case !q.program().Complains:
+		q.Because = "No pattern shows a failed request, so nothing tells a silent holder from a lock service that was unreachable."
 	default:
 		q.Because = a.Host + " logged no failed request before it lost the lease. It may have stood still, or one request hung."
 	}

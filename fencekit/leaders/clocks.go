@@ -17,7 +17,7 @@ func (r *Reader) timeline() (all []line, known detail, err error) {
 	end, known := r.anchor()
 	used := map[string]bool{}
 	for _, s := range r.streams {
-		lines, host := s.placed(end), cmp.Or(s.own, r.ownName(s.name))
+		lines, host := r.withLocks(s.placed(end)), cmp.Or(s.own, r.ownName(s.name))
 		for i := range lines {
 			l := &lines[i]
 			l.host = cmp.Or(l.host, host)
@@ -29,6 +29,9 @@ func (r *Reader) timeline() (all []line, known detail, err error) {
 			}
 		}
 		r.remarkOnOrder(lines)
+		if s.mixed {
+			lines = lines[:len(lines)-1]
+		}
 		all = append(all, lines...)
 	}
 	hosts := lists.Distinct(lists.Map(all, func(l line) string { return l.host }))
@@ -46,8 +49,11 @@ func (r *Reader) timeline() (all []line, known detail, err error) {
 		}
 	}
 	r.alignByLeases(all)
-	r.remarkOnZones(all, known)
+	r.remarkOnZones(all)
 	slices.SortStableFunc(all, func(a, b line) int { return a.at.Compare(b.at) })
+	if err := refuseCopies(all); err != nil {
+		return nil, 0, err
+	}
 	return r.withoutRepeats(all), known, nil
 }
 
@@ -63,7 +69,14 @@ func (r *Reader) ownName(name string) string {
 
 // anchor returns a time near which all files end: they are collected together, however far back each reaches.
 func (r *Reader) anchor() (time.Time, detail) {
-	best := slices.MaxFunc(r.streams, func(a, b *stream) int { return int(a.last.has - b.last.has) }).last
+	var best stamp
+	for _, s := range r.streams {
+		for _, l := range append(slices.Clip(s.lines), s.last) {
+			if l.has >= best.has {
+				best = l.stamp
+			}
+		}
+	}
 	leapDay := func(l line) bool { return l.wall.Month() == time.February && l.wall.Day() == 29 }
 	hasLeapDay := func(s *stream) bool {
 		return slices.ContainsFunc(s.lines, leapDay) || leapDay(s.first) || leapDay(s.last)
@@ -82,13 +95,36 @@ func (s *stream) placed(end time.Time) []line {
 	at := last.near(end)
 	for i := len(lines) - 1; i >= 0; i-- {
 		at = lines[i].before(at)
-		lines[i].at = at
+		if lines[i].at = at; !lines[i].zoned && s.zoned { // one process has one zone
+			lines[i].at, lines[i].zoned = at.Add(-s.ahead), true
+		}
 	}
 	if n := len(lines) - 1; lines[0].at.After(lines[n].at) && slices.IsSortedFunc(lines, func(a, b line) int { return b.at.Compare(a.at) }) {
 		slices.Reverse(lines) // exports have the newest line first
 		lines[0].role, lines[n].role = logBegins, logEnds
 	}
+	for i := 1; i < len(lines); i++ { // a line in whole seconds stays behind the finer one above it
+		if back := lines[i-1].at.Sub(lines[i].at); back > 0 && back < lines[i].step {
+			lines[i].at = lines[i-1].at
+		}
+	}
 	return lines
+}
+
+// refuseCopies finds one file under two names. Two hosts do not get a lease in the same microsecond.
+func refuseCopies(all []line) error {
+	var last line
+	for _, l := range all {
+		if l.role != acquires || l.step > time.Microsecond {
+			continue
+		}
+		if l.at.Equal(last.at) && l.said == last.said && l.host != last.host && l.file != last.file && l.at.Nanosecond()%1e6 != 0 {
+			return fmt.Errorf("%s:%d and %s:%d are the same line; one file is a copy, and must be left out", last.file, last.number,
+				l.file, l.number)
+		}
+		last = l
+	}
+	return nil
 }
 
 // remarkOnOrder points at files that seem to have been joined: then one name stands for two hosts.
@@ -103,71 +139,15 @@ func (r *Reader) remarkOnOrder(lines []line) {
 	}
 }
 
-// alignByLeases finds the zones of lines that have none, but say in UTC when their lease ends. A lock has one length on
-// every host, which is above 0, and nobody gets it before it is released or has ended.
-func (r *Reader) alignByLeases(all []line) {
-	grants := func() []line {
-		return lists.Where(all, func(l line) bool { return l.role == acquires && !l.ends.IsZero() && stampOf(l.until).zoned })
-	}
-	length := func(l line) time.Duration { return l.ends.Sub(l.at) }
-	moved := map[string]time.Duration{}
-	move := func(host string, by time.Duration) {
-		for i := range all {
-			if !all[i].zoned && (host == "" || all[i].host == host) {
-				all[i].at = all[i].at.Add(by)
-				if all[i].role == logBegins {
-					moved[all[i].host] += by
-				}
+// remarkOnZones says what had to be assumed of lines with less of a time than others.
+func (r *Reader) remarkOnZones(all []line) {
+	hostsOf := func(meant func(line) bool) (hosts []string) {
+		for _, l := range all {
+			if l.Patterns != nil && meant(l) && !slices.Contains(hosts, l.host) {
+				hosts = append(hosts, l.host)
 			}
 		}
-	}
-	given := grants()
-	if !slices.ContainsFunc(given, func(l line) bool { return !l.zoned }) {
-		return
-	}
-	model := given[max(0, slices.IndexFunc(given, func(l line) bool { return l.zoned }))]
-	done := map[string]bool{}
-	for _, l := range given {
-		if by := length(l) - length(model); l.lock == model.lock && !done[l.host] && (by-by.Round(zoneStep)).Abs() < time.Minute {
-			move(l.host, by.Round(zoneStep))
-			done[l.host] = true
-		}
-	}
-	for _, step := range []time.Duration{time.Hour, zoneStep} {
-		if lease := length(grants()[0]); !model.zoned && (lease <= 0 || takenEarly(all)) {
-			move("", lease-(lease%step+step)%step)
-		}
-	}
-	for _, host := range slices.Sorted(maps.Keys(moved)) {
-		if moved[host] != 0 {
-			r.remark("the times of %s have no zone, and its leases end in UTC; %s is added so that they fit, which --offset overrules",
-				host, lists.Brief(moved[host]))
-		}
-	}
-}
-
-// takenEarly reports whether a host gets a lock that another has, before the end of that one's lease.
-func takenEarly(all []line) bool {
-	holders := map[string]line{}
-	for _, l := range slices.SortedStableFunc(slices.Values(all), func(a, b line) int { return a.at.Compare(b.at) }) {
-		holder, held := holders[l.lock]
-		switch {
-		case l.role == acquires && held && holder.host != l.host && holder.ends.Sub(l.at) > time.Minute:
-			return true
-		case l.role == acquires:
-			holders[l.lock] = l
-		case l.role == releases && holder.host == l.host:
-			delete(holders, l.lock)
-		}
-	}
-	return false
-}
-
-// remarkOnZones says what had to be assumed of lines with less of a time than others.
-func (r *Reader) remarkOnZones(all []line, known detail) {
-	hostsOf := func(meant func(line) bool) []string {
-		return lists.Distinct(lists.Map(lists.Where(all, func(l line) bool { return l.Patterns != nil && meant(l) }),
-			func(l line) string { return l.host }))
+		return hosts
 	}
 	if open := hostsOf(func(l line) bool { return !l.zoned }); open != nil && hostsOf(func(l line) bool { return l.zoned }) != nil &&
 		len(r.Offsets) == 0 {
@@ -183,8 +163,8 @@ func (r *Reader) remarkOnZones(all []line, known detail) {
 // withoutRepeats drops lines that were shipped twice, and all but the outermost first and last lines of a host.
 func (r *Reader) withoutRepeats(all []line) []line {
 	type key struct {
-		host, said string
-		at         time.Time
+		host, lock, said string
+		at               time.Time
 	}
 	seen, lastOf, repeats := map[key]line{}, map[string]int{}, 0
 	for i, l := range all {
@@ -194,7 +174,7 @@ func (r *Reader) withoutRepeats(all []line) []line {
 	}
 	kept := all[:0]
 	for i, l := range all {
-		k := key{l.host, l.said, l.at}
+		k := key{l.host, l.lock, l.said, l.at}
 		if l.role == logBegins {
 			k.at = time.Time{}
 		}

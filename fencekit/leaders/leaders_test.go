@@ -141,6 +141,21 @@ func TestWordingsAndTimes(t *testing.T) {
 			want{verdict: audit.OK}},
 		"a release logged late": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:17.050000" + releases},
 			want{leaders.Gap, 0, leaders.Clean, audit.OK}},
+		"two tails": {files{"a": "I0302 10:00:00.000000" + noise + "I0302 10:15:00.000000" + loses,
+			"b": "I0302 10:00:00.000000" + noise + "I0302 10:05:00.000000" + loses}, want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}},
+		"a leader's log is missing": {files{"a": "I0302 10:00:00.000000" + asks, "b": "I0302 10:00:00.000000" + asks + b},
+			want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}},
+		"a follower's last words": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:10.000000" + loses +
+			"I0302 10:20:12.000000" + asks + "I0302 10:20:40.000000 stopped leading\n"}, want{leaders.Gap, 7, leaders.Unknown, audit.OK}},
+		"whole seconds below finer ones": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires +
+			"E0302 10:20:10.600000 error retrieving resource lock n/l: dial tcp\n" + "I0302 10:20:10.700000" + loses +
+			"2026-03-02T10:20:10Z\tINFO\tWait completed, proceeding to shutdown the manager\n"},
+			want{leaders.Gap, 6.3, leaders.Unreachable, audit.OK}},
+		"another process exits": {files{"b": b, "a": "Mar  2 10:00:00 a one[1]: I0302 10:00:00.000000" + acquires +
+			"Mar  2 10:01:00 a two[2]: I0302 10:01:00.000000 leaderelection lost\n" +
+			"Mar  2 10:20:35 a one[1]: I0302 10:20:35.000000" + loses}, frozen},
+		"ShedLock, a long lease in some zone": {files{"a": locked("2026-03-02 12:00:00.010", "14:00:00.005") +
+			finished("2026-03-02 14:30:00.010"), "b": "2026-03-02 12:00:00.030 Not executing 'my job'. It's locked."}, want{verdict: audit.OK}},
 		"one host":        {files{"a": "I0302 10:00:00.000000" + acquires}, want{verdict: audit.Unknown}},
 		"ShedLock in UTC": {shedlock("10", "10"), overran}, "ShedLock in the east": {shedlock("11", "11"), overran},
 		"ShedLock in the west": {shedlock("05", "05"), overran}, "ShedLock in two zones": {shedlock("05", "19"), overran},

@@ -9,7 +9,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/lists"
 )
 
 // about is what the header of a log says for [Tell].
@@ -41,14 +40,22 @@ func (r *Reader) Log() (*trace.Log, error) {
 			lines[len(lines)-1].file, lines[len(lines)-1].number)
 	}
 	l := &trace.Log{Header: trace.Header{Family: "lease"}}
-	a, locks, matched := new(about), locksOf(lines), 0
+	a, matched := new(about), 0
+	for _, s := range r.streams {
+		matched += len(s.lines)
+	}
+	l.Events = make([]trace.Event, 0, len(lines))
 	for _, x := range lines {
 		if x.Patterns != nil {
-			a.Programs, matched = lists.Distinct(append(a.Programs, x.program)), matched+1
+			if !slices.Contains(a.Programs, x.program) {
+				a.Programs = append(a.Programs, x.program)
+			}
 			l.Header.Doubt.Resolution = max(l.Header.Doubt.Resolution, x.step)
 		}
-		l.Header.Actors = lists.Distinct(append(l.Header.Actors, x.host))
-		addNotes(l, x, origin, locks[wanting{x.Patterns, x.host}])
+		if !slices.Contains(l.Header.Actors, x.host) {
+			l.Header.Actors = append(l.Header.Actors, x.host)
+		}
+		addNote(l, x, origin)
 	}
 	slices.Sort(l.Header.Actors)
 	layout := "2006-01-02 15:04:05"
@@ -62,63 +69,38 @@ func (r *Reader) Log() (*trace.Log, error) {
 		a.Day = origin.Format(time.DateOnly)
 	}
 	l.Header.Extra, _ = json.Marshal(extra{a})
-	l.Header.Remarks = append(r.remarks, fmt.Sprintf("%s of %s are about leases; the others are skipped",
-		frame.Grouped(int64(matched)), frame.Counted(r.lines, "line")))
+	if matched < r.lines {
+		r.remark("%s of %s are about leases; the others are skipped", frame.Grouped(int64(matched)), frame.Counted(r.lines, "line"))
+	}
+	l.Header.Remarks = r.remarks
 	addTerms(l, termsOf(l))
 	return l, nil
 }
 
-// wanting is one program on one host.
-type wanting struct {
-	*Patterns
-	host string
-}
-
-// locksOf returns the locks that each host names.
-func locksOf(lines []line) map[wanting][]string {
-	locks, ofAll := map[wanting][]string{}, map[*Patterns][]string{}
-	for _, x := range lines {
-		if w := (wanting{x.Patterns, x.host}); x.lock != "" && !slices.Contains(locks[w], x.lock) {
-			locks[w], ofAll[x.Patterns] = append(locks[w], x.lock), append(ofAll[x.Patterns], x.lock)
-		}
-	}
-	for _, x := range lines {
-		if w := (wanting{x.Patterns, x.host}); locks[w] == nil && x.Patterns != nil {
-			if locks[w] = lists.Distinct(ofAll[x.Patterns]); len(locks[w]) != 1 {
-				locks[w] = []string{x.Patterns.lock}
-			}
-		}
-	}
-	return locks
-}
-
-// addNotes adds a line. One that names no lock is about each of its host's.
-func addNotes(l *trace.Log, x line, origin time.Time, locks []string) {
-	fields := []trace.Field{trace.S("shows", string(x.role))}
-	if x.Patterns == nil {
-		locks = []string{""}
-	} else {
-		fields = append(fields, trace.S("program", x.Name), trace.S("said", x.said), trace.S("leader", x.leader),
-			trace.S("lease", x.lease))
+// addNote adds a line.
+func addNote(l *trace.Log, x line, origin time.Time) {
+	fields := []trace.Field{trace.S("lock", x.lock), trace.S("shows", string(x.role)), trace.S("said", x.said),
+		trace.S("leader", x.leader), trace.S("lease", x.lease)}
+	if x.Patterns != nil {
+		fields = append(fields, trace.S("program", x.Name))
 	}
 	if !x.ends.IsZero() {
 		fields = append(fields, trace.D("until", x.ends.Sub(origin)))
 	}
-	if x.lock != "" {
-		locks = []string{x.lock}
-	} else if x.role == releases { // a host that does not lead may say so too when it shuts down
+	if x.unnamed {
 		fields = append(fields, trace.S("guessed", "lock"))
 	}
-	for _, lock := range locks {
-		all := slices.DeleteFunc(append([]trace.Field{trace.S("lock", lock)}, fields...), func(f trace.Field) bool { return f.Value == "" })
-		e := l.Add(x.at.Sub(origin), x.host, trace.KindNote, all...)
-		e.File, e.Line = x.file, x.number
-	}
+	fields = slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
+	e := l.Add(x.at.Sub(origin), x.host, trace.KindNote, slices.Clone(fields)...)
+	e.File, e.Line = x.file, x.number
 }
 
 // addTerms adds the events by which the rules of leases know a term, each behind the line that shows it.
 func addTerms(l *trace.Log, terms []*Term) {
-	added := map[int][]trace.Event{}
+	added, leased := map[int][]trace.Event{}, map[string]bool{}
+	for _, t := range terms {
+		leased[t.Lock] = leased[t.Lock] || t.Expires != Never
+	}
 	for _, t := range terms {
 		actor, shared := t.Host, []trace.Field{trace.S("lock", t.Lock)}
 		if t.second {
@@ -134,6 +116,8 @@ func addTerms(l *trace.Log, terms []*Term) {
 		if t.Expires != Never {
 			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor), trace.D("until", t.Expires), assumed)
 			l.Header.Doubt.StandIns = []string{service}
+		} else if leased[t.Lock] { // or it would seem never to have had a lease
+			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor), trace.D("until", t.assumedTo+time.Millisecond), assumed)
 		}
 		if t.Acquired {
 			add(t.First, t.First, actor, trace.KindBegin, assumed)
@@ -155,7 +139,7 @@ func addTerms(l *trace.Log, terms []*Term) {
 			add(end, t.Last, actor, trace.KindEnd, assumed, trace.D("latest", t.Latest))
 		}
 	}
-	var all []trace.Event
+	all := make([]trace.Event, 0, len(l.Events)+3*len(terms))
 	for _, e := range l.Events {
 		all = append(append(all, e), added[e.Seq]...)
 	}

@@ -13,8 +13,8 @@ import (
 
 // A message is a line as patterns see it.
 type message struct {
-	text string // of JSON, its message and then KEY=VALUE for the other fields
-	time string // of JSON, its field for that
+	text        string // of JSON, its message and then KEY=VALUE for the other fields
+	time, actor string // of JSON, its fields for those
 }
 
 var (
@@ -38,7 +38,7 @@ func messageOf(line string) message {
 		}
 		return ""
 	}
-	m := message{text: take(messageKeys), time: take(timeKeys)}
+	m := message{text: take(messageKeys), time: take(timeKeys), actor: take([]string{"actor", "worker"})}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		m.text += fmt.Sprintf(" %s=%v", key, fields[key])
 	}

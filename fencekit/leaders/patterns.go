@@ -54,6 +54,7 @@ type program struct {
 	Preset    string        `json:"preset,omitempty"`
 	Lease     time.Duration `json:"lease_ns,omitempty"` // by default
 	NeverLogs string        `json:"never_logs,omitempty"`
+	Complains bool          `json:"complains,omitempty"` // it logs requests that fail
 }
 
 // Patterns say how one program words what happens to its leases. docs/elections.md has the form of their file.
@@ -82,7 +83,7 @@ const (
 func ReadPatterns(r io.Reader) (*Patterns, error) {
 	top, err := yamlfile.Read(r, 64<<10, "patterns")
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w; a pattern that has a colon or begins with a brace must stand in quotes", err)
 	}
 	if top.Kind != yaml.MappingNode {
 		return nil, errors.New("must have keys with patterns, such as acquires: became leader")
@@ -102,6 +103,7 @@ func ReadPatterns(r io.Reader) (*Patterns, error) {
 	if !slices.ContainsFunc(p.lines, func(x pattern) bool { return x.role == acquires || x.role == leads }) {
 		return nil, errors.New("no line would show a leader; there must be a pattern under acquires or leads")
 	}
+	p.Complains = slices.ContainsFunc(p.lines, func(x pattern) bool { return x.role == fails })
 	slices.SortStableFunc(p.lines, func(a, b pattern) int { return b.fixed - a.fixed })
 	return p, nil
 }

@@ -41,7 +41,7 @@ type Reader struct {
 	remarks []string
 }
 
-// A stream is what one host wrote into one file.
+// A stream is what one process wrote into one file.
 type stream struct {
 	file        string
 	name        string // by the file or the envelope
@@ -49,16 +49,22 @@ type stream struct {
 	lines       []line
 	first, last line // that have a time
 	zone        zone
+	ahead       time.Duration   // of UTC, by those of its lines that say so
+	zoned       bool            // some do
+	seen        int             // lines
+	noise       []envelope.Line // the last that no pattern can match
+	mixed       bool            // the file has other hosts' lines too, so that its true last line may have been passed over
 }
 
 // A line is one that matters.
 type line struct {
 	match
 	stamp
-	file   string
-	number int
-	at     time.Time // once it is placed
-	ends   time.Time // the lease, if the line says when
+	file    string
+	number  int
+	at      time.Time // once it is placed
+	ends    time.Time // the lease, if the line says when
+	unnamed bool      // it does not name its lock itself
 }
 
 // longestQuote is how much of a line is kept, in characters.
@@ -74,19 +80,28 @@ func (r *Reader) Add(name, host string, file io.Reader) error {
 	}
 	lines.Phrases = lists.Distinct(lines.Phrases)
 	var streams []*stream
-	byHost := map[string]*stream{}
+	bySource, seen := map[[3]string]*stream{}, 0
 	for l, err := range lines.Lines(file) {
 		if err != nil {
 			return err
 		}
-		host := cmp.Or(l.Host, host)
-		if byHost[host] == nil {
-			byHost[host] = &stream{file: name, name: strings.Clone(host)}
-			streams = append(streams, byHost[host])
+		source := [3]string{cmp.Or(l.Host, host), l.Program, l.Container}
+		if seen++; bySource[source] == nil {
+			bySource[source] = &stream{file: name, name: strings.Clone(source[0])}
+			streams = append(streams, bySource[source])
 		}
-		if err := byHost[host].take(programs, l); err != nil {
+		if s := bySource[source]; s.isNoise(l, lines.Phrases) {
+			s.noise = append(s.noise[max(0, len(s.noise)-edgeLines):], l)
+		} else if err := s.take(programs, l); err != nil {
 			return fmt.Errorf("line %d: %w", l.Number, err)
 		}
+	}
+	for _, s := range streams {
+		for _, l := range lists.Where(s.noise, func(l envelope.Line) bool { return l.Number > s.last.number }) {
+			_ = s.take(nil, l) // only a line that matches can fail
+		}
+		s.noise = nil
+		s.mixed = len(streams) > 1 && seen < lines.Count
 	}
 	streams = lists.Where(streams, func(s *stream) bool { return slices.ContainsFunc(s.lines, line.isTelling) })
 	if streams == nil {
@@ -94,6 +109,18 @@ func (r *Reader) Add(name, host string, file io.Reader) error {
 	}
 	r.streams, r.lines = append(r.streams, streams...), r.lines+lines.Count
 	return nil
+}
+
+// edgeLines is how many lines at the beginning and at the end of a stream are read for their times alone.
+const edgeLines = 50
+
+// isNoise is a quick look at a line, which spares most of them the parsing.
+func (s *stream) isNoise(l envelope.Line, phrases []string) bool {
+	if s.seen++; s.seen <= edgeLines || s.first.has == 0 {
+		return false
+	}
+	lower := strings.ToLower(l.Text)
+	return !slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(lower, phrase) })
 }
 
 // isTelling reports whether a line shows that its program takes part in an election.
@@ -114,12 +141,13 @@ func (s *stream) take(programs []*Patterns, raw envelope.Line) error {
 		}
 		return nil
 	}
-	if !matches && s.first.has > l.has { // a time of day in a stack trace or a dump
+	if !matches && l.has == clockOnly && s.first.has > clockOnly { // it stands in a stack trace or a dump
 		return nil
 	}
-	if s.last = l; s.first.has < l.has {
+	if s.last = l; s.first.has == 0 || s.first.has == clockOnly && l.has > clockOnly && s.lines == nil {
 		s.first = l
 	}
+	s.ahead, s.zoned = cmp.Or(l.ahead, s.ahead), s.zoned || l.zoned
 	if !matches || !raw.Ended && strings.HasSuffix(raw.Text, found.lock) && s.cutsLock(found.lock) {
 		return nil
 	}
@@ -127,6 +155,7 @@ func (s *stream) take(programs []*Patterns, raw envelope.Line) error {
 	for _, part := range []*string{&found.lock, &found.host, &found.leader, &found.lease, &found.until} {
 		*part = strings.Clone(*part) // or else it would keep its whole line in memory
 	}
+	found.host = cmp.Or(found.host, m.actor)
 	if found.host != "" && s.own == "" {
 		for i := range s.lines {
 			s.lines[i].host = found.host
@@ -152,17 +181,12 @@ func (s *stream) untimed(m match, text string) error {
 		"which kubectl logs --timestamps and docker logs -t add", display.Cut(text, 100))
 }
 
-// Recognises reports whether a pattern that is built in finds a line about a leader in the beginning of a file.
-func Recognises(head []byte) bool {
-	return !errors.Is(new(Reader).Add("", "", bytes.NewReader(head)), ErrNone)
-}
-
 // IsText reports whether the beginning of a file looks like the log of some program: many of its lines have a time.
 func IsText(head []byte) bool {
 	lines, timed := 0, 0
 	for l, err := range new(envelope.Reader).Lines(bytes.NewReader(head)) {
 		m := messageOf(l.Text)
-		if lines++; err != nil || lines > 1000 {
+		if lines++; err != nil || lines > 1000 || timed >= 10 {
 			break
 		}
 		if l.Time != "" || stampOf(cmp.Or(m.time, m.text)).has != 0 {

@@ -18,6 +18,7 @@ type stamp struct {
 	wall  time.Time // as if in UTC; without a year in 2000, which has every day, and without a date on its first
 	has   detail
 	zoned bool
+	ahead time.Duration // of UTC, by its zone
 	step  time.Duration // of its last digit
 }
 
@@ -78,6 +79,8 @@ func parseStamp(text, zone string, has detail) stamp {
 		return stamp{}
 	}
 	s.wall, s.step = start.Add(since), t.Resolution()
+	local, _ := trace.ParseTime(text + "Z")
+	s.ahead, _ = local.Sub(t)
 	return s
 }
 

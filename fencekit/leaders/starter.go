@@ -48,7 +48,11 @@ func Starter(file io.Reader) (string, error) {
 			func(word string) bool { return strings.Contains(lower, word) }) { // this is much quicker than the expression
 			continue
 		}
-		text := plain(messageOf(l.Text).text)
+		m := messageOf(l.Text)
+		if l.Time == "" && stampOf(cmp.Or(m.time, m.text)).has == 0 { // a header, a banner or a stack trace
+			continue
+		}
+		text := plain(m.text)
 		if places := subject.FindAllStringIndex(text, -1); places != nil { // the first may be in the name of the logger
 			if shape := shapeOf(text, places); shape != "" && (len(counts) < mostShapes || counts[shape] > 0) {
 				counts[shape]++

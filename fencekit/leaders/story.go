@@ -165,6 +165,9 @@ func (s *Story) measure(c *Change) {
 	case !b.Acquired:
 		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot be ruled out.",
 			b.Host, a.Lock, s.When(b.From), a.Host)
+	case s.missingLeader(a.Lock, a.To, b.From) != "":
+		c.Headline = fmt.Sprintf("%s took over %s at %s. After %s, %s led, whose log is missing.", b.Host, b.Lock, s.When(b.From), a.Host,
+			s.missingLeader(a.Lock, a.To, b.From))
 	case a.Latest <= b.From-doubt || a.Ending == Released && a.To-late <= b.From:
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
 		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
@@ -175,6 +178,18 @@ func (s *Story) measure(c *Change) {
 		c.Headline = fmt.Sprintf("%s at %s; the times are too close to tell a gap from an overlap, since they may be off by %s.",
 			c.move(), s.When(b.From), spoken(doubt))
 	}
+}
+
+// missingLeader returns a leader that some host names within a time, and of which there is no line.
+func (s *Story) missingLeader(lock string, from, to time.Duration) string {
+	for _, host := range s.Hosts {
+		for _, e := range s.between(&Term{Lock: lock, Host: host}, from, to) {
+			if leader := e.First("leader"); leader != "" && leader != "None" && !slices.Contains(s.Hosts, leader) {
+				return leader
+			}
+		}
+	}
+	return ""
 }
 
 func (t *Term) rival(other *Term) string {
@@ -225,8 +240,8 @@ func (s *Story) answer() string {
 	case len(s.Terms) == 0:
 		return "None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."
 	case len(s.Changes) > 1 && worst[0].Cause == Clean && worst[0].Between == Gap:
-		return fmt.Sprintf("No two hosts held a lock at once: each of %s was a clean handover.",
-			lists.Several(lists.Count(s.Changes, func(c *Change) bool { return c.From != nil }), "change"))
+		return fmt.Sprintf("No two of these hosts held a lock at once: each change was a clean handover, and the longest gap lasted %s.",
+			worst[0].Spoken())
 	case len(s.Changes) > 0:
 		return worst[0].Headline
 	}
@@ -254,52 +269,13 @@ func (s *Story) closeCall() string {
 	return ""
 }
 
-// note says what the logs cannot show, and keeps the verdict from being surer than they are.
-func (s *Story) note() {
-	for _, t := range s.Terms {
-		if t.assumedTo > t.To && len(s.Notes) < 3 {
-			s.Notes = append(s.Notes, fmt.Sprintf("%s is taken to lead on after %s, since it logs no end", t.Host, s.When(t.To)))
-		}
-	}
-	for _, c := range s.Worst(1) {
-		if zones := c.Length.Round(30 * time.Minute); zones > 0 && zones < day && (c.Length-zones).Abs() < 2*time.Minute &&
-			c.From.Host != c.To.Host && c.From.Expires == Never {
-			sign := "-"
-			if c.Between == Overlap {
-				sign = ""
-			}
-			s.Notes = append(s.Notes, fmt.Sprintf("the %s is about %s; if the hosts are in different zones, add --offset %s=%s%s",
-				c.Between, lists.Brief(zones), c.To.Host, sign, lists.Brief(zones)))
-		}
-	}
-	var named []string
-	for _, e := range s.log.Events {
-		if leader := e.First("leader"); leader != "" && leader != "None" && !slices.Contains(s.Hosts, leader) && !slices.Contains(named, leader) {
-			named = append(named, leader)
-		}
-	}
-	lacks := ""
-	if named != nil {
-		lacks = "the log of " + lists.Said(named, "and") + " is missing, whom others name as leader"
-	} else if len(s.Hosts) == 1 {
-		lacks = "there is only the log of " + s.Hosts[0] + "; give those of all hosts"
-	}
-	if v := &s.Audit.Report.Verdicts[0]; lacks != "" && v.Outcome != audit.Violated {
-		v.Outcome, v.Sentence = audit.Unknown, lacks
-	} else if lacks != "" {
-		s.Notes = append(s.Notes, lacks)
-	}
-	for _, p := range s.about.Programs {
-		if p.NeverLogs != "" {
-			s.Notes = append(s.Notes, p.Name+" never logs "+p.NeverLogs)
-		}
-	}
-}
-
 // When writes an instant of the log: as a time of day, and with its date if the log has more than one day.
 func (s *Story) When(at time.Duration) string {
 	origin := s.log.Header.Origin
-	text := origin.Add(at).Tick(max(time.Millisecond, s.log.Header.Doubt.Resolution))
+	text := origin.Add(at).Tick(time.Millisecond)
+	if at%time.Second == 0 && s.log.Header.Doubt.Resolution >= time.Second {
+		text = origin.Add(at).Tick(time.Second)
+	}
 	if origin.OfDay()+s.log.Events[len(s.log.Events)-1].At < day {
 		return text
 	}

@@ -1,6 +1,7 @@
 package leaders
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -37,9 +38,10 @@ type Term struct {
 	First   int           `json:"first_event"`
 	Last    int           `json:"last_event"`
 
-	assumedTo time.Duration // To, or later if it is taken to have led on
-	renews    bool          // its host logs that it leads
-	second    bool          // its host had the lock already
+	assumedTo      time.Duration // To, or later if it is taken to have led on
+	renews         bool          // its host logs that it leads
+	sinceFirstLine bool          // of its host
+	second         bool          // its host had the lock already
 }
 
 // lastWords is how long after a loss the exit of a process is taken to belong to it.
@@ -57,14 +59,15 @@ type seat struct{ lock, host string }
 type seatState struct {
 	term     *Term // its newest
 	open     bool
+	guessed  bool  // that one was ended by a line that does not name its lock
 	replaced *Term // an earlier one that was still open when the newest began
-	seenIdle bool  // it has been seen without the lease
+	idle     bool  // it has been seen without the lease, since the newest began
 }
 
 // termsOf follows the lines of a log, and returns the terms in the order in which they began.
 func termsOf(l *trace.Log) []*Term {
 	var terms []*Term
-	seats, firsts := map[seat]*seatState{}, map[string]trace.Event{}
+	seats, firsts, newest := map[seat]*seatState{}, map[string]trace.Event{}, map[string]*Term{}
 	for _, e := range l.Events {
 		at := seat{e.First("lock"), e.Actor}
 		if roleOf(e) == logBegins {
@@ -77,10 +80,15 @@ func termsOf(l *trace.Log) []*Term {
 			seats[at] = new(seatState)
 		}
 		if t := seats[at].take(e, firsts[e.Actor]); t != nil {
-			terms = append(terms, t)
+			terms, newest[at.lock] = append(terms, t), t
+		}
+		// A host that finds the lock taken after the end of the newest lease shows that this was extended.
+		if t := newest[at.lock]; t != nil && roleOf(e) == other && t.Ending == Leading && e.At-time.Second > t.Expires {
+			t.Expires = Never
 		}
 	}
-	slices.SortStableFunc(terms, func(a, b *Term) int { return int(min(1, max(-1, a.From-b.From))) })
+	shorten(terms)
+	slices.SortStableFunc(terms, func(a, b *Term) int { return cmp.Compare(a.From, b.From) })
 	settle(terms)
 	return terms
 }
@@ -88,50 +96,85 @@ func termsOf(l *trace.Log) []*Term {
 // take takes a line, and returns the term that it begins, if any. First is its host's first line.
 func (s *seatState) take(e, first trace.Event) (begun *Term) {
 	shows := roleOf(e)
-	ends := shows == loses || shows == releases
+	unseen := s.term == nil && !s.idle && e.First("guessed") == ""
 	switch {
 	case shows == acquires && !(s.open && s.isRepeat(e)):
 		if s.replaced = nil; s.open {
 			s.term.Ending, s.term.Latest, s.replaced = Unlogged, e.At, s.term
 		}
 		begun = s.begin(e, e)
-	case shows == leads && !s.open:
+	case shows == leads && !s.open, shows == releases && unseen:
 		begun = s.begin(e, e)
-	case ends && s.term == nil && !s.seenIdle && e.First("guessed") == "": // a log is complete from its first line
+	case shows == loses && unseen: // a log is complete from its first line
 		begun = s.begin(e, first)
-	case ends && !s.open && s.replaced != nil && s.replaced.Expires != Never: // two threads of one host ran the job
+	case shows == releases && !s.open && s.replaced != nil && s.replaced.Expires != Never: // two threads ran the job
 		s.term.second, s.term, s.replaced, s.open = true, s.replaced, nil, true
 	}
-	switch t := s.term; {
-	case shows == exits && !s.open && t != nil && t.Ending == Lost && e.At-t.To <= lastWords:
-		t.To, t.Latest, t.Last = e.At, e.At, e.Seq
-	case !s.open:
+	if s.open {
+		s.carryOn(e)
+	} else if s.term != nil && !s.idle {
+		s.prolong(e)
+	}
+	leader := e.First("leader")
+	s.idle = s.idle || shows == asks || shows == follows || !s.open && leader != "" && leader != e.Actor
+	return begun
+}
+
+// carryOn takes a line of a host that leads.
+func (s *seatState) carryOn(e trace.Event) {
+	switch t, shows := s.term, roleOf(e); {
 	case shows == asks || shows == follows:
 		t.Ending, t.Latest, s.open = Unlogged, e.At, false
-	case ends || shows == exits:
-		t.To, t.Latest, t.Last, t.Ending, s.open = e.At, e.At, e.Seq, Lost, false
+	case shows == loses || shows == exits || shows == releases:
+		t.To, t.Latest, t.Last, t.Ending, s.open, s.guessed = e.At, e.At, e.Seq, Lost, false, e.First("guessed") != ""
 		if shows == releases {
 			t.Ending = Released
 		}
-	case shows != other: // who tries to renew still takes itself for the leader
-		t.To, t.Last, t.renews = e.At, e.Seq, t.renews || shows == leads
+	case shows == leads:
+		t.To, t.Last, t.renews, t.Expires = e.At, e.Seq, true, untilOf(e)
+	case shows == acquires, shows != other && !t.renews: // who tries to renew still takes itself for the leader
+		t.To, t.Last = e.At, e.Seq
 	}
-	s.seenIdle = s.seenIdle || shows == asks || shows == follows
-	return begun
+}
+
+// prolong takes a line after the end of a term, which may show that the host went on. A client that shuts down logs a
+// loss at once, and that says nothing new.
+func (s *seatState) prolong(e trace.Event) {
+	t, shows := s.term, roleOf(e)
+	if shows == exits && t.Ending == Lost && e.At-t.To <= lastWords || shows == loses && s.guessed && e.At-t.To > time.Second {
+		t.To, t.Latest, t.Last, t.Ending, s.guessed = e.At, e.At, e.Seq, Lost, false
+	}
 }
 
 // isRepeat reports whether a line says again that a term has begun. Patroni does when a promotion takes long.
 func (s *seatState) isRepeat(e trace.Event) bool {
-	return s.term.Expires == Never && e.At-s.term.To < time.Minute && s.term.renews || e.At == s.term.To && s.term.Expires == Never
+	return s.term.Expires == Never && (s.term.renews && e.At-s.term.To < time.Minute || e.At == s.term.To)
+}
+
+func untilOf(e trace.Event) time.Duration {
+	if e.First("until") == "" {
+		return Never
+	}
+	until, _ := e.Duration("until")
+	return until
+}
+
+// shorten takes back that a host has led since its first line, where it would then have led beside one that began no
+// later. It is likelier that its line of the takeover was filtered out.
+func shorten(terms []*Term) {
+	for _, t := range terms {
+		if t.sinceFirstLine && slices.ContainsFunc(terms, func(u *Term) bool {
+			return u != t && u.Lock == t.Lock && (u.From <= t.From || u.sinceFirstLine) && t.From < u.To && u.To <= t.To
+		}) {
+			t.From, t.First = t.To, t.Last
+		}
+	}
 }
 
 func (s *seatState) begin(e, from trace.Event) *Term {
-	s.term = &Term{Lock: e.First("lock"), Host: e.Actor, From: from.At, To: e.At, Latest: Never, Expires: Never,
-		Acquired: roleOf(e) == acquires, Ending: Leading, First: from.Seq, Last: e.Seq}
-	if until, err := e.Duration("until"); err == nil {
-		s.term.Expires = until
-	}
-	s.open = true
+	s.term = &Term{Lock: e.First("lock"), Host: e.Actor, From: from.At, To: e.At, Latest: Never, Expires: untilOf(e),
+		Acquired: roleOf(e) == acquires, Ending: Leading, First: from.Seq, Last: e.Seq, sinceFirstLine: from.Seq != e.Seq}
+	s.open, s.idle = true, false
 	return s.term
 }
 

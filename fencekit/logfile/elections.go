@@ -14,34 +14,29 @@ import (
 	"fence/internal/textfile"
 )
 
-// mostText is how much of some program's log is kept in memory to find out what it is. The rest is only streamed.
-const mostText = 2 << 20
-
-// isElection leaves out logs in Fence's own words, which may quote such lines.
-func isElection(f *File) bool {
-	if _, err := trace.Read(f.firstLines()); err == nil || f.quotes() || f.hasEvents() {
-		return false
-	}
-	return leaders.Recognises(f.text.Bytes())
-}
-
-// hasEvents reports whether the file begins with rows that have events in Fence's own words.
+// hasEvents reports whether the file begins with rows in Fence's own columns or words. Such a log may quote any line.
 func (f *File) hasEvents() bool {
 	l, err := applog.Options{}.ReadAll(applog.File{Host: "host", Reader: f.firstLines()})
-	return err == nil && slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind.Known() })
+	return err == nil && (slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind.Known() }) ||
+		begins(`(?i).*\bactor\b`)(f) && begins(`(?i).*\bevent\b`)(f))
 }
 
-// mayElectLater reports whether the part of a large file that has not been read should be searched for an election.
-// A pipe can be read only once, so it is searched only if nothing else could read it.
-func (f *File) mayElectLater() bool {
+// mayElect reports whether the whole file should be searched for an election. It is no row of the table, since its few
+// lines may stand anywhere, among those of a time daemon or a database.
+func (f *File) mayElect() bool {
 	switch {
-	case !f.more || f.options.isMapped() || f.read != nil && f.kind != Application:
+	case f.options.Patterns != nil:
+		return true
+	case f.options.isMapped() || f.quotes() || f.read != nil && f.kind != Application:
 		return false
-	case f.start == nil && f.read != nil:
+	case f.stuck && !leaders.IsText(f.text.Bytes()): // it may never end
 		return false
 	}
-	return leaders.IsText(f.text.Bytes()) && !f.hasEvents()
+	return !f.hasEvents()
 }
+
+// isCutAtCommas reports whether the file would be a table only by the commas of its times.
+func (f *File) isCutAtCommas() bool { return begins(`[^\n,]*\d:\d\d,\d{3}[ \]]`)(f) }
 
 func (o Options) isMapped() bool { return o.Map != nil || o.Words != nil }
 
@@ -70,49 +65,50 @@ func readElection(f *File) ([]*trace.Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.Add(f.name, hostsOf([]string{f.name})[0], f.stream()); err != nil {
+	if err := r.Add(shortNames([]string{f.name})[0], hostsOf([]string{f.name})[0], f.stream()); err != nil {
 		return nil, f.named(err)
 	}
 	return f.one(r.Log())
 }
 
-// UnknownText is the error for the log of a program whose words no pattern knows.
+// UnknownText is the error for the log of a program whose words no pattern knows. It is a [trace.ErrNotLog].
 type UnknownText struct {
 	error
-	// Starter is a file of patterns to start from, with the log's commonest lines about locks and leaders.
+	// Starter is a file of patterns to start from, with the log's commonest lines about locks and leaders, if it has
+	// any.
 	Starter string
 }
 
-func (u *UnknownText) Unwrap() error { return u.error }
+// Unwrap returns what it is made of.
+func (u *UnknownText) Unwrap() []error { return []error{u.error, trace.ErrNotLog} }
 
-// mostSearched is how much of an unknown log is searched for lines about locks.
+// mostSearched is how much of an unknown log is searched for lines about locks, or for what else it may be.
 const mostSearched = 128 << 20
 
-// unknownText words the error for logs of some program. Rows is why they could not be read by their columns, if they
-// have any.
-func (o Options) unknownText(name string, text io.Reader, rows error) error {
+// unknownText words the error for logs of some program. Other is what else is to say about them, if anything.
+func (o Options) unknownText(name string, text io.Reader, other error) error {
 	starter, err := leaders.Starter(io.LimitReader(text, mostSearched))
 	tried := "client-go, Patroni or ShedLock"
 	if o.Patterns != nil {
 		tried = o.Patterns[0] + ", or those of " + tried
 	}
 	switch {
-	case rows != nil && starter == "":
-		return rows
+	case other != nil && starter == "":
+		return other
 	case err != nil:
 		return fmt.Errorf("%s: %w", name, err)
 	case starter == "":
-		return fmt.Errorf("%s: no line is about a lock, a lease or a leader; the level of the log may be too high", name)
+		return &UnknownText{error: fmt.Errorf("%s: no line is about a lock, a lease or a leader", name)}
 	}
-	err = fmt.Errorf("%s: no line has the words of %s; --patterns FILE says which lines show a leader (docs/elections.md)",
-		name, tried)
-	return &UnknownText{errors.Join(rows, err), starter}
+	err = fmt.Errorf("%s: no line has the words of %s; for fence audit, --patterns FILE says which lines show a leader "+
+		"(docs/elections.md)", name, tried)
+	return &UnknownText{errors.Join(other, err), starter}
 }
 
-// rewind makes the whole text readable again. Of a large pipe, only the beginning is left.
-func (f *File) rewind() {
+// rewind makes the whole text readable again, and reports whether it could. Of a large pipe only the beginning is left.
+func (f *File) rewind() bool {
 	if !f.more || f.start == nil {
-		return
+		return !f.more
 	}
 	var source io.Reader
 	if source, f.err = f.start(); f.err == nil {
@@ -124,4 +120,5 @@ func (f *File) rewind() {
 	if f.err = f.named(f.err); f.err != nil {
 		f.rest = new(bytes.Buffer)
 	}
+	return true
 }

@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
+	"fence/internal/envelope"
 	"fence/internal/yamlfile"
 )
 
@@ -62,8 +63,7 @@ var formats = []format{
 	{Other, "the result of an audit, and not the log", "", begins(`\s*\[\s*\{\s*"timeline": \d+,\s*"family"`), nil},
 	{Other, "a log of ShiViz or a Chrome trace", causality, byText(export.Recognises), whole(export.Read)},
 	{Jepsen, "a Jepsen history", audit, isJepsen, whole(history.Read)},
-	{Traces, "a file of traces", causality, byText(spans.Recognises), readTraces},
-	{Election, "the log of an election", audit, isElection, readElection},
+	{Traces, "a file of traces", causality, isTraces, readTraces},
 	{Other, "a history of transactions", audit, byText(history.Recognises), whole(history.Read)},
 	{Timeline, "a timeline", audit, isTimeline, readTimeline},
 	{Application, "an application's log", audit, func(f *File) bool { return f.tryColumns() == nil }, readApplication},
@@ -89,14 +89,12 @@ func (f *File) identify() {
 		}
 	}
 	for _, f.format = range formats {
-		if f.is(f) {
+		if (f.format.read != nil || !f.options.logsOnly) && f.is(f) {
 			break
 		}
 		f.format = format{}
 	}
-	if f.Kind = f.kind; f.options.Patterns != nil {
-		f.Kind, f.read = Election, readElection
-	} else if f.options.isMapped() {
+	if f.Kind = f.kind; f.options.isMapped() {
 		if f.read == nil || f.kind == Application {
 			f.format = format{}
 		}
@@ -137,6 +135,17 @@ func isLesson(f *File) bool {
 // isScenario leaves out one row of JSON lines that has a field of that name.
 func isScenario(f *File) bool {
 	return hasKey("nodes")(f) && (hasKey("processes")(f) || f.tryColumns() != nil)
+}
+
+// isTraces leaves out the exports of collectors of logs, which are JSON too.
+func isTraces(f *File) bool {
+	if !spans.Recognises(f.text.Bytes()) {
+		return false
+	}
+	for line := range new(envelope.Reader).Lines(bytes.NewReader(f.text.Bytes())) {
+		return line.Time == "" || spans.Recognises([]byte(line.Text))
+	}
+	return true
 }
 
 func hasBlock(f *File) bool {
@@ -209,7 +218,7 @@ func (f *File) one(l *trace.Log, err error) ([]*trace.Log, error) {
 
 func whole(read func([]byte) (*trace.Log, error)) func(*File) ([]*trace.Log, error) {
 	return func(f *File) ([]*trace.Log, error) {
-		text, err := f.Text()
+		text, err := f.readRest()
 		if err != nil {
 			return nil, err
 		}

@@ -12,7 +12,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"strings"
 	"time"
@@ -41,7 +40,8 @@ type Options struct {
 	// Stdin is what [Options.ReadAll] reads for the name -. Nil is that of the process.
 	Stdin io.Reader
 
-	meter *meter // that several files share
+	meter    *meter // that several files share
+	logsOnly bool   // what else a file is does not matter, and takes long to find out
 }
 
 // Read returns the log of a file; of several timelines, the first, with a remark.
@@ -73,6 +73,7 @@ type File struct {
 	text    bytes.Buffer // what has been read
 	rest    io.Reader
 	more    bool                      // there may be a rest
+	stuck   bool                      // in a line that is too long
 	start   func() (io.Reader, error) // returns the file from its start; nil for a pipe
 	size    int                       // of all, if that is known
 	keys    []string                  // at the top, if it is a document of YAML or JSON
@@ -93,30 +94,33 @@ func (o Options) Open(r io.Reader, name string) *File {
 		}
 	}
 	if f.rest, f.err = textfile.Decode(r); f.err == nil {
-		f.more = f.readOn()
-		if f.identify(); f.more && f.read == nil { // a timeline block, a step or a pause may stand anywhere
-			most := mostText
-			if !leaders.IsText(f.text.Bytes()) {
-				most = math.MaxInt
-				f.text.Grow(f.size)
-			}
-			for f.more && f.text.Len() < most {
-				f.more = f.readOn()
-			}
-			f.identify()
+		f.readOn()
+		if f.identify(); f.read == nil && !o.logsOnly && !leaders.IsText(f.text.Bytes()) { // the log of a program is streamed
+			f.readAll()
 		}
 	}
 	f.err = f.named(f.err)
 	return f
 }
 
-// readOn reads more than the longest line of a log. It reports whether there may be more, and no line is too long.
-func (f *File) readOn() bool {
+// readAll looks at the whole file, since a timeline block, a step or a pause may stand anywhere.
+func (f *File) readAll() {
+	if f.more && !f.stuck {
+		for f.text.Grow(max(0, f.size-f.text.Len())); f.more && !f.stuck; {
+			f.readOn()
+		}
+		f.identify()
+	}
+}
+
+// readOn reads more than the longest line of a log.
+func (f *File) readOn() {
 	n, err := io.CopyN(&f.text, f.rest, trace.MaxLine+2)
 	if err != io.EOF {
 		f.err = err
 	}
-	return err == nil && bytes.ContainsAny(f.text.Bytes()[f.text.Len()-int(n):], "\r\n")
+	f.more = err == nil
+	f.stuck = f.more && !bytes.ContainsAny(f.text.Bytes()[f.text.Len()-int(n):], "\r\n")
 }
 
 // stream returns the whole text, once, without keeping it in memory.
@@ -130,11 +134,20 @@ func (f *File) named(err error) error {
 }
 
 // Text returns the whole text as UTF-8, for a reader of the file's kind. It must not be called after [File.Logs].
+// Only then is the Kind of a large log of some program sure.
 func (f *File) Text() ([]byte, error) {
+	if f.err == nil && f.read == nil {
+		f.readAll()
+		f.err = f.named(f.err)
+	}
+	return f.readRest()
+}
+
+func (f *File) readRest() ([]byte, error) {
 	if f.err == nil {
 		f.text.Grow(max(0, f.size-f.text.Len()) + bytes.MinRead) // growing by steps would need twice the memory
 		_, err := f.text.ReadFrom(f.rest)
-		f.err = f.named(err)
+		f.more, f.err = false, f.named(err)
 	}
 	return f.text.Bytes(), f.err
 }
@@ -152,28 +165,36 @@ func (f *File) Logs() ([]*trace.Log, error) {
 }
 
 func (f *File) readLogs() ([]*trace.Log, error) {
-	if f.Kind == Election || f.mayElectLater() {
+	whole := true
+	if f.mayElect() {
 		logs, err := readElection(f)
 		if !errors.Is(err, leaders.ErrNone) {
 			f.Kind = Election
 			return logs, err
 		}
-		if f.rewind(); f.Kind == Election {
-			return nil, f.options.unknownText(f.name, f.stream(), nil)
+		if whole = f.rewind(); f.read == nil && whole && f.size <= mostSearched {
+			f.readAll()
 		}
 	}
-	if f.read != nil {
+	switch {
+	case f.err != nil:
+		return nil, f.err
+	case !whole || f.options.Patterns != nil:
+		return nil, f.options.unknownText(f.name, f.stream(), nil)
+	case f.read != nil:
 		return f.read(f)
 	}
 	logs, err := readUnknown(f) // what looks like another file may be a log that quotes one
 	switch {
 	case err == nil:
 		return logs, nil
-	case f.what != "":
+	case f.what != "" && !strings.Contains(f.command, "advise"):
 		return nil, f.refusal()
+	case f.what != "": // one pause does not make it a recording
+		err = f.refusal()
 	case f.quotes() || !leaders.IsText(f.text.Bytes()):
 		return nil, err
-	case f.Kind != Application:
+	case f.Kind != Application || f.isCutAtCommas():
 		err = nil
 	}
 	f.rewind()
@@ -183,6 +204,9 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 // Refuse is for a command that could not use the file, and has an error that says so. Command is a part of its command
 // line, such as "--params". If another command does read the file, Refuse returns an error that names that one instead.
 func (f *File) Refuse(command string, err error) error {
+	if f.read == nil && f.size <= mostSearched && f.start != nil && f.logs == nil && f.err == nil {
+		f.readAll()
+	}
 	if f.read != nil {
 		switch logs, wrong := f.Logs(); {
 		case wrong != nil && f.Kind == Jepsen: // it names the workload, and what judges that

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +16,7 @@ import (
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // mostFiles is how many files a log may come in.
@@ -87,90 +87,56 @@ func expand(names []string) (files []string, size int64, err error) {
 	return slices.Compact(files), size, nil
 }
 
-// shortNames leaves out the folders that all files share.
-func shortNames(files []string) []string {
-	shared, _ := filepath.Split(files[0])
-	for slices.ContainsFunc(files, func(file string) bool { return !strings.HasPrefix(file, shared) }) {
-		shared, _ = filepath.Split(shared[:len(shared)-1])
-	}
-	return lists.Map(files, func(file string) string { return strings.TrimPrefix(file, shared) })
-}
-
-// hostsOf names the host of each file: by the file's name without the endings of logs and their rotation, or by its
-// folder where such names do not tell hosts apart.
-func hostsOf(files []string) []string {
-	ending := regexp.MustCompile(`(?i)([-._](previous|prev|old))?(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv)([-._][\d-]+)*)*(\.\d{1,2})?(\.gz)?$`)
-	stems, folders, byFolder := make([]string, len(files)), map[string]string{}, false
-	for i, file := range files {
-		folder, base := filepath.Split(file)
-		stems[i] = cmp.Or(ending.ReplaceAllString(base, ""), base)
-		if strings.HasPrefix(folder, "/dev/fd") || file == "-" {
-			stems[i] = fmt.Sprintf("host-%d", i+1)
-		}
-		other, taken := folders[stems[i]]
-		folders[stems[i]] = folder
-		byFolder = byFolder || taken && other != folder || strings.Trim(stems[i], "0123456789") == "" && folder != ""
-	}
-	if !byFolder || len(lists.Distinct(lists.Map(files, filepath.Dir))) == 1 {
-		return stems
-	}
-	paths := lists.Map(shortNames(files), func(file string) []string { return strings.Split(filepath.ToSlash(filepath.Dir(file)), "/") })
-	for !slices.ContainsFunc(paths, func(p []string) bool { return len(p) == 1 || p[len(p)-1] != paths[0][len(paths[0])-1] }) {
-		paths = lists.Map(paths, func(p []string) []string { return p[:len(p)-1] })
-	}
-	hosts, apart := make([]string, len(files)), lists.Count(stems, func(stem string) bool { return stem != stems[0] }) > 0
-	for i, path := range paths {
-		if hosts[i] = strings.Join(path, "/"); apart && strings.Trim(stems[i], "0123456789") != "" {
-			hosts[i] = strings.TrimPrefix(hosts[i]+"/"+stems[i], "./")
-		}
-	}
-	return hosts
-}
-
 // A gathering sorts files into those with rows of events, and those in which patterns find an election.
 type gathering struct {
 	Options
 	named  []string // by the caller, and not by a folder
 	reader *leaders.Reader
 
-	elected, withEvents string        // the first file of each kind
-	rows                []applog.File // that have columns; they are read together
+	elected, withEvents string // the first file of each kind
+	tables              []*table
 	skipped             []string
 	heads               []io.Reader // of the first that were skipped
-	refusal             error       // for one of those that is known as something else
-	open                []io.Closer
+	open                []*os.File
+	refusal             error // for one of those that is known as something else
 }
 
-func (g *gathering) close() {
-	for _, file := range g.open {
-		file.Close()
-	}
+// A table is a file with columns. They are read together, unless an election is found.
+type table struct {
+	name, cited, host string
+	pipe              io.Reader // a file is opened again instead, so that a folder is never in memory
 }
 
 func (g *gathering) add(name, cited, host string) error {
-	source := io.NopCloser(cmp.Or[io.Reader](g.Stdin, os.Stdin))
+	source := cmp.Or[io.Reader](g.Stdin, os.Stdin)
 	if name != "-" {
-		var err error
-		if source, err = os.Open(name); err != nil {
+		file, err := os.Open(name)
+		if err != nil {
 			return err
 		}
+		source, g.open = file, append(g.open, file)
 	}
 	f := g.Open(source, name)
+	g.logsOnly = true // the first is enough for a refusal
+	if f.start != nil && name != "-" {
+		defer source.(*os.File).Close()
+	}
 	asked := slices.ContainsFunc(g.named, func(n string) bool { return filepath.Clean(n) == name })
-	keep, err := g.take(f, cited, host, asked)
-	if keep {
-		g.rows, g.open = append(g.rows, applog.File{Name: cited, Host: host, Reader: f.stream()}), append(g.open, source)
-	} else {
-		source.Close()
+	isTable, err := g.take(f, cited, host, asked)
+	if t := (&table{name: name, cited: cited, host: host}); isTable {
+		if g.tables = append(g.tables, t); f.start == nil || name == "-" {
+			t.pipe = f.stream()
+		}
 	}
 	return err
 }
 
-// take reads a file for an election, and reports whether it must be kept for its rows.
-func (g *gathering) take(f *File, cited, host string, asked bool) (keep bool, err error) {
-	alone := f.read != nil && f.Kind != Application && f.Kind != Election
+// take reads a file for an election, and reports whether it is a table.
+func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool, err error) {
+	alone := f.read != nil && f.Kind != Application && g.Patterns == nil
+	_, isBinary := errors.AsType[textfile.NotText](f.err)
 	switch {
-	case f.err != nil && asked:
+	case f.err != nil && (asked || !isBinary):
 		return false, f.err
 	case alone && asked:
 		return false, fmt.Errorf("%s: is %s, and must be given alone; only logs of applications make one timeline", f.name, f.what)
@@ -185,17 +151,36 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (keep bool, er
 		g.elected = cmp.Or(g.elected, f.name)
 		return false, f.named(err)
 	}
-	if g.skipped = append(g.skipped, cited); len(g.heads) < 8 {
-		g.heads = append(g.heads, bytes.NewReader(f.text.Bytes()), strings.NewReader("\n"))
+	if g.skipped = append(g.skipped, cited); len(g.heads) < 16 {
+		g.heads = append(g.heads, bytes.NewReader(bytes.Clone(f.head(1<<20))), strings.NewReader("\n"))
 	}
 	if f.read == nil && f.what != "" && g.refusal == nil {
 		g.refusal = f.refusal()
 	}
-	keep = g.elected == "" && f.Kind == Application || g.elected == "" && f.read == nil && f.what == "" && f.hasColumns()
-	if keep {
-		f.rewind()
+	hasRows := f.Kind == Application || f.read == nil && f.what == "" && f.hasColumns() && !f.isCutAtCommas()
+	return hasRows && g.Patterns == nil && (f.start != nil || !f.more), nil
+}
+
+func (g *gathering) readTables() (*trace.Log, error) {
+	var files []applog.File
+	for _, t := range g.tables {
+		if t.pipe == nil {
+			file, err := os.Open(t.name)
+			if err != nil {
+				return nil, err
+			}
+			t.pipe, g.open = file, append(g.open, file)
+		}
+		files = append(files, applog.File{Name: t.cited, Host: t.host, Reader: t.pipe})
+		g.skipped = slices.DeleteFunc(g.skipped, func(name string) bool { return name == t.cited })
 	}
-	return keep, f.err
+	return g.rowOptions().ReadAll(files...)
+}
+
+func (g *gathering) close() {
+	for _, file := range g.open {
+		file.Close() // a second time does no harm
+	}
 }
 
 func (g *gathering) log() (l *trace.Log, err error) {
@@ -204,17 +189,12 @@ func (g *gathering) log() (l *trace.Log, err error) {
 		return nil, fmt.Errorf("%s has rows of events, and %s is the log of an election; must be audited apart", g.withEvents, g.elected)
 	case g.elected != "":
 		l, err = g.reader.Log()
-	case g.rows != nil:
-		g.skipped = lists.Where(g.skipped, func(name string) bool {
-			return !slices.ContainsFunc(g.rows, func(f applog.File) bool { return f.Name == name })
-		})
-		if l, err = g.rowOptions().ReadAll(g.rows...); err != nil && g.withEvents == "" {
+	case g.tables != nil:
+		if l, err = g.readTables(); err != nil && g.withEvents == "" {
 			err = g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), err)
 		}
-	case g.refusal != nil:
-		return nil, g.refusal
 	default:
-		return nil, g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), nil)
+		return nil, g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), g.refusal)
 	}
 	if n := len(g.skipped); err == nil && n > 0 {
 		if n > 5 {

@@ -21,15 +21,16 @@ const MaxLine = 1 << 20
 // Line is a line as its program wrote it, with what its envelopes say about it. Where they disagree, the innermost
 // counts.
 type Line struct {
-	Number  int    // in the file, from 1; of a line in pieces, that of the first
-	Text    string // without envelopes and colours
-	Ended   bool   // false for a last line that may be cut short
-	Cut     bool   // the line was longer than MaxLine
-	Host    string // the pod, container or machine that an envelope names; "" if none does
-	Time    string // the stamp of an envelope: RFC 3339, or as old syslog has it, "Mar  2 10:00:00"; "" if none has one
-	Program string // as syslog or journald name it, without the process
-	Object  string // the innermost envelope that has named fields, as a JSON object; "" if there is none
-	Key     string // the field of Object that held the text
+	Number    int    // in the file, from 1; of a line in pieces, that of the first
+	Text      string // without envelopes and colours
+	Ended     bool   // false for a last line that may be cut short
+	Cut       bool   // the line was longer than MaxLine
+	Host      string // the pod, container or machine that an envelope names; "" if none does
+	Time      string // the stamp of an envelope: RFC 3339, or as old syslog has it, "Mar  2 10:00:00"; "" if none has one
+	Container string // within the pod, as kubectl names it
+	Program   string // as syslog or journald name it, without the process
+	Object    string // the innermost envelope that has named fields, as a JSON object; "" if there is none
+	Key       string // the field of Object that held the text
 }
 
 // Reader reads the lines of one file. The zero Reader yields all.

@@ -2,6 +2,7 @@ package envelope
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,10 +11,10 @@ import (
 
 // layer is what one envelope holds and says.
 type layer struct {
-	text, host, time, program string
-	object, key               string
-	stream                    string // not "" if the envelope splits long lines
-	partial                   bool   // more of the line follows in the same stream
+	text, host, time, program, container string
+	object, key                          string
+	stream                               string // not "" if the envelope splits long lines
+	partial                              bool   // more of the line follows in the same stream
 }
 
 // habits are what a file's beginning says about lines that could be read in two ways.
@@ -102,6 +103,7 @@ func (o *opener) enter(line Line, l *layer, depth int) {
 	if l.time != "" && (line.Time == "" || isDigit(l.time[0])) { // a stamp without a year does not replace another
 		line.Time = l.time
 	}
+	line.Container = cmp.Or(l.container, line.Container)
 	if l.program != "" {
 		line.Program = l.program
 	}

@@ -28,9 +28,9 @@ func (l *layer) kubectl(text string) bool {
 		return false
 	}
 	source, rest, _ := strings.Cut(rest, " ")
-	pod, _, ok := strings.Cut(source, "/")
+	pod, container, ok := strings.Cut(source, "/")
 	if ok = ok && strings.HasSuffix(source, "]"); ok {
-		l.host, l.text = pod, rest
+		l.host, l.container, l.text = pod, strings.TrimSuffix(container, "]"), rest
 	}
 	return ok
 }

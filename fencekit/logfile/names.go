@@ -1,0 +1,71 @@
+package logfile
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"fence/internal/lists"
+)
+
+// shortNames leaves out the folders that all files share.
+func shortNames(files []string) []string {
+	shared, _ := filepath.Split(files[0])
+	for slices.ContainsFunc(files, func(file string) bool { return !strings.HasPrefix(file, shared) }) {
+		shared, _ = filepath.Split(shared[:len(shared)-1])
+	}
+	return lists.Map(files, func(file string) string {
+		if file == "-" {
+			return "stdin"
+		}
+		return strings.TrimPrefix(file, shared)
+	})
+}
+
+// hostsOf names the host of each file: by the file's name without the endings of logs and their rotation, or by its
+// folder where such names do not tell hosts apart.
+func hostsOf(files []string) []string {
+	ending := regexp.MustCompile(`(?i)([-._](previous|prev|old|json))?` +
+		`(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv)([-._][\d-]+)*)*(\.\d{1,2})?(\.gz)?$`)
+	ofAnyHost := regexp.MustCompile(`^(\d+|current|previous)$`)
+	stems, folders, byFolder := make([]string, len(files)), map[string]string{}, false
+	for i, file := range files {
+		folder, base := filepath.Split(file)
+		stems[i] = cmp.Or(ending.ReplaceAllString(base, ""), base)
+		if strings.HasPrefix(folder, "/dev/fd") || file == "-" {
+			stems[i] = fmt.Sprintf("host-%d", i+1)
+		}
+		other, taken := folders[stems[i]]
+		folders[stems[i]] = folder
+		byFolder = byFolder || taken && other != folder || ofAnyHost.MatchString(stems[i])
+	}
+	if !byFolder || len(lists.Distinct(lists.Map(files, filepath.Dir))) == 1 {
+		return stems
+	}
+	hosts, alike := foldersOf(files), len(lists.Distinct(stems)) == 1
+	for i, stem := range stems {
+		if !alike && !ofAnyHost.MatchString(stem) {
+			hosts[i] = strings.TrimPrefix(hosts[i]+"/"+stem, "./")
+		}
+	}
+	return hosts
+}
+
+// foldersOf returns the folder of each file, without the parts that all the deepest have, and without the id of a pod.
+func foldersOf(files []string) []string {
+	id := regexp.MustCompile(`_[0-9a-f]{8}-[0-9a-f-]{27}`)
+	paths := lists.Map(shortNames(files), func(file string) []string {
+		return strings.Split(filepath.ToSlash(filepath.Dir(id.ReplaceAllString(file, ""))), "/")
+	})
+	for {
+		deepest := slices.MaxFunc(paths, func(a, b []string) int { return len(a) - len(b) })
+		last := len(deepest) - 1
+		if last == 0 || slices.ContainsFunc(paths, func(p []string) bool { return len(p) > last && p[last] != deepest[last] }) {
+			return lists.Map(paths, func(p []string) string { return strings.Join(p, "/") })
+		}
+		paths = lists.Map(paths, func(p []string) []string { return p[:min(len(p), last)] })
+	}
+}
