@@ -66,7 +66,8 @@ func (b *leadersBody) chooseWindow() {
 		b.lock = b.Terms[0].Lock
 	}
 	for _, seq := range c.Evidence {
-		if e := events[seq]; (c.From == nil || seq != c.From.First) && !(e.First("shows") == "last-line" && e.At > c.At+time.Hour) {
+		if e := events[seq]; (c.From == nil || seq != c.From.First) &&
+			!(e.First("shows") == "last-line" && e.At > c.At+time.Hour) {
 			b.from, b.to = min(b.from, e.At), max(b.to, e.At)
 		}
 	}
@@ -89,13 +90,17 @@ func (b *leadersBody) chooseHosts() {
 		}
 	}
 	parts = lists.Distinct(parts)
-	b.hosts = lists.Where(b.Hosts, func(host string) bool { return slices.Contains(parts[:min(len(parts), mostHosts)], host) })
+	b.hosts = lists.Where(b.Hosts, func(host string) bool {
+		return slices.Contains(parts[:min(len(parts), mostHosts)],
+			host)
+	})
 }
 
 // terms returns those that may reach into the window.
 func (b *leadersBody) terms() []*leaders.Term {
 	return lists.Where(b.Terms, func(t *leaders.Term) bool {
-		return t.Lock == b.lock && (t.From < b.to || t == b.change.To) && (t.To > b.from || t == b.change.From || t.Ending == leaders.Leading)
+		return t.Lock == b.lock && (t.From < b.to || t == b.change.To) &&
+			(t.To > b.from || t == b.change.From || t.Ending == leaders.Leading)
 	})
 }
 
@@ -130,6 +135,7 @@ func (b *leadersBody) ticks(parts int) (at []time.Duration, labels []string) {
 }
 
 // leaderWords are what a line is called in the picture, by what it shows.
-var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it", "releases": "releases",
-	"exits": "exits", "unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
+var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it",
+	"releases": "releases",
+	"exits":    "exits", "unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
 	"follows": "follows", "other": "logs again", "last-line": "log ends", "first-line": "log begins"}

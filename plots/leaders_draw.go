@@ -47,7 +47,10 @@ func (b *leadersBody) legend(p *press) (l legend) {
 	if terms != nil {
 		l.add("leads, as its lines show", areaThumb(leadsLook(p)))
 	}
-	if slices.ContainsFunc(terms, func(t *leaders.Term) bool { return t.Latest > t.To && t.To < b.to || !t.Acquired && t.From > b.from }) {
+	if slices.ContainsFunc(terms, func(t *leaders.Term) bool {
+		return t.Latest > t.To && t.To < b.to || !t.Acquired &&
+			t.From > b.from
+	}) {
 		l.add("assumed: no line shows it", areaThumb(assumedLook(p)))
 	}
 	if slices.ContainsFunc(terms, func(t *leaders.Term) bool { return t.To > t.Expires }) {
@@ -63,7 +66,8 @@ func (b *leadersBody) legend(p *press) (l legend) {
 func (b *leadersBody) lines() []trace.Event {
 	return lists.Where(b.log.Events, func(e trace.Event) bool {
 		lock := e.First("lock")
-		return b.from <= e.At && e.At <= b.to && e.Kind == trace.KindNote && (lock == b.lock || lock == "") && slices.Contains(b.hosts, e.Actor)
+		return b.from <= e.At && e.At <= b.to && e.Kind == trace.KindNote && (lock == b.lock || lock == "") &&
+			slices.Contains(b.hosts, e.Actor)
 	})
 }
 
@@ -83,7 +87,8 @@ func (b *leadersBody) draw(p *press, c draw.Canvas) {
 	l.drawBetween()
 	for i, host := range b.hosts {
 		y := l.y(host)
-		c.StrokeLine2(draw.LineStyle{Color: mix(p.Muted, p.Background, 0.45), Width: p.Thin}, l.area.Min.X, y, l.area.Max.X, y)
+		c.StrokeLine2(draw.LineStyle{Color: mix(p.Muted, p.Background, 0.45), Width: p.Thin}, l.area.Min.X, y,
+			l.area.Max.X, y)
 		p.write(c, style, vg.Point{X: l.area.Min.X - 0.7*p.LabelSize, Y: y}, right, names[i])
 	}
 	for _, t := range b.terms() {
@@ -228,5 +233,6 @@ func (l leaderLanes) drawAxis() {
 	if l.lock != "" {
 		words += "; " + clipped(l.lock, 60)
 	}
-	l.centred(elided(style, words, l.area.Size().X), vg.Point{X: (l.area.Min.X + l.area.Max.X) / 2, Y: y - 2.4*l.p.TickSize}, l.p.Muted, false)
+	l.centred(elided(style, words, l.area.Size().X),
+		vg.Point{X: (l.area.Min.X + l.area.Max.X) / 2, Y: y - 2.4*l.p.TickSize}, l.p.Muted, false)
 }

@@ -31,7 +31,8 @@ func electionOf(incident string) func() (*plots.Figure, error) {
 }
 
 func init() {
-	gallery = append(gallery, drawn{"leaders-overlap", electionOf("patroni-sigstop")}, drawn{"leaders-gap", electionOf("k8s-etcd-long")})
+	gallery = append(gallery, drawn{"leaders-overlap", electionOf("patroni-sigstop")},
+		drawn{"leaders-gap", electionOf("k8s-etcd-long")})
 }
 
 func ExampleLeaders() {

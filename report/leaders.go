@@ -33,7 +33,8 @@ func Leaders(name string, s *leaders.Story) *Report {
 		switch {
 		case format == "html":
 			parts, err := t.postMortem(r.Case)
-			return &document.Document{Title: r.Title, Command: r.Command, Parts: append(parts, document.Caption{Text: source})}, err
+			return &document.Document{Title: r.Title, Command: r.Command,
+				Parts: append(parts, document.Caption{Text: source})}, err
 		case format == "txt" && !r.All:
 			return document.Of(t.briefly(source, r.Command)...), nil
 		}
@@ -92,13 +93,15 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 	if number > 0 {
 		changes = lists.Distinct(slices.Insert(changes, 0, t.Changes[number-1]))
 	}
-	return append([]document.Part{document.Heading(lead), document.Figure{Figure: f}}, t.everything(changes, mostRows)...), nil
+	return append([]document.Part{document.Heading(lead), document.Figure{Figure: f}},
+		t.everything(changes, mostRows)...), nil
 }
 
 // everything tells some changes whole, and lists the terms.
 func (t election) everything(changes []*leaders.Change, mostRows int) (parts []document.Part) {
 	for i, c := range changes {
-		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d, at %s: %s", c.Number, len(t.Changes), t.When(c.At), c.Cause),
+		parts = append(parts, document.Fold{Title: fmt.Sprintf("Change %d of %d, at %s: %s", c.Number, len(t.Changes),
+			t.When(c.At), c.Cause),
 			Open: i == 0, Parts: t.change(c, strings.TrimSpace)})
 	}
 	if more := len(t.Changes) - len(changes); more > 0 {
@@ -142,7 +145,8 @@ func (t election) terms(most int, changes []*leaders.Change) []document.Part {
 	for _, c := range changes {
 		told[c.From], told[c.To] = most < len(t.Terms), most < len(t.Terms)
 	}
-	byLock := slices.SortedStableFunc(slices.Values(t.Terms), func(a, b *leaders.Term) int { return cmp.Compare(a.Lock, b.Lock) })
+	byLock := slices.SortedStableFunc(slices.Values(t.Terms),
+		func(a, b *leaders.Term) int { return cmp.Compare(a.Lock, b.Lock) })
 	marked := func(x *leaders.Term) bool { return told[x] }
 	rows := rowsOf(slices.Values(byLock), most, "lock|leader|from|to|before it", marked, func(x *leaders.Term) []string {
 		from, to, between := t.When(x.From), t.When(x.To), ""
@@ -184,7 +188,8 @@ func (t election) verdict() document.Part {
 func (t election) limits() document.Lines {
 	assumed := lists.Map(t.audited.log.Header.Remarks, func(remark string) string { return "assumed: " + remark })
 	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
-		assumed = append(assumed, "assumed: the clocks of the hosts agree; --offset corrects one, and --skew allows for a difference")
+		assumed = append(assumed, "assumed: the clocks of the hosts agree; --offset corrects one, and --skew allows "+
+			"for a difference")
 	}
 	return append(assumed, lists.Map(t.Notes, func(note string) string { return "note: " + note })...)
 }

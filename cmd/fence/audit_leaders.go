@@ -27,7 +27,8 @@ func parseOffsets(entries []string) (map[string]time.Duration, error) {
 		host, text, _ := lists.CutLast(entry, "=")
 		offset, err := time.ParseDuration(strings.TrimSpace(text))
 		if err != nil || host == "" || offset.Abs() > 366*24*time.Hour {
-			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION of at most a year, such as pod-b=-2h or pod-b=350ms", entry)
+			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION of at most a year, such as pod-b=-2h or "+
+				"pod-b=350ms", entry)
 		}
 		if _, twice := offsets[host]; twice {
 			return nil, fmt.Errorf("offset = %q: must be given once for a host", entry)
@@ -53,7 +54,8 @@ func (o *output) offerPatterns(err error) error {
 // tellLeaders tells who led when.
 func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew time.Duration) error {
 	if cmd.Flags().Changed("margin") {
-		return errors.New("--margin tries a check before each write: must not be given for logs of an election, which have no writes")
+		return errors.New("--margin tries a check before each write: must not be given for logs of an election, " +
+			"which have no writes")
 	}
 	l.Header.Doubt.Skew = skew
 	s, err := leaders.Tell(l)

@@ -66,12 +66,15 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 		"kubectl.txt": behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
 		"compose.txt": behind("\x1b[36mcp-a  | \x1b[0m", a) + behind("cp-b  | ", b),
 		"late.txt":    noise + behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
-		"loki.json":   `{"status":"success","data":{"resultType":"streams","result":[` + stream("cp-a", a) + "," + stream("cp-b", b) + "]}}",
-		"east.log":    strings.ReplaceAll(b, "1225 12:", "1225 14:")} {
+		"loki.json": `{"status":"success","data":{"resultType":"streams","result":[` + stream("cp-a", a) + "," +
+			stream("cp-b", b) + "]}}",
+		"east.log": strings.ReplaceAll(b, "1225 12:", "1225 14:")} {
 		write(t, name, text)
 	}
-	for args, cited := range map[string]string{"cp-b.log.gz cp-a.log": "cp-b.log.gz:10", "cp-a.json cp-b.log.gz": "cp-a.json:11",
-		"pods": "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25", "late.txt": "late.txt:60025", "loki.json": "loki.json:",
+	for args, cited := range map[string]string{"cp-b.log.gz cp-a.log": "cp-b.log.gz:10",
+		"cp-a.json cp-b.log.gz": "cp-a.json:11",
+		"pods":                  "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25",
+		"late.txt": "late.txt:60025", "loki.json": "loki.json:",
 		"cp-a.log east.log --offset east=-2h": "east.log:10"} {
 		r := fence(words("audit " + args)...)
 		first, _, _ := strings.Cut(r.out, "\n")
@@ -104,7 +107,8 @@ func TestAnUnknownLogGetsPatternsToStartFrom(t *testing.T) {
 			t.Fatalf("exit code %d\n%s%s", r.code, r.out, r.errors)
 		}
 	}
-	if r := fence(words("audit a.log b.log --patterns mine.yaml")...); r.code != exitFound || !strings.Contains(r.out, "for 5 s") {
+	if r := fence(words("audit a.log b.log --patterns mine.yaml")...); r.code != exitFound ||
+		!strings.Contains(r.out, "for 5 s") {
 		t.Errorf("exit code %d\n%s%s", r.code, r.out, r.errors)
 	}
 }
@@ -115,10 +119,12 @@ func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
 	write(t, "a.csv", "time,event,lock\n08:00:00,grant,L\n08:10:00,release,L\n")
 	write(t, "b.csv", "time,event,lock\n08:05:00,grant,L\n08:15:00,release,L\n")
 	write(t, "run.log", "0 | a | begin | lock=L\n")
-	for args, want := range map[string]string{"a.csv b.csv": "both_held_ms=300,000", "a.csv b.csv --offset b=10m": "findings: none",
-		"a.csv cp-a.log": "must be audited apart", "a.csv run.log": "must be given alone", "a.csv c.csv": "no such file",
-		"cp-a.log --offset b": "HOST=DURATION", "cp-a.log --offset b=1s": "must be cp-a", "run.log --offset a=1s": "must not be given",
-		"cp-a.log --margin 1s": "no writes", "cp-a.log --case 7 -o x.svg": "have 1 change"} {
+	for args, want := range map[string]string{"a.csv b.csv": "both_held_ms=300,000",
+		"a.csv b.csv --offset b=10m": "findings: none",
+		"a.csv cp-a.log":             "must be audited apart", "a.csv run.log": "must be given alone", "a.csv c.csv": "no such file",
+		"cp-a.log --offset b": "HOST=DURATION", "cp-a.log --offset b=1s": "must be cp-a",
+		"run.log --offset a=1s": "must not be given",
+		"cp-a.log --margin 1s":  "no writes", "cp-a.log --case 7 -o x.svg": "have 1 change"} {
 		if r := fence(words("audit " + args)...); !strings.Contains(r.out+r.errors, want) {
 			t.Errorf("%s: want %q in\n%s%s", args, want, r.out, r.errors)
 		}

@@ -49,15 +49,18 @@ func noisyLog(t testing.TB, name string, megabytes int) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	said := []string{"attempting to acquire leader lease n/l...", "successfully acquired lease n/l", "failed to renew lease n/l: timeout"}
+	said := []string{"attempting to acquire leader lease n/l...", "successfully acquired lease n/l",
+		"failed to renew lease n/l: timeout"}
 	for i := range 1000 {
 		var chunk []byte
 		stamp := fmt.Sprintf("I0302 %02d:%02d:00", i/60, i%60)
 		for j := 0; len(chunk) < megabytes*1000; j++ {
-			chunk = fmt.Appendf(chunk, "%s.%06d       1 controller.go:%d] \"Reconciled the request\" kind=\"Order\" name=\"shop/o-%d\" took=\"%dms\"\n",
+			chunk = fmt.Appendf(chunk, "%s.%06d       1 controller.go:%d] \"Reconciled the request\" kind=\"Order\" "+
+				"name=\"shop/o-%d\" took=\"%dms\"\n",
 				stamp, j, 100+j%700, i*j, j%90)
 		}
-		if _, err := fmt.Fprintf(file, "%s%s.999999       1 leaderelection.go:271] %s\n", chunk, stamp, said[i%3]); err != nil {
+		if _, err := fmt.Fprintf(file, "%s%s.999999       1 leaderelection.go:271] %s\n", chunk, stamp,
+			said[i%3]); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -119,7 +119,8 @@ func (in *input) readAll(names []string, all bool) (logs []*trace.Log, err error
 		defer in.a.finished()
 	}
 	if info, err := os.Stat(names[0]); len(names) == 1 && (err != nil || !info.IsDir()) {
-		if logs, err = in.read(names[0], all); err == nil && in.given("offset") && !in.is(logfile.Application) && !in.is(logfile.Election) {
+		logs, err = in.read(names[0], all)
+		if err == nil && in.given("offset") && !in.is(logfile.Application) && !in.is(logfile.Election) {
 			return nil, fmt.Errorf("--offset is for logs of applications: must not be given with %s", names[0])
 		}
 		return logs, err

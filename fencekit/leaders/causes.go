@@ -56,7 +56,8 @@ func (s *Story) explain(c *Change) {
 		q.unknown()
 	}
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) {
-		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. What must not be written "+
+		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. What must not "+
+			"be written "+
 			"by two needs a fencing token, or a write that is conditional on the version it read.")
 	}
 	for _, e := range q.lines {
@@ -106,7 +107,10 @@ func (q inquiry) advise(flags string) string {
 // failedAtTheEnd reports whether a request got no answer just before a release. A loss may shut a program down in the
 // same words as a signal.
 func (q inquiry) failedAtTheEnd() bool {
-	return slices.ContainsFunc(q.lines, func(e trace.Event) bool { return roleOf(e) == unreachable && q.a.To-e.At < q.lease/3 })
+	return slices.ContainsFunc(q.lines, func(e trace.Event) bool {
+		return roleOf(e) == unreachable &&
+			q.a.To-e.At < q.lease/3
+	})
 }
 
 // lastLines returns those from some leases before a term ended or its rival began, and from the first of a run of
@@ -136,7 +140,8 @@ func (q inquiry) outlasted() {
 		fmt.Sprintf("Make the lease (lockAtMostFor) longer than the longest run: this one needed more than %s.", spoken(ran)),
 		"Make the job safe to run twice, since no length is enough for every pause.",
 	}
-	q.Advise = q.advise("--lease " + lists.Brief(q.lease.Round(time.Second)) + " --section " + lists.Brief((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
+	q.Advise = q.advise("--lease " + lists.Brief(q.lease.Round(time.Second)) + " --section " +
+		lists.Brief((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
 }
 
 // unreachable looks for requests that got no answer since the holder last led, and before a rival took over.
@@ -158,7 +163,8 @@ func (q inquiry) unreachable() bool {
 	q.Because = fmt.Sprintf("From %s, requests of %s to the lock service got no answer.", q.When(failed[0].At), q.a.Host)
 	if others, first := q.alsoCutOff(failed[0].At-max(q.lease, 15*time.Second), q.a.To+q.lease); others != nil {
 		q.Evidence = append(q.Evidence, first)
-		q.Because += fmt.Sprintf(" Nor did those of %s, so the fault lay with the service or near it; these logs do not show where.",
+		q.Because += fmt.Sprintf(" Nor did those of %s, so the fault lay with the service or near it; these logs do "+
+			"not show where.",
 			lists.Said(others, "and"))
 	} else {
 		q.Because += " No other host logs the like, so the fault may lie with the service, the network or this host."
@@ -166,10 +172,12 @@ func (q inquiry) unreachable() bool {
 	if q.a.Ending == Unlogged {
 		q.Because += " It did not log that it stepped down."
 	}
-	q.Remedy = []string{"Find out why the lock service did not answer: its own log and the latency of its disk are the place to begin.",
+	q.Remedy = []string{"Find out why the lock service did not answer: its own log and the latency of its disk are " +
+		"the place to begin.",
 		"A longer deadline for renewals rides out longer outages, and makes every failover slower. A fence does not help."}
 	if q.Between == Overlap {
-		q.Remedy[1] = "It stepped down too late: its deadline for renewals must leave room before the lease ends, and its work must stop at once."
+		q.Remedy[1] = "It stepped down too late: its deadline for renewals must leave room before the lease ends, " +
+			"and its work must stop at once."
 	}
 	q.Advise = q.advise("--outages FILE --target 1/year")
 	return true
@@ -179,7 +187,8 @@ func (q inquiry) unreachable() bool {
 func (q inquiry) alsoCutOff(from, to time.Duration) (hosts []string, first int) {
 	for _, host := range q.Hosts {
 		lines := q.between(&Term{Lock: q.a.Lock, Host: host}, from, to)
-		if i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == unreachable }); i >= 0 && host != q.a.Host {
+		if i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == unreachable }); i >= 0 &&
+			host != q.a.Host {
 			if hosts = append(hosts, host); len(hosts) == 1 {
 				first = lines[i].Seq
 			}
@@ -198,11 +207,13 @@ func (q inquiry) silent() bool {
 	switch quiet := after.At - before.At; {
 	case a.renews && (q.lease > 0 && quiet > q.lease || q.Between == Overlap && quiet > cmp.Or(q.pace(before)*3/2, q.lease)):
 		q.Silence, q.Evidence = [2]int{before.Seq, after.Seq}, append(q.Evidence, before.Seq, after.Seq)
-		q.Because = fmt.Sprintf("%s logged nothing about its lease for %s, from %s%s.", a.Host, spoken(quiet), q.When(before.At),
+		q.Because = fmt.Sprintf("%s logged nothing about its lease for %s, from %s%s.", a.Host, spoken(quiet),
+			q.When(before.At),
 			q.against())
 	case !a.renews && q.Between == Overlap && q.program().Complains &&
 		!slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At <= q.At }):
-		q.Because = fmt.Sprintf("%s logged no failed request while its lease ran out, as it would have if it had tried to renew.", a.Host)
+		q.Because = fmt.Sprintf("%s logged no failed request while its lease ran out, as it would have if it had "+
+			"tried to renew.", a.Host)
 	default:
 		return false
 	}
@@ -212,14 +223,16 @@ func (q inquiry) silent() bool {
 	}
 	q.Cause = Silent
 	q.Because += " This suggests that it stood still; no line says why."
-	q.Remedy = []string{"Find out what held " + a.Host + " up: throttled CPU, swapping, a frozen machine or a long garbage collection."}
+	q.Remedy = []string{"Find out what held " + a.Host +
+		" up: throttled CPU, swapping, a frozen machine or a long garbage collection."}
 	q.Advise = q.advise("--pauses FILE --target 1/year")
 	return true
 }
 
 // pace returns the time between the holder's two last renewals up to a line, or 0.
 func (q inquiry) pace(last trace.Event) time.Duration {
-	renewals := lists.Where(q.between(q.a, last.At-time.Hour, last.At), func(e trace.Event) bool { return roleOf(e) == leads })
+	renewals := lists.Where(q.between(q.a, last.At-time.Hour, last.At),
+		func(e trace.Event) bool { return roleOf(e) == leads })
 	if n := len(renewals); n > 1 {
 		return renewals[n-1].At - renewals[n-2].At
 	}
@@ -267,41 +280,53 @@ func (q inquiry) unknown() {
 	failed := slices.IndexFunc(q.lines, isFailure)
 	switch last := q.ends[a.Host]; {
 	case a.Expires != Never && q.Between == Overlap:
-		q.Because = fmt.Sprintf("%s's lease was to last until %s, so nobody else should have got it.", a.Host, q.When(a.Expires))
-		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they use one lock table."}
+		q.Because = fmt.Sprintf("%s's lease was to last until %s, so nobody else should have got it.", a.Host,
+			q.When(a.Expires))
+		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they " +
+			"use one lock table."}
 	case a.Ending == Released && q.Between == Overlap:
-		q.Because = fmt.Sprintf("%s stepped down of its own will, but by these times only after %s had taken over.", a.Host, q.To.Host)
-		q.Remedy = []string{"Compare the clocks of the hosts, which --offset corrects. If they agree, " + a.Host + " had lost the lease unawares."}
+		q.Because = fmt.Sprintf("%s stepped down of its own will, but by these times only after %s had taken over.",
+			a.Host, q.To.Host)
+		q.Remedy = []string{"Compare the clocks of the hosts, which --offset corrects. If they agree, " + a.Host +
+			" had lost the lease unawares."}
 	case a.renews && q.Between == Overlap && failed < 0:
 		q.Because = fmt.Sprintf("%s logged at its usual pace that it leads, while %s took over.", a.Host, q.To.Host)
-		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they belong to one cluster."}
+		q.Remedy = []string{"Compare the clocks and zones of the hosts, which --offset corrects, and see that they " +
+			"belong to one cluster."}
 	case a.Ending == Unlogged && a.Latest != Never:
 		again := q.between(a, a.Latest, a.Latest)[0]
 		q.Evidence = append(q.Evidence, again.Seq)
-		q.Because = fmt.Sprintf("%s did not log the end of its term, and was without the lease by %s: it may have been killed and "+
+		q.Because = fmt.Sprintf("%s did not log the end of its term, and was without the lease by %s: it may have "+
+			"been killed and "+
 			"started again.", a.Host, q.When(a.Latest))
 	case a.Ending == Unlogged && last.Actor == "":
-		q.Because = fmt.Sprintf("%s logs nothing more about its lease: it was killed, it stands still, or it has not noticed yet.", a.Host)
+		q.Because = fmt.Sprintf("%s logs nothing more about its lease: it was killed, it stands still, or it has not "+
+			"noticed yet.", a.Host)
 	case a.Ending == Unlogged && last.At > q.At:
 		q.Evidence = append(q.Evidence, last.Seq)
-		q.Because = fmt.Sprintf("The log of %s goes on until %s, and does not say that it stepped down: it may not have noticed yet.",
+		q.Because = fmt.Sprintf("The log of %s goes on until %s, and does not say that it stepped down: it may not "+
+			"have noticed yet.",
 			a.Host, q.When(last.At))
 		q.Remedy = []string{"Collect the log of " + a.Host + " again, so that it shows how this ended."}
 	case a.Ending == Unlogged:
 		if last.At > a.To {
 			q.Evidence = append(q.Evidence, last.Seq)
 		}
-		q.Because = fmt.Sprintf("The log of %s ends at %s, while it leads: it was killed, it stands still, or the log is cut short.",
+		q.Because = fmt.Sprintf("The log of %s ends at %s, while it leads: it was killed, it stands still, or the "+
+			"log is cut short.",
 			a.Host, q.When(last.At))
 	case failed >= 0:
 		q.Evidence = append(q.Evidence, q.lines[failed].Seq)
-		q.Because = fmt.Sprintf("Requests of %s failed from %s, but the lines do not show that the lock service was unreachable.",
+		q.Because = fmt.Sprintf("Requests of %s failed from %s, but the lines do not show that the lock service was "+
+			"unreachable.",
 			a.Host, q.When(q.lines[failed].At))
 		q.Remedy = []string{"Read the error in " + q.lines[failed].Place() + "."}
 	case !q.program().Complains:
-		q.Because = "No pattern shows a failed request, so nothing tells a silent holder from a lock service that was unreachable."
+		q.Because = "No pattern shows a failed request, so nothing tells a silent holder from a lock service that " +
+			"was unreachable."
 	default:
-		q.Because = a.Host + " logged no failed request before it lost the lease. It may have stood still, or one request hung."
+		q.Because = a.Host + " logged no failed request before it lost the lease. It may have stood still, or one " +
+			"request hung."
 	}
 	if q.To == nil && a.Ending != Released {
 		q.Remedy = append(q.Remedy, previousLogs)

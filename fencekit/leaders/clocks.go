@@ -99,7 +99,8 @@ func (s *stream) placed(end time.Time) []line {
 			lines[i].at, lines[i].zoned = at.Add(-s.ahead), true
 		}
 	}
-	if n := len(lines) - 1; lines[0].at.After(lines[n].at) && slices.IsSortedFunc(lines, func(a, b line) int { return b.at.Compare(a.at) }) {
+	if n := len(lines) - 1; lines[0].at.After(lines[n].at) &&
+		slices.IsSortedFunc(lines, func(a, b line) int { return b.at.Compare(a.at) }) {
 		slices.Reverse(lines) // exports have the newest line first
 		lines[0].role, lines[n].role = logBegins, logEnds
 	}
@@ -118,8 +119,10 @@ func refuseCopies(all []line) error {
 		if l.role != acquires || l.step > time.Microsecond {
 			continue
 		}
-		if l.at.Equal(last.at) && l.said == last.said && l.host != last.host && l.file != last.file && l.at.Nanosecond()%1e6 != 0 {
-			return fmt.Errorf("%s:%d and %s:%d are the same line; one file is a copy, and must be left out", last.file, last.number,
+		if l.at.Equal(last.at) && l.said == last.said && l.host != last.host && l.file != last.file &&
+			l.at.Nanosecond()%1e6 != 0 {
+			return fmt.Errorf("%s:%d and %s:%d are the same line; one file is a copy, and must be left out", last.file,
+				last.number,
 				l.file, l.number)
 		}
 		last = l
@@ -149,13 +152,15 @@ func (r *Reader) remarkOnZones(all []line) {
 		}
 		return hosts
 	}
-	if open := hostsOf(func(l line) bool { return !l.zoned }); open != nil && hostsOf(func(l line) bool { return l.zoned }) != nil &&
+	if open := hostsOf(func(l line) bool { return !l.zoned }); open != nil &&
+		hostsOf(func(l line) bool { return l.zoned }) != nil &&
 		len(r.Offsets) == 0 {
 		r.remark("the times of %s have no zone and are taken as UTC; --offset %s=-1h corrects one that is an hour ahead",
 			lists.Said(open, "and"), open[0])
 	}
 	if undated := hostsOf(func(l line) bool { return l.has == clockOnly }); undated != nil {
-		r.remark("the times of %s have no date; the files are taken to end on one day, and lines to be less than 22 hours apart",
+		r.remark("the times of %s have no date; the files are taken to end on one day, and lines to be less than 22 "+
+			"hours apart",
 			lists.Said(undated, "and"))
 	}
 }

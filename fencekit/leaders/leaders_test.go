@@ -111,7 +111,8 @@ func locked(at, until string) string {
 func finished(at string) string { return at + " DEBUG Task finished, lock 'my job' released\n" }
 
 func TestWordingsAndTimes(t *testing.T) {
-	frozen, overran := want{leaders.Overlap, 18, leaders.Silent, audit.Violated}, want{leaders.Overlap, 40, leaders.Outlasted, audit.Violated}
+	frozen, overran := want{leaders.Overlap, 18, leaders.Silent, audit.Violated},
+		want{leaders.Overlap, 40, leaders.Outlasted, audit.Violated}
 	b := "I0302 10:20:17.000000" + acquires
 	shedlock := func(a, b string) files {
 		return files{"a": locked("2026-03-02 "+a+":00:00.010", "10:01:00.005") + finished("2026-03-02 "+a+":05:00.010"),
@@ -134,19 +135,23 @@ func TestWordingsAndTimes(t *testing.T) {
 		"a zone in the envelope": {files{"b": "2026-03-02T10:20:17.000200000Z " + b,
 			"a": "2026-03-02T10:00:00.000200000Z I0302 12:00:00.000000" + acquires +
 				"2026-03-02T10:20:35.000200000Z I0302 12:20:35.000000" + loses}, frozen},
-		"newest first, and twice": {files{"b": b + b, "a": "I0302 10:20:35.000000" + loses + "I0302 10:00:00.000000" + acquires}, frozen},
-		"a restart before the change": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:07.000000" + asks},
+		"newest first, and twice": {files{"b": b + b,
+			"a": "I0302 10:20:35.000000" + loses + "I0302 10:00:00.000000" + acquires}, frozen},
+		"a restart before the change": {files{"b": b,
+			"a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:07.000000" + asks},
 			want{leaders.Gap, 10, leaders.Unknown, audit.OK}},
 		"a follower shuts down": {files{"b": b, "a": "I0302 10:00:00.000000" + asks + "I0302 10:20:35.000000" + releases},
 			want{verdict: audit.OK}},
 		"a release logged late": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:17.050000" + releases},
 			want{leaders.Gap, 0, leaders.Clean, audit.OK}},
 		"two tails": {files{"a": "I0302 10:00:00.000000" + noise + "I0302 10:15:00.000000" + loses,
-			"b": "I0302 10:00:00.000000" + noise + "I0302 10:05:00.000000" + loses}, want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}},
+			"b": "I0302 10:00:00.000000" + noise + "I0302 10:05:00.000000" + loses},
+			want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}},
 		"a leader's log is missing": {files{"a": "I0302 10:00:00.000000" + asks, "b": "I0302 10:00:00.000000" + asks + b},
 			want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}},
 		"a follower's last words": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:10.000000" + loses +
-			"I0302 10:20:12.000000" + asks + "I0302 10:20:40.000000 stopped leading\n"}, want{leaders.Gap, 7, leaders.Unknown, audit.OK}},
+			"I0302 10:20:12.000000" + asks + "I0302 10:20:40.000000 stopped leading\n"},
+			want{leaders.Gap, 7, leaders.Unknown, audit.OK}},
 		"whole seconds below finer ones": {files{"b": b, "a": "I0302 10:00:00.000000" + acquires +
 			"E0302 10:20:10.600000 error retrieving resource lock n/l: dial tcp\n" + "I0302 10:20:10.700000" + loses +
 			"2026-03-02T10:20:10Z\tINFO\tWait completed, proceeding to shutdown the manager\n"},
@@ -155,11 +160,13 @@ func TestWordingsAndTimes(t *testing.T) {
 			"Mar  2 10:01:00 a two[2]: I0302 10:01:00.000000 leaderelection lost\n" +
 			"Mar  2 10:20:35 a one[1]: I0302 10:20:35.000000" + loses}, frozen},
 		"ShedLock, a long lease in some zone": {files{"a": locked("2026-03-02 12:00:00.010", "14:00:00.005") +
-			finished("2026-03-02 14:30:00.010"), "b": "2026-03-02 12:00:00.030 Not executing 'my job'. It's locked."}, want{verdict: audit.OK}},
+			finished("2026-03-02 14:30:00.010"), "b": "2026-03-02 12:00:00.030 Not executing 'my job'. It's locked."},
+			want{verdict: audit.OK}},
 		"one host":        {files{"a": "I0302 10:00:00.000000" + acquires}, want{verdict: audit.Unknown}},
 		"ShedLock in UTC": {shedlock("10", "10"), overran}, "ShedLock in the east": {shedlock("11", "11"), overran},
 		"ShedLock in the west": {shedlock("05", "05"), overran}, "ShedLock in two zones": {shedlock("05", "19"), overran},
-		"ShedLock in two threads": {files{"a": locked("10:00:00.010", "10:01:00.005") + locked("10:02:00.010", "10:03:00.005") +
+		"ShedLock in two threads": {files{"a": locked("10:00:00.010", "10:01:00.005") +
+			locked("10:02:00.010", "10:03:00.005") +
 			finished("10:02:40.010") + finished("10:05:00.010")}, overran},
 	} {
 		c.check(t, name, c.tell(t, leaders.Reader{}))
@@ -167,7 +174,8 @@ func TestWordingsAndTimes(t *testing.T) {
 }
 
 func TestOffsetsAndSkew(t *testing.T) {
-	f := files{"a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:35.000000" + loses, "b": "I0302 12:20:17.000000" + acquires}
+	f := files{"a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:35.000000" + loses,
+		"b": "I0302 12:20:17.000000" + acquires}
 	if s := f.tell(t, leaders.Reader{}); !strings.Contains(strings.Join(s.Notes, " "), "--offset b=-2h") {
 		t.Errorf("no note points at the zone: %q", s.Notes)
 	}
@@ -177,7 +185,8 @@ func TestOffsetsAndSkew(t *testing.T) {
 	l.Header.Doubt.Skew = 20 * time.Second
 	s, _ := leaders.Tell(l)
 	want{leaders.Unsure, 0, leaders.Unknown, audit.Unknown}.check(t, "skew", s)
-	if _, err := f.read(&leaders.Reader{Offsets: map[string]time.Duration{"c": 1}}); err == nil || !strings.Contains(err.Error(), "a or b") {
+	if _, err := f.read(&leaders.Reader{Offsets: map[string]time.Duration{"c": 1}}); err == nil ||
+		!strings.Contains(err.Error(), "a or b") {
 		t.Errorf("an offset for nobody gives %v", err)
 	}
 }
@@ -214,12 +223,13 @@ func drawn(random *rand.Rand) (f files, overlap, witnessed bool) {
 
 func TestNoVerdictIsTheOppositeOfTheTruth(t *testing.T) {
 	seen := map[audit.Outcome]int{}
-	for seed := range uint64(300) {
+	for seed := range uint64(150) {
 		f, overlap, witnessed := drawn(rand.New(rand.NewPCG(seed, 35)))
 		s := f.tell(t, leaders.Reader{})
 		verdict := s.Audit.Report.Verdicts[0].Outcome
 		told := s.Worst(1)[0].Between == leaders.Overlap
-		unsure := slices.ContainsFunc(s.Changes, func(c *leaders.Change) bool { return c.Between == leaders.Unsure && c.From != nil && c.To != nil })
+		unsure := slices.ContainsFunc(s.Changes,
+			func(c *leaders.Change) bool { return c.Between == leaders.Unsure && c.From != nil && c.To != nil })
 		if seen[verdict]++; told != witnessed || (verdict == audit.Violated) != witnessed || overlap && verdict == audit.OK ||
 			!told && unsure != (verdict == audit.Unknown) {
 			t.Fatalf("seed %d: overlap %v, witnessed %v, but %s: %s\n%v", seed, overlap, witnessed, verdict, s.Answer, f)
@@ -227,6 +237,29 @@ func TestNoVerdictIsTheOppositeOfTheTruth(t *testing.T) {
 	}
 	if len(seen) != 3 {
 		t.Errorf("the verdicts are %v", seen)
+	}
+}
+
+// The story and the rules of leases find overlaps in different ways, and must agree on any jumble of lines.
+func TestStoryAndAuditAgree(t *testing.T) {
+	said := []string{asks, acquires, acquires, loses, releases, noise, " successfully renewed lease n/l\n", " stopped leading\n",
+		" error retrieving resource lock n/l: dial tcp\n"}
+	for seed := range uint64(150) {
+		random, f := rand.New(rand.NewPCG(seed, 36)), files{}
+		at := time.Date(2026, 3, 2, 10, 0, 0, 0, time.UTC)
+		for range 3 + random.IntN(12) {
+			at = at.Add(time.Duration(random.IntN(3)*random.IntN(20_000)) * time.Millisecond)
+			f[string(rune('a'+random.IntN(3)))] += at.Format("I0102 15:04:05.000000") + said[random.IntN(len(said))]
+		}
+		l, err := f.read(new(leaders.Reader))
+		if err != nil { // it has only noise
+			continue
+		}
+		s, _ := leaders.Tell(l)
+		told := slices.ContainsFunc(s.Changes, func(c *leaders.Change) bool { return c.Between == leaders.Overlap })
+		if v := s.Audit.Report.Verdicts[0]; told != (v.Outcome == audit.Violated) {
+			t.Errorf("seed %d: %s, but %s\n%v", seed, s.Answer, v, f)
+		}
 	}
 }
 

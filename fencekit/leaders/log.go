@@ -70,7 +70,8 @@ func (r *Reader) Log() (*trace.Log, error) {
 	}
 	l.Header.Extra, _ = json.Marshal(extra{a})
 	if matched < r.lines {
-		r.remark("%s of %s are about leases; the others are skipped", frame.Grouped(int64(matched)), frame.Counted(r.lines, "line"))
+		r.remark("%s of %s are about leases; the others are skipped", frame.Grouped(int64(matched)),
+			frame.Counted(r.lines, "line"))
 	}
 	l.Header.Remarks = r.remarks
 	addTerms(l, termsOf(l))
@@ -117,7 +118,8 @@ func addTerms(l *trace.Log, terms []*Term) {
 			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor), trace.D("until", t.Expires), assumed)
 			l.Header.Doubt.StandIns = []string{service}
 		} else if leased[t.Lock] { // or it would seem never to have had a lease
-			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor), trace.D("until", t.assumedTo+time.Millisecond), assumed)
+			add(t.First, t.First, service, trace.KindGrant, trace.S("to", actor),
+				trace.D("until", t.assumedTo+time.Millisecond), assumed)
 		}
 		if t.Acquired {
 			add(t.First, t.First, actor, trace.KindBegin, assumed)
@@ -130,7 +132,7 @@ func addTerms(l *trace.Log, terms []*Term) {
 		}
 		switch {
 		case t.Ending == Released:
-			add(end, t.Last, actor, trace.KindEnd, assumed, trace.D("earliest", max(t.From, t.To-handover)))
+			add(end, t.Last, actor, trace.KindEnd, assumed, trace.D("earliest", t.sureEnd()))
 		case t.Ending == Lost:
 			add(end, t.Last, actor, trace.KindEnd, assumed)
 		case t.Latest == Never:

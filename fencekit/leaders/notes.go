@@ -16,7 +16,10 @@ func (s *Story) note() {
 			s.notef("%s is taken to lead on after %s, since it logs no end", t.Host, s.When(t.To))
 		}
 	}
-	for _, c := range lists.Where(s.Worst(1), func(c *Change) bool { return c.Between != Unsure && c.From.Expires == Never }) {
+	for _, c := range lists.Where(s.Worst(1), func(c *Change) bool {
+		return c.Between != Unsure &&
+			c.From.Expires == Never
+	}) {
 		s.noteLength(c)
 	}
 	if v, lacks := &s.Audit.Report.Verdicts[0], s.lacks(); lacks != "" && v.Outcome != audit.Violated {

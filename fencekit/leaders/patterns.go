@@ -121,7 +121,8 @@ func (p *Patterns) set(key, value *yaml.Node) (err error) {
 		p.NeverLogs = text
 	case "preset":
 		p.Preset = text
-		if known := lists.Map(renewal.Presets(), func(p renewal.Preset) string { return p.Name }); !slices.Contains(known, text) {
+		if known := lists.Map(renewal.Presets(),
+			func(p renewal.Preset) string { return p.Name }); !slices.Contains(known, text) {
 			err = fmt.Errorf("must be one of %s", strings.Join(known, ", "))
 		}
 	case "lease":
@@ -230,7 +231,8 @@ func isRewritten(c rune) bool { return c > '~' || c < ' ' || strings.ContainsRun
 
 // longestRun returns the longest part of a text that has single blanks only, and none at its ends.
 func longestRun(text string) string {
-	return slices.MaxFunc(lists.Map(strings.Split(text, "  "), strings.TrimSpace), func(a, b string) int { return len(a) - len(b) })
+	return slices.MaxFunc(lists.Map(strings.Split(text, "  "), strings.TrimSpace),
+		func(a, b string) int { return len(a) - len(b) })
 }
 
 // wordEdge keeps a pattern from matching a part of a word, if the last character of a text is a word's.

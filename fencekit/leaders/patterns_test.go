@@ -1,7 +1,6 @@
 package leaders_test
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -32,7 +31,8 @@ func TestOwnPatternsAndTheirStarter(t *testing.T) {
 	for text, lock := range map[string]string{starter: "the lock",
 		"acquires: became leader of {lock}\nloses: [lost leadership of *]": "shard-7"} {
 		s := own.tell(t, withPatterns(t, text))
-		if c := s.Worst(1)[0]; c.Spoken() != "5 s" || c.From.Lock != lock || s.Audit.Report.Verdicts[0].Outcome != audit.Violated {
+		if c := s.Worst(1)[0]; c.Spoken() != "5 s" || c.From.Lock != lock ||
+			s.Audit.Report.Verdicts[0].Outcome != audit.Violated {
 			t.Errorf("%s\ngives %s", text, s.Answer)
 		}
 	}
@@ -66,12 +66,11 @@ func TestALineWithoutATimeIsRefused(t *testing.T) {
 
 // Whatever the patterns and the files, there is a story or an error, and the story agrees with the audit.
 func FuzzPatterns(f *testing.F) {
-	for program, name := range map[string]string{"client-go": "k8s-sigstop", "patroni": "patroni-etcd-brief", "shedlock": "k8sjson-clean"} {
-		patterns, _ := os.ReadFile("../../data/patterns/" + program + ".yaml")
-		for _, text := range recording(f, name) {
-			f.Add(string(patterns), text, locked("10:00:00.010", "10:01:00.005")+finished("10:05:00.010"))
-		}
-	}
+	const a, b = "I0302 10:00:00.000000", "I0302 10:20:17.000000"
+	f.Add("", a+asks+a+acquires+"I0302 10:20:35.000000"+loses, a+asks+b+acquires+b+releases)
+	f.Add("", locked("11:00:00.010", "10:01:00.005")+finished("11:05:00.010"), locked("11:02:00.010", "10:03:00.005"))
+	f.Add("lease: 3s\nleads: I ({host}) lead\nfails: [no * reply]\nunreachable: timeout\nfollows: '{leader} leads'",
+		"10:00:00 I (x) lead\n10:00:09 no good reply: timeout\n10:00:10 y leads", "10:00:05 I (y) lead\n")
 	f.Add("acquires: became leader of {lock}\nloses: lost leadership", own["a"], own["b"])
 	f.Fuzz(func(t *testing.T, patterns, a, b string) {
 		var r leaders.Reader
@@ -79,7 +78,8 @@ func FuzzPatterns(f *testing.F) {
 			r.Patterns = append(r.Patterns, p)
 		}
 		if starter, _ := leaders.Starter(strings.NewReader(a)); starter != "" {
-			if _, err := leaders.ReadPatterns(strings.NewReader(starter)); err != nil && !strings.Contains(err.Error(), "no line would") {
+			if _, err := leaders.ReadPatterns(strings.NewReader(starter)); err != nil &&
+				!strings.Contains(err.Error(), "no line would") {
 				t.Fatalf("%v\n%s", err, starter)
 			}
 		}

@@ -169,12 +169,14 @@ func (s *stream) take(programs []*Patterns, raw envelope.Line) error {
 
 // cutsLock reports whether a name is only the beginning of a lock's, as in a last line that was cut short.
 func (s *stream) cutsLock(name string) bool {
-	return name != "" && slices.ContainsFunc(s.lines, func(l line) bool { return l.lock != name && strings.HasPrefix(l.lock, name) })
+	return name != "" && slices.ContainsFunc(s.lines,
+		func(l line) bool { return l.lock != name && strings.HasPrefix(l.lock, name) })
 }
 
 // untimed refuses a line that decides who leads and has no time. Others may be a part of a stack trace.
 func (s *stream) untimed(m match, text string) error {
-	if m.role != acquires && m.role != loses && m.role != releases && m.role != leads || s.last.has != 0 && m.role != acquires {
+	if m.role != acquires && m.role != loses && m.role != releases && m.role != leads || s.last.has != 0 &&
+		m.role != acquires {
 		return nil
 	}
 	return fmt.Errorf("%q has no time before its message; it must have one such as 2026-12-24 12:03:04.100, "+

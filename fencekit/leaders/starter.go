@@ -59,7 +59,8 @@ func Starter(file io.Reader) (string, error) {
 			}
 		}
 	}
-	shapes := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) })
+	shapes := slices.SortedFunc(maps.Keys(counts),
+		func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) })
 	if shapes == nil {
 		return "", nil
 	}

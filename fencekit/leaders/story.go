@@ -133,6 +133,14 @@ func (s *Story) between(t *Term, from, to time.Duration) []trace.Event {
 	return lines[index(from):max(index(from), index(min(to, Never-1)+1))]
 }
 
+// sureEnd returns until when a term is taken to have lasted. A release may be logged late.
+func (t *Term) sureEnd() time.Duration {
+	if t.Ending == Released {
+		return max(t.From, t.To-handover)
+	}
+	return t.assumedTo
+}
+
 // overran returns for how long a host went on after the end of its lease.
 func (t *Term) overran() time.Duration { return max(0, t.To-min(t.To, t.Expires)) }
 
@@ -142,10 +150,12 @@ func (s *Story) measure(c *Change) {
 	c.Between = Unsure
 	switch {
 	case a == nil:
-		c.Headline = fmt.Sprintf("%s took over %s at %s; who had it before is not in these logs.", b.Host, b.Lock, s.When(b.From))
+		c.Headline = fmt.Sprintf("%s took over %s at %s; who had it before is not in these logs.", b.Host, b.Lock,
+			s.When(b.From))
 		return
 	case b == nil && a.overran() > 0:
-		c.Headline = fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.", a.Host,
+		c.Headline = fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.",
+			a.Host,
 			spoken(a.overran()), a.Lock)
 		return
 	case b == nil:
@@ -156,26 +166,29 @@ func (s *Story) measure(c *Change) {
 	if a.Host == b.Host {
 		doubt = 0
 	}
-	late := time.Duration(lists.One[int64](a.Ending == Released)) * handover
 	switch {
-	case a.To-late-doubt > b.From:
-		c.Between, c.Length = Overlap, min(a.To, b.assumedTo)-b.From
-		c.Headline = fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock, spoken(c.Length),
+	case a.sureEnd()-doubt > b.From && b.sureEnd()-doubt > a.From:
+		c.Between, c.Length = Overlap, min(a.assumedTo, b.assumedTo)-b.From
+		c.Headline = fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock,
+			spoken(c.Length),
 			s.When(b.From), s.When(b.From+c.Length))
 	case !b.Acquired:
-		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot be ruled out.",
+		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot "+
+			"be ruled out.",
 			b.Host, a.Lock, s.When(b.From), a.Host)
 	case s.missingLeader(a.Lock, a.To, b.From) != "":
-		c.Headline = fmt.Sprintf("%s took over %s at %s. After %s, %s led, whose log is missing.", b.Host, b.Lock, s.When(b.From), a.Host,
+		c.Headline = fmt.Sprintf("%s took over %s at %s. After %s, %s led, whose log is missing.", b.Host, b.Lock,
+			s.When(b.From), a.Host,
 			s.missingLeader(a.Lock, a.To, b.From))
-	case a.Latest <= b.From-doubt || a.Ending == Released && a.To-late <= b.From:
+	case a.Latest <= b.From-doubt || a.Ending == Released && a.sureEnd() <= b.From:
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
 		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
 	case a.Ending == Unlogged:
 		c.Headline = fmt.Sprintf("%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.", c.move(),
 			s.When(b.From), a.Host)
 	default:
-		c.Headline = fmt.Sprintf("%s at %s; the times are too close to tell a gap from an overlap, since they may be off by %s.",
+		c.Headline = fmt.Sprintf("%s at %s; the times are too close to tell a gap from an overlap, since they may be "+
+			"off by %s.",
 			c.move(), s.When(b.From), spoken(doubt))
 	}
 }
@@ -223,7 +236,8 @@ func (c *Change) Spoken() string {
 
 // gravity orders changes: overlaps first, then what else went wrong, then what is not known.
 func (c *Change) gravity() int {
-	return slices.Index([]bool{c.Between == Overlap, c.Cause != Clean && c.Cause != Unknown, c.Cause == Unknown && c.From != nil,
+	return slices.Index([]bool{c.Between == Overlap, c.Cause != Clean && c.Cause != Unknown, c.Cause == Unknown &&
+		c.From != nil,
 		c.Between == Unsure && c.From != nil, c.From != nil, true}, true)
 }
 
@@ -240,7 +254,8 @@ func (s *Story) answer() string {
 	case len(s.Terms) == 0:
 		return "None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."
 	case len(s.Changes) > 1 && worst[0].Cause == Clean && worst[0].Between == Gap:
-		return fmt.Sprintf("No two of these hosts held a lock at once: each change was a clean handover, and the longest gap lasted %s.",
+		return fmt.Sprintf("No two of these hosts held a lock at once: each change was a clean handover, and the "+
+			"longest gap lasted %s.",
 			worst[0].Spoken())
 	case len(s.Changes) > 0:
 		return worst[0].Headline

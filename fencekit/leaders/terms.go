@@ -141,7 +141,8 @@ func (s *seatState) carryOn(e trace.Event) {
 // loss at once, and that says nothing new.
 func (s *seatState) prolong(e trace.Event) {
 	t, shows := s.term, roleOf(e)
-	if shows == exits && t.Ending == Lost && e.At-t.To <= lastWords || shows == loses && s.guessed && e.At-t.To > time.Second {
+	if shows == exits && t.Ending == Lost && e.At-t.To <= lastWords || shows == loses && s.guessed &&
+		e.At-t.To > time.Second {
 		t.To, t.Latest, t.Last, t.Ending, s.guessed = e.At, e.At, e.Seq, Lost, false
 	}
 }

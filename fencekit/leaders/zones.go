@@ -35,13 +35,15 @@ func (r *Reader) alignByLeases(all []line) {
 	}
 	for _, host := range slices.Sorted(maps.Keys(moves)) {
 		if moves[host] != 0 {
-			r.remark("the times of %s have no zone, and its leases end in UTC; %s is added so that they fit, unless --offset is given",
+			r.remark("the times of %s have no zone, and its leases end in UTC; %s is added so that they fit, unless "+
+				"--offset is given",
 				host, lists.Brief(moves[host]))
 		}
 	}
 	if unsure != nil {
 		r.remark("the times of %s have no zone, so the length of its leases is not known, and no overrun is found; "+
-			"--offset %s=-1h says that it is an hour ahead of UTC, and =0s that it is not", lists.Said(unsure, "and"), unsure[0])
+			"--offset %s=-1h says that it is an hour ahead of UTC, and =0s that it is not", lists.Said(unsure, "and"),
+			unsure[0])
 	}
 }
 
@@ -90,7 +92,8 @@ func shortestTakeover(lines []line) (shortest time.Duration) {
 	var holder line
 	slices.SortStableFunc(lines, func(a, b line) int { return a.at.Compare(b.at) })
 	for _, l := range lines {
-		if after := l.ends.Sub(holder.ends); l.role == acquires && holder.host != "" && after > 0 && (shortest == 0 || after < shortest) {
+		if after := l.ends.Sub(holder.ends); l.role == acquires && holder.host != "" && after > 0 &&
+			(shortest == 0 || after < shortest) {
 			shortest = after
 		}
 		if l.role == acquires || l.role == releases && l.host == holder.host {

@@ -1,5 +1,6 @@
 // Package logfile opens any log that Fence reads, as its commands do: a timeline, also in Markdown, NDJSON, CSV, logfmt
-// or JSON lines of an application, the log of an election, traces, a history of transactions or locks, a log of ShiViz, or Fence's Chrome export.
+// or JSON lines of an application, the log of an election, traces, a history of transactions or locks, a log of ShiViz,
+// or Fence's Chrome export.
 //
 // The problem: people have a file, and need not know its format. One table tells it by the content. For a file that is
 // no log, the error says what it is, and which command reads it. What a reader had to assume is in the Remarks of the

@@ -63,7 +63,8 @@ func foldersOf(files []string) []string {
 	for {
 		deepest := slices.MaxFunc(paths, func(a, b []string) int { return len(a) - len(b) })
 		last := len(deepest) - 1
-		if last == 0 || slices.ContainsFunc(paths, func(p []string) bool { return len(p) > last && p[last] != deepest[last] }) {
+		if last == 0 || slices.ContainsFunc(paths,
+			func(p []string) bool { return len(p) > last && p[last] != deepest[last] }) {
 			return lists.Map(paths, func(p []string) string { return strings.Join(p, "/") })
 		}
 		paths = lists.Map(paths, func(p []string) []string { return p[:min(len(p), last)] })

@@ -139,7 +139,8 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 	case f.err != nil && (asked || !isBinary):
 		return false, f.err
 	case alone && asked:
-		return false, fmt.Errorf("%s: is %s, and must be given alone; only logs of applications make one timeline", f.name, f.what)
+		return false, fmt.Errorf("%s: is %s, and must be given alone; only logs of applications make one timeline",
+			f.name, f.what)
 	case f.err != nil || alone || f.quotes():
 		g.skipped = append(g.skipped, cited)
 		return false, nil
@@ -152,7 +153,7 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 		return false, f.named(err)
 	}
 	if g.skipped = append(g.skipped, cited); len(g.heads) < 16 {
-		g.heads = append(g.heads, bytes.NewReader(bytes.Clone(f.head(1<<20))), strings.NewReader("\n"))
+		g.heads = append(g.heads, bytes.NewReader(bytes.Clone(f.head(256<<10))), strings.NewReader("\n"))
 	}
 	if f.read == nil && f.what != "" && g.refusal == nil {
 		g.refusal = f.refusal()
@@ -186,7 +187,8 @@ func (g *gathering) close() {
 func (g *gathering) log() (l *trace.Log, err error) {
 	switch {
 	case g.elected != "" && g.withEvents != "":
-		return nil, fmt.Errorf("%s has rows of events, and %s is the log of an election; must be audited apart", g.withEvents, g.elected)
+		return nil, fmt.Errorf("%s has rows of events, and %s is the log of an election; must be audited apart",
+			g.withEvents, g.elected)
 	case g.elected != "":
 		l, err = g.reader.Log()
 	case g.tables != nil:
