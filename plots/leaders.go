@@ -66,7 +66,8 @@ func (b *leadersBody) chooseWindow() {
 		b.lock = b.Terms[0].Lock
 	}
 	for _, seq := range c.Evidence {
-		if e := events[seq]; (c.From == nil || seq != c.From.First) && !(e.First("shows") == "last-line" && e.At > c.At+time.Hour) {
+		if e := events[seq]; (c.From == nil || seq != c.From.First) &&
+			!(e.First("shows") == "last-line" && e.At > c.At+time.Hour) {
 			b.from, b.to = min(b.from, e.At), max(b.to, e.At)
 		}
 	}
@@ -77,20 +78,29 @@ func (b *leadersBody) chooseWindow() {
 	b.from, b.to = b.from-room, b.to+room
 }
 
-// chooseHosts keeps the order of hosts. Of very many it leaves out those that have no part.
+// chooseHosts takes those that want the lock, in their order. Of very many it leaves out those that have no part.
 func (b *leadersBody) chooseHosts() {
 	parts := lists.Map(b.change.Evidence, func(seq int) string { return b.log.Events[seq].Actor })
 	for _, t := range b.terms() {
 		parts = append(parts, t.Host)
 	}
-	parts = lists.Distinct(slices.Concat(parts, b.Hosts))
-	b.hosts = lists.Where(b.Hosts, func(host string) bool { return slices.Contains(parts[:min(len(parts), mostHosts)], host) })
+	for _, e := range b.log.Events {
+		if e.Kind == trace.KindNote && e.First("lock") == b.lock && !slices.Contains(parts, e.Actor) {
+			parts = append(parts, e.Actor)
+		}
+	}
+	parts = lists.Distinct(parts)
+	b.hosts = lists.Where(b.Hosts, func(host string) bool {
+		return slices.Contains(parts[:min(len(parts), mostHosts)],
+			host)
+	})
 }
 
 // terms returns those that may reach into the window.
 func (b *leadersBody) terms() []*leaders.Term {
 	return lists.Where(b.Terms, func(t *leaders.Term) bool {
-		return t.Lock == b.lock && (t.From < b.to || t == b.change.To) && (t.To > b.from || t == b.change.From || t.Ending == leaders.Leading)
+		return t.Lock == b.lock && (t.From < b.to || t == b.change.To) &&
+			(t.To > b.from || t == b.change.From || t.Ending == leaders.Leading)
 	})
 }
 
@@ -101,6 +111,8 @@ func (b *leadersBody) between() (from, to time.Duration, words string) {
 		return c.At, c.At + c.Length, "both lead: " + c.Spoken()
 	case c.Between == leaders.Gap:
 		return c.At - c.Length, c.At, "neither leads: " + c.Spoken()
+	case c.From != nil && c.To != nil && c.From.Latest > max(c.From.To, c.At):
+		return c.At, min(c.From.Latest, b.to), "both may lead: not known"
 	case c.From != nil && c.To != nil:
 		return min(c.From.To, c.At), max(c.From.To, c.At), "gap or overlap: not known"
 	}
@@ -123,6 +135,7 @@ func (b *leadersBody) ticks(parts int) (at []time.Duration, labels []string) {
 }
 
 // leaderWords are what a line is called in the picture, by what it shows.
-var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it", "releases": "releases",
-	"exits": "exits", "unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
+var leaderWords = map[string]string{"acquires": "acquires", "leads": "still leads", "loses": "loses it",
+	"releases": "releases",
+	"exits":    "exits", "unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
 	"follows": "follows", "other": "logs again", "last-line": "log ends", "first-line": "log begins"}
