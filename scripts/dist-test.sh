@@ -32,6 +32,13 @@ works() {
   test -s fence-report/index.html && test -s lanes.svg && test -s race.html
 }
 
+# live FOLDER: fence-live is installed there, judges a history, and comes with the licences of its modules.
+live() {
+  echo "dist-test: $1/bin/fence-live"
+  "$work/$1/bin/fence-live" linear "$here/live/cmd/fence-live/testdata/released/quorum.edn" >/dev/null
+  grep -q '^==== github.com/lib/pq: ' "$work/$1/share/doc/fence/THIRD-PARTY-LICENSES"
+}
+
 # notebook PROGRAM: it sets up its kernel without a checkout, and an example that reads data runs on that.
 notebook() (
   export GOCACHE=${GOCACHE:-$(go env GOCACHE)}
@@ -60,12 +67,14 @@ cd "$work/dist"
 block 1
 "$work/local/bin/fence" version
 grep -q 'fence lanes' "$work/local/share/man/man1/fence-lanes.1"
+live local
 notebook local/bin/fence
 block 2
 test -z "$(find "$work/local" -type f)"
 
 dpkg-deb -x "$work"/dist/*.deb "$work/package"
 works package/usr/bin/fence
+live package/usr
 
 cd "$work/empty"
 block 3 | grep fencing

@@ -15,9 +15,9 @@ export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
 rm -rf "$out"
 mkdir -p "$out"
 
-# build FOLDER: the program for GOOS and GOARCH. The tests compile with the same flags, so that they compile only once.
-build() { go build -trimpath -gcflags=all=-dwarf=false -ldflags='-s -w' -o "$1/" ./cmd/fence; }
-build "$work"
+# build FOLDER MODULE PROGRAM: for GOOS and GOARCH. The tests use the same flags, so that they compile only once.
+build() { go build -C "$2" -trimpath -gcflags=all=-dwarf=false -ldflags='-s -w' -o "$1/" "./cmd/$3"; }
+build "$work" . fence
 
 # The program knows its version. A commit without a tag of that version adds its date and its name.
 version=${VERSION:-$("$work/fence" version | sed 's/^fence //; s/,.*//')}
@@ -34,10 +34,15 @@ mkdir -p "$share"/{bash-completion/completions,zsh/site-functions,fish/vendor_co
 scripts/man.sh "$work/fence" "$share/man/man1"
 cp LICENSE "$share/doc/fence/"
 
-# licences: those of Go and of every module in the program; whoever passes a program on must pass them on too.
+# modules MODULE PROGRAM: the path and the folder of each module of others that is in a program.
+modules() {
+  go list -C "$1" -deps -f '{{with .Module}}{{if not (or .Main .Replace)}}{{.Path}} {{.Dir}}{{end}}{{end}}' "./cmd/$2"
+}
+
+# licences: those of Go and of every module in the programs; whoever passes a program on must pass them on too.
 licences() {
   local module folder
-  { echo "Go $(go env GOROOT)"; go list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/fence; } |
+  { echo "Go $(go env GOROOT)"; modules . fence; [[ $GOOS != linux ]] || modules live fence-live; } |
     sort -u | while read -r module folder; do
       find "$folder" -maxdepth 2 \( -name 'LICEN[CS]E*' -o -name NOTICE -o -name ftl.txt \) -type f | sort | while read -r file; do
         printf '\n==== %s: %s\n\n' "$module" "${file##*/}"
@@ -65,7 +70,7 @@ Priority: optional
 Description: workbench for time, ordering and coordination
  Fence simulates, replays and imports executions of distributed systems, judges
  their event logs, and draws them. Its first subject is what an expired lock
- does to data.
+ does to data. fence-live tests lock clients on real servers.
 EOF
   dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$out/fence_${version}_$GOARCH.deb" >/dev/null
   rm -r "$root"
@@ -78,7 +83,8 @@ for platform in "$@"; do
   echo "dist: $name"
   folder=$work/$name
   mkdir "$folder"
-  build "$folder/bin"
+  build "$folder/bin" . fence
+  [[ $GOOS != linux ]] || build "$folder/bin" live fence-live
   cp -r "$share" "$folder/share"
   licences >"$folder/share/doc/fence/THIRD-PARTY-LICENSES"
   [[ $GOOS != linux ]] || debian "$folder"
