@@ -55,7 +55,7 @@ func newConductor(setup Setup, s *lease.Schedule, store backend.Store) *conducto
 func (c *conductor) now() time.Duration { return time.Since(c.began) }
 
 func (c *conductor) log(actor string, kind trace.Kind, fields ...trace.Field) *trace.Event {
-	return c.Log.Add(c.now(), actor, kind, fields...)
+	return c.Log.Add(c.now(), actor, kind, known(fields...)...)
 }
 
 func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {

@@ -3,17 +3,35 @@ package replay
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/live/worker"
 )
+
+// askEvery is the time between two requests for a lock that is taken.
+const askEvery = 25 * time.Millisecond
 
 // A grant began at some instant between the request and its answer. So it lasts until safe at least, and is due to end by until.
 type grant struct {
 	holder, hold     string
-	token            int64
+	token            int64 // or worker.NoToken
 	ttl, safe, until time.Duration
 	kept             bool // it is a long lease, and its holder has not released it
+}
+
+// String names the lease in a sentence.
+func (g *grant) String() string {
+	if g.token == worker.NoToken {
+		return "lease"
+	}
+	return fmt.Sprint("lease with token ", g.token)
+}
+
+// known leaves the token out of the fields of an event if the lock has none.
+func known(all ...trace.Field) []trace.Field {
+	return slices.DeleteFunc(all, func(f trace.Field) bool { return f == trace.N("token", worker.NoToken) })
 }
 
 // allowance is how far rounding and the drift of a server's clock may move the end of the lease. It covers what Redlock takes off.
@@ -43,12 +61,16 @@ func (c *conductor) try(ctx context.Context, who *client, hold string) (bool, er
 	if token == 0 {
 		return false, err
 	}
+	if before := c.newest; before.token != 0 && (before.token == worker.NoToken) != (token == worker.NoToken) {
+		return false, fmt.Errorf("only one of the grants to %s and %s has a token; give one always or never",
+			before.holder, who.name)
+	}
 	at := c.now()
 	who.grant = &grant{holder: who.name, hold: hold, token: token, ttl: ttl, safe: asked + ttl, until: at + ttl, kept: !c.expires[hold]}
 	c.newest = who.grant
-	c.Log.Add(at, serviceName, trace.KindGrant,
-		lock, trace.S("to", who.name), trace.N("token", token), trace.D("until", at+ttl), trace.S("hold", hold))
-	c.Log.Add(at, who.name, trace.KindBegin, lock, trace.N("token", token))
+	c.Log.Add(at, serviceName, trace.KindGrant, known(lock,
+		trace.S("to", who.name), trace.N("token", token), trace.D("until", at+ttl), trace.S("hold", hold))...)
+	c.Log.Add(at, who.name, trace.KindBegin, known(lock, trace.N("token", token))...)
 	return true, nil
 }
 
@@ -60,19 +82,24 @@ func (c *conductor) acquire(ctx context.Context, who *client, hold string) error
 		switch granted, err := c.try(ctx, who, hold); {
 		case err != nil:
 			return err
-		case granted && who.grant.token <= before.token:
+		case granted && who.grant.token != worker.NoToken && who.grant.token <= before.token:
 			return fault(TokensRise, "%s got token %d after %s had got %d", who.name, who.grant.token, before.holder, before.token)
 		case granted:
 			return nil
 		case asked-began > c.setup.Patience:
-			return fault(GetsFree, "%s asked in vain for %v, although every lease was released or over", who.name, c.setup.Patience)
+			return c.setup.inVain(who)
 		case before.token != 0:
 			c.Overdue = max(c.Overdue, asked-before.until)
 		}
-		if err := sleep(ctx, 25*time.Millisecond); err != nil {
+		if err := sleep(ctx, askEvery); err != nil {
 			return err
 		}
 	}
+}
+
+func (setup Setup) inVain(who *client) *Fault {
+	const sentence = "%s asked in vain for %v, although every lease was released or over"
+	return &Fault{GetsFree, fmt.Sprintf(sentence, who.name, setup.Patience)}
 }
 
 // contend lets a client ask for the lock while another surely has it.
@@ -84,7 +111,7 @@ func (c *conductor) contend(ctx context.Context, who *client, occasion string) e
 	if granted, err := c.try(ctx, who, who.name+".extra"); !granted {
 		return err
 	}
-	return fault(OneHolder, "%s%s got the lock while %s's lease with token %d was live", occasion, who.name, live.holder, live.token)
+	return fault(OneHolder, "%s%s got the lock while %s's %v was live", occasion, who.name, live.holder, live)
 }
 
 // letGo ends a hold. If its lease had passed to another client, the lock must still be taken afterwards.
@@ -106,9 +133,9 @@ func (c *conductor) letGo(ctx context.Context, who *client) error {
 	}
 	c.log(serviceName, kind, lock, trace.S("of", who.name), token)
 	if live && !released {
-		return fault(LiveStays, "%s could not release its live lease with token %d", who.name, g.token)
+		return fault(LiveStays, "%s could not release its live %v", who.name, g)
 	}
-	return c.contend(ctx, who, fmt.Sprintf("after releasing its expired lease with token %d, ", g.token))
+	return c.contend(ctx, who, fmt.Sprintf("after releasing its expired %v, ", g))
 }
 
 // renew tries a renewal where only one answer is right. Schedules have none; just before the release it changes no counter.
@@ -122,9 +149,9 @@ func (c *conductor) renew(ctx context.Context, who *client) error {
 	case err != nil:
 		return err
 	case lost && renewed:
-		return fault(LostStays, "%s renewed its lease with token %d after %s had got the lock", who.name, g.token, c.newest.holder)
+		return fault(LostStays, "%s renewed its %v after %s had got the lock", who.name, g, c.newest.holder)
 	case !lost && !renewed:
-		return fault(LiveStays, "%s could not renew its live lease with token %d", who.name, g.token)
+		return fault(LiveStays, "%s could not renew its live %v", who.name, g)
 	case renewed:
 		c.log(serviceName, trace.KindRenew, lock, trace.S("by", who.name), trace.D("until", c.now()+g.ttl))
 	}

@@ -7,16 +7,17 @@ import (
 	"fence/fencekit/lease"
 )
 
+// probeLease is the shortest lease whose end can be measured on a busy machine.
+const probeLease = 200 * time.Millisecond
+
 // Probe tests the rule Lasts or Extends, which no schedule does: a second client asks for the lock late in the lease of the first.
 // An answer that comes after the lease's end proves nothing. Then it tries longer leases, and at last reports the rule as not tested.
 func (setup Setup) Probe(ctx context.Context, rule string) (broken *Fault, tested bool, err error) {
-	setup.Lease = max(setup.Lease, 200*time.Millisecond)
+	setup.Lease = max(setup.Lease, probeLease)
 	if setup.Service.Kind == "etcd" { // it expires up to half a second late, which would hide what a short lease lacks
 		setup.Lease = max(setup.Lease, 3*time.Second)
 	}
-	params := lease.Default()
-	params.Clients = 2
-	result, err := setup.conduct(ctx, &lease.Schedule{Params: &params, Clients: make([]lease.Client, 2)}, func(c *conductor) (err error) {
+	result, err := setup.conduct(ctx, idle(2), func(c *conductor) (err error) {
 		c.began = time.Now()
 		for try := 0; try < 4 && !tested && err == nil; try++ {
 			tested, err = c.probe(ctx, rule)
@@ -30,6 +31,13 @@ func (setup Setup) Probe(ctx context.Context, rule string) (broken *Fault, teste
 	return result.Fault, tested, nil
 }
 
+// idle is a schedule of clients without attempts.
+func idle(clients int) *lease.Schedule {
+	params := lease.Default()
+	params.Clients = clients
+	return &lease.Schedule{Params: &params, Clients: make([]lease.Client, clients)}
+}
+
 func (c *conductor) probe(ctx context.Context, rule string) (tested bool, err error) {
 	holder, rival := c.clients[lease.ClientName(0)], c.clients[lease.ClientName(1)]
 	// Each takes a turn first, so that the time which a process needs to start is not taken from the lease.
@@ -37,7 +45,7 @@ func (c *conductor) probe(ctx context.Context, rule string) (tested bool, err er
 		if err := c.acquire(ctx, who, "first"); err != nil {
 			return false, err
 		}
-		if _, err := c.patiently(ctx, who.Release); err != nil {
+		if _, err := c.setup.patiently(ctx, who.Release); err != nil {
 			return false, err
 		}
 	}
@@ -62,7 +70,7 @@ func (c *conductor) probe(ctx context.Context, rule string) (tested bool, err er
 		return true, fault(rule, "%s got the lock %v after %s %s a lease of %v",
 			rival.name, (at - g.safe + g.ttl).Round(time.Millisecond), holder.name, verb, g.ttl)
 	}
-	_, err = c.patiently(ctx, rival.Release)
+	_, err = c.setup.patiently(ctx, rival.Release)
 	return false, err
 }
 
@@ -72,17 +80,17 @@ func (c *conductor) renewHalfway(ctx context.Context, who *client) (bool, error)
 		return false, err
 	}
 	asked := c.now()
-	renewed, err := c.patiently(ctx, who.Renew)
+	renewed, err := c.setup.patiently(ctx, who.Renew)
 	if renewed {
 		g.safe, g.until = asked+g.ttl, c.now()+g.ttl
 	} else if err == nil && c.now() < g.safe-g.allowance() {
-		err = fault(LiveStays, "%s could not renew its live lease with token %d", who.name, g.token)
+		err = fault(LiveStays, "%s could not renew its live %v", who.name, g)
 	}
 	return renewed, err
 }
 
-func (c *conductor) patiently(ctx context.Context, ask func(context.Context) (bool, error)) (bool, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.setup.Patience)
+func (setup Setup) patiently(ctx context.Context, ask func(context.Context) (bool, error)) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, setup.Patience)
 	defer cancel()
 	return ask(ctx)
 }

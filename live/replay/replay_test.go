@@ -89,7 +89,7 @@ func reciting(t *testing.T, answers string) Setup {
 }
 
 func TestEveryRuleCatchesItsBrokenTwin(t *testing.T) {
-	const both = "granted 1 10, granted 2 3600000, "
+	const both, bare = "granted 1 10, granted 2 3600000, ", "granted 10, granted 3600000, "
 	s := frame.Must(lease.ReadSchedule(strings.NewReader(overlap)))
 	for answers, want := range map[string]string{
 		both + "send 1, lost, lost, busy, send 2, renewed, released": "",
@@ -98,11 +98,28 @@ func TestEveryRuleCatchesItsBrokenTwin(t *testing.T) {
 		both + "send 1, lost, released, granted 3 3600000":           OneHolder,
 		both + "send 1, renewed":                                     LostStays,
 		both + "send 2":                                              OwnToken,
+		both + "send":                                                OwnToken,
+		bare + "send, lost, lost, busy, send, renewed, released":     "",
+		bare + "send, lost, released, granted 3600000":               OneHolder,
+		bare + "send, renewed":                                       LostStays,
 		"granted 1 10, granted 1 3600000":                            TokensRise,
 	} {
 		got := frame.Must(reciting(t, answers).Run(t.Context(), s)).Fault
 		if got == nil && want != "" || got != nil && got.Rule != want {
 			t.Errorf("%s: got %v, want %q", answers, got, want)
+		}
+	}
+}
+
+func TestTokensAreGivenAlwaysOrNever(t *testing.T) {
+	s := frame.Must(lease.ReadSchedule(strings.NewReader(overlap)))
+	for answers, want := range map[string]string{
+		"granted 1 10, granted 3600000":       "always or never",
+		"granted 10, granted 1 3600000":       "always or never",
+		"granted 10, granted 3600000, send 1": "in both answers or in neither",
+	} {
+		if _, err := reciting(t, answers).Run(t.Context(), s); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", answers, err, want)
 		}
 	}
 }

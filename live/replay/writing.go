@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/live/backend"
+	"fence/live/worker"
 )
 
 // decide asks a client whether it writes, and with which token.
@@ -19,6 +20,11 @@ func (c *conductor) decide(ctx context.Context, who *client, id string) error {
 		return err
 	case token == 0:
 		c.abortedLate[id] = c.log(who.name, trace.KindAbort, trace.S("id", id)).At >= g.safe
+	case token != g.token && g.token == worker.NoToken:
+		return fmt.Errorf("%s was granted no token and wrote with %d; give one in both answers or in neither",
+			who.name, token)
+	case token != g.token && token == worker.NoToken:
+		return fault(OwnToken, "%s was granted token %d and wrote without one", who.name, g.token)
 	case token != g.token:
 		return fault(OwnToken, "%s was granted token %d and wrote with %d", who.name, g.token, token)
 	default:
@@ -30,7 +36,8 @@ func (c *conductor) decide(ctx context.Context, who *client, id string) error {
 func (c *conductor) send(ctx context.Context, who *client, id string) (err error) {
 	if _, decided := c.writes[id]; decided {
 		c.log(who.name, trace.KindSend, trace.S("id", id), object, trace.N("token", who.grant.token))
-		c.writes[id], err = c.store.Send(ctx, backend.Write{Value: id, Token: who.grant.token, Rule: c.setup.Posture.Rule})
+		token := max(who.grant.token, 0) // a write without a token leaves the store's fence at 0
+		c.writes[id], err = c.store.Send(ctx, backend.Write{Value: id, Token: token, Rule: c.setup.Posture.Rule})
 	}
 	return err
 }

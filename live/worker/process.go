@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -16,6 +17,9 @@ import (
 
 	"fence/live/backend"
 )
+
+// NoToken stands for the token of a lock that has none.
+const NoToken = -1
 
 // A Process is a running client. Signals go to its process group, so that it may be started by a script.
 // After an error it can only be closed.
@@ -86,12 +90,13 @@ func (p *Process) Resume() error { return p.signal(syscall.SIGCONT) }
 
 // Acquire asks for the lock once. Token 0 means that it is taken.
 func (p *Process) Acquire(ctx context.Context, ttl time.Duration) (token int64, granted time.Duration, err error) {
-	numbers, yes, err := p.ask(ctx, fmt.Sprint("acquire ", ttl.Milliseconds()), "granted TOKEN MS", "busy")
+	numbers, yes, err := p.ask(ctx, fmt.Sprint("acquire ", ttl.Milliseconds()), "granted [TOKEN] MS", "busy")
 	if !yes {
 		return 0, 0, err
 	}
 	if ms := numbers[1]; ms < ttl.Milliseconds()/2 || ms > (ttl+time.Minute).Milliseconds() {
-		return 0, 0, fmt.Errorf("the client took a lease of %d ms when asked for %d; take about what is asked", ms, ttl.Milliseconds())
+		return 0, 0, fmt.Errorf("the client took a lease of %d ms when asked for %d; take about what is asked, "+
+			"and end the answer with that length", ms, ttl.Milliseconds())
 	}
 	return numbers[0], time.Duration(numbers[1]) * time.Millisecond, nil
 }
@@ -110,7 +115,7 @@ func (p *Process) Release(ctx context.Context) (bool, error) {
 
 // Write returns the token that the client puts on a write, or 0 if it aborts.
 func (p *Process) Write(ctx context.Context) (int64, error) {
-	numbers, yes, err := p.ask(ctx, "write", "send TOKEN", "abort")
+	numbers, yes, err := p.ask(ctx, "write", "send [TOKEN]", "abort")
 	if !yes {
 		return 0, err
 	}
@@ -154,9 +159,12 @@ func (p *Process) ended(when string) error {
 	return fmt.Errorf("%w; its last line on standard error: %q", err, text[bytes.LastIndexByte(text, '\n')+1:])
 }
 
-// match reads an answer by its form: a word, and a name for each number.
+// match reads an answer by its form: a word, and a name for each number. A token that is left out becomes NoToken.
 func match(answer, form string) (numbers []int64, ok bool) {
 	words, wanted := strings.Fields(answer), strings.Fields(form)
+	if len(words) == len(wanted)-1 && slices.Contains(wanted, "[TOKEN]") {
+		numbers, wanted = []int64{NoToken}, slices.Delete(wanted, 1, 2)
+	}
 	if len(words) != len(wanted) || words[0] != wanted[0] {
 		return nil, false
 	}

@@ -18,12 +18,14 @@ func shell(t *testing.T, script string) *Process {
 
 func TestBadAnswersSayWhatWasExpected(t *testing.T) {
 	for script, want := range map[string]string{
-		"echo hello":                        `with "hello"; expected "granted TOKEN MS" or "busy"`,
+		"echo hello":                        `with "hello"; expected "granted [TOKEN] MS" or "busy"`,
 		"printf 'redis://:%099d@h\\n' 1":    `"redis://...@h"`,
 		"printf 'redis://:%01100d@h' 1 >&2": `"redis://...@h"`,
 		"exit 3":                            "(exit status 3)",
 		"echo":                              "expected",
 		"echo granted 0 1000":               "from 1 to",
+		"echo granted":                      "expected",
+		"echo granted 41":                   "end the answer with that length",
 		"echo granted 1 5":                  "lease of 5 ms when asked for 1000",
 		"head -c 99999 /dev/zero":           "too long",
 		"echo a >&2; echo no luck >&2":      `standard error: "no luck"`,
@@ -51,8 +53,10 @@ func TestPausedClientDoesNotAnswer(t *testing.T) {
 
 func FuzzMatch(f *testing.F) {
 	f.Add("granted 41 3000")
+	f.Add("granted 3000")
 	f.Fuzz(func(t *testing.T, answer string) {
-		if numbers, ok := match(answer, "granted TOKEN MS"); ok && (len(numbers) != 2 || min(numbers[0], numbers[1]) < 1) {
+		numbers, ok := match(answer, "granted [TOKEN] MS")
+		if ok && (len(numbers) != 2 || numbers[0] < 1 && numbers[0] != NoToken || numbers[1] < 1) {
 			t.Errorf("got %v", numbers)
 		}
 	})

@@ -3,9 +3,9 @@
 // The problem: only a process can be stopped without knowing it, and a lock client may be written in any language.
 // It reads one request a line from standard input and writes one answer a line to standard output:
 //
-//	acquire MS   granted TOKEN MS | busy
+//	acquire MS   granted [TOKEN] MS | busy
 //	renew        renewed | lost
-//	write        send TOKEN | abort
+//	write        send [TOKEN] | abort
 //	release      released | lost
 //
 // docs/live.md says what they mean. What is not promised: protection from a client that means harm. It runs with the user's rights.

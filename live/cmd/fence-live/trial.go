@@ -1,20 +1,18 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/live/backend"
 	"fence/live/replay"
@@ -32,10 +30,14 @@ type trial struct {
 type verdict struct {
 	Passed   bool            `json:"passed"`
 	Untested []string        `json:"untested,omitempty"`
+	Untried  []string        `json:"untried,omitempty"`
 	Rule     string          `json:"rule,omitempty"`
 	Sentence string          `json:"sentence,omitempty"`
 	Schedule json.RawMessage `json:"schedule,omitempty"`
 }
+
+// untried is what no trial tries, so that a pass says nothing about it.
+var untried = []string{"network faults", "background renewal", "restarts", "races within a request"}
 
 func newTrial(spaces *backend.Ledger) *cobra.Command {
 	t := trial{rig: rig{spaces: spaces}}
@@ -46,10 +48,13 @@ func newTrial(spaces *backend.Ledger) *cobra.Command {
 schedule is shrunk and the exit code is 1. The client finds its server in FENCE_ADDRESS, and its schema or prefix in
 FENCE_SPACE. It answers each line of standard input with a line on standard output (see docs/live.md):
 
-  acquire MS   granted TOKEN MS | busy
+  acquire MS   granted [TOKEN] MS | busy
   renew        renewed | lost
-  write        send TOKEN | abort
-  release      released | lost`,
+  write        send [TOKEN] | abort
+  release      released | lost
+
+The client tries once for each acquire, and does not renew in the background. To test a client that does, or what
+happens when the network fails, use fence-live drill.`,
 		Example: "  fence-live trial --service redis -- python3 live/examples/python/client.py --broken",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -81,6 +86,13 @@ func (t *trial) run(cmd *cobra.Command) error {
 }
 
 func (t *trial) judge(cmd *cobra.Command) error {
+	tokens, stuck, err := t.Screen(cmd.Context())
+	if err != nil {
+		return err
+	}
+	if !tokens {
+		t.Posture = lease.Unprotected
+	}
 	t.Progress = replayProgress(cmd.ErrOrStderr(), len(t.schedules))
 	seen := map[trace.Kind]int{}
 	for _, s := range t.schedules {
@@ -93,20 +105,36 @@ func (t *trial) judge(cmd *cobra.Command) error {
 		}
 		if result.Fault != nil {
 			fmt.Fprintf(t.text, "The client breaks the rule %q in %s, which has %s:\n%s.\n",
-				result.Fault.Rule, t.nameOf(s), frame.Counted(replay.Attempts(s), "attempt"), result.Fault.Sentence)
+				result.Fault.Rule, t.nameOf(s), attemptsOf(s), result.Fault.Sentence)
+			if result.Fault.Rule == replay.TokensRise {
+				fmt.Fprintln(t.text, `If your lock has no tokens, leave them out: answer "granted MS" and "send".`)
+			}
 			return t.shrink(cmd, s, result)
 		}
 		for _, e := range result.Log.Events {
 			seen[e.Kind]++
 		}
 	}
+	if stuck != nil { // it waits until here, since a schedule that shows it can be shrunk and kept
+		return t.broke(stuck)
+	}
 	if err := t.probe(cmd.Context()); err != nil {
 		return err
 	}
-	if seen[trace.KindSend] == 0 {
+	t.pass(tokens, seen)
+	return nil
+}
+
+// pass tells what the client kept, and what the trial does not show.
+func (t *trial) pass(tokens bool, seen map[trace.Kind]int) {
+	if !tokens {
+		t.verdict.Untested = append(t.verdict.Untested, replay.TokensRise, replay.OwnToken)
+		fmt.Fprintf(t.text, "The rules %q and %q were not tested.\n", replay.TokensRise, replay.OwnToken)
+		fmt.Fprintln(t.text, "The lock has no tokens, so a store cannot refuse the late write of a paused holder.")
+	} else if seen[trace.KindSend] == 0 {
 		t.untested(replay.OwnToken, "the client never wrote")
 	}
-	t.verdict.Passed = true
+	t.verdict.Passed, t.verdict.Untried = true, untried
 	kept := "every rule"
 	if t.verdict.Untested != nil {
 		kept = "the other rules"
@@ -114,7 +142,14 @@ func (t *trial) judge(cmd *cobra.Command) error {
 	fmt.Fprintf(t.text, "The client kept %s in %s (%s).\nGrants %d, pauses %d; writes applied %d, refused %d, aborted %d.\n",
 		kept, frame.Counted(len(t.schedules), "schedule"), t.described,
 		seen[trace.KindGrant], seen[trace.KindPause], seen[trace.KindApplied], seen[trace.KindRefused], seen[trace.KindAbort])
-	return nil
+	fmt.Fprintf(t.text, "Not tried: %s. See fence-live drill.\n", strings.Join(untried, ", "))
+}
+
+// broke tells of a fault that has no schedule.
+func (t *trial) broke(fault *replay.Fault) error {
+	t.verdict.Rule, t.verdict.Sentence = fault.Rule, fault.Sentence
+	fmt.Fprintf(t.text, "The client breaks the rule %q:\n%s.\n", fault.Rule, fault.Sentence)
+	return errFinding
 }
 
 func (t *trial) untested(rule, why string) {
@@ -128,53 +163,10 @@ func (t *trial) probe(ctx context.Context) error {
 		case err != nil:
 			return err
 		case fault != nil:
-			t.verdict.Rule, t.verdict.Sentence = fault.Rule, fault.Sentence
-			fmt.Fprintf(t.text, "The client breaks the rule %q:\n%s.\n", fault.Rule, fault.Sentence)
-			return errFinding
+			return t.broke(fault)
 		case !tested:
-			t.untested(rule, "the answers came too late; raise --lease")
+			t.untested(rule, "the answers came too late; raise --lease, and do not let acquire wait or retry")
 		}
 	}
 	return nil
-}
-
-// shrink tells and saves the smallest schedule that failed, also if an error or an interrupt ends the search.
-func (t *trial) shrink(cmd *cobra.Command, s *lease.Schedule, failed *replay.Result) error {
-	t.Progress = nil
-	notes := cmd.ErrOrStderr()
-	if failed.Fault.Rule == replay.GetsFree {
-		fmt.Fprintf(notes, "shrinking: each failing run waits %v (--patience); Ctrl-C keeps the smallest so far\n", t.Patience)
-	}
-	smallest, err := replay.Shrink(s, func(candidate *lease.Schedule) (bool, error) {
-		fmt.Fprintln(notes, "shrinking: trying", frame.Counted(replay.Attempts(candidate), "attempt"))
-		result, err := t.Run(cmd.Context(), candidate)
-		if err != nil || result.Fault == nil || result.Fault.Rule != failed.Fault.Rule {
-			return false, err
-		}
-		failed = result
-		return true, nil
-	})
-	how := "Shrunk to"
-	if err != nil {
-		how = "Shrinking stopped early at"
-		if cmd.Context().Err() == nil {
-			fmt.Fprintln(notes, "shrinking:", backend.Redact(err.Error()))
-		}
-	}
-	fmt.Fprintf(t.text, "%s %s: %s.\n\n%v\n", how, frame.Counted(replay.Attempts(smallest), "attempt"), failed.Fault.Sentence, smallest)
-	var text bytes.Buffer
-	if err := lease.WriteSchedule(&text, smallest); err != nil {
-		return err
-	}
-	t.verdict = verdict{Rule: failed.Fault.Rule, Sentence: failed.Fault.Sentence, Schedule: text.Bytes()}
-	if t.logs == "" {
-		fmt.Fprintln(t.text, "Add --logs FOLDER to keep this schedule and its log.")
-		return errFinding
-	}
-	path := filepath.Join(t.logs, "shrunk.json")
-	if err := errors.Join(outfile.WriteFile(path, text.Bytes()), t.keep("shrunk", failed)); err != nil {
-		return err
-	}
-	fmt.Fprintf(t.text, "Run it again with --schedule %s; its log is in the same folder.\n", path)
-	return errFinding
 }
