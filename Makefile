@@ -39,7 +39,7 @@ SLOW := SourcesAreWhole ReleasedNamesStay ReleasedFieldsStay NoProductIsFused \
 SLOW_TESTS := Test($(subst $() ,|,$(SLOW)))
 quick = $(filter-out $(COVERED:%=./%),$(shell $(PACKAGES) | grep -vE '$(SLOW_PACKAGES)'))
 with_slow_tests = $(sort $(dir $(shell grep -lE '^func $(SLOW_TESTS)\b' $(wildcard $(addsuffix /*_test.go,$(quick) $(COVERED:%=./%))))))
-LIVE_NEEDS := etcd redis-server postgres flake8 mypy
+LIVE_NEEDS := etcd redis-server postgres flake8 mypy redis-py
 NEEDS := node npm gcc pandas matplotlib chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
 TOOLS := $(NEEDS) simpy
 TAGS := manual,interop,browser,notebook,container
@@ -156,16 +156,25 @@ interop: ## other people's readers read what we write: npm's apache-arrow, hypar
 traces: ## the traced example in interop/otel, a module of its own: its tests, and that data/traces is what it writes
 	cd interop/otel && go vet . && $(GOTEST) .
 
-live: ## the module live: its lint, and its tests on etcd, Redis and PostgreSQL, which they start themselves
+# page brings eslint and tsc. The holders in Go take minutes to build with what they import, so live-long vets them.
+live: page ## the module live and its examples: their lint, and its tests on etcd, Redis and PostgreSQL, which they start themselves
 	scripts/needs.sh $(LIVE_NEEDS)
 	cd live && go mod tidy -diff && go vet ./... && GOGC=400 go run $(STATICCHECK) ./...
-	flake8 --max-line-length 140 live/examples/python
-	mypy --strict --cache-dir out/mypy live/examples/python
+	gofmt -d live/examples/goholders
+	flake8 --max-line-length 140 live/examples/{python,redis-py}
+	mypy --strict --cache-dir out/mypy live/examples/{python,redis-py}
+	cd live/examples/redlock && npm ci --no-audit --no-fund --loglevel=error
+	out/_page/node_modules/.bin/tsc -p live/examples/redlock
+	NODE_PATH=out/_page/node_modules out/_page/node_modules/.bin/eslint --config player/eslint.config.cjs live/examples/redlock/holder.mjs
 	cd live && $(GOTEST) ./...
 
-live-long: ## its tests at full size under the race detector, then the table of docs/live.md
-	scripts/needs.sh $(LIVE_NEEDS) gcc
+live-long: ## its tests at full size under the race detector, twenty schedules on four pairs, then the drills of docs/live.md
+	scripts/needs.sh $(LIVE_NEEDS) gcc node npm etcdctl
 	cd live && FENCE_LONG=1 $(GOTEST) -race -timeout 60m ./...
+	go build -C live -o ../out/fence-live ./cmd/fence-live
+	for pair in etcd+sqlite redis+sqlite postgres+postgres etcd+postgres; do for posture in unprotected fencing; do \
+		out/fence-live --service $${pair%+*} --store $${pair#*+} --posture $$posture --schedules 20; done; done
+	cd live/examples/goholders && go mod tidy -diff && go vet ./...
 	scripts/live-table.sh
 
 clientgo: ## the figures on renewed leases against client-go itself, in interop/clientgo, a module of its own

@@ -1,24 +1,53 @@
 #!/usr/bin/env bash
-# Prints the tables of docs/live.md: 20 schedules on four pairs of lock service and store, with and without the fence.
-# Fails if a difference is unexplained. Counters that are 0 everywhere are left out.
+# Prints the table of docs/live.md: builds the holders of live/examples and drills each, which takes ten minutes.
+# Two holders are a result; any other trouble fails. The whole report and the logs of each drill stay in out/drills.
 # usage: scripts/live-table.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mkdir -p out/live
+scripts/needs.sh etcd etcdctl redis-server redis-py node npm >&2
 go build -C live -o ../out/fence-live ./cmd/fence-live
-pairs=(etcd+sqlite redis+sqlite postgres+postgres etcd+postgres)
-cd out/live
-for posture in unprotected fencing; do
-  for pair in "${pairs[@]}"; do
-    ../fence-live --service "${pair%+*}" --store "${pair#*+}" --posture "$posture" --schedules 20 -f csv >"$pair"
-  done
-  printf '\n| %s | simulated |' "$posture"
-  printf ' %s |' "${pairs[@]}"
-  printf '\n|---|--:|--:|--:|--:|--:|\n'
-  awk -F, '
-    /^#/ || $1 == "counter" { next }
-    !($1 in row) { order[n++] = $1; row[$1] = "| `" $1 "` | " $3 " |" }
-    { why = $4; for (i = 5; i <= NF; i++) why = why "," $i; gsub(/"/, "", why) }
-    { row[$1] = row[$1] " " $2 (why == "none" ? "" : " (" why ")") " |"; total[$1] += $2 + $3 }
-    END { for (i = 0; i < n; i++) if (total[order[i]]) print row[order[i]] }' "${pairs[@]}"
-done
+go build -C live/examples/goholders -o "$PWD/out/holders/" ./...
+npm ci --prefix live/examples/redlock --no-audit --no-fund --loglevel=error >&2
+rm -rf out/drills
+mkdir out/drills
+
+of_go() { go list -C live/examples/goholders -m -f '{{slice .Version 1}}' "$1"; }
+of_npm() { node -p "require('./live/examples/redlock/node_modules/$1/package.json').version"; }
+
+# row NAME LABEL SERVICE COMMAND...
+row() {
+  local name=out/drills/$1 label=$2 service=$3
+  shift 3
+  echo "live-table: $label" >&2
+  out/fence-live drill --service "$service" --lease 3s --logs "$name" -o "$name.md" -- "$@" >"$name.txt" || [[ $? == 1 ]]
+  awk -F ' *[|] *' -v label="$label" '
+    # The columns of a drill: fault, outcome, takeover, margin, stale writes, tokens.
+    $2 == "crash" { cell[$2] = $4 }
+    $2 ~ /^(partition|reset|late-grant|freeze|restart)$/ {
+      cell[$2] = $5 == "-" ? $3 : $5
+      if ($3 ~ /two holders/) cell[$2] = "**" cell[$2] "**"
+      if ($6 != "0" && $6 != "-") cell[$2] = cell[$2] " (" $6 ")"
+      if ($5 != "-" && $3 ~ /not tested|no takeover/) cell[$2] = cell[$2] "; " $3
+    }
+    $2 == "partition" { tokens = $7 }
+    END {
+      if (!("crash" in cell)) { print "live-table: no table of faults in " FILENAME > "/dev/stderr"; exit 1 }
+      printf "| %s |", label
+      for (i = 1; i <= split("partition reset late-grant freeze restart crash", faults, " "); i++)
+        printf " %s |", cell[faults[i]]
+      print " " tokens " |"
+    }' "$name.md"
+}
+
+echo '| holder | partition | reset | late-grant | freeze | restart | crash: takeover | tokens |'
+echo '|---|---|---|---|---|---|---|---|'
+row redsync "redsync $(of_go github.com/go-redsync/redsync/v4)" redis out/holders/redsync
+row redsync-until 'the same, checking `Until()`' redis out/holders/redsync -until
+row redislock "redislock $(of_go github.com/bsm/redislock)" redis out/holders/redislock
+row redis-py "redis-py $(/usr/bin/python3 -c 'import redis; print(redis.__version__)')" redis \
+  /usr/bin/python3 live/examples/redis-py/holder.py
+row redlock "redlock $(of_npm redlock)" redis node live/examples/redlock/holder.mjs
+row etcd "etcd's Mutex $(of_go go.etcd.io/etcd/client/v3)" etcd out/holders/etcd
+row etcdctl "etcdctl lock $(etcdctl version | awk 'NR == 1 { print $NF }')" etcd \
+  etcdctl --endpoints '{address}' lock --ttl 3 '{name}' sh live/examples/etcdctl/holder.sh
+printf '\nDrivers: go-redis %s, ioredis %s.\n' "$(of_go github.com/redis/go-redis/v9)" "$(of_npm ioredis)"

@@ -4,7 +4,8 @@
 #   TOOL: make, node, npm, gcc (with the C library's headers), simpy, matplotlib,
 #         pandas (and scipy, jinja2, tabulate), chromium (with the typeface of the figures), firefox,
 #         jupyter (a server, and nbconvert), jupyterlab, buildah, mmdebstrap, dpkg-deb, help2man, zip, spin,
-#         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy
+#         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy,
+#         redis-py (with its types), etcdctl
 set -euo pipefail
 own=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/out/_jupyterlab # Debian 12 has no JupyterLab, so the tests get their own
 
@@ -13,6 +14,7 @@ has() {
     simpy) /usr/bin/python3 -c 'import simpy' 2>/dev/null ;;
     pandas) /usr/bin/python3 -c 'import pandas, scipy.stats, jinja2, tabulate' 2>/dev/null ;;
     matplotlib) /usr/bin/python3 -c 'import matplotlib.backends.backend_agg' 2>/dev/null ;;
+    redis-py) /usr/bin/python3 -c 'import redis; __import__("redis-stubs")' 2>/dev/null ;;
     chromium) command -v chromium >/dev/null && [[ -n $(find /usr/share/fonts -name 'LiberationSans-Regular*' 2>/dev/null) ]] ;;
     jupyter) command -v jupyter >/dev/null && jupyter nbconvert --version >/dev/null 2>&1 &&
       { command -v jupyter-notebook || command -v jupyter-lab; } >/dev/null ;;
@@ -33,6 +35,8 @@ packages_of() {
     gcc) echo gcc libc6-dev ;;
     buildah | mmdebstrap | help2man | zip | spin | redis-server | flake8 | mypy) echo "$1" ;;
     etcd) echo etcd-server ;;
+    etcdctl) echo etcd-client ;;
+    redis-py) echo python3-redis python3-typeshed ;;
     postgres) echo postgresql ;;
     ns3) echo libns3-dev g++ ;;
     dpkg-deb) echo dpkg ;;
