@@ -209,7 +209,11 @@ func (s *scene) leases(l *trace.Log, lanes map[string]int, first int, at []time.
 	}
 	story := trace.ReadStory(l)
 	for _, x := range story.Leases {
-		during(lanes[x.Service], x.Span, x.Seq, x.EndSeq, colour(lanes[x.Holder]), x.Holder+" has the lock, token "+x.Token+"|"+x.Holder)
+		text := x.Holder + " has the lock"
+		if x.Token != "" {
+			text += ", token " + x.Token
+		}
+		during(lanes[x.Service], x.Span, x.Seq, x.EndSeq, colour(lanes[x.Holder]), text+"|"+x.Holder)
 	}
 	for _, b := range story.Beliefs {
 		for _, x := range b.Bare {

@@ -51,7 +51,10 @@ func staleWrite(w *window, story *trace.Story) string {
 		if x.Fate == trace.AppliedUnlocked {
 			done = "is applied although its lease is over"
 		}
-		return fmt.Sprintf("At %s the write of %s with token %s %s.", w.when(x.At), x.By, x.Token, done)
+		if x.Token != "" {
+			done = "with token " + x.Token + " " + done
+		}
+		return fmt.Sprintf("At %s the write of %s %s.", w.when(x.At), x.By, done)
 	}
 	return ""
 }

@@ -156,6 +156,20 @@ func TestNewLanesRefuses(t *testing.T) {
 	}
 }
 
+func TestLanesNameNoTokenWhereALockHasNone(t *testing.T) {
+	log := trace.New(trace.Header{Family: "lease"})
+	log.Add(0, "svc", trace.KindGrant, trace.S("to", "A"))
+	log.Add(time.Second, "svc", trace.KindExpire, trace.S("of", "A"))
+	log.Add(2*time.Second, "S", trace.KindApplied, trace.S("by", "A"))
+	figure, err := laneFigure(log, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := "the write of A is applied although"; !strings.Contains(figure.Caption, want) {
+		t.Errorf("caption %q, want %q in it", figure.Caption, want)
+	}
+}
+
 // TestLanesSayWhereTheyComeFrom holds title, caption and origin to the header of the log.
 func TestLanesSayWhereTheyComeFrom(t *testing.T) {
 	log, err := seeded(7, lease.Fencing)

@@ -145,7 +145,10 @@ func (t *raceTeller) holders() []raceRow {
 	rows := []raceRow{{name: t.Name(t.held.Service)}}
 	for _, x := range t.story.Leases {
 		if x.Lock == t.held.Lock && x.Service == t.held.Service && slices.Contains(t.cast, x.Holder) {
-			who, token := t.Name(x.Holder), ", token "+literal(x.Token)
+			who, token := t.Name(x.Holder), ""
+			if x.Token != "" {
+				token = ", token " + literal(x.Token)
+			}
 			rows[0].add(t.held.From, t.late.At, raceBox{x.Span, t.look(x.Holder), []string{who + " has the lock" + token, who + token, who}})
 		}
 	}
