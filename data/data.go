@@ -42,7 +42,8 @@ var Traces embed.FS
 //go:embed schedules/*.json
 var Schedules embed.FS
 
-// Live are logs that fence-live recorded on real servers, as live/SCHEDULE.POSTURE.SERVICE-STORE.ndjson.
+// Live are logs that fence-live recorded on real servers, as live/SCHEDULE.POSTURE.SERVICE-STORE.ndjson, and runs of
+// drills, as live/FAULT.HOLDER.ndjson.
 //
 //go:embed live/*.ndjson
 var Live embed.FS

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the table of docs/live.md: builds the holders of live/examples and drills each, which takes ten minutes.
+# Prints the table of docs/live.md: builds the holders of live/examples and drills each, which takes six minutes.
 # Two holders are a result; any other trouble fails. The whole report and the logs of each drill stay in out/drills.
 # usage: scripts/live-table.sh
 set -euo pipefail
@@ -12,7 +12,7 @@ rm -rf out/drills
 mkdir out/drills
 
 of_go() { go list -C live/examples/goholders -m -f '{{slice .Version 1}}' "$1"; }
-of_npm() { node -p "require('./live/examples/redlock/node_modules/$1/package.json').version"; }
+of_npm() { node -p "require('./live/examples/redlock/node_modules/$1/package.json').version.replace(/^v/, '')"; }
 
 # row NAME LABEL SERVICE COMMAND...
 row() {
