@@ -135,7 +135,7 @@ func rangeOf(format string, values []float64) string {
 func Table(results []*Result) (frame.Frame, error) {
 	seconds := func(name string, of func(*Result) *time.Duration) frame.Column {
 		return frame.ColumnOf(name, results, func(r *Result) float64 {
-			return cmp.Or(of(r), new(time.Duration)).Round(time.Millisecond).Seconds()
+			return float64(cmp.Or(of(r), new(time.Duration)).Round(time.Millisecond).Milliseconds()) / 1000
 		}).WithMissing(lists.Map(results, func(r *Result) bool { return of(r) == nil }))
 	}
 	return frame.New(
