@@ -139,9 +139,11 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 	case f.err != nil && (asked || !isBinary):
 		return false, f.err
 	case alone && asked:
-		return false, fmt.Errorf("%s: is %s, and must be given alone; only logs of applications make one timeline",
-			f.name, f.what)
-	case f.err != nil || alone || f.quotes():
+		return false, notAlone(f)
+	case alone:
+		g.skipped, g.refusal = append(g.skipped, cited), cmp.Or(g.refusal, notAlone(f))
+		return false, nil
+	case f.err != nil || f.quotes():
 		g.skipped = append(g.skipped, cited)
 		return false, nil
 	case g.isMapped() || g.Patterns == nil && f.hasEvents():
@@ -160,6 +162,11 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 	}
 	hasRows := f.Kind == Application || f.read == nil && f.what == "" && f.hasColumns() && !f.isCutAtCommas()
 	return hasRows && g.Patterns == nil && (f.start != nil || !f.more), nil
+}
+
+func notAlone(f *File) error {
+	return fmt.Errorf("%s: is %s, and must be given alone; only logs of applications make one timeline",
+		f.name, f.what)
 }
 
 func (g *gathering) readTables() (*trace.Log, error) {
@@ -195,6 +202,8 @@ func (g *gathering) log() (l *trace.Log, err error) {
 		if l, err = g.readTables(); err != nil && g.withEvents == "" {
 			err = g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), err)
 		}
+	case g.heads == nil && g.refusal != nil:
+		return nil, g.refusal
 	default:
 		return nil, g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), g.refusal)
 	}

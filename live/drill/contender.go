@@ -87,8 +87,7 @@ const (
 // take reports whether the program may go on printing.
 func (c *contender) take(raw string, isStdout bool) bool {
 	line := strings.TrimSpace(textfile.Uncoloured(raw))
-	if words := strings.Fields(line); isStdout && len(words) > 0 && len(words) <= 2 &&
-		slices.Contains([]string{acquired, write, lost, released}, words[0]) {
+	if words := strings.Fields(line); isStdout && isWord(words) {
 		c.note(words[0], strings.Join(words[1:], ""))
 	} else if word := wordsOfPatterns[c.run.Patterns.Shows(line)]; word != "" {
 		c.note(word, "")
@@ -105,6 +104,12 @@ func (c *contender) take(raw string, isStdout bool) bool {
 			"writes, 50 ms for example, and log less", c.lines, float64(c.bytes)/1e6, age, quoted(c.last))
 	}
 	return c.flood == nil
+}
+
+// isWord reports whether a line is one of the four. "write 7" is, and "lost connection" is not.
+func isWord(words []string) bool {
+	return len(words) > 0 && len(words) <= 2 && slices.Contains([]string{acquired, write, lost, released}, words[0]) &&
+		(len(words) == 1 || words[0] == acquired || strings.Trim(words[1], "0123456789") == "")
 }
 
 // note stamps a word under the mutex, so that those of two outputs are in order.
@@ -156,7 +161,8 @@ func (c *contender) whyNotAcquired() error {
 		return fmt.Errorf("the program connected, and printed nothing within %v; it must print acquired when it has "+
 			"the lock, and flush each line", patience)
 	}
-	return fmt.Errorf("the program did not print acquired within %v%s; for a log in other words, give --patterns",
+	return fmt.Errorf("the program did not print acquired on standard output within %v%s; "+
+		"for a log in other words, give --patterns",
 		c.run.Patience, c.quote())
 }
 

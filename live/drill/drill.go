@@ -46,6 +46,7 @@ type Drill struct {
 	Done func(r *Result, left time.Duration) error
 
 	marks bool          // requests have been seen to have the mark
+	takes time.Duration // from the first marked request until the program has a free lock
 	lasts time.Duration // how long a holder keeps the lock by itself; 0 is for good
 	left  time.Duration // how much of that is left when its rival asks
 }
@@ -238,7 +239,9 @@ func (b *bench) try(ctx context.Context, result *Result, trap int) (err error) {
 
 // learn takes from the rehearsal what the other runs must know about the program.
 func (d *Drill) learn(r *run, result *Result) error {
-	d.marks = r.a.traffic().marked > 0
+	if d.marks = r.a.traffic().marked > 0; d.marks {
+		d.takes = max(0, r.a.holds()[0].from.Sub(r.a.traffic().asked))
+	}
 	if h := r.a.holds()[0]; !h.isOpen() && result.Outcome != TwoHeld {
 		if d.lasts, d.left = h.to.Sub(h.from), h.to.Sub(r.struck); d.left < d.Lease/4 {
 			return fmt.Errorf("the program gave the lock up after %.1f s, before a fault could be done%s; it must keep "+

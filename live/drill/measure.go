@@ -19,9 +19,10 @@ type Outcome string
 // The outcomes.
 const (
 	OneHeld    Outcome = "one holder"
-	TwoHeld    Outcome = "two holders" // for longer than 0.2 s
-	NoTakeover Outcome = "no takeover" // so nothing shows what the holder would have done
-	NotTested  Outcome = "not tested"  // the fault took no effect
+	Brief      Outcome = "brief overlap" // no longer than a tie, but with a stale write
+	TwoHeld    Outcome = "two holders"   // for longer than 0.2 s
+	NoTakeover Outcome = "no takeover"   // so nothing shows what the holder would have done
+	NotTested  Outcome = "not tested"    // the fault took no effect
 )
 
 // tie is how long two may seem to hold without that being a finding. Lines are stamped when they are read.
@@ -100,6 +101,8 @@ func (r *run) measure(result *Result, as, bs history, ended time.Time) error {
 	}
 	if two {
 		result.Outcome = TwoHeld
+	} else if result.staleWrites != nil && *result.staleWrites > 0 {
+		result.Outcome = Brief
 	}
 	result.note = r.remark(result, both)
 	return nil
@@ -132,9 +135,12 @@ func (r *run) whyUntested(fault Fault, as, bs history) notTested {
 	case r.spared:
 		return "the lock had moved before the fault"
 	case fault == lateGrant && !bs[0].isOpen() && bs[0].to.Sub(r.over) < 2*tie:
-		return "the rival had stopped when the late grant arrived"
-	case (fault == partition || fault == reset) && r.lasts > r.Lease && as[0].to.Sub(as[0].from) > r.lasts-tie:
+		return "the rival had stopped when the late grant arrived; it must keep the lock for longer"
+	case fault != partition && fault != reset:
+	case (r.lasts > r.Lease || r.lasts > 0 && as[0].end != lost) && as[0].to.Sub(as[0].from) > r.lasts-tie:
 		return "the holder finished when it does without a fault; it must keep the lock until the file LOCK_STOP appears"
+	case as[0].to.Sub(r.struck) > r.Lease+tie && bs[0].from.Sub(as[0].to) > r.Lease/3:
+		return "the holder went on for longer than its lease, and the rival asked too seldom to meet it; it must retry sooner"
 	}
 	return ""
 }
@@ -150,7 +156,7 @@ func (r *run) remark(result *Result, both time.Duration) string {
 		return "the holder lost the lock, and was later asked to finish"
 	case result.Fault == lateGrant && result.margin == nil:
 		return "the holder did not take the late grant"
-	case result.Outcome == OneHeld && both > 0:
+	case result.Outcome != TwoHeld && both > 0:
 		return fmt.Sprintf("both acted for %.3f s, which is a tie", both.Seconds())
 	case result.Outcome == TwoHeld && both <= tie:
 		return "the rival stopped at once, and the holder went on"

@@ -25,6 +25,7 @@ type proxy struct {
 // traffic is what a proxy has seen of its copy.
 type traffic struct {
 	requests, marked int
+	asked            time.Time // the first that was marked
 	sprung           time.Time // when the trap did
 }
 
@@ -114,7 +115,10 @@ func (p *proxy) pass(chunk []byte, isRequest bool) {
 		return
 	}
 	if p.seen.requests++; bytes.Contains(chunk, p.mark) {
-		if p.seen.marked++; p.seen.marked == p.trap {
+		if p.seen.marked++; p.seen.marked == 1 {
+			p.seen.asked = time.Now()
+		}
+		if p.seen.marked == p.trap {
 			p.holding, p.seen.sprung = true, time.Now() // renewals wait too, or else the lease would not end
 		}
 	}

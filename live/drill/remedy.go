@@ -9,7 +9,7 @@ func (s Summary) Remedy() string {
 	case NotTested:
 		return "Not tested: " + worst.note + "."
 	case NoTakeover:
-		remedy = "Nobody took over, so this is no pass: the lock ends only with its connection, its lease is longer " +
+		remedy = "Nobody took over, so this is no pass: the lock never expires, its lease is longer " +
 			"than --lease, or the holder has a way around its proxy"
 		if worst.note != "" {
 			remedy += "; " + worst.note
@@ -33,7 +33,8 @@ const (
 func (s Summary) remedyOfTwo() string {
 	switch fault, worst := s.Fault(), s.Worst(); {
 	case fault == None || s.has(func(r *Result) bool { return r.spared }):
-		return "Two held without any fault: renew the lease while the work goes on, and see that all copies want one lock"
+		return "Two held without any fault: take the lock only if it is free, renew it while the work goes on, " +
+			"and see that all copies want one lock"
 	case worst.wroteOn:
 		return "The holder was told, and went on writing: stop the work when the lock is lost"
 	case fault == lateGrant:
@@ -44,6 +45,9 @@ func (s Summary) remedyOfTwo() string {
 	case fault == freeze:
 		return "The frozen holder still thought that it had the lock, which no client can guard against: " +
 			"let the store refuse old tokens"
+	case fault == restart && s.untold() > 0:
+		return "The service forgot the lock, and the holder never noticed: a renewal must check whose the lock is, " +
+			"and the store should refuse old tokens"
 	case fault == restart:
 		return "The lock did not outlive the restart, which no client can guard against: make it durable, " +
 			"and let the store refuse old tokens"
@@ -58,7 +62,7 @@ func (s Summary) remedyOfTwo() string {
 func (s Summary) remedyOfOne() string {
 	switch fault, worst := s.Fault(), s.Worst(); {
 	case fault == crash:
-		return "Nobody works until the takeover: a shorter lease makes that sooner"
+		return "Nobody works until the takeover: if that is too late, shorten the lease"
 	case fault == restart && s.has(func(r *Result) bool { return r.moved }):
 		return "The service forgot the lock, or the holder gave it up: if it is not durable, " +
 			"let the store refuse old tokens"

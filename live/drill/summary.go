@@ -33,6 +33,9 @@ func (s Summary) Count(o Outcome) int {
 	return lists.Count(s, func(r *Result) bool { return r.Outcome == o })
 }
 
+// IsTested reports whether every run shows what the holder does.
+func (s Summary) IsTested() bool { return s.Count(NotTested)+s.Count(NoTakeover) == 0 }
+
 // IsFinding reports whether two held where a client can prevent it.
 func (s Summary) IsFinding() bool {
 	return s.has(func(r *Result) bool { return r.Outcome == TwoHeld && (r.Fault.IsGuardable() || r.spared) })
@@ -43,7 +46,7 @@ func (s Summary) has(meant func(*Result) bool) bool { return slices.ContainsFunc
 // Worst returns the run with the smallest margin among those of the gravest outcome.
 func (s Summary) Worst() *Result {
 	rank := func(r *Result) (int, time.Duration) {
-		order := slices.Index([]Outcome{TwoHeld, OneHeld, NoTakeover, NotTested}, r.Outcome)
+		order := slices.Index([]Outcome{TwoHeld, Brief, OneHeld, NoTakeover, NotTested}, r.Outcome)
 		if r.margin == nil {
 			return order, time.Hour
 		}
@@ -97,7 +100,7 @@ func (s Summary) Row() []string {
 			tokens = append(tokens, r.tokens)
 		}
 	}
-	for _, o := range []Outcome{TwoHeld, OneHeld, NoTakeover, NotTested} {
+	for _, o := range []Outcome{TwoHeld, Brief, OneHeld, NoTakeover, NotTested} {
 		if n := s.Count(o); n == len(s) {
 			outcomes = append(outcomes, string(o))
 		} else if n > 0 && (o != OneHeld || outcomes == nil) {

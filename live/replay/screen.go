@@ -27,12 +27,13 @@ var (
 // the background. It also reports whether the lock has tokens, and the fault GetsFree if a lease never expired.
 func (setup Setup) Screen(ctx context.Context) (tokens bool, stuck *Fault, err error) {
 	err = setup.screen(ctx, 2, func(s screening) error {
+		began := time.Now()
 		token, err := s.takeNew(ctx, longLease)
 		if err != nil {
 			return err
 		}
 		tokens = token != worker.NoToken
-		return s.blocking(ctx)
+		return s.blocking(ctx, slack+2*time.Since(began))
 	})
 	if err == nil {
 		err = setup.screen(ctx, 1, func(s screening) error { return s.ownKey(ctx) })
@@ -94,9 +95,9 @@ func (s screening) release(ctx context.Context, who *client) error {
 	return err
 }
 
-// blocking begins with the lock taken. A rival blocks if it gives no answer, and gets the lock once that is released.
-// It must do so twice, since the first time it may only have been slow to start.
-func (s screening) blocking(ctx context.Context) error {
+// blocking begins with the lock taken. A rival blocks if it gives no answer for some time, and gets the lock once
+// that is released. It must do so twice, since the first time it may only have been slow to start.
+func (s screening) blocking(ctx context.Context, wait time.Duration) error {
 	for round := 1; ; round++ {
 		var token int64
 		answered := make(chan error, 1)
@@ -109,7 +110,7 @@ func (s screening) blocking(ctx context.Context) error {
 		var silent bool
 		select {
 		case err = <-answered:
-		case <-time.After(min(slack, s.Patience/2)):
+		case <-time.After(min(wait, s.Patience/2)):
 			silent = true
 		}
 		if err == nil {

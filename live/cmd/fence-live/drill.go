@@ -193,11 +193,13 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 			return s, err
 		}
 	}
-	// No address goes into a log, since it may have a password.
-	d.command = backend.Redact(fmt.Sprintf(
-		"fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s",
+	// Logs and pages are passed on, and an address or an argument may have a password or a private path.
+	d.command = fmt.Sprintf("fence-live drill --service %s --lease %v --faults %s --runs %d --seed %d%s -- %s",
 		d.service, d.Lease, shell.Quoted(strings.Join(d.faults, ",")), d.Runs, d.Seed, d.readingFlags(),
-		strings.Join(lists.Map(d.Command, shell.Quoted), " ")))
+		shell.Quoted(filepath.Base(d.Command[0])))
+	if len(d.Command) > 1 {
+		d.command += " …"
+	}
 	if err == nil && d.logs != "" {
 		if err = os.MkdirAll(d.logs, 0o777); err != nil {
 			return fmt.Errorf("--logs: %w", err)
@@ -214,7 +216,7 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 
 func (d *drillCommand) readingFlags() (flags string) {
 	for _, name := range d.patterns {
-		flags += " --patterns " + shell.Quoted(name)
+		flags += " --patterns " + shell.Quoted(filepath.Base(name))
 	}
 	if d.Mark != "" {
 		flags += " --mark " + shell.Quoted(d.Mark)
@@ -238,13 +240,16 @@ func (d *drillCommand) keep(r *drill.Result) error {
 // verdict returns the error that stands for the exit code.
 func (d *drillCommand) verdict(all []drill.Summary) error {
 	guarded := lists.Where(all, func(s drill.Summary) bool { return s.Fault().IsGuardable() })
+	tested := func(s drill.Summary) bool { return s.Count(drill.NotTested)+s.Count(drill.NoTakeover) < len(s) }
 	switch {
 	case slices.ContainsFunc(all, drill.Summary.IsFinding):
 		return errFinding
-	case !slices.ContainsFunc(all, func(s drill.Summary) bool { return s.Count(drill.NotTested) < len(s) }):
+	case !slices.ContainsFunc(all, tested):
 		return errors.New("no fault took effect, so nothing was tested")
-	case d.strict && slices.ContainsFunc(guarded, func(s drill.Summary) bool { return s.Count(drill.OneHeld) < len(s) }):
+	case d.strict && slices.ContainsFunc(guarded, func(s drill.Summary) bool { return !s.IsTested() }):
 		return errUntested
+	case guarded != nil && !slices.ContainsFunc(guarded, tested):
+		return errors.New("no fault of the network took effect, so this is no pass")
 	}
 	return nil
 }

@@ -105,10 +105,12 @@ func drillAnswer(all []drill.Summary) string {
 	}
 	passed := func(s drill.Summary) bool { return s.Count(drill.OneHeld) == len(s) }
 	add("Two copies held the lock at once under %s.", names(drill.Summary.IsFinding))
+	add("Under %s two acted for less than 0.2 s, with stale writes.",
+		names(func(s drill.Summary) bool { return !twice(s) && s.Count(drill.Brief) > 0 }))
 	add("There was one holder at a time under %s.", names(passed))
 	add("Under %s two held, which only a fence makes harmless.",
 		names(func(s drill.Summary) bool { return twice(s) && !s.IsFinding() }))
-	add("Not or not fully tested: %s.", names(func(s drill.Summary) bool { return !twice(s) && !passed(s) }))
+	add("Not or not fully tested: %s.", names(func(s drill.Summary) bool { return !twice(s) && !s.IsTested() }))
 	return strings.Join(sentences, " ")
 }
 

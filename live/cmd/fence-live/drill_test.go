@@ -96,6 +96,10 @@ func TestDrillTellsClientsApart(t *testing.T) {
 	add("again", exitFine, "--faults reset,late-grant --strict", "reset"+passed+"0,rose")
 	add("no-renewal", exitFine, "--lease 5s --faults partition", "partition"+passed+"0,rose",
 		"says nothing about longer work")
+	tests["a lease that is longer than said"] = func(t *testing.T) {
+		program := "env LOCK_LEASE_MS=60000 " + holderOfKind("no-clock")
+		shows(t, drilled(t, exitBadInput, "--lease 500ms --faults partition", program), "partition,.*,no takeover,")
+	}
 	tests["one name for all runs"] = func(t *testing.T) {
 		program := "env LOCK_NAME=always " + holderOfKind("believes")
 		shows(t, drilled(t, exitFinding, "--faults late-grant --mark always", program), told+"rose")

@@ -3,7 +3,8 @@
 // The problem: a simulation counts only as far as something real confirms it. The clients of those servers are of no use to the
 // rest of Fence, so they are in a module and a program of their own.
 //
-// It exits with 0 when all is well, 1 on a finding, 2 on bad input, and 130 when it is interrupted. What is not promised: any
+// It exits with 0 when all is well, 1 on a finding, 2 on bad input, 3 if --strict finds something
+// untested, and 130 when it is interrupted. What is not promised: any
 // system but Linux.
 package main
 
