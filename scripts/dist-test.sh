@@ -78,6 +78,7 @@ live package/usr
 
 cd "$work/empty"
 block 3 | grep fencing
+mv mine "$work/mine"
 
 # The renamed module, from a git repository in a folder; the other modules are those that the checkout was built with.
 cd "$copy"
@@ -93,8 +94,15 @@ git config --global user.email test@example.net
 git config --global "url.file://$copy.insteadOf" "https://${new%.git}"
 git init -q -b main && git add -A && git commit -qm release && git tag "v$VERSION"
 cd "$work/empty"
-GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download" GOSUMDB=off GOMODCACHE=$work/modules GOBIN=$work/go \
-  CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' go install "$new/cmd/fence@latest"
+published() {
+  GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download" GOSUMDB=off GOMODCACHE=$work/modules GOBIN=$work/go \
+    CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' "$@"
+}
+published go install "$new/cmd/fence@latest"
+cd "$work/mine"
+rm go.work
+sed -i "s,\"$old/,\"$new/," main.go
+published block 5 | grep fencing
 works go/fence
 notebook go/fence
 echo "dist-test: archive, package, go install, their notebooks and a program of one's own work"

@@ -5,6 +5,7 @@
 package main
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -22,10 +23,11 @@ var command = regexp.MustCompile("(?m)`fence ([^`]+)`|^go run \\./cmd/fence ([^#
 
 // The pages' commands run as they stand, from the root of the project. docs/systems.md has a stricter test.
 func TestPagesCommandsRun(t *testing.T) {
-	pages := map[string]int{"README.md": 12, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
+	pages := map[string]int{"README.md": 2, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
 		"docs/histories.md": 3, "docs/recordings.md": 1, "docs/player.md": 6, "docs/advise.md": 5, "docs/locks.md": 5, "docs/snapshots.md": 14,
 		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
 		"docs/incidents.md": 3, "docs/lessons.md": 8, "docs/elections.md": 4}
+	maps.Copy(pages, map[string]int{"docs/README.md": 1, "docs/first-hour.md": 20, "docs/leases.md": 8, "docs/validation.md": 2})
 	scratch := t.TempDir()
 	t.Chdir("../..")
 	for page, least := range pages {

@@ -1,12 +1,3 @@
-// Package recordings reads the logs that people have of pauses, outages, delays and clock steps.
-//
-// The problem: package dist draws from a table of durations, and hardly anybody has one. They have a log of the JVM or of Go, an
-// export of GCViewer, histograms of jHiccup, the output of ping, or a log of chrony or ntpd. [Parse] tells these by their lines and
-// converts them for the distribution file(…); any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left
-// out. [LoadPauses] and [LoadOutages] also keep the order and times, and read etcd's log and the histograms of Prometheus.
-//
-// What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. A log is taken to be of one
-// process at a time.
 package recordings
 
 import (

@@ -13,6 +13,19 @@
 // together are one incident, which loses the lease at most once. The sum over the incidents, divided by the time recorded, is the
 // rate. The tests of package locks hold it to simulated runs, and interop/clientgo holds it to client-go itself.
 //
+// Pauses are one stretch until the process has run for 50 ms more than it stood still: ten collections with 15 ms
+// between them are one, and pauses of 2 ms in every 30 are not. Pauses without times stay single. Stretches less than a
+// minute apart are one incident; it ends after ten minutes, unless they are less than a second apart. A lease that ends
+// after a pause, while the work goes on, is lost too.
+//
+// Of several recordings of pauses the mean of their rates counts, since each replica leads for its share of the time;
+// more recordings than replicas count by their time. The servers of a lock service watch the same time, so their
+// recordings are no more evidence than one. The interval is Fay and Feuer's for weighted counts.
+//
+// In an outage a holder gives up retry + deadline after its last renewal: that of Consul after one TTL, that of
+// ZooKeeper after two thirds of its session, and one without a deadline at the end of its lease. A new holder comes a
+// failover time after the outage; Patroni's old primary is back at once.
+//
 // A loss is a takeover if another replica gets the lease while the holder is paused or still at work: stale writes follow, and a
 // fence stops them. It is a step-down if the holder has stopped by then: there is no leader for a while, and no fence helps.
 //

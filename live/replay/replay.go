@@ -5,6 +5,15 @@
 // A lease that expires in the schedule is short, and is waited out; every other lease is so long that no delay ends it.
 // Clients are processes, a pause is SIGSTOP, and the replay is the wire that carries a client's write to the store.
 //
+// So grants, attempts and both_held agree whenever the service allows the schedule's order at all. Times in the log are
+// real. The stores fence by one UPDATE with a condition on the token (SQLite, PostgreSQL), one transaction (etcd) or
+// one script (Redis).
+//
+// Redlock asks all its servers at once. When a majority has answered, the others get a twentieth of the lease, as in
+// redsync, but at most 1 s. So a stopped minority only delays a request, and takes part again when it is back; it may
+// keep a key that was released meanwhile until that expires. While a majority is stopped, a request waits until the
+// patience ends. Every server must answer when a run begins.
+//
 // What is not promised: the schedule's durations, its clock steps and drift, and races between two requests inside a server.
 package replay
 

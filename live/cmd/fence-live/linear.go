@@ -28,7 +28,14 @@ func newLinear() *cobra.Command {
 	c.Long = c.Short + `.
 
 A lease log is judged three times: the lock as a mutex, the lock as a lease, and the store as a fenced register.
-A Jepsen history, in EDN, JSON or text, is one of locks or of registers. The exit code is 1 if a model is violated.`
+A Jepsen history, in EDN, JSON or text, is one of locks or of registers. The exit code is 1 if a model is violated.
+
+An operation that ends with :info, or not at all, stays open: it may happen at any later time, or never. One that ends
+with :fail did not happen, nor did an acquire, release or cas that returns false. The value of a lock's invocation is
+the lock's name, or nil. Locks are not reentrant. Registers start as nil, or as --initial says. The [key value] pairs
+of jepsen.independent are judged key by key.
+
+A store may refuse any write. fence audit judges refusals, and fences that are raised without a write.`
 	c.Args = func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
 			return fmt.Errorf("linear was given %d files: must have one, a lease log or a Jepsen history", len(args))

@@ -53,6 +53,13 @@ FENCE_SPACE. It answers each line of standard input with a line on standard outp
   write        send [TOKEN] | abort
   release      released | lost
 
+After the schedules, a second client asks for the lock at four fifths of a lease, without and with a renewal at half
+time. That lease is --lease, but at least 200 ms, or 3 s on etcd. If an answer comes too late, the rule is "not tested".
+
+A failing schedule loses attempts and pauses until none can go, and then runs again with new clients. If it passes then,
+you get the smallest that fails twice, or a note that none did. After an error or Ctrl-C you get the smallest so far.
+JSON has the field passed and, where they apply, untested, untried, rule, sentence and schedule.
+
 The client tries once for each acquire, and does not renew in the background. To test a client that does, or what
 happens when the network fails, use fence-live drill.`,
 		Example: "  fence-live trial --service redis -- python3 live/examples/python/client.py --broken",

@@ -1,0 +1,59 @@
+// Package recordings reads the logs that people have of pauses, outages, delays and clock steps.
+//
+// The problem: package dist draws from a table of durations, and hardly anybody has one. They have a log of the JVM or of Go, an
+// export of GCViewer, histograms of jHiccup, the output of ping, or a log of chrony or ntpd. [Parse] tells these by their lines and
+// converts them for the distribution file(…); any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left
+// out. [LoadPauses] and [LoadOutages] also keep the order and times, and read etcd's log and the histograms of Prometheus.
+//
+// What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. A log is taken to be of one
+// process at a time.
+//
+// docs/recordings.md lists the formats. The finer rules follow. [dist.Parse] reads tables only, and fencekit.Recorded
+// returns a recording as a frame.
+//
+// # Logs of runtimes
+//
+// A line may have 1 MiB, and the first known one must come within 64 MiB. The zero bytes that logrotate's copytruncate
+// leaves at the start are skipped. Without safepoints, a young and a full collection within one stop count as two
+// pauses. A pause monitor sleeps for 500 ms; a pause in the very next sleep is taken to include that sleep. A client's
+// "have not heard from server" is not counted: it shows the same pause, or the network.
+//
+// The running time is the first of these that the log has:
+//
+//  1. A line "# recorded: 24h".
+//  2. The sum of "Time since last", or the span of the stamps if that is clearly more, as after grep.
+//  3. The last uptime, less the pauses. A rotated log counts from its first pause, and after a restart times add up.
+//  4. The time from the first date to the last, less the pauses.
+//
+// A log counts as rotated if it lacks the first collection, GC(0) or gc 1. Without such numbers, it does if it begins
+// after the first minute and after a tenth of its last uptime.
+//
+// # Times of pauses
+//
+// A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
+// take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd
+// have dates: ISO 8601, syslog's, or 26/03/02 10:00:00. In GCViewer's export, and in a column with a name such as time,
+// the stamp is the start or the end, whichever makes fewer pauses overlap.
+//
+// # Histograms
+//
+// Each value of an HdrHistogram is the top of its bucket, and the longest come first. The running time is the sum of
+// the intervals, less the values. Of jHiccup, the hiccups from 1 ms up count, and the longest of each interval; of more
+// than a million, the longest million. With a resolution (-r) far from 1 ms, only the longest of each interval counts.
+// Of other histograms every value counts; of more than a million, every nth from the longest down, which gives the
+// longest too much weight. A damaged histogram, one of doubles, or one in an encoding before V2 gives its Interval_Max.
+//
+// The bucket +Inf of Prometheus has no upper limit.
+//
+// # Tables
+//
+// A column looks like points in time or a running total by its name (timestamp, uptime, start, end), by its values
+// (times since 1970, or ends of pauses beside their starts), or because it grows from row to row by more than the
+// durations in another column. If there is no other column, a name such as pause, duration or gc counts more than
+// growth. A column with an empty cell, or one that is no duration, is left out if another has none. If no name decides,
+// the first remaining column is used.
+//
+// The columns n and samples are counts only if the durations are sorted. A column that numbers the rows is no count,
+// nor is thread_count. The counts of buckets are cumulative if they never fall and the table has no lower edges (from,
+// lower). Edges in le without a unit are seconds. Equal pauses at even steps that would overlap are a sampled gauge.
+package recordings
