@@ -94,9 +94,10 @@ git config --global user.email test@example.net
 git config --global "url.file://$copy.insteadOf" "https://${new%.git}"
 git init -q -b main && git add -A && git commit -qm release && git tag "v$VERSION"
 cd "$work/empty"
+# go mod tidy also wants what the tests of other modules import, which the cache may lack.
 published() {
-  GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download" GOSUMDB=off GOMODCACHE=$work/modules GOBIN=$work/go \
-    CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' "$@"
+  GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY)" GOSUMDB=off \
+    GOMODCACHE=$work/modules GOBIN=$work/go CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' "$@"
 }
 published go install "$new/cmd/fence@latest"
 cd "$work/mine"
