@@ -22,6 +22,7 @@ const (
 // Incident draws one case of the story that [audit.Tell] gave for a log, under the sentence that says what went wrong. Number 0 is the
 // worst case; without cases it is the closest call, or else the start of the log. Of a long log only the time, actors, locks and objects
 // of the case are drawn. Leases are drawn by time. Other events stand in their order, because the decisive ones are often close together.
+// A client that logs no begin has its leases and writes in its lane, even if only others name it, for up to 24 such.
 func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 	if number < 0 || number > len(s.Cases) {
 		return nil, pkg.Errorf("case = %d: the log has %s; must be one of them, or 0 for the worst", number,

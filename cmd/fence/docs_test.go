@@ -46,8 +46,8 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
 		}
 	}
-	if out := fine(t, "causality", "docs/logs.md", "--timeline", "1"); !strings.Contains(out, "2990 ms apart") {
-		t.Errorf("the clocks of the first log: got\n%s", out)
+	if out := fine(t, "causality", "docs/logs.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }
 

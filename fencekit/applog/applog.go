@@ -9,6 +9,56 @@
 //
 // What is not promised: an event's word must be the whole of its column. Assumed events share their Fields, so clone
 // those before you change one.
+//
+// # Unusual rows
+//
+// docs/logs.md has the usual rules. These are the others:
+//
+//   - A column date is joined to a time of day. A column replica is renamed instance, unless the map names it.
+//   - A word matches with or without a full stop. A ttl of 0 or less is none.
+//   - Times of day in neighbouring rows must be less than 12 hours apart. Times without a year are shown as those of
+//     2000, and cannot be mixed with others. An offset is added to every time that its host has stamped.
+//   - A row about a lease that repeats another, time and all, counts once.
+//   - A row with an unusable value is skipped and counted, unless it has a known event, a token or a lock.
+//   - A row without an actor takes the host of its envelope, or else of its file. A row has at most 1,000 values.
+//
+// # What is filled in
+//
+//   - Without to, by or of, the row's actor is the worker, and the event moves to the lane "lock service" or "store".
+//     The row of an actor that never gets a lock is about the holder of the token. In a grant, by stands in for to.
+//   - Without lock, it is the worker's newest. Without until and ttl, a renewal lasts as long as the lease before it.
+//
+// docs/verdicts.md says how holds follow from a worker's rows. These are the rarer cases:
+//
+//   - Any word beside the hold's token is work, unless it tells of failing, waiting or stopping, or has more than 40
+//     bytes. Where rows name locks, a row of work must name the lock or the token.
+//   - The service's release ends the time in which a worker may have acted.
+//   - After an end, work with a second end may be a hold, and so may a renewal more than a second later.
+//   - An untranslated word such as acquired, also among the first three of a sentence, may be a hold only for a worker
+//     that has had none.
+//   - Without grants and tokens, another worker's row ends the certain stretch, except between renewals at a steady
+//     pace, or before a worker's only release while the other goes on.
+//   - Threads become workers ACTOR/THREAD only if one takes a lock that another has. They share a clock.
+//   - Rows with one timestamp keep their order in a sorted, interleaved log whose times count from a start.
+//
+// A stored log has these added fields:
+//
+//	assumed=1         any event: no row shows it
+//	earliest, latest  an assumed event: how early or late it may have been, in ms, or unknown. An end has
+//	                  earliest only if the lock was released
+//	perhaps=1         an assumed begin: the hold may not have existed. A write: the writer may be the store
+//	shows             a row in the application's own word: it was taken as work or loss
+//	repeats=1         a row: it may be a copy of an earlier one
+//	logged-by         a row: the host whose clock stamped it
+//
+// # How it is tested
+//
+// Runs of package locks, whose truth is known, are written as workers would log them and spoiled by seed: lines, tokens
+// and ttls are dropped, head or tail cut, times rounded and shifted, chunks repeated and files joined. No verdict may
+// be the opposite of the truth, and 95 % of the overlaps that the remaining lines witness must be found. For 10,000
+// logs:
+//
+//	FENCE_LONG=1 go test -v -run OnSpoiled ./fencekit/locks
 package applog
 
 import (

@@ -12,6 +12,10 @@ import (
 )
 
 // Story is the first page of a post-mortem: what went wrong in a log, case by case, and what would have prevented it.
+//
+// Guards replay refused writes too. In a simulated run, a holder's check is gap before its send. Beyond 2,000 writes
+// the smallest margin is found by bisection: it is enough, but in rare histories a smaller one is too. For the closest
+// call the resource refuses nothing.
 type Story struct {
 	Report  Report   `json:"-"`       // as [Of] gives it
 	Summary []string `json:"summary"` // a few sentences on the whole log

@@ -11,6 +11,11 @@
 // The library is the same in all three. The faults of the twins are in the code that calls it. [Replica] is that code, and can run other
 // state machines too.
 //
+// The library draws election timeouts from a source without a seed. So only the leader is ticked, and seeded timers
+// call Campaign. A crash keeps what the library asked to sync, and an append carries one entry. The leader of
+// counts-copies ignores the library's commit index, reads how far each follower's log matches, and applies whatever a
+// majority stores.
+//
 // # What is not promised
 //
 // A request that timed out may still take effect, so the tokens that a client sees can have gaps. Without a majority nothing is committed.

@@ -11,6 +11,7 @@
 //
 // A run has three phases with the same number of orders. Costs are counted in the first, in which nothing fails. Availability is counted
 // in the second, in which one site is cut off. In the third, some messages stall for longer than a lease. The invariant is judged in all.
+// During the partition, the lock service and the store stay on P1's side.
 //
 // # What is not promised
 //

@@ -31,6 +31,21 @@
 //
 // The waits of a wounded transaction are no edges, since it will abort whether or not they end.
 //
+// The victim of a declaration is judged at its abort, whatever reason that gives. If the abort is logged first, the
+// declaration is judged as of that moment, unless the victim has gone on since, or was aborted earlier for another
+// reason, such as a timeout. A log whose graph takes more than 100 steps of search for each event is refused.
+//
+// # Restarts and explorations
+//
+// Where no timestamps decide, the pause before a restart grows with every tenth try, or victims could abort each other
+// for ever. No exploration restarts an aborted transaction.
+//
+// The command below takes the correct algorithms through every order of messages, for every workload of three
+// transactions on three items. Above five operations, requests of central and snapshot to a client's own site take
+// effect at once.
+//
+//	FENCE_LONG=1 go test -timeout 1h -run EveryOrder ./fencekit/deadlock
+//
 // # What is not promised
 //
 // No algorithm here survives a crash or a lost message. A transaction can starve, unless age decides who aborts and it keeps its age.

@@ -29,6 +29,9 @@
 //
 // A site finds the deadlocks in its own lock table. A timeout ends those that span sites, and also some waits that were only long.
 //
+// In replicated-timestamp a client reads one copy and writes all. In partitioned-2pl the client coordinates the commit
+// and repeats a request after patience; a site that restarts aborts what is not prepared, and locks again what is.
+//
 // [Interleave] runs programs in an order that you choose.
 //
 // # What is not promised

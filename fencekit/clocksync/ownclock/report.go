@@ -6,6 +6,37 @@
 //
 // A positive offset is a clock that is ahead, a positive drift one that is fast, and a positive jump goes forward.
 // Nothing here sets a clock or uses the network.
+//
+// # How the logs of daemons are read
+//
+//	log                            a positive offset in the file      also gives
+//	chronyc tracking               "fast" is ahead; with -c, behind   drift_ppm
+//	chrony tracking                ahead                              drift_ppm
+//	chrony statistics              ahead                              residual_ppm
+//	chrony measurements, peerstats behind                             round_trip_ms
+//	loopstats                      behind                             drift_ppm
+//	steps                          behind                             logged_step
+//
+// Steps are chrony's "System clock wrong by" and "was stepped by"; ntpd's "clock_step", "time reset", "time set" and
+// "time slew", also in its logfile or protostats; NTPsec's "time stepped by"; and ntpdate's "step time server" and
+// "adjust time server". A step that is logged in several wordings counts once. Lines that give no correction, such as
+// "spike_detect" and "panic_stop", are skipped with a remark. ntpdate -q prints "step time server" without stepping,
+// and the line does not show that.
+//
+// The offset of chronyc tracking is "System time", which the clock is still wrong by, and its time is "Ref time".
+// chrony's offsets leave out a correction that it is still slewing; that is in remaining_ms. The maximum error in its
+// tracking log is that since the line before.
+//
+// In loopstats a step is offset 0, and the spike before it is missing. If the jitter was reset or the time went back,
+// the line is skipped as a step of unknown size. Any other 0 is kept, with a remark.
+//
+// Negative round trips are skipped, and so are times that run backwards by more than a step explains, as after the end
+// of summer time. A log with its newest line first is an error. A time without a year is in a leap year.
+//
+// # Messages and measurements
+//
+// A span or message that lasts across a jump, and over twice as long as any before it, can add a pair of false jumps.
+// Measure reads the clocks ten times a second, and keeps about 1,000 readings and those around each step.
 package ownclock
 
 import (

@@ -36,6 +36,23 @@
 //	marker   txn of         the control message of the transaction of ends txn
 //	outcome  txn id is      what became of one record: committed, aborted, lost, or still blocked
 //
+// # Incomplete histories
+//
+// A log is Unknown, not OK, if an event of an unknown kind names a transaction and an item, if an outcome is an unknown
+// word, or if the verdict depends on a misspelt word. Its times are taken as they stand. A log may lack a write, so a
+// value that nobody wrote is the initial one only if another read shows that. A committed value is taken not to be the
+// initial one too, unless a read shows that or the reader began before the first commit to the item.
+//
+// In a Jepsen history, real time goes by :index, or else by the order of the entries, or by :time if that disagrees
+// with their order. Keys and values are compared as text, and the nemesis is ignored. Every verdict keeps the order of
+// a list. The search for an order of registers has a limit that grows with the history. A history with invocations that
+// has an :ok without one began late and may lack any write; there a value that nobody wrote is only compared within a
+// transaction.
+//
+// In an export each write appends a number of its own, and each read repeats its whole list. Where a version of unknown
+// order was read, the export is an rw-register history. Elle would count a transaction without an outcome as committed,
+// and misses a violation if only some versions have a known order, so such exports are refused.
+//
 // # What is not promised
 //
 // Serialisable means that the conflict graph of the committed transactions has no cycle (Bernstein, Hadzilacos and Goodman, 1987; for

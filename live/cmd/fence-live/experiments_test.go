@@ -33,7 +33,7 @@ func TestExperimentsRefuseBadInput(t *testing.T) {
 		"linear missing.edn":                        "missing.edn",
 		"linear x --limit 0s":                       "must be above 0",
 		"linear ../../../docs/logs.md":              "--timeline must choose one",
-		"linear ../../../docs/logs.md --timeline 2": "not a lease log",
+		"linear ../../../docs/logs.md --timeline 3": "not a lease log",
 		"last-seat -f xml":                          "must be one of txt",
 	} {
 		var out, errs strings.Builder
