@@ -79,17 +79,17 @@ func TestLinksOfPagesLead(t *testing.T) {
 	}
 }
 
-// What the table of systems names exists: every test, and at least one claim for every pattern.
+// What is said to hold the rows of docs/systems.md exists: every test, and at least one claim for every pattern.
 func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	t.Chdir("../..")
-	text, err := os.ReadFile("docs/systems.md")
+	text, err := os.ReadFile("cmd/fence/testdata/systems.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var sources strings.Builder
 	tests := []string{"data/claims.csv"}
 	for _, pattern := range []string{"fencekit/*_test.go", "fencekit/*/*_test.go", "fencekit/*/*/*_test.go", "cmd/fence/*_test.go",
-		"scripts/notebooks/*_test.go", "live/*/*_test.go", "live/cmd/*/*_test.go"} {
+		"scripts/notebooks/*_test.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)
@@ -113,7 +113,7 @@ func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 			want = "func " + m[1] + "("
 		}
 		if !strings.Contains(sources.String(), want) {
-			t.Errorf("docs/systems.md names %s, which is not there", m[1])
+			t.Errorf("testdata/systems.txt names %s, which is not there", m[1])
 		}
 	}
 }

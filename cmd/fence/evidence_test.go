@@ -40,7 +40,7 @@ func TestRowsThatShowNothingAreCaught(t *testing.T) {
 	const (
 		row     = "| held | [1,1,0] is held back. | `fence explain multicast/causal` |\n"
 		phrases = "held\n  exit 0\n    [1,1,0] … holds b\n"
-		family  = familiesTitle + "| `fence explain multicast/fifo` | | total order: `fence run multicast/fifo` | |\n"
+		family  = familiesTitle + "`fence explain multicast/fifo`\n\n- total order: `fence run multicast/fifo`\n"
 	)
 	if err := checkSystems(row+family, phrases, t.TempDir()); err != nil {
 		t.Fatal(err)
@@ -64,7 +64,7 @@ func TestRowsThatShowNothingAreCaught(t *testing.T) {
 }
 
 // generated finds a command in the generated part of the page, after the rules that it violates, if there are any.
-var generated = regexp.MustCompile("(?:[|;] ([^|;`]+): )?`fence ([^`]+)`")
+var generated = regexp.MustCompile("(?m)(?:^- ([^`\n]+): )?`fence ([^`]+)`")
 
 // checkSystems runs the commands of a page. The evidence of generated rows is in the page, that of others in phrases.
 func checkSystems(page, phrases, scratch string) error {

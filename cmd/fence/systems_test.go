@@ -19,13 +19,15 @@ import (
 const familiesTitle = "## Protocol families\n"
 
 const familiesText = `
-The rules of a family judge every algorithm in runs, under seeded combinations of the faults that it survives, and,
-unless it depends on durations, in every order of three processes. [your-algorithm](../notebooks/your-algorithm.ipynb)
-does the same with one of yours. A lesson tells an algorithm step by step. The command after a rule that an algorithm
-does not keep prints that rule as Violated, and exits with 1.
+Each family lists its algorithms, and "fence explain" tells any of them step by step. "fence run --list" shows their
+sources, the faults that they survive, their knobs, and the twins that are broken on purpose. Where an algorithm does
+not keep a rule, the rule follows with a run that violates it.
+
+The tests judge every algorithm in seeded runs and under the faults that it survives. Unless it depends on durations,
+they also explore every order of three processes.
 `
 
-// TestSystemsPageHasTheFamilies holds the page's rows of algorithms to the list of families; -update writes them.
+// TestSystemsPageHasTheFamilies holds the page's algorithms to the list of families; -update writes them.
 func TestSystemsPageHasTheFamilies(t *testing.T) {
 	const page = "../../docs/systems.md"
 	text, err := os.ReadFile(page)
@@ -37,25 +39,28 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 	b.WriteString(strings.TrimSpace(before) + "\n\n" + familiesTitle + familiesText)
 	for _, f := range families.All {
 		fmt.Fprintf(&b, "\n### %s\n\n", strings.ToUpper(f.Title[:1])+f.Title[1:])
+		algorithms := lists.Where(f.Algorithms, func(a protocol.Algorithm) bool { return !a.Twin })
+		names := lists.Map(algorithms, func(a protocol.Algorithm) string { return a.Name })
+		fmt.Fprintf(&b, "%s.\n\n`fence explain %s/%s`, `fence run --list %[2]s`, ",
+			strings.Join(names, ", "), f.Name, names[0])
+		fmt.Fprintf(&b, "`fence costs %s --runs 5 -o %[1]s.png`", f.Name)
 		if f.Notebook != "" {
-			fmt.Fprintf(&b, "Notebook [%s](../notebooks/%[1]s.ipynb). ", f.Notebook)
+			fmt.Fprintf(&b, ", notebook [%s](../notebooks/%[1]s.ipynb)", f.Notebook)
 			if _, err := os.Stat(filepath.Join("../../notebooks", f.Notebook+".ipynb")); err != nil {
 				t.Errorf("%s: %v", f.Name, err)
 			}
 		}
-		fmt.Fprintf(&b, "Chart of costs: `fence costs %s --runs 5 -o %[1]s.png`. ", f.Name)
-		fmt.Fprintf(&b, "Held by `TestFamilies/%s`.\n\n", f.Name)
-		b.WriteString("| lesson | source | does not keep | survives |\n|---|---|---|---|\n")
-		for _, a := range f.Algorithms {
-			if a.Twin {
-				continue
-			}
-			broken, err := violatingRuns(t.Context(), f, a)
+		b.WriteString("\n")
+		var broken []string
+		for _, a := range algorithms {
+			runs, err := violatingRuns(t.Context(), f, a)
 			if err != nil {
 				t.Fatal(err)
 			}
-			fmt.Fprintf(&b, "| `fence explain %s/%s` | %s | %s | %s |\n", f.Name, a.Name, a.Source,
-				strings.Join(broken, "; "), survived(a))
+			broken = append(broken, runs...)
+		}
+		if len(broken) > 0 {
+			b.WriteString("\n- " + strings.Join(broken, "\n- ") + "\n")
 		}
 	}
 	if *update {
