@@ -19,7 +19,8 @@ import (
 // phrase is one entry of the phrase book: a line of pandas and ours, which must give the same table.
 type phrase struct {
 	title  string
-	line   int    // of the heading, in the book
+	file   string
+	line   int    // of the heading or row
 	note   string // how far the results are compared: "" for names and cells, or one of the notes below
 	python string
 	ours   string
@@ -34,9 +35,12 @@ const (
 
 var noteLine = regexp.MustCompile(`^<!-- (.*) -->$`)
 
-// readPhrases finds the headings of the third level, each followed by a python and a go block. One without the other is
-// an error, and so is a block that stands elsewhere: no line of the book goes untested. The first phrase makes the data
-// that all others use.
+// phraseRow is a phrase in a table: its title, a line of pandas and a line of Go.
+var phraseRow = regexp.MustCompile("^\\| ([^|]+) \\| `([^`]+)` \\| `([^`]+)` \\|$")
+
+// readPhrases finds such rows, and the headings of the third level, each followed by a python and a go block. One
+// without the other is an error, and so is a block that stands elsewhere: no line of the book goes untested. The first
+// phrase makes the data that all others use.
 func readPhrases(text string) ([]phrase, error) {
 	var all []phrase
 	var block *strings.Builder
@@ -54,6 +58,9 @@ func readPhrases(text string) ([]phrase, error) {
 			lang, block = strings.TrimPrefix(line, "```"), &strings.Builder{}
 		case strings.HasPrefix(line, "### "):
 			all, open = append(all, phrase{title: strings.TrimPrefix(line, "### "), line: i + 1}), true
+		case phraseRow.MatchString(line):
+			m := phraseRow.FindStringSubmatch(line)
+			all, open = append(all, phrase{title: m[1], line: i + 1, python: m[2] + "\n", ours: m[3] + "\n"}), false
 		case strings.HasPrefix(line, "## "):
 			open = false
 		case open && noteLine.MatchString(line):
@@ -101,6 +108,23 @@ type result struct {
 	Cells [][]any  `json:"cells"` // by column
 }
 
+// phrasesOf reads the phrases of a file below root.
+func phrasesOf(t *testing.T, root, file string) []phrase {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(root, file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	phrases, err := readPhrases(string(text))
+	if err != nil {
+		t.Fatalf("%s: %v", file, err)
+	}
+	for i := range phrases {
+		phrases[i].file = file
+	}
+	return phrases
+}
+
 func TestPhraseBook(t *testing.T) {
 	root, err := filepath.Abs("..")
 	if err != nil {
@@ -110,21 +134,18 @@ func TestPhraseBook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	phrases, err := readPhrases(string(book))
-	if err != nil {
-		t.Fatalf("docs/frames.md: %v", err)
-	}
+	phrases := slices.Concat(phrasesOf(t, root, "docs/frames.md"), phrasesOf(t, root, "interop/testdata/phrases.md"))
 	ours := runOurs(t, root, dataDir(t, root, string(book)), phrases)
 	theirs := runTheirs(t, dataDir(t, root, string(book)), phrases)
 	for i, p := range phrases {
 		if p.note == notCompared || p.note == notRun {
 			if len(ours[i].Cells) == 0 {
-				t.Errorf("docs/frames.md:%d: %q: ours gave nothing", p.line, p.title)
+				t.Errorf("%s:%d: %q: ours gave nothing", p.file, p.line, p.title)
 			}
 			continue
 		}
 		if what := differ(ours[i], theirs[i], p.note == namesDiffer); what != "" {
-			t.Errorf("docs/frames.md:%d: %q: %s\nours:   %v\npandas: %v", p.line, p.title, what, ours[i], theirs[i])
+			t.Errorf("%s:%d: %q: %s\nours:   %v\npandas: %v", p.file, p.line, p.title, what, ours[i], theirs[i])
 		}
 	}
 	t.Logf("%d phrases", len(phrases))
@@ -197,7 +218,7 @@ func runOurs(t *testing.T, root, dir string, phrases []phrase) []result {
 	var b strings.Builder
 	b.Write(head)
 	for i, p := range phrases {
-		fmt.Fprintf(&b, "\n// docs/frames.md:%d\nfunc phrase%d() {\nf := data\n_ = f\n", p.line, i)
+		fmt.Fprintf(&b, "\n// %s:%d\nfunc phrase%d() {\nf := data\n_ = f\n", p.file, p.line, i)
 		code := strings.TrimRight(p.ours, "\n")
 		switch {
 		case i == 0:
