@@ -56,4 +56,30 @@
 // themselves in its Text. In SVG they stay text, and the reader's own typefaces stand in. An SVG
 // seen without Liberation, Arial or Helvetica has its letters stretched or narrowed to the widths of theirs. Bytes are the same from run to run; on
 // another architecture floating point may be rounded otherwise, so that an edge may differ by a shade.
+//
+// # Design
+//
+// A figure is drawn when its bytes are asked for, so its theme and size can change until then. A chart is a struct of
+// column names with a method Figure, which validates the frame.
+//
+// Text becomes outlines in PNG, PDF and EPS. gonum's own PDF text is Windows-1252 and embeds 218 kB of typeface, and
+// its canvas takes no part of a typeface. The price is that text in a PDF cannot be searched. In SVG it stays text.
+//
+// Zero has a place of its own on a logarithmic axis. A small number added to every value would look like a measurement.
+//
+// No text lies over another. A test checks the rectangles of all texts in every theme and at both widths. A height that
+// is too small is refused.
+//
+// In lanes an arrow is straight. One that bends around the events on its way seems to run backwards in time. Its style
+// and its one head tell it from the arrows that it crosses.
+//
+// Each event's label looks for its own place, and labels without room are listed beside the picture. One side for all
+// labels of a lane leaves a third of them without room; simulated annealing rearranges all of them when one event
+// changes.
+//
+// In the picture of a trace, spans are stacked in the order in which they began, as in a flame graph, so most calls
+// cross no other span.
+//
+// A long name is cut. If it then looks like another, it gets a numbered label and stands whole below the figure.
+// Control characters are shown as escapes.
 package plots

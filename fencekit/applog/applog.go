@@ -9,6 +9,13 @@
 //
 // What is not promised: an event's word must be the whole of its column. Assumed events share their Fields, so clone
 // those before you change one.
+//
+// # Design
+//
+// A reader says what it knows; the audit decides what that proves. applog gives each hold its certain and its possible
+// stretch, and the log its trace.Doubt. Each finding of leases then names the order of events that it rests on, and
+// counts only if that order is proved. Shifting the rows into their most innocent order would be shorter, but the
+// report would cite times that the file does not have.
 package applog
 
 import (

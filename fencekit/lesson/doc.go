@@ -23,6 +23,12 @@
 // A lesson is one order of events. It shows that something can happen, not that it always does: that takes an
 // exploration. A file has at most 64 KiB and 16 processes, and only the first 150 steps or 300 messages of a run are
 // told.
+//
+// # Design
+//
+// A lesson is a run with cues. They only hold a message, timer or start back, or deliver a message early, so no solver
+// for a topic can disagree with the algorithm. The run keeps the family's names, P1 to Pn, which rules read; the
+// lesson's own are put in when it is told.
 package lesson
 
 import "fence/internal/refusal"
