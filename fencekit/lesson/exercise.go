@@ -46,6 +46,9 @@ func (s *stage) givenParts(solution *steps.Diagram) []string {
 // exercise returns what the file gives, as steps without their consequences.
 func (s *stage) exercise(solution *steps.Diagram) *steps.Diagram {
 	given := slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts(solution)[1:])
+	if len(s.steps) > 1 && solution.Messages != nil { // the picture spreads the steps, as if messages arrived between them
+		given = append(given, "each step comes as early as it can, before any message that it does not wait for")
+	}
 	d := &steps.Diagram{Lanes: slices.Clone(solution.Lanes), Stressed: steps.None,
 		Title: cmp.Or(s.question.value, s.teaching.Question, "What happens?"), Outcome: strings.Join(given, "; ") + "."}
 	for _, e := range s.steps {

@@ -49,7 +49,7 @@ func TestLinesComeToTheRightRow(t *testing.T) {
 			"two holders|3.0|-1.0|-|none", "too late"},
 		"frozen time": {freeze, holds + ", 5.05 write, 5.1 lost", takes, nil, "two holders|3.0|-0.1|1|rose", "frozen"},
 		"believed for a moment": {lateGrant, "5 acquired 1, 5.01 write, 5.1 lost", takes, nil,
-			"one holder|3.0|-0.1|1|rose", "only for a moment"},
+			"brief overlap|3.0|-0.1|1|rose", "only for a moment"},
 		"turn after a late grant": {lateGrant, "7 acquired 3, 8 write", takes + ", 6 lost", nil,
 			"one holder|3.0|-|0|rose", "did not take"},
 		"nobody to overlap with": {lateGrant, "5 acquired 1", takes + ", 4.6 lost", nil, "", "the rival had stopped"},

@@ -179,14 +179,14 @@ func TestDrillExplainsAProgramThatDoesNotPlay(t *testing.T) {
 	correct := holderOfKind("correct")
 	tests := map[string]func(*testing.T){}
 	for want, script := range map[string]string{
-		"connected, and printed nothing within 5s":      correct + " >/dev/null",
-		"did not print acquired within 5s":              "echo hello; " + correct + " >/dev/null",
-		"never connected within 5s":                     "sleep 600",
-		"has the lock, but never connected":             "echo acquired; sleep 600",
-		"floods its output":                             "yes noise",
-		`with exit status 7 (its last line is "oh no")`: "echo oh no >&2; exit 7",
-		"gave the lock up after":                        `touch "$LOCK_STOP"; ` + correct,
-		"a second copy of the program did not ask":      `mkdir "$0.taken" || sleep 600; ` + correct,
+		"connected, and printed nothing within 5s":            correct + " >/dev/null",
+		"did not print acquired on standard output within 5s": "echo hello; " + correct + " >/dev/null",
+		"never connected within 5s":                           "sleep 600",
+		"has the lock, but never connected":                   "echo acquired; sleep 600",
+		"floods its output":                                   "yes noise",
+		`with exit status 7 (its last line is "oh no")`:       "echo oh no >&2; exit 7",
+		"gave the lock up after":                              `touch "$LOCK_STOP"; ` + correct,
+		"a second copy of the program did not ask":            `mkdir "$0.taken" || sleep 600; ` + correct,
 	} {
 		tests[want] = func(t *testing.T) {
 			patience := "30s" // is not waited out
