@@ -243,16 +243,23 @@ func wordEdge(text string) string {
 	return ""
 }
 
+var (
+	readBuiltIn sync.Once // sync.OnceValue would link the reader of YAML into every cell that draws
+	allBuiltIn  []*Patterns
+)
+
 // builtIn returns the patterns that come with the program.
-var builtIn = sync.OnceValue(func() (all []*Patterns) {
-	names, _ := fs.Glob(data.Patterns, "patterns/*.yaml")
-	for _, name := range names {
-		text, _ := data.Patterns.ReadFile(name)
-		p, err := ReadPatterns(bytes.NewReader(text))
-		if err != nil {
-			panic(name + ": " + err.Error())
+func builtIn() []*Patterns {
+	readBuiltIn.Do(func() {
+		names, _ := fs.Glob(data.Patterns, "patterns/*.yaml")
+		for _, name := range names {
+			text, _ := data.Patterns.ReadFile(name)
+			p, err := ReadPatterns(bytes.NewReader(text))
+			if err != nil {
+				panic(name + ": " + err.Error())
+			}
+			allBuiltIn = append(allBuiltIn, p)
 		}
-		all = append(all, p)
-	}
-	return all
-})
+	})
+	return allBuiltIn
+}
