@@ -6,7 +6,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 )
@@ -17,17 +16,15 @@ func BenchmarkAuditOfNoise(b *testing.B) {
 	const phrases = "attempting to acquire leader lease|successfully (acquired|renewed) lease|failed to renew lease|" +
 		"[Ll]eader ?election lost|error retrieving resource lock|Failed to update (lock|lease)|Requested to terminate|" +
 		"session lock|leader with the lock|[Dd]emoting self|Lock owner|lock will be held at most until|Task finished, lock"
-	program, log := filepath.Join(b.TempDir(), "fence"), filepath.Join(b.TempDir(), "pod-a.log")
-	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
-		b.Fatalf("%v: %s", err, out)
-	}
+	program, log := builtProgram(b), filepath.Join(b.TempDir(), "pod-a.log")
 	noisyLog(b, log, 1000)
+	forgetOwnPeak(b)
 	timed := func(want string, command ...string) (took time.Duration, megabytes float64) {
 		cmd, start := exec.Command(command[0], command[1:]...), time.Now()
 		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), want) {
 			b.Fatalf("%v: %s", err, out)
 		}
-		return time.Since(start), float64(cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) / 1000
+		return time.Since(start), peakMegabytes(cmd)
 	}
 	var ours, theirs time.Duration
 	var most float64

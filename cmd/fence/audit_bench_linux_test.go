@@ -4,17 +4,23 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime/debug"
 	"strings"
+	"syscall"
 	"testing"
 )
 
-// BenchmarkAudit runs the whole command on a million events of several shapes. A shape is a few lines that are repeated; their
-// arguments are the time, a later time, a number that rises, that number below 100,000, and two random ones below it.
+// BenchmarkAudit runs the program on one core, on a million events of several shapes. A shape is a few lines that are
+// repeated; their arguments are the time, a later time, a number that rises, that number below 100,000, and two random
+// ones below it.
 func BenchmarkAudit(b *testing.B) {
 	const turn = "%[1]d|svc|grant|lock=L to=WHO token=%[3]d until=%[2]d\n%[1]d|WHO|begin|lock=L\n"
 	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"
 	const healthy = turn + writes + "%[1]d|WHO|end|lock=L\n%[1]d|svc|release|lock=L of=WHO\n"
 	const workers = "%[1]d,WHO,grant,L,%[3]d\n%[1]d,WHO,applied,L,%[3]d\n%[1]d,WHO,release,L,%[3]d\n"
+	program := builtProgram(b)
 	b.Chdir(b.TempDir())
 	for _, shape := range []struct{ name, lines string }{
 		{"one-lock", strings.ReplaceAll(healthy, "WHO", "A")},
@@ -42,15 +48,42 @@ func BenchmarkAudit(b *testing.B) {
 			if err := os.WriteFile("big.log", log, 0o600); err != nil {
 				b.Fatal(err)
 			}
-			for _, format := range []string{"table", "md", "json"} {
-				b.Run(format, func(b *testing.B) {
+			for _, flags := range []string{"--format=table", "--format=json --all"} {
+				b.Run(flags, func(b *testing.B) {
+					forgetOwnPeak(b)
+					var most float64
 					for b.Loop() {
-						if r := fence("audit", "big.log", "-f", format, "--all"); r.code > exitFound {
-							b.Fatal(r.errors)
+						cmd := exec.Command(program, words("audit big.log "+flags)...)
+						cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+						if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != exitFound {
+							b.Fatal(err)
 						}
+						most = max(most, peakMegabytes(cmd))
 					}
+					b.ReportMetric(most, "MB")
 				})
 			}
 		})
 	}
+}
+
+// builtProgram builds fence. Only a process of its own shows how much memory a command takes.
+func builtProgram(b *testing.B) string {
+	program := filepath.Join(b.TempDir(), "fence")
+	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	return program
+}
+
+// forgetOwnPeak keeps earlier benchmarks out of the figure: Linux starts the peak memory of a child at its parent's.
+func forgetOwnPeak(b *testing.B) {
+	debug.FreeOSMemory()
+	if err := os.WriteFile("/proc/self/clear_refs", []byte("5"), 0o600); err != nil {
+		b.Fatal(err)
+	}
+}
+
+func peakMegabytes(ended *exec.Cmd) float64 {
+	return float64(ended.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) * 1024 / 1e6
 }
