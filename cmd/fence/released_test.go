@@ -41,6 +41,7 @@ func dataRuns() []dataRun {
 		{"run pause", "csv json chrome"}, {"schedule", "json"}, {"compare --print-params", "json"},
 		{"audit" + kept + "lease.log", "json"}, {"audit" + kept + "postmortem.md", "json"},
 		{"audit" + kept + "application.csv --map actor=worker,event=msg --words acquired=grant,saved=applied", "json"},
+		{"audit" + kept + "scheduler-a.log" + kept + "scheduler-b.log --patterns" + kept + "patterns.yaml", "json"},
 		// Which fields of their JSON are null depends on the machine.
 		{"measure clock -d 100ms", "csv"}, {"measure pauses -d 100ms", "csv"},
 	}
@@ -165,6 +166,27 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 		}
 		if err != nil || again.String() != stored(t, name) {
 			t.Errorf("%s, read and written: %v; got\n%s", name, err, again.String())
+		}
+	}
+}
+
+// TestReleasedLessonsAndPatternsOpenWhole looks for the effect of each key, since the words around it may change.
+func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
+	t.Chdir("testdata/released")
+	const audit = "audit scheduler-a.log scheduler-b.log --patterns patterns.yaml"
+	for _, c := range []struct {
+		args string
+		code int
+		want []string
+	}{
+		{"explain lesson.yaml", 0, []string{"between the two phases", "Boss  crashes", "In doubt: A, B"}},
+		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
+		{audit, exitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
+			"our scheduler never logs its renewals"}},
+	} {
+		r := fence(words(c.args)...)
+		if r.code != c.code || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(r.out, s) }) {
+			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.code, r.out, r.errors)
 		}
 	}
 }
