@@ -37,7 +37,7 @@ func (d *dial) add(cmd *cobra.Command) {
 		"list of `durations`, and of ranges such as 0s..2s/250ms")
 	fs.StringVar(&d.text, "chosen", "", "pictures: mark a margin, a `duration` such as 500ms, with the values at it")
 	fs.BoolVar(&d.wild, "wild", false, "pictures: also mark the margins of systems in use, which have leases of their own")
-	fs.BoolVar(&d.pareto, "pareto", false, "pictures: draw cost against remaining damage instead of the dial")
+	fs.BoolVar(&d.pareto, "pareto", false, "pictures: draw cost against remaining damage, not both against the margin")
 	d.per.add(cmd)
 }
 
@@ -45,7 +45,7 @@ func (d *dial) add(cmd *cobra.Command) {
 func (d *dial) ready(fs *pflag.FlagSet) error {
 	chosen := fs.Changed("chosen")
 	if d.pareto && (chosen || fs.Changed("wild")) {
-		return errors.New("--pareto cannot be given with --chosen or --wild: they mark the dial")
+		return errors.New("--pareto cannot be given with --chosen or --wild: they mark the axis of margins")
 	}
 	if !chosen {
 		return nil

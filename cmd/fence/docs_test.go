@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/fencekit/trace"
 )
 
 // The logs of docs/logs.md, with which people begin their own, have the findings that stand below each.
@@ -75,6 +77,20 @@ func TestLinksOfPagesLead(t *testing.T) {
 		}
 		if page == "docs/systems.md" && (count[".ipynb"] < 30 || count[".svg"] < 10) {
 			t.Errorf("%s: has links to %d notebooks and %d figures, want at least 30 and 10", page, count[".ipynb"], count[".svg"])
+		}
+	}
+}
+
+// People cite the version that their files name, and look it up in the changelog.
+func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
+	t.Chdir("../..")
+	version := strings.TrimPrefix(trace.Program, "fence ")
+	for name, want := range map[string]string{
+		"CITATION.cff": "\nversion: " + version + "\n",
+		"CHANGELOG.md": "\n## " + version + ", ",
+	} {
+		if !strings.Contains(stored(t, name), want) {
+			t.Errorf("%s has no line %q", name, strings.TrimSpace(want))
 		}
 	}
 }

@@ -22,7 +22,7 @@ func reportCommand(a *app) *cobra.Command {
 		Use:   "report",
 		Short: "Run the whole published experiment: tables, figures, a web page and the claims",
 		Long: `Report runs the published experiment: the postures side by side, each source of failure alone, what a margin absorbs,
-the dial of the expiry check, failovers, the control, and read-modify-write sections. It writes every table as CSV, JSON
+the expiry check by margin, failovers, the control, and read-modify-write sections. It writes every table as CSV, JSON
 and Markdown, beside the first two what made them and what their columns are, every figure as PNG and SVG into figures/,
 and two pages about them, index.html, which needs no network, and report.md; it then prints the tables and checks the
 published claims. On a terminal it prints a summary instead of the tables. It exits with 1 when a claim fails.

@@ -44,7 +44,7 @@ func sections() []section {
 		{"compare", "The postures side by side", 150}, {"postures", "All postures", 150},
 		{"sources", "Each source of failure on its own", 150}, {"pauses", "Pauses alone: the window between check and send", 150},
 		{"steps", "Clock steps alone: what a margin is worth", 150}, {"delay", "Delay alone: a write in flight", 150},
-		{"drift", "What a margin absorbs: drift, and not a step", fencekit.DriftTrials}, {"margin", "The dial of the expiry check", 80},
+		{"drift", "What a margin absorbs: drift, and not a step", fencekit.DriftTrials}, {"margin", "The expiry check by margin", 80},
 		{"lease-margin", "Lease and margin together", 40}, {"failover", "A lock service that fails over", 150},
 		{"failover-two-writes", "What strict fencing costs: two writes a hold", 150}, {"control", "The control", fencekit.ControlTrials},
 		{"read-modify-write", "Sections that read, modify and write", 150},
@@ -161,7 +161,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 	for _, s := range append(sections(), section{name: "claims"}) {
 		f, err := frame.ReadFile(s.name + ".csv")
 		g, bad := frame.ReadFile(s.name + ".json")
-		if err != nil || bad != nil || !frame.Equal(f, g) || !strings.Contains(f.Caption(), "fence 0.1.0") || f.Rows() == 0 {
+		if err != nil || bad != nil || !frame.Equal(f, g) || !strings.Contains(f.Caption(), "fence 0.2.0") || f.Rows() == 0 {
 			t.Errorf("%s: got %v, %v and the caption %q", s.name, err, bad, f.Caption())
 		}
 		if name, unit, ok := strings.Cut(units[s.name], " "); ok {
@@ -174,7 +174,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 			Seed             uint64
 			Params           map[string]any
 		}
-		if err := json.Unmarshal([]byte(first[s.name+".json.meta.json"]), &made); err != nil || made.Program != "fence 0.1.0" ||
+		if err := json.Unmarshal([]byte(first[s.name+".json.meta.json"]), &made); err != nil || made.Program != "fence 0.2.0" ||
 			made.Command != "fence report -o out" || made.Seed != 1 || (made.Params == nil) != (s.name == "claims") {
 			t.Errorf("%s: what made it: got %+v, %v", s.name, made, err)
 		}

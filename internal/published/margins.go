@@ -127,7 +127,7 @@ func costs(v *views.View) string {
 	text := "Each destroyed write that a wider margin saves has its price in aborts: " + strings.Join(prices, "; ") + "."
 	left, more := v.Number("work_destroyed", last), v.Number("aborted", last)-v.Number("aborted", from)
 	if left > 0 && more > 0 {
-		text += fmt.Sprintf(" Of the rest, %s, none is saved by the %s aborts more from %s ms to the end of the dial.",
+		text += fmt.Sprintf(" Of the rest, %s, none is saved by the %s aborts more from %s ms to the widest margin.",
 			views.Short(left), views.Short(more), v.Plain("margin_ms", from))
 	}
 	return text
@@ -143,8 +143,8 @@ func (r *Report) saysPublished(v *views.View) string {
 		"that the clock step breaks nothing on its own; both cannot be. Here clock steps alone let %s unlocked "+
 		"writes through, under all postures together, and destroy %s. It counts 20 races under delay alone and "+
 		"speaks of 48 trials; 20 races cannot lie in 48 trials, and we read the 48 as the trials with an "+
-		"unlocked write, of which there are %s here, with %s races. It finds no work destroyed at the last "+
-		"margin of the dial, where 94 %% of the writes are aborted. That zero is one of the sample and not of "+
+		"unlocked write, of which there are %s here, with %s races. It finds no work destroyed at the widest "+
+		"margin, where 94 %% of the writes are aborted. That zero is one of the sample and not of "+
 		"the structure: in %s trials, with %s %% aborted, every 80 trials have on average %s writes that "+
 		"destroy work and %s unlocked ones. The text does not say from which distributions it drew; ours were "+
 		"fitted to its figures.",

@@ -24,7 +24,7 @@ func TestTheCostOfTheLastCorruption(t *testing.T) {
 			"aborts: from 0 to 500 ms 5 for 40 aborts more, 8 each; from 500 to 1,000 ms 1 for 1,950 aborts more."},
 		{[]int64{10, 20, 50, 2000}, []int64{9, 9, 4, 4}, "Each destroyed write that a wider margin saves has its price in " +
 			"aborts: from 0 to 500 ms 5 for 40 aborts more, 8 each. Of the rest, 4, none is saved by the 1,950 aborts more " +
-			"from 500 ms to the end of the dial."},
+			"from 500 ms to the widest margin."},
 		{[]int64{10, 20, 50, 90}, []int64{1, 0, 1, 0}, "Each destroyed write that a wider margin saves has its price in " +
 			"aborts: from 0 to 250 ms 1 for 10 aborts more."},
 		{[]int64{10, 20, 50, 90}, []int64{1, 1, 1, 1}, "No wider margin saves a destroyed write, for 80 aborts more."},

@@ -58,7 +58,7 @@ func (r *Report) sections() []section {
 			shows("delay", "A write that its wire makes late", fencekit.WireDelay)},
 		{"drift", "What a margin absorbs: drift, and not a step", with(fencekit.DriftTrials, nil), rateErrors, views.Drift,
 			saysDrift, charted("drift", views.DriftChart)},
-		{"margin", "The dial of the expiry check", with(80, nil), margins, views.Margins, saysMargin,
+		{"margin", "The expiry check by margin", with(80, nil), margins, views.Margins, saysMargin,
 			drawnDial},
 		{"lease-margin", "Lease and margin together", with(40, checks), leaseMargins, views.LeaseMargins, saysLeases,
 			charted("lease-margin", leaseMarginChart)},
