@@ -88,6 +88,6 @@ func ExampleWriteIntervals() {
 	}
 	// Output:
 	// id,low,high,blocks,block_trials,mean,sd,version
-	// all.arrived,954,1112,4000,150,1034.3455,23.24297073680918,fence 0.2.0
-	// all.fencing.applied,329,458,4000,150,390.6,19.938954096758007,fence 0.2.0
+	// all.arrived,954,1112,4000,150,1034.3455,23.24297073680918,fence 0.1.0
+	// all.fencing.applied,329,458,4000,150,390.6,19.938954096758007,fence 0.1.0
 }
