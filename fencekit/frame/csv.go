@@ -23,7 +23,7 @@ const loneMissing = "NA"
 
 // CSV says how a CSV text is read. The zero CSV reads what most programs write.
 type CSV struct {
-	Comma     rune            // what separates fields, 0 to find out; a single byte, such as ';' or '\t'
+	Comma     rune            // one byte that separates fields; 0 finds it out, or is ',' with Header or Schema
 	Schema    *Schema         // kinds and Meta of all columns, matched by name; nil for those of the text, or inference
 	Kinds     map[string]Kind // kinds of single columns, for those that Schema and inference would not give
 	Missing   []string        // further texts that mean a missing cell when unquoted, in columns of every kind

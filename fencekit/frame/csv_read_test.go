@@ -464,7 +464,7 @@ func checkOracle(t *testing.T, text string, comma rune) {
 	t.Helper()
 	want, werr := oracle(text, comma)
 	f, err := frame.CSV{Comma: comma}.Read(strings.NewReader(text))
-	if beyondRFC.MatchString(text) || slices.ContainsFunc(f.Remarks(), func(r string) bool { return !strings.Contains(r, "as text") }) {
+	if beyondRFC.MatchString(text) || isSheet(f) {
 		return
 	}
 	if werr != nil {
@@ -501,6 +501,14 @@ func checkOracle(t *testing.T, text string, comma rune) {
 			}
 		}
 	}
+}
+
+// isSheet reports whether the remarks show that a frame was not read as plain CSV. That a column is text shows no such
+// thing, unless it is the only one: then its commas may have been taken for decimal marks.
+func isSheet(f frame.Frame) bool {
+	return slices.ContainsFunc(f.Remarks(), func(r string) bool {
+		return !strings.Contains(r, "as text") || len(f.Columns()) == 1
+	})
 }
 
 // knownStricter reports whether a text has what we refuse and the standard library does not.

@@ -21,7 +21,7 @@ func FuzzReadCSV(f *testing.F) {
 		"a\n\xff\n", ",a\n",
 		"a,a\n", "a\nNA\n\"NA\"\n\"\"\n", "a,b\n-0,1e999\n", "a,b\n1s,true\n0,-\n", "a,b\n x , \"y\" \n",
 		`# frame: {"version":1,"caption":"c","columns":[{"name":"a","kind":"duration","unit":"s"}]}` + "\na\n1s\n",
-		"# frame: {}", "a\r1\r", "a,b\n1,\"2\"\r", "a\n18446744073709551615\n"} {
+		"# frame: {}", "a\r1\r", "a,b\n1,\"2\"\r", "a\n18446744073709551615\n", "a\n007,5"} {
 		f.Add(s, uint8(0))
 		f.Add(s, uint8(3))
 	}
@@ -47,7 +47,7 @@ func FuzzReadCSV(f *testing.F) {
 // FuzzCSVOptions reads a text below lines to skip, which must read as the text does, and the text without its header.
 func FuzzCSVOptions(f *testing.F) {
 	for _, s := range []string{"a,b\n1,2\n", "a\n\n1\n", "\"a\nb\",c\n1,2\n", "# frame: {}\na\n", "", "a,a\n",
-		"a\r\n1\r\n"} {
+		"a\r\n1\r\n", "a\n,5", "a;b\n1;2\n", "a\r1"} {
 		f.Add(s, "above", uint8(1))
 		f.Add(s, "\"\x00", uint8(3))
 	}
@@ -58,17 +58,19 @@ func FuzzCSVOptions(f *testing.F) {
 		above := strings.Repeat("above "+line+"\n", int(n))
 		want, wantErr := frame.ReadCSV(strings.NewReader(text))
 		got, err := frame.CSV{SkipRows: int(n)}.Read(iotest.OneByteReader(strings.NewReader(above + text)))
-		if firstBytes(text) {
+		// Lines that end in \r alone are read only where all lines do, and those above end in \n.
+		if firstBytes(text) || strings.Contains(strings.ReplaceAll(above+text, "\r\n", ""), "\r") {
 			return
 		}
 		if (err == nil) != (wantErr == nil) || frame.Diff(got, want) != "" {
 			t.Fatalf("%q below %d lines: got %v, want %v\n%s", text, n, err, wantErr, frame.Diff(got, want))
 		}
-		if err != nil || want.Rows() == 0 || strings.HasPrefix(text, "# frame: ") {
+		// Without its header, a text is read as plain CSV.
+		if err != nil || want.Rows() == 0 || isSheet(want) || beyondRFC.MatchString(text) {
 			return
 		}
 		bare := strings.SplitN(text, "\n", 2)
-		if bare[0] == "" || strings.ContainsAny(bare[0], "\"\r") {
+		if bare[0] != strings.Join(want.Columns(), ",") {
 			return
 		}
 		given, err := frame.CSV{Header: want.Columns()}.Read(strings.NewReader(bare[1]))
@@ -81,11 +83,11 @@ func FuzzCSVOptions(f *testing.F) {
 	})
 }
 
-// firstBytes says whether a text may begin with what only the first bytes are taken for: a mark, or the magic of another
-// format.
+// firstBytes says whether a text may begin with what only the first bytes are taken for: a mark, the zeros of
+// UTF-16, or the magic of another format.
 func firstBytes(text string) bool {
 	return text == "" || text[0] >= 0x7f || text[0] == 0x1f || strings.HasPrefix(text, "PK") ||
-		strings.HasPrefix(text, "PAR1") || strings.HasPrefix(text, "ARROW1")
+		strings.HasPrefix(text, "PAR1") || strings.HasPrefix(text, "ARROW1") || strings.Contains(text, "\x00")
 }
 
 // checkTypedCSV writes a frame in the typed form and reads it back.
