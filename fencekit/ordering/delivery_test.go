@@ -3,6 +3,8 @@ package ordering
 import (
 	"strings"
 	"testing"
+
+	"fence/internal/textfile"
 )
 
 // Every bad line is named with its field and what the value must be.
@@ -29,6 +31,7 @@ func TestBadDeliveries(t *testing.T) {
 func FuzzReadDeliveries(f *testing.F) {
 	f.Add(`{"id":"a","entity":"O-17","version":1,"payload":{"status": "paid"}}` + "\n\n" + `{"id":"a","entity":"O-17","version":2}`)
 	f.Add("null\n[]\n{}")
+	f.Add("\xff\xfe\x00\x00")
 	f.Fuzz(func(t *testing.T, text string) {
 		all, err := ReadDeliveries(strings.NewReader(text), "f")
 		for _, d := range all {
@@ -36,8 +39,8 @@ func FuzzReadDeliveries(f *testing.F) {
 				t.Errorf("%+v is read and is not valid", d)
 			}
 		}
-		if err == nil {
-			return
+		if _, _, encoding := textfile.Head(strings.NewReader(text)); err == nil || encoding != nil {
+			return // a wrong encoding has no line
 		}
 		for line := range strings.SplitSeq(err.Error(), "\n") {
 			if !strings.HasPrefix(line, "f: line ") {
