@@ -76,11 +76,13 @@ test-all: needs test ## and the slowest, linters, the race detector, browsers, n
 	$(MAKE) -j1 browser notebooks-test SCREENSHOTS=
 	@echo "make test-all: all steps passed"
 
-long: ## every comparison, all tests at full size under the race detector and beside client-go, a minute of every fuzz target
+# At full size the searches take an hour, and the race detector makes them ten times as slow. So the two run apart.
+long: ## every comparison, all tests at full size, under the race detector and beside client-go, a minute of every fuzz target
 	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin chromium jupyter jupyterlab
 	$(MAKE) comparisons
 	$(MAKE) $(SYSTEMS:%=everything/%) clientgo
-	FENCE_LONG=1 go test -race -tags manual -count=1 -timeout 120m ./...
+	FENCE_LONG=1 $(GOTEST) -tags manual -timeout 120m ./...
+	$(GOTEST) -race -tags manual -timeout 120m ./...
 	$(MAKE) long-browser
 	scripts/fuzz.sh 1m
 

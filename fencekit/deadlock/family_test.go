@@ -67,6 +67,7 @@ func TestEveryOrder(t *testing.T) {
 	}
 	for _, a := range correct {
 		t.Run(a.Name, func(t *testing.T) {
+			t.Parallel()
 			states := int64(0)
 			for _, programs := range workloads {
 				s := protocol.Setting{N: 3}
