@@ -464,7 +464,7 @@ func checkOracle(t *testing.T, text string, comma rune) {
 	t.Helper()
 	want, werr := oracle(text, comma)
 	f, err := frame.CSV{Comma: comma}.Read(strings.NewReader(text))
-	if beyondRFC.MatchString(text) || isSheet(f) {
+	if beyondRFC.MatchString(text) || isSheet(f, text) {
 		return
 	}
 	if werr != nil {
@@ -505,9 +505,9 @@ func checkOracle(t *testing.T, text string, comma rune) {
 
 // isSheet reports whether the remarks show that a frame was not read as plain CSV. That a column is text shows no such
 // thing, unless it is the only one: then its commas may have been taken for decimal marks.
-func isSheet(f frame.Frame) bool {
+func isSheet(f frame.Frame, text string) bool {
 	return slices.ContainsFunc(f.Remarks(), func(r string) bool {
-		return !strings.Contains(r, "as text") || len(f.Columns()) == 1
+		return !strings.Contains(r, "as text") || len(f.Columns()) == 1 && strings.Contains(text, ",")
 	})
 }
 

@@ -66,7 +66,7 @@ func FuzzCSVOptions(f *testing.F) {
 			t.Fatalf("%q below %d lines: got %v, want %v\n%s", text, n, err, wantErr, frame.Diff(got, want))
 		}
 		// Without its header, a text is read as plain CSV.
-		if err != nil || want.Rows() == 0 || isSheet(want) || beyondRFC.MatchString(text) {
+		if err != nil || want.Rows() == 0 || isSheet(want, text) || beyondRFC.MatchString(text) {
 			return
 		}
 		bare := strings.SplitN(text, "\n", 2)
