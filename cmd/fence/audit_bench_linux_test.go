@@ -48,15 +48,17 @@ func BenchmarkAudit(b *testing.B) {
 			if err := os.WriteFile("big.log", log, 0o600); err != nil {
 				b.Fatal(err)
 			}
-			for _, flags := range []string{"--format=table", "--format=json --all"} {
+			for _, flags := range []string{"--format=table", "--format=md --all", "--format=json --all"} {
 				b.Run(flags, func(b *testing.B) {
 					forgetOwnPeak(b)
 					var most float64
 					for b.Loop() {
 						cmd := exec.Command(program, words("audit big.log "+flags)...)
 						cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+						var said strings.Builder
+						cmd.Stderr = &said
 						if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != exitFound {
-							b.Fatal(err)
+							b.Fatalf("%v: %s", err, &said)
 						}
 						most = max(most, peakMegabytes(cmd))
 					}
