@@ -76,7 +76,7 @@ test-all: needs test ## and the slowest, linters, the race detector, browsers, n
 	$(MAKE) -j1 browser notebooks-test SCREENSHOTS=
 	@echo "make test-all: all steps passed"
 
-# At full size one package takes twenty minutes, and the race detector makes it ten times as slow. So the two run apart.
+# At full size one package takes twenty minutes, and the race detector makes it many times as slow. So the two run apart.
 long: ## every comparison, all tests at full size, under the race detector and beside client-go, a minute of every fuzz target
 	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin chromium jupyter jupyterlab
 	$(MAKE) comparisons

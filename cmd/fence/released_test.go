@@ -170,7 +170,7 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 	}
 }
 
-// TestReleasedLessonsAndPatternsOpenWhole looks for the effect of each key, since the words around it may change.
+// TestReleasedLessonsAndPatternsOpenWhole looks only for what the files say, since the words around it may change.
 func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 	t.Chdir("testdata/released")
 	const audit = "audit scheduler-a.log scheduler-b.log --patterns patterns.yaml"
