@@ -63,6 +63,8 @@ var layers = [][]string{
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
 	"internal/envelope imports internal/textfile",
+	"internal/table imports internal/duration", "internal/table imports internal/timestamp",
+	"internal/envelope imports internal/timestamp",
 	"internal/table imports internal/lists", "internal/refusal imports internal/lists",
 
 	"fencekit/dist imports fencekit/internal/sheet", // it reads tables by the same rules as package recordings
@@ -108,6 +110,7 @@ var engine = []string{
 	"fencekit/ordering", "fencekit/multicast", "fencekit/election", "fencekit/graph", "fencekit/snapshot", "fencekit/termination",
 	"fencekit/consensus", "fencekit/coordination", "fencekit/workflow", "fencekit/locks", "fencekit/steps",
 	"fencekit/clocksync", "fencekit/clocksync/gps", "fencekit/txn/atomicity", "fencekit/txn/commit", "fencekit/txn/history",
+	"internal/duration", "internal/timestamp",
 }
 
 // drawing is the part of the engine whose floats decide events. Of package math it may use only what is exact, or

@@ -187,8 +187,8 @@ func TestEveryLayerAndEngineRoomIsNamedOnce(t *testing.T) {
 		}
 	}
 	for _, dir := range engine {
-		if layer, _ := layerOf(dir); layer < 1 || layer > 3 {
-			t.Errorf("%s: got layer %d, want the engine in layers 1 to 3", dir, layer)
+		if layer, _ := layerOf(dir); layer > 3 {
+			t.Errorf("%s: got layer %d, want the engine in layers 0 to 3", dir, layer)
 		}
 	}
 }

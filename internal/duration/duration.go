@@ -1,0 +1,220 @@
+// Package duration parses lengths of time as people write them and as Fence prints them.
+//
+// It is the only parser of durations in Fence. Every notebook cell links it, so it imports little.
+package duration
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"math/bits"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+)
+
+// Units above an hour have fixed lengths: they ignore summer time and leap years.
+const (
+	Day   = 24 * time.Hour
+	Week  = 7 * Day
+	Year  = 365 * Day
+	Month = Year / 12
+)
+
+// The errors of Parse wrap one of these.
+var (
+	ErrSyntax = errors.New("is not a duration with its unit, such as 12ms, 2min or 30d")
+	ErrNoUnit = errors.New("has no unit")
+	ErrRange  = errors.New("is longer than the largest duration, 292 years")
+)
+
+// parseError is formatted only on demand, since readers try Parse on many texts that are not durations.
+type parseError struct {
+	text  string
+	cause error
+}
+
+func (e *parseError) Error() string { return fmt.Sprintf("%.60q %v", e.text, e.cause) }
+func (e *parseError) Unwrap() error { return e.cause }
+
+// Parse returns the duration that text spells. It agrees with time.ParseDuration wherever that succeeds.
+// It also accepts spaces, the words of [Unit], exponents, the minus sign U+2212 and ISO 8601: "2 min", "1d12h",
+// "1 h 30 min", "1e-3 s", "PT1M30S". Fractions of a nanosecond are dropped.
+//
+// A number without a unit is an error unless it is 0. So is a comma, since 1,500 ms has two readings.
+func Parse(text string) (time.Duration, error) {
+	if d, err := time.ParseDuration(text); err == nil {
+		return d, nil
+	}
+	rest, negative := cutSign(strings.TrimSpace(text))
+	if rest == "0" {
+		return 0, nil
+	}
+	parse := parseTerms
+	if strings.HasPrefix(rest, "P") || strings.HasPrefix(rest, "p") {
+		parse = parseISO
+	}
+	d, err := parse(rest)
+	if err != nil {
+		return 0, &parseError{text, err}
+	}
+	if negative {
+		return -d, nil
+	}
+	return d, nil
+}
+
+// Valid reports whether Parse accepts text.
+func Valid(text string) bool {
+	_, err := Parse(text)
+	return err == nil
+}
+
+// Unit returns the length of the unit that a word names, in any case, or 0.
+// A capital M alone is not a unit: it means months in some programs and minutes in others.
+func Unit(word string) time.Duration {
+	if word == "M" {
+		return 0
+	}
+	switch strings.ToLower(word) {
+	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
+		return time.Nanosecond
+	case "us", "µs", "μs", "usec", "usecs", "µsec", "μsec", "micros", "microsecond", "microseconds":
+		return time.Microsecond
+	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
+		return time.Millisecond
+	case "s", "sec", "secs", "second", "seconds":
+		return time.Second
+	case "m", "min", "mins", "minute", "minutes":
+		return time.Minute
+	case "h", "hr", "hrs", "hour", "hours":
+		return time.Hour
+	case "d", "day", "days":
+		return Day
+	case "w", "wk", "wks", "week", "weeks":
+		return Week
+	case "mo", "month", "months":
+		return Month
+	case "y", "yr", "yrs", "year", "years":
+		return Year
+	}
+	return 0
+}
+
+func cutSign(text string) (rest string, negative bool) {
+	for _, minus := range [...]string{"-", "−"} {
+		if rest, ok := strings.CutPrefix(text, minus); ok {
+			return rest, true
+		}
+	}
+	return strings.TrimPrefix(text, "+"), false
+}
+
+// parseTerms adds up one or more numbers, each with its unit.
+func parseTerms(text string) (total time.Duration, err error) {
+	for first := true; first || text != ""; first = false {
+		n, rest, ok := cutNumber(text)
+		if !ok {
+			return 0, ErrSyntax
+		}
+		if first && rest == "" {
+			return 0, ErrNoUnit
+		}
+		word := strings.TrimLeftFunc(rest, unicode.IsSpace)
+		rest = strings.TrimLeftFunc(word, unicode.IsLetter)
+		if total, err = add(total, n, Unit(word[:len(word)-len(rest)])); err != nil {
+			return 0, err
+		}
+		text = strings.TrimLeftFunc(rest, unicode.IsSpace)
+	}
+	return total, nil
+}
+
+// parseISO reads the form P1DT2H30M of ISO 8601.
+func parseISO(text string) (total time.Duration, err error) {
+	date, clock, hasClock := strings.Cut(strings.ToUpper(text[1:]), "T")
+	if clock == "" && (hasClock || date == "") {
+		return 0, ErrSyntax
+	}
+	if total, err = addISO(0, date, "YMWD", Year, Month, Week, Day); err != nil {
+		return 0, err
+	}
+	return addISO(total, clock, "HMS", time.Hour, time.Minute, time.Second)
+}
+
+// addISO adds the terms of text to total. Each letter names the unit of the same index, and they come in order.
+func addISO(total time.Duration, text, letters string, units ...time.Duration) (_ time.Duration, err error) {
+	for text != "" {
+		n, rest, ok := cutNumber(text)
+		if !ok || rest == "" {
+			return 0, ErrSyntax
+		}
+		i := strings.IndexByte(letters, rest[0])
+		if i < 0 {
+			return 0, ErrSyntax
+		}
+		if total, err = add(total, n, units[i]); err != nil {
+			return 0, err
+		}
+		letters, units = letters[i+1:], units[i+1:]
+		text = rest[1:]
+	}
+	return total, nil
+}
+
+// A number is digits × 10^exponent. Unlike a float64, it holds every count of nanoseconds exactly.
+type number struct {
+	digits   uint64
+	exponent int
+}
+
+// cutNumber reads the unsigned decimal number at the start of text. It ignores digits after the nineteenth.
+func cutNumber(text string) (n number, rest string, ok bool) {
+	i, point := 0, false
+	for ; i < len(text) && (isDigit(text[i]) || text[i] == '.' && !point); i++ {
+		if text[i] == '.' {
+			point = true
+			continue
+		}
+		ok = true
+		if n.digits < 1e18 {
+			n.digits = 10*n.digits + uint64(text[i]-'0')
+		} else {
+			n.exponent++
+		}
+		if point {
+			n.exponent--
+		}
+	}
+	rest = text[i:]
+	if len(rest) > 1 && (rest[0] == 'e' || rest[0] == 'E') {
+		after := strings.TrimLeft(rest[2:], "0123456789")
+		if exponent, err := strconv.ParseInt(rest[1:len(rest)-len(after)], 10, 16); err == nil {
+			n.exponent += int(exponent)
+			rest = after
+		}
+	}
+	return n, rest, ok
+}
+
+func isDigit(b byte) bool { return b-'0' <= 9 }
+
+// add returns total + n × unit, computed in 128 bits.
+func add(total time.Duration, n number, unit time.Duration) (time.Duration, error) {
+	if unit == 0 {
+		return 0, ErrSyntax
+	}
+	high, low := bits.Mul64(n.digits, uint64(unit))
+	for ; n.exponent < 0 && high|low != 0; n.exponent++ {
+		low, _ = bits.Div64(high%10, low, 10)
+		high /= 10
+	}
+	for ; n.exponent > 0 && high == 0 && low != 0; n.exponent-- {
+		high, low = bits.Mul64(low, 10)
+	}
+	if high != 0 || low > uint64(math.MaxInt64-total) {
+		return 0, ErrRange
+	}
+	return total + time.Duration(low), nil
+}
