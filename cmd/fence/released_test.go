@@ -14,6 +14,8 @@ import (
 
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
+	"fence/fencekit/renewal"
+	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/released"
 )
@@ -31,6 +33,71 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 	released.Check(t, "testdata/released/commands.txt", lines, *update)
 }
 
+// TestReleasedValuesStay covers the names that scripts pass as arguments and as values of flags.
+func TestReleasedValuesStay(t *testing.T) {
+	var lines []string
+	formats := regexp.MustCompile(`^output format: (\S+)`)
+	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+		if f := c.Flag("format"); f != nil && formats.MatchString(f.Usage) {
+			for format := range strings.SplitSeq(formats.FindStringSubmatch(f.Usage)[1], "|") {
+				lines = append(lines, c.CommandPath()+" -f "+format)
+			}
+		}
+	})
+	for _, family := range families.All {
+		for _, knob := range family.Knobs {
+			lines = append(lines, "fence run "+family.Name+" --set "+knob.Name)
+		}
+	}
+	for _, name := range scenario.Shipped() {
+		lines = append(lines, "fence run "+name)
+	}
+	for _, preset := range renewal.Presets() {
+		lines = append(lines, "fence advise --preset "+preset.Name)
+	}
+	for name := range strings.SplitSeq(postureNames(), ",") {
+		lines = append(lines, "fence compare --postures "+name)
+	}
+	released.Check(t, "testdata/released/values.txt", lines, *update)
+}
+
+// eachCommand calls visit for c and every command below it.
+func eachCommand(c *cobra.Command, visit func(*cobra.Command)) {
+	visit(c)
+	for _, sub := range c.Commands() {
+		eachCommand(sub, visit)
+	}
+}
+
+// TestReleasedExitCodesStay uses numbers and not the constants, since scripts do.
+func TestReleasedExitCodesStay(t *testing.T) {
+	t.Chdir("testdata/released")
+	for args, want := range map[string]int{
+		"audit families/mutex.log":                                0,
+		"audit lease.log":                                         1,
+		"audit election.log":                                      1,
+		"audit scheduler-a.log":                                   2,
+		"audit no-such.log":                                       2,
+		"audit misspelt.log --strict":                             3,
+		"audit misspelt.log":                                      0,
+		"run mutex/coordinator":                                   0,
+		"run mutex/block-nothing":                                 1,
+		"run mutex/block-nothing --explore":                       1,
+		"history history.edn":                                     0,
+		"history txn/snapshot-isolation --seed 2":                 1,
+		"advise --pauses pauses.csv":                              0,
+		"compare --no-such-flag":                                  2,
+		"audit scheduler-a.log --patterns patterns.yaml --strict": 3,
+	} {
+		if r := fence(words(args)...); r.code != want {
+			t.Errorf("fence %s: exit code %d, want %d\n%s", args, r.code, want, r.errors)
+		}
+	}
+	if exitInterrupted != 130 {
+		t.Errorf("exit code after an interrupt: got %d, want 130", exitInterrupted)
+	}
+}
+
 // A dataRun is a command line whose output programs read, with the forms of that output.
 type dataRun struct{ args, forms string }
 
@@ -42,6 +109,9 @@ func dataRuns() []dataRun {
 		{"audit" + kept + "lease.log", "json"}, {"audit" + kept + "postmortem.md", "json"},
 		{"audit" + kept + "application.csv --map actor=worker,event=msg --words acquired=grant,saved=applied", "json"},
 		{"audit" + kept + "scheduler-a.log" + kept + "scheduler-b.log --patterns" + kept + "patterns.yaml", "json"},
+		// These have the fields that are left out when empty.
+		{"audit" + kept + "workers", "json"}, {"audit" + kept + "misspelt.log", "json"},
+		{"audit" + kept + "election.ndjson", "json"},
 		// Which fields of their JSON are null depends on the machine.
 		{"measure clock -d 100ms", "csv"}, {"measure pauses -d 100ms", "csv"},
 	}
@@ -53,6 +123,8 @@ func dataRuns() []dataRun {
 		"causality" + log, "causality --of #0" + log, "causality --from #0 --to #3" + log, "causality --why #3" + log,
 		"causality --concurrent" + log, "causality --edges" + log,
 		"advise", "advise --pauses" + kept + "pauses.csv", "graph deadlock/ignore -n 5", "history txn/snapshot-isolation --seed 2",
+		"advise --target 1/day --pauses" + kept + "pauses.csv", "advise --outages" + kept + "pauses.csv",
+		"advise --preset shedlock --section 2m", "history" + kept + "history.edn",
 		"snapshot solve exam", "snapshot exercise -n 4", "snapshot cut snapshot/chandy-lamport", "snapshot lattice two-edits",
 		"time offsets clocksync/ntp -n 1", "time wedge clocksync/ntp -n 1", "time errors", "time precision", "time seismic",
 		"time resync", "time compiler", "time elapsed", "time budget", "time truetime", "time lease", "time evidence", "time scales",
@@ -73,17 +145,12 @@ func dataRuns() []dataRun {
 
 func TestReleasedFieldsCoverEveryCommand(t *testing.T) {
 	runs, data := dataRuns(), regexp.MustCompile(`\b(csv|json)\b`)
-	var visit func(c *cobra.Command)
-	visit = func(c *cobra.Command) {
+	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
 		isRun := func(r dataRun) bool { return strings.HasPrefix("fence "+r.args+" ", c.CommandPath()+" ") }
 		if f := c.Flag("format"); f != nil && data.MatchString(f.Usage) && !slices.ContainsFunc(runs, isRun) {
 			t.Errorf("%s writes CSV or JSON: add it to dataRuns, then run go test -run Released -update", c.CommandPath())
 		}
-		for _, sub := range c.Commands() {
-			visit(sub)
-		}
-	}
-	visit(newRoot(new(app)))
+	})
 }
 
 // TestReleasedFieldsStay looks at what programs read: columns of CSV keep their names and places, fields of JSON their paths
@@ -143,7 +210,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 // with the events that were assumed on that day.
 func TestReleasedLogsOpenWhole(t *testing.T) {
 	t.Chdir("testdata/released")
-	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log", "application.ndjson"}
+	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log", "application.ndjson",
+		"election.log", "election.ndjson"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
@@ -183,11 +251,27 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
 		{audit, exitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
 			"our scheduler never logs its renewals"}},
+		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
+		{"audit election.log", exitFound, []string{"both held kube-system/kube-scheduler for 17.5 s", "holder silent"}},
+		{"audit election.ndjson", exitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
+		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", exitFound,
+			[]string{"both held the leader lock for 16.2 s"}},
+		{"audit ../../../../data/elections/k8s-sigstop --patterns patterns/client-go.yaml", exitFound,
+			[]string{"both held kube-system/kube-scheduler for 17.5 s"}},
 	} {
 		r := fence(words(c.args)...)
 		if r.code != c.code || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(r.out, s) }) {
 			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.code, r.out, r.errors)
 		}
+	}
+}
+
+// TestReleasedLessonsOfEachFamilyHold runs a lesson of each family, since each family has keys and steps of its own.
+// Explain exits with 0 only if the outcome is the one that the lesson expects.
+func TestReleasedLessonsOfEachFamilyHold(t *testing.T) {
+	t.Chdir("testdata/released/lessons")
+	for _, file := range frame.Must(os.ReadDir(".")) {
+		fine(t, "explain", file.Name())
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -61,6 +62,9 @@ func walkJSON(tree any, path string, found func(path string)) {
 	switch tree := tree.(type) {
 	case map[string]any:
 		for name, value := range tree {
+			if _, err := strconv.Atoi(name); err == nil {
+				name = "N" // the number of an event is data, and not the name of a field
+			}
 			walkJSON(value, path+"."+name, found)
 		}
 	case []any:

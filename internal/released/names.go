@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -87,6 +88,9 @@ func addType(add func(name string, is any), name string, t types.Type) {
 	for i := 0; isStruct && i < s.NumFields(); i++ {
 		if f := s.Field(i); f.Exported() {
 			add(name+"."+f.Name(), bare(f.Type()))
+			if key, _, _ := strings.Cut(reflect.StructTag(s.Tag(i)).Get("json"), ","); key != "" && key != "-" {
+				add(name+"."+f.Name(), "in JSON "+key)
+			}
 		}
 	}
 	if types.IsInterface(t) {

@@ -61,6 +61,7 @@ func ExampleCommands() {
 // TestChangesOfReleasedNamesAreSeen changes a small package in ways that break programs, and in ways that do not.
 func TestChangesOfReleasedNamesAreSeen(t *testing.T) {
 	const before = `type T struct { A int; b int }
+type J struct { K int "json:\"k,omitempty\"" }
 func (T) M(a int) {}
 type I interface { M(int) }
 func F(a int, f func(x int) error) {}
@@ -72,6 +73,7 @@ const C = 1`
 		{"a hidden field", "b int", "", ""},
 		{"a field gone", "A int; ", "", "p.T.A int"},
 		{"a field's type", "A int", "A uint", "p.T.A int"},
+		{"a field's key in JSON", "k,omitempty", "key,omitempty", "p.J.K in JSON k"},
 		{"a method gone", "func (T) M(a int) {}", "", "p.T.M func(int)"},
 		{"a method that only a pointer has", "(T) M", "(*T) M", "p.T.M of values"},
 		{"a new method of an interface", "M(int) }", "M(int); N() }", "p.I type interface{M(int)}"},

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/frame"
+	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
 	"fence/internal/released"
 	"fence/live/backend"
@@ -56,9 +58,27 @@ func TestReleasedFieldsStay(t *testing.T) {
 	released.Check(t, kept+"fields.txt", lines, *update)
 }
 
+// drillLog was kept by drill --logs. Its holder went on writing while its rival had the lock.
+const drillLog = "partition-1.ndjson"
+
+func TestReleasedDrillLogKeepsItsVerdict(t *testing.T) {
+	report := frame.Must(audit.Of(frame.Must(logfile.Read(kept + drillLog))))
+	if got := report.Verdicts[0]; got.Outcome != audit.Violated {
+		t.Errorf("%s: got %v, want a violation of mutual exclusion", drillLog, got)
+	}
+}
+
+// TestReleasedExitCodesStay holds the numbers that scripts test. The other tests use the constants.
+func TestReleasedExitCodesStay(t *testing.T) {
+	got := [...]int{exitFine, exitFinding, exitBadInput, exitUntested, exitInterrupted}
+	if want := [...]int{0, 1, 2, 3, 130}; got != want {
+		t.Errorf("exit codes: got %v, want %v", got, want)
+	}
+}
+
 func TestReleasedFilesOpenWhole(t *testing.T) {
 	const run = "stale-write.unprotected.redis-sqlite.ndjson"
-	for _, name := range []string{run, "waits.log", "isolation.log"} {
+	for _, name := range []string{run, "waits.log", "isolation.log", drillLog} {
 		write := map[string]func(io.Writer, *trace.Log) error{".log": trace.Write, ".ndjson": trace.WriteNDJSON}[filepath.Ext(name)]
 		text := string(frame.Must(os.ReadFile(kept + name)))
 		var again strings.Builder

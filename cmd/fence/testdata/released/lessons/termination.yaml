@@ -1,0 +1,17 @@
+algorithm: termination/dijkstra-scholten
+title: Every job is answered, and the parent last. So the root is answered only when all work is done.
+processes: [P1, P2, P3]
+steps:
+  - P1 sends a job to P2
+  - P1 finishes
+  - P2 receives job
+  - P2 sends a job to P3
+  - P2 finishes
+  - P3 receives job
+  - P3 sends a job to P2
+  - P2 receives job from P3
+  - P2 finishes
+  - P3 receives answer
+  - P3 finishes
+expect: {announcement: after the end}
+stress: P1 announces

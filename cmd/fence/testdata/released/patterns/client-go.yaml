@@ -1,0 +1,54 @@
+# The leader election of Kubernetes' client-go, in its words before and from v0.35, as text or JSON. With it come the last
+# words of the control plane's programs and of controller-runtime.
+program: client-go
+preset: kubernetes
+lease: 15s
+never logs: renewals (except with -v=5) and releases; a leader that is killed says nothing
+
+asks:
+  - attempting to acquire leader lease {lock}
+acquires:
+  - successfully acquired lease {lock}
+leads:
+  - successfully renewed lease {lock}
+loses:
+  - failed to renew lease {lock} # its reason is the same whatever the cause
+releases:
+  - Requested to terminate, exiting
+  - Wait completed, proceeding to shutdown the manager
+exits:
+  - leaderelection lost
+  - leader election lost
+  - stopped leading
+fails:
+  - error retrieving resource lock {lock}
+  - error retrieving lease lock
+  - Failed to update lock
+  - Failed to update lease
+  - is held by * and has not yet expired
+  - Lease is held by and has not yet expired
+unreachable:
+  - Get * context deadline exceeded
+  - Put * context deadline exceeded
+  - Client.Timeout
+  - request canceled
+  - dial tcp
+  - read tcp
+  - connection refused
+  - connection lost
+  - TLS handshake timeout
+  - unexpected EOF
+  - 'http*: EOF'
+  - etcdserver
+  - rpc error
+  - request did not complete within
+  - unable to return a response in the time allotted
+  - currently unable to handle the request
+  - received too many requests
+answered:
+  - the object has been modified
+  - has not yet expired
+  - is forbidden
+  - Unauthorized
+other:
+  - leader-elect-lease-duration={lease}
