@@ -10,7 +10,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +19,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -264,15 +264,13 @@ func durationParameter(name, meaning string, at func(*lease.Params) *time.Durati
 		get: func(p *lease.Params) string { return at(p).String() }}
 }
 
-var amounts = regexp.MustCompile(`^[-+]?([0-9]*\.?[0-9]+\.?(ns|us|µs|μs|ms|s|m|h))+$`)
-
-// parseDuration is that of package time, with an error that tells a missing unit from a duration that is too long.
+// parseDuration is duration.Parse with errors that fit after the name of a parameter.
 func parseDuration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+	d, err := duration.Parse(text)
 	switch {
 	case err == nil:
 		return d, nil
-	case amounts.MatchString(text):
+	case errors.Is(err, duration.ErrRange):
 		return 0, fmt.Errorf("too long: must be at most %v", lease.Longest)
 	}
 	return 0, errors.New("must be a duration with its unit, such as 250ms or 2.5s")

@@ -74,7 +74,7 @@ func TestBadRanges(t *testing.T) {
 		{"margin", "0s", "2s", "300ms", "the last step is at 1.8s and does not land on 2s"},
 		{"margin", "0s", "2s", "3s", "the last step is at 0s and does not land on 2s"},
 		{"margin", "0s", "100001ns", "1ns", "must have at most 100000 values"},
-		{"margin", "-292y", "0s", "1s", `"-292y" must be a duration`},
+		{"margin", "-292x", "0s", "1s", `"-292x" must be a duration`},
 		{"pause-p", "0", "1", "0.3", "the last step is at 0.9 and does not land on 1"},
 		{"pause-p", "0", "1", "1e-3", `"1e-3" must be a number in decimals`},
 		{"pause-p", "0", "1/2", "0.1", `"1/2" must be a number in decimals`},

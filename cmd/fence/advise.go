@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/internal/document"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/plots"
@@ -220,7 +221,7 @@ func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
 	}
 	var all []time.Duration
 	for part := range strings.SplitSeq(value, ",") {
-		d, err := time.ParseDuration(strings.TrimSpace(part))
+		d, err := duration.Parse(strings.TrimSpace(part))
 		if err != nil {
 			return fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms, 15s or 720h", f.name, part)
 		}

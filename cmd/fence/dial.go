@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
@@ -84,7 +85,7 @@ func durations(name, list string) (out []time.Duration, err error) {
 			return nil, err
 		}
 		for _, text := range texts {
-			d, err := time.ParseDuration(text)
+			d, err := duration.Parse(text)
 			if err != nil {
 				return nil, fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms", name, part)
 			}

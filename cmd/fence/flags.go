@@ -15,6 +15,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
@@ -232,7 +233,7 @@ func (m *model) names(e *fencekit.Experiment) (err error) {
 
 // notNegative reads a flag that is a length of time.
 func notNegative(flag, value, example string) (time.Duration, error) {
-	d, err := time.ParseDuration(value)
+	d, err := duration.Parse(value)
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%s = %q: must be a duration that is not negative, such as %s", flag, value, example)
 	}

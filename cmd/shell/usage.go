@@ -21,6 +21,7 @@ func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
 	root.SetOut(stdout)
 	root.SetErr(stderr)
 	root.SetFlagErrorFunc(unknownFlag)
+	widenDurations(root)
 	root.SetUsageFunc(usage)
 }
 

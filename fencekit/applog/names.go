@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/table"
 	"fence/internal/textfile"
@@ -62,8 +63,8 @@ func (r *reader) setMap(entries []string) error {
 	for _, entry := range entries {
 		field, name, ok := strings.Cut(entry, "=")
 		m := mapping{field: strings.TrimSpace(field), column: strings.TrimSpace(name)}
-		if name, unit, _ := strings.Cut(m.column, ":"); table.Unit("x_"+unit) != 0 {
-			m.column, m.unit = name, table.Unit("x_"+unit)
+		if name, unit, _ := strings.Cut(m.column, ":"); duration.Unit(unit) != 0 {
+			m.column, m.unit = name, duration.Unit(unit)
 		}
 		if !ok || m.field == "" || r.maps(m.field) {
 			return fmt.Errorf("map = %q: must be FIELD=COLUMN, such as time=ts, and name each field once", textfile.Clip(entry))

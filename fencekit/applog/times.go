@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/internal/sheet"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/table"
 	"fence/internal/textfile"
 )
@@ -223,11 +224,7 @@ func (c cell) amount() (number string, unit time.Duration) {
 var errNoUnit = errors.New("must be a length with a unit, such as 30s, or get one from the map, as in ttl=COLUMN:s")
 
 func length(c cell) (time.Duration, error) {
-	// Java writes a duration as ISO 8601 does, PT1M30S.
-	if rest, ok := strings.CutPrefix(c.text, "PT"); ok {
-		c.text = strings.ToLower(rest)
-	}
-	if d, err := time.ParseDuration(c.text); err == nil {
+	if d, err := duration.Parse(c.text); err == nil {
 		return d, nil
 	}
 	number, unit := c.amount()

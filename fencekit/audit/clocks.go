@@ -140,13 +140,13 @@ func (a *clocks) event(e trace.Event) error {
 func (a *clocks) set(e trace.Event) error {
 	n := a.node(e.Actor)
 	if e.Kind == trace.KindClock {
-		offset, err := duration(e, "offset")
+		offset, err := durationField(e, "offset")
 		if err != nil {
 			return err
 		}
 		n.offset = offset
 	} else {
-		by, err := duration(e, "by")
+		by, err := durationField(e, "by")
 		if err != nil {
 			return err
 		}

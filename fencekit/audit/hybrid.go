@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 )
 
 // instant is a reading of a wall clock in milliseconds. It is no time.Duration: a stamp that ran away may say a year that
@@ -45,7 +46,7 @@ func parseInstant(s string) (instant, error) {
 	n, err := strconv.ParseInt(whole, 10, 64)
 	odd := len(s)-len(digits) > 1 || point && decimals == "" || len(decimals) > 6 || strings.Trim(decimals, "0123456789") != ""
 	if err != nil || odd {
-		d, err := time.ParseDuration(s)
+		d, err := duration.Parse(s)
 		if err != nil {
 			return instant{}, errInstant
 		}
@@ -128,7 +129,7 @@ func newBounds() bounds { return bounds{clocks: map[string]bool{}, own: map[stri
 
 // take notes a promise.
 func (b *bounds) take(e trace.Event) error {
-	is, err := duration(e, "ms")
+	is, err := durationField(e, "ms")
 	if err != nil {
 		return err
 	}

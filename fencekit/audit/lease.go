@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
@@ -115,7 +116,7 @@ func horizonOf(params json.RawMessage) (horizon time.Duration, ok bool, err erro
 	if p.Horizon == nil {
 		return 0, false, nil
 	}
-	if horizon, err = time.ParseDuration(*p.Horizon); err != nil {
+	if horizon, err = duration.Parse(*p.Horizon); err != nil {
 		return 0, false, fmt.Errorf("params: horizon = %q: must be a duration like \"2m0s\"", *p.Horizon)
 	}
 	return horizon, true, nil
@@ -253,8 +254,8 @@ func number(e trace.Event, key string) (n int64, ok bool, err error) {
 	return n, err == nil, refusal.Bare(err)
 }
 
-// duration returns the duration in a field that an event must have.
-func duration(e trace.Event, key string) (time.Duration, error) {
+// durationField returns the duration in a field that an event must have.
+func durationField(e trace.Event, key string) (time.Duration, error) {
 	d, err := e.Duration(key)
 	return d, refusal.Bare(err)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 )
 
 // look is what a holder believed was left of its lease when it let a write go.
@@ -89,7 +90,7 @@ func codePathOf(params json.RawMessage) *codePath {
 	if json.Unmarshal(params, &p) != nil {
 		return nil
 	}
-	gap, err := time.ParseDuration(p.Gap)
+	gap, err := duration.Parse(p.Gap)
 	if err != nil {
 		return nil
 	}

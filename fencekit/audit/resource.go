@@ -165,7 +165,7 @@ func (a *auditor) check(e trace.Event) error {
 	if _, ok := e.Get("margin"); !ok || g == nil || g.Promised == forever {
 		return nil
 	}
-	margin, err := duration(e, "margin")
+	margin, err := durationField(e, "margin")
 	if err != nil {
 		return err
 	}

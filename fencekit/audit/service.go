@@ -133,7 +133,7 @@ func (a *auditor) grant(e trace.Event) error {
 	}
 	if !has(e, "until") || slices.Contains([]string{"inf", "never", "forever", "none"}, e.First("until")) {
 		a.seen.endless = true
-	} else if _, err := duration(e, "until"); err != nil {
+	} else if _, err := durationField(e, "until"); err != nil {
 		return err
 	}
 	a.counts[grants]++
@@ -217,7 +217,7 @@ func (a *auditor) prolong(e trace.Event, whose string) error {
 	if err != nil {
 		return err
 	}
-	until, err := duration(e, "until")
+	until, err := durationField(e, "until")
 	if err != nil {
 		return err
 	}

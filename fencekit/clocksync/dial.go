@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/duration"
 )
 
 const day = 24 * time.Hour
@@ -26,7 +28,7 @@ func readReading(text string) (t, unit time.Duration, err error) {
 		}
 		return t, 0, err
 	}
-	t, _ = time.ParseDuration(parts[1] + "h" + parts[2] + "m0" + parts[3] + "s") // the pattern has checked it
+	t, _ = duration.Parse(parts[1] + "h" + parts[2] + "m0" + parts[3] + "s") // the pattern has checked it
 	if parts[3] == "" {
 		return t, time.Minute, nil
 	}
@@ -38,7 +40,7 @@ func readReading(text string) (t, unit time.Duration, err error) {
 }
 
 func readSpan(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(strings.ReplaceAll(text, " ", ""))
+	d, err := duration.Parse(strings.ReplaceAll(text, " ", ""))
 	if err != nil || d < 0 || d >= day {
 		return 0, fmt.Errorf("%.40q must be a duration such as 20ms, within a day", text)
 	}

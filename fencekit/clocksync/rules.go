@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -34,7 +35,7 @@ func startedRight(l *trace.Log) bool {
 	if json.Unmarshal(l.Header.Params, &run) != nil {
 		return false
 	}
-	offset, err := time.ParseDuration(run.Set.Offset)
+	offset, err := duration.Parse(run.Set.Offset)
 	return err == nil && offset == 0
 }
 

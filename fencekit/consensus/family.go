@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/pristine"
 )
 
@@ -102,10 +103,10 @@ func timersOf(s protocol.Setting) (Timers, error) {
 // campaignsOf returns the times of each member's fixed elections.
 func campaignsOf(s protocol.Setting) ([][]time.Duration, error) {
 	names, all := strings.Split(members(1, s.N), ","), make([][]time.Duration, s.N)
-	for text := range strings.FieldsSeq(strings.ReplaceAll(s.Text("campaigns"), ",", " ")) {
+	for _, text := range duration.Fields(strings.ReplaceAll(s.Text("campaigns"), ",", " ")) {
 		name, when, _ := strings.Cut(text, "@")
 		i := slices.Index(names, name)
-		at, err := time.ParseDuration(when)
+		at, err := duration.Parse(when)
 		if i < 0 || err != nil || at < 0 {
 			return nil, fmt.Errorf("campaigns: %q: must be a member from P1 to P%d and a time from 0, such as P1@50ms", text, s.N)
 		}

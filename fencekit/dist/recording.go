@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/duration"
 	"fence/internal/textfile"
 )
 
@@ -68,7 +69,7 @@ func (r *Recording) ReadComment(text string) error {
 	if !found || !strings.EqualFold(strings.TrimSpace(key), "recorded") {
 		return nil
 	}
-	d, err := time.ParseDuration(strings.ReplaceAll(strings.TrimSpace(value), " ", ""))
+	d, err := duration.Parse(strings.ReplaceAll(value, " ", ""))
 	switch {
 	case err != nil:
 		return fmt.Errorf("recorded: %q is not a duration such as 600s", textfile.Clip(strings.TrimSpace(value)))

@@ -13,7 +13,7 @@ import (
 	"unicode"
 
 	"fence/fencekit/internal/sheet"
-
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -163,11 +163,14 @@ func (p *parser) upTo(ends string) string {
 	return rest
 }
 
-// word reads up to a bracket, comma, colon or blank, and says where it began. Want describes what must stand there.
+// word reads up to a bracket, comma, colon or blank, and says where it began. A duration may have blanks in it.
+// Want describes what is expected.
 func (p *parser) word(want string) (word string, at int) {
 	p.skip()
 	at = p.pos
-	if word = p.upTo("(),: \t\r\n"); word == "" {
+	p.pos += duration.PrefixLen(p.text[at:])
+	p.upTo("(),: \t\r\n")
+	if word = p.text[at:p.pos]; word == "" {
 		p.fail(at, "want %s", want)
 	}
 	return word, at
@@ -249,7 +252,7 @@ func parseAmount(word string) (amount, error) {
 
 // scalar is a constant, written as an amount alone.
 func scalar(word string) (Dist, error) {
-	if _, err := strconv.ParseFloat(word, 64); err != nil && unicode.IsLetter(rune(word[0])) {
+	if _, err := strconv.ParseFloat(word, 64); err != nil && unicode.IsLetter(rune(word[0])) && !duration.Valid(word) {
 		return Dist{}, unknown(word, " and then its arguments in brackets")
 	}
 	a, err := parseAmount(word)

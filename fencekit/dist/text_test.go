@@ -93,7 +93,7 @@ func TestTextErrors(t *testing.T) {
 		{"mix(1:gauss(1s))", `at 7: unknown distribution "gauss", want one of ` + known},
 		{"Uniform(1s,2s)", `at 1: unknown distribution "Uniform", want one of ` + known},
 		{"5", ""},
-		{"5 ms", `at 3: want the end of the text, have "ms"`},
+		{"5 km", `at 3: want the end of the text, have "km"`},
 		{"5x", `at 1: "5x" is not a duration with its unit, such as 12ms`},
 		{"5,5ms", `at 2: want the end of the text, have ",5ms"`},
 		{"0x1p4", `at 1: "0x1p4" is not a number`},

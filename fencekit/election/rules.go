@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 )
 
 // takesOffice reports whether an event makes its actor the leader.
@@ -128,7 +128,7 @@ func agreed(l *trace.Log) audit.Verdict {
 // unwatched explains a crash that came too late to be noticed in a run of this family.
 func unwatched(l *trace.Log, leader string) string {
 	_, s, err := (&protocol.Family{Name: "election"}).Logged(l.Header)
-	watch, _ := time.ParseDuration(s.Knobs["watch"])
+	watch, _ := duration.Parse(s.Knobs["watch"])
 	isLate := func(e trace.Event) bool { return e.Kind == trace.KindCrash && e.Actor == leader && e.At >= watch*9/10 }
 	if err != nil || !slices.ContainsFunc(l.Events, isLate) {
 		return ""

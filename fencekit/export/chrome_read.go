@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/jsonobject"
 	"fence/internal/lists"
 )
@@ -63,11 +63,11 @@ func readChrome(text []byte) (*trace.Log, error) {
 	}
 	lines.WriteString("}\n")
 	for i, r := range records {
-		start, err1 := time.ParseDuration(string(cmp.Or(h.Start, "0")) + "ms")
-		at, err2 := time.ParseDuration(string(r.Ts) + "us")
+		start, err1 := duration.Parse(string(cmp.Or(h.Start, "0")) + "ms")
+		at, err2 := duration.Parse(string(r.Ts) + "us")
 		clock, err3 := start+at, error(nil)
 		if r.Args.Clock != "" {
-			clock, err3 = time.ParseDuration(string(r.Args.Clock) + "ms")
+			clock, err3 = duration.Parse(string(r.Args.Clock) + "ms")
 		}
 		if r.Args.Seq != i || r.Pid < 1 || r.Pid > len(actors) || errors.Join(err1, err2, err3) != nil {
 			return nil, fmt.Errorf("event #%d is missing, repeated or without its time or process; must be a Chrome trace as fence wrote it", i)

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/textfile"
 )
 
@@ -97,7 +98,7 @@ func (x *execution) readTimes() bool {
 		millis, _, ours := strings.Cut(e.text, " | ")
 		if nanos, err := strconv.ParseInt(e.timestamp, 10, 64); err == nil && nanos > 1e18 {
 			e.label = time.Duration(nanos - zero)
-		} else if e.label, err = time.ParseDuration(millis + "ms"); err != nil || !ours {
+		} else if e.label, err = duration.Parse(millis + "ms"); err != nil || !ours {
 			return false
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -198,7 +199,7 @@ func parseBool(text string) (bool, error) {
 }
 
 func parseDuration(text string) (time.Duration, error) {
-	v, err := time.ParseDuration(text)
+	v, err := duration.Parse(text)
 	if err != nil {
 		return 0, fmt.Errorf("%s is not a duration such as 1.5s or 250ms", quoted(text))
 	}
@@ -234,7 +235,8 @@ func plainFloat(text string) (float64, error) {
 	return v, nil
 }
 
-// plainDuration refuses the 0 without a unit that Go takes for a duration.
+// plainDuration refuses the 0 without a unit that Go takes for a duration. It accepts only Go's spelling: a column
+// of "30 days" stays text unless its kind is given.
 func plainDuration(text string) (time.Duration, error) {
 	if !strings.HasSuffix(text, "s") && !strings.HasSuffix(text, "m") && !strings.HasSuffix(text, "h") {
 		return 0, errLoses

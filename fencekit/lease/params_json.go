@@ -8,49 +8,50 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
+	"fence/internal/duration"
 )
 
 // paramsJSON is the stored form of Params: the keys are the command line's flags, in the order of the struct.
 type paramsJSON struct {
-	Clients       int        `json:"clients"`
-	Lease         duration   `json:"lease"`
-	Horizon       duration   `json:"horizon"`
-	Margin        duration   `json:"margin"`
-	Think         law        `json:"think"`
-	Work          law        `json:"work"`
-	Gap           duration   `json:"gap"`
-	Writes        int        `json:"writes"`
-	PauseP        float64    `json:"pause-p"`
-	PauseRate     float64    `json:"pause-rate"`
-	Pause         law        `json:"pause"`
-	WireOff       law        `json:"wire-off"`
-	Wire          law        `json:"wire"`
-	Step          stepLaw    `json:"step"`
-	StepEvery     law        `json:"step-every"`
-	Drift         float64    `json:"drift"`
-	Sources       Sources    `json:"sources"`
-	Failover      Failover   `json:"failover"`
-	FailoverEvery law        `json:"failover-every"`
-	FailoverLoses [2]int     `json:"failover-loses"`
-	Release       Release    `json:"release"`
-	EarlyRelease  bool       `json:"early-release"`
-	Clock         Clock      `json:"clock"`
-	RMW           bool       `json:"rmw"`
-	Fence         FenceScope `json:"fence"`
+	Clients       int          `json:"clients"`
+	Lease         jsonDuration `json:"lease"`
+	Horizon       jsonDuration `json:"horizon"`
+	Margin        jsonDuration `json:"margin"`
+	Think         law          `json:"think"`
+	Work          law          `json:"work"`
+	Gap           jsonDuration `json:"gap"`
+	Writes        int          `json:"writes"`
+	PauseP        float64      `json:"pause-p"`
+	PauseRate     float64      `json:"pause-rate"`
+	Pause         law          `json:"pause"`
+	WireOff       law          `json:"wire-off"`
+	Wire          law          `json:"wire"`
+	Step          stepLaw      `json:"step"`
+	StepEvery     law          `json:"step-every"`
+	Drift         float64      `json:"drift"`
+	Sources       Sources      `json:"sources"`
+	Failover      Failover     `json:"failover"`
+	FailoverEvery law          `json:"failover-every"`
+	FailoverLoses [2]int       `json:"failover-loses"`
+	Release       Release      `json:"release"`
+	EarlyRelease  bool         `json:"early-release"`
+	Clock         Clock        `json:"clock"`
+	RMW           bool         `json:"rmw"`
+	Fence         FenceScope   `json:"fence"`
 }
 
-// duration is a time.Duration in the text form that time.ParseDuration reads; a bare 0 is allowed.
-type duration time.Duration
+// jsonDuration is a time.Duration in the text form that duration.Parse reads; a bare 0 is allowed.
+type jsonDuration time.Duration
 
-func (d duration) MarshalText() ([]byte, error) { return []byte(time.Duration(d).String()), nil }
+func (d jsonDuration) MarshalText() ([]byte, error) { return []byte(time.Duration(d).String()), nil }
 
-func (d *duration) UnmarshalJSON(b []byte) error {
+func (d *jsonDuration) UnmarshalJSON(b []byte) error {
 	text := strings.Trim(string(b), `"`)
-	v, err := time.ParseDuration(text)
+	v, err := duration.Parse(text)
 	if err != nil {
 		return pkg.Errorf("duration %s: must have a unit, like \"2.5s\" or \"250ms\"", b)
 	}
-	*d = duration(v)
+	*d = jsonDuration(v)
 	return nil
 }
 
@@ -82,8 +83,8 @@ func lawText(b []byte) string {
 }
 
 func (p *Params) stored() paramsJSON {
-	return paramsJSON{p.Clients, duration(p.Lease), duration(p.Horizon), duration(p.Margin), law{p.Think}, law{p.Work},
-		duration(p.Gap), p.Writes, p.PauseP, p.PauseRate, law{p.Pause}, law{p.WireOff}, law{p.Wire}, stepLaw{p.Step},
+	return paramsJSON{p.Clients, jsonDuration(p.Lease), jsonDuration(p.Horizon), jsonDuration(p.Margin), law{p.Think}, law{p.Work},
+		jsonDuration(p.Gap), p.Writes, p.PauseP, p.PauseRate, law{p.Pause}, law{p.WireOff}, law{p.Wire}, stepLaw{p.Step},
 		law{p.StepEvery}, p.Drift, p.Sources, p.Failover, law{p.FailoverEvery}, p.FailoverLoses, p.Release,
 		p.EarlyRelease, p.Clock, p.ReadModifyWrite, p.Fence}
 }

@@ -41,25 +41,25 @@ type clientJSON struct {
 }
 
 type attemptJSON struct {
-	Think  duration    `json:"think"`
-	Work   duration    `json:"work"`
-	Pauses []pauseJSON `json:"pauses,omitempty"`
-	Wires  []duration  `json:"wires"`
+	Think  jsonDuration   `json:"think"`
+	Work   jsonDuration   `json:"work"`
+	Pauses []pauseJSON    `json:"pauses,omitempty"`
+	Wires  []jsonDuration `json:"wires"`
 }
 
 type pauseJSON struct {
-	At  duration `json:"at"`
-	For duration `json:"for"`
+	At  jsonDuration `json:"at"`
+	For jsonDuration `json:"for"`
 }
 
 type stepJSON struct {
-	At duration `json:"at"`
-	By duration `json:"by"`
+	At jsonDuration `json:"at"`
+	By jsonDuration `json:"by"`
 }
 
 type failoverJSON struct {
-	At   duration `json:"at"`
-	Lost int64    `json:"lost"`
+	At   jsonDuration `json:"at"`
+	Lost int64        `json:"lost"`
 }
 
 // MarshalJSON writes the whole schedule with its parameters, so that the file alone replays it.
@@ -69,7 +69,7 @@ func (s Schedule) MarshalJSON() ([]byte, error) {
 		j.Clients = append(j.Clients, s.Clients[i].stored())
 	}
 	for _, f := range s.Failovers {
-		j.Failovers = append(j.Failovers, failoverJSON{duration(f.At), f.Lost})
+		j.Failovers = append(j.Failovers, failoverJSON{jsonDuration(f.At), f.Lost})
 	}
 	return json.Marshal(j)
 }
@@ -77,17 +77,17 @@ func (s Schedule) MarshalJSON() ([]byte, error) {
 func (c *Client) stored() clientJSON {
 	j := clientJSON{DriftPPM: c.Drift.PPM(), Attempts: []attemptJSON{}}
 	for _, a := range c.Attempts {
-		k := attemptJSON{Think: duration(a.Think), Work: duration(a.Work)}
+		k := attemptJSON{Think: jsonDuration(a.Think), Work: jsonDuration(a.Work)}
 		for _, p := range a.Pauses {
-			k.Pauses = append(k.Pauses, pauseJSON{duration(p.At), duration(p.For)})
+			k.Pauses = append(k.Pauses, pauseJSON{jsonDuration(p.At), jsonDuration(p.For)})
 		}
 		for _, w := range a.Wires {
-			k.Wires = append(k.Wires, duration(w))
+			k.Wires = append(k.Wires, jsonDuration(w))
 		}
 		j.Attempts = append(j.Attempts, k)
 	}
 	for _, s := range c.Steps {
-		j.Steps = append(j.Steps, stepJSON{duration(s.At), duration(s.By)})
+		j.Steps = append(j.Steps, stepJSON{jsonDuration(s.At), jsonDuration(s.By)})
 	}
 	return j
 }

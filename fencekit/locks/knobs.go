@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/recordings"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/textfile"
 )
@@ -80,9 +81,9 @@ func (x option) set(text string) (err error) {
 			*field, err = clock.PPM(ppm)
 		}
 	case *time.Duration:
-		*field, err = duration(text, 0)
+		*field, err = boundedDuration(text, 0)
 	case *signed:
-		*(*time.Duration)(field), err = duration(text, -longest)
+		*(*time.Duration)(field), err = boundedDuration(text, -longest)
 	case *instant:
 		field.Dist, err = recordings.Parse(text)
 	case *dist.Dist:
@@ -101,8 +102,8 @@ func number(text string, least, most float64) (float64, error) {
 	return x, nil
 }
 
-func duration(text string, least time.Duration) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
+func boundedDuration(text string, least time.Duration) (time.Duration, error) {
+	d, err := duration.Parse(text)
 	if err != nil || d < least || d > longest {
 		return 0, fmt.Errorf("must be a duration such as 250ms, from %.0fh to %.0fh", least.Hours(), longest.Hours())
 	}

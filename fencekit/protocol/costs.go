@@ -203,7 +203,7 @@ func (k Knob) column(rows []cost) frame.Column {
 		return frame.ColumnOf(k.Name, rows, func(r cost) int64 { return int64(r.setting.Int(k.Name)) })
 	case number:
 		return frame.ColumnOf(k.Name, rows, func(r cost) float64 { return r.setting.Float(k.Name) })
-	case duration:
+	case timeSpan:
 		ms := func(r cost) float64 { return float64(r.setting.Duration(k.Name)) / 1e6 }
 		return frame.ColumnOf(k.Name+"_ms", rows, ms).WithMeta(frame.Meta{Unit: "ms"})
 	}

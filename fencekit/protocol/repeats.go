@@ -55,7 +55,7 @@ func (f *Family) blocked(s Setting) func(*trace.Log, int) string {
 	const times = 50
 	var longest time.Duration
 	for _, k := range f.Knobs {
-		if k.kind() == duration {
+		if k.kind() == timeSpan {
 			longest = max(longest, s.Duration(k.Name))
 		}
 	}

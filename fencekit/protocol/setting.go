@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -82,7 +83,7 @@ func (s Setting) Float(knob string) float64 {
 
 // Duration returns the value of a knob that is a duration.
 func (s Setting) Duration(knob string) time.Duration {
-	d, _ := time.ParseDuration(s.Text(knob))
+	d, _ := duration.Parse(s.Text(knob))
 	return d
 }
 
@@ -109,11 +110,11 @@ const (
 	text kind = iota
 	whole
 	number
-	duration
+	timeSpan
 )
 
 func (k Knob) kind() kind {
-	for _, is := range []kind{whole, number, duration} {
+	for _, is := range []kind{whole, number, timeSpan} {
 		if !k.Free && is.check(k.Default) == nil {
 			return is
 		}
@@ -135,8 +136,8 @@ func (k kind) check(value string) error {
 		if x, err := strconv.ParseFloat(value, 64); err != nil || !(x >= 0) || math.IsInf(x, 0) {
 			return errors.New("must be a number from 0")
 		}
-	case duration:
-		if d, err := time.ParseDuration(value); err != nil || d < 0 {
+	case timeSpan:
+		if d, err := duration.Parse(value); err != nil || d < 0 {
 			return errors.New("must be a duration such as 250ms, from 0")
 		}
 	}

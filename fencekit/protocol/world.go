@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
 	"fence/fencekit/sim"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -76,7 +76,7 @@ func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
 	var lines []string
 	scripted := lists.Map(lists.UpTo(int(sim.ReleaseFault)+1), func(i int) string { return sim.FaultKind(i).String() })
 	for line := range strings.SplitSeq(text, ";") {
-		words := strings.Fields(line)
+		words := duration.Fields(line)
 		if len(words) < 3 || words[0] != "at" || slices.Contains(scripted, strings.Trim(words[2], `"`)) {
 			lines = append(lines, line)
 			continue
@@ -103,9 +103,9 @@ func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
 // spell reads "at 5ms lose 0.3 for 40ms", or the same with duplicate.
 func spell(words []string) (sim.Rule, error) {
 	if len(words) == 6 && words[4] == "for" {
-		at, errAt := time.ParseDuration(words[1])
+		at, errAt := duration.Parse(words[1])
 		share, errShare := strconv.ParseFloat(words[3], 64)
-		lasts, errLasts := time.ParseDuration(words[5])
+		lasts, errLasts := duration.Parse(words[5])
 		if errors.Join(errAt, errShare, errLasts) == nil && at >= 0 && at+lasts > at && share >= 0 && share <= 1 {
 			if words[2] == "lose" {
 				return sim.During(at, at+lasts, sim.Loss(share)), nil

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"fence/internal/duration"
 )
 
 const (
@@ -45,7 +47,7 @@ func (e *etcd) line(text string) {
 // goDurationIn returns the duration that a pattern has matched, or 0.
 func goDurationIn(match []string) (d time.Duration) {
 	if match != nil {
-		d, _ = time.ParseDuration(match[1])
+		d, _ = duration.Parse(match[1])
 	}
 	return d
 }

@@ -14,6 +14,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
@@ -286,7 +287,7 @@ func (t *table) duration(key string, signed bool) time.Duration {
 	if !ok {
 		return 0
 	}
-	d, err := time.ParseDuration(text)
+	d, err := duration.Parse(text)
 	switch {
 	case err != nil:
 		t.bad(key, "%q is no duration; must be a number with its unit, such as 20ms or 1.5s", textfile.Clip(text))

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/duration"
 )
 
 // Cue is a step that a person asks for, such as "P2 receives request from P1". Where a [Script] says when things
@@ -98,12 +100,11 @@ func (c *Cue) Errorf(format string, args ...any) error {
 
 // read takes the condition off a step, and returns the rest.
 func (w *condition) read(text string) (rest string, err error) {
-	const duration = `(-?[\d.]+ ?[a-zµ]{1,3}(?:[\d.]+[a-zµ]{1,3})*)`
 	rest = text
 	if before, after, has := strings.Cut(text, " after "); has {
 		rest, w.kind = before, afterWords
 		switch w.node, w.words, _ = strings.Cut(after, " "); {
-		case regexp.MustCompile(`^` + duration + `$`).MatchString(after):
+		case isTime(after):
 			w.kind = afterTime
 			w.time, err = readTime(after)
 		case w.words == "":
@@ -113,20 +114,40 @@ func (w *condition) read(text string) (rest string, err error) {
 			w.kind = afterSent
 		}
 	}
-	at := regexp.MustCompile(`^at ` + duration + `,? | at ` + duration + `$`).FindStringSubmatch(rest)
+	at, without := cutAt(rest)
 	switch {
-	case at == nil || err != nil:
+	case at == "" || err != nil:
 		return rest, err
 	case w.kind != atOnce:
 		return rest, errors.New(`has both "at" and "after"; must have one at most`)
 	}
 	w.kind = atTime
-	w.time, err = readTime(at[1] + at[2])
-	return strings.TrimSuffix(strings.TrimPrefix(rest, at[0]), at[0]), err
+	w.time, err = readTime(at)
+	return without, err
+}
+
+// cutAt removes "at 7ms" from the start or the end of a step, and returns the time, or "".
+func cutAt(text string) (at, rest string) {
+	if after, ok := strings.CutPrefix(text, "at "); ok {
+		words := duration.Fields(strings.Replace(after, ", ", " ", 1))
+		if len(words) > 1 && isTime(words[0]) {
+			return words[0], strings.TrimLeft(after[len(words[0]):], ", ")
+		}
+	}
+	if i := strings.LastIndex(text, " at "); i >= 0 && isTime(text[i+len(" at "):]) {
+		return text[i+len(" at "):], text[:i]
+	}
+	return "", text
+}
+
+// isTime reports whether text is meant as a duration. An unknown short unit counts, so that readTime reports it.
+func isTime(text string) bool {
+	const amount = `^-?[\d.]+ ?[a-zµ]{1,3}(?:[\d.]+[a-zµ]{1,3})*$`
+	return text != "0" && duration.Valid(text) || regexp.MustCompile(amount).MatchString(text)
 }
 
 func readTime(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(strings.NewReplacer(" ", "", "min", "m").Replace(text))
+	d, err := duration.Parse(text)
 	if err != nil || d < 0 {
 		return 0, fmt.Errorf("%q must be a duration such as 250ms, from 0", text)
 	}

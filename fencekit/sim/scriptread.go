@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/textfile"
 )
 
@@ -136,8 +137,14 @@ func (p *scriptLine) end() {
 func (p *scriptLine) duration() time.Duration { return p.signed(false) }
 
 func (p *scriptLine) signed(negative bool) time.Duration {
-	word := p.word("a duration")
-	d, err := time.ParseDuration(word)
+	p.rest = strings.TrimLeft(p.rest, " \t")
+	word := p.rest[:duration.PrefixLen(p.rest)]
+	if strings.ContainsAny(word, " \t") {
+		p.rest = p.rest[len(word):]
+	} else {
+		word = p.word("a duration")
+	}
+	d, err := duration.Parse(word)
 	switch {
 	case err != nil:
 		p.fail("%q; must be a duration such as 250ms", word)

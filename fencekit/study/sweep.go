@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
+	"fence/internal/duration"
 	"fence/internal/kept"
 	"fence/internal/lists"
 	"fence/internal/refusal"
@@ -98,7 +99,7 @@ func sweptTable(f frame.Frame, parameters []string) Table {
 		ms := make([]float64, len(texts))
 		for k := 0; k < len(texts) && err == nil; k++ {
 			var d time.Duration
-			d, err = time.ParseDuration(texts[k])
+			d, err = duration.Parse(texts[k])
 			ms[k] = float64(d) / 1e6
 		}
 		if err != nil || slices.Contains(f.Columns(), name+"_ms") {

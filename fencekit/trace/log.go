@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/textfile"
 )
 
@@ -197,7 +198,7 @@ func (e Event) Duration(key string) (time.Duration, error) {
 func parseLength(text string) (time.Duration, error) {
 	d, err := parseMillis(text)
 	if err != nil {
-		if d, goErr := time.ParseDuration(text); goErr == nil {
+		if d, goErr := duration.Parse(text); goErr == nil {
 			return d, nil
 		}
 	}

@@ -24,7 +24,7 @@ const (
 
 // The errors of Parse wrap one of these.
 var (
-	ErrSyntax = errors.New("is not a duration with its unit, such as 12ms, 2min or 30d")
+	ErrSyntax = errors.New("is not a duration with its unit, such as 12ms")
 	ErrNoUnit = errors.New("has no unit")
 	ErrRange  = errors.New("is longer than the largest duration, 292 years")
 )
@@ -111,21 +111,67 @@ func cutSign(text string) (rest string, negative bool) {
 	return strings.TrimPrefix(text, "+"), false
 }
 
-// parseTerms adds up one or more numbers, each with its unit.
+// PrefixLen returns the length of the numbers with units that text starts with, or 0. It lets a parser of words take
+// "1 h 30 min" as one word.
+func PrefixLen(text string) (n int) {
+	rest, _ := cutSign(text)
+	for previous := time.Duration(math.MaxInt64); ; {
+		_, unit, after := cutTerm(rest)
+		if unit == 0 || unit >= previous {
+			return n
+		}
+		if after == "" || !isDigit(after[0]) {
+			n = len(text) - len(after)
+		}
+		previous = unit
+		rest = strings.TrimLeftFunc(after, unicode.IsSpace)
+	}
+}
+
+// Fields is like strings.Fields, but keeps a duration with spaces together, also at the end of a word as in "P1@2 min".
+func Fields(text string) (fields []string) {
+	for text = strings.TrimSpace(text); text != ""; {
+		end := strings.IndexFunc(text, unicode.IsSpace)
+		if end < 0 {
+			end = len(text)
+		}
+		start := strings.LastIndexByte(text[:end], '@') + 1
+		if n := start + PrefixLen(text[start:]); n > end && (n == len(text) || unicode.IsSpace(rune(text[n]))) {
+			end = n
+		}
+		fields = append(fields, text[:end])
+		text = strings.TrimSpace(text[end:])
+	}
+	return fields
+}
+
+// cutTerm reads the number and the unit at the start of text. The unit is 0 if either is missing.
+func cutTerm(text string) (n number, unit time.Duration, rest string) {
+	n, rest, ok := cutNumber(text)
+	if !ok {
+		return n, 0, text
+	}
+	word := strings.TrimLeftFunc(rest, unicode.IsSpace)
+	rest = strings.TrimLeftFunc(word, unicode.IsLetter)
+	return n, Unit(word[:len(word)-len(rest)]), rest
+}
+
+// parseTerms adds up numbers with units. The units must descend, so that a list that lacks its commas is not a sum.
 func parseTerms(text string) (total time.Duration, err error) {
-	for first := true; first || text != ""; first = false {
-		n, rest, ok := cutNumber(text)
-		if !ok {
-			return 0, ErrSyntax
-		}
-		if first && rest == "" {
-			return 0, ErrNoUnit
-		}
-		word := strings.TrimLeftFunc(rest, unicode.IsSpace)
-		rest = strings.TrimLeftFunc(word, unicode.IsLetter)
-		if total, err = add(total, n, Unit(word[:len(word)-len(rest)])); err != nil {
+	if _, rest, ok := cutNumber(text); !ok {
+		return 0, ErrSyntax
+	} else if rest == "" {
+		return 0, ErrNoUnit
+	}
+	for previous := time.Duration(math.MaxInt64); text != ""; {
+		n, unit, rest := cutTerm(text)
+		if total, err = add(total, n, unit); err != nil {
 			return 0, err
 		}
+		if unit >= previous {
+			return 0, ErrSyntax
+		}
+		previous = unit
 		text = strings.TrimLeftFunc(rest, unicode.IsSpace)
 	}
 	return total, nil

@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/big"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 )
@@ -41,8 +42,8 @@ func TestParse(t *testing.T) {
 func TestParseErrors(t *testing.T) {
 	for want, texts := range map[error][]string{
 		ErrNoUnit: {"30", "-1.5", "1e3", "0.0"},
-		ErrRange:  {"293y", "200y 200y", "9223372036854775808 ns", "1e30s", "P300Y", "99999999999999999999999h"},
-		ErrSyntax: {"", "s", ". s", "1M", "1,500 ms", "1 500 ms", "1m30", "1h -5m", "--1s", "5 metres", "1.2.3s", "P",
+		ErrRange:  {"293y", "292y 200d", "9223372036854775808 ns", "1e30s", "P300Y", "99999999999999999999999h"},
+		ErrSyntax: {"", "s", ". s", "1M", "1,500 ms", "1 500 ms", "1m30", "1h -5m", "1s 2s", "--1s", "5 metres", "1.2.3s", "P",
 			"PT", "P1DT", "PT1", "PT1S1M", "P1H", "1e s", "inf s"},
 	} {
 		for _, text := range texts {
@@ -50,6 +51,13 @@ func TestParseErrors(t *testing.T) {
 				t.Errorf("%q: got %v, %v, want an error that it %v", text, got, err, want)
 			}
 		}
+	}
+}
+
+func TestFields(t *testing.T) {
+	got := strings.Join(Fields(" at 1 h 30 min lose 0.3 for 2 s 5 s P1@2 min P2 3 steps 4 s-5"), "|")
+	if want := "at|1 h 30 min|lose|0.3|for|2 s|5 s|P1@2 min|P2|3|steps|4|s-5"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 

@@ -1,9 +1,12 @@
 package table
 
 import (
+	"slices"
 	"strings"
 	"time"
 	"unicode"
+
+	"fence/internal/duration"
 )
 
 // CutUnit splits a cell such as "12,5 ms" before its unit of time. Without one it returns the cell and 0. Blanks are trimmed.
@@ -12,7 +15,7 @@ func CutUnit(cell string) (number string, unit time.Duration) {
 		return cell, 0
 	}
 	number = strings.TrimRightFunc(cell, unicode.IsLetter)
-	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hms") { // not 1m30s
+	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hmsdwyPH") { // not 1m30s
 		return cell, 0
 	}
 	return strings.TrimSpace(number), unit
@@ -39,26 +42,18 @@ func Unit(name string) time.Duration {
 	return unit
 }
 
-// Symbol returns a unit as time.ParseDuration reads it, and "" for 0.
+// Symbol returns a unit as Go writes it, and "" for 0.
 func Symbol(unit time.Duration) string {
 	symbol, _, _ := strings.Cut(strings.TrimPrefix(unit.String(), "1"), "0") // of 1ms, 1m0s or 0s
 	return symbol
 }
 
+// unitCalled returns the unit that a word names in a table whose columns are of unknown kinds. There, m may be metres,
+// and minute, hour or day a part of a date, so few words count for units above a second.
 func unitCalled(word string) time.Duration {
-	switch strings.ToLower(word) {
-	case "ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds":
-		return time.Nanosecond
-	case "us", "µs", "μs", "usec", "usecs", "µsec", "micros", "microsecond", "microseconds":
-		return time.Microsecond
-	case "ms", "msec", "msecs", "millis", "millisecond", "milliseconds":
-		return time.Millisecond
-	case "s", "sec", "secs", "second", "seconds":
-		return time.Second
-	case "min", "mins", "minutes":
-		return time.Minute
-	case "h", "hours":
-		return time.Hour
+	unit := duration.Unit(word)
+	if unit > time.Second && !slices.Contains([]string{"min", "mins", "minutes", "h", "hours"}, strings.ToLower(word)) {
+		return 0
 	}
-	return 0
+	return unit
 }

@@ -10,20 +10,18 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
-// UnitOfTime returns what a word for a unit of time stands for, and 0 for any other word.
+// UnitOfTime returns the unit of time that a label names, or 0. In a label, m may be metres and S siemens, and a
+// column of days is not converted.
 func UnitOfTime(word string) time.Duration {
-	for unit, words := range map[time.Duration]string{
-		time.Nanosecond: "ns nanoseconds", time.Microsecond: "µs μs us microseconds", time.Millisecond: "ms msec milliseconds",
-		time.Second: "s sec seconds", time.Minute: "min minutes", time.Hour: "h hours",
-	} {
-		if word != "" && strings.Contains(" "+words+" ", " "+word+" ") {
-			return unit
-		}
+	unit := duration.Unit(word)
+	if word == "m" || word != strings.ToLower(word) || unit > time.Hour {
+		return 0
 	}
-	return 0
+	return unit
 }
 
 // TimeIn returns what a 1 in a column of durations stands for, and 0 for any other column. A heading such as "took (ms)" has said the
@@ -46,7 +44,7 @@ func TimeIn(c frame.Column) time.Duration {
 func Number(c frame.Column, row int) float64 {
 	text := c.Text(row)
 	if c.Kind() == frame.Duration {
-		if d, err := time.ParseDuration(text); err == nil {
+		if d, err := duration.Parse(text); err == nil {
 			return float64(d) / float64(time.Millisecond)
 		}
 	}
@@ -76,7 +74,7 @@ func Bare(name string) string { return strings.TrimSuffix(strings.TrimSuffix(nam
 func Value(c frame.Column, text string) (float64, error) {
 	text = strings.ReplaceAll(text, " ", "")
 	if unit := TimeIn(c); unit != 0 {
-		d, err := time.ParseDuration(text)
+		d, err := duration.Parse(text)
 		if err != nil {
 			return 0, fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, Bare(c.Name), text)
 		}

@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit"
 	"fence/fencekit/protocol"
+	"fence/internal/duration"
 	"fence/internal/refusal"
 )
 
@@ -82,11 +82,10 @@ func Steps(name, item string) ([]string, error) {
 	from, rest, _ := strings.Cut(item, "..")
 	_, step, _ := strings.Cut(rest, "/")
 	number := func(text string) bool { _, err := strconv.ParseFloat(text, 64); return err == nil }
-	duration := func(text string) bool { _, err := time.ParseDuration(text); return err == nil }
 	switch {
-	case number(from) && (number(step) || !duration(step)):
+	case number(from) && (number(step) || !duration.Valid(step)):
 		return Like("drift", name, item)
-	case duration(from):
+	case duration.Valid(from):
 		return Like("margin", name, item)
 	}
 	return []string{item}, nil

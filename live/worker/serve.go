@@ -20,6 +20,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/live/backend"
 )
 
@@ -64,7 +65,7 @@ func (c *client) answer(ctx context.Context, request string) (string, error) {
 	asked := time.Now()
 	switch verb, ms, _ := strings.Cut(request, " "); verb {
 	case "acquire":
-		ttl, err := time.ParseDuration(ms + "ms")
+		ttl, err := duration.Parse(ms + "ms")
 		if err != nil {
 			return "", err
 		}

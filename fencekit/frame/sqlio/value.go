@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -146,7 +147,7 @@ func (c cell) toBool() (bool, error) {
 	return false, errKind
 }
 
-// toDuration reads a whole number as nanoseconds, and text as that or in the form of time.ParseDuration.
+// toDuration reads a whole number as nanoseconds, and text as that or in the form of duration.Parse.
 func (c cell) toDuration() (int64, error) {
 	switch c.kind {
 	case frame.Int:
@@ -155,7 +156,7 @@ func (c cell) toDuration() (int64, error) {
 		if n, err := strconv.ParseInt(c.text, 10, 64); err == nil {
 			return n, nil
 		}
-		if d, err := time.ParseDuration(c.text); err == nil {
+		if d, err := duration.Parse(c.text); err == nil {
 			return int64(d), nil
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/table"
 	"fence/internal/textfile"
 )
@@ -17,11 +18,10 @@ func hasUnit(cell string) bool {
 	if cell != "" && cell[len(cell)-1]-'0' <= 9 {
 		return false
 	}
-	if _, unit := table.CutUnit(cell); unit != 0 || !strings.ContainsAny(cell, "smh") {
-		return unit != 0 && table.IsNumber(cell)
+	if _, unit := table.CutUnit(cell); unit != 0 && table.IsNumber(cell) {
+		return true
 	}
-	_, err := time.ParseDuration(cell)
-	return err == nil
+	return duration.Valid(cell)
 }
 
 // duration reads a cell of a column. Its own unit goes before that of the column.
@@ -47,26 +47,13 @@ func (t *sheet) duration(at int, text string) (time.Duration, error) {
 	return d, err
 }
 
-// ParseDuration is time.ParseDuration with errors that say what is wrong: too long is not the same as misspelt.
+// ParseDuration is duration.Parse with an error that gives the limit exactly.
 func ParseDuration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(text)
-	if err == nil {
-		return d, nil
-	}
-	if _, err := strconv.ParseFloat(text, 64); err == nil {
-		return 0, fmt.Errorf("%q has no unit", text)
-	}
-	// With every digit 0 only the spelling is left to fail.
-	spelling := strings.Map(func(r rune) rune {
-		if r >= '0' && r <= '9' {
-			return '0'
-		}
-		return r
-	}, text)
-	if _, err := time.ParseDuration(spelling); err == nil {
+	d, err := duration.Parse(text)
+	if errors.Is(err, duration.ErrRange) {
 		return 0, fmt.Errorf("%s is longer than the largest duration, %v", text, Unbounded)
 	}
-	return 0, fmt.Errorf("%q is not a duration with its unit, such as 12ms", text)
+	return d, err
 }
 
 // Exactly is the fast way to read a plain number of units. It reports false for one that needs rounding, or may be too large.
