@@ -62,7 +62,7 @@ var layers = [][]string{
 // sameLayer names the imports within a layer that are wanted all the same, as "importer imports imported".
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
-	"internal/envelope imports internal/textfile",
+	"internal/envelope imports internal/textfile", "internal/envelope imports internal/jsonobject",
 	"internal/table imports internal/duration", "internal/table imports internal/timestamp",
 	"internal/envelope imports internal/timestamp",
 	"internal/table imports internal/lists", "internal/refusal imports internal/lists",

@@ -42,14 +42,14 @@ func (f *reading) blocks() error {
 	return nil
 }
 
-// search opens those lines of a block that may have a phrase. It gets the number of the line before and returns that of
-// the last.
+// search opens the lines of a block that may have a phrase, and its first line as a sample. It takes the number of the
+// line before the block, and returns the number of the block's last line.
 func (f *reading) search(block []byte, number int) int {
 	feed := []byte("\n")
 	plain := f.finder.uncoloured(block) // has the same lines
-	for len(plain) > 0 {
+	for sample := f.reader.Messages; len(plain) > 0; sample = false {
 		at := 0
-		if len(f.waiting) == 0 {
+		if len(f.waiting) == 0 && !sample {
 			if at = f.finder.index(plain); at < 0 {
 				break
 			}

@@ -3,47 +3,61 @@ package envelope
 import (
 	"bufio"
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+
+	"fence/internal/jsonobject"
 )
 
-// form says where the entries of a JSON document are: how many brackets lie around each, and which one opens it.
+// form says where the entries of a JSON document are: how many brackets surround each, and which bracket opens it.
 type form struct {
 	depth   int
 	bracket byte
 }
 
-// lokiDepth is that of the pairs in {"data":{"result":[{"stream":{…},"values":[["time","line"]]}]}}.
-const lokiDepth = 5
+// maxEntryDepth is the depth of OpenTelemetry's log records, the deepest of the known exports.
+const maxEntryDepth = 6
 
-// documentOf tells the form of an export by its first entry.
-func documentOf(head []byte) (form, bool) {
-	var forms []form
-	switch head = bytes.TrimSpace(head); {
-	case bytes.HasPrefix(head, []byte("[")): // downloads of Grafana and Insights
-		if rest := bytes.TrimSpace(head[1:]); bytes.HasPrefix(rest, []byte("{")) {
-			forms = []form{{1, '{'}}
-		}
+// documentOf reports whether a file begins like a JSON export. It looks for the shallowest array of records.
+func (o *opener) documentOf(head []byte) (form, bool) {
+	head = bytes.TrimSpace(head)
+	first, _, _ := bytes.Cut(head, []byte("\n"))
+	var candidates []form
+	switch {
+	case bytes.HasPrefix(head, []byte("[")) && bytes.HasPrefix(bytes.TrimSpace(head[1:]), []byte("{")):
 	case !bytes.HasPrefix(head, []byte("{")):
-	case hasKey(head, "events", "results", "status", "data", "queryLanguage", "nextToken", "nextForwardToken"):
-		forms = []form{{2, '{'}, {2, '['}, {lokiDepth, '['}} // CloudWatch's events, Insights' results, Loki
-	case bytes.HasPrefix(head, []byte("{\n")) || bytes.HasPrefix(head, []byte("{\r\n")): // json-pretty, jq
-		forms = []form{{0, '{'}}
+		return form{}, false
+	case len(bytes.TrimSpace(first)) == 1: // objects that span lines, as jq writes them
+		candidates = []form{{0, '{'}}
+	case jsonobject.Valid(string(first)):
+		if r := o.record(appendMembers(nil, "", string(first))); r.roles[roleMessage] != nil {
+			return form{}, false // a record on each line
+		}
 	}
-	for _, candidate := range forms {
-		d := document{form: candidate, in: bufio.NewReader(bytes.NewReader(head))}
-		if d.next() == nil && d.open(new(layer)) {
+	for depth := 1; depth <= maxEntryDepth; depth++ {
+		candidates = append(candidates, form{depth, '{'}, form{depth, '['})
+	}
+	for _, candidate := range candidates {
+		if o.hasEntries(head, candidate) {
 			return candidate, true
 		}
 	}
 	return form{}, false
 }
 
-// hasKey reports whether an object begins with one of the keys.
-func hasKey(text []byte, keys ...string) bool {
-	for _, key := range keys {
-		if bytes.HasPrefix(bytes.TrimSpace(text[1:]), []byte(`"`+key+`"`)) {
+// hasEntries reports whether one of the first values in the place that a form gives is an entry of a log.
+func (o *opener) hasEntries(head []byte, candidate form) bool {
+	d := document{form: candidate, in: bufio.NewReader(bytes.NewReader(head))}
+	for range sampleRows {
+		if d.next() != nil {
+			break
+		}
+		fields, _ := d.fields()
+		r := o.record(fields)
+		if r.isEnvelope() || o.reader.Messages && r.roles[roleTime] != nil && (r.roles[roleMessage] != nil || d.depth < 2) {
 			return true
 		}
 	}
@@ -54,15 +68,16 @@ func hasKey(text []byte, keys ...string) bool {
 type document struct {
 	form
 	in           *bufio.Reader
-	level, feeds int    // open brackets and line feeds so far
-	entry        []byte // the latest, cut soon after MaxLine
-	number       int    // of its first line
-	labels       object // of Loki's current stream
+	level, feeds int     // open brackets and line feeds so far
+	arrays       uint64  // bit n is set if the open bracket at level n is that of an array
+	entry        []byte  // the latest, cut soon after MaxLine
+	number       int     // of its first line
+	labels       []field // shared by the entries that follow: Loki's stream, or OpenTelemetry's resource
 }
 
 func (f *reading) document(form form) error {
 	for d := (document{form: form, in: f.in}); !f.stopped; {
-		all := f.wantsAll()
+		wanted := f.wantsEntry()
 		if err := d.next(); err == io.EOF && d.level == 0 {
 			break
 		} else if err == io.EOF {
@@ -71,19 +86,30 @@ func (f *reading) document(form form) error {
 			return fmt.Errorf("line %d: %w", d.feeds+1, err)
 		}
 		*f.count++
-		if !all && f.finder.index(f.finder.uncoloured(d.entry)) < 0 {
+		if !wanted && !f.finder.mayMatch(d.entry) {
 			continue
 		}
-		var l layer
 		line := Line{Number: d.number, Ended: true, Cut: len(d.entry) > MaxLine}
-		if f.giveUp(d.number); line.Cut {
-			l.text = string(d.entry[:MaxLine])
-		} else if !d.open(&l) {
-			continue
+		if line.Cut {
+			f.giveUp(d.number)
+			f.enter(line, &layer{text: string(d.entry[:MaxLine])}, 1)
+		} else if fields, object := d.fields(); fields != nil {
+			r := f.record(fields)
+			f.entry(line, r, object, r.isEnvelope())
 		}
-		f.enter(line, &l, 1)
 	}
 	return nil
+}
+
+// beginsEntry reports whether a bracket opens an entry.
+func (d *document) beginsEntry(bracket byte) bool {
+	return d.level == d.depth && bracket == d.bracket && (d.depth == 0 || d.arrays&(1<<(d.level-1)) != 0)
+}
+
+// beginsLabels reports whether a bracket opens the labels of the following entries.
+func (d *document) beginsLabels(bracket byte) bool {
+	return d.level < d.depth && bracket == '{' &&
+		(bytes.HasSuffix(d.entry, []byte(`"stream":`)) || bytes.HasSuffix(d.entry, []byte(`"resource":`)))
 }
 
 // next reads up to the end of the next entry.
@@ -102,12 +128,15 @@ func (d *document) next() error {
 				return err
 			}
 		case '{', '[':
-			labels := d.depth == lokiDepth && d.level == lokiDepth-1 && bytes.HasSuffix(d.entry, []byte(`"stream":`))
-			if inside < 0 && (labels || d.level == d.depth && c == d.bracket) {
+			if inside < 0 && (d.beginsEntry(c) || d.beginsLabels(c)) {
 				inside, d.number = d.level, d.feeds+1
 			}
 			if inside < 0 || inside == d.level {
 				d.entry = d.entry[:0]
+			}
+			d.arrays &^= 1 << d.level
+			if c == '[' {
+				d.arrays |= 1 << d.level
 			}
 			d.level++
 			d.keep(c)
@@ -117,7 +146,9 @@ func (d *document) next() error {
 				return nil
 			} else if d.level == inside {
 				inside, d.labels = -1, nil
-				decode(string(d.entry), &d.labels)
+				if labels := string(d.entry); jsonobject.Valid(labels) {
+					d.labels = appendMembers(nil, "labels.", labels)
+				}
 			}
 		default:
 			d.keep(c)
@@ -154,25 +185,28 @@ func (d *document) quoted() error {
 	}
 }
 
-// open reads the latest entry as an envelope.
-func (d *document) open(l *layer) bool {
+// fields returns the fields of the latest entry with the labels that apply to it, and all of them as a JSON object.
+// It returns nil if the entry is damaged.
+func (d *document) fields() (fields []field, object string) {
+	if !json.Valid(d.entry) {
+		return nil, ""
+	}
 	text := string(d.entry)
-	if d.bracket == '{' {
-		return l.json(text)
-	}
-	o := object{}
-	if d.depth == lokiDepth {
-		var pair []any
-		if !decode(text, &pair) || len(pair) < 2 || d.labels == nil {
-			return false
-		}
-		o = object{"timestamp": pair[0], "line": pair[1], "labels": map[string]any(d.labels)}
-	} else {
-		var cells []struct{ Field, Value string }
-		decode(text, &cells)
-		for _, cell := range cells {
-			o[cell.Field] = cell.Value
+	switch {
+	case d.bracket == '{' && d.labels == nil:
+		return appendMembers(nil, "", text), text
+	case d.bracket == '{':
+		fields = appendMembers(nil, "", text)
+	case d.labels == nil:
+		fields = appendPairs(nil, "", text)
+	default: // Loki writes the time, the line, and sometimes more labels
+		names := []string{"timestamp", "line", "labels"}
+		for i, value := range slices.Collect(elements(text)) {
+			if i < len(names) {
+				fields = appendValue(fields, names[i], value)
+			}
 		}
 	}
-	return l.fields(o, o.String())
+	fields = append(fields, d.labels...)
+	return fields, objectOf(fields)
 }

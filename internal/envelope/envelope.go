@@ -1,9 +1,11 @@
-// Package envelope takes off what log collectors put around the lines of a program.
+// Package envelope removes what log collectors put around the lines of a program.
 //
-// The problem: a line reaches its reader inside Docker's JSON, behind a prefix of syslog or as an entry of an export,
-// often inside several of these, and in pieces if it is long. Every reader of other programs' logs starts here and sees
-// the line as it was written. What is not promised: the lines come in the order of the file, which for Loki is newest
-// first, and a prefix that looks like a program's own words, such as stern's, stays on.
+// A line reaches its reader inside Docker's JSON, behind a syslog prefix or as a record of an export, often inside
+// several of these, and in pieces if it is long. Every reader of other programs' logs starts here and sees the line as
+// it was written.
+//
+// All exports in CSV and JSON go through one record reader, which finds the message, the time and the host by the
+// column names in columns.go. Lines come in the order of the file, which for many exports is newest first.
 package envelope
 
 import (
@@ -11,6 +13,8 @@ import (
 	"bytes"
 	"io"
 	"iter"
+	"slices"
+	"strings"
 
 	"fence/internal/textfile"
 )
@@ -26,11 +30,14 @@ type Line struct {
 	Ended     bool   // false for a last line that may be cut short
 	Cut       bool   // the line was longer than MaxLine
 	Host      string // the pod, container or machine that an envelope names; "" if none does
-	Time      string // the stamp of an envelope: RFC 3339, or as old syslog has it, "Mar  2 10:00:00"; "" if none has one
-	Container string // within the pod, as kubectl names it
+	Time      string // an envelope's time: RFC 3339, maybe without a zone, or as written if that is not possible
+	Container string // within the pod; it is also the Host if nothing else names one
 	Program   string // as syslog or journald name it, without the process
+	Process   string // the id of that program's process
 	Object    string // the innermost envelope that has named fields, as a JSON object; "" if there is none
 	Key       string // the field of Object that held the text
+	Row       string // the cells of a table's row that is no envelope, with their separators; Text has them as JSON
+	Exported  bool   // the line is a record of an export, so its position in the file need not follow its time
 }
 
 // Reader reads the lines of one file. The zero Reader yields all.
@@ -39,9 +46,35 @@ type Reader struct {
 	// yield such lines, and always yields those at the beginning and the end of the file. It is fastest if all have 7
 	// bytes or more.
 	Phrases []string
+	// Messages is for a caller that looks for phrases in a program's messages. Every table or JSON document with times
+	// is then read record by record, and a record that is no envelope is yielded as a line of JSON for
+	// [Reader.Record]. No-break spaces become spaces, grep's prefixes are removed, and a sample of the lines without a
+	// phrase is yielded too.
+	Messages bool
+	// Columns overrides the built-in column names.
+	Columns Columns
+
 	// Count is how many lines the file has had so far, those that were passed over included. Of an export it counts
 	// entries.
 	Count int
+	// Names are the fields that the records have had so far, up to [MaxNames]. They are collected only with Messages.
+	Names []string
+}
+
+// MaxNames limits [Reader.Names].
+const MaxNames = 100
+
+func (r *Reader) noteColumns(of *record) {
+	for _, f := range of.fields {
+		if r.Messages && f.kind != '{' && len(r.Names) < MaxNames && !slices.Contains(r.Names, f.path) {
+			r.Names = append(r.Names, strings.Clone(f.path))
+		}
+	}
+}
+
+// HasColumn reports whether a name in [Reader.Columns] matches one of [Reader.Names].
+func (r *Reader) HasColumn(name string) bool {
+	return slices.ContainsFunc(r.Names, func(path string) bool { return columnKey(path) == columnKey(name) })
 }
 
 // sizes are in bytes: how much of a file's beginning and end is always yielded, and how much is searched at once.
@@ -59,8 +92,10 @@ func (r *Reader) lines(file io.Reader, size sizes) iter.Seq2[Line, error] {
 			yield(Line{}, err)
 			return
 		}
-		f := reading{sizes: size, count: &r.Count, source: &source{text: text}}
-		f.yield = yield
+		if r.Messages {
+			text = &plainSpaces{in: bufio.NewReader(text)}
+		}
+		f := reading{sizes: size, count: &r.Count, source: &source{text: text}, opener: opener{reader: r, yield: yield}}
 		err = f.read(r.Phrases)
 		f.flush()
 		if err != nil && !f.stopped {
@@ -91,11 +126,11 @@ func (f *reading) read(phrases []string) error {
 		returnsToFeeds(head)
 	}
 	f.habits, f.finder = habitsOf(head), newFinder(phrases, head)
-	if form, ok := documentOf(head); ok {
+	if form, ok := f.documentOf(head); ok {
 		return f.document(form)
 	}
-	if isExportedTable(head) {
-		return f.table()
+	if layout, ok := f.layoutOf(head); ok {
+		return f.table(layout)
 	}
 	return f.blocks()
 }
@@ -108,6 +143,12 @@ func (f *reading) wantsAll() bool {
 	}
 	_, err := f.in.Peek(f.block + f.tail)
 	return err != nil
+}
+
+// wantsEntry reports whether the next entry of an export is opened whatever it says.
+func (f *reading) wantsEntry() bool {
+	const sampleEvery = 256
+	return f.wantsAll() || f.reader.Messages && *f.count%sampleEvery == 0
 }
 
 // source is a text without the NULs that a crash or a rotation leaves in a log.
@@ -140,4 +181,22 @@ func returnsToFeeds(text []byte) {
 			text[i] = '\n'
 		}
 	}
+}
+
+// plainSpaces replaces the no-break spaces that a log gets when it is pasted from a web page or a chat.
+type plainSpaces struct{ in *bufio.Reader }
+
+func (s *plainSpaces) Read(p []byte) (int, error) {
+	const noBreak = "\u00a0"
+	n, err := s.in.Read(p)
+	if n > 0 && p[n-1] == noBreak[0] && err == nil {
+		if next, _ := s.in.Peek(1); len(next) == 1 && next[0] == noBreak[1] {
+			_, _ = s.in.Discard(1) // it is in the buffer
+			p[n-1] = ' '
+		}
+	}
+	if bytes.Contains(p[:n], []byte(noBreak)) {
+		n = copy(p, bytes.ReplaceAll(p[:n], []byte(noBreak), []byte(" ")))
+	}
+	return n, err
 }

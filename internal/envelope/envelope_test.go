@@ -81,7 +81,9 @@ func TestAProgramsOwnLinesStay(t *testing.T) {
 		nanos + ",a",
 		"2026-03-02 10:00:00,123 INFO: x", `{"log":"x","worker":"a"}`, `{"line":"7","timestamp":1,"msg":"x"}`,
 		"[\n{\"a\":1}\n]",
-		`{"@level":"info","@message":"x","@timestamp":"` + milli + `"}`, "[0.123s][info][gc] x", "Time,Line\n1,2"} {
+		`{"@level":"info","@message":"x","@timestamp":"` + milli + `"}`, "[0.123s][info][gc] x", "Time,Line\n1,2",
+		"Hello, message\n2026-03-02 10:00:00,123 INFO: it is up", "time,pause_ms,message\n" + milli + ",12,young",
+		`{"kubernetes":{"pod_name":"a"},"event":"grant","message":"m1"}`, "worker one began\nworker two began"} {
 		var got []string
 		for _, line := range read(t, &Reader{}, text, tiny) {
 			got = append(got, line.Host+line.Time+line.Text)
@@ -184,7 +186,7 @@ func FuzzLines(f *testing.F) {
 		f.Add(example[0], "acquired")
 	}
 	f.Fuzz(func(t *testing.T, text, phrase string) {
-		for _, r := range []Reader{{}, {Phrases: []string{phrase}}} {
+		for _, r := range []Reader{{}, {Phrases: []string{phrase}}, {Phrases: []string{phrase}, Messages: true}} {
 			for line, err := range r.lines(strings.NewReader(text), sizes{block: 64}) {
 				if err == nil && (line.Number < 1 || line.Number > len(text) || strings.Contains(line.Text, "\n")) {
 					t.Errorf("%+v", line)

@@ -104,6 +104,9 @@ func (f *finder) index(text []byte) int {
 	return -1
 }
 
+// mayMatch reports whether an entry may have a phrase.
+func (f *finder) mayMatch(entry []byte) bool { return f.index(f.uncoloured(entry)) >= 0 }
+
 // next returns the place of the next known gram, or -1. Nearly all the time goes here, so it is a loop of its own.
 func (f *finder) next(text []byte, from int) int {
 	for i, stride := from, f.stride; i+gram <= len(text); i += stride {

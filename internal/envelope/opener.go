@@ -6,15 +6,18 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/jsonobject"
 	"fence/internal/textfile"
 )
 
 // layer is what one envelope holds and says.
 type layer struct {
-	text, host, time, program, container string
-	object, key                          string
-	stream                               string // not "" if the envelope splits long lines
-	partial                              bool   // more of the line follows in the same stream
+	text, host, time            string
+	program, process, container string
+	object, key                 string
+	stream                      string // not "" if the envelope splits long lines
+	partial                     bool   // more of the line follows in the same stream
+	exported                    bool   // see Line.Exported
 }
 
 // habits are what a file's beginning says about lines that could be read in two ways.
@@ -22,6 +25,7 @@ type habits struct {
 	feeds   bool // Docker's texts end in a line feed, so one without is a piece; some collectors trim them all
 	columns bool // bars separate the columns of a table
 	awsTail bool // the word behind a stamp names a stream of CloudWatch
+	stern   int  // how many names stern writes before each line: 2, or 3 with the namespace; 0 in other files
 }
 
 func habitsOf(head []byte) habits {
@@ -35,12 +39,14 @@ func habitsOf(head []byte) habits {
 		feeds:   bytes.Contains(head, []byte(`\n"`)) || bytes.Contains(head, []byte(`\n\"`)),
 		columns: hasBar && span(name, isName) == len(name) && name != "" && !l.compose(first),
 		awsTail: stamp != "" && l.awsTail(stamp, strings.TrimPrefix(rest, " ")),
+		stern:   sternNames(head),
 	}
 }
 
 // opener takes envelopes off lines, joins pieces, and yields what is left.
 type opener struct {
 	habits
+	reader  *Reader
 	waiting []*pieces // oldest first
 	yield   func(Line, error) bool
 	stopped bool
@@ -87,11 +93,54 @@ func (o *opener) open(line Line, depth int) {
 	}
 	line.Text = textfile.Uncoloured(strings.TrimPrefix(strings.TrimSuffix(line.Text, "\r"), "\ufeff"))
 	var l layer
-	if depth < maxDepth && (l.prefix(line.Text, o.habits) || l.json(line.Text)) {
+	if depth < maxDepth && (depth == 0 && o.named(&l, line.Text) || l.prefix(line.Text, o.habits) ||
+		o.json(&l, line.Text)) {
 		o.enter(line, &l, depth+1)
 	} else {
 		o.stopped = !o.yield(line, nil)
 	}
+}
+
+// named reads the prefixes that are only plain words. They are always the outermost envelope.
+func (o *opener) named(l *layer, text string) bool {
+	return o.stern > 0 && l.sternPrefix(text, o.stern) || o.reader.Messages && l.grep(text)
+}
+
+// json reads an envelope that is a JSON object.
+func (o *opener) json(l *layer, text string) bool {
+	if !strings.HasPrefix(text, "{") || !o.reader.Messages && !mayHaveMessage(text) || !jsonobject.Valid(text) {
+		return false
+	}
+	r := o.record(appendMembers(make([]field, 0, 16), "", text))
+	o.reader.noteColumns(r)
+	if !r.isEnvelope() {
+		return false
+	}
+	*l = r.layer(text)
+	return true
+}
+
+// record assigns the roles to the fields of an entry.
+func (o *opener) record(fields []field) *record {
+	r := newRecord(fields, o.reader.Columns)
+	if o.reader.Messages {
+		r.guessMessage()
+	}
+	return r
+}
+
+// entry opens a row of a table or an entry of a document. One that is no envelope becomes a line of JSON.
+func (o *opener) entry(line Line, r *record, object string, enveloped bool) {
+	o.reader.noteColumns(r)
+	o.giveUp(line.Number)
+	l := layer{text: object, exported: true}
+	if enveloped {
+		l = r.layer(object)
+	}
+	if len(l.text) > MaxLine {
+		l.text, line.Cut = l.text[:MaxLine], true
+	}
+	o.enter(line, &l, 1)
 }
 
 // enter goes on with what an envelope holds.
@@ -105,8 +154,9 @@ func (o *opener) enter(line Line, l *layer, depth int) {
 	}
 	line.Container = cmp.Or(l.container, line.Container)
 	if l.program != "" {
-		line.Program = l.program
+		line.Program, line.Process = l.program, l.process
 	}
+	line.Exported = line.Exported || l.exported
 	if l.object != "" {
 		line.Object, line.Key = l.object, l.key
 	}

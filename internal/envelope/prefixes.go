@@ -1,6 +1,7 @@
 package envelope
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -18,7 +19,7 @@ func (l *layer) prefix(text string, h habits) bool {
 	case isDigit(text[0]):
 		return l.stamped(text, h) || l.grafana(text)
 	}
-	return l.oldSyslog(text) || !h.columns && l.compose(text)
+	return l.oldSyslog(text) || l.fullJournal(text) || !h.columns && l.compose(text)
 }
 
 // kubectl reads "[pod/NAME/CONTAINER] ".
@@ -100,7 +101,7 @@ func (l *layer) labelled(text string) bool {
 	if !ok {
 		return false
 	}
-	labels := map[string]any{}
+	var labels []field
 	for !strings.HasPrefix(rest, "}") {
 		name := rest[:span(rest, isName)]
 		if rest, ok = strings.CutPrefix(rest[len(name):], "="); !ok {
@@ -110,10 +111,14 @@ func (l *layer) labelled(text string) bool {
 		if err != nil {
 			return false
 		}
-		labels[name], _ = strconv.Unquote(value) // QuotedPrefix has checked it
+		unquoted, _ := strconv.Unquote(value) // QuotedPrefix has checked it
+		labels = append(labels, textField(name, unquoted))
 		rest = strings.TrimLeft(rest[len(value):], ", ")
 	}
-	l.host, l.text = hostOf(labels), strings.TrimLeft(rest[1:], " ")
+	r := newRecord(labels, Columns{})
+	l.container = r.value(roleContainer)
+	l.host = cmp.Or(r.value(roleHost), l.container)
+	l.text = strings.TrimLeft(rest[1:], " ")
 	return true
 }
 

@@ -18,6 +18,7 @@ func (l *layer) priority(text string) bool {
 	}
 	l.time, _ = cutStamp(parts[1])
 	l.host, l.program = strings.TrimPrefix(parts[2], "-"), strings.TrimPrefix(parts[3], "-")
+	l.process = strings.TrimPrefix(parts[4], "-")
 	l.text = strings.TrimPrefix(behindData(parts[6]), " ")
 	return true
 }
@@ -60,6 +61,20 @@ func (l *layer) oldSyslog(text string) bool {
 	return true
 }
 
+// fullJournal reads "Mon 2026-03-02 10:00:00 UTC host program[1]: ", the format short-full of journalctl.
+func (l *layer) fullJournal(text string) bool {
+	const weekday, date = "Mon ", "0000-00-00 00:00:00 "
+	if len(text) < len(weekday) || !isLetter(text[0]) || !fits(text[len(weekday)-1:], " "+date) {
+		return false
+	}
+	zone, rest, _ := strings.Cut(text[len(weekday+date):], " ")
+	if !l.tagged(rest, false) {
+		return false
+	}
+	l.time = normalTime(text[len(weekday):len(weekday+date)] + zone)
+	return true
+}
+
 // tagged reads "host program[1]: ". Either the host or the process may be missing, unless the caller needs the process.
 func (l *layer) tagged(text string, needsProcess bool) bool {
 	host, rest, _ := strings.Cut(text, " ")
@@ -78,5 +93,6 @@ func (l *layer) tagged(text string, needsProcess bool) bool {
 		return false
 	}
 	l.host, l.program, l.text = host, program, rest
+	l.process = strings.TrimSuffix(process, "]")
 	return true
 }

@@ -1,10 +1,6 @@
 package envelope
 
-import (
-	"strconv"
-	"strings"
-	"time"
-)
+import "strings"
 
 func isDigit(c byte) bool  { return '0' <= c && c <= '9' }
 func isLetter(c byte) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
@@ -75,23 +71,4 @@ func cutStamp(text string) (stamp, rest string) {
 		return text[:end+3] + ":" + zone[3:5], zone[5:]
 	}
 	return "", text
-}
-
-// stampOf turns the time in a field into RFC 3339, or "". Insights writes UTC without a zone; the others count from
-// 1970.
-func stampOf(text string) string {
-	if fits(text, "0000-00-00 00:00:00") {
-		text = text[:10] + "T" + text[11:] + "Z"
-	}
-	n, err := strconv.ParseInt(text, 10, 64)
-	switch {
-	case err == nil && len(text) == 13:
-		return time.UnixMilli(n).UTC().Format("2006-01-02T15:04:05.000Z")
-	case err == nil && len(text) == 16:
-		return time.UnixMicro(n).UTC().Format("2006-01-02T15:04:05.000000Z")
-	case err == nil && len(text) == 19:
-		return time.Unix(0, n).UTC().Format("2006-01-02T15:04:05.000000000Z")
-	}
-	stamp, _ := cutStamp(text)
-	return stamp
 }

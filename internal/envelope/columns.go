@@ -1,0 +1,139 @@
+package envelope
+
+import (
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A role is what a field of a record is used for.
+type role int
+
+const (
+	roleMessage role = iota
+	roleTime
+	roleHost
+	roleContainer
+	roleProgram
+	roleProcess
+	roleActor
+	roleCount
+)
+
+// columnNames lists the names that collectors and loggers give to each role, the best first. Names are compared by
+// their [columnKey], so pod_name also covers PodName and resource.labels.pod_name. To support another export, add its
+// names here.
+var columnNames = [roleCount][]string{
+	roleMessage: {"log", "_raw", "textPayload", "jsonPayload", "jsonPayload.message", "jsonPayload.msg", "LogMessage",
+		"LogEntry", "formattedMessage", "msg", "message", "@message", "short_message", "m", "@m", "event", "line",
+		"Content", "body.stringValue", "body"},
+	roleTime: {"ts", "tsNs", "__REALTIME_TIMESTAMP", "time", "timestamp", "@timestamp", "_time", "TimeGenerated",
+		"timeUnixNano", "instant.epochSecond", "timeMillis", "asctime", "datetime", "Date", "@t", "t",
+		"observedTimeUnixNano"},
+	// A pod comes before its machine, which may run several replicas.
+	roleHost: {"kubernetes.pod_name", "k8s.pod.name", "pod_name", "pod", "logStreamName", "@logStream", "instance",
+		"instance_id", "_HOSTNAME", "host.name", "host", "Computer"},
+	roleContainer: {"kubernetes.container_name", "k8s.container.name", "container_name", "container"},
+	roleProgram:   {"SYSLOG_IDENTIFIER", "_COMM"},
+	roleProcess:   {"_PID"},
+	roleActor:     {"actor", "worker"},
+}
+
+// collectorNames are the fields that only a collector writes. They distinguish its records from a program's own JSON.
+var collectorNames = []string{"kubernetes", "kubernetes.pod_name", "k8s.pod.name", "__REALTIME_TIMESTAMP", "__CURSOR",
+	"_HOSTNAME", "ingestionTime", "logStreamName", "@logStream", "@ptr", "tsNs", "_raw", "_index", "insertId",
+	"textPayload", "jsonPayload", "TimeGenerated", "source_type", "timeUnixNano", "observedTimeUnixNano"}
+
+// loggerNames are the message fields that only a program's own logger writes.
+var loggerNames = []string{"formattedMessage", "msg", "m", "@m", "event"}
+
+// objectNames are the message fields in which a collector stores a line of JSON as an object.
+var objectNames = []string{"jsonPayload", "LogMessage", "@message"}
+
+// groupNames are objects that only group other fields. They are left out of a field's name.
+var groupNames = []string{"_source", "result", "attributes", "labels", "fields", "resource", "content", "tags"}
+
+// A column is what the tables above say about one name.
+type column struct {
+	hasRole   bool
+	role      role
+	rank      int // among the names of its role
+	collector bool
+	logger    bool
+	object    bool
+}
+
+var columns = sync.OnceValue(func() map[string]column {
+	all := map[string]column{}
+	update := func(names []string, change func(c *column, rank int)) {
+		for rank, name := range names {
+			c := all[columnKey(name)]
+			change(&c, rank)
+			all[columnKey(name)] = c
+		}
+	}
+	for r, names := range columnNames {
+		update(names, func(c *column, rank int) {
+			c.hasRole = true
+			c.role = role(r)
+			c.rank = rank
+		})
+	}
+	update(collectorNames, func(c *column, _ int) { c.collector = true })
+	update(loggerNames, func(c *column, _ int) { c.logger = true })
+	update(objectNames, func(c *column, _ int) { c.object = true })
+	return all
+})
+
+// ungrouped removes the leading [groupNames] from the path of a field.
+func ungrouped(path string) string {
+	for {
+		group, rest, nested := strings.Cut(path, ".")
+		if !nested || !isGroup(group) {
+			return path
+		}
+		path = rest
+	}
+}
+
+func isGroup(name string) bool { return slices.Contains(groupNames, name) }
+
+// columnKey returns the form in which names are compared: without groups, separators or a remark in brackets, and in
+// lower case. A leading underscore or @ is significant.
+func columnKey(name string) string {
+	name = ungrouped(strings.TrimSpace(name))
+	key := make([]byte, 0, 32)
+	for i := range len(name) {
+		switch c := name[i]; {
+		case c == '[' || c == '(':
+			return string(key)
+		case isLetter(c):
+			key = append(key, c|0x20)
+		case i == 0 || !strings.ContainsRune("._- ", rune(c)):
+			key = append(key, c)
+		}
+	}
+	return string(key)
+}
+
+// mayHaveMessage reports whether a line of JSON has a key under which a collector stores a line. It is much faster
+// than parsing, and most lines that programs write themselves have none.
+func mayHaveMessage(text string) bool {
+	for _, key := range quotedMessageNames() {
+		if strings.Contains(text, key) {
+			return true
+		}
+	}
+	return false
+}
+
+// quotedMessageNames are the ends of those keys. They lack the first letter, which may be a capital.
+var quotedMessageNames = sync.OnceValue(func() []string {
+	keys := []string{`"MESSAGE"`}
+	for _, name := range columnNames[roleMessage] {
+		if !slices.Contains(loggerNames, name) && !strings.Contains(name, ".") {
+			keys = append(keys, name[1:]+`"`)
+		}
+	}
+	return keys
+})
