@@ -63,6 +63,7 @@ var layers = [][]string{
 var sameLayer = []string{
 	"internal/table imports internal/textfile", // a table is a text first
 	"internal/envelope imports internal/textfile", "internal/envelope imports internal/jsonobject",
+	"internal/textfile imports internal/infile", "internal/kept imports internal/infile",
 	"internal/table imports internal/duration", "internal/table imports internal/timestamp",
 	"internal/envelope imports internal/timestamp",
 	"internal/table imports internal/lists", "internal/refusal imports internal/lists",
@@ -178,7 +179,7 @@ type room struct {
 // rules are what every room is held to. Each returns its findings as "file:line: what".
 var rules = []func(*room) []string{
 	checkLayers, checkForbiddenImports, checkForbiddenNames, checkMath, checkMapOrder, checkGoroutines,
-	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds,
+	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds, checkInputs,
 }
 
 func TestTreeKeepsTheRules(t *testing.T) {
@@ -208,7 +209,7 @@ func TestTreeKeepsTheRules(t *testing.T) {
 func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, r := range roomsOfTree(t, moduleOf(t)) {
-		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r)) {
+		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r), checkInputs(r)) {
 			t.Error("live/" + finding)
 		}
 	}

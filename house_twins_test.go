@@ -24,6 +24,14 @@ type twin struct {
 const properExample = "import \"fmt\"\n\nfunc Example() {\n\tfmt.Println(1)\n\t// Output: 1\n}\n"
 
 var twins = []twin{
+	// Inputs.
+	{name: "an input opened directly", dir: "cmd/fence", code: "import \"os\"\n\nvar _, _ = os.ReadFile(\"x\")", want: "use infile.Open"},
+	{name: "os under another name", dir: "fencekit/recordings", code: "import o \"os\"\n\nvar open = o.Open", want: "use infile.Open"},
+	{name: "an input that is not recorded", dir: "cmd/fence", want: "use infile.Open",
+		code: "import \"MODULE/internal/infile\"\n\nvar _, _ = infile.Inspect(\"x\")"},
+	{name: "an output without the tracker", dir: "cmd/fence", want: "use the command's outfile.Tracker",
+		code: "import \"MODULE/fencekit/outfile\"\n\nvar _ = outfile.WriteFile(\"x\", nil)"},
+
 	// Layers.
 	{name: "downwards", dir: "fencekit/lease", code: `import _ "MODULE/fencekit/dist"`},
 	{name: "from the top", dir: "cmd/fence", code: `import _ "MODULE/fencekit/claims"`},

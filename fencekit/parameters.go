@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"log"
 	"math"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -20,6 +19,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
 	"fence/internal/duration"
+	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -56,7 +56,7 @@ func (a Parameter) Set(p *lease.Params, text string) error { return a.SetWith(p,
 // openFile opens a file. A name that leads nowhere is one that is read from another folder than its writer had in mind, so
 // the error says from which.
 func openFile(name string) (io.ReadCloser, error) {
-	file, err := os.Open(name)
+	file, err := infile.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		if path, bad := filepath.Abs(name); bad == nil && path != name {
 			return nil, fmt.Errorf("%w; looked for %s", err, path)

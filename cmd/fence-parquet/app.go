@@ -12,6 +12,7 @@ import (
 	"fence/cmd/shell"
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 )
 
 // app is what a conversion runs in.
@@ -31,6 +32,9 @@ func (a *app) exit(err error) int {
 	case errors.Is(err, context.Canceled), errors.Is(err, outfile.ErrStopped):
 		a.say("interrupted; nothing was written")
 		return exitInterrupted
+	}
+	if conflict, ok := errors.AsType[*infile.Conflict](err); ok {
+		err = conflict
 	}
 	for _, line := range shell.Messages(err) {
 		a.say("%s", line)

@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
+	"fence/internal/infile"
 	cells "fence/internal/table"
 	"fence/internal/textfile"
 )
@@ -52,8 +53,10 @@ func (c *conversion) run(args []string) error {
 	if err != nil {
 		return err
 	}
-	if len(args) == 2 && oneFile(args[0], args[1]) {
-		return fmt.Errorf("OUT = %q: is the same file as IN", args[1])
+	if to != "" && args[1] != "-" {
+		// Beginning the output first makes the reader refuse it, before a large file is read in vain.
+		early, _ := c.a.unfinished.CreateRegular(args[1]) // write reports any error
+		defer early.Abort()
 	}
 	t, err := c.read(args[0], from)
 	if err != nil {
@@ -78,13 +81,6 @@ func (c *conversion) run(args []string) error {
 type table struct {
 	frame.Frame
 	origin origin
-}
-
-// oneFile says whether two names are those of one file, by whatever links.
-func oneFile(a, b string) bool {
-	x, err1 := os.Stat(a)
-	y, err2 := os.Stat(b)
-	return err1 == nil && err2 == nil && x.Mode().IsRegular() && os.SameFile(x, y)
 }
 
 // form returns the form that a flag or else the end of a name tells.
@@ -149,7 +145,7 @@ func (c *conversion) read(name, form string) (table, error) {
 	}
 	in := c.a.stdin
 	if name != "-" {
-		file, err := os.Open(name)
+		file, err := infile.Open(name)
 		if err != nil {
 			return table{}, unread(err)
 		}

@@ -241,7 +241,7 @@ func TestBadInput(t *testing.T) {
 		{"text.arrow out.csv", `IN = "text.arrow": not Arrow, or damaged`},
 		{"a.parquet out.csv", `IN = "a.parquet": not Parquet, or damaged: it is an Arrow file`},
 		{"p.arrow out.csv", `IN = "p.arrow": not Arrow, or damaged: it is a Parquet file`},
-		{"good.csv good.csv", `OUT = "good.csv": is the same file as IN`},
+		{"good.csv good.csv", `"good.csv" is a file that this command reads`},
 		{"listed.csv out.parquet", `the file beside it, "listed.csv.meta.json": `},
 		{"--from parquet text.arrow out.csv", "not Parquet"},
 		{"good.csv nowhere/out.parquet", `OUT = "nowhere/out.parquet": cannot be written: no such file`},
@@ -347,7 +347,7 @@ func TestReplacesAFile(t *testing.T) {
 		{"real.parquet", "./link.parquet"}, {"--to", "csv", "good.csv", "good.csv"}} {
 		before := read(t, "real.parquet") + read(t, "good.csv")
 		r := convert(args...)
-		if r.code != exitBadInput || !strings.Contains(r.errors, "OUT = \""+args[len(args)-1]+"\": is the same file as IN") ||
+		if r.code != exitBadInput || !strings.Contains(r.errors, args[len(args)-1]+"\" is a file that this command reads") ||
 			read(t, "real.parquet")+read(t, "good.csv") != before {
 			t.Errorf("%v: got %+v, want it refused and the file as it was", args, r)
 		}

@@ -13,6 +13,7 @@ import (
 	"os"
 
 	"fence/cmd/shell"
+	"fence/internal/infile"
 )
 
 func main() { runProcess(new(app)) }
@@ -34,7 +35,11 @@ const (
 )
 
 // run is the whole program, apart from the process that it runs in. It returns the exit code.
-func (a *app) run() int { return a.exit(newRoot(a).ExecuteContext(a.ctx)) }
+func (a *app) run() int {
+	defer a.unfinished.ProtectInputs()()
+	infile.RecordStdin(a.stdin)
+	return a.exit(newRoot(a).ExecuteContext(a.ctx))
+}
 
 // giveUp ends a program that does not stop, and leaves nothing half written behind.
 func (a *app) giveUp() {

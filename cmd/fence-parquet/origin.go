@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/infile"
 	"fence/internal/jsonobject"
 	"fence/internal/textfile"
 )
@@ -27,12 +28,14 @@ const besideEnding, schemaMember = ".meta.json", "frame"
 // originBeside returns the origin in the file beside a file, nil when there is no such file.
 func originBeside(name string) (origin, error) {
 	name = textfile.Beside(name, besideEnding)
-	text, err := os.ReadFile(name)
+	file, err := infile.Open(name)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
 	}
+	var text []byte
 	if err == nil {
-		text, err = textfile.ReadAll(bytes.NewReader(text), frame.DefaultMaxRow)
+		defer file.Close()
+		text, err = textfile.ReadAll(file, frame.DefaultMaxRow)
 	}
 	var o origin
 	if err == nil {

@@ -95,6 +95,10 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return err
 	}
+	if err := c.o.begin(); err != nil {
+		return err
+	}
+	defer c.o.close()
 	c.in.shown = question == "" && c.o.tells()
 	logs, err := c.in.read(name, false)
 	if err != nil {
@@ -112,13 +116,9 @@ func (c *causality) run(name string) error {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	t, err := c.answer(h, l, question)
-	if err == nil {
-		err = c.o.begin()
-	}
 	if err != nil {
 		return err
 	}
-	defer c.o.close()
 	switch write := logWriters[c.o.format]; {
 	case isPicture(c.o.format):
 		err = c.picture(h, l)

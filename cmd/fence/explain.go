@@ -113,9 +113,9 @@ func (x *explainer) explain(args []string) error {
 		}
 	}
 	return x.open(name, func() error {
-		text, err := x.file.Text()
+		text, err := x.file.TextUpTo(maxDocument)
 		if err != nil {
-			return err
+			return x.file.Refuse("explain FILE", err)
 		}
 		if x.is(logfile.Scenario) && bytes.Contains(text, []byte("nodes")) { // any damaged YAML is taken for a scenario
 			return x.explainScenario(name)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/internal/duration"
+	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/views"
 	"fence/internal/wording"
@@ -425,7 +425,7 @@ func (a *app) open(name string) (io.ReadCloser, error) {
 	if name == "-" {
 		return io.NopCloser(a.stdin), nil
 	}
-	f, err := os.Open(name)
+	f, err := infile.Open(name)
 	if err != nil {
 		return nil, err
 	}

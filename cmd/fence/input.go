@@ -19,6 +19,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 	"fence/internal/refusal"
 )
 
@@ -260,9 +261,12 @@ func (in *input) subject(name string) (subject, error) {
 	return scenarioSubject{s}, err
 }
 
+// maxDocument is the size limit of a scenario, which is the largest of the YAML files that run and explain read.
+const maxDocument = 256 << 10
+
 // scenario reads what is open as a scenario.
 func (in *input) scenario(name string) (s *scenario.Scenario, text []byte, err error) {
-	if text, err = in.file.Text(); err == nil {
+	if text, err = in.file.TextUpTo(maxDocument); err == nil {
 		s, err = scenario.ReadFile(bytes.NewReader(text), name)
 	}
 	return s, text, err
@@ -284,7 +288,7 @@ func misplaced(command, name string, err error) error {
 	if info, missing := os.Stat(name); err == nil || missing != nil || !info.Mode().IsRegular() {
 		return err
 	}
-	file, missing := os.Open(name)
+	file, missing := infile.Open(name)
 	if missing != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"syscall"
 
 	"fence/cmd/shell"
+	"fence/internal/infile"
 )
 
 func main() { runProcess(new(app)) }
@@ -44,6 +45,8 @@ const (
 
 // run is the whole program, apart from the process that it runs in. It returns the exit code.
 func (a *app) run() int {
+	defer a.unfinished.ProtectInputs()()
+	infile.RecordStdin(a.stdin)
 	root := newRoot(a)
 	a.offerWords(root)
 	return a.exit(root.ExecuteContext(a.ctx))

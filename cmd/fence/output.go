@@ -19,6 +19,8 @@ import (
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/infile"
+	"fence/internal/textfile"
 	"fence/internal/views"
 	"fence/plots"
 )
@@ -182,36 +184,8 @@ func (o *output) settle() error {
 	return nil
 }
 
-// reads reports whether a file is standard input, or is named by an argument besides the output.
-func (a *app) reads(output string) bool {
-	file, err := os.Stat(output)
-	if err != nil || !file.Mode().IsRegular() {
-		return false
-	}
-	if in, ok := a.stdin.(*os.File); ok {
-		if other, err := in.Stat(); err == nil && os.SameFile(file, other) {
-			return true
-		}
-	}
-	for i, arg := range a.args {
-		if i > 0 && (a.args[i-1] == "-o" || a.args[i-1] == "--output") || strings.HasPrefix(arg, "-o") || strings.HasPrefix(arg, "--output=") {
-			continue
-		}
-		_, value, _ := strings.Cut(arg, "=")
-		for _, name := range []string{arg, value} {
-			if other, err := os.Stat(name); err == nil && os.SameFile(file, other) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // aim begins the file, and the one beside it where the form has one.
 func (o *output) aim() (err error) {
-	if o.a.reads(o.file) {
-		return fmt.Errorf("output = %q: is a file that this command reads; must be another", o.file)
-	}
 	if o.main, err = o.a.unfinished.Create(o.file); err != nil {
 		return err
 	}
@@ -223,10 +197,6 @@ func (o *output) aim() (err error) {
 		beside = views.Beside
 	case isPicture(o.format):
 		beside = plots.Beside
-	}
-	if beside == plots.Beside && o.a.reads(o.file+beside) {
-		o.close()
-		return fmt.Errorf("output = %q: its caption would replace %s, which this command reads; must be another", o.file, o.file+beside)
 	}
 	if beside != "" {
 		if o.meta, err = o.a.unfinished.Create(o.file + beside); err != nil {
@@ -247,6 +217,9 @@ func (o *output) close() {
 
 // unwritten puts an error of a file or folder to be written into the words of the command line.
 func unwritten(err error) error {
+	if conflict, ok := errors.AsType[*infile.Conflict](err); ok {
+		return conflict
+	}
 	var e *outfile.Error
 	switch {
 	case !errors.As(err, &e):
@@ -282,18 +255,31 @@ func (o *output) commitAlone() error {
 	if err := outfile.Commit(o.main); err != nil || o.main == nil || o.main.Direct() {
 		return err
 	}
-	if beside := o.file + views.Beside; isOurs(beside) {
-		if err := os.Remove(beside); err != nil {
-			return fmt.Errorf("output = %q: the file of an earlier result beside it cannot be removed: %w", o.file,
-				errors.Unwrap(err))
-		}
+	beside := o.file + views.Beside
+	if !isOurs(beside) {
+		return nil
+	}
+	// Removing a file is allowed if replacing it is. It may be an input.
+	probe, err := o.a.unfinished.Create(beside)
+	if _, isInput := errors.AsType[*infile.Conflict](err); isInput {
+		return nil
+	}
+	probe.Abort()
+	if err := os.Remove(beside); err != nil {
+		return fmt.Errorf("output = %q: the file of an earlier result beside it cannot be removed: %w", o.file,
+			errors.Unwrap(err))
 	}
 	return nil
 }
 
 // isOurs says whether a file beside another is one that this program has written.
 func isOurs(name string) bool {
-	b, err := os.ReadFile(name)
+	file, err := infile.Inspect(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	b, err := textfile.ReadAll(file, frame.DefaultMaxRow)
 	var o struct{ Program string }
 	return err == nil && json.Unmarshal(b, &o) == nil && strings.HasPrefix(o.Program, "fence ")
 }

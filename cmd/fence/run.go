@@ -17,6 +17,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/internal/causes"
 	"fence/internal/document"
+	"fence/internal/infile"
 	"fence/internal/views"
 )
 
@@ -287,7 +288,7 @@ func (r *scenarioRun) replayed() (*sim.Script, error) {
 	if r.script == "" {
 		return nil, errors.New(`script = "": must be the name of a file`)
 	}
-	file, err := os.Open(r.script)
+	file, err := infile.Open(r.script)
 	if os.IsNotExist(err) {
 		return nil, nil
 	}

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"io/fs"
 	"strconv"
 	"strings"
 	"time"
@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/internal/sheet"
 	"fence/internal/duration"
+	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 )
@@ -32,7 +33,7 @@ func Parse(text string) (Dist, error) {
 	return ParseWith(text, openFile)
 }
 
-func openFile(name string) (io.ReadCloser, error) { return os.Open(name) }
+func openFile(name string) (io.ReadCloser, error) { return infile.Open(name) }
 
 // ParseWith is Parse with another way to open files; where open is nil, a text that names a file is an error.
 func ParseWith(text string, open func(name string) (io.ReadCloser, error)) (Dist, error) {
@@ -330,10 +331,23 @@ func (p *parser) file() Dist {
 		return Dist{}
 	}
 	rec, err := p.recording(name, column)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = p.suggestQuotes(err, name, at)
+	}
 	p.check(at, err)
 	d, err := newEmpirical(rec)
 	p.check(at, err)
 	return d
+}
+
+// suggestQuotes adds a hint to the error for a missing file, if a bracket or a comma may have cut its name short.
+func (p *parser) suggestQuotes(err error, name string, at int) error {
+	cutAtBracket := strings.Contains(name, "(")
+	cutAtComma := p.pos > at+len(name) && !strings.Contains(name, ".")
+	if p.text[at] == '"' || !cutAtBracket && !cutAtComma {
+		return err
+	}
+	return fmt.Errorf(`%w; put a name with brackets or commas in double quotes, as in file("pauses (1).csv")`, err)
 }
 
 // name reads the name of a file or column, in quotes or up to a comma or bracket, and where it began.

@@ -8,12 +8,12 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"fence/fencekit/outfile"
+	"fence/internal/infile"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
 )
@@ -101,7 +101,7 @@ func readFile(path string, read fileReader) (Frame, error) {
 }
 
 func openFile(path string, read fileReader) (Frame, error) {
-	file, err := os.Open(path)
+	file, err := infile.Open(path)
 	if err != nil {
 		return Frame{}, err
 	}
@@ -134,7 +134,7 @@ func cause(err error) error {
 
 // readSidecar returns the schema of a sidecar, or nil when there is no such file or no schema in it.
 func readSidecar(path string) (*Schema, error) {
-	file, err := os.Open(path)
+	file, err := infile.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {

@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 
 	"fence/fencekit/applog"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 	"fence/internal/textfile"
 )
 
@@ -47,7 +47,7 @@ func (o Options) leaders() (*leaders.Reader, error) {
 		return nil, errors.New("patterns are for lines of text, and a map or words for columns; must not be given together")
 	}
 	for _, name := range o.Patterns {
-		file, err := os.Open(name)
+		file, err := infile.Open(name)
 		if err != nil {
 			return nil, fmt.Errorf("patterns: %w", err)
 		}
@@ -112,7 +112,7 @@ func (f *File) rewind() bool {
 	}
 	var source io.Reader
 	if source, f.err = f.start(); f.err == nil {
-		f.rest, f.err = textfile.Decode(source)
+		f.rest, f.err = textfile.Stream(source)
 	}
 	if f.err == nil {
 		_, f.err = io.CopyN(io.Discard, f.rest, int64(f.text.Len()))

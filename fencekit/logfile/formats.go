@@ -21,6 +21,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
 	"fence/internal/envelope"
+	"fence/internal/textfile"
 	"fence/internal/yamlfile"
 )
 
@@ -66,6 +67,7 @@ var formats = []format{
 	{Traces, "a file of traces", causality, isTraces, readTraces},
 	{Other, "a history of transactions", audit, byText(history.Recognises), whole(history.Read)},
 	{Timeline, "a timeline", audit, isTimeline, readTimeline},
+	{Other, jepsenText, "", isJepsenText, nil},
 	{Application, "an application's log", audit, func(f *File) bool { return f.tryColumns() == nil }, readApplication},
 	{Other, "a recording", pauses, isRecording, nil},
 	{ClockLog, "the log of a time daemon", "fence clock FILE", isClockLog, nil},
@@ -148,10 +150,11 @@ func isTraces(f *File) bool {
 	return true
 }
 
+var timelineBlock = regexp.MustCompile("(?m)^ {0,3}(```+|~~~+)[ \t]*timeline")
+
 func hasBlock(f *File) bool {
-	const block = "(?m)^ {0,3}(```+|~~~+)[ \t]*timeline"
 	text := f.text.Bytes()
-	return bytes.Contains(text, []byte("timeline")) && regexp.MustCompile(block).Match(text) // the word is found sooner
+	return bytes.Contains(text, []byte("timeline")) && timelineBlock.Match(text) // the word is found sooner
 }
 
 func isParameters(f *File) bool {
@@ -171,6 +174,22 @@ func isJepsen(f *File) (is bool) {
 		})
 	}
 	return is
+}
+
+const jepsenText = "a text log of Jepsen, which Fence does not read; give the history.edn or history.txt " +
+	"beside it (`fence history` judges transactions, and `fence-live linear` a register)"
+
+// jepsenOperation matches an operation as op->str of jepsen.util prints it, alone or behind the logger's prefix: the
+// process, the type and the function. They are separated by tabs, or by blanks where the text was aligned or pasted.
+var jepsenOperation = regexp.MustCompile(`(?m)(?:^|jepsen\.[\w.]+(?::| -)? ) *(?:\d+|:nemesis)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:\S`)
+
+// jepsenLogger matches the first line of jepsen.log, in which the setup of the cluster may take megabytes.
+var jepsenLogger = regexp.MustCompile(`\A.*\[[\w ]+\] jepsen\.(?:cli|core|store)(?::| -) `)
+
+func isJepsenText(f *File) bool {
+	head := f.head(256 << 10)
+	hasOperation := bytes.Contains(head, []byte(":invoke")) && jepsenOperation.Match(head)
+	return !f.quotes() && (hasOperation || jepsenLogger.Match(f.head(1<<10)))
 }
 
 // isTimeline also takes one with a mistake, so that the error names its line.
@@ -218,7 +237,7 @@ func (f *File) one(l *trace.Log, err error) ([]*trace.Log, error) {
 
 func whole(read func([]byte) (*trace.Log, error)) func(*File) ([]*trace.Log, error) {
 	return func(f *File) ([]*trace.Log, error) {
-		text, err := f.readRest()
+		text, err := f.readRest(textfile.MaxUnpacked)
 		if err != nil {
 			return nil, err
 		}

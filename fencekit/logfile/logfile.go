@@ -22,6 +22,7 @@ import (
 	"fence/fencekit/snapshot"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 	"fence/internal/textfile"
 )
 
@@ -50,7 +51,7 @@ func Read(name string) (*trace.Log, error) { return Options{}.Read(name) }
 
 // Read is the function Read with options.
 func (o Options) Read(name string) (*trace.Log, error) {
-	file, err := os.Open(name)
+	file, err := infile.Open(name)
 	if err != nil {
 		return nil, err
 	}
@@ -94,24 +95,35 @@ func (o Options) Open(r io.Reader, name string) *File {
 			f.start = func() (io.Reader, error) { return io.NewSectionReader(file, at, info.Size()), err }
 		}
 	}
-	if f.rest, f.err = textfile.Decode(r); f.err == nil {
+	if f.rest, f.err = textfile.Stream(r); f.err == nil {
 		f.readOn()
-		if f.identify(); f.read == nil && !o.logsOnly && !leaders.IsText(f.text.Bytes()) { // the log of a program is streamed
-			f.readAll()
+		f.identify()
+		if !o.logsOnly && !leaders.IsText(f.text.Bytes()) { // the log of a program is streamed
+			f.search(firstSearched)
 		}
 	}
 	f.err = f.named(f.err)
 	return f
 }
 
-// readAll looks at the whole file, since a timeline block, a step or a pause may stand anywhere.
-func (f *File) readAll() {
-	if f.more && !f.stuck {
-		for f.text.Grow(max(0, f.size-f.text.Len())); f.more && !f.stuck; {
-			f.readOn()
-		}
+// firstSearched is how much of a file is read to find out what it is, before a caller has asked for its content.
+const firstSearched = 8 << 20
+
+// search reads on in a file that is not known to be a log, since a timeline block, a step or a pause may be anywhere.
+func (f *File) search(limit int) {
+	if f.read == nil && f.readUpTo(limit) {
 		f.identify()
 	}
+}
+
+// readUpTo reads on until the file has ended or about limit bytes are in memory. It reports whether it read anything.
+func (f *File) readUpTo(limit int) bool {
+	before := f.text.Len()
+	for f.more && !f.stuck && f.text.Len() < limit {
+		f.text.Grow(max(0, min(f.size, limit)-f.text.Len()))
+		f.readOn()
+	}
+	return f.text.Len() > before
 }
 
 // readOn reads more than the longest line of a log.
@@ -136,19 +148,27 @@ func (f *File) named(err error) error {
 
 // Text returns the whole text as UTF-8, for a reader of the file's kind. It must not be called after [File.Logs].
 // Only then is the Kind of a large log of some program sure.
-func (f *File) Text() ([]byte, error) {
-	if f.err == nil && f.read == nil {
-		f.readAll()
-		f.err = f.named(f.err)
+func (f *File) Text() ([]byte, error) { return f.TextUpTo(textfile.MaxUnpacked) }
+
+// TextUpTo is [File.Text] with a limit in bytes, in place of 1 GiB. It stops reading when it reaches the limit.
+func (f *File) TextUpTo(limit int) ([]byte, error) {
+	searches := f.read == nil && f.more && !f.stuck
+	text, err := f.readRest(limit)
+	if err == nil && searches {
+		f.identify()
 	}
-	return f.readRest()
+	return text, err
 }
 
-func (f *File) readRest() ([]byte, error) {
-	if f.err == nil {
-		f.text.Grow(max(0, f.size-f.text.Len()) + bytes.MinRead) // growing by steps would need twice the memory
-		_, err := f.text.ReadFrom(f.rest)
-		f.more, f.err = false, f.named(err)
+func (f *File) readRest(limit int) ([]byte, error) {
+	if f.err == nil && f.text.Len() > limit { // nothing is consumed, so Refuse can still say what the file is
+		return nil, f.named(textfile.TooLong(limit))
+	}
+	if f.err == nil && f.more {
+		text, err := textfile.ReadAtMost(f.stream(), limit, f.size)
+		f.text = *bytes.NewBuffer(text)
+		f.more = false
+		f.err = f.named(err)
 	}
 	return f.text.Bytes(), f.err
 }
@@ -166,6 +186,16 @@ func (f *File) Logs() ([]*trace.Log, error) {
 }
 
 func (f *File) readLogs() ([]*trace.Log, error) {
+	if !leaders.IsText(f.text.Bytes()) {
+		f.search(mostSearched)
+		f.err = f.named(f.err)
+	}
+	switch {
+	case f.err != nil:
+		return nil, f.err
+	case f.isReport():
+		return nil, f.named(errReport)
+	}
 	whole := true
 	if f.mayElect() {
 		logs, err := readElection(f)
@@ -173,8 +203,9 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 			f.Kind = Election
 			return logs, err
 		}
-		if whole = f.rewind(); f.read == nil && whole && f.size <= mostSearched {
-			f.readAll()
+		whole = f.rewind()
+		if whole && f.size <= mostSearched {
+			f.search(mostSearched)
 		}
 	}
 	switch {
@@ -184,6 +215,8 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 		return nil, f.options.unknownText(f.name, f.stream(), nil)
 	case f.read != nil:
 		return f.read(f)
+	case f.what == jepsenText:
+		return nil, f.refusal()
 	}
 	logs, err := readUnknown(f) // what looks like another file may be a log that quotes one
 	switch {
@@ -205,10 +238,14 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 // Refuse is for a command that could not use the file, and has an error that says so. Command is a part of its command
 // line, such as "--params". If another command does read the file, Refuse returns an error that names that one instead.
 func (f *File) Refuse(command string, err error) error {
-	if f.read == nil && f.size <= mostSearched && f.start != nil && f.logs == nil && f.err == nil {
-		f.readAll()
+	if f.start != nil && f.logs == nil && f.err == nil {
+		f.search(firstSearched)
 	}
-	if f.read != nil {
+	if f.read != nil && f.logs == nil && f.err == nil {
+		f.readUpTo(firstSearched)
+	}
+	// A better message is not worth reading a large log, so its beginning has to do.
+	if f.read != nil && (f.logs != nil || f.err != nil || !f.more) {
 		switch logs, wrong := f.Logs(); {
 		case wrong != nil && f.Kind == Jepsen: // it names the workload, and what judges that
 			return wrong

@@ -15,7 +15,7 @@ import (
 	"fence/fencekit/applog"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
-	"fence/internal/lists"
+	"fence/internal/infile"
 	"fence/internal/textfile"
 )
 
@@ -27,10 +27,19 @@ func ReadAll(names ...string) (*trace.Log, error) { return Options{}.ReadAll(nam
 
 // ReadAll returns one log of the files that the hosts of an application or an election wrote. A folder stands for all
 // files below it, and - for the options' Stdin. A file's name is that of its host, where its lines give none.
+// Reports that Fence wrote are skipped, with a remark.
 func (o Options) ReadAll(names ...string) (*trace.Log, error) {
 	files, size, err := expand(names)
 	if err != nil {
 		return nil, err
+	}
+	files, reports, err := withoutReports(files)
+	if err != nil {
+		return nil, err
+	}
+	if files == nil {
+		return nil, fmt.Errorf("%s: there is no log, only Fence's own reports: %s", strings.Join(names, ", "),
+			fewNames(shortNames(reports)))
 	}
 	g := gathering{Options: o, named: names}
 	if g.reader, err = o.leaders(); err != nil {
@@ -44,7 +53,11 @@ func (o Options) ReadAll(names ...string) (*trace.Log, error) {
 			return nil, err
 		}
 	}
-	return g.log()
+	l, err := g.log()
+	if err == nil && reports != nil {
+		l.Header.Remarks = append(l.Header.Remarks, "skipped as Fence's own output: "+fewNames(shortNames(reports)))
+	}
+	return l, err
 }
 
 // expand returns the files of some names, each once, and their size.
@@ -110,7 +123,7 @@ type table struct {
 func (g *gathering) add(name, cited, host string) error {
 	source := cmp.Or[io.Reader](g.Stdin, os.Stdin)
 	if name != "-" {
-		file, err := os.Open(name)
+		file, err := infile.Open(name)
 		if err != nil {
 			return err
 		}
@@ -173,7 +186,7 @@ func (g *gathering) readTables() (*trace.Log, error) {
 	var files []applog.File
 	for _, t := range g.tables {
 		if t.pipe == nil {
-			file, err := os.Open(t.name)
+			file, err := infile.Open(t.name)
 			if err != nil {
 				return nil, err
 			}
@@ -207,11 +220,8 @@ func (g *gathering) log() (l *trace.Log, err error) {
 	default:
 		return nil, g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), g.refusal)
 	}
-	if n := len(g.skipped); err == nil && n > 0 {
-		if n > 5 {
-			g.skipped = append(g.skipped[:4], lists.Several(n-4, "more file"))
-		}
-		l.Header.Remarks = append(l.Header.Remarks, "skipped, for lack of a line about leases: "+lists.Said(g.skipped, "and"))
+	if err == nil && len(g.skipped) > 0 {
+		l.Header.Remarks = append(l.Header.Remarks, "skipped, for lack of a line about leases: "+fewNames(g.skipped))
 	}
 	return l, err
 }

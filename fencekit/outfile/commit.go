@@ -36,6 +36,10 @@ func commit(files []*File, rename func(from, to string) error) error {
 		if err := f.close(); err != nil {
 			return failed(f.name, f.path, err)
 		}
+		// A caller may have ignored the error of opening this file as an input.
+		if err := f.tracker.inputs().Claim(f.name); err != nil {
+			return failed(f.name, f.path, err)
+		}
 	}
 	moves := make([]moved, len(files))
 	defer func() {

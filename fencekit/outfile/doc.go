@@ -28,6 +28,8 @@
 // the end. A Tracker removes what is under way when the program is told to stop. Errors are of type Error, which has
 // the name of the file and apart from it what was wrong, so that a command can put its own words around.
 //
+// After [Tracker.ProtectInputs], a Tracker refuses to replace a file that the program has read.
+//
 // # What is not promised
 //
 // A file system moves one file at a time. When the machine or the process dies in the middle of a commit of several

@@ -84,6 +84,9 @@ func (f *File) begin() (err error) {
 // replace opens a file beside the one that it will replace, with the permissions of that. Moving a file over one that
 // may not be written would do it all the same, so that is tried first.
 func (f *File) replace(mode fs.FileMode) error {
+	if err := f.tracker.inputs().Claim(f.name); err != nil {
+		return err
+	}
 	old, err := os.OpenFile(f.path, os.O_WRONLY, 0)
 	if err != nil {
 		return err
@@ -139,6 +142,7 @@ func (f *File) Abort() {
 	if f == nil {
 		return
 	}
+	f.tracker.inputs().Release(f.name)
 	if f.file != nil {
 		f.file.Close() // nobody will read it
 		f.file = nil

@@ -121,6 +121,11 @@ func (d *Folder) failed(name string, err error) error {
 
 // aim makes sure that a file has a place, and gives it the permissions of the one that it replaces.
 func (d *Folder) aim(name string) error {
+	target := filepath.Join(d.name, name)
+	if err := d.tracker.inputs().Claim(target); err != nil {
+		return err
+	}
+	defer d.tracker.inputs().Release(target)
 	info, err := os.Lstat(filepath.Join(d.path, name))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+
+	"fence/internal/infile"
 )
 
 // Tracker keeps what is under way, so that a program that is told to stop can throw it away. The zero value is ready,
@@ -14,6 +16,23 @@ import (
 type Tracker struct {
 	temps   map[string]bool
 	stopped bool
+	guard   *infile.Guard
+}
+
+// ProtectInputs makes the Tracker refuse to replace any file that a package of this module reads from then on, under
+// whatever name or link. If the file was begun first, opening it fails instead. It is for a program that runs one command:
+// call it before the first file is begun, and call stop at the end.
+func (t *Tracker) ProtectInputs() (stop func()) {
+	t.guard = infile.NewGuard()
+	return t.guard.Close
+}
+
+// inputs returns the guard of the inputs, or nil if they are not protected.
+func (t *Tracker) inputs() *infile.Guard {
+	if t == nil {
+		return nil
+	}
+	return t.guard
 }
 
 // moving is held while files move to their places, and while something is made or thrown away. A program that is told

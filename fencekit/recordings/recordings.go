@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/dist"
+	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/table"
 	"fence/internal/textfile"
@@ -23,7 +23,7 @@ import (
 type Opener = func(name string) (io.ReadCloser, error)
 
 // Open is the Opener of the file system.
-func Open(name string) (io.ReadCloser, error) { return os.Open(name) }
+func Open(name string) (io.ReadCloser, error) { return infile.Open(name) }
 
 // Parse is [dist.Parse] for files of every known kind.
 func Parse(text string) (dist.Dist, error) { return ParseWith(text, Open) }

@@ -16,6 +16,8 @@ import (
 	"regexp"
 	"slices"
 	"time"
+
+	"fence/internal/infile"
 )
 
 // Env is the variable that names another folder for the cache, or with the value off turns it off.
@@ -47,7 +49,7 @@ func (e *Entry) Open(name string) (io.ReadCloser, error) {
 		sum, ok := contents(name)
 		e.files[name], e.unsure = sum, e.unsure || !ok
 	}
-	file, err := os.Open(name)
+	file, err := infile.Open(name)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +61,7 @@ func contents(name string) (sum digest, ok bool) {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
 		return sum, false
 	}
-	file, err := os.Open(name)
+	file, err := infile.Open(name)
 	if err != nil {
 		return sum, false
 	}

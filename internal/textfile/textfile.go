@@ -13,8 +13,9 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"os"
 	"strings"
+
+	"fence/internal/infile"
 )
 
 // MaxUnpacked is the most that is unpacked of a gzip file, whose own size says nothing about the memory that it needs.
@@ -139,21 +140,55 @@ func ReadAll(r io.Reader, limit int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
-	switch {
-	case err != nil:
-		return nil, err
-	case len(text) > limit:
-		return nil, fmt.Errorf("the text is longer than %d bytes", limit)
-	case onlyReturns(text):
+	text, err := ReadAtMost(r, limit, 0)
+	if onlyReturns(text) {
 		text = bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
 	}
-	return text, nil
+	return text, err
+}
+
+// ReadAtMost returns all of r as it is, or a TooLong error as soon as it has read more than limit bytes. It reads in blocks
+// and joins them at the end, so a refusal costs no more memory than the limit. Expected is the likely size, or 0.
+func ReadAtMost(r io.Reader, limit, expected int) ([]byte, error) {
+	var blocks [][]byte
+	for total := 0; total <= limit; {
+		size := max(min(total, 16<<20), 4<<10, expected-total+1)
+		block := make([]byte, min(size, limit-total+1))
+		n, err := fill(block, r)
+		blocks = append(blocks, block[:n])
+		total += n
+		switch {
+		case err == io.EOF && total <= limit && len(blocks) == 1:
+			return blocks[0], nil
+		case err == io.EOF && total <= limit:
+			return bytes.Join(blocks, nil), nil
+		case err != nil && err != io.EOF:
+			return nil, err
+		}
+	}
+	return nil, TooLong(limit)
+}
+
+// fill is io.ReadFull, except that io.ErrUnexpectedEOF can only come from r.
+func fill(block []byte, r io.Reader) (n int, err error) {
+	for n < len(block) && err == nil {
+		var read int
+		read, err = r.Read(block[n:])
+		n += read
+	}
+	return n, err
+}
+
+// TooLong is the error for a text of more than so many bytes.
+type TooLong int
+
+func (limit TooLong) Error() string {
+	return fmt.Sprintf("the text is longer than %d bytes", int(limit))
 }
 
 // ReadFile is ReadAll for a file of up to MaxUnpacked bytes. Its errors name the file.
 func ReadFile(name string) ([]byte, error) {
-	file, err := os.Open(name)
+	file, err := infile.Open(name)
 	if err != nil {
 		return nil, err
 	}

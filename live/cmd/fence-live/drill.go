@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/leaders"
 	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/live/backend"
@@ -140,7 +141,7 @@ func (d *drillCommand) check(cmd *cobra.Command) error {
 
 func (d *drillCommand) readPatterns() error {
 	for _, name := range d.patterns {
-		text, err := os.Open(name)
+		text, err := infile.Open(name)
 		if err != nil {
 			return fmt.Errorf("--patterns: %w", err)
 		}
@@ -160,14 +161,14 @@ func (d *drillCommand) run(cmd *cobra.Command) error {
 	progress := newDrillProgress(cmd.ErrOrStderr(), len(d.Faults)*d.Runs)
 	d.Done = func(r *drill.Result, left time.Duration) error {
 		progress.count(r, left)
-		return d.keep(r)
+		return d.keep(cmd.Context(), r)
 	}
 	results, err := d.Run(cmd.Context())
 	progress.clear()
 	if err != nil {
 		return err
 	}
-	if err := d.report(cmd.OutOrStdout(), results); err != nil {
+	if err := d.report(cmd.Context(), cmd.OutOrStdout(), results); err != nil {
 		return err
 	}
 	return d.verdict(drill.Summarise(results))
@@ -207,7 +208,7 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 	}
 	if err == nil && d.output != "" {
 		var file *outfile.File
-		if file, err = outfile.Create(d.output); err == nil {
+		if file, err = createFile(ctx, d.output); err == nil {
 			file.Abort()
 		}
 	}
@@ -225,7 +226,7 @@ func (d *drillCommand) readingFlags() (flags string) {
 }
 
 // keep writes the log of a run, if that was asked for.
-func (d *drillCommand) keep(r *drill.Result) error {
+func (d *drillCommand) keep(ctx context.Context, r *drill.Result) error {
 	if d.logs == "" || r.Log == nil {
 		return nil
 	}
@@ -234,7 +235,7 @@ func (d *drillCommand) keep(r *drill.Result) error {
 	if err := trace.WriteNDJSON(&text, r.Log); err != nil {
 		return err
 	}
-	return outfile.WriteFile(filepath.Join(d.logs, fmt.Sprintf("%s-%d.ndjson", r.Fault, r.Run)), text.Bytes())
+	return writeFile(ctx, filepath.Join(d.logs, fmt.Sprintf("%s-%d.ndjson", r.Fault, r.Run)), text.Bytes())
 }
 
 // verdict returns the error that stands for the exit code.

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,7 +12,6 @@ import (
 	"strings"
 
 	"fence/cmd/shell"
-	"fence/fencekit/outfile"
 	"fence/internal/document"
 	"fence/internal/lists"
 	"fence/live/drill"
@@ -37,7 +37,7 @@ func (d *drillCommand) chooseFormat() error {
 }
 
 // report writes the results. A drill takes long, so the table is shown even if a file is written.
-func (d *drillCommand) report(stdout io.Writer, results []*drill.Result) error {
+func (d *drillCommand) report(ctx context.Context, stdout io.Writer, results []*drill.Result) error {
 	if d.output == "" {
 		return d.write(stdout, d.format, results)
 	}
@@ -45,7 +45,7 @@ func (d *drillCommand) report(stdout io.Writer, results []*drill.Result) error {
 	if err := cmp.Or(d.write(stdout, "txt", results), d.write(&file, d.format, results)); err != nil {
 		return err
 	}
-	return outfile.WriteFile(d.output, file.Bytes())
+	return writeFile(ctx, d.output, file.Bytes())
 }
 
 func (d *drillCommand) write(w io.Writer, format string, results []*drill.Result) error {

@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/live/etcdlab"
 	"fence/live/pglab"
@@ -72,7 +71,7 @@ func onPostgres(result func(context.Context, *servers.Server) (frame.Frame, erro
 }
 
 // saveIn writes a file into the folder of --save, if one was given.
-func saveIn(folder, name string, write func(io.Writer) error) error {
+func saveIn(ctx context.Context, folder, name string, write func(io.Writer) error) error {
 	if folder == "" {
 		return nil
 	}
@@ -80,7 +79,7 @@ func saveIn(folder, name string, write func(io.Writer) error) error {
 	if err := errors.Join(write(&b), os.MkdirAll(folder, 0o777)); err != nil {
 		return fmt.Errorf("--save: %w", err)
 	}
-	return outfile.WriteFile(filepath.Join(folder, strings.ReplaceAll(name, " ", "-")), b.Bytes())
+	return writeFile(ctx, filepath.Join(folder, strings.ReplaceAll(name, " ", "-")), b.Bytes())
 }
 
 func newSQLCost() *cobra.Command {
@@ -103,7 +102,7 @@ func newIsolation() *cobra.Command {
 			return frame.Frame{}, err
 		}
 		for _, o := range all {
-			if err := saveIn(folder, o.Probe+"."+o.Level+".log", func(w io.Writer) error { return trace.Write(w, o.Log) }); err != nil {
+			if err := saveIn(ctx, folder, o.Probe+"."+o.Level+".log", func(w io.Writer) error { return trace.Write(w, o.Log) }); err != nil {
 				return frame.Frame{}, err
 			}
 		}
@@ -127,7 +126,7 @@ func newPGLocks() *cobra.Command {
 		if err != nil {
 			return f, err
 		}
-		return f, saveIn(folder, "waits.log", func(w io.Writer) error { return trace.Write(w, log) })
+		return f, saveIn(ctx, folder, "waits.log", func(w io.Writer) error { return trace.Write(w, log) })
 	}
 	c := experiment("pg-locks", "Read a deadlock from pg_locks, and judge PostgreSQL's answer to it", onPostgres(observe))
 	c.Flags().StringVar(&folder, "save", "", "write waits.log into this `folder`, for fence audit and fence graph")
@@ -141,7 +140,7 @@ func newEtcdQuorum() *cobra.Command {
 		if err != nil {
 			return f, err
 		}
-		return f, saveIn(folder, "quorum.edn", func(w io.Writer) error {
+		return f, saveIn(ctx, folder, "quorum.edn", func(w io.Writer) error {
 			_, err := w.Write(history)
 			return err
 		})

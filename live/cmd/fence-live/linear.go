@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"time"
 
@@ -13,6 +12,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/logfile"
+	"fence/internal/infile"
 	"fence/live/linear"
 )
 
@@ -64,7 +64,7 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 		r := h.Check(limited)
 		cancel()
 		if err = ctx.Err(); err == nil && r.Picture != nil {
-			err = saveIn(o.folder, r.Property+".html", r.Picture)
+			err = saveIn(ctx, o.folder, r.Property+".html", r.Picture)
 		}
 		if err != nil {
 			return frame.Frame{}, err
@@ -79,7 +79,7 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 }
 
 func (o *linearOptions) histories() (all []linear.History, err error) {
-	file, err := os.Open(o.file)
+	file, err := infile.Open(o.file)
 	if err != nil {
 		return nil, err
 	}

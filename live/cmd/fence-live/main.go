@@ -68,6 +68,8 @@ func nameSpaces(w io.Writer, spaces *backend.Ledger, format string) {
 // run is the whole program, apart from the process that it runs in. It returns the exit code.
 func run(ctx context.Context, spaces *backend.Ledger, args []string, stdout, stderr io.Writer) int {
 	defer nameSpaces(stderr, spaces, spaceLeft)
+	ctx, stop := protectInputs(ctx)
+	defer stop()
 	root := newRoot(spaces)
 	root.AddCommand(experiments()...)
 	root.CompletionOptions.DisableDefaultCmd = true

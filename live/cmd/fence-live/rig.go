@@ -17,8 +17,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/fencekit/lease"
-	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
+	"fence/internal/infile"
 	"fence/live/backend"
 	"fence/live/replay"
 	"fence/live/servers"
@@ -103,7 +103,7 @@ func (r *rig) loadSchedules() error {
 		}
 		return nil
 	}
-	f, err := os.Open(r.file)
+	f, err := infile.Open(r.file)
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (r *rig) nameOf(s *lease.Schedule) string {
 }
 
 // keep writes the real and the simulated log of a run, if that was asked for.
-func (r *rig) keep(name string, result *replay.Result) error {
+func (r *rig) keep(ctx context.Context, name string, result *replay.Result) error {
 	if r.logs == "" {
 		return nil
 	}
@@ -204,7 +204,7 @@ func (r *rig) keep(name string, result *replay.Result) error {
 		if err := trace.WriteNDJSON(&text, log); err != nil {
 			return err
 		}
-		if err := outfile.WriteFile(filepath.Join(r.logs, name+"."+r.Posture.Name+"."+side+".ndjson"), text.Bytes()); err != nil {
+		if err := writeFile(ctx, filepath.Join(r.logs, name+"."+r.Posture.Name+"."+side+".ndjson"), text.Bytes()); err != nil {
 			return err
 		}
 	}

@@ -128,7 +128,7 @@ func (c *comparison) replayAll(ctx context.Context) ([]*replay.Result, error) {
 				name := c.nameOf(c.schedules[i])
 				result, err := c.Run(ctx, c.schedules[i])
 				if err == nil {
-					results[i], err = result, c.keep(name, result)
+					results[i], err = result, c.keep(ctx, name, result)
 				}
 				if err == nil && result.Fault != nil {
 					err = result.Fault

@@ -248,3 +248,15 @@ func TestPGVariablesDoNotReachOurServer(t *testing.T) {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
+
+func TestAnOutputNeverReplacesAnInput(t *testing.T) {
+	const patterns = "program: ours\nacquires: became leader\n"
+	name := filepath.Join(t.TempDir(), "patterns.txt")
+	if err := os.WriteFile(name, []byte(patterns), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	refuses(t, "drill --service redis --patterns "+name+" -o "+name+" -- true", "is a file that this command reads")
+	if text, _ := os.ReadFile(name); string(text) != patterns {
+		t.Errorf("the pattern file holds %q", text)
+	}
+}

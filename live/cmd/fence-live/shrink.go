@@ -14,7 +14,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/fencekit/outfile"
+	"fence/internal/infile"
 	"fence/live/backend"
 	"fence/live/replay"
 )
@@ -54,15 +54,15 @@ func (t *trial) shrink(cmd *cobra.Command, s *lease.Schedule, failed *replay.Res
 		if ctx.Err() == nil {
 			fmt.Fprintln(notes, "shrinking:", backend.Redact(err.Error()))
 		}
-		return t.show(smallest, "Shrinking stopped early at", "It has failed only once, so it may not fail again.")
+		return t.show(ctx, smallest, "Shrinking stopped early at", "It has failed only once, so it may not fail again.")
 	case again.schedule == nil:
-		return t.show(found[0], "Kept all",
+		return t.show(ctx, found[0], "Kept all",
 			"No schedule broke the rule a second time. It may depend on timing, or on state outside FENCE_SPACE.")
 	case again.schedule != smallest.schedule:
-		return t.show(again, "Kept",
+		return t.show(ctx, again, "Kept",
 			"It broke the rule again in a second run; a smaller schedule of "+attemptsOf(smallest.schedule)+" did not.")
 	}
-	return t.show(again, "Shrunk to", "It broke the rule again in a second run.")
+	return t.show(ctx, again, "Shrunk to", "It broke the rule again in a second run.")
 }
 
 // breaks runs a schedule with new clients in a new space. It returns the run only if that breaks the rule.
@@ -86,7 +86,7 @@ func (t *trial) reproduce(ctx context.Context, notes io.Writer, found []countere
 }
 
 // show tells and saves a counterexample.
-func (t *trial) show(c counterexample, how, reproduces string) error {
+func (t *trial) show(ctx context.Context, c counterexample, how, reproduces string) error {
 	s := c.schedule
 	_, attempts, _ := strings.Cut(s.String(), "\n") // its first line names a seed, and a shrunk schedule has none
 	fmt.Fprintf(t.text, "%s %s: %s.\n%s\n\n", how, attemptsOf(s), c.Fault.Sentence, reproduces)
@@ -102,7 +102,11 @@ func (t *trial) show(c counterexample, how, reproduces string) error {
 		return errFinding
 	}
 	path := filepath.Join(t.logs, "shrunk.json")
-	if err := errors.Join(outfile.WriteFile(path, text.Bytes()), t.keep("shrunk", c.Result)); err != nil {
+	err := writeFile(ctx, path, text.Bytes())
+	if _, isInput := errors.AsType[*infile.Conflict](err); isInput && c.schedule == t.schedules[0] {
+		err = nil // a rerun of shrunk.json that found nothing smaller has no need to write it
+	}
+	if err := errors.Join(err, t.keep(ctx, "shrunk", c.Result)); err != nil {
 		return err
 	}
 	fmt.Fprintf(t.text, "Run it again with --schedule %s; its log is in the same folder.\n", path)

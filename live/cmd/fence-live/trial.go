@@ -105,7 +105,7 @@ func (t *trial) judge(cmd *cobra.Command) error {
 	for _, s := range t.schedules {
 		result, err := t.Run(cmd.Context(), s)
 		if err == nil {
-			err = t.keep(t.nameOf(s), result)
+			err = t.keep(cmd.Context(), t.nameOf(s), result)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", t.nameOf(s), err)
