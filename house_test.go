@@ -65,6 +65,7 @@ var sameLayer = []string{
 	"internal/envelope imports internal/textfile", "internal/envelope imports internal/jsonobject",
 	"internal/textfile imports internal/infile", "internal/kept imports internal/infile",
 	"internal/table imports internal/duration", "internal/table imports internal/timestamp",
+	"internal/duration/durationtest imports internal/duration",
 	"internal/envelope imports internal/timestamp",
 	"internal/table imports internal/lists", "internal/refusal imports internal/lists",
 
@@ -180,6 +181,7 @@ type room struct {
 var rules = []func(*room) []string{
 	checkLayers, checkForbiddenImports, checkForbiddenNames, checkMath, checkMapOrder, checkGoroutines,
 	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds, checkInputs,
+	checkTimeParsers,
 }
 
 func TestTreeKeepsTheRules(t *testing.T) {
@@ -209,7 +211,8 @@ func TestTreeKeepsTheRules(t *testing.T) {
 func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, r := range roomsOfTree(t, moduleOf(t)) {
-		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r), checkInputs(r)) {
+		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r), checkInputs(r),
+			checkTimeParsers(r)) {
 			t.Error("live/" + finding)
 		}
 	}

@@ -64,6 +64,10 @@ var twins = []twin{
 	{name: "durations are no clock", dir: "fencekit/lease", code: "import \"time\"\n\nconst lease = 3 * time.Second\n\nvar late = lease.Round(time.Second)"},
 	{name: "now outside the engine", dir: "cmd/fence", code: "import \"time\"\n\nvar began = time.Now()"},
 
+	// One parser for times.
+	{name: "a duration parser", dir: "cmd/fence", code: "import \"time\"\n\nvar f = time.ParseDuration", want: "internal/duration"},
+	{name: "a date parser", dir: "plots", code: "import \"time\"\n\nvar f = time.Parse", want: "internal/timestamp"},
+
 	// Randomness.
 	{name: "rand", dir: "fencekit/lease", code: `import _ "math/rand"`, want: "imports math/rand: randomness"},
 	{name: "rand v2", dir: "fencekit/dist", code: `import _ "math/rand/v2"`, want: "imports math/rand/v2: randomness"},

@@ -219,6 +219,9 @@ func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
 	if value == "" || !fs.Changed(f.name) {
 		return nil
 	}
+	if d, err := duration.Parse(value); err == nil { // 1,500 ms is one value
+		value = d.String()
+	}
 	var all []time.Duration
 	for part := range strings.SplitSeq(value, ",") {
 		d, err := duration.Parse(strings.TrimSpace(part))

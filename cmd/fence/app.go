@@ -107,7 +107,7 @@ does to data, runs and explores protocols, and finds errors and causes in your o
 Lease experiments draw a random schedule of faults from a seed: paused threads, clock steps, delayed writes. Every way
 of protecting the resource (a "posture") then meets the same schedule, so that differences between them are not luck.
 
-Durations are written as 250ms or 2.5s. Distributions are written as 5ms, uniform(1s,17s), exp(18s),
+Durations are written as 250ms, 2min or 30d. Distributions are written as 5ms, uniform(1s,17s), exp(18s),
 lognormal(20ms,1.2), mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms)) or file(pauses.csv), which reads the column of
 durations from a CSV file; file(pauses.csv,pause_ms) names the column. A log of the JVM, of Go, of jHiccup or of ping
 is read as it is: file(gc.log). Clock steps go back, except within forward(...); those of a log of chrony or ntpd, as in
@@ -136,8 +136,8 @@ func newRoot(a *app) *cobra.Command {
 		}
 		return cmd.Help()
 	}
-	shell.Prepare(root, a.args, a.stdout, a.stderr)
 	addCommands(a, root)
+	shell.Prepare(root, a.args, a.stdout, a.stderr)
 	root.SetHelpCommand(helpCommand(root))
 	refuseShells(root)
 	return root

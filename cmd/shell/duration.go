@@ -1,6 +1,9 @@
 package shell
 
 import (
+	"reflect"
+	"sync"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -18,10 +21,18 @@ func (v durationValue) Set(text string) error {
 	return v.Value.Set(d.String())
 }
 
+// pflagDuration returns the type of pflag's own duration values. Others that call themselves durations parse their text
+// themselves, and may take lists or distributions.
+var pflagDuration = sync.OnceValue(func() reflect.Type {
+	var flags pflag.FlagSet
+	flags.Duration("d", 0, "")
+	return reflect.TypeOf(flags.Lookup("d").Value)
+})
+
 // widenDurations wraps the duration flags of a command and its subcommands, so that a new flag needs no extra care.
 func widenDurations(cmd *cobra.Command) {
 	widen := func(f *pflag.Flag) {
-		if _, done := f.Value.(durationValue); done || f.Value.Type() != "duration" {
+		if reflect.TypeOf(f.Value) != pflagDuration() {
 			return
 		}
 		f.Value = durationValue{f.Value}

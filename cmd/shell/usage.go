@@ -14,7 +14,7 @@ import (
 )
 
 // Prepare gives the command of a program its arguments and streams, and the manners that all the programs have.
-// Errors are left to the caller to say.
+// Errors are left to the caller to say. Call it after adding the subcommands, whose duration flags it adapts.
 func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetArgs(append([]string{}, args...)) // nil would mean the arguments of the process

@@ -85,7 +85,7 @@ var cases = [][2]string{
 	{"2026-12-24 12:00:00,5 INFO actor=a event=grant ttl=1s\n2026-12-24 12:00:02,5 INFO actor=a event=applied", "unlocked_applied at 2s"},
 	{"time,actor,event,ttl\n0,a,grant,2", "ttl has no unit and is not used"},
 	{"time,actor,event,until\n12:00:00,a,grant,30", `line 2: column "until" is "30": must be of the same kind`},
-	{"time,actor,event\n01/02/2026 10:00,a,grant", "must be a time such as"},
+	{"time,actor,event\n01/02/2026 10:00,a,grant", "may be on 1 February 2026 or 2 January 2026"},
 	{"time,actor,event\n1.76658E+12,a,grant", "a spreadsheet has rounded it"},
 	{"time,actor,event\n0,,grant", "line 2: this grant lacks"},
 	{"time=0 actor=a event=grant\ntime=1 event=applied actor=\"a\n", "line 2: \"time=1"},

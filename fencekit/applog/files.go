@@ -8,6 +8,8 @@ import (
 	"slices"
 	"sort"
 	"strconv"
+
+	"fence/internal/timestamp"
 )
 
 // File is one file of a log.
@@ -24,6 +26,7 @@ type source struct {
 	reversed      bool  // its newest rows came first
 	flaw          error // of the first row that was skipped for one; it is the message if no row is left
 	lending
+	order timestamp.Order // of its numeric dates
 }
 
 // readFiles goes by the names, so that the order in which files are given changes nothing.

@@ -8,13 +8,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/go-logfmt/logfmt"
 
-	"fence/fencekit/trace"
 	"fence/internal/envelope"
 	"fence/internal/jsonobject"
+	"fence/internal/timestamp"
 )
 
 // split finds the cells of a line. The form is that of most lines: programs that share a file may differ.
@@ -101,7 +100,7 @@ func (r *reader) logfmtCells(row *record, line, envelopeKey string) error {
 		row.cells = append(row.cells, cell{r.inner(envelopeKey, "msg"), message})
 	}
 	// A stamp without a year is worth less than that of an envelope.
-	if stamp != "" && !strings.Contains(line, " time=") && (row.time == "" || stamp[0] <= '9' || row.time[0] > '9') {
+	if stamp != "" && !strings.Contains(line, " time=") && (row.time == "" || !lacksYear(stamp) || lacksYear(row.time)) {
 		row.cells = append(row.cells, cell{r.column("time"), stamp})
 	}
 	if syntax, ok := errors.AsType[*logfmt.SyntaxError](d.Err()); ok {
@@ -134,22 +133,23 @@ func cutLead(line string) (stamp, message, keys string) {
 	return stamp, strings.TrimSpace(message), keys
 }
 
-// cutTime returns the time with which a text begins, or that behind a name and a bar, and the rest.
+// cutTime returns the time with which a text begins, or that behind a name and a bar, and the rest. A time that cannot
+// be read is returned as it is written, so that its row is refused for it.
 func cutTime(text string) (stamp, rest string) {
 	text = strings.ReplaceAll(text, "\t", " ")
 	_, behindBar, _ := strings.Cut(text, "|")
 	for _, text := range [...]string{text, behindBar} {
-		head := text[:min(len(text), 128)]
-		for end := strings.LastIndexByte(head, ' '); end > 0; end = strings.LastIndexByte(head[:end], ' ') {
-			if t, ok := trace.ParseTime(strings.Trim(head[:end], "[] ")); ok {
-				return t.String(), strings.TrimLeft(text[end:], " ")
-			}
+		head := strings.TrimLeft(text, "[] ")
+		s, start, end, err := timestamp.Find(head[:min(len(head), 128)])
+		rest = strings.TrimLeft(head[end:], "]")
+		if err != timestamp.ErrNone && start == 0 && strings.HasPrefix(rest, " ") && s.Has != timestamp.MonthAndDay {
+			return head[:end], strings.TrimLeft(rest, "] ")
 		}
 	}
 	return "", text
 }
 
-var klogHeader = regexp.MustCompile(`^[IWEF](\d{4}) (\d\d:\d\d:\d\d\.\d+) +\d+ \S+\] `)
+var klogHeader = regexp.MustCompile(`^([IWEF]\d{4} [\d:.]+) +\d+ \S+\] `)
 
 // cutKlog returns the time in klog's header, as syslog would write it, and the rest.
 func cutKlog(line string) (stamp, rest string) {
@@ -157,11 +157,17 @@ func cutKlog(line string) (stamp, rest string) {
 		return "", line
 	}
 	if m := klogHeader.FindStringSubmatch(line); m != nil {
-		if date, err := time.Parse("0102", m[1]); err == nil {
-			return date.Format("Jan _2 ") + m[2], line[len(m[0]):]
+		if s, err := timestamp.Parse(m[1]); err == nil {
+			return s.String(), line[len(m[0]):]
 		}
 	}
 	return "", line
+}
+
+// lacksYear reports whether a time has only a month and a day, as in syslog.
+func lacksYear(text string) bool {
+	s, _ := timestamp.Parse(text)
+	return s.Has == timestamp.MonthAndDay
 }
 
 // objectAt returns where the JSON object begins that ends a line, or -1. What stands before it may have braces too, but

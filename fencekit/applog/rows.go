@@ -40,6 +40,9 @@ func (r *reader) readRows(file io.Reader) error {
 	if err != nil {
 		return err
 	}
+	for line := range bytes.Lines(head) { // so that a later day 13 settles the first lines' 03/04/2026
+		r.file.order.Learn(string(line))
+	}
 	switch form := r.formOf(head); {
 	case len(head) == 0 && len(r.files) > 1:
 		return nil
@@ -83,10 +86,12 @@ func (r *reader) formOf(head []byte) form {
 
 // formOfLine returns asTable for a line that is neither JSON nor logfmt.
 func formOfLine(line string) form {
-	switch _, klog := cutKlog(line); {
+	_, klog := cutKlog(line)
+	stamp, afterStamp := cutTime(line) // which may have commas
+	switch {
 	case jsonLine.MatchString(line):
 		return asJSON
-	case logfmtLine.MatchString(line) || klog != line:
+	case logfmtLine.MatchString(line) || klog != line || stamp != "" && logfmtLine.MatchString(afterStamp):
 		return asLogfmt
 	case objectAt(line) > 0 && line[0] != '#' && unicode.IsSpace(rune(line[objectAt(line)-1])):
 		return asJSON

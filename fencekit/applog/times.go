@@ -14,6 +14,7 @@ import (
 	"fence/internal/duration"
 	"fence/internal/table"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // timeCells are the cells of a row that lie on the axis of time.
@@ -52,17 +53,7 @@ var errMixed = errors.New("must be of the same kind as the times before it: with
 
 // setTimes places an event, at first relative to the first row. The end of a lease waits in ttl until the rows are sorted.
 func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
-	now, err := r.moment(e.Line, cells.time, 0)
-	if err != nil {
-		now, err = r.withYear(e.Line, cells.time.text, err)
-	}
-	if date := e.First("date"); date != "" && !now.IsZero() && !now.HasDate() {
-		if t, ok := trace.ParseTime(date + " " + cells.time.text); ok {
-			now.Time = t
-		} else {
-			r.assume(e.Line, "the date is not used, since it is not written like 2026-12-24")
-		}
-	}
+	now, err := r.rowTime(e, cells.time)
 	if err == nil {
 		err = r.step(now)
 	}
@@ -129,6 +120,9 @@ func likeNanoseconds(c cell) bool {
 }
 
 func (c cell) wrap(err error) error {
+	if _, quotesCell := errors.AsType[*timestamp.DateError](err); quotesCell {
+		return fmt.Errorf("column %q: %w", textfile.Clip(c.name), err)
+	}
 	return fmt.Errorf("column %q is %q: %w", textfile.Clip(c.name), textfile.Clip(c.text), err)
 }
 
@@ -154,38 +148,77 @@ func (r *reader) step(now moment) (err error) {
 	return err
 }
 
-// epochs are the units of Unix time. Between the years 2001 and 2096 the size of a number tells them apart.
-var epochs = []struct {
-	unit   time.Duration
-	remark string
-}{
-	{time.Second, "a number is taken as Unix time in seconds"},
-	{time.Millisecond, "a number is taken as Unix time in milliseconds"},
-	{time.Microsecond, "a number is taken as Unix time in microseconds"},
-	{time.Nanosecond, "a number is taken as Unix time in nanoseconds"},
+// rowTime reads the time of a row. A time of day takes its date from the column date, if there is one.
+func (r *reader) rowTime(e *trace.Event, c cell) (moment, error) {
+	if date := e.First("date"); date != "" {
+		if s, _ := timestamp.Parse(c.text); s.Has == timestamp.ClockOnly {
+			if _, err := timestamp.Parse(date + " " + c.text); err == timestamp.ErrNone {
+				r.assume(e.Line, "the date is not used, since it is not written like 2026-12-24")
+			} else {
+				c.text = date + " " + c.text
+			}
+		}
+	}
+	now, err := r.moment(e.Line, c, 0)
+	if err == errNoYear {
+		return r.withYear(e.Line, c.text), nil
+	}
+	return now, err
 }
+
+var (
+	errNoYear = errors.New("must have a year")
+
+	epochRemarks = map[time.Duration]string{
+		time.Second:      "a number is taken as Unix time in seconds",
+		time.Millisecond: "a number is taken as Unix time in milliseconds",
+		time.Microsecond: "a number is taken as Unix time in microseconds",
+		time.Nanosecond:  "a number is taken as Unix time in nanoseconds",
+	}
+)
 
 // moment reads an instant. A count whose column has no unit has the usual one.
 func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
-	if t, ok := trace.ParseTime(c.text); ok {
+	if mayBeNumericDate(c.text) {
+		r.file.order.Learn(c.text)
+	} else if t, ok := trace.ParseTime(c.text); ok {
 		return moment{Time: t, step: t.Resolution()}, nil
 	}
+	switch s, err := r.file.order.Parse(c.text); {
+	case err == timestamp.ErrNone:
+		return r.count(line, c, usual)
+	case err != nil:
+		return moment{}, err
+	case s.Has == timestamp.MonthAndDay:
+		return moment{}, errNoYear
+	default:
+		t, _ := trace.ParseTime(s.String())
+		return moment{Time: t, step: s.Step}, nil
+	}
+}
+
+// mayBeNumericDate reports whether a time starts like 3/4/2026, whose meaning depends on the other dates of its file.
+func mayBeNumericDate(text string) bool {
+	i := strings.IndexAny(text[:min(len(text), 3)], "/-.")
+	return i > 0 && strings.Contains(text, ":")
+}
+
+// count reads an instant that is a number: Unix time, or a count from a start that the file does not name.
+func (r *reader) count(line int, c cell, usual time.Duration) (moment, error) {
 	number, unit := c.amount()
-	x, err := strconv.ParseFloat(number, 64)
-	if err != nil {
+	if _, err := strconv.ParseFloat(number, 64); err != nil {
+		if d, err := duration.ParseCell(c.text); err == nil && d.Abs() < longest {
+			return moment{count: d, step: lastPlace(d)}, nil
+		}
 		return moment{}, errors.New("must be a time such as 2026-12-24T12:03:04.100+01:00 or 12:03:04.100, or a number")
 	}
 	counts := usual != 0 && r.last.IsZero()
-	for _, e := range epochs {
-		if seconds := x * e.unit.Seconds(); 1e9 <= seconds && seconds < 4e9 && cmp.Or(unit, e.unit) == e.unit && !counts {
-			if i := strings.IndexByte(number, 'E'); 0 < i && i < 10 {
-				return moment{}, errors.New("a spreadsheet has rounded it; must have all its digits")
-			}
-			r.assume(line, e.remark)
-			d, err := scale(number, e.unit)
-			at := trace.TimeOf(time.Unix(0, int64(d)))
-			return moment{Time: at, step: sheet.Resolution(plainNumber(number), e.unit)}, err
+	if s, epoch := timestamp.Unix(number); epoch != 0 && cmp.Or(unit, epoch) == epoch && !counts {
+		if i := strings.IndexByte(number, 'E'); 0 < i && i < 10 {
+			return moment{}, errors.New("a spreadsheet has rounded it; must have all its digits")
 		}
+		r.assume(line, epochRemarks[epoch])
+		return moment{Time: trace.TimeOf(s.Wall), step: s.Step}, nil
 	}
 	if unit == 0 && usual == 0 {
 		r.assume(line, "a time without a unit is taken as milliseconds; --map time=COLUMN:s gives it another")
@@ -195,24 +228,26 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	return moment{count: d, step: sheet.Resolution(plainNumber(number), unit)}, err
 }
 
-// withYear reads "Mar  2 10:00:00", as syslog and klog have it, into the year that brings it nearest to the row
-// before. For any other text it returns the given error.
-func (r *reader) withYear(line int, text string, otherwise error) (moment, error) {
-	t, err := time.Parse(time.Stamp, text)
-	if err != nil {
-		return moment{}, otherwise
+// lastPlace returns the largest power of ten that divides d, up to a second.
+func lastPlace(d time.Duration) time.Duration {
+	place := time.Nanosecond
+	for place < time.Second && d%(10*place) == 0 {
+		place *= 10
 	}
-	if len(r.log.Events) == 0 {
-		r.dated = t.AddDate(2000, 0, 0) // a leap year, so that every date exists
+	return place
+}
+
+// withYear reads "Mar  2 10:00:00", as syslog and klog have it, into the year that brings it nearest to the row before.
+func (r *reader) withYear(line int, text string) moment {
+	s, _ := r.file.order.Parse(text) // moment has checked it
+	if len(r.log.Events) > 0 {
+		s.Wall = s.Near(r.dated)
 	}
-	dated := t.AddDate(r.dated.Year(), 0, 0)
-	if ahead := dated.Sub(r.dated); ahead.Abs() > 183*day {
-		dated = t.AddDate(r.dated.Year()-cmp.Compare(ahead, 0), 0, 0)
-	}
-	r.dated = dated
+	r.dated = s.Wall
 	r.assume(line, "the time has no year: the log is shown as one of the year 2000")
-	at, _ := trace.ParseTime(dated.Format(time.DateOnly) + text[strings.LastIndexByte(text, ' '):])
-	return moment{Time: at, step: at.Resolution(), yearless: true}, nil
+	s.Has = timestamp.FullDate
+	at, _ := trace.ParseTime(strings.Replace(s.String(), "T", " ", 1))
+	return moment{Time: at, step: s.Step, yearless: true}
 }
 
 // amount returns the number in a cell, and its unit or that of its column.
@@ -224,7 +259,7 @@ func (c cell) amount() (number string, unit time.Duration) {
 var errNoUnit = errors.New("must be a length with a unit, such as 30s, or get one from the map, as in ttl=COLUMN:s")
 
 func length(c cell) (time.Duration, error) {
-	if d, err := duration.Parse(c.text); err == nil {
+	if d, err := duration.ParseCell(c.text); err == nil {
 		return d, nil
 	}
 	number, unit := c.amount()
@@ -234,10 +269,13 @@ func length(c cell) (time.Duration, error) {
 	return scale(number, unit)
 }
 
+// longest bounds the counts of a file, so that the difference of two is still a duration.
+const longest = 4e9 * time.Second
+
 // scale multiplies exactly; a float64 has too few digits for Unix time in nanoseconds.
 func scale(number string, unit time.Duration) (time.Duration, error) {
 	x, err := strconv.ParseFloat(number, 64)
-	if err != nil || !(math.Abs(x*unit.Seconds()) < 4e9) {
+	if err != nil || !(math.Abs(x*unit.Seconds()) < longest.Seconds()) {
 		return 0, errors.New("must be a number, of less than 126 years")
 	}
 	whole, decimals, _ := strings.Cut(plainNumber(number), ".")

@@ -57,7 +57,7 @@ func (d Dist) String() string {
 		d.forward = false
 		return "forward(" + d.String() + ")"
 	}
-	first := durationText(time.Duration(d.lo)) // the constant, the low end, the mean or the median
+	first := lists.Brief(time.Duration(d.lo)) // the constant, the low end, the mean or the median
 	if d.IsShare() {
 		first = numberText(d.x)
 	}
@@ -65,7 +65,7 @@ func (d Dist) String() string {
 	case constant, constant | share:
 		return first
 	case uniform:
-		return "uniform(" + first + "," + durationText(d.Max()) + ")"
+		return "uniform(" + first + "," + lists.Brief(d.Max()) + ")"
 	case uniform | share:
 		return "uniform(" + first + "," + numberText(d.y) + ")"
 	case exponential, exponential | share:
@@ -90,18 +90,6 @@ func (d *Dist) UnmarshalText(text []byte) error {
 	}
 	*d = parsed
 	return nil
-}
-
-// durationText writes d as time.Duration does, without the zeros behind whole minutes and hours.
-func durationText(d time.Duration) string {
-	text := d.String()
-	if strings.HasSuffix(text, "m0s") {
-		text = strings.TrimSuffix(text, "0s")
-	}
-	if strings.HasSuffix(text, "h0m") {
-		text = strings.TrimSuffix(text, "0m")
-	}
-	return text
 }
 
 func numberText(x float64) string { return strconv.FormatFloat(x, 'g', -1, 64) }
@@ -169,7 +157,8 @@ func (p *parser) upTo(ends string) string {
 func (p *parser) word(want string) (word string, at int) {
 	p.skip()
 	at = p.pos
-	p.pos += duration.PrefixLen(p.text[at:])
+	argument, _, _ := strings.Cut(p.text[at:], ",")
+	p.pos += duration.PrefixLen(argument)
 	p.upTo("(),: \t\r\n")
 	if word = p.text[at:p.pos]; word == "" {
 		p.fail(at, "want %s", want)
@@ -178,6 +167,14 @@ func (p *parser) word(want string) (word string, at int) {
 }
 
 func (p *parser) dist() (d Dist) {
+	if p.pos == 0 && strings.Contains(p.text, ",") { // alone, 1,500 ms is one duration; as an argument it would be two
+		if length, err := duration.Parse(p.text); err == nil && length >= 0 {
+			p.pos = len(p.text)
+			d, err = newConstant(length)
+			p.check(0, err)
+			return d
+		}
+	}
 	word, at := p.word("a duration such as 5ms, a share such as 0.5, or one of " + known)
 	if p.err != nil {
 		return d

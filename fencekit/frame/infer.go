@@ -199,7 +199,7 @@ func parseBool(text string) (bool, error) {
 }
 
 func parseDuration(text string) (time.Duration, error) {
-	v, err := duration.Parse(text)
+	v, err := duration.ParseCell(text)
 	if err != nil {
 		return 0, fmt.Errorf("%s is not a duration such as 1.5s or 250ms", quoted(text))
 	}

@@ -1,16 +1,17 @@
 package recordings
 
 import (
+	"errors"
 	"regexp"
 	"strings"
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/duration"
+	"fence/internal/timestamp"
 )
 
 var (
-	units = map[string]time.Duration{"ns": 1, "us": time.Microsecond, "ms": time.Millisecond, "s": time.Second, "secs": time.Second}
-
 	uptime8 = regexp.MustCompile(`(?:^|[\s"\]]|[a-z][.\d]*:)(\d{1,9}[.,]\d{3}): (?:Total|#|$)`) // grep puts "gc.log.0:" before it
 )
 
@@ -29,7 +30,7 @@ func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 		case symbol == "ms" && len(n) <= 11: // more digits count from 1970
 			return n, time.Millisecond, byUptime
 		case (symbol == "ms" || symbol == "ns") && k == unstamped:
-			number, unit, k = n, units[symbol], byClock
+			number, unit, k = n, duration.Unit(symbol), byClock
 		}
 	}
 	if before, _, found := strings.Cut(text, ": Total time"); found { // what uptime8 finds, but fast
@@ -57,28 +58,74 @@ func findDate(text string) (at, resolution time.Duration) {
 	return at, resolution
 }
 
-var (
-	syslogDate = regexp.MustCompile(`^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?`)
-	hadoopDate = regexp.MustCompile(`^\d\d/\d\d/\d\d \d\d:\d\d:\d\d`)
-)
+// hasSyslogDate reports whether a text starts like "Mar  2 10:00:00".
+func hasSyslogDate(text string) bool {
+	s, _, _ := timestamp.Prefix(text)
+	return s.Has == timestamp.MonthAndDay && text[3] == ' '
+}
 
-// leadingDate returns the date of a service's line, given the latest one so far. A date within a sentence is about something else.
+// leadingDate returns the date of a service's line, given the latest one so far.
 func leadingDate(text string, latest time.Duration) (at, resolution time.Duration) {
-	if date := syslogDate.FindString(text); date != "" {
-		return nearest(date, latest)
+	at, resolution, _ = leadingDateIn(timestamp.AnyOrder, text, latest)
+	return at, resolution
+}
+
+// leadingDateIn is leadingDate with the order of numeric dates. Its error is about an ambiguous date.
+func leadingDateIn(order timestamp.Order, text string, latest time.Duration) (at, resolution time.Duration, _ error) {
+	const reach = 240 // bytes; later dates belong to the message
+	if hasSyslogDate(text) {
+		s, _, _ := timestamp.Prefix(text)
+		return time.Duration(s.Near(time.Unix(0, int64(latest)).UTC()).UnixNano()), s.Step, nil
 	}
-	if latest != 0 && latest < 10*365*24*time.Hour { // the dates so far had no year, and are not to be mixed with others
+	if latest != 0 && latest < 10*duration.Year { // the dates so far had no year, and are not to be mixed with others
+		return 0, 0, nil
+	}
+	if s, _, err := timestamp.YearFirst.Prefix(text); err == nil && s.Has == timestamp.FullDate { // Hadoop's 26/03/02
+		at, resolution = sheet.SinceEpoch(s)
+		return at, resolution, nil
+	}
+	for from := 0; from < min(len(text), reach); {
+		s, start, end, err := order.Find(text[from:min(len(text), reach)])
+		if err == timestamp.ErrNone {
+			break
+		}
+		if !endsInWord(text[:from+start]) { // a date within a sentence is about something else
+			if bad, ok := errors.AsType[*timestamp.DateError](err); ok && len(bad.Readings) > 0 {
+				return 0, 0, err
+			}
+			if at, resolution = sheet.SinceEpoch(s); resolution > 0 {
+				return at, resolution, nil
+			}
+		}
+		from += end
+	}
+	return 0, 0, nil
+}
+
+// endsInWord reports whether text ends in a lower-case letter and a blank.
+func endsInWord(text string) bool {
+	n := len(text)
+	return n >= 2 && text[n-1] == ' ' && 'a' <= text[n-2] && text[n-2] <= 'z'
+}
+
+// serviceDates is what the lines of a service's log have shown about its numeric dates.
+type serviceDates struct {
+	order     timestamp.Order
+	ambiguous bool // so no date is used: the later ones alone would understate the time that the log covers
+}
+
+// serviceDate is leadingDate for the lines of one log, in order.
+func (r *reading) serviceDate(text string, latest time.Duration) (at, resolution time.Duration) {
+	if r.dates.ambiguous {
 		return 0, 0
 	}
-	if hadoopDate.MatchString(text) {
-		return sheet.Date("20" + text)
+	r.dates.order.Learn(text)
+	at, resolution, err := leadingDateIn(r.dates.order, text, latest)
+	if err != nil && latest == 0 {
+		r.dates.ambiguous = true
+		r.remark("its dates are not used: %v", err)
 	}
-	for i := range min(len(text), 200) {
-		if at, resolution = sheet.Date(text[i:]); resolution > 0 && (i < 2 || text[i-1] != ' ' || text[i-2] < 'a' || text[i-2] > 'z') {
-			return at, resolution
-		}
-	}
-	return 0, 0
+	return at, resolution
 }
 
 // dateOf finds the date of a line, or else that of its envelope. The two may differ in zone, so they are never mixed:
@@ -101,19 +148,4 @@ func (r *reading) dateOf(text string, s *stamps, placed bool,
 		return find(text)
 	}
 	return find(r.around)
-}
-
-// nearest reads a date of syslog, which names no year, as the one that is nearest to another.
-func nearest(date string, to time.Duration) (at, resolution time.Duration) {
-	t, err := time.Parse(time.Stamp, date)
-	if err != nil {
-		return 0, 0
-	}
-	year := time.Unix(0, int64(to)).UTC().Year()
-	for y := year - 1; y <= year+1; y++ {
-		if d := time.Duration(t.AddDate(y, 0, 0).UnixNano()); y < year || (d-to).Abs() < (at-to).Abs() {
-			at = d
-		}
-	}
-	return at, sheet.Resolution(date, time.Second)
 }

@@ -12,6 +12,7 @@ import (
 
 	hdr "github.com/HdrHistogram/hdrhistogram-go"
 
+	"fence/internal/duration"
 	"fence/internal/textfile"
 )
 
@@ -45,8 +46,8 @@ type series struct {
 
 func newHistograms(r *reading) converter {
 	h := &histograms{reading: r, tag: r.Column, byTag: map[string]*series{}}
-	if i := strings.LastIndex(h.tag, ":"); i >= 0 && units[h.tag[i+1:]] != 0 {
-		h.tag, h.unit = h.tag[:i], units[h.tag[i+1:]]
+	if i := strings.LastIndex(h.tag, ":"); i >= 0 && duration.Unit(h.tag[i+1:]) != 0 {
+		h.tag, h.unit = h.tag[:i], duration.Unit(h.tag[i+1:])
 	}
 	return h
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -148,7 +149,7 @@ func (j *jvm) close(text string) {
 	if len(j.collections) == b.after+1 { // CMS may collect the young generation inside its remark
 		j.collections = j.collections[:b.after]
 	}
-	d := j.duration(m[1], units[m[2]])
+	d := j.duration(m[1], duration.Unit(m[2]))
 	j.collections = append(j.collections, pause{d, j.stamp(b.stamps, d, d)}) // only these lines are stamped at their start
 }
 

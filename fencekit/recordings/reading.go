@@ -27,6 +27,7 @@ type reading struct {
 	err     error  // about that line; it ends the reading
 	skipped []int  // lines that are meant to hold a duration and do not
 	remarks []string
+	dates   serviceDates
 
 	// The rest is for [Stops].
 	times       sheet.Stamps  // of the durations

@@ -15,10 +15,10 @@ type serviceLog struct {
 
 // date notes the date of a line that ends something of the given length.
 func (s *serviceLog) date(text string, length time.Duration) stamp {
-	if syslogDate.MatchString(s.around) { // a system log shows by all its lines how long the machine ran
+	if hasSyslogDate(s.around) { // a system log shows by all its lines how long the machine ran
 		text = s.around
 	}
-	find := func(text string) (_, _ time.Duration) { return leadingDate(text, s.clocks.to) }
+	find := func(text string) (_, _ time.Duration) { return s.serviceDate(text, s.clocks.to) }
 	if at, resolution := s.dateOf(text, &s.stamps, len(s.ends) > 0, find); resolution > 0 {
 		return s.clock(at, length, resolution)
 	}

@@ -9,11 +9,11 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit/trace"
 	"fence/internal/lists"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // How the fields of all formats are read. What is wrong with one is reported, and then it counts as absent.
@@ -159,14 +159,15 @@ func (x *reader) label(v *value, field string, unit int64) int64 {
 	return n
 }
 
-// date returns a member that is a time by RFC 3339, as a label, or 0.
+// date returns a member that is a time with its date and zone, as a label, or 0.
 func (x *reader) date(v *value, field string) int64 {
 	m := x.member(v, field)
-	t, err := time.Parse(time.RFC3339Nano, m.text())
-	if t.Unix() >= 0 && t.Unix() < maxLabel/1e9 {
+	s, _ := timestamp.Parse(m.text())
+	t, complete := s.UTC(), s.Has == timestamp.FullDate && s.Zoned
+	if complete && t.Unix() >= 0 && t.Unix() < maxLabel/1e9 {
 		return t.UnixNano()
 	}
-	if m != nil && (err != nil || !t.IsZero()) {
+	if m != nil && (!complete || !t.IsZero()) {
 		x.ignore(m, "a time such as 2026-03-02T10:00:00.5Z, from 1970 to 2115")
 	}
 	return 0

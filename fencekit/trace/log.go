@@ -181,8 +181,8 @@ func (e Event) Int(key string) (int64, error) {
 	return n, nil
 }
 
-// Duration returns the duration in the field named key. A bare number is milliseconds, with up to six decimals; a Go
-// duration such as 1.5s is accepted too. A missing field or another text is an error that names it.
+// Duration returns the duration in the field named key. A bare number is milliseconds, with up to six decimals; a
+// duration such as 1.5s or "2 min" is accepted too. A missing field or another text is an error that names it.
 func (e Event) Duration(key string) (time.Duration, error) {
 	text, ok := e.Get(key)
 	if !ok {

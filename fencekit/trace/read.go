@@ -12,6 +12,7 @@ import (
 
 	"fence/internal/lists"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // ErrNotLog matches, by errors.Is, the error for a text that does not even begin like a log, and so may be of another format.
@@ -105,6 +106,8 @@ type parser struct {
 	timed               bool // the time column has times of day or dates
 	ended               bool // the log says that nothing more happened
 	endLine             int  // where the number of events stands
+
+	order timestamp.Order // of numeric dates, as far as the lines so far show it
 
 	fields []Field // room for the parts of one line
 	pairs  []pair

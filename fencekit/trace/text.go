@@ -7,11 +7,12 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"time"
 	"unicode/utf8"
 
+	"fence/internal/duration"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 const pkg refusal.Op = "trace"
@@ -273,17 +274,29 @@ func (s *scanner) field() Field {
 	}
 	s.rest = s.rest[1:]
 	f.Value = s.word('|')
-	if len(f.Value) == len(time.DateOnly) && f.Value[4] == '-' { // people leave out the quotes of 2026-12-24 12:00:03
-		ahead := scanner{rest: strings.TrimPrefix(s.rest, " ")}
-		whole := f.Value + " " + ahead.word('|')
-		if _, ok := ParseTime(whole); ok {
-			f.Value, s.rest = whole, ahead.rest
-		}
-	}
+	f.Value += s.restOfTime(f.Value)
 	if s.err == nil && s.rest != "" && !isSpace(s.rest[0]) {
 		s.fail("field %s: %q after its value; a value with blanks, bars or quotes must be quoted", shown(f.Key), textfile.Clip(s.rest))
 	}
 	return f
+}
+
+// restOfTime takes the further words of a time or a duration whose quotes are missing, as in until=2026-12-24 12:00:03
+// or for=2 min. It returns them with their blanks.
+func (s *scanner) restOfTime(first string) string {
+	const longest = 80
+	head := s.rest[:min(len(s.rest), longest)]
+	if i := strings.IndexAny(head, `=|#"`); i >= 0 {
+		head = head[:max(0, strings.LastIndexByte(head[:i], ' '))]
+	}
+	if head = strings.TrimRight(head, " \t"); head == "" || s.err != nil {
+		return ""
+	}
+	if _, err := timestamp.Parse(first + head); err == timestamp.ErrNone && !duration.Valid(first+head) {
+		return ""
+	}
+	s.rest = s.rest[len(head):]
+	return head
 }
 
 // word takes a quoted word, or what stands before the first blank, bar or stop.

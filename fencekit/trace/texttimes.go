@@ -7,17 +7,22 @@ import (
 	"time"
 
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 const timeForms = "a number of milliseconds, a time of day such as 12:03:04.100, or a date and time such as 2026-12-24T12:03:04.100Z"
 
 // setTimes reads the time column of an event, and the fields that lie on the same axis.
 func (p *parser) setTimes(e *Event, column string) (err error) {
-	now, isTime := ParseTime(column)
-	if isTime {
+	p.order.Learn(column)
+	now, err := parseTime(column, p.order)
+	switch err {
+	case nil:
 		e.At, err = p.place(now)
-	} else {
+	case timestamp.ErrNone:
 		e.At, err = p.number(column)
+	default:
+		p.timed = true // the text is a timeline with a bad date, not Markdown
 	}
 	if err != nil {
 		return fmt.Errorf("time: %w", err)
@@ -60,7 +65,7 @@ func (p *parser) place(t Time) (time.Duration, error) {
 
 // number returns the instant of a number in the time column or in clock.
 func (p *parser) number(text string) (time.Duration, error) {
-	at, err := parseMillis(text)
+	at, err := parseLength(text)
 	switch origin := p.log.Header.Origin; {
 	case err != nil && (p.timed || strings.Contains(text, ":")):
 		return 0, fmt.Errorf("%q is not %s", textfile.Clip(text), timeForms)
@@ -84,8 +89,8 @@ func (p *parser) takeClock(e *Event, now Time) (err error) {
 		return nil
 	}
 	text := e.Fields[i].Value
-	switch t, isTime := ParseTime(text); {
-	case !isTime:
+	switch t, notTime := parseTime(text, p.order); {
+	case notTime != nil:
 		if _, err := parseMillis(text); err != nil && !strict {
 			return nil
 		}
@@ -112,11 +117,13 @@ func (p *parser) setUntil(e *Event, now Time) error {
 	if i < 0 {
 		return nil
 	}
-	t, isTime := ParseTime(e.Fields[i].Value)
+	t, err := parseTime(e.Fields[i].Value, p.order)
 	switch {
-	case isTime:
+	case err == nil:
 		left, err := now.Until(t)
 		e.Fields[i] = D("until", e.At+left)
+		return err
+	case err != timestamp.ErrNone:
 		return err
 	case now.HasDate():
 		return fmt.Errorf("%q must be the time at which the lease ends, in a form such as %q", textfile.Clip(e.Fields[i].Value), now)

@@ -1,9 +1,13 @@
 package trace
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
+
+	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 const day = 24 * time.Hour
@@ -14,112 +18,75 @@ type Time struct {
 	wall      time.Time     // what the clock shows, kept as if in UTC; without a date on 1 January 1970
 	offset    time.Duration // of the zone
 	zoned     bool
+	label     string // an ambiguous name of the zone, such as IST
 	separator string // between date and time; empty without a date
 	decimals  int    // the fewest that are written
 	minutes   bool   // it was read without seconds
 }
 
-// ParseTime reads a time of day, 12:03:04.100, or a date and time of ISO 8601: 2026-12-24T12:03:04,1+01:00, with a blank for the T,
-// with slashes in the date, or in the basic form 20261224T120304Z. The zone is optional; of names it may only be Z, UTC or GMT,
-// since the others are ambiguous. A leap second counts as the first second of the next minute.
+// ParseTime reads a time of day, 12:03:04.100, or a full date and a time: 2026-12-24T12:03:04,1+01:00 and the other
+// forms of ISO 8601, or a spelling of common logs such as 24/Dec/2026:12:03:04 +0100 or Dec 24, 2026 @ 12:03:04.100.
+// It refuses a date without a year, and one such as 03/04/2026 whose day and month could be swapped. The zone is
+// optional. An ambiguous name such as IST is kept as a label and gives no offset. A leap second counts as the first
+// second of the next minute.
 func ParseTime(text string) (t Time, ok bool) {
-	s := timeScanner{rest: text}
-	year, month, date := 1970, 1, 1
-	if len(text) > 8 && isDigits(text[:4]) {
-		year = s.number(4, 4, 9999)
-		s.take("-", "/")
-		month = s.number(2, 2, 12)
-		s.take("-", "/")
-		date = s.number(2, 2, 31)
-		t.separator = strings.ToUpper(s.take("T", "t", " "))
-		s.bad = s.bad || t.separator == ""
-	}
-	if s.bad || !t.HasDate() && !strings.Contains(text, ":") { // every plain number of a log is tried as a time first
-		return Time{}, false
-	}
-	midnight := time.Date(year, time.Month(month), date, 0, 0, 0, 0, time.UTC)
-	var clock time.Duration
-	clock, t.decimals, t.minutes = s.clock(t.HasDate())
-	t.wall = midnight.Add(clock)
-	t.offset, t.zoned = s.zone()
-	if s.bad || s.rest != "" || int(midnight.Month()) != month {
-		return Time{}, false
-	}
-	return t, true
+	t, err := parseTime(text, timestamp.AnyOrder)
+	return t, err == nil
 }
 
-// timeScanner walks over a time. Trying the layouts of package time in turn would take longer than all the rest of reading a log.
-type timeScanner struct {
-	rest string
-	bad  bool
+// defaultDay is the Unix time of the day on which package timestamp puts a time without a date.
+var defaultDay = time.Date(timestamp.DefaultYear, time.January, 1, 0, 0, 0, 0, time.UTC).Unix()
+
+var errNoYear = errors.New("has no year; write the date like 2026-12-24")
+
+// parseTime returns timestamp.ErrNone for a text that is not meant as a time.
+func parseTime(text string, order timestamp.Order) (Time, error) {
+	if len(text) < len("20261224T1203") && !strings.Contains(text, ":") { // every number of a log is tried as a time
+		return Time{}, timestamp.ErrNone
+	}
+	s, err := order.Parse(text)
+	if err == timestamp.ErrNone {
+		s, err = withZoneName(text, order)
+	}
+	switch {
+	case err != nil:
+		return Time{}, err
+	case s.Has == timestamp.MonthAndDay:
+		return Time{}, fmt.Errorf("%q %w", textfile.Clip(text), errNoYear)
+	}
+	t := Time{wall: s.Wall, offset: s.Offset, zoned: s.Zoned, decimals: s.Decimals(), minutes: s.Step == time.Minute}
+	if !s.Zoned {
+		t.label = s.Zone
+	}
+	if s.Has == timestamp.ClockOnly {
+		t.wall = time.Unix(s.Wall.Unix()-defaultDay, int64(s.Wall.Nanosecond())).UTC()
+	} else {
+		t.separator = separatorOf(text)
+	}
+	return t, nil
 }
 
-// take takes the first of the marks that comes next, or nothing.
-func (s *timeScanner) take(marks ...string) string {
-	for _, mark := range marks {
-		if rest, ok := strings.CutPrefix(s.rest, mark); ok {
-			s.rest = rest
-			return mark
-		}
-	}
-	return ""
-}
-
-func (s *timeScanner) atDigit() bool { return s.rest != "" && isDigits(s.rest[:1]) }
-
-// number takes a number of fewest to most digits.
-func (s *timeScanner) number(fewest, most, largest int) (n int) {
-	digits := 0
-	for ; digits < most && s.atDigit(); digits++ {
-		n, s.rest = 10*n+int(s.rest[0]-'0'), s.rest[1:]
-	}
-	s.bad = s.bad || digits < fewest || n > largest
-	return n
-}
-
-// clock takes a time of day. Only behind a date may it lack colons or seconds: alone, 03:04 could be minutes and seconds.
-func (s *timeScanner) clock(dated bool) (d time.Duration, decimals int, minutes bool) {
-	part := func(largest int) time.Duration {
-		if s.take(":") != "" {
-			return time.Duration(s.number(1, 2, largest))
-		}
-		s.bad = s.bad || !dated
-		return time.Duration(s.number(2, 2, largest))
-	}
-	d = time.Duration(s.number(1, 2, 24))*time.Hour + part(59)*time.Minute
-	endOfDay := d >= day
-	minutes = dated && !s.atDigit() && !strings.HasPrefix(s.rest, ":")
-	if !minutes {
-		d += part(60) * time.Second
-		if s.take(".", ",") != "" {
-			for unit := time.Second / 10; decimals == 0 || unit > 0 && s.atDigit(); unit /= 10 {
-				d += time.Duration(s.number(1, 1, 9)) * unit
-				decimals++
+// withZoneName reads a time whose offset is followed by any name for the zone, as in +0100 Europe/Berlin.
+func withZoneName(text string, order timestamp.Order) (timestamp.Stamp, error) {
+	const longest = 48 // bytes of a time with its offset
+	for i := 1; i < min(len(text), longest); i++ {
+		if text[i] == '[' || text[i] == ' ' && isDigits(text[i-1:i]) {
+			if s, err := order.Parse(text[:i]); err == nil && s.Zoned {
+				return s, nil
 			}
 		}
 	}
-	s.bad = s.bad || endOfDay && d > day
-	return d, decimals, minutes
+	return timestamp.Stamp{}, timestamp.ErrNone
 }
 
-func (s *timeScanner) zone() (offset time.Duration, zoned bool) {
-	s.take(" ")
-	named := s.take("Z", "z", "UTC", "GMT") != ""
-	sign := s.take("+", "-")
-	if sign != "" {
-		offset = time.Duration(s.number(2, 2, 23)) * time.Hour
-		if s.take(":") != "" || s.atDigit() {
-			offset += time.Duration(s.number(2, 2, 59)) * time.Minute
+// separatorOf returns "T" if that letter separates the date from the time, and otherwise a blank.
+func separatorOf(text string) string {
+	for i := 1; i < len(text); i++ {
+		if text[i]|0x20 == 't' && isDigits(text[i-1:i]) && !strings.HasPrefix(text[i:], "th") {
+			return "T"
 		}
 	}
-	if sign == "-" {
-		offset = -offset
-	}
-	zoned = named || sign != ""
-	if zoned && s.take("[") != "" || sign != "" && s.take(" ") != "" {
-		s.rest = "" // Go and Java add the name of the zone, which says nothing new
-	}
-	return offset, zoned
+	return " "
 }
 
 // TimeOf returns t in UTC.
@@ -157,6 +124,8 @@ func (t Time) Sub(u Time) (time.Duration, error) {
 		return 0, fmt.Errorf("%s has a date and %s has none; both must have one, or neither", t, u)
 	case t.zoned != u.zoned && (t.zoned || t.HasDate()):
 		return 0, fmt.Errorf("only one of %s and %s has a zone; both must have one, or neither", t, u)
+	case t.label != u.label && (t.label != "" || t.HasDate()):
+		return 0, fmt.Errorf("the zones of %s and %s differ, and a name is ambiguous; write offsets such as +05:30", t, u)
 	case !t.zoned:
 		t.offset = u.offset
 	}
@@ -205,5 +174,5 @@ func (t Time) String() string {
 	if t.zoned {
 		text += t.wall.In(time.FixedZone("", int(t.offset/time.Second))).Format("Z07:00")
 	}
-	return text
+	return strings.TrimSpace(text + " " + t.label)
 }

@@ -69,8 +69,8 @@ func (l *Log) Instant(text string) (time.Duration, error) {
 		}
 		return at, err
 	}
-	if !t.zoned {
-		t.zoned, t.offset = origin.zoned, origin.offset
+	if !t.zoned && t.label == "" {
+		t.zoned, t.offset, t.label = origin.zoned, origin.offset, origin.label
 	}
 	var middle time.Duration
 	if n := len(l.Events); n > 0 {

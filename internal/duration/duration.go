@@ -42,7 +42,8 @@ func (e *parseError) Unwrap() error { return e.cause }
 // It also accepts spaces, the words of [Unit], exponents, the minus sign U+2212 and ISO 8601: "2 min", "1d12h",
 // "1 h 30 min", "1e-3 s", "PT1M30S". Fractions of a nanosecond are dropped.
 //
-// A number without a unit is an error unless it is 0. So is a comma, since 1,500 ms has two readings.
+// A number without a unit is an error unless it is 0. Commas may group thousands, as in "2,500 ms". They may not before
+// seconds and minutes, since much of the world writes 2.5 s as "2,500 s".
 func Parse(text string) (time.Duration, error) {
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, nil
@@ -63,6 +64,14 @@ func Parse(text string) (time.Duration, error) {
 		return -d, nil
 	}
 	return d, nil
+}
+
+// ParseCell is like Parse, but refuses all commas. In a table their meaning depends on the other cells.
+func ParseCell(text string) (time.Duration, error) {
+	if strings.Contains(text, ",") {
+		return 0, &parseError{text, ErrSyntax}
+	}
+	return Parse(text)
 }
 
 // Valid reports whether Parse accepts text.
@@ -153,7 +162,11 @@ func cutTerm(text string) (n number, unit time.Duration, rest string) {
 	}
 	word := strings.TrimLeftFunc(rest, unicode.IsSpace)
 	rest = strings.TrimLeftFunc(word, unicode.IsLetter)
-	return n, Unit(word[:len(word)-len(rest)]), rest
+	unit = Unit(word[:len(word)-len(rest)])
+	if n.grouped && (unit == time.Second || unit == time.Minute) {
+		return n, 0, text
+	}
+	return n, unit, rest
 }
 
 // parseTerms adds up numbers with units. The units must descend, so that a list that lacks its commas is not a sum.
@@ -193,7 +206,7 @@ func parseISO(text string) (total time.Duration, err error) {
 func addISO(total time.Duration, text, letters string, units ...time.Duration) (_ time.Duration, err error) {
 	for text != "" {
 		n, rest, ok := cutNumber(text)
-		if !ok || rest == "" {
+		if !ok || rest == "" || n.grouped {
 			return 0, ErrSyntax
 		}
 		i := strings.IndexByte(letters, rest[0])
@@ -213,15 +226,23 @@ func addISO(total time.Duration, text, letters string, units ...time.Duration) (
 type number struct {
 	digits   uint64
 	exponent int
+	grouped  bool // it was written with commas
 }
 
 // cutNumber reads the unsigned decimal number at the start of text. It ignores digits after the nineteenth.
 func cutNumber(text string) (n number, rest string, ok bool) {
 	i, point := 0, false
-	for ; i < len(text) && (isDigit(text[i]) || text[i] == '.' && !point); i++ {
-		if text[i] == '.' {
+	for ; i < len(text); i++ {
+		if text[i] == '.' && !point {
 			point = true
 			continue
+		}
+		if !point && text[0] != '0' && (n.grouped || 0 < i && i <= 3) && isGroup(text[i:]) {
+			n.grouped = true
+			continue
+		}
+		if !isDigit(text[i]) {
+			break
 		}
 		ok = true
 		if n.digits < 1e18 {
@@ -242,6 +263,11 @@ func cutNumber(text string) (n number, rest string, ok bool) {
 		}
 	}
 	return n, rest, ok
+}
+
+// isGroup reports whether text starts with a comma and exactly three digits.
+func isGroup(text string) bool {
+	return text[0] == ',' && len(text)-len(strings.TrimLeft(text[1:], "0123456789")) == len(",000")
 }
 
 func isDigit(b byte) bool { return b-'0' <= 9 }

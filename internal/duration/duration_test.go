@@ -27,6 +27,7 @@ var spellings = map[string]time.Duration{
 	"30 days": 30 * Day, "30d": 30 * Day, "1 h 30 min": 90 * time.Minute, "3 years": 3 * Year, "4 months": Year / 3,
 	"1.5 weeks": 252 * time.Hour, "−1.5 s": -1500 * time.Millisecond, "+5\u202fMS": 5 * time.Millisecond,
 	"1e-06 ms": 1, "1.2e+03 s": 20 * time.Minute, ".5 hr": 30 * time.Minute, "7 µs": 7000, "7 μs": 7000,
+	"2,127,526.5 ms": 2127526500 * time.Microsecond, "80,063h": 80063 * time.Hour,
 	"PT1M": time.Minute, "P1M": Month, "P1DT2H0.5S": 26*time.Hour + time.Second/2, "-pt15s": -15 * time.Second,
 	"9223372036854775807 ns": math.MaxInt64, "0e999 s": 0, "0.30000000000000000000000004 s": 300 * time.Millisecond,
 }
@@ -43,7 +44,8 @@ func TestParseErrors(t *testing.T) {
 	for want, texts := range map[error][]string{
 		ErrNoUnit: {"30", "-1.5", "1e3", "0.0"},
 		ErrRange:  {"293y", "292y 200d", "9223372036854775808 ns", "1e30s", "P300Y", "99999999999999999999999h"},
-		ErrSyntax: {"", "s", ". s", "1M", "1,500 ms", "1 500 ms", "1m30", "1h -5m", "1s 2s", "--1s", "5 metres", "1.2.3s", "P",
+		ErrSyntax: {"s", ". s", "1M", "1,500 s", "1,5 ms", "0,500 ms", "1000,500 ms", "1,5000 ms", "PT1,500H",
+			"", "1 500 ms", "1m30", "1h -5m", "1s 2s", "--1s", "5 metres", "1.2.3s", "P",
 			"PT", "P1DT", "PT1", "PT1S1M", "P1H", "1e s", "inf s"},
 	} {
 		for _, text := range texts {

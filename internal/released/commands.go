@@ -24,7 +24,11 @@ func Commands(c *cobra.Command) []string {
 	}
 	for _, flags := range []*pflag.FlagSet{c.LocalFlags(), c.InheritedFlags()} {
 		flags.VisitAll(func(f *pflag.Flag) {
-			lines = append(lines, fmt.Sprintf("%s --%s -%s %s, default %q", path, f.Name, f.Shorthand, f.Value.Type(), f.DefValue))
+			value := f.DefValue
+			if f.Value.Type() == "duration" && value == "0" { // as package shell spells it for the help
+				value = "0s"
+			}
+			lines = append(lines, fmt.Sprintf("%s --%s -%s %s, default %q", path, f.Name, f.Shorthand, f.Value.Type(), value))
 		})
 	}
 	for _, sub := range c.Commands() {

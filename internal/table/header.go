@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -192,6 +193,9 @@ func (t *Reader) split(all []Row) (header Row, below []Row) {
 // isTitle reports whether the rows above a possible header are a title, and not the beginning of the table.
 func (t *Reader) isTitle(above []Row, header Row, below []Row) bool {
 	if header.broken || slices.ContainsFunc(header.Cells, Cell.numeric) || !header.fits(below[0]) {
+		return false
+	}
+	if header.filled() == 1 && duration.Valid(header.Cells[header.first()].Text) { // 1m30s is data, though no number
 		return false
 	}
 	heads := header.heads(below)

@@ -99,6 +99,8 @@ func (d *date) exists() bool {
 	return false
 }
 
+func (l *layout) startsWithLetter() bool { return l.pattern[0] == 'N' || l.pattern[0] == 'L' }
+
 // read matches the layout at the scanner's position. The text before is what precedes the timestamp.
 func (l *layout) read(s *scanner, before string) (d date, ok bool) {
 	d = date{year: DefaultYear, has: MonthAndDay, numeric: l.orders != 0, orders: l.orders}

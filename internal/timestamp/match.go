@@ -26,7 +26,10 @@ const longestDate = 44
 func (m *match) search() bool {
 	text, next := m.text, 0
 	for i := 1; i+2 < len(text); i++ {
-		if text[i] != ':' && text[i] != 'T' || !isDigit(text[i-1]) || !isDigit(text[i+1]) {
+		if text[i] != ':' && text[i] != 'T' || !isDigit(text[i-1]) {
+			continue
+		}
+		if n := countDigits(text[i+1:]); text[i] == ':' && n != 2 || text[i] == 'T' && n != 4 && n != 6 {
 			continue
 		}
 		for next = max(next, i-longestDate); next < i; next++ {
@@ -47,19 +50,10 @@ func followsEscape(text string) bool {
 // readAt reads a timestamp that begins at start.
 func (m *match) readAt(start int) bool {
 	m.start = start
-	first := scanner{m.text, start}
-	hasWeekday := skipWeekday(&first)
-	for i := range layouts {
-		s := first
-		var ok bool
-		if m.date, ok = layouts[i].read(&s, m.text[:start]); !ok {
-			continue
-		}
-		basic := m.whole || s.peek() == 'T'
-		if skipSeparator(&s, m.date) && m.readClock(&s, basic && m.date.has == FullDate) {
-			m.readYear(hasWeekday)
-			return true
-		}
+	rest := m.text[start:]
+	startsWithClock := len(rest) > 2 && (rest[1] == ':' || rest[2] == ':')
+	if !startsWithClock && m.readDated() {
+		return true
 	}
 	m.date = noDate
 	s := scanner{m.text, start}
@@ -68,6 +62,28 @@ func (m *match) readAt(start int) bool {
 	}
 	m.readDateAfterClock()
 	return true
+}
+
+// readDated reads a date and the clock after it.
+func (m *match) readDated() bool {
+	first := scanner{m.text, m.start}
+	hasWeekday := skipWeekday(&first)
+	for i := range layouts {
+		if layouts[i].startsWithLetter() != isLetter(first.peek()) {
+			continue
+		}
+		s := first
+		var ok bool
+		if m.date, ok = layouts[i].read(&s, m.text[:m.start]); !ok {
+			continue
+		}
+		basic := s.peek() == 'T' || m.whole && (s.peek() == 't' || s.peek() == ' ')
+		if skipSeparator(&s, &layouts[i]) && m.readClock(&s, basic && m.date.has == FullDate) {
+			m.readYear(hasWeekday)
+			return true
+		}
+	}
+	return false
 }
 
 func skipWeekday(s *scanner) bool {
@@ -80,9 +96,9 @@ func skipWeekday(s *scanner) bool {
 }
 
 // skipSeparator takes the text between a date and its clock.
-func skipSeparator(s *scanner, d date) bool {
-	if s.peek() == ':' { // in "2 Mar 10:00:00", 10 is not a year
-		return d.has == FullDate && !d.shortYear && s.take(":")
+func skipSeparator(s *scanner, l *layout) bool {
+	if s.peek() == ':' { // in "2 Mar 10:00:00" 10 is not a year, and 20261224:12:30 is a list of numbers
+		return l.place == anywhere && strings.Contains(l.pattern, "Y") && s.take(":")
 	}
 	if s.oneOf("Tt_") || s.take(" at ") || s.take(", at ") || s.take(" time=") {
 		return true
@@ -214,7 +230,7 @@ func (m *match) readDateAfterClock() {
 			continue
 		}
 		end, other := s.at, match{date: d}
-		if !skipSeparator(&s, d) || !other.readClock(&s, false) {
+		if !skipSeparator(&s, &layouts[i]) || !other.readClock(&s, false) {
 			m.date = d
 			m.end = end
 		}

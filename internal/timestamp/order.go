@@ -26,6 +26,9 @@ const (
 // Learn removes from o the orders that the first timestamp of a line rules out. A line that rules out all of them
 // changes nothing; Find reports it.
 func (o *Order) Learn(line string) {
+	if countDigits(line) == 4 && strings.HasPrefix(line[4:], "-") { // ISO 8601, the usual case, rules out nothing
+		return
+	}
 	m := match{text: line}
 	if !m.search() || !m.date.numeric {
 		return

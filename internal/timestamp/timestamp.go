@@ -95,6 +95,35 @@ func (o Order) Find(line string) (s Stamp, start, end int, err error) {
 // IsZero reports whether s is no time.
 func (s Stamp) IsZero() bool { return s.Has == 0 }
 
+// String returns s in a form that Parse reads, with the decimals and the zone that it was written with.
+// A full date is written as in RFC 3339.
+func (s Stamp) String() string {
+	layout := [...]string{MonthAndDay: "Jan _2 ", FullDate: "2006-01-02T"}[s.Has] + "15:04"
+	if s.Step < time.Minute {
+		layout += ":05" + strings.TrimSuffix("."+strings.Repeat("0", s.Decimals()), ".")
+	}
+	if !s.Zoned {
+		return strings.TrimSpace(s.Wall.Format(layout) + " " + s.Zone)
+	}
+	return s.Time().Format(layout + "Z07:00")
+}
+
+// Decimals returns how many decimals of a second s was written with.
+func (s Stamp) Decimals() (n int) {
+	for step := s.Step; 0 < step && step < time.Second; step *= 10 {
+		n++
+	}
+	return n
+}
+
+// Time returns the instant of s in its own zone. A stamp without a zone is taken to be in UTC.
+func (s Stamp) Time() time.Time {
+	if s.Offset == 0 {
+		return s.Wall
+	}
+	return s.UTC().In(time.FixedZone(s.Zone, int(s.Offset/time.Second)))
+}
+
 // UTC returns the instant of s. A stamp without a zone is taken to be in UTC.
 func (s Stamp) UTC() time.Time { return s.Wall.Add(-s.Offset) }
 

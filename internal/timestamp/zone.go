@@ -79,8 +79,20 @@ func (m *match) readZone(s *scanner) {
 			m.zone = takeNameAfterOffset(s, offset)
 		}
 	}
+	if m.zoned {
+		skipRegion(s)
+	}
 	if rest := s.rest(); m.whole && m.zoned && isZoneComment(rest) {
 		s.at += len(rest)
+	}
+}
+
+// skipRegion takes the name that Java writes directly after an offset: [Europe/Berlin] or [UTC].
+func skipRegion(s *scanner) {
+	rest := s.rest()
+	name, _, closed := strings.Cut(rest[:min(len(rest), 40)], "]")
+	if closed && strings.HasPrefix(name, "[") && (strings.Contains(name, "/") || name == "[UTC" || name == "[GMT") {
+		s.at += len(name) + 1
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"fence/internal/timestamp"
 )
 
 // chronyc is the output of chronyc tracking, as process_cmd_tracking in chrony's client.c prints it: 13 lines with
@@ -98,7 +100,9 @@ func chronycReport(fields map[string]string) (Sample, error) {
 	s.Residual = value("Residual freq", false)
 	_, source, _ := strings.Cut(fields["Reference ID"], "(")
 	s.Source = strings.TrimSuffix(source, ")")
-	s.Time, _ = time.Parse("Mon Jan 2 15:04:05 2006", fields["Ref time (UTC)"]) // a sample without a time gets a remark
+	if ref, _ := timestamp.Parse(fields["Ref time (UTC)"]); ref.Has == timestamp.FullDate {
+		s.Time = ref.UTC() // a sample without a time gets a remark
+	}
 	return s.tracked(value("Root delay", false), value("Root dispersion", false), fields["Leap status"])
 }
 

@@ -85,7 +85,7 @@ func (f *format) row(line string, s *entry) (err error) {
 	if groups == nil {
 		return fmt.Errorf("damaged, or not in the format of %s", f.name)
 	}
-	if s.Time, s.Stamp, err = timeOf(groups[1]); err != nil {
+	if s.Time, s.Stamp, err = timeOf(groups[1], s.order); err != nil {
 		return err
 	}
 	return f.read(groups, s)

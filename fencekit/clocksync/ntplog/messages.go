@@ -104,8 +104,8 @@ func (e *entry) message(line, above string) (err error) {
 	if m := dateAbove.FindStringSubmatch(above); m != nil && strings.HasPrefix(line, "CLOCK:") {
 		line = m[1] + m[2]
 	}
-	if e.Time, e.Stamp, err = timeOf(line); err == nil && e.Stamp == "" {
-		e.Time, e.Stamp, err = timeOf(singleSpaced(e.stamp))
+	if e.Time, e.Stamp, err = timeOf(line, e.order); err == nil && e.Stamp == "" {
+		e.Time, e.Stamp, err = timeOf(singleSpaced(e.stamp), e.order)
 	}
 	return err
 }

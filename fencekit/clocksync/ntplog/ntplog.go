@@ -23,6 +23,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/timestamp"
 )
 
 // Sample is one line of a log. A number that the line does not have is NaN.
@@ -45,9 +47,10 @@ type Sample struct {
 type entry struct {
 	Sample
 	wrapping
-	daemon string   // of a message
-	said   []string // the wordings in which this correction has been logged
-	jitter float64  // of loopstats
+	daemon string          // of a message
+	said   []string        // the wordings in which this correction has been logged
+	jitter float64         // of loopstats
+	order  timestamp.Order // of the numeric dates in its file
 }
 
 // Correction is the step that removes the offset: positive is forward.
@@ -98,6 +101,7 @@ func Parse(text, name string) (*Log, error) {
 	l := &Log{Name: name, Format: f.name, Bound: f.bound, PerSource: f.perSource}
 	previous, daemons := map[string]entry{}, map[string]bool{}
 	i, forwards, backwards, none := -1, 0, 0, math.NaN()
+	order := dateOrder(text, wrappings)
 	var above, line string
 	for next := range strings.Lines(text) {
 		i, above, line = i+1, line, next
@@ -107,6 +111,7 @@ func Parse(text, name string) (*Log, error) {
 		}
 		e := entry{Sample: Sample{Line: n, Low: none, High: none, RoundTrip: none, Drift: none, Residual: none, Remaining: none}}
 		e.wrapping = w
+		e.order = order
 		if err := f.parse(line, above, &e); err != nil {
 			l.skip(n, err)
 			continue

@@ -156,7 +156,7 @@ func (c cell) toDuration() (int64, error) {
 		if n, err := strconv.ParseInt(c.text, 10, 64); err == nil {
 			return n, nil
 		}
-		if d, err := duration.Parse(c.text); err == nil {
+		if d, err := duration.ParseCell(c.text); err == nil {
 			return int64(d), nil
 		}
 	}

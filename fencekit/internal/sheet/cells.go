@@ -24,6 +24,12 @@ func hasUnit(cell string) bool {
 	return duration.Valid(cell)
 }
 
+// mayBeLabel reports whether a cell ends like the zone 1d or the age 2y, which do not mark a column of pauses.
+func mayBeLabel(cell string) bool {
+	n := len(cell)
+	return n > 1 && cell[n-2]-'0' <= 9 && duration.Unit(cell[n-1:]) >= duration.Day
+}
+
 // duration reads a cell of a column. Its own unit goes before that of the column.
 func (t *sheet) duration(at int, text string) (time.Duration, error) {
 	const longest = 100 // bytes; the messages below repeat the cell
@@ -47,9 +53,9 @@ func (t *sheet) duration(at int, text string) (time.Duration, error) {
 	return d, err
 }
 
-// ParseDuration is duration.Parse with an error that gives the limit exactly.
+// ParseDuration is duration.ParseCell with an error that gives the limit exactly.
 func ParseDuration(text string) (time.Duration, error) {
-	d, err := duration.Parse(text)
+	d, err := duration.ParseCell(text)
 	if errors.Is(err, duration.ErrRange) {
 		return 0, fmt.Errorf("%s is longer than the largest duration, %v", text, Unbounded)
 	}

@@ -136,7 +136,7 @@ func (t *sheet) mayExplain(c *column, first string) bool {
 
 // add reads the cell of a column.
 func (t *sheet) add(row table.Row, c *column, text string) {
-	c.timed = c.timed || hasUnit(text)
+	c.timed = c.timed || hasUnit(text) && (len(t.columns) == 1 || !mayBeLabel(text))
 	d, err := t.duration(c.at, text)
 	if err != nil {
 		line, col := row.Place(c.at)

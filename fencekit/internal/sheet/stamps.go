@@ -36,8 +36,7 @@ const (
 )
 
 func (c *column) mayBeStamps(first string) bool {
-	_, resolution := Date(first)
-	return resolution > 0 || c.called(stampWords) && c.holds() > others && c.holds() < either
+	return startsWithDate(first) || c.called(stampWords) && c.holds() > others && c.holds() < either
 }
 
 func (c *column) side() Side {
@@ -70,12 +69,19 @@ func (t *sheet) stamps(used *column) (best Stamps) {
 func (t *sheet) stampsIn(c *column) (Stamps, error) {
 	s := Stamps{At: make([]time.Duration, len(c.cells)), Side: c.side(), Resolution: time.Hour, Uptimes: c.called("uptime"),
 		Column: listed(c)}
-	_, dated := Date(c.cells[0])
+	dated := startsWithDate(c.cells[0])
+	var date func(string) (_, _ time.Duration, _ error)
+	if dated {
+		date = dateReader(c.cells)
+	}
 	unit, known := cmp.Or(c.unit, t.epochUnit(c)), len(c.durations) == len(c.cells)
 	for i, cell := range c.cells {
 		var resolution time.Duration
-		if dated > 0 {
-			s.At[i], resolution = Date(cell)
+		if dated {
+			var err error
+			if s.At[i], resolution, err = date(cell); err != nil {
+				return Stamps{}, fmt.Errorf("line %d: %w", t.lines[i], err)
+			}
 		} else if known && cell[len(cell)-1] <= '9' && unit > 0 {
 			s.At[i], resolution = c.durations[i], Resolution(cell, unit)
 		} else {
@@ -87,7 +93,7 @@ func (t *sheet) stampsIn(c *column) (Stamps, error) {
 		}
 		s.Resolution = min(s.Resolution, resolution)
 	}
-	if values := (&column{name: c.name, durations: s.At}); dated == 0 && values.holds() != times && values.rises() == 0 {
+	if values := (&column{name: c.name, durations: s.At}); !dated && values.holds() != times && values.rises() == 0 {
 		return Stamps{}, nil
 	}
 	return s, nil

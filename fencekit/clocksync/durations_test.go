@@ -1,0 +1,20 @@
+package clocksync
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"fence/internal/duration/durationtest"
+)
+
+func TestPrintedDurationsCanBeTypedBack(t *testing.T) {
+	err := errors.Join(
+		durationtest.RoundTrip(span, time.Microsecond),
+		durationtest.RoundTrip(signed, time.Microsecond),
+		durationtest.RoundTrip(inMilliseconds, time.Microsecond),
+	)
+	if err != nil {
+		t.Error(err)
+	}
+}

@@ -1,0 +1,14 @@
+package scenario
+
+import (
+	"testing"
+
+	"fence/internal/duration/durationtest"
+)
+
+func TestPrintedDurationsCanBeTypedBack(t *testing.T) {
+	err := durationtest.RoundTrip(millis, 0)
+	if err != nil {
+		t.Error(err)
+	}
+}

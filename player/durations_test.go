@@ -1,0 +1,14 @@
+package player
+
+import (
+	"testing"
+
+	"fence/internal/duration/durationtest"
+)
+
+func TestPrintedDurationsCanBeTypedBack(t *testing.T) {
+	err := durationtest.RoundTrip(seconds, 0)
+	if err != nil {
+		t.Error(err)
+	}
+}
