@@ -67,6 +67,9 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if lost := a.Options[0].Lost; lost.Estimate == 0 && lost.High > max(a.Target, 1) {
 		both.Title = "Too short a recording for a lease of " + renewal.Span(a.Lease.Lasts)
 	}
+	if a.Doubts != nil {
+		both.Title = "In doubt: part of the recording was not counted"
+	}
 	both.Caption = a.Summary() + " The band reaches from the lower to the upper limit of the losses, at 95 %."
 	return both, nil
 }

@@ -87,6 +87,9 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 			legend = append(legend, lists.Capital(o.Name)+": "+o.Note)
 		}
 	}
+	if a.Doubts != nil {
+		legend = slices.Insert(legend, 0, "The figures leave out what was not counted, and may be too low.")
+	}
 	all[len(all)-1].Legend = strings.Join(legend, " ")
 	return all
 }

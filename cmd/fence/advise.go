@@ -14,7 +14,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/internal/document"
@@ -35,6 +34,7 @@ type advise struct {
 	replicas        int
 	recorded        time.Duration
 	warnings        []string // about the flags themselves
+	checks          []string // remarks on a file of sections, which come before the answer
 }
 
 // adviseLength is a flag that is a length of time, and where it goes.
@@ -52,7 +52,8 @@ work that outlasts it. It says how many stale writes then reach the store, and w
 margin, a longer lease, a fence. With --target it finds the shortest settings that will do, ready to paste.
 
 Pauses come from a CSV file, a Prometheus histogram, or a log of the JVM, of Go, of jHiccup or of a pause monitor; "fence
-measure pauses" records this machine. Outages come from a CSV file, a histogram or etcd's log.
+measure pauses" records this machine. Outages come from a CSV file, a histogram or etcd's log. If a part
+of a file is not counted and could change the answer, the first lines say so, and there are no settings.
 
 A preset is a system with its defaults and its rules:
 ` + strings.Join(presetNames(), ", ") + `.
@@ -157,8 +158,16 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 		return err
 	}
 	advice.Warnings = append(advice.Warnings, c.warnings...)
+	if advice.Doubts == nil { // otherwise the doubts come first, and say more
+		advice.Warnings = append(advice.Warnings, c.checkLines()...)
+		advice.Remarks = slices.DeleteFunc(advice.Remarks, func(r string) bool { return slices.Contains(c.checks, r) })
+	}
 	p.Lease = advice.Lease
 	return c.write(&p, advice)
+}
+
+func (c *advise) checkLines() []string {
+	return lists.Map(c.checks, func(remark string) string { return "Check: " + remark + "." })
 }
 
 // load reads the recordings that a flag names.
@@ -250,15 +259,8 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 	_, missing := os.Stat(value)
 	switch {
 	case strings.HasPrefix(value, "file(") || missing == nil || value == "-":
-		var jobs dist.Recording
-		var remarks []string
-		if jobs, remarks, err = recordings.Load(value, c.a.open, 0); err == nil {
-			jobs.Recorded = cmp.Or(jobs.Recorded, c.recorded)
-			l.Work, err = dist.Empirical(jobs)
-		}
-		for _, r := range remarks { // a wrong column or decimal mark would decide the whole answer
-			c.warnings = append(c.warnings, "Check: "+r+".")
-		}
+		l.Work, err = recordings.LoadSections(value, c.a.open, c.recorded)
+		c.checks = l.Work.Remarks()
 	case strings.Contains(value, "("):
 		l.Work, err = recordings.ParseWith(value, c.a.open)
 	default:
@@ -301,7 +303,7 @@ func (c *advise) promises(p *renewal.Preset) error {
 		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
 	}
 	l, warnings := p.InForce()
-	warnings = append(warnings, c.warnings...)
+	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
 	s := &document.Table{Caption: p.Title + ". " + p.Note, Head: []string{"settings", "what they promise"}, Labels: 2, Fit: true,
 		Rows: l.Promises(), Notes: []string{p.Token, "Defaults from " + p.Source,
 			"With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
@@ -322,7 +324,7 @@ func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
 		if price != "" {
 			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
 		}
-		remarks := append(slices.Clone(a.Warnings), proposal)
+		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price})
 		c.a.remarkEach(lists.Where(remarks, func(text string) bool { return text != "" }))
 	}
 	if isPicture(c.o.format) {

@@ -137,3 +137,24 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 		}
 	}
 }
+
+// A doubt is in every form of the answer, and no form has settings.
+func TestAdviseSaysWhatItPassedOver(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a.csv", "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
+	for _, args := range []string{"--pauses a.csv", "--outages file(a.csv)", "--preset shedlock --section a.csv",
+		"--preset shedlock --section mix(0.5:1s,0.5:file(a.csv))"} {
+		for _, format := range words("table json csv md html tex") {
+			out := strings.ReplaceAll(fine(t, words("advise --target 1/year -f "+format+" "+args)...), `\_`, "_")
+			allClear := strings.Contains(out, "The lease holds") || strings.Contains(out, "--leader-elect") ||
+				strings.Contains(out, "lockAtMostFor =")
+			if allClear || !strings.Contains(out, "file(a.csv,duration_min)") {
+				t.Errorf("%s as %s: got\n%.1500s", args, format, out)
+			}
+		}
+	}
+	fine(t, words("advise --pauses a.csv --target 1/year -o a.svg")...)
+	if text := files(t)["a.svg.txt"]; !strings.Contains(text, "In doubt") || strings.Contains(text, "proposed") {
+		t.Errorf("got %s", text)
+	}
+}

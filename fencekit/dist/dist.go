@@ -471,6 +471,19 @@ func (d Dist) Remarks() (out []string) {
 	return out
 }
 
+// Omitted returns what was passed over in reading the recordings that d draws from.
+func (d Dist) Omitted() (out []Omission) {
+	if d.kind == empirical {
+		return slices.Clone(d.rec.Omitted)
+	}
+	if d.mix != nil {
+		for _, c := range d.mix.parts {
+			out = append(out, c.of.Omitted()...)
+		}
+	}
+	return out
+}
+
 // Rate returns the events per running second that a recording carries; 0 when it is unknown, and for every other
 // kind of distribution.
 func (d Dist) Rate() float64 {

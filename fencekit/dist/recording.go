@@ -19,6 +19,14 @@ type Recording struct {
 	Recorded  time.Duration   // running time over which they were observed; 0 when unknown
 }
 
+// An Omission is a part of a file that may stand for durations and was not counted: another plausible column, a
+// damaged line, a number that can be read in two ways. Package renewal gives no all-clear while one could matter.
+type Omission struct {
+	What    string        // a clause that names the file and the part
+	Remedy  string        // a clause that tells the user how to settle it
+	Longest time.Duration // that it may stand for, with stops right beside it; the largest duration if that is unknown
+}
+
 // Rate returns the events per running second: the number of durations over the time recorded, 0 when that is
 // unknown.
 func (r Recording) Rate() float64 {
@@ -60,7 +68,11 @@ func ReadTable(r io.Reader, name, column string) (Source, error) {
 	if err != nil {
 		return Source{}, fmt.Errorf("recording: %w", err)
 	}
-	return Source{Recording: rec, Remark: t.Remark}, nil
+	s := Source{Recording: rec, Remark: t.Remark}
+	for _, o := range t.Omitted {
+		s.Omitted = append(s.Omitted, Omission(o))
+	}
+	return s, nil
 }
 
 // ReadComment sets Recorded from a comment such as "recorded: 600s", given without its #. It ignores other comments.

@@ -10,8 +10,9 @@ import (
 // A Source is what file(…) draws from.
 type Source struct {
 	Recording
-	Remark string          // what was assumed in reading it
-	Steps  []time.Duration // the durations with their signs, if they are clock steps that have directions
+	Remark  string          // what was assumed in reading it
+	Steps   []time.Duration // the durations with their signs, if they are clock steps that have directions
+	Omitted []Omission      // what the file may say about durations that are not among these
 }
 
 // A Parser reads the text form with other files than tables, or for clock steps. Package recordings has the usual ones.

@@ -5,8 +5,9 @@
 // converts them for the distribution file(…); any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left
 // out. [LoadPauses] and [LoadOutages] also keep the order and times, and read etcd's log and the histograms of Prometheus.
 //
-// What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. A log is taken to be of one
-// process at a time.
+// What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. Stops that a
+// reader passes over are listed in [Stops.Omitted] and [dist.Dist.Omitted], as far as a line or a column still shows
+// them.
 //
 // docs/recordings.md lists the formats. The finer rules follow. [dist.Parse] reads tables only, and fencekit.Recorded
 // returns a recording as a frame.
@@ -27,6 +28,14 @@
 //
 // A log counts as rotated if it lacks the first collection, GC(0) or gc 1. Without such numbers, it does if it begins
 // after the first minute and after a tenth of its last uptime.
+//
+// # Order and processes
+//
+// Lines are grouped by the host, container, program and process that their envelopes name. Within a group, uptimes
+// that fall back are first grouped by the start of their process, which is the date less the uptime. Lines that are
+// mostly newest first are reversed. If they can then be the lines of one process, they are taken to be, since that
+// gives the shortest running time. Otherwise a fall is a restart, or the lines are dealt to processes by the numbers of
+// their collections. A collection of JDK 8 that spans several lines is read only oldest first.
 //
 // # Times of pauses
 //

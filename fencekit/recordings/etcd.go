@@ -3,9 +3,11 @@ package recordings
 import (
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
+	"fence/fencekit/internal/sheet"
 	"fence/internal/duration"
 )
 
@@ -18,8 +20,10 @@ var (
 	// From etcd 3.4 on, as JSON or for the console, and before. Each is written for an fsync of more than 1 s.
 	slowSync    = newPattern("slow fdatasync", `slow fdatasync`)
 	oldSlowSync = newPattern("sync duration of ", `sync duration of `+goDuration+`, expected less than`)
-	took        = regexp.MustCompile(`took\W+` + goDuration)
-	oldTook     = regexp.MustCompile(`took too long (?:\(|\[)` + goDuration)
+	// What is left of such a line without its message. Requests have other expected durations.
+	syncTail = newPattern("expected-duration", `took\W+`+goDuration+`\W+expected-duration\W+1s`)
+	took     = regexp.MustCompile(`took\W+` + goDuration)
+	oldTook  = regexp.MustCompile(`took too long (?:\(|\[)` + goDuration)
 
 	etcdCaller    = newPattern(".go:", `(?:"caller\\?": ?\\?"|\t)`+etcdPackages+`/\w+\.go:\d+`)
 	oldEtcdCaller = newPattern(" | ", ` [CEWNID] \| `+etcdPackages+`[/\w]*: `)
@@ -29,19 +33,29 @@ var (
 type etcd struct{ serviceLog }
 
 func (e *etcd) line(text string) {
-	m := oldSlowSync.find(text)
-	if slowSync.marks(text) {
-		m = took.FindStringSubmatch(text)
-	}
-	if d := goDurationIn(m); d > 0 {
-		e.add(e.date(text, d), d)
+	if d := syncTime(text); d > 0 {
+		e.add(text, d)
+		if strings.Count(text, slowSync.mark)+strings.Count(text, oldSlowSync.mark) > 1 {
+			e.skip()
+		}
 		return
 	}
-	if e.date(text, 0); slowSync.marks(text) || oldSlowSync.marks(text) {
+	e.date(text, 0)
+	if strings.Contains(text, "slow fd") || strings.Contains(text, "sync duration") {
 		e.skip()
+	} else if m := syncTail.find(text); m != nil {
+		e.damaged(e.at, goDurationIn(m))
 	} else if strings.Contains(text, "took too long") {
 		e.slowRequest = max(e.slowRequest, goDurationIn(oldTook.FindStringSubmatch(text)), goDurationIn(took.FindStringSubmatch(text)))
 	}
+}
+
+// syncTime returns the length of the slow fsync that a line reports, or 0.
+func syncTime(text string) time.Duration {
+	if slowSync.marks(text) {
+		return goDurationIn(took.FindStringSubmatch(text))
+	}
+	return goDurationIn(oldSlowSync.find(text))
 }
 
 // goDurationIn returns the duration that a pattern has matched, or 0.
@@ -56,10 +70,18 @@ func (e *etcd) finish() error {
 	if e.role != outages {
 		return errors.New(`has stalls of the lock service, not pauses of the holder; give it to "fence advise --outages"`)
 	}
+	for _, stall := range e.inOrder() {
+		e.keep(stall.stamp, stall.length)
+	}
 	e.remark("each slow fdatasync is an outage, of which it has %d; that overstates the stalls of a follower, and misses elections, the "+
 		"network and a frozen etcd", len(e.Durations))
 	if e.slowRequest > time.Second {
 		e.remark("requests that took too long are left out, since they may have been slow alone: up to %v", e.slowRequest)
+	}
+	if e.Column == "" && e.slowRequest/10*9 > slices.Max(append([]time.Duration{0}, e.Durations...)) {
+		e.omit(e.slowRequest, "give the durations of the requests to --outages as a table, or "+
+			sheet.FileText(e.path, "etcd")+" to count only the disk",
+			"has requests that took too long, which no stall of its disk explains")
 	}
 	e.complete()
 	return nil

@@ -1,9 +1,6 @@
 package recordings
 
 import (
-	"fmt"
-	"io"
-	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,6 +14,10 @@ type format struct {
 	signs   []pattern // a line that matches one of them shows the format
 	columns []string  // that file(X,COLUMN) may name; nil for any
 	start   func(*reading) converter
+	// Only formats whose lines come among other programs' have these.
+	key       string    // selects the format in file(X,KEY)
+	pauses    []pattern // show a line with a pause in the log of another format
+	isService bool      // every line shows that the service was running
 }
 
 // A converter is given every line of a log, and then completes its reading.
@@ -26,24 +27,47 @@ type converter interface {
 }
 
 var formats = []format{
-	{"an export of GCViewer", []pattern{{"(sec)", gcViewerHeader}, {"(SEC)", gcViewerHeader}}, []string{"", gcViewerPause},
-		func(r *reading) converter { return &gcViewer{reading: r} }},
-	{"a log of HdrHistogram", []pattern{histogramLine, histogramLegend}, nil, newHistograms},
-	{"a log of the JVM", []pattern{safepoint, stopped, collection, stall, collector, banner, bracketed}, []string{""},
-		func(r *reading) converter { return &jvm{reading: r} }},
-	{"Go's gctrace", []pattern{goCycle}, []string{""}, func(r *reading) converter { return &goTrace{reading: r} }},
-	{"the output of ping", []pattern{unixReply, windowsReply, windowsReply6, pingSummary, pingTitle}, []string{"", roundTrip, oneWay},
-		func(r *reading) converter { return &ping{reading: r} }},
+	{name: "an export of GCViewer", signs: []pattern{{"(sec)", gcViewerHeader}, {"(SEC)", gcViewerHeader}},
+		columns: []string{"", gcViewerPause}, start: func(r *reading) converter { return &gcViewer{reading: r} }},
+	{name: "a log of HdrHistogram", signs: []pattern{histogramLine, histogramLegend}, start: newHistograms},
+	{name: "a log of the JVM", signs: []pattern{safepoint, stopped, collection, stall, collector, banner, bracketed},
+		columns: []string{""}, start: func(r *reading) converter { return &jvm{reading: r} },
+		key:    "jvm",
+		pauses: []pattern{safepoint, stopped, collection, {"[Full GC", bracketed.re}, {"[GC", bracketed.re}}},
+	{name: "Go's gctrace", signs: []pattern{goCycle},
+		columns: []string{""}, start: func(r *reading) converter { return &goTrace{reading: r} },
+		key: "gctrace", pauses: []pattern{goCycle}},
+	{name: "the output of ping", signs: []pattern{unixReply, windowsReply, windowsReply6, pingSummary, pingTitle},
+		columns: []string{"", roundTrip, oneWay}, start: func(r *reading) converter { return &ping{reading: r} }},
 }
 
 // services write logs that may also have lines of their runtime, which are the better record of pauses.
 // The first is the only one of outages.
 var services = []format{
-	{"etcd's log", []pattern{slowSync, oldSlowSync, etcdCaller, oldEtcdCaller}, []string{""},
-		func(r *reading) converter { return &etcd{serviceLog: serviceLog{reading: r}} }},
-	{"the log of a pause monitor", []pattern{monitorPause, monitorStart, notHeard}, []string{""},
-		func(r *reading) converter { return &monitor{serviceLog: serviceLog{reading: r}} }},
-	{"a scrape of Prometheus", []pattern{sampleLine}, nil, newScrape},
+	{name: "etcd's log", signs: []pattern{slowSync, oldSlowSync, etcdCaller, oldEtcdCaller},
+		columns: []string{""}, start: func(r *reading) converter { return &etcd{serviceLog{reading: r}} },
+		isService: true, key: "etcd", pauses: []pattern{slowSync, oldSlowSync}},
+	{name: "the log of a pause monitor", signs: []pattern{monitorPause, monitorStart, notHeard},
+		columns:   []string{""},
+		start:     func(r *reading) converter { return &monitor{serviceLog: serviceLog{reading: r}} },
+		isService: true, key: "monitor", pauses: []pattern{monitorLine, monitorTail}},
+	{name: "a scrape of Prometheus", signs: []pattern{sampleLine}, start: newScrape},
+}
+
+// lineFormats returns the formats that may share a log.
+func lineFormats() (all []*format) {
+	for _, list := range [][]format{formats, services} {
+		for i := range list {
+			if list[i].key != "" {
+				all = append(all, &list[i])
+			}
+		}
+	}
+	return all
+}
+
+func matchesAny(patterns []pattern, text string) bool {
+	return slices.ContainsFunc(patterns, func(p pattern) bool { return p.marks(text) && p.re.MatchString(text) })
 }
 
 // A pattern matches anywhere in a line, since loggers and grep put their own words around it.
@@ -71,20 +95,6 @@ const (
 	shortestSign = len("0.100: [GC") // most rows of a table need no closer look
 )
 
-// lines yields the lines of a log, without envelopes and the no-break spaces of a web page.
-func lines(r io.Reader) iter.Seq2[envelope.Line, error] {
-	return func(yield func(envelope.Line, error) bool) {
-		for line, err := range new(envelope.Reader).Lines(r) {
-			if line.Text = strings.ReplaceAll(line.Text, "\u00a0", " "); line.Cut {
-				err = fmt.Errorf("line %d: the line is longer than %d bytes", line.Number, maxLine)
-			}
-			if !yield(line, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
 // formatOf returns the format of the first line that has one, or nil if none up to lastLine has.
 func formatOf(formats []format, head string, lastLine int) *format {
 	for line, err := range lines(strings.NewReader(head)) {
@@ -95,7 +105,7 @@ func formatOf(formats []format, head string, lastLine int) *format {
 			continue
 		}
 		for i, f := range formats {
-			if slices.ContainsFunc(f.signs, func(p pattern) bool { return p.find(line.Text) != nil }) {
+			if matchesAny(f.signs, line.Text) {
 				return &formats[i]
 			}
 		}

@@ -27,7 +27,6 @@ type gcViewer struct {
 	time, pause, kind int  // columns
 	width             int
 	unix              bool // the export is CSV_TS
-	logged            []stamp
 }
 
 func (g *gcViewer) line(text string) {
@@ -51,13 +50,19 @@ func (g *gcViewer) line(text string) {
 		g.width, g.unix = len(cells), strings.Contains(text, "unix")
 	case len(cells) > g.width && g.kind >= 0 && table.IsNumber(cells[g.kind]): // the type itself may have a separator
 		g.err = fmt.Errorf("%d fields, the header has %d; want numbers with a decimal point, or in quotes", len(cells), g.width)
-	case err != nil || min(g.pause, g.kind) < 0 || len(cells) <= max(g.time, g.pause, g.kind) || cells[g.kind] == "": // a total has no type
-		g.skip()
-	case cells[g.kind] != "NONE": // the heap after the collection
-		d := g.duration(cells[g.pause], time.Second)
-		if g.Durations = append(g.Durations, d); g.time >= 0 {
-			g.logged = append(g.logged, g.stamp(cells[g.time], d))
+	case err != nil || min(g.pause, g.kind) < 0 || len(cells) <= max(g.time, g.pause, g.kind) || cells[g.kind] == "":
+		isTotal := len(cells) == g.width && !table.IsNumber(cells[max(0, g.time)]) // a total has a label and no type
+		if isTotal || !strings.ContainsAny(text, "0123456789") {
+			g.damaged(g.at, 0)
+		} else {
+			g.skip()
 		}
+	case cells[g.kind] != "NONE": // the heap after the collection
+		e := entry{what: stopEvent, length: g.duration(cells[g.pause], time.Second), line: g.at, number: -1}
+		if g.time >= 0 {
+			e.stamp = g.stamp(cells[g.time], e.length)
+		}
+		g.entries = lists.Push(g.entries, e)
 	}
 }
 
@@ -68,21 +73,25 @@ func (g *gcViewer) stamp(text string, pause time.Duration) (s stamp) {
 	case at > 1e9*time.Second:
 		s = g.clock(at, 0, sheet.Resolution(text, time.Second))
 	case ok && at > 0:
-		if s = g.uptime(at+pause, pause, sheet.Resolution(text, time.Second), g.at); g.unix {
-			s.at -= pause
-		}
+		s = g.uptime(at+pause, sheet.Resolution(text, time.Second))
 	}
 	return s
 }
 
 func (g *gcViewer) finish() error {
-	if g.Durations == nil {
+	if g.entries == nil {
 		return errors.New("without a pause; want rows below the header")
 	}
 	g.remark("the pauses are those of %s", gcViewerPause)
-	g.rate(g.reading)
-	if len(g.logged) == len(g.Durations) {
-		g.setTimes(g.reading, g.logged, sheet.Either)
+	var logged []stamp
+	for _, e := range slices.Concat(g.arrange(g.reading)...) {
+		if g.unix && e.kind == byUptime {
+			e.at -= e.length
+		}
+		g.Durations = append(g.Durations, e.length)
+		logged = append(logged, e.stamp)
 	}
+	g.rate(g.reading)
+	g.setTimes(g.reading, logged, sheet.Either)
 	return nil
 }

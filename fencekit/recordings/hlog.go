@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"hash/fnv"
 	"maps"
 	"math"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	hdr "github.com/HdrHistogram/hdrhistogram-go"
 
+	"fence/fencekit/internal/sheet"
 	"fence/internal/duration"
 	"fence/internal/textfile"
 )
@@ -32,6 +34,7 @@ type histograms struct {
 	unit    time.Duration // 0 if none is given
 	jHiccup bool
 	byTag   map[string]*series
+	seen    map[uint64]bool // the intervals so far
 }
 
 // A series is the intervals of one tag.
@@ -45,7 +48,7 @@ type series struct {
 }
 
 func newHistograms(r *reading) converter {
-	h := &histograms{reading: r, tag: r.Column, byTag: map[string]*series{}}
+	h := &histograms{reading: r, tag: r.Column, byTag: map[string]*series{}, seen: map[uint64]bool{}}
 	if i := strings.LastIndex(h.tag, ":"); i >= 0 && duration.Unit(h.tag[i+1:]) != 0 {
 		h.tag, h.unit = h.tag[:i], duration.Unit(h.tag[i+1:])
 	}
@@ -57,7 +60,11 @@ func (h *histograms) line(text string) {
 	switch {
 	case strings.HasPrefix(text, "#"):
 		h.jHiccup = h.jHiccup || strings.Contains(text, "Logged with jHiccup")
+	case m != nil && h.isRepeated(m[1:]): // the same interval twice is no more time observed
 	case m != nil:
+		if strings.Count(text, ",HIST") > 1 {
+			h.skip()
+		}
 		if h.byTag[m[1]] == nil {
 			h.byTag[m[1]] = &series{counts: map[time.Duration]int64{}}
 		}
@@ -69,6 +76,15 @@ func (h *histograms) line(text string) {
 	case strings.Contains(text, ",") && !histogramLegend.marks(text):
 		h.skip()
 	}
+}
+
+func (h *histograms) isRepeated(fields []string) bool {
+	hash := fnv.New64a()
+	hash.Write([]byte(strings.Join(fields, ",")))
+	sum := hash.Sum64()
+	repeated := h.seen[sum]
+	h.seen[sum] = true
+	return repeated
 }
 
 func (h *histograms) add(s *series, length, longest time.Duration, encoded string) {
@@ -118,6 +134,12 @@ func (h *histograms) choose() (*series, error) {
 		return nil, errors.New("without a value; want an interval that is not empty")
 	case h.tag == "" && named != "":
 		h.remark("lines with the tags %q are left out: file(%s,TAG) reads those", named, h.Name)
+		for _, tag := range tags[1:] {
+			if longest := slices.Max(h.byTag[tag].maxima); h.Column == "" && longest > slices.Max(s.maxima) {
+				h.omit(longest, "give "+sheet.FileText(h.path, tag)+" to count them, or remove them",
+					"has lines with the tag %q, which are not counted", textfile.Clip(tag))
+			}
+		}
 	}
 	return s, nil
 }

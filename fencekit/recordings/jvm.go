@@ -5,7 +5,6 @@ import (
 	"errors"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -40,11 +39,17 @@ const bracketWords = `(?:Full GC|Incremental GC|GC(?: pause| remark| cleanup|--|
 type jvm struct {
 	*reading
 	stamps
+	threads []string // that stalled
+	open    []bracket
+	stub    bool // the line before was a piece of a stamp
+	placed  bool // a pause has got its stamp
+	closed  int  // collections in brackets so far
+
+	// The entries in the order of time, by kind.
 	stops, collections []pause
 	stalls             []stalled
 	since              []time.Duration // the running time before each stop, if its line gives it
-	full               int             // number of the last collection, if it was a full one
-	open               []bracket
+	full               int32           // number of the last collection, if it was a full one
 }
 
 // A pause has the stamp of its end.
@@ -72,35 +77,74 @@ type bracket struct {
 }
 
 func (j *jvm) line(text string) {
+	j.checkStamp(text)
 	if since, total, ok := safepointTimes(text); ok {
-		j.since = lists.Push(j.since, j.duration(since, time.Nanosecond))
-		j.stops = lists.Push(j.stops, j.ended(text, j.duration(total, time.Nanosecond)))
+		e := j.add(safepointEvent, text, j.duration(total, time.Nanosecond), 0)
+		e.since = j.duration(since, time.Nanosecond)
+		j.checkSingle(text, safepoint.mark)
 		return
 	}
 	if seconds, ok := stoppedTime(text); ok {
-		j.stops = lists.Push(j.stops, j.ended(text, j.duration(seconds, time.Second)))
-	} else if number, kind, ms, ok := collectionParts(text); ok {
-		j.collected(number, kind, j.ended(text, j.duration(ms, time.Millisecond)))
+		j.add(stopEvent, text, j.duration(seconds, time.Second), 0)
+		j.checkSingle(text, stopped.mark)
+	} else if number, kind, ms, ok := collectionParts(text); ok && isIntact(text, kind, ms) {
+		j.collected(text, collectionNumber(number), kind, j.duration(ms, time.Millisecond))
+		j.checkSingle(text, ") Pause ")
 	} else if m := stall.find(text); m != nil {
-		j.stalls = append(j.stalls, stalled{j.ended(text, j.duration(m[2], time.Millisecond)), cmp.Or(m[1], "?"), len(j.stops)})
-	} else if safepoint.marks(text) || stopped.marks(text) || collection.marks(text) && strings.Contains(text, "M->") {
-		j.skip()
-	} else if collector.find(text) != nil {
-		j.ended(text, 0)
+		j.add(stallEvent, text, j.duration(m[2], time.Millisecond), 0).detail = int32(len(j.threads))
+		j.threads = append(j.threads, cmp.Or(strings.Clone(m[1]), "?"))
+	} else if !j.incomplete(text) && collector.find(text) != nil {
+		j.add(lifeEvent, text, 0, 0)
 	}
 	j.brackets(text)
 }
 
-// collected adds a collection. Up to JDK 12, Serial and CMS log a full one inside the young one that failed, which ends later.
-func (j *jvm) collected(number, kind string, p pause) {
-	n, _ := strconv.Atoi(number) // digits; too many of them match no other number
-	if last := len(j.collections) - 1; n+1 == j.full && p.length >= j.collections[last].length {
-		j.collections = j.collections[:last]
+// add notes an event of a line. It ended so much later than the line's stamp.
+func (j *jvm) add(what event, text string, length, later time.Duration) *entry {
+	e := entry{stamp: j.stamp(text, length, later), what: what, length: length, line: j.at, number: -1}
+	if e.kind == byUptime {
+		e.boot = j.bootOf(text, e.at-later)
+	} else if e.kind == byClock {
+		j.lifetime.add(e.at)
 	}
-	j.collections, j.full = lists.Push(j.collections, p), 0
-	j.number(n == 0)
-	if strings.HasPrefix(kind, "Full") {
-		j.full = n
+	j.entries = lists.Push(j.entries, e)
+	j.placed = j.placed || length > 0
+	return &j.entries[len(j.entries)-1]
+}
+
+// collected notes a collection of JDK 9 or later.
+func (j *jvm) collected(text string, number int32, kind string, length time.Duration) {
+	if n := len(j.entries) - 1; n >= 0 && j.entries[n].what == announcement && j.entries[n].number == number {
+		j.entries = j.entries[:n]
+	}
+	e := j.add(collectionEvent, text, length, 0)
+	e.number, e.detail = number, int32(len(kind))
+	e.isFull = strings.HasPrefix(kind, "Full")
+	e.ownsNumber = e.isFull || strings.HasPrefix(kind, "Young")
+	e.startsCycle = strings.Contains(kind, "Concurrent Start") || strings.Contains(kind, "Initial Mark")
+}
+
+// sort puts an entry into the list of its kind. Up to JDK 12, Serial and CMS log a full collection inside the young one
+// that failed, which ends later.
+func (j *jvm) sort(e *entry) {
+	p := pause{e.length, e.stamp}
+	switch e.what {
+	case safepointEvent:
+		j.since = lists.Push(j.since, e.since)
+		j.stops = lists.Push(j.stops, p)
+	case stopEvent:
+		j.stops = lists.Push(j.stops, p)
+	case stallEvent:
+		j.stalls = append(j.stalls, stalled{p, j.threads[e.detail], len(j.stops)})
+	case collectionEvent:
+		last := len(j.collections) - 1
+		if j.full > 0 && e.number+1 == j.full && p.length >= j.collections[last].length {
+			j.collections = j.collections[:last]
+		}
+		j.collections, j.full = lists.Push(j.collections, p), 0
+		if e.isFull {
+			j.full = e.number
+		}
 	}
 }
 
@@ -114,7 +158,7 @@ func (j *jvm) brackets(text string) {
 	for i := range len(text) {
 		switch c, inside := text[i], len(j.open) > 0; {
 		case c == '[' && bracketStart.MatchString(text[i:min(len(text), i+32)]):
-			j.open = append(j.open, bracket{j.at, text[from:i], len(j.collections)})
+			j.open = append(j.open, bracket{j.at, text[from:i], j.closed})
 		case c == '[' && inside && !strings.HasPrefix(text[i:], "[0x"): // a range of addresses ends in ")"
 			j.open = append(j.open, bracket{})
 		case c == ']' && inside:
@@ -143,27 +187,27 @@ func (j *jvm) close(text string) {
 	}
 	m := bracketEnd.FindStringSubmatch(text)
 	if m == nil {
-		j.skipped = append(j.skipped, b.line)
+		j.unclosed(b)
 		return
 	}
-	if len(j.collections) == b.after+1 { // CMS may collect the young generation inside its remark
-		j.collections = j.collections[:b.after]
+	if n := len(j.entries) - 1; j.closed == b.after+1 && j.entries[n].what == collectionEvent {
+		j.entries = j.entries[:n] // CMS may collect the young generation inside its remark
+		j.closed--
 	}
 	d := j.duration(m[1], duration.Unit(m[2]))
-	j.collections = append(j.collections, pause{d, j.stamp(b.stamps, d, d)}) // only these lines are stamped at their start
+	j.add(collectionEvent, b.stamps, d, d).line = b.line // only these lines are stamped at their start
+	j.closed++
 }
-
-func (j *jvm) ended(text string, d time.Duration) pause { return pause{d, j.stamp(text, d, 0)} }
 
 // stamp notes the best time stamp of a line, and returns when its event ended: so much later than the stamp.
 func (j *jvm) stamp(text string, length, later time.Duration) stamp {
 	switch number, unit, kind := jvmStamp(text); kind {
 	case byUptime:
-		return j.uptime(j.duration(number, unit)+later, length, sheet.Resolution(number, unit), j.at)
+		return j.uptime(j.duration(number, unit)+later, sheet.Resolution(number, unit))
 	case byClock:
 		return j.clock(j.duration(number, unit)+later, length, unit)
 	}
-	if at, resolution := j.dateOf(text, &j.stamps, len(j.stops)+len(j.collections) > 0, findDate); resolution > 0 {
+	if at, resolution := j.dateOf(text, &j.stamps, j.placed, findDate); resolution > 0 {
 		return j.clock(at+later, length, resolution)
 	}
 	return stamp{}
@@ -172,8 +216,19 @@ func (j *jvm) stamp(text string, length, later time.Duration) stamp {
 func (j *jvm) finish() error {
 	for _, b := range j.open {
 		if b.line > 0 {
-			j.skipped = append(j.skipped, b.line)
+			j.unclosed(b)
 		}
+	}
+	runs := j.arrange(j.reading)
+	for _, run := range runs {
+		for i := range run {
+			j.sort(&run[i])
+		}
+	}
+	if j.stops != nil {
+		j.checkRuns(runs, safepointEvent, stopEvent)
+	} else {
+		j.checkRuns(runs, collectionEvent)
 	}
 	all, collections := j.stops, lengths(j.collections)
 	switch j.Durations = lengths(all); {
@@ -181,6 +236,10 @@ func (j *jvm) finish() error {
 		j.remark("each safepoint is a pause, with the time to reach it")
 		if j.collections != nil && slices.Max(collections) > 2*slices.Max(j.Durations) {
 			j.remark("a collection of %v has no safepoint of that length and is left out", slices.Max(collections))
+		}
+		if longest := unexplained(collections, j.Durations); longest > 0 {
+			j.omit(longest, "give a log with all safepoints, or one with the collections alone",
+				"has a collection without a safepoint of its length, and only safepoints are counted")
 		}
 	case j.collections != nil:
 		all, j.Durations = j.collections, collections
@@ -209,6 +268,10 @@ func (j *jvm) addStalls() {
 	longest := slices.Max(lists.Map(j.stalls, func(s stalled) time.Duration { return s.length }))
 	if j.role != pauses {
 		j.remark("allocation stalls stop single threads and are left out: %d, up to %v", len(j.stalls), longest)
+		if j.Column == "" {
+			j.omit(longest, "give "+sheet.FileText(j.path, "jvm")+" if the stalled threads serve no clients",
+				"has allocation stalls of single threads, which are not counted")
+		}
 		return
 	}
 	j.remark("allocation stalls stop single threads, perhaps the one that renews: %d, up to %v", len(j.stalls), longest)

@@ -2,12 +2,17 @@ package recordings
 
 import (
 	"errors"
+	"strings"
 	"time"
 )
 
 var (
 	// Hadoop and HBase write "52300ms", ZooKeeper "52300 ms, total pause".
 	monitorPause = newPattern("pause of approximately", `Detected pause in JVM or host machine.*pause of approximately (\d+) ?ms`)
+	// The halves of such a line that is cut or wrapped.
+	monitorLine = newPattern("Detected pause", `Detected pause in`)
+	monitorTail = newPattern("approximately", `(?:of |^\s*)approximately (\d+) ?ms`)
+
 	monitorStart = newPattern("Starting JVM ", `Starting JVM [Pp]ause [Mm]onitor`)
 	notHeard     = newPattern("have not heard from server", `have not heard from server in \d+ms`)
 )
@@ -27,28 +32,40 @@ func (m *monitor) line(text string) {
 	if found == nil {
 		m.date(text, 0)
 		m.started = m.started || monitorStart.find(text) != nil
-		if notHeard.marks(text) {
+		if tail := monitorTail.find(text); tail != nil {
+			m.damaged(m.at, m.duration(tail[1], time.Millisecond))
+		} else if notHeard.marks(text) {
 			m.silences++
-		} else if monitorPause.marks(text) {
+		} else if monitorPause.marks(text) || monitorLine.marks(text) {
 			m.skip()
 		}
 		return
 	}
-	d := m.duration(found[1], time.Millisecond)
-	end := m.date(text, d)
+	m.add(text, m.duration(found[1], time.Millisecond))
+	if strings.Count(text, monitorLine.mark) > 1 {
+		m.skip()
+	}
+}
+
+// count adds the next pause in the order of time.
+func (m *monitor) count(end stamp, d time.Duration) {
 	if n := len(m.ends) - 1; n >= 0 && end.kind == byClock && m.ends[n].kind == byClock {
 		switch since := end.at - m.ends[n].at; {
 		case since.Abs() < min(d, m.Durations[n])/2: // a process may run several monitors
 			m.Durations[n], m.doubled = max(d, m.Durations[n]), m.doubled+1
 			return
-		case since > 0 && since-d < monitorSleep+m.resolution[byClock]+tight: // its very next sleep, in which it saw nothing run
+		case since > 0 && since-d < monitorSleep+m.host.resolution[byClock]+tight:
+			// This is its very next sleep, in which it saw nothing run.
 			d, m.stormed = d+monitorSleep, m.stormed+1
 		}
 	}
-	m.add(end, d)
+	m.keep(end, d)
 }
 
 func (m *monitor) finish() error {
+	for _, e := range m.inOrder() {
+		m.count(e.stamp, e.length)
+	}
 	if m.Durations == nil && (!m.started || m.role == drawn) {
 		return errors.New(`without a pause; want lines with "pause of approximately", since "have not heard from server" may be the ` +
 			"network or the server")

@@ -9,7 +9,7 @@ import (
 )
 
 // tight is a gap so short that a renewal hardly gets through it. Finer stamps than this show all gaps that matter.
-const tight = 50 * time.Millisecond
+const tight = sheet.Tight
 
 // order gives the stops their times, and sorts them.
 func (r *reading) order(stops []Stop) {

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/fencekit/internal/sheet"
 )
 
 const roundTrip, oneWay = "round_trip_ms", "one_way_ms"
@@ -84,6 +86,11 @@ func (p *ping) finish() error {
 	}
 	if sent := max(p.sent, p.summed); sent > len(p.Durations) {
 		p.remark("requests without a reply are left out: %d of %d", sent-len(p.Durations), sent)
+		if p.Column == "" {
+			replies := sheet.FileText(p.path, roundTrip)
+			p.omit(Unbounded, "give the outages as a table, or "+replies+" to count only the replies",
+				"has requests without a reply")
+		}
 	}
 	if p.duplicates > 0 {
 		p.remark("duplicates are left out: %d", p.duplicates)

@@ -33,19 +33,25 @@ var (
 	requestNames = regexp.MustCompile(`requests?_(?:\w+_)?(?:duration|latenc|seconds)|handling_seconds`)
 )
 
+// walSync is the histogram of etcd's log, which every renewal waits for. Its other fsyncs are those of snapshots.
+const walSync = "etcd_disk_wal_fsync_duration_seconds"
+
 // A scrape reads the text that a process serves at /metrics. Its column is the name of a histogram.
 type scrape struct {
 	*reading
 	histograms map[string]map[string]cumulative // by name and labels
 	others     map[string]string                // the kind of each other metric
 	watches    map[string]bool                  // histograms of which long-running requests are left out
+	cycles     map[string]bool                  // histograms of which concurrent cycles are left out
+	maxima     map[string]float64               // of gauges and summaries that give one, in their unit
 }
 
 // cumulative has, for each upper edge, the count up to it.
 type cumulative map[float64]int64
 
 func newScrape(r *reading) converter {
-	return &scrape{r, map[string]map[string]cumulative{}, map[string]string{}, map[string]bool{}}
+	return &scrape{r, map[string]map[string]cumulative{}, map[string]string{}, map[string]bool{},
+		map[string]bool{}, map[string]float64{}}
 }
 
 func (s *scrape) line(text string) {
@@ -66,6 +72,13 @@ func (s *scrape) line(text string) {
 		}
 	}
 	name, isBucket := strings.CutSuffix(m[1], "_bucket")
+	isCycle := slices.ContainsFunc(labels, marksCycle)
+	if strings.HasSuffix(name, "_max") || strings.Contains(m[2], "quantile=") {
+		x, err := strconv.ParseFloat(m[3], 64)
+		if err == nil && x > s.maxima[name] && !isCycle && !slices.ContainsFunc(labels, isWatch) {
+			s.maxima[name] = x
+		}
+	}
 	switch summary, isSum := strings.CutSuffix(name, "_sum"); {
 	case isSum || strings.Contains(m[2], "quantile="):
 		s.others[summary] = "a summary"
@@ -73,6 +86,8 @@ func (s *scrape) line(text string) {
 		s.others[m[1]] = cmp.Or(s.others[m[1]], "a gauge or a counter")
 	case slices.ContainsFunc(labels, isWatch):
 		s.watches[name] = true
+	case isCycle:
+		s.cycles[name] = true
 	default:
 		slices.Sort(labels)
 		s.add(name, strings.Join(labels, ","), le, m[3])
@@ -85,6 +100,12 @@ func isWatch(label string) bool {
 		strings.ToLower(label))
 }
 
+// marksCycle reports whether a label marks a concurrent cycle of ZGC or Shenandoah, during which the program runs. The
+// JVM reports its pauses separately.
+func marksCycle(label string) bool {
+	return strings.HasSuffix(label, "=end of GC cycle") || strings.HasSuffix(label, " Cycles")
+}
+
 func (s *scrape) add(name, labels, le, value string) {
 	if s.histograms[name] == nil {
 		s.histograms[name] = map[string]cumulative{}
@@ -94,12 +115,12 @@ func (s *scrape) add(name, labels, le, value string) {
 	}
 	edge, badEdge := strconv.ParseFloat(le, 64)
 	count, badCount := strconv.ParseFloat(value, 64)
-	switch _, twice := s.histograms[name][labels][edge]; {
+	switch before, twice := s.histograms[name][labels][edge]; {
 	case badEdge != nil || math.IsNaN(edge):
 		s.err = fmt.Errorf("le=%q is not a number", textfile.Clip(le))
 	case badCount != nil || !(count >= 0 && count <= sheet.MaxCount) || count != math.Trunc(count):
 		s.err = fmt.Errorf("%q is not a count; want the counters as the process serves them, and no rates", textfile.Clip(value))
-	case twice:
+	case twice && before != int64(count):
 		s.err = fmt.Errorf("the bucket le=%q of %s comes a second time; want one scrape, the last", textfile.Clip(le),
 			textfile.Clip(name))
 	default:
@@ -113,6 +134,8 @@ func (s *scrape) choose() (string, error) {
 	name, fit := strings.TrimSuffix(s.Column, "_bucket"), lists.Where(all, fits)
 	if name == "" && len(fit) == 1 {
 		name = fit[0]
+	} else if name == "" && slices.Contains(fit, walSync) {
+		name = walSync
 	} else if near := lists.Where(slices.Sorted(maps.Keys(s.others)), fits); name == "" && fit == nil && near != nil {
 		name = near[0]
 	}
@@ -128,6 +151,8 @@ func (s *scrape) choose() (string, error) {
 			strings.Join(all[:min(len(all), 20)], ", "))
 	}
 	switch {
+	case s.cycles[name] || name == "" && len(all) == 0 && len(s.cycles) > 0:
+		return "", errors.New("with concurrent cycles only, which are no pauses; want the whole scrape")
 	case s.others[name] != "":
 		return "", fmt.Errorf("in which %s is %s, which does not say how many %s were how long; %s", name, s.others[name], s.role, want)
 	case name != "":
@@ -164,8 +189,49 @@ func (s *scrape) finish() error {
 	if s.watches[name] {
 		s.remark("WATCH, CONNECT and streams are left out, since they are meant to last long")
 	}
+	if s.cycles[name] {
+		s.remark("concurrent cycles are left out, since the program runs during them")
+	}
+	if s.Column == "" {
+		s.omitLonger(name)
+	}
 	s.remark("its counters count since the process started, so recorded must be its uptime at the scrape, or the sum for several processes")
 	return nil
+}
+
+// omitLonger reports the other fitting metrics that show a longer stop than the histogram that is used allows.
+func (s *scrape) omitLonger(used string) {
+	var counted time.Duration
+	if n := len(s.further); n > 0 {
+		counted = s.further[n-1].Most
+	}
+	confirm := sheet.FileText(s.path, used) + " to confirm the choice"
+	for _, name := range lists.Where(slices.Sorted(maps.Keys(s.histograms)), fitting[s.role].MatchString) {
+		counts := map[Stop]int64{}
+		for _, series := range s.histograms[name] {
+			if series.addTo(counts, cmp.Or(table.Unit(name), time.Second)) != nil {
+				counts[Stop{Most: Unbounded}] = 1
+			}
+		}
+		var longest time.Duration
+		for bucket := range counts {
+			longest = max(longest, bucket.Most)
+		}
+		if longest > counted {
+			s.omit(longest, "give "+sheet.FileText(s.path, name)+" to count it, or "+confirm,
+				"is read by %s, and %s is not counted", used, name)
+		}
+	}
+	for _, name := range lists.Where(slices.Sorted(maps.Keys(s.maxima)), fitting[s.role].MatchString) {
+		longest := Unbounded
+		if ns := s.maxima[name] * float64(table.Unit(strings.TrimSuffix(name, "_max"))); ns < math.MaxInt64 {
+			longest = time.Duration(ns)
+		}
+		if longest > counted {
+			s.omit(longest, "give a log that has these "+string(s.role)+", or "+confirm,
+				"is read by %s, and %s shows a longer time", used, name)
+		}
+	}
 }
 
 // addTo counts the stops of each bucket that has any.

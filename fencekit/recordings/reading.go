@@ -1,9 +1,7 @@
 package recordings
 
 import (
-	"cmp"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strconv"
@@ -26,13 +24,23 @@ type reading struct {
 	around  string // the time that its envelope gives it
 	err     error  // about that line; it ends the reading
 	skipped []int  // lines that are meant to hold a duration and do not
+	worst   damage // the one of them that may hold the longest
 	remarks []string
 	dates   serviceDates
+	omitted []dist.Omission
+
+	path      string        // of the file or the pattern, where Name also names a process
+	host      *hostClock    // of a service's log
+	lifetime  span          // the dates of a runtime's lines
+	lastDate  time.Duration // of the line before
+	service   source        // of the process, without its id
+	processes []*reading    // if the log has several
 
 	// The rest is for [Stops].
 	times       sheet.Stamps  // of the durations
 	further     []Stop        // that are no single durations
 	stated      bool          // Recorded comes from the user
+	firstDate   time.Duration // of a service's log
 	elapsed     time.Duration // by the time stamps, with the durations
 	doubts      []string      // of a table; each names the file
 	ownDates    bool          // the program dates its lines, so the times of envelopes are not used
@@ -47,66 +55,6 @@ type reading struct {
 type file struct {
 	name   string
 	before int
-}
-
-// read reads a log that is one file.
-func (f *format) read(r *reading, from io.Reader, recorded time.Duration) error {
-	c, err := f.begin(r)
-	if err != nil {
-		return err
-	}
-	if err := r.feed(c, from, r.Name); err != nil {
-		return err
-	}
-	return r.end(c, recorded)
-}
-
-// begin starts to read a log.
-func (f *format) begin(r *reading) (converter, error) {
-	if f.columns != nil && !slices.Contains(f.columns, r.Column) {
-		return nil, fmt.Errorf("recording: %s: no column %q in %s; leave the column out%s", r.Name, textfile.Clip(r.Column),
-			f.name, strings.Join(f.columns, " or name "))
-	}
-	r.format = f
-	return f.start(r), nil
-}
-
-// feed gives a converter the lines of one file.
-func (r *reading) feed(c converter, from io.Reader, name string) error {
-	before := r.at
-	r.files = append(r.files, file{name, before})
-	last := before // a line in pieces may come behind later ones
-	for line, err := range lines(from) {
-		if err != nil {
-			return fmt.Errorf("recording: %s: %w", name, err)
-		}
-		r.at, r.around = before+line.Number, line.Time
-		last = max(last, r.at)
-		if comment, is := strings.CutPrefix(line.Text, "#"); is {
-			r.err = r.ReadComment(strings.TrimRight(comment, ",; \t"))
-		}
-		if !strings.HasPrefix(line.Text, "# ") { // the JVM and jHiccup write lines that begin with # and no blank
-			c.line(line.Text)
-		}
-		if r.err != nil {
-			return fmt.Errorf("recording: %s:%d: %w", name, line.Number, r.err)
-		}
-	}
-	r.at = last
-	return nil
-}
-
-// end completes the reading of a log. Recorded overrules the log unless it is 0.
-func (r *reading) end(c converter, recorded time.Duration) error {
-	r.Recorded = cmp.Or(recorded, r.Recorded)
-	r.stated = r.Recorded > 0
-	if err := c.finish(); err != nil {
-		return fmt.Errorf("recording: %s: %s %w", r.Name, r.format.name, err)
-	}
-	if r.skipped != nil {
-		r.remark("left out as cut short or damaged: %s", r.lineNumbers(r.skipped))
-	}
-	return nil
 }
 
 // said joins the remarks about a log.
@@ -137,8 +85,6 @@ func (r *reading) assume(format string, args ...any) {
 func (r *reading) remark(format string, args ...any) {
 	r.remarks = append(r.remarks, fmt.Sprintf(format, args...))
 }
-
-func (r *reading) skip() { r.skipped = append(r.skipped, r.at) }
 
 // duration reads a number of units.
 func (r *reading) duration(text string, unit time.Duration) time.Duration {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -46,6 +47,17 @@ func Load(file string, open Opener, recorded time.Duration) (dist.Recording, []s
 	return d.Recordings()[0], d.Remarks(), nil
 }
 
+// LoadSections reads a file of job durations, given as for [Load], as the Work of a lease. Unlike Load it keeps what
+// was passed over. Recorded is the time observed if the file gives none.
+func LoadSections(file string, open Opener, recorded time.Duration) (dist.Dist, error) {
+	read := func(from io.Reader, name, column string) (dist.Source, error) {
+		s, err := request{}.read(from, name, column)
+		s.Recorded = cmp.Or(s.Recorded, recorded)
+		return s, err
+	}
+	return dist.Parser{Open: open, Read: read}.Parse(asFile(file))
+}
+
 func asFile(text string) string {
 	if strings.HasPrefix(text, "file(") {
 		return text
@@ -83,7 +95,27 @@ func isTable(head, column string) bool {
 		return false
 	}
 	for row, err := range t.Rows() { // the first one decides
-		return err == nil && (column != "" && slices.Contains(t.Names, column) || hasDuration(t.Names, row))
+		if err != nil || column != "" && slices.Contains(t.Names, column) {
+			return err == nil
+		}
+		namesStops := slices.ContainsFunc(t.Names, stopNames.MatchString)
+		return hasDuration(t.Names, row) && (namesStops || !isExportedLog(head))
+	}
+	return false
+}
+
+// stopNames matches the name of a column of stops. An export of a log may have other columns with a unit, such as tsNs.
+var stopNames = regexp.MustCompile(`(?i)pause|gc|stw|stall|outage|stopped`)
+
+// isExportedLog reports whether a table is a collector's export whose messages are lines of a known log.
+func isExportedLog(head string) bool {
+	for line, err := range lines(strings.NewReader(head)) {
+		if err != nil || !line.Exported {
+			return false
+		}
+		if slices.ContainsFunc(lineFormats(), func(f *format) bool { return matchesAny(f.signs, line.Text) }) {
+			return true
+		}
 	}
 	return false
 }
@@ -154,6 +186,11 @@ func (q request) identify(r io.Reader, name, column string) (io.Reader, *format,
 	if f == nil {
 		f = formatOf(q.formats()[1], head, math.MaxInt)
 	}
+	for _, named := range lineFormats() {
+		if f != nil && f.key != "" && named.key == strings.TrimSpace(column) {
+			return r, named, nil
+		}
+	}
 	return r, f, nil
 }
 
@@ -184,7 +221,7 @@ func (q request) read(from io.Reader, name, column string) (dist.Source, error) 
 	if err := f.read(r, from, q.recorded); err != nil {
 		return dist.Source{}, err
 	}
-	return dist.Source{Recording: r.Recording, Remark: r.said()}, nil
+	return r.source(), nil
 }
 
 // clockLog reads the corrections of a time daemon, or its round trips.

@@ -53,18 +53,19 @@ func (q request) readAll(r *reading, names []string, open Opener) error {
 	if err != nil {
 		return err
 	}
-	c, err := f.begin(r)
+	log, err := f.begin(r)
 	if err != nil {
 		return err
 	}
 	for _, p := range parts {
-		if err := with(open, p.name, func(from io.Reader) error { return r.feed(c, from, p.name) }); err != nil {
+		if err := with(open, p.name, func(from io.Reader) error { return log.feed(from, p.name) }); err != nil {
 			return err
 		}
 	}
-	r.remark("its %d files, from %s to %s, count as one process; if one between them is missing, its time counts as calm",
+	log.note("its %d files, from %s to %s, count as one process; "+
+		"if one between them is missing, its time counts as calm",
 		len(parts), parts[0].name, parts[len(parts)-1].name)
-	return r.end(c, q.recorded)
+	return log.end(q.recorded)
 }
 
 // parts returns the files in the order of time, and their format. One that has none may be empty, or hold other lines of the log.

@@ -21,11 +21,13 @@ func (j *jvm) countGaps() (filtered bool) {
 	covered := j.clocks.length()
 	if j.runs != nil {
 		var all span
+		var sum time.Duration // the runs may be those of processes of very different ages
 		for _, r := range j.runs {
 			all.add(r.from)
 			all.add(r.to)
+			sum = lists.Plus(sum, r.length())
 		}
-		covered = max(covered, all.length())
+		covered = max(covered, min(all.length(), sum))
 	}
 	stamped := j.without(covered)
 	filtered = stamped-time.Second > lists.Plus(between, between/10)

@@ -10,6 +10,7 @@ import (
 
 // stamps collects what the time stamps of a log say about how long its process ran, and puts them on one line of time.
 type stamps struct {
+	entries    []entry          // in the order of the file
 	runs       []run            // of a process each, by the uptimes
 	restarts   []int            // lines at which the uptime falls back
 	clocks     span             // of a clock that does not start with the process
@@ -33,7 +34,6 @@ const (
 // A run is the part of a log that one process wrote.
 type run struct {
 	span
-	last              time.Duration // uptime
 	shift             time.Duration // makes its uptimes follow those of the run before
 	numbered, started bool          // it numbers its collections, and has the first one
 }
@@ -56,22 +56,46 @@ func (s *span) length() time.Duration { return s.to - s.from }
 // startUp is how long a process may take until it logs its first pause.
 const startUp = time.Minute
 
-// uptime notes the uptime at which something of the given length ended.
-func (s *stamps) uptime(end, length, resolution time.Duration, line int) stamp {
-	begin := max(0, end-length)
-	if n := len(s.runs); n == 0 {
-		s.runs = []run{{}}
-	} else if before := s.runs[n-1]; end < before.last-time.Second { // threads write lines out of order, by much less
-		s.runs, s.restarts = append(s.runs, run{shift: before.shift + before.last - max(0, begin-startUp)}), append(s.restarts, line)
-	}
-	r := &s.runs[len(s.runs)-1]
-	r.add(begin)
-	r.add(end)
-	r.last = max(r.last, end)
-	return s.note(stamp{r.shift + end, byUptime}, resolution)
+// uptime returns the stamp of an uptime. It gets its position on the line of time from [stamps.place].
+func (s *stamps) uptime(at, resolution time.Duration) stamp {
+	return s.note(stamp{at, byUptime}, resolution)
 }
 
-// clock is uptime for a date, or another clock that does not start with the process.
+// place adds the entries of one run of a process, and shifts their uptimes so that they follow the run before.
+func (s *stamps) place(entries []entry) {
+	var r run
+	for i := range entries {
+		e := &entries[i]
+		if e.kind != byUptime || e.isIncomplete() {
+			continue
+		}
+		begin := e.at
+		if e.what != cycleEvent {
+			begin = max(0, e.at-e.length)
+		}
+		if n := len(s.runs); n > 0 && !r.known {
+			r.shift = s.runs[n-1].shift + s.runs[n-1].to - max(0, begin-startUp)
+			s.restarts = append(s.restarts, e.line)
+		}
+		r.add(begin)
+		r.add(e.at)
+		if e.number >= 0 && e.what != lifeEvent {
+			r.numbered = true
+			r.started = r.started || e.number == 0
+		}
+	}
+	for i := range entries {
+		if entries[i].kind == byUptime {
+			entries[i].at += r.shift
+		}
+	}
+	if r.known {
+		s.runs = append(s.runs, r)
+	}
+}
+
+// clock notes when something of the given length ended, by a date or another clock that does not start with the
+// process.
 func (s *stamps) clock(end, length, resolution time.Duration) stamp {
 	s.clocks.add(end - length)
 	s.clocks.add(end)
@@ -83,13 +107,6 @@ func (s *stamps) note(at stamp, resolution time.Duration) stamp {
 		s.resolution[at.kind] = resolution
 	}
 	return at
-}
-
-// number notes that the last uptime was that of a numbered collection.
-func (s *stamps) number(isFirst bool) {
-	if n := len(s.runs); n > 0 {
-		s.runs[n-1].numbered, s.runs[n-1].started = true, s.runs[n-1].started || isFirst
-	}
 }
 
 // rotated reports whether the log lacks the start of the process. Without numbers, an early first line is taken to show it.
@@ -147,6 +164,7 @@ func (s *stamps) best() kind {
 // no gap is known.
 func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
 	kind, missing := s.best(), 0
+	var longest time.Duration // that a stop without a stamp makes with the next one
 	first := slices.IndexFunc(all, func(at stamp) bool { return at.kind == kind })
 	if first < 0 {
 		return
@@ -163,11 +181,16 @@ func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
 			at[i] = at[i-1] + r.Durations[i]
 		}
 		missing++
+		if i+1 < len(all) {
+			longest = max(longest, lists.Plus(r.Durations[i], r.Durations[i+1]))
+		}
 	}
 	if 2*missing > len(all) {
 		return
 	}
 	if r.times = (sheet.Stamps{At: at, Side: side, Resolution: s.resolution[kind]}); missing > 0 {
 		r.assume("%d without a time stamp are taken to follow the one before at once", missing)
+		r.omit(longest, "restore their time stamps",
+			"has lines without a time stamp, whose stops may have come right before the next")
 	}
 }

@@ -23,6 +23,14 @@ type Stops struct {
 	// Doubt, unless it is empty, says why the recording may show too little: no figure from it is then an all-clear.
 	Doubt   string
 	Remarks []string // what was assumed, left out, or may be wrong
+	// Omitted lists what the file may say about stops that are not among these.
+	Omitted []dist.Omission
+	// Origin is the time stamp from which At counts, as an uptime or a time since 1970. It lets recordings that overlap
+	// be recognised.
+	Origin time.Duration
+	// Processes has a recording for each process, if the lines of the file name several. The fields above then pool
+	// them, as if they had run one after another.
+	Processes []Stops
 }
 
 // A Stop is one pause or outage, or several that the recording does not tell apart.
@@ -65,6 +73,9 @@ func (q request) stops(text string, open Opener) (Stops, error) {
 	if err != nil {
 		return Stops{}, err
 	}
+	if r.processes != nil {
+		return r.pooledStops()
+	}
 	return r.stops()
 }
 
@@ -104,12 +115,12 @@ func (r *reading) stops() (Stops, error) {
 	}
 	switch s.Stops = append(s.Stops, r.further...); {
 	case len(s.Stops) == 0:
-		s.Timed = true
+		s.Timed, s.Origin = true, r.firstDate
 	case s.Timed:
 		sortByTime(s.Stops)
-		origin := s.Stops[0].At // dates would leave little room for sums
+		s.Origin = s.Stops[0].At // sums of dates would overflow
 		for i := range s.Stops {
-			s.Stops[i].At -= origin
+			s.Stops[i].At -= s.Origin
 		}
 	}
 	var err error
@@ -118,6 +129,7 @@ func (r *reading) stops() (Stops, error) {
 	}
 	r.cautions()
 	s.Doubt = r.doubt(&s)
+	s.Omitted = r.omitted
 	if s.Remarks = r.doubts; r.format != nil {
 		s.Remarks = append(s.Remarks, r.said())
 	} else if r.remarks != nil {

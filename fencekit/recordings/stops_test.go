@@ -84,6 +84,15 @@ var logsOfPauses = []stopCase{
 		"[1s@0s 5s@999ms] over 6s", ""},
 	{"whole seconds", fullLine("2026-03-02 10:00:06", 0, 6200) + fullLine("2026-03-02 10:00:13", 1, 6200),
 		"[6.2s@0s 6.2s@6.2s]", "steps of 1s"},
+	{"two processes without names",
+		fullLine("[10.000s]", 0, 1000) + fullLine("[15.000s]", 0, 2000) + fullLine("[30.000s]", 1, 1000) +
+			fullLine("[20.000s]", 1, 2000) + fullLine("[50.000s]", 2, 1000) + fullLine("[40.000s]", 2, 2000),
+		"", "over 1m30s"},
+	{"two process ids", fullLine("Mar  2 10:00:10 db java[1]: [10.000s]", 0, 1000) +
+		fullLine("Mar  2 10:00:20 db java[2]: [12.000s]", 0, 1000) +
+		fullLine("Mar  2 10:00:30 db java[1]: [30.000s]", 1, 1000), "", "2 processes"},
+	{"a new process id", fullLine("Mar  2 10:00:10 db java[1]: [10.000s]", 0, 1000) +
+		fullLine("Mar  2 10:00:40 db java[2]: [12.000s]", 0, 1000), "[1s@0s 1s@1m1s] over 22s: [a (db/1) is", ""},
 	{"a restart", fullLine("[10.000s]", 0, 1000) + fullLine("[3.000s]", 0, 1000), "[1s@0s 1s@3s] over 13s", "restart"},
 	{"rotated", fullLine("[9001.000s]", 88, 1000) + fullLine("[12600.000s]", 89, 1000), "[1s@0s 1s@59m59s] over 1h0m0s", "such as 'a*'"},
 	{"a late first collection", fullLine("[9001.000s]", 0, 1000), "[1s@0s] over 2h30m1s", ""},
@@ -123,6 +132,8 @@ var tablesOfPauses = []stopCase{
 	{"uptimes begin again", hour + "uptime_s,pause_s\n100.00,1\n5.00,1\n", "[1s@0s 1s@5s]", ""},
 	{"stamps without a unit", hour + "time,pause_s\n1,1\n5,2\n", "[1s 2s]", "not used for the times"},
 	{"other durations are no stamps", hour + "pause_s,wait_time_s\n1,5\n2,3\n", "[1s 2s]", ""},
+	{"thousands in a single column", hour + "pause_ms\n18,000\n250\n",
+		`recording: a:3:1: column pause_ms: "18,000" may be`, ""},
 	{"another unit", "# recorded: 10s\npause_s\n20\n30\n", "50s of pauses in recorded = 10s of running time; must be less", ""},
 	{"no time", "pause_s\n20\n", "does not say over which time it was recorded", ""},
 	{"counts", hour + "pause_s,count\n0.05,9e4\n2,0\n25,30\n", "", "must be less"},
@@ -177,10 +188,14 @@ apiserver_request_duration_seconds_bucket{verb="WATCH",le="+Inf"} 99
 var scrapes = []stopCase{
 	{"labels are summed", hour + gcBuckets + requestBuckets + summary, "[0s-100ms*1200003 100ms-inf*2] over 1h0m0.2s",
 		"since the process started"},
+	{"concurrent cycles", hour + gcBuckets + `jvm_gc_pause_seconds_bucket{gc="ZGC Cycles",le="+Inf"} 9` + "\n",
+		"[0s-100ms*1200003 100ms-inf*2]", "concurrent cycles"},
 	{"a summary", summary, "recording: a: a scrape of Prometheus in which go_gc_duration_seconds is a summary", "want a histogram"},
 	{"a gauge", "jvm_gc_pause_seconds_max 7\n", "recording: a:", "jvm_gc_pause_seconds_max is a gauge"},
 	{"none fits", requestBuckets, "recording: a:", "file(a,apiserver_request_duration_seconds)"},
-	{"two scrapes", gcBuckets + gcBuckets, "recording: a:9:", "want one scrape"},
+	{"two scrapes", gcBuckets + strings.Replace(gcBuckets, "1.2e+06", "1.3e+06", 1), "recording: a:9:",
+		"want one scrape"},
+	{"one scrape twice", hour + gcBuckets + gcBuckets, "[0s-100ms*1200003 100ms-inf*2]", ""},
 	{"cut short", "gc_pause_seconds_bucket{le=\"1\"} 5\n", "recording: a:", "lacks the bucket"},
 	{"falling", "gc_pause_seconds_bucket{le=\"1\"} 5\ngc_pause_seconds_bucket{le=\"+Inf\"} 4\n", "recording: a:", "falls from 5 to 4"},
 	{"rates", "gc_pause_seconds_bucket{le=\"+Inf\"} 0.4\n", "recording: a:1:", "no rates"},
@@ -204,6 +219,10 @@ var filesOfOutages = []stopCase{
 	{"another unit", "# recorded: 10s\noutage_s\n12\n", "12s of outages in recorded = 10s", ""},
 	{"requests overlap", hour + sampled("latency", "20 s", "20 s", "20 s"), "[20s@0s 20s@15s 20s@30s]", "clients time out"},
 	{"a histogram of requests", hour + gcBuckets + requestBuckets, "[0s-5s*7 5s-inf] over 1h0m0s", "clients time out"},
+	{"etcd's histograms", hour + strings.ReplaceAll(syncBuckets, "wal_fsync_ms", walSync) + syncBuckets, "[0s-8s*4]",
+		walSync},
+	{"start and end", hour + "start,end,timeout_s\n2026-03-02 10:00:00,2026-03-02 10:05:00,5\n", "[5m0s@0s]",
+		"end-start"},
 	{"two histograms", requestBuckets + syncBuckets, "recording: a:", "apiserver_request_duration_seconds, wal_fsync_ms"},
 	{"a JVM", fullLine("[10.000s]", 0, 1000) + "[20.000s] Allocation Stall (main) 2.000ms\n", "[1s@0s] over 20s", "ZooKeeper's"},
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"fence/fencekit/dist"
 	"fence/fencekit/internal/sheet"
 )
 
@@ -20,6 +21,9 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 	r.Recorded = cmp.Or(recorded, r.Recorded)
 	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
 	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
+	for _, o := range t.Omitted {
+		r.omitted = append(r.omitted, dist.Omission(o))
+	}
 	if t.Counts == nil {
 		r.Durations = t.Durations
 	}
@@ -33,10 +37,22 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 		}
 	}
 	if t.Stamps.Uptimes {
-		var s stamps
-		for i, at := range r.times.At {
-			r.times.At[i] = s.uptime(at, 0, 0, 0).at
-		}
+		r.placeUptimes()
 	}
 	return nil
+}
+
+// placeUptimes puts the uptimes of a table on one line of time, on which each run follows the one before.
+func (r *reading) placeUptimes() {
+	entries := make([]entry, len(r.times.At))
+	for i, at := range r.times.At {
+		entries[i] = entry{stamp: stamp{at, byUptime}, what: lifeEvent, line: i, number: -1}
+	}
+	var s stamps
+	for _, run := range untangle(withPositions(entries, byUptime)) {
+		s.place(run)
+		for _, e := range run {
+			r.times.At[e.line] = e.at
+		}
+	}
 }

@@ -18,7 +18,7 @@ import (
 // Question is what advice is asked about.
 type Question struct {
 	Lease      Lease
-	Recordings []dist.Recording // like Stops, without times and ranges
+	Recordings []dist.Recording // like Stops, without times, ranges and omissions
 	WriteEvery time.Duration    // from one write of the holder to its next
 	WriteTakes time.Duration    // from the look at the lease to the arrival of the write
 	Margin     time.Duration    // that a look may insist on, to be tried
@@ -41,9 +41,13 @@ type Advice struct {
 	Proposed *Lease        // the settings for the target; nil if there is no target, or no settings will do
 	Warnings []string      // what is unsafe about the settings, or is not in force as it was set
 	Remarks  []string      // what was assumed of the recordings
+	// Doubts names what the recordings hold that was not counted and could change the answer, and how to settle each.
+	// While there are any, no figure is an all-clear and Proposed is nil.
+	Doubts []string
 
 	pauses, outages, work evidence
 	lengths               []length
+	samples               int
 	today                 *trial
 	tried                 []*Lease // by option
 }
@@ -121,28 +125,36 @@ func (q *Question) Validate() error {
 }
 
 // Advise answers a question.
-func Advise(q Question) (*Advice, error) {
+func Advise(q Question) (*Advice, error) { return q.answer(samples) }
+
+// answer draws so many moments of each lease.
+func (q Question) answer(samples int) (*Advice, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
 	}
-	a, asked := &Advice{Question: q}, q.lease()
+	a, asked := &Advice{Question: q, samples: samples}, q.lease()
 	a.Lease, a.Warnings = asked.InForce()
 	l := &a.Lease
 	a.lengths = l.lengths()
-	a.pauses = newEvidence(slices.Concat(lists.Map(q.Recordings, stopsOf), q.Stops), l.Replicas)
-	a.outages, a.work = ofService(q.Outages), l.jobs(a.lengths)
+	pauses, repeatedPauses := distinct(slices.Concat(lists.Map(q.Recordings, stopsOf), q.Stops))
+	outages, repeatedOutages := distinct(q.Outages)
+	a.pauses = newEvidence(pauses, l.Replicas)
+	a.outages, a.work = ofService(outages), l.jobs(a.lengths)
 	a.today = a.try(l, samples)
 	seen := a.pauses.summary
 	a.Pauses, a.Over, a.Longest, a.Deciding = int(seen.stops), seen.over, seen.longest.lasts, a.today.deciding(&a.today.pauses)
 	a.LostFrom = a.today.pauses.lost.quantile(0)
 	a.remedies()
+	var proposed *trial
 	if q.Target > 0 {
-		if t := a.propose(); t != nil {
-			a.Proposed = t.Lease
-			a.add(t, a.asItIs(t, "proposed, "+Seconds(t.Lasts)))
-		}
+		proposed = a.propose()
 	}
-	a.Remarks = a.remarks()
+	a.Doubts = a.doubts(proposed)
+	if proposed != nil && a.Doubts == nil {
+		a.Proposed = proposed.Lease
+		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
+	}
+	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
 	return a, nil
 }
 
@@ -171,7 +183,7 @@ func (a *Advice) remedies() {
 		remedy(Gate, anyTakeover, func(d time.Duration) float64 { return min(1, begun+writes(d, noticed-a.WriteTakes, a.WriteEvery)) })
 	}
 	longer, warnings := t.scaled(cmp.Or(a.Longer, 2*t.Lasts)).InForce()
-	other := a.try(&longer, samples)
+	other := a.try(&longer, a.samples)
 	o := a.asItIs(other, "lease of "+Seconds(longer.Lasts))
 	o.Note = strings.Join(lists.Where(warnings, func(w string) bool { return !slices.Contains(a.Warnings, w) }), " ")
 	a.add(other, o)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,7 +15,7 @@ import (
 
 // Answer says in a paragraph each whether the lease holds, what loses it, and what was not looked at.
 func (a *Advice) Answer() []string {
-	all := append([]string{a.verdict()}, a.summaries()...)
+	all := slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries())
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
 		all = append(all, aboutStepDowns(now))
 	}
@@ -22,6 +23,18 @@ func (a *Advice) Answer() []string {
 }
 
 func (a *Advice) verdict() string {
+	switch {
+	case a.Doubts == nil:
+		return a.verdictOnCounted()
+	case a.Options[0].Lost.Estimate == 0:
+		return "The recording cannot say whether the lease holds: part of it was not counted, and could change " +
+			"the answer."
+	}
+	return a.verdictOnCounted() + " It may be lost more often, since part of the recording was not counted."
+}
+
+// verdictOnCounted goes by the stops that were counted.
+func (a *Advice) verdictOnCounted() string {
 	lost, all := a.Options[0].Lost, a.today.allLosses()
 	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
@@ -95,13 +108,16 @@ func (a *Advice) notLookedAt() string {
 	return "Not looked at: " + strings.Join(all, "; ") + "."
 }
 
-// Proposal says how [Advice.Proposed] meets the target, and after that what it costs; its [Lease.Settings] belong between the two.
-// Both are empty without a target, and the price is where no settings will do.
+// Proposal says how [Advice.Proposed] meets the target, and after that where the settings go and what they cost; its
+// [Lease.Settings] belong between the two. Both are empty without a target, and the price is empty without settings.
 func (a *Advice) Proposal() (text, price string) {
 	if a.Target == 0 {
 		return "", ""
 	}
 	text = "Target: at most " + often(a.Target) + ". "
+	if a.Doubts != nil {
+		return text + "No settings are proposed until it is settled what was not counted.", ""
+	}
 	if a.tooShort() {
 		text += fmt.Sprintf("The recording is too short to show that for any settings: record %s without a loss. ", spanOf(3/a.Target))
 	} else if a.doubted() {
@@ -111,7 +127,11 @@ func (a *Advice) Proposal() (text, price string) {
 		if a.pauses.unbounded+a.outages.unbounded > 0 {
 			return text + "No settings survive the bucket +Inf, which is unbounded: record with longer buckets, or from a log.", ""
 		}
-		return text + fmt.Sprintf("No valid settings will do, up to a lease of %s.", Span(a.Lease.rules().longestLease())), ""
+		text += "No valid settings will do, up to a lease of " + Span(a.Lease.rules().longestLease())
+		if a.Lease.MaxSection > 0 {
+			text += " and a max.poll.interval.ms of " + inMillis(a.Lease.rules().longestSection())
+		}
+		return text + ".", ""
 	}
 	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
 	unshown := !a.canShow()
@@ -131,7 +151,7 @@ func (a *Advice) Proposal() (text, price string) {
 	default:
 		text += "The shortest settings that meet it, " + figure
 	}
-	return text, a.price(then)
+	return text, strings.TrimSpace(a.Proposed.destination() + " " + a.price(then))
 }
 
 func (a *Advice) price(then Option) string {
@@ -159,6 +179,8 @@ func (a *Advice) Sentence() string {
 	switch {
 	case !a.KnowsStale():
 		return "Need a fence? Outages alone do not say: that depends on the pauses of the holder."
+	case now.Estimate == 0 && a.Doubts != nil:
+		return "Need a fence? That depends on what was not counted."
 	case now.Estimate == 0 && a.pauses.records == nil:
 		return "Need a fence? That depends on the pauses of the holder, which were not looked at."
 	case now.Estimate == 0:

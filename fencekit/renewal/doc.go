@@ -34,6 +34,12 @@
 //	redlock, shedlock, sqs           never renewed: the section has to end before the lease
 //	redisson, dynamodb, consul       renewed; the others try again by themselves
 //
+// # Doubts
+//
+// Readers list what they passed over, each with the longest stop that it may stand for. If one could lose today's lease
+// or the proposed one, [Advice.Doubts] names it, and the advice has no all-clear and no proposal. Recordings that have
+// the same stops at the same times count once.
+//
 // # Assumptions, and what is not promised
 //
 // The holder is paused as the recorded processes were, at instants that have nothing to do with its renewals, its work or the

@@ -45,8 +45,27 @@ func (a *Advice) Frame() (frame.Frame, error) {
 		[]frame.Column{column("lost_per_year_least", "times a year",
 			"lost_per_year if all stops were as short as their recording allows", true,
 			func(o Option) float64 { return o.Least }),
-			frame.ColumnOf("settings", a.tried, func(l *Lease) string { return strings.Join(strings.Fields(strings.Join(l.Settings(), " ")), " ") }).
-				WithMeta(frame.Meta{Meaning: "the lease of the option, in the syntax of its system"})})...)
+		}, a.textColumns())...)
+}
+
+// textColumns returns the settings of each option and the doubts. While evidence is passed over there are no settings.
+func (a *Advice) textColumns() []frame.Column {
+	column := func(name, meaning string, value func(*Lease) string) frame.Column {
+		return frame.ColumnOf(name, a.tried, value).WithMeta(frame.Meta{Meaning: meaning})
+	}
+	settings := func(l *Lease) string { return strings.Join(strings.Fields(strings.Join(l.Settings(), " ")), " ") }
+	destination := (*Lease).destination
+	if a.Doubts != nil {
+		settings = func(*Lease) string { return "" }
+		destination = settings
+	}
+	doubt := strings.Join(a.allDoubts(), " ")
+	return []frame.Column{
+		column("settings", "the lease of the option, in the syntax of its system", settings),
+		column("settings_where", "where the settings go", destination),
+		column("doubt", "why the figures may be too low; empty if nothing says so",
+			func(*Lease) string { return doubt }),
+	}
 }
 
 // KnowsStale reports whether anything was looked at that can lead to stale writes.

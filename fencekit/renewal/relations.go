@@ -40,6 +40,9 @@ func (l *Lease) InForce() (granted Lease, warnings []string) {
 		}
 		g.Renewals, g.Retry = rules.renewals, g.Lasts/time.Duration(rules.renewals)
 	}
+	if why := g.rejection(); why != "" {
+		changed = append(changed, why)
+	}
 	switch over := g.givesUp() - g.Lasts; {
 	case g.overlaps() && over > 0:
 		unsafe.add("Unsafe: two can lead at once, with perfect clocks. A leader that is cut off leads for deadline + retry = %v + %v = %v, "+
@@ -128,10 +131,32 @@ func (l *Lease) Phrase() string {
 	return fmt.Sprintf("%s, %d replicas", strings.Join(parts, ", "), l.Replicas)
 }
 
-// Settings returns lines to paste, in the syntax of the lease's system.
+// Settings returns lines to paste, in the syntax of the lease's system. A lease that its system would not take is
+// described in words.
 func (l *Lease) Settings() []string {
-	if paste := l.rules().paste; paste != nil {
-		return paste(l)
+	if !l.canPaste() {
+		return []string{l.Phrase()}
 	}
-	return []string{l.Phrase()}
+	return l.rules().paste(l)
+}
+
+func (l *Lease) canPaste() bool {
+	rules := l.rules()
+	return rules.paste != nil && l.rejection() == "" && (rules.describes == nil || rules.describes(l))
+}
+
+// destination says where the Settings go.
+func (l *Lease) destination() string {
+	if !l.canPaste() {
+		return ""
+	}
+	return l.rules().destination
+}
+
+// rejection says why the system would not take the values of the lease. It is empty if it would.
+func (l *Lease) rejection() string {
+	if rejects := l.rules().rejects; rejects != nil {
+		return rejects(l)
+	}
+	return ""
 }

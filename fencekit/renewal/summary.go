@@ -3,6 +3,7 @@ package renewal
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,6 +21,7 @@ type summary struct {
 	stall     recordings.Stop // the longest of a single thread
 	unbounded int64           // stops in a bucket +Inf
 	doubt     string          // why one of the recordings may show too little
+	inDoubt   bool            // something that was not counted could change the answer
 	longest   stretch
 	untimed   []string // recordings in which stops back to back cannot be seen
 }
@@ -65,8 +67,8 @@ func (t *trial) deciding(c *cause) (n int) {
 	return n
 }
 
-// Summary says what the recordings are and what they can speak about.
-func (a *Advice) Summary() string { return strings.Join(a.summaries(), " ") }
+// Summary says what the recordings are and what they can speak about. It begins with the Doubts.
+func (a *Advice) Summary() string { return strings.Join(slices.Concat(a.Doubts, a.summaries()), " ") }
 
 // summaries has a paragraph for each cause that was looked at.
 func (a *Advice) summaries() (all []string) {
@@ -115,6 +117,8 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	switch n := t.deciding(c); {
 	case n == 0 && !any:
 		return text + "."
+	case n == 0 && c.inDoubt:
+		return text + ": none was counted."
 	case n == 0:
 		return text + ": there is none."
 	case c != &t.pauses && t.pauses.records != nil:

@@ -3,6 +3,7 @@ package renewal
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -19,7 +20,12 @@ type system struct {
 	longest, step   time.Duration
 	shortest        func(*Lease) time.Duration
 	longestDeadline func(*Lease) time.Duration
-	paste           func(*Lease) []string
+	maxSection      time.Duration
+
+	paste       func(*Lease) []string
+	destination string              // where the pasted lines go
+	describes   func(*Lease) bool   // false for a lease that flags have made into one of another kind; nil is true
+	rejects     func(*Lease) string // why a value is out of its range, or ""
 
 	patience  float64       // the share of its lease after which a holder without a deadline gives up; 0 is all of it
 	notices   time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
@@ -32,7 +38,23 @@ func (l *Lease) rules() *system { return cmp.Or(l.system, &noRules) }
 
 func (s *system) longestLease() time.Duration { return cmp.Or(s.longest, longest) }
 
+func (s *system) longestSection() time.Duration { return cmp.Or(s.maxSection, longest) }
+
 var noRules system
+
+// maxIntMillis is the longest time that a Java int of milliseconds holds.
+const maxIntMillis = math.MaxInt32 * time.Millisecond
+
+// isRenewed reports whether the time between renewals can be written in milliseconds.
+func isRenewed(l *Lease) bool { return l.Retry >= time.Millisecond }
+
+// javaLong writes milliseconds as a literal of Java, which needs a suffix beyond the range of int.
+func javaLong(d time.Duration) string {
+	if d > maxIntMillis {
+		return inMillis(d) + "L"
+	}
+	return inMillis(d)
+}
 
 // number writes a length of time as a number of units.
 func number(d, unit time.Duration) string {
@@ -51,8 +73,10 @@ func one(format string, write func(time.Duration) string) func(*Lease) []string 
 }
 
 // clientGo writes the lease into its record in whole seconds, but checks the settings before it rounds.
-func clientGo(format string) *system {
+func clientGo(format, destination string) *system {
 	return &system{
+		destination: destination,
+		describes:   func(l *Lease) bool { return l.Deadline > 0 && l.Retry > 0 }, // NewLeaderElector refuses 0
 		refuse: func(l *Lease, f *faults) {
 			counted := l.Lasts.Truncate(time.Second)
 			f.add(counted < l.Deadline, "lease = %v: must be whole seconds above deadline = %v: the others count only "+
@@ -71,8 +95,14 @@ func clientGo(format string) *system {
 }
 
 var (
-	kubernetes = clientGo("--leader-elect-lease-duration=%ss\n--leader-elect-renew-deadline=%ss\n--leader-elect-retry-period=%ss")
-	openShift  = clientGo("leaderElection:\n  leaseDuration: %ss\n  renewDeadline: %ss\n  retryPeriod: %ss")
+	kubernetes = clientGo(
+		"--leader-elect-lease-duration=%ss\n--leader-elect-renew-deadline=%ss\n--leader-elect-retry-period=%ss",
+		"These are flags of kube-controller-manager and kube-scheduler. An operator built with controller-runtime "+
+			"has no such flags: set LeaseDuration, RenewDeadline and RetryPeriod in the options of its manager, or in "+
+			"client-go's LeaderElectionConfig.")
+	openShift = clientGo("leaderElection:\n  leaseDuration: %ss\n  renewDeadline: %ss\n  retryPeriod: %ss",
+		"They go into the file that the operator reads with --config. In Go, set LeaseDuration, RenewDeadline and "+
+			"RetryPeriod of configv1.LeaderElection, or of the options of a controller-runtime manager.")
 )
 
 var etcd = &system{
@@ -83,18 +113,24 @@ var etcd = &system{
 			l.Lasts = ttl
 		}
 	},
-	paste: one("concurrency.WithTTL(LEASE)", inSeconds),
+	paste:       one("concurrency.WithTTL(LEASE)", inSeconds),
+	destination: "Pass this option to concurrency.NewSession.",
 }
 
 var (
 	redlock = &system{paste: one("redsync.WithExpiry(LEASE * time.Millisecond)", inMillis),
-		unseen: "a Redis that restarts without its keys"}
-	redisson = &system{renewals: 3, paste: one("config.setLockWatchdogTimeout(LEASE);", inMillis),
+		destination: "Pass this option to NewMutex.",
+		shortest:    func(*Lease) time.Duration { return 3 * time.Millisecond }, // a shorter lock is never valid
+		unseen:      "a Redis that restarts without its keys"}
+	redisson = &system{renewals: 3, paste: one("config.setLockWatchdogTimeout(LEASE);", javaLong),
+		destination: "Call this on the Config before Redisson.create. It applies only to locks taken without a " +
+			"leaseTime.",
 		unseen: "a failover of Redis, and a watchdog before 3.44 that stops at its first error"}
 )
 
 // shedLock takes one whole number with a unit.
 var shedLock = &system{
+	destination: "This is an attribute of the task's @SchedulerLock.",
 	paste: one(`lockAtMostFor = "LEASE"`, func(d time.Duration) string {
 		if d%time.Second != 0 {
 			return inMillis(d) + "ms"
@@ -115,12 +151,19 @@ var consul = &system{
 			changed.add("A lock-delay of %v counts as 60 s: Consul cuts it to that.", l.Delay)
 			l.Delay = time.Minute
 		}
-		if l.Lasts > 48*time.Hour {
-			changed.add("Consul refuses a TTL of %v: the longest is 24 hours.", l.Lasts/2)
-		}
 	},
 	paste: func(l *Lease) []string {
-		return []string{`SessionTTL: "` + inSeconds(l.Lasts/2) + `s",`, "LockDelay:  " + inMillis(l.Delay) + " * time.Millisecond,"}
+		delay := max(l.Delay, time.Millisecond) // the client does not send 0, which leaves the default of 15 s
+		return []string{`SessionTTL: "` + inSeconds(l.Lasts/2) + `s",`,
+			"LockDelay:  " + inMillis(delay) + " * time.Millisecond,"}
+	},
+	destination: "These are fields of api.LockOptions. If you create the session yourself, " +
+		"set TTL and LockDelay of its api.SessionEntry.",
+	rejects: func(l *Lease) string {
+		if l.Lasts > 48*time.Hour {
+			return "Consul refuses a TTL of " + Seconds(l.Lasts/2) + ": the longest is 24 hours."
+		}
+		return ""
 	},
 	relations: func(l *Lease, out *lines) {
 		out.add("lease %v = 2 × TTL %v\tthe servers end a session so long after its last renewal", l.Lasts, l.Lasts/2)
@@ -133,7 +176,15 @@ var consul = &system{
 
 // zooKeeper has the limits of a server with the sample configuration. They can be changed, so the lease counts as it is asked for.
 var zooKeeper = &system{
-	renewals: 3, patience: 2. / 3,
+	renewals: 3, patience: 2. / 3, longest: longestSession,
+	destination: "Set it where the client is built.",
+	rejects: func(l *Lease) string {
+		if l.Lasts > longestSession {
+			return "ZooKeeper cannot keep a session of " + Seconds(l.Lasts) + ": its client doubles the " +
+				"milliseconds in an int."
+		}
+		return ""
+	},
 	shortest: func(*Lease) time.Duration { return 4 * time.Second },
 	unseen:   "a listener that stops at SUSPENDED, which a pause of a third of the session can bring",
 	grant: func(l *Lease, changed *lines) {
@@ -156,9 +207,14 @@ var zooKeeper = &system{
 	},
 }
 
-const mostSession = 40 * time.Second
+const (
+	mostSession    = 40 * time.Second
+	longestSession = math.MaxInt32 / 2000 * time.Second // ClientCnxn computes sessionTimeout * 2 / 3
+)
 
 var dynamoDB = &system{
+	destination: "Call these on the builder of AmazonDynamoDBLockClientOptions.",
+	describes:   isRenewed,
 	refuse: func(l *Lease, f *faults) {
 		f.add(2*l.Retry > l.Lasts, "retry = %v: must be at most half of lease = %v, or the lock client throws an exception",
 			l.Retry, l.Lasts)
@@ -170,7 +226,16 @@ var dynamoDB = &system{
 }
 
 var kafka = &system{
-	longest:  30 * time.Minute,
+	longest: 30 * time.Minute, maxSection: maxIntMillis,
+	destination: "These are properties of the consumer. With group.protocol=consumer only the last is allowed, " +
+		"and the brokers set the others.",
+	describes: func(l *Lease) bool { return isRenewed(l) && l.MaxSection >= time.Millisecond },
+	rejects: func(l *Lease) string {
+		if max(l.Lasts, l.MaxSection) > maxIntMillis {
+			return "Kafka refuses times above " + inMillis(maxIntMillis) + " ms: its settings are of the type int."
+		}
+		return ""
+	},
 	shortest: func(l *Lease) time.Duration { return max(6*time.Second, 3*l.Retry) }, // three heartbeats, as its manual asks
 	grant: func(l *Lease, changed *lines) {
 		if l.Lasts < 6*time.Second || l.Lasts > 30*time.Minute {
@@ -186,7 +251,9 @@ var kafka = &system{
 // patroni stopped its primary 0.4 s after waking, and led again a second after etcd was back, in runs of 3.0.2.
 var patroni = &system{
 	mends: true, notices: 400 * time.Millisecond, resumes: true,
-	grant:           grantPatroni,
+	grant: grantPatroni,
+	destination: "Set them with patronictl edit-config. " +
+		"A running cluster ignores these keys in patroni.yml, also under bootstrap.dcs.",
 	longestDeadline: func(l *Lease) time.Duration { return ((l.Lasts - l.Retry) / 2).Truncate(time.Second) },
 	paste: func(l *Lease) []string {
 		return []string{"ttl: " + inSeconds(l.Lasts), "loop_wait: " + inSeconds(l.Retry), "retry_timeout: " + inSeconds(l.Deadline)}
@@ -230,5 +297,6 @@ var sqs = &system{
 	},
 	paste: one("broker_transport_options = {'visibility_timeout': LEASE}\n"+
 		"# A queue that exists keeps its own. Set that too: VisibilityTimeout=LEASE", inSeconds),
-	unseen: "messages that SQS delivers twice by itself",
+	destination: "This goes into Celery's configuration.",
+	unseen:      "messages that SQS delivers twice by itself",
 }

@@ -12,7 +12,7 @@ func (a *Advice) tooShort() bool {
 
 // doubted reports whether a recording that matters may show too little.
 func (a *Advice) doubted() bool {
-	return a.pauses.doubt != "" || a.outages.doubt != "" && a.Lease.Retry > 0
+	return a.Doubts != nil || a.pauses.doubt != "" || a.outages.doubt != "" && a.Lease.Retry > 0
 }
 
 // canShow reports whether the recordings can show of any settings that they meet the target.
@@ -46,7 +46,7 @@ func (a *Advice) propose() *trial {
 	}
 	// shortest varies one setting. Few samples find the place, and all of them settle it.
 	shortest := func(from, to, guess time.Duration, with func(time.Duration) *Lease) *Lease {
-		for _, n := range []int{few, samples} {
+		for _, n := range []int{min(few, a.samples), a.samples} {
 			found, ok := search(from, to, guess, step, func(d time.Duration) bool { return meets(with(d), n) })
 			if !ok {
 				return nil
@@ -71,7 +71,7 @@ func (a *Advice) propose() *trial {
 			return &other
 		}), l)
 	}
-	return a.try(l, samples)
+	return a.try(l, a.samples)
 }
 
 // second is the setting besides its length on which the losses of a lease depend, or nil.
@@ -88,7 +88,7 @@ func (l *Lease) second() *time.Duration {
 // lax makes that setting as long as is safe, and returns l.
 func (l *Lease) lax(step time.Duration) *Lease {
 	if l.MaxSection > 0 {
-		l.MaxSection = longest
+		l.MaxSection = l.rules().longestSection().Truncate(step)
 	}
 	if l.Deadline > 0 {
 		l.Deadline = max(1, (l.Lasts - l.Retry - l.Timeout - step).Truncate(step))
@@ -101,7 +101,7 @@ func (l *Lease) lax(step time.Duration) *Lease {
 
 // sound reports whether a system takes the settings as they are, and they are safe.
 func (l *Lease) sound() bool {
-	if l.Validate() != nil {
+	if l.Validate() != nil || l.rejection() != "" {
 		return false
 	}
 	if shortest := l.rules().shortest; shortest != nil && l.Lasts < shortest(l) {

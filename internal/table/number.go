@@ -34,6 +34,9 @@ func (t *Reader) Number(column int, text string) (string, error) {
 	if c.mark == ',' {
 		number, other = comma, point
 	}
+	if guessed {
+		c.unproven = c.mark == ',' && !t.commas || c.mark == '.' && !t.points && t.hasSemicolons()
+	}
 	switch {
 	case number == "":
 		return "", fmt.Errorf("%q does not have the decimal mark of the other cells, %q; use one mark", textfile.Clip(text), c.mark)
@@ -44,6 +47,13 @@ func (t *Reader) Number(column int, text string) (string, error) {
 	}
 	return number, nil
 }
+
+// IsDecimalMark reports whether Number takes mark for the decimal mark of a column.
+func (t *Reader) IsDecimalMark(column int, mark byte) bool { return t.columns[column].mark == mark }
+
+// IsUnproven reports whether the decimal mark of a column is a guess that no other column supports. A point in plain
+// CSV is no guess.
+func (t *Reader) IsUnproven(column int) bool { return t.columns[column].unproven }
 
 // Decimal reads a number such as 12.5 as digits/scale, where scale is a power of ten. It takes only up to 15 digits and a point,
 // which is nearly every number, and is several times as fast as strconv.
@@ -63,9 +73,12 @@ func Decimal(text string) (digits, scale int64, ok bool) {
 	return digits, max(scale, 1), true
 }
 
+// hasSemicolons reports whether semicolons separate the columns. A single column has no separator to go by.
+func (t *Reader) hasSemicolons() bool { return t.in.Comma == ';' && len(t.in.Header) > 1 }
+
 // guess returns the likelier decimal mark of a number such as 1,234 or 1.234, or 0.
 func (t *Reader) guess(text string) byte {
-	semicolons, hasPoint := t.in.Comma == ';', strings.Contains(text, ".")
+	semicolons, hasPoint := t.hasSemicolons(), strings.Contains(text, ".")
 	switch {
 	case t.commas && !t.points && (semicolons || !hasPoint):
 		return ','

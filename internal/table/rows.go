@@ -14,6 +14,7 @@ import (
 type column struct {
 	at             int  // among the cells as they are written
 	mark           byte // the decimal mark; 0 while unknown
+	unproven       bool // the mark is a guess
 	remark         string
 	figures, words int     // cells that are numbers or times, and other cells that are not empty
 	sum, part      float64 // of all numbers, and of those since the last row of totals

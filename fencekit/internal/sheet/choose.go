@@ -16,6 +16,27 @@ import (
 	"fence/internal/textfile"
 )
 
+// wanted returns the column of durations. That is the time from start to end if the caller names it, or if the table
+// has no other candidate than settings such as a timeout.
+func (t *sheet) wanted() (*column, error) {
+	c, err := t.choose(t.Column, len(t.lines))
+	measured := slices.ContainsFunc(t.columns, func(c column) bool { return c.timed && !c.isSetting() })
+	if err == nil && (t.Column != "" || measured) {
+		return c, nil
+	}
+	difference := t.difference()
+	switch {
+	case difference == nil:
+	case t.Column == difference.name:
+		return difference, nil
+	case t.Column == "" && !measured && !difference.isWindow:
+		t.others, t.broken = nil, nil
+		t.note("the durations are the difference %s", listed(difference))
+		return difference, nil
+	}
+	return c, err
+}
+
 // choose returns the column of that name. Without a name it is the only one with a unit, or of several the likeliest to hold
 // durations. Points in time taken for pauses would make every run look safe, so where nothing tells them apart it asks.
 func (t *sheet) choose(name string, rows int) (*column, error) {
@@ -183,6 +204,9 @@ func (c *column) words() []string { return lists.Map(word.FindAllString(c.name, 
 // holds goes by the last word that tells: pause_start is a time, start_delay is not. With a total or a time it says less. What
 // counts from 1970 is a time whatever its name is.
 func (c *column) holds() content {
+	if c.precision > 0 { // the difference of two stamps
+		return durations
+	}
 	const years = 10 * 365 * 24 * time.Hour
 	if len(c.durations) > 0 && slices.Min(c.durations) > years {
 		return times

@@ -41,6 +41,7 @@ type Table struct {
 	Sampled      time.Duration // the time over which a gauge was sampled
 	Requests     bool          // by its name, the column holds durations of requests
 	Remark       string
+	Omitted      []Omission
 }
 
 const requestWords = "request requests latency response rtt apiserver http grpc rpc"
@@ -67,7 +68,15 @@ type column struct {
 	durations []time.Duration
 	timed     bool  // its name or a cell has a unit
 	bare      bool  // it holds a number without a unit
-	err       error // of the first cell that is not a duration, with its place; nothing is read after it
+	err       error // of the first cell that is not a duration, with its place; durations ends before it
+
+	late           []lateValue // the durations from that cell on
+	namesDurations bool        // its name says that it holds durations, with or without a unit
+	spelling       spelling
+
+	// These are set for the difference of two columns of stamps.
+	precision time.Duration
+	isWindow  bool
 }
 
 // Read reads a table. Name is what the file is called in errors and remarks.
@@ -83,7 +92,7 @@ func Read(r io.Reader, name string, o Options) (Table, error) {
 	if out, is, err := t.buckets(); is {
 		return out, err
 	}
-	c, err := t.choose(o.Column, len(t.lines))
+	c, err := t.wanted()
 	switch {
 	case err != nil:
 		return Table{}, err
@@ -95,7 +104,10 @@ func Read(r io.Reader, name string, o Options) (Table, error) {
 	out := Table{Name: name, Column: c.name, Durations: c.durations, Requests: c.called(requestWords)}
 	if out.Counts, err = t.counts(c); err == nil && out.Counts == nil {
 		out.Stamps = t.stamps(c)
+		out.Omitted = t.omissions(c, out.Stamps)
 		t.gauge(c, &out)
+	} else if err == nil {
+		out.Omitted = t.omissions(c, Stamps{})
 	}
 	out.Remark = t.remarks(c)
 	return out, err
@@ -108,7 +120,9 @@ func (t *sheet) read() error {
 	}
 	for i, h := range t.rows.Names {
 		h = strings.TrimSpace(h)
-		t.columns = append(t.columns, column{at: i, name: h, unit: table.Unit(h), timed: table.Unit(h) != 0})
+		c := column{at: i, name: h, unit: table.Unit(h), timed: table.Unit(h) != 0}
+		c.namesDurations = c.called(durationWords) && !c.called(otherQuantities) && c.holds() > times
+		t.columns = append(t.columns, c)
 	}
 	for row, err := range t.rows.Rows() {
 		if err != nil {
@@ -121,6 +135,9 @@ func (t *sheet) read() error {
 			}
 			if c.err == nil && (t.Column == "" || t.Column == c.name) {
 				t.add(row, c, text)
+			}
+			if c.err != nil {
+				t.addLate(c, text)
 			}
 		}
 		t.lines = lists.Push(t.lines, row.Line)
@@ -145,6 +162,10 @@ func (t *sheet) add(row table.Row, c *column, text string) {
 		return
 	}
 	c.durations = lists.Push(c.durations, d)
+	if !c.spelling.decided {
+		number, _ := table.CutUnit(text)
+		c.spelling.add(number)
+	}
 }
 
 // remarks says what was assumed of the table and of the column that is used.

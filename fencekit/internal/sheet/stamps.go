@@ -31,7 +31,7 @@ const (
 
 const (
 	startWords = "start started begin began enter from"
-	endWords   = "end ended stop exit finish finished until resume resumed continued"
+	endWords   = "end ended stop exit finish finished until resume resumed continued resolved recovered completed"
 	stampWords = "timestamp stamp ts t date datetime time epoch at when uptime elapsed " + startWords + " " + endWords
 )
 

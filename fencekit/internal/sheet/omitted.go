@@ -1,0 +1,237 @@
+package sheet
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/internal/lists"
+	"fence/internal/table"
+)
+
+// An Omission is a part of a table that may hold durations and was not counted. Package dist exports the same fields.
+type Omission struct {
+	What, Remedy string
+	Longest      time.Duration
+}
+
+// Tight is a gap between two stops that is too short for a renewal to get through.
+const Tight = 50 * time.Millisecond
+
+// durationWords name a column of durations even if it has no unit.
+const durationWords = "pause duration took elapsed latency stall outage downtime runtime stw"
+
+// otherQuantities show that a column with such a word holds something else about the durations.
+const otherQuantities = countWords + " num no index seq pct percent ratio rate per bytes kb mb gb " +
+	"type kind cause reason name code status level"
+
+// A lateValue is a duration in a row from the first unreadable cell of its column on.
+type lateValue struct {
+	row    int
+	length time.Duration
+}
+
+// addLate reads a cell of a column that cannot be used as a whole. Its other cells may still show a long pause.
+func (t *sheet) addLate(c *column, text string) {
+	if t.Column != "" || c.cells != nil && !c.timed || !strings.ContainsAny(text, "123456789") {
+		return
+	}
+	if !c.timed && (text[0] > '9' || !c.namesDurations && !hasUnit(text)) {
+		return
+	}
+	length, err := t.duration(c.at, text)
+	if err != nil && c.unit == 0 && table.IsNumber(text) {
+		length, _ = t.number(c, text, time.Second) // the largest unit that is usually left out
+	}
+	if length == 0 && err != nil {
+		length = Unbounded
+	}
+	c.late = lists.Push(c.late, lateValue{len(t.lines), length})
+}
+
+// values returns a duration for each row: 0 for an empty cell, and Unbounded for an unreadable number.
+func (c *column) values(rows int) []time.Duration {
+	if c.err == nil {
+		return c.durations
+	}
+	all := make([]time.Duration, rows)
+	copy(all, c.durations)
+	for _, v := range c.late {
+		all[v.row] = v.length
+	}
+	return all
+}
+
+// omissions lists what the table may say about longer durations than the column that is used.
+func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
+	var all []Omission
+	if t.isAmbiguous(used) {
+		longest := min(slices.Max(used.durations), Unbounded/1000)
+		all = append(all, Omission{
+			What: fmt.Sprintf("%s has numbers such as %q in column %s, which count as decimals but may be thousands",
+				t.name, used.spelling.groupable, listed(used)),
+			Remedy:  "write them without thousands separators, or with another number of decimals than three",
+			Longest: 1000 * longest,
+		})
+	}
+	if t.Column != "" {
+		return all
+	}
+	for _, c := range t.rivals(used) {
+		longest := t.longestBeyond(c.values(len(t.lines)), used.durations, stamps, c.precision)
+		if longest == 0 {
+			continue
+		}
+		remedy := "give " + FileText(t.name, c.name) + " to count that instead"
+		if c.err != nil {
+			remedy = "put a duration with a unit in each of its cells and " + remedy
+		}
+		all = append(all, Omission{
+			What:    fmt.Sprintf("%s is read by its column %s, and %s is not counted", t.name, listed(used), listed(c)),
+			Remedy:  remedy + ", or " + FileText(t.name, used.name) + " to confirm the choice",
+			Longest: longest,
+		})
+	}
+	return all
+}
+
+// rivals returns the unused columns that may hold the wanted durations.
+func (t *sheet) rivals(used *column) []*column {
+	var all []*column
+	for i := range t.columns {
+		c := &t.columns[i]
+		if c == used || c == t.counted || !c.timed && c.late == nil || c.isSetting() {
+			continue
+		}
+		whole := &column{name: c.name, durations: c.values(len(t.lines))}
+		if whole.holds() > times && !whole.accumulates(used) {
+			all = append(all, c)
+		}
+	}
+	if c := t.difference(); c != nil && c.name != used.name && !c.isWindow {
+		all = append(all, c)
+	}
+	return all
+}
+
+// isSetting reports whether the name is that of a configured limit, and not of something that was measured.
+func (c *column) isSetting() bool {
+	return c.called("timeout limit threshold ttl lease budget deadline target slo sla") && c.holds() != durations
+}
+
+// accumulates reports whether the column is a clock or a running total, with the rows oldest or newest first.
+func (c *column) accumulates(used *column) bool {
+	backward := &column{name: c.name, durations: slices.Clone(c.durations)}
+	slices.Reverse(backward.durations)
+	rises := max(c.rises(), backward.rises())
+	if c.called("cumulative ygct fgct gct") {
+		return true
+	}
+	if c.holds() == total && rises > 0 && 2*rises >= len(c.durations) {
+		return c.spans(used)
+	}
+	// A few durations may well be in order by chance.
+	return rises >= max(4, int(c.holds())) && 2*rises >= len(c.durations) && c.spans(used)
+}
+
+// longestBeyond returns the longest of the other durations that exceed the used ones of their rows by more than
+// their precision. Stops that come back to back count as one.
+func (t *sheet) longestBeyond(other, used []time.Duration, stamps Stamps, precision time.Duration) time.Duration {
+	rows := lists.UpTo(len(used))
+	timed := stamps.At != nil && (t.Pauses || t.MayBeEmpty)
+	if timed {
+		slices.SortStableFunc(rows, func(a, b int) int { return cmp.Compare(stamps.At[a], stamps.At[b]) })
+	}
+	var longest, stretch, previous time.Duration
+	exceeds := false
+	for k, i := range rows {
+		length := max(other[i], used[i])
+		reach := max(length, previous)
+		if !timed || k == 0 || stamps.At[i]-stamps.At[rows[k-1]]-min(stamps.Resolution, reach)-Tight > reach {
+			stretch, exceeds = 0, false
+		}
+		stretch = lists.Plus(stretch, length)
+		exceeds = exceeds || other[i]-precision > used[i]+used[i]/100 // one column may be the other, rounded
+		if exceeds {
+			longest = max(longest, stretch)
+		}
+		previous = length
+	}
+	return longest
+}
+
+// difference returns the time from a column of starts to a column of ends as a column named END-START, or nil.
+func (t *sheet) difference() *column {
+	find := func(side Side) *column {
+		for i := range t.columns {
+			if c := &t.columns[i]; c.cells != nil && c.mayBeStamps(c.cells[0]) && c.side() == side {
+				return c
+			}
+		}
+		return nil
+	}
+	start, end := find(Start), find(End)
+	if start == nil && end == nil {
+		return nil
+	}
+	start, end = cmp.Or(start, find(Either)), cmp.Or(end, find(Either))
+	if start == nil || end == nil {
+		return nil
+	}
+	starts, _ := t.stampsIn(start) // without stamps there is no difference
+	ends, _ := t.stampsIn(end)
+	if starts.At == nil || ends.At == nil {
+		return nil
+	}
+	c := &column{at: -1, name: end.name + "-" + start.name, precision: max(starts.Resolution, ends.Resolution)}
+	for i, at := range starts.At {
+		if ends.At[i] < at {
+			return nil
+		}
+		c.durations = append(c.durations, ends.At[i]-at)
+	}
+	// The rows of an aggregated export are windows of one length, each beginning where another ends.
+	c.isWindow = slices.Min(c.durations) == slices.Max(c.durations) &&
+		(slices.Contains(starts.At, ends.At[0]) || slices.Contains(ends.At, starts.At[0]))
+	return c
+}
+
+// A spelling records how the numbers of a column are written.
+type spelling struct {
+	groupable string // the first one such as 18,000 or 18.000, whose mark may separate thousands
+	padded    bool   // such a number ends in 0
+	bare      bool   // a whole number above 0 has no mark
+	decided   bool   // a number shows that the mark does not separate thousands
+}
+
+func (s *spelling) add(number string) {
+	if s.decided {
+		return
+	}
+	whole, rest := table.CutDigits(number)
+	switch {
+	case rest == "" && len(whole) <= 3:
+		s.bare = s.bare || whole != "0"
+	case len(rest) == 4 && whole != "" && len(whole) <= 3 && whole[0] != '0' && (rest[0] == '.' || rest[0] == ','):
+		s.groupable = cmp.Or(s.groupable, number)
+		s.padded = s.padded || rest[3] == '0'
+	default:
+		s.decided = true
+	}
+}
+
+// isAmbiguous reports whether the decimals of a column may be thousands. A program that pads 18 to 18.000 would pad
+// 250 too.
+func (t *sheet) isAmbiguous(c *column) bool {
+	s := c.spelling
+	if s.decided || s.groupable == "" {
+		return false
+	}
+	mark := s.groupable[len(s.groupable)-4]
+	if !t.rows.IsDecimalMark(c.at, mark) {
+		return false
+	}
+	return s.padded && s.bare && c.unit < time.Second || t.rows.IsUnproven(c.at)
+}

@@ -1,0 +1,79 @@
+package renewal
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/recordings"
+	"fence/internal/display"
+	"fence/internal/lists"
+)
+
+// maxDoubts is how many omissions an answer names. A table may have a column for each of a hundred pods.
+const maxDoubts = 3
+
+// doubts is the one check of what the readers passed over. An omission could change the answer if it may stand for a
+// stop that loses today's lease, or the proposed one, which may be nil.
+func (a *Advice) doubts(proposed *trial) []string {
+	pauses, outages, work := a.today.harmlessBelow()
+	if proposed != nil {
+		p, o, w := proposed.harmlessBelow()
+		pauses, outages, work = min(pauses, p), min(outages, o), min(work, w)
+	}
+	ofPauses := describeOmissions(a.pauses.omitted(), pauses, "a pause")
+	ofOutages := describeOmissions(a.outages.omitted(), outages, "an outage")
+	a.pauses.inDoubt = len(ofPauses) > 0
+	a.outages.inDoubt = len(ofOutages) > 0
+	ofSections := describeOmissions(a.Lease.Work.Omitted(), work, "a section")
+	all := lists.Distinct(slices.Concat(ofPauses, ofOutages, ofSections))
+	if more := len(all) - maxDoubts; more > 0 {
+		all = append(all[:maxDoubts], fmt.Sprintf("Further doubts: %d.", more))
+	}
+	return all
+}
+
+// harmlessBelow returns the length from which one more pause, outage or section would add to the losses.
+func (t *trial) harmlessBelow() (pause, outage, section time.Duration) {
+	pause = t.pauses.lost.least()
+	if pause < t.Lasts/100 { // some sections end so close to the end of their lease that any pause has a tiny chance
+		pause = max(t.Lasts/100, t.pauses.lost.quantile(0.01))
+	}
+	return pause, t.outages.lost.least(), t.work.lost.least()
+}
+
+func (e *evidence) omitted() []dist.Omission {
+	var all []dist.Omission
+	for _, r := range e.records {
+		all = append(all, r.Omitted...)
+	}
+	return all
+}
+
+// describeOmissions returns a paragraph for each omission that reaches the threshold, the longest first.
+func describeOmissions(all []dist.Omission, threshold time.Duration, noun string) []string {
+	all = lists.Where(all, func(o dist.Omission) bool { return threshold != never && o.Longest >= threshold })
+	slices.SortStableFunc(all, func(a, b dist.Omission) int { return cmp.Compare(b.Longest, a.Longest) })
+	return lists.Map(all, func(o dist.Omission) string {
+		length := "up to " + Span(o.Longest)
+		if o.Longest == recordings.Unbounded {
+			length = "any length"
+		}
+		return display.Line(fmt.Sprintf("Doubt: %s. That may hide %s of %s. %s.", o.What, noun, length,
+			lists.Capital(o.Remedy)))
+	})
+}
+
+// allDoubts returns the Doubts, and why a recording may show too little even if all of it was counted.
+func (a *Advice) allDoubts() []string {
+	all := slices.Clone(a.Doubts)
+	if a.pauses.doubt != "" {
+		all = append(all, "Doubt: "+display.Line(a.pauses.doubt)+".")
+	}
+	if a.outages.doubt != "" && a.Lease.Retry > 0 {
+		all = append(all, "Doubt: "+display.Line(a.outages.doubt)+".")
+	}
+	return all
+}

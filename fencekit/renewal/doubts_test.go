@@ -1,0 +1,158 @@
+package renewal
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	"fence/fencekit/recordings"
+)
+
+func holding(text string) recordings.Opener {
+	return func(string) (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil }
+}
+
+// collections is a log with a short collection every so many seconds, in which the fourth line is replaced.
+func collections(step int, fourth string) string {
+	var b strings.Builder
+	for i := range 12 {
+		if i == 3 {
+			b.WriteString(fourth)
+		} else {
+			fmt.Fprintf(&b, "[%d.000s][info][gc] GC(%d) Pause Young 9M->2M(9M) 4.000ms\n", (i+1)*step, i)
+		}
+	}
+	return b.String()
+}
+
+// Each kind of omission has a case that could change the answer, and one that could not.
+func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
+	const (
+		years   = "# recorded: 35040h\n"
+		monitor = "2026-03-02 10:00:00,000" + monitorText
+		buckets = "gc_pause_seconds_bucket{le=\"1\"} 5\ngc_pause_seconds_bucket{le=\"+Inf\"} 5\n"
+	)
+	fourth := func(step int, rest string) string {
+		return collections(step, fmt.Sprintf("[%d.000s][info][gc] GC(3) Pause Full %s\n", 4*step, rest))
+	}
+	for _, c := range []struct{ name, file, text, doubt string }{
+		{"a longer column", "a", years + "young_ms,full_ms\n20,0\n30,25000\n", "file(a,full_ms)"},
+		{"through file", "file(a)", years + "young_ms,full_ms\n20,0\n30,25000\n", "up to 25 s"},
+		{"a chosen column", "file(a,young_ms)", years + "young_ms,full_ms\n20,0\n30,25000\n", ""},
+		{"a harmless column", "a", years + "young_ms,full_ms\n20,0\n30,250\n", ""},
+		{"too long for the proposal only", "a", years + "young_ms,full_ms\n20,0\n30,9000\n", "up to 9 s"},
+		{"a shorter column", "a", years + "max_pause_ms,avg_pause_ms\n20,9\n25000,20000\n", ""},
+		{"the same in seconds", "a", years + "pause_ms,pause_s\n20,0\n24960,25\n", ""},
+		{"a column with gaps", "a", years + "pod_a,pod_b\n20 ms,\n30 ms,25 s\n", "pod_b"},
+		{"a column without a unit", "a", years + "young_gc_ms,full_gc_duration\n20,0\n30,25\n", "full_gc_duration"},
+		{"a setting", "a", years + "pause_ms,timeout_s\n20,30\n30,30\n", ""},
+		{"a running total", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,105\n", ""},
+		{"a storm in the other column", "a",
+			years + "start_s,young_ms,full_ms\n10.00,1,2000\n12.01,1,2000\n14.02,1,2000\n", "up to 6 s"},
+		{"start and end", "a", years + "start,end,wait_s\n2026-03-02 10:00:00,2026-03-02 10:05:00,1\n",
+			"file(a,end-start)"},
+		{"windows", "a", years + "start,end,pause_ms\n" +
+			"2026-03-02 10:00,2026-03-02 10:05,1\n2026-03-02 10:05,2026-03-02 10:10,2\n", ""},
+		{"thousands", "a", years + "id;pause_ms\n1;18,000\n2;250\n", `"18,000"`},
+		{"decimals", "a", years + "id;pause_ms\n1;18,000\n2;0,250\n", ""},
+		{"points for thousands", "a", years + "pause_ms\n18.000\n250\n", `"18.000"`},
+		{"plain decimals", "a", years + "pause_ms\n18.000\n250.000\n", ""},
+		{"a cut line", "a", years + fourth(100, "9M->"), "damaged at line 5"},
+		{"a cut line soon after another", "a", years + fourth(1, "9M->"), ""},
+		{"a collection that never ended", "a", years + collections(1, "") + "[13.000s][gc,start] GC(12) Pause Full\n",
+			"any length"},
+		{"a wrapped line", "a", years + fourth(100, "(System.gc())\n9M->2M(9M) 5.000ms"), ""},
+		{"two lines in one", "a", years + fourth(100,
+			"9M->2M(9M) 5.000ms[401.000s] GC(4) Pause Full 9M->2M(9M) 9.0ms"), "line 5"},
+		{"a missing line", "a", collections(100, ""), "lacks 1 numbered collection before line 4"},
+		{"a filtered log", "a", years + collections(100, ""), ""},
+		{"a monitor", "a", years + fourth(1, "9M->2M(9M) 5.000ms") + monitor + "45000ms\n", "file(a,monitor)"},
+		{"a monitor that agrees", "a", years + fourth(100, "9M->2M(9M) 44800.000ms") + monitor + "45000ms\n", ""},
+		{"the monitor alone", "file(a,monitor)", years + fourth(1, "9M->2M(9M) 5.000ms") + monitor + "45000ms\n", ""},
+		{"another runtime", "a", years + fourth(1, "9M->2M(9M) 5.000ms") + "gc 1 @1.000s 0%: 25000+1+1 ms clock\n",
+			"file(a,gctrace)"},
+		{"a longer maximum", "a", years + buckets + "gc_pause_seconds_max 25\n", "gc_pause_seconds_max"},
+		{"a maximum that fits", "a", years + buckets + "gc_pause_seconds_max 0.7\n", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s, err := recordings.LoadPauses(c.file, holding(c.text), 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			q := Question{Lease: preset(t, "kubernetes"), WriteEvery: time.Second, Target: 2,
+				Stops: []recordings.Stops{s}}
+			a, err := q.answer(500)
+			if err != nil {
+				t.Fatal(err)
+			}
+			inDoubt := c.doubt != ""
+			if a.Doubts != nil != inDoubt || a.Proposed == nil != inDoubt {
+				t.Fatalf("got the doubts %q and the proposal %v", a.Doubts, a.Proposed)
+			}
+			if inDoubt {
+				says(t, a.Answer()[0], "cannot say")
+				says(t, a.Answer()[1], c.doubt)
+			}
+		})
+	}
+}
+
+func TestCopiesCountOnce(t *testing.T) {
+	load := func(name, text string) recordings.Stops {
+		s, err := recordings.LoadPauses(name, holding(text), time.Hour)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	const calm = " INFO Starting JVM pause monitor\n"
+	for _, c := range []struct {
+		name, a, b string
+		want       int
+	}{
+		{"a table, sorted", "pause_ms\n2\n1\n", "pause_ms\n1\n2\n", 1},
+		{"another table", "pause_ms\n2\n1\n", "pause_ms\n1\n3\n", 2},
+		{"the same pauses at other times", collections(100, ""), collections(200, ""), 2},
+		{"logs that differ in one line", collections(100, ""), collections(100,
+			"[400.000s] GC(3) Pause Full 1.0ms\n"), 2},
+		{"a calm log", "2026-03-02 10:00:00" + calm, "2026-03-02 10:00:00" + calm, 1},
+		{"another calm log", "2026-03-02 10:00:00" + calm, "2026-03-02 10:00:07" + calm, 2},
+	} {
+		if all, _ := distinct([]recordings.Stops{load("a", c.a), load("b", c.b)}); len(all) != c.want {
+			t.Errorf("%s: got %d recordings, want %d", c.name, len(all), c.want)
+		}
+	}
+}
+
+func TestSettingsAreWithinWhatTheSystemTakes(t *testing.T) {
+	for _, p := range Presets() {
+		if !p.canPaste() || p.destination() == "" {
+			t.Errorf("%s has no settings to paste, or does not say where they go", p.Name)
+		}
+	}
+	for _, c := range []struct {
+		preset string
+		change func(*Lease)
+		want   string
+	}{
+		{"consul", func(l *Lease) { l.Delay = 0 }, "LockDelay:  1 * time.Millisecond"},
+		{"consul", func(l *Lease) { l.Lasts = 50 * time.Hour }, "lease 180000 s"},
+		{"redisson", func(l *Lease) { l.Lasts = 700 * time.Hour }, "(2520000000L)"},
+		{"zookeeper", func(l *Lease) { l.Lasts = 300 * time.Hour }, "lease 1080000 s"},
+		{"kafka", func(l *Lease) { l.MaxSection = maxIntMillis }, "max.poll.interval.ms=2147483647"},
+		{"kafka", func(l *Lease) { l.MaxSection = maxIntMillis + time.Millisecond }, "lease 45 s"},
+		{"kubernetes", func(l *Lease) { l.Deadline = 0 }, "lease 15 s"},
+		{"dynamodb", func(l *Lease) { l.Retry = 0 }, "lease 20 s"},
+	} {
+		l := preset(t, c.preset)
+		c.change(&l)
+		says(t, strings.Join(l.Settings(), "\n"), c.want)
+	}
+	l := preset(t, "kafka")
+	l.Work = every("lognormal(40h,1.2)")
+	if a, err := (Question{Lease: l, WriteEvery: time.Second, Target: 1}).answer(500); err != nil || a.Proposed != nil {
+		t.Errorf("got %v, %v; want no settings", a.Proposed, err)
+	}
+}
