@@ -192,9 +192,14 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	case s.Has == timestamp.MonthAndDay:
 		return moment{}, errNoYear
 	default:
-		t, _ := trace.ParseTime(s.String())
-		return moment{Time: t, step: s.Step}, nil
+		return momentOf(s), nil
 	}
+}
+
+// momentOf converts a stamp with a full date. It is printed with a blank before the time, as such logs write it.
+func momentOf(s timestamp.Stamp) moment {
+	t, _ := trace.ParseTime(strings.Replace(s.String(), "T", " ", 1))
+	return moment{Time: t, step: s.Step}
 }
 
 // mayBeNumericDate reports whether a time starts like 3/4/2026, whose meaning depends on the other dates of its file.
@@ -246,8 +251,9 @@ func (r *reader) withYear(line int, text string) moment {
 	r.dated = s.Wall
 	r.assume(line, "the time has no year: the log is shown as one of the year 2000")
 	s.Has = timestamp.FullDate
-	at, _ := trace.ParseTime(strings.Replace(s.String(), "T", " ", 1))
-	return moment{Time: at, step: s.Step, yearless: true}
+	m := momentOf(s)
+	m.yearless = true
+	return m
 }
 
 // amount returns the number in a cell, and its unit or that of its column.

@@ -286,8 +286,11 @@ func (s *scanner) field() Field {
 func (s *scanner) restOfTime(first string) string {
 	const longest = 80
 	head := s.rest[:min(len(s.rest), longest)]
-	if i := strings.IndexAny(head, `=|#"`); i >= 0 {
-		head = head[:max(0, strings.LastIndexByte(head[:i], ' '))]
+	for i := range len(head) {
+		if c := head[i]; c == '=' || c == '|' || c == '#' || c == '"' {
+			head = head[:max(0, strings.LastIndexByte(head[:i], ' '))]
+			break
+		}
 	}
 	if head = strings.TrimRight(head, " \t"); head == "" || s.err != nil {
 		return ""
