@@ -18,7 +18,7 @@ SCREENSHOTS := $(CURDIR)/out/screenshots
 HEAVY := frame/arrowio|frame/parquetio|frame/sqlio|cmd/fence-parquet
 # The race detector finds nothing where one goroutine does all the work. It runs the packages that start goroutines, and of those that
 # only hand them work the tests that do so in each way. `make long` runs everything under it.
-CONCURRENT := ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./cmd/fence/internal/stepper ./internal/resident
+CONCURRENT := ./fencekit/sweep ./fencekit/outfile ./fencekit/nb ./fencekit/protocol ./cmd/shell ./cmd/fence-kernel ./cmd/fence/internal/stepper ./internal/resident ./internal/memlimit
 PARTLY_CONCURRENT := ./cmd/fence ./internal/published ./plots ./player ./fencekit ./fencekit/claims ./fencekit/families
 CONCURRENT_TESTS := SideBySide|Interrupt|Signal|StepOn|StepThrough|Progress|ReportIsWhole|BlocksAre|ExampleLease|NumberOfCores
 PACKAGES := go list -find ./... | sed "s,^$$(go list -m),.,"

@@ -181,7 +181,10 @@ func readParquet(in io.Reader) (frame.Frame, map[string]string, error) {
 			return parquetio.ReadWith(file, info.Size())
 		}
 	}
-	b, err := io.ReadAll(io.LimitReader(in, parquetio.MaxBytes+1))
+	b, err := textfile.ReadAtMost(in, parquetio.MaxBytes, 0)
+	if errors.Is(err, textfile.TooLong(parquetio.MaxBytes)) {
+		err = fmt.Errorf("more than %d bytes, the most that is read", parquetio.MaxBytes)
+	}
 	if err != nil {
 		return frame.Frame{}, nil, err
 	}

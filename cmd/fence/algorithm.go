@@ -118,8 +118,38 @@ func (x *algorithm) about() subjectIs {
 	return subjectIs{x.f.Title + ": " + x.name, lists.Several(x.setting.N, "process"), x.once.Header.Params}
 }
 
+// refuseLongLog refuses a run of many processes whose messages alone would exceed the simulator's limit on a log. It
+// rehearses the run without a log, which takes a small part of the time and memory. A run with faults is not rehearsed,
+// since only its log can show that it is blocked and may be ended.
+func refuseLongLog(ctx context.Context, c sim.Config) error {
+	const manyProcesses = 200
+	if len(c.Nodes) < manyProcesses || len(c.Faults) > 0 || c.MaxEvents > 0 {
+		return nil
+	}
+	c.Log = false
+	c.MaxEvents = sim.DefaultMaxEvents * 51 / 100 // most events are receipts, each of which has a line for its sending too
+	r, err := sim.RunContext(ctx, c)
+	if err != nil {
+		return err
+	}
+	var lines int64
+	for _, count := range r.Messages {
+		lines += count.Sent + count.Received
+	}
+	if lines > sim.DefaultMaxEvents {
+		return fmt.Errorf("the run's log would exceed the limit of %d events; must have fewer processes (-n) or less work",
+			sim.DefaultMaxEvents)
+	}
+	return nil
+}
+
 func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {
 	c := x.once
+	if script == nil {
+		if err := refuseLongLog(ctx, c); err != nil {
+			return nil, err
+		}
+	}
 	c.Record = true
 	if script != nil {
 		c.Script, c.Faults = script, nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/internal/document"
@@ -58,6 +59,9 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 		if *runs < 1 {
 			return fmt.Errorf("runs = %d: must be 1 or more", *runs)
 		}
+		if *runs > fencekit.MaxTrials {
+			return fmt.Errorf("runs = %d: must be at most %d", *runs, fencekit.MaxTrials)
+		}
 		switch *algorithms {
 		case "":
 		case "all":
@@ -76,6 +80,9 @@ A run hangs if it ends with somebody waiting for ever. It has no cost or speed, 
 	})
 	return cmd
 }
+
+// maxSettings is the most combinations that costs measures. More of them would not even fit into 4 GB as a list.
+const maxSettings = 10_000_000
 
 // costSettings returns every combination of the sizes and the values of the knobs.
 func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
@@ -97,6 +104,13 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 		if values[knob] = append(values[knob], some...); !slices.Contains(knobs, knob) {
 			knobs = append(knobs, knob)
 		}
+	}
+	combinations := float64(len(all))
+	for _, knob := range knobs {
+		combinations *= float64(len(values[knob]))
+	}
+	if combinations > maxSettings {
+		return nil, fmt.Errorf("-n and --set make %.0f combinations; must be at most %d", combinations, maxSettings)
 	}
 	for _, knob := range knobs {
 		all = protocol.Vary(all, knob, values[knob]...)

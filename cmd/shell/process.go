@@ -11,6 +11,8 @@ import (
 	"os/signal"
 	"syscall"
 	"time"
+
+	"fence/internal/memlimit"
 )
 
 // patience is how long an interrupted program may take to stop in good order: a trial, or a library, cannot be cut short.
@@ -19,7 +21,11 @@ const patience = 800 * time.Millisecond
 // Run runs a program as the whole of a process, and ends it with the exit code that the program returns. An interrupt
 // ends the context. A program that does not stop then has giveUp called, which has to end the process.
 // The further signals end the context too, unless they are ignored, as SIGHUP is under nohup.
+// Under a memory limit, the program runs in a child process; see package memlimit.
 func Run(program func(context.Context) int, giveUp func(), further ...os.Signal) {
+	if memlimit.Supervise() {
+		further = append(further, syscall.SIGTERM)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	for _, s := range further {
 		if !signal.Ignored(s) {

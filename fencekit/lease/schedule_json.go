@@ -148,7 +148,16 @@ func (j *clientJSON) client() (Client, error) {
 
 // ReadSchedule reads a schedule as JSON. An error names the line.
 func ReadSchedule(r io.Reader) (*Schedule, error) {
-	b, err := textfile.ReadAll(r, textfile.MaxUnpacked)
+	in, head, err := textfile.Head(r)
+	if err != nil {
+		return nil, pkg.Errorf("schedule: %w", err)
+	}
+	// A large file that does not even begin as JSON is refused without reading the rest.
+	syntax, isWrong := errors.AsType[*json.SyntaxError](json.Unmarshal(head, new(json.RawMessage)))
+	if isWrong && len(head) == in.Size() && syntax.Offset < int64(len(head)) {
+		return nil, located(head, syntax)
+	}
+	b, err := textfile.ReadAll(in, textfile.MaxUnpacked)
 	if err != nil {
 		return nil, pkg.Errorf("schedule: %w", err)
 	}

@@ -245,10 +245,10 @@ func whole(read func([]byte) (*trace.Log, error)) func(*File) ([]*trace.Log, err
 	}
 }
 
-func readTimeline(f *File) ([]*trace.Log, error) { return f.one(trace.Read(f.stream())) }
+func readTimeline(f *File) ([]*trace.Log, error) { return f.one(trace.Read(f.content())) }
 
 func readMarkdown(f *File) ([]*trace.Log, error) {
-	logs, err := trace.ReadMarkdown(f.stream())
+	logs, err := trace.ReadMarkdown(f.content())
 	return logs, f.named(err)
 }
 
@@ -258,7 +258,7 @@ func readTraces(f *File) ([]*trace.Log, error) {
 }
 
 func readApplication(f *File) ([]*trace.Log, error) {
-	l, err := f.options.rowOptions().Read(f.stream())
+	l, err := f.options.rowOptions().Read(f.content())
 	if err != nil && f.what != "" && f.kind != Application {
 		err = fmt.Errorf("%w\nit looks like %s, which needs no map", err, f.what)
 	}

@@ -8,6 +8,7 @@
 package logfile
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"errors"
@@ -75,6 +76,7 @@ type File struct {
 	text    bytes.Buffer // what has been read
 	rest    io.Reader
 	more    bool                      // there may be a rest
+	packed  bool                      // by gzip
 	stuck   bool                      // in a line that is too long
 	start   func() (io.Reader, error) // returns the file from its start; nil for a pipe
 	size    int                       // of all, if that is known
@@ -95,7 +97,10 @@ func (o Options) Open(r io.Reader, name string) *File {
 			f.start = func() (io.Reader, error) { return io.NewSectionReader(file, at, info.Size()), err }
 		}
 	}
-	if f.rest, f.err = textfile.Stream(r); f.err == nil {
+	source := bufio.NewReader(r)
+	magic, _ := source.Peek(2) // Stream meets the same error
+	f.packed = string(magic) == "\x1f\x8b"
+	if f.rest, f.err = textfile.Stream(source); f.err == nil {
 		f.readOn()
 		f.identify()
 		if !o.logsOnly && !leaders.IsText(f.text.Bytes()) { // the log of a program is streamed
@@ -111,7 +116,8 @@ const firstSearched = 8 << 20
 
 // search reads on in a file that is not known to be a log, since a timeline block, a step or a pause may be anywhere.
 func (f *File) search(limit int) {
-	if f.read == nil && f.readUpTo(limit) {
+	isBlank := len(bytes.TrimSpace(f.text.Bytes())) == 0 // the search costs time for each line, even an empty one
+	if f.read == nil && !isBlank && f.readUpTo(limit) {
 		f.identify()
 	}
 }
@@ -138,6 +144,14 @@ func (f *File) readOn() {
 
 // stream returns the whole text, once, without keeping it in memory.
 func (f *File) stream() io.Reader { return io.MultiReader(bytes.NewReader(f.text.Bytes()), f.rest) }
+
+// content is stream for a reader that keeps what it reads, so that the limit on gzip files applies.
+func (f *File) content() io.Reader {
+	if f.packed {
+		return textfile.LimitUnpacked(f.stream())
+	}
+	return f.stream()
+}
 
 func (f *File) named(err error) error {
 	if err == nil {

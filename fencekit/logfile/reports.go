@@ -108,6 +108,10 @@ func authorOf(name string) authorship {
 }
 
 func authorOfText(name string, head, tail []byte) authorship {
+	if !bytes.Contains(head, []byte("\n")) { // lines may end in a carriage return alone
+		head = bytes.ReplaceAll(head, []byte("\r"), []byte("\n"))
+		tail = bytes.ReplaceAll(tail, []byte("\r"), []byte("\n"))
+	}
 	switch {
 	case formatSignature.Match(head):
 		return sureReport

@@ -138,7 +138,7 @@ func (g *gathering) add(name, cited, host string) error {
 	isTable, err := g.take(f, cited, host, asked)
 	if t := (&table{name: name, cited: cited, host: host}); isTable {
 		if g.tables = append(g.tables, t); f.start == nil || name == "-" {
-			t.pipe = f.stream()
+			t.pipe = f.content()
 		}
 	}
 	return err

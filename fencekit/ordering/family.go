@@ -76,6 +76,9 @@ func consumersBear(faults protocol.Faults) protocol.Survival {
 
 func init() { pristine.Note(Family.Name, &Family) } // sweeps are kept of the family as it is here
 
+// maxEntities bounds the tables that each consumer allocates before the run begins.
+const maxEntities = 100_000_000
+
 // nodes returns the authority P1 and the consumers that create makes, by the number of entities.
 func nodes(s protocol.Setting, a authority, create func(entities int) sim.Process) ([]sim.Node, error) {
 	var err error
@@ -88,6 +91,8 @@ func nodes(s protocol.Setting, a authority, create func(entities int) sim.Proces
 		return nil, fmt.Errorf("n = %d: must be 2 or more: the authority and a consumer", s.N)
 	case a.entities < 1:
 		return nil, fmt.Errorf("entities = 0: must be 1 or more")
+	case a.entities > maxEntities:
+		return nil, fmt.Errorf("entities = %d: must be at most %d", a.entities, maxEntities)
 	case s.Int("room") < 1:
 		return nil, fmt.Errorf("room = 0: must be 1 or more")
 	case s.Duration("patience") == 0:

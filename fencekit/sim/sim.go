@@ -46,7 +46,8 @@ type Config struct {
 	Script *Script
 	// Until is the true instant after which nothing happens any more; 0 is no limit.
 	Until time.Duration
-	// MaxEvents is how many events happen at most; 0 is [DefaultMaxEvents].
+	// MaxEvents is how many events happen at most; 0 is [DefaultMaxEvents]. An event may add several lines to the log. With 0,
+	// it is an error if the log grows beyond DefaultMaxEvents lines, which take several gigabytes.
 	MaxEvents int64
 	// Log says that a log is kept, with Header at its top; version, program and seed are filled in.
 	Log    bool
@@ -108,6 +109,9 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 	}
 	w.schedule(&c)
 	w.endless = c.Endless
+	if c.MaxEvents == 0 {
+		w.logBudget = DefaultMaxEvents
+	}
 	most, why, stop := cmp.Or(c.MaxEvents, DefaultMaxEvents), wasStopped, false
 	if c.Cues != nil {
 		if stop, err = w.direct(ctx, &c, most); err != nil {
@@ -116,6 +120,10 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 	}
 	if !stop {
 		why = w.run(ctx, c.Until, most)
+	}
+	if why == reachedLogBudget {
+		return nil, pkg.Errorf("the run's log has reached the limit of %d events at %v; must have fewer processes or less work",
+			w.logBudget, w.now)
 	}
 	if why == ranOut {
 		w.now = w.last
@@ -139,6 +147,7 @@ const (
 	ranOut stopReason = iota
 	reachedUntil
 	reachedEvents
+	reachedLogBudget
 	wasInterrupted
 	isEndless
 	wasStopped

@@ -12,6 +12,8 @@ import (
 
 // world is one run while it goes on.
 type world struct {
+	logBudget int // the most events that the log may have; 0 is no limit
+
 	now     time.Duration
 	queue   queue
 	nodes   []node
@@ -78,6 +80,8 @@ func (w *world) run(ctx context.Context, until time.Duration, most int64) stopRe
 			return reachedUntil
 		case w.events >= most:
 			return reachedEvents
+		case w.logBudget > 0 && w.log != nil && len(w.log.Events) > w.logBudget:
+			return reachedLogBudget
 		case turn%4096 == 0 && ctx.Err() != nil:
 			return wasInterrupted
 		case turn%256 == 0 && w.goesOnForEver():

@@ -55,13 +55,13 @@ func Decode(r io.Reader) (io.Reader, error) { return decode(r, MaxUnpacked) }
 func Stream(r io.Reader) (io.Reader, error) { return decode(r, math.MaxInt64) }
 
 func decode(r io.Reader, limit int64) (io.Reader, error) {
-	in, head, err := peek(r)
+	in, head, err := peek(&blankStart{r: r})
 	if err == nil && strings.HasPrefix(head, "\x1f\x8b") {
 		var packed *gzip.Reader
 		if packed, err = gzip.NewReader(in); err != nil {
 			return nil, damaged(err)
 		}
-		in, head, err = peek(&unpacker{r: packed, left: limit})
+		in, head, err = peek(&blankStart{r: &sizeLimit{r: unpacker{packed}, left: limit}})
 	}
 	if err != nil {
 		return nil, err
@@ -114,17 +114,52 @@ func zeroInTurn(head string, first int) bool {
 	return len(head) == longestMagic
 }
 
-// unpacker keeps gzip to a limit, and says whose its errors are.
-type unpacker struct {
-	r    *gzip.Reader
+// maxBlankStart is how much white space a text may begin with. Streamed texts have no other limit, and an endless or
+// highly compressed run of empty lines would keep their readers busy for minutes.
+const maxBlankStart = 32 << 20
+
+// blankStart refuses a text that begins with more than maxBlankStart bytes of white space.
+type blankStart struct {
+	r       io.Reader
+	blanks  int
+	hasText bool
+}
+
+func (b *blankStart) Read(p []byte) (int, error) {
+	n, err := b.r.Read(p)
+	if b.hasText || len(bytes.TrimSpace(p[:n])) > 0 {
+		b.hasText = true
+		return n, err
+	}
+	b.blanks += n
+	if b.blanks > maxBlankStart {
+		return 0, fmt.Errorf("the first %d MiB are blank; must have text", maxBlankStart>>20)
+	}
+	return n, err
+}
+
+// LimitUnpacked applies the limit of Decode to a text that Stream has unpacked, for a reader that keeps it after all.
+func LimitUnpacked(r io.Reader) io.Reader { return &sizeLimit{r: r, left: MaxUnpacked} }
+
+type sizeLimit struct {
+	r    io.Reader
 	left int64
 }
 
-func (u *unpacker) Read(p []byte) (int, error) {
-	n, err := u.r.Read(p)
-	if u.left -= int64(n); u.left < 0 {
+func (s *sizeLimit) Read(p []byte) (int, error) {
+	n, err := s.r.Read(p)
+	s.left -= int64(n)
+	if s.left < 0 {
 		return 0, fmt.Errorf("the gzip file holds more than %d MiB; unpack it first", MaxUnpacked>>20)
 	}
+	return n, err
+}
+
+// unpacker says that an error is that of a gzip file.
+type unpacker struct{ r *gzip.Reader }
+
+func (u unpacker) Read(p []byte) (int, error) {
+	n, err := u.r.Read(p)
 	if err != nil && err != io.EOF {
 		err = damaged(err)
 	}

@@ -122,3 +122,20 @@ func FuzzLines(f *testing.F) {
 		}
 	})
 }
+
+func TestReadAtMostRefusesOnlyBeyondTheLimit(t *testing.T) {
+	const limit = 10_000
+	for _, size := range []int{0, 1, 4096, 4097, limit - 1, limit, limit + 1, 3 * limit} {
+		for _, expected := range []int{0, size / 2, size, 5 * limit} {
+			text := strings.Repeat("abcdefg", size)[:size]
+			r := strings.NewReader(text)
+			got, err := textfile.ReadAtMost(r, limit, expected)
+			if size <= limit && (err != nil || string(got) != text) {
+				t.Errorf("%d bytes, %d expected: got %d bytes and %v", size, expected, len(got), err)
+			}
+			if size > limit && (err != textfile.TooLong(limit) || size-r.Len() != limit+1) {
+				t.Errorf("%d bytes, %d expected: got %v after %d bytes", size, expected, err, size-r.Len())
+			}
+		}
+	}
+}

@@ -34,12 +34,12 @@ func Read(r io.Reader) (frame.Frame, error) {
 func ReadWith(r io.Reader) (frame.Frame, map[string]string, error) { return read(r, MaxBytes) }
 
 func read(r io.Reader, limit int64) (frame.Frame, map[string]string, error) {
-	data, err := io.ReadAll(io.LimitReader(r, limit+1))
+	data, err := textfile.ReadAtMost(r, int(limit), 0)
 	switch {
+	case errors.Is(err, textfile.TooLong(limit)):
+		return frame.Frame{}, nil, pkg.In("read").Errorf("more than %d bytes, the most that is read", limit)
 	case err != nil:
 		return frame.Frame{}, nil, pkg.In("read").Errorf("%w", err)
-	case int64(len(data)) > limit:
-		return frame.Frame{}, nil, pkg.In("read").Errorf("more than %d bytes, the most that is read", limit)
 	}
 	f, metadata, err := decode(data, limit)
 	if err != nil {

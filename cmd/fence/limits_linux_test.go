@@ -1,0 +1,70 @@
+//go:build !race
+
+package main
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"fence/fencekit/frame"
+)
+
+// limited returns the program as a process with 4 GiB of address space, in a folder of its own.
+// The race detector needs more than that to start.
+func limited(t *testing.T, args string) (*exec.Cmd, *bytes.Buffer) {
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", `ulimit -v 4194304 && exec "$0" `+args, frame.Must(os.Executable()))
+	said := new(bytes.Buffer)
+	cmd.Env = append(os.Environ(), "FENCE_TEST_MAIN=1")
+	cmd.Dir = t.TempDir()
+	cmd.Stdout = said
+	cmd.Stderr = said
+	return cmd, said
+}
+
+func TestRunningOutOfMemoryIsARefusal(t *testing.T) {
+	cmd, said := limited(t, "run ordering/arrival-order --set entities=100000000 -o run.log") // one allocation of 4.8 GB
+	cmd.Run()
+	const want = "needs more memory than the limit of 4096 MiB"
+	if code := cmd.ProcessState.ExitCode(); code != exitBadInput || !strings.Contains(said.String(), want) ||
+		strings.Count(said.String(), "\n") != 1 {
+		t.Errorf("exit code %d, want 2 and one line with %q\n%s", code, want, said)
+	}
+	if left := frame.Must(os.ReadDir(cmd.Dir)); len(left) > 0 {
+		t.Errorf("files left: %v", left)
+	}
+}
+
+func TestAMemoryLimitChangesNoResult(t *testing.T) {
+	log := filepath.Join(here(t), "testdata/released/lease.log")
+	cmd, said := limited(t, "audit /dev/fd/3 -f json --quiet 3<"+log)
+	cmd.Run()
+	want := fence("audit", log, "-f", "json", "--quiet")
+	if code := cmd.ProcessState.ExitCode(); code != want.code || said.String() != want.out {
+		t.Errorf("exit code %d, want %d\n%s", code, want.code, said)
+	}
+}
+
+// TestAnInterruptUnderAMemoryLimit signals the process alone, as kill does, and its group, as a terminal does.
+func TestAnInterruptUnderAMemoryLimit(t *testing.T) {
+	for _, sign := range []int{1, -1} {
+		cmd, said := limited(t, "compare --trials 1000000000 -o x.csv")
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		for tries := 0; tries < 3000 && len(frame.Must(os.ReadDir(cmd.Dir))) == 0; tries++ {
+			time.Sleep(10 * time.Millisecond)
+		}
+		syscall.Kill(sign*cmd.Process.Pid, syscall.SIGINT)
+		cmd.Wait()
+		if code, left := cmd.ProcessState.ExitCode(), frame.Must(os.ReadDir(cmd.Dir)); code != exitInterrupted || len(left) > 0 {
+			t.Errorf("exit code %d, want 130; files left: %v\n%s", code, left, said)
+		}
+	}
+}

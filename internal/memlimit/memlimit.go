@@ -1,0 +1,59 @@
+// Package memlimit makes a command that runs out of address space end like one that got bad input: with one line, exit
+// code 2 and no partial files.
+//
+// The problem: many inputs have no size limit of their own, because how much fits depends on the machine. Go cannot
+// recover from a failed allocation, and a check beforehand either misses one large allocation or refuses work that would
+// have fitted. So under "ulimit -v" or "ulimit -d" the command runs as a child process, which collects garbage more often
+// as it nears the limit. Its parent replaces the runtime's stack dump by a message, and removes its temporary files.
+// Without such a limit there is no second process.
+//
+// What is not promised: anything on systems other than Linux, or where the kernel kills a process for lack of memory.
+package memlimit
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+)
+
+// toParent is the pipe to the supervising process, or nil. It is file descriptor 2, so the runtime writes there too.
+var toParent io.Writer
+
+// temporaryPrefix begins a line by which the child names a temporary file.
+const temporaryPrefix = "\x00temporary "
+
+// Temporary names a file or folder that must be removed if memory runs out.
+func Temporary(path string) {
+	if toParent != nil {
+		fmt.Fprintln(toParent, temporaryPrefix+strconv.Quote(path))
+	}
+}
+
+// exhaustion are the beginnings of the lines with which the runtime reports that the system refused it memory.
+var exhaustion = []string{
+	"runtime: out of memory", "fatal error: out of memory", "fatal error: runtime: out of memory",
+	"fatal error: runtime: cannot allocate memory", "fatal error: pageAlloc: out of memory",
+	"runtime/cgo: pthread_create failed", "runtime/cgo: out of memory", // no room for the stack of a thread
+}
+
+// relay copies what the child writes to w, up to a report that memory has run out. Other crashes stay visible.
+func relay(w io.Writer, child io.Reader) (exhausted bool, temporary []string) {
+	lines := bufio.NewReader(child)
+	for {
+		line, err := lines.ReadString('\n')
+		for _, prefix := range exhaustion {
+			exhausted = exhausted || strings.HasPrefix(line, prefix)
+		}
+		if quoted, ok := strings.CutPrefix(line, temporaryPrefix); ok {
+			path, _ := strconv.Unquote(strings.TrimSpace(quoted))
+			temporary = append(temporary, path)
+		} else if !exhausted {
+			io.WriteString(w, line)
+		}
+		if err != nil {
+			return exhausted, temporary
+		}
+	}
+}
