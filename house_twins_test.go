@@ -25,8 +25,10 @@ const properExample = "import \"fmt\"\n\nfunc Example() {\n\tfmt.Println(1)\n\t/
 
 var twins = []twin{
 	// Inputs.
-	{name: "an input opened directly", dir: "cmd/fence", code: "import \"os\"\n\nvar _, _ = os.ReadFile(\"x\")", want: "use infile.Open"},
-	{name: "os under another name", dir: "fencekit/recordings", code: "import o \"os\"\n\nvar open = o.Open", want: "use infile.Open"},
+	{name: "an input opened directly", dir: "cmd/fence", code: "import \"os\"\n\nvar _, _ = os.ReadFile(\"x\")",
+		want: "use infile.Open"},
+	{name: "os under another name", dir: "fencekit/recordings", code: "import o \"os\"\n\nvar open = o.Open",
+		want: "use infile.Open"},
 	{name: "an input that is not recorded", dir: "cmd/fence", want: "use infile.Open",
 		code: "import \"MODULE/internal/infile\"\n\nvar _, _ = infile.Inspect(\"x\")"},
 	{name: "an output without the tracker", dir: "cmd/fence", want: "use the command's outfile.Tracker",

@@ -18,7 +18,8 @@ import (
 // limited returns the program as a process with 4 GiB of address space, in a folder of its own.
 // The race detector needs more than that to start.
 func limited(t *testing.T, args string) (*exec.Cmd, *bytes.Buffer) {
-	cmd := exec.CommandContext(t.Context(), "sh", "-c", `ulimit -v 4194304 && exec "$0" `+args, frame.Must(os.Executable()))
+	script := `ulimit -v 4194304 && exec "$0" ` + args
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", script, frame.Must(os.Executable()))
 	said := new(bytes.Buffer)
 	cmd.Env = append(os.Environ(), "FENCE_TEST_MAIN=1")
 	cmd.Dir = t.TempDir()
@@ -63,7 +64,8 @@ func TestAnInterruptUnderAMemoryLimit(t *testing.T) {
 		}
 		syscall.Kill(sign*cmd.Process.Pid, syscall.SIGINT)
 		cmd.Wait()
-		if code, left := cmd.ProcessState.ExitCode(), frame.Must(os.ReadDir(cmd.Dir)); code != exitInterrupted || len(left) > 0 {
+		left := frame.Must(os.ReadDir(cmd.Dir))
+		if code := cmd.ProcessState.ExitCode(); code != exitInterrupted || len(left) > 0 {
 			t.Errorf("exit code %d, want 130; files left: %v\n%s", code, left, said)
 		}
 	}

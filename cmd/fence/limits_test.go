@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// An endless reader repeats a text, and counts what it gives. It fails the test's command instead of filling the memory.
+// An endless reader repeats a text, and counts what it gives. It fails the test's command instead of filling the
+// memory.
 type endless struct {
 	text string
 	read int

@@ -88,7 +88,8 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 
 func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 	lesson := stored(t, "testdata/released/lessons/locks.yaml")
-	logA, logB := stored(t, "../../data/elections/k8sjson-sigstop/cp-a.log"), stored(t, "../../data/elections/k8sjson-sigstop/cp-b.log")
+	logA := stored(t, "../../data/elections/k8sjson-sigstop/cp-a.log")
+	logB := stored(t, "../../data/elections/k8sjson-sigstop/cp-b.log")
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"year.csv", "x.csv.meta.json", "x.svg.txt", "out/report.md", "sub/rec.csv"} {
 		put(t, name, somePauses)
@@ -150,7 +151,8 @@ func TestALibraryMaySaveOverWhatItHasRead(t *testing.T) {
 	}
 }
 
-// TestAuditSkipsItsOwnReports writes every format into the folder twice, and compares the audit with that of the bare logs.
+// TestAuditSkipsItsOwnReports writes every format into the folder twice, and compares the audit with that of the bare
+// logs.
 func TestAuditSkipsItsOwnReports(t *testing.T) {
 	released := filepath.Join(here(t), "testdata/released")
 	for _, source := range []string{"../../../../data/elections/patroni-clean", "workers"} {
@@ -191,7 +193,7 @@ func TestALogWithAReportAppendedIsStillALog(t *testing.T) {
 	if err := os.CopyFS("logs", source); err != nil {
 		t.Fatal(err)
 	}
-	put(t, "logs/cp-b.log", stored(t, "logs/cp-b.log")+fine(t, "compare", "--trials", "2")+"fence 0.2.0\nfence audit logs\n")
+	put(t, "logs/cp-b.log", stored(t, "logs/cp-b.log")+fence("audit", "logs").out)
 	if r := fence("audit", "logs"); r.code != exitFound || strings.Contains(r.out, "own output") {
 		t.Errorf("exit code %d, want 1\n%s%s", r.code, r.out, r.errors)
 	}
@@ -200,7 +202,8 @@ func TestALogWithAReportAppendedIsStillALog(t *testing.T) {
 func TestAFileNameWithBracketsGetsAHint(t *testing.T) {
 	t.Chdir(t.TempDir())
 	put(t, "pauses (1).csv", somePauses)
-	for text, hinted := range map[string]bool{"file(pauses (1).csv)": true, "file(a, b.csv)": true, "file(x.csv,ms)": false} {
+	hints := map[string]bool{"file(pauses (1).csv)": true, "file(a, b.csv)": true, "file(x.csv,ms)": false}
+	for text, hinted := range hints {
 		if r := fence("compare", "--pause", text); strings.Contains(r.errors, `file("pauses (1).csv")`) != hinted {
 			t.Errorf("%s: hint wanted: %v; got %s", text, hinted, r.errors)
 		}
@@ -218,7 +221,8 @@ func TestAJepsenTextLogIsNamed(t *testing.T) {
 	} {
 		for _, command := range []string{"history", "audit"} {
 			r := fenceWith(t.Context(), text, command, "-")
-			if r.code != exitBadInput || !strings.Contains(r.errors, "text log of Jepsen") || strings.Contains(r.errors, "--map") {
+			if r.code != exitBadInput || !strings.Contains(r.errors, "text log of Jepsen") ||
+				strings.Contains(r.errors, "--map") {
 				t.Errorf("fence %s on %q: exit code %d\n%s", command, text, r.code, r.errors)
 			}
 		}

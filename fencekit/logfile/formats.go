@@ -181,7 +181,8 @@ const jepsenText = "a text log of Jepsen, which Fence does not read; give the hi
 
 // jepsenOperation matches an operation as op->str of jepsen.util prints it, alone or behind the logger's prefix: the
 // process, the type and the function. They are separated by tabs, or by blanks where the text was aligned or pasted.
-var jepsenOperation = regexp.MustCompile(`(?m)(?:^|jepsen\.[\w.]+(?::| -)? ) *(?:\d+|:nemesis)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:\S`)
+var jepsenOperation = regexp.MustCompile(`(?m)(?:^|jepsen\.[\w.]+(?::| -)? ) *` +
+	`(?:\d+|:nemesis)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:\S`)
 
 // jepsenLogger matches the first line of jepsen.log, in which the setup of the cluster may take megabytes.
 var jepsenLogger = regexp.MustCompile(`\A.*\[[\w ]+\] jepsen\.(?:cli|core|store)(?::| -) `)

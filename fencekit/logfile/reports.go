@@ -34,7 +34,8 @@ const reportHead, reportTail = 256 << 10, 64 << 10
 
 const (
 	// commandLine matches the line that says how to make a report again, in text, LaTeX, Markdown or a figure's caption.
-	commandLine = "(?:% |`+ ?|Made by: |fence [\\d.]+; `+ ?)?fence (?:audit|causality|history|clock|graph|advise|measure|" +
+	commandLine = "(?:% |`+ ?|Made by: |fence [\\d.]+; `+ ?)?fence " +
+		"(?:audit|causality|history|clock|graph|advise|measure|" +
 		"compare|sources|margin|drift|failover|grid|lanes|explain|trials|run|costs|snapshot|time|gps|atomicity|promises|" +
 		"report|claims|control|columns)\\b"
 	// captionAndCommand matches the end of a caption, which has the version, and the command below it.
@@ -58,9 +59,11 @@ var (
 	figureText   = regexp.MustCompile(`\n\nMade by: fence .*\s*\z`)
 	anyCommand   = regexp.MustCompile(`(?m)^` + commandLine + `.*`)
 	// unsigned matches the outputs that name no command: a history's verdict, a lesson, a table of events.
-	unsigned = regexp.MustCompile(`\A(?:serialisable: (?:OK|Violated|Unknown)|(?:.*\n){1,2}?\W*\w+/[\w-]+: .*\s+\W*Given\b|` +
+	unsigned = regexp.MustCompile(`\A(?:serialisable: (?:OK|Violated|Unknown)|` +
+		`(?:.*\n){1,2}?\W*\w+/[\w-]+: .*\s+\W*Given\b|` +
 		`seq,at_ms,clock_ms,actor,|\[\s*\{"seq":\d+,"at_ms":)`)
-	// logLines matches a log line at the start of a text, or three in a row. A report's prose may wrap before one timestamp.
+	// logLines matches a log line at the start of a text, or three in a row. A report's prose may wrap before one
+	// timestamp.
 	logLines = regexp.MustCompile(`\A` + logLine + `|(?:\n` + logLine + `.*){3}`)
 )
 

@@ -21,8 +21,8 @@ type Tracker struct {
 }
 
 // ProtectInputs makes the Tracker refuse to replace any file that a package of this module reads from then on, under
-// whatever name or link. If the file was begun first, opening it fails instead. It is for a program that runs one command:
-// call it before the first file is begun, and call stop at the end.
+// whatever name or link. If the file was begun first, opening it fails instead. It is for a program that runs one
+// command: call it before the first file is begun, and call stop at the end.
 func (t *Tracker) ProtectInputs() (stop func()) {
 	t.guard = infile.NewGuard()
 	return t.guard.Close

@@ -46,8 +46,8 @@ type Config struct {
 	Script *Script
 	// Until is the true instant after which nothing happens any more; 0 is no limit.
 	Until time.Duration
-	// MaxEvents is how many events happen at most; 0 is [DefaultMaxEvents]. An event may add several lines to the log. With 0,
-	// it is an error if the log grows beyond DefaultMaxEvents lines, which take several gigabytes.
+	// MaxEvents is how many events happen at most; 0 is [DefaultMaxEvents]. An event may add several lines to the log.
+	// With 0, it is an error if the log grows beyond DefaultMaxEvents lines, which take several gigabytes.
 	MaxEvents int64
 	// Log says that a log is kept, with Header at its top; version, program and seed are filled in.
 	Log    bool
@@ -122,8 +122,8 @@ func RunContext(ctx context.Context, c Config) (*Result, error) {
 		why = w.run(ctx, c.Until, most)
 	}
 	if why == reachedLogBudget {
-		return nil, pkg.Errorf("the run's log has reached the limit of %d events at %v; must have fewer processes or less work",
-			w.logBudget, w.now)
+		return nil, pkg.Errorf("the run's log has reached the limit of %d events at %v; "+
+			"must have fewer processes or less work", w.logBudget, w.now)
 	}
 	if why == ranOut {
 		w.now = w.last

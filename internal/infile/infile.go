@@ -2,8 +2,8 @@
 //
 // The problem: an input can be named by an argument, a flag, a distribution, a glob, a folder or another file, so no
 // look at the command line finds them all. Every package therefore opens inputs with [Open], which reports them to the
-// active guards. Package outfile asks its [Guard] before it begins or commits a file. Files are compared by identity, so
-// links and other spellings of a name count as the same file.
+// active guards. Package outfile asks its [Guard] before it begins or commits a file. Files are compared by identity,
+// so links and other spellings of a name count as the same file.
 //
 // Guards are registered for the whole process because many inputs are opened deep within libraries, such as a recording
 // in a knob. A program without a guard, such as a notebook, may overwrite what it has read.
@@ -116,8 +116,8 @@ func (g *Guard) Close() {
 	guards = slices.DeleteFunc(guards, func(other *Guard) bool { return other == g })
 }
 
-// Claim announces that the named file will be replaced. It returns a *Conflict if the file is an input. Otherwise [Open]
-// refuses the file from then on, so that the command fails before it does its work.
+// Claim announces that the named file will be replaced. It returns a *Conflict if the file is an input. Otherwise
+// [Open] refuses the file from then on, so that the command fails before it does its work.
 func (g *Guard) Claim(name string) error {
 	if g == nil {
 		return nil
@@ -135,8 +135,8 @@ func (g *Guard) Claim(name string) error {
 	return nil
 }
 
-// Release withdraws the claim of a file that has been replaced or is left alone. The file system may give the identity of
-// a replaced file to another one.
+// Release withdraws the claim of a file that has been replaced or is left alone. The file system may give the
+// identity of a replaced file to another one.
 func (g *Guard) Release(name string) {
 	if g != nil {
 		mu.Lock()

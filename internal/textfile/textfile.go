@@ -182,8 +182,9 @@ func ReadAll(r io.Reader, limit int) ([]byte, error) {
 	return text, err
 }
 
-// ReadAtMost returns all of r as it is, or a TooLong error as soon as it has read more than limit bytes. It reads in blocks
-// and joins them at the end, so a refusal costs no more memory than the limit. Expected is the likely size, or 0.
+// ReadAtMost returns all of r as it is, or a TooLong error as soon as it has read more than limit bytes. It reads in
+// blocks and joins them at the end, so a refusal costs no more memory than the limit. Expected is the likely size, or
+// 0.
 func ReadAtMost(r io.Reader, limit, expected int) ([]byte, error) {
 	var blocks [][]byte
 	for total := 0; total <= limit; {

@@ -102,7 +102,8 @@ func newIsolation() *cobra.Command {
 			return frame.Frame{}, err
 		}
 		for _, o := range all {
-			if err := saveIn(ctx, folder, o.Probe+"."+o.Level+".log", func(w io.Writer) error { return trace.Write(w, o.Log) }); err != nil {
+			write := func(w io.Writer) error { return trace.Write(w, o.Log) }
+			if err := saveIn(ctx, folder, o.Probe+"."+o.Level+".log", write); err != nil {
 				return frame.Frame{}, err
 			}
 		}

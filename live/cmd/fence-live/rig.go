@@ -204,7 +204,8 @@ func (r *rig) keep(ctx context.Context, name string, result *replay.Result) erro
 		if err := trace.WriteNDJSON(&text, log); err != nil {
 			return err
 		}
-		if err := writeFile(ctx, filepath.Join(r.logs, name+"."+r.Posture.Name+"."+side+".ndjson"), text.Bytes()); err != nil {
+		path := filepath.Join(r.logs, name+"."+r.Posture.Name+"."+side+".ndjson")
+		if err := writeFile(ctx, path, text.Bytes()); err != nil {
 			return err
 		}
 	}
