@@ -42,16 +42,5 @@ func Messages(err error) []string {
 	return lines
 }
 
-// plainWord is an argument that a shell reads as it is.
-var plainWord = regexp.MustCompile(`^[-+=_./,:%@a-zA-Z0-9]+$`)
-
 // Quoted writes an argument so that a shell reads it as it is.
-func Quoted(arg string) string {
-	switch {
-	case plainWord.MatchString(arg):
-		return arg
-	case display.Line(arg) != arg: // within $'…' a shell reads escapes
-		return "$'" + display.Line(strings.NewReplacer(`\`, `\\`, "'", `\'`).Replace(arg)) + "'"
-	}
-	return "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
-}
+func Quoted(arg string) string { return display.ShellWord(arg) }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/textfile"
 )
 
@@ -101,7 +102,7 @@ func (r *reader) checkActors() error {
 	for _, entry := range r.suggest() {
 		if strings.HasPrefix(entry, "actor=") {
 			return fmt.Errorf("the columns are %s; say which holds the actor, as in --map %s, or that the host is the "+
-				"actor, with --map actor=", names(r.columns), strings.Join(r.suggest(), ","))
+				"actor, with --map actor=", names(r.columns), display.ShellList(r.suggest()...))
 		}
 	}
 	return nil

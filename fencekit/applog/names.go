@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/table"
@@ -185,9 +186,6 @@ func (r *reader) suggest() (entries []string) {
 				}
 			}
 		}
-		if quoted := strconv.Quote(name); strings.ContainsAny(quoted, ` \([`) {
-			name = quoted
-		}
 		if !r.has(field) && (name != "" || slices.Contains(needed, field) && r.lacks(field)) {
 			entries = append(entries, field+"="+cmp.Or(name, "COLUMN"))
 		}
@@ -208,7 +206,8 @@ func (r *reader) checkColumns() error {
 		return nil
 	}
 	err := fmt.Errorf("the columns are %s; say which hold %s, as in --map %s and what the words mean, as in "+
-		"--words acquired=grant,saved=applied", names(r.columns), strings.Join(missing, ", "), strings.Join(r.suggest(), ","))
+		"--words acquired=grant,saved=applied", names(r.columns), strings.Join(missing, ", "),
+		display.ShellList(r.suggest()...))
 	if r.mapped == nil && (len(r.columns) < len(needed) || r.has("at_ns")) { // the latter is our NDJSON without its header
 		return fmt.Errorf("%w: %w", trace.ErrNotLog, err)
 	}
