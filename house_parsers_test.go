@@ -12,8 +12,6 @@ var mayParseTimes = []string{
 	"internal/duration/",
 	// These ask whether a text is spelled as Go writes durations. Stored tables depend on the answer.
 	"fencekit/frame/infer.go", "fencekit/frame/latex.go", "internal/table/field.go",
-	// These still have parsers of their own.
-	"fencekit/leaders/", "cmd/fence/audit_leaders.go",
 }
 
 // checkTimeParsers keeps one parser for durations and one for timestamps, so that a spelling works everywhere.

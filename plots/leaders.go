@@ -39,8 +39,11 @@ func Leaders(s *leaders.Story, number int) (*Figure, error) {
 	}
 	f := newFigure(b)
 	f.Title, f.Alt = literal(display.Cut(title, 300)), strings.TrimSpace(b.change.Headline+" "+b.change.Because)
+	if len(s.Doubts) > 0 && len(s.Changes) > 0 {
+		f.notes = append(f.notes, literal("The verdict is Unknown: "+display.Cut(s.Doubts[0].Reason, 200)+"."))
+	}
 	if left := len(s.Hosts) - len(b.hosts); left > 0 {
-		f.notes = []string{fmt.Sprintf("%s with no part in it left out.", counted(left, "host"))}
+		f.notes = append(f.notes, fmt.Sprintf("%s with no part in it left out.", counted(left, "host")))
 	}
 	f.widen(DoubleColumn)
 	return f, nil
@@ -85,7 +88,7 @@ func (b *leadersBody) chooseHosts() {
 		parts = append(parts, t.Host)
 	}
 	for _, e := range b.log.Events {
-		if e.Kind == trace.KindNote && e.First("lock") == b.lock && !slices.Contains(parts, e.Actor) {
+		if e.Kind == trace.KindNote && e.First("lock") == b.lock {
 			parts = append(parts, e.Actor)
 		}
 	}

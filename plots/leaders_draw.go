@@ -3,6 +3,7 @@ package plots
 import (
 	"image/color"
 	"slices"
+	"strings"
 	"time"
 
 	"gonum.org/v1/plot/vg"
@@ -229,7 +230,7 @@ func (l leaderLanes) drawAxis() {
 			free = x + half + l.p.TickSize
 		}
 	}
-	words := "time, " + l.Day(max(0, l.from))
+	words := strings.TrimSpace("time, " + l.Day(max(0, l.from)) + " " + l.Zone)
 	if l.lock != "" {
 		words += "; " + clipped(l.lock, 60)
 	}

@@ -29,7 +29,11 @@ func Leaders(name string, s *leaders.Story) *Report {
 			return nil, refusal.Op("report").Errorf("case = %d: the logs have %s; must be one of them, or 0 for the worst",
 				r.Case, lists.Several(len(s.Changes), "change"))
 		}
-		source := fmt.Sprintf("%s: %s from %s; %s", name, lists.Several(len(s.Hosts), "host"), s.Day(0), trace.Program)
+		from := s.Day(0)
+		if s.Zone != "" {
+			from += ", times in " + s.Zone
+		}
+		source := fmt.Sprintf("%s: %s from %s; %s", name, lists.Several(len(s.Hosts), "host"), from, trace.Program)
 		switch {
 		case format == "html":
 			parts, err := t.postMortem(r.Case)
@@ -39,7 +43,7 @@ func Leaders(name string, s *leaders.Story) *Report {
 			return document.Of(t.briefly(source, r.Command)...), nil
 		}
 		return document.Of(slices.Concat([]document.Part{document.Section(source), document.Caption{Command: r.Command},
-			document.Lines{s.Answer}}, t.everything(s.Changes, math.MaxInt))...), nil
+			t.opening()}, t.everything(s.Changes, math.MaxInt))...), nil
 	}
 	return &Report{Title: "Who led: " + name, compose: compose, json: t.writeJSON}
 }
@@ -53,10 +57,15 @@ type election struct {
 // briefly tells the gravest change, and the terms around it.
 func (t election) briefly(source, command string) []document.Part {
 	const mostTerms = 6
-	parts := []document.Part{document.Lines{t.Answer}}
 	worst := t.Worst(briefCases)
+	parts := []document.Part{t.opening()}
 	if len(worst) > 0 && (worst[0].Headline == t.Answer || worst[0].Remedy != nil) {
 		parts = t.change(worst[0], shortQuote)
+		if worst[0].Headline == t.Answer {
+			parts[0] = append(parts[0].(document.Lines), t.doubts()...)
+		} else if len(t.Doubts) > 0 {
+			parts = slices.Insert(parts, 0, document.Part(t.opening()))
+		}
 		others := lists.Map(lists.Where(worst[1:], hasRemedy), func(c *leaders.Change) string {
 			return fmt.Sprintf("Change %d of %d: %s Cause: %s.", c.Number, len(t.Changes), c.Headline, c.Cause)
 		})
@@ -68,7 +77,36 @@ func (t election) briefly(source, command string) []document.Part {
 	if len(t.Changes) > 1 {
 		source += "; --all tells every change"
 	}
-	return slices.Concat(parts, t.terms(mostTerms, worst), []document.Part{t.verdict(), append(t.limits(), source, command)})
+	if t.termsAreSound() {
+		parts = append(parts, t.terms(mostTerms, worst)...)
+	}
+	return append(parts, t.verdict(), append(t.limits(), source, command))
+}
+
+// opening is the answer and the doubts.
+func (t election) opening() document.Lines { return append(document.Lines{t.Answer}, t.doubts()...) }
+
+// doubts names the first few doubts. The answer has the first, unless it is the headline of a change.
+func (t election) doubts() (lines document.Lines) {
+	const most = 3
+	worst := t.Worst(1)
+	for i, d := range t.Doubts[:min(len(t.Doubts), most)] {
+		if i > 0 {
+			lines = append(lines, "Also, "+d.Reason+". "+d.Remedy)
+		} else if len(worst) > 0 && worst[0].Headline == t.Answer {
+			lines = append(lines, "It is not known whether two hosts led at once: "+d.Reason+". "+d.Remedy)
+		}
+	}
+	return lines
+}
+
+// termsAreSound reports whether the terms can be shown side by side: they have the right hosts and comparable times.
+func (t election) termsAreSound() bool {
+	isHidden := func(c *leaders.Change) bool {
+		return c.Between == leaders.Unsure && c.Cause == leaders.Unknown && !hasRemedy(c)
+	}
+	confuses := func(d leaders.Doubt) bool { return d.Check == "identity" || d.Check == "clocks" }
+	return !slices.ContainsFunc(t.Changes, isHidden) && !slices.ContainsFunc(t.Doubts, confuses)
 }
 
 // shortQuote cuts the addresses of a line first, since its reason stands at its end.
@@ -93,8 +131,11 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 	if number > 0 {
 		changes = lists.Distinct(slices.Insert(changes, 0, t.Changes[number-1]))
 	}
-	return append([]document.Part{document.Heading(lead), document.Figure{Figure: f}},
-		t.everything(changes, mostRows)...), nil
+	parts := []document.Part{document.Heading(lead), document.Figure{Figure: f}}
+	if len(t.Doubts) > 0 {
+		parts = slices.Insert(parts, 1, document.Part(t.opening()))
+	}
+	return append(parts, t.everything(changes, mostRows)...), nil
 }
 
 // everything tells some changes whole, and lists the terms.
@@ -187,6 +228,9 @@ func (t election) verdict() document.Part {
 
 func (t election) limits() document.Lines {
 	assumed := lists.Map(t.audited.log.Header.Remarks, func(remark string) string { return "assumed: " + remark })
+	if len(t.Hosts) > 1 {
+		assumed = append(assumed, "assumed: the hosts belong to one cluster; if not, audit each cluster separately")
+	}
 	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
 		assumed = append(assumed, "assumed: the clocks of the hosts agree; --offset corrects one, and --skew allows "+
 			"for a difference")

@@ -34,7 +34,9 @@ With -o incident.svg (or png, pdf) it draws the worst case, and with -o incident
 
 Logs of client-go's leader election, Patroni and ShedLock are read as the incident left them: a file for each host, a
 folder, gzip, or the output of kubectl logs --prefix. The answer is who led when, each change with its gap or overlap,
-its cause and its remedy. --patterns teaches the words of another program (docs/elections.md).
+its cause and its remedy. Exports in CSV and JSON are read too; --map time=COLUMN,message=COLUMN,host=COLUMN names
+columns that are not recognised. If the logs are incomplete or contradict each other, the verdict is Unknown and the
+first lines say why. --patterns teaches the words of another program (docs/elections.md).
 
 Any other file is text, NDJSON, or Markdown with one or more timeline blocks. A text has lines like
 these, and docs/logs.md shows how to write a log for each family:

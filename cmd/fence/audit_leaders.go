@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/leaders"
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/plots"
 	"fence/report"
@@ -25,7 +25,7 @@ func parseOffsets(entries []string) (map[string]time.Duration, error) {
 	offsets := map[string]time.Duration{}
 	for _, entry := range entries {
 		host, text, _ := lists.CutLast(entry, "=")
-		offset, err := time.ParseDuration(strings.TrimSpace(text))
+		offset, err := duration.Parse(text)
 		if err != nil || host == "" || offset.Abs() > 366*24*time.Hour {
 			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION of at most a year, such as pod-b=-2h or "+
 				"pod-b=350ms", entry)

@@ -156,3 +156,63 @@ func TestTextOfAnElectionStaysText(t *testing.T) {
 		}
 	}
 }
+
+func TestADoubtComesFirstAndNamesItsFlag(t *testing.T) {
+	a, b := frozenLogs(t)
+	rows := func(host, text string) string {
+		return eachLine(text, func(line string) string {
+			_, message, _ := strings.Cut(strings.TrimSpace(line), "] ")
+			return fmt.Sprintf("2026-12-25 %s;%s;%s\n", line[6:21], host, strings.ReplaceAll(message, `"`, ""))
+		})
+	}
+	sorted := slices.Sorted(strings.Lines(rows("cp-a", a) + rows("cp-b", b)))
+	write(t, "export.csv", "Zeit;Knoten;Text\n"+strings.Join(sorted, ""))
+	write(t, "cp-a.log", a)
+	write(t, "cut.log", b[:strings.LastIndex(b, "I1225")])
+	write(t, "logs (1).txt", strings.ReplaceAll(b, "1225 12:", "1225 13:"))
+	for _, c := range []struct {
+		args []string
+		code int
+		says string
+	}{
+		{words("export.csv"), exitBadInput, `--map time=COLUMN says which of the columns "Zeit", "Knoten" and "Text"`},
+		{words("export.csv --map time=Zeit"), exitUnknown, "add --map host=COLUMN"},
+		{words("export.csv --map time=Zeit,host=Node"), exitBadInput, `there is no column "Node"`},
+		{words("export.csv --map time=Zeit,host=Knoten,message=Text"), exitFound, frozenAnswer},
+		{words("cp-a.log cut.log"), exitUnknown, "Add the rest of the log of cut"},
+		{words("cp-a.log cut.log -f md"), exitUnknown, "Add the rest of the log of cut"},
+		{[]string{"cp-a.log", "logs (1).txt"}, exitUnknown, "--offset 'logs (1)=-1h'"},
+		{[]string{"cp-a.log", "logs (1).txt", "--offset", "logs (1)=-1h"}, exitFound, frozenAnswer},
+		{words("cp-a.log"), exitUnknown, "cp-a lost kube-system/kube-scheduler at 12:14:57.520; these logs show no " +
+			"leader after it. Cause:"},
+	} {
+		r := fence(append([]string{"audit", "--strict"}, c.args...)...)
+		lines := strings.SplitN(r.out+r.errors, "\n", 8)
+		first := strings.Join(lines[:max(1, len(lines)-1)], " ")
+		if r.code != c.code || !strings.Contains(first, c.says) || strings.Contains(r.out, "after a gap") {
+			t.Errorf("%q: want %q in the first lines and exit code %d, got %d\n%s%s", c.args, c.says, c.code, r.code,
+				r.out, r.errors)
+		}
+	}
+}
+
+func TestLinesOfJSONAreNotTakenForTracesOrClocks(t *testing.T) {
+	var prefixed, indented bytes.Buffer
+	for _, host := range []string{"cp-a", "cp-b"} {
+		text, err := os.ReadFile("../../data/elections/k8sjson-sigstop/" + host + ".log")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range bytes.Lines(text) {
+			fmt.Fprintf(&prefixed, "[pod/%s/app] %s", host, line)
+			json.Indent(&indented, bytes.Replace(line, []byte("{"), []byte(`{"pod":"`+host+`",`), 1), "", "  ")
+		}
+	}
+	t.Chdir(t.TempDir())
+	for name, text := range map[string]string{"prefixed.log": prefixed.String(), "jq.json": indented.String()} {
+		write(t, name, text)
+		if r := fence("audit", name); r.code != exitFound || !strings.Contains(r.out, "cp-a and cp-b both held") {
+			t.Errorf("%s: exit code %d\n%s%s", name, r.code, r.out, r.errors)
+		}
+	}
+}

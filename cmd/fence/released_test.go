@@ -109,6 +109,7 @@ func dataRuns() []dataRun {
 		{"audit" + kept + "lease.log", "json"}, {"audit" + kept + "postmortem.md", "json"},
 		{"audit" + kept + "application.csv --map actor=worker,event=msg --words acquired=grant,saved=applied", "json"},
 		{"audit" + kept + "scheduler-a.log" + kept + "scheduler-b.log --patterns" + kept + "patterns.yaml", "json"},
+		{"audit" + kept + "scheduler-a.log --patterns" + kept + "patterns.yaml", "json"}, // which has a doubt
 		// These have the fields that are left out when empty.
 		{"audit" + kept + "workers", "json"}, {"audit" + kept + "misspelt.log", "json"},
 		{"audit" + kept + "election.ndjson", "json"},

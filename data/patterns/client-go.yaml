@@ -25,8 +25,9 @@ fails:
   - error retrieving lease lock
   - Failed to update lock
   - Failed to update lease
-  - is held by * and has not yet expired
+  - is held by {leader} and has not yet expired
   - Lease is held by and has not yet expired
+  - Lease is held by and has not yet expired *holder={leader}
 unreachable:
   - Get * context deadline exceeded
   - Put * context deadline exceeded

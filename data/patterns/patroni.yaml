@@ -3,7 +3,7 @@ program: Patroni
 preset: patroni
 lease: 30s
 lock: the leader lock
-never logs: the name of its cluster, so all hosts are taken for one; PostgreSQL may accept writes for a moment after a demotion begins
+never logs: the name of its cluster; PostgreSQL may accept writes for a moment after a demotion begins
 
 acquires:
   - by acquiring session lock

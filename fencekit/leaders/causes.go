@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/duration"
 	"fence/internal/lists"
 )
 
@@ -37,6 +38,13 @@ func (s *Story) explain(c *Change) {
 	c.Cause = Unknown
 	if c.To != nil {
 		c.Evidence = []int{c.To.First}
+	}
+	if c.doubt != nil && c.doubt.Scrambled {
+		if c.From != nil {
+			c.Evidence = slices.Compact(slices.Sorted(slices.Values(append(c.Evidence, c.From.First, c.From.Last))))
+		}
+		c.Because = "The lines cannot show one, since " + c.doubt.Reason + "."
+		return
 	}
 	if c.From == nil {
 		c.Because, c.Remedy = "The log of the leader before it would tell.", []string{previousLogs}
@@ -83,7 +91,7 @@ func (s *Story) leaseOf(t *Term) time.Duration {
 func (s *Story) setting(t *Term) (lease time.Duration, logged bool) {
 	settings := s.settings[seat{t.Lock, t.Host}]
 	for _, e := range slices.Backward(settings) {
-		if lease, err := time.ParseDuration(e.First("lease")); err == nil && e.At <= t.From {
+		if lease, err := duration.Parse(e.First("lease")); err == nil && e.At <= t.From {
 			return lease, true
 		}
 	}
@@ -165,7 +173,7 @@ func (q inquiry) unreachable() bool {
 		q.Evidence = append(q.Evidence, first)
 		q.Because += fmt.Sprintf(" Nor did those of %s, so the fault lay with the service or near it; these logs do "+
 			"not show where.",
-			lists.Said(others, "and"))
+			fewNames(others))
 	} else {
 		q.Because += " No other host logs the like, so the fault may lie with the service, the network or this host."
 	}
@@ -185,16 +193,14 @@ func (q inquiry) unreachable() bool {
 
 // alsoCutOff returns the other hosts whose requests got no answer in some time, and the first event that shows it.
 func (q inquiry) alsoCutOff(from, to time.Duration) (hosts []string, first int) {
-	for _, host := range q.Hosts {
-		lines := q.between(&Term{Lock: q.a.Lock, Host: host}, from, to)
-		if i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == unreachable }); i >= 0 &&
-			host != q.a.Host {
-			if hosts = append(hosts, host); len(hosts) == 1 {
-				first = lines[i].Seq
-			}
-		}
+	lines := lists.Where(within(q.lockOf[q.a.Lock].unanswered, from, to),
+		func(e trace.Event) bool { return e.Actor != q.a.Host })
+	if lines == nil {
+		return nil, 0
 	}
-	return hosts, first
+	hosts = lists.Distinct(lists.Map(lines, func(e trace.Event) string { return e.Actor }))
+	slices.Sort(hosts)
+	return hosts, lines[slices.IndexFunc(lines, func(e trace.Event) bool { return e.Actor == hosts[0] })].Seq
 }
 
 // silent looks for a holder that came back after its lease had run out, and had not complained before.
@@ -270,8 +276,6 @@ func (q inquiry) against() string {
 	}
 	return "; by default the lease lasts " + spoken(q.lease)
 }
-
-const previousLogs = "Add the logs of all hosts, from before their last restart too: kubectl logs --previous has those."
 
 // unknown says what is missing.
 func (q inquiry) unknown() {

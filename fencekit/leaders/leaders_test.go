@@ -176,8 +176,8 @@ func TestWordingsAndTimes(t *testing.T) {
 func TestOffsetsAndSkew(t *testing.T) {
 	f := files{"a": "I0302 10:00:00.000000" + acquires + "I0302 10:20:35.000000" + loses,
 		"b": "I0302 12:20:17.000000" + acquires}
-	if s := f.tell(t, leaders.Reader{}); !strings.Contains(strings.Join(s.Notes, " "), "--offset b=-2h") {
-		t.Errorf("no note points at the zone: %q", s.Notes)
+	if s := f.tell(t, leaders.Reader{}); !strings.Contains(s.Answer, "--offset b=-2h") {
+		t.Errorf("the answer does not point at the zone: %q", s.Answer)
 	}
 	r := leaders.Reader{Offsets: map[string]time.Duration{"b": -2 * time.Hour}}
 	want{leaders.Overlap, 18, leaders.Silent, audit.Violated}.check(t, "offset", f.tell(t, r))
@@ -217,6 +217,9 @@ func drawn(random *rand.Rand) (f files, overlap, witnessed bool) {
 		write(host, end.Add(time.Duration(1+random.IntN(30))*time.Second), asks)
 		overlap, witnessed = overlap || late, witnessed || late && !killed
 		at, turn = next, turn+1+random.IntN(2)
+	}
+	for host := range f { // the logs are collected together
+		write(host, at.Add(time.Minute), noise)
 	}
 	return f, overlap, witnessed
 }

@@ -5,10 +5,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/lists"
+	"fence/internal/timestamp"
 )
 
 // about is what the header of a log says for [Tell].
@@ -16,6 +19,16 @@ type about struct {
 	Programs []program `json:"programs"`
 	// Day is the month and the day of the origin, where the files have no year. The origin is then a time of day.
 	Day string `json:"day,omitempty"`
+	// Zone is that of the times, if any line shows it. Converted is set if some lines were written in another.
+	Zone      string `json:"zone,omitempty"`
+	Converted bool   `json:"converted,omitempty"`
+
+	// The rest is evidence for the checks that the events do not hold.
+	Doubts    []doubt           `json:"doubts,omitempty"`
+	SelfNamed []string          `json:"self_named,omitempty"` // hosts whose lines give their name, sorted
+	Corrected []string          `json:"corrected,omitempty"`  // hosts for which the user has given an offset
+	Folders   map[string]string `json:"folders,omitempty"`    // of the hosts' files, if there are several
+	Columns   []string          `json:"columns,omitempty"`    // of an export in which none names the host
 }
 
 // extra is the form of Header.Extra.
@@ -29,45 +42,38 @@ func (r *Reader) Log() (*trace.Log, error) {
 	if r.streams == nil {
 		return nil, ErrNone
 	}
-	r.remarks = nil
+	work := *r // so that more files can be added, and Log called again
+	work.streams = lists.Map(r.streams, func(s *stream) *stream { return new(*s) })
+	return work.log()
+}
+
+func (r *Reader) log() (*trace.Log, error) {
+	matched := 0
+	for _, s := range r.streams {
+		matched += len(s.lines)
+	}
 	lines, known, err := r.timeline()
 	if err != nil {
 		return nil, err
 	}
 	origin := lines[0].at.Truncate(time.Second)
-	if lines[len(lines)-1].at.Sub(origin) > 100*365*day {
-		return nil, fmt.Errorf("%s:%d and %s:%d must be less than 100 years apart", lines[0].file, lines[0].number,
-			lines[len(lines)-1].file, lines[len(lines)-1].number)
+	if last := lines[len(lines)-1]; last.at.Sub(origin) > 100*365*day {
+		return nil, fmt.Errorf("%s and %s must be less than 100 years apart", lines[0].place(), last.place())
 	}
-	l := &trace.Log{Header: trace.Header{Family: "lease"}}
-	a, matched := new(about), 0
-	for _, s := range r.streams {
-		matched += len(s.lines)
-	}
-	l.Events = make([]trace.Event, 0, len(lines))
+	l := &trace.Log{Header: trace.Header{Family: "lease"}, Events: make([]trace.Event, 0, len(lines))}
+	a := r.about()
 	for _, x := range lines {
-		if x.Patterns != nil {
+		if !x.isNoise() {
 			if !slices.Contains(a.Programs, x.program) {
 				a.Programs = append(a.Programs, x.program)
 			}
-			l.Header.Doubt.Resolution = max(l.Header.Doubt.Resolution, x.step)
-		}
-		if !slices.Contains(l.Header.Actors, x.host) {
-			l.Header.Actors = append(l.Header.Actors, x.host)
+			l.Header.Doubt.Resolution = max(l.Header.Doubt.Resolution, x.stamp.Step)
 		}
 		addNote(l, x, origin)
 	}
+	l.Header.Actors = lists.Distinct(lists.Map(r.streams, (*stream).name))
 	slices.Sort(l.Header.Actors)
-	layout := "2006-01-02 15:04:05"
-	if !slices.ContainsFunc(lines, func(x line) bool { return !x.zoned }) && known == wholeDate {
-		layout += "Z"
-	}
-	if known < wholeDate {
-		layout = time.TimeOnly
-	}
-	if l.Header.Origin, _ = trace.ParseTime(origin.Format(layout)); known == monthAndDay {
-		a.Day = origin.Format(time.DateOnly)
-	}
+	l.Header.Origin = a.setOrigin(origin, lines, known)
 	l.Header.Extra, _ = json.Marshal(extra{a})
 	if matched < r.lines {
 		r.remark("%s of %s are about leases; the others are skipped", frame.Grouped(int64(matched)),
@@ -76,6 +82,50 @@ func (r *Reader) Log() (*trace.Log, error) {
 	l.Header.Remarks = r.remarks
 	addTerms(l, termsOf(l))
 	return l, nil
+}
+
+func (r *Reader) about() *about {
+	hostsOf := func(meant func(*stream) bool) []string {
+		return slices.Compact(slices.Sorted(slices.Values(lists.Map(lists.Where(r.streams, meant), (*stream).name))))
+	}
+	return &about{Doubts: r.doubts, Folders: r.folders(), Columns: r.columns,
+		SelfNamed: hostsOf(func(s *stream) bool { return s.own == s.host }),
+		Corrected: hostsOf(func(s *stream) bool { return s.corrected })}
+}
+
+// setOrigin returns the origin of the log, with as much of a date as is known. It is in the zone in which the lines
+// were written, or in UTC if they differ.
+func (a *about) setOrigin(origin time.Time, lines []line, known timestamp.Detail) trace.Time {
+	offsets, allZoned, anyZoned := map[time.Duration]bool{}, true, false
+	var offset time.Duration
+	for _, x := range lines {
+		if !x.isNoise() {
+			offset = x.stamp.Offset
+			offsets[offset] = true
+			allZoned = allZoned && x.stamp.Zoned
+			anyZoned = anyZoned || x.stamp.Zoned && !x.corrected
+		}
+	}
+	a.Converted = len(offsets) > 1
+	if a.Converted {
+		offset = 0
+	}
+	origin = origin.In(time.FixedZone("", int(offset/time.Second)))
+	if anyZoned || a.Converted {
+		a.Zone = strings.TrimSuffix(origin.Format("UTC-07:00"), "+00:00")
+	}
+	layout := time.DateTime
+	switch {
+	case known == timestamp.MonthAndDay:
+		a.Day = origin.Format(time.DateOnly)
+		layout = time.TimeOnly
+	case known == timestamp.ClockOnly:
+		layout = time.TimeOnly
+	case allZoned:
+		layout += "Z07:00"
+	}
+	t, _ := trace.ParseTime(origin.Format(layout))
+	return t
 }
 
 // addNote adds a line.
@@ -91,6 +141,9 @@ func addNote(l *trace.Log, x line, origin time.Time) {
 	if x.unnamed {
 		fields = append(fields, trace.S("guessed", "lock"))
 	}
+	if x.sampled {
+		fields = append(fields, trace.S("guessed", "end"))
+	}
 	fields = slices.DeleteFunc(fields, func(f trace.Field) bool { return f.Value == "" })
 	e := l.Add(x.at.Sub(origin), x.host, trace.KindNote, slices.Clone(fields)...)
 	e.File, e.Line = x.file, x.number
@@ -103,9 +156,9 @@ func addTerms(l *trace.Log, terms []*Term) {
 		leased[t.Lock] = leased[t.Lock] || t.Expires != Never
 	}
 	for _, t := range terms {
-		actor, shared := t.Host, []trace.Field{trace.S("lock", t.Lock)}
+		actor, shared := t.actor(), []trace.Field{trace.S("lock", t.Lock)}
 		if t.second {
-			actor, shared = t.Host+"/2", append(shared, trace.S("logged-by", t.Host))
+			shared = append(shared, trace.S("logged-by", t.Host))
 		}
 		add := func(behind, cited int, actor string, kind trace.Kind, fields ...trace.Field) {
 			e := l.Events[cited]
@@ -149,6 +202,14 @@ func addTerms(l *trace.Log, terms []*Term) {
 		all[i].Seq = i
 	}
 	l.Events = all
+}
+
+// actor returns the name under which the rules of leases know a term's holder.
+func (t *Term) actor() string {
+	if t.second {
+		return t.Host + "/2"
+	}
+	return t.Host
 }
 
 // service stands for the lock service, which kept none of the logs.

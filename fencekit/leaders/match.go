@@ -2,47 +2,42 @@ package leaders
 
 import (
 	"cmp"
-	"encoding/json"
-	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
+
+	"fence/internal/envelope"
 )
 
 // A message is a line as patterns see it.
 type message struct {
-	text        string // of JSON, its message and then KEY=VALUE for the other fields
-	time, actor string // of JSON, its fields for those
+	text   string // of JSON, its message and then KEY=VALUE for the other fields
+	isJSON bool
+	// These are the fields of a JSON line.
+	time, actor, host string
 }
 
-var (
-	messageKeys = []string{"msg", "message", "@message", "m", "@m", "event"}
-	timeKeys    = []string{"ts", "time", "timestamp", "@timestamp", "asctime", "@t", "t"}
-)
-
 // messageOf flattens a line of JSON, and leaves any other as it is.
-func messageOf(line string) message {
-	var fields map[string]any
-	decoder := json.NewDecoder(strings.NewReader(line))
-	if decoder.UseNumber(); !strings.HasPrefix(strings.TrimSpace(line), "{") || decoder.Decode(&fields) != nil {
-		return message{text: line}
+func messageOf(reader *envelope.Reader, l envelope.Line) message {
+	r, ok := reader.Record(l.Text)
+	if !ok {
+		return message{text: l.Text}
 	}
-	take := func(keys []string) string {
-		for _, key := range keys {
-			if value, ok := fields[key]; ok {
-				delete(fields, key)
-				return fmt.Sprint(value)
-			}
-		}
-		return ""
+	return message{text: r.Message + r.Fields, isJSON: true, time: r.Time, actor: r.Actor, host: r.Host}
+}
+
+// ownTime returns the time that the program has written, and its position in the text.
+func (m message) ownTime() (c clue, start int) {
+	if m.time != "" {
+		return fieldTime(m.time), 0
 	}
-	m := message{text: take(messageKeys), time: take(timeKeys), actor: take([]string{"actor", "worker"})}
-	for _, key := range slices.Sorted(maps.Keys(fields)) {
-		m.text += fmt.Sprintf(" %s=%v", key, fields[key])
-	}
-	return m
+	return findTime(m.text)
+}
+
+func (m message) hasTime(l envelope.Line) bool {
+	c, _ := m.ownTime()
+	return l.Time != "" || c != clue{}
 }
 
 // plain takes quotes and backslashes out of a text and makes its blanks single, since loggers differ in those.
@@ -130,6 +125,7 @@ func startOfMessage(text string, place int) int {
 // Shows returns the key under which a pattern matches a line, such as acquires or loses, or "". It is for those who
 // follow a program while it runs, and may be called by several goroutines.
 func (r *Reader) Shows(line string) string {
-	m, _ := matchOf(slices.Concat(r.Patterns, builtIn()), messageOf(line).text)
+	text := messageOf(new(envelope.Reader), envelope.Line{Text: line}).text
+	m, _ := matchOf(slices.Concat(r.Patterns, builtIn()), text)
 	return string(m.role)
 }

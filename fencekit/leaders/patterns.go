@@ -16,6 +16,7 @@ import (
 
 	"fence/data"
 	"fence/fencekit/renewal"
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/refusal"
 	"fence/internal/textfile"
@@ -44,6 +45,27 @@ const (
 	logBegins role = "first-line"
 	logEnds   role = "last-line"
 )
+
+// A stance is what a line shows about whether its host leads: 0 for nothing.
+type stance int
+
+const (
+	leader   stance = 1
+	follower stance = -leader
+)
+
+func (r role) stance() stance {
+	switch r {
+	case acquires, leads:
+		return leader
+	case asks, follows, loses, releases, exits:
+		return follower
+	}
+	return 0
+}
+
+// decides reports whether a line can begin, continue or end a term.
+func (r role) decides() bool { return r.stance() != 0 }
 
 // roles are those of a file of patterns.
 var roles = []role{asks, acquires, leads, follows, loses, releases, exits, fails, other, unreachable, answered}
@@ -126,7 +148,7 @@ func (p *Patterns) set(key, value *yaml.Node) (err error) {
 			err = fmt.Errorf("must be one of %s", strings.Join(known, ", "))
 		}
 	case "lease":
-		if p.Lease, err = time.ParseDuration(text); err != nil || p.Lease <= 0 {
+		if p.Lease, err = duration.Parse(text); err != nil || p.Lease <= 0 {
 			err = errors.New("must be a length with a unit, such as 15s")
 		}
 	default:
@@ -172,6 +194,9 @@ func (p *Patterns) add(shows role, value *yaml.Node) error {
 	return nil
 }
 
+// leaseGap matches a duration such as 15s, 1m30s, 30 seconds or PT30S.
+const leaseGap = `(?P<lease>(?:PT?)?\d[\d.]*(?: ?[a-zµ][\d.a-zµ]*)?)`
+
 // gaps are the expressions for what a pattern may leave open. One for the end of a pattern, where no text follows to
 // stop it, comes second.
 var gaps = map[string][2]string{
@@ -179,7 +204,7 @@ var gaps = map[string][2]string{
 	"{lock}":   {`(?P<lock>.+?)`, `(?P<lock>\S+)`},
 	"{host}":   {`(?P<host>\S+?)`, `(?P<host>\S+)`},
 	"{leader}": {`(?P<leader>\S+?)`, `(?P<leader>\S+)`},
-	"{lease}":  {`(?P<lease>\d[\d.hms]*)`, `(?P<lease>\d[\d.hms]*)`},
+	"{lease}":  {leaseGap, leaseGap},
 	"{until}":  {`(?P<until>\d\S*(?: \d\d:\S*)?)`, `(?P<until>\d\S*(?: \d\d:\S*)?)`},
 }
 

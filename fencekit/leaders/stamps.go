@@ -1,167 +1,131 @@
 package leaders
 
 import (
-	"math"
-	"regexp"
-	"strconv"
 	"strings"
-	"sync"
 	"time"
 
-	"fence/fencekit/trace"
+	"fence/internal/envelope"
+	"fence/internal/timestamp"
 )
 
 const day = 24 * time.Hour
 
-// A stamp is a time as far as a line gives it. The zero stamp is none.
-type stamp struct {
-	wall  time.Time // as if in UTC; without a year in 2000, which has every day, and without a date on its first
-	has   detail
-	zoned bool
-	ahead time.Duration // of UTC, by its zone
-	step  time.Duration // of its last digit
+// A clue is the time that a line or its envelope gives. The zero clue is none.
+type clue struct {
+	timestamp.Stamp
+	err *timestamp.DateError // the date is ambiguous or unreadable
 }
 
-type detail int
-
-const (
-	clockOnly detail = 1 + iota
-	monthAndDay
-	wholeDate
-)
-
-// stampForm finds the first time of a line. Of forms that begin at one place, the first is taken.
-var stampForm = sync.OnceValue(func() *regexp.Regexp {
-	const clock, zone = `(\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)`, `((?:Z| ?UTC| ?[+-]\d\d:?\d\d| ?[+-]\d\d)\b)?`
-	return regexp.MustCompile(`\b(?:(\d{4}[-/]\d\d[-/]\d\d[T ])|[IWEF](\d{4}) +|([A-Z][a-z]{2} +\d\d?) |(\d+[-/.]\w+[-/.]\d+)[ :]|)` +
-		clock + zone + `|^(?:\[|ts=|time=)?(\d{10,19}(?:\.\d+)?|1\.\d+e\+0?9)\b`)
-})
-
-// stampOf reads the first time near the start of a text.
-func stampOf(text string) stamp {
-	parts := stampForm().FindStringSubmatch(text[:min(len(text), 120)])
-	if parts == nil {
-		return stamp{}
-	}
-	iso, klog, syslog, otherDate, clock, zone, epoch := parts[1], parts[2], parts[3], parts[4], parts[5], parts[6], parts[7]
-	if epoch != "" {
-		return epochStamp(epoch)
-	}
-	date, has := "2000-01-01 ", clockOnly
-	if iso != "" {
-		date, has = iso, wholeDate
-	} else if t, ok := dateOf(klog+strings.Join(strings.Fields(syslog), " "), "0102", "Jan 2"); ok {
-		date, has = "2000"+t.Format("-01-02 "), monthAndDay
-	} else if t, ok := dateOf(otherDate, "02-Jan-2006", "02/Jan/2006", "02.01.2006"); ok { // in others day and month are in doubt
-		date, has = t.Format("2006-01-02 "), wholeDate
-	}
-	return parseStamp(date+clock, strings.TrimSpace(zone), has)
+func clueOf(s timestamp.Stamp, err error) clue {
+	dateError, _ := err.(*timestamp.DateError)
+	return clue{s, dateError}
 }
 
-func dateOf(text string, layouts ...string) (time.Time, bool) {
-	for _, layout := range layouts {
-		if t, err := time.Parse(layout, text); text != "" && err == nil {
-			return t, true
+// timeSearched is how much of a line's beginning is searched for its time.
+const timeSearched = 120
+
+// findTime returns the first time near the start of a line, and its position.
+func findTime(text string) (c clue, start int) {
+	number := text
+	for _, prefix := range [...]string{"[", "ts=", "time="} {
+		number = strings.TrimPrefix(number, prefix)
+	}
+	if end := strings.IndexFunc(number, isNotInNumber); end >= 0 {
+		number = number[:end]
+	}
+	if c := unixTime(number); !c.IsZero() {
+		return c, 0
+	}
+	s, start, _, err := timestamp.Find(text[:min(len(text), timeSearched)])
+	return clueOf(s, err), start
+}
+
+func isNotInNumber(c rune) bool { return !strings.ContainsRune("0123456789.e+", c) }
+
+// fieldTime reads the time of an envelope or of a JSON line.
+func fieldTime(text string) clue {
+	if c := unixTime(text); !c.IsZero() {
+		return c
+	}
+	return clueOf(envelope.ParseTime(text))
+}
+
+// unixTime reads Unix time to the microsecond. Loggers print it as a float, whose further digits are noise and whose
+// trailing zeros are missing.
+func unixTime(number string) clue {
+	s, unit := timestamp.Unix(number)
+	if s.Step < unit {
+		s.Step = unit / 1000
+	}
+	if unit > 0 {
+		s.Wall = s.Wall.Round(time.Microsecond)
+		s.Step = max(s.Step, time.Microsecond)
+	}
+	return clue{Stamp: s}
+}
+
+// settle chooses among the readings of an ambiguous date. It keeps those that fit the order of the file's other dates
+// and are within a day of the line's other time, if it has one with a date.
+func (c *clue) settle(order timestamp.Order, other clue) {
+	if c.err == nil {
+		return
+	}
+	var fitting []timestamp.Stamp
+	for _, r := range c.err.Readings {
+		isNear := other.Has < timestamp.MonthAndDay || other.Near(r.Stamp.Wall).Sub(r.Stamp.Wall).Abs() < day
+		if isNear && (order == 0 || order&r.Order != 0) {
+			fitting = append(fitting, r.Stamp)
 		}
 	}
-	return time.Time{}, false
+	if len(fitting) == 1 {
+		*c = clue{Stamp: fitting[0]}
+	}
 }
 
-func parseStamp(text, zone string, has detail) stamp {
-	start := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
-	s := stamp{has: has, zoned: zone != ""}
-	if !s.zoned {
-		zone = "Z"
-	}
-	t, ok := trace.ParseTime(text + zone)
-	since, err := t.Sub(trace.TimeOf(start))
-	if !ok || err != nil {
-		return stamp{}
-	}
-	s.wall, s.step = start.Add(since), t.Resolution()
-	local, _ := trace.ParseTime(text + "Z")
-	s.ahead, _ = local.Sub(t)
-	return s
+// before returns the instant of a stamp whose line precedes one at the instant t. It supplies a missing year or date.
+func before(s timestamp.Stamp, t time.Time) time.Time {
+	return s.Before(t.Add(s.Offset)).Add(-s.Offset)
 }
 
-// epochStamp reads Unix time. Between the years 2001 and 2096 the size of the number tells its unit.
-func epochStamp(number string) stamp {
-	x, _ := strconv.ParseFloat(number, 64)
-	for unit := time.Second; unit > 0; unit /= 1000 {
-		if seconds := x * unit.Seconds(); 1e9 <= seconds && seconds < 4e9 {
-			step := unit
-			if x != math.Trunc(x) || strings.Contains(number, ".") {
-				step = unit / 1000
-			}
-			wall := time.UnixMicro(int64(math.Round(seconds * 1e6))).UTC()
-			return stamp{wall: wall, has: wholeDate, zoned: true, step: max(step, time.Microsecond)}
-		}
+// after is like before for a line that follows.
+func after(s timestamp.Stamp, t time.Time) time.Time {
+	if s.Has == timestamp.ClockOnly {
+		return near(s, t.Add(10*time.Hour))
 	}
-	return stamp{}
+	return near(s, t.Add(150*day))
 }
 
-func (s stamp) isComplete() bool { return s.has == wholeDate && s.zoned }
-
-// near returns the time in the year, or on the day, that brings it nearest to another, where it lacks one.
-func (s stamp) near(t time.Time) time.Time {
-	switch s.has {
-	case clockOnly:
-		return s.wall.Add(time.Duration(math.Round(float64(t.Sub(s.wall))/float64(day))) * day)
-	case monthAndDay:
-		in := func(year int) time.Time { return s.wall.AddDate(year-s.wall.Year(), 0, 0) }
-		best := in(t.Year())
-		for _, other := range []time.Time{in(t.Year() - 1), in(t.Year() + 1)} {
-			if other.Sub(t).Abs() < best.Sub(t).Abs() {
-				best = other
-			}
-		}
-		return best
-	}
-	return s.wall
-}
-
-// before returns the time of a line that stands above one of the time t. Lines may be far apart, and a little out of
-// order.
-func (s stamp) before(t time.Time) time.Time {
-	if s.has == clockOnly {
-		return s.near(t.Add(-10 * time.Hour))
-	}
-	return s.near(t.Add(-150 * day))
-}
+// near is like before for a line that may precede or follow.
+func near(s timestamp.Stamp, t time.Time) time.Time { return s.Near(t.Add(s.Offset)).Add(-s.Offset) }
 
 // zoneStep is what all zones are a multiple of.
 const zoneStep = 15 * time.Minute
 
-// A zone is what the envelopes of a host have shown about the times in its lines.
+// A zone is what the envelopes of a stream have shown about the times in its lines.
 type zone struct {
-	ahead time.Duration // of the envelopes' times
-	known bool
+	offset time.Duration
+	known  bool
 }
 
 // complete returns the time of a line with the date and the zone of its envelope. The envelope's own time is that of
 // the shipping, which may be later.
-func (z *zone) complete(inner, outer stamp) stamp {
-	if inner.has == 0 {
+func (z *zone) complete(inner, outer timestamp.Stamp) timestamp.Stamp {
+	if inner.IsZero() {
 		return outer
 	}
-	if inner.isComplete() || !outer.isComplete() {
+	if outer.Has > inner.Has {
+		inner.Wall = inner.Near(outer.Wall)
+		inner.Has = outer.Has
+	}
+	if inner.Zoned || !outer.Zoned || outer.Has != timestamp.FullDate {
 		return inner
 	}
-	inner.wall, inner.has = inner.near(outer.wall), wholeDate
-	if ahead := inner.wall.Sub(outer.wall); !inner.zoned && ahead.Abs() < day &&
-		(ahead-ahead.Round(zoneStep)).Abs() < time.Minute && !z.known {
-		z.ahead, z.known = ahead.Round(zoneStep), true
+	offset := inner.Wall.Sub(outer.UTC())
+	isZone := offset.Abs() < day && (offset-offset.Round(zoneStep)).Abs() < time.Minute
+	isSummerTime := ((offset - z.offset).Abs() - time.Hour).Abs() < time.Minute
+	if isZone && (!z.known || isSummerTime) {
+		*z = zone{offset.Round(zoneStep), true}
 	}
-	if z.known && !inner.zoned {
-		z.follow(inner.wall.Sub(outer.wall))
-		inner.wall, inner.zoned = inner.wall.Add(-z.ahead), true
-	}
+	inner.Offset, inner.Zoned = z.offset, z.known
 	return inner
-}
-
-// follow allows for summer time.
-func (z *zone) follow(ahead time.Duration) {
-	if ((ahead - z.ahead).Abs() - time.Hour).Abs() < time.Minute {
-		z.ahead = ahead.Round(zoneStep)
-	}
 }

@@ -39,7 +39,8 @@ var guesses = []struct {
 func Starter(file io.Reader) (string, error) {
 	subject := regexp.MustCompile(`(?i)\b(un)?(lock(s|ed|ing)?|lead(er|ers|ership|ing)|leases?|elect(ed|ion)|master|primary|mutex)\b`)
 	counts := map[string]int{}
-	for l, err := range new(envelope.Reader).Lines(file) {
+	reader := envelope.Reader{Messages: true}
+	for l, err := range reader.Lines(file) {
 		if err != nil {
 			return "", err
 		}
@@ -48,8 +49,8 @@ func Starter(file io.Reader) (string, error) {
 			func(word string) bool { return strings.Contains(lower, word) }) { // this is much quicker than the expression
 			continue
 		}
-		m := messageOf(l.Text)
-		if l.Time == "" && stampOf(cmp.Or(m.time, m.text)).has == 0 { // a header, a banner or a stack trace
+		m := messageOf(&reader, l)
+		if !m.hasTime(l) { // a header, a banner or a stack trace
 			continue
 		}
 		text := plain(m.text)

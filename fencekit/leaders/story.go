@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/internal/lists"
+	"fence/internal/timestamp"
 )
 
 // Story says who led when, and what happened at each change.
@@ -23,12 +24,22 @@ type Story struct {
 	Terms   []*Term      `json:"terms"`   // in the order in which they began
 	Changes []*Change    `json:"changes"` // in order of time
 	Notes   []string     `json:"notes"`   // what the logs cannot show
+	// Doubts are the failed checks that make the verdict Unknown, the gravest first. There are at most ten.
+	Doubts []Doubt `json:"doubts"`
+	// Zone is the zone of the times in all sentences, such as UTC or UTC+05:30. It is "" if no line shows it.
+	Zone string `json:"zone,omitempty"`
 
-	log      *trace.Log
-	about    *about
-	lines    map[seat][]trace.Event
-	settings map[seat][]trace.Event // those of them that say how long the lease is
-	ends     map[string]trace.Event // the last line of each host
+	log        *trace.Log
+	about      *about
+	lines      map[seat][]trace.Event
+	settings   map[seat][]trace.Event // those of them that say how long the lease is
+	ends       map[string]trace.Event // the last line of each host, if that is known
+	spans      map[string]span
+	hostByName map[string]string
+	locks      []*contest
+	lockOf     map[string]*contest
+	failed     []*doubt
+	failedOf   map[string][]*doubt // by the hosts that they are about
 }
 
 // A Change is the end of one term and the beginning of the next.
@@ -43,10 +54,13 @@ type Change struct {
 	Cause    Cause         `json:"cause"`
 	Headline string        `json:"headline"`
 	Because  string        `json:"because"`          // the cause, as far as the lines show it
-	Remedy   []string      `json:"remedy,omitempty"` // nil where nothing went wrong
+	Remedy   []string      `json:"remedy,omitempty"` // nil where nothing went wrong, or a doubt hides what did
 	Advise   string        `json:"advise,omitempty"` // the command to run next
 	Evidence []int         `json:"evidence"`         // the events of the lines that show it
 	Silence  [2]int        `json:"silence,omitzero"` // the events between which the first host said nothing, if it did
+
+	doubt      *doubt // that has made it unsure
+	wasOverlap bool   // by the times alone
 }
 
 // Between is what lay between two terms.
@@ -61,28 +75,25 @@ const (
 
 // Tell tells the story of a log that a [Reader] has made. Set the log's Header.Doubt.Skew before, if clocks may differ.
 func Tell(l *trace.Log) (*Story, error) {
-	s := &Story{log: l, about: aboutOf(l), Hosts: l.Header.Actors, Terms: []*Term{}, Changes: []*Change{}, Notes: []string{},
-		lines: map[seat][]trace.Event{}, settings: map[seat][]trace.Event{}, ends: map[string]trace.Event{}}
+	s := &Story{log: l, about: aboutOf(l), Hosts: l.Header.Actors, Changes: []*Change{}, Notes: []string{},
+		Doubts: []Doubt{}, lines: map[seat][]trace.Event{}, settings: map[seat][]trace.Event{},
+		ends: map[string]trace.Event{}, spans: map[string]span{}, hostByName: map[string]string{},
+		lockOf: map[string]*contest{}, failedOf: map[string][]*doubt{}}
 	if s.about == nil {
 		return nil, errors.New("leaders: the log must be one of a Reader; audit.Tell takes any other")
 	}
+	s.Zone = s.about.Zone
+	s.Terms = append([]*Term{}, termsOf(l)...)
+	s.index()
+	s.nameHosts()
+	s.check()
+	s.findChanges()
 	var err error
-	if s.Audit, err = audit.Tell(l, 0); err != nil {
+	if s.Audit, err = audit.Tell(s.provenLog(), 0); err != nil {
 		return nil, err
 	}
 	s.Audit.Report.Ignored, s.Audit.Report.Unjudged = nil, nil // the notes, which this story tells
-	for _, e := range l.Events {
-		if at := (seat{e.First("lock"), e.Actor}); roleOf(e) == logEnds {
-			s.ends[e.Actor] = e
-		} else if roleOf(e) != "" {
-			s.lines[at] = append(s.lines[at], e)
-			if e.First("lease") != "" {
-				s.settings[at] = append(s.settings[at], e)
-			}
-		}
-	}
-	s.Terms = append(s.Terms, termsOf(l)...)
-	s.findChanges()
+	s.judge()
 	s.note()
 	s.Answer = s.answer()
 	return s, nil
@@ -112,6 +123,7 @@ func (s *Story) findChanges() {
 	for i, c := range s.Changes {
 		c.Number = i + 1
 		s.measure(c)
+		s.weigh(c)
 		s.explain(c)
 	}
 }
@@ -125,12 +137,7 @@ func (s *Story) waited(t *Term) bool {
 
 // between returns the lines of a term's host about its lock, within some time.
 func (s *Story) between(t *Term, from, to time.Duration) []trace.Event {
-	lines := s.lines[seat{t.Lock, t.Host}]
-	index := func(at time.Duration) int {
-		i, _ := slices.BinarySearchFunc(lines, at, func(e trace.Event, at time.Duration) int { return cmp.Compare(e.At, at) })
-		return i
-	}
-	return lines[index(from):max(index(from), index(min(to, Never-1)+1))]
+	return within(s.lines[seat{t.Lock, t.Host}], from, to)
 }
 
 // sureEnd returns until when a term is taken to have lasted. A release may be logged late.
@@ -176,10 +183,10 @@ func (s *Story) measure(c *Change) {
 		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot "+
 			"be ruled out.",
 			b.Host, a.Lock, s.When(b.From), a.Host)
-	case s.missingLeader(a.Lock, a.To, b.From) != "":
-		c.Headline = fmt.Sprintf("%s took over %s at %s. After %s, %s led, whose log is missing.", b.Host, b.Lock,
-			s.When(b.From), a.Host,
-			s.missingLeader(a.Lock, a.To, b.From))
+	case a.Host == b.Host && a.Ending == Lost && len(s.lockOf[a.Lock].hosts) == 1:
+		c.Between, c.Length = Gap, b.From-a.Latest
+		c.Headline = fmt.Sprintf("%s lost %s at %s, and next held it at %s.", a.Host, a.Lock, s.When(a.To),
+			s.When(b.From))
 	case a.Latest <= b.From-doubt || a.Ending == Released && a.sureEnd() <= b.From:
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
 		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
@@ -191,18 +198,6 @@ func (s *Story) measure(c *Change) {
 			"off by %s.",
 			c.move(), s.When(b.From), spoken(doubt))
 	}
-}
-
-// missingLeader returns a leader that some host names within a time, and of which there is no line.
-func (s *Story) missingLeader(lock string, from, to time.Duration) string {
-	for _, host := range s.Hosts {
-		for _, e := range s.between(&Term{Lock: lock, Host: host}, from, to) {
-			if leader := e.First("leader"); leader != "" && leader != "None" && !slices.Contains(s.Hosts, leader) {
-				return leader
-			}
-		}
-	}
-	return ""
 }
 
 func (t *Term) rival(other *Term) string {
@@ -249,7 +244,32 @@ func (s *Story) Worst(n int) []*Change {
 	return sorted[:min(n, len(sorted))]
 }
 
+// answer opens with the first doubt, unless the logs prove something graver about a single host.
 func (s *Story) answer() string {
+	if len(s.Doubts) == 0 || s.provesOwnTrouble() {
+		return s.summary()
+	}
+	d := s.Doubts[0]
+	answer := fmt.Sprintf("It is not known whether two hosts led at once: %s. %s", d.Reason, d.Remedy)
+	if len(s.Changes) == 0 && !s.isScrambled() {
+		answer += " " + s.summary()
+	}
+	return answer
+}
+
+// provesOwnTrouble reports whether the gravest change is an overrun, or the loss of the only host. Neither depends on
+// the logs of others.
+func (s *Story) provesOwnTrouble() bool {
+	worst := s.Worst(1)
+	if len(worst) == 0 || worst[0].From == nil || worst[0].doubt != nil && worst[0].doubt.Scrambled {
+		return false
+	}
+	c := worst[0]
+	return c.Cause == Outlasted && c.doubt == nil ||
+		len(s.Hosts) == 1 && c.From.Ending == Lost && (c.Cause != Unknown || !s.isScrambled())
+}
+
+func (s *Story) summary() string {
 	switch worst := s.Worst(1); {
 	case len(s.Terms) == 0:
 		return "None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."
@@ -284,12 +304,16 @@ func (s *Story) closeCall() string {
 	return ""
 }
 
-// When writes an instant of the log: as a time of day, and with its date if the log has more than one day.
+// When writes an instant of the log: as a time of day, and with its date if the log has more than one day. The time is
+// in the zone of the lines. If their zones differ, it is in UTC and says so.
 func (s *Story) When(at time.Duration) string {
 	origin := s.log.Header.Origin
 	text := origin.Add(at).Tick(time.Millisecond)
 	if at%time.Second == 0 && s.log.Header.Doubt.Resolution >= time.Second {
 		text = origin.Add(at).Tick(time.Second)
+	}
+	if s.about.Converted {
+		text += " UTC"
 	}
 	if origin.OfDay()+s.log.Events[len(s.log.Events)-1].At < day {
 		return text
@@ -303,8 +327,8 @@ func (s *Story) Day(at time.Duration) string {
 	if origin.HasDate() {
 		return origin.Add(at).String()[:len(time.DateOnly)]
 	}
-	if start, err := time.Parse(time.DateOnly, s.about.Day); err == nil {
-		return start.Add(origin.OfDay() + at).Format("Jan 2")
+	if start, err := timestamp.Parse(s.about.Day + " 00:00:00"); err == nil {
+		return start.Wall.Add(origin.OfDay() + at).Format("Jan 2")
 	}
 	return "day " + strconv.Itoa(1+int((origin.OfDay()+at)/day))
 }

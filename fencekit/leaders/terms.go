@@ -3,9 +3,11 @@ package leaders
 import (
 	"cmp"
 	"slices"
+	"sort"
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/lists"
 )
 
 // An Ending is how a term ended.
@@ -163,9 +165,17 @@ func untilOf(e trace.Event) time.Duration {
 // shorten takes back that a host has led since its first line, where it would then have led beside one that began no
 // later. It is likelier that its line of the takeover was filtered out.
 func shorten(terms []*Term) {
-	for _, t := range terms {
-		if t.sinceFirstLine && slices.ContainsFunc(terms, func(u *Term) bool {
-			return u != t && u.Lock == t.Lock && (u.From <= t.From || u.sinceFirstLine) && t.From < u.To && u.To <= t.To
+	byEnd, endsFirst := map[string][]*Term{}, func(a, b *Term) int { return cmp.Compare(a.To, b.To) }
+	for _, t := range slices.SortedStableFunc(slices.Values(terms), endsFirst) {
+		byEnd[t.Lock] = append(byEnd[t.Lock], t)
+	}
+	for _, t := range lists.Where(terms, func(t *Term) bool { return t.sinceFirstLine }) {
+		rivals := byEnd[t.Lock]
+		endsAfter := func(at time.Duration) int {
+			return sort.Search(len(rivals), func(i int) bool { return rivals[i].To > at })
+		}
+		if slices.ContainsFunc(rivals[endsAfter(t.From):endsAfter(t.To)], func(u *Term) bool {
+			return u != t && (u.From <= t.From || u.sinceFirstLine)
 		}) {
 			t.From, t.First = t.To, t.Last
 		}

@@ -11,12 +11,12 @@ import (
 // alignByLeases finds the zones of lines that have none, but say in UTC when their lease ends. Such a line shows only the
 // sum of zone and length. Where they cannot be told apart, the end of the lease is not used.
 func (r *Reader) alignByLeases(all []line) {
-	if !slices.ContainsFunc(all, func(l line) bool { return !l.zoned && !l.ends.IsZero() }) {
+	if !slices.ContainsFunc(all, func(l line) bool { return !l.stamp.Zoned && !l.ends.IsZero() }) {
 		return
 	}
 	byLock := map[string][]line{}
 	for _, l := range all {
-		if l.role == releases || l.role == acquires && stampOf(l.until).zoned {
+		if l.role == releases || l.role == acquires && fieldUntil(l).Zoned {
 			byLock[l.lock] = append(byLock[l.lock], l)
 		}
 	}
@@ -27,23 +27,24 @@ func (r *Reader) alignByLeases(all []line) {
 	var unsure []string
 	for i := range all {
 		l := &all[i]
-		if by, known := moves[l.host]; known && !l.zoned {
+		if by, known := moves[l.host]; known && !l.stamp.Zoned {
 			l.at = l.at.Add(by)
-		} else if !l.zoned && !l.ends.IsZero() && stampOf(l.until).zoned {
-			l.ends, unsure = time.Time{}, lists.Distinct(append(unsure, l.host))
+			l.stamp.Offset = -by
+		} else if !l.stamp.Zoned && !l.ends.IsZero() && fieldUntil(*l).Zoned {
+			l.ends = time.Time{}
+			unsure = append(unsure, l.host)
 		}
 	}
 	for _, host := range slices.Sorted(maps.Keys(moves)) {
 		if moves[host] != 0 {
-			r.remark("the times of %s have no zone, and its leases end in UTC; %s is added so that they fit, unless "+
-				"--offset is given",
-				host, lists.Brief(moves[host]))
+			r.remark("the times of %s have no zone; adding %s makes them fit the ends of its leases, which are in "+
+				"UTC, and --offset overrides that", host, lists.Brief(moves[host]))
 		}
 	}
 	if unsure != nil {
 		r.remark("the times of %s have no zone, so the length of its leases is not known, and no overrun is found; "+
-			"--offset %s=-1h says that it is an hour ahead of UTC, and =0s that it is not", lists.Said(unsure, "and"),
-			unsure[0])
+			"%s says that it is an hour ahead of UTC, and =0s that it is not", fewNames(lists.Distinct(unsure)),
+			offsetFlag(unsure[0], -time.Hour))
 	}
 }
 
@@ -55,14 +56,18 @@ func alignLock(lines []line, moves map[string]time.Duration) {
 	}
 	sum := func(l line) time.Duration { return l.ends.Sub(l.at).Round(time.Second) }
 	var length time.Duration
-	if i := slices.IndexFunc(grants, func(l line) bool { _, known := moves[l.host]; return l.zoned || known }); i >= 0 {
+	hasZone := func(l line) bool {
+		_, known := moves[l.host]
+		return l.stamp.Zoned || known
+	}
+	if i := slices.IndexFunc(grants, hasZone); i >= 0 {
 		length = sum(grants[i]) - moves[grants[i].host]
 	} else if length = lengthOf(sum(grants[0]), shortestTakeover(lines)); length == 0 {
 		return
 	}
 	for _, l := range grants {
 		_, known := moves[l.host]
-		if by := sum(l) - length; !l.zoned && !known && (by-by.Round(zoneStep)).Abs() < time.Minute {
+		if by := sum(l) - length; !l.stamp.Zoned && !known && (by-by.Round(zoneStep)).Abs() < time.Minute {
 			moves[l.host] = by.Round(zoneStep)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"fence/fencekit/applog"
 	"fence/fencekit/leaders"
@@ -16,7 +17,7 @@ import (
 
 // hasEvents reports whether the file begins with rows in Fence's own columns or words. Such a log may quote any line.
 func (f *File) hasEvents() bool {
-	l, err := applog.Options{}.ReadAll(applog.File{Host: "host", Reader: f.firstLines()})
+	l, err := applog.Options{Map: f.options.Map}.ReadAll(applog.File{Host: "host", Reader: f.firstLines()})
 	return err == nil && (slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind.Known() }) ||
 		begins(`(?i).*\bactor\b`)(f) && begins(`(?i).*\bevent\b`)(f))
 }
@@ -27,7 +28,7 @@ func (f *File) mayElect() bool {
 	switch {
 	case f.options.Patterns != nil:
 		return true
-	case f.options.isMapped() || f.quotes() || f.read != nil && f.kind != Application:
+	case f.options.mapsEvents() || f.quotes() || f.read != nil && f.Kind != Application:
 		return false
 	case f.stuck && !leaders.IsText(f.text.Bytes()): // it may never end
 		return false
@@ -40,11 +41,21 @@ func (f *File) isCutAtCommas() bool { return begins(`[^\n,]*\d:\d\d,\d{3}[ \]]`)
 
 func (o Options) isMapped() bool { return o.Map != nil || o.Words != nil }
 
+// mapsEvents reports whether the options can only mean rows of events. A map of just the time, the message and the
+// host may also be for the export of an election's log.
+func (o Options) mapsEvents() bool {
+	return o.Words != nil || slices.ContainsFunc(o.Map, func(entry string) bool {
+		field, _, _ := strings.Cut(entry, "=")
+		return !slices.Contains([]string{"time", "message", "host"}, strings.TrimSpace(field))
+	})
+}
+
 // leaders returns a reader with the options' patterns.
 func (o Options) leaders() (*leaders.Reader, error) {
-	r := &leaders.Reader{Offsets: o.Offsets}
-	if o.Patterns != nil && o.isMapped() {
-		return nil, errors.New("patterns are for lines of text, and a map or words for columns; must not be given together")
+	r := &leaders.Reader{Offsets: o.Offsets, Map: o.Map}
+	if o.Patterns != nil && o.mapsEvents() {
+		return nil, errors.New("with patterns, a map may only name the columns of time, message and host, and words " +
+			"must not be given")
 	}
 	for _, name := range o.Patterns {
 		file, err := infile.Open(name)

@@ -62,7 +62,7 @@ var formats = []format{
 	{Other, "the script of a run", "fence run SCENARIO --script FILE", begins(`# fence-script `), nil},
 	{Other, "a web page or a picture, which is for people", "", begins(`(?i)\s*<(!doctype|html|\?xml|svg)`), nil},
 	{Other, "the result of an audit, and not the log", "", begins(`\s*\[\s*\{\s*"timeline": \d+,\s*"family"`), nil},
-	{Other, "a log of ShiViz or a Chrome trace", causality, byText(export.Recognises), whole(export.Read)},
+	{Other, "a log of ShiViz or a Chrome trace", causality, isShiVizOrChrome, whole(export.Read)},
 	{Jepsen, "a Jepsen history", audit, isJepsen, whole(history.Read)},
 	{Traces, "a file of traces", causality, isTraces, readTraces},
 	{Other, "a history of transactions", audit, byText(history.Recognises), whole(history.Read)},
@@ -139,13 +139,30 @@ func isScenario(f *File) bool {
 	return hasKey("nodes")(f) && (hasKey("processes")(f) || f.tryColumns() != nil)
 }
 
-// isTraces leaves out the exports of collectors of logs, which are JSON too.
+// isShiVizOrChrome leaves out lines of JSON behind a collector's prefix, which look like a host with its vector clock.
+func isShiVizOrChrome(f *File) bool {
+	if !export.Recognises(f.text.Bytes()) {
+		return false
+	}
+	reader := envelope.Reader{Messages: true}
+	for line := range reader.Lines(bytes.NewReader(f.text.Bytes())) {
+		record, _ := reader.Record(line.Text)
+		return line.Host+line.Time == "" || record.Message == ""
+	}
+	return true
+}
+
+// isTraces leaves out exports and logs, which may be JSON too. Unlike a span, their records have a message.
 func isTraces(f *File) bool {
 	if !spans.Recognises(f.text.Bytes()) {
 		return false
 	}
-	for line := range new(envelope.Reader).Lines(bytes.NewReader(f.text.Bytes())) {
-		return line.Time == "" || spans.Recognises([]byte(line.Text))
+	reader := envelope.Reader{Messages: true}
+	for line := range reader.Lines(bytes.NewReader(f.text.Bytes())) {
+		if record, _ := reader.Record(line.Text); record.Message != "" && record.Time != "" {
+			return false
+		}
+		return line.Time == "" && line.Key == "" || spans.Recognises([]byte(line.Text))
 	}
 	return true
 }

@@ -29,7 +29,8 @@ import (
 
 // Options are the flags of the same names.
 type Options struct {
-	// Map has entries FIELD=COLUMN, and Words has entries WORD=EVENT. With either, the file is an application's log.
+	// Map has entries FIELD=COLUMN, and Words has entries WORD=EVENT. With either, the file is an application's log,
+	// unless it is the export of an election's log and Map has only entries of [leaders.Reader.Map].
 	Map, Words []string
 	// Trace and TrustStatus are those of [spans.Options]. Other files ignore them.
 	Trace       string

@@ -29,12 +29,16 @@ func shortNames(files []string) []string {
 // folder where such names do not tell hosts apart.
 func hostsOf(files []string) []string {
 	ending := regexp.MustCompile(`(?i)([-._](previous|prev|old|json))?` +
-		`(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv)([-._][\d-]+)*)*(\.\d{1,2})?(\.gz)?$`)
+		`(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv)([-._]([\d-]+|old|bak))*)*(\.\d{1,2})?(\.gz)?$`)
+	address := regexp.MustCompile(`^(.*[^\d.])?\d{1,3}(\.\d{1,3}){3}`)
 	ofAnyHost := regexp.MustCompile(`^(\d+|current|previous)$`)
 	stems, folders, byFolder := make([]string, len(files)), map[string]string{}, false
 	for i, file := range files {
 		folder, base := filepath.Split(file)
 		stems[i] = cmp.Or(ending.ReplaceAllString(base, ""), base)
+		if found := address.FindString(base); len(found) > len(stems[i]) { // its last number is no rotation
+			stems[i] = found
+		}
 		if strings.HasPrefix(folder, "/dev/fd") || file == "-" {
 			stems[i] = fmt.Sprintf("host-%d", i+1)
 		}

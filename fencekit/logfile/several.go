@@ -159,7 +159,7 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 	case f.err != nil || f.quotes():
 		g.skipped = append(g.skipped, cited)
 		return false, nil
-	case g.isMapped() || g.Patterns == nil && f.hasEvents():
+	case g.mapsEvents() || g.Patterns == nil && f.hasEvents():
 		g.withEvents = cmp.Or(g.withEvents, f.name)
 		return true, nil
 	}

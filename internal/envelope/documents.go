@@ -57,7 +57,8 @@ func (o *opener) hasEntries(head []byte, candidate form) bool {
 		}
 		fields, _ := d.fields()
 		r := o.record(fields)
-		if r.isEnvelope() || o.reader.Messages && r.roles[roleTime] != nil && (r.roles[roleMessage] != nil || d.depth < 2) {
+		isLine := r.roles[roleTime] != nil && (r.roles[roleMessage] != nil || d.depth < 2)
+		if r.isEnvelope() || o.reader.Messages && isLine {
 			return true
 		}
 	}

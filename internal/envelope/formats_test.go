@@ -22,7 +22,8 @@ func TestEveryFormatGivesBackItsEntries(t *testing.T) {
 		`Traceback (most recent call last):`,
 	} {
 		host := fmt.Sprint("web-", i%2)
-		entries = append(entries, envelopetest.Entry{Host: host, Time: start.Add(time.Duration(i) * time.Second), Text: text})
+		entries = append(entries, envelopetest.Entry{Host: host, Time: start.Add(time.Duration(i) * time.Second),
+			Text: text})
 	}
 	for _, format := range envelopetest.Formats() {
 		for _, messages := range []bool{false, true} {
@@ -37,7 +38,8 @@ func TestEveryFormatGivesBackItsEntries(t *testing.T) {
 				if format.NamesHost && line.Host != entries[i].Host {
 					t.Errorf("%s: the host of %q is %q", format.Name, line.Text, line.Host)
 				}
-				if s, err := envelope.ParseTime(line.Time); line.Time != "" && (err != nil || !s.Near(start).Equal(entries[i].Time)) {
+				s, err := envelope.ParseTime(line.Time)
+				if line.Time != "" && (err != nil || !s.Near(start).Equal(entries[i].Time)) {
 					t.Errorf("%s: the time of %q is %q: %v", format.Name, line.Text, line.Time, err)
 				}
 			}
@@ -60,20 +62,25 @@ func TestRecordsAreFoundByTheirColumns(t *testing.T) {
 		"tabs and empty cells": {file: "textPayload\tjsonPayload.message\tpod\ttimestamp\n\tup\ta\t1774346400",
 			want: "2 a 2026-03-24T10:00:00Z up"},
 		"an unknown message column": {file: "Knoten,Zeile\na," + line, want: "2   " + line},
-		"named columns": {file: "Zeit,Knoten,Text\n2026-03-24 10:00:00,a,up", columns: envelope.Columns{Time: "Zeit", Message: "Text", Host: "Knoten"},
-			want: "2 a 2026-03-24T10:00:00 up"},
-		"date and time apart": {file: "Date,Time,Host,Message\n2026-03-24,10:00:00,a,up", want: "2 a 2026-03-24 10:00:00 up"},
-		"jq":                  {file: "{\n  \"ts\": 1774346400,\n  \"msg\": \"up\"\n}\n", want: "1  1774346400 up"},
-		"a payload in JSON": {file: `[{"jsonPayload":{"message":"up"},"resource":{"labels":{"pod_name":"a"}},"timestamp":1774346400}]`,
+		"named columns": {file: "Zeit,Knoten,Text\n2026-03-24 10:00:00,a,up",
+			columns: envelope.Columns{Time: "Zeit", Message: "Text", Host: "Knoten"},
+			want:    "2 a 2026-03-24T10:00:00 up"},
+		"date and time apart": {file: "Date,Time,Host,Message\n2026-03-24,10:00:00,a,up",
+			want: "2 a 2026-03-24 10:00:00 up"},
+		"jq": {file: "{\n  \"ts\": 1774346400,\n  \"msg\": \"up\"\n}\n", want: "1  1774346400 up"},
+		"a payload in JSON": {file: `[{"jsonPayload":{"message":"up"},` +
+			`"resource":{"labels":{"pod_name":"a"}},"timestamp":1774346400}]`,
 			want: "1 a 2026-03-24T10:00:00Z up"},
-		"Datadog's tags": {file: `{"data":[{"attributes":{"host":"n","tags":["pod_name:a"],"message":"` + line + `"}}]}`,
+		"Datadog's tags": {file: `{"data":[{"attributes":{"host":"n","tags":["pod_name:a"],"message":"` + line +
+			`"}}]}`,
 			want: "1 a  " + line},
 		"Logback": {file: `{"timestamp":1774346400104,"message":"{} is {}, {}","arguments":["a",7]}`,
 			want: "1  1774346400104 a is 7, {}"},
 		"Log4j 2": {file: `{"instant":{"epochSecond":1774346400,"nanoOfSecond":4000000},"message":"up"}`,
 			want: "1  1774346400.004000000 up"},
-		"grep":            {file: "logs/a.log:17:" + line, want: "1 logs/a  " + line},
-		"no-break spaces": {file: strings.ReplaceAll("Mar 24 10:00:00 a app[1]: it is up", " ", "\u00a0"), want: "1 a Mar 24 10:00:00 it is up"},
+		"grep": {file: "logs/a.log:17:" + line, want: "1 logs/a  " + line},
+		"no-break spaces": {file: strings.ReplaceAll("Mar 24 10:00:00 a app[1]: it is up", " ", "\u00a0"),
+			want: "1 a Mar 24 10:00:00 it is up"},
 	} {
 		reader := envelope.Reader{Messages: true, Columns: c.columns}
 		var got []string

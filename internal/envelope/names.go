@@ -56,7 +56,7 @@ func isKubernetesName(c byte) bool { return 'a' <= c && c <= 'z' || isDigit(c) |
 func (l *layer) grep(text string) bool {
 	file := text[:span(text, func(c byte) bool { return isName(c) || c == '/' })]
 	rest, found := strings.CutPrefix(text[len(file):], ":")
-	if !found || !strings.ContainsAny(file, "./") {
+	if !found || !strings.ContainsAny(file, "./") || isWholeLine(text) { // 02/Mar/2026:10:00:00 is no file
 		return false
 	}
 	if digits := span(rest, isDigit); strings.HasPrefix(rest[digits:], ":") && isWholeLine(rest[digits+1:]) {

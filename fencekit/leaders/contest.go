@@ -1,0 +1,129 @@
+package leaders
+
+import (
+	"sort"
+	"time"
+
+	"fence/fencekit/trace"
+)
+
+// A contest is what the logs have about one lock. It is an index, which keeps the checks linear in the number of hosts.
+type contest struct {
+	lock       string
+	hosts      []string           // that mention the lock, in order of their first line
+	terms      []*Term            // in the order in which they began
+	termsOf    map[string][]*Term // by host
+	mentions   []trace.Event      // lines that name a leader, or say that there is none
+	unanswered []trace.Event      // requests that got no answer
+
+	// The checks fill these in.
+	agree    map[[2]string]bool // whether the lines of two hosts about each other fit; no entry if there are none
+	unplaced []unplaced         // mentions that fit no term, in order of time
+	clusters map[string]string  // see [Story.clustersOf]
+}
+
+// An unplaced mention names a leader whose term is not in the logs.
+type unplaced struct {
+	at    time.Duration
+	doubt *doubt
+}
+
+func pairOf(a, b string) [2]string { return [2]string{min(a, b), max(a, b)} }
+
+// A span is the time from a host's first line to its last.
+type span struct{ from, to time.Duration }
+
+// index sorts the lines and terms by lock and by host.
+func (s *Story) index() {
+	mentioned := map[seat]bool{}
+	for _, e := range s.log.Events {
+		shows, at := roleOf(e), seat{e.First("lock"), e.Actor}
+		if shows == "" {
+			continue
+		}
+		first, seen := s.spans[e.Actor]
+		if !seen {
+			first.from = e.At
+		}
+		s.spans[e.Actor] = span{first.from, e.At}
+		if shows == logEnds && e.First("guessed") == "" {
+			s.ends[e.Actor] = e
+		}
+		if at.lock == "" {
+			continue
+		}
+		s.lines[at] = append(s.lines[at], e)
+		if e.First("lease") != "" {
+			s.settings[at] = append(s.settings[at], e)
+		}
+		l := s.contest(at.lock)
+		// Any program may log the words of a shutdown, so they do not show that it wanted the lock.
+		if !mentioned[at] && (e.First("guessed") == "" || shows != releases && shows != exits) {
+			mentioned[at] = true
+			l.hosts = append(l.hosts, e.Actor)
+		}
+		if e.First("leader") != "" {
+			l.mentions = append(l.mentions, e)
+		}
+		if shows == unreachable {
+			l.unanswered = append(l.unanswered, e)
+		}
+	}
+	for _, t := range s.Terms {
+		l := s.contest(t.Lock)
+		l.terms = append(l.terms, t)
+		l.termsOf[t.Host] = append(l.termsOf[t.Host], t)
+	}
+}
+
+func (s *Story) contest(lock string) *contest {
+	if s.lockOf[lock] == nil {
+		s.lockOf[lock] = &contest{lock: lock, termsOf: map[string][]*Term{}, agree: map[[2]string]bool{}}
+		s.locks = append(s.locks, s.lockOf[lock])
+	}
+	return s.lockOf[lock]
+}
+
+// within returns the events from one time to another, both included. The events are in order of time.
+func within(events []trace.Event, from, to time.Duration) []trace.Event {
+	index := func(at time.Duration) int {
+		return sort.Search(len(events), func(i int) bool { return events[i].At >= at })
+	}
+	return events[index(from):max(index(from), index(min(to, Never-1)+1))]
+}
+
+// firstAfter returns the index of the first term that began after some time.
+func firstAfter(terms []*Term, at time.Duration) int {
+	return sort.Search(len(terms), func(i int) bool { return terms[i].From > at })
+}
+
+// A podium finds the smallest of some times among all hosts but one.
+type podium struct {
+	hosts [2]string
+	times [2]time.Duration
+}
+
+func (p *podium) add(host string, at time.Duration) {
+	switch {
+	case p.hosts[0] == "" || host == p.hosts[0]:
+		if p.hosts[0] == "" || at < p.times[0] {
+			p.hosts[0], p.times[0] = host, at
+		}
+	case at < p.times[0]:
+		p.hosts = [2]string{host, p.hosts[0]}
+		p.times = [2]time.Duration{at, p.times[0]}
+	case p.hosts[1] == "" || at < p.times[1]:
+		p.hosts[1], p.times[1] = host, at
+	}
+}
+
+// without returns the smallest time of another host than the given one, and that host. It returns Never and "" if
+// there is none.
+func (p *podium) without(host string) (time.Duration, string) {
+	for i, other := range p.hosts {
+		if other != host && other != "" {
+			return p.times[i], other
+		}
+	}
+	return Never, ""
+}

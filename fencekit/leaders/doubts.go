@@ -1,0 +1,209 @@
+package leaders
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/trace"
+	"fence/internal/lists"
+)
+
+// A Doubt is a failed check of the logs against each other that could change the verdict. There are four checks:
+//
+//   - identity: the lease lines of one stream come from one process at a time.
+//   - clocks: no host's time steps back, and what one host says about another fits the other's times.
+//   - coverage: every leader that a line names, and every rival of a host that lost its lease, has a log of that time.
+//   - locks: a second host mentions each lock, and the hosts belong to one cluster.
+type Doubt struct {
+	Check  string `json:"check"`  // identity, clocks, coverage or locks
+	Reason string `json:"reason"` // what the lines show, as a clause without a full stop
+	Remedy string `json:"remedy"` // how to resolve it, in whole sentences
+}
+
+const (
+	checkIdentity = "identity"
+	checkClocks   = "clocks"
+	checkCoverage = "coverage"
+	checkLocks    = "locks"
+)
+
+// A doubt is a failed check, with its reach. One without Hosts is about missing lines: it rules out the verdict OK, but
+// never weakens an overlap.
+type doubt struct {
+	Doubt
+	Lock      string        `json:"lock,omitempty"`      // "" for all
+	Hosts     []string      `json:"hosts,omitempty"`     // whose terms are in doubt
+	Slack     time.Duration `json:"slack_ns,omitempty"`  // how far their times may be off, or Never
+	Scrambled bool          `json:"scrambled,omitempty"` // their lines may not even form these terms
+
+	subject  string // doubts with the same subject have the same remedy, so only the first is listed
+	witness  string // the other host whose lines show that the times are off
+	harmless bool   // the missing lines cannot hide a second leader
+	decides  bool   // it has made a change unsure
+}
+
+// mostDoubts is how many doubts a story lists.
+const mostDoubts = 10
+
+// addDoubt records a failed check.
+func (s *Story) addDoubt(d doubt) *doubt {
+	s.failed = append(s.failed, &d)
+	for _, host := range d.Hosts {
+		s.failedOf[host] = append(s.failedOf[host], &d)
+	}
+	return &d
+}
+
+// check runs the checks that need only the terms and their lines.
+func (s *Story) check() {
+	for _, d := range s.about.Doubts {
+		s.addDoubt(d)
+	}
+	for _, l := range s.locks {
+		s.checkMentions(l)
+		s.checkLosses(l)
+		s.checkRivals(l)
+	}
+}
+
+// weigh makes a change unsure if a failed check could turn its gap into an overlap or the reverse, or if the change
+// may never have happened.
+func (s *Story) weigh(c *Change) {
+	c.doubt = s.doubtOf(c)
+	if c.doubt == nil {
+		c.doubt = s.checkChange(c)
+	}
+	if c.doubt == nil {
+		return
+	}
+	c.doubt.decides = true
+	c.wasOverlap = c.Between == Overlap
+	c.Between, c.Length = Unsure, 0
+	a, b := cmp.Or(c.From, c.To), cmp.Or(c.To, c.From)
+	switch {
+	case c.doubt.Scrambled:
+		c.Headline = fmt.Sprintf("Who held %s around %s is not known.", a.Lock, s.When(c.At))
+	case a.Host == b.Host:
+		c.Headline = fmt.Sprintf("%s led twice; who held %s in between is not known.", a.Host, a.Lock)
+	default:
+		c.Headline = fmt.Sprintf("%s and %s each held %s; whether they did so at the same time is not known.", a.Host,
+			b.Host, a.Lock)
+	}
+}
+
+// doubtOf returns a failed check that reaches a change, or nil.
+func (s *Story) doubtOf(c *Change) *doubt {
+	for _, t := range []*Term{c.From, c.To} {
+		if t == nil {
+			continue
+		}
+		for _, d := range s.failedOf[t.Host] {
+			if (d.Lock == "" || d.Lock == t.Lock) && (d.Scrambled || s.mayReverse(d, c)) {
+				return d
+			}
+		}
+	}
+	return nil
+}
+
+// mayReverse reports whether a clock that is off by a doubt's slack could change the order of two terms.
+func (s *Story) mayReverse(d *doubt, c *Change) bool {
+	a, b := c.From, c.To
+	if a == nil || b == nil || a.Host == b.Host {
+		return false
+	}
+	if c.Between != Overlap {
+		return c.Length <= d.Slack
+	}
+	// If the two name each other at fitting times, it is the third host whose clock is off.
+	if d.witness != "" && d.witness != a.Host && d.witness != b.Host && s.lockOf[a.Lock].agree[pairOf(a.Host, b.Host)] {
+		return false
+	}
+	return min(a.sureEnd()-b.From, b.sureEnd()-a.From) <= d.Slack
+}
+
+// provenLog returns the log without the terms whose overlap is in doubt, so that the rules of leases count only what
+// is proven. Their events become notes, which keeps the numbers of all events.
+func (s *Story) provenLog() *trace.Log {
+	type beginning struct {
+		seat
+		at time.Duration
+	}
+	proven, doubted := map[*Term]bool{}, map[beginning]bool{}
+	for _, c := range s.Changes {
+		if c.Between == Overlap {
+			proven[c.From], proven[c.To] = true, true
+		}
+	}
+	for _, c := range lists.Where(s.Changes, func(c *Change) bool { return c.doubt != nil }) {
+		for _, t := range []*Term{c.From, c.To} {
+			if t != nil && !proven[t] && (c.doubt.Scrambled || c.wasOverlap && (t == c.To || t.overran() == 0)) {
+				doubted[beginning{seat{t.Lock, t.actor()}, t.From}] = true
+			}
+		}
+	}
+	if len(doubted) == 0 {
+		return s.log
+	}
+	l := *s.log
+	l.Events = slices.Clone(l.Events)
+	open := map[seat]bool{}
+	for i, e := range l.Events {
+		at := seat{e.First("lock"), cmp.Or(e.First("to"), e.Actor)}
+		if e.Kind == trace.KindBegin {
+			open[at] = doubted[beginning{at, e.At}]
+		}
+		if e.Kind == trace.KindGrant && doubted[beginning{at, e.At}] || e.Kind != trace.KindGrant && open[at] {
+			l.Events[i].Kind = trace.KindNote
+		}
+	}
+	return &l
+}
+
+// judge weakens the verdict on mutual exclusion by the failed checks, and lists them as doubts or as notes.
+func (s *Story) judge() {
+	v := &s.Audit.Report.Verdicts[0]
+	isOverlap := func(c *Change) bool { return c.Between == Overlap }
+	wasOverlap := func(c *Change) bool { return c.wasOverlap }
+	isProven := v.Outcome == audit.Violated &&
+		(slices.ContainsFunc(s.Changes, isOverlap) || !slices.ContainsFunc(s.Changes, wasOverlap))
+	slices.SortStableFunc(s.failed, func(a, b *doubt) int { return a.rank() - b.rank() })
+	const mostNotes = 3
+	noted, listed := 0, map[string]bool{}
+	for _, d := range s.failed {
+		subject := cmp.Or(d.subject, d.Reason)
+		// The other checks assume sound terms, so they say little once those are in doubt.
+		if listed[subject] || s.failed[0].Scrambled && !d.Scrambled {
+			continue
+		}
+		listed[subject] = true
+		switch {
+		case d.matters() && !isProven && len(s.Doubts) < mostDoubts:
+			s.Doubts = append(s.Doubts, d.Doubt)
+		case (!d.matters() || isProven) && noted < mostNotes:
+			s.notef("%s; this does not change the verdict", d.Reason)
+			noted++
+		}
+	}
+	if len(s.Doubts) > 0 {
+		*v = audit.Verdict{Property: v.Property, Outcome: audit.Unknown, Sentence: s.Doubts[0].Reason}
+	}
+}
+
+// matters reports whether a failed check rules out the verdict OK.
+func (d *doubt) matters() bool { return d.decides || d.Scrambled || d.Hosts == nil && !d.harmless }
+
+// rank orders failed checks, the gravest first.
+func (d *doubt) rank() int {
+	checks := []string{checkIdentity, checkClocks, checkCoverage, checkLocks}
+	gravity := slices.Index([]bool{d.Scrambled, d.decides, d.matters(), true}, true)
+	return gravity*len(checks) + slices.Index(checks, d.Check)
+}
+
+// isScrambled reports whether some terms may not be what their lines suggest.
+func (s *Story) isScrambled() bool {
+	return slices.ContainsFunc(s.failed, func(d *doubt) bool { return d.Scrambled })
+}

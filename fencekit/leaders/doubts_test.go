@@ -1,0 +1,278 @@
+package leaders_test
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/leaders"
+	"fence/fencekit/trace"
+)
+
+// klog returns lines of client-go on 2 March. The arguments are times of day and lines in turn.
+func klog(timesAndLines ...string) (text string) {
+	for pair := range slices.Chunk(timesAndLines, 2) {
+		text += "I0302 " + pair[0] + ".000000" + pair[1]
+	}
+	return text
+}
+
+// patroni is like klog for Patroni.
+func patroni(timesAndLines ...string) (text string) {
+	for pair := range slices.Chunk(timesAndLines, 2) {
+		text += "2026-03-02 " + pair[0] + ",100 INFO: " + pair[1] + "\n"
+	}
+	return text
+}
+
+const (
+	promoted = "promoted self to leader by acquiring session lock"
+	demoted  = "Demoting self (immediate-nolock)"
+	switched = "Demoting self (graceful)"
+)
+
+func renews(host string) string { return "no action. I am (" + host + "), the leader with the lock" }
+
+func follows(host, leader string) string {
+	return fmt.Sprintf("no action. I am (%s), a secondary, and following a leader (%s)", host, leader)
+}
+
+func heldBy(id string) string {
+	return " 1 l.go:1] lock is held by " + id + " and has not yet expired\n"
+}
+
+func asProcess(id, line string) string { return strings.Replace(line, " 1 ", " "+id+" ", 1) }
+
+// under puts a syslog prefix with a host's name before each line of klog.
+func under(host, text string) (wrapped string) {
+	for line := range strings.Lines(text) {
+		wrapped += "Mar  2 " + line[6:14] + " " + host + " app[7]: " + line
+	}
+	return wrapped
+}
+
+// A checked case gives a verdict. If that is Unknown, the answer must have the words, and they come from the check.
+type checked struct {
+	files
+	verdict     audit.Outcome
+	check, says string
+}
+
+func runChecked(t *testing.T, cases map[string]checked) {
+	for name, c := range cases {
+		l, err := c.read(new(leaders.Reader))
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		var stored bytes.Buffer // the doubts must survive in a log that is saved
+		if err := trace.WriteNDJSON(&stored, l); err != nil {
+			t.Fatal(err)
+		}
+		if l, err = trace.Read(&stored); err != nil {
+			t.Fatal(err)
+		}
+		s, err := leaders.Tell(l)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var check string
+		if len(s.Doubts) > 0 {
+			check = s.Doubts[0].Check
+		}
+		report := s.Audit.Report
+		if report.Verdicts[0].Outcome != c.verdict || check != c.check || !strings.Contains(s.Answer, c.says) ||
+			(report.Found > 0) != (c.verdict == audit.Violated) {
+			t.Errorf("%s: got %s with %d findings and the check %q: %s", name, report.Verdicts[0].Outcome, report.Found,
+				check, s.Answer)
+		}
+	}
+}
+
+var (
+	frozen = klog("10:00:00", asks, "10:00:01", acquires, "10:20:35", loses)
+	rival  = klog("10:00:02", asks, "10:20:17", acquires)
+	calm   = klog("10:00:00", asks, "10:00:01", acquires, "10:20:16", releases)
+)
+
+func TestIdentity(t *testing.T) {
+	const overlap = "for 18 s"
+	first, second := patroni("10:00:00", renews("x"), "10:00:10", switched, "10:00:20", follows("x", "y")),
+		patroni("10:00:01", follows("y", "x"), "10:00:11", promoted, "10:00:21", renews("y"))
+	sorted := strings.Join(slices.Sorted(strings.Lines(first+second)), "")
+	runChecked(t, map[string]checked{
+		"two files say localhost": {files{"a": under("localhost", frozen), "b": under("localhost", rival)},
+			audit.Violated, "", "a and b both held"},
+		"cloned machines": {files{"a": under("ubuntu", frozen), "b": under("ubuntu", rival)}, audit.Violated, "",
+			overlap},
+		"one localhost in consecutive files": {files{"old": under("localhost", calm), "b": rival,
+			"new": under("localhost", klog("10:21:00", asks))}, audit.OK, "", "from localhost"},
+		"a localhost that may be another": {files{"b": rival, "old": under("localhost", klog("10:00:01", acquires)),
+			"new": under("localhost", klog("10:20:05", asks))}, audit.Unknown, "identity", "both say localhost"},
+		"two exports of one host": {files{"x": under("a", frozen), "y": under("a", frozen), "b": rival},
+			audit.Violated, "", "a and b both held"},
+		"standard output beside standard error": {files{"out": under("a", klog("10:20:16", releases)), "b": rival,
+			"err": under("a", klog("10:00:01", acquires, "10:21:00", asks))}, audit.OK, "", "after a gap of 1 s"},
+		"rotated by process id": {files{"b": rival, "xaa": klog("10:00:01", asProcess("811", acquires)),
+			"xab": klog("10:20:35", asProcess("811", loses))}, audit.Violated, "", "xaa and b both held"},
+		"numbers that are not rotations": {files{"db.1": calm, "db.2": rival}, audit.OK, "", "from db.1"},
+		"appended files": {files{"all": first + second}, audit.OK, "",
+			"y took over the leader lock from x"},
+		"sorted files": {files{"all": sorted}, audit.Unknown, "identity", "has lines of x and y"},
+		"interleaved processes": {files{"c": klog("10:00:00", asks, "11:00:00", noise), "all": klog(
+			"10:00:01", asProcess("7", acquires), "10:20:17", asProcess("8", acquires), "10:20:35",
+			asProcess("7", loses))},
+			audit.Unknown, "identity", "process 7 continues"},
+		"two acquisitions": {files{"c": klog("10:00:00", asks, "11:00:00", noise), "all": klog("10:00:00", asks,
+			"10:00:00", asks, "10:00:01", acquires, "10:20:17", acquires, "10:20:35", loses)},
+			audit.Unknown, "identity", "already holds"},
+		"one stream that may be two hosts": {files{"all": klog("10:00:01", acquires, "10:00:02", asks, "10:20:17",
+			acquires,
+			"10:20:35", loses)}, audit.Unknown, "locks", "led at once: there is only one host"},
+		"one name in two clusters": {files{"p": patroni("10:00:00", renews("x"), "10:00:10", renews("x")),
+			"q": patroni("10:00:05", renews("x"), "10:00:15", renews("x"))}, audit.Unknown, "identity", "both from x"},
+		"a copy in milliseconds": {files{"a": locked("10:00:00.010", "10:01:00.005") + finished("10:00:30.010"),
+			"b": locked("10:00:00.010", "10:01:00.005") + finished("10:00:30.010")}, audit.Unknown, "identity",
+			"a copy"},
+	})
+}
+
+func TestCoverage(t *testing.T) {
+	follower := patroni("10:00:05", follows("b", "a"))
+	leader := patroni("10:00:00", renews("a"), "10:00:10", renews("a"))
+	named := klog("10:00:00", asks, "10:00:01", acquires, "10:20:30", heldBy("pod7_1f"), "10:20:35", loses)
+	runChecked(t, map[string]checked{
+		"the rival's log ends early": {files{"a": frozen, "b": klog("10:00:02", asks)},
+			audit.Unknown, "coverage", "the log of b ends at 10:00:02"},
+		"the rival's log goes on": {files{"a": frozen, "b": klog("10:00:02", asks, "10:20:36", noise)}, audit.OK, "",
+			"a lost"},
+		"the rival's log begins late": {files{"a": frozen, "b": klog("10:30:00", asks)},
+			audit.Unknown, "coverage", "the log of b begins at 10:30:00"},
+		"an idle third host": {files{"a": frozen, "b": klog("10:00:02", asks, "10:20:40", acquires),
+			"c": klog("10:00:03", asks)},
+			audit.OK, "", "a gap of 5 s"},
+		"a named leader is missing": {files{"a": named, "c": klog("10:00:02", asks, "10:30:00", noise)},
+			audit.Unknown, "coverage", "a names pod7_1f"},
+		"a named leader has another file name": {files{"a": named, "b": rival}, audit.Violated, "", "for 18 s"},
+		"the newer wording": {files{"c": klog("10:00:02", asks, "10:30:00", noise),
+			"a": strings.Replace(named, heldBy("pod7_1f"),
+				` 1 l.go:1] "Lease is held by and has not yet expired" lock="n/l" holder="pod7_1f"`+"\n", 1)},
+			audit.Unknown, "coverage", "a names pod7_1f"},
+		"a missing log beside an overlap": {files{"a": frozen, "b": rival, "c": klog("09:00:00", heldBy("gone_1f"))},
+			audit.Violated, "", "for 18 s"},
+		"the only leader's log ends early": {files{"a": leader, "b": follower + patroni("10:09:00", follows("b", "a"))},
+			audit.OK, "", "no change of leader"},
+		"a leader's log ends before its term": {files{"b": follower,
+			"a": leader + patroni("10:01:00", "Lock owner: b; I am a", "10:01:00", switched)},
+			audit.Unknown, "coverage", "the log of b ends"},
+		"somebody led in the gap": {files{"a": frozen, "b": klog("10:00:02", asks, "10:40:00", acquires)},
+			audit.Unknown, "coverage", "b waited for n/l"},
+	})
+}
+
+func TestClocks(t *testing.T) {
+	jumpy := func(to string) string {
+		return klog("10:00:02", asks, "10:10:00", noise, to, noise, to, noise+" ", "10:20:17", acquires)
+	}
+	leader := patroni("10:00:00", renews("a"), "10:00:10", renews("a"), "10:00:20", renews("a"), "10:00:30",
+		renews("a"),
+		"10:00:35", switched, "10:00:36", "Lock owner: None; I am a", "10:00:40", follows("a", "b"))
+	successor := func(by time.Duration) (text string) {
+		for i, line := range []string{follows("b", "a"), follows("b", "a"), promoted, renews("b"), renews("b"),
+			renews("b")} {
+			text += patroni(time.Date(1, 1, 1, 10, 0, 17+10*i, 0, time.UTC).Add(by).Format(time.TimeOnly), line)
+		}
+		return text
+	}
+	runChecked(t, map[string]checked{
+		"jitter": {files{"a": calm, "b": jumpy("10:09:59")}, audit.OK, "", "a gap of 1 s"},
+		"a step beside a gap": {files{"a": calm, "b": jumpy("10:09:57")}, audit.Unknown, "clocks",
+			"goes back by 3 s"},
+		"a step within an overlap": {files{"a": frozen, "b": jumpy("10:09:57")}, audit.Violated, "", "for 18 s"},
+		"a step beyond an overlap": {files{"a": frozen, "b": jumpy("10:09:30")}, audit.Unknown, "clocks",
+			"goes back by 30 s"},
+		"one late line": {files{"a": frozen, "b": klog("10:00:02", asks, "10:10:00", noise, "10:09:30", noise,
+			"10:20:17", acquires)},
+			audit.Violated, "", "for 18 s"},
+		"summer time ends": {files{"a": klog("01:00:00", acquires, "02:50:00", releases),
+			"b": klog("01:00:01", asks, "02:50:01", acquires, "02:20:00", releases),
+			"c": klog("01:00:02", asks, "02:20:01", acquires, "03:20:00", releases)}, audit.Unknown, "clocks",
+			"Daylight saving"},
+		"another program logs in UTC": {files{"a": leader,
+			"b": successor(0) + "2026-03-02 09:01:10.000 UTC [1] LOG: a\n" +
+				"2026-03-02 09:01:11.000 UTC [1] LOG: b\n"}, audit.OK, "", "a gap of 2 s"},
+		"a clock is ahead": {files{"a": leader, "b": successor(20 * time.Second)}, audit.Unknown, "clocks",
+			"takes over only at"},
+		"a clock is behind": {files{"a": leader, "b": successor(-15 * time.Second)}, audit.Unknown, "clocks",
+			"finds the lock free"},
+		"a zone is ahead": {files{"a": leader, "b": successor(time.Hour)}, audit.Unknown, "coverage",
+			"--offset b=-1h"},
+		"a zone is behind": {files{"a": klog("08:00:00", acquires, "10:20:16", releases),
+			"b; rm": klog("08:00:00", asks, "09:20:17", acquires, "11:00:00", releases)},
+			audit.Unknown, "clocks", "--offset 'b; rm=1h'"},
+		"a freeze of an hour": {files{"a": klog("08:00:00", acquires, "10:20:16", loses),
+			"b": klog("09:20:17", acquires)},
+			audit.Violated, "", "both held"},
+	})
+}
+
+func TestLocks(t *testing.T) {
+	other := strings.NewReplacer("n/l", "n/m").Replace
+	clusters := files{"prod/a": calm, "prod/b": rival, "test/a": klog("10:00:05", acquires),
+		"test/b": klog("10:00:06", asks)}
+	zones := maps.Clone(clusters)
+	delete(zones, "test/b")
+	runChecked(t, map[string]checked{
+		"each host has its own lock": {files{"a": calm, "b": other(rival)}, audit.Unknown, "coverage", "b had to wait"},
+		"a second lock of one host": {files{"a": calm, "b": other(klog("10:00:00", acquires)) + rival},
+			audit.Unknown, "locks", "only b mentions n/m"},
+		"it does not weaken an overlap": {files{"a": frozen, "b": other(klog("10:00:00", acquires)) + rival},
+			audit.Violated, "", "for 18 s"},
+		"one host's own loss":       {files{"a": frozen}, audit.Unknown, "locks", "a lost n/l at 10:20:35"},
+		"a folder for each cluster": {clusters, audit.Unknown, "locks", "Audit each folder"},
+		"a folder with one host":    {zones, audit.Violated, "", "both held"},
+		"two clusters by their names": {files{"a": patroni("10:00:00", renews("a"), "10:00:10", renews("a")),
+			"b": patroni("10:00:01", follows("b", "a")), "c": patroni("10:00:02", renews("c"), "10:00:12", renews("c")),
+			"d": patroni("10:00:03", follows("d", "c"))}, audit.Unknown, "locks", "different clusters"},
+	})
+}
+
+func TestDatesAreReadOrRefused(t *testing.T) {
+	for layout, refusal := range map[string]string{"2006-01-02 @ 15:04:05.000": "", "02 Jan 2006 15:04:05": "",
+		"Jan 2, 2006 @ 15:04:05.000": "", "1/2/2006, 3:04:05 PM": "", "02/Jan/2006:15:04:05 -0700": "",
+		"06/01/02 15:04:05": "may be on", "2. März 2006 15:04:05": "unknown spelling"} {
+		// Only the first line of each file shows which number is the day.
+		lines := func(day, from, to int) string {
+			at := func(day, hour int) string { return time.Date(2025, 3, day, hour, 0, 0, 0, time.UTC).Format(layout) }
+			return at(-4, 0) + " started\n" + at(day, from) + " " + promoted + "\n" + at(day, to) + " " + switched +
+				"\n"
+		}
+		l, err := files{"a": lines(3, 9, 11), "b": lines(6, 10, 12)}.read(new(leaders.Reader))
+		if refusal != "" || err != nil {
+			if refusal == "" || !strings.Contains(fmt.Sprint(err), refusal) {
+				t.Errorf("%s: got %v, want %q", layout, err, refusal)
+			}
+			continue
+		}
+		if s, _ := leaders.Tell(l); !strings.Contains(s.Answer, "at 2025-03-06 10:00:00") ||
+			s.Changes[0].Length != 71*time.Hour {
+			t.Errorf("%s: got %s", layout, s.Answer)
+		}
+	}
+}
+
+func TestTimesAreInTheZoneOfTheLogOrLabelled(t *testing.T) {
+	line := func(at, text string) string { return "2026-03-02T" + at + text }
+	india := line("17:15:00+05:30", acquires) + line("17:15:20+05:30", releases)
+	for rival, want := range map[string][2]string{"17:15:21+05:30": {"at 17:15:21,", "UTC+05:30"},
+		"12:45:21+01:00": {"at 11:45:21 UTC,", "UTC"}} {
+		s := files{"a": india, "b": line(rival, acquires)}.tell(t, leaders.Reader{})
+		if !strings.Contains(s.Answer, want[0]) || s.Zone != want[1] {
+			t.Errorf("got %s in %q, want %q", s.Answer, s.Zone, want)
+		}
+	}
+}

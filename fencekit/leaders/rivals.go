@@ -1,0 +1,267 @@
+package leaders
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+	"time"
+
+	"fence/fencekit/trace"
+	"fence/internal/display"
+	"fence/internal/lists"
+)
+
+const previousLogs = "Add the logs of all hosts, from before their last restart too: kubectl logs --previous has those."
+
+// wantsLogOf is the subject of the doubts that more of a host's log would resolve.
+func wantsLogOf(host string) string { return "the log of " + host }
+
+// rivalLogs has the extremes of the logs of a lock's hosts.
+type rivalLogs struct {
+	beginnings, ends podium
+	runningEnds      podium // only of the logs that do not end with a shutdown
+}
+
+// checkLosses doubts a loss that the logs do not cover.
+func (s *Story) checkLosses(l *contest) {
+	var logs rivalLogs
+	for _, host := range l.hosts {
+		lines := s.lines[seat{l.lock, host}]
+		logs.beginnings.add(host, s.spans[host].from)
+		logs.ends.add(host, s.spans[host].to)
+		if last := roleOf(lines[len(lines)-1]); last != releases && last != exits {
+			logs.runningEnds.add(host, s.spans[host].to)
+		}
+		i := slices.IndexFunc(lines, func(e trace.Event) bool { return roleOf(e) == loses })
+		if i >= 0 && l.termsOf[host] == nil {
+			s.addDoubt(doubt{Doubt: Doubt{checkCoverage,
+				fmt.Sprintf("%s stops leading at %s, and its log does not show since when it led", host,
+					lines[i].Place()),
+				"Add the earlier part of the log of " + host + "."}})
+		}
+	}
+	for i, t := range l.terms {
+		if t.Ending == Lost || t.Ending == Unlogged && t.Latest != Never {
+			s.checkLoss(t, l.terms[i+1:], &logs)
+		}
+	}
+}
+
+// checkLoss doubts a loss without a successor if a rival may have taken over unseen.
+func (s *Story) checkLoss(t *Term, later []*Term, logs *rivalLogs) {
+	end, rival := logs.ends.without(t.Host)
+	if len(later) > 0 {
+		// A rival that is running takes over within about a lease, so a much later term is no successor.
+		if lease := s.leaseOf(t); lease == 0 || later[0].From-t.Latest <= 2*lease {
+			return
+		}
+		end, rival = logs.runningEnds.without(t.Host)
+	}
+	lost := fmt.Sprintf("%s lost %s %s", t.Host, t.Lock, s.ended(t))
+	if end < t.Latest-s.log.Header.Doubt.Resolution {
+		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
+			fmt.Sprintf("the log of %s ends at %s, before %s", rival, s.When(end), lost),
+			"Add the rest of the log of " + rival + ", which may have taken over."}})
+	}
+	if beginning, rival := logs.beginnings.without(t.Host); len(later) == 0 && rival != "" && beginning > t.Latest {
+		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
+			fmt.Sprintf("the log of %s begins at %s, after %s", rival, s.When(beginning), lost), previousLogs}})
+	}
+}
+
+// checkRivals doubts a lock that only one host mentions, and a first leader that had to wait for an unknown one.
+func (s *Story) checkRivals(l *contest) {
+	if len(l.terms) > 0 && l.terms[0].Acquired && s.waited(l.terms[0]) {
+		s.addDoubt(doubt{Doubt: Doubt{checkCoverage,
+			fmt.Sprintf("%s had to wait for %s, and the log of the leader before it is missing", l.terms[0].Host,
+				l.lock),
+			previousLogs}})
+	}
+	// If another doubt already asks the only host's user for more logs, this one would say nothing new.
+	isRedundant := len(s.Hosts) == 1 && s.about.Columns == nil && slices.ContainsFunc(s.failed, (*doubt).matters)
+	if len(l.hosts) == 1 && !isRedundant {
+		s.addDoubt(s.lonelyLock(l))
+	}
+}
+
+func (s *Story) lonelyLock(l *contest) doubt {
+	d := doubt{Lock: l.lock, Doubt: Doubt{checkLocks, "there is only one host, " + l.hosts[0], separateHosts}}
+	if len(s.Hosts) > 1 {
+		d.Reason = fmt.Sprintf("only %s mentions %s", l.hosts[0], l.lock)
+		d.Remedy = "Add the logs of the other hosts that use this lock, and check that all spell its name alike."
+	} else if s.about.Columns != nil {
+		d.Remedy = fmt.Sprintf("If one of the columns %s names the host, add --map host=COLUMN. Otherwise give a file "+
+			"for each host.", listColumns(s.about.Columns))
+	}
+	return d
+}
+
+// checkChange runs the checks that depend on what lies between two terms. It returns a doubt that reaches the change,
+// or nil.
+func (s *Story) checkChange(c *Change) *doubt {
+	a, b := c.From, c.To
+	if a == nil {
+		return nil
+	}
+	l := s.lockOf[a.Lock]
+	if len(l.hosts) == 1 && a.Ending == Unlogged && a.Expires == Never && c.Between != Overlap {
+		// A second host in the same file looks just like a host that was killed and came back.
+		d := s.lonelyLock(l)
+		d.Scrambled = true
+		return s.addDoubt(d)
+	}
+	switch {
+	case b == nil:
+		return nil
+	case c.Between == Unsure:
+		return s.checkClusters(l, a.Host, b.Host)
+	case c.Between == Overlap:
+		if d := s.checkClusters(l, a.Host, b.Host); d != nil {
+			return d
+		}
+		return s.checkZones(c)
+	}
+	i := sort.Search(len(l.unplaced), func(i int) bool { return l.unplaced[i].at >= a.To })
+	if i < len(l.unplaced) && l.unplaced[i].at <= b.From {
+		return l.unplaced[i].doubt
+	}
+	if d := s.checkZones(c); d != nil {
+		return d
+	}
+	return s.checkWait(c)
+}
+
+// asZone returns the difference between two zones that a distance is near to, or 0.
+func asZone(distance time.Duration) time.Duration {
+	shift := distance.Round(zoneStep)
+	isZone := shift%(30*time.Minute) == 0 || shift.Abs() > 3*time.Hour && (shift%time.Hour).Abs() == 45*time.Minute
+	if !isZone || shift.Abs() > 26*time.Hour || (distance-shift).Abs() >= 2*time.Minute {
+		return 0
+	}
+	return shift
+}
+
+// zoneOffset returns the offset for the second host of a change if a zone would explain the change's length, or 0.
+func (s *Story) zoneOffset(c *Change) time.Duration {
+	if c.From == nil || c.To == nil || c.From.Host == c.To.Host || c.From.Expires != Never {
+		return 0
+	}
+	if c.Between == Overlap {
+		return asZone(c.From.assumedTo - c.To.From)
+	}
+	return -asZone(c.Length)
+}
+
+// checkZones doubts a gap or an overlap that lasts as long as zones differ, if the lines do not fit it either.
+func (s *Story) checkZones(c *Change) *doubt {
+	a, b, offset := c.From, c.To, s.zoneOffset(c)
+	if offset == 0 || slices.Contains(s.about.Corrected, a.Host) || slices.Contains(s.about.Corrected, b.Host) {
+		return nil
+	}
+	if c.Between == Overlap {
+		// A holder that was frozen logs nothing until it finds that it has lost the lease.
+		isActive := func(e trace.Event) bool { return roleOf(e) == leads || roleOf(e) == unreachable }
+		if a.Ending == Lost && !slices.ContainsFunc(s.between(a, b.From+1, a.To-jitter), isActive) {
+			return nil
+		}
+	} else if !s.mayBeShifted(a, b) {
+		return nil
+	}
+	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkClocks,
+		fmt.Sprintf("the times of %s and %s seem to differ by %s, as those of two zones do", a.Host, b.Host,
+			lists.Brief(offset.Abs())),
+		fmt.Sprintf("If they are in different zones, add %s; if not, add %s.", offsetFlag(b.Host, offset),
+			offsetFlag(b.Host, 0))}})
+}
+
+// mayBeShifted reports whether the lines around a gap would fit better if the second term had followed the first at
+// once: its host has no log before the gap, or it waits although nobody holds the lock.
+func (s *Story) mayBeShifted(a, b *Term) bool {
+	if s.spans[b.Host].from >= a.Latest {
+		return a.Ending != Released || s.waited(b)
+	}
+	asked, found := s.askedAt(b)
+	return found && asked > a.Latest && b.From-asked > max(jitter, s.leaseOf(b)*3/2)
+}
+
+// askedAt returns when a term's host began to ask for the lock, if it logs that.
+func (s *Story) askedAt(t *Term) (at time.Duration, found bool) {
+	for _, e := range slices.Backward(s.between(t, -Never, t.From-1)) {
+		if roleOf(e).decides() {
+			return e.At, roleOf(e) == asks
+		}
+	}
+	return 0, false
+}
+
+// checkWait doubts a long gap after a loss if the successor wanted the lock all the while, and no request failed. Then
+// somebody else had it.
+func (s *Story) checkWait(c *Change) *doubt {
+	a, b, lease := c.From, c.To, s.leaseOf(c.From)
+	if a.Ending == Released || lease == 0 || !s.about.programOf(s.log.Events[b.First]).Complains {
+		return nil
+	}
+	asked, found := s.askedAt(b)
+	isOutage := len(within(s.lockOf[a.Lock].unanswered, a.To-2*lease, b.From)) > 0
+	if !found || isOutage || b.From-max(asked, a.Latest) <= 4*lease {
+		return nil
+	}
+	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkCoverage,
+		fmt.Sprintf("%s waited for %s until %s, although no log shows a holder after %s", b.Host, b.Lock,
+			s.When(b.From),
+			s.When(a.Latest)),
+		"Add the log of the host that led in between, or correct a clock with --offset HOST=DURATION."}})
+}
+
+// checkClusters doubts a change between two hosts that each belong to a group of their own.
+func (s *Story) checkClusters(l *contest, a, b string) *doubt {
+	if l.clusters == nil {
+		l.clusters = s.clustersOf(l)
+	}
+	first, second := l.clusters[a], l.clusters[b]
+	if first == "" || second == "" || first == second {
+		return nil
+	}
+	d := doubt{Lock: l.lock, Scrambled: true, subject: "clusters", Doubt: Doubt{checkLocks,
+		fmt.Sprintf("%s and %s may belong to different clusters, since they and their peers never name each other", a,
+			b),
+		"Audit the files of each cluster separately."}}
+	if folders := s.about.Folders; folders[a] == first && folders[b] == second {
+		d.Reason = fmt.Sprintf("the folders %s and %s may be different clusters, since each has several hosts that "+
+			"use %s", display.ShellWord(first), display.ShellWord(second), l.lock)
+		d.Remedy = "Audit each folder separately. If they are one cluster, put their files into one folder."
+	}
+	return s.addDoubt(d)
+}
+
+// clustersOf returns a name for the group of each host that has peers. Hosts are peers if one names the other as its
+// leader, or, where no line names a known host, if their files are in the same folder.
+func (s *Story) clustersOf(l *contest) map[string]string {
+	parent := map[string]string{}
+	root := func(host string) string {
+		for parent[host] != "" {
+			parent[host], host = cmp.Or(parent[parent[host]], parent[host]), parent[host]
+		}
+		return host
+	}
+	for _, e := range l.mentions {
+		if host := s.hostNamed(e.First("leader")); host != "" && root(host) != root(e.Actor) {
+			parent[root(e.Actor)] = root(host)
+		}
+	}
+	groups, sizes := map[string]string{}, map[string]int{}
+	for _, host := range l.hosts {
+		groups[host] = s.about.Folders[host]
+		if len(parent) > 0 {
+			groups[host] = root(host)
+		}
+		sizes[groups[host]]++
+	}
+	for _, host := range l.hosts {
+		if sizes[groups[host]] < 2 {
+			delete(groups, host)
+		}
+	}
+	return groups
+}

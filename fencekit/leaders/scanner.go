@@ -1,0 +1,260 @@
+package leaders
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/internal/display"
+	"fence/internal/envelope"
+	"fence/internal/lists"
+	"fence/internal/timestamp"
+)
+
+// A line is a line of a file with its time. Its match is zero if it is noise.
+type line struct {
+	match
+	stamp     timestamp.Stamp
+	file      string
+	number    int
+	process   string    // the id in klog's header or syslog's tag
+	at        time.Time // the stamp as an instant, with a year and a date
+	ends      time.Time // the end of the lease, if the line gives it
+	unnamed   bool      // it does not name its lock itself
+	sampled   bool      // it is only the last line of its host that was read
+	corrected bool      // it has no zone of its own, but the user has given an offset
+}
+
+func (l line) isNoise() bool { return l.Patterns == nil }
+
+func (l line) place() string { return fmt.Sprintf("%s:%d", l.file, l.number) }
+
+// isTelling reports whether a line shows that its program takes part in an election.
+func (l line) isTelling() bool {
+	return !l.isNoise() && l.role != exits && (l.role != other || l.lock+l.host != "")
+}
+
+// An entry is a line with the evidence that is needed only until its file has been read.
+type entry struct {
+	line
+	inner, outer clue   // the times of the program and of the envelope
+	timeStart    int    // the position of inner in the text
+	origin       string // a host that a field of the program's own JSON names
+	checksum     uint32 // of the text, to recognise a line that was shipped twice
+	exported     bool
+	isUsual      bool // it writes its time as the matching lines do
+}
+
+// A source holds the entries of a file that have the same names in their envelopes.
+type source struct {
+	label, program, container string
+	entries                   []entry
+	noise                     int  // how many of them match no pattern
+	timed                     bool // some line so far had a time
+}
+
+// A scanner reads one file.
+type scanner struct {
+	file, host string
+	programs   []*Patterns
+	lines      envelope.Reader
+
+	sources                []*source
+	byNames                map[[3]string]*source
+	innerOrder, outerOrder timestamp.Order // of day and month, as far as the file has shown it
+	yielded                int
+	exported               bool // the file is an export
+}
+
+const (
+	longestQuote = 400  // characters of a line that are stored
+	mostNoise    = 4096 // lines of noise whose times are stored for each source
+)
+
+func newScanner(file, host string, programs []*Patterns, columns envelope.Columns) *scanner {
+	var phrases []string
+	for _, p := range programs {
+		phrases = append(phrases, lists.Map(p.lines, func(x pattern) string { return x.phrase })...)
+	}
+	return &scanner{file: file, host: host, programs: programs, byNames: map[[3]string]*source{},
+		lines: envelope.Reader{Phrases: lists.Distinct(phrases), Messages: true, Columns: columns}}
+}
+
+func (s *scanner) take(raw envelope.Line) error {
+	s.yielded++
+	s.exported = s.exported || raw.Exported
+	m := messageOf(&s.lines, raw)
+	found := s.match(m, raw)
+	if found.Patterns != nil && m.time == "" { // a time within the message refers to something else
+		m.text, _, _ = strings.Cut(plain(m.text), found.said)
+	}
+	e := entry{line: line{file: s.file, number: raw.Number}, outer: fieldTime(raw.Time), exported: raw.Exported}
+	e.inner, e.timeStart = m.ownTime()
+	s.innerOrder.Learn(cmp.Or(m.time, m.text[:min(len(m.text), timeSearched)]))
+	s.outerOrder.Learn(raw.Time)
+	if raw.Host == "" && raw.Exported { // in a table, a column of hosts names the writer
+		raw.Host = m.host
+	} else if raw.Host == "" {
+		e.origin = strings.Clone(m.host)
+	}
+	from := s.sourceOf(raw)
+	if e.inner == (clue{}) && e.outer == (clue{}) {
+		return s.untimed(found, raw, from.timed)
+	}
+	from.timed = true
+	e.checksum = crc32.ChecksumIEEE([]byte(raw.Text))
+	if found.Patterns != nil && (raw.Ended || !strings.HasSuffix(raw.Text, found.lock) || !from.cutsLock(found.lock)) {
+		found.host = cmp.Or(found.host, m.actor)
+		e.match = found.detached()
+		e.process = strings.Clone(cmp.Or(klogProcess(raw.Text), raw.Process))
+	}
+	from.add(e)
+	return nil
+}
+
+// match returns what the patterns make of a line, or the zero match.
+func (s *scanner) match(m message, raw envelope.Line) match {
+	found, ok := matchOf(s.programs, m.text)
+	if !ok && raw.Row != "" { // a user's pattern may span the cells of a row
+		found, _ = matchOf(s.programs, raw.Row)
+	}
+	if m.isJSON || raw.Object == "" || !raw.Exported || ok && found.lock != "" {
+		return found
+	}
+	// A collector that parses a program's JSON stores the fields of the message in columns beside it.
+	if c, start := findTime(m.text); c == (clue{}) || start > 0 {
+		record, _ := s.lines.Record(raw.Object)
+		if wider, matches := matchOf(s.programs, m.text+record.Fields); matches {
+			wider.said = cmp.Or(found.said, wider.said)
+			return wider
+		}
+	}
+	return found
+}
+
+// detached returns the match in memory of its own, so that it does not keep its whole line alive.
+func (m match) detached() match {
+	m.said = display.Cut(m.said, longestQuote)
+	for _, part := range []*string{&m.said, &m.lock, &m.host, &m.leader, &m.lease, &m.until} {
+		*part = strings.Clone(*part)
+	}
+	return m
+}
+
+// klogProcess returns the process id in a header such as "I0302 10:00:00.000000   811 main.go:1]", or "".
+func klogProcess(text string) string {
+	const start = len("I0302 10:00:00.000000")
+	if len(text) <= start || !strings.Contains("IWEF", text[:1]) || text[5] != ' ' || text[14] != '.' {
+		return ""
+	}
+	id, _, _ := strings.Cut(strings.TrimLeft(text[start:], " "), " ")
+	if strings.Trim(id, "0123456789") != "" {
+		return ""
+	}
+	return id
+}
+
+func (s *scanner) sourceOf(l envelope.Line) *source {
+	from := s.byNames[[3]string{l.Host, l.Program, l.Container}]
+	if from == nil {
+		from = &source{label: strings.Clone(l.Host), program: strings.Clone(l.Program),
+			container: strings.Clone(l.Container)}
+		s.byNames[[3]string{from.label, from.program, from.container}] = from
+		s.sources = append(s.sources, from)
+	}
+	return from
+}
+
+// add stores an entry. When there is too much noise, it drops every second line of it.
+func (s *source) add(e entry) {
+	if s.noise == mostNoise {
+		seen := 0
+		s.entries = slices.DeleteFunc(s.entries, func(e entry) bool {
+			seen += lists.One[int](e.isNoise())
+			return e.isNoise() && seen%2 == 0 && seen < mostNoise
+		})
+		s.noise = lists.Count(s.entries, entry.isNoise)
+	}
+	s.entries = append(s.entries, e)
+	s.noise += lists.One[int](e.isNoise())
+}
+
+// cutsLock reports whether a name is only the beginning of a lock's, as in a last line that was cut short.
+func (s *source) cutsLock(name string) bool {
+	return name != "" && slices.ContainsFunc(s.entries,
+		func(e entry) bool { return e.lock != name && strings.HasPrefix(e.lock, name) })
+}
+
+// untimed refuses a line that decides who leads and has no time. Others may be a part of a stack trace.
+func (s *scanner) untimed(m match, raw envelope.Line, followsTimed bool) error {
+	indented := strings.HasPrefix(strings.TrimLeft(raw.Text, "#"), " ") || strings.HasPrefix(raw.Text, "\t")
+	decides := m.role == acquires || !followsTimed && (m.role == loses || m.role == releases || m.role == leads)
+	switch {
+	case indented || !decides:
+		return nil
+	case raw.Exported || strings.HasPrefix(raw.Text, "{"):
+		return fmt.Errorf("%q has no time; --map time=COLUMN says which of the columns %s has it",
+			display.Cut(m.said, 60), listColumns(s.lines.Names))
+	}
+	return fmt.Errorf("%q has no time before its message; it must have one such as 2026-12-24 12:03:04.100, "+
+		"which kubectl logs --timestamps and docker logs -t add", display.Cut(raw.Text, 100))
+}
+
+// checkColumns refuses a map that names a column which an export lacks. Files of plain text may lie beside exports.
+func (s *scanner) checkColumns() error {
+	for _, name := range []string{s.lines.Columns.Time, s.lines.Columns.Message, s.lines.Columns.Host} {
+		if name != "" && s.lines.Names != nil && !s.lines.HasColumn(name) {
+			return fmt.Errorf("map: there is no column %q; the columns are %s", display.Cut(name, 60),
+				listColumns(s.lines.Names))
+		}
+	}
+	return nil
+}
+
+// finish returns the streams of the file that take part in an election, or [ErrNone].
+func (s *scanner) finish() ([]*stream, error) {
+	sources := lists.Where(s.sources, func(from *source) bool {
+		return slices.ContainsFunc(from.entries,
+			entry.isTelling)
+	})
+	if sources == nil {
+		return nil, ErrNone
+	}
+	if err := s.checkColumns(); err != nil {
+		return nil, err
+	}
+	var streams []*stream
+	for _, from := range sources {
+		base := stream{file: s.file, fileHost: s.host, label: from.label, program: from.program,
+			container: from.container,
+			sampled:   len(s.sources) > 1 && s.yielded < s.lines.Count}
+		if from.label == from.container && len(sources) == 1 { // replicas share the name of their container
+			base.label = ""
+		}
+		if err := s.settleDates(from); err != nil {
+			return nil, err
+		}
+		for origin, entries := range byOrigin(from.entries) {
+			base.label = cmp.Or(origin, base.label)
+			streams = append(streams, base.divide(entries)...)
+		}
+	}
+	return streams, nil
+}
+
+// settleDates resolves ambiguous dates. It refuses a matching line that is left without a readable one.
+func (s *scanner) settleDates(from *source) error {
+	for i := range from.entries {
+		e := &from.entries[i]
+		e.inner.settle(s.innerOrder, e.outer)
+		e.outer.settle(s.outerOrder, e.inner)
+		unread := cmp.Or(e.inner.err, e.outer.err)
+		if unread != nil && !e.isNoise() && max(e.inner.Has, e.outer.Has) < timestamp.MonthAndDay {
+			return fmt.Errorf("line %d: %w", e.number, unread)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package leaders
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// jitter is how far the lines of one process may be out of order, because a thread takes the time before it writes.
+const jitter = time.Second
+
+// A clockStep is a place where the time of a stream goes back by more than jitter.
+type clockStep struct {
+	line      line // the first after the step
+	back      time.Duration
+	scrambles bool // sorting by time would swap a line that leads with one that does not
+}
+
+// isBehind reports whether an entry is too early to follow a line of the instant t.
+func (e entry) isBehind(t time.Time) bool {
+	return !t.IsZero() && t.Sub(e.at) > jitter+e.stamp.Step.Truncate(time.Second)
+}
+
+// largestStep returns the step that matters most, or nil if the time of the entries never goes back.
+func largestStep(entries []entry) (largest *clockStep) {
+	type identity struct {
+		at       time.Time
+		checksum uint32
+	}
+	seen := map[identity]bool{}
+	isRepeat := func(e entry) bool { return seen[identity{e.at, e.checksum}] }
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.isUsual })
+	var latest time.Time
+	latestOf := map[stance]time.Time{}
+	for i := 0; i < len(entries); {
+		end := i + 1
+		if entries[i].isBehind(latest) {
+			for end < len(entries) && entries[end].isBehind(latest) {
+				end++
+			}
+			if run := entries[i:end]; isClockStep(run, isRepeat) {
+				step := &clockStep{line: run[0].line, back: latest.Sub(run[0].at)}
+				step.scrambles = slices.ContainsFunc(run, func(e entry) bool {
+					return e.role.decides() && e.isBehind(latestOf[-e.role.stance()])
+				})
+				largest = step.orWorse(largest)
+			}
+		}
+		for _, e := range entries[i:end] {
+			seen[identity{e.at, e.checksum}] = true
+			latest = later(latest, e.at)
+			latestOf[e.role.stance()] = later(latestOf[e.role.stance()], e.at)
+		}
+		i = end
+	}
+	return largest
+}
+
+// isClockStep reports whether a run of entries that are behind the lines above them shows a step of the clock.
+func isClockStep(run []entry, isRepeat func(entry) bool) bool {
+	if len(run) == 1 && run[0].isNoise() { // a thread that was paused between taking the time and writing
+		return false
+	}
+	isNew := func(e entry) bool { return !e.isNoise() && !isRepeat(e) }
+	return !slices.ContainsFunc(run, isRepeat) || slices.ContainsFunc(run, isNew) // or else they were shipped twice
+}
+
+func (s *clockStep) orWorse(other *clockStep) *clockStep {
+	if other == nil || s.scrambles && !other.scrambles || s.scrambles == other.scrambles && s.back > other.back {
+		return s
+	}
+	return other
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}
+
+// doubt returns the doubt that a step raises about a host. The lines show the step less the time that passed between
+// them, so the clock may be off by more.
+func (s *clockStep) doubt(host string) doubt {
+	d := doubt{Hosts: []string{host}, Slack: 2 * s.back, Scrambled: s.scrambles}
+	d.Check = checkClocks
+	d.Reason = fmt.Sprintf("the time of %s goes back by %s at %s", host, spoken(s.back), s.line.place())
+	cause := "Its clock was set back"
+	if s.back > time.Minute {
+		d.Slack = max(d.Slack, time.Hour)
+	}
+	if s.back > time.Minute && s.back <= time.Hour+jitter && !s.line.stamp.Zoned {
+		cause = "Daylight saving time may have ended, or its clock was set back"
+	}
+	d.Remedy = cause + ": give logs with a zone (kubectl logs --timestamps, journalctl -o short-iso-precise), " +
+		"or only the lines on one side of the step. If several files were joined, give them separately."
+	return d
+}

@@ -1,0 +1,222 @@
+package leaders
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"fence/internal/display"
+	"fence/internal/lists"
+	"fence/internal/refusal"
+	"fence/internal/timestamp"
+)
+
+// timeline returns the lines of all files on one clock, in order and without repeats, with the first and the last line
+// of each host. It also returns how much of a date the best of them has. It changes the reader's streams.
+func (r *Reader) timeline() (all []line, known timestamp.Detail, err error) {
+	end, known := r.anchor()
+	r.nameHosts()
+	sole := r.soleLocks()
+	for _, s := range r.streams {
+		s.place(end)
+		s.lines = withLocks(s.lines, sole)
+	}
+	if err := r.addOffsets(); err != nil {
+		return nil, 0, err
+	}
+	r.checkIdentity()
+	for _, s := range r.streams {
+		if s.step != nil {
+			r.doubts = append(r.doubts, s.step.doubt(s.host))
+		}
+		s.last.sampled = s.sampled
+		for l := range s.all {
+			l.host = s.host
+			all = append(all, *l)
+		}
+	}
+	for i := range all {
+		if until := fieldUntil(all[i]); !until.IsZero() {
+			until.Has = min(until.Has, all[i].stamp.Has) // the line's own year or day is made up
+			all[i].ends = near(until, all[i].at)
+		}
+	}
+	r.alignByLeases(all)
+	r.remarkOnZones(all)
+	slices.SortStableFunc(all, func(a, b line) int { return a.at.Compare(b.at) })
+	if err := r.checkCopies(all); err != nil {
+		return nil, 0, err
+	}
+	return r.withoutRepeats(all), known, nil
+}
+
+// fieldUntil returns the end of the lease that a line gives, or the zero stamp.
+func fieldUntil(l line) timestamp.Stamp {
+	c, _ := findTime(l.until)
+	return c.Stamp
+}
+
+// all yields the first line of a stream, those that match, and the last.
+func (s *stream) all(yield func(*line) bool) {
+	more := yield(&s.first)
+	for i := 0; more && i < len(s.lines); i++ {
+		more = yield(&s.lines[i])
+	}
+	_ = more && yield(&s.last)
+}
+
+// addOffsets corrects the times of the streams that an offset names, by their host, envelope or file.
+func (r *Reader) addOffsets() error {
+	used := map[string]bool{}
+	for _, s := range r.streams {
+		names := []string{s.host, s.label, s.rotated, s.fileHost, s.file, s.host + "/" + s.container}
+		i := slices.IndexFunc(names, func(name string) bool { _, given := r.Offsets[name]; return given })
+		if i < 0 {
+			continue
+		}
+		used[names[i]] = true
+		s.corrected = true
+		for l := range s.all {
+			l.at = l.at.Add(r.Offsets[names[i]])
+			l.corrected = !l.stamp.Zoned
+			l.stamp.Zoned = true
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.Offsets)) {
+		if !used[name] {
+			hosts := lists.Distinct(lists.Map(r.streams, (*stream).name))
+			return fmt.Errorf("offset: there is no host %q%s; must be %s", name,
+				refusal.Hint(", the nearest is %q", name, hosts), lists.Said(hosts, "or"))
+		}
+		r.remark("%s is added to the times of %s", lists.Brief(r.Offsets[name]), name)
+	}
+	return nil
+}
+
+// offsetFlag returns the flag that adds an offset to the times of a host, ready to be pasted into a shell.
+func offsetFlag(host string, offset time.Duration) string {
+	return "--offset " + display.ShellList(host+"="+lists.Brief(offset))
+}
+
+// anchor returns a time near which all files end: they are collected together, however far back each reaches.
+func (r *Reader) anchor() (time.Time, timestamp.Detail) {
+	var best timestamp.Stamp
+	hasLeapDay := false
+	for _, s := range r.streams {
+		for l := range s.all {
+			if l.stamp.Has >= best.Has {
+				best = l.stamp
+			}
+			hasLeapDay = hasLeapDay || l.stamp.Wall.Month() == time.February && l.stamp.Wall.Day() == 29
+		}
+	}
+	if best.Has == timestamp.MonthAndDay && !hasLeapDay {
+		return best.UTC().AddDate(2, 0, 0), best.Has // neither 2002 nor the years beside it have one
+	}
+	return best.UTC(), best.Has
+}
+
+// place gives the lines of a stream their final instants, from its end backwards across midnight and New Year.
+func (s *stream) place(end time.Time) {
+	lines := slices.Collect(s.all)
+	at := near(s.last.stamp, end)
+	for _, l := range slices.Backward(lines) {
+		at = before(l.stamp, at)
+		l.at = at
+	}
+	for i, l := range lines[1:] { // a line in whole seconds stays behind the finer one above it
+		if back := lines[i].at.Sub(l.at); back > 0 && back < l.stamp.Step {
+			l.at = lines[i].at
+		}
+	}
+	for _, l := range s.lines { // the last line may have been shipped twice
+		s.last.at = later(s.last.at, l.at)
+	}
+}
+
+// checkCopies finds one file under two names. Two hosts do not log the same words in the same microsecond, so that is
+// an error. It is a doubt if they do so in the same millisecond for every line of one of them.
+func (r *Reader) checkCopies(all []line) error {
+	var last line
+	var pairs [][2]line
+	total, shared := map[string]int{}, map[[2]string]int{}
+	for _, l := range all {
+		if !l.role.decides() {
+			continue
+		}
+		total[l.host]++
+		if l.at.Equal(last.at) && l.said == last.said && l.host != last.host && l.file != last.file {
+			if l.stamp.Step <= time.Microsecond && l.at.Nanosecond()%1e6 != 0 {
+				return fmt.Errorf("%s and %s are the same line; one file is a copy, and must be left out",
+					last.place(), l.place())
+			}
+			hosts := [2]string{last.host, l.host}
+			shared[hosts]++
+			if shared[hosts] == 2 && l.at.Nanosecond() != 0 {
+				pairs = append(pairs, [2]line{last, l})
+			}
+		}
+		last = l
+	}
+	for _, p := range pairs {
+		if a, b := p[0].host, p[1].host; shared[[2]string{a, b}] == min(total[a], total[b]) {
+			r.doubts = append(r.doubts, doubt{Hosts: []string{a, b}, Scrambled: true, Doubt: Doubt{Check: checkIdentity,
+				Reason: fmt.Sprintf("%s and %s have the same lines at the same times", p[0].file, p[1].file),
+				Remedy: "If one is a copy of the other, leave it out."}})
+		}
+	}
+	return nil
+}
+
+// remarkOnZones says what had to be assumed of lines with less of a time than others.
+func (r *Reader) remarkOnZones(all []line) {
+	hostsOf := func(meant func(line) bool) []string {
+		lines := lists.Where(all, func(l line) bool { return !l.isNoise() && meant(l) })
+		return lists.Distinct(lists.Map(lines, func(l line) string { return l.host }))
+	}
+	if open := hostsOf(func(l line) bool { return !l.stamp.Zoned }); open != nil &&
+		hostsOf(func(l line) bool { return l.stamp.Zoned }) != nil &&
+		len(r.Offsets) == 0 {
+		r.remark("the times of %s have no zone and are taken as UTC; %s corrects one that is an hour ahead",
+			fewNames(open), offsetFlag(open[0], -time.Hour))
+	}
+	if undated := hostsOf(func(l line) bool { return l.stamp.Has == timestamp.ClockOnly }); undated != nil {
+		r.remark("the times of %s have no date; the files are taken to end on one day, and lines to be less than 22 "+
+			"hours apart", fewNames(undated))
+	}
+}
+
+// withoutRepeats drops lines that were shipped twice, and all but the outermost first and last lines of a host.
+func (r *Reader) withoutRepeats(all []line) []line {
+	type key struct {
+		host, lock, said string
+		at               time.Time
+	}
+	seen, lastOf, repeats := map[key]line{}, map[string]int{}, 0
+	for i, l := range all {
+		if l.role == logEnds {
+			lastOf[l.host] = i
+		}
+	}
+	kept := all[:0]
+	for i, l := range all {
+		k := key{l.host, l.lock, l.said, l.at}
+		if l.role == logBegins {
+			k.at = time.Time{}
+		}
+		// In whole seconds a job may well run twice. Then the lines stand in one file, close together.
+		twin, again := seen[k]
+		again = again && (l.stamp.Step < time.Second || l.role == logBegins || twin.file != l.file)
+		if again && l.Patterns != nil {
+			repeats++
+		}
+		if l.role == logEnds && lastOf[l.host] == i || l.role != logEnds && !again {
+			seen[k], kept = l, append(kept, l)
+		}
+	}
+	if repeats > 0 {
+		r.remark("%s dropped, for the same host, time and words as another", lists.Several(repeats, "line"))
+	}
+	return kept
+}
