@@ -1,0 +1,255 @@
+package logfile_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"fence/fencekit/audit"
+	"fence/fencekit/logfile"
+	"fence/internal/envelope/envelopetest"
+)
+
+// A part is the future content of one file.
+type part struct {
+	name, suffix string // around the extension
+	entries      []envelopetest.Entry
+	reversed     bool
+}
+
+// A wreck is a copy of an incident that is being damaged.
+type wreck struct {
+	*rand.Rand
+	format envelopetest.Format
+	parts  []*part
+	hosts  map[string]string // the names that envelopes give to hosts, if those were changed
+	done   []string
+}
+
+func (w *wreck) anyPart() *part { return w.parts[w.IntN(len(w.parts))] }
+
+func choose[T any](w *wreck, options ...T) T { return options[w.IntN(len(options))] }
+
+// A damage is harmless if it removes no information.
+type damage struct {
+	name     string
+	harmless bool
+	apply    func(*wreck)
+}
+
+// damages are in the order in which they happen to real logs: on the host, during collection, and afterwards.
+var damages = []damage{
+	{"shift a zone", false, func(w *wreck) { w.shift(w.anyPart(), 0) }},
+	{"change the zone midway", false, func(w *wreck) {
+		p := w.anyPart()
+		w.shift(p, w.IntN(len(p.entries)))
+	}},
+	{"cut the end", false, func(w *wreck) {
+		p := w.anyPart()
+		p.entries = p.entries[:1+w.IntN(len(p.entries))]
+	}},
+	{"cut the beginning", false, func(w *wreck) {
+		p := w.anyPart()
+		p.entries = p.entries[w.IntN(len(p.entries)):]
+	}},
+	{"drop a host", false, func(w *wreck) {
+		i := w.IntN(len(w.parts))
+		w.parts = slices.Delete(w.parts, i, i+1)
+	}},
+	{"give all hosts one name", false, func(w *wreck) {
+		name := choose(w, "localhost", "manager")
+		for _, p := range w.parts {
+			w.hosts[p.entries[0].Host] = name
+		}
+	}},
+	{"merge", false, (*wreck).merge},
+	{"rename", true, func(w *wreck) {
+		pattern := choose(w, "logs (%d)", "10.0.0.%d", "node%d/current", "download-%d")
+		for i, p := range w.parts {
+			p.name = fmt.Sprintf(pattern, i+1)
+		}
+	}},
+	{"rotate", true, (*wreck).rotate},
+	{"duplicate", true, (*wreck).duplicate},
+	{"reverse", true, func(w *wreck) { w.anyPart().reversed = true }},
+}
+
+// shift moves the times of a host from one line on. Either its clock is wrong, or only its program's zone.
+func (w *wreck) shift(p *part, from int) {
+	by := choose(w, time.Hour, -time.Hour, 2*time.Hour, -8*time.Hour, 5*time.Hour+30*time.Minute)
+	if from > 0 {
+		by = -time.Hour // a step forward looks like a quiet hour
+	}
+	collectorToo := w.IntN(2) == 0
+	for i := from; i < len(p.entries); i++ {
+		e := &p.entries[i]
+		e.Text, _ = shifted(e.Text, by)
+		if collectorToo {
+			e.Time = e.Time.Add(by)
+		}
+	}
+}
+
+// merge sorts two files together or appends one to the other.
+func (w *wreck) merge() {
+	if len(w.parts) < 2 {
+		return
+	}
+	w.Shuffle(len(w.parts), func(i, j int) { w.parts[i], w.parts[j] = w.parts[j], w.parts[i] })
+	a, b := w.parts[0].entries, w.parts[1].entries
+	w.parts = append(w.parts[2:], &part{name: "all", entries: choose(w, byTime(a, b), slices.Concat(a, b))})
+}
+
+func (w *wreck) rotate() {
+	p := w.anyPart()
+	cut := w.IntN(len(p.entries))
+	marks := choose(w, [2]string{"", ".1"}, [2]string{".1", ""}, [2]string{"", ".old"}, [2]string{"", "-20261225"},
+		[2]string{".2026-12-25", ""}, [2]string{"-2026-12-25T12-14-30.000", ""}, [2]string{".previous", ""})
+	if cut > 0 {
+		w.parts = append(w.parts, &part{name: p.name + marks[0], suffix: marks[1], entries: p.entries[:cut]})
+		p.entries = p.entries[cut:]
+	}
+}
+
+// duplicate ships some lines twice: into the same file, or into a second one of the same host.
+func (w *wreck) duplicate() {
+	p := w.anyPart()
+	again := p.entries[w.IntN(len(p.entries)):]
+	if w.IntN(2) == 0 {
+		p.entries = slices.Concat(p.entries, again)
+	} else {
+		w.parts = append(w.parts, &part{name: p.name, suffix: ".2", entries: again})
+	}
+}
+
+func (w *wreck) files() map[string]string {
+	files := map[string]string{}
+	for _, p := range w.parts {
+		entries := slices.Clone(p.entries)
+		for i := range entries {
+			if name, changed := w.hosts[entries[i].Host]; changed {
+				entries[i].Host = name
+			}
+		}
+		if p.reversed {
+			slices.Reverse(entries)
+		}
+		files[p.name+w.format.Extension+p.suffix] = w.format.Write(entries)
+	}
+	return files
+}
+
+// remains reports whether a host still has a line with one of some phrases.
+func (w *wreck) remains(host string, phrases ...string) bool {
+	return slices.ContainsFunc(w.parts, func(p *part) bool {
+		return slices.ContainsFunc(p.entries, func(e envelopetest.Entry) bool {
+			return e.Host == host && slices.ContainsFunc(phrases,
+				func(s string) bool { return strings.Contains(e.Text, s) })
+		})
+	})
+}
+
+var (
+	leading = []string{"successfully acquired", "successfully renewed", "acquiring session lock", "initialized a new",
+		"the leader with the lock"}
+	losing = []string{"failed to renew", "Demoting self"}
+)
+
+// showsTwoTerms reports whether some remaining line shows that a led, and some that its term ended badly or b led.
+// Without either, the lines are those of a healthy cluster.
+func (w *wreck) showsTwoTerms(in incident) bool {
+	a, b := in.a[0].Host, in.b[0].Host
+	naming := func(host string) []string {
+		return []string{"held by " + host, "owner: " + host, "following a leader (" + host}
+	}
+	first := w.remains(a, slices.Concat(leading, losing)...) || w.remains(b, naming(a)...)
+	second := w.remains(b, leading...) || w.remains(a, slices.Concat(losing, naming(b))...)
+	return first && second
+}
+
+// bystander returns the log of a third host, which did what b did before any takeover.
+func bystander(in incident) (entries []envelopetest.Entry) {
+	b := in.b[0].Host
+	c := strings.TrimSuffix(b, "b") + "c"
+	for _, e := range in.b {
+		if slices.ContainsFunc(leading, func(phrase string) bool { return strings.Contains(e.Text, phrase) }) {
+			break
+		}
+		const later = -137 * time.Millisecond
+		text, _ := shifted(strings.ReplaceAll(e.Text, b, c), later)
+		if klogTime.MatchString(text) {
+			text = text[:22] + "9" + text[23:] // another process id
+		}
+		entries = append(entries, envelopetest.Entry{Host: c, Time: e.Time.Add(later), Text: text})
+	}
+	return entries
+}
+
+// damaged returns a copy of an incident in a random format with one to three damages, and whether all are harmless.
+func damaged(in incident, seed uint64) (w *wreck, harmless bool) {
+	w = &wreck{Rand: rand.New(rand.NewPCG(seed, 45)), hosts: map[string]string{}}
+	formats := envelopetest.Formats()
+	w.format = choose(w, formats[0], choose(w, formats...), choose(w, formats...))
+	for _, entries := range [][]envelopetest.Entry{in.a, in.b, bystander(in)}[:2+w.IntN(2)] {
+		w.parts = append(w.parts, &part{name: entries[0].Host, entries: slices.Clone(entries)})
+	}
+	harmless = true
+	for _, i := range slices.Sorted(slices.Values(w.Perm(len(damages))[:1+w.IntN(3)])) {
+		damages[i].apply(w)
+		w.done = append(w.done, damages[i].name)
+		harmless = harmless && damages[i].harmless
+	}
+	return w, harmless
+}
+
+// judgeDamaged returns the verdict on a damaged copy, and what is wrong with it, if anything.
+func judgeDamaged(t *testing.T, in incident, seed uint64) (verdict audit.Outcome, fault string) {
+	w, harmless := damaged(in, seed)
+	s, err := audited(t, logfile.Options{}, w.files())
+	answer := fmt.Sprint(err)
+	if err == nil {
+		verdict, answer = s.Audit.Report.Verdicts[0].Outcome, s.Answer
+	}
+	switch {
+	case verdict == audit.Violated && !in.overlap, verdict == audit.OK && in.overlap && w.showsTwoTerms(in):
+		fault = "the opposite of the truth"
+	case harmless && (verdict != in.verdict || err != nil):
+		fault = "not " + in.verdict.String()
+	default:
+		return verdict, ""
+	}
+	return verdict, fmt.Sprintf("seed %d, %s as %s, %q: %s is %s: %s", seed, in.name, w.format.Name, w.done, verdict,
+		fault, answer)
+}
+
+func TestNoDamageReversesAVerdict(t *testing.T) {
+	cases := uint64(170)
+	if os.Getenv("FENCE_LONG") != "" {
+		cases = 10_000
+	}
+	all := incidents(t)
+	var group sync.WaitGroup
+	verdicts := make([]audit.Outcome, cases)
+	for i, in := range all {
+		group.Go(func() {
+			for seed := uint64(i); seed < cases; seed += uint64(len(all)) {
+				verdict, fault := judgeDamaged(t, in, seed)
+				verdicts[seed] = verdict
+				if fault != "" {
+					t.Error(fault)
+				}
+			}
+		})
+	}
+	group.Wait()
+	counts := map[audit.Outcome]int{}
+	for _, verdict := range verdicts {
+		counts[verdict]++
+	}
+	t.Logf("verdicts of %d damaged copies: %v", cases, counts)
+}
