@@ -17,7 +17,8 @@
 // A line may have 1 MiB, and the first known one must come within 64 MiB. The zero bytes that logrotate's copytruncate
 // leaves at the start are skipped. Without safepoints, a young and a full collection within one stop count as two
 // pauses. A pause monitor sleeps for 500 ms; a pause in the very next sleep is taken to include that sleep. A client's
-// "have not heard from server" is not counted: it shows the same pause, or the network.
+// "have not heard from server" is not counted: it shows the same pause, or the network. It is an omission if no pause
+// explains it.
 //
 // The running time is the first of these that the log has:
 //

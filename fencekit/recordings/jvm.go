@@ -220,6 +220,10 @@ func (j *jvm) finish() error {
 		}
 	}
 	runs := j.arrange(j.reading)
+	if n := lists.Count(runs[0], func(e entry) bool { return e.what == safepointEvent }); n > 0 {
+		j.stops = make([]pause, 0, n)
+		j.since = make([]time.Duration, 0, n)
+	}
 	for _, run := range runs {
 		for i := range run {
 			j.sort(&run[i])

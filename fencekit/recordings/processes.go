@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"fence/fencekit/dist"
@@ -23,6 +24,7 @@ type logReader struct {
 	hosts     map[source]*hostClock
 	joined    []int // lines that were wrapped
 	notes     []string
+	sighting  sighting // the longest hint
 }
 
 // A source is the writer of a line, as far as its envelopes say.
@@ -139,6 +141,12 @@ func (l *logReader) take(p *process, line *line, at int) error {
 	}
 	p.shown = p.shown || matchesAny(p.format.signs, line.Text)
 	p.take(line, at)
+	if l.others == nil || p.hasPause(line.Text) {
+		return p.err
+	}
+	if s := sightingIn(line.Text, at); s.least > l.sighting.least {
+		l.sighting = s
+	}
 	for i, f := range l.others {
 		if p.others[i].reading == nil && matchesAny(f.pauses, line.Text) {
 			p.others[i] = l.newTrack(f, new(hostClock))
@@ -148,6 +156,17 @@ func (l *logReader) take(p *process, line *line, at int) error {
 		}
 	}
 	return p.err
+}
+
+// hasPause reports whether the last line was a whole pause of the JVM and nothing else. Nearly every line of a large
+// log is, and searching it for other formats would take as long as reading it.
+func (t track) hasPause(text string) bool {
+	j, is := t.converter.(*jvm)
+	if !is || len(j.entries) == 0 || !strings.HasSuffix(text, "s") {
+		return false
+	}
+	last := &j.entries[len(j.entries)-1]
+	return last.line == t.at && (last.what == safepointEvent || last.what == collectionEvent)
 }
 
 func (t track) take(line *line, at int) {
@@ -260,9 +279,20 @@ func shareOf(stated time.Duration, all []*process) time.Duration {
 	return stated / time.Duration(len(all)) * time.Duration(together)
 }
 
-// otherFormats returns the stops that lines of another format show, and that the counted ones do not explain.
+// otherFormats returns the stops that hints and lines of another format show, and that the counted ones do not explain.
 func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 	w := reading{Recording: dist.Recording{Name: l.whole.Name}}
+	counted := sync.OnceValue(func() (all []time.Duration) {
+		for _, r := range read {
+			all = append(all, r.stretches()...)
+		}
+		return all
+	})
+	own := l.whole.format
+	if s := l.sighting; s.least > 0 && s.least > slices.Max(append(counted(), 0)) {
+		w.omit(s.length, "add that stop to a table, or give "+sheet.FileText(w.Name, own.key)+" to leave it out",
+			"has a warning at %s about a stop that no counted line explains", l.whole.lineNumbers([]int{s.line}))
+	}
 	for i, f := range l.others {
 		var seen []time.Duration
 		var damaged time.Duration
@@ -276,12 +306,7 @@ func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 		if seen == nil && damaged == 0 {
 			continue
 		}
-		var counted []time.Duration
-		for _, r := range read {
-			counted = append(counted, r.stretches()...)
-		}
-		if longest := max(damaged, unexplained(seen, counted)); longest > 0 {
-			own := l.whole.format
+		if longest := max(damaged, unexplained(seen, counted())); longest > 0 {
 			l.note("it also has lines as in %s, which are left out", f.name)
 			remedy := fmt.Sprintf("give %s to count those instead, or %s to confirm the choice",
 				sheet.FileText(w.Name, f.key), sheet.FileText(w.Name, own.key))

@@ -85,7 +85,9 @@ func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
 			continue
 		}
 		remedy := "give " + FileText(t.name, c.name) + " to count that instead"
-		if c.err != nil {
+		if c.isTotal {
+			remedy = "add a column with the steps of that total"
+		} else if c.err != nil {
 			remedy = "put a duration with a unit in each of its cells and " + remedy
 		}
 		all = append(all, Omission{
@@ -106,8 +108,14 @@ func (t *sheet) rivals(used *column) []*column {
 			continue
 		}
 		whole := &column{name: c.name, durations: c.values(len(t.lines))}
-		if whole.holds() > times && !whole.accumulates(used) {
+		if whole.holds() <= times && !c.called("ttsp") { // the program stands still while it reaches a safepoint
+			continue
+		}
+		switch grows := whole.accumulates(used); {
+		case !grows:
 			all = append(all, c)
+		case whole.isTotalOfStops():
+			all = append(all, &column{name: c.name, durations: whole.steps(), isTotal: true})
 		}
 	}
 	if c := t.difference(); c != nil && c.name != used.name && !c.isWindow {
@@ -129,11 +137,35 @@ func (c *column) accumulates(used *column) bool {
 	if c.called("cumulative ygct fgct gct") {
 		return true
 	}
-	if c.holds() == total && rises > 0 && 2*rises >= len(c.durations) {
-		return c.spans(used)
+	if 2*rises < len(c.durations) || !c.spans(used) {
+		return false
 	}
-	// A few durations may well be in order by chance.
-	return rises >= max(4, int(c.holds())) && 2*rises >= len(c.durations) && c.spans(used)
+	if c.holds() == total {
+		return true
+	}
+	// A few durations may well be in order by chance, and then one step is most of their range.
+	even := 2*slices.Max(c.steps()) <= slices.Max(c.durations)-slices.Min(c.durations)
+	return rises >= max(4, int(c.holds())) && (even || rises >= int(durations))
+}
+
+// isTotalOfStops reports whether the name of a growing column is that of a sum of pauses, and not of a clock.
+func (c *column) isTotalOfStops() bool {
+	return c.called("ygct fgct gct") || c.called("total sum cumulative") && c.called("pause pauses gc stw stopped stall")
+}
+
+// steps returns by how much a running total grew with each row, in whichever direction the rows are sorted.
+func (c *column) steps() []time.Duration {
+	all := make([]time.Duration, len(c.durations))
+	falling := c.rises() == 0
+	for i := 1; i < len(all); i++ {
+		step := c.durations[i] - c.durations[i-1]
+		if falling {
+			all[i-1] = max(0, -step)
+		} else {
+			all[i] = max(0, step)
+		}
+	}
+	return all
 }
 
 // longestBeyond returns the longest of the other durations that exceed the used ones of their rows by more than

@@ -77,6 +77,8 @@ type column struct {
 	// These are set for the difference of two columns of stamps.
 	precision time.Duration
 	isWindow  bool
+
+	isTotal bool // durations holds the steps of a running total
 }
 
 // Read reads a table. Name is what the file is called in errors and remarks.
