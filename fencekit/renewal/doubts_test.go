@@ -60,6 +60,8 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 		{"windows", "a", years + "start,end,pause_ms\n" +
 			"2026-03-02 10:00,2026-03-02 10:05,1\n2026-03-02 10:05,2026-03-02 10:10,2\n", ""},
 		{"thousands", "a", years + "id;pause_ms\n1;18,000\n2;250\n", `"18,000"`},
+		{"thousands in the other column", "a", years + "young_ms;full_ms\n20;0\n30;25.000\n", "up to 25 s"},
+		{"only a setting", "a", years + "start,end,timeout_s\n2026-03-02 10:00:00,,1\n", "looks like a setting"},
 		{"decimals", "a", years + "id;pause_ms\n1;18,000\n2;0,250\n", ""},
 		{"points for thousands", "a", years + "pause_ms\n18.000\n250\n", `"18.000"`},
 		{"plain decimals", "a", years + "pause_ms\n18.000\n250.000\n", ""},

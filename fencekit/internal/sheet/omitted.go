@@ -68,19 +68,29 @@ func (c *column) values(rows int) []time.Duration {
 func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
 	var all []Omission
 	if t.isAmbiguous(used) {
-		longest := min(slices.Max(used.durations), Unbounded/1000)
 		all = append(all, Omission{
 			What: fmt.Sprintf("%s has numbers such as %q in column %s, which count as decimals but may be thousands",
 				t.name, used.spelling.groupable, listed(used)),
 			Remedy:  "write them without thousands separators, or with another number of decimals than three",
-			Longest: 1000 * longest,
+			Longest: thousandfold(slices.Max(used.durations)),
 		})
 	}
 	if t.Column != "" {
 		return all
 	}
+	if used.isSetting() && len(t.columns) > 1 {
+		all = append(all, Omission{
+			What:    fmt.Sprintf("%s is read by its column %s, which looks like a setting", t.name, listed(used)),
+			Remedy:  "name the column of durations, as in " + FileText(t.name, used.name),
+			Longest: Unbounded,
+		})
+	}
 	for _, c := range t.rivals(used) {
-		longest := t.longestBeyond(c.values(len(t.lines)), used.durations, stamps, c.precision)
+		values := c.values(len(t.lines))
+		if t.isAmbiguous(c) {
+			values = lists.Map(values, thousandfold)
+		}
+		longest := t.longestBeyond(values, used.durations, stamps, c.precision)
 		if longest == 0 {
 			continue
 		}
@@ -98,6 +108,8 @@ func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
 	}
 	return all
 }
+
+func thousandfold(d time.Duration) time.Duration { return 1000 * min(d, Unbounded/1000) }
 
 // rivals returns the unused columns that may hold the wanted durations.
 func (t *sheet) rivals(used *column) []*column {
