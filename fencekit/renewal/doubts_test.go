@@ -51,7 +51,7 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 		{"a running total", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,105\n", ""},
 		{"a total that jumps", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,130\n", "up to 27 s"},
 		{"durations that rise", "a", years + "a_ms,b_ms\n1,20\n2,25\n1,30\n3,35\n2,25000\n", "file(a,b_ms)"},
-		{"another program's warning", "a", years + collections(1, "") + "We slept 45000ms instead of 3000ms\n", "line 13"},
+		{"HBase's warning", "a", years + collections(1, "") + "We slept 45000ms instead of 3000ms\n", "line 13"},
 		{"a warning that is explained", "a", years + monitor + "52300ms\nhave not heard from server in 58100ms\n", ""},
 		{"a storm in the other column", "a",
 			years + "start_s,young_ms,full_ms\n10.00,1,2000\n12.01,1,2000\n14.02,1,2000\n", "up to 6 s"},

@@ -66,6 +66,9 @@ func (c *column) values(rows int) []time.Duration {
 
 // omissions lists what the table may say about longer durations than the column that is used.
 func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
+	if t.lines == nil {
+		return nil
+	}
 	var all []Omission
 	if t.isAmbiguous(used) {
 		all = append(all, Omission{
@@ -162,7 +165,8 @@ func (c *column) accumulates(used *column) bool {
 
 // isTotalOfStops reports whether the name of a growing column is that of a sum of pauses, and not of a clock.
 func (c *column) isTotalOfStops() bool {
-	return c.called("ygct fgct gct") || c.called("total sum cumulative") && c.called("pause pauses gc stw stopped stall")
+	return c.called("ygct fgct gct") ||
+		c.called("total sum cumulative") && c.called("pause pauses gc stw stopped stall")
 }
 
 // steps returns by how much a running total grew with each row, in whichever direction the rows are sorted.
