@@ -216,6 +216,7 @@ var filesOfOutages = []stopCase{
 	{"etcd without a stall", strings.Replace(calmJSON, "T04", "T02", 1) + calmJSON, "[] over 2h0m0s", ""},
 	{"a header alone", hour + "max_outage_s\n", "[] over 1h0m0s: []", ""},
 	{"a wider header alone", hour + "outage_s,wait_s\n", "[] over 1h0m0s", ""},
+	{"minutes", hour + "job,duration_min,wait_s\na,25,5\n", "[25m0s]", "count minutes"},
 	{"recorded is the whole time", hour + "outage_s\n12\n", "[12s] over 1h0m0s: []", ""},
 	{"another unit", "# recorded: 10s\noutage_s\n12\n", "12s of outages in recorded = 10s", ""},
 	{"requests overlap", hour + sampled("latency", "20 s", "20 s", "20 s"), "[20s@0s 20s@15s 20s@30s]", "clients time out"},

@@ -47,6 +47,8 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 		{"the same in seconds", "a", years + "pause_ms,pause_s\n20,0\n24960,25\n", ""},
 		{"a column with gaps", "a", years + "pod_a,pod_b\n20 ms,\n30 ms,25 s\n", "pod_b"},
 		{"a column without a unit", "a", years + "young_gc_ms,full_gc_duration\n20,0\n30,25\n", "full_gc_duration"},
+		{"minutes, perhaps", "a", years + "pause_ms,stall_min\n20,0\n30,3\n", "up to 3 min"},
+		{"a minimum", "a", years + "pause_max_ms,pause_min\n20,1\n30,3\n", ""},
 		{"a setting", "a", years + "pause_ms,timeout_s\n20,30\n30,30\n", ""},
 		{"a running total", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,105\n", ""},
 		{"a total that jumps", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,130\n", "up to 27 s"},

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/table"
 )
@@ -27,6 +28,29 @@ const durationWords = "pause duration took elapsed latency stall outage downtime
 const otherQuantities = countWords + " num no index seq pct percent ratio rate per bytes kb mb gb " +
 	"type kind cause reason name code status level"
 
+// findLongUnits looks at names such as duration_min, whose last word is a unit only in context: beside duration_max it
+// means the minimum. Jobs and outages are counted in such units. Pauses hardly are, so there the unit is only a doubt.
+func (t *sheet) findLongUnits() {
+	isStatistic := func(c column) bool { return c.called("max avg mean median") }
+	for i := range t.columns {
+		c := &t.columns[i]
+		words := c.words()
+		if c.unit != 0 || len(words) < 2 || c.called(otherQuantities) || !c.namesDurations && c.holds() != durations {
+			continue
+		}
+		last := words[len(words)-1]
+		unit := duration.Unit(last)
+		if unit <= time.Second || last == "min" && !isStatistic(*c) && slices.ContainsFunc(t.columns, isStatistic) {
+			continue
+		}
+		c.longUnit, c.namesDurations = unit, true
+		if last == "min" && c.called("duration took elapsed runtime outage downtime") && !c.called("pause gc") {
+			c.unit, c.timed = unit, true
+			t.note("column %s is taken to count minutes", listed(c))
+		}
+	}
+}
+
 // A lateValue is a duration in a row from the first unreadable cell of its column on.
 type lateValue struct {
 	row    int
@@ -43,7 +67,7 @@ func (t *sheet) addLate(c *column, text string) {
 	}
 	length, err := t.duration(c.at, text)
 	if err != nil && c.unit == 0 && table.IsNumber(text) {
-		length, _ = t.number(c, text, time.Second) // the largest unit that is usually left out
+		length, _ = t.number(c, text, max(c.longUnit, time.Second)) // a unit that is left out is at most a second
 	}
 	if length == 0 && err != nil {
 		length = Unbounded

@@ -70,8 +70,9 @@ type column struct {
 	bare      bool  // it holds a number without a unit
 	err       error // of the first cell that is not a duration, with its place; durations ends before it
 
-	late           []lateValue // the durations from that cell on
-	namesDurations bool        // its name says that it holds durations, with or without a unit
+	late           []lateValue   // the durations from that cell on
+	namesDurations bool          // its name says that it holds durations, with or without a unit
+	longUnit       time.Duration // a unit above a second that its name may end in
 	spelling       spelling
 
 	// These are set for the difference of two columns of stamps.
@@ -126,6 +127,7 @@ func (t *sheet) read() error {
 		c.namesDurations = c.called(durationWords) && !c.called(otherQuantities) && c.holds() > times
 		t.columns = append(t.columns, c)
 	}
+	t.findLongUnits()
 	for row, err := range t.rows.Rows() {
 		if err != nil {
 			return t.located(err)
