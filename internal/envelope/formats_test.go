@@ -57,7 +57,7 @@ func TestRecordsAreFoundByTheirColumns(t *testing.T) {
 		columns envelope.Columns
 		want    string // number, host, time and message
 	}{
-		"a title and semicolons": {file: "Export\nsep=;\nDate;Host;Content\n2026-03-24T10:00:00Z;a;" + line,
+		"a title and semicolons": {file: "sep=;\nExport;;\nDate;Host;Content\n2026-03-24T10:00:00Z;a;" + line,
 			want: "4 a 2026-03-24T10:00:00Z " + line},
 		"tabs and empty cells": {file: "textPayload\tjsonPayload.message\tpod\ttimestamp\n\tup\ta\t1774346400",
 			want: "2 a 2026-03-24T10:00:00Z up"},

@@ -26,8 +26,9 @@ const (
 	sampleRows    = 20
 )
 
-// layoutOf reports whether a file begins like a CSV export.
-func (o *opener) layoutOf(head []byte) (layout, bool) {
+// layoutOf reports whether a file begins like a CSV export. A spreadsheet pads a title with empty cells, so the header
+// is the first of the candidate lines with the most known names.
+func (o *opener) layoutOf(head []byte) (best layout, found bool) {
 	rest := head
 	for skipped := range maxTitleLines {
 		first, next, _ := bytes.Cut(rest, []byte("\n"))
@@ -36,13 +37,26 @@ func (o *opener) layoutOf(head []byte) (layout, bool) {
 		}
 		for _, comma := range ",;\t" {
 			t := layout{comma: comma, skipBytes: len(head) - len(rest), skipLines: skipped}
-			if len(bytes.TrimSpace(first)) > 0 && o.fitsLayout(&t, rest) {
-				return t, true
+			if len(bytes.TrimSpace(first)) > 0 && o.fitsLayout(&t, rest) && (!found || t.score() > best.score()) {
+				best, found = t, true
 			}
 		}
 		rest = next
 	}
-	return layout{}, false
+	return best, found
+}
+
+// score counts the columns that have a name, and those with a known name twice.
+func (t *layout) score() (n int) {
+	for _, f := range t.header {
+		if f.path != "" {
+			n++
+		}
+		if columns()[f.key].hasRole {
+			n++
+		}
+	}
+	return n
 }
 
 func (t *layout) rows(text io.Reader) *csv.Reader {
