@@ -43,11 +43,13 @@ var layouts = [...]layout{
 	{pattern: "D'_N"},                                    // ntpd
 	{pattern: "D-N-Y"},                                   // Apache, Tomcat
 	{pattern: "D-N-y"},                                   // RFC 850
+	{pattern: "DNY"},                                     // SAS
 	{pattern: "N-D-Y"},                                   // MikroTik
 	{pattern: "Y-N-D"},                                   // Boost
 	{pattern: "Y_N_D", place: fieldStart},                // Cisco
 	{pattern: "Y.M.D"},                                   // ClickHouse
 	{pattern: "D.M.Y"},                                   // much of Europe
+	{pattern: "D.M.", place: fieldStart},                 // the same without a year
 	{pattern: "Y年M月D日"},                                  // China, Japan
 	{pattern: "Y~m~d", place: ownWord},                   // basic ISO 8601
 	{pattern: "LYmd", place: ownWord},                    // glog

@@ -107,6 +107,9 @@ func skipSeparator(s *scanner, l *layout) bool {
 	for n < 5 && (s.space() || s.oneOf("\t,;@|-[]\"")) {
 		n++
 	}
+	if next := *s; n > 0 && skipWeekday(&next) {
+		*s = next
+	}
 	return n > 0
 }
 

@@ -8,8 +8,8 @@ import (
 // unreadDate reports whether the text before a clock has a date that no layout reads, and where that date starts.
 func unreadDate(before string) (start int, found bool) {
 	const separators = " \t,;@|-_:[]\"T"
-	var words [4]string // the last ones, in reverse order
-	var starts [4]int
+	var words [5]string // the last ones, in reverse order
+	var starts [len(words)]int
 	rest := strings.TrimRight(before, separators)
 	for i := range words {
 		starts[i] = strings.LastIndexAny(rest, " \t,;|[]\"=") + 1
@@ -25,7 +25,7 @@ func unreadDate(before string) (start int, found bool) {
 	if isForeignMonth(words[0]) && isDay(words[1]) {
 		return starts[1], true
 	}
-	// A year with a day and a word near it: "3 März 2025", "3 de marzo 2025", "2025. 3. 3.".
+	// A year with a day and a word near it: "3 März 2025", "3 de marzo de 2025", "2025. 3. 3.".
 	year := slices.IndexFunc(words[:], isYear)
 	if dayAt := slices.IndexFunc(words[:], isDay); year >= 0 && dayAt >= 0 && max(year, dayAt) >= 2 && year*dayAt == 0 {
 		return starts[max(year, dayAt)], true
