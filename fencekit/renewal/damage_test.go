@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"fence/fencekit/recordings"
-	"fence/internal/envelope"
 	"fence/internal/envelope/envelopetest"
 )
 
@@ -146,17 +145,8 @@ func (c *damageCase) giveTwice() outcome {
 	return keepsRate
 }
 
-// namesHost reports whether the host of the lines can be found. Some envelopes are known only around a line with a
-// date.
-func (c *damageCase) namesHost() bool {
-	for line, err := range new(envelope.Reader).Lines(strings.NewReader(c.envelope.Write(c.lines))) {
-		return err == nil && c.envelope.NamesHost && line.Host != ""
-	}
-	return false
-}
-
 func (c *damageCase) merge() outcome {
-	if !c.namesHost() {
+	if !c.envelope.NamesHost {
 		return notApplicable
 	}
 	for i := range 1 + c.IntN(2) {

@@ -14,6 +14,8 @@ const (
 	roleTime
 	roleHost
 	roleContainer
+	roleCluster
+	roleNamespace
 	roleProgram
 	roleProcess
 	roleActor
@@ -34,9 +36,12 @@ var columnNames = [roleCount][]string{
 	roleHost: {"kubernetes.pod_name", "k8s.pod.name", "pod_name", "pod", "logStreamName", "@logStream", "instance",
 		"instance_id", "_HOSTNAME", "host.name", "host", "Computer"},
 	roleContainer: {"kubernetes.container_name", "k8s.container.name", "container_name", "container"},
-	roleProgram:   {"SYSLOG_IDENTIFIER", "_COMM"},
-	roleProcess:   {"_PID"},
-	roleActor:     {"actor", "worker"},
+	roleCluster:   {"k8s.cluster.name", "cluster_name", "cluster"},
+	roleNamespace: {"kubernetes.namespace_name", "kubernetes.namespace", "kubernetes.pod_namespace",
+		"k8s.namespace.name", "namespace_name", "PodNamespace", "namespace"},
+	roleProgram: {"SYSLOG_IDENTIFIER", "_COMM"},
+	roleProcess: {"_PID"},
+	roleActor:   {"actor", "worker"},
 }
 
 // collectorNames are the fields that only a collector writes. They distinguish its records from a program's own JSON.

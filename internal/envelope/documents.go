@@ -74,6 +74,7 @@ type document struct {
 	entry        []byte  // the latest, cut soon after MaxLine
 	number       int     // of its first line
 	labels       []field // shared by the entries that follow: Loki's stream, or OpenTelemetry's resource
+	group        int     // how many sets of labels there have been
 }
 
 func (f *reading) document(form form) error {
@@ -90,13 +91,17 @@ func (f *reading) document(form form) error {
 		if !wanted && !f.finder.mayMatch(d.entry) {
 			continue
 		}
-		line := Line{Number: d.number, Ended: true, Cut: len(d.entry) > MaxLine}
-		if line.Cut {
+		line := Line{Number: d.number, Group: d.group, Ended: true, Cut: len(d.entry) > MaxLine}
+		fields, object := d.fields()
+		switch {
+		case line.Cut:
 			f.giveUp(d.number)
 			f.enter(line, &layer{text: string(d.entry[:MaxLine])}, 1)
-		} else if fields, object := d.fields(); fields != nil {
+		case fields != nil:
 			r := f.record(fields)
 			f.entry(line, r, object, r.isEnvelope())
+		case f.mayHavePhrase(d.entry):
+			return fmt.Errorf("line %d: the entry is not valid JSON; repair or remove it", d.number)
 		}
 	}
 	return nil
@@ -143,10 +148,12 @@ func (d *document) next() error {
 			d.keep(c)
 		case '}', ']':
 			d.keep(c)
-			if d.level = max(0, d.level-1); d.level == inside && inside == d.depth {
+			d.level = max(0, d.level-1)
+			if d.level == inside && inside == d.depth {
 				return nil
 			} else if d.level == inside {
 				inside, d.labels = -1, nil
+				d.group++
 				if labels := string(d.entry); jsonobject.Valid(labels) {
 					d.labels = appendMembers(nil, "labels.", labels)
 				}

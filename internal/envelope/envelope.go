@@ -32,12 +32,14 @@ type Line struct {
 	Host      string // the pod, container or machine that an envelope names; "" if none does
 	Time      string // an envelope's time: RFC 3339, maybe without a zone, or as written if that is not possible
 	Container string // within the pod; it is also the Host if nothing else names one
+	Cluster   string // CLUSTER/NAMESPACE, or the one of them that an envelope names
 	Program   string // as syslog or journald name it, without the process
 	Process   string // the id of that program's process
 	Object    string // the innermost envelope that has named fields, as a JSON object; "" if there is none
 	Key       string // the field of Object that held the text
 	Row       string // the cells of a table's row that is no envelope, with their separators; Text has them as JSON
 	Exported  bool   // the line is a record of an export, so its position in the file need not follow its time
+	Group     int    // which of a document's groups of records it is in: Loki's streams, or OpenTelemetry's resources
 }
 
 // Reader reads the lines of one file. The zero Reader yields all.
@@ -48,8 +50,8 @@ type Reader struct {
 	Phrases []string
 	// Messages is for a caller that looks for phrases in a program's messages. Every table or JSON document with times
 	// is then read record by record, and a record that is no envelope is yielded as a line of JSON for
-	// [Reader.Record]. No-break spaces become spaces, grep's prefixes are removed, and a sample of the lines without a
-	// phrase is yielded too.
+	// [Reader.Record]. No-break spaces become spaces, the prefixes of grep and pdsh are removed, and a sample of the
+	// lines without a phrase is yielded too.
 	Messages bool
 	// Columns overrides the built-in column names.
 	Columns Columns
@@ -143,6 +145,11 @@ func (f *reading) wantsAll() bool {
 	}
 	_, err := f.in.Peek(f.block + f.tail)
 	return err != nil
+}
+
+// mayHavePhrase reports whether a damaged entry may be one that the caller is looking for, so that it must not be lost.
+func (f *reading) mayHavePhrase(entry []byte) bool {
+	return f.finder != nil && f.finder.mayMatch(entry)
 }
 
 // wantsEntry reports whether the next entry of an export is opened whatever it says.

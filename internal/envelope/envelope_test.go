@@ -83,7 +83,9 @@ func TestAProgramsOwnLinesStay(t *testing.T) {
 		"[\n{\"a\":1}\n]",
 		`{"@level":"info","@message":"x","@timestamp":"` + milli + `"}`, "[0.123s][info][gc] x", "Time,Line\n1,2",
 		"Hello, message\n2026-03-02 10:00:00,123 INFO: it is up", "time,pause_ms,message\n" + milli + ",12,young",
-		`{"kubernetes":{"pod_name":"a"},"event":"grant","message":"m1"}`, "worker one began\nworker two began"} {
+		`{"kubernetes":{"pod_name":"a"},"event":"grant","message":"m1"}`, `{"actor":"a","event":"grant","_raw":"a=b"}`,
+		"pause_ms,line\n7,[0.123s][info][gc] a young pause",
+		"worker one began\nworker two began"} {
 		var got []string
 		for _, line := range read(t, &Reader{}, text, tiny) {
 			got = append(got, line.Host+line.Time+line.Text)

@@ -78,7 +78,9 @@ func TestRecordsAreFoundByTheirColumns(t *testing.T) {
 			want: "1  1774346400104 a is 7, {}"},
 		"Log4j 2": {file: `{"instant":{"epochSecond":1774346400,"nanoOfSecond":4000000},"message":"up"}`,
 			want: "1  1774346400.004000000 up"},
-		"grep": {file: "logs/a.log:17:" + line, want: "1 logs/a  " + line},
+		"pdsh":       {file: "db-1: " + line, want: "1 db-1  " + line},
+		"short-unix": {file: "1774346400.000123 a app[7]: up", want: "1 a 2026-03-24T10:00:00.000123Z up"},
+		"grep":       {file: "logs/a.log:17:" + line, want: "1 logs/a  " + line},
 		"no-break spaces": {file: strings.ReplaceAll("Mar 24 10:00:00 a app[1]: it is up", " ", "\u00a0"),
 			want: "1 a Mar 24 10:00:00 it is up"},
 	} {
@@ -95,6 +97,26 @@ func TestRecordsAreFoundByTheirColumns(t *testing.T) {
 		}
 		if !slices.Equal(got, []string{c.want}) {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestADamagedRecordWithAPhraseIsRefused(t *testing.T) {
+	const row = "1774346400000,I0324 10:00:00.000000 1 a.go:1] "
+	const rows = "timestamp,message,logStreamName\n" + row + "up,a\n" + row + "up,a\n"
+	const entry = `{"timestamp":1774346400000,"logStreamName":"a","message":`
+	for file, want := range map[string]string{
+		rows + row + "acquired, at last,a\n":                    "line 4: the row has 4 cells",
+		rows + row + "acquired":                                 "line 4: the row has 2 cells",
+		rows + row + "noise, at last,a\n":                       "<nil>",
+		"[" + entry + `"up"},` + "\n" + entry + `"acquired",}]`: "line 2: the entry is not valid JSON",
+	} {
+		var last error
+		for _, err := range (&envelope.Reader{Phrases: []string{"acquired"}}).Lines(strings.NewReader(file)) {
+			last = err
+		}
+		if !strings.Contains(fmt.Sprint(last), want) {
+			t.Errorf("%q: got %v, want %s", file, last, want)
 		}
 	}
 }

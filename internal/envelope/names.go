@@ -52,19 +52,23 @@ func (l *layer) sternPrefix(text string, count int) bool {
 
 func isKubernetesName(c byte) bool { return 'a' <= c && c <= 'z' || isDigit(c) || c == '-' || c == '.' }
 
-// grep reads "FILE:" or "FILE:NUMBER:", which grep writes before the lines of several files. The file names the host.
-func (l *layer) grep(text string) bool {
-	file := text[:span(text, func(c byte) bool { return isName(c) || c == '/' })]
-	rest, found := strings.CutPrefix(text[len(file):], ":")
-	if !found || !strings.ContainsAny(file, "./") || isWholeLine(text) { // 02/Mar/2026:10:00:00 is no file
+// sourcePrefix reads "FILE:" or "FILE:NUMBER:" from grep, and "HOST: " from pdsh, before a whole log line.
+func (l *layer) sourcePrefix(text string) bool {
+	name := text[:span(text, func(c byte) bool { return isName(c) || c == '/' })]
+	rest, found := strings.CutPrefix(text[len(name):], ":")
+	if !found || name == "" || isLevel(name) || isWholeLine(text) { // 02/Mar/2026:10:00:00 is no file
 		return false
 	}
+	rest, spaced := strings.CutPrefix(rest, " ")
 	if digits := span(rest, isDigit); strings.HasPrefix(rest[digits:], ":") && isWholeLine(rest[digits+1:]) {
 		rest = rest[digits+1:]
 	}
-	if rest == "" || rest[0] == ' ' || !isWholeLine(rest) {
+	if rest == "" || rest[0] == '{' && spaced || !isWholeLine(rest) || !spaced && !strings.ContainsAny(name, "./") {
 		return false
 	}
-	l.host, l.text = strings.TrimSuffix(strings.TrimPrefix(file, "./"), ".log"), rest
+	l.host, l.text = strings.TrimSuffix(strings.TrimPrefix(name, "./"), ".log"), rest
+	if spaced { // it may also be the name of a program, which all hosts share as they do that of a container
+		l.container = l.host
+	}
 	return true
 }

@@ -12,7 +12,7 @@ import (
 
 // layer is what one envelope holds and says.
 type layer struct {
-	text, host, time            string
+	text, host, cluster, time   string
 	program, process, container string
 	object, key                 string
 	stream                      string // not "" if the envelope splits long lines
@@ -103,7 +103,7 @@ func (o *opener) open(line Line, depth int) {
 
 // named reads the prefixes that are only plain words. They are always the outermost envelope.
 func (o *opener) named(l *layer, text string) bool {
-	return o.stern > 0 && l.sternPrefix(text, o.stern) || o.reader.Messages && l.grep(text)
+	return o.stern > 0 && l.sternPrefix(text, o.stern) || o.reader.Messages && l.sourcePrefix(text)
 }
 
 // json reads an envelope that is a JSON object.
@@ -123,7 +123,8 @@ func (o *opener) json(l *layer, text string) bool {
 // record assigns the roles to the fields of an entry.
 func (o *opener) record(fields []field) *record {
 	r := newRecord(fields, o.reader.Columns)
-	if o.reader.Messages {
+	r.messages = o.reader.Messages
+	if r.messages {
 		r.guessMessage()
 	}
 	return r
@@ -152,6 +153,7 @@ func (o *opener) enter(line Line, l *layer, depth int) {
 	if l.time != "" && (line.Time == "" || isDigit(l.time[0])) { // a stamp without a year does not replace another
 		line.Time = l.time
 	}
+	line.Cluster = cmp.Or(l.cluster, line.Cluster)
 	line.Container = cmp.Or(l.container, line.Container)
 	if l.program != "" {
 		line.Program, line.Process = l.program, l.process

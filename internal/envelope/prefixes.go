@@ -17,7 +17,7 @@ func (l *layer) prefix(text string, h habits) bool {
 	case text[0] == '<':
 		return l.priority(text)
 	case isDigit(text[0]):
-		return l.stamped(text, h) || l.grafana(text)
+		return l.stamped(text, h) || l.grafana(text) || l.unixJournal(text)
 	}
 	return l.oldSyslog(text) || l.fullJournal(text) || !h.columns && l.compose(text)
 }
@@ -116,7 +116,7 @@ func (l *layer) labelled(text string) bool {
 		rest = strings.TrimLeft(rest[len(value):], ", ")
 	}
 	r := newRecord(labels, Columns{})
-	l.container = r.value(roleContainer)
+	l.container, l.cluster = r.value(roleContainer), r.cluster()
 	l.host = cmp.Or(r.value(roleHost), l.container)
 	l.text = strings.TrimLeft(rest[1:], " ")
 	return true

@@ -18,6 +18,7 @@ type Columns struct{ Time, Message, Host string }
 type record struct {
 	fields    []field
 	roles     [roleCount]*field
+	messages  bool // see Reader.Messages
 	collected bool // it has a field that only collectors write, or the user has named its columns
 }
 
@@ -163,12 +164,19 @@ func (r *record) isEnvelope() bool {
 	switch {
 	case f == nil || columns()[f.key].logger:
 		return false
-	case f.path == "message" && (r.roles[roleActor] != nil || r.text("event") != "" && r.named("event").kind == '"'):
-		return false // a row of events that a collector has only added fields to
+	case r.isEvent() && !slices.Contains([]string{"log", "MESSAGE", "line", "@message"}, f.path):
+		return false
 	case f.key == "line" && slices.ContainsFunc([]string{"timestamp", "labels", "date"}, r.has): // Loki and Grafana
 		return true
 	}
-	return r.collected || r.isFromInsights() || isWholeLine(f.value)
+	// Without a host, the record may be a row of measurements that quotes the line it was taken from.
+	return r.collected || r.isFromInsights() || isWholeLine(f.value) && (r.messages || r.roles[roleHost] != nil)
+}
+
+// isEvent reports whether the record is a row of an application's events, to which a collector may have added fields.
+func (r *record) isEvent() bool {
+	event := r.named("event")
+	return r.roles[roleActor] != nil || event != nil && event.kind == '"' && event.value != ""
 }
 
 func (r *record) has(name string) bool { return r.named(name) != nil }
@@ -191,13 +199,23 @@ func isWholeLine(text string) bool {
 	if _, end, err := timestamp.Prefix(strings.TrimPrefix(text, "[")); err != timestamp.ErrNone {
 		return len(text) > end+len("[] INFO")
 	}
-	return beginsLine(text) && !fits(text, "0000")
+	return beginsLine(text) && !fits(text, "0000") || beginsWithUptime(text)
+}
+
+// beginsWithUptime recognises the lines of garbage collectors that have no date: "[12.345s]" and "12.345: " from the
+// JVM, and "gc 7 @" from Go.
+func beginsWithUptime(text string) bool {
+	rest := strings.TrimPrefix(strings.TrimPrefix(text, "gc "), "[")
+	digits := span(rest, isDigit)
+	rest = rest[digits:]
+	return digits > 0 && (fits(rest, ".000s]") || fits(rest, ".000: ") || fits(rest, " @0"))
 }
 
 // layer returns the record as an envelope. Object is its JSON.
 func (r *record) layer(object string) layer {
 	l := layer{text: r.message(), object: object, time: normalTime(r.time()), host: r.value(roleHost),
-		container: r.value(roleContainer), program: r.value(roleProgram), process: r.value(roleProcess), exported: true}
+		container: r.value(roleContainer), program: r.value(roleProgram), process: r.value(roleProcess),
+		cluster: r.cluster(), exported: true}
 	if f := r.roles[roleMessage]; f != nil {
 		l.key = f.path
 	}
@@ -216,6 +234,11 @@ func (r *record) layer(object string) layer {
 	}
 	l.host = cmp.Or(l.host, l.container)
 	return l
+}
+
+// cluster returns the cluster and the namespace, as far as the record names them.
+func (r *record) cluster() string {
+	return strings.Trim(r.value(roleCluster)+"/"+r.value(roleNamespace), "/")
 }
 
 // isNotDockers reports whether Docker's json-file driver never writes a field.
@@ -256,6 +279,7 @@ type Record struct {
 	Time    string // as written; [ParseTime] reads it
 	Actor   string // the name that the program gives itself
 	Host    string // a field with the name of a host, pod or container; it may mean another than the writer
+	Cluster string // like [Line.Cluster], and as unsure as Host
 	Fields  string // all fields but the first three, each as " NAME=VALUE", sorted by name
 }
 
@@ -275,5 +299,6 @@ func (r *Reader) Record(text string) (Record, bool) {
 	}
 	slices.Sort(others)
 	return Record{Message: all.message(), Time: all.time(), Actor: all.value(roleActor),
-		Host: cmp.Or(all.value(roleHost), all.value(roleContainer)), Fields: strings.Join(others, "")}, true
+		Host: cmp.Or(all.value(roleHost), all.value(roleContainer)), Cluster: all.cluster(),
+		Fields: strings.Join(others, "")}, true
 }

@@ -75,6 +75,16 @@ func (l *layer) fullJournal(text string) bool {
 	return true
 }
 
+// unixJournal reads "1772445600.123456 host program[1]: ", the format short-unix of journalctl.
+func (l *layer) unixJournal(text string) bool {
+	const stamp = "0000000000.000000"
+	if !fits(text, stamp+" ") || !l.tagged(text[len(stamp)+1:], true) {
+		return false
+	}
+	l.time = normalTime(text[:len(stamp)])
+	return true
+}
+
 // tagged reads "host program[1]: ". Either the host or the process may be missing, unless the caller needs the process.
 func (l *layer) tagged(text string, needsProcess bool) bool {
 	host, rest, _ := strings.Cut(text, " ")

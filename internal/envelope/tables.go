@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -117,6 +118,13 @@ func splitsFraction(cells []string) bool {
 
 func isTime(cell string) bool { return normalTime(cell) != "" }
 
+// isDamaged reports whether the message, time or host of an export's row may be missing or in the wrong cell.
+func (t *layout) isDamaged(cells []string) bool {
+	shared := min(len(cells), len(t.header))
+	return t.enveloped && (slices.ContainsFunc(cells[shared:], func(cell string) bool { return cell != "" }) ||
+		slices.ContainsFunc(t.header[shared:], func(f field) bool { return columns()[f.key].hasRole }))
+}
+
 // fields names the cells of a row. A cell of labels in JSON adds a field for each label.
 func (t *layout) fields(cells []string) []field {
 	fields := slices.Clone(t.header[:min(len(cells), len(t.header))])
@@ -158,6 +166,10 @@ func (f *reading) table(t layout) error {
 		}
 		number, _ := rows.FieldPos(0)
 		line := Line{Number: t.skipLines + number, Ended: true}
+		if t.isDamaged(cells) && f.mayHavePhrase(joined) {
+			return fmt.Errorf("line %d: the row has %d cells and the header %d; a quote may be missing, or the "+
+				"file is cut short", line.Number, len(cells), len(t.header))
+		}
 		if !t.enveloped {
 			line.Row = string(joined[:len(joined)-1])
 		}
