@@ -43,7 +43,7 @@ func (s *Story) explain(c *Change) {
 		if c.From != nil {
 			c.Evidence = slices.Compact(slices.Sorted(slices.Values(append(c.Evidence, c.From.First, c.From.Last))))
 		}
-		c.Because = "The lines cannot show one, since " + c.doubt.Reason + "."
+		c.Because = "The lines cannot show the cause, since " + c.doubt.Reason + "."
 		return
 	}
 	if c.From == nil {

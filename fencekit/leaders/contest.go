@@ -1,6 +1,7 @@
 package leaders
 
 import (
+	"fmt"
 	"sort"
 	"time"
 
@@ -97,33 +98,52 @@ func firstAfter(terms []*Term, at time.Duration) int {
 	return sort.Search(len(terms), func(i int) bool { return terms[i].From > at })
 }
 
-// A podium finds the smallest of some times among all hosts but one.
-type podium struct {
+// A minimum finds the smallest of some times among all hosts but one. It stores the two best hosts.
+type minimum struct {
 	hosts [2]string
 	times [2]time.Duration
 }
 
-func (p *podium) add(host string, at time.Duration) {
+func (m *minimum) add(host string, at time.Duration) {
 	switch {
-	case p.hosts[0] == "" || host == p.hosts[0]:
-		if p.hosts[0] == "" || at < p.times[0] {
-			p.hosts[0], p.times[0] = host, at
-		}
-	case at < p.times[0]:
-		p.hosts = [2]string{host, p.hosts[0]}
-		p.times = [2]time.Duration{at, p.times[0]}
-	case p.hosts[1] == "" || at < p.times[1]:
-		p.hosts[1], p.times[1] = host, at
+	case m.hosts[0] == "":
+		m.hosts[0], m.times[0] = host, at
+	case host == m.hosts[0]:
+		m.times[0] = min(m.times[0], at)
+	case at < m.times[0]:
+		m.hosts = [2]string{host, m.hosts[0]}
+		m.times = [2]time.Duration{at, m.times[0]}
+	case m.hosts[1] == "" || at < m.times[1]:
+		m.hosts[1], m.times[1] = host, at
 	}
 }
 
-// without returns the smallest time of another host than the given one, and that host. It returns Never and "" if
-// there is none.
-func (p *podium) without(host string) (time.Duration, string) {
-	for i, other := range p.hosts {
+// without returns the smallest time of any other host, and that host. It returns Never and "" if there is none.
+func (m *minimum) without(host string) (time.Duration, string) {
+	for i, other := range m.hosts {
 		if other != host && other != "" {
-			return p.times[i], other
+			return m.times[i], other
 		}
 	}
 	return Never, ""
+}
+
+// A maximum is like a minimum for the largest time.
+type maximum struct{ negated minimum }
+
+func (m *maximum) add(host string, at time.Duration) { m.negated.add(host, -at) }
+
+func (m *maximum) without(host string) time.Duration {
+	at, _ := m.negated.without(host)
+	return -at
+}
+
+// endOfLog says where the log of a host ends, and how to get the rest.
+func (s *Story) endOfLog(host string) (reason, remedy string) {
+	at := s.When(s.spans[host].to)
+	if _, known := s.ends[host]; !known {
+		return fmt.Sprintf("the last line of %s that was read is at %s", host, at),
+			"Give the log of " + host + " as a file of its own; of a file with several hosts, not every line is used."
+	}
+	return fmt.Sprintf("the log of %s ends at %s", host, at), "Add the rest of the log of " + host + "."
 }

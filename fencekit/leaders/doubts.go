@@ -30,14 +30,16 @@ const (
 	checkLocks    = "locks"
 )
 
-// A doubt is a failed check, with its reach. One without Hosts is about missing lines: it rules out the verdict OK, but
-// never weakens an overlap.
+// A doubt is a failed check, with the lock, the hosts and the clock error that it affects. One without Hosts is about
+// missing lines: it rules out the verdict OK, but never weakens an overlap.
 type doubt struct {
 	Doubt
-	Lock      string        `json:"lock,omitempty"`      // "" for all
-	Hosts     []string      `json:"hosts,omitempty"`     // whose terms are in doubt
-	Slack     time.Duration `json:"slack_ns,omitempty"`  // how far their times may be off, or Never
-	Scrambled bool          `json:"scrambled,omitempty"` // their lines may not even form these terms
+	Lock      string         `json:"lock,omitempty"`      // "" for all
+	Hosts     []string       `json:"hosts,omitempty"`     // whose terms are in doubt
+	Slack     time.Duration  `json:"slack_ns,omitempty"`  // how far their times may be off, or Never
+	Scrambled bool           `json:"scrambled,omitempty"` // their lines may not even form these terms
+	Step      *time.Duration `json:"step_ns,omitempty"`   // when the host's clock stepped back, if it did
+	StepAt    time.Time      `json:"-"`                   // the same, before the log has an origin
 
 	subject  string // doubts with the same subject have the same remedy, so only the first is listed
 	witness  string // the other host whose lines show that the times are off
@@ -101,7 +103,7 @@ func (s *Story) doubtOf(c *Change) *doubt {
 			continue
 		}
 		for _, d := range s.failedOf[t.Host] {
-			if (d.Lock == "" || d.Lock == t.Lock) && (d.Scrambled || s.mayReverse(d, c)) {
+			if (d.Lock == "" || d.Lock == t.Lock) && (d.Scrambled || s.mayReverse(d, c)) && !s.survivesStep(c, d) {
 				return d
 			}
 		}
@@ -122,7 +124,25 @@ func (s *Story) mayReverse(d *doubt, c *Change) bool {
 	if d.witness != "" && d.witness != a.Host && d.witness != b.Host && s.lockOf[a.Lock].agree[pairOf(a.Host, b.Host)] {
 		return false
 	}
-	return min(a.sureEnd()-b.From, b.sureEnd()-a.From) <= d.Slack
+	// A line that does not fit gives only the least error. A few seconds may also be a takeover that was logged late.
+	const lateLine = 5 * time.Second
+	return min(a.sureEnd()-b.From, b.sureEnd()-a.From) <= d.Slack || d.witness != "" && d.Slack > lateLine
+}
+
+// survivesStep reports whether an overlap is days away from a clock's step, and the clocks of its hosts are known to
+// agree: both stepped together, as at the end of summer time, or both measure the same lease against UTC.
+func (s *Story) survivesStep(c *Change, d *doubt) bool {
+	if d.Step == nil || c.Between != Overlap || (c.At-*d.Step).Abs() < day || (c.From.To-*d.Step).Abs() < day {
+		return false
+	}
+	stepsToo := func(t *Term) bool {
+		return slices.ContainsFunc(s.failedOf[t.Host], func(other *doubt) bool {
+			return other.Step != nil && (*other.Step-*d.Step).Abs() <= time.Hour && other.Slack == d.Slack
+		})
+	}
+	a, b := c.From, c.To
+	return stepsToo(a) && stepsToo(b) ||
+		a.Expires != Never && b.Expires != Never && (s.leaseOf(a)-s.leaseOf(b)).Abs() < jitter
 }
 
 // provenLog returns the log without the terms whose overlap is in doubt, so that the rules of leases count only what
@@ -199,7 +219,16 @@ func (d *doubt) matters() bool { return d.decides || d.Scrambled || d.Hosts == n
 // rank orders failed checks, the gravest first.
 func (d *doubt) rank() int {
 	checks := []string{checkIdentity, checkClocks, checkCoverage, checkLocks}
-	gravity := slices.Index([]bool{d.Scrambled, d.decides, d.matters(), true}, true)
+	var gravity int
+	switch {
+	case d.Scrambled:
+	case d.decides:
+		gravity = 1
+	case d.matters():
+		gravity = 2
+	default:
+		gravity = 3
+	}
 	return gravity*len(checks) + slices.Index(checks, d.Check)
 }
 

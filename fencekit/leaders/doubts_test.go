@@ -56,6 +56,15 @@ func under(host, text string) (wrapped string) {
 	return wrapped
 }
 
+// exported turns lines of klog into the records of a collector.
+func exported(pod, cluster, text string) (records string) {
+	for line := range strings.Lines(text) {
+		records += fmt.Sprintf(`{"time":"2026-03-02T%sZ","cluster":%q,"kubernetes":{"pod_name":%q},"log":%q}`+"\n",
+			line[6:14], cluster, pod, line)
+	}
+	return records
+}
+
 // A checked case gives a verdict. If that is Unknown, the answer must have the words, and they come from the check.
 type checked struct {
 	files
@@ -100,7 +109,7 @@ var (
 )
 
 func TestIdentity(t *testing.T) {
-	const overlap = "for 18 s"
+	const overlap, dated = "for 18 s", "2026-03-02T"
 	first, second := patroni("10:00:00", renews("x"), "10:00:10", switched, "10:00:20", follows("x", "y")),
 		patroni("10:00:01", follows("y", "x"), "10:00:11", promoted, "10:00:21", renews("y"))
 	sorted := strings.Join(slices.Sorted(strings.Lines(first+second)), "")
@@ -119,6 +128,14 @@ func TestIdentity(t *testing.T) {
 			"err": under("a", klog("10:00:01", acquires, "10:21:00", asks))}, audit.OK, "", "after a gap of 1 s"},
 		"rotated by process id": {files{"b": rival, "xaa": klog("10:00:01", asProcess("811", acquires)),
 			"xab": klog("10:20:35", asProcess("811", loses))}, audit.Violated, "", "xaa and b both held"},
+		"the same process id much later": {files{"c": klog("10:00:00", asks, "11:00:00", noise),
+			"a": klog("10:00:01", asProcess("811", acquires)),
+			"b": klog("10:20:00", " 811 l.go:1] successfully renewed lease n/l\n")},
+			audit.Unknown, "identity", "only a process id"},
+		"a field that names a server": {files{"b": dated + "10:20:17Z" + acquires,
+			"a": `{"ts":"` + dated + `10:00:01Z","host":"api1","msg":"successfully acquired lease n/l"}` + "\n" +
+				`{"ts":"` + dated + `10:20:35Z","host":"api2","msg":"failed to renew lease n/l"}`},
+			audit.Violated, "", "a and b both held"},
 		"numbers that are not rotations": {files{"db.1": calm, "db.2": rival}, audit.OK, "", "from db.1"},
 		"appended files": {files{"all": first + second}, audit.OK, "",
 			"y took over the leader lock from x"},
@@ -162,6 +179,12 @@ func TestCoverage(t *testing.T) {
 			"a": strings.Replace(named, heldBy("pod7_1f"),
 				` 1 l.go:1] "Lease is held by and has not yet expired" lock="n/l" holder="pod7_1f"`+"\n", 1)},
 			audit.Unknown, "coverage", "a names pod7_1f"},
+		"a bystander names a missing leader": {files{"a": frozen,
+			"c": klog("10:20:00", heldBy("a_1f"), "10:20:20", heldBy("b_2e"), "10:20:40", heldBy("b_2e"))},
+			audit.Unknown, "coverage", "c names b_2e"},
+		"a named host has no term": {files{"a": frozen, "b": klog("10:00:02", asks, "10:30:00", noise),
+			"c": klog("10:20:20", heldBy("b_2e"), "10:20:40", heldBy("b_2e"))},
+			audit.Unknown, "coverage", "has no term"},
 		"a missing log beside an overlap": {files{"a": frozen, "b": rival, "c": klog("09:00:00", heldBy("gone_1f"))},
 			audit.Violated, "", "for 18 s"},
 		"the only leader's log ends early": {files{"a": leader, "b": follower + patroni("10:09:00", follows("b", "a"))},
@@ -175,8 +198,9 @@ func TestCoverage(t *testing.T) {
 }
 
 func TestClocks(t *testing.T) {
+	summerEnds := strings.ReplaceAll(klog("02:59:00", noise, "02:01:00", noise, "02:02:00", noise), "I0302", "I0223")
 	jumpy := func(to string) string {
-		return klog("10:00:02", asks, "10:10:00", noise, to, noise, to, noise+" ", "10:20:17", acquires)
+		return klog("10:00:02", asks, "10:10:00", noise, to, noise, to, " 1 shop.go:1] done\n", "10:20:17", acquires)
 	}
 	leader := patroni("10:00:00", renews("a"), "10:00:10", renews("a"), "10:00:20", renews("a"), "10:00:30",
 		renews("a"),
@@ -201,7 +225,7 @@ func TestClocks(t *testing.T) {
 		"summer time ends": {files{"a": klog("01:00:00", acquires, "02:50:00", releases),
 			"b": klog("01:00:01", asks, "02:50:01", acquires, "02:20:00", releases),
 			"c": klog("01:00:02", asks, "02:20:01", acquires, "03:20:00", releases)}, audit.Unknown, "clocks",
-			"Daylight saving"},
+			"daylight saving"},
 		"another program logs in UTC": {files{"a": leader,
 			"b": successor(0) + "2026-03-02 09:01:10.000 UTC [1] LOG: a\n" +
 				"2026-03-02 09:01:11.000 UTC [1] LOG: b\n"}, audit.OK, "", "a gap of 2 s"},
@@ -214,6 +238,14 @@ func TestClocks(t *testing.T) {
 		"a zone is behind": {files{"a": klog("08:00:00", acquires, "10:20:16", releases),
 			"b; rm": klog("08:00:00", asks, "09:20:17", acquires, "11:00:00", releases)},
 			audit.Unknown, "clocks", "--offset 'b; rm=1h'"},
+		"renewals beside a rival": {files{"a": strings.Replace(leader, "None", "a", 1),
+			"b": successor(-15 * time.Second)},
+			audit.Unknown, "clocks", "and later releases it"},
+		"a step in an export": {files{"a": frozen, "b": exported("b", "", jumpy("10:09:30"))},
+			audit.Unknown, "clocks", "goes back by 30 s"},
+		"both stepped a week before": {files{"a": summerEnds + frozen, "b": summerEnds + rival},
+			audit.Violated, "", "for 18 s"},
+		"one stepped a week before": {files{"a": summerEnds + frozen, "b": rival}, audit.Unknown, "clocks", "daylight"},
 		"a freeze of an hour": {files{"a": klog("08:00:00", acquires, "10:20:16", loses),
 			"b": klog("09:20:17", acquires)},
 			audit.Violated, "", "both held"},
@@ -235,6 +267,9 @@ func TestLocks(t *testing.T) {
 		"one host's own loss":       {files{"a": frozen}, audit.Unknown, "locks", "a lost n/l at 10:20:35"},
 		"a folder for each cluster": {clusters, audit.Unknown, "locks", "Audit each folder"},
 		"a folder with one host":    {zones, audit.Violated, "", "both held"},
+		"two clusters in one export": {files{"all": exported("a", "prod", calm) + exported("b", "prod", rival) +
+			exported("a", "test", clusters["test/a"]) + exported("b", "test", clusters["test/b"])},
+			audit.Unknown, "locks", "prod and test"},
 		"two clusters by their names": {files{"a": patroni("10:00:00", renews("a"), "10:00:10", renews("a")),
 			"b": patroni("10:00:01", follows("b", "a")), "c": patroni("10:00:02", renews("c"), "10:00:12", renews("c")),
 			"d": patroni("10:00:03", follows("d", "c"))}, audit.Unknown, "locks", "different clusters"},
@@ -244,6 +279,7 @@ func TestLocks(t *testing.T) {
 func TestDatesAreReadOrRefused(t *testing.T) {
 	for layout, refusal := range map[string]string{"2006-01-02 @ 15:04:05.000": "", "02 Jan 2006 15:04:05": "",
 		"Jan 2, 2006 @ 15:04:05.000": "", "1/2/2006, 3:04:05 PM": "", "02/Jan/2006:15:04:05 -0700": "",
+		"02Jan2006 15:04:05": "", "2006-01-02 Mon 15:04:05": "", "2 de mar. de 2006 15:04:05": "unknown spelling",
 		"06/01/02 15:04:05": "may be on", "2. März 2006 15:04:05": "unknown spelling"} {
 		// Only the first line of each file shows which number is the day.
 		lines := func(day, from, to int) string {
@@ -273,6 +309,27 @@ func TestTimesAreInTheZoneOfTheLogOrLabelled(t *testing.T) {
 		s := files{"a": india, "b": line(rival, acquires)}.tell(t, leaders.Reader{})
 		if !strings.Contains(s.Answer, want[0]) || s.Zone != want[1] {
 			t.Errorf("got %s in %q, want %q", s.Answer, s.Zone, want)
+		}
+	}
+}
+
+func TestEveryPrintedHostTakesAnOffset(t *testing.T) {
+	ahead := strings.NewReplacer("I0302 10:", "I0302 11:").Replace
+	first, second := ahead(klog("10:00:01", asProcess("811", acquires))),
+		ahead(klog("10:20:35", asProcess("811", loses)))
+	for _, c := range []struct {
+		files
+		hosts []string
+	}{
+		{files{"b": rival, "xaa": first, "xab": second}, []string{"xaa"}},
+		{files{"b": rival, "a.1": first, "a": second}, []string{"a", "a.1"}},
+	} {
+		r := leaders.Reader{Offsets: map[string]time.Duration{}}
+		for _, host := range c.hosts {
+			r.Offsets[host] = -time.Hour
+		}
+		if s := c.tell(t, r); !strings.Contains(s.Answer, "for 18 s") {
+			t.Errorf("%q: %s", c.hosts, s.Answer)
 		}
 	}
 }

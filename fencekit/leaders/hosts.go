@@ -61,7 +61,6 @@ func joinRotated(names []string) map[string]string {
 // checkIdentity corrects the names of hosts by the lines of their streams, and records the doubts that remain. The
 // streams must have their final times.
 func (r *Reader) checkIdentity() {
-	r.joinByProcess()
 	var names []string
 	groups := map[string][]*stream{}
 	for _, s := range r.streams {
@@ -81,6 +80,7 @@ func (r *Reader) checkIdentity() {
 	}
 	for _, s := range r.streams {
 		if d, found := s.mixture(); found {
+			d.Remedy = separateHosts(r.columns)
 			r.doubts = append(r.doubts, d)
 		}
 	}
@@ -125,11 +125,23 @@ func (r *Reader) joinByProcess() {
 		if continues && earlier.host != s.host {
 			r.remark("%s continues %s, since it has the same process id", s.file, earlier.file)
 			s.host = earlier.host
+			r.doubtLongSilence(earlier, s)
 		}
 		if id := distinctive(s.lines[len(s.lines)-1].process); id != "" &&
 			(s.finalStance() == leader || continues && first < 0) {
 			leading[id] = s
 		}
+	}
+}
+
+// doubtLongSilence records a doubt if much time lies between two files that only a process id joins. Cloned machines
+// may have the same ids, and a second host would not have ended the first one's term.
+func (r *Reader) doubtLongSilence(earlier, next *stream) {
+	if next.first.at.Sub(earlier.last.at) > time.Minute {
+		r.doubts = append(r.doubts, doubt{Doubt: Doubt{checkIdentity,
+			fmt.Sprintf("%s ends while its host leads, and only a process id suggests that %s continues it",
+				earlier.file, next.file),
+			"If they are one host, name them like host.log.1 and host.log."}})
 	}
 }
 
@@ -174,12 +186,13 @@ func areConcurrent(a, b *stream) bool {
 func (r *Reader) separate(group []*stream, pairs [][2]*stream) {
 	shared, a, b := group[0].host, pairs[0][0], pairs[0][1]
 	candidates := []func(*stream) string{
+		func(s *stream) string { return path.Join(s.cluster, shared) },
 		func(s *stream) string { return s.rotated },
 		func(s *stream) string { return s.fileHost },
 		func(s *stream) string { return s.file },
 		func(s *stream) string { return path.Join(shared, s.container) },
 		func(s *stream) string { return path.Join(shared, s.program) },
-		func(s *stream) string { return path.Join(s.file, s.label, s.container, s.program) },
+		func(s *stream) string { return path.Join(s.file, s.cluster, s.label, s.container, s.program) },
 	}
 	i := slices.IndexFunc(candidates, func(name func(*stream) string) bool {
 		return !slices.ContainsFunc(pairs, func(pair [2]*stream) bool { return name(pair[0]) == name(pair[1]) })
@@ -201,7 +214,7 @@ func (r *Reader) separate(group []*stream, pairs [][2]*stream) {
 
 func (s *stream) name() string { return s.host }
 
-// doubtGenericName doubts that files which only a generic name joins are from one host, where that ends a term.
+// doubtGenericName records a doubt if two files share only a generic name, and the first ends during a term.
 func (r *Reader) doubtGenericName(group []*stream) {
 	for i, s := range group[1:] {
 		earlier := group[i]
@@ -219,7 +232,7 @@ func (r *Reader) doubtGenericName(group []*stream) {
 
 // mixture reports whether the lines of a stream come from several processes at a time.
 func (s *stream) mixture() (d doubt, found bool) {
-	d = doubt{Hosts: []string{s.host}, Scrambled: true, Doubt: Doubt{Check: checkIdentity, Remedy: separateHosts}}
+	d = doubt{Hosts: []string{s.host}, Scrambled: true, Doubt: Doubt{Check: checkIdentity}}
 	if s.mixedAt != nil {
 		d.Hosts = s.mixedWith
 		d.Reason = fmt.Sprintf("%s has lines of %s, and %s does not say which of them wrote it", s.file,
@@ -243,7 +256,14 @@ func (s *stream) mixture() (d doubt, found bool) {
 	return d, false
 }
 
-const separateHosts = "Give a file for each host, or lines that name their host, as kubectl logs --prefix writes them."
+// separateHosts is the remedy for lines that do not name their host. Columns are those of their export, if any.
+func separateHosts(columns []string) string {
+	if columns != nil {
+		return fmt.Sprintf("If one of the columns %s names the host, add --map host=COLUMN. Otherwise give a file for "+
+			"each host.", listColumns(columns))
+	}
+	return "Give a file for each host, or lines that name their host, as kubectl logs --prefix writes them."
+}
 
 // A processHistory follows the lines of one stream about one lock.
 type processHistory struct {
@@ -286,15 +306,22 @@ func fewNames(names []string) string {
 	return lists.Said(names, "and")
 }
 
-// folders returns the folder of each host's file, or nil if all files are in one folder.
-func (r *Reader) folders() map[string]string {
-	folders, distinct := map[string]string{}, map[string]bool{}
-	for _, s := range r.streams {
-		folders[s.host] = filepath.ToSlash(filepath.Dir(s.file))
-		distinct[folders[s.host]] = true
+// groups returns the cluster that each host's envelopes name, or else the folder of its file. It returns nil if all
+// hosts are in one group.
+func (r *Reader) groups() (groups map[string]string, areFolders bool) {
+	by := func(group func(*stream) string) map[string]string {
+		if len(lists.Distinct(lists.Map(r.streams, group))) < 2 {
+			return nil
+		}
+		groups := map[string]string{}
+		for _, s := range r.streams {
+			groups[s.host] = group(s)
+		}
+		return groups
 	}
-	if len(distinct) < 2 {
-		return nil
+	if groups := by(func(s *stream) string { return s.cluster }); groups != nil {
+		return groups, false
 	}
-	return folders
+	groups = by(func(s *stream) string { return filepath.ToSlash(filepath.Dir(s.file)) })
+	return groups, groups != nil
 }

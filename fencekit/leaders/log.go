@@ -24,11 +24,12 @@ type about struct {
 	Converted bool   `json:"converted,omitempty"`
 
 	// The rest is evidence for the checks that the events do not hold.
-	Doubts    []doubt           `json:"doubts,omitempty"`
-	SelfNamed []string          `json:"self_named,omitempty"` // hosts whose lines give their name, sorted
-	Corrected []string          `json:"corrected,omitempty"`  // hosts for which the user has given an offset
-	Folders   map[string]string `json:"folders,omitempty"`    // of the hosts' files, if there are several
-	Columns   []string          `json:"columns,omitempty"`    // of an export in which none names the host
+	Doubts     []doubt           `json:"doubts,omitempty"`
+	SelfNamed  []string          `json:"self_named,omitempty"` // hosts whose lines give their name, sorted
+	Corrected  []string          `json:"corrected,omitempty"`  // hosts for which the user has given an offset
+	Groups     map[string]string `json:"groups,omitempty"`     // each host's cluster or folder, if they differ
+	AreFolders bool              `json:"are_folders,omitempty"`
+	Columns    []string          `json:"columns,omitempty"` // of an export in which none names the host
 }
 
 // extra is the form of Header.Extra.
@@ -74,6 +75,11 @@ func (r *Reader) log() (*trace.Log, error) {
 	l.Header.Actors = lists.Distinct(lists.Map(r.streams, (*stream).name))
 	slices.Sort(l.Header.Actors)
 	l.Header.Origin = a.setOrigin(origin, lines, known)
+	for i, d := range a.Doubts {
+		if !d.StepAt.IsZero() {
+			a.Doubts[i].Step = new(d.StepAt.Sub(origin))
+		}
+	}
 	l.Header.Extra, _ = json.Marshal(extra{a})
 	if matched < r.lines {
 		r.remark("%s of %s are about leases; the others are skipped", frame.Grouped(int64(matched)),
@@ -88,7 +94,8 @@ func (r *Reader) about() *about {
 	hostsOf := func(meant func(*stream) bool) []string {
 		return slices.Compact(slices.Sorted(slices.Values(lists.Map(lists.Where(r.streams, meant), (*stream).name))))
 	}
-	return &about{Doubts: r.doubts, Folders: r.folders(), Columns: r.columns,
+	groups, areFolders := r.groups()
+	return &about{Doubts: r.doubts, Groups: groups, AreFolders: areFolders, Columns: r.columns,
 		SelfNamed: hostsOf(func(s *stream) bool { return s.own == s.host }),
 		Corrected: hostsOf(func(s *stream) bool { return s.corrected })}
 }

@@ -15,7 +15,7 @@ type message struct {
 	text   string // of JSON, its message and then KEY=VALUE for the other fields
 	isJSON bool
 	// These are the fields of a JSON line.
-	time, actor, host string
+	time, actor, host, cluster string
 }
 
 // messageOf flattens a line of JSON, and leaves any other as it is.
@@ -24,7 +24,8 @@ func messageOf(reader *envelope.Reader, l envelope.Line) message {
 	if !ok {
 		return message{text: l.Text}
 	}
-	return message{text: r.Message + r.Fields, isJSON: true, time: r.Time, actor: r.Actor, host: r.Host}
+	return message{text: r.Message + r.Fields, isJSON: true, time: r.Time, actor: r.Actor, host: r.Host,
+		cluster: r.Cluster}
 }
 
 // ownTime returns the time that the program has written, and its position in the text.

@@ -18,23 +18,26 @@ const nobody = "None"
 type mentionCheck struct {
 	*Story
 	*contest
-	// The earliest beginning and the negated latest end at which hosts led, by their terms or by the lines of others.
-	earliest, latest podium
-	identities       map[*Term]string // the name under which others know a term, if that is not its host's name
-	raised           map[[3]string]*doubt
+	earliest   minimum // the first and last times at which hosts led, by their terms or by the lines of others
+	latest     maximum
+	known      map[string]bool  // hosts that some mention refers to by their name
+	identities map[*Term]string // the name under which others know a term of any other host
+	raised     map[[3]string]*doubt
 }
 
 // checkMentions checks every line that names another host as the leader.
 func (s *Story) checkMentions(l *contest) {
-	m := mentionCheck{Story: s, contest: l, identities: map[*Term]string{}, raised: map[[3]string]*doubt{}}
+	m := mentionCheck{Story: s, contest: l, known: map[string]bool{}, identities: map[*Term]string{},
+		raised: map[[3]string]*doubt{}}
 	for _, t := range l.terms {
 		m.earliest.add(t.Host, t.From)
-		m.latest.add(t.Host, -t.Latest)
+		m.latest.add(t.Host, t.Latest)
 	}
 	for _, e := range l.mentions {
 		if host := m.hostNamed(e.First("leader")); host != "" {
 			m.earliest.add(host, e.At)
-			m.latest.add(host, -e.At)
+			m.latest.add(host, e.At)
+			m.known[host] = true
 		}
 	}
 	for _, e := range l.mentions {
@@ -53,8 +56,8 @@ func (s *Story) hostNamed(name string) string {
 	return cmp.Or(s.hostByName[name], s.hostByName[machine])
 }
 
-// nameHosts fills in the names by which lines may refer to hosts.
-func (s *Story) nameHosts() {
+// indexNames fills in the names by which lines may refer to hosts.
+func (s *Story) indexNames() {
 	bases := map[string]int{}
 	for _, host := range s.Hosts {
 		bases[path.Base(host)]++
@@ -91,7 +94,7 @@ func (m *mentionCheck) checkLeader(e trace.Event, host string) {
 		}
 		return
 	}
-	if !m.namesItself(host) && m.identify(e, lease) {
+	if host == "" && m.identify(e, lease) {
 		return
 	}
 	says := fmt.Sprintf("%s names %s as the leader at %s (%s)", e.Actor, cmp.Or(host, e.First("leader")), m.When(e.At),
@@ -99,7 +102,8 @@ func (m *mentionCheck) checkLeader(e trace.Event, host string) {
 	var d doubt
 	if host == "" || host == e.Actor {
 		d.subject = wantsLogOf(e.First("leader"))
-		d.Doubt = Doubt{checkCoverage, says + ", but no log shows that term", "Add the log of that host."}
+		d.Doubt = Doubt{checkCoverage, says + ", but no log shows that term",
+			"Add the log of " + e.First("leader") + "."}
 	} else {
 		m.agree[pairOf(e.Actor, host)] = false
 		d = m.misfit(e, host, lease)
@@ -175,7 +179,7 @@ func (m *mentionCheck) identify(e trace.Event, lease time.Duration) bool {
 	name, next := e.First("leader"), firstAfter(m.terms, e.At+m.tolerance())
 	var free *Term
 	for _, t := range m.terms[max(0, next-mostTried):min(next+1, len(m.terms))] {
-		if t.Host == e.Actor || m.namesItself(t.Host) || !m.reach(t, lease).has(e.At) {
+		if t.Host == e.Actor || m.known[t.Host] || m.namesItself(t.Host) || !m.reach(t, lease).has(e.At) {
 			continue
 		}
 		if m.identities[t] == name {
@@ -202,10 +206,8 @@ func (m *mentionCheck) misfit(e trace.Event, host string, lease time.Duration) d
 	d := doubt{subject: wantsLogOf(host), Doubt: Doubt{Check: checkCoverage}}
 	switch {
 	case e.At > log.to:
-		end, _ := m.latest.without(host)
-		d.Reason = fmt.Sprintf("the log of %s ends at %s", host, m.When(log.to))
-		d.Remedy = "Add the rest of the log of " + host + "."
-		d.harmless = -end < log.to
+		d.Reason, d.Remedy = m.endOfLog(host)
+		d.harmless = m.latest.without(host) < log.to
 	case e.At < log.from:
 		beginning, _ := m.earliest.without(host)
 		d.Reason = fmt.Sprintf("the log of %s begins at %s", host, m.When(log.from))
@@ -218,7 +220,7 @@ func (m *mentionCheck) misfit(e trace.Event, host string, lease time.Duration) d
 		d.Remedy = "Add the missing part of the log of " + host + "."
 	}
 	if shift := m.zoneShift(e, host); shift != 0 && !d.harmless {
-		d.subject = fmt.Sprint(pairOf(e.Actor, host))
+		d.subject = wantsOffset
 		d.Remedy += fmt.Sprintf(" If its times are in another zone, add %s.", offsetFlag(host, shift))
 	}
 	return d
@@ -228,7 +230,7 @@ func (m *mentionCheck) misfit(e trace.Event, host string, lease time.Duration) d
 func (m *mentionCheck) contradiction(e trace.Event, host string, lease time.Duration) doubt {
 	d := doubt{Hosts: []string{host}, witness: e.Actor, Slack: Never, Doubt: Doubt{Check: checkClocks,
 		Reason: fmt.Sprintf("by its own log, %s does not lead then", host),
-		Remedy: "Compare the clocks of the hosts, and correct one with --offset HOST=DURATION."}}
+		Remedy: compareClocks}}
 	terms := m.termsOf[host]
 	next := firstAfter(terms, e.At)
 	// A host may log its takeover late, and its lease may be longer than assumed. Either bounds the error, unless the
@@ -273,7 +275,6 @@ func (m *mentionCheck) checkVacancy(e trace.Event) {
 		m.raise(e, doubt{Hosts: []string{t.Host}, witness: e.Actor, Slack: Never, Doubt: Doubt{Check: checkClocks,
 			Reason: fmt.Sprintf("%s finds the lock free at %s (%s), while by its own log %s keeps renewing it", e.Actor,
 				m.When(e.At), e.Place(), t.Host),
-			Remedy: "Compare the clocks of the hosts, and correct one with --offset HOST=DURATION. If they belong to " +
-				"different clusters, audit each separately."}})
+			Remedy: compareClocks + " If they belong to different clusters, audit each separately."}})
 	}
 }

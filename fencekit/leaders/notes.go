@@ -2,6 +2,7 @@ package leaders
 
 import (
 	"fmt"
+	"slices"
 
 	"fence/internal/lists"
 )
@@ -20,6 +21,14 @@ func (s *Story) note() {
 		if c.Between != Unsure && c.From.Expires == Never {
 			s.noteLength(c)
 		}
+	}
+	if i := slices.IndexFunc(s.Terms, func(t *Term) bool { return t.extended }); i >= 0 {
+		s.notef("the lease of %s from %s is taken to have been extended, since another host found the lock "+
+			"taken after its end; a host whose log is missing may have held it instead",
+			s.Terms[i].Host, s.When(s.Terms[i].From))
+	}
+	if s.about.Columns != nil && len(s.Hosts) == 1 && len(s.Doubts) == 0 {
+		s.notef("all rows are taken to be from one host; --map host=COLUMN names the column that has the host")
 	}
 	for _, p := range s.about.Programs {
 		if p.NeverLogs != "" {

@@ -12,15 +12,22 @@ import (
 	"fence/internal/lists"
 )
 
-const previousLogs = "Add the logs of all hosts, from before their last restart too: kubectl logs --previous has those."
+const (
+	previousLogs  = "Add the logs of all hosts, from before their last restart too: kubectl logs --previous has those."
+	compareClocks = "Compare the clocks of the hosts, and correct one with --offset HOST=DURATION."
+)
 
 // wantsLogOf is the subject of the doubts that more of a host's log would resolve.
 func wantsLogOf(host string) string { return "the log of " + host }
 
+// wantsOffset is the subject of the doubts that suggest an offset. One host in another zone raises several, and their
+// offsets must not be added together.
+const wantsOffset = "an offset"
+
 // rivalLogs has the extremes of the logs of a lock's hosts.
 type rivalLogs struct {
-	beginnings, ends podium
-	runningEnds      podium // only of the logs that do not end with a shutdown
+	beginnings, ends minimum
+	runningEnds      minimum // only of the logs that do not end with a shutdown
 }
 
 // checkLosses doubts a loss that the logs do not cover.
@@ -60,9 +67,8 @@ func (s *Story) checkLoss(t *Term, later []*Term, logs *rivalLogs) {
 	}
 	lost := fmt.Sprintf("%s lost %s %s", t.Host, t.Lock, s.ended(t))
 	if end < t.Latest-s.log.Header.Doubt.Resolution {
-		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
-			fmt.Sprintf("the log of %s ends at %s, before %s", rival, s.When(end), lost),
-			"Add the rest of the log of " + rival + ", which may have taken over."}})
+		reason, remedy := s.endOfLog(rival)
+		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage, reason + ", before " + lost, remedy}})
 	}
 	if beginning, rival := logs.beginnings.without(t.Host); len(later) == 0 && rival != "" && beginning > t.Latest {
 		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
@@ -78,7 +84,7 @@ func (s *Story) checkRivals(l *contest) {
 				l.lock),
 			previousLogs}})
 	}
-	// If another doubt already asks the only host's user for more logs, this one would say nothing new.
+	// With one host, skip this doubt if another already asks for more logs.
 	isRedundant := len(s.Hosts) == 1 && s.about.Columns == nil && slices.ContainsFunc(s.failed, (*doubt).matters)
 	if len(l.hosts) == 1 && !isRedundant {
 		s.addDoubt(s.lonelyLock(l))
@@ -86,13 +92,11 @@ func (s *Story) checkRivals(l *contest) {
 }
 
 func (s *Story) lonelyLock(l *contest) doubt {
-	d := doubt{Lock: l.lock, Doubt: Doubt{checkLocks, "there is only one host, " + l.hosts[0], separateHosts}}
+	d := doubt{Lock: l.lock,
+		Doubt: Doubt{checkLocks, "there is only one host, " + l.hosts[0], separateHosts(s.about.Columns)}}
 	if len(s.Hosts) > 1 {
 		d.Reason = fmt.Sprintf("only %s mentions %s", l.hosts[0], l.lock)
 		d.Remedy = "Add the logs of the other hosts that use this lock, and check that all spell its name alike."
-	} else if s.about.Columns != nil {
-		d.Remedy = fmt.Sprintf("If one of the columns %s names the host, add --map host=COLUMN. Otherwise give a file "+
-			"for each host.", listColumns(s.about.Columns))
 	}
 	return d
 }
@@ -120,7 +124,10 @@ func (s *Story) checkChange(c *Change) *doubt {
 		if d := s.checkClusters(l, a.Host, b.Host); d != nil {
 			return d
 		}
-		return s.checkZones(c)
+		if d := s.checkZones(c); d != nil {
+			return d
+		}
+		return s.checkRenewals(c)
 	}
 	i := sort.Search(len(l.unplaced), func(i int) bool { return l.unplaced[i].at >= a.To })
 	if i < len(l.unplaced) && l.unplaced[i].at <= b.From {
@@ -135,7 +142,8 @@ func (s *Story) checkChange(c *Change) *doubt {
 // asZone returns the difference between two zones that a distance is near to, or 0.
 func asZone(distance time.Duration) time.Duration {
 	shift := distance.Round(zoneStep)
-	isZone := shift%(30*time.Minute) == 0 || shift.Abs() > 3*time.Hour && (shift%time.Hour).Abs() == 45*time.Minute
+	const nepal = 5*time.Hour + 45*time.Minute // the commonest zone that is no multiple of half an hour
+	isZone := shift%(30*time.Minute) == 0 || shift.Abs() == nepal
 	if !isZone || shift.Abs() > 26*time.Hour || (distance-shift).Abs() >= 2*time.Minute {
 		return 0
 	}
@@ -168,7 +176,7 @@ func (s *Story) checkZones(c *Change) *doubt {
 	} else if !s.mayBeShifted(a, b) {
 		return nil
 	}
-	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkClocks,
+	return s.addDoubt(doubt{Lock: a.Lock, subject: wantsOffset, Doubt: Doubt{checkClocks,
 		fmt.Sprintf("the times of %s and %s seem to differ by %s, as those of two zones do", a.Host, b.Host,
 			lists.Brief(offset.Abs())),
 		fmt.Sprintf("If they are in different zones, add %s; if not, add %s.", offsetFlag(b.Host, offset),
@@ -176,13 +184,33 @@ func (s *Story) checkZones(c *Change) *doubt {
 }
 
 // mayBeShifted reports whether the lines around a gap would fit better if the second term had followed the first at
-// once: its host has no log before the gap, or it waits although nobody holds the lock.
+// once: the lease was lost without an outage to explain the gap, or the second host waits although the lock is free.
 func (s *Story) mayBeShifted(a, b *Term) bool {
+	if s.lockOf[a.Lock].agree[pairOf(a.Host, b.Host)] {
+		return false
+	}
 	if s.spans[b.Host].from >= a.Latest {
 		return a.Ending != Released || s.waited(b)
 	}
 	asked, found := s.askedAt(b)
-	return found && asked > a.Latest && b.From-asked > max(jitter, s.leaseOf(b)*3/2)
+	return a.Ending == Lost && len(within(s.lockOf[a.Lock].unanswered, a.Latest+time.Minute, b.From)) == 0 ||
+		found && asked > a.Latest && b.From-asked > max(jitter, s.leaseOf(b)*3/2)
+}
+
+// checkRenewals doubts an overlap of two hosts that use the same lock service, if the first keeps renewing the lease
+// and then releases it. The service would have refused that, so the times must be wrong.
+func (s *Story) checkRenewals(c *Change) *doubt {
+	a, b := c.From, c.To
+	_, nameEachOther := s.lockOf[a.Lock].agree[pairOf(a.Host, b.Host)]
+	renewals := lists.Where(s.between(a, b.From+s.tolerance(), a.To),
+		func(e trace.Event) bool { return roleOf(e) == leads })
+	if !nameEachOther || a.Ending != Released || len(renewals) == 0 {
+		return nil
+	}
+	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkClocks,
+		fmt.Sprintf("%s renews %s at %s (%s) and later releases it, although %s took over at %s", a.Host, a.Lock,
+			s.When(renewals[0].At), renewals[0].Place(), b.Host, s.When(b.From)),
+		compareClocks}})
 }
 
 // askedAt returns when a term's host began to ask for the lock, if it logs that.
@@ -195,23 +223,29 @@ func (s *Story) askedAt(t *Term) (at time.Duration, found bool) {
 	return 0, false
 }
 
-// checkWait doubts a long gap after a loss if the successor wanted the lock all the while, and no request failed. Then
+// checkWait doubts a long gap if the successor wanted the lock all the while, and no request failed. Then
 // somebody else had it.
 func (s *Story) checkWait(c *Change) *doubt {
 	a, b, lease := c.From, c.To, s.leaseOf(c.From)
-	if a.Ending == Released || lease == 0 || !s.about.programOf(s.log.Events[b.First]).Complains {
+	if lease == 0 || !s.about.programOf(s.log.Events[b.First]).Complains {
 		return nil
 	}
 	asked, found := s.askedAt(b)
 	isOutage := len(within(s.lockOf[a.Lock].unanswered, a.To-2*lease, b.From)) > 0
-	if !found || isOutage || b.From-max(asked, a.Latest) <= 4*lease {
+	longestWait := 4 * lease
+	if a.Ending == Released { // a release seldom hides an overlap, and the lease may well be longer than assumed
+		longestWait *= 2
+	}
+	if !found || isOutage || b.From-max(asked, a.Latest) <= longestWait {
 		return nil
 	}
 	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkCoverage,
 		fmt.Sprintf("%s waited for %s until %s, although no log shows a holder after %s", b.Host, b.Lock,
 			s.When(b.From),
 			s.When(a.Latest)),
-		"Add the log of the host that led in between, or correct a clock with --offset HOST=DURATION."}})
+		fmt.Sprintf("Add the log of the host that led in between, or correct a clock with --offset HOST=DURATION. If "+
+			"the lease lasts longer than %s, give --patterns a copy of the program's patterns with that lease.",
+			spoken(lease))}})
 }
 
 // checkClusters doubts a change between two hosts that each belong to a group of their own.
@@ -227,16 +261,22 @@ func (s *Story) checkClusters(l *contest, a, b string) *doubt {
 		fmt.Sprintf("%s and %s may belong to different clusters, since they and their peers never name each other", a,
 			b),
 		"Audit the files of each cluster separately."}}
-	if folders := s.about.Folders; folders[a] == first && folders[b] == second {
+	switch groups := s.about.Groups; {
+	case groups[a] != first || groups[b] != second:
+	case s.about.AreFolders:
 		d.Reason = fmt.Sprintf("the folders %s and %s may be different clusters, since each has several hosts that "+
 			"use %s", display.ShellWord(first), display.ShellWord(second), l.lock)
 		d.Remedy = "Audit each folder separately. If they are one cluster, put their files into one folder."
+	default:
+		d.Reason = fmt.Sprintf("the records name two clusters or namespaces, %s and %s, and each has several hosts "+
+			"that use %s", first, second, l.lock)
+		d.Remedy = "Export and audit each separately. If they share the lock, leave that column out of the export."
 	}
 	return s.addDoubt(d)
 }
 
 // clustersOf returns a name for the group of each host that has peers. Hosts are peers if one names the other as its
-// leader, or, where no line names a known host, if their files are in the same folder.
+// leader, or, where no line names a known host, if they are in the same cluster or folder.
 func (s *Story) clustersOf(l *contest) map[string]string {
 	parent := map[string]string{}
 	root := func(host string) string {
@@ -252,7 +292,7 @@ func (s *Story) clustersOf(l *contest) map[string]string {
 	}
 	groups, sizes := map[string]string{}, map[string]int{}
 	for _, host := range l.hosts {
-		groups[host] = s.about.Folders[host]
+		groups[host] = s.about.Groups[host]
 		if len(parent) > 0 {
 			groups[host] = root(host)
 		}

@@ -32,8 +32,8 @@ func (l line) isNoise() bool { return l.Patterns == nil }
 
 func (l line) place() string { return fmt.Sprintf("%s:%d", l.file, l.number) }
 
-// isTelling reports whether a line shows that its program takes part in an election.
-func (l line) isTelling() bool {
+// showsElection reports whether a line shows that its program takes part in an election.
+func (l line) showsElection() bool {
 	return !l.isNoise() && l.role != exits && (l.role != other || l.lock+l.host != "")
 }
 
@@ -45,15 +45,17 @@ type entry struct {
 	origin       string // a host that a field of the program's own JSON names
 	checksum     uint32 // of the text, to recognise a line that was shipped twice
 	exported     bool
+	group        int  // of records within an export
 	isUsual      bool // it writes its time as the matching lines do
 }
 
 // A source holds the entries of a file that have the same names in their envelopes.
 type source struct {
-	label, program, container string
-	entries                   []entry
-	noise                     int  // how many of them match no pattern
-	timed                     bool // some line so far had a time
+	label, cluster     string
+	program, container string
+	entries            []entry
+	noise              int  // how many of them match no pattern
+	timed              bool // some line so far had a time
 }
 
 // A scanner reads one file.
@@ -63,7 +65,7 @@ type scanner struct {
 	lines      envelope.Reader
 
 	sources                []*source
-	byNames                map[[3]string]*source
+	byNames                map[[4]string]*source
 	innerOrder, outerOrder timestamp.Order // of day and month, as far as the file has shown it
 	yielded                int
 	exported               bool // the file is an export
@@ -79,7 +81,7 @@ func newScanner(file, host string, programs []*Patterns, columns envelope.Column
 	for _, p := range programs {
 		phrases = append(phrases, lists.Map(p.lines, func(x pattern) string { return x.phrase })...)
 	}
-	return &scanner{file: file, host: host, programs: programs, byNames: map[[3]string]*source{},
+	return &scanner{file: file, host: host, programs: programs, byNames: map[[4]string]*source{},
 		lines: envelope.Reader{Phrases: lists.Distinct(phrases), Messages: true, Columns: columns}}
 }
 
@@ -91,12 +93,13 @@ func (s *scanner) take(raw envelope.Line) error {
 	if found.Patterns != nil && m.time == "" { // a time within the message refers to something else
 		m.text, _, _ = strings.Cut(plain(m.text), found.said)
 	}
-	e := entry{line: line{file: s.file, number: raw.Number}, outer: fieldTime(raw.Time), exported: raw.Exported}
+	e := entry{line: line{file: s.file, number: raw.Number}, outer: fieldTime(raw.Time), exported: raw.Exported,
+		group: raw.Group}
 	e.inner, e.timeStart = m.ownTime()
 	s.innerOrder.Learn(cmp.Or(m.time, m.text[:min(len(m.text), timeSearched)]))
 	s.outerOrder.Learn(raw.Time)
 	if raw.Host == "" && raw.Exported { // in a table, a column of hosts names the writer
-		raw.Host = m.host
+		raw.Host, raw.Cluster = m.host, m.cluster
 	} else if raw.Host == "" {
 		e.origin = strings.Clone(m.host)
 	}
@@ -158,11 +161,12 @@ func klogProcess(text string) string {
 }
 
 func (s *scanner) sourceOf(l envelope.Line) *source {
-	from := s.byNames[[3]string{l.Host, l.Program, l.Container}]
+	from := s.byNames[[4]string{l.Host, l.Cluster, l.Program, l.Container}]
 	if from == nil {
-		from = &source{label: strings.Clone(l.Host), program: strings.Clone(l.Program),
+		from = &source{label: strings.Clone(l.Host), cluster: strings.Clone(l.Cluster),
+			program:   strings.Clone(l.Program),
 			container: strings.Clone(l.Container)}
-		s.byNames[[3]string{from.label, from.program, from.container}] = from
+		s.byNames[[4]string{from.label, from.cluster, from.program, from.container}] = from
 		s.sources = append(s.sources, from)
 	}
 	return from
@@ -218,7 +222,7 @@ func (s *scanner) checkColumns() error {
 func (s *scanner) finish() ([]*stream, error) {
 	sources := lists.Where(s.sources, func(from *source) bool {
 		return slices.ContainsFunc(from.entries,
-			entry.isTelling)
+			entry.showsElection)
 	})
 	if sources == nil {
 		return nil, ErrNone
@@ -228,7 +232,7 @@ func (s *scanner) finish() ([]*stream, error) {
 	}
 	var streams []*stream
 	for _, from := range sources {
-		base := stream{file: s.file, fileHost: s.host, label: from.label, program: from.program,
+		base := stream{file: s.file, fileHost: s.host, label: from.label, cluster: from.cluster, program: from.program,
 			container: from.container,
 			sampled:   len(s.sources) > 1 && s.yielded < s.lines.Count}
 		if from.label == from.container && len(sources) == 1 { // replicas share the name of their container

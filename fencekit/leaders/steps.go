@@ -79,20 +79,21 @@ func later(a, b time.Time) time.Time {
 	return a
 }
 
-// doubt returns the doubt that a step raises about a host. The lines show the step less the time that passed between
-// them, so the clock may be off by more.
-func (s *clockStep) doubt(host string) doubt {
-	d := doubt{Hosts: []string{host}, Slack: 2 * s.back, Scrambled: s.scrambles}
+// doubt returns the doubt that a step raises about a stream's host. The real step is the observed one plus the time
+// between the two lines, so the clock may be off by more.
+func (s *clockStep) doubt(of *stream) doubt {
+	d := doubt{Hosts: []string{of.host}, Slack: 2 * s.back, Scrambled: s.scrambles,
+		StepAt: before(s.line.stamp, of.last.at)}
 	d.Check = checkClocks
-	d.Reason = fmt.Sprintf("the time of %s goes back by %s at %s", host, spoken(s.back), s.line.place())
-	cause := "Its clock was set back"
+	d.Reason = fmt.Sprintf("the time of %s goes back by %s at %s", of.host, spoken(s.back), s.line.place())
+	d.Remedy = "If its clock was set back, give only the lines on one side of that step. If several files were " +
+		"joined, give them separately."
 	if s.back > time.Minute {
 		d.Slack = max(d.Slack, time.Hour)
 	}
 	if s.back > time.Minute && s.back <= time.Hour+jitter && !s.line.stamp.Zoned {
-		cause = "Daylight saving time may have ended, or its clock was set back"
+		d.Remedy = "If daylight saving time ended, give logs with a zone, as kubectl logs --timestamps and " +
+			"journalctl -o short-iso-precise write them. " + d.Remedy
 	}
-	d.Remedy = cause + ": give logs with a zone (kubectl logs --timestamps, journalctl -o short-iso-precise), " +
-		"or only the lines on one side of the step. If several files were joined, give them separately."
 	return d
 }

@@ -85,7 +85,7 @@ func Tell(l *trace.Log) (*Story, error) {
 	s.Zone = s.about.Zone
 	s.Terms = append([]*Term{}, termsOf(l)...)
 	s.index()
-	s.nameHosts()
+	s.indexNames()
 	s.check()
 	s.findChanges()
 	var err error

@@ -15,6 +15,7 @@ type stream struct {
 	file                      string
 	fileHost, rotated         string // the host by the name of the file, and that without the marks of a rotation
 	label, program, container string // from the envelopes
+	cluster                   string // CLUSTER/NAMESPACE, if the envelopes name it
 	own                       string // what the host calls itself
 	host                      string // its name in the story
 	lines                     []line // that match a pattern
@@ -27,12 +28,19 @@ type stream struct {
 }
 
 // byOrigin divides entries by the host that their JSON names. Such a field may also name a server that the program
-// talks to, so it counts only if every matching line has it and it varies. Otherwise the only origin is "".
+// talks to, so it counts only if every matching line has it, and several origins ask for or acquire a lock.
+// Otherwise the only origin is "".
 func byOrigin(entries []entry) iter.Seq2[string, []entry] {
 	return func(yield func(string, []entry) bool) {
 		matching := lists.Where(entries, func(e entry) bool { return !e.isNoise() })
 		origins := lists.Distinct(lists.Map(matching, func(e entry) string { return e.origin }))
-		if len(origins) == 1 || slices.Contains(origins, "") {
+		contenders := map[string]bool{}
+		for _, e := range matching {
+			if e.role == asks || e.role == acquires || e.role == follows || e.role == other {
+				contenders[e.origin] = true
+			}
+		}
+		if len(contenders) < 2 || slices.Contains(origins, "") {
 			yield("", entries)
 			return
 		}
@@ -79,7 +87,8 @@ func (s stream) divide(entries []entry) (streams []*stream) {
 		}
 	}
 	s.sampled = s.sampled || len(runs) < len(names)
-	for _, s.own = range names {
+	for _, name := range names {
+		s.own = name
 		streams = append(streams, s.holding(groups[s.own]))
 		s.mixedAt = nil // one doubt covers all of them
 	}
@@ -177,12 +186,22 @@ func oldestFirst(entries []entry) []entry {
 	}
 	if direction < 0 {
 		slices.Reverse(entries)
+		setInstants(entries)
 	}
-	if !slices.ContainsFunc(entries, func(e entry) bool { return e.collectedAt().IsZero() }) {
+	if isUnordered(entries) {
 		slices.SortStableFunc(entries, func(a, b entry) int { return a.collectedAt().Compare(b.collectedAt()) })
+		setInstants(entries)
 	}
-	setInstants(entries)
 	return entries
+}
+
+// isUnordered reports whether entries are records of an export whose order means nothing. If time goes back in only
+// one or two places, the records are in the order of writing, and sorting them would hide a step of the clock.
+func isUnordered(entries []entry) bool {
+	const mostRuns = 3
+	isGrouped := entries[0].group != entries[len(entries)-1].group
+	return !slices.ContainsFunc(entries, func(e entry) bool { return e.collectedAt().IsZero() }) &&
+		(isGrouped || len(runsOf(entries)) > mostRuns)
 }
 
 // collectedAt returns the instant by which an export knows a record, or the zero time.

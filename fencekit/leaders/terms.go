@@ -43,6 +43,7 @@ type Term struct {
 	assumedTo      time.Duration // To, or later if it is taken to have led on
 	renews         bool          // its host logs that it leads
 	sinceFirstLine bool          // of its host
+	extended       bool          // no line says so, but a rival found the lock taken after the end of the lease
 	second         bool          // its host had the lock already
 }
 
@@ -87,6 +88,7 @@ func termsOf(l *trace.Log) []*Term {
 		// A host that finds the lock taken after the end of the newest lease shows that this was extended.
 		if t := newest[at.lock]; t != nil && roleOf(e) == other && t.Ending == Leading && e.At-time.Second > t.Expires {
 			t.Expires = Never
+			t.extended = true
 		}
 	}
 	shorten(terms)

@@ -19,16 +19,21 @@ func (r *Reader) timeline() (all []line, known timestamp.Detail, err error) {
 	r.nameHosts()
 	sole := r.soleLocks()
 	for _, s := range r.streams {
+		s.lines = withLocks(s.lines, sole) // a new slice, so the lines that were added stay as they are
 		s.place(end)
-		s.lines = withLocks(s.lines, sole)
 	}
-	if err := r.addOffsets(); err != nil {
+	r.joinByProcess()
+	// An offset may decide whether two streams are concurrent, or may name a host that only that decision creates.
+	used := map[string]bool{}
+	r.addOffsets(used)
+	r.checkIdentity()
+	r.addOffsets(used)
+	if err := r.checkOffsets(used); err != nil {
 		return nil, 0, err
 	}
-	r.checkIdentity()
 	for _, s := range r.streams {
 		if s.step != nil {
-			r.doubts = append(r.doubts, s.step.doubt(s.host))
+			r.doubts = append(r.doubts, s.step.doubt(s))
 		}
 		s.last.sampled = s.sampled
 		for l := range s.all {
@@ -59,30 +64,45 @@ func fieldUntil(l line) timestamp.Stamp {
 
 // all yields the first line of a stream, those that match, and the last.
 func (s *stream) all(yield func(*line) bool) {
-	more := yield(&s.first)
-	for i := 0; more && i < len(s.lines); i++ {
-		more = yield(&s.lines[i])
+	if !yield(&s.first) {
+		return
 	}
-	_ = more && yield(&s.last)
+	for i := range s.lines {
+		if !yield(&s.lines[i]) {
+			return
+		}
+	}
+	yield(&s.last)
 }
 
-// addOffsets corrects the times of the streams that an offset names, by their host, envelope or file.
-func (r *Reader) addOffsets() error {
-	used := map[string]bool{}
+// addOffsets corrects the times of the streams that an offset names, and records the names in used. The most specific
+// name counts: that in the lines, the envelope's, then the file's.
+func (r *Reader) addOffsets(used map[string]bool) {
 	for _, s := range r.streams {
-		names := []string{s.host, s.label, s.rotated, s.fileHost, s.file, s.host + "/" + s.container}
-		i := slices.IndexFunc(names, func(name string) bool { _, given := r.Offsets[name]; return given })
-		if i < 0 {
-			continue
-		}
-		used[names[i]] = true
-		s.corrected = true
-		for l := range s.all {
-			l.at = l.at.Add(r.Offsets[names[i]])
-			l.corrected = !l.stamp.Zoned
-			l.stamp.Zoned = true
+		for _, name := range []string{s.own, s.label, s.fileHost, s.host, s.rotated, s.file} {
+			offset, given := r.Offsets[name]
+			if !given {
+				continue
+			}
+			used[name] = true
+			if !s.corrected {
+				s.correct(offset)
+			}
 		}
 	}
+}
+
+func (s *stream) correct(offset time.Duration) {
+	s.corrected = true
+	for l := range s.all {
+		l.at = l.at.Add(offset)
+		l.corrected = !l.stamp.Zoned
+		l.stamp.Zoned = true
+	}
+}
+
+// checkOffsets refuses an offset that names no host, and remarks on the others.
+func (r *Reader) checkOffsets(used map[string]bool) error {
 	for _, name := range slices.Sorted(maps.Keys(r.Offsets)) {
 		if !used[name] {
 			hosts := lists.Distinct(lists.Map(r.streams, (*stream).name))
@@ -216,7 +236,7 @@ func (r *Reader) withoutRepeats(all []line) []line {
 		}
 	}
 	if repeats > 0 {
-		r.remark("%s dropped, for the same host, time and words as another", lists.Several(repeats, "line"))
+		r.remark("%s dropped as duplicates (same host, time and text)", lists.Several(repeats, "line"))
 	}
 	return kept
 }

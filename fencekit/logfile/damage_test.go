@@ -49,6 +49,7 @@ var damages = []damage{
 		p := w.anyPart()
 		w.shift(p, w.IntN(len(p.entries)))
 	}},
+	{"set a clock back", false, (*wreck).setBack},
 	{"cut the end", false, func(w *wreck) {
 		p := w.anyPart()
 		p.entries = p.entries[:1+w.IntN(len(p.entries))]
@@ -85,13 +86,25 @@ func (w *wreck) shift(p *part, from int) {
 	if from > 0 {
 		by = -time.Hour // a step forward looks like a quiet hour
 	}
-	collectorToo := w.IntN(2) == 0
-	for i := from; i < len(p.entries); i++ {
-		e := &p.entries[i]
+	w.move(p.entries[from:], by, w.IntN(2) == 0)
+}
+
+func (w *wreck) move(entries []envelopetest.Entry, by time.Duration, collectorToo bool) {
+	for i := range entries {
+		e := &entries[i]
 		e.Text, _ = shifted(e.Text, by)
 		if collectorToo {
 			e.Time = e.Time.Add(by)
 		}
+	}
+}
+
+// setBack sets the clock of a host back by some seconds, between two lines that are so close that it shows.
+func (w *wreck) setBack() {
+	p, by := w.anyPart(), time.Duration(3+w.IntN(60))*time.Second
+	from := 1 + w.IntN(len(p.entries)-1)
+	if from+2 < len(p.entries) && p.entries[from+2].Time.Sub(p.entries[from-1].Time) < by-2*time.Second {
+		w.move(p.entries[from:], -by, true)
 	}
 }
 
@@ -148,8 +161,7 @@ func (w *wreck) files() map[string]string {
 func (w *wreck) remains(host string, phrases ...string) bool {
 	return slices.ContainsFunc(w.parts, func(p *part) bool {
 		return slices.ContainsFunc(p.entries, func(e envelopetest.Entry) bool {
-			return e.Host == host && slices.ContainsFunc(phrases,
-				func(s string) bool { return strings.Contains(e.Text, s) })
+			return e.Host == host && hasAny(e.Text, phrases)
 		})
 	})
 }
@@ -160,34 +172,55 @@ var (
 	losing = []string{"failed to renew", "Demoting self"}
 )
 
+// naming returns the phrases in which other hosts name a leader.
+func naming(host string) []string {
+	return []string{"held by " + host, "owner: " + host, "following a leader (" + host}
+}
+
 // showsTwoTerms reports whether some remaining line shows that a led, and some that its term ended badly or b led.
 // Without either, the lines are those of a healthy cluster.
 func (w *wreck) showsTwoTerms(in incident) bool {
-	a, b := in.a[0].Host, in.b[0].Host
-	naming := func(host string) []string {
-		return []string{"held by " + host, "owner: " + host, "following a leader (" + host}
-	}
-	first := w.remains(a, slices.Concat(leading, losing)...) || w.remains(b, naming(a)...)
-	second := w.remains(b, leading...) || w.remains(a, slices.Concat(losing, naming(b))...)
+	a, b, c := in.a[0].Host, in.b[0].Host, third(in)
+	first := w.remains(a, slices.Concat(leading, losing)...) || w.remains(b, naming(a)...) || w.remains(c, naming(a)...)
+	second := w.remains(b, leading...) || w.remains(a, slices.Concat(losing, naming(b))...) ||
+		w.remains(c, naming(b)...)
 	return first && second
 }
 
-// bystander returns the log of a third host, which did what b did before any takeover.
+func third(in incident) string { return strings.TrimSuffix(in.b[0].Host, "b") + "c" }
+
+// bystander returns the log of a third host. It does what b does before any takeover. If it names a as its leader, it
+// then names b every five seconds.
 func bystander(in incident) (entries []envelopetest.Entry) {
-	b := in.b[0].Host
-	c := strings.TrimSuffix(b, "b") + "c"
+	a, b, c := in.a[0].Host, in.b[0].Host, third(in)
+	add := func(e envelopetest.Entry, by time.Duration) {
+		text, _ := shifted(e.Text, by)
+		entries = append(entries, envelopetest.Entry{Host: c, Time: e.Time.Add(by), Text: text})
+	}
+	var follows envelopetest.Entry
 	for _, e := range in.b {
-		if slices.ContainsFunc(leading, func(phrase string) bool { return strings.Contains(e.Text, phrase) }) {
+		if hasAny(e.Text, leading) {
+			follows.Text = strings.ReplaceAll(follows.Text, a, b)
+			left := in.b[len(in.b)-1].Time.Sub(e.Time)
+			for since := time.Second; follows.Text != "" && since < left; since += 5 * time.Second {
+				add(follows, e.Time.Sub(follows.Time)+since)
+			}
 			break
 		}
-		const later = -137 * time.Millisecond
-		text, _ := shifted(strings.ReplaceAll(e.Text, b, c), later)
-		if klogTime.MatchString(text) {
-			text = text[:22] + "9" + text[23:] // another process id
+		e.Text = strings.ReplaceAll(e.Text, b, c)
+		if klogTime.MatchString(e.Text) {
+			e.Text = e.Text[:22] + "9" + e.Text[23:] // another process id
 		}
-		entries = append(entries, envelopetest.Entry{Host: c, Time: e.Time.Add(later), Text: text})
+		if hasAny(e.Text, naming(a)) {
+			follows = e
+		}
+		add(e, -137*time.Millisecond)
 	}
 	return entries
+}
+
+func hasAny(text string, phrases []string) bool {
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(text, phrase) })
 }
 
 // damaged returns a copy of an incident in a random format with one to three damages, and whether all are harmless.
@@ -218,6 +251,8 @@ func judgeDamaged(t *testing.T, in incident, seed uint64) (verdict audit.Outcome
 	switch {
 	case verdict == audit.Violated && !in.overlap, verdict == audit.OK && in.overlap && w.showsTwoTerms(in):
 		fault = "the opposite of the truth"
+	case err != nil && !hasAny(answer, []string{"no line", "the columns are", "is a copy"}):
+		fault = "a refusal that the damage does not explain"
 	case harmless && (verdict != in.verdict || err != nil):
 		fault = "not " + in.verdict.String()
 	default:
@@ -252,4 +287,7 @@ func TestNoDamageReversesAVerdict(t *testing.T) {
 		counts[verdict]++
 	}
 	t.Logf("verdicts of %d damaged copies: %v", cases, counts)
+	if counts[audit.Unknown] > int(cases)*2/3 {
+		t.Error("more than two thirds of the verdicts are Unknown")
+	}
 }
