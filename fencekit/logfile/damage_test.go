@@ -29,6 +29,8 @@ type wreck struct {
 	parts  []*part
 	hosts  map[string]string // the names that envelopes give to hosts, if those were changed
 	done   []string
+	// step is the last line before a clock was set back by seconds, and the two after it.
+	step []envelopetest.Entry
 }
 
 func (w *wreck) anyPart() *part { return w.parts[w.IntN(len(w.parts))] }
@@ -105,7 +107,18 @@ func (w *wreck) setBack() {
 	from := 1 + w.IntN(len(p.entries)-1)
 	if from+2 < len(p.entries) && p.entries[from+2].Time.Sub(p.entries[from-1].Time) < by-2*time.Second {
 		w.move(p.entries[from:], -by, true)
+		w.step = slices.Clone(p.entries[from-1 : from+2])
 	}
+}
+
+// hidesStep reports whether sorting, cutting or rotating has separated the lines that show a clock's step, or has left
+// them in a file without lease lines. A few seconds of skew leave no other trace.
+func (w *wreck) hidesStep() bool {
+	return w.step != nil && !slices.ContainsFunc(w.parts, func(p *part) bool {
+		i := slices.Index(p.entries, w.step[0])
+		return i >= 0 && slices.Equal(p.entries[i:min(i+len(w.step), len(p.entries))], w.step) &&
+			slices.ContainsFunc(p.entries, func(e envelopetest.Entry) bool { return hasAny(e.Text, leading) })
+	})
 }
 
 // merge sorts two files together or appends one to the other.
@@ -249,6 +262,8 @@ func judgeDamaged(t *testing.T, in incident, seed uint64) (verdict audit.Outcome
 		verdict, answer = s.Audit.Report.Verdicts[0].Outcome, s.Answer
 	}
 	switch {
+	case w.hidesStep():
+		return verdict, ""
 	case verdict == audit.Violated && !in.overlap, verdict == audit.OK && in.overlap && w.showsTwoTerms(in):
 		fault = "the opposite of the truth"
 	case err != nil && !hasAny(answer, []string{"no line", "the columns are", "is a copy"}):
