@@ -193,9 +193,29 @@ func TestALogWithAReportAppendedIsStillALog(t *testing.T) {
 	if err := os.CopyFS("logs", source); err != nil {
 		t.Fatal(err)
 	}
-	put(t, "logs/cp-b.log", stored(t, "logs/cp-b.log")+fence("audit", "logs").out)
-	if r := fence("audit", "logs"); r.code != exitFound || strings.Contains(r.out, "own output") {
-		t.Errorf("exit code %d, want 1\n%s%s", r.code, r.out, r.errors)
+	log, report := stored(t, "logs/cp-b.log"), fence("audit", "logs").out
+	for _, text := range []string{log, strings.ReplaceAll(log, "I1225 ", "25.12.2026 "),
+		eachLine(log, func(line string) string { return "cp-b  | " + line })} {
+		put(t, "logs/cp-b.log", text+report)
+		if r := fence("audit", "logs"); r.code != exitFound || strings.Contains(r.out, "own output") {
+			t.Errorf("%.40q: exit code %d, want 1\n%s%s", text, r.code, r.out, r.errors)
+		}
+	}
+}
+
+func TestNotesAndNamedReportsAreNotReplaced(t *testing.T) {
+	source := os.DirFS(filepath.Join(here(t), "../../data/elections/k8s-sigstop"))
+	t.Chdir(t.TempDir())
+	if err := os.CopyFS("logs", source); err != nil {
+		t.Fatal(err)
+	}
+	put(t, "logs/report.txt", fence("audit", "logs").out)
+	put(t, "logs/notes.md", "We ran\n\nfence audit logs --offset cp-b=1s -o report-with-notes.md\n\nand went home.\n")
+	for _, args := range []string{"logs -o logs/notes.md", "logs logs/report.txt -o logs/report.txt"} {
+		if r := fence(words("audit " + args)...); r.code != exitBadInput ||
+			!strings.Contains(r.errors, "not overwritten") {
+			t.Errorf("%s: exit code %d\n%s", args, r.code, r.errors)
+		}
 	}
 }
 

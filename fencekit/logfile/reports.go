@@ -11,9 +11,11 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/envelope"
 	"fence/internal/infile"
 	"fence/internal/lists"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // A report of Fence quotes the lines of the logs that it is about, so an audit would take it for the log of one more
@@ -40,9 +42,6 @@ const (
 		"report|claims|control|columns)\\b"
 	// captionAndCommand matches the end of a caption, which has the version, and the command below it.
 	captionAndCommand = `fence\s+(?:% )?\d+\.\d+\.\d+.*\n(?:.*\n){0,3}?` + commandLine
-	// logLine matches the start of a JSON object, or a timestamp that may follow a level or a prefix.
-	logLine = `(?:\{"|(?:\[\S+\] |[A-Z]{4,5} +)?\[?` +
-		`(?:\d{4}[-/]\d\d[-/]\d\d[ T]|[IWEF]\d{4} |[A-Z][a-z]{2} [ \d]\d )\d\d:\d\d:\d\d)`
 )
 
 var (
@@ -62,9 +61,10 @@ var (
 	unsigned = regexp.MustCompile(`\A(?:serialisable: (?:OK|Violated|Unknown)|` +
 		`(?:.*\n){1,2}?\W*\w+/[\w-]+: .*\s+\W*Given\b|` +
 		`seq,at_ms,clock_ms,actor,|\[\s*\{"seq":\d+,"at_ms":)`)
-	// logLines matches a log line at the start of a text, or three in a row. A report's prose may wrap before one
-	// timestamp.
-	logLines = regexp.MustCompile(`\A` + logLine + `|(?:\n` + logLine + `.*){3}`)
+	// outputFlag matches the flag that names a command's output, and that name.
+	outputFlag = regexp.MustCompile("\\s(?:-o[ =]?|--output[ =])(?:'([^']*)'|([^\\s`]+))")
+	// beforeTime matches what a log line may have before its timestamp: a level, a name in brackets, or a bracket.
+	beforeTime = regexp.MustCompile(`\A(?:\[\S+\] |[A-Z]{4,5} +)?\[?`)
 )
 
 var errReport = errors.New("is a report that Fence wrote, and not a log; give the logs that it is about")
@@ -78,14 +78,17 @@ func (f *File) isReport() bool {
 	return authorOfText(f.name, f.head(reportHead), text[max(0, len(text)-reportTail):]) == sureReport
 }
 
-// withoutReports separates Fence's reports from the other files.
-func withoutReports(files []string) (logs, reports []string, err error) {
+// withoutReports separates Fence's reports from the other files. A report that the user has named is an input all the
+// same, so that a mistake in recognizing it cannot destroy a file.
+func withoutReports(files, named []string) (logs, reports []string, err error) {
+	named = lists.Map(named, filepath.Clean)
 	for _, name := range files {
-		switch authorOf(name) {
-		case notReport:
+		author := authorOf(name)
+		if author == notReport {
 			logs = append(logs, name)
 			continue
-		case likelyReport:
+		}
+		if author == likelyReport || slices.Contains(named, name) {
 			if err := infile.Record(name); err != nil {
 				return nil, nil, err
 			}
@@ -118,17 +121,17 @@ func authorOfText(name string, head, tail []byte) authorship {
 	switch {
 	case formatSignature.Match(head):
 		return sureReport
-	case unsigned.Match(head[:min(len(head), 4<<10)]) && !logLines.Match(head):
+	case unsigned.Match(head[:min(len(head), 4<<10)]) && !hasLogLines(head):
 		return likelyReport
 	case !bytes.Contains(head, []byte("fence ")) && !bytes.Contains(tail, []byte("fence ")):
 		return notReport
-	case logLines.Match(head): // a log to which a report was appended is still evidence
+	case hasLogLines(head): // a log to which a report was appended is still evidence
 		return notReport
 	}
 	commands := slices.Concat(anyCommand.FindAll(head, -1), anyCommand.FindAll(tail, -1))
 	namesFile := func(command []byte) bool {
-		_, output, found := bytes.Cut(command, []byte("-o"))
-		return found && bytes.Contains(output, []byte(filepath.Base(name)))
+		m := outputFlag.FindSubmatch(command)
+		return m != nil && filepath.Base(string(m[1])+string(m[2])) == filepath.Base(name)
 	}
 	switch {
 	case commands == nil:
@@ -141,6 +144,31 @@ func authorOfText(name string, head, tail []byte) authorship {
 		return notReport
 	}
 	return likelyReport
+}
+
+// hasLogLines reports whether a text starts with a log line, or has three in a row. One further down proves nothing,
+// since a report's prose may wrap before a timestamp.
+func hasLogLines(text []byte) bool {
+	inRow := 0
+	for line, err := range new(envelope.Reader).Lines(bytes.NewReader(text)) {
+		inRow++
+		if err != nil || !isLogLine(line) {
+			inRow = 0
+		}
+		if inRow == 3 || inRow == 1 && line.Number == 1 {
+			return true
+		}
+	}
+	return false
+}
+
+func isLogLine(line envelope.Line) bool {
+	startsWithTime := func(text string) bool {
+		_, _, err := timestamp.Prefix(text)
+		return err != timestamp.ErrNone
+	}
+	return line.Host+line.Time != "" || strings.HasPrefix(line.Text, `{"`) || startsWithTime(line.Text) ||
+		startsWithTime(line.Text[len(beforeTime.FindString(line.Text)):])
 }
 
 // isDescribedTable reports whether a command of Fence wrote a .meta.json file for this table. The columns are compared

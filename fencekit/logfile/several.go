@@ -33,7 +33,7 @@ func (o Options) ReadAll(names ...string) (*trace.Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	files, reports, err := withoutReports(files)
+	files, reports, err := withoutReports(files, names)
 	if err != nil {
 		return nil, err
 	}

@@ -155,7 +155,7 @@ func (s *sizeLimit) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// unpacker says that an error is that of a gzip file.
+// unpacker marks read errors as gzip errors.
 type unpacker struct{ r *gzip.Reader }
 
 func (u unpacker) Read(p []byte) (int, error) {
