@@ -1,8 +1,8 @@
-// Package data carries the small files that the program needs at run time: the claims of the published experiment and
-// the intervals that they are held against. README.md in this folder states where each file comes from.
+// Package data embeds the small files that Fence needs at run time: the published claims and their intervals, the
+// built-in scenarios, schedules, lessons and log patterns, and sample recordings, traces and logs. README.md in this
+// folder gives the source of each file.
 //
-// The files are embedded as they are, so that a program finds them wherever it runs. What they mean, and whether they
-// are well formed, is the business of the package that reads them.
+// The files are embedded unchanged. Parsing and validating them is left to the packages that use them.
 package data
 
 import "embed"

@@ -1,28 +1,27 @@
-// Package player writes a page to send: one file that plays a run as a story of ten seconds, and needs neither a network nor
-// this program.
+// Package player writes interactive HTML pages that animate a run. A page is a single file that needs neither a network
+// nor Fence, so it can be sent to anybody.
 //
-// # The problem
-//
-// Who is told that an expired lock destroys data asks how, how often, and what helps. A picture answers the first for one
-// run, a table the second, and neither can be played with. The page has both, and the controls between them: it plays races
-// between lock holders, moves the margin of the check and switches the fence, and shows what each costs over all runs.
+// The page from [Lease] shows how an expired lock destroys data, how often, and what prevents it. It plays races
+// between lock holders as ten-second stories. The reader can move the margin of the expiry check, switch the fence on
+// and off, and see the cost of each choice over all runs.
 //
 //	race := nb.Must(player.Lease(nb.Context(), fencekit.New()))  // or player.Log for any log of events
 //	nb.Show(race)
 //
-// # How
+// [Log] plays any log event by event, [Steps] steps through a lesson's diagram, and [Incident] writes the page of a
+// post-mortem. Each returns a [Page].
 //
-// No posture and no margin changes what happens before a write is sent, so that everything under the controls is computed
-// beforehand. The pictures are drawn here, in SVG with places in per cent, which fits every screen without a script; marks
-// carry the times and margins at which they are there, and the script in the page shows and hides them, sets the width of the
-// margin's band and moves the points on the curves. So there is one
-// drawing, with scripts and without, and its labels are text wherever they come from.
+// The counts come from the given experiment and equal those of [fencekit.Compare]. The races are chosen for clarity,
+// and do not show how common such races are. A log with more than [MostEvents] events is truncated, and the page says
+// so.
 //
-// The engine in WebAssembly would add 1.8 MB, and would not run where a page's policy forbids it.
+// # Design
 //
-// # What is not promised
+// Posture and margin do not affect anything that happens before a write is sent, so the results for all control
+// settings are computed in advance. The diagrams are SVG with positions in per cent, which fits every screen without a
+// script. Each mark carries the times and margins at which it is visible. The page's script only shows and hides marks,
+// sets the width of the margin's band and moves the points on the curves. The same drawing therefore serves with and
+// without scripts, and its labels are always plain text, whatever their source.
 //
-// The counts are those of the experiment that it is given, as [fencekit.Compare] has them. The races are picked to be read,
-// and say nothing about how often there are such. A log of more events than [MostEvents] is shown up to there, and the page
-// says so.
+// Embedding the engine as WebAssembly would add 1.8 MB, and would not run where a page's security policy forbids it.
 package player

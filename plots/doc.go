@@ -1,85 +1,104 @@
-// Package plots draws frames and logs: margin-versus-abort curves, lanes of a run, scoreboards, distributions, heat maps.
+// Package plots draws charts of frames and diagrams of logs, and saves them as PNG, SVG, PDF or EPS.
 //
-// # The problem
+// It builds on gonum/plot. Figures are legible at the width of a journal column, in greyscale and for colour-blind
+// readers. They record how they were made, and are the same every time. Each can be drawn for paper ([Paper]), for a
+// screen ([Screen]) or for slides ([Dark]).
 //
-// A result is believed when it is seen. A figure for a paper has to be legible at the width of a column, in grey and to
-// the colour-blind, say what it was made from, and come out the same every time; the same figure is wanted larger and
-// light on dark for a screen. Package plots sits on gonum/plot and adds what that takes.
+// # Charts of frames
 //
-// # Charts
+// A chart is a struct whose fields name columns and set options. The zero value usually suits the frame of the matching
+// experiment. Its Figure method validates the options and the frame, and returns a [Figure]:
 //
-//	chart        shows                                                   from
-//	Margin       aborts and corruption against the margin, margins in use a frame of fencekit.MarginSweep
-//	Pareto       what a margin costs against the risk that it leaves     the same
-//	Postures     the scoreboard as bars with intervals                   a frame of fencekit.Compare
-//	Sources      what each source of failure does under each posture     a frame of fencekit.Sources
-//	Failover     what a service that forgets numbers does                a frame of fencekit.Failover
-//	Curves       measured points over the lines of formulas              any frame
-//	Band         signed values over the band in which they should lie    any frame
-//	Intervals    figures, and the interval in which each should lie      any frame
-//	ECDF         the share of values up to each                          any frame
-//	Histogram    how often values lie where                              any frame
-//	Heatmap      a figure over two parameters                            a frame of fencekit.Grid, or any
-//	Lanes        a run, lane by lane                                     any trace.Log
-//	MarginLanes  a margin as a band on a few leases, beside its curves   a trace.Log, and a frame of fencekit.MarginSweep
+//	fig, err := plots.Postures{}.Figure(f) // f is a frame from fencekit.Compare
+//	if err != nil {
+//		return err
+//	}
+//	return fig.Save("postures.png")
+//
+// These charts are available:
+//
+//	chart      shows                                                       input
+//	Margin     aborts and corruption by margin, and real systems' margins  a frame from fencekit.MarginSweep
+//	Pareto     the cost of a margin against the remaining risk             a frame from fencekit.MarginSweep
+//	Postures   each counter under each posture, as dots with intervals     a frame from fencekit.Compare
+//	Sources    the effect of each source of failure under each posture     a frame from fencekit.Sources
+//	Failover   the effect of a failover that forgets tokens                a frame from fencekit.Failover
+//	Costs      measured costs of algorithms over their formulas            a frame from a protocol family's Costs
+//	Curves     measured points over the lines of formulas                  any frame
+//	Band       signed values over the band in which they should lie        any frame
+//	Intervals  values, and the interval in which each should lie           any frame
+//	ECDF       the empirical cumulative distribution                       any frame
+//	Histogram  the frequency of values                                     any frame
+//	Heatmap    a value over two parameters                                 a frame from fencekit.Grid, or any
+//	Sky        satellites, fixes and the predicted error ellipse           the frames of a gps.Result
+//
+// [Curves] and [Margin] accept a [Finish], which sets axis limits, ticks, the legend's position, reference lines, notes
+// and additional gonum plotters.
+//
+// # Diagrams of logs and other results
+//
+//	diagram      shows                                                   input
+//	Lanes        a run, with one lane per actor                          any trace.Log, through NewLanes
+//	Race         how a write arrives after its lease expired, in words   lease logs of one schedule
+//	MarginLanes  a margin as a band on a few leases, beside its curves   a lease log, and a MarginSweep frame
+//	Incident     one case that an audit found                            a trace.Log and its audit.Story
+//	Leaders      one change of leader, with its gap or overlap           a leaders.Story
+//	Steps        the steps of an algorithm, with their reasons           a steps.Diagram
+//	StepByStep   the same, as one figure per step                        a steps.Diagram
+//	Advice       lost leases and failover time by lease length           a renewal.Advice
 //	Graph        channels, trees and lattices                            any graph.Graph
-//	Sky          satellites, their fixes and the predicted error ellipse the frames of a gps.Result
-//	Panels       several figures in one, labelled (a), (b), (c)          figures
 //
-// A chart of frames is a struct whose zero value, or nearly that, suits the frame of an experiment; its fields name
-// columns and say what is wanted, and its method Figure validates both and returns a Figure. Lanes is a plotter of
-// gonum's as well and can stand among others.
+// [Lanes], [Race] and [MarginLanes] are structs with a Figure method. The others are functions that return figures.
+// Lanes is also a gonum plotter, and can be combined with other plotters.
 //
-// Curves and Margin take a Finish: limits, ticks, the place of the legend, reference lines, notes, and gonum's plotters on top.
-// Layout is Panels with choices, and FromGonum makes a figure of a whole plot of gonum's.
+// [Panels] combines figures into one, labelled (a), (b), (c), and [Layout] does the same with more options. [FromGonum]
+// turns a gonum plot into a figure.
 //
-// # Figures
+// # Output
 //
-// A Figure has a title, a caption, an alternative text and an origin: the program, the command, the seed and the
-// parameters that make it again. Its theme and its size can be changed until it is drawn. Bytes and Save write it:
+// A Figure has a title, a caption, alternative text and an [Origin]: the program, command, seed and parameters that
+// reproduce it. [Figure.Save] and [Figure.Bytes] write it in these formats:
 //
-//	png   300 pixels an inch, with title, caption, alternative text and origin in chunks of text
-//	svg   text stays text; title, description and metadata at its head
-//	pdf   text as outlines, no font embedded; the same texts in its information
-//	eps   text as outlines; the same texts as comments
+//	png   300 pixels per inch; title, caption, alternative text and origin are in text chunks
+//	svg   text stays text; title, description and metadata are at the top
+//	pdf   text becomes outlines, and no font is embedded; the same metadata is in the document information
+//	eps   text becomes outlines; the same metadata is in comments
 //
-// # Assumptions
+// The bytes are the same from run to run. Another architecture may round floating point differently, so an edge may
+// differ by a shade.
 //
-// Text in figures has ^{…} for a superscript, _{…} for a subscript and \it{…} for italics.
-// Names that come with the data are shown as they
-// are. The typeface is Liberation Sans, or Liberation Serif.
+// # Text
 //
-// # What is not promised
+// In the text of a figure, ^{…} is a superscript, _{…} a subscript and \it{…} italics. Names that come from the data
+// are shown literally, with control characters as escapes. A long name is truncated. If it then looks like another
+// name, it gets a numbered label and appears in full below the figure.
 //
-// Text in PDF and EPS cannot be selected or searched. Liberation has Latin, Greek and Cyrillic letters and the signs of
-// mathematics that charts need; others become numbered labels, with their code points below the figure and the letters
-// themselves in its Text. In SVG they stay text, and the reader's own typefaces stand in. An SVG
-// seen without Liberation, Arial or Helvetica has its letters stretched or narrowed to the widths of theirs. Bytes are the same from run to run; on
-// another architecture floating point may be rounded otherwise, so that an edge may differ by a shade.
+// The font is Liberation Sans or Liberation Serif, which cover Latin, Greek, Cyrillic and the mathematical symbols that
+// charts need. Other characters become numbered labels, with their code points below the figure and the characters
+// themselves in [Figure.Text]. In SVG they stay text, and the viewer's fonts display them. A viewer without Liberation,
+// Arial or Helvetica stretches or narrows its own font to their widths.
+//
+// Text in PDF and EPS cannot be selected or searched.
 //
 // # Design
 //
-// A figure is drawn when its bytes are asked for, so its theme and size can change until then. A chart is a struct of
-// column names with a method Figure, which validates the frame.
+// A figure is drawn only when its bytes are requested, so its theme and size can change until then.
 //
-// Text becomes outlines in PNG, PDF and EPS. gonum's own PDF text is Windows-1252 and embeds 218 kB of typeface, and
-// its canvas takes no part of a typeface. The price is that text in a PDF cannot be searched. In SVG it stays text.
+// Text is drawn as outlines in PNG, PDF and EPS, because gonum's own PDF text is limited to Windows-1252 and embeds a
+// 218 kB font, which its canvas cannot subset.
 //
-// Zero has a place of its own on a logarithmic axis. A small number added to every value would look like a measurement.
+// Zero has its own position on a logarithmic axis. Adding a small number to every value would look like a measurement.
 //
-// No text lies over another. A test checks the rectangles of all texts in every theme and at both widths. A height that
-// is too small is refused.
+// Texts never overlap. A test checks the bounding boxes of all texts in every theme and at both column widths. A height
+// that is too small is refused.
 //
-// In lanes an arrow is straight. One that bends around the events on its way seems to run backwards in time. Its style
-// and its one head tell it from the arrows that it crosses.
+// Arrows between lanes are straight, because an arrow that bends around events seems to run backwards in time. Line
+// style and a single head distinguish an arrow from those that it crosses.
 //
-// Each event's label looks for its own place, and labels without room are listed beside the picture. One side for all
-// labels of a lane leaves a third of them without room; simulated annealing rearranges all of them when one event
+// Each event label is placed individually, and labels that do not fit are listed beside the diagram. Putting all labels
+// on one side of a lane leaves a third of them without space, and simulated annealing moves all labels when one event
 // changes.
 //
-// In the picture of a trace, spans are stacked in the order in which they began, as in a flame graph, so most calls
-// cross no other span.
-//
-// A long name is cut. If it then looks like another, it gets a numbered label and stands whole below the figure.
-// Control characters are shown as escapes.
+// In the diagram of a trace, spans are stacked in the order of their starts, as in a flame graph, so most calls cross
+// no other span.
 package plots

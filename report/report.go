@@ -1,9 +1,12 @@
-// Package report tells results as the command fence does: the audit of a log, the advice on a lease, and the published
-// experiment. A [Report] is composed once and written as text, Markdown, HTML or LaTeX; nb.Show shows it in a notebook.
+// Package report builds the reports that the fence command prints.
+//
+// [Audit] reports on a log, [Leaders] on the logs of a leader election, [Advice] on the choice of a lease, and
+// [Experiment] on the published experiment. A [Report] can be written as text, Markdown, HTML or LaTeX, or shown in a
+// notebook with nb.Show. The usual path from a file to a report is:
 //
 //	file → package logfile → package audit → package report
 //
-// What is not promised: its sentences and their layout, which are for people. Programs read the JSON of an audit, or the
+// Reports are for people, and their wording and layout may change. Programs should read the JSON of an audit, or the
 // frames of packages audit, renewal and fencekit.
 package report
 

@@ -1,71 +1,78 @@
-// Package applog reads the log that an application wrote, as CSV, logfmt or JSON lines, into a [trace.Log].
+// Package applog reads an application's own log, in CSV, logfmt or JSON lines, into a [trace.Log].
 //
-// The problem: such a log has its own names for columns and events, comes in any order, and is written by workers, who leave out what
-// is obvious to them. [Options] translate the names, rows are sorted by time, and leases are completed. Every assumption is in the
-// Remarks of the log's header, and every event has its line of the file.
+// Start with [Options.Read], or [Options.ReadAll] for several files. The [Options] translate the application's column
+// and event names. The reader sorts the rows by time and adds the lease events that workers usually do not log. It
+// lists every assumption in the Remarks of the log's header, and each event records its line in the file.
 //
-// Such a log is incomplete, and its times come from several clocks. So each hold has a stretch in which its worker certainly
-// acted and one in which it may have, and the header has a [trace.Doubt], whose Skew is the caller's to set.
+// Such a log is incomplete, and its times come from several clocks. Each hold therefore gets two intervals: one in
+// which the worker certainly acted as holder, and one in which it may have. The header has a [trace.Doubt], whose Skew
+// the caller should set.
 //
-// What is not promised: an event's word must be the whole of its column. Assumed events share their Fields, so clone
-// those before you change one.
+// An event name must be the whole value of its column. Events that the reader adds share their Fields, so clone the
+// slice before changing it.
 //
 // # Unusual rows
 //
-// docs/logs.md has the usual rules. These are the others:
+// docs/logs.md has the common rules. In addition:
 //
-//   - A column date is joined to a time of day. A column replica is renamed instance, unless the map names it.
-//   - A word matches with or without a full stop. A ttl of 0 or less is none.
-//   - Times of day in neighbouring rows must be less than 12 hours apart. Times without a year are shown as those of
-//     2000, and cannot be mixed with others. An offset is added to every time that its host has stamped.
-//   - A row about a lease that repeats another, time and all, counts once.
+//   - A column named date is combined with a time of day. A column named replica is renamed to instance, unless
+//     Options.Map names it.
+//   - An event name matches with or without a final full stop. A ttl of 0 or less counts as no ttl.
+//   - Times of day in adjacent rows must be less than 12 hours apart. Times without a year are shown in the year 2000
+//     and cannot be mixed with other times. A host's offset is added to every timestamp from that host.
+//   - A lease row that repeats another exactly, including the time, counts once.
 //   - A row with an unusable value is skipped and counted, unless it has a known event, a token or a lock.
-//   - A row without an actor takes the host of its envelope, or else of its file. A row has at most 1,000 values.
+//   - A row without an actor uses the host named by its log collector's envelope, or else the host of its file.
+//   - A row has at most 1,000 values.
 //
-// # What is filled in
+// # Missing fields and events
 //
-//   - Without to, by or of, the row's actor is the worker, and the event moves to the lane "lock service" or "store".
-//     The row of an actor that never gets a lock is about the holder of the token. In a grant, by stands in for to.
-//   - Without lock, it is the worker's newest. Without until and ttl, a renewal lasts as long as the lease before it.
+//   - If a row has no to, by or of field, its actor is the worker, and the event moves to the lane "lock service" or
+//     "store". If that actor never gets a lock, the row refers to the holder of the token. A grant may use by instead
+//     of to.
+//   - A row without a lock refers to the worker's most recent lock. A renewal without until or ttl lasts as long as the
+//     previous lease.
 //
-// docs/verdicts.md says how holds follow from a worker's rows. These are the rarer cases:
+// docs/verdicts.md explains how holds are derived from a worker's rows. These are the rarer cases:
 //
-//   - Any word beside the hold's token is work, unless it tells of failing, waiting or stopping, or has more than 40
-//     bytes. Where rows name locks, a row of work must name the lock or the token.
-//   - The service's release ends the time in which a worker may have acted.
-//   - After an end, work with a second end may be a hold, and so may a renewal more than a second later.
-//   - An untranslated word such as acquired, also among the first three of a sentence, may be a hold only for a worker
-//     that has had none.
-//   - Without grants and tokens, another worker's row ends the certain stretch, except between renewals at a steady
-//     pace, or before a worker's only release while the other goes on.
-//   - Threads become workers ACTOR/THREAD only if one takes a lock that another has. They share a clock.
-//   - Rows with one timestamp keep their order in a sorted, interleaved log whose times count from a start.
+//   - Any event name in a row with the hold's token counts as work, unless it describes failing, waiting or stopping,
+//     or is longer than 40 bytes. If the log names locks, a row of work must name the lock or the token.
+//   - A release logged by the service ends the interval in which a worker may have acted.
+//   - After a hold has ended, work followed by a second end may be a new hold. So may a renewal more than a second
+//     later.
+//   - An untranslated word such as acquired, alone or among the first three words of a sentence, may start a hold, but
+//     only for a worker that has had none.
+//   - In a log without grants and tokens, a row from another worker ends the certain interval. The exceptions are rows
+//     between regular renewals, and rows before a worker's only release while the other worker continues.
+//   - Threads become separate workers, named ACTOR/THREAD, only if one takes a lock that another holds. They share a
+//     clock.
+//   - Rows with equal timestamps keep their order if the log is sorted, interleaves its actors and has times relative
+//     to a start.
 //
-// A stored log has these added fields:
+// The reader adds these fields, which are visible in a stored log:
 //
-//	assumed=1         any event: no row shows it
-//	earliest, latest  an assumed event: how early or late it may have been, in ms, or unknown. An end has
+//	assumed=1         on any event: no row of the file shows it
+//	earliest, latest  on an assumed event: the bounds of its time in ms, or unknown. An end has
 //	                  earliest only if the lock was released
-//	perhaps=1         an assumed begin: the hold may not have existed. A write: the writer may be the store
-//	shows             a row in the application's own word: it was taken as work or loss
-//	repeats=1         a row: it may be a copy of an earlier one
-//	logged-by         a row: the host whose clock stamped it
+//	perhaps=1         on an assumed begin: the hold may not have existed. On a write: the writer may be the store
+//	shows             on a row with the application's own event name: it was taken as work or loss
+//	repeats=1         on a row: it may be a duplicate of an earlier row
+//	logged-by         on a row: the host whose clock gave the timestamp
 //
-// # How it is tested
+// # Testing
 //
-// Runs of package locks, whose truth is known, are written as workers would log them and spoiled by seed: lines, tokens
-// and ttls are dropped, head or tail cut, times rounded and shifted, chunks repeated and files joined. No verdict may
-// be the opposite of the truth, and 95 % of the overlaps that the remaining lines witness must be found. For 10,000
-// logs:
+// The tests take runs of package locks, whose true outcome is known, write them as workers would log them, and damage
+// them at random: they drop lines, tokens and ttls, cut the head or tail, round and shift times, repeat chunks and join
+// files. No verdict may contradict the truth, and the audit must find 95 % of the overlaps that the remaining lines
+// show. To test 10,000 logs:
 //
 //	FENCE_LONG=1 go test -v -run OnSpoiled ./fencekit/locks
 //
 // # Design
 //
-// A reader says what it knows; the audit decides what that proves. applog gives each hold its certain and its possible
-// stretch, and the log its trace.Doubt. Each finding of leases then names the order of events that it rests on, and
-// counts only if that order is proved. Shifting the rows into their most innocent order would be shorter, but the
-// report would cite times that the file does not have.
+// The reader records what is known, and the audit decides what that proves. Each lease finding names the order of
+// events that it depends on, and counts only if the intervals and the trace.Doubt prove that order. Shifting the rows
+// into their most harmless order would take less code, but the report would then cite times that are not in the file.
 package applog
 
 import (

@@ -1,80 +1,81 @@
-// Package audit judges an execution by its log alone. It knows nothing of how the log came to be: an engine's run, a
-// recording of a real service and a retold field report are read in the same way, and a counter has one definition.
+// Package audit checks a log for violations, such as two holders of one lock or a write that destroyed newer work.
 //
-// # The problem
+// An audit uses only the log. A simulated run, a recording of a real service and a timeline from an incident report are
+// all read in the same way, so each counter has one definition.
 //
-// A log of leases says what the lock service granted, what the clients believed and what the resource did. Whether that
-// did any damage is a matter of putting the three side by side: a write is harmless or not depending on who held what
-// at the instant it arrived. [Lease] does that in one pass and gives counters, findings (what a counter has counted,
-// in plain words and with the events that show it) and verdicts.
+// Start with [Of]. It chooses the audits from the family that the log names, or else from the events that it contains.
+// The resulting [Report] has counters, verdicts and findings. A finding describes one counted occurrence in plain words
+// and cites the events that show it.
 //
-// Logs of other families are judged by other audits, each with its own counters and the same [Report]; [Of] chooses the
-// audits by the family that a log names, or by all that it tells of. Each audit says in its comment which events and fields it
-// reads:
+// Each audit can also be called directly, and documents the events and fields that it reads:
 //
-//   - [Lease]: who held a lock, who believed to, and what was written under it
-//   - [Causal]: messages that depend on each other, and the copies that they make
-//   - [HLC]: stamps of hybrid logical clocks
-//   - [Clock]: how far clocks are apart
-//   - [Siblings]: concurrent values that are kept side by side
-//   - [Total]: one order of messages for all
+//   - [Lease]: who held a lock, who believed they did, and what was written under it
+//   - [Causal]: delivery of messages that depend on each other, and the resulting replicas
+//   - [HLC]: timestamps of hybrid logical clocks
+//   - [Clock]: skew between clocks
+//   - [Siblings]: concurrent values that are stored side by side
+//   - [Total]: the same delivery order at all replicas
 //   - [LWW]: last write wins
-//   - [Versions]: versions that a store applies, in whatever order they come
+//   - [Versions]: versions that a store applies, in whatever order they arrive
 //
-// [Tell] adds the [Story] to the report of any family: its findings as cases, each with what would have prevented it. For leases it
-// also has every hold and write, what each guard would have done, and the closest call.
+// [Tell] audits a log of any family and returns a [Story], which groups the findings into cases and says what would
+// have prevented each. For leases it also lists every hold and write, what each guard would have done, and the closest
+// call.
 //
-// # Definitions of the lease
+// # Lease definitions
 //
-// A grant is live from its event until its time is up (t < the until of its grant, or of its last renew or extend) or
-// an event ends it, whichever is first: expire, release, revoke, a failover whose counter is below the grant's token,
-// or the next grant of the same lock. Two events of one instant happen in the order of the log. A release, expire or
-// revoke that names another holder or token than those of the lock's newest grant ends nothing. A renew or extend of a
-// grant that is over, if it is still its lock's newest, makes it live again from there on. A grant without until, or with
-// until=inf, never, forever or none, lasts until an event ends it.
+// A lease log records what the lock service granted, what the clients believed and what the resource did. Whether a
+// write is harmful depends on who held the lock when it arrived, so [Lease] follows all three in one pass.
 //
-// A belief is a client's time from begin to end of one lock. A client may have several at once, told apart by the fields
-// token and hold: an end belongs to the newest begin with its own, or else to the newest that neither tells apart from it.
-// One that ends at the instant at which it began has no length and is not counted as believed in. A belief that has no
-// end in the log lasts until its client crashes, restarts, or begins again with the same token and hold, and otherwise until
-// the horizon that the header's parameters give, or until the last event.
+// A grant is live from its event until it expires or an event ends it. It has not expired while t < until, where until
+// comes from the grant or from its last renew or extend. The events that end it are expire, release, revoke, a failover
+// whose counter is below the grant's token, and the next grant of the same lock. Events with equal times happen in log
+// order. A release, expire or revoke has no effect if it names a different holder or token than the lock's newest
+// grant. A renew or extend revives a grant that has ended, from that moment on, if it is still the lock's newest. A
+// grant without until, or with until=inf, never, forever or none, lasts until an event ends it.
 //
-// A lock of which the log has no grant, or a span that a client is in, is no lease: its holders are judged only by whether two
-// act at once, and what they write is not unlocked.
+// A belief is the interval from a client's begin event to its end event for one lock. A client may have several at
+// once, distinguished by the fields token and hold. An end belongs to the newest begin with the same values, or else to
+// the newest begin whose values do not conflict with its own. A belief that ends at the instant it began is not
+// counted. A belief without an end lasts until its client crashes, restarts, or begins again with the same token and
+// hold. Failing that, it lasts until the horizon in the header's parameters, or until the last event.
 //
-// A write is one applied or refused event. It names its hold if it has a field hold, or if its id is the name of a hold
-// (the field hold of a grant) followed by a dot and the rest. A write that names its hold is judged by that hold: it is
-// locked while that very grant is live, and refused_live asks for the promise made with it, the grant's time. A write
-// that names none is judged by what its sender has: it is locked while its sender has any live grant (of the write's
-// lock, if it has a field lock), and refused_live asks the same. Its own grant, for the order of grants, is then its
-// sender's newest with the write's token, or else its sender's newest; a write without any is older than every grant.
+// A lock that has no grant in the log is not a lease, and neither is a span that a client is in. The audit only checks
+// whether two of its holders act at once, and does not count their writes as unlocked.
 //
-// What counts: if the header's parameters give a horizon, the run was cut there, and a hold that began and has no end
-// is not an attempt, nor are its writes and aborts counted; its writes still change the resource. Without a horizon, as
-// in an imported timeline, nothing was cut: every hold and every write counts. Grants and beliefs always count. A write is
-// sent when the log says so, or, where it tells of no send, when it arrives; one that is still under way at the end of
-// the log is sent and nothing more.
+// A write is one applied or refused event. It names its hold if it has a hold field, or if its id starts with the name
+// of a hold (the hold field of a grant) and a dot. Such a write is locked while that particular grant is live, and
+// refused_live uses the expiry time promised with that grant. A write that names no hold is locked while its sender has
+// any live grant (of the write's lock, if it has a lock field), and refused_live uses the same test. To place it in the
+// order of grants, the audit uses the sender's newest grant with the write's token, or else the sender's newest grant.
+// A write whose sender has no grant is older than every grant.
 //
-// Values belong to objects, tokens to locks. Where a write or the value that it replaces has no token, work_destroyed
-// goes by the order of grants. A discarded write is taken out of the history of its object; the value before it is
+// If the header's parameters give a horizon, the run was cut off there. A hold that began but did not end is then not
+// an attempt, and its writes and aborts are not counted, although its writes still change the resource. Without a
+// horizon, as in an imported timeline, every hold and every write counts. Grants and beliefs always count. A write is
+// sent at its send event or, if it has none, when it arrives. A write still in flight at the end of the log counts only
+// as sent.
+//
+// Values belong to objects, and tokens to locks. If a write or the value that it replaces has no token, work_destroyed
+// uses the order of grants. A discarded write is removed from its object's history, and the previous value becomes
 // current again.
 //
-// An object belongs to its store, which is the actor that applies writes, or the field store. Clients that log their own writes
-// share one. A write with replica=1 was copied from another store: it needs no lease, and may still overwrite newer work.
+// An object belongs to a store: the actor that applies the writes, or the one in the store field. Clients that log
+// their own writes share one store. A write with replica=1 was copied from another store. It needs no lease, but can
+// still overwrite newer work.
 //
-// # Assumptions
+// # Assumptions and limits
 //
-// The log is complete and in order, and its times are true times. What decides is what the lock service recorded, not
-// what it answered. One client is one actor name.
+// By default the audit assumes that the log is complete and in order, and that its times are true times. It goes by
+// what the lock service recorded, not by what the service answered. Each actor name is one client.
 //
-// A log with a [trace.Doubt] in its header is judged by what it proves. Something counts only if no shift of the times within the
-// doubt undoes it, and a verdict is OK only if no such shift breaks it. An assumed event is no fact there: its fields earliest and
-// latest say when it may have been.
+// If the header has a [trace.Doubt], the audit reports only what the log proves. A finding counts only if no shift of
+// the times within that uncertainty removes it, and a verdict is OK only if no such shift violates it. An assumed event
+// is then not taken as fact: its fields earliest and latest bound its time.
 //
-// # What is not promised
+// The counters say what happened, not why, and say nothing about events that were not logged. [Report.Remarks] lists
+// what was assumed where the log lacks information. An OK verdict applies to this log, not to the system that wrote it.
 //
-// The counters say what happened, not why, and nothing about what was left out of the log. An object that is guarded by
-// two locks at once is judged by its writers' grants of either. Tokens are whole numbers; another text is an error where
-// tokens are compared by size, in grants, writes and reads, and a mere name elsewhere. What a log leaves out is taken in
-// the way that [Report.Remarks] says. A verdict OK is about this log and not about the system that wrote it.
+// If two locks guard one object, a writer's grant of either lock counts. Tokens must be integers in grants, writes and
+// reads, where they are compared by size. Elsewhere any text is accepted as a name.
 package audit

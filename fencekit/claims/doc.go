@@ -1,43 +1,48 @@
-// Package claims checks every figure that was published about the lease experiment against the engine.
+// Package claims checks the published results of the lease experiment against the engine.
 //
-// The problem: figures in a text outlive the program that made them. Here each of them is a claim with a name, a
-// relation and code of its own that looks at what the engine does, so that a change of the engine that makes a
-// sentence wrong makes a claim fail.
+// Each published figure is a claim with a name, a relation and code that measures it. A change to the engine that makes
+// a published sentence false therefore makes a claim fail. [Check] runs the claims, [Frame] turns the results into a
+// table, and [Rows] lists the claims without running them.
 //
-// # Three kinds
+// # Kinds of claim
 //
 // A structural claim follows from the rules of the model and holds for every seed: a count is 0, two runs are
-// identical, a count is not 0 over many trials. It is compared exactly, event by event or write by write where its
-// figure says so. What is claimed to be the same under every posture, or at every margin, is measured on runs of their
-// own, each drawn, served and judged for itself.
+// identical, or a count is not 0 over many trials. It is compared exactly, event by event or write by write where the
+// claim says so. If a claim says that something is the same under every posture or at every margin, each of these is
+// drawn, simulated and audited in a separate run.
 //
-// A zero is worth nothing where nothing could have happened. So each zero names what must not be 0 beside it: a fence
-// that destroys nothing must have had something to refuse, clocks that abort nothing must have stepped, a margin that
-// absorbs must have had something to absorb. Where that is missing the claim fails.
+// A count of zero proves nothing if nothing could have happened, so each such claim also names a count that must not be
+// zero. For example, a fence that lets no work be destroyed must have had writes to refuse, clocks that cause no aborts
+// must have stepped, and a margin must have had something to absorb. Otherwise the claim fails.
 //
-// An exact claim is arithmetic, or the resource alone with a few writes.
+// An exact claim is checked by arithmetic, or by sending a few writes to the resource alone.
 //
-// A sampled claim is a figure of one block of trials, and another block gives another figure. It holds when the
-// published figure lies inside the model's own prediction interval, which is a statement about the model and not about
-// a lucky seed; the block at the seed asked for is printed beside it. That alone looks at two stored numbers, and no
-// engine could fail it. So a second thing is asked for, on purpose: the mean of the engine at hand, over the 12 blocks
-// that begin at the seed asked for, lies within six standard errors of the mean that is stored with the interval; and
-// the median inside the interval, for the two figures whose tail is too long for a mean.
+// A sampled claim is a figure from one block of trials, so another block gives another value. It holds if both of these
+// conditions do:
 //
-// The block at the seed asked for need not lie inside the interval: among all sampled claims one would fall outside at one
-// seed in forty by chance, and an engine that moves a figure by two standard deviations would often pass.
+//   - The published value lies in the model's stored prediction interval. This is a statement about the model, not
+//     about a lucky seed.
+//   - The current engine agrees with the stored data. Its mean over 12 blocks, starting at the requested seed, must be
+//     within six standard errors of the stored mean. For the two long-tailed figures, the median must lie in the
+//     interval instead.
 //
-// # The intervals
+// The first condition alone compares stored numbers, so no engine could fail it.
 //
-// [Intervals] runs blocks of the size of the published one on seeds of their own, and takes for each figure the k-th
-// smallest and the k-th largest, with k as large as leaves 99.9 % between: of n blocks and one block more, all
-// equally likely in any order, the one more falls between those two with a probability of at least (n+1-2k)/(n+1).
-// Of 4,000 blocks they are the second and the last but one, at 99.900025 %. Both ends belong to the interval, so
-// that ties, which whole numbers have, only make it surer. The result is stored in data/intervals.csv.
+// The value of the block at the requested seed is printed too, but need not lie in the interval. Such a test would fail
+// some claim by chance at one seed in forty, and would often pass an engine that shifts a figure by two standard
+// deviations.
 //
-// # What is not promised
+// # Prediction intervals
 //
-// The claims are those of one text, read as the notes in their figures say. Those about a screen, named screen.*, are
-// checked on the story that a drawing is made from; a test of package plots holds the drawing to the story. A claim that
-// holds says that the engine does what was published, not that a real lock service does.
+// [Intervals] runs n blocks of the published size on separate seeds. For each figure it takes the k-th smallest and the
+// k-th largest value. A further block falls between them with a probability of at least (n+1-2k)/(n+1), because all
+// orders of the n+1 blocks are equally likely, and k is the largest number for which this is at least 99.9 %. For 4,000
+// blocks, k is 2 and the probability is 99.900025 %. The interval includes both ends, so ties between integer values
+// only raise it. The result is stored in data/intervals.csv.
+//
+// # Limits
+//
+// The claims come from one text, and the note on each says how it was interpreted. The claims named screen.* describe a
+// drawing. They are checked on the story from which the drawing is made, and a test in package plots checks the drawing
+// against that story. A claim that holds shows that the engine behaves as published, not that a real lock service does.
 package claims

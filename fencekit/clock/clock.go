@@ -1,19 +1,16 @@
-// Package clock models clocks that are allowed to be wrong.
+// Package clock models clocks that differ from true time.
 //
-// The problem: a lease is judged by somebody's clock, and every clock differs from true time in its own way. A clock
-// here has a constant offset, a steady rate error (drift) and a list of steps, the jumps that a correction such as
-// NTP's makes. True time is a [time.Duration] since the start of a run and belongs to the simulator alone; what a
-// program reads is a [WallTime] or a [MonotonicTime]. The two are different types, so that readings of different
-// kinds do not subtract by accident.
+// A [Clock] has a constant offset, a constant rate error (drift) and a list of steps, the jumps that a correction by
+// NTP makes, for example. True time is a [time.Duration] since the start of the run, and only the simulator knows it. A
+// simulated program reads a [WallTime] or a [MonotonicTime]. These are different types, so one cannot be subtracted
+// from the other by accident. They do not record which clock they came from: protocols that estimate offsets need to
+// subtract the readings of two clocks.
 //
-// A [Model] adds the rest: a rate that wanders by chance or periodically, slewing, freezing and a resolution. Its [Reading]
-// names its clock and subtracts from no other's.
+// A [Model] adds a rate that varies randomly or periodically, slewing, freezes and a limited resolution. Its [Reading]
+// does record its clock, and cannot be subtracted from a reading of another.
 //
-// Assumptions: readings are integer nanoseconds. A rate error is an integer number of parts per billion, and its
-// contribution is rounded towards minus infinity, so that a reading is the same on every architecture.
-//
-// Not promised: a WallTime or MonotonicTime does not know its clock, so those of two clocks do subtract. Protocols that
-// estimate offsets need that.
+// Readings are integer nanoseconds. A rate error is an integer number of parts per billion, and its contribution is
+// rounded towards minus infinity, so readings are the same on every architecture.
 package clock
 
 import (

@@ -1,14 +1,18 @@
-// Package deadlock detects, prevents and avoids deadlocks among transactions, and judges the deadlocks that any log declares.
+// Package deadlock simulates deadlock detection, prevention and avoidance among transactions, and checks the deadlocks
+// that a log declares.
 //
-// # The problem
+// Transactions that hold their locks until they end can wait for each other in a cycle. Each site sees only the waits
+// for its own items, and its reports are out of date when they arrive. A detector must find every cycle, and must not
+// report one that does not exist.
 //
-// Transactions that keep their locks to the end can wait for each other in a cycle. Each site sees only the waits for its own items, and
-// its news is old when it arrives. A detector must find every cycle and invent none.
+// Run or compare the algorithms through [Family]. [Interleave] runs transactions in an order that you choose, and
+// [WaitsFor] and [Graphs] return the wait-for graphs of a log.
 //
 // # Algorithms
 //
-// All run one workload over FIFO channels. Each process has a client, and the first few also keep the items. Random transactions only
-// write. In given programs a read takes a shared lock, and a later write of the item upgrades it.
+// All algorithms run the same workload over FIFO channels. Every process has a client, and the first few also store the
+// items. Random transactions only write. In programs that you supply, a read takes a shared lock, and a later write of
+// the same item upgrades it.
 //
 //	algorithm          strategy  aborts                          further messages
 //	ignore             ignore    nobody: it deadlocks            none
@@ -19,34 +23,37 @@
 //	snapshot           prevent   whoever would close a cycle     2n + 2 for each conflict
 //	banker             avoid     nobody                          none; one site, and all items known in advance
 //
-// # Real and phantom
+// None of them survives a crash or a lost message. A transaction can starve, unless age decides which one aborts and a
+// restarted transaction keeps its age.
 //
-// An oracle follows the true wait-for graph. A transaction leaves it at its abort, even if its locks are freed later. A declaration is
+// # Real and phantom deadlocks
 //
-//   - real if at that moment its members contain a cycle, or all of them wait for one;
-//   - redundant if all its members were on one cycle at one moment, until one of them was aborted as a victim. No detector can know of an
-//     abort elsewhere at once. A second victim for such a cycle is a redundant abort, and is counted by itself;
-//   - not judged if the log lacks the waits of a member, or the holder for which it waits;
-//   - a phantom otherwise: also if an abort removed one edge before another began, or if a member gave up by itself.
+// The checker follows the true wait-for graph. A transaction leaves the graph when it aborts, even if its locks are
+// freed later. A declared deadlock is
 //
-// The waits of a wounded transaction are no edges, since it will abort whether or not they end.
+//   - real if, at that moment, its members contain a cycle or all wait for one;
+//   - redundant if all its members were on one cycle at the same time, until one of them was aborted as a victim. No
+//     detector can learn of a remote abort at once. A second victim for such a cycle is counted separately, as a
+//     redundant abort;
+//   - not judged if the log lacks a member's waits, or the holder that it waits for;
+//   - a phantom otherwise. This includes the cases in which an abort removed one edge before another appeared, or a
+//     member gave up by itself.
 //
-// The victim of a declaration is judged at its abort, whatever reason that gives. If the abort is logged first, the
-// declaration is judged as of that moment, unless the victim has gone on since, or was aborted earlier for another
-// reason, such as a timeout. A log whose graph takes more than 100 steps of search for each event is refused.
+// The waits of a wounded transaction are not edges, since it will abort whether or not they end.
 //
-// # Restarts and explorations
+// A declaration's victim is checked when it aborts, whatever reason the abort gives. If the abort is logged before the
+// declaration, the declaration is checked against the graph at the abort. This does not apply if the victim has
+// continued since then, or had been aborted for another reason, such as a timeout. A log whose graph needs more than
+// 100 search steps per event is refused.
 //
-// Where no timestamps decide, the pause before a restart grows with every tenth try, or victims could abort each other
-// for ever. No exploration restarts an aborted transaction.
+// # Restarts and exploration
 //
-// The command below takes the correct algorithms through every order of messages, for every workload of three
-// transactions on three items. Above five operations, requests of central and snapshot to a client's own site take
-// effect at once.
+// In algorithms that do not use timestamps, the pause before a restart grows after every ten tries. Otherwise victims
+// could abort each other for ever. An exploration never restarts an aborted transaction.
+//
+// The following test runs the correct algorithms in every message order, for every workload of three transactions on
+// three items. In workloads of more than five operations, central and snapshot deliver requests to a client's own site
+// immediately.
 //
 //	FENCE_LONG=1 go test -timeout 1h -run EveryOrder ./fencekit/deadlock
-//
-// # What is not promised
-//
-// No algorithm here survives a crash or a lost message. A transaction can starve, unless age decides who aborts and it keeps its age.
 package deadlock

@@ -1,8 +1,8 @@
-// Package families lists the families of protocols that come with the program. A family that is in the list is run, explored,
-// counted, judged and tested by everything that goes through it.
+// Package families lists the protocol families that come with Fence. [All] has every family, and [Named] finds one by
+// name. Commands and tests use this list to run, explore, measure and check them.
 //
-// Importing it lets package audit judge the logs of all of them. A notebook that needs one family imports that family's
-// own package, and links no other.
+// Importing this package lets package audit check the logs of all families. A notebook that needs only one should
+// import that family's package, so that it does not link the others.
 package families
 
 import (

@@ -1,7 +1,9 @@
-// Package graph has the directed graphs that protocols run on and that logs imply: channels, trees of activation, lattices of cuts.
-// A graph carries the words of its picture, which plots.Graph draws.
+// Package graph represents the directed graphs that protocols run on or that are derived from logs, such as channel
+// topologies, activation trees and lattices of cuts. Create a [Graph] with [Of]. It includes the labels and captions
+// that plots.Graph needs to draw it.
 //
-// It is not a library of algorithms. gonum's has those, and keeps its edges in maps, whose order would differ from run to run.
+// This is not a library of graph algorithms. gonum has one, but it stores edges in maps, whose order would differ from
+// run to run.
 package graph
 
 import (

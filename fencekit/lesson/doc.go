@@ -1,9 +1,7 @@
-// Package lesson runs an algorithm on one small instance and tells each step with its reason.
+// Package lesson runs an algorithm on one small example and explains each step.
 //
-// # The problem
-//
-// A run with a random workload has hundreds of events, and teaches nobody. A textbook has one instance that makes the
-// point, and an exercise has another. A lesson is such an instance as a file:
+// A run with a random workload has hundreds of events, which is too many to teach from. A lesson is a small, chosen
+// instance, like those in a textbook or an exercise, written as a file:
 //
 //	algorithm: mutex/ricart-agrawala
 //	title: Two ask at once. The older timestamp enters first.
@@ -14,21 +12,23 @@
 //	expect: {order of entry: [P1, P3]}
 //	stress: P1 defers
 //
-// It runs the real algorithm on the simulator. The steps are cues (see [sim.ParseCue]), and a family adds its own keys
-// and acts (see [protocol.Teaching]). The words come from the algorithm where it decides, never from the file, so they
-// are true of any instance. docs/lessons.md has the whole format.
+// [Load] returns the built-in lesson of an algorithm, [Read] reads your own, and [Lesson.Run] returns the [Solution].
 //
-// # What is not promised
+// A lesson runs the real algorithm in the simulator. Its steps are cues (see [sim.ParseCue]), and each family adds its
+// own keys and actions (see [protocol.Teaching]). The explanations come from the algorithm at each decision, never from
+// the file, so they are correct for any instance. docs/lessons.md describes the format.
 //
-// A lesson is one order of events. It shows that something can happen, not that it always does: that takes an
+// # Limits
+//
+// A lesson is one order of events. It shows that something can happen; showing that it always does takes an
 // exploration. A file has at most 64 KiB and 16 processes, and only the first 150 steps or 300 messages of a run are
-// told.
+// explained.
 //
 // # Design
 //
-// A lesson is a run with cues. They only hold a message, timer or start back, or deliver a message early, so no solver
-// for a topic can disagree with the algorithm. The run keeps the family's names, P1 to Pn, which rules read; the
-// lesson's own are put in when it is told.
+// Cues only delay a message, timer or start, or deliver a message early. There is no separate solver that could
+// disagree with the algorithm. The run uses the family's process names, P1 to Pn, because the rules depend on them. The
+// lesson's own names are substituted in the output.
 package lesson
 
 import "fence/internal/refusal"

@@ -1,20 +1,23 @@
-// Package locks simulates a lock service, its clients and a store, with the ways in which leases fail in the field.
+// Package locks simulates a lock service, its clients and a store, including the ways in which leases fail in
+// production.
 //
-// # The problem
+// The service and a client disagree about a lease when a renewal stalls, a grant arrives late, a contender's clock is
+// ahead, a replica loses state, or an old unlock is sent again. Package lease simulates millions of writes in a simpler
+// model without these failures. Here each failure is a knob, which can be set for all clients or for one (P2.lease).
 //
-// A lease is true at the service and believed at the client. The two disagree when a renewal stalls, a grant arrives late, a
-// contender's clock is ahead, a replica forgets, or an old unlock is sent again. Package lease counts millions of writes in a model
-// that has none of these. Here each is a knob, for all clients or for one (P2.lease), and an algorithm is a preset of knobs:
+// Run a simulation through [Family]. Its algorithms are presets of the knobs:
 //
 //	plain                         the defaults
 //	kubernetes, etcd, redlock, …  the systems of package renewal
-//	redisson-watchdog-starved, …  public reports of locks that failed
+//	redisson-watchdog-starved, …  publicly reported lock failures
 //
-// The clients are P1 to Pn, the service is svc (or R1, R2, … for Redlock), and the store is S. The log of a run is a lease log, and
-// every verdict and counter is that of [audit.Lease]. Run a changed config with Family.RunConfig, which completes the log.
+// The clients are P1 to Pn, the service is svc (or R1, R2, … for Redlock), and the store is S. A run produces a lease
+// log, and all verdicts and counters come from [audit.Lease]. To run a config that you have changed, use
+// Family.RunConfig, which completes the log.
 //
-// # What is not promised
+// # Limits
 //
-// There is one lock and one object. A preset has a system's timing and what it compares, not its code. A replicated service is one
-// node that fails over. The service and the store talk in one atomic step. Runs are judged by seeds, not in every order.
+// There is one lock and one object. A preset reproduces a system's timing and the comparisons that it makes, not its
+// code. A replicated service is modelled as one node that fails over. The service and the store communicate in one
+// atomic step. Presets are checked by seeded runs, not by exploring every order.
 package locks

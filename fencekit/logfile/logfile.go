@@ -1,10 +1,17 @@
-// Package logfile opens any log that Fence reads, as its commands do: a timeline, also in Markdown, NDJSON, CSV, logfmt
-// or JSON lines of an application, the log of an election, traces, a history of transactions or locks, a log of ShiViz,
-// or Fence's Chrome export.
+// Package logfile opens a log in any format that Fence reads, as the fence command does.
 //
-// The problem: people have a file, and need not know its format. One table tells it by the content. For a file that is
-// no log, the error says what it is, and which command reads it. What a reader had to assume is in the Remarks of the
-// log's header. What is not promised: that a damaged file is recognised; it gets the error of the likeliest reader.
+// [Read] reads one file, and [ReadAll] reads several as one log. [Options] correspond to the command's flags. The
+// format is detected from the content, and may be:
+//
+//   - a timeline, alone or in Markdown, or a Fence log in text or NDJSON
+//   - an application's log in CSV, logfmt or JSON lines
+//   - the log of a leader election
+//   - distributed traces
+//   - a history of transactions or locks
+//   - a ShiViz log, or Fence's Chrome export
+//
+// The Remarks in the log's header list what the reader had to assume. If a file is not a log, the error says what it is
+// and which command reads it. A damaged file may not be recognised, and then gets the error of the most likely reader.
 package logfile
 
 import (

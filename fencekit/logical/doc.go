@@ -1,38 +1,43 @@
-// Package logical says what happened before what in a distributed run, and keeps the clocks that count it.
+// Package logical computes the happens-before relation of a log, and implements Lamport, vector and hybrid logical
+// clocks.
 //
-// # The problem
+// The wall clocks of two machines differ, so timestamps cannot show which of two events depends on the other. The
+// structure of the log can. An event depends on the earlier events of its own process, a receipt depends on its send,
+// and the relation is transitive (L. Lamport, CACM 21(7), 1978). This is a partial order. Two events that it leaves
+// unordered are concurrent: neither can have influenced the other through anything in the log.
 //
-// Wall clocks of two machines differ, so that their labels cannot tell which of two events depends on the other. What
-// can is the log itself: an event depends on those before it in its own sequential process, a receipt on its sending, and
-// so on through both (L. Lamport, CACM 21(7), 1978). That is a partial order. Two events that it leaves unordered are
-// concurrent: neither can have influenced the other through anything that the log shows.
+// # Happens-before
 //
-// # What is here
+// Start with [OrderOf]. The [Order] that it returns gives the edges of the relation, an event's causal past and future,
+// the events concurrent with it, and shortest causal paths. Compare events with the predicates HappenedBefore and
+// Concurrent; a three-way comparison could not express concurrency.
 //
-//	Order      happens-before of a log, its edges, causal past, future, concurrent set, shortest causal paths
-//	Closure    the same by transitive closure, plainly: the oracle
-//	Passages   the ways of a log's messages, with those that were lost or never arrived
-//	Lamport    a counter: a → b implies L(a) < L(b), and not the other way round
-//	Stamp      counter and process: a total order that agrees with happens-before
-//	Vector     a counter for each process: a → b exactly if V(a) < V(b)
-//	Sparse     the same without the processes that were never heard of
-//	Register   versions of a value, with the siblings that version vectors keep: plain, dotted, and by causal histories
-//	Hybrid     a counter that stays close to the wall clock
-//	CheckStamps, Growth   stamps that a log states itself, against the relation; what stamps take as a group grows
+//   - [Closure] computes the same relation by plain transitive closure, as a reference for tests.
+//   - [Passages] lists the path of each message, including those that were lost or never arrived.
+//   - [CheckStamps] checks the logical timestamps recorded in a log against the relation.
 //
-// Rules of the clocks: a local event and a send count one; a receipt takes the larger of both readings and counts one
-// more. Order is asked by predicates, HappenedBefore and Concurrent: a comparison with three results has no place for
-// events that are concurrent.
+// # Clocks
 //
-// # Assumptions
+//   - [Lamport] is a counter: a → b implies L(a) < L(b), but not the reverse.
+//   - [Stamp] is a counter and a process, which give a total order consistent with happens-before.
+//   - [Vector] has a counter per process: a → b if and only if V(a) < V(b).
+//   - [Sparse] is a vector that omits the processes that it has never heard from.
+//   - [Hybrid] is a counter that stays close to the wall clock.
+//   - [Register] stores the versions of a value, with concurrent ones as siblings. It uses plain version vectors,
+//     dotted version vectors or causal histories.
 //
-// A log tells of every message and of every synchronisation between the threads of one actor; threads are ordered by
-// nothing else, not by standing in one log or on one machine.
+// A local event or a send adds one to a clock. A receipt takes the maximum of both readings and adds one. [Growth]
+// measures how the size of timestamps grows with the number of processes.
 //
-// # What is not promised
+// # Assumptions and limits
 //
-// Happens-before is what could have caused what, and only over channels that are in the log: a telephone call between two
-// people leaves their events concurrent, however much one caused the other. Stamps say nothing of seconds. No
-// counter tells that nothing with a smaller one is still on its way, a vector only what its own past lacks here; and a total
-// order of stamps is no agreement on which events there are.
+// The log must record every message, and every synchronisation between the threads of one actor. Threads are not
+// ordered merely because they share a log or a machine.
+//
+// Happens-before shows possible causes, and only through channels that are in the log. A telephone call between two
+// people leaves their events concurrent, even if one caused the other.
+//
+// Logical timestamps do not measure elapsed time. No counter can show that no message with a smaller timestamp is still
+// in flight, and a vector shows only which messages from its own past are missing locally. A total order of timestamps
+// does not mean that processes agree on which events exist.
 package logical

@@ -1,13 +1,15 @@
-// Package measure records the pauses of the machine at hand.
+// Package measure records scheduling pauses on the local machine.
 //
-// The problem: a process that holds a lease can be stopped at any point (a neighbour on the same core, a suspended virtual machine) and
-// notices nothing. How often and for how long is a property of a machine and its load, so a lease is better sized from a recording than
-// from a guess. The method is that of jHiccup: one thread asks for a short sleep, again and again, and notes how much later than asked
-// it returns.
+// A process that holds a lease can be stopped at any point without noticing, for example by another process on the same
+// core or by the suspension of its virtual machine. How often and for how long depends on the machine and its load, so
+// a recording is a better basis for choosing a lease than a guess.
 //
-// What is not promised: a sleeper is often woken ahead of threads that have used up their share, so a busy thread may be stopped more
-// often than this loop is; the timer's own lateness is part of each pause; two pauses within one sleep are seen as one; and on most
-// systems the monotonic clock stands still while the machine is asleep.
+// [Pauses] makes such a recording with the method of jHiccup: one thread repeatedly sleeps for a short time, and
+// records how late it wakes up.
+//
+// The method has limits. Schedulers often wake a sleeping thread ahead of threads that have used up their time slice,
+// so a busy thread may be stopped more often than this one. Each pause includes the timer's own latency. Two pauses
+// within one sleep are recorded as one. On most systems the monotonic clock stops while the machine is asleep.
 package measure
 
 import (

@@ -1,27 +1,28 @@
-// Package multicast is about messages to a group: who delivers them, and in which order.
+// Package multicast simulates group messaging with different guarantees of delivery and order.
 //
-//	algorithm     messages a multicast  delivered after  order that it keeps
-//	unordered     n                     1                none
-//	reliable      n²                    1                none; what one process delivers, all do, also if the sender crashes halfway
-//	fifo          n                     1                that of each sender
-//	causal        n                     1                what happened before comes before
-//	acknowledged  n + n²                2                causal, and the same everywhere
-//	sequencer     n + 1                 2                causal, and the same everywhere
+// Run or compare the algorithms through [Family]. To test your own, implement [Algorithm], wrap it with [Own], and pass
+// the result to [protocol.Family.Mark].
 //
-// Messages are counted as the sources do: a process sends a copy to itself too. How long it takes until all have delivered is in the
-// time of a message, where nobody else multicasts.
+//	algorithm     messages        latency  order
+//	unordered     n               1        none
+//	reliable      n + (n-1)(n-2)  1        none; all deliver or none does, even if the sender crashes halfway
+//	fifo          n               1        each sender's own order
+//	causal        n               1        happens-before
+//	acknowledged  n + n²          2        causal, and the same at all processes
+//	sequencer     n + 1           2        causal, and the same at all processes
 //
-// # The workload
+// Messages are counted per multicast and, as in the literature, include the copy that a process sends to itself.
+// Latency is the number of message delays until all processes have delivered, when no other multicast is in progress.
 //
-// Members of a group keep copies of one bank account of 1000. P1, P3 and so on deposit 100, P2, P4 and so on add 1 % interest. In
-// one order that makes 1111, in the other 1110. The first members to deliver P1's last message answer it, so that some messages depend on others.
+// # Workload
 //
-// # One's own algorithm
+// The members of a group keep replicas of a bank account with a balance of 1000. P1, P3 and so on deposit 100, while
+// P2, P4 and so on add 1 % interest. One order gives 1111, the other 1110. The first members to deliver P1's last
+// message reply to it, so that some messages depend on others.
 //
-// Write an [Algorithm], and give it to [Own] and [protocol.Family.Mark].
+// # Faults
 //
-// # What is not promised
-//
-// A process that crashes while it sends the copies of a message leaves some members without it; only reliable makes good for that.
-// acknowledged delivers nothing any more once a process has crashed, and sequencer once its server has. One that restarts takes part no more.
+// If a process crashes while it sends the copies of a message, some members do not get it. Only reliable repairs this.
+// The algorithm acknowledged stops delivering once any process has crashed, and sequencer once its server has. A
+// process that restarts takes no further part.
 package multicast

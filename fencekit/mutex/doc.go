@@ -1,7 +1,11 @@
-// Package mutex is mutual exclusion by messages: processes take turns in a critical section without a lock service.
+// Package mutex simulates distributed mutual exclusion: processes exchange messages to take turns in a critical
+// section, without a lock service.
 //
-//	algorithm                messages an entry          entering  handing over  fair by happens-before
-//	coordinator              3                          2         2             no, by timestamps neither
+// Run or compare the algorithms through [Family]. To test your own, implement [Algorithm], wrap it with [Own], and pass
+// the result to [protocol.Family.Mark].
+//
+//	algorithm                messages per entry         entering  handing over  fair by happens-before
+//	coordinator              3                          2         2             no, not even with timestamps
 //	ricart-agrawala          2(n-1)                     2         1             yes
 //	ricart-agrawala-1981     2(n-1)                     2         1             no
 //	lamport-queue            3(n-1)                     2         1             yes
@@ -11,18 +15,16 @@
 //	bakery                   3n+1 register accesses     -         -             no
 //	                         if nobody competes
 //
-// Fair means: if a request happened before another, it is granted first. Entering is the time from the request where nobody competes,
-// and handing over that from one leaving to the next entering, both in the time that a message takes. Messages that are sent together
-// count once for the time. k is the size of a quorum, about 2√n. A ring takes n/2 on average if a request comes at any moment of a round,
-// and more if it comes soon after the last entry, as it does in the runs with load 0.
+// An algorithm is fair if a request that happened before another is granted first. Entering is the time from request to
+// entry without contention. Handing over is the time from one process leaving to the next entering. Both are in message
+// delays, and messages sent together count as one delay. k is the quorum size, about 2√n. Entering a ring takes n/2 on
+// average if the request comes at a random moment of a round. It takes longer if the request comes soon after the last
+// entry, as in runs with load 0.
 //
-// # One's own algorithm
+// # Faults
 //
-// Write an [Algorithm], and give it to [Own] and [protocol.Family.Mark].
-//
-// # What is not promised
-//
-// A process that crashes, or a lost message, makes most algorithms stand still sooner or later. One that restarts has forgotten what it
-// promised, so that two may be inside at once. token-ring-regenerating survives the loss of its token, but has two tokens after a
-// process has paused for longer than a round should take. token-ring-closing survives crashes, and is as wrong about a pause.
+// A crash or a lost message eventually blocks most of the algorithms. A process that restarts has forgotten its
+// promises, so two processes may then be in the critical section at once. token-ring-regenerating survives the loss of
+// its token, but ends up with two tokens if a process pauses for longer than a round should take. token-ring-closing
+// survives crashes, but also mistakes a long pause for a failure.
 package mutex

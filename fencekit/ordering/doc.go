@@ -1,29 +1,28 @@
-// Package ordering keeps the changes of an entity, such as an order, in the order of their versions, though a broker delays, repeats and
+// Package ordering applies the changes of an entity in version order, even though a message broker delays, repeats and
 // reorders them.
 //
-// # The problem
+// Suppose that updates 1 (paid) and 2 (shipped) of an order arrive as 2, 1, 2. A consumer that applies each update on
+// arrival moves the order from shipped back to paid. Timestamps do not fix this, because clocks differ. A version
+// number for each change does, if a single authority assigns it.
 //
-// Updates 1 (paid) and 2 (shipped) of an order arrive as 2, 1, 2. A consumer that applies what arrives ends with an order that is paid
-// again. Timestamps do not mend it, since clocks differ; a number for each change of an entity does, if one authority gives it out.
+// # Use in a service
 //
-// # For a service
+// A consumer keeps one [Buffer] per entity. The buffer holds changes that arrive early, recognises replays, and detects
+// two different payloads with the same version. Package sqlitestore stores the version and the change in one
+// transaction.
 //
-// A [Buffer] is what a consumer has for each entity: it holds what comes early, knows replays, and finds two payloads under one number.
-// Package sqlitestore keeps the version and the change that it made in one transaction.
+// A lost change is noticed only when a later one arrives, so poll the authority from time to time to detect the loss of
+// the last one. Versions order the changes of one entity, not those of different entities. External effects, such as a
+// payment, need their own idempotency key.
 //
-// # For a comparison
+// # Simulation
 //
-// [Family] has consumers with that buffer and others, in one simulated world:
+// [Family] compares consumers that use this buffer with other approaches:
 //
-//	algorithm          holds   misses a lost change   needs
-//	gap-buffer         yes     waits for it           a broker that loses nothing
-//	gap-buffer-replay  yes     asks for it            an authority that can send it again
-//	gap-buffer-read    yes     asks for the state     an authority that can be asked
-//	snapshots          no      no                     the whole state in each change
-//	partitions         no      skips it               one partition for an entity, and an order in each
-//
-// # What is not promised
-//
-// That a change is lost is known only once a later one has come; for the last one, ask the authority from time to time. Versions order one
-// entity and say nothing of two. Effects outside, such as a payment, need a key of their own against repeats.
+//	algorithm          buffers  after a lost change  needs
+//	gap-buffer         yes      waits for it         a broker that loses nothing
+//	gap-buffer-replay  yes      asks for it          an authority that can resend it
+//	gap-buffer-read    yes      asks for the state   an authority that can be queried
+//	snapshots          no       does not need it     the whole state in each change
+//	partitions         no       skips it             one ordered partition for all changes of an entity
 package ordering

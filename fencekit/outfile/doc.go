@@ -1,42 +1,44 @@
-// Package outfile writes files whole or not at all: beside their places, and moved there when they are whole.
+// Package outfile writes files atomically: it writes a temporary file next to the destination, and renames it when it
+// is complete.
 //
-// # The problem
+// A result can take minutes to compute and may fail at the end. A reader always finds either the old file or the new
+// one, even if the program was interrupted. Creating the file first also reports an unwritable destination before the
+// work starts.
 //
-// A result takes minutes to make and may fail at its end. Whoever opens the file meanwhile, or after the program was
-// stopped, must find the old file or the new one, and never the half of one. A file that may not be written should be
-// refused before the minutes and not after them. And some results are two files, one of which explains the other.
+// # Writing a file
 //
-// # How a file is written
-//
-// Create opens a new file in the folder of its place, under a name that begins with a dot and ends in .part, so that
-// both are on one file system. Commit moves it to its place, and Abort throws it away:
+// [Create] opens a temporary file in the destination's folder, so that both are on the same file system. Its name
+// begins with a dot and ends in .part. [File.Commit] renames it to the destination, and [File.Abort] removes it:
 //
 //	file, err := outfile.Create("margin.png")
 //	if err != nil {
 //		return err
 //	}
-//	defer file.Abort() // nothing once it is committed
+//	defer file.Abort() // does nothing after Commit
 //	...
 //	return file.Commit()
 //
-// A link is followed, so that the file it names is replaced and not the link; one that leads nowhere is replaced. A
-// file that is replaced keeps its permissions to the bit, whatever the process takes from new files, and one that may
-// not be written is refused, though a move would replace it. Pipes and devices, which cannot be replaced, are
-// written to directly.
+// A symbolic link is followed, so its target is replaced; a dangling link is itself replaced. A replaced file keeps its
+// exact permissions, regardless of the umask. A read-only file is refused, although a rename could replace it. Pipes
+// and devices cannot be replaced and are written to directly.
 //
-// Commit, the function, moves several files, all or none. A Folder takes many files and moves them into a folder at
-// the end. A Tracker removes what is under way when the program is told to stop. Errors are of type Error, which has
-// the name of the file and apart from it what was wrong, so that a command can put its own words around.
+// Errors have the type [Error], which keeps the file name separate from the cause, so that a command can word its own
+// message.
 //
-// After [Tracker.ProtectInputs], a Tracker refuses to replace a file that the program has read.
+// # Several files
 //
-// # What is not promised
+// The function [Commit] commits several files, all or none, such as a table and its metadata. A [Folder] collects many
+// files and moves them into a folder at the end. A [Tracker] removes unfinished files when the program is interrupted.
+// After [Tracker.ProtectInputs], it also refuses to replace a file that the program has read.
 //
-// A file system moves one file at a time. When the machine or the process dies in the middle of a commit of several
-// files, those before are the new ones and those behind the old ones, each of them whole; so the file that says
-// nothing without the others should come first. What was under way is then left behind, and so is what a Tracker has
-// not been told to remove. Nothing is forced to the disk: what a power failure leaves is for the file system to say.
-// The owner of a file that is replaced, its access lists and its other hard links are not kept. Of two programs that
-// write one file at the same time, the later commit counts. The files of a Folder are checked together and moved one by
-// one; those that have been moved stay when a later one fails.
+// # Limits
+//
+// A file system renames one file at a time. If the machine or the process dies during a commit of several files, the
+// earlier files are new and the later ones old, but each is complete. So list first the file that is useless without
+// the others. Temporary files are left behind in that case, as are those that no Tracker was told to remove. The files
+// of a Folder are checked together but moved one by one, and those already moved stay if a later one fails.
+//
+// Nothing is synced to disk, so the state after a power failure depends on the file system. A replaced file loses its
+// owner, its access control lists and its other hard links. If two programs write the same file at once, the later
+// commit wins.
 package outfile

@@ -1,13 +1,13 @@
-// Package scenario reads small executions that a person wrote down, runs them, and says which of their events happened
+// Package scenario reads and runs small distributed executions written in YAML, and reports which events happened
 // before which.
 //
-// # The problem
+// A scenario is the space-time diagram that a lecturer would draw: a few processes, their steps and the messages
+// between them. It runs in virtual time on package sim, package logical orders its events, and the author's
+// expectations are checked.
 //
-// Whoever explains time and order draws a few processes, their steps and the messages between them, and asks: which event
-// came before which, what do the clocks say, what if this message were late? A scenario is that drawing as one YAML file. It
-// runs in virtual time on package sim, its log is read by package logical, and what its author expects is checked.
+// [ReadFile] or [Read] reads a scenario, [Load] returns a built-in one, and [Scenario.Run] runs it.
 //
-// # File
+// # File format
 //
 //	title: Three processes and their vector clocks
 //	seed: 1                       # default 1
@@ -29,60 +29,67 @@
 //	expect:
 //	  - A -> C
 //
-// A key that no one knows, a name of nothing, a number out of its range: Read reports them all at once, each with its line.
+// Read reports all unknown keys, undefined names and out-of-range numbers at once, each with its line.
 //
 // # Steps
 //
 //	local: ID              a step within the process
-//	send: ID               to: NODE, [NODES] or all; message: NAME (else the ID), type: WORD
+//	send: ID               to: NODE, [NODES] or all; message: NAME (default the ID), type: WORD
 //	recv: ID               message: NAME; waits until it has arrived
-//	call: ID, hear: ID     a telephone call: as send and recv, on no network, and the log has notes of it alone
+//	call: ID, hear: ID     a telephone call: like send and recv, but outside the network, and logged only as notes
 //
-// Each may have text; after, a time to think since the step before it; at, a time that the node's own clock must show;
-// and sync, events of the same node that must have happened, which the log states as after=ID. In place of a list of
-// steps, threads: {T1: [...], T2: [...]} has a list for each thread of the node. What arrives waits in a mailbox for its
-// recv; a message that no recv of the node takes is received when it arrives, and so is a copy that the network makes.
+// Any step may also have these keys:
+//
+//	text    a description
+//	after   a delay since the previous step
+//	at      a time that the node's own clock must have reached
+//	sync    events of the same node that must have happened; logged as after=ID
+//
+// Instead of one list of steps, a node may have a list per thread: threads: {T1: [...], T2: [...]}. A message that
+// arrives waits in a mailbox for its recv step. If the node has no recv for it, or it is a duplicate made by the
+// network, it is received on arrival.
 //
 // # Network
 //
 //	delay: DELAY (any text form of package dist) · loss: p · duplicate: p · reorder: p, extra · fifo · drop
 //	partition, hold: a, b, from, until, one-way
 //
-// All but the last two may be restricted by from, to, type, message and during: [T, U]. A partition and a hold are faults
-// in the form of a rule: they come before the other rules, wherever they stand.
+// All rules except partition and hold may be restricted by from, to, type, message and during: [T, U]. Those two are
+// faults written as rules, and apply before the other rules wherever they are listed.
 //
 // # Faults
 //
 //	crash: NODE (stable: false loses its storage) · restart: NODE · pause: NODE, for, what: all|timers
 //	step: NODE, by · partition, heal, hold, release: {a, b, one-way}, or true for all of heal and release
 //
-// A process that restarts goes on with the step after the last that it had done; what was in its mailbox is lost. One that
-// lost its storage begins anew, and its events are then named A.2 and so on, and its messages m1.2. A fault that finds
-// nothing to do is an error: a restart of a node that is up, a heal of what no partition cuts.
+// A process that restarts continues after its last completed step, but loses its mailbox. If it lost its storage, it
+// starts from the beginning, and its events are named A.2 and so on, and its messages m1.2. A fault that has no effect
+// is an error, such as restarting a running node or healing a link that is not partitioned.
 //
 // # Expectations
 //
 //	A -> B · A || B · vector A = [1,0] · lamport A = 3 · lamport A < lamport B · clock A < clock B · never A
 //
-// The clock of an event is what the wall clock of its node showed. Comparisons are <, = and >. A vector has a component for
-// each node, in the order of the file, and for a node with threads one for each, in the order in which they begin.
+// The clock of an event is the reading of its node's wall clock. The comparisons are <, = and >. A vector has one
+// component per node, in file order. A node with threads has one per thread, in the order in which the threads begin.
 //
 // # Exploration
 //
-// [Scenario.Run] is one order of events, that of the times in the file. [Scenario.Explore] goes through every order of
-// starts, steps and arrivals, with one loss, copy or crash where the scenario may have one, and judges expectations at
-// the end of each: those that hold only since a message happened to be quick are violated there, with the moves, a script
-// for [Scenario.Replay], and a log to draw. What is expected of clocks depends on times, and is left open.
+// [Scenario.Run] executes the one order of events that the times in the file give. [Scenario.Explore] tries every order
+// of starts, steps and arrivals, with one loss, duplicate or crash where the scenario allows one, and checks the
+// expectations at the end of each. This exposes expectations that hold only because a message happened to be fast. A
+// violation comes with its moves, a script for [Scenario.Replay] and a log to draw. Expectations about wall clocks
+// depend on timing and are left undecided.
 //
-// # Assumptions
+// # Assumptions and limits
 //
-// Steps take no time; two of one instant are in the order of the log. A step that waits for a time of the node's clock is
-// woken by a timer, which does not notice that the clock was set forward meanwhile.
+// Steps take no time, and steps at the same instant happen in log order. A step that waits for a time on the node's
+// clock uses a timer, which does not notice if the clock is set forward in the meantime. A telephone call is also
+// blocked by a partition or a hold between its two ends.
 //
-// # What is not promised
+// A scenario has no branches: a process's steps do not depend on what it receives. Write protocols that make decisions
+// in Go, with package sim.
 //
-// A scenario has no branches: what a process does does not depend on what it receives. Protocols that decide are
-// written in Go, on package sim. A telephone line goes down with the network where a partition or a hold lies between
-// its ends. Files are bounded: 256 KiB, 64 nodes, 10,000 steps, 20,000 messages counted by receiver, times of 1,000 h; see
-// docs/scenarios.md.
+// A file is limited to 256 KiB, 64 nodes, 10,000 steps, 20,000 messages (counted per receiver) and times of 1,000 h;
+// see docs/scenarios.md.
 package scenario

@@ -1,76 +1,73 @@
-// Package sim runs message-passing protocols in virtual time, so that one seed is one run, to the byte of its log.
+// Package sim is a deterministic simulator for message-passing protocols. It runs in virtual time, and the same seed
+// always gives the same log, byte for byte.
 //
-// # The problem
+// A protocol may fail in only one message order out of a million, and a test with real clocks and sockets sees a
+// different order each time. Here time, order, randomness and faults are inputs. A run can therefore be repeated,
+// edited, explored in every order, and reduced to the few steps that matter.
 //
-// A protocol is wrong in one order of messages out of a million, and a test that waits on real clocks and sockets meets
-// another order each time. Here time, order, chance and faults are inputs: a run can be had again, made worse by hand,
-// gone through in every order, and cut down to the few steps that matter.
+// To start, implement [Process], list the nodes in a [Config], and call [Run].
 //
 // # Processes
 //
-// A [Process] is three methods, Start, Receive and Timeout, called one at a time. All that it sees of the world comes
-// through its [Env]: its own clock, its own random numbers, the network, timers on its own clock, stable storage. What
-// is to happen stands in a queue ordered by true time and, at one time, by the order in which it was put there.
-// Goroutines under a fake clock would run in the order of Go's scheduler.
+// A [Process] has three methods, Start, Receive and Timeout, which are called one at a time. It interacts with the
+// world only through its [Env], which provides its own clock, random numbers and timers, the network, and stable
+// storage. Pending events are queued by true time, and by insertion order when times are equal. Processes are not
+// goroutines, because Go's scheduler would then decide the order.
+//
+// A process must not modify a message after sending it, read anything but its Env, or start a goroutine. [RunTwice]
+// detects most such mistakes. A handler takes no time, so use a timer to model work.
 //
 // # Network
 //
-// A [Rule] says what becomes of a message. Rules are asked in order until one does not pass:
+// A [Rule] decides what happens to a message. The rules are consulted in order until one decides:
 //
-//	Delay(d)          it arrives after a duration drawn for it
+//	Delay(d)          the message arrives after a duration drawn from d
 //	Loss(p), Lose(r)  it is lost, with probability p, or for reason r
-//	Duplicates(p)     a copy is made; the rules after it decide about either
-//	FIFO()            what later rules deliver does not overtake on one channel
-//	Reorder(p, d)     what later rules deliver is held up with probability p
-//	Only(match, r)    the rule r, for the messages that match
-//	During(t, u, r)   the rule r, from one instant to another
+//	Duplicates(p)     it is copied with probability p; later rules decide about each copy
+//	FIFO()            messages that later rules deliver do not overtake each other on a channel
+//	Reorder(p, d)     messages that later rules deliver are delayed further with probability p
+//	Only(match, r)    applies rule r to the messages that match
+//	During(t, u, r)   applies rule r from time t to time u
 //
-// Each message has random numbers of its own for each rule, named by sender, receiver and its number between the two.
-// A message lost, or a rule added for some of them, changes nothing for the others.
+// Each message has its own random stream for each rule, identified by sender, receiver and sequence number on that
+// channel. Losing a message, or adding a rule for some messages, therefore does not affect the others.
 //
 // # Faults
 //
-// A [Fault] happens at a true instant: a crash with or without stable storage, a restart, a true pause after which the
-// process goes on with what it knew, a step of a clock, a partition in one or both directions, its healing, messages held
-// and released. [DrawFaults] draws a schedule by chance; from then on it is like one written by hand. A [Script] is a
-// whole run in that form: what became of each message, when nodes started, the faults.
+// A [Fault] happens at a given true time. It can be a crash with or without loss of stable storage, a restart, a pause
+// after which the process continues with its old state, a clock step, a one-way or two-way partition, the healing of a
+// partition, or the holding and releasing of messages. [DrawFaults] generates a random schedule of faults, which is
+// then used like a handwritten one. A [Script] describes a whole run in this way: the fate of each message, the start
+// times of the nodes, and the faults.
 //
 // # Log
 //
-// With Config.Log a run is a trace.Log of family Config.Header.Family, with the events send, recv, drop, timer, the
-// faults, and what processes record themselves. A message is named m1, m2, … in the order of sending; its type and, where
-// it says more, its label stand beside it. Lamport and vector stamps are computed from the log, not carried.
+// If Config.Log is set, a run produces a [trace.Log] of the family Config.Header.Family. It has send, recv, drop and
+// timer events, the faults, and whatever the processes record. Messages are named m1, m2, … in the order of sending,
+// and are logged with their type and, if it adds information, their label. Lamport and vector timestamps are computed
+// from the log; messages do not carry them. A log takes about 250 bytes of memory per event.
 //
 // # Lessons
 //
-// A process tells why it decides as it does with [Env.Say] and [Env.Show], which only a run with Config.Explain keeps. A [Cue]
-// is a step that a person asks for, such as "P2 receives request from P1" or "crash C after the votes": a run follows its cues
-// in order, and refuses one that cannot happen.
+// A process explains its decisions with [Env.Say] and [Env.Show], which are recorded only if Config.Explain is set. A
+// [Cue] requests a step, such as "P2 receives request from P1" or "crash C after the votes". A run follows its cues in
+// order, and refuses a cue that cannot happen.
 //
 // # Exploration
 //
-// [Explore] runs the same processes under every order of starts, arrivals, timeouts and a few faults, keeps a digest of
-// each state so as not to go on from one twice, and brings a violation back as short as it can be made: as moves, as a
-// script that [Run] replays, and as a log to draw.
+// [Explore] runs the same processes in every order of starts, arrivals, timeouts and a few faults. It shortens any
+// violation as far as it can, and returns it as a list of moves, as a script that [Run] replays, and as a log to draw.
 //
-// # Assumptions
-//
-// A message is not changed once it is sent, and a process reads nothing but its Env and starts no goroutine; [RunTwice]
-// finds most of those that do. A handler takes no time: work that takes time is a timer.
-//
-// # What is not promised
-//
-// An exploration that finds nothing has shown its own space: so many nodes, so many faults, draws as the seed has them.
-// A digest can in theory be that of another state. Memory grows with the states, 100 bytes each or so, and with the
-// events of a log, about 250 bytes each.
+// An exploration that finds nothing covers only its own space: that number of nodes and faults, and the random draws of
+// that seed. It stores a 128-bit digest of each state so as not to visit it twice, and two states could in theory have
+// the same digest. It needs about 100 bytes of memory per state.
 //
 // # Design
 //
-// An algorithm's words are events that only an explained run has, so stored logs do not change with the wording.
-// Env.Say copies its arguments and calls none of their methods, so that they stay on the stack: a run without words
+// Explanations are events that only an explained run has, so rewording them does not change stored logs. Env.Say copies
+// its arguments and calls none of their methods, so that they stay on the stack and a run without explanations
 // allocates nothing for them.
 //
-// Explore runs the same processes in every order and keeps a 128-bit digest of each state. What a process does in one
-// state on one input is found out once, which is five times as fast as running every branch from the start. Orders of
-// moves that commute are left out; that loses no state.
+// Explore caches what a process does for each state and input, which is five times as fast as running every branch from
+// the start. It skips reorderings of moves that commute, which loses no state.
 package sim

@@ -1,17 +1,15 @@
-// Package steps turns a log into the steps that a teacher draws on a board.
+// Package steps condenses a log into the steps that a teacher would draw on a board. [Of] returns them as a [Diagram],
+// which plots.Steps draws.
 //
-// # The problem
-//
-// A log has an event for every send, receipt, timer and record, and hides the few decisions that matter among them. A
-// step is one turn of one process: what it received, what it decided and what it sent. Its words are those that the
-// process said (sim.Env.Say). In the log of a run that was not explained, they are made from what the processes
+// A log has an event for every send, receipt, timer and record, which hides the few decisions that matter. A step is
+// one turn of one process: what it received, what it decided and what it sent. Its text is the explanation that the
+// process gave through sim.Env.Say. If the run was not explained, the text is built from the events that the process
 // recorded.
 //
-// Turns that show nothing are left out: timers without effect, and messages whose words are empty (sim.Worded).
+// Turns with nothing to show are omitted: timers without effect, and messages whose description is empty (see
+// sim.Worded).
 //
-// # What is not promised
-//
-// A diagram needs a log of the simulator, whose messages have names.
+// The log must come from the simulator, because a diagram needs named messages.
 package steps
 
 import (

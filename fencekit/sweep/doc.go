@@ -1,22 +1,17 @@
-// Package sweep runs many independent trials on all cores and adds them up in an order that does not depend on them.
+// Package sweep runs many independent trials in parallel, with results that do not depend on the number of cores.
 //
-// # The problem
+// Measuring the rate of a rare event takes many seeds. [Run] runs the trials and merges their accumulators. [Each]
+// passes the result of each trial to a function, in index order. Package interval computes confidence intervals from
+// the results.
 //
-// A rate of rare events takes many seeds. They are independent, so they run side by side, but a table must not depend
-// on the machine that made it: sums of floats depend on the order of adding, and an interrupted run has to say which
-// trials its figures cover.
+// A floating-point sum depends on the order of addition. Trials 0 to n-1 are therefore split into chunks of a fixed
+// size, whatever the number of workers. Each chunk is summed from zero, and the chunks are merged in index order, so
+// the result is identical on one core and on many. Only a few chunks per worker are in memory at a time, however many
+// trials there are.
 //
-// # Running
+// A cancelled run returns the result of trials 0 to m-1, those that it finished without a gap. That result equals a run
+// of m trials. A trial that never returns cannot be cancelled.
 //
-// Trials 0 to n-1 are cut into chunks of fixed size, whatever the number of workers. Each chunk is summed from nothing
-// and the chunks are merged in index order, so that the result is the same to the last bit on one core and on many.
-// Run merges accumulators; Each hands one result a trial to a function, in index order. Both hold a window of a few
-// chunks a worker: memory does not grow with the number of trials. A cancelled run returns the trials 0 to m-1 that it
-// finished without a gap, and that result equals a run of m trials.
-//
-// # Assumptions, and what is not promised
-//
-// A trial must depend on its index alone: a worker may keep scratch memory but nothing that a later trial reads. A trial
-// that never returns cannot be cancelled. The package reads no clock; time left is for whoever is called with the
-// progress. How sure the figures are that trials add up to is the business of package interval.
+// A trial must depend only on its index. A worker may reuse scratch memory, but must keep nothing that affects a later
+// trial. The package reads no clock, so estimating the remaining time is up to the progress callback.
 package sweep

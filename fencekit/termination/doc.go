@@ -1,13 +1,13 @@
-// Package termination detects that a distributed computation has ended.
+// Package termination simulates algorithms that detect the end of a distributed computation.
 //
-// # The problem
-//
-// A computation has terminated when every process is idle and every channel is empty. No process can see that: all may be idle while a
-// message is on its way that wakes one of them. A detector must never announce the end too early, and must announce it eventually.
+// A computation has terminated when every process is idle and every channel is empty. No single process can observe
+// this: all may be idle while a message that will wake one of them is in flight. A detector must never announce
+// termination early, and must announce it eventually.
 //
 // # Algorithms
 //
-// All watch the same computation: P1 starts with one job, and jobs send further jobs along c channels, m in all.
+// Run or compare the algorithms through [Family]. All of them observe the same computation: P1 starts with one job, and
+// jobs send further jobs over c channels, m jobs in total.
 //
 //	algorithm          correct    control messages      needs
 //	snapshot           yes        c + n - 1 each round  FIFO, a strongly connected graph
@@ -16,12 +16,10 @@
 //	dijkstra-scholten  yes        m                     a computation that starts at one process
 //	safra              yes        n each round          a ring for its token
 //
-// Jobs and markers follow the channels. Answers go back along them; reports and tokens go directly to their receivers.
+// Jobs and markers follow the channels, and answers travel back along them. Reports and tokens go directly to their
+// receivers. None of the detectors survives a crash or a lost message.
 //
-// Tanenbaum's proposal is taken as textbook accounts describe it. Besides its deadlock it leaves open when a process has to be idle. It
-// must be at its first marker: tanenbaum-late-look asks at the last one, and announces too early. [SmallestDeadlock] searches all graphs.
-//
-// # What is not promised
-//
-// No detector here survives a crash or a lost message.
+// The algorithm tanenbaum follows textbook accounts of Tanenbaum's proposal. It can deadlock, and [SmallestDeadlock]
+// searches all graphs for the smallest example. The proposal also does not say when a process has to be idle. It must
+// be idle at its first marker: tanenbaum-late-look checks at the last one, and announces termination too early.
 package termination

@@ -1,22 +1,21 @@
-// Package workflow books a trip once, although agents crash, take over from each other, and lose replies.
+// Package workflow shows how to perform an external action only once, although agents crash, take over from each other
+// and lose replies. Its example is booking a trip.
 //
-// # The problem
+// A traveller approves proposal 3. Agent A asks a provider to book it, and the reply is lost. Agent B takes over, and
+// cannot distinguish a lost reply from a lost request. A fencing token keeps A out of our own store, but has no effect
+// at the provider. [Family] simulates two solutions:
 //
-// A traveller approves proposal 3. Agent A asks a provider to book it, and the reply is lost. Agent B takes over, and cannot tell a lost reply
-// from a lost request. A fencing token keeps A out of our own store; it does nothing at the provider.
+//	algorithm  the provider                               agent B
+//	keys       books once per key, and can look a key up  asks for trip-17-v3, and records the existing booking
+//	no-keys    books whenever it is asked                 marks the trip unresolved until a person reconciles it
 //
-//	algorithm  the provider                          B
-//	keys       books once for a key, and looks it up  asks for trip-17-v3, and records the booking that exists
-//	no-keys    books whenever it is asked            marks the trip unresolved, until a person reconciles it
+// Three rules make this work. An approval names the exact version. The intent is stored before the call. The
+// idempotency key depends on the trip and the version, not on the agent.
 //
-// Three things make it work. An approval names the exact version. The intent is stored before the call. The key depends on the trip and the
-// version, and not on who tries.
+// [Book] is an agent that you can use in your own program, and [Trip.Apply] enforces the store's rules. The simulated
+// agents run the same code. Package sqlitestore stores trips on disk. [Causes] returns the causal path to each call.
 //
-// [Trip.Apply] has the rules of the store, and [Book] is an agent for a program of yours; the simulated ones run the same code. Package
-// sqlitestore keeps trips on disk. [Causes] gives the causal path to each call.
-//
-// # What is not promised
-//
-// Without keys a trip is booked at most once, and perhaps not at all. A provider that forgets its keys counts as one without. Who takes over,
-// and when, is the caller's choice: safety does not depend on it.
+// Without keys, a trip is booked at most once, and possibly not at all. A provider that forgets its keys must be
+// treated as one without keys. The caller decides which agent takes over and when; safety does not depend on that
+// choice.
 package workflow

@@ -1,33 +1,35 @@
-// Package gps finds a receiver's position and the error of its clock from the signals of satellites.
+// Package gps computes a receiver's position and clock error from satellite signals.
 //
-// # The problem
+// [Solve] computes one fix. An [Experiment], such as [Default], repeats a fix with the same satellites and returns
+// frames. [Sample] returns the clock error of one random fix and a guaranteed bound on it.
+//
+// # Equations
 //
 // Satellite i stamps its signal with the true time Ti. The receiver reads Tr on its own clock, which is Δr ahead. The
 // signal really arrived at Tr − Δr, so
 //
 //	distance to satellite i = c(Tr − Ti) − cΔr
 //
-// The course notes that this package follows define Δr in the same way but then write + cΔr; their equation solves for −Δr.
-// They also call 10 m "a few nanoseconds"; it is 33 ns. The unknowns are x, y, z and Δr.
+// The unknowns are x, y, z and Δr. What can be computed depends on the number of satellites:
 //
-//	satellites  what they give                                             function
-//	2           with a perfect clock, in a plane: a point and its mirror   [Range2D]
-//	3           with a perfect clock, in space: a point and its mirror     [Range3D]
-//	4           position and clock; a lie goes unnoticed                   [Solve]
-//	5           a lie is detected                                          [SolveChecked]
-//	6           the liar is excluded                                       [SolveChecked]
+//	satellites  result                                                          function
+//	2           with a perfect clock, in a plane: a point and its mirror image  [Range2D]
+//	3           with a perfect clock, in space: a point and its mirror image    [Range3D]
+//	4           position and clock; a faulty signal goes unnoticed              [Solve]
+//	5           a faulty signal is detected                                     [SolveChecked]
+//	6           the faulty satellite is excluded                                [SolveChecked]
 //
-// [Mirror] is a table of the first two rows. An [Experiment] repeats a fix under one sky and returns frames.
-// [Sample] is one fix with a hard bound on its clock error.
+// [Mirror] returns a table that demonstrates the first two rows.
 //
-// # Assumptions
+// The course notes that this package follows define Δr in the same way but write + cΔr, so their equation solves for
+// −Δr. They also say that 10 m is "a few nanoseconds"; it is 33 ns.
 //
-// Coordinates are metres east, north and up from a point on the ground near the receiver. Satellites stand still at the
-// height of GPS orbits. Range errors are independent, and at most one satellite lies.
+// # Assumptions and limits
 //
-// # What is not promised
+// Coordinates are metres east, north and up from a point on the ground near the receiver. Satellites are stationary at
+// the height of GPS orbits. Range errors are independent, and at most one satellite is faulty.
 //
-// There is no atmosphere, relativity or rotation of the Earth. A delay inside the receiver lengthens all ranges alike, so
-// it goes into the clock unnoticed. A small lie, or one that the geometry hides, passes the check. The last bits of a
-// float may differ between architectures.
+// The model ignores the atmosphere, relativity and the Earth's rotation. A delay inside the receiver lengthens all
+// ranges equally, so it becomes an undetected clock error. A small fault, or one that the geometry hides, passes the
+// check. The last bits of a floating-point result may differ between architectures.
 package gps

@@ -1,18 +1,21 @@
-// Package ntplog reads what chrony, ntpd, NTPsec and ntpdate log about the clock that they keep.
+// Package ntplog parses the logs of the time daemons chrony, ntpd, NTPsec and ntpdate.
 //
-// The logs disagree on signs, even those of one daemon. In a [Sample] a positive number always means that the local clock is ahead
-// or fast.
+// [Parse] detects the format and returns a [Log] of samples. Package ownclock summarises such a log.
 //
-//	log                   a positive offset in the file   source
-//	chrony tracking       ahead                           chrony.conf(5), directive log
-//	chronyc tracking      "fast" is ahead                 process_cmd_tracking in client.c
-//	chronyc -c tracking   behind                          the same; print_report writes the correction
-//	chrony statistics     ahead                           the same
-//	chrony measurements   behind                          the same; θ of RFC 5905
-//	chrony messages       behind                          maybe_log_offset in reference.c prints the correction
-//	ntpd messages         behind                          they print what step_systime adds to the clock
-//	ntpd loopstats        behind                          adj_host_clock in ntp_loopfilter.c adds offset and frequency to the clock
-//	ntpd peerstats        behind                          θ of RFC 5905
+// The formats use different sign conventions, even within one daemon. In a [Sample], a positive number always means
+// that the local clock is ahead or fast. The table shows what a positive offset in each file says about the local
+// clock:
+//
+//	log                   local clock is     source
+//	chrony tracking       ahead              chrony.conf(5), directive log
+//	chronyc tracking      ahead, if "fast"   process_cmd_tracking in client.c
+//	chronyc -c tracking   behind             the same; print_report writes the correction
+//	chrony statistics     ahead              chrony.conf(5), directive log
+//	chrony measurements   behind             the same; θ of RFC 5905
+//	chrony messages       behind             maybe_log_offset in reference.c prints the correction
+//	ntpd messages         behind             they print what step_systime adds to the clock
+//	ntpd loopstats        behind             adj_host_clock in ntp_loopfilter.c adds offset and frequency to the clock
+//	ntpd peerstats        behind             θ of RFC 5905
 package ntplog
 
 import (

@@ -1,13 +1,13 @@
-// Package ownclock says how real clocks behaved, from three kinds of evidence:
+// Package ownclock reports the offset, drift and jumps of real clocks. A [Report] comes from one of three sources:
 //
-//	OfDaemon     the log of chrony or ntpd
-//	OfMessages   the timestamps of messages in a log or a trace
-//	Measure      the clocks of this machine, read against each other
+//   - [ReadDaemon] and [OfDaemon] use the log of chrony or ntpd.
+//   - [OfMessages] uses the timestamps of messages in a log or a trace.
+//   - [Measure] compares this machine's clocks with each other.
 //
-// A positive offset is a clock that is ahead, a positive drift one that is fast, and a positive jump goes forward.
-// Nothing here sets a clock or uses the network.
+// A positive offset means that a clock is ahead, a positive drift that it is fast, and a positive jump that it moved
+// forward. The package never sets a clock or uses the network.
 //
-// # How the logs of daemons are read
+// # Daemon logs
 //
 //	log                            a positive offset in the file      also gives
 //	chronyc tracking               "fast" is ahead; with -c, behind   drift_ppm
@@ -17,26 +17,29 @@
 //	loopstats                      behind                             drift_ppm
 //	steps                          behind                             logged_step
 //
-// Steps are chrony's "System clock wrong by" and "was stepped by"; ntpd's "clock_step", "time reset", "time set" and
-// "time slew", also in its logfile or protostats; NTPsec's "time stepped by"; and ntpdate's "step time server" and
-// "adjust time server". A step that is logged in several wordings counts once. Lines that give no correction, such as
-// "spike_detect" and "panic_stop", are skipped with a remark. ntpdate -q prints "step time server" without stepping,
-// and the line does not show that.
+// These messages are read as steps: chrony's "System clock wrong by" and "was stepped by"; ntpd's "clock_step", "time
+// reset", "time set" and "time slew", also in its logfile or protostats; NTPsec's "time stepped by"; and ntpdate's
+// "step time server" and "adjust time server". A step that is logged in several messages counts once. Lines without a
+// correction, such as "spike_detect" and "panic_stop", are skipped with a remark. Note that ntpdate -q prints "step
+// time server" without stepping the clock, and the line does not reveal this.
 //
-// The offset of chronyc tracking is "System time", which the clock is still wrong by, and its time is "Ref time".
-// chrony's offsets leave out a correction that it is still slewing; that is in remaining_ms. The maximum error in its
-// tracking log is that since the line before.
+// For chronyc tracking, the offset is "System time", the clock's remaining error, and the time is "Ref time". chrony's
+// offsets exclude a correction that is still being slewed, which is reported in remaining_ms. The maximum error in its
+// tracking log covers the time since the previous line.
 //
-// In loopstats a step is offset 0, and the spike before it is missing. If the jitter was reset or the time went back,
-// the line is skipped as a step of unknown size. Any other 0 is kept, with a remark.
+// In loopstats, a step appears as an offset of 0, and the spike that caused it is not logged. If the jitter was reset
+// or the time went backwards, such a line is skipped as a step of unknown size. Any other 0 is kept, with a remark.
 //
-// Negative round trips are skipped, and so are times that run backwards by more than a step explains, as after the end
-// of summer time. A log with its newest line first is an error. A time without a year is in a leap year.
+// Negative round trips are skipped. So are times that go backwards by more than a step explains, as at the end of
+// daylight saving time. A log with its newest line first is an error. A time without a year is taken to be in a leap
+// year.
 //
 // # Messages and measurements
 //
-// A span or message that lasts across a jump, and over twice as long as any before it, can add a pair of false jumps.
-// Measure reads the clocks ten times a second, and keeps about 1,000 readings and those around each step.
+// A span or message that lasts across a jump, and more than twice as long as any before it, can add a pair of false
+// jumps.
+//
+// Measure reads the clocks ten times a second. It keeps about 1,000 readings, plus those around each step.
 package ownclock
 
 import (

@@ -1,19 +1,16 @@
-// Package frametest has frames that are hard to write, and writers and measures to test a format with.
+// Package frametest provides frames and helpers for testing code that reads and writes frames.
 //
-// # The problem
+// File formats tend to fail on the same cases: negative zero, the largest and smallest int64, NaN next to a missing
+// cell, NUL in a string, columns that are not in alphabetical order, and a full disk. This package collects them, so
+// that every format is tested on the same ones.
 //
-// Every format that frames are written in and read from is wrong first at the same places: a negative zero, the largest
-// and the smallest int64, a NaN beside a missing cell, a NUL in a text, columns that are not in the order of their
-// names, a disk that is full. They are here once, so that every format is held to the same ones.
+//   - [Everything] is a small frame with difficult cells, names, Meta and caption.
+//   - [NotUTF8] is a frame with invalid UTF-8, which a text format must refuse.
+//   - [FromBytes] builds frames for fuzz tests, and [Results] builds a large one for benchmarks.
+//   - [Room] is a writer that runs out of space.
+//   - [Allocated] measures allocation, such as that of reading a damaged file. It counts the whole process, so nothing
+//     else should run at the same time.
 //
-// # What is here
-//
-// Everything has what can go wrong in the cells, names, Meta and caption of one small frame. NotUTF8 is what a format
-// of text has to refuse. FromBytes makes frames for fuzz tests, Results a large one for benchmarks. Room is a writer
-// that fills up, and Allocated tells what reading a damaged file took.
-//
-// # What is not promised
-//
-// That a format which passes is right. The frames may change with any version, so no test should have their cells in a
-// golden file. Allocated counts the whole process: nothing else should run while it measures.
+// Passing these cases does not prove a format correct. The frames may change in any version, so do not put their cells
+// in a golden file.
 package frametest

@@ -1,46 +1,45 @@
-// Package parquetio writes frames as Apache Parquet files and reads Parquet files as frames.
+// Package parquetio reads and writes frames as Apache Parquet files.
 //
-// # The problem
+// Parquet is a typed, compressed, columnar format that pandas, polars, DuckDB and others read. It suits large results,
+// such as one row per seed. Use [Write] to write a frame and [Read] to read one.
 //
-// Large tables of results, such as one row a seed, are kept and queried by pandas, polars, DuckDB and others, which all
-// read Parquet: typed, in columns, compressed. The package is apart from frame because it is heavy to link: a program
-// that does not import it does not pay.
-// It uses parquet-go, which builds in half the time of Arrow's pqarrow and makes programs a third of the size.
+// The package is separate from frame because the Parquet library is slow to link. It uses parquet-go, which builds in
+// half the time of Arrow's pqarrow and gives programs a third of the size.
 //
-// # What is written
+// # Writing
 //
 //	float64        DOUBLE; NaN, which is a missing cell in a frame, becomes null
 //	int64          INT64
-//	string         BYTE_ARRAY, STRING, by a dictionary
+//	string         BYTE_ARRAY, STRING, dictionary-encoded
 //	bool           BOOLEAN
 //	time.Duration  INT64, nanoseconds: Parquet has no type for durations
 //
-// Every column is optional and its missing cells are null. Columns and rows keep their order. Pages are compressed
-// with Snappy, which every reader reads without add-ons. The schema of the frame, which Parquet cannot hold, is in
-// the metadata of the file under SchemaKey as JSON: the caption, and the name, kind, unit, meaning and method of each
-// column. WriteWith adds metadata under other keys. The same frame gives the same bytes.
+// Every column is optional, and missing cells are null. Columns and rows keep their order. Pages are compressed with
+// Snappy, which every reader supports without add-ons. Parquet's schema cannot hold everything in a frame's, so the
+// file metadata has JSON under [SchemaKey] with the caption and each column's name, kind, unit, meaning and method.
+// [WriteWith] adds metadata under other keys. The same frame always gives the same bytes.
 //
-// # What is read
+// # Reading
 //
-// The types above, and what becomes one of them without loss:
+// Read accepts the types above, and these types that convert to them without loss:
 //
-//	float64        FLOAT, FLOAT16; DECIMAL with digits behind the point
+//	float64        FLOAT, FLOAT16; DECIMAL with a fractional part
 //	int64          INT32; signed and unsigned integers of any width up to the largest int64; DECIMAL of scale 0
-//	string         ENUM, JSON and BYTE_ARRAY of no logical type, as far as they are UTF-8; UUID; NULL, all missing;
+//	string         ENUM, JSON and BYTE_ARRAY without a logical type, if they are UTF-8; UUID; NULL, all missing;
 //	               TIMESTAMP, INT96, DATE and TIME in ISO 8601; DECIMAL, if a cell would lose a digit as a number
-//	time.Duration  what the metadata of a frame, of Arrow or of pandas calls a duration; INTERVAL without months
+//	time.Duration  columns that frame, Arrow or pandas metadata marks as durations; INTERVAL without months
 //
-// Columns may be required or optional, in several row groups, compressed with Snappy, GZIP, ZSTD, Brotli or LZ4_RAW, in the
-// encodings PLAIN, dictionary, RLE, BYTE_STREAM_SPLIT and the three DELTA encodings. Any other type, such as lists, maps and
-// groups of columns, is an error that names the column and the type. docs/frames.md says more of zones and of pandas' index.
-// Where another program has changed a file and kept the schema of the frame, columns are matched by name, and what the schema
-// says of columns that are gone is ignored.
+// Columns may be required or optional, and may span several row groups. The supported compressions are Snappy, GZIP,
+// ZSTD, Brotli and LZ4_RAW, and the supported encodings are PLAIN, dictionary, RLE, BYTE_STREAM_SPLIT and the three
+// DELTA encodings. Any other type, such as a list, a map or a group of columns, is an error that names the column and
+// the type. Encrypted files, indexes, Bloom filters and statistics are not read. docs/frames.md covers time zones and
+// the pandas index.
 //
-// # What is not promised
+// If another program has changed a file but kept the frame's metadata, columns are matched by name, and the metadata of
+// removed columns is ignored.
 //
-// A file that is damaged, or made to do damage, is an error and not a crash, and what is allocated for it is bounded by
-// MaxBytes; but data that is wrong and still well formed cannot be told from data. Encrypted files, indexes, Bloom
-// filters and statistics are not read.
+// A damaged or malicious file causes an error, not a crash, and [MaxBytes] limits the memory allocated for it.
+// Corruption that leaves the file well formed cannot be detected.
 package parquetio
 
 // SchemaKey is the key of the file's metadata under which the schema of the frame stands.

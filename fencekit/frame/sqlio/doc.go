@@ -1,17 +1,17 @@
-// Package sqlio carries frames to and from databases through database/sql: the rows of a query become a frame, and a
-// frame becomes a table. It is apart from package frame so that a program without a database does not link one, and it
-// imports no driver: the program that uses it does.
+// Package sqlio moves frames to and from databases through database/sql.
 //
-// # The problem
+// [Query] and [Read] turn the rows of a query into a frame, and [Write] stores a frame as a table. The package imports
+// no driver, so the calling program must. It is separate from frame so that programs without a database do not link
+// database code.
 //
-// A row of database/sql is scanned into variables whose types the caller has to know. A table for reading knows them
-// only when the rows are there, and drivers differ: the same whole number comes as int64, as text in bytes or as a type
-// of the driver's own, and SQLite allows a column of all three. Read settles on one kind a column, or says at which row
-// it could not. In the other direction three things differ between databases: how a name is quoted, how a parameter is
-// written and what the types are called. Dialect holds them. Names are quoted and values are parameters; neither is ever
-// put into a statement as it is.
+// Drivers differ in what they return: the same integer may arrive as an int64, as text in bytes or as the driver's own
+// type, and SQLite allows a mixture in one column. Read chooses one kind per column, or reports the row at which it
+// could not.
 //
-// # Kinds, written and read
+// For writing, a [Dialect] describes how a database quotes names, writes parameters and names types. Names are always
+// quoted and values are always passed as parameters, so neither is inserted into a statement as raw text.
+//
+// # Types written
 //
 //	frame          SQLite       PostgreSQL        MySQL
 //	float64        REAL         DOUBLE PRECISION  DOUBLE
@@ -21,14 +21,14 @@
 //	time.Duration  DURATION_NS  BIGINT            BIGINT
 //	missing, NaN   NULL         NULL              NULL
 //
-// A duration is written as a whole number of nanoseconds. SQLite keeps the name of a type as it was declared, so there
-// it is read as a duration again. The other two know a BIGINT only, and MySQL's BOOLEAN is a small integer: name such
-// columns in ReadOptions.Kinds, for which KindsOf gives what was written.
+// A duration is written as an integer number of nanoseconds. SQLite keeps the declared type name, so the column is read
+// back as a duration. PostgreSQL and MySQL report only BIGINT, and MySQL's BOOLEAN is a small integer. To read such
+// columns back with their original kinds, set ReadOptions.Kinds, for example from [KindsOf].
 //
-// # What a column is read as
+// # Types read
 //
-// The kind is the one asked for in ReadOptions.Kinds; or else that of the type the driver names, for which a name is
-// cut to its first word and compared in capitals; or else, for an expression or a type not listed, that of the values:
+// A column has the kind that ReadOptions.Kinds requests. Otherwise the kind follows from the first word of the driver's
+// type name, ignoring case, as in the table. For an expression or an unlisted type, it follows from the values.
 //
 //	float64        REAL, FLOAT, DOUBLE, FLOAT4, FLOAT8, BINARY_FLOAT, BINARY_DOUBLE, NUMERIC, DECIMAL, DEC, NUMBER
 //	int64          INT, INTEGER, TINYINT, SMALLINT, MEDIUMINT, BIGINT, INT2, INT4, INT8, SERIAL, SMALLSERIAL, BIGSERIAL,
@@ -38,31 +38,33 @@
 //	               NVARCHAR2, CLOB, NCLOB, UUID, JSON, JSONB, XML, ENUM, INTERVAL
 //	time.Duration  DURATION_NS
 //
-// Decimal text of a numeric column is rounded to the nearest float64; where that is not good enough, ask for
-// strings. A named type says how a value is to be understood and does not change one that is of another type:
-// SQLite's 2.5 in an INTEGER column stays 2.5. A column with whole numbers and floats is a float column, unless a
-// whole number has no exact float64; with any other two types it is an error that names the column, the row and
-// both. A time.Time becomes the text of RFC 3339 with the fraction it has, in the location the driver gave it. Bytes
-// become a string when they are UTF-8. A column of nothing but NULL, or of no rows, is of the kind that its type or
-// the driver's scan type names, and of strings when neither does. Rows are counted from 0, as in package frame.
+// Decimal text in a numeric column is rounded to the nearest float64; request strings if you need every digit. The
+// declared type says how to interpret a value, but does not convert a value of another type: SQLite's 2.5 in an INTEGER
+// column stays 2.5. A column with both integers and floats is a float column, provided that every integer has an exact
+// float64. Any other mixture is an error that names the column, the row and both types. Rows are counted from 0, as in
+// package frame.
 //
-// # What is not promised
+// A time.Time becomes RFC 3339 text, with its fractional seconds, in the location that the driver gave it. Bytes become
+// a string if they are UTF-8. A column with only NULLs or no rows gets the kind of its declared type or of the driver's
+// scan type, and is otherwise a string column.
 //
-// Caption and Meta of a frame do not survive. A table has no order: to have the rows back as they were, write a column
-// to sort by. SQLite and MySQL keep no sign of a zero. PostgreSQL's text cannot hold the character NUL and MySQL's
-// DOUBLE no infinity; Write refuses both before it begins, as it does text that is not UTF-8. A written table has
-// neither keys nor indexes, and Replace takes those of the table it replaces away with it. When the connection is lost
-// during the commit, the error does not tell whether it took place. What is appended to a table of an engine without
-// transactions, such as MyISAM, stays after an error.
+// # Limits
 //
-// MySQL commits at every CREATE TABLE, so there a new table is filled under another name and renamed when complete. For
-// the table T that name is sqlio_new_T, and the table that Replace replaces is sqlio_old_T until it is dropped; a
-// longer name than MySQL's 64 characters is cut and ends in a hash. Keep no tables of your own under such names. A
-// program that is killed can leave them behind: the next Replace drops sqlio_old_T, whose rows were replaced, while
-// sqlio_new_T stops every Create and Replace of T until it is dropped by hand, since it may as well be one that another
-// program is filling.
+// A frame's caption and Meta are not stored. Tables are unordered, so write a column to sort by if row order matters.
+// SQLite and MySQL drop the sign of a zero. PostgreSQL text cannot hold NUL, and MySQL's DOUBLE cannot hold infinity.
+// Write refuses these values, and text that is not UTF-8, before it writes anything.
 //
-// A temporary table hides one of the same name from its connection. In SQLite, Write keeps to the schema it is given,
-// main by default. PostgreSQL takes the temporary table for the table when no schema is given. In MySQL a temporary
-// table has the schema of the one it hides, and Append adds the rows to it.
+// A written table has no keys or indexes, and Replace drops those of the old table. If the connection is lost during
+// the commit, the error does not say whether the commit succeeded. With a storage engine that has no transactions, such
+// as MyISAM, appended rows remain after an error.
+//
+// MySQL commits at every CREATE TABLE, so a new table T is filled under the name sqlio_new_T and renamed when it is
+// complete. Replace renames the old table to sqlio_old_T and then drops it. A name longer than MySQL's 64 characters is
+// truncated and ends in a hash. Do not use such names for your own tables. A killed program can leave these tables
+// behind. The next Replace drops sqlio_old_T, whose rows were already replaced. A leftover sqlio_new_T blocks every
+// Create and Replace of T until you drop it, because another program might still be filling it.
+//
+// A temporary table hides a table of the same name from its connection. In SQLite, Write uses the given schema, main by
+// default. PostgreSQL uses the temporary table if no schema is given. In MySQL, a temporary table has the same schema
+// as the table that it hides, and Append adds the rows to the temporary one.
 package sqlio

@@ -1,18 +1,14 @@
-// Package sqlitestore keeps the version of an entity in the transaction that makes the change, in an SQLite database of the service's own.
+// Package sqlitestore records an entity's version in the same SQLite transaction that applies the change.
 //
-// # The problem
+// If a consumer applies a change and then records its version, a crash in between makes it apply the change twice. If
+// it records the version first, a crash loses the change. In one transaction both happen or neither does, so the broker
+// can safely redeliver everything after a restart.
 //
-// A consumer that makes a change and then notes its version makes the change twice if it is killed in between, and one that notes the
-// version first loses it. In one transaction both happen or neither does, and after a restart the broker may deliver everything again.
+// Open the service's own database with any SQLite driver, pass it to [New], and make each change through [Store.Apply].
+// If two consumers apply changes to one entity at the same time, one of them gets an error and must retry.
 //
-// # Assumptions
-//
-// What a change does is in the same database. The program opens it, with a driver for SQLite of its choice. Where two consumers apply
-// changes of one entity at once, one of them gets an error and tries again.
-//
-// # What is not promised
-//
-// Effects elsewhere, such as a payment or a mail, are not undone with the transaction: they need a key of their own against repeats.
+// The change must be in the same database. External effects, such as a payment or an email, are not rolled back with
+// the transaction and need their own idempotency key.
 package sqlitestore
 
 import (

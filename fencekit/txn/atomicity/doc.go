@@ -1,22 +1,17 @@
-// Package atomicity makes a transaction at one site happen wholly or not at all, on real files and across crashes.
+// Package atomicity demonstrates two ways to make a single-site transaction atomic across crashes, using real files.
 //
-// # The problem
+// A transaction changes several items, but a disk writes one thing at a time. A crash can happen between two writes or
+// in the middle of one, and loses whatever was not flushed. [Open] returns a [Store] that handles this by one of two
+// methods:
 //
-// A transaction changes several items, and a disk writes one thing at a time. A crash can come between any two writes, or in the middle of one,
-// and loses whatever was not flushed.
+//	method     write                                        commit             abort
+//	Workspace  writes a new block, in a private index       writes the index   drops the private index
+//	Log        flushes a log record, then writes in place   writes one record  restores the old values
 //
-// # Methods
+// Transactions can be nested. Only the outermost commit is durable: a committed child is undone if its parent aborts,
+// as [Nested] shows. [Crashes] crashes the textbook's example transaction at every step, and [Costs] measures bytes
+// against the proportion of aborts.
 //
-//	method     a write                               commit             abort
-//	Workspace  a new block, in a private index       writes the index   drops the private index
-//	Log        a record, flushed; then in place      writes one record  writes the old values back
-//
-// Transactions nest. Only the outermost commit is durable: a committed child is undone with its parent, as [Nested] shows.
-// [Crashes] crashes the textbook's
-// transaction at every step, and [Costs] counts bytes against the share of aborts.
-//
-// # What is not promised
-//
-// This is for teaching. A store runs one transaction at a time in one process, never shortens its journal, and does not flush its folder.
-// After an error of the disk it must be opened again.
+// The package is for teaching. A store runs one transaction at a time in one process, never truncates its journal, and
+// does not sync its folder. It must be reopened after a disk error.
 package atomicity

@@ -1,19 +1,17 @@
-// Package commit makes a transaction commit at all its sites or at none.
+// Package commit simulates atomic commit protocols, which make a transaction commit at all of its sites or at none.
 //
-// # The problem
+// Any site may have to abort, so no site may commit on its own. In two-phase commit, a coordinator C collects votes and
+// announces the decision. A site that has voted yes is in doubt until it learns the decision: it may neither commit nor
+// abort, and keeps its locks. If C crashes during that time, the site is blocked until C recovers.
 //
-// Any site may have to abort, so none may commit alone. In two-phase commit a coordinator C collects votes and announces the decision. A site
-// that has voted yes is in doubt until it hears it: it may neither commit nor abort, and keeps its locks. If C crashes in that window, the
-// site is blocked until C is back.
+// Run or compare the algorithms through [Family]. [Own] wraps your own protocol, so that it is checked by the same
+// rules.
 //
 //	algorithm         messages  after a lost decision         while C is down
 //	two-phase         3n        the site stays in doubt       sites in doubt wait
 //	two-phase-resend  4n        C sends it again              sites in doubt wait
-//	cooperative       3n        the site asks until it knows  they ask each other, which helps if one knows or has not voted yes
+//	cooperative       3n        the site asks until it knows  sites ask each other, which helps if one of them
+//	                                                          knows the decision or has not voted yes
 //
-// [Own] puts a protocol of your own under the same rules.
-//
-// # What is not promised
-//
-// None of them gets on while a node that it needs stays down. Decisions are never forgotten.
+// None of the protocols makes progress while a node that it needs is down. Decisions are stored for ever.
 package commit

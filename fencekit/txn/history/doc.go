@@ -1,61 +1,78 @@
-// Package history judges what transactions did: whether it is serialisable, whether an abort can cascade, and whether each transaction
-// ended as its client asked. A history is a [trace.Log]; [Read] makes one of textbook notation or of a Jepsen history.
+// Package history checks a history of transactions: whether it is serialisable, whether an abort can cascade, and
+// whether each transaction ended as its client asked.
+//
+// A history is a [trace.Log]. [Read] creates one from textbook notation or from a Jepsen history. [Of] extracts its
+// transactions, and [History.Conflicts] builds their conflict graph. [Serialisable] and [Cascadeless] give verdicts on
+// a log.
+//
+// Serialisable means that the conflict graph of the committed transactions has no cycle (Bernstein, Hadzilacos and
+// Goodman, 1987; for multiple versions, Adya, 1999). Only [Conflicts.Strict] also requires the order to agree with real
+// time. The package does not distinguish isolation levels, and does not model predicate reads or phantoms.
 //
 // # Events
 //
 //	read     txn obj [value] [from]   from is the transaction whose write it saw, or "initial"
-//	write    txn obj [value] [ver]    ver is a whole number that orders the versions of obj
-//	outcome  txn is [ver]             is committed or aborted; ver stands for that of all its writes
-//	commit   txn [ver]                the same as an outcome that is committed
-//	begin    txn                      optional: when it was asked for
-//	abort    txn                      the same as an outcome that is aborted
+//	write    txn obj [value] [ver]    ver is an integer that orders the versions of obj
+//	outcome  txn is [ver]             is=committed or is=aborted; ver applies to all of its writes
+//	commit   txn [ver]                the same as outcome with is=committed
+//	begin    txn                      optional: when the transaction was requested
+//	abort    txn                      the same as outcome with is=aborted
 //	hold, got, free  txn lock         only checked for an unlock without a lock
 //	state    items                    optional: all items, separated by commas
 //
-// Every attempt of a transaction has a name of its own. Several actors may record its outcome, each after its own reads and writes.
+// Each attempt of a transaction needs its own name. Several actors may record its outcome, each after its own reads and
+// writes.
 //
-// Without from and ver there is one copy of each item, changed in place: versions are in the order of the log, and a read sees the last
-// write that has not been aborted. A deferred write is then recorded when it is installed. A scheme with several versions, workspaces
-// or replicas gives from on every read, and ver unless it records writes in the order of their versions. Then the order of the log
-// does not matter. If a transaction wrote an item twice, value tells which write a read saw. So it does for a read
-// without from whose value is not that of the last write.
+// Without from and ver, each item has one copy that is updated in place. Versions are then in log order, and a read
+// sees the last write that has not been aborted. A deferred write must be recorded when it is installed.
 //
-// The rules compare events of different actors only where from or ver is missing. An exploration need not order any kinds of events
-// if one actor records all that concerns an item: its reads, its writes and the outcomes of its writers.
+// A scheme with several versions, workspaces or replicas must give from on every read, and ver on every write unless it
+// records writes in version order. The order of the log then does not matter. The value field identifies the write that
+// a read saw in two cases: if a transaction wrote the item twice, or if a read has no from and its value differs from
+// the last write.
 //
-// A history that clients observed tells less. There ver=unknown is a version after all numbered ones, in no known order; when=unknown on
-// an outcome says that its place in the log means nothing; and anomaly on a read says why no version explains its result.
-// A read with from=several saw one of the writes of its value, and one with assumes is explained only if that is the initial value.
-// A write with onto is an append, after the element of the transaction that it names. On an outcome, invoked and answered are whole
-// numbers that order requests and answers in real time; without them the times of the events count, in nanoseconds.
+// The checks compare events of different actors only where from or ver is missing. An exploration therefore need not
+// order any event kinds if one actor records everything about an item: its reads, its writes and the outcomes of its
+// writers.
 //
-// [Counters] compare outcomes with intentions:
+// A history observed by clients has less information, and uses these fields:
+//
+//	ver=unknown        a version after all numbered ones, in no known order
+//	when=unknown       on an outcome: its position in the log has no meaning
+//	anomaly            on a read: why no version explains its result
+//	from=several       on a read: it saw one of several writes of its value
+//	assumes            on a read: it is explained only if this is the initial value
+//	onto               on a write: it appends after the element of the named transaction
+//	invoked, answered  on an outcome: integers that order requests and answers in real time;
+//	                   the default is the times of the events, in nanoseconds
+//
+// [Counters] compare outcomes with what the clients intended, using these events:
 //
 //	write    txn id         a record
-//	intent   txn outcome    the client asks for commit or abort
-//	marker   txn of         the control message of the transaction of ends txn
-//	outcome  txn id is      what became of one record: committed, aborted, lost, or still blocked
+//	intent   txn outcome    the client asks to commit or abort
+//	marker   txn of         a control message that ends txn; of is the transaction that it belongs to
+//	outcome  txn id is      the fate of one record: committed, aborted, lost, or still blocked
 //
 // # Incomplete histories
 //
-// A log is Unknown, not OK, if an event of an unknown kind names a transaction and an item, if an outcome is an unknown
-// word, or if the verdict depends on a misspelt word. Its times are taken as they stand. A log may lack a write, so a
-// value that nobody wrote is the initial one only if another read shows that. A committed value is taken not to be the
-// initial one too, unless a read shows that or the reader began before the first commit to the item.
+// The verdict is Unknown rather than OK if an event of an unknown kind names a transaction and an item, if an outcome
+// has an unknown value, or if the verdict depends on a misspelt word. Times are taken as exact.
 //
-// In a Jepsen history, real time goes by :index, or else by the order of the entries, or by :time if that disagrees
-// with their order. Keys and values are compared as text, and the nemesis is ignored. Every verdict keeps the order of
-// a list. The search for an order of registers has a limit that grows with the history. A history with invocations that
-// has an :ok without one began late and may lack any write; there a value that nobody wrote is only compared within a
-// transaction.
+// A log may lack a write, so a value that nobody wrote counts as the initial value only if another read confirms this.
+// A committed value is assumed to differ from the initial value, unless a read shows otherwise or the reader began
+// before the first commit to the item.
 //
-// In an export each write appends a number of its own, and each read repeats its whole list. Where a version of unknown
-// order was read, the export is an rw-register history. Elle would count a transaction without an outcome as committed,
-// and misses a violation if only some versions have a known order, so such exports are refused.
+// # Jepsen histories
 //
-// # What is not promised
+// Real-time order comes from :index. Without it, the order of the entries is used, or :time if that disagrees with
+// their order. Keys and values are compared as text, and the nemesis is ignored. Every verdict respects the order of a
+// list's elements. The search for an order of register writes has a limit that grows with the history.
 //
-// Serialisable means that the conflict graph of the committed transactions has no cycle (Bernstein, Hadzilacos and Goodman, 1987; for
-// versions Adya, 1999). Only [Conflicts.Strict] asks that the order agree with real time. Isolation levels are not told apart.
-// Reads by predicate, and so phantoms, are not modelled.
+// If a history has invocations but some :ok lacks one, the recording began late and any write may be missing. A value
+// that nobody wrote is then compared only within a transaction.
+//
+// [WriteEDN] and [WriteJSONLines] export a history. Each write appends a unique number, and each read returns the whole
+// list. If a version of unknown order was read, the export is an rw-register history instead. Elle would count a
+// transaction without an outcome as committed, and would miss a violation if only some versions have a known order, so
+// such exports are refused.
 package history

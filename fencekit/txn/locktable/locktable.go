@@ -1,9 +1,11 @@
-// Package locktable keeps shared and exclusive locks with their queues, and knows who waits for whom.
+// Package locktable implements a [Table] of shared and exclusive locks with wait queues, and reports which transactions
+// wait for which.
 //
-// Requests are granted in the order of their arrival, so readers cannot starve a writer. The exception is an upgrade from shared to
-// exclusive. It goes to the front, because everybody in the queue waits for its owner anyway.
+// Requests are granted in arrival order, so readers cannot starve a writer. The exception is an upgrade from shared to
+// exclusive. It goes to the front, because every request in the queue is already waiting for its owner.
 //
-// A table has no map, so a process that owns one can be explored. It neither breaks deadlocks nor writes a log.
+// A table contains no maps, so a process that owns one can be explored by package sim. It does not break deadlocks or
+// write a log.
 package locktable
 
 import (

@@ -1,8 +1,8 @@
-// Package workload has the transactions that every scheme of concurrency control and of deadlock handling is given, and the measures by
-// which the schemes are compared.
+// Package workload generates the transactions on which packages txn and deadlock compare their algorithms. [Draw]
+// creates a workload, [Knobs] lists its settings, and [Measures] returns the measures for the comparison.
 //
-// Each of n clients runs its transactions one after another, and repeats one that the scheme aborts. All operations and think times are
-// drawn before the run, so two runs with one seed differ by the algorithm alone.
+// Each of n clients runs its transactions one after another, and retries a transaction that the algorithm aborts. All
+// operations and think times are drawn before the run, so two runs with the same seed differ only in the algorithm.
 package workload
 
 import (

@@ -1,7 +1,8 @@
-// Package sqlitestore keeps the trips of package workflow in an SQLite database, which the program opens with a driver of its choice.
+// Package sqlitestore stores the trips of package workflow in an SQLite database. Open the database with any SQLite
+// driver, and pass it to [New].
 //
-// Each change is one transaction that takes the write lock before it reads, so checking a token and writing are one step. Agents that come at
-// once wait for each other as long as the database's busy timeout allows.
+// Each change is one transaction that takes the write lock before it reads, so checking a token and writing are atomic.
+// Concurrent agents wait for each other, up to the database's busy timeout.
 package sqlitestore
 
 import (

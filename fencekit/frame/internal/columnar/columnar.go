@@ -1,7 +1,6 @@
-// Package columnar has what the readers and writers of Arrow and Parquet files share.
-//
-// The problem: both formats should treat metadata, memory, damaged files and the types that frames lack alike. What is not
-// promised: any knowledge of how either format is laid out.
+// Package columnar holds the code that the Arrow and Parquet packages share, so that both treat metadata, memory
+// limits, damaged files and the types that frames lack in the same way. It knows nothing about the layout of either
+// format.
 package columnar
 
 import (
