@@ -1,7 +1,8 @@
 //go:build container
 
-// Package container_test opens the notebooks in the JupyterLab of the image, in a real browser, and works their controls
-// with mouse and keys, as a reader does. scripts/container-test.sh starts the server and names it.
+// Package container_test opens the notebooks in the container image's JupyterLab with a real browser, and operates
+// their controls with mouse and keyboard. scripts/container-test.sh starts the server and passes its address to the
+// tests.
 package container_test
 
 import (

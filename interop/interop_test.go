@@ -1,7 +1,8 @@
 //go:build interop
 
-// Package interop_test writes files and has other people's programs read them, cell by cell: the npm libraries
-// apache-arrow, hyparquet and mermaid under node, and pandas. It also reads what apache-arrow and hyparquet-writer write.
+// Package interop_test checks, cell by cell, that other programs can read the files that Fence writes. It uses pandas
+// and the npm libraries apache-arrow, hyparquet and mermaid. It also reads files written by apache-arrow and
+// hyparquet-writer.
 package interop_test
 
 import (

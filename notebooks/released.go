@@ -1,4 +1,5 @@
-// Package notebooks keeps the names under which the checks of these notebooks were released. The checks are in scripts/notebooks.
+// Package notebooks forwards to scripts/notebooks, which checks the notebooks in this folder. It exists so that the
+// released import path keeps working.
 package notebooks
 
 import (

@@ -1,24 +1,14 @@
-// Package lanelogs makes the logs that lane charts are measured on: the same events for the benchmarks of package plots
-// and for the program that is raced against them.
+// Package lanelogs generates the logs on which lane charts are benchmarked, both in package plots and in the program
+// that it is compared with.
 //
-// # The problem
+// Drawing time depends on the content, so a comparison is fair only if both sides draw the same log, one as dense and
+// varied as real ones. The logs are generated rather than stored. Every random quantity has its own labelled stream
+// from one seed, so they are identical on every machine.
 //
-// How long a chart takes depends on what there is to draw. A race is fair, and a figure of last month comparable, only
-// if both sides and both months draw the same log, one as crowded and as varied as those that people look at. So the
-// logs are made here, from a seed, and not stored.
+// [Lease] is a run of the lease engine, with grants, beliefs, pauses, clock steps, expiry checks, aborts, and applied
+// and refused writes. [Protocol] is a token ring of sixteen processes that sometimes loses its token, with requests,
+// critical sections, timers, lost messages, crashes and restarts. With [LeaseHorizon] and [ProtocolHorizon], each has
+// about 10,000 events. A longer horizon gives more of the same.
 //
-// # What is here
-//
-// Lease is a run of the lease engine: grants, beliefs, pauses, clock steps, expiry checks, aborts, and writes that are
-// applied and refused. Protocol is a token ring of sixteen processes that loses its token now and then: requests, critical sections,
-// timers, messages lost on the wire, crashes and restarts. Over LeaseHorizon and ProtocolHorizon each has about 10,000 events; a longer
-// horizon has more of the same.
-//
-// # Assumptions
-//
-// Every quantity has a labelled stream of its own from one seed, so that the logs have the same bytes on every machine.
-//
-// # What is not promised
-//
-// The logs may change with any version, and figures of different versions then differ.
+// The logs may change in any version, and timings from different versions are then not comparable.
 package lanelogs

@@ -1,6 +1,8 @@
-// Command fence-kernel is the Jupyter kernel "Go (Fence)". fence lab builds it, and Jupyter starts it.
+// Command fence-kernel is the Jupyter kernel "Go (Fence)". The command fence lab builds it, and Jupyter starts it.
 //
-// It runs an unmodified GoNB, and stands before two of its five sockets. So it can answer the steps of controls itself, also
-// while a cell runs, by asking the programs that have outlived their cells. Called goimports or gopls, it stands between GoNB
-// and these tools. What is not promised: its flags, which are between it and fence lab.
+// It runs an unmodified GoNB and proxies two of its five sockets. This lets it answer changes of notebook controls
+// itself, even while a cell runs, by asking the programs that have outlived their cells. When it is invoked under the
+// name goimports or gopls, it acts as a proxy between GoNB and that tool.
+//
+// Its flags are private to fence lab and may change.
 package main

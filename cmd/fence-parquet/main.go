@@ -1,11 +1,10 @@
-// Command fence-parquet turns tables into one another's forms: CSV, JSON, Parquet and Arrow IPC files.
+// Command fence-parquet converts tables between CSV, JSON, Parquet and Arrow IPC files.
 //
-// The problem: results are kept and queried by other programs, which read Parquet and Arrow, with types, gaps and
-// units. The libraries for both take longer to build than all of fence. They are therefore in a program of their own
-// beside it, which reads what fence writes.
+// Parquet and Arrow preserve types, missing cells and units for other programs. Their libraries take longer to build
+// than all of fence, so the conversion is a separate program that reads what fence writes. It needs several times the
+// size of the file in memory.
 //
-// It exits with 0 when all is well, 2 on bad input, and 130 when it is interrupted. What is not promised: a file must
-// fit into memory, a few times over.
+// The exit code is 0 on success, 2 on bad input, and 130 if the program is interrupted.
 package main
 
 import (

@@ -1,14 +1,20 @@
-// Command fence is a workbench for time, ordering and coordination: it runs scenarios of messages, says what happened
-// before what in a log or a trace, and shows what an expired lock does to the data that it protects.
+// Command fence is a workbench for leases, time and coordination in distributed systems. It audits logs, runs scenarios
+// and protocols, reports what happened before what in a log or a trace, and shows what an expired lock does to the data
+// that it protects. Run "fence help" for the list of commands.
 //
-// The problem of leases: a lock service grants a lease, a client works, and a write reaches the resource some time later,
-// from a client whose belief about its lease may be out of date. The program draws schedules from seeds, replays each under
-// several ways of protecting the resource, counts, and says how sure the counts are. It reads and writes schedules,
-// parameter files and event logs, and it checks the published figures.
+// In the lease experiment, a lock service grants a lease, a client works, and its write reaches the resource some time
+// later, possibly after the lease has expired. The program draws schedules from seeds, replays each under several ways
+// of protecting the resource, and reports counts with confidence intervals. It reads and writes schedules, parameter
+// files and event logs, and checks the published figures. These results come from a model; see package lease for its
+// assumptions.
 //
-// It exits with 0 when all is well, 1 when a claim fails or an audit finds something, 2 on bad input, 3 when --strict is
-// given and the verdict is Unknown, and 130 when it is interrupted. What is not promised: the figures are those of a model;
-// see package lease for its assumptions.
+// The exit codes are:
+//
+//	0    success
+//	1    a claim failed, or an audit found a violation
+//	2    bad input
+//	3    the verdict is Unknown, and --strict was given
+//	130  interrupted
 package main
 
 import (

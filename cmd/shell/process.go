@@ -1,8 +1,7 @@
-// Package shell is what the programs of this module have to do with the shell that starts them and the terminal that
-// they write to: how a process begins and is interrupted, how help looks, and how wide text may be.
+// Package shell holds the command-line behaviour that this module's programs share: starting up, handling interrupts,
+// formatting help and errors, and finding the terminal's width. [Run] is the entry point.
 //
-// The problem: two programs that belong together should stop, help and refuse alike. What is not promised: anything to
-// programs outside this module.
+// The package is not for use by programs outside this module.
 package shell
 
 import (

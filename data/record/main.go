@@ -1,7 +1,7 @@
-// Command record measures scheduling pauses and writes them as CSV, as "fence measure pauses" does.
+// Command record measures scheduling pauses and writes them as CSV, like "fence measure pauses".
 //
-// The problem: the machine to be measured is often not the one that has Fence, and this program is small and quick to build. What is
-// not promised: see package measure.
+// It is small and quick to build, for machines on which Fence is not installed. Package measure describes the method
+// and its limits.
 package main
 
 import (

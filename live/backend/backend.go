@@ -1,9 +1,11 @@
-// Package backend has locks with leases, and stores with a fence, on real servers.
+// Package backend implements locks with leases and fenced stores on real systems, so that the same schedule can run on
+// etcd, Redis, PostgreSQL, SQLite and a file.
 //
-// The problem: the same schedule is to run on etcd, Redis, PostgreSQL, SQLite and a file, also on a server that holds somebody's data.
-// Everything here happens in a [Space]: a schema, a prefix of keys or a folder with a random name, which is removed afterwards.
+// [At] returns the [Backend] at a given address, and [Backend.Create] creates a [Space] on it. A space is a schema, a
+// key prefix or a folder with a random name. All operations stay inside it and it is removed afterwards, so the server
+// may also hold other data.
 //
-// What is not promised: that these locks are fit for production. They do not renew by themselves, and only Redlock reconnects.
+// These locks are not for production use. They do not renew themselves, and only Redlock reconnects.
 package backend
 
 import (

@@ -1,12 +1,14 @@
-// Package drill finds out what a real lock client does when the network fails, without looking into it.
+// Package drill tests how a real lock client behaves when the network fails, treating the client as a black box.
 //
-// The problem: a lock library is tested where all goes well, and two holders come from what it does when its renewals
-// get no answer. So copies of any program run behind proxies, and a [Fault] is done to the one that holds the lock. The
-// program only prints acquired, write, lost and released. Each run becomes a log of leases, which the audit judges.
+// Lock libraries are usually tested when all goes well, but two holders typically arise when renewals get no answer.
+// [Drill.Run] runs copies of any program behind proxies, and injects a [Fault] into the copy that holds the lock. The
+// program only has to print acquired, write, lost and released. Each run becomes a lease log, which package audit
+// checks.
 //
-// What is not promised: the same times again, since they are real; anything about a client that finds other ways to
-// its service, as by Sentinel or discovery; real loss of packets, since a proxy's kernel acknowledges what it holds;
-// the end of a process that drops both its group and its environment.
+// Times are real, so they differ from run to run. A client that reaches its service by another route, such as Sentinel
+// or service discovery, bypasses the proxy. Packet loss is only approximated, because the proxy's kernel acknowledges
+// the data that the proxy holds back. A process that leaves its process group and also clears its environment is not
+// stopped at the end.
 package drill
 
 import (

@@ -1,7 +1,7 @@
-// Package etcd is a small client of etcd's JSON gateway, version 3.4 and later.
+// Package etcd is a small client for the JSON gateway of etcd 3.4 and later. Create a [Client] with [New].
 //
-// The problem: etcd's own client takes longer to build than all of Fence, and repeats requests, which hides what an experiment is
-// to show. What is not promised: watches, client certificates, or a change to another member.
+// The official client takes longer to build than all of Fence, and it retries requests, which hides the failures that
+// an experiment should show. This client does not support watches, client certificates or failover to another member.
 package etcd
 
 import (

@@ -1,9 +1,10 @@
-// Package etcdlab runs two experiments on real etcd servers: a lease that expires under its holder, and a cluster that loses its majority.
+// Package etcdlab runs two experiments on real etcd servers. In [Lease], a lease expires while its holder is still
+// working. In [Quorum], a cluster loses its majority. They show that neither an expiry nor a timeout tells a client
+// what happened to its work.
 //
-// The problem: neither an expiry nor a timeout tells a client what has happened to its work. Each experiment starts its own servers
-// and returns a row for each step, with the columns at_ms, step and result. Steps wait for conditions, so a busy machine only slows them.
-//
-// What is not promised: the times, and any fault but a crash.
+// Each experiment starts its own servers and returns one row per step, with the columns at_ms, step and result. Steps
+// wait for conditions, so a busy machine changes only the times, which differ from run to run. The only server fault is
+// a crash.
 package etcdlab
 
 import (

@@ -1,10 +1,11 @@
-// Package pglab runs experiments on a real PostgreSQL: fenced tables, the last seat, isolation levels and a deadlock.
+// Package pglab runs experiments on a real PostgreSQL server: fenced tables ([Tokens], [Trigger], [Cost]), two buyers
+// of the last seat ([LastSeat]), isolation levels ([Isolation]) and a deadlock ([Deadlock]). Other databases may behave
+// differently.
 //
-// The problem: a race that is left to chance shows up in some runs only. Here the next statement is sent when the last has either
-// returned or is waiting for a lock, as the server itself reports, so every run has the same order.
+// The races are deterministic. Each statement is sent only when the previous one has returned or the server reports
+// that it is waiting for a lock, so every run has the same order.
 //
-// The experiments drop and create schemas and roles. They take a server of package servers, one experiment at a time.
-// What is not promised: that another database behaves alike.
+// The experiments drop and create schemas and roles. Give them a server from package servers, and run one at a time.
 package pglab
 
 import (

@@ -1,7 +1,7 @@
-// Package redis is a small client of Redis' protocol, RESP2.
+// Package redis is a small client for the Redis protocol, RESP2. [Dial] opens a [Conn].
 //
-// The problem: a lock needs a handful of commands, and a full client takes a minute to build. What is not promised: TLS, clusters,
-// arrays as answers, or a new connection after a broken one.
+// A lock needs only a few commands, and a full client takes a minute to build. This one does not support TLS, clusters,
+// array replies or reconnecting.
 package redis
 
 import (

@@ -1,10 +1,9 @@
-// Package servers starts etcd, Redis and PostgreSQL for the length of one experiment.
+// Package servers starts temporary etcd, Redis and PostgreSQL servers for an experiment; see [Etcd], [EtcdCluster],
+// [Redis] and [Postgres]. It works only on Linux.
 //
-// The problem: an experiment needs real servers, and must not touch those that a machine already runs. Each server here has a
-// temporary folder and free ports on loopback. It ends with the process that started it, however that ends, and its folder is
-// removed. Redis and PostgreSQL get a random password, unless [OpenRedis] is asked for.
-//
-// What is not promised: any system but Linux, and that data survive a power cut.
+// Each [Server] has a temporary folder and free loopback ports, so it does not interfere with servers that already run
+// on the machine. It stops when the process that started it ends, for whatever reason, and its folder is removed. Its
+// data may not survive a power failure. Redis and PostgreSQL get a random password, except with [OpenRedis].
 package servers
 
 import (

@@ -1,7 +1,8 @@
-// Package sqldb opens PostgreSQL and SQLite for database/sql.
+// Package sqldb opens databases for database/sql with the drivers and settings that all experiments share. [Postgres]
+// and [SQLite] report a wrong address immediately.
 //
-// The problem: every experiment needs the same drivers and settings, and should hear of a wrong address at once. Both databases
-// take $1, $2 for parameters; SQLite numbers them in the order of their first use. What is not promised: that their SQL is alike otherwise.
+// Both databases accept $1, $2 as parameters, but SQLite numbers them in the order of their first use. The package does
+// not hide other differences between their SQL dialects.
 package sqldb
 
 import (

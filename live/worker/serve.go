@@ -1,14 +1,15 @@
-// Package worker has both ends of the line protocol between a replay and a lock client that runs as a process.
+// Package worker implements both ends of the line protocol between a replay and a lock client. [Start] runs a client,
+// and [Serve] is Fence's own.
 //
-// The problem: only a process can be stopped without knowing it, and a lock client may be written in any language.
-// It reads one request a line from standard input and writes one answer a line to standard output:
+// A client is a separate process, so that it can be paused without noticing and can be written in any language. It
+// reads one request per line from standard input, and writes one answer per line to standard output:
 //
 //	acquire MS   granted [TOKEN] MS | busy
 //	renew        renewed | lost
 //	write        send [TOKEN] | abort
 //	release      released | lost
 //
-// docs/live.md says what they mean. What is not promised: protection from a client that means harm. It runs with the user's rights.
+// docs/live.md defines the requests and answers. A client runs with the user's permissions and is not sandboxed.
 package worker
 
 import (

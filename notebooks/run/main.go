@@ -1,7 +1,10 @@
-// Command run runs the notebooks on the project's kernel and stores what comes out, with the copies for fence lab, or with
-// -check compares what is stored with it. It needs Jupyter, and the kernel that `make lab-kernel` sets up.
+// Command run executes the notebooks on Fence's kernel and stores their outputs, including the copies for fence lab.
+// With -check, it compares the outputs with the stored ones instead. It needs Jupyter, and the kernel that `make
+// lab-kernel` sets up.
 //
-// usage, from the root of the checkout: go run ./notebooks/run [-check] [NAME...]
+// Run it from the root of the checkout:
+//
+//	go run ./notebooks/run [-check] [NAME...]
 package main
 
 import (

@@ -1,32 +1,29 @@
-// Package notebooks reads the notebooks of a checkout, runs them on the real kernel, and holds what is stored against what
-// comes out: tables, pictures, and the numbers of their prose.
+// Package notebooks runs the notebooks of a checkout on the real kernel, and checks that their stored tables, pictures
+// and quoted numbers match the results.
 //
-// # The problem
+// People read a stored notebook without running it, so its numbers must be those that the current program gives. The
+// kernel does not ensure this: it reports a cell that panicked as a success, with only a line in the output. Prose also
+// quotes numbers that no cell checks.
 //
-// A stored notebook is read by people who do not run it, and its numbers are believed. They have to be those that the
-// program gives today. The kernel does not help: it reports a cell that panicked as a success, and says so in one line
-// among its outputs. And prose quotes numbers that no cell checks.
+// [Read] loads a notebook, and [Execute] runs it. There are four checks, of which the first two need no kernel:
 //
-// # What is checked
+//   - [Form] checks that cells have at most 15 lines, that the first cell sets a seed, and that outputs are stored,
+//     each with a text version.
+//   - [Prose] checks every number in the prose against the table that it cites. It cannot check what a sentence says
+//     about the number.
+//   - [Failures] finds the cells that failed, whatever the kernel reported.
+//   - [Compare] compares the stored outputs with a fresh run: text and tables exactly, pictures within a tolerance.
 //
-//	Form       without a kernel: cells of 15 lines at most, a seed in the first, outputs stored, each with a form in text
-//	Prose      without a kernel: every number of the prose against the table from which it says it comes
-//	Failures   cells that failed, whatever the kernel says
-//	Compare    what is stored against a fresh run: text and tables exactly, pictures within a tolerance
+// # Citing a table cell
 //
-// # Marks
-//
-// A number of prose has behind it, in a comment that no page shows, the column and the row of its cell:
+// Each number in the prose is followed by an HTML comment that names its column and row:
 //
 //	The check aborts 961<!--=aborted@check--> of its writes, 25.3 %<!--=abort_pct@check-->.
 //
-// The table is the nearest above that has the column and the row, or else the first below. The row is named by the texts
-// of its first cells, divided by slashes; without @ the table has one row. A number agrees if the cell, rounded to the
-// digits that stand there, is it; a per cent sign makes a share of it, unless the
-// column is in per cent, as its name says by _pct. Parameters stand in code spans and need no mark. A number that no table
-// has, such as a level of confidence, is marked <!--given-->.
+// The table is the nearest one above that has this column and row, or else the first one below. The row is named by the
+// texts of its first cells, separated by slashes. If the table has one row, @ and the row may be omitted.
 //
-// # What is not promised
-//
-// That prose says the right thing about its numbers. Sentences are for people to check.
+// A number matches if it equals the cell rounded to the same digits. A per cent sign means that the cell holds a
+// proportion, unless the column's name has _pct. Parameters are written as code spans and need no comment. A number
+// that is in no table, such as a confidence level, is marked <!--given-->.
 package notebooks

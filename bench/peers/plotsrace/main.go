@@ -1,13 +1,12 @@
-// Command plotsrace is our side of the race of charts: it writes what both sides draw, and times how
-// long package plots takes to draw and encode it.
+// Command plotsrace is Fence's half of the chart benchmark against matplotlib. It writes the data that both sides draw,
+// and times package plots.
 //
-// The rival is bench/peers/matplotlib_plots.py; scripts/race.sh runs both in turn. Both draw the same logs and
-// the same tables at the same number of pixels, in process, and what is timed is the processor's time for building the
-// chart, drawing and encoding.
+// The other half is bench/peers/matplotlib_plots.py, and scripts/race.sh runs them alternately. Both draw the same logs
+// and tables in process, at the same size in pixels. They measure the CPU time to build, draw and encode each chart.
 //
 //	plotsrace data DIR           writes DIR/lease.ndjson, DIR/protocol.ndjson, DIR/margin.csv, DIR/paper.csv
-//	plotsrace times TURNS [OUT]  prints "NAME SECONDS" a chart, the median of the turns after one that warms up; with
-//	                             OUT writes the pictures there as NAME.png
+//	plotsrace times TURNS [OUT]  prints "NAME SECONDS" for each chart, the median of TURNS runs after a warm-up;
+//	                             with OUT, also writes the pictures there as NAME.png
 package main
 
 import (

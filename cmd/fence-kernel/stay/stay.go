@@ -1,9 +1,10 @@
-// Package stay is what Fence's kernel adds to the program of a cell, so that its controls outlive it:
+// Package stay keeps the program of a notebook cell running after the cell ends, so that its controls keep working.
+// Fence's kernel adds this to the program:
 //
 //	func init_zz() { stay.Main(main) }
 //
-// GoNB makes that the last init of the program. The package is outside internal/ only because a cell is a module of its own.
-// What is not promised: anything to other programs.
+// GoNB makes it the program's last init function. The package is not for use by other programs. It is outside internal/
+// only because each cell is a separate module.
 package stay
 
 import "fence/internal/resident"

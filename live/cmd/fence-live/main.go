@@ -1,11 +1,10 @@
-// Command fence-live runs Fence's experiments on real servers: etcd, Redis, PostgreSQL and SQLite.
+// Command fence-live runs Fence's experiments on real servers, to confirm the results of the simulations. It supports
+// etcd, Redis, PostgreSQL and SQLite, on Linux only.
 //
-// The problem: a simulation counts only as far as something real confirms it. The clients of those servers are of no use to the
-// rest of Fence, so they are in a module and a program of their own.
+// It is a separate module and program because the rest of Fence does not need the clients for these servers.
 //
-// It exits with 0 when all is well, 1 on a finding, 2 on bad input, 3 if --strict finds something
-// untested, and 130 when it is interrupted. What is not promised: any
-// system but Linux.
+// The exit code is 0 on success, 1 on a finding, 2 on bad input, 3 if --strict is given and something was not tested,
+// and 130 if the program is interrupted.
 package main
 
 import (

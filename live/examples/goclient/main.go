@@ -1,5 +1,7 @@
-// This command is a lock client for Redis that `fence-live trial` can test. Put the calls of your own library into answer.
-// With --broken it makes the classic mistake: it releases the lock without looking whose it is.
+// Command goclient is an example lock client for Redis that `fence-live trial` can test. To test your own library, put
+// its calls into the function answer.
+//
+// With --broken it makes the classic mistake of releasing the lock without checking who holds it.
 package main
 
 import (

@@ -1,10 +1,11 @@
 // Package lab sets up Fence's notebook kernel and starts Jupyter with it.
 //
-// The problem: a cell is a Go program that imports this module, so notebooks need its sources, Go, GoNB, goimports and Jupyter.
-// An installed program unpacks the sources into the user's cache and builds the rest there. In a checkout the sources are the
-// checkout's, and the rest goes into its folder .jupyter. The user's own Jupyter settings are neither read nor changed.
+// A cell is a Go program that imports this module, so notebooks need the module's sources, Go, GoNB, goimports and
+// Jupyter. An installed fence unpacks the sources into the user's cache and builds the rest there. In a checkout, it
+// uses the checkout's sources and puts the rest into the folder .jupyter. The user's own Jupyter settings are neither
+// read nor changed.
 //
-// What is not promised: a first start without a network.
+// The first start needs a network connection.
 package lab
 
 import "io"

@@ -1,6 +1,6 @@
-// Package stepper shows a log event by event, on a terminal or screen after screen in a pipe.
+// Package stepper shows a log one event at a time: interactively on a terminal, or as a sequence of screens in a pipe.
 //
-// It assumes a terminal that knows the escape sequences of xterm. What is not promised: that all lanes fit a screen.
+// The terminal must understand xterm's escape sequences. If a log has many lanes, some may not fit on the screen.
 package stepper
 
 import (
