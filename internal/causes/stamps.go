@@ -1,5 +1,5 @@
-// Package causes tells what happened before what in a log: its events with their logical stamps, the answers to questions
-// about two of them, and what contradicts the order or had to be assumed.
+// Package causes presents the causal order of a log: its events with their logical timestamps, the relation between two
+// given events, and any contradictions or assumptions. Start with [Of].
 package causes
 
 import (

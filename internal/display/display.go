@@ -1,5 +1,5 @@
-// Package display shows text from outside, such as names in a log, as the text that it is: no character acts on a terminal or
-// as markup, columns line up, and names that are cut can still be told apart.
+// Package display formats untrusted text, such as names in a log, for output. It escapes characters that a terminal or
+// a markup language would interpret, aligns columns, and truncates names so that they remain distinguishable.
 package display
 
 import (

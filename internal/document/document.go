@@ -1,8 +1,8 @@
-// Package document is what is told to a person, apart from the form that it is told in.
+// Package document represents a report independently of its output format.
 //
-// The problem: a result is read on a terminal, pasted into a ticket, mailed as a page, put into a paper and shown in a
-// notebook. If each form composes it anew, they come to say different things. So a [Document] is composed once, of a few
-// kinds of parts, and each form has one writer. All texts may come from outside; the writers escape them.
+// A result may be read on a terminal, pasted into a ticket, mailed as a web page, put into a paper or shown in a
+// notebook. So that all of these say the same, a [Document] is composed once from a few kinds of [Part], and each
+// format has one writer. Any text may be untrusted, and the writers escape it.
 package document
 
 import (

@@ -1,6 +1,6 @@
-// Package duration parses lengths of time as people write them and as Fence prints them.
+// Package duration parses durations as people write them and as Fence prints them. Start with [Parse].
 //
-// It is the only parser of durations in Fence. Every notebook cell links it, so it imports little.
+// All durations that users type go through this package. Every notebook cell links it, so it has few imports.
 package duration
 
 import (

@@ -1,14 +1,13 @@
 // Package infile opens the files that a user names as input, and keeps a command from overwriting them.
 //
-// The problem: an input can be named by an argument, a flag, a distribution, a glob, a folder or another file, so no
-// look at the command line finds them all. Every package therefore opens inputs with [Open], which reports them to the
-// active guards. Package outfile asks its [Guard] before it begins or commits a file. Files are compared by identity,
-// so links and other spellings of a name count as the same file.
+// An input can be named by an argument, a flag, a distribution, a glob, a folder or another file, so inspecting the
+// command line cannot find them all. Every package therefore opens inputs with [Open], which reports them to the active
+// guards. Package outfile consults its [Guard] before it creates or commits a file. Files are compared by identity, so
+// links and different spellings of a path count as the same file.
 //
-// Guards are registered for the whole process because many inputs are opened deep within libraries, such as a recording
-// in a knob. A program without a guard, such as a notebook, may overwrite what it has read.
-//
-// What is not promised: protection from the shell's redirections, or from other processes.
+// Guards are registered for the whole process, because many inputs are opened deep inside libraries, such as a
+// recording named in a knob. A program without a guard, such as a notebook, may overwrite what it has read. Guards do
+// not protect against shell redirections or other processes.
 package infile
 
 import (

@@ -1,5 +1,6 @@
-// Package janitor ends a group of processes when the program that started them has ended, even if that was killed.
+// Package janitor terminates a process group when the program that started it exits, even if that program was killed.
 //
-// The problem: a killed program cleans nothing up, and only Linux can tell a child of its parent's death. So a shell waits for
-// the end of a pipe. What is not promised: anything for processes that leave the group, or on systems other than Unix.
+// A killed program cannot clean up, and only Linux can notify a child of its parent's death. [Start] therefore runs a
+// shell that waits for a pipe from the program to close. This works only on Unix, and not for processes that leave the
+// group.
 package janitor

@@ -1,6 +1,8 @@
-// Package jsonobject cuts a JSON object into its members, in their order and without copying, and joins them.
+// Package jsonobject splits a JSON object into its members, in order and without copying, and joins members into an
+// object. See [Members] and [Join].
 //
-// The problem: a log has an object a line, and encoding/json either forgets the order of members or allocates for every token.
+// It is for logs with one object per line, where encoding/json would either lose the order of members or allocate for
+// every token.
 package jsonobject
 
 import (

@@ -1,8 +1,10 @@
-// Package kept keeps results in the user's cache, so that they are computed once.
+// Package kept caches the results of sweeps in the user's cache folder. [For] returns the [Entry] for a request.
 //
-// The problem: each cell of a notebook is a program of its own, and would run every sweep again. An entry is found by
-// what was asked, by the contents of the files that were read, and by the engine's code. What is not promised: that
-// anything is kept. A cache that cannot be read or written is no error, and a damaged entry is none.
+// Each notebook cell is a separate program, and would otherwise run every sweep again. The key of an entry covers the
+// request, the contents of the input files and the engine's source code.
+//
+// Caching is best effort. A cache that cannot be read or written is not an error, and a damaged entry is treated as
+// missing.
 package kept
 
 import (

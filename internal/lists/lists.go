@@ -1,7 +1,7 @@
-// Package lists has what the rooms do with slices and package slices does not, and a few things that texts need.
+// Package lists provides slice helpers that package slices lacks, such as [Map] and [Where], and a few helpers for
+// wording messages.
 //
-// The problem: a loop of four lines that makes one slice from another says less than its name does, and stands in every
-// room. What is not promised: a result shares nothing with its source, and one of no elements is nil.
+// Map and Where return a new slice, or nil if the result is empty.
 package lists
 
 import (

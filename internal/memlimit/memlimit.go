@@ -1,13 +1,13 @@
-// Package memlimit makes a command that runs out of address space end like one that got bad input: with one line, exit
-// code 2 and no partial files.
+// Package memlimit makes a command that runs out of address space fail as it does on bad input: with a one-line
+// message, exit code 2 and no partial files. Start with [Supervise].
 //
-// The problem: many inputs have no size limit of their own, because how much fits depends on the machine. Go cannot
-// recover from a failed allocation, and a check beforehand either misses one large allocation or refuses work that
-// would have fitted. So under "ulimit -v" or "ulimit -d" the command runs as a child process, which collects garbage
-// more often as it nears the limit. Its parent replaces the runtime's stack dump by a message, and removes its
-// temporary files. Without such a limit there is no second process.
+// Many inputs have no size limit of their own, because how much fits depends on the machine. Go cannot recover from a
+// failed allocation, and a check in advance either misses one large allocation or refuses work that would have fitted.
+// So under "ulimit -v" or "ulimit -d" the command runs as a child process, which collects garbage more often as it
+// nears the limit. Its parent replaces the runtime's stack dump with a message, and removes the child's temporary
+// files. Without such a limit there is no second process.
 //
-// What is not promised: anything on systems other than Linux, or where the kernel kills a process for lack of memory.
+// This works only on Linux, and not when the kernel kills a process for lack of memory.
 package memlimit
 
 import (

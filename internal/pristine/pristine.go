@@ -1,8 +1,9 @@
-// Package pristine says whether a value is still as its package made it.
+// Package pristine reports whether a value has been modified since its package initialised it. [Note] records the
+// original, and [Is] compares a value with it.
 //
-// The problem: a family of ours is an exported variable, and results may be kept only of one that nobody has changed.
-// Its functions cannot be compared by name, since two closures of one name may hold different things; so they must be
-// the very same. What is not promised: to see a change in what a closure holds.
+// The built-in protocol families are exported variables, and results may be cached only for an unmodified one.
+// Functions are compared by identity, because two closures with the same name may capture different values. A change to
+// a captured variable is not detected.
 package pristine
 
 import (

@@ -1,5 +1,5 @@
-// Package published runs the whole published experiment on leases, or the same on other parameters, and composes its
-// report: a page with every table and figure, what they show in words, and the claims.
+// Package published runs the complete published lease experiment, optionally with other parameters. [Run] returns a
+// report with every table and figure, their explanations, and the claims.
 package published
 
 import (

@@ -1,8 +1,8 @@
-// Package refusal has errors with two texts: one for a programmer, which begins with the package and what it was doing,
-// and a [Plain] one for whoever typed a flag or wrote a file.
+// Package refusal provides errors with two messages. The message for programmers begins with the package and the
+// operation. The one that [Plain] returns is for the user who typed a flag or wrote a file.
 //
-// The problem: a command that rewrites the text of an error goes wrong when a sentence changes, or a file is named like
-// a package. What is not promised: an error that was wrapped without %w stays as it is.
+// Commands therefore need not edit the text of an error, which would break when a message changes or a file has the
+// name of a package. Plain cannot simplify an error that was wrapped without %w.
 package refusal
 
 import (

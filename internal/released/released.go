@@ -1,5 +1,5 @@
-// Package released is for tests. It lists what users' programs and scripts count on (exported names, commands, flags,
-// fields of output) and compares that with stored lists, which only grow.
+// Package released supports the compatibility tests. It lists the exported names, commands, flags and output fields
+// that users rely on, and [Check] compares them with stored lists, which may only grow.
 package released
 
 import (

@@ -1,10 +1,11 @@
-// Package resident lets the program of a notebook cell outlive the cell, so that its controls go on working.
+// Package resident keeps the program of a notebook cell running after the cell ends, so that its controls keep working.
 //
-// The problem: GoNB waits for the process that it has started, and Go cannot fork. So that process only stands in, and its
-// child is the cell. A cell that has shown controls lets the stand-in end when its main has returned, and then answers
-// Fence's kernel over a Unix socket, in lines of JSON. It ends when that socket closes, however the kernel has ended.
+// GoNB waits for the process that it started, and Go cannot fork. That process is therefore only a placeholder, and its
+// child runs the cell. If the cell has shown controls, the child lets the placeholder exit once main has returned. It
+// then answers Fence's kernel in JSON lines over a Unix socket, and exits when the socket closes, however the kernel
+// ended.
 //
-// What is not promised: anything on another kernel, where [Offer] says no.
+// On any other kernel, [Offer] declines and the program ends with its cell.
 package resident
 
 import (

@@ -1,7 +1,5 @@
-// Package slider says whether the program draws for a control of a notebook.
-//
-// The problem: package nb knows it, package study needs it, and it is no business of their users. What is not promised:
-// which goroutine draws.
+// Package slider records whether the program is drawing for a notebook control. Package nb sets [Drawing] and package
+// study reads it, without either having to export it. The flag is for the whole process, not for one goroutine.
 package slider
 
 import "sync/atomic"

@@ -1,8 +1,11 @@
-// Package table reads CSV and TSV as people and spreadsheets save them, and writes fields that a spreadsheet does not run.
+// Package table reads CSV and TSV files as people and spreadsheets save them, and writes fields so that a spreadsheet
+// does not run them as formulas.
 //
-// The problem: a table comes with semicolons, a title, comments, a row of totals or decimal commas, and a plain parser refuses it
-// or takes these for data. A [Reader] finds the table in such a file, and its remarks say what it assumed; show them to the user.
-// What is not promised: separator, header and decimal mark are judged from the first 64 KiB, and a file holds one table.
+// Real files have semicolons, titles, comments, rows of totals and decimal commas, which a plain parser rejects or
+// mistakes for data. [Open] returns a [Reader] that finds the table in such a file. Its remarks list what it assumed,
+// and should be shown to the user.
+//
+// The separator, header and decimal mark are detected from the first 64 KiB. A file holds one table.
 package table
 
 import (

@@ -1,8 +1,7 @@
-// Package textfile turns a text file, as an editor, a spreadsheet or a log shipper saved it, into UTF-8.
+// Package textfile decodes text files to UTF-8. It handles byte order marks, UTF-16 and gzip, which would otherwise
+// cause confusing parse errors. Every reader of users' files starts here, with [ReadFile], [Decode] or [Stream].
 //
-// The problem: the same text comes with a byte order mark, as UTF-16 or packed by gzip, and a parser that meets one of these
-// blames the text. Every reader of users' files starts here. What is not promised: an encoding of one byte a letter, such as
-// Windows-1252, cannot be told from its neighbours, so it is not converted.
+// Single-byte encodings such as Windows-1252 cannot be distinguished from each other, and are not converted.
 package textfile
 
 import (

@@ -1,7 +1,7 @@
-// Package timestamp finds and parses the dates and times of logs and tables.
+// Package timestamp finds and parses dates and times in logs and tables. See [Parse] and [Find].
 //
-// It is the only parser of timestamps in Fence. A date next to a time is either read or reported as a [DateError].
-// The package uses neither the wall clock nor the machine's zone, and allocates only for errors.
+// It is the only timestamp parser in Fence. A date next to a time is either parsed or reported as a [DateError]. The
+// package uses neither the wall clock nor the machine's time zone, and allocates only for errors.
 package timestamp
 
 import (

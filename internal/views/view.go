@@ -1,5 +1,5 @@
-// Package views turns results into what people read: tables of the frames of experiments, the sentence that answers
-// the question of each, their charts, and the notes on an audit. Commands and reports share them, so that both say the same.
+// Package views presents results to people: an experiment's tables and charts, the sentence that summarises it, and the
+// notes on an audit. Commands and reports share this package, so that both say the same.
 package views
 
 import (

@@ -1,7 +1,6 @@
-// Package wording reads what a person types to say what is to be run: lists, ranges, sizes and parameter files.
-//
-// The problem: the command line and package study take the same words, and two readers would come to differ. What is
-// not promised: that what is read can be run; the engine checks that.
+// Package wording parses the user's description of a sweep: lists, ranges, sizes and parameter files. The command line
+// and package study share it, so that both accept the same syntax. Whether the values can be run is checked later, by
+// the engine.
 package wording
 
 import (

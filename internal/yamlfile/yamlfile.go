@@ -1,7 +1,6 @@
-// Package yamlfile reads a YAML file that a person wrote by hand.
-//
-// The problem: the usual mistakes, a tab or a blank pasted from a web page, cannot be seen, and the parser's messages do not name
-// them. What is not promised: anything about what the document holds.
+// Package yamlfile reads handwritten YAML files. [Read] names common invisible mistakes, such as a tab or a
+// non-breaking space pasted from a web page, which the parser's own errors do not. Validating the content is left to
+// the caller.
 package yamlfile
 
 import (

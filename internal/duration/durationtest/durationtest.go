@@ -1,4 +1,4 @@
-// Package durationtest checks that the durations that Fence prints can be typed back.
+// Package durationtest checks that the durations that Fence prints can be parsed again.
 package durationtest
 
 import (
