@@ -25,8 +25,8 @@
 // # Critical values
 //
 // [Normal] and [Student] return the number of standard deviations or standard errors on each side of an estimate. Their
-// relative error is at most 1e-13 for levels from 0.01 up and any degrees of freedom. Like the package's logarithms,
-// they are then rounded to ten digits, so that differences between platforms do not reach a table.
+// relative error is at most 1e-13 for levels from 0.01 up and any degrees of freedom. They are then rounded to ten
+// digits, so that differences between platforms in the last bit do not reach a table.
 //
 // The package uses only the standard library, because package frame depends on it and every user of frames would
 // otherwise have to download gonum. Also, gonum's inverse incomplete beta function has only nine correct digits. Only

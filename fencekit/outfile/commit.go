@@ -15,7 +15,7 @@ import (
 // stood in the places of those before it is put back. For that it is copied first, so a large file should come last,
 // and a file that says nothing without the others before them. All the files are done with then, whether there was an
 // error or not. The error has the name of the file that failed, and lines about those that could not be put back.
-// See the package about what is not promised.
+// See the package documentation for what happens if the process dies during a commit.
 //
 // The old file is copied and not renamed away, so that its place is never empty. Some file systems have no hard links, and
 // a large file should not be held in memory.

@@ -1,6 +1,6 @@
-// Package yamlfile reads handwritten YAML files. [Read] names common invisible mistakes, such as a tab or a
-// non-breaking space pasted from a web page, which the parser's own errors do not. Validating the content is left to
-// the caller.
+// Package yamlfile reads handwritten YAML files. [Read] handles common invisible mistakes that the parser's own errors
+// do not name: it reports indentation with a tab, and accepts no-break spaces pasted from a web page where YAML needs
+// spaces. Validating the content is left to the caller.
 package yamlfile
 
 import (

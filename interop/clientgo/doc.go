@@ -1,6 +1,8 @@
-// Package clientgo holds fence's figures on leases to client-go itself. Its tests run the LeaderElector of client-go, unmodified, in
-// the fake time of testing/synctest, with a leader that is paused, and count how often the lease is lost and which writes are late.
+// Package clientgo checks Fence's figures on leases against client-go itself. Its tests run client-go's unmodified
+// LeaderElector in the fake time of testing/synctest, pause the leader, and count lost leases and late writes.
 //
-// It is a module of its own, so that nobody who uses fence needs Kubernetes' libraries. What is not promised: pauses are made by
-// holding up the goroutines of one replica where they call the lock, which is where they spend their time.
+// A pause is simulated by blocking one replica's goroutines where they call the lock, which is where they spend their
+// time.
+//
+// It is a separate module, so that users of Fence do not need the Kubernetes libraries.
 package clientgo
