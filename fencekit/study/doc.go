@@ -1,36 +1,47 @@
-// Package study takes a study from the sweep to the figure in a paper, in a notebook's cell or in a program:
+// Package study runs parameter sweeps and turns their results into figures for a paper, in a notebook cell or in a
+// program. Start with [Sweep] for the lease model, [SweepFamily] for a protocol family, or [Read] for a table of your
+// own:
 //
 //	t := study.Sweep("lease=3s,5s,10s", "margin=0s..2s/250ms", "trials=2000").Where("posture", "check")
 //	t.Plot("margin", "abort_pct").By("lease").YRange(0, 100).Size("3.5in", "2in").Save("fig3.png", "fig3.pdf")
 //
-// It is a thin layer over fencekit, frame and plots, and its words are those of the command line. A column may be named without its
-// unit: margin for margin_ms. Tables and figures are values: a method returns a changed copy. nb.Show shows both.
+// The package is a thin layer over fencekit, frame and plots, and it uses the same names and value syntax as the
+// command line. A column name may omit its unit: margin means margin_ms. Tables and figures are values, so a method
+// returns a modified copy. nb.Show displays both.
 //
-// # Mistakes
+// # Errors
 //
-// Nothing here returns an error. A mistake ends the cell or the program as nb.Must does, with one line that names the nearest right
-// word; under a slider it ends only the drawing. A program that must go on uses the packages below: [Table.Frame], [From],
-// [Figure.Figure] and [Wrap] lead there and back.
+// Sweeps and the methods that transform, plot and save tables do not return errors. Like nb.Must, they print a one-line
+// message and exit the cell or program. For a misspelt name the message suggests the closest valid one. Under a slider,
+// only the current redraw fails. A program that must handle errors should use the underlying packages. [Table.Frame]
+// and [Figure.Figure] convert to their types, and [From] and [Wrap] convert back.
 //
 // # The cache
 //
-// A sweep is computed again if its words, the contents of a file that it reads, the sources of Fence, the version of Go
-// or the architecture differ, and if the entry is damaged. The cache holds 256 MB, and drops what was used longest ago.
-// FENCE_CACHE names its folder, or is off.
+// Sweep results are cached on disk. A sweep is recomputed if any of these has changed: its arguments, the contents of a
+// file that it reads, the sources of Fence, the Go version or the architecture. It is also recomputed if its cache
+// entry is damaged. The cache holds 256 MB and evicts the least recently used entries. Set the environment variable
+// FENCE_CACHE to choose the cache folder, or set it to "off" to disable the cache.
 //
-// These are never kept: a result above 64 MB; a sweep that was interrupted or reads a pipe; one of a family of your
-// own, or of ours with anything changed; and any while a module that Fence imports is replaced by a folder. A sweep
-// under a slider uses what is kept, and adds nothing.
+// These are never cached:
 //
-// Frames and tables also go into GoNB's own cache, with cache.Cache("mine", func() study.Table { … }). That keeps a
-// sweep of your own family until you reset its key, whatever you change.
+//   - a result larger than 64 MB
+//   - a sweep that was interrupted or that reads from a pipe
+//   - a sweep of your own family, or of a built-in family that was modified
+//   - any sweep while a module that Fence imports is replaced by a local folder
 //
-// A kept sweep knows its engine by sources that are compiled in. A version says nothing of an edited checkout, and the
-// files on the disk nothing of a program that was built before they were edited. The price is 5 MB in each program that
-// imports study.
+// A sweep under a slider reads the cache but does not add to it.
+//
+// Frames and tables can also be stored in GoNB's own cache, with cache.Cache("mine", func() study.Table { … }). This
+// works for your own families too. GoNB keeps the result until you reset its key, even if you change the code.
+//
+// To detect changes to Fence, the cache uses a copy of the engine's sources that is embedded at compile time. A version
+// number would miss edits to a checkout, and the files on disk may have been edited since the program was built. The
+// copy adds several megabytes to every program that imports study.
 //
 // # Long sweeps
 //
-// From 200,000 trials or 1,000 runs a sweep shows its progress in a notebook. After an interrupt, Sweep gives a cell
-// the rows that are done, SweepFamily ends the cell, and both end a program with status 1.
+// In a notebook, a sweep shows its progress if it simulates at least as much time as 200,000 trials of the default
+// horizon, or has at least 1,000 runs of a family. When a cell is interrupted, Sweep returns the rows computed so far
+// and SweepFamily ends the cell. When a program is interrupted, both exit with status 1.
 package study

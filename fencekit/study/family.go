@@ -14,13 +14,13 @@ import (
 	"fence/internal/wording"
 )
 
-// SweepFamily runs the algorithms of a family and returns a row for each algorithm and each combination of what varies,
-// with the columns of [protocol.Family.Costs]. Its words are algorithm, n, runs and the family's knobs, written as for
-// [Sweep]; rows=runs gives a row for each run:
+// SweepFamily runs the algorithms of a protocol family. It returns one row for each algorithm and combination of the
+// varied parameters, with the columns of [protocol.Family.Costs]. Arguments have the same form as for [Sweep]. They can
+// set algorithm, n, runs and the family's knobs, and "rows=runs" returns one row per run:
 //
 //	study.SweepFamily(&election.Family, "algorithm=bully,ring,raft", "n=5", "loss=0..0.3/0.05")
 //
-// The sweep is kept as with Sweep if the family is one of ours as it came. Any other is computed every time.
+// The result is cached like that of Sweep if f is an unmodified built-in family. Any other family is run every time.
 func SweepFamily(f *protocol.Family, words ...string) Table {
 	if f == nil {
 		fail("no family: must be one such as &election.Family")

@@ -14,10 +14,11 @@ import (
 	"fence/plots"
 )
 
-// Figure is a figure that is still being described. It is made when it is shown or saved.
+// Figure describes a figure. Each method returns a modified copy, and nothing is drawn until the figure is shown or
+// saved.
 //
-// A place on an axis is a number, or a duration such as "250ms" where the axis is one of time. What is said of the axes of a
-// [Stack] or [Row] is said of each of its panels.
+// A position on an axis is a number or, on a time axis, a duration such as "250ms". Axis settings on a [Stack] or [Row]
+// apply to every panel.
 type Figure struct {
 	kind   string
 	make   func(Figure) (*plots.Figure, error) // from the description as it is by then
@@ -51,19 +52,21 @@ func (f Figure) Letters() Figure {
 	return f
 }
 
-// Size sets the size of the file, as in "3.5in", "8cm", "single" or "double" for the columns of a page. "" is the size that suits.
+// Size sets the width and height of the saved figure. Each is a length with a unit, such as "3.5in" or "8cm", or
+// "single" or "double" for the width of one or two columns of a page. An empty string selects the default.
 func (f Figure) Size(width, height string) Figure {
 	f.width, f.height = length("width", width), length("height", height)
 	return f
 }
 
-// Serif sets the figure in a typeface like Times, in place of one like Arial.
+// Serif selects a typeface like Times instead of the default, which is like Arial.
 func (f Figure) Serif() Figure {
 	f.serif = true
 	return f
 }
 
-// TypeSize sets the size of labels in points, and all other type in proportion. The default is 8.
+// TypeSize sets the font size of labels, from 4 to 72 points, and scales all other text in proportion. The default is
+// 8.
 func (f Figure) TypeSize(points float64) Figure {
 	if !(points >= 4 && points <= 72) {
 		fail("type size = %v: must be from 4 to 72 points", points)
@@ -83,7 +86,7 @@ func length(what, text string) vg.Length {
 	return l
 }
 
-// Figure returns the plain figure, for all that package plots can do.
+// Figure builds the figure and returns it as a [plots.Figure], for use with package plots.
 func (f Figure) Figure() *plots.Figure { return nb.Must(f.made()) }
 
 func (f Figure) made() (*plots.Figure, error) {
@@ -110,7 +113,8 @@ func (f Figure) sized() (made *plots.Figure, err error) {
 	return made, err
 }
 
-// Wrap takes a figure of package plots, for a panel or to be sized and saved. plots.FromGonum makes one of a plot of gonum's.
+// Wrap converts a [plots.Figure] to a Figure, so that it can be used as a panel, resized or saved. To wrap a gonum
+// plot, convert it with [plots.FromGonum] first.
 func Wrap(figure *plots.Figure) Figure {
 	return Figure{kind: "a figure that is already made", make: func(Figure) (*plots.Figure, error) {
 		copied := *cmp.Or(figure, new(plots.Figure)) // one that is empty says so when it is drawn
@@ -118,10 +122,11 @@ func Wrap(figure *plots.Figure) Figure {
 	}}
 }
 
-// Stack sets figures one below the other. Plots over the same column share its axis, and equal legends stand once.
+// Stack arranges figures vertically. Panels with the same x column share the x axis, and panels with the same legend
+// share it.
 func Stack(panels ...Figure) Figure { return arrange(1, panels) }
 
-// Row sets figures side by side, across both columns of a page. Equal legends stand once.
+// Row arranges figures side by side, across both columns of a page. Panels with the same legend share it.
 func Row(panels ...Figure) Figure { return arrange(len(panels), panels) }
 
 // arrange makes a figure of panels, which is as wide as the widest and takes the type that any of them was given.
@@ -152,8 +157,8 @@ func arrange(columns int, panels []Figure) Figure {
 	return whole
 }
 
-// Save writes the figure to files, each in the format of its ending, .png, .pdf, .svg or .eps, with its caption in a .txt beside it. A
-// notebook shows what was saved.
+// Save writes the figure to each path, in the format given by the extension: .png, .pdf, .svg or .eps. The caption is
+// written to a .txt file next to it. In a notebook, Save also shows the figure.
 func (f Figure) Save(path string, more ...string) {
 	checkWhole()
 	paths, made := append([]string{path}, more...), nb.Must(f.sized())
@@ -169,13 +174,13 @@ func (f Figure) Save(path string, more ...string) {
 	sayWrote(paths)
 }
 
-// SaveForPaper writes one file. It is how nb.Save saves a figure.
+// SaveForPaper writes the figure to one file. It is called by nb.Save.
 func (f Figure) SaveForPaper(path string) error {
 	checkWhole()
 	return nb.Must(f.sized()).SaveForPaper(path)
 }
 
-// Words returns title, caption and alternative text, which are empty for a figure that cannot be made.
+// Words returns the figure's title, caption and alternative text. All are empty if the figure cannot be built.
 func (f Figure) Words() (title, caption, alt string) {
 	if made, err := f.made(); err == nil {
 		return made.Words()
@@ -183,7 +188,8 @@ func (f Figure) Words() (title, caption, alt string) {
 	return "", "", ""
 }
 
-// Bytes is that of the plain figure. With it and EncodeScreen, nb.Show shows a figure.
+// Bytes encodes the figure in the given format; see [plots.Figure.Bytes]. nb.Show uses Bytes and EncodeScreen to
+// display a figure.
 func (f Figure) Bytes(format string) ([]byte, error) {
 	made, err := f.made()
 	if err != nil {

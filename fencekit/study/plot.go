@@ -15,8 +15,9 @@ import (
 	"fence/plots"
 )
 
-// Plot draws a column against another, with its intervals if the table has them. Every other parameter that varies gets curves of
-// its own; [Figure.By] says which has the colours. Over names, such as algorithms, there are points and no lines.
+// Plot returns a figure of column y against column x, with confidence intervals if the table has them. Each combination
+// of the other varied parameters gets its own curve; [Figure.By] chooses which parameter selects the colour. If x holds
+// names, such as algorithms, Plot draws points without lines.
 func (t Table) Plot(x, y string) Figure {
 	f := Figure{kind: "a plot", t: t, x: t.axis(x), y: t.axis(y), make: curves}
 	if named(f.y.column) {
@@ -135,7 +136,8 @@ func (t Table) describe(columns []string, row int) string {
 	}), ", ")
 }
 
-// Heatmap draws a column over two others. If further parameters vary there is a map for each of their values, all with the same colours.
+// Heatmap returns a heat map of the value column over the columns x and y. If other parameters vary, it draws one map
+// for each combination of their values, all with the same colour scale.
 func (t Table) Heatmap(x, y, value string) Figure {
 	colours := t.axis(value)
 	return Figure{kind: "a heat map", t: t, x: t.axis(x), y: t.axis(y),

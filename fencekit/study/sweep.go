@@ -24,14 +24,17 @@ import (
 	"fence/internal/wording"
 )
 
-// Sweep runs the lease model and returns a row for each posture and each combination of what varies. Its words are the
-// flags of fence grid without their dashes. A word with one value sets a parameter, and one with several varies it:
+// Sweep runs the lease model and returns one row for each posture and combination of the varied parameters. Each
+// argument is a flag of fence grid, without the dashes. An argument with one value sets a parameter, and an argument
+// with several values varies it:
 //
 //	study.Sweep("lease=3s,5s,10s", "margin=0s..2s/250ms", "pause=lognormal(800ms,1.2)", "trials=2000")
 //
-// Beside the parameters there are trials, seed, postures and params, which names a parameter file. A sweep is computed
-// once, and kept in the user's cache until its words, its files or the engine change. A mistake ends the cell, and an
-// interrupt gives a cell the rows that are done, which cannot be saved; a program ends.
+// Besides the model's parameters, Sweep accepts trials, seed, postures and params (the name of a parameter file). The
+// result is cached until the arguments, the input files or the engine change.
+//
+// On an error, Sweep prints it and exits. If a notebook cell is interrupted, Sweep returns the rows computed so far,
+// which cannot be saved. If a program is interrupted, it exits.
 func Sweep(words ...string) Table {
 	entry := kept.For(append([]string{"grid", fmt.Sprintf("%#v", lease.Postures())}, words...)...) // postures are variables
 	g, err := wording.ReadGrid(words, entry.Open)
@@ -112,7 +115,7 @@ func sweptTable(f frame.Frame, parameters []string) Table {
 	return Table{f: f, parameters: parameters}
 }
 
-// GobEncode returns the table as bytes, so that the cache of GoNB takes it.
+// GobEncode implements [gob.GobEncoder], so that a table can be stored in GoNB's cache.
 func (t Table) GobEncode() ([]byte, error) {
 	var b bytes.Buffer
 	out := gob.NewEncoder(&b)
@@ -120,7 +123,7 @@ func (t Table) GobEncode() ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// GobDecode makes t the table that [Table.GobEncode] wrote.
+// GobDecode implements [gob.GobDecoder]. It decodes the output of [Table.GobEncode] into t.
 func (t *Table) GobDecode(data []byte) error {
 	in := gob.NewDecoder(bytes.NewReader(data))
 	return errors.Join(in.Decode(&t.f), in.Decode(&t.parameters))

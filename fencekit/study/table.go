@@ -24,12 +24,13 @@ type Table struct {
 	parameters []string // the columns that tell rows apart, whether they still vary or not
 }
 
-// From makes a table of a plain frame, in which some columns are parameters.
+// From returns a table with the data of f, and marks the named columns as its parameters.
 func From(f frame.Frame, parameters ...string) Table {
 	return Table{f, Table{f: f}.names(parameters)}
 }
 
-// Read reads a table from a CSV file, or any other that frame.ReadFile reads, and says what it had to assume.
+// Read reads a table from a CSV file, or from any other format that [frame.ReadFile] supports, and marks the named
+// columns as its parameters. It prints any assumptions that it made about the file, and skips empty rows.
 func Read(path string, parameters ...string) Table {
 	f := nb.Must(frame.ReadFile(path))
 	for _, remark := range f.Remarks() {
@@ -41,19 +42,21 @@ func Read(path string, parameters ...string) Table {
 	return From(nb.Must(f.Filter(filled)), parameters...) // a spreadsheet leaves rows of empty cells
 }
 
-// Frame returns the plain frame, for all that package frame can do.
+// Frame returns the underlying frame, for use with package frame.
 func (t Table) Frame() frame.Frame { return t.f }
 
-// Bytes returns the table in one of the formats of a frame. It is how nb.Show shows a table.
+// Bytes encodes the table in the given format; see [frame.Frame.Bytes]. nb.Show uses it to display a table.
 func (t Table) Bytes(format string) ([]byte, error) { return t.f.Bytes(format) }
 
-// WriteTypedCSV is that of the frame. With it a stored notebook keeps the numbers of a table.
+// WriteTypedCSV writes the table like [frame.Frame.WriteTypedCSV]. nb.Show uses it to store the table's data in the
+// notebook.
 func (t Table) WriteTypedCSV(w io.Writer) error { return t.f.WriteTypedCSV(w) }
 
 // String returns the table as text.
 func (t Table) String() string { return t.f.String() }
 
-// Save writes the table to files, each in the format of its ending: .csv, .tex, .md and the others of a frame.
+// Save writes the table to each path, in the format given by the extension: .csv, .tex, .md or any other that
+// [frame.Frame.WriteFile] supports.
 func (t Table) Save(path string, more ...string) {
 	checkWhole()
 	paths := append([]string{path}, more...)
@@ -69,7 +72,8 @@ func (t Table) XYs(x, y string) plotter.XYs {
 	return nb.Must(plots.XYs(t.f, t.column(x).Name, t.column(y).Name))
 }
 
-// Select keeps the parameters, and the columns that are named with their limits.
+// Select keeps the parameter columns and the named columns, together with their interval limits (the _low and _high
+// columns).
 func (t Table) Select(columns ...string) Table {
 	keep := slices.Clone(t.parameters)
 	for _, name := range t.names(columns) {
@@ -79,8 +83,8 @@ func (t Table) Select(columns ...string) Table {
 	return t
 }
 
-// Where keeps the rows in which a column has one of the values, written as on the command line ("check", "3s") or as in Go. A
-// value that no row has is a mistake.
+// Where keeps the rows in which the column has one of the given values. A value is a Go value or a string in
+// command-line syntax, such as "check" or "3s". It is an error if a value matches no row.
 func (t Table) Where(column string, value any, more ...any) Table {
 	c, wanted := t.column(column), lists.Map(append([]any{value}, more...), func(v any) string { return fmt.Sprint(v) })
 	keep := make([]bool, c.Len())
@@ -99,17 +103,21 @@ func (t Table) noting(remark string) Table {
 	return t
 }
 
-// Groups are the rows of a table that agree in some columns.
+// Groups is a table whose rows are grouped by the values of some columns. It is returned by [Table.GroupBy].
 type Groups struct {
 	t  Table
 	by []string
 }
 
-// GroupBy groups the rows by columns, which become the parameters of what is made of the groups.
+// GroupBy groups the rows by the given columns. These columns become the parameters of the table that [Groups.Mean] or
+// [Groups.Summarise] returns.
 func (t Table) GroupBy(columns ...string) Groups { return Groups{t, t.names(columns)} }
 
-// Mean returns the mean of each column under its name, or the share of rows in which it is true. Where the rows of a group are
-// repetitions it has a 95 % interval and their count; not where they differ in a parameter or are means themselves.
+// Mean returns one row per group with the mean of each named column, under the same name. For a Boolean column it gives
+// the fraction of rows that are true.
+//
+// If the rows of a group are repetitions of one experiment, Mean adds a 95 % confidence interval and a count. It omits
+// both if the rows differ in a parameter or are means themselves.
 func (g Groups) Mean(columns ...string) Table {
 	var all []frame.Summary
 	repetitions := g.over() == nil
@@ -127,7 +135,7 @@ func (g Groups) Mean(columns ...string) Table {
 	return g.Summarise(all...)
 }
 
-// Summarise returns a row a group with any summaries of package frame, such as frame.Sum and frame.Quantile.
+// Summarise returns one row per group with the given summaries, such as [frame.Sum] and [frame.Quantile].
 func (g Groups) Summarise(summaries ...frame.Summary) Table {
 	f := nb.Must(nb.Must(g.t.f.GroupBy(g.by...)).Summarise(summaries...))
 	t := Table{f.WithCaption(g.t.f.Caption()), g.by}
