@@ -37,17 +37,17 @@ func (k kind) String() string {
 	return [...]string{"", "Slider", "DurationSlider", "Selector", "CheckBox"}[k]
 }
 
-// Slider is a control for a number from lo to hi in steps, beginning at value.
+// Slider returns a control for a number from lo to hi in increments of step. Its initial value is value.
 func Slider(name string, lo, hi, step, value float64) Control {
 	return Control{name: name, kind: number, lo: lo, hi: hi, step: step, initial: plain(value)}
 }
 
-// DurationSlider is a control for a duration from lo to hi in steps, beginning at value.
+// DurationSlider returns a control for a duration from lo to hi in increments of step. Its initial value is value.
 func DurationSlider(name string, lo, hi, step, value time.Duration) Control {
 	return Control{name: name, kind: duration, lo: lo.Seconds(), hi: hi.Seconds(), step: step.Seconds(), initial: plain(value.Seconds())}
 }
 
-// Selector is a control for one of several words, beginning with the first.
+// Selector returns a drop-down list of the options. The first option is selected initially.
 func Selector(name string, options ...string) Control {
 	c := Control{name: name, kind: choice, options: options}
 	if len(options) > 0 {
@@ -56,7 +56,7 @@ func Selector(name string, options ...string) Control {
 	return c
 }
 
-// CheckBox is a control for true or false.
+// CheckBox returns a control for a Boolean with the given initial value.
 func CheckBox(name string, value bool) Control {
 	return Control{name: name, kind: flag, initial: strconv.FormatBool(value)}
 }
@@ -103,8 +103,8 @@ func (c Control) accepts(text string) error {
 	return nil
 }
 
-// Values are the values of the controls at one moment. Asking for one that is not there, or by the wrong type, stops the
-// cell as Check does.
+// Values holds the current values of the controls. Its methods look up a control by name. If there is no control of
+// that name and type, they stop the cell as [Check] does.
 type Values struct {
 	controls []Control
 	texts    []string
@@ -146,13 +146,14 @@ func (v Values) Duration(name string) time.Duration {
 	return time.Duration(math.Round(x*1e6)) * time.Microsecond
 }
 
-// Text returns the chosen word of a Selector.
+// Text returns the selected option of a Selector.
 func (v Values) Text(name string) string { return v.find(name, choice) }
 
 // Bool returns the value of a CheckBox.
 func (v Values) Bool(name string) bool { return v.find(name, flag) == "true" }
 
-// All returns the name of each control with its value as text, a duration as Go writes it.
+// All returns an iterator over the name of each control and its value as text. Durations are formatted by
+// [time.Duration.String].
 func (v Values) All() iter.Seq2[string, string] {
 	return func(yield func(name, text string) bool) {
 		for i, c := range v.controls {

@@ -1,14 +1,6 @@
-// Package nb shows results in a GoNB notebook: pictures, tables, logs and sentences, the progress of long work, and
-// pictures that follow a slider. Outside a notebook the same calls write files and say where.
-//
-// # The problem
-//
-// A cell of a GoNB notebook is a program of its own, started by the kernel and read through a pipe. What it shows is
-// looked at in many places: in a live page, in a stored notebook on a site that strips styles and scripts, in an export,
-// in a terminal. And the kernel reports a cell that panicked or left with a status as a success. So an output has to
-// carry a form for each of these places, and a cell that fails has to say so itself.
-//
-// # In a cell
+// Package nb displays results in a GoNB notebook: figures, tables, logs, text, progress bars, and figures that are
+// redrawn when a slider moves. Outside a notebook the same calls write files and print their names. Start with [Show]
+// and [Must]:
 //
 //	%%
 //	e := fencekit.New()
@@ -16,36 +8,43 @@
 //	table := nb.Must(fencekit.Compare(nb.Context(), e))
 //	nb.Show(table, nb.Must(plots.Postures{}.Figure(table)))
 //
-// Show makes one output a value: the text always, and beside it a picture or a table. Must stops the cell with one
-// readable line where there is an error; after an interrupt it goes on with what there is. Tweak draws again whenever
-// the reader moves a control.
+// Show displays each value as a separate output. Must stops the cell with a one-line message if there is an error;
+// after an interrupt it continues with the partial result. [Tweak] redraws its output whenever the reader moves a
+// control.
 //
-// # What an output carries
+// Each GoNB cell is a separate program, which the kernel starts and reads through a pipe. The kernel reports success
+// even if that program panics or exits with a non-zero status, so a cell must report its own failure. Must and [Check]
+// do that.
 //
-//	value                        text/plain                   beside it
-//	EncodeScreen (a figure)      Bytes("txt")                 image/png, two pixels to one of the page, its size in the metadata
-//	Bytes("html") (a frame)      Bytes("txt") or String       text/html that can be read without its styles
-//	Bytes("png") or ("svg")      Bytes("txt") or its type     image/png, or text/html with the picture
-//	*plot.Plot of gonum's        its title and axes           image/png, 6 by 4 inches
-//	*trace.Log                   the log as lanes             text/html, the same in a <pre>
-//	string, error, Stringer      itself                       nothing
-//	anything else                its parts, up to some 4 kB   nothing
+// # Output formats
 //
-// A value with a method WriteTypedCSV, as a frame has, is also in the metadata of its output as CSV, below fence.csv, so
-// that a program can read the numbers of a stored notebook.
+// An output may be viewed in a live page, in a stored notebook on a site that strips styles and scripts, in an export
+// or in a terminal. Every output therefore has a plain-text form, and most have a richer form too:
+//
+//	value                        text/plain                   richer form
+//	EncodeScreen (a figure)      Bytes("txt")                 image/png at 2x resolution, display size in metadata
+//	Bytes("html") (a frame)      Bytes("txt") or String       text/html that is readable without its styles
+//	Bytes("png") or ("svg")      Bytes("txt") or its type     image/png, or text/html containing the image
+//	gonum's *plot.Plot           its title and axes           image/png, 6 by 4 inches
+//	*trace.Log                   the log as lanes             text/html, the same text in a <pre>
+//	string, error, Stringer      its text                     none
+//	anything else                its contents, up to ~4 kB    none
+//
+// If a value has a WriteTypedCSV method, as a frame does, its CSV is also stored in the output's metadata under
+// fence.csv, unless it exceeds 64 KiB. A program can then read the numbers from a stored notebook.
 //
 // # Files
 //
-// Save writes figures for a paper, to the file that is named or into a folder. There it makes up names, and keeps in
-// .fence-saved.json which cell wrote which file. A cell is known by its code below %%, a program by its source file.
+// [Save] writes figures for a paper, either to a named file or into a folder. In a folder it chooses the file names,
+// and records in .fence-saved.json which cell wrote which file. A cell is identified by its code below %%, and a
+// program by its source file.
 //
-// # Assumptions
+// # Limits
 //
-// GoNB v0.11.3. There is one cell program at a time, and it shows from its main goroutine; Progress may be called from
-// any.
+// The package is written for GoNB v0.11.3. It assumes that one cell program runs at a time and displays output from its
+// main goroutine. [Progress] may be called from any goroutine.
 //
-// # What is not promised
-//
-// The controls of Tweak and Interact need a page that talks to the kernel: see there. What a cell prints to its standard output
-// may overtake what it shows, since the kernel reads the two apart; Say keeps its place.
+// The controls of Tweak and [Interact] need a page that is connected to the kernel. Text that a cell prints to standard
+// output may appear before outputs that were shown earlier, because the kernel reads the two separately. Use [Say] to
+// keep the order.
 package nb

@@ -23,9 +23,9 @@ func init() {
 	log.SetFlags(0) // what packages remark is part of the cell, which shows the same at every run
 }
 
-// Context returns the context of the cell. It is done when the reader interrupts the kernel, or on Ctrl-C outside a
-// notebook, so that a sweep stops and hands over what it has.
-// Within a later drawing of Tweak it is the context of that drawing.
+// Context returns the context of the cell. It is cancelled when the reader interrupts the kernel, or on Ctrl-C outside
+// a notebook, so that a sweep can stop and return its partial result. During a redraw by [Tweak], it returns the
+// context of that redraw.
 func Context() context.Context {
 	if ctx := stepContext.Load(); ctx != nil {
 		return *ctx
@@ -45,9 +45,9 @@ var (
 	interrupted context.Context
 )
 
-// Must returns v where err is nil. After an interrupt it says how far the work came and returns what there is, or ends the
-// cell where there is nothing: a zero value would be shown as if it had been found. Any other error stops the cell as Check
-// does.
+// Must returns v if err is nil. If err reports an interrupt (context.Canceled), Must shows how far the work got and
+// returns the partial result v. If that v is the zero value, Must ends the cell instead, so that it is not mistaken for
+// a result. Any other error stops the cell as [Check] does.
 func Must[T any](v T, err error) T {
 	if errors.Is(err, context.Canceled) && !drawing.Load() {
 		sayStopped(err)
@@ -63,8 +63,9 @@ func Must[T any](v T, err error) T {
 // sayStopped says how far work came that was interrupted.
 func sayStopped(err error) { Say("**Stopped:** %s", line(err)) }
 
-// Check stops the cell where err is not nil: with one line on the standard error, and the status 1, of which the kernel
-// makes a line "exit status 1". Within Tweak and Interact it is the drawing that stops, and the line stands in its place.
+// Check stops the cell if err is not nil. It prints the error as one line on standard error and exits with status 1,
+// which the kernel reports as "exit status 1". During a redraw by [Tweak] or [Interact], only that redraw stops, and
+// the error is shown in place of its output.
 func Check(err error) {
 	if err == nil {
 		return

@@ -13,17 +13,21 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 )
 
-// Interact is for a cell that goes on with the values that the reader chooses; cells below it wait. [Tweak] does not wait.
+// Interact shows controls, waits until the reader has chosen values, and returns them. Use it when the rest of the cell
+// needs those values. Later cells wait too; [Tweak] does not block.
 //
-// It shows controls and below them what draw returns for their values, each value as Show would show it, and
-// draws again in place whenever the reader moves one: only ever for the latest values, with one pixel to one of the page
-// while a control moves, and two at rest. It ends when the reader presses Done or interrupts the kernel, or when the page
-// has been gone for three minutes; then it takes the controls away, leaves the last drawing, and returns its values.
+// Below the controls, Interact displays the results of draw as [Show] would. Whenever the reader moves a control, it
+// calls draw with the latest values, skipping intermediate ones, and replaces the output. Images have normal resolution
+// while a control moves and double resolution at rest.
 //
-// A drawing that fails, as by Check, shows one line instead and the next goes on; Check and Must are for the goroutine that
-// draws, not for others that it starts. Without a notebook server, as in an export or outside a notebook, and where the
-// page does not answer, Interact draws once, for the values with which the controls begin. Controls that are not valid
-// stop the cell.
+// Interact returns when the reader presses Done or interrupts the kernel, or when the page has not responded for three
+// minutes. It then removes the controls, leaves the last output in place and returns the values of that output.
+//
+// If a redraw fails, for example in [Check], the error is shown as one line and the controls keep working. Call Check
+// and [Must] only from the goroutine that runs draw, not from goroutines that it starts.
+//
+// Interact draws only once, with the initial values, if the page does not respond or there is no notebook server, as in
+// an export or outside a notebook. Invalid controls stop the cell.
 func Interact(draw func(Values) []any, controls ...Control) Values {
 	checkControls(draw, controls)
 	flush()
@@ -51,7 +55,8 @@ func Interact(draw func(Values) []any, controls ...Control) Values {
 	return v
 }
 
-// Live reports whether a notebook server stands behind the kernel, and so maybe a page with a reader.
+// Live reports whether the cell runs in a kernel that belongs to a notebook server, so that a reader may have the page
+// open.
 func Live() bool {
 	return os.Getenv(protocol.GONB_PIPE_ENV) != "" && os.Getenv(protocol.GONB_JUPYTER_KERNEL_ID_ENV) != ""
 }

@@ -47,7 +47,7 @@ func (kernel) display(b bundle, id string) error {
 
 func (kernel) sync() { gonbui.Sync() }
 
-// Folder is where Show writes outside a notebook.
+// Folder is the directory to which [Show] writes files outside a notebook.
 const Folder = "shown"
 
 // folder is a place outside a notebook: each output becomes a file. Those with an id are written over.

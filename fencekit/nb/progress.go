@@ -12,10 +12,12 @@ import (
 // every is the shortest time between two updates of a progress.
 const every = 100 * time.Millisecond
 
-// Progress returns a function that shows how far work has come, updated in place at most ten times a second; it suits
-// the field Progress of an experiment. What is shown at the end is the last that was told, by Show, Say, Must or Check at
-// the latest. It may be called from any goroutine. Outside a notebook it shows nothing, and nothing within a drawing of
-// Tweak or Interact, of which there are many a second.
+// Progress returns a function that displays a progress bar with the given label. Assign it to the Progress field of an
+// experiment. The function may be called from any goroutine.
+//
+// The bar is updated in place at most ten times a second. A pending update is displayed at the latest by the next call
+// to Show or Say, or when Must or Check stops the cell. Nothing is displayed outside a notebook, or inside the draw
+// function of [Tweak] or [Interact], which may run many times a second.
 func Progress(label string) func(done, total int) {
 	if _, ok := out.(*folder); ok || drawing.Load() {
 		return func(int, int) {}

@@ -25,14 +25,16 @@ var (
 	otherEndings   = strings.Fields(".jpg .jpeg .tif .tiff .gif .bmp .webp .avif .ps .emf .wmf .svgz .pgf .tex .html .csv")
 )
 
-// Save writes figures for a paper, a column wide unless they have a size, PNG with 300 pixels an inch, and says what it
-// wrote. Folders are made as needed.
+// Save writes figures for a paper and prints the names of the files. A figure without a size is one column wide, and
+// PNG files have 300 pixels per inch. Folders are created as needed.
 //
-// A name that ends in .png, .svg, .pdf or .eps is the file of one figure, and is written over. Any other name is a folder,
-// in which each figure is a PNG named by its title, or by a number. A cell that is run again writes over its own files.
-// Where the name is that of another figure, or of one from before the cell was edited, a number is added.
+// If name ends in .png, .svg, .pdf or .eps, Save writes a single figure to that file, overwriting it. Any other name is
+// a folder, in which each figure is saved as a PNG named after its title, or numbered if it has none. Running a cell
+// again overwrites that cell's own files. If a file name is taken by another figure, including one saved before the
+// cell was edited, Save appends a number.
 //
-// A value that is no figure or cannot be written, and the ending of another format, stop the cell as Check does.
+// Save stops the cell as [Check] does if a value is not a figure, if a file cannot be written, or if name has the
+// extension of an unsupported format, such as .jpg.
 func Save(name string, figures ...any) {
 	var writers []func(path string) error
 	for i, f := range figures {

@@ -17,7 +17,8 @@ import (
 	"fence/internal/display"
 )
 
-// Byter is a value that knows its own forms by the names of formats. Show asks for txt, and for html, png or svg; any one will do.
+// Byter is implemented by values that can encode themselves in a named format. [Show] asks for "txt", and for "html",
+// "png" or "svg". A value needs to support only one of them.
 type Byter interface {
 	Bytes(format string) ([]byte, error)
 }
@@ -48,9 +49,12 @@ const (
 	moving  = 1
 )
 
-// Show shows each value as an output of its own, in their order, and returns when the kernel has all of them. Outside a
-// notebook it writes each to a file, NN.png or NN.html in the folder shown, and prints the file's name; a text is printed
-// itself. The package says how each kind of value is shown. One that cannot be drawn stops the cell as Check does.
+// Show displays each value as a separate output, in order, and returns when the kernel has received all of them. The
+// package documentation lists how each kind of value is displayed. If a value cannot be rendered, Show stops the cell
+// as [Check] does.
+//
+// Outside a notebook, Show writes each value to a numbered file, NN.png or NN.html, in the directory [Folder] and
+// prints the file name. Plain text is printed directly.
 func Show(values ...any) {
 	flush()
 	for _, v := range values {
@@ -61,8 +65,8 @@ func Show(values ...any) {
 	out.sync()
 }
 
-// Say shows a sentence, made as by fmt.Sprintf, in which **…** is strong. Numbers of a sentence that are said by a cell
-// cannot be out of date.
+// Say displays a sentence, formatted as by [fmt.Sprintf]. Text between double asterisks, as in **this**, is bold. Use
+// Say for sentences that quote computed numbers, so that they stay up to date.
 func Say(format string, args ...any) {
 	flush()
 	Check(out.display(sentence(fmt.Sprintf(format, args...)), ""))

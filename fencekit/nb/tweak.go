@@ -21,16 +21,18 @@ import (
 //go:embed tweak.js
 var tweakScript string
 
-// Tweak shows controls and below them what draw returns for their values, each value as Show would show it, and returns.
-// The controls outlive the cell: whenever the reader moves one, draw is called again and its results are replaced. That goes
-// on until the cell is run again, cleared or deleted, or the kernel ends.
+// Tweak shows controls and, below them, the results of draw, displayed as [Show] would. It returns without waiting for
+// the reader. The controls keep working after the cell has ended: whenever the reader moves one, draw is called again
+// and its output is replaced. They stop when the cell is run again, cleared or deleted, or when the kernel exits.
 //
-// Those later calls come one at a time, after the cell has ended and its deferred calls have run. What draw prints or shows
-// is part of its drawing; package gonbui shows nothing then. Call [Context] within draw to get a context that ends when the
-// reader interrupts the kernel. A drawing that fails or panics shows one line instead, and the next goes on.
+// The later calls to draw run one at a time, after the cell has ended and its deferred calls have run. Anything that
+// draw prints or shows becomes part of its output, but package gonbui displays nothing during these calls. Call
+// [Context] inside draw to get a context that is cancelled when the reader interrupts the kernel. If a redraw fails or
+// panics, the error is shown as one line and the controls keep working.
 //
-// This needs the kernel of fence lab, and Jupyter's own page. Elsewhere the first drawing shows, with a line that says so. In
-// a plain GoNB the controls work as those of [Interact], so the cell waits.
+// Tweak needs the kernel of fence lab and Jupyter's own web interface. Elsewhere it shows the output for the initial
+// values, with a note on how to get the controls. In a plain GoNB kernel it behaves like [Interact], so the cell
+// blocks.
 func Tweak(draw func(Values) []any, controls ...Control) {
 	if Live() && os.Getenv(resident.KernelEnv) == "" {
 		Say("In this kernel, controls hold up the cells below. With the one that fence lab --install-kernel adds they do not.")
