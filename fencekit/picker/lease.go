@@ -14,8 +14,9 @@ import (
 	"fence/plots"
 )
 
-// Race returns the race in words: the write among the seeds of an experiment that shows best how an expired lock destroys newer work,
-// with a storage for each posture.
+// Race returns an annotated figure of the race in which a client with an expired lock destroys newer work. It searches
+// the seeds of e for the clearest example, and draws the storage once for each posture. The default posture is
+// [lease.Unprotected].
 func Race(e fencekit.Experiment, postures ...lease.Posture) *plots.Figure {
 	pick := nb.Must(fencekit.Pick(nb.Context(), e, fencekit.Destroyed))
 	race := plots.Race{From: pick.From, To: pick.To}
@@ -26,8 +27,8 @@ func Race(e fencekit.Experiment, postures ...lease.Posture) *plots.Figure {
 	return nb.Must(race.Figure(logs...))
 }
 
-// Best returns every event of the window that shows a phenomenon best among the seeds of an experiment, under a posture. The sentence
-// says what is to be seen there.
+// Best searches the seeds of e for the clearest example of the phenomenon p. It returns a lane diagram of all events in
+// that time window under the given posture, and a text that explains what the diagram shows.
 func Best(e fencekit.Experiment, p fencekit.Phenomenon, posture lease.Posture) (lanes *plots.Figure, why string) {
 	pick := nb.Must(fencekit.Pick(nb.Context(), e, p))
 	e.Params = pick.Params
@@ -36,7 +37,8 @@ func Best(e fencekit.Experiment, p fencekit.Phenomenon, posture lease.Posture) (
 	return nb.Must(l.Figure()), pick.Why
 }
 
-// Lanes returns a whole run, titled with what was lost in it: newer work that was destroyed, and good writes that a check held back.
+// Lanes returns a lane diagram of the whole run of one seed. Its title counts the writes that destroyed newer work, and
+// the harmless writes that the expiry check aborted.
 func Lanes(e fencekit.Experiment, seed uint64, posture lease.Posture) *plots.Figure {
 	return lost(nb.Must(plots.NewLanes(nb.Must(e.Log(seed, posture)))), e, seed, posture)
 }
@@ -77,9 +79,13 @@ func late(e fencekit.Experiment, seed uint64, posture lease.Posture) *plots.Figu
 	return lost(l, e, seed, posture)
 }
 
-// Lease shows controls for an experiment, and below them a run and what all trials count. A control has the name of a parameter, as
-// [fencekit.Parameters] lists them; one named posture chooses how the resource is protected, which is otherwise by the check, and one
-// named seed the run, of which only the first write that destroys newer work is then shown. The controls are those of [nb.Tweak].
+// Lease shows controls for an experiment and, below them, a diagram of one run and a table of the counts over all
+// trials. The controls work as in [nb.Tweak].
+//
+// Each control must be named after a parameter in [fencekit.Parameters], or be one of these two:
+//
+//   - "posture" selects how the resource is protected. The default is [lease.Check].
+//   - "seed" selects the run. The diagram then shows only the first write that destroys newer work.
 func Lease(e fencekit.Experiment, controls ...nb.Control) {
 	nb.Tweak(func(in nb.Values) []any { return drawLease(e, in) }, controls...)
 }

@@ -16,14 +16,14 @@ import (
 	"fence/plots"
 )
 
-// Margin shows a slider for the margin of the clock check, and below it four writes of one run beside the curves of all
-// trials. Dragging first stops a write that destroys newer work, and then holds back good ones. e.Postures and the
-// margin of e are not used.
+// Margin shows a slider for the margin of the expiry check. Below it, four writes from one run are drawn next to the
+// curves over all trials. As the margin grows, the check first aborts a write that would destroy newer work, and then
+// aborts harmless writes too. e.Postures and e.Params.Margin are ignored.
 //
-// The four writes arrive one after the other in one of the experiment's seeds. One of them destroys newer work and the
-// others arrive in time; the late one had the least lease left at its check. Of all such windows the best is short, has
-// right clocks, and loses its writes at margins far apart. They are rare, so give the experiment thousands of trials. If
-// no seed has one, a sentence says so and only the curves are drawn.
+// Margin searches the seeds of e for four consecutive writes of which one is late and destroys newer work, and three
+// arrive in time. The late write must have had the least lease time left at its check. The search prefers a short time
+// window, accurate clocks, and writes that are aborted at widely separated margins. Such windows are rare, so give the
+// experiment thousands of trials. If no seed has one, Margin says so and draws only the curves.
 func Margin(e fencekit.Experiment) {
 	margins := sliderMargins(e.Params.Lease)
 	draw := marginDrawing(e, margins)

@@ -9,11 +9,16 @@ import (
 	"fence/plots"
 )
 
-// Scenario runs one of the scenarios that come with the program, as [scenario.Shipped] lists them.
+// Scenario runs the built-in scenario with the given name. [scenario.Shipped] lists the names.
 func Scenario(name string) *scenario.Run { return nb.Must(nb.Must(scenario.Load(name)).Run()) }
 
-// Messages returns the lanes of a run of messages. Below each event stands its stamp: clock for the time that its process read, lamport,
-// pair for Lamport's counter with the process, or vector; "" is none.
+// Messages returns a lane diagram of a scenario run. The stamp argument selects the label below each event:
+//
+//   - "clock": the reading of the process's own clock
+//   - "lamport": the Lamport counter
+//   - "pair": the Lamport counter and the process
+//   - "vector": the vector clock
+//   - "": no label
 func Messages(r *scenario.Run, stamp string) *plots.Lanes {
 	l := nb.Must(plots.NewLanes(r.Log))
 	l.Title = r.Scenario.Title()

@@ -1,15 +1,19 @@
-// Package picker puts a run before the reader of a notebook in one call, and lets the reader choose another.
+// Package picker displays a simulated run in a notebook with one call. Some functions pick a good example run; others
+// show controls with which the reader chooses one.
 //
-//	picker.Race(e, lease.Unprotected, lease.Fencing)    the race that shows best what an expired lock does, in words
-//	picker.Best(e, fencekit.PauseWindow, lease.Check)   every event around what a reader wants to see once
-//	picker.Lanes(e, 296, lease.Check)                   a whole run, and what was lost in it
-//	picker.Messages(picker.Scenario("checkout"), "")    a run of messages
+//	picker.Race(e, lease.Unprotected, lease.Fencing)    the clearest race caused by an expired lock, annotated
+//	picker.Best(e, fencekit.PauseWindow, lease.Check)   all events around the clearest example of a phenomenon
+//	picker.Lanes(e, 296, lease.Check)                   a whole run, with counts of destroyed and aborted writes
+//	picker.Messages(picker.Scenario("checkout"), "")    the messages of a scenario
 //	picker.Lesson(&mutex.Family, "maekawa")             the textbook example of an algorithm, step by step
-//	picker.Margin(e)                                    a slider for the margin, over the writes that it saves and costs
+//	picker.Margin(e)                                    a slider that shows which writes a margin aborts
 //	picker.Lease(e, nb.Selector("failover", …))         controls for any parameter of an experiment
-//	picker.Show(&mutex.Family)                          controls for an algorithm, its size, its delays and what goes wrong
+//	picker.Show(&mutex.Family)                          controls for the algorithm, size, delays and faults
 //
-// It imports plots and nb beside package protocol, so that a cell without it links none of them for the sake of a family.
+// Here e is a [fencekit.Experiment]. Pass the returned figures to [nb.Show]. On an error, the functions stop the cell
+// as [nb.Check] does.
+//
+// The package is separate from package protocol so that a cell can use a protocol family without linking plots and nb.
 package picker
 
 import (
@@ -32,9 +36,9 @@ var faults = []struct{ name, knob, value string }{
 // runs is how many runs are counted for a picture that follows a control.
 const runs = 5
 
-// Show shows controls for a family, and below them, for what is chosen, the lanes of a short run, what its rules say of it, and the
-// costs, which are those without the fault: where all stand still, few messages buy few entries.
-// The controls are those of [nb.Tweak].
+// Show shows controls for a protocol family. For the chosen settings it displays a lane diagram of a short run, the
+// verdicts of the family's rules, and the costs. The costs are measured without the chosen fault, because the message
+// counts of a stalled run would be misleading. The controls work as in [nb.Tweak].
 func Show(f *protocol.Family) {
 	var names []string
 	for _, x := range faults {
@@ -47,7 +51,7 @@ func Show(f *protocol.Family) {
 	nb.Tweak(func(in nb.Values) []any { return draw(f, in) }, controls...)
 }
 
-// Run returns the lanes of a run of a family.
+// Run returns a lane diagram, with the given title, of the log of a run of family f.
 func Run(f *protocol.Family, l *trace.Log, title string) *plots.Lanes {
 	lanes := nb.Must(plots.NewLanes(f.Drawn(l)))
 	lanes.Title = title
