@@ -256,9 +256,12 @@ func table(rows []row, lead ...frame.Column) (frame.Frame, error) {
 	return f, nil
 }
 
-// Columns lists the columns of the experiments' frames, a row each: column, unit, meaning, method, and of which
-// experiments it is one, by the names of their commands (margin is MarginSweep, trials are Trials and Top). Those that Compare, Sources, MarginSweep, Failover and Grid share come in their order; a grid has its axes
-// besides, named as [Parameters] are, durations in milliseconds with _ms after the name.
+// Columns returns a frame that documents the columns of the experiments' results, one row per column. Each row gives
+// the column's name, unit, meaning and method, and the experiments that return it. Experiments are listed by their
+// command names: margin is [MarginSweep], and trials is [Trials] and [Top].
+//
+// The columns shared by Compare, Sources, MarginSweep, Failover and Grid are listed in order. A grid also has one
+// column per axis, named as in [Parameters]; a duration is in milliseconds and has the suffix _ms.
 func Columns() frame.Frame {
 	var names, units, meaning, method, where []string
 	add := func(name string, m frame.Meta, in string) {

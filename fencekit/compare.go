@@ -13,21 +13,21 @@ import (
 	"fence/internal/lists"
 )
 
-// Interrupted is the error of an experiment that was stopped before its end. The frame that comes with it covers the
-// trials done.
+// Interrupted is the error returned when an experiment is cancelled before it finishes. The frame returned with it
+// covers the completed trials.
 type Interrupted struct {
 	// Done is the number of trials finished, and Total the number asked for, over all rows of the experiment.
 	Done, Total int
-	// Last names the rows that rest on fewer trials than asked for, by what tells them from the others, and LastDone is
-	// how many those are. Both are empty where all rows rest on the same trials.
+	// Last identifies the rows that are based on fewer trials than requested, for example "lease 2s". LastDone is the
+	// number of trials in those rows. Both are zero if all rows are based on the same trials.
 	Last     string
 	LastDone int
-	// NotBegun names the rows that are not there at all.
+	// NotBegun identifies the rows that are missing because their trials never started.
 	NotBegun []string
 	err      error
 }
 
-// Error says how far the experiment came.
+// Error reports how many trials were completed.
 func (e *Interrupted) Error() string {
 	return fmt.Sprintf("fencekit: interrupted after %d of %d trials: %v", e.Done, e.Total, e.err)
 }
@@ -144,35 +144,40 @@ func answers(rows []row, lead []frame.Column) []string {
 	return names
 }
 
-// Compare runs the experiment and returns a row a posture, all judged on the same timelines. The columns are those that
-// [Columns] names for it; the differences are to the first posture. When ctx is done before the end, the frame covers
-// the trials done, as its column trials says, and the error is an [*Interrupted].
+// Compare runs the experiment and returns one row per posture. All postures are evaluated on the same timelines, and
+// the _diff columns are relative to the first posture. [Columns] documents the columns.
 //
-// On a screen the frame of any experiment shows the columns that answer; its method All shows every one.
+// If ctx is cancelled, Compare returns a frame of the completed trials and an [*Interrupted] error. The trials column
+// gives their number.
+//
+// When the frame of an experiment is displayed, only its main columns are shown. Call its All method to show every
+// column.
 func Compare(ctx context.Context, e Experiment) (frame.Frame, error) {
 	rows, _, err := run(ctx, []group{compared(e, "")})
 	return finish(&e, rows, err)
 }
 
-// Sources runs the experiment with each source of failure on its own, with none and with all, and returns a row a
-// source and posture. The first column is sources; the differences are to the first posture under the same source.
-// Params.Sources is not used. For an interrupted run see [Compare].
+// Sources runs the experiment with no source of failure, with each source alone, and with [lease.AllSources]. It
+// returns one row per source and posture. The first column is sources, and the _diff columns are relative to the first
+// posture with the same source. Params.Sources is ignored. Cancellation is handled as in [Compare].
 func Sources(ctx context.Context, e Experiment) (frame.Frame, error) {
 	e.Params.Sources = lease.AllSources // so that the caption leaves it out
 	return compareEach(ctx, e, "sources", func(p *lease.Params, s lease.Sources) { p.Sources = s },
 		lease.NoSources, lease.Pauses, lease.Steps, lease.Delay, lease.Drift, lease.AllSources)
 }
 
-// DefaultMargins returns the published margins of the dial.
+// DefaultMargins returns the margins of the published margin sweep, from 0 to 2.5 s.
 func DefaultMargins() []time.Duration {
 	ms := time.Millisecond
 	return []time.Duration{0, 250 * ms, 500 * ms, 1000 * ms, 1500 * ms, 2000 * ms, 2250 * ms, 2500 * ms}
 }
 
-// MarginSweep judges the same timelines at every margin of the expiry check and returns a row a margin, for those
-// postures of the experiment that check; without postures, for [lease.Check]. Postures of which none checks, no margin
-// and a margin named twice are errors. The first column is margin_ms; the differences are to the first margin under the
-// same posture. Params.Margin is not used. For an interrupted run see [Compare].
+// MarginSweep evaluates the same timelines at each margin of the expiry check. It returns one row per margin for each
+// posture of e that has the check. If e has no postures, it uses [lease.Check]. The first column is margin_ms, and the
+// _diff columns are relative to the first margin under the same posture. Params.Margin is ignored.
+//
+// It is an error if none of the postures has the check, if margins is empty, or if a margin appears twice. Cancellation
+// is handled as in [Compare].
 func MarginSweep(ctx context.Context, e Experiment, margins []time.Duration) (frame.Frame, error) {
 	postures, err := checking(e.Postures)
 	if err != nil {
@@ -207,12 +212,12 @@ func checking(postures []lease.Posture) ([]lease.Posture, error) {
 	return out, nil
 }
 
-// Failover runs the experiment with a lock service that never fails over, that loses the tail of its counter when it
-// does, and that fails over with consensus, and returns a row a kind and posture; without postures, for fencing and
-// strict. The first column is failover; the differences are to the first posture under the same kind. Params.Failover
-// is not used. For an interrupted run see [Compare].
+// Failover runs the experiment with three kinds of lock service: one that never fails over, one that loses its newest
+// tokens in a failover, and one that fails over with consensus. It returns one row per kind and posture. If e has no
+// postures, it uses fencing and strict. The first column is failover, and the _diff columns are relative to the first
+// posture with the same kind. Params.Failover is ignored. Cancellation is handled as in [Compare].
 //
-// With Params.Writes = 2 it shows what strict fencing costs: every second write inside one lease is refused.
+// With Params.Writes = 2, the result shows the cost of strict fencing: the second write under each lease is refused.
 func Failover(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if len(e.Postures) == 0 {
 		e.Postures = []lease.Posture{lease.Fencing, lease.Strict}

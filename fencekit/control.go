@@ -10,20 +10,20 @@ import (
 	"fence/internal/lists"
 )
 
-// ControlTrials is the number of seeds of the published control.
+// ControlTrials is the number of trials in the published [Control] experiment.
 const ControlTrials = 240
 
-// Control asks whether the races are the same whatever the posture: it draws and runs every seed anew for each posture,
-// and compares it with the first posture's run. It returns a row a posture with the columns
+// Control checks that the same races occur under every posture. It simulates each seed from scratch for each posture
+// and compares the run with the first posture's. It returns one row per posture, with these columns:
 //
 //	posture, trials
-//	seeds_differing      seeds whose time with two believers differs, to the nanosecond
+//	seeds_differing      seeds in which the time with two or more lock holders differs, to the nanosecond
 //	schedules_differing  seeds in which any grant, token, check, send or arrival differs
 //	both_held, both_held_ms
 //	identical            whether no seed differed in either way
 //
-// With Params.EarlyRelease the postures that check differ: an abort then lets go early. For an interrupted run see
-// [Compare].
+// With Params.EarlyRelease, postures with the expiry check do differ, because an abort releases the lock early.
+// Cancellation is handled as in [Compare].
 func Control(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err := e.Validate(); err != nil {
 		return frame.Frame{}, err

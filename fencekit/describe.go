@@ -13,8 +13,8 @@ import (
 	"fence/internal/lists"
 )
 
-// Describe says in a line what was run: trials, seeds, the parameters that are not the published ones, and the
-// version. It is the caption of the experiments' frames.
+// Describe returns a one-line summary of the experiment: the trials, the seeds, the parameters that differ from the
+// published ones, and the version of Fence. It is used as the caption of result frames.
 func (e *Experiment) Describe() string {
 	what := fmt.Sprintf("%s trials, seeds %d to %d", grouped(e.Trials), e.Seed, e.Seed+uint64(max(e.Trials, 1))-1)
 	differ, note, rate := e.changes(), "", ""

@@ -1,36 +1,109 @@
-// Package fencekit runs whole experiments on the lease model and returns each as a frame: what a notebook imports.
+// Package fencekit runs experiments on the lease model and returns the results as frames (tables). Start with [New] and
+// [Compare]:
 //
-// # The problem
+//	e := fencekit.New()
+//	e.Params.Lease = 10 * time.Second
+//	table, err := fencekit.Compare(ctx, e)
 //
-// A lease lets one client at a time believe that it holds a lock. What does an expired lease do to the data, under a
-// resource that checks nothing, a client that checks its clock, and a resource that checks a token? One trial answers
-// for one seed. An experiment runs many seeds, judges each under several postures on one and the same timeline, and adds
-// up; its frame says how often, how sure that is, and what differs from posture to posture on the same seeds.
+// The experiments measure what happens to the data when a client keeps writing after its lease has expired. They
+// compare postures, which are ways to protect the data: doing nothing, having the client check its clock, or having the
+// resource check a fencing token. A trial simulates one seed and evaluates every posture on the same timeline. An
+// experiment runs many trials, and reports counts, confidence intervals, and the differences between postures on the
+// same seeds.
 //
 // # Experiments
 //
-//	Compare      a row a posture
-//	Sources      a row a source of failure, each on its own, and posture
-//	MarginSweep  a row a margin of the expiry check
-//	Drift        a row a rate error of the clocks and margin: what a margin absorbs, and that a step is not among it
-//	Failover     a row a kind of failover of the lock service, and posture
-//	Control      a row a posture: do the races differ from the first posture's, seed by seed
-//	Grid         a row a combination of parameters, and posture
-//	Trials       a row a seed and posture; EachTrial hands them over one by one, Top keeps the worst
-//	Explain      one attempt of one run, told in sentences
-//	Pick         the seed and the window that show a phenomenon best
+//	Compare      one row per posture
+//	Sources      one row per source of failure and posture
+//	MarginSweep  one row per margin of the expiry check
+//	Drift        one row per clock drift and margin; shows that a margin covers drift but not clock steps
+//	Failover     one row per kind of lock service failover and posture
+//	Control      one row per posture; checks, seed by seed, that all postures see the same races
+//	Grid         one row per combination of parameters and posture
+//	Trials       one row per seed and posture; EachTrial streams them, and Top keeps the worst
+//	Explain      one attempt of one run, described in sentences
+//	Pick         the seed and time window that show a phenomenon most clearly
 //
-// [Columns] lists what every column counts, in which unit and by which method.
+// [Columns] documents the meaning, unit and method of every column.
 //
-// # Assumptions
+// Results depend only on the parameters and the seed: a frame has the same bytes on any number of cores. Confidence
+// intervals are at 95 % and treat each trial as one sample; package sweep explains when they are valid. If an event
+// never occurred in n trials, its upper limit is 3/n (the rule of three).
 //
-// Everything follows from the parameters and the seed: a frame has the same bytes on any number of cores. The unit of
-// all intervals is the trial, at 95 %; see package sweep for when they hold. Where nothing happened in n trials the
-// upper limit is that of the rule of three, 3/n.
+// The results come from a model with one lock and one resource, which package lease describes. They compare postures
+// under that model's distributions, and do not apply to a system with different pauses, clocks or network delays. To
+// study your own system, measure these and set them as parameters.
 //
-// # What is not promised
+// # Subpackages
 //
-// The figures are those of a model of one lock and one resource, described in package lease. They say how postures
-// compare under its distributions, and nothing about a system whose pauses, clocks and network are others: measure those
-// and put them in.
+// Leases:
+//
+//	lease                 the model behind this package: one lock, its clients and a resource
+//	locks                 simulates a lock service with the ways in which leases fail in production
+//	renewal               estimates how often a renewed lease is lost, and recommends settings
+//	claims                checks the published numbers of the lease experiment against the engine
+//	clock                 models clocks that drift and jump
+//	dist                  random streams and distributions of durations
+//	recordings            reads logs of real pauses, outages, delays and clock steps
+//	measure               records the pauses of the local machine
+//
+// Logs and audits:
+//
+//	trace                 the event log type that all packages share
+//	logfile               opens a log in any format that Fence reads
+//	audit                 checks a log for violations and returns verdicts
+//	applog                reads application logs in CSV, logfmt or JSON lines
+//	leaders               reads leader election logs and reports who led when
+//	spans                 reads OpenTelemetry, Jaeger and Zipkin traces
+//	logical               happens-before and logical clocks
+//	export                writes logs in the formats of other tools
+//	clocksync/ntplog      reads the logs of chrony, ntpd, NTPsec and ntpdate
+//	clocksync/ownclock    reports how real clocks behaved
+//	txn/history           checks transaction histories for serializability and other properties
+//
+// Protocols:
+//
+//	sim                   a deterministic simulator for message-passing protocols
+//	protocol              declares, runs, checks, explores and measures families of algorithms
+//	families              lists the built-in families
+//	scenario              reads and runs small hand-written executions
+//	lesson                runs an algorithm on a small example and explains each step
+//	steps                 converts a log to a step-by-step diagram
+//	graph                 directed graphs, such as network topologies and lattices of cuts
+//	clocksync             clock synchronization algorithms
+//	clocksync/gps         computes a receiver's position and clock error from satellite signals
+//	mutex                 distributed mutual exclusion
+//	election              leader election
+//	consensus             a token service on etcd's Raft library
+//	multicast             delivery order of messages to a group
+//	ordering              applies an entity's changes in version order
+//	ordering/sqlitestore  an SQLite store for package ordering
+//	snapshot              global snapshots and consistent cuts
+//	termination           termination detection
+//	deadlock              deadlock detection, prevention and avoidance
+//	coordination          measures the cost of maintaining an invariant across sites
+//	workflow              a booking workflow that takes effect once despite crashes
+//	workflow/sqlitestore  an SQLite store for package workflow
+//	txn                   compares concurrency control schemes
+//	txn/atomicity         crash-safe transactions at one site
+//	txn/commit            atomic commit across sites
+//	txn/locktable         shared and exclusive locks with wait queues
+//	txn/workload          transaction workloads for packages txn and deadlock
+//
+// Tables and statistics:
+//
+//	frame                 immutable tables with typed columns
+//	frame/arrowio         reads and writes Apache Arrow IPC (Feather)
+//	frame/parquetio       reads and writes Apache Parquet
+//	frame/sqlio           reads and writes SQL databases
+//	frame/frametest       test data and helpers for frame formats
+//	interval              confidence intervals
+//	sweep                 runs trials in parallel with reproducible results
+//	outfile               writes files atomically
+//
+// Notebooks:
+//
+//	study                 parameter sweeps and figures for a paper, in a few calls
+//	nb                    displays results and controls in a GoNB notebook
+//	picker                displays an example run with one call
 package fencekit

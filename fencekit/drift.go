@@ -13,25 +13,29 @@ import (
 	"fence/fencekit/sweep"
 )
 
-// DriftTrials is the number of seeds that shows what a rate error of 200 ppm does: it matters only to a check that comes
-// within 0.6 ms after the end of a lease of 3 s.
+// DriftTrials is the number of trials needed to see the effect of a clock drift of 200 ppm. With a lease of 3 s, that
+// drift only affects a check made within 0.6 ms after the lease expires.
 const DriftTrials = 30_000
 
-// DefaultRates returns the rate errors of [Drift], in ppm.
+// DefaultRates returns the default clock drifts for [Drift], in ppm.
 func DefaultRates() []float64 { return []float64{-10_000, -1000, -200, 200, 1000, 10_000} }
 
-// Drift asks what a margin of the expiry check absorbs. It runs the experiment with pauses, so that checks come after the
-// lease too, and clocks with each rate error, and judges the check at a margin of 0 and at one just above what the
-// slowest such clock loses on a lease, rounded up to a millisecond; then with right clocks that step, at all of these
-// margins. It returns a row a rate error, or steps, and margin, with the columns
+// Drift measures which clock errors a margin of the expiry check can cover. It runs the experiment once for each drift
+// in ppm, with pauses enabled so that some checks happen after the lease has expired. Each drift is evaluated at two
+// margins: 0, and the error that the clock accumulates over one lease, rounded up to the next millisecond. A last run
+// uses clocks that step but do not drift, and is evaluated at all of these margins.
+//
+// The result has one row per run and margin, with these columns:
 //
 //	sources, drift_ppm, margin_ms, trials
-//	sent, aborted        under the check
-//	sent_over            writes sent although the lease was over at their check, with its rate a trial and limits
+//	sent, aborted        writes sent and aborted under the expiry check
+//	sent_over            writes sent although the lease had expired at their check; also per trial, with limits
 //
-// A clock that loses r·L on a lease makes a check believe in at most r·L too much, so a margin of that size absorbs it; a
-// step may be larger than any margin. Params.Sources, Drift and Margin, Postures and a Judge among Parts are not used;
-// EarlyRelease is an error, since an abort would change the run. For an interrupted run see [Compare].
+// A clock that is slow by a rate r overestimates the remaining time of a lease L by at most r·L, so a margin of that
+// size covers it. A clock step can be larger than any margin.
+//
+// Params.Sources, Params.Drift, Params.Margin, Postures and a custom Judge in Parts are ignored. Params.EarlyRelease is
+// an error, because an abort would change the run. Cancellation is handled as in [Compare].
 func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error) {
 	rows, err := driftRows(&e, ppm)
 	if err != nil {

@@ -4,14 +4,15 @@ import (
 	"fence/fencekit/frame"
 )
 
-// Exchange says what each step of the dial costs and buys: it takes the frame of a MarginSweep and returns, for each margin
-// but the first of a posture, what changed from the margin before, with the columns
+// Exchange returns the cost and benefit of each increase of the margin. Its argument is a frame returned by
+// [MarginSweep]. For each posture and each margin except the first, the result gives the change from the previous
+// margin, in these columns:
 //
 //	posture, from_ms, margin_ms
-//	more_aborted, fewer_unlocked, fewer_destroyed    writes; below 0 where the step made it worse
-//	aborts_per_unlocked, aborts_per_destroyed        more aborts for one write fewer; missing where there are none fewer
+//	more_aborted, fewer_unlocked, fewer_destroyed  numbers of writes; negative if the change was the other way
+//	aborts_per_unlocked, aborts_per_destroyed      extra aborts per write prevented; missing if none was prevented
 //
-// A frame without these columns, and one with a single margin, are errors.
+// It is an error if the frame lacks the columns of a margin sweep or has only one margin.
 func Exchange(dial frame.Frame) (frame.Frame, error) {
 	const aborted, unlocked, destroyed = "aborted", "unlocked_applied", "work_destroyed"
 	groups, err := dial.GroupBy("posture")

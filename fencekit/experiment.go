@@ -11,22 +11,25 @@ import (
 	"fence/fencekit/sweep"
 )
 
-// Experiment says what to run: a model, the postures to judge it under, and the seeds.
+// Experiment specifies what to simulate: the model's parameters, the postures to compare, and the seeds. [New] returns
+// one with the defaults.
 type Experiment struct {
 	// Params are the parameters of the model.
 	Params lease.Params
-	// Postures are judged on one timeline a seed, and appear in this order. Differences are to the first.
+	// Postures are evaluated on the same timeline for each seed, and appear in results in this order. Differences are
+	// relative to the first.
 	Postures []lease.Posture
 	// Seed is the first seed: trial i has seed Seed + i. Default 1.
 	Seed uint64
 	// Trials is the number of seeds, within [1, MaxTrials]. Default 150.
 	Trials int
-	// Workers is the number of trials that run side by side; 0 means one a core. Results do not depend on it.
+	// Workers is the number of trials that run in parallel; 0 means one per core. Results do not depend on it.
 	Workers int
 	// Progress, if set, is called now and then with the trials done so far and their total, from one goroutine at a
 	// time.
 	Progress func(done, total int)
-	// Parts, if set, returns what a trial is made of, once for each goroutine. Default the engine's own.
+	// Parts, if set, returns replacements for the stages of a trial. Each goroutine calls it to get its own. By default
+	// the built-in stages are used.
 	Parts func() lease.Parts
 
 	replay *lease.Schedule // what is replayed, nil of an experiment that draws
@@ -44,7 +47,7 @@ func New() Experiment {
 	return Experiment{Params: lease.Default(), Postures: lease.Published(), Seed: 1, Trials: 150}
 }
 
-// Validate returns every violation at once.
+// Validate checks the experiment and its parameters. It returns all problems joined into one error.
 func (e *Experiment) Validate() error {
 	var errs []error
 	if e.Trials < 1 || e.Trials > MaxTrials {
@@ -103,8 +106,8 @@ func (e *Experiment) options() sweep.Options {
 	return sweep.Options{Workers: e.Workers, Progress: e.Progress}
 }
 
-// Tallies runs the trials and returns the sums, one tally a posture, and the number of trials in them. When ctx is
-// done before the end, the sums are those of the first trials and the error wraps that of ctx.
+// Tallies runs the trials and returns one tally per posture, and the number of trials completed. If ctx is cancelled,
+// the tallies cover the first trials and the error wraps ctx.Err().
 func (e Experiment) Tallies(ctx context.Context) ([]lease.Tally, int, error) {
 	if err := e.Validate(); err != nil {
 		return nil, 0, err
@@ -118,8 +121,9 @@ func (e Experiment) Tallies(ctx context.Context) ([]lease.Tally, int, error) {
 	return sums, n, err
 }
 
-// MarginTallies runs the trials and judges each timeline under one posture at every margin. It returns one tally a
-// margin, in order; paired sums are with the first margin.
+// MarginTallies runs the trials and evaluates each timeline under one posture at every margin. It returns one tally per
+// margin, in order, and the number of trials completed. The sums for paired differences are relative to the first
+// margin.
 func (e Experiment) MarginTallies(ctx context.Context, posture lease.Posture, margins []time.Duration) ([]lease.Tally, int, error) {
 	if err := e.Validate(); err != nil {
 		return nil, 0, err

@@ -12,16 +12,17 @@ import (
 	"fence/internal/lists"
 )
 
-// Story is one attempt of one run, told in sentences for people.
+// Story is a description, in sentences, of one attempt in a run. It is returned by [Explain].
 type Story struct {
 	Title     string
 	Sentences []string
 }
 
-// String returns the title, a blank line, and a line a sentence.
+// String returns the title, a blank line, and one line per sentence.
 func (s Story) String() string { return s.Title + "\n\n" + strings.Join(s.Sentences, "\n") + "\n" }
 
-// Bytes returns the story as txt, which is what String does, or as html: a table of instants and sentences.
+// Bytes encodes the story in the given format: "txt" for the result of String, or "html" for a table of times and
+// sentences.
 func (s Story) Bytes(format string) ([]byte, error) {
 	switch format {
 	case "txt":
@@ -41,9 +42,10 @@ func (s Story) Bytes(format string) ([]byte, error) {
 	return nil, pkg.Errorf("story: format = %q: must be txt or html", format)
 }
 
-// Explain runs a schedule under a posture and tells one attempt of a client, both counted from 0: its request and grant,
-// its pauses, what its checks saw and decided, its sends, what became of its writes and of whose value they replaced,
-// and its release. Instants are since the start of the run. An attempt that the run does not reach is an error.
+// Explain runs a schedule under a posture and describes one attempt of one client. Clients and attempts are numbered
+// from 0. The story covers the request, the grant, the pauses, each check and its decision, the sends, the outcome of
+// each write and whose value it replaced, and the release. Times are measured from the start of the run. It is an error
+// if the run does not reach the attempt.
 func Explain(s *lease.Schedule, posture lease.Posture, client, attempt int32) (Story, error) {
 	n, err := newNarrator(s, posture)
 	if err != nil {
@@ -426,11 +428,21 @@ func (n *narrator) aftermath(at int32) {
 	}
 }
 
-// MostDamaging finds the attempt of a run that did most damage under a posture, and says what it did. The damage, most
-// first: another client's newer work destroyed, a newer grant's value overwritten, an update lost, a value of the same
-// token replaced, an unlocked write applied, a refusal within the time promised, a refusal, an abort; of two alike, the
-// one that held on for longer after its lease. Where nothing went wrong, did is empty and the attempt is the one that
-// came closest to the end of its lease. A run without a counted attempt is an error.
+// MostDamaging returns the attempt that did the most damage in a run under a posture, and a description of the damage.
+// From worst to mildest, the kinds of damage are:
+//
+//   - another client's newer work was destroyed
+//   - a value written under a newer grant was overwritten
+//   - an update was lost
+//   - a value with the same token was overwritten
+//   - a write was applied without a live lease
+//   - a write was refused before the promised end of its lease
+//   - a write was refused
+//   - a write was aborted
+//
+// Ties go to the attempt that held the lock longest past the end of its lease. If nothing went wrong, did is empty and
+// the attempt is the one that came closest to the end of its lease. It is an error if no attempt ends before the
+// horizon.
 func MostDamaging(s *lease.Schedule, posture lease.Posture) (client, attempt int32, did string, err error) {
 	n, err := newNarrator(s, posture)
 	if err != nil {

@@ -13,21 +13,24 @@ import (
 	"fence/internal/lists"
 )
 
-// Axis is one parameter of a grid and the values that it takes, as text. [Range] makes one of equal steps.
+// Axis is one parameter of a grid and its values, as text. [Range] returns an axis with evenly spaced values.
 type Axis struct {
-	Name   string // a name of Parameters
+	Name   string // the name of one of the Parameters
 	Values []string
-	// Rated makes a value of pause that is a recording with a rate set pause-rate to that rate.
+	// Rated applies to an axis of the parameter pause. If it is true, a value that is a recording with a known pause
+	// rate also sets pause-rate to that rate.
 	Rated bool
 }
 
 // MaxGrid is the largest number of combinations of a grid.
 const MaxGrid = 100_000
 
-// Grid runs the experiment for every combination of the axes' values, the last axis changing first, and returns a row a
-// combination and posture. The axes come first among the columns, in their order, named as [Parameter.Column] says: a
-// duration as a float column in milliseconds, numbers and truth values as what they are, everything else as text. The
-// differences are to the first posture of the same combination. For an interrupted run see [Compare].
+// Grid runs the experiment for every combination of the axes' values and returns one row per combination and posture.
+// The last axis varies fastest.
+//
+// The first columns are the axes, in order, named by [Parameter.Column]. A duration becomes a float column in
+// milliseconds, numbers and Booleans keep their types, and any other value becomes text. The _diff columns are relative
+// to the first posture of the same combination. Cancellation is handled as in [Compare].
 func Grid(ctx context.Context, e Experiment, axes ...Axis) (frame.Frame, error) {
 	combinations, err := Combinations(e, axes)
 	if err != nil {
@@ -125,8 +128,9 @@ func (a Parameter) column(experiments []Experiment, of [][2]int) frame.Column {
 	return frame.Strings(name, texts).WithMeta(meta)
 }
 
-// Combinations returns the experiments of a [Grid] in their order. It is an error if there is no axis, one is named twice
-// or has no values, a value cannot be read, there are more than MaxGrid, or a combination is not valid.
+// Combinations returns the experiments that [Grid] would run, in order. It is an error if there are no axes, an axis
+// appears twice or has no values, a value cannot be parsed, there are more than [MaxGrid] combinations, or a
+// combination is invalid.
 func Combinations(e Experiment, axes []Axis) ([]Experiment, error) {
 	if len(axes) == 0 {
 		return nil, pkg.Errorf("grid: must vary at least one parameter")

@@ -5,8 +5,8 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Schedule draws what chance decides about one seed, for Explain, for Replay, and for reading. Experiment.Seed and Trials
-// are not used; parameters that are not valid are an error.
+// Schedule returns the random choices for one seed, for use with [Explain] or [Replay], or for inspection. e.Seed and
+// e.Trials are ignored. It returns an error if the parameters are invalid.
 func (e Experiment) Schedule(seed uint64) (*lease.Schedule, error) {
 	e.Seed, e.Trials = seed, 1
 	if err := e.Validate(); err != nil {
@@ -15,8 +15,8 @@ func (e Experiment) Schedule(seed uint64) (*lease.Schedule, error) {
 	return e.Runner().Schedule(seed), nil
 }
 
-// Log runs one seed under one posture and returns the log of the run, which lanes are drawn from and which an audit judges.
-// Experiment.Seed, Trials and Postures are not used; parameters that are not valid are an error.
+// Log runs one seed under one posture and returns the event log, which can be drawn as lanes or audited. e.Seed,
+// e.Trials and e.Postures are ignored. It returns an error if the parameters are invalid.
 func (e Experiment) Log(seed uint64, posture lease.Posture) (*trace.Log, error) {
 	e.Postures = []lease.Posture{posture}
 	s, err := e.Schedule(seed)

@@ -24,11 +24,11 @@ import (
 	"fence/internal/refusal"
 )
 
-// Parameter is one parameter of the model as text knows it: its name is a key of a parameter file, a flag of the
-// command line and an axis of [Grid].
+// Parameter describes one parameter of the model and converts its value to and from text. Its name is used as a key in
+// parameter files, as a command-line flag and as an axis of [Grid].
 type Parameter struct {
 	Name    string
-	Kind    string // duration, distribution, number, whole number, true or false, or the words it may be
+	Kind    string // duration, distribution, number, whole number, true or false, or the allowed values
 	Meaning string
 	set     func(p *lease.Params, text string, open Opener) error
 	get     func(p *lease.Params) string
@@ -46,11 +46,11 @@ const (
 	kindYesNo    = "true or false"
 )
 
-// Opener opens the file that a text form of a distribution names.
+// Opener opens a file named in the text form of a distribution, such as file(pauses.csv).
 type Opener = func(name string) (io.ReadCloser, error)
 
-// Set reads a value from text into p. An error names the parameter and the value, and where a file was looked for that the
-// text names and that is not there.
+// Set parses text and stores the value in p. An error names the parameter and the value. If text names a file that does
+// not exist, the error also gives the path that was tried.
 func (a Parameter) Set(p *lease.Params, text string) error { return a.SetWith(p, text, openFile) }
 
 // openFile opens a file. A name that leads nowhere is one that is read from another folder than its writer had in mind, so
@@ -68,9 +68,12 @@ func openFile(name string) (io.ReadCloser, error) {
 	return file, nil
 }
 
-// Set reads a parameter of the experiment from text, by the name that it has in parameter files: Set("lease", "10s"). A
-// recording of pauses that says how long it listened sets the rate of pauses too: Set("pause", "file(pauses.csv)"). Where
-// it does not, or raises doubts about its columns, the standard logger says once what is used.
+// Set parses text and sets the named parameter of the experiment, as in Set("lease", "10s"). The names are the same as
+// in parameter files.
+//
+// Setting pause to a recording, as in Set("pause", "file(pauses.csv)"), also sets the pause rate if the recording
+// states its duration. If it does not, or if its columns are ambiguous, Set reports what it used to the standard
+// logger. Each message is logged only once.
 func (e *Experiment) Set(name, text string) error {
 	a, err := LookupParameter(name)
 	if err != nil {
@@ -101,7 +104,7 @@ func (e *Experiment) Set(name, text string) error {
 // said holds what Set has said: a cell that draws again sets its parameters again.
 var said sync.Map
 
-// SetWith is Set with another way to open files.
+// SetWith is like [Parameter.Set], but opens files with open.
 func (a Parameter) SetWith(p *lease.Params, text string, open Opener) error {
 	if err := a.set(p, strings.TrimSpace(text), open); err != nil {
 		return pkg.Errorf("%v%s = %q: %w", refusal.Words{Go: "parameter "}, a.Name, text, err)
@@ -112,8 +115,8 @@ func (a Parameter) SetWith(p *lease.Params, text string, open Opener) error {
 // Get returns the value in p as text that Set reads back.
 func (a Parameter) Get(p *lease.Params) string { return a.get(p) }
 
-// Column returns the name of the parameter's column in the frame of a [Grid]: its own, and after it _ms where it is a
-// duration and _ppm where it is a rate error.
+// Column returns the name of the parameter's column in the result of [Grid]. This is the parameter's name, with the
+// suffix _ms for a duration or _ppm for a clock drift.
 func (a Parameter) Column() string {
 	switch {
 	case a.Kind == kindDuration:
@@ -133,8 +136,8 @@ func (a Parameter) cell(p *lease.Params) string {
 	return a.get(p)
 }
 
-// Idle says why the value of the parameter decides nothing in p, in words such as "sources = all is without drift", and
-// which other parameter decides that. Both are empty when the value counts.
+// Idle reports whether the parameter has no effect under p. If so, why is an explanation such as "sources = all is
+// without drift", and by names the parameter that disables it. Otherwise both are empty.
 func (a Parameter) Idle(p *lease.Params) (why, by string) {
 	without := func(s lease.Sources) (string, string) {
 		if p.Sources&s != 0 {
@@ -173,7 +176,7 @@ func (a Parameter) Idle(p *lease.Params) (why, by string) {
 // Parameters returns every parameter, in the order of [lease.Params].
 func Parameters() []Parameter { return slices.Clone(parameters) }
 
-// LookupParameter finds a parameter by its name. The error for one that is not there names the nearest.
+// LookupParameter returns the parameter with the given name. For an unknown name, the error suggests the closest match.
 func LookupParameter(name string) (Parameter, error) {
 	for _, a := range parameters {
 		if a.Name == name {

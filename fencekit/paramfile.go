@@ -14,9 +14,11 @@ import (
 	"fence/internal/yamlfile"
 )
 
-// ReadParams reads a parameter file in YAML or JSON over p, as --params does, and returns the parameters that it names.
-// Its recordings are looked for in its own folder, and one of pauses brings its rate along unless the file says how
-// often they come. A nil open reads from the file system.
+// ReadParams reads a YAML or JSON parameter file into p, as the --params flag does, and returns the set of parameters
+// that the file names. Other parameters keep their values.
+//
+// Relative paths of recordings are resolved against the folder of the file. A pause recording with a known rate also
+// sets pause-rate, unless the file sets pause-p or pause-rate. If open is nil, files are read from the file system.
 func ReadParams(p *lease.Params, name string, open Opener) (named map[string]bool, err error) {
 	if open == nil {
 		open = openFile

@@ -10,8 +10,7 @@ import (
 	"fence/internal/lists"
 )
 
-// Phenomenon is something that a run may show and that a reader wants to see once: [Pick] finds the seed that shows it
-// best.
+// Phenomenon is a kind of incident that can occur in a run. [Pick] finds the seed that shows it most clearly.
 type Phenomenon int
 
 // The phenomena.
@@ -20,9 +19,9 @@ const (
 	Overlap                       // two clients believe that they hold the lock
 	Cancelled                     // a clock step cancels a margin
 	PauseWindow                   // a pause between check and send
-	WireDelay                     // a write that its wire makes late
-	SameToken                     // a reissued token is overwritten
-	LoneDelay                     // a write that its wire makes late, while nobody else has the lock
+	WireDelay                     // network delay makes a write arrive after the next grant
+	SameToken                     // a write overwrites a value with the same, reissued token
+	LoneDelay                     // network delay makes a write late, but nobody else has the lock
 )
 
 // phenomena says what each phenomenon is called and means, the posture that it is looked for under, and what it cannot
@@ -54,8 +53,8 @@ func Phenomena() []Phenomenon {
 	return lists.Map(lists.UpTo(len(phenomena)), func(i int) Phenomenon { return Phenomenon(i) })
 }
 
-// ParsePhenomenon finds a phenomenon by its name: destroyed, overlap, cancelled, window, delay, same-token or
-// lone-delay. The error for another word lists them and names the nearest.
+// ParsePhenomenon returns the phenomenon with the given name: destroyed, overlap, cancelled, window, delay, same-token
+// or lone-delay. For an unknown name, the error lists these and suggests the closest match.
 func ParsePhenomenon(name string) (Phenomenon, error) {
 	known := lists.Map(Phenomena(), Phenomenon.String)
 	if i := slices.Index(known, strings.TrimSpace(name)); i >= 0 {
@@ -64,13 +63,13 @@ func ParsePhenomenon(name string) (Phenomenon, error) {
 	return 0, unknown("phenomenon", "phenomena", name, known)
 }
 
-// String returns the name by which flags know it.
+// String returns the phenomenon's name as used on the command line.
 func (p Phenomenon) String() string { return phenomena[p].name }
 
-// Meaning says what the phenomenon is, in words without a full stop.
+// Meaning returns a one-line description of the phenomenon, without a final full stop.
 func (p Phenomenon) Meaning() string { return phenomena[p].meaning }
 
-// Posture returns the posture under which the phenomenon is looked for.
+// Posture returns the posture under which [Pick] searches for the phenomenon.
 func (p Phenomenon) Posture() lease.Posture { return phenomena[p].posture }
 
 // missing says why a phenomenon cannot be seen under parameters, or "".

@@ -10,24 +10,27 @@ import (
 	"fence/internal/lists"
 )
 
-// Picked is where a phenomenon is seen best.
+// Picked is the clearest example of a phenomenon, as found by [Pick].
 type Picked struct {
 	Phenomenon Phenomenon
-	// Seed and Params run it again. Params are those of the experiment, but for what Note says.
+	// Seed and Params reproduce the run. Params equals the experiment's parameters, except for any change that Note
+	// describes.
 	Seed   uint64
 	Params lease.Params
-	// Postures are those under which it shows, in the order of [lease.Postures].
+	// Postures lists the postures under which the example occurs, in the order of [lease.Postures].
 	Postures []lease.Posture
-	// From and To are the window to look at: all of the hold that shows it, and of the one that it meets, with about a
-	// lease before and after, within the run.
+	// From and To are the time window to display. It covers the hold in which the phenomenon occurs, any hold that it
+	// conflicts with, and about one lease before and after, clipped to the run.
 	From, To time.Duration
-	// At is the instant at which it is complete: a write arrives or is sent, a second belief begins.
+	// At is the time of the decisive event: a write arrives or is sent, or a second client starts to believe that it
+	// holds the lock.
 	At time.Duration
-	// Client and Attempt are the hold that shows it, both counted from 0, as [Explain] takes them.
+	// Client and Attempt identify the hold in which the phenomenon occurs. Both are numbered from 0, as in [Explain].
 	Client, Attempt int32
-	// Why says in sentences what is to be seen, and Note what was changed in the experiment, or "".
+	// Why explains in sentences what the window shows. Note describes any change that Pick made to the experiment, and
+	// is otherwise empty.
 	Why, Note string
-	// Cost is how hard it is to see: see [Pick]. The least was picked.
+	// Cost scores how hard the example is to read. [Pick] chooses the lowest.
 	Cost int64
 }
 
@@ -42,18 +45,20 @@ const (
 	costUnsafe = 10000 // work destroyed that a fence does not save in the same schedule
 )
 
-// Pick looks for the seed from e.Seed to e.Seed + e.Trials - 1 that shows a phenomenon best, under e.Params. It looks
-// under the posture of the phenomenon, whatever e.Postures are, and says under which of all the postures it shows.
+// Pick searches the seeds from e.Seed to e.Seed + e.Trials - 1 for the clearest example of a phenomenon under e.Params.
+// It ignores e.Postures and searches under [Phenomenon.Posture]. The result lists all postures under which the example
+// occurs.
 //
-// Best is what can be read in one window: exactly one instance in it, a short window with few other events, nothing
-// that matters shorter than 3 % of it, and, of work destroyed, a write that a fence refuses in the same schedule.
-// Each of these has a cost in points, and the least sum is picked; of two alike the lower seed, and of one seed the
-// earlier instance.
+// Pick prefers a short time window that contains exactly one instance and few other events, and in which every relevant
+// interval is at least 3 % of the window. For [Destroyed], it also prefers a write that fencing would refuse in the
+// same schedule. Each shortcoming adds to a cost, and the example with the lowest cost wins. Ties go to the lower seed,
+// and then to the earlier instance.
 //
-// A token is reissued only where a failover loses some: for [SameToken] an experiment without failovers is given
-// lossy ones, and Note says so. It is an error if no seed shows the phenomenon; it names the range. When ctx is done
-// before the end, the error is [*Interrupted] and what comes with it is the best of the seeds done, with an empty Why
-// if there is none.
+// [SameToken] needs a failover that loses tokens. If the experiment has no failovers, Pick enables lossy ones and says
+// so in Note.
+//
+// If no seed shows the phenomenon, the error is a [*NotSeen] that names the range of seeds. If ctx is cancelled, Pick
+// returns an [*Interrupted] error with the best example so far; Why is empty if there is none.
 func Pick(ctx context.Context, e Experiment, p Phenomenon) (Picked, error) {
 	if p < 0 || int(p) >= len(phenomena) {
 		return Picked{}, pkg.In("pick").Errorf("phenomenon = %d: must be within [0, %d]", int(p), len(phenomena)-1)
@@ -82,13 +87,13 @@ func Pick(ctx context.Context, e Experiment, p Phenomenon) (Picked, error) {
 		e.Seed, last, p, p.Meaning(), why)}
 }
 
-// NotSeen is the error of [Pick] where no seed shows the phenomenon.
+// NotSeen is the error that [Pick] returns if no seed shows the phenomenon.
 type NotSeen struct{ err error }
 
-// Error names the seeds, and says why if the parameters rule it out.
+// Error names the seeds that were searched. If the parameters make the phenomenon impossible, it also says why.
 func (e *NotSeen) Error() string { return e.err.Error() }
 
-// Unwrap returns the error that has the text.
+// Unwrap returns the underlying error.
 func (e *NotSeen) Unwrap() error { return e.err }
 
 // found is the best sight of one seed.

@@ -14,13 +14,13 @@ import (
 
 const pkg refusal.Op = "fencekit"
 
-// Range returns the axis of a parameter from one value to another in equal steps, both ends included, as in
-// Range("margin", "0s", "2s", "250ms"). The parameter is a duration, a distribution whose values are durations, a number
-// or a whole number. Values are exact: they are counted in nanoseconds, or in the decimals that the three texts have.
-// Those of work may be shares of the lease, as in Range("work", "0.1", "0.9", "0.2").
+// Range returns an axis with evenly spaced values, including both ends, as in Range("margin", "0s", "2s", "250ms"). The
+// parameter must be a duration, a distribution of durations, a number or a whole number. The values have no rounding
+// errors, because they are computed in nanoseconds or in exact decimals. The values of work may be fractions of the
+// lease, as in Range("work", "0.1", "0.9", "0.2").
 //
-// It is an error if a text cannot be read, from is above to, the step is not above 0 or does not land on to, or there are
-// more than MaxGrid values.
+// It is an error if an argument cannot be parsed, from is greater than to, step is not positive or does not divide the
+// range evenly, or there are more than [MaxGrid] values.
 func Range(name, from, to, step string) (Axis, error) {
 	a, err := LookupParameter(name)
 	if err != nil {

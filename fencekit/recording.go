@@ -10,10 +10,10 @@ import (
 	"fence/fencekit/recordings"
 )
 
-// Recorded reads a recording of pauses and returns it as a frame with the column pause_ms, a row a pause in the order of the
-// file. It takes what the parameter pause does, file(pauses.csv) or file(pauses.csv,pause_ms), or the name of the file
-// alone. The caption says how many there are and at which rate they came. The error for a file that is not there says where
-// it was looked for.
+// Recorded reads a recording of pauses and returns a frame with the column pause_ms and one row per pause, in file
+// order. The path is a file name, or has the syntax of the pause parameter: file(pauses.csv) or
+// file(pauses.csv,pause_ms). The caption gives the number of pauses and their rate. If the file does not exist, the
+// error gives the path that was tried.
 func Recorded(path string) (frame.Frame, error) {
 	r, remarks, err := recordings.Load(path, openFile, 0)
 	if err != nil {
@@ -30,7 +30,7 @@ func Recorded(path string) (frame.Frame, error) {
 	return f.WithCaption(strings.Join(append([]string{caption}, remarks...), "; ")), nil
 }
 
-// Remarks says what was assumed in reading the recordings that the parameter draws from.
+// Remarks returns the assumptions that were made while reading the recordings that the parameter uses in p.
 func (a Parameter) Remarks(p *lease.Params) []string {
 	if a.law == nil {
 		return nil
@@ -38,8 +38,9 @@ func (a Parameter) Remarks(p *lease.Params) []string {
 	return a.law(p).Remarks()
 }
 
-// RateOf returns how often recorded pauses come, as "pause-rate = 0.02", and which rate that is: the recorded, given or
-// published one. Both are empty where pauses are not recorded.
+// RateOf describes how often pauses occur when their lengths come from a recording. rate is the setting in effect, such
+// as "pause-rate = 0.02", and which is its origin: "recorded", "given" or "published". Both are empty if p.Pause uses
+// no recording.
 func RateOf(p *lease.Params) (rate, which string) {
 	rate, which = fmt.Sprintf("pause-rate = %.4g", p.PauseRate), "given"
 	switch {
@@ -56,8 +57,8 @@ func RateOf(p *lease.Params) (rate, which string) {
 	return rate, which
 }
 
-// Unrated says which rate stays in force where recorded pauses bring none along, and what would give them one. It is empty
-// where they do.
+// Unrated returns a warning if p.Pause uses a recording that does not provide a pause rate. The warning names the rate
+// that is used instead and explains how to supply one. Otherwise Unrated returns "".
 func Unrated(p *lease.Params) string {
 	rate, which := RateOf(p)
 	switch {

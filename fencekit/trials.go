@@ -12,16 +12,16 @@ import (
 	"fence/fencekit/sweep"
 )
 
-// Trial is what one seed came to under one posture. Seed, parameters and posture run it again.
+// Trial is the result of one seed under one posture. The seed, the parameters and the posture reproduce it.
 type Trial struct {
 	Seed    uint64
 	Posture lease.Posture
 	Counts  lease.Counts
 }
 
-// EachTrial runs the trials and calls emit with each seed and posture, in order of seed and then of the postures, from
-// one goroutine at a time. Memory does not grow with the number of trials. It returns the number of seeds done. It stops
-// at the first error of emit; when ctx is done the error is [*Interrupted].
+// EachTrial runs the trials and calls emit for each seed and posture, ordered by seed and then by posture. The calls
+// are never concurrent, and memory use does not grow with the number of trials. EachTrial returns the number of seeds
+// completed. It stops at the first error from emit. If ctx is cancelled, the error is an [*Interrupted].
 func EachTrial(ctx context.Context, e Experiment, emit func(Trial) error) (int, error) {
 	if err := e.Validate(); err != nil {
 		return 0, err
@@ -49,8 +49,8 @@ func EachTrial(ctx context.Context, e Experiment, emit func(Trial) error) (int, 
 	return n, e.interrupted(ctx, n, err)
 }
 
-// Trials runs the trials and returns a row a seed and posture, with the columns seed, posture and one a counter. It
-// holds all of them; see [EachTrial]. For an interrupted run see [Compare].
+// Trials runs the trials and returns one row per seed and posture, with the columns seed and posture and one column per
+// counter. It keeps all rows in memory; use [EachTrial] to stream them. Cancellation is handled as in [Compare].
 func Trials(ctx context.Context, e Experiment) (frame.Frame, error) {
 	var all []Trial
 	_, err := EachTrial(ctx, e, func(t Trial) error {
@@ -63,7 +63,7 @@ func Trials(ctx context.Context, e Experiment) (frame.Frame, error) {
 	return frame.Must(TrialFrame(all)).WithCaption(e.caption(err)), err // EachTrial has checked the seeds
 }
 
-// TrialFrame returns the rows of trials as a frame. Seeds above the largest int64 are an error.
+// TrialFrame returns a frame with one row per trial. It is an error if a seed exceeds the largest int64.
 func TrialFrame(trials []Trial) (frame.Frame, error) {
 	seeds, names := make([]int64, len(trials)), make([]string, len(trials))
 	for i, t := range trials {
@@ -85,8 +85,9 @@ func TrialFrame(trials []Trial) (frame.Frame, error) {
 	return frame.New(cols...)
 }
 
-// Top runs the trials and returns the rows of the n seeds with most of a counter under any of the postures, the most
-// first, then by seed. Seeds with none are left out. Memory grows with n alone. For an interrupted run see [Compare].
+// Top runs the trials and returns the rows of the n seeds with the highest value of the counter by under any posture.
+// Rows are sorted by that value, highest first, and then by seed. Seeds in which the counter is always zero are
+// omitted. Memory use depends only on n. Cancellation is handled as in [Compare].
 func Top(ctx context.Context, e Experiment, by lease.Counter, n int) (frame.Frame, error) {
 	if n < 1 || n > 1_000_000 {
 		return frame.Frame{}, pkg.In("top").Errorf("n = %d: must be within [1, 1000000]", n)
@@ -144,7 +145,8 @@ func highest(all []ranked, n int) []ranked {
 	return all[:min(n, len(all))]
 }
 
-// ParseCounter finds a counter by the name of its column. The error for one that is not there names the nearest.
+// ParseCounter returns the counter with the given column name. For an unknown name, the error suggests the closest
+// match.
 func ParseCounter(name string) (lease.Counter, error) {
 	var known []string
 	for k := range lease.NumCounters {
@@ -156,8 +158,9 @@ func ParseCounter(name string) (lease.Counter, error) {
 	return 0, unknown("counter", "counters", name, known)
 }
 
-// Replay returns the experiment of one schedule: a single trial that draws nothing. Parameters that decide what is drawn
-// have no effect on it; those of the lock service, the check and the resource do.
+// Replay returns an experiment with a single trial that replays s instead of generating a random schedule. Parameters
+// that only control the random choices have no effect on it. Parameters of the lock service, the expiry check and the
+// resource still apply.
 func Replay(s *lease.Schedule) Experiment {
 	e := New()
 	e.replay, e.drawn = s, asDrawn(s)
