@@ -2,7 +2,7 @@ package lease
 
 import "time"
 
-// Counter names one thing that a run counts under a posture. Its String is the name of the column.
+// Counter identifies a quantity that is counted in a run under a posture. Its String method returns the column name.
 type Counter int
 
 // The counters, in the order of the columns.
@@ -12,17 +12,17 @@ const (
 	Sent                            // writes sent
 	Aborted                         // writes that the expiry check stopped
 	UnlockedArrived                 // writes that arrived without a live lease
-	UnlockedApplied                 // and were applied
-	WorkDestroyed                   // applied over another client's value that carries a higher token
-	NewerOverwritten                // applied over another client's value of a newer grant
+	UnlockedApplied                 // writes that arrived without a live lease and were applied
+	WorkDestroyed                   // writes applied over another client's value with a higher token
+	NewerOverwritten                // writes applied over another client's value from a newer grant
 	Refused                         // writes the resource refused
-	RefusedLive                     // refused within the time that the grant had promised
-	SameToken                       // applied over another client's value with an equal token
+	RefusedLive                     // writes refused before the promised end of their lease
+	SameToken                       // writes applied over another client's value with the same token
 	ReleasedStranger                // releases that freed a lease granted to another client
-	MarginsCancelled                // sent although with a right clock too little lease was left; under postures that check
-	BothHeld                        // moments at which a belief began while another client believed
-	BothHeldTime                    // time with two or more believers, in nanoseconds
-	LostUpdates                     // applied over a value that another client wrote after this client's read
+	MarginsCancelled                // writes that passed the check but would have failed it with a correct clock
+	BothHeld                        // times that a client began a hold while another believed it held the lock
+	BothHeldTime                    // nanoseconds in which two or more clients believed they held the lock
+	LostUpdates                     // writes applied over a value that another client wrote after the writer's read
 
 	NumCounters
 )
@@ -33,11 +33,11 @@ var counterNames = [NumCounters]string{
 	"both_held", "both_held_ms", "lost_updates",
 }
 
-// String returns the name of the counter's column, the unit last.
+// String returns the name of the counter's column. A unit, if any, is a suffix, as in both_held_ms.
 func (c Counter) String() string { return counterNames[c] }
 
-// Counts are the counters of one trial under one posture. BothHeldTime is in nanoseconds, the others are numbers.
+// Counts holds the counters of one trial under one posture. BothHeldTime is in nanoseconds; the others count events.
 type Counts [NumCounters]int64
 
-// BothHeldTime returns the time with two or more believers.
+// BothHeldTime returns the time during which two or more clients believed that they held the lock.
 func (c *Counts) BothHeldTime() time.Duration { return time.Duration(c[BothHeldTime]) }

@@ -5,16 +5,16 @@ import (
 	"time"
 )
 
-// Dial judges one timeline under the expiry check at many margins at once. It counts what [Judge] counts at each, and
-// takes a few percent of a trial for each further margin where Judge would take a good part of one.
+// Dial evaluates one timeline under the expiry check at many margins in a single pass. It returns the same counts as
+// calling [Judge] for each margin, but is faster: each additional margin costs only a few percent of a trial.
 //
-// Two things make that possible. How many margins a write survives is one number, the count of margins below the
-// remaining lease that its client believed in, so that sums over margins are sums over that number. And a write can
-// only replace somebody's newer work if it arrives after a write that was granted later, or holds a token as high:
-// that is known once for all margins and true of few.
+// The speed comes from two facts. A write is sent at exactly those margins that are below the remaining lease time that
+// its client sees, so one number per write gives its outcome at all margins. And a write can only overwrite newer work
+// if it arrives after a write with a later grant or an equal or higher token. That condition is rare and does not
+// depend on the margin.
 //
-// A Dial reuses its memory. Read-modify-write sections are left to Judge, margin by margin. With early release every
-// margin has a timeline of its own, and a Dial is of no use.
+// A Dial reuses its memory. With [Params.ReadModifyWrite] it falls back to calling Judge for each margin. Do not use it
+// with [Params.EarlyRelease], where each margin has a different timeline.
 type Dial struct {
 	posture Posture
 	margins []time.Duration // ascending, each once
@@ -24,7 +24,8 @@ type Dial struct {
 	judging Judging
 }
 
-// NewDial returns a dial for a posture that checks and rules nothing at the resource, and for margins in any order.
+// NewDial returns a Dial for the given margins, which may be in any order. The single pass needs a posture with the
+// expiry check and the rule [Always]; other postures are evaluated one margin at a time.
 func NewDial(posture Posture, margins []time.Duration) *Dial {
 	d := &Dial{posture: posture, margins: slices.Clone(margins), place: make([]int, len(margins))}
 	slices.Sort(d.margins)
@@ -36,7 +37,7 @@ func NewDial(posture Posture, margins []time.Duration) *Dial {
 	return d
 }
 
-// Judge fills into with the counts at each margin, in the order in which NewDial was given them.
+// Judge stores the counts for each margin in into, in the order in which the margins were passed to [NewDial].
 func (d *Dial) Judge(t *Timeline, into []Counts) {
 	p := t.Schedule.Params
 	if !d.posture.Check || d.posture.Rule != Always || p.ReadModifyWrite || p.EarlyRelease {

@@ -1,68 +1,90 @@
-// Package lease simulates a lock with a lease and the resource that it is meant to protect.
+// Package lease simulates a lock with a lease and the resource that the lock protects. Most programs run it through
+// package fencekit, and use this package for [Params] and the postures. To run one trial directly, start with
+// [Default], then call [Draw], [Serve] and [Judge].
 //
-// The problem. A lock service grants a lease, a client works, a write leaves the client and lands at the resource some
-// time later. The service, the client and the resource judge by what each of them knows. A thread that stops, a clock
-// that jumps or a slow wire opens a gap between the client's belief that it holds the lock and the service's record:
+// A lock service grants a lease, the client works and sends a write, and the write reaches the resource some time
+// later. The service, the client and the resource each act only on what they know. After a thread pause, a clock step
+// or a network delay, the client may believe that it holds the lock although the service has expired its lease:
 //
 //	svc   [1=========|       [2=========|
-//	C1    [=====~~~~~~~~~~~~~~~~~!!!!!> W    the client's thread stops, its lease dies, it writes all the same
-//	C2                       [=====> W       meanwhile somebody else holds the lock
+//	C1    [=====~~~~~~~~~~~~~~~~~!!!!!> W    the client pauses, its lease expires, and it writes anyway
+//	C2                       [=====> W       meanwhile another client holds the lock
 //
-// A [Schedule] holds everything that chance decides. It is drawn once per seed, before anything runs, from streams
-// named by client and quantity. [Serve] runs the lock service and the clients over it, which gives a [Timeline]: the
-// grants, the beliefs, and the writes in the order in which they would arrive. [Judge] replays a timeline under a
-// [Posture] and counts. Since an aborted write is held for as long as one that is sent, the timeline is the same for
-// every posture and every margin, so that a difference between two of them comes from the posture and not from luck.
+// A [Schedule] holds all random choices of a run. It is generated once per seed, before the run, from a separate random
+// stream for each client and quantity. Serve simulates the lock service and the clients on a schedule and returns a
+// [Timeline]: the grants, the periods in which clients believe that they hold the lock, and the writes in order of
+// arrival. Judge replays a timeline under a [Posture] and counts the outcomes.
 //
-// # One attempt
+// A client that aborts a write holds the lock for as long as if it had sent the write. The timeline is therefore the
+// same for every posture and margin, and differences between their results are not due to chance.
 //
-// A client thinks, requests, is granted the lock at g, works for w of running time, checks its lease, sends after a
-// further gap, and lets go at the instant a at which its write arrives; it believes that it holds the lock from g until
-// a, without a itself. A pause at an offset below w delays the check and all that follows; one at or above it delays
-// the send alone, and no margin covers it. The last send of a hold waits for all of its pauses. With n writes a hold,
-// the work is cut into n equal parts (the i-th check comes after w·i/n of work, rounded down to a nanosecond, and i−1
-// gaps), the client goes on working after a send, and lets go when the last of its writes to arrive has arrived. An
-// attempt whose a is not before the horizon is not counted; writes of it that arrive before the horizon still change
-// the resource.
+// # Attempts
 //
-// # One instant
+// In one attempt, a client waits for its think time, requests the lock and is granted it at time g. It works for a
+// running time w, checks its lease, and sends its write after a further gap. It releases the lock at the time a at
+// which the write arrives. It believes that it holds the lock during [g, a).
 //
-// At one instant things happen in this order: expiry; failover; clock steps; the clients' own doings (pause, check,
-// abort, send); arrivals and releases, by client; new requests, by client; one grant, with its read. The list is
-// repeated until nothing more is due. Belief is counted from that instant on, so that a hold of no length is never
-// believed in.
+// A pause that starts at an offset below w delays the check and everything after it. A pause that starts at or after w
+// delays only the send, so no margin protects against it. The last send of a hold happens after all of the hold's
+// pauses.
+//
+// With n writes per hold, the work is split into n equal parts. The i-th check comes after w·i/n of work, rounded down
+// to a nanosecond, and i−1 gaps. The client keeps working after each send, and releases the lock when all its writes
+// have arrived.
+//
+// An attempt is counted only if a is before the horizon. Writes of an uncounted attempt still change the resource if
+// they arrive before the horizon.
+//
+// # Simultaneous events
+//
+// Events at the same instant happen in this order:
+//
+//   - lease expiry
+//   - failover
+//   - clock steps
+//   - client actions (pause, check, abort, send)
+//   - arrivals and releases, in client order
+//   - new requests, in client order
+//   - one grant, with its read
+//
+// The sequence repeats until no more events are due. Only then is it determined which clients believe that they hold
+// the lock, so a hold of zero length never counts as an overlap.
 //
 // # Early release
 //
-// With [Params.EarlyRelease] a client whose check fails lets go at that check. Writes that it sent before are under
-// way and arrive after their lease was given back; the writes that it has not made yet are counted as aborted. The
-// postures that check then have a timeline of their own.
+// With [Params.EarlyRelease], a client releases the lock as soon as a check fails. Writes that it has already sent may
+// still be in flight, and then arrive after the release. Its remaining writes are counted as aborted. Postures with the
+// expiry check then have a separate timeline.
 //
 // # Failover
 //
-// At a lossy failover the service's counter falls, never below 0, and the current lease is forgotten if its number is
-// above the counter. Whether a write is unlocked is a matter of its own grant: a write under a forgotten or superseded
-// grant is unlocked even if its number has been handed out again. The validated posture asks the service the same
-// question, by owner and token. Only refused_live uses the promise made at the grant.
+// A lossy failover decreases the service's token counter, but never below 0. The service forgets the current lease if
+// its token is above the new counter.
 //
-// # The postures, and what none of them promises
+// A write is unlocked if its own grant is no longer live. A write under a forgotten or superseded grant is therefore
+// unlocked even if the same token has been issued again. The validated posture applies the same test, by owner and
+// token. Only the counter refused_live uses the expiry time that was promised at the grant.
 //
-//	posture        a write is sent              a write is applied          assumes                      does not promise
-//	unprotected    always                       always                      nothing                      anything
-//	check          if more than the margin of   always                      the client's clock, and no   what happens between the
-//	               lease is believed to remain                              stop after the check         check and the arrival
-//	fencing        always                       token >= highest applied    tokens that never fall       a lock at every write
-//	strict         always                       token > highest written     nothing of repeats           a second write in a lease
-//	check+fencing  as check                     as fencing                  both                         a lock at every write
-//	validated      always                       its lease is live at the    one atomic protocol with     availability: the service
-//	                                            service at that instant     the lock service             stands in every write's way
+// # Postures
 //
-// With read-modify-write sections a fence on writes alone still loses updates: the older holder's write may come between
-// the newer holder's read and its write. [OnReadsAndWrites] closes that.
+//	posture        sends a write             applies a write            assumes              does not guarantee
+//	unprotected    always                    always                     nothing              anything
+//	check          if the client sees more   always                     a correct clock, no  safety between the
+//	               than the margin left                                 pause after check    check and the arrival
+//	fencing        always                    if token >= highest        tokens never         that the writer holds
+//	                                         applied                    decrease             the lock
+//	strict         always                    if token > highest         nothing about        that a second write in
+//	                                         applied                    repeated tokens      one lease is applied
+//	check+fencing  as check                  as fencing                 as both              as fencing
+//	validated      always                    if the lease is live at    an atomic protocol   availability: every
+//	                                         the service on arrival     with the service     write needs the service
 //
-// # What the model leaves out
+// With read-modify-write, a fence that checks only writes still loses updates, because the older holder's write can
+// arrive between the newer holder's read and its write. [OnReadsAndWrites] prevents that.
 //
-// The model has one lock, one resource, no renewals and a lock service whose own clock is right. Requests and grants
-// take no time on the wire. A fence looks at the token that a write carries; whether the token is unique is the lock
-// service's business.
+// # Limits of the model
+//
+// The model has one lock and one resource. Leases are not renewed, the lock service's clock is correct, and requests
+// and grants have no network delay. A fence only compares the token that a write carries; it relies on the lock service
+// to make tokens unique.
 package lease

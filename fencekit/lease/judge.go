@@ -2,19 +2,20 @@ package lease
 
 import "time"
 
-// Judge replays a timeline under a posture, with a margin for the postures that check, and counts. A timeline on which
-// aborts release early belongs to one margin and to the postures that check: judge it with no other.
+// Judge replays a timeline under a posture and returns the counts. The margin applies only to postures with the expiry
+// check. A timeline in which aborts release the lock early is valid only for those postures, and only for the margin
+// with which it was generated.
 func Judge(t *Timeline, posture Posture, margin time.Duration) Counts {
 	return new(Judging).Judge(t, posture, margin)
 }
 
-// Judging judges in memory that it reuses: nothing is allocated once it is warm.
+// Judging evaluates timelines like [Judge], but reuses its memory. It stops allocating once its buffers have grown.
 type Judging struct {
 	resource Resource // here and not on the stack, since an observer may look at it
 	saw      []int32
 }
 
-// Judge is the function of that name.
+// Judge is like the function [Judge], but reuses the memory of j.
 func (j *Judging) Judge(t *Timeline, posture Posture, margin time.Duration) Counts {
 	if t.Schedule.Params.ReadModifyWrite {
 		return j.judge(t, posture, margin, nil)
@@ -22,7 +23,7 @@ func (j *Judging) Judge(t *Timeline, posture Posture, margin time.Duration) Coun
 	return quickJudge(t, posture, margin)
 }
 
-// Fate is what became of one write under a posture.
+// Fate is the outcome of one write under a posture.
 type Fate uint8
 
 // The fates.
@@ -32,11 +33,10 @@ const (
 	IsApplied             // the resource applied it
 )
 
-// Observer is told what became of a write, and sees the resource as it is after the write.
+// Observer is a callback that receives a write, its outcome, and the state of the resource after the write.
 type Observer func(w *Write, v Fate, after *Resource)
 
-// Fates replays a timeline under a posture and calls each for every write of the timeline, in order of arrival. It
-// returns what [Judge] returns.
+// Fates is like [Judge], but also calls the observer each for every write of the timeline, in order of arrival.
 func Fates(t *Timeline, posture Posture, margin time.Duration, each Observer) Counts {
 	return new(Judging).judge(t, posture, margin, each)
 }

@@ -11,13 +11,13 @@ import (
 	"fence/fencekit/trace"
 )
 
-// ClientName returns the actor's name of a client: the first is C1.
+// ClientName returns the name of a client in logs. Client 0 is "C1".
 func ClientName(client int32) string { return fmt.Sprintf("C%d", client+1) }
 
-// HoldID returns the name of a hold: client and attempt, C1.0 for the first client's first.
+// HoldID returns the ID of a hold in logs. The first attempt of the first client is "C1.0".
 func HoldID(client, attempt int32) string { return fmt.Sprintf("C%d.%d", client+1, attempt) }
 
-// WriteID returns the name of a write: its hold's and its number within it, C1.0.0.
+// WriteID returns the ID of a write in logs: the ID of its hold followed by its index, as in "C1.0.0".
 func WriteID(g *Grant, index int32) string {
 	return fmt.Sprintf("%s.%d", HoldID(g.Client, g.Attempt), index)
 }
@@ -28,8 +28,8 @@ const (
 	resourceName = "S"
 )
 
-// Log runs a schedule under a posture, with the margin of the schedule's parameters, and returns what happened before
-// the horizon, event by event. The log carries the parameters; the caller may add the command to its header.
+// Log runs a schedule under a posture and returns the log of all events before the horizon. It uses the margin in
+// s.Params. The log's header contains the parameters; the caller may add the command to it.
 func Log(s *Schedule, posture Posture) (*trace.Log, error) {
 	params, err := json.Marshal(s.Params)
 	if err != nil {

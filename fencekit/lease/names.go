@@ -8,15 +8,15 @@ import (
 	"fence/internal/refusal"
 )
 
-// Sources is a set of the things that open the gap between a client's belief and the lock service's record.
+// Sources is a set of sources of failure: the faults that can make a client act on a lease that has expired.
 type Sources uint8
 
-// The sources. AllSources is the published three; drift takes part only when it is named.
+// The sources of failure. AllSources is the three of the published experiment; it does not include Drift.
 const (
-	Pauses Sources = 1 << iota // threads that stop inside a hold
+	Pauses Sources = 1 << iota // thread pauses during a hold
 	Steps                      // clocks that jump, by default backwards
-	Delay                      // writes that linger on the wire
-	Drift                      // clocks with a steady rate error
+	Delay                      // network delay of writes
+	Drift                      // clocks that run steadily fast or slow
 
 	NoSources  Sources = 0
 	AllSources         = Pauses | Steps | Delay
@@ -69,42 +69,42 @@ func (s *Sources) UnmarshalText(text []byte) (err error) {
 	return err
 }
 
-// Failover says what a lock service does to its counter when it fails over.
+// Failover specifies what happens to the lock service's token counter in a failover.
 type Failover int
 
 // The kinds of failover.
 const (
 	NoFailover Failover = iota // the service never fails over
-	Lossy                      // it comes back without the tail of its counter, and forgets the grants numbered in it
-	Consensus                  // it comes back with everything it has ever answered
+	Lossy                      // the service loses its newest tokens and forgets their grants
+	Consensus                  // the service keeps every grant that it has made
 )
 
-// Release says what must agree before a release frees the lock.
+// Release specifies what a release must match in order to free the lock.
 type Release int
 
-// The kinds of comparison.
+// The ways to match a release.
 const (
-	ByToken         Release = iota // the current lease's token
-	ByOwnerAndToken                // its owner as well, which tells a reissued token's two holders apart
-	Uncompared                     // nothing: the twin that unlocks strangers
+	ByToken         Release = iota // the token of the current lease
+	ByOwnerAndToken                // the token and the owner, to distinguish two holders of a reissued token
+	Uncompared                     // nothing; broken on purpose, it can free another client's lease
 )
 
-// Clock is the kind of clock that a client does its lease arithmetic on.
+// Clock is the kind of clock with which a client computes its remaining lease time.
 type Clock int
 
 // The kinds of clock.
 const (
-	Wall      Clock = iota // shows steps and drift
-	Monotonic              // shows drift alone
+	Wall      Clock = iota // affected by steps and drift
+	Monotonic              // affected only by drift
 )
 
-// FenceScope says which operations of a read-modify-write section a fence checks.
+// FenceScope specifies which operations of a read-modify-write section a fence checks.
 type FenceScope int
 
 // The scopes.
 const (
-	OnWrites         FenceScope = iota // writes alone: a fence that ignores reads still loses updates
-	OnReadsAndWrites                   // the read raises the highest token too
+	OnWrites         FenceScope = iota // only writes; updates can still be lost
+	OnReadsAndWrites                   // reads too: a read also raises the highest token seen
 )
 
 var (
@@ -133,16 +133,16 @@ func meant(word string, names []string) refusal.Words {
 	return refusal.Words{Plain: refusal.Hint("did you mean %q? ", word, names)}
 }
 
-// String returns the flag's word.
+// String returns the command-line name: "none", "lossy" or "consensus".
 func (f Failover) String() string { return nameOf(failoverNames, int(f)) }
 
-// String returns the flag's word.
+// String returns the command-line name: "token", "owner+token" or "uncompared".
 func (r Release) String() string { return nameOf(releaseNames, int(r)) }
 
-// String returns the flag's word.
+// String returns the command-line name: "wall" or "monotonic".
 func (c Clock) String() string { return nameOf(clockNames, int(c)) }
 
-// String returns the flag's word.
+// String returns the command-line name: "writes" or "reads+writes".
 func (f FenceScope) String() string { return nameOf(fenceNames, int(f)) }
 
 // MarshalText implements encoding.TextMarshaler.

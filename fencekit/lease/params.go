@@ -12,56 +12,61 @@ import (
 	"fence/internal/refusal"
 )
 
-// Params are the parameters of a run. [Default] gives the published experiment; a zero Params is not valid.
+// Params holds the parameters of a run. Start from [Default], which returns the published experiment; the zero value is
+// not valid.
 //
-// All durations are [time.Duration]; a distribution is a [dist.Dist] in the text form of that package when it stands
-// in JSON or YAML. The JSON keys are the names of the command line's flags.
+// In JSON and YAML, the keys are the names of the command-line flags, and distributions are written in the text form of
+// [dist.Dist].
 type Params struct {
 	_ struct{} // forces field names in literals
 
 	// Clients is the number of clients that contend for the one lock, 1 or more. Default 3.
 	Clients int
-	// Lease is how long a grant is valid at the lock service: at g <= t < g + Lease. Default 3 s.
+	// Lease is how long a grant is valid at the lock service. A grant at time g is valid during [g, g+Lease). Default 3
+	// s.
 	Lease time.Duration
-	// Horizon ends the run: an attempt whose last write has not arrived before it is not counted. Default 120 s.
+	// Horizon is the time at which the run ends. An attempt is counted only if its last write arrives before then.
+	// Default 120 s.
 	Horizon time.Duration
-	// Margin is the slack that the postures with an expiry check insist on: a write is sent only if the believed
-	// remaining lease is greater. Default 0; at or above Lease everything aborts.
+	// Margin is the safety margin of the expiry check. A client sends a write only if it believes that more than Margin
+	// is left of its lease. Default 0. At or above Lease, every check fails unless a clock step hides the elapsed time.
 	Margin time.Duration
 
-	// Think is the time between letting go and the next request. Default uniform 250 ms … 17.5 s.
+	// Think is the time between a client's release and its next request. Default uniform 250 ms … 17.5 s.
 	Think dist.Dist
-	// Work is the critical section's running time; a share is a share of Lease. Default uniform 0.13 … 0.95.
+	// Work is the running time of the critical section. Values without a unit are fractions of Lease. Default uniform
+	// 0.13 … 0.95.
 	Work dist.Dist
 	// Gap is the running time of the code path from the expiry check to the send. Default 25 ms.
 	Gap time.Duration
-	// Writes is the number of writes a hold makes: the work is cut in as many equal parts, each ending in its own
-	// check, gap and send. Default 1.
+	// Writes is the number of writes per hold. The work is split into that many equal parts, each followed by a check,
+	// a gap and a send. Default 1.
 	Writes int
 
 	// PauseP is the probability that an attempt has one pause, within [0, 1]. Default 0.29. Used while PauseRate is 0.
 	PauseP float64
-	// PauseRate is the number of pauses a second of running time inside a hold (Poisson, any number an attempt);
-	// above 0 it takes the place of PauseP. Default 0.
+	// PauseRate is the mean number of pauses per second of running time in a hold. Pauses then follow a Poisson
+	// process, so an attempt can have any number of them. A value above 0 replaces PauseP. Default 0.
 	PauseRate float64
 	// Pause is how long a pause lasts. Default uniform 1 … 17 s.
 	Pause dist.Dist
 
-	// WireOff is a write's time on the wire while the delay source is off. Default 5 ms.
+	// WireOff is the network delay of a write when Sources does not include [Delay]. Default 5 ms.
 	WireOff dist.Dist
-	// Wire is a write's time on the wire while the delay source is on. Default uniform 5 … 40 ms, and with
-	// probability 0.15 instead uniform 50 … 540 ms.
+	// Wire is the network delay of a write when Sources includes [Delay]. Default uniform 5 … 40 ms with probability
+	// 0.85, and uniform 50 … 540 ms otherwise.
 	Wire dist.Dist
 
-	// Step is the size of a clock step. It goes back, unless [recordings.ParseSteps] has read a direction. Default uniform 150 … 2,500 ms.
+	// Step is the size of a clock step. Steps go backwards, unless the distribution was parsed by
+	// [recordings.ParseSteps] and specifies a direction. Default uniform 150 … 2,500 ms.
 	Step dist.Dist
 	// StepEvery is the true time between two steps of one client's clock. Default exponential of mean 18 s.
 	StepEvery dist.Dist
-	// Drift is the rate error of every client's clock in ppm while the drift source is on; positive is fast.
-	// Default 200.
+	// Drift is the rate error of every client's clock, in ppm, when Sources includes drift. A positive value means that
+	// the clock runs fast. Default 200.
 	Drift float64
 
-	// Sources says which of the things that open the gap are on. Default [AllSources], the published three.
+	// Sources selects the sources of failure. Default [AllSources]: pauses, clock steps and network delay.
 	Sources Sources
 
 	// Failover says what happens at a failover of the lock service. Default [NoFailover].
@@ -71,15 +76,16 @@ type Params struct {
 	// FailoverLoses is the smallest and the largest number of tokens that a lossy failover loses. Default 1 and 2.
 	FailoverLoses [2]int
 
-	// Release says what a release is compared by. Default [ByToken].
+	// Release specifies what a release must match in order to free the lock. Default [ByToken].
 	Release Release
-	// EarlyRelease lets a client that aborts let go at once, at its check. Each posture then has a timeline of its
-	// own, and the both-held control no longer holds. Default false: an abort is held for as long as a write.
+	// EarlyRelease makes a client release the lock as soon as a check fails. Postures with the check then have a
+	// separate timeline, so the BothHeld counters can differ between postures. Default false: a client that aborts
+	// holds the lock for as long as if it had sent the write.
 	EarlyRelease bool
-	// Clock is the clock that lease arithmetic is done on. Default [Wall].
+	// Clock is the clock with which clients compute their remaining lease time. Default [Wall].
 	Clock Clock
-	// ReadModifyWrite makes every hold read the resource at its grant and replace with its writes what it read.
-	// Default false.
+	// ReadModifyWrite makes each client read the resource when it is granted the lock. Its writes then replace the
+	// value that it read. Default false.
 	ReadModifyWrite bool
 	// Fence says which operations of a read-modify-write section a fence checks. Default [OnWrites].
 	Fence FenceScope
@@ -104,8 +110,8 @@ func Default() Params {
 	}
 }
 
-// Longest is the longest duration that a parameter or a hand-edited schedule may hold, about ten years: sums of a
-// few of them stay within a [time.Duration].
+// Longest is the longest duration allowed in a parameter or a hand-edited schedule, about nine years. The limit ensures
+// that the sum of a few durations fits in a [time.Duration].
 const Longest time.Duration = 1 << 58
 
 // most is the largest number of attempts or steps that a run may be expected to need.
@@ -114,7 +120,8 @@ const most = 10_000_000
 // MaxClients is the largest number of clients.
 const MaxClients = 100_000
 
-// Validate returns every violation at once, joined, each naming the field, the value and the relation that it breaks.
+// Validate checks the parameters and returns all problems joined into one error. Each names the parameter, its value
+// and the constraint that it violates.
 func (p *Params) Validate() error {
 	var v violations
 	v.counts(p)
@@ -127,7 +134,7 @@ func (p *Params) Validate() error {
 	return errors.Join(v...)
 }
 
-// Warnings returns what is allowed and probably not meant, a sentence each.
+// Warnings returns one sentence for each setting that is valid but probably unintended.
 func (p *Params) Warnings() []string {
 	var w []string
 	if p.Margin >= p.Lease {

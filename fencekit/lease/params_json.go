@@ -101,8 +101,8 @@ func (j *paramsJSON) params() Params {
 // MarshalJSON writes every parameter, durations and distributions in their text form.
 func (p Params) MarshalJSON() ([]byte, error) { return json.Marshal(p.stored()) }
 
-// UnmarshalJSON reads parameters over those that p holds: a key that is not there leaves its parameter as it is. An
-// unknown key is an error that names it.
+// UnmarshalJSON reads parameters into p. Parameters that the JSON omits keep their values. An unknown key is an error
+// that names the key.
 func (p *Params) UnmarshalJSON(b []byte) error {
 	j := p.stored()
 	d := json.NewDecoder(bytes.NewReader(b))

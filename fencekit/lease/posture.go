@@ -8,27 +8,28 @@ import (
 
 // Posture is a way of protecting the resource: when a client sends a write, and when the resource applies one.
 type Posture struct {
-	// Name is the word by which flags and columns know it.
+	// Name identifies the posture on the command line and in result tables.
 	Name string
-	// Check makes the client read its clock before every write and abort unless the believed remaining lease is
-	// above the margin.
+	// Check enables the expiry check. The client reads its clock before every write, and aborts the write unless it
+	// believes that more than the margin is left of its lease.
 	Check bool
-	// Rule decides at the resource. It is [Always] for a resource that decides nothing.
+	// Rule determines which writes the resource applies. It is [Always] for a resource that checks nothing.
 	Rule Rule
 }
 
-// Rule is how the resource decides about a write that has arrived.
+// Rule determines whether the resource applies a write that has arrived.
 type Rule int
 
 // The rules.
 const (
-	Always        Rule = iota // every write is applied
-	NotBelow                  // if its token is at least the highest applied: the fence
-	Above                     // if its token is above the highest written: the strict fence
-	LiveAtService             // if the service honours its lease at that instant, asked in one atomic protocol
+	Always        Rule = iota // apply every write
+	NotBelow                  // apply if the token is at least the highest applied (fencing)
+	Above                     // apply if the token is above the highest applied (strict fencing)
+	LiveAtService             // apply if the lock service atomically confirms that the lease is live
 )
 
-// The postures. Each names what it checks; a fence looks at writes, and with [OnReadsAndWrites] at reads too.
+// The built-in postures, which the package documentation compares. A fence checks writes, and with [OnReadsAndWrites]
+// also reads.
 var (
 	Unprotected  = Posture{Name: "unprotected", Rule: Always}
 	Check        = Posture{Name: "check", Check: true, Rule: Always}
@@ -56,7 +57,8 @@ func ParsePosture(name string) (Posture, error) {
 	return all[i], nil
 }
 
-// ParsePostures reads a comma-separated list of names; "all" stands for every posture. Naming one twice is an error.
+// ParsePostures parses a comma-separated list of posture names, or "all" for every posture. A repeated name is an
+// error.
 func ParsePostures(list string) ([]Posture, error) {
 	if strings.TrimSpace(list) == "all" {
 		return Postures(), nil

@@ -1,6 +1,6 @@
 package lease
 
-// Resource is what the lock is meant to protect: one value, and what it remembers of the tokens that it has seen.
+// Resource is the object that the lock protects. It holds one value and remembers the highest tokens that it has seen.
 type Resource struct {
 	rule  Rule
 	reads bool // a fence of reads and writes
@@ -20,7 +20,8 @@ type value struct {
 	nth           int32 // how many writes had been applied with it
 }
 
-// NewResource returns a resource that has seen nothing. With reads its fence is raised by reads too.
+// NewResource returns an empty resource that applies writes according to rule. If scope is [OnReadsAndWrites], reads
+// also raise the highest token that its fence has seen.
 func NewResource(rule Rule, scope FenceScope) Resource {
 	return Resource{rule: rule, reads: scope == OnReadsAndWrites, value: value{client: none, grant: none}, reader: none}
 }
@@ -31,7 +32,7 @@ func (r *Resource) Highest() int64 { return r.highest }
 // Stored returns the token of the value that the resource holds; 0 before the first write.
 func (r *Resource) Stored() int64 { return r.value.token }
 
-// Read is a read by the holder of a token. A fence of reads and writes remembers it.
+// Read records a read by a client with the given token. It has no effect unless the scope is [OnReadsAndWrites].
 func (r *Resource) Read(client int32, token int64) {
 	switch {
 	case !r.reads:
@@ -44,7 +45,7 @@ func (r *Resource) Read(client int32, token int64) {
 	}
 }
 
-// Admits says whether the resource applies a write. It is the whole of the difference between the postures at the
+// Admits reports whether the resource would apply w. This decision is the only way in which postures differ at the
 // resource.
 func (r *Resource) Admits(w *Write) bool {
 	if !r.rule.admits(w, r.highest) {
@@ -81,7 +82,7 @@ func (r *Resource) readByOthers(client int32) int64 {
 	return r.read
 }
 
-// Apply puts a write's value in the place of the one held.
+// Apply replaces the stored value with the value of w.
 func (r *Resource) Apply(w *Write) {
 	r.applied++
 	r.value = value{token: w.Token, client: w.Client, grant: w.Grant, nth: r.applied}

@@ -12,13 +12,12 @@ import (
 
 const pkg refusal.Op = "lease"
 
-// Schedule is everything that chance decides about a run, drawn once per seed before anything runs. It knows nothing
-// of postures: the same schedule is replayed under each. It is a value that can be printed, stored as JSON, edited
-// by hand and replayed.
+// Schedule holds all random choices of a run. It is generated once per seed, before the run, and the same schedule is
+// replayed under every posture. A schedule can be printed, stored as JSON, edited by hand and replayed.
 type Schedule struct {
-	// Params are the parameters that it was drawn under, and under which it is replayed.
+	// Params are the parameters with which the schedule was generated and is replayed.
 	Params *Params
-	// Seed is the seed that it was drawn from; 0 for one made by hand.
+	// Seed is the seed from which the schedule was generated, or 0 for a hand-written schedule.
 	Seed uint64
 	// Clients holds each client's own part. A client stops when its attempts are used up.
 	Clients []Client
@@ -33,24 +32,25 @@ type Schedule struct {
 // Client is one client's part of a schedule.
 type Client struct {
 	Attempts []Attempt
-	// Steps are the jumps of its clock, ascending; By is negative for a jump backwards.
+	// Steps are the jumps of the client's clock, in time order. By is negative for a backward jump.
 	Steps []clock.Step
 	// Drift is the rate error of its clock.
 	Drift clock.Rate
 }
 
-// Attempt is one turn of a client: think, request, hold, let go.
+// Attempt is one cycle of a client: wait, request the lock, hold it, and release it.
 type Attempt struct {
 	Think time.Duration
 	Work  time.Duration
-	// Pauses are the stops of its thread, ascending by offset.
+	// Pauses are the thread pauses during the hold, in order of offset.
 	Pauses []Pause
-	// Wires holds the time on the wire of each of its writes.
+	// Wires holds the network delay of each write.
 	Wires []time.Duration
 }
 
-// Pause is a stop of a client's thread inside a hold. It begins when the thread has run for At since the grant. One
-// at an offset below the work comes before the check; one at or above it falls between the check and the send.
+// Pause is a pause of a client's thread during a hold. It begins when the thread has run for At since the grant, and
+// lasts for For. If At is less than the attempt's Work, the pause comes before the check. Otherwise it falls between
+// the check and the send.
 type Pause struct {
 	At  time.Duration
 	For time.Duration
@@ -62,8 +62,8 @@ type FailoverAt struct {
 	Lost int64
 }
 
-// Draw draws the schedule of a seed. Every quantity has a stream of its own, named by client and quantity, so that
-// a source switched on or off disturbs no draw of another. The parameters must be valid.
+// Draw generates the schedule for a seed. Each client and quantity has its own random stream, so enabling or disabling
+// one source of failure does not change the values drawn for another. The parameters must be valid.
 func Draw(p *Params, seed uint64) *Schedule {
 	var d Drawer
 	s := new(Schedule)
@@ -71,7 +71,7 @@ func Draw(p *Params, seed uint64) *Schedule {
 	return s
 }
 
-// Drawer draws schedules into memory that it reuses: nothing is allocated once it is warm.
+// Drawer generates schedules like [Draw], but reuses its memory. It stops allocating once its buffers have grown.
 type Drawer struct {
 	labels  []labels
 	streams []streams // by client
@@ -96,7 +96,7 @@ func labelsOf(client int) labels {
 	return labels{of("think"), of("work"), of("pause"), of("wire"), of("steps")}
 }
 
-// Draw draws the schedule of a seed into s.
+// Draw generates the schedule for a seed and stores it in s.
 func (d *Drawer) Draw(p *Params, seed uint64, s *Schedule) {
 	d.begin(p, seed, s)
 	for i := range s.Clients {
@@ -242,7 +242,7 @@ func (d *Drawer) failovers(p *Params, seed uint64, s *Schedule) {
 
 func bounded(d time.Duration) time.Duration { return min(d, Longest) }
 
-// Validate reports what a hand-edited schedule must not hold, naming client and attempt.
+// Validate checks a schedule, such as one that was edited by hand. The error names the client and attempt at fault.
 func (s *Schedule) Validate() error {
 	if s.Params == nil {
 		return pkg.Errorf("schedule: no parameters")

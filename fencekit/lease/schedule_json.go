@@ -62,7 +62,7 @@ type failoverJSON struct {
 	Lost int64        `json:"lost"`
 }
 
-// MarshalJSON writes the whole schedule with its parameters, so that the file alone replays it.
+// MarshalJSON encodes the whole schedule with its parameters, so that it can be replayed from the JSON alone.
 func (s Schedule) MarshalJSON() ([]byte, error) {
 	j := scheduleJSON{Format: scheduleFormat, Version: scheduleVersion, Seed: s.Seed, Params: s.Params}
 	for i := range s.Clients {
@@ -265,8 +265,8 @@ func WriteSchedule(w io.Writer, s *Schedule) error {
 	return err
 }
 
-// String prints the schedule as a table for reading: a line an attempt, a step or a failover, times since the start
-// or since the grant.
+// String formats the schedule as text, with one line per attempt, clock step and failover. The times of steps and
+// failovers are measured from the start of the run, and those of pauses in running time from the grant.
 func (s *Schedule) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "schedule of seed %d: %d clients, lease %v, horizon %v\n",

@@ -1,24 +1,25 @@
 package lease
 
-// Tally sums the counts of trials under one posture. Everything that an interval over trials needs is a sum, so that
-// memory does not grow with trials. Sums are of whole numbers and exact up to 2^53.
+// Tally accumulates the counts of many trials under one posture. It keeps only the sums that confidence intervals need,
+// so its size does not grow with the number of trials. The sums are whole numbers and are exact up to 2^53.
 type Tally struct {
 	// Trials is the number of trials summed.
 	Trials int64
-	// Sum is the sum of each counter, and Squares that of its squares.
+	// Sum and Squares hold the sum and the sum of squares of each counter.
 	Sum, Squares [NumCounters]float64
-	// WritesSquares is the sum of the squares of a trial's writes, sent and aborted, and AbortedWrites that of its
-	// aborts times its writes: what the share of writes that abort needs.
+	// WritesSquares is the sum over trials of (Sent + Aborted)², and AbortedWrites is the sum of Aborted × (Sent +
+	// Aborted). They are used for the confidence interval of the abort rate.
 	WritesSquares, AbortedWrites float64
-	// AppliedArrived is the sum of a trial's unlocked writes applied times those that arrived.
+	// AppliedArrived is the sum over trials of UnlockedApplied × UnlockedArrived.
 	AppliedArrived float64
-	// WithFirst is the sum of each counter times the first posture's, for differences paired by seed.
+	// WithFirst is the sum over trials of each counter multiplied by the same counter under the first posture. It is
+	// used for differences paired by seed.
 	WithFirst [NumCounters]float64
 	// Nonzero is the number of trials in which a counter was not 0.
 	Nonzero [NumCounters]int64
 }
 
-// Add adds one trial: its counts, and those of the first posture in the same trial.
+// Add adds the counts c of one trial. first holds the counts of the first posture in the same trial.
 func (t *Tally) Add(c, first *Counts) {
 	t.Trials++
 	writes := float64(c[Sent] + c[Aborted])
@@ -51,8 +52,8 @@ func (t *Tally) Merge(u *Tally) {
 	}
 }
 
-// Total returns the sum of a counter as a whole number; of BothHeldTime in nanoseconds.
+// Total returns the sum of a counter as an integer. For BothHeldTime it is in nanoseconds.
 func (t *Tally) Total(c Counter) int64 { return int64(t.Sum[c]) }
 
-// Writes returns the writes sent and aborted.
+// Writes returns the number of writes that were sent or aborted.
 func (t *Tally) Writes() int64 { return t.Total(Sent) + t.Total(Aborted) }

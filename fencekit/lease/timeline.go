@@ -5,28 +5,29 @@ import (
 	"time"
 )
 
-// Timeline is what a schedule makes of the lock service and its clients: every grant, every write that would arrive,
-// every belief. It depends on the schedule alone, so that every posture and every margin is judged on the same one.
+// Timeline is the result of simulating the lock service and its clients on a schedule. It records every grant, every
+// write that would arrive, and when each client believes that it holds the lock. Without [Params.EarlyRelease] it
+// depends only on the schedule, so all postures and margins are evaluated on the same timeline.
 type Timeline struct {
 	Schedule *Schedule
-	// Grants before the horizon, in order.
+	// Grants holds the grants made before the horizon, in order.
 	Grants []Grant
-	// Writes that arrive before the horizon if they are sent, in order of arrival. With early release the writes that
-	// an abort saves stand at the instant of the abort.
+	// Writes holds the writes that arrive before the horizon if they are sent, in order of arrival. With early release,
+	// aborted writes are listed at the time of the abort.
 	Writes []Write
-	// Late holds the writes that arrive at or after the horizon although their hold ended before it, which takes an
-	// early release: they are sent and reach nothing.
+	// Late holds the writes that arrive at or after the horizon although their hold ended before it. This can only
+	// happen with early release. They count as sent, but never reach the resource.
 	Late []Write
 
 	// Attempts is the number of holds that ended before the horizon.
 	Attempts int64
-	// BothHeld is the number of beliefs that began while another client believed, and BothHeldTime how long two or
-	// more clients believed at once.
+	// BothHeld is the number of holds that began while another client believed that it held the lock. BothHeldTime is
+	// the total time during which two or more clients believed so.
 	BothHeld     int64
 	BothHeldTime time.Duration
 	// ReleasedStranger is the number of releases that freed a lease granted to another client.
 	ReleasedStranger int64
-	// Reissued is the number of grants whose token an earlier grant had carried.
+	// Reissued is the number of grants that reused the token of an earlier grant.
 	Reissued int64
 }
 
@@ -35,20 +36,22 @@ type Grant struct {
 	Client, Attempt int32
 	// Pass counts the grants that came before this one at the same instant.
 	Pass int32
-	// WritesBefore is the number of Timeline.Writes that arrived before this grant: what a read at the grant sees.
+	// WritesBefore is the number of Timeline.Writes that arrived before this grant. A read at the grant sees their
+	// result.
 	WritesBefore int32
-	// Freed is the index of the grant whose lease its release freed: its own, a stranger's, or -1 for none.
+	// Freed is the index of the grant whose lease was freed by this hold's release. It is this grant, another client's
+	// grant, or -1 if the release freed nothing.
 	Freed int32
-	// How says how its lease ended at the service, at Ended; Until when it is [StillLive].
+	// How is the way in which the lease ended at the service, at time Ended. If How is [StillLive], Ended equals Until.
 	How Ending
-	// Counted says that LetGo is before the horizon.
+	// Counted reports whether LetGo is before the horizon.
 	Counted bool
 	Token   int64
 	Request time.Duration
 	At      time.Duration
-	// Until is when the lease dies of itself: the promise made to the client.
+	// Until is the expiry time that was promised to the client.
 	Until time.Duration
-	// LetGo is when the client stops believing and releases.
+	// LetGo is when the client releases the lock and stops believing that it holds it.
 	LetGo time.Duration
 	Ended time.Duration
 }
@@ -58,38 +61,40 @@ type Ending uint8
 
 // The endings.
 const (
-	StillLive Ending = iota // it was honoured at the horizon
-	Expired                 // it lasted as long as it had been granted for
-	Released                // a release freed it: its holder's, or a stranger's
-	Forgotten               // a lossy failover lost its number
+	StillLive Ending = iota // the lease was still live at the horizon
+	Expired                 // the lease reached its expiry time
+	Released                // a release by its holder or by another client freed the lease
+	Forgotten               // a lossy failover lost the lease's token
 )
 
 // Write is one write of a hold, sent or not.
 type Write struct {
-	// Grant is the index of its grant in Timeline.Grants, Index its number within the hold, Client the writer.
+	// Grant is the index of the write's grant in Timeline.Grants. Index is the write's position within the hold, and
+	// Client is the writer.
 	Grant, Index, Client int32
-	// Live says that the service honoured the lease when the write arrived; Promised that the time granted was not
-	// over; Counted that its hold ended before the horizon.
+	// Live reports whether the lease was live at the service when the write arrived. Promised reports whether the write
+	// arrived before the promised expiry time. Counted reports whether its hold ended before the horizon.
 	Live, Promised, Counted bool
 	Token                   int64
 	Check, Send, Arrive     time.Duration
-	// Believed is the remaining lease at the check as the client sees it, Remaining as it is.
+	// Believed is the remaining lease time at the check according to the client's clock. Remaining is the true
+	// remaining time.
 	Believed, Remaining time.Duration
 }
 
-// Serve runs the lock service and its clients over a schedule. Aborting says that the timeline is for a posture with
-// an expiry check; it matters with [Params.EarlyRelease] alone.
+// Serve simulates the lock service and its clients on a schedule. Set aborting if the timeline is for a posture with
+// the expiry check; it only matters with [Params.EarlyRelease].
 func Serve(s *Schedule, aborting bool) *Timeline {
 	t := new(Timeline)
 	new(Server).Serve(s, aborting, t)
 	return t
 }
 
-// Server runs schedules in memory that it reuses: nothing is allocated once it is warm.
+// Server simulates schedules like [Serve], but reuses its memory. It stops allocating once its buffers have grown.
 //
-// What makes it quick is that everything about a hold, up to the client's next request, is known at its grant. Only
-// two kinds of thing ever wait, a request a client and the writes under way, each in a queue of its own, and time
-// jumps from one to the next.
+// It is fast because a whole hold, up to the client's next request, can be computed at its grant. Only two queues are
+// needed, one with each client's next request and one with the writes in flight, and time jumps from one entry to the
+// next.
 type Server struct {
 	service
 	t        *Timeline
@@ -110,7 +115,7 @@ type progress struct{ attempt, step int32 }
 
 const never = time.Duration(math.MaxInt64)
 
-// Serve runs a schedule into t.
+// Serve simulates a schedule and stores the timeline in t.
 func (sv *Server) Serve(s *Schedule, aborting bool, t *Timeline) {
 	sv.begin(s, aborting, t)
 	if !sv.plain && sv.quick(s) {

@@ -1,24 +1,24 @@
 package lease
 
-// Parts are what a trial is made of. The zero value holds the engine's own. A part is replaced where a question needs
-// another one: a schedule read from a file, a lock service that is broken on purpose so that a check can be seen to
-// catch it. A part that is replaced owns the memory of what it returns until its next call.
+// Parts holds replacements for the three stages of a trial. A nil field selects the built-in stage. Replace a stage to
+// replay a schedule from a file, for example, or to test that a check catches a deliberately broken lock service. A
+// replacement may reuse the memory of its result on its next call.
 //
-// Parts are whole steps of a trial. An interface for the lock service or the resource would add a call that cannot be
-// inlined to every write.
+// Only whole stages can be replaced, because an interface for the lock service or the resource would add a call that
+// cannot be inlined to every write.
 type Parts struct {
-	// Draw draws the schedule of a seed.
+	// Draw generates the schedule for a seed.
 	Draw func(p *Params, seed uint64) *Schedule
-	// Serve runs the lock service and the clients over a schedule; aborting says that it is for a posture with an
-	// expiry check.
+	// Serve simulates the lock service and the clients on a schedule. aborting is true for a posture with the expiry
+	// check.
 	Serve func(s *Schedule, aborting bool) *Timeline
-	// Judge replays a timeline under a posture, with the margin of the schedule's parameters; each, if not nil, is
-	// called as by [Fates].
+	// Judge replays a timeline under a posture, using the margin in the schedule's parameters. If each is not nil,
+	// Judge calls it as [Fates] does.
 	Judge func(t *Timeline, posture Posture, each Observer) Counts
 }
 
-// Runner runs trials one after the other in memory that it reuses: nothing is allocated once it is warm. It is for
-// one goroutine.
+// Runner runs trials sequentially and reuses its memory. It stops allocating once its buffers have grown. A Runner is
+// not safe for concurrent use.
 type Runner struct {
 	parts    Parts
 	params   *Params
@@ -32,12 +32,12 @@ type Runner struct {
 	counts   []Counts
 }
 
-// NewRunner returns a runner of trials under parameters that are valid, for postures in order.
+// NewRunner returns a Runner that evaluates the given postures, in order. The parameters must be valid.
 func NewRunner(p *Params, postures []Posture, parts Parts) *Runner {
 	return &Runner{parts: parts, params: p, postures: postures, counts: make([]Counts, len(postures))}
 }
 
-// Schedule draws the schedule of a seed. It is overwritten by the next call.
+// Schedule generates the schedule for a seed. The result is overwritten by the next call.
 func (r *Runner) Schedule(seed uint64) *Schedule {
 	if r.parts.Draw != nil {
 		return r.parts.Draw(r.params, seed)
@@ -46,8 +46,8 @@ func (r *Runner) Schedule(seed uint64) *Schedule {
 	return &r.schedule
 }
 
-// Timeline draws the schedule of a seed and runs it. With [Params.EarlyRelease] it is the timeline of the postures
-// that never abort. It is overwritten by the next call.
+// Timeline generates the schedule for a seed and simulates it. With [Params.EarlyRelease], it returns the timeline for
+// postures without the expiry check. The result is overwritten by the next call.
 func (r *Runner) Timeline(seed uint64) *Timeline {
 	return r.serve(r.Schedule(seed), false, &r.timeline)
 }
@@ -101,8 +101,8 @@ func (r *Runner) aborting(s *Schedule) {
 	}
 }
 
-// Run draws, runs and judges a seed for one posture, sharing nothing with a run for another, and shows each write to
-// an observer, which may be nil. The timeline is overwritten by the next call.
+// Run simulates a seed from scratch for one posture, and returns the timeline and the counts. If each is not nil, it is
+// called for every write. The timeline is overwritten by the next call.
 func (r *Runner) Run(seed uint64, posture Posture, each Observer) (*Timeline, Counts) {
 	t := r.serve(r.Schedule(seed), posture.Check, &r.timeline)
 	return t, r.judge(t, posture, each)
