@@ -11,24 +11,26 @@ import (
 // simulated are events that tell of the run and not of the problem.
 const simulated = " send recv drop timer local note crash restart pause partition heal clock-step"
 
-// Counter is one way in which a log can violate a rule, any number of times.
+// Counter counts the occurrences of one kind of rule violation in a log.
 type Counter struct {
 	Name, Unit, Meaning string
 	Rule                string
-	Find                func(*trace.Log) []audit.Verdict // each made by Broken
-	// Listed returns the cases that are findings, where the others are harmless or told by another counter. Nil is all of them.
+	Find                func(*trace.Log) []audit.Verdict // returns one verdict per occurrence, each made by Broken
+	// Listed returns the occurrences to report as findings, leaving out those that are harmless or that another counter
+	// reports. If Listed is nil, all occurrences are reported.
 	Listed func(*trace.Log) []audit.Verdict
-	// Assumes returns what the count takes for granted where a log is unclear. It may be nil.
+	// Assumes returns the assumptions that the count makes where the log is ambiguous. It may be nil.
 	Assumes func(*trace.Log) []audit.Remark
 }
 
-// Audited returns the family as the table of audits has it, with which its rules judge anyone's log: see [audit.Register].
+// Audited returns the family as an [audit.Family], so that its rules can be applied to any log. See [audit.Register].
 func (f *Family) Audited() audit.Family {
 	return audit.Family{Name: f.LogName(), About: f.Events, Audit: f.audit, Reads: f.Reads + simulated, Tells: f.Tells, Needs: f.Needs,
 		Fields: f.Fields}
 }
 
-// Register lets [audit.Of] judge logs by the family's rules. Those that come with Fence do it when they are imported.
+// Register makes the family's rules available to [audit.Of]. The built-in families register themselves when they are
+// imported.
 func (f *Family) Register() { audit.Register(f.Audited()) }
 
 // audit reports what the rules and measures say of a log. A violation is a finding.

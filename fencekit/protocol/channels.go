@@ -12,13 +12,14 @@ import (
 	"fence/internal/lists"
 )
 
-// DensityKnob and GraphKnob are for a family whose processes talk over a graph of channels: see [Setting.Channels].
+// DensityKnob and GraphKnob are the knobs of a family whose processes communicate over a graph of channels. See
+// [Setting.Channels].
 var (
 	DensityKnob = Knob{Name: "density", Default: "0.5", Meaning: "the share of all possible channels that a random graph has, a ring at least"}
 	GraphKnob   = Knob{Name: "graph", Default: "random", Meaning: "random, ring, complete, or a list of channels: P1>P2,P2>P1"}
 )
 
-// MaxChannels is how many channels a graph may have.
+// MaxChannels is the largest number of channels in a generated graph.
 const MaxChannels = 100_000
 
 // Channels returns the graph that the knobs graph and density describe.
@@ -52,15 +53,16 @@ func (s Setting) Channels() (*graph.Graph, error) {
 	return g, nil
 }
 
-// Neighbours returns for each node where its channels lead.
+// Neighbours returns, for each node, the destinations of its outgoing channels.
 func Neighbours(g *graph.Graph) [][]sim.NodeID {
 	return lists.Map(g.Successors(), func(next []int) []sim.NodeID { return lists.Map(next, func(i int) sim.NodeID { return sim.NodeID(i) }) })
 }
 
-// Control marks the send of a message by which an algorithm observes a computation, and which is no part of it.
+// Control is a field for the send event of a control message. An algorithm uses such a message to observe a
+// computation; it is not part of the computation itself.
 var Control = trace.S("control", "1")
 
-// IsControl reports whether an event sends such a message: one with that field, or of type marker or barrier.
+// IsControl reports whether e sends a control message: one that has the [Control] field, or the type marker or barrier.
 func IsControl(e trace.Event) bool {
 	kind := e.First("type")
 	return e.Kind == trace.KindSend && (e.First(Control.Key) == Control.Value || kind == "marker" || kind == "barrier")

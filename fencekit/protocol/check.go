@@ -13,15 +13,19 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Check is the test that every family passes. It reports all that is not as the family says:
+// Check tests that a family behaves as it is declared, and returns all discrepancies. Every family should pass it. It
+// verifies that:
 //
-//   - an algorithm keeps its rules in runs of four processes and in every order of three, and what a rule is about happens there;
-//   - a rule that it breaks is seen to be broken, in ten times as many runs at most, so that each rule is known to catch something;
-//   - it survives the faults that it is said to, with as many seeds;
-//   - its formulas agree with what is measured, and one seed is one run;
-//   - a rule knows nothing of an empty log, and accuses no right algorithm because a log is incomplete.
+//   - each algorithm satisfies its rules in seeded runs with four processes and in all interleavings with three, and
+//     the situation that each rule covers does occur;
+//   - each rule that an algorithm is declared to break is violated within ten times as many runs, which proves that the
+//     rule can detect a fault;
+//   - each algorithm survives the faults that it claims to survive, using the same number of seeds;
+//   - the formulas agree with the measurements, and the same seed gives the same run;
+//   - every rule returns Unknown for an empty log, and none reports a correct algorithm as violated because its log is
+//     incomplete.
 //
-// An algorithm that breaks the first rule is held to nothing else.
+// An algorithm that is declared to break the first rule is not required to satisfy the other rules or its formulas.
 func (f *Family) Check(ctx context.Context, seeds int) error {
 	if len(f.Rules) == 0 {
 		return pkg.Errorf("%s has no rule: must have one", f.Name)

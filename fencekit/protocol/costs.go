@@ -16,18 +16,20 @@ import (
 	"fence/internal/lists"
 )
 
-// CostOptions say what is measured.
+// CostOptions specifies what [Family.Costs] measures.
 type CostOptions struct {
-	Algorithms []string // nil is all that are no twins
+	Algorithms []string // nil selects all algorithms except twins
 	Settings   []Setting
-	Runs       int // of each algorithm in each setting, with the seeds from 1; 0 is 20
-	// Progress, if there is one, is told how many runs are done, out of how many.
+	Runs       int // runs per algorithm and setting, with seeds from 1; 0 means 20
+	// Progress, if not nil, is called with the number of completed runs and the total.
 	Progress func(done, total int)
-	// Judged asks for the shares of runs that violate rules. With many processes to judge a run takes longer than to make it.
+	// Judged adds the percentage of runs that violate each rule. With many processes, checking a run takes longer than
+	// simulating it.
 	Judged bool
-	// EachRun asks for a row for each run, with its seed, its measures and its verdicts, in place of means and shares.
+	// EachRun returns one row per run, with its seed, measures and verdicts, instead of means and percentages.
 	EachRun bool
-	// Written adds <measure>_written to the rows of means: the formula as text, which a chart writes at its line.
+	// Written adds a column <measure>_written with each formula as text, which charts use to label its line. It is
+	// ignored with EachRun.
 	Written bool
 
 	_ struct{}
@@ -57,16 +59,24 @@ type outcome struct {
 	err    error
 }
 
-// Costs measures algorithms in settings. It returns a row for each algorithm and setting, with the mean of each measure, its 95 %
-// limits and what the formula says. Where a share was 0 in every run, its limits are 0 and 3/runs. A knob that differs between
-// settings has a column. A rule with a [Rule.Column] is true there if no run violated it and at least one showed that it held.
+// Costs runs algorithms and measures them. It returns one row per algorithm and setting. For each measure, the row has
+// the mean, its 95 % confidence limits and the value of the algorithm's formula. If a [Measure.Share] is 0 in every
+// run, its limits are 0 and 3/runs. Each knob that differs between the settings gets a column. So does each rule with a
+// [Rule.Column]; the value is true if no run violated the rule and at least one run showed that it held.
 //
-// Runs that a limit ended are left out of the means, and the caption counts them. [CostOptions.Judged] adds their number as
-// unfinished_runs; violated_pct, the runs that violate a rule which the algorithm promises; and the same for each rule, promised
-// or not, as violated_<rule>_pct. A share is of the runs that tell: undecided_runs are those that violated_pct leaves out.
+// Runs that were cut off by a limit are excluded from the means, and the caption gives their number.
+// [CostOptions.Judged] adds these columns:
 //
-// A run hangs if it ends with somebody waiting for ever, as in a deadlock. It is left out of costs and speeds, and stays in the counts
-// of what went wrong, such as deadlocks. In a family with a rule about waiting, the last column is hung_runs.
+//	unfinished_runs      runs that were cut off by a limit
+//	violated_pct         runs that violate a rule that the algorithm promises, in percent
+//	violated_<rule>_pct  the same for each rule, whether promised or not
+//	undecided_runs       runs without a definite verdict, which violated_pct excludes
+//
+// Each percentage is relative to the runs that have a definite verdict.
+//
+// A run hangs if it ends with a process waiting forever, as in a deadlock. Such a run is excluded from measures of cost
+// and speed, but included in measures of failures, such as deadlocks. If the family has a [Rule.Waiting] rule, the
+// column hung_runs counts these runs.
 func (f *Family) Costs(ctx context.Context, o CostOptions) (frame.Frame, error) {
 	rows, err := f.planned(&o)
 	if err != nil {

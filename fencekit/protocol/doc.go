@@ -1,44 +1,57 @@
-// Package protocol is the ground on which families of protocols stand. A [Family] declares algorithms, rules, measures and knobs.
-// Running, judging, exploring and measuring them, and testing the declaration itself, follow from that.
+// Package protocol is the framework for families of distributed algorithms. A [Family] declares a problem, the
+// algorithms that solve it, and how to check and measure them. Its methods then run, check, explore and measure any of
+// those algorithms. To use a built-in family, such as mutex.Family, start with [Family.Run] or [Family.Costs]. To test
+// an algorithm of your own against a family's rules, use [Family.Mark].
 //
-// # The problem
+// All algorithms of a family run in the same simulated environment, are checked by the same rules and are measured in
+// the same way, so their results are comparable. Rules read only the log. They can therefore also check every
+// interleaving of messages, or the log of a real service.
 //
-// Algorithms can be compared only if they run in the same world, are judged by the same rules and are counted in the same way. A
-// rule should also judge what it was not written for: every order of messages, or the log of a real service.
+// # Families
 //
-// # A family
+// A family consists of:
 //
-//	Algorithm      the nodes, and what its source claims: what it needs, breaks and costs
-//	Rule, Measure  functions of a log alone
-//	Knob           what a person may set; an exploration has smaller defaults
+//	Algorithm      creates the nodes, and declares its requirements, the rules that it breaks and its costs
+//	Rule, Measure  functions of a log that return a verdict or a number
+//	Knob           a parameter that the user can set; explorations use smaller defaults
 //
-// [Family.Run] makes a log, [Family.Judge] judges any log, [Family.Explore] judges every order of messages and timers,
-// [Family.Costs] counts and sets the formulas beside it, [Family.Strain] throws faults, and [Family.Check] is the test that every
-// family passes. [Family.Mark] does all of that with an algorithm of one's own.
+// Its main methods are:
+//
+//   - [Family.Run] simulates one run and returns its log.
+//   - [Family.Judge] checks any log against the rules.
+//   - [Family.Explore] checks every interleaving of messages and timers.
+//   - [Family.Costs] measures many runs and lists the results next to the formulas.
+//   - [Family.Strain] injects faults.
+//   - [Family.Check] tests that the family behaves as it is declared.
+//   - [Family.Mark] runs, explores, measures and injects faults into an algorithm of your own.
 //
 // # Promises
 //
-// Costs can count the runs that violate a rule which the algorithm promises: all but those that it Breaks or Waives. A twin poses as
-// a right algorithm, and is held to the rules that it breaks. A promise is counted also where the setting is beyond what the source
-// assumes, as with loss: that is what a sweep is to show. A run has kept its promises only if it came to its end and showed that the
-// first of them held. Other runs without a violation are undecided, and in no share.
+// An algorithm promises every rule of its family except those in its Breaks and Waives lists. Costs can count the runs
+// that violate a promised rule. A twin, which is an algorithm that is broken on purpose, is treated as if it promised
+// the rules that it breaks. Violations are counted even in settings that the algorithm was not designed for, such as
+// message loss, so that a sweep can show their effect.
+//
+// A run has kept its promises only if it finished, violated none of them, and showed that the first promised rule held.
+// Any other run without a violation is undecided, and is excluded from the percentage.
 //
 // # Settings
 //
-// A [Setting] has the number of processes, the seed and the values of knobs. Besides its own knobs, every family has these:
+// A [Setting] holds the number of processes, the seed and the values of knobs. Besides its own knobs, every family has
+// these:
 //
-//	delay  how long a message takes; a family with a network of its own has none
-//	loss   the share of messages that are lost
-//	fault  what goes wrong, in the words of a script: at 50ms crash P2; at 90ms restart P2
-//	       and spells of loss and duplicates: at 5ms lose 0.3 for 40ms; at 5ms duplicate 0.5 for 40ms
-//	until  when the run ends at the latest
+//	delay  how long a message takes; absent if the family defines its own network
+//	loss   the fraction of messages that are lost
+//	fault  faults to inject, in script syntax: at 50ms crash P2; at 90ms restart P2
+//	       or periods of loss and duplication: at 5ms lose 0.3 for 40ms; at 5ms duplicate 0.5 for 40ms
+//	until  the time limit of the run
 //
-// # Assumptions
+// # Limits
 //
-// Processes are those of package sim: all state in fields, none in maps. A rule is a safety property of a log, or about its end.
+// Processes must follow the rules of package sim: they keep all state in fields, and none in maps. A rule is either a
+// safety property of a log or a condition on its end.
 //
-// # What is not promised
-//
-// An exploration ignores how long things take. It sees what processes record and what each of them could know, and not their
-// messages. A rule that holds in all orders of three processes may break with four.
+// An exploration ignores durations. In an exploration, rules see the events that processes record and the causal order
+// between them, but not the messages. A rule that holds in all interleavings of three processes may still fail with
+// four.
 package protocol

@@ -13,14 +13,15 @@ import (
 	"fence/internal/lists"
 )
 
-// ExploreOptions say how far an exploration goes. The zero value is the space in which the algorithms keep their promises: no
-// process crashes, no message is lost.
+// ExploreOptions sets the bounds of an exploration. With the zero value no process crashes and no message is lost,
+// which are the conditions under which the algorithms keep their promises.
 type ExploreOptions struct {
-	Crashes, Losses int   // how often a process may crash and a message be lost in one execution
-	MaxStates       int64 // 0 is [sim.DefaultMaxStates]
-	// Progress, if there is one, is told from time to time how far it came; it begins anew after each violation.
+	Crashes, Losses int   // maximum numbers of crashes and of lost messages per execution
+	MaxStates       int64 // 0 means [sim.DefaultMaxStates]
+	// Progress, if not nil, is called periodically with the counts so far. The counts restart after each violation.
 	Progress func(executions, states int64)
-	// Twins adds, for a right algorithm, the workloads that show the faults of the others.
+	// Twins makes the exploration of a correct algorithm also cover the workloads that expose the faults of the
+	// family's other algorithms.
 	Twins bool
 
 	again int // how often the timers of a process may set themselves again, where an algorithm repeats
@@ -28,25 +29,26 @@ type ExploreOptions struct {
 	_ struct{}
 }
 
-// Exploration is what all orders of an algorithm came to.
+// Exploration is the result of [Family.Explore].
 type Exploration struct {
-	Verdicts        []audit.Verdict       // by rule
-	Counterexamples []*sim.Counterexample // by rule, nil where no order violates it
+	Verdicts        []audit.Verdict       // one per rule
+	Counterexamples []*sim.Counterexample // one per rule; nil if no interleaving violates the rule
 	// Executions, States, Deepest and Stopped are as in [sim.Exploration].
 	Executions, States int64
 	Deepest            int
 	Stopped            string
-	// Workloads are those that were gone through; the counts above are of the first. ShownBy is, by rule, that of its verdict.
+	// Workloads lists the workloads that were explored; the counts above are for the first. ShownBy holds, for each
+	// rule, the setting that produced its verdict.
 	Workloads []Workload
 	ShownBy   []Setting
 }
 
-// Violated reports whether some order violates a rule.
+// Violated reports whether any interleaving violates a rule.
 func (x *Exploration) Violated() bool {
 	return slices.ContainsFunc(x.Counterexamples, func(c *sim.Counterexample) bool { return c != nil })
 }
 
-// Of returns what all orders came to by one rule, and how some order violates it, or nil.
+// Of returns the verdict for the named rule, and a counterexample if the rule is violated or nil otherwise.
 func (x *Exploration) Of(rule string) (audit.Verdict, *sim.Counterexample) {
 	i := slices.IndexFunc(x.Verdicts, func(v audit.Verdict) bool { return v.Property == rule })
 	if i < 0 {
@@ -162,7 +164,8 @@ func (f *Family) property(r *Rule) sim.Property {
 	return p
 }
 
-// Frame returns a row for each rule: the outcome, why, and, where it is violated, the moves and the script.
+// Frame returns one row per rule with the outcome and the reason. For a violated rule, the row also has the moves and
+// the script of the counterexample.
 func (x *Exploration) Frame() (frame.Frame, error) {
 	found := func(name string, of func(c *sim.Counterexample) string) frame.Column {
 		return frame.ColumnOf(name, x.Counterexamples, func(c *sim.Counterexample) string {

@@ -17,94 +17,107 @@ import (
 
 // Family is one problem, the algorithms that solve it, and how they are judged and measured.
 type Family struct {
-	Name       string // one word, on the command line and in the header of a log
+	Name       string // one word, used on the command line and in log headers
 	Title      string // the name of the problem
-	Notebook   string // that tells the family's story, without its ending; "" for none yet
+	Notebook   string // name of the family's notebook without its extension, or ""
 	Algorithms []Algorithm
-	Rules      []Rule // the first is what the family is for
+	Rules      []Rule // the first is the main property of the problem
 	Measures   []Measure
 	Knobs      []Knob
-	// Logs is what the headers of its logs call the family, if that is not its name.
+	// Logs is the family's name in log headers, if it differs from Name.
 	Logs string
-	// Counters are what an audit counts and lists case by case, where a rule gives only the first case.
+	// Counters let an audit count and list every violation. A rule alone reports only the first.
 	Counters []Counter
-	// Sketch returns the log of a run without the records that only rules need, for a picture; nil draws all of them.
+	// Sketch returns a copy of a log for drawing, without the events that only the rules need. If Sketch is nil, all
+	// events are drawn.
 	Sketch func(*trace.Log) *trace.Log
-	// Graphs returns the graphs that a log implies, such as a tree at several moments; nil is a family without any.
+	// Graphs returns the graphs that can be derived from a log, such as a tree at several points in time. It may be
+	// nil.
 	Graphs func(*trace.Log) []*graph.Graph
-	// Events says in a line which events tell of the problem and what the rules find, and Reads has their kinds, with blanks between.
+	// Events is a one-line description of the events that the rules use and of what the rules detect. Reads lists the
+	// kinds of those events, separated by spaces.
 	Events, Reads string
-	// Tells are those that only its logs have, as in [audit.Family], so that a log that names no family is judged too.
-	// Of the families that come with Fence, package audit has them, and their Needs.
+	// Tells lists the event kinds that occur only in this family's logs, as in [audit.Family]. They identify a log
+	// whose header names no family. For the built-in families, package audit defines Tells and Needs.
 	Tells string
 	// Needs and Fields are as in [audit.Family], and may be left out.
 	Needs  func(trace.Event) bool
 	Fields string
-	// Reject returns what no log of the problem can say, with its line, as the answer to a question that nobody asked; nil is a family
-	// that has nothing of the kind. An audit refuses such a log.
+	// Reject returns an error, with the line number, if a log contains something impossible, such as a reply without a
+	// request. An audit refuses such a log. Reject may be nil.
 	Reject func(*trace.Log) error
-	// Network are the rules for messages, the same for all algorithms. Nil is a random delay, which the knob delay sets.
+	// Network returns the rules for message delivery, which apply to all algorithms. If it is nil, messages have a
+	// random delay that is set by the delay knob.
 	Network func(Setting) ([]sim.Rule, error)
-	// Clocks are those of the processes, the same for all algorithms. Nil is that all are right.
+	// Clocks returns the clocks of the processes, which apply to all algorithms. If it is nil, all clocks are accurate.
 	Clocks func(Setting) ([]clock.Model, error)
-	// World adds to a config what the family's knobs say of the network, the clocks and the faults, in place of Network and Clocks.
+	// World sets the network, clocks and faults of a simulator config from the family's knobs. It is an alternative to
+	// Network and Clocks.
 	World func(Setting, *sim.Config) error
-	// Retell rewrites the log of a run with what no process can know, such as true time. It may be nil.
+	// Retell rewrites the log after a run, using information that no process has, such as true time. It may be nil.
 	Retell func(*trace.Log, Setting)
-	// Summary returns the lines that stand below a run in place of its measures. It may be nil.
+	// Summary returns the lines to print below a run instead of its measures. It may be nil.
 	Summary func(*trace.Log) []string
-	// Defaults returns defaults of knobs that depend on what a setting gives, such as the faults of a prepared run. It may be nil.
+	// Defaults returns knob defaults that depend on the rest of the setting, such as the faults of a prepared run. It
+	// may be nil.
 	Defaults func(Setting) (map[string]string, error)
-	// Checked are values of knobs with which Check runs the algorithms too, besides the defaults.
+	// Checked lists sets of knob values that [Family.Check] tests in addition to the defaults.
 	Checked []map[string]string
-	// Question is what its chart of costs answers. It may be left out.
+	// Question describes the family's cost chart. It is optional.
 	Question Question
-	// Teaching says how lessons of the family are written and told; nil is a family whose lessons have only knobs and messages.
+	// Teaching defines how lessons for the family are written and explained. If it is nil, lessons have only knobs and
+	// messages.
 	Teaching *Teaching
 }
 
 // Algorithm is one way to solve the problem.
 type Algorithm struct {
 	Name   string
-	Source string   // the paper; of a twin, its fault
-	Twin   bool     // it is broken on purpose, to show what a rule is for
-	Breaks []string // rules that it does not keep
-	FIFO   bool     // it needs channels that keep their order
-	Timed  bool     // it depends on durations, which an exploration ignores: it is judged by runs alone
-	// Repeats says that it sends again until it is answered, best on the timer [Resend]. A run in which no answer can come then ends and
-	// says why, and an exploration has repeats only if it has losses.
+	Source string   // the paper that describes it; for a twin, a description of its fault
+	Twin   bool     // whether it is broken on purpose, to show what a rule detects
+	Breaks []string // names of the rules that it violates
+	FIFO   bool     // whether it needs FIFO channels
+	Timed  bool     // whether it depends on timing; if so, it cannot be explored and is checked only by runs
+	// Repeats declares that the algorithm resends messages until they are answered, preferably on the timer [Resend]. A
+	// run in which no answer can arrive is then ended with an explanation. An exploration includes resends only if it
+	// includes message loss.
 	Repeats bool
-	// Endures are values of knobs, such as a loss, with which it keeps its rules too.
+	// Endures holds additional knob values, such as a loss rate, under which the algorithm still satisfies its rules.
 	Endures map[string]string
-	// Explored are defaults of its exploration, where those of the knobs make too much or too little of it.
+	// Explored holds knob defaults for exploring this algorithm. Use it if those in [Knob.Explored] make the state
+	// space too large or too small.
 	Explored map[string]string
 	Nodes    func(Setting) ([]sim.Node, error)
-	Formulas map[string]Formula // by measure
-	// Written are its formulas as a book writes them, by measure: 2(n−1). A text in n alone may be that for the
-	// default knobs; any other must hold wherever its formula does. [Family.FormulaText] tells where a text holds.
+	Formulas map[string]Formula // keyed by measure name
+	// Written holds the formulas in textbook notation, such as 2(n−1), keyed by measure name. A text whose only
+	// variable is n may assume the default knobs. Any other text must be valid wherever its formula is.
+	// [Family.FormulaText] returns the text that is valid for a setting.
 	Written map[string]string
-	// Preset are its own defaults of knobs. A knob that is set for all processes replaces what the preset says of single ones.
+	// Preset holds the algorithm's own knob defaults. Setting a knob for all processes overrides the preset's values
+	// for individual processes.
 	Preset  map[string]string
-	N       int      // how many processes it has where a setting says 0
-	Aliases []string // other names for it
-	// Waives are rules that its source does not promise, though it keeps them where little goes wrong, as in [Family.Check].
+	N       int      // number of processes if Setting.N is 0
+	Aliases []string // alternative names
+	// Waives lists rules that the algorithm's source does not promise, although the algorithm satisfies them under mild
+	// conditions, such as those of [Family.Check].
 	Waives []string
-	// Survives are the faults under which its source says that it keeps its rules: see [Family.Strain].
+	// Survives describes the faults that the algorithm tolerates according to its source. See [Family.Strain].
 	Survives Survival
-	// Endless, if there is one, ends a run with faults that would go on for ever: see [sim.Config].
+	// Endless, if not nil, detects that a run with faults would go on forever, and ends it. See [sim.Config].
 	Endless func(l *trace.Log, since int) string
 }
 
-// Formula is what the source predicts for a measure where nothing goes wrong, or NaN in a setting of which it says nothing.
+// Formula returns the value of a measure that the algorithm's source predicts for a run without faults. It returns NaN
+// for a setting that the source does not cover.
 type Formula func(Setting) float64
 
-// Name returns the name of the process with a number from 0: P1, P2 and so on.
+// Name returns the name of the process with index i: "P1" for 0, "P2" for 1, and so on.
 func Name(i int) string { return fmt.Sprintf("P%d", i+1) }
 
-// LogName returns what the headers of its logs call the family.
+// LogName returns the family's name in log headers.
 func (f *Family) LogName() string { return cmp.Or(f.Logs, f.Name) }
 
-// Drawn returns what a picture shows of a log: its sketch, if the family has one.
+// Drawn returns the log to use in a diagram: the result of f.Sketch, or l itself if Sketch is nil.
 func (f *Family) Drawn(l *trace.Log) *trace.Log {
 	if f.Sketch == nil {
 		return l
@@ -112,7 +125,7 @@ func (f *Family) Drawn(l *trace.Log) *trace.Log {
 	return f.Sketch(l)
 }
 
-// Nodes returns n nodes, P1 to Pn, with the process that create returns for each number from 0.
+// Nodes returns n nodes named P1 to Pn. The node with index i, counted from 0, runs the process that create(i) returns.
 func Nodes(n int, create func(i int) sim.Process) []sim.Node {
 	all := make([]sim.Node, n)
 	for i := range all {

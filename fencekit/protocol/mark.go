@@ -18,21 +18,23 @@ import (
 	"fence/internal/lists"
 )
 
-// MarkOptions say how hard [Family.Mark] looks.
+// MarkOptions sets how thoroughly [Family.Mark] tests an algorithm.
 type MarkOptions struct {
-	Seeds     int   // for each setting, and for faults; 0 is 30
-	MaxStates int64 // of each exploration; 0 is a million
+	Seeds     int   // runs per setting, and a tenth of the runs with faults; 0 means 30
+	MaxStates int64 // state limit of each exploration; 0 means one million
 
 	_ struct{}
 }
 
-// Marks are what an algorithm of one's own comes to.
+// Marks is the result of testing an algorithm with [Family.Mark].
 type Marks struct {
-	// Marks has one for each rule that the algorithm does not waive, one for ending, and one for going through every order.
+	// Marks has one entry for each rule that the algorithm promises, one for whether its runs terminate, and, unless it
+	// is Timed, one for whether all interleavings were explored.
 	Marks []Mark
-	// Costs has a row for it and for each of the family's that is no twin, with four processes. It is empty unless all runs ended.
+	// Costs compares the algorithm with the family's correct algorithms, one row each, with four processes. It is empty
+	// unless all runs terminated.
 	Costs   frame.Frame
-	Remarks []string // what was not tried
+	Remarks []string // notes on what was not tested
 	cost    string   // the first measure of Costs in words
 
 	family  *Family
@@ -44,7 +46,7 @@ type Mark struct {
 	Rule   string
 	Passed bool
 	Why    string
-	Log    *trace.Log // the smallest counterexample that was found, to be drawn; nil if there is none
+	Log    *trace.Log // the smallest counterexample found, for drawing; nil if there is none
 }
 
 // The marks that are not about a rule of the family.
@@ -53,9 +55,13 @@ const (
 	everyOrder = "every order is gone through"
 )
 
-// Mark judges an algorithm that is not the family's by the family's rules and workload: in seeded runs of two to four processes, under
-// the faults that it claims to survive, and in every order of two and of three. A rule passes if nothing violates it and something shows
-// that it holds, so that to do nothing fails. An error is about the algorithm's declaration, or a panic in it.
+// Mark tests an algorithm of your own against the family's rules and workload. It uses seeded runs with two to four
+// processes, runs with the faults that the algorithm claims to survive, and all interleavings with two and three
+// processes.
+//
+// A rule passes if no test violates it and at least one shows that it holds, so an algorithm that does nothing fails.
+// Failed tests are reported in the Marks. An error means that the algorithm's declaration is invalid or that it
+// panicked.
 func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -260,7 +266,7 @@ func (g *marking) byCosts(ctx context.Context) (err error) {
 	return err
 }
 
-// Passed reports whether the algorithm has passed all.
+// Passed reports whether the algorithm passed every test.
 func (m *Marks) Passed() bool {
 	return !slices.ContainsFunc(m.Marks, func(x Mark) bool { return !x.Passed })
 }
@@ -275,7 +281,8 @@ func (m *Marks) Counterexample() *trace.Log {
 	return nil
 }
 
-// String has a line for each mark, those that failed first, and then the cost beside the textbook's.
+// String returns one line per mark, failures first, followed by the algorithm's cost compared with the family's
+// algorithms.
 func (m *Marks) String() string {
 	var failed, passed []string
 	for _, x := range m.Marks {

@@ -1,21 +1,21 @@
 package protocol
 
-// Question is what a family's chart of costs answers, and the settings that show the answer.
+// Question describes a family's cost chart: the question that it answers and the settings to plot.
 //
-// The horizontal axis is Knob if there is one, else the number of processes. With one size and no knob, the chart has
-// a row for each algorithm.
+// The x axis is Knob if that is set, and otherwise the number of processes. With one size and no knob, the chart has
+// one row per algorithm.
 type Question struct {
 	Title   string // the question in words
 	Measure string // the measure that answers it
-	Label   string // the measure on its axis, with its unit
-	Log     bool   // its values span decades
+	Label   string // the axis label of the measure, with its unit
+	Log     bool   // whether to use a logarithmic scale
 
 	Sizes  []int             // numbers of processes
-	Knob   string            // the knob that varies,
-	Values []string          // its values,
-	Axis   string            // and its label
+	Knob   string            // the knob to vary
+	Values []string          // the values of Knob
+	Axis   string            // the axis label of Knob
 	Fixed  map[string]string // other knobs that the answer depends on; the chart names them
-	Twins  bool              // the algorithms that are broken on purpose are part of the answer
+	Twins  bool              // whether the chart includes the twins
 
 	_ struct{}
 }

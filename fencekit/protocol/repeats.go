@@ -9,7 +9,8 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Resend names the timer on which an algorithm that [Algorithm.Repeats] sends again what may have been lost.
+// Resend is the name of the timer on which an algorithm resends messages that may have been lost. See
+// [Algorithm.Repeats].
 const Resend = "resend"
 
 // boundRepeats makes the space of an algorithm that repeats finite. Where nothing is lost a repeat tells nothing new, so there is none,

@@ -10,34 +10,38 @@ import (
 	"fence/internal/lists"
 )
 
-// Rule is a property of an execution. It judges any log: of a run, of an exploration after each move, of somebody else's program.
-// So
+// Rule is a property that an execution should satisfy. Its Judge function must work on any log: that of a run, that of
+// an exploration after each move, or that of another program. Therefore:
 //
-//   - it says Broken only if nothing that may follow can mend it, and Unknown while what it is about has not happened;
-//   - it says Unknown, and never Broken, where the log lacks events that it needs: an exploration has what processes record
-//     and no messages, and an import may begin late, or know no true time.
+//   - It returns [Broken] only if no later event could repair the violation, and [Unknown] as long as the situation
+//     that the rule covers has not occurred.
+//   - It returns Unknown, never Broken, if the log lacks events that it needs. The log of an exploration has the events
+//     that processes record, but no messages. An imported log may start late or lack true time.
 //
-// [Family.Check] tests both.
+// [Family.Check] tests both requirements.
 //
-// A rule sees the log and not the state of the processes: invariants over state could not judge somebody else's log.
+// A rule sees only the log, not the state of the processes, because an invariant over state could not check another
+// program's log.
 type Rule struct {
 	Name  string
 	Judge func(*trace.Log) audit.Verdict // made by Held, Broken or Unknown
-	// Compares are the kinds of events of which the rule asks which of two processes was first; nil is all kinds. An exploration
-	// goes through every order of those, so that fewer kinds are fewer states.
+	// Compares lists the event kinds whose order across processes matters to the rule; nil means all kinds. An
+	// exploration tries every order of these events, so fewer kinds mean fewer states.
 	Compares []trace.Kind
-	// Causal says that the rule asks what happened before what. An exploration then keeps that.
+	// Causal declares that the rule uses the happens-before relation, so that an exploration tracks it.
 	Causal bool
-	// Final says that the rule is about the end, such as that nobody still waits. It is judged only where nothing more can
-	// happen, and may say Broken of what would have been mended. Without such a rule, an algorithm that stands still passes.
+	// Final declares that the rule is about the end of a run, for example that no process is still waiting. It is
+	// checked only when nothing more can happen, so it may return Broken for a state that later events could have
+	// repaired. Without such a rule, an algorithm that makes no progress would pass.
 	Final bool
-	// Waiting says of a final rule that a run which breaks it hangs, and so has no cost. Others, such as that replicas are equal, can be
-	// broken by a run that has done all its work.
+	// Waiting declares that a run that violates this final rule hangs, and so has no meaningful cost. Other final
+	// rules, such as that all replicas are equal, can be violated by a run that did all its work.
 	Waiting bool
-	// Lasting says of a final rule that nothing can break it once it holds, so that it can hold in a log that has not ended.
+	// Lasting declares that once this final rule holds, no later event can violate it. It can then pass on a log that
+	// has not ended.
 	Lasting bool
-	// Column, if it is not "", is the column of [Family.Costs] that says whether the runs kept the rule. Beside it, promises_<Column> says
-	// whether the algorithm claims to.
+	// Column, if not empty, names a column of [Family.Costs] that reports whether the runs satisfied the rule. A second
+	// column, promises_<Column>, reports whether the algorithm promises the rule.
 	Column string
 }
 
@@ -50,8 +54,8 @@ func (r *Rule) judge(l *trace.Log, ended bool) audit.Verdict {
 	return v
 }
 
-// Judge judges a log by every rule, wherever the log comes from. Ended says that nothing more could have happened, as a run's own
-// verdict does if it is OK.
+// Judge checks a log from any source and returns one verdict per rule. Set ended if nothing more could have happened
+// after the last event. This is the case if the run's own verdict is OK; see also [Ended].
 func (f *Family) Judge(l *trace.Log, ended bool) []audit.Verdict {
 	all := make([]audit.Verdict, len(f.Rules))
 	for i := range f.Rules {
@@ -60,7 +64,7 @@ func (f *Family) Judge(l *trace.Log, ended bool) []audit.Verdict {
 	return all
 }
 
-// JudgeBy is Judge by one rule.
+// JudgeBy is like [Family.Judge], but checks only the named rule.
 func (f *Family) JudgeBy(rule string, l *trace.Log, ended bool) audit.Verdict {
 	for i := range f.Rules {
 		if f.Rules[i].Name == rule {
@@ -70,22 +74,24 @@ func (f *Family) JudgeBy(rule string, l *trace.Log, ended bool) audit.Verdict {
 	return Unknown("there is no rule %q", rule)
 }
 
-// Held is the verdict on a log that has the property.
+// Held returns the verdict that a rule is satisfied, with a formatted explanation.
 func Held(format string, args ...any) audit.Verdict {
 	return audit.Verdict{Outcome: audit.OK, Sentence: fmt.Sprintf(format, args...)}
 }
 
-// Unknown is the verdict on a log that lacks what is needed to tell.
+// Unknown returns the verdict that the log has too little information to decide, with a formatted explanation.
 func Unknown(format string, args ...any) audit.Verdict {
 	return audit.Verdict{Outcome: audit.Unknown, Sentence: fmt.Sprintf(format, args...)}
 }
 
-// Broken is the verdict on a log that violates the property, with the events that show it.
+// Broken returns the verdict that a rule is violated, with a formatted explanation. witness holds the indices of the
+// events that show the violation.
 func Broken(witness []int, format string, args ...any) audit.Verdict {
 	return audit.Verdict{Outcome: audit.Violated, Sentence: fmt.Sprintf(format, args...), Witness: slices.Compact(slices.Sorted(slices.Values(witness)))}
 }
 
-// Answered returns what judges a final rule: that every event that asks is followed by one that answers it.
+// Answered returns a Judge function for a final rule: every event that matches asks must be followed by an event that
+// answers it. A process that crashes or gives up needs no answer; see [StopsWaiting].
 func Answered(asks func(trace.Event) bool, answers func(answer, ask trace.Event) bool) func(*trace.Log) audit.Verdict {
 	return func(l *trace.Log) audit.Verdict {
 		var open []int
@@ -108,7 +114,8 @@ func Answered(asks func(trace.Event) bool, answers func(answer, ask trace.Event)
 	}
 }
 
-// StopsWaiting reports whether an event ends the wait of who asked without an answer: it crashes or gives up.
+// StopsWaiting reports whether e ends the wait that began with ask without answering it, because the asking process
+// crashes or gives up.
 func StopsWaiting(e, ask trace.Event) bool {
 	return (e.Kind == trace.KindCrash || e.Kind == trace.KindGiveUp) && e.Actor == ask.Actor
 }

@@ -11,7 +11,7 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Run runs an algorithm once and keeps its log.
+// Run simulates one run of an algorithm. The result includes the log.
 func (f *Family) Run(ctx context.Context, algorithm string, s Setting) (*sim.Result, error) {
 	c, err := f.Config(algorithm, s)
 	if err != nil {
@@ -20,7 +20,7 @@ func (f *Family) Run(ctx context.Context, algorithm string, s Setting) (*sim.Res
 	return f.RunConfig(ctx, c)
 }
 
-// RunConfig is [RunConfig] with the log as the family retells it.
+// RunConfig is like the function [RunConfig], but also applies f.Retell to the log.
 func (f *Family) RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	r, err := RunConfig(ctx, c)
 	if err != nil || f.Retell == nil || r.Log == nil {
@@ -34,7 +34,8 @@ func (f *Family) RunConfig(ctx context.Context, c sim.Config) (*sim.Result, erro
 	return r, nil
 }
 
-// RunConfig runs a config that comes from Config. The header of the log says whether the run came to its end: see [Ended].
+// RunConfig runs a config returned by [Family.Config]. It records in the log's header whether the run finished; see
+// [Ended].
 func RunConfig(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	r, err := sim.RunContext(ctx, c)
 	if err != nil || r.Log == nil {
@@ -58,10 +59,12 @@ func isCut(s *sim.Script) bool {
 // ended is in the header of the log of a run that came to its end.
 var ended = json.RawMessage(`{"ended":true}`)
 
-// Ended reports whether a log says that nothing more could have happened, which is needed to judge who waits for ever.
+// Ended reports whether the log's header records that the run finished, so that nothing more could have happened. Only
+// then can a rule conclude that a process waits forever.
 func Ended(l *trace.Log) bool { return bytes.Contains(l.Header.Extra, ended[1:len(ended)-1]) }
 
-// Config returns what Run runs, for who wants to change more than a setting can say.
+// Config returns the simulator config that [Family.Run] would use. Modify it and pass it to [Family.RunConfig] to
+// change things that a Setting cannot express.
 func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
 	var none sim.Config
 	a, err := f.Algorithm(algorithm)

@@ -20,25 +20,26 @@ import (
 
 const pkg refusal.Op = "protocol"
 
-// Knob is something that a person may set. Its default says what its values are: whole numbers as 5, numbers as 0.5, durations
-// as 5ms, none of them negative; else text, which the family reads.
+// Knob is a parameter that the user can set. The form of its default determines its type: a whole number (5), a number
+// (0.5) or a duration (5ms), none of which may be negative. With any other default the value is text, which the family
+// parses.
 type Knob struct {
 	Name, Default, Meaning string
-	Explored               string // the default in an exploration, which is best kept small; "" is Default
-	Free                   bool   // its values are text, whatever the default looks like
-	Each                   bool   // it can also be set for one process, as P2.name
+	Explored               string // the default in an exploration, ideally small; "" means Default
+	Free                   bool   // whether values are text, regardless of the form of Default
+	Each                   bool   // whether it can also be set for one process, as in P2.name
 }
 
-// Setting says what a run is of.
+// Setting holds the inputs of a run: the number of processes, the seed and the knob values.
 type Setting struct {
-	N     int // processes, without servers that an algorithm adds
+	N     int // number of processes, excluding servers that an algorithm adds
 	Seed  uint64
-	Knobs map[string]string // those left out have their defaults
-	// Lesson is what a lesson gives, or nil. Its steps take the place of the family's workload.
+	Knobs map[string]string // omitted knobs have their defaults
+	// Lesson holds the inputs of a lesson, or is nil. The lesson's steps replace the family's workload.
 	Lesson *Instance `json:",omitempty"`
 }
 
-// With returns the setting with another value of a knob.
+// With returns a copy of s with the knob set to value.
 func (s Setting) With(knob, value string) Setting {
 	knobs := maps.Clone(s.Knobs)
 	if knobs == nil {
@@ -52,7 +53,7 @@ func (s Setting) With(knob, value string) Setting {
 // Sizes returns a setting for each number of processes.
 func Sizes(n ...int) []Setting { return lists.Map(n, func(n int) Setting { return Setting{N: n} }) }
 
-// Vary returns each setting with each value of a knob.
+// Vary returns every combination of the given settings with the given values of a knob.
 func Vary(settings []Setting, knob string, values ...string) []Setting {
 	var all []Setting
 	for _, value := range values {
@@ -63,7 +64,7 @@ func Vary(settings []Setting, knob string, values ...string) []Setting {
 	return all
 }
 
-// Text returns the value of a knob, which the family must have.
+// Text returns the value of a knob. It panics if s has no such knob.
 func (s Setting) Text(knob string) string {
 	value, ok := s.Knobs[knob]
 	if !ok {
@@ -87,8 +88,8 @@ func (s Setting) Duration(knob string) time.Duration {
 	return d
 }
 
-// Small returns the setting with the defaults of an algorithm's exploration for what it leaves out, such as a single entry, so that a
-// run can be taken in at a glance.
+// Small returns s with its unset knobs set to the algorithm's exploration defaults, such as a single entry per process.
+// The resulting run is short enough to read at a glance.
 func (f *Family) Small(algorithm string, s Setting) Setting {
 	a, err := f.Algorithm(algorithm)
 	for _, k := range f.Knobs {
@@ -122,7 +123,7 @@ func (k Knob) kind() kind {
 	return text
 }
 
-// Check returns an error if a text is no value of the knob.
+// Check returns an error if value is not valid for the knob's type.
 func (k Knob) Check(value string) error { return k.kind().check(value) }
 
 // check returns an error if a text is no value of the kind.
@@ -215,7 +216,7 @@ type stored struct {
 	Set       map[string]string `json:"set"`
 }
 
-// Logged returns the algorithm and the setting of the run that a log is of, so that it can be run again.
+// Logged returns the algorithm and the setting recorded in a log header, so that the run can be repeated.
 func (f *Family) Logged(h trace.Header) (algorithm string, s Setting, err error) {
 	var x stored
 	if err := json.Unmarshal(h.Params, &x); err != nil || h.Family != f.LogName() || x.Algorithm == "" {

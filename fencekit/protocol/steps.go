@@ -11,8 +11,9 @@ import (
 	"fence/fencekit/trace"
 )
 
-// Steps runs a counterexample again with the words of its processes, and returns it as steps to draw. It ends with the
-// step that violates a rule, which is stressed. If the rule is about the end, all steps are there, up to [steps.Most].
+// Steps reruns a counterexample with the processes' explanations enabled, and returns it as a step-by-step diagram. The
+// diagram highlights the step that violates the rule, and ends once the violation is certain. For a final rule it
+// includes all steps. It never has more than [steps.Most] steps.
 func (f *Family) Steps(ctx context.Context, c sim.Config, rule string) (*steps.Diagram, error) {
 	c.Log, c.Explain = true, true
 	r, err := sim.RunContext(ctx, c)

@@ -20,11 +20,11 @@ import (
 // Failure is a run in which an algorithm breaks a promise.
 type Failure struct {
 	Setting Setting
-	Verdict audit.Verdict // of a rule, or that the run does not end
+	Verdict audit.Verdict // the violated rule, or that the run does not terminate
 	Log     *trace.Log
 }
 
-// Flags returns the setting as the command line has it.
+// Flags formats the setting as command-line flags.
 func (s Setting) Flags() string {
 	text := fmt.Sprintf("-n %d --seed %d", s.N, s.Seed)
 	return strings.Join(append([]string{text}, setFlags(s.Knobs)...), " ")
@@ -39,8 +39,9 @@ func setFlags(knobs map[string]string) []string {
 	})
 }
 
-// Strain throws at an algorithm a combination of the faults that it survives for each seed, and holds it to safety throughout and
-// to progress once they have stopped. It returns the first failure, with as few faults as show it, or nil.
+// Strain tests an algorithm with fault injection. For each seed, it injects a random combination of the faults that the
+// algorithm claims to survive. The algorithm must be safe throughout the run, and must make progress once the faults
+// have stopped. Strain returns the first failure, reduced to as few faults as still cause it, or nil.
 func (f *Family) Strain(ctx context.Context, algorithm string, seeds int) (*Failure, error) {
 	a, err := f.Algorithm(algorithm)
 	if err != nil || a.Survives.Faults == 0 {

@@ -16,11 +16,11 @@ type Faults uint8
 
 // The kinds of faults that an algorithm may survive.
 const (
-	Crash      Faults = 1 << iota // a process stops for good
-	Restart                       // it stops, and starts again with what it has saved
+	Crash      Faults = 1 << iota // a process stops permanently
+	Restart                       // a process stops, and restarts with the state that it saved
 	Loss                          // messages are lost for a while
 	Duplicates                    // messages arrive twice
-	Partition                     // two sides are cut off from each other, and that heals
+	Partition                     // the network splits in two, and later heals
 
 	AllFaults = Crash | Restart | Loss | Duplicates | Partition
 )
@@ -40,29 +40,33 @@ func (f Faults) String() string {
 	return lists.Said(lists.Map(f.kinds(), func(k Faults) string { return names[k] }), "and")
 }
 
-// Survival is what the source of an algorithm says about faults. Under any combination of them the algorithm keeps its rules
-// throughout, and those about the end once the faults have stopped. The zero value survives none.
+// Survival describes the faults that an algorithm tolerates according to its source. Under any combination of them, the
+// algorithm must satisfy its safety rules at all times, and its final rules once the faults have stopped. The zero
+// value tolerates no faults.
 type Survival struct {
 	Faults Faults
-	// Spared are nodes that must not fail, such as a store; S also stands for S1, S2 and so on. Their messages may.
+	// Spared lists nodes that must not crash, such as a store. A name such as S also matches S1, S2 and so on. Their
+	// messages are still subject to faults.
 	Spared []string
-	// StayDown is how many of n processes may be down for good without stopping the others; nil is all but one. With more the algorithm
-	// is only safe.
+	// StayDown returns how many of n processes may crash permanently without blocking the others. If it is nil, all but
+	// one may. With more crashes, the algorithm must be safe but need not make progress.
 	StayDown func(n int) int
-	// Waives are rules that it gives up under the faults of By, or under any if that is 0.
+	// Waives lists rules that the algorithm does not promise under the faults in By, or under any fault if By is 0.
 	Waives []string
 	By     Faults
-	// Knobs are those of the runs at which faults are thrown, such as a time for which a detector watches.
+	// Knobs holds knob values for the runs with injected faults, such as how long a failure detector keeps running.
 	Knobs map[string]string
-	// Variants are further knobs, of which the seeds take one set after the other.
+	// Variants holds additional sets of knob values. The runs cycle through them.
 	Variants []map[string]string
-	// Within is the time in which faults begin, and for which they last at most; 0 is the length of the run without them.
+	// Within is the period in which faults start, and also their maximum duration. 0 means the length of the run
+	// without faults.
 	Within time.Duration
-	// GetsOn says what progress is where no rule about the end does. It may be nil.
+	// GetsOn checks that the algorithm made progress, for a family that has no final rule to do so. It may be nil.
 	GetsOn func(*trace.Log) audit.Verdict
 }
 
-// Minority is the StayDown of an algorithm that needs a majority.
+// Minority returns the size of the largest minority of n processes. Use it as [Survival.StayDown] for an algorithm that
+// needs a majority.
 func Minority(n int) int { return (n - 1) / 2 }
 
 func (s *Survival) spares(node string) bool {
@@ -131,7 +135,8 @@ func (o *ordeal) note(is bool, what string) {
 	}
 }
 
-// Excuses says of a run where its faults lie outside what the algorithm survives, and which of its violated rules were never promised.
+// Excuses returns notes that put a run's verdicts in context. They say whether the run had faults that the algorithm
+// does not claim to survive, and which of the violated rules it never promised.
 func (f *Family) Excuses(algorithm string, l *trace.Log, verdicts []audit.Verdict) (all []string) {
 	a, err := f.Algorithm(algorithm)
 	if err != nil {

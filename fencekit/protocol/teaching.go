@@ -13,30 +13,31 @@ import (
 	"fence/internal/lists"
 )
 
-// Teaching is what a family adds to lessons: see package lesson. Everything here calls the processes P1, P2 and so on,
-// whatever their names in the lesson are. All fields may be left out.
+// Teaching holds a family's support for lessons; see package lesson. In all its fields, processes are named P1, P2 and
+// so on, regardless of their names in the lesson. All fields are optional.
 type Teaching struct {
 	// Question is what an exercise asks, unless its file has a question of its own.
 	Question string
-	// Given are the family's keys in the file of a lesson; with Each, those of a process's starting state. The default
-	// of one is only an example, which says what its values are. They are not knobs, since the header of a log names
-	// every knob.
+	// Given declares the family's keys in a lesson file. A key with [Knob.Each] is part of a process's initial state. A
+	// key's Default is only an example that determines its type. The keys are separate from the family's knobs, because
+	// every knob is recorded in the log header.
 	Given []Knob
-	// Acts are what a step can tell a process to do, which its [sim.Actor] then does: "asks", "asks at N", "sends N to
-	// P". N stands for a whole number, P for a process, and any other word in capitals for one word or, as the last,
-	// for several.
+	// Acts lists the actions that a lesson step can ask of a process, such as "asks", "asks at N" or "sends N to P".
+	// The process's [sim.Actor] performs them. N matches a whole number and P matches a process. Any other word in
+	// capitals matches one word or, at the end of the pattern, several.
 	Acts []string
-	// Cast returns the names of P1, P2 and so on, from the names that the lesson lists, if any, and its keys that are
-	// not of a process. Without it they are as listed.
+	// Cast returns the lesson's names for P1, P2 and so on. It receives the names that the lesson lists, if any, and an
+	// instance with the keys that do not belong to a process. If Cast is nil, the names are used in the listed order.
 	Cast func(listed []string, in *Instance) ([]string, error)
-	// Stage checks an instance, sets the knobs that follow from it, and may add cues.
+	// Stage validates an instance, sets the knobs that are derived from it, and may add cues.
 	Stage func(in *Instance) error
-	// Outcome says what an explained run came to. A lesson expects facts by their names, so it always returns the same
-	// names.
+	// Outcome returns the results of a lesson's run. A lesson file refers to the facts by name, so Outcome must always
+	// return the same names.
 	Outcome func(l *trace.Log, in *Instance) []Fact
 	// Cost names the measure that is shown beside its formula.
 	Cost string
-	// Leases returns the lease log of a run, if it is to be drawn as lease lanes and told by time; else nil.
+	// Leases returns the lease log of a run that should be drawn as lease lanes and explained in time order. For any
+	// other run it returns nil.
 	Leases func(*trace.Log) *trace.Log
 }
 
@@ -72,36 +73,37 @@ func ByID(listed []string, in *Instance) ([]string, error) {
 // Fact is a part of the outcome of a lesson, such as "order of entry" and "P1, P3".
 type Fact struct {
 	Name, Value string
-	Minor       bool // a lesson can expect it, and it is not shown: that nobody is left waiting
+	Minor       bool // if true, a lesson can check the fact but it is not displayed, as with "nobody is left waiting"
 }
 
-// ID returns the node of a process that is named as [Name] does it.
+// ID returns the node ID for a process name such as "P1". It is the inverse of [Name].
 func ID(name string) sim.NodeID {
 	n, _ := strconv.Atoi(strings.TrimPrefix(name, "P"))
 	return sim.NodeID(n - 1)
 }
 
-// Instance is what a lesson gives. Its methods can be called on nil, which gives nothing.
+// Instance holds the inputs that a lesson provides. Text, Of, IntOf and Acts may be called on a nil Instance, and then
+// return zero values.
 type Instance struct {
 	Algorithm string
-	Names     []string          // what the lesson calls P1, P2 and so on
-	Listed    []int             // their numbers from 0, in the order in which the lesson lists them
-	Given     map[string]string // by key, or as P2.clock; a list has commas
-	Lines     map[string]int    // of the keys in the file
+	Names     []string          // the lesson's names for P1, P2 and so on
+	Listed    []int             // process indices, from 0, in the order in which the lesson lists them
+	Given     map[string]string // values by key, or by process and key as in P2.clock; lists are comma-separated
+	Lines     map[string]int    // the line number of each key in the file
 	Knobs     map[string]string
 	Cues      []sim.Cue
 	Assumed   []string // see [Instance.Assume]
 }
 
-// Assume notes something that the lesson does not say and that the outcome depends on. It is shown with what is given,
-// as it stands: so it must have the names that the lesson gives.
+// Assume records an assumption that the lesson does not state and that affects the outcome. The text is shown verbatim
+// with the lesson's inputs, so it must use the lesson's process names.
 func (in *Instance) Assume(what string) {
 	if !slices.Contains(in.Assumed, what) {
 		in.Assumed = append(in.Assumed, what)
 	}
 }
 
-// Text returns what is given for a key, or "".
+// Text returns the lesson's value for a key, or "".
 func (in *Instance) Text(key string) string {
 	if in == nil {
 		return ""
@@ -109,16 +111,16 @@ func (in *Instance) Text(key string) string {
 	return in.Given[key]
 }
 
-// Of returns what is given for a key of the process with a number from 0, or "".
+// Of returns the lesson's value for a key of the process with index i, counted from 0, or "".
 func (in *Instance) Of(i int, key string) string { return in.Text(Name(i) + "." + key) }
 
-// IntOf is [Instance.Of] for a whole number, which is 0 if it is not given.
+// IntOf is like [Instance.Of], but returns an integer. It returns 0 if the key is absent.
 func (in *Instance) IntOf(i int, key string) int {
 	n, _ := strconv.Atoi(in.Of(i, key)) // the reader of the lesson has checked it
 	return n
 }
 
-// Acts returns the cues that tell a process to do something that begins with a verb.
+// Acts returns the cues for the given process whose action starts with verb.
 func (in *Instance) Acts(process, verb string) []sim.Cue {
 	if in == nil {
 		return nil
@@ -126,15 +128,15 @@ func (in *Instance) Acts(process, verb string) []sim.Cue {
 	return lists.Where(in.Cues, func(c sim.Cue) bool { return c.Node == process && c.Act != nil && c.Act[0] == verb })
 }
 
-// Default sets a knob, unless the lesson does.
+// Default sets a knob unless the lesson has already set it.
 func (in *Instance) Default(knob, value string) {
 	if _, given := in.Knobs[knob]; !given {
 		in.Knobs[knob] = value
 	}
 }
 
-// Unused returns an error for each of some knobs that the lesson sets, although they have no effect on it. Why says
-// what takes their place.
+// Unused returns an error if the lesson sets any of the given knobs, which have no effect on it. The text why is added
+// to the message and should say what to use instead.
 func (in *Instance) Unused(why string, knobs ...string) error {
 	return errors.Join(lists.Map(knobs, func(knob string) error {
 		if _, set := in.Knobs[knob]; !set {
@@ -153,7 +155,7 @@ func (in *Instance) Errorf(key, format string, args ...any) error {
 	return err
 }
 
-// Allows reports whether the words of a cue are one of the acts, among n processes.
+// Allows reports whether the words of a cue match one of t.Acts in a lesson with n processes.
 func (t *Teaching) Allows(words []string, n int) bool {
 	return slices.ContainsFunc(t.Acts, func(act string) bool { return fits(words, strings.Fields(act), n) })
 }

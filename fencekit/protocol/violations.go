@@ -48,7 +48,8 @@ func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) (values []floa
 	return append(values, violation(slices.Contains(promised, audit.Violated), kept)), f.Hangs(verdicts)
 }
 
-// Hangs reports whether the verdicts of [Family.Judge] say that somebody waits for ever, so that the run has no cost.
+// Hangs reports whether verdicts from [Family.Judge] show that a process waits forever. Such a run has no meaningful
+// cost.
 func (f *Family) Hangs(verdicts []audit.Verdict) bool {
 	return slices.ContainsFunc(lists.UpTo(len(verdicts)), func(i int) bool {
 		return f.Rules[i].Waiting && verdicts[i].Outcome == audit.Violated

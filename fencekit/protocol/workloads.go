@@ -12,14 +12,14 @@ import (
 	"fence/internal/lists"
 )
 
-// Workload is one setting that an exploration went through.
+// Workload is one setting that an exploration covered.
 type Workload struct {
-	Setting Setting // with the knobs that are not as in a run
+	Setting Setting // has only the knobs that were set explicitly or for the exploration
 	States  int64
-	Of      string // the algorithm whose fault it is made to show; "" for the one that was asked for
+	Of      string // the algorithm whose fault the workload exposes; "" for the requested workload
 }
 
-// String says what was explored, as flags.
+// String describes the workload as command-line flags.
 func (w Workload) String() string {
 	text := strings.Join(append([]string{fmt.Sprintf("-n %d", w.Setting.N)}, setFlags(w.Setting.Knobs)...), " ")
 	if w.Of != "" {
@@ -28,8 +28,9 @@ func (w Workload) String() string {
 	return text
 }
 
-// Explore runs an algorithm in every order of messages and timers and judges the log after each move. Each rule that some order
-// violates has a counterexample of its own. Of a rule that holds here but is known to break, the verdict has a command that shows it.
+// Explore runs an algorithm in every interleaving of messages and timers, and checks the rules after each move. It
+// returns a separate counterexample for each violated rule. If a rule holds in this setting but the algorithm is
+// declared to break it, the verdict says so and, if possible, includes a command that shows the violation.
 func (f *Family) Explore(ctx context.Context, algorithm string, s Setting, o ExploreOptions) (*Exploration, error) {
 	a, err := f.Algorithm(algorithm)
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/frame"
 )
 
-// FormulaText returns an algorithm's formula of a measure as a book writes it. It returns "" if there is none for the
-// setting: bully's n²−1 is only for an election that the lowest process starts.
+// FormulaText returns an algorithm's formula for a measure in textbook notation. It returns "" if no text applies to
+// the setting. For example, n²−1 applies to the bully algorithm only if the lowest process starts the election.
 func (f *Family) FormulaText(a *Algorithm, measure string, s Setting) string {
 	s, err := f.settle(a, s)
 	if err != nil {
