@@ -5,18 +5,19 @@ import (
 	"slices"
 )
 
-// NewColumn returns a column of the given values: Floats, Ints and so on for code that is generic in the type. The
-// values are copied; a NaN is a missing cell.
+// NewColumn returns a column of the given values. It is the generic form of [Floats], [Ints] and the other
+// constructors. The values are copied, and a NaN is a missing cell.
 func NewColumn[T Value](name string, values []T) Column { return fresh(name, slices.Clone(values)) }
 
-// ColumnOf returns the column of what value gives for every element of a slice, in its order: it turns a slice of
-// structs into columns, one field or one formula each. A NaN is a missing cell.
+// ColumnOf returns a column with the result of value for each element, in order. Use it to turn a slice of structs into
+// columns. A NaN is a missing cell.
 func ColumnOf[E any, T Value](name string, elements []E, value func(E) T) Column {
 	return fresh(name, mapped(elements, value))
 }
 
-// Cell returns one cell, rows counted from 0. A missing cell gives NaN in a float column and the zero value in any
-// other, as in Col. A name or row that is not there and a column of another kind are errors.
+// Cell returns the value in the named column at the given row, counted from 0. A missing cell gives NaN in a float
+// column and the zero value in any other. It is an error if the column or row does not exist, or if the column's type
+// is not T.
 func Cell[T Value](f Frame, name string, row int) (T, error) {
 	var zero T
 	_, v, err := typed[T](f, name)
@@ -29,8 +30,8 @@ func Cell[T Value](f Frame, name string, row int) (T, error) {
 	return v[row], nil
 }
 
-// Must returns v and panics with err when there is one. It is for cells of a notebook, where an error ends the cell
-// with its text: frame.Must(f.Select("posture", "trials")).
+// Must returns v if err is nil, and panics with err otherwise. It is meant for notebook cells, where the panic stops
+// the cell and shows the error: frame.Must(f.Select("posture", "trials")).
 func Must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)

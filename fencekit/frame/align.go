@@ -1,7 +1,7 @@
 package frame
 
-// AlignedRight returns the column with its cells aligned to the right in every form for reading, as those of numbers are
-// anyway: for figures that were written out as strings. It is no part of the kind, of Meta or of what Equal compares.
+// AlignedRight returns a copy of the column that is right-aligned in all display formats, as numeric columns are. Use
+// it for numbers that are stored as strings. Alignment is not part of the kind or the Meta, and [Equal] ignores it.
 func (c Column) AlignedRight() Column {
 	c.right = true
 	return c

@@ -4,13 +4,13 @@ import (
 	"math"
 )
 
-// Builder collects the cells of a frame one by one. Its zero value has no columns and can be used; it must not be
-// copied once it has some, nor used by two goroutines at once.
+// Builder builds a frame one cell at a time. The zero value is ready to use. A Builder must not be copied after a
+// column has been added, and is not safe for concurrent use.
 type Builder struct {
 	cols []interface{ column() Column }
 }
 
-// Cells are the cells of one column of a Builder, so far.
+// Cells holds the values that have been appended to one column of a [Builder].
 type Cells[T Value] struct {
 	name    string
 	meta    Meta
@@ -18,16 +18,16 @@ type Cells[T Value] struct {
 	missing []bool // nil while no cell is missing
 }
 
-// AddColumn adds an empty column to the builder and returns its cells, to append to. Whether the name is one that the
-// builder has already is told by Frame.
+// AddColumn adds an empty column to the builder and returns it, so that values can be appended. A duplicate name is
+// reported later, by [Builder.Frame].
 func AddColumn[T Value](b *Builder, name string) *Cells[T] {
 	c := &Cells[T]{name: name}
 	b.cols = append(b.cols, c)
 	return c
 }
 
-// WithMeta sets the Meta of the column and returns the same cells, so that it can follow AddColumn. It counts for the
-// frames that are made from then on.
+// WithMeta sets the column's Meta and returns c, so that it can be chained after [AddColumn]. It does not affect frames
+// that were already built.
 func (c *Cells[T]) WithMeta(m Meta) *Cells[T] {
 	c.meta = m
 	return c
@@ -72,9 +72,11 @@ func (c *Cells[T]) column() Column {
 	return out
 }
 
-// Frame returns the frame of the cells so far, columns in the order in which they were added. The builder can go on
-// afterwards; the frame does not change. Columns of unequal length, such as after a row that one column was left out
-// of, and empty or repeated names are errors, all reported at once with the lengths.
+// Frame returns a frame of the cells appended so far, with the columns in the order in which they were added. The
+// builder remains usable, and later appends do not change the frame.
+//
+// It is an error if a name is empty or repeated, or if the columns differ in length, for example because one was
+// skipped in a row. All problems are reported together, with the lengths.
 func (b *Builder) Frame() (Frame, error) {
 	cols := make([]Column, len(b.cols))
 	for i, c := range b.cols {

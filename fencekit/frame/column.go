@@ -12,7 +12,7 @@ import (
 // Kind is the type of the values of a column.
 type Kind uint8
 
-// The kinds of column. The zero Kind belongs to a Column that no constructor made.
+// The kinds of column. The zero Kind is that of an uninitialized Column.
 const (
 	Float    Kind = iota + 1 // float64
 	Int                      // int64
@@ -29,7 +29,7 @@ func (k Kind) String() string {
 	return cmp.Or(kindNames[k], "kind("+strconv.Itoa(int(k))+")")
 }
 
-// Meta says what a column means. All three are free text and may be empty.
+// Meta documents a column. All fields are free text and may be empty.
 type Meta struct {
 	Unit    string // unit of the values, such as "ms" or "writes per trial"
 	Meaning string // one sentence: what is counted or measured
@@ -41,7 +41,8 @@ type Value interface {
 	float64 | int64 | string | bool | time.Duration
 }
 
-// Column is a named sequence of values of one kind. Its values cannot be changed; Name and Meta of a copy can.
+// Column is a named sequence of values of one kind. The values are immutable, but Name and Meta can be changed on a
+// copy.
 type Column struct {
 	Name string
 	Meta Meta
@@ -67,9 +68,9 @@ func Bools(name string, values []bool) Column { return NewColumn(name, values) }
 // Durations returns a column of time.Duration. The values are copied.
 func Durations(name string, values []time.Duration) Column { return NewColumn(name, values) }
 
-// WithMissing returns the column with the cells marked true in mask missing, in addition to those that are already.
-// A missing cell holds NaN in a float column and the zero value in any other. A nil mask marks none. New and Frame.With
-// refuse a mask whose length is not that of the column.
+// WithMissing returns a copy of the column in which cell i is also missing if mask[i] is true. A missing cell holds NaN
+// in a float column and the zero value in any other. A nil mask changes nothing. If the mask's length differs from the
+// column's, [New] and [Frame.With] return an error.
 func (c Column) WithMissing(mask []bool) Column {
 	if mask == nil || c.missing == nil && len(mask) == c.Len() && !slices.Contains(mask, true) {
 		return c
@@ -85,13 +86,13 @@ func (c Column) WithMissing(mask []bool) Column {
 	return c
 }
 
-// WithMeta returns the column with another Meta.
+// WithMeta returns a copy of the column with its Meta set to m.
 func (c Column) WithMeta(m Meta) Column {
 	c.Meta = m
 	return c
 }
 
-// Kind returns the kind of the values, or zero for a Column that no constructor made.
+// Kind returns the kind of the values, or zero for an uninitialized Column.
 func (c Column) Kind() Kind {
 	switch c.data.(type) {
 	case []float64:
@@ -131,7 +132,8 @@ func (c Column) Missing(i int) bool { return i < len(c.missing) && c.missing[i] 
 // gaps returns the number of missing cells.
 func (c Column) gaps() int { return lists.Count(c.missing, func(missing bool) bool { return missing }) }
 
-// Text returns cell i exactly, as the CSV form writes it before quoting; "" when it is missing.
+// Text returns cell i as text without rounding, as it is written to CSV before quoting. It returns "" for a missing
+// cell.
 func (c Column) Text(i int) string {
 	if c.Missing(i) {
 		return ""
@@ -152,7 +154,7 @@ func (c Column) Text(i int) string {
 }
 
 // Values returns a copy of the values of a column. Missing cells hold NaN in a float column and the zero value in any
-// other; Column.Missing tells them apart. A column of another kind is an error.
+// other; use [Column.Missing] to identify them. It is an error if the column's type is not T.
 func Values[T Value](c Column) ([]T, error) {
 	v, ok := c.data.([]T)
 	if !ok {

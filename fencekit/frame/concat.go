@@ -5,13 +5,15 @@ import (
 	"slices"
 )
 
-// Concat returns the rows of the frames one below the other. Columns are matched by name and stand in the order of the
-// first frame; all frames must have the same names. Integers below or above floats become floats, and an integer beyond
-// 2^53, which a float may not hold, is then an error; other kinds do not mix, and Convert makes them one. The kinds of
-// a frame without rows do not matter, and a frame without columns adds nothing. Caption and Meta are those of the first
-// frame that has columns. Without frames the result is the zero Frame.
+// Concat returns the rows of all frames, in order. All frames must have the same column names. Columns are matched by
+// name and ordered as in the first frame.
 //
-// All that is wrong with the names and kinds is reported at once.
+// Matching columns must have the same kind, except that integers combined with floats become floats. An integer beyond
+// 2^53 is then an error, because it might lose precision. Use [Convert] to make other kinds agree. The kinds of a frame
+// without rows are ignored, and a frame without columns is skipped.
+//
+// The caption and Meta come from the first frame that has columns. With no arguments, Concat returns the zero Frame.
+// All problems with names and kinds are reported together.
 func Concat(frames ...Frame) (Frame, error) {
 	out, err := concat(frames)
 	return out, wrap("concat", err)

@@ -10,21 +10,21 @@ import (
 	"fence/internal/lists"
 )
 
-// Convert returns the frame with the values of the named column as another kind, in its place and with its Meta.
-// Missing cells stay missing. Nothing is lost on the way: a cell that cannot become the same value of the other kind is
-// an error.
+// Convert returns a copy of the frame with the named column converted to type T. The column keeps its position and
+// Meta, and missing cells stay missing. Conversions are lossless: it is an error if a value cannot be represented in T.
 //
-//	string to another kind   as a CSV column of a known kind is read: blanks around a text do not matter, and an empty
-//	                         text, NA, N/A, NaN, nan, null, NULL, None and - are missing cells
-//	int64 to float64         integers that a float64 holds, as it does all up to 2^53
+//	string to another kind   parsed like a CSV column of that kind: surrounding spaces are ignored, and an empty
+//	                         string, NA, N/A, NaN, nan, null, NULL, None and - become missing cells
+//	int64 to float64         integers that a float64 represents exactly, which includes all up to 2^53
 //	float64 to int64         whole numbers in the range of int64
-//	bool to a number         true is 1 and false is 0; the other way, no other numbers
-//	any kind to string       the exact text, as Column.Text gives it
+//	bool to a number         true is 1 and false is 0
+//	a number to bool         only 1 and 0
+//	any kind to string       the exact text, as returned by Column.Text
 //
-// Durations and numbers do not become one another, since a number would need a unit: Map says which.
+// Durations cannot be converted to or from numbers, because that needs a unit. Use [Map] instead.
 //
-// The error names the first row with a cell that cannot be converted, and says how many more there are. A name that is
-// not there is an error too.
+// The error names the first row that cannot be converted and counts the others. It is also an error if the column does
+// not exist.
 func Convert[T Value](f Frame, name string) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {

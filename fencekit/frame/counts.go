@@ -1,9 +1,10 @@
 package frame
 
-// ValueCounts returns the different rows of the named columns, or of all columns when none is named, with the number of
-// rows that have each (count) and their share of all rows (share): the most frequent first, equally frequent ones in
-// the order of first appearance. A missing cell is a value of its own. A name that is not there or that comes twice is
-// an error, as is a column called count or share.
+// ValueCounts counts the distinct combinations of values in the named columns, or in all columns if none is named. The
+// result has those columns, followed by count (the number of rows) and share (the fraction of all rows). It is sorted
+// by count, highest first, with ties in order of first appearance. A missing cell counts as a distinct value.
+//
+// It is an error if a name is unknown or repeated, or if one of the columns is called count or share.
 func (f Frame) ValueCounts(names ...string) (Frame, error) {
 	if len(names) == 0 {
 		names = f.Columns()

@@ -21,42 +21,49 @@ const typedMark = "# frame: "
 // loneMissing is a missing cell in a table of one column of strings, where an empty field would be a blank line.
 const loneMissing = "NA"
 
-// CSV says how a CSV text is read. The zero CSV reads what most programs write.
+// CSV holds options for reading CSV. The zero value reads what most programs write.
 type CSV struct {
-	Comma     rune            // one byte that separates fields; 0 finds it out, or is ',' with Header or Schema
-	Schema    *Schema         // kinds and Meta of all columns, matched by name; nil for those of the text, or inference
-	Kinds     map[string]Kind // kinds of single columns, for those that Schema and inference would not give
-	Missing   []string        // further texts that mean a missing cell when unquoted, in columns of every kind
-	TrimSpace bool            // blanks and tabs around a field are no part of it
-	SkipRows  int             // lines above the table that are not looked at
-	Header    []string        // names of the columns of a text whose first line is a row; nil when it is a header
-	MaxField  int             // the most bytes of one field as it is written, 0 for DefaultMaxField
-	MaxRow    int             // the most bytes of one row, line ends in quotes included, 0 for DefaultMaxRow
-	Sheet     bool            // the text is from a spreadsheet, even if its layout does not show that; see Read
+	Comma     rune            // single-byte field separator; 0 detects it, or means ',' with Header or Schema
+	Schema    *Schema         // kinds and Meta of all columns, by name; nil uses the file's schema or infers kinds
+	Kinds     map[string]Kind // kinds of individual columns; overrides Schema and inference
+	Missing   []string        // additional unquoted strings that mean a missing cell, in columns of any kind
+	TrimSpace bool            // remove spaces and tabs around each field
+	SkipRows  int             // number of lines to skip before the table
+	Header    []string        // column names for input without a header line; nil if it has one
+	MaxField  int             // maximum bytes per field in the input; 0 means DefaultMaxField
+	MaxRow    int             // maximum bytes per row, including quoted newlines; 0 means DefaultMaxRow
+	Sheet     bool            // treat the input as a spreadsheet export even if it does not look like one; see Read
 }
 
 // ReadCSV reads a table as CSV{}.Read does.
 func ReadCSV(r io.Reader) (Frame, error) { return CSV{}.Read(r) }
 
-// Read reads a table by RFC 4180: names in the first line, one row in each other. Blank lines are skipped. Fields in quotes are
-// taken as they are, with their line ends. The text is UTF-8 or UTF-16, and may be packed by gzip.
+// Read reads a table in RFC 4180 format, with the column names in the first line. Blank lines are skipped. Quoted
+// fields are read verbatim, including line breaks. The input may be UTF-8 or UTF-16, and may be compressed with gzip.
 //
-// Without a schema it also reads what spreadsheets save: semicolons or tabs, decimal commas, comments, a title, a footer, empty
-// columns, a row of totals. [Frame.Remarks] says what was assumed. A text that WriteCSV may have written keeps all its rows, and
-// cells such as 12 ms stay text, unless Sheet is set.
+// Without a schema, Read also accepts spreadsheet exports: semicolons or tabs as separators, decimal commas, comments,
+// a title, a footer, empty columns and a row of totals. [Frame.Remarks] lists the assumptions that it made. If the
+// input could have been written by [Frame.WriteCSV], all its rows are kept and cells such as "12 ms" remain strings,
+// unless Sheet is set.
 //
-// The kinds of the columns are those of Kinds, then of Schema, then of a first line as WriteTypedCSV writes it, and
-// otherwise those that all cells of a column agree on; see the package comment for the table. With a schema the frame
-// has the columns of the schema in its order, whatever their order in the text, and its caption and Meta.
+// A column's kind is taken from the first of these that specifies it: o.Kinds, o.Schema, or a schema line as written by
+// [Frame.WriteTypedCSV]. Otherwise it is inferred from the cells, as the package documentation describes. A schema also
+// provides the column order, the caption and the Meta.
 //
-// An empty field is a missing cell. In a column of strings nothing else is one, and a quoted empty field is an empty
-// string; in a table of one column of strings, where an empty field is a blank line, an unquoted NA is a missing cell.
-// In any other column NA, N/A, NaN, nan, null, NULL, None and - are missing cells too, quoted or not.
+// An empty field is a missing cell. In a string column, a quoted empty field is an empty string, and no other value is
+// missing. The exception is a table with a single string column: an empty field would be a blank line there, so an
+// unquoted NA is a missing cell. In columns of other kinds, NA, N/A, NaN, nan, null, NULL, None and - are also missing
+// cells, whether quoted or not.
 //
-// What is no table is refused with a ParseError, at once and without reading on: rows of unequal length, names that
-// are empty or come twice, quotes that do not match, a carriage return within a line, NUL bytes, bytes that are not
-// UTF-8, cells that are not of their column's kind, columns that the schema lacks or that lack in the text, and
-// fields, rows and tables beyond their bounds.
+// Read stops at the first malformed input and returns a [ParseError]. This includes:
+//
+//   - rows of unequal length
+//   - empty or repeated column names
+//   - unbalanced quotes, or a carriage return within a line
+//   - NUL bytes or invalid UTF-8
+//   - a cell that does not match its column's kind
+//   - a column that is in only one of the schema and the input
+//   - a field, row or table that exceeds its size limit
 func (o CSV) Read(r io.Reader) (Frame, error) {
 	f, err := o.read(r, nil)
 	return f, wrap("read csv", err)
@@ -101,7 +108,8 @@ func (o CSV) read(r io.Reader, beside *Schema) (Frame, error) {
 	return t.frame(schema), nil
 }
 
-// Remarks says what was assumed when the frame was read from CSV, a sentence each. They are not written or compared with the frame.
+// Remarks returns the assumptions that were made when the frame was read from CSV, one sentence each. Remarks are not
+// written to files and are ignored by [Equal].
 func (f Frame) Remarks() []string { return slices.Clone(f.remarks) }
 
 // markedSchema reads the first line of a typed text. Of an empty line it returns nil.

@@ -12,14 +12,18 @@ import (
 	"fence/internal/table"
 )
 
-// WriteCSV writes the names and every row with the quoting of RFC 4180, lines ending in a bare newline as Go's and most
-// other readers accept. Values are exact: see Column.Text. A missing cell is an empty field and an empty string is a
-// quoted one. In a frame of a single column, where an empty field would be a blank line, which readers skip, both are
-// quoted, except that a missing string is NA and the string NA is quoted. A field with a #, which some readers take for
-// a comment, is quoted. NUL bytes and bytes that are not UTF-8 are written as they are, and ReadCSV refuses them. The
-// error is that of the writer.
+// WriteCSV writes the column names and all rows as CSV, with RFC 4180 quoting. Lines end in "\n", which Go's reader and
+// most others accept. Values are exact; see [Column.Text]. The only errors are those from w.
 //
-// A string or name that a spreadsheet would run, such as =1+1 or @a, has an apostrophe before it, which ReadCSV takes away.
+// A missing cell is an empty field, and an empty string is a quoted empty field. In a frame with a single column an
+// empty field would be a blank line, which readers skip, so both are quoted. The exception is a single string column,
+// where a missing cell is written as NA and the string "NA" is quoted.
+//
+// A field that contains # is quoted, because some readers treat it as a comment. NUL bytes and invalid UTF-8 are
+// written unchanged, although [ReadCSV] rejects them.
+//
+// A string or name that a spreadsheet would evaluate as a formula, such as =1+1 or @a, is prefixed with an apostrophe.
+// ReadCSV removes it.
 func (f Frame) WriteCSV(w io.Writer) error {
 	b := bufio.NewWriter(w)
 	f.writeCSV(b, ',')
@@ -36,10 +40,12 @@ func (f Frame) writeFields(w io.Writer, comma byte) error {
 	return b.Flush()
 }
 
-// WriteTypedCSV writes the frame as WriteCSV does, below a line that keeps what CSV does not: caption, kinds and Meta,
-// as "# frame: " and the JSON form of the Schema. ReadCSV gives an equal frame. Other readers skip the line as a
-// comment (comment="#" in pandas) or by its number. Strings, names, caption and Meta that are not UTF-8, and strings
-// and names with NUL bytes, could not be read back: they are an error, and nothing is written.
+// WriteTypedCSV is like [Frame.WriteCSV], but first writes a line with the caption, kinds and Meta, so that [ReadCSV]
+// returns an equal frame. The line is "# frame: " followed by the [Schema] as JSON. Other readers can skip it as a
+// comment (comment="#" in pandas) or by its line number.
+//
+// WriteTypedCSV returns an error and writes nothing if the output could not be read back. That is the case if a string,
+// name, caption or Meta is not valid UTF-8, or if a string or name contains a NUL byte.
 func (f Frame) WriteTypedCSV(w io.Writer) error {
 	if err := errors.Join(f.checkLabels(), f.checkStrings()); err != nil {
 		return wrap("typed csv", err)

@@ -2,16 +2,19 @@ package frame
 
 import "fmt"
 
-// Cumulate returns the frame with the columns of the summaries added, each made from the row itself and all before it:
-// running sums and counts, the best so far, or a running mean whose interval shows whether the trials are enough. A
-// missing cell is left out as in Summarise. Figures that start afresh in every group are Cumulate inside Apply.
+// Cumulate returns the frame with the columns of the summaries added, each computed over the current row and all rows
+// before it. Use it for running sums and counts, the best value so far, or a running mean whose interval shows whether
+// there are enough trials. Missing cells are ignored, as in [Frame.Summarise]. To restart in each group, call Cumulate
+// inside [Groups.Apply].
 //
-// The figures are those of Summarise for the rows so far, but for the last digit of a mean or a spread, as with Roll.
-// The time is that of the rows, for Quantile and Median with a logarithm of the rows; intervals cost some microseconds
-// a row, those of Quantile and Median more the more rows there are. For Func and Func2 the time and the memory handed
-// out are that of the rows squared.
+// The results equal those of Summarise on the same rows, except that the last digit of a mean or a measure of spread
+// may differ, as with [Frame.Roll].
 //
-// What Summarise calls an error is one, as is a new column of an old one's name.
+// For n rows Cumulate takes O(n) time, or O(n log n) for [Quantile] and [Median]. Intervals add a few microseconds per
+// row; for Quantile and Median that cost grows with n. [Func] and [Func2] take O(n²) time and allocate O(n²) memory in
+// total.
+//
+// Errors are the same as for Summarise. It is also an error if a new column has the name of an existing one.
 func (f Frame) Cumulate(summaries ...Summary) (Frame, error) {
 	s := whole(f.Rows())
 	s.lo, s.hi, s.overlap = make([]int, f.Rows()), make([]int, f.Rows()), true

@@ -1,9 +1,10 @@
 package frame
 
-// Derive returns the frame with the column of what value gives for each row, added last or put in the place of the
-// column of that name. The type of the column is that of the function's result. A NaN is a missing cell, and so is the
-// result for a row in which value read a missing cell that is no float, without asking Missing for it: see Row. The
-// column has no Meta. Derive fails when value asks a row for a column that is not there or is of another kind.
+// Derive returns the frame with a new column that holds the result of value for each row. The column is appended, or
+// replaces an existing column of that name. It has type T and no Meta.
+//
+// A cell of the new column is missing if value returns NaN, or if value reads a missing non-float cell without calling
+// [Row.Missing] for it; see [Row]. It is an error if value reads a column that does not exist or has another kind.
 func Derive[T Value](f Frame, name string, value func(Row) T) (Frame, error) {
 	if value == nil {
 		return Frame{}, pkg.Errorf("derive %q: the function is nil", name)
@@ -11,7 +12,7 @@ func Derive[T Value](f Frame, name string, value func(Row) T) (Frame, error) {
 	return DerivePresent(f, name, func(r Row) (T, bool) { return value(r), true })
 }
 
-// DerivePresent is Derive with a function that says beside the value whether there is one; where not, the cell is
+// DerivePresent is like [Derive], but value also returns whether the result is present. If it is not, the cell is
 // missing.
 func DerivePresent[T Value](f Frame, name string, value func(Row) (v T, present bool)) (Frame, error) {
 	if value == nil {
@@ -30,10 +31,10 @@ func DerivePresent[T Value](f Frame, name string, value func(Row) (v T, present 
 	return out, wrap("derive", err)
 }
 
-// Map returns the frame with the column to of what value gives for each cell of the column from, added last or put in
-// the place of the column of that name, which may be from itself. A missing cell stays missing and value is not asked
-// about it; a NaN is a missing cell. The column has no Meta. A name that is not there and a column of another kind are
-// errors.
+// Map applies value to each cell of the column named from, and returns the frame with the results in the column named
+// to. That column is appended, or replaces an existing one, which may be the source column. It has no Meta. Missing
+// cells stay missing and are not passed to value, and a NaN result is a missing cell. It is an error if the source
+// column does not exist or its type is not A.
 func Map[A, B Value](f Frame, from, to string, value func(A) B) (Frame, error) {
 	if value == nil {
 		return Frame{}, pkg.Errorf("map: the function is nil")

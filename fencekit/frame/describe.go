@@ -22,15 +22,16 @@ func describedFigures(values []float64) [7]float64 {
 	return [...]float64{m.mean, m.sd(), least, lower, median, upper, greatest}
 }
 
-// Describe returns one row for each of the named columns, or for each column of numbers or bools when none is named:
-// its name and unit, the number of cells present (count) and missing, and mean, sd, min, p25, median, p75 and max of
-// those present, as floats. Durations are in milliseconds, with the unit "ms". A column of bools counts true as 1 and
-// false as 0, so that its mean is the share of true; its unit is "share". Figures that a column does not have are
-// missing. As each row has a unit of its own, the forms for reading give each figure the digits that it needs, where
-// they give the cells of other columns one number of decimals.
+// Describe returns summary statistics with one row per named column. If none is named, it describes all numeric,
+// duration and bool columns. Each row has the column's name and unit, the numbers of present cells (count) and missing
+// cells, and the mean, sd, min, p25, median, p75 and max of the present cells, as floats. An undefined statistic is a
+// missing cell.
 //
-// A name that is not there, that comes twice or that belongs to a column of strings is an error; all are reported at
-// once.
+// Durations are given in milliseconds, with the unit "ms". In a bool column true counts as 1 and false as 0, so the
+// mean is the fraction of true values; its unit is "share". Because the rows have different units, display formats
+// choose the number of digits for each value separately instead of once per column.
+//
+// It is an error if a name is unknown, is repeated or refers to a string column. All problems are reported together.
 func (f Frame) Describe(names ...string) (Frame, error) {
 	cols, err := f.describable(names)
 	if err != nil {

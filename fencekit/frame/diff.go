@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Equal reports whether two frames have the same caption, columns, kinds, Meta and cells, missing ones included. Floats
-// are the same when they are written the same: -0 is not 0. Diff says in what two frames differ.
+// Equal reports whether two frames have the same caption, columns, kinds, Meta and cells, including which cells are
+// missing. Floats must match exactly, and -0 differs from 0. Use [Diff] to see the differences.
 func Equal(a, b Frame) bool {
 	if a.caption != b.caption || a.Rows() != b.Rows() {
 		return false
@@ -23,10 +23,10 @@ const (
 	diffLines = 5
 )
 
-// Diff says in what two frames differ, one difference a line: caption, number of rows, columns that only one has and
-// their order, and for each column in both its kind, its Meta and its first cells that differ, with the number of the
-// rest. Of many lines of one sort it has the first few and how many more; long texts are cut. It is "" exactly when the
-// frames are Equal.
+// Diff describes the differences between two frames, one per line. It compares the captions, the numbers of rows, and
+// the names and order of the columns. For each column in both frames it compares the kind, the Meta and the cells. It
+// lists only the first few differences of each sort, counts the rest, and truncates long strings. The result is "" if
+// and only if the frames are [Equal].
 func Diff(a, b Frame) string {
 	var heads, columns, cells diffLinesOf
 	if a.caption != b.caption {

@@ -1,8 +1,8 @@
 package frame
 
-// Distinct returns the first row of every distinct key, in their order, with all columns. The key are the cells of the
-// named columns, or of all when none is named; a missing cell is equal to a missing cell, and -0 to 0. A name that is
-// not there or that comes twice is an error.
+// Distinct returns the first row for each distinct key, in the original order and with all columns. The key consists of
+// the named columns, or of all columns if none is named. Missing cells are equal to each other, and -0 equals 0. It is
+// an error if a name is unknown or repeated.
 func (f Frame) Distinct(names ...string) (Frame, error) {
 	keys, err := f.columnsOrAll(names)
 	if err != nil {

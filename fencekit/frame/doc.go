@@ -1,85 +1,85 @@
-// Package frame holds the tables that experiments return: named, typed columns of equal length, immutable, in an
-// order that is kept everywhere.
+// Package frame provides immutable tables with named, typed columns. Experiments return their results as a [Frame],
+// which can be filtered, sorted, grouped, joined, displayed and saved. To create a frame, start with [New] or
+// [ReadFile]. Use [Col] to get the values of a column, and [Frame.WriteFile] to save a frame.
 //
-// # The problem
-//
-// A result is read by a person, sorted, cut down to a few columns, set beside another and written to a file for a
-// program. One value does all of it, and whatever is done to it leaves the original as it was: a Frame handed to two
-// readers can be used by both, at the same time.
+// Operations return a new frame and leave the original unchanged, so a frame is safe for concurrent use. The order of
+// rows and columns is preserved unless an operation is meant to change it.
 //
 // # Columns
 //
-// A column is one of float64, int64, string, bool and time.Duration, on a plain slice, with an optional mask of
-// missing cells. A NaN counts as missing, so a mean of nothing is shown as a gap and not as a number. Meta carries the
-// unit, the meaning and the method of a column for whoever prints a legend.
+// All columns of a frame have the same length. A column holds a slice of float64, int64, string, bool or time.Duration,
+// and an optional mask of missing cells. A NaN counts as missing, so the mean of no values is displayed as a missing
+// cell. A column's [Meta] records its unit, meaning and method, for use in legends.
 //
 // # Operations
 //
 //	rows      Head, Tail, Slice, Take, Filter, Where, Mask, Sort, Distinct, Sample, DropMissing, Concat
 //	columns   Select, Drop, Rename, With, Derive, DerivePresent, Map, Convert, Fill, Shift, Roll, Cumulate
-//	groups    GroupBy, Summarise with a [Summary] each (Count, Mean, Quantile, Rate, RateOver, Func and others), Apply
+//	groups    GroupBy, Apply, Summarise with summaries (Count, Mean, Quantile, Rate, RateOver, Func and others)
 //	shape     Pivot, Melt, Join, Transpose
 //	overview  Info, Describe, ValueCounts, Heat
 //	building  New, Builder with AddColumn, ColumnOf
-//	values    Col, Values, Cell, Each; Equal and Diff; Must for cells of a notebook
+//	values    Col, Values, Cell, Each; Equal and Diff; Must for notebook cells
 //
-// Rows keep their order and groups come in the order of first appearance. A missing cell is left out of every figure;
-// as a key of a group it is a key of its own, and as a key of a join it matches nothing. A function of a [Row] that
-// reads one other than a float, and did not ask whether it is missing, makes no result for that row. An interval names
-// its method in the Method of the columns that carry it.
+// Groups are in order of first appearance. A [Summary] ignores missing cells. In a group key, missing cells form their
+// own group; in a join key, they match nothing. If a function of a [Row] reads a missing non-float cell without
+// checking for it, its result for that row is discarded. The columns of a confidence interval name the statistical
+// method in Meta.Method.
 //
-// # Written forms
+// # Output formats
 //
-//	text       aligned, for reading: integers whole, floats of a column with one number of decimals (see String)
-//	CSV        RFC 4180 quoting, exact: shortest float that reads back equal; missing is an empty field
-//	typed CSV  the same below a line with caption, kinds and Meta: reads back equal
-//	JSON       an array of row objects, keys in column order; missing is null
-//	HTML       a table for notebooks, which reads as well without a style sheet
-//	Markdown   a table of GitHub's form
-//	LaTeX      a table of booktabs, for papers
+//	text       aligned for reading; integers in full, and a fixed number of decimals per float column (see String)
+//	CSV        RFC 4180 quoting; floats in the shortest exact form; a missing cell is an empty field
+//	typed CSV  CSV with a first line that holds the caption, kinds and Meta; reads back as an equal frame
+//	JSON       an array of row objects, with keys in column order; a missing cell is null
+//	HTML       a table for notebooks that is readable without a style sheet
+//	Markdown   a table in GitHub's syntax
+//	LaTeX      a booktabs table, for papers
 //
-// String and HTML are for a screen and leave out the middle of a large frame, saying so; every Write method writes the
-// whole. HTML, Markdown and LaTeX have the digits of the text form. Bytes and WriteAs give any of the forms by its
-// name.
+// [Frame.String] and [Frame.HTML] are meant for display: they omit the middle of a large frame and say so. The Write
+// methods always write the whole frame. HTML, Markdown and LaTeX round numbers like the text format. [Frame.Bytes] and
+// [Frame.WriteAs] select a format by name. [Frame.Heat] draws a heat map for a terminal.
 //
-// Heat draws a figure over two parameters as a map of shades, for a terminal.
+// All formats write a time.Duration in Go's syntax (1.5s, 250ms). If another program will compute with the values,
+// prefer a float column with the unit at the end of its name, such as hold_ms.
 //
-// A time.Duration is written the way Go writes it (1.5s, 250ms) in all of them. A column whose numbers are to be
-// computed with elsewhere is better a float column with its unit last in its name, such as hold_ms.
+// # Input formats
 //
-// # Read forms
+// [ReadCSV] and [ReadJSON] read from an io.Reader, and ReadFile reads from a file. The types [CSV] and [JSON] do the
+// same with options. The caption, kinds and Meta come from a [Schema]. It can be given as an option, in the first line
+// of a typed CSV file, or in the sidecar file (NAME.meta.json) that WriteFile writes next to the data.
 //
-// CSV and JSON rows are read, from a reader (ReadCSV, ReadJSON, and the options of CSV and JSON) or from a file with
-// the file beside it (ReadFile of the package and of both options, WriteFile). Caption, kinds and Meta come from a
-// [Schema]: in the first line of a typed CSV, in the file beside it, or given as an option. Without one, a CSV column
-// has the first of these kinds in which every cell that is not missing is written, and in which writing it again would
-// lose nothing:
+// Without a schema, a CSV column gets the first of these kinds that can represent all its non-missing cells without
+// loss:
 //
-//	kind       its cells                                stays a string
-//	bool       true, True, TRUE, false, False, FALSE    yes, t, 1 beside true
+//	kind       examples                                 not accepted as this kind
+//	bool       true, True, TRUE, false, False, FALSE    yes, t, 1 mixed with true
 //	int64      1, -20, +3                               007, 1_000, 0x10, beyond int64 (9223372036854775808)
-//	float64    1.5, -2e3, .5, Inf, -0, whole numbers    00.5, 1e999, whole numbers with more digits than it holds
-//	duration   1.5s, 250ms, 0s, 1h2m                    0 beside 1s, 1d
+//	float64    1.5, -2e3, .5, Inf, -0, whole numbers    00.5, 1e999, whole numbers that would lose digits
+//	duration   1.5s, 250ms, 0s, 1h2m                    0 mixed with 1s, 1d
 //	string     anything else
 //
-// In the first four an empty field, NA, N/A, NaN, nan, null, NULL, None and - are missing cells, in quotes or not, and
-// blanks around an unquoted cell do not matter. In a column of strings only an empty field without quotes is missing:
-// "" is an empty string. A column of nothing but missing cells is one of float64, or of strings if there are quotes in
-// it or no rows at all. In JSON, numbers are int64, float64 or, where neither holds them, strings by the same rule,
-// strings are durations or strings, and null and absent keys are missing cells.
+// For the first four kinds, an empty field, NA, N/A, NaN, nan, null, NULL, None and - are missing cells, whether quoted
+// or not, and spaces around an unquoted cell are ignored. In a string column, only an unquoted empty field is missing,
+// and "" is an empty string. A column with only missing cells is float64, unless it contains quotes or has no rows;
+// then it is a string column.
 //
-// A reader holds a few times DefaultMaxRow bytes besides the table, whatever the length of a line, and says with line
-// and column (see [ParseError]) why a text is no table.
+// In JSON, numbers become int64 or float64 by the same rule, or strings if neither can represent them. Strings become
+// durations or strings. Null values and absent keys are missing cells.
 //
-// # What is not promised
+// Besides the table itself, a reader uses at most a few times [DefaultMaxRow] bytes of memory, however long a line is.
+// Malformed input gives a [ParseError] with the line and column.
 //
-// Only CSV and JSON are exact; the other forms round. Plain CSV and JSON do not have captions, Meta and kinds: a float
-// column of whole numbers comes back as int64, and a string column of digits as numbers, unless a schema goes with
-// them. JSON has no infinities, and CSV that can be read no NUL bytes and nothing but UTF-8. Floats with more digits
-// than a float64 has are rounded to the nearest, and durations cut to whole nanoseconds. Dates are strings.
+// # Limits
 //
-// Units are shown by HTML and LaTeX only, and meanings by HTML. Text is aligned by the room that characters take on a
-// screen, that of two for wide East Asian ones and none for combining marks; a screen that draws several code points as
-// one sign, as it may an emoji, or draws characters of ambiguous width wide still shows a column out of line. LaTeX
-// leaves characters other than Latin, Greek and the usual signs to an engine that knows Unicode.
+// Only CSV and JSON are exact; the other formats round. Plain CSV and JSON do not store the caption, Meta or kinds.
+// Without a schema, a float column of whole numbers is therefore read back as int64, and in CSV a string column of
+// digits is read back as numbers. JSON cannot represent infinities. CSV with NUL bytes or invalid UTF-8 cannot be read
+// back. On input, floats are rounded to the nearest float64 and durations are truncated to whole nanoseconds. Dates are
+// read as strings.
+//
+// Only HTML and LaTeX show units, and only HTML shows meanings. Text is aligned by display width, which is two for wide
+// East Asian characters and zero for combining marks. Columns can still be misaligned on a terminal that draws several
+// code points as one glyph, as with some emoji, or that draws ambiguous-width characters wide. LaTeX output with
+// characters other than Latin, Greek and common symbols needs a Unicode engine, such as XeLaTeX.
 package frame

@@ -1,7 +1,7 @@
 package frame
 
-// Each calls do for every row in order, until it returns an error. The error of Each is that one, with the number of
-// the row, or says that do asked a row for a column that is not there or is of another kind.
+// Each calls do for every row, in order, and stops at the first error. It returns that error with the row number added.
+// It is also an error if do reads a column that does not exist or has another kind.
 func (f Frame) Each(do func(Row) error) error {
 	if do == nil {
 		return pkg.Errorf("each: the function is nil")

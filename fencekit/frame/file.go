@@ -61,13 +61,15 @@ func unknownEnding(what, path string, known []string) error {
 		strings.Join(known, ", "))
 }
 
-// ReadFile reads a table from a file, by its ending: .csv, .tsv (tabs between the fields), .json, and .ndjson or
-// .jsonl, each also with .gz behind it.
+// ReadFile reads a table from a file. The extension selects the format: .csv, .tsv (tab-separated), .json, .ndjson or
+// .jsonl, each optionally followed by .gz.
 //
-// A file beside it whose name is longer by .meta.json, as WriteFile and the command line write it, gives the
-// kinds, the Meta and the caption if it has a schema under the key "frame"; a first line of the file as WriteTypedCSV
-// writes it goes before. Options are those of CSV{} and JSON{}, whose own ReadFile takes others. Errors have the path,
-// and a ParseError if the content is no table.
+// The caption, kinds and Meta are taken from the sidecar file, path + ".meta.json", if it exists and has a schema under
+// the key "frame". [Frame.WriteFile] and the command line write such files. A schema line written by
+// [Frame.WriteTypedCSV] takes precedence.
+//
+// ReadFile uses the default options; to set others, call [CSV.ReadFile] or [JSON.ReadFile]. Errors include the path,
+// and wrap a [ParseError] if the content is malformed.
 func ReadFile(path string) (Frame, error) {
 	read := readerOf(ending(textfile.Unpacked(path)))
 	if read == nil {
@@ -76,8 +78,8 @@ func ReadFile(path string) (Frame, error) {
 	return readFile(path, read)
 }
 
-// ReadFile reads a table from a file as Read does, with the file beside it as the function ReadFile has it. The ending
-// does not matter, but that of a .tsv sets Comma to a tab if it is 0.
+// ReadFile is like [CSV.Read], but reads a file and uses its sidecar file as the function [ReadFile] does. The file may
+// have any extension. For a .tsv file, Comma defaults to a tab.
 func (o CSV) ReadFile(path string) (Frame, error) {
 	if o.Comma == 0 && ending(textfile.Unpacked(path)) == ".tsv" {
 		o.Comma = '\t'
@@ -85,8 +87,8 @@ func (o CSV) ReadFile(path string) (Frame, error) {
 	return readFile(path, o.read)
 }
 
-// ReadFile reads a table from a file as Read does, with the file beside it as the function ReadFile has it. The ending
-// does not matter.
+// ReadFile is like [JSON.Read], but reads a file and uses its sidecar file as the function [ReadFile] does. The file
+// may have any extension.
 func (o JSON) ReadFile(path string) (Frame, error) { return readFile(path, o.read) }
 
 func onFile(doing, path string) refusal.Op { return pkg.In(fmt.Sprintf("%s file %q", doing, path)) }
@@ -152,15 +154,16 @@ func readSidecar(path string) (*Schema, error) {
 	return s.Frame, nil
 }
 
-// WriteFile writes the frame to a file, by its ending: .csv, .tsv (tabs between the fields), .json, .ndjson or .jsonl
-// (one object a line, without the brackets of an array), .txt, .md, .tex, or .html, which is a whole page. Beside those
-// that ReadFile reads it writes a file whose name is longer by .meta.json with the schema, so that ReadFile gives an
-// equal frame. Files are written under another name and moved to their place when they are whole; either both are or
-// none is, unless the machine stops in between. A link to a file is followed, and the permissions of a file that is
-// replaced are kept.
+// WriteFile writes the frame to a file. The extension selects the format: .csv, .tsv (tab-separated), .json, .ndjson or
+// .jsonl (one object per line), .txt, .md, .tex, or .html (a complete page). For the formats that [ReadFile] supports,
+// it also writes the schema to a sidecar file, path + ".meta.json", so that ReadFile returns an equal frame.
 //
-// What could not be read back is an error, and nothing is written: names, caption and Meta that are not UTF-8, in a
-// .csv or .tsv strings that are not or that have a NUL byte, and in JSON an infinity. Errors have the path.
+// The files are written under temporary names and then renamed. Either both are written or neither is, unless the
+// machine crashes in between. Symbolic links are followed, and a replaced file keeps its permissions.
+//
+// WriteFile returns an error and writes nothing if the file could not be read back. That is the case for invalid UTF-8
+// in a name, the caption or Meta; for invalid UTF-8 or a NUL byte in a string of a .csv or .tsv file; and for an
+// infinity in JSON. Errors include the path.
 func (f Frame) WriteFile(path string) error {
 	if err := f.writeFile(path); err != nil {
 		return onFile("write", path).Errorf("%w", cause(err))
@@ -200,9 +203,9 @@ func begin(path string, content []byte) (*outfile.File, error) {
 	return file, err
 }
 
-// FileContent returns what WriteFile writes to a file of a name and to the one beside it, which is nil for an ending
-// that ReadFile does not read. It is for programs that put the files in their places themselves, or more into the one
-// beside. Errors are those of WriteFile.
+// FileContent returns the bytes that [Frame.WriteFile] would write to path and to its sidecar file. beside is nil for a
+// format that [ReadFile] does not support. Use FileContent to write the files yourself, or to add data to the sidecar
+// file. Errors are the same as for WriteFile.
 func (f Frame) FileContent(path string) (content, beside []byte, err error) {
 	if content, beside, err = f.fileContent(path); err != nil {
 		return nil, nil, onFile("write", path).Errorf("%w", err)

@@ -35,15 +35,15 @@ func formNamed(name string) (form, error) {
 	return forms[i], nil
 }
 
-// Formats returns the formats of Bytes and WriteAs in a fixed order: txt, csv, json, html, md, tex. In both, text and
-// table stand for txt, markdown for md and latex for tex.
+// Formats returns the format names that [Frame.Bytes] and [Frame.WriteAs] accept, in a fixed order: txt, csv, json,
+// html, md, tex. Both also accept the aliases text and table for txt, markdown for md, and latex for tex.
 func Formats() []string {
 	return lists.Map(forms, func(form form) string { return form.names[0] })
 }
 
-// Bytes returns the frame in one of the Formats, for showing it: txt and html are what String and HTML return and leave
-// out the middle of a large frame; the others are whole. A format that is not there is an error that lists those that
-// are, and so is an infinity in json.
+// Bytes encodes the frame for display in one of the [Formats]. The formats txt and html are the same as [Frame.String]
+// and [Frame.HTML], and omit the middle of a large frame. The others include the whole frame. An unknown format is an
+// error that lists the valid ones. An infinity is an error in json.
 func (f Frame) Bytes(format string) ([]byte, error) {
 	form, err := formNamed(format)
 	if err != nil {
@@ -59,8 +59,8 @@ func (f Frame) Bytes(format string) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// WriteAs writes the whole frame in one of the Formats, as the Write method of that form does, whose errors it
-// returns. A format that is not there is an error that lists those that are.
+// WriteAs writes the whole frame in one of the [Formats] by calling that format's Write method, and returns its error.
+// An unknown format is an error that lists the valid ones.
 func (f Frame) WriteAs(w io.Writer, format string) error {
 	form, err := formNamed(format)
 	if err != nil {

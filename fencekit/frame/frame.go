@@ -11,8 +11,8 @@ import (
 
 const pkg refusal.Op = "frame"
 
-// Frame is an immutable table: columns of equal length with distinct names, and a caption. The zero Frame has no rows
-// and no columns and can be used.
+// Frame is an immutable table with a caption. Its columns have equal lengths and distinct names. The zero value is a
+// valid frame with no rows and no columns.
 type Frame struct {
 	cols    []Column
 	caption string
@@ -21,9 +21,9 @@ type Frame struct {
 	whole   bool     // a screen shows every row and column
 }
 
-// New returns a frame of the given columns, in that order. Columns of unequal length, empty or repeated names, masks of
-// the wrong length and columns that no constructor made are errors; all of them are reported at once, of many of a kind
-// the first five and how many more.
+// New returns a frame of the given columns, in that order. It is an error if the columns differ in length, a name is
+// empty or repeated, a mask has the wrong length, or a column is uninitialized. All problems are reported together; if
+// there are many of one sort, the error lists the first five and counts the rest.
 func New(cols ...Column) (Frame, error) {
 	if err := check(cols); err != nil {
 		return Frame{}, pkg.Errorf("new: %w", err)
@@ -134,7 +134,7 @@ func (f Frame) Rows() int {
 // Columns returns the names of the columns in their order.
 func (f Frame) Columns() []string { return mapped(f.cols, func(c Column) string { return c.Name }) }
 
-// Column returns the column of that name. The error for a name that is not there lists those that are, and the nearest.
+// Column returns the named column. For an unknown name, the error lists the valid names and suggests the closest match.
 func (f Frame) Column(name string) (Column, error) {
 	i, err := f.index(name)
 	if err != nil {
@@ -144,7 +144,7 @@ func (f Frame) Column(name string) (Column, error) {
 }
 
 // Col returns a copy of the values of the named column. Missing cells hold NaN in a float column and the zero value in
-// any other. A name that is not there and a column of another kind are errors.
+// any other. It is an error if the column does not exist or its type is not T.
 func Col[T Value](f Frame, name string) ([]T, error) {
 	c, err := f.Column(name)
 	if err != nil {
@@ -156,14 +156,15 @@ func Col[T Value](f Frame, name string) ([]T, error) {
 // Caption returns the caption, "" when there is none.
 func (f Frame) Caption() string { return f.caption }
 
-// WithCaption returns the frame with another caption. It stands above the text, HTML, Markdown and LaTeX forms.
+// WithCaption returns a copy of the frame with the given caption. The text, HTML, Markdown and LaTeX formats show the
+// caption above the table.
 func (f Frame) WithCaption(text string) Frame {
 	f.caption = text
 	return f
 }
 
-// With returns the frame with the column added last or, when there is one of that name, put in its place. In a frame
-// that has columns its length must be the number of rows.
+// With returns the frame with c appended, or with c replacing an existing column of the same name. Unless the frame has
+// no columns, the length of c must equal the number of rows.
 func (f Frame) With(c Column) (Frame, error) {
 	out, err := f.with(c)
 	return out, wrap("with", err)
@@ -201,7 +202,7 @@ func (f Frame) reshaped(cols []Column) (Frame, error) {
 	return f, nil
 }
 
-// WithMeta returns the frame with another Meta for the named column.
+// WithMeta returns a copy of the frame with the Meta of the named column set to m.
 func (f Frame) WithMeta(name string, m Meta) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {
@@ -212,7 +213,8 @@ func (f Frame) WithMeta(name string, m Meta) (Frame, error) {
 	return f, nil
 }
 
-// Rename returns the frame with the column old named new. A new name that is empty or taken is an error.
+// Rename returns the frame with the column old renamed to new. It is an error if the new name is empty or already in
+// use.
 func (f Frame) Rename(old, new string) (Frame, error) {
 	i, err := f.index(old)
 	if err != nil {
@@ -231,8 +233,8 @@ func (f Frame) Rename(old, new string) (Frame, error) {
 	return f, nil
 }
 
-// Select returns the frame with the named columns only, in the order of the names. Names that are not there or that
-// come twice are errors, all reported at once.
+// Select returns a frame with only the named columns, in the given order. Unknown and repeated names are errors, and
+// are all reported together.
 func (f Frame) Select(names ...string) (Frame, error) {
 	at, err := f.indices(names)
 	if err := errors.Join(err, repeated(names)); err != nil {
@@ -256,7 +258,7 @@ func repeated(names []string) error {
 	return twice.err("names that come twice")
 }
 
-// Drop returns the frame without the named columns. Names that are not there are errors, all reported at once.
+// Drop returns the frame without the named columns. Unknown names are errors, and are all reported together.
 func (f Frame) Drop(names ...string) (Frame, error) {
 	at, err := f.indices(names)
 	if err != nil {
@@ -364,8 +366,10 @@ func (f Frame) near(name string) string {
 	return refusal.Hint(", the nearest is %q", name, f.Columns())
 }
 
-// Nearest returns the candidate that takes the fewest edits to reach from a mistyped word, the first of several, and ""
-// when none is near. Capital letters count as small ones. Near is within two edits, or a third of a longer word's
-// characters, and in no more than half of the characters of the longer of the two, so that "nn" is near "n" and "x" is
-// not.
+// Nearest returns the candidate with the smallest edit distance to a mistyped word, ignoring case. Ties go to the first
+// candidate. It returns "" if no candidate is close enough.
+//
+// A candidate is close enough if it needs at most two edits or, for a long word, edits to at most a third of its
+// characters. The edits must also not exceed half the length of the longer of the two strings, so "nn" is close to "n"
+// but "x" is not.
 func Nearest(word string, candidates []string) string { return refusal.Nearest(word, candidates) }

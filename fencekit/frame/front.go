@@ -5,9 +5,12 @@ import (
 	"strconv"
 )
 
-// Front returns the frame with the named columns in front of a reader: String, HTML, and Bytes in txt and html show these alone and
-// say how to see the others. All columns stay, and every other form and method has them. It holds until Select chooses, or the table
-// is made into another one. Names that are not there or that come twice are errors; no name at all shows every column again.
+// Front returns a copy of the frame that displays only the named columns. It affects [Frame.String], [Frame.HTML], and
+// [Frame.Bytes] for txt and html, which also say how to see the other columns. No data is removed: all other formats
+// and methods still see every column.
+//
+// The choice lasts until [Frame.Select] is called or the frame is reshaped, for example by Pivot or Join. Calling Front
+// without names displays all columns again. It is an error if a name is unknown or repeated.
 func (f Frame) Front(names ...string) (Frame, error) {
 	if _, err := f.Select(names...); err != nil {
 		return Frame{}, wrap("front", err)
@@ -16,8 +19,9 @@ func (f Frame) Front(names ...string) (Frame, error) {
 	return f, nil
 }
 
-// All returns the frame for reading to its last cell: a row for each column, the first with its name, the others with the cells
-// of a row, headed by the number of that row. String and HTML leave nothing out of it.
+// All returns a transposed view for displaying every cell of the frame. The view has one row per original column. Its
+// first column holds the column names, and each further column holds one original row, headed by the row's number.
+// [Frame.String] and [Frame.HTML] omit no rows or columns of it.
 func (f Frame) All() Frame {
 	numbers := tabulated(f.Rows(), strconv.Itoa)
 	f.cols = slices.Insert(slices.Clone(f.cols), 0, Strings("column", numbers))

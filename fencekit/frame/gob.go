@@ -11,15 +11,16 @@ import (
 // gobForm begins the bytes of a frame, and changes when their form does.
 const gobForm = "fence frame 1"
 
-// GobEncode returns all of the frame as bytes, so that package gob takes it, and with that the cache of GoNB. It is a
-// form for caches: another version may refuse it. It is made by hand, since gob would make every cell slower to build.
+// GobEncode encodes the whole frame for package encoding/gob, so that it can be stored in GoNB's cache. The encoding is
+// meant only for caches, and another version of Fence may reject it. It does not use gob internally, because importing
+// gob would slow down the build of every notebook cell.
 func (f Frame) GobEncode() ([]byte, error) {
 	var c coder
 	c.frame(&f)
 	return c.data, nil
 }
 
-// GobDecode makes f the frame that [Frame.GobEncode] wrote. After an error f is as it was.
+// GobDecode decodes the output of [Frame.GobEncode] into f. On an error, f is unchanged.
 func (f *Frame) GobDecode(data []byte) error {
 	var read Frame
 	c := coder{data: data, reads: true}

@@ -8,10 +8,9 @@ import (
 	"strings"
 )
 
-// Groups are the rows of a frame divided by equal keys. Groups come in the order in which their keys first appear, and
-// the rows of a group in the order they have in the frame.
-// They are not sorted by key: the order of a sweep is that of its grid, and sorted as text a lease of 10s comes before one
-// of 2s.
+// Groups holds the rows of a frame, grouped by key. Groups are in the order in which their keys first appear, and the
+// rows of a group keep their order. Groups are not sorted by key, because that would lose the order of a sweep's grid:
+// as text, a lease of 10s sorts before one of 2s.
 type Groups struct {
 	frame Frame
 	keys  []int // columns of the frame
@@ -19,9 +18,9 @@ type Groups struct {
 	spans spans
 }
 
-// GroupBy divides the rows by their cells in the named columns. A missing cell is a key of its own, equal to every
-// other missing cell of its column, and -0 is equal to 0. Without a name, with a name that is not there or with one
-// that comes twice it is an error; all such names are reported at once. Summarise takes a whole frame as one group.
+// GroupBy groups the rows by their values in the named columns. Missing cells are equal to each other and differ from
+// all values, and -0 equals 0. It is an error if no name is given, or if a name is unknown or repeated; all such names
+// are reported together. To treat the whole frame as one group, use [Frame.Summarise].
 func (f Frame) GroupBy(names ...string) (Groups, error) {
 	keys, err := f.keysOf(names)
 	if err != nil {
@@ -75,16 +74,16 @@ func (g Groups) keyColumns() []Column { return picked(g.frame.cols, g.keys) }
 // Len returns the number of groups.
 func (g Groups) Len() int { return len(g.first) }
 
-// Keys returns the key columns with one row a group.
+// Keys returns the key columns, with one row per group.
 func (g Groups) Keys() Frame { return Frame{cols: g.keyColumns()}.pick(g.first) }
 
-// Frame returns the rows of group i, counted from 0, with all columns and the caption of the frame. It panics when
-// there is no such group, as an index into a slice does.
+// Frame returns the rows of group i, counted from 0, with all columns and the caption of the original frame. It panics
+// if i is out of range.
 func (g Groups) Frame(i int) Frame {
 	return g.frame.pick(g.spans.rows[g.spans.lo[i]:g.spans.hi[i]])
 }
 
-// All iterates over the groups: the number of each and its rows, as Frame returns them.
+// All returns an iterator over the groups. It yields each group's index and its rows, as returned by [Groups.Frame].
 func (g Groups) All() iter.Seq2[int, Frame] {
 	return func(yield func(int, Frame) bool) {
 		for i := range g.Len() {
@@ -95,11 +94,13 @@ func (g Groups) All() iter.Seq2[int, Frame] {
 	}
 }
 
-// Apply gives each group to a function and returns the results one below the other, each row with the keys of its group
-// in front. The results may have any number of rows, but must have the same columns, as for Concat; one without columns
-// adds nothing. A result may contain a key column if it holds the key of the group, as that of a function that
-// only sorts or cuts rows does. The first error ends it, with the keys of the group. Where no group gave a result, the
-// key columns remain, without rows.
+// Apply calls function for each group and concatenates the results, with the group's keys as the first columns. The
+// results may have any number of rows, but must have the same columns, as for [Concat]. A result without columns is
+// skipped. A result may include a key column only if it still holds the group's key, as it does after sorting or
+// filtering.
+//
+// Apply stops at the first error and adds the group's keys to it. If no group has a result, Apply returns the key
+// columns with no rows.
 func (g Groups) Apply(function func(group Frame) (Frame, error)) (Frame, error) {
 	if function == nil {
 		return Frame{}, pkg.Errorf("apply: the function is nil")

@@ -14,15 +14,15 @@ import (
 	"fence/internal/lists"
 )
 
-// Heat says what a heat map shows and how. Across, Down and Value have to be given.
+// Heat holds the options of [Frame.Heat]. Across, Down and Value are required.
 type Heat struct {
-	Across string   // column whose values stand above the map, from left to right
-	Down   string   // column whose values stand at its left, from top to bottom
+	Across string   // column for the x axis, from left to right
+	Down   string   // column for the y axis, from top to bottom
 	Value  string   // column that the cells show: float64, int64, bool or time.Duration
-	Facets []string // columns that tell several maps apart: a map for each combination of their values
-	Log    bool     // shades by the logarithm of the size, for values that span decades
-	ASCII  bool     // signs of ASCII alone, with nine shades in place of four
-	Width  int      // longest line, in characters; 0 means 120, and less than 40 is an error
+	Facets []string // draw a separate map for each combination of values in these columns
+	Log    bool     // shade by the logarithm of the magnitude, for values that span orders of magnitude
+	ASCII  bool     // use only ASCII characters, with nine shades instead of four
+	Width  int      // maximum line width in characters; 0 means 120, and less than 40 is an error
 }
 
 // The most that a heat map shows, whatever its width.
@@ -31,22 +31,26 @@ const (
 	heatMaps = 50
 )
 
-// Heat draws two-parameter results for a terminal: a cell for each pair of values, shaded by its figure and with the
-// figure beside the shade, under the caption and a line that says what is shown, and above a key that says what each
-// shade stands for. It needs no colour, and more ink stands for more on dark and on light screens alike.
+// Heat draws a heat map as text for a terminal. Each pair of axis values gets a cell with a shade and the value. The
+// caption and a description of the value appear above the map, and a legend of the shades appears below it. The map
+// uses no colour, and denser characters mean larger values on both dark and light backgrounds.
 //
-// Values of the axes and maps come in the order of their first appearance; sort the frame for another. All maps share
-// one scale. It goes in equal steps of size, or with Log of its logarithm, from the smallest value that is not 0 to
-// the largest, and from 0 on where there is a 0 and no Log. A 0 has a blank shade of its own, and so has false;
-// negative values are shaded by their size; infinities have the darkest shade and no part in the scale. A missing
-// value, or a pair that no row has, is a dot (? in ASCII). The steps of the scale are rounded to a few digits before
-// they are used, so that the key is exact. Floats and durations have about three digits, integers all of theirs. Of
-// several maps, one whose cells are all equal is told in a line.
+// Axis values and facets are in order of first appearance; sort the frame to change that.
 //
-// Where the figures do not fit the width the cells are shades alone, and what still does not fit is left out at the
-// right and said. So are rows beyond 200 and maps beyond 50. Two rows for one cell are an error that names both, and a
-// column to make facets of if one column can tell all rows apart; so are names that are not there, a column named
-// twice and a value of strings.
+// All maps share one scale, with equal steps of the magnitude or, with Log, of its logarithm. The scale runs from the
+// smallest non-zero magnitude to the largest. If the data contains 0 and Log is not set, it starts at 0. The steps are
+// rounded to a few digits before use, so the legend is exact.
+//
+// Zero and false are blank. Negative values are shaded by their magnitude. Infinities get the densest shade and do not
+// affect the scale. A missing value, or a pair without a row, is a dot (? with ASCII). Floats and durations are shown
+// with about three digits, and integers in full. If there are several maps, one whose cells are all equal is reduced to
+// a line of text.
+//
+// If the values do not fit in Width, the cells show only shades. Columns that still do not fit are omitted on the
+// right, with a note. The same applies to rows beyond 200 and maps beyond 50.
+//
+// It is an error if a column is unknown or named twice, if Value is a string column, or if two rows map to the same
+// cell. In the last case the error names both rows, and suggests a facet column if one would separate all rows.
 func (f Frame) Heat(h Heat) (string, error) {
 	m, err := f.heatmap(h)
 	if err != nil {

@@ -18,15 +18,17 @@ const (
 	alignRight  = ` align="right"`
 )
 
-// HTML returns the frame as a table for a notebook, with the numbers of the rows, counted from 0, before them, and
-// below it the size and the number of missing cells. Of a frame of more than 60 rows it shows the first and last 10,
-// of more than 20 columns likewise, and of a cell or name 100 characters. Digits and missing cells are as in String,
-// though a missing cell is a longer dash.
+// HTML returns the frame as an HTML table for a notebook. Rows are numbered from 0, and a line below the table gives
+// its size and the number of missing cells. With more than 60 rows, only the first and last 10 are shown. With more
+// than 20 columns, only the first and last 10 are shown. Cells and names are truncated to 100 characters. Numbers are
+// formatted as in [Frame.String], and a missing cell is an en dash.
 //
-// Units stand in a row of their own below the names, if there are any; meaning and method are shown by a browser when
-// the pointer rests on a name. Nothing depends on a style sheet or a script: numbers are aligned by attribute. Whatever
-// is in the frame is text: none of it becomes markup. The result is a fragment, for the body of a page; what it adds of
-// its own is ASCII, and the text of the frame is UTF-8. WriteFile makes a page of it.
+// Units, if any, appear in a row below the names. A column's meaning and method appear as a tooltip on its name. The
+// table needs no style sheet or script, because numbers are aligned with attributes. All text from the frame is
+// escaped.
+//
+// The result is a fragment for the body of a page; [Frame.WriteFile] writes a complete page. The markup is ASCII, and
+// the frame's text is UTF-8.
 func (f Frame) HTML() string {
 	seen := f.forReading()
 	short, gap := seen.ends(htmlLongest, htmlShown)
@@ -38,8 +40,8 @@ func (f Frame) HTML() string {
 	return b.String()
 }
 
-// WriteHTML writes the frame in the form of HTML, with all rows, columns and characters, row by row. The error is that
-// of the writer.
+// WriteHTML is like [Frame.HTML], but omits and truncates nothing, and writes to w row by row. The only errors are
+// those from w.
 func (f Frame) WriteHTML(w io.Writer) error {
 	f.front = nil
 	b := bufio.NewWriter(w)

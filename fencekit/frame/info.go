@@ -1,7 +1,7 @@
 package frame
 
-// Info returns one row a column of the frame: its name, the kind of its values, the number of cells present and
-// missing, and its unit, meaning and method. The caption gives the size of the frame.
+// Info returns one row per column of the frame, with its name, its kind, the numbers of present and missing cells, and
+// its unit, meaning and method. The caption gives the size of the frame.
 func (f Frame) Info() Frame {
 	return Frame{caption: Counted(f.Rows(), "row") + " x " + Counted(len(f.cols), "column"), cols: []Column{
 		Strings("column", f.Columns()),

@@ -12,14 +12,14 @@ import (
 // JoinKind says which rows a join has. The zero JoinKind is Inner.
 type JoinKind uint8
 
-// The kinds of join. A pair is a left and a right row of equal keys.
+// The kinds of join. A pair is a left row and a right row with equal keys.
 const (
 	Inner JoinKind = iota // pairs only
-	Left                  // pairs, and the left rows without one
-	Right                 // pairs, and the right rows without one
-	Full                  // pairs, and the rows of both sides without one
-	Semi                  // left rows that have a pair, once each, with the left columns only
-	Anti                  // left rows that have none, with the left columns only
+	Left                  // pairs, and unmatched left rows
+	Right                 // pairs, and unmatched right rows
+	Full                  // pairs, and unmatched rows from both sides
+	Semi                  // left rows that have a match, once each, with only the left columns
+	Anti                  // left rows that have no match, with only the left columns
 )
 
 var joinKinds = []string{"inner", "left", "right", "full", "semi", "anti"}
@@ -32,15 +32,15 @@ func (k JoinKind) String() string {
 	return "kind of join(" + strconv.Itoa(int(k)) + ")"
 }
 
-// Relation says how often a key may stand on the two sides of a join.
+// Relation specifies how often a key may occur on each side of a join.
 type Relation uint8
 
-// The relations that a join can be held to. Rows with a missing key do not count.
+// The relations that a join can enforce. Rows with a missing key are not counted.
 const (
-	ManyToMany Relation = iota // as often as it likes
-	OneToOne                   // once on the left and once on the right
-	OneToMany                  // once on the left
-	ManyToOne                  // once on the right
+	ManyToMany Relation = iota // keys may repeat on both sides
+	OneToOne                   // keys are unique on both sides
+	OneToMany                  // keys are unique on the left
+	ManyToOne                  // keys are unique on the right
 )
 
 var relations = []string{"many to many", "one to one", "one to many", "many to one"}
@@ -53,29 +53,32 @@ func (r Relation) String() string {
 	return "relation(" + strconv.Itoa(int(r)) + ")"
 }
 
-// Join says how Frame.Join sets two frames beside each other.
+// Join holds the options of [Frame.Join].
 type Join struct {
 	On        []string // key columns of the left frame, at least one
 	RightOn   []string // key columns of the right frame in the same order; nil when they have the same names
-	Kind      JoinKind // which rows there are; Inner unless said
-	Suffix    string   // put behind the name of a right column that a left one has too; "_right" when empty
-	Expect    Relation // how often a key may stand on either side; ManyToMany, which is no restriction, unless said
-	MaxFactor float64  // most rows, in multiples of the longer frame; 10 when zero, +Inf for no limit
+	Kind      JoinKind // which rows to keep; the default is Inner
+	Suffix    string   // appended to a right column's name if the left frame has it too; "_right" when empty
+	Expect    Relation // how often a key may occur on each side; the default, ManyToMany, has no restriction
+	MaxFactor float64  // row limit, as a multiple of the longer frame's rows; 10 when zero, +Inf for no limit
 }
 
-// Join returns the rows of f, the left frame, beside the rows of g, the right one, that have equal keys.
+// Join combines the rows of f, the left frame, with the rows of g, the right frame, that have equal keys.
 //
-// The columns are the left ones, then the right ones without the keys; the keys keep the names and Meta of the left
-// frame, and so does the frame its caption. A right column whose name is taken gets the suffix. The rows are the left
-// ones in their order, each once for every right row of its key in their order; then, for Right and Full, the right
-// rows without a pair in their order. Where a side has no row its cells are missing, but for the keys.
+// The result has the left columns, followed by the right columns except the keys. The key columns keep the names and
+// Meta of the left frame, and the result keeps its caption. If a right column's name is already in use, j.Suffix is
+// appended to it.
 //
-// A missing key cell is equal to nothing, as in SQL and unlike in Distinct: such a row has no pair. -0 is equal to 0.
-// Key columns must be of the same kind on both sides.
+// Rows are in the order of the left frame. A left row appears once for each matching right row, in the order of the
+// right frame. [Right] and [Full] joins then add the unmatched right rows, in order. In an unmatched row, the cells
+// from the other side are missing, except for the keys.
 //
-// A join that would have more rows than MaxFactor allows is an error, found before any row is made, which names the
-// most repeated key: usually a key column was forgotten. So are a key that stands more often than Expect allows, names
-// that are not there, and names that are taken even with the suffix.
+// A missing key matches nothing, as in SQL and unlike in [Frame.Distinct]. -0 equals 0. Key columns must have the same
+// kind on both sides.
+//
+// It is an error if the result would have more rows than j.MaxFactor allows, which usually means that a key column was
+// forgotten. This is detected before any row is built, and the error names the most repeated key. It is also an error
+// if a key occurs more often than j.Expect allows, a column is unknown, or a name is in use even with the suffix.
 func (f Frame) Join(g Frame, j Join) (Frame, error) {
 	out, err := f.join(g, j)
 	return out, wrap("join", err)

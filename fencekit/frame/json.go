@@ -14,31 +14,34 @@ import (
 	"strings"
 )
 
-// JSON says how rows of JSON are read. The zero JSON reads what most programs write.
+// JSON holds options for reading JSON rows. The zero value reads what most programs write.
 type JSON struct {
 	Schema   *Schema         // kinds and Meta of all columns, matched by name; nil for inference
-	Kinds    map[string]Kind // kinds of single columns, for those that Schema and inference would not give
-	MaxField int             // the most bytes of one key or value as it is written, 0 for DefaultMaxField
-	MaxRow   int             // the most bytes of one row, 0 for DefaultMaxRow
+	Kinds    map[string]Kind // kinds of individual columns; overrides Schema and inference
+	MaxField int             // maximum bytes per key or value in the input; 0 means DefaultMaxField
+	MaxRow   int             // maximum bytes per row; 0 means DefaultMaxRow
 }
 
 // ReadJSON reads a table as JSON{}.Read does.
 func ReadJSON(r io.Reader) (Frame, error) { return JSON{}.Read(r) }
 
-// Read reads a table from an array of objects or from objects one behind the other (NDJSON), one a row. Columns stand
-// in the order in which their keys first appear; with a schema the frame has its columns in its order, and its caption
-// and Meta. A value that is null and a key that is absent are missing cells. The text is UTF-8; a byte order mark is
-// skipped.
+// Read reads a table from an array of objects or from a sequence of objects (NDJSON), one object per row. Columns are
+// in the order in which their keys first appear. A schema, if given, provides the column order, the caption and the
+// Meta. Null values and absent keys are missing cells. The input is UTF-8, and a byte order mark is skipped.
 //
-// Numbers are int64 when every one in the column is a whole number without a point or an exponent that fits, and
-// float64 when none of them loses digits by it, and otherwise strings of the digits as they are written; -0 is a
-// float64. Strings are durations when every one of the column is a Go duration with its unit, such as 1.5s. A column
-// that has only missing cells is one of float64. With a schema an empty text is a table without rows, as NDJSON has it.
+// A column of numbers is int64 if every value fits in an int64 and has no decimal point or exponent. Otherwise it is
+// float64 if no value would lose digits, and otherwise it holds the numbers as strings, exactly as written. -0 is a
+// float64. A column of strings becomes durations if every value is a Go duration with a unit, such as 1.5s. A column
+// with only missing cells is float64. With a schema, empty input is a table without rows, as in NDJSON.
 //
-// What is no table is refused with a ParseError, at once and without reading on: values of different kinds in one
-// column or of another kind than it has, objects and arrays within a row, keys that come twice in a row, that are
-// empty or that the schema lacks, bytes that are not UTF-8, whatever is not JSON, and fields, rows and tables beyond
-// their bounds. So is a large table with a cell in less than one place in a hundred, whose keys are data.
+// Read stops at the first malformed input and returns a [ParseError]. This includes:
+//
+//   - invalid JSON or invalid UTF-8
+//   - values of different types in one column, or a value that does not match its column's kind
+//   - an object or array inside a row
+//   - a key that is empty, is repeated within a row, or is not in the schema
+//   - a field, row or table that exceeds its size limit
+//   - a large table in which less than 1 % of the cells are present, which suggests that its keys are data
 func (o JSON) Read(r io.Reader) (Frame, error) {
 	f, err := o.read(r, nil)
 	return f, wrap("read json", err)
@@ -222,10 +225,10 @@ func (c *jsonColumn) column() Column {
 	return cells.column()
 }
 
-// WriteJSON writes an array of objects, one a row and one a line, keys in column order. Integers are written as
-// integers, whatever their size, floats as the shortest number that reads back equal, durations as Go's strings,
-// missing cells as null. JSON has no infinity: a column that holds one is an error, and nothing is written. Bytes of a
-// string that are not UTF-8 become U+FFFD.
+// WriteJSON writes the frame as an array of objects, one row per line, with keys in column order. Integers are written
+// in full, whatever their size. Floats use the shortest form that reads back exactly, durations are strings in Go's
+// syntax, and missing cells are null. Invalid UTF-8 in a string is replaced by U+FFFD. JSON cannot represent
+// infinities, so if the frame has one, WriteJSON returns an error and writes nothing.
 func (f Frame) WriteJSON(w io.Writer) error { return f.writeObjects(w, "[\n", ",\n", "\n]\n") }
 
 // writeObjects writes an object a row, with what stands before the first, between two and behind the last. A frame

@@ -12,43 +12,46 @@ import (
 	"fence/internal/display"
 )
 
-// LaTeX says how a frame is set as a table of LaTeX. The zero LaTeX has everything that is needed.
+// LaTeX holds options for writing a frame as a LaTeX table. The zero value is ready to use.
 type LaTeX struct {
 	Label       string // key for \ref, such as "tab:postures"; none when empty
-	Placement   string // where the table may float, of the letters h, t, b, p, H and !; that of the class when empty
+	Placement   string // float placement, using h, t, b, p, H and !; the document class's default when empty
 	TabularOnly bool   // only the tabular environment: no float, no caption, no label
-	Long        bool   // a longtable, which goes on over pages, whatever the number of rows
+	Long        bool   // use a longtable, which can span pages, regardless of the number of rows
 }
 
 // longRows is the largest number of rows of a table that floats. A float that is longer than a page loses its end.
 const longRows = 40
 
-// WriteLaTeX writes the frame in the form of the zero LaTeX. The error is that of the writer.
+// WriteLaTeX writes the frame as [LaTeX.Write] does with the default options. The only errors are those from w.
 func (f Frame) WriteLaTeX(w io.Writer) error { return LaTeX{}.Write(w, f) }
 
-// Write writes the frame as a table environment with the caption above a tabular in the style of booktabs: names,
-// units in parentheses below them if there are any, every row, in the digits of String. A frame of more than 40 rows is
-// written as a longtable, which goes on over pages and repeats the names on each, since a float that is longer than a
-// page loses its end; so is any with Long. With a Placement or TabularOnly it is what they ask for at any length, and
-// must then fit a page. A frame without columns gives nothing. The first line is a comment that names what the
-// document needs:
+// Write writes the frame as a table environment, with the caption above a booktabs tabular. The tabular has the column
+// names, any units in parentheses below them, and all rows, with numbers rounded as in [Frame.String]. A frame without
+// columns produces no output.
+//
+// If Long is set or the frame has more than 40 rows, Write uses a longtable, because a float that is longer than a page
+// is cut off. A longtable spans pages and repeats the column names on each. With Placement or TabularOnly, Write never
+// uses a longtable, so the table must fit on one page.
+//
+// The first line of the output is a comment that lists the required packages:
 //
 //	\usepackage[T1]{fontenc}
 //	\usepackage{booktabs}
 //	\usepackage{longtable}
 //
-// the last for a longtable alone. A LaTeX from before 2020 also needs \usepackage[utf8]{inputenc} and
+// The last is needed only for a longtable. LaTeX versions before 2020 also need \usepackage[utf8]{inputenc} and
 // \usepackage{textcomp}.
 //
-// Numbers are aligned to the right and have a true minus, powers of ten and the sign for infinity; a missing cell is
-// an en dash. Characters that are commands of LaTeX are escaped, line breaks stay in cells and become blanks in the
-// caption, and characters that do not print are written as Go escapes. Accented Latin letters, the Greek letters and
-// the usual signs of mathematics and typography work with pdfLaTeX; any other character is written as it is, which
-// XeLaTeX and LuaLaTeX set when the font has it and pdfLaTeX refuses.
+// Numbers are right-aligned and use a true minus sign, powers of ten and the infinity symbol. A missing cell is an en
+// dash. LaTeX's special characters are escaped, and non-printing characters are written as Go escapes. Line breaks are
+// kept in cells and become spaces in the caption. Accented Latin letters, Greek letters and common mathematical and
+// typographic symbols work with pdfLaTeX. Any other character is written unchanged: pdfLaTeX rejects it, while XeLaTeX
+// and LuaLaTeX typeset it if the font has it.
 //
-// A Label with a character that would end it, a Placement with another letter, either of them with TabularOnly, and Long
-// with Placement or TabularOnly are errors, reported together before anything is written. Other errors are those of the
-// writer.
+// It is an error if Label or Placement contains an invalid character, if either is combined with TabularOnly, or if
+// Long is combined with Placement or TabularOnly. These errors are reported together, before anything is written. Any
+// other error is from w.
 func (l LaTeX) Write(w io.Writer, f Frame) error {
 	if err := l.check(); err != nil {
 		return pkg.Errorf("latex: %w", err)

@@ -10,8 +10,8 @@ import (
 	"fence/internal/textfile"
 )
 
-// The bounds that a reader keeps to where its options say nothing. They bound what a broken or hostile input can make a
-// reader hold before it gives up, and are far above what a table of results has.
+// Default size limits for reading. They bound the memory that corrupt or hostile input can make a reader use, and are
+// far above the size of any normal table of results.
 const (
 	DefaultMaxField = table.MaxField   // bytes of one field, 1 MiB
 	DefaultMaxRow   = table.MaxRow     // bytes of one row, 16 MiB
@@ -28,16 +28,16 @@ const (
 // shownField bounds, in bytes, how much of a field an error repeats.
 const shownField = 40
 
-// ParseError says where a text that should be a table is none. ReadCSV, ReadJSON and ReadFile return it wrapped, for
-// errors.As.
+// ParseError describes malformed input and its position. [ReadCSV], [ReadJSON] and [ReadFile] return it wrapped; use
+// [errors.As] to get it.
 type ParseError struct {
-	Line   int    // line of the text, from 1
-	Column int    // byte in that line, from 1, a byte order mark not counted
-	Field  string // name of the column of the table, "" where none is known
-	Reason string // what is wrong there, with the values
+	Line   int    // line number, from 1
+	Column int    // byte position in the line, from 1, not counting a byte order mark
+	Field  string // name of the table column, or "" if unknown
+	Reason string // what is wrong, including the offending values
 }
 
-// Error returns the place and the reason, such as: line 3, column 7, field "wait_ms": "abc" is not a float64.
+// Error returns the position and the reason, such as: line 3, column 7, field "wait_ms": "abc" is not a float64.
 func (e *ParseError) Error() string {
 	field := ""
 	if e.Field != "" {

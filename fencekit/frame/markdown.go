@@ -8,9 +8,9 @@ import (
 	"fence/internal/display"
 )
 
-// WriteMarkdown writes the caption as a paragraph, or as several where it has blank lines, and every row as a table of
-// GitHub's Markdown, numbers aligned to the right, in the digits of String. Characters that would be read as markup are
-// escaped, line breaks in cells become <br>. The error is that of the writer.
+// WriteMarkdown writes the caption, followed by all rows as a GitHub Markdown table. Blank lines in the caption
+// separate paragraphs. Numbers are right-aligned and rounded as in [Frame.String]. Markup characters are escaped, and
+// line breaks in cells become <br>. The only errors are those from w.
 func (f Frame) WriteMarkdown(w io.Writer) error {
 	b := bufio.NewWriter(w)
 	if text := display.Paragraphs(f.caption); text != "" {
@@ -56,5 +56,5 @@ func (f Frame) ruler() string {
 	return b.String() + "|\n"
 }
 
-// EscapeMarkdown returns a text so that Markdown shows it as it is, on one line.
+// EscapeMarkdown escapes text so that Markdown displays it literally, on one line.
 func EscapeMarkdown(text string) string { return display.Markdown(text) }

@@ -9,21 +9,21 @@ import (
 	"strings"
 )
 
-// Melt says how Frame.Melt makes a long table of a wide one.
+// Melt holds the options of [Frame.Melt].
 type Melt struct {
-	Keep    []string // columns that stay as they are, each cell repeated for each of Columns
-	Columns []string // columns that become rows, all but those of Keep when none is named
-	Names   string   // name of the new column of their names, "variable" when empty
-	Values  string   // name of the new column of their cells, "value" when empty
+	Keep    []string // identifier columns, whose cells are repeated for each of Columns
+	Columns []string // columns to turn into rows; if empty, all that are not in Keep
+	Names   string   // name of the new column that holds the column names; "variable" when empty
+	Values  string   // name of the new column that holds the values; "value" when empty
 }
 
-// Melt returns the long form of a wide table, the reverse of Pivot: each row becomes as many as there are columns in
-// m.Columns, in the order in which these are named, and holds the kept cells, the name of a column and its cell. The
-// rows of one row stay together. Columns named neither in Keep nor in Columns are left out.
+// Melt converts a wide table to long form. It is the reverse of [Frame.Pivot]. Each input row becomes consecutive
+// output rows, one for each column in m.Columns, in that order. An output row holds the m.Keep cells, the column's name
+// and its value. Columns that are in neither m.Keep nor m.Columns are dropped.
 //
-// The columns must be of one kind; integers beside floats become floats, and an integer beyond 2^53, which a float may
-// not hold, is then an error. Missing cells stay, as rows with a missing value. The column of values keeps what the
-// columns' Meta agree in.
+// The melted columns must have the same kind, except that integers combined with floats become floats. An integer
+// beyond 2^53 is then an error, because it might lose precision. A missing cell becomes a row with a missing value. The
+// value column keeps those Meta fields that all melted columns share.
 func (f Frame) Melt(m Melt) (Frame, error) {
 	out, err := f.melt(m)
 	return out, wrap("melt", err)

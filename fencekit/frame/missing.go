@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// DropMissing returns the rows without a missing cell in the named columns, or in any column when none is named. A name
-// that is not there or that comes twice is an error.
+// DropMissing removes the rows that have a missing cell in any of the named columns, or in any column if none is named.
+// It is an error if a name is unknown or repeated.
 func (f Frame) DropMissing(names ...string) (Frame, error) {
 	cols, err := f.columnsOrAll(names)
 	if err != nil {
@@ -22,9 +22,9 @@ func (f Frame) DropMissing(names ...string) (Frame, error) {
 	return f.Mask(keep)
 }
 
-// Fill returns the frame with the missing cells of the named columns set to the value, or with those of all columns of
-// the value's kind when none is named. The columns keep their Meta. Names that are not there, that come twice or that
-// belong to a column of another kind are errors, all reported at once, and so is a NaN.
+// Fill replaces the missing cells of the named columns with value. If no column is named, it fills all columns of type
+// T. The columns keep their Meta. It is an error if value is NaN, or if a name is unknown, is repeated or refers to a
+// column of another type. All invalid names are reported together.
 func Fill[T Value](f Frame, value T, names ...string) (Frame, error) {
 	if value != value {
 		return Frame{}, pkg.Errorf("fill: NaN is itself a missing cell")

@@ -10,20 +10,20 @@ import (
 	"fence/internal/lists"
 )
 
-// Key is one key of a sort.
+// Key is a sort key for [Frame.Sort].
 type Key struct {
 	Name       string // column
 	Descending bool   // largest first
 }
 
-// Asc returns the key of a sort by the named column, smallest first.
+// Asc returns a key that sorts by the named column in ascending order.
 func Asc(name string) Key { return Key{Name: name} }
 
-// Desc returns the key of a sort by the named column, largest first.
+// Desc returns a key that sorts by the named column in descending order.
 func Desc(name string) Key { return Key{Name: name, Descending: true} }
 
-// Sort returns the frame with its rows ordered by the first key, ties by the second and so on; rows equal in all keys
-// keep their order. Missing cells come last, whichever the direction. A name that is not there is an error.
+// Sort returns the frame with its rows sorted by the first key, then by the second, and so on. The sort is stable.
+// Missing cells come last in both directions. It is an error if a column does not exist.
 func (f Frame) Sort(keys ...Key) (Frame, error) {
 	by := make([]Column, len(keys))
 	for k, key := range keys {

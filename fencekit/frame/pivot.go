@@ -10,24 +10,27 @@ import (
 // mostPivoted is the number of new columns above which Pivot takes the column of labels for a mistake.
 const mostPivoted = 10_000
 
-// Pivot says how Frame.Pivot makes a wide table of a long one. The same column cannot have two of the parts.
+// Pivot holds the options of [Frame.Pivot]. A column may appear in only one of the fields.
 type Pivot struct {
 	Rows    []string // key columns: one row for each distinct key; none gives a single row
 	Columns string   // label column: one new column for each distinct cell
 	Values  []string // columns whose cells fill the new columns, at least one
 }
 
-// Pivot returns the wide form of a long table: a row for each distinct key of p.Rows and, beside the key, a column for
-// each distinct cell of p.Columns, both in the order of first appearance. Sort first for another order.
+// Pivot converts a long table to wide form. The result has one row for each distinct key in p.Rows. After the key
+// columns, it has one column for each distinct label in p.Columns. Both are in order of first appearance; sort the
+// frame first to change that. If no input row has a given key and label, that cell is missing.
 //
-// A new column is named after the text of its label; with several value columns, after value and label as in
-// wait_ms_15s, all labels of the first value first. It keeps the unit and method of the value column, and its meaning
-// says which label it is for.
+// A new column is named after its label. With several value columns, the name combines the value column and the label,
+// as in wait_ms_15s, and the columns are grouped by value column. A new column keeps the unit and method of its value
+// column, and its meaning names the label.
 //
-// Two rows with the same key and label are an error: summarise them first. A key without a row for a label gets a
-// missing cell. In the key a missing cell is a value like others; a missing or empty label is an error, and so are
-// labels that give a name twice, more than 10,000 new columns, and a table that is nearly empty and large: more than
-// ten million cells, ten for each that can be filled.
+// A missing cell in a key is treated like any other value. It is an error if:
+//
+//   - two rows have the same key and label (summarise them first)
+//   - a label is missing or empty, or leads to a duplicate column name
+//   - there would be more than 10,000 new columns
+//   - the result would have more than ten million cells, of which less than a tenth can be filled
 func (f Frame) Pivot(p Pivot) (Frame, error) {
 	out, err := f.pivot(p)
 	return out, wrap("pivot", err)

@@ -2,18 +2,21 @@ package frame
 
 import "fmt"
 
-// Roll returns the frame with the columns of the summaries added, each made from a window of so many rows: the row
-// itself and those before it. Rows before the first full window have missing cells. A missing cell inside a window is
-// left out as in Summarise, and the window counts as full. Windows that start afresh in every group are Roll inside
-// Apply. Cumulate is for windows of all rows so far.
+// Roll returns the frame with the columns of the summaries added, each computed over a sliding window. The window
+// consists of the current row and the window-1 rows before it. Rows before the first full window get missing cells.
+// Missing cells inside a window are ignored, as in [Frame.Summarise], and the window still counts as full. To restart
+// in each group, call Roll inside [Groups.Apply]. For a window of all rows so far, use [Frame.Cumulate].
 //
-// The figures are those of Summarise for the rows of the window. Of floats nothing is ever subtracted, so that no
-// error builds up along the column and what has left a window, be it infinite, leaves no trace; only the last digit of
-// a mean or a spread may differ from that of Summarise, as the cells are added in another order. The time is that of
-// the rows whatever the window, for Quantile and Median with a logarithm of the rows; for Func and Func2 it is rows
-// times window.
+// The results equal those of Summarise on the window's rows, except that the last digit of a mean or a measure of
+// spread may differ, because the values are added in another order. Floats are never subtracted from a running total.
+// Rounding errors therefore do not accumulate, and a value that has left the window has no effect, even if it was
+// infinite.
 //
-// A window of less than one row is an error, as is all that Summarise calls one and a new column of an old one's name.
+// For n rows Roll takes O(n) time regardless of the window size, O(n log n) for [Quantile] and [Median], and
+// O(n·window) for [Func] and [Func2].
+//
+// Errors are the same as for Summarise. It is also an error if window is less than 1, or if a new column has the name
+// of an existing one.
 func (f Frame) Roll(window int, summaries ...Summary) (Frame, error) {
 	if window < 1 {
 		return Frame{}, pkg.Errorf("roll: a window of %d rows", window)

@@ -7,16 +7,18 @@ import (
 	"time"
 )
 
-// Row is one row of a frame, seen by the function given to Filter, Each or Derive, for as long as that runs. A name
-// that is not there, or a column of another kind, makes the operation return an error; the accessor itself then returns
-// what it returns for a missing cell.
+// Row gives access to one row of a frame. It is passed to the callbacks of [Frame.Filter], [Frame.Each] and [Derive],
+// and is valid only during that call. If the callback reads a column that does not exist or has another kind, the
+// accessor returns the same as for a missing cell, and the operation returns an error.
 //
-// A missing float is NaN, and what is computed from it is NaN. The other kinds have no such value: Int, String, Bool
-// and Duration return 0, "" or false. A function that reads such a cell knows nothing, and what it returns does not
-// count, as with NULL in SQL: Filter leaves the row out and Derive makes a missing cell. A function that asks Missing
-// for the name in the same row, before or after, sees to the cell itself, and its result counts. Each takes no result.
-// Unlike SQL's OR, a condition of Go that is true by its other side does not save the row, if the missing cell was read
-// before that side.
+// A missing float is NaN, which propagates through arithmetic. For the other kinds, a missing cell reads as 0, "" or
+// false. Because that is not a real value, the callback's result for the row is discarded, much as with NULL in SQL:
+// Filter drops the row, and Derive produces a missing cell. Each has no result to discard.
+//
+// To handle a missing cell yourself, call [Row.Missing] for that column in the same row, before or after reading it.
+// The callback's result is then used.
+//
+// Unlike with SQL's OR, a condition a || b that reads a missing cell in a drops the row even if b is true.
 type Row struct {
 	walk  *walk
 	index int
@@ -54,20 +56,23 @@ func (r Row) Index() int { return r.index }
 // Float returns the cell of a float column, NaN when it is missing.
 func (r Row) Float(name string) float64 { return cell(r, name, math.NaN()) }
 
-// Int returns the cell of an int64 column, 0 when it is missing; see Row for what then counts.
+// Int returns the cell of an int64 column, or 0 if it is missing. See [Row] for the effect of reading a missing cell.
 func (r Row) Int(name string) int64 { return cell(r, name, int64(0)) }
 
-// String returns the cell of a string column, "" when it is missing; see Row for what then counts.
+// String returns the cell of a string column, or "" if it is missing. See [Row] for the effect of reading a missing
+// cell.
 func (r Row) String(name string) string { return cell(r, name, "") }
 
-// Bool returns the cell of a bool column, false when it is missing; see Row for what then counts.
+// Bool returns the cell of a bool column, or false if it is missing. See [Row] for the effect of reading a missing
+// cell.
 func (r Row) Bool(name string) bool { return cell(r, name, false) }
 
-// Duration returns the cell of a time.Duration column, 0 when it is missing; see Row for what then
-// counts.
+// Duration returns the cell of a time.Duration column, or 0 if it is missing. See [Row] for the effect of reading a
+// missing cell.
 func (r Row) Duration(name string) time.Duration { return cell(r, name, time.Duration(0)) }
 
-// Missing reports whether the cell is missing. The function that asks is the one that knows what to make of it.
+// Missing reports whether the cell is missing. Calling it declares that the callback handles this missing cell itself,
+// so its result is not discarded; see [Row].
 func (r Row) Missing(name string) bool {
 	i := r.column(name)
 	if i < 0 {
@@ -116,9 +121,9 @@ func cell[T Value](r Row, name string, zero T) T {
 // unknown notes that the function read a missing cell.
 func (r Row) unknown(column int) { r.walk.read = append(r.walk.read, column) }
 
-// Filter returns the frame with the rows for which keep is true, in their order. A row in which keep read a missing
-// cell that is no float, without asking Missing for it, is left out, whatever keep made of it: see Row. Filter fails
-// when keep asks a row for a column that is not there or is of another kind.
+// Filter returns the rows for which keep returns true, in order. A row is also dropped if keep reads a missing
+// non-float cell without calling [Row.Missing] for it; see [Row]. It is an error if keep reads a column that does not
+// exist or has another kind.
 func (f Frame) Filter(keep func(Row) bool) (Frame, error) {
 	if keep == nil {
 		return Frame{}, pkg.Errorf("filter: the function is nil")
@@ -152,10 +157,10 @@ func (f Frame) slice(lo, hi int) Frame {
 	return f
 }
 
-// Transpose returns a table for reading in which every old column but the label is a row and every old row is a
-// column, named after its cell in the label column. The first column keeps the label's name and holds the old column
-// names. All cells are strings in the digits of the text form. Labels must be distinct and not empty, and differ from
-// the name of the label column.
+// Transpose swaps rows and columns, for display. Each row becomes a column, named after its value in the label column.
+// Every other column becomes a row. The first column of the result is named label and holds the original column names.
+// All cells are strings, with numbers rounded as in [Frame.String]. The labels must be distinct, non-empty and
+// different from the name of the label column.
 func (f Frame) Transpose(label string) (Frame, error) {
 	at, err := f.index(label)
 	if err != nil {

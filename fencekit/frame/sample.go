@@ -8,9 +8,9 @@ import (
 // sampleStream sets the draws of Sample apart from others made of the same seed: the ASCII bytes of "a sample".
 const sampleStream = 0x612073616d706c65
 
-// Sample returns n rows drawn without replacement, in the order that they have in the frame. Every set of n rows is
-// equally likely, and the same seed draws the same rows of a frame of that length everywhere and in every version. A
-// negative n, and one above the number of rows, is an error.
+// Sample returns n rows drawn at random without replacement, in their original order. Every set of n rows is equally
+// likely. For a given seed and frame length, it selects the same rows on every platform and in every version. It is an
+// error if n is negative or exceeds the number of rows.
 func (f Frame) Sample(n int, seed uint64) (Frame, error) {
 	if n < 0 || n > f.Rows() {
 		return Frame{}, pkg.Errorf("sample: %d of %s without replacement", n, Counted(f.Rows(), "row"))

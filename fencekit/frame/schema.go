@@ -11,12 +11,13 @@ import (
 // schemaVersion is the version of the JSON form of a schema. A higher one is refused.
 const schemaVersion = 1
 
-// Schema is a frame without its rows: the caption and what each column holds. Its JSON form stands in the first line of
-// a typed CSV file, or under the key "frame" of the sidecar that WriteFile puts beside a file:
+// Schema describes a frame without its data: the caption, and the name, kind and Meta of each column. It is stored as
+// JSON in the first line of a typed CSV file, or under the key "frame" in the sidecar file that [Frame.WriteFile]
+// writes:
 //
-//	{"version":1,"caption":"Waits.","columns":[{"name":"wait_ms","kind":"float64","unit":"ms","meaning":"in the queue"}]}
+//	{"version":1,"caption":"Waits.","columns":[{"name":"wait_ms","kind":"float64","unit":"ms","meaning":"in queue"}]}
 //
-// The kinds are float64, int64, string, bool and duration. Empty texts are left out.
+// The kinds are float64, int64, string, bool and duration. Empty strings are omitted.
 type Schema struct {
 	Caption string
 	Columns []ColumnSchema
@@ -38,7 +39,7 @@ func (f Frame) Schema() Schema {
 	return s
 }
 
-// Validate returns every violation at once: names that are empty or come twice, and kinds that are none.
+// Validate checks for empty or repeated names and invalid kinds. It returns all problems joined into one error.
 func (s Schema) Validate() error { return wrap("schema", s.check()) }
 
 func (s Schema) check() error {
@@ -77,7 +78,7 @@ func (k Kind) MarshalText() ([]byte, error) {
 	return []byte(kindNames[k]), nil
 }
 
-// UnmarshalText sets the kind to the one of that name. Another name is an error that lists those there are.
+// UnmarshalText parses the name of a kind. An unknown name is an error that lists the valid ones.
 func (k *Kind) UnmarshalText(text []byte) error {
 	kind, err := kindNamed(string(text))
 	if err != nil {
@@ -110,7 +111,7 @@ type columnForm struct {
 	Method  string `json:"method,omitempty"`
 }
 
-// MarshalJSON returns the JSON form. A schema that Validate refuses is an error.
+// MarshalJSON encodes the schema as JSON. It returns an error if [Schema.Validate] does.
 func (s Schema) MarshalJSON() ([]byte, error) {
 	if err := s.Validate(); err != nil {
 		return nil, err
@@ -122,8 +123,8 @@ func (s Schema) MarshalJSON() ([]byte, error) {
 	return marshal(form, "")
 }
 
-// UnmarshalJSON reads the JSON form. A version above 1 or none, a kind that there is not, no columns, and what Validate
-// refuses are errors. Keys that it does not know are ignored, so that a later program can add some.
+// UnmarshalJSON decodes a schema from JSON. It is an error if the version is absent or above 1, the key "columns" is
+// absent, a kind is unknown, or [Schema.Validate] fails. Unknown keys are ignored, so that later versions can add some.
 func (s *Schema) UnmarshalJSON(text []byte) error {
 	var form struct {
 		Version int    `json:"version"`

@@ -5,11 +5,13 @@ import (
 	"math"
 )
 
-// Shift returns the frame with the column as, whose cell in each row is that of the named column so many rows before:
-// by 1 the row before (a lag), by -1 the row after (a lead). Rows that are nearer to the end than that have a missing
-// cell. The column is added last or put in the place of the column of that name, which may be the named one. It has
-// the Meta of the named column, with a Meaning that says by how many rows. Within groups it is Shift inside Apply. A
-// name that is not there is an error.
+// Shift copies the named column, shifted down by the given number of rows, into a column with the name in as. With by =
+// 1 each row gets the previous row's value (a lag), and with by = -1 the next row's value (a lead). Rows without such a
+// value get a missing cell.
+//
+// The new column is appended, or replaces an existing column of that name, which may be the source column. It has the
+// source's Meta, with the shift added to the Meaning. To shift within groups, call Shift inside [Groups.Apply]. It is
+// an error if the source column does not exist.
 func (f Frame) Shift(name, as string, by int) (Frame, error) {
 	i, err := f.index(name)
 	if err != nil {

@@ -12,12 +12,12 @@ import (
 	"fence/internal/lists"
 )
 
-// Summary is one figure to be made from many rows, such as Mean("wait_ms"), for Summarise and Roll. The functions that
-// return one name the column it makes; As gives it another name. The zero Summary is refused.
+// Summary is an aggregate computed over many rows, such as Mean("wait_ms"). Pass summaries to [Frame.Summarise],
+// [Groups.Summarise], [Frame.Roll] or [Frame.Cumulate]. Each has a default name for its result column, in which NAME is
+// the name of the input column; [Summary.As] changes it. The zero Summary is invalid.
 //
-// Missing cells are left out of every figure. Where none is left the figure is missing, except that Count, Present,
-// CountMissing, Unique and Sum are then 0. Infinities are values and give what IEEE 754 gives; where that is not a
-// number, the figure is missing.
+// Summaries ignore missing cells. If no cell is left, the result is missing, except that Count, Present, CountMissing,
+// Unique and Sum give 0. Infinities are treated as values according to IEEE 754, and a NaN result is a missing cell.
 type Summary struct {
 	name    string                    // of the column it makes
 	figure  string                    // what it is called, such as "mean"
@@ -47,7 +47,7 @@ var (
 	unitless = []Kind{Float, Int}
 )
 
-// As returns the summary with another name for the column it makes.
+// As returns a copy of the summary whose result column has the given name.
 func (s Summary) As(name string) Summary {
 	s.name = name
 	return s
@@ -56,10 +56,12 @@ func (s Summary) As(name string) Summary {
 // Interval returns the summary with its 95 % confidence interval; see IntervalAt.
 func (s Summary) Interval() Summary { return s.IntervalAt(0.95) }
 
-// IntervalAt returns the summary with a confidence interval: the columns NAME_low and NAME_high follow the column NAME,
-// and Meta.Method of the three says how the limits were found. The level is between 0 and 1, such as 0.99. A limit that
-// cannot be stated is missing. Mean, Median, Quantile, Rate and RateOver have an interval; for any other summary, and
-// for another level, Summarise and Roll return an error.
+// IntervalAt returns a copy of the summary that also computes a confidence interval. The level must be between 0 and 1,
+// such as 0.99. The result column is followed by two columns with the suffixes _low and _high, and Meta.Method of all
+// three names the statistical method. A limit that cannot be computed is missing.
+//
+// Only Mean, Median, Quantile, Rate and RateOver support intervals. For any other summary, or an invalid level,
+// Summarise and Roll return an error.
 func (s Summary) IntervalAt(level float64) Summary {
 	s.interval, s.level = true, level
 	return s
@@ -131,16 +133,15 @@ func (c Column) advice(wanted []Kind) string {
 // listed writes kinds for a message: "float64, int64 or time.Duration".
 func listed(kinds []Kind) string { return lists.Said(lists.Map(kinds, Kind.String), "or") }
 
-// Summarise returns one row a group: the keys, then the columns of the summaries in their order. All that is wrong with
-// the summaries is reported at once: columns that are not there or hold another kind, names that come twice, and the
-// like. A sum that leaves the range of its kind is an error that names the group.
+// Summarise returns one row per group, with the key columns followed by the columns of the summaries, in order. All
+// problems with the summaries are reported together, such as unknown columns, columns of the wrong kind and duplicate
+// result names. If a sum overflows, the error names the group.
 func (g Groups) Summarise(summaries ...Summary) (Frame, error) {
 	out, err := summarised(g.frame, g.spans, g.Keys(), summaries)
 	return out, wrap("summarise", err)
 }
 
-// Summarise returns one row with the columns of the summaries, the whole frame being one group. That row is there when
-// the frame has none.
+// Summarise computes the summaries over the whole frame. It returns exactly one row, even if the frame has no rows.
 func (f Frame) Summarise(summaries ...Summary) (Frame, error) {
 	out, err := summarised(f, whole(f.Rows()), Frame{}, summaries)
 	return out, wrap("summarise", err)

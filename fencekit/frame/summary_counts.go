@@ -1,13 +1,13 @@
 package frame
 
-// Count is the number of rows, missing cells or not. The column is named "count".
+// Count counts the rows, including those with missing cells. The result column is named "count".
 func Count() Summary {
 	return Summary{name: "count", figure: "number of rows", run: func(w *work, _ Summary, _ []int) (figures, error) {
 		return w.counts(w.spans.size), nil
 	}}
 }
 
-// Present is the number of cells of a column of any kind that are not missing. The column is named NAME_present.
+// Present counts the non-missing cells of a column of any kind. The result column is named NAME_present.
 func Present(column string) Summary {
 	return Summary{
 		name: column + "_present", figure: "number of present cells", columns: []string{column},
@@ -18,7 +18,7 @@ func Present(column string) Summary {
 	}
 }
 
-// CountMissing is the number of missing cells of a column of any kind. The column is named NAME_missing.
+// CountMissing counts the missing cells of a column of any kind. The result column is named NAME_missing.
 func CountMissing(column string) Summary {
 	return Summary{
 		name: column + "_missing", figure: "number of missing cells", columns: []string{column},
@@ -28,8 +28,8 @@ func CountMissing(column string) Summary {
 	}
 }
 
-// Unique is the number of different cells of a column of any kind, missing ones apart; -0 and 0 are one. The column is
-// named NAME_unique.
+// Unique counts the distinct non-missing values of a column of any kind; -0 equals 0. The result column is named
+// NAME_unique.
 func Unique(column string) Summary {
 	return Summary{
 		name: column + "_unique", figure: "number of different cells", columns: []string{column},

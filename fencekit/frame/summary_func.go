@@ -5,10 +5,9 @@ import (
 	"slices"
 )
 
-// Func is a figure of one's own: the function is given the present values of the column in the order of the rows, and
-// its result is a cell of the column called name. T is the kind of the column and R that of the figure; a NaN is
-// missing. The slice belongs to the function, to sort or to keep. Where no value is present the figure is missing and
-// the function is not called.
+// Func returns a custom summary whose result column has the given name. The function receives the column's non-missing
+// values in row order, and may modify or keep the slice. T is the type of the input column, and R is the type of the
+// result. A NaN result is a missing cell. If there are no values, the function is not called and the result is missing.
 func Func[T, R Value](name, column string, function func(values []T) R) Summary {
 	s := Summary{
 		name: name, figure: name, columns: []string{column}, takes: [][]Kind{{kindOf[T]()}},
@@ -30,8 +29,8 @@ func Func[T, R Value](name, column string, function func(values []T) R) Summary 
 	return s
 }
 
-// Func2 is Func of two columns of one kind each, such as a weighted mean or a correlation. Rows in which either cell is
-// missing are left out; the two slices are equally long.
+// Func2 is like [Func], but reads two columns, for summaries such as a weighted mean or a correlation. Rows in which
+// either cell is missing are skipped, so the two slices have the same length.
 func Func2[A, B, R Value](name, first, second string, function func(a []A, b []B) R) Summary {
 	s := Summary{
 		name: name, figure: name, columns: []string{first, second}, takes: [][]Kind{{kindOf[A]()}, {kindOf[B]()}},

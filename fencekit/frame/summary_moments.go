@@ -10,9 +10,9 @@ import (
 	"fence/fencekit/interval"
 )
 
-// Sum is the sum of a column of floats, ints or durations, in the kind of the column; that of no cell is 0. Sums of
-// floats are compensated, so that they lose next to nothing however many rows there are; a sum of ints or durations
-// that leaves 64 bits is an error. The column is named NAME_sum.
+// Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is 0 if there are
+// no values. Floats are added with compensated summation, so the rounding error stays tiny for any number of rows. It
+// is an error if a sum of ints or durations overflows 64 bits. The result column is named NAME_sum.
 func Sum(column string) Summary {
 	return Summary{
 		name: column + "_sum", figure: "sum", columns: []string{column}, takes: [][]Kind{numeric}, unit: unitOf,
@@ -23,8 +23,9 @@ func Sum(column string) Summary {
 	}
 }
 
-// Mean is the mean of a column of floats, ints or durations: of durations a duration, rounded to the nanosecond, and
-// otherwise a float. Interval is interval.MeanOf, with Student's t. The column is named NAME_mean.
+// Mean computes the mean of a float, int or duration column. The mean of durations is a duration, rounded to the
+// nanosecond; any other mean is a float. Its confidence interval uses Student's t; see [interval.MeanOf]. The result
+// column is named NAME_mean.
 func Mean(column string) Summary {
 	return Summary{
 		name: column + "_mean", figure: "mean", columns: []string{column}, takes: [][]Kind{numeric}, unit: unitOf,
@@ -33,8 +34,8 @@ func Mean(column string) Summary {
 	}
 }
 
-// SD is the standard deviation of a sample (n-1 below the line) in the kind that Mean has; one cell has none. The
-// column is named NAME_sd.
+// SD computes the sample standard deviation, with n-1 in the denominator. The result has the same kind as for [Mean],
+// and is missing for fewer than two values. The result column is named NAME_sd.
 func SD(column string) Summary {
 	return spread(column, "sd", "standard deviation (n-1)", numeric, moments.sd)
 }
@@ -46,8 +47,8 @@ func SEM(column string) Summary {
 	})
 }
 
-// Var is the variance of a sample (n-1 below the line) of a column of floats or ints, as a float; one cell has none.
-// The column is named NAME_var.
+// Var computes the sample variance of a float or int column, with n-1 in the denominator. The result is a float, and is
+// missing for fewer than two values. The result column is named NAME_var.
 func Var(column string) Summary {
 	s := spread(column, "var", "variance (n-1)", unitless, moments.variance)
 	s.unit = nil // it would be the unit of the column, squared

@@ -5,18 +5,19 @@ import (
 	"time"
 )
 
-// Min is the least cell of a column of any kind, in that kind: strings by their bytes, false before true. The column is
-// named NAME_min.
+// Min computes the minimum of a column of any kind. The result has the same kind. Strings are compared bytewise, and
+// false is less than true. The result column is named NAME_min.
 func Min(column string) Summary {
 	return picking(column, "min", func(w *work, c Column) []int { return w.extremes(c, 1) })
 }
 
-// Max is the greatest cell of a column of any kind, as Min. The column is named NAME_max.
+// Max computes the maximum of a column of any kind, comparing values as [Min] does. The result column is named
+// NAME_max.
 func Max(column string) Summary {
 	return picking(column, "max", func(w *work, c Column) []int { return w.extremes(c, -1) })
 }
 
-// First is the first cell, in the order of the rows, that is not missing, of a column of any kind. The column is named
+// First selects the first non-missing value of a column of any kind, in row order. The result column is named
 // NAME_first.
 func First(column string) Summary {
 	return picking(column, "first", (*work).firsts)
@@ -38,7 +39,7 @@ func (w *work) firsts(c Column) []int {
 	})
 }
 
-// Last is the last cell that is not missing, as First. The column is named NAME_last.
+// Last selects the last non-missing value of a column of any kind, in row order. The result column is named NAME_last.
 func Last(column string) Summary {
 	return picking(column, "last", (*work).lasts)
 }

@@ -9,10 +9,13 @@ import (
 	"fence/fencekit/interval"
 )
 
-// Quantile is the p-quantile of a column of floats, ints or durations, in the kind that Mean has: p between 0 and 1, by
-// linear interpolation between the two nearest cells (R's type 7, the default of NumPy and pandas). Interval takes the
-// cells whose ranks enclose the quantile by the binomial distribution (interval.QuantileRanks); a limit that too few
-// cells reach is missing. The column is named NAME_p99 for p of 0.99, NAME_p99.9 for 0.999.
+// Quantile computes the p-quantile of a float, int or duration column, for p between 0 and 1. It interpolates linearly
+// between the two nearest values (type 7 in R, and the default in NumPy and pandas). The result has the same kind as
+// for [Mean].
+//
+// Its confidence limits are order statistics, chosen by the binomial distribution; see [interval.QuantileRanks]. A
+// limit is missing if there are too few values. The result column is named NAME_p99 for p = 0.99, NAME_p99.9 for p =
+// 0.999, and so on.
 func Quantile(column string, p float64) Summary {
 	text := strconv.FormatFloat(float64(100*p), 'g', 12, 64)
 	return quantile(column, p, "p"+text, "quantile "+strconv.FormatFloat(p, 'g', -1, 64))

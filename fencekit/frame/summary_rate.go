@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/interval"
 )
 
-// Rate is the share of true cells of a column of bools. Interval is interval.Share: Wilson's, and 0 to 3/n where no
-// cell is true. The column is named NAME_rate.
+// Rate computes the fraction of true values in a bool column. Its confidence interval is Wilson's, or 0 to 3/n if no
+// value is true; see [interval.Share]. The result column is named NAME_rate.
 func Rate(column string) Summary {
 	return Summary{
 		name: column + "_rate", figure: "share of true", columns: []string{column}, takes: [][]Kind{{Bool}},
@@ -39,22 +39,26 @@ func share(k, n int, s Summary) interval.Interval {
 	return interval.Interval{Estimate: float64(k) / float64(n)}
 }
 
-// RateOver is a sum over a sum, such as the aborts of all trials over their writes: both columns are of floats or ints,
-// or both of durations. Rows in which either cell is missing are left out of both sums; where the sum below the line is
-// 0 the figure is missing. The column is named UPPER_over_LOWER.
+// RateOver computes the sum of the column upper divided by the sum of the column lower, such as total aborts per total
+// writes. Either both columns hold numbers (floats or ints), or both hold durations. Rows in which either cell is
+// missing are excluded from both sums. The result is missing if the denominator is 0. The result column is named
+// UPPER_over_LOWER.
 //
-// Interval is interval.Ratio, the delta method: the rows are the trials, so what happens within one row counts as one
-// cluster. That needs rows with different ratios. Where all have the same, the limits are missing, with two exceptions
-// for columns of ints that are not below 0. They suppose that the upper column counts part of what the lower one does,
-// as aborts do of writes:
+// Its confidence interval uses the delta method and treats each row as one trial, so that the events within a row count
+// as one cluster; see [interval.Ratio]. This needs rows with different ratios. If all rows have the same ratio, the
+// limits are missing.
 //
-//   - The upper column has zeros only. At most 3 in n rows (at a level of 0.95, see interval.RuleOfThree) would have
-//     any, and each of those no more than its lower cell: the limits are 0 and 3/n times the greatest lower cell over
-//     the mean one, at most 1.
-//     3 over the lower sum would depend on the unit, and is too low where events come several at a time.
-//   - Upper and lower cells are equal in every row: the limits are the mirror image, 1 less that and 1.
+// There are two exceptions for columns of non-negative ints. Both assume that upper counts a subset of what lower
+// counts, as aborts are a subset of writes:
 //
-// Of floats and durations nothing is known that a row could not exceed. Method says which of these holds.
+//   - If upper is 0 in every row, the limits are 0 and b. The bound b is 3/n times the maximum of lower divided by its
+//     mean, capped at 1. It holds because at most 3 in n rows would have any event (at a level of 0.95; see
+//     [interval.RuleOfThree]), and no row can have more events than its value of lower. The simpler bound 3/sum(lower)
+//     would depend on the unit, and is too low when events come in bursts.
+//   - If upper equals lower in every row, the limits are 1-b and 1.
+//
+// The exceptions do not apply to floats and durations, which have no known maximum per row. Meta.Method describes the
+// rules that apply.
 func RateOver(upper, lower string) Summary {
 	return Summary{
 		name: upper + "_over_" + lower, figure: "ratio of the sums", columns: []string{upper, lower},

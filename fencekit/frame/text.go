@@ -20,18 +20,21 @@ const (
 	gutter      = "  "  // between two columns
 )
 
-// String returns the frame as aligned text for a screen: the caption, the names, the rows. Numbers and durations are
-// aligned to the right. Of a frame of more than 40 rows it shows the first and last 20. No row is wider than 120
-// characters, and the lines of a longer caption are broken between words. Where a row would be wider, the longest cells
-// are cut, though to no less than 40, and where that is not enough columns are left out of the middle. When rows or
-// columns are left out, or there are no rows, the last line gives the size of the frame and the number of its missing
-// cells.
+// String returns the frame as aligned text for display: the caption, the column names and the rows. Numbers and
+// durations are right-aligned. With more than 40 rows, only the first and last 20 are shown.
 //
-// Integers are whole. The floats of a column have one number of decimals: enough for four significant digits of the
-// smallest value, but no more than two beyond what the largest needs for its own four, with zeros that end every cell
-// cut off. A value that this would show as 0 although it is not is written with two digits of its own, and values from
-// 1e15 on, or all below 1e-6, with an exponent. Durations are written as Go does, true and false as such, a missing
-// cell as "-", and characters that do not print as Go escapes.
+// Lines are at most 120 characters wide. A longer caption is wrapped between words. If the rows are too wide, the
+// longest cells are truncated, but not below 40 characters. If that is not enough, columns are omitted from the middle.
+// If rows or columns are omitted, or there are no rows, a final line gives the size of the frame and the number of
+// missing cells.
+//
+// Integers are written in full. All floats in a column have the same number of decimals. There are enough to give the
+// smallest value four significant digits, but at most two more than the largest value needs for four. Trailing zeros
+// that all cells share are removed. A non-zero value that would round to 0 is written with two significant digits
+// instead. A column uses exponents if it has a value of at least 1e15, or if all its values are below 1e-6.
+//
+// Durations are written in Go's syntax, bools as true and false, missing cells as "-", and non-printing characters as
+// Go escapes.
 func (f Frame) String() string {
 	seen := f.forReading()
 	short, gap := seen.ends(longest, shown)
@@ -54,7 +57,7 @@ func (f Frame) String() string {
 	return b.String()
 }
 
-// WriteText writes every row and column in the form of String, no cell cut. The error is that of the writer.
+// WriteText is like [Frame.String], but omits and truncates nothing, and writes to w. The only errors are those from w.
 func (f Frame) WriteText(w io.Writer) error {
 	b := bufio.NewWriter(w)
 	f.textTable(0).write(b, -1)
@@ -163,7 +166,8 @@ func fitting(widths []int, limit int) (front, back int) {
 	}
 }
 
-// Printable returns s with the characters that would disturb a line written as Go escapes. Lines of a caption may stay.
+// Printable returns s with non-printing characters replaced by Go escapes. If lines is true, line breaks are kept, as
+// in a caption.
 func Printable(s string, lines bool) string {
 	if lines {
 		return display.Lines(s)
@@ -173,7 +177,7 @@ func Printable(s string, lines bool) string {
 
 var _ fmt.Stringer = Frame{}
 
-// Grouped writes a whole number with commas between its thousands, as captions and tables for people have it.
+// Grouped formats an integer with commas as thousands separators, as in "1,234,567".
 func Grouped(n int64) string {
 	text := strconv.FormatInt(n, 10)
 	sign := ""

@@ -2,9 +2,9 @@ package frame
 
 import "fence/internal/lists"
 
-// Where returns the frame with the rows for whose cell in the named column keep is true, in their order: a Filter by
-// one column, and faster. A missing cell is not kept and keep is not asked about it. A name that is not there and a
-// column of another kind are errors.
+// Where returns the rows for which keep returns true for the value in the named column, in order. It is a faster
+// [Frame.Filter] for a single column. Rows with a missing cell are dropped without calling keep. It is an error if the
+// column does not exist or its type is not T.
 func Where[T Value](f Frame, name string, keep func(T) bool) (Frame, error) {
 	if keep == nil {
 		return Frame{}, pkg.Errorf("where: the function is nil")
@@ -23,7 +23,7 @@ func Where[T Value](f Frame, name string, keep func(T) bool) (Frame, error) {
 	return f.pick(rows[:n]), nil
 }
 
-// Mask returns the frame with the rows for which keep is true, in their order. The mask must be as long as the frame.
+// Mask returns the rows i for which keep[i] is true, in order. The length of keep must equal the number of rows.
 func (f Frame) Mask(keep []bool) (Frame, error) {
 	if len(keep) != f.Rows() {
 		return Frame{}, pkg.Errorf("mask: a mask of %d for %s", len(keep), Counted(f.Rows(), "row"))
@@ -36,8 +36,8 @@ func (f Frame) Mask(keep []bool) (Frame, error) {
 	return f.pick(rows[:n]), nil
 }
 
-// Take returns the frame with the rows of the given numbers, counted from 0, in the order of the numbers. A number may
-// come several times. Numbers that no row has are an error.
+// Take returns the rows with the given indices, counted from 0, in the given order. An index may be repeated. It is an
+// error if an index is out of range.
 func (f Frame) Take(rows ...int) (Frame, error) {
 	var none faults
 	for k, i := range rows {
@@ -51,8 +51,8 @@ func (f Frame) Take(rows ...int) (Frame, error) {
 	return f.pick(rows), nil
 }
 
-// Slice returns the rows lo to hi-1, counted from 0, as a slice expression does. It copies no cells. Bounds outside the
-// frame or in the wrong order are an error.
+// Slice returns the rows lo to hi-1, counted from 0, like a slice expression. It does not copy the data. It is an error
+// if a bound is out of range or lo is greater than hi.
 func (f Frame) Slice(lo, hi int) (Frame, error) {
 	if lo < 0 || hi < lo || hi > f.Rows() {
 		return Frame{}, pkg.Errorf("slice: rows %d to before %d of a frame of %s", lo, hi, Counted(f.Rows(), "row"))
