@@ -17,7 +17,7 @@ type Phenomenon int
 const (
 	Destroyed   Phenomenon = iota // a late write destroys the work of a newer holder
 	Overlap                       // two clients believe that they hold the lock
-	Cancelled                     // a clock step cancels a margin
+	Cancelled                     // a backward clock step lets a write pass the expiry check
 	PauseWindow                   // a pause between check and send
 	WireDelay                     // network delay makes a write arrive after the next grant
 	SameToken                     // a write overwrites a value with the same, reissued token

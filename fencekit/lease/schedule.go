@@ -19,7 +19,7 @@ type Schedule struct {
 	Params *Params
 	// Seed is the seed from which the schedule was generated, or 0 for a hand-written schedule.
 	Seed uint64
-	// Clients holds each client's own part. A client stops when its attempts are used up.
+	// Clients holds the schedule of each client. A client stops when it has no attempts left.
 	Clients []Client
 	// Failovers are the instants at which the lock service fails over, ascending.
 	Failovers []FailoverAt
@@ -34,7 +34,7 @@ type Client struct {
 	Attempts []Attempt
 	// Steps are the jumps of the client's clock, in time order. By is negative for a backward jump.
 	Steps []clock.Step
-	// Drift is the rate error of its clock.
+	// Drift is the rate error of the client's clock.
 	Drift clock.Rate
 }
 

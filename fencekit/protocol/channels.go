@@ -22,7 +22,7 @@ var (
 // MaxChannels is the largest number of channels in a generated graph.
 const MaxChannels = 100_000
 
-// Channels returns the graph that the knobs graph and density describe.
+// Channels returns the graph of channels that is specified by the graph and density knobs.
 func (s Setting) Channels() (*graph.Graph, error) {
 	if s.N < 2 {
 		return nil, fmt.Errorf("n = %d: must be 2 or more", s.N)

@@ -20,7 +20,7 @@ import (
 
 // MarkOptions sets how thoroughly [Family.Mark] tests an algorithm.
 type MarkOptions struct {
-	Seeds     int   // runs per setting, and a tenth of the runs with faults; 0 means 30
+	Seeds     int   // runs per setting; ten times as many are run with faults; 0 means 30
 	MaxStates int64 // state limit of each exploration; 0 means one million
 
 	_ struct{}

@@ -145,7 +145,8 @@ func (k kind) check(value string) error {
 	return nil
 }
 
-// AllKnobs returns the family's knobs and those that every family has. A family may declare one of these with its own default.
+// AllKnobs returns the family's own knobs and the knobs that every family has. A family may redeclare one of the common
+// knobs to give it another default.
 func (f *Family) AllKnobs() []Knob {
 	all := slices.Clone(f.Knobs)
 	if f.Network == nil && f.World == nil {

@@ -70,7 +70,7 @@ func ByID(listed []string, in *Instance) ([]string, error) {
 	return listed, nil
 }
 
-// Fact is a part of the outcome of a lesson, such as "order of entry" and "P1, P3".
+// Fact is one named result of a lesson, such as the name "order of entry" with the value "P1, P3".
 type Fact struct {
 	Name, Value string
 	Minor       bool // if true, a lesson can check the fact but it is not displayed, as with "nobody is left waiting"
