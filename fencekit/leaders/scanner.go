@@ -87,6 +87,9 @@ func newScanner(file, host string, programs []*Patterns, columns envelope.Column
 
 func (s *scanner) take(raw envelope.Line) error {
 	s.yielded++
+	if isCitation(raw.Text) {
+		return nil
+	}
 	s.exported = s.exported || raw.Exported
 	m := messageOf(&s.lines, raw)
 	found := s.match(m, raw)
@@ -116,6 +119,15 @@ func (s *scanner) take(raw envelope.Line) error {
 	}
 	from.add(e)
 	return nil
+}
+
+// isCitation recognises a row of evidence from an earlier report, such as "  a.log:12  10:00:00.000  a  …", which a
+// shell may have appended to a log.
+func isCitation(text string) bool {
+	row, indented := strings.CutPrefix(text, "  ")
+	place, _, found := strings.Cut(row, "  ")
+	file := strings.TrimRight(place, "0123456789")
+	return indented && found && file != place && strings.Count(file, ":") == 1 && strings.HasSuffix(file, ":")
 }
 
 // match returns what the patterns make of a line, or the zero match.
