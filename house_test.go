@@ -386,7 +386,7 @@ func checkPackageComment(r *room) []string {
 	if !code {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s: no package comment: the problem, the assumptions, what is not promised", r.dir)}
+	return []string{fmt.Sprintf("%s: no package comment: say what the package is for and where to start", r.dir)}
 }
 
 // checkExamples wants an Example in every package that can be imported, and an output under every one: without it an
