@@ -29,6 +29,9 @@ func largestStep(entries []entry) (largest *clockStep) {
 	}
 	seen := map[identity]bool{}
 	isRepeat := func(e entry) bool { return seen[identity{e.at, e.checksum}] }
+	if len(runsOf(entries)) == 1 {
+		return nil
+	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.isUsual })
 	var latest time.Time
 	latestOf := map[stance]time.Time{}

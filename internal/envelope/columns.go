@@ -105,40 +105,47 @@ func isGroup(name string) bool { return slices.Contains(groupNames, name) }
 
 // columnKey returns the form in which names are compared: without groups, separators or a remark in brackets, and in
 // lower case. A leading underscore or @ is significant.
-func columnKey(name string) string {
+func columnKey(name string) string { return string(appendKey(make([]byte, 0, maxPath), name)) }
+
+func appendKey(key []byte, name string) []byte {
 	name = ungrouped(strings.TrimSpace(name))
-	key := make([]byte, 0, 32)
 	for i := range len(name) {
 		switch c := name[i]; {
 		case c == '[' || c == '(':
-			return string(key)
+			return key
 		case isLetter(c):
 			key = append(key, c|0x20)
 		case i == 0 || !strings.ContainsRune("._- ", rune(c)):
 			key = append(key, c)
 		}
 	}
-	return string(key)
+	return key
 }
 
-// mayHaveMessage reports whether a line of JSON has a key under which a collector stores a line. It is much faster
-// than parsing, and most lines that programs write themselves have none.
-func mayHaveMessage(text string) bool {
-	for _, key := range quotedMessageNames() {
-		if strings.Contains(text, key) {
-			return true
+// mayBeEnvelope reports whether a line of JSON has a field for a message, and either a whole log line in it or a field
+// of a collector. It only looks at the names before colons, which is much faster than parsing, and rules out most
+// lines that programs write themselves.
+func mayBeEnvelope(text string) bool {
+	var buffer [maxPath]byte
+	hasMessage, isCollected := false, false
+	for known := columns(); ; {
+		before, after, found := strings.Cut(text, ":")
+		if !found {
+			return hasMessage && isCollected
+		}
+		text = after
+		before, quoted := strings.CutSuffix(strings.TrimRight(before, " "), `"`)
+		if !quoted {
+			continue
+		}
+		key := appendKey(buffer[:0], before[strings.LastIndexByte(before, '"')+1:])
+		c := known[string(key)]
+		isCollected = isCollected || c.collector || slices.Contains([]string{"stream", "line", "@message"}, string(key))
+		if c.hasRole && c.role == roleMessage && !c.logger {
+			hasMessage = true
+			if value := strings.TrimLeft(after, ` "`); strings.HasPrefix(value, "{") || isWholeLine(value) {
+				return true
+			}
 		}
 	}
-	return false
 }
-
-// quotedMessageNames are the ends of those keys. They lack the first letter, which may be a capital.
-var quotedMessageNames = sync.OnceValue(func() []string {
-	keys := []string{`"MESSAGE"`}
-	for _, name := range columnNames[roleMessage] {
-		if !slices.Contains(loggerNames, name) && !strings.Contains(name, ".") {
-			keys = append(keys, name[1:]+`"`)
-		}
-	}
-	return keys
-})

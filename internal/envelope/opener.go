@@ -108,7 +108,7 @@ func (o *opener) named(l *layer, text string) bool {
 
 // json reads an envelope that is a JSON object.
 func (o *opener) json(l *layer, text string) bool {
-	if !strings.HasPrefix(text, "{") || !o.reader.Messages && !mayHaveMessage(text) || !jsonobject.Valid(text) {
+	if !strings.HasPrefix(text, "{") || !o.reader.Messages && !mayBeEnvelope(text) || !jsonobject.Valid(text) {
 		return false
 	}
 	r := o.record(appendMembers(make([]field, 0, 16), "", text))
