@@ -237,3 +237,14 @@ func BenchmarkFind(b *testing.B) {
 		})
 	}
 }
+
+func TestSummerAndWinterTimeAreAlike(t *testing.T) {
+	for winter, summer := range map[string]string{"PST": "PDT", "IST": "IDT", "CST": "CDT", "EST": "EDT", "HST": "HDT",
+		"MST": "MDT", "AST": "ADT", "NST": "NDT", "CET": "CEST", "GMT": "BST", "AEST": "AEDT", "NZST": "NZDT"} {
+		w, _ := Parse("2026-03-08 12:00:00 " + winter)
+		s, _ := Parse("2026-03-08 12:00:00 " + summer)
+		if w.Zone != winter || s.Zone != summer || w.Zoned != s.Zoned || w.Zoned && s.Offset-w.Offset != time.Hour {
+			t.Errorf("%s is %v, and %s is %v", winter, w, summer, s)
+		}
+	}
+}

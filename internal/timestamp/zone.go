@@ -6,7 +6,8 @@ import (
 )
 
 // zoneOffset returns the offset of a zone abbreviation. It is unique unless the tz database or Java uses the name
-// for several offsets: PST is also the time of the Philippines, and CDT that of Cuba.
+// for several offsets: PST is also the time of the Philippines, and CDT that of Cuba. The name of a summer time
+// has an offset only if the name of its winter time has one, or the two would be hours apart within one file.
 func zoneOffset(name string) (offset time.Duration, known, unique bool) {
 	var minutes time.Duration
 	switch name {
@@ -15,7 +16,7 @@ func zoneOffset(name string) (offset time.Duration, known, unique bool) {
 		minutes = 60
 	case "CEST", "EET", "SAST":
 		minutes = 2 * 60
-	case "EEST", "MSK", "IDT":
+	case "EEST", "MSK":
 		minutes = 3 * 60
 	case "PKT":
 		minutes = 5 * 60
@@ -43,15 +44,15 @@ func zoneOffset(name string) (offset time.Duration, known, unique bool) {
 		minutes = -5 * 60
 	case "MDT":
 		minutes = -6 * 60
-	case "MST", "PDT":
+	case "MST":
 		minutes = -7 * 60
 	case "AKDT":
 		minutes = -8 * 60
-	case "AKST":
+	case "AKST", "HDT":
 		minutes = -9 * 60
 	case "HST":
 		minutes = -10 * 60
-	case "IST", "CST", "CDT", "PST", "AST", "ADT", "NST", "NDT", "SST", "GST":
+	case "IST", "IDT", "CST", "CDT", "PST", "PDT", "AST", "ADT", "NST", "NDT", "SST", "GST":
 		return 0, true, false
 	default:
 		return 0, false, false
