@@ -274,19 +274,25 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 	return nil
 }
 
-var rate = regexp.MustCompile(`^([\d.]+) */ *([\d.]*) *(hour|day|week|month|year)s?$`)
+// rate matches a count and a period. The period's number and the rest of it are groups of their own.
+var rate = regexp.MustCompile(`^([\d.]+) */ *(([\d.]*) *(.+))$`)
 
-// parseRate reads 1/year or 1/10years, and returns how many times a year that is.
+// parseRate reads a count per duration, such as 1/year or 1/30d, and returns how many times a year that is.
 func parseRate(text string) (float64, error) {
 	if m := rate.FindStringSubmatch(strings.TrimSpace(text)); m != nil {
 		times, _ := strconv.ParseFloat(m[1], 64) // 0 if it is no number
-		units, _ := strconv.ParseFloat(cmp.Or(m[2], "1"), 64)
-		inYear := map[string]float64{"hour": 365 * 24, "day": 365, "week": 365. / 7, "month": 12, "year": 1}
-		if times > 0 && units > 0 {
-			return times / units * inYear[m[3]], nil
+		// The number and the unit stay apart where they can, since 1000 years are too long for a Duration.
+		units, _ := strconv.ParseFloat(cmp.Or(m[3], "1"), 64)
+		unit := duration.Unit(m[4])
+		if unit == 0 {
+			units = 1
+			unit, _ = duration.Parse(m[2]) // 0 if it is no duration
+		}
+		if times > 0 && units > 0 && unit > 0 {
+			return times / units * (float64(duration.Year) / float64(unit)), nil
 		}
 	}
-	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/10years; no recording can show that a lease "+
+	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/30d; no recording can show that a lease "+
 		"is never lost", text)
 }
 
