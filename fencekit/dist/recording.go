@@ -22,9 +22,11 @@ type Recording struct {
 // An Omission is a part of a file that may stand for durations and was not counted: another plausible column, a
 // damaged line, a number that can be read in two ways. Package renewal gives no all-clear while one could matter.
 type Omission struct {
-	What    string        // a clause that names the file and the part
-	Remedy  string        // a clause that tells the user how to settle it
-	Longest time.Duration // that it may stand for, with stops right beside it; the largest duration if that is unknown
+	What   string // a clause that names the file and the part
+	Remedy string // a clause that tells the user how to settle it
+	// Longest is the longest stop that the omitted part could contain, including adjacent stops.
+	// It is the largest duration if there is no known limit.
+	Longest time.Duration
 }
 
 // Rate returns the events per running second: the number of durations over the time recorded, 0 when that is

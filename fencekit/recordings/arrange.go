@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/internal/lists"
+	"fence/internal/timestamp"
 )
 
 // An entry is what one line of a log says. Entries are collected first and then put in order, since a log may be
@@ -47,24 +48,35 @@ const (
 
 func (e *entry) isIncomplete() bool { return e.what >= announcement }
 
+// date returns the time of the entry since 1970, or 0 if its line does not show it.
+func (e *entry) date() time.Duration {
+	if e.kind == byUptime && e.boot == 0 {
+		return 0
+	}
+	if e.kind == byUptime {
+		return e.boot + e.at
+	}
+	return e.at
+}
+
 // jitter is by how much threads write lines out of order, at most.
 const jitter = time.Second
 
 // bootOf returns when a process started, by the date and the uptime of one of its lines, or 0.
 func (r *reading) bootOf(text string, uptime time.Duration) time.Duration {
-	var date, resolution time.Duration
+	var d date                                                // the uptime places the line, so an unreadable date does no harm
 	if len(text) > 10 && (text[4] == '-' || text[5] == '-') { // the JVM writes the date first
-		date, resolution = findDate(text[:min(len(text), 40)])
+		d, _ = findDate(text[:min(len(text), 40)])
 	}
-	if resolution == 0 && r.around != "" {
-		date, resolution = leadingDate(r.around, r.lastDate)
+	if d.resolution == 0 && r.around != "" {
+		d, _ = leadingDate(r.around, timestamp.AnyOrder, r.lastDate)
 	}
-	if resolution == 0 {
+	if d.resolution == 0 {
 		return 0
 	}
-	r.lastDate = date
-	r.lifetime.add(date)
-	return date - uptime
+	r.lastDate = d.at
+	r.lifetime.add(d.at)
+	return d.at - uptime
 }
 
 // arrange returns the entries as the runs of processes, each in the order of time and on one line of time.
@@ -263,7 +275,8 @@ func splitAtVoids(all []entry) (cut [][]entry) {
 
 func hasSeveralChains(run []entry) bool { return len(byNumber(run)) > 1 }
 
-// areRuns reports whether each segment begins with its process, or has uptimes that no earlier one has.
+// areRuns reports whether the segments can be separate runs: each must begin at the start of a process, or end below
+// the uptimes of all earlier segments.
 func areRuns(cut [][]entry) bool {
 	const long = 8 // so many lines are not in order by chance
 	lowest := cut[0][0].position
@@ -289,10 +302,10 @@ func fillsGap(inner, outer []entry) bool {
 	return inside && !slices.ContainsFunc(outer, func(e entry) bool { return from <= e.position && e.position <= to })
 }
 
-// maxChains bounds the work for a log whose numbers are in no order.
+// maxChains limits how many runs byNumber creates, so that a log with random numbers is still read in linear time.
 const maxChains = 64
 
-// byNumber deals sorted entries to runs in which the numbers of collections rise.
+// byNumber splits sorted entries into runs, so that the collection numbers increase within each run.
 func byNumber(all []entry) (chains [][]entry) {
 	const farApart = 10
 	var numbers []int32
@@ -343,7 +356,7 @@ func isComplete(numbers []int32) bool {
 	return mostly(next, len(numbers)-1)
 }
 
-// mostly reports whether so many of all steps show a rule, of which the others are exceptions.
+// mostly reports whether at least four steps, and at least 80 % of all steps, are regular.
 func mostly(regular, all int) bool { return regular >= 4 && 5*regular >= 4*all }
 
 // joinContinued joins each run to the one that it continues, as the files of a rotated log do in any order.
@@ -367,8 +380,7 @@ func joinContinued(runs [][]entry) [][]entry {
 func continues(earlier, later []entry) bool {
 	end, begin := earlier[len(earlier)-1], later[0]
 	gap := begin.position - end.position
-	const zones = 26 * time.Hour // by which two dates of one instant may differ
-	otherBoot := (begin.boot - end.boot).Abs() > zones
+	otherBoot := (begin.boot - end.boot).Abs() > maxZoneDifference
 	if gap < 0 || begin.position <= startUp || begin.number == 0 || otherBoot {
 		return false
 	}

@@ -1,13 +1,16 @@
 package recordings
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 	"time"
 
 	"fence/fencekit/internal/sheet"
 	"fence/internal/duration"
+	"fence/internal/lists"
 	"fence/internal/timestamp"
 )
 
@@ -46,16 +49,35 @@ func jvmStamp(text string) (number string, unit time.Duration, k kind) {
 	return number, unit, k
 }
 
-// findDate returns the most exact of the dates in a line, as [sheet.Date] does.
-func findDate(text string) (at, resolution time.Duration) {
-	for i := 0; i+10 < len(text) && (resolution == 0 || resolution > time.Millisecond); i++ {
-		if text[i+4] == '-' || text[i+4] == '/' {
-			if t, r := sheet.Date(text[i:]); r > 0 && r <= time.Second && (resolution == 0 || r < resolution) {
-				at, resolution = t, r
-			}
+// A date is the time of a line since 1970. The zero date is none.
+type date struct {
+	at         time.Duration
+	resolution time.Duration // the unit of its last digit
+}
+
+func dateOfStamp(s timestamp.Stamp) (d date) {
+	d.at, d.resolution = sheet.SinceEpoch(s)
+	return d
+}
+
+// findDate returns the most exact of the dates in a line. If there is none, the error says why one was unreadable.
+func findDate(text string) (best date, unread error) {
+	for best.resolution == 0 || best.resolution > time.Millisecond {
+		s, _, end, err := timestamp.Find(text)
+		if err == timestamp.ErrNone {
+			break
 		}
+		unread = cmp.Or(unread, err)
+		d := dateOfStamp(s)
+		if d.resolution > 0 && d.resolution <= time.Second && (best.resolution == 0 || d.resolution < best.resolution) {
+			best = d
+		}
+		text = text[end:]
 	}
-	return at, resolution
+	if best.resolution > 0 {
+		return best, nil
+	}
+	return best, unread
 }
 
 // hasSyslogDate reports whether a text starts like "Mar  2 10:00:00".
@@ -64,42 +86,46 @@ func hasSyslogDate(text string) bool {
 	return s.Has == timestamp.MonthAndDay && text[3] == ' '
 }
 
-// leadingDate returns the date of a service's line, given the latest one so far.
-func leadingDate(text string, latest time.Duration) (at, resolution time.Duration) {
-	at, resolution, _ = leadingDateIn(timestamp.AnyOrder, text, latest)
-	return at, resolution
-}
+// hasNoYear reports whether a time comes from a date without a year, which is put near 1970.
+func hasNoYear(at time.Duration) bool { return at != 0 && at < 10*duration.Year }
 
-// leadingDateIn is leadingDate with the order of numeric dates. Its error is about an ambiguous date.
-func leadingDateIn(order timestamp.Order, text string, latest time.Duration) (at, resolution time.Duration, _ error) {
+// leadingDate returns the date of a service's line, given the latest one so far. If the line has none that can be read
+// in the given order, the error says why; it is nil for a line without a date.
+func leadingDate(text string, order timestamp.Order, latest time.Duration) (d date, unread error) {
 	const reach = 240 // bytes; later dates belong to the message
 	if hasSyslogDate(text) {
 		s, _, _ := timestamp.Prefix(text)
-		return time.Duration(s.Near(time.Unix(0, int64(latest)).UTC()).UnixNano()), s.Step, nil
+		return date{time.Duration(s.Near(time.Unix(0, int64(latest)).UTC()).UnixNano()), s.Step}, nil
 	}
-	if latest != 0 && latest < 10*duration.Year { // the dates so far had no year, and are not to be mixed with others
-		return 0, 0, nil
+	if hasNoYear(latest) { // such dates cannot be mixed with others
+		return date{}, nil
 	}
-	if s, _, err := timestamp.YearFirst.Prefix(text); err == nil && s.Has == timestamp.FullDate { // Hadoop's 26/03/02
-		at, resolution = sheet.SinceEpoch(s)
-		return at, resolution, nil
-	}
-	for from := 0; from < min(len(text), reach); {
-		s, start, end, err := order.Find(text[from:min(len(text), reach)])
+	text = text[:min(len(text), reach)]
+	for from := 0; from < len(text); {
+		s, start, end, err := order.Find(text[from:])
 		if err == timestamp.ErrNone {
 			break
 		}
 		if !endsInWord(text[:from+start]) { // a date within a sentence is about something else
-			if bad, ok := errors.AsType[*timestamp.DateError](err); ok && len(bad.Readings) > 0 {
-				return 0, 0, err
+			if d = dateOfStamp(s); d.resolution > 0 {
+				return d, nil
 			}
-			if at, resolution = sheet.SinceEpoch(s); resolution > 0 {
-				return at, resolution, nil
+			if isAmbiguous(err) {
+				return date{}, err
 			}
+			if s.Has == timestamp.MonthAndDay {
+				err = fmt.Errorf("%q has no year; write the date like 2026-12-24", text[from+start:from+end])
+			}
+			unread = cmp.Or(unread, err)
 		}
 		from += end
 	}
-	return 0, 0, nil
+	return date{}, unread
+}
+
+func isAmbiguous(err error) bool {
+	bad, ok := errors.AsType[*timestamp.DateError](err)
+	return ok && len(bad.Readings) > 0
 }
 
 // endsInWord reports whether text ends in a lower-case letter and a blank.
@@ -108,44 +134,32 @@ func endsInWord(text string) bool {
 	return n >= 2 && text[n-1] == ' ' && 'a' <= text[n-2] && text[n-2] <= 'z'
 }
 
-// serviceDates is what the lines of a service's log have shown about its numeric dates.
-type serviceDates struct {
-	order     timestamp.Order
-	ambiguous bool // so no date is used: the later ones alone would understate the time that the log covers
+// datedText returns the text that dates a line: its own, or the time of its envelope. The two may differ in zone, so
+// they are never mixed. The program's first date replaces those before it, unless a duration has been placed by them;
+// the caller must then discard the earlier dates.
+func (r *reading) datedText(text string, placed bool, hasDate func(string) bool) (dated string, discard bool) {
+	if r.around == "" || r.ownDates {
+		return text, false
+	}
+	if !placed && hasDate(text) {
+		r.ownDates = true
+		return text, true
+	}
+	return r.around, false
 }
 
-// serviceDate is leadingDate for the lines of one log, in order.
-func (r *reading) serviceDate(text string, latest time.Duration) (at, resolution time.Duration) {
-	if r.dates.ambiguous {
-		return 0, 0
+// reportUnreadDates raises an omission if the stops have no times because their dates were unreadable.
+func (r *reading) reportUnreadDates() {
+	if r.unreadDate == nil {
+		return
 	}
-	r.dates.order.Learn(text)
-	at, resolution, err := leadingDateIn(r.dates.order, text, latest)
-	if err != nil && latest == 0 {
-		r.dates.ambiguous = true
-		r.remark("its dates are not used: %v", err)
+	r.remark("not all of its dates are used: %v", r.unreadDate)
+	if r.times.At != nil || len(r.Durations) < 2 || r.role == drawn {
+		return
 	}
-	return at, resolution
-}
-
-// dateOf finds the date of a line, or else that of its envelope. The two may differ in zone, so they are never mixed:
-// the program's first date replaces those before it, unless a duration has been placed by them.
-func (r *reading) dateOf(text string, s *stamps, placed bool,
-	find func(string) (_, _ time.Duration)) (at, resolution time.Duration) {
-	if r.around == "" {
-		return find(text)
+	var total time.Duration
+	for _, d := range r.Durations {
+		total = lists.Plus(total, d)
 	}
-	if !r.ownDates && !placed {
-		borrowed := s.clocks
-		s.clocks = stamps{}.clocks
-		if _, resolution = find(text); resolution > 0 {
-			r.ownDates = true
-		} else {
-			s.clocks = borrowed
-		}
-	}
-	if r.ownDates {
-		return find(text)
-	}
-	return find(r.around)
+	r.omit(total, sheet.RewriteDates, "has dates that cannot be read, so stops that came back to back count singly")
 }

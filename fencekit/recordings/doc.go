@@ -42,7 +42,7 @@
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd
-// have dates (docs/spellings.md; 26/03/02 is year first). In GCViewer's export, and in a column with a name such as time,
+// have dates (docs/spellings.md). In GCViewer's export, and in a column with a name such as time,
 // the stamp is the start or the end, whichever makes fewer pauses overlap.
 //
 // # Histograms

@@ -76,6 +76,11 @@ func (g *goTrace) finish() error {
 			if e.what == cycleEvent {
 				second := g.seconds[e.detail]
 				g.Durations = append(g.Durations, e.length, second.length)
+				if date := e.date(); date != 0 {
+					g.dates = append(g.dates, date+e.length, date+e.since)
+				} else {
+					g.dates = append(g.dates, 0, 0)
+				}
 				starts = append(starts, e.stamp, stamp{e.at + second.after, e.kind})
 			}
 		}

@@ -56,6 +56,7 @@ type jvm struct {
 type pause struct {
 	length time.Duration
 	end    stamp
+	date   time.Duration // of the end; 0 if it is not known
 }
 
 // A stalled thread waited for memory.
@@ -127,7 +128,7 @@ func (j *jvm) collected(text string, number int32, kind string, length time.Dura
 // sort puts an entry into the list of its kind. Up to JDK 12, Serial and CMS log a full collection inside the young one
 // that failed, which ends later.
 func (j *jvm) sort(e *entry) {
-	p := pause{e.length, e.stamp}
+	p := pause{e.length, e.stamp, e.date()}
 	switch e.what {
 	case safepointEvent:
 		j.since = lists.Push(j.since, e.since)
@@ -207,8 +208,19 @@ func (j *jvm) stamp(text string, length, later time.Duration) stamp {
 	case byClock:
 		return j.clock(j.duration(number, unit)+later, length, unit)
 	}
-	if at, resolution := j.dateOf(text, &j.stamps, j.placed, findDate); resolution > 0 {
-		return j.clock(at+later, length, resolution)
+	text, discard := j.datedText(text, j.placed, func(text string) bool {
+		d, _ := findDate(text) // an unreadable date leaves it to the envelope
+		return d.resolution > 0
+	})
+	if discard {
+		j.clocks = span{}
+	}
+	d, err := findDate(text)
+	if d.resolution > 0 {
+		return j.clock(d.at+later, length, d.resolution)
+	}
+	if length > 0 {
+		j.unreadDate = cmp.Or(j.unreadDate, err)
 	}
 	return stamp{}
 }
@@ -257,6 +269,9 @@ func (j *jvm) finish() error {
 		return errors.New("without a complete pause; write it with " + allPauses)
 	}
 	j.setTimes(j.reading, lists.Map(all, func(p pause) stamp { return p.end }), sheet.End)
+	if j.lifetime.known {
+		j.dates = lists.Map(all, func(p pause) time.Duration { return p.date })
+	}
 	if j.since != nil {
 		j.useGaps(j.countGaps())
 	}

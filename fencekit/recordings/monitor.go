@@ -54,7 +54,7 @@ func (m *monitor) count(end stamp, d time.Duration) {
 		case since.Abs() < min(d, m.Durations[n])/2: // a process may run several monitors
 			m.Durations[n], m.doubled = max(d, m.Durations[n]), m.doubled+1
 			return
-		case since > 0 && since-d < monitorSleep+m.host.resolution[byClock]+tight:
+		case since > 0 && since-d < monitorSleep+m.host.settled().resolution[byClock]+tight:
 			// This is its very next sleep, in which it saw nothing run.
 			d, m.stormed = d+monitorSleep, m.stormed+1
 		}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/internal/sheet"
 	"fence/internal/lists"
 )
 
@@ -61,11 +60,16 @@ func (r *reading) checkRuns(runs [][]entry, counted ...event) {
 			widest = wider(widest, missingNumbers(run))
 		}
 	}
-	// Whoever states the time recorded has filtered the log on purpose.
-	if widest.length > 0 && !r.stated {
-		const remedy = "give the whole log of each process, or --recorded if only short pauses were filtered out"
-		r.omit(widest.length, remedy, "lacks %s before %s", widest.what, r.lineNumbers([]int{widest.line}))
+	if widest.length == 0 {
+		return
 	}
+	lack := fmt.Sprintf("lacks %s before %s", widest.what, r.lineNumbers([]int{widest.line}))
+	if r.stated { // the user states the time for a log that was filtered on purpose
+		r.remark("it %s; since the time recorded is given, the missing lines are taken to be short pauses", lack)
+		return
+	}
+	const remedy = "give the whole log of each process, or --recorded if only short pauses were filtered out"
+	r.omit(widest.length, remedy, "%s", lack)
 }
 
 // checkIncomplete bounds each incomplete line of a run by the stamps around it.
@@ -218,43 +222,4 @@ func missingSafepoints(run []entry) (widest hole) {
 		return hole{}
 	}
 	return widest
-}
-
-// stretches returns the lengths of the reading's stops, with those that come back to back as one.
-func (r *reading) stretches() (all []time.Duration) {
-	for i, d := range r.Durations {
-		if i > 0 && r.times.At != nil {
-			between := d
-			if r.times.Side == sheet.Start {
-				between = r.Durations[i-1]
-			}
-			if r.times.At[i]-r.times.At[i-1]-between < tight+min(r.times.Resolution, between) {
-				all[len(all)-1] = lists.Plus(all[len(all)-1], d)
-				continue
-			}
-		}
-		all = append(all, d)
-	}
-	return all
-}
-
-// unexplained returns the longest stop that another source saw and for which the counted ones are too few or too
-// short, or 0. It goes by lengths, since the two sources may stamp their lines in different zones.
-func unexplained(seen, counted []time.Duration) time.Duration {
-	if len(seen) == 0 {
-		return 0
-	}
-	counted = slices.Sorted(slices.Values(counted))
-	var left time.Duration // of the counted stop that explains the last one; it may hold several
-	for _, d := range slices.Backward(slices.Sorted(slices.Values(seen))) {
-		needed := d - min(d/10, max(monitorSleep, d/20))
-		if last := len(counted) - 1; last >= 0 && left < needed {
-			left, counted = counted[last], counted[:last]
-		}
-		if left < needed {
-			return d
-		}
-		left -= needed
-	}
-	return 0
 }

@@ -234,6 +234,7 @@ func (t track) complete(files []file, stated time.Duration) error {
 	t.files, t.Recorded, t.stated = files, stated, stated > 0
 	err := t.finish()
 	t.reportDamage()
+	t.reportUnreadDates()
 	return err
 }
 
@@ -259,7 +260,7 @@ func shareOf(stated time.Duration, all []*process) time.Duration {
 	for _, p := range all {
 		dates := p.lifetime
 		if !dates.known {
-			dates = p.reading.host.clocks
+			dates = p.reading.host.settled().clocks
 		}
 		if dates.length() > 0 {
 			begins, ends = append(begins, dates.from), append(ends, dates.to)
@@ -282,19 +283,19 @@ func shareOf(stated time.Duration, all []*process) time.Duration {
 // otherFormats returns the stops that hints and lines of another format show, and that the counted ones do not explain.
 func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 	w := reading{Recording: dist.Recording{Name: l.whole.Name}}
-	counted := sync.OnceValue(func() (all []time.Duration) {
+	counted := sync.OnceValue(func() (all []stretch) {
 		for _, r := range read {
 			all = append(all, r.stretches()...)
 		}
 		return all
 	})
 	own := l.whole.format
-	if s := l.sighting; s.least > 0 && s.least > slices.Max(append(counted(), 0)) {
+	if s := l.sighting; s.least > 0 && s.least > longestOf(counted()) {
 		w.omit(s.length, "add that stop to a table, or give "+sheet.FileText(w.Name, own.key)+" to leave it out",
 			"has a warning at %s about a stop that no counted line explains", l.whole.lineNumbers([]int{s.line}))
 	}
 	for i, f := range l.others {
-		var seen []time.Duration
+		var seen []stretch
 		var damaged time.Duration
 		for _, p := range l.processes {
 			if t := p.others[i]; t.reading != nil {
@@ -306,7 +307,8 @@ func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 		if seen == nil && damaged == 0 {
 			continue
 		}
-		if longest := max(damaged, unexplained(seen, counted())); longest > 0 {
+		longest := max(damaged, unexplained(lengthsOf(seen), lengthsOf(counted())), atOtherTimes(seen, counted()))
+		if longest > 0 {
 			l.note("it also has lines as in %s, which are left out", f.name)
 			remedy := fmt.Sprintf("give %s to count those instead, or %s to confirm the choice",
 				sheet.FileText(w.Name, f.key), sheet.FileText(w.Name, own.key))
@@ -358,7 +360,7 @@ func (r *reading) pooledStops() (Stops, error) {
 			continue
 		}
 		failure = cmp.Or(failure, err)
-		longest := slices.Max(append(p.stretches(), 0))
+		longest := longestOf(p.stretches())
 		for _, stop := range p.further {
 			longest = max(longest, stop.Most)
 		}

@@ -26,15 +26,16 @@ type reading struct {
 	skipped []int  // lines that are meant to hold a duration and do not
 	worst   damage // the one of them that may hold the longest
 	remarks []string
-	dates   serviceDates
 	omitted []dist.Omission
 
-	path      string        // of the file or the pattern, where Name also names a process
-	host      *hostClock    // of a service's log
-	lifetime  span          // the dates of a runtime's lines
-	lastDate  time.Duration // of the line before
-	service   source        // of the process, without its id
-	processes []*reading    // if the log has several
+	path       string          // of the file or the pattern, where Name also names a process
+	host       *hostClock      // of a service's log
+	lifetime   span            // the dates of a runtime's lines
+	lastDate   time.Duration   // of the line before
+	unreadDate error           // about the first date of a stop that could not be read
+	dates      []time.Duration // when each of the durations ended, or 0; nil if no line has a date
+	service    source          // of the process, without its id
+	processes  []*reading      // if the log has several
 
 	// The rest is for [Stops].
 	times       sheet.Stamps  // of the durations

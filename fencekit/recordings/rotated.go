@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // matches returns the files that a pattern names, or nil.
@@ -118,12 +119,12 @@ func (p *part) findStamps(from io.Reader) {
 		if m := goCycle.find(line.Text); m != nil {
 			p.uptime, _ = parseDuration(m[2], time.Second)
 		}
-		date, _ := leadingDate(line.Text, 0)
-		if date == 0 && p.date == 0 {
-			date, _ = leadingDate(line.Time, 0)
+		d, _ := leadingDate(line.Text, timestamp.AnyOrder, 0)
+		if d.at == 0 && p.date == 0 {
+			d, _ = leadingDate(line.Time, timestamp.AnyOrder, 0)
 		}
-		if date != 0 && (p.date == 0 || p.uptime > 0) { // JDK 8's first line has no zone
-			p.date = date
+		if d.at != 0 && (p.date == 0 || p.uptime > 0) { // JDK 8's first line has no zone
+			p.date = d.at
 		}
 		if p.date != 0 {
 			dated++

@@ -85,8 +85,13 @@ func (s *stamps) place(entries []entry) {
 		}
 	}
 	for i := range entries {
-		if entries[i].kind == byUptime {
-			entries[i].at += r.shift
+		e := &entries[i]
+		if e.kind != byUptime {
+			continue
+		}
+		e.at += r.shift
+		if e.boot != 0 {
+			e.boot -= r.shift // so that its date stays the same
 		}
 	}
 	if r.known {
@@ -164,7 +169,7 @@ func (s *stamps) best() kind {
 // no gap is known.
 func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
 	kind, missing := s.best(), 0
-	var longest time.Duration // that a stop without a stamp makes with the next one
+	var longest time.Duration // the longest sum of an unstamped stop and the stop after it
 	first := slices.IndexFunc(all, func(at stamp) bool { return at.kind == kind })
 	if first < 0 {
 		return

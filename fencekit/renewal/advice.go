@@ -127,7 +127,7 @@ func (q *Question) Validate() error {
 // Advise answers a question.
 func Advise(q Question) (*Advice, error) { return q.answer(samples) }
 
-// answer draws so many moments of each lease.
+// answer is Advise with the number of random samples that estimate each chance to lose the lease.
 func (q Question) answer(samples int) (*Advice, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err

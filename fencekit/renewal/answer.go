@@ -116,7 +116,7 @@ func (a *Advice) Proposal() (text, price string) {
 	}
 	text = "Target: at most " + often(a.Target) + ". "
 	if a.Doubts != nil {
-		return text + "No settings are proposed until it is settled what was not counted.", ""
+		return text + "No settings are proposed until the doubts above are resolved.", ""
 	}
 	if a.tooShort() {
 		text += fmt.Sprintf("The recording is too short to show that for any settings: record %s without a loss. ", spanOf(3/a.Target))

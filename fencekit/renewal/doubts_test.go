@@ -37,6 +37,9 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 	fourth := func(step int, rest string) string {
 		return collections(step, fmt.Sprintf("[%d.000s][info][gc] GC(3) Pause Full %s\n", 4*step, rest))
 	}
+	full := func(date string) string {
+		return "[" + date + ".000+0000][90.000s][info][gc] GC(0) Pause Full 9M->2M(9M) 12700.000ms\n"
+	}
 	for _, c := range []struct{ name, file, text, doubt string }{
 		{"a longer column", "a", years + "young_ms,full_ms\n20,0\n30,25000\n", "file(a,full_ms)"},
 		{"through file", "file(a)", years + "young_ms,full_ms\n20,0\n30,25000\n", "up to 25 s"},
@@ -50,6 +53,15 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 		{"minutes, perhaps", "a", years + "pause_ms,stall_min\n20,0\n30,3\n", "up to 3 min"},
 		{"a minimum", "a", years + "pause_max_ms,pause_min\n20,1\n30,3\n", ""},
 		{"a setting", "a", years + "pause_ms,timeout_s\n20,30\n30,30\n", ""},
+		{"a setting's name", "a", years + "pause_ms,limit_ms\n20,3\n30,25000\n9,2\n", "file(a,limit_ms)"},
+		{"a setting that never repeats", "a", years + "pause_ms,limit_s\n20,24\n30,25\n9,26\n", "file(a,limit_s)"},
+		{"a stamp's name", "a", years + "pause_ms,exit_ms\n20,300\n30,25000\n9,70\n", "file(a,exit_ms)"},
+		{"stamps that would overlap", "a", years + "pause_ms,exit_ms\n20,3\n30,7\n9,25000\n", "file(a,exit_ms)"},
+		{"stamps in no order", "a", years + "pause_ms,end_s\n20,300\n30,900\n9,70\n5,500\n", ""},
+		{"an order that changes a length", "a",
+			years + "start,end\n05/06/2026 23:59:59,06/06/2026 00:00:01\n", "several orders"},
+		{"times of day", "a", years + "time,pause_s\n08:00:00,8\n08:00:08,8\n", "up to 16 s"},
+		{"times of day, far apart", "a", years + "time,pause_s\n08:00:00,2\n09:00:00,2\n10:00:00,2\n", ""},
 		{"a running total", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,105\n", ""},
 		{"a total that jumps", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,130\n", "up to 27 s"},
 		{"durations that rise", "a", years + "a_ms,b_ms\n1,20\n2,25\n1,30\n3,35\n2,25000\n", "file(a,b_ms)"},
@@ -78,6 +90,11 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 		{"a filtered log", "a", years + collections(100, ""), ""},
 		{"a monitor", "a", years + fourth(1, "9M->2M(9M) 5.000ms") + monitor + "45000ms\n", "file(a,monitor)"},
 		{"a monitor that agrees", "a", years + fourth(100, "9M->2M(9M) 44800.000ms") + monitor + "45000ms\n", ""},
+		{"a collection in another zone", "a", years + full("2026-03-02T04:30:00") + monitor + "12800ms\n", ""},
+		{"a collection hours before", "a",
+			years + full("2026-03-02T04:37:00") + monitor + "13100ms\n", "file(a,monitor)"},
+		{"a collection days before", "a",
+			years + full("2026-02-20T10:00:00") + monitor + "13100ms\n", "file(a,monitor)"},
 		{"the monitor alone", "file(a,monitor)", years + fourth(1, "9M->2M(9M) 5.000ms") + monitor + "45000ms\n", ""},
 		{"another runtime", "a", years + fourth(1, "9M->2M(9M) 5.000ms") + "gc 1 @1.000s 0%: 25000+1+1 ms clock\n",
 			"file(a,gctrace)"},
@@ -109,7 +126,10 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 
 func TestCopiesCountOnce(t *testing.T) {
 	load := func(name, text string) recordings.Stops {
-		s, err := recordings.LoadPauses(name, holding(text), time.Hour)
+		if !strings.HasPrefix(text, "#") {
+			text = "# recorded: 1h\n" + text
+		}
+		s, err := recordings.LoadPauses(name, holding(text), 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -124,7 +144,12 @@ func TestCopiesCountOnce(t *testing.T) {
 		{"another table", "pause_ms\n2\n1\n", "pause_ms\n1\n3\n", 2},
 		{"the same pauses at other times", collections(100, ""), collections(200, ""), 2},
 		{"logs that differ in one line", collections(100, ""), collections(100,
-			"[400.000s] GC(3) Pause Full 1.0ms\n"), 2},
+			"[400.000s] GC(3) Pause Full 1.0ms\n"), 1},
+		{"a dated row is missing", "end_s,pause_ms\n10,5\n20,6\n30,7\n", "end_s,pause_ms\n10,5\n30,7\n", 1},
+		{"one stop in common", "end_s,pause_ms\n10,5\n20,6\n30,7\n", "end_s,pause_ms\n10,5\n21,9\n33,4\n", 2},
+		{"a row is missing", "pause_ms\n5\n6\n7\n8\n", "pause_ms\n5\n7\n8\n", 1},
+		{"another time recorded", "# recorded: 2h\npause_ms\n5\n6\n", "# recorded: 3h\npause_ms\n5\n6\n", 1},
+		{"equal pauses", "pause_ms\n5\n5\n5\n5\n", "pause_ms\n5\n5\n5\n", 2},
 		{"a calm log", "2026-03-02 10:00:00" + calm, "2026-03-02 10:00:00" + calm, 1},
 		{"another calm log", "2026-03-02 10:00:00" + calm, "2026-03-02 10:00:07" + calm, 2},
 	} {

@@ -63,7 +63,7 @@ func (a *Advice) textColumns() []frame.Column {
 	return []frame.Column{
 		column("settings", "the lease of the option, in the syntax of its system", settings),
 		column("settings_where", "where the settings go", destination),
-		column("doubt", "why the figures may be too low; empty if nothing says so",
+		column("doubt", "why the figures may be too low; empty if there is no doubt",
 			func(*Lease) string { return doubt }),
 	}
 }

@@ -20,11 +20,11 @@ import (
 // has no other candidate than settings such as a timeout.
 func (t *sheet) wanted() (*column, error) {
 	c, err := t.choose(t.Column, len(t.lines))
-	measured := slices.ContainsFunc(t.columns, func(c column) bool { return c.timed && !c.isSetting() })
+	measured := slices.ContainsFunc(t.columns, func(c column) bool { return c.timed && !c.namesSetting() })
 	if err == nil && (t.Column != "" || measured) {
 		return c, nil
 	}
-	difference := t.difference()
+	difference := t.difference(t.order)
 	switch {
 	case difference == nil:
 	case t.Column == difference.name:

@@ -1,20 +1,17 @@
 package sheet
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/timestamp"
 )
 
-// Date reads the full date and time that a text starts with. It returns the time since 1970 and the unit of its last
-// digit, which is 0 if there is no such date from 1970 to 2200. Without a zone the time is UTC.
-func Date(text string) (at, resolution time.Duration) {
-	s, _, _ := timestamp.Prefix(text)
-	return SinceEpoch(s)
-}
-
-// SinceEpoch converts a stamp as [Date] does.
+// SinceEpoch returns a stamp as the time since 1970, and the unit of its last digit. That unit is 0 unless the stamp
+// has a full date from 1970 to 2200. Without a zone the time is UTC.
 func SinceEpoch(s timestamp.Stamp) (at, resolution time.Duration) {
 	if year := s.Wall.Year(); s.Has != timestamp.FullDate || year < 1970 || year > 2200 {
 		return 0, 0
@@ -29,20 +26,108 @@ func startsWithDate(cell string) bool {
 	return resolution > 0 || err != nil && err != timestamp.ErrNone
 }
 
-// dateReader returns [Date] for the cells of a column, which together may settle the order of day and month.
-func dateReader(cells []string) func(cell string) (at, resolution time.Duration, err error) {
-	var order timestamp.Order
-	for _, cell := range cells {
-		order.Learn(cell)
+// Orders lists the orders in which a numeric date may give its fields.
+var Orders = [...]timestamp.Order{timestamp.YearFirst, timestamp.DayFirst, timestamp.MonthFirst}
+
+// A Dating is the result of reading the numeric dates of a file in one order.
+type Dating struct {
+	Order timestamp.Order
+	Stops []time.Duration // the times of the stops
+	Span  time.Duration   // from the earliest date of the file to the latest
+}
+
+// Plausible sorts the datings of a file, with the safest first: it puts the most stops close together, or else covers
+// the shortest time. It drops those that add a year to the shortest time, since they mistake days for years.
+func Plausible(all []Dating) []Dating {
+	const nearlyYear = duration.Year - 5*duration.Day
+	shortest := slices.MinFunc(all, func(a, b Dating) int { return cmp.Compare(a.Span, b.Span) }).Span
+	all = slices.DeleteFunc(all, func(d Dating) bool { return d.Span-shortest >= nearlyYear })
+	pairs := map[timestamp.Order]int{}
+	for _, d := range all {
+		pairs[d.Order] = closePairs(d.Stops)
 	}
-	return func(cell string) (at, resolution time.Duration, err error) {
-		s, _, err := order.Prefix(cell)
-		if err != nil && err != timestamp.ErrNone {
-			return 0, 0, err
+	slices.SortStableFunc(all, func(a, b Dating) int {
+		return cmp.Or(cmp.Compare(pairs[b.Order], pairs[a.Order]), cmp.Compare(a.Span, b.Span))
+	})
+	return all
+}
+
+// closePairs counts the times that follow another within an hour. Orders differ in that only around midnight.
+func closePairs(times []time.Duration) (n int) {
+	times = slices.Sorted(slices.Values(times))
+	for i := 1; i < len(times); i++ {
+		if times[i]-times[i-1] < time.Hour {
+			n++
 		}
-		at, resolution = SinceEpoch(s)
-		return at, resolution, nil
 	}
+	return n
+}
+
+// Assumption returns the remark for a file that is read in the order of d, although others fit too.
+func (d Dating) Assumption() string {
+	fields := "year, month, day"
+	switch d.Order {
+	case timestamp.DayFirst:
+		fields = "day, month, year"
+	case timestamp.MonthFirst:
+		fields = "month, day, year"
+	}
+	return "its dates fit several orders and are read as " + fields + "; if that is wrong, write them like 2026-12-24"
+}
+
+// chooseOrder sets the order in which the table's numeric dates are read, and the other plausible ones.
+func (t *sheet) chooseOrder() {
+	var dated []*column
+	for i := range t.columns {
+		if c := &t.columns[i]; c.cells != nil && startsWithDate(c.cells[0]) {
+			dated = append(dated, c)
+			for _, cell := range c.cells {
+				t.order.Learn(cell)
+			}
+		}
+	}
+	var all []Dating
+	for _, order := range Orders {
+		if t.order&order != 0 && t.order != order {
+			all = append(all, datingOf(dated, order))
+		}
+	}
+	if all == nil {
+		return
+	}
+	all = Plausible(all)
+	t.order = all[0].Order
+	for _, d := range all[1:] {
+		t.otherOrders = append(t.otherOrders, d.Order)
+	}
+	if all[0].Span >= duration.Day || len(all) == 1 {
+		t.note("%s", all[0].Assumption())
+	}
+}
+
+func datingOf(columns []*column, order timestamp.Order) Dating {
+	d := Dating{Order: order}
+	for _, c := range columns {
+		for _, cell := range c.cells {
+			if at, resolution, _ := readDate(cell, order); resolution > 0 { // stampsIn reports the errors
+				d.Stops = append(d.Stops, at)
+			}
+		}
+	}
+	if d.Stops != nil {
+		d.Span = slices.Max(d.Stops) - slices.Min(d.Stops)
+	}
+	return d
+}
+
+// readDate reads the date that a cell starts with, as [SinceEpoch] returns it. A cell without one is no error.
+func readDate(cell string, order timestamp.Order) (at, resolution time.Duration, err error) {
+	s, _, err := order.Prefix(cell)
+	if err != nil && err != timestamp.ErrNone {
+		return 0, 0, err
+	}
+	at, resolution = SinceEpoch(s)
+	return at, resolution, nil
 }
 
 // Resolution returns the unit of the last digit of a number of units, such as 10ms for 1.25 seconds.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/sheet"
+	"fence/internal/timestamp"
 )
 
 func ExampleRead() {
@@ -14,9 +15,10 @@ func ExampleRead() {
 	// Output: [0s 1s] [1s 10s] [90 3] <nil>
 }
 
-func ExampleDate() {
+func ExampleSinceEpoch() {
 	for _, text := range []string{"2026-03-02T11:30:12,25+0130 and so on", "2026/03/02 10:00 PM", "2026-03-02"} {
-		at, resolution := sheet.Date(text)
+		s, _, _ := timestamp.Prefix(text)
+		at, resolution := sheet.SinceEpoch(s)
 		fmt.Println(time.Unix(0, int64(at)).UTC(), resolution)
 	}
 	// Output:

@@ -10,6 +10,7 @@ import (
 	"fence/internal/duration"
 	"fence/internal/lists"
 	"fence/internal/table"
+	"fence/internal/timestamp"
 )
 
 // An Omission is a part of a table that may hold durations and was not counted. Package dist exports the same fields.
@@ -102,10 +103,11 @@ func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
 			Longest: thousandfold(slices.Max(used.durations)),
 		})
 	}
+	all = append(all, t.dateOmissions(used, stamps)...)
 	if t.Column != "" {
 		return all
 	}
-	if used.isSetting() && len(t.columns) > 1 {
+	if used.namesSetting() && len(t.columns) > 1 {
 		all = append(all, Omission{
 			What:    fmt.Sprintf("%s is read by its column %s, which looks like a setting", t.name, listed(used)),
 			Remedy:  "name the column of durations, as in " + FileText(t.name, used.name),
@@ -143,29 +145,65 @@ func (t *sheet) rivals(used *column) []*column {
 	var all []*column
 	for i := range t.columns {
 		c := &t.columns[i]
-		if c == used || c == t.counted || !c.timed && c.late == nil || c.isSetting() {
+		if c == used || c == t.counted || !c.timed && c.late == nil {
 			continue
 		}
 		whole := &column{name: c.name, durations: c.values(len(t.lines))}
-		if whole.holds() <= times && !c.called("ttsp") { // the program stands still while it reaches a safepoint
-			continue
-		}
-		switch grows := whole.accumulates(used); {
-		case !grows:
+		switch holds := whole.holds(); {
+		case whole.namesSetting() && whole.isSteady():
+		case holds == others && !c.called("ttsp"): // the program stands still while it reaches a safepoint
+		case holds == times && t.mayBeTimes(whole.durations, used, c.unit):
+		case holds == times || !whole.accumulates(used):
 			all = append(all, c)
 		case whole.isTotalOfStops():
 			all = append(all, &column{name: c.name, durations: whole.steps(), isTotal: true})
 		}
 	}
-	if c := t.difference(); c != nil && c.name != used.name && !c.isWindow {
+	if c := t.difference(t.order); c != nil && c.name != used.name && !c.isWindow {
 		all = append(all, c)
 	}
 	return all
 }
 
-// isSetting reports whether the name is that of a configured limit, and not of something that was measured.
-func (c *column) isSetting() bool {
+// namesSetting reports whether the name is that of a configured limit, and not of something that was measured.
+func (c *column) namesSetting() bool {
 	return c.called("timeout limit threshold ttl lease budget deadline target slo sla") && c.holds() != durations
+}
+
+// isSteady reports whether the values can be those of a setting: they repeat, and most are near the largest.
+func (c *column) isSteady() bool {
+	sorted := slices.Sorted(slices.Values(c.durations))
+	lowerMedian, largest := sorted[(len(sorted)-1)/2], sorted[len(sorted)-1]
+	return lowerMedian >= largest/4 && len(slices.Compact(sorted)) <= (len(c.durations)+1)/2
+}
+
+// mayBeTimes reports whether values can be the times of the used durations. Times are in order, or else spread over
+// their range, whereas durations are mostly short with a few long ones. And the pauses of a process do not overlap.
+func (t *sheet) mayBeTimes(values []time.Duration, used *column, unit time.Duration) bool {
+	if slices.Min(values) > 10*duration.Year {
+		return true
+	}
+	rises, falls, overlaps := 0, 0, 0
+	for i := 1; i < len(values); i++ {
+		step := values[i] - values[i-1]
+		if step > 0 {
+			rises++
+		} else if step < 0 {
+			falls++
+		}
+		if step != 0 && step.Abs() < min(used.durations[i], used.durations[i-1])-unit {
+			overlaps++
+		}
+	}
+	if t.Pauses && overlaps > 0 && 2*overlaps >= len(values)-1 {
+		return false
+	}
+	if 10*min(rises, falls) <= max(rises, falls) { // a few steps back are restarts
+		return true
+	}
+	sorted := slices.Sorted(slices.Values(values))
+	least, median, largest := sorted[0], sorted[len(sorted)/2], sorted[len(sorted)-1]
+	return median-least >= (largest-least)/20 && (&column{durations: values}).spans(used)
 }
 
 // accumulates reports whether the column is a clock or a running total, with the rows oldest or newest first.
@@ -234,8 +272,8 @@ func (t *sheet) longestBeyond(other, used []time.Duration, stamps Stamps, precis
 	return longest
 }
 
-// difference returns the time from a column of starts to a column of ends as a column named END-START, or nil.
-func (t *sheet) difference() *column {
+// startAndEnd returns the columns with the two ends of each duration. Both are nil unless the table has both.
+func (t *sheet) startAndEnd() (start, end *column) {
 	find := func(side Side) *column {
 		for i := range t.columns {
 			if c := &t.columns[i]; c.cells != nil && c.mayBeStamps(c.cells[0]) && c.side() == side {
@@ -244,16 +282,25 @@ func (t *sheet) difference() *column {
 		}
 		return nil
 	}
-	start, end := find(Start), find(End)
+	start, end = find(Start), find(End)
 	if start == nil && end == nil {
-		return nil
+		return nil, nil
 	}
 	start, end = cmp.Or(start, find(Either)), cmp.Or(end, find(Either))
 	if start == nil || end == nil {
+		return nil, nil
+	}
+	return start, end
+}
+
+// difference returns the time from a column of starts to a column of ends as a column named END-START, or nil.
+func (t *sheet) difference(order timestamp.Order) *column {
+	start, end := t.startAndEnd()
+	if start == nil {
 		return nil
 	}
-	starts, _ := t.stampsIn(start) // without stamps there is no difference
-	ends, _ := t.stampsIn(end)
+	starts, _ := t.stampsIn(start, order) // without stamps there is no difference
+	ends, _ := t.stampsIn(end, order)
 	if starts.At == nil || ends.At == nil {
 		return nil
 	}

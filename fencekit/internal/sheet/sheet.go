@@ -1,9 +1,11 @@
-// Package sheet finds the durations in a table, and what its other columns say about them.
+// Package sheet finds the column of durations in a table, and reads what the other columns say about them. Start with
+// [Read]. Packages dist and recordings both use it, so they read a table in the same way.
 //
-// The problem: a row is not always one pause. It may have a count, be the bucket of a histogram, or be one of many samples of a
-// gauge, and taken singly such rows give rates that are wrong many times over. Packages dist and recordings both read tables here,
-// so that they agree. What is not promised: columns are told by their English names and by their values, which is a guess. The
-// remark says what was guessed.
+// A row is not always one pause. It may have a count, be the bucket of a histogram, or be one of many samples of a
+// gauge. Counting such rows as single pauses would make a rate wrong by a large factor.
+//
+// Columns are recognised by their English names and by their values, so the choice can be wrong. [Table.Remark] says
+// what was assumed, and [Table.Omitted] lists the unused parts that may hold longer durations.
 package sheet
 
 import (
@@ -18,6 +20,7 @@ import (
 	"fence/internal/lists"
 	"fence/internal/table"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // Unbounded is the largest duration, and the upper edge of the bucket +Inf.
@@ -57,6 +60,9 @@ type sheet struct {
 	counted *column   // that holds the counts
 	others  []*column // that may hold durations too, beside the one that was chosen
 	broken  []*column // that were left out, since they have a cell that is no duration
+
+	order       timestamp.Order   // of the numeric dates
+	otherOrders []timestamp.Order // that are plausible too
 }
 
 // A column is what is read of one column until it is known which is wanted.
@@ -95,6 +101,7 @@ func Read(r io.Reader, name string, o Options) (Table, error) {
 	if out, is, err := t.buckets(); is {
 		return out, err
 	}
+	t.chooseOrder()
 	c, err := t.wanted()
 	switch {
 	case err != nil:

@@ -7,6 +7,7 @@ import (
 
 	"fence/internal/table"
 	"fence/internal/textfile"
+	"fence/internal/timestamp"
 )
 
 // Stamps say when the durations were.
@@ -56,7 +57,7 @@ func (t *sheet) stamps(used *column) (best Stamps) {
 		if c == used || c.cells == nil || !c.mayBeStamps(c.cells[0]) || best.At != nil && c.side() >= best.Side {
 			continue
 		}
-		if s, err := t.stampsIn(c); err != nil && best.At == nil {
+		if s, err := t.stampsIn(c, t.order); err != nil && best.At == nil {
 			best.Unread = cmp.Or(best.Unread, fmt.Sprintf("%s: column %s is not used for the times: %v", t.name, listed(c), err))
 		} else if s.At != nil {
 			best = s
@@ -66,20 +67,16 @@ func (t *sheet) stamps(used *column) (best Stamps) {
 }
 
 // stampsIn reads a column of dates or numbers. It returns none for a column such as wait_time_ms, which holds durations.
-func (t *sheet) stampsIn(c *column) (Stamps, error) {
+func (t *sheet) stampsIn(c *column, order timestamp.Order) (Stamps, error) {
 	s := Stamps{At: make([]time.Duration, len(c.cells)), Side: c.side(), Resolution: time.Hour, Uptimes: c.called("uptime"),
 		Column: listed(c)}
 	dated := startsWithDate(c.cells[0])
-	var date func(string) (_, _ time.Duration, _ error)
-	if dated {
-		date = dateReader(c.cells)
-	}
 	unit, known := cmp.Or(c.unit, t.epochUnit(c)), len(c.durations) == len(c.cells)
 	for i, cell := range c.cells {
 		var resolution time.Duration
 		if dated {
 			var err error
-			if s.At[i], resolution, err = date(cell); err != nil {
+			if s.At[i], resolution, err = readDate(cell, order); err != nil {
 				return Stamps{}, fmt.Errorf("line %d: %w", t.lines[i], err)
 			}
 		} else if known && cell[len(cell)-1] <= '9' && unit > 0 {
@@ -112,12 +109,13 @@ func (t *sheet) number(c *column, cell string, unit time.Duration) (at, resoluti
 	return at, Resolution(number, unit)
 }
 
-// epochUnit returns the unit that makes the first cell a time from 2001 to 2096, counted from 1970, or 0.
+// epochUnit returns the unit in which the first cell is a Unix time, or 0.
 func (t *sheet) epochUnit(c *column) time.Duration {
-	for unit := time.Second; unit > 0; unit /= 1000 {
-		if at, _ := t.number(c, c.cells[0], unit); at >= 1e9*time.Second && at < 4e9*time.Second {
-			return unit
-		}
+	number, _ := table.CutUnit(c.cells[0])
+	number, err := t.rows.Number(c.at, number)
+	if err != nil {
+		return 0
 	}
-	return 0
+	_, unit := timestamp.Unix(number)
+	return unit
 }
