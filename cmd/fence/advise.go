@@ -292,8 +292,8 @@ func parseRate(text string) (float64, error) {
 			return times / units * (float64(duration.Year) / float64(unit)), nil
 		}
 	}
-	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/30d; no recording can show that a lease "+
-		"is never lost", text)
+	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/30d; "+
+		"no recording can show that a lease is never lost", text)
 }
 
 // promises writes what the settings of a preset come to while nothing is paused.

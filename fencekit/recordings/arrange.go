@@ -64,7 +64,8 @@ const jitter = time.Second
 
 // bootOf returns when a process started, by the date and the uptime of one of its lines, or 0.
 func (r *reading) bootOf(text string, uptime time.Duration) time.Duration {
-	var d date                                                // the uptime places the line, so an unreadable date does no harm
+	// The uptime places the line, so an unreadable date does no harm.
+	var d date
 	if len(text) > 10 && (text[4] == '-' || text[5] == '-') { // the JVM writes the date first
 		d, _ = findDate(text[:min(len(text), 40)])
 	}

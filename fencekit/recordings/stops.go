@@ -151,7 +151,8 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 	tooMuch := r.format == nil && r.stated && stopped > r.Recorded // a log has its own unit
 	switch {
 	case r.Recorded <= 0 && r.elapsed <= 0 && r.unreadDate != nil:
-		return 0, fmt.Errorf("the dates do not show over which time it was recorded: %w, or give recorded", r.unreadDate)
+		const format = "its dates do not show how long it ran: %w, or state that time with --recorded"
+		return 0, fmt.Errorf(format, r.unreadDate)
 	case r.Recorded <= 0 && r.elapsed <= 0:
 		return 0, errors.New(`does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`)
 	case tooMuch && r.role == pauses:

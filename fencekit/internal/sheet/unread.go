@@ -32,7 +32,8 @@ func (t *sheet) dateOmissions(used *column, stamps Stamps) []Omission {
 		}
 		if longest := t.hiddenStretch(c, used.durations); longest > slices.Max(used.durations) {
 			const what = "%s has times in column %s that cannot be used, so stops that came back to back count singly"
-			return append(all, Omission{What: fmt.Sprintf(what, t.name, listed(c)), Remedy: RewriteDates, Longest: longest})
+			o := Omission{What: fmt.Sprintf(what, t.name, listed(c)), Remedy: RewriteDates, Longest: longest}
+			return append(all, o)
 		}
 	}
 	return all
