@@ -7,7 +7,12 @@ import (
 
 // tooShort reports whether even no loss at all in the recordings would leave more than the target possible.
 func (a *Advice) tooShort() bool {
-	return rate{heaviest: a.today.allLosses().heaviest}.interval().High > a.Target
+	heaviest := a.today.allLosses().heaviest
+	// Pauses add no loss to a lease that every section outlasts, but they can lose any lease that is long enough.
+	for i := range a.pauses.records {
+		heaviest = max(heaviest, a.pauses.records[i].yearly)
+	}
+	return rate{heaviest: heaviest}.interval().High > a.Target
 }
 
 // doubted reports whether a recording that matters may show too little.
