@@ -46,3 +46,20 @@ func BenchmarkLoadPauses(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkDescribedStop compares the search for stops in a program's line with the rest of reading that line.
+func BenchmarkDescribedStop(b *testing.B) {
+	const line = "2026-03-02 10:00:00,123 INFO [http-8080-exec-17] GET /orders/4711 answered 200 in 12 ms, 5120 bytes\n"
+	b.Run("search", func(b *testing.B) {
+		for b.Loop() {
+			describedStop(line)
+		}
+	})
+	b.Run("reading", func(b *testing.B) {
+		text := "[5.000s][info][gc] GC(0) Pause Young 9M->2M(9M) 4.000ms\n" + strings.Repeat(line, b.N)
+		b.ResetTimer()
+		if _, err := LoadPauses("a", holding(text), time.Hour); err != nil {
+			b.Fatal(err)
+		}
+	})
+}

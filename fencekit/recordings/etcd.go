@@ -30,7 +30,10 @@ var (
 )
 
 // etcd reads the stalls of etcd's write-ahead log.
-type etcd struct{ serviceLog }
+type etcd struct {
+	serviceLog
+	delay sighting // the longest that another warning reports
+}
 
 func (e *etcd) line(text string) {
 	if d := syncTime(text); d > 0 {
@@ -48,6 +51,30 @@ func (e *etcd) line(text string) {
 	} else if strings.Contains(text, "took too long") {
 		e.slowRequest = max(e.slowRequest, goDurationIn(oldTook.FindStringSubmatch(text)), goDurationIn(took.FindStringSubmatch(text)))
 	}
+	if d := etcdDelay(text); d > e.delay.length {
+		e.delay = sighting{line: e.at, least: d / 10 * 9, length: d}
+	}
+}
+
+// delayMarks show a line whose time may be one in which etcd served nobody: a warning in each of its formats, the trace
+// of a slow request, and a defragmentation. Other lines time work in the background, such as compactions and snapshots.
+var delayMarks = []string{`"warn`, "\twarn\t", " W | ", "trace[", "defragment"}
+
+// etcdDelay returns the longest time that such a line has measured, or 0. Settings and limits are not measured.
+func etcdDelay(text string) (longest time.Duration) {
+	for m := range mentions(text) {
+		word, rest := lastWord(m.before)
+		previous, _ := lastWord(rest)
+		switch {
+		case word == "took", word == "spent", word == "duration" && previous != "expected",
+			word == "for" && previous == "timeout": // a late heartbeat, up to etcd 3.4
+			longest = max(longest, m.length())
+		}
+	}
+	if longest < notable || !slices.ContainsFunc(delayMarks, func(s string) bool { return strings.Contains(text, s) }) {
+		return 0
+	}
+	return longest
 }
 
 // syncTime returns the length of the slow fsync that a line reports, or 0.
@@ -78,7 +105,13 @@ func (e *etcd) finish() error {
 	if e.slowRequest > time.Second {
 		e.remark("requests that took too long are left out, since they may have been slow alone: up to %v", e.slowRequest)
 	}
-	if e.Column == "" && e.slowRequest/10*9 > slices.Max(append([]time.Duration{0}, e.Durations...)) {
+	counted := slices.Max(append([]time.Duration{0}, e.Durations...))
+	if e.Column == "" && e.delay.least > counted && e.delay.length > e.slowRequest {
+		remedy := "give the outages as a table, or " + sheet.FileText(e.path, "etcd") + " to count only the disk"
+		e.omit(e.delay.length, remedy, "reports a delay at %s that no stall of its disk explains",
+			e.lineNumbers([]int{e.delay.line}))
+	}
+	if e.Column == "" && e.slowRequest/10*9 > counted {
 		e.omit(e.slowRequest, "give the durations of the requests to --outages as a table, or "+
 			sheet.FileText(e.path, "etcd")+" to count only the disk",
 			"has requests that took too long, which no stall of its disk explains")

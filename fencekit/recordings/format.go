@@ -45,7 +45,7 @@ var formats = []format{
 // The first is the only one of outages.
 var services = []format{
 	{name: "etcd's log", signs: []pattern{slowSync, oldSlowSync, etcdCaller, oldEtcdCaller},
-		columns: []string{""}, start: func(r *reading) converter { return &etcd{serviceLog{reading: r}} },
+		columns: []string{""}, start: func(r *reading) converter { return &etcd{serviceLog: serviceLog{reading: r}} },
 		isService: true, key: "etcd", pauses: []pattern{slowSync, oldSlowSync}},
 	{name: "the log of a pause monitor", signs: []pattern{monitorPause, monitorStart, notHeard},
 		columns:   []string{""},

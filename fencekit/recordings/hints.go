@@ -1,7 +1,6 @@
 package recordings
 
 import (
-	"cmp"
 	"strings"
 	"time"
 
@@ -10,22 +9,28 @@ import (
 
 // A hint is a program's own warning that it stood still. Such lines are too sparse or too inexact to count, but they
 // show a pause that the counted lines should explain.
+//
+// Most are found by their wording, see [describedStop]. These give no unit, or a time that is more than the stop.
 type hint struct {
-	pattern         // its groups are a number and its unit; without a unit, nanoseconds
+	pattern         // its group is the time
+	unit    string  // of a time that has none
 	share   float64 // of that time for which the process must have been stopped
 }
 
 var hints = []hint{
-	// Ignite's LongJVMPauseDetector
-	{newPattern("long JVM pause", `too long JVM pause: (\d+) (milliseconds|ms)`), 0.9},
 	// Cassandra's FailureDetector, whose time includes its interval of a second
-	{newPattern("local pause of", `due to local pause of (\d+)(ns|ms)? > \d{10}`), 0.75},
+	{newPattern("local pause of", `due to local pause of (\d+(?:ns|ms)?) > \d{10}`), "ns", 0.75},
 	// HBase's Sleeper, whose time includes the sleep
-	{newPattern("We slept ", `We slept (\d+)(ms) instead of`), 0.5},
+	{newPattern("We slept ", `We slept (\d+ms) instead of`), "", 0.5},
 	// Elasticsearch's JvmGcMonitorService; cycles of the old generation may be partly concurrent
-	{newPattern("], collections [", `duration \[([\d.]+)(\w+)\], collections \[`), 0.75},
+	{newPattern("], collections [", `duration \[([\d.]+\w+)\], collections \[`), "", 0.75},
+	{newPattern("] collecting in", `spent \[([\d.]+\w+)\] collecting in the last`), "", 0.75},
 	// ZooKeeper's client, whose time includes that since the last ping
-	{newPattern(notHeard.mark, `have not heard from server in (\d+)(ms)`), 0.5},
+	{newPattern(notHeard.mark, `have not heard from server in (\d+ms)`), "", 0.5},
+	// Neo4j's VmPauseMonitor
+	{newPattern("pauseTime=", `stop-the-world pause: \{pauseTime=(\d+)`), "ms", 0.9},
+	// HikariCP's housekeeper, which runs every 30 s and warns from 45 s on
+	{newPattern("housekeeper delta=", `housekeeper delta=([\dµa-z]+)\)`), "", 0.3},
 }
 
 // A sighting is a hint in a log.
@@ -34,15 +39,19 @@ type sighting struct {
 	least, length time.Duration
 }
 
-// sightingIn returns the hint in a line, or the zero sighting.
+// sightingIn returns the hint in a line, or a sighting of length 0.
 func sightingIn(text string, line int) sighting {
 	for i := range hints {
 		if h := &hints[i]; strings.Contains(text, h.mark) {
 			if m := h.re.FindStringSubmatch(text); m != nil {
-				length, _ := parseDuration(m[1], cmp.Or(duration.Unit(m[2]), time.Nanosecond))
+				length, err := duration.Parse(m[1])
+				if err != nil {
+					length, _ = duration.Parse(m[1] + h.unit)
+				}
 				return sighting{line, time.Duration(h.share * float64(length)), length}
 			}
 		}
 	}
-	return sighting{}
+	length := describedStop(text)
+	return sighting{line, length / 10 * 9, length}
 }

@@ -44,6 +44,7 @@ type jvm struct {
 	stub    bool // the line before was a piece of a stamp
 	placed  bool // a pause has got its stamp
 	closed  int  // collections in brackets so far
+	wall    wallTimes
 
 	// The entries in the order of time, by kind.
 	stops, collections []pause
@@ -97,6 +98,7 @@ func (j *jvm) line(text string) {
 	} else if !j.incomplete(text) && collector.find(text) != nil {
 		j.add(lifeEvent, text, 0, 0)
 	}
+	j.wall.note(text, j.at)
 	j.brackets(text)
 }
 
@@ -276,6 +278,7 @@ func (j *jvm) finish() error {
 		j.useGaps(j.countGaps())
 	}
 	j.addStalls()
+	j.omitWallTime()
 	j.rate(j.reading)
 	return nil
 }

@@ -30,6 +30,12 @@ var (
 		pauses:  regexp.MustCompile(`pause|safepoint|gc_duration|gc_collection`),
 		outages: regexp.MustCompile(`fsync|` + requestNames.String()),
 	}
+	// related are the names of other times that can keep a renewal from getting through: a goroutine that waits for a
+	// processor, and the work of etcd that blocks its writes.
+	related = map[role]*regexp.Regexp{
+		pauses:  regexp.MustCompile(`sched_latenc|hiccup`),
+		outages: regexp.MustCompile(`etcd_\w*(?:backend_commit|backend_defrag|wal_write|apply)_duration`),
+	}
 	requestNames = regexp.MustCompile(`requests?_(?:\w+_)?(?:duration|latenc|seconds)|handling_seconds`)
 )
 
@@ -44,14 +50,19 @@ type scrape struct {
 	watches    map[string]bool                  // histograms of which long-running requests are left out
 	cycles     map[string]bool                  // histograms of which concurrent cycles are left out
 	maxima     map[string]float64               // of gauges and summaries that give one, in their unit
+	sums       map[metric]float64               // of summaries and histograms, in their unit
+	counts     map[metric]float64               // that belong to the sums
 }
+
+// A metric is identified by its name and its labels.
+type metric struct{ name, labels string }
 
 // cumulative has, for each upper edge, the count up to it.
 type cumulative map[float64]int64
 
 func newScrape(r *reading) converter {
 	return &scrape{r, map[string]map[string]cumulative{}, map[string]string{}, map[string]bool{},
-		map[string]bool{}, map[string]float64{}}
+		map[string]bool{}, map[string]float64{}, map[metric]float64{}, map[metric]float64{}}
 }
 
 func (s *scrape) line(text string) {
@@ -73,11 +84,10 @@ func (s *scrape) line(text string) {
 	}
 	name, isBucket := strings.CutSuffix(m[1], "_bucket")
 	isCycle := slices.ContainsFunc(labels, marksCycle)
-	if strings.HasSuffix(name, "_max") || strings.Contains(m[2], "quantile=") {
-		x, err := strconv.ParseFloat(m[3], 64)
-		if err == nil && x > s.maxima[name] && !isCycle && !slices.ContainsFunc(labels, isWatch) {
-			s.maxima[name] = x
-		}
+	slices.Sort(labels)
+	x, err := strconv.ParseFloat(m[3], 64)
+	if err == nil && x > 0 && !isCycle && !slices.ContainsFunc(labels, isWatch) {
+		s.noteStatistic(name, labels, x)
 	}
 	switch summary, isSum := strings.CutSuffix(name, "_sum"); {
 	case isSum || strings.Contains(m[2], "quantile="):
@@ -89,8 +99,19 @@ func (s *scrape) line(text string) {
 	case isCycle:
 		s.cycles[name] = true
 	default:
-		slices.Sort(labels)
 		s.add(name, strings.Join(labels, ","), le, m[3])
+	}
+}
+
+// noteStatistic stores a sample that is a maximum, a quantile, a sum or a count.
+func (s *scrape) noteStatistic(name string, labels []string, x float64) {
+	isQuantile := func(label string) bool { return strings.HasPrefix(label, "quantile=") }
+	if base, ok := strings.CutSuffix(name, "_sum"); ok {
+		s.sums[metric{base, strings.Join(labels, ",")}] = x
+	} else if base, ok := strings.CutSuffix(name, "_count"); ok {
+		s.counts[metric{base, strings.Join(labels, ",")}] = x
+	} else if strings.HasSuffix(name, "_max") || slices.ContainsFunc(labels, isQuantile) {
+		s.maxima[name] = max(s.maxima[name], x)
 	}
 }
 
@@ -199,39 +220,72 @@ func (s *scrape) finish() error {
 	return nil
 }
 
-// omitLonger reports the other fitting metrics that show a longer stop than the histogram that is used allows.
+// omitLonger reports the other metrics that show a longer stop than the histogram that is used allows.
 func (s *scrape) omitLonger(used string) {
 	var counted time.Duration
 	if n := len(s.further); n > 0 {
 		counted = s.further[n-1].Most
 	}
+	mayBeStop := func(name string) bool {
+		return fitting[s.role].MatchString(name) || related[s.role].MatchString(name)
+	}
 	confirm := sheet.FileText(s.path, used) + " to confirm the choice"
-	for _, name := range lists.Where(slices.Sorted(maps.Keys(s.histograms)), fitting[s.role].MatchString) {
-		counts := map[Stop]int64{}
-		for _, series := range s.histograms[name] {
-			if series.addTo(counts, cmp.Or(table.Unit(name), time.Second)) != nil {
-				counts[Stop{Most: Unbounded}] = 1
-			}
-		}
-		var longest time.Duration
-		for bucket := range counts {
-			longest = max(longest, bucket.Most)
-		}
-		if longest > counted {
+	for _, name := range lists.Where(slices.Sorted(maps.Keys(s.histograms)), mayBeStop) {
+		if longest := s.longestIn(name); longest > counted {
 			s.omit(longest, "give "+sheet.FileText(s.path, name)+" to count it, or "+confirm,
 				"is read by %s, and %s is not counted", used, name)
 		}
 	}
-	for _, name := range lists.Where(slices.Sorted(maps.Keys(s.maxima)), fitting[s.role].MatchString) {
-		longest := Unbounded
-		if ns := s.maxima[name] * float64(table.Unit(strings.TrimSuffix(name, "_max"))); ns < math.MaxInt64 {
-			longest = time.Duration(ns)
-		}
-		if longest > counted {
-			s.omit(longest, "give a log that has these "+string(s.role)+", or "+confirm,
+	shown := s.longestWithoutBuckets(counted)
+	for _, name := range lists.Where(slices.Sorted(maps.Keys(shown)), mayBeStop) {
+		if shown[name] > counted {
+			s.omit(shown[name], "give a log that has these "+string(s.role)+", or "+confirm,
 				"is read by %s, and %s shows a longer time", used, name)
 		}
 	}
+}
+
+// longestIn returns the upper edge of the highest bucket of a histogram that is not empty.
+func (s *scrape) longestIn(name string) (longest time.Duration) {
+	counts := map[Stop]int64{}
+	for _, buckets := range s.histograms[name] {
+		if buckets.addTo(counts, cmp.Or(table.Unit(name), time.Second)) != nil {
+			return Unbounded
+		}
+	}
+	for bucket := range counts {
+		// The buckets of Go's scheduler end near 0.1 s, which any busy process exceeds.
+		if bucket.Most == Unbounded && bucket.Least < notable && !fitting[s.role].MatchString(name) {
+			continue
+		}
+		longest = max(longest, bucket.Most)
+	}
+	return longest
+}
+
+// longestWithoutBuckets returns, by metric, how long a stop may have been according to maxima and sums. A sum of many
+// short stops says nothing about the longest, so it is used only if their mean is notable and above counted.
+func (s *scrape) longestWithoutBuckets(counted time.Duration) map[string]time.Duration {
+	inUnitOf := func(name string, x float64) time.Duration {
+		if ns := x * float64(table.Unit(strings.TrimSuffix(name, "_max"))); ns < math.MaxInt64 {
+			return time.Duration(ns)
+		}
+		return Unbounded
+	}
+	longest := map[string]time.Duration{}
+	for name, x := range s.maxima {
+		longest[name] = inUnitOf(name, x)
+	}
+	for of, sum := range s.sums {
+		if s.counts[of] == 0 || s.histograms[of.name][of.labels] != nil {
+			continue
+		}
+		if mean := inUnitOf(of.name, sum/s.counts[of]); mean >= notable && mean > counted {
+			name := of.name + "_sum"
+			longest[name] = max(longest[name], inUnitOf(of.name, sum))
+		}
+	}
+	return longest
 }
 
 // addTo counts the stops of each bucket that has any.
