@@ -17,7 +17,8 @@ const ControlTrials = 240
 // and compares the run with the first posture's. It returns one row per posture, with these columns:
 //
 //	posture, trials
-//	seeds_differing      seeds in which the time with two or more lock holders differs, to the nanosecond
+//	seeds_differing      seeds in which both_held_ms differs, to the nanosecond; this is the time during which
+//	                     two or more clients believe that they hold the lock
 //	schedules_differing  seeds in which any grant, token, check, send or arrival differs
 //	both_held, both_held_ms
 //	identical            whether no seed differed in either way

@@ -27,7 +27,7 @@
 // [Columns] documents the meaning, unit and method of every column.
 //
 // Results depend only on the parameters and the seed: a frame has the same bytes on any number of cores. Confidence
-// intervals are at 95 % and treat each trial as one sample; package sweep explains when they are valid. If an event
+// intervals are at 95 % and treat each trial as one sample; package interval explains when they are valid. If an event
 // never occurred in n trials, its upper limit is 3/n (the rule of three).
 //
 // The results come from a model with one lock and one resource, which package lease describes. They compare postures

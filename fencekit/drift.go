@@ -22,8 +22,9 @@ func DefaultRates() []float64 { return []float64{-10_000, -1000, -200, 200, 1000
 
 // Drift measures which clock errors a margin of the expiry check can cover. It runs the experiment once for each drift
 // in ppm, with pauses enabled so that some checks happen after the lease has expired. Each drift is evaluated at two
-// margins: 0, and the error that the clock accumulates over one lease, rounded up to the next millisecond. A last run
-// uses clocks that step but do not drift, and is evaluated at all of these margins.
+// margins: 0, and the smallest whole number of milliseconds that exceeds the error that the clock accumulates over one
+// lease. A last run, also with pauses, uses clocks that step but do not drift, and is evaluated at all of these
+// margins.
 //
 // The result has one row per run and margin, with these columns:
 //

@@ -40,8 +40,8 @@
 // counted. A belief without an end lasts until its client crashes, restarts, or begins again with the same token and
 // hold. Failing that, it lasts until the horizon in the header's parameters, or until the last event.
 //
-// A lock that has no grant in the log is not a lease, and neither is a span that a client is in. The audit only checks
-// whether two of its holders act at once, and does not count their writes as unlocked.
+// A lock that has no grant in the log is not a lease, and neither is a span that a client is in. For such a lock or
+// span, the audit only checks whether two holders act at once, and does not count their writes as unlocked.
 //
 // A write is one applied or refused event. It names its hold if it has a hold field, or if its id starts with the name
 // of a hold (the hold field of a grant) and a dot. Such a write is locked while that particular grant is live, and

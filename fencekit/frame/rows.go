@@ -18,7 +18,7 @@ import (
 // To handle a missing cell yourself, call [Row.Missing] for that column in the same row, before or after reading it.
 // The callback's result is then used.
 //
-// Unlike with SQL's OR, a condition a || b that reads a missing cell in a drops the row even if b is true.
+// Unlike with SQL's OR, the condition x || y drops the row if x reads a missing non-float cell, even if y is true.
 type Row struct {
 	walk  *walk
 	index int

@@ -5,9 +5,9 @@ import (
 	"math"
 )
 
-// Shift copies the named column, shifted down by the given number of rows, into a column with the name in as. With by =
-// 1 each row gets the previous row's value (a lag), and with by = -1 the next row's value (a lead). Rows without such a
-// value get a missing cell.
+// Shift returns the frame with a copy of the named column, shifted down by the given number of rows. The parameter as
+// names the copy. With by = 1 each row gets the previous row's value (a lag), and with by = -1 the next row's value (a
+// lead). Rows without such a value get a missing cell.
 //
 // The new column is appended, or replaces an existing column of that name, which may be the source column. It has the
 // source's Meta, with the shift added to the Meaning. To shift within groups, call Shift inside [Groups.Apply]. It is

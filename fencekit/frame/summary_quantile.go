@@ -14,8 +14,8 @@ import (
 // for [Mean].
 //
 // Its confidence limits are order statistics, chosen by the binomial distribution; see [interval.QuantileRanks]. A
-// limit is missing if there are too few values. The result column is named NAME_p99 for p = 0.99, NAME_p99.9 for p =
-// 0.999, and so on.
+// limit is missing if there are too few values. The result column is named NAME_p99 for p = 0.99, NAME_p99.9 for
+// p = 0.999, and so on.
 func Quantile(column string, p float64) Summary {
 	text := strconv.FormatFloat(float64(100*p), 'g', 12, 64)
 	return quantile(column, p, "p"+text, "quantile "+strconv.FormatFloat(p, 'g', -1, 64))

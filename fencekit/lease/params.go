@@ -22,8 +22,8 @@ type Params struct {
 
 	// Clients is the number of clients that contend for the one lock, 1 or more. Default 3.
 	Clients int
-	// Lease is how long a grant is valid at the lock service. A grant at time g is valid during [g, g+Lease). Default 3
-	// s.
+	// Lease is how long a grant is valid at the lock service. A grant at time g is valid during [g, g+Lease).
+	// Default 3 s.
 	Lease time.Duration
 	// Horizon is the time at which the run ends. An attempt is counted only if its last write arrives before then.
 	// Default 120 s.

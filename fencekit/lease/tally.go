@@ -7,8 +7,8 @@ type Tally struct {
 	Trials int64
 	// Sum and Squares hold the sum and the sum of squares of each counter.
 	Sum, Squares [NumCounters]float64
-	// WritesSquares is the sum over trials of (Sent + Aborted)², and AbortedWrites is the sum of Aborted × (Sent +
-	// Aborted). They are used for the confidence interval of the abort rate.
+	// WritesSquares is the sum over trials of (Sent + Aborted)², and AbortedWrites is the sum of
+	// Aborted × (Sent + Aborted). They are used for the confidence interval of the abort rate.
 	WritesSquares, AbortedWrites float64
 	// AppliedArrived is the sum over trials of UnlockedApplied × UnlockedArrived.
 	AppliedArrived float64

@@ -38,7 +38,7 @@ func Best(e fencekit.Experiment, p fencekit.Phenomenon, posture lease.Posture) (
 }
 
 // Lanes returns a lane diagram of the whole run of one seed. Its title counts the writes that destroyed newer work, and
-// the harmless writes that the expiry check aborted.
+// the good writes that the expiry check aborted: those that would have arrived while their lease was live.
 func Lanes(e fencekit.Experiment, seed uint64, posture lease.Posture) *plots.Figure {
 	return lost(nb.Must(plots.NewLanes(nb.Must(e.Log(seed, posture)))), e, seed, posture)
 }

@@ -16,8 +16,8 @@ import (
 // Check tests that a family behaves as it is declared, and returns all discrepancies. Every family should pass it. It
 // verifies that:
 //
-//   - each algorithm satisfies its rules in seeded runs with four processes and in all interleavings with three, and
-//     the situation that each rule covers does occur;
+//   - each algorithm satisfies its rules in seeded runs with four processes and, unless it is Timed, in all
+//     interleavings with three, and the situation that each rule covers does occur;
 //   - each rule that an algorithm is declared to break is violated within ten times as many runs, which proves that the
 //     rule can detect a fault;
 //   - each algorithm survives the faults that it claims to survive, using the same number of seeds;

@@ -56,12 +56,12 @@ const (
 )
 
 // Mark tests an algorithm of your own against the family's rules and workload. It uses seeded runs with two to four
-// processes, runs with the faults that the algorithm claims to survive, and all interleavings with two and three
-// processes.
+// processes, runs with the faults that the algorithm claims to survive, and, unless the algorithm is Timed, all
+// interleavings with two and three processes.
 //
 // A rule passes if no test violates it and at least one shows that it holds, so an algorithm that does nothing fails.
-// Failed tests are reported in the Marks. An error means that the algorithm's declaration is invalid or that it
-// panicked.
+// Failed tests are reported in the Marks. Mark returns an error if it cannot complete the tests, for example because
+// the algorithm's declaration or o is invalid, the algorithm panics, or ctx is cancelled.
 func (f *Family) Mark(ctx context.Context, a Algorithm, o MarkOptions) (m *Marks, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
