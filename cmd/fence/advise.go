@@ -230,6 +230,8 @@ func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
 	}
 	if d, err := duration.Parse(value); err == nil { // 1,500 ms is one value
 		value = d.String()
+	} else if errors.Is(err, duration.ErrAmbiguous) || errors.Is(err, duration.ErrRange) {
+		return fmt.Errorf("%s: %w", f.name, err)
 	}
 	var all []time.Duration
 	for part := range strings.SplitSeq(value, ",") {

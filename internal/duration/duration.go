@@ -27,6 +27,8 @@ var (
 	ErrSyntax = errors.New("is not a duration with its unit, such as 12ms")
 	ErrNoUnit = errors.New("has no unit")
 	ErrRange  = errors.New("is longer than the largest duration, 292 years")
+	// ErrAmbiguous is for 1M, which may be a minute or a month, and for 2,500 s, which may be 2.5 s.
+	ErrAmbiguous = errors.New("has two meanings")
 )
 
 // parseError is formatted only on demand, since readers try Parse on many texts that are not durations.
@@ -178,6 +180,9 @@ func parseTerms(text string) (total time.Duration, err error) {
 	}
 	for previous := time.Duration(math.MaxInt64); text != ""; {
 		n, unit, rest := cutTerm(text)
+		if unit == 0 {
+			return 0, whyNoTerm(text)
+		}
 		if total, err = add(total, n, unit); err != nil {
 			return 0, err
 		}
@@ -188,6 +193,24 @@ func parseTerms(text string) (total time.Duration, err error) {
 		text = strings.TrimLeftFunc(rest, unicode.IsSpace)
 	}
 	return total, nil
+}
+
+var (
+	errCapitalM = fmt.Errorf("%w; write min for minutes or mo for months", ErrAmbiguous)
+	errComma    = fmt.Errorf("%w; write a decimal point, or leave the comma out", ErrAmbiguous)
+)
+
+// whyNoTerm returns the error for a text that cutTerm rejects.
+func whyNoTerm(text string) error {
+	n, rest, ok := cutNumber(text)
+	word := strings.TrimSpace(rest)
+	switch {
+	case ok && word == "M":
+		return errCapitalM
+	case n.grouped && Unit(word) != 0:
+		return errComma
+	}
+	return ErrSyntax
 }
 
 // parseISO reads the form P1DT2H30M of ISO 8601.

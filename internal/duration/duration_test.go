@@ -42,9 +42,10 @@ func TestParse(t *testing.T) {
 
 func TestParseErrors(t *testing.T) {
 	for want, texts := range map[error][]string{
-		ErrNoUnit: {"30", "-1.5", "1e3", "0.0"},
-		ErrRange:  {"293y", "292y 200d", "9223372036854775808 ns", "1e30s", "P300Y", "99999999999999999999999h"},
-		ErrSyntax: {"s", ". s", "1M", "1,500 s", "1,5 ms", "0,500 ms", "1000,500 ms", "1,5000 ms", "PT1,500H",
+		ErrNoUnit:    {"30", "-1.5", "1e3", "0.0"},
+		ErrRange:     {"293y", "292y 200d", "9223372036854775808 ns", "1e30s", "P300Y", "99999999999999999999999h"},
+		ErrAmbiguous: {"1M", "1,500 s"},
+		ErrSyntax: {"s", ". s", "1,5 ms", "0,500 ms", "1000,500 ms", "1,5000 ms", "PT1,500H",
 			"", "1 500 ms", "1m30", "1h -5m", "1s 2s", "--1s", "5 metres", "1.2.3s", "P",
 			"PT", "P1DT", "PT1", "PT1S1M", "P1H", "1e s", "inf s"},
 	} {
