@@ -56,6 +56,7 @@ var damages = []struct {
 	{"merge", (*damageCase).merge},
 	{"rotate", (*damageCase).rotate},
 	{"shift a zone", (*damageCase).shiftZone},
+	{"respell the dates", (*damageCase).respellDates},
 	{"wrap", (*damageCase).wrap},
 	{"cut", (*damageCase).cut},
 	{"drop", (*damageCase).drop},
@@ -195,6 +196,32 @@ func (c *damageCase) shiftZone() outcome {
 	return keepsRate
 }
 
+var isoDate = regexp.MustCompile(`2026-\d\d-\d\d[T ][\d:]{8}[.,]\d{3}(?:[+-]\d{4})?`)
+
+// respellDates writes the program's dates in another way. The numeric ones fit several orders.
+func (c *damageCase) respellDates() outcome {
+	if !isoDate.MatchString(c.lines[0].Text) {
+		return notApplicable
+	}
+	layouts, result := []string{"2006/01/02", "02.01.2006", "2 Jan 2006", "02/Jan/2006", "Mon Jan 2 2006"}, keepsRate
+	if c.IntN(2) == 0 {
+		layouts = []string{"01/02/2006", "02/01/2006", "06/01/02", "02/01/06", "02.01.06", "02-Mrz-2006"}
+		result = isRevealed
+	}
+	layout := pick(c.Rand, layouts) + " 15:04:05.000"
+	for i := range c.lines {
+		c.lines[i].Text = isoDate.ReplaceAllStringFunc(c.lines[i].Text, func(date string) string {
+			const wall = "2006-01-02 15:04:05.000"
+			t, err := time.Parse(wall, strings.Replace(date[:len(wall)], "T", " ", 1))
+			if err != nil {
+				panic(err)
+			}
+			return t.Format(layout)
+		})
+	}
+	return result
+}
+
 // wrap breaks the culprit's line anywhere, or all lines at a width.
 func (c *damageCase) wrap() outcome {
 	lines := strings.Split(c.text(c.lines, c.envelope), "\n")
@@ -244,14 +271,15 @@ func (c *damageCase) drop() outcome {
 	return isHidden
 }
 
-// addColumn puts a harmless column of durations before or behind the true one.
+// addColumn puts a harmless column of durations before or behind the true one, whose name may suggest a setting or a
+// time stamp.
 func (c *damageCase) addColumn() outcome {
 	if !c.isTable() {
 		return notApplicable
 	}
 	comment, names, _ := strings.Cut(c.header, "\n")
 	names = strings.Replace(names, "pause_ms", pick(c.Rand, []string{"max_pause_ms", "full_gc_ms", "node_b_ms",
-		"stw_ms"}), 1)
+		"stw_ms", "stop_ms", "target_host_ms", "over_limit_ms", "event_ms", "gc_time_ms", "total_ms"}), 1)
 	name := pick(c.Rand, []string{"avg_pause_ms", "young_gc_ms", "wait_ms", "duration_ms", "node_a_ms"})
 	inFront := c.IntN(3) > 0
 	join := func(added, rest string) string {
@@ -326,6 +354,7 @@ func (c *damageCase) ask(files []string) (*Advice, error) {
 			return nil, err
 		}
 	}
+	q.Target = 1
 	return q.answer(200)
 }
 
@@ -348,8 +377,12 @@ func (c *damageCase) judge(clean string, cleanIsLost bool, expected outcome) (st
 		return "", fmt.Errorf("got %v, %v\nwant %v", told(got), err, told(want))
 	case err != nil:
 		return "refused", nil
+	case got.Doubts != nil && (got.Proposed != nil || strings.HasPrefix(got.Answer()[0], "The lease holds")):
+		return "", fmt.Errorf("settings or an all-clear despite a doubt: %v", told(got))
 	case got.Doubts != nil:
 		return "in doubt", nil
+	case got.Options[0].Lost.Estimate > 0 == c.lost && got.Proposed != nil:
+		return "right, with settings", nil
 	case got.Options[0].Lost.Estimate > 0 == c.lost:
 		return "right", nil
 	case c.lost && expected == isHidden:
@@ -357,7 +390,7 @@ func (c *damageCase) judge(clean string, cleanIsLost bool, expected outcome) (st
 	case c.lost:
 		return "", fmt.Errorf("a false all-clear: %v", told(got))
 	}
-	return "too pessimistic", nil
+	return "", fmt.Errorf("a false alarm: %v", told(got))
 }
 
 // sameRate allows for stamps that an envelope rounds to seconds.
@@ -376,7 +409,8 @@ func told(a *Advice) string {
 }
 
 // TestDamagedRecordings damages recordings with a known truth. No answer may be an all-clear for a lease that is lost,
-// unless no remaining line reveals the damage; and envelopes, order, merging and copies may not change a rate.
+// unless no remaining line reveals the damage, and none may lose a lease that holds. A doubt rules out settings.
+// Envelopes, order, merging, copies and the spelling of dates may not change a rate.
 func TestDamagedRecordings(t *testing.T) {
 	cases := 400
 	if os.Getenv("FENCE_LONG") != "" {
@@ -405,4 +439,13 @@ func TestDamagedRecordings(t *testing.T) {
 		tally[result]++
 	}
 	t.Log(tally)
+	// Neither "always in doubt" nor damages that stop mattering may pass.
+	for result, percent := range map[string]int{"right, with settings": 60, "in doubt": 8} {
+		if 100*tally[result] < percent*cases {
+			t.Errorf("%d of %d cases are %s, want at least %d %%", tally[result], cases, result, percent)
+		}
+	}
+	if unanswered := tally["refused"] + tally["hidden"]; 100*unanswered > 10*cases {
+		t.Errorf("%d of %d cases are refused or hidden, want at most 10 %%", unanswered, cases)
+	}
 }
