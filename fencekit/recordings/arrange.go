@@ -91,10 +91,11 @@ func (s *stamps) arrange(r *reading) [][]entry {
 	all = withPositions(all, kind)
 	var runs [][]entry
 	switch {
-	case isInOrder(all):
+	case isInOrder(all) && !sharesNumbers(all):
 		runs = [][]entry{withoutRepeats(all)}
 	case kind == byClock:
 		runs = [][]entry{sorted(oldestFirst(withoutRepeats(all)))}
+		r.mixed = r.mixed || sharesNumbers(runs[0])
 	default:
 		for _, group := range byBoot(all) {
 			runs = append(runs, untangle(withoutRepeats(group))...)
@@ -131,6 +132,25 @@ func withPositions(all []entry, k kind) []entry {
 func isInOrder(all []entry) bool {
 	rises, falls := steps(all)
 	return falls == 0 || len(segments(all)) == 1 && (falls <= rises || falls == 1)
+}
+
+// sharesNumbers reports whether the collection numbers keep repeating or falling in entries that are in the order of
+// time, as they do when processes write side by side.
+func sharesNumbers(all []entry) bool {
+	var before *entry
+	owners, clashes := 0, 0
+	for i := range all {
+		e := &all[i]
+		if !e.ownsNumber || e.isFull || e.isIncomplete() { // a full collection may be inside a young one
+			continue
+		}
+		owners++
+		if before != nil && e.number <= before.number && (e.length != before.length || e.at-before.at > tight) {
+			clashes++
+		}
+		before = e
+	}
+	return clashes >= 3 && 5*clashes >= owners
 }
 
 func steps(all []entry) (rises, falls int) {
@@ -234,7 +254,7 @@ func untangle(all []entry) [][]entry {
 		return nil
 	}
 	cut := segments(oldestFirst(all))
-	if len(cut) == 1 {
+	if len(cut) == 1 && !sharesNumbers(all) {
 		return cut
 	}
 	inOrder := sorted(slices.Clone(all))

@@ -1,16 +1,17 @@
-// Package recordings reads the logs that people have of pauses, outages, delays and clock steps.
+// Package recordings reads pauses, outages, delays and clock steps from the logs that programs already write.
 //
-// The problem: package dist draws from a table of durations, and hardly anybody has one. They have a log of the JVM or of Go, an
-// export of GCViewer, histograms of jHiccup, the output of ping, or a log of chrony or ntpd. [Parse] tells these by their lines and
-// converts them for the distribution file(…); any other file is a table. [dist.Dist.Remarks] says what was read, assumed and left
-// out. [LoadPauses] and [LoadOutages] also keep the order and times, and read etcd's log and the histograms of Prometheus.
+// It reads logs of the JVM and of Go, exports of GCViewer, histograms of jHiccup, the output of ping, and logs of
+// chrony or ntpd. The format is recognised from the lines; any other file is read as a table.
 //
-// What is not promised: a runtime logs only the pauses that it causes, not those of the machine below it. Stops that a
-// reader passes over are listed in [Stops.Omitted] and [dist.Dist.Omitted], as far as a line or a column still shows
-// them.
+// Start with [Parse], which turns file(X) into a distribution to draw from. [dist.Dist.Remarks] then says what was
+// read, assumed and left out. [LoadPauses] and [LoadOutages] also keep the order and the times of the stops, and also
+// read etcd's log and Prometheus histograms. For tables alone there is [dist.Parse], and fencekit.Recorded returns a
+// recording as a frame.
 //
-// docs/recordings.md lists the formats. The finer rules follow. [dist.Parse] reads tables only, and fencekit.Recorded
-// returns a recording as a frame.
+// A runtime logs only the pauses that it causes, so its log misses those of the machine. If a line or a column suggests
+// a stop that was not counted, [Stops.Omitted] and [dist.Dist.Omitted] list it.
+//
+// docs/recordings.md lists the formats. The sections below give the detailed rules.
 //
 // # Logs of runtimes
 //
@@ -44,6 +45,10 @@
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd
 // have dates (docs/spellings.md). In GCViewer's export, and in a column with a name such as time,
 // the stamp is the start or the end, whichever makes fewer pauses overlap.
+//
+// Numeric dates such as 03/04/26 may fit several orders. In a table or a service's log, an order is dropped if it makes
+// the file cover a year more than another does. Of the rest, the one that puts the most stops close together is used.
+// If they disagree on the time that a log covers, that time must be stated.
 //
 // # Histograms
 //

@@ -73,10 +73,31 @@ func (j *jvm) incomplete(text string) bool {
 		j.add(cutStop, text, 0, 0)
 	case numbered && digits != "":
 		return j.incompleteCollection(text, collectionNumber(digits), rest)
+	case isCutEarly(text):
+		j.add(cutStop, text[:strings.LastIndexByte(text, ']')+1], 0, 0)
 	default:
 		return len(j.open) == 0 && !mayOpen(text) && j.tail(text)
 	}
 	return true
+}
+
+// onlyStamps matches the JVM's stamps, if they are followed by nothing but an unfinished decorator.
+var onlyStamps = regexp.MustCompile(`^(?:\[\d[\d.,:+T-]{3,}[mn]?s? *\])+$|^(?:\[\d[^\]]*\])+(?:\[[^\]]*\])*\[[^\]]*$`)
+
+// isCutEarly reports whether a line of the JVM ends before its message shows whether it is about a pause.
+func isCutEarly(text string) bool {
+	if !strings.HasPrefix(text, "[") || !beginsLine(text) {
+		return false
+	}
+	decorators, message, found := strings.Cut(text, "] ")
+	if !found {
+		return onlyStamps.MatchString(text)
+	}
+	if message == "" {
+		return strings.HasSuffix(strings.TrimRight(decorators, " "), "[gc") ||
+			strings.Contains(decorators, "[safepoint")
+	}
+	return strings.HasPrefix(`Safepoint "`, message) || strings.HasPrefix("GC(", message)
 }
 
 // incompleteCollection is incomplete for a line with a collection's number, which rest follows.

@@ -9,22 +9,25 @@ import (
 	"strings"
 
 	"fence/internal/envelope"
+	"fence/internal/jsonobject"
 )
 
 // A line is a line of a log.
 type line struct {
 	envelope.Line
 	joined bool // it was wrapped
-	broken bool // its record of an export is damaged, or one before it was unreadable
+	broken bool // its record or its JSON is damaged, or a record before it was unreadable
 }
 
 // lines yields the lines of a log, without envelopes and the no-break spaces of a web page. It joins the pieces of a
 // pause's line that a terminal or a mail program has wrapped.
 func lines(r io.Reader) iter.Seq2[*line, error] {
 	return func(yield func(*line, error) bool) {
-		var held []line // the last lines, which the next one may continue
+		var held []line   // the last lines, which the next one may continue
+		afterJSON := true // the line before was one of JSON, or there was none
 		release := func(n int) bool {
 			for i := range n {
+				afterJSON = checkJSON(&held[i], afterJSON)
 				if !yield(&held[i], nil) {
 					return false
 				}
@@ -64,6 +67,17 @@ func lines(r io.Reader) iter.Seq2[*line, error] {
 	}
 }
 
+// checkJSON marks a line as broken if it is invalid JSON in a log of JSON lines. It reports whether the line is JSON.
+func checkJSON(l *line, afterJSON bool) bool {
+	if l.Text != "{" && !strings.HasPrefix(l.Text, `{"`) {
+		return l.Object != "" || l.Text == "" && afterJSON
+	}
+	if afterJSON && !l.joined && !jsonobject.Valid(strings.TrimSpace(l.Text)) {
+		l.broken = true
+	}
+	return afterJSON || !l.joined && jsonobject.Valid(strings.TrimSpace(l.Text))
+}
+
 const (
 	maxPieces = 6    // before the last one; a safepoint's line has 250 bytes
 	maxPiece  = 1000 // bytes
@@ -79,7 +93,7 @@ func mayContinue(before, next *envelope.Line) bool {
 func beginsLine(text string) bool {
 	number, rest := cutNumber(strings.TrimPrefix(text, "["))
 	switch {
-	case strings.HasPrefix(text, "#"), strings.HasPrefix(text, `{"level"`), strings.HasPrefix(text, "gc "):
+	case strings.HasPrefix(text, "#"), strings.HasPrefix(text, `{"`), strings.HasPrefix(text, "gc "):
 		return true
 	case number == "":
 		return false

@@ -204,10 +204,10 @@ func missingSafepoints(run []entry) (widest hole) {
 		if e.what == cutStop {
 			before = nil
 		}
-		if e.what != safepointEvent || e.kind != byUptime {
+		if e.what != safepointEvent || e.kind == unstamped {
 			continue
 		}
-		if before != nil {
+		if before != nil && before.kind == e.kind {
 			all++
 			missing := e.at - e.length - e.since - before.at
 			if missing > jitter {

@@ -56,12 +56,12 @@ func (r *reading) likelierSide(stops []Stop) sheet.Side {
 		side = sheet.Start
 	}
 	if overlaps[sheet.Start] == overlaps[sheet.End] {
-		why = "although starts and ends overlap equally little"
+		why = "but they may also mark the other side"
 	}
 	if r.times.Column != "" {
-		why += ": a name such as start or end for column " + r.times.Column + " settles it"
+		why += "; to settle it, rename column " + r.times.Column + " to start or end"
 	}
-	r.assume("the time stamps are taken for the %s of the %s, %s", []string{"starts", "ends"}[side], r.role, why)
+	r.assume("the time stamps are read as the %s of the %s, %s", []string{"starts", "ends"}[side], r.role, why)
 	return side
 }
 

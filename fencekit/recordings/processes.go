@@ -34,8 +34,9 @@ type source struct{ host, container, program, pid string }
 type process struct {
 	source
 	track
-	shown  bool    // a line has shown the format of the log
-	others []track // by the formats of logReader.others, each from its first pause on
+	shown  bool             // a line has shown the format of the log
+	others []track          // by the formats of logReader.others, each from its first pause on
+	pids   map[string]*span // the dates of each process id in a service's log
 }
 
 // A track is a reading with its converter.
@@ -116,7 +117,8 @@ func (l *logReader) feed(from io.Reader, name string) error {
 		if !l.whole.format.isService { // a service's log counts through its restarts
 			s.pid = line.Process
 		}
-		if p == nil || p.source != s {
+		lostSource := line.broken && s == source{} // it most likely belongs to the process of the line before
+		if p == nil || p.source != s && !lostSource {
 			p = l.process(s)
 		}
 		if err := l.take(p, line, at); err != nil {
@@ -141,6 +143,9 @@ func (l *logReader) take(p *process, line *line, at int) error {
 	}
 	p.shown = p.shown || matchesAny(p.format.signs, line.Text)
 	p.take(line, at)
+	if p.format.isService && line.Process != "" {
+		p.notePID(line.Process)
+	}
 	if l.others == nil || p.hasPause(line.Text) {
 		return p.err
 	}
@@ -156,6 +161,19 @@ func (l *logReader) take(p *process, line *line, at int) error {
 		}
 	}
 	return p.err
+}
+
+// notePID extends the life of a service's process id to the date of the last line.
+func (p *process) notePID(pid string) {
+	if p.pids == nil {
+		p.pids = map[string]*span{}
+	}
+	if p.pids[pid] == nil {
+		p.pids[strings.Clone(pid)] = new(span)
+	}
+	if at := p.reading.host.dating.lastDate; at != 0 {
+		p.pids[pid].add(at)
+	}
 }
 
 // hasPause reports whether the last line was a whole pause of the JVM and nothing else. Nearly every line of a large
@@ -200,6 +218,11 @@ func (l *logReader) end(recorded time.Duration) error {
 		if len(shown) > 1 && p.shown {
 			p.Name += " (" + p.label(shown) + ")"
 		}
+		var lives []span
+		for _, life := range p.pids { // mostAtOnce does not depend on their order
+			lives = append(lives, *life)
+		}
+		p.mixed = mostAtOnce(lives) > 1
 		err := p.complete(w.files, stated)
 		if err == nil && p.shown {
 			read = append(read, p.reading)
@@ -256,28 +279,34 @@ func (p *process) label(all []*process) string {
 // shareOf returns the part of a stated time for which each process ran. That is all of it if they ran side by side, and
 // less if their dates show that one replaced another.
 func shareOf(stated time.Duration, all []*process) time.Duration {
-	var begins, ends []time.Duration
-	for _, p := range all {
-		dates := p.lifetime
-		if !dates.known {
-			dates = p.reading.host.settled().clocks
+	lives := lists.Map(all, func(p *process) span {
+		if p.lifetime.known {
+			return p.lifetime
 		}
-		if dates.length() > 0 {
-			begins, ends = append(begins, dates.from), append(ends, dates.to)
-		}
-	}
-	slices.Sort(begins)
-	slices.Sort(ends)
-	together := 0
-	for i, begin := range begins {
-		ended, _ := slices.BinarySearch(ends, begin)
-		together = max(together, i+1-ended)
-	}
-	together += len(all) - len(begins)
+		return p.reading.host.settled().clocks
+	})
+	together := mostAtOnce(lives) + lists.Count(lives, func(s span) bool { return s.length() == 0 })
 	if together == len(all) {
 		return stated
 	}
 	return stated / time.Duration(len(all)) * time.Duration(together)
+}
+
+// mostAtOnce returns the largest number of spans that overlap. Spans without a length do not count.
+func mostAtOnce(all []span) (most int) {
+	var begins, ends []time.Duration
+	for _, s := range all {
+		if s.length() > 0 {
+			begins, ends = append(begins, s.from), append(ends, s.to)
+		}
+	}
+	slices.Sort(begins)
+	slices.Sort(ends)
+	for i, begin := range begins {
+		ended, _ := slices.BinarySearch(ends, begin)
+		most = max(most, i+1-ended)
+	}
+	return most
 }
 
 // otherFormats returns the stops that hints and lines of another format show, and that the counted ones do not explain.
@@ -297,11 +326,13 @@ func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 	for i, f := range l.others {
 		var seen []stretch
 		var damaged time.Duration
+		showsTime := l.whole.Recorded > 0 || read[0].stated
 		for _, p := range l.processes {
 			if t := p.others[i]; t.reading != nil {
-				_ = t.complete(l.whole.files, time.Hour) // it may have no whole pause, and then has none to explain
+				_ = t.complete(l.whole.files, 0) // it may have no whole pause, and then has none to explain
 				seen = append(seen, t.stretches()...)
 				damaged = max(damaged, t.worst.longest)
+				showsTime = showsTime || t.Recorded > 0 || t.elapsed > 0
 			}
 		}
 		if seen == nil && damaged == 0 {
@@ -310,8 +341,13 @@ func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 		longest := max(damaged, unexplained(lengthsOf(seen), lengthsOf(counted())), atOtherTimes(seen, counted()))
 		if longest > 0 {
 			l.note("it also has lines as in %s, which are left out", f.name)
-			remedy := fmt.Sprintf("give %s to count those instead, or %s to confirm the choice",
-				sheet.FileText(w.Name, f.key), sheet.FileText(w.Name, own.key))
+			instead := "give " + sheet.FileText(w.Name, f.key) + " to count those instead, or"
+			if seen == nil {
+				instead = "restore the damaged line of that stop, or give"
+			} else if !showsTime {
+				instead = "give " + sheet.FileText(w.Name, f.key) + " and --recorded to count those instead, or"
+			}
+			remedy := instead + " " + sheet.FileText(w.Name, own.key) + " to confirm the choice"
 			w.omit(longest, remedy, "is read as %s, which does not explain a stop in its other lines, from %s",
 				own.name, f.name)
 		}

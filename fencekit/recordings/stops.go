@@ -154,7 +154,8 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 		const format = "its dates do not show how long it ran: %w, or state that time with --recorded"
 		return 0, fmt.Errorf(format, r.unreadDate)
 	case r.Recorded <= 0 && r.elapsed <= 0:
-		return 0, errors.New(`does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`)
+		return 0, errors.New(`does not say over which time it was recorded; add a line such as "# recorded: 24h", ` +
+			"or give --recorded")
 	case tooMuch && r.role == pauses:
 		return 0, fmt.Errorf("%v of pauses in recorded = %v of running time; must be less: the pauses are probably in another unit, or "+
 			"the machine was overloaded", stopped.Round(time.Second), r.Recorded)
@@ -175,6 +176,9 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 func (r *reading) doubt(s *Stops) string {
 	const many = 20 // so many stops do not all come in one half of the time by chance
 	switch n := len(s.Stops); {
+	case r.mixed:
+		return r.Name + " has the lines of processes that ran side by side, and they count as one; " +
+			"give each its own file"
 	case r.role == outages && r.requests:
 		return "these are durations of requests, which understate outages, since clients time out"
 	case r.slowRequest > time.Second && !slices.ContainsFunc(s.Stops, func(p Stop) bool { return p.Most >= r.slowRequest/10*9 }):

@@ -9,6 +9,8 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/sheet"
+	"fence/internal/lists"
+	"fence/internal/textfile"
 )
 
 // readTable reads a table for [Stops], with its counts, buckets and times.
@@ -36,10 +38,41 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 			r.further = append(r.further, Stop{Least: least[i], Most: t.Durations[i], Count: n})
 		}
 	}
+	if t.Sources != nil && r.role == pauses && r.stated {
+		r.splitBySource(t.Sources)
+	}
 	if t.Stamps.Uptimes {
 		r.placeUptimes()
 	}
 	return nil
+}
+
+// splitBySource gives each pod or host of a table a reading of its own. That needs times on one clock: only they show
+// whether the processes shared the stated time or each ran for all of it.
+func (r *reading) splitBySource(sources []string) {
+	if r.times.At == nil || r.times.Uptimes {
+		r.remark("its rows name several processes, which count as one, since no dates show when each ran")
+		return
+	}
+	byName := map[string]*reading{}
+	for i, name := range sources {
+		p := byName[name]
+		if p == nil {
+			p = &reading{role: r.role, stated: true, requests: r.requests, times: r.times, service: source{host: name}}
+			p.Name = r.Name + " (" + textfile.Clip(cmp.Or(name, "unnamed")) + ")"
+			p.times.At = nil
+			byName[name] = p
+			r.processes = append(r.processes, p)
+		}
+		p.Durations = append(p.Durations, r.Durations[i])
+		p.times.At = append(p.times.At, r.times.At[i])
+		p.lifetime.add(r.times.At[i])
+	}
+	together := max(1, mostAtOnce(lists.Map(r.processes, func(p *reading) span { return p.lifetime })))
+	for _, p := range r.processes {
+		p.Recorded = r.Recorded / time.Duration(len(r.processes)) * time.Duration(together)
+	}
+	r.processes[0].doubts, r.processes[0].omitted = r.doubts, r.omitted
 }
 
 // placeUptimes puts the uptimes of a table on one line of time, on which each run follows the one before.

@@ -103,7 +103,8 @@ func (q *Question) Validate() error {
 	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.LimitsWork(),
 		"pauses: no recording; must have one at least, or one of "+
 			"outages: this lease is renewed, so that no work is too long for it")
-	const timeless = `%s = %q: does not say over which time it was recorded; must have a line such as "# recorded: 24h", or recorded must be given`
+	const timeless = `%s = %q: does not say over which time it was recorded; ` +
+		`add a line such as "# recorded: 24h", or give --recorded`
 	for _, r := range q.Recordings {
 		stopped := total(r.Durations)
 		f.add(r.Recorded <= 0, timeless, "pauses", r.Name)

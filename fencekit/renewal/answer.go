@@ -156,7 +156,7 @@ func (a *Advice) Proposal() (text, price string) {
 
 func (a *Advice) price(then Option) string {
 	l, now := a.Proposed, a.Options[0]
-	text := "Their price: after a crash there is no holder for " + Span(then.Leaderless)
+	text := "With these settings, a crash leaves no holder for " + Span(then.Leaderless)
 	if l.Lasts != a.Lease.Lasts {
 		text += ", instead of " + Span(now.Leaderless)
 	}

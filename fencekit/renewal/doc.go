@@ -1,29 +1,32 @@
-// Package renewal says how often a lease is lost, how often a stale write then gets past it, and which settings would do.
+// Package renewal estimates how often a lease is lost and how many stale writes follow, and proposes settings.
 //
-// # The problem
+// A holder renews its lease every few seconds. It loses the lease if its process stops for too long, in one garbage
+// collection or in several back to back, or if the lock service stalls. A lease that is never renewed is lost if the
+// work outlasts it. How often these things happen depends on your machines and jobs, so the estimate uses recordings.
 //
-// A holder renews its lease every few seconds, until something is in the way. Its process stops, for one garbage collection or
-// for ten back to back. The lock service stalls. Or the lease is never renewed, and the work takes longer. How often that happens
-// depends on your own machines and jobs, so it is computed from recordings of them.
+// Start with [Advise]. Its [Question] takes a [Lease], usually from [Presets], and the recordings that package
+// recordings reads.
 //
 // # The computation
 //
 // No time is simulated. A recording is cut into stretches in which no renewal gets through. Each has a chance to lose the lease:
 // it begins at any instant between two renewals, and the others look at any instants of their own. Stretches that are close
 // together are one incident, which loses the lease at most once. The sum over the incidents, divided by the time recorded, is the
-// rate. The tests of package locks hold it to simulated runs, and interop/clientgo holds it to client-go itself.
+// rate. The tests of package locks compare it with simulated runs, and interop/clientgo with client-go itself.
 //
 // Pauses are one stretch until the process has run for 50 ms more than it stood still: ten collections with 15 ms
 // between them are one, and pauses of 2 ms in every 30 are not. Pauses without times stay single. Stretches less than a
 // minute apart are one incident; it ends after ten minutes, unless they are less than a second apart. A lease that ends
 // after a pause, while the work goes on, is lost too.
 //
-// Of several recordings of pauses the mean of their rates counts, since each replica leads for its share of the time;
-// more recordings than replicas count by their time. The servers of a lock service watch the same time, so their
-// recordings are no more evidence than one. The interval is Fay and Feuer's for weighted counts.
+// With several recordings of pauses, the rate is the mean of their rates, since each replica leads for its share of the
+// time. If there are more recordings than replicas, they are weighted by their length. The servers of a lock service
+// observe the same period, so several of their recordings give no more confidence than one.
+// The interval is Fay and Feuer's for weighted counts.
 //
-// In an outage a holder gives up retry + deadline after its last renewal: that of Consul after one TTL, that of
-// ZooKeeper after two thirds of its session, and one without a deadline at the end of its lease. A new holder comes a
+// In an outage a holder gives up retry + deadline after its last renewal. A Consul holder gives up after one TTL, a
+// ZooKeeper holder after two thirds of its session, and one without a deadline at the end of its lease.
+// A new holder comes a
 // failover time after the outage; Patroni's old primary is back at once.
 //
 // A loss is a takeover if another replica gets the lease while the holder is paused or still at work: stale writes follow, and a
@@ -36,14 +39,15 @@
 //
 // # Doubts
 //
-// Readers list what they passed over, each with the longest stop that it may stand for. If one could lose today's lease
-// or the proposed one, [Advice.Doubts] names it, and the advice has no all-clear and no proposal. Recordings that have
-// the same stops at the same times count once.
+// Each recording lists the parts of its file that were not counted, with the longest stop that each could contain. If
+// such a stop would lose the current lease or the proposed one, [Advice.Doubts] names it, and the advice has no
+// all-clear and no proposal. Recordings that are copies of each other, even with a few lines missing, count once.
 //
-// # Assumptions, and what is not promised
+// # Assumptions
 //
-// The holder is paused as the recorded processes were, at instants that have nothing to do with its renewals, its work or the
-// outages. An outage is a stall: requests wait, for everybody, and are answered when it ends. Clocks are right. The lock is held
-// all the time. Where no stretch was long enough, nothing is extrapolated from the shorter ones: [Advice] says what the recording
-// rules out, and how long to record.
+// The holder pauses as the recorded processes did, independently of its renewals, its work and the outages. During an
+// outage all requests wait, and they are answered when it ends. Clocks are right, and the lock is always held.
+//
+// If no recorded stretch is long enough to lose the lease, nothing is extrapolated from the shorter ones. [Advice] then
+// says which rates the recording rules out, and how long to record.
 package renewal

@@ -177,7 +177,7 @@ var consul = &system{
 // zooKeeper has the limits of a server with the sample configuration. They can be changed, so the lease counts as it is asked for.
 var zooKeeper = &system{
 	renewals: 3, patience: 2. / 3, longest: longestSession,
-	destination: "Set it where the client is built.",
+	destination: "The session timeout goes into the code that creates the client.",
 	rejects: func(l *Lease) string {
 		if l.Lasts > longestSession {
 			return "ZooKeeper cannot keep a session of " + Seconds(l.Lasts) + ": its client doubles the " +

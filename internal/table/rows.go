@@ -38,6 +38,9 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 			if err := t.leaveOut(row, "a footer"); err != nil {
 				return false, err
 			}
+			if !row.commented() && len(row.Cells) > 0 {
+				t.Footer = append(t.Footer, row.Cells[0].Text)
+			}
 		}
 		s.skip(len(s.text))
 		return false, nil

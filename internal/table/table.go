@@ -100,6 +100,7 @@ type Reader struct {
 	Marked  string   // see Options.Mark
 	Foreign bool     // the layout shows that Fence did not write the file
 	CRLF    bool     // lines end as a spreadsheet ends them, and Fence does not
+	Footer  []string // the first cell of each line that was left out as a footer
 
 	in      scanner
 	columns []column

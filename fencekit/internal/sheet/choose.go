@@ -26,6 +26,8 @@ func (t *sheet) wanted() (*column, error) {
 	}
 	difference := t.difference(t.order)
 	switch {
+	case difference == nil && err != nil && t.Column == "" && !measured:
+		return nil, cmp.Or(t.unreadEnds(), err)
 	case difference == nil:
 	case t.Column == difference.name:
 		return difference, nil
@@ -35,6 +37,20 @@ func (t *sheet) wanted() (*column, error) {
 		return difference, nil
 	}
 	return c, err
+}
+
+// unreadEnds returns why the columns of starts and ends give no durations, if one of their cells is the reason.
+func (t *sheet) unreadEnds() error {
+	start, end := t.startAndEnd()
+	if start == nil || !startsWithDate(start.cells[0]) {
+		return nil
+	}
+	for _, c := range []*column{start, end} {
+		if _, err := t.stampsIn(c, t.order); err != nil {
+			return fmt.Errorf("%s: column %s: %w", t.name, listed(c), err)
+		}
+	}
+	return nil
 }
 
 // choose returns the column of that name. Without a name it is the only one with a unit, or of several the likeliest to hold

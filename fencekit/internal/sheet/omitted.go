@@ -23,7 +23,8 @@ type Omission struct {
 const Tight = 50 * time.Millisecond
 
 // durationWords name a column of durations even if it has no unit.
-const durationWords = "pause duration took elapsed latency stall outage downtime runtime stw"
+const durationWords = "pause duration took elapsed latency stall outage downtime runtime stw " +
+	"pauses paused stalled suspended freeze frozen hiccup"
 
 // otherQuantities show that a column with such a word holds something else about the durations.
 const otherQuantities = countWords + " num no index seq pct percent ratio rate per bytes kb mb gb " +
@@ -60,7 +61,16 @@ type lateValue struct {
 
 // addLate reads a cell of a column that cannot be used as a whole. Its other cells may still show a long pause.
 func (t *sheet) addLate(c *column, text string) {
-	if t.Column != "" || c.cells != nil && !c.timed || !strings.ContainsAny(text, "123456789") {
+	if t.Column != "" || !strings.ContainsAny(text, "123456789") {
+		return
+	}
+	if c.namesDurations && strings.Contains(text, ":") {
+		if s, err := timestamp.Parse(text); err == nil && s.Has == timestamp.ClockOnly { // a length such as 00:15:00
+			c.late = lists.Push(c.late, lateValue{len(t.lines), s.Wall.Sub(s.Wall.Truncate(duration.Day))})
+			return
+		}
+	}
+	if c.cells != nil && !c.timed {
 		return
 	}
 	if !c.timed && (text[0] > '9' || !c.namesDurations && !hasUnit(text)) {
@@ -103,7 +113,7 @@ func (t *sheet) omissions(used *column, stamps Stamps) []Omission {
 			Longest: thousandfold(slices.Max(used.durations)),
 		})
 	}
-	all = append(all, t.dateOmissions(used, stamps)...)
+	all = slices.Concat(all, t.dateOmissions(used, stamps), t.otherUnits(used), t.lastRows(used))
 	if t.Column != "" {
 		return all
 	}
@@ -149,9 +159,13 @@ func (t *sheet) rivals(used *column) []*column {
 			continue
 		}
 		whole := &column{name: c.name, durations: c.values(len(t.lines))}
-		switch holds := whole.holds(); {
+		holds := whole.holds()
+		if slices.Contains(whole.durations, Unbounded) { // an unreadable cell is no time since 1970
+			holds = (&column{name: c.name}).holds()
+		}
+		switch {
+		case c.isRunningTime(holds):
 		case whole.namesSetting() && whole.isSteady():
-		case holds == others && !c.called("ttsp"): // the program stands still while it reaches a safepoint
 		case holds == times && t.mayBeTimes(whole.durations, used, c.unit):
 		case holds == times || !whole.accumulates(used):
 			all = append(all, c)
@@ -163,6 +177,15 @@ func (t *sheet) rivals(used *column) []*column {
 		all = append(all, c)
 	}
 	return all
+}
+
+// isRunningTime reports whether the name says that the process ran during these durations, as between two pauses.
+// It did not run while it reached a safepoint, or during a long gap between heartbeats.
+func (c *column) isRunningTime(holds content) bool {
+	if c.called("ttsp heartbeat heartbeats keepalive tick renew renewal") && !c.called("count number id") {
+		return false
+	}
+	return holds == others || c.called("between") || c.called("since") && c.called("last prev previous")
 }
 
 // namesSetting reports whether the name is that of a configured limit, and not of something that was measured.
@@ -203,7 +226,7 @@ func (t *sheet) mayBeTimes(values []time.Duration, used *column, unit time.Durat
 	}
 	sorted := slices.Sorted(slices.Values(values))
 	least, median, largest := sorted[0], sorted[len(sorted)/2], sorted[len(sorted)-1]
-	return median-least >= (largest-least)/20 && (&column{durations: values}).spans(used)
+	return median-least >= (largest-least)/8 && (&column{durations: values}).spans(used)
 }
 
 // accumulates reports whether the column is a clock or a running total, with the rows oldest or newest first.

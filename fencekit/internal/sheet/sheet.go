@@ -41,6 +41,7 @@ type Table struct {
 	Least        []time.Duration // the lower edges of buckets
 	Counts       []int64         // which may be 0
 	Stamps       Stamps
+	Sources      []string      // the pod, host or process of each row, if a column names several
 	Sampled      time.Duration // the time over which a gauge was sampled
 	Requests     bool          // by its name, the column holds durations of requests
 	Remark       string
@@ -116,6 +117,9 @@ func Read(r io.Reader, name string, o Options) (Table, error) {
 		out.Stamps = t.stamps(c)
 		out.Omitted = t.omissions(c, out.Stamps)
 		t.gauge(c, &out)
+		if len(out.Durations) == len(t.lines) {
+			out.Sources = t.sources()
+		}
 	} else if err == nil {
 		out.Omitted = t.omissions(c, Stamps{})
 	}
@@ -158,8 +162,31 @@ func (t *sheet) read() error {
 
 // mayExplain reports whether a column, by its name and first cell, may say when or how often the durations were.
 func (t *sheet) mayExplain(c *column, first string) bool {
+	if c.namesSource() || c.namesUnit() {
+		return true
+	}
 	return c.mayBeStamps(first) || c.mayBeEdges() || c.mayBeCounts() || c.name != "" && len(t.columns) == 2 &&
 		t.columns[1-c.at].mayBeEdges()
+}
+
+func (c *column) namesSource() bool {
+	const words = "pod host hostname instance node replica process pid server machine"
+	return c.unit == 0 && c.called(words) && c.calledOnly(words+" name id")
+}
+
+func (c *column) namesUnit() bool { return c.called("unit units") && c.calledOnly("unit units time") }
+
+// sources returns the cells of the column that names the most processes, or nil if none names several.
+func (t *sheet) sources() (cells []string) {
+	most := 1
+	for i := range t.columns {
+		if c := &t.columns[i]; c.namesSource() && !c.timed {
+			if n := len(lists.Distinct(c.cells)); n > most {
+				most, cells = n, c.cells
+			}
+		}
+	}
+	return cells
 }
 
 // add reads the cell of a column.

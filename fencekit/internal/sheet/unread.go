@@ -5,9 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"fence/internal/duration"
 	"fence/internal/lists"
+	"fence/internal/textfile"
 	"fence/internal/timestamp"
 )
 
@@ -18,7 +21,7 @@ const RewriteDates = "write each time like 2026-12-24 12:03:04"
 func (t *sheet) dateOmissions(used *column, stamps Stamps) []Omission {
 	var all []Omission
 	if t.Column == "" || used.precision > 0 {
-		if what, longest := t.hiddenDifference(); longest > 0 {
+		if what, longest := t.hiddenDifference(used); longest > 0 {
 			all = append(all, Omission{What: what, Remedy: RewriteDates, Longest: longest})
 		}
 	}
@@ -40,7 +43,7 @@ func (t *sheet) dateOmissions(used *column, stamps Stamps) []Omission {
 }
 
 // hiddenDifference returns the longest time from start to end that the dates may mean beyond what was read, or 0.
-func (t *sheet) hiddenDifference() (what string, longest time.Duration) {
+func (t *sheet) hiddenDifference(used *column) (what string, longest time.Duration) {
 	start, end := t.startAndEnd()
 	if start == nil {
 		return "", 0
@@ -53,7 +56,8 @@ func (t *sheet) hiddenDifference() (what string, longest time.Duration) {
 				return fmt.Sprintf("%s has the unreadable date %q in column %s", t.name, bad.Text, listed(c)), Unbounded
 			}
 		}
-		read = &column{durations: []time.Duration{0}}
+		const format = "%s has rows without a time in %s or %s, so the time between the two is not counted"
+		return fmt.Sprintf(format, t.name, listed(start), listed(end)), t.longestDated(start, end, used)
 	}
 	for _, order := range t.otherOrders {
 		if other := t.difference(order); other != nil && !slices.Equal(other.durations, read.durations) {
@@ -62,6 +66,58 @@ func (t *sheet) hiddenDifference() (what string, longest time.Duration) {
 	}
 	const format = "%s has dates that fit several orders, which changes the time from %s to %s"
 	return fmt.Sprintf(format, t.name, listed(start), listed(end)), longest
+}
+
+// longestDated returns the longest time from start to end in the rows that have both dates, if it exceeds the used
+// duration of its row.
+func (t *sheet) longestDated(start, end *column, used *column) time.Duration {
+	lengths := make([]time.Duration, len(t.lines))
+	var precision time.Duration
+	for i := range lengths {
+		from, fromStep, _ := readDate(start.cells[i], t.order) // the caller reports unreadable dates
+		to, toStep, _ := readDate(end.cells[i], t.order)
+		if fromStep > 0 && toStep > 0 {
+			lengths[i] = max(0, to-from)
+			precision = max(precision, fromStep, toStep)
+		}
+	}
+	return t.longestBeyond(lengths, used.durations, Stamps{}, precision)
+}
+
+// otherUnits reports rows in which a column of units gives a longer unit than the name of the used column.
+func (t *sheet) otherUnits(used *column) []Omission {
+	for i := range t.columns {
+		c := &t.columns[i]
+		if !c.namesUnit() || used.unit == 0 {
+			continue
+		}
+		var longest time.Duration
+		for row, cell := range c.cells {
+			if factor := duration.Unit(cell) / used.unit; factor > 1 {
+				longest = max(longest, factor*min(used.durations[row], Unbounded/factor))
+			}
+		}
+		if longest > 0 {
+			what := fmt.Sprintf("%s has other units in column %s than in the name %s", t.name, listed(c), listed(used))
+			return []Omission{{What: what, Remedy: "write each duration with its unit, as in 25 s", Longest: longest}}
+		}
+	}
+	return nil
+}
+
+// lastRows reports the lines that were left out as a footer, but would be rows if their blanks were separators.
+func (t *sheet) lastRows(used *column) (all []Omission) {
+	for _, text := range t.rows.Footer {
+		cells := strings.Fields(text)
+		if len(cells) != len(t.columns) || used.at < 0 || strings.HasSuffix(cells[0], ":") {
+			continue
+		}
+		if length, _ := t.number(used, cells[used.at], used.unit); length > 0 {
+			what := fmt.Sprintf("%s ends in %q, which may be a damaged row", t.name, textfile.Clip(text))
+			all = append(all, Omission{What: what, Remedy: "restore its separators, or remove it", Longest: length})
+		}
+	}
+	return all
 }
 
 // hiddenStretch returns how long the stops may be in a row, given a column of which only some cells have a readable
