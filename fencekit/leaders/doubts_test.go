@@ -136,6 +136,9 @@ func TestIdentity(t *testing.T) {
 			"a": `{"ts":"` + dated + `10:00:01Z","host":"api1","msg":"successfully acquired lease n/l"}` + "\n" +
 				`{"ts":"` + dated + `10:20:35Z","host":"api2","msg":"failed to renew lease n/l"}`},
 			audit.Violated, "", "a and b both held"},
+		"a damaged record": {files{"all": strings.TrimSuffix(exported("a", "", frozen), "}\n") + "\n" +
+			exported("b", "", rival)},
+			audit.Unknown, "identity", "all.log:3 names no host"},
 		"numbers that are not rotations": {files{"db.1": calm, "db.2": rival}, audit.OK, "", "from db.1"},
 		"appended files": {files{"all": first + second}, audit.OK, "",
 			"y took over the leader lock from x"},
@@ -169,6 +172,12 @@ func TestCoverage(t *testing.T) {
 			"a lost"},
 		"the rival's log begins late": {files{"a": frozen, "b": klog("10:30:00", asks)},
 			audit.Unknown, "coverage", "the log of b begins at 10:30:00"},
+		"a host that has shut down is no rival": {files{"a": frozen, "b": klog("10:00:02", asks, "10:20:36", noise),
+			"old": klog("09:00:00", asks, "09:30:00", releases)}, audit.OK, "", "a lost"},
+		"a longer lease than the default": {files{"a": leader +
+			patroni("10:00:20", demoted, "10:05:00", follows("a", "b")),
+			"b": follower + patroni("10:02:00", follows("b", "a"), "10:02:10", promoted, "10:05:00", renews("b"))},
+			audit.OK, "", "a gap of 110 s"},
 		"an idle third host": {files{"a": frozen, "b": klog("10:00:02", asks, "10:20:40", acquires),
 			"c": klog("10:00:03", asks)},
 			audit.OK, "", "a gap of 5 s"},
@@ -235,6 +244,9 @@ func TestClocks(t *testing.T) {
 			"finds the lock free"},
 		"a zone is ahead": {files{"a": leader, "b": successor(time.Hour)}, audit.Unknown, "coverage",
 			"--offset b=-1h"},
+		"one zone of three": {files{"a": leader, "b": successor(0),
+			"c": patroni("09:00:20", follows("c", "a"), "09:01:00", follows("c", "b"))},
+			audit.Unknown, "coverage", "--offset c=1h"},
 		"a zone is behind": {files{"a": klog("08:00:00", acquires, "10:20:16", releases),
 			"b; rm": klog("08:00:00", asks, "09:20:17", acquires, "11:00:00", releases)},
 			audit.Unknown, "clocks", "--offset 'b; rm=1h'"},
@@ -266,7 +278,9 @@ func TestLocks(t *testing.T) {
 			audit.Violated, "", "for 18 s"},
 		"one host's own loss":       {files{"a": frozen}, audit.Unknown, "locks", "a lost n/l at 10:20:35"},
 		"a folder for each cluster": {clusters, audit.Unknown, "locks", "Audit each folder"},
-		"a folder with one host":    {zones, audit.Violated, "", "both held"},
+		"a folder for each pod": {files{"prod/a/0": calm, "prod/b/0": rival, "test/a/0": clusters["test/a"],
+			"test/b/0": clusters["test/b"]}, audit.Unknown, "locks", "the folders prod and test"},
+		"a folder with one host": {zones, audit.Violated, "", "both held"},
 		"two clusters in one export": {files{"all": exported("a", "prod", calm) + exported("b", "prod", rival) +
 			exported("a", "test", clusters["test/a"]) + exported("b", "test", clusters["test/b"])},
 			audit.Unknown, "locks", "prod and test"},

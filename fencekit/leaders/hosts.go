@@ -83,6 +83,11 @@ func (r *Reader) checkIdentity() {
 			d.Remedy = separateHosts(r.columns)
 			r.doubts = append(r.doubts, d)
 		}
+		if s.lacksHost && s.own == "" {
+			r.doubts = append(r.doubts, doubt{Hosts: []string{s.host}, Scrambled: true, Doubt: Doubt{checkIdentity,
+				s.lines[0].place() + " names no host, unlike the other lease lines of that file",
+				"Repair that line if it is damaged, or move the lines without a host into a file of their own."}})
+		}
 	}
 }
 
@@ -165,6 +170,9 @@ func concurrentPairs(group []*stream) (pairs [][2]*stream) {
 // of one log have the same lines there, and the standard output of a process has only the words of its shutdown.
 func areConcurrent(a, b *stream) bool {
 	if a.process() != "" && a.process() == b.process() && !isGeneric(a.host) {
+		return false
+	}
+	if a.own != "" && a.lacksHost != b.lacksHost { // a damaged record has lost its envelope, but names its host itself
 		return false
 	}
 	type key struct {
@@ -306,7 +314,7 @@ func fewNames(names []string) string {
 	return lists.Said(names, "and")
 }
 
-// groups returns the cluster that each host's envelopes name, or else the folder of its file. It returns nil if all
+// groups returns the cluster that each host's envelopes name, or else the top folder of its file. It returns nil if all
 // hosts are in one group.
 func (r *Reader) groups() (groups map[string]string, areFolders bool) {
 	by := func(group func(*stream) string) map[string]string {
@@ -322,6 +330,9 @@ func (r *Reader) groups() (groups map[string]string, areFolders bool) {
 	if groups := by(func(s *stream) string { return s.cluster }); groups != nil {
 		return groups, false
 	}
-	groups = by(func(s *stream) string { return filepath.ToSlash(filepath.Dir(s.file)) })
+	groups = by(func(s *stream) string {
+		top, _, _ := strings.Cut(filepath.ToSlash(filepath.Dir(s.file)), "/")
+		return cmp.Or(top, filepath.Dir(s.file)) // an absolute path starts with a slash
+	})
 	return groups, groups != nil
 }

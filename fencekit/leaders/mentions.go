@@ -22,6 +22,7 @@ type mentionCheck struct {
 	latest     maximum
 	known      map[string]bool  // hosts that some mention refers to by their name
 	identities map[*Term]string // the name under which others know a term of any other host
+	logEnds    []time.Duration  // of all hosts, sorted; filled in when needed
 	raised     map[[3]string]*doubt
 }
 
@@ -218,12 +219,34 @@ func (m *mentionCheck) misfit(e trace.Event, host string, lease time.Duration) d
 	default:
 		d.Reason = fmt.Sprintf("the log of %s has no term at that time", host)
 		d.Remedy = "Add the missing part of the log of " + host + "."
+		d.harmless = m.mayOutlast(host, e, lease)
 	}
 	if shift := m.zoneShift(e, host); shift != 0 && !d.harmless {
 		d.subject = wantsOffset
-		d.Remedy += fmt.Sprintf(" If its times are in another zone, add %s.", offsetFlag(host, shift))
+		d.Remedy += fmt.Sprintf(" If its times are in another zone, add %s.", m.offsetFor(host, e.Actor, shift))
 	}
 	return d
+}
+
+// mayOutlast reports whether a longer lease than the assumed one would explain a mention: the named host had the last
+// term before it, and that ended not long ago.
+func (m *mentionCheck) mayOutlast(host string, e trace.Event, lease time.Duration) bool {
+	next := firstAfter(m.terms, e.At)
+	return next > 0 && m.terms[next-1].Host == host && e.At-m.terms[next-1].To <= 10*lease
+}
+
+// offsetFor returns the flag that shifts one of two hosts towards the other. It chooses the host whose log ends further
+// from those of most hosts.
+func (m *mentionCheck) offsetFor(named, speaker string, shift time.Duration) string {
+	if m.logEnds == nil {
+		m.logEnds = slices.Sorted(slices.Values(lists.Map(m.hosts,
+			func(host string) time.Duration { return m.spans[host].to })))
+	}
+	median := m.logEnds[len(m.logEnds)/2]
+	if len(m.logEnds) > 2 && (m.spans[speaker].to-median).Abs() > (m.spans[named].to-median).Abs() {
+		return offsetFlag(speaker, -shift)
+	}
+	return offsetFlag(named, shift)
 }
 
 // contradiction is the doubt about a mention that the named host's own lines contradict.

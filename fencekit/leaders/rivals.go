@@ -57,13 +57,17 @@ func (s *Story) checkLosses(l *contest) {
 
 // checkLoss doubts a loss without a successor if a rival may have taken over unseen.
 func (s *Story) checkLoss(t *Term, later []*Term, logs *rivalLogs) {
-	end, rival := logs.ends.without(t.Host)
+	end, rival := logs.runningEnds.without(t.Host)
 	if len(later) > 0 {
-		// A rival that is running takes over within about a lease, so a much later term is no successor.
-		if lease := s.leaseOf(t); lease == 0 || later[0].From-t.Latest <= 2*lease {
+		// A rival that is running takes over within about a lease, unless the lock service is down. So a much later
+		// term is no successor.
+		lease := s.leaseOf(t)
+		isOutage := len(within(s.lockOf[t.Lock].unanswered, t.To-2*lease, later[0].From)) > 0
+		if lease == 0 || isOutage || later[0].From-t.Latest <= 2*lease {
 			return
 		}
-		end, rival = logs.runningEnds.without(t.Host)
+	} else if rival == "" { // all rivals have shut down, and may have been started again
+		end, rival = logs.ends.without(t.Host)
 	}
 	lost := fmt.Sprintf("%s lost %s %s", t.Host, t.Lock, s.ended(t))
 	if end < t.Latest-s.log.Header.Doubt.Resolution {
@@ -233,8 +237,9 @@ func (s *Story) checkWait(c *Change) *doubt {
 	asked, found := s.askedAt(b)
 	isOutage := len(within(s.lockOf[a.Lock].unanswered, a.To-2*lease, b.From)) > 0
 	longestWait := 4 * lease
-	if a.Ending == Released { // a release seldom hides an overlap, and the lease may well be longer than assumed
-		longestWait *= 2
+	// A release seldom hides an overlap, and the lease may be ten times as long as the program's default.
+	if _, logged := s.setting(a); a.Ending == Released && !logged {
+		longestWait *= 4
 	}
 	if !found || isOutage || b.From-max(asked, a.Latest) <= longestWait {
 		return nil

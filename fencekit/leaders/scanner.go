@@ -250,6 +250,8 @@ func (s *scanner) finish() ([]*stream, error) {
 		if from.label == from.container && len(sources) == 1 { // replicas share the name of their container
 			base.label = ""
 		}
+		base.lacksHost = from.label == "" && len(sources) > 1 &&
+			slices.ContainsFunc(sources, func(other *source) bool { return other.label != "" })
 		if err := s.settleDates(from); err != nil {
 			return nil, err
 		}

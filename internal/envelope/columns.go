@@ -36,7 +36,7 @@ var columnNames = [roleCount][]string{
 	roleHost: {"kubernetes.pod_name", "k8s.pod.name", "pod_name", "pod", "logStreamName", "@logStream", "instance",
 		"instance_id", "_HOSTNAME", "host.name", "host", "Computer"},
 	roleContainer: {"kubernetes.container_name", "k8s.container.name", "container_name", "container"},
-	roleCluster:   {"k8s.cluster.name", "cluster_name", "cluster"},
+	roleCluster:   {"k8s.cluster.name", "cluster_name", "cluster", "environment", "env"},
 	roleNamespace: {"kubernetes.namespace_name", "kubernetes.namespace", "kubernetes.pod_namespace",
 		"k8s.namespace.name", "namespace_name", "PodNamespace", "namespace"},
 	roleProgram: {"SYSLOG_IDENTIFIER", "_COMM"},
