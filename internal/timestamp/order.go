@@ -29,6 +29,9 @@ func (o *Order) Learn(line string) {
 	if countDigits(line) == 4 && strings.HasPrefix(line[4:], "-") { // ISO 8601, the usual case, rules out nothing
 		return
 	}
+	if len(line) > 2 && line[2] == ':' && len(line) <= len("12:03:04.123456789Z") && !strings.Contains(line, " ") {
+		return // neither does a time of day alone
+	}
 	m := match{text: line}
 	if !m.search() || !m.date.numeric {
 		return

@@ -53,6 +53,9 @@ func Prefix(text string) (s Stamp, end int, err error) { return AnyOrder.Prefix(
 
 // Parse is like the function [Parse], but reads numeric dates only in the orders o.
 func (o Order) Parse(text string) (Stamp, error) {
+	if s, ok := parsePlain(text); ok {
+		return s, nil
+	}
 	text = strings.TrimSpace(text)
 	if len(text) < len("1:2:3") || strings.IndexByte(text, ':') < 0 && !strings.ContainsAny(text, "Tt ") {
 		return Stamp{}, ErrNone // most cells of a table are numbers or words
