@@ -82,8 +82,8 @@ func (r *reading) bootOf(text string, uptime time.Duration) time.Duration {
 
 // arrange returns the entries as the runs of processes, each in the order of time and on one line of time.
 func (s *stamps) arrange(r *reading) [][]entry {
-	all, count := s.entries, len(s.entries)
-	s.entries = nil
+	all := s.takeEntries()
+	count := len(all)
 	kind := byClock
 	if slices.ContainsFunc(all, func(e entry) bool { return e.kind == byUptime && !e.isIncomplete() }) {
 		kind = byUptime

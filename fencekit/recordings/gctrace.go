@@ -63,8 +63,7 @@ func (g *goTrace) add(what event, number, uptime string) *entry {
 		e.stamp = g.uptime(g.duration(uptime, time.Second), time.Millisecond)
 		e.boot = g.bootOf("", e.at)
 	}
-	g.entries = lists.Push(g.entries, e)
-	return &g.entries[len(g.entries)-1]
+	return g.push(e)
 }
 
 func (g *goTrace) finish() error {

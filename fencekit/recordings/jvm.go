@@ -47,28 +47,21 @@ type jvm struct {
 	wall    wallTimes
 
 	// The entries in the order of time, by kind.
-	stops, collections []pause
+	stops, collections []*entry
 	stalls             []stalled
 	since              []time.Duration // the running time before each stop, if its line gives it
 	full               int32           // number of the last collection, if it was a full one
 }
 
-// A pause has the stamp of its end.
-type pause struct {
-	length time.Duration
-	end    stamp
-	date   time.Duration // of the end; 0 if it is not known
-}
-
 // A stalled thread waited for memory.
 type stalled struct {
-	pause
+	*entry
 	thread string
 	after  int // how many stops came before
 }
 
-func lengths(all []pause) []time.Duration {
-	return lists.Map(all, func(p pause) time.Duration { return p.length })
+func lengths(all []*entry) []time.Duration {
+	return lists.Map(all, func(e *entry) time.Duration { return e.length })
 }
 
 // A bracket is one that is not closed yet.
@@ -110,9 +103,8 @@ func (j *jvm) add(what event, text string, length, later time.Duration) *entry {
 	} else if e.kind == byClock {
 		j.lifetime.add(e.at)
 	}
-	j.entries = lists.Push(j.entries, e)
 	j.placed = j.placed || length > 0
-	return &j.entries[len(j.entries)-1]
+	return j.push(e)
 }
 
 // collected notes a collection of JDK 9 or later.
@@ -130,21 +122,20 @@ func (j *jvm) collected(text string, number int32, kind string, length time.Dura
 // sort puts an entry into the list of its kind. Up to JDK 12, Serial and CMS log a full collection inside the young one
 // that failed, which ends later.
 func (j *jvm) sort(e *entry) {
-	p := pause{e.length, e.stamp, e.date()}
 	switch e.what {
 	case safepointEvent:
 		j.since = lists.Push(j.since, e.since)
-		j.stops = lists.Push(j.stops, p)
+		j.stops = lists.Push(j.stops, e)
 	case stopEvent:
-		j.stops = lists.Push(j.stops, p)
+		j.stops = lists.Push(j.stops, e)
 	case stallEvent:
-		j.stalls = append(j.stalls, stalled{p, j.threads[e.detail], len(j.stops)})
+		j.stalls = append(j.stalls, stalled{e, j.threads[e.detail], len(j.stops)})
 	case collectionEvent:
 		last := len(j.collections) - 1
-		if j.full > 0 && e.number+1 == j.full && p.length >= j.collections[last].length {
+		if j.full > 0 && e.number+1 == j.full && e.length >= j.collections[last].length {
 			j.collections = j.collections[:last]
 		}
-		j.collections, j.full = lists.Push(j.collections, p), 0
+		j.collections, j.full = lists.Push(j.collections, e), 0
 		if e.isFull {
 			j.full = e.number
 		}
@@ -235,7 +226,7 @@ func (j *jvm) finish() error {
 	}
 	runs := j.arrange(j.reading)
 	if n := lists.Count(runs[0], func(e entry) bool { return e.what == safepointEvent }); n > 0 {
-		j.stops = make([]pause, 0, n)
+		j.stops = make([]*entry, 0, n)
 		j.since = make([]time.Duration, 0, n)
 	}
 	for _, run := range runs {
@@ -264,15 +255,15 @@ func (j *jvm) finish() error {
 		j.remark("it has only the collector's pauses, while %s logs all", allPauses)
 	case j.stalls != nil && j.role == pauses:
 		j.remark("it has none of the collector's pauses, while %s logs all", allPauses)
-		if j.stalls[0].end.kind != unstamped {
+		if j.stalls[0].kind != unstamped {
 			j.times = sheet.Stamps{At: []time.Duration{}}
 		}
 	default:
 		return errors.New("without a complete pause; write it with " + allPauses)
 	}
-	j.setTimes(j.reading, lists.Map(all, func(p pause) stamp { return p.end }), sheet.End)
+	j.setTimes(j.reading, lists.Map(all, func(e *entry) stamp { return e.stamp }), sheet.End)
 	if j.lifetime.known {
-		j.dates = lists.Map(all, func(p pause) time.Duration { return p.date })
+		j.dates = lists.Map(all, (*entry).date)
 	}
 	if j.since != nil {
 		j.useGaps(j.countGaps())
@@ -300,10 +291,10 @@ func (j *jvm) addStalls() {
 	for _, s := range j.stalls {
 		stop := Stop{Most: s.length, Count: 1, Thread: s.thread}
 		if j.times.At != nil {
-			stop.At = s.end.at - s.length
+			stop.At = s.at - s.length
 		}
 		if near := max(0, s.after-1); j.stops != nil && j.times.At != nil { // whose time may differ from its stamp
-			stop.At += j.times.At[near] - j.stops[near].end.at
+			stop.At += j.times.At[near] - j.stops[near].at
 		}
 		j.further = append(j.further, stop)
 	}

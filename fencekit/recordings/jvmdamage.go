@@ -129,7 +129,7 @@ func (j *jvm) tail(text string) bool {
 		return false
 	}
 	length := j.duration(m[1]+m[3]+m[5], duration.Unit(m[2]+m[4]+m[6]))
-	j.entries = append(j.entries, entry{what: lineTail, length: length, line: j.at, number: -1})
+	j.push(entry{what: lineTail, length: length, line: j.at, number: -1})
 	return true
 }
 

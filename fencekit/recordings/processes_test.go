@@ -67,3 +67,16 @@ func TestHoleBetweenDatedSafepoints(t *testing.T) {
 		t.Errorf("got %v, %v; want one omission", s.Omitted, err)
 	}
 }
+
+// Each pause replaces its announcement, also where a chunk of entries ends.
+func TestLongLogKeepsEveryPause(t *testing.T) {
+	const count = 20_000
+	var log strings.Builder
+	for n := range count {
+		fmt.Fprintf(&log, "[%d.000s][gc,start] GC(%d) Pause Full\n", n+1, n)
+		log.WriteString(fullLine(fmt.Sprintf("[%d.500s]", n+1), n, 500))
+	}
+	if s, err := LoadPauses("a", holding(log.String()), 0); err != nil || len(s.Stops) != count || s.Omitted != nil {
+		t.Errorf("got %d pauses, %v, %v", len(s.Stops), s.Omitted, err)
+	}
+}

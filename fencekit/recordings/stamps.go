@@ -10,7 +10,8 @@ import (
 
 // stamps collects what the time stamps of a log say about how long its process ran, and puts them on one line of time.
 type stamps struct {
-	entries    []entry          // in the order of the file
+	entries    []entry          // the latest ones, in the order of the file
+	earlier    [][]entry        // the chunks before them
 	runs       []run            // of a process each, by the uptimes
 	restarts   []int            // lines at which the uptime falls back
 	clocks     span             // of a clock that does not start with the process
@@ -55,6 +56,28 @@ func (s *span) length() time.Duration { return s.to - s.from }
 
 // startUp is how long a process may take until it logs its first pause.
 const startUp = time.Minute
+
+// push adds an entry and returns it. Entries are stored in chunks, since a slice that doubles would need three times
+// their size while it is copied. The last few always stay in s.entries, where a converter may still replace them.
+func (s *stamps) push(e entry) *entry {
+	const chunk, kept = 1 << 13, 8
+	if n := len(s.entries); n == chunk {
+		s.earlier = append(s.earlier, s.entries[:n-kept])
+		s.entries = append(make([]entry, 0, chunk), s.entries[n-kept:]...)
+	}
+	s.entries = append(s.entries, e)
+	return &s.entries[len(s.entries)-1]
+}
+
+// takeEntries removes all entries, and returns them in the order of the file.
+func (s *stamps) takeEntries() []entry {
+	all := s.entries
+	if s.earlier != nil {
+		all = slices.Concat(append(s.earlier, s.entries)...)
+	}
+	s.earlier, s.entries = nil, nil
+	return all
+}
 
 // uptime returns the stamp of an uptime. It gets its position on the line of time from [stamps.place].
 func (s *stamps) uptime(at, resolution time.Duration) stamp {
