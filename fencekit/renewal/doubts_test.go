@@ -184,8 +184,8 @@ func TestSettingsAreWithinWhatTheSystemTakes(t *testing.T) {
 		{"consul", func(l *Lease) { l.Lasts = 50 * time.Hour }, "lease 180000 s"},
 		{"redisson", func(l *Lease) { l.Lasts = 700 * time.Hour }, "(2520000000L)"},
 		{"zookeeper", func(l *Lease) { l.Lasts = 300 * time.Hour }, "lease 1080000 s"},
-		{"kafka", func(l *Lease) { l.MaxSection = maxIntMillis }, "max.poll.interval.ms=2147483647"},
-		{"kafka", func(l *Lease) { l.MaxSection = maxIntMillis + time.Millisecond }, "lease 45 s"},
+		{"kafka", func(l *Lease) { l.MaxSection = longestIntSetting }, "max.poll.interval.ms=2147483647"},
+		{"kafka", func(l *Lease) { l.MaxSection = longestIntSetting + time.Millisecond }, "lease 45 s"},
 		{"kubernetes", func(l *Lease) { l.Deadline = 0 }, "lease 15 s"},
 		{"dynamodb", func(l *Lease) { l.Retry = 0 }, "lease 20 s"},
 	} {

@@ -42,15 +42,15 @@ func (s *system) longestSection() time.Duration { return cmp.Or(s.maxSection, lo
 
 var noRules system
 
-// maxIntMillis is the longest time that a Java int of milliseconds holds.
-const maxIntMillis = math.MaxInt32 * time.Millisecond
+// longestIntSetting is the longest time that a Java int of milliseconds holds.
+const longestIntSetting = math.MaxInt32 * time.Millisecond
 
 // isRenewed reports whether the time between renewals can be written in milliseconds.
 func isRenewed(l *Lease) bool { return l.Retry >= time.Millisecond }
 
 // javaLong writes milliseconds as a literal of Java, which needs a suffix beyond the range of int.
 func javaLong(d time.Duration) string {
-	if d > maxIntMillis {
+	if d > longestIntSetting {
 		return inMillis(d) + "L"
 	}
 	return inMillis(d)
@@ -226,13 +226,13 @@ var dynamoDB = &system{
 }
 
 var kafka = &system{
-	longest: 30 * time.Minute, maxSection: maxIntMillis,
+	longest: 30 * time.Minute, maxSection: longestIntSetting,
 	destination: "These are properties of the consumer. With group.protocol=consumer only the last is allowed, " +
 		"and the brokers set the others.",
 	describes: func(l *Lease) bool { return isRenewed(l) && l.MaxSection >= time.Millisecond },
 	rejects: func(l *Lease) string {
-		if max(l.Lasts, l.MaxSection) > maxIntMillis {
-			return "Kafka refuses times above " + inMillis(maxIntMillis) + " ms: its settings are of the type int."
+		if max(l.Lasts, l.MaxSection) > longestIntSetting {
+			return "Kafka refuses times above " + inMillis(longestIntSetting) + " ms: its settings are of the type int."
 		}
 		return ""
 	},
