@@ -23,12 +23,8 @@ func (e entry) isBehind(t time.Time) bool {
 
 // largestStep returns the step that matters most, or nil if the time of the entries never goes back.
 func largestStep(entries []entry) (largest *clockStep) {
-	type identity struct {
-		at       time.Time
-		checksum uint32
-	}
-	seen := map[identity]bool{}
-	isRepeat := func(e entry) bool { return seen[identity{e.at, e.checksum}] }
+	seen := map[fingerprint]bool{}
+	isRepeat := func(e entry) bool { return seen[e.fingerprint()] }
 	if len(runsOf(entries)) == 1 {
 		return nil
 	}
@@ -50,7 +46,7 @@ func largestStep(entries []entry) (largest *clockStep) {
 			}
 		}
 		for _, e := range entries[i:end] {
-			seen[identity{e.at, e.checksum}] = true
+			seen[e.fingerprint()] = true
 			latest = later(latest, e.at)
 			latestOf[e.role.stance()] = later(latestOf[e.role.stance()], e.at)
 		}

@@ -88,10 +88,13 @@ func (s stream) divide(entries []entry) (streams []*stream) {
 		}
 	}
 	s.sampled = s.sampled || len(runs) < len(names)
-	for _, name := range names {
-		s.own = name
-		streams = append(streams, s.holding(groups[s.own]))
-		s.mixedAt = nil // one doubt covers all of them
+	for i, name := range names {
+		part := s.holding(groups[name])
+		part.own = name
+		if i > 0 { // one doubt covers all of them
+			part.mixedAt = nil
+		}
+		streams = append(streams, part)
 	}
 	return streams
 }
@@ -200,10 +203,25 @@ func oldestFirst(entries []entry) []entry {
 // one or two places, the records are in the order of writing, and sorting them would hide a step of the clock.
 func isUnordered(entries []entry) bool {
 	const mostRuns = 3
-	isGrouped := entries[0].group != entries[len(entries)-1].group
-	return !slices.ContainsFunc(entries, func(e entry) bool { return e.collectedAt().IsZero() }) &&
-		(isGrouped || len(runsOf(entries)) > mostRuns)
+	if slices.ContainsFunc(entries, func(e entry) bool { return e.collectedAt().IsZero() }) {
+		return false
+	}
+	seen := map[fingerprint]bool{}
+	distinct := lists.Where(entries, func(e entry) bool {
+		isNew := !seen[e.fingerprint()]
+		seen[e.fingerprint()] = true
+		return isNew
+	})
+	return entries[0].group != entries[len(entries)-1].group || len(runsOf(distinct)) > mostRuns
 }
+
+// A fingerprint is the same for a line and its copy that was shipped again.
+type fingerprint struct {
+	at       time.Time
+	checksum uint32
+}
+
+func (e entry) fingerprint() fingerprint { return fingerprint{e.at, e.checksum} }
 
 // collectedAt returns the instant by which an export knows a record, or the zero time.
 func (e entry) collectedAt() time.Time {
