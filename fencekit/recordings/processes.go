@@ -381,6 +381,9 @@ func (r *reading) pooledStops() (Stops, error) {
 		ended time.Duration
 	}
 	latest := map[source]life{} // of each service
+	longestOfAll := sync.OnceValue(func() time.Duration {
+		return slices.Max(lists.Map(r.processes, func(p *reading) time.Duration { return longestOf(p.stretches()) }))
+	})
 	slices.SortStableFunc(r.processes, func(a, b *reading) int { return cmp.Compare(a.lifetime.from, b.lifetime.from) })
 	for _, p := range r.processes {
 		s, err := p.stops()
@@ -399,6 +402,9 @@ func (r *reading) pooledStops() (Stops, error) {
 		longest := longestOf(p.stretches())
 		for _, stop := range p.further {
 			longest = max(longest, stop.Most)
+		}
+		if p.service == (source{}) { // its lines may have lost their prefix, and belong between those of another
+			longest = lists.Plus(longest, lists.Plus(longestOfAll(), longestOfAll()))
 		}
 		p.omit(longest, "give --recorded", "is not counted, since it does not show for how long it ran")
 		omitted = append(omitted, p.omitted...)

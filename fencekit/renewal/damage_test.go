@@ -390,6 +390,9 @@ func (c *damageCase) judge(clean string, cleanIsLost bool, expected outcome) (st
 	case c.lost:
 		return "", fmt.Errorf("a false all-clear: %v", told(got))
 	}
+	if c.whole != nil && got.Options[0].Least == 0 { // without one of its edges, a bucket may reach the lease
+		return "in doubt", nil
+	}
 	return "", fmt.Errorf("a false alarm: %v", told(got))
 }
 

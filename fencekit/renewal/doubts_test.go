@@ -72,6 +72,7 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 			"2026-03-02 11:00:00,,1\n", "up to 5 min"},
 		{"a line cut in its stamps", "a", years + collections(1, "") + "[99.000s][in", "damaged at line 13"},
 		{"a monitor's cut line", "a", years + fourth(1, "9M->2M(9M) 5.000ms") + monitor, "Restore the damaged line"},
+		{"a spreadsheet's dates", "a", years + "time,pause_s\n46083.50000,8\n46083.50009,8\n", "up to 16 s"},
 		{"a running total", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,105\n", ""},
 		{"a total that jumps", "a", years + "pause_s,total_pause_s\n2,102\n1,103\n2,130\n", "up to 27 s"},
 		{"durations that rise", "a", years + "a_ms,b_ms\n1,20\n2,25\n1,30\n3,35\n2,25000\n", "file(a,b_ms)"},

@@ -129,10 +129,14 @@ func (t *sheet) hiddenStretch(c *column, lengths []time.Duration) time.Duration 
 	hasClock := false
 	for i, cell := range c.cells {
 		s, _, _, err := t.order.Find(cell)
-		hasClock = hasClock || err != timestamp.ErrNone
+		at, resolution := time.Duration(s.UTC().UnixNano()), s.Step
+		if err == timestamp.ErrNone {
+			at, resolution = t.serialDate(c, cell)
+		}
+		hasClock = hasClock || err != timestamp.ErrNone || resolution > 0
 		total = lists.Plus(total, lengths[i])
-		if err == nil {
-			placed = append(placed, stop{time.Duration(s.UTC().UnixNano()), lengths[i], s.Step})
+		if resolution > 0 {
+			placed = append(placed, stop{at, lengths[i], resolution})
 		} else {
 			unplaced = lists.Plus(unplaced, lengths[i])
 		}
@@ -153,4 +157,15 @@ func (t *sheet) hiddenStretch(c *column, lengths []time.Duration) time.Duration 
 		longest = lists.Plus(lists.Plus(longest, longest), unplaced)
 	}
 	return min(longest, total)
+}
+
+// serialDate reads a cell as a spreadsheet's count of days since 1900, from the year 2000 to 2099, with a time of day
+// as its fraction. The resolution is 0 for any other cell.
+func (t *sheet) serialDate(c *column, cell string) (at, resolution time.Duration) {
+	const first, last = 36526 * duration.Day, 73051 * duration.Day
+	at, resolution = t.number(c, cell, duration.Day)
+	if c.unit != 0 || at < first || at >= last || resolution > time.Hour {
+		return 0, 0
+	}
+	return at, resolution
 }
