@@ -403,9 +403,8 @@ func (r *reading) pooledStops() (Stops, error) {
 		for _, stop := range p.further {
 			longest = max(longest, stop.Most)
 		}
-		if p.service == (source{}) { // its lines may have lost their prefix, and belong between those of another
-			longest = lists.Plus(longest, lists.Plus(longestOfAll(), longestOfAll()))
-		}
+		// Its name may come from a damaged prefix. Its lines then belong between those of another process.
+		longest = lists.Plus(longest, lists.Plus(longestOfAll(), longestOfAll()))
 		p.omit(longest, "give --recorded", "is not counted, since it does not show for how long it ran")
 		omitted = append(omitted, p.omitted...)
 	}

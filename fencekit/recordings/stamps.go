@@ -213,7 +213,7 @@ func (s *stamps) setTimes(r *reading, all []stamp, side sheet.Side) {
 			longest = max(longest, lists.Plus(r.Durations[i], r.Durations[i+1]))
 		}
 	}
-	if 2*missing > len(all) {
+	if 2*missing > len(all) || missing > 0 && isAmbiguous(r.unreadDate) { // such dates are missing for whole days
 		return
 	}
 	if r.times = (sheet.Stamps{At: at, Side: side, Resolution: s.resolution[kind]}); missing > 0 {
