@@ -96,7 +96,7 @@ func (s *Story) weigh(c *Change) {
 	}
 }
 
-// doubtOf returns a failed check that reaches a change, or nil.
+// doubtOf returns a failed check that affects a change, or nil.
 func (s *Story) doubtOf(c *Change) *doubt {
 	for _, t := range []*Term{c.From, c.To} {
 		if t == nil {
