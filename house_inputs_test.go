@@ -26,8 +26,9 @@ var readNoInputs = []string{
 	"fencekit/logfile readEnds", "cmd/fence isOurs", // they find out whether Fence wrote a file
 	"cmd/fence/step.go",                            // the terminal
 	"internal/kept Load", "fencekit/txn/atomicity", // Fence's own cache and stores
-	"internal/memlimit",                                                              // the kernel's files
-	"cmd/fence/internal/lab", "cmd/fence-kernel", "internal/resident", "fencekit/nb", // Jupyter's and the notebooks' files
+	"internal/memlimit", // the kernel's files
+	// Jupyter's and the notebooks' files.
+	"cmd/fence/internal/lab", "cmd/fence-kernel", "internal/resident", "fencekit/nb",
 	"backend", "drill", "servers", "worker", // module live: its own stores, servers and processes
 	"internal/released", "scripts/...", "bench/...", "interop/...", // not part of any command
 }
@@ -49,7 +50,8 @@ func checkInputs(r *room) []string {
 				case slices.Contains(unrecordedReads[pkg], name):
 					findings = append(findings, r.at(n)+": "+pkg+"."+name+" does not record the input: use infile.Open")
 				case isCommand && slices.Contains(unguardedWrites[pkg], name):
-					findings = append(findings, r.at(n)+": "+pkg+"."+name+" may overwrite an input: use the command's outfile.Tracker")
+					findings = append(findings,
+						r.at(n)+": "+pkg+"."+name+" may overwrite an input: use the command's outfile.Tracker")
 				}
 				return true
 			})

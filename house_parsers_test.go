@@ -18,7 +18,8 @@ var mayParseTimes = []string{
 func checkTimeParsers(r *room) (findings []string) {
 	instead := map[string]string{"ParseDuration": "duration", "Parse": "timestamp", "ParseInLocation": "timestamp"}
 	for _, s := range r.sources {
-		if s.test || slices.ContainsFunc(mayParseTimes, func(path string) bool { return strings.HasPrefix(s.name, path) }) {
+		if s.test || slices.ContainsFunc(mayParseTimes,
+			func(path string) bool { return strings.HasPrefix(s.name, path) }) {
 			continue
 		}
 		for node := range ast.Preorder(s.file) {

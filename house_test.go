@@ -211,8 +211,8 @@ func TestTreeKeepsTheRules(t *testing.T) {
 func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, r := range roomsOfTree(t, moduleOf(t)) {
-		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r), checkInputs(r),
-			checkTimeParsers(r)) {
+		for _, finding := range slices.Concat(checkFunctionLength(r), checkPackageComment(r), checkOpenEnds(r),
+			checkInputs(r), checkTimeParsers(r)) {
 			t.Error("live/" + finding)
 		}
 	}

@@ -67,7 +67,8 @@ var twins = []twin{
 	{name: "now outside the engine", dir: "cmd/fence", code: "import \"time\"\n\nvar began = time.Now()"},
 
 	// One parser for times.
-	{name: "a duration parser", dir: "cmd/fence", code: "import \"time\"\n\nvar f = time.ParseDuration", want: "internal/duration"},
+	{name: "a duration parser", dir: "cmd/fence", code: "import \"time\"\n\nvar f = time.ParseDuration",
+		want: "internal/duration"},
 	{name: "a date parser", dir: "plots", code: "import \"time\"\n\nvar f = time.Parse", want: "internal/timestamp"},
 
 	// Randomness.

@@ -347,7 +347,8 @@ func TestReplacesAFile(t *testing.T) {
 		{"real.parquet", "./link.parquet"}, {"--to", "csv", "good.csv", "good.csv"}} {
 		before := read(t, "real.parquet") + read(t, "good.csv")
 		r := convert(args...)
-		if r.code != exitBadInput || !strings.Contains(r.errors, args[len(args)-1]+"\" is a file that this command reads") ||
+		refusal := args[len(args)-1] + "\" is a file that this command reads"
+		if r.code != exitBadInput || !strings.Contains(r.errors, refusal) ||
 			read(t, "real.parquet")+read(t, "good.csv") != before {
 			t.Errorf("%v: got %+v, want it refused and the file as it was", args, r)
 		}

@@ -127,7 +127,8 @@ func refuseLongLog(ctx context.Context, c sim.Config) error {
 		return nil
 	}
 	c.Log = false
-	c.MaxEvents = sim.DefaultMaxEvents * 51 / 100 // most events are receipts, each of which has a line for its sending too
+	// Most events are receipts, and the log also has a line for the sending of each.
+	c.MaxEvents = sim.DefaultMaxEvents * 51 / 100
 	r, err := sim.RunContext(ctx, c)
 	if err != nil {
 		return err
@@ -137,7 +138,8 @@ func refuseLongLog(ctx context.Context, c sim.Config) error {
 		lines += count.Sent + count.Received
 	}
 	if lines > sim.DefaultMaxEvents {
-		return fmt.Errorf("the run's log would exceed the limit of %d events; must have fewer processes (-n) or less work",
+		return fmt.Errorf("the run's log would exceed the limit of %d events; "+
+			"must have fewer processes (-n) or less work",
 			sim.DefaultMaxEvents)
 	}
 	return nil

@@ -29,7 +29,8 @@ func limited(t *testing.T, args string) (*exec.Cmd, *bytes.Buffer) {
 }
 
 func TestRunningOutOfMemoryIsARefusal(t *testing.T) {
-	cmd, said := limited(t, "run ordering/arrival-order --set entities=100000000 -o run.log") // one allocation of 4.8 GB
+	// One allocation of 4.8 GB.
+	cmd, said := limited(t, "run ordering/arrival-order --set entities=100000000 -o run.log")
 	cmd.Run()
 	const want = "needs more memory than the limit of 4096 MiB"
 	if code := cmd.ProcessState.ExitCode(); code != exitBadInput || !strings.Contains(said.String(), want) ||

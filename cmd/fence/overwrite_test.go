@@ -137,7 +137,8 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 	stdin := frame.Must(os.Open("year.csv"))
 	defer stdin.Close()
 	var said bytes.Buffer
-	a := &app{ctx: t.Context(), args: words("advise --pauses - -o hard.csv"), stdin: stdin, stdout: &said, stderr: &said}
+	a := &app{ctx: t.Context(), args: words("advise --pauses - -o hard.csv"), stdin: stdin, stdout: &said,
+		stderr: &said}
 	if code := a.run(); code != exitBadInput || stored(t, "hard.csv") != somePauses {
 		t.Errorf("standard input from the output: exit code %d\n%s", code, &said)
 	}
@@ -181,7 +182,8 @@ func TestAuditSkipsItsOwnReports(t *testing.T) {
 			strings.Contains(said, "for lack of a line") {
 			t.Errorf("%s with reports: got\n%s\nwant\n%s", source, said, want.out)
 		}
-		if r := fence("audit", "logs/incident.txt"); r.code != exitBadInput || !strings.Contains(r.errors, "is a report") {
+		if r := fence("audit", "logs/incident.txt"); r.code != exitBadInput ||
+			!strings.Contains(r.errors, "is a report") {
 			t.Errorf("%s, the report alone: exit code %d\n%s", source, r.code, r.errors)
 		}
 	}

@@ -211,8 +211,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 // with the events that were assumed on that day.
 func TestReleasedLogsOpenWhole(t *testing.T) {
 	t.Chdir("testdata/released")
-	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log", "application.ndjson",
-		"election.log", "election.ndjson"}
+	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log",
+		"application.ndjson", "election.log", "election.ndjson"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}

@@ -107,7 +107,8 @@ func TestEveryFormatNamesAnAmbiguousDate(t *testing.T) {
 }
 
 func TestHelpOmitsADefaultDurationOfZero(t *testing.T) {
-	if help := fine(t, "audit", "-h"); !strings.Contains(help, "--skew duration") || strings.Contains(help, "(default 0") {
+	if help := fine(t, "audit", "-h"); !strings.Contains(help, "--skew duration") ||
+		strings.Contains(help, "(default 0") {
 		t.Errorf("got\n%s", help)
 	}
 }
@@ -125,9 +126,11 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 		{"", "", []string{"run", "mutex/coordinator", "--until", mark}},
 		{"", "", []string{"run", "mutex/coordinator", "--set", "fault=at 1ms pause P1 for " + mark}},
 		{"p.yaml", "lease: DURATION\n", []string{"compare", "--trials", "2", "--params", "p.yaml"}},
-		{"t.log", "0 | a | grant | to=b until=5\n\"DURATION\" | a | pause | for=DURATION\n", []string{"audit", "t.log"}},
+		{"t.log", "0 | a | grant | to=b until=5\n\"DURATION\" | a | pause | for=DURATION\n",
+			[]string{"audit", "t.log"}},
 		{"w.csv", "time,actor,event,ttl\n0,a,grant,\"DURATION\"\n100000,b,grant,1s\n", []string{"audit", "w.csv"}},
-		{"p.csv", "# recorded: 30 days\npause\n\"DURATION\"\n1.5s\n", []string{"advise", "--pauses", "p.csv", "--lease", mark}},
+		{"p.csv", "# recorded: 30 days\npause\n\"DURATION\"\n1.5s\n",
+			[]string{"advise", "--pauses", "p.csv", "--lease", mark}},
 		{"p.csv", "# recorded: DURATION\npause\n1s\n", []string{"advise", "--pauses", "p.csv", "--lease", "15s"}},
 		{"p.csv", "pause\n1s\n", []string{"advise", "--pauses", "p.csv", "--lease", "15s", "--recorded", mark}},
 	}
@@ -138,7 +141,9 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 			if in.file != "" {
 				write(t, in.file, strings.ReplaceAll(in.text, mark, spelling))
 			}
-			return fence(lists.Map(in.args, func(arg string) string { return strings.ReplaceAll(arg, mark, spelling) })...)
+			return fence(lists.Map(in.args, func(arg string) string {
+				return strings.ReplaceAll(arg, mark, spelling)
+			})...)
 		}
 		want := run("3m36s")
 		if want.code == exitBadInput {

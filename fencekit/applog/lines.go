@@ -100,7 +100,8 @@ func (r *reader) logfmtCells(row *record, line, envelopeKey string) error {
 		row.cells = append(row.cells, cell{r.inner(envelopeKey, "msg"), message})
 	}
 	// A stamp without a year is worth less than that of an envelope.
-	if stamp != "" && !strings.Contains(line, " time=") && (row.time == "" || !lacksYear(stamp) || lacksYear(row.time)) {
+	if stamp != "" && !strings.Contains(line, " time=") &&
+		(row.time == "" || !lacksYear(stamp) || lacksYear(row.time)) {
 		row.cells = append(row.cells, cell{r.column("time"), stamp})
 	}
 	if syntax, ok := errors.AsType[*logfmt.SyntaxError](d.Err()); ok {

@@ -83,8 +83,9 @@ func lawText(b []byte) string {
 }
 
 func (p *Params) stored() paramsJSON {
-	return paramsJSON{p.Clients, jsonDuration(p.Lease), jsonDuration(p.Horizon), jsonDuration(p.Margin), law{p.Think}, law{p.Work},
-		jsonDuration(p.Gap), p.Writes, p.PauseP, p.PauseRate, law{p.Pause}, law{p.WireOff}, law{p.Wire}, stepLaw{p.Step},
+	return paramsJSON{p.Clients, jsonDuration(p.Lease), jsonDuration(p.Horizon), jsonDuration(p.Margin), law{p.Think},
+		law{p.Work}, jsonDuration(p.Gap), p.Writes, p.PauseP, p.PauseRate,
+		law{p.Pause}, law{p.WireOff}, law{p.Wire}, stepLaw{p.Step},
 		law{p.StepEvery}, p.Drift, p.Sources, p.Failover, law{p.FailoverEvery}, p.FailoverLoses, p.Release,
 		p.EarlyRelease, p.Clock, p.ReadModifyWrite, p.Fence}
 }

@@ -35,11 +35,11 @@ const (
 const reportHead, reportTail = 256 << 10, 64 << 10
 
 const (
-	// commandLine matches the line that says how to make a report again, in text, LaTeX, Markdown or a figure's caption.
+	// commandLine matches the line that says how to make a report again, in text, LaTeX, Markdown or a caption.
 	commandLine = "(?:% |`+ ?|Made by: |fence [\\d.]+; `+ ?)?fence " +
 		"(?:audit|causality|history|clock|graph|advise|measure|" +
-		"compare|sources|margin|drift|failover|grid|lanes|explain|trials|run|costs|snapshot|time|gps|atomicity|promises|" +
-		"report|claims|control|columns)\\b"
+		"compare|sources|margin|drift|failover|grid|lanes|explain|trials|run|costs|snapshot|time|gps|" +
+		"atomicity|promises|report|claims|control|columns)\\b"
 	// captionAndCommand matches the end of a caption, which has the version, and the command below it.
 	captionAndCommand = `fence\s+(?:% )?\d+\.\d+\.\d+.*\n(?:.*\n){0,3}?` + commandLine
 )

@@ -44,7 +44,8 @@ func TestProcessesSideBySide(t *testing.T) {
 func TestCutJSONIsAnOmission(t *testing.T) {
 	const (
 		calm  = `{"level":"info","ts":"2026-03-02T09:00:00Z","caller":"mvcc/hash.go:1","msg":"stored","took":"3ms"}`
-		stall = `{"level":"warn","ts":"2026-03-02T10:00:00Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"20s"}`
+		stall = `{"level":"warn","ts":"2026-03-02T10:00:00Z","caller":"wal/wal.go:1",` +
+			`"msg":"slow fdatasync","took":"20s"}`
 	)
 	docker := func(text string) string { return fmt.Sprintf(`{"log":%q,"stream":"stderr"}`, text+"\n") }
 	for _, wrap := range []func(string) string{strings.Clone, docker} {

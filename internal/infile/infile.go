@@ -90,7 +90,8 @@ type Conflict struct {
 
 func (c *Conflict) Error() string {
 	if c.Input == c.Output {
-		return fmt.Sprintf("%q is a file that this command reads, so it is not overwritten; name another output", c.Output)
+		return fmt.Sprintf("%q is a file that this command reads, so it is not overwritten; name another output",
+			c.Output)
 	}
 	return fmt.Sprintf("%q is a file that this command reads (as %s), so it is not overwritten; name another output",
 		c.Output, c.Input)

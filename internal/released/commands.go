@@ -28,7 +28,8 @@ func Commands(c *cobra.Command) []string {
 			if f.Value.Type() == "duration" && value == "0" { // as package shell spells it for the help
 				value = "0s"
 			}
-			lines = append(lines, fmt.Sprintf("%s --%s -%s %s, default %q", path, f.Name, f.Shorthand, f.Value.Type(), value))
+			lines = append(lines, fmt.Sprintf("%s --%s -%s %s, default %q", path, f.Name, f.Shorthand, f.Value.Type(),
+				value))
 		})
 	}
 	for _, sub := range c.Commands() {

@@ -15,7 +15,9 @@ func CutUnit(cell string) (number string, unit time.Duration) {
 		return cell, 0
 	}
 	number = strings.TrimRightFunc(cell, unicode.IsLetter)
-	if unit = unitCalled(cell[len(number):]); unit == 0 || number == "" || strings.ContainsAny(number, "hmsdwyPH") { // not 1m30s
+	unit = unitCalled(cell[len(number):])
+	isCompound := strings.ContainsAny(number, "hmsdwyPH") // such as 1m30s
+	if unit == 0 || number == "" || isCompound {
 		return cell, 0
 	}
 	return strings.TrimSpace(number), unit

@@ -109,7 +109,8 @@ func (m *match) stamp(allowed Order) (Stamp, error) {
 	if len(readings) == 1 {
 		return readings[0].Stamp, nil
 	}
-	return Stamp{}, &DateError{Text: m.text[m.start:m.end], Readings: append([]Reading(nil), readings...), problem: problem}
+	return Stamp{}, &DateError{Text: m.text[m.start:m.end], Readings: append([]Reading(nil), readings...),
+		problem: problem}
 }
 
 func (m *match) on(midnight time.Time) Stamp {

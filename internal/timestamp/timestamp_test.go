@@ -145,7 +145,8 @@ func TestAgreesWithPackageTime(t *testing.T) {
 		zone := time.FixedZone("", (random.IntN(105)-48)*900)
 		at := time.Unix(random.Int64N(3e9), random.Int64N(1e9)).In(zone)
 		for _, layout := range []string{time.RFC3339Nano, time.RFC1123Z, time.RFC822Z, time.RubyDate, time.ANSIC,
-			"2006-01-02 15:04:05.999999999 -0700 MST", "Monday, January 2, 2006 3:04:05.000 PM", "02/Jan/2006:15:04:05 -0700",
+			"2006-01-02 15:04:05.999999999 -0700 MST", "Monday, January 2, 2006 3:04:05.000 PM",
+			"02/Jan/2006:15:04:05 -0700",
 			"20060102T150405Z0700", "2.1.2006 15:04"} {
 			text := at.Format(layout)
 			want, _ := time.Parse(strings.TrimSuffix(layout, " MST"), at.Format(strings.TrimSuffix(layout, " MST")))
