@@ -100,6 +100,13 @@ func TestEveryFormatNamesAnAmbiguousDate(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, f := range dateFormats {
 		_, _, err := f.read(t, f.text("03/04/2025 09:00:00", "04/04/2025 09:00:00"))
+		if name == "pause table" { // it takes the order that keeps its pauses closest together, and says so
+			s, _ := recordings.LoadPauses("pauses.csv", recordings.Open, 0)
+			if said := strings.Join(s.Remarks, "; "); err != nil || !strings.Contains(said, "like 2026-12-24") {
+				t.Errorf("%s: got %v and %q, want a remark on how to write the date", name, err, said)
+			}
+			continue
+		}
 		if err == nil || !strings.Contains(err.Error(), "like 2026-12-24") {
 			t.Errorf("%s: got %v, want advice on how to write the date", name, err)
 		}
