@@ -8,7 +8,7 @@ import (
 	"fence/fencekit/trace"
 )
 
-// A contest is what the logs have about one lock. It is an index, which keeps the checks linear in the number of hosts.
+// A contest indexes the lines and terms of one lock. It keeps the checks linear in the number of hosts.
 type contest struct {
 	lock       string
 	hosts      []string           // that mention the lock, in order of their first line

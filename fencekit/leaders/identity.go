@@ -79,7 +79,7 @@ func areConcurrent(a, b *stream) bool {
 	}
 	within := lists.Where(b.lines, func(l line) bool { return contends(l) && locks[l.lock] && l.at.Before(a.ends()) })
 	shared := lists.Count(within, func(l line) bool { return lines[key{l.at, l.said}] })
-	return 2*shared < len(within) || shared == 0 && within != nil
+	return 2*shared < len(within)
 }
 
 // separate renames a group of streams by the first of their other names in which all the pairs differ.
@@ -154,7 +154,8 @@ func (s *stream) mixture() (d doubt, found bool) {
 	return d, false
 }
 
-// separateHosts is the remedy for lines that do not name their host. Columns are those of their export, if any.
+// separateHosts returns the remedy for lines that do not name their host. If they are from an export, columns lists
+// its column names.
 func separateHosts(columns []string) string {
 	if columns != nil {
 		return fmt.Sprintf("If one of the columns %s names the host, add --map host=COLUMN. Otherwise give a file for "+

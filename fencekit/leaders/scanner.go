@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/envelope"
 	"fence/internal/lists"
@@ -30,7 +31,7 @@ type line struct {
 
 func (l line) isNoise() bool { return l.Patterns == nil }
 
-func (l line) place() string { return fmt.Sprintf("%s:%d", l.file, l.number) }
+func (l line) place() string { return trace.Cite(l.file, l.number) }
 
 // showsElection reports whether a line shows that its program takes part in an election.
 func (l line) showsElection() bool {
@@ -176,8 +177,7 @@ func (s *scanner) sourceOf(l envelope.Line) *source {
 	from := s.byNames[[4]string{l.Host, l.Cluster, l.Program, l.Container}]
 	if from == nil {
 		from = &source{label: strings.Clone(l.Host), cluster: strings.Clone(l.Cluster),
-			program:   strings.Clone(l.Program),
-			container: strings.Clone(l.Container)}
+			program: strings.Clone(l.Program), container: strings.Clone(l.Container)}
 		s.byNames[[4]string{from.label, from.cluster, from.program, from.container}] = from
 		s.sources = append(s.sources, from)
 	}
@@ -233,8 +233,7 @@ func (s *scanner) checkColumns() error {
 // finish returns the streams of the file that take part in an election, or [ErrNone].
 func (s *scanner) finish() ([]*stream, error) {
 	sources := lists.Where(s.sources, func(from *source) bool {
-		return slices.ContainsFunc(from.entries,
-			entry.showsElection)
+		return slices.ContainsFunc(from.entries, entry.showsElection)
 	})
 	if sources == nil {
 		return nil, ErrNone
@@ -245,8 +244,7 @@ func (s *scanner) finish() ([]*stream, error) {
 	var streams []*stream
 	for _, from := range sources {
 		base := stream{file: s.file, fileHost: s.host, label: from.label, cluster: from.cluster, program: from.program,
-			container: from.container,
-			sampled:   len(s.sources) > 1 && s.yielded < s.lines.Count}
+			container: from.container, sampled: len(s.sources) > 1 && s.yielded < s.lines.Count}
 		if from.label == from.container && len(sources) == 1 { // replicas share the name of their container
 			base.label = ""
 		}

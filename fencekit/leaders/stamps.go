@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"fence/internal/envelope"
 	"fence/internal/timestamp"
 )
 
@@ -47,7 +46,7 @@ func fieldTime(text string) clue {
 	if c := unixTime(text); !c.IsZero() {
 		return c
 	}
-	return clueOf(envelope.ParseTime(text))
+	return clueOf(timestamp.Parse(text))
 }
 
 // unixTime reads Unix time to the microsecond. Loggers print it as a float, whose further digits are noise and whose

@@ -225,7 +225,7 @@ func (r *Reader) withoutRepeats(all []line) []line {
 		if l.role == logBegins {
 			k.at = time.Time{}
 		}
-		// In whole seconds a job may well run twice. Then the lines stand in one file, close together.
+		// In whole seconds a job may well run twice. Then both lines are in the same file.
 		twin, again := seen[k]
 		again = again && (l.stamp.Step < time.Second || l.role == logBegins || twin.file != l.file)
 		if again && l.Patterns != nil {

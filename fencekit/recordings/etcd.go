@@ -20,7 +20,7 @@ var (
 	// From etcd 3.4 on, as JSON or for the console, and before. Each is written for an fsync of more than 1 s.
 	slowSync    = newPattern("slow fdatasync", `slow fdatasync`)
 	oldSlowSync = newPattern("sync duration of ", `sync duration of `+goDuration+`, expected less than`)
-	// What is left of such a line without its message. Requests have other expected durations.
+	// syncTail matches the end of such a line whose message was cut off. Requests have other expected durations.
 	syncTail = newPattern("expected-duration", `took\W+`+goDuration+`\W+expected-duration\W+1s`)
 	took     = regexp.MustCompile(`took\W+` + goDuration)
 	oldTook  = regexp.MustCompile(`took too long (?:\(|\[)` + goDuration)
