@@ -90,7 +90,7 @@ bench: ## run the benchmarks that docs/performance.md quotes
 golden: ## rewrite the golden files; commit only differences that you can explain
 	scripts/golden.sh
 
-figures: ## redraw the figures of the README and docs/figures.md
+figures: ## redraw the figures of the README and the manual
 	scripts/figures.sh
 
 notebooks: ## run the notebooks and store their outputs; NAME=03-margin runs one

@@ -1,6 +1,11 @@
 #!/usr/bin/env bash
-# Draws the figures that the pages show, by the commands that stand in the pages: every line of theirs that writes to
+# Draws the figures of the README and the manual, by running every command and snippet of theirs that writes to
 # docs/figures. A test says when a picture is out of date.
+#
+# docs/lab.png and docs/report.png are screenshots, which this script does not take. For the second, run
+# fence report, then:
+#   chromium --headless --hide-scrollbars --window-size=1100,760 --screenshot=docs/report.png fence-report/index.html
+#
 # usage: scripts/figures.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -19,6 +24,6 @@ awk -v module="$(go list -m)" '
   /^```$/ { if (code ~ /Save\("docs\/figures\//) print "{\n" code "}"; code = ""; next }
   { code = code $0 "\n" }
   END { print "}" }
-' docs/figures.md >out/gallery/main.go
+' README.md docs/studies.md >out/gallery/main.go
 go run ./out/gallery
 rm -r out/gallery

@@ -14,6 +14,9 @@ import (
 	"testing"
 )
 
+// figurePages are the pages whose commands and snippets draw the pictures in docs/figures.
+var figurePages = []string{"docs/figures.md", "docs/studies.md", "README.md"}
+
 // drawsInto finds the commands of the pages that draw a picture into docs/figures.
 var drawsInto = regexp.MustCompile(`(?m)^go run \./cmd/fence (.* -o (docs/figures/[a-z-]+\.svg))$`)
 
@@ -39,7 +42,7 @@ func TestFiguresOfThePagesAreCurrent(t *testing.T) {
 	drawn := map[string]bool{}
 	// TestSnippetsOfFiguresRun checks that the pictures of snippets are current.
 	saved := map[string]bool{}
-	for _, page := range []string{"docs/figures.md", "README.md"} { // the README shows pictures of the other
+	for _, page := range figurePages {
 		text, err := os.ReadFile(filepath.Join(home, page))
 		if err != nil {
 			t.Fatal(err)
@@ -107,17 +110,17 @@ func TestDiffer(t *testing.T) {
 	}
 }
 
-// The snippets of the page of figures are built as one program, which draws each.
+// The Go snippets of figurePages are built as one program, which draws each.
 func TestSnippetsOfFiguresRun(t *testing.T) {
 	if testing.Short() {
 		return // it builds a program, which has nothing to do with this one
 	}
 	t.Chdir("../..")
-	text, err := os.ReadFile("docs/figures.md")
-	if err != nil {
-		t.Fatal(err)
+	var text string
+	for _, page := range figurePages {
+		text += stored(t, page)
 	}
-	snippets := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(string(text), -1)
+	snippets := regexp.MustCompile("(?ms)^```go\n(.*?)^```$").FindAllStringSubmatch(text, -1)
 	if len(snippets) < 12 {
 		t.Errorf("%d snippets, want 12", len(snippets))
 	}

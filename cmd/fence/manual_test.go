@@ -30,6 +30,7 @@ func TestPagesCommandsRun(t *testing.T) {
 		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
 		"docs/incidents.md": 3, "docs/lessons.md": 8, "docs/elections.md": 4}
 	maps.Copy(pages, map[string]int{"docs/README.md": 1, "docs/first-hour.md": 20, "docs/leases.md": 8, "docs/validation.md": 2})
+	pages["docs/studies.md"] = 2
 	scratch := t.TempDir()
 	t.Chdir("../..")
 	for page, least := range pages {

@@ -17,7 +17,7 @@ const pageHead = `# Results: columns, counters and events
 
 This page explains the columns of the lease experiments, what the audit counts and judges, and the events of a log.
 "fence columns" prints every column with its unit and method, and "fence columns -f md" generates this page.
-[figures.md](figures.md#the-columns-of-a-family) has the columns of protocol families.
+[Studies](studies.md#the-columns-of-a-family) has the columns of protocol families.
 
 ## Columns of the experiments
 
@@ -26,7 +26,7 @@ are in milliseconds and end in _ms. Counts are sums over the trials. A missing v
 in JSON.
 
 With --versus, the _diff columns of a grid are relative to the chosen baseline. With --precision, rows differ in their
-number of trials, and the column precise says which reached it; see [Questions](leases.md#questions-to-a-sweep).
+number of trials, and the column precise says which reached it; see [Questions](studies.md#questions-to-a-sweep).
 
 `
 
