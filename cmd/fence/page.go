@@ -21,9 +21,9 @@ This page explains the columns of the lease experiments, what the audit counts a
 
 ## Columns of the experiments
 
-The first columns say what a row is about. In grid they are the parameters that vary, named like their flags. Durations
-are in milliseconds and end in _ms. Counts are sums over the trials. A missing value is an empty field in CSV and null
-in JSON.
+The first columns identify the row. In the output of "fence grid" they are the parameters that vary, named like their
+flags. Durations are in milliseconds, and their column names end in _ms. Counts are sums over the trials. A missing
+value is an empty field in CSV and null in JSON.
 
 With --versus, the _diff columns of a grid are relative to the chosen baseline. With --precision, rows differ in their
 number of trials, and the column precise says which reached it; see [Questions](studies.md#questions-to-a-sweep).
@@ -37,10 +37,10 @@ Further columns add a suffix to one of these names, as in work_destroyed_per_tri
 | suffix | meaning | interval for many events |
 | :--- | :--- | :--- |
 | _low, _high | the limits of the 95 % confidence interval over trials | |
-| _pct | after trials_…, the share of all trials | Wilson |
+| _pct | for a column trials_…: its share of all trials | Wilson |
 | _per_trial | the mean over the trials | Student's t |
 | _per_hour, _per_million | that mean for an hour of the model's time, or a million writes sent | the same, scaled |
-| _diff | the mean difference to the first row of the group, on the same seeds; missing there | paired t |
+| _diff | the mean difference from the group's first row, on the same seeds; missing in that row | paired t |
 
 abort_pct and applied_pct are ratios of sums, with intervals by the delta method.
 
@@ -48,8 +48,8 @@ Those intervals would be too narrow for few events. Up to 100 effective events, 
 gamma interval of Fay and Feuer on the trials' own variance, a share has a beta interval (Clopper-Pearson for trials),
 and a difference combines two gamma intervals. One event in 4,000 trials has the upper limit 0.00139.
 
-A cluster of events in one trial counts as about one effective event. A share near 100 % counts the trials or writes
-that lack the event. A difference counts only the events that one row has and the other lacks.
+A cluster of events in one trial counts as about one effective event. For a share near 100 %, the events are the trials
+or writes that are not in the share. For a difference, they are the events that one row has and the other lacks.
 "go doc fence/fencekit/interval" has the details and the measured coverage. Your own metrics and the measures of
 families follow the rule in "go doc fence/fencekit/frame.Mean".
 
@@ -123,7 +123,7 @@ func eventWords(b *strings.Builder) {
 		frame.ColumnOf("sign", trace.Kinds(), func(k trace.Kind) string { return string(k.Glyph()) }),
 		frame.ColumnOf("meaning and fields", trace.Kinds(), trace.Kind.Doc)))
 	b.WriteString("\n## Events of a log\n\n[logs.md](logs.md) shows how to write a log. " +
-		"The sign stands for the event in lanes drawn as text.\n\n")
+		"The sign is the character that marks the event in lanes drawn as text.\n\n")
 	b.WriteString(table)
 }
 

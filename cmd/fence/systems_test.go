@@ -19,12 +19,11 @@ import (
 const familiesTitle = "## Protocol families\n"
 
 const familiesText = `
-Each family lists its algorithms, and "fence explain" tells any of them step by step. "fence run --list" shows their
-sources, the faults that they survive, their knobs, and the twins that are broken on purpose. Where an algorithm does
-not keep a rule, the rule follows with a run that violates it.
+Each section lists the algorithms of one family. "fence explain" steps through any of them. "fence run --list" with the
+family's name shows their sources, the faults that they survive, the knobs, and the twins that are broken on purpose.
 
-The tests judge every algorithm in seeded runs and under the faults that it survives. Unless it depends on durations,
-they also explore every order of three processes.
+The tests check every algorithm in seeded runs and under the faults that it survives. Unless an algorithm depends on
+durations, they also explore every order of messages among three processes.
 `
 
 // TestSystemsPageHasTheFamilies holds the page's algorithms to the list of families; -update writes them.
@@ -60,6 +59,7 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 			broken = append(broken, runs...)
 		}
 		if len(broken) > 0 {
+			b.WriteString("\nRules that an algorithm does not keep, each with a run that violates it:\n")
 			b.WriteString("\n- " + strings.Join(broken, "\n- ") + "\n")
 		}
 	}
