@@ -102,8 +102,9 @@ var (
 			"has no such flags: set LeaseDuration, RenewDeadline and RetryPeriod in the options of its manager, or in "+
 			"client-go's LeaderElectionConfig.")
 	openShift = clientGo("leaderElection:\n  leaseDuration: %ss\n  renewDeadline: %ss\n  retryPeriod: %ss",
-		"They go into the file that the operator reads with --config. In Go, set LeaseDuration, RenewDeadline and "+
-			"RetryPeriod of configv1.LeaderElection, or of the options of a controller-runtime manager.")
+		"Set LeaseDuration, RenewDeadline and RetryPeriod in the operator's code: in library-go's "+
+			"ControllerCommandConfig, in configv1.LeaderElection, or in the options of a controller-runtime manager. "+
+			"Since March 2023, library-go's StartController ignores these keys in the file given by --config.")
 )
 
 var etcd = &system{
