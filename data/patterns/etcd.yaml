@@ -62,4 +62,4 @@ remedies:
   slow disk:
     - Give --data-dir or --wal-dir a fast disk of its own. Keep the 99th percentile of etcd_disk_wal_fsync_duration_seconds below 10 ms.
   unknown:
-    - Add the logs of the other members. --pre-vote keeps a member that comes back from deposing the leader.
+    - Add the logs of the other members. --pre-vote (from 3.4, on by default from 3.5) keeps a returning member from deposing the leader.

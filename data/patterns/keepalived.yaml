@@ -77,4 +77,4 @@ remedies:
     - Find out why the script failed. If it fails by mistake, raise fall or timeout in its vrrp_script block.
   outvoted:
     - The peer's log shows whether it was master before. If so, check that VRRP (IP protocol 112) passes between the hosts.
-    - To keep a peer that comes back from taking over, set nopreempt or preempt_delay.
+    - To keep a peer that comes back from taking over, set nopreempt or preempt_delay on it. Both work only with state BACKUP.
