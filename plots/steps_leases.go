@@ -89,7 +89,7 @@ func (b *leaseSteps) sentence(p *canvas.Renderer, width vg.Length, shown int) st
 	if shown <= len(b.d.Steps) {
 		text = fmt.Sprintf("%d. %s: %s", shown, b.d.Who(shown-1), strings.Join(b.d.Steps[shown-1].Words, "; "))
 	}
-	return steplayout.NewBlock(p.TextStyle(p.LabelSize, p.Ink), width, text)
+	return steplayout.NewParagraphs(p.TextStyle(p.LabelSize, p.Ink), width, text)
 }
 
 // sentenceHeight returns the height of the longest sentence, so that the lanes do not move from step to step.

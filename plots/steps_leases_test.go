@@ -36,7 +36,7 @@ func TestLessonsAboutLeasesSayTheirStressedStep(t *testing.T) {
 func TestLessonAboutSeatsNamesSeatsAndTokens(t *testing.T) {
 	d := diagramOf(t, "coordination", "fenced-lease")
 	words := strings.ReplaceAll(wordsIn(t, frame.Must(plots.Steps(d))), "\n", " ")
-	wanted := map[string]int{"for seat 1, with token 1": 1, "for seat 1, with token 2": 1, "sells seat 1": 1}
+	wanted := map[string]int{"for seat 1, with token 1": 1, "for seat 1, with token 2": 1, "starts again": 1}
 	for want, times := range wanted {
 		if got := strings.Count(words, want); got != times {
 			t.Errorf("the picture has %q %d times, want %d", want, got, times)

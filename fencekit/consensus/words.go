@@ -78,9 +78,9 @@ func (p *pupil) tell(env *sim.Env, step func(), why func(before, after status)) 
 	terms := strings.Join(sliceutil.Map(after.log, func(term uint64) string { return fmt.Sprint(term) }), ",")
 	env.Record(trace.KindState, trace.S("val", terms))
 	if after.leads {
-		env.Show("leader, log [%s]", terms)
+		env.Show("leader, log terms [%s]", terms)
 	} else if terms != "" {
-		env.Show("log [%s]", terms)
+		env.Show("log terms [%s]", terms)
 	}
 }
 

@@ -29,7 +29,7 @@ type Lesson struct {
 	seed                    uint64
 	processes, servers      []process
 	given, knobs, expected  []entry
-	steps, hidden           []entry
+	steps, hidden, caption  []entry
 }
 
 // entry is a key of the file with its value as text. A list has commas.
@@ -102,7 +102,7 @@ func (l *Lesson) named(err error) error {
 
 // keys are those that every lesson may have.
 var keys = []string{"algorithm", "title", "question", "processes", "servers", "set", "seed", "steps", "expect",
-	"stress", "hide"}
+	"stress", "hide", "caption"}
 
 func (l *Lesson) read(top *yaml.Node, families []*protocol.Family) error {
 	all, err := pairs(top, "a lesson")
@@ -163,6 +163,8 @@ func (l *Lesson) readKey(p pair) (err error) {
 		l.expected, err = p.entries()
 	case "steps":
 		l.steps, err = p.items()
+	case "caption":
+		l.caption, err = p.items()
 	case "hide":
 		l.hidden, err = p.items()
 	default:

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
@@ -64,11 +65,54 @@ func (s *stage) hideWords(d *steps.Diagram, text string) (found bool) {
 		found = found || match
 		return match
 	}
-	d.Messages = slices.DeleteFunc(d.Messages, func(m steps.Message) bool { return matches(m.Sent, m.Words) })
+	isHidden := func(m steps.Message) bool { return matches(m.Sent, m.Words) }
+	hidden := sliceutil.Where(d.Messages, isHidden)
+	d.Messages = slices.DeleteFunc(d.Messages, isHidden)
+	for _, m := range hidden {
+		if followsShown(d, m) {
+			mergeIntoPrevious(d, m.Received)
+		}
+	}
 	for i := range d.Steps {
 		d.Steps[i].Words = slices.DeleteFunc(d.Steps[i].Words, func(phrase string) bool { return matches(i, phrase) })
 	}
 	return found
+}
+
+// followsShown reports whether a hidden message travels directly behind one that is shown: both leave in one step for
+// one process, and arrive in consecutive steps.
+func followsShown(d *steps.Diagram, hidden steps.Message) bool {
+	return hidden.Received != steps.None && slices.ContainsFunc(d.Messages, func(m steps.Message) bool {
+		return m.Sent == hidden.Sent && m.To == hidden.To && m.Received == hidden.Received-1
+	})
+}
+
+// mergeIntoPrevious moves all that happens in a step to the step before it, which must be of the same process.
+func mergeIntoPrevious(d *steps.Diagram, step int) {
+	from, into := &d.Steps[step], &d.Steps[step-1]
+	into.Words = append(into.Words, from.Words...)
+	from.Words = nil
+	move := func(use *int) {
+		if *use == step {
+			*use = step - 1
+		}
+	}
+	for i := range d.Messages {
+		move(&d.Messages[i].Sent)
+	}
+	for i := range d.States {
+		move(&d.States[i].From)
+		move(&d.States[i].To)
+	}
+	d.States = slices.DeleteFunc(d.States, func(s steps.State) bool { return s.From == step-1 && s.To == step-1 })
+	// A state that was interrupted only between the two steps is now one state.
+	lane := into.Lane
+	ends := slices.IndexFunc(d.States, func(s steps.State) bool { return s.Lane == lane && s.To == step-1 })
+	begins := slices.IndexFunc(d.States, func(s steps.State) bool { return s.Lane == lane && s.From == step-1 })
+	if ends >= 0 && begins >= 0 && d.States[ends].Words == d.States[begins].Words {
+		d.States[ends].To = d.States[begins].To
+		d.States = slices.Delete(d.States, begins, begins+1)
+	}
 }
 
 // dropEmptySteps removes the steps that show nothing, and renumbers the others.

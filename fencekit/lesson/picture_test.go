@@ -12,10 +12,16 @@ import (
 	"fence/internal/sliceutil"
 )
 
-func shippedDiagram(t *testing.T, name string) *steps.Diagram {
+// shippedDiagram returns the diagram of a built-in lesson, after replacing pairs of old and new texts in its file.
+func shippedDiagram(t *testing.T, name string, edits ...string) *steps.Diagram {
 	t.Helper()
 	family, algorithm, _ := strings.Cut(name, "/")
-	l, err := lesson.Load(families.Named(family), algorithm)
+	source, err := lesson.Source(families.Named(family), algorithm)
+	if err != nil {
+		t.Fatal(err)
+	}
+	edited := strings.NewReplacer(edits...).Replace(string(source))
+	l, err := lesson.Read(strings.NewReader(edited), name, families.Named(family))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,14 +34,60 @@ func shippedDiagram(t *testing.T, name string) *steps.Diagram {
 
 func TestTheFooterNamesTheRuleOfTheLesson(t *testing.T) {
 	for name, want := range map[string]string{
-		"multicast/acknowledged": "Keeps “total order”.",
-		"multicast/causal":       "Keeps “causal order”.",
-		"locks/plain":            "Keeps “no unlocked write applied”, but not “mutual exclusion”.",
+		"multicast/acknowledged": "The rule “total order” holds.",
+		"multicast/causal":       "The rule “causal order” holds.",
+		"locks/plain":            "The rule “no unlocked write applied” holds, but not “mutual exclusion”.",
 		"mutex/block-nothing":    "Violates “mutual exclusion”.",
 	} {
-		if got := shippedDiagram(t, name).Outcome; !strings.HasSuffix(got, want) {
+		// The edit turns the caption, which would replace the footer, into a question.
+		if got := shippedDiagram(t, name, "caption:", "question:").Outcome; !strings.HasSuffix(got, want) {
 			t.Errorf("%s: got %q, want it to end in %q", name, got, want)
 		}
+	}
+}
+
+func TestACaptionIsShownOnlyIfTheRunGoesAsExpected(t *testing.T) {
+	lines := strings.Split(shippedDiagram(t, "clocksync/ntp").Outcome, "\n")
+	if len(lines) != 3 || !strings.HasPrefix(lines[1], "delay = ") {
+		t.Errorf("got %q, want the three lines of the caption", lines)
+	}
+	got := shippedDiagram(t, "clocksync/ntp", "clock: 300ms", "clock: 400ms").Outcome
+	if strings.Contains(got, "200") || !strings.Contains(got, "+300ms") {
+		t.Errorf("with another clock, got %q, want the new outcome", got)
+	}
+}
+
+func TestAHiddenMessageSharesTheStepOfTheOneThatItFollows(t *testing.T) {
+	d := shippedDiagram(t, "multicast/acknowledged")
+	const want = "gets deposit (ts 1) from P1; (1,P1) < (1,P2): deposit first; delivers deposit; 1000 + 100 = 1100; " +
+		"sends ack deposit to P1"
+	if got := d.Sentence(2); got != want || len(d.Steps) != 6 {
+		t.Errorf("want 6 steps, the third being %q; got\n%s", want, d)
+	}
+	ofP2 := sliceutil.Where(d.States, func(s steps.State) bool { return s.Lane == 1 })
+	if want := []steps.State{{Lane: 1, Words: "holds interest", From: 1, To: 5}}; !slices.Equal(ofP2, want) {
+		t.Errorf("got the states %v, want %v", ofP2, want)
+	}
+	// If another step comes between the two arrivals, the delivery must not move before it.
+	d = shippedDiagram(t, "multicast/acknowledged",
+		"P2 receives ack", "P1 receives interest", "P1 receives interest", "P2 receives ack")
+	if got := d.Sentence(2); strings.Contains(got, "delivers") {
+		t.Errorf("P2 delivers before the ack arrives:\n%s", d)
+	}
+}
+
+func TestAnAbortedTransactionHasABarToTheEnd(t *testing.T) {
+	got := sliceutil.Where(shippedDiagram(t, "txn/timestamp").States, func(s steps.State) bool { return s.Stopped })
+	want := []steps.State{{Lane: 0, Words: "aborted", From: 2, To: steps.None, Stopped: true}}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestDijkstraScholtenHasItsTree(t *testing.T) {
+	g := shippedDiagram(t, "termination/dijkstra-scholten").Graph
+	if got, want := sliceutil.Map(g.Edges, g.Name), []string{"P1→P2", "P2→P3"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
@@ -64,7 +116,7 @@ func TestADeadlockHasItsWaitForGraph(t *testing.T) {
 
 func TestT2IsWrittenAtTheReceipt(t *testing.T) {
 	story := shippedDiagram(t, "clocksync/ntp").String()
-	for _, want := range []string{"liar: gets request from client; T2 = 902ms\n", "liar: T3 = 904ms; sends"} {
+	for _, want := range []string{"server: gets request from client; T2 = 310ms\n", "server: T3 = 320ms; sends"} {
 		if !strings.Contains(story, want) {
 			t.Errorf("%q is missing from\n%s", want, story)
 		}

@@ -119,18 +119,21 @@ func (s *stage) lanes(l *trace.Log) []string {
 	return slices.Insert(processes, (len(processes)+1)/2, added...)
 }
 
-// footer returns the text below the picture: the sentences of the outcome, and the rule that the run keeps. The last
-// sentence names the violated rules, if there are any. For an expected violation by a correct algorithm, it becomes
-// "Keeps X, but not Y".
+// footer returns the text below the picture. That is the lesson's caption, if it has one and all went as expected.
+// Otherwise it is the sentences of the outcome, and a rule that holds. The last sentence names the violated rules, if
+// there are any. For an expected violation by a correct algorithm, it becomes "The rule X holds, but not Y".
 func (s *stage) footer(out *Solution, sentences []string) string {
+	if s.caption != nil && out.Unexpected == nil {
+		return strings.Join(sliceutil.Map(s.caption, func(line entry) string { return line.value }), "\n")
+	}
 	sentences = slices.Clone(sentences)
 	violated := sliceutil.Map(s.violated(out), func(v Verdict) string { return "“" + v.Property + "”" })
 	kept := s.highlighted(out.Rules)
 	switch {
 	case len(violated) == 0 && (kept != "" || out.Rules[0].Outcome == audit.OK):
-		sentences = append(sentences, "Keeps “"+cmp.Or(kept, out.Rules[0].Property)+"”.")
+		sentences = append(sentences, "The rule “"+cmp.Or(kept, out.Rules[0].Property)+"” holds.")
 	case kept != "" && !s.algorithm.Twin && out.Unexpected == nil:
-		sentences[len(sentences)-1] = "Keeps “" + kept + "”, but not " + textutil.Join(violated, "or") + "."
+		sentences[len(sentences)-1] = "The rule “" + kept + "” holds, but not " + textutil.Join(violated, "or") + "."
 	}
 	return strings.Join(sentences, " ")
 }

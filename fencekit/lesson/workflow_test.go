@@ -58,7 +58,7 @@ func TestWorkflowRefusesWithTheLineAndTheReason(t *testing.T) {
 func TestHideLeavesOutProcessesWordsAndFacts(t *testing.T) {
 	s, err := workflowSolve(t, `keys
 steps: [P1 takes over, P1 loses answer, P2 takes over]
-hide: [store, P1 takes over, tells the store, look-up, stops, bookings, nonsense]`)
+hide: [store, P1 takes over, tells the store, look-up, stores the key, stops, bookings, nonsense]`)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ import (
 // Diagram is a run as steps on lanes. Package plots draws it.
 type Diagram struct {
 	Title    string // the point that it makes
-	Outcome  string // what it comes to, written below it
+	Outcome  string // what it comes to, written below it; it may have several lines
 	Lanes    []Lane
 	Steps    []Step
 	Messages []Message
@@ -77,7 +77,7 @@ type State struct {
 	Lane     int
 	Words    string
 	From, To int
-	Stopped  bool // the process is down or paused
+	Stopped  bool // the process is down, paused or aborted
 }
 
 // Who returns the name of who takes a step.

@@ -19,6 +19,7 @@ var teaching = &protocol.Teaching{
 	Stage:    stage,
 	Outcome:  outcome,
 	Cost:     "control_messages",
+	Graph:    largestTree,
 }
 
 func stage(in *protocol.Instance) error {

@@ -45,3 +45,23 @@ func Trees(l *trace.Log) []*graph.Graph {
 	shown := min(6, len(changes))
 	return sliceutil.Map(sliceutil.UpTo(shown), func(k int) *graph.Graph { return Tree(l, changes[k*(len(changes)-1)/max(1, shown-1)].At) })
 }
+
+// largestTree returns the activation tree when it first has the most edges, or nil if it never has one.
+func largestTree(l *trace.Log) *graph.Graph {
+	largest := &graph.Graph{}
+	for i, e := range l.Events {
+		if parent := e.First("parent"); parent == "" || parent == noParent {
+			continue
+		}
+		soFar := &trace.Log{Header: l.Header, Events: l.Events[:i+1]} // later events may have the same time
+		if tree := Tree(soFar, e.At); len(tree.Edges) > len(largest.Edges) {
+			largest = tree
+		}
+	}
+	if largest.Edges == nil {
+		return nil
+	}
+	g := graph.Of(sliceutil.Map(largest.Nodes, func(n graph.Node) string { return n.Name })...)
+	g.Title, g.Edges, g.Layered = "Largest tree, parent → child", largest.Edges, true
+	return g
+}

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
 	"fence/fencekit/txn/workload"
@@ -20,7 +21,7 @@ var teaching = func() *protocol.Teaching {
 	t.Outcome = func(l *trace.Log, in *protocol.Instance) []protocol.Fact {
 		return slices.Concat(shared(l, in), stampFacts(l, in), serialOrder(l))
 	}
-	t.Table = stampTable
+	t.Table, t.Redraw = stampTable, drawAborts
 	return t
 }()
 
@@ -137,4 +138,23 @@ func (p *pupil) receive(env *sim.Env, from sim.NodeID, a answer) (reply, bool) {
 		p.turns.End()
 	}
 	return result, finished
+}
+
+// drawAborts fills the lane of a transaction with a grey bar from its abort on, since a lesson does not repeat it. In a
+// diagram with messages, lanes are also sites, which go on.
+func drawAborts(d *steps.Diagram) {
+	if len(d.Messages) > 0 {
+		return
+	}
+	isAbort := func(words string) bool { return words == "aborts" || strings.HasSuffix(words, ": aborts") }
+	for lane := range d.Lanes {
+		abort := slices.IndexFunc(d.Steps, func(s steps.Step) bool {
+			return s.Lane == lane && slices.ContainsFunc(s.Words, isAbort)
+		})
+		outlasts := func(s steps.State) bool { return s.Lane == lane && (s.To == steps.None || s.To > abort) }
+		if abort >= 0 && !slices.ContainsFunc(d.States, outlasts) {
+			bar := steps.State{Lane: lane, Words: "aborted", From: abort, To: steps.None, Stopped: true}
+			d.States = append(d.States, bar)
+		}
+	}
 }

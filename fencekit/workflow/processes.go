@@ -126,6 +126,9 @@ func (a *agent) do(env *sim.Env, s step) {
 		key += "-" + env.Name(env.Self())
 	}
 	env.Say("%s", a.why(s, key))
+	if s.call == book && a.last.call == lookUp && !a.ownKey {
+		env.Say("retries with the same key")
+	}
 	if a.last = s; s.call != "" {
 		env.Send(providerNode, calling{s.call, key, a.trip.Proposal})
 	} else if s.Do != "" {

@@ -90,6 +90,9 @@ func (p *provider) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch i := slices.IndexFunc(made, func(key string) bool { return c.Call == statement || p.keys && key == c.Key }); {
 	case i >= 0:
 		env.Record(trace.KindLocal, trace.S("text", "finds "+made[i]))
+		if c.Call == book {
+			env.Say("knows this key: does not book again")
+		}
 		env.Say("finds booking-%d", i+1)
 		env.Send(from, answer{name(i)})
 	case c.Call == book:
@@ -97,6 +100,9 @@ func (p *provider) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 		env.Record(trace.KindApplied, trace.S("id", name(len(made))), trace.S("by", env.Name(from)), trace.N("version", int64(c.Version)))
 		env.Say("makes booking-%d", len(made)+1)
 		env.Say("for version %d", c.Version)
+		if p.keys {
+			env.Say("stores the key with it")
+		}
 		env.Show("bookings: %d", len(made)+1)
 		env.Send(from, answer{name(len(made))})
 	case p.keys || c.Call == statement:

@@ -1,18 +1,14 @@
+# With several servers, the majority outvotes a liar: see data/exercises/ntp-liar.yaml.
 algorithm: clocksync/ntp
-title: Four timestamps give an offset and a delay. Two servers agree, and outvote the liar. (Time is not to scale.)
+title: "NTP: four timestamps tell the client how far the server's clock is ahead, and how long the messages took."
 processes: {client: {clock: 100ms}}
-servers:
-  S1: {clock: 300ms}
-  S2: {clock: 300ms}
-  liar: {clock: 900ms}
-set: {handling: 2ms}
+servers: {server: {clock: 300ms}}
+set: {servers: 1, handling: 10ms, there: 10ms, back: 10ms}
 steps:
   - client asks
-  - liar receives request at 2ms
-  - client receives reply from liar at 6ms
-  - S2 receives request at 7ms
-  - client receives reply from S2 at 16ms
-  - S1 receives request at 17ms
-  - client receives reply from S1 at 36ms
-expect: {correction: +200ms, reading: 336ms, error: 0}
-stress: client outvoted
+expect: {offset: +200ms, delay: 20ms, bound: 10ms, reading: 330ms}
+stress: client steps
+caption: |
+  offset = ((T2 − T1) + (T3 − T4)) / 2 = ((310 − 100) + (320 − 130)) / 2 = +200 ms
+  delay = (T4 − T1) − (T3 − T2) = (130 − 100) − (320 − 310) = 20 ms
+  The client adds the offset to its clock. That is exact if both messages take equally long, and off by at most delay / 2.

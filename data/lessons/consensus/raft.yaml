@@ -10,3 +10,6 @@ steps:
 expect: {leader: P1}
 stress: "P1 #1 on 2 of 3"
 hide: [applies, terms in the logs]
+caption: |
+  A new leader first appends an empty entry (no-op). Here that is entry #1. “log terms [1]” is a log with one entry, of term 1.
+  An entry of the leader's term is committed once a majority has stored it. P3 is not needed.

@@ -1,5 +1,5 @@
 algorithm: locks/plain
-title: A wakes after its lease has expired. The store has seen token 42, so it refuses 41.
+title: "A plain lease is not enough: client A pauses, and writes after its lease has expired. Only the store stops it."
 processes: [A, B]
 servers: [store, service]
 last-token: 40
@@ -9,3 +9,6 @@ steps:
   - B asks at 1s
 expect: {holders: [A, B], applied writes: [B], refused writes: [A], violates: mutual exclusion}
 stress: store refuses
+caption: |
+  The lock alone fails: A and B both think that they hold it.
+  The data is safe because the store checks fencing tokens: it has seen B's 42, so it refuses A's 41.

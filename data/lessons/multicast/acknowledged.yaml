@@ -1,13 +1,18 @@
+# Each process also acknowledges its own message. Remove hide to see those acks as arrows, and their counts.
 algorithm: multicast/acknowledged
-title: Both deliver by timestamp, once all have acknowledged. Both copies end at 1111, and none at 1110.
+title: "Totally ordered multicast: two updates cross, yet both copies of an account apply them in the same order."
 processes: [P1, P2]
 account: 1000
 steps:
   - P1 multicasts deposit +100
   - P2 multicasts interest +1%
   - P2 receives deposit
-  - P1 receives interest
   - P2 receives ack
+  - P1 receives interest
   - P1 receives ack
 expect: {P1 delivers: [deposit, interest], P2 delivers: [deposit, interest], accounts: [1111 at P1, 1111 at P2]}
 stress: P2 deposit first
+hide: [P1 ack deposit, P2 ack interest, acks, but deposit]
+caption: |
+  Updates queue by (timestamp, sender). The first is delivered when both have acked it; sending counts as an ack.
+  Both copies go from 1000 to 1111. In the order of arrival, P2 would get 1000 + 1% = 1010, then 1010 + 100 = 1110.

@@ -1,5 +1,5 @@
 algorithm: ordering/gap-buffer
-title: Version 2 arrives first and waits for version 1. The order never goes back to “paid”.
+title: "A buffer restores the sequence: version 2 arrives first and waits for version 1."
 processes: [orders, shipping]
 steps:
   - orders publishes paid
@@ -11,3 +11,6 @@ expect:
   shipping applies: [v1, v2]
   shipping ends with: shipped
 stress: shipping holds v2
+caption: |
+  The receiver applies versions in sequence, buffers one that is early, and ignores one that it already has.
+  So the status never goes back from “shipped” to “paid”.

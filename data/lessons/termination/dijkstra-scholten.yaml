@@ -1,5 +1,5 @@
 algorithm: termination/dijkstra-scholten
-title: Every job is answered, and the parent last. So the root is answered only when all work is done.
+title: "Dijkstra-Scholten: a process answers its parent last, so the root P1 is answered only when all work is done."
 processes: [P1, P2, P3]
 steps:
   - P1 sends a job to P2
@@ -15,3 +15,7 @@ steps:
   - P3 finishes
 expect: {announcement: after the end}
 stress: P1 announces
+hide: [finishes]
+caption: |
+  The deficit counts the jobs that a process has sent and that are not answered yet.
+  A process leaves the tree when it is idle and its deficit is 0.

@@ -1,13 +1,17 @@
 # The processes are agents. Version 3 of the trip is approved at the start.
-# Remove the last line to see the store, from which B learns that A may have booked.
+# Remove hide to see the store, and B's look-up, which finds nothing because A's request is still on its way.
 algorithm: workflow/keys
-title: Agent A books a trip and crashes. Agent B asks with the same idempotency key, so nothing is booked twice.
+title: "Idempotency keys: agent B repeats the request of the crashed agent A, but the trip is booked only once."
 processes: [A, B]
 steps:
   - A takes over
-  - A loses answer
-  - A crashes
+  - A crashes after A books
   - B takes over
+  - provider receives book from A after provider has no such booking
+  - provider receives book from B
 expect: {bookings: 1, trip in the store: booked}
-stress: provider finds
-hide: [store, A takes over, tells the store, for version, stops, trip in the store]
+stress: provider knows this key
+hide: [store, A takes over, tells the store, for version, stops, look-up, asks by key, no such booking, none]
+caption: |
+  B cannot know whether A's request will arrive. The key trip-17-v3 names the trip and its version, so both agents use it.
+  The provider books once per key, and answers a repeated request with the booking that it has already made.

@@ -104,7 +104,11 @@ func sayCount(env Env, answered []bool, what string) {
 }
 
 func announce(env Env, proposed word) {
+	isNew := !env.Decided()
 	settle(env, proposed)
+	if isNew {
+		env.sim.Say("logs the decision")
+	}
 	env.Broadcast(decision(env))
 }
 

@@ -50,6 +50,16 @@ func NewBlock(style text.Style, width vg.Length, texts ...string) (b Block) {
 	return b
 }
 
+// NewParagraphs wraps each line of a text to a width. Unlike [NewBlock], it starts a new line where the text does.
+func NewParagraphs(style text.Style, width vg.Length, paragraphs string) (b Block) {
+	for line := range strings.Lines(paragraphs) {
+		wrapped := NewBlock(style, width, strings.TrimSpace(line))
+		b.lines = append(b.lines, wrapped.lines...)
+		b.Size = vg.Point{X: max(b.Size.X, wrapped.Size.X), Y: b.Size.Y + wrapped.Size.Y}
+	}
+	return b
+}
+
 // unbroken returns the pieces of a text between which a line may end: its words, comparisons such as 8 < 12, and
 // short tuples such as (T1, T2).
 func unbroken(text string) (pieces []string) {
@@ -127,28 +137,32 @@ func labelShapes(style text.Style, ems vg.Length, texts ...string) []Block {
 	return sliceutil.Where(shapes, func(b Block) bool { return len(b.lines) <= max(fewest, mostLabelLines) })
 }
 
-// joinShort joins neighbouring texts, the shortest pair first, until a label has few enough lines. A calculation stays
-// with the text before it, which it explains.
+// joinShort joins neighbouring texts until a label has few enough lines. First every calculation joins the text before
+// it, which it explains, and then the shortest pairs are joined.
 func joinShort(style text.Style, texts []string) []string {
+	if len(texts) <= mostLabelLines {
+		return texts
+	}
 	texts = slices.Clone(texts)
+	joined := func(i int) string { return texts[i-1] + "; " + texts[i] }
+	width := func(i int) vg.Length { return style.Width(canvas.Literal(joined(i))) }
+	widest := widestLabel * style.Font.Size
+	for i := len(texts) - 1; i > 0; i-- {
+		if isCalculation := !strings.ContainsFunc(texts[i], unicode.IsLetter); isCalculation && width(i) <= widest {
+			texts = slices.Replace(texts, i-1, i+1, joined(i))
+		}
+	}
 	for len(texts) > mostLabelLines {
-		best, least := 0, vg.Length(0)
-		for i := 1; i < len(texts); i++ {
-			width := style.Width(canvas.Literal(texts[i-1] + "; " + texts[i]))
-			if width > widestLabel*style.Font.Size {
-				continue
-			}
-			if !strings.ContainsFunc(texts[i], unicode.IsLetter) { // a calculation
-				width /= 2
-			}
-			if best == 0 || width < least {
-				best, least = i, width
+		best := 1
+		for i := 2; i < len(texts); i++ {
+			if width(i) < width(best) {
+				best = i
 			}
 		}
-		if best == 0 {
+		if width(best) > widest {
 			break
 		}
-		texts = slices.Replace(texts, best-1, best+1, texts[best-1]+"; "+texts[best])
+		texts = slices.Replace(texts, best-1, best+1, joined(best))
 	}
 	return texts
 }

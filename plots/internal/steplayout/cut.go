@@ -79,7 +79,7 @@ func (l *layout) cutSegment(i, segment int) straight {
 // cutPoint returns the nth point of a cut. The cut passes just before each dot, because a process saves before it
 // handles the message of that step. Between lanes it bends towards the past, away from the marker between the two dots.
 func (l *layout) cutPoint(saves []int, n int) vg.Point {
-	before := func(i int) vg.Point { return l.dot(saves[i]).Sub(vg.Point{X: 2.6 * l.mark}) }
+	before := func(i int) vg.Point { return l.dot(saves[i]).Sub(vg.Point{X: l.cutLead(saves[i])}) }
 	last := len(saves) - 1
 	switch {
 	case n < 0:
@@ -97,4 +97,20 @@ func (l *layout) cutPoint(saves []int, n int) vg.Point {
 	control := vg.Point{X: early.X + 0.1*(late.X-early.X), Y: early.Y + 0.6*(late.Y-early.Y)}
 	share := vg.Length(n%curveSegments) / curveSegments
 	return canvas.Toward(canvas.Toward(from, control, share), canvas.Toward(control, to, share), share)
+}
+
+// cutLead returns how far before the dot of a step a cut crosses its lane. If a marker arrives there, the cut clears
+// the arrowhead, as far as the previous dot of the lane allows.
+func (l *layout) cutLead(save int) vg.Length {
+	least := 2.6 * l.mark
+	if !slices.ContainsFunc(l.touching[save], func(k int) bool { return l.d.Messages[k].Received == save }) {
+		return least
+	}
+	previous := l.rowBox(l.rowOf(save)).Min.X
+	for step := range save {
+		if l.laneOf(step) == l.laneOf(save) {
+			previous = max(previous, l.x[step])
+		}
+	}
+	return min(max((l.x[save]-previous)/3, least), 12*l.mark)
 }

@@ -45,7 +45,7 @@ func (b *Body) Draw(p *canvas.Renderer, c draw.Canvas) {
 		row.draw(r)
 	}
 	if b.Shown > len(l.x) {
-		at := vg.Point{X: c.Min.X, Y: c.Min.Y + (foot-l.size/2)/2}
+		at := vg.Point{X: c.Min.X, Y: c.Min.Y + (foot-l.footGap())/2}
 		l.outcome.Write(p, c, p.TextStyle(p.LabelSize, p.Ink), at, canvas.Left)
 		if l.inset != nil {
 			l.inset.draw(p, c, vg.Point{X: c.Max.X - l.inset.size().X, Y: c.Min.Y})
@@ -138,18 +138,17 @@ func (r *rowDrawer) drawBar(p *part) {
 	}
 }
 
-// fillOf returns the colour of a state. Of two that touch one is paler, so that the change is seen.
+// fillOf returns the colour of a state. Of two that touch and would look alike, one is paler, so that the change is
+// seen.
 func (r *rowDrawer) fillOf(state int) color.NRGBA {
 	s := r.d.States[state]
-	if s.Stopped {
-		return r.p.Roles.Stopped.Fill
-	}
+	fill := stateFill(r.p, s)
 	before := slices.IndexFunc(r.d.States[:state],
 		func(o steps.State) bool { return o.Lane == s.Lane && o.To == s.From })
-	if before >= 0 && r.fillOf(before) == r.p.Roles.Lease.Fill {
-		return canvas.Mix(r.p.Roles.Lease.Fill, r.p.Background, 0.5)
+	if before >= 0 && r.fillOf(before) == fill {
+		return canvas.Mix(fill, r.p.Background, 0.5)
 	}
-	return r.p.Roles.Lease.Fill
+	return fill
 }
 
 // drawText writes a label. The lines of a step's label are aligned at its dot, so that short ones stay close to it.

@@ -42,10 +42,19 @@ func newInset(p *canvas.Renderer, g *graph.Graph, width vg.Length) *inset {
 	}
 	n := vg.Length(len(g.Nodes))
 	in.area = vg.Point{X: (6 + 2.5*n) * in.radius, Y: max(4, 2.3*n) * in.radius}
+	if isChain(g) {
+		in.area = vg.Point{X: (4.5*n - 2) * in.radius, Y: max(2*in.radius+2, in.title.Size.Y)}
+	}
 	if in.size().X > 0.7*width {
 		return nil
 	}
 	return in
+}
+
+// isChain reports whether a graph is a tree in which each node is the parent of the next. It is drawn in one row.
+func isChain(g *graph.Graph) bool {
+	return g.Layered && len(g.Edges) == len(g.Nodes)-1 &&
+		!slices.ContainsFunc(g.Edges, func(e graph.Edge) bool { return e.To != e.From+1 })
 }
 
 // size is zero for a nil inset.
@@ -56,13 +65,16 @@ func (in *inset) size() vg.Point {
 	return vg.Point{X: in.title.Size.X + 3*in.em + in.area.X, Y: in.area.Y}
 }
 
-// centres returns the positions of the nodes: clockwise from the upper left, stretched to fill a box.
+// centres returns the positions of the nodes: in a row or clockwise from the upper left, stretched to fill a box.
 func (in *inset) centres(box vg.Rectangle) []vg.Point {
 	n := len(in.graph.Nodes)
 	points := make([]vg.Point, n)
 	for i := range points {
 		sin, cos := math.Sincos(2 * math.Pi * (float64(i) - 0.5) / float64(n))
 		points[i] = vg.Point{X: vg.Length(sin), Y: vg.Length(cos)}
+		if isChain(in.graph) {
+			points[i] = vg.Point{X: vg.Length(i)}
+		}
 	}
 	bounds := canvas.EmptyBounds()
 	for _, at := range points {

@@ -138,7 +138,7 @@ func newStepLayout(p *canvas.Renderer, d *steps.Diagram, width, size, ems vg.Len
 	})
 	l.cuts, l.inset = cutsOf(d, plain), newInset(p, d.Graph, width)
 	rest := strings.TrimSpace(strings.TrimPrefix(d.Outcome, d.Title)) // an exercise is titled with its outcome
-	l.outcome = NewBlock(p.TextStyle(p.LabelSize, p.Ink), width-l.inset.size().X, rest)
+	l.outcome = NewParagraphs(p.TextStyle(p.LabelSize, p.Ink), width-l.inset.size().X, rest)
 	l.chooseSpots()
 	return l
 }
@@ -338,7 +338,7 @@ func (l *layout) stack(factor vg.Length) {
 	usual := max(4, 9.5-0.75*vg.Length(lanes*len(l.starts))) * l.size // many lanes must be closer
 	if l.d.Messages == nil {
 		usual = 3 * l.size
-	} else if lanes == 2 && len(l.d.Messages) > 4 && len(l.starts) == 1 { // all arrows share one gap
+	} else if lanes == 2 && len(l.d.Messages) > 3 && len(l.starts) == 1 { // all arrows share one gap
 		usual = 12 * l.size
 	}
 	l.y = []vg.Length{0}
@@ -369,5 +369,13 @@ func (l *layout) height() vg.Length {
 	return rows*l.rowHeight() + (rows-1)*l.size + l.footHeight()
 }
 
-// footHeight is the height of the outcome and the graph below the rows.
-func (l *layout) footHeight() vg.Length { return max(l.outcome.Size.Y, l.inset.size().Y) + l.size/2 }
+// footHeight is the height of the outcome and the graph below the rows, with the gap above them.
+func (l *layout) footHeight() vg.Length { return max(l.outcome.Size.Y, l.inset.size().Y) + l.footGap() }
+
+// footGap is wider above several lines, which could otherwise be taken for the label of a step.
+func (l *layout) footGap() vg.Length {
+	if len(l.outcome.lines) > 1 {
+		return 1.2 * l.size
+	}
+	return l.size / 2
+}

@@ -1,9 +1,11 @@
 package steplayout
 
 import (
+	"image/color"
 	"slices"
 	"strings"
 
+	"fence/fencekit/steps"
 	"fence/plots/internal/canvas"
 )
 
@@ -30,4 +32,16 @@ func arrowStyle(p *canvas.Renderer, messageType string) canvas.Style {
 		return canvas.Style{Color: p.Muted}
 	}
 	return canvas.Style{Color: series(0).Color}
+}
+
+// stateFill returns the colour of a state's bar. A process that is blocked has a colour of its own. As with arrows,
+// that follows from the words alone.
+func stateFill(p *canvas.Renderer, s steps.State) color.NRGBA {
+	switch {
+	case s.Stopped:
+		return p.Roles.Stopped.Fill
+	case strings.Contains(s.Words, "waits"), strings.Contains(s.Words, "in doubt"):
+		return canvas.Mix(p.Roles.Step.Color, p.Background, 0.65)
+	}
+	return p.Roles.Lease.Fill
 }
