@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 
@@ -18,17 +17,8 @@ import (
 	"fence/fencekit/trace"
 )
 
-// takesStaleReplies reports whether an algorithm can run with the stale replies that duplicates and restarts cause,
-// even if it then breaks its rules. The others take every reply for the answer to their current request.
-func takesStaleReplies(f *protocol.Family, a protocol.Algorithm) bool {
-	if f.Name == "txn" {
-		return a.Survives.Faults&protocol.Duplicates != 0
-	}
-	return !strings.HasPrefix(a.Name, "bakery")
-}
-
 // drawFaults returns knobs with a random selection of faults.
-func drawFaults(s *dist.Stream, staleReplies bool) map[string]string {
+func drawFaults(s *dist.Stream) map[string]string {
 	knobs := map[string]string{"until": "2s"}
 	faults := []string{
 		"at %[2]dms crash P1",
@@ -36,9 +26,8 @@ func drawFaults(s *dist.Stream, staleReplies bool) map[string]string {
 		"at %dms hold P2 -> P1; at %dms release",
 		"at %dms pause P1 for %dms",
 		"at %dms lose 0.2 for %dms",
-	}
-	if staleReplies {
-		faults = append(faults, "at %dms crash P2; at %dms restart P2", "at %dms duplicate 0.3 for %dms")
+		"at %dms crash P2; at %dms restart P2",
+		"at %dms duplicate 0.3 for %dms",
 	}
 	for _, fault := range faults {
 		if s.Uint64n(4) == 0 {
@@ -74,7 +63,7 @@ func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 		for _, a := range f.Algorithms {
 			for seed := range seeds {
 				random := dist.NewStream(seed, a.Name)
-				knobs := drawFaults(&random, takesStaleReplies(f, a))
+				knobs := drawFaults(&random)
 				s := protocol.Setting{N: 2 + int(random.Uint64n(5)), Seed: seed, Knobs: knobs}
 				if f == &mutex.Family {
 					s.Knobs["load"] = []string{"1.0", "0.5", "0.1"}[random.Uint64n(3)]

@@ -63,7 +63,11 @@ func (c *client) think(env *sim.Env, pause time.Duration) {
 	}
 }
 
-func (c *client) Timeout(env *sim.Env, _ string) { c.ask(env) }
+func (c *client) Timeout(env *sim.Env, _ string) {
+	if len(c.todo) > 0 { // a duplicated answer can end the last transaction while the client thinks
+		c.ask(env)
+	}
+}
 
 func (c *client) ask(env *sim.Env) {
 	t, v := c.todo[0], commit

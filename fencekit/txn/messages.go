@@ -72,6 +72,11 @@ func (r request) Type() string { return string(r.Verb) }
 
 func (r request) op() workload.Op { return r.Ops[r.Done] }
 
+// hasOp reports whether op may be called: it may not once all operations are done. A client that takes a duplicated
+// answer for a new one gets there while an earlier request still waits at a site. Its session then has only the latest
+// request, so a scheduler must check this before it resumes a wait.
+func (r request) hasOp() bool { return r.Done < len(r.Ops) }
+
 // tried returns the operations that are done, and the one that is asked for.
 func (r request) tried() []workload.Op { return r.Ops[:min(r.Done+1, len(r.Ops))] }
 

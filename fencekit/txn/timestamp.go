@@ -176,10 +176,12 @@ func (o *timestamps) end(s turn, t *session) {
 	o.waiting = slices.DeleteFunc(o.waiting, waited)
 	o.show(s, t)
 	for _, w := range resumed {
-		if reader := &s.sessions[w.client]; o.flaw == keepsChoice {
+		switch reader := &s.sessions[w.client]; {
+		case !reader.hasOp():
+		case o.flaw == keepsChoice:
 			s.say(reader, "does not choose again")
 			o.deliver(s, reader, w.chosen)
-		} else {
+		default:
 			o.read(s, reader)
 		}
 	}

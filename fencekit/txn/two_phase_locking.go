@@ -97,7 +97,9 @@ func (p *twoPhase) unlock(s turn, t *session) {
 func (p *twoPhase) resume(s turn, granted []lockRequest) {
 	for _, r := range granted {
 		p.sayGranted(s, r)
-		p.access(s, &s.sessions[r.Txn])
+		if t := &s.sessions[r.Txn]; t.hasOp() {
+			p.access(s, t)
+		}
 	}
 }
 

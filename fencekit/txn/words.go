@@ -134,7 +134,7 @@ func (l *locks) show(s turn, changed sim.NodeID) {
 		if held := l.heldBy(s, client); held != "" {
 			parts = append(parts, "holds "+held)
 		}
-		if l.table.WaitsFor(client) != nil {
+		if l.table.WaitsFor(client) != nil && s.sessions[client].hasOp() {
 			parts = append(parts, "waits for "+s.items[s.sessions[client].op().Item])
 		}
 		return parts
@@ -184,7 +184,8 @@ func (o *timestamps) show(s turn, changed *session) {
 		if written != nil {
 			parts = append(parts, "has tentative "+strings.Join(written, ", "))
 		}
-		if slices.ContainsFunc(o.waiting, func(w waitingRead) bool { return w.client == client }) {
+		waits := slices.ContainsFunc(o.waiting, func(w waitingRead) bool { return w.client == client })
+		if waits && s.sessions[client].hasOp() {
 			parts = append(parts, "waits for "+s.items[s.sessions[client].op().Item])
 		}
 		return parts
