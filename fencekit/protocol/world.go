@@ -74,6 +74,9 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 
 // faults reads what goes wrong: in the words of a script, and spells of loss and of duplicates.
 func faults(text string) (_ []sim.Fault, spells []sim.Rule, _ error) {
+	if text == "" {
+		return nil, nil, nil // a sweep would allocate a script reader's buffer for every run
+	}
 	var lines []string
 	scripted := sliceutil.Map(sliceutil.UpTo(int(sim.ReleaseFault)+1), func(i int) string { return sim.FaultKind(i).String() })
 	for line := range strings.SplitSeq(text, ";") {

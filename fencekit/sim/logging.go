@@ -38,7 +38,11 @@ func (w *world) add(of NodeID, kind trace.Kind, fields []trace.Field, send int32
 	e.Seq, e.At, e.Clock = len(events), w.now, own
 	e.Actor, e.Kind, e.Fields = n.name, kind, fields
 	e.Line, e.File = 0, ""
-	w.buffer.AddLink(simlog.Link{Node: int32(of), Send: send})
+	if send == simlog.None {
+		w.buffer.AddStep(int32(of), kind)
+	} else {
+		w.buffer.AddLink(simlog.Link{Node: int32(of), Send: send})
+	}
 }
 
 // netActor is who partitions and heals in a log.
@@ -48,7 +52,7 @@ const netActor = "net"
 func (w *world) addNet(kind trace.Kind, fields ...trace.Field) {
 	if w.log != nil {
 		w.log.Add(w.now, netActor, kind, fields...)
-		w.buffer.AddLink(simlog.Link{Node: simlog.None, Send: simlog.None})
+		w.buffer.AddStep(simlog.None, kind)
 	}
 }
 

@@ -68,6 +68,13 @@ type timer struct {
 	set    bool
 }
 
+// hasName reports whether the timer has that name. A server may have a numbered timer for each client, and comparing
+// the last byte first rules out most of them without a call.
+func (t *timer) hasName(name string) bool {
+	last := len(name) - 1
+	return len(t.name) == len(name) && (last < 0 || t.name[last] == name[last] && t.name == name)
+}
+
 // run lets the world go on until nothing is left to happen, a limit is reached, or the context is done.
 func (w *world) run(ctx context.Context, until time.Duration, most int64) stopReason {
 	var it item
@@ -233,7 +240,7 @@ func (w *world) due(n *node, d time.Duration) (time.Duration, bool) {
 // timer returns the place of the timer of that name.
 func (n *node) timer(name string) int {
 	for i := range n.timers {
-		if n.timers[i].name == name {
+		if n.timers[i].hasName(name) {
 			return i
 		}
 	}
@@ -244,7 +251,7 @@ func (n *node) timer(name string) int {
 func (w *world) stopTimer(of NodeID, name string) {
 	n := &w.nodes[of]
 	for i := range n.timers {
-		if n.timers[i].name == name {
+		if n.timers[i].hasName(name) {
 			n.timers[i].set = false
 		}
 	}

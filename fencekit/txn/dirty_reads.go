@@ -35,7 +35,7 @@ func (all *dirtyReads) end(s turn, t *session) (readers []*session) {
 // awaitWriters leaves a commit pending.
 func (s turn) awaitWriters(t *session) {
 	s.say(t, "has read uncommitted data: waits")
-	s.env.Record(trace.KindWait, t.Txn.field(), trace.S("reason", "dirty-read"))
+	s.env.Record(trace.KindWait, t.field(), trace.S("reason", "dirty-read"))
 }
 
 // cascade aborts the sessions that have read from an aborted one.

@@ -19,7 +19,7 @@ type locks struct {
 
 func (s turn) recordLock(kind trace.Kind, r lockRequest) {
 	if s.env.Recording() {
-		s.env.Record(kind, s.sessions[r.Txn].Txn.field(), trace.S("lock", s.items[r.Item]), trace.S("mode", r.Mode.String()))
+		s.env.Record(kind, s.sessions[r.Txn].field(), trace.S("lock", s.items[r.Item]), trace.S("mode", r.Mode.String()))
 	}
 }
 

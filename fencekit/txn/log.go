@@ -39,23 +39,27 @@ func versionField(stamp int) trace.Field { return trace.S("ver", strconv.Itoa(st
 // abortsPerCommit returns a measure of the aborts that have one reason.
 func abortsPerCommit(why reply) func(*trace.Log) float64 {
 	return func(l *trace.Log) float64 {
-		var aborts, commits float64
-		for _, e := range simlog.Steps(l) {
-			switch {
-			case e.Kind == kindCommit:
-				commits++
-			case e.Kind == trace.KindAbort && e.First("reason") == string(why):
+		aborts, commits := 0, simlog.CountSteps(l, kindCommit)
+		for _, e := range simlog.StepsOf(l, trace.KindAbort) {
+			if e.First("reason") == string(why) {
 				aborts++
 			}
 		}
 		if commits == 0 {
 			return math.NaN()
 		}
-		return aborts / commits
+		return float64(aborts) / float64(commits)
 	}
 }
 
 func finishes(l *trace.Log) audit.Verdict {
+	const noneWaits = "%d transactions, and no client is left waiting"
+	// The built-in clients have no other spans, and without a crash they end only the one that they are in.
+	if simlog.Links(l) != nil && simlog.CountSteps(l, trace.KindCrash) == 0 {
+		if begun := simlog.CountSteps(l, trace.KindBegin); begun > 0 && begun == simlog.CountSteps(l, trace.KindEnd) {
+			return protocol.Held(noneWaits, begun)
+		}
+	}
 	relevant, indices := simlog.Select(l, trace.KindBegin, trace.KindEnd, trace.KindCrash, trace.KindRestart)
 	all := protocol.Spans(relevant, running)
 	switch open := sliceutil.Where(all, func(p trace.Period) bool { return p.Open }); {
@@ -66,5 +70,5 @@ func finishes(l *trace.Log) audit.Verdict {
 		return protocol.Broken(witness, "waiting for ever: %s",
 			textutil.Join(sliceutil.Map(open, func(p trace.Period) string { return p.Actor }), "and"))
 	}
-	return protocol.Held("%d transactions, and no client is left waiting", len(all))
+	return protocol.Held(noneWaits, len(all))
 }

@@ -62,7 +62,7 @@ func (p *partition) serve(s turn, t *session) {
 	switch t.Verb {
 	case prepare:
 		s.say(t, "votes yes")
-		s.env.Record(kindPrepared, t.Txn.field())
+		s.env.Record(kindPrepared, t.field())
 		s.answer(t, ok)
 	case commit:
 		recordOutcome(s.env, t.Txn, "committed")

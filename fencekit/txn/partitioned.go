@@ -97,8 +97,9 @@ func (m *manager) round(env *sim.Env) {
 }
 
 func (m *manager) transmit(env *sim.Env) {
+	var request sim.Message = m.request // one allocation for all receivers
 	for _, site := range m.awaited {
-		env.Send(site, m.request)
+		env.Send(site, request)
 	}
 	env.SetTimer(protocol.Resend, m.patience)
 }

@@ -5,7 +5,6 @@ import (
 
 	"fence/fencekit/sim"
 	"fence/fencekit/txn/workload"
-	"fence/internal/sliceutil"
 )
 
 // placement returns the sites at which an operation needs a lock. Two operations that conflict must share one.
@@ -17,7 +16,8 @@ func centralised(r *replicated, _ workload.Op) []sim.NodeID {
 }
 
 func primaryCopy(r *replicated, op workload.Op) []sim.NodeID {
-	return []sim.NodeID{r.sites[r.primary(op.Item)]}
+	site := r.primary(op.Item)
+	return r.sites[site : site+1]
 }
 
 // distributed locks one copy to read and all to write.
@@ -74,7 +74,11 @@ func (r *replicated) plan(q request) []round {
 		at := r.managers(r, q.Ops[own])
 		return []round{{q.Verb, at[len(at)-1:]}}
 	}
-	rounds := sliceutil.Map(r.managers(r, op), func(at sim.NodeID) round { return round{lock, []sim.NodeID{at}} })
+	managers := r.managers(r, op)
+	rounds := make([]round, len(managers), len(managers)+1)
+	for i := range managers {
+		rounds[i] = round{lock, managers[i : i+1]}
+	}
 	if last := &rounds[len(rounds)-1]; op.Write || last.to[0] == r.home {
 		last.verb = q.Verb // the lock and the access in one request
 		return rounds
@@ -91,11 +95,12 @@ func (r *replicated) abort(env *sim.Env, why reply) {
 func (r *replicated) nextRound(env *sim.Env) {
 	next := r.rounds[0]
 	r.request.Verb, r.awaited, r.rounds = next.verb, len(next.to), r.rounds[1:]
+	var m sim.Message = r.request // one allocation for all receivers
 	for _, to := range next.to {
 		if next.verb.locks() && !slices.Contains(r.locked, to) {
 			r.locked = append(r.locked, to)
 		}
-		env.Send(to, r.request)
+		env.Send(to, m)
 	}
 }
 

@@ -24,12 +24,15 @@ type scheduler interface {
 type session struct {
 	request // the latest
 	client  sim.NodeID
-	stamp   int   // its timestamp: the client's, or else the site's count at its first request
-	ops     int   // reads and writes that the site has done for it
-	open    bool  // the site has taken the request and not answered
-	pending bool  // the scheduler has the request and has not answered
-	aborted reply // why, if it is
+	name    string // of the attempt, formatted once for all its records
+	stamp   int    // its timestamp: the client's, or else the site's count at its first request
+	ops     int    // reads and writes that the site has done for it
+	open    bool   // the site has taken the request and not answered
+	pending bool   // the scheduler has the request and has not answered
+	aborted reply  // why, if it is
 }
+
+func (t *session) field() trace.Field { return trace.S("txn", t.name) }
 
 // site queues requests for its processors, and hands each to the scheduler when its cost is paid.
 type site struct {
@@ -75,7 +78,7 @@ func (s *site) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 func (s *site) take(env *sim.Env, from sim.NodeID, r request) {
 	t := &s.sessions[from]
 	if r.Txn != t.Txn {
-		*t = session{client: from, stamp: r.Stamp}
+		*t = session{client: from, name: r.Txn.String(), stamp: r.Stamp}
 		if !s.shared && r.Stamp == 0 {
 			t.stamp = s.tick()
 		}
@@ -143,13 +146,15 @@ func (s turn) answer(t *session, r reply) {
 
 // accessed records and answers a write, or a read that saw a version.
 func (s turn) accessed(t *session, saw attempt) {
-	s.sayAccess(t, saw)
+	if s.env.Explains() {
+		s.sayAccess(t, saw)
+	}
 	switch obj := trace.S("obj", s.items[t.op().Item]); {
 	case !s.env.Recording(), t.Verb == prewrite:
 	case t.op().Write:
-		s.env.Record(trace.KindWrite, t.Txn.field(), obj)
+		s.env.Record(trace.KindWrite, t.field(), obj)
 	default:
-		s.env.Record(trace.KindRead, t.Txn.field(), obj, trace.S("from", saw.String()))
+		s.env.Record(trace.KindRead, t.field(), obj, trace.S("from", saw.String()))
 	}
 	t.ops++
 	s.answer(t, ok)

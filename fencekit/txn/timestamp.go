@@ -58,7 +58,8 @@ func (o *timestamps) serve(s turn, t *session) {
 	switch t.Verb {
 	case read:
 		if chosen, waits := o.read(s, t); waits {
-			s.env.Record(trace.KindWait, t.Txn.field(), trace.S("obj", s.items[t.op().Item]), trace.S("from", chosen.writer.String()))
+			obj, from := trace.S("obj", s.items[t.op().Item]), trace.S("from", chosen.writer.String())
+			s.env.Record(trace.KindWait, t.field(), obj, from)
 		}
 	case write, prewrite:
 		o.write(s, t)

@@ -142,6 +142,9 @@ func (l *locks) show(s turn, changed sim.NodeID) {
 }
 
 func (l *locks) sayGranted(s turn, r lockRequest) {
+	if !s.env.Explains() {
+		return
+	}
 	kind := "read"
 	if r.Mode == locktable.Exclusive {
 		kind = "write"

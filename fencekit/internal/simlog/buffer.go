@@ -2,7 +2,7 @@
 //
 // A [Buffer] lets consecutive runs write their logs to the same memory. It also records how the events belong to
 // messages, which a rule would otherwise have to work out from their fields. [Buffer.Attach] passes that knowledge on
-// to [Steps], [CountSends] and [Links]. For any other log, these functions assume nothing.
+// to [Steps], [Links] and the like. For any other log, these functions assume nothing.
 package simlog
 
 import (
@@ -17,9 +17,10 @@ import (
 type Buffer struct {
 	Events []trace.Event // of the last run, whose memory the next run uses
 
-	links []Link  // by event
-	steps []int32 // the events without a message; set by Attach
-	sends []sends // by the simulator's number for a message type
+	links  []Link  // by event
+	steps  []int32 // the events that are neither sends nor receipts
+	groups []group // the same by kind
+	sends  []sends // by the simulator's number for a message type
 	// isShared is true if the buffer came from a context. Nobody can attach any other, so it needs no links.
 	isShared bool
 
@@ -43,6 +44,12 @@ type Message struct {
 	Name  string // "m1" for the first message of a run
 	Label string
 	Send  int32 // the index of the event that sent it
+}
+
+// group has the indices of the steps of one kind.
+type group struct {
+	kind  trace.Kind
+	steps []int32
 }
 
 // sends counts the sends of one message type.
@@ -92,6 +99,10 @@ func Begin(ctx context.Context) *Buffer {
 	}
 	b.Events = b.Events[:0]
 	b.links = b.links[:0]
+	b.steps = b.steps[:0]
+	for i := range b.groups {
+		b.groups[i].steps = b.groups[i].steps[:0]
+	}
 	b.sends = b.sends[:0]
 	b.usedBlocks = 0
 	b.isShared = true
@@ -113,11 +124,37 @@ func (b *Buffer) Block(n int) []trace.Field {
 	return b.blocks[b.usedBlocks-1]
 }
 
-// AddLink records the link of the next event. The simulator calls it once for every event.
+// AddLink records the link of the next event. The simulator calls it once for every send and receipt.
 func (b *Buffer) AddLink(l Link) {
 	if b.isShared {
 		b.links = append(b.links, l)
 	}
+}
+
+// AddStep is like AddLink, for every other event.
+func (b *Buffer) AddStep(node int32, kind trace.Kind) {
+	if b.isShared {
+		b.addStep(node, kind)
+	}
+}
+
+func (b *Buffer) addStep(node int32, kind trace.Kind) {
+	index := int32(len(b.links))
+	b.links = append(b.links, Link{Node: node, Send: None})
+	b.steps = append(b.steps, index)
+	g := b.groupOf(kind)
+	g.steps = append(g.steps, index)
+}
+
+// groupOf returns the group of a kind, which it adds if it is new. The result is valid until the next call.
+func (b *Buffer) groupOf(kind trace.Kind) *group {
+	for i := range b.groups {
+		if b.groups[i].kind == kind {
+			return &b.groups[i]
+		}
+	}
+	b.groups = append(b.groups, group{kind: kind})
+	return &b.groups[len(b.groups)-1]
 }
 
 // NewMessage returns a message that has the name for its number. The caller sets the other fields.

@@ -17,12 +17,6 @@ var attachmentOf = trace.Once(func(*trace.Log) *attachment { return new(attachme
 // what the algorithms of its family record: for example, no send of their own, and no field that declares an order.
 // The test of package families checks each such shortcut against the general path.
 func (b *Buffer) Attach(l *trace.Log) *trace.Log {
-	b.steps = b.steps[:0]
-	for i, link := range b.links {
-		if link.Send == None {
-			b.steps = append(b.steps, int32(i))
-		}
-	}
 	l = l.Frozen()
 	attachmentOf(l).buffer = b
 	return l
@@ -74,11 +68,36 @@ func Select(l *trace.Log, kinds ...trace.Kind) (selected *trace.Log, indices []i
 	return &trace.Log{Events: events}, indices
 }
 
-// CountSteps returns the number of events of a kind other than send and recv in any log.
-func CountSteps(l *trace.Log, kind trace.Kind) int {
+// StepsOf yields the events of one kind other than send and recv in any log, with their indices.
+func StepsOf(l *trace.Log, kind trace.Kind) iter.Seq2[int, *trace.Event] {
+	return func(yield func(int, *trace.Event) bool) {
+		if b := bufferOf(l); b != nil {
+			for _, i := range b.groupOf(kind).steps {
+				if !yield(int(i), &l.Events[i]) {
+					return
+				}
+			}
+			return
+		}
+		for i := range l.Events {
+			if e := &l.Events[i]; e.Kind == kind && !yield(i, e) {
+				return
+			}
+		}
+	}
+}
+
+// CountSteps returns the number of events of some kinds other than send and recv in any log.
+func CountSteps(l *trace.Log, kinds ...trace.Kind) int {
 	n := 0
-	for _, e := range Steps(l) {
-		if e.Kind == kind {
+	if b := bufferOf(l); b != nil {
+		for _, kind := range kinds {
+			n += len(b.groupOf(kind).steps)
+		}
+		return n
+	}
+	for i := range l.Events {
+		if slices.Contains(kinds, l.Events[i].Kind) {
 			n++
 		}
 	}

@@ -88,14 +88,11 @@ const (
 
 // Of returns the history of any log. It ignores events that are not about transactions.
 func Of(l *trace.Log) *History {
-	accessCount := 0
-	for _, e := range simlog.Steps(l) {
-		if e.Kind == trace.KindRead || e.Kind == trace.KindWrite {
-			accessCount++
-		}
-	}
-	h := &History{Log: l, byName: map[string]int{}, Ops: make([]Op, 0, accessCount),
+	accessCount := simlog.CountSteps(l, trace.KindRead, trace.KindWrite)
+	endCount := simlog.CountSteps(l, kindCommit, trace.KindAbort) // about one per transaction
+	h := &History{Log: l, byName: make(map[string]int, endCount), Ops: make([]Op, 0, accessCount),
 		anomalies: map[int]string{}, choices: map[int]choice{}, begins: map[string]time.Duration{}}
+	h.Txns = slices.Grow(h.Txns, endCount)
 	h.periods = sync.OnceValue(h.findPeriods)
 	items := map[string]int{}
 	written := map[[2]string]string{} // the last value, by transaction and item

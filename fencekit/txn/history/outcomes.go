@@ -61,7 +61,43 @@ func doubts(e *trace.Event) bool {
 
 var outcomesOf = trace.Once(findOutcomes)
 
+// endsCleanly reports whether a log is the simulator's, and its history shows that [findOutcomes] would find nothing.
+// That is the usual case, and saves grouping the events by transaction.
+func endsCleanly(l *trace.Log) bool {
+	if simlog.Links(l) == nil || simlog.CountSteps(l, trace.KindIntent, trace.KindMarker) > 0 {
+		return false
+	}
+	h := sharedHistory(l)
+	if h.gap != "" || slices.ContainsFunc(h.Txns, func(t Txn) bool { return t.Status == Torn }) {
+		return false
+	}
+	for _, e := range simlog.StepsOf(l, trace.KindOutcome) {
+		if statusOf(*e) == Open {
+			return false
+		}
+	}
+	for _, kind := range inDoubt {
+		for i := range simlog.StepsOf(l, trace.Kind(kind)) {
+			if !h.isDecidedAfter(i) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// isDecidedAfter reports whether an event is about a whole transaction, and its actor later records how that ends.
+func (h *History) isDecidedAfter(event int) bool {
+	e := &h.Log.Events[event]
+	t, known := h.byName[e.First("txn")]
+	decides := func(end int) bool { return end > event && h.Log.Events[end].Actor == e.Actor }
+	return known && e.First("id") == "" && slices.ContainsFunc(h.Txns[t].Ends, decides)
+}
+
 func findOutcomes(l *trace.Log) *outcomes {
+	if endsCleanly(l) {
+		return &outcomes{ended: sharedHistory(l).anyEnded}
+	}
 	o := &outcomes{}
 	var names []string
 	var events [][]*trace.Event // by transaction, in the order of names

@@ -191,16 +191,21 @@ func (t *Table[T]) WaitsFor(txn T) (others []T) {
 // OnCycle reports whether the edges of WaitsFor lead from a transaction back to it. A queue has quadratically many edges, so the search
 // passes each place in it only once for each mode.
 func (t *Table[T]) OnCycle(txn T) bool {
-	unvisited := map[T][]int{} // places in waiting
+	// The requests of each transaction form a linked list. A link is an index in waiting plus 1, and 0 ends the list.
+	unvisited, next := make(map[T]int, len(t.waiting)), make([]int, len(t.waiting))
 	for i, r := range t.waiting {
-		unvisited[r.Txn] = append(unvisited[r.Txn], i)
+		next[i] = unvisited[r.Txn]
+		unvisited[r.Txn] = i + 1
 	}
 	passed := make([]Mode, len(t.waiting)) // all that is ahead of this place and conflicts with this mode has been reached
-	for todo := t.WaitsFor(txn); len(todo) > 0; todo = todo[1:] {
-		if todo[0] == txn {
+	for todo := t.WaitsFor(txn); len(todo) > 0; {
+		reached := todo[len(todo)-1]
+		todo = todo[:len(todo)-1]
+		if reached == txn {
 			return true
 		}
-		for _, i := range unvisited[todo[0]] {
+		for link := unvisited[reached]; link > 0; link = next[link-1] {
+			i := link - 1
 			for r := t.waiting[i]; i >= 0 && t.waiting[i].Item == r.Item && passed[i] < r.Mode; i-- {
 				passed[i] = r.Mode
 				for _, other := range t.justAhead(i) {
@@ -210,7 +215,7 @@ func (t *Table[T]) OnCycle(txn T) bool {
 				}
 			}
 		}
-		delete(unvisited, todo[0])
+		delete(unvisited, reached)
 	}
 	return false
 }

@@ -12,8 +12,8 @@ import (
 
 const kindCommit trace.Kind = "commit"
 
-// aborts leaves out the rollbacks that a program asks for, which are no cost of a scheme.
-func aborts(e *trace.Event) bool { return e.Kind == trace.KindAbort && e.First("reason") != "rollback" }
+// isForced reports whether the scheme caused an abort. A rollback that a program asks for is no cost of the scheme.
+func isForced(abort *trace.Event) bool { return abort.First("reason") != "rollback" }
 
 // Measures returns the common measures, and then a family's own. They read these events, by any actor:
 //
@@ -34,10 +34,8 @@ func Measures(own ...protocol.Measure) []protocol.Measure {
 
 func throughput(l *trace.Log) float64 {
 	count, last := 0.0, time.Duration(0)
-	for _, e := range simlog.Steps(l) {
-		if e.Kind == kindCommit {
-			count, last = count+1, e.At
-		}
+	for _, e := range simlog.StepsOf(l, kindCommit) {
+		count, last = count+1, e.At
 	}
 	if count == 0 {
 		return 0
@@ -58,8 +56,8 @@ func countSends(l *trace.Log) float64 {
 
 func countAborts(l *trace.Log) float64 {
 	n := 0.0
-	for _, e := range simlog.Steps(l) {
-		if aborts(e) {
+	for _, e := range simlog.StepsOf(l, trace.KindAbort) {
+		if isForced(e) {
 			n++
 		}
 	}
@@ -69,8 +67,8 @@ func countAborts(l *trace.Log) float64 {
 // countWasted returns the number of operations of the aborted attempts, or NaN if an abort does not give it.
 func countWasted(l *trace.Log) float64 {
 	sum := 0
-	for _, e := range simlog.Steps(l) {
-		if aborts(e) {
+	for _, e := range simlog.StepsOf(l, trace.KindAbort) {
+		if isForced(e) {
 			ops, err := strconv.Atoi(e.First("ops"))
 			if err != nil {
 				return math.NaN()
