@@ -47,13 +47,22 @@ func goProxy(args []string) error {
 		return err
 	}
 	if isCellBuild(args) {
-		built, err := buildRewritten(exec.Command(goPath, args...))
+		build := exec.Command(goPath, args...)
+		build.Env = buildEnv(os.Environ())
+		built, err := buildRewritten(build)
 		if built || err != nil {
 			return err
 		}
 		// Build the original, so that the compiler's errors are about the code that the user wrote.
 	}
 	return syscall.Exec(goPath, append([]string{goPath}, args...), os.Environ())
+}
+
+// buildEnv returns the environment for building a cell. The go command and the linker live for a second and need about
+// 300 MB, so collecting their garbage only delays the cell. The limit is for the first build, which compiles large
+// packages. The user's own settings come later, and take precedence.
+func buildEnv(user []string) []string {
+	return append([]string{"GOGC=off", "GOMEMLIMIT=512MiB"}, user...)
 }
 
 // findRealGo removes the proxy from PATH and returns the go command that it hid.
