@@ -76,7 +76,7 @@
 //	internal/arith       saturating sums and percentiles
 //	internal/display     escapes, aligns and truncates untrusted text
 //	internal/janitor     kills child processes when their parent exits
-//	internal/leasehook   gives fencekit and study access to unexported parts of the packages below them
+//	internal/leasehook   gives fencekit and study access to unexported functions of package lease
 //	internal/memlimit    turns running out of memory into a one-line error
 //	internal/sliceutil   slice functions
 //	internal/swap        sliders that switch between precomputed pictures in a web page

@@ -16,9 +16,9 @@ func (e Experiment) Schedule(seed uint64) (*lease.Schedule, error) {
 		return nil, err
 	}
 	s := *e.Runner().Schedule(seed) // a replaced Draw may share its schedule
-	*modelOf(&s) = nil
+	*leaseHooks.ModelOf(&s) = nil
 	if e.change() != "" {
-		*modelOf(&s) = &e
+		*leaseHooks.ModelOf(&s) = &e
 	}
 	return &s, nil
 }

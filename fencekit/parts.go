@@ -12,11 +12,11 @@ import (
 	"fence/internal/textutil"
 )
 
-var (
-	logParts = leasehook.LogParts.(func(*lease.Schedule, lease.Posture, lease.Parts, lease.Observer) (
-		*trace.Log, *lease.Timeline, lease.Counts, error))
-	modelOf = leasehook.ModelOf.(func(*lease.Schedule) *any)
-)
+var leaseHooks = leasehook.Lease.(interface {
+	LogParts(*lease.Schedule, lease.Posture, lease.Parts, lease.Observer) (
+		*trace.Log, *lease.Timeline, lease.Counts, error)
+	ModelOf(*lease.Schedule) *any
+})
 
 func init() {
 	usermodel.Attach = func(e any, m *usermodel.Model) { e.(*Experiment).user = m }
@@ -95,7 +95,7 @@ type model struct {
 
 // modelFor returns the model of the experiment that drew a schedule.
 func modelFor(s *lease.Schedule) model {
-	e, changed := (*modelOf(s)).(*Experiment)
+	e, changed := (*leaseHooks.ModelOf(s)).(*Experiment)
 	if !changed {
 		return model{}
 	}
@@ -106,7 +106,7 @@ func modelFor(s *lease.Schedule) model {
 //
 // A replaced stage can count whatever it likes, so its log is audited. A log that contradicts the counts is an error.
 func (m model) log(s *lease.Schedule, p lease.Posture, each lease.Observer) (*trace.Log, *lease.Timeline, error) {
-	log, t, counts, err := logParts(s, p, m.parts, each)
+	log, t, counts, err := leaseHooks.LogParts(s, p, m.parts, each)
 	if err != nil || m.change == "" {
 		return log, t, err
 	}

@@ -157,7 +157,7 @@ func (f *Figure) size() (w, h vg.Length, err error) {
 // thin, as long as their names fit.
 func lowestShare(b chart.Body) vg.Length {
 	switch b := b.(type) {
-	case lanesBody:
+	case sceneBody:
 		return 0.25
 	case chartBody:
 		if b.RowHeight != nil || b.MinHeight != nil {
@@ -255,7 +255,7 @@ func (f *Figure) captionLines(p *canvas.Renderer, w, height vg.Length) []string 
 func (f *Figure) missing(w, body vg.Length) *canvas.Omissions {
 	p := f.renderer()
 	p.Omitted = &canvas.Omissions{}
-	if s, ok := f.body.(lanesBody); ok && s.tagged(p) {
+	if s, ok := f.body.(sceneBody); ok && s.hasTags(p) {
 		w -= 2 * p.Margin()
 		if body == 0 {
 			body = s.Height(p, w)
@@ -345,7 +345,7 @@ func (f *Figure) Words() (title, caption, alt string) {
 func (f *Figure) said() string {
 	var missing canvas.Omissions
 	g, err := f.paint(false, func(p *canvas.Renderer, w, h vg.Length) (vg.Canvas, error) {
-		if s, ok := f.body.(lanesBody); ok && s.tagged(p) {
+		if s, ok := f.body.(sceneBody); ok && s.hasTags(p) {
 			missing, p.Omitted = canvas.Omissions{}, &missing
 		}
 		return nowhere(p, w, h)

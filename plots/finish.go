@@ -88,7 +88,7 @@ const (
 //
 // On [Lanes], it sets the limits of the time axis, and adds vertical lines and notes. The y of a note is an actor.
 func (f *Figure) With(finish Finish) (*Figure, error) {
-	if lanes, ok := f.body.(lanesBody); ok {
+	if lanes, ok := f.body.(sceneBody); ok {
 		return lanes.with(f, finish)
 	}
 	old, ok := f.body.(chartBody)
@@ -133,7 +133,7 @@ func (f *Figure) With(finish Finish) (*Figure, error) {
 // Columns returns the columns on the x and y axes of the figure and, for a heat map, the column of its colours. An axis
 // of computed values, such as counts, has an empty column. Columns returns nil if [Figure.With] does not apply.
 func (f *Figure) Columns() []frame.Column {
-	if lanes, ok := f.body.(lanesBody); ok {
+	if lanes, ok := f.body.(sceneBody); ok {
 		return lanes.columns()
 	}
 	b, _ := f.body.(chartBody)

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -218,11 +219,19 @@ func (l *Lanes) Figure() (*Figure, error) {
 	return f, nil
 }
 
+// sceneBody is what the methods of Figure need of a lanesBody. They assert this interface and not the type, so that the
+// linker drops the code of lanes, and the lease model behind it, from a program that draws only charts.
+type sceneBody interface {
+	chart.Body
+	hasTags(p *canvas.Renderer) bool
+	columns() []frame.Column
+	with(f *Figure, finish Finish) (*Figure, error)
+}
+
 // lanesBody is the body of a figure of lanes.
 type lanesBody struct {
 	*chart.Custom
-	// tagged reports whether there are labels or key entries that may not fit.
-	tagged func(p *canvas.Renderer) bool
+	scene func(p *canvas.Renderer) *scene.Chart
 
 	lanes               *Lanes // what the figure was made from, for Figure.With; nil for other scenes
 	title, caption, alt string // as generated, to detect edits
@@ -240,9 +249,14 @@ func newLanesBody(of func(p *canvas.Renderer) *scene.Chart) lanesBody {
 				return c.LanesHeight(p) + c.AxisHeight(p)
 			},
 		},
-		tagged: func(p *canvas.Renderer) bool { return of(p).HasTags() },
+		scene: of,
 	}
 }
+
+var _ sceneBody = lanesBody{}
+
+// hasTags reports whether there are labels or key entries that may not fit.
+func (b lanesBody) hasTags(p *canvas.Renderer) bool { return b.scene(p).HasTags() }
 
 // chartOnce builds the chart of a figure once, or at least only once for each drawing.
 type chartOnce struct {

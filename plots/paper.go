@@ -17,7 +17,7 @@ func forPaper(figure any, controls string) (slider.Printable, error) {
 		printed = f.onPaper()
 	case interface{ Figure() *Figure }: // of package study
 		printed = f.Figure().onPaper()
-	case *Lanes:
+	case interface{ Figure() (*Figure, error) }: // Lanes; naming the type would link it into every program
 		made, err := f.Figure()
 		if err != nil {
 			return nil, err

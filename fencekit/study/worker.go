@@ -13,7 +13,11 @@ import (
 	"fence/internal/sliceutil"
 )
 
-var lazyTimeline = leasehook.LazyTimeline.(func(*lease.Runner, uint64) *lease.Timeline)
+var leaseHooks = leasehook.Lease.(interface {
+	LazyTimeline(*lease.Runner, uint64) *lease.Timeline
+	AppendUnarrived(*lease.Timeline, []lease.Write) []lease.Write
+	ServeDeciding(*lease.Server, *lease.Schedule, *lease.Timeline, func(*lease.Write) bool)
+})
 
 // A worker runs the trials of a [Model] on one goroutine, and reuses its memory.
 type worker struct {
@@ -62,7 +66,7 @@ func (w *worker) judge(seed uint64, counts []lease.Counts, metrics []float64) {
 	case len(w.faults) > 0:
 		t = w.serve(w.schedule(seed), 0)
 	default:
-		t = lazyTimeline(w.runner, seed)
+		t = leaseHooks.LazyTimeline(w.runner, seed)
 	}
 	prepared := false
 	for k, margins := range w.job.Margins {
