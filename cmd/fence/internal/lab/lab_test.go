@@ -67,6 +67,19 @@ func TestWhatIsServed(t *testing.T) {
 	}
 }
 
+func TestEveryExampleOpensWithoutItsExtension(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range exampleNames() {
+		p, err := findPlace(strings.TrimSuffix(name, ".ipynb"))
+		if err != nil || p.notebook != filepath.Join(p.examples, name) {
+			t.Errorf("%s: got the notebook %q and the error %v", name, p.notebook, err)
+		}
+	}
+	if p, err := findPlace("your-paper"); err != nil || filepath.Base(p.root) != "your-paper" {
+		t.Errorf("your-paper: got the folder %q and the error %v, want a new folder", p.root, err)
+	}
+}
+
 func TestExamplesOverwriteNothing(t *testing.T) {
 	dir := t.TempDir()
 	mine, link := filepath.Join(dir, "03-margin.ipynb"), filepath.Join(dir, "00-start.ipynb")

@@ -29,8 +29,14 @@ var examples embed.FS
 // starter opens in a folder without notebooks, and firstExample in a checkout, where the notebooks are no copies to change.
 const starter, firstExample = "your-study.ipynb", "00-start.ipynb"
 
-// likeAnExample finds a name that is meant for an example, and not for a new folder.
-var likeAnExample = regexp.MustCompile(`^(\d\d(-|$)|your-(study|algorithm)$)`)
+// numbered matches a name that begins like those of the numbered examples.
+var numbered = regexp.MustCompile(`^\d\d(-|$)`)
+
+// likeAnExample reports whether a name is meant for an example, and not for a new folder. A numbered name counts even
+// if no example has it, so that a misspelling gets a hint.
+func likeAnExample(name string) bool {
+	return numbered.MatchString(name) || slices.Contains(exampleNames(), name+".ipynb")
+}
 
 // place is what Jupyter is to serve. Its paths are absolute.
 type place struct {
@@ -55,7 +61,7 @@ func findPlace(target string) (place, error) {
 		p.root, p.notebook = filepath.Dir(abs), abs
 	case exists && !info.IsDir():
 		return place{}, fmt.Errorf("%s: must be a folder, or a notebook whose name ends in .ipynb", target)
-	case !exists && likeAnExample.MatchString(filepath.Base(abs)):
+	case !exists && likeAnExample(filepath.Base(abs)):
 		p.root, p.notebook = filepath.Dir(abs), abs+".ipynb"
 	}
 	name := filepath.Base(p.notebook)
