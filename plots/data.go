@@ -206,7 +206,7 @@ var readersWords = map[string]string{
 	"refused_live":      "refused although it has the lock",
 	"released_stranger": "lock of another released",
 	"both_held":         "two holders at once",
-	"abort":             "writes stopped",
+	"abort":             "writes aborted",
 	"beat":              "heartbeat period",
 	"pause_p":           "pause probability",
 }

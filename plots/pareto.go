@@ -84,7 +84,7 @@ func (o Pareto) withDefaults(t *table) Pareto {
 		o.By = postureColumn
 	}
 	if o.CostLabel == "" && o.Cost == abortColumn {
-		o.CostLabel = "writes stopped [%]"
+		o.CostLabel = "writes aborted [%]"
 	}
 	if o.RiskLabel == "" && strings.HasSuffix(o.Risk, "_per_trial") {
 		o.RiskLabel = inWords(o.Risk) + ", per trial"

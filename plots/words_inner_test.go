@@ -38,7 +38,7 @@ func TestOnePointInWords(t *testing.T) {
 	for want, figure := range map[string]func(f frame.Frame) (*Figure, error){
 		"at 500: 1 point; 0.1.":                       Curves{X: "margin_ms", Y: "n_per_trial"}.Figure,
 		", 1 point. The frontier":                     Pareto{Risk: "n_per_trial"}.Figure,
-		"at 500. At this margin: writes stopped 36 %": Margin{Corruption: []string{"n_per_trial"}}.Figure,
+		"at 500. At this margin: writes aborted 36 %": Margin{Corruption: []string{"n_per_trial"}}.Figure,
 	} {
 		fig, err := figure(f)
 		if err != nil {
@@ -99,5 +99,12 @@ func TestCurvesNamesColumnsThatAreNotSet(t *testing.T) {
 	if want := "plots: curves: X and Y are not set: must name columns, which are margin_ms"; err == nil ||
 		!strings.HasPrefix(err.Error(), want) || strings.Contains(err.Error(), "\n") {
 		t.Errorf("got %v, want one line that begins with %q", err, want)
+	}
+}
+
+// Elsewhere "stopped" means aborted or refused. abort_pct leaves out the refused writes, so it is 0 under fencing.
+func TestAbortRateIsLabelledAborted(t *testing.T) {
+	if got, want := inWords(abortColumn), "writes aborted"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

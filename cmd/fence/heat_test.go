@@ -60,11 +60,11 @@ func TestAGridIsDrawn(t *testing.T) {
 // A picture of a grid says which figure it maps, and over what.
 func TestTitlesOfMaps(t *testing.T) {
 	for args, want := range map[string]string{
-		"--vary lease=2s,3s --vary margin=0s,500ms":                                             "Writes stopped [%] by margin and lease",
-		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes stopped [%] by margin and lease; check",
+		"--vary lease=2s,3s --vary margin=0s,500ms":                                             "Writes aborted [%] by margin and lease",
+		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes aborted [%] by margin and lease; check",
 		"--vary rmw=false,true --vary lease=2s,3s --vary margin=0s,500ms --heat work_destroyed": "Newer work destroyed [writes] by margin and lease",
-		"--vary clock=wall,monotonic":                                                           "Writes stopped [%] by clock and posture",
-		"--vary lease=2s,3s":                                                                    "Writes stopped [%] by lease",
+		"--vary clock=wall,monotonic":                                                           "Writes aborted [%] by clock and posture",
+		"--vary lease=2s,3s":                                                                    "Writes aborted [%] by lease",
 	} {
 		if out := fine(t, words("grid --trials 2 -f svg "+args)...); !strings.Contains(out, ">"+want+"</text>") {
 			t.Errorf("%s: want the title %q, got\n%.600s", args, want, out)
