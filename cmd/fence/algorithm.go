@@ -19,7 +19,6 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/causalview"
-	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -230,38 +229,4 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 		all.counterexamples = append(all.counterexamples, c)
 	}
 	return all, nil
-}
-
-// survived names the faults that an algorithm survives, if there are any.
-func survived(a protocol.Algorithm) string {
-	switch a.Survives.Faults {
-	case 0:
-		return ""
-	case protocol.AllFaults:
-		return "crashes, restarts, loss, duplicates, partitions"
-	}
-	return a.Survives.Faults.String()
-}
-
-// listFamily writes what a family has: its algorithms, and the knobs that --set turns.
-func (r *scenarioRun) listFamily(name string) error {
-	f, err := findFamily(name)
-	if err != nil {
-		return err
-	}
-	s := &document.Table{Caption: f.Title, Fit: true, Labels: 2, Head: []string{"name", "is", "does not keep", "survives"}}
-	for _, a := range f.Algorithms {
-		source := a.Source
-		if a.Twin {
-			source = "broken on purpose: " + source
-		}
-		s.Rows = append(s.Rows, []string{f.Name + "/" + a.Name, source, strings.Join(a.Breaks, ", "), survived(a)})
-	}
-	for _, k := range f.AllKnobs() {
-		if k.Each {
-			k.Name = "[P1.]" + k.Name
-		}
-		s.Rows = append(s.Rows, []string{"--set " + k.Name + "=" + k.Default, k.Meaning, "", ""})
-	}
-	return r.o.cells(s)
 }

@@ -1,0 +1,95 @@
+package main
+
+import (
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
+	"fence/internal/present/document"
+	"fence/internal/present/views"
+)
+
+// listFamily writes a family's algorithms, and the knobs that --set changes.
+func (r *scenarioRun) listFamily(name string) error {
+	f, err := findFamily(name)
+	if err != nil {
+		return err
+	}
+	if r.o.form() == "txt" {
+		return r.o.familyText(f)
+	}
+	s := &document.Table{Caption: f.Title, Labels: 2, Head: []string{"name", "is", "does not keep", "survives"}}
+	for _, a := range f.Algorithms {
+		s.Rows = append(s.Rows, []string{f.Name + "/" + a.Name, sourceOf(a), strings.Join(a.Breaks, ", "), survived(a)})
+	}
+	for _, k := range f.AllKnobs() {
+		s.Rows = append(s.Rows, []string{knobFlag(k), k.Meaning, "", ""})
+	}
+	return r.o.cells(s)
+}
+
+// familyText writes the algorithms and the knobs as two lists with wrapped descriptions. A single table of them is too
+// wide for text.
+func (o *output) familyText(f *protocol.Family) error {
+	var algorithms, knobs [][]string
+	for _, a := range f.Algorithms {
+		about := sourceOf(a)
+		if len(a.Breaks) > 0 {
+			about += ". Does not keep: " + strings.Join(a.Breaks, ", ")
+		}
+		if faults := survived(a); faults != "" {
+			about += ". Survives: " + faults
+		}
+		algorithms = append(algorithms, []string{f.Name + "/" + a.Name, about})
+	}
+	for _, k := range f.AllKnobs() {
+		knobs = append(knobs, []string{knobFlag(k), k.Meaning})
+	}
+	d := document.Of(document.Caption{Text: f.Title, Command: o.a.command()},
+		o.described("algorithm", algorithms), o.described("knob and its default", knobs))
+	if err := d.Write(o.w, o.form(), o.screen()); err != nil {
+		return err
+	}
+	return o.commit(views.Origin{}, frame.Frame{}.Schema())
+}
+
+// described returns a list whose rows are a name and its description.
+func (o *output) described(heading string, rows [][]string) document.Rows {
+	return document.Rows{Head: []string{heading, "description"}, All: func(yield func([]string, bool) bool) {
+		for _, row := range rows {
+			if o.ascii {
+				row = []string{spelled.Replace(row[0]), spelled.Replace(row[1])}
+			}
+			if !yield(row, false) {
+				return
+			}
+		}
+	}}
+}
+
+// sourceOf says where an algorithm comes from, or what is wrong with a broken twin.
+func sourceOf(a protocol.Algorithm) string {
+	if a.Twin {
+		return "broken on purpose: " + a.Source
+	}
+	return a.Source
+}
+
+// survived names the faults that an algorithm survives, if there are any.
+func survived(a protocol.Algorithm) string {
+	switch a.Survives.Faults {
+	case 0:
+		return ""
+	case protocol.AllFaults:
+		return "crashes, restarts, loss, duplicates, partitions"
+	}
+	return a.Survives.Faults.String()
+}
+
+// knobFlag returns the flag that sets a knob to its default.
+func knobFlag(k protocol.Knob) string {
+	if k.Each {
+		return "--set [P1.]" + k.Name + "=" + k.Default
+	}
+	return "--set " + k.Name + "=" + k.Default
+}
