@@ -40,9 +40,11 @@ func runCommand(a *app) *cobra.Command {
 		Use:   "run SCENARIO | FAMILY/ALGORITHM",
 		Short: "Run a scenario or an algorithm, and check its expectations",
 		Long: `Run shows what happens when a few processes send each other messages, and checks your expectations
-about the outcome. It runs in virtual time and lists the events with their Lamport and vector stamps. The exit code is
-1 if an expectation is violated. Otherwise, with --strict, it is 3 if the first verdict is Unknown or a limit cuts the
-run or exploration short.
+about the outcome. It runs in virtual time and lists the events with their Lamport and vector stamps.
+
+A single run of a scenario exits with 1 if an expectation is violated or Unknown. A run of an algorithm, and any run
+with --explore, exits with 1 only for a violation. Otherwise, with --strict, the exit code is 3 if the first verdict
+is Unknown or a limit cuts the run or exploration short.
 
 On a terminal, the output is at most 60 lines: the verdicts, the measurements, and the events if they fit. With --all,
 a pipe or a file, it has every event. The stamps are computed from the log and are not the algorithm's own, so

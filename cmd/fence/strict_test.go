@@ -1,6 +1,9 @@
 package main
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestStrictRuns(t *testing.T) {
 	for args, want := range map[string]int{
@@ -19,4 +22,14 @@ func TestStrictRuns(t *testing.T) {
 			t.Errorf("%s: got exit code %d without --strict", args, r.code)
 		}
 	}
+}
+
+func TestUnknownExpectationFailsASingleRun(t *testing.T) {
+	for _, args := range []string{"run checkout --until 1ms", "run checkout --until 1ms --strict"} {
+		r := fence(words(args)...)
+		if r.code != exitFound || !strings.Contains(r.out, "Unknown") || strings.Contains(r.out, "Violated") {
+			t.Errorf("%s: got exit code %d, want %d without a violation\n%s", args, r.code, exitFound, r.out)
+		}
+	}
+	says(t, "help run", "exits with 1 if an expectation is violated or Unknown")
 }
