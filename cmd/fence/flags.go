@@ -402,10 +402,13 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 	e = fencekit.Replay(s)
 	e.Workers = workers
 	s.Params = &e.Params
+	ownHorizon := e.Params.Horizon
 	if err := errors.Join(m.turned(&e.Params), s.Validate()); err != nil {
 		return e, err
 	}
-	if out := runOut(s); out != "" {
+	// A schedule without a seed is written by hand: its clients are meant to stop after the attempts that it lists.
+	asWritten := s.Seed == 0 && s.Params.Horizon <= ownHorizon
+	if out := runOut(s); out != "" && !asWritten {
 		m.a.remark("the schedule runs out of attempts before the horizon %v: %s", s.Params.Horizon, out)
 	}
 	return e, nil

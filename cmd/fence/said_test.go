@@ -219,6 +219,14 @@ func TestAReplayThatRunsOutIsSaid(t *testing.T) {
 	says(t, "lanes --schedule edited.json", "a replayed schedule, edited or made by hand, with the number 7; fence")
 }
 
+func TestAHandWrittenScheduleMayRunOut(t *testing.T) {
+	const replay = "compare --schedule ../../data/schedules/stale-write.json"
+	if r := says(t, replay, "made by hand"); r.errors != "" {
+		t.Errorf("as written: got %q", r.errors)
+	}
+	says(t, replay+" --horizon 60s", "the schedule runs out of attempts before the horizon 1m0s")
+}
+
 func TestRunOutNamesAFew(t *testing.T) {
 	p := lease.Default()
 	p.Clients = 9
