@@ -229,7 +229,7 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 			"records how long the stalls last (docs/recordings.md):")
 	} else if strings.Contains(c.Advise, "FILE") {
 		remedy = append(remedy, "Record how long such stalls last, in FILE (docs/recordings.md). "+
-			"This then finds settings that lose the lease once a year at most:")
+			"This command then finds settings that lose the lease at most once a year:")
 	} else if c.Advise != "" {
 		remedy = append(remedy, "This finds a length for the lease; give it file(X) for a file of the job's durations:")
 	}

@@ -43,7 +43,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 	fine(t, "advise", "--pauses", "gc.log", "-o", "review.html")
 	fine(t, "advise", "--pauses", "gc.log", "--target", "1/year", "-o", "review.svg")
 	all := files(t)
-	if page := all["review.html"]; strings.Count(page, `src="data:image/svg+xml;base64,`) != 1 || !strings.Contains(page, "Need a fence? Yes, unless") {
+	if page := all["review.html"]; strings.Count(page, `src="data:image/svg+xml;base64,`) != 1 || !strings.Contains(page, "You need a fence, unless") {
 		t.Errorf("got\n%.2000s", page)
 	}
 	write(t, "short.csv", "# recorded: 1h\npause_ms\n1600\n")
@@ -130,7 +130,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 		"--lease 11s":     "Unsafe: two can lead at once, with perfect clocks.",
 		"--lease 15s,30s": "The replicas have different leases. The holder's lease is the one that counts",
 		"--preset kafka --section 6m --pauses calm.csv":                        "Unsafe: every batch loses its partitions.",
-		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "The lease holds, as far as was looked",
+		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "The lease holds for the causes that",
 		"--pauses calm.csv --recorded 1h":                                      "The recording cannot say whether the lease holds",
 		"--outages slow.csv":                                                   "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
 		"--preset sqs --section jobs.csv":                                      "The lease does not hold: it is lost to sections that are too long, about once a year",

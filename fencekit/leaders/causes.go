@@ -70,8 +70,9 @@ func (s *Story) explain(c *Change) {
 	q.findCause()
 	q.useOwnRemedy()
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) && !q.program().Secondary {
-		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. What must not "+
-			"be written by two needs a fencing token, or a write that is conditional on the version it read.")
+		c.Remedy = append(c.Remedy, "No setting keeps a holder from acting after its lease has ended. To keep two "+
+			"holders from writing the same data, use a fencing token, or make each write conditional on the "+
+			"version that it read.")
 	}
 	for _, e := range q.lines {
 		if roleOf(e) == loses {

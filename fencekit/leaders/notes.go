@@ -16,7 +16,7 @@ func (s *Story) note() {
 		assumed = nil
 	}
 	for _, t := range assumed[:min(len(assumed), mostAssumed)] {
-		s.notef("%s is taken to lead on after %s, since it logs no end", t.Host, s.When(t.To))
+		s.notef("%s is assumed to still lead after %s, since its log shows no end", t.Host, s.When(t.To))
 	}
 	for _, c := range s.Worst(1) {
 		if c.Between != Unsure && c.From.Expires == Never {

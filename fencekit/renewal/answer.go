@@ -13,13 +13,13 @@ import (
 	"fence/internal/textutil"
 )
 
-// Answer says in a paragraph each whether the lease holds, what loses it, and what was not looked at.
+// Answer says in a paragraph each whether the lease holds, what loses it, and what was not considered.
 func (a *Advice) Answer() []string {
 	all := slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries())
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
 		all = append(all, aboutStepDowns(now))
 	}
-	return append(all, a.notLookedAt())
+	return append(all, a.notConsidered())
 }
 
 func (a *Advice) verdict() string {
@@ -39,14 +39,15 @@ func (a *Advice) verdictOnCounted() string {
 	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
 	case lost.High == 0:
-		return "The lease holds for such sections, while nothing stands still."
+		return "The lease holds for such sections, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():
 		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little."
 	case lost.Estimate == 0 && !enough:
 		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, but it may still be lost %s (95 %%).",
 			often(lost.High))
 	case lost.Estimate == 0:
-		return fmt.Sprintf("The lease holds, as far as was looked: nothing recorded loses it, and it is lost at most %s (95 %%).", often(lost.High))
+		return fmt.Sprintf("The lease holds for the causes that were considered: nothing recorded loses it, "+
+			"and it is lost at most %s (95 %%).", often(lost.High))
 	}
 	var causes []string
 	for i, name := range []string{"pauses", "outages of the lock service", "sections that are too long"} {
@@ -66,8 +67,8 @@ func (a *Advice) verdictOnCounted() string {
 	text += ": it is lost to " + textutil.Join(causes, "and")
 	switch least := a.Options[0].Least; {
 	case Yearly(least) != Yearly(lost.Estimate):
-		return fmt.Sprintf("%s, between %s and %s times a year by what the recording leaves open (95 %%: %s to %s).", text, Yearly(least),
-			Yearly(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
+		return fmt.Sprintf("%s, between %s and %s times a year, since the recording is not exact (95 %%: %s to %s).",
+			text, Yearly(least), Yearly(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
 	case Yearly(lost.Low) == Yearly(lost.High):
 		return fmt.Sprintf("%s, about %s.", text, often(lost.Estimate))
 	case all.most.events < 0.5 && all.exact < 1:
@@ -84,19 +85,20 @@ func aboutStepDowns(o Option) string {
 	if !math.IsNaN(o.Without) {
 		without = fmt.Sprintf("for %s %s a year", about, spanOf(o.Without/Year.Seconds()))
 	}
-	return fmt.Sprintf("The leader steps down %s %s (95 %%: %s to %s a year), and there is then none %s. A fence does not help "+
-		"against that.", about, often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
+	return fmt.Sprintf("The leader steps down %s %s (95 %%: %s to %s a year), which leaves no leader %s. "+
+		"A fence does not help against that.",
+		about, often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
 }
 
-func (a *Advice) notLookedAt() string {
+func (a *Advice) notConsidered() string {
 	var all []string
 	if a.pauses.records == nil {
 		all = append(all, "pauses of the holder (--pauses)")
 	} else if a.pauses.untimed != nil {
-		all = append(all, "pauses back to back, for want of times")
+		all = append(all, "back-to-back pauses, because the recording has no timestamps")
 	}
 	if a.outages.records == nil && a.Lease.Retry > 0 {
-		all = append(all, "outages of the lock service, which is taken to be reachable (--outages)")
+		all = append(all, "outages of the lock service, which is assumed to be reachable (--outages)")
 	}
 	if a.Lease.LimitsWork() && a.Lease.Work.IsZero() {
 		all = append(all, "sections longer than "+Span(a.Lease.Section)+" (--section takes a distribution or a file)")
@@ -105,7 +107,7 @@ func (a *Advice) notLookedAt() string {
 	if unseen := a.Lease.rules().unseen; unseen != "" {
 		all = append(all, unseen)
 	}
-	return "Not looked at: " + strings.Join(all, "; ") + "."
+	return "Not considered: " + strings.Join(all, "; ") + "."
 }
 
 // Proposal says how [Advice.Proposed] meets the target, and after that where the settings go and what they cost; its
@@ -168,7 +170,7 @@ func (a *Advice) price(then Option) string {
 		text += fmt.Sprintf("; a leader that is cut off stops only %s before its lease ends", Span(spare))
 	}
 	if l.Lasts < a.Lease.Lasts {
-		return text + ". Today's settings are longer; keep them unless you have ruled out what was not looked at."
+		return text + ". Today's settings are longer; keep them unless you have ruled out what was not considered."
 	}
 	return text + "."
 }
@@ -178,36 +180,38 @@ func (a *Advice) Sentence() string {
 	now, look := a.Options[0].Stale, a.Options[1].Stale
 	switch {
 	case !a.KnowsStale():
-		return "Need a fence? Outages alone do not say: that depends on the pauses of the holder."
+		return "Whether you need a fence depends on the pauses of the holder; outages alone do not show it."
 	case now.Estimate == 0 && a.Doubts != nil:
-		return "Need a fence? That depends on what was not counted."
+		return "Whether you need a fence depends on the part of the recording that was not counted."
 	case now.Estimate == 0 && a.pauses.records == nil:
-		return "Need a fence? That depends on the pauses of the holder, which were not looked at."
+		return "Whether you need a fence depends on the pauses of the holder, which were not considered."
 	case now.Estimate == 0:
-		return a.cannotSpeak()
+		return a.withoutLongPauses()
 	}
-	text := fmt.Sprintf("Need a fence? Yes, unless stale writes every %s or so do no harm", spanOf(1/now.Estimate))
+	text := fmt.Sprintf("You need a fence, unless stale writes about every %s do no harm", spanOf(1/now.Estimate))
 	if a.Options[0].Least == 0 {
-		text = fmt.Sprintf("Need a fence? Perhaps: the recording leaves open whether stale writes come never, or every %s or so", spanOf(1/now.Estimate))
+		text = fmt.Sprintf("You may need a fence: the recording does not show whether stale writes never happen "+
+			"or happen about every %s", spanOf(1/now.Estimate))
 	}
 	if now.High > 1.05*now.Estimate {
-		text += fmt.Sprintf("; they may come as often as every %s, %s", spanOf(1/now.High), often(now.High))
+		text += fmt.Sprintf("; they may happen as often as every %s, %s", spanOf(1/now.High), often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
-		text += fmt.Sprintf(". Looking at the lease before each write leaves them every %s or so", spanOf(1/look.Estimate))
+		text += fmt.Sprintf(". A look at the lease before each write reduces that to about every %s",
+			spanOf(1/look.Estimate))
 		if look.High > 1.05*look.Estimate {
 			text += ", at worst every " + spanOf(1/look.High)
 		}
 	}
 	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
-		return text + ". A look with a margin stops these. But pauses were not looked at, and only a fence at the store stops a write that was " +
-			"begun before one."
+		return text + ". A look with a margin stops these writes. But pauses were not considered, " +
+			"and only a fence at the store stops a write that began before a pause."
 	}
-	return text + ". Only a fence at the store stops a write that was begun before the pause."
+	return text + ". Only a fence at the store stops a write that began before the pause."
 }
 
-// cannotSpeak extrapolates nothing from pauses that were too short.
-func (a *Advice) cannotSpeak() string {
+// withoutLongPauses is the Sentence for a recording whose pauses are all too short. It does not extrapolate from them.
+func (a *Advice) withoutLongPauses() string {
 	years, more := 1/a.today.losses(&a.today.pauses).heaviest/3, ""
 	switch {
 	case years < 30./365:
@@ -215,12 +219,13 @@ func (a *Advice) cannotSpeak() string {
 	case years < 1:
 		more = " To rule out more than once a year, record 3 years without such a pause."
 	}
-	opening := "This recording cannot speak about a lease of " + Span(a.Lease.Lasts)
+	opening := "This recording cannot show whether a lease of " + Span(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
-		opening = "Not for the pauses that were recorded"
+		opening = "You need no fence for the pauses that were recorded"
 	}
-	return fmt.Sprintf("Need a fence? %s. That no pause of %s came in %s rules out only that "+
-		"stale writes come more often than every %s.%s", opening, Span(a.today.pauses.both.least()), Span(a.Over), spanOf(years), more)
+	return fmt.Sprintf("%s. There was no pause of %s in %s, which shows only that "+
+		"stale writes happen no more often than every %s.%s",
+		opening, Span(a.today.pauses.both.least()), Span(a.Over), spanOf(years), more)
 }
 
 // often writes a rate a year.

@@ -26,12 +26,12 @@ func ExampleAdvise() {
 	}
 	fmt.Println(a.Sentence())
 	// Output:
-	// 4 pauses in 90 days, the longest 22 s. This lease can be lost by pauses from 13 s on: there are 2, and all figures rest on them.
+	// 4 pauses in 90 days, the longest 22 s. This lease can be lost by pauses of 13 s or longer. The recording has 2, and all estimates are based on them.
 	// as it is                     5.5 times a year (0.48 to 24)
 	// look before each write       0.22 times a year (0.019 to 0.97)
 	// look, with a margin of 5 s   0.22 times a year (0.019 to 0.97)
 	// gate in the client           0.22 times a year (0.019 to 0.97)
 	// lease of 30 s                0 times a year (0 to 12)
 	// fence at the store           0 times a year (0 to 0)
-	// Need a fence? Yes, unless stale writes every 66 days or so do no harm; they may come as often as every 15 days, 24 times a year. Looking at the lease before each write leaves them every 4.5 years or so, at worst every 12 months. Only a fence at the store stops a write that was begun before the pause.
+	// You need a fence, unless stale writes about every 66 days do no harm; they may happen as often as every 15 days, 24 times a year. A look at the lease before each write reduces that to about every 4.5 years, at worst every 12 months. Only a fence at the store stops a write that began before the pause.
 }

@@ -149,7 +149,7 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 	if rare, err := Advise(q); err != nil || rare.Options[0].Stale.High != a.Options[0].Stale.High {
 		t.Errorf("with rare writes: got %+v, %v", rare.Options[0], err)
 	}
-	for _, want := range []string{"cannot speak about a lease of 15 s", "record 3 months without such a pause", "3 years"} {
+	for _, want := range []string{"cannot show whether a lease of 15 s", "record 3 months without such a pause", "3 years"} {
 		if !strings.Contains(a.Sentence(), want) {
 			t.Errorf("got %q, want it to say %q", a.Sentence(), want)
 		}
@@ -159,7 +159,7 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 // Processes that were never stopped are a recording too.
 func TestAdviceWithoutAnyPause(t *testing.T) {
 	a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Name: "a.log", Recorded: 90 * 24 * time.Hour}))
-	if err != nil || !strings.HasPrefix(a.Summary(), "No pause in 90 days. This lease can be lost by pauses from 13 s on.") {
+	if err != nil || !strings.HasPrefix(a.Summary(), "No pause in 90 days. This lease can be lost by pauses of 13 s or longer.") {
 		t.Fatalf("got %v, %v", a, err)
 	}
 	if _, err := a.ByLength(); err != nil {

@@ -115,7 +115,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 		if stale := frame.Must(frame.Must(a.Frame()).Column("stale_writes_per_year")); !math.IsNaN(frame.Must(frame.Values[float64](stale))[0]) {
 			t.Errorf("%s: stale writes were not looked at, and must have no figure", c.name)
 		}
-		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help", "Not looked at: pauses of the holder")
+		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help", "Not considered: pauses of the holder")
 	}
 }
 
@@ -181,7 +181,7 @@ func TestRanges(t *testing.T) {
 		t.Errorf("got %+v and %v", o, a.Proposed)
 	}
 	says(t, strings.Join(a.Answer(), "\n")+proposal+a.Sentence(), "may not hold", "between 0 and 4 times a year",
-		"4 of them in the bucket +Inf: above 8 s, and unbounded", "No settings survive", "Need a fence? Perhaps")
+		"4 of them in the bucket +Inf: above 8 s, and unbounded", "No settings survive", "You may need a fence")
 	if _, err := a.ByLength(); err != nil {
 		t.Error(err)
 	}

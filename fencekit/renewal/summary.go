@@ -68,7 +68,7 @@ func (t *trial) deciding(c *cause) (n int) {
 	return n
 }
 
-// Summary says what the recordings are and what they can speak about. It begins with the Doubts.
+// Summary says what the recordings are and what they can show. It begins with the Doubts.
 func (a *Advice) Summary() string { return strings.Join(slices.Concat(a.Doubts, a.summaries()), " ") }
 
 // summaries has a paragraph for each cause that was looked at.
@@ -111,7 +111,7 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	if len(c.lost) == 0 {
 		return fmt.Sprintf(" These %s add no loss.", noun)
 	}
-	text := fmt.Sprintf(" This lease can be lost by %s from %s on", noun, Span(c.lost.least()))
+	text := fmt.Sprintf(" This lease can be lost by %s of %s or longer", noun, Span(c.lost.least()))
 	if c == &t.pauses && t.losses(&t.work).estimate() > 0 {
 		return " Any of them can carry a section over the end of its lease."
 	}
@@ -119,15 +119,15 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case n == 0 && !any:
 		return text + "."
 	case n == 0 && c.inDoubt:
-		return text + ": none was counted."
+		return text + ". None was counted."
 	case n == 0:
-		return text + ": there is none."
+		return text + ". The recording has none."
 	case c != &t.pauses && t.pauses.records != nil:
-		return text + ": " + frame.Grouped(int64(n)) + " of them."
+		return text + ". The recording has " + frame.Grouped(int64(n)) + "."
 	case n == 1:
-		return text + ": there is one, and all figures rest on it."
+		return text + ". The recording has one, and all estimates are based on it."
 	default:
-		return text + fmt.Sprintf(": there are %s, and all figures rest on them.", frame.Grouped(int64(n)))
+		return text + ". The recording has " + frame.Grouped(int64(n)) + ", and all estimates are based on them."
 	}
 }
 
@@ -174,7 +174,7 @@ func (a *Advice) aboutWork() string {
 	}
 	text := t.tooLong(limit, name)
 	if taken := t.late(&t.work, t.work.both, always); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
-		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, which each is taken to do every %s.", Span(t.Look.Mean()))
+		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, which each is assumed to do every %s.", Span(t.Look.Mean()))
 	}
 	return text
 }
