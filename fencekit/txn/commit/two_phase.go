@@ -104,11 +104,10 @@ func sayCount(env Env, answered []bool, what string) {
 }
 
 func announce(env Env, proposed word) {
-	isNew := !env.Decided()
-	settle(env, proposed)
-	if isNew {
+	if !env.Decided() {
 		env.sim.Say("logs the decision")
 	}
+	settle(env, proposed)
 	env.Broadcast(decision(env))
 }
 
