@@ -14,7 +14,7 @@ lease   trial           us          simpy               80
 pandas  100-groups      ms          pandas              1
 pandas  10^5-groups     ms          pandas              1
 sim     ping-pong       messages/s  simpy               20
-sim     ping-pong       messages/s  ns3                 1
+sim     ping-pong       messages/s  ns3                 1.7
 sim     mm1             customers/s simpy               20
 sim     mm1             customers/s ns3                 1
 sim     total-order     states/s    spin                1
