@@ -237,7 +237,7 @@ func TestAKeyThatIsFullSaysWhatIsMissing(t *testing.T) {
 	if !regexp.MustCompile(`\+\d+ more`).MatchString(words) {
 		t.Errorf("the key does not count its missing entries:\n%s", words)
 	}
-	_, missing, _ := strings.Cut(figure.Text(), "for want of room: ")
+	_, missing, _ := strings.Cut(figure.Text(), "Left out or shortened to fit: ")
 	missing, _, _ = strings.Cut(missing, ".")
 	for _, name := range namesFor(trace.ReadStory(manyLeases(t))) {
 		if !regexp.MustCompile(name).MatchString(words + missing) {

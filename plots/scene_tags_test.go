@@ -140,10 +140,10 @@ func TestLabelsWithoutRoomAreTold(t *testing.T) {
 	}
 	b.WriteString("100 | A | local | id=end\n")
 	text := told(t, b.String()).Text()
-	if !strings.Contains(text, "for want of room: ") || !strings.Contains(text, "crowded-event-1 ") || !strings.Contains(text, " more.") {
+	if !strings.Contains(text, "Left out or shortened to fit: ") || !strings.Contains(text, "crowded-event-1 ") || !strings.Contains(text, " more.") {
 		t.Errorf("the text does not say what is missing: %s", text)
 	}
-	if text := told(t, namedLogs["pause"]).Text(); strings.Contains(text, "for want of room") {
+	if text := told(t, namedLogs["pause"]).Text(); strings.Contains(text, "shortened to fit") {
 		t.Errorf("something is said to be missing that is not: %s", text)
 	}
 }
@@ -169,9 +169,9 @@ func TestDrawnCaptionCountsMissingLabels(t *testing.T) {
 			drawn += b.Text + " "
 		}
 		_, caption, _ := figure.Words()
-		_, listed, some := strings.Cut(caption, "for want of room: ")
-		want := fmt.Sprintf("For want of room %d labels are left out or shortened.", strings.Count(listed, "["))
-		if some != test.some || strings.Contains(drawn, want) != some || strings.Contains(drawn, "For want") != some {
+		_, listed, some := strings.Cut(caption, "Left out or shortened to fit: ")
+		want := fmt.Sprintf("%d labels are left out or shortened to fit.", strings.Count(listed, "["))
+		if some != test.some || strings.Contains(drawn, want) != some || strings.Contains(drawn, "to fit") != some {
 			t.Errorf("height %v: %q is listed, and the picture has %s", test.height, listed, drawn)
 		}
 	}

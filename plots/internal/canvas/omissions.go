@@ -44,7 +44,7 @@ func (o *Omissions) Summary() string {
 	if n == 1 {
 		are = " is"
 	}
-	return "For want of room " + frame.Counted(n, "label") + are + " left out or shortened."
+	return frame.Counted(n, "label") + are + " left out or shortened to fit."
 }
 
 // String returns a sentence that lists the missing labels, or "" if there are none.
@@ -58,5 +58,5 @@ func (o *Omissions) String() string {
 	case len(all) == 0:
 		return ""
 	}
-	return "Not written, or not whole, for want of room: " + textutil.Join(all, "and") + "."
+	return "Left out or shortened to fit: " + textutil.Join(all, "and") + "."
 }
