@@ -44,7 +44,8 @@ func (t Table) Least(parameter, condition string) Table {
 	answers := sliceutil.Map(s.combinations(), s.answer)
 	t.f = s.frame(answers)
 	t.parameters = s.others
-	t.answer = []string{s.parameter.Name, s.unused("verdict")}
+	found := s.parameter.Name
+	t.answer = []string{found, found + "_low", found + "_high", s.unused("verdict")}
 	return t
 }
 

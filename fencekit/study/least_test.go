@@ -173,7 +173,8 @@ func TestLeastCountsTheBaselineAsZero(t *testing.T) {
 
 func TestSelectKeepsTheAnswerOfLeast(t *testing.T) {
 	least := small().Least("margin", "abort_pct>=30")
-	want := []string{"lease_ms", "posture", "margin_ms", "verdict", "abort_pct", "abort_pct_low", "abort_pct_high"}
+	want := []string{"lease_ms", "posture", "margin_ms", "margin_ms_low", "margin_ms_high", "verdict",
+		"abort_pct", "abort_pct_low", "abort_pct_high"}
 	for _, table := range []Table{least, throughGob(t, least), least.Select("sent", "abort_pct")} {
 		if got := table.Select("abort_pct").f.Columns(); !slices.Equal(got, want) {
 			t.Errorf("got %v, want %v", got, want)

@@ -98,8 +98,8 @@ func (t Table) XYs(x, y string) plotter.XYs {
 }
 
 // Select keeps the parameter columns and the named columns, together with their interval limits (the _low and _high
-// columns). In a result of [Table.Least], it also keeps the value found and the verdict. With a sum over the
-// trials, it also keeps the columns trials and precise if the rows differ in their number of trials.
+// columns). In a result of [Table.Least], it also keeps the value found, its limits and the verdict. With a sum over
+// the trials, it also keeps the columns trials and precise if the rows differ in their number of trials.
 func (t Table) Select(columns ...string) Table {
 	named := t.names(columns)
 	keep := slices.Clone(t.parameters)
