@@ -18,7 +18,8 @@ type Dist struct {
 	forward bool    // clock steps: they go forward
 	lo      int64   // durations: the constant, the low end, the mean or the median, in ns
 	span    uint64  // uniform durations: how many nanoseconds there are to choose from
-	x, y    float64 // shares: the constant, low and high, the mean; both: mean or median in ns or shares, and sigma
+	x       float64 // the mean or the median, in ns or as a share; for shares also the constant or the low end
+	y       float64 // sigma, or the high end of uniform shares
 	mix     *mixed  // mixtures
 	rec     *Source // recordings
 }
@@ -33,7 +34,7 @@ const (
 	mixture
 	empirical
 
-	// share marks a distribution of shares. Being part of the kind, it costs a draw of durations no test.
+	// share marks a distribution of shares. It is a bit of the kind, so that Draw needs no separate check for it.
 	share kind = 0x80
 )
 
@@ -144,18 +145,18 @@ func newExponential(mean time.Duration) (Dist, error) {
 
 func newLogNormal(median time.Duration, sigma float64) (Dist, error) {
 	d := Dist{kind: logNormal, lo: int64(median), x: float64(median), y: sigma + 0}
-	return d, cmp.Or(notNegative("lognormal: median", median), sensible("lognormal: sigma", sigma))
+	return d, cmp.Or(notNegative("lognormal: median", median), finiteNotNegative("lognormal: sigma", sigma))
 }
 
 func newConstantShare(x float64) (Dist, error) {
-	if err := sensible("constant: share", x); err != nil || x == 0 {
+	if err := finiteNotNegative("constant: share", x); err != nil || x == 0 {
 		return Dist{}, err
 	}
 	return Dist{kind: constant | share, x: x}, nil
 }
 
 func newUniformShare(lo, hi float64) (Dist, error) {
-	if err := cmp.Or(sensible("uniform: low", lo), sensible("uniform: high", hi)); err != nil {
+	if err := cmp.Or(finiteNotNegative("uniform: low", lo), finiteNotNegative("uniform: high", hi)); err != nil {
 		return Dist{}, err
 	}
 	if lo > hi {
@@ -168,7 +169,7 @@ func newUniformShare(lo, hi float64) (Dist, error) {
 }
 
 func newExponentialShare(mean float64) (Dist, error) {
-	if err := sensible("exponential: mean", mean); err != nil {
+	if err := finiteNotNegative("exponential: mean", mean); err != nil {
 		return Dist{}, err
 	}
 	if mean == 0 {
@@ -178,7 +179,8 @@ func newExponentialShare(mean float64) (Dist, error) {
 }
 
 func newLogNormalShare(median, sigma float64) (Dist, error) {
-	if err := cmp.Or(sensible("lognormal: median", median), sensible("lognormal: sigma", sigma)); err != nil {
+	err := cmp.Or(finiteNotNegative("lognormal: median", median), finiteNotNegative("lognormal: sigma", sigma))
+	if err != nil {
 		return Dist{}, err
 	}
 	if median == 0 {
@@ -267,7 +269,7 @@ func notNegative(what string, d time.Duration) error {
 	return nil
 }
 
-func sensible(what string, x float64) error {
+func finiteNotNegative(what string, x float64) error {
 	switch {
 	case math.IsNaN(x) || math.IsInf(x, 0):
 		return fmt.Errorf("%s %v is not a finite number", what, x)

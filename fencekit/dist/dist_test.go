@@ -101,6 +101,11 @@ func TestGoldenDraws(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	defer func() {
+		if t.Failed() {
+			t.Log("a changed draw changes every experiment; if you have only added a distribution, run with -update")
+		}
+	}()
 	want, err := os.Open(file)
 	if err != nil {
 		t.Fatal(err)

@@ -66,7 +66,6 @@ func TestTextForm(t *testing.T) {
 }
 
 func TestTextErrors(t *testing.T) {
-	const known = "uniform, exp, lognormal, mix, file"
 	table := []struct{ text, want string }{
 		// what is not there
 		{"", "at 1: want a duration such as 5ms, a share such as 0.5, or one of " + known},
