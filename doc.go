@@ -71,12 +71,14 @@
 //	fencekit/frame/internal/...  the rules that the Arrow and Parquet readers share
 //	plots/internal/...           the canvas and file formats, the chart core, lane scenes and step layout
 //
-// Small helpers, which import nothing else from this module:
+// Small helpers, which import at most other small helpers:
 //
 //	internal/arith       saturating sums and percentiles
 //	internal/display     escapes, aligns and truncates untrusted text
+//	internal/explog      exponentials and logarithms that are the same on every architecture
 //	internal/janitor     kills child processes when their parent exits
 //	internal/leasehook   gives fencekit and study access to unexported functions of package lease
+//	internal/leftovers   names temporary files to the process that removes them if memory runs out
 //	internal/memlimit    turns running out of memory into a one-line error
 //	internal/sliceutil   slice functions
 //	internal/swap        sliders that switch between precomputed pictures in a web page

@@ -22,10 +22,10 @@ func TestNoProductIsFused(t *testing.T) {
 		architectures = append(architectures, "riscv64")
 	}
 	for _, arch := range architectures {
-		cmd := exec.Command("go", "build", "-gcflags=-S", "-o", os.DevNull, ".")
+		cmd := exec.Command("go", "build", "-gcflags=-S", "-o", os.DevNull, ".", "fence/internal/explog")
 		cmd.Env = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=0")
 		listing, err := cmd.CombinedOutput()
-		if err != nil || !strings.Contains(string(listing), "FMUL") {
+		if err != nil || !strings.Contains(string(listing), "explog.expTail") {
 			t.Fatalf("%s: no listing: %v\n%.500s", arch, err, listing)
 		}
 		for _, m := range fused.FindAllStringSubmatch(string(listing), -1) {

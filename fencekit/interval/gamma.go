@@ -4,7 +4,7 @@ import (
 	"math"
 	"sync"
 
-	"fence/fencekit/dist"
+	"fence/internal/explog"
 )
 
 // The results of this file are not rounded, so they must have the same bits on every architecture. It therefore uses
@@ -81,12 +81,12 @@ func solve(t tail, a, r float64) float64 {
 			probability = max(above, 0x1p-53) // it may be 1-below, and then has no smaller value but 0
 			density = -density
 		}
-		miss := dist.Log(probability / t.probability)
+		miss := explog.Log(probability / t.probability)
 		slope := density / probability
 		bend := (a-g)/(1+float64(g*r)) - slope
 		damping := min(2, max(0.5, 1-float64(miss*bend)/float64(2*slope)))
 		step := min(2, max(-2, -miss/float64(slope*damping)))
-		g = float64(g * dist.Exp(step))
+		g = float64(g * explog.Exp(step))
 		if float64(step*step)*max(1, a) < 1e-9 {
 			break
 		}
@@ -101,7 +101,7 @@ func tails(g, a, r, scale float64) (below, above, density float64) {
 	distance := (a - g) / (1 + odds)
 	// This is (a+b)·log(growth/(1+odds)), in a form that holds for a huge or infinite b.
 	exponent := float64(float64(growth*distance) * logOverDistance(growth/(1+odds)))
-	density = float64(scale * dist.Exp(float64(a*dist.Log(g/a))+exponent))
+	density = float64(scale * explog.Exp(float64(a*explog.Log(g/a))+exponent))
 	if odds > 1 { // the series converges slowly as x approaches 1, so sum that of 1-x
 		y := 1 / (1 + odds)
 		above = float64(float64(density*r) * betaSum(1/r, float64(growth/r*y), y))
@@ -133,7 +133,7 @@ func densityScale(a, r float64) float64 {
 	if r > 0 {
 		correction += stirlingError(a+1/r) - stirlingError(1/r)
 	}
-	return float64(math.Sqrt(a/float64(2*math.Pi*(1+float64(a*r)))) * dist.Exp(correction))
+	return float64(math.Sqrt(a/float64(2*math.Pi*(1+float64(a*r)))) * explog.Exp(correction))
 }
 
 // stirlingError returns log Γ(a) less Stirling's formula, (a-1/2)·log a - a + log(2π)/2.
@@ -146,7 +146,7 @@ func stirlingError(a float64) float64 {
 		for ; shifted < accurateFrom; shifted++ {
 			product = float64(product * shifted)
 		}
-		logs := float64((shifted-0.5)*dist.Log(shifted)) - float64((a-0.5)*dist.Log(a)) - dist.Log(product)
+		logs := float64((shifted-0.5)*explog.Log(shifted)) - float64((a-0.5)*explog.Log(a)) - explog.Log(product)
 		return stirlingError(shifted) + logs - (shifted - a)
 	}
 	square := 1 / float64(a*a)
@@ -161,5 +161,5 @@ func logOverDistance(x float64) float64 {
 	if x == 1 {
 		return 1
 	}
-	return dist.Log(x) / (x - 1)
+	return explog.Log(x) / (x - 1)
 }

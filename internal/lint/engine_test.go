@@ -22,11 +22,12 @@ var engine = []string{
 	"fencekit/scenario", "fencekit/sim", "fencekit/snapshot", "fencekit/spans", "fencekit/steps", "fencekit/sweep",
 	"fencekit/termination", "fencekit/trace", "fencekit/txn", "fencekit/txn/atomicity", "fencekit/txn/commit",
 	"fencekit/txn/history", "fencekit/txn/locktable", "fencekit/txn/workload", "fencekit/workflow",
-	"fencekit/internal/simlog", "internal/input/duration", "internal/input/timestamp",
+	"fencekit/internal/simlog", "internal/explog", "internal/input/duration", "internal/input/timestamp",
 }
 
 // drawing lists the engine packages in which floating-point results decide events. They may use only exactMath.
-var drawing = []string{"fencekit/dist", "fencekit/internal/sheet", "fencekit/clock", "fencekit/lease"}
+var drawing = []string{"fencekit/dist", "fencekit/internal/sheet", "fencekit/clock", "fencekit/lease",
+	"internal/explog"}
 
 // exactMath lists the functions of package math that give the same bits on every architecture.
 var exactMath = []string{

@@ -14,7 +14,7 @@ import (
 // its subfolders, in the top layer.
 var layers = [][]string{
 	0: {"internal/...", "."},
-	1: {"internal/input/...", "internal/swap"},
+	1: {"internal/input/...", "internal/memlimit", "internal/swap"},
 	2: {
 		"data", "fencekit/clock", "fencekit/clocksync/ntplog", "fencekit/dist", "fencekit/frame", "fencekit/graph",
 		"fencekit/internal/sheet", "fencekit/interval", "fencekit/logical", "fencekit/outfile", "fencekit/trace",

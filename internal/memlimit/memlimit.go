@@ -12,24 +12,11 @@ package memlimit
 
 import (
 	"bufio"
-	"fmt"
 	"io"
-	"strconv"
 	"strings"
+
+	"fence/internal/leftovers"
 )
-
-// toParent is the pipe to the supervising process, or nil. It is file descriptor 2, so the runtime writes there too.
-var toParent io.Writer
-
-// temporaryPrefix begins a line by which the child names a temporary file.
-const temporaryPrefix = "\x00temporary "
-
-// Temporary names a file or folder that must be removed if memory runs out.
-func Temporary(path string) {
-	if toParent != nil {
-		fmt.Fprintln(toParent, temporaryPrefix+strconv.Quote(path))
-	}
-}
 
 // exhaustion are the beginnings of the lines with which the runtime reports that the system refused it memory.
 var exhaustion = []string{
@@ -46,8 +33,7 @@ func relay(w io.Writer, child io.Reader) (exhausted bool, temporary []string) {
 		for _, prefix := range exhaustion {
 			exhausted = exhausted || strings.HasPrefix(line, prefix)
 		}
-		if quoted, ok := strings.CutPrefix(line, temporaryPrefix); ok {
-			path, _ := strconv.Unquote(strings.TrimSpace(quoted))
+		if path, ok := leftovers.Parse(line); ok {
 			temporary = append(temporary, path)
 		} else if !exhausted {
 			io.WriteString(w, line)

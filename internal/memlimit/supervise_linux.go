@@ -11,6 +11,8 @@ import (
 	"runtime/debug"
 	"strconv"
 	"syscall"
+
+	"fence/internal/leftovers"
 )
 
 // stderrVariable marks the child. Its value is the file descriptor of the real standard error, which may be a terminal.
@@ -33,7 +35,7 @@ func Supervise() (supervised bool) {
 	}
 	os.Unsetenv(stderrVariable)
 	syscall.CloseOnExec(fd)
-	toParent = os.Stderr
+	leftovers.Supervisor = os.Stderr // file descriptor 2, where the runtime writes too
 	os.Stderr = os.NewFile(uintptr(fd), "/dev/stderr")
 	// Address space is never returned, and a heap has gaps, so the collector aims well below the limit.
 	debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), max(available*3/4, 64<<20)))
