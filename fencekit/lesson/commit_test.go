@@ -25,7 +25,7 @@ expect: {decision: abort, aborted: [A, B, C]}`, "one no is enough"},
 		{`two-phase
 processes: 2
 steps: [crash coordinator after the votes, coordinator restarts after 1s]
-expect: {aborted: [P1, P2], in doubt: none}`, "has stored no decision; aborts"},
+expect: {aborted: [P1, P2], in doubt: none}`, "has stored no decision; logs the decision; aborts"},
 		{`cooperative
 processes: 2
 steps: [crash coordinator after the votes, stop at 500ms]
