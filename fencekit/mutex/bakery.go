@@ -118,6 +118,7 @@ func (b *bakery) look(env *sim.Env, c *Client, doing step) {
 		env.Say("takes max + 1 = %d", b.own.Time)
 		b.set(env, takes, number(b.self), b.own.Time)
 	default:
+		b.doing = outside // no access is pending, so Receive ignores a duplicated value
 		c.Enter(env)
 	}
 }

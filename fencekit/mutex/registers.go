@@ -85,10 +85,7 @@ func (m *memory) Receive(env *sim.Env, from sim.NodeID, msg sim.Message) {
 	case read:
 		env.Send(from, value{msg.Register, *m.at(msg.Register), false})
 	case await:
-		// A process that takes a duplicated value for a new one can go past the last register.
-		if int(msg.Register.Of) < len(m.numbers) {
-			m.waiting = append(m.waiting, waiter{from, msg})
-		}
+		m.waiting = append(m.waiting, waiter{from, msg})
 	case write:
 		*m.at(msg.Register) = msg.Value
 		env.Send(from, value{msg.Register, msg.Value, true})
