@@ -19,7 +19,7 @@ type Buffer struct {
 
 	links  []Link  // by event
 	steps  []int32 // the events that are neither sends nor receipts
-	groups []group // the same by kind
+	groups []group // steps, grouped by kind
 	sends  []sends // by the simulator's number for a message type
 	// isShared is true if the buffer came from a context. Nobody can attach any other, so it needs no links.
 	isShared bool
@@ -155,6 +155,16 @@ func (b *Buffer) groupOf(kind trace.Kind) *group {
 	}
 	b.groups = append(b.groups, group{kind: kind})
 	return &b.groups[len(b.groups)-1]
+}
+
+// stepsOf returns the indices of the steps of a kind, or nil. Unlike groupOf, it does not modify the buffer.
+func (b *Buffer) stepsOf(kind trace.Kind) []int32 {
+	for _, g := range b.groups {
+		if g.kind == kind {
+			return g.steps
+		}
+	}
+	return nil
 }
 
 // NewMessage returns a message that has the name for its number. The caller sets the other fields.

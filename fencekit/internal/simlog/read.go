@@ -72,7 +72,7 @@ func Select(l *trace.Log, kinds ...trace.Kind) (selected *trace.Log, indices []i
 func StepsOf(l *trace.Log, kind trace.Kind) iter.Seq2[int, *trace.Event] {
 	return func(yield func(int, *trace.Event) bool) {
 		if b := bufferOf(l); b != nil {
-			for _, i := range b.groupOf(kind).steps {
+			for _, i := range b.stepsOf(kind) {
 				if !yield(int(i), &l.Events[i]) {
 					return
 				}
@@ -92,7 +92,7 @@ func CountSteps(l *trace.Log, kinds ...trace.Kind) int {
 	n := 0
 	if b := bufferOf(l); b != nil {
 		for _, kind := range kinds {
-			n += len(b.groupOf(kind).steps)
+			n += len(b.stepsOf(kind))
 		}
 		return n
 	}
