@@ -19,7 +19,8 @@ type locks struct {
 
 func (s turn) recordLock(kind trace.Kind, r lockRequest) {
 	if s.env.Recording() {
-		s.env.Record(kind, s.sessions[r.Txn].field(), trace.S("lock", s.items[r.Item]), trace.S("mode", r.Mode.String()))
+		txn := s.sessions[r.Txn].field()
+		s.env.Record(kind, txn, trace.S("lock", s.items[r.Item]), trace.S("mode", r.Mode.String()))
 	}
 }
 

@@ -54,7 +54,7 @@ func abortsPerCommit(why reply) func(*trace.Log) float64 {
 
 func finishes(l *trace.Log) audit.Verdict {
 	const noneWaits = "%d transactions, and no client is left waiting"
-	// The built-in clients have no other spans, and without a crash they end only the one that they are in.
+	// Without a crash, every end of a built-in client matches one begin, so equal counts mean that none is waiting.
 	if simlog.Links(l) != nil && simlog.CountSteps(l, trace.KindCrash) == 0 {
 		if begun := simlog.CountSteps(l, trace.KindBegin); begun > 0 && begun == simlog.CountSteps(l, trace.KindEnd) {
 			return protocol.Held(noneWaits, begun)

@@ -72,9 +72,11 @@ func (r request) Type() string { return string(r.Verb) }
 
 func (r request) op() workload.Op { return r.Ops[r.Done] }
 
-// hasOp reports whether op may be called: it may not once all operations are done. A client that takes a duplicated
-// answer for a new one gets there while an earlier request still waits at a site. Its session then has only the latest
-// request, so a scheduler must check this before it resumes a wait.
+// hasOp reports whether an operation is left. If none is, op panics.
+//
+// A client that mistakes a duplicated answer for a new one sends its next request while an earlier one still waits at
+// a site. The session stores only the latest request, so a scheduler must call hasOp before it resumes a wait. This
+// only prevents the panic: if an operation is left, the resumed wait performs it instead of the one that waited.
 func (r request) hasOp() bool { return r.Done < len(r.Ops) }
 
 // tried returns the operations that are done, and the one that is asked for.

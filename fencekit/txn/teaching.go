@@ -146,7 +146,9 @@ func drawAborts(d *steps.Diagram) {
 	if len(d.Messages) > 0 {
 		return
 	}
-	isAbort := func(words string) bool { return words == "aborts" || strings.HasSuffix(words, ": aborts") }
+	isAbort := func(words string) bool {
+		return words == "aborts" || strings.HasSuffix(words, ": aborts") || strings.HasSuffix(words, ": aborts too")
+	}
 	for lane := range d.Lanes {
 		abort := slices.IndexFunc(d.Steps, func(s steps.Step) bool {
 			return s.Lane == lane && slices.ContainsFunc(s.Words, isAbort)

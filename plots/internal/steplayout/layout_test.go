@@ -158,3 +158,12 @@ func TestALongLabelKeepsEachCalculationWithItsText(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestBlockedStatesShareAColour(t *testing.T) {
+	blocked := stateFill(paper(), steps.State{Words: "waits for x"})
+	for words, want := range map[string]bool{"waiting": true, "in doubt": true, "holds x": false} {
+		if got := stateFill(paper(), steps.State{Words: words}) == blocked; got != want {
+			t.Errorf("%q has the colour of a blocked process: got %v, want %v", words, got, want)
+		}
+	}
+}

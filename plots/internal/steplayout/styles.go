@@ -37,10 +37,11 @@ func arrowStyle(p *canvas.Renderer, messageType string) canvas.Style {
 // stateFill returns the colour of a state's bar. A process that is blocked has a colour of its own. As with arrows,
 // that follows from the words alone.
 func stateFill(p *canvas.Renderer, s steps.State) color.NRGBA {
+	contains := func(words string) bool { return strings.Contains(s.Words, words) }
 	switch {
 	case s.Stopped:
 		return p.Roles.Stopped.Fill
-	case strings.Contains(s.Words, "waits"), strings.Contains(s.Words, "in doubt"):
+	case contains("waits"), contains("waiting"), contains("in doubt"):
 		return canvas.Mix(p.Roles.Step.Color, p.Background, 0.65)
 	}
 	return p.Roles.Lease.Fill
