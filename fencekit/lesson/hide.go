@@ -57,7 +57,7 @@ func (s *stage) hideLane(d *steps.Diagram, name string) bool {
 }
 
 // hideWords removes the phrases and messages that contain some words, and reports whether there were any. The words
-// may begin with the process that says or sends them.
+// may begin with the process that says or sends them. A message may be given as in the text: "sends ack to P2".
 func (s *stage) hideWords(d *steps.Diagram, text string) (found bool) {
 	who, words := s.subject(text)
 	matches := func(step int, phrase string) bool {
@@ -65,7 +65,12 @@ func (s *stage) hideWords(d *steps.Diagram, text string) (found bool) {
 		found = found || match
 		return match
 	}
-	isHidden := func(m steps.Message) bool { return matches(m.Sent, m.Words) }
+	isHidden := func(m steps.Message) bool {
+		if strings.HasPrefix(words, "sends ") {
+			return matches(m.Sent, "sends "+m.Words+" to "+d.Lanes[m.To].Name)
+		}
+		return matches(m.Sent, m.Words)
+	}
 	hidden := sliceutil.Where(d.Messages, isHidden)
 	d.Messages = slices.DeleteFunc(d.Messages, isHidden)
 	for _, m := range hidden {

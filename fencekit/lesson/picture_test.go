@@ -84,6 +84,30 @@ func TestAnAbortedTransactionHasABarToTheEnd(t *testing.T) {
 	}
 }
 
+func TestACascadingAbortHasABar(t *testing.T) {
+	s, err := solve("algorithm: txn/timestamp-basic\nschedule: w1(x) r2(x) a1 c2\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	bars := sliceutil.Where(s.Diagram.States, func(s steps.State) bool { return s.Stopped })
+	if len(bars) != 2 {
+		t.Errorf("got the bars %v, want one for each transaction in\n%s", bars, s.Diagram)
+	}
+}
+
+func TestAMessageIsHiddenByItsSentence(t *testing.T) {
+	for entry, want := range map[string]int{"P1 sends request 7 to P3": 1, "P2 sends request 7 to P3": 2} {
+		s, err := solve(ricart + "steps: [P1 asks at 7]\nhide: [" + entry + "]\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := sliceutil.Count(s.Diagram.Messages, func(m steps.Message) bool { return m.Words == "request 7" })
+		if got != want {
+			t.Errorf("%s: got %d requests, want %d in\n%s", entry, got, want, s.Diagram)
+		}
+	}
+}
+
 func TestDijkstraScholtenHasItsTree(t *testing.T) {
 	g := shippedDiagram(t, "termination/dijkstra-scholten").Graph
 	if got, want := sliceutil.Map(g.Edges, g.Name), []string{"P1→P2", "P2→P3"}; !slices.Equal(got, want) {

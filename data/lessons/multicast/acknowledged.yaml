@@ -12,7 +12,8 @@ steps:
   - P1 receives ack
 expect: {P1 delivers: [deposit, interest], P2 delivers: [deposit, interest], accounts: [1111 at P1, 1111 at P2]}
 stress: P2 deposit first
-hide: [P1 ack deposit, P2 ack interest, acks, but deposit]
+hide: [P1 sends ack deposit, P2 sends ack interest, "deposit: 2 of 2 acks", "interest: 2 of 2 acks",
+  but deposit is first]
 caption: |
   Updates queue by (timestamp, sender). The first is delivered when both have acked it; sending counts as an ack.
   Both copies go from 1000 to 1111. In the order of arrival, P2 would get 1000 + 1% = 1010, then 1010 + 100 = 1110.

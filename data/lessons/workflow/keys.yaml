@@ -11,7 +11,8 @@ steps:
   - provider receives book from B
 expect: {bookings: 1, trip in the store: booked}
 stress: provider knows this key
-hide: [store, A takes over, tells the store, for version, stops, look-up, asks by key, no such booking, none]
+hide: [store, A takes over, A tells the store first, for version 3, B stops, B asks by key, B sends look-up,
+  provider has no such booking, provider sends none to B, "none found: books"]
 caption: |
   B cannot know whether A's request will arrive. The key trip-17-v3 names the trip and its version, so both agents use it.
   The provider books once per key, and answers a repeated request with the booking that it has already made.
