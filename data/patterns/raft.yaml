@@ -1,9 +1,10 @@
-# The messages of old and current versions of the library, and those of Consul, Vault and Nomad, as text or JSON. One log cannot
-# tell a partition from stopped peers.
+# The messages of old and current versions of the library, and those of Consul, Vault and Nomad, as text or JSON. One
+# log cannot tell a partition from stopped peers.
 program: HashiCorp Raft (Consul, Vault, Nomad)
 secondary: true
 lock: the leadership
-lease: 2.5s # 500 ms times a multiplier: by default 5 in Consul and Vault, and 1 in Nomad; Consul and Nomad allow 1 to 10
+# 500 ms times a multiplier: by default 5 in Consul and Vault, and 1 in Nomad. Consul and Nomad allow 1 to 10.
+lease: 2.5s
 usual leases: [500ms, 1s, 1.5s, 2s, 2.5s, 3s, 3.5s, 4s, 4.5s, 5s]
 harmless overlap: a deposed Raft leader cannot commit
 

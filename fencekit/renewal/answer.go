@@ -188,13 +188,13 @@ func (a *Advice) Sentence() string {
 	case now.Estimate == 0:
 		return a.withoutLongPauses()
 	}
-	text := fmt.Sprintf("You need a fence, unless stale writes about every %s do no harm", spanOf(1/now.Estimate))
+	text := fmt.Sprintf("You need a fence, unless a stale write about every %s is harmless", spanOf(1/now.Estimate))
 	if a.Options[0].Least == 0 {
 		text = fmt.Sprintf("You may need a fence: the recording does not show whether stale writes never happen "+
 			"or happen about every %s", spanOf(1/now.Estimate))
 	}
 	if now.High > 1.05*now.Estimate {
-		text += fmt.Sprintf("; they may happen as often as every %s, %s", spanOf(1/now.High), often(now.High))
+		text += fmt.Sprintf("; one may happen as often as every %s, %s", spanOf(1/now.High), often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
 		text += fmt.Sprintf(". A look at the lease before each write reduces that to about every %s",

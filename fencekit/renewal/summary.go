@@ -174,7 +174,8 @@ func (a *Advice) aboutWork() string {
 	}
 	text := t.tooLong(limit, name)
 	if taken := t.late(&t.work, t.work.both, always); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
-		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, which each is assumed to do every %s.", Span(t.Look.Mean()))
+		text += fmt.Sprintf(" Some of those end before another replica tries for the lock, "+
+			"which each is assumed to do every %s.", Span(t.Look.Mean()))
 	}
 	return text
 }
