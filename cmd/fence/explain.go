@@ -37,7 +37,7 @@ shows only the question, and with --question -o FILE.yaml it writes a file with 
 filled-in file, explain marks it, and exits with 1 unless every answer is right. "vector-clocks" has variants too.
 
 -o draws the steps for a slide (.png, .svg, .pdf) or writes a page that steps through them (.html). For a scenario,
-explain shows the vector clocks at each step, or with --stamps lamport the Lamport clocks.
+explain shows the vector and Lamport clocks at each step; --stamps selects one of them.
 
 Without an argument, explain describes one client's attempt to write under the lock in a run of the lease experiment:
 request, grant, pauses, expiry check, write and release. By default it takes the attempt that did the most damage.
@@ -58,6 +58,10 @@ type explainer struct {
 var explainStamps = []string{"both", "lamport", "vector"}
 
 var errStampsUnused = errors.New("--stamps applies only to a scenario, which is a file with nodes and processes")
+
+var errBlanksNeedVariant = errors.New("a sheet with blanks needs an algorithm and --variant, as in " +
+	"`fence explain election/bully --variant 17 --question -o sheet.yaml`; " +
+	"write any other question to a file such as .txt, .md, .html or .png")
 
 func explainCommand(a *app) *cobra.Command {
 	x := &explainer{input: input{a: a, n: defaultProcesses}}
@@ -110,6 +114,9 @@ func explainCommand(a *app) *cobra.Command {
 		}
 		if x.given("variant") && x.wantsYAML() {
 			x.print = true
+		}
+		if x.question && x.wantsYAML() && !x.print {
+			return errBlanksNeedVariant
 		}
 		if x.print {
 			x.o.forms = []string{"yaml"}
@@ -250,7 +257,11 @@ func (x *explainer) explainScenario(name string) error {
 	if err != nil {
 		return err
 	}
-	d, notes := h.Diagram(run.title, x.o.format == "table" || x.o.format == "md"), sliceutil.Map(run.expected, judged)
+	detail := causalview.AllClocks
+	if x.o.format == "table" || x.o.format == "md" {
+		detail = causalview.Reasons
+	}
+	d, notes := h.Diagram(run.title, detail), sliceutil.Map(run.expected, judged)
 	parts := slices.Concat([]document.Part{document.Heading(d.Title), views.InitialStates(d)}, views.StepRows(d),
 		[]document.Part{document.Paragraph(d.Outcome), document.Lines(notes)})
 	if err := x.show(d, document.Of(parts...), notes); err != nil {

@@ -98,3 +98,14 @@ func TestExplainShowsInitialClocksAndChosenStamps(t *testing.T) {
 		t.Errorf("got %q", r.errors)
 	}
 }
+
+func TestThePictureOfAScenarioHasTheChosenStamps(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "mine.yaml", "nodes: [A, B]\nprocesses: {A: [{send: m, to: B}], B: [{recv: r, message: m}]}\n")
+	for stamps, want := range map[string]bool{"both": true, "vector": false} {
+		picture := fine(t, "explain", "mine.yaml", "--stamps", stamps, "-f", "svg")
+		if !strings.Contains(picture, "[1,1]") || strings.Contains(picture, "Lamport 2") != want {
+			t.Errorf("%s: want the vector [1,1], and Lamport 2 only for both; got\n%.3000s", stamps, picture)
+		}
+	}
+}

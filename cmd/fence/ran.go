@@ -97,7 +97,9 @@ func (t scenarioSubject) ran(run *scenario.Run, timed bool) *ran {
 	r := &ran{subjectIs: t.about(), log: run.Log, result: run.Result, messages: run.Messages(), expected: run.Expected,
 		wrong: sliceutil.Map(sliceutil.Where(run.Expected, fails), judged), verdict: run.Verdict}
 	if !timed {
-		r.steps = func(h *causalview.Log) (*steps.Diagram, error) { return h.Diagram(r.title, false), nil }
+		r.steps = func(h *causalview.Log) (*steps.Diagram, error) {
+			return h.Diagram(r.title, causalview.OneClock), nil
+		}
 	}
 	return r
 }

@@ -78,6 +78,7 @@ func TestVariantRefuses(t *testing.T) {
 		"explain election/buly --variant 1":       `did you mean "election/bully"`,
 		"explain election/bully --variant -1":     "must be a non-negative integer",
 		"explain mine.yaml --variant 1":           "not to the file mine.yaml",
+		"explain mine.yaml --question -o q.yaml":  "a sheet with blanks needs an algorithm and --variant",
 		"explain vector-clocks":                   "needs --variant",
 		"explain election/bully --variant s12345": "must be a non-negative integer",
 	} {

@@ -86,7 +86,12 @@ func Mark(ctx context.Context, text []byte) (*Marks, error) {
 	if split < 0 {
 		return nil, errors.New(`the line "answers:" is missing; the answers must follow it, one on each line`)
 	}
-	s, err := identify(ctx, strings.Join(lines[:split], "\n"))
+	head := strings.NewReader(strings.Join(lines[:split], "\n"))
+	top, err := yamlfile.Read(head, maxBytes, "the question before the answers")
+	if err != nil {
+		return nil, err
+	}
+	s, err := identify(ctx, top)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +99,19 @@ func Mark(ctx context.Context, text []byte) (*Marks, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.mark(answers), nil
+	marks := s.mark(answers)
+	marks.student = studentName(top)
+	return marks, nil
+}
+
+// studentName returns the value of the key name as one line of at most 80 characters, or "".
+func studentName(top *yaml.Node) string {
+	name := valueOf(top, "name")
+	if name == nil {
+		return ""
+	}
+	words := strings.FieldsFunc(name.Value, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
+	return fmt.Sprintf("%.80s", strings.Join(words, " "))
 }
 
 // toUTF8 decodes text that is not UTF-8 as Windows-1252. A sheet is ASCII, so only what the student typed is affected.
@@ -122,11 +139,7 @@ func ParseNumber(text string) (uint64, error) {
 
 // identify returns the variant that the first part of a file names. It refuses a file whose instance was edited,
 // because the student has then answered another question. Added keys, such as the student's name, are ignored.
-func identify(ctx context.Context, head string) (*Sheet, error) {
-	top, err := yamlfile.Read(strings.NewReader(head), maxBytes, "the question before the answers")
-	if err != nil {
-		return nil, err
-	}
+func identify(ctx context.Context, top *yaml.Node) (*Sheet, error) {
 	variant := valueOf(top, "variant")
 	if variant == nil {
 		return nil, errors.New(`has answers but no line such as "variant: 17"; in your own lesson, use expect`)

@@ -40,6 +40,25 @@ func TestFilesAsStudentsSaveThem(t *testing.T) {
 	}
 }
 
+func TestMarksShowTheName(t *testing.T) {
+	file := solvedFile(sheet(t, "clocksync/cristian", 1))
+	for line, want := range map[string]string{
+		"":                                 "2 of 2 right.",
+		"name:":                            "2 of 2 right.",
+		"Name: Zoë O'Neil":                 "2 of 2 right. Name: Zoë O'Neil",
+		`name: "Ann\n\eLee"`:               "2 of 2 right. Name: Ann Lee",
+		"name: " + strings.Repeat("é", 99): "Name: " + strings.Repeat("é", 80),
+	} {
+		marks, err := Mark(t.Context(), []byte(strings.Replace(file, "answers:", line+"\nanswers:", 1)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := marks.Page().Diagram.Title; !strings.HasSuffix(got, want) {
+			t.Errorf("%q: got the title %q, want it to end in %q", line, got, want)
+		}
+	}
+}
+
 func TestDamagedFilesAreRefused(t *testing.T) {
 	file := solvedFile(sheet(t, "election/bully", 1))
 	for _, c := range []struct{ old, new, want string }{

@@ -9,8 +9,9 @@ import (
 
 // Marks is a marked sheet.
 type Marks struct {
-	Sheet *Sheet
-	marks []mark
+	Sheet   *Sheet
+	student string // the name on the sheet, or ""
+	marks   []mark
 }
 
 type verdict string

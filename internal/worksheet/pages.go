@@ -73,6 +73,9 @@ func (m *Marks) Page() Page {
 		d = *s.Question().Diagram
 	}
 	d.Title = s.Title() + ": " + m.score()
+	if m.student != "" {
+		d.Title += " Name: " + m.student // after the score, so that a name cannot imitate one
+	}
 	var rows [][]string
 	for _, one := range m.marks {
 		rows = append(rows, []string{string(one.verdict), one.sentence()})

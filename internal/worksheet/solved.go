@@ -52,7 +52,10 @@ func solveScenario(file string) (*solved, error) {
 	if err != nil {
 		return nil, err
 	}
-	solution := &lesson.Solution{Diagram: stamped.Diagram("", true), Exercise: bare.Diagram("", false)}
+	solution := &lesson.Solution{
+		Diagram:  stamped.Diagram("", causalview.Reasons),
+		Exercise: bare.Diagram("", causalview.OneClock),
+	}
 	return &solved{solution, run.Order}, nil
 }
 

@@ -11,10 +11,19 @@ import (
 	"fence/internal/textutil"
 )
 
+// Detail selects how much a step of a diagram shows.
+type Detail int
+
+const (
+	OneClock  Detail = iota // one stamp: the vector, if both clocks are selected
+	AllClocks               // the stamp of each selected clock
+	Reasons                 // also how a receipt computes its stamp, which is too long for a picture
+)
+
 // Diagram returns the log of a scenario with a step for each event that has a name. A step shows its stamp, and an
-// arrow the stamp that it carries. With reasons a receipt also says how its stamp follows, which is too long for a
-// picture.
-func (h *Log) Diagram(title string, reasons bool) *steps.Diagram {
+// arrow the stamp that it carries.
+func (h *Log) Diagram(title string, detail Detail) *steps.Diagram {
+	reasons := detail == Reasons
 	told := &trace.Log{Header: h.log.Header}
 	sends, before := map[string]trace.Event{}, map[int]string{} // by message; by chain, its last stamp
 	initial := h.initialStamps()
@@ -40,7 +49,8 @@ func (h *Log) Diagram(title string, reasons bool) *steps.Diagram {
 		if reasons && e.Kind == trace.KindRecv && last != "" {
 			say(trace.S("text", fmt.Sprintf("max(%s, %s), and a tick", last, h.stamp(sends[e.First("msg")]))))
 		}
-		if say(trace.S("text", h.stamp(e))); reasons && slices.Equal(h.shown(), []string{"lamport", "vector"}) {
+		say(trace.S("text", h.stamp(e)))
+		if detail != OneClock && slices.Equal(h.shown(), []string{"lamport", "vector"}) {
 			say(trace.S("text", "Lamport "+h.reading("lamport", e.Seq)))
 		}
 		before[chain] = h.stamp(e)
