@@ -120,10 +120,12 @@ func (l *lab) has(t tool) bool {
 	return err == nil && built.Main.Version == t.version
 }
 
-// cellFlags are the user's GOFLAGS, as far as a workspace allows them. Without symbols a cell links a fifth faster.
+// cellFlags are the user's GOFLAGS, as far as a workspace allows them. Without symbols a cell links a fifth faster,
+// and a further sixth if the packages have no debugging information for the linker to read.
 func (l *lab) cellFlags() string {
 	flags := slices.DeleteFunc(strings.Fields(l.goFlags), func(f string) bool { return strings.HasPrefix(f, "-mod=") })
-	return strings.Join(append([]string{"-ldflags=-s", "-buildvcs=false"}, flags...), " ")
+	defaults := []string{"-ldflags=-s", "-gcflags=all=-dwarf=false", "-buildvcs=false"}
+	return strings.Join(append(defaults, flags...), " ")
 }
 
 // logo is a fence. Debian's Lab does not list running kernels that have no picture.
