@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // exactly writes a length of time in the unit that people would use.
@@ -211,6 +213,10 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 		}
 	}
 	said, them := fmt.Sprintf("At %s, %s was %s.", h.when(worst.seq), h.named(worst), h.verdictOn(worst)), h.named(worst)
+	if lost := h.alsoLost(c, worst); lost != nil {
+		said += h.sayAlsoLost(worst, lost)
+		more = append(more, first(lost, mostLostNamed)...)
+	}
 	if at, ok := h.opened[tokenKey{partyKey{client: worst.client}, worst.token}]; ok && at < worst.seq &&
 		(worst.grant == nil || worst.token != worst.grant.TokenNumber) {
 		said += fmt.Sprintf(" No grant gave it that token: it raised the fence itself at %s, by opening the resource.", h.when(at))
@@ -239,6 +245,43 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 	}
 	c.Prevention = slices.Insert(c.Prevention, 0, said)
 	return more
+}
+
+// alsoLost returns the events of the other updates that a write lost, besides the value that it replaced. These are
+// the writes of other clients that were certainly applied between its read and itself.
+func (h *history) alsoLost(c *Case, w *write) (events []int) {
+	i := slices.IndexFunc(c.Findings, func(f Finding) bool {
+		return f.Counter == leaseMeanings[lostUpdates].name && slices.Max(f.Events) == w.seq
+	})
+	if i < 0 {
+		return nil
+	}
+	read := slices.Min(c.Findings[i].Events)
+	next := sort.Search(len(h.writes), func(i int) bool { return h.writes[i].seq > read })
+	for ; h.writes[next].seq < w.seq; next++ {
+		x := &h.writes[next]
+		_, discarded := h.discards[x.seq]
+		if x.seq == w.over || x.object != w.object || x.client == w.client || discarded ||
+			h.log.Events[x.seq].Kind != trace.KindApplied {
+			continue
+		}
+		if h.doubt.ordered(read, x.seq).and(h.doubt.ordered(x.seq, w.seq)).holds() {
+			events = append(events, x.seq)
+		}
+	}
+	return events
+}
+
+const mostLostNamed = 3
+
+// sayAlsoLost returns a sentence on the result of [history.alsoLost], after a blank.
+func (h *history) sayAlsoLost(w *write, lost []int) string {
+	names := sliceutil.Map(first(lost, mostLostNamed), func(seq int) string { return h.named(h.writeAt(seq)) })
+	if more := len(lost) - len(names); more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+	return fmt.Sprintf(" It also undid %s, so %d updates since %s's read are lost.", textutil.Join(names, "and"),
+		len(lost)+1, w.client.name)
 }
 
 // guardsIn names the guards whose bits are set.

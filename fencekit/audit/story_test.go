@@ -287,3 +287,22 @@ func ExampleTell() {
 	// [expired was still live]
 	// []
 }
+
+func TestTheHeadlineNamesEveryLostUpdate(t *testing.T) {
+	s := storyOf(t, timeline(t, `
+0    | svc | grant   | lock=L to=D token=1 until=50
+10   | S   | applied | id=seen by=D obj=x token=1
+100  | svc | grant   | lock=L to=A token=2 until=1000
+110  | S   | read    | by=A obj=x token=2
+1100 | svc | grant   | lock=L to=B token=3 until=2000
+1200 | S   | applied | id=b by=B obj=x token=3
+1300 | S   | applied | id=elsewhere by=B obj=y token=3
+1400 | S   | refused | id=refused by=B obj=x token=3
+2100 | svc | grant   | lock=L to=C token=4 until=3000
+2200 | S   | applied | id=c by=C obj=x token=4
+4000 | S   | applied | id=a by=A obj=x token=2`), 0)
+	const want = "destroyed C's write c. It also undid B's write b (token 3), so 2 updates since A's read are lost."
+	if got := s.Worst(1)[0].Headline; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
