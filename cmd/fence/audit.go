@@ -207,8 +207,7 @@ func notUnderstood(words []audit.Ignored) error {
 	quoted := sliceutil.Map(words[:min(len(words), mostSaid)], func(x audit.Ignored) string {
 		return strconv.Quote(textfile.Clip(string(x.Kind)))
 	})
-	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events, as in "+
-		"--words 'acquired lock=grant,released lock=release', or match part of the text with --patterns "+
-		"(docs/elections.md)",
+	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events with "+
+		"--words (docs/logs.md), or match part of the text with --patterns (docs/elections.md)",
 		textutil.Join(quoted, "and"))
 }

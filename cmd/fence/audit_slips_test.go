@@ -11,3 +11,14 @@ func TestAuditRefusesAMisspeltEventInWords(t *testing.T) {
 		t.Errorf("got %+v", r)
 	}
 }
+
+func TestAuditAcceptsTheEventsThatTheManualLists(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a.csv", "time,actor,event\n12:00:00,a,grant\n12:00:10,b,grant\n12:00:14,a,oops\n12:00:20,b,release\n")
+	for _, event := range []string{"grant", "renew", "release", "lost", "work", "applied", "refused"} {
+		r := fence("audit", "a.csv", "--words", "oops="+event)
+		if r.code == exitBadInput || event == "lost" && !strings.Contains(r.out, "both_held=1") {
+			t.Errorf("%s: got %+v", event, r)
+		}
+	}
+}

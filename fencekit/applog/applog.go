@@ -8,8 +8,8 @@
 // which the worker certainly acted as holder, and one in which it may have. The header has a [trace.Doubt], whose Skew
 // the caller should set.
 //
-// An event name must be the whole value of its column. Events that the reader adds share their Fields, so clone the
-// slice before changing it.
+// An event name must be the whole value of its column, or the message after a logger's "[thread] name - ". Events that
+// the reader adds share their Fields, so clone the slice before changing it.
 //
 // # Unusual rows
 //
@@ -154,6 +154,7 @@ type reader struct {
 	seen    map[string]bool
 	columns []*column // in order of appearance
 	byName  map[string]*column
+	rows    int // that have any value
 	decoder lineDecoder
 	files   []*source // in order of their names
 	file    *source   // the one that is being read
@@ -216,10 +217,15 @@ func (r *reader) take(row record) error {
 		return fmt.Errorf("line %d: the row has %d values; must have at most %d", row.line, len(row.cells), maxCells)
 	}
 	d := draft{Event: trace.Event{Line: r.number(row.line), Fields: r.fields[:0]}, record: row}
+	if len(row.cells) > 0 {
+		r.rows++
+		r.noteHost(cmp.Or(row.host, r.file.Host))
+	}
 	for _, c := range row.cells {
 		if c.text = strings.TrimSpace(textfile.Uncoloured(c.text)); isMissing(c.text) {
 			continue
 		}
+		c.rows++
 		for _, field := range r.fieldsOf(c, row.cells) {
 			if err := r.set(&d.Event, &d.times, field, c); err != nil && d.flaw == nil {
 				d.flaw = err
@@ -316,6 +322,10 @@ func (r *reader) kindOf(word string) trace.Kind {
 	if kind, ok := r.words[lower]; ok {
 		r.seen[lower] = true
 		return kind
+	}
+	if message := plainWord(withoutLogger(lower)); r.words[message] != "" {
+		r.seen[message] = true
+		return r.words[message]
 	}
 	if trace.Kind(lower).Known() {
 		return trace.Kind(lower)

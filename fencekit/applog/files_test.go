@@ -132,3 +132,14 @@ func TestSeveralFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestARandomOwnerIsNotSuggestedAsTheActor(t *testing.T) {
+	var text string
+	for i := range 10 {
+		text += fmt.Sprintf("time=%d event=grant owner=id%d\ntime=%d event=release lock=k\n", 2*i, i, 2*i+1)
+	}
+	if got := judged(applog.Options{}, text); strings.Contains(got, "actor=owner") ||
+		!strings.Contains(got, "give all the files") {
+		t.Errorf("got %s", got)
+	}
+}

@@ -18,6 +18,8 @@ type hosts struct {
 	offsets          map[string]time.Duration
 	stamped          map[string]bool // those with a row, if there are offsets
 	anyHost, anyTime bool            // a file or an envelope has one to lend
+	firstHost        string
+	severalHosts     bool
 }
 
 // lending decides about rows without a known event that lack an actor or a time. Beside rows that have both, they are
@@ -90,6 +92,21 @@ func (r *reader) correct(e *trace.Event, envelopeHost string) {
 			e.At, e.Clock, corrected = e.At+offset, e.Clock+offset, true
 		}
 	}
+}
+
+// noteHost records the host of a row.
+func (h *hosts) noteHost(host string) {
+	h.firstHost = cmp.Or(h.firstHost, host)
+	h.severalHosts = h.severalHosts || host != "" && host != h.firstHost
+}
+
+// identifiesHolds reports whether a column seems to identify a hold and not a worker, as the random owner of a Redis
+// lock does. Some rows lack such an id, and few rows share one. It never says so if all rows would then be taken for
+// those of one host, which would hide any overlap.
+func (r *reader) identifiesHolds(c *column) bool {
+	const manyValues = 10
+	rarelyRepeats := c.rows <= 2*len(c.values) || len(c.values) == maxValues
+	return c.rows < r.rows && rarelyRepeats && (r.severalHosts || !r.anyHost && len(c.values) >= manyValues)
 }
 
 // checkActors refuses to take one host for all rows if a column may name several workers: one actor never overlaps.

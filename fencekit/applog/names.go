@@ -36,13 +36,17 @@ type column struct {
 	table  *table.Reader // nil for a key
 	index  int
 	values map[string]string // the first few, for all rows to share
+	rows   int               // that have a value
 }
+
+// maxValues is how many different values a column remembers.
+const maxValues = 1000
 
 // kept returns the text of a cell in memory of its own, so that an event does not keep its whole line alive.
 func (c cell) kept() string {
 	text, ok := c.values[c.text]
 	if !ok {
-		if text = strings.Clone(c.text); len(c.values) < 1000 {
+		if text = strings.Clone(c.text); len(c.values) < maxValues {
 			c.values[text] = text
 		}
 	}
@@ -104,6 +108,9 @@ func hasField(row []cell, field string) bool {
 	return slices.ContainsFunc(row, func(c cell) bool { return slices.Contains(c.fields, field) })
 }
 
+// holdWords are the events that only an application's log has. [wordings] gives them their roles.
+var holdWords = []trace.Kind{"lost", "work"}
+
 func (r *reader) setWords(entries []string) error {
 	for _, entry := range entries {
 		word, kind := cutWord(entry)
@@ -111,7 +118,7 @@ func (r *reader) setWords(entries []string) error {
 			return fmt.Errorf("words = %q: must be WORD=EVENT, such as acquired=grant, and name each word once", textfile.Clip(entry))
 		}
 		// The holds that are filled in depend on the words, so the audit could not tell later what a slip has changed.
-		if near := audit.Nearest(kind); near != "" && !kind.Known() {
+		if near := audit.Nearest(kind); near != "" && !kind.Known() && !slices.Contains(holdWords, kind) {
 			return fmt.Errorf("words = %q: there is no such event; did you mean %s?", textfile.Clip(entry), near)
 		}
 		r.words[word] = kind
@@ -181,6 +188,9 @@ func (r *reader) suggest() (entries []string) {
 		field, name := u[0], ""
 		for _, part := range u[1:] {
 			for _, c := range r.columns {
+				if field == "actor" && r.identifiesHolds(c) {
+					continue
+				}
 				if name == "" && !c.mapped && strings.Contains(strings.ToLower(c.name), part) {
 					name = textfile.Clip(c.name)
 				}
@@ -206,8 +216,11 @@ func (r *reader) checkColumns() error {
 		return nil
 	}
 	err := fmt.Errorf("the columns are %s; say which hold %s, as in --map %s and map the log's words to events, as "+
-		"in --words acquired=grant,saved=applied", names(r.columns), strings.Join(missing, ", "),
-		display.ShellList(r.suggest()...))
+		"in --words %s", names(r.columns), strings.Join(missing, ", "), display.ShellList(r.suggest()...),
+		r.suggestWords())
+	if slices.Contains(r.suggest(), "actor=COLUMN") && len(r.files) == 1 {
+		err = fmt.Errorf("%w; if each worker has its own file, give all the files, and their names are the actors", err)
+	}
 	if r.mapped == nil && (len(r.columns) < len(needed) || r.has("at_ns")) { // the latter is our NDJSON without its header
 		return fmt.Errorf("%w: %w", trace.ErrNotLog, err)
 	}
@@ -244,6 +257,6 @@ func (r *reader) remarkOnNames(o Options) {
 		}
 	}
 	if !slices.ContainsFunc(r.log.Events, func(e trace.Event) bool { return e.Kind.Known() }) {
-		r.remark("no word of this log is a known event; say what they mean, as in --words acquired=grant,saved=applied")
+		r.remark("no word of this log is a known event; say what they mean, as in --words %s", r.suggestWords())
 	}
 }

@@ -118,8 +118,9 @@ func (r *reader) readTable(in io.Reader) error {
 		c := r.column(name)
 		cells[i].column, c.table, c.index = c, t, i
 	}
-	if err := r.checkColumns(); err != nil && len(r.files) == 1 {
-		return err
+	if r.checkColumns() != nil && len(r.files) == 1 {
+		sampleValues(t, cells)
+		return r.checkColumns() // which now suggests words too
 	}
 	for next, err := range t.Rows() {
 		if err != nil {
@@ -139,6 +140,20 @@ func (r *reader) readTable(in io.Reader) error {
 		r.remarkOnFile(remark)
 	}
 	return nil
+}
+
+// sampleValues gives the columns the values of a table's first rows.
+func sampleValues(t *table.Reader, cells []cell) {
+	rows := 0
+	for next, err := range t.Rows() {
+		rows++
+		if err != nil || rows > maxValues {
+			return
+		}
+		for i, c := range next.Cells {
+			cell{cells[i].column, strings.TrimSpace(c.Text)}.kept()
+		}
+	}
 }
 
 // readLines reads a row from each line. One that cannot be split is skipped, as a stack trace must be, unless it seems

@@ -1,0 +1,81 @@
+package applog
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/trace"
+	"fence/internal/display"
+)
+
+// withoutLogger removes the thread and the logger that Logback and Log4j write before a message:
+// "[main] c.a.Lock - Acquired lock".
+func withoutLogger(text string) string {
+	prefix, message, found := strings.Cut(text, " - ")
+	if !found {
+		return text
+	}
+	logger := prefix
+	if end := strings.LastIndexByte(prefix, ']'); end >= 0 {
+		logger = strings.TrimSpace(prefix[end+1:])
+	} else if !strings.Contains(prefix, ".") { // "Retrying - acquired" is one message
+		return text
+	}
+	if strings.Contains(logger, " ") {
+		return text
+	}
+	return message
+}
+
+// likelyEvents guess what a message means. They are only ever suggested.
+var likelyEvents = []struct {
+	kind    trace.Kind
+	pattern *regexp.Regexp
+}{
+	{trace.KindGrant, regexp.MustCompile(`\b(acquired|granted|obtained|locked|(got|took) (the )?(lock|lease))\b`)},
+	{trace.KindRenew, regexp.MustCompile(`\b(renewed|extended)\b`)},
+	{trace.KindRelease, regexp.MustCompile(`\b(released|unlocked)\b`)},
+	{trace.KindApplied, regexp.MustCompile(`\b(saved|updated|wrote|written|stored|committed)\b`)},
+	{trace.KindRead, regexp.MustCompile(`^read \w+$`)},
+}
+
+// unfitMessage matches a message that denies its verb, is about another worker, or varies from row to row.
+var unfitMessage = regexp.MustCompile(`\b(not?|never|cannot|couldnt|fail\w*|already|another|other|by)\b|\d`)
+
+// suggestWords returns a value for --words, made from the messages of the log.
+func (r *reader) suggestWords() string {
+	const mostPerEvent, longest = 2, 60
+	var entries []string
+	isUsed := map[string]bool{}
+	values := r.eventValues()
+	for _, likely := range likelyEvents {
+		limit := len(entries) + mostPerEvent
+		for _, value := range values {
+			word := plainWord(withoutLogger(value))
+			text := separators.Replace(strings.ToLower(camelCase.ReplaceAllString(withoutLogger(value), "$1 $2")))
+			if len(entries) < limit && len(word) <= longest && !isUsed[word] && likely.pattern.MatchString(text) &&
+				!unfitMessage.MatchString(text) {
+				isUsed[word] = true
+				entries = append(entries, word+"="+string(likely.kind))
+			}
+		}
+	}
+	if entries == nil {
+		return "WORD=grant,WORD=applied"
+	}
+	return display.ShellList(entries...)
+}
+
+// eventValues returns the first values of the column that holds the events, or that is suggested for them.
+func (r *reader) eventValues() (values []string) {
+	suggested := r.suggest()
+	for _, c := range r.columns {
+		if slices.Contains(c.fields, "event") || slices.Contains(suggested, "event="+c.name) {
+			values = slices.AppendSeq(values, maps.Keys(c.values))
+		}
+	}
+	slices.Sort(values)
+	return values
+}
