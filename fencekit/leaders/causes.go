@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/trace"
@@ -132,23 +131,6 @@ func (s *Story) setting(t *Term) (lease time.Duration, logged bool) {
 
 func (q inquiry) program() program { return q.about.programOf(q.log.Events[q.a.Last]) }
 
-// advise returns the command that takes the next step, for the preset and the lease of the term.
-func (q inquiry) advise(flags string) string {
-	command, p := "fence advise", q.program()
-	if p.Preset != "" {
-		command += " --preset " + p.Preset
-	} else if p.Secondary { // advise has no model of its elections
-		return ""
-	} else { // the settings for a target would be those of another program
-		flags = strings.TrimSuffix(flags, " --target 1/year")
-	}
-	if lease, logged := q.setting(q.a); lease > 0 && (logged && lease != p.Lease || p.Custom) &&
-		!strings.Contains(flags, "--lease") {
-		command += " --lease " + textutil.Duration(lease)
-	}
-	return command + " " + flags
-}
-
 // failedAtTheEnd reports whether a request got no answer just before a release. A loss may shut a program down in the
 // same words as a signal.
 func (q inquiry) failedAtTheEnd() bool {
@@ -189,8 +171,7 @@ func (q inquiry) outlasted() {
 		q.lapsed()
 		return
 	}
-	q.Advise = q.advise("--lease " + textutil.Duration(q.lease.Round(time.Second)) + " --section " +
-		textutil.Duration((ran + time.Second/2).Truncate(time.Second)) + " --target 1/year")
+	q.Advise = q.adviseOnSection(ran)
 }
 
 // unreachable looks for requests that got no answer since the holder last led, and before a rival took over.
@@ -277,10 +258,12 @@ func (q inquiry) silent() bool {
 		q.Because += " When it tried again, the lock service answered."
 	}
 	q.Cause = Silent
-	q.Because += " This suggests that it stood still; no line says why."
+	q.Because += " This suggests that it stood still" + noLineSaysWhy + "."
 	q.adviseOnPause()
 	return true
 }
+
+const noLineSaysWhy = "; no line says why"
 
 func (q inquiry) adviseOnPause() {
 	q.Remedy = []string{"Find out what held " + q.a.Host +

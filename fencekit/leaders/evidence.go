@@ -212,6 +212,7 @@ func (d diagnosis) byLateEvidence() {
 	case Unknown:
 		d.byAnyEvidence()
 	}
+	d.askForLease()
 }
 
 // byAnyEvidence tries the remaining evidence, the strongest first.

@@ -380,3 +380,27 @@ func TestBadEvidenceIsRefusedWithItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestAStallIsNotIgnoredWithoutALease(t *testing.T) {
+	const patterns, asksForLease = "acquires: got the lock\nloses: lost the lock\nfails: request failed\n", "lease: 30s"
+	for _, c := range []struct {
+		name, lease, stall, want string
+		isCited, asks            bool
+	}{
+		{"a takeover during it", "", fullCollection("10:00:15.000+0000", 14200), "a full collection took", true, true},
+		{"before the takeover", "", fullCollection("10:00:09.000+0000", 8000), "stood still. On a, a full", true, true},
+		{"too short", "", fullCollection("10:00:10.100+0000", 200), "no line says why", false, false},
+		{"with a lease", "lease: 10s", fullCollection("10:00:15.000+0000", 14200), "lease lasts 10 s", true, false},
+	} {
+		s := files{
+			"a":    dated("10:00:00,000 got the lock", "10:00:15,300 lost the lock"),
+			"b":    dated("10:00:10,050 got the lock", "10:00:20,000 lost the lock"),
+			"a-gc": c.stall,
+		}.tell(t, withPatterns(t, patterns+c.lease))
+		got := s.Worst(1)[0]
+		if !strings.Contains(got.Because, c.want) || strings.Contains(got.Because, "a-gc.log:1") != c.isCited ||
+			strings.Contains(got.Because, asksForLease) != c.asks || got.Proven != (c.lease != "") {
+			t.Errorf("%s: got %s: %s", c.name, finding(s), got.Because)
+		}
+	}
+}

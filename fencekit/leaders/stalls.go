@@ -50,14 +50,41 @@ func covered(stalls []fact, during span) (total time.Duration) {
 func (d diagnosis) beforeLoss() span { return span{-Never, d.end + d.slack} }
 
 // weigh returns the longest of some stalls. It suffices if it takes two thirds of the lease, after which most programs
-// give up. The stalls matter if together they take half of the lease.
+// give up. The stalls matter if together they take half of the lease. If the lease is not known, they also matter if a
+// rival took over during the longest.
 func (d diagnosis) weigh(stalls []fact) (main fact, suffices, matters bool) {
 	if stalls == nil {
 		return fact{}, false, false
 	}
 	main = longest(stalls)
 	suffices = d.lease > 0 && covered([]fact{main}, d.beforeLoss()) >= d.lease*2/3
-	return main, suffices, covered(stalls, d.beforeLoss()) >= cmp.Or(d.lease, usualLease)/2
+	matters = covered(stalls, d.beforeLoss()) >= cmp.Or(d.lease, usualLease)/2
+	return main, suffices, matters || d.lease == 0 && d.spansTakeover(main)
+}
+
+// notableStall is the shortest stall that may have cost a lease of unknown length.
+const notableStall = time.Second
+
+// spansTakeover reports whether a rival took over during a stall, and not just as it began.
+func (d diagnosis) spansTakeover(stall fact) bool {
+	return d.Between == Overlap && stall.span().from+notableStall <= d.At && d.At <= stall.span().to
+}
+
+// askForLease says that a stall near the loss could not be weighed, because the user's patterns give no lease.
+func (d diagnosis) askForLease() {
+	stalls := d.stallsOf(Silent)
+	if d.lease > 0 || !d.program().Custom || d.Cause == Clean || stalls == nil {
+		return
+	}
+	stall := longest(stalls)
+	if stall.length < notableStall {
+		return
+	}
+	if !slices.Contains(d.Evidence, stall.Seq) {
+		d.Evidence = append(d.Evidence, stall.Seq)
+		d.Because = strings.Replace(d.Because, noLineSaysWhy, "", 1) + " " + d.describe(stall, Silent)
+	}
+	d.Because += " To compare that stall with the lease, add its length to the pattern file, as in lease: 30s."
 }
 
 // byStall explains the loss by a stall of the holder or of its disk. If mustSuffice is set, one stall must be long

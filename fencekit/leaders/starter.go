@@ -177,8 +177,9 @@ program: my program
 	for _, key := range starterKeys {
 		fmt.Fprintf(&b, "%s: # %s\n%s", key.role, key.meaning, rows[key.role])
 	}
-	b.WriteString(`# These keys let the audit name the cause of a loss; docs/losses.md has more.
+	b.WriteString(`# Set lease to the lock's TTL. Without it, a pause in a GC log cannot prove why a lock was lost.
 # lease: 30s
+# If the program logs its own pauses, mark those lines too; docs/losses.md has more keys.
 # stalls:
 #   holder silent: event loop blocked for {took}
 `)

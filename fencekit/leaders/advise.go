@@ -1,0 +1,84 @@
+package leaders
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/renewal"
+	"fence/internal/textutil"
+)
+
+// advise returns the command that takes the next step, for the preset and the lease of the term. It returns "" if
+// fence advise has no model of that lease.
+func (q inquiry) advise(flags string) string {
+	command, p := "fence advise", q.program()
+	if p.Preset != "" {
+		command += " --preset " + p.Preset
+	} else if p.Secondary { // advise has no model of its elections
+		return ""
+	} else { // the settings for a target would be those of another program
+		flags = strings.TrimSuffix(flags, " --target 1/year")
+	}
+	if lease, logged := q.setting(q.a); lease > 0 && (logged && lease != p.Lease || p.Custom) {
+		settings, ok := leaseFlags(presetLease(p.Preset), lease)
+		if !ok {
+			return ""
+		}
+		command += " " + settings
+	}
+	return command + " " + flags
+}
+
+// adviseOnSection is like [inquiry.advise] for a job that ran for longer than its lease. That takes a preset whose
+// lease is never renewed.
+func (q inquiry) adviseOnSection(ran time.Duration) string {
+	preset := q.program().Preset
+	if presetLease(preset).Retry > 0 {
+		preset = "shedlock"
+	}
+	lease := cmp.Or(q.lease.Round(time.Second), q.lease)
+	settings, ok := leaseFlags(presetLease(preset), lease)
+	if !ok {
+		return ""
+	}
+	section := textutil.Duration(cmp.Or(ran.Round(time.Second), ran))
+	return fmt.Sprintf("fence advise --preset %s %s --section %s --target 1/year", preset, settings, section)
+}
+
+// presetLease returns the settings of a preset, or those that fence advise uses without one.
+func presetLease(name string) renewal.Lease {
+	name = cmp.Or(name, "kubernetes")
+	presets := renewal.Presets()
+	i := slices.IndexFunc(presets, func(p renewal.Preset) bool { return p.Name == name })
+	return presets[max(i, 0)].Lease // a stored log may name any preset
+}
+
+// leaseFlags returns the flags that give a preset another lease. If the preset's deadline and retry period do not fit
+// into that lease, the flags shorten them in proportion. It reports false if the preset allows no such lease.
+func leaseFlags(preset renewal.Lease, lease time.Duration) (flags string, ok bool) {
+	l := preset
+	l.Lasts = lease
+	l.Section = min(l.Section, lease/2) // with a target, advise accepts any section
+	if l.Renewals > 0 {
+		l.Retry = lease / time.Duration(l.Renewals)
+	}
+	flags = "--lease " + textutil.Duration(lease)
+	if l.Validate() == nil {
+		return flags, true
+	}
+	if preset.Deadline > 0 {
+		l.Deadline = scaled(preset.Deadline, lease.Truncate(time.Second), preset.Lasts) // client-go counts seconds
+		flags += " --deadline " + textutil.Duration(l.Deadline)
+	}
+	l.Retry = scaled(preset.Retry, lease, preset.Lasts)
+	return flags + " --retry " + textutil.Duration(l.Retry), l.Validate() == nil
+}
+
+// scaled returns d × to / from, rounded down to a value that is easy to read.
+func scaled(d, to, from time.Duration) time.Duration {
+	d = time.Duration(float64(d) * float64(to) / float64(from))
+	return cmp.Or(d.Truncate(100*time.Millisecond), d.Truncate(time.Millisecond))
+}
