@@ -45,7 +45,7 @@ func Leaders(name string, s *leaders.Story) *Report {
 			return t.briefly(source, r.Command), nil
 		}
 		return document.Of(slices.Concat([]document.Part{document.Section(source), document.Caption{Command: r.Command},
-			t.opening()}, t.everything(s.Changes, math.MaxInt))...), nil
+			t.opening()}, t.everything(t.incidentsFirst(), math.MaxInt))...), nil
 	}
 	return &Report{Title: "Who led: " + name, compose: compose, json: t.writeJSON}
 }
@@ -179,6 +179,13 @@ func shortQuote(said string) string {
 
 func hasRemedy(c *leaders.Change) bool { return c.Remedy != nil }
 
+// incidentsFirst returns all changes: those that went wrong, the gravest first, and then the others in order of time.
+func (t election) incidentsFirst() []*leaders.Change {
+	isIncident := func(c *leaders.Change) bool { return c.Between == leaders.Overlap || hasRemedy(c) }
+	incidents := sliceutil.Where(t.Worst(len(t.Changes)), isIncident)
+	return append(incidents, slices.DeleteFunc(slices.Clone(t.Changes), isIncident)...)
+}
+
 // postMortem is the story below its picture, with the gravest changes.
 func (t election) postMortem(number int) ([]document.Part, error) {
 	const mostChanges, mostRows = 10, 50
@@ -224,6 +231,9 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 		return []string{trace.Cite(e.File, e.Line), t.When(e.At), e.Actor, quote(said)}
 	})
 	remedy := slices.Clone(c.Remedy)
+	if strings.Contains(c.Advise, "--retry") {
+		remedy = append(remedy, "The command below guesses how the lease is renewed; put in your own values.")
+	}
 	if c.Advise != "" && !strings.Contains(c.Advise, "--target") {
 		remedy = append(remedy, "This estimates how often such a lease is lost, by the rules of client-go; a FILE "+
 			"records how long the stalls last (docs/recordings.md):")

@@ -217,3 +217,21 @@ func TestLinesOfJSONAreNotTakenForTracesOrClocks(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFullReportBeginsWithTheIncident(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "p.yaml", "acquires: got the lock\nreleases: freed the lock\nloses: lost the lock\n")
+	const at = "2026-03-02 10:00:"
+	write(t, "a.log", at+"00.000 got the lock\n"+at+"01.000 freed the lock\n"+at+"04.000 got the lock\n"+
+		at+"20.000 lost the lock\n")
+	write(t, "b.log", at+"02.000 got the lock\n"+at+"03.000 freed the lock\n"+at+"15.000 got the lock\n")
+	var order string
+	for line := range strings.Lines(fence(words("audit a.log b.log --patterns p.yaml -f md")...).out) {
+		if rest, found := strings.CutPrefix(line, "### Change "); found {
+			order += rest[:1]
+		}
+	}
+	if order != "312" {
+		t.Errorf("the changes are in the order %s, want 312", order)
+	}
+}
