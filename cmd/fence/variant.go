@@ -25,7 +25,8 @@ func (x *explainer) explainVariant(topic string) error {
 		return x.showSheet(sheet)
 	}
 	if info, statErr := os.Stat(topic); statErr == nil && !info.IsDir() {
-		return fmt.Errorf("--variant applies to an algorithm, such as mutex/ricart-agrawala, not to the file %s", topic)
+		return fmt.Errorf("--variant applies to an algorithm, such as mutex/ricart-agrawala, not to the file %s; "+
+			"only generated exercises have sheets that Fence can mark", topic)
 	}
 	return err
 }
