@@ -41,7 +41,7 @@ func TestBrowserHidesTheStepsToCome(t *testing.T) {
 			}
 		}
 	}
-	answers := []string{"The older timestamp enters first", "Order of entry"}
+	answers := []string{"The lower timestamp enters first", "Order of entry"}
 	check("at the start", []string{"1. P1: asks"}, append([]string{"2. P3"}, answers...))
 	press(kb.ArrowRight, 4)
 	check("after four keys", []string{"1. P1: asks", "5. P1"}, append([]string{"6. P2"}, answers...))
