@@ -219,8 +219,8 @@ func (l *Lanes) Figure() (*Figure, error) {
 	return f, nil
 }
 
-// sceneBody is what the methods of Figure need of a lanesBody. They assert this interface and not the type, so that the
-// linker drops the code of lanes, and the lease model behind it, from a program that draws only charts.
+// sceneBody is implemented by lanesBody. Figure asserts this interface instead of the concrete type, so that the linker
+// can drop lanes and the lease model from a program that draws only charts.
 type sceneBody interface {
 	chart.Body
 	hasTags(p *canvas.Renderer) bool

@@ -157,7 +157,7 @@ func (p *process) sayWaits(env *sim.Env, r request) {
 		others = r.conflicting(p.table.Waiting()[:slices.Index(p.table.Waiting(), r.lock())])
 	}
 	format := "waits for %s"
-	if _, wounds := p.by.(woundWait); wounds && len(sliceutil.Where(others, r.Txn.olderThan)) == len(others) {
+	if _, wounds := p.by.(woundWait); wounds && sliceutil.Count(others, r.Txn.olderThan) == len(others) {
 		format = "waits for %s to roll back"
 	}
 	p.say(env, r, format, strings.Join(sliceutil.Map(sliceutil.Distinct(others), attempt.name), ", "))
