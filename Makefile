@@ -69,11 +69,12 @@ test-all: needs test ## run what CI runs: all tests, linters, the race detector,
 	@cat $(TIMES)
 	@echo "make test-all: all steps passed"
 
-# This adds to test-all and does not repeat it. A step that fails does not stop the others.
+# This adds to test-all and does not repeat it. A step that fails does not stop the others. The browser and the fuzzers
+# come first, so that their failures are seen early.
 long: ## run what is too long for CI: full-size tests, all packages under the race detector, fuzzing, comparisons
 	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin chromium jupyter jupyterlab
 	@rm -f $(TIMES)
-	@trap 'cat $(TIMES)' EXIT; $(MAKE) -j1 -k $(addprefix timed/,comparisons long-parallel long-browser fuzz)
+	@trap 'cat $(TIMES)' EXIT; $(MAKE) -j1 -k $(addprefix timed/,long-browser fuzz long-parallel comparisons)
 	@echo "make long: all steps passed"
 
 fuzz: ## run every fuzz target for FUZZTIME (10s)
