@@ -38,7 +38,7 @@ func (sv *Server) beginHold(s *Schedule, now time.Duration) {
 	n, g := sv.addGrant(s, now)
 	sv.requests.pop()
 	first := len(sv.slots)
-	sv.slots = appendWrites(sv.slots, sv.p, n, g, sv.reader(&s.Clients[g.Client], g.Client, now))
+	sv.addSlots(&s.Clients[g.Client], n, g)
 	g.LetGo = sv.slots[first+lastToArrive(sv.slots[first:])].Arrive
 	sv.ends = append(sv.ends, none)
 	sv.checks.push(dueAt(sv.slots[first].Check, g, first, false))

@@ -17,7 +17,8 @@ func orderOf(pass, client int32) uint64 { return uint64(pass)<<17 | uint64(clien
 // clientOf returns the client of an order.
 func clientOf(order uint64) int32 { return int32(order & (1<<17 - 1)) }
 
-func (d *due) before(e *due) bool {
+// before takes values, so that the heap's operations can keep an entry in registers.
+func (d due) before(e due) bool {
 	if d.at != e.at {
 		return d.at < e.at
 	}
@@ -41,7 +42,7 @@ func (q *queue) push(d due) {
 	i := len(h) - 1
 	for i > 0 {
 		parent := (i - 1) / 2
-		if !d.before(&h[parent]) {
+		if !d.before(h[parent]) {
 			break
 		}
 		h[i] = h[parent]
@@ -70,10 +71,10 @@ func (q *queue) replace(d due) {
 		if child >= len(h) {
 			break
 		}
-		if child+1 < len(h) && h[child+1].before(&h[child]) {
+		if child+1 < len(h) && h[child+1].before(h[child]) {
 			child++
 		}
-		if !h[child].before(&d) {
+		if !h[child].before(d) {
 			break
 		}
 		h[i] = h[child]

@@ -9,7 +9,7 @@ import (
 // from the grant, the client's attempt and its clock.
 func (sv *Server) hold(c *Client, n int32, g *Grant) {
 	first := len(sv.slots)
-	sv.slots = appendWrites(sv.slots, sv.p, n, g, sv.reader(c, g.Client, g.At))
+	sv.addSlots(c, n, g)
 	for i := first; sv.early && i < len(sv.slots); i++ {
 		if sv.slots[i].Believed <= sv.p.Margin {
 			giveUp(g, sv.slots[i:])
@@ -22,18 +22,32 @@ func (sv *Server) hold(c *Client, n int32, g *Grant) {
 	sv.allUnder(g, first, last)
 }
 
+// addSlots appends the writes of the latest grant to the slots.
+func (sv *Server) addSlots(c *Client, n int32, g *Grant) {
+	client := &sv.clients[g.Client]
+	r := reader{c: c, at: g.At, step: int(client.step), wall: sv.p.Clock == Wall}
+	// If the client gave up its last hold, the reader may have passed steps that come after this grant.
+	for r.step > 0 && c.Steps[r.step-1].At > g.At {
+		r.step--
+	}
+	sv.slots = appendWrites(sv.slots, sv.p, n, g, &r)
+	client.step = int32(r.step)
+}
+
 // appendWrites appends the writes of the n-th grant, with the times that they have if all of them are sent.
-func appendWrites(writes []Write, p *Params, n int32, g *Grant, r reader) []Write {
+func appendWrites(writes []Write, p *Params, n int32, g *Grant, r *reader) []Write {
 	a := &r.c.Attempts[g.Attempt]
 	h := holding{a: a, gap: p.Gap, writes: len(a.Wires), at: g.At}
 	for i := range a.Wires {
 		check := h.check(i)
 		send := h.send(i)
-		w := Write{Grant: n, Index: int32(i), Client: g.Client, Token: g.Token,
-			Check: check, Send: send, Arrive: send + a.Wires[i]}
+		// The write is filled in place: copying a value that was just stored field by field stalls the processor.
+		writes = append(writes, Write{})
+		w := &writes[len(writes)-1]
+		w.Grant, w.Index, w.Client, w.Token = n, int32(i), g.Client, g.Token
+		w.Check, w.Send, w.Arrive = check, send, send+a.Wires[i]
 		w.Remaining = p.Lease - (check - g.At)
 		w.Believed = w.Remaining - r.gained(check)
-		writes = append(writes, w)
 	}
 	return writes
 }
@@ -93,8 +107,8 @@ func (t *Timeline) appendUnarrived(writes []Write) []Write {
 	first := len(writes)
 	for n := range t.Grants {
 		if g := &t.Grants[n]; !g.Counted {
-			r := newReader(&t.Schedule.Clients[g.Client], 0, g.At, p)
-			writes = appendWrites(writes, p, int32(n), g, r)
+			r := reader{c: &t.Schedule.Clients[g.Client], at: g.At, wall: p.Clock == Wall}
+			writes = appendWrites(writes, p, int32(n), g, &r)
 		}
 	}
 	unarrived := slices.DeleteFunc(writes[first:], func(w Write) bool { return w.Arrive < p.Horizon })
@@ -154,37 +168,35 @@ func (h *holding) stop(before time.Duration) {
 type reader struct {
 	c     *Client
 	at    time.Duration
-	step  int
+	step  int // the index at which the search of the clock's steps goes on
 	steps time.Duration
 	wall  bool
-}
-
-// newReader starts at a grant, and searches the client's steps from the given one on. The steps up to and including the
-// instant of the grant are in both of the readings that the client subtracts, and so in neither.
-func newReader(c *Client, step int, at time.Duration, p *Params) reader {
-	for step < len(c.Steps) && c.Steps[step].At <= at {
-		step++
-	}
-	return reader{c: c, at: at, step: step, wall: p.Clock == Wall}
-}
-
-// reader is newReader for the latest grant. It remembers where the client's next search starts.
-func (sv *Server) reader(c *Client, client int32, at time.Duration) reader {
-	r := newReader(c, int(sv.clients[client].step), at, sv.p)
-	sv.clients[client].step = int32(r.step)
-	return r
 }
 
 // gained returns what the clock has gained between the grant and a later check: every step between, and the drift.
 func (r *reader) gained(check time.Duration) time.Duration {
 	if r.wall {
-		for r.step < len(r.c.Steps) && r.c.Steps[r.step].At <= check {
-			r.steps += r.c.Steps[r.step].By
-			r.step++
-		}
+		by, next := r.c.stepped(r.step, r.at, check)
+		r.steps += by
+		r.step = next
 	}
 	if r.c.Drift == 0 {
 		return r.steps
 	}
 	return r.steps + r.c.Drift.Over(check) - r.c.Drift.Over(r.at)
+}
+
+// stepped sums the steps of a client's clock after a grant and up to a check. A step at the instant of the grant is in
+// both of the readings that the client subtracts, and does not count. The search starts at index first, and next is
+// the index of the first step after the check.
+//
+// A separate loop to skip the earlier steps would be slower, because the processor mispredicts the end of each loop.
+func (c *Client) stepped(first int, grant, check time.Duration) (by time.Duration, next int) {
+	steps := c.Steps
+	for next = first; next < len(steps) && steps[next].At <= check; next++ {
+		if step := steps[next]; step.At > grant {
+			by += step.By
+		}
+	}
+	return by, next
 }

@@ -46,7 +46,9 @@ func (sv *Server) serveQuick(s *Schedule) {
 		w.Grant, w.Client, w.Token = n, client, int64(n)+1
 		w.place(&c.Attempts[k], now, p)
 		if wall && len(c.Steps) > 0 {
-			w.Believed -= c.stepped(&sv.clients[client], now, w.Check)
+			by, next := c.stepped(int(sv.clients[client].step), now, w.Check)
+			w.Believed -= by
+			sv.clients[client].step = int32(next)
 		}
 		if c.Drift != 0 {
 			w.Believed -= c.Drift.Over(w.Check) - c.Drift.Over(now)
@@ -89,19 +91,6 @@ func (w *Write) place(a *Attempt, at time.Duration, p *Params) {
 	w.Check, w.Send, w.Arrive = check, send, send+a.Wires[0]
 	w.Remaining = p.Lease - (check - at)
 	w.Believed = w.Remaining
-}
-
-// stepped returns the steps of a client's clock between a grant and the check that follows it.
-func (c *Client) stepped(p *progress, at, check time.Duration) (by time.Duration) {
-	k := int(p.step)
-	for k < len(c.Steps) && c.Steps[k].At <= at {
-		k++
-	}
-	p.step = int32(k)
-	for ; k < len(c.Steps) && c.Steps[k].At <= check; k++ {
-		by += c.Steps[k].By
-	}
-	return by
 }
 
 // settle puts the last write in its place among those that have not arrived yet, or takes it out if it will not
@@ -150,8 +139,9 @@ func quickJudge(t *Timeline, posture Posture, margin time.Duration) Counts {
 	if posture.Check {
 		least = margin
 	}
-	for i := range t.Writes {
-		w := &t.Writes[i]
+	writes := t.Writes
+	for i := range writes {
+		w := &writes[i]
 		counts := arith.One[int64](w.Counted)
 		if w.Believed <= least {
 			aborted += counts

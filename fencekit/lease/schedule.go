@@ -152,8 +152,11 @@ func (d *Drawer) attempt(s *Schedule, client int) (more bool) {
 	if p.Sources&Pauses != 0 && (p.PauseRate > 0 || from.pause.Uint64()>>11 < d.pauses) {
 		rest += d.drawPauses(s, a, &from.pause)
 	}
-	rest += s.drawWires(p.Writes, d.wire, &from.wire)
+	for range p.Writes {
+		s.wires = append(s.wires, bounded(d.wire.Draw(&from.wire)))
+	}
 	n := len(s.wires)
+	rest += s.wires[n-1] // the hold lasts at least until its last write arrives
 	a.Wires = s.wires[n-p.Writes : n : n]
 	from.total += a.Think + a.Work + rest
 	if p.EarlyRelease {
@@ -166,14 +169,6 @@ func (d *Drawer) attempt(s *Schedule, client int) (more bool) {
 	c.Attempts = append(c.Attempts, Attempt{})
 	c.Attempts[last+1].Think = bounded(p.Think.Draw(&from.think))
 	return true
-}
-
-// drawWires draws n times on the wire and returns the last, the least that they add to the hold.
-func (s *Schedule) drawWires(n int, d *dist.Dist, stream *dist.Stream) time.Duration {
-	for range n {
-		s.wires = append(s.wires, bounded(d.Draw(stream)))
-	}
-	return s.wires[len(s.wires)-1]
 }
 
 // drawPauses draws the pauses of an attempt that has one, or may have any number, and returns how long they last

@@ -246,10 +246,12 @@ func (sv *Server) addGrant(s *Schedule, now time.Duration) (int32, *Grant) {
 	if reissued {
 		sv.t.Reissued++
 	}
-	sv.t.Grants = append(sv.t.Grants, Grant{Client: client, Attempt: at, Pass: pass, WritesBefore: int32(len(sv.t.Writes)),
-		Freed: none, Token: token, Request: request.at, At: now, Until: sv.until, Ended: sv.until})
+	sv.t.Grants = append(sv.t.Grants, Grant{}) // filled in place, as in appendWrites
+	g := &sv.t.Grants[n]
+	g.Client, g.Attempt, g.Pass, g.WritesBefore, g.Freed = client, at, pass, int32(len(sv.t.Writes)), none
+	g.Token, g.Request, g.At, g.Until, g.Ended = token, request.at, now, sv.until, sv.until
 	sv.clients[client].attempt++
-	return n, &sv.t.Grants[n]
+	return n, g
 }
 
 // next puts the client's next request in the place of the one just granted.
