@@ -9,7 +9,6 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-	"gonum.org/v1/plot/vg/recorder"
 
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -81,7 +80,7 @@ func (f *Figure) Size() (w, h vg.Length, err error) {
 type surface func(p *canvas.Renderer, w, h vg.Length) (vg.Canvas, error)
 
 func nowhere(*canvas.Renderer, vg.Length, vg.Length) (vg.Canvas, error) {
-	return new(recorder.Canvas), nil
+	return canvas.Discard, nil
 }
 
 // withKey returns a copy of the figure with an empty key.
@@ -175,7 +174,7 @@ func (f *Figure) crowded(w, h vg.Length) bool {
 	p.Boxes = &boxes
 	p.Cramped = new(bool)
 	p.FrameOnly = true
-	f.draw(p, draw.NewCanvas(new(recorder.Canvas), w, h))
+	f.draw(p, draw.NewCanvas(canvas.Discard, w, h))
 	if *p.Cramped {
 		return true
 	}
@@ -260,7 +259,7 @@ func (f *Figure) missing(w, body vg.Length) *canvas.Omissions {
 		if body == 0 {
 			body = s.Height(p, w)
 		}
-		s.Draw(p, draw.NewCanvas(new(recorder.Canvas), w, body))
+		s.Draw(p, draw.NewCanvas(canvas.Discard, w, body))
 	}
 	return p.Omitted
 }

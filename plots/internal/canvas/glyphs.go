@@ -47,7 +47,39 @@ func spell(s string, face font.Face, glyph func(*sfnt.Buffer, sfnt.GlyphIndex, f
 
 func (p piece) width(f font.Font) vg.Length {
 	face := fonts.Lookup(p.font(f), p.font(f).Size)
-	return vg.Points(float64(spell(p.text, face, nil))) * (face.Font.Size / vg.Points(float64(face.Face.UnitsPerEm())))
+	return vg.Points(float64(widths.of(p.text, face))) * (face.Font.Size / vg.Points(float64(face.Face.UnitsPerEm())))
+}
+
+// widths caches the widths of texts, because a layout measures each text many times.
+var widths = widthCache{known: map[facedText]fixed.Int26_6{}}
+
+type widthCache struct {
+	mu    sync.Mutex
+	known map[facedText]fixed.Int26_6
+}
+
+type facedText struct {
+	face *sfnt.Font
+	text string
+}
+
+// maxCachedWidths bounds the cache in a program that draws many figures.
+const maxCachedWidths = 4096
+
+// of returns the width of a text in font units.
+func (c *widthCache) of(text string, face font.Face) fixed.Int26_6 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	key := facedText{face.Face, text}
+	width, ok := c.known[key]
+	if !ok {
+		if len(c.known) == maxCachedWidths {
+			clear(c.known)
+		}
+		width = spell(text, face, nil)
+		c.known[key] = width
+	}
+	return width
 }
 
 // letter is a glyph outline and the position of its origin.

@@ -26,7 +26,8 @@ type PNG struct {
 	// StampText draws text from cached bitmaps. It is faster and slightly less exact.
 	StampText bool
 
-	image *image.RGBA
+	image  *image.RGBA
+	opaque bool // the background is opaque, and so is every pixel
 }
 
 // mostPixels limits an image to 400 MB.
@@ -42,7 +43,8 @@ func (e *PNG) Open(p *Renderer, width, height vg.Length) (vg.Canvas, error) {
 	c := blankCanvas(width, height, e.DPI, p.Background)
 	e.image = c.Image().(*image.RGBA)
 	p.Pixel = vg.Inch / vg.Length(e.DPI)
-	if p.Background.A == 0xff {
+	e.opaque = p.Background.A == 0xff
+	if e.opaque {
 		p.Raster = &Raster{e.image, e.DPI}
 	}
 	if e.StampText {
@@ -54,7 +56,15 @@ func (e *PNG) Open(p *Renderer, width, height vg.Length) (vg.Canvas, error) {
 // Encode implements Encoder.
 func (e *PNG) Encode(w io.Writer, m Metadata) error {
 	var b bytes.Buffer
-	if err := encodePNG(&b, e.image, e.Compression); err != nil {
+	var err error
+	if e.opaque {
+		err = encodeOpaque(&b, e.image, e.Compression)
+	} else {
+		err = (&png.Encoder{CompressionLevel: e.Compression}).Encode(&b, e.image)
+	}
+	spareImages.Put(e.image)
+	e.image = nil
+	if err != nil {
 		return errOp.Errorf("%w", err)
 	}
 	return annotatePNG(w, b.Bytes(), e.DPI, m)
@@ -67,11 +77,18 @@ func init() {
 	})
 }
 
+// spareImages caches images that have been encoded. A figure under a slider needs one of the same size for every frame.
+var spareImages sync.Pool
+
 // blankCanvas returns a canvas filled with the background. It allocates the image itself, because vgimg would allocate
 // it twice.
 func blankCanvas(width, height vg.Length, dpi int, background color.NRGBA) *vgimg.Canvas {
 	pixels := func(x vg.Length) int { return int(x/vg.Inch*vg.Length(dpi) + 0.5) }
-	m := image.NewRGBA(image.Rect(0, 0, pixels(width), pixels(height)))
+	bounds := image.Rect(0, 0, pixels(width), pixels(height))
+	m, ok := spareImages.Get().(*image.RGBA)
+	if !ok || m.Rect != bounds {
+		m = image.NewRGBA(bounds)
+	}
 	context := gg.NewContextForRGBA(m)
 	context.SetLineCapButt()
 	context.InvertY()
@@ -97,17 +114,20 @@ func annotatePNG(w io.Writer, image []byte, dpi int, m Metadata) error {
 	for _, e := range m {
 		chunk(&b, "iTXt", internationalText(e.Key, e.Text))
 	}
-	b.Write(image[headerEnd:])
-	_, err := b.WriteTo(w)
+	if _, err := b.WriteTo(w); err != nil {
+		return err
+	}
+	_, err := w.Write(image[headerEnd:])
 	return err
 }
 
 // chunk writes a chunk of a PNG with its length and checksum.
 func chunk(b *bytes.Buffer, kind string, data []byte) {
-	body := append([]byte(kind), data...)
 	b.Write(binary.BigEndian.AppendUint32(nil, uint32(len(data))))
-	b.Write(body)
-	b.Write(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE(body)))
+	start := b.Len()
+	b.WriteString(kind)
+	b.Write(data)
+	b.Write(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE(b.Bytes()[start:])))
 }
 
 // internationalText returns the data of an iTXt chunk. Long text is compressed.
@@ -124,12 +144,9 @@ func internationalText(key, text string) []byte {
 	return b.Bytes()
 }
 
-// encodePNG writes an opaque image as RGB without filters. Filters suit photographs; a chart, whose rows repeat, is
-// smaller without them and takes a third of the time. Other images go to the standard encoder.
-func encodePNG(b *bytes.Buffer, m *image.RGBA, level png.CompressionLevel) error {
-	if !m.Opaque() {
-		return (&png.Encoder{CompressionLevel: level}).Encode(b, m)
-	}
+// encodeOpaque writes an opaque image as RGB without filters. Filters suit photographs; a chart, whose rows repeat, is
+// smaller without them and takes a third of the time.
+func encodeOpaque(b *bytes.Buffer, m *image.RGBA, level png.CompressionLevel) error {
 	width, height := m.Rect.Dx(), m.Rect.Dy()
 	b.WriteString("\x89PNG\r\n\x1a\n")
 	header := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(width)), uint32(height))
@@ -161,9 +178,10 @@ func writeRows(w io.Writer, m *image.RGBA, from, to int) {
 	}
 }
 
-// quickDeflaters caches the writers of deflateInHalves.
+// quickDeflaters caches the writers of deflateInHalves. On charts level 2 is faster than flate.BestSpeed, which builds
+// new Huffman codes for every 64 kB of input.
 var quickDeflaters = sync.Pool{New: func() any {
-	z, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
+	z, _ := flate.NewWriter(nil, 2) // the level is valid
 	return z
 }}
 

@@ -3,8 +3,11 @@ package canvas
 import (
 	"bytes"
 	"image"
+	"image/color"
 	"image/png"
 	"testing"
+
+	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/dist"
 )
@@ -26,7 +29,10 @@ func TestPNGKeepsEveryPixel(t *testing.T) {
 		for _, level := range []png.CompressionLevel{png.DefaultCompression, png.NoCompression, png.BestSpeed,
 			png.BestCompression} {
 			var b bytes.Buffer
-			if err := encodePNG(&b, m, level); err != nil {
+			// Encode gives its image away, so it gets a copy.
+			e := PNG{Compression: level, image: &image.RGBA{Pix: bytes.Clone(m.Pix), Stride: m.Stride, Rect: m.Rect},
+				opaque: opaque}
+			if err := e.Encode(&b, nil); err != nil {
 				t.Fatal(err)
 			}
 			got, err := png.Decode(&b)
@@ -43,6 +49,34 @@ func TestPNGKeepsEveryPixel(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// An image is reused after it has been encoded, and must keep nothing of its last drawing.
+func TestReusedImageIsBlank(t *testing.T) {
+	for _, background := range []color.NRGBA{{0xff, 0xff, 0xff, 0xff}, {0x20, 0x20, 0x20, 0xff}, {}} {
+		encode := func(paint func(vg.Canvas)) []byte {
+			e, p := PNG{DPI: 72}, &Renderer{}
+			p.Background = background
+			c, err := e.Open(p, 20, 20)
+			if err != nil {
+				t.Fatal(err)
+			}
+			paint(c)
+			var b bytes.Buffer
+			if err := e.Encode(&b, nil); err != nil {
+				t.Fatal(err)
+			}
+			return b.Bytes()
+		}
+		blank := encode(func(vg.Canvas) {})
+		filled := encode(func(c vg.Canvas) { c.Fill(Rect(2, 2, 10, 10).Path()) })
+		if bytes.Equal(filled, blank) {
+			t.Errorf("background %v: nothing was drawn", background)
+		}
+		if again := encode(func(vg.Canvas) {}); !bytes.Equal(again, blank) {
+			t.Errorf("background %v: a blank image differs after a drawing", background)
 		}
 	}
 }
