@@ -91,13 +91,27 @@ func askVectorClocks(s *solved, events []event, pairs [][2]string) []question {
 			return slices.Contains(step.Words, name)
 		})
 	}
+	lamport := func(e event) uint64 { return s.order.Lamport()[index(e.name)] }
 	var vectors, lamports, relations []question
-	for _, e := range sliceutil.Where(events, func(e event) bool { return e.isReceipt }) {
+	for i, e := range events {
+		if !e.isReceipt {
+			continue
+		}
 		at := []int{stepOf(e.name)}
 		vectors = append(vectors, question{label: "vector of " + e.name, form: vector, steps: at,
 			answer: s.order.Vectors()[index(e.name)].String()})
+		own := uint64(0)
+		if i > 0 && events[i-1].process == e.process {
+			own = lamport(events[i-1])
+		}
+		m := s.Diagram.Messages[slices.IndexFunc(s.Diagram.Messages, func(m steps.Message) bool {
+			return m.Received == at[0]
+		})]
+		send := events[slices.IndexFunc(events, func(e event) bool { return stepOf(e.name) == m.Sent })]
+		reason := fmt.Sprintf("its Lamport clock is %d, and the message sent at %s carries %d: max(%[1]d, %[3]d) + 1",
+			own, send.name, lamport(send))
 		lamports = append(lamports, question{label: "Lamport timestamp of " + e.name, form: number, steps: at,
-			answer: strconv.FormatUint(s.order.Lamport()[index(e.name)], 10)})
+			answer: strconv.FormatUint(lamport(e), 10), reason: reason})
 	}
 	for _, pair := range pairs {
 		a, b := pair[0], pair[1]

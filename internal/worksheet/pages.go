@@ -1,6 +1,7 @@
 package worksheet
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,7 +81,8 @@ func (m *Marks) Page() Page {
 	for _, one := range m.marks {
 		rows = append(rows, []string{string(one.verdict), one.sentence()})
 		for _, step := range one.deciding {
-			rows = append(rows, []string{"", fmt.Sprintf("step %d, %s: %s", step+1, d.Who(step), d.Sentence(step))})
+			reason := cmp.Or(one.reason, d.Sentence(step))
+			rows = append(rows, []string{"", fmt.Sprintf("step %d, %s: %s", step+1, d.Who(step), reason)})
 			if d.Stressed == steps.None {
 				d.Stressed = step
 			}

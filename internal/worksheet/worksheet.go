@@ -65,6 +65,8 @@ type question struct {
 	steps  []int // the steps that decide the answer
 	// stepsOf holds the steps that decide whether, or where, an item belongs in an answer that is a list.
 	stepsOf map[string][]int
+	// reason, if set, explains the answer in place of the words of its step.
+	reason string
 }
 
 // Sheet is one variant of a topic, with its solution.
