@@ -30,8 +30,9 @@ func Sum(column string) Summary {
 // events, so the first of these rules that fits the values of a group takes precedence. All three give Student's t if
 // the events are many. If the column's unit is %, read 100 for 1 and 300/n for 3/n.
 //
-//   - A share: all values are from 0 to 1, and at least half are 0 or 1. At least a quarter are 1, or any if the unit
-//     is %. Durations and columns with a unit of time are never shares. See [interval.ShareOver].
+//   - A share: all values are from 0 to 1, and at least half are 0 or 1. At least a quarter must be 1; if the unit
+//     is %, a single 100 is enough. Durations and columns with a unit of time are never shares. See
+//     [interval.ShareOver].
 //   - Exceptions to a usual value: some values are negative and at least half are 0, as in paired differences. Or more
 //     than half, and at least 10, equal another value: the smallest, the largest, or a whole number from which the rest
 //     differ little. The events are the deviations from that value; see [interval.RateDifference].

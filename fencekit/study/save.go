@@ -34,9 +34,9 @@ func (t Table) Bytes(format string) ([]byte, error) {
 //
 // A .tex file is ready for \input in a paper with one or two columns, and needs the package booktabs. It has the
 // columns that nb.Show displays, so use [Table.Select] to choose others. Headings are in words, numbers are rounded,
-// and an interval follows its estimate as [low, high]; see also [Table.PlusMinus]. The label of t.tex is tab:t. A table
-// that cannot fit one column of the page spans both, and a long one continues in further floats. To get every column
-// under its own name, use t.Frame().WriteFile.
+// and an interval follows its estimate as [low, high]; see also [Table.PlusMinus] and [Table.Caption]. The label of
+// t.tex is tab:t. A table that cannot fit one column of the page spans both, and a long one continues in further
+// floats. To get every column under its own name, use t.Frame().WriteFile.
 func (t Table) Save(path string, more ...string) {
 	checkWhole()
 	paths := append([]string{path}, more...)

@@ -173,6 +173,18 @@ func TestLaTeXIsPrintable(t *testing.T) {
 		` $\pm$ `, `0 {[}0, `, "in brackets where they are asymmetric", "Only lease 3s")
 }
 
+func TestOwnCaption(t *testing.T) {
+	table := seeded().Select("abort").Caption("Aborts in % by lease")
+	latex := string(frame.Must(table.Bytes("tex")))
+	wantAll(t, "the table", latex, `\caption{Aborts in \% by lease. In brackets: 95 \% confidence intervals.`,
+		`aborted (\%)`, "% Seed: ", "Sweep(")
+	_, caption, _ := table.Plot("lease", "abort").Words()
+	wantAll(t, "the figure's caption", caption, "Aborts in % by lease")
+	if strings.Contains(caption, "trials") {
+		t.Errorf("the figure has the default caption: %s", caption)
+	}
+}
+
 func TestLaTeXKeepsTextAsText(t *testing.T) {
 	table := readText(t, "name,note\n\\input{x},-5 & 10%\n-,[a]\n").PlusMinus()
 	table.origin = originOf(member("command", "one\n\\end{document}"))

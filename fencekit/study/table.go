@@ -130,6 +130,16 @@ func (t Table) Where(column string, value any, more ...any) Table {
 	return t.noting("only " + column + " " + strings.Join(wanted, ", "))
 }
 
+// Caption replaces the table's caption, which by default describes the sweep. Figures of the table use it too. Fence
+// still adds what the intervals mean, and saved files still record the version, the seed and the sweep's arguments.
+// The text is plain: characters such as % and \ are escaped in LaTeX.
+//
+// The default caption also carries warnings, such as that runs violated a rule, so read it before you replace it.
+func (t Table) Caption(text string) Table {
+	t.f = t.f.WithCaption(text)
+	return t
+}
+
 // noting adds a remark to the caption.
 func (t Table) noting(remark string) Table {
 	t.f = t.f.WithCaption(strings.TrimPrefix(strings.TrimSuffix(t.f.Caption(), ".")+". "+textutil.Capitalize(remark), ". "))

@@ -45,7 +45,7 @@ func TestMistakesNameWhatIsRight(t *testing.T) {
 	p := s.Plot("margin", "abort_pct")
 	for want, call := range map[string]func(){
 		`"margn"; did you mean "margin"?`:           func() { s.Plot("margn", "abort_pct") },
-		`"abort"; did you mean "abort`:              func() { s.Plot("margin", "abort") },
+		`"abor"; did you mean "abort`:               func() { s.Plot("margin", "abor") },
 		`"leas"; did you mean "lease"?`:             func() { p.By("leas") },
 		`"chek"; did you mean "check"?`:             func() { s.Where("posture", "chek") },
 		`no row has "40s"; the choices are: 3s, 5s`: func() { s.Where("lease", "40s") },

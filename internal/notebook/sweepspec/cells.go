@@ -110,7 +110,7 @@ func Rows(c frame.Column, named, text string) ([]int, error) {
 // Column returns the column that a word means: by its own name, or that without its unit or with hyphens, as a flag has it.
 func Column(f frame.Frame, word string) (frame.Column, error) {
 	plain := strings.ReplaceAll(word, "-", "_")
-	for _, name := range []string{word, plain, plain + "_ms", plain + "_s", plain + "_ppm"} {
+	for _, name := range []string{word, plain, plain + "_ms", plain + "_s", plain + "_ppm", plain + "_pct"} {
 		if slices.Contains(f.Columns(), name) {
 			return f.Column(name)
 		}
