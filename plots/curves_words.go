@@ -166,12 +166,9 @@ func trend(ys []float64, scattered bool) string {
 // rangeText returns "from low to high", or the prefix one and the value if both are equal. It adds digits if the two
 // would look the same.
 func rangeText(low, high float64, one string) string {
-	switch from, to := numfmt.Prose(low), numfmt.Prose(high); {
-	case low == high:
-		return one + from
-	case from == to:
-		return "from " + numfmt.Full(low) + " to " + numfmt.Full(high)
-	default:
-		return "from " + from + " to " + to
+	if low == high {
+		return one + numfmt.Prose(low)
 	}
+	from, to := numfmt.Apart(low, high)
+	return "from " + from + " to " + to
 }

@@ -54,6 +54,21 @@ func Prose(x float64) string {
 	return strings.Replace(fmt.Sprintf("%.3g", x), "-", Minus, 1)
 }
 
+// Apart formats two numbers for a sentence. If Prose would make them look the same, it adds digits until they differ.
+func Apart(x, y float64) (string, string) {
+	if Prose(x) != Prose(y) {
+		return Prose(x), Prose(y)
+	}
+	if size := math.Abs(x); size >= 0.01 && size < 1e5 { // Significant writes no exponent here
+		for digits := 4; digits < 10; digits++ {
+			if Significant(x, digits) != Significant(y, digits) {
+				return Significant(x, digits), Significant(y, digits)
+			}
+		}
+	}
+	return Full(x), Full(y)
+}
+
 // Full formats a number with up to ten significant digits.
 func Full(x float64) string {
 	s := fmt.Sprintf("%.10g", x)
