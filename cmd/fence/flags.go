@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/internal/input/duration"
@@ -272,6 +273,21 @@ func ofFlag(flag, value string, err error) error {
 	return fmt.Errorf("%s = %q: %w", flag, value, err)
 }
 
+// setParameter sets a parameter from its flag. If the flag holds a list of valid values, the error points to --vary.
+func setParameter(p *lease.Params, a fencekit.Parameter, text string) error {
+	err := a.Set(p, text)
+	if err == nil {
+		return nil
+	}
+	scratch := *p
+	invalid := func(value string) bool { return a.Set(&scratch, value) != nil }
+	list, listErr := sweepspec.Axis(a.Name, text)
+	if listErr != nil || len(list.Values) < 2 || slices.ContainsFunc(list.Values, invalid) {
+		return err
+	}
+	return fmt.Errorf("%w; to try several values, use fence grid --vary %s", err, shell.Quoted(a.Name+"="+text))
+}
+
 // parameters reads the parameter file, then the flags that were given.
 func (m *model) parameters(p *lease.Params) error {
 	var errs []error
@@ -282,7 +298,7 @@ func (m *model) parameters(p *lease.Params) error {
 	}
 	for _, a := range fencekit.Parameters() {
 		if m.flags.Changed(a.Name) {
-			errs = append(errs, a.Set(p, m.flags.Lookup(a.Name).Value.String()))
+			errs = append(errs, setParameter(p, a, m.flags.Lookup(a.Name).Value.String()))
 		}
 	}
 	if err := errors.Join(errs...); err != nil {

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -61,10 +62,18 @@ func usage(c *cobra.Command) error {
 
 // unknownFlag adds the nearest flag to the error for one that is not there.
 func unknownFlag(cmd *cobra.Command, err error) error {
-	name, unknown := strings.CutPrefix(err.Error(), "unknown flag: --")
-	if !unknown {
+	var unknown *pflag.NotExistError
+	if !errors.As(err, &unknown) {
 		return err
 	}
+	if letters := unknown.GetSpecifiedShortnames(); letters != "" {
+		// Go's package flag accepts a long name after one dash.
+		if long, _, _ := strings.Cut(letters, "="); cmd.Flags().Lookup(long) != nil {
+			return fmt.Errorf("unknown flag -%s; did you mean --%[1]s? %s -h lists them", long, cmd.CommandPath())
+		}
+		return err
+	}
+	name := unknown.GetSpecifiedName()
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
 	hint := usererr.Hint("did you mean --%s? ", name, names)
