@@ -308,6 +308,8 @@ func (q inquiry) against() string {
 		return ""
 	case logged:
 		return "; the lease lasts " + spoken(q.lease)
+	case q.program().Custom:
+		return "; your pattern file says that the lease lasts " + spoken(q.lease)
 	}
 	return "; by default the lease lasts " + spoken(q.lease)
 }

@@ -56,15 +56,18 @@ func firstPresets() []Preset {
 		Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
 			system: redlock},
 		Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
-		Note:   "Nothing is renewed unless the program extends the lock. Set --section to how long it is held; 2 s is an example.",
-		Token:  noToken,
+		Note: "Nothing is renewed unless the program extends the lock. --section is how long it is held; " +
+			"the preset's 2 s is only an example.",
+		Token: noToken,
 	}, {
 		Name: "redisson", Title: "Redisson, a lock with its watchdog",
 		Lease: Lease{Lasts: 30 * second, Retry: 10 * second, Renewals: 3, Section: 10 * second, Look: every("10ms"), Replicas: 3,
 			system: redisson},
 		Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/java/org/redisson/config/Config.java",
-		Note:   "The watchdog stops renewing a lock that is gone, and the section goes on. Set --section to how long it takes; 10 s is an example.",
-		Token:  "RLock gives no rising token. RFencedLock does, from 3.19 on, unless Redis loses its counter in a failover.",
+		Note: "The watchdog stops renewing a lock that is gone, and the section goes on. " +
+			"--section is how long it takes; the preset's 10 s is only an example.",
+		Token: "RLock gives no rising token. RFencedLock does, from 3.19 on, " +
+			"unless Redis loses its counter in a failover.",
 	}, {
 		Name: "consul", Title: "Consul, a lock of package api",
 		Lease: Lease{Lasts: 30 * second, Retry: 7500 * time.Millisecond, Renewals: 4, Delay: 15 * second, Look: every("5s"), Replicas: 3,
@@ -93,21 +96,24 @@ func laterPresets() []Preset {
 			system: dynamoDB},
 		Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
 			"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
-		Note:  "Unless the program asks isExpired or sets a session monitor, its section goes on. Set --section; 10 s is an example.",
+		Note: "Unless the program asks isExpired or sets a session monitor, its section goes on. " +
+			"--section is how long it takes; the preset's 10 s is only an example.",
 		Token: "The lock gives no rising token: its record version number is random." + ownToken,
 	}, {
 		Name: "shedlock", Title: "ShedLock",
 		Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m"), Replicas: 3, system: shedLock},
 		Source: github + "lukas-krecan/ShedLock/blob/00bc847746081aa9556666eaec262fb502baebfa/README.md",
-		Note:   "lockAtMostFor has no default; 10 min is the example of its README. Set --section to how long the task takes; 2 min is an example.",
-		Token:  noToken,
+		Note: "lockAtMostFor has no default; 10 min is the example of its README. " +
+			"--section is how long the task takes; the preset's 2 min is only an example.",
+		Token: noToken,
 	}, {
 		Name: "kafka", Title: "Kafka, a consumer of a group",
 		Lease: Lease{Lasts: 45 * second, Retry: 3 * second, Section: 10 * second, MaxSection: 300 * second, Look: every("3s"), Served: true,
 			Replicas: 3, system: kafka},
 		Source: github + "apache/kafka/blob/0025adef0001fec3522a0e6ee12dc1601fc8eb4f/clients/src/main/java/org/apache/kafka/clients/consumer/" +
 			"ConsumerConfig.java",
-		Note:  "With group.protocol=consumer the brokers set session and heartbeat. Set --section to how long a batch takes; 10 s is an example.",
+		Note: "With group.protocol=consumer the brokers set session and heartbeat. " +
+			"--section is how long a batch takes; the preset's 10 s is only an example.",
 		Token: "The generation of the group fences commits of offsets, and not what a consumer writes elsewhere: send it along as a token.",
 	}, {
 		Name: "patroni", Title: "Patroni, a primary of PostgreSQL",
@@ -123,7 +129,8 @@ func laterPresets() []Preset {
 		Lease:  Lease{Lasts: 1800 * second, Section: 60 * second, Look: every("1s"), Replicas: 3, system: sqs, lenient: true},
 		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
 		Note: "Celery never extends the visibility timeout. Its 30 min hold for queues that it creates; others have their own, by default 30 s. " +
-			"Set --section to the time from receiving a task to its end, with the wait for a free process or an ETA; 1 min is an example.",
+			"--section is the time from receiving a task to its end, with the wait for a free process or an ETA; " +
+			"the preset's 1 min is only an example.",
 		Token: "Celery hands a task no rising token. Make the task safe to run twice, or let the store issue a token.",
 	}}
 }
