@@ -9,9 +9,10 @@ import (
 func TestTailIsWhatDrawsFind(t *testing.T) {
 	const n, s = 20_000, time.Second
 	all := []Dist{Must(Empirical(Recording{Name: "a", Durations: []time.Duration{3 * s, s, 2 * s, 2 * s}}))}
-	for _, text := range []string{"0", "2s", "uniform(1s,5s)", "exp(2s)", "lognormal(2s,0.7)", "lognormal(2s,0)",
-		"mix(0.2:2s,0.8:exp(1s))"} {
-		all = append(all, Must(Parse(text)))
+	texts := []string{"0", "2s", "uniform(1s,5s)", "exp(2s)", "lognormal(2s,0.7)", "lognormal(2s,0)",
+		"mix(0.2:2s,0.8:exp(1s))"}
+	for _, text := range append(texts, goldenDists...) { // goldenDists has every kind
+		all = append(all, must(t, text))
 	}
 	for _, d := range all {
 		for _, x := range []time.Duration{0, s, 2*s - 1, 2 * s, 4 * s, 9 * s} {
