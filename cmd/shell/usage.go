@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/internal/display"
+	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
@@ -22,6 +23,7 @@ func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
 	root.SetOut(stdout)
 	root.SetErr(stderr)
 	root.SetFlagErrorFunc(unknownFlag)
+	refuseOneDash(root, args)
 	widenDurations(root)
 	root.SetUsageFunc(usage)
 }
@@ -63,19 +65,24 @@ func usage(c *cobra.Command) error {
 // unknownFlag adds the nearest flag to the error for one that is not there.
 func unknownFlag(cmd *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
-	if !errors.As(err, &unknown) {
-		return err
-	}
-	if letters := unknown.GetSpecifiedShortnames(); letters != "" {
-		// Go's package flag accepts a long name after one dash.
-		if long, _, _ := strings.Cut(letters, "="); cmd.Flags().Lookup(long) != nil {
-			return fmt.Errorf("unknown flag -%s; did you mean --%[1]s? %s -h lists them", long, cmd.CommandPath())
-		}
+	if !errors.As(err, &unknown) || unknown.GetSpecifiedShortnames() != "" {
 		return err
 	}
 	name := unknown.GetSpecifiedName()
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
 	hint := usererr.Hint("did you mean --%s? ", name, names)
+	if other := onlyCommandWith(cmd.Root(), name); hint == "" && other != nil {
+		hint = other.CommandPath() + " has it; "
+	}
 	return fmt.Errorf("unknown flag --%s; %s%s -h lists them", name, hint, cmd.CommandPath())
+}
+
+// onlyCommandWith returns the one subcommand that has a flag, or nil if none or several have it.
+func onlyCommandWith(root *cobra.Command, flag string) *cobra.Command {
+	with := sliceutil.Where(root.Commands(), func(c *cobra.Command) bool { return c.Flags().Lookup(flag) != nil })
+	if len(with) != 1 {
+		return nil
+	}
+	return with[0]
 }
