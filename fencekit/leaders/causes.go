@@ -306,7 +306,7 @@ func (q inquiry) against() string {
 	switch _, logged := q.setting(q.a); {
 	case q.lease == 0:
 		return ""
-	case logged:
+	case logged, q.a.Expires != Never:
 		return "; the lease lasts " + spoken(q.lease)
 	case q.program().Custom:
 		return "; your pattern file says that the lease lasts " + spoken(q.lease)

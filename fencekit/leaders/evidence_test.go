@@ -390,7 +390,8 @@ func TestAStallIsNotIgnoredWithoutALease(t *testing.T) {
 		{"a takeover during it", "", fullCollection("10:00:15.000+0000", 14200), "a full collection took", true, true},
 		{"before the takeover", "", fullCollection("10:00:09.000+0000", 8000), "stood still. On a, a full", true, true},
 		{"too short", "", fullCollection("10:00:10.100+0000", 200), "no line says why", false, false},
-		{"with a lease", "lease: 10s", fullCollection("10:00:15.000+0000", 14200), "lease lasts 10 s", true, false},
+		{"with a lease", "lease: 10s", fullCollection("10:00:15.000+0000", 14200),
+			"your pattern file says that the lease lasts 10 s", true, false},
 	} {
 		s := files{
 			"a":    dated("10:00:00,000 got the lock", "10:00:15,300 lost the lock"),

@@ -84,7 +84,8 @@ func (d diagnosis) askForLease() {
 		d.Evidence = append(d.Evidence, stall.Seq)
 		d.Because = strings.Replace(d.Because, noLineSaysWhy, "", 1) + " " + d.describe(stall, Silent)
 	}
-	d.Because += " To compare that stall with the lease, add its length to the pattern file, as in lease: 30s."
+	d.Because += " To compare that stall with the lease, add the lease's length to the pattern file, " +
+		"as in lease: 30s."
 }
 
 // byStall explains the loss by a stall of the holder or of its disk. If mustSuffice is set, one stall must be long

@@ -69,7 +69,8 @@ func (o Options) leaders() (*leaders.Reader, error) {
 	r := &leaders.Reader{Offsets: o.Offsets, Map: o.Map}
 	if o.Patterns != nil && o.mapsEvents() {
 		return nil, errors.New("with --patterns, --map may name only the columns for time, message and host, and " +
-			"--words must not be given")
+			"--words must not be given; audit twice: --patterns shows why a lease was lost, and --map with --words " +
+			"shows which writes were late")
 	}
 	for _, name := range o.Patterns {
 		file, err := infile.Open(name)
@@ -130,7 +131,8 @@ func (o Options) unknownText(name string, text io.Reader, other error) error {
 		return &UnknownText{error: fmt.Errorf("%s: no line mentions a lock, a lease or a leader", name)}
 	}
 	err = fmt.Errorf("%s: no line matches the log messages of %s; for another program, give fence audit --patterns "+
-		"FILE to describe the lines that show a leader (docs/elections.md)", name, tried)
+		"FILE to describe the lines that show a leader, and to find why a lease was lost (docs/elections.md)",
+		name, tried)
 	return &UnknownText{errors.Join(other, err), starter}
 }
 

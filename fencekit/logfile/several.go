@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/applog"
 	"fence/fencekit/leaders"
+	"fence/fencekit/recordings"
 	"fence/fencekit/trace"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
@@ -111,6 +112,7 @@ type gathering struct {
 	tables              []*table
 	sentences           int // how many of those are only text with some fields
 	skipped             []string
+	withPauses          []string    // tables that also look like recordings of pauses
 	heads               []io.Reader // of the first that were skipped
 	open                []*os.File
 	refusal             error // for one of those that is known as something else
@@ -163,6 +165,10 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 		return false, nil
 	case g.mapsEvents() || g.Patterns == nil && f.hasEvents():
 		g.withEvents = cmp.Or(g.withEvents, f.name)
+		// The file is still read, because an application may log pauses among its events.
+		if recording, ofOutages := recordings.Identify(f.text.Bytes()); recording != "" && !ofOutages {
+			g.withPauses = append(g.withPauses, cited)
+		}
 		return true, nil
 	}
 	if err := g.reader.Add(cited, host, f.stream()); !errors.Is(err, leaders.ErrNone) {
@@ -200,7 +206,17 @@ func (g *gathering) readTables() (*trace.Log, error) {
 		files = append(files, applog.File{Name: t.cited, Host: t.host, Reader: t.pipe})
 		g.skipped = slices.DeleteFunc(g.skipped, func(name string) bool { return name == t.cited })
 	}
-	return g.rowOptions().ReadAll(files...)
+	l, err := g.rowOptions().ReadAll(files...)
+	if g.withPauses == nil {
+		return l, err
+	}
+	unused := "the pauses in " + fewNames(g.withPauses) + " are not used with --map or --words; to see whether one " +
+		"caused a lost lease, audit the same files with --patterns instead (docs/losses.md)"
+	if err != nil {
+		return nil, fmt.Errorf("%w\n%s", err, unused)
+	}
+	l.Header.Remarks = slices.Insert(l.Header.Remarks, 0, unused)
+	return l, nil
 }
 
 func (g *gathering) close() {

@@ -1,6 +1,9 @@
 package logfile
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -18,6 +21,36 @@ func TestFilesNameTheirHosts(t *testing.T) {
 	} {
 		if got := strings.Join(hostsOf(strings.Fields(files)), " "); got != want {
 			t.Errorf("%s: got %s, want %s", files, got, want)
+		}
+	}
+}
+
+func TestMappedAuditSaysThatItDoesNotUsePauses(t *testing.T) {
+	const remark = "gc.log are not used with --map"
+	for _, test := range []struct {
+		name, other string
+		want        bool
+	}{
+		{"unified GC log", "[2026-11-03T02:14:29.400+0000][info][gc] GC(41) Pause Full (G1 Compaction Pause) " +
+			"4090M->2100M(4096M) 22950.113ms\n", true},
+		{"GC log of Java 8", "2026-11-03T02:14:06.450+0000: 66.4: [Full GC (Ergonomics) 4090M->2100M(4096M), " +
+			"22.9501130 secs]\n", true},
+		{"another worker", "time=2026-11-03T02:14:20Z node=b msg=grant\n", false},
+	} {
+		dir := t.TempDir()
+		for name, text := range map[string]string{"a.log": "time=2026-11-03T02:14:00Z node=a msg=grant\n",
+			"gc.log": test.other} {
+			if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		l, err := Options{Map: []string{"actor=node", "event=msg"}}.ReadAll(dir)
+		said := fmt.Sprint(err)
+		if err == nil {
+			said = strings.Join(l.Header.Remarks, "\n")
+		}
+		if strings.Contains(said, remark) != test.want {
+			t.Errorf("%s: got %q; want a remark on its pauses: %v", test.name, said, test.want)
 		}
 	}
 }
