@@ -2,6 +2,7 @@ package worksheet
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -137,4 +138,30 @@ func FuzzAnswers(f *testing.F) {
 			}
 		}
 	})
+}
+
+// Variant 3 has the events a, b, c on P1; d, e, f, g on P2; and h, i, j on P3. Its messages are d → a, h → f, b → g
+// and c → j. The clocks were worked out by hand.
+func TestWrongClockAnswersAreExplained(t *testing.T) {
+	file := strings.NewReplacer("of a: "+blank, "of a: 9", "of f: "+blank, "of f: 9", "of g: "+blank, "of g: 9",
+		"f and j: "+blank, "f and j: f -> j", "d and j: "+blank, "d and j: j -> d",
+	).Replace(sheet(t, VectorClocks, 3).BlankFile())
+	marks, err := Mark(t.Context(), []byte(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, m := range marks.marks {
+		got = append(got, m.explanation(marks.Sheet.solution.Diagram)...)
+	}
+	want := []string{
+		"P1's clock was 0, and the message from d carries 1: max(0, 1) + 1",
+		"P2's clock was 2, and the message from h carries 1: max(2, 1) + 1",
+		"P2's clock was 3, and the message from b carries 3: max(3, 3) + 1",
+		"f has [0,3,1] and j has [3,1,3]: each vector has an entry that is larger than in the other",
+		"d has [0,1,0] and j has [3,1,3]: every entry of d's vector is at most that of j's",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"fence/fencekit/steps"
 	"fence/internal/sliceutil"
 )
 
@@ -96,6 +97,16 @@ func (m mark) sentence() string {
 		return m.label
 	}
 	return m.label + ": " + m.answer
+}
+
+// explanation returns the lines that show why an answer is wrong, given the solution's diagram.
+func (m mark) explanation(d *steps.Diagram) []string {
+	if m.verdict == wrong && m.reason != "" {
+		return []string{m.reason}
+	}
+	return sliceutil.Map(m.deciding, func(step int) string {
+		return fmt.Sprintf("step %d, %s: %s", step+1, d.Who(step), d.Sentence(step))
+	})
 }
 
 // Faults returns a sentence for each answer that is not right.

@@ -108,8 +108,8 @@ func askVectorClocks(s *solved, events []event, pairs [][2]string) []question {
 			return m.Received == at[0]
 		})]
 		send := events[slices.IndexFunc(events, func(e event) bool { return stepOf(e.name) == m.Sent })]
-		reason := fmt.Sprintf("its Lamport clock is %d, and the message sent at %s carries %d: max(%[1]d, %[3]d) + 1",
-			own, send.name, lamport(send))
+		reason := fmt.Sprintf("%s's clock was %d, and the message from %s carries %d: max(%[2]d, %[4]d) + 1",
+			e.process, own, send.name, lamport(send))
 		lamports = append(lamports, question{label: "Lamport timestamp of " + e.name, form: number, steps: at,
 			answer: strconv.FormatUint(lamport(e), 10), reason: reason})
 	}
@@ -117,11 +117,16 @@ func askVectorClocks(s *solved, events []event, pairs [][2]string) []question {
 		a, b := pair[0], pair[1]
 		q := question{label: "order of " + a + " and " + b, form: relation(a, b), answer: concurrent,
 			steps: []int{stepOf(a), stepOf(b)}}
+		comparison := "each vector has an entry that is larger than in the other"
 		if s.order.HappenedBefore(index(a), index(b)) {
 			q.answer = a + " -> " + b
+			comparison = fmt.Sprintf("every entry of %s's vector is at most that of %s's", a, b)
 		} else if s.order.HappenedBefore(index(b), index(a)) {
 			q.answer = b + " -> " + a
+			comparison = fmt.Sprintf("every entry of %s's vector is at most that of %s's", b, a)
 		}
+		all := s.order.Vectors()
+		q.reason = fmt.Sprintf("%s has %v and %s has %v: %s", a, all[index(a)], b, all[index(b)], comparison)
 		relations = append(relations, q)
 	}
 	knowsAll := slices.ContainsFunc(vectors, func(q question) bool { return !strings.Contains(q.answer, "0") })

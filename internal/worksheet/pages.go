@@ -1,7 +1,6 @@
 package worksheet
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,12 +79,11 @@ func (m *Marks) Page() Page {
 	var rows [][]string
 	for _, one := range m.marks {
 		rows = append(rows, []string{string(one.verdict), one.sentence()})
-		for _, step := range one.deciding {
-			reason := cmp.Or(one.reason, d.Sentence(step))
-			rows = append(rows, []string{"", fmt.Sprintf("step %d, %s: %s", step+1, d.Who(step), reason)})
-			if d.Stressed == steps.None {
-				d.Stressed = step
-			}
+		for _, line := range one.explanation(&d) {
+			rows = append(rows, []string{"", line})
+		}
+		if d.Stressed == steps.None && len(one.deciding) > 0 {
+			d.Stressed = one.deciding[0]
 		}
 	}
 	table := document.Rows{

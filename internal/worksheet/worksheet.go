@@ -65,7 +65,7 @@ type question struct {
 	steps  []int // the steps that decide the answer
 	// stepsOf holds the steps that decide whether, or where, an item belongs in an answer that is a list.
 	stepsOf map[string][]int
-	// reason, if set, explains the answer in place of the words of its step.
+	// reason, if set, explains the answer in place of the words of its steps.
 	reason string
 }
 

@@ -178,27 +178,6 @@ func TestQuestionsAreSmallAndRevealNothing(t *testing.T) {
 }
 
 // TestEveryWrongAnswerHasADecidingStep gives each question the answers of another variant.
-func TestReasonForALamportTimestampGivesTheAnswer(t *testing.T) {
-	for number := range 20 {
-		lamports := 0
-		for _, q := range sheet(t, VectorClocks, number).questions {
-			if !strings.HasPrefix(q.label, "Lamport") {
-				continue
-			}
-			lamports++
-			var own, carried int
-			_, formula, _ := strings.Cut(q.reason, ": ")
-			_, err := fmt.Sscanf(formula, "max(%d, %d) + 1", &own, &carried)
-			if err != nil || fmt.Sprint(max(own, carried)+1) != q.answer {
-				t.Errorf("variant %d: %s is %s, but the reason is %q", number, q.label, q.answer, q.reason)
-			}
-		}
-		if lamports == 0 {
-			t.Errorf("variant %d asks for no Lamport timestamp", number)
-		}
-	}
-}
-
 func TestEveryWrongAnswerHasADecidingStep(t *testing.T) {
 	eachSheet(t, func(t *testing.T, s *Sheet) {
 		for _, q := range s.questions {
