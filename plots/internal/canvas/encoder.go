@@ -16,7 +16,7 @@ type Encoder interface {
 	// Open returns an empty canvas, and configures the renderer for the format. A figure may be drawn more than once;
 	// each call discards the previous canvas.
 	Open(p *Renderer, width, height vg.Length) (vg.Canvas, error)
-	// Encode writes the contents of the last canvas, with the metadata.
+	// Encode writes the contents of the last canvas, with the metadata. It may be called once after each Open.
 	Encode(w io.Writer, m Metadata) error
 }
 

@@ -29,7 +29,7 @@ func TestPNGKeepsEveryPixel(t *testing.T) {
 		for _, level := range []png.CompressionLevel{png.DefaultCompression, png.NoCompression, png.BestSpeed,
 			png.BestCompression} {
 			var b bytes.Buffer
-			// Encode gives its image away, so it gets a copy.
+			// Encode puts its image in a cache for reuse, so it gets a copy.
 			e := PNG{Compression: level, image: &image.RGBA{Pix: bytes.Clone(m.Pix), Stride: m.Stride, Rect: m.Rect},
 				opaque: opaque}
 			if err := e.Encode(&b, nil); err != nil {

@@ -59,11 +59,12 @@ func Apart(x, y float64) (string, string) {
 	if Prose(x) != Prose(y) {
 		return Prose(x), Prose(y)
 	}
-	if size := math.Abs(x); size >= 0.01 && size < 1e5 { // Significant writes no exponent here
-		for digits := 4; digits < 10; digits++ {
-			if Significant(x, digits) != Significant(y, digits) {
-				return Significant(x, digits), Significant(y, digits)
-			}
+	// Start with one digit more than Prose has, and never round the whole part.
+	first := max(1, 3-int(math.Floor(math.Log10(math.Abs(x)))))
+	for decimals := first; decimals < first+6; decimals++ {
+		scale := math.Pow10(decimals)
+		if from, to := Full(math.Round(x*scale)/scale), Full(math.Round(y*scale)/scale); from != to {
+			return from, to
 		}
 	}
 	return Full(x), Full(y)
