@@ -168,7 +168,7 @@ func (h *holding) stop(before time.Duration) {
 type reader struct {
 	c     *Client
 	at    time.Duration
-	step  int // the index at which the search of the clock's steps goes on
+	step  int // index of the next clock step to examine
 	steps time.Duration
 	wall  bool
 }
@@ -186,9 +186,9 @@ func (r *reader) gained(check time.Duration) time.Duration {
 	return r.steps + r.c.Drift.Over(check) - r.c.Drift.Over(r.at)
 }
 
-// stepped sums the steps of a client's clock after a grant and up to a check. A step at the instant of the grant is in
-// both of the readings that the client subtracts, and does not count. The search starts at index first, and next is
-// the index of the first step after the check.
+// stepped sums the steps of a client's clock after a grant and up to a check. A step at the instant of the grant does
+// not count, because the client reads its clock after it. The search starts at index first, and next is the index of
+// the first step after the check.
 //
 // A separate loop to skip the earlier steps would be slower, because the processor mispredicts the end of each loop.
 func (c *Client) stepped(first int, grant, check time.Duration) (by time.Duration, next int) {

@@ -56,7 +56,7 @@ func firstPresets() []Preset {
 		Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
 			system: redlock},
 		Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
-		Note: "Nothing is renewed unless the program extends the lock. --section is how long it is held; " +
+		Note: "Nothing is renewed unless the program extends the lock. --section is how long the lock is held; " +
 			"the preset's 2 s is only an example.",
 		Token: noToken,
 	}, {
@@ -65,7 +65,7 @@ func firstPresets() []Preset {
 			system: redisson},
 		Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/java/org/redisson/config/Config.java",
 		Note: "The watchdog stops renewing a lock that is gone, and the section goes on. " +
-			"--section is how long it takes; the preset's 10 s is only an example.",
+			"--section is the length of the section; the preset's 10 s is only an example.",
 		Token: "RLock gives no rising token. RFencedLock does, from 3.19 on, " +
 			"unless Redis loses its counter in a failover.",
 	}, {
@@ -97,7 +97,7 @@ func laterPresets() []Preset {
 		Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
 			"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
 		Note: "Unless the program asks isExpired or sets a session monitor, its section goes on. " +
-			"--section is how long it takes; the preset's 10 s is only an example.",
+			"--section is the length of the section; the preset's 10 s is only an example.",
 		Token: "The lock gives no rising token: its record version number is random." + ownToken,
 	}, {
 		Name: "shedlock", Title: "ShedLock",

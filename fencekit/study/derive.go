@@ -15,7 +15,7 @@ import (
 //	t.Derive("margin_pct", func(r study.Record) float64 { return 100 * r.Float("margin") / r.Float("lease") })
 //
 // A result of NaN is a missing cell. The column has no confidence interval. It is an error if the table already has a
-// column of that name.
+// column of that name, with or without its unit.
 func (t Table) Derive(name string, value func(Record) float64) Table {
 	if strings.TrimSpace(name) == "" || value == nil {
 		fail("Derive: needs a name for the new column and a function that computes it")

@@ -24,11 +24,11 @@ import (
 //	NAME_diff, NAME_diff_low, NAME_diff_high   the mean difference to the baseline, paired by seed
 //	NAME_trials                                the number of trials with a value
 //
-// With rows=trials, the column NAME holds each trial's value. A name that ends in _ms, _s or _pct gives the unit, and
-// the unit affects the interval of rare events; [fence/fencekit/frame.Mean] has the rules. If at least half of the
-// values are 0, the upper limit is at least 3/n, or 300/n for a percentage, because a rare trial could have the value
-// 1, or 100 %. A time that is always 0 has no upper limit, because nothing shows how long it could be; measure whether
-// it exceeds a threshold instead.
+// With rows=trials, the column NAME holds each trial's value. A name that ends in _ms, _s or _pct gives the unit, which
+// affects the interval of rare events; [fence/fencekit/frame.Mean] has the rules. If at least half of the values are 0
+// and none is negative, the upper limit is at least 3/n, or 300/n for a percentage. That does not apply to a time. One
+// that is always 0 has no upper limit, because nothing shows how long it could be; measure whether it exceeds a
+// threshold instead.
 //
 // See [With] for what measure must not do.
 func Metric(name string, measure func(t Trial) float64) Option {

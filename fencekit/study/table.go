@@ -130,11 +130,11 @@ func (t Table) Where(column string, value any, more ...any) Table {
 	return t.noting("only " + column + " " + strings.Join(wanted, ", "))
 }
 
-// Caption replaces the table's caption, which by default describes the sweep. Figures of the table use it too. Fence
-// still adds what the intervals mean, and saved files still record the version, the seed and the sweep's arguments.
-// The text is plain: characters such as % and \ are escaped in LaTeX.
+// Caption replaces the table's caption, which by default describes the sweep. A figure of the table puts the text
+// after its own summary of the values. Fence still adds what the intervals mean, and saved files still record the
+// version, the seed and the sweep's arguments. The text is plain: characters such as % and \ are escaped in LaTeX.
 //
-// The default caption also carries warnings, such as that runs violated a rule, so read it before you replace it.
+// The default caption also says which rows [Table.Where] kept and which were pooled, so read it before you replace it.
 func (t Table) Caption(text string) Table {
 	t.f = t.f.WithCaption(text)
 	return t
