@@ -140,8 +140,8 @@ func FuzzAnswers(f *testing.F) {
 	})
 }
 
-// Variant 3 has the events a, b, c on P1; d, e, f, g on P2; and h, i, j on P3. Its messages are d → a, h → f, b → g
-// and c → j. The clocks were worked out by hand.
+// Variant 3 has the events a, b, c on P1; d, e, f, g on P2; and h, i, j on P3. Its messages are d → a, h → f,
+// b → g and c → j. The clocks were worked out by hand.
 func TestWrongClockAnswersAreExplained(t *testing.T) {
 	file := strings.NewReplacer("of a: "+blank, "of a: 9", "of f: "+blank, "of f: 9", "of g: "+blank, "of g: 9",
 		"f and j: "+blank, "f and j: f -> j", "d and j: "+blank, "d and j: j -> d",
