@@ -180,6 +180,9 @@ var (
 
 // moment reads an instant. A count whose column has no unit has the usual one.
 func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
+	if isSmallWholeNumber(c.text) { // a shortcut for speed
+		return r.sinceStart(line, c.number(), c.unit, usual)
+	}
 	if mayBeNumericDate(c.text) {
 		r.file.order.Learn(c.text)
 	} else if t, ok := trace.ParseTime(c.text); ok {
@@ -226,6 +229,16 @@ func (r *reader) count(line int, c cell, usual time.Duration) (moment, error) {
 		r.assume(line, epochRemarks[epoch])
 		return moment{Time: trace.TimeOf(s.Wall), step: s.Step}, nil
 	}
+	return r.sinceStart(line, number, unit, usual)
+}
+
+// isSmallWholeNumber reports whether a text is a whole number below 10⁹, which is neither a date nor Unix time.
+func isSmallWholeNumber(text string) bool {
+	return text != "" && len(text) <= 9 && !strings.ContainsFunc(text, func(c rune) bool { return c < '0' || c > '9' })
+}
+
+// sinceStart reads a number as the time since a start that the file does not name. The unit is 0 if none is given.
+func (r *reader) sinceStart(line int, number string, unit, usual time.Duration) (moment, error) {
 	if unit == 0 && usual == 0 {
 		r.assume(line, "a time without a unit is taken as milliseconds; --map time=COLUMN:s gives it another")
 	}
