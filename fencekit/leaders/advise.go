@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/renewal"
@@ -17,10 +16,9 @@ func (q inquiry) advise(flags string) string {
 	command, p := "fence advise", q.program()
 	if p.Preset != "" {
 		command += " --preset " + p.Preset
+		flags += " --target 1/year" // without a preset, the settings for a target would be those of another program
 	} else if p.Secondary { // advise has no model of its elections
 		return ""
-	} else { // the settings for a target would be those of another program
-		flags = strings.TrimSuffix(flags, " --target 1/year")
 	}
 	if lease, logged := q.setting(q.a); lease > 0 && (logged && lease != p.Lease || p.Custom) {
 		settings, ok := leaseFlags(presetLease(p.Preset), lease)

@@ -216,7 +216,7 @@ func (q inquiry) adviseOnOutage() {
 	if q.Between == Overlap {
 		q.Remedy[1] = stepDownSooner
 	}
-	q.Advise = q.advise("--outages FILE --target 1/year")
+	q.Advise = q.advise("--outages FILE")
 }
 
 // alsoCutOff returns the other hosts whose requests got no answer in some time, and the first event that shows it.
@@ -268,7 +268,7 @@ const noLineSaysWhy = "; no line says why"
 func (q inquiry) adviseOnPause() {
 	q.Remedy = []string{"Find out what held " + q.a.Host +
 		" up: throttled CPU, swapping, a frozen machine or a long garbage collection."}
-	q.Advise = q.advise("--pauses FILE --target 1/year")
+	q.Advise = q.advise("--pauses FILE")
 }
 
 // pace returns the time between the holder's two last renewals up to a line, or 0.

@@ -13,7 +13,7 @@ func (d diagnosis) prescribe() {
 		d.adviseOnOutage()
 	case SlowDisk:
 		d.Remedy = []string{"Give the lock service a faster disk, or one that it shares with nothing else."}
-		d.Advise = d.advise("--outages FILE --target 1/year")
+		d.Advise = d.advise("--outages FILE")
 	case Unhealthy:
 		d.Remedy = []string{"Find out why the check failed: the log of the checked service on " + host + " shows it."}
 	case Killed:
