@@ -215,8 +215,8 @@ func (r *reader) checkColumns() error {
 	if len(missing) == 0 {
 		return nil
 	}
-	err := fmt.Errorf("the columns are %s; to find late writes, name the column for %s, as in --map %s and map the "+
-		"log's words to events, as in --words %s", names(r.columns), strings.Join(missing, ", "),
+	err := fmt.Errorf("the columns are %s; name the column for %s, as in --map %s and map the log's words to "+
+		"events, as in --words %s", names(r.columns), strings.Join(missing, ", "),
 		display.ShellList(r.suggest()...), r.suggestWords())
 	if slices.Contains(r.suggest(), "actor=COLUMN") && len(r.files) == 1 {
 		err = fmt.Errorf("%w; if each worker has its own file, give all the files, and their names are the actors", err)
