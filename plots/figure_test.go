@@ -9,12 +9,12 @@ import (
 	"image/png"
 	"io"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -204,18 +204,14 @@ func TestFigureWithoutATheme(t *testing.T) {
 
 func TestManyFiguresDoNotGrowMemory(t *testing.T) {
 	figure := annotated(t)
-	inUse := func(n int) uint64 {
+	inUse := func(n int) int64 {
 		for range n {
 			figure.DPI = 40
 			for _, format := range []string{"png", "pdf"} {
 				bytesOf(t, figure, format)
 			}
 		}
-		runtime.GC()
-		var m runtime.MemStats
-		runtime.GC() // what pools keep goes only in the second
-		runtime.ReadMemStats(&m)
-		return m.HeapAlloc
+		return testenv.LiveHeap()
 	}
 	before := inUse(5)
 	if after := inUse(fewer(100, 10)); after > before+1<<20 {

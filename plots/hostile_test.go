@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -98,14 +99,8 @@ func TestKeptFiguresKeepNoPixels(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	heap := func() uint64 {
-		runtime.GC()
-		var m runtime.MemStats
-		runtime.ReadMemStats(&m)
-		return m.HeapAlloc
-	}
 	var kept []*plots.Figure
-	before := heap()
+	before := testenv.LiveHeap()
 	for range 8 {
 		lanes, err := plots.NewLanes(log)
 		if err != nil {
@@ -119,7 +114,7 @@ func TestKeptFiguresKeepNoPixels(t *testing.T) {
 		bytesOf(t, figure, "png")
 		kept = append(kept, figure)
 	}
-	if after := heap(); after > before+8<<20 {
+	if after := testenv.LiveHeap(); after > before+8<<20 {
 		t.Errorf("8 figures keep %d kB", (after-before)>>10)
 	}
 	runtime.KeepAlive(kept)

@@ -2,7 +2,6 @@ package plots_test
 
 import (
 	"errors"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +10,7 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -254,7 +254,7 @@ func TestFiguresLeaveNoMemory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	used := func(n int) uint64 {
+	used := func(n int) int64 {
 		for range n {
 			figure, err := laneFigure(log, nil, nil)
 			if err != nil {
@@ -269,11 +269,7 @@ func TestFiguresLeaveNoMemory(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		runtime.GC()
-		runtime.GC()
-		var m runtime.MemStats
-		runtime.ReadMemStats(&m)
-		return m.HeapAlloc
+		return testenv.LiveHeap()
 	}
 	before, after := used(5), used(fewer(100, 10))
 	if after > before+500_000 {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // endless yields a beginning and then a pattern until it has yielded so many bytes, and counts them.
@@ -85,11 +86,10 @@ func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 }
 
 // heapAtEnd is an empty reader that measures what is held while it is read.
-type heapAtEnd struct{ *runtime.MemStats }
+type heapAtEnd struct{ bytes *int64 }
 
 func (h heapAtEnd) Read([]byte) (int, error) {
-	runtime.GC()
-	runtime.ReadMemStats(h.MemStats)
+	*h.bytes = testenv.LiveHeap()
 	return 0, io.EOF
 }
 
@@ -106,12 +106,11 @@ func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 		{"csv", func(r io.Reader) error { _, err := frame.ReadCSV(r); return err }, "a\n1\n"},
 		{"json", func(r io.Reader) error { _, err := frame.ReadJSON(r); return err }, "[]"},
 	} {
-		var before, after runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&before)
+		var after int64
+		before := testenv.LiveHeap()
 		r := &endless{begin: c.begin, pattern: "\r\n\n", left: size}
 		err := c.read(io.MultiReader(r, heapAtEnd{&after}))
-		if kib := int64(after.HeapAlloc-before.HeapAlloc) >> 10; err != nil || r.left > 0 || kib > 512 {
+		if kib := (after - before) >> 10; err != nil || r.left > 0 || kib > 512 {
 			t.Errorf("%s: got %v, %d bytes unread, %d KiB held, want less than 512", c.why, err, r.left, kib)
 		}
 	}

@@ -2,8 +2,9 @@ package ordering
 
 import (
 	"fmt"
-	"runtime"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // BenchmarkMillionEntities takes ten changes of each of a million entities, 5 % of them late and 5 % repeated. It reports what a
@@ -18,7 +19,7 @@ func BenchmarkMillionEntities(b *testing.B) {
 		b.Run(fmt.Sprint("recall=", recall), func(b *testing.B) {
 			events := 0
 			for b.Loop() {
-				before := heap()
+				before := testenv.LiveHeap()
 				orders := map[string]*Buffer[string]{}
 				take := func(entity int, version int64) {
 					events++
@@ -38,7 +39,7 @@ func BenchmarkMillionEntities(b *testing.B) {
 						deliver(entity, version, versions, take)
 					}
 				}
-				b.ReportMetric(float64(heap()-before)/entities, "B/entity")
+				b.ReportMetric(float64(testenv.LiveHeap()-before)/entities, "B/entity")
 				for _, order := range orders {
 					if order.Last() != versions {
 						b.Fatal(order.Last(), order)
@@ -63,12 +64,4 @@ func deliver(entity int, version, last int64, take func(int, int64)) {
 	if chance(version) == 10 {
 		take(entity, version)
 	}
-}
-
-// heap returns how much memory is in use.
-func heap() uint64 {
-	var m runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&m)
-	return m.HeapAlloc
 }

@@ -5,7 +5,6 @@ package sim_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -13,6 +12,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // The order in which two processes ask is part of a state where a property asks for it.
@@ -304,11 +304,9 @@ type boxed struct{ P *[64]int }
 func (boxed) Type() string { return "boxed" }
 
 func TestExploreKeepsNoMessages(t *testing.T) {
-	size := func(make func() sim.Message) (uint64, int64) {
-		var before, after runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&before)
-		most := uint64(0)
+	size := func(make func() sim.Message) (int64, int64) {
+		before := testenv.LiveHeap()
+		most := int64(0)
 		s := sim.Space{Nodes: nodes(3, func(int) sim.Process {
 			return &told{start: func(env *sim.Env) {
 				for range 2 {
@@ -319,9 +317,7 @@ func TestExploreKeepsNoMessages(t *testing.T) {
 		}), Duplicates: 2}
 		s.Properties = []sim.Property{{Name: "x", Always: func(v *sim.View) error { return nil }}}
 		s.Progress = func(_, states int64) {
-			runtime.GC()
-			runtime.ReadMemStats(&after)
-			most = max(most, after.HeapAlloc-before.HeapAlloc)
+			most = max(most, testenv.LiveHeap()-before)
 		}
 		x := explore(t, s)
 		return most, x.States
