@@ -49,11 +49,7 @@ func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error
 	if err != nil {
 		return frame.Frame{}, err
 	}
-	var groups []group
-	for i, r := range rows {
-		groups = append(groups, tallied(i, r.e, r.what, lease.Check.Name, r.run))
-	}
-	done, of, err := run(ctx, groups)
+	done, of, err := run(ctx, driftGroups(rows))
 	if done == nil && err != nil {
 		return frame.Frame{}, err
 	}
@@ -67,6 +63,7 @@ func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error
 type driftRow struct {
 	e       Experiment
 	what    string
+	rate    clock.Rate
 	margins []time.Duration
 }
 
@@ -85,35 +82,92 @@ func driftRows(e *Experiment, ppm []float64) ([]driftRow, error) {
 		one := *e
 		one.Params.Sources, one.Params.Drift, one.Params.Margin = lease.Pauses|lease.Drift, r, 0
 		above := rate.Over(e.Params.Lease).Abs().Truncate(time.Millisecond) + time.Millisecond
-		rows = append(rows, driftRow{one, fmt.Sprintf("drift %v", r), []time.Duration{0, above}})
+		rows = append(rows, driftRow{one, fmt.Sprintf("drift %v", r), rate, []time.Duration{0, above}})
 		all = append(all, above)
 	}
 	steps := *e
 	steps.Params.Sources, steps.Params.Drift, steps.Params.Margin = lease.Pauses|lease.Steps, 0, 0
 	slices.Sort(all)
-	return append(rows, driftRow{steps, "steps", slices.Compact(all)}), nil
+	return append(rows, driftRow{steps, "steps", 0, slices.Compact(all)}), nil
 }
 
-// run judges the check on every timeline at the row's margins. The writes sent although the lease was over are summed in
-// the place of the margins cancelled: at a margin of 0 that is what those are.
-func (r *driftRow) run(ctx context.Context, e Experiment) ([]lease.Tally, int, error) {
-	return sweep.Run(ctx, e.Trials, e.options(), func() func(int, *tallies) {
+// driftGroups returns the groups that run the rows. The last row is the one of steps.
+//
+// A drift changes only the time that a client believes it has left, so one simulation without drift serves all rates.
+// Replaced stages may use the drift in other ways, and get one simulation for each rate.
+func driftGroups(rows []driftRow) []group {
+	var groups []group
+	next := 0
+	if rates := rows[:len(rows)-1]; len(rates) > 0 && rates[0].e.Parts == nil {
+		exact := rates[0].e
+		exact.Params.Drift = 0
+		groups = append(groups, driftGroup(exact, rates, 0))
+		next = len(rates)
+	}
+	for i := next; i < len(rows); i++ {
+		simulated := rows[i]
+		simulated.rate = 0 // its experiment has the drift already
+		groups = append(groups, driftGroup(simulated.e, []driftRow{simulated}, i))
+	}
+	return groups
+}
+
+// driftGroup returns a group that simulates e, and judges each row with the row's rate added to the clocks. The rows
+// must have equally many margins, and first is the index of the first one in the result.
+func driftGroup(e Experiment, rows []driftRow, first int) group {
+	g := group{e: &e, name: func(i int) string { return rows[i-first].what }}
+	for i := range rows {
+		g.members = append(g.members, first+i)
+	}
+	margins := len(rows[0].margins)
+	newWorker := func() func(int, *tallies) {
 		runner := e.Runner()
-		return func(i int, acc *tallies) {
-			t := runner.Timeline(e.Seed + uint64(i))
-			all := acc.size(len(r.margins))
-			for k, margin := range r.margins {
-				over := int64(0)
-				c := lease.Fates(t, lease.Check, margin, func(w *lease.Write, f lease.Fate, _ *lease.Resource) {
-					if w.Counted && f != lease.IsAborted && w.Remaining <= 0 {
-						over++
-					}
-				})
-				c[lease.MarginsCancelled] = over
-				all[k].Add(&c, &c)
+		counts := make([]lease.Counts, margins)
+		return func(trial int, acc *tallies) {
+			t := runner.Timeline(e.Seed + uint64(trial))
+			sums := acc.size(len(rows) * margins)
+			for i := range rows {
+				rows[i].count(t, counts)
+				for k := range counts {
+					sums[i*margins+k].Add(&counts[k], &counts[k])
+				}
 			}
 		}
-	}, merge)
+	}
+	g.run = func(ctx context.Context, opt sweep.Options) ([]row, int, error) {
+		sums, n, err := sweep.Run(ctx, e.Trials, opt, newWorker, merge)
+		var result []row
+		for i := range sums {
+			result = append(result, row{posture: lease.Check.Name, sums: &sums[i], horizon: e.Params.Horizon})
+		}
+		return result, n, err
+	}
+	return g
+}
+
+// count sets counts[k] to the writes that the check sends and aborts at the row's k-th margin. Writes that are sent
+// although the lease had expired are stored as MarginsCancelled, which has that meaning at a margin of 0.
+func (r *driftRow) count(t *lease.Timeline, counts []lease.Counts) {
+	for k := range counts {
+		counts[k] = lease.Counts{lease.Sent: int64(len(t.Late))}
+	}
+	for i := range t.Writes {
+		w := &t.Writes[i]
+		if !w.Counted {
+			continue
+		}
+		gained := r.rate.Over(w.Check) - r.rate.Over(t.Grants[w.Grant].At)
+		for k, margin := range r.margins {
+			if w.Believed-gained <= margin {
+				counts[k][lease.Aborted]++
+				continue
+			}
+			counts[k][lease.Sent]++
+			if w.Remaining <= 0 {
+				counts[k][lease.MarginsCancelled]++
+			}
+		}
+	}
 }
 
 // sentOver are the columns of what a check let through.

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/dist"
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 )
 
@@ -82,6 +83,52 @@ func TestDriftSendsWhatCompareSends(t *testing.T) {
 		for _, name := range []string{"sent", "aborted", "trials"} {
 			if got, want := ints(t, f, name)[row], ints(t, c, name)[0]; got != want {
 				t.Errorf("row %d, %s: got %d, want %d", row, name, got, want)
+			}
+		}
+	}
+}
+
+// Drift simulates each seed once for all rates, unless a stage is replaced. Both ways must give the same table, and the
+// counts of Compare, which simulates the drift and uses the general judge.
+func TestDriftSharesOneSimulationBetweenRates(t *testing.T) {
+	rates := []float64{-1e6, -300_000, -10_000, -0.5, 0, 200, 250_000, 1e6}
+	for name, change := range map[string]func(p *lease.Params){
+		"published":       func(*lease.Params) {},
+		"several writes":  func(p *lease.Params) { p.Writes = 3 },
+		"lossy failover":  func(p *lease.Params) { p.Failover = lease.Lossy },
+		"monotonic clock": func(p *lease.Params) { p.Clock = lease.Monotonic },
+	} {
+		e := fencekit.New()
+		e.Trials = 40
+		change(&e.Params)
+		shared := frame.Must(fencekit.Drift(t.Context(), e, rates))
+
+		separate, draws := e, 0
+		separate.Workers = 1
+		separate.Parts = func() lease.Parts {
+			return lease.Parts{Draw: func(p *lease.Params, seed uint64) *lease.Schedule {
+				draws++
+				return lease.Draw(p, seed)
+			}}
+		}
+		if got, want := csv(t, shared), csv(t, frame.Must(fencekit.Drift(t.Context(), separate, rates))); got != want {
+			t.Errorf("%s: one simulation gives\n%s\nand one for each rate gives\n%s", name, got, want)
+		}
+		if want := (len(rates) + 1) * e.Trials; draws != want {
+			t.Errorf("%s: a replaced Draw was called %d times, want %d", name, draws, want)
+		}
+
+		e.Params.Sources, e.Postures = lease.Pauses|lease.Drift, []lease.Posture{lease.Check}
+		for i := range 2 * len(rates) {
+			e.Params.Drift = rates[i/2]
+			e.Params.Margin = time.Duration(floats(t, shared, "margin_ms")[i]) * time.Millisecond
+			compared := frame.Must(fencekit.Compare(t.Context(), e))
+			for _, column := range []string{"sent", "aborted"} {
+				got, want := ints(t, shared, column)[i], ints(t, compared, column)[0]
+				if got != want {
+					t.Errorf("%s, drift %v, margin %v: %s = %d, want %d", name, e.Params.Drift, e.Params.Margin,
+						column, got, want)
+				}
 			}
 		}
 	}
