@@ -60,7 +60,10 @@ func (r Rate) Over(t time.Duration) time.Duration {
 	}
 	negative := (r < 0) != (t < 0)
 	hi, lo := bits.Mul64(magnitude(int64(r)), magnitude(int64(t)))
-	gain, rest := bits.Div64(hi, lo, uint64(MaxRate))
+	gain, rest := lo/uint64(MaxRate), lo%uint64(MaxRate) // division by a constant is much faster than Div64
+	if hi != 0 {
+		gain, rest = bits.Div64(hi, lo, uint64(MaxRate))
+	}
 	if !negative {
 		return time.Duration(gain)
 	}

@@ -3,8 +3,8 @@ package lease
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"fence/fencekit/clock"
@@ -12,14 +12,14 @@ import (
 )
 
 // ClientName returns the name of a client in logs. Client 0 is "C1".
-func ClientName(client int32) string { return fmt.Sprintf("C%d", client+1) }
+func ClientName(client int32) string { return "C" + strconv.Itoa(int(client)+1) }
 
 // HoldID returns the ID of a hold in logs. The first attempt of the first client is "C1.0".
-func HoldID(client, attempt int32) string { return fmt.Sprintf("C%d.%d", client+1, attempt) }
+func HoldID(client, attempt int32) string { return ClientName(client) + "." + strconv.Itoa(int(attempt)) }
 
 // WriteID returns the ID of a write in logs: the ID of its hold followed by its index, as in "C1.0.0".
 func WriteID(g *Grant, index int32) string {
-	return fmt.Sprintf("%s.%d", HoldID(g.Client, g.Attempt), index)
+	return HoldID(g.Client, g.Attempt) + "." + strconv.Itoa(int(index))
 }
 
 // The names of the one lock, the one object, and those who keep them.
@@ -90,8 +90,10 @@ type happened struct {
 }
 
 func (e happened) compare(f happened) int {
-	return cmp.Or(cmp.Compare(e.at, f.at), cmp.Compare(e.pass, f.pass), cmp.Compare(e.phase, f.phase),
-		cmp.Compare(e.client, f.client))
+	if e.at != f.at { // the common case; cmp.Or would evaluate every comparison
+		return cmp.Compare(e.at, f.at)
+	}
+	return cmp.Or(cmp.Compare(e.pass, f.pass), cmp.Compare(e.phase, f.phase), cmp.Compare(e.client, f.client))
 }
 
 // logger collects the events of a run. Those of one client in one phase of one instant keep the order in which they
