@@ -185,3 +185,26 @@ func BenchmarkRead(b *testing.B) {
 		}
 	}
 }
+
+func TestALoggedLossShowsThatTheHolderNoticed(t *testing.T) {
+	o := applog.Options{Words: []string{"demoted=lost"}}
+	for row, want := range map[string]string{
+		"a,lease lost": "It noticed 4 s after the loss.",
+		"a,demoted":    "It noticed 4 s after the loss.",
+		"a,working":    "Nothing shows that it noticed",
+		"b,lease lost": "Nothing shows that it noticed",
+	} {
+		l, err := o.Read(strings.NewReader("time,actor,event,ttl\n12:00:00,a,grant,10s\n12:00:11,b,grant,10s\n" +
+			"12:00:13,a,applied,\n12:00:14," + row + ",\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := audit.Tell(l, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := fmt.Sprint(s.Cases); !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %q", row, got, want)
+		}
+	}
+}

@@ -167,7 +167,7 @@ func (h *history) take(e trace.Event) error {
 // overhear takes what only the log's own words can tell: that a holder notices its loss, or that the lease of a waiter expires.
 func (h *history) overhear(e *trace.Event) {
 	switch word := string(e.Kind); {
-	case strings.HasPrefix(word, "notice"):
+	case strings.HasPrefix(word, "notice"), e.First("shows") == "loss": // package applog marks "lease lost" and the like
 		h.notice(*e, h.holdBy(*e, e.Actor))
 	case strings.HasSuffix(word, "expired"):
 		h.clients.get(cmp.Or(e.First("of"), e.Actor), newClient).expired = e
