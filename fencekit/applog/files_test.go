@@ -143,3 +143,12 @@ func TestARandomOwnerIsNotSuggestedAsTheActor(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestAnEpochIsSuggestedAsTheTokenUnlessItHasAUnit(t *testing.T) {
+	for column, want := range map[string]bool{"epoch": true, "Term": true, "epoch_ms": false, "terminal": false} {
+		got := judged(applog.Options{}, "time,node,msg,"+column+"\n0,a,acquired,7\n")
+		if !strings.Contains(got, "--map actor=node") || strings.Contains(got, "token="+column) != want {
+			t.Errorf("%s: got %s; want it suggested as the token: %v", column, got, want)
+		}
+	}
+}

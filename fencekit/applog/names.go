@@ -182,6 +182,9 @@ var usual = [][]string{
 	{"thread", "thread", "goroutine"},
 }
 
+// usualTokens are further names of a token. They must match a whole name, because epoch_ms is a time.
+var usualTokens = []string{"epoch", "term", "generation"}
+
 // suggest returns entries of a map for the fields that no column stands for.
 func (r *reader) suggest() (entries []string) {
 	for _, u := range usual {
@@ -196,11 +199,24 @@ func (r *reader) suggest() (entries []string) {
 				}
 			}
 		}
+		if field == "token" && name == "" {
+			name = r.unmappedColumn(usualTokens)
+		}
 		if !r.has(field) && (name != "" || slices.Contains(needed, field) && r.lacks(field)) {
 			entries = append(entries, field+"="+cmp.Or(name, "COLUMN"))
 		}
 	}
 	return entries
+}
+
+// unmappedColumn returns the name of the first column that is outside the map and has one of the names, or "".
+func (r *reader) unmappedColumn(names []string) string {
+	for _, c := range r.columns {
+		if !c.mapped && slices.Contains(names, strings.ToLower(c.name)) {
+			return c.name
+		}
+	}
+	return ""
 }
 
 // checkColumns says what the file lacks, and what it has.
