@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -22,7 +23,7 @@ func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
 	root.SetArgs(append([]string{}, args...)) // nil would mean the arguments of the process
 	root.SetOut(stdout)
 	root.SetErr(stderr)
-	root.SetFlagErrorFunc(unknownFlag)
+	root.SetFlagErrorFunc(flagError)
 	refuseOneDash(root, args)
 	widenDurations(root)
 	root.SetUsageFunc(usage)
@@ -60,6 +61,27 @@ func usage(c *cobra.Command) error {
 	}
 	_, err := fmt.Fprint(c.OutOrStderr(), b.String())
 	return err
+}
+
+// flagError rewrites the errors of package pflag that would not tell a user what to do.
+func flagError(cmd *cobra.Command, err error) error {
+	var invalid *pflag.InvalidValueError
+	var number *strconv.NumError
+	if !errors.As(err, &invalid) || !errors.As(err, &number) {
+		return unknownFlag(cmd, err)
+	}
+	want := "one whole number"
+	switch {
+	case errors.Is(number, strconv.ErrRange):
+		want = "closer to 0"
+	case number.Func == "ParseBool":
+		want = "true or false"
+	case number.Func == "ParseFloat":
+		want = "one number"
+	case number.Func == "ParseUint":
+		want = "one whole number, 0 or more"
+	}
+	return fmt.Errorf("%s = %q: must be %s", invalid.GetFlag().Name, invalid.GetValue(), want)
 }
 
 // unknownFlag adds the nearest flag to the error for one that is not there.
