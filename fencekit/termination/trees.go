@@ -49,8 +49,17 @@ func Trees(l *trace.Log) []*graph.Graph {
 // largestTree returns the activation tree when it first has the most edges, or nil if it never has one.
 func largestTree(l *trace.Log) *graph.Graph {
 	largest := &graph.Graph{}
+	children := map[string]bool{}
 	for i, e := range l.Events {
-		if parent := e.First("parent"); parent == "" || parent == noParent {
+		parent := e.First("parent")
+		if parent == noParent {
+			delete(children, e.Actor)
+		}
+		if parent == "" || parent == noParent {
+			continue
+		}
+		children[e.Actor] = true
+		if len(children) <= len(largest.Edges) { // each child has at most one edge, and Tree reads the whole log
 			continue
 		}
 		soFar := &trace.Log{Header: l.Header, Events: l.Events[:i+1]} // later events may have the same time
