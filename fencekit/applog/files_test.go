@@ -144,11 +144,32 @@ func TestARandomOwnerIsNotSuggestedAsTheActor(t *testing.T) {
 	}
 }
 
-func TestAnEpochIsSuggestedAsTheTokenUnlessItHasAUnit(t *testing.T) {
+func TestAnEpochIsSuggestedAsTheTokenUnlessItIsATime(t *testing.T) {
 	for column, want := range map[string]bool{"epoch": true, "Term": true, "epoch_ms": false, "terminal": false} {
 		got := judged(applog.Options{}, "time,node,msg,"+column+"\n0,a,acquired,7\n")
 		if !strings.Contains(got, "--map actor=node") || strings.Contains(got, "token="+column) != want {
 			t.Errorf("%s: got %s; want it suggested as the token: %v", column, got, want)
 		}
+	}
+	for _, text := range []string{"epoch,node,msg\n1700000000,a,acquired\n", "time=0 epoch=1700000000 node=a msg=x\n"} {
+		if got := judged(applog.Options{}, text); !strings.Contains(got, "--map") || strings.Contains(got, "token=") {
+			t.Errorf("a Unix time: got %s, want a map without a token", got)
+		}
+	}
+}
+
+func TestALossIsSuggestedAndNeedsNoRemarkOnceMapped(t *testing.T) {
+	const text = "time,actor,msg\n0,a,took the ledger lease\n1,a,connection lost\n" +
+		"2,a,\"lease is no longer ours, stopping\"\n"
+	const want = `--words 'took the ledger lease=grant,"lease is no longer ours, stopping=lost"'`
+	if got := judged(applog.Options{}, text); !strings.HasSuffix(got, want) {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	o := applog.Options{
+		Map:   []string{"event=msg"},
+		Words: []string{"took the ledger lease=grant", "lease is no longer ours, stopping=lost"},
+	}
+	if got := judged(o, text); !strings.HasPrefix(got, "0 found") || strings.Contains(got, `the word "lost"`) {
+		t.Errorf("got %s, want no finding and no remark on the word", got)
 	}
 }

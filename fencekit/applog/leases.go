@@ -59,7 +59,7 @@ type leases struct {
 	locks  map[string]*lock
 	owners map[tokenOf]*claim // the newest grant of a token so far, or else its first use
 
-	explained map[string]bool // the words that have a remark
+	explained map[string]bool // the words that have a remark or need none
 
 	hasGrants      bool
 	workersRelease bool // some worker logs its own release
@@ -118,6 +118,11 @@ func named(e *trace.Event) string {
 func (r *reader) completeLeases() {
 	s := leases{reader: r, events: r.log.Events, rows: make([]row, len(r.log.Events)),
 		actors: map[string]*actor{}, locks: map[string]*lock{}, owners: map[tokenOf]*claim{}, explained: map[string]bool{}}
+	for _, kind := range r.words {
+		if slices.Contains(holdWords, kind) {
+			s.explained[string(kind)] = true // the user chose this meaning, so it is no assumption
+		}
+	}
 	s.findWorkers()
 	s.attribute()
 	if r.has("thread") && !r.timeline {

@@ -15,6 +15,7 @@ import (
 	"fence/internal/input/duration"
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
+	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
 )
 
@@ -115,7 +116,8 @@ func (r *reader) setWords(entries []string) error {
 	for _, entry := range entries {
 		word, kind := cutWord(entry)
 		if word == "" || kind == "" || r.words[word] != "" {
-			return fmt.Errorf("words = %q: must be WORD=EVENT, such as acquired=grant, and name each word once", textfile.Clip(entry))
+			return fmt.Errorf("words = %q: must be WORD=EVENT, such as acquired=grant, and name each word once; "+
+				`quote an entry that has a comma, as in '"lock gone, stopping=lost"'`, textfile.Clip(entry))
 		}
 		// The holds that are filled in depend on the words, so the audit could not tell later what a slip has changed.
 		if near := audit.Nearest(kind); near != "" && !kind.Known() && !slices.Contains(holdWords, kind) {
@@ -182,9 +184,6 @@ var usual = [][]string{
 	{"thread", "thread", "goroutine"},
 }
 
-// usualTokens are further names of a token. They must match a whole name, because epoch_ms is a time.
-var usualTokens = []string{"epoch", "term", "generation"}
-
 // suggest returns entries of a map for the fields that no column stands for.
 func (r *reader) suggest() (entries []string) {
 	for _, u := range usual {
@@ -200,7 +199,7 @@ func (r *reader) suggest() (entries []string) {
 			}
 		}
 		if field == "token" && name == "" {
-			name = r.unmappedColumn(usualTokens)
+			name = r.epochColumn()
 		}
 		if !r.has(field) && (name != "" || slices.Contains(needed, field) && r.lacks(field)) {
 			entries = append(entries, field+"="+cmp.Or(name, "COLUMN"))
@@ -209,14 +208,25 @@ func (r *reader) suggest() (entries []string) {
 	return entries
 }
 
-// unmappedColumn returns the name of the first column that is outside the map and has one of the names, or "".
-func (r *reader) unmappedColumn(names []string) string {
+// epochColumn returns the name of an unmapped column that numbers the terms of a lock's holders, or "". Unlike the
+// names in usual, these must match in full: epoch_ms and terminal are not tokens.
+func (r *reader) epochColumn() string {
+	names := []string{"epoch", "term", "generation"}
 	for _, c := range r.columns {
-		if !c.mapped && slices.Contains(names, strings.ToLower(c.name)) {
+		if !c.mapped && slices.Contains(names, strings.ToLower(c.name)) && !c.hasUnixTime() {
 			return c.name
 		}
 	}
 	return ""
+}
+
+func (c *column) hasUnixTime() bool {
+	for value := range c.values {
+		if _, unit := timestamp.Unix(value); unit != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // checkColumns says what the file lacks, and what it has.

@@ -34,9 +34,11 @@ var likelyEvents = []struct {
 	kind    trace.Kind
 	pattern *regexp.Regexp
 }{
-	{trace.KindGrant, regexp.MustCompile(`\b(acquired|granted|obtained|locked|(got|took) (the )?(lock|lease))\b`)},
+	{trace.KindGrant, regexp.MustCompile(`\b(acquired|granted|obtained|locked|` +
+		`(got|took) (the (\w+ )?)?(lock|lease))\b`)},
 	{trace.KindRenew, regexp.MustCompile(`\b(renewed|extended)\b`)},
 	{trace.KindRelease, regexp.MustCompile(`\b(released|unlocked)\b`)},
+	{"lost", regexp.MustCompile(`\b(lock|lease|leader\w*) (is |was )?lost\b|\blost (the )?(lock|lease|leader)`)},
 	{trace.KindApplied, regexp.MustCompile(`\b(saved|updated|wrote|written|stored|committed)\b`)},
 	{trace.KindRead, regexp.MustCompile(`^read \w+$`)},
 }
@@ -55,6 +57,7 @@ func (r *reader) suggestWords() string {
 		for _, value := range values {
 			word := plainWord(withoutLogger(value))
 			text := separators.Replace(strings.ToLower(camelCase.ReplaceAllString(withoutLogger(value), "$1 $2")))
+			text = strings.ReplaceAll(text, "no longer", "lost") // which unfitMessage would take for a denial
 			if len(entries) < limit && len(word) <= longest && !isUsed[word] && likely.pattern.MatchString(text) &&
 				!unfitMessage.MatchString(text) {
 				isUsed[word] = true
