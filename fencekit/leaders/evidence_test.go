@@ -405,3 +405,14 @@ func TestAStallIsNotIgnoredWithoutALease(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOverlapThatOneLineShowsHasNoLength(t *testing.T) {
+	s := files{
+		"a": dated("10:00:03,000 lease extended", "10:00:22,500 lost the lock"),
+		"b": dated("10:00:19,000 lease extended"),
+	}.tell(t, withPatterns(t, "leads: lease extended\nloses: lost the lock\n"))
+	const want = "a and b both held the lock at 10:00:19.000; the logs do not show for how long."
+	if got := s.Worst(1)[0].Headline; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -246,6 +246,10 @@ func (s *Story) measure(c *Change) {
 		c.Headline = fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock,
 			spoken(c.Length),
 			s.When(b.From), s.When(b.From+c.Length))
+		if c.Length == 0 { // a single line shows the rival's term
+			c.Headline = fmt.Sprintf("%s and %s both held %s at %s; the logs do not show for how long.", a.Host,
+				b.rival(a), a.Lock, s.When(b.From))
+		}
 		if why := s.programOf(a).Harmless; why != "" {
 			c.Headline = fmt.Sprintf("%s at %s, and %s did not notice for %s. That is no violation: %s.", c.move(),
 				s.When(b.From), a.Host, spoken(c.Length), why)
