@@ -3,10 +3,12 @@ package termination
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
+	"fence/fencekit/graph"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
@@ -108,6 +110,24 @@ func TestLogsOfOthers(t *testing.T) {
 		r, err := Family.Audited().Audit(l)
 		if err != nil || [2]int64{r.Counters[0].Value, r.Counters[1].Value} != want || r.Violated() != (want[0] > 0) {
 			t.Errorf("%s: got %v, %v, want %v", events, r.Counters, err, want)
+		}
+	}
+}
+
+// The oracle builds the tree after every event.
+func TestLargestTreeAgainstEveryTree(t *testing.T) {
+	for _, algorithm := range []string{"dijkstra-scholten", "known-children"} {
+		for seed := range uint64(20) {
+			l := logOf(t, algorithm, protocol.Setting{N: 2 + int(seed%5), Seed: seed}.With("jobs", "8"))
+			var want []graph.Edge
+			for i, e := range l.Events {
+				if edges := Tree(&trace.Log{Events: l.Events[:i+1]}, e.At).Edges; len(edges) > len(want) {
+					want = edges
+				}
+			}
+			if got := largestTree(l); got == nil || !reflect.DeepEqual(got.Edges, want) {
+				t.Errorf("%s, seed %d: got %v, want the edges %v", algorithm, seed, got, want)
+			}
 		}
 	}
 }

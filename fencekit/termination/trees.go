@@ -59,7 +59,8 @@ func largestTree(l *trace.Log) *graph.Graph {
 			continue
 		}
 		children[e.Actor] = true
-		if len(children) <= len(largest.Edges) { // each child has at most one edge, and Tree reads the whole log
+		// Tree reads the whole log, so call it only if the tree can be larger. It has at most one edge per child.
+		if len(children) <= len(largest.Edges) {
 			continue
 		}
 		soFar := &trace.Log{Header: l.Header, Events: l.Events[:i+1]} // later events may have the same time
