@@ -91,7 +91,7 @@ func driftRows(e *Experiment, ppm []float64) ([]driftRow, error) {
 	return append(rows, driftRow{steps, "steps", 0, slices.Compact(all)}), nil
 }
 
-// driftGroups returns the groups that run the rows. The last row is the one of steps.
+// driftGroups returns the groups that run the rows. Each row has a rate, except the last, which has clock steps.
 //
 // A drift changes only the time that a client believes it has left, so one simulation without drift serves all rates.
 // Replaced stages may use the drift in other ways, and get one simulation for each rate.
@@ -145,11 +145,11 @@ func driftGroup(e Experiment, rows []driftRow, first int) group {
 	return g
 }
 
-// count sets counts[k] to the writes that the check sends and aborts at the row's k-th margin. Writes that are sent
-// although the lease had expired are stored as MarginsCancelled, which has that meaning at a margin of 0.
+// count sets counts[k] to the writes that the check sends and aborts at the row's k-th margin. There is no counter for
+// the column sent_over, so it reuses MarginsCancelled.
 func (r *driftRow) count(t *lease.Timeline, counts []lease.Counts) {
 	for k := range counts {
-		counts[k] = lease.Counts{lease.Sent: int64(len(t.Late))}
+		counts[k] = lease.Counts{lease.Sent: int64(len(t.Late))} // only a replaced Serve has any
 	}
 	for i := range t.Writes {
 		w := &t.Writes[i]

@@ -142,7 +142,7 @@ func TestExploreBadInput(t *testing.T) {
 		"run checkout --explore --twice":          "fence: --twice applies only to a single run",
 		"run checkout --explore --losses=-1":      "Losses = -1; must be 0 or more\n",
 		"run checkout --explore --max-states 0":   "fence: max-states = 0: must be 1 or more\n",
-		"run checkout --explore --crashes x":      "fence: crashes = \"x\": must be one whole number\n",
+		"run checkout --explore --crashes x":      "fence: crashes = \"x\": must be a whole number\n",
 		"run fifo.yaml --explore -o x.svg":        "line 3: to be explored, a fifo rule must apply to all messages and come before any rule that delays them\n",
 		"run checkout --explore --by-order -f md": "--by-order: applies only to pictures",
 	} {

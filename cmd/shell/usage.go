@@ -70,18 +70,18 @@ func flagError(cmd *cobra.Command, err error) error {
 	if !errors.As(err, &invalid) || !errors.As(err, &number) {
 		return unknownFlag(cmd, err)
 	}
-	want := "one whole number"
+	problem := "must be a whole number"
 	switch {
 	case errors.Is(number, strconv.ErrRange):
-		want = "closer to 0"
+		problem = "out of range"
 	case number.Func == "ParseBool":
-		want = "true or false"
+		problem = "must be true or false"
 	case number.Func == "ParseFloat":
-		want = "one number"
+		problem = "must be a number"
 	case number.Func == "ParseUint":
-		want = "one whole number, 0 or more"
+		problem = "must be a whole number, 0 or more"
 	}
-	return fmt.Errorf("%s = %q: must be %s", invalid.GetFlag().Name, invalid.GetValue(), want)
+	return fmt.Errorf("%s = %q: %s", invalid.GetFlag().Name, invalid.GetValue(), problem)
 }
 
 // unknownFlag adds the nearest flag to the error for one that is not there.

@@ -12,10 +12,10 @@ import (
 
 func TestAWrongNumberSaysWhatTheFlagTakes(t *testing.T) {
 	for args, want := range map[string]string{
-		"-n 3,5":                  `n = "3,5": must be one whole number`,
-		"-n 99999999999999999999": `n = "99999999999999999999": must be closer to 0`,
-		"--seed -1":               `seed = "-1": must be one whole number, 0 or more`,
-		"--share half":            `share = "half": must be one number`,
+		"-n 3,5":                  `n = "3,5": must be a whole number`,
+		"-n 99999999999999999999": `n = "99999999999999999999": out of range`,
+		"--seed -1":               `seed = "-1": must be a whole number, 0 or more`,
+		"--share half":            `share = "half": must be a number`,
 		"--quiet=maybe":           `quiet = "maybe": must be true or false`,
 	} {
 		root := &cobra.Command{Use: "program", Run: func(*cobra.Command, []string) {}}

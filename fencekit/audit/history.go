@@ -42,7 +42,7 @@ type hold struct {
 
 	outcome string
 	lease   *trace.Lease // the one that was lost, or else the last
-	noticed int          // the first refusal, abort or notice without a lease
+	noticed int          // the first refusal, abort, notice or logged loss without a lease
 	next    int          // the next grant of the lock
 	clue    int          // a release that named another token; without a grant, the expiry of the client's place in the queue
 }
@@ -167,7 +167,7 @@ func (h *history) take(e trace.Event) error {
 // overhear takes what only the log's own words can tell: that a holder notices its loss, or that the lease of a waiter expires.
 func (h *history) overhear(e *trace.Event) {
 	switch word := string(e.Kind); {
-	case strings.HasPrefix(word, "notice"), e.First("shows") == "loss": // package applog marks "lease lost" and the like
+	case strings.HasPrefix(word, "notice"), e.First("shows") == "loss": // applog's mark for "lease lost"
 		h.notice(*e, h.holdBy(*e, e.Actor))
 	case strings.HasSuffix(word, "expired"):
 		h.clients.get(cmp.Or(e.First("of"), e.Actor), newClient).expired = e

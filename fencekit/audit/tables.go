@@ -31,7 +31,7 @@ type Hold struct {
 	// "never granted", "began before its grant", "began after its lease" or "late write". It is "unknown" if the log proves neither.
 	Verdict string         `json:"verdict"`
 	Failed  bool           `json:"failed"`
-	Noticed *time.Duration `json:"noticed_ns,omitempty"` // the first refusal or abort after the loss
+	Noticed *time.Duration `json:"noticed_ns,omitempty"` // when the holder first noticed the loss
 	Early   *time.Duration `json:"early_ns,omitempty"`   // what a lease that was lost still had to run
 	Needed  *time.Duration `json:"needed_ns,omitempty"`  // a longer lease than this would not have run out
 }

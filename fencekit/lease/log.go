@@ -15,7 +15,9 @@ import (
 func ClientName(client int32) string { return "C" + strconv.Itoa(int(client)+1) }
 
 // HoldID returns the ID of a hold in logs. The first attempt of the first client is "C1.0".
-func HoldID(client, attempt int32) string { return ClientName(client) + "." + strconv.Itoa(int(attempt)) }
+func HoldID(client, attempt int32) string {
+	return ClientName(client) + "." + strconv.Itoa(int(attempt))
+}
 
 // WriteID returns the ID of a write in logs: the ID of its hold followed by its index, as in "C1.0.0".
 func WriteID(g *Grant, index int32) string {
