@@ -173,3 +173,10 @@ func TestALossIsSuggestedAndNeedsNoRemarkOnceMapped(t *testing.T) {
 		t.Errorf("got %s, want no finding and no remark on the word", got)
 	}
 }
+
+func TestAWordTakenForWorkNamesItsOtherMeanings(t *testing.T) {
+	got := judged(applog.Options{}, "time,actor,event,token\n0,a,grant,1\n5,a,lease is gone,1\n")
+	if want := "still acts as holder; --words WORD=lost, WORD=release or WORD=note"; !strings.Contains(got, want) {
+		t.Errorf("got %s, want %q", got, want)
+	}
+}

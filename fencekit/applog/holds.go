@@ -261,12 +261,15 @@ func (s *leases) extend(h *hold, i int) {
 // explainWord marks a row whose word nobody has translated, and says how it was taken.
 func (s *leases) explainWord(e *trace.Event, is role) {
 	shows, means := "work", "still acts as holder"
+	otherwise := "WORD=lost, WORD=release or WORD=note"
 	if is == loses {
 		shows, means = "loss", "acted as holder until then"
+		otherwise = "WORD=note"
 	}
 	set(e, "shows", shows)
 	if word := string(e.Kind); !s.explained[word] && len(s.explained) < 10 {
 		s.explained[word] = true
-		s.assume(e.Line, fmt.Sprintf("the word %q is taken to show that its worker %s; --words WORD=note undoes that", word, means))
+		s.assume(e.Line, fmt.Sprintf("the word %q is taken to show that its worker %s; --words %s undoes that",
+			word, means, otherwise))
 	}
 }
