@@ -243,7 +243,7 @@ func parsed(t *testing.T, n int, cell func(row int, name string) (string, bool))
 // and that CSV and JSON give the strings back.
 func FuzzWriters(f *testing.F) {
 	for _, s := range []string{"", "a", `"`, "|", "\n", "\r", "\r\n", "\x00", ",", " a", "a ", "\xff", "\u2028", "\ufeff",
-		"<br>", `\|`, `\`, "`", "-", `\.`, "😀", "\x1b[31m", "#"} {
+		"<br>", `\|`, `\`, "`", "-", `\.`, "😀", "\x1b[31m", "#", "\u2000", "山田\u3000太郎", "👩\u200d💻"} {
 		f.Add(s, "b", 1.5)
 		f.Add("a", s, -0.25)
 	}
@@ -282,10 +282,14 @@ func checkText(t *testing.T, f frame.Frame) {
 	if !found || (caption == "") != (f.Caption() == "") || caption != "" && !strings.HasSuffix(caption, "\n") {
 		t.Errorf("the table does not end the text, or its caption does not begin it:\n%q", text)
 	}
+	// Spaces of other widths are part of a name, and so is a joiner within an emoji or a word of a script that needs it.
+	var previous rune
 	for _, r := range text {
-		if r != '\n' && !unicode.IsPrint(r) {
+		joins := (r == '\u200c' || r == '\u200d') && previous > unicode.MaxLatin1 && unicode.IsGraphic(previous)
+		if r != '\n' && !unicode.IsGraphic(r) && !joins {
 			t.Errorf("text has the character %q:\n%q", r, text)
 		}
+		previous = r
 	}
 	if !utf8.ValidString(text) {
 		t.Errorf("text is not UTF-8: %q", text)
