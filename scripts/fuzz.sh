@@ -20,6 +20,8 @@ fi
 
 cd "$(dirname "$0")/.."
 time=${1:-10s}
+# By default Go minimizes each input that adds coverage for up to a minute, which leaves no time to try others.
+flags=(-vet=off -run=NONE -fuzztime="$time" -fuzzminimizetime=20x)
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 count=0
@@ -33,7 +35,7 @@ while read -r package files; do
   for target in $targets; do
     echo "fuzz: $target of $package for $time"
     count=$((count + 1))
-    if go test -vet=off -run=NONE -fuzz="^$target\$" -fuzztime="$time" "$package" </dev/null 2>&1 | tee "$log"; then
+    if go test "${flags[@]}" -fuzz="^$target\$" "$package" </dev/null 2>&1 | tee "$log"; then
       continue
     fi
     if only_ran_out_of_time "$log"; then
