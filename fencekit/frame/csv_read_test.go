@@ -461,7 +461,11 @@ func oracle(text string, comma rune) ([][]string, error) {
 
 // beyondRFC finds what is read without a remark: comments, sep=, a guarded formula, a lone carriage return, UTF-16,
 // an empty row at the top.
-var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00|^\x{feff}?[\s,;"]*[ \t,;"]\r?\n`)
+var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00|` +
+	`^\x{feff}?(?:\s|` + emptyRowChar + `)*` + emptyRowChar + `\r?\n`)
+
+// emptyRowChar matches a separator, a quote, or what unicode.IsSpace accepts other than \r and \n.
+const emptyRowChar = `[,;"\t\v\f\x{85}\p{Z}]`
 
 // checkOracle holds a text that was read as strings against the standard library's reader. Where only one of the two
 // reads it, that has to be for a reason that is known.

@@ -21,7 +21,8 @@ func FuzzReadCSV(f *testing.F) {
 		"a\n\xff\n", ",a\n",
 		"a,a\n", "a\nNA\n\"NA\"\n\"\"\n", "a,b\n-0,1e999\n", "a,b\n1s,true\n0,-\n", "a,b\n x , \"y\" \n",
 		`# frame: {"version":1,"caption":"c","columns":[{"name":"a","kind":"duration","unit":"s"}]}` + "\na\n1s\n",
-		"# frame: {}", "a\r1\r", "a,b\n1,\"2\"\r", "a\n18446744073709551615\n", "a\n007,5"} {
+		"# frame: {}", "a\r1\r", "a,b\n1,\"2\"\r", "a\n18446744073709551615\n", "a\n007,5", "\v\n0",
+		"\u00a0\na\n1\n"} {
 		f.Add(s, uint8(0))
 		f.Add(s, uint8(3))
 	}
