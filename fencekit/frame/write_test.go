@@ -282,7 +282,7 @@ func checkText(t *testing.T, f frame.Frame) {
 	if !found || (caption == "") != (f.Caption() == "") || caption != "" && !strings.HasSuffix(caption, "\n") {
 		t.Errorf("the table does not end the text, or its caption does not begin it:\n%q", text)
 	}
-	// Spaces of other widths are part of a name, and so is a joiner within an emoji or a word of a script that needs it.
+	// The writer keeps Unicode spaces, and the joiners that emoji and some scripts need.
 	var previous rune
 	for _, r := range text {
 		joins := (r == '\u200c' || r == '\u200d') && previous > unicode.MaxLatin1 && unicode.IsGraphic(previous)
