@@ -24,17 +24,7 @@ var separatorNames = []string{"commas", "semicolons", "tabs", "vertical bars"}
 func (t *Reader) preface() (err error) {
 	s := &t.in
 	s.more()
-	returns, feeds, quoted := 0, 0, false
-	for _, b := range []byte(s.text[:min(len(s.text), window)]) {
-		if quoted = quoted != (b == '"'); !quoted && b == '\r' {
-			returns++
-		} else if !quoted && b == '\n' {
-			feeds++
-		}
-	}
-	if returns > 0 && feeds == 0 && !(quoted && strings.Contains(s.text, "\n")) {
-		s.end = "\r"
-	}
+	s.end = lineEnd(s.text)
 	for n := range s.SkipLines {
 		if !s.more() {
 			return cmp.Or(s.failed(),
@@ -54,6 +44,32 @@ func (t *Reader) preface() (err error) {
 		_, err = s.takeLine()
 	}
 	return err
+}
+
+// lineEnd returns "\r" if carriage returns alone end the lines in the first window of text, and "\n" otherwise.
+// Line breaks in quoted fields do not count. A comment or a schema line is not CSV, so its quotes open no field.
+func lineEnd(text string) string {
+	if strings.Contains(text, "\r") && !strings.Contains(text, "\n") {
+		return "\r"
+	}
+	var sawReturn, inQuotes bool
+	inComment := strings.HasPrefix(text, "# ")
+	for i := range min(len(text), window) {
+		switch {
+		case text[i] == '"' && !inComment:
+			inQuotes = !inQuotes
+		case text[i] == '\n' && !inQuotes:
+			return "\n"
+		case text[i] == '\r' && !inQuotes:
+			sawReturn = true
+			inComment = strings.HasPrefix(text[i+1:], "# ")
+		}
+	}
+	// A quote that is never closed may be a stray one in a title, which would hide all line feeds after it.
+	if sawReturn && !inQuotes {
+		return "\r"
+	}
+	return "\n"
 }
 
 // header reads the names, and what is above them.

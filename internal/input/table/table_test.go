@@ -141,6 +141,25 @@ func TestCellsLongerThanTheWindow(t *testing.T) {
 	}
 }
 
+// An odd number of quotes above the header must not make the line breaks within cells look like the ends of lines.
+func TestQuoteInCommentDoesNotChangeLineEnds(t *testing.T) {
+	long := strings.Repeat("x", window)
+	for _, c := range []struct{ above, end, cell string }{
+		{`# schema: {"caption":"5\" disks"}`, "\n", "x\r" + long},
+		{`# 5" disks`, "\n", "x\r" + long},
+		{`# 5" disks`, "\r", "x\ny"},
+		{"# disks\r# of 5\"", "\r", "x\ny"},
+		{`#5" disks`, "\r", "x"},
+		{`5" disks`, "\r", "x"},
+	} {
+		text := strings.Join([]string{c.above, "a,b", quote(c.cell) + ",1", "y,2", ""}, c.end)
+		got, _ := read(strings.NewReader(text), Options{Mark: "# schema: "})
+		if got != "a|b / "+c.cell+"|1 / y|2" {
+			t.Errorf("%.60q: got %.80q", text, got)
+		}
+	}
+}
+
 func FuzzRead(f *testing.F) {
 	for _, c := range layouts {
 		f.Add(c.text[:min(len(c.text), 200)], c.kept != "")
