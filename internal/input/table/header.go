@@ -24,7 +24,7 @@ var separatorNames = []string{"commas", "semicolons", "tabs", "vertical bars"}
 func (t *Reader) preface() (err error) {
 	s := &t.in
 	s.more()
-	s.end = lineEnd(s.text)
+	s.end = s.lineEnd()
 	for n := range s.SkipLines {
 		if !s.more() {
 			return cmp.Or(s.failed(),
@@ -46,30 +46,37 @@ func (t *Reader) preface() (err error) {
 	return err
 }
 
-// lineEnd returns "\r" if carriage returns alone end the lines in the first window of text, and "\n" otherwise.
-// Line breaks in quoted fields do not count. A comment or a schema line is not CSV, so its quotes open no field.
-func lineEnd(text string) string {
-	if strings.Contains(text, "\r") && !strings.Contains(text, "\n") {
+// lineEnd returns "\r" if the buffered text has CR line endings, and "\n" if it has LF or CRLF.
+// Line breaks in quoted fields do not count.
+func (s *scanner) lineEnd() string {
+	text := s.text[:min(len(s.text), window)]
+	firstBreak := strings.IndexAny(text, "\r\n")
+	switch {
+	case firstBreak < 0:
+		return "\n"
+	case !strings.Contains(s.text, "\n"): // quoting does not matter
 		return "\r"
+	case s.Mark != "" && strings.HasPrefix(text, s.Mark): // the first line is not CSV, so ignore its quotes
+		text = text[firstBreak:]
 	}
-	var sawReturn, inQuotes bool
-	inComment := strings.HasPrefix(text, "# ")
-	for i := range min(len(text), window) {
+	end := "\n"
+	inQuotes := false
+	canOpen := true // a quote in the middle of a field, as in the title 5" disks, is an ordinary character
+	for _, b := range []byte(text) {
 		switch {
-		case text[i] == '"' && !inComment:
+		case b == '"' && canOpen:
 			inQuotes = !inQuotes
-		case text[i] == '\n' && !inQuotes:
+		case inQuotes || b == ' ':
+		case b == '\n':
 			return "\n"
-		case text[i] == '\r' && !inQuotes:
-			sawReturn = true
-			inComment = strings.HasPrefix(text[i+1:], "# ")
+		case b == '\r':
+			end = "\r"
+			canOpen = true
+		default:
+			canOpen = b == s.Comma || strings.IndexByte(separators, b) >= 0
 		}
 	}
-	// A quote that is never closed may be a stray one in a title, which would hide all line feeds after it.
-	if sawReturn && !inQuotes {
-		return "\r"
-	}
-	return "\n"
+	return end
 }
 
 // header reads the names, and what is above them.

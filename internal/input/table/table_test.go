@@ -141,21 +141,36 @@ func TestCellsLongerThanTheWindow(t *testing.T) {
 	}
 }
 
-// An odd number of quotes above the header must not make the line breaks within cells look like the ends of lines.
-func TestQuoteInCommentDoesNotChangeLineEnds(t *testing.T) {
-	long := strings.Repeat("x", window)
-	for _, c := range []struct{ above, end, cell string }{
-		{`# schema: {"caption":"5\" disks"}`, "\n", "x\r" + long},
-		{`# 5" disks`, "\n", "x\r" + long},
-		{`# 5" disks`, "\r", "x\ny"},
-		{"# disks\r# of 5\"", "\r", "x\ny"},
-		{`#5" disks`, "\r", "x"},
-		{`5" disks`, "\r", "x"},
+// A table reads the same with any line ending, whatever quotes are above it and whatever line breaks are in its cells.
+func TestLineEndings(t *testing.T) {
+	above := []string{"", `5" disks`, `#5" disks`, `# 5" disks`, `# schema: ["5\" disks"]`, `# schema: ["m,"]`}
+	long := strings.Repeat("y", window) // the window ends inside this cell
+	cells := []string{"x", "x\ny", "x\ry", "x\"\r\ny", "x\n" + long, "x\r" + long}
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		for _, first := range above {
+			for _, cell := range cells {
+				text := strings.Join([]string{first, "a,b", "y,1", "z,2", quote(cell) + ",3", ""}, end)
+				got, _ := read(strings.NewReader(text), Options{Mark: "# schema: "})
+				if got != "a|b / y|1 / z|2 / "+cell+"|3" {
+					t.Errorf("%.60q: got %.80q", text, got)
+				}
+			}
+		}
+	}
+}
+
+func TestCRLineEndings(t *testing.T) {
+	for _, c := range []struct {
+		text, want string
+		options    Options
+	}{
+		{"n,note\r# 1,\"x\ny\"\r2,z\r", "n|note / # 1|x\ny / 2|z", Options{KeepRows: true}},
+		{"n:note\r1:\"x\ny\"\r2:z\r", "n|note / 1|x\ny / 2|z", Options{Comma: ':'}},
+		{"# disks, \"old\rn,note\r1,x\r", "n|note / 1|x", Options{}},
+		{"# schema: [\"m,\"]\rn,note\r1,\"x\ny\"\r", "n|note / 1|x\ny", Options{Mark: "# schema: "}},
 	} {
-		text := strings.Join([]string{c.above, "a,b", quote(c.cell) + ",1", "y,2", ""}, c.end)
-		got, _ := read(strings.NewReader(text), Options{Mark: "# schema: "})
-		if got != "a|b / "+c.cell+"|1 / y|2" {
-			t.Errorf("%.60q: got %.80q", text, got)
+		if got, _ := read(strings.NewReader(c.text), c.options); got != c.want {
+			t.Errorf("%q: got %q, want %q", c.text, got, c.want)
 		}
 	}
 }
