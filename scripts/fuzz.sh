@@ -20,7 +20,7 @@ fi
 
 cd "$(dirname "$0")/.."
 time=${1:-10s}
-# By default Go minimizes each input that adds coverage for up to a minute, which leaves no time to try others.
+# By default Go spends up to a minute minimizing each new input, which can use up -fuzztime. Limit that to 20 runs.
 flags=(-vet=off -run=NONE -fuzztime="$time" -fuzzminimizetime=20x)
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT

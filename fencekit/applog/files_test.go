@@ -174,9 +174,10 @@ func TestALossIsSuggestedAndNeedsNoRemarkOnceMapped(t *testing.T) {
 	}
 }
 
-func TestAWordTakenForWorkNamesItsOtherMeanings(t *testing.T) {
+func TestUnknownWordRemarkListsMappings(t *testing.T) {
 	got := judged(applog.Options{}, "time,actor,event,token\n0,a,grant,1\n5,a,lease is gone,1\n")
-	if want := "still acts as holder; --words WORD=lost, WORD=release or WORD=note"; !strings.Contains(got, want) {
+	want := "still acts as holder; if not, use --words with one of WORD=lost, WORD=release or WORD=note"
+	if !strings.Contains(got, want) {
 		t.Errorf("got %s, want %q", got, want)
 	}
 }

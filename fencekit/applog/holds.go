@@ -261,7 +261,7 @@ func (s *leases) extend(h *hold, i int) {
 // explainWord marks a row whose word nobody has translated, and says how it was taken.
 func (s *leases) explainWord(e *trace.Event, is role) {
 	shows, means := "work", "still acts as holder"
-	otherwise := "WORD=lost, WORD=release or WORD=note"
+	otherwise := "one of WORD=lost, WORD=release or WORD=note"
 	if is == loses {
 		shows, means = "loss", "acted as holder until then"
 		otherwise = "WORD=note"
@@ -269,7 +269,7 @@ func (s *leases) explainWord(e *trace.Event, is role) {
 	set(e, "shows", shows)
 	if word := string(e.Kind); !s.explained[word] && len(s.explained) < 10 {
 		s.explained[word] = true
-		s.assume(e.Line, fmt.Sprintf("the word %q is taken to show that its worker %s; --words %s undoes that",
+		s.assume(e.Line, fmt.Sprintf("the word %q is taken to show that its worker %s; if not, use --words with %s",
 			word, means, otherwise))
 	}
 }

@@ -464,7 +464,7 @@ func oracle(text string, comma rune) ([][]string, error) {
 var beyondRFC = regexp.MustCompile(`#|sep=|"'|\r[^\n]|^\x{fffd}{2}|\x00.\x00|` +
 	`^\x{feff}?(?:\s|` + emptyRowChar + `)*` + emptyRowChar + `\r?\n`)
 
-// emptyRowChar matches a separator, a quote, or what unicode.IsSpace accepts other than \r and \n.
+// emptyRowChar matches a separator, a quote, or any Unicode white space except \r and \n.
 const emptyRowChar = `[,;"\t\v\f\x{85}\p{Z}]`
 
 // checkOracle holds a text that was read as strings against the standard library's reader. Where only one of the two
