@@ -55,7 +55,7 @@ func TestPicturesAreWritten(t *testing.T) {
 			}
 			text := first["x."+format+".txt"]
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
-				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.3.0") {
+				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.4.0") {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
 			}
 			fine(t, command...)
@@ -91,7 +91,7 @@ func whole(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return holds(content, "<svg ", "<text ", "key=\"Software\">fence 0.3.0<", "key=\"Parameters\">{", "key=\"Seed\">")
+				return holds(content, "<svg ", "<text ", "key=\"Software\">fence 0.4.0<", "key=\"Parameters\">{", "key=\"Seed\">")
 			} else if err != nil {
 				return err
 			}
@@ -99,7 +99,7 @@ func whole(format, content string) error {
 	case "pdf":
 		return holds(content, "%PDF-1.", "startxref", "%%EOF")
 	}
-	return holds(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.3.0", "\nshowpage\n")
+	return holds(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.4.0", "\nshowpage\n")
 }
 
 func holds(content string, want ...string) error {

@@ -336,7 +336,7 @@ func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 	if err := json.Unmarshal([]byte(files(t)["x.csv.meta.json"]), &meta); err != nil {
 		t.Fatal(err)
 	}
-	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != "fence 0.3.0" || meta.Seed != 9 || meta.Trials != 4 ||
+	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != "fence 0.4.0" || meta.Seed != 9 || meta.Trials != 4 ||
 		len(meta.Postures) != 3 || meta.Params["lease"] != "2s" || len(meta.Params) != len(fencekit.Parameters()) {
 		t.Errorf("got %+v", meta)
 	}
@@ -576,7 +576,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 			}
 		}
 	}
-	if got, want := fine(t, "version"), "fence 0.3.0, log format 1\n"; got != want {
+	if got, want := fine(t, "version"), "fence 0.4.0, log format 1\n"; got != want {
 		t.Errorf("version: got %q, want %q", got, want)
 	}
 	if got := fine(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {

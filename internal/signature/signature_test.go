@@ -38,7 +38,7 @@ func TestBeforeVersion(t *testing.T) {
 	for caption, want := range map[string]string{
 		"x; x; fence 0.2.0":                    "x; x",
 		"x; fence 10.0.1. x":                   "x",
-		"x; fence at the storage; fence 0.3.0": "x; fence at the storage",
+		"x; fence at the storage; fence 0.4.0": "x; fence at the storage",
 		"x":                                    "x",
 	} {
 		if got := BeforeVersion(caption); got != want {
