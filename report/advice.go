@@ -9,6 +9,8 @@ import (
 	"fence/fencekit/interval"
 	"fence/fencekit/renewal"
 	"fence/internal/present/document"
+	"fence/internal/present/ratetext"
+	"fence/internal/present/screens"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -27,9 +29,9 @@ func Advice(p renewal.Preset, a *renewal.Advice) *Report {
 		first, last := tables[0], tables[len(tables)-1]
 		first.Caption, first.Command = p.Title+", "+p.Phrase()+".", r.Command
 		last.Notes = append(last.Notes, needFence(&p, a), p.Note)
-		d, answer := document.Of(), slices.Concat(a.Warnings, a.Answer())
+		d, answer := document.Of(), adviceAnswer(&p, a)
 		if format == "tex" { // only tables, for a paper
-			proposal, price := a.Proposal()
+			proposal, price := targetProposal(a)
 			first.Notes = slices.Concat(answer, []string{strings.Join(slices.Concat([]string{proposal}, settings(a),
 				[]string{price}), " ")}, first.Notes)
 		} else {
@@ -42,6 +44,21 @@ func Advice(p renewal.Preset, a *renewal.Advice) *Report {
 	}}
 }
 
+// adviceAnswer returns the first paragraphs: the answer of the brief form, the warnings, and the verdict in full.
+func adviceAnswer(p *renewal.Preset, a *renewal.Advice) []string {
+	answer, doubt := screens.AdviceAnswer(p, a)
+	return slices.Concat([]string{strings.TrimSpace(answer + " " + doubt)}, a.Warnings, a.Answer())
+}
+
+// targetProposal is like [renewal.Advice.Proposal], but begins with the target.
+func targetProposal(a *renewal.Advice) (text, price string) {
+	text, price = a.Proposal()
+	if a.Target > 0 {
+		text = "Target: at most " + ratetext.Often(a.Target) + ". " + text
+	}
+	return text, price
+}
+
 func settings(a *renewal.Advice) []string {
 	if a.Proposed == nil {
 		return nil
@@ -51,7 +68,7 @@ func settings(a *renewal.Advice) []string {
 
 // proposed is what to do about a target. The settings are never wrapped, since they are pasted.
 func proposed(a *renewal.Advice) []document.Part {
-	switch proposal, price := a.Proposal(); {
+	switch proposal, price := targetProposal(a); {
 	case a.Proposed != nil:
 		return []document.Part{document.Paragraph(proposal), document.Code(strings.Join(settings(a), "\n") + "\n"),
 			document.Paragraph(price)}
@@ -71,18 +88,20 @@ func needFence(p *renewal.Preset, a *renewal.Advice) string {
 
 // adviceTables are the tables of the options: for stale writes and for step-downs, as far as those were looked at.
 func adviceTables(a *renewal.Advice) (all []*document.Table) {
-	legend := []string{"Leaderless: median time without a holder after a crash."}
+	legend := []string{`"Leaderless" is the median time without a leader after a crash.`}
 	if a.KnowsStale() {
-		all, legend = append(all, staleTable(a)), append(legend, "Writes each: how many late writes there are each time.",
-			"The fence gives 0 only if a new holder raises the token at the store with its grant, and not with its first write.")
+		all = append(all, staleTable(a))
+		legend = append(legend, "A stale write reaches the store after another leader has taken over.",
+			`"Writes each" is the number of stale writes per incident. A "look" is an expiry check.`,
+			"A fence stops all stale writes only if each new leader raises the store's token before it starts work.")
 	}
 	if a.KnowsStepDowns() {
 		all = append(all, stepDownTable(a))
 	}
 	for _, o := range a.Options {
 		if o.Name == renewal.Gate && a.KnowsStale() {
-			legend = append(legend, "The gate is proposed for client-go (KEP-6361): it closes once the elector has noticed its loss, "+
-				"some 20 ms after waking, and a write that is sent before passes.")
+			legend = append(legend, "The gate is a proposal for client-go (KEP-6361). It aborts writes once the "+
+				"client notices the lost lease, about 20 ms after a pause ends.")
 		}
 		if o.Note != "" {
 			legend = append(legend, textutil.Capitalize(o.Name)+": "+o.Note)
@@ -144,15 +163,15 @@ func rateCells(v interval.Interval) []string {
 func assumptions(a *renewal.Advice) *document.Table {
 	service := "reachable, and its clock is right"
 	if a.Outages != nil {
-		service = "stalls as recorded, never during a pause; its clock is right"
+		service = "has the recorded outages, never during a pause; its clock is right"
 	}
 	return &document.Table{Labels: 2, Head: []string{"assumed", "value"}, Rows: [][]string{
 		{"a write every (--write-every)", renewal.Seconds(a.WriteEvery)},
-		{"from look to arrival (--write-takes)", renewal.Seconds(a.WriteTakes)},
+		{"from check to arrival (--write-takes)", renewal.Seconds(a.WriteTakes)},
 		{"replicas (--replicas)", fmt.Sprintf("%d: one leads, the others wait", a.Lease.Replicas)},
-		{"pauses", "those of the leader are like those recorded, and begin at any instant"},
-		{"back to back", "less than 50 ms of running leaves no room for a renewal"},
-		{"one incident", "stretches less than a minute apart, for up to ten minutes, lose it once"},
+		{"pauses", "the leader pauses as recorded, at random times"},
+		{"back to back", "pauses less than 50 ms apart count as one pause"},
+		{"one incident", "losses less than a minute apart count once, for up to ten minutes"},
 		{"the lock service", service},
 		{"the lock", "held all the time"},
 	}}
@@ -160,7 +179,7 @@ func assumptions(a *renewal.Advice) *document.Table {
 
 // review is a page for a design review: the advice first, then what it rests on.
 func review(p *renewal.Preset, a *renewal.Advice) ([]document.Part, error) {
-	d := document.Of(section("The answer", slices.Concat(a.Warnings, a.Answer(), []string{needFence(p, a)}))...)
+	d := document.Of(section("The answer", append(adviceAnswer(p, a), needFence(p, a)))...)
 	if parts := proposed(a); parts != nil {
 		d.Add(document.Section("The settings to use"))
 		d.Add(parts...)

@@ -327,11 +327,15 @@ func (c *advise) promises(p *renewal.Preset) error {
 	}
 	l, warnings := p.InForce()
 	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
-	s := &document.Table{Caption: p.Title + ". " + p.Note, Head: []string{"settings", "what they promise"}, Labels: 2, Fit: true,
-		Rows: l.Promises(), Notes: []string{p.Token, "Defaults from " + p.Source,
-			"With --pauses FILE or --outages FILE the command says how often the promise is broken."}}
+	brief := screens.Guarantees(p, &l, warnings)
+	if c.o.wantsBrief() {
+		return c.o.writeBrief(brief)
+	}
+	s := &document.Table{Answer: screens.Opening(brief), Caption: p.Title + ". " + p.Note, Labels: 2, Fit: true,
+		Head: []string{"settings", "what they promise"}, Rows: l.Promises(),
+		Notes: []string{p.Token, "Defaults from " + p.Source}}
 	if warnings != nil {
-		s.Caption, s.Notes = strings.Join(warnings, " "), slices.Insert(s.Notes, 0, s.Caption)
+		s.Answer, s.Notes = strings.Join(warnings, " "), append(s.Notes, brief.Detail)
 	}
 	if c.o.isData() {
 		c.a.remarkEach(warnings)
@@ -341,20 +345,22 @@ func (c *advise) promises(p *renewal.Preset) error {
 
 // write gives the advice in the form that is asked for. What a form has no place for goes to standard error.
 func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
+	if c.o.wantsBrief() {
+		return c.o.writeBrief(screens.Advice(p, a))
+	}
 	defer c.a.remarkEach(a.Remarks) // below the answer
 	if isPicture(c.o.format) || c.o.isData() {
 		proposal, price := a.Proposal()
 		if price != "" {
 			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
 		}
-		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price})
+		paragraphs := a.Answer()
+		notCounted := paragraphs[len(paragraphs)-1]
+		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price, notCounted})
 		c.a.remarkEach(sliceutil.Where(remarks, func(text string) bool { return text != "" }))
 	}
 	if isPicture(c.o.format) {
 		return c.o.picture(plots.Advice(a))
-	}
-	if c.o.wantsBrief() {
-		return c.o.writeBrief(screens.Advice(p, a))
 	}
 	if !c.o.isData() {
 		c.o.all = false // here --all only turns the brief form off; the longer review is for Markdown and HTML

@@ -120,22 +120,33 @@ func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 	}
 }
 
-// What is unsafe comes first, and the answer next; the command goes on.
+// The answer comes first, then what is unsafe, then the verdict; the command goes on.
 func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "calm.csv", "# recorded: 35040h\npause_ms\n120\n")
 	write(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
 	write(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
 	for args, want := range map[string]string{
-		"--lease 11s":     "Unsafe: two can lead at once, with perfect clocks.",
-		"--lease 15s,30s": "The replicas have different leases. The holder's lease is the one that counts",
-		"--preset kafka --section 6m --pauses calm.csv":                        "Unsafe: every batch loses its partitions.",
-		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "The lease holds for the causes that",
-		"--pauses calm.csv --recorded 1h":                                      "The recording cannot say whether the lease holds",
-		"--outages slow.csv":                                                   "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
-		"--preset sqs --section jobs.csv":                                      "The lease does not hold: it is lost to sections that are too long, about once a year",
+		"--lease 11s --pauses calm.csv": "Unsafe: these settings let two replicas lead at once",
+		"--lease 11s":                   "Unsafe: two can lead at once, with perfect clocks.",
+		"--lease 15s,30s":               "The replicas have different leases. The holder's lease is the one that counts",
+		"--preset kafka --section 6m --pauses calm.csv": "Kafka's lease is lost about 88,000 times a year. " +
+			"Unsafe: every batch loses its partitions.",
+		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "No recorded pause is long enough to " +
+			"lose the lease of 45 s. The recorded causes lose it at most 0.75 times a year (95 % confidence). " +
+			"The lease holds for the causes that",
+		"--pauses calm.csv --recorded 1h": "No recorded pause is long enough to lose the lease of 15 s. " +
+			"The recording has only 60 min, so it may still be lost 26,000 times a year. " +
+			"The recording cannot say whether the lease holds",
+		"--outages slow.csv": "The recording cannot show whether the lease of 15 s holds. " +
+			"Nothing that was counted loses the lease, but the recording may be incomplete. " +
+			"The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
+		"--preset sqs --section jobs.csv": "The lease of 30 min is lost about once a year. " +
+			"The estimate is rough: the lease may be lost 5.6 times a year. " +
+			"The lease does not hold: it is lost to sections that are too long, about once a year",
 	} {
-		if out := fine(t, words("advise "+args)...); !strings.HasPrefix(out, want) {
+		out := strings.Join(strings.Fields(fine(t, words("advise "+args)...)), " ")
+		if !strings.HasPrefix(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to begin with %q", args, out, want)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/causalview"
-	"fence/internal/present/views"
+	"fence/internal/present/screens"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -184,16 +184,16 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 		}
 	}
 	if x.f.Summary != nil {
-		r.measured = x.f.Summary(l)
+		r.summary = x.f.Summary(l)
 		return r
 	}
 	hangs := x.f.Hangs(verdicts)
 	if hangs {
-		r.measured = []string{"the run hangs, so it has no cost or speed"}
+		r.summary = []string{"the run hangs, so its cost and speed are not measured"}
 	}
 	for _, m := range x.f.Measures {
 		if is := m.Of(l); is == is && (!hangs || m.Trouble) {
-			r.measured = append(r.measured, fmt.Sprintf("%s = %s: %s", m.Name, views.Short(is), m.Meaning))
+			r.measures = append(r.measures, screens.MeasureOf(x.f.Name, m, is))
 		}
 	}
 	return r
@@ -213,7 +213,7 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 		if i == 0 {
 			all.workloads = append(all.workloads, "explored: "+w.String())
 		} else {
-			all.workloads = append(all.workloads, "and also: "+w.String())
+			all.workloads = append(all.workloads, "also explored: "+w.String())
 		}
 	}
 	small := found.ShownBy[max(0, slices.IndexFunc(found.Counterexamples, func(c *sim.Counterexample) bool { return c != nil }))]

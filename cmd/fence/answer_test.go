@@ -77,7 +77,7 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 			`"messages per entry" ranges from 3 to 8. Lowest: coordinator.`,
 		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
-		"run mutex/coordinator --until 3ms":     "In this run, which did not come to its end, ",
+		"run mutex/coordinator --until 3ms":     "In this unfinished run, ",
 		"run partition --explore":               "Over all orders, 2 of 5 expectations are violated",
 		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
 	} {

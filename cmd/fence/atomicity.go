@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/txn/atomicity"
+	"fence/internal/present/screens"
 )
 
 func atomicityCommand(a *app) *cobra.Command {
@@ -13,10 +14,12 @@ func atomicityCommand(a *app) *cobra.Command {
 	var items, writes int
 	crashes := programCommand(a, "crashes",
 		"Crash a transaction on real files at each of its steps, and show what recovery restores",
+		screens.CrashesAnswer,
 		func() (frame.Frame, error) { return atomicity.Crashes(atomicity.Method(method), !aborts) },
 		func(p *atomicity.Program) (frame.Frame, error) { return p.Crashes(atomicity.Method(method), !aborts) })
 	nested := programCommand(a, "nested",
 		"Show nested transactions: a parent's abort undoes a committed child, and a child can abort alone",
+		screens.NestedAnswer,
 		func() (frame.Frame, error) { return atomicity.Nested(atomicity.Method(method)) },
 		func(p *atomicity.Program) (frame.Frame, error) { return p.Steps(atomicity.Method(method)) })
 	for _, cmd := range []*cobra.Command{crashes, nested} {
@@ -25,6 +28,7 @@ func atomicityCommand(a *app) *cobra.Command {
 	}
 	crashes.Flags().BoolVar(&aborts, "abort", false, "abort the last transaction instead of committing it")
 	costs := tableCommand(a, "costs", "Count the writes of each method, by the share of transactions that abort",
+		screens.AtomicityCostsAnswer,
 		func() (frame.Frame, error) { return atomicity.Costs(items, writes) })
 	costs.Flags().IntVar(&items, "items", 50, "number of items in the store")
 	costs.Flags().IntVar(&writes, "writes", 4, "number of writes in each transaction")
@@ -46,14 +50,14 @@ const programHelp = `FILE has your own program, or is - for standard input. Newl
   crash [HOST]             crash a host and recover it`
 
 // programCommand returns a command that makes a table from the program in a file, or else from a built-in program.
-func programCommand(a *app, name, short string, builtIn func() (frame.Frame, error),
+func programCommand(a *app, name, short string, answer screens.TableAnswer, builtIn func() (frame.Frame, error),
 	own func(*atomicity.Program) (frame.Frame, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: name + " [FILE]", Short: short, Long: short + ".\n\n" + programHelp, Args: optionalFile}
 	o := addOutput(a, cmd, tableForms...)
 	o.all = true
 	cmd.RunE = o.running(func(args []string) error {
 		if len(args) == 0 {
-			return o.table(builtIn())
+			return o.answered(answer)(builtIn())
 		}
 		file, err := a.open(args[0])
 		if err != nil {
@@ -64,7 +68,7 @@ func programCommand(a *app, name, short string, builtIn func() (frame.Frame, err
 		if err != nil {
 			return err
 		}
-		return o.table(own(p))
+		return o.answered(answer)(own(p))
 	})
 	return cmd
 }

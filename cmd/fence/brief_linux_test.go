@@ -3,12 +3,14 @@ package main
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"fence/fencekit/families"
 	"fence/fencekit/scenario"
+	"fence/internal/testenv"
 )
 
 // shows runs a command with both streams on the terminal, and returns its text, its exit code and the lines it takes.
@@ -29,15 +31,16 @@ func (p *pty) shows(columns int, args ...string) (out string, code, lines int) {
 func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
+	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)
 	for _, f := range families.All {
 		for _, a := range f.Algorithms {
 			name := f.Name + "/" + a.Name
 			out, code, lines := p.shows(80, "run", name)
 			text := unwrapped(out)
-			if lines > 60 || code > exitFound || !strings.HasPrefix(text, "In this run") ||
+			if lines > 23 || code > exitFound || !strings.HasPrefix(text, "In this run") ||
 				!strings.Contains(text, "fence explain "+name+" ") || !strings.Contains(text, "--all shows ") ||
-				strings.Contains(text, " more line") || strings.Contains(text, "vectors count") {
+				strings.Contains(text, " more line") || strings.Contains(text, "ectors count") {
 				t.Errorf("%s: exit code %d and %d lines:\n%s", name, code, lines, out)
 			}
 		}
@@ -65,22 +68,82 @@ func TestAllAndPipesKeepEveryEvent(t *testing.T) {
 }
 
 func TestScenariosOnATerminal(t *testing.T) {
+	t.Setenv("NO_COLOR", "1")
 	t.Chdir(t.TempDir())
 	p := openPTY(t)
 	for _, name := range scenario.Shipped() {
 		out, _, lines := p.shows(80, "run", name)
-		if lines > 60 || !strings.Contains(out, "  actor  ") ||
+		if lines > 23 || !strings.Contains(out, "  actor  ") ||
 			!strings.Contains(unwrapped(out), "fence explain "+name) {
-			t.Errorf("%s: %d lines, want its events and the hint within 60:\n%s", name, lines, out)
+			t.Errorf("%s: %d lines, want its events and the hint within 23:\n%s", name, lines, out)
 		}
 	}
 	write(t, "many.yaml", "nodes: [P1]\nprocesses:\n  P1: [{local: A}, {local: B}]\nexpect:\n"+
 		strings.Repeat("  - A -> B\n", 80)+"  - B -> A\n")
 	for _, columns := range []int{40, 80} {
 		out, code, lines := p.shows(columns, "run", "many.yaml")
-		if text := unwrapped(out); lines > 60 || code != exitFound || !strings.Contains(text, "expected (line 85)") ||
-			!strings.Contains(text, " more lines and the 2 events") {
-			t.Errorf("exit code %d and %d lines, want what fails within 60:\n%s", code, lines, out)
+		if text := unwrapped(out); lines > 23 || code != exitFound || !strings.Contains(text, `"B -> A" (line 85)`) ||
+			!strings.Contains(text, " and 75 more") {
+			t.Errorf("exit code %d and %d lines, want what fails within 23:\n%s", code, lines, out)
+		}
+	}
+}
+
+func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
+	t.Chdir("../..")
+	t.Setenv("NO_COLOR", "1")
+	p := openPTY(t)
+	for line, want := range map[string]string{
+		"run partition --explore":                      "Over all orders, 2 of 5 expectations are violated",
+		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
+		"advise":                                       "Only a recording can show how often",
+		"clock data/traces/checkout.otlp.json":         "The clock of inventory is behind by about 3 s",
+		"history snapshot-isolation --seed 2":          "The history is not serialisable.",
+		"history strict-2pl":                           "The history is serialisable.",
+		"snapshot solve exam":                          "The token on D→F is spurious.",
+		"snapshot lattice chandy-lamport":              "484 consistent cuts.",
+		"snapshot lattice two-edits --holds transit=0": "The predicate definitely held",
+		"snapshot lattice two-edits --holds transit=9": "The predicate never held",
+		"time offsets ntp":                             "The clocks are up to 6.9 ms away",
+		"time errors":                                  "The largest error is 51.5 ms",
+		"time precision":                               "The median error ranges from 10 ns to 12.7 ms",
+		"time resync --skew 10ms --drift 50":           "Resynchronise the clocks at least every 100 s.",
+		"time evidence":                                "Clocks show when",
+		"time scales":                                  "UTC counts",
+		"gps --each":                                   "467 of 500 fixes",
+		"atomicity crashes":                            "Recovery is atomic",
+		"atomicity crashes --method write-behind-log":  "Recovery is not atomic",
+		"atomicity nested":                             "The program ends with x=3 y=0.",
+		"promises":                                     "Ordering messages by timestamp keeps none of the 3",
+		"graph chandy-lamport":                         "The graph has 3 edges.",
+	} {
+		if out, _ := p.screen(words(line + " -q")...); !strings.HasPrefix(out, want) {
+			t.Errorf("%s: got\n%s\nwant it to begin with %q", line, out, want)
+		}
+	}
+	if out, _ := p.screen("run", "partition", "--explore"); !strings.Contains(out, "14  news from B arrives at C") {
+		t.Errorf("a shortened counterexample lacks its last move:\n%s", out)
+	}
+}
+
+func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
+	testenv.Slow(t)
+	t.Chdir("../..")
+	t.Setenv("NO_COLOR", "1")
+	doubtful := filepath.Join(t.TempDir(), "a.csv")
+	put(t, doubtful, "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
+	const drawn = "--pauses data/drawn-pauses.csv"
+	lines := []string{"--pauses " + doubtful, drawn + " --lease 11s,30s", "--outages data/drawn-outages.csv"}
+	for _, preset := range presetNames() {
+		lines = append(lines, drawn+" --outages data/drawn-outages.csv --preset "+preset)
+	}
+	p := openPTY(t)
+	for _, line := range lines {
+		out, _ := p.screen(words("advise --target 1/year " + line)...)
+		first, _, _ := strings.Cut(out, "\n")
+		isCut := strings.Contains(out, " more line") || strings.Contains(out, " more row")
+		if !strings.HasSuffix(first, ".") || !strings.Contains(out, "Not counted: ") || isCut {
+			t.Errorf("%s: got\n%s", line, out)
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"fence/fencekit/clocksync/ownclock"
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
 	"fence/plots"
 )
 
@@ -142,8 +144,12 @@ func (o *output) clockReport(r ownclock.Report, err error) error {
 			chart.Low, chart.High, chart.BandName = "low_ms", "high_ms", r.Bound
 		}
 		return o.picture(chart.Figure(drawn))
-	case o.all || o.isData():
+	case o.isData():
 		return o.table(r.Samples, nil)
 	}
-	return o.table(r.Summary, nil)
+	shown := r.Summary
+	if o.all {
+		shown = r.Samples
+	}
+	return o.answered(func(*views.View) string { return screens.ClockAnswer(views.Of(r.Summary)) })(shown, nil)
 }

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/snapshot"
 	"fence/fencekit/trace"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/plots"
@@ -47,7 +48,7 @@ not consistent.`,
 		if isPicture(o.format) {
 			err = o.picture(cutFigure(l, times, across))
 		} else {
-			err = o.table(across.Frame())
+			err = o.answered(nil)(across.Frame())
 		}
 		if err == nil && !across.Consistent() {
 			return o.found(o.format == "table" && !o.isFile(), 1, []string{across.String()})
@@ -160,6 +161,6 @@ has none. The log must be small: up to 2,000 events, 32 processes and 100,000 co
 			}
 			return o.picture(plots.Graph(g))
 		}
-		return o.table(lattice.Frame(holds))
+		return o.answered(screens.LatticeAnswer)(lattice.Frame(holds))
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 )
 
@@ -142,6 +143,9 @@ func (x *explored) violatedBy(c *counterexample) (texts []string) {
 
 // table writes the verdicts as a table.
 func (r *scenarioRun) table(x *explored) error {
+	if r.o.wantsBrief() {
+		return r.o.writeBrief(x.brief())
+	}
 	rows, err := x.rows()
 	if err != nil {
 		return err
@@ -149,14 +153,29 @@ func (r *scenarioRun) table(x *explored) error {
 	return r.o.rows(views.Origin{Scenario: x.params}, rows, func(frame.Frame) *document.Table { return r.exploredSheet(x) })
 }
 
+// verdicts returns the verdicts of an exploration with its caption.
+func (x *explored) verdicts() screens.Verdicts {
+	v := screens.Verdicts{Where: "Over all orders", Expected: x.expected, Unfinished: x.stopped,
+		Ran: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
+	if x.stopped != "" {
+		v.Where = "Over the orders that were reached"
+	}
+	return v
+}
+
+// brief returns the brief form of an exploration.
+func (x *explored) brief() *document.Brief {
+	s := screens.Exploration{Verdicts: x.verdicts(), Workloads: x.workloads, Executions: x.executions, States: x.states}
+	if c := x.violation(); c != nil {
+		s.Moves, s.Violated = c.moves, x.violatedBy(c)[0]
+	}
+	return s.Brief()
+}
+
 // exploredSheet is what a person is shown of an exploration. Rules have no line.
 func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
-	where := "Over all orders"
-	if x.stopped != "" {
-		where = "Over the orders that were reached"
-	}
-	s := &document.Table{Answer: answer(where, x.expected), Fit: true,
-		Caption: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
+	verdicts := x.verdicts()
+	s := &document.Table{Answer: verdicts.Answer(), Caption: verdicts.Ran, Fit: true}
 	if len(x.expected) > 0 {
 		s.Head, s.Labels = []string{"expected", "outcome", "why"}, 3
 	}
@@ -173,17 +192,18 @@ func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
 
 // covered says how much an exploration went through.
 func covered(x *explored) string {
-	text := fmt.Sprintf("covered: %s by what each process did, %s, at most %s", frame.Counted(x.executions, "different execution"),
+	text := fmt.Sprintf("covered: %s, %s, at most %s in an execution",
+		frame.Counted(x.executions, "different execution"),
 		frame.Counted(x.states, "state"), frame.Counted(x.deepest, "move"))
 	switch n := x.interleavings; {
 	case x.stopped != "":
 		text += "; " + x.stopped
 	case n > 0 && n < 1<<53:
-		text += "; these are all, of " + frame.Counted(int64(n), "interleaving") + " of moves"
+		text += "; the search is complete and covers " + frame.Counted(int64(n), "interleaving")
 	case n == 0:
-		text += "; these are all"
+		text += "; the search is complete"
 	default:
-		text += fmt.Sprintf("; these are all, of about %.3g interleavings of moves", n)
+		text += fmt.Sprintf("; the search is complete and covers about %.3g interleavings", n)
 	}
 	return text
 }
@@ -207,6 +227,6 @@ func (r *scenarioRun) drawn(c *counterexample) string {
 	for i, m := range c.moves {
 		fmt.Fprintf(&b, "%4d  %s\n", i+1, m)
 	}
-	return b.String() + "\nas a script, a move a millisecond:\n" + c.script.String() + "\n" +
+	return b.String() + "\nthe same moves as a file for --script, 1 ms apart:\n" + c.script.String() + "\n" +
 		r.o.textLanes(c.run.log, r.width)
 }

@@ -117,7 +117,7 @@ func TestExploresFlags(t *testing.T) {
 	for args, want := range map[string]string{
 		"run checkout --explore --losses 1":         "a -> f    OK       it holds in 1 of 3 different executions; in the others f did not happen",
 		"run checkout --explore --crashes 1":        "a -> b    OK       it holds in 9 of 11 different executions; in the others a or b did not happen",
-		"run three-processes --explore":             "of 140 interleavings",
+		"run three-processes --explore":             "is complete and covers 140",
 		"run checkout --explore --max-states 10":    "the limit of 10 states was reached; it held at the end of",
 		"run lost-message --explore":                "never is-told  OK       it holds in every execution",
 		"run skewed-logs --explore":                 "Unknown  depends on times, which an exploration leaves open",
@@ -180,7 +180,7 @@ func TestExploreInterrupted(t *testing.T) {
 	r := stopped(t, args...)
 	if !strings.HasPrefix(r.errors, "fence: interrupted after ") || !strings.HasSuffix(r.errors,
 		" states; the verdicts below cover only the states explored so far\n") ||
-		!strings.Contains(r.out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.out, " moves; interrupted\n") {
+		!strings.Contains(r.out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.out, " in an execution; interrupted\n") {
 		t.Errorf("got %s and\n%s", r.errors, r.out)
 	}
 	for _, to := range []string{"x.csv", "x.svg"} {

@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/scenario"
 	"fence/internal/present/views"
-	"fence/internal/sliceutil"
 )
 
 // mostSaid is how many findings are said one by one.
@@ -55,15 +54,6 @@ func fails(e scenario.Expected) bool { return e.Verdict.Outcome != audit.OK }
 // outcomeOf is what became of an expectation, as the file beside a table has it.
 func outcomeOf(e scenario.Expected) views.Outcome {
 	return views.Outcome{Line: e.Line, Expected: e.Text, Outcome: e.Verdict.Outcome.String(), Why: e.Verdict.Sentence}
-}
-
-// answer says what became of what a scenario expects, or of the rules of a family, which stand in no file.
-func answer(where string, all []scenario.Expected) string {
-	noun := "expectation"
-	if len(all) > 0 && all[0].Line == 0 {
-		noun = "rule"
-	}
-	return views.VerdictAnswer(where, noun, sliceutil.Map(all, func(e scenario.Expected) audit.Verdict { return e.Verdict }))
 }
 
 // errUnknown ends a command that found nothing, and was asked not to pass what it could not decide.

@@ -63,13 +63,14 @@ and "travel time [ms]". Only --speed and --trust-clock apply to a file.`,
 		case isPicture(o.format):
 			return o.picture(plots.Sky{}.Figure(r.Sky, r.Errors, r.Ellipse))
 		case *each:
-			return o.table(r.Errors, nil)
+			return o.answered(nil)(r.Errors, nil)
 		default:
-			return o.table(r.Summary, nil)
+			return o.answered(nil)(r.Summary, nil)
 		}
 	})
 	cmd.AddCommand(tableCommand(a, "mirror",
-		"Show the two positions that fit the measured ranges when the receiver's clock is perfect", gps.Mirror))
+		"Show the two positions that fit the measured ranges when the receiver's clock is perfect", nil,
+		gps.Mirror))
 	return cmd
 }
 
@@ -107,5 +108,5 @@ func solveGPS(o *output, cmd *cobra.Command, name string, speed float64, trustCl
 	if errors.Is(err, gps.ErrTooFew) && !trustClock {
 		return fmt.Errorf("%w; if the receiver's clock is right, --trust-clock needs one fewer", err)
 	}
-	return o.table(solutions, err)
+	return o.answered(nil)(solutions, err)
 }

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/graph"
 	"fence/fencekit/trace"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/plots"
 )
@@ -45,7 +46,7 @@ true one; if there is none, the first cycles.`,
 			}
 		}
 		f, err := frame.New(frame.Strings("graph", titles), frame.Strings("from", from), frame.Strings("to", to), frame.Strings("label", labels))
-		return o.table(f.WithCaption("A row for each edge; -o FILE.png draws them"), err)
+		return o.answered(screens.GraphAnswer)(f.WithCaption("A row for each edge; -o FILE.png draws them"), err)
 	})
 }
 

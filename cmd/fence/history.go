@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/fencekit/txn/history"
 	"fence/internal/display"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/plots"
@@ -65,6 +66,8 @@ func showHistory(o *output, l *trace.Log) error {
 			return errors.New("no transaction commits, so there is no conflict graph to draw")
 		}
 		err = o.picture(plots.Graph(graphs...))
+	case o.wantsBrief():
+		err = o.writeBrief(screens.History(c))
 	case o.format == "table":
 		err = o.verbatim(strings.Join(sliceutil.Map(c.Lines(o.full()), display.Line), "\n") + "\n")
 	default:

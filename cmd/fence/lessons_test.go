@@ -48,7 +48,7 @@ func TestNumbersSayWhatTheyCount(t *testing.T) {
 	wantTexts(t, map[string][]string{
 		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"duration ms", "halted ms",
 			"states-only 4 5 of 5 6 - 32 0 19.4"},
-		"run election/bully": {"nothing was left to happen at "},
+		"run election/bully": {"the run finished after "},
 	})
 }
 

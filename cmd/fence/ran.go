@@ -8,8 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
+	"fence/fencekit/logfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
@@ -17,6 +19,8 @@ import (
 	"fence/internal/display"
 	"fence/internal/present/causalview"
 	"fence/internal/present/document"
+	"fence/internal/present/ratetext"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/plots"
@@ -51,8 +55,9 @@ type ran struct {
 	expected  []scenario.Expected // or rules, which have no line
 	wrong     []string            // what ends the command with 1
 	excuses   []string            // what was never promised, a note each
-	measured  []string            // a note each
-	verdict   audit.Verdict       // on how the run ended
+	summary   []string            // the family's own account of the run, a note each
+	measures  []screens.Measure
+	verdict   audit.Verdict // on how the run ended
 }
 
 // explored is what all orders of a subject came to.
@@ -152,7 +157,7 @@ func (r *scenarioRun) write(run *ran) error {
 		return r.o.log(write, run.log)
 	}
 	if r.o.wantsBrief() {
-		return r.o.cells(r.brief(h, run))
+		return r.o.writeBrief(r.brief(h, run))
 	}
 	rows, err := h.Rows()
 	if err != nil {
@@ -197,12 +202,14 @@ func (r *scenarioRun) draw(h *causalview.Log, run *ran, events int) error {
 		if err != nil {
 			return err
 		}
-		if d.Title = title; len(d.Steps) < steps.Most && len(d.Lanes) <= mostStepLanes {
+		d.Title = title
+		if len(d.Steps) < steps.Most && len(d.Lanes) <= mostStepLanes {
 			figure, err := plots.Steps(d)
 			if err != nil {
 				return err
 			}
-			if figure.Caption = fmt.Sprintf("One run, seed %d.", run.log.Header.Seed); r.violated != nil {
+			figure.Caption = fmt.Sprintf("One run, seed %d.", run.log.Header.Seed)
+			if r.violated != nil {
 				figure.Caption = run.title + ": one order of all."
 			}
 			return r.o.figureFrom(fromLog(r.a, run.log), figure)
@@ -227,19 +234,44 @@ func (r *scenarioRun) draw(h *causalview.Log, run *ran, events int) error {
 func (run *ran) ending() audit.Verdict {
 	v := run.verdict
 	if r := run.result; r != nil && v.Outcome == audit.OK && v.Property == r.Verdict.Property {
-		v.Sentence = fmt.Sprintf("nothing was left to happen at %v", r.End)
+		v.Sentence = "the run finished after " + ratetext.Span(r.End) + " of simulated time"
 	}
 	return v
 }
 
-// heading returns the answer and the caption of a run.
-func (run *ran) heading() (string, string) {
-	where := "In this run"
+// verdicts returns the verdicts of a run with its caption.
+func (run *ran) verdicts() screens.Verdicts {
+	v := screens.Verdicts{Where: "In this run", Expected: run.expected,
+		Ran: fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)}
 	if run.verdict.Outcome != audit.OK {
-		where += ", which did not come to its end"
+		v.Where, v.Unfinished = "In this unfinished run", run.verdict.Sentence
 	}
-	return answer(where, run.expected),
-		fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)
+	return v
+}
+
+// brief returns the brief form of a run.
+func (r *scenarioRun) brief(h *causalview.Log, run *ran) *document.Brief {
+	s := screens.Run{Verdicts: run.verdicts(), Excuses: run.excuses, Measures: run.measures,
+		Notes: slices.Concat(run.summary, []string{r.twiceSentence}), Events: len(run.log.Events)}
+	const listLines = 3 // a summary of locks lists knobs, totals and counters before its warnings
+	if run.log.IsLease() && len(run.summary) >= listLines {
+		if report, err := audit.Lease(run.log); err == nil {
+			s.Measures, s.Notes = screens.LeaseMeasures(report.Counters), s.Notes[listLines:]
+		}
+	}
+	s.Next = "fence explain " + run.algorithm + " shows a small example step by step."
+	if run.algorithm == "" {
+		name := r.cmd.Flags().Arg(0)
+		if name == "-" || r.file != nil && !r.is(logfile.Scenario) {
+			name = "SCENARIO" // neither standard input nor a log is a scenario's file
+		}
+		s.Next = "fence explain " + shell.Quoted(name) + " shows it step by step."
+	}
+	const mostEvents = 1000 // the first rows of a longer table say too little to be worth building it
+	if (run.algorithm == "" || r.given("stamps")) && s.Events <= mostEvents {
+		s.Table = run.events(h)
+	}
+	return s.Brief()
 }
 
 // events is the table of all events, with how their stamps are read.
@@ -260,14 +292,15 @@ func counted(c sim.Count) string {
 		text += fmt.Sprintf(", %d lost", c.Dropped)
 	}
 	if c.Duplicated > 0 {
-		text += fmt.Sprintf(", %d of them copies that the network made", c.Duplicated)
+		text += fmt.Sprintf(", %d duplicated by the network", c.Duplicated)
 	}
 	return text
 }
 
 // afterVerdicts returns the notes that follow the verdicts.
 func (r *scenarioRun) afterVerdicts(run *ran) []string {
-	notes := slices.Concat(run.excuses, run.measured, []string{run.ending().String()})
+	notes := slices.Concat(run.excuses, run.summary, sliceutil.Map(run.measures, screens.Measure.String),
+		[]string{run.ending().String()})
 	if r.twiceSentence != "" {
 		notes = append(notes, r.twiceSentence)
 	}
@@ -277,7 +310,8 @@ func (r *scenarioRun) afterVerdicts(run *ran) []string {
 // sheet is all that a person is shown of a run.
 func (r *scenarioRun) sheet(h *causalview.Log, run *ran) *document.Table {
 	s := run.events(h)
-	s.Answer, s.Caption = run.heading()
+	verdicts := run.verdicts()
+	s.Answer, s.Caption = verdicts.Answer(), verdicts.Ran
 	s.Notes = append(s.Notes, sliceutil.Map(run.messages, counted)...)
 	for _, e := range run.expected {
 		text := judged(e)

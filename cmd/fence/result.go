@@ -167,18 +167,21 @@ func (o *output) log(write func(io.Writer, *trace.Log) error, l *trace.Log) erro
 
 // table writes every column of a frame; on a terminal its first rows.
 func (o *output) table(f frame.Frame, err error) error {
-	const firstRows = 20
 	if err != nil {
 		return err
 	}
-	return o.rows(views.Origin{}, f, func(f frame.Frame) *document.Table {
-		s := views.EveryColumn(f)
-		if len(s.Rows) > firstRows && !o.full() {
-			s.Rows, s.Notes = s.Rows[:firstRows], []string{fmt.Sprintf("--all shows all %s rows.",
-				frame.Grouped(int64(len(s.Rows))))}
-		}
-		return s
-	})
+	return o.rows(views.Origin{}, f, o.firstRows)
+}
+
+// firstRows returns a table of every column. A long one has only its first rows, unless all are asked for.
+func (o *output) firstRows(f frame.Frame) *document.Table {
+	const most = 20
+	s := views.EveryColumn(f)
+	if len(s.Rows) > most && !o.full() {
+		s.Notes = []string{fmt.Sprintf("--all shows all %s rows.", frame.Grouped(int64(len(s.Rows))))}
+		s.Rows = s.Rows[:most]
+	}
+	return s
 }
 
 func (o *output) verbatim(text string) error {

@@ -46,7 +46,7 @@ A single run of a scenario exits with 1 if an expectation is violated or Unknown
 with --explore, exits with 1 only for a violation. Otherwise, with --strict, the exit code is 3 if the first verdict
 is Unknown or a limit cuts the run or exploration short.
 
-On a terminal, the output is at most 60 lines: the verdicts, the measurements, and the events if they fit. With --all,
+A terminal shows one screen: the verdicts, then the measurements or a scenario's first events. With --all,
 a pipe or a file, it has every event. The stamps are computed from the log and are not the algorithm's own, so
 pictures of an algorithm show them only with --stamps. A picture shows one episode if the algorithm violates a rule
 or is one of mutual exclusion; --all draws the whole run.
@@ -251,7 +251,7 @@ func (r *scenarioRun) once(s subject, script *sim.Script) error {
 		return err
 	}
 	if r.script != "" && script == nil {
-		const remark = "wrote the fate of each message to %s; pass it to --script again to replay the run"
+		const remark = "wrote the delay or loss of each message to %s; pass it to --script again to replay the run"
 		if err := r.keep(run.result.Script, remark); err != nil {
 			return err
 		}

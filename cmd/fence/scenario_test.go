@@ -145,7 +145,7 @@ func TestRunsScript(t *testing.T) {
 	first := fence("run", "mine.yaml", "--script", "s.txt", "-f", "csv")
 	script := files(t)["s.txt"]
 	if first.code != exitFine || !strings.Contains(script, "message A -> B #4 ") ||
-		!strings.Contains(first.errors, "wrote the fate of each message to s.txt") {
+		!strings.Contains(first.errors, "wrote the delay or loss of each message to s.txt") {
 		t.Fatalf("got %d, %s and the script\n%s", first.code, first.errors, script)
 	}
 	if again := fence("run", "mine.yaml", "--script", "s.txt", "--seed", "99", "-f", "csv"); again.out != first.out || again.errors != "" {

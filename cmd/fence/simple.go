@@ -5,6 +5,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
 )
 
 // This file has what commands share whose result is one table, one picture or one text.
@@ -48,12 +51,39 @@ func (o *output) toFile() string {
 	return " to " + o.file
 }
 
+// answered returns a function like [output.table] that puts an answer above the table. If answer is nil, the caption
+// is the answer. A terminal gets the brief form only if the table is too long for it.
+func (o *output) answered(answer screens.TableAnswer) func(frame.Frame, error) error {
+	const mostRows = 14 // leaves room for the answer, the caption and the heading
+	return func(f frame.Frame, err error) error {
+		if err != nil || o.isData() || o.format == "tex" {
+			return o.table(f, err)
+		}
+		text := ""
+		if answer != nil {
+			text = answer(views.Of(f))
+		}
+		if o.wantsBrief() && f.Rows() > mostRows {
+			return o.writeBrief(screens.Table(text, f))
+		}
+		return o.rows(views.Origin{}, f, func(f frame.Frame) *document.Table {
+			t := o.firstRows(f)
+			t.Answer = text
+			if screen := o.screen(); screen.Terminal && o.format == "table" {
+				screens.WrapLabels(t, screen.Width)
+			}
+			return t
+		})
+	}
+}
+
 // tableCommand returns a command without arguments whose result is a short table.
-func tableCommand(a *app, name, short string, run func() (frame.Frame, error)) *cobra.Command {
+func tableCommand(a *app, name, short string, answer screens.TableAnswer,
+	run func() (frame.Frame, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
 	o := addOutput(a, cmd, tableForms...)
 	o.all = true
-	cmd.RunE = o.running(func([]string) error { return o.table(run()) })
+	cmd.RunE = o.running(func([]string) error { return o.answered(answer)(run()) })
 	return cmd
 }
 

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -119,9 +118,10 @@ func (o *output) exercise(x *snapshot.Exercise) error {
 		return o.table(s.Frame())
 	}
 	var b strings.Builder
-	for _, step := range slices.Insert(s.Steps(), 0, x.Graph().Title) {
+	for _, step := range append(s.Steps(), x.Graph().Title) {
 		b.WriteString(display.Hang(min(document.Wide, o.screen().Width), "", step) + "\n")
 	}
+	b.WriteString("Each row has a node, its saved state, and the messages that it recorded:\n")
 	b.WriteString(s.Table(s.Outcomes[0]))
 	for i := 1; i < len(s.Outcomes) && o.all; i++ {
 		fmt.Fprintf(&b, "\nOutcome %d:\n%s", i+1, s.Table(s.Outcomes[i]))

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/clocksync"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/present/screens"
 	"fence/plots"
 )
 
@@ -24,7 +25,8 @@ func timeCommand(a *app) *cobra.Command {
 		errorsCommand(a),
 	}
 	lesson := func(name, question string, run func(context.Context) (frame.Frame, error)) *cobra.Command {
-		cmd := tableCommand(a, name, question, func() (frame.Frame, error) { return run(a.ctx) })
+		cmd := tableCommand(a, name, question, screens.TimeAnswer(name),
+			func() (frame.Frame, error) { return run(a.ctx) })
 		all = append(all, cmd)
 		return cmd
 	}
@@ -65,7 +67,7 @@ func bandCommand(a *app, name, question string, rows func(*trace.Log) (frame.Fra
 			chart.Title, _, _ = clocksync.Family.Logged(l.Header) // another log has no algorithm to name
 			return o.picture(chart.Figure(f))
 		}
-		return o.table(f, err)
+		return o.answered(screens.TimeAnswer(cmd.Name()))(f, err)
 	})
 }
 
@@ -79,7 +81,10 @@ func errorsCommand(a *app) *cobra.Command {
 			return o.picture(plots.ECDF{Title: "The errors of all methods",
 				Column: "error_ms", By: "method", LogX: true, Quantiles: []float64{}, XLabel: "error [ms]"}.Figure(f))
 		}
-		return o.table(f, err)
+		if err == nil && o.wantsBrief() {
+			return o.writeBrief(screens.ClockErrors(f))
+		}
+		return o.answered(screens.TimeAnswer(cmd.Name()))(f, err)
 	})
 	return cmd
 }

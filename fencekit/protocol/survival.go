@@ -145,21 +145,22 @@ func (f *Family) Excuses(algorithm string, l *trace.Log, verdicts []audit.Verdic
 	}
 	o, s := a.ordealOf(l), &a.Survives
 	if outside := append(sliceutil.Map((o.faults&^s.Faults).kinds(), Faults.String), o.beyond...); len(outside) > 0 {
-		all = append(all, fmt.Sprintf("outside what it survives: this run has %s, and %s survives %v",
+		all = append(all, fmt.Sprintf("unsupported fault: this run has %s, and %s survives %v",
 			textutil.Join(outside, "and"), a.Name, s.Faults))
 	} else if _, setting, err := f.Logged(l.Header); err == nil && len(o.down) > s.stayDown(setting.N) {
-		all = append(all, fmt.Sprintf("outside what it survives: with %s down for good %s is safe, but need not get on",
+		all = append(all, fmt.Sprintf("too many crashes: with %s down for good, %s is safe but may make no progress",
 			textutil.Join(o.down, "and"), a.Name))
 	}
 	for _, v := range verdicts {
 		switch {
 		case v.Outcome != audit.Violated:
 		case a.Twin && slices.Contains(a.Breaks, v.Property):
-			all = append(all, fmt.Sprintf("on purpose: %s is made to break %q", a.Name, v.Property))
+			all = append(all, fmt.Sprintf("on purpose: %s is designed to violate %q", a.Name, v.Property))
 		case !a.promises(v.Property):
-			all = append(all, fmt.Sprintf("never promised: %s does not claim %q", a.Name, v.Property))
+			all = append(all, fmt.Sprintf("never promised: %s does not guarantee %q", a.Name, v.Property))
 		case s.waives(v.Property, o.faults):
-			all = append(all, fmt.Sprintf("never promised: %s does not claim %q under such faults", a.Name, v.Property))
+			all = append(all, fmt.Sprintf("never promised: %s does not guarantee %q under such faults",
+				a.Name, v.Property))
 		}
 	}
 	return all

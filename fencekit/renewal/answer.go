@@ -87,28 +87,38 @@ func aboutStepDowns(o Option) string {
 		without = fmt.Sprintf("for %s %s a year", about, ratetext.Years(o.Without/Year.Seconds()))
 	}
 	return fmt.Sprintf("The leader steps down %s %s (95 %%: %s to %s a year), which leaves no leader %s. "+
-		"A fence does not help against that.",
+		"A fence does not help with step-downs.",
 		about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
 }
 
 func (a *Advice) notConsidered() string {
 	var all []string
 	if a.pauses.records == nil {
-		all = append(all, "pauses of the holder (--pauses)")
+		all = append(all, "pauses (--pauses)")
 	} else if a.pauses.untimed != nil {
-		all = append(all, "back-to-back pauses, because the recording has no timestamps")
+		all = append(all, "back-to-back pauses ("+a.pauses.whyUntimed()+")")
 	}
 	if a.outages.records == nil && a.Lease.Retry > 0 {
-		all = append(all, "outages of the lock service, which is assumed to be reachable (--outages)")
+		all = append(all, "outages (--outages)")
+	} else if a.outages.untimed != nil {
+		all = append(all, "back-to-back outages ("+a.outages.whyUntimed()+")")
 	}
 	if a.Lease.LimitsWork() && a.Lease.Work.IsZero() {
-		all = append(all, "sections longer than "+Span(a.Lease.Section)+" (--section takes a distribution or a file)")
+		all = append(all, "work that takes more than "+Span(a.Lease.Section)+" (--section)")
 	}
-	all = append(all, "clocks that jump", "a network that cuts off only the holder")
-	if unseen := a.Lease.rules().unseen; unseen != "" {
-		all = append(all, unseen)
+	all = append(all, "clock steps", "and a network that cuts off only the leader")
+	return strings.TrimSpace("Not counted: " + strings.Join(all, ", ") + ". " + a.Lease.rules().unseen)
+}
+
+// whyUntimed names the recordings that have no timestamps.
+func (e *evidence) whyUntimed() string {
+	switch {
+	case len(e.records) == 1:
+		return "the file has no times"
+	case len(e.untimed) == 1:
+		return e.untimed[0] + " has no times"
 	}
-	return "Not considered: " + strings.Join(all, "; ") + "."
+	return fmt.Sprintf("%d recordings have no times", len(e.untimed))
 }
 
 // Proposal says how [Advice.Proposed] meets the target, and after that where the settings go and what they cost; its
@@ -117,52 +127,67 @@ func (a *Advice) Proposal() (text, price string) {
 	if a.Target == 0 {
 		return "", ""
 	}
-	text = "Target: at most " + ratetext.Often(a.Target) + ". "
-	if a.Doubts != nil {
-		return text + "No settings are proposed until the doubts above are resolved.", ""
-	}
-	if a.tooShort() {
-		text += fmt.Sprintf("The recording is too short to show that for any settings: record %s without a loss. ",
-			ratetext.Years(3/a.Target))
-	} else if a.doubted() {
-		text += "A recording that may show too little cannot show that for any settings. "
-	}
 	if a.Proposed == nil {
-		if a.pauses.unbounded+a.outages.unbounded > 0 {
-			return text + "No settings survive the bucket +Inf, which is unbounded: record with longer buckets, or from a log.", ""
-		}
-		text += "No valid settings will do, up to a lease of " + Span(a.Lease.rules().longestLease())
-		if a.Lease.MaxSection > 0 {
-			text += " and a max.poll.interval.ms of " + inMillis(a.Lease.rules().longestSection())
-		}
-		return text + ".", ""
+		return a.whyNoSettings(), ""
 	}
 	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
-	unshown := !a.canShow()
-	figure := fmt.Sprintf("with an upper limit of %s a year (95 %%):", Yearly(then.Lost.High))
-	if then.Lost.Low == then.Lost.High {
-		figure = fmt.Sprintf("with %s a year if sections are as you say:", Yearly(then.Lost.High))
+	figure := "They lose the lease at most " + ratetext.Often(then.Lost.High) + " (95 % confidence)."
+	if then.Lost.High == 0 {
+		figure = "Work of the given length never outlasts them."
+	} else if then.Lost.Low == then.Lost.High {
+		figure = "With the given work, they lose the lease " + ratetext.Often(then.Lost.High) + "."
+	}
+	text = "These settings"
+	if same {
+		text = "Your current settings"
 	}
 	switch {
-	case unshown && same:
-		text += "Today's settings survive everything recorded:"
-	case unshown:
-		text += "These survive everything recorded:"
+	case !a.canShow():
+		text += " survive " + a.unproven()
 	case same && !a.mayShorten():
-		text += "Today's settings meet it, " + figure
-	case same:
-		text += "Today's settings are the shortest that meet it, " + figure
-	case a.Lease.reserve() > 0:
-		text += "These allow at least twice the section, as room for slower runs. They meet it, " + figure
+		text += " meet the target. " + figure
+	case !same && a.Lease.reserve() > 0:
+		text += " meet the target, and leave room for work that takes twice as long. " + figure
 	default:
-		text += "The shortest settings that meet it, " + figure
+		text += " are the shortest that meet the target. " + figure
 	}
 	return text, strings.TrimSpace(a.Proposed.destination() + " " + a.price(then))
 }
 
+// unproven says what the proposed settings survive, and why that does not show that they meet the target.
+func (a *Advice) unproven() string {
+	survived, recorded := "everything recorded", "is too short"
+	if a.pauses.records != nil && a.outages.records == nil && a.Lease.Work.IsZero() {
+		survived = "every recorded pause"
+		if len(a.pauses.records) == 1 { // of several recordings, the shortest may decide
+			recorded = "has only " + Span(a.Over)
+		}
+	}
+	if !a.tooShort() {
+		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."
+	}
+	return fmt.Sprintf("%s. To show that they meet the target, you need %s without a loss, and the recording %s.",
+		survived, ratetext.Years(3/a.Target), recorded)
+}
+
+func (a *Advice) whyNoSettings() string {
+	if a.Doubts != nil {
+		return "No settings are proposed until the doubts above are resolved."
+	}
+	if a.pauses.unbounded+a.outages.unbounded > 0 {
+		return "No settings survive the histogram's +Inf bucket, which has no upper limit. " +
+			"Record with larger buckets, or use a log."
+	}
+	text := "No valid settings meet the target, up to a lease of " + Span(a.Lease.rules().longestLease())
+	if a.Lease.MaxSection > 0 {
+		text += " and a max.poll.interval.ms of " + inMillis(a.Lease.rules().longestSection())
+	}
+	return text + "."
+}
+
 func (a *Advice) price(then Option) string {
 	l, now := a.Proposed, a.Options[0]
-	text := "With these settings, a crash leaves no holder for " + Span(then.Leaderless)
+	text := "With these settings, a crash leaves no leader for " + Span(then.Leaderless)
 	if l.Lasts != a.Lease.Lasts {
 		text += ", instead of " + Span(now.Leaderless)
 	}
@@ -174,7 +199,7 @@ func (a *Advice) price(then Option) string {
 		text += fmt.Sprintf("; a leader that is cut off stops only %s before its lease ends", Span(spare))
 	}
 	if l.Lasts < a.Lease.Lasts {
-		return text + ". Today's settings are longer; keep them unless you have ruled out what was not considered."
+		return text + ". Keep your longer lease unless you can rule out the causes that are not counted."
 	}
 	return text + "."
 }
@@ -199,18 +224,18 @@ func (a *Advice) Sentence() string {
 			"or happen about every %s", ratetext.Years(1/now.Estimate))
 	}
 	if now.High > 1.05*now.Estimate {
-		text += fmt.Sprintf("; one may happen as often as every %s, %s", ratetext.Years(1/now.High),
+		text += fmt.Sprintf(". One may happen as often as every %s (%s)", ratetext.Years(1/now.High),
 			ratetext.Often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
-		text += fmt.Sprintf(". A look at the lease before each write reduces that to about every %s",
+		text += fmt.Sprintf(". An expiry check before each write reduces that to about every %s",
 			ratetext.Years(1/look.Estimate))
 		if look.High > 1.05*look.Estimate {
 			text += ", at worst every " + ratetext.Years(1/look.High)
 		}
 	}
 	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
-		return text + ". A look with a margin stops these writes. But pauses were not considered, " +
+		return text + ". A check with a margin stops these writes. But pauses were not considered, " +
 			"and only a fence at the store stops a write that began before a pause."
 	}
 	return text + ". Only a fence at the store stops a write that began before the pause."
@@ -221,9 +246,9 @@ func (a *Advice) withoutLongPauses() string {
 	years, more := 1/a.today.losses(&a.today.pauses).heaviest/3, ""
 	switch {
 	case years < 30./365:
-		more = " To rule out more than once a month, record 3 months without such a pause; more than once a year, 3 years."
+		more = " To show a rate below once a month, record 3 months without such a pause. Once a year takes 3 years."
 	case years < 1:
-		more = " To rule out more than once a year, record 3 years without such a pause."
+		more = " To show a rate below once a year, record 3 years without such a pause."
 	}
 	opening := "This recording cannot show whether a lease of " + Span(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {

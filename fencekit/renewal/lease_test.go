@@ -165,7 +165,7 @@ func TestAdviceWithoutAnyPause(t *testing.T) {
 	if _, err := a.ByLength(); err != nil {
 		t.Error(err)
 	}
-	for days, want := range map[time.Duration]string{90: "every 30 days. To rule out more than once a year, record 3 years without such a pause.", 4 * 365: "every 16 months."} {
+	for days, want := range map[time.Duration]string{90: "every 30 days. To show a rate below once a year, record 3 years without such a pause.", 4 * 365: "every 16 months."} {
 		a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Recorded: days * 24 * time.Hour}))
 		if err != nil || !strings.HasSuffix(a.Sentence(), want) {
 			t.Errorf("after %d days: got %v, %v, want %q", days, a.Sentence(), err, want)

@@ -24,10 +24,11 @@ func every(text string) dist.Dist { return dist.Must(dist.Parse(text)) }
 const (
 	second   = time.Second
 	github   = "https://github.com/"
-	ownToken = " Let the store issue one: each new holder raises a counter there before its work, and writes with that number."
-	noToken  = "The lock gives no rising token." + ownToken
+	ownToken = " Let the store issue one: each new leader increments a counter there before it starts work, " +
+		"and sends that number with every write."
+	noToken = "The lock provides no fencing token." + ownToken
 	// leaseTransitions rises with each new holder, but not if the old one gets the lease again, and begins anew with a new Lease.
-	noLeaseToken = "client-go gives no token, and leaseTransitions is not meant as one." + ownToken
+	noLeaseToken = "client-go provides no fencing token, and leaseTransitions is not meant as one." + ownToken
 )
 
 // They are functions, since a variable would link the parser of distributions into every notebook cell.
@@ -37,20 +38,20 @@ func firstPresets() []Preset {
 		Name: "kubernetes", Title: "Kubernetes, client-go",
 		Lease:  Lease{Lasts: 15 * second, Deadline: 10 * second, Retry: 2 * second, Seen: true, Replicas: 3, system: kubernetes},
 		Source: github + "kubernetes/client-go/blob/v0.34.1/tools/leaderelection/leaderelection.go",
-		Note:   "client-go promises no fencing: after a pause the old leader leads on for up to renewDeadline.",
+		Note:   "After a pause, client-go lets the old leader keep working for up to renewDeadline.",
 		Token:  noLeaseToken,
 	}, {
 		Name: "openshift", Title: "OpenShift, library-go",
 		Lease:  Lease{Lasts: 137 * second, Deadline: 107 * second, Retry: 26 * second, Seen: true, Replicas: 3, system: openShift},
 		Source: github + "openshift/library-go/blob/da7c1856cca173a36e3bbf3aa2511d0874517f35/pkg/config/leaderelection/leaderelection.go",
-		Note:   "The same elector, set to outlive an API server that is away for a minute.",
+		Note:   "OpenShift uses client-go, with settings that survive an API server outage of one minute.",
 		Token:  noLeaseToken,
 	}, {
 		Name: "etcd", Title: "etcd, a session of package concurrency",
 		Lease:  Lease{Lasts: 60 * second, Retry: 20 * second, Renewals: 3, Look: every("500ms"), Served: true, Replicas: 3, system: etcd},
 		Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/session.go",
 		Note:   "The client renews after a third of the TTL. The program must stop when the session is done.",
-		Token:  "The revision at which the lock's key was created rises with each holder: that is a token.",
+		Token:  "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 	}, {
 		Name: "redlock", Title: "Redlock, redsync",
 		Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
@@ -64,9 +65,9 @@ func firstPresets() []Preset {
 		Lease: Lease{Lasts: 30 * second, Retry: 10 * second, Renewals: 3, Section: 10 * second, Look: every("10ms"), Replicas: 3,
 			system: redisson},
 		Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/java/org/redisson/config/Config.java",
-		Note: "The watchdog stops renewing a lock that is gone, and the section goes on. " +
-			"--section is the length of the section; the preset's 10 s is only an example.",
-		Token: "RLock gives no rising token. RFencedLock does, from 3.19 on, " +
+		Note: "If the lock is lost, the watchdog stops renewing it, but your code keeps running. " +
+			"--section is how long the lock is held; the preset's 10 s is only an example.",
+		Token: "RLock provides no fencing token. RFencedLock does, from 3.19 on, " +
 			"unless Redis loses its counter in a failover.",
 	}, {
 		Name: "consul", Title: "Consul, a lock of package api",
@@ -75,7 +76,7 @@ func firstPresets() []Preset {
 		Source: github + "hashicorp/consul/blob/api/v1.32.1/api/session.go",
 		Note: "The servers wait for two TTLs: --lease is twice the TTL. By default a session also ends with its health check, serfHealth, " +
 			"within seconds. Set MonitorRetries, or the lock is given up at the first error of the servers.",
-		Token: "The key's LockIndex rises with each holder, unless the key is deleted: that is a token.",
+		Token: "Use the key's LockIndex as the fencing token: it rises with each holder, unless the key is deleted.",
 	}}
 }
 
@@ -86,19 +87,19 @@ func laterPresets() []Preset {
 			system: zooKeeper},
 		Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/main/java/org/apache/curator/" +
 			"framework/CuratorFrameworkFactory.java",
-		Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). To stop at a loss takes a " +
-			"ConnectionStateListener of your own, and a look takes your own count of the lease's age: isAcquiredInThisProcess() stays true. " +
-			"By itself the section goes on; set --section for that.",
-		Token: "The czxid of the lock's node rises with each holder: that is a token.",
+		Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). " +
+			"To stop work when the lock is lost, add a ConnectionStateListener; without one, set --section. " +
+			"An expiry check must track the lease's age itself, because isAcquiredInThisProcess() stays true.",
+		Token: "Use the czxid of the lock's node as the fencing token: it rises with each holder.",
 	}, {
 		Name: "dynamodb", Title: "DynamoDB lock client",
 		Lease: Lease{Lasts: 20 * second, Retry: 5 * second, Section: 10 * second, Look: every("1s"), Seen: true, Replicas: 3,
 			system: dynamoDB},
 		Source: github + "awslabs/amazon-dynamodb-lock-client/blob/02ae4bd8c79b9b66a29eb4a3d2a5bcc14c35d392/src/main/java/com/amazonaws/" +
 			"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
-		Note: "Unless the program asks isExpired or sets a session monitor, its section goes on. " +
-			"--section is the length of the section; the preset's 10 s is only an example.",
-		Token: "The lock gives no rising token: its record version number is random." + ownToken,
+		Note: "Unless the program calls isExpired or sets a session monitor, it keeps working after a loss. " +
+			"--section is how long the lock is held; the preset's 10 s is only an example.",
+		Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 	}, {
 		Name: "shedlock", Title: "ShedLock",
 		Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m"), Replicas: 3, system: shedLock},
@@ -114,23 +115,25 @@ func laterPresets() []Preset {
 			"ConsumerConfig.java",
 		Note: "With group.protocol=consumer the brokers set session and heartbeat. " +
 			"--section is how long a batch takes; the preset's 10 s is only an example.",
-		Token: "The generation of the group fences commits of offsets, and not what a consumer writes elsewhere: send it along as a token.",
+		Token: "The group's generation fences only offset commits. Send it as the fencing token with other writes.",
 	}, {
 		Name: "patroni", Title: "Patroni, a primary of PostgreSQL",
 		Lease: Lease{Lasts: 30 * second, Deadline: 10 * second, Retry: 10 * second, Look: every("1s"), Served: true, Replicas: 3,
 			system: patroni},
 		Source: github + "patroni/patroni/blob/de6b22c800a4e5edb351482f0bf64415271003f6/patroni/config.py",
-		Note: "--lease is ttl, --retry is loop_wait, --deadline is retry_timeout. If only Patroni stands still, PostgreSQL takes writes all " +
-			"the while. With failsafe_mode a primary outlives an outage, as long as it reaches all members.",
+		Note: "--lease is ttl, --retry is loop_wait, --deadline is retry_timeout. " +
+			"If only Patroni pauses, PostgreSQL keeps accepting writes. " +
+			"With failsafe_mode, a primary survives an outage as long as it reaches all members.",
 		Token: "There is no token, since the primary is itself the store. Its fence is a watchdog that resets the machine (watchdog.mode: " +
 			"required), or synchronous_mode_strict, under which an old primary can acknowledge no commit.",
 	}, {
 		Name: "sqs", Title: "Celery on SQS, a task with acks_late",
 		Lease:  Lease{Lasts: 1800 * second, Section: 60 * second, Look: every("1s"), Replicas: 3, system: sqs, lenient: true},
 		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
-		Note: "Celery never extends the visibility timeout. Its 30 min hold for queues that it creates; others have their own, by default 30 s. " +
+		Note: "Celery never extends the visibility timeout. " +
+			"Its default of 30 min applies only to queues that it creates; other queues default to 30 s. " +
 			"--section is the time from receiving a task to its end, with the wait for a free process or an ETA; " +
 			"the preset's 1 min is only an example.",
-		Token: "Celery hands a task no rising token. Make the task safe to run twice, or let the store issue a token.",
+		Token: "Celery provides no fencing token. Make the task safe to run twice, or let the store issue a token.",
 	}}
 }

@@ -115,7 +115,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 		if stale := frame.Must(frame.Must(a.Frame()).Column("stale_writes_per_year")); !math.IsNaN(frame.Must(frame.Values[float64](stale))[0]) {
 			t.Errorf("%s: stale writes were not looked at, and must have no figure", c.name)
 		}
-		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help", "Not considered: pauses of the holder")
+		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help", "Not counted: pauses (--pauses)")
 	}
 }
 
@@ -232,11 +232,13 @@ func TestProposalIsTheShortest(t *testing.T) {
 }
 
 func TestProposalFromAShortRecording(t *testing.T) {
-	for pause, want := range map[time.Duration]string{second: "Today's settings survive everything recorded:\n--leader-elect-lease-duration=15s",
-		31 * second: "These survive everything recorded:\n--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
+	const unproven = " survive every recorded pause. To show that they meet the target, you need 6 years " +
+		"without a loss, and the recording has only 12 months.\n"
+	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
+		31 * second: "These settings" + unproven + "--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
 		a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: year(0, pause), Target: 0.5})
 		text, _ := a.Proposal()
-		says(t, strings.Join(append([]string{text}, a.Proposed.Settings()...), "\n"), "too short", "record 6 years", want)
+		says(t, strings.Join(append([]string{text}, a.Proposed.Settings()...), "\n"), want)
 	}
 }
 

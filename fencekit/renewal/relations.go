@@ -35,7 +35,8 @@ func (l *Lease) InForce() (granted Lease, warnings []string) {
 	}
 	if rules.renewals > 0 && g.Retry > 0 {
 		if derived := l.Lasts / time.Duration(rules.renewals); (l.Retry - derived).Abs() > time.Millisecond {
-			changed.add("A retry of %v cannot be set: the client renews every %v, as the length of the lease decides. That is what counts here.",
+			changed.add("A retry of %v cannot be set: the client renews every %v, a fixed share of the lease. "+
+				"The figures use that interval.",
 				l.Retry, g.Lasts/time.Duration(rules.renewals))
 		}
 		g.Renewals, g.Retry = rules.renewals, g.Lasts/time.Duration(rules.renewals)

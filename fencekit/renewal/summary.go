@@ -209,27 +209,18 @@ func (t *trial) tooLong(limit time.Duration, name string) string {
 
 // remarks says what was assumed of the recordings, beyond what their readers say.
 func (a *Advice) remarks() (all []string) {
-	for _, c := range []struct {
-		*evidence
-		noun string
-	}{{&a.pauses, "pauses"}, {&a.outages, "outages"}} {
-		for _, r := range c.records {
-			all = append(all, r.Remarks...)
-		}
-		for _, name := range c.untimed {
-			all = append(all, fmt.Sprintf("%s has no times, so its %s count singly; if some came back to back, the lease is lost to "+
-				"shorter ones", name, c.noun))
-		}
+	for _, r := range slices.Concat(a.pauses.records, a.outages.records) {
+		all = append(all, r.Remarks...)
 	}
 	if n := len(a.pauses.records); n > a.Lease.Replicas {
-		all = append(all, fmt.Sprintf("%d recordings of %d replicas: each counts for its own time; give the files of one process as one "+
-			"pattern in quotes, such as 'gc.log*'", n, a.Lease.Replicas))
+		all = append(all, fmt.Sprintf("there are %d recordings for %d replicas, so each is weighted by its length; "+
+			"give the files of one process as one quoted pattern, such as 'gc.log*'", n, a.Lease.Replicas))
 	}
 	all = append(all, a.Lease.Work.Remarks()...)
 	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
 		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
-		all = append(all, "sections are taken to come back to back, all year; a file of them with a line such as \"# recorded: 720h\" "+
-			"says how often they come")
+		all = append(all, "the work is assumed to run back to back, all year; to use its real frequency, give "+
+			"--section a file of durations with a line such as \"# recorded: 720h\"")
 	}
 	return all
 }

@@ -31,7 +31,7 @@ type system struct {
 	notices   time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	resumes   bool          // who has stepped down takes the lease again as soon as the service is back
 	relations func(*Lease, *lines)
-	unseen    string // what else loses its lease
+	unseen    string // a sentence on what else loses its lease
 }
 
 func (l *Lease) rules() *system { return cmp.Or(l.system, &noRules) }
@@ -123,11 +123,11 @@ var (
 	redlock = &system{paste: one("redsync.WithExpiry(LEASE * time.Millisecond)", inMillis),
 		destination: "Pass this option to NewMutex.",
 		shortest:    func(*Lease) time.Duration { return 3 * time.Millisecond }, // a shorter lock is never valid
-		unseen:      "a Redis that restarts without its keys"}
+		unseen:      "The lock is also lost if Redis restarts without its keys."}
 	redisson = &system{renewals: 3, paste: one("config.setLockWatchdogTimeout(LEASE);", javaLong),
 		destination: "Call this on the Config before Redisson.create. It applies only to locks taken without a " +
 			"leaseTime.",
-		unseen: "a failover of Redis, and a watchdog before 3.44 that stops at its first error"}
+		unseen: "A Redis failover can also lose the lock, and before Redisson 3.44 so can one failed renewal."}
 )
 
 // shedLock takes one whole number with a unit.
@@ -174,8 +174,8 @@ var consul = &system{
 		out.add("TTL %v > retry %v\tthe client tries every second and gives up one TTL after its last success, so the servers may be away for %v",
 			l.Lasts/2, l.Retry, l.Lasts/2-l.Retry)
 	},
-	unseen: "the session's health check (serfHealth, by default), by which a machine that is frozen or cut off loses the lock within " +
-		"seconds, whatever the TTL: the figures hold only while its agent runs on",
+	unseen: "If the whole machine freezes or is cut off, its health check (serfHealth) ends the session within " +
+		"seconds, whatever the TTL.",
 }
 
 // zooKeeper has the limits of a server with the sample configuration. They can be changed, so the lease counts as it is asked for.
@@ -190,7 +190,7 @@ var zooKeeper = &system{
 		return ""
 	},
 	shortest: func(*Lease) time.Duration { return 4 * time.Second },
-	unseen:   "a listener that stops at SUSPENDED, which a pause of a third of the session can bring",
+	unseen:   "If your listener stops at SUSPENDED, a pause of a third of the session can stop the leader.",
 	grant: func(l *Lease, changed *lines) {
 		switch {
 		case l.Lasts > mostSession:
@@ -286,7 +286,7 @@ func grantPatroni(l *Lease, changed *lines) {
 		}
 	}
 	if l.Lasts != asked.Lasts || l.Retry != asked.Retry || l.Deadline != asked.Deadline {
-		changed.add("From 3.2 on Patroni makes these settings ttl %v, loop_wait %v and retry_timeout %v. That is what counts here.",
+		changed.add("From 3.2 on Patroni makes these settings ttl %v, loop_wait %v and retry_timeout %v. The figures use these.",
 			l.Lasts, l.Retry, l.Deadline)
 	}
 }
@@ -302,5 +302,5 @@ var sqs = &system{
 	paste: one("broker_transport_options = {'visibility_timeout': LEASE}\n"+
 		"# A queue that exists keeps its own. Set that too: VisibilityTimeout=LEASE", inSeconds),
 	destination: "This goes into Celery's configuration.",
-	unseen:      "messages that SQS delivers twice by itself",
+	unseen:      "SQS can also deliver a message twice without any timeout.",
 }

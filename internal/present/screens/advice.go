@@ -1,44 +1,146 @@
 package screens
 
 import (
+	"fmt"
+	"math"
 	"slices"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/present/document"
+	"fence/internal/sliceutil"
 )
 
 // Advice says whether a lease holds, which settings to use, and what else would help.
 func Advice(p *renewal.Preset, a *renewal.Advice) *document.Brief {
-	paragraphs := a.Answer() // the verdict is the first, and the limits of the estimate are the last
-	b := &document.Brief{Answer: paragraphs[0], Ran: p.Name + ", " + p.Phrase() + "; " + trace.Program,
-		More: "--all shows every option, and what the figures rest on."}
+	b := &document.Brief{Ran: adviceEvidence(p, a) + "; " + trace.Program, More: adviceMore(p, a)}
+	b.Answer, b.Detail = AdviceAnswer(p, a)
 	var doubts document.Prose
 	for _, text := range slices.Concat(a.Warnings, a.Doubts) {
 		doubts = append(doubts, document.Line{Text: document.Styled(text, display.Yellow)})
 	}
+	for _, text := range recordingDoubts(a) {
+		doubts = append(doubts, document.Doubt("Doubt:", text+"."))
+	}
 	proposal, _ := a.Proposal()
-	advice := document.Sentences(proposal)
-	if a.Proposed != nil {
-		for _, setting := range a.Proposed.Settings() {
-			advice = append(advice, document.Line{Prefix: document.Styled("  ", 0),
-				Text: document.Styled(setting, display.Bold)})
-		}
-		b.More = "--all shows every option, where these settings go, and what the figures rest on."
+	if b.Detail == "" && doubts == nil {
+		b.Detail, proposal = proposal, ""
 	}
-	meanings := document.Glossary("A stale write reaches the store after another leader has taken over. A fence " +
-		"stops all if each new leader first raises the token in the store.")
-	if !a.KnowsStale() {
-		meanings = nil
+	settings := append(document.Sentences(proposal), settingLines(a)...)
+	paragraphs := a.Answer()
+	limits := document.Sentences(paragraphs[len(paragraphs)-1])
+	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
+	b.Body = []document.Block{doubts, settings, optionListing(a), slices.Concat(limits, remarks)}
+	if !b.Fits() && len(remarks) > 0 {
+		limits = append(limits, document.Doubt("Check:", "--all shows "+frame.Counted(len(remarks), "note")+
+			" on how the input was read."))
+		b.Body[3] = limits
 	}
-	b.Body = []document.Block{doubts, advice, optionListing(a),
-		append(meanings, document.Sentences(paragraphs[len(paragraphs)-1])...)}
+	if b.Fits() {
+		b.Body = slices.Insert(b.Body, 3, document.Block(adviceGlossary(p, a)))
+		return b
+	}
+	// The doubts could change the answer, so the table goes first. Half of a set of settings would be dangerous.
+	b.Body, b.More = []document.Block{doubts, settings, limits}, "--all compares the options."
+	if !b.Fits() && a.Proposed != nil {
+		b.Body, b.More = []document.Block{doubts, limits}, "--all proposes settings and compares the options."
+	}
 	return b
 }
 
-// optionListing has a row for each option. Of the checks in the client, only the plain one is shown.
+// settingLines returns the proposed settings, ready to paste.
+func settingLines(a *renewal.Advice) (lines document.Prose) {
+	if a.Proposed == nil {
+		return nil
+	}
+	for _, setting := range a.Proposed.Settings() {
+		lines = append(lines, document.Line{Prefix: document.Styled("  ", 0),
+			Text: document.Styled(setting, display.Bold)})
+	}
+	if a.Proposed.Lasts < a.Lease.Lasts {
+		lines = append(lines, document.Sentences("Keep your longer lease unless you can rule out the causes "+
+			"that are not counted.")...)
+	}
+	return lines
+}
+
+func usesClientGo(p *renewal.Preset) bool { return p.Name == "kubernetes" || p.Name == "openshift" }
+
+// adviceGlossary explains the columns of the table of options.
+func adviceGlossary(p *renewal.Preset, a *renewal.Advice) document.Prose {
+	var texts []string
+	if a.KnowsStale() {
+		token := "See"
+		if usesClientGo(p) {
+			token = "client-go has no such token:"
+		}
+		texts = append(texts, "A stale write reaches the store after another leader has taken over. Only a fence "+
+			"stops them all, and only if each new leader raises a token in the store before it starts work. "+
+			token+" docs/fence-your-table.md.")
+	}
+	if a.KnowsStepDowns() {
+		texts = append(texts, "In a step-down, the leader loses its lease and stops before another takes over.")
+	}
+	return document.Glossary(texts...)
+}
+
+// adviceEvidence says which pauses the estimate is based on, or else names the settings.
+func adviceEvidence(p *renewal.Preset, a *renewal.Advice) string {
+	pauses := frame.Counted(a.Pauses, "pause")
+	switch {
+	case a.Pauses == 0 || a.Outages != nil || !a.Lease.Work.IsZero():
+		return p.Phrase()
+	case a.Deciding == 0:
+		return fmt.Sprintf("%s of up to %s in %s", pauses, renewal.Span(a.Longest), renewal.Span(a.Over))
+	case a.Longest == recordings.Unbounded || a.Options[0].Least != a.Options[0].Lost.Estimate:
+		return fmt.Sprintf("%s in %s; those from %s up matter", pauses, renewal.Span(a.Over), renewal.Span(a.LostFrom))
+	case a.Deciding == 1:
+		return fmt.Sprintf("%s, of which 1 is long enough to matter (%s)", pauses, renewal.Span(a.Longest))
+	}
+	return fmt.Sprintf("%s, of which %s are long enough to matter (%s to %s)", pauses,
+		frame.Grouped(int64(a.Deciding)), renewal.Span(a.LostFrom), renewal.Span(a.Longest))
+}
+
+// adviceMore says what --all adds.
+func adviceMore(p *renewal.Preset, a *renewal.Advice) string {
+	more := "the time without a leader"
+	if a.KnowsStale() {
+		checks := sliceutil.Count(a.Options, func(o renewal.Option) bool { return o.InClient })
+		more = frame.Counted(checks-1, "more option")
+	}
+	switch {
+	case a.Proposed == nil:
+		return "--all shows " + more + ", and what the estimate is based on."
+	case usesClientGo(p):
+		return "--all shows " + more + ", and where these settings go in an operator."
+	}
+	return "--all shows " + more + ", and where these settings go."
+}
+
+// mainOptions returns the leases, the plain check and the fence, in this order.
+func mainOptions(a *renewal.Advice) []renewal.Option {
+	others := sliceutil.Where(a.Options, func(o renewal.Option) bool { return !o.InClient })
+	today, longer, fence := others[0], others[1], others[2]
+	options := []renewal.Option{today, longer}
+	for _, proposed := range others[3:] {
+		isSame := func(o renewal.Option) bool { return o.Lost == proposed.Lost && o.Leaderless == proposed.Leaderless }
+		if !slices.ContainsFunc(options, isSame) {
+			options = append(options, proposed)
+		}
+	}
+	if a.KnowsStale() { // a check changes nothing else
+		check := a.Options[1]
+		check.Name = "check before each write"
+		options = append(options, check)
+	}
+	return append(options, fence)
+}
+
+// optionListing has a row for each of the main options.
 func optionListing(a *renewal.Advice) *document.Listing {
 	l := &document.Listing{Columns: []document.Column{{Head: "option", Left: true}}}
 	if a.KnowsStale() {
@@ -50,39 +152,50 @@ func optionListing(a *renewal.Advice) *document.Listing {
 			document.Column{Head: "95 %", Optional: true})
 	}
 	l.Columns = append(l.Columns, document.Column{Head: "no leader\nafter a crash", Optional: true})
-	hasCheck := !a.KnowsStale() // a check changes nothing else
-	for i, o := range a.Options {
-		name := o.Name
-		if o.InClient && hasCheck {
-			continue
-		}
-		if o.InClient {
-			name, hasCheck = "check before each write", true
-		}
-		cells := []document.Cell{{Text: name}}
+	for _, o := range mainOptions(a) {
+		cells := []document.Cell{{Text: o.Name}}
 		if a.KnowsStale() {
 			cells = append(cells, rateCells(o.Stale)...)
 		}
 		if a.KnowsStepDowns() {
 			cells = append(cells, rateCells(o.StepDowns)...)
 		}
-		cells = append(cells, document.Cell{Text: renewal.Span(o.Leaderless)})
-		isSame := func(row []document.Cell) bool { return slices.Equal(row[1:], cells[1:]) }
-		isProposed := a.Proposed != nil && i == len(a.Options)-1
-		if !isProposed || !slices.ContainsFunc(l.Rows, isSame) {
-			l.Rows = append(l.Rows, cells)
-		}
+		l.Rows = append(l.Rows, append(cells, document.Cell{Text: renewal.Span(o.Leaderless)}))
 	}
 	return l
 }
 
 // rateCells returns a rate and its interval.
 func rateCells(v interval.Interval) []document.Cell {
-	rate, limits := renewal.Yearly(v.Estimate), renewal.Yearly(v.Low)+" to "+renewal.Yearly(v.High)
+	low := v.Low
+	if v.Estimate >= 1 && low >= 0.1 { // as many decimals as the estimate
+		low = math.Round(10*low) / 10
+	}
+	rate, limits := renewal.Yearly(v.Estimate), renewal.Yearly(low)+" to "+renewal.Yearly(v.High)
 	if v.Low == v.High {
 		limits = ""
 	} else if v.Estimate == 0 {
 		rate = "none seen"
 	}
 	return []document.Cell{{Text: rate, Style: display.Bold}, {Text: limits, Style: display.Dim}}
+}
+
+// Guarantees says what the settings in force guarantee, for advice without a recording. A warning comes first.
+func Guarantees(p *renewal.Preset, l *renewal.Lease, warnings []string) *document.Brief {
+	b := &document.Brief{
+		Answer: "Only a recording can show how often the lease of " + leaseLength(l.Lasts) + " is lost.",
+		Detail: "Add --pauses FILE or --outages FILE to estimate the losses per year.",
+		Ran:    p.Name + ", " + l.Phrase() + "; " + trace.Program,
+		More:   "--all shows notes on the system, and the source of its defaults.",
+	}
+	if len(warnings) > 0 {
+		b.Answer, warnings = warnings[0], warnings[1:]
+	}
+	promises := document.Sentences("If no process pauses:")
+	for _, row := range l.Promises() {
+		promises = append(promises, document.Line{Prefix: document.Styled("- ", 0),
+			Text: document.Styled(sentence("%s (%s).", row[1], row[0]), 0)})
+	}
+	b.Body = []document.Block{document.Sentences(warnings...), promises, document.Glossary(p.Token)}
+	return b
 }

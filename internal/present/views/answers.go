@@ -40,6 +40,15 @@ func Unmeasured(f frame.Frame) string {
 
 // VerdictAnswer says what became of some rules or expectations, as the noun has it. It begins with where they were judged.
 func VerdictAnswer(where, noun string, all []audit.Verdict) string {
+	return verdictCounts(where, noun, all, true)
+}
+
+// VerdictTally is like [VerdictAnswer], but names no rules.
+func VerdictTally(where, noun string, all []audit.Verdict) string {
+	return verdictCounts(where, noun, all, false)
+}
+
+func verdictCounts(where, noun string, all []audit.Verdict, named bool) string {
 	var said []string
 	of := " of " + frame.Counted(len(all), noun)
 	for _, group := range []struct {
@@ -51,10 +60,10 @@ func VerdictAnswer(where, noun string, all []audit.Verdict) string {
 			continue
 		}
 		text := fmt.Sprintf("%d%s %s", len(some), of, map[bool]string{true: group.one, false: group.many}[len(some) == 1])
-		if group.outcome != audit.OK {
+		if named && group.outcome != audit.OK {
 			text += " (" + Few(sliceutil.Map(some, func(v audit.Verdict) string { return v.Property }), 3) + ")"
 		}
 		said, of = append(said, text), ""
 	}
-	return where + ", " + cmp.Or(textutil.Join(said, "and"), "nothing is expected, so nothing is judged") + "."
+	return where + ", " + cmp.Or(textutil.Join(said, "and"), "there are no "+noun+"s to check") + "."
 }

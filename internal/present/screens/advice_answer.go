@@ -1,0 +1,116 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/recordings"
+	"fence/fencekit/renewal"
+	"fence/internal/present/ratetext"
+	"fence/internal/textutil"
+)
+
+// leaseOwners has the possessive of each preset's system.
+var leaseOwners = map[string]string{"kubernetes": "Kubernetes'", "openshift": "OpenShift's", "etcd": "etcd's",
+	"redlock": "Redlock's", "redisson": "Redisson's", "consul": "Consul's", "zookeeper": "ZooKeeper's",
+	"dynamodb": "DynamoDB's", "shedlock": "ShedLock's", "kafka": "Kafka's", "patroni": "Patroni's"}
+
+// leaseLength writes a setting without rounding it, so that its owner recognises it.
+func leaseLength(d time.Duration) string {
+	if d%time.Minute == 0 && d <= 2*time.Hour {
+		return renewal.Span(d)
+	}
+	return renewal.Seconds(d)
+}
+
+// AdviceAnswer returns the first line of every form of advice, and the main doubt about it if there is one.
+func AdviceAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
+	if a.Options[0].Lost.Estimate > 0 {
+		answer, doubt = lossAnswer(p, a)
+	} else {
+		answer, doubt = noLossAnswer(a)
+	}
+	if l := &a.Lease; l.Deadline > 0 && l.Deadline+l.Timeout+l.Retry >= l.Lasts {
+		return "Unsafe: these settings let two replicas lead at once, even without a pause.",
+			strings.TrimSpace(answer + " " + doubt)
+	}
+	return answer, doubt
+}
+
+// lossAnswer says how often a lease is lost.
+func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
+	now := a.Options[0]
+	rate := ratetext.Often(now.Lost.Estimate)
+	verb := " is lost about "
+	isExact := renewal.Yearly(now.Least) == renewal.Yearly(now.Lost.Estimate)
+	if !isExact || now.Lost.Low < now.Lost.Estimate/100 {
+		verb = " may be lost "
+	}
+	limit := cmp.Or(a.Target, 1)
+	switch {
+	case a.Doubts != nil || recordingDoubts(a) != nil:
+		doubt = "It may be lost more often, because the recording may be incomplete."
+	case !isExact:
+		doubt = sentence("The recording has no exact durations, so the rate may be %s to %s a year.",
+			renewal.Yearly(now.Lost.Low), renewal.Yearly(now.Lost.High))
+	case now.Lost.High > 5*now.Lost.Estimate, now.Lost.Estimate <= limit && now.Lost.High > limit:
+		doubt = "The estimate is rough: the lease may be lost " + ratetext.Often(now.Lost.High) + "."
+	}
+	target := ""
+	if a.Target > 0 {
+		target = "; your target is " + ratetext.Often(a.Target)
+	}
+	if a.Target >= 0.5 && now.Lost.Estimate >= 0.5 { // both are rates per year
+		target = strings.TrimSuffix(target, " a year")
+	}
+	lease := " lease of " + leaseLength(a.Lease.Lasts)
+	if a.Lease.MaxSection > 0 { // either of two limits may be the one that is exceeded
+		lease = " lease"
+	}
+	return fitting(cmp.Or(leaseOwners[p.Name], "The")+lease+verb+rate+target+".", "The"+lease+verb+rate+target+".",
+		"The lease"+verb+rate+target+".", "The"+lease+verb+rate+"."), doubt
+}
+
+// noLossAnswer says what a recording without a loss shows.
+func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
+	lease, high := "the lease of "+leaseLength(a.Lease.Lasts), a.Options[0].Lost.High
+	switch {
+	case a.Doubts != nil || recordingDoubts(a) != nil:
+		return "The recording cannot show whether " + lease + " holds.",
+			"Nothing that was counted loses the lease, but the recording may be incomplete."
+	case high == 0:
+		return textutil.Capitalize(lease) + " is long enough for the work, if the holder never pauses.", ""
+	}
+	hasPauses := len(a.Stops)+len(a.Recordings) > 0
+	what, short := "Nothing recorded", "is short"
+	switch {
+	case !a.Lease.Work.IsZero():
+	case hasPauses && a.Outages == nil:
+		what, short = "No recorded pause", "has only "+renewal.Span(a.Over)
+	case !hasPauses:
+		what = "No recorded outage"
+	}
+	answer = what + " is long enough to lose " + lease + "."
+	if high <= cmp.Or(a.Target, 1) {
+		return answer, "The recorded causes lose it at most " + ratetext.Often(high) + " (95 % confidence)."
+	}
+	return answer, sentence("The recording %s, so it may still be lost %s.", short, ratetext.Often(high))
+}
+
+// recordingDoubts returns the reasons why a recording may be incomplete although all of it was counted.
+func recordingDoubts(a *renewal.Advice) (doubts []string) {
+	var outages []recordings.Stops
+	if a.Lease.Retry > 0 { // an outage cannot end a lease that is never renewed
+		outages = a.Outages
+	}
+	for _, s := range slices.Concat(a.Stops, outages) {
+		for _, part := range append([]recordings.Stops{s}, s.Processes...) {
+			if part.Doubt != "" && !slices.Contains(doubts, part.Doubt) {
+				doubts = append(doubts, part.Doubt)
+			}
+		}
+	}
+	return doubts
+}
