@@ -1,17 +1,16 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/internal/input/infile"
 	"fence/internal/sliceutil"
 )
 
@@ -20,7 +19,8 @@ import (
 // listAnnotation marks a flag whose value is a comma-separated list. It holds the words that include every other one.
 const listAnnotation = "list"
 
-// markList makes a list flag accumulate when it is repeated. Everything is the word that stands for all values, if any.
+// markList makes a list flag accumulate when it is repeated. The optional last argument is a value, such as "all",
+// that includes every other value.
 func markList(fs *pflag.FlagSet, name string, everything ...string) {
 	_ = fs.SetAnnotation(name, listAnnotation, everything) // the caller has just added the flag
 }
@@ -86,10 +86,9 @@ func joinLists(lists, everything []string) string {
 type outputs struct {
 	names   []string
 	current int
-	stdin   io.Reader       // the real standard input
-	read    bytes.Buffer    // the part of it that earlier runs have consumed
+	stdin   *infile.Replay
 	said    map[string]bool // the lines that earlier runs wrote to standard error
-	saying  []string        // those of the current run
+	saying  []string        // the lines of the current run
 }
 
 // selectOutput sets -o to the name that this run writes.
@@ -98,10 +97,11 @@ func (a *app) selectOutput(cmd *cobra.Command, f *pflag.Flag, names []string) er
 		return fmt.Errorf("-o is given %d times, but %s writes one file", len(names), cmd.CommandPath())
 	}
 	if a.outputs == nil {
-		a.outputs = &outputs{names: names, stdin: a.stdin, said: map[string]bool{}}
+		a.outputs = &outputs{names: names, stdin: infile.NewReplay(a.stdin), said: map[string]bool{}}
+		a.inputs.ReplayPipes()
 	}
 	o := a.outputs
-	a.stdin = io.MultiReader(bytes.NewReader(o.read.Bytes()), io.TeeReader(o.stdin, &o.read))
+	a.stdin = o.stdin.Reader()
 	return f.Value.Set(names[o.current])
 }
 

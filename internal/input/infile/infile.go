@@ -27,7 +27,7 @@ var (
 
 // Open opens an input for reading. If a guarded command is about to replace that file, the error is a *Conflict.
 func Open(name string) (*os.File, error) {
-	file, err := os.Open(name)
+	file, err := openOrReplay(name)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,10 @@ func (c *Conflict) Error() string {
 }
 
 // A Guard holds the inputs and outputs of one command. A nil Guard allows every output.
-type Guard struct{ inputs, outputs fileSet }
+type Guard struct {
+	inputs, outputs fileSet
+	pipes           map[string]*pipe // nil unless ReplayPipes was called
+}
 
 // NewGuard returns a guard that records every input until it is closed.
 func NewGuard() *Guard {
@@ -114,6 +117,9 @@ func (g *Guard) Close() {
 	mu.Lock()
 	defer mu.Unlock()
 	guards = slices.DeleteFunc(guards, func(other *Guard) bool { return other == g })
+	for _, p := range g.pipes {
+		p.file.Close()
+	}
 }
 
 // Claim announces that the named file will be replaced. It returns a *Conflict if the file is an input. Otherwise

@@ -1,0 +1,31 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+)
+
+//testenv:race
+func TestRepeatedOutputRereadsAPipe(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for command, input := range map[string]string{
+		"audit %s":           fine(t, words("lanes --seed 7 -f log")...),
+		"advise --pauses %s": "# recorded: 100d\npause_ms\n" + strings.Repeat("100\n", 30_000) + "20000\n",
+	} {
+		r, w, err := os.Pipe()
+		if err != nil {
+			t.Fatal(err)
+		}
+		go func() {
+			defer w.Close()
+			w.WriteString(input)
+		}()
+		got := fence(words(fmt.Sprintf(command, fmt.Sprint("/dev/fd/", r.Fd())) + " -o a.json -o b.json")...)
+		r.Close()
+		if written := files(t); got.code > exitFound || written["a.json"] == "" || written["a.json"] != written["b.json"] {
+			t.Errorf("%s: exit code %d, or the files differ:\n%s", command, got.code, got.errors)
+		}
+	}
+}
