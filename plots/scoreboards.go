@@ -32,9 +32,9 @@ type Postures struct {
 	Unprotected frame.Frame
 }
 
-// Figure returns the chart of a frame. A column that is not there, a mean that is missing, not finite or below 0,
-// counters of several units, more postures than can be told apart, two rows of one posture and a frame without rows are
-// errors.
+// Figure returns the chart of a frame. It returns an error if the frame is empty, a column is missing, a mean is
+// missing, infinite or negative, the counters have different units, a posture has two rows, or there are too many
+// postures to distinguish.
 func (o Postures) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("postures", f)
 	c := groupChart{t: t, by: cmp.Or(o.By, postureColumn), counters: o.Counters, onAxes: t.scores(),
@@ -73,8 +73,8 @@ type Sources struct {
 	Title    string // default "Sources of failure, one at a time"
 }
 
-// Figure returns the chart of a frame. Its errors are those of Postures; two rows of one source and posture are one
-// too.
+// Figure returns the chart of a frame. It fails like [Postures.Figure], or if two rows have the same source and
+// posture.
 func (o Sources) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("sources", f)
 	c := groupChart{t: t, group: cmp.Or(o.Group, "sources"), by: cmp.Or(o.By, postureColumn), counters: o.Counters,
@@ -125,7 +125,8 @@ type Failover struct {
 	Title    string // default "Failover of the lock service"
 }
 
-// Figure returns the chart of a frame. Its errors are those of Postures; two rows of one kind and posture are one too.
+// Figure returns the chart of a frame. It fails like [Postures.Figure], or if two rows have the same kind of failover
+// and posture.
 func (o Failover) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("failover", f)
 	lost := sliceutil.Where([]string{"lost_updates"}, t.hasAny)

@@ -317,8 +317,9 @@ func (m *model) parameters(p *lease.Params) error {
 		filed, err := sweepspec.BelowFlags(p, m.file, m.a.open)
 		m.filed, errs = filed, append(errs, misplaced("--params", m.file, err))
 	}
+	expressions := m.expressions()
 	for _, a := range fencekit.Parameters() {
-		if m.flags.Changed(a.Name) && !slices.Contains(m.expressions(), a.Name) {
+		if m.flags.Changed(a.Name) && !slices.Contains(expressions, a.Name) {
 			errs = append(errs, setParameter(p, a, m.flags.Lookup(a.Name).Value.String()))
 		}
 	}

@@ -57,8 +57,8 @@ func (w *worker) newRow() design.Row {
 
 // checkParam checks what a parameter needs in any model.
 func checkParam(o Option) error {
-	if !knobName.MatchString(o.name) || duration.Valid(o.name) {
-		return errors.New("a name must be words of letters, digits and _, joined by hyphens, such as max-offset")
+	if !isKnobName(o.name) {
+		return errKnobName
 	}
 	if _, ok := expr.Literal(o.value); !ok {
 		return fmt.Errorf("the default %q must be a number or a duration", o.value)
@@ -107,3 +107,8 @@ func (m Model) unusedParams(words []string) (remarks []string) {
 	}
 	return remarks
 }
+
+var errKnobName = errors.New("a name must be words of letters, digits and _, joined by hyphens, such as max-offset")
+
+// isKnobName reports whether a name can be used in a sweep and in its expressions.
+func isKnobName(name string) bool { return knobName.MatchString(name) && !duration.Valid(name) }

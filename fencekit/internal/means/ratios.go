@@ -80,8 +80,8 @@ func (p *RatioPairs) Add(a, b Ratio) {
 	}
 }
 
-// Difference returns the interval for a's ratio less b's. The kind is that of [Ratios.Interval]. There are no limits
-// unless each treatment has two runs.
+// Difference returns the interval for a's ratio minus b's. See [Ratios.Interval] for kind. The interval has limits only
+// if each treatment has at least two runs.
 func (p *RatioPairs) Difference(kind Kind, level float64) interval.Interval {
 	a, b := &p.a.exposures, &p.b.exposures
 	if a.isPositiveConstant() && b.isPositiveConstant() && p.amounts.differences.N == p.n {
