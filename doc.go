@@ -158,6 +158,7 @@
 //	internal/rarerun     reads the rates of rare sampling, and describes its single runs
 //	internal/signature   the marks by which Fence recognises its own reports
 //	internal/sliceutil   slice functions
+//	internal/spantree    the tree of spans in the log of a trace
 //	internal/swap        sliders that switch between precomputed pictures in a web page
 //	internal/testenv     marks slow tests
 //	internal/textutil    lists, counts and durations in English messages

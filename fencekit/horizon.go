@@ -186,7 +186,7 @@ func worstPilot(ctx context.Context, pilots []pilot, workers int) (worst *pilot,
 
 // describe gives the size of the bias. If several is true, it is the bias of the worst combination.
 func (b bias) describe(several bool) string {
-	what, about, size, where := "late writes", "about", b.late, ""
+	what, about, size, where := "unlocked writes", "about", b.late, ""
 	if b.decides {
 		what, size = measures[b.measure].name, b.size
 	}
@@ -195,8 +195,8 @@ func (b bias) describe(several bool) string {
 	} else if several {
 		about = "up to about"
 	}
-	return fmt.Sprintf("Holds that the horizon cuts off are not counted, so %s are %s %.0f %% too few%s", what, about,
-		max(0, 100*size), where)
+	return fmt.Sprintf("Attempts still running when a trial ends are not counted, which misses %s %.0f %% of the %s%s",
+		about, max(0, 100*size), what, where)
 }
 
 // finishedNote is the part of a caption that names the rule [lease.EndFinish].

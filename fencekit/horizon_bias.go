@@ -26,9 +26,9 @@ var measures = [...]struct {
 	counter lease.Counter
 	limit   float64 // the change above which holds are finished
 }{
-	{"late writes", lease.Unprotected, lease.UnlockedArrived, 0.10},
+	{"unlocked writes", lease.Unprotected, lease.UnlockedArrived, 0.10},
 	{"writes that destroy work", lease.Unprotected, lease.WorkDestroyed, 0.25},
-	{"late writes that pass the check", lease.Check, lease.UnlockedArrived, 0.25},
+	{"unlocked writes that pass the check", lease.Check, lease.UnlockedArrived, 0.25},
 	{"holds", lease.Unprotected, lease.Attempts, 0.25},
 }
 

@@ -147,7 +147,7 @@ func TestOneTableHasOneRule(t *testing.T) {
 func TestATableThatCutsKeepsItsCellsAndCaption(t *testing.T) {
 	e, checks := withSettings(t, "lease=10s")
 	auto := frame.Must(Compare(t.Context(), e))
-	if got := (*checks)[0].Note; !strings.Contains(got, "about 8 % too few") {
+	if got := (*checks)[0].Note; !strings.Contains(got, "about 8 % of the") {
 		t.Errorf("the note is %q", got)
 	}
 	e.Params.End = lease.EndCut
@@ -223,7 +223,7 @@ func TestWarningsAboutTheHorizon(t *testing.T) {
 		"step-every=1h":                                 "gives 0 steps",
 		"step-every=lognormal(1s,4)":                    "step-every",
 		"step-every=1h clock=monotonic":                 "",
-		longPause + "end=cut":                           "about 100 % too few",
+		longPause + "end=cut":                           "about 100 % of the",
 		longPause:                                       "",
 		"pause=pareto(1ms,0.9)":                         "infinite mean",
 		"pause=100h":                                    "still cut off",
@@ -270,8 +270,8 @@ func TestReplacedStagesFinishOrWarn(t *testing.T) {
 	}{
 		"Serve":             {longPause, lease.Parts{Serve: lease.Serve}, want, ""},
 		"Draw":              {"lease=10s", lease.Parts{Draw: longerPauses}, want, ""},
-		"Serve that cannot": {longPause, lease.Parts{Serve: stopsAtHorizon}, 0, "100 % too few; use a longer horizon"},
-		"although asked to": {longPause + "end=finish", lease.Parts{Serve: stopsAtHorizon}, 0, "100 % too few"},
+		"Serve that cannot": {longPause, lease.Parts{Serve: stopsAtHorizon}, 0, "100 % of the; use a longer horizon"},
+		"although asked to": {longPause + "end=finish", lease.Parts{Serve: stopsAtHorizon}, 0, "100 % of the"},
 	} {
 		e, checks := withSettings(t, c.settings)
 		e.Parts = func() lease.Parts { return c.parts }

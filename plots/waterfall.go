@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/spantree"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/numfmt"
@@ -21,12 +21,15 @@ const mostSpans = 50
 // links. The title says which clocks are behind and how many calls failed. Of more than 50 spans it shows 50, from the
 // first trace that has a failure. A log without spans is an error.
 func Waterfall(l *trace.Log) (*Figure, error) {
-	var all []*spanRow
+	var all []*spantree.Span
 	if l != nil {
-		all = depthFirst(readSpans(l))
+		all = spantree.Of(l)
 	}
 	if all == nil {
 		return nil, pkg.In("waterfall").Errorf("the log has no spans; read a trace with package spans")
+	}
+	for _, s := range all {
+		s.Name, s.Service = canvas.Literal(s.Name), canvas.Literal(s.Service)
 	}
 	w := newWaterfall(all)
 	f := rowsFigure(w.body, waterfallTitle(l.Header, all), w.note(l.Header, len(all)), w.alt(), nil)
@@ -34,119 +37,29 @@ func Waterfall(l *trace.Log) (*Figure, error) {
 	return f, nil
 }
 
-// spanRow is a span of a trace.
-type spanRow struct {
-	name, service string
-	start, end    time.Duration
-	moved         time.Duration // how much later it is shown than its clock says
-	failed        bool
-	untimed       bool // its start or its end is unknown
-	parent        *spanRow
-	links         []*spanRow // the spans that it links to
-	linked        bool       // it has no parent, so it is listed below a span that it links to
-	children      []*spanRow
-	order, depth  int
-}
-
-// readSpans returns the spans of a log in the order of their starts.
-func readSpans(l *trace.Log) (all []*spanRow) {
-	byThread, byStart, bySend := map[[2]string]*spanRow{}, map[string]*spanRow{}, map[string]*spanRow{}
-	for _, e := range l.Events {
-		thread, isOfSpan := e.Get("thread")
-		if !isOfSpan {
-			continue
-		}
-		key := [2]string{e.Actor, thread}
-		if byThread[key] == nil {
-			byThread[key] = &spanRow{name: canvas.Literal(thread), service: canvas.Literal(e.Actor)}
-		}
-		s := byThread[key]
-		switch e.Kind {
-		case trace.KindSend:
-			bySend[e.First("msg")] = s
-		case trace.KindRecv:
-			s.receive(e.First("type"), bySend[e.First("msg")])
-		case trace.KindBegin:
-			s.start, s.end, s.moved, s.untimed = e.At, e.At, e.At-e.Clock, e.IsUntimed()
-			first, _, _ := strings.Cut(e.First("after"), ",")
-			s.parent = cmp.Or(s.parent, byStart[first])
-			all = append(all, s)
-			s.order, byStart[e.First("id")] = len(all), s
-		case trace.KindEnd:
-			s.end, s.failed, s.untimed = e.At, e.First("status") == "error", s.untimed || e.IsUntimed()
-			for id := range strings.SplitSeq(e.First("after"), ",") {
-				if id != "" {
-					s.receive("link", byStart[id])
-				}
-			}
-		}
-	}
-	return all
-}
-
-// receive records a message from another span, which may be nil.
-func (s *spanRow) receive(kind string, from *spanRow) {
-	switch {
-	case from == nil || from == s || kind == "reply":
-	case kind == "link":
-		s.links = append(s.links, from)
-	default:
-		s.parent = cmp.Or(s.parent, from)
-	}
-}
-
-// depthFirst lists each span before its children. Only a span that started earlier can be a parent, so there is no
-// cycle.
-func depthFirst(all []*spanRow) (listed []*spanRow) {
-	var stack []*spanRow
-	for _, s := range slices.Backward(all) {
-		isEarlier := func(other *spanRow) bool { return other != nil && 0 < other.order && other.order < s.order }
-		if !isEarlier(s.parent) {
-			s.parent = nil
-		}
-		if i := slices.IndexFunc(s.links, isEarlier); s.parent == nil && i >= 0 {
-			s.parent, s.linked = s.links[i], true
-		}
-		if s.parent == nil {
-			stack = append(stack, s)
-		} else {
-			s.parent.children = append(s.parent.children, s)
-		}
-	}
-	for len(stack) > 0 {
-		s := stack[len(stack)-1]
-		stack = append(stack[:len(stack)-1], s.children...)
-		if s.parent != nil {
-			s.depth = s.parent.depth + 1
-		}
-		listed = append(listed, s)
-	}
-	return listed
-}
-
 // waterfall holds the spans that are drawn.
 type waterfall struct {
-	rows     []*spanRow
-	failure  *spanRow // the first, which is drawn in vermilion
+	rows     []*spantree.Span
+	failure  *spantree.Span // the first, which is drawn in vermilion
 	from, to time.Duration
 }
 
-func newWaterfall(all []*spanRow) *waterfall {
+func newWaterfall(all []*spantree.Span) *waterfall {
 	w := &waterfall{rows: all}
-	failure := slices.IndexFunc(all, func(s *spanRow) bool { return s.failed })
+	failure := slices.IndexFunc(all, func(s *spantree.Span) bool { return s.Failed })
 	if failure >= 0 {
 		w.failure = all[failure]
 	}
 	if len(all) > mostSpans {
 		first := max(failure, 0)
-		for all[first].depth > 0 && failure-first < mostSpans-1 {
+		for all[first].Depth > 0 && failure-first < mostSpans-1 {
 			first--
 		}
 		w.rows = all[first:min(first+mostSpans, len(all))]
 	}
-	w.from, w.to = w.rows[0].start, w.rows[0].end
+	w.from, w.to = w.rows[0].Start, w.rows[0].End
 	for _, s := range w.rows {
-		w.from, w.to = min(w.from, s.start), max(w.to, s.end)
+		w.from, w.to = min(w.from, s.Start), max(w.to, s.End)
 	}
 	return w
 }
@@ -155,7 +68,7 @@ func newWaterfall(all []*spanRow) *waterfall {
 func roughly(d time.Duration) string { return lasting(time.Duration(numfmt.Round(float64(d), 3))) }
 
 // waterfallTitle says which clocks are behind and how many calls failed, or else how long the first span took.
-func waterfallTitle(h trace.Header, all []*spanRow) string {
+func waterfallTitle(h trace.Header, all []*spantree.Span) string {
 	var params struct {
 		Shifts []struct {
 			Service string
@@ -173,7 +86,7 @@ func waterfallTitle(h trace.Header, all []*spanRow) string {
 		findings = append(findings, "the clock of "+canvas.Literal(canvas.Clip(shift.Service, 40))+" is about "+
 			roughly(time.Duration(shift.Ms*1e6))+" behind")
 	}
-	if n := sliceutil.Count(all, func(s *spanRow) bool { return s.failed }); n > 1 {
+	if n := sliceutil.Count(all, func(s *spantree.Span) bool { return s.Failed }); n > 1 {
 		findings = append(findings, counted(n, "call")+" failed")
 	} else if n == 1 {
 		findings = append(findings, "one call failed")
@@ -181,8 +94,8 @@ func waterfallTitle(h trace.Header, all []*spanRow) string {
 	if findings != nil {
 		return textutil.Capitalize(strings.Join(findings, ", and "))
 	}
-	if first := all[0]; !first.untimed && len(first.name) <= 60 {
-		return "No call failed, and " + first.name + " took " + roughly(first.end-first.start)
+	if first := all[0]; !first.Untimed && len(first.Name) <= 60 {
+		return "No call failed, and " + first.Name + " took " + roughly(first.End-first.Start)
 	}
 	return "No call failed"
 }
@@ -190,10 +103,10 @@ func waterfallTitle(h trace.Header, all []*spanRow) string {
 func (w *waterfall) note(h trace.Header, spans int) string {
 	var moved, links, remarks string
 	for _, s := range w.rows {
-		if s.moved > 0 {
+		if s.Moved > 0 {
 			moved = "Spans are moved so that none starts before its cause"
 		}
-		if s.links != nil {
+		if s.Links != nil {
 			links = "An arrow is a link"
 		}
 	}
@@ -208,12 +121,12 @@ func (w *waterfall) note(h trace.Header, spans int) string {
 }
 
 func (w *waterfall) alt() string {
-	parts := sliceutil.Map(w.rows, func(s *spanRow) string {
-		text := s.name + " in " + s.service
-		if !s.untimed {
-			text += " starts at " + roughly(s.start-w.from) + " and takes " + roughly(s.end-s.start)
+	parts := sliceutil.Map(w.rows, func(s *spantree.Span) string {
+		text := s.Name + " in " + s.Service
+		if !s.Untimed {
+			text += " starts at " + roughly(s.Start-w.from) + " and takes " + roughly(s.End-s.Start)
 		}
-		if s.failed {
+		if s.Failed {
 			text += ", and fails"
 		}
 		return text

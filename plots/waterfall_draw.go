@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 
+	"fence/internal/spantree"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -22,57 +23,50 @@ type waterfallLayout struct {
 	services, bars vg.Length // where these columns begin
 	width          vg.Length
 	shallowest     int
-	drawn          map[*spanRow]vg.Rectangle // the bars so far
+	drawn          map[*spantree.Span]vg.Rectangle // the bars so far
 }
 
 // body implements chart.Rows.
 func (w *waterfall) body(p *canvas.Renderer, width vg.Length) (rows []chart.Row) {
-	l := &waterfallLayout{waterfall: w, p: p, width: width, drawn: map[*spanRow]vg.Rectangle{}}
+	l := &waterfallLayout{waterfall: w, p: p, width: width, drawn: map[*spantree.Span]vg.Rectangle{}}
 	em, plain := p.TickSize, p.TextStyle(p.TickSize, p.Ink)
-	l.shallowest = slices.MinFunc(w.rows, func(a, b *spanRow) int { return a.depth - b.depth }).depth
+	l.shallowest = slices.MinFunc(w.rows, func(a, b *spantree.Span) int { return a.Depth - b.Depth }).Depth
 	var services vg.Length
 	for _, s := range w.rows {
-		l.services = max(l.services, l.indent(s)+plain.Width(s.label()))
-		services = max(services, plain.Width(s.service))
+		l.services = max(l.services, l.indent(s)+plain.Width(s.Label()))
+		services = max(services, plain.Width(s.Service))
 	}
 	l.services = min(l.services, 0.38*width) + 0.7*em
 	l.bars = l.services + min(services, 0.17*width) + 0.7*em
 	rows = append(rows, chart.Row{Height: 0.4 * em})
 	moved := map[string]bool{}
 	for _, s := range w.rows {
-		if s.links != nil { // space for the arrow
+		if s.Links != nil { // space for the arrow
 			rows = append(rows, chart.Row{Height: 0.8 * em})
 		}
-		firstMoved := s.moved > 0 && !moved[s.service]
-		moved[s.service] = moved[s.service] || firstMoved
+		firstMoved := s.Moved > 0 && !moved[s.Service]
+		moved[s.Service] = moved[s.Service] || firstMoved
 		draw := func(strip chart.Strip) { l.drawSpan(strip, s, firstMoved) }
 		rows = append(rows, chart.Row{Height: 1.5 * em, Draw: draw})
 	}
 	return append(rows, chart.Row{Height: 0.8 * em, Draw: l.drawLinks}, chart.Row{Height: 1.3 * em, Draw: l.drawAxis})
 }
 
-func (s *spanRow) label() string {
-	if s.linked {
-		return s.name + " (link)"
-	}
-	return s.name
-}
-
-func (l *waterfallLayout) indent(s *spanRow) vg.Length {
-	return min(0.6*l.p.TickSize*vg.Length(s.depth-l.shallowest), 0.18*l.width)
+func (l *waterfallLayout) indent(s *spantree.Span) vg.Length {
+	return min(0.6*l.p.TickSize*vg.Length(s.Depth-l.shallowest), 0.18*l.width)
 }
 
 func (l *waterfallLayout) x(at time.Duration) vg.Length {
 	return l.bars + (l.width-l.bars-1)*vg.Length(float64(at-l.from)/float64(max(l.to-l.from, 1)))
 }
 
-func (l *waterfallLayout) drawSpan(strip chart.Strip, s *spanRow, firstMoved bool) {
+func (l *waterfallLayout) drawSpan(strip chart.Strip, s *spantree.Span, firstMoved bool) {
 	p, em := l.p, l.p.TickSize
 	name, muted := p.TextStyle(em, p.Ink), p.TextStyle(em, p.Muted)
-	strip.Text(name, l.indent(s), canvas.Left, canvas.Elide(name, s.label(), l.services-l.indent(s)-0.5*em))
-	strip.Text(muted, l.services, canvas.Left, canvas.Elide(muted, s.service, l.bars-l.services-0.5*em))
-	from, fill, failed := l.x(s.start), canvas.Mix(p.Background, blueInk(p), 0.7), p.Ink
-	to := max(l.x(s.end), from+chart.BarLength(1, 0))
+	strip.Text(name, l.indent(s), canvas.Left, canvas.Elide(name, s.Label(), l.services-l.indent(s)-0.5*em))
+	strip.Text(muted, l.services, canvas.Left, canvas.Elide(muted, s.Service, l.bars-l.services-0.5*em))
+	from, fill, failed := l.x(s.Start), canvas.Mix(p.Background, blueInk(p), 0.7), p.Ink
+	to := max(l.x(s.End), from+chart.BarLength(1, 0))
 	if s == l.failure {
 		fill, failed = harmInk(p), harmInk(p)
 	}
@@ -93,14 +87,14 @@ func (l *waterfallLayout) drawSpan(strip chart.Strip, s *spanRow, firstMoved boo
 			from += pad + strip.Text(style, from+pad, canvas.Left, words)
 		}
 	}
-	if s.failed {
+	if s.Failed {
 		remark(p.Bold(p.NoteSize, failed), "failed")
 	}
 	if firstMoved {
-		by := "moved by " + roughly(s.moved)
+		by := "moved by " + roughly(s.Moved)
 		remark(p.Bold(p.NoteSize, timeInk(p)), "clock "+by, by, "moved")
 	}
-	if s.untimed {
+	if s.Untimed {
 		remark(p.TextStyle(p.NoteSize, p.Muted), "time unknown", "?")
 	}
 }
@@ -109,7 +103,7 @@ func (l *waterfallLayout) drawSpan(strip chart.Strip, s *spanRow, firstMoved boo
 func (l *waterfallLayout) drawLinks(strip chart.Strip) {
 	p, left := l.p, mostLinks
 	for _, s := range l.rows {
-		for _, link := range s.links {
+		for _, link := range s.Links {
 			source, shown := l.drawn[link]
 			if !shown || left == 0 {
 				continue

@@ -29,6 +29,12 @@ func acceptSynonyms(cmd *cobra.Command) {
 			}
 		}
 	}
+	if fs.Lookup("pause-p") != nil && fs.Lookup("pauses") == nil { // as in fence advise
+		fs.Func("pauses", "the same as --pause 'file(FILE)'", func(name string) error {
+			return fs.Set("pause", "file("+name+")")
+		})
+		fs.Lookup("pauses").Hidden = true
+	}
 	fs.SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
 		if own, ok := meant[name]; ok {
 			name = own

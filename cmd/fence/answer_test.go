@@ -70,11 +70,11 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"margin --trials 1000 --margins 1s,0s": "No margin up to 1 s stops all the damage.",
 		"drift --trials 100":                   "100 trials are too few to show that a margin absorbs clock drift.",
 		"failover -f md":                       "A failover that loses tokens breaks fencing.",
-		"failover --postures unprotected":      "With no protection, lost tokens make no clear difference in these",
+		"failover --postures unprotected":      "150 trials are too few to show whether lost tokens add to the",
 		"explain --seed 7 --posture check":     "C1 is paused until its lease is over, and the check aborts its write.",
 		"explain --seed 7 --sources none":      "C1 writes while it holds the lock",
-		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With 5 processes, the mean of " +
-			`"messages per entry" ranges from 3 to 8. Lowest: coordinator.`,
+		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With 5 processes, one entry to " +
+			"the critical section costs 3 to 8 messages. Only ricart-agrawala (8) is also fair.",
 		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
 		"run mutex/coordinator --until 3ms":     "In this unfinished run, ",
@@ -101,6 +101,26 @@ func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
 	lost := fine(t, words("failover --trials 20 --rmw --brief")...)
 	if !strings.Contains(strings.Join(strings.Fields(lost), " "), "Updates are lost too") {
 		t.Errorf("want a word on lost updates, got\n%s", lost)
+	}
+}
+
+func TestScreensHideNoDamage(t *testing.T) {
+	for line, want := range map[string]string{
+		"grid --vary rmw=false,true":                                      "with fencing and rmw true, an update is lost 163 times",
+		"margin --postures check+fencing,check --trials 2000":             "No margin stops all the damage",
+		"margin --trials 5":                                               "5 trials are too few",
+		"margin --trials 2000 --margins 0s,9s":                            "Only a margin that aborts every write",
+		"compare --postures unprotected,check --trials 5":                 "5 trials are too few",
+		"compare --margin 10s":                                            "aborts every write",
+		"failover --trials 1":                                             "One trial is too few",
+		"drift --clock monotonic --trials 3000":                           "even without a margin",
+		"explain --seed 3 --failover lossy --posture fencing":             "Token 12 was granted twice",
+		"grid --vary margin=0s,1ms --versus margin:0s --postures fencing": "no row differs from margin 0 s",
+		"grid --vary margin=0s,1s --versus margin:0s":                     "too few trials to show a difference",
+		"control --early-release":                                         "do not all face the same races",
+		"compare --pauses ../../data/drawn-pauses.csv":                    "drawn-pauses.csv",
+	} {
+		mentions(t, fine(t, words(line+" --brief")...), want)
 	}
 }
 

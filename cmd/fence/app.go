@@ -148,10 +148,10 @@ func newRoot(a *app) *cobra.Command {
 	root.PersistentPreRunE = a.mergeRepeated
 	addCommands(a, root)
 	acceptSynonyms(root)
-	args, shortHelp := a.helpArguments()
+	args, help := a.helpArguments()
 	shell.Prepare(root, args, a.stdout, a.stderr)
-	if shortHelp {
-		a.shortenHelp(root)
+	if help != nil {
+		a.setHelp(root, help)
 	}
 	root.SetHelpCommand(helpCommand(root))
 	refuseShells(root)

@@ -124,10 +124,8 @@ func (c *causality) run(name string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	if question == "" && c.o.wantsBrief() && !c.in.given("stamps") && h.WrongStamps() == nil {
-		if screen := h.Waterfall(); screen != nil {
-			return c.o.writeBrief(screen)
-		}
+	if question == "" && c.o.wantsBrief() && !c.in.given("stamps", "width") && h.WrongStamps() == nil {
+		return c.o.writeBrief(h.Brief())
 	}
 	t, err := c.answer(h, l, question)
 	if err != nil {
@@ -190,7 +188,9 @@ func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (*d
 		return h.Steps(), nil
 	}
 	if c.o.isTable() && !c.o.isData() {
-		return h.Whole(c.o.textLanes(l, c.width)), nil
+		t := h.Whole(c.o.textLanes(l, c.width))
+		t.Answer = h.Answer()
+		return t, nil
 	}
 	return nil, nil
 }
@@ -199,7 +199,7 @@ func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (*d
 const mostPictured = 25_000
 
 func (c *causality) picture(h *causalview.Log, l *trace.Log) error {
-	ofSpans, title := l.Header.Family == spans.Family, h.Name
+	ofSpans := l.Header.Family == spans.Family
 	if ofSpans && !c.in.given(lanesFlags...) {
 		figure, err := plots.Waterfall(l)
 		if err != nil {
@@ -216,10 +216,7 @@ func (c *causality) picture(h *causalview.Log, l *trace.Log) error {
 	if (ofSpans || len(l.Events) > largeLog || l.IsLease()) && !c.in.given("stamps") {
 		h.Stamps = "none"
 	}
-	if title == "-" {
-		title = ""
-	}
-	drawing, err := h.Picture(title, c.byOrder)
+	drawing, err := h.Picture(strings.TrimSuffix(h.Answer(), "."), c.byOrder)
 	if err != nil {
 		return err
 	}

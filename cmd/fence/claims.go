@@ -17,6 +17,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )
@@ -42,6 +43,7 @@ nothing: it computes the prediction intervals again, from trials with other seed
 	}
 	o := addOutput(a, cmd, tableForms...)
 	addAll(o, cmd, "show every claim")
+	addBrief(o, cmd)
 	fs := cmd.Flags()
 	fs.StringVar(&only, "only", "", "check only the claims with these `ids`, separated by commas")
 	markList(fs, "only")
@@ -149,7 +151,16 @@ func (o *output) claims(opt claims.Options) error {
 		return bad
 	}
 	f = f.WithCaption(fmt.Sprintf("seed %d; %s", opt.Seed, trace.Program))
-	show := func(frame.Frame) *document.Table { return o.firstClaims(results) }
+	screen := screens.Claims(results)
+	if err == nil && o.wantsBrief() {
+		screen.Ran = f.Caption()
+		return cmp.Or(o.writeBrief(screen), foundFailures(results))
+	}
+	show := func(frame.Frame) *document.Table {
+		t := o.firstClaims(results)
+		t.Answer = screen.Answer
+		return t
+	}
 	if err := cmp.Or(o.rows(views.Origin{Seed: &opt.Seed}, f, show), err); err != nil {
 		return err
 	}
@@ -168,6 +179,11 @@ func (o *output) summary(results []claims.Result) error {
 	} else {
 		fmt.Fprintf(o.a.stdout, "\n%s\n%s\n", scope, claims.Summary(results))
 	}
+	return foundFailures(results)
+}
+
+// foundFailures returns errFound if a claim fails.
+func foundFailures(results []claims.Result) error {
 	if failed(results) > 0 {
 		return errFound
 	}

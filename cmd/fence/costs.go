@@ -202,8 +202,8 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions)
 		a.remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' " +
 			"--set 'pause-every=exp(5m)' --set pause=20s, and make lead much longer than the lease")
 	}
-	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options.Settings[0])
-	if o.wantsBrief() && options.Versus == "" && !leads(f, options.Settings) { // these ask for several measures
+	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options)
+	if o.wantsBrief() {
 		return o.writeBrief(screen)
 	}
 	return o.rows(views.OriginOfCosts(f, options, rows), rows, func(rows frame.Frame) *document.Table {

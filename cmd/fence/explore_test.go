@@ -180,7 +180,8 @@ func TestExploreInterrupted(t *testing.T) {
 	r := stopped(t, args...)
 	if !strings.HasPrefix(r.errors, "fence: interrupted after ") || !strings.HasSuffix(r.errors,
 		" states; the verdicts below cover only the states explored so far\n") ||
-		!strings.Contains(r.out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.out, " in an execution; interrupted\n") {
+		!strings.Contains(r.out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.out,
+		" in an execution; interrupted\n") {
 		t.Errorf("got %s and\n%s", r.errors, r.out)
 	}
 	for _, to := range []string{"x.csv", "x.svg"} {

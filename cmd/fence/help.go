@@ -18,33 +18,45 @@ import (
 
 // This file has the short help, which fits on one screen. Like a result, it is shown on a terminal or with --brief.
 
-// helpArguments removes --all and --brief from a request for help, since not every command has these flags. It reports
-// whether the help should be short.
-func (a *app) helpArguments() (args []string, short bool) {
+// A helpScreen composes the help of a command.
+type helpScreen func(*cobra.Command) *document.Brief
+
+// helpArguments removes --all and --brief from a request for help, since not every command has these flags. It also
+// returns the help to show, or nil for the plain one that a pipe gets and that the man pages are made from.
+func (a *app) helpArguments() ([]string, helpScreen) {
 	isForm := func(arg string) bool { return arg == "--all" || arg == "--brief" }
-	args = slices.DeleteFunc(slices.Clone(a.args), isForm)
-	if len(args) > 0 && args[0] != "help" && !slices.Contains(args, "-h") && !slices.Contains(args, "--help") {
-		return a.args, shell.IsTerminal(a.stdout) // a group of commands may still show its help
+	args := slices.DeleteFunc(slices.Clone(a.args), isForm)
+	switch {
+	case len(args) > 0 && args[0] != "help" && !slices.Contains(args, "-h") && !slices.Contains(args, "--help"):
+		args = a.args // a group of commands may still show its help
+	case slices.Contains(a.args, "--all"):
+		return args, fullHelpScreen
+	case slices.Contains(a.args, "--brief"):
+		return args, shortHelpScreen
 	}
-	return args, !slices.Contains(a.args, "--all") && (slices.Contains(a.args, "--brief") || shell.IsTerminal(a.stdout))
+	if shell.IsTerminal(a.stdout) {
+		return args, shortHelpScreen
+	}
+	return args, nil
 }
 
-// shortenHelp makes the program and its commands show the short help.
-func (a *app) shortenHelp(root *cobra.Command) {
-	full := root.HelpFunc()
+// setHelp makes the program and its commands show a help screen.
+func (a *app) setHelp(root *cobra.Command, screen helpScreen) {
+	plain := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		var b *document.Brief
-		switch {
-		case cmd == root:
-			b = programHelpScreen(root)
-		case cmd.GroupID == "" && cmd.Parent() == root || cmd.Parent().Name() == "completion":
-			full(cmd, args) // cobra's own commands
+		if cmd != root && (cmd.GroupID == "" && cmd.Parent() == root || cmd.Parent().Name() == "completion") {
+			plain(cmd, args) // cobra's own commands
 			return
-		default:
-			b = commandHelpScreen(cmd)
 		}
-		_ = b.Write(a.stdout, a.screen()) // cobra has no way to report an error of the help
+		_ = screen(cmd).Write(a.stdout, a.screen()) // cobra has no way to report an error of the help
 	})
+}
+
+func shortHelpScreen(cmd *cobra.Command) *document.Brief {
+	if cmd.HasParent() {
+		return commandHelpScreen(cmd)
+	}
+	return programHelpScreen(cmd)
 }
 
 // firstSteps are the command lines that the program's help suggests.
@@ -64,7 +76,7 @@ var moreCommands = [][2]string{
 	{"Your own system", "causality history clock graph step measure"},
 	{"Algorithms", "costs snapshot time gps atomicity promises"},
 	{"Pages to share", "report player"},
-	{"Fence itself", "claims control columns version completion"},
+	{"Fence itself", "claims control version completion"},
 }
 
 func programHelpScreen(root *cobra.Command) *document.Brief {
@@ -99,8 +111,8 @@ var flagGroups = [][2]string{
 	{"Clients", "clients lease margin think work writes gap clock early-release"},
 	{"Faults", "sources pause pause-p pause-rate wire wire-off step step-every drift failover failover-every " +
 		"failover-loses"},
-	{"Rules", "posture postures release rmw fence"},
-	{"Trials", "trials seed horizon end sampling workers params print-params schedule"},
+	{"Rules", "posture postures release rmw fence end sampling"},
+	{"Trials", "trials seed horizon workers params print-params schedule"},
 	{"Input", "map words timeline trace trust-status allow-missing-parents"},
 	{"Output", "all brief wide output format quiet"},
 	{"Pictures", "per theme title width height dpi legend lane-names own-clocks by-order"},
@@ -129,11 +141,39 @@ func commonModelFlags() [][2]string {
 		{"margin", "the check aborts unless more than this is left"}, {"pause", "length of a pause"}}
 }
 
+// visibleFlags returns the flags that the help lists: the command's own, and then those of flagGroups in that order.
+func visibleFlags(cmd *cobra.Command) (flags []*pflag.Flag) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden && f.Name != "help" {
+			flags = append(flags, f)
+		}
+	})
+	var order []string
+	for _, g := range flagGroups {
+		order = append(order, strings.Fields(g[1])...)
+	}
+	position := func(f *pflag.Flag) int {
+		if groupOf(cmd, f) == "" {
+			return -1
+		}
+		return slices.Index(order, f.Name)
+	}
+	slices.SortStableFunc(flags, func(f, g *pflag.Flag) int { return position(f) - position(g) })
+	return flags
+}
+
+// helpTitle returns the first lines of a command's help.
+func helpTitle(cmd *cobra.Command) *document.Brief {
+	b := &document.Brief{Answer: cmd.Short + "."}
+	if f := cmd.Flags().Lookup("postures"); f != nil && !f.Hidden {
+		b.Detail = "A posture is a way to protect the data, such as an expiry check or fencing."
+	}
+	return b
+}
+
 // commandHelpScreen describes as many of a command's flags as fit, and names the others.
 func commandHelpScreen(cmd *cobra.Command) *document.Brief {
-	var flags []*pflag.Flag
-	cmd.Flags().VisitAll(func(f *pflag.Flag) { flags = append(flags, f) })
-	flags = slices.DeleteFunc(flags, func(f *pflag.Flag) bool { return f.Hidden || f.Name == "help" })
+	flags := visibleFlags(cmd)
 	common := sliceutil.Where(flags, func(f *pflag.Flag) bool { return groupOf(cmd, f) == "" })
 	slices.SortStableFunc(common, func(f, g *pflag.Flag) int { // the most used in the examples first
 		return strings.Count(cmd.Example, " "+flagName(g)+" ") - strings.Count(cmd.Example, " "+flagName(f)+" ")
@@ -155,7 +195,7 @@ func commandHelpScreen(cmd *cobra.Command) *document.Brief {
 	for _, example := range examples[:min(2, len(examples))] {
 		usage = append(usage, document.Line{Prefix: document.Styled("  ", 0), Text: document.Styled(example, 0)})
 	}
-	b := &document.Brief{Answer: cmd.Short + "."}
+	b := helpTitle(cmd)
 	for n := len(common); n >= 0; n-- {
 		more := helpSection("More flags", display.Dim, groupedFlags(cmd, flags, common[:n]))
 		b.More = fmt.Sprintf(`"%s -h --all" says more.`, cmd.CommandPath())
@@ -164,13 +204,29 @@ func commandHelpScreen(cmd *cobra.Command) *document.Brief {
 			pointer := fmt.Sprintf(`, which "%s -h --all" describes`, cmd.CommandPath())
 			more[0].Text = append(more[0].Text, document.Span{Text: pointer, Style: display.Dim})
 		}
-		b.Body = []document.Block{usage, subcommands(cmd),
-			helpSection("Common flags", 0, sliceutil.Map(common[:n], describeFlag)), more}
+		described := append(sliceutil.Map(common[:n], describeFlag), outputRow(cmd)...)
+		b.Body = []document.Block{usage, subcommands(cmd), helpSection("Common flags", 0, described), more}
 		if b.Fits() {
 			break
 		}
 	}
 	return b
+}
+
+// outputRow describes -o by the usual file endings that a command writes. It returns no row if there are none.
+func outputRow(cmd *cobra.Command) [][2]string {
+	format := cmd.Flags().Lookup("format")
+	if format == nil || cmd.Flags().Lookup("output") == nil {
+		return nil
+	}
+	usual := strings.Fields(".csv .json .md .html .tex .log .png .svg .pdf .eps")
+	written := sliceutil.Where(usual, func(ending string) bool {
+		return slices.Contains(format.Annotations["words"], extensions[ending])
+	})
+	if written == nil {
+		return nil
+	}
+	return [][2]string{{"-o FILE", "Write " + strings.ReplaceAll(textutil.Join(written, "or"), ",", "")}}
 }
 
 // subcommands describes the commands of a group, with one line for each if there are many.
@@ -186,10 +242,16 @@ func subcommands(cmd *cobra.Command) document.Prose {
 
 // describeFlag returns a flag with its argument, and the first clause of its usage with its default.
 func describeFlag(f *pflag.Flag) [2]string {
-	argument, usage := pflag.UnquoteUsage(f)
-	placeholders := map[string]string{"int": "N", "duration": "TIME", "bool": " "}
-	argument = cmp.Or(placeholders[argument], strings.ToUpper(argument))
+	_, usage := pflag.UnquoteUsage(f)
 	usage, _, _ = strings.Cut(usage, "; ")
+	return flagRow(f, usage)
+}
+
+// flagRow returns a flag with its argument, and a usage with the flag's default.
+func flagRow(f *pflag.Flag, usage string) [2]string {
+	argument, _ := pflag.UnquoteUsage(f)
+	placeholders := map[string]string{"int": "N", "float": "X", "string": "TEXT", "duration": "TIME", "bool": " "}
+	argument = cmp.Or(placeholders[argument], strings.ToUpper(argument))
 	usage = textutil.Capitalize(usage)
 	if !slices.Contains([]string{"", "[]", "false", "0"}, f.DefValue) {
 		usage += " [" + f.DefValue + "]"

@@ -40,7 +40,7 @@ func TestFilesRecordThatHoldsWereFinished(t *testing.T) {
 			if err != nil || strings.Contains(string(meta), `"end": "finish"`) != want {
 				t.Errorf("%s --end %s: %v, %.600s", line, end, err, meta)
 			}
-			if strings.Contains(r.errors, "100 % too few") == want {
+			if strings.Contains(r.errors, "misses about 100 %") == want {
 				t.Errorf("%s --end %s: the warnings are %q", line, end, r.errors)
 			}
 		}
@@ -59,11 +59,13 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "so late writes are about 8 % too few; --end finish counts them."
-	if r := fence("compare", "--lease", "10s", "--trials", "5"); !strings.Contains(r.out, note) || r.errors != "" {
+	const note = "which misses about 8 % of the unlocked writes; --end finish counts them."
+	r := fence("compare", "--lease", "10s", "--trials", "5")
+	mentions(t, r.out, note)
+	if r.errors != "" {
 		t.Errorf("got %s%s", r.out, r.errors)
 	}
-	if r := fence("compare"); strings.Contains(r.out, "horizon") || r.errors != "" {
+	if r := fence("compare"); strings.Contains(r.out, "--end") || r.errors != "" {
 		t.Errorf("the published experiment prints %s%s", r.out, r.errors)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strconv"
@@ -19,6 +20,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
@@ -80,6 +82,7 @@ The drawing shows the time around that event, unless --from or --to is given.`,
 		"pictures: draw one annotated race, with and without fencing, instead of every event")
 	l.m = addModel(a, l.cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
 	l.o = addOutput(a, l.cmd, withPictures(laneForms)...)
+	addBrief(l.o, l.cmd)
 	addLaneLook(l.o, l.cmd, "story")
 	l.cmd.RunE = func(*cobra.Command, []string) error { return l.run() }
 	return l.cmd
@@ -207,11 +210,20 @@ func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 	if write := logWriters[l.o.format]; write != nil {
 		return l.o.log(write, log)
 	}
-	about := outcome(e)
+	counts := e.Runner().Trial(e.Seed)[0]
+	answer := cmp.Or(l.rare.about, screens.TrialAnswer(counts, e.Postures[0]))
+	if l.o.wantsBrief() { // the drawing is the result, so it is never cut; only the counters are left out
+		l.o.briefed = true
+		return l.o.whole(func(w io.Writer) error {
+			drawing := document.Code(trace.ASCII(log, l.window) + e.Describe() + "\n")
+			return document.Of(document.Lines{answer}, drawing).Write(w, "txt", l.o.screen())
+		})
+	}
+	about := outcome(counts, e.Postures[0])
 	if l.window.From > 0 || l.window.To > 0 {
 		about = "in the whole run " + about
 	}
-	t := &document.Table{Answer: l.rare.about, Caption: e.Describe() + "; " + about,
+	t := &document.Table{Answer: answer, Caption: e.Describe() + "; " + about,
 		Drawing: trace.ASCII(log, l.window)}
 	return l.o.cells(t)
 }

@@ -91,7 +91,8 @@ func whole(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return holds(content, "<svg ", "<text ", "key=\"Software\">fence 0.4.0<", "key=\"Parameters\">{", "key=\"Seed\">")
+				return holds(content, "<svg ", "<text ", "key=\"Software\">fence 0.4.0<", "key=\"Parameters\">{",
+					"key=\"Seed\">")
 			} else if err != nil {
 				return err
 			}

@@ -12,6 +12,7 @@ import (
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
+	"fence/internal/rarerun"
 )
 
 // question holds the flags --versus and --precision of a grid.
@@ -78,4 +79,19 @@ func (q *question) table(f frame.Frame, axes []string) *document.Table {
 		return views.Grid(f, axes)
 	}
 	return views.GridRates(f, axes, len(q.versus) > 0)
+}
+
+// preciseColumn returns the column of the first measure that has a precision, or "". For a counter, that is its rate.
+func (q *question) preciseColumn(f frame.Frame) string {
+	if len(q.precisions) == 0 {
+		return ""
+	}
+	name, _, _ := strings.Cut(q.precisions[0], ":")
+	if _, err := fencekit.ParseCounter(name); err != nil {
+		return name
+	}
+	if rarerun.HasRates(f) {
+		return name + "_per_year"
+	}
+	return name + "_per_trial"
 }

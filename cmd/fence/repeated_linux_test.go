@@ -24,7 +24,8 @@ func TestRepeatedOutputRereadsAPipe(t *testing.T) {
 		}()
 		got := fence(words(fmt.Sprintf(command, fmt.Sprint("/dev/fd/", r.Fd())) + " -o a.json -o b.json")...)
 		r.Close()
-		if written := files(t); got.code > exitFound || written["a.json"] == "" || written["a.json"] != written["b.json"] {
+		written := files(t)
+		if got.code > exitFound || written["a.json"] == "" || written["a.json"] != written["b.json"] {
 			t.Errorf("%s: exit code %d, or the files differ:\n%s", command, got.code, got.errors)
 		}
 	}

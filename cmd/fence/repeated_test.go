@@ -111,7 +111,7 @@ func TestSlipsNameTheRemedy(t *testing.T) {
 }
 
 func TestExplainDrawsItsAttempt(t *testing.T) {
-	for args, want := range map[string]string{"": "token 18", "--posture check --attempt C1.4": "Attempt C1.4"} {
+	for args, want := range map[string]string{"": "token 18", "--posture check --attempt C1.4": "aborts its"} {
 		if out := fine(t, words("explain --seed 7 -f svg "+args)...); !strings.Contains(out, want) {
 			t.Errorf("%q: the picture lacks %q", args, want)
 		}

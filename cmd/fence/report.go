@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
-	"fence/cmd/shell"
 	"fence/fencekit/claims"
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
@@ -47,7 +47,12 @@ about the published parameters.`,
 	fs.Var(&workers, "workers",
 		"number of trials to run in parallel; 0 means one per core; results do not depend on it")
 	fs.BoolVarP(&a.quiet, "quiet", "q", false, "do not print progress to standard error")
+	o := &output{a: a, format: "table"}
+	addBrief(o, cmd)
 	cmd.RunE = func(*cobra.Command, []string) error {
+		if err := o.checkBrief(); err != nil {
+			return err
+		}
 		opt, err := claimOptions(m.seed.value, workers.value, "")
 		if err != nil {
 			return err
@@ -64,14 +69,14 @@ about the published parameters.`,
 			return errors.New(`output = "": must be the name of a folder`)
 		}
 		opt.Parts = a.parts
-		return a.report(dir, e.Params, leasereport.Options{Options: opt, Command: a.command(), Trials: a.most,
+		return a.report(o, dir, e.Params, leasereport.Options{Options: opt, Command: a.command(), Trials: a.most,
 			DPI: a.dpi, OnHorizon: m.warnOfHorizon})
 	}
 	return cmd
 }
 
 // report writes a report and then prints it, so that whoever reads the first lines and no more has the files all the same.
-func (a *app) report(dir string, p lease.Params, opt leasereport.Options) error {
+func (a *app) report(o *output, dir string, p lease.Params, opt leasereport.Options) error {
 	folder, err := a.unfinished.CreateFolder(dir)
 	if err != nil {
 		return err
@@ -93,19 +98,24 @@ func (a *app) report(dir string, p lease.Params, opt leasereport.Options) error 
 	if err != nil {
 		return err
 	}
-	open := "Every table, figure and claim: open " + filepath.Join(dir, "index.html") + "\n"
-	shown, last := r.Page, open+"written to "+dir+"\n"
-	if shell.IsTerminal(a.stdout) {
-		shown, last = r.Brief, open
-	}
-	if r.Claims != nil {
-		last += claims.Summary(r.Claims) + "\n"
-	}
-	if err := document.Of(append(shown.Parts, document.Code(last))...).Write(a.stdout, "txt", screen); err != nil {
+	if err := a.printReport(o, r, dir); err != nil {
 		return fmt.Errorf("the report was written to %s, but printing it failed: %w", dir, err)
 	}
-	if failed(r.Claims) > 0 {
-		return errFound
+	return foundFailures(r.Claims)
+}
+
+// printReport prints a report that has been saved in dir.
+func (a *app) printReport(o *output, r *leasereport.Report, dir string) error {
+	open, summary := "Every table, figure and claim: open "+filepath.Join(dir, "index.html"), ""
+	if r.Claims != nil {
+		summary = claims.Summary(r.Claims)
 	}
-	return nil
+	if o.wantsBrief() {
+		r.Screen.Body = append(r.Screen.Body, document.Sentences(open, summary))
+		r.Screen.More = "--all prints every table."
+		return o.writeBrief(r.Screen)
+	}
+	last := document.Code(strings.TrimSuffix(open+"\nwritten to "+dir+"\n"+summary, "\n") + "\n")
+	screen := document.Screen{Width: a.width(), Terminal: true}
+	return document.Of(append(r.Page.Parts, last)...).Write(a.stdout, "txt", screen)
 }

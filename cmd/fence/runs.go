@@ -46,7 +46,7 @@ gives the outcome under that posture.
 		}
 		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.command(), s)
 		if cmd.Flags().Changed("posture") {
-			fmt.Fprintf(w, "\n%s\n", outcome(e))
+			fmt.Fprintf(w, "\n%s\n", outcome(e.Runner().Trial(e.Seed)[0], e.Postures[0]))
 		}
 		return nil
 	}
@@ -68,8 +68,7 @@ gives the outcome under that posture.
 }
 
 // outcome says in a line what a run comes to under its posture: the counters that are not 0.
-func outcome(e *fencekit.Experiment) string {
-	counts := e.Runner().Trial(e.Seed)[0]
+func outcome(counts lease.Counts, posture lease.Posture) string {
 	var parts []string
 	for k, n := range counts {
 		switch {
@@ -80,7 +79,7 @@ func outcome(e *fencekit.Experiment) string {
 			parts = append(parts, lease.Counter(k).String()+" "+strconv.FormatInt(n, 10))
 		}
 	}
-	return "under " + e.Postures[0].Name + ": " + strings.Join(parts, ", ")
+	return "under " + posture.Name + ": " + strings.Join(parts, ", ")
 }
 
 // explainAttempt is explain without an argument.
@@ -107,17 +106,23 @@ func (x *explainer) explainAttempt(m *model) error {
 		if err != nil {
 			return err
 		}
-		if isPicture(x.o.format) {
-			figure, err := views.Attempt(s, e.Postures[0], c, n, rare.about)
-			return x.o.pictureOf(views.OriginOf(e, frame.Frame{}), figure, err)
-		}
 		screen, err := screens.Attempt(s, e.Postures[0], c, n)
 		if err != nil {
 			return err
 		}
+		if isPicture(x.o.format) {
+			figure, err := views.Attempt(s, e.Postures[0], c, n, rare.about)
+			if err == nil {
+				figure.Title = strings.TrimSuffix(screen.Answer, ".")
+			}
+			return x.o.pictureOf(views.OriginOf(e, frame.Frame{}), figure, err)
+		}
 		if x.o.wantsBrief() {
 			screen.Detail = rare.about
 			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, e.Describe())
+			if m.hasUsualParams() && !isRare(e) && e.Postures[0] == lease.Unprotected {
+				screen.More += fmt.Sprintf(" To see the whole trial: fence lanes --seed %d", e.Seed)
+			}
 			return x.o.writeBrief(screen)
 		}
 		if rare.about != "" {

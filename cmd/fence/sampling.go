@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/document"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/rarerun"
 )
@@ -23,12 +24,12 @@ import (
 // This file has the flag --sampling, and what it adds to the tables of compare, margin and grid.
 
 const samplingHelp = "plain, or rare for events down to once in 10^18 writes: it makes long faults common, and " +
-	"weights each run to correct for that"
+	"weights each trial to correct for that"
 
 // rareTableHelp is part of the help of the commands that measure rates.
-const rareTableHelp = `--sampling rare measures events that plain runs never see, and gives their rates per write and
+const rareTableHelp = `--sampling rare measures events that plain trials never see, and gives their rates per write and
 per year. Without --trials it runs until each rate is known to about 20 %, from 10,240 to 1,000,000 trials. A rate with
-too few hits has only an upper limit. All rates rest on the tails of the assumed distributions; see docs/rare.md.`
+too few hits has only an upper limit. All rates rest on the tails of the assumed distributions; see docs/leases.md.`
 
 // sampling reads the flag --sampling, if the command has it. Rare sampling has an automatic number of trials.
 func (m *model) sampling(e *fencekit.Experiment) error {
@@ -82,21 +83,35 @@ type rareShown struct {
 	answer func(frame.Frame, ...*lease.Params) views.RareAnswer
 }
 
-// rareTable returns the table of weighted trials. Only a whole experiment has an answer.
-func (s shown) rareTable(m *model, e *fencekit.Experiment, f frame.Frame, whole bool) *document.Table {
-	show := s.rare.table
-	if m.out.wide {
-		show = s.wide
+// writeRare writes the result of weighted trials, or returns its error.
+func (s shown) writeRare(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
+	o, opening := m.out, ""
+	m.a.finished()
+	switch {
+	case err != nil || isPicture(o.format): // only a whole experiment has an answer
+	case o.isData():
+		m.a.remark("%s", m.caveat(e, f))
+	default:
+		answer, setup := s.rare.answer(f, m.paramsOf(e)...), s.setup(m, e, f)
+		screen := screens.Rare(f, answer, setup, m.paramsOf(e))
+		if m.chooseBrief() {
+			return o.writeBrief(screen)
+		}
+		opening = answer.Text()
+		if setup.Versus || setup.Measure != "" {
+			opening = screens.Opening(screen) + " " + opening
+		}
+		o.closing = m.example(f, answer, e.Seed)
 	}
-	t := show(f)
-	t.Answer = m.caveat(e, f)
-	if !whole {
+	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
+		show := s.rare.table
+		if o.wide {
+			show = s.wide
+		}
+		t := show(f)
+		t.Answer = strings.TrimSpace(opening + " " + m.caveat(e, f))
 		return t
-	}
-	answer := s.rare.answer(f, m.paramsOf(e)...)
-	t.Answer = answer.Text + " " + t.Answer
-	m.out.closing = m.example(f, answer, e.Seed)
-	return t
+	})
 }
 
 // combinations returns the experiments of a command's rows.
@@ -127,21 +142,18 @@ func (m *model) paramsOf(e *fencekit.Experiment) []*lease.Params {
 // first is the seed of the table's first trial.
 func (m *model) example(f frame.Frame, answer views.RareAnswer, first uint64) []document.Part {
 	for _, k := range append(slices.Clone(answer.Harms), lease.UnlockedArrived) {
-		event := k.String()
-		if k == lease.UnlockedArrived { // no table shows this counter
-			event = "a late write"
-		}
+		event := views.RareEvent(f, k)
 		for back := range f.Rows() {
 			i := (answer.Row - back + f.Rows()) % f.Rows()
 			r := rarerun.RateOf(f, k, i)
 			if !r.HasSeed {
 				continue
 			}
-			intro := "To see one of the few runs with " + event + ":"
+			intro := "To see one of the few trials in which " + event + ":"
 			if rarerun.IsTypical(f, k, i, first) {
-				intro = "To see a typical run with " + event + ":"
+				intro = "To see a typical trial in which " + event + ":"
 			} else if r.IsFirm() {
-				intro = "To see a run with " + event + ":"
+				intro = "To see a trial in which " + event + ":"
 			}
 			return []document.Part{document.Lines{intro}, document.Code(m.lanesCommand(f, i, r.Seed) + "\n")}
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -55,14 +56,15 @@ func numberIn(t *testing.T, f frame.Frame, column string, row int) float64 {
 
 func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 	out := rarely(t, "compare")
-	mentions(t, out, "Newer work is destroyed once in ", "e-11 per write) under unprotected",
-		"e-13 per write) under check", "fencing prevents it", "only if the assumed distributions",
+	mentions(t, out, "With no protection, newer work is destroyed once in ", "e-11 [",
+		"With an expiry check, this happens once in ", "e-13 [", "Fencing prevents it",
+		"only if the assumed distributions",
 		"10,240 trials, seeds 1 to 10240")
 	lines := strings.Split(strings.TrimSpace(out), "\n")
 	command := words(lines[len(lines)-1])[1:]
 	shown := fine(t, command...)
-	mentions(t, shown, "a write destroys newer work in this run. It is a typical case of an event that happens",
-		"in 10^11 writes (95 %: ", "drew the run to contain", "work_destroyed 1")
+	mentions(t, shown, "a write destroys newer work in this trial. It is a typical case of an event that happens",
+		"in 10^11 writes (95 %: ", "picked faults that make", "work_destroyed 1")
 	for _, name := range []string{"lanes", "explain", "schedule"} {
 		mentions(t, rarely(t, name), "It is a typical case", "1 trial, seed "+command[len(command)-1]+";")
 	}
@@ -80,14 +82,14 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 			if r.code != exitFine || strings.Contains(r.out, "NaN") {
 				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.code, r.out, r.errors)
 			}
-			mentions(t, r.out+r.errors, "only if the assumed distributions are right")
+			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if the assumed distributions are right")
 		}
 	}
 }
 
 func TestARoughRateHasNoEstimate(t *testing.T) {
 	out := rarely(t, "compare --postures check --trials 100")
-	mentions(t, out, "Newer work is destroyed at most ", "work destroyed per write at most ")
+	mentions(t, out, "newer work is destroyed at most ", "work destroyed per write at most ")
 	mentions(t, rarely(t, "grid --vary margin=0s,1s --vary gap=1ms,9ms --postures check --trials 100 -f heat"),
 		"only an upper limit, and no estimate, in 4 rows")
 }
@@ -97,7 +99,7 @@ func TestARecordingIsNoAllClear(t *testing.T) {
 		out := fine(t, words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
 			"--pause file(../../fencekit/testdata/rare-pauses.csv)")...)
 		answer, _, _ := strings.Cut(out, "\n\n")
-		mentions(t, answer, "impossible in the model", "no all-clear", "no pause above 1.037s", "3 in 1,000")
+		mentions(t, answer, "A longer fault could still come", "cannot prove", "no pause above 1.037s", "3 in 1,000")
 		if strings.Contains(answer, "once a year") {
 			t.Errorf("%s: got %s", line, answer)
 		}
@@ -114,8 +116,8 @@ func TestRareMarginNamesTheFirstThatIsRarerThanYearly(t *testing.T) {
 			first = min(first, numberIn(t, f, "margin_ms", row))
 		}
 	}
-	mentions(t, fine(t, words(line)...), (time.Duration(first)*time.Millisecond).String()+" is the first margin")
-	mentions(t, fine(t, words("margin --sampling rare --trials 300")...), "no margin that was tried")
+	mentions(t, fine(t, words(line)...), fmt.Sprintf("A margin of %g s makes damage rarer", first/1000))
+	mentions(t, fine(t, words("margin --sampling rare --trials 300")...), "may happen more than once a year")
 }
 
 func TestRareMargins(t *testing.T) {
@@ -146,9 +148,9 @@ func TestWeightedTrialsAddUpToTheRateOfCompare(t *testing.T) {
 		seed := strconv.Itoa(row + 1)
 		switch {
 		case row == 0 && numberIn(t, trials, "both_held", 0) == 0:
-			mentions(t, rarely(t, "lanes --seed 1"), "has no late write and no damage")
+			mentions(t, rarely(t, "lanes --seed 1"), "has no unlocked write and no damage")
 		case numberIn(t, trials, "work_destroyed", row) > 0 && numberIn(t, trials, "weight", row) < 1e-13:
-			mentions(t, rarely(t, "lanes --seed "+seed), "but this run may not be typical; seed ")
+			mentions(t, rarely(t, "lanes --seed "+seed), "may not be typical, but seed ")
 			return
 		}
 	}
@@ -266,7 +268,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		r := stopped(t, words(line+oneLongPause+"--sampling rare")...)
-		mentions(t, r.out, "interrupted after", "weighted runs. They hold only if", "work destroyed")
+		mentions(t, r.out, "interrupted after", "weighted trials. They hold only if", "work destroyed")
 	}
 	r := stopped(t, words("trials --trials 1000000 -f json"+oneLongPause+"--sampling rare")...)
 	if !json.Valid([]byte(r.out)) {

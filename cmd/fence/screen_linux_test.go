@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/sliceutil"
 )
 
 // ownColors matches the escape codes that the brief form may write.
@@ -35,6 +36,13 @@ func TestScreens(t *testing.T) {
 	for name, line := range map[string]string{
 		"compare": "compare", "sources": "sources", "failover": "failover", "margin": "margin --trials 2000",
 		"drift": "drift --trials 3000", "explain": "explain --seed 7", "costs": "costs mutex -n 2,4 --runs 3",
+		"grid-versus":     "grid --vary margin=0s,1s --postures check --versus margin:0s --trials 1000",
+		"grid-precision":  "grid --vary margin=0s,1s --postures check --precision work_destroyed:20% --trials 5000",
+		"rare":            "compare --sampling rare --trials 2000" + oneLongPause,
+		"costs-lead":      "costs locks --set lead=10m --set crash-every=exp(3m) --runs 2 --algorithms etcd,kubernetes",
+		"trials":          "trials",
+		"control":         "control",
+		"causality-log":   "causality skewed-logs",
 		"grid":            "grid --vary lease=2s,3s --vary margin=0s,1s",
 		"advise":          "advise --pauses data/drawn-pauses.csv --target 1/year",
 		"audit-two-hosts": "audit data/elections/k8s-sigstop",
@@ -47,8 +55,7 @@ func TestScreens(t *testing.T) {
 		golden(t, home, "screen-"+name+".txt", out)
 		piped := fence(args...)
 		first, _, _ := strings.Cut(out, "\n")
-		if code != piped.code || name != "causality" &&
-			!strings.HasPrefix(unwrapped(piped.out), strings.TrimSuffix(first, ".")) {
+		if code != piped.code || !strings.HasPrefix(unwrapped(piped.out), strings.TrimSuffix(first, ".")) {
 			t.Errorf("%s: a pipe has exit code %d, and does not begin with %q:\n%s", name, piped.code, first, piped.out)
 		}
 		brief := fence(append(args, "--brief")...).out
@@ -59,10 +66,51 @@ func TestScreens(t *testing.T) {
 	}
 }
 
+func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
+	t.Setenv("NO_COLOR", "1")
+	p := openPTY(t)
+	for _, model := range []string{"", "--rmw --failover lossy --postures all", "--sources none", "--clients 1"} {
+		for _, trials := range []string{"--trials 1", "--trials 20", "--trials 20 --sampling rare"} {
+			for _, line := range []string{"compare", "margin", "grid --vary gap=1ms..9ms/1ms",
+				"grid --vary gap=1ms,2s --versus gap:2s", "grid --vary gap=1ms,2s --versus posture:check",
+				"grid --vary gap=1ms,2s --measure refused_per_year", "grid --vary gap=1ms,2s --measure abort_pct"} {
+				if line == "margin" {
+					line += " --margins 0s,1s,9s"
+					model = strings.ReplaceAll(model, " all", " check+fencing,check")
+				}
+				args := words(line + " " + model + " " + trials + " -q")
+				out, _ := p.screen(args...)
+				first, _, _ := strings.Cut(out, "\n")
+				if strings.Contains(out, "NaN") || !strings.HasPrefix(unwrapped(fine(t, args...)), first) {
+					t.Errorf("%v: has NaN, or a pipe begins with another answer:\n%s", args, out)
+				}
+			}
+		}
+	}
+}
+
+func TestFullHelpDescribesEveryFlagIn80Columns(t *testing.T) {
+	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+		if strings.Contains(c.CommandPath(), "completion") {
+			return
+		}
+		out := fine(t, append(strings.Fields(c.CommandPath())[1:], "-h", "--all")...)
+		for _, f := range visibleFlags(c) {
+			if !regexp.MustCompile(`(?m)^  (-., )?` + flagName(f) + " ").MatchString(out) {
+				t.Errorf("%s: %s is not described", c.CommandPath(), flagName(f))
+			}
+		}
+		if widest := slices.Max(sliceutil.Map(strings.Split(out, "\n"), display.Width)); widest > 80 {
+			t.Errorf("%s: a line has %d columns", c.CommandPath(), widest)
+		}
+	})
+}
+
 func TestAllGivesATerminalTheFullForm(t *testing.T) {
+	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)
 	for _, line := range []string{"compare --trials 5 --all", "compare --trials 5 --wide", "explain --seed 7 --all",
-		"grid --trials 2 --vary lease=2s,3s --vary margin=0s,1s --heat refused", "compare -h --all", "--all"} {
+		"grid --trials 2 --vary lease=2s,3s --vary margin=0s,1s --heat refused --all", "compare -h --all", "--all"} {
 		if out, _, _ := p.shows(120, words(line)...); out != fine(t, words(line)...) {
 			t.Errorf("%s: the terminal differs from a pipe:\n%s", line, out)
 		}
@@ -128,7 +176,9 @@ func TestShortHelpFitsAndNamesEverything(t *testing.T) {
 		named := strings.Fields(out)
 		want := []string{}
 		for _, sub := range c.Commands() {
-			want = append(want, sub.Name())
+			if !sub.Hidden {
+				want = append(want, sub.Name())
+			}
 		}
 		for _, name := range flagNames(c.Flags()) {
 			if f := c.Flags().Lookup(name); !f.Hidden && c.HasParent() {

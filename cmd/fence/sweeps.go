@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit"
+	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/notebook/sweepspec"
@@ -127,11 +128,7 @@ func (s shown) defaultTrials(m *model, e *fencekit.Experiment) {
 func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
 	o, whole := m.out, err == nil
 	if isRare(e) {
-		if whole && o.isData() {
-			m.a.finished()
-			m.a.remark("%s", m.caveat(e, f))
-		}
-		return o.frame(e, f, err, func(f frame.Frame) *document.Table { return s.rareTable(m, e, f, whole) })
+		return s.writeRare(m, e, f, err)
 	}
 	if s.titled {
 		o.chart = func(f frame.Frame) (*plots.Figure, error) {
@@ -143,10 +140,10 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 		}
 	}
 	var screen *document.Brief // only a whole experiment has an answer
-	if whole && s.screen != nil && s.question.isPlain() && o.isTable() && !o.isData() {
-		screen = screens.Of(s.screen, f, m.setup(e))
+	if whole && s.screen != nil && o.isTable() && !o.isData() {
+		screen = screens.Of(s.screen, f, s.setup(m, e, f))
 	}
-	if screen != nil && o.wantsBrief() && !m.asksForHeatMap() {
+	if screen != nil && m.chooseBrief() {
 		m.a.finished()
 		screen.Body = append(screen.Body, document.Prose{document.Doubt("Note:", o.note)})
 		return o.writeBrief(screen)
@@ -163,32 +160,66 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 	})
 }
 
-// setup returns what a screen needs to know about an experiment.
-func (m *model) setup(e *fencekit.Experiment) screens.Setup {
+// hasUsualParams reports whether the parameters are the published ones, so that a suggested command needs no flags.
+func (m *model) hasUsualParams() bool {
 	isGiven := func(p fencekit.Parameter) bool { return m.given(p.Name) }
-	return screens.Setup{Params: &e.Params, Axes: m.gridColumns, Replay: m.schedule != "",
-		Usual: m.file == "" && m.schedule == "" && !slices.ContainsFunc(fencekit.Parameters(), isGiven)}
+	return m.file == "" && m.schedule == "" && !slices.ContainsFunc(fencekit.Parameters(), isGiven)
 }
 
-// asksForHeatMap reports whether a flag asks for the heat map of a grid, which only the full form has.
-func (m *model) asksForHeatMap() bool {
-	return givenOf(m.flags, "heat-log", "ascii") != nil ||
-		m.flags.Changed("heat") && m.flags.Lookup("heat").Value.String() != noHeat
+// setup returns what a screen needs to know about an experiment and its result.
+func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Setup {
+	setup := screens.Setup{Params: &e.Params, Axes: m.gridColumns, Replay: m.schedule != "", Usual: m.hasUsualParams()}
+	switch {
+	case s.question != nil: // only the caption of a grid says what varies
+		setup.Versus = len(s.question.versus) > 0
+		for _, column := range []string{s.question.preciseColumn(f), m.heatColumn()} {
+			if slices.Contains(f.Columns(), column) {
+				setup.Measure = column
+			}
+		}
+	case isRare(e): // the screen states the assumptions, which make the caption long
+		plain := *e
+		plain.Sampling, plain.Params.End = fencekit.PlainSampling, lease.Default().End
+		plain.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
+		setup.Ran = "Rare sampling; " + plain.Describe()
+	default:
+		setup.Ran = e.Describe()
+	}
+	return setup
+}
+
+// heatColumn returns the column that --heat names, or "".
+func (m *model) heatColumn() string {
+	if f := m.flags.Lookup("heat"); f != nil && f.Changed && f.Value.String() != noHeat {
+		return f.Value.String()
+	}
+	return ""
+}
+
+// chooseBrief reports whether to write the screen of an experiment. If a flag asks for heat maps, they are the brief
+// form, so it selects their format instead: a map that is cut to fit would be useless.
+func (m *model) chooseBrief() bool {
+	o := m.out
+	asksForMaps := o.draw != nil && (m.heatColumn() != "" || givenOf(m.flags, "heat-log", "ascii") != nil)
+	if o.wantsBrief() && asksForMaps {
+		o.format = "heat"
+	}
+	return o.wantsBrief()
 }
 
 func compareCommand(a *app) *cobra.Command {
 	var c comparison
 	cmd := &cobra.Command{
 		Use:   "compare",
-		Short: "Compare how much damage each way of protecting the resource lets through",
-		Long: `Compare shows how much damage each way of protecting the resource (each posture) lets through. Every
+		Short: "Compare how much damage each posture lets through, under the same faults",
+		Long: `Compare shows how much damage each way of protecting the data (each posture) lets through. Every
 posture is run on the same random schedules of faults.
 
 ` + rareTableHelp,
 		Example: `  fence compare
   fence compare --postures all --trials 1000
+  fence compare --lease 10s --pause 'file(pauses.csv)' -o compare.png
   fence compare --postures check,check+fencing --margin 500ms -o compare.json
-  fence compare --pause 'file(pauses.csv)' --lease 10s --horizon 10m
   fence compare --pause 'file(pauses.csv,pause_ms)'     the column pause_ms of the file
   fence compare --sampling rare --lease 10s --work 2s --sources pauses --pause 'lognormal(100ms,0.75)'`,
 	}
@@ -225,7 +256,7 @@ A picture compares the check with no protection and with fencing, in percent of 
 given. The default is 20,000 trials, but 80 for CSV and JSON.
 
 ` + rareTableHelp + `
-It finds the first margin that makes every kind of harm rarer than once a year. The default margins then go up to four
+It finds the first margin that makes every kind of damage rarer than once a year. The default margins then go up to four
 fifths of the lease.`,
 		Example: `  fence margin
   fence margin --margins 0s,500ms,1s --trials 1000
@@ -241,6 +272,7 @@ fifths of the lease.`,
 		pictured: []string{"chosen", "wild", "pareto", "per"},
 		rare:     &rareShown{views.RareMargins, views.RareMarginAnswer}},
 		func(ctx context.Context, m *model, e fencekit.Experiment) (frame.Frame, error) {
+			m.gridColumns = []string{"margin_ms"}
 			list, err := d.margins(m, &e)
 			if err != nil {
 				return frame.Frame{}, err
@@ -276,6 +308,9 @@ one lease.`,
 		screen: screens.Drift, chart: chart, titled: true},
 		func(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
 			params = e.Params
+			if params.Clock != lease.Wall {
+				params.Step = dist.Dist{} // such a clock never steps
+			}
 			return fencekit.Drift(ctx, e, fencekit.DefaultRates())
 		})
 }
@@ -305,7 +340,7 @@ each run under every posture, and checks that the same races for the lock occur 
   fence control --postures all --trials 1000
   fence control --early-release      with this option, the races differ between postures`,
 	}, 0, shown{trials: fencekit.ControlTrials, postures: "unprotected,check,fencing", table: views.Control,
-		wide: views.Control}, fencekit.Control)
+		wide: views.Control, screen: screens.Control}, fencekit.Control)
 }
 
 func gridUsage() *cobra.Command {
@@ -326,7 +361,7 @@ adds trials to each row, in batches of 1,024, until half the width of the measur
 percentage of its estimate. --trials is then the upper limit, 100,000 by default. Zero events are never precise.
 
 ` + rareTableHelp + `
-The heat map then shows the worst kind of harm per year by default, such as work_destroyed_per_year.`,
+The heat map then shows the worst kind of damage per year by default, such as work_destroyed_per_year.`,
 		Example: `  fence grid --vary lease=2s,3s,5s --vary margin=0s,500ms
   fence grid --vary lease=2s,3s,5s,10s --vary margin=0s..2s/250ms --heat work_destroyed -f heat
   fence grid --vary 'pause=uniform(1s,5s),exp(2s)' --vary sources=pauses,pauses+delay -f json

@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 )
 
@@ -52,6 +53,7 @@ column weight before you add them up.`,
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addWide(o, cmd)
 	addAll(o, cmd, "show up to 1,000 seeds instead of only the first few")
+	addBrief(o, cmd)
 	r.add(cmd)
 	addLook(o, cmd, "counter", "ecdf")
 	cmd.RunE = func(*cobra.Command, []string) error {
@@ -80,7 +82,7 @@ func (r *ranking) run(m *model, o *output, e *fencekit.Experiment) error {
 		return o.frame(e, f, err, nil)
 	case r.top != "":
 		f, err := fencekit.Top(o.a.ctx, *e, r.by, r.n)
-		return o.frame(e, f, err, o.trialView(e))
+		return o.listTrials(e, f, err, r.by.String(), nil)
 	case o.isData():
 		return o.stream(e)
 	}
@@ -153,15 +155,35 @@ func (o *output) trials(e *fencekit.Experiment) error {
 		run = weightedTrials
 	}
 	f, err := run(o.a.ctx, shown)
+	var notes []string
+	if shown.Trials < e.Trials {
+		notes = []string{fmt.Sprintf("the first %d of %s seeds; %s", shown.Trials, frame.Grouped(int64(e.Trials)),
+			rest)}
+	}
+	return o.listTrials(e, f, err, "", notes)
+}
+
+// listTrials writes a table of single trials, or returns its error. Counter is the one that ranks them, if any.
+func (o *output) listTrials(e *fencekit.Experiment, f frame.Frame, err error, counter string, notes []string) error {
+	answer := ""
+	switch {
+	case isRare(e):
+		answer = views.RareTrialsAnswer(&e.Params)
+	case err == nil && !o.isData():
+		screen := screens.Trials(f, counter)
+		if o.wantsBrief() {
+			o.a.finished()
+			return o.writeBrief(screen)
+		}
+		answer = screen.Answer
+	}
 	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
-		s := o.trialView(e)(f)
-		if isRare(e) {
-			s.Answer = views.RareTrialsAnswer(&e.Params)
+		t := o.trialView(e)(f)
+		t.Answer = answer
+		if notes != nil {
+			t.Notes = notes
 		}
-		if shown.Trials < e.Trials {
-			s.Notes = []string{fmt.Sprintf("the first %d of %s seeds; %s", shown.Trials, frame.Grouped(int64(e.Trials)), rest)}
-		}
-		return s
+		return t
 	})
 }
 

@@ -26,7 +26,7 @@ var layers = [][]string{
 		"fencekit/frame/sqlio", "fencekit/lease", "fencekit/protocol", "fencekit/recordings", "fencekit/sim",
 		"fencekit/spans", "fencekit/steps", "fencekit/sweep",
 		"internal/present/ratetext", "internal/present/rowcount", "internal/rowinfo",
-		"internal/unusedknobs",
+		"internal/spantree", "internal/unusedknobs",
 	},
 	4: {
 		"fencekit/clocksync", "fencekit/clocksync/ownclock", "fencekit/consensus", "fencekit/coordination",

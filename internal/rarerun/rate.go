@@ -69,21 +69,18 @@ func (r Rate) IsBeyondRecording() bool { return r.IsImpossible() && r.PerWrite.H
 // IsKnown reports whether the rate has at least an upper limit.
 func (r Rate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
 
-// Often says how often the event happens, such as "once in 1,400 years (2.1e-11 per write)". It gives only the upper
-// limit of a rate that is not firm.
+// Often says how often the event happens, such as "once in 1,400 years". It gives only the upper limit of a rate
+// that is not firm.
 func (r Rate) Often() string {
-	write := func(perYear string, perWrite float64) string {
-		return fmt.Sprintf("%s (%s per write)", perYear, ratetext.Scientific(perWrite))
-	}
 	switch {
 	case !r.IsKnown():
 		return "at an unknown rate"
 	case r.IsFirm():
-		return write(ratetext.Often(r.PerYear.Estimate), r.PerWrite.Estimate)
+		return ratetext.Often(r.PerYear.Estimate)
 	case r.PerWrite.High == 0:
 		return "never"
 	}
-	return "at most " + write(ratetext.OftenAtMost(r.PerYear.High), ratetext.RoundUp(r.PerWrite.High))
+	return "at most " + ratetext.OftenAtMost(r.PerYear.High)
 }
 
 // inWritesWithLimits is like inWrites, and adds the limits for the same number of writes.

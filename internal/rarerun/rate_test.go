@@ -28,7 +28,7 @@ func TestOnlyTheExampleOfAFirmRateIsTypical(t *testing.T) {
 			t.Errorf("got %q", got)
 		}
 	}
-	if got, want := rough.Often(), "at most once in 1,000 years (4.0e-11 per write)"; got != want {
+	if got, want := rough.Often(), "at most once in 1,000 years"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

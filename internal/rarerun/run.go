@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/input/jsonobject"
+	"fence/internal/present/postures"
 	"fence/internal/present/ratetext"
 	"fence/internal/present/tails"
 )
@@ -24,11 +25,11 @@ type event struct {
 // damage lists the events that a run is chosen for, the worst first.
 var damage = []event{
 	{lease.WorkDestroyed, "a write destroys newer work"},
-	{lease.NewerOverwritten, "a write overwrites a newer grant's work"},
+	{lease.NewerOverwritten, "a write overwrites newer work"},
 	{lease.LostUpdates, "an update is lost"},
 	{lease.SameToken, "a write overwrites a value with the same token"},
-	{lease.UnlockedApplied, "a late write is applied"},
-	{lease.UnlockedArrived, "a write arrives late"},
+	{lease.UnlockedApplied, "an unlocked write is applied"},
+	{lease.UnlockedArrived, "a write arrives after its lease has ended"},
 }
 
 // events adds the other counters that have a _seed column.
@@ -125,8 +126,8 @@ func (r *Run) events() []event {
 func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.Frame) (string, error) {
 	posture, had := e.Postures[0].Name, r.events()
 	if len(had) == 0 {
-		return fmt.Sprintf("This run of rare sampling has no late write and no damage under %s. "+
-			"A column such as work_destroyed_seed names a run that has.", posture), nil
+		return fmt.Sprintf("With %s, this trial has no unlocked write and no damage. "+
+			"The table of rates has the seed of one that does.", postures.Named(posture).Phrase), nil
 	}
 	x, chosen := r.chosenFor(rates)
 	if n := r.trialsToChoose(e.Seed); !chosen && n > 0 {
@@ -138,8 +139,9 @@ func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.F
 		x, chosen = r.chosenFor(first)
 		chosen = chosen && RateOf(first, x.counter, 0).IsFirm()
 	}
-	text := fmt.Sprintf("Under %s, %s in this run. %s", posture, x.words, rarity(RateOf(rates, x.counter, 0), chosen))
-	text += " Rare sampling drew the run to contain such an event. "
+	text := fmt.Sprintf("With %s, %s in this trial. %s", postures.Named(posture).Phrase, x.words,
+		rarity(RateOf(rates, x.counter, 0), chosen))
+	text += " Rare sampling picked faults that make this event likely. "
 	return text + tails.Caveat("The rate holds", &e.Params), nil
 }
 
@@ -200,7 +202,7 @@ func rarity(r Rate, chosen bool) string {
 	case !(r.PerWrite.High > 0):
 		return "Its rate is unknown."
 	case !r.IsFirm():
-		return fmt.Sprintf("Such an event happens at most %s, or at most %s (95 %%); too few runs have it to say "+
+		return fmt.Sprintf("Such an event happens at most %s, or at most %s (95 %%); too few trials have it to say "+
 			"whether this one is typical.", inWrites(ratetext.RoundUp(r.PerWrite.High)),
 			ratetext.OftenAtMost(r.PerYear.High))
 	}
@@ -208,5 +210,5 @@ func rarity(r Rate, chosen bool) string {
 	if chosen {
 		return "It is a typical case of an event that happens " + often + "."
 	}
-	return fmt.Sprintf("Such an event happens %s, but this run may not be typical; seed %d is.", often, r.Seed)
+	return fmt.Sprintf("Such an event happens %s. This trial may not be typical, but seed %d is.", often, r.Seed)
 }

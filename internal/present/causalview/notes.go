@@ -2,6 +2,7 @@ package causalview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"fence/fencekit/audit"
@@ -24,16 +25,21 @@ func (h *Log) About() string {
 // Whole is the table of all events, what is to be said of them, and the lanes.
 func (h *Log) Whole(lanes string) *document.Table {
 	s := h.table(h.all(), true)
-	s.Notes = append(h.contradictions(), h.noted()...)
-	for _, r := range h.order.Remarks() {
-		s.Notes = append(s.Notes, fmt.Sprintf("assumed: %s (%s)", r.Sentence, h.log.Places(r.Event)))
-	}
-	s.Notes = append(append(append(s.Notes, h.unclocked()...), h.unknown()...), h.stated()...)
+	s.Notes = append(h.contradictions(), h.doubts()...)
 	if len(s.Notes) == 0 {
 		s.Notes = []string{"timestamps agree with the order of events, and nothing had to be assumed"}
 	}
 	s.Drawing = lanes
 	return s
+}
+
+// doubts returns the notes on what the log lacks, and on what had to be assumed.
+func (h *Log) doubts() []string {
+	notes := h.noted()
+	for _, r := range h.order.Remarks() {
+		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", r.Sentence, h.log.Places(r.Event)))
+	}
+	return slices.Concat(notes, h.unclocked(), h.unknown(), h.stated())
 }
 
 // contradictions says of which steps the clock labels say the opposite.

@@ -15,27 +15,9 @@ import (
 	"fence/internal/present/ratetext"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/spantree"
+	"fence/internal/textutil"
 )
-
-// A span is one row of a waterfall.
-type span struct {
-	begin, end *trace.Event // end is nil if the log has none
-	children   []*span
-	parent     *span
-	linked     bool // it follows its parent by a link, in another trace
-	depth      int
-}
-
-func (s *span) name() string { return s.begin.First("span") }
-
-func (s *span) failed() bool { return s.end != nil && s.end.First("status") == "error" }
-
-func (s *span) until() time.Duration {
-	if s.end == nil {
-		return s.begin.At
-	}
-	return s.end.At
-}
 
 // Waterfall returns the brief form of a log of spans: what is remarkable about it, and a row for each span. It returns
 // nil for any other log.
@@ -43,134 +25,96 @@ func (h *Log) Waterfall() *document.Brief {
 	if h.names == nil {
 		return nil
 	}
-	all := h.spans()
+	all := spantree.Of(h.log)
 	if len(all) == 0 {
 		return nil
 	}
-	services := sliceutil.Distinct(sliceutil.Map(all, func(s *span) string { return s.begin.Actor }))
+	services := sliceutil.Distinct(sliceutil.Map(all, func(s *spantree.Span) string { return s.Service }))
 	b := &document.Brief{More: "--all shows each event with its logical clocks. --why EVENT shows its causes.",
-		Ran: fmt.Sprintf("%s; %s, %s; %s", h.Name, frame.Counted(len(services), "service"),
-			frame.Counted(len(all), "span"), trace.Program)}
+		Ran: fmt.Sprintf("%s; %s, %s, %s; %s", h.Name, frame.Counted(len(services), "service"),
+			frame.Counted(len(all), "span"), frame.Counted(len(h.log.Events), "event"), trace.Program)}
 	contradictions := h.contradictions()
 	b.Answer, b.Detail = waterfallAnswer(all, len(contradictions))
 	b.Body = []document.Block{waterfall(all), h.waterfallNotes(all, contradictions)}
 	return b
 }
 
-// spans returns the spans in the order in which they begin, with their parents and children.
-func (h *Log) spans() (all []*span) {
-	byChain := make([]*span, len(h.procs))
-	for i := range h.log.Events {
-		e, chain := &h.log.Events[i], h.order.ChainOf(i)
-		switch {
-		case chain < 0:
-		case e.Kind == trace.KindBegin && byChain[chain] == nil:
-			byChain[chain] = &span{begin: e}
-			all = append(all, byChain[chain])
-		case e.Kind == trace.KindEnd && byChain[chain] != nil:
-			byChain[chain].end = e
-		}
-	}
-	for _, edge := range h.order.Edges() {
-		parent, child := byChain[h.order.ChainOf(edge.From)], byChain[h.order.ChainOf(edge.To)]
-		if parent == nil || child == nil || child.parent != nil || parent.begin.Seq >= child.begin.Seq {
-			continue
-		}
-		isLink := h.log.Events[edge.To].First("type") == "link"
-		if isLink || edge.To <= child.begin.Seq {
-			child.parent, child.linked = parent, isLink
-		}
-	}
-	for _, s := range all { // a parent comes before its children
-		if s.parent != nil {
-			s.depth = s.parent.depth + 1
-			s.parent.children = append(s.parent.children, s)
-		}
-	}
-	return all
-}
-
 // moved returns a span of each service whose clock had to be corrected.
-func moved(all []*span) (first []*span) {
+func moved(all []*spantree.Span) (first []*spantree.Span) {
 	seen := map[string]bool{}
 	for _, s := range all {
-		if s.begin.Clock != s.begin.At && !seen[s.begin.Actor] {
-			seen[s.begin.Actor] = true
+		if s.Moved != 0 && !seen[s.Service] {
+			seen[s.Service] = true
 			first = append(first, s)
 		}
 	}
 	return first
 }
 
-func waterfallAnswer(all []*span, contradictions int) (answer, detail string) {
+func waterfallAnswer(all []*spantree.Span, contradictions int) (answer, detail string) {
 	clocks := "The timestamps agree with the order of the calls"
 	switch shifted := moved(all); {
 	case len(shifted) == 1:
-		shift, direction := shifted[0].begin.At-shifted[0].begin.Clock, "behind"
+		shift, direction := shifted[0].Moved, "behind"
 		if shift < 0 {
 			direction = "ahead"
 		}
-		clocks = fmt.Sprintf("The clock of %s is about %s %s", shifted[0].begin.Actor, ratetext.Span(shift.Abs()),
+		clocks = fmt.Sprintf("The clock of %s is about %s %s", shifted[0].Service, ratetext.Span(shift.Abs()),
 			direction)
 	case len(shifted) > 1:
 		clocks = fmt.Sprintf("The clocks of %d services are off", len(shifted))
 	case contradictions > 0:
 		clocks = "Some timestamps contradict the order of the calls"
 	}
-	failed := sliceutil.Where(all, (*span).failed)
+	failed := sliceutil.Where(all, func(s *spantree.Span) bool { return s.Failed })
 	if failed == nil {
 		return clocks + ", and no call failed.", ""
 	}
-	detail = strconv.Quote(failed[0].name()) + " failed"
-	if text := failed[0].end.First("text"); text != "" {
+	detail = strconv.Quote(failed[0].Name) + " failed"
+	if text := failed[0].Message; text != "" {
 		detail += " with " + strconv.Quote(text)
+	}
+	if len(failed) == 1 {
+		return clocks + ", and one call failed.", detail + "."
 	}
 	return clocks + ", and " + frame.Counted(len(failed), "call") + " failed.", detail + "."
 }
 
 // waterfall lists the first spans, each below its parent.
-func waterfall(all []*span) *document.Listing {
+func waterfall(all []*spantree.Span) *document.Listing {
 	const deepest = 5
-	var shown []*span
-	var visit func(spans []*span)
-	visit = func(spans []*span) {
-		for _, s := range spans {
-			if len(shown) < document.BriefHeight {
-				shown = append(shown, s)
-				visit(s.children)
-			}
-		}
-	}
-	visit(sliceutil.Where(all, func(s *span) bool { return s.parent == nil }))
-	start := shown[0].begin.At
-	whole := float64(max(1, slices.Max(sliceutil.Map(shown, (*span).until))-start))
+	shown := all[:min(len(all), document.BriefHeight)]
+	start := shown[0].Start
+	end := slices.Max(sliceutil.Map(shown, func(s *spantree.Span) time.Duration { return s.End }))
+	whole := float64(max(1, end-start))
 	l := &document.Listing{Omitted: len(all) - len(shown), Columns: []document.Column{{Head: "span", Left: true},
 		{Head: "service", Left: true}, {Head: "start, ms"}, {Head: "took, ms"}, {Bar: 25}}}
 	tenths := func(d time.Duration) string { return fmt.Sprintf("%.1f", d.Seconds()*1000) }
 	for _, s := range shown {
-		name := document.Cell{Text: strings.Repeat("  ", min(s.depth, deepest)) + s.name()}
-		at := document.Cell{Text: tenths(s.begin.At) + " "}
-		bar := document.Cell{From: float64(s.begin.At-start) / whole, Style: display.Cyan}
-		bar.To = max(float64(s.until()-start)/whole, math.Nextafter(bar.From, 2))
-		if s.linked {
-			name.Text += " (link)"
-		}
-		if s.failed() {
+		name := document.Cell{Text: strings.Repeat("  ", min(s.Depth, deepest)) + s.Label()}
+		at := document.Cell{Text: tenths(s.Start) + " "}
+		bar := document.Cell{From: float64(s.Start-start) / whole, Style: display.Cyan}
+		bar.To = max(float64(s.End-start)/whole, math.Nextafter(bar.From, 2))
+		if s.Failed {
 			name.Text, name.Style, bar.Style = name.Text+" (failed)", display.Red, display.Red
 		}
-		if s.begin.Clock != s.begin.At {
-			at = document.Cell{Text: tenths(s.begin.At) + "*", Style: display.Yellow}
+		if s.Moved != 0 {
+			at = document.Cell{Text: tenths(s.Start) + "*", Style: display.Yellow}
 		}
 		l.Rows = append(l.Rows,
-			[]document.Cell{name, {Text: s.begin.Actor}, at, {Text: tenths(s.until() - s.begin.At)}, bar})
+			[]document.Cell{name, {Text: s.Service}, at, {Text: tenths(s.End - s.Start)}, bar})
 	}
 	return l
 }
 
 // waterfallNotes says what was corrected, and what is in doubt.
-func (h *Log) waterfallNotes(all []*span, contradictions []string) (notes document.Prose) {
-	if len(moved(all)) > 0 {
-		notes = append(notes, document.Doubt("*", "Moved in time, so that no message arrives before it was sent."))
+func (h *Log) waterfallNotes(all []*spantree.Span, contradictions []string) (notes document.Prose) {
+	if shifted := moved(all); len(shifted) > 0 {
+		how := "in time"
+		if by := shifted[0].Moved; len(shifted) == 1 && by >= time.Millisecond {
+			how = fmt.Sprintf("later by %.3f s", by.Seconds())
+		}
+		notes = append(notes, document.Doubt("*", "Moved "+how+", so that no message arrives before it was sent."))
 	}
 	var late, others []string
 	for _, e := range h.log.Events {
@@ -182,18 +126,22 @@ func (h *Log) waterfallNotes(all []*span, contradictions []string) (notes docume
 			others = append(others, strings.TrimPrefix(e.First("span")+": "+e.First("text"), ": "))
 		}
 	}
-	if late != nil {
-		notes = append(notes, document.Doubt("May have outlasted their callers:",
-			views.Few(sliceutil.Distinct(late), 2)+"."))
+	switch late = sliceutil.Distinct(late); len(late) {
+	case 0:
+	case 1:
+		notes = append(notes, document.Sentences(late[0]+" may have ended after the call to it did.")...)
+	default:
+		names := views.Few(late, 2)
+		if len(late) <= 3 {
+			names = textutil.Join(late, "and")
+		}
+		notes = append(notes, document.Sentences(names+" may have ended after the calls to them did.")...)
 	}
 	if len(moved(all)) == 0 {
 		others = slices.Concat(contradictions, others)
 	}
-	if len(others) > 1 {
-		others[0] += "; --all has " + frame.Counted(len(others)-1, "more note")
-	}
-	if others != nil {
-		notes = append(notes, document.Doubt("Note:", others[0]+"."))
+	if len(others) > 0 {
+		notes = append(notes, firstNote(others))
 	}
 	return notes
 }

@@ -26,6 +26,7 @@ type Brief struct {
 	Ran     string  // what was run
 	More    string  // what --all adds
 	Command string  // the last line, except on a terminal, where the user has just typed it
+	Scrolls bool    // nothing is cut to fit the height; for the full help
 }
 
 // A Block is [Prose] or a [*Listing].
@@ -116,6 +117,9 @@ func (b *Brief) layout(screen Screen) []Text {
 		bottom = append(bottom, clipped("Made by: "+b.Command, 0, 3)...)
 	}
 	room := height - len(top) - len(bottom)
+	if b.Scrolls {
+		room = math.MaxInt
+	}
 	body := fitBody(slices.Clone(b.Body), screen, room)
 	if len(body) < room && len(bottom) > 0 {
 		body = append(body, nil)

@@ -35,7 +35,8 @@ type Options struct {
 
 // Report is a report, or as much of it as has been made.
 type Report struct {
-	Page, Brief *document.Document // all of it, and what it comes to
+	Page, Brief *document.Document // the whole report, and its summary
+	Screen      *document.Brief    // the comparison of postures, for a terminal
 	Claims      []claims.Result    // nil unless the parameters are the published ones
 
 	opt     Options
@@ -180,5 +181,6 @@ func (r *Report) claims(ctx context.Context) error {
 	r.add("claims", claimsTitle, says, from, f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program)), t)
 	r.Claims = results
 	r.Brief.Add(document.Notes(t.Notes))
+	r.Screen.Body = append(r.Screen.Body, document.Sentences(t.Notes...))
 	return err
 }

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
 	"fence/internal/present/postures"
+	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/textutil"
 )
@@ -40,21 +41,21 @@ func (r *Report) summary(ctx context.Context) error {
 				views.Short(v.Number("work_destroyed_per_hour_high", i))))
 		} else {
 			perMillion := math.Round(v.Number("work_destroyed_per_million", i))
-			rates = append(rates, fmt.Sprintf("%s, newer work was destroyed %s times an hour, or by %s in a million "+
-				"writes.", with, views.Short(hourly), views.Short(perMillion)))
+			rates = append(rates, fmt.Sprintf("%s, newer work was destroyed %s times an hour (%s times per million "+
+				"writes).", with, views.Short(hourly), views.Short(perMillion)))
 		}
 	}
 	says := strings.Join(rates, " ") + " " + otherDamage(v) + r.assumes()
 	r.Page.Add(document.Section("Summary"), document.Paragraph(says), r.assumptions())
 	r.Brief = document.Of(document.Paragraph(says), views.Damage(f))
+	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
+	r.Screen.Body = append(r.Screen.Body, document.Sentences(r.assumes()))
 	return nil
 }
 
 // phraseOf returns the name that a row's posture has in a sentence.
 func phraseOf(v *views.View, row int) string {
-	name := v.Plain("posture", row)
-	i := slices.IndexFunc(postures.Table, func(p postures.Row) bool { return p.Posture.Name == name })
-	return postures.Table[i].Phrase
+	return postures.Named(v.Plain("posture", row)).Phrase
 }
 
 // otherDamage names the damage that the count of destroyed work leaves out, if there is any.

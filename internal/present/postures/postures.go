@@ -127,3 +127,12 @@ func Validate(p lease.Posture) error {
 	}
 	return nil
 }
+
+// Named returns the row of a posture. A posture that is not in the table gets a row with only its name.
+func Named(name string) Row {
+	i := slices.IndexFunc(Table, func(row Row) bool { return row.Posture.Name == name })
+	if i < 0 {
+		return Row{Posture: lease.Posture{Name: name}, Phrase: name}
+	}
+	return Table[i]
+}

@@ -12,6 +12,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/postures"
+	"fence/internal/sliceutil"
 )
 
 // A writeFate is what became of a write. The values are in order of severity.
@@ -23,6 +24,7 @@ const (
 	aborted
 	refused
 	appliedUnlocked
+	overwritesSameToken
 	losesUpdate
 	overwritesNewer
 )
@@ -75,18 +77,17 @@ func Attempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*
 	if worst.fate <= appliedInTime || s.Params.EarlyRelease { // an early release changes the whole trial
 		return b, nil
 	}
-	others := document.Sentences("The same write with other postures:")
-	for _, p := range lease.Published() {
-		if p == posture {
-			continue
-		}
+	others := document.Sentences("The same write under other postures:")
+	alternatives := sliceutil.Where(lease.Published(), func(p lease.Posture) bool { return p != posture })
+	width := slices.Max(sliceutil.Map(alternatives, func(p lease.Posture) int { return len(p.Name) }))
+	for _, p := range alternatives {
 		other, err := tell(s, p, client, attempt)
 		if err != nil {
 			return nil, err
 		}
 		if i := slices.IndexFunc(other.outcomes, func(o writeOutcome) bool { return o.id == worst.id }); i >= 0 {
 			others = append(others, document.Line{Text: document.Styled(other.outcomes[i].text, 0),
-				Prefix: document.Styled(fmt.Sprintf("  %-11s  ", p.Name), colorOf(other.posture))})
+				Prefix: document.Styled(fmt.Sprintf("  %-*s  ", width, p.Name), colorOf(other.posture))})
 		}
 	}
 	b.Body = append(b.Body, others)
@@ -98,7 +99,7 @@ func tell(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*sto
 	if err != nil {
 		return nil, err
 	}
-	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: postureNamed(posture.Name),
+	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: postures.Named(posture.Name),
 		client: lease.ClientName(client), hold: lease.HoldID(client, attempt), writes: map[string]lease.Write{}}
 	grants := st.timeline.Grants
 	at := slices.IndexFunc(grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })
@@ -224,6 +225,8 @@ func (st *story) applied(w lease.Write) (fate writeFate, victim, text string) {
 			return overwritesNewer, victim, text + "work is destroyed."
 		case st.params.ReadModifyWrite && st.storedAt > st.grant.At:
 			return losesUpdate, victim, text + "update is lost."
+		case over.Token == w.Token:
+			return overwritesSameToken, victim, text + "work had the same token."
 		}
 	}
 	if !w.Live {
@@ -243,6 +246,9 @@ func (st *story) answer(worst writeOutcome) string {
 		return "The trial ends before a write of " + name + " arrives."
 	case worst.fate == appliedInTime:
 		return name + " writes while it holds the lock, and the store applies the write."
+	case worst.fate == overwritesSameToken:
+		return fmt.Sprintf("Token %d was granted twice, so the store cannot tell %s's write from %s's.", st.grant.Token,
+			name, worst.victim)
 	case worst.fate == aborted && st.pausedOver:
 		return late + "the check aborts its write."
 	case worst.fate == aborted:

@@ -44,22 +44,29 @@ func (t table) compareAnswer(setup Setup) (answer, detail string) {
 	p := setup.Params
 	clean := sliceutil.Where(t.Having(), t.isClean)
 	damaged := slices.DeleteFunc(t.Having(), t.isClean)
+	if slices.ContainsFunc(t.Having(), t.abortsAll) {
+		return "The expiry check aborts every write, so its zeros mean nothing.", smallerMargin
+	}
 	switch {
 	case len(damaged) == 0 && t.Having("posture", lease.Unprotected.Name) != nil:
 		return fitting(sentence("no write %s in %s, even with no protection.", t.damage.does(), t.these()),
 			sentence("no write %s in %s.", t.damage.does(), t.these())), ""
 	case len(damaged) == 0:
-		return sentence("no write %s in %s.", t.damage.does(), t.these()), ""
+		return sentence("no write %s in %s.", t.damage.does(), t.these()),
+			"To see whether these faults can do any damage, add the posture unprotected."
 	case len(clean) == 0:
 		return t.nothingHelps(p)
 	}
 	fenced := sliceutil.Where(clean, func(i int) bool { return isFenced(t.posture(i)) })
-	if fenced == nil || setup.Replay {
+	if fenced == nil && !setup.Replay { // without a fence, a zero may be luck
+		few := t.tooFew("show whether " + t.posture(clean[0]).Phrase + " stops all the damage")
+		return few, t.counts(damaged) + t.moreTrials()
+	}
+	if setup.Replay {
 		phrases := sliceutil.Map(clean, func(i int) string { return t.posture(i).Phrase })
 		return sentence("%s %s no damage through in %s.", textutil.Join(phrases, "and"),
 			conjugate("let", len(clean) > 1), t.these()), t.counts(damaged)
 	}
-	// Without a fence, a zero may be luck.
 	isUnsure := func(i int) bool { return !slices.Contains(fenced, i) && !t.exceeds(t.damage.column, i, fenced[0]) }
 	if i := slices.IndexFunc(t.Having(), isUnsure); i >= 0 {
 		few := t.tooFew("tell " + t.posture(i).Phrase + " from " + t.posture(fenced[0]).Phrase)
@@ -76,6 +83,8 @@ func (t table) compareAnswer(setup Setup) (answer, detail string) {
 	some := fmt.Sprintf("%s postures stop all the damage%s", numberWord(len(clean)), scope)
 	return fitting(some+": "+names+".", some+"."), t.counts(damaged)
 }
+
+const smallerMargin = "Try a smaller margin, a longer lease or shorter work."
 
 func readsAreUnfenced(p *lease.Params) bool { return p.ReadModifyWrite && p.Fence == lease.OnWrites }
 

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
@@ -19,31 +18,46 @@ import (
 
 // costTable reads the costs of a family's algorithms.
 type costTable struct {
-	*views.View
+	table
 	family  *protocol.Family
-	measure protocol.Measure
-	tie     string   // a sentence, if the measure of the question is the same for all, and another is shown
-	knobs   []string // the columns of the knobs that are set
-	largest []int    // a row for each algorithm and setting of the knobs, with the most processes; the cheapest first
+	words   costWords
+	asked   string           // the measure of the family's question
+	measure protocol.Measure // the one shown; another than asked if that is missing, or the same in all rows
+	tie     string           // a sentence, if the asked measure is the same in all rows
+	knobs   []string         // the columns of the knobs that vary
+	largest []int            // a row for each algorithm and setting of the knobs, with the most processes; lowest first
 }
 
 // Costs says what the algorithms of a family cost by the measure of a question, and what they promise. It has a column
-// for each number of processes. Setting is one of those that were measured.
-func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, setting protocol.Setting) *document.Brief {
+// for each number of processes. With a baseline, it shows the differences instead.
+func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options protocol.CostOptions) *document.Brief {
 	t := costTableOf(family, q, f)
-	b := &document.Brief{Ran: f.Caption() + "; " + trace.Program,
+	b := &document.Brief{Ran: "Means of " + frame.Counted(options.Runs, "run") + "; " + trace.Program,
 		More: "--all shows the 95 % intervals, and the other measures."}
 	b.Answer, b.Detail = t.answer()
-	notes := document.Glossary(textutil.Capitalize(t.name()) + ": " + t.measure.Meaning + ".")
-	if slices.ContainsFunc(t.largest, func(i int) bool { return !t.isMeasured(i) }) {
-		notes = append(notes, document.Sentences(`A "-" marks a row without this measure.`)...)
+	listing := t.labels(t.largest)
+	var notes document.Prose
+	switch {
+	case options.Versus != "":
+		listing, b.Answer, b.Detail = t.versus()
+		notes = document.Glossary(t.meaning())
+	case t.measure.Needs != "":
+		notes = t.addLeadMeasures(listing)
+	default:
+		notes = t.addCosts(listing, options.Settings[0])
+		notes = append(notes, t.addPromises(listing)...)
 	}
-	b.Body = []document.Block{t.listing(setting), notes}
+	b.Detail = strings.TrimSpace(b.Detail + " " + t.troubles())
+	b.Body = []document.Block{listing, notes}
 	return b
 }
 
 func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) costTable {
-	t := costTable{View: views.Of(f), family: family}
+	t := costTable{table: table{View: views.Of(f)}, family: family, words: costWordsByFamily[family.Name],
+		asked: q.Measure}
+	if q.Measure != family.Question.Measure {
+		t.words = leadWords
+	}
 	t.knobs = slices.DeleteFunc(views.SettingsOf(family, f)[1:], func(name string) bool { return name == "n" })
 	t.largest = t.Having("n", int(slices.Max(t.Numbers("n"))))
 	measures := views.MeasuresIn(family, f)
@@ -55,8 +69,8 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) co
 	}
 	t.measure = measures[max(0, slices.IndexFunc(measures, func(m protocol.Measure) bool { return values(m) != nil }))]
 	differs := slices.IndexFunc(measures, func(m protocol.Measure) bool { return len(values(m)) > 1 })
-	if same := values(t.measure); len(same) == 1 && differs >= 0 {
-		t.tie = fmt.Sprintf("The mean of %q is %s for all.", t.name(), same[0])
+	if same := values(t.measure); len(same) == 1 && differs >= 0 && t.measure.Needs == "" {
+		t.tie = t.statement(same[0])
 		t.measure = measures[differs]
 	}
 	slices.SortStableFunc(t.largest, func(i, j int) int {
@@ -65,7 +79,9 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) co
 	return t
 }
 
-func (t costTable) name() string { return strings.ReplaceAll(t.measure.Name, "_", " ") }
+func (t costTable) name() string { return measureName(t.measure.Name) }
+
+func (t costTable) meaning() string { return sentence("%s: %s.", t.name(), t.measure.Meaning) }
 
 func (t costTable) isMeasured(row int) bool { return !math.IsNaN(t.Number(t.measure.Name, row)) }
 
@@ -78,114 +94,71 @@ func (t costTable) unpromised(row int) []string {
 	return slices.Concat(a.Breaks, a.Waives)
 }
 
+// differInOnePromise reports whether the only rule that any algorithm lacks is the one that the words describe.
+func (t costTable) differInOnePromise() bool {
+	lacking := sliceutil.Distinct(slices.Concat(sliceutil.Map(t.largest, t.unpromised)...))
+	return slices.Equal(lacking, []string{t.words.promiseRule})
+}
+
 func (t costTable) algorithms(rows []int) []string {
 	return sliceutil.Distinct(sliceutil.Map(rows, func(i int) string { return t.Plain("algorithm", i) }))
 }
 
+// statement says that the measure has some value or range with the most processes.
+func (t costTable) statement(value string) string {
+	with := "With " + textutil.Count(int(t.Number("n", t.largest[0])), "process")
+	if t.measure.Name == t.asked && t.words.answer != "" {
+		return with + ", " + fmt.Sprintf(t.words.answer, value) + "."
+	}
+	return fmt.Sprintf("%s, the mean of %q is %s.", with, t.name(), value)
+}
+
 func (t costTable) answer() (answer, detail string) {
 	known := sliceutil.Where(t.largest, t.isMeasured)
-	with := "With " + textutil.Count(int(t.Number("n", t.largest[0])), "process")
-	details := []string{t.tie}
-	answer = with + ", no run has a cost."
-	if known != nil {
-		least, most := t.Plain(t.measure.Name, known[0]), t.Plain(t.measure.Name, known[len(known)-1])
-		answer = fmt.Sprintf("%s, the mean of %q is %s.", with, t.name(), least)
-		if least != most {
-			answer = fmt.Sprintf("%s, the mean of %q ranges from %s to %s.", with, t.name(), least, most)
-			details = append(details, t.extremes(known))
-		}
+	if known == nil {
+		return "With " + textutil.Count(int(t.Number("n", t.largest[0])), "process") + ", no run has a cost.", ""
+	}
+	least, most := t.Plain(t.measure.Name, known[0]), t.Plain(t.measure.Name, known[len(known)-1])
+	span := strings.Join(sliceutil.Distinct([]string{least, most}), " to ")
+	if t.tie != "" {
+		return t.tie, sentence("the rows differ in %q, from %s.", t.name(), span)
 	}
 	sound := sliceutil.Where(t.largest, func(i int) bool { return len(t.unpromised(i)) == 0 })
-	if names := t.algorithms(sound); len(sound) < len(t.largest) && len(names) > 0 && len(names) <= 3 {
-		details = append(details,
-			"Only "+textutil.Join(names, "and")+" "+conjugate("promise", len(names) > 1)+" every rule.")
+	names := t.algorithms(sound)
+	if len(sound) == len(t.largest) || len(names) == 0 || len(names) > 3 {
+		return t.statement(span), ""
 	}
-	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"}, {"hung_runs", "hang"},
-		{"unfinished_runs", "do not end"}} {
-		if !slices.Contains(t.Columns(), trouble[0]) {
+	if len(names) == len(sound) {
+		for k, i := range sound {
+			names[k] += " (" + t.Plain(t.measure.Name, i) + ")"
+		}
+	}
+	promise := conjugate("promise", len(names) > 1) + " every rule"
+	if t.differInOnePromise() {
+		promise = "is also " + t.words.promise
+		if len(names) > 1 {
+			promise = "are also " + t.words.promise
+		}
+	}
+	return t.statement(span), "Only " + textutil.Join(names, "and") + " " + promise + "."
+}
+
+// troubles names the algorithms with runs that went wrong.
+func (t costTable) troubles() string {
+	var sentences []string
+	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"},
+		{"hung_runs", "hang, and are left out"}, {"unfinished_runs", "do not end, and are left out"}} {
+		if !t.has(trouble[0]) {
 			continue
 		}
-		if rows := (table{View: t.View}).with(trouble[0], t.Having()); rows != nil {
-			details = append(details, "Some runs of "+views.Few(t.algorithms(rows), 2)+" "+trouble[1]+".")
+		if rows := t.with(trouble[0], t.Having()); rows != nil {
+			sentences = append(sentences, "Some runs of "+views.Few(t.algorithms(rows), 2)+" "+trouble[1]+".")
 		}
 	}
-	return answer, strings.Join(sliceutil.Where(details, func(text string) bool { return text != "" }), " ")
-}
-
-// extremes names the algorithms with the lowest and the highest value among sorted rows, unless they are the same.
-func (t costTable) extremes(rows []int) string {
-	tiedWith := func(row int) string {
-		same := func(i int) bool { return t.Plain(t.measure.Name, i) == t.Plain(t.measure.Name, row) }
-		return views.Few(t.algorithms(sliceutil.Where(rows, same)), 1)
-	}
-	lowest, highest := tiedWith(rows[0]), tiedWith(rows[len(rows)-1])
-	if lowest == highest {
-		return ""
-	}
-	return "Lowest: " + lowest + ". Highest: " + highest + "."
-}
-
-func (t costTable) listing(setting protocol.Setting) *document.Listing {
-	const mostSizes = 5
-	sizes := sliceutil.Distinct(slices.Sorted(slices.Values(t.Numbers("n"))))
-	l := &document.Listing{}
-	add := func(c document.Column, cell func(row int) document.Cell) {
-		cells := sliceutil.Map(t.largest, cell)
-		if !slices.ContainsFunc(cells, func(c document.Cell) bool { return c.Text != "" }) {
-			return
-		}
-		l.Columns = append(l.Columns, c)
-		for k := range cells {
-			l.Rows[k] = append(l.Rows[k], cells[k])
-		}
-	}
-	l.Rows = make([][]document.Cell, len(t.largest))
-	labels := append([]string{"algorithm"}, t.knobs...)
-	key := func(i int) string {
-		return strings.Join(sliceutil.Map(labels, func(name string) string { return t.exact(name, i) }), "\x00")
-	}
-	for _, name := range labels {
-		add(document.Column{Head: name, Left: true}, func(i int) document.Cell {
-			return document.Cell{Text: t.exact(name, i)}
-		})
-	}
-	if len(sizes) > mostSizes {
-		sizes = sliceutil.Map(sliceutil.UpTo(mostSizes), func(k int) float64 {
-			return sizes[k*(len(sizes)-1)/(mostSizes-1)]
-		})
-	}
-	for k, n := range sizes {
-		values, style := map[string]string{}, display.Style(0)
-		for _, i := range t.Having("n", int(n)) {
-			values[key(i)] = t.Plain(t.measure.Name, i)
-		}
-		if k == len(sizes)-1 {
-			style = display.Bold
-		}
-		add(document.Column{Head: "n=" + views.Short(n), Group: t.name(), Optional: style == 0},
-			func(i int) document.Cell { return document.Cell{Text: values[key(i)], Style: style} })
-	}
-	add(document.Column{Head: "formula", Optional: true}, func(i int) document.Cell { return t.formula(i, setting) })
-	add(document.Column{Head: "does not promise", Left: true}, func(i int) document.Cell {
-		return document.Cell{Text: strings.Join(t.unpromised(i), ", "), Style: display.Yellow}
-	})
-	return l
+	return strings.Join(sentences, " ")
 }
 
 // exact returns a label without rounding it.
 func (t costTable) exact(column string, row int) string {
 	return frame.Must(t.Column(column)).Text(row)
-}
-
-// formula returns the published formula of a row's cost.
-func (t costTable) formula(row int, setting protocol.Setting) document.Cell {
-	a, err := t.family.Algorithm(t.Plain("algorithm", row))
-	if err != nil {
-		return document.Cell{}
-	}
-	setting.N = int(t.Number("n", row))
-	for _, knob := range t.knobs {
-		setting = setting.With(knob, t.exact(knob, row))
-	}
-	return document.Cell{Text: t.family.FormulaText(a, t.measure.Name, setting)}
 }

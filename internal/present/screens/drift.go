@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/papertable"
@@ -27,12 +28,13 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	rows := slices.Concat(slow, steps)
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "clock", Left: true}, {Head: "margin"}},
 		answerColumns("sent with the\nlease over", 20)...)}
+	stepName, stepLoss := describeSteps(setup.Params)
 	for _, i := range rows {
 		clock := "slow by " + papertable.Whole(-ppm(i)) + " ppm"
 		if t.Number("margin_ms", i) > 0 {
 			clock = ""
 		} else if ppm(i) == 0 {
-			clock = "steps"
+			clock = stepName
 		}
 		listing.Rows = append(listing.Rows, append([]document.Cell{{Text: clock},
 			{Text: t.Plain("margin_ms", i) + " ms"}}, t.answerCells(sentOver, i, rows, display.Magenta)...))
@@ -46,11 +48,28 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 		Body: []document.Block{listing, document.Glossary(
 			"These writes pass the expiry check although the lease is already over.",
 			"A margin stops them if it is more than the clock loses during one lease.",
-			sentence("at %s ppm that is %s in %s. A step loses its whole size at once.", papertable.Whole(slowest),
-				length(time.Duration(float64(term)*slowest/1e6)), length(term)),
+			sentence("at %s ppm that is %s in %s%s.", papertable.Whole(slowest),
+				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)
 	return b
+}
+
+// describeSteps returns the label of a clock that steps, and a clause on how much time a step loses. The clause is
+// empty unless all steps go back and have bounds.
+func describeSteps(p *lease.Params) (name, loss string) {
+	step := p.Step
+	switch {
+	case p.Clock != lease.Wall:
+		return "monotonic", ""
+	case step.HasDirections():
+		return "steps", ""
+	case step.IsShare() || step.Max() > time.Hour:
+		return "steps back", ""
+	case step.Min() == step.Max():
+		return "steps back", ", but one step loses " + length(step.Max())
+	}
+	return "steps back", ", but one step loses " + length(step.Min()) + " to " + length(step.Max())
 }
 
 func (t table) driftAnswer(slow, steps []int) (answer, detail string) {
@@ -68,6 +87,9 @@ func (t table) driftAnswer(slow, steps []int) (answer, detail string) {
 		return t.tooFew("show that a margin absorbs clock drift"), detail
 	case stepsPass:
 		return "A small margin absorbs clock drift, but not steps.", ""
+	case t.Number(sentOver, steps[0]) == 0:
+		return "A small margin absorbs clock drift.",
+			sentence("clock steps let no write pass in %s, even without a margin.", t.these())
 	}
 	return "A small margin absorbs clock drift.",
 		sentence("with it, steps let no write pass after the lease in %s.", t.these())

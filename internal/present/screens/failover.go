@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
+	"fence/internal/present/postures"
 	"fence/internal/present/views"
 )
 
@@ -24,7 +25,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	b := &document.Brief{More: "--all shows more counters."}
 	names, strict := t.postureNames(), ""
 	if slices.Contains(names, lease.Strict.Name) {
-		strict = postureNamed(lease.Strict.Name).Meaning
+		strict = postures.Named(lease.Strict.Name).Meaning
 		if setup.Params.Writes == 1 {
 			b.More += " To see what strict fencing costs, add --writes 2."
 		}
@@ -32,9 +33,9 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	b.Body = []document.Block{listing, document.Glossary("After a lossy failover the lock service grants the same "+
 		"tokens again, so the store can no longer tell which holder is the newer one.", strict,
 		"A write is refused while live if its lease was not yet due to end.")}
-	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postureNamed(name)) })
+	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postures.Named(name)) })
 	b.Answer, b.Detail = t.failoverAnswer(names[max(0, fenced)])
-	if slices.Contains(f.Columns(), lost.column) && t.Sum(lost.column) > 0 {
+	if t.has(lost.column) && t.Sum(lost.column) > 0 {
 		b.Detail = strings.TrimSpace(b.Detail + " Updates are lost too; fence compare --rmw counts them.")
 	}
 	return b
@@ -43,12 +44,12 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 func (t table) failoverAnswer(posture string) (answer, detail string) {
 	row := func(kind string) int { return t.Find("failover", kind, "posture", posture) }
 	none, lossy, consensus := row("none"), row("lossy"), row("consensus")
-	p := postureNamed(posture)
+	p := postures.Named(posture)
 	if isFenced(p) && t.isClean(consensus) && !t.exceeds("refused_live", consensus, none) {
 		detail = sentence("%s still works if the lock service keeps its tokens by consensus.", p.Phrase)
 	}
-	counts := sentence("with %s, %s if tokens are lost, and %s if none are.", p.Phrase, t.writesThat(lossy),
-		t.Plain(t.damage.column, none))
+	counts := sentence("with %s, %s after lossy failovers, against %s without failovers.", p.Phrase,
+		t.writesThat(lossy), t.Plain(t.damage.column, none))
 	switch {
 	case t.exceeds(t.damage.column, lossy, none) && isFenced(p):
 		return "A failover that loses tokens breaks " + p.Phrase + ".", detail
@@ -56,6 +57,8 @@ func (t table) failoverAnswer(posture string) (answer, detail string) {
 		return "A failover that loses tokens adds to the damage.", counts
 	case t.exceeds("refused_live", lossy, none):
 		return "A failover that loses tokens makes the store refuse good writes.", counts
+	case t.count(lossy) == t.count(none) && t.Number("trials", 0) >= usualTrials:
+		return sentence("with %s, lost tokens add no damage in %s.", p.Phrase, t.these()), ""
 	}
-	return sentence("with %s, lost tokens make no clear difference in %s.", p.Phrase, t.these()), counts
+	return t.tooFew("show whether lost tokens add to the damage"), counts
 }

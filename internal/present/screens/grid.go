@@ -2,40 +2,116 @@ package screens
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"fence/fencekit/frame"
 	"fence/internal/present/document"
+	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )
 
-// Grid says where in a grid the damage is least and greatest. It has a row for each combination, and a column for each
-// posture. All rows must have the same number of trials.
+const (
+	moreRows         = "--all shows every row, and more counters."
+	intervalsOverlap = "The intervals overlap, so this may be chance. --versus compares more precisely."
+)
+
+// Grid says where in a grid the damage is least and greatest, or answers the question that the flags ask.
 func Grid(f frame.Frame, setup Setup) *document.Brief {
 	t := tableOf(f)
+	var b *document.Brief
+	switch {
+	case setup.Versus:
+		b = measureOf(t, setup).versusScreen()
+	case setup.Measure != "" || t.has("precise"):
+		b = measureOf(t, setup).screen()
+	default:
+		b = t.damageGrid(setup)
+	}
+	if setup.Measure == "" {
+		b.Body = append(b.Body, t.otherDamage(setup.Axes))
+	}
+	return b
+}
+
+// otherDamage names the worst row that has damage although it has none of the kind that the table shows.
+func (t table) otherDamage(axes []string) document.Prose {
+	zeros := sliceutil.Where(t.Having(), func(i int) bool { return t.count(i) == 0 })
+	for _, other := range []damage{lost, overwritten} {
+		if rows := t.with(other.column, zeros); rows != nil {
+			count := func(i int) float64 { return t.Number(other.column, i) }
+			worst := slices.MaxFunc(rows, func(i, j int) int { return cmp.Compare(count(i), count(j)) })
+			return document.Prose{document.Doubt("Not counted:", fmt.Sprintf("with %s and %s, %s %s.",
+				t.posture(worst).Phrase, t.setting(axes, worst), other.happens(), views.Often(count(worst))))}
+		}
+	}
+	return nil
+}
+
+// labelled returns a listing with the parameters and the posture of every row.
+func (t table) labelled(axes []string) *document.Listing {
+	listing := t.axisListing(axes, t.Having())
+	addColumn(listing, document.Column{Head: "posture", Left: true}, t.Having(), t.postureCell)
+	return listing
+}
+
+// axisListing returns a listing with the parameters of some rows. Durations have one unit in a column.
+func (t table) axisListing(axes []string, rows []int) *document.Listing {
+	listing := &document.Listing{Rows: make([][]document.Cell, len(rows))}
+	for _, axis := range axes {
+		isTime := strings.HasSuffix(axis, "_ms")
+		write := func(i int) string { return t.axisValue(axis, i) }
+		if isTime {
+			write = t.durationWriter(axis)
+		}
+		addColumn(listing, document.Column{Head: axisName(axis), Left: !isTime}, rows,
+			func(i int) document.Cell { return document.Cell{Text: write(i)} })
+	}
+	return listing
+}
+
+// durationWriter returns a function that writes the cells of a column of milliseconds exactly, all in the same unit.
+func (t table) durationWriter(column string) func(row int) string {
+	for decimals, step := range []time.Duration{time.Second, 100 * time.Millisecond, 10 * time.Millisecond} {
+		if !slices.ContainsFunc(t.Having(), func(i int) bool { return t.duration(column, i)%step != 0 }) {
+			return func(i int) string { return fmt.Sprintf("%.*f s", decimals, t.Number(column, i)/1000) }
+		}
+	}
+	return func(i int) string { return strconv.FormatFloat(t.Number(column, i), 'f', -1, 64) + " ms" }
+}
+
+// setting returns the values of a row's parameters, such as "lease 3 s, margin 0 s".
+func (t table) setting(axes []string, row int) string {
+	return strings.Join(sliceutil.Map(axes, func(x string) string { return axisName(x) + " " + t.axisValue(x, row) }),
+		", ")
+}
+
+// extremes says where a measure is lowest and highest.
+func (t table) extremes(axes []string, least, most int) string {
+	return "It is lowest at " + t.setting(axes, least) + ". It is highest at " + t.setting(axes, most) + "."
+}
+
+// damageGrid has a row for each combination, and a column for each posture. All rows have the same number of trials.
+func (t table) damageGrid(setup Setup) *document.Brief {
 	names := t.postureNames()
 	byPosture := sliceutil.Map(names, func(name string) []int { return t.Having("posture", name) })
 	// The answer is about the first posture that has any damage.
 	lead := max(0, slices.IndexFunc(byPosture, func(rows []int) bool { return t.with(t.damage.column, rows) != nil }))
-	listing, group := &document.Listing{}, strings.ReplaceAll(t.damage.head, "\n", " ")
-	for _, axis := range setup.Axes {
-		listing.Columns = append(listing.Columns,
-			document.Column{Head: axisName(axis), Left: !strings.HasSuffix(axis, "_ms")})
-	}
+	listing, group := t.axisListing(setup.Axes, byPosture[lead]), strings.ReplaceAll(t.damage.head, "\n", " ")
 	for p, name := range names {
 		listing.Columns = append(listing.Columns,
-			document.Column{Head: name, Group: group, Style: colorOf(postureNamed(name)), Optional: p != lead})
+			document.Column{Head: name, Group: group, Style: colorOf(postures.Named(name)), Optional: p != lead})
 		if p == lead {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Group: group, Optional: true})
 		}
 	}
 	listing.Columns = append(listing.Columns, document.Column{Bar: 14})
 	for k, i := range byPosture[lead] {
-		cells := sliceutil.Map(setup.Axes, func(axis string) document.Cell {
-			return document.Cell{Text: t.axisValue(axis, i)}
-		})
+		cells := listing.Rows[k]
 		answer := t.answerCells(t.damage.column, i, byPosture[lead], colorOf(t.posture(i)))
 		for p, rows := range byPosture {
 			if p == lead {
@@ -44,9 +120,9 @@ func Grid(f frame.Frame, setup Setup) *document.Brief {
 				cells = append(cells, t.countCell(t.damage.column, rows[k], 0))
 			}
 		}
-		listing.Rows = append(listing.Rows, append(cells, answer[2]))
+		listing.Rows[k] = append(cells, answer[2])
 	}
-	b := &document.Brief{Body: []document.Block{listing}, More: "--all shows every row, and more counters."}
+	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
 	if len(setup.Axes) > 1 {
 		b.More = "--all shows every row, more counters, and heat maps."
 	}
@@ -69,10 +145,6 @@ func (t table) axisValue(column string, row int) string {
 func (t table) gridAnswer(rows []int, axes []string) (answer, detail string) {
 	byCount := func(i, j int) int { return cmp.Compare(t.count(i), t.count(j)) }
 	least, most := slices.MinFunc(rows, byCount), slices.MaxFunc(rows, byCount)
-	at := func(i int) string {
-		return strings.Join(sliceutil.Map(axes, func(x string) string { return axisName(x) + " " + t.axisValue(x, i) }),
-			", ")
-	}
 	switch {
 	case t.count(most) == 0:
 		return sentence("no write %s in %s, in any row.", t.damage.does(), t.these()), ""
@@ -83,7 +155,7 @@ func (t table) gridAnswer(rows []int, axes []string) (answer, detail string) {
 	answer = sentence("with %s, %s %s to %s times.", t.posture(most).Phrase, t.damage.happens(),
 		t.Plain(t.damage.column, least), t.Plain(t.damage.column, most))
 	if !t.exceeds(t.damage.column, most, least) {
-		return answer, "The intervals of these rows overlap; --versus compares rows seed by seed."
+		return answer, intervalsOverlap
 	}
-	return answer, "The count is lowest at " + at(least) + ". It is highest at " + at(most) + "."
+	return answer, t.extremes(axes, least, most)
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
@@ -17,17 +17,19 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 	t := tableOf(f)
 	checks := func(i int) bool { return t.posture(i).Posture.Check }
 	rows := sliceutil.Where(t.Having(), checks)
-	curve := t.Having("posture", t.Plain("posture", rows[0]))
+	// The answer is about the check alone, if it was run: with a fence, the margin hardly matters.
+	lead := rows[max(0, slices.IndexFunc(rows, func(i int) bool { return !isFenced(t.posture(i)) }))]
+	curve := t.Having("posture", t.Plain("posture", lead))
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "margin"}, {Head: "aborted"}, {Bar: 16}},
 		answerColumns(t.damage.head, 16)...)}
 	several := len(curve) < len(rows)
 	if several {
 		listing.Columns = slices.Insert(listing.Columns, 0, document.Column{Head: "posture", Left: true})
 	}
-	margins := t.marginTexts(rows)
-	for k, i := range rows {
+	margin := t.durationWriter("margin_ms")
+	for _, i := range rows {
 		aborted := t.Number("abort_pct", i)
-		cells := append([]document.Cell{{Text: margins[k]}, {Text: percent(aborted)}, document.Bar(aborted, 100, 0)},
+		cells := append([]document.Cell{{Text: margin(i)}, {Text: percent(aborted)}, document.Bar(aborted, 100, 0)},
 			t.answerCells(t.damage.column, i, rows, colorOf(t.posture(i)))...)
 		if several {
 			cells = slices.Insert(cells, 0, t.postureCell(i))
@@ -38,20 +40,14 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 		length(setup.Params.Lease) + " lease."
 	b := &document.Brief{More: "--all shows more counters. To draw it, add -o margin.png.",
 		Body: []document.Block{listing, t.references(meaning, slices.DeleteFunc(t.Having(), checks))}}
+	if setup.Usual {
+		b.More = "--all shows more counters. To draw it: fence margin -o margin.png"
+	}
 	b.Answer, b.Detail = t.marginAnswer(curve)
+	if several || isFenced(t.posture(lead)) {
+		b.Detail = strings.TrimSpace("This is the result for " + t.Plain("posture", lead) + ". " + b.Detail)
+	}
 	return b
-}
-
-// marginTexts writes the margins of some rows in one unit.
-func (t table) marginTexts(rows []int) []string {
-	needsMillis := func(i int) bool { return t.duration("margin_ms", i)%(10*time.Millisecond) != 0 }
-	inMillis := slices.ContainsFunc(rows, needsMillis)
-	return sliceutil.Map(rows, func(i int) string {
-		if inMillis {
-			return t.Plain("margin_ms", i) + " ms"
-		}
-		return fmt.Sprintf("%.2f s", t.Number("margin_ms", i)/1000)
-	})
 }
 
 // references follows a sentence with a line for each posture without a check.
@@ -59,12 +55,20 @@ func (t table) references(meaning string, rows []int) document.Prose {
 	if len(rows) == 0 {
 		return document.Glossary(meaning)
 	}
-	prose := document.Sentences(meaning + " For comparison, in the same trials:")
+	same := "in the same trials"
+	if attempts := t.Numbers("attempts"); slices.Min(attempts) == slices.Max(attempts) {
+		same = "on the same " + frame.Counted(int64(attempts[0]), "attempt") + " to write"
+	}
+	prose := document.Sentences(meaning + " For comparison, " + same + ":")
 	width := slices.Max(sliceutil.Map(rows, func(i int) int { return len(t.Plain("posture", i)) }))
 	for _, i := range rows {
 		stops := "stops no write"
 		if refused := t.Number("refused", i); refused > 0 {
-			stops = "refuses " + percent(100*refused/t.Number("sent", i)) + " of the writes"
+			which := " of the writes"
+			if refused == t.Number("unlocked_arrived", i)-t.Number("unlocked_applied", i) {
+				which = ", all of them unlocked"
+			}
+			stops = "refuses " + percent(100*refused/t.Number("sent", i)) + which
 		}
 		prose = append(prose, document.Line{
 			Prefix: document.Styled("  "+t.Plain("posture", i)+display.Padding(t.Plain("posture", i), width+2),
@@ -92,15 +96,19 @@ func (t table) marginAnswer(rows []int) (answer, detail string) {
 	differs := func(i int) bool {
 		return t.Number(t.damage.column+"_diff_high", i) < 0 || t.Number(t.damage.column+"_diff_low", i) > 0
 	}
-	clean := slices.IndexFunc(sorted, t.isClean)
+	clean := slices.IndexFunc(sorted, func(i int) bool { return t.isClean(i) && !t.abortsAll(i) })
 	switch {
-	case t.with(t.damage.column, rows) == nil:
+	case t.abortsAll(narrow):
+		return "Every margin aborts every write.", smallerMargin
+	case t.with(t.damage.column, rows) == nil && t.Number("trials", 0) >= usualTrials:
 		return sentence("no write %s in %s, at any margin.", t.damage.does(), t.these()), cost
 	case !slices.ContainsFunc(rows, differs):
 		return t.tooFew("show whether a margin reduces the damage"), cost
 	case clean >= 0:
 		return sentence("a margin of %s lets no damage through in %s.", margin(sorted[clean]), t.these()),
 			sentence("it aborts %s of the writes.", aborted(sorted[clean]))
+	case t.abortsAll(wide):
+		return "Only a margin that aborts every write stops all the damage.", cost
 	case t.Number("abort_pct", wide) >= 90:
 		return "No margin stops all the damage, and a wide margin aborts most writes.", ""
 	}

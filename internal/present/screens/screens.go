@@ -5,6 +5,7 @@
 package screens
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -30,6 +31,10 @@ type Setup struct {
 	Usual  bool
 	Replay bool     // the faults are those of a stored schedule, so there are no further trials
 	Axes   []string // the columns of a grid's parameters
+	// Measure is the column that a flag asks a grid about, if any.
+	Measure string
+	Versus  bool   // the grid has a baseline
+	Ran     string // what was run, if that is shorter than the caption of the table
 }
 
 // A Screen composes the brief form of a complete lease experiment with plain trials.
@@ -37,9 +42,9 @@ type Screen func(frame.Frame, Setup) *document.Brief
 
 // Of returns a screen with its caption. If the trials show nothing, that replaces the answer.
 func Of(screen Screen, f frame.Frame, setup Setup) *document.Brief {
-	b, v := screen(f, setup), views.Of(f)
-	b.Ran = f.Caption()
-	if v.Sum("sent")+v.Sum("aborted") == 0 {
+	b, t := screen(f, setup), table{View: views.Of(f)}
+	b.Ran = cmp.Or(setup.Ran, f.Caption())
+	if t.has("sent") && t.Sum("sent")+t.Sum("aborted") == 0 {
 		b.Answer, b.Detail = "No client attempts a write, so the trials show nothing.", "Try a longer --horizon."
 	} else if text := views.Unmeasured(f); text != "" {
 		b.Answer, b.Detail = text, ""
@@ -86,12 +91,19 @@ func tableOf(f frame.Frame) table {
 	if t.RepeatsTokens() {
 		t.damage = overwritten
 	}
-	if slices.Contains(f.Columns(), lost.column) {
+	if t.has(lost.column) {
 		if n := len(t.with(lost.column, t.Having())); n > 0 && n >= len(t.with(t.damage.column, t.Having())) {
 			t.damage = lost
 		}
 	}
 	return t
+}
+
+func (t table) has(column string) bool { return slices.Contains(t.Columns(), column) }
+
+// abortsAll reports whether the clients of a row attempt writes, but send none.
+func (t table) abortsAll(row int) bool {
+	return t.Number("sent", row) == 0 && t.Number("aborted", row) > 0
 }
 
 // with returns those of some rows in which a column is above zero.
@@ -137,6 +149,9 @@ func (t table) these() string {
 	return "these " + t.trials()
 }
 
+// usualTrials is the default number of trials. With fewer, the answer to a result without damage is "too few trials".
+const usualTrials = 150
+
 // tooFew returns a sentence such as "10 trials are too few to …".
 func (t table) tooFew(purpose string) string {
 	if t.Number("trials", 0) == 1 {
@@ -146,15 +161,7 @@ func (t table) tooFew(purpose string) string {
 }
 
 // posture returns the description of a row's posture.
-func (t table) posture(row int) postures.Row { return postureNamed(t.Plain("posture", row)) }
-
-func postureNamed(name string) postures.Row {
-	i := slices.IndexFunc(postures.Table, func(row postures.Row) bool { return row.Posture.Name == name })
-	if i < 0 {
-		return postures.Row{Posture: lease.Posture{Name: name}, Phrase: name}
-	}
-	return postures.Table[i]
-}
+func (t table) posture(row int) postures.Row { return postures.Named(t.Plain("posture", row)) }
 
 // postureNames returns the postures in the order of their first rows.
 func (t table) postureNames() []string {
@@ -167,6 +174,8 @@ func isFenced(p postures.Row) bool { return p.Posture.Rule != lease.Always }
 // colorOf returns the colour of a posture.
 func colorOf(p postures.Row) display.Style {
 	switch {
+	case p.Posture == lease.Validated:
+		return display.Cyan // the nearest to the blue of pictures
 	case isFenced(p):
 		return display.Green
 	case p.Posture.Check:
@@ -189,6 +198,18 @@ func (t table) intervalCell(column string, row int) document.Cell {
 		return document.Cell{Text: "-", Style: display.Dim}
 	}
 	return document.Cell{Text: papertable.Whole(low) + " to " + papertable.Whole(high), Style: display.Dim}
+}
+
+// addColumn adds a column to a listing of some rows, unless all of its cells are empty.
+func addColumn(l *document.Listing, c document.Column, rows []int, cell func(row int) document.Cell) {
+	cells := sliceutil.Map(rows, cell)
+	if !slices.ContainsFunc(cells, func(c document.Cell) bool { return c.Text != "" }) {
+		return
+	}
+	l.Columns = append(l.Columns, c)
+	for k := range cells {
+		l.Rows[k] = append(l.Rows[k], cells[k])
+	}
 }
 
 // answerColumns returns the columns of a total that answers the question, of its interval, and of its bar.

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/display"
 	"fence/internal/present/document"
+	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -35,7 +36,7 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 	for _, group := range groups {
 		for _, name := range names {
 			listing.Columns = append(listing.Columns,
-				document.Column{Head: name, Group: group, Style: colorOf(postureNamed(name))})
+				document.Column{Head: name, Group: group, Style: colorOf(postures.Named(name))})
 		}
 	}
 	for _, i := range slices.Concat(alone, []int{none, all}) {

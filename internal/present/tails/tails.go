@@ -33,7 +33,7 @@ func Caveat(subject string, params ...*lease.Params) string {
 	if notes == nil {
 		return text
 	}
-	return text + " A recording gives no all-clear: " + strings.Join(notes, "; ") + "."
+	return text + " A recording cannot prove that the lease is safe: " + strings.Join(notes, "; ") + "."
 }
 
 // Notes returns a note for each recording, which names its longest value.

@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/present/postures"
 	"fence/internal/present/tails"
 	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
@@ -18,17 +19,29 @@ import (
 
 // A RareAnswer is the answer of a table of rare sampling.
 type RareAnswer struct {
-	Text string
-	Row  int // the row that the text is mostly about
+	Sentences  []string // about the worst kind of damage; the first is the answer
+	Others     []string // about the other kinds
+	Unrecorded string   // how often a fault may be longer than any recorded; "" without recordings
+	Row        int      // the row that the text is mostly about
 	// Harms holds the kinds of harm that the parameters allow. The first is the worst in that row.
 	Harms []lease.Counter
 }
 
-// answer completes a text about a row with what its recordings leave open.
-func (v harmView) answer(text string, row int) RareAnswer {
-	worst, _ := v.worstHarm(row)
-	return RareAnswer{text + v.beyondRecordings(), row, sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
+// Text returns all sentences of the answer.
+func (a RareAnswer) Text() string {
+	return strings.TrimSpace(strings.Join(slices.Concat(a.Sentences, a.Others, []string{a.Unrecorded}), " "))
 }
+
+// answer returns the answer that consists of some sentences about a row. It skips empty ones.
+func (v harmView) answer(sentences []string, row int) RareAnswer {
+	worst, _ := v.worstHarm(row)
+	sentences = slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
+	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Unrecorded: v.beyondRecordings(),
+		Row: row, Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
+}
+
+// phrase returns the name that a row's posture has in a sentence.
+func (v harmView) phrase(row int) string { return postures.Named(v.Plain("posture", row)).Phrase }
 
 // whyImpossible returns the reason why the model rules harm out, for rows that have the same number of clients.
 func (v harmView) whyImpossible() string {
@@ -38,150 +51,109 @@ func (v harmView) whyImpossible() string {
 	return "the longest faults fit into the lease"
 }
 
-// A postureGroup is a text and the list of the postures that it is true of.
-type postureGroup struct{ text, postures string }
-
-// groupPostures joins the postures that have the same text. It leaves out those whose text is empty.
-func groupPostures(postures, texts []string) (groups []postureGroup) {
-	for _, text := range sliceutil.Distinct(texts) {
-		var names []string
-		for i, posture := range postures {
-			if texts[i] == text {
-				names = append(names, posture)
-			}
-		}
-		if text != "" {
-			groups = append(groups, postureGroup{text, textutil.Join(names, "and")})
-		}
-	}
-	return groups
-}
-
-// underPostures says how often an event happens under the posture of each row.
-func (v harmView) underPostures(k lease.Counter) string {
-	postures, often := v.texts["posture"], make([]string, v.Rows())
-	var rates, impossible, preventing []string
-	condition := ""
-	for i, posture := range postures {
-		r := v.rate(k, i)
+// byPostures says how often a kind of damage happens with each posture, the most frequent first. Postures with the
+// same rate share a sentence.
+func (v harmView) byPostures(k lease.Counter) (sentences []string) {
+	rows := v.Having()
+	slices.SortStableFunc(rows, func(i, j int) int { return compareHarm(v.rate(k, j), v.rate(k, i)) })
+	happens, noun := v.words(k).happens, v.words(k).noun
+	for len(rows) > 0 {
+		r := v.rate(k, rows[0])
+		same := func(i int) bool { return v.rate(k, i).Basis == r.Basis && v.rate(k, i).Often() == r.Often() }
+		names := sliceutil.Map(sliceutil.Where(rows, same), v.phrase)
+		with := "With " + textutil.Join(names, "or") + ", "
 		switch {
+		case r.IsPrevented() && len(names) == 1:
+			sentences = append(sentences, names[0]+" prevents "+noun+".")
 		case r.IsPrevented():
-			preventing = append(preventing, posture)
+			sentences = append(sentences, textutil.Join(names, "and")+" prevent "+noun+".")
+		case r.IsBeyondRecording():
+			sentences = append(sentences, with+happens+" "+r.Often()+".", v.recordedAreHarmless())
 		case r.IsImpossible():
-			impossible = append(impossible, posture)
+			sentences = append(sentences, with+"the model rules out "+noun+".",
+				"The reason is that "+v.whyImpossible()+".")
+		default:
+			sentences = append(sentences, with+happens+" "+r.Often()+".")
 		}
-		if r.PerWrite.High != 0 {
-			often[i] = r.Often()
-		}
-		if r.IsFirm() {
-			condition = v.ifRecorded()
-		}
+		rows = slices.DeleteFunc(rows, same)
+		happens, noun = "this happens", "it"
 	}
-	for _, g := range groupPostures(postures, often) {
-		rates = append(rates, g.text+" under "+g.postures)
-	}
-	var parts []string
-	subject := v.words(k).noun
-	if rates != nil {
-		parts, subject = append(parts, condition+v.words(k).happens+" "+strings.Join(rates, ", and ")), "it"
-	}
-	if impossible != nil {
-		parts = append(parts, fmt.Sprintf("%s%s is %s under %s, since %s", v.ifRecorded(), subject, tails.Impossible,
-			textutil.Join(impossible, "and"), v.whyImpossible()))
-		subject = "it"
-	}
-	switch {
-	case parts == nil:
-		parts = append(parts, subject+" is prevented by "+textutil.Join(preventing, "and"))
-	case len(preventing) == 1:
-		parts = append(parts, preventing[0]+" prevents it")
-	case len(preventing) > 1:
-		parts = append(parts, textutil.Join(preventing, "and")+" prevent it")
-	}
-	return textutil.Capitalize(strings.Join(parts, "; ")) + "."
+	return sliceutil.Map(sentences, textutil.Capitalize)
 }
 
-// RareCompareAnswer says how often each posture lets each kind of harm through, the worst kind first.
+const trySmallerMargin = "Try a smaller margin or a longer lease."
+
+// RareCompareAnswer says how often each posture lets each kind of damage through, the worst kind first.
 func RareCompareAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
 	harms := v.worstFirst()
 	row := mostDamaged(v.Having(), func(i int) rarerun.Rate { return v.rate(harms[0], i) })
-	text := strings.Join(sliceutil.Map(harms, v.underPostures), " ")
-	if aborting := sliceutil.Where(v.Having(), v.abortsAll); len(aborting) > 0 {
-		postures := sliceutil.Map(aborting, func(i int) string { return v.Plain("posture", i) })
-		text = fmt.Sprintf("Under %s, %s is aborted; try a smaller margin or a longer lease. %s",
-			textutil.Join(postures, "and"), v.everyWrite(aborting...), text)
+	sentences := v.byPostures(harms[0])
+	if v.rate(harms[0], row).IsFirm() {
+		sentences = append(sentences, v.onlyRecorded())
 	}
-	return v.answer(text, row)
+	if aborting := sliceutil.Where(v.Having(), v.abortsAll); len(aborting) > 0 {
+		sentences = slices.Insert(sentences, 0, "The expiry check aborts "+v.everyWrite(aborting...)+".",
+			trySmallerMargin)
+	}
+	answer := v.answer(sentences, row)
+	answer.Others = slices.Concat(sliceutil.Map(harms[1:], v.byPostures)...)
+	return answer
 }
 
-// countRows says in how many rows the worst kind of harm is how frequent. It also returns the rows in which that harm
-// can happen. Rows that send nothing do no harm, and are counted apart.
-func (v harmView) countRows() (text string, measured []int) {
-	var aborting []int
-	var rare, impossible, prevented int
-	for i := range v.Rows() {
-		switch r := v.worstRate(i); {
-		case v.abortsAll(i):
-			aborting = append(aborting, i)
-		case r.IsPrevented():
-			prevented++
-		case r.IsImpossible():
-			impossible++
-		case rarerThanYearly(r):
-			rare++
-			fallthrough
-		default:
-			measured = append(measured, i)
-		}
-	}
-	aborts := textutil.Capitalize(v.everyWrite(aborting...)) + " is aborted in "
+// countRows says in how many rows the damage may be more frequent than once a year. It also returns the rows in which
+// damage can happen. Rows that send nothing do no damage, and are counted apart.
+func (v harmView) countRows() (sentences []string, measured []int) {
+	aborting := sliceutil.Where(v.Having(), v.abortsAll)
+	aborts := v.everyWrite(aborting...) + " is aborted in "
 	if len(aborting) == v.Rows() {
-		return aborts + "every row; try a smaller margin or a longer lease.", nil
+		return []string{aborts + "every row.", trySmallerMargin}, nil
 	}
-	var parts []string
+	sending := slices.DeleteFunc(v.Having(), v.abortsAll)
+	count := func(rows []int, is func(rarerun.Rate) bool) int {
+		return sliceutil.Count(rows, func(i int) bool { return is(v.worstRate(i)) })
+	}
+	measured = sliceutil.Where(sending, func(i int) bool {
+		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
+	})
+	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rarerun.Rate.IsBeyondRecording)
+	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
 		verdict string
-	}{{len(measured) - rare, "may happen more than once a year"}, {rare, "is rarer than once a year"},
-		{impossible, "is " + tails.Impossible}, {prevented, "is prevented"}} {
+	}{
+		{len(measured) - rare, "may happen more than once a year"}, {rare, "is rarer than once a year"},
+		{unrecorded, "needs a fault longer than any recorded"},
+		{count(sending, rarerun.Rate.IsImpossible) - unrecorded, "is " + tails.Impossible},
+		{count(sending, rarerun.Rate.IsPrevented), "is prevented"},
+	} {
 		if part.rows > 0 {
-			parts = append(parts, fmt.Sprintf("%s in %s", part.verdict, frame.Counted(part.rows, "row")))
+			sentences = append(sentences, fmt.Sprintf("%s %s in %d%s", subject, part.verdict, part.rows, total))
+			subject, total = "it", "."
 		}
 	}
-	subject := v.anyHarm()
-	if len(v.harms) > 1 {
-		subject = "the worst kind of harm"
-	}
-	text = textutil.Capitalize(v.ifRecorded()+subject) + " " + textutil.Join(parts, "and") + "."
 	if aborting != nil {
-		text += " " + aborts + frame.Counted(len(aborting), "other row") + "."
+		sentences = append(sentences, aborts+frame.Counted(len(aborting), "other row")+".")
 	}
-	return text, measured
+	return sentences, measured
 }
 
 // RareGridAnswer says where harm is most frequent, and in how many rows every kind of it is rarer than once a year.
 // axes names the columns of the parameters.
 func RareGridAnswer(f frame.Frame, axes []string, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
-	text, measured := v.countRows()
+	sentences, measured := v.countRows()
 	if len(measured) == 0 {
-		return v.answer(text, 0)
+		return v.answer(sentences, 0)
 	}
 	worst := mostDamaged(measured, v.worstRate)
 	where := sliceutil.Map(axes, func(axis string) string {
 		return inWords(axis) + " " + ParameterText(f, axis, worst)
 	})
 	k, rate := v.worstHarm(worst)
-	highest, often := "estimate", rate.Often()
-	if !rate.IsFirm() {
-		highest = "upper limit"
-	}
-	if len(v.harms) > 1 {
-		often = v.words(k).happens + " " + often
-	}
-	return v.answer(fmt.Sprintf("%s The highest %s is under %s with %s: %s.", text, highest,
-		v.Plain("posture", worst), textutil.Join(where, "and"), often), worst)
+	return v.answer(append(sentences,
+		"The worst row has "+textutil.Join(append([]string{v.phrase(worst)}, where...), "and")+".",
+		"There, "+v.words(k).happens+" "+rate.Often()+".", v.onlyRecorded()), worst)
 }
 
 // ParameterText returns the cell of a parameter's column as a flag takes it.
@@ -195,19 +167,19 @@ func ParameterText(f frame.Frame, column string, row int) string {
 // RareCaveat says what the rates of a table rest on. params holds the parameters of its combinations.
 func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	trials := Of(f).ints["trials"]
-	runs := frame.Counted(slices.Max(trials), "weighted run")
+	runs := frame.Counted(slices.Max(trials), "weighted trial")
 	if slices.Min(trials) < slices.Max(trials) {
 		runs = "up to " + runs
 	}
 	advice := ""
 	if slices.Min(trials) < 2 {
-		advice = "One run gives no rate; leave out --trials to run as many as it takes. "
+		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
 	return advice + "The rates are for one lock, from " + runs + ". " + tails.Caveat("They hold", params...)
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.
 func RareTrialsAnswer(p *lease.Params) string {
-	return "These runs have far more faults than real ones: multiply each count by the weight of its run before you " +
+	return "These trials have far more faults than a real system. Multiply each count by its weight before you " +
 		"add them up, as fence compare --sampling rare does. " + tails.Caveat("The weights hold", p)
 }

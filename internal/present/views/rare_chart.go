@@ -25,7 +25,7 @@ func (v harmView) highestRate(k lease.Counter) string {
 	if rate.PerWrite.High == 0 {
 		often = rate.Basis
 	}
-	return v.words(k).noun + " under " + v.Plain("posture", row) + ", " + often
+	return v.words(k).noun + " with " + v.phrase(row) + ", " + often
 }
 
 // RareNotDrawn returns a sentence, and a space, on the kinds of harm that have none of the columns that a picture
@@ -62,7 +62,7 @@ func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
 		}
 		for row, posture := range v.texts["posture"] {
 			d := dot{papertable.Words(k.String()), posture, rarerun.LimitsOf(f, column, row)}
-			name := d.counter + " under " + posture
+			name := d.counter + " with " + v.phrase(row)
 			switch {
 			case v.rate(k, row).IsImpossible() && !v.rate(k, row).IsBeyondRecording():
 				others = append(others, name+", "+v.Plain(k.String()+"_basis", row))

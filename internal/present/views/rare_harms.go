@@ -21,9 +21,10 @@ type harmName struct{ happens, noun string }
 
 var harmWords = map[lease.Counter]harmName{
 	lease.WorkDestroyed:    {"newer work is destroyed", "destroyed work"},
-	lease.NewerOverwritten: {"a newer grant's work is overwritten", "overwritten work of a newer grant"},
-	lease.SameToken:        {"work with the same token is overwritten", "a same-token overwrite"},
-	lease.LostUpdates:      {"an update is lost", "a lost update"},
+	lease.NewerOverwritten: {"newer work is overwritten", "overwritten work"},
+	lease.SameToken:        {"work with the same token is overwritten", "overwrites with the same token"},
+	lease.UnlockedArrived:  {"a write arrives after its lease has ended", "unlocked writes"},
+	lease.LostUpdates:      {"an update is lost", "lost updates"},
 }
 
 // A harmView reads the rates of harm in a table of rare sampling.
@@ -50,10 +51,13 @@ func harmsOf(f frame.Frame, params ...*lease.Params) harmView {
 // words names a kind of harm. Where a failover repeats tokens, a higher token does not mean newer work.
 func (v harmView) words(k lease.Counter) harmName {
 	if k == lease.WorkDestroyed && slices.Contains(v.harms, lease.NewerOverwritten) {
-		return harmName{"a value with a higher token is overwritten", "an overwrite of a higher token"}
+		return harmName{"a value with a higher token is overwritten", "overwrites of a higher token"}
 	}
 	return harmWords[k]
 }
+
+// RareEvent returns a clause such as "newer work is destroyed", for a kind of damage or for an unlocked write.
+func RareEvent(f frame.Frame, k lease.Counter) string { return harmsOf(f).words(k).happens }
 
 func (v harmView) rate(k lease.Counter, row int) rarerun.Rate { return rarerun.RateOf(v.Frame, k, row) }
 
@@ -121,24 +125,22 @@ func mostDamaged(rows []int, rate func(row int) rarerun.Rate) int {
 	})
 }
 
-// anyHarm is the noun of a statement that holds for all kinds.
-func (v harmView) anyHarm() string {
-	if len(v.harms) == 1 {
-		return v.words(v.harms[0]).noun
-	}
-	return "every kind of harm"
-}
-
-// ifRecorded returns the condition that begins a verdict which rests on recordings, or "" if there are none.
-func (v harmView) ifRecorded() string {
+// onlyRecorded returns the sentence that follows a rate which rests on recordings, or "" if there are none.
+func (v harmView) onlyRecorded() string {
 	recorded := tails.Recorded(v.params...)
 	if recorded == nil {
 		return ""
 	}
-	return "counting only the recorded " + textutil.Join(recorded, "and") + ", "
+	return "This counts only the recorded " + textutil.Join(recorded, "and") + "."
 }
 
-// beyondRecordings returns a sentence, after a space, on how often a fault may be longer than any that was recorded. It
+// recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.
+func (v harmView) recordedAreHarmless() string {
+	return "The recorded " + cmp.Or(textutil.Join(tails.Recorded(v.params...), "and"), "faults") +
+		" are all too short to cause it."
+}
+
+// beyondRecordings returns a sentence on how often a fault may be longer than any that was recorded. It
 // returns "" if there are no recordings.
 func (v harmView) beyondRecordings() string {
 	var perWrite, writesPerYear float64
@@ -153,6 +155,6 @@ func (v harmView) beyondRecordings() string {
 	if perWrite == 0 || writesPerYear == 0 {
 		return ""
 	}
-	return " A fault longer than any recorded could still come as often as " +
+	return "A longer fault could still come as often as " +
 		ratetext.OftenAtMost(perWrite*writesPerYear) + "."
 }

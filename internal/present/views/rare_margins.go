@@ -4,125 +4,122 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/present/postures"
 	"fence/internal/present/ratetext"
 	"fence/internal/present/tails"
 	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 // This file answers which margin makes harm rarer than once a year.
 
-// A marginVerdict is the answer for one posture.
-type marginVerdict struct {
-	condition string // comes before "under POSTURE, "
-	text      string // comes after it
-	row       int
-}
-
-// RareMarginAnswer says, for each posture, which margin first makes every kind of harm rarer than once a year.
+// RareMarginAnswer says, for each posture, which margin first makes every kind of damage rarer than once a year.
+// The answer is about the posture with the most damage.
 func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
-	postures := sliceutil.Distinct(v.texts["posture"])
-	verdicts := sliceutil.Map(postures, v.marginVerdict)
-	texts := sliceutil.Map(verdicts, func(x marginVerdict) string { return x.text })
-	var sentences []string
-	for _, g := range groupPostures(postures, texts) {
-		condition := verdicts[slices.Index(texts, g.text)].condition
-		sentences = append(sentences, textutil.Capitalize(condition+"under "+g.postures+", "+g.text))
+	curves := sliceutil.Map(sliceutil.Distinct(v.texts["posture"]), func(posture string) []int {
+		rows := v.Having("posture", posture)
+		slices.SortFunc(rows, func(i, j int) int { return cmp.Compare(v.margin(i), v.margin(j)) })
+		return rows
+	})
+	checks := func(rows []int) bool { return postures.Named(v.Plain("posture", rows[0])).Posture.Check }
+	if slices.ContainsFunc(curves, checks) { // the margin does not affect the other postures
+		curves = sliceutil.Where(curves, checks)
 	}
-	return v.answer(strings.Join(sentences, " "), verdicts[0].row)
+	slices.SortStableFunc(curves, func(a, b []int) int { return compareHarm(v.worstRate(b[0]), v.worstRate(a[0])) })
+	sentences, row := v.marginVerdict(curves[0])
+	if len(curves) > 1 {
+		sentences = slices.Insert(sentences, 1, "This is the result for "+v.Plain("posture", row)+".")
+	}
+	answer := v.answer(sentences, row)
+	for _, rows := range curves[1:] {
+		sentences, _ := v.marginVerdict(rows)
+		answer.Others = append(answer.Others, "With "+v.phrase(rows[0])+", "+sentences[0])
+	}
+	return answer
 }
 
-func (v harmView) marginVerdict(posture string) marginVerdict {
-	rows := v.Having("posture", posture)
-	slices.SortFunc(rows, func(i, j int) int { return cmp.Compare(v.margin(i), v.margin(j)) })
+// marginVerdict returns the sentences about one posture, whose rows are in the order of their margins, and the row
+// that they are about. The first sentence is not capitalized.
+func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
 	all := func(is func(rarerun.Rate) bool) bool {
 		return !slices.ContainsFunc(rows, func(i int) bool { return !is(v.worstRate(i)) })
 	}
 	first := rows[0]
 	switch r := v.worstRate(first); {
 	case all(rarerun.Rate.IsPrevented):
-		return marginVerdict{"", v.anyHarm() + " is prevented at every margin.", first}
+		return []string{"damage is prevented at every margin."}, first
 	case !r.IsKnown():
-		return marginVerdict{"", "there are too few runs or writes to give a rate.", first}
+		return []string{"there are too few trials or writes to give a rate."}, first
 	case all(rarerun.Rate.IsImpossible) && r.IsBeyondRecording():
-		return marginVerdict{"", fmt.Sprintf("%s happens %s. %s", v.anyHarm(), r.Often(),
-			textutil.Capitalize(v.ifRecorded()+"it is "+v.impossibleAtEveryMargin())), first}
+		return []string{"at any margin, damage happens " + r.Often() + ".", v.recordedAreHarmless()}, first
 	case all(rarerun.Rate.IsImpossible):
-		return marginVerdict{"", v.anyHarm() + " is " + v.impossibleAtEveryMargin(), first}
+		return []string{"at any margin, damage is " + tails.Impossible + ".",
+			"The reason is that " + v.whyImpossible() + "."}, first
 	}
-	// A margin at which nothing is sent does no harm, but is no answer either.
+	// A margin at which nothing is sent does no damage, but is no answer either.
 	useless := slices.IndexFunc(rows, v.abortsAll)
 	if useless < 0 {
 		return v.yearlyMargin(rows)
 	}
-	aborts := fmt.Sprintf("a margin of %v aborts %s", v.margin(rows[useless]), v.everyWrite(rows[useless]))
+	aborts := fmt.Sprintf("a margin of %s aborts %s.", v.marginText(rows[useless]), v.everyWrite(rows[useless]))
 	if useless == 0 {
-		return marginVerdict{"", aborts + "; try a smaller margin or a longer lease.", first}
+		return []string{aborts, trySmallerMargin}, first
 	}
-	verdict := v.yearlyMargin(rows[:useless])
-	if !rarerThanYearly(v.worstRate(verdict.row)) {
-		verdict.text += " " + textutil.Capitalize(aborts) + "."
+	sentences, row = v.yearlyMargin(rows[:useless])
+	if !rarerThanYearly(v.worstRate(row)) {
+		sentences = append(sentences, aborts)
 	}
-	return verdict
+	return sentences, row
 }
 
-func (v harmView) impossibleAtEveryMargin() string {
-	return tails.Impossible + " at every margin, since " + v.whyImpossible() + "."
-}
-
-// yearlyMargin returns the verdict on rows that send writes, in the order of their margins.
-func (v harmView) yearlyMargin(rows []int) marginVerdict {
+// yearlyMargin is like marginVerdict, for rows that send writes.
+func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 	enough := slices.IndexFunc(rows, func(i int) bool { return rarerThanYearly(v.worstRate(i)) })
 	if enough < 0 {
 		last := rows[len(rows)-1]
-		k, _ := v.worstHarm(last)
-		return marginVerdict{"", fmt.Sprintf("no margin that was tried is shown to make %s rarer than once a year. "+
-			"%s%s.%s", v.words(k).noun, v.withMargin(last), v.andAborts(last), v.moreTrials(rows)), last}
+		return []string{"at every margin up to " + v.marginText(last) + ", damage may happen more than once a year.",
+			v.atMargin(last), v.aborts(last), v.moreTrials(rows)}, last
 	}
 	found := rows[enough]
-	there := v.withMargin(found) + v.andAborts(found)
 	if enough == 0 {
-		return marginVerdict{v.ifRecorded(), fmt.Sprintf("%s is already rarer than once a year at the smallest "+
-			"margin. %s.", v.anyHarm(), there), found}
+		return []string{"damage is already rarer than once a year with a margin of " + v.marginText(found) + ".",
+			v.atMargin(found), v.aborts(found), v.onlyRecorded()}, found
 	}
-	return marginVerdict{v.ifRecorded(), fmt.Sprintf("%v is the first margin that is shown to make %s rarer than "+
-		"once a year. %s. %s.%s", v.margin(found), v.anyHarm(), there, v.withMargin(rows[enough-1]),
-		v.moreTrials(rows[:enough])), found}
+	return []string{"a margin of " + v.marginText(found) + " makes damage rarer than once a year.", v.aborts(found),
+		v.atMargin(rows[enough-1]), v.onlyRecorded(), v.moreTrials(rows[:enough])}, found
 }
 
-// withMargin says how often the worst kind of harm happens in a row.
-func (v harmView) withMargin(row int) string {
+// atMargin says how often the worst kind of damage happens in a row.
+func (v harmView) atMargin(row int) string {
 	k, r := v.worstHarm(row)
-	subject := "it"
-	if len(v.harms) > 1 {
-		subject = "the worst kind, " + v.words(k).noun + ","
-	}
 	if r.IsPrevented() || r.IsImpossible() && !r.IsBeyondRecording() {
-		return fmt.Sprintf("With %v it is %s", v.margin(row), r.Basis)
+		return fmt.Sprintf("At %s, it is %s.", v.marginText(row), r.Basis)
 	}
-	return fmt.Sprintf("With %v %s happens %s", v.margin(row), subject, r.Often())
+	return fmt.Sprintf("At %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
 }
 
-// moreTrials returns a sentence, after a space, if one of the rows is undecided only because its limits are wide.
+// moreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise "".
 func (v harmView) moreTrials(rows []int) string {
 	for _, i := range rows {
 		if r := v.worstRate(i); r.IsFirm() && r.PerYear.Estimate <= 1 {
-			return fmt.Sprintf(" With %v the estimate is below once a year, but the upper limit is not; more trials "+
-				"may show that it is enough.", v.margin(i))
+			return "More trials may show that " + v.marginText(i) + " is enough."
 		}
 	}
 	// No number of trials lowers the part of a limit that comes from a recording.
-	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.ifRecorded() == "" {
-		return " More trials may lower that limit."
+	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.onlyRecorded() == "" {
+		return "More trials may lower that limit."
 	}
 	return ""
+}
+
+func (v *View) marginText(row int) string {
+	return strconv.FormatFloat(float64(v.margin(row))/1e9, 'f', -1, 64) + " s"
 }
 
 func (v *View) margin(row int) time.Duration {
@@ -145,8 +142,8 @@ func (v *View) everyWrite(rows ...int) string {
 	return "every write"
 }
 
-// andAborts returns the clause on the share of the writes that a row aborts.
-func (v *View) andAborts(row int) string {
+// aborts returns the sentence on the share of the writes that a row aborts.
+func (v *View) aborts(row int) string {
 	x := v.aborted(row)
 	percent, limit := x.Estimate, ""
 	oneIn := 100 / percent
@@ -155,9 +152,9 @@ func (v *View) andAborts(row int) string {
 	}
 	switch {
 	case percent == 0:
-		return ", and no write is aborted"
+		return "That margin aborts no write."
 	case percent < leastDecimal:
-		return ", and " + limit + "one write in " + ratetext.Number(oneIn) + " is aborted"
+		return "That margin aborts " + limit + "one write in " + ratetext.Number(oneIn) + "."
 	}
-	return ", and " + limit + Short(percent) + " % of the writes are aborted"
+	return "That margin aborts " + limit + Short(percent) + " % of the writes."
 }

@@ -17,8 +17,8 @@ import (
 
 // This file has the tables of rare sampling. They show rates and no totals.
 
-const weightedNote = "In brackets: 95 % confidence intervals. \"At most\" is the upper limit of a rate with too few " +
-	"hits for an estimate."
+const weightedNote = "In brackets: 95 % confidence intervals. \"At most\" is an upper limit: too few trials had the " +
+	"event for an estimate."
 
 const (
 	leastDecimal = 0.001 // smaller numbers are written with an exponent
@@ -93,7 +93,7 @@ func exampleSeed(k lease.Counter) figure {
 			return strconv.FormatUint(r.Seed, 10)
 		}
 		return "-"
-	}).as("seed of a run")
+	}).as("example seed")
 }
 
 var abortShare = figureOf("abort_pct", (*View).weighted)
@@ -115,7 +115,7 @@ func RareCompare(f frame.Frame) *document.Table {
 	counters := append([]lease.Counter{lease.UnlockedApplied}, v.harms...)
 	figures := []figure{abortShare.as("writes aborted, %")}
 	for _, k := range counters {
-		figures = append(figures, perWrite(k), perYear(k).as("  per year"), exampleSeed(k).as("  seed of a run"))
+		figures = append(figures, perWrite(k), perYear(k).as("  per year"), exampleSeed(k).as("  example seed"))
 	}
 	others := append(sliceutil.Where([]lease.Counter{lease.Refused}, v.possible), lease.BothHeld)
 	s := v.byPosture(append(figures, sliceutil.Map(others, perWrite)...))

@@ -1,0 +1,74 @@
+package causalview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/internal/present/document"
+	"fence/internal/sliceutil"
+)
+
+// Answer says in one sentence whether the timestamps of a log agree with the order of its events.
+func (h *Log) Answer() string {
+	if wrong := len(h.WrongStamps()); wrong > 0 {
+		return "The log has " + frame.Counted(wrong, "wrong logical timestamp") + "."
+	}
+	if screen := h.Waterfall(); screen != nil {
+		return screen.Answer
+	}
+	var most time.Duration
+	answer := "The timestamps agree with the order of the " + frame.Counted(len(h.log.Events), "event") + "."
+	for _, x := range h.order.Contradictions() {
+		if x.By <= most {
+			continue
+		}
+		most = x.By
+		by := millis(x.By) + " ms"
+		if x.By >= time.Second { // truncated, since it is a lower bound
+			by = strconv.FormatFloat(float64(x.By.Milliseconds())/1000, 'f', -1, 64) + " s"
+		}
+		earlier, later := h.log.Events[x.From].Actor, h.log.Events[x.To].Actor
+		answer = fmt.Sprintf("%s's clock is at least %s behind %s's.", later, by, earlier)
+		if earlier == later {
+			answer = fmt.Sprintf("%s's clock stepped back by at least %s.", later, by)
+		}
+	}
+	return answer
+}
+
+// Brief returns the brief form of a log: the waterfall of a trace, or else the first rows of the table of all events.
+func (h *Log) Brief() *document.Brief {
+	if screen := h.Waterfall(); screen != nil {
+		return screen
+	}
+	whole := h.Whole("")
+	listing := &document.Listing{Omitted: max(0, len(whole.Rows)-document.BriefHeight)}
+	shown := sliceutil.Where(sliceutil.UpTo(len(whole.Head)), func(k int) bool {
+		return !slices.Contains(whole.Gives.First, k) // these columns have the details
+	})
+	for _, k := range shown {
+		listing.Columns = append(listing.Columns, document.Column{Head: whole.Head[k], Left: k > 0})
+	}
+	for _, row := range whole.Rows[:len(whole.Rows)-listing.Omitted] {
+		listing.Rows = append(listing.Rows,
+			sliceutil.Map(shown, func(k int) document.Cell { return document.Cell{Text: row[k]} }))
+	}
+	b := &document.Brief{Answer: h.Answer(), Body: []document.Block{listing}, Ran: h.About(),
+		More: "--all shows each event's details, and lanes. --why EVENT shows its causes."}
+	if doubts := h.doubts(); len(doubts) > 0 {
+		b.Body = append(b.Body, document.Prose{firstNote(doubts)})
+	}
+	return b
+}
+
+// firstNote returns the first of some notes, and says how many more there are.
+func firstNote(notes []string) document.Line {
+	text := notes[0]
+	if len(notes) > 1 {
+		text += "; --all has " + frame.Counted(len(notes)-1, "more note")
+	}
+	return document.Doubt("Note:", text+".")
+}

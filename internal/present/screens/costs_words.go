@@ -1,0 +1,45 @@
+package screens
+
+import "fence/fencekit/mutex"
+
+// costWords holds the wording of a family's screen of costs.
+type costWords struct {
+	answer string // a clause about the measure of the family's question; %s is its value or range
+	// The other fields are optional.
+	substitute, substituteMeans string // a measure for the algorithms that lack the first; %s is their names
+	second, secondHead          string // a measure that is shown for the most processes
+	secondMeans                 string // %s is that number of processes
+	promise, promiseMeans       string // an adjective for the algorithms that promise every rule but may lack one
+	promiseRule                 string // that rule
+}
+
+// costWordsByFamily has an entry for every family, which a test checks.
+var costWordsByFamily = map[string]costWords{
+	"mutex": {answer: "one entry to the critical section costs %s messages",
+		substitute:      "accesses_per_entry",
+		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
+		second:          "handover_delay", secondHead: "handover",
+		secondMeans: "Handover is the delay from one process to the next, in message times, at n=%s.",
+		promise:     "fair", promiseRule: mutex.Fairness,
+		promiseMeans: "Fair means that a request is never overtaken by one that happened after it."},
+	"ordering":     {answer: "a version is applied %s ms after it was first sent"},
+	"multicast":    {answer: "one multicast costs %s messages"},
+	"election":     {answer: "an election costs %s messages"},
+	"snapshot":     {answer: "a snapshot costs %s markers"},
+	"termination":  {answer: "detecting termination costs %s control messages"},
+	"clocksync":    {answer: "the median error of an estimate is %s ms"},
+	"txn":          {answer: "%s transactions commit per second"},
+	"deadlock":     {answer: "%s transactions commit per second"},
+	"commit":       {answer: "one transaction costs %s messages"},
+	"consensus":    {answer: "electing a leader and issuing tokens costs %s messages"},
+	"coordination": {answer: "one order costs %s messages"},
+	"workflow":     {answer: "the mean number of bookings for one trip is %s"},
+	"locks":        {answer: "two clients hold the lock at once %s times per run"},
+}
+
+// leadWords replaces the words of locks for a long-running leader.
+var leadWords = costWords{answer: "a takeover after a crash takes %s s"}
+
+// leadHeads has short headings for the measures of a long-running leader.
+var leadHeads = map[string]string{"leaderless_pct": "no\nleader, %", "lost_per_hour": "leases\nlost/h",
+	"overlap_s_per_hour": "overlap,\ns/h", "stale_per_hour": "stale\nwrites/h", "renewals_per_hour": "renewals\n/h"}

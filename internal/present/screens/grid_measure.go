@@ -1,0 +1,184 @@
+package screens
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/internal/display"
+	"fence/internal/present/document"
+	"fence/internal/present/ratetext"
+	"fence/internal/present/views"
+	"fence/internal/rarerun"
+	"fence/internal/sliceutil"
+)
+
+// This file has the screens of a grid that is asked about one measure, a baseline or a precision.
+
+// A measure is a result column of a grid.
+type measure struct {
+	table
+	column string
+	axes   []string
+}
+
+// measureOf returns the measure that a grid is asked about. Unless a flag names one, it is the damage per trial.
+func measureOf(t table, setup Setup) measure {
+	return measure{t, cmp.Or(setup.Measure, t.damage.column+"_per_trial"), setup.Axes}
+}
+
+// name returns the measure in words, with its unit.
+func (m measure) name() string { return measureName(m.column) }
+
+// measureName turns a column such as abort_pct or takeover_s into words with a unit.
+func measureName(column string) string {
+	if column == "abort_pct" {
+		return "aborted, %"
+	}
+	for _, unit := range [][2]string{{"_pct", "%"}, {"_ms", "ms"}, {"_s", "s"}} {
+		if name, ok := strings.CutSuffix(column, unit[0]); ok && !strings.HasSuffix(name, "_per") {
+			column = name + ", " + unit[1]
+		}
+	}
+	return strings.ReplaceAll(column, "_", " ")
+}
+
+// estimate returns the value of a row with its 95 % interval. Missing parts are NaN.
+func (m measure) estimate(row int) rarerun.Limits {
+	x := rarerun.LimitsOf(m.Frame, m.column, row)
+	x.Estimate = m.Number(m.column, row)
+	if m.has(m.column + "_per_trial_low") {
+		low, high := m.limits(m.column, row)
+		x.Low, x.High = math.Round(low), math.Round(high)
+	}
+	return x
+}
+
+// estimateCells returns the cells of a value and of its interval.
+func estimateCells(x rarerun.Limits, write func(float64) string) []document.Cell {
+	value, interval := "-", ""
+	if !math.IsNaN(x.Estimate) {
+		value = write(x.Estimate)
+	}
+	if !math.IsNaN(x.Low + x.High) {
+		interval = write(x.Low) + " to " + write(x.High)
+	}
+	return []document.Cell{{Text: value, Style: display.Bold}, {Text: interval, Style: display.Dim}}
+}
+
+// threeDigits writes a number with at least three significant digits, however small it is.
+func threeDigits(x float64) string {
+	switch {
+	case math.IsNaN(x) || math.Abs(x) >= 100:
+		return views.Short(x)
+	case math.Abs(x) < 0.001:
+		return ratetext.Scientific(x)
+	}
+	return strconv.FormatFloat(x, 'g', 3, 64)
+}
+
+// twoLines breaks a long heading at the space that is nearest to its middle.
+func twoLines(head string) string {
+	at := -1
+	for i, r := range head {
+		if r == ' ' && (at < 0 || max(i, len(head)-i) < max(at, len(head)-at)) {
+			at = i
+		}
+	}
+	if at < 0 {
+		return head
+	}
+	return head[:at] + "\n" + head[at+1:]
+}
+
+// screen returns a table with a row for each combination and posture, below the range of the measure.
+func (m measure) screen() *document.Brief {
+	listing := m.labelled(m.axes)
+	if m.has("precise") {
+		addColumn(listing, document.Column{Head: "trials", Optional: true}, m.Having(),
+			func(i int) document.Cell { return m.cell("trials", i) })
+	}
+	known := sliceutil.Where(m.Having(), func(i int) bool { return !math.IsNaN(m.Number(m.column, i)) })
+	most := 0.0
+	for _, i := range known {
+		most = max(most, m.Number(m.column, i))
+	}
+	listing.Columns = append(listing.Columns, answerColumns(twoLines(m.name()), 14)...)
+	for i := range listing.Rows {
+		bar := document.Bar(m.Number(m.column, i), most, colorOf(m.posture(i)))
+		listing.Rows[i] = slices.Concat(listing.Rows[i], estimateCells(m.estimate(i), threeDigits),
+			[]document.Cell{bar})
+	}
+	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
+	b.Answer, b.Detail = m.answer(known)
+	return b
+}
+
+// answer gives the range of the measure in the first posture in which it is not always zero.
+func (m measure) answer(known []int) (answer, detail string) {
+	if known == nil {
+		return sentence("no row has an estimate of %q.", m.name()), ""
+	}
+	value := func(i int) float64 { return m.Number(m.column, i) }
+	first := slices.IndexFunc(known, func(i int) bool { return value(i) != 0 })
+	if first < 0 {
+		return sentence("%q is 0 in every row that has an estimate.", m.name()), ""
+	}
+	posture := m.posture(known[first])
+	rows := sliceutil.Where(known, func(i int) bool { return m.Plain("posture", i) == posture.Posture.Name })
+	byValue := func(i, j int) int { return cmp.Compare(value(i), value(j)) }
+	least, most := slices.MinFunc(rows, byValue), slices.MaxFunc(rows, byValue)
+	span := strings.Join(sliceutil.Distinct([]string{threeDigits(value(least)), threeDigits(value(most))}), " to ")
+	answer = sentence("with %s, %s.", posture.Phrase, m.statement(span))
+	switch {
+	case value(least) == value(most):
+		return answer, ""
+	case m.estimate(most).Low <= m.estimate(least).High:
+		return answer, intervalsOverlap
+	}
+	return answer, m.extremes(m.axes, least, most)
+}
+
+// statement says that the measure has some value, as in "newer work is destroyed 3 times per trial".
+func (m measure) statement(value string) string {
+	if m.column == "abort_pct" {
+		return value + " % of the writes are aborted"
+	}
+	counter, unit, isRate := strings.Cut(m.column, "_per_")
+	for _, d := range []damage{destroyed, overwritten, lost} {
+		switch {
+		case d.column != counter:
+		case !isRate:
+			return d.happens() + " " + value + " times"
+		case slices.Contains([]string{"trial", "hour", "year", "write"}, unit):
+			return d.happens() + " " + value + " times per " + unit
+		}
+	}
+	return fmt.Sprintf("%q is %s", m.name(), value)
+}
+
+// versusScreen returns the paired differences to the baseline: of the measure if it has them, or else of the damage.
+func (m measure) versusScreen() *document.Brief {
+	counter, _, _ := strings.Cut(m.column, "_per_")
+	if !m.has(counter + "_diff") {
+		counter = m.damage.column
+	}
+	d := differencesOf(m.View, counter+"_diff")
+	listing := m.labelled(m.axes)
+	addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
+		func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
+	addColumn(listing, document.Column{Head: measureName(counter) + "\nper trial", Optional: true}, m.Having(),
+		func(i int) document.Cell { return document.Cell{Text: threeDigits(m.Number(counter+"_per_trial", i))} })
+	d.addColumns(listing, m.Having())
+	baseline := m.posture(d.baseline).Phrase
+	if d.axis != "posture" {
+		baseline = m.setting([]string{d.axis}, d.baseline)
+	}
+	b := &document.Brief{More: moreRows, Body: []document.Block{listing, document.Glossary(
+		fmt.Sprintf("The difference is in %s per trial, on the same seeds.", measureName(counter)))}}
+	b.Answer, b.Detail = d.answer(m.Having(), measureName(counter), baseline, "trials")
+	return b
+}

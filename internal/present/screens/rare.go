@@ -1,0 +1,91 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/display"
+	"fence/internal/present/document"
+	"fence/internal/present/ratetext"
+	"fence/internal/present/tails"
+	"fence/internal/present/views"
+	"fence/internal/rarerun"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// Rare is the screen of compare, margin and grid with rare sampling. It shows the yearly rate of each kind of damage.
+// Params holds the parameters of every combination.
+func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.Params) *document.Brief {
+	t := table{View: views.Of(f), damage: damage{column: answer.Harms[0].String()}}
+	var b *document.Brief
+	switch {
+	case setup.Versus:
+		b = measureOf(t, setup).versusScreen()
+	case setup.Measure != "":
+		b = measureOf(t, setup).screen()
+	default:
+		b = &document.Brief{Answer: answer.Sentences[0], Detail: strings.Join(answer.Sentences[1:], " "),
+			Body: t.rareRates(answer.Harms, setup.Axes)}
+	}
+	doubts := document.Prose{document.Doubt("Assumed:",
+		"one lock, and distributions that are right far into their tails.")}
+	if recorded := tails.Recorded(params...); recorded != nil {
+		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
+			textutil.Join(recorded, "and")+" longer than any recorded. "+answer.Unrecorded)))
+	}
+	b.Body = append(b.Body, doubts)
+	b.Ran = cmp.Or(setup.Ran, f.Caption())
+	b.More = "--all shows rates per write, and how to draw a trial with the damage."
+	return b
+}
+
+// rareRates returns the table of yearly rates and its glossary. Only the first kind of damage has intervals.
+func (t table) rareRates(kinds []lease.Counter, axes []string) []document.Block {
+	listing := t.labelled(axes)
+	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.Having(),
+		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
+	var meanings []string
+	for n, k := range kinds {
+		listing.Columns = append(listing.Columns,
+			document.Column{Head: twoLines(measureName(k.String())) + "\nper year"})
+		if n == 0 {
+			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
+		}
+		rates := sliceutil.Map(t.Having(), func(i int) rarerun.Rate { return rarerun.RateOf(t.Frame, k, i) })
+		write := ratetext.Number
+		isTiny := func(r rarerun.Rate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
+		if slices.ContainsFunc(rates, isTiny) {
+			write = ratetext.Scientific
+		}
+		for i, rate := range rates {
+			cells, meaning := yearlyCells(rate, write)
+			if n > 0 {
+				cells = []document.Cell{{Text: cells[0].Text}}
+			}
+			listing.Rows[i] = append(listing.Rows[i], cells...)
+			meanings = append(meanings, meaning)
+		}
+	}
+	return []document.Block{listing, document.Glossary(sliceutil.Distinct(meanings)...)}
+}
+
+// yearlyCells returns a yearly rate and its interval. If a word takes their place, it also explains the word.
+func yearlyCells(r rarerun.Rate, write func(float64) string) (cells []document.Cell, meaning string) {
+	text := "-"
+	switch {
+	case r.IsPrevented():
+		text = "prevented"
+	case r.IsImpossible() && !r.IsBeyondRecording():
+		text, meaning = "impossible", `"Impossible" holds only for the faults in the model.`
+	case r.IsFirm():
+		return estimateCells(r.PerYear, write), ""
+	case r.IsKnown():
+		text = "at most " + write(ratetext.RoundUp(r.PerYear.High))
+		meaning = `"At most" is a 95 % upper limit: too few trials had the event for an estimate.`
+	}
+	return []document.Cell{{Text: text, Style: display.Bold}, {}}, meaning
+}
