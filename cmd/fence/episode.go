@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/election"
 	"fence/fencekit/frame"
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
@@ -47,8 +48,8 @@ func (run *ran) firstViolation() *audit.Verdict {
 	return nil
 }
 
-// episodeOf returns the part of a run that its picture shows, or nil. Without a violation, only mutual exclusion has
-// episodes.
+// episodeOf returns the part of a run that its picture shows, or nil. Without a violation, only mutual exclusion and
+// short elections have episodes.
 func (x *algorithm) episodeOf(run *ran) *causalview.Episode {
 	switch v := run.firstViolation(); {
 	case v != nil && len(v.Witness) > 0:
@@ -56,6 +57,8 @@ func (x *algorithm) episodeOf(run *ran) *causalview.Episode {
 		return causalview.Violation(run.log, v.Witness, final)
 	case v == nil && x.f.Name == mutex.Family.Name:
 		return causalview.Contention(run.log)
+	case v == nil && x.f.Name == election.Family.Name:
+		return causalview.Whole(run.log)
 	}
 	return nil
 }
@@ -103,6 +106,6 @@ func (x *algorithm) episode(ctx context.Context, c sim.Config, run *ran) (*steps
 	if omitted > 0 {
 		d.Outcome += ", without " + frame.Counted(omitted, "other message")
 	}
-	d.Outcome += fmt.Sprintf(". %s, seed %d; --all draws the whole run.", run.size, run.log.Header.Seed)
+	d.Outcome += fmt.Sprintf(". %s, seed %d; --all draws the whole run by time.", run.size, run.log.Header.Seed)
 	return d, nil
 }

@@ -49,7 +49,7 @@ is Unknown or a limit cuts the run or exploration short.
 A terminal shows one screen: the verdicts, then the measurements or a scenario's first events. With --all,
 a pipe or a file, it has every event. The stamps are computed from the log and are not the algorithm's own, so
 pictures of an algorithm show them only with --stamps. A picture shows one episode if the algorithm violates a rule
-or is one of mutual exclusion; --all draws the whole run.
+or is one of mutual exclusion, and the steps of a short election; --all draws the whole run.
 
 SCENARIO is a file in YAML or JSON, the log of an earlier run, - for standard input, or the name of a built-in
 scenario: --list lists these, and --source prints a scenario's file. docs/scenarios.md explains how to write your own.

@@ -13,6 +13,7 @@
 package steps
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -65,7 +66,7 @@ type Step struct {
 	Actions action.List
 }
 
-// Message is an arrow from one step to another.
+// Message is an arrow from one step to another. Without Words, it has no label.
 type Message struct {
 	Type, Words string
 	To          int    // the lane
@@ -97,6 +98,7 @@ func (d *Diagram) Sentence(step int) string {
 	var parts, sent []string
 	receivers := map[string][]string{}
 	for _, m := range d.Messages {
+		m.Words = cmp.Or(m.Words, m.Type)
 		if m.Received == step {
 			parts = append(parts, fmt.Sprintf("gets %s from %s", m.Words, d.Who(m.Sent)))
 		}

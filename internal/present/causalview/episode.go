@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
+	"fence/internal/action"
 	"fence/internal/sliceutil"
 )
 
@@ -18,7 +19,7 @@ type Episode struct {
 	// Hidden are the types of messages that are no part of the algorithm.
 	Hidden []string
 
-	keys     []int // the events that must be shown
+	keys     []int // the events that must be shown; nil for the whole run
 	violated bool  // the last key violates a rule
 	wait     *wait
 }
@@ -77,6 +78,15 @@ func Contention(l *trace.Log) *Episode {
 	return between(entries[0], entries[1], fmt.Sprintf("entries 1 and 2 of %d", len(entries)))
 }
 
+// Whole returns a whole run as one episode, or nil if it has too many messages for that, or none.
+func Whole(l *trace.Log) *Episode {
+	sent := sliceutil.Count(l.Events, func(e trace.Event) bool { return e.Kind == trace.KindSend })
+	if sent == 0 || sent > mostArrows {
+		return nil
+	}
+	return &Episode{To: len(l.Events) - 1, About: "all steps"}
+}
+
 // Violation returns the episode around the witness of a violated rule. A final rule is violated by what does not
 // happen, so its episode goes on for a while after the witness.
 func Violation(l *trace.Log, witness []int, final bool) *Episode {
@@ -103,6 +113,13 @@ func (ep *Episode) Diagram(explained *trace.Log) (d *steps.Diagram, omitted int)
 	if len(ep.keys) > mostSteps || s.d.StepOf(ep.To) == steps.None {
 		return nil, 0
 	}
+	if ep.keys == nil {
+		if len(s.d.Steps) > mostSteps {
+			return nil, 0
+		}
+		labelOnce(s.d.Messages)
+		return s.d, 0
+	}
 	stepOf := func(event int) int { return max(s.d.StepOf(event), 0) }
 	s.from, s.to, s.keys = stepOf(ep.From), stepOf(ep.To), sliceutil.Map(ep.keys, stepOf)
 	s.d.Cut(s.to + 1)
@@ -119,7 +136,26 @@ func (ep *Episode) Diagram(explained *trace.Log) (d *steps.Diagram, omitted int)
 		}
 	}
 	messages, all := s.chooseMessages(causes)
-	return s.diagram(s.chooseSteps(messages), messages), all - len(messages)
+	d = s.diagram(s.chooseSteps(messages), messages)
+	labelOnce(d.Messages)
+	return d, all - len(messages)
+}
+
+// labelOnce removes the labels that repeat that of their broadcast, or that of the first arrow in their style. The
+// latter stay if several types share the style. A message that does not arrive keeps its label, which says so.
+func labelOnce(messages []steps.Message) {
+	all := slices.Clone(messages)
+	for i, m := range all {
+		looksAlike := func(o steps.Message) bool { return action.RoleOf(o.Type) == action.RoleOf(m.Type) }
+		first := slices.IndexFunc(all, looksAlike)
+		ambiguous := slices.ContainsFunc(all, func(o steps.Message) bool { return looksAlike(o) && o.Type != m.Type })
+		inFan := slices.ContainsFunc(all[:i], func(o steps.Message) bool {
+			return o.Sent == m.Sent && o.Words == m.Words && o.Received != steps.None
+		})
+		if m.Received != steps.None && (inFan || !ambiguous && first < i && all[first].Words == m.Words) {
+			messages[i].Words = ""
+		}
+	}
 }
 
 // selection chooses what to keep of a diagram. Its numbers are indices of steps.

@@ -73,3 +73,16 @@ func TestEveryViolationCanBeDrawn(t *testing.T) {
 		t.Errorf("only %d violations are drawn", drawn)
 	}
 }
+
+func TestLabelsAreWrittenOnceUnlessThatIsAmbiguous(t *testing.T) {
+	var messages []steps.Message
+	for i, kind := range []string{"election", "election", "ok", "write", "ok", "election"} {
+		messages = append(messages, steps.Message{Type: kind, Words: kind, Sent: max(i, 1), Received: 9})
+	}
+	messages = append(messages, steps.Message{Type: "ok", Words: "ok", Sent: 7, Received: steps.None})
+	labelOnce(messages)
+	got := sliceutil.Map(messages, func(m steps.Message) string { return m.Words })
+	if want := []string{"election", "", "ok", "write", "", "election", "ok"}; !slices.Equal(got, want) {
+		t.Errorf("labels %q, want %q", got, want)
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/steps"
+	"fence/internal/action"
 	"fence/plots/internal/canvas"
 )
 
@@ -142,6 +143,10 @@ func (r *rowDrawer) drawBar(p *part) {
 // seen.
 func (r *rowDrawer) fillOf(state int) color.NRGBA {
 	s := r.d.States[state]
+	if s.From != steps.None && s.To != steps.None && r.d.Steps[s.From].Actions.Has(action.Call) &&
+		r.d.Steps[s.To].Actions.Has(action.Win) { // an election is a wait for a leader
+		return waitFill(r.p)
+	}
 	fill := stateFill(r.p, s)
 	before := slices.IndexFunc(r.d.States[:state],
 		func(o steps.State) bool { return o.Lane == s.Lane && o.To == s.From })

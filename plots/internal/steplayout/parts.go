@@ -149,6 +149,9 @@ func (l *layout) fans() (fans [][]int) {
 	}
 	index := map[key]int{}
 	for k, m := range l.d.Messages {
+		if onArrow(m) == "" {
+			continue
+		}
 		fan := key{m.Sent, l.mainRow(k), onArrow(m), sideOf(l.laneOf(m.Sent), m.To)}
 		if _, known := index[fan]; !known {
 			index[fan] = len(fans)

@@ -14,7 +14,7 @@ import (
 func (l *layout) repeatLabels() {
 	for k, m := range l.d.Messages {
 		for _, row := range sliceutil.Distinct([]int{l.rowOf(m.Sent), l.rowOf(max(m.Sent, m.Received))}) {
-			if !l.isLabelled(k, row) {
+			if onArrow(m) != "" && !l.isLabelled(k, row) {
 				l.addIfFree(l.arrowLabel([]int{k}, row))
 			}
 		}
