@@ -73,7 +73,15 @@ func (s Simulation) Between(from, to time.Duration) Simulation {
 }
 
 // Lanes returns a lane diagram of the run, with the given title.
+//
+// Without a title, Hide or Between, an election in which a paused leader is replaced is drawn as one episode, from the
+// pause to the write that the store refuses. The title then says what happened.
 func (s Simulation) Lanes(title string) *plots.Figure {
+	if s.family.Name == "election" && title == "" && s.hidden == nil && s.from == 0 && s.to == 0 {
+		if t := findTakeover(s.Log); t != nil {
+			return nb.Must(plots.Steps(t.diagram()))
+		}
+	}
 	shown := protocol.Part(s.family.Drawn(s.Log), func(e *trace.Event) bool {
 		return !slices.Contains(s.hidden, string(e.Kind)) && !slices.Contains(s.hidden, e.First("type"))
 	})
