@@ -211,7 +211,7 @@ func (d *barsData) barAxis(label string) chart.Axis {
 
 // marks adds the bars of one facet.
 func (d *barsData) marks(pl *chart.Plot) {
-	p, styles := pl.P, sharedStyles(pl, d.colours)
+	p, styles := pl.P, d.colourStyles(pl)
 	_, y := pl.Axes()
 	postures := distinct(d.postures)
 	ofPosture := seriesStyles(p, postures)

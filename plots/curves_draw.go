@@ -96,7 +96,7 @@ func isSymbol(name string) bool {
 // styles returns the styles of the colours, followed by those of the formulas.
 func (d *curvesData) styles(pl *chart.Plot) []Style {
 	formulas := sliceutil.Map(d.o.Formulas, func(f Formula) string { return f.Name })
-	styles := sharedStyles(pl, slices.Concat(d.colours, formulas))
+	styles := d.colourStyles(pl, formulas...)
 	if d.o.Shades {
 		for i := range styles {
 			styles[i].Color = canvas.Mix(pl.P.Ink, pl.P.Background, 0.6*float64(i)/float64(len(styles)))

@@ -248,7 +248,7 @@ func quantileName(q float64) string {
 
 // marks adds the curves of one facet.
 func (d ecdfData) marks(pl *chart.Plot) {
-	p, colours := pl.P, sharedStyles(pl, d.colours)
+	p, colours := pl.P, d.colourStyles(pl)
 	own := sliceutil.Where(d.groups, func(g valueGroup) bool { return g.facet == pl.Facet })
 	styles := sliceutil.Map(own, func(g valueGroup) Style { return d.style(p, colours, g.series, true) })
 	if d.o.Limit != 0 {

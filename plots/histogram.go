@@ -331,7 +331,7 @@ func (h histogram) chart(label string) *chart.Chart {
 
 // marks adds the bins of one facet: as bars if it has one group, and as outlines otherwise.
 func (h histogram) marks(pl *chart.Plot) {
-	styles, own := sharedStyles(pl, h.colours), sliceutil.UpTo(len(h.groups))
+	styles, own := h.colourStyles(pl), sliceutil.UpTo(len(h.groups))
 	if h.o.Apart {
 		own = []int{pl.Facet}
 	}

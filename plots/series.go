@@ -95,7 +95,8 @@ type grouping struct {
 	series []series
 	// colours and dashes are the names in the legend. dashes is nil unless several columns distinguish the series.
 	colours, dashes []string
-	unnamed         bool // there is one colour, which needs no legend
+	unnamed         bool   // there is one colour, which needs no legend
+	posture         string // the built-in posture of all rows, if no column selects the colour
 	facets          chart.Facets
 }
 
@@ -124,6 +125,8 @@ func (t *table) group(o groupOptions) grouping {
 		g.dashes = distinct(dashes)
 	case len(o.by) == 1:
 		colours = t.valueNames(o.by[0])
+	default:
+		g.posture = t.onlyPosture()
 	}
 	g.colours = distinct(colours)
 	colour, dash := indexOf(g.colours), indexOf(g.dashes)
@@ -148,6 +151,31 @@ func (t *table) group(o groupOptions) grouping {
 		g.series[k].rows = append(g.series[k].rows, i)
 	}
 	return g
+}
+
+// onlyPosture returns the built-in posture that all rows have, or "".
+func (t *table) onlyPosture() string {
+	if !t.has(postureColumn) {
+		return ""
+	}
+	names := distinct(tableOf(t.chart, t.f).texts(postureColumn)) // a flaw in a column that is not drawn is no error
+	if len(names) != 1 {
+		return ""
+	}
+	if _, builtIn := lookOfPosture(names[0]); !builtIn {
+		return ""
+	}
+	return names[0]
+}
+
+// colourStyles returns the styles of the colours, followed by those of further series.
+func (g grouping) colourStyles(pl *chart.Plot, more ...string) []Style {
+	styles := sharedStyles(pl, slices.Concat(g.colours, more))
+	if g.unnamed && g.posture != "" && len(more) == 0 { // a further series could have the posture's hue
+		own := seriesStyles(pl.P, []string{g.posture})[0]
+		styles[0].Color, styles[0].Fill = own.Color, own.Fill
+	}
+	return styles
 }
 
 // joinNames joins the names that are not empty with commas.

@@ -22,6 +22,9 @@ func (h Heat) curve(f frame.Frame) (*plots.Figure, error) {
 	}
 	v, axis := Of(f), h.Axes[0]
 	chart := plots.Curves{X: axis, Y: h.Column, By: "posture", Joined: true, LogY: h.Log, Title: h.curveTitle(v)}
+	if len(sliceutil.Distinct(v.texts["posture"])) == 1 {
+		chart.By = "" // the title names it
+	}
 	if values := v.floatsOf(h.Column); !h.Log && !strings.Contains(h.Column, "_diff") &&
 		slices.ContainsFunc(values, func(y float64) bool { return y > 0 }) {
 		chart.Finish.Y = plots.Axis{From: 0, To: math.NaN()} // so that a fall looks as large as it is
@@ -70,6 +73,10 @@ func withLimitsOfTotal(f frame.Frame, column string) (frame.Frame, error) {
 func (h Heat) curveTitle(v *View) string {
 	what, unit, _ := strings.Cut(strings.TrimSuffix(plots.Label(v.Frame, h.Column), "]"), " [")
 	title := textutil.Capitalize(what) + " by " + inWords(h.Axes[0])
+	names, withoutTrend := sliceutil.Distinct(v.texts["posture"]), title
+	if len(names) == 1 {
+		withoutTrend += " with " + posturePhrase(names[0])
+	}
 	switch {
 	case strings.HasSuffix(h.Column, "_per_trial"):
 		unit = " per trial"
@@ -78,15 +85,15 @@ func (h Heat) curveTitle(v *View) string {
 	case v.ints[h.Column] != nil && slices.Min(v.Numbers("trials")) == slices.Max(v.Numbers("trials")):
 		unit = ""
 	default:
-		return title
+		return withoutTrend
 	}
-	for _, posture := range sliceutil.Distinct(v.texts["posture"]) {
+	for _, posture := range names {
 		rows := v.Having("posture", posture)
 		if trend := h.trend(v, rows); trend != "" && !rarerun.HasRates(v.Frame) {
 			return title + ": " + trend + unit + " with " + posturePhrase(posture)
 		}
 	}
-	return title
+	return withoutTrend
 }
 
 // posturePhrase returns what a sentence calls a posture.
