@@ -17,7 +17,8 @@ import (
 	"fence/plots/internal/numfmt"
 )
 
-// dots returns the chart on axes that Figure.With draws in place of bars.
+// dots returns the chart on axes that Figure.With draws in place of bars. Released programs set a logarithmic
+// scale, limits, lines and notes on these figures, in units per trial. A table of bars has no axis for them.
 func (o groupChart) dots(groups, series []string, rows map[[2]string]int) (*Figure, error) {
 	t := tableOf(o.t.chart, o.t.f)
 	counters, unit := t.counters(o.onAxes)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/dist"
@@ -91,7 +92,9 @@ func (o Drift) stepWords() (name, detail string) {
 		return "steps", ""
 	}
 	name = "steps back"
-	if o.Step.HasDirections() {
+	if strings.HasPrefix(o.Step.String(), "forward(") {
+		name = "steps forward"
+	} else if o.Step.HasDirections() {
 		name = "steps"
 	}
 	switch least, most := o.Step.Min(), o.Step.Max(); {

@@ -62,7 +62,7 @@ func ExampleLanes_Figure() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// Lanes from 0.5 s to 12 s: 16 events of lock service, C1, C2, storage. Writes: 1 applied under a live lease, 1 applied without one, 0 refused. At 10.535 s the write of C1 with token 1 is applied although its lease is over, and destroys the work of C2. In one race two clients or more believe at once, for 2 s.
+	// Lanes from 0.5 s to 12 s: 16 events of lock service, C1, C2, store. Writes: 1 applied under a live lease, 1 applied without one, 0 refused. At 10.535 s the write of C1 with token 1 is applied although its lease is over, and destroys the work of C2. In one race two clients or more believe at once, for 2 s.
 }
 
 func ExampleNewLanes() {
@@ -114,8 +114,8 @@ func ExampleLanes_Pages() {
 		fmt.Printf("%s, %.1f in: %s\n", page.Title, float64(height/vg.Inch), names)
 	}
 	// Output:
-	// Late writes: three applied, three refused. With a valid lease: 21 applied (1 of 2), 6.0 in: Lanes from 1.503 s to 59.418 s: 191 events of lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, C10, storage
-	// Late writes: three applied, three refused. With a valid lease: 21 applied (2 of 2), 4.6 in: Lanes from 1.503 s to 59.418 s: 166 events of lock service, C11, C12, C13, C14, C15, C16, storage
+	// Late writes: three applied, three refused. With a valid lease: 21 applied (1 of 2), 6.0 in: Lanes from 1.503 s to 59.418 s: 191 events of lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, C10, store
+	// Late writes: three applied, three refused. With a valid lease: 21 applied (2 of 2), 4.6 in: Lanes from 1.503 s to 59.418 s: 166 events of lock service, C11, C12, C13, C14, C15, C16, store
 }
 
 // Lanes are a plotter of gonum's.
@@ -146,5 +146,5 @@ func ExampleLanes_Plot() {
 	// lock service
 	// C1
 	// C2
-	// storage
+	// store
 }

@@ -37,10 +37,10 @@ func ExampleRace_Figure() {
 	// Output:
 	// Client 1 wakes up after its lock expired and destroys newer work; a fence prevents it
 	// Lock service: Client 1 has the lock, token 1 from 0.5 s to 3.5 s, Client 2 has the lock, token 2 from 3.5 s to 5.535 s.
-	// Client 1: works from 0.5 s to 1.5 s, thread stopped from 1.5 s to 3.5 s, its lock expired from 3.5 s to 9.5 s, thinks it has the lock from 9.5 s to 10.535 s.
+	// Client 1: works from 0.5 s to 1.5 s, paused from 1.5 s to 3.5 s, its lock expired from 3.5 s to 9.5 s, thinks it has the lock from 9.5 s to 10.535 s.
 	// Client 2: works from 3.5 s to 5.535 s.
-	// Storage, no fence: older work from 0.5 s to 5.535 s, work of client 2 from 5.535 s to 10.535 s, work of client 1 from 10.535 s to 12.542 s, at 10.535 s newer work destroyed here.
-	// Storage, fenced: older work from 0.5 s to 5.535 s, work of client 2 from 5.535 s to 12.542 s, at 10.535 s refused: token 1 is older than 2.
+	// Store, no fence: older work from 0.5 s to 5.535 s, work of client 2 from 5.535 s to 10.535 s, work of client 1 from 10.535 s to 12.542 s, at 10.535 s newer work destroyed here.
+	// Store, fenced: older work from 0.5 s to 5.535 s, work of client 2 from 5.535 s to 12.542 s, at 10.535 s refused: token 1 is older than 2.
 }
 
 func init() {
@@ -52,7 +52,7 @@ func init() {
 		}})
 }
 
-// The title says what happens, and the storage what becomes of the write.
+// The title says what happens, and the store what becomes of the write.
 func TestRaceSaysWhatHappens(t *testing.T) {
 	for _, c := range []struct {
 		seed     uint64
@@ -63,11 +63,11 @@ func TestRaceSaysWhatHappens(t *testing.T) {
 	}{
 		{543, 0, []lease.Posture{lease.Unprotected, lease.Fencing},
 			"Client 3 wakes up after its lock expired and destroys newer work; a fence prevents it", "refused: token 2 is older than 3"},
-		{543, 0, []lease.Posture{lease.Fencing}, "Client 3 wakes up after its lock expired and writes; the storage refuses it", "older than 3"},
-		{543, 0, []lease.Posture{lease.Validated}, "Client 3 wakes up after its lock expired and writes; the storage refuses it",
+		{543, 0, []lease.Posture{lease.Fencing}, "Client 3 wakes up after its lock expired and writes; the store refuses it", "older than 3"},
+		{543, 0, []lease.Posture{lease.Validated}, "Client 3 wakes up after its lock expired and writes; the store refuses it",
 			"refused: its lock expired"},
 		{939, 115 * time.Second, []lease.Posture{lease.Unprotected, lease.Fencing}, "A write of client 3 arrives after its lock expired",
-			"Storage, fenced: older work from 115.782 s to 118.962 s, work of client 3 from 118.962 s to 119.599 s, at 118.962 s written without the lock"},
+			"Store, fenced: older work from 115.782 s to 118.962 s, work of client 3 from 118.962 s to 119.599 s, at 118.962 s written without the lock"},
 	} {
 		p := lease.Default()
 		var runs []*trace.Log
@@ -174,5 +174,25 @@ func TestRaceIsNotARefusalUnderALiveLease(t *testing.T) {
 	}
 	if figure, err := (plots.Race{}).Figure(log); err == nil {
 		t.Errorf("got a race: %s", figure)
+	}
+}
+
+func TestRaceShowsALostUpdateOnlyAfterARead(t *testing.T) {
+	for _, reads := range []bool{false, true} {
+		p := lease.Default()
+		p.ReadModifyWrite = reads
+		log, err := lease.Log(lease.Draw(&p, 7), lease.Fencing)
+		if err != nil {
+			t.Fatal(err)
+		}
+		figure, err := plots.Race{From: 20 * time.Second, To: 21 * time.Second}.Figure(log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, words := range []string{"Client 2:", "work of client 2 from 10.704 s", "update of client 2 lost"} {
+			if strings.Contains(figure.Alt, words) != reads {
+				t.Errorf("reads = %v: want %q only with reads, got %q", reads, words, figure.Alt)
+			}
+		}
 	}
 }

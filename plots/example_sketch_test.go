@@ -25,6 +25,6 @@ func ExampleFaultSketch() {
 	_, err := plots.FaultSketch(lease.Drift)
 	fmt.Println(err)
 	// Output:
-	// A client sends a write before its lease expires, but the write reaches the storage after that.
+	// A client sends a write before its lease expires, but the write reaches the store after that.
 	// plots: fault sketch: source = drift: must be pauses, delay or steps
 }

@@ -50,11 +50,11 @@ func originOf(h trace.Header) Origin {
 	return o
 }
 
-// called is the name at a lane: one that was given, what a lease log's service and storage are, or the actor's own.
+// called is the name at a lane: one that was given, what a lease log's service and store are, or the actor's own.
 func (l *Lanes) called(actor string) string {
 	usual := ""
 	if l.log.IsLease() {
-		usual = map[string]string{"svc": "lock service", "S": "storage"}[actor]
+		usual = map[string]string{"svc": "lock service", "S": "store"}[actor]
 	}
 	return cmp.Or(l.Names[actor], usual, actor)
 }

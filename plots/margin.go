@@ -367,7 +367,7 @@ func (d *marginData) overwriteWords(counter string) string {
 		return ""
 	}
 	return map[string]string{
-		lease.NewerOverwritten.String(): "writes over a newer grant",
+		lease.NewerOverwritten.String(): "writes that overwrite newer work",
 		lease.WorkDestroyed.String():    "writes over a higher token",
 	}[counter]
 }

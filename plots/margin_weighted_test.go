@@ -86,7 +86,7 @@ func TestWeightedMarginSaysWhatIsKnown(t *testing.T) {
 			e.Params.Sources, e.Params.Work = lease.NoSources, dist.Must(dist.Parse("100ms"))
 		}), []string{"0 (impossible in the model)"}, []string{"log scale", "once"}},
 		{"lossy", weightedSweep(t, func(e *fencekit.Experiment) { e.Params.Failover = lease.Lossy }),
-			[]string{"over a newer grant", "over a higher token", "over the same token", "failover lossy"}, nil},
+			[]string{"overwrite newer work", "over a higher token", "over the same token", "failover lossy"}, nil},
 		{"two checks", weightedSweep(t, func(e *fencekit.Experiment) {
 			e.Postures = []lease.Posture{lease.Check, lease.CheckFencing}
 		}), []string{"check and fencing 0 (prevented)"}, []string{"newer grant", "lose an update"}},

@@ -65,7 +65,7 @@ func TestRaceSteps(t *testing.T) {
 		"Client 3 has the lock for 3 s: a lease. It is paused, and the lease runs out.",
 		"Client 1 gets the lock, with a higher number: its token. It writes.",
 		"The write of client 3 arrives 3.8 s after its lease ended. The work of client 1 is gone.",
-		"With fencing, the storage compares the tokens and says no.",
+		"With fencing, the store compares the tokens and says no.",
 	}
 	if got := (plots.Race{}).Steps(raceOf543()...); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -72,13 +72,13 @@ func newMarginCurves(sweep frame.Frame, margin time.Duration, stopped string) (*
 			margin)
 	}
 	c.chosen = c.curve.rows[i]
-	c.heading = "In " + frame.Counted(int(trials[c.chosen]), "run")
+	c.heading = "In " + frame.Counted(int(trials[c.chosen]), "trial")
 	cost, n := d.panels[0], int(destroyed[c.chosen])
 	count := func(v float64) string { return frame.Grouped(int64(v)) }
 	worst := slices.Max(heights(d.points(c.curve, destroyed)))
 	harm := verb(n, "write destroys", "writes destroy") + " newer work"
 	if d.destroying() == lease.NewerOverwritten {
-		harm = verb(n, "write", "writes") + " over a newer grant"
+		harm = verb(n, "write overwrites", "writes overwrite") + " newer work"
 	}
 	c.panels = [2]marginPanel{
 		{cost.format(cost.values[c.chosen]), "of all writes " + stopped, cost.values, 100, " %", cost.format, checkInk},

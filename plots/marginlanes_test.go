@@ -88,7 +88,7 @@ func engineCounts(run *lease.Timeline, margin time.Duration) (counts [3]int) {
 }
 
 func TestMarginLanesAxesStandStill(t *testing.T) {
-	onAxis := regexp.MustCompile(`^([\d.]+( s| ms)?|(0|50|100) %|Client \d|Storage|check)$`)
+	onAxis := regexp.MustCompile(`^([\d.]+( s| ms)?|(0|50|100) %|Client \d|Store|check)$`)
 	var first []plots.TextBox
 	for _, margin := range fencekit.DefaultMargins() {
 		figure, err := underMargin(margin)

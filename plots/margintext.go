@@ -233,8 +233,8 @@ func (d *marginData) notes() string {
 	}
 	notes = append(notes, d.bandNote(), d.yearNote())
 	if d.destroying() == lease.NewerOverwritten {
-		notes = append(notes, "Tokens repeat in these runs, so a higher token (the column work_destroyed) need not "+
-			"belong to a newer grant (newer_overwritten)")
+		notes = append(notes, "Tokens repeat in these trials, so a higher token (the column work_destroyed) need not "+
+			"mean newer work (newer_overwritten)")
 	}
 	notes = append(notes, d.remarks...)
 	notes = append(notes, d.chosenNote())

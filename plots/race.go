@@ -19,7 +19,7 @@ import (
 type Race struct {
 	// From and To are where to look for the write; a zero To is the end of the run. The picture begins and ends with the race.
 	From, To time.Duration
-	// Names are what actors are called. Default client 1 for C1, lock service, and storage.
+	// Names are what actors are called. Default client 1 for C1, lock service, and store.
 	Names map[string]string
 	Title string // default what happens, in a sentence
 	// Numbered marks in the picture where each of the Steps happens.
@@ -63,6 +63,11 @@ func (o Race) tell(runs []*trace.Log) (t raceTeller, b raceBody, found bool) {
 	t = raceTeller{Race: o, story: trace.ReadStory(runs[0]), actors: runs[0].Actors()}
 	if !t.find() {
 		return t, b, false
+	}
+	for _, run := range runs { // the victim of a lost update may have held the lock before the picture begins
+		if victim := t.lostUpdate(run); victim != "" && !slices.Contains(t.cast, victim) {
+			t.cast = append(t.cast, victim)
+		}
 	}
 	b = raceBody{from: t.held.From, to: t.late.At + (t.late.At-t.held.From)/5, expired: min(t.held.To, t.late.At), rows: t.holders()}
 	b.storages = len(b.rows)
@@ -115,6 +120,25 @@ func (t *raceTeller) find() bool {
 	return found
 }
 
+// lostUpdate returns the client whose update the late write would replace without having read it, or "".
+func (t *raceTeller) lostUpdate(run *trace.Log) (victim string) {
+	hasRead := false
+	for i := range run.Events {
+		switch e := &run.Events[i]; {
+		case e.Actor != t.late.Actor || e.First("obj") != t.late.Object:
+		case e.At > t.late.At, e.At == t.late.At && e.First("id") == t.late.ID:
+			return victim
+		case e.Kind == trace.KindRead && e.First("by") == t.late.By && e.First("token") == t.late.Token:
+			hasRead, victim = e.At >= t.held.From, ""
+		case e.Kind == trace.KindApplied && e.First("by") == t.late.By:
+			victim = ""
+		case e.Kind == trace.KindApplied && hasRead:
+			victim = e.First("by")
+		}
+	}
+	return victim
+}
+
 // name returns what an actor is called within a sentence.
 func (t *raceTeller) name(actor string) string {
 	if name, ok := t.Names[actor]; ok {
@@ -127,7 +151,7 @@ func (t *raceTeller) name(actor string) string {
 		case a.Role == trace.RoleService:
 			return "lock service"
 		case a.Role == trace.RoleResource:
-			return "storage"
+			return "store"
 		case numbered && strings.Trim(n, "0123456789") == "":
 			return "client " + n
 		}
@@ -194,7 +218,7 @@ func phaseBox(p trace.Phase, working raceLook) raceBox {
 	case p.Paused && p.Bare:
 		return raceBox{p.Span, lookStopped, []string{"its lock expired", "lock expired", "expired"}}
 	case p.Paused:
-		return raceBox{p.Span, lookStopped, []string{"thread stopped", "stopped"}}
+		return raceBox{p.Span, lookStopped, []string{"paused"}}
 	case p.Bare:
 		return raceBox{p.Span, lookWrong, []string{"thinks it has the lock", "thinks it has it", "no lock!"}}
 	}
@@ -221,10 +245,14 @@ func (t *raceTeller) storage(run *trace.Log, end time.Duration) raceRow {
 		if a.ID == t.late.ID && a.At == t.late.At {
 			row.at = a.At
 			row.raceFate = fateOf(s, a, before, refusal)
+			if victim := t.lostUpdate(run); victim != "" && a.Fate != trace.Refused && !row.destroys {
+				row.says, row.loses = "update of "+t.name(victim)+" lost here", true
+			}
 			look = row.verdict
 		}
 		if from := slices.Index(t.cast, a.By); a.At > t.held.From && a.SendSeq >= 0 && from >= 0 {
-			row.writes = append(row.writes, raceWrite{from + 1, run.Events[a.SendSeq].At, a.At, look})
+			sent := max(run.Events[a.SendSeq].At, t.held.From)
+			row.writes = append(row.writes, raceWrite{from + 1, sent, a.At, look})
 		}
 		if a.Fate == trace.Refused {
 			continue
@@ -269,15 +297,17 @@ func (t *raceTeller) title(b raceBody) string {
 	})
 	if wakesUp {
 		text = t.Name(t.late.By) + " wakes up after its lock expired"
-		if !first.destroys {
+		if !first.destroys && !first.loses {
 			text += " and writes"
 		}
 	}
 	switch {
 	case first.verdict == lookSafe:
-		text += "; the storage refuses it"
+		text += "; the store refuses it"
 	case first.destroys:
 		text += " and destroys newer work"
+	case first.loses:
+		text += " and loses an update"
 	}
 	if first.verdict != lookSafe && last.verdict == lookSafe {
 		text += "; a fence prevents it"

@@ -67,6 +67,7 @@ type raceFate struct {
 	says     string
 	verdict  raceLook
 	destroys bool // it overwrites newer work
+	loses    bool // it overwrites no newer work, but an update that its client has not read
 	byToken  bool // the storage refuses it because of its token
 }
 

@@ -58,7 +58,7 @@ func (t *raceTeller) steps(b raceBody) []raceStep {
 		case row.destroys && victim != "":
 			text += "The work of " + t.name(victim) + " is gone."
 		default:
-			text += "The " + t.name(t.late.Actor) + " accepts it."
+			text += "The " + t.name(t.late.Actor) + " applies it."
 		}
 		steps = append(steps, raceStep{text, b.storages + i, t.late.At})
 	}

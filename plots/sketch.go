@@ -41,12 +41,12 @@ var sketches = map[lease.Sources]sketch{
 			{trace.Span{From: 80, To: 92}, lookWrong, nil},
 		},
 		sent: 91, landed: 91,
-		alt: "A client is paused until after its lease has expired. It then goes on and writes to the storage.",
+		alt: "A client is paused until after its lease has expired. It then goes on and writes to the store.",
 	},
 	lease.Delay: {
 		boxes: []raceBox{{trace.Span{To: 48}, lookWorks, []string{"works"}}},
 		sent:  47, landed: 80,
-		alt: "A client sends a write before its lease expires, but the write reaches the storage after that.",
+		alt: "A client sends a write before its lease expires, but the write reaches the store after that.",
 	},
 	lease.Steps: {
 		boxes: []raceBox{
@@ -70,7 +70,7 @@ func (s sketch) Draw(p *canvas.Renderer, c draw.Canvas) {
 	for _, b := range s.boxes {
 		box(0, b.Span, b.look.style(p), b.words...)
 	}
-	box(1, trace.Span{To: 100}, lookOld.style(p), "storage")
+	box(1, trace.Span{To: 100}, lookOld.style(p), "store")
 	expiry := l.x(sketchExpiry)
 	dashed := canvas.LineStyle(Style{Color: p.Roles.Step.Color, Dash: []vg.Length{3, 2}}, p.Line)
 	c.StrokeLine2(dashed, expiry, c.Max.Y, expiry, l.tops[1])

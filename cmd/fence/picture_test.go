@@ -255,7 +255,7 @@ func TestStoriesAndLanesInOnesOwnWords(t *testing.T) {
 		}
 	}
 	fine(t, "lanes", "--story", "-o", "any.svg")
-	for _, word := range []string{"thread stopped", "expired", "no lock!", "works"} {
+	for _, word := range []string{"paused", "expired", "no lock!", "works"} {
 		if !strings.Contains(files(t)["any.svg"], ">"+word+"<") {
 			t.Errorf("without a seed the story has no room for %q", word)
 		}

@@ -394,6 +394,9 @@ func (q *quiver) labels() {
 	for _, lost := range []bool{true, false} {
 		for _, s := range q.shots {
 			key := written{s.tail().seq, s.label}
+			if s.typed && s.label == s.style.Name { // the style identifies the other arrows of this type
+				key.seq = noEvent
+			}
 			if s.lost != lost || s.label == "" || done[key] {
 				continue
 			}

@@ -94,7 +94,7 @@ func (c *Chart) Build(width vg.Length) (*plot.Plot, chart.Legend) {
 		if c.o.NoLegend {
 			break
 		}
-		l = append(l, chart.Entry{Text: e.text, Thumb: e.thumb()}) // an arrow and a mark may have one name
+		l = append(l, chart.Entry{Text: e.text, Thumb: e.thumb()})
 	}
 	return pl, l
 }

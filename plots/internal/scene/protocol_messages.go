@@ -128,7 +128,7 @@ func (m *mail) add(a arrow) {
 		a.style.Dash = []vg.Length{2, 2}
 		m.explain(rankPart, "end not known", a.style, asArrow)
 	case typed:
-		a.style = own
+		a.style, a.typed = own, true
 		m.explain(rankMessage, own.Name, own, asArrow)
 	default:
 		m.explain(rankMessage, "message", a.style, asArrow)

@@ -156,7 +156,7 @@ func (r *spanReader) dress(e *trace.Event) span {
 		r.explain(rankDown, "down", s.style, asBar)
 	case e.Kind == trace.KindPause:
 		s = span{style: roles.Stopped, over: true, beside: true}
-		r.explain(rankStopped, "stopped", s.style, asBar)
+		r.explain(rankStopped, "paused", s.style, asBar)
 	case e.Kind == trace.KindHold, e.Kind == trace.KindGot, e.Kind == trace.KindFree:
 		s.style = roles.Section
 		r.explain(rankHold, "holds a lock", s.style, asBar)
@@ -170,7 +170,7 @@ func (r *spanReader) dress(e *trace.Event) span {
 		s.label = canvas.Clip(cmp.Or(numbered("term ", "term")(e), numbered("epoch ", "epoch")(e)), 16)
 	case strings.HasPrefix(lower, "pause"), strings.HasPrefix(lower, "stop"):
 		s.style, s.over = roles.Stopped, true
-		r.explain(rankStopped, "stopped", s.style, asBar)
+		r.explain(rankStopped, "paused", s.style, asBar)
 	case isSection(e, lower):
 		s.style = roles.Section
 		r.explain(rankSection, criticalSection, s.style, asBar)

@@ -136,17 +136,17 @@ func TestProtocolScenePairsSpans(t *testing.T) {
 			"A critical section #0..#1; A critical section #1..#2"},
 		{"two threads", "0|A|begin|span=x thread=s\n1|A|begin|span=x thread=t\n2|A|end|span=x thread=s\n3|A|end|span=x thread=t",
 			"A x #0..#2; A x #1..#3"},
-		{"crash in a pause", "0|A|pause|for=9\n2|A|crash|\n4|A|restart|", "A stopped #0..#1; A down #1..#2"},
+		{"crash in a pause", "0|A|pause|for=9\n2|A|crash|\n4|A|restart|", "A paused #0..#1; A down #1..#2"},
 		{"never ended", "0|A|begin|lock=L\n5|B|note|text=x", "A critical section #0..5ms"},
 		{"never begun", "5|A|end|lock=L", "A critical section 0s..#0"},
 		{"never begun since", "2|A|crash|\n4|A|restart|\n5|A|end|lock=L", "A critical section #1..#2; A down #0..#1"},
 		{"crash", "0|A|begin|lock=L\n2|A|crash|\n4|A|restart|", "A critical section #0..#1; A down #1..#2"},
 		{"crash for good", "2|A|crash|\n4|B|note|text=x", "A down #0..4ms"},
-		{"pause", "2|A|pause|for=7", "A stopped #0..9ms"},
+		{"pause", "2|A|pause|for=7", "A paused #0..9ms"},
 		{"pause in a span", "0|A|begin|lock=L\n2|A|pause|for=3\n9|A|end|lock=L",
-			"A critical section #0..2ms; A critical section 5ms..#2; A stopped #1..5ms"},
+			"A critical section #0..2ms; A critical section 5ms..#2; A paused #1..5ms"},
 		{"pause that outlasts a span", "0|A|begin|lock=L\n2|A|pause|for=30\n9|A|end|lock=L",
-			"A critical section #0..2ms; A critical section 9ms..#2; A stopped #1..32ms"},
+			"A critical section #0..2ms; A critical section 9ms..#2; A paused #1..32ms"},
 		{"pause of no length known", "2|A|pause|", ""},
 		{"lock of a transaction", "0|A|hold|lock=L\n1|B|wait|lock=L\n3|A|free|lock=L\n3|B|got|lock=L\n5|B|free|lock=L",
 			"A holds a lock #0..#2; B waits for a lock #1..#3; B holds a lock #3..#4"},
@@ -465,7 +465,7 @@ func TestProtocolAltTellsOfSections(t *testing.T) {
 		{"0 | A | begin | lock=L\n2 | B | begin | lock=L\n4 | A | end | lock=L\n",
 			" Spans that begin: critical section 2. At 0.002 s two processes are in a critical section at once."},
 		{"0 | A | begin | lock=L\n1 | A | pause | for=9\n2 | B | begin | lock=L\n4 | A | end | lock=L\n",
-			" Spans that begin: critical section 2, stopped 1. At 0.002 s two processes are in a critical section at once."},
+			" Spans that begin: critical section 2, paused 1. At 0.002 s two processes are in a critical section at once."},
 		{"0 | A | begin | lock=L\n2 | B | begin | lock=M\n4 | A | end | lock=L\n",
 			" Spans that begin: critical section 2. No two processes are in a critical section at once."},
 		{"0 | A | send | msg=m to=B\n1 | B | drop | msg=m\n2 | A | send | msg=n to=B\n",
@@ -522,6 +522,16 @@ func TestNamesAreForPeople(t *testing.T) {
 	} {
 		if got := forPeople(id); got != want {
 			t.Errorf("%s: a name is %v, want %v", id, got, want)
+		}
+	}
+}
+
+func TestLegendDistinguishesAMessageFromAMark(t *testing.T) {
+	s := &scene{legend: []explained{{text: "refused", as: asArrow}, {text: "ok", as: asArrow}, {text: "refused"}}}
+	s.distinguishLegend()
+	for i, want := range []string{"refused message", "ok", "refused"} {
+		if got := s.legend[i].text; got != want {
+			t.Errorf("entry %d is %q, want %q", i, got, want)
 		}
 	}
 }

@@ -119,6 +119,7 @@ type arrow struct {
 	style            canvas.Style
 	label            string
 	lost             bool
+	typed            bool // its style shows the type of its message
 	part             arrowPart
 	stop             vg.Length // how far before its end the head is
 }
@@ -197,12 +198,23 @@ func (s *scene) trim(w *Window) {
 		}
 	}
 	s.legend = slices.DeleteFunc(s.legend, func(e explained) bool { return !s.occurs(e) })
+	s.distinguishLegend()
 	for _, kind := range s.subjects {
 		kind.marks = slices.DeleteFunc(kind.marks, func(a anchor) bool {
 			return !w.meets(a.from, a.to) || a.from == a.to && !w.sees(a.from)
 		})
 	}
 	s.rules = sliceutil.Where(s.rules, func(r Rule) bool { return w.sees(place{r.At, noEvent}) })
+}
+
+// distinguishLegend renames a type of message that has the name of a mark or a bar, such as "refused".
+func (s *scene) distinguishLegend() {
+	for i, e := range s.legend {
+		isNamesake := func(o explained) bool { return o.as != asArrow && o.text == e.text }
+		if e.as == asArrow && slices.ContainsFunc(s.legend, isNamesake) {
+			s.legend[i].text += " message"
+		}
+	}
 }
 
 // occurs reports whether the scene has what a line of the legend explains.
