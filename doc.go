@@ -165,6 +165,7 @@
 //	internal/unmodified  detects changes to a built-in protocol family
 //	internal/unusedknobs  warns about knobs that had no effect in a run or a sweep
 //	internal/usererr     errors with one message for programmers and one for users
+//	internal/wording     the plain and the released wording of an audit, and its digest for one screen
 //
 // # Development
 //

@@ -14,6 +14,7 @@ import (
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -26,6 +27,9 @@ func Audit(name string, stories ...*audit.Story) *Report {
 		d := &document.Document{}
 		if format == "html" {
 			d.Title, d.Command = r.Title, r.Command
+		}
+		if told > 1 {
+			d.Add(document.Lines{views.TimelinesAnswer(stories)})
 		}
 		for i, s := range stories {
 			if s == nil {
@@ -68,9 +72,32 @@ func (t telling) parts(r *Report, format, title string, several bool) (parts []d
 	case format == "txt" && !r.All:
 		parts = t.brief(strings.TrimPrefix(below+"; --all has every finding, hold and guard", "; "), r.Command)
 	default:
-		return append([]document.Part{document.Section(title), document.Caption{Command: r.Command}}, t.whole(t.Cases)...), nil
+		top := []document.Part{document.Section(title), document.Caption{Command: r.Command}}
+		answer, _ := views.AuditAnswer(t.Story)
+		return append(withAnswer(top, document.Lines{answer}, format == "txt" && !several), t.whole(t.Cases)...), nil
 	}
 	return append([]document.Part{above}, parts...), err
+}
+
+// withAnswer puts the answer above the title, as in plain text, or else below it.
+func withAnswer(title []document.Part, answer document.Part, above bool) []document.Part {
+	if above {
+		return slices.Insert(title, 0, answer)
+	}
+	return append(title, answer)
+}
+
+// openWith puts an answer before some lines, unless they begin with it. It drops the sentence that the answer
+// restates.
+func openWith(answer, restated string, lines document.Lines) document.Lines {
+	if len(lines) > 0 && strings.HasPrefix(lines[0], strings.TrimSuffix(answer, ".")) {
+		return lines
+	}
+	lines = slices.Clone(lines)
+	if len(lines) > 0 {
+		lines[0] = strings.TrimSpace(strings.TrimPrefix(lines[0], restated))
+	}
+	return append(document.Lines{answer}, lines...)
 }
 
 // page is the story below its picture, with the worst cases.
@@ -82,6 +109,9 @@ func (t telling) page(number int) ([]document.Part, error) {
 	}
 	lead, _, _ := f.Words()
 	f.Title = "" // as text it wraps and can be copied
+	if number == 0 && len(t.Cases) > 0 {
+		lead, _ = views.AuditAnswer(t.Story)
+	}
 	cases := t.Worst(mostCases)
 	if number > 0 {
 		cases = slices.Insert(sliceutil.Where(cases, func(c audit.Case) bool { return c.Number != number }), 0, t.Cases[number-1])
@@ -120,7 +150,10 @@ func (t telling) prevention(c audit.Case) document.List {
 
 // notes says what the reader of the file assumed, behind a word, and what the rules assumed or passed over.
 func (t telling) notes(assumed string) document.Lines {
-	read := sliceutil.Map(t.log.Header.Remarks, func(remark string) string { return assumed + ": " + remark })
+	read := sliceutil.Map(t.log.Header.Remarks, func(remark string) string {
+		plain, _ := wording.Assumption(remark)
+		return assumed + ": " + plain
+	})
 	return append(read, views.AuditNotes(t.log, &t.Report)...)
 }
 

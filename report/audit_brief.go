@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"fence/fencekit/audit"
-	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
 // How much of a story is told briefly.
@@ -27,8 +27,6 @@ func (t telling) brief(last ...string) []document.Part {
 	cases := t.Worst(briefCases)
 	parts := []document.Part{document.Lines{strings.Join(t.Summary, " ")}}
 	switch {
-	case len(t.Cases)+len(t.Summary) == 0 && !views.Unjudged(t.log, &t.Report):
-		parts[0] = document.Lines{views.VerdictAnswer("In this log", "rule", t.Report.Verdicts)}
 	case len(t.Cases) == 1: // the case and the counters say the rest of the summary
 		parts = t.worst(cases[0], t.Doubts)
 	case len(t.Cases) > 1:
@@ -37,8 +35,10 @@ func (t telling) brief(last ...string) []document.Part {
 			others = append(others, "And "+andMore(more, "case"))
 		}
 		parts = slices.Concat(t.worst(cases[0], nil), parts,
-			[]document.Part{append(document.Lines{t.numbered(cases[0]) + " is the worst, and is told above."}, others...)})
+			[]document.Part{append(document.Lines{t.numbered(cases[0]) + ", above, is the worst."}, others...)})
 	}
+	answer, _ := views.AuditAnswer(t.Story)
+	parts[0] = openWith(answer, wording.DigestOf(t.Story).Restates, parts[0].(document.Lines))
 	if t.Tried > 0 {
 		parts = append(parts, t.guards()...)
 	}
@@ -57,10 +57,6 @@ func (t telling) brief(last ...string) []document.Part {
 
 // worst tells a case by the lines of the file. What the reader added to a line stands among the assumptions.
 func (t telling) worst(c audit.Case, doubts []string) []document.Part {
-	overlap := slices.IndexFunc(c.Findings, func(f audit.Finding) bool { return f.Counter == lease.BothHeld.String() })
-	if overlap >= 0 && t.Guards == nil { // without writes, two holders are the damage
-		c.Headline = "At " + t.log.When(c.Findings[overlap].At) + ", " + c.Findings[overlap].Sentence + "."
-	}
 	rest := sliceutil.Where(c.Account, func(paragraph string) bool { return paragraph != c.Headline })
 	account := first(append([]string{c.Headline}, rest...), briefItems)
 	if t.log.IsLease() { // the damage and its cause; what follows are other sides of them
@@ -114,7 +110,7 @@ func (t telling) once(cases []audit.Case) []audit.Verdict {
 		if told && v.Outcome == audit.Violated && len(v.Witness) > 0 {
 			verdicts[i].Sentence = views.FirstPlaces(t.log, v.Witness)
 		} else if i > 0 && v.Sentence == t.Report.Verdicts[i-1].Sentence {
-			verdicts[i].Sentence = "likewise"
+			verdicts[i].Sentence = "for the same reason"
 		}
 	}
 	return verdicts

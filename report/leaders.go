@@ -18,6 +18,7 @@ import (
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -44,8 +45,9 @@ func Leaders(name string, s *leaders.Story) *Report {
 		case format == "txt" && !r.All:
 			return t.briefly(source, r.Command), nil
 		}
-		return document.Of(slices.Concat([]document.Part{document.Section(source), document.Caption{Command: r.Command},
-			t.opening()}, t.everything(t.incidentsFirst(), math.MaxInt))...), nil
+		top := withAnswer([]document.Part{document.Section(source), document.Caption{Command: r.Command}},
+			t.withDigest(t.opening()), format == "txt")
+		return document.Of(append(top, t.everything(t.incidentsFirst(), math.MaxInt)...)...), nil
 	}
 	return &Report{Title: "Who led: " + name, compose: compose, json: t.writeJSON}
 }
@@ -74,6 +76,7 @@ func (t election) briefly(source, command string) *document.Document {
 		}
 		others = t.otherTroubles(worst)
 	}
+	parts[0] = t.withDigest(parts[0].(document.Lines))
 	var terms []document.Part
 	if needsTerms {
 		terms = t.terms(mostTerms, worst)
@@ -90,24 +93,24 @@ func (t election) briefly(source, command string) *document.Document {
 	}
 	more := ""
 	if len(t.Changes) > 1 {
-		more = "; --all tells every change"
+		more = "; --all shows every change"
 	}
 	if whole := compose(others, terms, more); !isTold || fitsScreen(whole) {
 		return whole
 	}
-	shorter := compose(others, nil, "; --all tells more")
+	shorter := compose(others, nil, "; --all shows more")
 	if fitsScreen(shorter) {
 		return shorter
 	}
 	if len(others) > 0 {
-		count := fmt.Sprintf("This is the gravest of %d changes; --all tells every one.", len(t.Changes))
+		count := fmt.Sprintf("This is the worst of %d changes; --all shows every one.", len(t.Changes))
 		if shorter = compose(document.Lines{count}, nil, ""); fitsScreen(shorter) {
 			return shorter
 		}
 	}
-	more = "; --all tells more"
+	more = "; --all shows more"
 	if len(others) > 0 {
-		more = fmt.Sprintf("; --all tells all %d changes", len(t.Changes))
+		more = fmt.Sprintf("; --all shows all %d changes", len(t.Changes))
 	}
 	for len(limits) > 0 && !fitsScreen(compose(nil, nil, more)) {
 		limits = withoutLeastLimit(limits)
@@ -145,6 +148,12 @@ func (t election) otherTroubles(worst []*leaders.Change) document.Lines {
 		others = append(others, "And "+andMore(more, "troubled change"))
 	}
 	return others
+}
+
+// withDigest makes some lines begin with the answer of the screen.
+func (t election) withDigest(lines document.Lines) document.Lines {
+	digest := wording.DigestOf(t.Story)
+	return openWith(digest.Answer, digest.Restates, lines)
 }
 
 // opening is the answer and the doubts.
@@ -235,18 +244,22 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")
 		return []string{trace.Cite(e.File, e.Line), t.When(e.At), e.Actor, quote(said)}
 	})
-	remedy := slices.Clone(c.Remedy)
+	remedy, faults := slices.Clone(c.Remedy), "pauses"
+	if strings.Contains(c.Advise, "--outages") {
+		faults = "outages"
+	}
 	if strings.Contains(c.Advise, "--retry") {
 		remedy = append(remedy, "The command below guesses how the lease is renewed; put in your own values.")
 	}
 	if c.Advise != "" && !strings.Contains(c.Advise, "--target") {
-		remedy = append(remedy, "This estimates how often such a lease is lost, by the rules of client-go; a FILE "+
-			"records how long the stalls last (docs/recordings.md):")
+		remedy = append(remedy, "This estimates how often such a lease is lost, by the rules of client-go; FILE "+
+			"is a recording of the "+faults+" (docs/recordings.md):")
 	} else if strings.Contains(c.Advise, "FILE") {
-		remedy = append(remedy, "Record how long such stalls last, in FILE (docs/recordings.md). "+
+		remedy = append(remedy, "Record the "+faults+" in FILE (docs/recordings.md). "+
 			"This command then finds settings that lose the lease at most once a year:")
 	} else if c.Advise != "" {
-		remedy = append(remedy, "This finds a length for the lease; give it file(X) for a file of the job's durations:")
+		remedy = append(remedy, "This command finds a long enough lease. To use recorded run times, "+
+			"write --section 'file(FILE)':")
 	}
 	parts := []document.Part{document.Lines{c.Headline, "Cause: " + string(c.Cause) + ". " + c.Because}, lines,
 		document.List{Title: "What to do:", Items: remedy}}

@@ -33,7 +33,8 @@ func TestEveryFormOfAnAuditHasTheSameNotes(t *testing.T) {
 				t.Fatal(err)
 			}
 			text := strings.Join(strings.Fields(b.String()+string(frame.Must(r.Bytes(format)))), " ")
-			for _, want := range []string{"read kindly", "unknown kinds: hiccup", "no field until", "no rule judges: 1 pause",
+			for _, want := range []string{"read kindly", "unknown kinds: hiccup", "no logged end time",
+				"no rule judges: 1 pause",
 				"findings: ", "no work destroyed", "What would have prevented it", "x.log: 6 events"} {
 				if strings.Count(text, want) < 2 {
 					t.Errorf("%s, all %v: lacks %q", format, r.All, want)
@@ -46,7 +47,8 @@ func TestEveryFormOfAnAuditHasTheSameNotes(t *testing.T) {
 func TestSaveWritesWholeOrNotAtAll(t *testing.T) {
 	t.Chdir(t.TempDir())
 	r := report.Audit("x.log", story(t))
-	for name, start := range map[string]string{"a.HTML": "<!DOCTYPE", "a.md": "## x.log", "a.json": "[", "a.txt": "At 8 ms"} {
+	for name, start := range map[string]string{"a.HTML": "<!DOCTYPE", "a.md": "## x.log", "a.json": "[",
+		"a.txt": "A wrote 2 ms after B got the lock"} {
 		if err := r.Save(name); err != nil || !strings.HasPrefix(string(frame.Must(os.ReadFile(name))), start) {
 			t.Errorf("%s: %v, or it does not begin with %q", name, err, start)
 		}

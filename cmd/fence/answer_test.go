@@ -18,19 +18,22 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	r := fence(words(rowsAudit)...)
 	first, _, _ := strings.Cut(r.out, "\n")
-	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first, "destroyed w2's write.") {
+	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first, "destroyed w2's work.") {
 		t.Errorf("exit code %d and %d lines:\n%s%s", r.code, n, r.out, r.errors)
 	}
 	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
-	for _, once := range []string{"destroyed w2's", "clocks differ by more than", "5 12:00:40.250 store applies", "fence on writes",
-		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2", "taken to be the worker"} {
+	for _, once := range []string{"destroyed w2's", "clocks differ by no more than",
+		"5 12:00:40.250 The store applies", "fence on writes",
+		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2",
+		"each row names the worker"} {
 		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {
 			t.Errorf("%q is not said once and in its place:\n%s%s", once, r.out, r.errors)
 		}
 		at = strings.Index(said, once)
 	}
 	all := fence(words(rowsAudit + " --all")...).out
-	for _, rest := range []string{"Who held what", "What each guard would have done", "stale_token_applied: ", "to explain this away"} {
+	for _, rest := range []string{"Who held what", "What each guard would have done", "stale_token_applied: ",
+		"unless the clocks"} {
 		if !strings.Contains(all, rest) {
 			t.Errorf("--all lacks %q", rest)
 		}
@@ -39,7 +42,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 
 // Who tries a margin wants to see what it does.
 func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
-	for args, want := range map[string]string{"": "unlocked writes is 3 s", " --margin 2s": "\nmargin 2 s  "} {
+	for args, want := range map[string]string{"": "margin of at least 3 s", " --margin 2s": "\nmargin 2 s  "} {
 		if out := fence(words("audit ../../docs/incidents.md" + args)...).out; !strings.Contains(out, want) {
 			t.Errorf("%q: want %q in\n%s", args, want, out)
 		}

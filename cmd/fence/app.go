@@ -16,6 +16,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
+	"fence/internal/display"
 	"fence/internal/input/infile"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
@@ -69,7 +70,18 @@ func (a *app) exit(err error) int {
 	for _, line := range shell.Messages(unwritten(err)) {
 		a.say("%s", spellings.Replace(line))
 	}
+	if hinted, is := errors.AsType[*hintedError](err); is {
+		for _, line := range hinted.hint {
+			fmt.Fprintln(a.stderr, display.Line(line))
+		}
+	}
 	return exitBadInput
+}
+
+// A hintedError is followed by lines without the prefix "fence:", so that a command in them can be copied.
+type hintedError struct {
+	error
+	hint []string
 }
 
 // spellings are lengths of time that nobody can read as they are.

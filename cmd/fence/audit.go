@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"runtime"
 	"slices"
@@ -16,11 +17,13 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
+	"fence/internal/input/table"
 	"fence/internal/input/textfile"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/wording"
 	"fence/plots"
 	"fence/report"
 )
@@ -106,7 +109,7 @@ Violated or OK only if the log proves it. Otherwise it is Unknown, and the repor
 
 The exit code is 1 if there is any finding, which includes every violated verdict. Volume counters (grants, attempts,
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except a max_holders of
-2 or more. A write that arrived without a lease is a finding even if the resource refused it. The exit code is 2 if no
+2 or more. A write that arrived without a lease is a finding even if the store refused it. The exit code is 2 if no
 row of an application log is understood. With --strict it is 3 if nothing is found but the first verdict is Unknown.`
 }
 
@@ -137,8 +140,17 @@ func (a *app) audit(in *input, names []string, margin, skew time.Duration) error
 	defer limitMemory()()
 	in.shown = o.tells()
 	logs, err := in.readAll(names, !drawn)
+	if unmapped, is := errors.AsType[*table.UnmappedError](err); is {
+		return &hintedError{fmt.Errorf("%s: cannot tell what the columns mean", name),
+			views.MappingHint(a.command(), unmapped)}
+	}
 	if err != nil {
 		return o.offerPatterns(err)
+	}
+	if o.format != "json" {
+		for _, l := range logs {
+			wording.Set(&l.Header, wording.Plain)
+		}
 	}
 	if leaders.Is(logs[0]) {
 		return o.tellLeaders(cmd, name, logs[0], skew)
@@ -161,8 +173,10 @@ func (a *app) audit(in *input, names []string, margin, skew time.Duration) error
 	switch {
 	case isPicture(o.format):
 		err = o.picture(plots.Incident(logs[0], stories[0], r.Case))
-	case o.wantsBrief() && len(stories) == 1 && margin == 0: // the effect of a margin needs the table of guards
-		err = o.writeBrief(screens.Audit(name, stories[0]))
+	case o.wantsBrief() && len(stories) > 1:
+		err = o.writeBrief(screens.Timelines(name, o.shownCommand(), stories))
+	case o.wantsBrief():
+		err = o.writeBrief(screens.Audit(name, o.shownCommand(), stories[0]))
 	default:
 		o.all = o.full()
 		err = o.report(r)
@@ -173,6 +187,14 @@ func (a *app) audit(in *input, names []string, margin, skew time.Duration) error
 	return o.audited(!drawn && !o.isFile(), stories)
 }
 
+// shownCommand returns the command with which a brief form ends, or "" on a terminal.
+func (o *output) shownCommand() string {
+	if o.screen().Terminal {
+		return ""
+	}
+	return o.a.command()
+}
+
 // tell audits one log.
 func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*audit.Story, error) {
 	if skew > 0 {
@@ -181,8 +203,8 @@ func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*a
 			o.a.remark("--skew affects only the lease rules, and this log is%s", views.OfFamily(l))
 		}
 	}
-	// JSON keeps the exact times. A hand-written log, which has no version, is quoted in its own unit.
-	l.Header.InSeconds = o.format != "json" && l.Header.Version > 0 && l.IsLease() && lastsSeconds(l)
+	// JSON keeps the exact times.
+	l.Header.InSeconds = o.format != "json" && l.IsLease() && lastsSeconds(l)
 	s, err := audit.Tell(l, margin)
 	switch {
 	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):

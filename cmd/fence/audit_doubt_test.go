@@ -19,14 +19,14 @@ func TestAuditOfIncompleteLogs(t *testing.T) {
 	}{
 		{"lost.csv --strict", exitFound, "more than 3 s"},
 		{"lost.csv --skew 5s", 0, "at once is unknown"},
-		{"lost.csv --skew 5s --strict", 3, "would decide"},
+		{"lost.csv --skew 5s --strict", 3, "would settle it"},
 		{"lost.csv --skew 5s --strict -o x.html", 3, "mutual exclusion: Unknown"},
 		{"lost.csv --skew=-1s", exitBadInput, "must be 0 or more"},
 		{"fine.csv --strict", 0, "findings: none"},
-		{"stray.csv", 0, "findings: none mutual exclusion Unknown the log does not show when a took"},
+		{"stray.csv", 0, "findings: none mutual exclusion Unknown a got the lock at an unknown time"},
 		{"prose.csv --words took=grant", exitBadInput, `"took the lock"`},
 		{"timeline.log --skew 50ms", exitFound, "both_held=1"},
-		{"timeline.log --skew 100ms --strict", 3, "in doubt by 100 ms"},
+		{"timeline.log --skew 100ms --strict", 3, "may be off by 100 ms"},
 	} {
 		r := fence(words("audit " + c.args)...)
 		if said := strings.Join(strings.Fields(r.out+r.errors), " "); r.code != c.code || !strings.Contains(said, c.want) {

@@ -72,7 +72,7 @@ func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew
 	case isPicture(o.format):
 		err = o.picture(plots.Leaders(s, r.Case))
 	case o.wantsBrief():
-		err = o.writeBrief(screens.Leaders(name, s))
+		err = o.writeBrief(screens.Leaders(o.shownCommand(), s))
 	default:
 		o.all = o.full()
 		err = o.report(r)

@@ -184,8 +184,8 @@ func TestADoubtComesFirstAndNamesItsFlag(t *testing.T) {
 		{words("cp-a.log cut.log -f md"), exitUnknown, "Add the rest of the log of cut"},
 		{[]string{"cp-a.log", "logs (1).txt"}, exitUnknown, "--offset 'logs (1)=-1h'"},
 		{[]string{"cp-a.log", "logs (1).txt", "--offset", "logs (1)=-1h"}, exitFound, frozenAnswer},
-		{words("cp-a.log"), exitUnknown, "cp-a lost kube-system/kube-scheduler at 12:14:57.520; these logs show no " +
-			"leader after it. Cause:"},
+		{words("cp-a.log"), exitUnknown, "cp-a lost kube-system/kube-scheduler at 12:14:57.520. These logs show no " +
+			"later leader. Cause:"},
 	} {
 		r := fence(append([]string{"audit", "--strict"}, c.args...)...)
 		lines := strings.SplitN(r.out+r.errors, "\n", 8)

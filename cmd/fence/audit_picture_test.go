@@ -34,7 +34,7 @@ func TestAuditDrawsACase(t *testing.T) {
 		{"audit x.log --case 1", 2, "add -o incident.svg", "Case"},
 		{"audit healthy.log -f svg", 0, "Closest call: 7 ms more at 5 ms", "without the lock"},
 		{"audit versions.log -f svg", 1, "replaced version 2|stale applied|>7 ms<", "dense"},
-		{"audit app.csv -f html", 0, "taken to be the worker", "<script"},
+		{"audit app.csv -f html", 0, "each row names the worker", "<script"},
 		{"audit app.csv -f md", 0, "assumed in reading", "<script"},
 		{"audit app.csv -f json", 0, "reader_remarks", "<script"},
 		{"player x.log", 0, "until 11:00:02.|>11:00:01<", "000 ms<"},

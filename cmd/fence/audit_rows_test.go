@@ -48,7 +48,7 @@ a,2026-04-12 08:00:41.000,w1,release,billing,ok
 		{"two paths", change("LOCK", "eu/billing", "billing", "us/billing"), exitFine, "OK"},
 		{"two shards", change("LOCK", "s-1-2", "billing", "s-12"), exitFine, "OK"},
 		{"two spellings in turn", change("LOCK", "Billing", "00:3", "01:3"), exitFine, `"Billing" is not "billing"`},
-		{"a handover within a minute", strings.Replace(minutes, "N", "1", 1), exitUnknown, "in doubt by 60 s"},
+		{"a handover within a minute", strings.Replace(minutes, "N", "1", 1), exitUnknown, "may be off by 60 s"},
 		{"a handover in the next minute", strings.Replace(minutes, "N", "2", 1), exitFine, "OK"},
 	} {
 		write(t, "log.csv", c.text)

@@ -12,8 +12,11 @@ import (
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
 		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).out), " ")
-		for _, want := range []string{"expired at 12:03:10", "noticed 4 s after", "margin 2 s", "unlocked writes is 3 s", "ran over",
-			"destroyed B's write 19", "180 ms more at 12:03:07, and A's write 18"} {
+		wants := []string{"noticed the loss after 4 s", "margin of at least 3 s", "a further delay of 180 ms"}
+		if format == "json" {
+			wants = []string{"noticed 4 s after", "unlocked writes is 3 s", "180 ms more at 12:03:07, and A's write 18"}
+		}
+		for _, want := range append(wants, "expired at 12:03:10", "margin 2 s", "ran over", "destroyed B's write 19") {
 			if !strings.Contains(out, want) {
 				t.Errorf("%s: want %q in %s", format, want, out)
 			}
@@ -54,7 +57,8 @@ func TestAuditOfASimulatedRunWritesSeconds(t *testing.T) {
 	t.Chdir(t.TempDir())
 	fine(t, words("lanes --seed 7 -o run.log")...)
 	out := fence("audit", "run.log").out
-	if !strings.HasPrefix(out, "At 96.337 s, ") || !strings.Contains(out, "C1 is paused for 15.818 s") {
+	if !strings.HasPrefix(out, "C1 wrote 5.752 s after") || !strings.Contains(out, " 96.337 s ") ||
+		!strings.Contains(out, "C1 is paused for 15.818 s") {
 		t.Errorf("got\n%s", out)
 	}
 	if !strings.Contains(fence("audit", "run.log", "-f", "json").out, "At 96336.556256 ms") {

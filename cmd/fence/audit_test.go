@@ -46,7 +46,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 		for _, want := range []string{
 			"ignored: 4 events of unknown kinds: watchdog-starved (line 6), " +
 				"gRant (line 7; perhaps grant), aplied (2 events, the first in line 9; perhaps applied)",
-			"assumed: a grant has no field until: its lease lasts until an event ends it (line 4)",
+			"assumed: a lease with no logged end time lasts until an event ends it (line 4)",
 		} {
 			if r.code != exitFound || !strings.Contains(text, want) {
 				t.Errorf("%v: got %d and\n%s\nwant %q", args, r.code, r.out, want)
@@ -54,7 +54,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 		}
 	}
 	if out := fence("audit", "p.md", "--all").out; !strings.Contains(out,
-		"\n          120 ms  both_held: B began to act as holder of L while A still did; A had begun at 0 ms (lines 5, 8)\n") {
+		"\n          120 ms  both_held: B started to use L, which A had been using since 0 ms (lines 5, 8)\n") {
 		t.Errorf("a finding does not name its lines:\n%s", out)
 	}
 	if out := fence("audit", "p.md", "-f", "md").out; !strings.Contains(out, "| 120 ms | both_held |") ||
@@ -143,11 +143,11 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 	}{
 		{[]string{"audit", "early.md"}, exitFound, []string{"early.md: 5 events of family causal; ",
 			"\ncounters: deliveries=2 causal_violation=1 ", "\nfindings: 1\ncausal delivery                    Violated  lines "}},
-		{[]string{"audit", "early.md", "--all"}, exitFound, []string{"\ncausal delivery                    Violated  at 5 ms R delivered a before",
-			"\n            5 ms  causal_violation: R delivered a before what it depends on: q, which came 4 ms late, at 9 ms (lines",
+		{[]string{"audit", "early.md", "--all"}, exitFound, []string{"\ncausal delivery                    Violated  at 5 ms R delivered a too early",
+			"\n            5 ms  causal_violation: R delivered a too early. It depends on q, which came 4 ms late, at 9 ms (lines",
 			"\nignored: 1 event of unknown kinds: typng (line 8"}},
 		{[]string{"audit", "early.md", "-f", "md"}, exitFound, []string{"## early.md: 5 events of family causal; ",
-			"| 5 ms | causal_violation | R delivered a before", "| causal delivery | Violated |"}},
+			"| 5 ms | causal_violation | R delivered a too early", "| causal delivery | Violated |"}},
 		{[]string{"audit", "early.md", "-f", "json"}, exitFound, []string{`"family": "causal"`, `"causal_violation": 1`,
 			`"max_late_ms": 4`}},
 		{[]string{"audit", "fine.txt"}, exitFine, []string{"fine.txt: 2 events of family hlc; ", "findings: none",
@@ -224,6 +224,10 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 			r := fence("audit", "x.md", "-f", format)
 			out := strings.Join(strings.Fields(r.out), " ")
 			for _, want := range c.wants {
+				if format != "json" {
+					want = strings.NewReplacer("began to act as holder of", "started to use",
+						" while A still did", ", which A had been using", "; A had begun at", " since").Replace(want)
+				}
 				if r.code != c.code || !strings.Contains(out, want) {
 					t.Errorf("%s as %s: got %d and\n%s\nwant %d and %q", c.log, format, r.code, r.out, c.code, want)
 				}

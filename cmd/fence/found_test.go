@@ -20,7 +20,7 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 		runs     = "fence: expected (line 6): b -> end: Violated: b and end are concurrent"
 		explores = "fence: expected (line 7): a || b1: Violated: after "
 		stamp    = "fence: stated stamp: line 3 (P2): vc is stated as [1,1]"
-		finding  = "fence: At 96.337 s, C1's write C1.4.0 (token 18) was applied without a lease and destroyed"
+		finding  = "fence: At 96.337 s, C1's write (token 18) was applied without a lease and destroyed"
 	)
 	for args, want := range map[string]string{
 		"run mine.yaml": "", "run mine.yaml -f md": "", "run mine.yaml -f html": "", "run mine.yaml -f tex": "",

@@ -188,7 +188,7 @@ func TestFilesThatWereTakenForOthers(t *testing.T) {
 		{"history", "{:process 0 :type :ok :f :transfer :value {:from 1}}", exitBadInput, "no checker (:f :transfer)"},
 		{"run", "{:process 0 :type :ok :f :add :value 1}", exitBadInput, "no checker (:f :add)"},
 		{"history", "3\t:invoke\t:cas\t[1 2]\n3\t:info\t:cas\t[1 2]\ttimed out\n", exitBadInput, "fence-live linear"},
-		{"audit", "1\t:invoke\t:acquire\tnil\n1\t:ok\t:acquire\tnil\n2\t:invoke\t:acquire\tnil\n2\t:ok\t:acquire\tnil\n", exitFound, "client2 began"},
+		{"audit", "1\t:invoke\t:acquire\tnil\n1\t:ok\t:acquire\tnil\n2\t:invoke\t:acquire\tnil\n2\t:ok\t:acquire\tnil\n", exitFound, "client2 starts"},
 		{"causality", "INFO a {\"a\":1} starts\nINFO b {\"a\":1, \"b\":1} hears\n", exitBadInput, "regular expression in line 1"},
 		{mapped, "at,who,did,n,note (0=no)\n" + strings.ReplaceAll(rows, "NOTE", "a | b | c"), exitFound, "work_destroyed=1"},
 		{mapped, "at,who,did,n,note\n" + strings.ReplaceAll(rows, "PUT", "\x1b[1mput\x1b[m"), exitFound, "work_destroyed=1"},

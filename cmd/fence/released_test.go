@@ -238,7 +238,7 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 		if strings.HasPrefix(name, "families/") {
 			fine(t, "audit", name)
 		} else if strings.HasPrefix(name, "application") {
-			if r := fence("audit", name); r.code != 1 || !strings.Contains(r.out, "destroyed b's write") {
+			if r := fence("audit", name); r.code != 1 || !strings.Contains(r.out, "destroyed b's work") {
 				t.Errorf("fence audit %s: exit code %d\n%s%s", name, r.code, r.out, r.errors)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 )
 
 // hold is one turn of a worker at a lock, with what is known of it. All its numbers are rows, or none.
@@ -104,7 +105,7 @@ func (s *leases) grant(i int) {
 	switch {
 	case r.inner && lasts:
 		e.Kind = trace.KindRenew
-		s.assume(e.Line, "a holder gets its lock again and releases it as often: this is taken as a re-entry")
+		s.assume(e.Line, wording.Reentry)
 	case mayRepeat(e) && (lasts || sameToken):
 		s.drop(i)
 		h.unmatched = h.unmatched || lasts

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 )
 
 // handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
@@ -188,18 +189,17 @@ func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event 
 			s.assume(e.Line, "a worker uses a lock without a grant: it is taken to have got it before the log's start, "+
 				"so joined files must begin at the same time")
 		} else {
-			s.assume(e.Line, "a worker uses a lock, and the log does not show since when: a grant is added at its first row")
+			s.assume(e.Line, wording.GrantAtFirstRow)
 		}
 	case trace.KindBegin:
 		e.Actor, e.Line = h.worker.name, s.events[max(h.first, h.start)].Line
 		fields = s.boundBegin(h, fields[1:])
-		s.assume(e.Line, "a worker acts as holder at least from its grant to its last row about the lock, "+
-			"but not after its release or loss, even if it writes later: begin and end are added")
+		s.assume(e.Line, wording.HoldsUntilLastRow)
 	case trace.KindEnd:
 		e.Actor, e.Line = h.worker.name, s.events[max(h.last, h.start)].Line
 		fields = ofEnd
 	case trace.KindExpire:
-		s.assume(e.Line, "a lease without until or ttl has ended when its lock is next granted: an event expire is added")
+		s.assume(e.Line, wording.EndsAtNextGrant)
 	}
 	if e.Actor == service && row.Kind == trace.KindGrant && kind != trace.KindGrant {
 		e.Actor = row.Actor

@@ -250,7 +250,18 @@ func (r *reader) checkColumns() error {
 	if r.mapped == nil && (len(r.columns) < len(needed) || r.has("at_ns")) { // the latter is our NDJSON without its header
 		return fmt.Errorf("%w: %w", trace.ErrNotLog, err)
 	}
-	return err
+	return r.withGuess(err)
+}
+
+// withGuess adds the suggested options to an error, if the user gave none and they have no placeholder.
+func (r *reader) withGuess(err error) error {
+	entries, words := r.suggest(), r.suggestWords()
+	isOpen := func(entry string) bool { return strings.HasSuffix(entry, "=COLUMN") }
+	if r.mapped != nil || len(r.words) > 0 || words == placeholderWords || slices.ContainsFunc(entries, isOpen) {
+		return err
+	}
+	return &table.UnmappedError{Err: err, Actions: r.eventValues(), Map: display.ShellList(entries...), Words: words,
+		Columns: sliceutil.Map(r.columns, func(c *column) string { return c.name })}
 }
 
 func names(columns []*column) string {

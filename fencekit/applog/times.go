@@ -15,6 +15,7 @@ import (
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
 	"fence/internal/input/timestamp"
+	"fence/internal/wording"
 )
 
 // timeCells are the cells of a row that lie on the axis of time.
@@ -105,7 +106,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		r.assume(e.Line, "a ttl of 0 or less is taken as none")
 		return nil
 	case end == cells.ttl:
-		r.assume(e.Line, "a lease is taken to last for its ttl from the time of its row")
+		r.assume(e.Line, wording.LastsForTTL)
 		if ttl > 10*day && likeNanoseconds(end) {
 			r.assume(e.Line, "the ttl is more than 10 days; if it counts nanoseconds, as slog does, say ttl=COLUMN:ns")
 		}

@@ -46,6 +46,9 @@ var likelyEvents = []struct {
 // unfitMessage matches a message that denies its verb, is about another worker, or varies from row to row.
 var unfitMessage = regexp.MustCompile(`\b(not?|never|cannot|couldnt|fail\w*|already|another|other|by)\b|\d`)
 
+// placeholderWords is suggested if no message has a likely meaning.
+const placeholderWords = "WORD=grant,WORD=applied"
+
 // suggestWords returns a value for --words, made from the messages of the log.
 func (r *reader) suggestWords() string {
 	const mostPerEvent, longest = 2, 60
@@ -66,7 +69,7 @@ func (r *reader) suggestWords() string {
 		}
 	}
 	if entries == nil {
-		return "WORD=grant,WORD=applied"
+		return placeholderWords
 	}
 	return display.ShellList(entries...)
 }

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/wording"
 )
 
 // exactly writes a length of time in the unit that people would use.
@@ -36,68 +37,112 @@ func about(d time.Duration) string {
 
 // summarise says what a history of leases comes to, and how close it was if no work was overwritten.
 func (s *Story) summarise() {
-	h := s.history
+	h, digest := s.history, wording.DigestOf(s)
 	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
 	doubt := func(format string, args ...any) {
 		say(format, args...)
+		digest.Doubts = append(digest.Doubts, s.Summary[len(s.Summary)-1])
 		s.Doubts = append(s.Doubts, s.Summary[len(s.Summary)-1])
 	}
 	if unread := h.log.Header.Doubt.Unread; unread != "" {
 		doubt("The log may be incomplete: %s.", unread)
 	}
-	unknown := sliceutil.Count(h.holds, func(x *hold) bool { return x.outcome == holdUnknown })
 	if h.doubt != nil && h.counts[bothHeld] == 0 && h.doubt.open[bothHeld] != "" {
-		doubt("Whether two clients held a lock at once is unknown: %s.", h.doubt.open[bothHeld])
+		say("Whether two clients held a lock at once is unknown: %s.", h.doubt.open[bothHeld])
+		s.Doubts = append(s.Doubts, s.Summary[len(s.Summary)-1]) // a screen has it among the verdicts
 	}
-	if failed := sliceutil.Count(h.holds, (*hold).failed); failed > 0 {
-		say("%s of %s went wrong.", frame.Grouped(int64(failed)), frame.Counted(len(h.holds), "hold"))
-	} else if unknown > 0 {
-		say("The log has %s, and does not show whether the lease lasted in %s of them.", frame.Counted(len(h.holds), "hold"),
-			frame.Grouped(int64(unknown)))
-	} else if h.counts[grants] > 0 {
-		say("The log has %s, and none lacked its lease.", frame.Counted(len(h.holds), "hold"))
+	if holds := s.sayHolds(); holds != "" {
+		say("%s", holds)
 	}
 	if h.counts[bothHeld] > 0 {
 		say("%s", h.sayOverlaps())
 	}
 	if len(h.writes) > 0 && h.counts[grants] > 0 {
-		applied := "applied"
-		if h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != "" {
-			applied = "is proved to have applied"
-		}
-		say("Of %s, the resource %s %s without a lease and %s over newer work.",
-			frame.Counted(sliceutil.Count(h.writes, func(w write) bool { return !w.copied }), "write"), applied,
-			frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(sliceutil.Count(h.writes, h.overNewer))))
+		say("%s", h.sayWrites())
 	}
 	if h.doubt != nil && h.doubt.weakest.across && h.doubt.weakest.margin > 0 {
-		doubt("Every finding stands unless the hosts' clocks differ by more than %s.", about(h.doubt.weakest.margin))
+		say(h.pick(
+			"Every finding stands unless the hosts' clocks differ by more than %s.",
+			"The findings assume that the hosts' clocks differ by no more than %s."),
+			about(h.doubt.weakest.margin))
+		s.Doubts = append(s.Doubts, s.Summary[len(s.Summary)-1]) // the digest has it among the assumptions
 	}
 	if h.doubt != nil && h.doubt.weakest.unrenewed {
-		doubt("The log has no renewals; if its workers renew without a line, leases lasted longer than it says.")
+		doubt("%s", h.pick(
+			"The log has no renewals; if its workers renew without a line, leases lasted longer than it says.",
+			"The log has no renewals. If the workers renew without logging it, the leases lasted longer."))
 	}
-	var needed time.Duration
-	for _, x := range h.holds {
-		needed = max(needed, h.needed(x))
-	}
-	if needed > 0 {
-		say("A lease longer than %s would have covered every hold that ran out.", about(needed))
+	if needed := h.longestNeeded(); needed > 0 {
+		say(h.pick(
+			"A lease longer than %s would have covered every hold that ran out.",
+			"A lease longer than %s would not have expired during any of this work."), about(needed))
 	}
 	switch {
 	case len(h.writes) == 0 && h.counts[grants] > 0:
-		say("What guards would have done, and how close a write came to harm, cannot be computed, because no write arrives in this log.")
+		say("%s", h.pick(
+			"What guards would have done, and how close a write came to harm, cannot be computed, "+
+				"because no write arrives in this log.",
+			"The log has no writes, so it cannot show whether data was damaged or what would have "+
+				"protected it."))
 	case len(h.writes) > 0 && s.Guards == nil:
-		say("What guards would have done cannot be computed, because the order of the writes is in doubt.")
+		say("%s", h.pick(
+			"What guards would have done cannot be computed, because the order of the writes is in doubt.",
+			"The order of the writes is uncertain, so the effect of a fence or a check cannot be computed."))
 	case len(h.writes) > 0 && h.counts[workDestroyed]+h.counts[newerOverwritten]+h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
 		s.Closest = h.closest()
 		say("%s", h.sayClosest(s.Closest))
 	}
 	if s.Report.Unless != "" {
-		doubt("All this changes if %s.", s.Report.Unless)
+		doubt(h.pick("All this changes if %s.", wording.ResultChanges), s.Report.Unless)
 	}
 	if h.total == 0 && h.tightest != none {
-		say("The least that a lease had left at a write or a renewal was %s, at %s (%s).", about(h.slack), h.when(h.tightest),
+		say(h.pick(
+			"The least that a lease had left at a write or a renewal was %s, at %s (%s).",
+			"The write or renewal closest to expiry had %s of its lease left, at %s (%s)."),
+			about(h.slack), h.when(h.tightest),
 			h.log.Places(h.tightest))
 	}
+}
+
+// sayHolds counts the holds that lacked a lease, or returns "" if there is nothing to say.
+func (s *Story) sayHolds() string {
+	h := s.history
+	failed := int64(sliceutil.Count(h.holds, (*hold).failed))
+	unknown := int64(sliceutil.Count(h.holds, func(x *hold) bool { return x.outcome == holdUnknown }))
+	isInDoubt := s.Report.Unless != "" || h.doubt != nil && h.doubt.open[bothHeld] != ""
+	all := frame.Counted(len(h.holds), h.pick("hold", "lock hold"))
+	switch {
+	case failed > 0:
+		return fmt.Sprintf(h.pick(
+			"%s of %s went wrong.",
+			"In %s of %s, the client worked or wrote without a valid lease."), frame.Grouped(failed), all)
+	case unknown > 0:
+		return fmt.Sprintf(h.pick(
+			"The log has %s, and does not show whether the lease lasted in %s of them.",
+			"For %[2]s of %[1]s, the log does not show whether the lease lasted long enough."),
+			all, frame.Grouped(unknown))
+	case h.counts[grants] == 0, isPlain(s.log) && isInDoubt:
+		return ""
+	}
+	return fmt.Sprintf(h.pick(
+		"The log has %s, and none lacked its lease.",
+		"The log has %s, and no client worked without a valid lease."), all)
+}
+
+// sayWrites counts the writes that did damage.
+func (h *history) sayWrites() string {
+	format := h.pick(
+		"Of %s, the resource applied %s without a lease and %s over newer work.",
+		"Of %s, the store applied %s without a lease, and %s overwrote newer work.")
+	if h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != "" {
+		format = h.pick(
+			"Of %s, the resource is proved to have applied %s without a lease and %s over newer work.",
+			"Of %s, the log proves that the store applied %s without a lease and that %s overwrote newer "+
+				"work. It cannot rule out more.")
+	}
+	return fmt.Sprintf(format,
+		frame.Counted(sliceutil.Count(h.writes, func(w write) bool { return !w.copied }), "write"),
+		frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(sliceutil.Count(h.writes, h.overNewer))))
 }
 
 func (h *history) sayOverlaps() string {
@@ -105,8 +150,11 @@ func (h *history) sayOverlaps() string {
 	if h.doubt != nil && h.counts[bothHeldTime] == 0 {
 		length = "a time that the log does not show"
 	}
-	return fmt.Sprintf("Up to %s acted as holders at once: %s, overlapping for %s.", frame.Counted(h.counts[maxHolders], "client"),
-		frame.Counted(h.counts[bothHeld], "duplicate run"), length)
+	return fmt.Sprintf(h.pick(
+		"Up to %s acted as holders at once: %s, overlapping for %s.",
+		"Up to %s held a lock at once. The log has %s, lasting %s in total."),
+		frame.Counted(h.counts[maxHolders], "client"),
+		frame.Counted(h.counts[bothHeld], h.pick("duplicate run", "overlap")), length)
 }
 
 // overNewer reports whether a write replaced newer work. After the tokens have started again, a higher one is on older work.
@@ -124,11 +172,18 @@ func (h *history) sayClosest(c *CloseCall) string {
 		return "No delay of one write would have destroyed work: no newer holder wrote to the same object after it."
 	}
 	w, victim := h.writeAt(c.Event), h.writeAt(c.Victim)
-	said := fmt.Sprintf("Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks tokens (%s).",
+	said := fmt.Sprintf(h.pick(
+		"Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks "+
+			"tokens (%s).",
+		"Closest call: %[3]s arrived at %[2]s. Without a fence, a further delay of %[1]s would have "+
+			"destroyed %[4]s (%[5]s)."),
 		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
 	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
-			said += fmt.Sprintf(" A pause that also holds back %s's release must outlast the lease, and takes %s.", g.Holder, about(c.Delay+wait))
+			said += fmt.Sprintf(h.pick(
+				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
+				" To cause this damage, %s would have had to pause for %s, until after its lease expired."),
+				g.Holder, about(c.Delay+wait))
 		}
 	}
 	return said
@@ -144,6 +199,14 @@ func (h *history) needed(x *hold) time.Duration {
 	}
 	last := h.owner(x)
 	return max(last.longest, apart(x.used, h.time(last.asked)))
+}
+
+// longestNeeded returns the largest result of [history.needed].
+func (h *history) longestNeeded() (longest time.Duration) {
+	for _, x := range h.holds {
+		longest = max(longest, h.needed(x))
+	}
+	return longest
 }
 
 // owner returns the hold that was granted a hold's last lease. It is another one where a client is granted a lock again while it acts.
@@ -189,10 +252,10 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 			}
 			if x.failed() {
 				c.Account, more = append(c.Account, h.sayHold(x)), append(more, x.asked, x.end, x.noticed, x.clue)
-				if remedy := Remedy(x.outcome); remedy != "" {
+				if remedy := s.remedy(x.outcome); remedy != "" {
 					c.Prevention = append(c.Prevention, remedy)
 				} else if h.sayRelease(x) != "" {
-					c.Prevention = append(c.Prevention, Remedy("released_stranger"))
+					c.Prevention = append(c.Prevention, s.remedy("released_stranger"))
 				}
 			}
 		}
@@ -215,36 +278,47 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 			worst = w
 		}
 	}
-	said, them := fmt.Sprintf("At %s, %s was %s.", h.when(worst.seq), h.named(worst), h.verdictOn(worst)), h.named(worst)
+	said, them := h.sayWrite(worst), h.named(worst)
 	if lost := h.alsoLost(c, worst); lost != nil {
 		said += h.sayAlsoLost(worst, lost)
 		more = append(more, first(lost, mostLostNamed)...)
 	}
 	if at, ok := h.opened[tokenKey{partyKey{client: worst.client}, worst.token}]; ok && at < worst.seq &&
 		(worst.grant == nil || worst.token != worst.grant.TokenNumber) {
-		said += fmt.Sprintf(" No grant gave it that token: it raised the fence itself at %s, by opening the resource.", h.when(at))
-		c.Prevention, more = append(c.Prevention, Remedy("opened")), append(more, at)
+		said += fmt.Sprintf(h.pick(
+			" No grant gave it that token: it raised the fence itself at %s, by opening the resource.",
+			" No grant gave it that token: it raised the fence itself at %s, by opening the store."),
+			h.when(at))
+		c.Prevention, more = append(c.Prevention, s.remedy("opened")), append(more, at)
 	}
 	if over := h.writeAt(worst.over); over != nil && over.client != worst.client && worst.otherLock(&over.author) {
 		said += fmt.Sprintf(" %s wrote under the lock %s and %s under %s, so neither kept the other out.", worst.client.name, worst.grant.Lock,
 			over.client.name, over.grant.Lock)
-		c.Prevention = append(c.Prevention, Remedy("two locks"))
+		c.Prevention = append(c.Prevention, s.remedy("two locks"))
 	}
 	if len(harmful) > 1 {
-		said += fmt.Sprintf(" The case has %s with a finding.", frame.Counted(len(harmful), "write"))
-		them = "all these writes"
+		said += fmt.Sprintf(h.pick(
+			" The case has %s with a finding.",
+			" This case involves %s."), frame.Counted(len(harmful), h.pick("write", "unsafe write")))
+		them = h.pick("all these writes", "every unsafe write of this case")
 	}
 	// The damage and its cause go first, however many holds follow.
 	if x := worst.hold; x != nil && x.failed() {
 		c.Account = slices.Insert(c.Account, 0, h.sayHold(x))
 	}
 	c.Account, c.Event = slices.Insert(c.Account, 0, said), worst.seq
-	said = "None of the guards that could be computed stops " + them + "."
-	if names := s.guardsIn(stoppedBy); names != nil {
-		said = fmt.Sprintf("Guards that stop %s: %s.", them, strings.Join(names, ", "))
+	said = h.pick(
+		"None of the guards that could be computed stops ",
+		"No protection that could be evaluated would have stopped ") + them + "."
+	if names := s.protectionsIn(stoppedBy); names != "" {
+		said = fmt.Sprintf(h.pick(
+			"Guards that stop %s: %s.",
+			"You could have stopped %s with %s."), them, names)
 	}
-	if names := s.guardsIn(worst.stoppedBy &^ stoppedBy); names != nil && worst.overwrote() {
-		said += fmt.Sprintf(" These stop at least %s: %s.", h.named(worst), strings.Join(names, ", "))
+	if names := s.protectionsIn(worst.stoppedBy &^ stoppedBy); names != "" && worst.overwrote() {
+		said += fmt.Sprintf(h.pick(
+			" These stop at least %s: %s.",
+			" You could have stopped at least %s with %s."), h.named(worst), names)
 	}
 	c.Prevention = slices.Insert(c.Prevention, 0, said)
 	return more
@@ -297,10 +371,34 @@ func (s *Story) guardsIn(marks uint8) (names []string) {
 	return names
 }
 
+// protectionsIn is like [Story.guardsIn], but returns a list for a sentence.
+func (s *Story) protectionsIn(marks uint8) string {
+	if !isPlain(s.log) {
+		return strings.Join(s.guardsIn(marks), ", ")
+	}
+	check := "an expiry check"
+	if s.Tried > 0 {
+		check += " with a margin of " + exactly(s.Tried)
+	}
+	all := []string{1: check, "a fence on writes", "a fence raised at the grant", "validation at the lock service"}
+	var phrases []string
+	for i := 1; i < len(s.Guards); i++ {
+		if marks&(1<<i) != 0 {
+			phrases = append(phrases, all[i])
+		}
+	}
+	return textutil.Join(phrases, "or")
+}
+
 func (w *write) overwrote() bool { return w.is(workDestroyed) || w.is(newerOverwritten) }
 
 func (w *write) harmful() bool {
 	return w.overwrote() || w.is(unlockedArrived) || w.is(sameToken) || w.is(staleTokenApplied)
+}
+
+// sayWrite returns a sentence on a write and its outcome.
+func (h *history) sayWrite(w *write) string {
+	return fmt.Sprintf("At %s, %s was %s.", h.when(w.seq), h.named(w), h.verdictOn(w))
 }
 
 // verdictOn says what became of a write.
@@ -316,7 +414,8 @@ func (h *history) verdictOn(w *write) string {
 		said += ", perhaps without a lease"
 	}
 	over := func() string {
-		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + h.log.Events[w.over].First("id"))
+		id := shownID(h.log, h.log.Events[w.over].First("id"))
+		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + id)
 	}
 	switch {
 	case !w.counted:
@@ -328,7 +427,7 @@ func (h *history) verdictOn(w *write) string {
 	case w.is(newerOverwritten):
 		said += " and overwrote " + over() + " of a newer grant"
 	case w.is(lostUpdates):
-		said += " and overwrote " + over() + " unseen"
+		said += " and overwrote " + over() + h.pick(" unseen", " without having read it")
 	case w.is(unlockedOverwrote):
 		said += " and replaced " + over()
 	case w.is(staleTokenApplied):
@@ -365,7 +464,7 @@ func (h *history) sayHold(x *hold) string {
 	if l.To < l.Until && l.Until != forever {
 		said += ", " + since(l.Until) + " early"
 	} else if l.EndSeq != none && isAssumed(h.log.Events[l.EndSeq]) {
-		said += ", with the next grant; the log does not show its end"
+		said += h.pick(", with the next grant; the log does not show its end", ", when the lock was granted again")
 	}
 	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
 		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
@@ -386,13 +485,12 @@ func (h *history) sayHold(x *hold) string {
 		} else if isAssumed(h.log.Events[x.end]) {
 			until = "its last row at " + h.when(x.end)
 		}
-		said += fmt.Sprintf(" %s went on without a lease for %s, until %s.", who, since(min(gap.To, h.acted(x).To)), until)
+		said += fmt.Sprintf(h.pick(
+			" %s went on without a lease for %s, until %s.",
+			" %s kept working without a lease for %s, until %s."),
+			who, since(min(gap.To, h.acted(x).To)), until)
 	}
-	if x.noticed != none && h.time(x.noticed) >= l.To {
-		said += fmt.Sprintf(" It noticed %s after the loss%s.", since(h.time(x.noticed)), signs[h.log.Events[x.noticed].Kind])
-	} else if x.begin != none && x.outcome != holdLateWrite {
-		said += " Nothing shows that it noticed while it acted."
-	}
+	said += h.sayNoticed(x)
 	if needed := h.needed(x); needed > 0 {
 		said += " It needed a lease longer than " + about(needed)
 		if last.asked != last.grant.GrantSeq {
@@ -401,6 +499,20 @@ func (h *history) sayHold(x *hold) string {
 		said += "."
 	}
 	return said
+}
+
+// sayNoticed returns a sentence on when the client noticed the loss of its lease, after a blank, or "".
+func (h *history) sayNoticed(x *hold) string {
+	who := x.party.client.name
+	if x.noticed != none && h.time(x.noticed) >= x.lease.To {
+		late, sign := about(apart(h.time(x.noticed), x.lease.To)), signs[h.log.Events[x.noticed].Kind]
+		return h.pick(" It noticed "+late+" after the loss", " "+who+" noticed the loss after "+late) + sign + "."
+	}
+	if x.begin == none || x.outcome == holdLateWrite {
+		return ""
+	}
+	return h.pick(" Nothing shows that it noticed while it acted.",
+		" Nothing in the log shows that "+who+" knew that it had lost the lock.")
 }
 
 // signs say how a holder notices a loss.

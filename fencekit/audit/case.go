@@ -2,11 +2,9 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
 	"os"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 
 	"fence/fencekit/trace"
@@ -74,7 +72,7 @@ func (s *Story) cases(findings []Finding) []Case {
 			if !explained && len(c.Counters) == 2 && c.Counters[0] == versionMeanings[versionGap].name { // the damage comes of it
 				lead, c.Event = len(c.Account)-1, s.completing(f)
 			}
-			if remedy := Remedy(f.Counter); remedy != "" {
+			if remedy := s.remedy(f.Counter); remedy != "" {
 				c.Prevention = append(c.Prevention, remedy)
 			}
 		}
@@ -253,6 +251,11 @@ func happened(l *trace.Log, e trace.Event) string {
 	if said := happenedInSeconds(l, e); said != "" {
 		return said
 	}
+	if isPlain(l) {
+		if said := leaseStep(l, e); said != "" {
+			return said
+		}
+	}
 	rest, doing := slices.Clone(e.Fields), doings[e.Kind]
 	if e.Kind == trace.KindRefused && has(e, "ver") {
 		doing = "refuses version $ver of $obj"
@@ -273,8 +276,5 @@ func happened(l *trace.Log, e trace.Event) string {
 			return said
 		}
 	}
-	if len(rest) == 0 {
-		return said
-	}
-	return fmt.Sprintf("%s (%s)", said, strings.Join(sliceutil.Map(rest, func(f trace.Field) string { return f.Key + " " + f.Value }), ", "))
+	return withFields(said, rest)
 }

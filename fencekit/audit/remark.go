@@ -1,6 +1,9 @@
 package audit
 
-import "fence/fencekit/trace"
+import (
+	"fence/fencekit/trace"
+	"fence/internal/wording"
+)
 
 // What [Lease] takes for granted.
 const (
@@ -16,9 +19,9 @@ const (
 )
 
 var leaseAssumed = []string{
-	noEnd:        "a grant has no field until: its lease lasts until an event ends it",
-	noLock:       "an event of a lease has no field lock: all such events are about one lock without a name",
-	noObject:     "a write or read has no field obj: all of them are about one object without a name",
+	noEnd:        wording.NoLeaseEnd,
+	noLock:       wording.NoLockName,
+	noObject:     wording.NoObjectName,
 	noCounter:    "a failover has no field counter: it lost no grant",
 	tokenIsName:  "a token outside grants, writes and reads is not a whole number: it is a name",
 	noBegin:      "an end has no matching begin (client, lock and token): it is ignored",

@@ -246,7 +246,8 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 		a.leaves(e, w.client.name)
 	}
 	if w.unlocked() {
-		a.findIf(a.leaseless(e, w), unlockedArrived, e.At, a.unlocked(e, w, "reached the resource"))
+		a.findIf(a.leaseless(e, w), unlockedArrived, e.At,
+			a.unlocked(e, w, a.pick("reached the resource", "reached the store")))
 	}
 	if e.Kind != trace.KindRefused {
 		return
@@ -258,14 +259,17 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 			if !w.named && e.At >= w.grant.To {
 				had = " had a live lease from another grant"
 			}
-			return fmt.Sprintf("the resource refused %s although %s%s", w.write(e.First("id")), w.client.name, had), w.witness(e.Seq)
+			return fmt.Sprintf(a.pick(
+				"the resource refused %s although %s%s",
+				"the store refused %s although %s%s"),
+				w.write(a.log, e.First("id")), w.client.name, had), w.witness(e.Seq)
 		})
 	}
 }
 
 // write names a write: whose it is, its id, and its token if it has one.
-func (w *author) write(id string) string {
-	said := strings.TrimSuffix(w.client.name+"'s write "+id, " ")
+func (w *author) write(l *trace.Log, id string) string {
+	said := strings.TrimSuffix(w.client.name+"'s write "+shownID(l, id), " ")
 	if w.hasToken {
 		said += fmt.Sprintf(" (token %d)", w.token)
 	}
@@ -283,7 +287,7 @@ func (w *author) witness(events ...int) []int {
 // unlocked tells of a write without a live lease, and why there was none.
 func (a *auditor) unlocked(e trace.Event, w *author, did string) func() (string, []int) {
 	return func() (string, []int) {
-		head := fmt.Sprintf("%s %s without a lease: %s", w.write(e.First("id")), did, w.client.name)
+		head := fmt.Sprintf("%s %s without a lease: %s", w.write(a.log, e.First("id")), did, w.client.name)
 		g := w.grant
 		switch {
 		case g == nil:
@@ -330,7 +334,8 @@ func (a *auditor) applied(e trace.Event, w *author, o *object) {
 	}
 	if w.hasToken && o.topped != none && w.token < o.highest {
 		a.findIf(a.doubt.ordered(o.topped, e.Seq), staleTokenApplied, e.At, func() (string, []int) {
-			return fmt.Sprintf("%s was applied to %s, which had already accepted token %d", w.write(e.First("id")), o.name, o.highest),
+			return fmt.Sprintf("%s was applied to %s, which had already accepted token %d",
+					w.write(a.log, e.First("id")), o.name, o.highest),
 				[]int{o.topped, e.Seq}
 		})
 	}
@@ -339,7 +344,8 @@ func (a *auditor) applied(e trace.Event, w *author, o *object) {
 // replaces counts a write over the value of another client.
 func (a *auditor) replaces(e trace.Event, w *author, over *value) {
 	tell := func() (string, []int) {
-		return fmt.Sprintf("%s overwrote %s in %s", w.write(e.First("id")), over.writer.write(over.id), over.object.name),
+		return fmt.Sprintf("%s overwrote %s in %s",
+				w.write(a.log, e.First("id")), over.writer.write(a.log, over.id), over.object.name),
 			[]int{over.seq, e.Seq}
 	}
 	d := a.doubt
@@ -378,8 +384,10 @@ func (a *auditor) loses(e trace.Event, w *author, over *value) {
 		return
 	}
 	a.findIf(a.doubt.ordered(read, over.seq).and(a.doubt.ordered(over.seq, e.Seq)), lostUpdates, e.At, func() (string, []int) {
-		return fmt.Sprintf("%s overwrote %s in %s, which %s had not seen: it last read at %s", w.write(e.First("id")),
-			over.writer.write(over.id), over.object.name, w.client.name, a.when(read)), []int{read, over.seq, e.Seq}
+		return fmt.Sprintf("%s overwrote %s in %s, which %s had not seen: it last read at %s",
+				w.write(a.log, e.First("id")),
+				over.writer.write(a.log, over.id), over.object.name, w.client.name, a.when(read)),
+			[]int{read, over.seq, e.Seq}
 	})
 }
 
@@ -431,7 +439,7 @@ func (a *auditor) read(e trace.Event) error {
 	if v := o.newest(); told && v != nil && v.id != saw && w.unlocked() {
 		a.findIf(a.doubt.ordered(v.seq, e.Seq), staleRead, e.At, func() (string, []int) {
 			return fmt.Sprintf("%s read the old value %s from %s without a lease: %s had replaced it",
-				w.client.name, saw, o.name, v.writer.write(v.id)), []int{v.seq, e.Seq}
+				w.client.name, saw, o.name, v.writer.write(a.log, v.id)), []int{v.seq, e.Seq}
 		})
 	}
 	return nil
@@ -444,7 +452,8 @@ func (a *auditor) discard(e trace.Event) {
 		if v == nil {
 			return strings.TrimSpace("an acknowledged write "+e.First("id")) + " was discarded", []int{e.Seq}
 		}
-		return fmt.Sprintf("%s was discarded after it had been applied to %s", v.writer.write(v.id), v.object.name),
+		return fmt.Sprintf("%s was discarded after it had been applied to %s",
+				v.writer.write(a.log, v.id), v.object.name),
 			[]int{v.seq, e.Seq}
 	})
 	if v != nil {

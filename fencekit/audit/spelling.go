@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
 // Nearest returns the known kind that a word may be meant for, or "".
@@ -150,7 +151,8 @@ func (r *Report) doubt(l *trace.Log) {
 			continue
 		}
 		unless := listed(means[v.Property])
-		*mine = Verdict{v.Property, Unknown, fmt.Sprintf("%s if %s: %s", v.Outcome, unless, v.Sentence), nil}
+		format := wording.Of(&l.Header).Pick("%s if %s: %s", "the verdict is %s if %s: %s")
+		*mine = Verdict{v.Property, Unknown, fmt.Sprintf(format, v.Outcome, unless, v.Sentence), nil}
 		r.Unless = cmp.Or(r.Unless, unless)
 	}
 	if names.nameless {

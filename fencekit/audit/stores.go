@@ -87,7 +87,7 @@ func (a *auditor) compareCopies() {
 			if v, w := a.onlyAt(x, y), a.onlyAt(y, x); v != nil {
 				a.find(storesDiverged, a.log.Events[max(v.seq, w.seq)].At, func() (string, []int) {
 					return fmt.Sprintf("the copies of %s diverged: %s never got %s, and %s never got %s", v.object.name,
-						y.store, v.writer.write(v.id), x.store, w.writer.write(w.id)), []int{v.seq, w.seq}
+						y.store, v.writer.write(a.log, v.id), x.store, w.writer.write(a.log, w.id)), []int{v.seq, w.seq}
 				})
 				break
 			}

@@ -30,6 +30,7 @@ type Story struct {
 
 	log     *trace.Log
 	history *history // empty if the rules of leases do not judge the log
+	attachment
 }
 
 // maxTold is how many findings of each counter of leases go into cases. A log can have several findings for each event.
@@ -68,6 +69,7 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 		s.Summary = append(s.Summary, fmt.Sprintf("The cases tell %s of the %s, the first ones of each kind.",
 			frame.Grouped(int64(len(findings))), frame.Counted(r.Found, "finding")))
 	}
+	s.digestWorst()
 	return s, nil
 }
 

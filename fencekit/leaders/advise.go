@@ -10,6 +10,9 @@ import (
 	"fence/internal/textutil"
 )
 
+// defaultPreset is the preset that fence advise uses if none is given.
+const defaultPreset = "kubernetes"
+
 // advise returns the command that takes the next step, for the preset and the lease of the term. It returns "" if
 // fence advise has no model of that lease.
 func (q inquiry) advise(flags string) string {
@@ -48,7 +51,7 @@ func (q inquiry) adviseOnSection(ran time.Duration) string {
 
 // presetLease returns the settings of a preset, or those that fence advise uses without one.
 func presetLease(name string) renewal.Lease {
-	name = cmp.Or(name, "kubernetes")
+	name = cmp.Or(name, defaultPreset)
 	presets := renewal.Presets()
 	i := slices.IndexFunc(presets, func(p renewal.Preset) bool { return p.Name == name })
 	return presets[max(i, 0)].Lease // a stored log may name any preset

@@ -23,7 +23,10 @@ func (s *Story) checkRivalsHeard(l *contest) {
 		if ends.without(e.Actor) < e.At-reach {
 			rival := e.First("rival")
 			s.addDoubt(doubt{Lock: l.lock, subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
-				fmt.Sprintf("%s hears %s act as the leader at %s (%s), but no log shows that term", e.Actor, rival,
+				fmt.Sprintf(s.pick(
+					"%s hears %s act as the leader at %s (%s), but no log shows that term",
+					"%s saw %s act as the leader at %s (%s), but no log of that leader covers that time"),
+					e.Actor, rival,
 					s.When(e.At), e.Place()),
 				"Add the whole log of that host."}})
 			return
@@ -89,8 +92,11 @@ func (s *Story) limitOK(v *audit.Verdict) {
 			return
 		}
 	}
-	v.Sentence += " in these lines; the logs have no period in common, but a host whose log lacks a term had " +
-		"stepped down or not yet joined"
+	v.Sentence += s.pick(
+		" in these lines; the logs have no period in common, but a host whose log lacks a term had "+
+			"stepped down or not yet joined",
+		" in these lines; the logs have no period in common, but outside its log each host had "+
+			"stepped down or not yet joined")
 }
 
 // unwatchedTerm returns a doubt if a term lies outside the log of another host, which may have been running then.

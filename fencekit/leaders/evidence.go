@@ -185,7 +185,9 @@ func (d diagnosis) isRecent(f fact) bool {
 func (d diagnosis) conclude(cause Cause, proven bool, because string, lines ...trace.Event) {
 	d.Cause, d.Proven, d.Because = cause, proven, because
 	if !proven && cause != Unknown {
-		d.Because += " The lines suggest this cause, and do not prove it."
+		d.Because += d.pick(
+			" The lines suggest this cause, and do not prove it.",
+			" The likely cause is "+cause.noun()+", but the log does not prove it.")
 	}
 	for _, e := range lines {
 		d.Evidence = append(d.Evidence, e.Seq)

@@ -1,6 +1,10 @@
 package leaders
 
-import "slices"
+import (
+	"slices"
+
+	"fence/internal/wording"
+)
 
 // prescribe gives the change the general remedy for its cause.
 func (d diagnosis) prescribe() {
@@ -36,9 +40,19 @@ func (d diagnosis) prescribe() {
 const stepDownSooner = "It stepped down too late: its deadline for renewals must leave room before the lease ends, " +
 	"and its work must stop at once."
 
+// apiServerRemedies reword those in client-go.yaml, which stay as released because JSON and stored logs have them.
+var apiServerRemedies = []string{
+	"Look at the log of the API server, and at the latency of etcd's disk.",
+	"A longer --leader-elect-renew-deadline survives longer outages. It must stay below the lease, and a longer " +
+		"lease slows every failover.",
+}
+
 // useOwnRemedy replaces the general remedy by the program's own, if its patterns have one.
 func (q inquiry) useOwnRemedy() {
 	own := q.program().Remedies[q.Cause]
+	if q.Cause == Unreachable && q.program().isClientGo() && wording.Of(&q.log.Header) == wording.Plain {
+		own = apiServerRemedies
+	}
 	switch {
 	case own == nil:
 	case slices.Contains(q.Remedy, stepDownSooner) && !q.program().Secondary && !q.program().Custom:

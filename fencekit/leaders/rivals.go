@@ -102,7 +102,9 @@ func (s *Story) lonelyLock(l *contest) doubt {
 	} else if len(l.terms) > 0 && s.programOf(l.terms[0]).Session {
 		d.subject = "sessions"
 		d.Reason = "the lines of " + s.programOf(l.terms[0]).Name + " do not show who leads"
-		d.Remedy = "Give your application's own lines with --patterns."
+		d.Remedy = s.pick(
+			"Give your application's own lines with --patterns.",
+			"Add your application's log, and describe its lines about leadership with --patterns.")
 	} else if len(s.Hosts) == 1 && s.about.Skipped != nil && s.about.Columns == nil {
 		d.Reason = "only " + l.hosts[0] + " has lines about leases"
 		d.Remedy = "There are none in " + fewNames(s.about.Skipped) + ". Give the whole log of each other host, " +

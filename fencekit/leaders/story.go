@@ -45,6 +45,7 @@ type Story struct {
 	failed     []*doubt
 	failedOf   map[string][]*doubt // by the hosts that they are about
 	doubled    map[seat]*doubt     // those about a name that may stand for several replicas
+	attachment
 }
 
 // A Change is the end of one term and the beginning of the next.
@@ -71,6 +72,7 @@ type Change struct {
 	wasOverlap bool   // by the times alone
 	isTooClose bool   // both ends are logged, but the times do not order them
 	hasNoClue  bool   // Because says only that the lines with a role show nothing
+	gist       gist
 }
 
 // Between is what lay between two terms.
@@ -107,6 +109,7 @@ func Tell(l *trace.Log) (*Story, error) {
 	s.judge()
 	s.note()
 	s.Answer = s.answer()
+	s.writeDigest()
 	return s, nil
 }
 
@@ -226,7 +229,9 @@ func (s *Story) measure(c *Change) {
 	c.Between = Unsure
 	switch {
 	case a == nil:
-		c.Headline = fmt.Sprintf("%s took over %s at %s; who had it before is not in these logs.", b.Host, b.Lock,
+		c.Headline = fmt.Sprintf(s.pick(
+			"%s took over %s at %s; who had it before is not in these logs.",
+			"%s took over %s at %s. These logs do not show the previous leader."), b.Host, b.Lock,
 			s.When(b.From))
 		return
 	case b == nil && a.overran() > 0:
@@ -276,11 +281,15 @@ func (s *Story) measure(c *Change) {
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
 		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
 	case a.Ending == Unlogged:
-		c.Headline = fmt.Sprintf("%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.", c.move(),
+		c.Headline = fmt.Sprintf(s.pick(
+			"%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.",
+			"%s at %s. No line shows when %s stopped, so an overlap cannot be ruled out."), c.move(),
 			s.When(b.From), a.Host)
 	default:
 		c.isTooClose = true
-		c.Headline = fmt.Sprintf("%s at %s; the times are too close to tell a gap from an overlap%s.", c.move(),
+		c.Headline = fmt.Sprintf(s.pick(
+			"%s at %s; the times are too close to tell a gap from an overlap%s.",
+			"%s at %s. The times are too close to tell a gap from an overlap%s."), c.move(),
 			s.When(b.From), uncertainty(doubt))
 	}
 }
@@ -299,7 +308,9 @@ func (s *Story) regainedHeadline(t, next *Term) string {
 		return strings.TrimSpace(fmt.Sprintf("%s lost contact with the lock service at %s, and reconnected at %s; no "+
 			"line shows that %s ended. %s", t.Host, s.When(t.To), s.When(next.From), s.ownLock(t), line.First("means")))
 	}
-	return fmt.Sprintf("%s lost %s %s, and next held it at %s.", t.Host, s.ownLock(t), s.ended(t), s.When(next.From))
+	return fmt.Sprintf(s.pick(
+		"%s lost %s %s, and next held it at %s.",
+		"%s lost %s %s, and got it back at %s."), t.Host, s.ownLock(t), s.ended(t), s.When(next.From))
 }
 
 // lossHeadline is the headline for a term without a successor.
@@ -308,7 +319,7 @@ func (s *Story) lossHeadline(t *Term) string {
 		return fmt.Sprintf("%s lost contact with the lock service at %s; the client does not say whether %s has ended.",
 			t.Host, s.When(s.log.Events[t.lapse].At), s.ownLock(t))
 	}
-	verb, rest := "lost", "; these logs show no leader after it."
+	verb, rest := "lost", s.pick("; these logs show no leader after it.", ". These logs show no later leader.")
 	if t.Ending == Released {
 		verb = "gave up"
 	}
@@ -414,7 +425,7 @@ func (s *Story) answer() string {
 		return s.summary()
 	}
 	d := s.Doubts[0]
-	answer := fmt.Sprintf("It is not known whether two hosts led at once: %s. %s", d.Reason, d.Remedy)
+	answer := fmt.Sprintf("%s: %s. %s", overlapUnknown, d.Reason, d.Remedy)
 	switch {
 	case len(s.Changes) > 0 || s.isScrambled():
 		return answer
@@ -494,7 +505,9 @@ func (s *Story) closeCall() string {
 				textutil.Count(len(failed), "request"), t.Host, s.When(failed[0].At), failed[0].Place())
 		}
 		if stall, found := s.survivedStall(t); found {
-			return fmt.Sprintf(" %s was held up for %s at %s (%s), long enough for another host to take over.", t.Host,
+			return fmt.Sprintf(s.pick(
+				" %s was held up for %s at %s (%s), long enough for another host to take over.",
+				" %s was paused for %s at %s (%s), long enough for another host to take over."), t.Host,
 				spoken(stall.length), s.When(stall.At), stall.Place())
 		}
 		if sentence := s.survivedDemotion(t); sentence != "" {

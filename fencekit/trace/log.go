@@ -11,6 +11,7 @@ import (
 
 	"fence/internal/input/duration"
 	"fence/internal/input/textfile"
+	"fence/internal/wording"
 )
 
 // Version is the version of the log format that this package reads and writes.
@@ -251,8 +252,11 @@ type Header struct {
 	// Extra are the fields of a header that this version does not know: nil, or a JSON object ordered by key.
 	Extra json.RawMessage
 
-	passes *passes // see [Log.Frozen]
+	passes      *passes // see [Log.Frozen]
+	wordingMark         // how an audit words its sentences; not written
 }
+
+type wordingMark = wording.Mark
 
 // Equal reports whether h and o are the same header. Params and Extra are compared byte by byte.
 func (h Header) Equal(o Header) bool {

@@ -1,6 +1,7 @@
 package screens
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,109 +14,174 @@ import (
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
-// Audit tells the worst case in a log, what would have prevented it, and how sure that is.
-func Audit(name string, s *audit.Story) *document.Brief {
-	l := s.Log()
-	b := &document.Brief{
-		Ran:  name + "; " + frame.Counted(len(l.Events), "event") + views.OfFamily(l) + "; " + trace.Program,
-		More: "--all shows every finding and assumption. For a page, add -o incident.html."}
-	limits := verdictLines(s.Report.Verdicts)
-	switch {
-	case views.Unjudged(l, &s.Report):
-		b.Answer = "No rule judges any event of this log, so nothing could be found."
+// Audit shows the worst case in a log, what would have prevented it, and how sure that is. The command is ""
+// if the screen will not show it.
+func Audit(name, command string, s *audit.Story) *document.Brief {
+	l, digest := s.Log(), wording.DigestOf(s)
+	b := &document.Brief{Ran: name + "; " + logSize(s) + "; " + trace.Program, More: auditMore(s),
+		Command: command}
+	b.Answer, b.Detail = views.AuditAnswer(s)
+	if views.Unjudged(l, &s.Report) {
 		notes := slices.Concat(l.Header.Remarks, views.AuditNotes(l, &s.Report))
 		b.Body = []document.Block{document.Sentences(notes...)}
 		return b
-	case len(s.Cases) == 0:
-		b.Answer = views.VerdictAnswer("In this log", "rule", s.Report.Verdicts)
-		b.Body = []document.Block{document.Sentences(s.Summary...)}
-	default:
-		worst := s.Worst(1)[0]
-		b.Answer = worst.Headline
-		cause := ""
-		if i := slices.IndexFunc(worst.Account, func(text string) bool { return text != worst.Headline }); i >= 0 {
-			cause = worst.Account[i]
-		}
-		b.Body = []document.Block{document.Glossary(cause), stepLines(l, worst), remedies(worst.Prevention)}
-		limits = append(limits, document.Sentences(s.Doubts...)...)
-		if len(s.Cases) > 1 {
-			b.More = fmt.Sprintf("This is the worst of %s; --all shows every one.", frame.Counted(len(s.Cases), "case"))
-		}
 	}
-	if s.Report.Unless != "" {
-		limits = append(limits, document.Doubt("Unless:", s.Report.Unless+"."))
-	}
-	ignored := sliceutil.Map(s.Report.Ignored, func(x audit.Ignored) string {
-		return views.UnknownKind(l, x.Kind, x.Count, x.First)
+	fitAudit(b, func(r auditRoom) []document.Block {
+		if len(s.Cases) == 0 {
+			summary := sliceutil.Where(s.Summary, func(text string) bool { return !slices.Contains(s.Doubts, text) })
+			return []document.Block{document.Glossary(summary...), marginEffect(s), auditLimits(s, r.doubts)}
+		}
+		return []document.Block{stepLines(s, r.steps), marginEffect(s), remedies(digest.Advice, r.remedies),
+			auditLimits(s, r.doubts)}
 	})
-	assumed := slices.Concat(l.Header.Remarks,
-		sliceutil.Map(s.Report.Remarks, func(r audit.Remark) string { return r.Sentence }))
-	b.Body = append(b.Body, append(limits, firstDoubt("Ignored events:", ignored), firstDoubt("Assumed:", assumed)))
 	return b
 }
 
-// verdictLines names the rules that are violated, and those that the log cannot decide.
-func verdictLines(verdicts []audit.Verdict) document.Prose {
-	var violated, unknown []string
-	for _, v := range verdicts {
-		switch v.Outcome {
-		case audit.Violated:
-			violated = append(violated, v.Property)
-		case audit.Unknown:
-			unknown = append(unknown, v.Property+" ("+v.Sentence+")")
+// Timelines shows the answer for each timeline of a file, those with findings first.
+func Timelines(name, command string, stories []*audit.Story) *document.Brief {
+	var found, others document.Prose
+	for i, s := range stories {
+		answer, _ := views.AuditAnswer(s)
+		sentences := slices.Concat([]string{answer}, s.Doubts, unlessSentences(s), marginSentences(s))
+		line := document.Line{Prefix: document.Styled(fmt.Sprintf("%3d  ", i+1), display.Dim),
+			Text: document.Styled(strings.Join(sliceutil.Distinct(sentences), " "), 0)}
+		if len(s.Cases) > 0 {
+			found = append(found, line)
+		} else {
+			others = append(others, line)
 		}
 	}
-	lines := document.Prose{firstDoubt("Violated:", violated), firstDoubt("Unknown:", unknown)}
-	if violated != nil {
-		lines[0].Text[0].Style = display.Red
+	b := &document.Brief{Answer: views.TimelinesAnswer(stories), Ran: name + "; " + trace.Program,
+		More:    "--timeline N shows one with its steps and assumptions; --all shows everything.",
+		Command: command}
+	all := slices.Concat(found, others)
+	for n := min(len(all), document.BriefHeight); n >= 0; n-- {
+		b.Body = []document.Block{append(all[:n:n], omittedLine(len(all)-n, "more timeline"))}
+		if fitsWithCommand(*b) {
+			break
+		}
 	}
-	return lines
+	return b
 }
 
-// firstDoubt returns a line with the first of some clauses and the number of the others. It is empty if there are none.
-func firstDoubt(label string, clauses []string) document.Line {
-	switch len(clauses) {
-	case 0:
-		return document.Line{}
-	case 1:
-		return document.Doubt(label, clauses[0]+".")
+// logSize says how large a log is. For an application's log it counts rows, since the reader adds events.
+func logSize(s *audit.Story) string {
+	l := s.Log()
+	if l.Header.Doubt.StandIns == nil {
+		return frame.Counted(len(l.Events), "event") + views.OfFamily(l)
 	}
-	return document.Doubt(label, fmt.Sprintf("%s; --all has %d more.", clauses[0], len(clauses)-1))
+	workers, rows := map[string]bool{}, 0
+	for _, e := range l.Events {
+		if e.First("assumed") != "1" {
+			who, _ := l.Header.Doubt.Source(e)
+			workers[who] = true
+			rows++
+		}
+	}
+	size := frame.Counted(len(workers), "worker") + ", " + frame.Counted(rows, "row")
+	if origin := l.Header.Origin; origin.HasDate() {
+		size += ", " + origin.String()[:len(time.DateOnly)]
+		if strings.HasSuffix(origin.String(), "Z") {
+			size += " UTC"
+		}
+	}
+	return size
 }
 
-// remedies lists what to do. All but the first may be left out.
-func remedies(texts []string) document.Prose {
-	if len(texts) == 0 {
+// auditMore says what --all adds.
+func auditMore(s *audit.Story) string {
+	if len(s.Cases) > 1 {
+		return fmt.Sprintf("This is the worst of %s; --all shows every one.", frame.Counted(len(s.Cases), "case"))
+	}
+	more := "--all shows every verdict"
+	if s.Report.Found > 1 && s.Report.Found == len(s.Report.Findings) {
+		more = "--all shows all " + frame.Counted(s.Report.Found, "finding")
+	}
+	if n := len(s.Log().Header.Remarks) + len(s.Report.Remarks); n > 0 {
+		more += " and " + frame.Counted(n, "assumption")
+	}
+	return more + ". For a page, add -o incident.html."
+}
+
+func marginEffect(s *audit.Story) document.Prose { return document.Sentences(marginSentences(s)...) }
+
+// marginSentences say what the margin of --margin would have done.
+func marginSentences(s *audit.Story) []string {
+	if s.Tried == 0 {
 		return nil
 	}
-	prose := document.Prose{{Text: document.Styled("What to do", display.Bold)}}
-	for i, text := range texts {
-		prose = append(prose,
-			document.Line{Prefix: document.Styled("- ", 0), Text: document.Styled(text, 0), Optional: i > 0})
+	margin := "A margin of " + length(s.Tried)
+	if s.Guards == nil {
+		return []string{margin + " cannot be evaluated without writes in a known order."}
 	}
-	return prose
+	was, g := s.Guards[0], s.Guards[1]
+	if g.Effect == nil {
+		return []string{"The effect of a margin of " + length(s.Tried) + " " + g.Note + "."}
+	}
+	sentences := []string{
+		fmt.Sprintf("%s would have aborted %s, %d of them good.", margin, frame.Counted(g.Refused, "write"),
+			g.RefusedGood),
+		fmt.Sprintf("With it, the store applies %s instead of %d, and %d instead of %d overwrite newer work.",
+			frame.Counted(g.UnlockedApplied, "unlocked write"), was.UnlockedApplied, g.NewerOverwritten,
+			was.NewerOverwritten)}
+	if g.Note != "" {
+		sentences = append(sentences, "This is its best case, since the log does not show when every write was sent.")
+	}
+	return sentences
 }
 
-// stepLines returns the steps of a case that lead to its damage: the first ones, and the last ones up to the damage.
-func stepLines(l *trace.Log, c audit.Case) document.Prose {
-	const most = 6
-	minor := []trace.Kind{trace.KindBegin, trace.KindEnd, trace.KindClockStep, trace.KindReleaseRefused,
-		trace.KindRequest}
-	steps := sliceutil.Where(c.Steps, func(s audit.Step) bool {
-		e := l.Events[s.Event]
-		isMinor := e.First("assumed") == "1" || l.IsLease() && slices.Contains(minor, e.Kind)
-		return s.Event == c.Event || !isMinor && (c.Event < 0 || s.Event < c.Event)
+// unlessSentences returns the condition on which the verdicts depend, if there is one.
+func unlessSentences(s *audit.Story) []string {
+	if s.Report.Unless == "" {
+		return nil
+	}
+	return []string{fmt.Sprintf(wording.ResultChanges, s.Report.Unless)}
+}
+
+// auditLimits returns the verdicts, and the doubts that could change them. Each list has at most so many entries.
+func auditLimits(s *audit.Story, most int) document.Prose {
+	l, digest := s.Log(), wording.DigestOf(s)
+	ignored := sliceutil.Map(s.Report.Ignored, func(x audit.Ignored) string {
+		return views.UnknownKind(l, x.Kind, x.Count, x.First)
 	})
-	if len(steps) < 2 {
-		steps = c.Steps
+	remarks := slices.Concat(l.Header.Remarks,
+		sliceutil.Map(s.Report.Remarks, func(r audit.Remark) string { return r.Sentence }))
+	var assumed []string
+	if slices.Contains(remarks, wording.NoLockName) && slices.Contains(remarks, wording.NoObjectName) {
+		assumed = []string{"one lock and one object"}
+		remarks = slices.DeleteFunc(remarks, func(r string) bool {
+			return r == wording.NoLockName || r == wording.NoObjectName
+		})
 	}
-	omitted := max(0, len(steps)-most)
-	if omitted > 0 {
-		omitted++ // for the line that says so
-		steps = slices.Concat(steps[:most/2], steps[most/2+omitted:])
+	assumed = append(assumed, digest.Assumed...)
+	if len(s.Cases) == 0 && slices.ContainsFunc(remarks, endsAtNextGrant) {
+		assumed = append(assumed, "each lease ended when the next worker got the lock")
 	}
+	if doubt := l.Header.Doubt; len(s.Cases) == 0 && doubt.Resolution > 0 && doubt.Skew == 0 {
+		assumed = append(assumed, clocksAgree)
+	}
+	always := len(assumed)
+	for _, remark := range remarks {
+		if _, brief := wording.Assumption(remark); brief != "" {
+			assumed = append(assumed, brief)
+		}
+	}
+	_, detail := views.AuditAnswer(s)
+	doubts := sliceutil.Where(sliceutil.Distinct(slices.Concat(digest.Doubts, unlessSentences(s))),
+		func(doubt string) bool { return doubt != detail })
+	return slices.Concat(verdictLines(s.Report.Verdicts, most), document.Sentences(doubts...),
+		clauseLines("Ignored events:", ignored, most), clauseLines("Assumed:", assumed, always+most))
+}
+
+func endsAtNextGrant(remark string) bool { return strings.HasSuffix(remark, wording.EndsAtNextGrant) }
+
+// stepLines returns at most so many steps of the worst case, up to its damage.
+func stepLines(s *audit.Story, most int) document.Prose {
+	l, c, key := s.Log(), s.Worst(1)[0], wording.DigestOf(s).Steps
+	steps, omitted := outerOnes(mainSteps(l, c, key), most)
 	when := l.When
 	if origin := l.Header.Origin; !origin.IsZero() {
 		when = func(at time.Duration) string { return origin.Add(at).Tick(time.Millisecond) }
@@ -128,31 +194,50 @@ func stepLines(l *trace.Log, c audit.Case) document.Prose {
 		if s.File == "" && s.Line > 0 {
 			place = "line " + place
 		}
-		return [3]string{place, when(s.At), s.Sentence}
+		return [3]string{place, when(s.At), cmp.Or(key[s.Event], s.Sentence) + "."}
 	}))
+	client := func(seq int) string { return cmp.Or(l.Events[seq].First("to", "of", "by"), l.Events[seq].Actor) }
 	for i, s := range steps {
 		if s.Event == c.Event {
 			prose[i].Text[0].Style = display.Red
 		}
+		if key != nil && client(s.Event) != client(steps[0].Event) {
+			prose[i].Prefix[0].Text += "    "
+		}
 	}
-	if omitted > 0 {
-		prose = slices.Insert(prose, most/2,
-			document.Line{Text: document.Styled("  … "+frame.Counted(omitted, "more step"), display.Dim)})
-	}
-	return prose
+	return slices.Insert(prose, len(prose)/2, omittedLine(omitted, "more step"))
 }
 
-// citedLines aligns lines of a log, each given as its place, its time and its text.
-func citedLines(rows [][3]string) document.Prose {
-	const widestPlace = 24
-	var widths [2]int
-	for i := range rows {
-		rows[i][0] = display.CutMiddle(display.Line(rows[i][0]), widestPlace, "…")
-		widths = [2]int{max(widths[0], display.Width(rows[i][0])), max(widths[1], display.Width(rows[i][1]))}
+// mainSteps returns the steps that explain a case: the key ones if there are any, and otherwise all but the routine.
+func mainSteps(l *trace.Log, c audit.Case, key map[int]string) []audit.Step {
+	routine := []trace.Kind{trace.KindClockStep, trace.KindReleaseRefused, trace.KindRequest}
+	isWrite := c.Event >= 0 &&
+		(l.Events[c.Event].Kind == trace.KindApplied || l.Events[c.Event].Kind == trace.KindRefused)
+	if isWrite {
+		routine = append(routine, trace.KindBegin, trace.KindEnd)
 	}
-	return sliceutil.Map(rows, func(r [3]string) document.Line {
-		prefix := strings.Join([]string{"", r[0] + display.Padding(r[0], widths[0]),
-			display.Padding(r[1], widths[1]) + r[1], ""}, "  ")
-		return document.Line{Prefix: document.Styled(prefix, display.Dim), Text: document.Styled(r[2], 0)}
+	isLease := l.IsLease()
+	isAssumed := func(s audit.Step) bool { return l.Events[s.Event].First("assumed") == "1" }
+	logged := map[string]bool{}
+	for _, s := range c.Steps {
+		if !isAssumed(s) {
+			logged[trace.Cite(s.File, s.Line)] = true
+		}
+	}
+	steps := sliceutil.Where(c.Steps, func(s audit.Step) bool {
+		_, isKey := key[s.Event]
+		switch {
+		case isAssumed(s) && logged[trace.Cite(s.File, s.Line)]:
+			return false
+		case s.Event > c.Event && (isWrite || !isLease): // an overlap goes on after the step that begins it
+			return false
+		case key != nil:
+			return isKey
+		}
+		return s.Event == c.Event || !isLease || !slices.Contains(routine, l.Events[s.Event].Kind)
 	})
+	if len(steps) < 2 {
+		return c.Steps
+	}
+	return steps
 }

@@ -4,138 +4,149 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
-// Leaders tells the gravest change of leader in the logs of an election.
-func Leaders(name string, s *leaders.Story) *document.Brief {
-	b := &document.Brief{Answer: s.Answer, More: "--all shows who led when. For a page to share, add -o incident.html.",
-		Ran: fmt.Sprintf("%s; %s, %s; %s", name, frame.Counted(len(s.Hosts), "host"),
-			strings.TrimSpace(s.Day(0)+" "+s.Zone), trace.Program)}
+// Leaders shows the worst change of leader in the logs of an election.
+func Leaders(command string, s *leaders.Story) *document.Brief {
+	digest := wording.DigestOf(s)
+	b := &document.Brief{Answer: digest.Answer, Detail: digest.Detail, Ran: electionSize(s), Command: command,
+		More: "--all shows who led when. For a page to share, add -o incident.html."}
 	if len(s.Changes) > 1 {
 		b.More = fmt.Sprintf("--all shows all %d changes of leader. For a page, add -o incident.html.", len(s.Changes))
+	} else if len(s.Hosts) == 1 {
+		b.More = "--all shows the verdicts, and what this kind of log never says."
 	}
-	worst := s.Worst(1)
-	doubtIsAnswer := len(s.Doubts) > 0 && (len(worst) == 0 || worst[0].Headline != s.Answer)
-	if doubtIsAnswer {
-		b.Answer = "These logs cannot show whether two hosts led at once."
-	}
-	isOverlap := false
-	if len(worst) > 0 && (worst[0].Headline == s.Answer || worst[0].Remedy != nil) {
-		c := worst[0]
-		b.Detail = "Cause: " + string(c.Cause) + ". " + c.Because
-		advice := remedies(c.Remedy)
-		switch {
-		case doubtIsAnswer:
-			b.Body, b.Detail = []document.Block{document.Sentences(c.Headline + " " + b.Detail)}, ""
-		case c.Between == leaders.Overlap && c.From != nil && c.To != nil:
-			isOverlap = true
-			b.Answer = fmt.Sprintf("%s and %s both held %s for %s.", c.From.Host, c.To.Host, c.To.Lock, c.Spoken())
-			if len(advice) > 2 {
-				advice[2].Optional = false // the first remedy is for the cause, and this one for the overlap
-			}
-		default:
-			b.Answer = c.Headline
+	fitAudit(b, func(r auditRoom) []document.Block {
+		advice := remedies(digest.Advice, r.remedies)
+		if digest.Request != "" { // it states a doubt, so it is never left out
+			advice = remedies(append(slices.Clone(digest.Advice), digest.Request), 1)
+			advice[len(advice)-1].Optional = false
 		}
-		if c.Advise != "" {
-			advice = append(advice, document.Line{Prefix: document.Styled("- ", 0), Optional: true,
-				Text: document.Styled("To choose a lease: "+c.Advise, 0)})
+		if !digest.HasIncident {
+			return []document.Block{termListing(s, r.steps), advice, electionLimits(s, r.doubts)}
 		}
-		b.Body = append(b.Body, overlapDrawing(c), evidence(s, c), advice)
-	} else {
-		b.Body = []document.Block{termListing(s)}
-	}
-	if doubtIsAnswer {
-		b.Detail = "The reason: " + s.Doubts[0].Reason + "."
-	}
-	b.Body = append(b.Body, electionLimits(s, doubtIsAnswer, isOverlap))
+		c := s.Worst(1)[0]
+		var drawing document.Prose
+		if r.steps >= len(c.Evidence) && s.Audit.Report.Violated() {
+			drawing = overlapDrawing(s, c)
+		}
+		if c.Between == leaders.Overlap && len(c.Remedy) > 1 && len(advice) > 2 {
+			advice[2].Optional = false // the first remedy is for the cause, and this one for the overlap
+		}
+		return []document.Block{drawing, evidence(s, c, r.steps), advice, electionLimits(s, r.doubts)}
+	})
 	return b
 }
 
-// electionLimits returns the verdict and the doubts that could change it, except what the answer has said.
-func electionLimits(s *leaders.Story, doubtIsAnswer, isOverlap bool) (limits document.Prose) {
-	reasons := sliceutil.Map(s.Doubts, func(d leaders.Doubt) string { return d.Reason })
-	switch {
-	case doubtIsAnswer:
-		limits = append(document.Sentences(s.Doubts[0].Remedy), firstDoubt("Also in doubt:", reasons[1:]))
-	case len(reasons) > 0:
-		limits = append(document.Prose{firstDoubt("Unknown whether two hosts led at once:", reasons)},
-			document.Glossary(s.Doubts[0].Remedy)...)
-	case !isOverlap:
-		limits = verdictLines(s.Audit.Report.Verdicts[:1])
+// electionSize says what was read. With one host it names the lock, which the answer may not.
+func electionSize(s *leaders.Story) string {
+	size := frame.Counted(len(s.Hosts), "host") + ", "
+	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 {
+		if lock := cmp.Or(worst[0].From, worst[0].To).Lock; !strings.Contains(wording.DigestOf(s).Answer, lock) {
+			size = lock + "; "
+		}
 	}
+	size += strings.TrimSpace(s.Day(0) + " " + s.Zone)
+	for _, remark := range s.Audit.Log().Header.Remarks {
+		if count, found := strings.CutSuffix(remark, wording.OthersSkipped); found {
+			size += "; " + count
+		}
+	}
+	return size + "; " + trace.Program
+}
+
+// electionLimits returns the verdict and the doubts that could change it. Each list has at most so many entries.
+func electionLimits(s *leaders.Story, most int) document.Prose {
+	digest, header := wording.DigestOf(s), s.Audit.Log().Header
+	var limits document.Prose
+	switch verdicts := s.Audit.Report.Verdicts[:1]; {
+	case len(s.Doubts) > 0:
+	case verdicts[0].Outcome == audit.Unknown && digest.HasIncident && isUnsureHandover(s.Worst(1)[0]):
+		limits = document.Prose{document.Doubt("Unknown:", "whether two hosts led at once.")} // the answer says why
+	default:
+		limits = verdictLines(verdicts, most)
+	}
+	label, because := "Unknown:", "whether two hosts led at once, because "
+	shown := digest.Doubts[:min(most, len(digest.Doubts))]
+	for _, doubt := range shown {
+		limits = append(limits, document.Doubt(label, because+doubt))
+		label, because = "Also:", ""
+	}
+	limits = append(limits, omittedLine(len(digest.Doubts)-len(shown), "more doubt"))
 	var assumed []string
 	if len(s.Hosts) > 1 {
 		assumed = append(assumed, "one cluster")
 	}
-	if len(s.Hosts) > 1 && s.Audit.Log().Header.Doubt.Skew == 0 {
-		assumed = append(assumed, "clocks that agree (--skew)")
+	if len(s.Hosts) > 1 && header.Doubt.Skew == 0 {
+		assumed = append(assumed, clocksAgree)
 	}
-	if n := len(s.Notes) + len(s.Audit.Log().Header.Remarks); n > 0 {
-		assumed = append(assumed, frame.Counted(n, "detail")+" that --all lists")
-	}
-	if assumed == nil {
-		return limits
-	}
-	return append(limits, document.Doubt("Assumed:", strings.Join(assumed, "; ")+"."))
+	assumed = sliceutil.Distinct(append(assumed, digest.Assumed...))
+	remarks := sliceutil.Where(header.Remarks,
+		func(r string) bool { return !strings.HasSuffix(r, wording.OthersSkipped) })
+	return slices.Concat(limits, clauseLines("Assumed:", assumed, len(assumed)),
+		clauseLines("Note:", slices.Concat(digest.Notes, remarks), most))
 }
 
-// evidence quotes the lines that show a change. It shortens them, but never rewords them.
-func evidence(s *leaders.Story, c *leaders.Change) document.Prose {
-	const most = 6
-	events := c.Evidence
-	if len(events) > most {
-		events = slices.Concat(events[:most/2], events[len(events)-most/2+1:])
-	}
+func isUnsureHandover(c *leaders.Change) bool {
+	return c.Between == leaders.Unsure && c.From != nil && c.To != nil
+}
+
+// evidence quotes at most so many of the lines that show a change. It shortens them, but never rewords them.
+func evidence(s *leaders.Story, c *leaders.Change, most int) document.Prose {
+	events, omitted := outerOnes(c.Evidence, most)
 	prose := citedLines(sliceutil.Map(events, func(seq int) [3]string {
 		e := s.Audit.Log().Events[seq]
 		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")
 		if lock := cmp.Or(c.From, c.To, &leaders.Term{}).Lock; strings.Contains(lock, "/") {
 			said = strings.ReplaceAll(said, lock, "…")
 		}
-		return [3]string{trace.Cite(e.File, e.Line), s.When(e.At), shorten(said)}
+		return [3]string{trace.Cite(e.File, e.Line), s.When(e.At), said}
 	}))
-	if omitted := len(c.Evidence) - len(events); omitted > 0 {
-		prose = slices.Insert(prose, most/2,
-			document.Line{Text: document.Styled("  … "+frame.Counted(omitted, "more line"), display.Dim)})
+	for _, line := range prose {
+		line.Text[0].Text = shorten(line.Text[0].Text, document.BriefWidth-display.Width(line.Prefix[0].Text))
 	}
-	return prose
+	return slices.Insert(prose, len(prose)/2, omittedLine(omitted, "more line"))
 }
 
-// shorten cuts a log line to about two lines of a screen. Long words such as addresses go first, and then the end.
-func shorten(said string) string {
-	const longest, longestWord = 96, 30
-	if display.Width(said) <= longest {
+// httpRequest matches the request that Go's HTTP client puts before the cause of an error.
+var httpRequest = regexp.MustCompile(`\b(?:Get|Put|Post|Patch) "?https?://\S+ (?:net/http: )?`)
+
+// shorten cuts a log line to two lines of some width. Long words such as addresses go first, and then the end.
+func shorten(said string, width int) string {
+	const longestWord = 30
+	fits := func(text string) bool { return len(display.Wrap(text, width)) <= 2 }
+	if fits(said) {
 		return said
 	}
-	var kept []string
-	width := 0
-	for word := range strings.FieldsSeq(said) {
+	kept := ""
+	for word := range strings.FieldsSeq(httpRequest.ReplaceAllString(said, "… ")) {
 		if display.Width(word) > longestWord {
 			word = "…"
 		}
-		width += display.Width(word) + 1
-		if width > longest {
-			kept = append(kept, "…")
-			break
+		if !fits(kept + word + " …") {
+			return strings.TrimSuffix(kept, "… ") + "…"
 		}
-		kept = append(kept, word)
+		kept += word + " "
 	}
-	return strings.Join(kept, " ")
+	return strings.TrimSpace(kept)
 }
 
 // overlapDrawing draws the terms of two hosts up to the end of their overlap, which is solid.
-func overlapDrawing(c *leaders.Change) document.Prose {
-	const width, widestName = 56, 16
+func overlapDrawing(s *leaders.Story, c *leaders.Change) document.Prose {
+	const width, widestName = 60, 14
 	if c.Between != leaders.Overlap || c.From == nil || c.To == nil || c.Length <= 0 || c.To.From < c.From.From {
 		return nil
 	}
@@ -151,15 +162,34 @@ func overlapDrawing(c *leaders.Change) document.Prose {
 		prose = append(prose, document.Line{Drawing: true, Prefix: document.Styled(prefix, 0), Text: document.Text{
 			{Text: strings.Repeat(before, width-both), Style: display.Cyan},
 			{Text: strings.Repeat("█", both), Style: display.Red}}})
+		if t := []*leaders.Term{c.From, c.To}[i]; t.Ending == leaders.Leading || t.To > c.To.From+c.Length {
+			prose[i].Text = append(prose[i].Text, document.Span{Text: " …", Style: display.Dim})
+		}
 	}
-	return prose
+	indent := strings.Repeat(" ", display.Width(prose[0].Prefix[0].Text))
+	return append(prose, document.Line{Drawing: true, Prefix: document.Styled(indent, 0),
+		Text: document.Styled(overlapAxis(s, c, width-both, width), display.Dim)})
 }
 
-// termListing says who led when.
-func termListing(s *leaders.Story) *document.Listing {
+// overlapAxis labels both ends of a drawing, and the column at which the overlap starts if there is room.
+func overlapAxis(s *leaders.Story, c *leaders.Change, start, width int) string {
+	end := c.To.From + c.Length
+	when := func(at time.Duration) string { return s.Audit.Log().Header.Origin.Add(at).Tick(time.Second) }
+	if end-c.From.From >= 24*time.Hour {
+		when = s.When
+	}
+	axis, middle, last := when(c.From.From), when(c.To.From), when(end)
+	if len(axis) < start && start+len(middle) < width-len(last) {
+		axis += display.Padding(axis, start) + middle
+	}
+	return axis + display.Padding(axis, width-len(last)) + last
+}
+
+// termListing says who led in the first terms.
+func termListing(s *leaders.Story, most int) *document.Listing {
 	l := &document.Listing{Indent: 2, Columns: []document.Column{{Head: "lock", Left: true},
 		{Head: "leader", Left: true}, {Head: "first seen", Left: true}, {Head: "last seen", Left: true}}}
-	l.Omitted = max(0, len(s.Terms)-document.BriefHeight)
+	l.Omitted = max(0, len(s.Terms)-most)
 	if len(s.Doubts) > 0 { // the hosts or their times may be confused
 		return l
 	}

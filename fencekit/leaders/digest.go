@@ -1,0 +1,168 @@
+package leaders
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/internal/sliceutil"
+	"fence/internal/wording"
+)
+
+type attachment = wording.Attachment
+
+// pick returns the wording that the log asks for.
+func (s *Story) pick(released, plain string) string {
+	return wording.Of(&s.log.Header).Pick(released, plain)
+}
+
+// A gist is the short form of a change's explanation.
+type gist struct {
+	of     string // the explanation; further evidence changes it, and the gist then no longer applies
+	reason string // a clause that follows "lost its lease"; "" for the usual one of the cause
+	detail string
+}
+
+const overlapUnknown = "It is not known whether two hosts led at once"
+
+// writeDigest fills the story's digest. [Story.note] has added the assumptions.
+func (s *Story) writeDigest() {
+	d, doubts := wording.DigestOf(s), s.Doubts
+	var c *Change
+	if worst := s.Worst(1); len(worst) > 0 && (worst[0].Headline == s.Answer || worst[0].Remedy != nil) {
+		c = worst[0]
+		d.HasIncident, d.Advice = true, s.briefAdvice(c)
+	}
+	switch {
+	case c != nil && c.From == nil && c.doubt == nil && len(s.Hosts) == 1:
+		d.Answer = fmt.Sprintf("%s took over the lease at %s, and its log does not show why.", c.To.Host, s.When(c.At))
+	case c != nil && (c.Headline == s.Answer || len(doubts) == 0):
+		d.Answer, d.Detail = s.briefChange(c)
+	case len(doubts) == 0:
+		d.Answer = s.Answer
+	case len(s.Changes) == 0 && len(s.Terms) > 0 && !s.isScrambled() && s.isOneQuietLog():
+		d.Answer, d.Detail = "This log shows no loss.", s.holdings()
+	default:
+		d.Answer, d.Detail = overlapUnknown+".", "The reason: "+doubts[0].Reason+"."
+		d.Advice = slices.Insert(d.Advice, 0, doubts[0].Remedy)
+		doubts = doubts[1:]
+		if c != nil {
+			d.Detail += " " + c.Headline + " " + c.Because
+		}
+	}
+	s.digestDoubts(d, doubts, c)
+	d.Advice = sliceutil.Distinct(d.Advice)
+}
+
+// digestDoubts adds doubts with their remedies. Those that only ask for the logs of other hosts become one request.
+func (s *Story) digestDoubts(d *wording.Digest, doubts []Doubt, c *Change) {
+	lacksHosts := false
+	for _, doubt := range doubts {
+		asksForHosts := doubt.Check == checkLocks && doubt.Remedy == s.about.separateHosts() ||
+			doubt.Remedy == s.about.previousLogs()
+		if asksForHosts && len(s.Hosts) == 1 && s.about.Columns == nil {
+			lacksHosts = true
+			continue
+		}
+		d.Doubts = append(d.Doubts, doubt.Reason+". "+doubt.Remedy)
+	}
+	if !lacksHosts {
+		return
+	}
+	d.Request = "To learn whether two hosts led at once, add the logs of the other hosts."
+	if s.about.Kubernetes && c != nil && slices.Contains(c.Remedy, s.about.previousLogs()) {
+		d.Request += ` "kubectl logs --previous" has the lines from before a restart.`
+	}
+	d.Advice = slices.DeleteFunc(d.Advice, func(advice string) bool { return advice == s.about.previousLogs() })
+}
+
+// briefChange returns what happened in a change, and why.
+func (s *Story) briefChange(c *Change) (answer, detail string) {
+	a := c.From
+	if a == nil {
+		return c.Headline, c.Because
+	}
+	p, short := s.programOf(a), gist{detail: c.Because}
+	if c.gist.of == c.Because && (c.gist.reason == "" || c.Between != Overlap) {
+		short = c.gist
+	}
+	if c.Between == Overlap && p.Harmless == "" && c.Length > 0 && s.log.Header.Doubt.Resolution <= time.Second {
+		return fmt.Sprintf("%s and %s both held %s for %s.", a.Host, c.To.rival(a), a.Lock, c.Spoken()), short.detail
+	}
+	if c.Between == Gap && c.Cause != RanTwice && a.Host != c.To.Host && len(s.locks) == 1 {
+		wording.DigestOf(s).Restates = c.Headline
+		return fmt.Sprintf("%s took over from %s at %s, after a gap of %s.", c.To.Host, a.Host, s.When(c.To.From),
+			c.Spoken()), c.Because
+	}
+	if short.reason == "" {
+		short.reason = lossReason(c, p)
+	}
+	if len(s.Hosts) > 1 || a.Ending != Lost || p.Session || c.Between == Overlap || short.reason == "" {
+		return c.Headline, c.Because
+	}
+	lost := "its lease"
+	if p.Secondary {
+		lost = a.Lock
+	}
+	if c.To != nil {
+		if _, mayHaveKept := s.suspension(a, c.To); mayHaveKept {
+			return c.Headline, c.Because
+		}
+		short.detail += fmt.Sprintf(" %s led again from %s.", a.Host, s.When(c.To.From))
+	}
+	return a.Host + " lost " + lost + short.reason + ".", short.detail
+}
+
+// lossReason returns a clause such as " because it was paused", or "" if the cause has none.
+func lossReason(c *Change, p program) string {
+	service := "the lock service"
+	if p.isClientGo() {
+		service = "the API server"
+	}
+	reasons := map[Cause]string{
+		Silent:    "it was paused",
+		SlowDisk:  "a disk was slow",
+		Unhealthy: "a health check failed",
+		Throttled: "its own client throttled its requests",
+	}
+	if !p.Secondary { // such hosts elect each other, and have no lock service
+		reasons[Unreachable] = service + " did not answer its requests"
+	}
+	switch {
+	case reasons[c.Cause] == "":
+		return ""
+	case c.Proven:
+		return " because " + reasons[c.Cause]
+	}
+	return ", probably because " + reasons[c.Cause]
+}
+
+func (p program) isClientGo() bool { return p.Preset == defaultPreset && !p.Custom }
+
+// briefAdvice returns the remedies of a change, and the command to run next.
+func (s *Story) briefAdvice(c *Change) []string {
+	advice := slices.Clone(c.Remedy)
+	command := strings.Replace(c.Advise, " --preset "+defaultPreset, "", 1)
+	switch {
+	case command == "":
+		return advice
+	case strings.Contains(command, "--retry"):
+		return append(advice, "Put in your own settings and recording, then run: "+command)
+	case strings.Contains(command, "--pauses"):
+		return append(advice, "Record the pauses, then run: "+command)
+	case strings.Contains(command, "--outages"):
+		return append(advice, "Record the outages, then run: "+command)
+	}
+	return append(advice, "To choose a lease, run: "+command)
+}
+
+// noun returns a cause as a noun phrase.
+func (c Cause) noun() string {
+	nouns := map[Cause]string{Clean: "a planned handover", Unreachable: "an outage", Silent: "a pause",
+		SlowDisk: "a slow disk", Unhealthy: "a failed health check", Killed: "a kill or a crash",
+		Outvoted: "a new election", Unheard: "lost contact with the leader", Throttled: "throttling in the client",
+		TakenAway: "a removal of the lock"}
+	return cmp.Or(nouns[c], string(c))
+}

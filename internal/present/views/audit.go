@@ -1,0 +1,83 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"fence/fencekit/audit"
+	"fence/internal/display"
+	"fence/internal/input/table"
+	"fence/internal/input/textfile"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/wording"
+)
+
+// AuditAnswer returns the sentence with which every form of an audit begins, and its cause or main doubt.
+func AuditAnswer(s *audit.Story) (answer, detail string) {
+	verdicts := s.Report.Verdicts
+	held := sliceutil.Count(verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK })
+	switch digest := wording.DigestOf(s); {
+	case Unjudged(s.Log(), &s.Report):
+		return "No rule applies to any event of this log, so nothing was checked.", ""
+	case len(s.Cases) > 0:
+		return digest.Answer, digest.Detail
+	case s.Report.Unless != "":
+		return "This log cannot show whether a rule was violated.", fmt.Sprintf(wording.ResultChanges, s.Report.Unless)
+	case held == len(verdicts) || s.Report.Violated():
+		return VerdictAnswer("In this log", "rule", verdicts), ""
+	case verdicts[0].Outcome == audit.Unknown:
+		return "This log cannot show " + RuleQuestion(verdicts[0].Property) + ".", ""
+	}
+	return fmt.Sprintf("This log shows no violation, but it can decide only %d of the %d rules.", held,
+		len(verdicts)), ""
+}
+
+// TimelinesAnswer says how many timelines of a file have findings. It skips nil.
+func TimelinesAnswer(stories []*audit.Story) string {
+	stories = sliceutil.Where(stories, func(s *audit.Story) bool { return s != nil })
+	isUndecided := func(s *audit.Story) bool {
+		return slices.ContainsFunc(s.Report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.Unknown })
+	}
+	if found := sliceutil.Count(stories, func(s *audit.Story) bool { return len(s.Cases) > 0 }); found > 0 {
+		return fmt.Sprintf("Something went wrong in %d of the %d timelines.", found, len(stories))
+	}
+	if slices.ContainsFunc(stories, isUndecided) {
+		return fmt.Sprintf("The %d timelines show no violation, but they cannot decide every rule.", len(stories))
+	}
+	return fmt.Sprintf("Every rule holds in the %d timelines.", len(stories))
+}
+
+// ruleQuestions are keyed by the released names of the lease rules.
+var ruleQuestions = map[string]string{
+	"mutual exclusion":                  "whether two clients held a lock at once",
+	"no unlocked write applied":         "whether a write was applied without a lease",
+	"no work destroyed":                 "whether newer work was destroyed",
+	"no newer grant's work overwritten": "whether newer work was overwritten",
+	"no lost update":                    "whether an update was lost",
+	"tokens monotone":                   "whether the tokens always rose",
+}
+
+// RuleQuestion returns the question that a rule answers, as a clause that begins with "whether".
+func RuleQuestion(property string) string {
+	return cmp.Or(ruleQuestions[property], `whether the rule "`+property+`" holds`)
+}
+
+// MappingHint describes a log with unknown columns, and adds the guessed flags to the user's command.
+func MappingHint(command string, e *table.UnmappedError) []string {
+	const width, mostColumns, mostActions = 80, 12, 4
+	list := func(names []string, most int) string {
+		if len(names) > most {
+			return Few(names, most-1)
+		}
+		return textutil.Join(names, "and")
+	}
+	columns := sliceutil.Map(e.Columns, textfile.Clip)
+	actions := sliceutil.Map(e.Actions, func(action string) string { return strconv.Quote(textfile.Clip(action)) })
+	contents := fmt.Sprintf("It has the columns %s, and the actions %s. If this guess is right, run:",
+		list(columns, mostColumns), list(actions, mostActions))
+	return slices.Concat([]string{""}, display.Wrap(display.Line(contents), width),
+		[]string{"", "  " + command + ` \`, "    --map " + e.Map + ` \`, "    --words " + e.Words})
+}
