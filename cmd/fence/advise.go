@@ -20,6 +20,7 @@ import (
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 	"fence/plots"
 	"fence/report"
 )
@@ -326,6 +327,7 @@ func (c *advise) promises(p *renewal.Preset) error {
 		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
 	}
 	l, warnings := p.InForce()
+	wording.Set(&l, c.o.style())
 	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
 	brief := screens.Guarantees(p, &l, warnings)
 	if c.o.wantsBrief() {

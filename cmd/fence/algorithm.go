@@ -22,6 +22,7 @@ import (
 	"fence/internal/present/screens"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/wording"
 )
 
 // defaultProcesses is how many processes an algorithm has if nobody says.
@@ -60,6 +61,7 @@ type algorithm struct {
 	name    string
 	setting protocol.Setting
 	once    sim.Config
+	style   wording.Style
 }
 
 // algorithm returns the subject with what flags say about it.
@@ -108,7 +110,7 @@ func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 	if s.N == 0 { // which a setting would take for the algorithm's own number
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
 	}
-	x := &algorithm{f: f, name: a.Name, setting: s}
+	x := &algorithm{f: f, name: a.Name, setting: s, style: in.o.style()}
 	if !in.explores { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
 	}
@@ -175,6 +177,7 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 		r.messages, r.verdict = result.Messages, result.Verdict
 	}
 	l = l.Frozen() // its rules and measures share their passes
+	wording.Set(&l.Header, x.style)
 	verdicts := x.f.Judge(l, protocol.Ended(l))
 	r.excuses = x.f.Excuses(x.name, l, verdicts)
 	for _, v := range verdicts {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/scenario"
 	"fence/internal/present/views"
+	"fence/internal/wording"
 )
 
 // mostSaid is how many findings are said one by one.
@@ -38,6 +39,14 @@ func (o *output) found(shown bool, total int, findings []string) error {
 // tells reports whether the reader sees a table with its notes, and not data, a drawing or the name of a file.
 func (o *output) tells() bool {
 	return !o.isFile() && slices.Contains([]string{"table", "md", "html", "tex"}, o.format)
+}
+
+// style returns the wording of verdicts. Formats that programs read, or that embed JSON, keep the released one.
+func (o *output) style() wording.Style {
+	if slices.Contains([]string{"table", "md", "html"}, o.format) {
+		return wording.Plain
+	}
+	return wording.Released
 }
 
 // judged says what became of an expectation, or of a rule, which stands in no file.

@@ -76,3 +76,17 @@ func TestCounterexampleIsCalledOne(t *testing.T) {
 		t.Errorf("got\n%s", beside)
 	}
 }
+
+func TestOnlyTextHasThePlainWording(t *testing.T) {
+	for _, c := range []struct{ args, plain, released string }{
+		{"advise", "survives a lock service outage of 8 s", "the lock service may be away for 8 s"},
+		{"history strict-2pl", "equivalent to the serial order", "as if in the order"},
+		{"run partition --explore", "moves: the events are ordered by", "moves: by the path"},
+	} {
+		for format, want := range map[string]string{"table": c.plain, "json": c.released, "csv": c.released} {
+			if out := fence(words(c.args + " -f " + format)...).out; !strings.Contains(out, want) {
+				t.Errorf("%s as %s: got\n%s\nwant %q", c.args, format, out, want)
+			}
+		}
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 	"fence/plots"
 )
 
@@ -44,6 +45,7 @@ levels or other workloads, use Elle.`,
 }
 
 func showHistory(o *output, l *trace.Log) error {
+	wording.Set(&l.Header, o.style())
 	c := history.Of(l).Conflicts()
 	if len(c.Ops) == 0 {
 		return misfit{errors.New("this log has no read or write with both a transaction (field txn) and an " +

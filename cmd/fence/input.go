@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/input/infile"
+	"fence/internal/wording"
 )
 
 // input finds what an argument names: a file, a scenario or an algorithm. It holds the flags that say how to take it.
@@ -262,6 +263,9 @@ func (in *input) subject(name string) (subject, error) {
 		return nil, notExploring("set")
 	}
 	s, err = in.changed(s)
+	if err == nil {
+		wording.Set(s, in.o.style())
+	}
 	return scenarioSubject{s}, err
 }
 

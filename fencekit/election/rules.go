@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/input/duration"
+	"fence/internal/wording"
 )
 
 // takesOffice reports whether an event makes its actor the leader.
@@ -35,7 +36,9 @@ func oneLeader(l *trace.Log) audit.Verdict {
 	if offices == 0 {
 		return protocol.Unknown("nobody becomes the leader")
 	}
-	return protocol.Held("times that a process led: %d, never two at once", offices)
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"times that a process led: %d, never two at once",
+		"no two periods of leadership overlap (%d in total)"), offices)
 }
 
 // oneATerm holds if no term has two leaders, not even one after the other.
@@ -56,7 +59,9 @@ func oneATerm(l *trace.Log) audit.Verdict {
 	if len(offices) == 0 {
 		return protocol.Unknown("nobody becomes the leader of a term")
 	}
-	return protocol.Held("terms with a leader: %d, none with two", len(offices))
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"terms with a leader: %d, none with two",
+		"no term has two leaders (%d with a leader)"), len(offices))
 }
 
 // follower is a process at the end of a log, with what it announced last.
@@ -175,9 +180,13 @@ func noCircle(l *trace.Log) audit.Verdict {
 		}
 	}
 	if messages == 0 {
-		return protocol.Unknown("no message gathers the processes that it passes")
+		return protocol.Unknown("%s", wording.Of(&l.Header).Pick(
+			"no message gathers the processes that it passes",
+			"the rule applies only to ring elections whose messages collect process ids"))
 	}
-	return protocol.Held("%d messages, none of which circles", messages)
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"%d messages, none of which circles",
+		"none of the %d messages keeps circling the ring"), messages)
 }
 
 // oneWriter holds if no leader writes on after the store has taken writes of another, unless it was elected again.
@@ -206,5 +215,7 @@ func oneWriter(l *trace.Log) audit.Verdict {
 	if applied == 0 {
 		return protocol.Unknown("no leader writes")
 	}
-	return protocol.Held("%d writes, none of a leader that was replaced", applied)
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"%d writes, none of a leader that was replaced",
+		"none of the %d applied writes came from a replaced leader"), applied)
 }

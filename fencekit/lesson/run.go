@@ -17,6 +17,7 @@ import (
 	"fence/internal/arith"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/wording"
 )
 
 // Solution is a lesson that has run. All its texts have the lesson's names.
@@ -102,7 +103,9 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 		s.byTime(out.Diagram, s.teaching.Leases(out.Log))
 	}
 	s.hide(out)
-	for i, v := range f.Judge(out.Log, protocol.Ended(out.Log)) {
+	judged := out.Log.Frozen()
+	wording.Set(&judged.Header, wording.Plain)
+	for i, v := range f.Judge(judged, protocol.Ended(out.Log)) {
 		if s.omits(v.Property) {
 			continue
 		}
@@ -149,10 +152,11 @@ func (s *stage) asksFor(f protocol.Fact) bool {
 const none = "none"
 
 func about(f *protocol.Family, a *protocol.Algorithm) string {
+	source := cmp.Or(standaloneSources[f.Name+"/"+a.Name], a.Source)
 	if a.Twin {
-		return fmt.Sprintf("%s/%s, broken on purpose: %s", f.Name, a.Name, a.Source)
+		return fmt.Sprintf("%s/%s, broken on purpose: %s", f.Name, a.Name, source)
 	}
-	return fmt.Sprintf("%s/%s: %s", f.Name, a.Name, a.Source)
+	return fmt.Sprintf("%s/%s: %s", f.Name, a.Name, source)
 }
 
 // stepOf returns the step of the last event that shows a violation.

@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/internal/simlog"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 )
 
 // once holds if no process delivers a message twice.
@@ -66,7 +67,9 @@ func ordered(causally bool) func(*trace.Log) audit.Verdict {
 		if !tested {
 			return protocol.Unknown("no message came before another")
 		}
-		return protocol.Held("every message after those that came before it")
+		return protocol.Held("%s", wording.Of(&l.Header).Pick(
+			"every message after those that came before it",
+			"no message was delivered before one that must precede it"))
 	}
 }
 
@@ -189,5 +192,7 @@ func replicasEqual(l *trace.Log) audit.Verdict {
 	if len(last) < 2 {
 		return protocol.Unknown("no two copies show a state")
 	}
-	return protocol.Held("%d copies end with %s", len(last), last[0].First("val"))
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"%d copies end with %s",
+		"all %d replicas end with the value %s"), len(last), last[0].First("val"))
 }

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
 // alone holds if no two processes are in one section at once. Logs of others may tell of several.
@@ -33,7 +34,9 @@ func alone(l *trace.Log) audit.Verdict {
 	if entries+requests == 0 {
 		return protocol.Unknown("nobody asks or enters")
 	}
-	return protocol.Held("%d entries, one at a time", entries)
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"%d entries, one at a time",
+		"processes entered the critical section %d times, never two at once"), entries)
 }
 
 // left takes out of the begins those that an event ends: a crash all of its actor, an end the first one of its section and token.
@@ -115,5 +118,7 @@ func inTurn(l *trace.Log) audit.Verdict {
 	if pairs == 0 {
 		return protocol.Unknown("no two waiting requests were ordered by a message, so that fairness was not tested")
 	}
-	return protocol.Held("%d pairs of requests in their order", pairs)
+	return protocol.Held(wording.Of(&l.Header).Pick(
+		"%d pairs of requests in their order",
+		"all %d causally ordered pairs of requests were granted in that order"), pairs)
 }

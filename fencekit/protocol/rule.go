@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
 // Rule is a property that an execution should satisfy. Its Judge function must work on any log: that of a run, that of
@@ -46,7 +47,9 @@ type Rule struct {
 }
 
 func (r *Rule) judge(l *trace.Log, ended bool) audit.Verdict {
-	v := Unknown("the log ends before everything has happened; what is open may still come")
+	v := Unknown("%s", wording.Of(&l.Header).Pick(
+		"the log ends before everything has happened; what is open may still come",
+		"the log ends before the run does, so the rule may still be met"))
 	if ended || !r.Final || r.Lasting && r.Judge(l).Outcome == audit.OK {
 		v = r.Judge(l)
 	}
@@ -110,7 +113,9 @@ func Answered(asks func(trace.Event) bool, answers func(answer, ask trace.Event)
 		case len(open) > 0:
 			return Broken(open, "waiting for ever: %s", strings.Join(sliceutil.Map(open, func(ask int) string { return l.Events[ask].Actor }), ", "))
 		}
-		return Held("%d waits, all over", asked)
+		return Held(wording.Of(&l.Header).Pick(
+			"%d waits, all over",
+			"no request is left waiting (%d in total)"), asked)
 	}
 }
 

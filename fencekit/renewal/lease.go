@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/internal/usererr"
+	"fence/internal/wording"
 )
 
 // Lease is a lease as its holder and those who wait for it are set.
@@ -47,7 +48,11 @@ type Lease struct {
 
 	system  *system // nil for a lease that comes from no preset
 	lenient bool    // a section that outlasts the lease is answered, and not refused
+
+	wordingMark // how Promises are worded
 }
+
+type wordingMark = wording.Mark
 
 // jitter is by how much client-go draws out the time between two attempts, and what a deadline must leave room for.
 const jitter = 1.2

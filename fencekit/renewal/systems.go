@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/wording"
 )
 
 // A system is what the settings of a preset obey. The zero value takes them as they are. The sources are those of [Presets].
@@ -170,7 +172,10 @@ var consul = &system{
 		return ""
 	},
 	relations: func(l *Lease, out *lines) {
-		out.add("lease %v = 2 × TTL %v\tthe servers end a session so long after its last renewal", l.Lasts, l.Lasts/2)
+		out.add("lease %v = 2 × TTL %v\t"+wording.Of(l).Pick(
+			"the servers end a session so long after its last renewal",
+			"the servers end a session this long after its last renewal"),
+			l.Lasts, l.Lasts/2)
 		out.add("TTL %v > retry %v\tthe client tries every second and gives up one TTL after its last success, so the servers may be away for %v",
 			l.Lasts/2, l.Retry, l.Lasts/2-l.Retry)
 	},
@@ -265,9 +270,14 @@ var patroni = &system{
 	relations: func(l *Lease, out *lines) {
 		out.add("loop_wait + 2 × retry_timeout = %v ≤ ttl %v\tvalid; a primary that is cut off is demoted before another is promoted",
 			l.Retry+2*l.Deadline, l.Lasts)
-		out.add("retry_timeout %v\tthe lock service may be away for so long; after %v the primary is always demoted",
+		out.add("retry_timeout %v\t"+wording.Of(l).Pick(
+			"the lock service may be away for so long; after %v the primary is always demoted",
+			"the primary survives a lock service outage of this length; after %v it is always demoted"),
 			l.Deadline, l.givesUp())
-		out.add("ttl %v\tanother is promoted at most about so long after a crash", l.Lasts)
+		out.add("ttl %v\t"+wording.Of(l).Pick(
+			"another is promoted at most about so long after a crash",
+			"after a crash, a replica is promoted within about this time"),
+			l.Lasts)
 	},
 }
 

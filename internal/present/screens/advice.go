@@ -194,7 +194,7 @@ func Guarantees(p *renewal.Preset, l *renewal.Lease, warnings []string) *documen
 	promises := document.Sentences("If no process pauses:")
 	for _, row := range l.Promises() {
 		promises = append(promises, document.Line{Prefix: document.Styled("- ", 0),
-			Text: document.Styled(sentence("%s (%s).", row[1], row[0]), 0)})
+			Text: document.Styled(row[0]+": "+row[1]+".", 0)})
 	}
 	b.Body = []document.Block{document.Sentences(warnings...), promises, document.Glossary(p.Token)}
 	return b
