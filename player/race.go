@@ -193,7 +193,7 @@ func (r *race) frame(posture lease.Posture) error {
 			r.lanes, r.tall = append(r.lanes, client(y.Holder)), append(r.tall, false)
 		}
 	}
-	r.lanes, r.tall = append(r.lanes, "Storage, no fence", "Storage with a fence"), append(r.tall, true, true)
+	r.lanes, r.tall = append(r.lanes, "Store, no fence", "Store with a fence"), append(r.tall, true, true)
 	return nil
 }
 
@@ -297,7 +297,7 @@ func (r *race) beliefs() (marks []mark) {
 			case p.Paused && p.Bare:
 				m.look, m.text = "stopped", "its lease is over|lease over"
 			case p.Paused:
-				m.look, m.text = "stopped", "thread stopped|stopped"
+				m.look, m.text = "stopped", "paused"
 			case p.Bare:
 				m.look, m.text = "bare", "still thinks it has the lock|thinks it has the lock|no lock!"
 			default:

@@ -18,7 +18,8 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	r := fence(words(rowsAudit)...)
 	first, _, _ := strings.Cut(r.out, "\n")
-	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first, "destroyed w2's work.") {
+	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first,
+		"destroyed w2's work.") {
 		t.Errorf("exit code %d and %d lines:\n%s%s", r.code, n, r.out, r.errors)
 	}
 	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
@@ -109,19 +110,19 @@ func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
 
 func TestScreensHideNoDamage(t *testing.T) {
 	for line, want := range map[string]string{
-		"grid --vary rmw=false,true":                                      "with fencing and rmw true, an update is lost 163 times",
-		"margin --postures check+fencing,check --trials 2000":             "No margin stops all the damage",
-		"margin --trials 5":                                               "5 trials are too few",
-		"margin --trials 2000 --margins 0s,9s":                            "Only a margin that aborts every write",
-		"compare --postures unprotected,check --trials 5":                 "5 trials are too few",
-		"compare --margin 10s":                                            "aborts every write",
-		"failover --trials 1":                                             "One trial is too few",
-		"drift --clock monotonic --trials 3000":                           "even without a margin",
-		"explain --seed 3 --failover lossy --posture fencing":             "Token 12 was granted twice",
-		"grid --vary margin=0s,1ms --versus margin:0s --postures fencing": "no row differs from margin 0 s",
-		"grid --vary margin=0s,1s --versus margin:0s":                     "too few trials to show a difference",
-		"control --early-release":                                         "do not all face the same races",
-		"compare --pauses ../../data/drawn-pauses.csv":                    "drawn-pauses.csv",
+		"grid --vary rmw=false,true":                          "with fencing and rmw true, an update is lost 163 times",
+		"margin --postures check+fencing,check --trials 2000": "No margin stops all the damage",
+		"margin --trials 5":                                   "5 trials are too few",
+		"margin --trials 2000 --margins 0s,9s":                "Only a margin that aborts every write",
+		"compare --postures unprotected,check --trials 5":     "5 trials are too few",
+		"compare --margin 10s":                                "aborts every write",
+		"failover --trials 1":                                 "One trial is too few",
+		"drift --clock monotonic --trials 3000":               "even without a margin",
+		"explain --seed 3 --failover lossy --posture fencing": "Token 12 was granted twice",
+		"grid --vary gap=1s,2s --versus gap:1s --clients 1":   "no row differs from gap 1 s",
+		"grid --vary margin=0s,1s --versus margin:0s":         "too few trials to show a difference",
+		"control --early-release":                             "do not all face the same races",
+		"compare --pauses ../../data/drawn-pauses.csv":        "drawn-pauses.csv",
 	} {
 		mentions(t, fine(t, words(line+" --brief")...), want)
 	}

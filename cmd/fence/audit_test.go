@@ -143,9 +143,10 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 	}{
 		{[]string{"audit", "early.md"}, exitFound, []string{"early.md: 5 events of family causal; ",
 			"\ncounters: deliveries=2 causal_violation=1 ", "\nfindings: 1\ncausal delivery                    Violated  lines "}},
-		{[]string{"audit", "early.md", "--all"}, exitFound, []string{"\ncausal delivery                    Violated  at 5 ms R delivered a too early",
-			"\n            5 ms  causal_violation: R delivered a too early. It depends on q, which came 4 ms late, at 9 ms (lines",
-			"\nignored: 1 event of unknown kinds: typng (line 8"}},
+		{[]string{"audit", "early.md", "--all"}, exitFound,
+			[]string{"\ncausal delivery                    Violated  at 5 ms R delivered a too early",
+				"\n            5 ms  causal_violation: R delivered a too early. It depends on q, which came 4 ms late, at 9 ms (lines",
+				"\nignored: 1 event of unknown kinds: typng (line 8"}},
 		{[]string{"audit", "early.md", "-f", "md"}, exitFound, []string{"## early.md: 5 events of family causal; ",
 			"| 5 ms | causal_violation | R delivered a too early", "| causal delivery | Violated |"}},
 		{[]string{"audit", "early.md", "-f", "json"}, exitFound, []string{`"family": "causal"`, `"causal_violation": 1`,

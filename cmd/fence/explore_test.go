@@ -99,7 +99,8 @@ func TestExploresScriptRuns(t *testing.T) {
 		"to replay it, pass it to --script without --explore\n" {
 		t.Fatalf("got %d and %s", r.code, r.errors)
 	}
-	if r := fence(words("run rumour.yaml --script s.txt")...); r.code != exitFound || !strings.Contains(r.out, "expected (line 7): a || b1: Violated: the events are ordered by the path a ->") {
+	if r := fence(words("run rumour.yaml --script s.txt")...); r.code != exitFound || !strings.Contains(r.out,
+		"expected (line 7): a || b1: Violated: the events are ordered by the path a ->") {
 		t.Errorf("got %d\n%s%s", r.code, r.out, r.errors)
 	}
 	if r := fence(words("run rumour.yaml --explore --script s.txt")...); r.code != exitBadInput ||

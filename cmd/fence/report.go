@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/fencekit/claims"
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
 	"fence/internal/present/leasereport"
@@ -111,8 +112,12 @@ func (a *app) printReport(o *output, r *leasereport.Report, dir string) error {
 		summary = claims.Summary(r.Claims)
 	}
 	if o.wantsBrief() {
-		r.Screen.Body = append(r.Screen.Body, document.Sentences(open, summary))
-		r.Screen.More = "--all prints every table."
+		r.Screen.Ran = strings.TrimSuffix(r.Screen.Ran+"; "+summary, "; ")
+		r.Screen.More = open
+		if n := failed(r.Claims); n > 0 {
+			r.Screen.Answer = "Fence does not reproduce " + frame.Counted(n, "published claim") + "."
+			r.Screen.Detail = "--all lists them, with every table."
+		}
 		return o.writeBrief(r.Screen)
 	}
 	last := document.Code(strings.TrimSuffix(open+"\nwritten to "+dir+"\n"+summary, "\n") + "\n")

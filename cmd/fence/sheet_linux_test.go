@@ -52,6 +52,7 @@ func TestTablesFitTheTerminal(t *testing.T) {
 // A terminal gets what the report comes to, which claims fail, and where the rest is.
 func TestReportIsBriefOnATerminal(t *testing.T) {
 	testenv.Slow(t)
+	t.Setenv("NO_COLOR", "1")
 	t.Chdir(t.TempDir())
 	p := openPTY(t)
 	var errs bytes.Buffer
@@ -64,11 +65,9 @@ func TestReportIsBriefOnATerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	out := strings.ReplaceAll(strings.TrimSuffix(p.waits(leaveScreen), leaveScreen), "\r\n", "\n")
-	before, failures, _ := strings.Cut(out, "all.fencing.destroyed fails: ")
-	if lines := strings.Count(before, "\n"); lines > 24 || !strings.Contains(before, "\nwork destroyed ") {
-		t.Errorf("%d lines before the claims that fail:\n%s", lines, out)
-	}
-	if !regexp.MustCompile(`open out/index.html\nclaims: [0-9]+ hold, [1-9][0-9]* fail\n$`).MatchString(failures) {
-		t.Errorf("got\n%s", out)
+	mentions(t, out, "Fence does not reproduce ", "all.fencing.destroyed fails: ", "open out/index.html")
+	hasSummary := regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail`).MatchString(unwrapped(out))
+	if strings.Count(out, "\n") > 23 || !hasSummary {
+		t.Errorf("want one screen with the number of claims that fail, got\n%s", out)
 	}
 }

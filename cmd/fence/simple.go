@@ -63,7 +63,7 @@ func (o *output) answered(answer screens.TableAnswer) func(frame.Frame, error) e
 		if answer != nil {
 			text = answer(views.Of(f))
 		}
-		if o.wantsBrief() && f.Rows() > mostRows {
+		if o.wantsBrief() && (o.brief || f.Rows() > mostRows) {
 			return o.writeBrief(screens.Table(text, f))
 		}
 		return o.rows(views.Origin{}, f, func(f frame.Frame) *document.Table {
@@ -91,6 +91,7 @@ func tableCommand(a *app, name, short string, answer screens.TableAnswer,
 func addDrawable(a *app, cmd *cobra.Command, all string) *output {
 	o := addOutput(a, cmd, withPictures(tableForms)...)
 	addAll(o, cmd, all)
+	addBrief(o, cmd)
 	addLook(o, cmd)
 	return o
 }
@@ -101,6 +102,7 @@ func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, mor
 	o := addOutput(a, cmd, append(withPictures(tableForms), moreForms...)...)
 	in := addInput(o, cmd)
 	addAll(o, cmd, "show every row")
+	addBrief(o, cmd)
 	addLook(o, cmd)
 	cmd.RunE = o.running(func(args []string) error {
 		logs, err := in.read(args[0], false)
