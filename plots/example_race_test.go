@@ -63,8 +63,10 @@ func TestRaceSaysWhatHappens(t *testing.T) {
 	}{
 		{543, 0, []lease.Posture{lease.Unprotected, lease.Fencing},
 			"Client 3 wakes up after its lock expired and destroys newer work; a fence prevents it", "refused: token 2 is older than 3"},
-		{543, 0, []lease.Posture{lease.Fencing}, "Client 3 wakes up after its lock expired and writes; the store refuses it", "older than 3"},
-		{543, 0, []lease.Posture{lease.Validated}, "Client 3 wakes up after its lock expired and writes; the store refuses it",
+		{543, 0, []lease.Posture{lease.Fencing},
+			"Client 3 wakes up after its lock expired and writes; the store refuses it", "older than 3"},
+		{543, 0, []lease.Posture{lease.Validated},
+			"Client 3 wakes up after its lock expired and writes; the store refuses it",
 			"refused: its lock expired"},
 		{939, 115 * time.Second, []lease.Posture{lease.Unprotected, lease.Fencing}, "A write of client 3 arrives after its lock expired",
 			"Store, fenced: older work from 115.782 s to 118.962 s, work of client 3 from 118.962 s to 119.599 s, at 118.962 s written without the lock"},

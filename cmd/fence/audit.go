@@ -82,7 +82,7 @@ The logs of these programs need no preparation:
 
 Give one file per host, a folder, gzip files, or the output of kubectl logs --prefix. The report shows who was leader
 when, and each leader change with its gap or overlap, cause and remedy. The log of one host is enough to ask why it lost
-its lease; give its GC log, its Sentinel's log or etcd's log beside it (docs/losses.md).
+its lease; give its GC log, its Sentinel's log or etcd's log beside it (docs/elections.md).
 
 CSV and JSON exports are read too; if their columns are not recognised, name them with --map
 time=COLUMN,message=COLUMN,host=COLUMN. If the logs are incomplete or contradict each other, the verdict is Unknown and
@@ -105,7 +105,7 @@ and old tokens written over newer ones. A verdict that depends on the meaning of
 
 An application log (CSV, logfmt, JSON lines) is incomplete, and its times come from several clocks. Its verdict is
 Violated or OK only if the log proves it. Otherwise it is Unknown, and the report names the line that would decide it.
---skew sets how far the hosts' clocks may differ (docs/verdicts.md).
+--skew sets how far the hosts' clocks may differ (docs/incidents.md).
 
 The exit code is 1 if there is any finding, which includes every violated verdict. Volume counters (grants, attempts,
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except a max_holders of

@@ -33,7 +33,7 @@
 //   - A row without a lock refers to the worker's most recent lock. A renewal without until or ttl lasts as long as the
 //     previous lease.
 //
-// docs/verdicts.md explains how holds are derived from a worker's rows. These are the rarer cases:
+// docs/incidents.md explains how holds are derived from a worker's rows. These are the rarer cases:
 //
 //   - Any event name in a row with the hold's token counts as work, unless it describes failing, waiting or stopping,
 //     or is longer than 40 bytes. If the log names locks, a row of work must name the lock or the token.

@@ -43,7 +43,7 @@
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd
-// have dates (docs/spellings.md). In GCViewer's export, and in a column with a name such as time,
+// have dates (docs/your-data.md). In GCViewer's export, and in a column with a name such as time,
 // the stamp is the start or the end, whichever makes fewer pauses overlap.
 //
 // Numeric dates such as 03/04/26 may fit several orders. In a table or a service's log, an order is dropped if it makes
