@@ -233,7 +233,7 @@ func ExampleExplain() {
 	//     58.284 s  Its clock steps by -1.125 s.
 	//     59.023 s  C3's write with token 14 is applied meanwhile.
 	//     61.048 s  It sends its write with token 11, 14.361 s after its lease expired.
-	//     61.064 s  Its write arrives with no live lease and is refused: the resource has seen token 14, which is newer than 11.
+	//     61.064 s  Its write arrives with no live lease and is refused: the store has seen token 14, which is newer than 11.
 	//     61.064 s  C2 asks to release the lock; the lock service refuses, because its lease has ended.
 	//               For 12.684 s both C2 and C1 believed that they held the lock.
 	//               For 3.300 s both C2 and C3 believed that they held the lock.

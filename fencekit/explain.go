@@ -247,10 +247,14 @@ func (n *narrator) own(e trace.Event, g *lease.Grant) {
 	switch e.Kind {
 	case trace.KindPause:
 		length, _ := e.Duration("for")
-		n.say(e.At, "Its thread is paused for %s, until %s.", span(length), instant(e.At+length))
+		n.say(e.At, "%s is paused for %s, until %s.", e.Actor, span(length), instant(e.At+length))
 	case trace.KindClockStep:
 		by, _ := e.Duration("by")
-		n.say(e.At, "Its clock steps by %s%s.", map[bool]string{true: "-", false: "+"}[by < 0], span(by.Abs()))
+		direction := "forward"
+		if by < 0 {
+			direction = "back"
+		}
+		n.say(e.At, "%s's clock steps %s by %s.", e.Actor, direction, span(by.Abs()))
 	case trace.KindCheck:
 		n.check(e, g)
 	case trace.KindAbort:
@@ -262,7 +266,7 @@ func (n *narrator) own(e trace.Event, g *lease.Grant) {
 		if ended, what := over(g, e.At); ended {
 			how = fmt.Sprintf("%s after its lease %s", span(e.At-g.Ended), what)
 		}
-		n.say(e.At, "It sends its write with token %d, %s.", g.Token, how)
+		n.say(e.At, "%s sends its write with token %d, %s.", e.Actor, g.Token, how)
 	}
 }
 
@@ -285,7 +289,7 @@ func (n *narrator) check(e trace.Event, g *lease.Grant) {
 	case ended && g.How != lease.Expired:
 		truth = fmt.Sprintf(", but it really %s %s ago", what, span(e.At-g.Ended))
 	case real == believed:
-		truth = ", which is right"
+		truth = ", which is correct"
 	case real > 0:
 		truth = fmt.Sprintf(", but really %s are left", span(real))
 	default:
@@ -295,7 +299,7 @@ func (n *narrator) check(e trace.Event, g *lease.Grant) {
 	if believed <= 0 {
 		sees = fmt.Sprintf("a lease that expired %s ago", span(-believed))
 	}
-	n.say(e.At, "It checks its clock and sees %s%s: %s.", sees, truth, n.decision(e, believed, real))
+	n.say(e.At, "%s checks its clock and sees %s%s. %s.", e.Actor, sees, truth, n.decision(e, believed, real))
 }
 
 // decision says what a check decides and why, given the believed and the real remaining time.
@@ -305,15 +309,16 @@ func (n *narrator) decision(check trace.Event, believed, real time.Duration) str
 	byMargin := err == nil && aborted == (believed <= margin)
 	switch {
 	case !byMargin && aborted:
-		return "the changed model aborts"
+		return "The changed model aborts"
 	case !byMargin:
-		return "the changed model goes on"
+		return "The changed model goes on"
 	case aborted:
-		return fmt.Sprintf("not above the margin of %v, so it aborts", margin)
+		return fmt.Sprintf("That is not above the margin of %v, so it aborts", margin)
 	case real <= margin:
-		return fmt.Sprintf("above the margin of %v, so it goes on; with a correct clock it would have aborted", margin)
+		return fmt.Sprintf("That is above the margin of %v, so it goes on; with a correct clock it would have aborted",
+			margin)
 	}
-	return fmt.Sprintf("above the margin of %v, so it goes on", margin)
+	return fmt.Sprintf("That is above the margin of %v, so it goes on", margin)
 }
 
 // service tells what the lock service does meanwhile.
@@ -368,18 +373,18 @@ func (n *narrator) arrives(e trace.Event, hold string) {
 		}
 		return
 	}
-	lives := "a live lease"
+	who, when := lease.ClientName(f.w.Client), "in time"
 	if !f.w.Live {
-		lives = "no live lease"
+		when = "after its lease has ended"
 		if f.w.Promised {
-			lives += ", although it was promised for longer"
+			when += " early"
 		}
 	}
 	if !f.applied() {
-		n.say(e.At, "Its write arrives with %s and is refused: %s.", lives, n.reason(f))
+		n.say(e.At, "%s's write arrives %s, and is refused: %s.", who, when, n.reason(f))
 		return
 	}
-	n.say(e.At, "Its write arrives with %s and is applied %s.", lives, n.replaced(f))
+	n.say(e.At, "%s's write arrives %s. It is applied %s.", who, when, n.replaced(f))
 }
 
 // reason says why the resource refuses a write.
@@ -399,14 +404,14 @@ func (n *narrator) replaced(f *fate) string {
 	who := lease.ClientName(f.over.Client)
 	switch {
 	case !f.met():
-		return fmt.Sprintf("over its own value of token %d", f.over.Token)
+		return fmt.Sprintf("over its own value (token %d)", f.over.Token)
 	case f.destroyed():
-		return fmt.Sprintf("over %s's value of the newer token %d: that work is destroyed", who, f.over.Token)
+		return fmt.Sprintf("over %s's newer value (token %d), so that work is destroyed", who, f.over.Token)
 	case f.newer() && f.sameToken():
 		return fmt.Sprintf("over %s's value of the same token %d, whose grant is newer: nobody can tell the two apart",
 			who, f.over.Token)
 	case f.newer():
-		return fmt.Sprintf("over %s's value of the lower token %d, whose grant is newer all the same", who,
+		return fmt.Sprintf("over %s's value of the lower token %d, which was granted later", who,
 			f.over.Token)
 	case f.sameToken():
 		return fmt.Sprintf("over %s's value of the same token %d: nobody can tell the two apart", who, f.over.Token)
@@ -414,7 +419,7 @@ func (n *narrator) replaced(f *fate) string {
 		return fmt.Sprintf("over %s's value of token %d, written after this client's read: that update is lost", who,
 			f.over.Token)
 	}
-	return fmt.Sprintf("over %s's older value of token %d", who, f.over.Token)
+	return fmt.Sprintf("over %s's older value (token %d)", who, f.over.Token)
 }
 
 // letsGo tells the end of the hold and what its release does.

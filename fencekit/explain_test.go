@@ -119,7 +119,8 @@ func TestStoriesAsTold(t *testing.T) {
 	for _, words := range []string{
 		"asks for the lock", "after waiting for", "Its thread is paused", "The lease expires", "now both C", "all believe that they hold it", "Its clock steps", "It checks its clock",
 		"so it aborts", "so it goes on", "It sends its write", "is applied meanwhile", "that work is destroyed", "as the first value",
-		"is refused: the resource has seen token", "has already been used for a write", "the lock service does not honour its lease",
+		"is refused: the store has seen token", "has already been used for a write",
+		"the lock service does not honour its lease",
 		"a newer holder has already read", "of the same token", "that update is lost", "frees the lease of", "releases the lock.",
 		"the lock service refuses", "and the lease with it", "The run ends while", "both C", "but really", "which is right", "over its own value", "older value",
 		"still believes that it holds the lock, until",

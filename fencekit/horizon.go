@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
+	"fence/internal/textutil"
 )
 
 // HorizonCheck says how the runs of an experiment end, and what the horizon hides. See [Experiment.ChooseEnd].
@@ -195,8 +196,8 @@ func (b bias) describe(several bool) string {
 	} else if several {
 		about = "up to about"
 	}
-	return fmt.Sprintf("Attempts still running when a trial ends are not counted, which misses %s %.0f %% of the %s%s",
-		about, max(0, 100*size), what, where)
+	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s, because the trial ends first",
+		textutil.Capitalize(about), max(0, 100*size), what, where)
 }
 
 // finishedNote is the part of a caption that names the rule [lease.EndFinish].

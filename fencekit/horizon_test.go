@@ -147,7 +147,7 @@ func TestOneTableHasOneRule(t *testing.T) {
 func TestATableThatCutsKeepsItsCellsAndCaption(t *testing.T) {
 	e, checks := withSettings(t, "lease=10s")
 	auto := frame.Must(Compare(t.Context(), e))
-	if got := (*checks)[0].Note; !strings.Contains(got, "about 8 % of the") {
+	if got := (*checks)[0].Note; !strings.Contains(got, "About 8 % of the") {
 		t.Errorf("the note is %q", got)
 	}
 	e.Params.End = lease.EndCut
@@ -223,7 +223,7 @@ func TestWarningsAboutTheHorizon(t *testing.T) {
 		"step-every=1h":                                 "gives 0 steps",
 		"step-every=lognormal(1s,4)":                    "step-every",
 		"step-every=1h clock=monotonic":                 "",
-		longPause + "end=cut":                           "about 100 % of the",
+		longPause + "end=cut":                           "About 100 % of the",
 		longPause:                                       "",
 		"pause=pareto(1ms,0.9)":                         "infinite mean",
 		"pause=100h":                                    "still cut off",

@@ -246,15 +246,15 @@ func (x *judgedRun) why(p Phenomenon, f *found) string {
 	switch p {
 	case Destroyed, SameToken:
 		o := &x.timeline.Grants[f.other]
-		out += fmt.Sprintf("; its write arrives at %s over the value of %s, token %d", instant(w.Arrive),
+		out += fmt.Sprintf(". Its write arrives at %s and overwrites the value of %s (token %d)", instant(w.Arrive),
 			lease.ClientName(o.Client), o.Token)
 		switch {
 		case p == SameToken:
-			out += ": no fence tells the two apart"
+			out += ". No fence can distinguish the two"
 		case f.fenced:
-			out += ", and destroys it; under fencing the same write is refused"
+			out += ". With fencing, the same write is refused"
 		default:
-			out += ", and destroys it, under fencing as well"
+			out += ", even with fencing"
 		}
 	case Overlap:
 		o := &x.timeline.Grants[f.other]

@@ -93,7 +93,7 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 	legend := []string{`"Leaderless" is the median time without a leader after a crash.`}
 	if a.KnowsStale() {
 		all = append(all, staleTable(a))
-		legend = append(legend, "A stale write reaches the store after another leader has taken over.",
+		legend = append(legend, "A write is called stale if it reaches the store after another leader has taken over.",
 			`"Writes each" is the number of stale writes per incident. A "look" is an expiry check.`,
 			"A fence stops all stale writes only if each new leader raises the store's token before it starts work.")
 	}

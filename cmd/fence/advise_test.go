@@ -143,7 +143,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
 		"--preset sqs --section jobs.csv": "The lease of 30 min is lost about once a year. " +
 			"The estimate is rough: the lease may be lost 5.6 times a year. " +
-			"The lease does not hold: it is lost to sections that are too long, about once a year",
+			"The lease does not hold: it is lost to jobs that run too long, about once a year",
 	} {
 		out := strings.Join(strings.Fields(fine(t, words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {
@@ -181,6 +181,18 @@ func TestParseRate(t *testing.T) {
 	} {
 		if got, err := parseRate(text); got != want || (err != nil) != (want == 0) {
 			t.Errorf("%s: got %v, %v; want %v", text, got, err, want)
+		}
+	}
+}
+
+func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "p.csv", "start,pause_ms\n2026-12-01T00:00:00Z,100\n2026-12-11T00:00:00Z,20000\n")
+	mentions(t, fence("advise", "--pauses", "p.csv").errors, "--recorded 240h0m0s")
+	for recorded, want := range map[string]bool{"24h": true, "240h0m0s": false} {
+		out := fine(t, "advise", "--pauses", "p.csv", "--recorded", recorded, "--brief")
+		if strings.Contains(out, "its rows span") != want {
+			t.Errorf("--recorded %s: got\n%s", recorded, out)
 		}
 	}
 }

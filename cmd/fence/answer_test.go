@@ -82,7 +82,7 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
 		"run mutex/coordinator --until 3ms":     "In this unfinished run, ",
-		"run partition --explore":               "Over all orders, 2 of 5 expectations are violated",
+		"run partition --explore":               "Over all orders of events, 2 of 5 expectations are violated",
 		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
 	} {
 		if r := fence(words(args)...); !strings.HasPrefix(r.out, want) {
@@ -112,6 +112,7 @@ func TestScreensHideNoDamage(t *testing.T) {
 	for line, want := range map[string]string{
 		"grid --vary rmw=false,true":                          "with fencing and rmw true, an update is lost 163 times",
 		"margin --postures check+fencing,check --trials 2000": "No margin stops all the damage",
+		"margin --trials 2000 --margins 0s..2s/50ms":          " 2.00 s ",
 		"margin --trials 5":                                   "5 trials are too few",
 		"margin --trials 2000 --margins 0s,9s":                "Only a margin that aborts every write",
 		"compare --postures unprotected,check --trials 5":     "5 trials are too few",

@@ -54,6 +54,7 @@ func programCommand(a *app, name, short string, answer screens.TableAnswer, buil
 	own func(*atomicity.Program) (frame.Frame, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: name + " [FILE]", Short: short, Long: short + ".\n\n" + programHelp, Args: optionalFile}
 	o := addOutput(a, cmd, tableForms...)
+	addBrief(o, cmd)
 	o.all = true
 	cmd.RunE = o.running(func(args []string) error {
 		if len(args) == 0 {

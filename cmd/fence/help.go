@@ -247,13 +247,18 @@ func describeFlag(f *pflag.Flag) [2]string {
 	return flagRow(f, usage)
 }
 
+// defaultAnnotation holds the default that the help shows, if the flag's own value is not the whole truth.
+const defaultAnnotation = "default"
+
 // flagRow returns a flag with its argument, and a usage with the flag's default.
 func flagRow(f *pflag.Flag, usage string) [2]string {
 	argument, _ := pflag.UnquoteUsage(f)
 	placeholders := map[string]string{"int": "N", "float": "X", "string": "TEXT", "duration": "TIME", "bool": " "}
 	argument = cmp.Or(placeholders[argument], strings.ToUpper(argument))
 	usage = textutil.Capitalize(usage)
-	if !slices.Contains([]string{"", "[]", "false", "0"}, f.DefValue) {
+	if shown := f.Annotations[defaultAnnotation]; shown != nil {
+		usage += " [" + shown[0] + "]"
+	} else if !slices.Contains([]string{"", "[]", "false", "0"}, f.DefValue) {
 		usage += " [" + f.DefValue + "]"
 	}
 	return [2]string{strings.TrimSpace(flagName(f) + " " + argument), usage}

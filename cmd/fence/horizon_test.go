@@ -40,7 +40,7 @@ func TestFilesRecordThatHoldsWereFinished(t *testing.T) {
 			if err != nil || strings.Contains(string(meta), `"end": "finish"`) != want {
 				t.Errorf("%s --end %s: %v, %.600s", line, end, err, meta)
 			}
-			if strings.Contains(r.errors, "misses about 100 %") == want {
+			if strings.Contains(r.errors, "100 % of the unlocked") == want {
 				t.Errorf("%s --end %s: the warnings are %q", line, end, r.errors)
 			}
 		}
@@ -59,7 +59,7 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "which misses about 8 % of the unlocked writes; --end finish counts them."
+	const note = "8 % of the unlocked writes are not counted, because the trial ends first; --end finish counts them."
 	r := fence("compare", "--lease", "10s", "--trials", "5")
 	mentions(t, r.out, note)
 	if r.errors != "" {

@@ -49,7 +49,8 @@ func sections() []section {
 		{"drift", "A margin absorbs drift, but not steps", fencekit.DriftTrials},
 		{"margin", "The expiry check by margin", 80},
 		{"lease-margin", "Lease and margin together", 40}, {"failover", "A lock service that fails over", 150},
-		{"failover-two-writes", "What strict fencing costs: two writes a hold", 150}, {"control", "The control", fencekit.ControlTrials},
+		{"failover-two-writes", "The cost of strict fencing with two writes per lease", 150},
+		{"control", "The control", fencekit.ControlTrials},
 		{"read-modify-write", "Sections that read, modify and write", 150},
 		{"published", "Gaps and errors in the published text", 20_000},
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -118,7 +119,7 @@ func (x *explainer) explainAttempt(m *model) error {
 			return x.o.pictureOf(views.OriginOf(e, frame.Frame{}), figure, err)
 		}
 		if x.o.wantsBrief() {
-			screen.Detail = rare.about
+			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
 			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, e.Describe())
 			if m.hasUsualParams() && !isRare(e) && e.Postures[0] == lease.Unprotected {
 				screen.More += fmt.Sprintf(" To see the whole trial: fence lanes --seed %d", e.Seed)

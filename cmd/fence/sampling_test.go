@@ -82,7 +82,7 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 			if r.code != exitFine || strings.Contains(r.out, "NaN") {
 				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.code, r.out, r.errors)
 			}
-			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if the assumed distributions are right")
+			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if very long faults are as rare")
 		}
 	}
 }
@@ -268,7 +268,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		r := stopped(t, words(line+oneLongPause+"--sampling rare")...)
-		mentions(t, r.out, "interrupted after", "weighted trials. They hold only if", "work destroyed")
+		mentions(t, r.out, "interrupted after", "corrected for that. They hold only if", "work destroyed")
 	}
 	r := stopped(t, words("trials --trials 1000000 -f json"+oneLongPause+"--sampling rare")...)
 	if !json.Valid([]byte(r.out)) {

@@ -83,6 +83,7 @@ func tableCommand(a *app, name, short string, answer screens.TableAnswer,
 	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
 	o := addOutput(a, cmd, tableForms...)
 	o.all = true
+	addBrief(o, cmd)
 	cmd.RunE = o.running(func([]string) error { return o.answered(answer)(run()) })
 	return cmd
 }

@@ -49,6 +49,7 @@ The file is YAML. "exam" names the built-in exercise; "fence snapshot solve exam
 	o := addOutput(a, cmd, exerciseForms...)
 	question := cmd.Flags().Bool("question", false, "pictures: draw the question, without marking spurious tokens")
 	addAll(o, cmd, "show every outcome")
+	addBrief(o, cmd)
 	addLook(o, cmd, "question")
 	cmd.RunE = o.running(func(args []string) error {
 		file, err := a.open(args[0])

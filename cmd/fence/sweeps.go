@@ -71,6 +71,10 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 	for _, name := range m.sets {
 		m.flags.Lookup(name).Hidden = true
 	}
+	if s.drawn > 0 {
+		shownDefault := fmt.Sprintf("%d; CSV and JSON: %d", s.drawn, s.trials)
+		_ = m.flags.SetAnnotation("trials", defaultAnnotation, []string{shownDefault}) // addModel has added the flag
+	}
 	forms := tableForms
 	if cmd.Name() == "grid" {
 		forms = gridForms
@@ -90,8 +94,12 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 	cmd.Args = noArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
 		if given := givenOf(m.flags, m.sets...); given != nil {
-			return fmt.Errorf("--%s cannot be given to %s, which sets that parameter itself", given[0],
-				cmd.CommandPath())
+			instead := ""
+			if m.flags.Lookup(given[0]+"s") != nil {
+				instead = "; list the values with --" + given[0] + "s"
+			}
+			return fmt.Errorf("--%s cannot be given to %s, which sets that parameter itself%s", given[0],
+				cmd.CommandPath(), instead)
 		}
 		if names := m.expressions(); m.print && len(m.varied()) > 0 && names != nil {
 			return fmt.Errorf("--print-params cannot write the expression of --%s, which depends on the row; "+

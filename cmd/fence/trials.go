@@ -170,7 +170,7 @@ func (o *output) listTrials(e *fencekit.Experiment, f frame.Frame, err error, co
 	case isRare(e):
 		answer = views.RareTrialsAnswer(&e.Params)
 	case err == nil && !o.isData():
-		screen := screens.Trials(f, counter)
+		screen := screens.Trials(f, counter, e.Trials)
 		if o.wantsBrief() {
 			o.a.finished()
 			return o.writeBrief(screen)

@@ -63,7 +63,7 @@ func (s *Story) summarise() {
 	if h.doubt != nil && h.doubt.weakest.across && h.doubt.weakest.margin > 0 {
 		say(h.pick(
 			"Every finding stands unless the hosts' clocks differ by more than %s.",
-			"The findings assume that the hosts' clocks differ by no more than %s."),
+			"The findings hold as long as the hosts' clocks differ by no more than %s."),
 			about(h.doubt.weakest.margin))
 		s.Doubts = append(s.Doubts, s.Summary[len(s.Summary)-1]) // the digest has it among the assumptions
 	}
@@ -175,14 +175,14 @@ func (h *history) sayClosest(c *CloseCall) string {
 	said := fmt.Sprintf(h.pick(
 		"Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks "+
 			"tokens (%s).",
-		"Closest call: %[3]s arrived at %[2]s. Without a fence, a further delay of %[1]s would have "+
-			"destroyed %[4]s (%[5]s)."),
+		"Closest call: %[3]s arrived at %[2]s. Had it arrived %[1]s later, it would have "+
+			"overwritten %[4]s, unless the store is fenced (%[5]s)."),
 		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
 	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
 			said += fmt.Sprintf(h.pick(
 				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
-				" To cause this damage, %s would have had to pause for %s, until after its lease expired."),
+				" A pause of %s also delays its release of the lock, so it would have to last %s to do the same."),
 				g.Holder, about(c.Delay+wait))
 		}
 	}
@@ -380,7 +380,8 @@ func (s *Story) protectionsIn(marks uint8) string {
 	if s.Tried > 0 {
 		check += " with a margin of " + exactly(s.Tried)
 	}
-	all := []string{1: check, "a fence on writes", "a fence raised at the grant", "validation at the lock service"}
+	all := []string{1: check, "a fence on writes", "a fence that learns each new token at once",
+		"asking the lock service about each write"}
 	var phrases []string
 	for i := 1; i < len(s.Guards); i++ {
 		if marks&(1<<i) != 0 {

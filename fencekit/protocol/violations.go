@@ -87,7 +87,7 @@ func (f *Family) shares(rows []cost, runs int) []frame.Column {
 	undecided := func(r cost) int64 { return int64(runs - r.sums[verdicts[0].at].N) }
 	columns := []frame.Column{
 		frame.ColumnOf("unfinished_runs", rows, func(r cost) int64 { return int64(runs - r.ended) }).WithMeta(
-			frame.Meta{Meaning: "runs that did not come to their end, and are left out of the means"}),
+			frame.Meta{Meaning: "runs that did not end, and are left out of the means"}),
 		frame.ColumnOf("undecided_runs", rows, undecided).WithMeta(
 			frame.Meta{Meaning: "runs that show neither that promises were kept nor that one was broken, and are left out of violated_pct"}),
 	}

@@ -127,6 +127,10 @@ func (r *reading) stops() (Stops, error) {
 	if s.Over, err = r.over(s.Stops); err != nil {
 		return Stops{}, err
 	}
+	if spanned := timeSpanned(s.Stops); r.format == nil && spanned/2 > s.Over {
+		r.doubts = append(r.doubts, fmt.Sprintf("%s: its rows span %v, but the recorded time is given as %v; "+
+			"unless the recording has gaps, the rates are too high", r.Name, spanned.Round(time.Second), r.Recorded))
+	}
 	r.cautions()
 	s.Doubt = r.doubt(&s)
 	s.Omitted = r.omitted
@@ -136,6 +140,14 @@ func (r *reading) stops() (Stops, error) {
 		s.Remarks = append(s.Remarks, r.Name+": "+strings.Join(r.remarks, "; "))
 	}
 	return s, nil
+}
+
+// timeSpanned returns the time from the first stop to the last, or 0 if they have no times.
+func timeSpanned(sorted []Stop) time.Duration {
+	if len(sorted) == 0 {
+		return 0
+	}
+	return sorted[len(sorted)-1].At - sorted[0].At
 }
 
 // over returns the time observed. Stops of unknown length add their least to the running time, which errs towards a higher rate.
@@ -153,6 +165,9 @@ func (r *reading) over(stops []Stop) (time.Duration, error) {
 	case r.Recorded <= 0 && r.elapsed <= 0 && r.unreadDate != nil:
 		const format = "its dates do not show how long it ran: %w, or state that time with --recorded"
 		return 0, fmt.Errorf(format, r.unreadDate)
+	case r.Recorded <= 0 && r.elapsed <= 0 && timeSpanned(stops) >= time.Minute:
+		return 0, fmt.Errorf(`does not say how long the recording lasted; its rows span %v, so if that is all, add `+
+			`the line "# recorded: %[1]v" or give --recorded %[1]v`, timeSpanned(stops).Round(time.Second))
 	case r.Recorded <= 0 && r.elapsed <= 0:
 		return 0,
 			errors.New(`does not say how long the recording lasted; add a line such as "# recorded: 24h", or ` +

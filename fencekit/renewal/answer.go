@@ -42,7 +42,8 @@ func (a *Advice) verdictOnCounted() string {
 	case lost.Estimate == 0 && a.doubted():
 		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, but it may still be lost %s (95 %%).",
+		return fmt.Sprintf("The recording cannot say whether the lease holds: it shows no loss, but is "+
+			"too short to rule out a loss %s (95 %%).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
 		return fmt.Sprintf("The lease holds for the causes that were considered: nothing recorded loses it, "+
@@ -135,7 +136,7 @@ func (a *Advice) Proposal() (text, price string) {
 	if then.Lost.High == 0 {
 		figure = "Work of the given length never outlasts them."
 	} else if then.Lost.Low == then.Lost.High {
-		figure = "With the given work, they lose the lease " + ratetext.Often(then.Lost.High) + "."
+		figure = "With jobs of these lengths, the lease is then lost " + ratetext.Often(then.Lost.High) + "."
 	}
 	text = "These settings"
 	if same {
@@ -224,7 +225,7 @@ func (a *Advice) Sentence() string {
 			"or happen about every %s", ratetext.Years(1/now.Estimate))
 	}
 	if now.High > 1.05*now.Estimate {
-		text += fmt.Sprintf(". One may happen as often as every %s (%s)", ratetext.Years(1/now.High),
+		text += fmt.Sprintf(". At worst, expect one every %s (%s)", ratetext.Years(1/now.High),
 			ratetext.Often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
@@ -254,8 +255,8 @@ func (a *Advice) withoutLongPauses() string {
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}
-	return fmt.Sprintf("%s. There was no pause of %s in %s, which shows only that "+
-		"stale writes happen no more often than every %s.%s",
+	return fmt.Sprintf("%s. No pause reached %s in %s. "+
+		"A stale write could still happen as often as every %s.%s",
 		opening, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
 }
 

@@ -47,11 +47,12 @@ func firstPresets() []Preset {
 		Note:   "OpenShift uses client-go, with settings that survive an API server outage of one minute.",
 		Token:  noLeaseToken,
 	}, {
-		Name: "etcd", Title: "etcd, a session of package concurrency",
+		Name: "etcd", Title: "etcd with Go's concurrency.Session",
 		Lease:  Lease{Lasts: 60 * second, Retry: 20 * second, Renewals: 3, Look: every("500ms"), Served: true, Replicas: 3, system: etcd},
 		Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/session.go",
-		Note:   "The client renews after a third of the TTL. The program must stop when the session is done.",
-		Token:  "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
+		Note: "The client renews after a third of the TTL. Your program must stop its work when " +
+			"Session.Done() fires.",
+		Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 	}, {
 		Name: "redlock", Title: "Redlock, redsync",
 		Lease: Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true, Replicas: 3,
@@ -132,8 +133,9 @@ func laterPresets() []Preset {
 		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
 		Note: "Celery never extends the visibility timeout. " +
 			"Its default of 30 min applies only to queues that it creates; other queues default to 30 s. " +
-			"--section is the time from receiving a task to its end, with the wait for a free process or an ETA; " +
-			"the preset's 1 min is only an example.",
+			"Set --section to the time from receiving a task to finishing it, including any wait for a " +
+			"worker or an ETA. " +
+			"The preset's 1 min is only an example.",
 		Token: "Celery provides no fencing token. Make the task safe to run twice, or let the store issue a token.",
 	}}
 }

@@ -142,7 +142,7 @@ func (l *Lease) Phrase() string {
 	if named("retry", l.Retry); l.Work.IsZero() {
 		named("section", l.Section)
 	} else {
-		parts.add("sections of %v", l.Work)
+		parts.add("job length %v", l.Work)
 	}
 	named("max.poll.interval.ms", l.MaxSection)
 	named("lock-delay", l.Delay)

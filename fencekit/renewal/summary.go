@@ -125,9 +125,9 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case c != &t.pauses && t.pauses.records != nil:
 		return text + ". The recording has " + frame.Grouped(int64(n)) + "."
 	case n == 1:
-		return text + ". The recording has one, and all estimates are based on it."
+		return text + ". One recorded value is that long, and all estimates rest on it."
 	default:
-		return text + ". The recording has " + frame.Grouped(int64(n)) + ", and all estimates are based on them."
+		return text + ". The recording has " + frame.Grouped(int64(n)) + " that long, and all estimates rest on them."
 	}
 }
 
@@ -202,7 +202,7 @@ func (t *trial) tooLong(limit time.Duration, name string) string {
 	case share < 1e-9:
 		return fmt.Sprintf("Hardly any section is longer than %s, %s.", name, Span(limit))
 	case share < 0.01:
-		return fmt.Sprintf("One section in %s is longer than %s, %s.", Yearly(1/share), name, Span(limit))
+		return fmt.Sprintf("One job in %s is longer than %s, %s.", Yearly(1/share), name, Span(limit))
 	}
 	return fmt.Sprintf("Of all sections %s %% are longer than %s, %s.", Yearly(100*share), name, Span(limit))
 }
@@ -219,8 +219,8 @@ func (a *Advice) remarks() (all []string) {
 	all = append(all, a.Lease.Work.Remarks()...)
 	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
 		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
-		all = append(all, "the work is assumed to run back to back, all year; to use its real frequency, give "+
-			"--section a file of durations with a line such as \"# recorded: 720h\"")
+		all = append(all, "the work is assumed to run back to back, all year; if it does not, give --section a "+
+			"file of durations that states its period, as in \"# recorded: 720h\"")
 	}
 	return all
 }

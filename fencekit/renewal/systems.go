@@ -296,7 +296,8 @@ func grantPatroni(l *Lease, changed *lines) {
 		}
 	}
 	if l.Lasts != asked.Lasts || l.Retry != asked.Retry || l.Deadline != asked.Deadline {
-		changed.add("From 3.2 on Patroni makes these settings ttl %v, loop_wait %v and retry_timeout %v. The figures use these.",
+		changed.add("From 3.2 on Patroni makes these settings ttl %v, loop_wait %v and retry_timeout %v. "+
+			"The figures use these.",
 			l.Lasts, l.Retry, l.Deadline)
 	}
 }
@@ -310,7 +311,7 @@ var sqs = &system{
 		}
 	},
 	paste: one("broker_transport_options = {'visibility_timeout': LEASE}\n"+
-		"# A queue that exists keeps its own. Set that too: VisibilityTimeout=LEASE", inSeconds),
+		"# An existing queue keeps its old timeout, so also set VisibilityTimeout=LEASE", inSeconds),
 	destination: "This goes into Celery's configuration.",
 	unseen:      "SQS can also deliver a message twice without any timeout.",
 }

@@ -17,7 +17,9 @@ func (s *Solution) Steps() []string {
 	x := s.x
 	steps := sliceutil.Map(x.channels(x.spurious), func(c int) string {
 		sender := x.net.Edges[c].From
-		return fmt.Sprintf("The token on %s is spurious. A node sends tokens only when it saves, and %s has not saved: it is not the initiator, "+
+		return fmt.Sprintf("The token on %s is spurious. A node sends tokens (snapshot markers) only "+
+			"when it saves its state. "+
+			"%s has not saved: it is not the initiator, "+
 			"and no token has reached it on %s. That token is removed.", x.channel(c), x.name(sender), textutil.Join(sliceutil.Map(x.into(sender), x.channel), "or"))
 	})
 	if steps == nil {
@@ -34,7 +36,8 @@ func (s *Solution) Steps() []string {
 	if s.races != nil {
 		assumption += ", and the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel), "and") + " arrive after their receiver has saved"
 	}
-	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. Each adds up to %d.", len(s.Outcomes), total),
+	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. In "+
+		"each, the saved states and messages add up to %d.", len(s.Outcomes), total),
 		assumption+".")
 }
 

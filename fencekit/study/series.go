@@ -75,7 +75,7 @@ func (f Figure) Intervals(how string) Figure {
 }
 
 // Numbers sets whether the values are written above bars or in the cells of a heat map. They are by default, except
-// under contours. Numbers that do not fit are always left out.
+// under contours. Numbers that do not fit are left out, except above bars that are too short to see.
 func (f Figure) Numbers(show bool) Figure {
 	return f.with("Numbers", hasNumbers, func(f *Figure) { f.numbers = &show })
 }

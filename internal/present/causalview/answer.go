@@ -20,7 +20,7 @@ func (h *Log) Answer() string {
 		return screen.Answer
 	}
 	var most time.Duration
-	answer := "The timestamps agree with the order of the " + frame.Counted(len(h.log.Events), "event") + "."
+	answer := "No timestamp contradicts the order of the " + frame.Counted(len(h.log.Events), "event") + "."
 	for _, x := range h.order.Contradictions() {
 		if x.By <= most {
 			continue
@@ -57,7 +57,7 @@ func (h *Log) Brief() *document.Brief {
 			sliceutil.Map(shown, func(k int) document.Cell { return document.Cell{Text: row[k]} }))
 	}
 	b := &document.Brief{Answer: h.Answer(), Body: []document.Block{listing}, Ran: h.About(),
-		More: "--all shows each event's details, and lanes. --why EVENT shows its causes."}
+		More: "--all adds details and a timeline. --why EVENT shows the causes of an event."}
 	if doubts := h.doubts(); len(doubts) > 0 {
 		b.Body = append(b.Body, document.Prose{firstNote(doubts)})
 	}

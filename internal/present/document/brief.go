@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/sliceutil"
 )
 
 // BriefWidth and BriefHeight are the size of the screen that a [Brief] fits, in columns and lines.
@@ -42,7 +43,7 @@ type Line struct {
 	Prefix   Text // such as "- "; wrapped lines are indented by its width
 	Text     Text // the line is left out if it is empty
 	Optional bool // may be left out to save room; never set it for a doubt
-	Drawing  bool // only repeats the text, so it is shown only on a terminal; it is cut and not wrapped
+	Drawing  bool // only repeats the text, so it is shown only on a terminal that is wide enough
 }
 
 // Sentences returns a plain line for each text.
@@ -71,14 +72,18 @@ func Doubt(label, text string) Line {
 }
 
 func (p Prose) layout(screen Screen) (lines []Text) {
+	isTooWide := func(l Line) bool {
+		return l.Drawing && slices.Concat(l.Prefix, l.Text).escaped().width() > screen.Width
+	}
+	draws := screen.Terminal && !slices.ContainsFunc(p, isTooWide) // a part of a drawing would mislead
 	for _, l := range p {
 		prefix, text := l.Prefix.escaped(), l.Text.escaped()
 		switch {
 		case text.width() == 0:
 		case !l.Drawing:
 			lines = append(lines, text.hang(prefix, screen.Width)...)
-		case screen.Terminal:
-			lines = append(lines, slices.Concat(prefix, text).cut(screen.Width))
+		case draws:
+			lines = append(lines, slices.Concat(prefix, text))
 		}
 	}
 	return lines
@@ -184,7 +189,22 @@ func dropRows(blocks []Block, excess int) bool {
 		return false
 	}
 	short := *longest
-	short.Rows = short.Rows[:max(leastRows, len(short.Rows)-excess)]
+	short.Rows, short.Keep = nil, nil
+	size := max(leastRows, len(longest.Rows)-excess)
+	keep := sliceutil.Distinct(longest.Keep)
+	keep = keep[:min(len(keep), size)]
+	others := size - len(keep)
+	for i, row := range longest.Rows {
+		switch {
+		case slices.Contains(keep, i):
+			short.Keep = append(short.Keep, len(short.Rows))
+		case others == 0:
+			continue
+		default:
+			others--
+		}
+		short.Rows = append(short.Rows, row)
+	}
 	short.Omitted += len(longest.Rows) - len(short.Rows)
 	blocks[at] = &short
 	return true

@@ -18,7 +18,8 @@ type Listing struct {
 	Columns []Column
 	Rows    [][]Cell // each has a cell for every column
 	Indent  int
-	Omitted int // the number of further rows, which a line below the table reports
+	Omitted int   // the number of further rows, which a line below the table reports
+	Keep    []int // the rows that the answer is about, which are the last to be cut
 }
 
 // A Column describes a column of a [Listing].

@@ -17,8 +17,8 @@ func saysPauses(v *views.View) string {
 	last := v.Rows() - 1
 	return paragraph("A check detects a pause that came before it, but not one between the check and the send.",
 		"Without a margin, "+appliedAndDestroyed(v, none),
-		fmt.Sprintf("A margin of %s covers the usual time from the check to the arrival, so only such a pause "+
-			"can still make a write late.", marginOf(v, small)),
+		fmt.Sprintf("A write normally arrives within %s of the check. With that margin, only a pause after "+
+			"the check can make it late.", marginOf(v, small)),
 		"With that margin, "+appliedAndDestroyed(v, small),
 		fmt.Sprintf("A margin of %s aborted %s %% of the writes, and let %s through.", marginOf(v, last),
 			v.Plain("abort_pct", last), amount(v.Number("unlocked_applied", last), "unlocked write")))
@@ -54,7 +54,8 @@ func saysDelay(v *views.View) string {
 	return paragraph("A write that is sent in time can still arrive after its lease has ended.",
 		"With network delay alone and no protection, "+appliedAndDestroyed(v, u), others,
 		"With validation at the lock service, "+appliedAndDestroyed(v, validated),
-		fmt.Sprintf("No second holder is needed: %s had an unlocked write, while two clients held the lock at once %s.",
+		fmt.Sprintf("A write can be late even if nobody else holds the lock. Here %s had an unlocked write, "+
+			"and two clients held the lock at once %s.",
 			amount(v.Number("trials_unlocked_applied", u), "trial"), views.Often(v.Number("both_held", u))))
 }
 
@@ -74,7 +75,8 @@ func saysDrift(v *views.View) string {
 	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
 		"Without a margin, that happened to "+textutil.Join(slow, "and")+".",
 		"With a margin just above what the clock loses during one lease, it happened to "+amount(absorbed, "write")+".",
-		"A fast clock only aborts sooner. A clock step can be of any size, so a small margin hardly helps.",
+		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
+			"so a small margin hardly helps.",
 		fmt.Sprintf("Steps let %s pass without a margin, and %s with a margin of %s.", writes(v, "sent_over", steps[0]),
 			v.Count("sent_over", widest), marginOf(v, widest)))
 }
@@ -103,16 +105,18 @@ func costs(v *views.View) string {
 func (r *Report) saysPublished(v *views.View) string {
 	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
-	return paragraph("The published text says that each fault is enough to cause damage, but also that clock steps "+
+	return paragraph("The essay that we reproduce says that each fault is enough to cause damage, but "+
+		"also that clock steps "+
 		"alone break nothing.",
 		fmt.Sprintf("Here, clock steps alone led to %s, and %s destroyed newer work.",
 			amount(sources.Sum("unlocked_applied", "sources", "steps"), "unlocked write"),
 			amount(sources.Sum("work_destroyed", "sources", "steps"), "write")),
-		"For delay alone, the text reports 20 races in 48 trials. We take the 48 to be trials with an unlocked write.",
+		"For delay alone, the text reports 20 races in 48 trials. We assume it means that 48 trials had "+
+			"an unlocked write.",
 		fmt.Sprintf("Here there were %s and %s.", amount(delay.Number("both_held", u), "race"),
 			amount(delay.Number("trials_unlocked_applied", u), "such trial")),
 		"At the widest margin, the text finds no destroyed work, but its 80 trials are too few to see any.",
-		fmt.Sprintf("In %s trials at that margin, newer work was destroyed %s times per 80 trials.",
-			v.Plain("trials", 0), views.Short(80*v.Number("work_destroyed_per_trial", 0))),
+		fmt.Sprintf("In our %s trials at that margin, newer work was destroyed %s.",
+			v.Plain("trials", 0), views.Often(v.Number("work_destroyed", 0))),
 		"The text does not give its distributions, so ours were fitted to its figures.")
 }

@@ -72,8 +72,8 @@ func saysPostures(v *views.View) string {
 	}
 	strict, both := v.Find("posture", "strict"), v.Find("posture", "check+fencing")
 	return paragraph(
-		"Postures that let no write destroy newer work: "+without("work_destroyed")+".",
-		"Postures that applied no unlocked write at all: "+without("unlocked_applied")+".",
+		"Newer work was never destroyed with these postures: "+without("work_destroyed")+".",
+		"Every unlocked write was stopped with these postures: "+without("unlocked_applied")+".",
 		fmt.Sprintf("A check and a fence together aborted %s %% of the writes, and applied %s.",
 			v.Plain("abort_pct", both), amount(v.Number("unlocked_applied", both), "unlocked write")),
 		"Strict fencing refused "+writes(v, "refused", strict)+".", refusedLive(v, strict))
@@ -99,7 +99,7 @@ func saysSources(v *views.View) string {
 	}
 	others := ""
 	if harmless != nil {
-		others = "No write was unlocked " + textutil.Join(harmless, "or") + "."
+		others = "Every write arrived in time " + textutil.Join(harmless, "or") + "."
 	}
 	return paragraph("Each fault was first run without protection.",
 		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),

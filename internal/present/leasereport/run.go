@@ -173,9 +173,10 @@ func (r *Report) claims(ctx context.Context) error {
 		return err
 	}
 	f, err := claims.Frame(results)
-	says := fmt.Sprintf("%s. A structural or exact claim holds if our result equals the published one. A sampled "+
-		"claim holds if the published figure lies in the model's 99.9 %% prediction interval. The mean of 12 blocks "+
-		"of trials must also be within six standard errors of the stored mean. The column \"ours\" shows one block.",
+	says := fmt.Sprintf("%s. A published figure that does not depend on chance must equal ours. Any other must lie "+
+		"in the range of 99.9 %% of our results. To detect changes in the model, we also repeat each experiment 12 "+
+		"times. The average must be within six standard errors of a reference value that ships with Fence. "+
+		"The column \"ours\" shows one repetition.",
 		textutil.Capitalize(claims.Summary(results)))
 	t, from := views.Claims(results), views.Origin{Seed: &r.opt.Seed} // each claim has its own parameters
 	r.add("claims", claimsTitle, says, from, f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program)), t)

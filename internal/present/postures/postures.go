@@ -84,7 +84,7 @@ func olderToken(token, highest int64) Reason {
 		return Reason{Story: "a newer holder has already read the value"}
 	}
 	return Reason{
-		Story:   fmt.Sprintf("the resource has seen token %d, which is newer than %d", highest, token),
+		Story:   fmt.Sprintf("the store has seen token %d, which is newer than %d", highest, token),
 		Label:   fmt.Sprintf("token %d is older than %d", token, highest),
 		ByToken: true,
 	}

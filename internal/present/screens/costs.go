@@ -36,6 +36,7 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 		More: "--all shows the 95 % intervals, and the other measures."}
 	b.Answer, b.Detail = t.answer()
 	listing := t.labels(t.largest)
+	listing.Keep = []int{max(0, sliceutil.Count(t.largest, t.isMeasured)-1)} // the upper end of the range
 	var notes document.Prose
 	switch {
 	case options.Versus != "":
@@ -81,7 +82,9 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) co
 
 func (t costTable) name() string { return measureName(t.measure.Name) }
 
-func (t costTable) meaning() string { return sentence("%s: %s.", t.name(), t.measure.Meaning) }
+func (t costTable) meaning() string {
+	return sentence("measured: %s.", views.MeasureLabel(t.family.Name, t.measure))
+}
 
 func (t costTable) isMeasured(row int) bool { return !math.IsNaN(t.Number(t.measure.Name, row)) }
 

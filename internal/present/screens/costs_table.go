@@ -146,7 +146,7 @@ func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
 	}
 	return document.Glossary("A takeover lasts from the crash of a leader until the next one works.",
 		"In an overlap, two clients work as the leader.",
-		"A stale write is applied after another leader has taken over.")
+		"A write is called stale if it is applied after another leader has taken over.")
 }
 
 // versus returns the table and the answer for paired differences.

@@ -122,6 +122,8 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 		}
 		listing.Rows[k] = append(cells, answer[2])
 	}
+	counts := sliceutil.Map(byPosture[lead], t.count)
+	listing.Keep = []int{slices.Index(counts, slices.Min(counts)), slices.Index(counts, slices.Max(counts))}
 	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
 	if len(setup.Axes) > 1 {
 		b.More = "--all shows every row, more counters, and heat maps."

@@ -178,7 +178,7 @@ func (m measure) versusScreen() *document.Brief {
 		baseline = m.setting([]string{d.axis}, d.baseline)
 	}
 	b := &document.Brief{More: moreRows, Body: []document.Block{listing, document.Glossary(
-		fmt.Sprintf("The difference is in %s per trial, on the same seeds.", measureName(counter)))}}
+		fmt.Sprintf("Each row is compared with %s, on the same seeds.", baseline))}}
 	b.Answer, b.Detail = d.answer(m.Having(), measureName(counter), baseline, "trials")
 	return b
 }

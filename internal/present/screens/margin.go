@@ -36,6 +36,10 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 		}
 		listing.Rows = append(listing.Rows, cells)
 	}
+	listing.Keep = []int{slices.Index(rows, curve[len(curve)-1])}
+	if clean := slices.IndexFunc(curve, t.isClean); clean >= 0 {
+		listing.Keep = append(listing.Keep, slices.Index(rows, curve[clean]))
+	}
 	meaning := "The expiry check aborts a write unless more than the margin is left of the " +
 		length(setup.Params.Lease) + " lease."
 	b := &document.Brief{More: "--all shows more counters. To draw it, add -o margin.png.",

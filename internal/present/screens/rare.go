@@ -29,27 +29,29 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 		b = measureOf(t, setup).screen()
 	default:
 		b = &document.Brief{Answer: answer.Sentences[0], Detail: strings.Join(answer.Sentences[1:], " "),
-			Body: t.rareRates(answer.Harms, setup.Axes)}
+			Body: t.rareRates(answer, setup.Axes)}
 	}
 	doubts := document.Prose{document.Doubt("Assumed:",
-		"one lock, and distributions that are right far into their tails.")}
+		"one lock; very long faults are as rare as the distributions say.")}
 	if recorded := tails.Recorded(params...); recorded != nil {
 		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
-			textutil.Join(recorded, "and")+" longer than any recorded. "+answer.Unrecorded)))
+			textutil.Join(recorded, "and")+` longer than any recorded, except in rates with "at most". `+
+				answer.Unrecorded)))
 	}
 	b.Body = append(b.Body, doubts)
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
-	b.More = "--all shows rates per write, and how to draw a trial with the damage."
+	b.More = "--all adds rates per write, and a command that draws an example of the damage."
 	return b
 }
 
 // rareRates returns the table of yearly rates and its glossary. Only the first kind of damage has intervals.
-func (t table) rareRates(kinds []lease.Counter, axes []string) []document.Block {
+func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Block {
 	listing := t.labelled(axes)
+	listing.Keep = []int{answer.Row}
 	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.Having(),
 		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
 	var meanings []string
-	for n, k := range kinds {
+	for n, k := range answer.Harms {
 		listing.Columns = append(listing.Columns,
 			document.Column{Head: twoLines(measureName(k.String())) + "\nper year"})
 		if n == 0 {

@@ -2,6 +2,7 @@ package screens
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"fence/fencekit/frame"
@@ -13,9 +14,14 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Trials lists single trials, and names the one with the highest count. The counter is the damage if it is empty.
-func Trials(f frame.Frame, counter string) *document.Brief {
+// Trials lists single trials, and names the one with the highest count. If counter is empty, f has the first of total
+// trials, and the count is the damage. Otherwise it has those in which the counter is highest.
+func Trials(f frame.Frame, counter string, total int) *document.Brief {
 	t := tableOf(f)
+	scope := frame.Counted(total, "trial")
+	if listed := t.Rows() / max(1, len(t.postureNames())); counter == "" && listed < total {
+		scope = fmt.Sprintf("the first %d of %s", listed, scope)
+	}
 	counter = cmp.Or(counter, t.damage.column)
 	seeds := frame.Must(f.Column("seed"))
 	listing := &document.Listing{Rows: make([][]document.Cell, t.Rows())}
@@ -36,12 +42,13 @@ func Trials(f frame.Frame, counter string) *document.Brief {
 		More: "--all shows more seeds and counters. fence lanes --seed N draws a trial."}
 	counts := t.Numbers(counter)
 	if len(counts) == 0 || slices.Max(counts) == 0 {
-		b.Answer = sentence("%q is 0 in every trial that is listed.", measureName(counter))
+		b.Answer = sentence("in %s, %q is always 0.", scope, measureName(counter))
 		return b
 	}
 	worst := slices.Index(counts, slices.Max(counts))
-	b.Answer = sentence("the highest %q listed is %s, in seed %s with %s.", measureName(counter),
-		t.Plain(counter, worst), seeds.Text(worst), t.posture(worst).Phrase)
+	listing.Keep = []int{worst}
+	b.Answer = sentence("in %s, %q reaches %s, at seed %s.", scope, measureName(counter), t.Plain(counter, worst),
+		seeds.Text(worst))
 	return b
 }
 

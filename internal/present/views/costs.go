@@ -24,15 +24,15 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	var meanings, zeros []string
 	if v.some("violated_pct") {
 		figures = append(figures, figureOf("violated", (*View).violated))
-		meanings = append(meanings, "violated: runs that break a rule which the algorithm promises, of those that tell")
+		meanings = append(meanings, "violated: runs that break a promised rule, out of the runs with a verdict")
 	}
 	if v.some("unfinished_runs") {
 		figures = append(figures, plainly("unfinished_runs").as("unfinished"))
-		meanings = append(meanings, "unfinished: runs that did not come to their end, and are left out of the means")
+		meanings = append(meanings, "unfinished: runs that did not end, and are left out of the means")
 	}
 	hangs := v.some("hung_runs")
 	if hangs {
-		meanings = append(meanings, "hung: runs that end with somebody waiting for ever; costs and speeds are those of the other runs")
+		meanings = append(meanings, "hung: runs in which a process waits forever; the other columns leave them out")
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
@@ -53,27 +53,32 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		if differences {
 			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(label+" diff"))
 		}
-		meanings = append(meanings, label+": "+m.Meaning)
+		if meaning := MeasureLabel(f.Name, m); meaning != label {
+			meanings = append(meanings, label+": "+meaning)
+		}
 	}
 	if leading != nil {
 		figures = slices.Concat(figures[troubles:], figures[:troubles])
 	}
 	if differences {
-		meanings = append(meanings, "diff: the measure minus that of the baseline, on the same seeds")
+		meanings = append(meanings, "diff: the change from the baseline, measured on the same seeds")
 	}
 	labels := sliceutil.Map(SettingsOf(f, rows), exact)
 	if hangs { // as a label, so that each part of a wide table has it
 		labels = append(labels, figureOf("hung", (*View).hung))
 	}
 	s := v.table(labels, figures)
-	s.Notes = []string{"In brackets: 95 % intervals over the runs, where these differ."}
+	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree."}
 	if zeros != nil {
-		s.Notes = append(s.Notes, "0 in every run: "+strings.Join(zeros, ", ")+".")
+		s.Notes = append(s.Notes, "These columns are left out, because they are 0 in every run: "+strings.Join(zeros,
+			", ")+".")
 	}
 	if leading != nil {
-		s.Notes = append(s.Notes, "--wide, CSV and JSON also have the other measures, and all differences.")
+		s.Notes = append(s.Notes, "For more columns, use --wide, CSV or JSON.")
 	}
-	s.Legend = strings.Join(meanings, ". ") + "."
+	if meanings != nil {
+		s.Legend = strings.Join(meanings, ". ") + "."
+	}
 	return s
 }
 

@@ -117,7 +117,7 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
 	})
 	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rarerun.Rate.IsBeyondRecording)
-	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
+	subject, total := v.forRecorded()+"damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
 		verdict string
@@ -153,7 +153,7 @@ func RareGridAnswer(f frame.Frame, axes []string, params ...*lease.Params) RareA
 	k, rate := v.worstHarm(worst)
 	return v.answer(append(sentences,
 		"The worst row has "+textutil.Join(append([]string{v.phrase(worst)}, where...), "and")+".",
-		"There, "+v.words(k).happens+" "+rate.Often()+".", v.onlyRecorded()), worst)
+		"There, "+v.words(k).happens+" "+rate.Often()+"."), worst)
 }
 
 // ParameterText returns the cell of a parameter's column as a flag takes it.
@@ -167,7 +167,7 @@ func ParameterText(f frame.Frame, column string, row int) string {
 // RareCaveat says what the rates of a table rest on. params holds the parameters of its combinations.
 func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	trials := Of(f).ints["trials"]
-	runs := frame.Counted(slices.Max(trials), "weighted trial")
+	runs := frame.Counted(slices.Max(trials), "trial")
 	if slices.Min(trials) < slices.Max(trials) {
 		runs = "up to " + runs
 	}
@@ -175,7 +175,9 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	if slices.Min(trials) < 2 {
 		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
-	return advice + "The rates are for one lock, from " + runs + ". " + tails.Caveat("They hold", params...)
+	return advice + "The rates are for one lock. They come from " + runs + " with extra faults, and are " +
+		"corrected for that. " +
+		tails.Caveat("They hold", params...)
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.

@@ -134,6 +134,15 @@ func (v harmView) onlyRecorded() string {
 	return "This counts only the recorded " + textutil.Join(recorded, "and") + "."
 }
 
+// forRecorded returns the condition that begins a verdict which rests on recordings, or "" if there are none.
+func (v harmView) forRecorded() string {
+	recorded := tails.Recorded(v.params...)
+	if recorded == nil {
+		return ""
+	}
+	return "for the recorded " + textutil.Join(recorded, "and") + ", "
+}
+
 // recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.
 func (v harmView) recordedAreHarmless() string {
 	return "The recorded " + cmp.Or(textutil.Join(tails.Recorded(v.params...), "and"), "faults") +

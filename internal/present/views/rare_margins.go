@@ -83,16 +83,20 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 	enough := slices.IndexFunc(rows, func(i int) bool { return rarerThanYearly(v.worstRate(i)) })
 	if enough < 0 {
 		last := rows[len(rows)-1]
+		best := slices.MinFunc(rows, func(i, j int) int {
+			return cmp.Or(cmp.Compare(v.worstRate(i).PerYear.High, v.worstRate(j).PerYear.High), j-i)
+		})
 		return []string{"at every margin up to " + v.marginText(last) + ", damage may happen more than once a year.",
-			v.atMargin(last), v.aborts(last), v.moreTrials(rows)}, last
+			v.atMargin(best), v.aborts(best), v.moreTrials(rows)}, best
 	}
 	found := rows[enough]
 	if enough == 0 {
-		return []string{"damage is already rarer than once a year with a margin of " + v.marginText(found) + ".",
-			v.atMargin(found), v.aborts(found), v.onlyRecorded()}, found
+		return []string{v.forRecorded() + "damage is already rarer than once a year with a margin of " +
+			v.marginText(found) + ".",
+			v.atMargin(found), v.aborts(found)}, found
 	}
-	return []string{"a margin of " + v.marginText(found) + " makes damage rarer than once a year.", v.aborts(found),
-		v.atMargin(rows[enough-1]), v.onlyRecorded(), v.moreTrials(rows[:enough])}, found
+	return []string{v.forRecorded() + "a margin of " + v.marginText(found) + " makes damage rarer than once a year.",
+		v.aborts(found), v.atMargin(rows[enough-1]), v.moreTrials(rows[:enough])}, found
 }
 
 // atMargin says how often the worst kind of damage happens in a row.
@@ -112,7 +116,7 @@ func (v harmView) moreTrials(rows []int) string {
 		}
 	}
 	// No number of trials lowers the part of a limit that comes from a recording.
-	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.onlyRecorded() == "" {
+	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.forRecorded() == "" {
 		return "More trials may lower that limit."
 	}
 	return ""

@@ -149,7 +149,7 @@ func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 	s := list(strings.Join(axes, " ")+" posture", figures...)(f)
 	s.Notes, s.Legend = []string{weightedNote}, rareLegend(counters)
 	if differences {
-		s.Notes[0] += " Diff: the mean difference per trial to the baseline."
+		s.Notes[0] += " Diff: the change per trial, compared with the baseline."
 	}
 	return s
 }

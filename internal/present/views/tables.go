@@ -41,20 +41,20 @@ var scores = []figure{
 	plainly("both_held_ms"),
 }
 
-const bracketNote = "In brackets: 95 % confidence intervals for the same number of trials. " +
-	"A count of zero has the upper limit 3 (the rule of three)."
+const bracketNote = "In brackets: 95 % confidence intervals. " +
+	"Where none was seen, the true average could still be up to 3."
 
 // terms are what the columns' names mean that do not say it themselves, in the order of the columns.
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: the write overwrote another client's value that has a higher token."},
-	{"newer_overwritten", "Newer overwritten: the write overwrote the value of a client that got the lock later."},
-	{"refused_live", "Refused within promise: the store refused the write before its lease was due to end."},
+	{"newer_overwritten", `"Newer overwritten" counts writes over the value of a client that got the lock later.`},
+	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: the write overwrote another client's value that has the same token."},
-	{"released_stranger", "Strangers released: a client's release freed another client's lease."},
-	{"margins_cancelled", "Margins cancelled: the write passed the check only because the client's clock was wrong."},
-	{"sent_over", "Sent though over: the write passed the check although its lease had already ended."},
-	{"both_held", "Both held: a client began to act as holder of the lock while another still did."},
+	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
+	{"margins_cancelled", `"Margins cancelled" counts writes that passed the check only because a clock was wrong.`},
+	{"sent_over", `"Sent though over" counts writes that passed the check although their lease had ended.`},
+	{"both_held", `"Both held" counts how often two clients believed at once that they held the lock.`},
 }
 
 // legend says what the names of some figures mean.
