@@ -109,6 +109,8 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 	}
 	named, found := regexp.MustCompile(`\]\(([./\w-]+\.\w+)[)#]|\\"((?:\.\./)?data/[./\w-]+)\\"`), 0
 	pages, _ := fs.Glob(os.DirFS(dir), "docs/*.md")
+	guide, _ := fs.Glob(os.DirFS(dir), "docs/guide/*.md")
+	pages = append(pages, guide...)
 	for _, name := range append(pages, exampleNames()...) {
 		text, _ := os.ReadFile(filepath.Join(dir, name))
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
@@ -120,6 +122,21 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 	}
 	if found < 20 {
 		t.Errorf("only %d links and files were looked at", found)
+	}
+}
+
+func TestRelinkedFollowsTheDepthOfThePage(t *testing.T) {
+	for _, c := range []struct{ page, link, want string }{
+		{"docs/studies.md", "[a](../notebooks/a.ipynb)", "[a](../a.ipynb)"},
+		{"docs/studies.md", "![a](../plots/a.svg)", "a (`plots/a.svg` in Fence's repository)"},
+		{"docs/guide/study.md", "[a](../../notebooks/a.ipynb)", "[a](../../a.ipynb)"},
+		{"docs/guide/study.md", "[a](../studies.md#sweeps)", "[a](../studies.md#sweeps)"},
+		{"docs/guide/study.md", "![a](../figures/a.svg)", "![a](../figures/a.svg)"},
+		{"docs/guide/study.md", "[a](../../LICENSE)", "a (`LICENSE` in Fence's repository)"},
+	} {
+		if got := string(relinked(c.page, []byte(c.link))); got != c.want {
+			t.Errorf("%s in %s: got %s, want %s", c.link, c.page, got, c.want)
+		}
 	}
 }
 

@@ -152,7 +152,7 @@ func addExamples(dir string) (added int, err error) {
 				return err
 			}
 			if path.Ext(name) == ".md" {
-				content = relinked(content)
+				content = relinked(name, content)
 			}
 			isNew, err := writeNew(filepath.Join(dir, to, strings.TrimPrefix(name, top)), content)
 			if isNew {
@@ -165,19 +165,22 @@ func addExamples(dir string) (added int, err error) {
 	return added, err
 }
 
-var linkUpwards = regexp.MustCompile(`\[([^][]*)\]\(\.\./([^)]*)\)`)
+var linkUpwards = regexp.MustCompile(`!?\[([^][]*)\]\(((?:\.\./)+)([^)]*)\)`)
 
-// relinked returns a page of the manual for the folder of examples. A link to what only a checkout has becomes text.
-func relinked(page []byte) []byte {
+// relinked returns a page of the manual for the folder of examples, given its path in a checkout. A link to a file that
+// only a checkout has becomes text.
+func relinked(pagePath string, page []byte) []byte {
 	return linkUpwards.ReplaceAllFunc(page, func(link []byte) []byte {
-		m := linkUpwards.FindSubmatch(link)
-		switch folder, name, _ := strings.Cut(string(m[2]), "/"); folder {
+		m := linkUpwards.FindStringSubmatch(string(link))
+		text, up := m[1], m[2]
+		target := path.Join(path.Dir(pagePath), up, m[3])
+		switch folder, name, _ := strings.Cut(target, "/"); folder {
 		case "data", "docs":
 			return link
 		case "notebooks":
-			return fmt.Appendf(nil, "[%s](../%s)", m[1], name)
+			return fmt.Appendf(nil, "[%s](%s%s)", text, up, name)
 		}
-		return fmt.Appendf(nil, "%s (`%s` in Fence's repository)", m[1], m[2])
+		return fmt.Appendf(nil, "%s (`%s` in Fence's repository)", text, target)
 	})
 }
 
