@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
-# Draws the figures of the README and the manual, by running every command and snippet of theirs that writes to
-# docs/figures. A test says when a picture is out of date.
+# Updates the figures and the quoted output in the README and the manual, by running the tests that check them.
+#
+# A page gets a figure if it shows figures/NAME.svg and has a command with -o NAME.svg, or a Go snippet that saves
+# NAME.svg. A console block gets the whole screen of its command; this part needs Linux. A text block directly below a Go
+# snippet gets the snippet's output.
 #
 # docs/lab.png and docs/report.png are screenshots, which this script does not take. For the second, run
 # fence report, then:
@@ -9,21 +12,4 @@
 # usage: scripts/figures.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mkdir -p docs/figures out
-go build -o out/fence ./cmd/fence
-grep -hE '^go run \./cmd/fence .* -o docs/figures/' README.md docs/figures.md | sed 's/ *#.*//' | while read -r line; do
-  echo "figures: $line"
-  eval "out/fence ${line#go run ./cmd/fence }" || [[ $? == 1 && $line == *" audit "* ]] # an audit that finds something
-done
-
-# The gallery of package study: each Go snippet that saves into docs/figures becomes a block of one program.
-mkdir -p out/gallery
-awk -v module="$(go list -m)" '
-  BEGIN { print "package main\n\nimport \"" module "/fencekit/study\"\n\nfunc main() {" }
-  /^```go$/ { code = ""; next }
-  /^```$/ { if (code ~ /Save\("docs\/figures\//) print "{\n" code "}"; code = ""; next }
-  { code = code $0 "\n" }
-  END { print "}" }
-' README.md docs/studies.md >out/gallery/main.go
-go run ./out/gallery
-rm -r out/gallery
+go test -vet=off -count=1 -tags manual ./cmd/fence -run 'OfThe(Readme|Manual)AreCurrent$' -update

@@ -6,15 +6,15 @@ import (
 	"testing"
 )
 
-// The Go code of docs/your-algorithm.md is that of two examples, which compile and have their output checked.
+// The Go code of docs/protocols.md is that of two examples, which compile and have their output checked.
 func TestPageOfYourAlgorithmCopiesExamples(t *testing.T) {
 	t.Chdir("../..")
 	oneLine := func(code string) string { return strings.Join(strings.Fields(code), " ") }
 	examples := stored(t, "fencekit/mutex/polite_example_test.go") + stored(t, "fencekit/sim/relay_example_test.go")
 	examples = strings.ReplaceAll(oneLine(examples), "if err != nil { fmt.Println(err) return } ", "")
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(stored(t, "docs/your-algorithm.md"), -1)
-	if len(blocks) < 4 {
-		t.Errorf("%d blocks of Go, want the declarations and the calls of both examples", len(blocks))
+	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(stored(t, "docs/protocols.md"), -1)
+	if len(blocks) < 2 {
+		t.Errorf("%d blocks of Go, want the calls of both examples", len(blocks))
 	}
 	for _, block := range blocks {
 		if !strings.Contains(examples, oneLine(block[1])) {

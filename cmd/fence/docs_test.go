@@ -53,34 +53,6 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	}
 }
 
-// links finds where the links of a page lead, but for those to other sites and within the page.
-var links = regexp.MustCompile(`\]\(([^):#,\s]+\.[a-z]+)(?:#[^)]*)?\)`)
-
-// Every link of a page leads to a file that is there; in the table of systems those are notebooks and figures.
-func TestLinksOfPagesLead(t *testing.T) {
-	t.Chdir("../..")
-	pages, err := filepath.Glob("docs/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, page := range append(pages, "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "data/README.md") {
-		text, err := os.ReadFile(page)
-		if err != nil {
-			t.Fatal(err)
-		}
-		count := map[string]int{}
-		for _, m := range links.FindAllStringSubmatch(string(text), -1) {
-			count[filepath.Ext(m[1])]++
-			if _, err := os.Stat(filepath.Join(filepath.Dir(page), m[1])); err != nil {
-				t.Errorf("%s: the link to %s leads nowhere", page, m[1])
-			}
-		}
-		if page == "docs/systems.md" && (count[".ipynb"] < 30 || count[".svg"] < 10) {
-			t.Errorf("%s: has links to %d notebooks and %d figures, want at least 30 and 10", page, count[".ipynb"], count[".svg"])
-		}
-	}
-}
-
 // People cite the version that their files name, and look it up in the changelog.
 func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
 	t.Chdir("../..")

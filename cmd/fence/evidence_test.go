@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -75,7 +76,7 @@ func checkSystems(page, phrases, scratch string) error {
 	errs := []error{err}
 	byHand, families, _ := strings.Cut(page, familiesTitle)
 	for line := range strings.Lines(byHand) {
-		commands := command.FindAllStringSubmatch(line, -1)
+		commands := commandSpan.FindAllStringSubmatch(line, -1)
 		if len(commands) == 0 {
 			continue
 		}
@@ -160,4 +161,17 @@ func (e evidence) shownBy(line, scratch string) error {
 		return fmt.Errorf("fence %s: %s\n%.3000s", line, strings.Join(wrong, "; "), output)
 	}
 	return nil
+}
+
+// commandSpan matches a command in a table's cell.
+var commandSpan = regexp.MustCompile("`fence ([^`]+)`")
+
+// inScratch moves the files that the page's commands write, and read again, to a scratch folder.
+func inScratch(args []string, scratch string) []string {
+	for i, a := range args {
+		if a == "run.log" || a == "mine.yaml" || i > 0 && args[i-1] == "-o" {
+			args[i] = filepath.Join(scratch, filepath.Base(a))
+		}
+	}
+	return args
 }

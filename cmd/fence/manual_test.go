@@ -5,9 +5,7 @@
 package main
 
 import (
-	"maps"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,83 +17,68 @@ import (
 	"fence/internal/testenv"
 )
 
-// command finds a command line of the program in a page: in a table's cell, or in a block of shell lines.
-var command = regexp.MustCompile("(?m)`fence ([^`]+)`|^go run \\./cmd/fence ([^#\n]+)")
+var (
+	// shellText matches a block of shell lines, or a code span with a command.
+	shellText = regexp.MustCompile("(?s)```sh\n(.*?)```|`(fence [^`]+)`")
+	// fenceCall matches a call of the program, up to a comment or the next command.
+	fenceCall = regexp.MustCompile(`(?m)(?:^|; |&& )(?:go run \./cmd/)?fence ((?:'[^']*'|[^'#;&\n])+)`)
+	yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+)
 
-// The pages' commands run as they stand, from the root of the project. docs/systems.md has a stricter test.
+// commands returns the arguments of each command in the page's shell blocks and code spans.
+func (p manualPage) commands() [][]string {
+	var commands [][]string
+	for _, m := range shellText.FindAllStringSubmatch(p.text, -1) {
+		lines := joinContinued(m[1]) + strings.ReplaceAll(m[2], "\n", " ")
+		for _, call := range fenceCall.FindAllStringSubmatch(lines, -1) {
+			commands = append(commands, words(call[1]))
+		}
+	}
+	return commands
+}
+
+// run runs a command of the page and checks its exit code.
+func (p manualPage) run(t *testing.T, args []string) {
+	t.Helper()
+	if r, want := fence(args...), manualExitCode(args); r.code != want {
+		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", p.name, strings.Join(args, " "), r.code, want, r.errors)
+	}
+}
+
+// The commands of every page run as they are written. A file whose name begins with "my-" is one of the reader's,
+// and mine.yaml is the page's first YAML block.
 func TestPagesCommandsRun(t *testing.T) {
 	testenv.Slow(t)
-	pages := map[string]int{"README.md": 2, "docs/workflow.md": 5, "docs/frames.md": 1, "docs/scenarios.md": 4, "docs/logs.md": 1,
-		"docs/histories.md": 3, "docs/recordings.md": 1, "docs/player.md": 6, "docs/advise.md": 5, "docs/locks.md": 5, "docs/snapshots.md": 14,
-		"docs/clocks.md": 17, "docs/your-clock.md": 8, "docs/consensus.md": 10, "docs/transactions.md": 5, "docs/deadlock.md": 6,
-		"docs/incidents.md": 3, "docs/lessons.md": 8, "docs/elections.md": 4}
-	maps.Copy(pages, map[string]int{"docs/README.md": 1, "docs/first-hour.md": 20, "docs/leases.md": 8, "docs/validation.md": 2})
-	pages["docs/studies.md"] = 2
-	scratch := t.TempDir()
-	t.Chdir("../..")
-	for page, least := range pages {
-		text, err := os.ReadFile(page)
-		if err != nil {
-			t.Fatal(err)
+	root := checkoutRoot(t)
+	done := map[string]bool{}
+	for _, page := range readManual(t, root) {
+		if page.name == "docs/systems.md" {
+			continue // it has a stricter test
 		}
-		if _, shown, ok := strings.Cut(string(text), "\n```yaml\n"); ok { // the file that the page tells the reader to save
-			shown, _, _ = strings.Cut(shown, "\n```\n")
-			write(t, filepath.Join(scratch, "mine.yaml"), shown+"\n")
+		enterScratch(t, root)
+		if m := yamlBlock.FindStringSubmatch(page.text); m != nil {
+			write(t, "mine.yaml", m[1])
 		}
-		found := command.FindAllStringSubmatch(string(text), -1)
-		if len(found) < least {
-			t.Errorf("%s: %d commands found, want at least %d", page, len(found), least)
-		}
-		for _, m := range found {
-			for line := range strings.SplitSeq(m[1]+m[2], "&&") {
-				if strings.Contains(line, "cmd/fence-parquet") {
-					continue // that program has a test of its own
-				}
-				if !strings.Contains(line, "'") { // in quotes, a semicolon belongs to the value
-					line, _, _ = strings.Cut(line, ";")
-				}
-				line = strings.TrimPrefix(strings.TrimSpace(line), "go run ./cmd/fence ")
-				runs(t, page, scratch, line)
+		for _, args := range page.commands() {
+			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's file.
+			if args[0] == "lab" || page.name == "docs/performance.md" || slices.ContainsFunc(args, isReadersFile) {
+				args = append(args, "-h")
 			}
+			line := strings.Join(args, " ")
+			isRepeat := done[line] && !slices.Contains(args, "mine.yaml") && !slices.Contains(args, "run.log")
+			if isRepeat || slices.Contains(args, "COMMAND") || page.figureOf(args) != "" {
+				continue
+			}
+			done[line] = true
+			page.run(t, args)
 		}
+	}
+	if len(done) < 150 {
+		t.Errorf("found %d commands, want at least 150", len(done))
 	}
 }
 
-// runs runs one command line; files that it writes go to a scratch folder.
-func runs(t *testing.T, page, scratch, line string) {
-	if strings.Contains(line, "COMMAND") {
-		return // the name of a command stands there
-	}
-	args := inScratch(words(line), scratch)
-	want := exitFine
-	switch args[0] {
-	case "lab": // it would become Jupyter; its flags are checked here, and make browser starts it
-		args = append(args, "-h")
-	case "report":
-		args = append(args, "-o", filepath.Join(scratch, "report"))
-	case "history":
-		if strings.Contains(line, "view-serialisable") { // it is not conflict serialisable
-			want = exitFound
-		}
-	case "audit":
-		if !strings.Contains(line, "incidents.md --timeline 2") { // the only healthy log that a page audits
-			want = exitFound
-		}
-	}
-	if r := fence(args...); r.code != want {
-		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", page, line, r.code, want, r.errors)
-	}
-}
-
-// inScratch moves the files that a page's commands write, and read again, to a scratch folder.
-func inScratch(args []string, scratch string) []string {
-	for i, a := range args {
-		if a == "run.log" || a == "mine.yaml" || i > 0 && args[i-1] == "-o" {
-			args[i] = filepath.Join(scratch, filepath.Base(a))
-		}
-	}
-	return args
-}
+func isReadersFile(arg string) bool { return strings.HasPrefix(arg, "my-") }
 
 // TestExamplesRun runs what help shows, apart from those that need a file of the user's.
 func TestExamplesRun(t *testing.T) {

@@ -280,7 +280,7 @@ func runTheirs(t *testing.T, dir string, phrases []phrase) []result {
 	return read(t, cmd, dir, phrases)
 }
 
-var dataLine = regexp.MustCompile(`(?m)^go run \./cmd/fence (.* -o trials\.csv)$`)
+var dataLine = regexp.MustCompile(`(?m)^fence (.* -o trials\.csv)$`)
 
 // dataDir makes the file that the book starts from, with the command that the book names, in a folder of its own.
 func dataDir(t *testing.T, root, book string) string {

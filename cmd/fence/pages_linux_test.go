@@ -1,0 +1,53 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"fence/internal/testenv"
+)
+
+// consoleBlock matches a command with its output. Its groups are all that precedes the output, the command's
+// arguments, and the output.
+var consoleBlock = regexp.MustCompile("(```console\n\\$ fence ((?:.*\\\\\n)*.*)\n)((?s).*?)```")
+
+func TestScreensOfTheReadmeAreCurrent(t *testing.T) {
+	checkConsoleBlocks(t, 1, "README.md")
+}
+
+func TestScreensOfTheManualAreCurrent(t *testing.T) {
+	testenv.Slow(t)
+	checkConsoleBlocks(t, 12, "docs/guide/*.md", "docs/*.md")
+}
+
+// checkConsoleBlocks checks that each console block has all that its command shows on a terminal of 80 columns.
+func checkConsoleBlocks(t *testing.T, least int, patterns ...string) {
+	root := checkoutRoot(t)
+	enterScratch(t, root)
+	t.Setenv("NO_COLOR", "1")
+	terminal := openPTY(t)
+	count := 0
+	for _, page := range readPages(t, root, patterns...) {
+		blocks := consoleBlock.FindAllStringSubmatch(page.text, -1)
+		if len(blocks) != strings.Count(page.text, "```console") {
+			t.Errorf(`%s: a console block does not begin with "$ fence"`, page.name)
+		}
+		count += len(blocks)
+		for _, block := range blocks {
+			args := words(joinContinued(block[2]))
+			out, code, _ := terminal.shows(80, args...)
+			if want := manualExitCode(args); code != want {
+				t.Errorf("%s: fence %s: exit code %d, want %d\n%s", page.name, block[2], code, want, out)
+				continue
+			}
+			page.checkQuote(t, block[1], block[3], erasedProgress.ReplaceAllString(out, ""))
+		}
+	}
+	if count < least {
+		t.Errorf("found %d console blocks, want at least %d", count, least)
+	}
+}
+
+// erasedProgress matches the progress line, which a command shows and then erases if the machine is slow.
+var erasedProgress = regexp.MustCompile(`.*\r`)
