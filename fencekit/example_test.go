@@ -224,16 +224,16 @@ func ExampleExplain() {
 	//
 	//     43.687 s  C2 asks for the lock.
 	//     43.687 s  C2 is granted the lock with token 11 until 46.687 s.
-	//     43.960 s  Its thread is paused for 15.542 s, until 59.502 s.
+	//     43.960 s  C2 is paused for 15.542 s, until 59.502 s.
 	//     46.687 s  The lease expires at the lock service; C2 does not notice.
 	//     48.380 s  C1 is granted the lock with token 12: now both C1 and C2 believe that they hold it.
 	//     55.294 s  C3 is granted the lock with token 13: now C1, C2 and C3 all believe that they hold it.
 	//     57.356 s  C3's write with token 13 is applied meanwhile.
 	//     57.786 s  C3 is granted the lock with token 14: now C1, C2 and C3 all believe that they hold it.
-	//     58.284 s  Its clock steps by -1.125 s.
+	//     58.284 s  C2's clock steps back by 1.125 s.
 	//     59.023 s  C3's write with token 14 is applied meanwhile.
-	//     61.048 s  It sends its write with token 11, 14.361 s after its lease expired.
-	//     61.064 s  Its write arrives with no live lease and is refused: the store has seen token 14, which is newer than 11.
+	//     61.048 s  C2 sends its write with token 11, 14.361 s after its lease expired.
+	//     61.064 s  C2's write arrives after its lease has ended, and is refused: the store has seen token 14, which is newer than 11.
 	//     61.064 s  C2 asks to release the lock; the lock service refuses, because its lease has ended.
 	//               For 12.684 s both C2 and C1 believed that they held the lock.
 	//               For 3.300 s both C2 and C3 believed that they held the lock.

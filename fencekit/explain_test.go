@@ -28,7 +28,7 @@ var told = []struct {
 	{name: "nothing-wrong", posture: lease.Fencing, change: func(p *lease.Params) { p.Sources = lease.NoSources }},
 	{name: "same-token", posture: lease.Fencing, change: func(p *lease.Params) { p.Failover = lease.Lossy },
 		says: "of the same token"},
-	{name: "newer-grant-of-a-lower-token", posture: lease.Unprotected, says: "whose grant is newer all the same",
+	{name: "newer-grant-of-a-lower-token", posture: lease.Unprotected, says: "which was granted later",
 		change: func(p *lease.Params) { p.Failover = lease.Lossy }},
 	{name: "forgotten", posture: lease.Fencing, change: func(p *lease.Params) { p.Failover = lease.Lossy },
 		says: "and the lease with it"},
@@ -117,12 +117,12 @@ func TestStoriesAsTold(t *testing.T) {
 	}
 	// Together the stories hold every kind of sentence.
 	for _, words := range []string{
-		"asks for the lock", "after waiting for", "Its thread is paused", "The lease expires", "now both C", "all believe that they hold it", "Its clock steps", "It checks its clock",
-		"so it aborts", "so it goes on", "It sends its write", "is applied meanwhile", "that work is destroyed", "as the first value",
+		"asks for the lock", "after waiting for", "is paused for", "The lease expires", "now both C", "all believe that they hold it", "'s clock steps", "checks its clock",
+		"so it aborts", "so it goes on", "sends its write", "is applied meanwhile", "that work is destroyed", "as the first value",
 		"is refused: the store has seen token", "has already been used for a write",
 		"the lock service does not honour its lease",
 		"a newer holder has already read", "of the same token", "that update is lost", "frees the lease of", "releases the lock.",
-		"the lock service refuses", "and the lease with it", "The run ends while", "both C", "but really", "which is right", "over its own value", "older value",
+		"the lock service refuses", "and the lease with it", "The run ends while", "both C", "but really", "which is correct", "over its own value", "older value",
 		"still believes that it holds the lock, until",
 	} {
 		if !strings.Contains(strings.ToLower(all.String()), strings.ToLower(words)) {
@@ -255,7 +255,7 @@ func TestExplainTellsWritesThatArriveLate(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !strings.Contains(story.String(), "Its write arrives with no live lease") {
+			if !strings.Contains(story.String(), "write arrives after its lease has ended") {
 				t.Fatalf("seed %d, %s: the write that arrives at %v is not told:\n%s",
 					seed, lease.HoldID(g.Client, g.Attempt), w.Arrive, story)
 			}

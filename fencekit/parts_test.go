@@ -151,7 +151,7 @@ func TestAChangedModelIsNamed(t *testing.T) {
 	for attempt := range int32(4) {
 		text += frame.Must(fencekit.Explain(frame.Must(e.Schedule(1)), lease.Check, 1, attempt)).String()
 	}
-	if !strings.Contains(text, "the changed model aborts") || strings.Contains(text, "It sends") {
+	if !strings.Contains(text, "The changed model aborts") || strings.Contains(text, "sends its write") {
 		t.Errorf("the model sends nothing, but the stories are:\n%s", text)
 	}
 	if caption := frame.Must(fencekit.Drift(t.Context(), e, nil)).Caption(); strings.Contains(caption, "Judge") {

@@ -245,8 +245,11 @@ func (x *judgedRun) why(p Phenomenon, f *found) string {
 	w := x.write(&f.sight)
 	switch p {
 	case Destroyed, SameToken:
-		o := &x.timeline.Grants[f.other]
-		out += fmt.Sprintf(". Its write arrives at %s and overwrites the value of %s (token %d)", instant(w.Arrive),
+		o, verb := &x.timeline.Grants[f.other], "destroys"
+		if p == SameToken {
+			verb = "overwrites"
+		}
+		out += fmt.Sprintf(". Its write arrives at %s and %s the value of %s (token %d)", instant(w.Arrive), verb,
 			lease.ClientName(o.Client), o.Token)
 		switch {
 		case p == SameToken:

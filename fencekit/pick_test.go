@@ -387,12 +387,13 @@ func ExamplePick() {
 		return
 	}
 	fmt.Printf("seed %d from %v to %v\n", picked.Seed, picked.From, picked.To)
-	fmt.Println(strings.ReplaceAll(picked.Why, "; ", ";\n"))
+	fmt.Println(strings.ReplaceAll(picked.Why, ". ", ".\n"))
 	// Output:
 	// seed 59 from 1m34.9s to 1m46.3s
-	// C3 is granted the lock with token 18 at 97.986 s;
-	// its write arrives at 103.273 s over the value of C2, token 19, and destroys it;
-	// under fencing the same write is refused. It is the only such write in the window.
+	// C3 is granted the lock with token 18 at 97.986 s.
+	// Its write arrives at 103.273 s and destroys the value of C2 (token 19).
+	// With fencing, the same write is refused.
+	// It is the only such write in the window.
 }
 
 func ExampleParsePhenomenon() {
@@ -400,7 +401,7 @@ func ExampleParsePhenomenon() {
 	fmt.Println(p, err)
 	fmt.Println(p.Meaning())
 	_, err = fencekit.ParsePhenomenon("dleay")
-	fmt.Println(strings.ReplaceAll(err.Error(), "; ", ";\n"))
+	fmt.Println(strings.ReplaceAll(err.Error(), ". ", ".\n"))
 	// Output:
 	// same-token <nil>
 	// a failover makes the service grant a token twice, and a write overwrites another client's value that has the same token

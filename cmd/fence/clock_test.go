@@ -38,7 +38,7 @@ func TestClockCommands(t *testing.T) {
 		{"schedule --params p.yaml", exitFine, ": 1.5s"},
 		{"schedule --step file(syslog) -o s.json", exitFine, ""},
 		{"lanes --schedule s.json -f log", exitFine, "by=1500"},
-		{"explain --params p.yaml --step-every 100ms --posture check --attempt 1", exitFine, "steps by +1"},
+		{"explain --params p.yaml --step-every 100ms --posture check --attempt 1", exitFine, "forward by 1"},
 	} {
 		if r := fence(words(c.line)...); r.code != c.code || !strings.Contains(r.out+r.errors, c.want) {
 			t.Errorf("%s: got %d, want %d and %q:\n%.600s%s", c.line, r.code, c.code, c.want, r.out, r.errors)

@@ -86,7 +86,7 @@ func ExampleBest() {
 
 func TestBestDescribesThePostureThatItDraws(t *testing.T) {
 	for posture, want := range map[lease.Posture]string{
-		lease.Unprotected: "over the value of C2, token 19, and destroys it",
+		lease.Unprotected: "and destroys the value of C2 (token 19)",
 		lease.Check:       "under check, where that example does not occur: the write of C3 with token 18 is aborted.",
 		lease.Fencing:     "the write of C3 with token 18 is refused.",
 	} {

@@ -42,8 +42,8 @@ func (a *Advice) verdictOnCounted() string {
 	case lost.Estimate == 0 && a.doubted():
 		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds: it shows no loss, but is "+
-			"too short to rule out a loss %s (95 %%).",
+		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, "+
+			"but it may still be lost %s (95 %%).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
 		return fmt.Sprintf("The lease holds for the causes that were considered: nothing recorded loses it, "+

@@ -18,8 +18,8 @@ func ExampleExercise_Solve() {
 	s, _ := x.Solve()
 	fmt.Print(s)
 	// Output:
-	// The token on D→F is spurious. A node sends tokens only when it saves, and D has not saved: it is not the initiator, and no token has reached it on C→D. That token is removed.
-	// There are 21 outcomes, depending on the order of arrivals. Each adds up to 87.
+	// The token on D→F is spurious. A node sends tokens (snapshot markers) only when it saves its state. D has not saved: it is not the initiator, and no token has reached it on C→D. That token is removed.
+	// There are 21 outcomes, depending on the order of arrivals. In each, the saved states and messages add up to 87.
 	// Assumption behind the table: each node gets its first token by a shortest path, and the messages on D→F and F→C arrive after their receiver has saved.
 	//
 	// A 2  C→A={5}, E→A={2}
