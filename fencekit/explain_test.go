@@ -117,12 +117,15 @@ func TestStoriesAsTold(t *testing.T) {
 	}
 	// Together the stories hold every kind of sentence.
 	for _, words := range []string{
-		"asks for the lock", "after waiting for", "is paused for", "The lease expires", "now both C", "all believe that they hold it", "'s clock steps", "checks its clock",
-		"so it aborts", "so it goes on", "sends its write", "is applied meanwhile", "that work is destroyed", "as the first value",
+		"asks for the lock", "after waiting for", "is paused for", "The lease expires", "now both C",
+		"all believe that they hold it", "'s clock steps", "checks its clock",
+		"so it aborts", "so it goes on", "sends its write", "is applied meanwhile", "that work is destroyed",
+		"as the first value",
 		"is refused: the store has seen token", "has already been used for a write",
 		"the lock service does not honour its lease",
 		"a newer holder has already read", "of the same token", "that update is lost", "frees the lease of", "releases the lock.",
-		"the lock service refuses", "and the lease with it", "The run ends while", "both C", "but really", "which is correct", "over its own value", "older value",
+		"the lock service refuses", "and the lease with it", "The run ends while", "both C", "but really",
+		"which is correct", "over its own value", "older value",
 		"still believes that it holds the lock, until",
 	} {
 		if !strings.Contains(strings.ToLower(all.String()), strings.ToLower(words)) {

@@ -243,7 +243,7 @@ func digest(text string) string {
 func (p *Page) controls(b *strings.Builder) {
 	fmt.Fprintf(b, `<section class=dials aria-label=Controls><div><label for=margin>Check the clock before writing</label><small id=insists>off</small>
 <input type=range id=margin min=%d max=%d value=%[1]d>
-<p>Compare tokens in the storage</p><button id=fence role=switch aria-checked=false>Fence</button></div>`, off, points-1)
+<p>Compare tokens in the store</p><button id=fence role=switch aria-checked=false>Fence</button></div>`, off, points-1)
 	p.board.curves(b)
 	b.WriteString(`</section>
 <section class=finds role=group aria-label="Find me"><p>Find me</p>`)

@@ -373,7 +373,8 @@ func judge(a, held *trace.Arrival, fence int) verdict {
 		return verdict{"✗ work overwritten: " + both + "|✗ same token", "work is overwritten, as " + both,
 			"Two clients had the same token. " + [2]string{"One overwrote the other's work.", "A strict fence refuses the second."}[fence], "bad"}
 	case !a.Live:
-		return verdict{"✗ written without the lock|✗ no lock", "it has no lock any more, and the storage takes it", title, "bad"}
+		return verdict{"✗ written without the lock|✗ no lock", "it has no lock any more, and the store takes it",
+			title, "bad"}
 	}
 	return verdict{"✓ written in time|✓ in time", "it still has the lock", "The write landed in time.", "good"}
 }

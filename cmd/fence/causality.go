@@ -238,6 +238,9 @@ func (c *causality) table(h *causalview.Log, t *document.Table) error {
 	if t.Head == nil && (c.o.isData() || c.o.format == "tex") { // these forms have nothing but rows
 		t = &document.Table{Head: []string{"answer"}, Labels: 1, Rows: [][]string{t.Notes}}
 	}
+	if t.Head == nil && t.Answer == "" && len(t.Notes) > 0 {
+		t.Answer, t.Notes = t.Notes[0], t.Notes[1:]
+	}
 	t.Caption, t.Fit = h.About(), true
 	return c.o.cells(t)
 }

@@ -74,7 +74,8 @@ func TestReplicasCountAlike(t *testing.T) {
 	}
 	bad.Durations = nil
 	a, err = Advise(ask(Presets()[0].Lease, bad, quiet, quiet)) // three a year are ruled out of the shortest, which is a third of all
-	if err != nil || math.Abs(a.Options[0].Stale.High-365./10) > 0.2 || !strings.Contains(a.Sentence(), "than every 10 days") {
+	if err != nil || math.Abs(a.Options[0].Stale.High-365./10) > 0.2 || !strings.Contains(a.Sentence(),
+		"as every 10 days") {
 		t.Errorf("got %v, %v\n%s", a.Options[0].Stale, err, a.Sentence())
 	}
 }

@@ -195,7 +195,8 @@ func TestNoSentenceIsSurerThanItsInterval(t *testing.T) {
 	s := year(0, 14*second)
 	s[0].Over = 90 * 24 * time.Hour
 	a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: s})
-	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year", "expect one every 24 days",
+	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year",
+		"expect one every 24 days",
 		"every 380 years")
 }
 

@@ -141,6 +141,8 @@ func none(format string, args ...any) *document.Table {
 // along is the events of a path, and the path in words.
 func (h *Log) along(path []int, why string) *document.Table {
 	s := h.table(path, false)
+	s.Answer = fmt.Sprintf(`A chain of %s leads from "%s" to "%s".`, textutil.Count(len(path)-1, "step"),
+		h.called(path[0]), h.called(path[len(path)-1]))
 	s.Notes = append([]string{why + ", in " + textutil.Count(len(path)-1, "step") + ":"}, h.order.Words(path)...)
 	return s
 }

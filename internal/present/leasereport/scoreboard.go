@@ -29,10 +29,10 @@ func (r *Report) scoreboard() scoreboard {
 	in := &r.intro
 	checked := in.atMargin(in.nearest(r.base.Margin))
 	outcomes := []outcome{under(in.sweep, lease.Unprotected), checked, under(in.sweep, lease.Fencing)}
-	s := scoreboard{Columns: []string{in.harm().column, "Writes dropped", "Late writes applied"}, Rows: []scoreRow{
-		{Name: "No protection", Meaning: "The storage takes every write."},
+	s := scoreboard{Columns: []string{in.harm().column, "Writes stopped", "Late writes applied"}, Rows: []scoreRow{
+		{Name: "No protection", Meaning: "The store takes every write."},
 		{Name: "Expiry check", Meaning: "The client aborts if its time is up."},
-		{Name: "Fencing", Meaning: "The storage refuses older tokens."},
+		{Name: "Fencing", Meaning: "The store refuses older tokens."},
 	}}
 	if r.base.Margin > 0 {
 		s.Rows[1].Meaning = "The client aborts with " + seconds(r.base.Margin) + " or less left."

@@ -132,12 +132,12 @@ func (r *Report) answer() string {
 		return "Yes, although in these runs no such write wiped out newer work."
 	case fenced.harmful > 0:
 		return "Yes, and it can wipe out newer work. " +
-			"In these runs even a storage that checks each write lets some through."
+			"In these runs even a store that checks each write lets some through."
 	case fenced.lost > 0:
 		return "Yes, and it can wipe out newer work. " +
-			"A storage that checks each write prevents that, but still loses updates."
+			"A store that checks each write prevents that, but still loses updates."
 	}
-	return "Yes, and it can wipe out newer work. To rule that out, the storage must check each write."
+	return "Yes, and it can wipe out newer work. To rule that out, the store must check each write."
 }
 
 // tradeOff says what one of the slider's margins leaves, and what it saves and costs against no margin.
@@ -198,7 +198,7 @@ func (r *Report) fencingInstead() template.HTML {
 	if bare.harmful == 0 && o.refused == 0 && o.lost == 0 {
 		return ""
 	}
-	text := sentence("Fencing aborts nothing. In the same runs its storage refuses %s", counted(o.refused, "write"))
+	text := sentence("Fencing aborts nothing. In the same runs its store refuses %s", counted(o.refused, "write"))
 	if o.refusedGood > 0 {
 		text += sentence(", %s of them before the promised end of their lease", o.refusedGood)
 	} else if o.refused > 0 {

@@ -27,14 +27,18 @@ func Scientific(x float64) string {
 
 // Often writes a rate per year for a sentence: "12 times a year" or "once in 1,400 years".
 func Often(x float64) string {
-	switch n := Number(x); {
-	case n == "1":
-		return "once a year"
-	case x < 0.5:
+	if x < 0.5 {
 		return "once in " + Years(1/x)
-	default:
-		return n + " times a year"
 	}
+	return Times(x) + " a year"
+}
+
+// Times writes a number of occurrences with two digits: "once" or "12 times".
+func Times(x float64) string {
+	if n := Number(x); n != "1" {
+		return n + " times"
+	}
+	return "once"
 }
 
 // OftenAtMost is like Often for an upper limit: it never writes a lower rate than x.

@@ -63,7 +63,7 @@ func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 		target = "; your target is " + ratetext.Often(a.Target)
 	}
 	if a.Target >= 0.5 && now.Lost.Estimate >= 0.5 { // both are rates per year
-		target = strings.TrimSuffix(target, " a year")
+		target = "; your target is " + ratetext.Times(a.Target)
 	}
 	lease := " lease of " + leaseLength(a.Lease.Lasts)
 	if a.Lease.MaxSection > 0 { // either of two limits may be the one that is exceeded

@@ -20,9 +20,11 @@ import (
 func (t costTable) labels(rows []int, further ...string) *document.Listing {
 	l := &document.Listing{Rows: make([][]document.Cell, len(rows))}
 	for _, name := range slices.Concat([]string{"algorithm"}, t.knobs, further) {
-		addColumn(l, document.Column{Head: name, Left: true}, rows, func(i int) document.Cell {
-			return document.Cell{Text: t.exact(name, i)}
-		})
+		column, write := document.Column{Head: name, Left: true}, func(i int) string { return t.exact(name, i) }
+		if strings.HasSuffix(name, "_ms") && !slices.ContainsFunc(t.Numbers(name), math.IsNaN) {
+			column, write = document.Column{Head: axisName(name)}, t.durationWriter(name)
+		}
+		addColumn(l, column, rows, func(i int) document.Cell { return document.Cell{Text: write(i)} })
 	}
 	return l
 }
