@@ -87,17 +87,9 @@ func withAnswer(title []document.Part, answer document.Part, above bool) []docum
 	return append(title, answer)
 }
 
-// openWith puts an answer before some lines, unless they begin with it. It drops the sentence that the answer
-// restates.
-func openWith(answer, restated string, lines document.Lines) document.Lines {
-	if len(lines) > 0 && strings.HasPrefix(lines[0], strings.TrimSuffix(answer, ".")) {
-		return lines
-	}
-	lines = slices.Clone(lines)
-	if len(lines) > 0 {
-		lines[0] = strings.TrimSpace(strings.TrimPrefix(lines[0], restated))
-	}
-	return append(document.Lines{answer}, lines...)
+// openWith replaces the first paragraph of a story by the opening of its digest.
+func openWith(digest *wording.Digest, lines document.Lines) document.Lines {
+	return slices.Concat(document.Lines(digest.Opening), lines[1:])
 }
 
 // page is the story below its picture, with the worst cases.
@@ -160,7 +152,7 @@ func (t telling) notes(assumed string) document.Lines {
 // nothingJudged is said in place of findings, so that nobody takes a log without a verdict for a sound one.
 const nothingJudged = "findings: none, because no rule judges any event of this log"
 
-// found is the line that scripts look for, above so many findings.
+// found is the line that scripts look for, above the listed findings.
 func (t telling) found(listed int) string {
 	switch r := &t.Report; {
 	case r.Found == 0 && r.Unless != "":

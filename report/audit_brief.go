@@ -37,8 +37,15 @@ func (t telling) brief(last ...string) []document.Part {
 		parts = slices.Concat(t.worst(cases[0], nil), parts,
 			[]document.Part{append(document.Lines{t.numbered(cases[0]) + ", above, is the worst."}, others...)})
 	}
-	answer, _ := views.AuditAnswer(t.Story)
-	parts[0] = openWith(answer, wording.DigestOf(t.Story).Restates, parts[0].(document.Lines))
+	if lines := parts[0].(document.Lines); len(cases) > 0 {
+		parts[0] = openWith(wording.DigestOf(t.Story), lines)
+	} else {
+		answer, detail := views.AuditAnswer(t.Story)
+		if detail != "" && t.Report.Unless == "" { // the summary states that condition
+			lines = slices.Insert(lines, 0, detail)
+		}
+		parts[0] = slices.Insert(lines, 0, answer)
+	}
 	if t.Tried > 0 {
 		parts = append(parts, t.guards()...)
 	}

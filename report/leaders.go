@@ -152,8 +152,7 @@ func (t election) otherTroubles(worst []*leaders.Change) document.Lines {
 
 // withDigest makes some lines begin with the answer of the screen.
 func (t election) withDigest(lines document.Lines) document.Lines {
-	digest := wording.DigestOf(t.Story)
-	return openWith(digest.Answer, digest.Restates, lines)
+	return openWith(wording.DigestOf(t.Story), lines)
 }
 
 // opening is the answer and the doubts.
@@ -207,11 +206,12 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 	if err != nil {
 		return nil, err
 	}
-	lead, _, _ := f.Words()
+	lead := wording.DigestOf(t.Story).Answer
 	f.Title = "" // as text it wraps and can be copied
 	f.Caption = "Each host has a lane, and each dot is a line of its log."
 	changes := t.Worst(mostChanges)
 	if number > 0 {
+		lead = t.Changes[number-1].Headline
 		changes = sliceutil.Distinct(slices.Insert(changes, 0, t.Changes[number-1]))
 	}
 	parts := []document.Part{document.Heading(lead), document.Figure{Figure: f}}
@@ -320,7 +320,10 @@ func (t election) verdict() document.Part {
 }
 
 func (t election) limits() document.Lines {
-	assumed := sliceutil.Map(t.audited.log.Header.Remarks, func(remark string) string { return "assumed: " + remark })
+	header := &t.audited.log.Header
+	assumed := sliceutil.Map(header.Remarks, func(remark string) string {
+		return "assumed: " + wording.RemarkOf(header, remark).Plain
+	})
 	if len(t.Hosts) > 1 {
 		assumed = append(assumed, "assumed: the hosts belong to one cluster; if not, audit each cluster separately")
 	}

@@ -178,6 +178,7 @@ func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
 	}
 	l = l.Frozen() // its rules and measures share their passes
 	wording.Set(&l.Header, x.style)
+	l.Header.InSeconds = x.style == wording.Plain && x.f.Name == "locks" // their leases last seconds
 	verdicts := x.f.Judge(l, protocol.Ended(l))
 	r.excuses = x.f.Excuses(x.name, l, verdicts)
 	for _, v := range verdicts {

@@ -58,7 +58,7 @@ func (s *Story) summarise() {
 		say("%s", h.sayOverlaps())
 	}
 	if len(h.writes) > 0 && h.counts[grants] > 0 {
-		say("%s", h.sayWrites())
+		say("%s", h.sayWrites(s.Report.Unless != ""))
 	}
 	if h.doubt != nil && h.doubt.weakest.across && h.doubt.weakest.margin > 0 {
 		say(h.pick(
@@ -90,7 +90,9 @@ func (s *Story) summarise() {
 			"The order of the writes is uncertain, so the effect of a fence or a check cannot be computed."))
 	case len(h.writes) > 0 && h.counts[workDestroyed]+h.counts[newerOverwritten]+h.counts[sameToken]+h.counts[staleTokenApplied] == 0:
 		s.Closest = h.closest()
-		say("%s", h.sayClosest(s.Closest))
+		if !isPlain(s.log) || s.Report.Unless == "" { // otherwise it is in doubt which writes compete
+			say("%s", h.sayClosest(s.Closest))
+		}
 	}
 	if s.Report.Unless != "" {
 		doubt(h.pick("All this changes if %s.", wording.ResultChanges), s.Report.Unless)
@@ -130,19 +132,22 @@ func (s *Story) sayHolds() string {
 }
 
 // sayWrites counts the writes that did damage.
-func (h *history) sayWrites() string {
+func (h *history) sayWrites(isConditional bool) string {
+	all := frame.Counted(sliceutil.Count(h.writes, func(w write) bool { return !w.copied }), "write")
+	unlocked, overwrote := h.counts[unlockedApplied], int64(sliceutil.Count(h.writes, h.overNewer))
 	format := h.pick(
 		"Of %s, the resource applied %s without a lease and %s over newer work.",
 		"Of %s, the store applied %s without a lease, and %s overwrote newer work.")
-	if h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != "" {
+	isOpen := h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != ""
+	if isOpen || isConditional && isPlain(h.log) {
+		if isPlain(h.log) && unlocked+overwrote == 0 {
+			return "The log has " + all + ". It shows no unsafe write, but cannot rule one out."
+		}
 		format = h.pick(
 			"Of %s, the resource is proved to have applied %s without a lease and %s over newer work.",
-			"Of %s, the log proves that the store applied %s without a lease and that %s overwrote newer "+
-				"work. It cannot rule out more.")
+			"Of %s, the store applied %s without a lease, and %s overwrote newer work. The true counts may be higher.")
 	}
-	return fmt.Sprintf(format,
-		frame.Counted(sliceutil.Count(h.writes, func(w write) bool { return !w.copied }), "write"),
-		frame.Grouped(h.counts[unlockedApplied]), frame.Grouped(int64(sliceutil.Count(h.writes, h.overNewer))))
+	return fmt.Sprintf(format, all, frame.Grouped(unlocked), frame.Grouped(overwrote))
 }
 
 func (h *history) sayOverlaps() string {
@@ -251,6 +256,9 @@ func (s *Story) explain(c *Case, events []int) (more []int) {
 				more = append(more, x.grant.GrantSeq)
 			}
 			if x.failed() {
+				if c.Account == nil {
+					c.lead = h.sayFailure(x)
+				}
 				c.Account, more = append(c.Account, h.sayHold(x)), append(more, x.asked, x.end, x.noticed, x.clue)
 				if remedy := s.remedy(x.outcome); remedy != "" {
 					c.Prevention = append(c.Prevention, remedy)
@@ -279,6 +287,7 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 		}
 	}
 	said, them := h.sayWrite(worst), h.named(worst)
+	c.lead = said
 	if lost := h.alsoLost(c, worst); lost != nil {
 		said += h.sayAlsoLost(worst, lost)
 		more = append(more, first(lost, mostLostNamed)...)
@@ -292,8 +301,10 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 		c.Prevention, more = append(c.Prevention, s.remedy("opened")), append(more, at)
 	}
 	if over := h.writeAt(worst.over); over != nil && over.client != worst.client && worst.otherLock(&over.author) {
-		said += fmt.Sprintf(" %s wrote under the lock %s and %s under %s, so neither kept the other out.", worst.client.name, worst.grant.Lock,
-			over.client.name, over.grant.Lock)
+		said += fmt.Sprintf(h.pick(
+			" %s wrote under the lock %s and %s under %s, so neither kept the other out.",
+			" %s held %q and %s held %q. These are different locks, so neither kept the other out."),
+			worst.client.name, worst.grant.Lock, over.client.name, over.grant.Lock)
 		c.Prevention = append(c.Prevention, s.remedy("two locks"))
 	}
 	if len(harmful) > 1 {
@@ -440,8 +451,8 @@ func (h *history) verdictOn(w *write) string {
 	return said
 }
 
-// sayHold tells a hold that went wrong: how its lease was lost, what its holder did then, and when it noticed.
-func (h *history) sayHold(x *hold) string {
+// sayFailure returns one sentence on why a hold had no lease.
+func (h *history) sayFailure(x *hold) string {
 	who, lock := x.party.client.name, x.party.lock
 	if x.outcome == holdTooEarly {
 		return fmt.Sprintf("%s began to act as holder of %s at %s, %s before it was granted.", who, lock, h.when(x.begin),
@@ -452,12 +463,8 @@ func (h *history) sayHold(x *hold) string {
 		if x.party.newest != nil {
 			was = "not the holder this time"
 		}
-		said := fmt.Sprintf("%s was %s: it acted on %s from %s to %s, and no grant matches that.", who, was, lock, h.when(x.begin),
-			h.log.When(h.acted(x).To))
-		if x.clue != none {
-			said += fmt.Sprintf(" Its lease had expired %s before it began.", about(apart(h.time(x.begin), h.time(x.clue))))
-		}
-		return said
+		return fmt.Sprintf("%s was %s: it acted on %s from %s to %s, and no grant matches that.", who, was, lock,
+			h.when(x.begin), h.log.When(h.acted(x).To))
 	}
 	l, last := x.lease, h.owner(x)
 	since := func(at time.Duration) string { return about(apart(at, l.To)) }
@@ -470,7 +477,22 @@ func (h *history) sayHold(x *hold) string {
 	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
 		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
 	}
-	said += "." + h.sayRelease(x)
+	return said + "."
+}
+
+// sayHold tells a hold that went wrong: how its lease was lost, what its holder did then, and when it noticed.
+func (h *history) sayHold(x *hold) string {
+	said := h.sayFailure(x)
+	if x.outcome == holdUngranted && x.clue != none {
+		said += fmt.Sprintf(" Its lease had expired %s before it began.", about(apart(h.time(x.begin), h.time(x.clue))))
+	}
+	if x.outcome == holdUngranted || x.outcome == holdTooEarly {
+		return said
+	}
+	who, lock := x.party.client.name, x.party.lock
+	l, last := x.lease, h.owner(x)
+	since := func(at time.Duration) string { return about(apart(at, l.To)) }
+	said += h.sayRelease(x)
 	switch {
 	case x.outcome == holdLateWrite:
 		said += fmt.Sprintf(" Its last write arrived %s after the lease had ended.", since(x.used))

@@ -23,6 +23,8 @@ type Case struct {
 	// Headline is the paragraph of the account that tells the damage, and Event the step at which that was done, or -1.
 	Headline string `json:"-"`
 	Event    int    `json:"-"`
+
+	lead string // the first sentence of Headline
 }
 
 // Step is one event of a case.
@@ -77,6 +79,9 @@ func (s *Story) cases(findings []Finding) []Case {
 			}
 		}
 		c.Headline = c.Account[lead]
+		if !explained {
+			c.lead = c.Headline
+		}
 		c.Account = sliceutil.Distinct(c.Account)
 		c.Prevention = append([]string{}, sliceutil.Distinct(c.Prevention)...) // JSON has a list even of none
 		for _, seq := range ascending(append(events, background.around(s.log, events)...)) {

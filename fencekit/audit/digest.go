@@ -18,11 +18,27 @@ func (s *Story) digestWorst() {
 	if len(s.Cases) == 0 {
 		return
 	}
-	c, d, h := s.Worst(1)[0], wording.DigestOf(s), s.history
-	d.Answer, d.Advice = c.Headline, slices.Clone(c.Prevention)
+	c, d := s.Worst(1)[0], wording.DigestOf(s)
+	d.Answer, d.Advice = c.lead, slices.Clone(c.Prevention)
 	if i := slices.IndexFunc(c.Account, func(text string) bool { return text != c.Headline }); i >= 0 {
 		d.Detail = c.Account[i]
 	}
+	s.digestLeases(d, c)
+	switch {
+	case d.Answer == c.lead:
+		d.Detail = strings.TrimSpace(c.afterLead() + " " + d.Detail)
+		d.Opening = []string{c.Headline}
+	case d.Opening == nil:
+		d.Opening = []string{d.Answer, c.Headline}
+	}
+}
+
+// afterLead returns the headline without its first sentence.
+func (c Case) afterLead() string { return strings.TrimSpace(c.Headline[len(c.lead):]) }
+
+// digestLeases gives a case about leases a more direct answer, if there is one.
+func (s *Story) digestLeases(d *wording.Digest, c Case) {
+	h := s.history
 	if !h.finished {
 		return
 	}
@@ -118,7 +134,7 @@ func (s *Story) digestWrite(d *wording.Digest, c Case, w *write) {
 		}
 		d.Answer = fmt.Sprintf("%s %s after %s got the lock, and %s %[3]s's work.", wrote,
 			about(apart(e.At, h.time(over.grant.GrantSeq))), over.client.name, verb)
-		d.Restates = h.sayWrite(w)
+		d.Opening = []string{d.Answer, c.afterLead()}
 		steps[over.grant.GrantSeq] = ""
 		steps[over.seq] = sayArrival(h.log, h.log.Events[over.seq])
 		if w.hasToken && over.hasToken {

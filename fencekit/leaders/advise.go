@@ -2,7 +2,6 @@ package leaders
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -13,40 +12,56 @@ import (
 // defaultPreset is the preset that fence advise uses if none is given.
 const defaultPreset = "kubernetes"
 
-// advise returns the command that takes the next step, for the preset and the lease of the term. It returns "" if
-// fence advise has no model of that lease.
-func (q inquiry) advise(flags string) string {
-	command, p := "fence advise", q.program()
+// advise returns the command that takes the next step, for the preset and the lease of the term, and a sentence that
+// recommends it. The faults are "pauses" or "outages". Both results are "" if fence advise has no model of that lease.
+func (q inquiry) advise(faults string) (command, step string) {
+	p := q.program()
+	flags, intro := "--"+faults+" FILE", "Record the "+faults
 	if p.Preset != "" {
-		command += " --preset " + p.Preset
 		flags += " --target 1/year" // without a preset, the settings for a target would be those of another program
 	} else if p.Secondary { // advise has no model of its elections
-		return ""
+		return "", ""
 	}
 	if lease, logged := q.setting(q.a); lease > 0 && (logged && lease != p.Lease || p.Custom) {
-		settings, ok := leaseFlags(presetLease(p.Preset), lease)
+		settings, guessed, ok := leaseFlags(presetLease(p.Preset), lease)
 		if !ok {
-			return ""
+			return "", ""
 		}
-		command += " " + settings
+		if guessed {
+			intro = "Put in your own settings and recording"
+		}
+		flags = settings + " " + flags
 	}
-	return command + " " + flags
+	return adviseCommand(intro+", then run: ", p.Preset, flags)
+}
+
+// adviseCommand returns a command, and its shortest form after an introduction.
+func adviseCommand(intro, preset, flags string) (command, step string) {
+	short := "fence advise " + flags
+	command = short
+	if preset != "" {
+		command = "fence advise --preset " + preset + " " + flags
+	}
+	if preset == defaultPreset {
+		return command, intro + short
+	}
+	return command, intro + command
 }
 
 // adviseOnSection is like [inquiry.advise] for a job that ran for longer than its lease. That takes a preset whose
 // lease is never renewed.
-func (q inquiry) adviseOnSection(ran time.Duration) string {
+func (q inquiry) adviseOnSection(ran time.Duration) (command, step string) {
 	preset := q.program().Preset
 	if presetLease(preset).Retry > 0 {
 		preset = "shedlock"
 	}
 	lease := cmp.Or(q.lease.Round(time.Second), q.lease)
-	settings, ok := leaseFlags(presetLease(preset), lease)
+	settings, _, ok := leaseFlags(presetLease(preset), lease)
 	if !ok {
-		return ""
+		return "", ""
 	}
 	section := textutil.Duration(cmp.Or(ran.Round(time.Second), ran))
-	return fmt.Sprintf("fence advise --preset %s %s --section %s --target 1/year", preset, settings, section)
+	return adviseCommand("To choose a lease, run: ", preset, settings+" --section "+section+" --target 1/year")
 }
 
 // presetLease returns the settings of a preset, or those that fence advise uses without one.
@@ -58,8 +73,9 @@ func presetLease(name string) renewal.Lease {
 }
 
 // leaseFlags returns the flags that give a preset another lease. If the preset's deadline and retry period do not fit
-// into that lease, the flags shorten them in proportion. It reports false if the preset allows no such lease.
-func leaseFlags(preset renewal.Lease, lease time.Duration) (flags string, ok bool) {
+// into that lease, the flags shorten them in proportion, which is a guess.
+// The last result is false if the preset allows no such lease.
+func leaseFlags(preset renewal.Lease, lease time.Duration) (flags string, guessed, ok bool) {
 	l := preset
 	l.Lasts = lease
 	l.Section = min(l.Section, lease/2) // with a target, advise accepts any section
@@ -68,14 +84,14 @@ func leaseFlags(preset renewal.Lease, lease time.Duration) (flags string, ok boo
 	}
 	flags = "--lease " + textutil.Duration(lease)
 	if l.Validate() == nil {
-		return flags, true
+		return flags, false, true
 	}
 	if preset.Deadline > 0 {
 		l.Deadline = scaled(preset.Deadline, lease.Truncate(time.Second), preset.Lasts) // client-go counts seconds
 		flags += " --deadline " + textutil.Duration(l.Deadline)
 	}
 	l.Retry = scaled(preset.Retry, lease, preset.Lasts)
-	return flags + " --retry " + textutil.Duration(l.Retry), l.Validate() == nil
+	return flags + " --retry " + textutil.Duration(l.Retry), true, l.Validate() == nil
 }
 
 // scaled returns d × to / from, rounded down to a value that is easy to read.

@@ -183,7 +183,7 @@ func (q inquiry) outlasted() {
 		q.lapsed()
 		return
 	}
-	q.Advise = q.adviseOnSection(ran)
+	q.Advise, q.nextStep = q.adviseOnSection(ran)
 }
 
 // unreachable looks for requests that got no answer since the holder last led, and before a rival took over.
@@ -256,7 +256,7 @@ func (q inquiry) adviseOnOutage() {
 	if q.Between == Overlap {
 		q.Remedy[1] = stepDownSooner
 	}
-	q.Advise = q.advise("--outages FILE")
+	q.Advise, q.nextStep = q.advise("outages")
 }
 
 // alsoCutOff returns the other hosts whose requests got no answer in some time, and the first event that shows it.
@@ -318,7 +318,7 @@ func (q inquiry) adviseOnPause() {
 		"Find out what held %s up: throttled CPU, swapping, a frozen machine or a long garbage "+
 			"collection.",
 		"Find what paused %s: CPU throttling, swapping, a freeze, garbage collection."), q.a.Host)}
-	q.Advise = q.advise("--pauses FILE")
+	q.Advise, q.nextStep = q.advise("pauses")
 }
 
 // pace returns the time between the holder's two last renewals up to a line, or 0.

@@ -141,8 +141,8 @@ func (d diagnosis) byIntrusion() bool {
 		d.Evidence = append(d.Evidence, earlier[n-1].Seq)
 	}
 	if d.To == nil {
-		d.Headline = fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
-			last.First("rival"), d.When(t.To))
+		d.setHeadline(fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
+			last.First("rival"), d.When(t.To)))
 	}
 	d.conclude(Unheard, false, fmt.Sprintf("%s took over because it had not heard the leader for a lease or more%s. "+
 		"It gave way %s later, when it heard the leader again (%s). Unless that host had stopped meanwhile, both led.",

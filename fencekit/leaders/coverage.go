@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/wording"
 )
 
 // unnamedRival stands for a second leader that a line shows without naming it.
@@ -81,8 +82,9 @@ func (s *Story) commonPeriod() span {
 // show that the hosts took turns.
 func (s *Story) limitOK(v *audit.Verdict) {
 	if period := s.commonPeriod(); period.from <= period.to {
-		v.Sentence += fmt.Sprintf(" from %s to %s, the period that all logs cover", s.When(period.from),
-			s.When(period.to))
+		when := fmt.Sprintf(" from %s to %s, the period that all logs cover", s.When(period.from), s.When(period.to))
+		v.Sentence += when
+		wording.DigestOf(s).Coverage = "Mutual exclusion holds" + when + "."
 		return
 	}
 	for _, l := range s.locks {
@@ -92,6 +94,7 @@ func (s *Story) limitOK(v *audit.Verdict) {
 			return
 		}
 	}
+	wording.DigestOf(s).Coverage = "Mutual exclusion holds in these lines, but the logs have no period in common."
 	v.Sentence += s.pick(
 		" in these lines; the logs have no period in common, but a host whose log lacks a term had "+
 			"stepped down or not yet joined",

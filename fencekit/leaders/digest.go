@@ -18,6 +18,28 @@ func (s *Story) pick(released, plain string) string {
 	return wording.Of(&s.log.Header).Pick(released, plain)
 }
 
+func (s *Story) isPlain() bool { return wording.Of(&s.log.Header) == wording.Plain }
+
+// A paragraph keeps its sentences apart, so that a screen can use the first as its answer.
+type paragraph []string
+
+func (p paragraph) String() string {
+	return strings.Join(sliceutil.Where(p, func(sentence string) bool { return sentence != "" }), " ")
+}
+
+// continued follows a clause with another in the released style, and with a sentence in the plain style.
+func (s *Story) continued(clause, released, plain string) paragraph {
+	if s.isPlain() {
+		return paragraph{clause + ".", plain}
+	}
+	return paragraph{clause + "; " + released}
+}
+
+func (c *Change) setHeadline(sentences ...string) {
+	c.sentences = sentences
+	c.Headline = c.sentences.String()
+}
+
 // A gist is the short form of a change's explanation.
 type gist struct {
 	of     string // the explanation; further evidence changes it, and the gist then no longer applies
@@ -27,6 +49,11 @@ type gist struct {
 
 const overlapUnknown = "It is not known whether two hosts led at once"
 
+func (d Doubt) asAnswer() string { return overlapUnknown + ": " + d.Reason + ". " + d.Remedy }
+
+// setAnswer makes the first sentence of a paragraph the answer, and the others the detail.
+func setAnswer(d *wording.Digest, p paragraph) { d.Answer, d.Detail = p[0], p[1:].String() }
+
 // writeDigest fills the story's digest. [Story.note] has added the assumptions.
 func (s *Story) writeDigest() {
 	d, doubts := wording.DigestOf(s), s.Doubts
@@ -35,16 +62,24 @@ func (s *Story) writeDigest() {
 		c = worst[0]
 		d.HasIncident, d.Advice = true, s.briefAdvice(c)
 	}
+	d.Opening = []string{s.Answer}
+	isUneventful := len(s.Changes) == 0 && !s.isScrambled()
 	switch {
 	case c != nil && c.From == nil && c.doubt == nil && len(s.Hosts) == 1:
 		d.Answer = fmt.Sprintf("%s took over the lease at %s, and its log does not show why.", c.To.Host, s.When(c.At))
+		d.Opening = []string{d.Answer, s.Answer}
 	case c != nil && (c.Headline == s.Answer || len(doubts) == 0):
-		d.Answer, d.Detail = s.briefChange(c)
+		s.digestChange(d, c)
 	case len(doubts) == 0:
-		d.Answer = s.Answer
-	case len(s.Changes) == 0 && len(s.Terms) > 0 && !s.isScrambled() && s.isOneQuietLog():
-		d.Answer, d.Detail = "This log shows no loss.", s.holdings()
+		setAnswer(d, s.summary())
+	case isUneventful && len(s.Terms) == 0 && s.observations() != nil:
+		setAnswer(d, s.observations())
+	case isUneventful && len(s.Terms) > 0 && s.isOneQuietLog():
+		d.Answer, d.Detail = "This log shows no loss.", s.holdings()+s.closeCall()
 	default:
+		if isUneventful && s.isOneQuietLog() {
+			d.Opening = []string{doubts[0].asAnswer(), "This log shows no loss. " + s.summary().String()}
+		}
 		d.Answer, d.Detail = overlapUnknown+".", "The reason: "+doubts[0].Reason+"."
 		d.Advice = slices.Insert(d.Advice, 0, doubts[0].Remedy)
 		doubts = doubts[1:]
@@ -60,9 +95,7 @@ func (s *Story) writeDigest() {
 func (s *Story) digestDoubts(d *wording.Digest, doubts []Doubt, c *Change) {
 	lacksHosts := false
 	for _, doubt := range doubts {
-		asksForHosts := doubt.Check == checkLocks && doubt.Remedy == s.about.separateHosts() ||
-			doubt.Remedy == s.about.previousLogs()
-		if asksForHosts && len(s.Hosts) == 1 && s.about.Columns == nil {
+		if s.wantsHosts[doubt] && len(s.Hosts) == 1 && s.about.Columns == nil {
 			lacksHosts = true
 			continue
 		}
@@ -78,29 +111,36 @@ func (s *Story) digestDoubts(d *wording.Digest, doubts []Doubt, c *Change) {
 	d.Advice = slices.DeleteFunc(d.Advice, func(advice string) bool { return advice == s.about.previousLogs() })
 }
 
-// briefChange returns what happened in a change, and why.
-func (s *Story) briefChange(c *Change) (answer, detail string) {
-	a := c.From
+// digestChange says what happened in a change, and why.
+func (s *Story) digestChange(d *wording.Digest, c *Change) {
+	a, skew := c.From, s.skewDoubt(c)
+	setAnswer(d, slices.Concat(c.sentences, paragraph{skew, c.Because}))
+	d.Opening = []string{paragraph{c.Headline, skew}.String()}
+	d.NamesLock = a == nil || !s.programOf(a).Session
 	if a == nil {
-		return c.Headline, c.Because
+		return
 	}
 	p, short := s.programOf(a), gist{detail: c.Because}
 	if c.gist.of == c.Because && (c.gist.reason == "" || c.Between != Overlap) {
 		short = c.gist
 	}
 	if c.Between == Overlap && p.Harmless == "" && c.Length > 0 && s.log.Header.Doubt.Resolution <= time.Second {
-		return fmt.Sprintf("%s and %s both held %s for %s.", a.Host, c.To.rival(a), a.Lock, c.Spoken()), short.detail
+		answer := fmt.Sprintf("%s and %s both held %s for %s.", a.Host, c.To.rival(a), a.Lock, c.Spoken())
+		setAnswer(d, paragraph{answer, skew, short.detail})
+		return
 	}
 	if c.Between == Gap && c.Cause != RanTwice && a.Host != c.To.Host && len(s.locks) == 1 {
-		wording.DigestOf(s).Restates = c.Headline
-		return fmt.Sprintf("%s took over from %s at %s, after a gap of %s.", c.To.Host, a.Host, s.When(c.To.From),
-			c.Spoken()), c.Because
+		d.Answer = fmt.Sprintf("%s took over from %s at %s, after a gap of %s.", c.To.Host, a.Host, s.When(c.To.From),
+			c.Spoken())
+		d.Opening = []string{paragraph{d.Answer, skew}.String()}
+		d.NamesLock = false
+		return
 	}
 	if short.reason == "" {
 		short.reason = lossReason(c, p)
 	}
 	if len(s.Hosts) > 1 || a.Ending != Lost || p.Session || c.Between == Overlap || short.reason == "" {
-		return c.Headline, c.Because
+		return
 	}
 	lost := "its lease"
 	if p.Secondary {
@@ -108,11 +148,22 @@ func (s *Story) briefChange(c *Change) (answer, detail string) {
 	}
 	if c.To != nil {
 		if _, mayHaveKept := s.suspension(a, c.To); mayHaveKept {
-			return c.Headline, c.Because
+			return
 		}
 		short.detail += fmt.Sprintf(" %s led again from %s.", a.Host, s.When(c.To.From))
 	}
-	return a.Host + " lost " + lost + short.reason + ".", short.detail
+	d.Answer, d.Detail = a.Host+" lost "+lost+short.reason+".", short.detail
+	d.Opening = []string{d.Answer, c.Headline}
+	d.NamesLock = p.Secondary
+}
+
+// skewDoubt returns a sentence on how far the length of a gap or an overlap depends on the clocks, or "".
+func (s *Story) skewDoubt(c *Change) string {
+	skew := s.log.Header.Doubt.Skew
+	if skew < time.Millisecond || c.Between == Unsure || c.From.Host == c.To.Host {
+		return ""
+	}
+	return "That length may be off by " + spoken(skew) + ", since the clocks may differ (--skew)."
 }
 
 // lossReason returns a clause such as " because it was paused", or "" if the cause has none.
@@ -144,18 +195,10 @@ func (p program) isClientGo() bool { return p.Preset == defaultPreset && !p.Cust
 // briefAdvice returns the remedies of a change, and the command to run next.
 func (s *Story) briefAdvice(c *Change) []string {
 	advice := slices.Clone(c.Remedy)
-	command := strings.Replace(c.Advise, " --preset "+defaultPreset, "", 1)
-	switch {
-	case command == "":
+	if c.Advise == "" {
 		return advice
-	case strings.Contains(command, "--retry"):
-		return append(advice, "Put in your own settings and recording, then run: "+command)
-	case strings.Contains(command, "--pauses"):
-		return append(advice, "Record the pauses, then run: "+command)
-	case strings.Contains(command, "--outages"):
-		return append(advice, "Record the outages, then run: "+command)
 	}
-	return append(advice, "To choose a lease, run: "+command)
+	return append(advice, c.nextStep)
 }
 
 // noun returns a cause as a noun phrase.

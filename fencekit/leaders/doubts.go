@@ -42,10 +42,11 @@ type doubt struct {
 	Step      *time.Duration `json:"step_ns,omitempty"`   // when the host's clock stepped back, if it did
 	StepAt    time.Time      `json:"-"`                   // the same, before the log has an origin
 
-	subject  string // doubts with the same subject have the same remedy, so only the first is listed
-	witness  string // the other host whose lines show that the times are off
-	harmless bool   // the missing lines cannot hide a second leader
-	decides  bool   // it has made a change unsure
+	subject    string // doubts with the same subject have the same remedy, so only the first is listed
+	witness    string // the other host whose lines show that the times are off
+	wantsHosts bool   // its remedy only asks for the logs of the other hosts
+	harmless   bool   // the missing lines cannot hide a second leader
+	decides    bool   // it has made a change unsure
 }
 
 // mostDoubts is how many doubts a story lists.
@@ -93,12 +94,12 @@ func (s *Story) weigh(c *Change) {
 	a, b := cmp.Or(c.From, c.To), cmp.Or(c.To, c.From)
 	switch {
 	case c.doubt.Scrambled:
-		c.Headline = fmt.Sprintf("Who held %s around %s is not known.", a.Lock, s.When(c.At))
+		c.setHeadline(fmt.Sprintf("Who held %s around %s is not known.", a.Lock, s.When(c.At)))
 	case a.Host == b.Host:
-		c.Headline = fmt.Sprintf("%s led twice; who held %s in between is not known.", a.Host, a.Lock)
+		c.setHeadline(fmt.Sprintf("%s led twice; who held %s in between is not known.", a.Host, a.Lock))
 	default:
-		c.Headline = fmt.Sprintf("%s and %s each held %s; whether they did so at the same time is not known.", a.Host,
-			b.Host, a.Lock)
+		c.setHeadline(fmt.Sprintf("%s and %s each held %s; whether they did so at the same time is not known.", a.Host,
+			b.Host, a.Lock))
 	}
 }
 
@@ -208,6 +209,8 @@ func (s *Story) judge() {
 		listed[subject] = true
 		switch {
 		case d.matters() && !isProven && len(s.Doubts) < mostDoubts:
+			d.Remedy = s.reworded(d.Remedy)
+			s.wantsHosts[d.Doubt] = d.wantsHosts
 			s.Doubts = append(s.Doubts, d.Doubt)
 		case (!d.matters() || isProven) && noted < mostNotes:
 			s.notef("%s; this does not change the verdict", d.Reason)

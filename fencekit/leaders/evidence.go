@@ -270,7 +270,7 @@ func (d diagnosis) byLines(kind signKind, causes ...Cause) bool {
 			because = means
 		}
 		proven := kind == reasonSign && cause != Unknown && (d.isRecent(f) || d.end-f.At <= lastWords)
-		d.conclude(cause, proven, citing(because, f), f.Event)
+		d.conclude(cause, proven, d.introduce(f, proven)+citing(because, f), f.Event)
 		if f.First("peer") != "" {
 			d.Evidence = append(d.Evidence, found[len(found)-1].Seq)
 		}
@@ -280,6 +280,18 @@ func (d diagnosis) byLines(kind signKind, causes ...Cause) bool {
 		return true
 	}
 	return false
+}
+
+// introduce returns a sentence that names the host of a fact, followed by a blank, or "". A pattern's explanation may
+// call that host "it", which is ambiguous after a headline that mentions another leader.
+func (d diagnosis) introduce(f fact, proven bool) string {
+	switch {
+	case f.First("means") == "" || d.To != nil && d.To.Host == d.a.Host:
+		return ""
+	case proven:
+		return d.pick("", f.Actor+" logged the reason. ")
+	}
+	return d.pick("", f.Actor+" logged a possible reason. ")
 }
 
 // citing puts the file and line of a fact at the end of the first sentence of a text.

@@ -51,8 +51,8 @@ func (r *Reader) dropHearsay() {
 }
 
 // observations returns what the host that has seen most says about the leaders, in logs that show no term. It returns
-// "" if no host has seen anything.
-func (s *Story) observations() string {
+// nil if no host has seen anything.
+func (s *Story) observations() paragraph {
 	seen, named, best := map[string][]trace.Event{}, map[seat]string{}, ""
 	for _, e := range s.log.Events {
 		name, at := e.First("leader"), seat{e.First("lock"), e.Actor}
@@ -68,16 +68,16 @@ func (s *Story) observations() string {
 		}
 	}
 	if best == "" {
-		return ""
+		return nil
 	}
 	const most = 6
 	all := seen[best]
-	text := best + " never leads in this log. It saw these events:"
+	intro := "It saw these events: "
 	if len(all) > most {
-		text = fmt.Sprintf("%s never leads in this log. It saw %s, and these are the last:", best,
-			textutil.Count(len(all), "event"))
+		intro = fmt.Sprintf("It saw %s, and these are the last: ", textutil.Count(len(all), "event"))
 	}
-	return text + " " + strings.Join(sliceutil.Map(all[max(0, len(all)-most):], s.observation), " ")
+	events := sliceutil.Map(all[max(0, len(all)-most):], s.observation)
+	return paragraph{best + " never leads in this log.", intro + strings.Join(events, " ")}
 }
 
 func (s *Story) observation(e trace.Event) string {

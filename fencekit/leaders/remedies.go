@@ -17,7 +17,7 @@ func (d diagnosis) prescribe() {
 		d.adviseOnOutage()
 	case SlowDisk:
 		d.Remedy = []string{"Give the lock service a faster disk, or one that it shares with nothing else."}
-		d.Advise = d.advise("--outages FILE")
+		d.Advise, d.nextStep = d.advise("outages")
 	case Unhealthy:
 		d.Remedy = []string{"Find out why the check failed: the log of the checked service on " + host + " shows it."}
 	case Killed:
@@ -33,7 +33,11 @@ func (d diagnosis) prescribe() {
 		d.Remedy = []string{"Read the lock service's log for that time: a server that was behind, a restore, or a " +
 			"deletion of the key."}
 	case Unknown:
-		d.Remedy = []string{"Add the logs of the other hosts, and more of the log of " + host + " around that time."}
+		more := "more of the log of " + host + " around that time."
+		d.Remedy = []string{"Add the logs of the other hosts, and " + more}
+		if slices.ContainsFunc(d.Story.failed, func(x *doubt) bool { return x.wantsHosts }) {
+			d.Remedy[0] = d.pick(d.Remedy[0], "Add "+more)
+		}
 	}
 }
 
@@ -71,6 +75,16 @@ func (a *about) previousLogs() string {
 	return "Add the logs of all hosts, from before their last restart too."
 }
 
+const prefixHosts = "Give a file for each host, or lines that name their host, as kubectl logs --prefix writes them."
+
+// reworded returns a doubt's remedy in the story's style. A reader stores remedies before the style is chosen.
+func (s *Story) reworded(remedy string) string {
+	if remedy != prefixHosts {
+		return remedy
+	}
+	return s.pick(remedy, `Give one file for each host, or collect the logs with "kubectl logs --prefix".`)
+}
+
 // separateHosts returns the remedy for lines that do not name their host.
 func (a *about) separateHosts() string {
 	switch {
@@ -78,7 +92,7 @@ func (a *about) separateHosts() string {
 		return "If one of the columns " + listColumns(a.Columns) + " names the host, add --map host=COLUMN. " +
 			"Otherwise give a file for each host."
 	case a.Kubernetes:
-		return "Give a file for each host, or lines that name their host, as kubectl logs --prefix writes them."
+		return prefixHosts
 	}
 	return "Give a file for each host."
 }

@@ -106,8 +106,8 @@ func (p schedule) isOneTick(apart time.Duration) bool {
 func (s *Story) explainRerun(c *Change, plan schedule) {
 	a, b := c.From, c.To
 	c.Cause, c.Proven = RanTwice, plan.period > 0
-	c.Headline = fmt.Sprintf("%s ran twice for one tick: on %s at %s, and %s later on %s. The runs did not overlap.",
-		a.Lock, a.Host, s.When(a.From), spoken(b.From-a.From), b.Host)
+	c.setHeadline(fmt.Sprintf("%s ran twice for one tick: on %s at %s, and %s later on %s.",
+		a.Lock, a.Host, s.When(a.From), spoken(b.From-a.From), b.Host), "The runs did not overlap.")
 	c.Because = fmt.Sprintf("%s finished after %s, so the lock was free again when %s tried.", a.Host,
 		spoken(a.To-a.From), b.Host)
 	below := "the job's period"

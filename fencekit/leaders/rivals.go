@@ -72,7 +72,7 @@ func (s *Story) checkLoss(t *Term, later []*Term, logs *rivalLogs) {
 	if beginning, rival := logs.beginnings.without(t.Host); len(later) == 0 && rival != "" && beginning > t.Latest {
 		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,
 			fmt.Sprintf("the log of %s begins at %s, after %s", rival, s.When(beginning), lost),
-			s.about.previousLogs()}})
+			s.about.previousLogs()}, wantsHosts: true})
 	}
 }
 
@@ -85,7 +85,7 @@ func (s *Story) checkRivals(l *contest) {
 		s.addDoubt(doubt{Doubt: Doubt{checkCoverage,
 			fmt.Sprintf("%s had to wait for %s, and the log of the leader before it is missing", l.terms[0].Host,
 				l.lock),
-			s.about.previousLogs()}})
+			s.about.previousLogs()}, wantsHosts: true})
 	}
 	// With one host, skip this doubt if another already asks for more logs.
 	isRedundant := len(s.Hosts) == 1 && s.about.Columns == nil && slices.ContainsFunc(s.failed, (*doubt).matters)
@@ -112,6 +112,8 @@ func (s *Story) lonelyLock(l *contest) doubt {
 	} else if len(s.Hosts) > 1 {
 		d.Reason = fmt.Sprintf("only %s mentions %s", l.hosts[0], l.lock)
 		d.Remedy = "Add the logs of the other hosts that use this lock, and check that all spell its name alike."
+	} else {
+		d.wantsHosts = true
 	}
 	return d
 }

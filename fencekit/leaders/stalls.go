@@ -302,9 +302,13 @@ func (d diagnosis) bySilence() bool {
 			". It fired on time, so the process was running but got no answer.")+d.meaningOfLoss(), silence.Event)
 	case known && limit.certain && d.byLastReport(silence, limit):
 	case known && limit.isMissed(silence.length) && !d.ranDuring(late, jitter):
+		inference := "which suggests that"
+		if limit.certain {
+			inference = "so"
+		}
 		d.conclude(Silent, limit.certain, fmt.Sprintf(d.pick(
 			"%s. It came %s late, so the process stood still.%s",
-			"%s. It fired %s late, so the process was paused.%s"), because,
+			"%s. It fired %s late, "+inference+" the process was paused.%s"), because,
 			spoken(late.to-late.from), d.withoutCollection()), silence.Event)
 	default:
 		return false
@@ -326,8 +330,8 @@ func (d diagnosis) byLastReport(silence fact, first deadline) bool {
 	}
 	ran := d.ranDuring(span{silence.span().from + first.due, silence.At}, handover)
 	if ran && d.To == nil && d.a.Ending == Leading {
-		d.Headline = fmt.Sprintf("%s lost contact with the lock service, and gave up %s at %s.", d.a.Host,
-			d.ownLock(d.a), d.When(silence.At))
+		d.setHeadline(fmt.Sprintf("%s lost contact with the lock service, and gave up %s at %s.", d.a.Host,
+			d.ownLock(d.a), d.When(silence.At)))
 	}
 	d.conclude(Unreachable, ran, fmt.Sprintf(d.pick(
 		"%s reported a silence of %s (%s). With its lease of %s, it gives up after %s. The report "+

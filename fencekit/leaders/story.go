@@ -45,6 +45,7 @@ type Story struct {
 	failed     []*doubt
 	failedOf   map[string][]*doubt // by the hosts that they are about
 	doubled    map[seat]*doubt     // those about a name that may stand for several replicas
+	wantsHosts map[Doubt]bool      // the Doubts that only ask for the logs of the other hosts
 	attachment
 }
 
@@ -73,6 +74,9 @@ type Change struct {
 	isTooClose bool   // both ends are logged, but the times do not order them
 	hasNoClue  bool   // Because says only that the lines with a role show nothing
 	gist       gist
+	sentences  paragraph     // of Headline
+	nextStep   string        // recommends Advise on a screen
+	bound      time.Duration // of a gap that is too short for the timestamps to measure, in the plain style
 }
 
 // Between is what lay between two terms.
@@ -90,7 +94,8 @@ func Tell(l *trace.Log) (*Story, error) {
 	s := &Story{log: l, about: aboutOf(l), Hosts: l.Header.Actors, Changes: []*Change{}, Notes: []string{},
 		Doubts: []Doubt{}, lines: map[seat][]trace.Event{}, settings: map[seat][]trace.Event{},
 		ends: map[string]trace.Event{}, spans: map[string]span{}, hostByName: map[string]string{},
-		lockOf: map[string]*contest{}, failedOf: map[string][]*doubt{}, doubled: map[seat]*doubt{}}
+		lockOf: map[string]*contest{}, failedOf: map[string][]*doubt{}, doubled: map[seat]*doubt{},
+		wantsHosts: map[Doubt]bool{}}
 	if s.about == nil {
 		return nil, errors.New("leaders: the log must come from a leaders.Reader; for any other log, use audit.Tell")
 	}
@@ -229,18 +234,16 @@ func (s *Story) measure(c *Change) {
 	c.Between = Unsure
 	switch {
 	case a == nil:
-		c.Headline = fmt.Sprintf(s.pick(
-			"%s took over %s at %s; who had it before is not in these logs.",
-			"%s took over %s at %s. These logs do not show the previous leader."), b.Host, b.Lock,
-			s.When(b.From))
+		c.setHeadline(s.continued(fmt.Sprintf("%s took over %s at %s", b.Host, b.Lock, s.When(b.From)),
+			"who had it before is not in these logs.", "These logs do not show the previous leader.")...)
 		return
 	case b == nil && a.overran() > 0:
-		c.Headline = fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.",
+		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.",
 			a.Host,
-			spoken(a.overran()), a.Lock)
+			spoken(a.overran()), a.Lock))
 		return
 	case b == nil:
-		c.Headline = s.lossHeadline(a)
+		c.setHeadline(s.lossHeadline(a)...)
 		return
 	}
 	doubt := s.log.Header.Doubt.Skew + s.log.Header.Doubt.Resolution
@@ -253,44 +256,44 @@ func (s *Story) measure(c *Change) {
 	switch {
 	case outlasts(a, b) && outlasts(b, a):
 		c.Between, c.Length = Overlap, min(a.assumedTo, b.assumedTo)-b.From
-		c.Headline = fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock,
+		c.setHeadline(fmt.Sprintf("%s and %s both held %s for %s, from %s to %s.", a.Host, b.rival(a), a.Lock,
 			spoken(c.Length),
-			s.When(b.From), s.When(b.From+c.Length))
+			s.When(b.From), s.When(b.From+c.Length)))
 		if coarse {
-			c.Headline += " These times may be off by " + spoken(s.log.Header.Doubt.Resolution) + "."
+			c.setHeadline(c.Headline, "These times may be off by "+spoken(s.log.Header.Doubt.Resolution)+".")
 		}
 		if c.Length == 0 { // a single line shows the rival's term
-			c.Headline = fmt.Sprintf("%s and %s both held %s at %s; the logs do not show for how long.", a.Host,
-				b.rival(a), a.Lock, s.When(b.From))
+			c.setHeadline(fmt.Sprintf("%s and %s both held %s at %s; the logs do not show for how long.", a.Host,
+				b.rival(a), a.Lock, s.When(b.From)))
 		}
 		if why := s.programOf(a).Harmless; why != "" {
-			c.Headline = fmt.Sprintf("%s at %s, and %s did not notice for %s. That is no violation: %s.", c.move(),
-				s.When(b.From), a.Host, spoken(c.Length), why)
+			c.setHeadline(fmt.Sprintf("%s at %s, and %s did not notice for %s.", c.move(),
+				s.When(b.From), a.Host, spoken(c.Length)), "That is no violation: "+why+".")
 		}
 	case !b.Acquired && a.Ending == Lost && s.programOf(a).Harmless != "":
-		c.Headline = fmt.Sprintf("%s lost %s %s, and %s held it at %s.", a.Host, a.Lock, s.ended(a), b.Host,
-			s.When(b.From))
+		c.setHeadline(fmt.Sprintf("%s lost %s %s, and %s held it at %s.", a.Host, a.Lock, s.ended(a), b.Host,
+			s.When(b.From)))
 	case !b.Acquired:
-		c.Headline = fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot "+
+		c.setHeadline(fmt.Sprintf("%s held %s at %s, after %s; no line shows when it took over, so an overlap cannot "+
 			"be ruled out.",
-			b.Host, a.Lock, s.When(b.From), a.Host)
+			b.Host, a.Lock, s.When(b.From), a.Host))
 	case a.Host == b.Host && (a.Ending == Lost || a.restart != 0) && len(s.lockOf[a.Lock].hosts) == 1:
 		c.Between, c.Length = Gap, b.From-a.Latest
-		c.Headline = s.regainedHeadline(a, b)
+		c.setHeadline(s.regainedHeadline(a, b)...)
 	case a.Latest <= b.From-doubt || a.Ending == Released && a.sureEnd() <= b.From && (!coarse || a.Host == b.Host):
 		c.Between, c.Length = Gap, max(0, b.From-a.Latest)
-		c.Headline = fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken())
+		step := s.log.Header.Doubt.Resolution
+		if s.isPlain() && step >= time.Second && c.Length < step {
+			c.bound = c.Length + max(step, doubt)
+		}
+		c.setHeadline(fmt.Sprintf("%s at %s, after a gap of %s.", c.move(), s.When(b.From), c.Spoken()))
 	case a.Ending == Unlogged:
-		c.Headline = fmt.Sprintf(s.pick(
-			"%s at %s; no line shows when %s stopped, so an overlap cannot be ruled out.",
-			"%s at %s. No line shows when %s stopped, so an overlap cannot be ruled out."), c.move(),
-			s.When(b.From), a.Host)
+		rest := " line shows when " + a.Host + " stopped, so an overlap cannot be ruled out."
+		c.setHeadline(s.continued(c.move()+" at "+s.When(b.From), "no"+rest, "No"+rest)...)
 	default:
 		c.isTooClose = true
-		c.Headline = fmt.Sprintf(s.pick(
-			"%s at %s; the times are too close to tell a gap from an overlap%s.",
-			"%s at %s. The times are too close to tell a gap from an overlap%s."), c.move(),
-			s.When(b.From), uncertainty(doubt))
+		rest := " times are too close to tell a gap from an overlap" + uncertainty(doubt) + "."
+		c.setHeadline(s.continued(c.move()+" at "+s.When(b.From), "the"+rest, "The"+rest)...)
 	}
 }
 
@@ -303,34 +306,36 @@ func uncertainty(doubt time.Duration) string {
 }
 
 // regainedHeadline is the headline for two terms of the only host.
-func (s *Story) regainedHeadline(t, next *Term) string {
+func (s *Story) regainedHeadline(t, next *Term) paragraph {
 	if line, found := s.suspension(t, next); found {
-		return strings.TrimSpace(fmt.Sprintf("%s lost contact with the lock service at %s, and reconnected at %s; no "+
-			"line shows that %s ended. %s", t.Host, s.When(t.To), s.When(next.From), s.ownLock(t), line.First("means")))
+		return paragraph{fmt.Sprintf("%s lost contact with the lock service at %s, and reconnected at %s; no "+
+			"line shows that %s ended.", t.Host, s.When(t.To), s.When(next.From), s.ownLock(t)), line.First("means")}
 	}
-	return fmt.Sprintf(s.pick(
+	return paragraph{fmt.Sprintf(s.pick(
 		"%s lost %s %s, and next held it at %s.",
-		"%s lost %s %s, and got it back at %s."), t.Host, s.ownLock(t), s.ended(t), s.When(next.From))
+		"%s lost %s %s, and got it back at %s."), t.Host, s.ownLock(t), s.ended(t), s.When(next.From))}
 }
 
 // lossHeadline is the headline for a term without a successor.
-func (s *Story) lossHeadline(t *Term) string {
+func (s *Story) lossHeadline(t *Term) paragraph {
 	if s.isDisconnected(t) {
-		return fmt.Sprintf("%s lost contact with the lock service at %s; the client does not say whether %s has ended.",
-			t.Host, s.When(s.log.Events[t.lapse].At), s.ownLock(t))
+		return paragraph{fmt.Sprintf(
+			"%s lost contact with the lock service at %s; the client does not say whether %s has ended.",
+			t.Host, s.When(s.log.Events[t.lapse].At), s.ownLock(t))}
 	}
-	verb, rest := "lost", s.pick("; these logs show no leader after it.", ". These logs show no later leader.")
+	verb := "lost"
 	if t.Ending == Released {
 		verb = "gave up"
 	}
-	if rival := s.namedRival(t, t.To-jitter); rival != "" {
-		rest = ", and names " + rival + " as the leader."
-	}
+	loss := fmt.Sprintf("%s %s %s %s", t.Host, verb, s.ownLock(t), s.ended(t))
 	terms := s.lockOf[t.Lock].terms
 	if i := firstAfter(terms, t.From) - 2; s.programOf(t).Session || i >= 0 && terms[i].To > t.To {
-		rest = "."
+		return paragraph{loss + "."}
 	}
-	return fmt.Sprintf("%s %s %s %s%s", t.Host, verb, s.ownLock(t), s.ended(t), rest)
+	if rival := s.namedRival(t, t.To-jitter); rival != "" {
+		return paragraph{loss + ", and names " + rival + " as the leader."}
+	}
+	return s.continued(loss, "these logs show no leader after it.", "These logs show no later leader.")
 }
 
 // ownLock returns the name of a term's lock in a sentence whose subject is its host.
@@ -387,6 +392,9 @@ func (c *Change) Spoken() string {
 	if c.Between == Gap && c.From.Ending == Unlogged {
 		return spoken(c.Length) + " or more"
 	}
+	if c.Between == Gap && c.bound > 0 {
+		return "less than " + spoken(c.bound)
+	}
 	return spoken(c.Length)
 }
 
@@ -422,21 +430,20 @@ func (s *Story) Worst(n int) []*Change {
 // answer opens with the first doubt, unless the logs prove something graver about a single host.
 func (s *Story) answer() string {
 	if len(s.Doubts) == 0 || s.provesOwnTrouble() {
-		return s.summary()
+		return s.summary().String()
 	}
-	d := s.Doubts[0]
-	answer := fmt.Sprintf("%s: %s. %s", overlapUnknown, d.Reason, d.Remedy)
+	answer := s.Doubts[0].asAnswer()
 	switch {
 	case len(s.Changes) > 0 || s.isScrambled():
 		return answer
-	case len(s.Terms) == 0 && s.observations() != "":
-		return s.observations() + " " + answer
+	case len(s.Terms) == 0 && s.observations() != nil:
+		return s.observations().String() + " " + answer
 	case s.isOneQuietLog() && len(s.Terms) == 0:
-		return "This log shows no loss. " + s.summary() + " " + answer
+		return "This log shows no loss. " + s.summary().String() + " " + answer
 	case s.isOneQuietLog():
-		return "This log shows no loss: " + s.holdings() + " " + answer
+		return "This log shows no loss: " + s.holdings() + s.closeCall() + " " + answer
 	}
-	return answer + " " + s.summary()
+	return answer + " " + s.summary().String()
 }
 
 // isOneQuietLog reports whether there is only one host, and nothing suggests that a lease of it has ended.
@@ -461,20 +468,20 @@ func (s *Story) provesOwnTrouble() bool {
 	return c.Cause == Outlasted && c.doubt == nil || isOwn && hasEnded && (c.Cause != Unknown || !s.isScrambled())
 }
 
-func (s *Story) summary() string {
+func (s *Story) summary() paragraph {
 	switch worst := s.Worst(1); {
-	case len(s.Terms) == 0 && s.observations() != "":
-		return s.observations() + " Add the logs of the hosts that led."
+	case len(s.Terms) == 0 && s.observations() != nil:
+		return append(s.observations(), "Add the logs of the hosts that led.")
 	case len(s.Terms) == 0:
-		return "None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."
+		return paragraph{
+			"None of these hosts is seen to lead: the leader's log is missing, or begins after it got the lease."}
 	case len(s.Changes) > 1 && worst[0].Cause == Clean && worst[0].Between == Gap:
-		return fmt.Sprintf("No two of these hosts held a lock at once: each change was a clean handover, and the "+
-			"longest gap lasted %s.",
-			worst[0].Spoken())
+		return paragraph{fmt.Sprintf("No two of these hosts held a lock at once: each change was a clean handover, "+
+			"and the longest gap lasted %s.", worst[0].Spoken())}
 	case len(s.Changes) > 0:
-		return worst[0].Headline
+		return worst[0].sentences
 	}
-	return "These logs show no change of leader: " + s.holdings()
+	return paragraph{"These logs show no change of leader: " + s.holdings(), strings.TrimSpace(s.closeCall())}
 }
 
 // holdings says who held the first few locks, in logs without a change.
@@ -488,7 +495,7 @@ func (s *Story) holdings() string {
 		}
 		return fmt.Sprintf("%s has held %s since %s", t.Host, t.Lock, s.When(t.From))
 	})
-	return strings.Join(held, "; ") + "." + s.closeCall()
+	return strings.Join(held, "; ") + "."
 }
 
 // closeCall returns a sentence on a trouble that a term survived: failed requests, a long stall or a demotion.

@@ -105,6 +105,7 @@ func (s *stage) solve(result *sim.Result) (*Solution, error) {
 	s.hide(out)
 	judged := out.Log.Frozen()
 	wording.Set(&judged.Header, wording.Plain)
+	judged.Header.InSeconds = s.teaching.Leases != nil // like the times of the steps
 	for i, v := range f.Judge(judged, protocol.Ended(out.Log)) {
 		if s.omits(v.Property) {
 			continue

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +19,8 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
+	"fence/internal/sliceutil"
+	"fence/internal/wording"
 )
 
 // mostFiles is how many files a log may come in.
@@ -112,6 +115,7 @@ type gathering struct {
 	tables              []*table
 	sentences           int // how many of those are only text with some fields
 	skipped             []string
+	lockTables          []string    // skipped tables that mention locks
 	withPauses          []string    // tables that also look like recordings of pauses
 	heads               []io.Reader // of the first that were skipped
 	open                []*os.File
@@ -184,6 +188,8 @@ func (g *gathering) take(f *File, cited, host string, asked bool) (isTable bool,
 	hasRows := f.Kind == Application || f.read == nil && f.what == "" && f.hasColumns() && !f.isCutAtCommas()
 	if hasRows && f.isSentences() {
 		g.sentences++
+	} else if hasRows && lockWord.Match(f.head(16<<10)) {
+		g.lockTables = append(g.lockTables, cited)
 	}
 	return hasRows && g.Patterns == nil && (f.start != nil || !f.more), nil
 }
@@ -228,8 +234,7 @@ func (g *gathering) close() {
 func (g *gathering) log() (l *trace.Log, err error) {
 	switch {
 	case g.elected != "" && g.withEvents != "":
-		return nil, fmt.Errorf("%s has rows of events, but %s is a leader election log; audit them separately",
-			g.withEvents, g.elected)
+		return nil, mixedError(g.withEvents, g.elected)
 	case g.elected != "":
 		l, err = g.reader.Log()
 	case g.sentences == len(g.tables) && g.reader.Missing() != "":
@@ -240,6 +245,8 @@ func (g *gathering) log() (l *trace.Log, err error) {
 				err = nil
 			}
 			err = g.unknownText(strings.Join(g.named, ", "), io.MultiReader(g.heads...), err)
+		} else if err != nil {
+			err = g.explainMixed(err)
 		}
 	case g.heads == nil && g.refusal != nil:
 		return nil, g.refusal
@@ -250,9 +257,51 @@ func (g *gathering) log() (l *trace.Log, err error) {
 		g.skipped = slices.DeleteFunc(g.skipped, g.reader.HasEvidence)
 	}
 	if err == nil && len(g.skipped) > 0 {
-		l.Header.Remarks = append(l.Header.Remarks, "skipped, for lack of a line about leases: "+fewNames(g.skipped))
+		g.remarkOnSkipped(&l.Header)
 	}
 	return l, err
+}
+
+var lockWord = regexp.MustCompile(`(?i)(?:\b|_)(?:lock|lease|grant|acquir)`)
+
+const notTogether = "a table cannot be audited together with election logs"
+
+func mixedError(table, election string) error {
+	return fmt.Errorf("%s is a table of events and %s is an election log; %s, so audit them separately", table,
+		election, notTogether)
+}
+
+// explainMixed adds the likely cause to an error in reading tables, if some of the files are election logs.
+func (g *gathering) explainMixed(err error) error {
+	var rows, election string
+	for _, t := range g.tables {
+		head, _, _ := readEnds(t.name)
+		if new(leaders.Reader).Add(t.cited, t.host, bytes.NewReader(head)) == nil {
+			election = cmp.Or(election, t.name)
+		} else {
+			rows = cmp.Or(rows, t.name)
+		}
+		if rows != "" && election != "" {
+			return errors.Join(mixedError(rows, election), err)
+		}
+	}
+	return err
+}
+
+func (g *gathering) remarkOnSkipped(h *trace.Header) {
+	const lacking = "skipped, for lack of a line about leases: "
+	released := lacking + fewNames(g.skipped)
+	h.Remarks = append(h.Remarks, released)
+	isTable := func(name string) bool { return slices.Contains(g.lockTables, name) }
+	tables := sliceutil.Where(g.skipped, isTable)
+	if g.elected == "" || len(tables) == 0 {
+		return
+	}
+	plain := notTogether + ", so audit " + fewNames(tables) + " separately"
+	if others := slices.DeleteFunc(slices.Clone(g.skipped), isTable); len(others) > 0 {
+		plain += "; " + lacking + fewNames(others)
+	}
+	wording.Annotate(h, released, wording.Remark{Plain: plain})
 }
 
 func (o Options) rowOptions() applog.Options {

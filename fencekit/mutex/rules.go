@@ -116,7 +116,9 @@ func inTurn(l *trace.Log) audit.Verdict {
 		}
 	}
 	if pairs == 0 {
-		return protocol.Unknown("no two waiting requests were ordered by a message, so that fairness was not tested")
+		return protocol.Unknown("%s", wording.Of(&l.Header).Pick(
+			"no two waiting requests were ordered by a message, so that fairness was not tested",
+			"this run does not test fairness: no waiting request happened before another"))
 	}
 	return protocol.Held(wording.Of(&l.Header).Pick(
 		"%d pairs of requests in their order",

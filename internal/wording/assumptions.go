@@ -24,9 +24,6 @@ const (
 // ResultChanges is the format of the sentence that names the condition on which a verdict depends.
 const ResultChanges = "The result changes if %s."
 
-// OthersSkipped ends the remark that counts the lines about leases.
-const OthersSkipped = "; the others are skipped"
-
 // assumptions has the plain wording of each. The brief one is "" if the steps or the digest show the assumption.
 var assumptions = []struct{ released, plain, brief string }{
 	{ActorIsWorker, "each row names the worker that got the lock, wrote or released it", ""},
@@ -42,8 +39,9 @@ var assumptions = []struct{ released, plain, brief string }{
 	{GrantAtFirstRow, "a worker with no logged grant got the lock at its first row",
 		"a worker with no logged grant got the lock at its first row"},
 	{NoLeaseEnd, "a lease with no logged end time lasts until an event ends it", ""},
-	{NoLockName, "all events that name no lock are about the same lock", "one lock"},
-	{NoObjectName, "all writes and reads that name no object are about the same object", "one object"},
+	{NoLockName, "all events that name no lock are about the same lock", "one lock for all events that name none"},
+	{NoObjectName, "all writes and reads that name no object are about the same object",
+		"one object for all writes and reads that name none"},
 }
 
 // Assumption returns a remark in the plain wording, and as a clause for one screen, which may be "". A remark that is

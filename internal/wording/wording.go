@@ -22,7 +22,10 @@ func (s Style) Pick(released, plain string) string {
 }
 
 // A Mark stores a style in the struct that embeds it. The zero value stores [Released].
-type Mark struct{ style Style }
+type Mark struct {
+	style   Style
+	remarks *annotation // a list, so that a Mark is comparable and its copies are independent
+}
 
 func (m *Mark) mark() *Mark { return m }
 
@@ -34,6 +37,34 @@ func Of(header marked) Style { return header.mark().style }
 // Set sets the style of a log's header. Call it before the log is audited.
 func Set(header marked, style Style) { header.mark().style = style }
 
+// A Remark has the other forms of a reader's remark.
+type Remark struct {
+	Plain string
+	Size  string // if the remark only says how much was read: a clause for the foot of a screen
+}
+
+type annotation struct {
+	released string
+	forms    Remark
+	next     *annotation
+}
+
+// Annotate records the other forms of one of a header's remarks.
+func Annotate(header marked, released string, forms Remark) {
+	m := header.mark()
+	m.remarks = &annotation{released, forms, m.remarks}
+}
+
+// RemarkOf returns the forms of one of a header's remarks.
+func RemarkOf(header marked, released string) Remark {
+	for a := header.mark().remarks; a != nil; a = a.next {
+		if a.released == released {
+			return a.forms
+		}
+	}
+	return Remark{Plain: released}
+}
+
 // A Digest is the part of a story that fits on one screen. It describes the worst incident.
 type Digest struct {
 	Answer  string         // one sentence; "" if the audit of a log found no incident
@@ -44,8 +75,12 @@ type Digest struct {
 	Doubts  []string       // sentences
 	Assumed []string       // clauses
 	Notes   []string       // clauses on other ways to read the logs
-	// Restates is the sentence of the story that Answer replaces, or "".
-	Restates string
+	// Opening replaces the first paragraph of the full text. It gives the answer first, and only once.
+	Opening []string
+	// Coverage is a sentence on the period for which an election's verdict OK holds, or "".
+	Coverage string
+	// NamesLock reports whether the Answer about an election names the lock.
+	NamesLock bool
 	// HasIncident reports whether the digest of an election describes its worst change of leader.
 	HasIncident bool
 }

@@ -141,23 +141,17 @@ func unlessSentences(s *audit.Story) []string {
 	return []string{fmt.Sprintf(wording.ResultChanges, s.Report.Unless)}
 }
 
-// auditLimits returns the verdicts, and the doubts that could change them. Each list has at most so many entries.
-func auditLimits(s *audit.Story, most int) document.Prose {
+// auditLimits returns the verdicts, and the doubts that could change them. Each list has up to limit entries.
+func auditLimits(s *audit.Story, limit int) document.Prose {
 	l, digest := s.Log(), wording.DigestOf(s)
 	ignored := sliceutil.Map(s.Report.Ignored, func(x audit.Ignored) string {
 		return views.UnknownKind(l, x.Kind, x.Count, x.First)
 	})
 	remarks := slices.Concat(l.Header.Remarks,
 		sliceutil.Map(s.Report.Remarks, func(r audit.Remark) string { return r.Sentence }))
-	var assumed []string
-	if slices.Contains(remarks, wording.NoLockName) && slices.Contains(remarks, wording.NoObjectName) {
-		assumed = []string{"one lock and one object"}
-		remarks = slices.DeleteFunc(remarks, func(r string) bool {
-			return r == wording.NoLockName || r == wording.NoObjectName
-		})
-	}
+	assumed, remarks := unnamedAssumptions(l, remarks)
 	assumed = append(assumed, digest.Assumed...)
-	if len(s.Cases) == 0 && slices.ContainsFunc(remarks, endsAtNextGrant) {
+	if len(s.Cases) == 0 && slices.ContainsFunc(l.Events, isAssumedExpiry) {
 		assumed = append(assumed, "each lease ended when the next worker got the lock")
 	}
 	if doubt := l.Header.Doubt; len(s.Cases) == 0 && doubt.Resolution > 0 && doubt.Skew == 0 {
@@ -172,16 +166,37 @@ func auditLimits(s *audit.Story, most int) document.Prose {
 	_, detail := views.AuditAnswer(s)
 	doubts := sliceutil.Where(sliceutil.Distinct(slices.Concat(digest.Doubts, unlessSentences(s))),
 		func(doubt string) bool { return doubt != detail })
-	return slices.Concat(verdictLines(s.Report.Verdicts, most), document.Sentences(doubts...),
-		clauseLines("Ignored events:", ignored, most), clauseLines("Assumed:", assumed, always+most))
+	return slices.Concat(verdictLines(s.Report.Verdicts, limit), document.Sentences(doubts...),
+		clauseLines("Ignored events:", ignored, limit), clauseLines("Assumed:", assumed, always+limit))
 }
 
-func endsAtNextGrant(remark string) bool { return strings.HasSuffix(remark, wording.EndsAtNextGrant) }
+func isAssumedExpiry(e trace.Event) bool {
+	return e.Kind == trace.KindExpire && e.First("assumed") == "1"
+}
 
-// stepLines returns at most so many steps of the worst case, up to its damage.
-func stepLines(s *audit.Story, most int) document.Prose {
+// unnamedAssumptions replaces the remarks on missing names by one short clause, where no event has such a name.
+func unnamedAssumptions(l *trace.Log, remarks []string) (assumed, others []string) {
+	var clauses []string
+	for _, x := range []struct{ remark, field, clause string }{
+		{wording.NoLockName, "lock", "one lock"},
+		{wording.NoObjectName, "obj", "one object"},
+	} {
+		hasName := func(e trace.Event) bool { return e.First(x.field) != "" }
+		if i := slices.Index(remarks, x.remark); i >= 0 && !slices.ContainsFunc(l.Events, hasName) {
+			clauses = append(clauses, x.clause)
+			remarks = slices.Delete(remarks, i, i+1)
+		}
+	}
+	if clauses == nil {
+		return nil, remarks
+	}
+	return []string{strings.Join(clauses, " and ")}, remarks
+}
+
+// stepLines returns up to limit steps of the worst case, up to its damage.
+func stepLines(s *audit.Story, limit int) document.Prose {
 	l, c, key := s.Log(), s.Worst(1)[0], wording.DigestOf(s).Steps
-	steps, omitted := outerOnes(mainSteps(l, c, key), most)
+	steps, omitted := outerOnes(mainSteps(l, c, key), limit)
 	when := l.When
 	if origin := l.Header.Origin; !origin.IsZero() {
 		when = func(at time.Duration) string { return origin.Add(at).Tick(time.Millisecond) }
@@ -205,7 +220,7 @@ func stepLines(s *audit.Story, most int) document.Prose {
 			prose[i].Prefix[0].Text += "    "
 		}
 	}
-	return slices.Insert(prose, len(prose)/2, omittedLine(omitted, "more step"))
+	return withOmitted(prose, omitted, "step")
 }
 
 // mainSteps returns the steps that explain a case: the key ones if there are any, and otherwise all but the routine.

@@ -17,20 +17,20 @@ import (
 const clocksAgree = "clocks that agree (--skew)"
 
 // auditRoom says how many entries of each kind an audit's screen shows. Further remedies are shown if they fit.
-type auditRoom struct{ steps, remedies, doubts int }
+type auditRoom struct {
+	steps, remedies, doubts int
+	drawing                 bool
+}
 
-// fitAudit sets the largest body that fits. Steps and remedies give way before doubts do.
+// fitAudit sets the largest body that fits. It drops the drawing first, then steps, and doubts last.
 func fitAudit(b *document.Brief, compose func(auditRoom) []document.Block) {
-	// Only the first sentence is bold. A long detail moves to the body, where its end is not clipped.
-	if first, rest, found := strings.Cut(b.Answer, ". "); found {
-		b.Answer, b.Detail = first+".", strings.TrimSpace(rest+" "+b.Detail)
-	}
+	// A long detail moves to the body, where its end is not clipped.
 	var detail document.Prose
 	if display.Width(b.Detail) > 3*document.BriefWidth+document.BriefWidth/2 {
 		detail, b.Detail = document.Sentences(b.Detail), ""
 	}
-	rooms := []auditRoom{{7, 1, 5}, {6, 1, 5}, {5, 1, 5}, {4, 1, 5}, {3, 1, 5}, {0, 1, 5}, {0, 1, 3}, {0, 0, 3},
-		{0, 0, 1}}
+	rooms := []auditRoom{{7, 1, 5, true}, {7, 1, 5, false}, {6, 1, 5, false}, {5, 1, 5, false}, {4, 1, 5, false},
+		{3, 1, 5, false}, {2, 1, 5, false}, {0, 1, 5, false}, {0, 1, 3, false}, {0, 0, 3, false}, {0, 0, 1, false}}
 	for _, room := range rooms {
 		b.Body = append([]document.Block{detail}, compose(room)...)
 		required := *b
@@ -61,16 +61,16 @@ func fitsWithCommand(b document.Brief) bool {
 }
 
 // outerOnes returns the first and the last entries of a list, and the number of the others. With a line for that
-// number they take at most so many lines.
-func outerOnes[T any](all []T, most int) (kept []T, omitted int) {
+// number they take up to limit lines.
+func outerOnes[T any](all []T, limit int) (kept []T, omitted int) {
 	switch {
-	case len(all) <= most:
+	case len(all) <= limit:
 		return all, 0
-	case most == 0:
-		return nil, 0
+	case limit == 0:
+		return nil, len(all)
 	}
-	omitted = len(all) - most + 1
-	return slices.Concat(all[:(most-1)/2], all[(most-1)/2+omitted:]), omitted
+	omitted = len(all) - limit + 1
+	return slices.Concat(all[:(limit-1)/2], all[(limit-1)/2+omitted:]), omitted
 }
 
 // omittedLine counts the entries that are left out. It is empty if there are none.
@@ -81,8 +81,17 @@ func omittedLine(n int, noun string) document.Line {
 	return document.Line{Text: document.Styled("  … "+frame.Counted(n, noun), display.Dim)}
 }
 
-// verdictLines names the rules that are violated, and gives at most so many reasons why others are undecided.
-func verdictLines(verdicts []audit.Verdict, most int) document.Prose {
+// withOmitted adds a line that counts the entries that [outerOnes] has left out.
+func withOmitted(kept document.Prose, omitted int, noun string) document.Prose {
+	if len(kept) == 0 && omitted > 0 {
+		text := "  … " + frame.Counted(omitted, noun) + " omitted; see --all"
+		return document.Prose{{Text: document.Styled(text, display.Dim)}}
+	}
+	return slices.Insert(kept, len(kept)/2, omittedLine(omitted, "more "+noun))
+}
+
+// verdictLines names the rules that are violated, and gives up to limit reasons why others are undecided.
+func verdictLines(verdicts []audit.Verdict, limit int) document.Prose {
 	var violated, reasons []string
 	undecided := map[string]string{} // the first rule of each reason
 	for _, v := range verdicts {
@@ -95,12 +104,12 @@ func verdictLines(verdicts []audit.Verdict, most int) document.Prose {
 		}
 	}
 	if violated != nil || len(verdicts) > 0 && verdicts[0].Outcome == audit.Unknown {
-		most = 1 // the other rules cannot change the answer
+		limit = 1 // the other rules cannot change the answer
 	}
 	unknown := len(reasons)
 	reasons = sliceutil.Distinct(reasons)
 	var lines document.Prose
-	for _, reason := range reasons[:min(most, len(reasons))] {
+	for _, reason := range reasons[:min(limit, len(reasons))] {
 		question := views.RuleQuestion(undecided[reason])
 		lines = append(lines, document.Doubt("Unknown:", question+", because "+reason+"."))
 	}
@@ -112,7 +121,7 @@ func verdictLines(verdicts []audit.Verdict, most int) document.Prose {
 	if violated == nil {
 		return lines
 	}
-	text := violated[0]
+	text := views.RuleName(violated[0])
 	if len(violated) > 1 {
 		text += fmt.Sprintf(" and %d more of the %d rules", len(violated)-1, len(verdicts))
 	}
@@ -121,13 +130,13 @@ func verdictLines(verdicts []audit.Verdict, most int) document.Prose {
 	return slices.Insert(lines, 0, line)
 }
 
-// clauseLines lists at most so many clauses after a label, and counts the rest. It breaks lines between clauses.
-func clauseLines(label string, clauses []string, most int) document.Prose {
+// clauseLines lists up to limit clauses after a label, and counts the rest. It breaks lines between clauses.
+func clauseLines(label string, clauses []string, limit int) document.Prose {
 	if len(clauses) == 0 {
 		return nil
 	}
-	if len(clauses) > most {
-		clauses = append(clauses[:most:most], fmt.Sprintf("--all has %d more", len(clauses)-most))
+	if len(clauses) > limit {
+		clauses = append(clauses[:limit:limit], fmt.Sprintf("--all has %d more", len(clauses)-limit))
 	}
 	texts, width := []string{clauses[0]}, display.Width(label+" "+clauses[0])
 	for _, clause := range clauses[1:] {

@@ -40,7 +40,7 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 		}
 		c := s.Worst(1)[0]
 		var drawing document.Prose
-		if r.steps >= len(c.Evidence) && s.Audit.Report.Violated() {
+		if r.drawing && r.steps >= len(c.Evidence) && s.Audit.Report.Violated() {
 			drawing = overlapDrawing(s, c)
 		}
 		if c.Between == leaders.Overlap && len(c.Remedy) > 1 && len(advice) > 2 {
@@ -54,33 +54,35 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 // electionSize says what was read. With one host it names the lock, which the answer may not.
 func electionSize(s *leaders.Story) string {
 	size := frame.Counted(len(s.Hosts), "host") + ", "
-	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 {
-		if lock := cmp.Or(worst[0].From, worst[0].To).Lock; !strings.Contains(wording.DigestOf(s).Answer, lock) {
-			size = lock + "; "
-		}
+	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 && !wording.DigestOf(s).NamesLock {
+		size = cmp.Or(worst[0].From, worst[0].To).Lock + "; "
 	}
 	size += strings.TrimSpace(s.Day(0) + " " + s.Zone)
-	for _, remark := range s.Audit.Log().Header.Remarks {
-		if count, found := strings.CutSuffix(remark, wording.OthersSkipped); found {
+	header := &s.Audit.Log().Header
+	for _, remark := range header.Remarks {
+		if count := wording.RemarkOf(header, remark).Size; count != "" {
 			size += "; " + count
 		}
 	}
 	return size + "; " + trace.Program
 }
 
-// electionLimits returns the verdict and the doubts that could change it. Each list has at most so many entries.
-func electionLimits(s *leaders.Story, most int) document.Prose {
+// electionLimits returns the verdict and the doubts that could change it. Each list has up to limit entries.
+func electionLimits(s *leaders.Story, limit int) document.Prose {
 	digest, header := wording.DigestOf(s), s.Audit.Log().Header
 	var limits document.Prose
 	switch verdicts := s.Audit.Report.Verdicts[:1]; {
 	case len(s.Doubts) > 0:
+	case digest.Coverage != "":
+		limits = document.Sentences(digest.Coverage)
+		limits[0].Optional = len(digest.Advice) > 0 // the evidence of a fault matters more than this all-clear
 	case verdicts[0].Outcome == audit.Unknown && digest.HasIncident && isUnsureHandover(s.Worst(1)[0]):
 		limits = document.Prose{document.Doubt("Unknown:", "whether two hosts led at once.")} // the answer says why
 	default:
-		limits = verdictLines(verdicts, most)
+		limits = verdictLines(verdicts, limit)
 	}
 	label, because := "Unknown:", "whether two hosts led at once, because "
-	shown := digest.Doubts[:min(most, len(digest.Doubts))]
+	shown := digest.Doubts[:min(limit, len(digest.Doubts))]
 	for _, doubt := range shown {
 		limits = append(limits, document.Doubt(label, because+doubt))
 		label, because = "Also:", ""
@@ -94,19 +96,23 @@ func electionLimits(s *leaders.Story, most int) document.Prose {
 		assumed = append(assumed, clocksAgree)
 	}
 	assumed = sliceutil.Distinct(append(assumed, digest.Assumed...))
-	remarks := sliceutil.Where(header.Remarks,
-		func(r string) bool { return !strings.HasSuffix(r, wording.OthersSkipped) })
+	var remarks []string
+	for _, remark := range header.Remarks {
+		if forms := wording.RemarkOf(&header, remark); forms.Size == "" {
+			remarks = append(remarks, forms.Plain)
+		}
+	}
 	return slices.Concat(limits, clauseLines("Assumed:", assumed, len(assumed)),
-		clauseLines("Note:", slices.Concat(digest.Notes, remarks), most))
+		clauseLines("Note:", slices.Concat(digest.Notes, remarks), limit))
 }
 
 func isUnsureHandover(c *leaders.Change) bool {
 	return c.Between == leaders.Unsure && c.From != nil && c.To != nil
 }
 
-// evidence quotes at most so many of the lines that show a change. It shortens them, but never rewords them.
-func evidence(s *leaders.Story, c *leaders.Change, most int) document.Prose {
-	events, omitted := outerOnes(c.Evidence, most)
+// evidence quotes up to limit of the lines that show a change. It shortens them, but never rewords them.
+func evidence(s *leaders.Story, c *leaders.Change, limit int) document.Prose {
+	events, omitted := outerOnes(c.Evidence, limit)
 	prose := citedLines(sliceutil.Map(events, func(seq int) [3]string {
 		e := s.Audit.Log().Events[seq]
 		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")
@@ -118,7 +124,7 @@ func evidence(s *leaders.Story, c *leaders.Change, most int) document.Prose {
 	for _, line := range prose {
 		line.Text[0].Text = shorten(line.Text[0].Text, document.BriefWidth-display.Width(line.Prefix[0].Text))
 	}
-	return slices.Insert(prose, len(prose)/2, omittedLine(omitted, "more line"))
+	return withOmitted(prose, omitted, "line")
 }
 
 // httpRequest matches the request that Go's HTTP client puts before the cause of an error.
@@ -186,10 +192,10 @@ func overlapAxis(s *leaders.Story, c *leaders.Change, start, width int) string {
 }
 
 // termListing says who led in the first terms.
-func termListing(s *leaders.Story, most int) *document.Listing {
+func termListing(s *leaders.Story, limit int) *document.Listing {
 	l := &document.Listing{Indent: 2, Columns: []document.Column{{Head: "lock", Left: true},
 		{Head: "leader", Left: true}, {Head: "first seen", Left: true}, {Head: "last seen", Left: true}}}
-	l.Omitted = max(0, len(s.Terms)-most)
+	l.Omitted = max(0, len(s.Terms)-limit)
 	if len(s.Doubts) > 0 { // the hosts or their times may be confused
 		return l
 	}

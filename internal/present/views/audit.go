@@ -31,8 +31,23 @@ func AuditAnswer(s *audit.Story) (answer, detail string) {
 	case verdicts[0].Outcome == audit.Unknown:
 		return "This log cannot show " + RuleQuestion(verdicts[0].Property) + ".", ""
 	}
-	return fmt.Sprintf("This log shows no violation, but it can decide only %d of the %d rules.", held,
-		len(verdicts)), ""
+	verb := "hold"
+	if held == 1 {
+		verb = "holds"
+	}
+	if audit.FamilyOf(s.Log()) == "txn" {
+		detail = "These rules do not cover every anomaly. To check isolation levels, run fence history on this file."
+	}
+	return fmt.Sprintf("In this log, %d of the %d rules %s, and %d cannot be decided.", held, len(verdicts), verb,
+		len(verdicts)-held), detail
+}
+
+// RuleName returns the name of a rule for a sentence. All but the standard term are quoted, since they read as claims.
+func RuleName(property string) string {
+	if property == "mutual exclusion" {
+		return property
+	}
+	return `"` + property + `"`
 }
 
 // TimelinesAnswer says how many timelines of a file have findings. It skips nil.
