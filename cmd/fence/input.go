@@ -139,7 +139,7 @@ func (in *input) readAll(names []string, all bool) (logs []*trace.Log, err error
 	l, err := in.options.ReadAll(names...)
 	if err == nil && !in.shown {
 		for _, said := range l.Header.Remarks {
-			in.a.remark("%s", said)
+			in.a.remark("%s", wording.RemarkOf(&l.Header, said).Plain)
 		}
 	}
 	return []*trace.Log{l}, err

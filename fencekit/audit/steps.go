@@ -27,7 +27,7 @@ func isSimulated(l *trace.Log) bool { return l.Header.Posture != "" }
 
 // shownID returns the id of a write for a sentence, or "" to leave it out.
 func shownID(l *trace.Log, id string) string {
-	if isPlain(l) && (isSimulated(l) || l.Header.Family == "locks") {
+	if isPlain(l) && (isSimulated(l) || len(l.Header.Params) > 0) { // only a simulator records parameters
 		return ""
 	}
 	return id
