@@ -297,7 +297,7 @@ var companions = [...]string{Destroyed: "write", Overlap: "overlap", Cancelled: 
 func (f *found) company(word string) string {
 	switch f.others {
 	case 0:
-		return fmt.Sprintf("It is the only such %s in the window", word)
+		return fmt.Sprintf("It is the only such %s in the period shown", word)
 	case 1:
 		return "The window has one more such " + word
 	}

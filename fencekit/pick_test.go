@@ -47,7 +47,7 @@ func (v *evidence) found(counter string) bool {
 	})
 }
 
-// within is how many findings of a counter lie in the window.
+// within is how many findings of a counter lie in the period shown.
 func (v *evidence) within(counter string) (n int) {
 	for _, f := range v.report.Findings {
 		if f.Counter == counter && v.From <= f.At && f.At < v.To {
@@ -393,7 +393,7 @@ func ExamplePick() {
 	// C3 is granted the lock with token 18 at 97.986 s.
 	// Its write arrives at 103.273 s and destroys the value of C2 (token 19).
 	// With fencing, the same write is refused.
-	// It is the only such write in the window.
+	// It is the only such write in the period shown.
 }
 
 func ExampleParsePhenomenon() {

@@ -82,7 +82,7 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
 		"run mutex/coordinator --until 3ms":     "In this unfinished run, ",
-		"run partition --explore":               "Over all orders of events, 2 of 5 expectations are violated",
+		"run partition --explore":               "After trying every order, 2 of 5 expectations are violated",
 		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
 	} {
 		if r := fence(words(args)...); !strings.HasPrefix(r.out, want) {

@@ -94,7 +94,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)
 	for line, want := range map[string]string{
-		"run partition --explore":                      "Over all orders of events, 2 of 5 expectations are violated",
+		"run partition --explore":                      "After trying every order, 2 of 5 expectations are violated",
 		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
 		"advise":                                       "Only a recording can show how often",
 		"clock data/traces/checkout.otlp.json":         "The clock of inventory is behind by about 3 s",

@@ -32,7 +32,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		{"grid --vary margin=0s,1s" + lossy, []string{"may happen more than once a year in 6 of 6 rows"},
 			"unlocked_arrived"},
 		{margin + " --sources pauses --pause pareto(200ms,3) --rmw --trials 4000",
-			[]string{"may happen more than once a year. At 1 s, an update is lost"}, "already rarer"},
+			[]string{"may happen more than once a year. With a margin of 1 s, an update is lost"}, "already rarer"},
 		// 3/2,000 of one hold in 1,000, at about 8 million holds a year.
 		{margin + recorded + "file(short.csv)", []string{"happens at most 13 times a year", "as often as 13 times"},
 			"once a year"},
@@ -40,7 +40,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 			"as often as 13 times"},
 			"impossible"},
 		{"margin --margins 0s,8s --sources delay --wire pareto(50ms,2) --trials 2000",
-			[]string{"At 0 s, newer work is destroyed", "8 s aborts every write"}, "At 8 s"},
+			[]string{"margin of 0 s, newer work is destroyed", "8 s aborts every write"}, "With a margin of 8 s"},
 		{"compare --clients 1 --trials 100", []string{"that there is only one client"}, "fit into"},
 		{"compare --clients 1 --rmw --per hour --trials 2000 -f svg", []string{"impossible"}, "Inf"},
 		{"compare --margin 9s --sources pauses --trials 100", []string{"aborts every write"}, "NaN"},

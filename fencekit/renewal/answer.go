@@ -189,6 +189,9 @@ func (a *Advice) whyNoSettings() string {
 func (a *Advice) price(then Option) string {
 	l, now := a.Proposed, a.Options[0]
 	text := "With these settings, a crash leaves no leader for " + Span(then.Leaderless)
+	if l.Retry == 0 { // a lease that is never renewed guards a job, and has no leader
+		text = "With these settings, the job of a crashed worker is blocked for " + Span(then.Leaderless)
+	}
 	if l.Lasts != a.Lease.Lasts {
 		text += ", instead of " + Span(now.Leaderless)
 	}
@@ -229,14 +232,15 @@ func (a *Advice) Sentence() string {
 			ratetext.Often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
-		text += fmt.Sprintf(". An expiry check before each write reduces that to about every %s",
+		text += fmt.Sprintf(". With an expiry check before each write, expect one about every %s",
 			ratetext.Years(1/look.Estimate))
 		if look.High > 1.05*look.Estimate {
 			text += ", at worst every " + ratetext.Years(1/look.High)
 		}
 	}
 	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
-		return text + ". A check with a margin stops these writes. But pauses were not considered, " +
+		return text + ". The check stops them all if it also requires a safety margin of lease time. But " +
+			"pauses were not considered, " +
 			"and only a fence at the store stops a write that began before a pause."
 	}
 	return text + ". Only a fence at the store stops a write that began before the pause."

@@ -33,5 +33,5 @@ func ExampleAdvise() {
 	// gate in the client           0.22 times a year (0.019 to 0.97)
 	// lease of 30 s                0 times a year (0 to 12)
 	// fence at the store           0 times a year (0 to 0)
-	// You need a fence, unless a stale write about every 66 days is harmless. At worst, expect one every 15 days (24 times a year). An expiry check before each write reduces that to about every 4.5 years, at worst every 12 months. Only a fence at the store stops a write that began before the pause.
+	// You need a fence, unless a stale write about every 66 days is harmless. At worst, expect one every 15 days (24 times a year). With an expiry check before each write, expect one about every 4.5 years, at worst every 12 months. Only a fence at the store stops a write that began before the pause.
 }

@@ -132,10 +132,10 @@ func laterPresets() []Preset {
 		Lease:  Lease{Lasts: 1800 * second, Section: 60 * second, Look: every("1s"), Replicas: 3, system: sqs, lenient: true},
 		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
 		Note: "Celery never extends the visibility timeout. " +
-			"Its default of 30 min applies only to queues that it creates; other queues default to 30 s. " +
+			"Queues that Celery creates get a timeout of 30 min; other SQS queues default to 30 s. " +
 			"Set --section to the time from receiving a task to finishing it, including any wait for a " +
 			"worker or an ETA. " +
-			"The preset's 1 min is only an example.",
+			"Without --section, Fence assumes tasks of 1 min.",
 		Token: "Celery provides no fencing token. Make the task safe to run twice, or let the store issue a token.",
 	}}
 }

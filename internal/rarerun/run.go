@@ -141,7 +141,7 @@ func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.F
 	}
 	text := fmt.Sprintf("With %s, %s in this trial. %s", postures.Named(posture).Phrase, x.words,
 		rarity(RateOf(rates, x.counter, 0), chosen))
-	text += " Rare sampling picked faults that make this event likely. "
+	text += " To find this example, Fence picked faults that make it likely. "
 	return text + tails.Caveat("The rate holds", &e.Params), nil
 }
 

@@ -17,9 +17,9 @@ func saysPauses(v *views.View) string {
 	last := v.Rows() - 1
 	return paragraph("A check detects a pause that came before it, but not one between the check and the send.",
 		"Without a margin, "+appliedAndDestroyed(v, none),
-		fmt.Sprintf("A write normally arrives within %s of the check. With that margin, only a pause after "+
-			"the check can make it late.", marginOf(v, small)),
-		"With that margin, "+appliedAndDestroyed(v, small),
+		fmt.Sprintf("A write normally arrives within %s of the check. So with a margin of %[1]s, a write is "+
+			"late only if the client pauses after the check.", marginOf(v, small)),
+		"With a margin of "+marginOf(v, small)+", "+appliedAndDestroyed(v, small),
 		fmt.Sprintf("A margin of %s aborted %s %% of the writes, and let %s through.", marginOf(v, last),
 			v.Plain("abort_pct", last), amount(v.Number("unlocked_applied", last), "unlocked write")))
 }
@@ -30,13 +30,13 @@ func saysSteps(v *views.View) string {
 	}
 	p := lease.Default()
 	return paragraph(
-		fmt.Sprintf("With clock steps alone, the store applied %s at any margin, and %s destroyed newer work.",
+		fmt.Sprintf("Over all margins, clock steps alone led to %s, and %s destroyed newer work.",
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
 		"But a backward step can fool the check into passing a write that the margin should stop.",
 		fmt.Sprintf("The check passed %s with a margin of 500 ms, %s with 100 ms, and %s without a margin.",
 			amount(v.Number("margins_cancelled", v.Find("clock", "wall", "margin_ms", 500)), "such write"),
 			fooled(100), fooled(0)),
-		fmt.Sprintf("Small margins have nothing to stop, because the work ends at least %s before the lease does.",
+		fmt.Sprintf("The work always ends with at least %s of the lease left, so a smaller margin aborts nothing.",
 			seconds(p.Lease-p.Work.Of(p.Lease).Max())),
 		"With a monotonic clock, the check passed "+
 			amount(v.Sum("margins_cancelled", "clock", "monotonic"), "such write")+".")
@@ -74,7 +74,7 @@ func saysDrift(v *views.View) string {
 	widest := steps[len(steps)-1]
 	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
 		"Without a margin, that happened to "+textutil.Join(slow, "and")+".",
-		"With a margin just above what the clock loses during one lease, it happened to "+amount(absorbed, "write")+".",
+		"Once the margin exceeded the drift during one lease, "+amount(absorbed, "late write")+" passed the check.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
 			"so a small margin hardly helps.",
 		fmt.Sprintf("Steps let %s pass without a margin, and %s with a margin of %s.", writes(v, "sent_over", steps[0]),
@@ -86,7 +86,7 @@ func saysMargin(v *views.View) string {
 		return fmt.Sprintf("With a margin of %s, the check aborted %s %% of the writes. Then %s", marginOf(v, row),
 			v.Plain("abort_pct", row), appliedAndDestroyed(v, row))
 	}
-	return paragraph(at(0), at(v.Rows()-1), costs(v), "Every margin faced the same races.")
+	return paragraph(at(0), at(v.Rows()-1), costs(v), "Every margin was tested on the same trials.")
 }
 
 // costs says how many more aborts the widest margin needs for each destructive write that it prevents.
@@ -105,18 +105,17 @@ func costs(v *views.View) string {
 func (r *Report) saysPublished(v *views.View) string {
 	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
-	return paragraph("The essay that we reproduce says that each fault is enough to cause damage, but "+
-		"also that clock steps "+
-		"alone break nothing.",
+	return paragraph("This report reproduces an essay titled Fence. The essay says that any one fault causes damage, "+
+		"but also that clock steps alone cause none.",
 		fmt.Sprintf("Here, clock steps alone led to %s, and %s destroyed newer work.",
 			amount(sources.Sum("unlocked_applied", "sources", "steps"), "unlocked write"),
 			amount(sources.Sum("work_destroyed", "sources", "steps"), "write")),
-		"For delay alone, the text reports 20 races in 48 trials. We assume it means that 48 trials had "+
-			"an unlocked write.",
+		"For network delay alone, the essay reports 20 races, in which two clients held the lock at once.",
+		"It also mentions 48 trials, which we take to be the trials with an unlocked write.",
 		fmt.Sprintf("Here there were %s and %s.", amount(delay.Number("both_held", u), "race"),
 			amount(delay.Number("trials_unlocked_applied", u), "such trial")),
-		"At the widest margin, the text finds no destroyed work, but its 80 trials are too few to see any.",
+		"At the widest margin, the essay finds no destroyed work, but its 80 trials are too few to see any.",
 		fmt.Sprintf("In our %s trials at that margin, newer work was destroyed %s.",
 			v.Plain("trials", 0), views.Often(v.Number("work_destroyed", 0))),
-		"The text does not give its distributions, so ours were fitted to its figures.")
+		"The essay does not give its distributions, so ours were fitted to its figures.")
 }

@@ -84,7 +84,7 @@ func refusedLive(v *views.View, row int) string {
 	if v.Number("refused", row) == 0 {
 		return ""
 	}
-	return "Of these, " + v.Count("refused_live", row) + " arrived before the lease was due to end."
+	return "Of these, " + v.Count("refused_live", row) + " still had a valid lease."
 }
 
 func saysSources(v *views.View) string {
@@ -99,7 +99,7 @@ func saysSources(v *views.View) string {
 	}
 	others := ""
 	if harmless != nil {
-		others = "Every write arrived in time " + textutil.Join(harmless, "or") + "."
+		others = "No write arrived late in the trials " + textutil.Join(harmless, "or") + "."
 	}
 	return paragraph("Each fault was first run without protection.",
 		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),

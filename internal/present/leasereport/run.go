@@ -173,8 +173,9 @@ func (r *Report) claims(ctx context.Context) error {
 		return err
 	}
 	f, err := claims.Frame(results)
-	says := fmt.Sprintf("%s. A published figure that does not depend on chance must equal ours. Any other must lie "+
-		"in the range of 99.9 %% of our results. To detect changes in the model, we also repeat each experiment 12 "+
+	says := fmt.Sprintf("%s. The essay's exact figures must equal ours. A figure that varies by chance must lie in "+
+		"the range that covers 99.9 %% of our results. "+
+		"To detect changes in the model, we also repeat each experiment 12 "+
 		"times. The average must be within six standard errors of a reference value that ships with Fence. "+
 		"The column \"ours\" shows one repetition.",
 		textutil.Capitalize(claims.Summary(results)))

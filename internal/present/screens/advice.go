@@ -76,9 +76,9 @@ func adviceGlossary(p *renewal.Preset, a *renewal.Advice) document.Prose {
 	if a.KnowsStale() {
 		token := "See"
 		if usesClientGo(p) {
-			token = "client-go has no such token:"
+			token = "client-go has no token; see"
 		}
-		texts = append(texts, "A stale write reaches the store after another leader has taken over. Only a fence "+
+		texts = append(texts, "A write is stale if it arrives after another leader has taken over. Only a fence "+
 			"stops them all, and only if each new leader raises a token in the store before it starts work. "+
 			token+" docs/fence-your-table.md.")
 	}

@@ -47,7 +47,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	b := &document.Brief{More: "--all shows the fast clocks, and how many writes each margin aborts.",
 		Body: []document.Block{listing, document.Glossary(
 			"These writes pass the expiry check although the lease is already over.",
-			"A margin stops them if it is more than the clock loses during one lease.",
+			"To stop them, the margin must exceed the time that the clock loses in a lease.",
 			sentence("at %s ppm that is %s in %s%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}

@@ -32,7 +32,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	}
 	b.Body = []document.Block{listing, document.Glossary("After a lossy failover the lock service grants the same "+
 		"tokens again, so the store can no longer tell which holder is the newer one.", strict,
-		"A write is refused while live if its lease was not yet due to end.")}
+		"\"Refused while live\" counts writes refused before their lease was due to end.")}
 	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postures.Named(name)) })
 	b.Answer, b.Detail = t.failoverAnswer(names[max(0, fenced)])
 	if t.has(lost.column) && t.Sum(lost.column) > 0 {

@@ -13,6 +13,7 @@ import (
 	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 const (
@@ -84,15 +85,15 @@ func (t table) durationWriter(column string) func(row int) string {
 	return func(i int) string { return strconv.FormatFloat(t.Number(column, i), 'f', -1, 64) + " ms" }
 }
 
-// setting returns the values of a row's parameters, such as "lease 3 s, margin 0 s".
+// setting returns the values of a row's parameters, such as "lease 3 s and margin 0 s".
 func (t table) setting(axes []string, row int) string {
-	return strings.Join(sliceutil.Map(axes, func(x string) string { return axisName(x) + " " + t.axisValue(x, row) }),
-		", ")
+	return textutil.Join(sliceutil.Map(axes, func(x string) string { return axisName(x) + " " + t.axisValue(x, row) }),
+		"and")
 }
 
 // extremes says where a measure is lowest and highest.
 func (t table) extremes(axes []string, least, most int) string {
-	return "It is lowest at " + t.setting(axes, least) + ". It is highest at " + t.setting(axes, most) + "."
+	return "The lowest value is at " + t.setting(axes, least) + ". The highest is at " + t.setting(axes, most) + "."
 }
 
 // damageGrid has a row for each combination, and a column for each posture. All rows have the same number of trials.
@@ -154,10 +155,12 @@ func (t table) gridAnswer(rows []int, axes []string) (answer, detail string) {
 		return sentence("with %s, %s %s in every row.", t.posture(most).Phrase, t.damage.happens(),
 			views.Often(t.count(most))), ""
 	}
-	answer = sentence("with %s, %s %s to %s times.", t.posture(most).Phrase, t.damage.happens(),
-		t.Plain(t.damage.column, least), t.Plain(t.damage.column, most))
+	answer = sentence("with %s, %s %s in the worst row.", t.posture(most).Phrase, t.damage.happens(),
+		views.Often(t.count(most)))
+	detail = sentence("that is with %s. With %s, the count falls to %s.", t.setting(axes, most), t.setting(axes, least),
+		t.Plain(t.damage.column, least))
 	if !t.exceeds(t.damage.column, most, least) {
-		return answer, intervalsOverlap
+		detail += " " + intervalsOverlap
 	}
-	return answer, t.extremes(axes, least, most)
+	return answer, detail
 }

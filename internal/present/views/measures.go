@@ -14,7 +14,7 @@ func MeasureLabel(family string, m protocol.Measure) string {
 // measureLabels is indexed by a measure's name, or by its family and name.
 var measureLabels = map[string]string{
 	"messages_per_entry":     "messages per entry into the critical section",
-	"handover_delay":         "message delays from one process leaving to the next one entering",
+	"handover_delay":         "time to pass the lock on, if one message takes 1",
 	"age_ms":                 "time from first sending a version to applying it",
 	"most_waiting":           "peak number of versions buffered at one consumer",
 	"messages_per_multicast": "messages per multicast, including those from a process to itself",

@@ -103,9 +103,9 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 func (v harmView) atMargin(row int) string {
 	k, r := v.worstHarm(row)
 	if r.IsPrevented() || r.IsImpossible() && !r.IsBeyondRecording() {
-		return fmt.Sprintf("At %s, it is %s.", v.marginText(row), r.Basis)
+		return fmt.Sprintf("With a margin of %s, it is %s.", v.marginText(row), r.Basis)
 	}
-	return fmt.Sprintf("At %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
+	return fmt.Sprintf("With a margin of %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
 }
 
 // moreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise "".

@@ -42,7 +42,7 @@ var scores = []figure{
 }
 
 const bracketNote = "In brackets: 95 % confidence intervals. " +
-	"Where none was seen, the true average could still be up to 3."
+	"A count of 0 may be luck: the true average could be up to 3."
 
 // terms are what the columns' names mean that do not say it themselves, in the order of the columns.
 var terms = []struct{ column, means string }{
