@@ -28,8 +28,6 @@ func (p *pty) shows(columns int, args ...string) (out string, code, lines int) {
 	return out, code, lines
 }
 
-func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
-
 func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)

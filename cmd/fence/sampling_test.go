@@ -26,11 +26,13 @@ func rarely(t *testing.T, line string) string {
 	return fine(t, words(line+oneLongPause+"--sampling rare")...)
 }
 
+func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
+
 // mentions checks that a text has some phrases, wherever its lines are broken.
 func mentions(t *testing.T, text string, phrases ...string) {
 	t.Helper()
 	for _, phrase := range phrases {
-		if !strings.Contains(strings.Join(strings.Fields(text), " "), phrase) {
+		if !strings.Contains(unwrapped(text), phrase) {
 			t.Errorf("want %q in\n%.2000s", phrase, text)
 		}
 	}

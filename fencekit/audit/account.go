@@ -187,7 +187,7 @@ func (h *history) sayClosest(c *CloseCall) string {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
 			said += fmt.Sprintf(h.pick(
 				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
-				" A pause of %s also delays its release of the lock, so it would have to last %s to do the same."),
+				" A pause of %s would have to last %s, because the next holder waits for the lease to expire."),
 				g.Holder, about(c.Delay+wait))
 		}
 	}
@@ -391,8 +391,8 @@ func (s *Story) protectionsIn(marks uint8) string {
 	if s.Tried > 0 {
 		check += " with a margin of " + exactly(s.Tried)
 	}
-	all := []string{1: check, "a fence on writes", "a fence that learns each new token at once",
-		"asking the lock service about each write"}
+	all := []string{1: check, "a fence on writes", "a fence that is told of each new token",
+		"a store that validates each lease"}
 	var phrases []string
 	for i := 1; i < len(s.Guards); i++ {
 		if marks&(1<<i) != 0 {

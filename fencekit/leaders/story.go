@@ -238,7 +238,8 @@ func (s *Story) measure(c *Change) {
 			"who had it before is not in these logs.", "These logs do not show the previous leader.")...)
 		return
 	case b == nil && a.overran() > 0:
-		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no second holder.",
+		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no "+
+			"second holder.",
 			a.Host,
 			spoken(a.overran()), a.Lock))
 		return

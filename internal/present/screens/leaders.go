@@ -25,9 +25,9 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 	b := &document.Brief{Answer: digest.Answer, Detail: digest.Detail, Ran: electionSize(s), Command: command,
 		More: "--all shows who led when. For a page to share, add -o incident.html."}
 	if len(s.Changes) > 1 {
-		b.More = fmt.Sprintf("--all shows all %d changes of leader. For a page, add -o incident.html.", len(s.Changes))
+		b.More = fmt.Sprintf("--all shows all %d changes of leader. To share it, add -o incident.html.", len(s.Changes))
 	} else if len(s.Hosts) == 1 {
-		b.More = "--all shows the verdicts, and what this kind of log never says."
+		b.More = "--all shows the verdicts, and what these logs do not record."
 	}
 	fitAudit(b, func(r auditRoom) []document.Block {
 		advice := remedies(digest.Advice, r.remedies)

@@ -70,8 +70,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	s := v.table(labels, figures)
 	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree."}
 	if zeros != nil {
-		s.Notes = append(s.Notes, "These columns are left out, because they are 0 in every run: "+strings.Join(zeros,
-			", ")+".")
+		s.Notes = append(s.Notes, `Columns that are 0 in every run are hidden: "`+strings.Join(zeros, `", "`)+`".`)
 	}
 	if leading != nil {
 		s.Notes = append(s.Notes, "For more columns, use --wide, CSV or JSON.")
