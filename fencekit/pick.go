@@ -297,11 +297,11 @@ var companions = [...]string{Destroyed: "write", Overlap: "overlap", Cancelled: 
 func (f *found) company(word string) string {
 	switch f.others {
 	case 0:
-		return fmt.Sprintf("It is the only such %s in the period shown", word)
+		return fmt.Sprintf("The period shown has no other %s of this kind", word)
 	case 1:
-		return "The window has one more such " + word
+		return "The period shown has one more such " + word
 	}
-	return fmt.Sprintf("The window has %d more such %ss", f.others, word)
+	return fmt.Sprintf("The period shown has %d more such %ss", f.others, word)
 }
 
 // write returns the write of a sight; an overlap has none, and gets an empty one.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -187,9 +188,13 @@ func TestParseRate(t *testing.T) {
 
 func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "p.csv", "start,pause_ms\n2026-12-01T00:00:00Z,100\n2026-12-11T00:00:00Z,20000\n")
+	rows := "start,pause_ms\n"
+	for hour := range 241 {
+		rows += fmt.Sprintf("2026-12-%02dT%02d:00:00Z,%d\n", 1+hour/24, hour%24, 100+hour*37%90)
+	}
+	write(t, "p.csv", rows)
 	mentions(t, fence("advise", "--pauses", "p.csv").errors, "--recorded 240h0m0s")
-	for recorded, want := range map[string]bool{"24h": true, "240h0m0s": false} {
+	for recorded, want := range map[string]bool{"24h": true, "240h0m0s": false, "365d": true} {
 		out := fine(t, "advise", "--pauses", "p.csv", "--recorded", recorded, "--brief")
 		if strings.Contains(out, "its rows span") != want {
 			t.Errorf("--recorded %s: got\n%s", recorded, out)

@@ -113,6 +113,7 @@ func TestScreensHideNoDamage(t *testing.T) {
 		"grid --vary rmw=false,true":                          "with fencing and rmw true, an update is lost 163 times",
 		"margin --postures check+fencing,check --trials 2000": "No margin stops all the damage",
 		"margin --trials 2000 --margins 0s..2s/50ms":          " 2.00 s ",
+		"atomicity crashes":                                   "Made by:",
 		"margin --trials 5":                                   "5 trials are too few",
 		"margin --trials 2000 --margins 0s,9s":                "Only a margin that aborts every write",
 		"compare --postures unprotected,check --trials 5":     "5 trials are too few",

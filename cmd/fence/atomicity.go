@@ -55,7 +55,7 @@ func programCommand(a *app, name, short string, answer screens.TableAnswer, buil
 	cmd := &cobra.Command{Use: name + " [FILE]", Short: short, Long: short + ".\n\n" + programHelp, Args: optionalFile}
 	o := addOutput(a, cmd, tableForms...)
 	addBrief(o, cmd)
-	o.all = true
+	o.everyRow = true
 	cmd.RunE = o.running(func(args []string) error {
 		if len(args) == 0 {
 			return o.answered(answer)(builtIn())

@@ -49,9 +49,10 @@ type output struct {
 	chart  func(frame.Frame) (*plots.Figure, error)
 	grid   []fencekit.Experiment // the combinations of a grid; nil for other commands
 
-	briefed bool            // the brief form was written
-	note    string          // shown below a table
-	closing []document.Part // follow a table, except in LaTeX, where they would become part of the paper
+	everyRow bool            // the full form has every row, even without --all
+	briefed  bool            // the brief form was written
+	note     string          // shown below a table
+	closing  []document.Part // follow a table, except in LaTeX, where they would become part of the paper
 }
 
 // extensions are the forms that a file's name tells.
@@ -106,7 +107,7 @@ func addAll(o *output, cmd *cobra.Command, what string) {
 }
 
 // full reports whether a table has every row: one for a terminal has the first ones unless --all is given.
-func (o *output) full() bool { return o.all || o.isFile() || o.format != "table" }
+func (o *output) full() bool { return o.all || o.everyRow || o.isFile() || o.format != "table" }
 
 // ready settles the form and makes sure that the file can be written, before anything runs. The caller closes.
 func (o *output) ready() error {

@@ -84,7 +84,7 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 			if r.code != exitFine || strings.Contains(r.out, "NaN") {
 				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.code, r.out, r.errors)
 			}
-			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if very long faults are as rare")
+			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if long pauses and delays are as rare")
 		}
 	}
 }

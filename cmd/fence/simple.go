@@ -82,7 +82,7 @@ func tableCommand(a *app, name, short string, answer screens.TableAnswer,
 	run func() (frame.Frame, error)) *cobra.Command {
 	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
 	o := addOutput(a, cmd, tableForms...)
-	o.all = true
+	o.everyRow = true
 	addBrief(o, cmd)
 	cmd.RunE = o.running(func([]string) error { return o.answered(answer)(run()) })
 	return cmd

@@ -176,7 +176,8 @@ func (m *model) hasUsualParams() bool {
 
 // setup returns what a screen needs to know about an experiment and its result.
 func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Setup {
-	setup := screens.Setup{Params: &e.Params, Axes: m.gridColumns, Replay: m.schedule != "", Usual: m.hasUsualParams()}
+	setup := screens.Setup{Params: &e.Params, Axes: m.gridColumns, Replay: m.schedule != "",
+		Usual: m.hasUsualParams() && !m.flags.Changed("margins")}
 	switch {
 	case s.question != nil: // only the caption of a grid says what varies
 		setup.Versus = len(s.question.versus) > 0

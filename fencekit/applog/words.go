@@ -39,7 +39,7 @@ var likelyEvents = []struct {
 	{trace.KindRenew, regexp.MustCompile(`\b(renewed|extended)\b`)},
 	{trace.KindRelease, regexp.MustCompile(`\b(released|unlocked)\b`)},
 	{"lost", regexp.MustCompile(`\b(lock|lease|leader\w*) (is |was )?lost\b|\blost (the )?(lock|lease|leader)`)},
-	{trace.KindApplied, regexp.MustCompile(`\b(saved|updated|wrote|written|stored|committed)\b`)},
+	{trace.KindApplied, regexp.MustCompile(`\b(saved|updated|wrote|written|stored|committed)\b|^write$`)},
 	{trace.KindRead, regexp.MustCompile(`^read \w+$`)},
 }
 

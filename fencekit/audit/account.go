@@ -391,8 +391,8 @@ func (s *Story) protectionsIn(marks uint8) string {
 	if s.Tried > 0 {
 		check += " with a margin of " + exactly(s.Tried)
 	}
-	all := []string{1: check, "a fence on writes", "a fence that is told of each new token",
-		"a store that validates each lease"}
+	all := []string{1: check, "fencing", "fencing from the moment of each grant",
+		"a lease check by the store"}
 	var phrases []string
 	for i := 1; i < len(s.Guards); i++ {
 		if marks&(1<<i) != 0 {

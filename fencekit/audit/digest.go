@@ -167,9 +167,9 @@ func (s *Story) fencingAdvice(w *write) string {
 	if w.stoppedBy&(1<<fence) == 0 || w.stoppedBy&asItHappened != 0 || !w.hasToken || s.Guards[fence].Note != "" {
 		return ""
 	}
-	cost := "no good write"
+	cost := "accepted every good write"
 	if n := s.Guards[fence].RefusedGood; n > 0 {
-		cost = frame.Counted(n, "good write")
+		cost = "also " + frame.Counted(n, "good write")
 	}
 	return fmt.Sprintf("Fence the data. The store would have refused token %d, and %s. "+
 		"docs/fence-your-table.md has the SQL.", w.token, cost)

@@ -127,12 +127,9 @@ func (r *reading) stops() (Stops, error) {
 	if s.Over, err = r.over(s.Stops); err != nil {
 		return Stops{}, err
 	}
-	if spanned := timeSpanned(s.Stops); r.format == nil && spanned/2 > s.Over {
-		r.doubts = append(r.doubts, fmt.Sprintf("%s: its rows span %v, but the recorded time is given as %v; "+
-			"unless the recording has gaps, the rates are too high", r.Name, spanned.Round(time.Second), r.Recorded))
-	}
 	r.cautions()
 	s.Doubt = r.doubt(&s)
+	r.compareSpans(&s)
 	s.Omitted = r.omitted
 	if s.Remarks = r.doubts; r.format != nil {
 		s.Remarks = append(s.Remarks, r.said())
@@ -140,6 +137,23 @@ func (r *reading) stops() (Stops, error) {
 		s.Remarks = append(s.Remarks, r.Name+": "+strings.Join(r.remarks, "; "))
 	}
 	return s, nil
+}
+
+// compareSpans checks the stated length of a table against the times of its rows.
+func (r *reading) compareSpans(s *Stops) {
+	const manyRows = 100 // a few pauses may well fall into a short part of a recording
+	if r.format != nil || !s.Timed {
+		return
+	}
+	spanned := timeSpanned(s.Stops)
+	mismatch := fmt.Sprintf("%s: its rows span %v, but the recorded time is given as %v", r.Name,
+		spanned.Round(time.Second), r.Recorded)
+	switch {
+	case spanned/2 > s.Over:
+		r.doubts = append(r.doubts, mismatch+"; unless the recording has gaps, the rates are too high")
+	case spanned < s.Over/4 && r.role == pauses && len(s.Stops) >= manyRows && s.Doubt == "":
+		s.Doubt = mismatch
+	}
 }
 
 // timeSpanned returns the time from the first stop to the last, or 0 if they have no times.

@@ -127,7 +127,8 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case n == 1:
 		return text + ". One recorded value is that long, and all estimates rest on it."
 	default:
-		return text + ". All estimates are based on the " + frame.Grouped(int64(n)) + " that were recorded."
+		return text + ". The recording has " + frame.Grouped(int64(n)) + " of that length, and all " +
+			"estimates rest on them."
 	}
 }
 

@@ -32,9 +32,10 @@ func (s *Solution) Steps() []string {
 	if len(s.Outcomes) == 1 {
 		return append(steps, fmt.Sprintf("There is 1 outcome, so no assumption is needed. It adds up to %d.", total))
 	}
-	assumption := "Assumption behind the table: each node gets its first token by a shortest path"
+	assumption := "The table shows one outcome, in which each node gets its first token by a shortest path"
 	if s.races != nil {
-		assumption += ", and the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel), "and") + " arrive after their receiver has saved"
+		assumption += ". It also assumes that the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel),
+			"and") + " arrive after their receiver has saved"
 	}
 	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. In "+
 		"each, the saved states and messages add up to %d.", len(s.Outcomes), total),

@@ -143,7 +143,7 @@ func saysStrict(v *views.View) string {
 }
 
 func saysControl(v *views.View) string {
-	verdict := "Every grant, token, check, send and arrival was the same under all postures."
+	verdict := "Every posture got the same grants and tokens at the same times."
 	if differ := v.Sum("seeds_differing") + v.Sum("schedules_differing"); differ > 0 {
 		verdict = "The postures did not face the same races: there were " + amount(differ, "difference") + "."
 	}

@@ -37,8 +37,9 @@ func (r *Report) summary(ctx context.Context) error {
 	for i := range v.Rows() {
 		with := "With " + phraseOf(v, i)
 		if hourly := v.Number("work_destroyed_per_hour", i); hourly == 0 {
-			rates = append(rates, fmt.Sprintf("%s, no write destroyed newer work (95 %% limit: %s an hour).", with,
-				views.Short(v.Number("work_destroyed_per_hour_high", i))))
+			rates = append(rates,
+				fmt.Sprintf("%s, no write destroyed newer work. The true rate is below %s an hour (95 %% confidence).", with,
+					views.Short(v.Number("work_destroyed_per_hour_high", i))))
 		} else {
 			perMillion := math.Round(v.Number("work_destroyed_per_million", i))
 			rates = append(rates, fmt.Sprintf("%s, newer work was destroyed %s times an hour (%s times per million "+

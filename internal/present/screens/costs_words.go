@@ -19,7 +19,7 @@ var costWordsByFamily = map[string]costWords{
 		substitute:      "accesses_per_entry",
 		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
 		second:          "handover_delay", secondHead: "handover",
-		secondMeans: "Handover is the time to pass the lock on at n=%s, if one message takes 1.",
+		secondMeans: "Handover is the time to pass the lock on, in message delays, with %s processes.",
 		promise:     "fair", promiseRule: mutex.Fairness,
 		promiseMeans: "Fair means that a request is never overtaken by one that happened after it."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},

@@ -69,7 +69,7 @@ func (d differences) answer(rows []int, name, baseline, samples string) (answer,
 	if parts == nil {
 		if slices.ContainsFunc(rows, func(i int) bool { return d.of(i).Estimate != 0 }) {
 			return sentence("there are too few %s to show a difference from %s.", samples, baseline),
-				sentence("try a larger --%s.", samples)
+				sentence("the rows are compared by %q. Try a larger --%s.", name, samples)
 		}
 		return sentence("in these %s, no row differs from %s in %q.", samples, baseline, name), ""
 	}

@@ -40,15 +40,15 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 			{Text: t.Plain("margin_ms", i) + " ms"}}, t.answerCells(sentOver, i, rows, display.Magenta)...))
 	}
 	slowest, term := -ppm(slow[len(slow)-1]), setup.Params.Lease
-	fast := "Fast clocks let none pass."
+	fast := "A fast clock is safe."
 	if slices.ContainsFunc(t.with(sentOver, t.Having()), func(i int) bool { return ppm(i) > 0 }) {
 		fast = "Fast clocks let some pass too."
 	}
 	b := &document.Brief{More: "--all shows the fast clocks, and how many writes each margin aborts.",
 		Body: []document.Block{listing, document.Glossary(
 			"These writes pass the expiry check although the lease is already over.",
-			"To stop them, the margin must exceed the time that the clock loses in a lease.",
-			sentence("at %s ppm that is %s in %s%s.", papertable.Whole(slowest),
+			"To stop them, the margin must exceed how far the clock falls behind per lease.",
+			sentence("at %s ppm it falls %s behind in a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)
@@ -67,9 +67,9 @@ func describeSteps(p *lease.Params) (name, loss string) {
 	case step.IsShare() || step.Max() > time.Hour:
 		return "steps back", ""
 	case step.Min() == step.Max():
-		return "steps back", ", but one step loses " + length(step.Max())
+		return "steps back", ". A step loses " + length(step.Max())
 	}
-	return "steps back", ", but one step loses " + length(step.Min()) + " to " + length(step.Max())
+	return "steps back", ". A step loses " + length(step.Min()) + " to " + length(step.Max())
 }
 
 func (t table) driftAnswer(slow, steps []int) (answer, detail string) {

@@ -44,7 +44,7 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 		length(setup.Params.Lease) + " lease."
 	b := &document.Brief{More: "--all shows more counters. To draw it, add -o margin.png.",
 		Body: []document.Block{listing, t.references(meaning, slices.DeleteFunc(t.Having(), checks))}}
-	if setup.Usual {
+	if setup.Usual && !several {
 		b.More = "--all shows more counters. To draw it: fence margin -o margin.png"
 	}
 	b.Answer, b.Detail = t.marginAnswer(curve)

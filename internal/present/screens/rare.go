@@ -32,7 +32,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 			Body: t.rareRates(answer, setup.Axes)}
 	}
 	doubts := document.Prose{document.Doubt("Assumed:",
-		"one lock; very long faults are as rare as the distributions say.")}
+		"one lock; long pauses and delays are as rare as your parameters say.")}
 	if recorded := tails.Recorded(params...); recorded != nil {
 		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
 			textutil.Join(recorded, "and")+` longer than any recorded, except in rates with "at most". `+

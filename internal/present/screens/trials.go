@@ -39,7 +39,7 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 			func(i int) document.Cell { return t.countCell(column, i, style) })
 	}
 	b := &document.Brief{Body: []document.Block{listing}, Ran: f.Caption(),
-		More: "--all shows more seeds and counters. fence lanes --seed N draws a trial."}
+		More: "--all shows more. To draw a trial, give its seed and these flags to fence lanes."}
 	counts := t.Numbers(counter)
 	if len(counts) == 0 || slices.Max(counts) == 0 {
 		b.Answer = sentence("in %s, %q is always 0.", scope, measureName(counter))

@@ -14,7 +14,7 @@ func MeasureLabel(family string, m protocol.Measure) string {
 // measureLabels is indexed by a measure's name, or by its family and name.
 var measureLabels = map[string]string{
 	"messages_per_entry":     "messages per entry into the critical section",
-	"handover_delay":         "time to pass the lock on, if one message takes 1",
+	"handover_delay":         "time to pass the lock on, measured in message delays",
 	"age_ms":                 "time from first sending a version to applying it",
 	"most_waiting":           "peak number of versions buffered at one consumer",
 	"messages_per_multicast": "messages per multicast, including those from a process to itself",
@@ -39,7 +39,7 @@ var measureLabels = map[string]string{
 	"wasted_ops_per_commit":  "reads and writes wasted by aborts, per commit",
 	"waits_per_commit":       "waits for another transaction, per commit",
 	"messages_per_commit":    "messages per commit",
-	"deadlocks_per_commit":   "aborts that resolve a deadlock at one site, per commit",
+	"deadlocks_per_commit":   "aborts to break a deadlock within one server, per commit",
 	"timeouts_per_commit":    "aborts after a lock timeout, per commit",
 	"cascades_per_commit":    "aborts caused by another transaction's abort, per commit",
 	"in_doubt_ms":            "longest time that a site waits for the decision after voting yes",

@@ -48,7 +48,7 @@ const bracketNote = "In brackets: 95 % confidence intervals. " +
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: the write overwrote another client's value that has a higher token."},
-	{"newer_overwritten", `"Newer overwritten" counts writes over the value of a client that got the lock later.`},
+	{"newer_overwritten", `"Newer overwritten" counts writes that replaced a later holder's value, whatever its token.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: the write overwrote another client's value that has the same token."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
