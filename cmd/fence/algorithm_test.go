@@ -18,7 +18,8 @@ func TestAlgorithmCommands(t *testing.T) {
 	}{
 		{"run --list", 0, "mutual exclusion: 17 algorithms"},
 		{"run --list mutex", 0, "--set delay=uniform(1ms,9ms)"},
-		{"run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5", 0, "mutual exclusion: OK: 25 entries, one at a time"},
+		{"run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5", 0,
+			"mutual exclusion: OK: processes entered the critical section 25 times"},
 		{"run mutex/ricart-agrawala -n 4 --twice", 0, "the same, byte for byte"},
 		{"run mutex/block-nothing -o run.log", 1, ""},
 		{"audit run.log --all", 1, "mutual exclusion: P2 enters while P1 is inside"},

@@ -24,7 +24,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
 	for _, once := range []string{"destroyed w2's", "clocks differ by no more than",
-		"5 12:00:40.250 The store applies", "fence on writes",
+		"5 12:00:40.250 The store applies", "with fencing,",
 		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2",
 		"each row names the worker"} {
 		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {

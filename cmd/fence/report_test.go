@@ -257,14 +257,14 @@ func TestParagraphsAboutMargins(t *testing.T) {
 			cell(t, rows["drift"], "drift_ppm=-10000 margin_ms=0", "sent_over"),
 			cell(t, rows["drift"], "drift_ppm=-1000 margin_ms=0", "sent_over"),
 			cell(t, rows["drift"], "drift_ppm=-200 margin_ms=0", "sent_over")),
-		"during one lease, it happened to no write", "With a monotonic clock, the check passed no such write",
+		"during one lease, no late write passed", "With a monotonic clock, the check passed no such write",
 		fmt.Sprintf("passed %v such writes with a margin of 500 ms",
 			cell(t, rows["steps"], "clock=wall margin_ms=500", "margins_cancelled")),
-		fmt.Sprintf("there were %v races and %v such trials", cell(t, rows["delay"], "posture=check", "both_held"),
+		fmt.Sprintf("counted %v races, and %v trials with", cell(t, rows["delay"], "posture=check", "both_held"),
 			cell(t, rows["delay"], "posture=check", "trials_unlocked_applied")),
 		"clock steps alone led to no unlocked write",
-		fmt.Sprintf("destroyed %.2f times per 80 trials",
-			80*cell(t, rows["published"], "posture=check", "work_destroyed")/20_000),
+		fmt.Sprintf("at that margin, newer work was destroyed %v times",
+			cell(t, rows["published"], "posture=check", "work_destroyed")),
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page does not say %q", want)

@@ -109,6 +109,7 @@ func (o *output) shown(f frame.Frame, t *document.Table) (err error) {
 		}
 	}
 	if o.ascii {
+		t.Answer = spelled.Replace(t.Answer)
 		t.Caption, t.Drawing = spelled.Replace(t.Caption), strings.ReplaceAll(t.Drawing, "µ", "u") // so that nothing moves
 		t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, spelled.Replace) })
 	}

@@ -103,7 +103,7 @@ func auditMore(s *audit.Story) string {
 	if n := len(s.Log().Header.Remarks) + len(s.Report.Remarks); n > 0 {
 		more += " and " + frame.Counted(n, "assumption")
 	}
-	return more + ". To share it, add -o incident.html."
+	return more + ". For HTML, add -o incident.html."
 }
 
 func marginEffect(s *audit.Story) document.Prose { return document.Sentences(marginSentences(s)...) }

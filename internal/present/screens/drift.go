@@ -48,7 +48,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 		Body: []document.Block{listing, document.Glossary(
 			"These writes pass the expiry check although the lease is already over.",
 			"To stop them, the margin must exceed how far the clock falls behind per lease.",
-			sentence("at %s ppm it falls %s behind in a %s lease%s.", papertable.Whole(slowest),
+			sentence("at %s ppm it loses %s in a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)

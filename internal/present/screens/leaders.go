@@ -25,7 +25,7 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 	b := &document.Brief{Answer: digest.Answer, Detail: digest.Detail, Ran: electionSize(s), Command: command,
 		More: "--all shows who led when. For a page to share, add -o incident.html."}
 	if len(s.Changes) > 1 {
-		b.More = fmt.Sprintf("--all shows all %d changes of leader. To share it, add -o incident.html.", len(s.Changes))
+		b.More = fmt.Sprintf("--all shows all %d changes of leader. For HTML, add -o incident.html.", len(s.Changes))
 	} else if len(s.Hosts) == 1 {
 		b.More = "--all shows the verdicts, and what these logs do not record."
 	}
