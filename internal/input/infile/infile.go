@@ -27,7 +27,7 @@ var (
 
 // Open opens an input for reading. If a guarded command is about to replace that file, the error is a *Conflict.
 func Open(name string) (*os.File, error) {
-	file, err := openOrReplay(name)
+	file, err := opener()(name)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,10 @@ func (c *Conflict) Error() string {
 // A Guard holds the inputs and outputs of one command. A nil Guard allows every output.
 type Guard struct {
 	inputs, outputs fileSet
-	pipes           map[string]*pipe // nil unless ReplayPipes was called
+
+	// These are nil unless ReplayPipes was called.
+	pipes map[string]*pipe
+	open  func(name string) (*os.File, error)
 }
 
 // NewGuard returns a guard that records every input until it is closed.

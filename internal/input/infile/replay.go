@@ -69,6 +69,7 @@ func (g *Guard) ReplayPipes() {
 	mu.Lock()
 	defer mu.Unlock()
 	g.pipes = map[string]*pipe{}
+	g.open = g.openReplayed
 }
 
 // A pipe is an input that a guard keeps open and replays.
@@ -77,12 +78,11 @@ type pipe struct {
 	replay *Replay
 }
 
-// openOrReplay is like os.Open, but returns a copy of a pipe if a guard replays pipes.
-func openOrReplay(name string) (*os.File, error) {
-	g, p := replayedPipe(name)
-	if g == nil {
-		return os.Open(name)
-	}
+// openReplayed is like os.Open, but returns a copy of a pipe.
+func (g *Guard) openReplayed(name string) (*os.File, error) {
+	mu.Lock()
+	p := g.pipes[name]
+	mu.Unlock()
 	if p == nil {
 		file, err := os.Open(name)
 		if err != nil {
@@ -107,14 +107,15 @@ func openOrReplay(name string) (*os.File, error) {
 	return r, nil
 }
 
-// replayedPipe returns the guard that replays pipes, and its pipe of that name. Either may be nil.
-func replayedPipe(name string) (*Guard, *pipe) {
+// opener returns the function that opens inputs. It is a value, so that a program that never calls ReplayPipes, such as
+// a notebook cell, does not link the replay.
+func opener() func(name string) (*os.File, error) {
 	mu.Lock()
 	defer mu.Unlock()
 	for _, g := range guards {
-		if g.pipes != nil {
-			return g, g.pipes[name]
+		if g.open != nil {
+			return g.open
 		}
 	}
-	return nil, nil
+	return os.Open
 }
