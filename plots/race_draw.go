@@ -112,12 +112,16 @@ func (b raceBody) layout(p *canvas.Renderer, c draw.Canvas) raceLayout {
 			l.names = max(l.names, min(p.TextStyle(p.LabelSize, p.Ink).Width(row.name), width/4)+p.LabelSize)
 		}
 	}
-	for _, row := range b.rows {
-		l.tops = append(l.tops, l.height+above)
-		l.height += above + l.bar
+	for i, row := range b.rows {
+		var verdict vg.Length
 		if row.says != "" {
-			l.height += 1.2 * l.bar
+			verdict = 1.2 * l.bar
 		}
+		l.tops = append(l.tops, l.height+above)
+		if b.hasVerdictAbove(i) {
+			l.tops[i] += verdict
+		}
+		l.height += above + l.bar + verdict
 	}
 	l.height += 2 * p.TickSize
 	return l

@@ -124,6 +124,12 @@ func phaseInSteps(p trace.Phase) []string {
 	return []string{"works"}
 }
 
+// hasVerdictAbove reports whether the verdict on a store is written above its row. Between two stores, a verdict
+// without a pointer would seem to belong to the lower one.
+func (b raceBody) hasVerdictAbove(row int) bool {
+	return b.steps != nil && row == b.storages && row+1 < len(b.rows)
+}
+
 // plainVerdict writes what becomes of the late write as coloured text, which ends at its arrival.
 func (l *raceLayout) plainVerdict(row int) {
 	r, p := l.rows[row], l.p
@@ -132,13 +138,20 @@ func (l *raceLayout) plainVerdict(row int) {
 		style.Color = fenceInk(p)
 	}
 	at := vg.Point{X: l.x(r.at) - p.LabelSize/2, Y: l.tops[row] - 1.5*l.bar}
-	lines := []string{r.says}
+	lines, left := []string{r.says}, l.c.Min.X
+	if l.hasVerdictAbove(row) {
+		at.X -= p.LabelSize // clear of the slanted arrow
+		left += p.TextStyle(p.LabelSize, p.Ink).Width(r.name) + p.LabelSize
+	}
 	crossed := func(w raceWrite) bool { return w.at < r.at && l.x(w.at) > at.X-style.Width(r.says)-p.LabelSize/2 }
 	if words := strings.Fields(r.says); row+1 < len(l.rows) && slices.ContainsFunc(l.rows[row+1].writes, crossed) {
 		// On the arrow of an earlier write, the words would seem to be about that write.
 		lines = []string{strings.Join(words[:len(words)/2], " "), strings.Join(words[len(words)/2:], " ")}
 	}
-	at.X = max(at.X, l.c.Min.X+slices.Max(sliceutil.Map(lines, style.Width)))
+	if l.hasVerdictAbove(row) {
+		at.Y = l.tops[row] + (1.5+1.2*vg.Length(len(lines)-1))*p.LabelSize // above the arrowheads
+	}
+	at.X = max(at.X, left+slices.Max(sliceutil.Map(lines, style.Width)))
 	for _, line := range lines {
 		ground := canvas.Rect(at.X-style.Width(line), at.Y-0.6*p.LabelSize, at.X, at.Y+0.6*p.LabelSize)
 		canvas.FillRect(l.c, ground, Style{Color: p.Background}, 0, 0)

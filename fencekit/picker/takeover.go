@@ -83,7 +83,7 @@ func (t *takeover) diagram() *steps.Diagram {
 	}
 	words := map[int][]string{
 		t.grant:   {"gives " + successor + " " + newToken},
-		t.refusal: {"refuses it:", oldToken + " is older"},
+		t.refusal: {"refuses it", oldToken + " is older"},
 	}
 	shown := slices.Concat([]int{t.pause, t.call, t.win, t.grant}, writes, sliceutil.Map(writes, t.sendOf))
 	slices.Sort(shown)
