@@ -401,7 +401,7 @@ func ExampleParsePhenomenon() {
 	fmt.Println(p, err)
 	fmt.Println(p.Meaning())
 	_, err = fencekit.ParsePhenomenon("dleay")
-	fmt.Println(strings.ReplaceAll(err.Error(), ". ", ".\n"))
+	fmt.Println(strings.ReplaceAll(err.Error(), "; ", ";\n"))
 	// Output:
 	// same-token <nil>
 	// a failover makes the service grant a token twice, and a write overwrites another client's value that has the same token

@@ -49,6 +49,7 @@ type Lease struct {
 	system  *system // nil for a lease that comes from no preset
 	lenient bool    // a section that outlasts the lease is answered, and not refused
 
+	//lint:ignore U1000 package wording reads it through a promoted method
 	wordingMark // how Promises are worded
 }
 

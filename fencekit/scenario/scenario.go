@@ -20,6 +20,7 @@ import (
 
 // Scenario is one scenario, as its file has it. It is not changed once it is read: [Scenario.Set] returns another.
 type Scenario struct {
+	//lint:ignore U1000 package wording reads it through a promoted method
 	wordingMark // how verdicts are worded
 
 	name   string

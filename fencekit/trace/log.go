@@ -252,8 +252,9 @@ type Header struct {
 	// Extra are the fields of a header that this version does not know: nil, or a JSON object ordered by key.
 	Extra json.RawMessage
 
-	passes      *passes // see [Log.Frozen]
-	wordingMark         // how an audit words its sentences; not written
+	passes *passes // see [Log.Frozen]
+	//lint:ignore U1000 package wording reads it through a promoted method
+	wordingMark // how an audit words its sentences; not written
 }
 
 type wordingMark = wording.Mark

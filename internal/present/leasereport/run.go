@@ -173,7 +173,8 @@ func (r *Report) claims(ctx context.Context) error {
 		return err
 	}
 	f, err := claims.Frame(results)
-	says := fmt.Sprintf("%s. The essay's exact figures must equal ours. A figure that varies by chance must lie in "+
+	says := fmt.Sprintf("%s. If a figure of the essay does not depend on chance, we must get the same number. "+
+		"A figure that varies by chance must lie in "+
 		"the range that covers 99.9 %% of our results. "+
 		"To detect changes in the model, we also repeat each experiment 12 "+
 		"times. The average must be within six standard errors of a reference value that ships with Fence. "+

@@ -258,7 +258,7 @@ func (st *story) answer(worst writeOutcome) string {
 	case worst.fate == refused:
 		return late + "the store refuses the write."
 	case worst.fate == appliedUnlocked:
-		return late + "the store applies the write."
+		return late + "the store still applies its write."
 	case live:
 		late, then = name+"'s write arrives in time, but ", ""
 	}

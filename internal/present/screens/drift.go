@@ -67,9 +67,9 @@ func describeSteps(p *lease.Params) (name, loss string) {
 	case step.IsShare() || step.Max() > time.Hour:
 		return "steps back", ""
 	case step.Min() == step.Max():
-		return "steps back", ". A step loses " + length(step.Max())
+		return "steps back", ". A step sets it back by " + length(step.Max())
 	}
-	return "steps back", ". A step loses " + length(step.Min()) + " to " + length(step.Max())
+	return "steps back", ". A step sets it back by " + length(step.Min()) + " to " + length(step.Max())
 }
 
 func (t table) driftAnswer(slow, steps []int) (answer, detail string) {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/mutex"
 	"fence/internal/display"
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
@@ -44,7 +45,7 @@ func AuditAnswer(s *audit.Story) (answer, detail string) {
 
 // RuleName returns the name of a rule for a sentence. All but the standard term are quoted, since they read as claims.
 func RuleName(property string) string {
-	if property == "mutual exclusion" {
+	if property == mutex.Exclusion {
 		return property
 	}
 	return `"` + property + `"`

@@ -37,7 +37,7 @@ var measureLabels = map[string]string{
 	"commits_per_s":          "commits per second",
 	"aborts_per_commit":      "aborts per commit, including deadlock victims",
 	"wasted_ops_per_commit":  "reads and writes wasted by aborts, per commit",
-	"waits_per_commit":       "waits for another transaction, per commit",
+	"waits_per_commit":       "number of times that a transaction has to wait, per commit",
 	"messages_per_commit":    "messages per commit",
 	"deadlocks_per_commit":   "aborts to break a deadlock within one server, per commit",
 	"timeouts_per_commit":    "aborts after a lock timeout, per commit",
