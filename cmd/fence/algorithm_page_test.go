@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The Go code of docs/protocols.md is that of two examples, which compile and have their output checked.
+// The Go code of docs/protocols.md is copied from two examples, which compile and have their output checked.
 func TestPageOfYourAlgorithmCopiesExamples(t *testing.T) {
 	t.Chdir("../..")
 	oneLine := func(code string) string { return strings.Join(strings.Fields(code), " ") }

@@ -172,7 +172,7 @@ func (x *explored) brief() *document.Brief {
 	return s.Brief()
 }
 
-// exploredSheet is what a person is shown of an exploration. Rules have no line.
+// exploredSheet returns the full form of an exploration. Rules have no line number.
 func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
 	verdicts := x.verdicts()
 	s := &document.Table{Answer: verdicts.Answer(), Caption: verdicts.Ran, Fit: true}
