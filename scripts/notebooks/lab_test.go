@@ -32,6 +32,14 @@ func TestBrowserLab(t *testing.T) {
 			defer log.Close()
 			cmd := exec.Command(fence, "lab", filepath.Join(dir, "my study"), "--port", port, "--jupyter", f.name)
 			cmd.Env = append(os.Environ(), "PATH="+os.Getenv("PATH")+":"+filepath.Dir(f.path(t)), "DISPLAY=", "WAYLAND_DISPLAY=", "BROWSER=")
+			// Ctrl-C implies a terminal, and Jupyter installs its SIGINT handler only if standard input is one.
+			// Otherwise an interrupt during a request can leave a worker thread behind, and Python never exits.
+			terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR|syscall.O_NOCTTY, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer terminal.Close()
+			cmd.Stdin = terminal
 			cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, log, &syscall.SysProcAttr{Setsid: true}
 			if err := cmd.Start(); err != nil {
 				t.Fatal(err)
@@ -61,7 +69,8 @@ func TestBrowserLab(t *testing.T) {
 			}
 			_ = cmd.Process.Signal(os.Interrupt)
 			if left := leftOf(cmd.Process.Pid); len(left) > 0 {
-				t.Errorf("Ctrl-C has left %v", left)
+				said, _ = os.ReadFile(log.Name())
+				t.Errorf("Ctrl-C has left %v; the output is:\n%s", left, said)
 			}
 		})
 	}
