@@ -1,6 +1,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -29,7 +31,7 @@ func TestDoubtfulLockNamesGetNoAllClear(t *testing.T) {
 		"10:00:10,a,release,billing\n10:00:15,b,release,Billing\n")
 	for _, flag := range []string{"", " --all", " --brief"} {
 		out := unwrapped(fence(words("audit names.csv" + flag)...).out)
-		if !strings.HasPrefix(out, "This log cannot show") || strings.Contains(out, "no client worked without") ||
+		if !strings.HasPrefix(out, "This log cannot show") || strings.Contains(out, "no work without") ||
 			!strings.Contains(out, `changes if the lock "Billing" means "billing"`) {
 			t.Errorf("%q: got %s", flag, out)
 		}
@@ -42,5 +44,31 @@ func TestUnmappedColumnsGetACommandThatRuns(t *testing.T) {
 	_, command, _ := strings.Cut(r.errors, "\n  fence ")
 	if r.code != exitBadInput || fence(strings.Fields(strings.ReplaceAll(command, "\\\n", ""))...).code != exitFound {
 		t.Errorf("got exit code %d and\n%s", r.code, r.errors)
+	}
+}
+
+func TestAGuessedMapSaysWhatItLeavesOut(t *testing.T) {
+	const action, column = `leaves out "write_ok".`, "Unused columns: job."
+	for _, c := range []struct {
+		lockColumn, write string
+		want              [2]bool
+	}{
+		{"job", "write_ok", [2]bool{true, true}},
+		{"job", "saved", [2]bool{false, true}},
+		{"lock", "write_ok", [2]bool{true, false}},
+		{"resource", "applied", [2]bool{false, false}},
+	} {
+		path := filepath.Join(t.TempDir(), "log.csv")
+		log := "when,pod,what,epoch," + c.lockColumn + "\n10:00:00,a,lock_acquired,7,bill\n" +
+			"10:00:01,b,lock_acquired,2,mail\n10:00:02,a," + c.write + ",7,bill\n"
+		if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		hint := strings.ReplaceAll(fence("audit", path).errors, "\n", " ")
+		named := [2]bool{strings.Contains(hint, action), strings.Contains(hint, column)}
+		warned := [2]bool{strings.Contains(hint, "ACTION=applied"), strings.Contains(hint, "lock=COLUMN")}
+		if named != c.want || warned != c.want || !strings.Contains(hint, "lock_acquired=grant") {
+			t.Errorf("%s and %s: got %s", c.lockColumn, c.write, hint)
+		}
 	}
 }

@@ -244,6 +244,9 @@ func (r *reader) checkColumns() error {
 	err := fmt.Errorf("the columns are %s; name the column for %s, as in --map %s and map the log's words to "+
 		"events, as in --words %s", names(r.columns), strings.Join(missing, ", "),
 		display.ShellList(r.suggest()...), r.suggestWords())
+	if r.lockCandidates(r.suggest()) != nil {
+		err = fmt.Errorf("%w; if the log has several locks, map lock=COLUMN too", err)
+	}
 	if slices.Contains(r.suggest(), "actor=COLUMN") && len(r.files) == 1 {
 		err = fmt.Errorf("%w; if each worker has its own file, give all the files, and their names are the actors", err)
 	}
@@ -255,13 +258,37 @@ func (r *reader) checkColumns() error {
 
 // withGuess adds the suggested options to an error, if the user gave none and they have no placeholder.
 func (r *reader) withGuess(err error) error {
-	entries, words := r.suggest(), r.suggestWords()
+	entries := r.suggest()
+	words, others := r.guessWords()
 	isOpen := func(entry string) bool { return strings.HasSuffix(entry, "=COLUMN") }
-	if r.mapped != nil || len(r.words) > 0 || words == placeholderWords || slices.ContainsFunc(entries, isOpen) {
+	if r.mapped != nil || len(r.words) > 0 || words == nil || slices.ContainsFunc(entries, isOpen) {
 		return err
 	}
-	return &table.UnmappedError{Err: err, Actions: r.eventValues(), Map: display.ShellList(entries...), Words: words,
-		Columns: sliceutil.Map(r.columns, func(c *column) string { return c.name })}
+	return &table.UnmappedError{
+		Err:          err,
+		Columns:      sliceutil.Map(r.columns, func(c *column) string { return c.name }),
+		Actions:      r.eventValues(),
+		Map:          display.ShellList(entries...),
+		Words:        display.ShellList(words...),
+		OtherActions: others,
+		LockColumns:  r.lockCandidates(entries),
+	}
+}
+
+// lockCandidates returns the columns that a suggested map leaves unused, or nil if some column names the lock.
+func (r *reader) lockCandidates(suggested []string) (unused []string) {
+	holds := func(c *column, field string) bool {
+		return slices.Contains(c.fields, field) || slices.Contains(suggested, field+"="+textfile.Clip(c.name))
+	}
+	for _, c := range r.columns {
+		if holds(c, "lock") {
+			return nil
+		}
+		if c.name != "" && !slices.ContainsFunc(usual, func(u []string) bool { return holds(c, u[0]) }) {
+			unused = append(unused, c.name)
+		}
+	}
+	return unused
 }
 
 func names(columns []*column) string {

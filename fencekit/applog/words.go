@@ -51,8 +51,16 @@ const placeholderWords = "WORD=grant,WORD=applied"
 
 // suggestWords returns a value for --words, made from the messages of the log.
 func (r *reader) suggestWords() string {
+	entries, _ := r.guessWords()
+	if entries == nil {
+		return placeholderWords
+	}
+	return display.ShellList(entries...)
+}
+
+// guessWords returns entries of --words, and the messages that have no meaning even with them.
+func (r *reader) guessWords() (entries, others []string) {
 	const mostPerEvent, longest = 2, 60
-	var entries []string
 	isUsed := map[string]bool{}
 	values := r.eventValues()
 	for _, likely := range likelyEvents {
@@ -68,10 +76,10 @@ func (r *reader) suggestWords() string {
 			}
 		}
 	}
-	if entries == nil {
-		return placeholderWords
-	}
-	return display.ShellList(entries...)
+	return entries, slices.DeleteFunc(values, func(value string) bool {
+		word := plainWord(withoutLogger(value))
+		return isUsed[word] || trace.Kind(word).Known()
+	})
 }
 
 // eventValues returns the first values of the column that holds the events, or that is suggested for them.

@@ -21,6 +21,9 @@ const (
 	NoObjectName = "a write or read has no field obj: all of them are about one object without a name"
 )
 
+// OtherMeanings ends the released remark on a word that the user has not mapped to an event.
+const OtherMeanings = "one of WORD=lost, WORD=release or WORD=note"
+
 // ResultChanges is the format of the sentence that names the condition on which a verdict depends.
 const ResultChanges = "The result changes if %s."
 
@@ -51,6 +54,9 @@ func Assumption(remark string) (plain, brief string) {
 		if place, found := strings.CutSuffix(remark, a.released); found {
 			return place + a.plain, a.brief
 		}
+	}
+	if start, found := strings.CutSuffix(remark, OtherMeanings); found {
+		remark = start + "WORD=applied for a write, or " + OtherMeanings
 	}
 	return remark, remark
 }

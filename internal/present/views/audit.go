@@ -90,10 +90,24 @@ func MappingHint(command string, e *table.UnmappedError) []string {
 		}
 		return textutil.Join(names, "and")
 	}
-	columns := sliceutil.Map(e.Columns, textfile.Clip)
-	actions := sliceutil.Map(e.Actions, func(action string) string { return strconv.Quote(textfile.Clip(action)) })
-	contents := fmt.Sprintf("It has the columns %s, and the actions %s. If this guess is right, run:",
-		list(columns, mostColumns), list(actions, mostActions))
-	return slices.Concat([]string{""}, display.Wrap(display.Line(contents), width),
-		[]string{"", "  " + command + ` \`, "    --map " + e.Map + ` \`, "    --words " + e.Words})
+	columns := func(names []string) string { return list(sliceutil.Map(names, textfile.Clip), mostColumns) }
+	actions := func(names []string) string {
+		return list(sliceutil.Map(names, func(s string) string { return strconv.Quote(textfile.Clip(s)) }), mostActions)
+	}
+	var lines []string
+	paragraph := func(format string, args ...any) {
+		lines = slices.Concat(lines, []string{""}, display.Wrap(display.Line(fmt.Sprintf(format, args...)), width))
+	}
+	paragraph("It has the columns %s, and the actions %s. If this guess is right, run:", columns(e.Columns),
+		actions(e.Actions))
+	lines = append(lines, "", "  "+command+` \`, "    --map "+e.Map+` \`, "    --words "+e.Words)
+	if len(e.OtherActions) > 0 {
+		paragraph("The guess leaves out %s. If an action is a successful write, add ACTION=applied to --words. "+
+			"Other meanings are grant, renew, release, lost, refused and read.", actions(e.OtherActions))
+	}
+	if len(e.LockColumns) > 0 {
+		paragraph("The guess assumes that all rows are about one lock. If a column names the lock, add lock=COLUMN "+
+			"to --map. Unused columns: %s.", columns(e.LockColumns))
+	}
+	return lines
 }
