@@ -108,20 +108,37 @@ func (b *Brief) Fits() bool {
 	return len(around.layout(screen))+len(fitBody(b.Body, screen, math.MaxInt)) < BriefHeight
 }
 
-// layout returns the lines of the screen.
-func (b *Brief) layout(screen Screen) []Text {
+// FitsRequired reports whether all but the optional lines fit the usual size, both on a terminal and in a pipe.
+func (b *Brief) FitsRequired() bool {
+	blocks := slices.Clone(b.Body)
+	for dropOptional(blocks) {
+		// Each call drops one line.
+	}
+	terminal := Screen{Width: BriefWidth, Terminal: true}
+	_, _, onTerminal := b.surround(terminal)
+	_, _, inPipe := b.surround(Screen{Width: BriefWidth})
+	return len(fitBody(blocks, terminal, math.MaxInt)) <= min(onTerminal, inPipe)
+}
+
+// surround returns the lines above and below the body, and the number of lines that they leave for it.
+func (b *Brief) surround(screen Screen) (top, bottom []Text, room int) {
 	height := BriefHeight * BriefWidth / screen.Width // a narrow terminal scrolls, and shows no less
 	clipped := func(text string, style display.Style, most int) []Text {
 		return clip(Prose{{Text: Styled(text, style)}}.layout(screen), most*height/BriefHeight, screen.Width)
 	}
-	top := slices.Concat(clipped(b.Answer, display.Bold, 3), clipped(b.Detail, 0, 4))
-	bottom := slices.Concat(clipped(b.Ran, display.Dim, 3), clipped(b.More, display.Dim, 3))
+	top = slices.Concat(clipped(b.Answer, display.Bold, 3), clipped(b.Detail, 0, 4))
+	bottom = slices.Concat(clipped(b.Ran, display.Dim, 3), clipped(b.More, display.Dim, 3))
 	if screen.Terminal {
 		height-- // for the prompt
 	} else if b.Command != "" {
 		bottom = append(bottom, clipped("Made by: "+b.Command, 0, 3)...)
 	}
-	room := height - len(top) - len(bottom)
+	return top, bottom, height - len(top) - len(bottom)
+}
+
+// layout returns the lines of the screen.
+func (b *Brief) layout(screen Screen) []Text {
+	top, bottom, room := b.surround(screen)
 	if b.Scrolls {
 		room = math.MaxInt
 	}

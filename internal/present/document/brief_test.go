@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -98,6 +99,19 @@ func TestEveryBriefFitsAndLetsNoEscapeCodeThrough(t *testing.T) {
 		stripped := ours.ReplaceAllString(briefText(t, b, screen), "")
 		if got := regexp.MustCompile(" +\n").ReplaceAllString(stripped, "\n"); got != plain {
 			t.Fatalf("colour changes the text:\n%s\nwant\n%s", got, plain)
+		}
+	}
+}
+
+func TestFitsRequiredAgreesWithWhatIsWritten(t *testing.T) {
+	for _, command := range []string{"", "fence x", strings.Repeat("argument ", 12), strings.Repeat("argument ", 99)} {
+		for n := 15; n <= BriefHeight; n++ {
+			b := &Brief{Answer: "Yes.", Ran: "ran", More: "more", Command: command,
+				Body: []Block{Sentences(slices.Repeat([]string{"needed"}, n)...), Glossary("a", "b")}}
+			both := briefText(t, b, Screen{Terminal: true}) + briefText(t, b, Screen{})
+			if got, want := b.FitsRequired(), strings.Count(both, "needed") == 2*n; got != want {
+				t.Errorf("%d lines: got %v for\n%s", n, got, both)
+			}
 		}
 	}
 }
