@@ -44,15 +44,16 @@ func (h *Log) Brief() *document.Brief {
 	if screen := h.Waterfall(); screen != nil {
 		return screen
 	}
-	whole := h.Whole("")
-	listing := &document.Listing{Omitted: max(0, len(whole.Rows)-document.BriefHeight)}
-	shown := sliceutil.Where(sliceutil.UpTo(len(whole.Head)), func(k int) bool {
-		return !slices.Contains(whole.Gives.First, k) // these columns have the details
+	events := h.all()
+	first := h.table(events[:min(len(events), document.BriefHeight)], false)
+	listing := &document.Listing{Omitted: len(events) - len(first.Rows)}
+	shown := sliceutil.Where(sliceutil.UpTo(len(first.Head)), func(k int) bool {
+		return !slices.Contains(first.Gives.First, k) // these columns have the details
 	})
 	for _, k := range shown {
-		listing.Columns = append(listing.Columns, document.Column{Head: whole.Head[k], Left: k > 0})
+		listing.Columns = append(listing.Columns, document.Column{Head: first.Head[k], Left: k > 0})
 	}
-	for _, row := range whole.Rows[:len(whole.Rows)-listing.Omitted] {
+	for _, row := range first.Rows {
 		listing.Rows = append(listing.Rows,
 			sliceutil.Map(shown, func(k int) document.Cell { return document.Cell{Text: row[k]} }))
 	}
