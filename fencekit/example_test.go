@@ -234,7 +234,7 @@ func ExampleExplain() {
 	//     59.023 s  C3's write with token 14 is applied meanwhile.
 	//     61.048 s  C2 sends its write with token 11, 14.361 s after its lease expired.
 	//     61.064 s  C2's write arrives after its lease has ended, and is refused: the store has seen token 14, which is newer than 11.
-	//     61.064 s  C2 asks to release the lock; the lock service refuses, because its lease has ended.
+	//     61.064 s  C2 asks to release the lock; the lock service refuses, because the lease has ended.
 	//               For 12.684 s both C2 and C1 believed that they held the lock.
 	//               For 3.300 s both C2 and C3 believed that they held the lock.
 }

@@ -434,7 +434,7 @@ func (n *narrator) letsGo(at int32) {
 		n.say(g.LetGo, "%s releases the lock, and this frees the lease of %s, token %d.", name,
 			lease.ClientName(stranger.Client), stranger.Token)
 	default:
-		n.say(g.LetGo, "%s asks to release the lock; the lock service refuses, because its lease has ended.", name)
+		n.say(g.LetGo, "%s asks to release the lock; the lock service refuses, because the lease has ended.", name)
 	}
 }
 

@@ -94,16 +94,17 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 	if a.KnowsStale() {
 		all = append(all, staleTable(a))
 		legend = append(legend, "A write is called stale if it reaches the store after another leader has taken over.",
-			`"Writes each" is the number of stale writes per incident. A "look" is an expiry check.`,
-			"A fence stops all stale writes only if each new leader raises the store's token before it starts work.")
+			`"Writes each" is the number of stale writes each time the lease is lost. A "look" is an expiry check.`,
+			"A fence stops all stale writes only if each new leader saves its token in the store before starting work.")
 	}
 	if a.KnowsStepDowns() {
 		all = append(all, stepDownTable(a))
 	}
 	for _, o := range a.Options {
 		if o.Name == renewal.Gate && a.KnowsStale() {
-			legend = append(legend, "The gate is a proposal for client-go (KEP-6361). It aborts writes once the "+
-				"client notices the lost lease, about 20 ms after a pause ends.")
+			legend = append(legend,
+				"The \"gate\" in the table is a feature proposed for client-go (KEP-6361). It aborts writes once the "+
+					"client notices the lost lease, about 20 ms after a pause ends.")
 		}
 		if o.Note != "" {
 			legend = append(legend, textutil.Capitalize(o.Name)+": "+o.Note)

@@ -137,14 +137,16 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"lose the lease of 45 s. The recorded causes lose it at most 0.75 times a year (95 % confidence). " +
 			"The lease holds for the causes that",
 		"--pauses calm.csv --recorded 1h": "No recorded pause is long enough to lose the lease of 15 s. " +
-			"The recording has only 60 min, so the lease may still be lost 26,000 times a year. " +
+			"But the recording has only 60 min, and may have missed rare faults. " +
+			"The lease could still be lost as often as 26,000 times a year. " +
 			"The recording cannot say whether the lease holds",
 		"--outages slow.csv": "The recording cannot show whether the lease of 15 s holds. " +
 			"Nothing that was counted loses the lease, but the recording may be incomplete. " +
-			"The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little",
+			"The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
+			"but the recording may be incomplete",
 		"--preset sqs --section jobs.csv": "The lease of 30 min is lost about once a year. " +
 			"The estimate is rough: the lease may be lost 5.6 times a year. " +
-			"The lease does not hold: it is lost to sections that are too long, about once a year",
+			"The lease does not hold: it is lost to job overruns, about once a year",
 	} {
 		out := strings.Join(strings.Fields(fine(t, words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {

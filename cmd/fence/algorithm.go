@@ -227,13 +227,26 @@ func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*ex
 		}
 	}
 	for i, v := range found.Verdicts {
-		all.expected = append(all.expected, scenario.Expected{Text: v.Property, Verdict: v})
 		var c *counterexample
 		if e := found.Counterexamples[i]; e != nil {
 			c = &counterexample{e.Moves, e.Config.Script, x.ran(e.Log, nil)}
 			c.run.steps = func(*causalview.Log) (*steps.Diagram, error) { return x.f.Steps(ctx, e.Config, v.Property) }
+			if x.style == wording.Plain {
+				v.Sentence = c.reason(v)
+			}
 		}
+		all.expected = append(all.expected, scenario.Expected{Text: v.Property, Verdict: v})
 		all.counterexamples = append(all.counterexamples, c)
 	}
 	return all, nil
+}
+
+// reason words a violation as the counterexample's own run does. The search only knows the released wording.
+func (c *counterexample) reason(found audit.Verdict) string {
+	for _, e := range c.run.expected {
+		if e.Verdict.Property == found.Property && e.Verdict.Outcome == audit.Violated {
+			return fmt.Sprintf("after %d moves %s", len(c.moves), e.Verdict.Sentence)
+		}
+	}
+	return found.Sentence
 }

@@ -24,7 +24,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
 	for _, once := range []string{"destroyed w2's", "clocks differ by no more than",
-		"5 12:00:40.250 The store applies", "with fencing,",
+		"5 12:00:40.250 The store applies", "with fencing or",
 		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2",
 		"each row names the worker"} {
 		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {
@@ -78,11 +78,11 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"explain --seed 7 --posture check":     "C1 is paused until its lease is over, and the check aborts its write.",
 		"explain --seed 7 --sources none":      "C1 writes while it holds the lock",
 		"costs mutex -n 2,5 --runs 2 --algorithms coordinator,ricart-agrawala": "With 5 processes, one entry to " +
-			"the critical section costs 3 to 8 messages. Only ricart-agrawala (8) is also fair.",
+			"the critical section costs 3 to 8 messages. Only ricart-agrawala (8 messages) is fair.",
 		"run checkout":                          "In this run, 12 of 12 expectations hold.\n",
 		"run mutex/block-nothing":               "In this run, 1 of 3 rules is violated (mutual exclusion)",
 		"run mutex/coordinator --until 3ms":     "In this unfinished run, ",
-		"run partition --explore":               "After trying every order, 2 of 5 expectations are violated",
+		"run partition --explore":               "Over all orders of events, 2 of 5 expectations are violated",
 		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
 	} {
 		if r := fence(words(args)...); !strings.HasPrefix(r.out, want) {
@@ -122,7 +122,7 @@ func TestScreensHideNoDamage(t *testing.T) {
 		"drift --clock monotonic --trials 3000":               "even without a margin",
 		"explain --seed 3 --failover lossy --posture fencing": "Token 12 was granted twice",
 		"grid --vary gap=1s,2s --versus gap:1s --clients 1":   "no row differs from gap 1 s",
-		"grid --vary margin=0s,1s --versus margin:0s":         "too few trials to show a difference",
+		"grid --vary margin=0s,1s --versus margin:0s":         "too few trials to tell whether",
 		"control --early-release":                             "do not all face the same races",
 		"compare --pauses ../../data/drawn-pauses.csv":        "drawn-pauses.csv",
 	} {

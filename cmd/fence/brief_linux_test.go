@@ -92,7 +92,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)
 	for line, want := range map[string]string{
-		"run partition --explore":                      "After trying every order, 2 of 5 expectations are violated",
+		"run partition --explore":                      "Over all orders of events, 2 of 5 expectations are violated",
 		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
 		"advise":                                       "Only a recording can show how often",
 		"clock data/traces/checkout.otlp.json":         "The clock of inventory is behind by about 3 s",
@@ -149,7 +149,7 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 func TestPicturesOfAlgorithmsHaveStampsOnRequest(t *testing.T) {
 	for args, want := range map[string]bool{"election/bully": false, "election/bully --stamps vector": true,
 		"three-processes": true} {
-		if got := strings.Contains(fine(t, words("run -f svg "+args)...), "vectors count"); got != want {
+		if got := strings.Contains(fine(t, words("run -f svg "+args)...), "a vector clock"); got != want {
 			t.Errorf("%s: has vectors is %v, want %v", args, got, want)
 		}
 	}

@@ -155,7 +155,7 @@ func (r *scenarioRun) table(x *explored) error {
 
 // verdicts returns the verdicts of an exploration with its caption.
 func (x *explored) verdicts() screens.Verdicts {
-	v := screens.Verdicts{Where: "After trying every order", Expected: x.expected, Unfinished: x.stopped,
+	v := screens.Verdicts{Where: "Over all orders of events", Expected: x.expected, Unfinished: x.stopped,
 		Ran: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
 	if x.stopped != "" {
 		v.Where = "Over the orders that were reached"

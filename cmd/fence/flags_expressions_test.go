@@ -40,7 +40,8 @@ func TestMistakesWithExpressionsAndLeadersAreRefused(t *testing.T) {
 func TestCostsOfALeaderAnswerWithTheTakeover(t *testing.T) {
 	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 "+
 		"--algorithms etcd,kubernetes --versus algorithm:etcd")...)
-	for _, want := range []string{"too few runs to show a difference from etcd", "differences are to algorithm etcd",
+	for _, want := range []string{`too few runs to tell whether "takeover, s" changes. The baseline is etcd.`,
+		"differences are to algorithm etcd",
 		"takeover s diff"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("got\n%s\nwant %q in it", got, want)

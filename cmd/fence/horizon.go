@@ -30,7 +30,7 @@ func (m *model) followHorizon(e *fencekit.Experiment, o *output) {
 			o.grid[i].Params.End = check.End
 		}
 		if check.Note != "" {
-			o.note = check.Note + "; --end finish counts them."
+			o.note = check.Note + ". To count them, add --end finish."
 		}
 		m.warnOfHorizon(check)
 	}

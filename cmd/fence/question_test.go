@@ -40,3 +40,16 @@ func TestGridAnswersQuestions(t *testing.T) {
 		}
 	}
 }
+
+// A margin as long as the lease aborts nearly every write, so it does no damage. That is no good setting.
+func TestGridGivesTheCostOfItsBestSetting(t *testing.T) {
+	r := fence(words("grid --vary margin=0s,3s --postures unprotected,check --brief")...)
+	out := strings.Join(strings.Fields(r.out), " ")
+	for _, want := range []string{"falls to 0. The check then aborts 98 % of the writes.",
+		"0 s 25 % 586 11 ",
+		"3 s 98 % 586 0 "} {
+		if !strings.Contains(out, want) {
+			t.Errorf("want %q in\n%s%s", want, r.out, r.errors)
+		}
+	}
+}

@@ -491,7 +491,7 @@ func TestExplainFindsTheAttempt(t *testing.T) {
 		t.Errorf("three names of one attempt:\n%s\n%s\n%s", byPlace, byName, byClient)
 	}
 	worst := fine(t, "explain", "--seed", "7")
-	if !strings.Contains(worst, "The most damaging attempt of this run is C1.4") {
+	if !strings.Contains(worst, "This attempt (C1.4) did the most damage") {
 		t.Errorf("got\n%s", worst)
 	}
 	for args, want := range map[string]string{

@@ -120,7 +120,7 @@ func (x *explainer) explainAttempt(m *model) error {
 		}
 		if x.o.wantsBrief() {
 			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
-			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, e.Describe())
+			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, briefCaption(*e))
 			if m.hasUsualParams() && !isRare(e) && e.Postures[0] == lease.Unprotected {
 				screen.More += fmt.Sprintf(" To see the whole trial: fence lanes --seed %d", e.Seed)
 			}
@@ -174,7 +174,7 @@ func chosen(hold, did string) string {
 	if did == "" {
 		return fmt.Sprintf("Nothing went wrong in this run; %s is the attempt that came closest to the end of its lease.", hold)
 	}
-	return fmt.Sprintf("The most damaging attempt of this run is %s: %s.", hold, did)
+	return fmt.Sprintf("This attempt (%s) did the most damage in the trial: %s.", hold, did)
 }
 
 func told(a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) string {

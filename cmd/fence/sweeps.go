@@ -17,6 +17,7 @@ import (
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -186,15 +187,24 @@ func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Se
 				setup.Measure = column
 			}
 		}
-	case isRare(e): // the screen states the assumptions, which make the caption long
-		plain := *e
-		plain.Sampling, plain.Params.End = fencekit.PlainSampling, lease.Default().End
-		plain.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
-		setup.Ran = "Rare sampling; " + plain.Describe()
+	case isRare(e):
+		ran := *e
+		ran.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
+		setup.Ran = textutil.Capitalize(briefCaption(ran))
 	default:
 		setup.Ran = e.Describe()
 	}
 	return setup
+}
+
+// briefCaption describes an experiment for the foot of a screen. It leaves out the assumptions of rare sampling, which
+// the screen states itself.
+func briefCaption(e fencekit.Experiment) string {
+	if !isRare(&e) {
+		return e.Describe()
+	}
+	e.Sampling, e.Params.End = fencekit.PlainSampling, lease.Default().End
+	return "rare sampling; " + e.Describe()
 }
 
 // heatColumn returns the column that --heat names, or "".

@@ -100,7 +100,7 @@ func (s *Story) summarise() {
 	if h.total == 0 && h.tightest != none {
 		say(h.pick(
 			"The least that a lease had left at a write or a renewal was %s, at %s (%s).",
-			"The write or renewal closest to expiry had %s of its lease left, at %s (%s)."),
+			"At every write and renewal, the lease had at least %s left. It came closest to expiring at %s (%s)."),
 			about(h.slack), h.when(h.tightest),
 			h.log.Places(h.tightest))
 	}
@@ -126,9 +126,9 @@ func (s *Story) sayHolds() string {
 	case h.counts[grants] == 0, isPlain(s.log) && isInDoubt:
 		return ""
 	}
-	return fmt.Sprintf(h.pick(
-		"The log has %s, and none lacked its lease.",
-		"The log has %s, and no client worked without a valid lease."), all)
+	return h.pick(
+		"The log has "+all+", and none lacked its lease.",
+		"The log shows "+frame.Counted(len(h.holds), "use")+" of a lock, and no work without a valid lease.")
 }
 
 // sayWrites counts the writes that did damage.
@@ -146,6 +146,9 @@ func (h *history) sayWrites(isConditional bool) string {
 		format = h.pick(
 			"Of %s, the resource is proved to have applied %s without a lease and %s over newer work.",
 			"Of %s, the store applied %s without a lease, and %s overwrote newer work. The true counts may be higher.")
+	}
+	if isPlain(h.log) && unlocked+overwrote == 0 {
+		return "The log has " + all + ". It shows no write without a lease, and none that overwrote newer work."
 	}
 	return fmt.Sprintf(format, all, frame.Grouped(unlocked), frame.Grouped(overwrote))
 }
@@ -180,14 +183,15 @@ func (h *history) sayClosest(c *CloseCall) string {
 	said := fmt.Sprintf(h.pick(
 		"Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks "+
 			"tokens (%s).",
-		"Closest call: %[3]s arrived at %[2]s. Had it arrived %[1]s later, it would have "+
-			"overwritten %[4]s, unless the store is fenced (%[5]s)."),
+		"Closest call: %[3]s arrived only %[1]s before %[4]s. Without fencing, a network delay of %[1]s would "+
+			"have destroyed the newer value. See %[5]s, at %[2]s."),
 		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
 	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
 			said += fmt.Sprintf(h.pick(
 				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
-				" A pause of %s would have to last %s, because the next holder waits for the lease to expire."),
+				" A short pause would do no damage, because %s would still hold the lock. "+
+					"To destroy the newer value, the pause would have to last %s."),
 				g.Holder, about(c.Delay+wait))
 		}
 	}
@@ -391,8 +395,12 @@ func (s *Story) protectionsIn(marks uint8) string {
 	if s.Tried > 0 {
 		check += " with a margin of " + exactly(s.Tried)
 	}
-	all := []string{1: check, "fencing", "fencing from the moment of each grant",
+	all := []string{1: check, "fencing", "fencing that sends each new token to the store at once",
 		"a lease check by the store"}
+	const fence, raisedFence = 1 << 2, 1 << 3
+	if marks&fence != 0 {
+		marks &^= raisedFence // it stops every write that the plain fence stops
+	}
 	var phrases []string
 	for i := 1; i < len(s.Guards); i++ {
 		if marks&(1<<i) != 0 {
@@ -515,7 +523,7 @@ func (h *history) sayHold(x *hold) string {
 	}
 	said += h.sayNoticed(x)
 	if needed := h.needed(x); needed > 0 {
-		said += " It needed a lease longer than " + about(needed)
+		said += h.pick(" It needed", " The work needed") + " a lease longer than " + about(needed)
 		if last.asked != last.grant.GrantSeq {
 			said += " from each renewal"
 		}

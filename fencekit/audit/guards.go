@@ -233,7 +233,7 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 		"costs %s of %s",
 		"would abort %s of %s"), frame.Grouped(m.Cost), frame.Counted(good, "good write"))
 	if m.Cost == 0 {
-		cost = h.pick("costs no good write", "would abort no good write")
+		cost = h.pick("costs no good write", "would abort no write that arrived in time")
 	}
 	if m.Helps && m.Margin == 0 && isPlain(h.log) {
 		return fmt.Sprintf("An expiry check with no margin would have prevented the %s. It %s.", m.Against, cost)

@@ -79,7 +79,7 @@ func (s *Story) explain(c *Change) {
 			"No setting keeps a holder from acting after its lease has ended. To keep two holders from "+
 				"writing the same data, use a fencing token, or make each write conditional on the version "+
 				"that it read.",
-			"Fence the data, or make each write conditional on the version that it read. No setting "+
+			"Use fencing tokens, or write only if the data is unchanged since it was read. No setting "+
 				"keeps a paused leader from acting after its lease has ended."))
 	}
 	for _, e := range q.lines {
@@ -291,7 +291,7 @@ func (q inquiry) silent() bool {
 		!slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At <= q.At }):
 		q.Because = fmt.Sprintf(q.pick(
 			"%s logged no failed request while its lease ran out, as it would have if it had tried to renew.",
-			"%s logged no failed request while its lease ran out, so it seems not to have tried to renew."),
+			"%s apparently never tried to renew its lease: a failed attempt would be in its log."),
 			a.Host)
 		isUnmeasured = true
 	default:
@@ -304,8 +304,8 @@ func (q inquiry) silent() bool {
 	q.Cause = Silent
 	q.Because += q.pick(" This suggests that it stood still", " It was probably paused") + noLineSaysWhy + "."
 	if isUnmeasured {
-		q.gist = gist{of: q.Because, detail: "The likely cause is a pause of " + a.Host +
-			": it logged no failed request while its lease ran out. No line says why."}
+		q.gist = gist{of: q.Because, detail: a.Host +
+			" was probably paused: its lease ran out with no sign that it tried to renew. No line says why."}
 	}
 	q.adviseOnPause()
 	return true
@@ -412,7 +412,7 @@ func (q inquiry) unknown() {
 		q.Because = fmt.Sprintf(q.pick(
 			"The log of %s ends at %s, while it leads: it was killed, it stands still, or the log is cut "+
 				"short.",
-			"The log of %s ends at %s, while it still leads. It was killed or paused, or the log is "+
+			"%s was still the leader when its log ended, at %s. It was killed or paused, or the log is "+
 				"incomplete."),
 			a.Host, q.When(last.At))
 	case failed >= 0:

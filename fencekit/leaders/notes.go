@@ -19,7 +19,7 @@ func (s *Story) note() {
 	}
 	for _, t := range assumed[:min(len(assumed), mostAssumed)] {
 		s.notef("%s is assumed to still lead after %s, since its log shows no end", t.Host, s.When(t.To))
-		digest.Assumed = append(digest.Assumed, t.Host+" went on leading")
+		digest.Assumed = append(digest.Assumed, t.Host+" remained the leader")
 	}
 	firstDecisive := len(s.Notes) // the next notes could change the answer
 	for _, c := range s.Worst(1) {

@@ -47,8 +47,8 @@ const stepDownSooner = "It stepped down too late: its deadline for renewals must
 // apiServerRemedies reword those in client-go.yaml, which stay as released because JSON and stored logs have them.
 var apiServerRemedies = []string{
 	"Look at the log of the API server, and at the latency of etcd's disk.",
-	"A longer --leader-elect-renew-deadline survives longer outages. It must stay below the lease, and a longer " +
-		"lease slows every failover.",
+	"A longer --leader-elect-renew-deadline survives longer outages. You may then need a longer lease too, since " +
+		"the deadline must be shorter than the lease. A longer lease slows every failover.",
 }
 
 // useOwnRemedy replaces the general remedy by the program's own, if its patterns have one.

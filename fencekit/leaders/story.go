@@ -510,7 +510,9 @@ func (s *Story) closeCall() string {
 		}
 		failed := sliceutil.Where(s.between(t, t.From, t.To), func(e trace.Event) bool { return roleOf(e) == unreachable })
 		if failed != nil {
-			return fmt.Sprintf(" %s of %s got no answer from the lock service, from %s (%s).",
+			return fmt.Sprintf(s.pick(
+				" %s of %s got no answer from the lock service, from %s (%s).",
+				" %[2]s sent the lock service %[1]s that got no answer. See %[4]s, at %[3]s."),
 				textutil.Count(len(failed), "request"), t.Host, s.When(failed[0].At), failed[0].Place())
 		}
 		if stall, found := s.survivedStall(t); found {

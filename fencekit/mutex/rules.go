@@ -107,8 +107,10 @@ func inTurn(l *trace.Log) audit.Verdict {
 			open = slices.DeleteFunc(open, granted) // with those that repeat it
 			for _, other := range open {
 				if ordered(other, own) {
-					return protocol.Broken([]int{other, own, i}, "%s enters before %s, whose request happened before its own",
-						e.Actor, l.Events[other].Actor)
+					format := wording.Of(&l.Header).Pick(
+						"%s enters before %s, whose request happened before its own",
+						"%[1]s enters first, although %[2]s's request happened before %[1]s's")
+					return protocol.Broken([]int{other, own, i}, format, e.Actor, l.Events[other].Actor)
 				}
 			}
 		case trace.KindCrash, trace.KindGiveUp:

@@ -40,17 +40,19 @@ func (a *Advice) verdictOnCounted() string {
 	case lost.High == 0:
 		return "The lease holds for such sections, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():
-		return "The recording cannot say whether the lease holds: nothing in it loses the lease, but it may show too little."
+		return "The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
+			"but the recording may be incomplete."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds: nothing in it loses the lease, "+
-			"but it may still be lost %s (95 %%).",
+		return fmt.Sprintf("The recording cannot say whether the lease holds: a longer recording is needed. "+
+			"Nothing recorded would have ended the lease, but it could still be lost as often as %s "+
+			"(95 %% confidence).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
 		return fmt.Sprintf("The lease holds for the causes that were considered: nothing recorded loses it, "+
 			"and it is lost at most %s (95 %%).", ratetext.Often(lost.High))
 	}
 	var causes []string
-	for i, name := range []string{"pauses", "outages of the lock service", "sections that are too long"} {
+	for i, name := range []string{"pauses", "outages of the lock service", "job overruns"} {
 		if a.today.losses(a.today.causes()[i]).estimate() > 0 {
 			causes = append(causes, name)
 		}
@@ -115,11 +117,11 @@ func (a *Advice) notConsidered() string {
 func (e *evidence) whyUntimed() string {
 	switch {
 	case len(e.records) == 1:
-		return "the file has no times"
+		return "the file has no timestamps"
 	case len(e.untimed) == 1:
-		return e.untimed[0] + " has no times"
+		return e.untimed[0] + " has no timestamps"
 	}
-	return fmt.Sprintf("%d recordings have no times", len(e.untimed))
+	return fmt.Sprintf("%d recordings have no timestamps", len(e.untimed))
 }
 
 // Proposal says how [Advice.Proposed] meets the target, and after that where the settings go and what they cost; its
@@ -136,9 +138,9 @@ func (a *Advice) Proposal() (text, price string) {
 	if then.Lost.High == 0 {
 		figure = "Work of the given length never outlasts them."
 	} else if then.Lost.Low == then.Lost.High {
-		figure = "With jobs of these lengths, the lease is then lost " + ratetext.Often(then.Lost.High) + "."
+		figure = "With these settings, the lease is lost " + ratetext.Often(then.Lost.High) + "."
 	}
-	text = "These settings"
+	text = "The proposed settings"
 	if same {
 		text = "Your current settings"
 	}
@@ -150,7 +152,7 @@ func (a *Advice) Proposal() (text, price string) {
 	case !same && a.Lease.reserve() > 0:
 		text += " meet the target, and leave room for work that takes twice as long. " + figure
 	default:
-		text += " are the shortest that meet the target. " + figure
+		text += " have the shortest timeouts that meet the target. " + figure
 	}
 	return text, strings.TrimSpace(a.Proposed.destination() + " " + a.price(then))
 }
@@ -188,7 +190,7 @@ func (a *Advice) whyNoSettings() string {
 
 func (a *Advice) price(then Option) string {
 	l, now := a.Proposed, a.Options[0]
-	text := "With these settings, a crash leaves no leader for " + Span(then.Leaderless)
+	text := "With these settings, replacing a crashed leader takes " + Span(then.Leaderless)
 	if l.Retry == 0 { // a lease that is never renewed guards a job, and has no leader
 		text = "With these settings, the job of a crashed worker is blocked for " + Span(then.Leaderless)
 	}
@@ -207,6 +209,8 @@ func (a *Advice) price(then Option) string {
 	}
 	return text + "."
 }
+
+const onlyAFence = "If the holder pauses between a check and its write, only a fence at the store stops the write."
 
 // Sentence says whether a fence is needed, and why.
 func (a *Advice) Sentence() string {
@@ -239,11 +243,10 @@ func (a *Advice) Sentence() string {
 		}
 	}
 	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
-		return text + ". The check stops them all if it also requires a safety margin of lease time. But " +
-			"pauses were not considered, " +
-			"and only a fence at the store stops a write that began before a pause."
+		return text + ". An expiry check with a safety margin stops all these stale writes. That result ignores " +
+			"pauses. " + onlyAFence
 	}
-	return text + ". Only a fence at the store stops a write that began before the pause."
+	return text + ". " + onlyAFence
 }
 
 // withoutLongPauses is the Sentence for a recording whose pauses are all too short. It does not extrapolate from them.

@@ -24,11 +24,11 @@ func every(text string) dist.Dist { return dist.Must(dist.Parse(text)) }
 const (
 	second   = time.Second
 	github   = "https://github.com/"
-	ownToken = " Let the store issue one: each new leader increments a counter there before it starts work, " +
+	ownToken = " Keep a counter in your store instead. Each new leader increments it before starting work, " +
 		"and sends that number with every write."
 	noToken = "The lock provides no fencing token." + ownToken
 	// leaseTransitions rises with each new holder, but not if the old one gets the lease again, and begins anew with a new Lease.
-	noLeaseToken = "client-go provides no fencing token, and leaseTransitions is not meant as one." + ownToken
+	noLeaseToken = "client-go provides no fencing token. Do not use the field leaseTransitions as a token." + ownToken
 )
 
 // They are functions, since a variable would link the parser of distributions into every notebook cell.
@@ -136,6 +136,7 @@ func laterPresets() []Preset {
 			"Set --section to the time from receiving a task to finishing it, including any wait for a " +
 			"worker or an ETA. " +
 			"Without --section, Fence assumes tasks of 1 min.",
-		Token: "Celery provides no fencing token. Make the task safe to run twice, or let the store issue a token.",
+		Token: "Celery provides no fencing token. Make the task safe to run twice, or use a counter in " +
+			"your store as the token.",
 	}}
 }

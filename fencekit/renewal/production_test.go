@@ -237,7 +237,8 @@ func TestProposalFromAShortRecording(t *testing.T) {
 	const unproven = " survive every recorded pause. To show that they meet the target, you need 6 years " +
 		"without a loss, and the recording has only 12 months.\n"
 	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
-		31 * second: "These settings" + unproven + "--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
+		31 * second: "The proposed settings" + unproven +
+			"--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
 		a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: year(0, pause), Target: 0.5})
 		text, _ := a.Proposal()
 		says(t, strings.Join(append([]string{text}, a.Proposed.Settings()...), "\n"), want)

@@ -125,10 +125,9 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case c != &t.pauses && t.pauses.records != nil:
 		return text + ". The recording has " + frame.Grouped(int64(n)) + "."
 	case n == 1:
-		return text + ". One recorded value is that long, and all estimates rest on it."
+		return text + ". One recorded value is that long, and all estimates are based on it."
 	default:
-		return text + ". The recording has " + frame.Grouped(int64(n)) + " of that length, and all " +
-			"estimates rest on them."
+		return text + ". All estimates are based on the " + frame.Grouped(int64(n)) + " such cases in the recording."
 	}
 }
 
@@ -220,8 +219,8 @@ func (a *Advice) remarks() (all []string) {
 	all = append(all, a.Lease.Work.Remarks()...)
 	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
 		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
-		all = append(all, "the work is assumed to run back to back, all year; if it does not, give --section a "+
-			"file of durations that states its period, as in \"# recorded: 720h\"")
+		all = append(all, "workers are assumed to be busy all year. If they are not, pass a file of job durations to "+
+			"--section. In it, say how long you recorded, as in \"# recorded: 720h\"")
 	}
 	return all
 }

@@ -32,13 +32,13 @@ func (s *Solution) Steps() []string {
 	if len(s.Outcomes) == 1 {
 		return append(steps, fmt.Sprintf("There is 1 outcome, so no assumption is needed. It adds up to %d.", total))
 	}
-	assumption := "The table shows one outcome, in which each node gets its first token by a shortest path"
+	assumption := "The table shows one outcome. It assumes that tokens spread from the initiator by the shortest paths"
 	if s.races != nil {
 		assumption += ". It also assumes that the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel),
 			"and") + " arrive after their receiver has saved"
 	}
 	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. In "+
-		"each, the saved states and messages add up to %d.", len(s.Outcomes), total),
+		"each, the saved values and the values in transit add up to the same total, %d.", len(s.Outcomes), total),
 		assumption+".")
 }
 

@@ -88,7 +88,7 @@ func inWritesWithLimits(x Limits) string {
 	_, power, _ := strings.Cut(strconv.FormatFloat(x.Estimate, 'e', 1, 64), "e")
 	n, _ := strconv.Atoi(power)
 	unit := math.Pow10(min(n, 0))
-	return fmt.Sprintf("%s (95 %%: %s to %s times)", inWrites(x.Estimate), ratetext.Number(x.Low/unit),
+	return fmt.Sprintf("%s (95 %% interval: %s to %s)", inWrites(x.Estimate), ratetext.Number(x.Low/unit),
 		ratetext.Number(x.High/unit))
 }
 

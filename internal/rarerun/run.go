@@ -141,7 +141,7 @@ func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.F
 	}
 	text := fmt.Sprintf("With %s, %s in this trial. %s", postures.Named(posture).Phrase, x.words,
 		rarity(RateOf(rates, x.counter, 0), chosen))
-	text += " To find this example, Fence picked faults that make it likely. "
+	text += " To find an example, Fence simulated extra faults. They do not inflate the rate. "
 	return text + tails.Caveat("The rate holds", &e.Params), nil
 }
 
@@ -206,9 +206,10 @@ func rarity(r Rate, chosen bool) string {
 			"whether this one is typical.", inWrites(ratetext.RoundUp(r.PerWrite.High)),
 			ratetext.OftenAtMost(r.PerYear.High))
 	}
-	often := inWritesWithLimits(r.PerWrite) + ", or " + ratetext.Often(r.PerYear.Estimate)
+	often := fmt.Sprintf("This happens %s, or %s.", ratetext.Often(r.PerYear.Estimate),
+		inWritesWithLimits(r.PerWrite))
 	if chosen {
-		return "It is a typical case of an event that happens " + often + "."
+		return often + " The trial shown is a typical example."
 	}
-	return fmt.Sprintf("Such an event happens %s. This trial may not be typical, but seed %d is.", often, r.Seed)
+	return fmt.Sprintf("%s This trial may not be typical, but seed %d is.", often, r.Seed)
 }

@@ -206,7 +206,7 @@ func (h *Log) legend() string {
 	case h.tooWide && h.Stamps != "hybrid":
 		return ""
 	case h.Stamps == "both", h.Stamps == "vector":
-		return "vectors count events in the order " + h.chains()
+		return "a vector clock has one entry per process: " + h.chains()
 	case h.Stamps == "hybrid":
 		return "hybrid stamps are the largest wall time known, in ms, and a counter"
 	}

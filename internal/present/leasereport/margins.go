@@ -2,7 +2,6 @@ package leasereport
 
 import (
 	"fmt"
-	"math"
 
 	"fence/fencekit/lease"
 	"fence/internal/present/views"
@@ -26,20 +25,20 @@ func saysPauses(v *views.View) string {
 
 func saysSteps(v *views.View) string {
 	fooled := func(margin int) string {
-		return v.Count("margins_cancelled", v.Find("clock", "wall", "margin_ms", margin))
+		return writes(v, "margins_cancelled", v.Find("clock", "wall", "margin_ms", margin))
 	}
 	p := lease.Default()
 	return paragraph(
-		fmt.Sprintf("Over all margins, clock steps alone led to %s, and %s destroyed newer work.",
+		fmt.Sprintf("Clock steps alone caused %s, whatever the margin. In these trials, %s destroyed newer work.",
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
 		"But a backward step can fool the check into passing a write that the margin should stop.",
-		fmt.Sprintf("The check passed %s with a margin of 500 ms, %s with 100 ms, and %s without a margin.",
-			amount(v.Number("margins_cancelled", v.Find("clock", "wall", "margin_ms", 500)), "such write"),
-			fooled(100), fooled(0)),
-		fmt.Sprintf("The work always ends with at least %s of the lease left, so a smaller margin aborts nothing.",
+		fmt.Sprintf("With a margin of 500 ms, that happened to %s.", fooled(500)),
+		fmt.Sprintf("With a margin of 100 ms, it happened to %s.", fooled(100)),
+		fmt.Sprintf("A margin below %s aborts nothing, because the work always ends with at least that much "+
+			"of the lease left.",
 			seconds(p.Lease-p.Work.Of(p.Lease).Max())),
-		"With a monotonic clock, the check passed "+
-			amount(v.Sum("margins_cancelled", "clock", "monotonic"), "such write")+".")
+		"With a monotonic clock, "+amount(v.Sum("margins_cancelled", "clock", "monotonic"), "write")+
+			" passed the check by mistake.")
 }
 
 func saysDelay(v *views.View) string {
@@ -54,9 +53,9 @@ func saysDelay(v *views.View) string {
 	return paragraph("A write that is sent in time can still arrive after its lease has ended.",
 		"With network delay alone and no protection, "+appliedAndDestroyed(v, u), others,
 		"With validation at the lock service, "+appliedAndDestroyed(v, validated),
-		fmt.Sprintf("A write can be late even if nobody else holds the lock. Here %s had an unlocked write, "+
-			"and two clients held the lock at once %s.",
-			amount(v.Number("trials_unlocked_applied", u), "trial"), views.Often(v.Number("both_held", u))))
+		fmt.Sprintf("An unlocked write does not always mean two holders: a lease can end with nobody waiting. "+
+			"In %s, two clients both believed that they held the lock.",
+			amount(v.Number("both_held", u), "case")))
 }
 
 func saysDrift(v *views.View) string {
@@ -74,7 +73,8 @@ func saysDrift(v *views.View) string {
 	widest := steps[len(steps)-1]
 	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
 		"Without a margin, that happened to "+textutil.Join(slow, "and")+".",
-		"Once the margin exceeded the drift during one lease, "+amount(absorbed, "late write")+" passed the check.",
+		"The remedy is a margin that is larger than the clock's error over one lease.",
+		"With such a margin, "+amount(absorbed, "write")+" passed the check after the lease had ended.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
 			"so a small margin hardly helps.",
 		fmt.Sprintf("Steps let %s pass without a margin, and %s with a margin of %s.", writes(v, "sent_over", steps[0]),
@@ -83,7 +83,8 @@ func saysDrift(v *views.View) string {
 
 func saysMargin(v *views.View) string {
 	at := func(row int) string {
-		return fmt.Sprintf("With a margin of %s, the check aborted %s %% of the writes. Then %s", marginOf(v, row),
+		return fmt.Sprintf("With a margin of %s, the check aborted %s %% of the writes. With that margin, %s",
+			marginOf(v, row),
 			v.Plain("abort_pct", row), appliedAndDestroyed(v, row))
 	}
 	return paragraph(at(0), at(v.Rows()-1), costs(v), "Every margin was tested on the same trials.")
@@ -97,25 +98,28 @@ func costs(v *views.View) string {
 	if prevented <= 0 {
 		return "The wider margin cost " + amount(aborts, "extra abort") + ", and prevented no damage."
 	}
-	return "The wider margin cost about " + amount(math.Round(aborts/prevented), "extra abort") +
-		" for each destructive write that it prevented."
+	return "So the wider margin prevented " + amount(prevented, "destructive write") + ", at a cost of " +
+		amount(aborts, "extra abort") + "."
 }
 
 // saysPublished compares three statements of the published text with the tables.
 func (r *Report) saysPublished(v *views.View) string {
 	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
-	return paragraph("This report reproduces an essay titled Fence. The essay says that any one fault causes damage, "+
-		"but also that clock steps alone cause none.",
+	return paragraph("This report reruns the experiments of the essay “Fence”.",
+		"The essay contradicts itself: it says that each fault alone causes damage, "+
+			"but also that clock steps alone cause none.",
 		fmt.Sprintf("Here, clock steps alone led to %s, and %s destroyed newer work.",
 			amount(sources.Sum("unlocked_applied", "sources", "steps"), "unlocked write"),
 			amount(sources.Sum("work_destroyed", "sources", "steps"), "write")),
 		"For network delay alone, the essay reports 20 races, in which two clients held the lock at once.",
-		"It also counts 48 trials; we assume that these had an unlocked write.",
+		"It also says that 48 trials had a race, which is impossible with only 20 races.",
+		"We assume that it means 48 trials with an unlocked write.",
 		fmt.Sprintf("We counted %s, and %s with an unlocked write.", amount(delay.Number("both_held", u), "race"),
 			amount(delay.Number("trials_unlocked_applied", u), "trial")),
-		"At the widest margin, the essay finds no destroyed work, but its 80 trials are too few to see any.",
+		"At the widest margin, the essay finds no destroyed work.",
+		"But it ran only 80 trials, which can easily miss so rare an event.",
 		fmt.Sprintf("In our %s trials at that margin, newer work was destroyed %s.",
 			v.Plain("trials", 0), views.Often(v.Number("work_destroyed", 0))),
-		"The essay does not give its distributions, so ours were fitted to its figures.")
+		"The essay does not give the distributions of its faults, so we chose ones that reproduce its results.")
 }

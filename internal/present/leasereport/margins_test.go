@@ -21,7 +21,7 @@ func TestTheCostOfTheLastCorruption(t *testing.T) {
 		want               string
 	}{
 		{[]int64{10, 20, 50, 2000}, []int64{9, 9, 4, 4},
-			"The wider margin cost about 398 extra aborts for each destructive write that it prevented."},
+			"So the wider margin prevented 5 destructive writes, at a cost of 1,990 extra aborts."},
 		{[]int64{10, 20, 50, 90}, []int64{1, 1, 1, 1},
 			"The wider margin cost 80 extra aborts, and prevented no damage."},
 	} {

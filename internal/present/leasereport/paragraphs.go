@@ -1,8 +1,8 @@
 package leasereport
 
 import (
-	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -67,14 +67,22 @@ func saysCompare(v *views.View) string {
 func saysPostures(v *views.View) string {
 	without := func(column string) string {
 		rows := sliceutil.Where(v.Having(), func(i int) bool { return v.Number(column, i) == 0 })
-		names := sliceutil.Map(rows, func(i int) string { return v.Plain("posture", i) })
-		return cmp.Or(textutil.Join(names, "and"), "none")
+		names := sliceutil.Map(rows, func(i int) string { return strconv.Quote(v.Plain("posture", i)) })
+		switch len(names) {
+		case 0:
+			return "No posture"
+		case 1:
+			return "Only the posture " + names[0]
+		}
+		return "The postures " + textutil.Join(names, "and")
 	}
 	strict, both := v.Find("posture", "strict"), v.Find("posture", "check+fencing")
 	return paragraph(
-		"Newer work was never destroyed with these postures: "+without("work_destroyed")+".",
-		"Every unlocked write was stopped with these postures: "+without("unlocked_applied")+".",
-		fmt.Sprintf("A check and a fence together aborted %s %% of the writes, and applied %s.",
+		`The posture "strict" is fencing that accepts each token only once.`,
+		`With "validated", the store asks the lock service before it applies a write.`,
+		without("work_destroyed")+" protected all newer work.",
+		without("unlocked_applied")+" stopped every unlocked write.",
+		fmt.Sprintf("With both a check and fencing, clients aborted %s %% of the writes, and the store applied %s.",
 			v.Plain("abort_pct", both), amount(v.Number("unlocked_applied", both), "unlocked write")),
 		"Strict fencing refused "+writes(v, "refused", strict)+".", refusedLive(v, strict))
 }
@@ -99,7 +107,7 @@ func saysSources(v *views.View) string {
 	}
 	others := ""
 	if harmless != nil {
-		others = "No write arrived late in the trials " + textutil.Join(harmless, "or") + "."
+		others = "There was no unlocked write in the trials " + textutil.Join(harmless, "or") + "."
 	}
 	return paragraph("Each fault was first run without protection.",
 		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),
@@ -117,7 +125,7 @@ func saysLeases(v *views.View) string {
 		damage = fmt.Sprintf("With the lease of 10 s, %s destroyed newer work without a margin, and %s did with a "+
 			"margin of 2 s.", amount(none, "write"), views.Some(wide))
 	}
-	return paragraph("The cost of a margin depends on its share of the lease.",
+	return paragraph("The larger a margin is relative to the lease, the more writes it aborts.",
 		fmt.Sprintf("A margin of 1 s aborted %s %% of the writes with a lease of 2 s, and %s %% with a lease of 10 s.",
 			v.Plain("abort_pct", row(2000, 1000)), v.Plain("abort_pct", row(10_000, 1000))), damage)
 }
@@ -125,13 +133,16 @@ func saysLeases(v *views.View) string {
 func saysFailover(v *views.View) string {
 	effects := func(kind, posture string) string {
 		row := v.Find("failover", kind, "posture", posture)
-		return fmt.Sprintf("let %s overwrite newer work, and refused %s whose lease was not yet due to end.",
+		if v.Number("newer_overwritten", row)+v.Number("refused_live", row) == 0 {
+			return "protected all newer work, and refused only writes whose lease had expired."
+		}
+		return fmt.Sprintf("let %s overwrite newer work. It also refused %s whose lease still had time left.",
 			writes(v, "newer_overwritten", row), writes(v, "refused_live", row))
 	}
 	return paragraph("After a lossy failover, the lock service grants the same tokens again.",
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
 		"When the service kept its tokens by consensus, fencing "+effects("consensus", "fencing"),
-		`The column "work destroyed" compares tokens, so it misses damage when tokens repeat.`)
+		`When tokens repeat, "work destroyed" misses some damage, so read "newer overwritten" instead.`)
 }
 
 func saysStrict(v *views.View) string {
@@ -148,7 +159,7 @@ func saysControl(v *views.View) string {
 		verdict = "The postures did not face the same races: there were " + amount(differ, "difference") + "."
 	}
 	return paragraph(
-		fmt.Sprintf("To check that the comparison is fair, each of %s trials was run separately for each posture.",
+		fmt.Sprintf("We reran %s trials with each posture, to check that a posture does not change who gets the lock.",
 			v.Plain("trials", 0)), verdict,
 		fmt.Sprintf("The trials had %s in which two clients believed that they held the lock.",
 			amount(v.Number("both_held", 0), "race")))
@@ -161,8 +172,9 @@ func saysScopes(v *views.View) string {
 	return paragraph("Here each client reads the value when it gets the lock, and later writes it back.",
 		fmt.Sprintf("The store lost %s with no protection, and %s with an expiry check.",
 			lost("writes", "unprotected"), lost("writes", "check")),
-		"A fence on writes alone lost "+lost("writes", "fencing")+".",
-		"It accepts an unlocked write that arrives between the next holder's read and write.",
+		"With the writes fenced but not the reads, the store lost "+lost("writes", "fencing")+".",
+		"An old holder's write can arrive just after the new holder has read the value.",
+		"The new holder then overwrites that write without having seen it.",
 		fmt.Sprintf("With the reads fenced too, fencing lost %s, and strict fencing lost %s.",
 			lost("reads+writes", "fencing"), lost("reads+writes", "strict")))
 }

@@ -173,12 +173,12 @@ func (r *Report) claims(ctx context.Context) error {
 		return err
 	}
 	f, err := claims.Frame(results)
-	says := fmt.Sprintf("%s. If a figure of the essay does not depend on chance, we must get the same number. "+
-		"A figure that varies by chance must lie in "+
-		"the range that covers 99.9 %% of our results. "+
-		"To detect changes in the model, we also repeat each experiment 12 "+
-		"times. The average must be within six standard errors of a reference value that ships with Fence. "+
-		"The column \"ours\" shows one repetition.",
+	says := fmt.Sprintf("%s. Each claim compares a number in the essay with ours. "+
+		"Numbers that involve no randomness must match exactly. "+
+		"A number that depends on chance must lie within our 99.9 %% prediction interval. "+
+		"As a regression test, we also repeat each experiment 12 times and compare the average with a stored value. "+
+		"The test passes if they are within six standard errors of each other. "+
+		"The column \"ours\" shows a single repetition, not the average.",
 		textutil.Capitalize(claims.Summary(results)))
 	t, from := views.Claims(results), views.Origin{Seed: &r.opt.Seed} // each claim has its own parameters
 	r.add("claims", claimsTitle, says, from, f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program)), t)

@@ -38,7 +38,8 @@ func (r *Report) summary(ctx context.Context) error {
 		with := "With " + phraseOf(v, i)
 		if hourly := v.Number("work_destroyed_per_hour", i); hourly == 0 {
 			rates = append(rates,
-				fmt.Sprintf("%s, no write destroyed newer work. The true rate is below %s an hour (95 %% confidence).",
+				fmt.Sprintf("%s, no write destroyed newer work. So the rate is below %s an hour, "+
+					"with 95 %% confidence.",
 					with,
 					views.Short(v.Number("work_destroyed_per_hour_high", i))))
 		} else {

@@ -50,7 +50,7 @@ var Table = []Row{
 		Meaning: "With fencing, the store refuses a write if it has already seen a newer token."},
 	{Posture: lease.CheckFencing, Label: "Clock check and fence", Rule: &notBelow, Phrase: "check+fencing"},
 	{Posture: lease.Strict, Label: "Strict fence", Rule: &above, Phrase: "strict fencing",
-		Meaning: "Strict fencing also refuses a token that has been used before."},
+		Meaning: "Strict fencing refuses older tokens, and also a token that was already used."},
 	{Posture: lease.Validated, Label: "Ask the lock service", Rule: &liveAtService, Phrase: "validation",
 		Meaning: "With validation, the store asks the lock service whether the lease is live."},
 }

@@ -78,8 +78,8 @@ func adviceGlossary(p *renewal.Preset, a *renewal.Advice) document.Prose {
 		if usesClientGo(p) {
 			token = "client-go has no token; see"
 		}
-		texts = append(texts, "A write is stale if it arrives after another leader has taken over. Only a fence "+
-			"stops them all, and only if each new leader raises a token in the store before it starts work. "+
+		texts = append(texts, "A write is stale if it arrives after another leader has taken over. With a fence, "+
+			"each new leader first increments a token in the store, and the store refuses older tokens. "+
 			token+" docs/fence-your-table.md.")
 	}
 	if a.KnowsStepDowns() {

@@ -96,7 +96,8 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	if high <= cmp.Or(a.Target, 1) {
 		return answer, "The recorded causes lose it at most " + ratetext.Often(high) + " (95 % confidence)."
 	}
-	return answer, sentence("The recording %s, so the lease may still be lost %s.", short, ratetext.Often(high))
+	return answer, sentence("But the recording %s, and may have missed rare faults. The lease could still be "+
+		"lost as often as %s.", short, ratetext.Often(high))
 }
 
 // recordingDoubts returns the reasons why a recording may be incomplete although all of it was counted.

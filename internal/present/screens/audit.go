@@ -55,12 +55,12 @@ func Timelines(name, command string, stories []*audit.Story) *document.Brief {
 		}
 	}
 	b := &document.Brief{Answer: views.TimelinesAnswer(stories), Ran: name + "; " + trace.Program,
-		More:    "--timeline N shows one with its steps and assumptions; --all shows everything.",
+		More:    "--timeline N shows the details of timeline N. --all shows everything.",
 		Command: command}
 	all := slices.Concat(found, others)
 	for n := min(len(all), document.BriefHeight); n >= 0; n-- {
 		b.Body = []document.Block{append(all[:n:n], omittedLine(len(all)-n, "more timeline"))}
-		if fitsWithCommand(*b) {
+		if b.FitsRequired() {
 			break
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-const clocksAgree = "clocks that agree (--skew)"
+const clocksAgree = "the clocks agree (see --skew)"
 
 // auditRoom says how many entries of each kind an audit's screen shows. Further remedies are shown if they fit.
 type auditRoom struct {
@@ -33,31 +33,10 @@ func fitAudit(b *document.Brief, compose func(auditRoom) []document.Block) {
 		{3, 1, 5, false}, {2, 1, 5, false}, {0, 1, 5, false}, {0, 1, 3, false}, {0, 0, 3, false}, {0, 0, 1, false}}
 	for _, room := range rooms {
 		b.Body = append([]document.Block{detail}, compose(room)...)
-		required := *b
-		if display.Width(b.More) <= document.BriefWidth {
-			required.More = "" // makes up for the blank line above Ran, which Fits counts but a full screen drops
-		}
-		required.Body = sliceutil.Map(b.Body, func(block document.Block) document.Block {
-			if prose, is := block.(document.Prose); is {
-				return document.Prose(sliceutil.Where(prose, func(l document.Line) bool { return !l.Optional }))
-			}
-			return block
-		})
-		if fitsWithCommand(required) {
+		if b.FitsRequired() {
 			return
 		}
 	}
-}
-
-// fitsWithCommand is like Fits, but leaves room for a command of several lines, with which a pipe's screen ends.
-// The body must end with prose.
-func fitsWithCommand(b document.Brief) bool {
-	const mostLines = 3
-	extra := min(len(display.Wrap("Made by: "+b.Command, document.BriefWidth)), mostLines) - 1
-	padding := document.Sentences(slices.Repeat([]string{"-"}, extra)...)
-	last := len(b.Body) - 1
-	b.Body = append(b.Body[:last:last], slices.Concat(b.Body[last].(document.Prose), padding))
-	return b.Fits()
 }
 
 // outerOnes returns the first and the last entries of a list, and the number of the others. With a line for that

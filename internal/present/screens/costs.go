@@ -133,29 +133,40 @@ func (t costTable) answer() (answer, detail string) {
 	}
 	if len(names) == len(sound) {
 		for k, i := range sound {
-			names[k] += " (" + t.Plain(t.measure.Name, i) + ")"
+			names[k] += " (" + strings.TrimSpace(t.Plain(t.measure.Name, i)+" "+t.unit()) + ")"
 		}
 	}
 	promise := conjugate("promise", len(names) > 1) + " every rule"
 	if t.differInOnePromise() {
-		promise = "is also " + t.words.promise
+		promise = "is " + t.words.promise
 		if len(names) > 1 {
-			promise = "are also " + t.words.promise
+			promise = "are " + t.words.promise
 		}
 	}
 	return t.statement(span), "Only " + textutil.Join(names, "and") + " " + promise + "."
 }
 
+// unit returns the unit of the measure that is shown, or "" if the words have none.
+func (t costTable) unit() string {
+	if t.measure.Name != t.asked {
+		return ""
+	}
+	return t.words.unit
+}
+
 // troubles names the algorithms with runs that went wrong.
 func (t costTable) troubles() string {
 	var sentences []string
-	for _, trouble := range [][2]string{{"violated_pct", "violate a promised rule"},
-		{"hung_runs", "hang, and are left out"}, {"unfinished_runs", "do not end, and are left out"}} {
+	for _, trouble := range [][2]string{
+		{"violated_pct", "Some runs of %s violate a promised rule."},
+		{"hung_runs", "The runs in which %s hung are left out."},
+		{"unfinished_runs", "The runs in which %s did not finish are left out."},
+	} {
 		if !t.has(trouble[0]) {
 			continue
 		}
 		if rows := t.with(trouble[0], t.Having()); rows != nil {
-			sentences = append(sentences, "Some runs of "+views.Few(t.algorithms(rows), 2)+" "+trouble[1]+".")
+			sentences = append(sentences, sentence(trouble[1], views.Few(t.algorithms(rows), 2)))
 		}
 	}
 	return strings.Join(sentences, " ")

@@ -79,7 +79,7 @@ func (t costTable) addCosts(l *document.Listing, setting protocol.Setting) (note
 			remarks = append(remarks, "* "+sentence(t.words.substituteMeans, l.Rows[k][0].Text))
 			l.Rows[k][0].Text += " *"
 		case !t.isMeasured(i):
-			remarks = append(remarks, `A "-" marks a row without this measure.`)
+			remarks = append(remarks, `A "-" means that no run of the algorithm gave a result.`)
 		}
 	}
 	notes = document.Sentences(sliceutil.Distinct(remarks)...)
@@ -146,7 +146,7 @@ func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
 		addColumn(l, document.Column{Head: head, Optional: style == 0}, t.largest,
 			func(i int) document.Cell { return t.countCell(m.Name, i, style) })
 	}
-	return document.Glossary("A takeover lasts from the crash of a leader until the next one works.",
+	return document.Glossary("A takeover lasts from the crash of a leader until a new leader starts work.",
 		"In an overlap, two clients work as the leader.",
 		"A write is called stale if it is applied after another leader has taken over.")
 }

@@ -6,6 +6,7 @@ import "fence/fencekit/mutex"
 type costWords struct {
 	answer string // a clause about the measure of the family's question; %s is its value or range
 	// The other fields are optional.
+	unit                        string // of that measure
 	substitute, substituteMeans string // a measure for the algorithms that lack the first; %s is their names
 	second, secondHead          string // a measure that is shown for the most processes
 	secondMeans                 string // %s is that number of processes
@@ -15,21 +16,21 @@ type costWords struct {
 
 // costWordsByFamily has an entry for every family, which a test checks.
 var costWordsByFamily = map[string]costWords{
-	"mutex": {answer: "one entry to the critical section costs %s messages",
+	"mutex": {answer: "one entry to the critical section costs %s messages", unit: "messages",
 		substitute:      "accesses_per_entry",
 		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
 		second:          "handover_delay", secondHead: "handover",
 		secondMeans: "Handover is the time to pass the lock on, in message delays, with %s processes.",
 		promise:     "fair", promiseRule: mutex.Fairness,
-		promiseMeans: "Fair means that a request is never overtaken by one that happened after it."},
+		promiseMeans: "Fair means that requests are granted in causal (happens-before) order."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},
 	"multicast":    {answer: "one multicast costs %s messages"},
 	"election":     {answer: "an election costs %s messages"},
 	"snapshot":     {answer: "a snapshot costs %s markers"},
 	"termination":  {answer: "detecting termination costs %s control messages"},
 	"clocksync":    {answer: "the median error of an estimate is %s ms"},
-	"txn":          {answer: "%s transactions commit per second"},
-	"deadlock":     {answer: "%s transactions commit per second"},
+	"txn":          {answer: "throughput is %s commits per second"},
+	"deadlock":     {answer: "throughput is %s commits per second"},
 	"commit":       {answer: "one transaction costs %s messages"},
 	"consensus":    {answer: "electing a leader and issuing tokens costs %s messages"},
 	"coordination": {answer: "one order costs %s messages"},

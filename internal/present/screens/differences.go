@@ -68,8 +68,8 @@ func (d differences) answer(rows []int, name, baseline, samples string) (answer,
 	}
 	if parts == nil {
 		if slices.ContainsFunc(rows, func(i int) bool { return d.of(i).Estimate != 0 }) {
-			return sentence("there are too few %s to show a difference from %s.", samples, baseline),
-				sentence("the rows are compared by %q. Try a larger --%s.", name, samples)
+			return sentence("there are too few %s to tell whether %q changes.", samples, name),
+				sentence("the baseline is %s. Try a larger --%s.", baseline, samples)
 		}
 		return sentence("in these %s, no row differs from %s in %q.", samples, baseline, name), ""
 	}

@@ -47,8 +47,8 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	b := &document.Brief{More: "--all shows the fast clocks, and how many writes each margin aborts.",
 		Body: []document.Block{listing, document.Glossary(
 			"These writes pass the expiry check although the lease is already over.",
-			"To stop them, the margin must exceed how far the clock falls behind per lease.",
-			sentence("at %s ppm it loses %s in a %s lease%s.", papertable.Whole(slowest),
+			"To stop them, make the margin larger than the clock's error over one lease.",
+			sentence("at %s ppm, that error is %s for a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)
@@ -67,9 +67,9 @@ func describeSteps(p *lease.Params) (name, loss string) {
 	case step.IsShare() || step.Max() > time.Hour:
 		return "steps back", ""
 	case step.Min() == step.Max():
-		return "steps back", ". A step sets it back by " + length(step.Max())
+		return "steps back", ". A step sets the clock back by " + length(step.Max())
 	}
-	return "steps back", ". A step sets it back by " + length(step.Min()) + " to " + length(step.Max())
+	return "steps back", ". A step sets the clock back by between " + length(step.Min()) + " and " + length(step.Max())
 }
 
 func (t table) driftAnswer(slow, steps []int) (answer, detail string) {

@@ -100,9 +100,13 @@ func (t table) extremes(axes []string, least, most int) string {
 func (t table) damageGrid(setup Setup) *document.Brief {
 	names := t.postureNames()
 	byPosture := sliceutil.Map(names, func(name string) []int { return t.Having("posture", name) })
-	// The answer is about the first posture that has any damage.
-	lead := max(0, slices.IndexFunc(byPosture, func(rows []int) bool { return t.with(t.damage.column, rows) != nil }))
+	lead := t.leadPosture(byPosture, setup.Axes)
 	listing, group := t.axisListing(setup.Axes, byPosture[lead]), strings.ReplaceAll(t.damage.head, "\n", " ")
+	// A check can hide any damage by aborting enough writes, so its cost is shown too.
+	if p := slices.IndexFunc(byPosture, func(rows []int) bool { return t.with("aborted", rows) != nil }); p >= 0 {
+		addColumn(listing, document.Column{Head: names[p] + " aborts", Optional: p != lead}, byPosture[p],
+			func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
+	}
 	for p, name := range names {
 		listing.Columns = append(listing.Columns,
 			document.Column{Head: name, Group: group, Style: colorOf(postures.Named(name)), Optional: p != lead})
@@ -123,14 +127,31 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 		}
 		listing.Rows[k] = append(cells, answer[2])
 	}
-	counts := sliceutil.Map(byPosture[lead], t.count)
-	listing.Keep = []int{slices.Index(counts, slices.Min(counts)), slices.Index(counts, slices.Max(counts))}
+	byDamage := func(i, j int) int {
+		return cmp.Or(cmp.Compare(t.count(i), t.count(j)),
+			cmp.Compare(t.Number("abort_pct", i), t.Number("abort_pct", j)))
+	}
+	least, most := slices.MinFunc(byPosture[lead], byDamage), slices.MaxFunc(byPosture[lead], byDamage)
+	listing.Keep = []int{slices.Index(byPosture[lead], least), slices.Index(byPosture[lead], most)}
 	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
 	if len(setup.Axes) > 1 {
 		b.More = "--all shows every row, more counters, and heat maps."
 	}
-	b.Answer, b.Detail = t.gridAnswer(byPosture[lead], setup.Axes)
+	b.Answer, b.Detail = t.gridAnswer(least, most, setup.Axes)
 	return b
+}
+
+// leadPosture returns the index of the posture that a grid's answer is about: the first that has any damage. If the
+// margin varies, a posture with a check comes first, since the margin does not affect the others.
+func (t table) leadPosture(byPosture [][]int, axes []string) int {
+	hasDamage := func(rows []int) bool { return t.with(t.damage.column, rows) != nil }
+	checked := slices.IndexFunc(byPosture, func(rows []int) bool {
+		return hasDamage(rows) && t.posture(rows[0]).Posture.Check
+	})
+	if checked >= 0 && slices.Contains(axes, "margin_ms") {
+		return checked
+	}
+	return max(0, slices.IndexFunc(byPosture, hasDamage))
 }
 
 // axisName returns the parameter that a column holds.
@@ -145,9 +166,8 @@ func (t table) axisValue(column string, row int) string {
 	return views.ParameterText(t.Frame, column, row)
 }
 
-func (t table) gridAnswer(rows []int, axes []string) (answer, detail string) {
-	byCount := func(i, j int) int { return cmp.Compare(t.count(i), t.count(j)) }
-	least, most := slices.MinFunc(rows, byCount), slices.MaxFunc(rows, byCount)
+// gridAnswer compares the rows of one posture that have the least and the most damage.
+func (t table) gridAnswer(least, most int, axes []string) (answer, detail string) {
 	switch {
 	case t.count(most) == 0:
 		return sentence("no write %s in %s, in any row.", t.damage.does(), t.these()), ""
@@ -155,10 +175,13 @@ func (t table) gridAnswer(rows []int, axes []string) (answer, detail string) {
 		return sentence("with %s, %s %s in every row.", t.posture(most).Phrase, t.damage.happens(),
 			views.Often(t.count(most))), ""
 	}
-	answer = sentence("with %s, %s %s in the worst row.", t.posture(most).Phrase, t.damage.happens(),
-		views.Often(t.count(most)))
-	detail = sentence("that is with %s. With %s, the count falls to %s.", t.setting(axes, most), t.setting(axes, least),
-		t.Plain(t.damage.column, least))
+	worst := sentence("with %s, %s %s", t.posture(most).Phrase, t.damage.happens(), views.Often(t.count(most)))
+	answer = fitting(worst+" at the worst setting.", worst+" at worst.")
+	detail = sentence("the worst setting is %s. With %s, the count falls to %s.", t.setting(axes, most),
+		t.setting(axes, least), t.Plain(t.damage.column, least))
+	if aborted := t.Number("abort_pct", least); aborted > 0 {
+		detail += sentence(" The check then aborts %s of the writes.", percent(aborted))
+	}
 	if !t.exceeds(t.damage.column, most, least) {
 		detail += " " + intervalsOverlap
 	}

@@ -113,33 +113,35 @@ func (m measure) screen() *document.Brief {
 			[]document.Cell{bar})
 	}
 	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
-	b.Answer, b.Detail = m.answer(known)
+	b.Answer, b.Detail, listing.Keep = m.answer(known)
 	return b
 }
 
-// answer gives the range of the measure in the first posture in which it is not always zero.
-func (m measure) answer(known []int) (answer, detail string) {
+// answer gives the range of the measure in the first posture in which it is not always zero. It also returns the
+// rows at both ends of the range.
+func (m measure) answer(known []int) (answer, detail string, ends []int) {
 	if known == nil {
-		return sentence("no row has an estimate of %q.", m.name()), ""
+		return sentence("no row has an estimate of %q.", m.name()), "", nil
 	}
 	value := func(i int) float64 { return m.Number(m.column, i) }
 	first := slices.IndexFunc(known, func(i int) bool { return value(i) != 0 })
 	if first < 0 {
-		return sentence("%q is 0 in every row that has an estimate.", m.name()), ""
+		return sentence("%q is 0 in every row that has an estimate.", m.name()), "", nil
 	}
 	posture := m.posture(known[first])
 	rows := sliceutil.Where(known, func(i int) bool { return m.Plain("posture", i) == posture.Posture.Name })
 	byValue := func(i, j int) int { return cmp.Compare(value(i), value(j)) }
 	least, most := slices.MinFunc(rows, byValue), slices.MaxFunc(rows, byValue)
+	ends = []int{least, most}
 	span := strings.Join(sliceutil.Distinct([]string{threeDigits(value(least)), threeDigits(value(most))}), " to ")
 	answer = sentence("with %s, %s.", posture.Phrase, m.statement(span))
 	switch {
 	case value(least) == value(most):
-		return answer, ""
+		return answer, "", ends
 	case m.estimate(most).Low <= m.estimate(least).High:
-		return answer, intervalsOverlap
+		return answer, intervalsOverlap, ends
 	}
-	return answer, m.extremes(m.axes, least, most)
+	return answer, m.extremes(m.axes, least, most), ends
 }
 
 // statement says that the measure has some value, as in "newer work is destroyed 3 times per trial".

@@ -40,8 +40,8 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 	if clean := slices.IndexFunc(curve, t.isClean); clean >= 0 {
 		listing.Keep = append(listing.Keep, slices.Index(rows, curve[clean]))
 	}
-	meaning := "The expiry check aborts a write unless more than the margin is left of the " +
-		length(setup.Params.Lease) + " lease."
+	meaning := "A client writes only if the time left on its " +
+		length(setup.Params.Lease) + " lease exceeds the margin."
 	b := &document.Brief{More: "--all shows more counters. To draw it, add -o margin.png.",
 		Body: []document.Block{listing, t.references(meaning, slices.DeleteFunc(t.Having(), checks))}}
 	if setup.Usual && !several {

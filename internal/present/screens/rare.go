@@ -87,7 +87,7 @@ func yearlyCells(r rarerun.Rate, write func(float64) string) (cells []document.C
 		return estimateCells(r.PerYear, write), ""
 	case r.IsKnown():
 		text = "at most " + write(ratetext.RoundUp(r.PerYear.High))
-		meaning = `"At most" is a 95 % upper limit: too few trials had the event for an estimate.`
+		meaning = `"At most" marks a 95 % upper bound, for events that were too rare to estimate.`
 	}
 	return []document.Cell{{Text: text, Style: display.Bold}, {}}, meaning
 }

@@ -44,7 +44,7 @@ func (v Verdicts) Answer() string { return views.VerdictAnswer(v.Where, v.noun()
 
 // screen returns a brief form without a body.
 func (v Verdicts) screen() *document.Brief {
-	b := &document.Brief{Answer: fitting(v.Answer(), views.VerdictTally(v.Where, v.noun(), v.all())), Ran: v.Ran}
+	b := &document.Brief{Answer: views.VerdictTally(v.Where, v.noun(), v.all()), Ran: v.Ran}
 	if v.Unfinished != "" {
 		b.Detail = asSentence(v.Unfinished)
 	}

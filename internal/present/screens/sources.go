@@ -51,8 +51,8 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 	b := &document.Brief{Body: []document.Block{listing, document.Glossary(meanings...)},
 		More: "--all shows the 95 % intervals."}
 	if t.count(none) == 0 && t.Number("trials", 0) > 1 {
-		b.More = "A zero has the 95 % interval " + t.intervalCell(t.damage.column, none).Text +
-			". --all shows the other intervals."
+		b.More = "For a count of 0, the 95 % interval is " + t.intervalCell(t.damage.column, none).Text +
+			". --all shows the others."
 	}
 	b.Answer, b.Detail = t.sourcesAnswer(none, alone)
 	return b

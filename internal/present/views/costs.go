@@ -3,12 +3,14 @@ package views
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Costs shows the measures that are not the same nothing in every row, each with its formula where there is one.
@@ -32,7 +34,8 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	}
 	hangs := v.some("hung_runs")
 	if hangs {
-		meanings = append(meanings, "hung: runs in which a process waits forever; the other columns leave them out")
+		meanings = append(meanings,
+			"\"Hung\" counts runs in which a process waits forever; the other columns leave them out")
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
@@ -54,14 +57,14 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(label+" diff"))
 		}
 		if meaning := MeasureLabel(f.Name, m); meaning != label {
-			meanings = append(meanings, label+": "+meaning)
+			meanings = append(meanings, strconv.Quote(textutil.Capitalize(label))+" means "+meaning)
 		}
 	}
 	if leading != nil {
 		figures = slices.Concat(figures[troubles:], figures[:troubles])
 	}
 	if differences {
-		meanings = append(meanings, "diff: the change from the baseline, measured on the same seeds")
+		meanings = append(meanings, `"Diff" means the change from the baseline, measured on the same seeds`)
 	}
 	labels := sliceutil.Map(SettingsOf(f, rows), exact)
 	if hangs { // as a label, so that each part of a wide table has it

@@ -175,9 +175,8 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	if slices.Min(trials) < 2 {
 		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
-	return advice + "The rates are for one lock. They come from " + runs + " with extra faults, and are " +
-		"corrected for that. " +
-		tails.Caveat("They hold", params...)
+	return advice + "The rates are for one lock. Fence made long pauses and delays more frequent in " + runs +
+		", and then scaled the results back to the assumed frequency. " + tails.Caveat("The rates hold", params...)
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.

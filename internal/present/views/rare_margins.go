@@ -117,7 +117,7 @@ func (v harmView) moreTrials(rows []int) string {
 	}
 	// No number of trials lowers the part of a limit that comes from a recording.
 	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.forRecorded() == "" {
-		return "More trials may lower that limit."
+		return "More trials may lower this bound."
 	}
 	return ""
 }

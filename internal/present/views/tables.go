@@ -48,12 +48,15 @@ const bracketNote = "In brackets: 95 % confidence intervals. " +
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: the write overwrote another client's value that has a higher token."},
-	{"newer_overwritten", `"Newer overwritten" counts writes that replaced a later holder's value, whatever its token.`},
+	{"newer_overwritten", `"Newer overwritten" counts the same damage as "work destroyed", but by who got the lock ` +
+		`later, not by token.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: the write overwrote another client's value that has the same token."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
-	{"margins_cancelled", `"Margins cancelled" counts writes that passed the check only because a clock was wrong.`},
-	{"sent_over", `"Sent though over" counts writes that passed the check although their lease had ended.`},
+	{"margins_cancelled", `A wrong clock can fool the expiry check into passing a write. ` +
+		`"Margins cancelled" counts those writes.`},
+	{"sent_over", `A write can pass the check and be sent although its lease is over. ` +
+		`"Sent though over" counts those writes.`},
 	{"both_held", `"Both held" counts how often two clients believed at once that they held the lock.`},
 }
 
