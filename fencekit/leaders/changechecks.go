@@ -51,7 +51,10 @@ func (s *Story) checkChange(c *Change) *doubt {
 	if d := s.checkZones(c); d != nil {
 		return d
 	}
-	return s.checkWait(c)
+	if d := s.checkWait(c); d != nil {
+		return d
+	}
+	return s.checkZonesOfOneHost(c)
 }
 
 // asZone returns the difference between two zones that a distance is near to, or 0.
@@ -108,9 +111,32 @@ func (s *Story) mayBeShifted(a, b *Term) bool {
 	if s.spans[b.Host].from >= a.Latest {
 		return a.Ending != Released || s.waited(b)
 	}
-	asked, found := s.askedAt(b)
 	return a.Ending == Lost && len(within(s.lockOf[a.Lock].unanswered, a.Latest+time.Minute, b.From)) == 0 ||
-		found && asked > a.Latest && b.From-asked > max(jitter, s.leaseOf(b)*3/2)
+		s.waitsForFreeLock(a, b, 0)
+}
+
+// waitsForFreeLock reports whether the host of b asked for the lock after a had ended, and still had to wait. The wait
+// may be overstated by slack.
+func (s *Story) waitsForFreeLock(a, b *Term, slack time.Duration) bool {
+	asked, found := s.askedAt(b)
+	return found && asked > a.Latest && b.From-asked > max(jitter, s.leaseOf(b)*3/2)+slack
+}
+
+// checkZonesOfOneHost is like checkZones for a gap between two terms under one name, which two replicas may share.
+func (s *Story) checkZonesOfOneHost(c *Change) *doubt {
+	a, b, shift := c.From, c.To, asZone(c.Length)
+	if a.Host != b.Host || shift == 0 || s.leaseOf(b) == 0 || slices.Contains(s.about.Corrected, a.Host) {
+		return nil
+	}
+	isOutage := len(within(s.lockOf[a.Lock].unanswered, a.Latest+time.Minute, b.From)) > 0
+	if a.Ending != Lost || isOutage || !s.waitsForFreeLock(a, b, s.log.Header.Doubt.Resolution) {
+		return nil
+	}
+	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkClocks,
+		fmt.Sprintf("the lines of %s may come from two replicas whose clocks differ by %s, since it had to wait "+
+			"for %s when no log shows a holder", a.Host, textutil.Duration(shift), a.Lock),
+		fmt.Sprintf("Give each replica's log as a separate file. If there is only one replica, add %s.",
+			offsetFlag(a.Host, 0))}})
 }
 
 // checkRenewals doubts an overlap of two hosts that use the same lock service, if the first keeps renewing the lease

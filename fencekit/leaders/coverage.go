@@ -89,6 +89,10 @@ func (s *Story) limitOK(v *audit.Verdict) {
 	}
 	for _, l := range s.locks {
 		if d, found := s.unwatchedTerm(l); found {
+			if s.about.Skipped != nil {
+				d.Remedy += " Files without lease lines were skipped (" + fewNames(s.about.Skipped) +
+					"). If one is part of a host's log, join them into one file."
+			}
 			s.Doubts = append(s.Doubts, d)
 			*v = audit.Verdict{Property: v.Property, Outcome: audit.Unknown, Sentence: d.Reason}
 			return

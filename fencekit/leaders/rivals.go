@@ -62,12 +62,19 @@ func (s *Story) checkLoss(t *Term, later []*Term, logs *rivalLogs) {
 		end, rival = logs.ends.without(t.Host)
 	}
 	lost := fmt.Sprintf("%s lost %s %s", t.Host, t.Lock, s.ended(t))
-	if end < t.Latest-s.log.Header.Doubt.Resolution {
+	// A log that ends in the same whole minute as the loss may still lack the takeover.
+	resolution := s.log.Header.Doubt.Resolution
+	if end < t.Latest-resolution || isCoarse(resolution) && end <= t.Latest {
 		reason, remedy := s.endOfLog(rival)
+		if end == t.Latest {
+			reason += ", possibly before " + lost
+		} else {
+			reason += ", before " + lost
+		}
 		if terms := s.lockOf[t.Lock].termsOf[rival]; terms != nil && terms[len(terms)-1].isSilentToTheEnd() {
 			remedy += " If there is no more, check whether its process was still running: a leader may log nothing."
 		}
-		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage, reason + ", before " + lost, remedy}})
+		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage, reason, remedy}})
 	}
 	if beginning, rival := logs.beginnings.without(t.Host); len(later) == 0 && rival != "" && beginning > t.Latest {
 		s.addDoubt(doubt{subject: wantsLogOf(rival), Doubt: Doubt{checkCoverage,

@@ -9,6 +9,9 @@ import (
 
 const day = 24 * time.Hour
 
+// isCoarse reports whether timestamps of some resolution, such as a spreadsheet's whole minutes, can hide a takeover.
+func isCoarse(resolution time.Duration) bool { return resolution > time.Second }
+
 // A clue is the time that a line or its envelope gives. The zero clue is none.
 type clue struct {
 	timestamp.Stamp

@@ -18,6 +18,9 @@ type clockStep struct {
 
 // isBehind reports whether an entry is too early to follow a line of the instant t.
 func (e entry) isBehind(t time.Time) bool {
+	if isCoarse(e.stamp.Step) { // jitter seldom crosses a whole minute
+		return !t.IsZero() && t.Sub(e.at) >= e.stamp.Step
+	}
 	return !t.IsZero() && t.Sub(e.at) > jitter+e.stamp.Step.Truncate(time.Second)
 }
 
@@ -51,6 +54,35 @@ func largestStep(entries []entry) (largest *clockStep) {
 			latestOf[e.role.stance()] = later(latestOf[e.role.stance()], e.at)
 		}
 		i = end
+	}
+	return largest
+}
+
+// stepInOtherProgram returns the largest step in the lines of another program that shares the file, as PostgreSQL does
+// with Patroni, or nil. Such lines may be out of order for other reasons, so a step counts only if the next line of
+// the electing program is behind as well.
+func stepInOtherProgram(entries []entry) (largest *clockStep) {
+	if !slices.ContainsFunc(entries, func(e entry) bool { return !e.isUsual }) {
+		return nil
+	}
+	var unconfirmed *clockStep
+	seen, previousOf := map[fingerprint]bool{}, map[layout]time.Time{}
+	for _, e := range entries {
+		if seen[e.fingerprint()] { // shipped twice
+			continue
+		}
+		seen[e.fingerprint()] = true
+		switch previous := previousOf[e.layout()]; {
+		case e.isUsual && unconfirmed != nil:
+			if e.isBehind(unconfirmed.line.at.Add(unconfirmed.back)) {
+				largest = unconfirmed.orWorse(largest)
+			}
+			unconfirmed = nil
+		case !e.isUsual && e.isBehind(previous):
+			step := &clockStep{line: e.line, back: previous.Sub(e.at)}
+			unconfirmed = step.orWorse(unconfirmed)
+		}
+		previousOf[e.layout()] = e.at
 	}
 	return largest
 }

@@ -249,7 +249,7 @@ func (s *Story) measure(c *Change) {
 		return
 	}
 	doubt := s.log.Header.Doubt.Skew + s.log.Header.Doubt.Resolution
-	coarse := s.log.Header.Doubt.Resolution > time.Second // equal stamps then show no handover
+	coarse := isCoarse(s.log.Header.Doubt.Resolution) // equal stamps then show no handover
 	if a.Host == b.Host {
 		doubt = 0
 	}

@@ -116,6 +116,9 @@ func (s stream) holding(entries []entry) *stream {
 	s.last = entries[len(entries)-1].line
 	s.first.match, s.last.match = match{role: logBegins}, match{role: logEnds}
 	s.step = largestStep(entries)
+	if other := stepInOtherProgram(entries); other != nil {
+		s.step = other.orWorse(s.step)
+	}
 	return &s
 }
 
@@ -189,7 +192,7 @@ func oldestFirst(entries []entry) []entry {
 			previous = e.at
 		}
 	}
-	if direction < 0 {
+	if direction < -1 || direction == -1 && !mayBeSetBack(entries) {
 		slices.Reverse(entries)
 		setInstants(entries)
 	}
@@ -198,6 +201,17 @@ func oldestFirst(entries []entry) []entry {
 		setInstants(entries)
 	}
 	return entries
+}
+
+// mayBeSetBack reports whether entries whose time goes back once may still be oldest first. With coarse timestamps, a
+// reversed file and a clock that was set back look alike, except that a log starts with the request for the lease.
+func mayBeSetBack(entries []entry) bool {
+	deciding := sliceutil.Where(entries, func(e entry) bool { return e.role.decides() })
+	if len(deciding) == 0 {
+		return false
+	}
+	first, last := deciding[0], deciding[len(deciding)-1]
+	return isCoarse(first.stamp.Step) && first.role == asks && last.role != asks
 }
 
 // isUnordered reports whether entries are records of an export whose order means nothing. If time goes back in only

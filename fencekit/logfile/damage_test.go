@@ -4,6 +4,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -33,7 +34,8 @@ type wreck struct {
 	hosts  map[string]string // the names that envelopes give to hosts, if those were changed
 	done   []string
 	// step is the last line before a clock was set back by seconds, and the two after it.
-	step []envelopetest.Entry
+	step    []envelopetest.Entry
+	rounded bool // the files have only whole minutes
 }
 
 func (w *wreck) anyPart() *part { return w.parts[w.IntN(len(w.parts))] }
@@ -138,6 +140,7 @@ func (w *wreck) grep() {
 
 // roundToMinutes leaves only the minute of each time, as a spreadsheet does when it saves an export.
 func (w *wreck) roundToMinutes() {
+	w.rounded = true
 	w.format = envelopetest.Format{Name: "a spreadsheet", Extension: ".csv", NamesHost: true,
 		Write: func(entries []envelopetest.Entry) string {
 			var text strings.Builder
@@ -166,6 +169,7 @@ func (w *wreck) nameNodes() {
 		}
 	}
 	w.parts = append(w.parts[2:], &part{name: "all", entries: byTime(w.parts[0].entries, w.parts[1].entries)})
+	w.rounded = false
 	w.format = envelopetest.Format{Name: "an export by node", Extension: ".jsonl", NamesHost: true,
 		Write: func(entries []envelopetest.Entry) (text string) {
 			for _, e := range entries {
@@ -178,9 +182,16 @@ func (w *wreck) nameNodes() {
 }
 
 // hidesStep reports whether sorting, cutting or rotating has separated the lines that show a clock's step, or has left
-// them in a file without lease lines. A few seconds of skew leave no other trace.
+// them in a file without lease lines, or whether rounding has given them one time. A few seconds of skew leave no other
+// trace.
 func (w *wreck) hidesStep() bool {
-	return w.step != nil && !slices.ContainsFunc(w.parts, func(p *part) bool {
+	if w.step == nil {
+		return false
+	}
+	if w.rounded && w.step[0].Time.Truncate(time.Minute).Equal(w.step[1].Time.Truncate(time.Minute)) {
+		return true
+	}
+	return !slices.ContainsFunc(w.parts, func(p *part) bool {
 		i := slices.Index(p.entries, w.step[0])
 		return i >= 0 && slices.Equal(p.entries[i:min(i+len(w.step), len(p.entries))], w.step) &&
 			slices.ContainsFunc(p.entries, func(e envelopetest.Entry) bool { return hasAny(e.Text, leading) })
@@ -272,6 +283,34 @@ func (w *wreck) beginsAfterLoss(in incident) bool {
 	return slices.Contains(w.done, "tail") && !w.remains(in.a[0].Host, slices.Concat(leading, losing)...)
 }
 
+// skipsCommonPeriod reports whether the logs overlap in time only through files without lease lines, which a rotation
+// can leave. The audit skips such a file and says so, because it may be from another program.
+func (w *wreck) skipsCommonPeriod() bool {
+	var kept []*part
+	for _, p := range w.parts {
+		isAboutLeases := func(e envelopetest.Entry) bool { return hasAny(e.Text, []string{"lease", "leader", "lock"}) }
+		if slices.ContainsFunc(p.entries, isAboutLeases) {
+			kept = append(kept, p)
+		}
+	}
+	return haveCommonPeriod(w.parts) && !haveCommonPeriod(kept)
+}
+
+func haveCommonPeriod(parts []*part) bool {
+	timesOf := map[string][]int64{}
+	for _, p := range parts {
+		for _, e := range p.entries {
+			timesOf[e.Host] = append(timesOf[e.Host], e.Time.UnixNano())
+		}
+	}
+	var from, to int64 = math.MinInt64, math.MaxInt64
+	for _, times := range timesOf {
+		from = max(from, slices.Min(times))
+		to = min(to, slices.Max(times))
+	}
+	return from <= to
+}
+
 func third(in incident) string { return strings.TrimSuffix(in.b[0].Host, "b") + "c" }
 
 // bystander returns the log of a third host. It does what b does before any takeover. If it names a as its leader, it
@@ -344,6 +383,8 @@ func judgeDamaged(t *testing.T, in incident, seed uint64) (verdict audit.Outcome
 		fault = "the opposite of the truth"
 	case err != nil && !hasAny(answer, []string{"no line", "the columns are", "is a copy"}):
 		fault = "a refusal that the damage does not explain"
+	case err == nil && verdict == audit.Unknown && in.verdict == audit.OK && w.skipsCommonPeriod():
+		return verdict, ""
 	case harmless && (verdict != in.verdict || err != nil):
 		fault = "not " + in.verdict.String()
 	default:
@@ -351,6 +392,45 @@ func judgeDamaged(t *testing.T, in incident, seed uint64) (verdict audit.Outcome
 	}
 	return verdict, fmt.Sprintf("seed %d, %s as %s, %q: %s is %s: %s", seed, in.name, w.format.Name, w.done, verdict,
 		fault, answer)
+}
+
+// These combinations of damage are too rare to occur in the short run of TestNoDamageReversesAVerdict. A new damage or
+// format changes what the seeds produce, and the expected reasons then fail.
+func TestRareDamageGivesUnknown(t *testing.T) {
+	all := incidents(t)
+	for seed, want := range map[uint64]string{
+		1553:   "Files without lease lines were skipped (cp-b.1.log)",
+		5433:   "12:14:00, before cp-a lost",
+		171551: "possibly before cp-a lost",
+		6481:   "the time of cp-b goes back by 60 s", // the file looks reversed
+		170518: "goes back by 60 s",
+		7783:   "the time of pg-b goes back by 48", // only PostgreSQL has lines before the step
+		6396:   "two replicas whose clocks differ by 1h",
+	} {
+		w, _ := damaged(all[seed%uint64(len(all))], seed)
+		s, err := audited(t, logfile.Options{}, w.files())
+		if err != nil {
+			t.Fatal(err)
+		}
+		verdict := s.Audit.Report.Verdicts[0].Outcome
+		if verdict != audit.Unknown || !strings.Contains(fmt.Sprint(s.Doubts), want) {
+			t.Errorf("seed %d, %q: got %v with %v, want Unknown with %q", seed, w.done, verdict, s.Doubts, want)
+		}
+	}
+}
+
+func TestRotatedFileIsNamedByItsFolder(t *testing.T) {
+	in, bare := incidents(t)[0], envelopetest.Formats()[0]
+	for _, rotated := range []string{"current.1.log", "current.2026-12-25.log", "current-2026-12-25T12-14-30.000.log"} {
+		s, err := audited(t, logfile.Options{}, map[string]string{"node1/" + rotated: bare.Write(in.a),
+			"node2/current.log": bare.Write(in.b)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if want := []string{"node1", "node2"}; !slices.Equal(s.Hosts, want) {
+			t.Errorf("%s: the hosts are %q, want %q", rotated, s.Hosts, want)
+		}
+	}
 }
 
 func TestNoDamageReversesAVerdict(t *testing.T) {

@@ -31,7 +31,7 @@ func hostsOf(files []string) []string {
 	ending := regexp.MustCompile(`(?i)([-._](previous|prev|old|json))?` +
 		`(\.(log|txt|out|err|json|jsonl|ndjson|csv|tsv)([-._]([\d-]+|old|bak))*)*(\.\d{1,2})?(\.gz)?$`)
 	address := regexp.MustCompile(`^(.*[^\d.])?\d{1,3}(\.\d{1,3}){3}`)
-	ofAnyHost := regexp.MustCompile(`^(\d+|current|previous)$`)
+	ofAnyHost := regexp.MustCompile(`^(\d+|(current|previous)([-._]\d[-._:T\d]*Z?)?)$`) // also with a rotation mark
 	stems, folders, byFolder := make([]string, len(files)), map[string]string{}, false
 	for i, file := range files {
 		folder, base := filepath.Split(file)
