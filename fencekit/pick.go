@@ -297,7 +297,7 @@ var companions = [...]string{Destroyed: "write", Overlap: "overlap", Cancelled: 
 func (f *found) company(word string) string {
 	switch f.others {
 	case 0:
-		return fmt.Sprintf("No other %s like this one is shown", word)
+		return "The period shown has no other such " + word
 	case 1:
 		return "The period shown has one more such " + word
 	}

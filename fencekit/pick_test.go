@@ -393,7 +393,7 @@ func ExamplePick() {
 	// C3 is granted the lock with token 18 at 97.986 s.
 	// Its write arrives at 103.273 s and destroys the value of C2 (token 19).
 	// With fencing, the same write is refused.
-	// No other write like this one is shown.
+	// The period shown has no other such write.
 }
 
 func ExampleParsePhenomenon() {

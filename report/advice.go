@@ -29,7 +29,8 @@ func Advice(p renewal.Preset, a *renewal.Advice) *Report {
 		}
 		tables := adviceTables(a)
 		first, last := tables[0], tables[len(tables)-1]
-		first.Caption, first.Command = p.Title+", "+p.Phrase()+".", r.Command
+		first.Caption = "Current settings: " + p.Title + ", " + p.Phrase() + "."
+		first.Command = r.Command
 		last.Notes = append(last.Notes, needFence(&p, a), p.Note)
 		d, answer := document.Of(), adviceAnswer(&p, a)
 		if format == "tex" { // only tables, for a paper

@@ -146,3 +146,8 @@ func TestQuietIsQuiet(t *testing.T) {
 		}
 	}
 }
+
+func TestGridShowsTheAbortsOfThePostureInItsAnswer(t *testing.T) {
+	r := fence("grid", "--vary", "margin=0s,1s", "--postures", "check+fencing,check", "--brief")
+	mentions(t, r.out, "With an expiry check,", "check aborts")
+}

@@ -66,7 +66,7 @@ func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 	command := words(lines[len(lines)-1])[1:]
 	shown := fine(t, command...)
 	mentions(t, shown, "a write destroys newer work in this trial. This happens", "is a typical example",
-		"in 10^11 writes (95 % interval: ", "simulated extra faults", "work_destroyed 1")
+		"in 10^11 writes (95 % interval: ", "added extra faults", "work_destroyed 1")
 	for _, name := range []string{"lanes", "explain", "schedule"} {
 		mentions(t, rarely(t, name), "is a typical example", "1 trial, seed "+command[len(command)-1]+";")
 	}
@@ -270,7 +270,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		r := stopped(t, words(line+oneLongPause+"--sampling rare")...)
-		mentions(t, r.out, "interrupted after", "assumed frequency. The rates hold only if", "work destroyed")
+		mentions(t, r.out, "interrupted after", "corrected for this. The rates hold only if", "work destroyed")
 	}
 	r := stopped(t, words("trials --trials 1000000 -f json"+oneLongPause+"--sampling rare")...)
 	if !json.Valid([]byte(r.out)) {

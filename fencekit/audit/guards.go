@@ -233,7 +233,7 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 		"costs %s of %s",
 		"would abort %s of %s"), frame.Grouped(m.Cost), frame.Counted(good, "good write"))
 	if m.Cost == 0 {
-		cost = h.pick("costs no good write", "would abort no write that arrived in time")
+		cost = h.pick("costs no good write", "would not have aborted any of the on-time writes")
 	}
 	if m.Helps && m.Margin == 0 && isPlain(h.log) {
 		return fmt.Sprintf("An expiry check with no margin would have prevented the %s. It %s.", m.Against, cost)
@@ -241,7 +241,7 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 	if m.Helps {
 		return fmt.Sprintf(h.pick(
 			"The smallest margin against %s is %s, checked before each write; it %s.",
-			"An expiry check with a margin of at least %[2]s would have prevented the %[1]s. It %[3]s."),
+			"An expiry check could have prevented the %s. It needs a margin of at least %s. That check %s."),
 			m.Against, exactly(m.Margin), cost)
 	}
 	looked := worst.looked

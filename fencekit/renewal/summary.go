@@ -127,7 +127,8 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case n == 1:
 		return text + ". One recorded value is that long, and all estimates are based on it."
 	default:
-		return text + ". All estimates are based on the " + frame.Grouped(int64(n)) + " such cases in the recording."
+		return fmt.Sprintf("%s. The recording has %s such %s, and all estimates are based on them.", text,
+			frame.Grouped(int64(n)), noun)
 	}
 }
 
@@ -220,7 +221,7 @@ func (a *Advice) remarks() (all []string) {
 	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
 		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
 		all = append(all, "workers are assumed to be busy all year. If they are not, pass a file of job durations to "+
-			"--section. In it, say how long you recorded, as in \"# recorded: 720h\"")
+			"--section. Give the period that the file covers in a line such as \"# recorded: 720h\"")
 	}
 	return all
 }

@@ -35,7 +35,7 @@ func (s *Solution) Steps() []string {
 	assumption := "The table shows one outcome. It assumes that tokens spread from the initiator by the shortest paths"
 	if s.races != nil {
 		assumption += ". It also assumes that the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel),
-			"and") + " arrive after their receiver has saved"
+			"and") + " arrive after the receiving node has saved its state"
 	}
 	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. In "+
 		"each, the saved values and the values in transit add up to the same total, %d.", len(s.Outcomes), total),

@@ -141,7 +141,7 @@ func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.F
 	}
 	text := fmt.Sprintf("With %s, %s in this trial. %s", postures.Named(posture).Phrase, x.words,
 		rarity(RateOf(rates, x.counter, 0), chosen))
-	text += " To find an example, Fence simulated extra faults. They do not inflate the rate. "
+	text += " To find an example, the simulation added extra faults. The rate above is corrected for this. "
 	return text + tails.Caveat("The rate holds", &e.Params), nil
 }
 

@@ -32,8 +32,8 @@ func saysSteps(v *views.View) string {
 		fmt.Sprintf("Clock steps alone caused %s, whatever the margin. In these trials, %s destroyed newer work.",
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
 		"But a backward step can fool the check into passing a write that the margin should stop.",
-		fmt.Sprintf("With a margin of 500 ms, that happened to %s.", fooled(500)),
-		fmt.Sprintf("With a margin of 100 ms, it happened to %s.", fooled(100)),
+		fmt.Sprintf("With a margin of 500 ms, %s passed by mistake.", fooled(500)),
+		fmt.Sprintf("With a margin of 100 ms, %s passed by mistake.", fooled(100)),
 		fmt.Sprintf("A margin below %s aborts nothing, because the work always ends with at least that much "+
 			"of the lease left.",
 			seconds(p.Lease-p.Work.Of(p.Lease).Max())),
@@ -77,8 +77,8 @@ func saysDrift(v *views.View) string {
 		"With such a margin, "+amount(absorbed, "write")+" passed the check after the lease had ended.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
 			"so a small margin hardly helps.",
-		fmt.Sprintf("Steps let %s pass without a margin, and %s with a margin of %s.", writes(v, "sent_over", steps[0]),
-			v.Count("sent_over", widest), marginOf(v, widest)))
+		fmt.Sprintf("With clock steps and no margin, %s passed the check too late. With a margin of %s, %s did.",
+			writes(v, "sent_over", steps[0]), marginOf(v, widest), v.Count("sent_over", widest)))
 }
 
 func saysMargin(v *views.View) string {

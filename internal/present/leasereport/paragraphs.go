@@ -141,8 +141,9 @@ func saysFailover(v *views.View) string {
 	}
 	return paragraph("After a lossy failover, the lock service grants the same tokens again.",
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
-		"When the service kept its tokens by consensus, fencing "+effects("consensus", "fencing"),
-		`When tokens repeat, "work destroyed" misses some damage, so read "newer overwritten" instead.`)
+		"When the service replicated its tokens by consensus, fencing "+effects("consensus", "fencing"),
+		`The column "work destroyed" compares tokens, so it misses some damage when tokens repeat.`,
+		`The column "newer overwritten" counts all of it.`)
 }
 
 func saysStrict(v *views.View) string {
@@ -175,6 +176,7 @@ func saysScopes(v *views.View) string {
 		"With the writes fenced but not the reads, the store lost "+lost("writes", "fencing")+".",
 		"An old holder's write can arrive just after the new holder has read the value.",
 		"The new holder then overwrites that write without having seen it.",
-		fmt.Sprintf("With the reads fenced too, fencing lost %s, and strict fencing lost %s.",
+		fmt.Sprintf("With both reads and writes fenced, the store lost %s. "+
+			"With strict fencing of reads and writes, it lost %s.",
 			lost("reads+writes", "fencing"), lost("reads+writes", "strict")))
 }

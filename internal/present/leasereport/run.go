@@ -175,7 +175,7 @@ func (r *Report) claims(ctx context.Context) error {
 	f, err := claims.Frame(results)
 	says := fmt.Sprintf("%s. Each claim compares a number in the essay with ours. "+
 		"Numbers that involve no randomness must match exactly. "+
-		"A number that depends on chance must lie within our 99.9 %% prediction interval. "+
+		"If chance is involved, the essay's number must lie within our 99.9 %% prediction interval. "+
 		"As a regression test, we also repeat each experiment 12 times and compare the average with a stored value. "+
 		"The test passes if they are within six standard errors of each other. "+
 		"The column \"ours\" shows a single repetition, not the average.",

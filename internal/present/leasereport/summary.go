@@ -38,8 +38,8 @@ func (r *Report) summary(ctx context.Context) error {
 		with := "With " + phraseOf(v, i)
 		if hourly := v.Number("work_destroyed_per_hour", i); hourly == 0 {
 			rates = append(rates,
-				fmt.Sprintf("%s, no write destroyed newer work. So the rate is below %s an hour, "+
-					"with 95 %% confidence.",
+				fmt.Sprintf("%s, no write destroyed newer work. The true rate could still be up to %s an hour "+
+					"(95 %% confidence).",
 					with,
 					views.Short(v.Number("work_destroyed_per_hour_high", i))))
 		} else {
@@ -109,8 +109,8 @@ func (r *Report) assumes() string {
 	if p.Sources&lease.Pauses == 0 {
 		pauses = "nothing is paused"
 	}
-	return fmt.Sprintf("These figures assume that %s. The work takes %s, and no lease is renewed. For renewed leases "+
-		"and your own pauses, use fence advise.", pauses, extent(p.Work.Of(p.Lease)))
+	return fmt.Sprintf("These figures assume that %s. The work takes %s, and no lease is renewed. If your system "+
+		"renews its leases, or you have recorded its pauses, run \"fence advise\".", pauses, extent(p.Work.Of(p.Lease)))
 }
 
 // extent says how long something takes: from the shortest to the longest where both are bounded.

@@ -159,8 +159,8 @@ func (t costTable) troubles() string {
 	var sentences []string
 	for _, trouble := range [][2]string{
 		{"violated_pct", "Some runs of %s violate a promised rule."},
-		{"hung_runs", "The runs in which %s hung are left out."},
-		{"unfinished_runs", "The runs in which %s did not finish are left out."},
+		{"hung_runs", "Runs of %s that hung are not counted."},
+		{"unfinished_runs", "Runs of %s that did not finish are not counted."},
 	} {
 		if !t.has(trouble[0]) {
 			continue

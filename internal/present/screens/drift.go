@@ -46,7 +46,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	}
 	b := &document.Brief{More: "--all shows the fast clocks, and how many writes each margin aborts.",
 		Body: []document.Block{listing, document.Glossary(
-			"These writes pass the expiry check although the lease is already over.",
+			"The table counts writes that pass the expiry check after the lease has ended.",
 			"To stop them, make the margin larger than the clock's error over one lease.",
 			sentence("at %s ppm, that error is %s for a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),

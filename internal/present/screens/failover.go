@@ -46,7 +46,7 @@ func (t table) failoverAnswer(posture string) (answer, detail string) {
 	none, lossy, consensus := row("none"), row("lossy"), row("consensus")
 	p := postures.Named(posture)
 	if isFenced(p) && t.isClean(consensus) && !t.exceeds("refused_live", consensus, none) {
-		detail = sentence("%s still works if the lock service keeps its tokens by consensus.", p.Phrase)
+		detail = sentence("%s still works if the lock service replicates its tokens by consensus.", p.Phrase)
 	}
 	counts := sentence("with %s, %s after lossy failovers, against %s without failovers.", p.Phrase,
 		t.writesThat(lossy), t.Plain(t.damage.column, none))

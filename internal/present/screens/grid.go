@@ -103,7 +103,7 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 	lead := t.leadPosture(byPosture, setup.Axes)
 	listing, group := t.axisListing(setup.Axes, byPosture[lead]), strings.ReplaceAll(t.damage.head, "\n", " ")
 	// A check can hide any damage by aborting enough writes, so its cost is shown too.
-	if p := slices.IndexFunc(byPosture, func(rows []int) bool { return t.with("aborted", rows) != nil }); p >= 0 {
+	if p := t.abortingPosture(byPosture, lead); p >= 0 {
 		addColumn(listing, document.Column{Head: names[p] + " aborts", Optional: p != lead}, byPosture[p],
 			func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
 	}
@@ -154,6 +154,15 @@ func (t table) leadPosture(byPosture [][]int, axes []string) int {
 	return max(0, slices.IndexFunc(byPosture, hasDamage))
 }
 
+// abortingPosture returns the index of a posture that aborts writes, preferably lead, or -1 if none does.
+func (t table) abortingPosture(byPosture [][]int, lead int) int {
+	aborts := func(rows []int) bool { return t.with("aborted", rows) != nil }
+	if aborts(byPosture[lead]) {
+		return lead
+	}
+	return slices.IndexFunc(byPosture, aborts)
+}
+
 // axisName returns the parameter that a column holds.
 func axisName(column string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(column, "_ms"), "_", "-")
@@ -176,8 +185,8 @@ func (t table) gridAnswer(least, most int, axes []string) (answer, detail string
 			views.Often(t.count(most))), ""
 	}
 	worst := sentence("with %s, %s %s", t.posture(most).Phrase, t.damage.happens(), views.Often(t.count(most)))
-	answer = fitting(worst+" at the worst setting.", worst+" at worst.")
-	detail = sentence("the worst setting is %s. With %s, the count falls to %s.", t.setting(axes, most),
+	answer = fitting(worst+" in the worst row.", worst+" at worst.")
+	detail = sentence("the damage is greatest with %s. With %s, the count falls to %s.", t.setting(axes, most),
 		t.setting(axes, least), t.Plain(t.damage.column, least))
 	if aborted := t.Number("abort_pct", least); aborted > 0 {
 		detail += sentence(" The check then aborts %s of the writes.", percent(aborted))

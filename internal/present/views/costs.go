@@ -73,7 +73,8 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	s := v.table(labels, figures)
 	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree."}
 	if zeros != nil {
-		s.Notes = append(s.Notes, `Columns that are 0 in every run are hidden: "`+strings.Join(zeros, `", "`)+`".`)
+		names := textutil.Join(sliceutil.Map(zeros, strconv.Quote), "or")
+		s.Notes = append(s.Notes, "There is no column for "+names+", because the value is 0 in every run.")
 	}
 	if leading != nil {
 		s.Notes = append(s.Notes, "For more columns, use --wide, CSV or JSON.")

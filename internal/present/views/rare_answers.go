@@ -175,8 +175,9 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	if slices.Min(trials) < 2 {
 		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
-	return advice + "The rates are for one lock. Fence made long pauses and delays more frequent in " + runs +
-		", and then scaled the results back to the assumed frequency. " + tails.Caveat("The rates hold", params...)
+	return advice + "The rates are for one lock. To catch rare damage in " + runs +
+		", the simulation added extra pauses and delays. The rates are corrected for this. " +
+		tails.Caveat("The rates hold", params...)
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.
