@@ -146,7 +146,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"but the recording may be incomplete",
 		"--preset sqs --section jobs.csv": "The lease of 30 min is lost about once a year. " +
 			"The estimate is rough: the lease may be lost 5.6 times a year. " +
-			"The lease does not hold: it is lost because of job overruns, about once a year",
+			"The lease does not hold: it is lost to job overruns, about once a year",
 	} {
 		out := strings.Join(strings.Fields(fine(t, words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {

@@ -12,11 +12,11 @@ import (
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
 		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).out), " ")
-		wants := []string{"noticed the loss after 4 s", "margin of at least 3 s", "arrived 180 ms later"}
+		wants := []string{"noticed the loss after 4 s", "margin of at least 3 s", "delayed it by 180 ms"}
 		if format == "json" {
 			wants = []string{"noticed 4 s after", "unlocked writes is 3 s", "180 ms more at 12:03:07, and A's write 18"}
 		}
-		for _, want := range append(wants, "expired at 12:03:10", "margin 2 s", "ran over", "destroyed B's write 19") {
+		for _, want := range append(wants, "expired at 12:03:10", "margin 2 s", "ran over", "destroyed B's write") {
 			if !strings.Contains(out, want) {
 				t.Errorf("%s: want %q in %s", format, want, out)
 			}

@@ -54,7 +54,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 		}
 	}
 	if out := fence("audit", "p.md", "--all").out; !strings.Contains(out,
-		"\n          120 ms  both_held: B started to use L, which A had been using since 0 ms (lines 5, 8)\n") {
+		"\n          120 ms  both_held: B started to use the lock L, which A had been using since 0 ms (lines 5, 8)\n") {
 		t.Errorf("a finding does not name its lines:\n%s", out)
 	}
 	if out := fence("audit", "p.md", "-f", "md").out; !strings.Contains(out, "| 120 ms | both_held |") ||
@@ -226,7 +226,8 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 			out := strings.Join(strings.Fields(r.out), " ")
 			for _, want := range c.wants {
 				if format != "json" {
-					want = strings.NewReplacer("began to act as holder of", "started to use",
+					want = strings.NewReplacer("began to act as holder of lead", "started to use the lock lead",
+						"began to act as holder of", "started to use",
 						" while A still did", ", which A had been using", "; A had begun at", " since").Replace(want)
 				}
 				if r.code != c.code || !strings.Contains(out, want) {

@@ -100,7 +100,7 @@ func (s *Story) summarise() {
 	if h.total == 0 && h.tightest != none {
 		say(h.pick(
 			"The least that a lease had left at a write or a renewal was %s, at %s (%s).",
-			"At every write and renewal, the lease had at least %s left. The closest case was at %s (%s)."),
+			"At every write and renewal, the lease had at least %s left. That minimum was reached at %s (%s)."),
 			about(h.slack), h.when(h.tightest),
 			h.log.Places(h.tightest))
 	}
@@ -183,14 +183,15 @@ func (h *history) sayClosest(c *CloseCall) string {
 	said := fmt.Sprintf(h.pick(
 		"Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks "+
 			"tokens (%s).",
-		"Closest call: %[3]s arrived only %[1]s before %[4]s. If it had arrived %[1]s later, it would "+
-			"have destroyed the newer value, unless the store uses fencing. See %[5]s, at %[2]s."),
+		"Closest call (%[5]s): at %[2]s, %[3]s arrived only %[1]s before %[4]s. "+
+			"If the network had delayed it by %[1]s more, it would have destroyed the newer value, "+
+			"unless the store uses fencing."),
 		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
 	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
 			said += fmt.Sprintf(h.pick(
 				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
-				" If %s had paused briefly instead, it would have kept the lock, and others would have waited. "+
+				" A short pause of %s is less dangerous than a network delay, since a paused client keeps the lock. "+
 					"To destroy the newer value, the pause would have to last %s."),
 				g.Holder, about(c.Delay+wait))
 		}

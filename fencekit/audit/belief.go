@@ -63,9 +63,10 @@ func (a *auditor) act(e trace.Event, p *party) {
 	if since, proved := a.rival(e, p); since != none && !a.runOn.excludesOverlap(e.At) {
 		a.findIf(proved, bothHeld, e.At, func() (string, []int) {
 			return fmt.Sprintf(a.pick(
-				"%s began to act as holder of %s while %s still did; %[3]s had begun at %[4]s",
-				"%s started to use %s, which %s had been using since %s"),
-				e.Actor, k, a.log.Events[since].Actor, a.when(since)), []int{since, e.Seq}
+					"%s began to act as holder of %s while %s still did; %[3]s had begun at %[4]s",
+					"%s started to use %s, which %s had been using since %s"),
+					e.Actor, introduced(a.log, "the lock", k.String()), a.log.Events[since].Actor, a.when(since)),
+				[]int{since, e.Seq}
 		})
 	}
 	if p.beliefs++; p.beliefs > 1 {

@@ -241,7 +241,8 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 	if m.Helps {
 		return fmt.Sprintf(h.pick(
 			"The smallest margin against %s is %s, checked before each write; it %s.",
-			"An expiry check could have prevented the %s. It needs a margin of at least %s. That check %s."),
+			"With an expiry check in the client, you could have avoided the %s. "+
+				"The check needs a margin of at least %s. It %s."),
 			m.Against, exactly(m.Margin), cost)
 	}
 	looked := worst.looked

@@ -269,7 +269,11 @@ func (a *auditor) arrived(e trace.Event, w *author) {
 
 // write names a write: whose it is, its id, and its token if it has one.
 func (w *author) write(l *trace.Log, id string) string {
-	said := strings.TrimSuffix(w.client.name+"'s write "+shownID(l, id), " ")
+	id = shownID(l, id)
+	if isPlain(l) && id != "" && w.hasToken { // a bare number could be mistaken for a line or a value
+		return fmt.Sprintf("%s's write (id %s, token %d)", w.client.name, id, w.token)
+	}
+	said := strings.TrimSuffix(w.client.name+"'s write "+id, " ")
 	if w.hasToken {
 		said += fmt.Sprintf(" (token %d)", w.token)
 	}
@@ -345,7 +349,8 @@ func (a *auditor) applied(e trace.Event, w *author, o *object) {
 func (a *auditor) replaces(e trace.Event, w *author, over *value) {
 	tell := func() (string, []int) {
 		return fmt.Sprintf("%s overwrote %s in %s",
-				w.write(a.log, e.First("id")), over.writer.write(a.log, over.id), over.object.name),
+				w.write(a.log, e.First("id")), over.writer.write(a.log, over.id),
+				introduced(a.log, "the object", over.object.name)),
 			[]int{over.seq, e.Seq}
 	}
 	d := a.doubt

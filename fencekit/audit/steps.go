@@ -33,6 +33,14 @@ func shownID(l *trace.Log, id string) string {
 	return id
 }
 
+// introduced puts a noun such as "the lock" before a name, unless the noun already stands in for a missing name.
+func introduced(l *trace.Log, noun, name string) string {
+	if !isPlain(l) || name == noun {
+		return name
+	}
+	return noun + " " + name
+}
+
 // serverIn names the server that acts in an event: by its role, unless the log's author has named it.
 // svc is the conventional name of the lock service.
 func serverIn(l *trace.Log, e trace.Event, role string) string {

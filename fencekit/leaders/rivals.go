@@ -102,8 +102,8 @@ func (s *Story) checkRivals(l *contest) {
 }
 
 func (s *Story) lonelyLock(l *contest) doubt {
-	d := doubt{Lock: l.lock,
-		Doubt: Doubt{checkLocks, "there is only one host, " + l.hosts[0], s.about.separateHosts()}}
+	reason := "there is only one host, " + l.hosts[0] + s.pick("", ", in these logs")
+	d := doubt{Lock: l.lock, Doubt: Doubt{checkLocks, reason, s.about.separateHosts()}}
 	if len(l.terms) == 0 && len(s.Hosts) == 1 && s.about.Columns == nil {
 		d.Remedy = "Add the logs of the hosts that led."
 	} else if len(l.terms) > 0 && s.programOf(l.terms[0]).Session {

@@ -43,7 +43,7 @@ func (a *Advice) verdictOnCounted() string {
 		return "The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
 			"but the recording may be incomplete."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds: it is too short to rule out losses. "+
+		return fmt.Sprintf("The recording cannot say whether the lease holds: a longer recording is needed. "+
 			"Nothing recorded would have ended the lease, but it could still be lost as often as %s "+
 			"(95 %% confidence).",
 			ratetext.Often(lost.High))
@@ -66,7 +66,7 @@ func (a *Advice) verdictOnCounted() string {
 	case all.least.events >= 0.5 || all.exact >= 1: // a loss is likelier than none within the recordings, or within a year
 		text = "The lease does not hold"
 	}
-	text += ": it is lost because of " + textutil.Join(causes, "and")
+	text += ": it is lost to " + textutil.Join(causes, "and")
 	switch least := a.Options[0].Least; {
 	case Yearly(least) != Yearly(lost.Estimate):
 		return fmt.Sprintf("%s, between %s and %s times a year, since the recording is not exact (95 %%: %s to %s).",

@@ -133,10 +133,10 @@ func laterPresets() []Preset {
 		Source: github + "celery/kombu/blob/9ee8595b835c77b4f04cfb54b40b5d446f985a35/kombu/transport/SQS/__init__.py",
 		Note: "Celery never extends the visibility timeout. " +
 			"Queues that Celery creates get a timeout of 30 min; other SQS queues default to 30 s. " +
-			"Set --section to the time from receiving a task to finishing it, including any wait for a " +
-			"worker or an ETA. " +
+			"Set --section to the time from receiving a task to finishing it. " +
+			"Include the time that it waits for a free process or for its scheduled start (eta). " +
 			"Without --section, Fence assumes tasks of 1 min.",
-		Token: "Celery provides no fencing token. Make the task safe to run twice, or use a counter in " +
-			"your store as the token.",
+		Token: "Celery provides no fencing token. Make the task safe to run twice, or create your own token. " +
+			"To create one, increment a counter in your store when the task starts, and send it with every write.",
 	}}
 }

@@ -115,7 +115,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 		if stale := frame.Must(frame.Must(a.Frame()).Column("stale_writes_per_year")); !math.IsNaN(frame.Must(frame.Values[float64](stale))[0]) {
 			t.Errorf("%s: stale writes were not looked at, and must have no figure", c.name)
 		}
-		says(t, strings.Join(a.Answer(), "\n"), "lost because of outages", "A fence does not help",
+		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help",
 			"Not counted: pauses (--pauses)")
 	}
 }

@@ -312,6 +312,6 @@ var sqs = &system{
 	},
 	paste: one("broker_transport_options = {'visibility_timeout': LEASE}\n"+
 		"# An existing queue keeps its old timeout, so also set VisibilityTimeout=LEASE", inSeconds),
-	destination: "Put broker_transport_options into Celery's configuration.",
+	destination: "This goes into Celery's configuration.",
 	unseen:      "SQS can also deliver a message twice without any timeout.",
 }

@@ -19,7 +19,7 @@ func (s *Solution) Steps() []string {
 		sender := x.net.Edges[c].From
 		return fmt.Sprintf("The token on %s is spurious. A node sends tokens (snapshot markers) only "+
 			"when it saves its state. "+
-			"%s has not saved: it is not the initiator, "+
+			"%s has not saved its state: it did not start the snapshot, "+
 			"and no token has reached it on %s. That token is removed.", x.channel(c), x.name(sender), textutil.Join(sliceutil.Map(x.into(sender), x.channel), "or"))
 	})
 	if steps == nil {

@@ -18,7 +18,7 @@ func ExampleExercise_Solve() {
 	s, _ := x.Solve()
 	fmt.Print(s)
 	// Output:
-	// The token on D→F is spurious. A node sends tokens (snapshot markers) only when it saves its state. D has not saved: it is not the initiator, and no token has reached it on C→D. That token is removed.
+	// The token on D→F is spurious. A node sends tokens (snapshot markers) only when it saves its state. D has not saved its state: it did not start the snapshot, and no token has reached it on C→D. That token is removed.
 	// There are 21 outcomes, depending on the order of arrivals. In each, the saved values and the values in transit add up to the same total, 87.
 	// The table shows one outcome. It assumes that tokens spread from the initiator by the shortest paths. It also assumes that the messages on D→F and F→C arrive after the receiving node has saved its state.
 	//

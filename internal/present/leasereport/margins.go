@@ -34,8 +34,8 @@ func saysSteps(v *views.View) string {
 		"But a backward step can fool the check into passing a write that the margin should stop.",
 		fmt.Sprintf("With a margin of 500 ms, %s passed by mistake.", fooled(500)),
 		fmt.Sprintf("With a margin of 100 ms, %s passed by mistake.", fooled(100)),
-		fmt.Sprintf("A margin below %s aborts nothing, because the work always ends with at least that much "+
-			"of the lease left.",
+		fmt.Sprintf("Here the work always ends at least %s before the lease does, so a smaller margin "+
+			"aborts nothing.",
 			seconds(p.Lease-p.Work.Of(p.Lease).Max())),
 		"With a monotonic clock, "+amount(v.Sum("margins_cancelled", "clock", "monotonic"), "write")+
 			" passed the check by mistake.")
@@ -46,7 +46,8 @@ func saysDelay(v *views.View) string {
 	helps := func(i int) bool {
 		return i != validated && v.Number("unlocked_applied", i) != v.Number("unlocked_applied", u)
 	}
-	others := "Neither a check nor a fence stopped any: the client sent in time, and its token was still the highest."
+	others := "The check passed all of these writes, because they were sent in time. " +
+		"Fencing accepted them too, because the store had seen no newer token."
 	if sliceutil.Where(v.Having(), helps) != nil {
 		others = "A check or a fence stopped some of them."
 	}
@@ -77,7 +78,8 @@ func saysDrift(v *views.View) string {
 		"With such a margin, "+amount(absorbed, "write")+" passed the check after the lease had ended.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
 			"so a small margin hardly helps.",
-		fmt.Sprintf("With clock steps and no margin, %s passed the check too late. With a margin of %s, %s did.",
+		fmt.Sprintf("With clock steps and no margin, %s passed the check after the lease had ended. "+
+			"With a margin of %s, the count was %s.",
 			writes(v, "sent_over", steps[0]), marginOf(v, widest), v.Count("sent_over", widest)))
 }
 

@@ -110,15 +110,15 @@ func adviceMore(p *renewal.Preset, a *renewal.Advice) string {
 	more := "the time without a leader"
 	if a.KnowsStale() {
 		checks := sliceutil.Count(a.Options, func(o renewal.Option) bool { return o.InClient })
-		more = frame.Counted(checks-1, "more option")
+		more = frame.Counted(checks-1, "more safeguard")
 	}
 	switch {
 	case a.Proposed == nil:
 		return "--all shows " + more + ", and what the estimate is based on."
 	case usesClientGo(p):
-		return "--all shows " + more + ", and where these settings go in an operator."
+		return "--all shows " + more + ", and how to apply the settings in an operator."
 	}
-	return "--all shows " + more + ", and where these settings go."
+	return "--all shows " + more + ", and how to apply the proposed settings."
 }
 
 // mainOptions returns the leases, the plain check and the fence, in this order.

@@ -20,7 +20,7 @@ var costWordsByFamily = map[string]costWords{
 		substitute:      "accesses_per_entry",
 		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
 		second:          "handover_delay", secondHead: "handover",
-		secondMeans: "Handover is the time to pass the lock on, in message delays, with %s processes.",
+		secondMeans: "Handover is how many message delays it takes to pass the lock (%s processes).",
 		promise:     "fair", promiseRule: mutex.Fairness,
 		promiseMeans: "Fair means that requests are granted in causal (happens-before) order."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},

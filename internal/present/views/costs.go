@@ -23,7 +23,8 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 			figures = append(figures, exact(r.Column))
 		}
 	}
-	var meanings, zeros []string
+	var meanings []string
+	var zeros []protocol.Measure
 	if v.some("violated_pct") {
 		figures = append(figures, figureOf("violated", (*View).violated))
 		meanings = append(meanings, "violated: runs that break a promised rule, out of the runs with a verdict")
@@ -47,7 +48,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		label := strings.ReplaceAll(m.Name, "_", " ") // with its unit, which no cell has
 		if !v.some(m.Name) {
 			if slices.Contains(v.floats[m.Name], 0) {
-				zeros = append(zeros, label)
+				zeros = append(zeros, m)
 			}
 			continue
 		}
@@ -73,8 +74,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	s := v.table(labels, figures)
 	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree."}
 	if zeros != nil {
-		names := textutil.Join(sliceutil.Map(zeros, strconv.Quote), "or")
-		s.Notes = append(s.Notes, "There is no column for "+names+", because the value is 0 in every run.")
+		s.Notes = append(s.Notes, zeroColumnsNote(f, zeros))
 	}
 	if leading != nil {
 		s.Notes = append(s.Notes, "For more columns, use --wide, CSV or JSON.")
@@ -83,6 +83,16 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		s.Legend = strings.Join(meanings, ". ") + "."
 	}
 	return s
+}
+
+// zeroColumnsNote names the measures that the table omits. It also defines a single one, since the legend does not.
+func zeroColumnsNote(f *protocol.Family, zeros []protocol.Measure) string {
+	labels := sliceutil.Map(zeros, func(m protocol.Measure) string { return strings.ReplaceAll(m.Name, "_", " ") })
+	names := textutil.Join(sliceutil.Map(labels, strconv.Quote), "or")
+	if meaning := MeasureLabel(f.Name, zeros[0]); len(zeros) == 1 && meaning != labels[0] {
+		names += " (" + meaning + ")"
+	}
+	return "There is no column for " + names + ", because the value is 0 in every run."
 }
 
 // MeasuresIn returns the measures that have a column. Those that need a knob come first, as in the table.

@@ -48,14 +48,14 @@ const bracketNote = "In brackets: 95 % confidence intervals. " +
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: the write overwrote another client's value that has a higher token."},
-	{"newer_overwritten", `"Newer overwritten" counts writes that overwrote a later holder's value. ` +
-		`If a failover makes the lock service reuse tokens, "work destroyed" misses some of those writes.`},
+	{"newer_overwritten", `"Newer overwritten" counts writes that overwrote a later holder's value, ` +
+		`whatever its token.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: the write overwrote another client's value that has the same token."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
-	{"margins_cancelled", `The column "margins cancelled" counts writes that passed the expiry check only ` +
+	{"margins_cancelled", `"Margins cancelled" counts writes that passed the expiry check only ` +
 		`because the clock was wrong.`},
-	{"sent_over", `The column "sent though over" counts writes that passed the check although the lease was over.`},
+	{"sent_over", `"Sent though over" counts writes that passed the check although the lease was over.`},
 	{"both_held", `"Both held" counts how often two clients believed at once that they held the lock.`},
 }
 
