@@ -96,7 +96,7 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 		all = append(all, staleTable(a))
 		legend = append(legend, "A write is called stale if it reaches the store after another leader has taken over.",
 			`"Writes each" is the number of stale writes each time the lease is lost. A "look" is an expiry check.`,
-			"A fence stops all stale writes only if each new leader saves its token in the store before starting work.")
+			"For the fence to work, each new leader must save its token in the store before it starts work.")
 	}
 	if a.KnowsStepDowns() {
 		all = append(all, stepDownTable(a))
@@ -104,8 +104,9 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 	for _, o := range a.Options {
 		if o.Name == renewal.Gate && a.KnowsStale() {
 			legend = append(legend,
-				"The \"gate\" in the table is a feature proposed for client-go (KEP-6361). It aborts writes once the "+
-					"client notices the lost lease, about 20 ms after a pause ends.")
+				"The \"gate\" in the table is a feature proposed for client-go (KEP-6361). It blocks a client's "+
+					"writes as soon as the client notices that it has lost the lease. "+
+					"A client notices about 20 ms after it wakes from a pause.")
 		}
 		if o.Note != "" {
 			legend = append(legend, textutil.Capitalize(o.Name)+": "+o.Note)

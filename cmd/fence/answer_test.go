@@ -24,7 +24,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
 	for _, once := range []string{"destroyed w2's", "clocks differ by no more than",
-		"5 12:00:40.250 The store applies", "with fencing or",
+		"5 12:00:40.250 The store applies", "used fencing or",
 		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2",
 		"each row names the worker"} {
 		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {
@@ -43,7 +43,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 
 // Who tries a margin wants to see what it does.
 func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
-	for args, want := range map[string]string{"": "margin of at least 3 s", " --margin 2s": "\nmargin 2 s  "} {
+	for args, want := range map[string]string{"": "more than 3 s left", " --margin 2s": "\nmargin 2 s  "} {
 		if out := fence(words("audit ../../docs/incidents.md" + args)...).out; !strings.Contains(out, want) {
 			t.Errorf("%q: want %q in\n%s", args, want, out)
 		}

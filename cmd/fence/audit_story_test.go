@@ -12,7 +12,7 @@ import (
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
 		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).out), " ")
-		wants := []string{"noticed the loss after 4 s", "margin of at least 3 s", "delayed it by 180 ms"}
+		wants := []string{"noticed the loss after 4 s", "more than 3 s left", "only 180 ms before"}
 		if format == "json" {
 			wants = []string{"noticed 4 s after", "unlocked writes is 3 s", "180 ms more at 12:03:07, and A's write 18"}
 		}

@@ -59,7 +59,7 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "8 % of the unlocked writes are not counted, because they fall after the end of the trial. " +
+	const note = "8 % of the unlocked writes are not counted, because the trial ends before they happen. " +
 		"To count them, add --end finish."
 	r := fence("compare", "--lease", "10s", "--trials", "5")
 	mentions(t, r.out, note)

@@ -491,7 +491,7 @@ func TestExplainFindsTheAttempt(t *testing.T) {
 		t.Errorf("three names of one attempt:\n%s\n%s\n%s", byPlace, byName, byClient)
 	}
 	worst := fine(t, "explain", "--seed", "7")
-	if !strings.Contains(worst, "This attempt (C1.4) did the most damage") {
+	if !strings.Contains(worst, "Attempt C1.4 ") || !strings.Contains(worst, "This is the worst attempt") {
 		t.Errorf("got\n%s", worst)
 	}
 	for args, want := range map[string]string{

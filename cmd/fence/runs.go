@@ -174,7 +174,7 @@ func chosen(hold, did string) string {
 	if did == "" {
 		return fmt.Sprintf("Nothing went wrong in this run; %s is the attempt that came closest to the end of its lease.", hold)
 	}
-	return fmt.Sprintf("This attempt (%s) did the most damage in the trial: %s.", hold, did)
+	return fmt.Sprintf("This is the worst attempt in the trial: %s.", did)
 }
 
 func told(a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) string {

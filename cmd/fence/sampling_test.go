@@ -65,10 +65,10 @@ func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(out), "\n")
 	command := words(lines[len(lines)-1])[1:]
 	shown := fine(t, command...)
-	mentions(t, shown, "a write destroys newer work in this trial. This happens", "is a typical example",
+	mentions(t, shown, "a write destroys newer work in this trial. This happens", "is typical of those",
 		"in 10^11 writes (95 % interval: ", "added extra faults", "work_destroyed 1")
 	for _, name := range []string{"lanes", "explain", "schedule"} {
-		mentions(t, rarely(t, name), "is a typical example", "1 trial, seed "+command[len(command)-1]+";")
+		mentions(t, rarely(t, name), "is typical of those", "1 trial, seed "+command[len(command)-1]+";")
 	}
 }
 
@@ -84,7 +84,7 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 			if r.code != exitFine || strings.Contains(r.out, "NaN") {
 				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.code, r.out, r.errors)
 			}
-			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if long pauses and delays are as rare")
+			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if your pause and delay distributions")
 		}
 	}
 }

@@ -183,16 +183,15 @@ func (h *history) sayClosest(c *CloseCall) string {
 	said := fmt.Sprintf(h.pick(
 		"Closest call: %s more at %s, and %s would have destroyed %s, unless the resource checks "+
 			"tokens (%s).",
-		"Closest call (%[5]s): at %[2]s, %[3]s arrived only %[1]s before %[4]s. "+
-			"If the network had delayed it by %[1]s more, it would have destroyed the newer value, "+
-			"unless the store uses fencing."),
+		"The closest call was at %[2]s (%[5]s), when %[3]s arrived only %[1]s before %[4]s. "+
+			"In the opposite order, the older write would have destroyed the newer one. "+
+			"A store with fencing prevents that."),
 		about(c.Delay), h.log.When(c.At), h.named(w), h.named(victim), h.log.Places(c.Event, c.Victim))
 	if g, next := w.grant, victim.grant; g != nil && next != nil && g.Lock == next.Lock && !g.Early && g.Until != forever {
 		if wait := apart(g.Until, h.time(next.GrantSeq)); wait > 0 {
 			said += fmt.Sprintf(h.pick(
 				" A pause that also holds back %s's release must outlast the lease, and takes %s.",
-				" A short pause of %s is less dangerous than a network delay, since a paused client keeps the lock. "+
-					"To destroy the newer value, the pause would have to last %s."),
+				" A pause could reverse the order only if %s paused for at least %s before writing."),
 				g.Holder, about(c.Delay+wait))
 		}
 	}
@@ -329,12 +328,12 @@ func (s *Story) explainDamage(c *Case, harmful []*write) (more []int) {
 	if names := s.protectionsIn(stoppedBy); names != "" {
 		said = fmt.Sprintf(h.pick(
 			"Guards that stop %s: %s.",
-			"You could have stopped %s with %s."), them, names)
+			"To stop %s, you could have used %s."), them, names)
 	}
 	if names := s.protectionsIn(worst.stoppedBy &^ stoppedBy); names != "" && worst.overwrote() {
 		said += fmt.Sprintf(h.pick(
 			" These stop at least %s: %s.",
-			" You could have stopped at least %s with %s."), h.named(worst), names)
+			" To stop at least %s, you could have used %s."), h.named(worst), names)
 	}
 	c.Prevention = slices.Insert(c.Prevention, 0, said)
 	return more
@@ -515,11 +514,11 @@ func (h *history) sayHold(x *hold) string {
 		} else if x.end == none {
 			until = "the log ends"
 		} else if isAssumed(h.log.Events[x.end]) {
-			until = "its last row at " + h.when(x.end)
+			until = h.pick("its last row at ", "its last log entry at ") + h.when(x.end)
 		}
 		said += fmt.Sprintf(h.pick(
 			" %s went on without a lease for %s, until %s.",
-			" Without a lease, %s kept working for %s, until %s."),
+			" After losing its lease, %s kept working for %s, until %s."),
 			who, since(min(gap.To, h.acted(x).To)), until)
 	}
 	said += h.sayNoticed(x)

@@ -233,7 +233,7 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 		"costs %s of %s",
 		"would abort %s of %s"), frame.Grouped(m.Cost), frame.Counted(good, "good write"))
 	if m.Cost == 0 {
-		cost = h.pick("costs no good write", "would not have aborted any of the on-time writes")
+		cost = h.pick("costs no good write", "would still have allowed every write that arrived in time")
 	}
 	if m.Helps && m.Margin == 0 && isPlain(h.log) {
 		return fmt.Sprintf("An expiry check with no margin would have prevented the %s. It %s.", m.Against, cost)
@@ -241,8 +241,8 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 	if m.Helps {
 		return fmt.Sprintf(h.pick(
 			"The smallest margin against %s is %s, checked before each write; it %s.",
-			"With an expiry check in the client, you could have avoided the %s. "+
-				"The check needs a margin of at least %s. It %s."),
+			"An expiry check with a safety margin would have prevented the %s. "+
+				"The client should write only if its lease has more than %s left. That margin %s."),
 			m.Against, exactly(m.Margin), cost)
 	}
 	looked := worst.looked

@@ -291,7 +291,7 @@ func (q inquiry) silent() bool {
 		!slices.ContainsFunc(q.lines, func(e trace.Event) bool { return isFailure(e) && e.At <= q.At }):
 		q.Because = fmt.Sprintf(q.pick(
 			"%s logged no failed request while its lease ran out, as it would have if it had tried to renew.",
-			"%s apparently never tried to renew its lease: a failed attempt would be in its log."),
+			"%s apparently did not try to renew in time: it logged no failed renewal while its lease was running out."),
 			a.Host)
 		isUnmeasured = true
 	default:

@@ -44,7 +44,7 @@ func (a *Advice) verdictOnCounted() string {
 			"but the recording may be incomplete."
 	case lost.Estimate == 0 && !enough:
 		return fmt.Sprintf("The recording cannot say whether the lease holds: a longer recording is needed. "+
-			"Nothing recorded would have ended the lease, but it could still be lost as often as %s "+
+			"The lease survives every recorded fault. It could still be lost as often as %s "+
 			"(95 %% confidence).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
@@ -163,14 +163,15 @@ func (a *Advice) unproven() string {
 	if a.pauses.records != nil && a.outages.records == nil && a.Lease.Work.IsZero() {
 		survived = "every recorded pause"
 		if len(a.pauses.records) == 1 { // of several recordings, the shortest may decide
-			recorded = "has only " + Span(a.Over)
+			recorded = "covers only " + Span(a.Over)
 		}
 	}
 	if !a.tooShort() {
 		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."
 	}
-	return fmt.Sprintf("%s. To show that they meet the target, you need %s without a loss, and the recording %s.",
-		survived, ratetext.Years(3/a.Target), recorded)
+	return fmt.Sprintf("%s. But the recording %s. "+
+		"If the settings also survive a recording of %s, they meet your target.",
+		survived, recorded, ratetext.Years(3/a.Target))
 }
 
 func (a *Advice) whyNoSettings() string {
@@ -225,26 +226,27 @@ func (a *Advice) Sentence() string {
 	case now.Estimate == 0:
 		return a.withoutLongPauses()
 	}
-	text := fmt.Sprintf("You need a fence, unless a stale write about every %s is harmless",
+	// The rates count incidents. Each can have many stale writes.
+	text := fmt.Sprintf("You need a fence, unless stale writes are harmless. They happen about every %s",
 		ratetext.Years(1/now.Estimate))
 	if a.Options[0].Least == 0 {
 		text = fmt.Sprintf("You may need a fence: the recording does not show whether stale writes never happen "+
 			"or happen about every %s", ratetext.Years(1/now.Estimate))
 	}
 	if now.High > 1.05*now.Estimate {
-		text += fmt.Sprintf(". At worst, expect one every %s (%s)", ratetext.Years(1/now.High),
+		text += fmt.Sprintf(". At worst, they happen every %s (%s)", ratetext.Years(1/now.High),
 			ratetext.Often(now.High))
 	}
 	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
-		text += fmt.Sprintf(". With an expiry check before each write, expect one about every %s",
+		text += fmt.Sprintf(". With an expiry check before each write, they happen about every %s",
 			ratetext.Years(1/look.Estimate))
 		if look.High > 1.05*look.Estimate {
-			text += ", at worst every " + ratetext.Years(1/look.High)
+			text += " (at worst, every " + ratetext.Years(1/look.High) + ")"
 		}
 	}
 	if a.pauses.records == nil && a.Options[2].Stale.High == 0 {
-		return text + ". An expiry check with a safety margin stops all these stale writes. That result ignores " +
-			"pauses. " + onlyAFence
+		return text + ". If the holder never pauses, an expiry check with a safety margin stops all stale writes. " +
+			onlyAFence
 	}
 	return text + ". " + onlyAFence
 }
@@ -256,14 +258,14 @@ func (a *Advice) withoutLongPauses() string {
 	case years < 30./365:
 		more = " To show a rate below once a month, record 3 months without such a pause. Once a year takes 3 years."
 	case years < 1:
-		more = " To show a rate below once a year, record 3 years without such a pause."
+		more = " If you record 3 years and still see no such pause, that bound falls to once a year."
 	}
 	opening := "This recording cannot show whether a lease of " + Span(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}
 	return fmt.Sprintf("%s. No pause reached %s in %s. "+
-		"A stale write could still happen as often as every %s.%s",
+		"Stale writes could still happen as often as every %s.%s",
 		opening, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
 }
 

@@ -26,12 +26,12 @@ func ExampleAdvise() {
 	}
 	fmt.Println(a.Sentence())
 	// Output:
-	// 4 pauses in 90 days, the longest 22 s. This lease can be lost by pauses of 13 s or longer. The recording has 2 such pauses, and all estimates are based on them.
+	// 4 pauses in 90 days, the longest 22 s. The lease is at risk from pauses of 13 s or longer. The recording has 2 such pauses, and all estimates are based on them.
 	// as it is                     5.5 times a year (0.48 to 24)
 	// look before each write       0.22 times a year (0.019 to 0.97)
 	// look, with a margin of 5 s   0.22 times a year (0.019 to 0.97)
 	// gate in the client           0.22 times a year (0.019 to 0.97)
 	// lease of 30 s                0 times a year (0 to 12)
 	// fence at the store           0 times a year (0 to 0)
-	// You need a fence, unless a stale write about every 66 days is harmless. At worst, expect one every 15 days (24 times a year). With an expiry check before each write, expect one about every 4.5 years, at worst every 12 months. If the holder pauses between a check and its write, only a fence at the store stops the write.
+	// You need a fence, unless stale writes are harmless. They happen about every 66 days. At worst, they happen every 15 days (24 times a year). With an expiry check before each write, they happen about every 4.5 years (at worst, every 12 months). If the holder pauses between a check and its write, only a fence at the store stops the write.
 }

@@ -159,13 +159,17 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 // Processes that were never stopped are a recording too.
 func TestAdviceWithoutAnyPause(t *testing.T) {
 	a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Name: "a.log", Recorded: 90 * 24 * time.Hour}))
-	if err != nil || !strings.HasPrefix(a.Summary(), "No pause in 90 days. This lease can be lost by pauses of 13 s or longer.") {
+	const summary = "No pause in 90 days. The lease is at risk from pauses of 13 s or longer."
+	if err != nil || !strings.HasPrefix(a.Summary(), summary) {
 		t.Fatalf("got %v, %v", a, err)
 	}
 	if _, err := a.ByLength(); err != nil {
 		t.Error(err)
 	}
-	for days, want := range map[time.Duration]string{90: "every 30 days. To show a rate below once a year, record 3 years without such a pause.", 4 * 365: "every 16 months."} {
+	for days, want := range map[time.Duration]string{
+		90:      "every 30 days. If you record 3 years and still see no such pause, that bound falls to once a year.",
+		4 * 365: "every 16 months.",
+	} {
 		a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Recorded: days * 24 * time.Hour}))
 		if err != nil || !strings.HasSuffix(a.Sentence(), want) {
 			t.Errorf("after %d days: got %v, %v, want %q", days, a.Sentence(), err, want)

@@ -134,7 +134,7 @@ func laterPresets() []Preset {
 		Note: "Celery never extends the visibility timeout. " +
 			"Queues that Celery creates get a timeout of 30 min; other SQS queues default to 30 s. " +
 			"Set --section to the time from receiving a task to finishing it. " +
-			"Include the time that it waits for a free process or for its scheduled start (eta). " +
+			"Include any time that the task waits in the worker, such as for its scheduled start (eta). " +
 			"Without --section, Fence assumes tasks of 1 min.",
 		Token: "Celery provides no fencing token. Make the task safe to run twice, or create your own token. " +
 			"To create one, increment a counter in your store when the task starts, and send it with every write.",

@@ -196,7 +196,7 @@ func TestNoSentenceIsSurerThanItsInterval(t *testing.T) {
 	s[0].Over = 90 * 24 * time.Hour
 	a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: s})
 	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year",
-		"expect one every 24 days",
+		"they happen every 24 days",
 		"every 380 years")
 }
 
@@ -234,8 +234,8 @@ func TestProposalIsTheShortest(t *testing.T) {
 }
 
 func TestProposalFromAShortRecording(t *testing.T) {
-	const unproven = " survive every recorded pause. To show that they meet the target, you need 6 years " +
-		"without a loss, and the recording has only 12 months.\n"
+	const unproven = " survive every recorded pause. But the recording covers only 12 months. " +
+		"If the settings also survive a recording of 6 years, they meet your target.\n"
 	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
 		31 * second: "The proposed settings" + unproven +
 			"--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {

@@ -111,7 +111,7 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	if len(c.lost) == 0 {
 		return fmt.Sprintf(" These %s add no loss.", noun)
 	}
-	text := fmt.Sprintf(" This lease can be lost by %s of %s or longer", noun, Span(c.lost.least()))
+	text := fmt.Sprintf(" The lease is at risk from %s of %s or longer", noun, Span(c.lost.least()))
 	if c == &t.pauses && t.losses(&t.work).estimate() > 0 {
 		return " Any of them can carry a section over the end of its lease."
 	}
@@ -221,7 +221,7 @@ func (a *Advice) remarks() (all []string) {
 	if r, is := a.Lease.recordedWork(); a.work.records != nil &&
 		(is && r.Recorded == 0 || !is && a.today.losses(&a.today.work).estimate() > 0) {
 		all = append(all, "workers are assumed to be busy all year. If they are not, pass a file of job durations to "+
-			"--section. Give the period that the file covers in a line such as \"# recorded: 720h\"")
+			"--section. Add a line that says how much time the file covers, such as \"# recorded: 720h\"")
 	}
 	return all
 }

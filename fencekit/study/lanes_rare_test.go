@@ -17,7 +17,7 @@ func TestLanesOfRareSamplingGiveTheRate(t *testing.T) {
 		row := swept.Where("posture", posture)
 		seed := uint64(frame.Must(frame.Cell[int64](row.f, "work_destroyed_seed", 0)))
 		figure := row.Lanes(seed).wrapped
-		for _, want := range []string{"newer work in this trial.", "is a typical example", rate, "of rare sampling"} {
+		for _, want := range []string{"newer work in this trial.", "is typical of those", rate, "of rare sampling"} {
 			if !strings.Contains(figure.Caption, want) {
 				t.Errorf("%s: want %q in %s", posture, want, figure.Caption)
 			}

@@ -18,8 +18,8 @@ func TestInWrites(t *testing.T) {
 func TestOnlyTheExampleOfAFirmRateIsTypical(t *testing.T) {
 	firm := Rate{PerWrite: Limits{3e-11, 2e-11, 4e-11}, PerYear: Limits{5e-4, 4e-4, 6e-4}}
 	rough := Rate{PerWrite: Limits{math.NaN(), 0, 4e-11}, PerYear: Limits{math.NaN(), 0, 1e-3}}
-	const typical = "This happens once in 2,000 years, or 3 times in 10^11 writes (95 % interval: 2 to 4). " +
-		"The trial shown is a typical example."
+	const typical = "This happens once in 2,000 years. That is 3 times in 10^11 writes (95 % interval: 2 to 4). " +
+		"The trial shown is typical of those in which it happens."
 	if got := rarity(firm, true); got != typical {
 		t.Errorf("got %q, want %q", got, typical)
 	}

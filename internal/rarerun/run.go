@@ -206,10 +206,10 @@ func rarity(r Rate, chosen bool) string {
 			"whether this one is typical.", inWrites(ratetext.RoundUp(r.PerWrite.High)),
 			ratetext.OftenAtMost(r.PerYear.High))
 	}
-	often := fmt.Sprintf("This happens %s, or %s.", ratetext.Often(r.PerYear.Estimate),
+	often := fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
 		inWritesWithLimits(r.PerWrite))
 	if chosen {
-		return often + " The trial shown is a typical example."
+		return often + " The trial shown is typical of those in which it happens."
 	}
 	return fmt.Sprintf("%s This trial may not be typical, but seed %d is.", often, r.Seed)
 }

@@ -129,13 +129,13 @@ func (h *Log) waterfallNotes(all []*spantree.Span, contradictions []string) (not
 	switch late = sliceutil.Distinct(late); len(late) {
 	case 0:
 	case 1:
-		notes = append(notes, document.Sentences(late[0]+" may have kept running after its caller returned.")...)
+		notes = append(notes, document.Sentences(late[0]+" may have ended later than its parent span.")...)
 	default:
 		names := views.Few(late, 2)
 		if len(late) <= 3 {
 			names = textutil.Join(late, "and")
 		}
-		notes = append(notes, document.Sentences(names+" may have kept running after their callers returned.")...)
+		notes = append(notes, document.Sentences(names+" may have ended later than their parent spans.")...)
 	}
 	if len(moved(all)) == 0 {
 		others = slices.Concat(contradictions, others)

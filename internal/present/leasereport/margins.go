@@ -14,7 +14,7 @@ import (
 func saysPauses(v *views.View) string {
 	const none, small = 0, 1
 	last := v.Rows() - 1
-	return paragraph("A check detects a pause that came before it, but not one between the check and the send.",
+	return paragraph("An expiry check cannot help if the client pauses between the check and the write.",
 		"Without a margin, "+appliedAndDestroyed(v, none),
 		fmt.Sprintf("A write normally arrives within %s of the check. So with a margin of %[1]s, a write is "+
 			"late only if the client pauses after the check.", marginOf(v, small)),
@@ -31,12 +31,12 @@ func saysSteps(v *views.View) string {
 	return paragraph(
 		fmt.Sprintf("Clock steps alone caused %s, whatever the margin. In these trials, %s destroyed newer work.",
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
-		"But a backward step can fool the check into passing a write that the margin should stop.",
+		"But if its clock steps back, a client overestimates the time left on its lease.",
+		"A write can then pass the check by mistake.",
 		fmt.Sprintf("With a margin of 500 ms, %s passed by mistake.", fooled(500)),
 		fmt.Sprintf("With a margin of 100 ms, %s passed by mistake.", fooled(100)),
-		fmt.Sprintf("Here the work always ends at least %s before the lease does, so a smaller margin "+
-			"aborts nothing.",
-			seconds(p.Lease-p.Work.Of(p.Lease).Max())),
+		fmt.Sprintf("That margin never stops a write, because every client finishes with at least %d ms to spare.",
+			(p.Lease-p.Work.Of(p.Lease).Max()).Milliseconds()),
 		"With a monotonic clock, "+amount(v.Sum("margins_cancelled", "clock", "monotonic"), "write")+
 			" passed the check by mistake.")
 }
@@ -54,7 +54,7 @@ func saysDelay(v *views.View) string {
 	return paragraph("A write that is sent in time can still arrive after its lease has ended.",
 		"With network delay alone and no protection, "+appliedAndDestroyed(v, u), others,
 		"With validation at the lock service, "+appliedAndDestroyed(v, validated),
-		fmt.Sprintf("An unlocked write does not always mean two holders: a lease can end with nobody waiting. "+
+		fmt.Sprintf("A write counts as unlocked even if no other client has taken the lock yet. "+
 			"In %s, two clients both believed that they held the lock.",
 			amount(v.Number("both_held", u), "case")))
 }
@@ -73,8 +73,9 @@ func saysDrift(v *views.View) string {
 	steps := v.Having("drift_ppm", 0)
 	widest := steps[len(steps)-1]
 	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
-		"Without a margin, that happened to "+textutil.Join(slow, "and")+".",
-		"The remedy is a margin that is larger than the clock's error over one lease.",
+		"Drift is given in parts per million: at 10,000 ppm, a clock is 1 % slow.",
+		"Without a margin, the check missed "+textutil.Join(slow, "and")+".",
+		"To prevent this, make the margin longer than the time that the clock loses during one lease.",
 		"With such a margin, "+amount(absorbed, "write")+" passed the check after the lease had ended.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
 			"so a small margin hardly helps.",
@@ -109,14 +110,14 @@ func (r *Report) saysPublished(v *views.View) string {
 	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
 	return paragraph("This report reruns the experiments of the essay “Fence”.",
-		"The essay contradicts itself: it says that each fault alone causes damage, "+
-			"but also that clock steps alone cause none.",
+		"In one place, the essay says that every kind of fault causes damage.",
+		"In another, it says that clock steps cause none.",
 		fmt.Sprintf("Here, clock steps alone led to %s, and %s destroyed newer work.",
 			amount(sources.Sum("unlocked_applied", "sources", "steps"), "unlocked write"),
 			amount(sources.Sum("work_destroyed", "sources", "steps"), "write")),
 		"For network delay alone, the essay reports 20 races, in which two clients held the lock at once.",
 		"It also says that 48 trials had a race, which is impossible with only 20 races.",
-		"We assume that it means 48 trials with an unlocked write.",
+		"The essay probably means that 48 trials had an unlocked write.",
 		fmt.Sprintf("We counted %s, and %s with an unlocked write.", amount(delay.Number("both_held", u), "race"),
 			amount(delay.Number("trials_unlocked_applied", u), "trial")),
 		"At the widest margin, the essay finds no destroyed work.",

@@ -55,7 +55,8 @@ func marginOf(v *views.View, row int) string {
 func saysCompare(v *views.View) string {
 	u, c, f := v.Find("posture", "unprotected"), v.Find("posture", "check"), v.Find("posture", "fencing")
 	return paragraph(
-		"All three postures faced the same faults. An unlocked write is one that arrives after its lease has ended.",
+		"A posture is a way to protect the store. All three postures faced the same faults.",
+		"An unlocked write is one that arrives after its lease has ended.",
 		"With no protection, "+appliedAndDestroyed(v, u),
 		"With an expiry check, "+appliedAndDestroyed(v, c),
 		fmt.Sprintf("The check aborted %s, which is %s %% of all.", writes(v, "aborted", c), v.Plain("abort_pct", c)),
@@ -92,6 +93,9 @@ func refusedLive(v *views.View, row int) string {
 	if v.Number("refused", row) == 0 {
 		return ""
 	}
+	if v.Number("refused_live", row) == 0 {
+		return "It refused only writes whose lease had expired."
+	}
 	return "Of these, " + v.Count("refused_live", row) + " still had a valid lease."
 }
 
@@ -109,10 +113,10 @@ func saysSources(v *views.View) string {
 	if harmless != nil {
 		others = "There was no unlocked write in the trials " + textutil.Join(harmless, "or") + "."
 	}
-	return paragraph("Each fault was first run without protection.",
+	return paragraph("We tested each kind of fault separately, starting with no protection.",
 		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),
 		"With network delay alone, "+appliedAndDestroyed(v, row("delay")), others,
-		fmt.Sprintf("Against pauses, an expiry check aborted %s %% of the writes and let %s through.",
+		fmt.Sprintf("With pauses alone, an expiry check aborted %s %% of the writes and let %s through.",
 			v.Plain("abort_pct", check), amount(v.Number("unlocked_applied", check), "unlocked write")))
 }
 
@@ -126,7 +130,7 @@ func saysLeases(v *views.View) string {
 			"margin of 2 s.", amount(none, "write"), views.Some(wide))
 	}
 	return paragraph("The larger a margin is relative to the lease, the more writes it aborts.",
-		fmt.Sprintf("A margin of 1 s aborted %s %% of the writes with a lease of 2 s, and %s %% with a lease of 10 s.",
+		fmt.Sprintf("With a 2 s lease, a 1 s margin aborted %s %% of the writes. With a 10 s lease, it aborted %s %%.",
 			v.Plain("abort_pct", row(2000, 1000)), v.Plain("abort_pct", row(10_000, 1000))), damage)
 }
 
@@ -139,11 +143,12 @@ func saysFailover(v *views.View) string {
 		return fmt.Sprintf("let %s overwrite newer work. It also refused %s whose lease still had time left.",
 			writes(v, "newer_overwritten", row), writes(v, "refused_live", row))
 	}
-	return paragraph("After a lossy failover, the lock service grants the same tokens again.",
+	return paragraph("In a lossy failover, the lock service forgets its latest tokens, and grants them again.",
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
 		"When the service replicated its tokens by consensus, fencing "+effects("consensus", "fencing"),
-		`The column "work destroyed" compares tokens, so it misses some damage when tokens repeat.`,
-		`The column "newer overwritten" counts all of it.`)
+		`After a lossy failover, the column "work destroyed" misses some of the damage.`,
+		"It assumes that a later holder always has a higher token.",
+		`Read the column "newer overwritten" instead.`)
 }
 
 func saysStrict(v *views.View) string {
@@ -160,7 +165,7 @@ func saysControl(v *views.View) string {
 		verdict = "The postures did not face the same races: there were " + amount(differ, "difference") + "."
 	}
 	return paragraph(
-		fmt.Sprintf("We reran %s trials with each posture, to check that a posture does not change who gets the lock.",
+		fmt.Sprintf("To check that the comparison is fair, we reran %s trials with each posture.",
 			v.Plain("trials", 0)), verdict,
 		fmt.Sprintf("The trials had %s in which two clients believed that they held the lock.",
 			amount(v.Number("both_held", 0), "race")))
@@ -173,7 +178,7 @@ func saysScopes(v *views.View) string {
 	return paragraph("Here each client reads the value when it gets the lock, and later writes it back.",
 		fmt.Sprintf("The store lost %s with no protection, and %s with an expiry check.",
 			lost("writes", "unprotected"), lost("writes", "check")),
-		"With the writes fenced but not the reads, the store lost "+lost("writes", "fencing")+".",
+		"When only writes were fenced, the store lost "+lost("writes", "fencing")+".",
 		"An old holder's write can arrive just after the new holder has read the value.",
 		"The new holder then overwrites that write without having seen it.",
 		fmt.Sprintf("With both reads and writes fenced, the store lost %s. "+

@@ -175,10 +175,11 @@ func (r *Report) claims(ctx context.Context) error {
 	f, err := claims.Frame(results)
 	says := fmt.Sprintf("%s. Each claim compares a number in the essay with ours. "+
 		"Numbers that involve no randomness must match exactly. "+
-		"If chance is involved, the essay's number must lie within our 99.9 %% prediction interval. "+
+		"For a random result, we compute the range in which 99.9 %% of reruns should fall. "+
+		"The essay's number must lie in that range. "+
 		"As a regression test, we also repeat each experiment 12 times and compare the average with a stored value. "+
-		"The test passes if they are within six standard errors of each other. "+
-		"The column \"ours\" shows a single repetition, not the average.",
+		"The average must be within six standard errors of that value. "+
+		"The table shows our result from the first of the 12 repetitions.",
 		textutil.Capitalize(claims.Summary(results)))
 	t, from := views.Claims(results), views.Origin{Seed: &r.opt.Seed} // each claim has its own parameters
 	r.add("claims", claimsTitle, says, from, f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program)), t)

@@ -38,7 +38,8 @@ func (r *Report) summary(ctx context.Context) error {
 		with := "With " + phraseOf(v, i)
 		if hourly := v.Number("work_destroyed_per_hour", i); hourly == 0 {
 			rates = append(rates,
-				fmt.Sprintf("%s, no write destroyed newer work. The true rate could still be up to %s an hour "+
+				fmt.Sprintf("%s, no write destroyed newer work. "+
+					"From these trials alone, the rate of such writes is at most %s an hour "+
 					"(95 %% confidence).",
 					with,
 					views.Short(v.Number("work_destroyed_per_hour_high", i))))
@@ -100,7 +101,8 @@ func (r *Report) assumptions() *document.Table {
 // assumes names the assumptions that decide most.
 func (r *Report) assumes() string {
 	p := &r.base
-	pauses := fmt.Sprintf("%s %% of the attempts are paused, for %s", views.Short(math.Round(1000*p.PauseP)/10),
+	pauses := fmt.Sprintf("the client pauses in %s %% of its attempts. A pause lasts %s",
+		views.Short(math.Round(1000*p.PauseP)/10),
 		extent(p.Pause))
 	if p.PauseRate > 0 {
 		pauses = fmt.Sprintf("a client is paused %s times per second of running time, for %s", views.Short(p.PauseRate),

@@ -159,8 +159,8 @@ func (t costTable) troubles() string {
 	var sentences []string
 	for _, trouble := range [][2]string{
 		{"violated_pct", "Some runs of %s violate a promised rule."},
-		{"hung_runs", "Runs of %s that hung are not counted."},
-		{"unfinished_runs", "Runs of %s that did not finish are not counted."},
+		{"hung_runs", "The figures for %s exclude runs that hung."},
+		{"unfinished_runs", "The figures for %s exclude runs that did not finish."},
 	} {
 		if !t.has(trouble[0]) {
 			continue

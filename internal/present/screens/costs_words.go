@@ -20,8 +20,9 @@ var costWordsByFamily = map[string]costWords{
 		substitute:      "accesses_per_entry",
 		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
 		second:          "handover_delay", secondHead: "handover",
-		secondMeans: "Handover is how many message delays it takes to pass the lock (%s processes).",
-		promise:     "fair", promiseRule: mutex.Fairness,
+		secondMeans: "Handover is the time to pass the lock to the next process. " +
+			"It is measured in message delays, with %s processes.",
+		promise: "fair", promiseRule: mutex.Fairness,
 		promiseMeans: "Fair means that requests are granted in causal (happens-before) order."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},
 	"multicast":    {answer: "one multicast costs %s messages"},
@@ -39,7 +40,7 @@ var costWordsByFamily = map[string]costWords{
 }
 
 // leadWords replaces the words of locks for a long-running leader.
-var leadWords = costWords{answer: "a takeover after a crash takes %s s"}
+var leadWords = costWords{answer: "replacing a crashed leader takes %s s"}
 
 // leadHeads has short headings for the measures of a long-running leader.
 var leadHeads = map[string]string{"leaderless_pct": "no\nleader, %", "lost_per_hour": "leases\nlost/h",

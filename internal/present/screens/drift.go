@@ -44,11 +44,11 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	if slices.ContainsFunc(t.with(sentOver, t.Having()), func(i int) bool { return ppm(i) > 0 }) {
 		fast = "Fast clocks let some pass too."
 	}
-	b := &document.Brief{More: "--all shows the fast clocks, and how many writes each margin aborts.",
+	b := &document.Brief{More: "--all adds results for clocks that run fast, and the number of aborted writes.",
 		Body: []document.Block{listing, document.Glossary(
 			"The table counts writes that pass the expiry check after the lease has ended.",
-			"To stop them, make the margin larger than the clock's error over one lease.",
-			sentence("at %s ppm, that error is %s for a %s lease%s.", papertable.Whole(slowest),
+			"To stop them, the margin must exceed the time that the clock loses during a lease.",
+			sentence("at %s ppm, a clock loses %s during a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)

@@ -27,7 +27,7 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 	if len(s.Changes) > 1 {
 		b.More = fmt.Sprintf("--all shows all %d changes of leader. For HTML, add -o incident.html.", len(s.Changes))
 	} else if len(s.Hosts) == 1 {
-		b.More = "--all shows the full report, with the limits of these logs."
+		b.More = "--all shows the full report, including what these logs cannot tell you."
 	}
 	fitAudit(b, func(r auditRoom) []document.Block {
 		advice := remedies(digest.Advice, r.remedies)

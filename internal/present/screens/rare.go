@@ -32,7 +32,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 			Body: t.rareRates(answer, setup.Axes)}
 	}
 	doubts := document.Prose{document.Doubt("Assumed:",
-		"one lock; long pauses and delays are as rare as your parameters say.")}
+		"there is one lock, and your pause and delay distributions are accurate.")}
 	if recorded := tails.Recorded(params...); recorded != nil {
 		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
 			textutil.Join(recorded, "and")+` longer than any recorded, except in rates with "at most". `+
@@ -40,7 +40,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 	}
 	b.Body = append(b.Body, doubts)
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
-	b.More = "--all adds rates per write, and a command that draws an example of the damage."
+	b.More = "--all adds rates per write, and shows how to plot an example."
 	return b
 }
 

@@ -88,11 +88,11 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 // zeroColumnsNote names the measures that the table omits. It also defines a single one, since the legend does not.
 func zeroColumnsNote(f *protocol.Family, zeros []protocol.Measure) string {
 	labels := sliceutil.Map(zeros, func(m protocol.Measure) string { return strings.ReplaceAll(m.Name, "_", " ") })
-	names := textutil.Join(sliceutil.Map(labels, strconv.Quote), "or")
+	names := textutil.Join(sliceutil.Map(labels, strconv.Quote), "and")
 	if meaning := MeasureLabel(f.Name, zeros[0]); len(zeros) == 1 && meaning != labels[0] {
 		names += " (" + meaning + ")"
 	}
-	return "There is no column for " + names + ", because the value is 0 in every run."
+	return "The table omits any column that is 0 in every run: " + names + "."
 }
 
 // MeasuresIn returns the measures that have a column. Those that need a knob come first, as in the table.

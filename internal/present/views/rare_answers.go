@@ -175,8 +175,9 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	if slices.Min(trials) < 2 {
 		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
-	return advice + "The rates are for one lock. To catch rare damage in " + runs +
-		", the simulation added extra pauses and delays. The rates are corrected for this. " +
+	return advice + "The rates are for one lock. " +
+		"The simulation added extra pauses and delays, so that rare damage shows up in " + runs + ". " +
+		"The rates are corrected for this. " +
 		tails.Caveat("The rates hold", params...)
 }
 

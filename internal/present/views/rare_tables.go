@@ -17,8 +17,8 @@ import (
 
 // This file has the tables of rare sampling. They show rates and no totals.
 
-const weightedNote = "In brackets: 95 % confidence intervals. \"At most\" marks an upper bound, for events that " +
-	"were too rare to estimate."
+const weightedNote = "In brackets: 95 % confidence intervals. " +
+	"If an event is too rare to estimate, the table gives only an upper bound."
 
 const (
 	leastDecimal = 0.001 // smaller numbers are written with an exponent

@@ -42,16 +42,16 @@ var scores = []figure{
 }
 
 const bracketNote = "In brackets: 95 % confidence intervals. " +
-	"A count of 0 may be luck: the true average could be up to 3."
+	"For a count of 0, the interval is 0 to 3."
 
 // terms are what the columns' names mean that do not say it themselves, in the order of the columns.
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
-	{"work_destroyed", "Work destroyed: the write overwrote another client's value that has a higher token."},
-	{"newer_overwritten", `"Newer overwritten" counts writes that overwrote a later holder's value, ` +
-		`whatever its token.`},
+	{"work_destroyed", "Work destroyed: a client with an older token overwrote the work of one with a newer token."},
+	{"newer_overwritten", `"Newer overwritten" counts writes that overwrote the work of a client ` +
+		`that got the lock later.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
-	{"same_token", "Same-token overwrites: the write overwrote another client's value that has the same token."},
+	{"same_token", "Same-token overwrites: two clients had the same token, and one overwrote the other's work."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
 	{"margins_cancelled", `"Margins cancelled" counts writes that passed the expiry check only ` +
 		`because the clock was wrong.`},
