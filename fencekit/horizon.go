@@ -196,7 +196,7 @@ func (b bias) describe(several bool) string {
 	} else if several {
 		about = "up to about"
 	}
-	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s, because the trial ends before they happen",
+	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s, because each trial stops at a time limit",
 		textutil.Capitalize(about), max(0, 100*size), what, where)
 }
 

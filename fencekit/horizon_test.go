@@ -270,7 +270,7 @@ func TestReplacedStagesFinishOrWarn(t *testing.T) {
 	}{
 		"Serve":             {longPause, lease.Parts{Serve: lease.Serve}, want, ""},
 		"Draw":              {"lease=10s", lease.Parts{Draw: longerPauses}, want, ""},
-		"Serve that cannot": {longPause, lease.Parts{Serve: stopsAtHorizon}, 0, "of the trial; use a longer horizon"},
+		"Serve that cannot": {longPause, lease.Parts{Serve: stopsAtHorizon}, 0, "time limit; use a longer horizon"},
 		"although asked to": {longPause + "end=finish", lease.Parts{Serve: stopsAtHorizon}, 0, "100 % of the"},
 	} {
 		e, checks := withSettings(t, c.settings)

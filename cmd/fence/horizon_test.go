@@ -59,7 +59,7 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "8 % of the unlocked writes are not counted, because the trial ends before they happen. " +
+	const note = "8 % of the unlocked writes are not counted, because each trial stops at a time limit. " +
 		"To count them, add --end finish."
 	r := fence("compare", "--lease", "10s", "--trials", "5")
 	mentions(t, r.out, note)
@@ -95,7 +95,7 @@ func TestRunsThatShowNothingSaySo(t *testing.T) {
 func TestGridShowsTheDamageOfALossyFailover(t *testing.T) {
 	r := fence(words("grid --vary lease=3s,5s --failover lossy --postures fencing --heat none")...)
 	out := strings.ReplaceAll(r.out, "\n", " ")
-	if !strings.Contains(out, "Same-token overwrites:") || !strings.Contains(out, `"Newer overwritten" counts`) {
+	if !strings.Contains(out, "Same-token overwrites:") || !strings.Contains(out, "Newer overwritten:") {
 		t.Errorf("got\n%s", r.out)
 	}
 }

@@ -258,7 +258,7 @@ func TestParagraphsAboutMargins(t *testing.T) {
 			cell(t, rows["drift"], "drift_ppm=-1000 margin_ms=0", "sent_over"),
 			cell(t, rows["drift"], "drift_ppm=-200 margin_ms=0", "sent_over")),
 		"With such a margin, no write passed", "With a monotonic clock, no write passed the check",
-		fmt.Sprintf("margin of 500 ms, %v writes passed by mistake",
+		fmt.Sprintf("margin of 500 ms, %v writes passed although",
 			cell(t, rows["steps"], "clock=wall margin_ms=500", "margins_cancelled")),
 		fmt.Sprintf("counted %v races, and %v trials with", cell(t, rows["delay"], "posture=check", "both_held"),
 			cell(t, rows["delay"], "posture=check", "trials_unlocked_applied")),

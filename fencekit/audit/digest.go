@@ -167,7 +167,7 @@ func (s *Story) fencingAdvice(w *write) string {
 	if w.stoppedBy&(1<<fence) == 0 || w.stoppedBy&asItHappened != 0 || !w.hasToken || s.Guards[fence].Note != "" {
 		return ""
 	}
-	cost := "accepted every good write"
+	cost := "accepted every write with a valid lease"
 	if n := s.Guards[fence].RefusedGood; n > 0 {
 		cost = "also " + frame.Counted(n, "good write")
 	}

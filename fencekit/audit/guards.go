@@ -241,7 +241,7 @@ func (h *history) sayMargin(m Margin, worst *write, good int64, enough bool) str
 	if m.Helps {
 		return fmt.Sprintf(h.pick(
 			"The smallest margin against %s is %s, checked before each write; it %s.",
-			"An expiry check with a safety margin would have prevented the %s. "+
+			"An expiry check with a safety margin would have prevented this damage (%s). "+
 				"The client should write only if its lease has more than %s left. That margin %s."),
 			m.Against, exactly(m.Margin), cost)
 	}

@@ -170,7 +170,7 @@ func (a *Advice) unproven() string {
 		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."
 	}
 	return fmt.Sprintf("%s. But the recording %s. "+
-		"If the settings also survive a recording of %s, they meet your target.",
+		"To confirm your target, you need %s with no lost lease.",
 		survived, recorded, ratetext.Years(3/a.Target))
 }
 

@@ -235,7 +235,7 @@ func TestProposalIsTheShortest(t *testing.T) {
 
 func TestProposalFromAShortRecording(t *testing.T) {
 	const unproven = " survive every recorded pause. But the recording covers only 12 months. " +
-		"If the settings also survive a recording of 6 years, they meet your target.\n"
+		"To confirm your target, you need 6 years with no lost lease.\n"
 	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
 		31 * second: "The proposed settings" + unproven +
 			"--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {

@@ -313,5 +313,5 @@ var sqs = &system{
 	paste: one("broker_transport_options = {'visibility_timeout': LEASE}\n"+
 		"# An existing queue keeps its old timeout, so also set VisibilityTimeout=LEASE", inSeconds),
 	destination: "This goes into Celery's configuration.",
-	unseen:      "SQS can also deliver a message twice, even before its visibility timeout expires.",
+	unseen:      "SQS can also deliver a message twice before it times out.",
 }

@@ -19,7 +19,7 @@ func (s *Solution) Steps() []string {
 		sender := x.net.Edges[c].From
 		return fmt.Sprintf("The token on %s is spurious. A node sends tokens (snapshot markers) only "+
 			"when it saves its state. "+
-			"%s has not saved its state: it did not start the snapshot, "+
+			"%s cannot have saved its state yet: it did not start the snapshot, "+
 			"and no token has reached it on %s. That token is removed.", x.channel(c), x.name(sender), textutil.Join(sliceutil.Map(x.into(sender), x.channel), "or"))
 	})
 	if steps == nil {
@@ -32,7 +32,8 @@ func (s *Solution) Steps() []string {
 	if len(s.Outcomes) == 1 {
 		return append(steps, fmt.Sprintf("There is 1 outcome, so no assumption is needed. It adds up to %d.", total))
 	}
-	assumption := "The table shows one outcome. It assumes that tokens spread from the initiator by the shortest paths"
+	assumption := "The table shows one outcome. " +
+		"It assumes that each node gets its first token by the shortest path"
 	if s.races != nil {
 		assumption += ". It also assumes that the messages on " + textutil.Join(sliceutil.Map(s.races, x.channel),
 			"and") + " arrive after the receiving node has saved its state"

@@ -18,9 +18,9 @@ func ExampleExercise_Solve() {
 	s, _ := x.Solve()
 	fmt.Print(s)
 	// Output:
-	// The token on D→F is spurious. A node sends tokens (snapshot markers) only when it saves its state. D has not saved its state: it did not start the snapshot, and no token has reached it on C→D. That token is removed.
+	// The token on D→F is spurious. A node sends tokens (snapshot markers) only when it saves its state. D cannot have saved its state yet: it did not start the snapshot, and no token has reached it on C→D. That token is removed.
 	// There are 21 outcomes, depending on the order of arrivals. In each, the saved values and the values in transit add up to the same total, 87.
-	// The table shows one outcome. It assumes that tokens spread from the initiator by the shortest paths. It also assumes that the messages on D→F and F→C arrive after the receiving node has saved its state.
+	// The table shows one outcome. It assumes that each node gets its first token by the shortest path. It also assumes that the messages on D→F and F→C arrive after the receiving node has saved its state.
 	//
 	// A 2  C→A={5}, E→A={2}
 	// B 1  A→B={}, D→B={4,5}

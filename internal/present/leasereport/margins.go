@@ -16,8 +16,8 @@ func saysPauses(v *views.View) string {
 	last := v.Rows() - 1
 	return paragraph("An expiry check cannot help if the client pauses between the check and the write.",
 		"Without a margin, "+appliedAndDestroyed(v, none),
-		fmt.Sprintf("A write normally arrives within %s of the check. So with a margin of %[1]s, a write is "+
-			"late only if the client pauses after the check.", marginOf(v, small)),
+		fmt.Sprintf("A write normally arrives within %s of the check. So with a margin of %[1]s, it arrives "+
+			"before the lease ends, unless the client pauses.", marginOf(v, small)),
 		"With a margin of "+marginOf(v, small)+", "+appliedAndDestroyed(v, small),
 		fmt.Sprintf("A margin of %s aborted %s %% of the writes, and let %s through.", marginOf(v, last),
 			v.Plain("abort_pct", last), amount(v.Number("unlocked_applied", last), "unlocked write")))
@@ -33,7 +33,7 @@ func saysSteps(v *views.View) string {
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
 		"But if its clock steps back, a client overestimates the time left on its lease.",
 		"A write can then pass the check by mistake.",
-		fmt.Sprintf("With a margin of 500 ms, %s passed by mistake.", fooled(500)),
+		fmt.Sprintf("With a margin of 500 ms, %s passed although less than 500 ms were left.", fooled(500)),
 		fmt.Sprintf("With a margin of 100 ms, %s passed by mistake.", fooled(100)),
 		fmt.Sprintf("That margin never stops a write, because every client finishes with at least %d ms to spare.",
 			(p.Lease-p.Work.Of(p.Lease).Max()).Milliseconds()),
@@ -74,7 +74,7 @@ func saysDrift(v *views.View) string {
 	widest := steps[len(steps)-1]
 	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
 		"Drift is given in parts per million: at 10,000 ppm, a clock is 1 % slow.",
-		"Without a margin, the check missed "+textutil.Join(slow, "and")+".",
+		"Without a margin, the check wrongly passed "+textutil.Join(slow, "and")+".",
 		"To prevent this, make the margin longer than the time that the clock loses during one lease.",
 		"With such a margin, "+amount(absorbed, "write")+" passed the check after the lease had ended.",
 		"A fast clock is safe, because the client just aborts earlier. A clock step can be of any size, "+
@@ -116,7 +116,7 @@ func (r *Report) saysPublished(v *views.View) string {
 			amount(sources.Sum("unlocked_applied", "sources", "steps"), "unlocked write"),
 			amount(sources.Sum("work_destroyed", "sources", "steps"), "write")),
 		"For network delay alone, the essay reports 20 races, in which two clients held the lock at once.",
-		"It also says that 48 trials had a race, which is impossible with only 20 races.",
+		"It also says that 48 trials had a race. Both cannot be true: that would take at least 48 races.",
 		"The essay probably means that 48 trials had an unlocked write.",
 		fmt.Sprintf("We counted %s, and %s with an unlocked write.", amount(delay.Number("both_held", u), "race"),
 			amount(delay.Number("trials_unlocked_applied", u), "trial")),

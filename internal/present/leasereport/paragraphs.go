@@ -147,7 +147,7 @@ func saysFailover(v *views.View) string {
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
 		"When the service replicated its tokens by consensus, fencing "+effects("consensus", "fencing"),
 		`After a lossy failover, the column "work destroyed" misses some of the damage.`,
-		"It assumes that a later holder always has a higher token.",
+		"That column uses tokens to decide which work is newer.",
 		`Read the column "newer overwritten" instead.`)
 }
 

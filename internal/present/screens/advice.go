@@ -36,8 +36,8 @@ func Advice(p *renewal.Preset, a *renewal.Advice) *document.Brief {
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
 	b.Body = []document.Block{doubts, settings, optionListing(a), slices.Concat(limits, remarks)}
 	if !b.Fits() && len(remarks) > 0 {
-		limits = append(limits, document.Doubt("Check:", "--all shows "+frame.Counted(len(remarks), "note")+
-			" on how the input was read."))
+		limits = append(limits, document.Doubt("Note:", "--all shows "+frame.Counted(len(remarks), "note")+
+			" about your input."))
 		b.Body[3] = limits
 	}
 	if b.Fits() {

@@ -20,9 +20,8 @@ var costWordsByFamily = map[string]costWords{
 		substitute:      "accesses_per_entry",
 		substituteMeans: "%s sends no messages. Its numbers count accesses to shared registers.",
 		second:          "handover_delay", secondHead: "handover",
-		secondMeans: "Handover is the time to pass the lock to the next process. " +
-			"It is measured in message delays, with %s processes.",
-		promise: "fair", promiseRule: mutex.Fairness,
+		secondMeans: "With %s processes, handover is the time to pass the lock on, in message delays.",
+		promise:     "fair", promiseRule: mutex.Fairness,
 		promiseMeans: "Fair means that requests are granted in causal (happens-before) order."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},
 	"multicast":    {answer: "one multicast costs %s messages"},

@@ -47,7 +47,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	b := &document.Brief{More: "--all adds results for clocks that run fast, and the number of aborted writes.",
 		Body: []document.Block{listing, document.Glossary(
 			"The table counts writes that pass the expiry check after the lease has ended.",
-			"To stop them, the margin must exceed the time that the clock loses during a lease.",
+			"To stop them, the margin must exceed the time that the clock loses in a lease.",
 			sentence("at %s ppm, a clock loses %s during a %s lease%s.", papertable.Whole(slowest),
 				length(time.Duration(float64(term)*slowest/1e6)), length(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}

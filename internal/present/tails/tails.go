@@ -21,7 +21,7 @@ const (
 // Caveat returns the sentences that qualify a result for some parameters. subject begins them, as "The rate holds"
 // does.
 func Caveat(subject string, params ...*lease.Params) string {
-	text := subject + " only if your pause and delay distributions are accurate, even for extreme values."
+	text := subject + " only if your pause and delay distributions have accurate tails."
 	var notes []string
 	for _, p := range params {
 		for _, note := range Notes(p) {

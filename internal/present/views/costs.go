@@ -85,14 +85,10 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	return s
 }
 
-// zeroColumnsNote names the measures that the table omits. It also defines a single one, since the legend does not.
+// zeroColumnsNote lists the measures that the table omits. It describes them, since the legend does not.
 func zeroColumnsNote(f *protocol.Family, zeros []protocol.Measure) string {
-	labels := sliceutil.Map(zeros, func(m protocol.Measure) string { return strings.ReplaceAll(m.Name, "_", " ") })
-	names := textutil.Join(sliceutil.Map(labels, strconv.Quote), "and")
-	if meaning := MeasureLabel(f.Name, zeros[0]); len(zeros) == 1 && meaning != labels[0] {
-		names += " (" + meaning + ")"
-	}
-	return "The table omits any column that is 0 in every run: " + names + "."
+	meanings := sliceutil.Map(zeros, func(m protocol.Measure) string { return MeasureLabel(f.Name, m) })
+	return "The table omits measures that are 0 in every run: " + strings.Join(meanings, "; ") + "."
 }
 
 // MeasuresIn returns the measures that have a column. Those that need a knob come first, as in the table.

@@ -39,7 +39,7 @@ var measureLabels = map[string]string{
 	"wasted_ops_per_commit":  "reads and writes wasted by aborts, per commit",
 	"waits_per_commit":       "how often a transaction has to wait, per commit",
 	"messages_per_commit":    "messages per commit",
-	"deadlocks_per_commit":   "deadlocks resolved within one server, per commit",
+	"deadlocks_per_commit":   "deadlocks per commit, not counting those that span servers",
 	"timeouts_per_commit":    "transactions aborted by a lock timeout, per commit",
 	"cascades_per_commit":    "cascading aborts per commit",
 	"in_doubt_ms":            "longest time that a site waits for the decision after voting yes",
@@ -49,6 +49,9 @@ var measureLabels = map[string]string{
 	"entry_delay":            "message delays from a request to the entry, without competition",
 	"leaderless_pct":         "percentage of the time with no active leader",
 	"takeover_s":             "seconds from the crash of a leader until a new leader starts work",
+	"lost_per_hour":          "leases lost per hour by a running leader",
+	"overlap_s_per_hour":     "seconds per hour with two leaders",
+	"stale_per_hour":         "writes per hour by a replaced leader",
 	"renewals_per_hour":      "successful renewals of the lease per hour",
 	"unresolved":             "cases that a person must resolve",
 }

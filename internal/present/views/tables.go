@@ -48,8 +48,8 @@ const bracketNote = "In brackets: 95 % confidence intervals. " +
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: a client with an older token overwrote the work of one with a newer token."},
-	{"newer_overwritten", `"Newer overwritten" counts writes that overwrote the work of a client ` +
-		`that got the lock later.`},
+	{"newer_overwritten", `Newer overwritten: an earlier holder overwrote a later holder's work. ` +
+		`This count stays correct even if a failover reuses tokens.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: two clients had the same token, and one overwrote the other's work."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
