@@ -137,6 +137,7 @@ func laterPresets() []Preset {
 			"Include any time that the task waits in the worker, such as for its scheduled start (eta). " +
 			"Without --section, Fence assumes tasks of 1 min.",
 		Token: "Celery provides no fencing token. Make the task safe to run twice, or create your own token. " +
-			"To create one, increment a counter in your store when the task starts, and send it with every write.",
+			"To create one, increment a counter in your store when the task starts. " +
+			"Keep the number that the increment returns, and send that same number with every write.",
 	}}
 }
