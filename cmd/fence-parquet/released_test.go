@@ -3,6 +3,7 @@ package main
 import (
 	"flag"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"fence/fencekit/frame"
@@ -29,4 +30,17 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		same(t, form, want, func() (frame.Frame, error) { return frame.ReadFile(out) })
 	}
 	fine(t, "--version")
+}
+
+// TestReleasedRolesOpenWhole reads files of 0.4.0, the first release that stores the roles of columns.
+func TestReleasedRolesOpenWhole(t *testing.T) {
+	want := frame.Must(frame.ReadFile("../../fencekit/study/testdata/released/0.4.0/versus.csv")) // their source
+	for _, form := range []string{"parquet", "arrow"} {
+		out := filepath.Join(t.TempDir(), "out.csv")
+		fine(t, "testdata/released/roles."+form, out)
+		got := frame.Must(frame.ReadFile(out))
+		if !frame.Equal(got, want) || !slices.Equal(got.Schema().Columns, want.Schema().Columns) {
+			t.Errorf("%s: got\n%v%v\nwant\n%v%v", form, got, got.Schema(), want, want.Schema())
+		}
+	}
 }

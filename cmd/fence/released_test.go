@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/lint/released"
+	"fence/internal/signature"
 	"fence/internal/testenv"
 	"fence/internal/worksheet"
 )
@@ -206,6 +207,10 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"compare --params params.json --print-params", "params.yaml"},
 		{"causality messages.log -f json", "causality.json"},
 		{"snapshot solve exercise.yaml -f csv", "exercise.csv"},
+		{"compare --params 0.4.0/params.yaml --print-params", "0.4.0/params.yaml"},
+		{"compare --params 0.4.0/params.json --print-params", "0.4.0/params.yaml"},
+		{"lanes --schedule 0.4.0/finish.json -f log", "0.4.0/finish.log"},
+		{"lanes --schedule 0.4.0/rare.json -f log", "0.4.0/rare.log"},
 	} {
 		got, want := fine(t, append(words(c.args), "--quiet")...), stored(t, c.want)
 		if strings.HasSuffix(c.want, "log") || strings.HasSuffix(c.want, "ndjson") { // whose first line has the command
@@ -226,7 +231,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 func TestReleasedLogsOpenWhole(t *testing.T) {
 	t.Chdir("testdata/released")
 	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log",
-		"application.ndjson", "election.log", "election.ndjson"}
+		"application.ndjson", "election.log", "election.ndjson",
+		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
@@ -331,9 +337,11 @@ func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 		{"zookeeper", losses + "zookeeper-sigstop", `"holder silent"`},
 		{"shedlock", shedlock, `"nightly"`},
 	} {
-		r := fence("audit", c.logs, "--patterns", "testdata/released/patterns-0.3.0/"+c.patterns+".yaml", "-f", "json")
-		if r.code == exitBadInput || !strings.Contains(r.out, c.want) {
-			t.Errorf("%s.yaml: exit code %d, want %s in\n%s%s", c.patterns, r.code, c.want, r.out, r.errors)
+		for _, file := range samples(t, "patterns-*/"+c.patterns+".yaml") {
+			r := fence("audit", c.logs, "--patterns", file, "-f", "json")
+			if r.code == exitBadInput || !strings.Contains(r.out, c.want) {
+				t.Errorf("%s: exit code %d, want %s in\n%s%s", file, r.code, c.want, r.out, r.errors)
+			}
 		}
 	}
 }
@@ -347,6 +355,16 @@ func TestReleasedReportsAreNotLogs(t *testing.T) {
 		put(t, filepath.Join(folder, filepath.Base(name)), stored(t, name))
 		if r := fence("audit", folder); !strings.Contains(r.out+r.errors, "skipped as Fence's own output") {
 			t.Errorf("%s was not skipped:\n%s%s", name, r.out, r.errors)
+		}
+	}
+}
+
+// The wording of a report can also identify it, so TestReleasedReportsAreNotLogs would miss a change to the marker.
+func TestReleasedMarkersAreIntact(t *testing.T) {
+	for _, name := range samples(t, "reports-0.4.0/*") {
+		text := stored(t, name)
+		if _, intact := signature.FindMarker([]byte(text), int64(len(text))); !intact {
+			t.Errorf("%s has no intact marker", name)
 		}
 	}
 }

@@ -14,25 +14,61 @@ import (
 // The files in testdata/released were written by Fence 0.3.0, and are never written anew. Each .meta.json file records
 // the call of its sweep. least.csv is versus.csv after Least("margin", "work_destroyed_per_trial<=0.05"), and the .gob
 // files hold the same two tables.
+//
+// The folder 0.4.0 is from that release. Its tables have every kind and key of a column's role, and every key of the
+// record of a sweep. Each .gob file holds the table of the .csv file with the same name.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json
 // file must have everything that the old one has.
 func TestReleasedTablesOpenWhole(t *testing.T) {
 	for _, name := range []string{"versus.csv", "postures.json", "precision.csv", "trials.csv", "metric.csv",
-		"family.csv", "least.csv"} {
+		"family.csv", "least.csv", "0.4.0/versus.csv", "0.4.0/least.csv", "0.4.0/rare.csv", "0.4.0/weighted.csv",
+		"0.4.0/trials.csv", "0.4.0/unequal.csv", "0.4.0/family.csv"} {
 		checkSavedAs(t, Read(filepath.Join(releasedFolder, name)), name)
 	}
 }
 
 func TestReleasedGobsOpenWhole(t *testing.T) {
-	for _, name := range []string{"versus", "least"} {
-		var table Table
-		data := frame.Must(os.ReadFile(filepath.Join(releasedFolder, name+".gob")))
-		if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&table); err != nil {
-			t.Fatalf("%s.gob: %v", name, err)
+	for _, name := range []string{"versus", "least", "0.4.0/versus", "0.4.0/trials", "0.4.0/unequal", "0.4.0/family"} {
+		checkSavedAs(t, releasedGob(t, name), name+".csv")
+	}
+}
+
+func releasedGob(t *testing.T, name string) (table Table) {
+	t.Helper()
+	data := frame.Must(os.ReadFile(filepath.Join(releasedFolder, name+".gob")))
+	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&table); err != nil {
+		t.Fatalf("%s.gob: %v", name, err)
+	}
+	return table
+}
+
+// A gob also holds what Lanes needs to repeat a run: the arguments, the input files and the rule at the horizon.
+func TestReleasedGobsRepeatTheirRuns(t *testing.T) {
+	table := releasedGob(t, "0.4.0/versus")
+	t.Chdir(filepath.Join(releasedFolder, "0.4.0"))
+	params := string(row(table, 3).log(1).Header.Params)
+	wantAll(t, "the last row", params, `"lease":"5s"`, `"margin":"1.66`, `"end":"finish"`)
+}
+
+// A kind that has been renamed would still be read and saved, but would lose its meaning.
+func TestReleasedRolesKeepTheirKinds(t *testing.T) {
+	for _, c := range []struct {
+		file, column string
+		want         frame.RoleKind
+	}{
+		{"versus", "lease_ms", frame.RoleParameter}, {"versus", "work_destroyed", frame.RoleTotal},
+		{"versus", "abort_pct", frame.RoleShare}, {"versus", "work_destroyed_diff", frame.RoleDifference},
+		{"rare", "work_destroyed_per_year", frame.RoleRate}, {"least", "verdict", frame.RoleFound},
+		{"trials", "seed", frame.RoleSeed}, {"trials", "sent", frame.RoleSample},
+		{"weighted", "weight", frame.RoleWeight}, {"weighted", "work_destroyed", frame.RoleWeighted},
+		{"family", "takeover_s", frame.RoleEstimate},
+	} {
+		f := frame.Must(frame.ReadFile(filepath.Join(releasedFolder, "0.4.0", c.file+".csv")))
+		if got := frame.Must(f.Column(c.column)).Role().Kind; got != c.want {
+			t.Errorf("%s.csv, %s: got the role %q, want %q", c.file, c.column, got, c.want)
 		}
-		checkSavedAs(t, table, name+".csv")
 	}
 }
 
@@ -40,7 +76,7 @@ func TestReleasedGobsOpenWhole(t *testing.T) {
 func checkSavedAs(t *testing.T, table Table, name string) {
 	t.Helper()
 	released := filepath.Join(releasedFolder, name)
-	again := filepath.Join(t.TempDir(), name)
+	again := filepath.Join(t.TempDir(), filepath.Base(name))
 	table.Save(again)
 	if got, want := frame.Must(os.ReadFile(again)), frame.Must(os.ReadFile(released)); !bytes.Equal(got, want) {
 		t.Errorf("%s, saved again: got\n%s\nwant\n%s", name, got, want)

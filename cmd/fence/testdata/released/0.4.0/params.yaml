@@ -1,0 +1,27 @@
+# Parameters of the lease model; a line left out means the published value.
+clients: 3 # clients that compete for the lock
+lease: 3s # how long the lock service keeps a lease that is not released
+horizon: 20s # end of a run; attempts that end later are not counted
+margin: 300ms # safety margin of the expiry check: a client sends a write only if it believes that more than this is left of its lease
+think: 'uniform(250ms,17.5s)' # time between a client's release and its next request
+work: 'uniform(0.13,0.95)' # running time of the critical section; without units, a share of the lease
+gap: 25ms # running time from the expiry check to the send
+writes: 1 # writes per hold of the lock
+pause-p: 0.29 # probability that an attempt has one pause
+pause-rate: 0 # pauses per second of running time; above 0 it replaces pause-p
+pause: 'pareto(500ms,2.5)' # how long a pause lasts
+wire-off: 5ms # network delay of a write while the delay source is off
+wire: 'weibull(20ms,0.5)' # network delay of a write while the delay source is on
+step: 'uniform(150ms,2.5s)' # size of a backward clock step
+step-every: exp(18s) # time between two steps of one clock
+drift: 200 # drift of the clients' clocks in ppm while the drift source is on; positive is fast
+sources: all # which faults happen
+failover: none # what a failover does to the token counter of the lock service
+failover-every: exp(20s) # time between two failovers
+failover-loses: 1-2 # how many tokens a lossy failover loses
+release: token # what a release must match to free the lock
+early-release: false # a client that aborts a write releases the lock at once
+clock: wall # the clock with which clients measure their leases
+rmw: false # every hold reads when the lock is granted, and overwrites what it read
+fence: writes # with rmw, the operations that a fence checks
+end: finish # what happens to the holds in progress at the horizon
