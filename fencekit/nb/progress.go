@@ -12,8 +12,14 @@ import (
 // every is the shortest time between two updates of a progress.
 const every = 100 * time.Millisecond
 
+// progressDelay is how long work must last before it gets a progress bar.
+const progressDelay = time.Second
+
 // Progress returns a function that displays a progress bar with the given label. Assign it to the Progress field of an
 // experiment. The function may be called from any goroutine.
+//
+// The bar appears one second after the first call, and is removed when done reaches total. So quick work shows no bar,
+// and interrupted work keeps it.
 //
 // The bar is updated in place at most ten times a second. A pending update is displayed at the latest by the next call
 // to Show or Say, or when Must or Check stops the cell. Nothing is displayed outside a notebook, or inside the draw
@@ -22,7 +28,7 @@ func Progress(label string) func(done, total int) {
 	if _, ok := out.(*folder); ok || drawing.Load() {
 		return func(int, int) {}
 	}
-	p := &progress{label: label, id: "progress_" + gonbui.UniqueId(), now: time.Now}
+	p := &progress{label: label, id: "progress_" + gonbui.UniqueId(), now: time.Now, after: time.AfterFunc}
 	running.Lock()
 	running.all = append(running.all, p)
 	running.Unlock()
@@ -48,8 +54,9 @@ func flush() {
 type progress struct {
 	label, id   string
 	now         func() time.Time
+	after       func(time.Duration, func()) *time.Timer
 	mu          sync.Mutex
-	begun, last time.Time
+	begun, last time.Time // the first call and the latest display; zero if there was none
 	done, total int
 	pending     bool // told and not shown
 }
@@ -57,12 +64,17 @@ type progress struct {
 func (p *progress) tell(done, total int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if done >= total {
+		p.remove()
+		return
+	}
 	now := p.now()
 	if p.begun.IsZero() {
 		p.begun = now
+		p.after(progressDelay, p.flush) // the next call may come much later
 	}
 	p.done, p.total, p.pending = done, total, true
-	if done >= total || now.Sub(p.last) >= every {
+	if now.Sub(p.last) >= every {
 		p.show(now)
 	}
 }
@@ -75,15 +87,32 @@ func (p *progress) flush() {
 	}
 }
 
-// show shows the state. The time left is of work under way: the last state, which is stored, is the same every time.
+// remove empties the bar, since Jupyter cannot delete a single output, and resets p for further work.
+func (p *progress) remove() {
+	if !p.last.IsZero() {
+		p.display("", "")
+	}
+	p.begun, p.last = time.Time{}, time.Time{}
+	p.pending = false
+}
+
+// show displays the state, unless the work has only just begun.
 func (p *progress) show(now time.Time) {
+	elapsed := now.Sub(p.begun)
+	if elapsed < progressDelay {
+		return
+	}
 	p.last, p.pending = now, false
 	text := fmt.Sprintf("%s: %d of %d", p.label, p.done, p.total)
-	if elapsed := now.Sub(p.begun); p.done > 0 && p.done < p.total && elapsed > 0 {
+	if p.done > 0 {
 		left := time.Duration(float64(elapsed) / float64(p.done) * float64(p.total-p.done))
 		text += fmt.Sprintf(", %v left", left.Round(100*time.Millisecond))
 	}
 	page := fmt.Sprintf("<progress value=\"%d\" max=\"%d\"></progress> %s", p.done, p.total, html.EscapeString(text))
+	p.display(text, page)
+}
+
+func (p *progress) display(text, page string) {
 	// An update that fails is not worth a cell: what follows it fails too, and says so.
 	_ = out.display(bundle{data: map[string]any{plainText: text, htmlText: page}}, p.id)
 }

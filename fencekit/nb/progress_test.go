@@ -6,17 +6,51 @@ import (
 	"time"
 )
 
+// manualProgress returns a progress whose clock is *now and whose timer never fires.
+func manualProgress(now *time.Time) *progress {
+	return &progress{label: "trials", id: "p", now: func() time.Time { return *now },
+		after: func(time.Duration, func()) *time.Timer { return nil }}
+}
+
+func TestProgressAppearsOnlyForSlowWork(t *testing.T) {
+	f := &fake{}
+	at(t, f)
+	now := time.Unix(0, 0)
+	p := manualProgress(&now)
+	var fire func()
+	p.after = func(_ time.Duration, call func()) *time.Timer {
+		fire = call
+		return nil
+	}
+	p.tell(0, 2)
+	now = now.Add(progressDelay / 2)
+	p.tell(1, 2)
+	p.flush()
+	p.tell(2, 2)
+	now = now.Add(progressDelay)
+	fire()
+	p.tell(0, 3)
+	if len(f.shown) != 0 {
+		t.Fatalf("quick work shows %v", f.shown)
+	}
+	now = now.Add(progressDelay)
+	fire()
+	if len(f.shown) != 1 || f.last() != "trials: 0 of 3" {
+		t.Errorf("a slow first step shows %v, want one bar", f.shown)
+	}
+}
+
 func TestProgressIsToldTenTimesASecondAtMost(t *testing.T) {
 	f := &fake{}
 	at(t, f)
 	now := time.Unix(0, 0)
-	p := &progress{label: "trials", id: "p", now: func() time.Time { return now }}
+	p := manualProgress(&now)
 	const total = 5000
 	for done := 1; done < total; done++ {
 		now = now.Add(time.Millisecond)
 		p.tell(done, total)
 	}
-	if most := int(total*time.Millisecond/every) + 1; len(f.shown) > most || len(f.shown) < most-2 {
+	if most := int((total*time.Millisecond-progressDelay)/every) + 1; len(f.shown) > most || len(f.shown) < most-2 {
 		t.Errorf("%d updates in 5 s, want about %d and no more", len(f.shown), most)
 	}
 	for _, id := range f.ids {
@@ -32,8 +66,8 @@ func TestProgressIsToldTenTimesASecondAtMost(t *testing.T) {
 		t.Errorf("after an interruption the last state is %q", text)
 	}
 	p.tell(total, total)
-	if text := f.last(); text != "trials: 5000 of 5000" {
-		t.Errorf("the last state is %q: it has to be the same every time", text)
+	if text := f.last(); text != "" {
+		t.Errorf("the last state is %q, want the bar removed", text)
 	}
 	before := len(f.shown)
 	p.flush()
@@ -49,6 +83,11 @@ func TestProgressIsFlushedBeforeWhatFollows(t *testing.T) {
 	at(t, f)
 	t.Cleanup(func() { running.all = nil })
 	tell := Progress("trials")
+	now := time.Unix(0, 0)
+	p, manual := running.all[len(running.all)-1], manualProgress(&now)
+	p.now, p.after = manual.now, manual.after
+	tell(0, 10)
+	now = now.Add(progressDelay)
 	tell(1, 10)
 	tell(2, 10) // too soon to be shown
 	Say("after")

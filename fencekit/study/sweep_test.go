@@ -182,15 +182,19 @@ func TestACachedSweepShowsNoProgress(t *testing.T) {
 	ownCache(t)
 	defer func(original func(string) func(int, int)) { showProgress = original }(showProgress)
 	bars := 0
+	var calls [][2]int
 	showProgress = func(string) func(done, total int) {
 		bars++
-		return func(int, int) {}
+		return func(done, total int) { calls = append(calls, [2]int{done, total}) }
 	}
 	for _, run := range []string{"computed", "cached"} {
-		SweepFamily(&election.Family, "algorithm=bully", "n=2", fmt.Sprint("runs=", longRuns))
+		SweepFamily(&election.Family, "algorithm=bully", "n=2", "runs=2")
 		if bars != 1 {
 			t.Errorf("after the %s sweep there are %d progress bars, want 1", run, bars)
 		}
+	}
+	if calls[0] != [2]int{0, 2} || calls[len(calls)-1] != [2]int{2, 2} {
+		t.Errorf("got the progress %v, want it to go from 0 of 2 to 2 of 2", calls)
 	}
 }
 
@@ -199,7 +203,7 @@ func TestWhatIsNotKept(t *testing.T) {
 	some := frame.Must(frame.New(frame.Ints("trials", []int64{1})))
 	sweep := func(f frame.Frame, err error) int {
 		compute := func(func(int, int)) (frame.Frame, error) { return f, err }
-		return swept(sweepcache.For("a"), "trials", true, compute).Rows()
+		return swept(sweepcache.For("a"), "trials", 1, compute).Rows()
 	}
 	sliding := func(f frame.Frame) int {
 		slider.Drawing.Store(true)
@@ -250,7 +254,7 @@ func TestMistakesInOptionsComeFirstWithOnePrefix(t *testing.T) {
 		}
 	}
 	broken := func(func(int, int)) (frame.Frame, error) { return frame.Frame{}, errors.New("broken") }
-	if got := mistake(func() { swept(sweepcache.For(), "trials", false, broken) }); got != "study: broken" {
+	if got := mistake(func() { swept(sweepcache.For(), "trials", 1, broken) }); got != "study: broken" {
 		t.Errorf("an error that is not an interrupt: got %q", got)
 	}
 }
