@@ -154,3 +154,15 @@ func TestNothingIgnoresTheWeights(t *testing.T) {
 		t.Errorf("the mean of the weighted counts is %g", got)
 	}
 }
+
+func TestUnitsDoNotDependOnTheSampling(t *testing.T) {
+	plain, rare := Sweep("trials=20"), Sweep("trials=20", "sampling=rare")
+	for _, name := range rare.f.Columns() {
+		if !plain.has(name) && !strings.Contains(name, "_per_") {
+			continue
+		}
+		if got, want := plain.Select(name).column(name).Meta.Unit, rare.column(name).Meta.Unit; got != want {
+			t.Errorf("%s: the unit is %q in plain trials, and %q in weighted ones", name, got, want)
+		}
+	}
+}

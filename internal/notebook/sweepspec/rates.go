@@ -146,13 +146,22 @@ func withRate(f frame.Frame, counter, suffix string, rate [][]float64) frame.Fra
 		meaning = " in a year of 8,766 hours, for one lock"
 	}
 	meanings := []string{counter + meaning, "lower limit of " + name, "upper limit of " + name}
+	unit := unitOf(counter) + strings.ReplaceAll(suffix, "_", " ")
 	for i, end := range []string{"", "_low", "_high"} {
-		meta := frame.Meta{Unit: "events" + strings.ReplaceAll(suffix, "_", " "), Meaning: meanings[i],
-			Method: "another rate of the table, converted"}
+		meta := frame.Meta{Unit: unit, Meaning: meanings[i], Method: "another rate of the table, converted"}
 		role := frame.Role{Kind: frame.RoleRate, Level: fencekit.Level, Limit: i > 0}
 		f = frame.Must(f.With(frame.Floats(name+end, rate[i]).WithMeta(meta).WithRole(role)))
 	}
 	return f
+}
+
+// unitOf returns the unit of a counter, such as "writes". The table itself may no longer have the counter's column.
+func unitOf(counter string) string {
+	columns := fencekit.Columns()
+	if row := slices.Index(frame.Must(frame.Col[string](columns, "column")), counter); row >= 0 {
+		return frame.Must(frame.Col[string](columns, "unit"))[row]
+	}
+	return "events"
 }
 
 // notWeighted returns an error if a word names a column that only plain trials have, and the columns are those of
