@@ -173,7 +173,9 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 func (b *bundle) addPage(v Byter, text, page []byte) error {
 	if r, ok := v.(interface{ Remarks() []string }); ok { // what was assumed when a frame was read
 		for _, remark := range r.Remarks() {
-			text, page = fmt.Appendln(text, remark), fmt.Appendf(page, "<p>%s</p>\n", html.EscapeString(remark))
+			text = fmt.Appendln(text, remark)
+			// Small italics set a remark apart from the notebook's own text.
+			page = fmt.Appendf(page, "<p><small><i>%s</i></small></p>\n", html.EscapeString(remark))
 		}
 	}
 	b.data[plainText], b.data[htmlText] = string(text), string(page)
