@@ -286,3 +286,28 @@ func TestSettingsOfLanes(t *testing.T) {
 		}
 	}
 }
+
+func TestLanesCallNoHolderUnawareThatHasNoticed(t *testing.T) {
+	for notice, unaware := range map[string]bool{
+		"7000 | A | notices-loss | lock=L": false,
+		"7000 | A | notices-loss":          false,
+		"7000 | A | notices-loss | lock=M": true,
+		"7000 | B | notices-loss | lock=L": true,
+		"9000 | A | notices-loss | lock=L": true, // it stops at once
+	} {
+		log := timeline(`
+0 | svc | grant | lock=L to=A token=1 until=2000
+0 | A | begin | lock=L token=1
+3000 | svc | grant | lock=L to=B token=2 until=10000
+3000 | B | begin | lock=L token=2
+` + notice + `
+9000 | A | end | lock=L token=1
+9500 | B | end | lock=L token=2
+`)
+		figure := frame.Must(laneFigure(log, nil, nil))
+		words := figure.Title + "\n" + wordsIn(t, figure)
+		if strings.Contains(words, "unaware") != unaware || strings.Contains(words, "think") != unaware {
+			t.Errorf("%s: want unaware = %v, got the labels\n%s", notice, unaware, words)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -239,6 +240,12 @@ func (b *leaseBuilder) beliefs() {
 				to = leaseBegins(b.leaseAt(held, s.To, leaseBegins))
 			}
 			switch {
+			case b.noticedBefore(x, s.To):
+				add(to, b.looks.leaseless)
+				if b.w.meets(place{s.From, noEvent}, to) {
+					b.looks.race.wordings = knowingRace
+					b.found.noticed = true
+				}
 			case ended.Holder == "":
 				add(to, b.looks.leaseless)
 			case ended.Early || b.wasReleased(ended) || b.assumed(ended.EndSeq):
@@ -253,6 +260,19 @@ func (b *leaseBuilder) beliefs() {
 		b.bars[begun].capped[0] = true
 		b.bars[len(b.bars)-1].capped[1] = !x.Open
 	}
+}
+
+// noticedBefore reports whether a holder has noticed the loss of its lease before an instant. It may work on after
+// that, but no label may then call it unaware.
+func (b *leaseBuilder) noticedBefore(x *trace.Belief, t time.Duration) bool {
+	events := b.w.log.Events
+	for i := x.Seq + 1; i < len(events) && events[i].At < t; i++ {
+		e := &events[i]
+		if e.Kind == "notices-loss" && e.Actor == x.Actor && cmp.Or(e.First("lock"), x.Lock) == x.Lock {
+			return true
+		}
+	}
+	return false
 }
 
 // leaseAt returns the lease whose edge is at an instant. If there is none, it returns an empty lease at that instant.

@@ -16,6 +16,7 @@ type findings struct {
 	refusedInTime, abortedInTime, applied int
 	races, possibleRaces                  int
 	believers                             string         // how many clients are in a race: "two", or "up to four"
+	noticed                               bool           // a holder works on after it has noticed its loss
 	regranted                             []*trace.Lease // the leases whose token another client had before
 	sentence                              string         // describes the last late write
 }
@@ -112,6 +113,9 @@ func (f *findings) writes() string {
 	}
 	switch {
 	case f.races > 0:
+		if f.noticed {
+			return textutil.Capitalize(f.believers) + " clients act as holders; " + writes + inTime
+		}
 		return textutil.Capitalize(f.believers) + " clients think they hold the lock; " + writes + inTime
 	case f.possibleRaces > 0:
 		return "Two clients may think they hold the lock; " + writes + inTime

@@ -99,6 +99,9 @@ func (k *leaseLooks) addOutcomes() {
 	}
 }
 
+// knowingRace has the labels of a race in a picture in which a holder knows that it has lost its lease.
+var knowingRace = []string{"race: %s clients act as holders", "race: %s holders", "race"}
+
 func (k *leaseLooks) addBars() {
 	p, r := k.p, k.p.Roles
 	k.expiry = k.add(shaped(r.Step, canvas.TickMark), asMark, "expiry", "lease expires", "expires")
