@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/plots"
@@ -196,5 +197,18 @@ func TestRaceShowsALostUpdateOnlyAfterARead(t *testing.T) {
 				t.Errorf("reads = %v: want %q only with reads, got %q", reads, words, figure.Alt)
 			}
 		}
+	}
+}
+
+func TestRaceLabelsNarrowBoxes(t *testing.T) {
+	figure := frame.Must(plots.Race{From: 97 * time.Second}.Figure(frame.Must(seeded(59, lease.Unprotected))))
+	words := wordsIn(t, figure)
+	for _, want := range []string{"token 18", "token 19", "no lock!"} {
+		if !strings.Contains(words, want) {
+			t.Errorf("no label says %q:\n%s", want, words)
+		}
+	}
+	for _, finding := range overlaps(t, figure) {
+		t.Error(finding)
 	}
 }

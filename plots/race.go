@@ -183,8 +183,8 @@ func (t *raceTeller) holders() []raceRow {
 				token = ", token " + canvas.Literal(x.Token)
 			}
 			words := []string{who + " has the lock" + token, who + token, who}
-			if t.Numbered && token != "" { // the steps speak of the tokens, and the colour shows the client
-				words[2] = strings.TrimPrefix(token, ", ")
+			if token != "" { // the token matters more than the name, because the colour shows the client
+				words = slices.Insert(words, 2, strings.TrimPrefix(token, ", "))
 			}
 			rows[0].add(t.held.From, t.late.At, raceBox{x.Span, t.look(x.Holder), words})
 		}

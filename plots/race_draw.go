@@ -146,9 +146,13 @@ func (b raceBody) Draw(p *canvas.Renderer, c draw.Canvas) {
 	}
 	for i, row := range b.rows {
 		l.name(i)
-		for _, box := range row.boxes {
-			l.box(canvas.Rect(l.x(box.From), l.tops[i]-l.bar, l.x(box.To)-p.Thin, l.tops[i]),
-				box.look.style(p), box.words)
+		for j, box := range row.boxes {
+			r := canvas.Rect(l.x(box.From), l.tops[i]-l.bar, l.x(box.To)-p.Thin, l.tops[i])
+			labelled := l.box(r, box.look.style(p), box.words)
+			// No arrow crosses the rows of the service and the late client, so they are free after the expiry line.
+			if !labelled && i <= 1 && j == len(row.boxes)-1 && box.To >= b.expired && b.steps == nil {
+				l.labelBeside(r, box.words)
+			}
 		}
 		if row.says != "" && b.steps != nil {
 			l.plainVerdict(i)
@@ -181,8 +185,8 @@ func (l *raceLayout) name(row int) {
 	l.p.Write(l.c, style, at, canvas.Left, name)
 }
 
-// box draws a box with the first of its words that have room.
-func (l *raceLayout) box(r vg.Rectangle, s Style, words []string) {
+// box draws a box with the first of its words that have room, and reports whether any had.
+func (l *raceLayout) box(r vg.Rectangle, s Style, words []string) bool {
 	p, pad := l.p, 0.3*l.p.LabelSize
 	canvas.FillRect(l.c, r, s, p.Gap, p.Hair)
 	if s.Hatch != Plain {
@@ -195,6 +199,19 @@ func (l *raceLayout) box(r vg.Rectangle, s Style, words []string) {
 			ground := canvas.Rect(r.Min.X, at.Y-2*pad, at.X+width+pad, at.Y+2*pad)
 			canvas.FillRect(l.c, ground, s, 0, 0) // no hatching behind words
 			p.Write(l.c, style, at, canvas.Left, w)
+			return true
+		}
+	}
+	return false
+}
+
+// labelBeside writes the first of the words that fit to the right of a box.
+func (l *raceLayout) labelBeside(r vg.Rectangle, words []string) {
+	style := l.p.TextStyle(l.p.LabelSize, l.p.Ink)
+	at := vg.Point{X: r.Max.X + 0.3*l.p.LabelSize, Y: (r.Min.Y + r.Max.Y) / 2}
+	for _, w := range words {
+		if at.X+style.Width(w) <= l.c.Max.X {
+			l.p.Write(l.c, style, at, canvas.Left, w)
 			return
 		}
 	}
