@@ -8,6 +8,9 @@ import (
 // Examples is the folder of a checkout from which the program fence takes the notebooks that it gives to its users.
 const Examples = "cmd/fence/internal/lab/examples"
 
+// runAllHint follows the title of an example, whose text refers to outputs that it does not have yet.
+const runAllHint = "> To see the figures and tables, choose **Run All Cells** in the **Run** menu."
+
 // AsExample returns a notebook as fence lab writes it: without outputs, and with the data and the manual in its own folder.
 func (n *Notebook) AsExample() *Notebook {
 	nearer := strings.NewReplacer("../data/", "data/", "../docs/", "docs/")
@@ -16,6 +19,10 @@ func (n *Notebook) AsExample() *Notebook {
 	for i := range example.Cells {
 		c := &example.Cells[i]
 		c.Source, c.Count, c.Outputs = nearer.Replace(c.Source), 0, nil
+	}
+	if len(example.Cells) > 0 && example.Cells[0].Type == "markdown" {
+		title, rest, _ := strings.Cut(example.Cells[0].Source, "\n\n")
+		example.Cells[0].Source = title + "\n\n" + runAllHint + "\n\n" + rest
 	}
 	return &example
 }
