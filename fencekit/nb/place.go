@@ -9,6 +9,7 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
 	"fence/fencekit/outfile"
+	"fence/internal/notebook/cellhooks"
 )
 
 // place is where outputs go: the kernel, files, or a test.
@@ -33,6 +34,9 @@ func newPlace() place {
 type kernel struct{}
 
 func (kernel) display(b bundle, id string) error {
+	if cellhooks.Rebuilding.Load() {
+		return nil
+	}
 	if s := gathering.Load(); s != nil {
 		s.add(b, id)
 		return nil

@@ -18,7 +18,7 @@ import (
 // [Table.Plot].
 func (t Table) Bars(x, y string) Figure {
 	f := t.xy(x, y)
-	f.kind, f.make = "bars", bars
+	f.kind, f.chart = "bars", barChart
 	f.can = hasAxes | hasSeries | hasFacets | hasIntervals | hasNumbers | canStack
 	return f
 }

@@ -23,7 +23,7 @@ import (
 // posture always counts as a parameter.
 func (t Table) CDF(column string) Figure {
 	return Figure{
-		kind: "a CDF", can: hasAxes | hasSeries | hasFacets | canShowTail, make: distribution,
+		kind: "a CDF", can: hasAxes | hasSeries | hasFacets | canShowTail, chart: cdfChart,
 		t: t, x: t.numeric(column), y: axis{column: frame.Floats("fraction", nil), wrapped: true},
 		finish: plots.Finish{Legend: plots.Inside},
 	}

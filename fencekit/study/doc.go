@@ -41,8 +41,7 @@
 // only the current redraw fails. A program that must handle errors should use the underlying packages. [Table.Frame]
 // and [Figure.Figure] convert to their types, and [From] and [Wrap] convert back.
 //
-// In Fence's notebook kernel, a top-level variable such as var t = study.Sweep(…) is computed, and can fail, only in
-// the cell that declares it and in cells that use it.
+// In Fence's notebook kernel, a table keeps its rows for later cells, so its sweep runs only once.
 //
 // # Saved files
 //

@@ -17,7 +17,8 @@ import (
 
 // familySource holds what is needed to repeat a run that a row of a family's sweep counted.
 type familySource struct {
-	family *protocol.Family // with the user's parameters and functions
+	family *protocol.Family `notebook:"optional"` // without the model's options
+	model  Model            `notebook:"optional"`
 	costs  sweepspec.Costs
 	whole  frame.Frame // the result of the sweep
 }
@@ -75,7 +76,8 @@ func (t Table) familyLog(seed uint64) (log *trace.Log, setting protocol.Setting)
 		fail("Lanes: %w", err)
 	}
 	setting.Seed = seed
-	failure := catchFailure(func() { log = must(t.family.family.Run(nb.Context(), algorithm, setting)).Log })
+	family := must(t.family.model.extend(t.family.family))
+	failure := catchFailure(func() { log = must(family.Run(nb.Context(), algorithm, setting)).Log })
 	if failure != nil {
 		fail("%w", failure.In(seed, "algorithm "+algorithm))
 	}

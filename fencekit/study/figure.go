@@ -26,8 +26,9 @@ import (
 type Figure struct {
 	kind   string // for error messages, such as "a heat map"
 	can    feature
-	make   func(Figure) (*plots.Figure, error) // builds the chart, without the settings in finish
+	chart  chartKind
 	panels []Figure
+	perRow int // the number of panels in a row
 
 	wrapped *plots.Figure // the argument of Wrap
 
@@ -134,15 +135,45 @@ func (f Figure) made() (*plots.Figure, error) {
 	return f.built()
 }
 
+// chartKind selects the function that builds a figure. A notebook could not store the function itself.
+type chartKind int
+
+const (
+	noChart chartKind = iota
+	curveChart
+	barChart
+	cdfChart
+	heatmapChart
+	wrappedChart
+	panelChart
+)
+
+// buildChart builds the chart, without the settings in finish.
+func (f Figure) buildChart() (*plots.Figure, error) {
+	switch f.chart {
+	case curveChart:
+		return curves(f)
+	case barChart:
+		return bars(f)
+	case cdfChart:
+		return distribution(f)
+	case heatmapChart:
+		return heatmap(f)
+	case panelChart:
+		return arranged(f)
+	}
+	return new(*f.wrapped), nil
+}
+
 // built builds the figure from all rows of its table.
 func (f Figure) built() (*plots.Figure, error) {
-	if f.make == nil {
+	if f.chart == noChart {
 		return nil, errors.New("study: there is nothing to draw; make a figure with Plot, Bars, CDF or Heatmap")
 	}
 	f.t = f.t.notingUnequalSums(f.x.column, f.y.column, f.colors.column)
 	f.t = f.t.notingPosture()
 	f.t = f.t.notingViolations(f.x.column, f.y.column, f.colors.column)
-	made, err := f.make(f)
+	made, err := f.buildChart()
 	if err == nil && f.can&hasAxes != 0 {
 		made, err = made.With(f.settings())
 	}
@@ -175,10 +206,7 @@ func (f Figure) sized() (made *plots.Figure, err error) {
 // overlays added. To wrap a gonum plot, convert it with [plots.FromGonum] first.
 func Wrap(figure *plots.Figure) Figure {
 	figure = cmp.Or(figure, new(plots.Figure)) // an empty figure reports an error when it is drawn
-	f := Figure{kind: "a wrapped figure that is not a single chart", make: func(Figure) (*plots.Figure, error) {
-		copied := *figure
-		return &copied, nil
-	}}
+	f := Figure{kind: "a wrapped figure that is not a single chart", chart: wrappedChart}
 	f.wrapped = figure
 	columns := figure.Columns()
 	if columns != nil {
@@ -202,26 +230,7 @@ func Row(panels ...Figure) Figure { return arrange(len(panels), panels) }
 // arrange returns a figure of panels. It is as wide as the widest panel, and takes the venue and the type that any of
 // them was given.
 func arrange(columns int, panels []Figure) Figure {
-	whole := Figure{panels: slices.Clone(panels), make: func(f Figure) (*plots.Figure, error) {
-		made := make([]*plots.Figure, len(f.panels))
-		for i, panel := range f.panels {
-			// Panels with the same x column show it in the same unit.
-			panel.x.seconds = slices.ContainsFunc(f.panels, func(p Figure) bool {
-				return p.x.seconds && p.x.column.Name == panel.x.column.Name
-			})
-			var err error
-			panel = panel.coloredLike(f.panels)
-			if made[i], err = panel.made(); err != nil {
-				return nil, err
-			}
-		}
-		layout := plots.Layout{Columns: columns, Unlettered: !f.letters, ShareX: columns == 1}
-		if whole, err := layout.Figure(made...); err == nil {
-			return whole, nil
-		}
-		layout.ShareX = false // the axes differ, and each panel keeps its own
-		return layout.Figure(made...)
-	}}
+	whole := Figure{panels: slices.Clone(panels), chart: panelChart, perRow: columns}
 	if columns > 1 {
 		whole.columns = 2
 	}
@@ -234,13 +243,35 @@ func arrange(columns int, panels []Figure) Figure {
 	return whole
 }
 
+// arranged builds a figure of panels.
+func arranged(f Figure) (*plots.Figure, error) {
+	made := make([]*plots.Figure, len(f.panels))
+	for i, panel := range f.panels {
+		// Panels with the same x column show it in the same unit.
+		panel.x.seconds = slices.ContainsFunc(f.panels, func(p Figure) bool {
+			return p.x.seconds && p.x.column.Name == panel.x.column.Name
+		})
+		var err error
+		panel = panel.coloredLike(f.panels)
+		if made[i], err = panel.made(); err != nil {
+			return nil, err
+		}
+	}
+	layout := plots.Layout{Columns: f.perRow, Unlettered: !f.letters, ShareX: f.perRow == 1}
+	if whole, err := layout.Figure(made...); err == nil {
+		return whole, nil
+	}
+	layout.ShareX = false // the axes differ, and each panel keeps its own
+	return layout.Figure(made...)
+}
+
 // Save writes the figure to each path, in the format given by the extension: .png, .pdf, .svg or .eps. The caption is
 // written to a .txt file next to it. In a notebook, Save also shows the figure.
 //
 // A path that ends in .html gets a self-contained web page, with the caption and any sliders. For the other formats, a
 // figure with sliders needs a value for each; see [Figure.At].
 func (f Figure) Save(path string, more ...string) {
-	checkWhole()
+	checkWhole(f.isInterrupted())
 	paths, made := append([]string{path}, more...), nb.Must(f.sized())
 	for _, path := range paths { // before any is written
 		if !isWebPage(path) {
@@ -262,7 +293,7 @@ func (f Figure) Save(path string, more ...string) {
 
 // SaveForPaper writes the figure to one file. It is called by nb.Save.
 func (f Figure) SaveForPaper(path string) error {
-	checkWhole()
+	checkWhole(f.isInterrupted())
 	if err := f.checkStill("a " + filepath.Ext(path) + " file"); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 func (t Table) Heatmap(x, y, value string) Figure {
 	t = t.asking(value)
 	return Figure{
-		kind: "a heat map", can: hasAxes | hasColors | hasFacets | hasNumbers | hasContours, make: heatmap,
+		kind: "a heat map", can: hasAxes | hasColors | hasFacets | hasNumbers | hasContours, chart: heatmapChart,
 		t: t, x: t.axis(x), y: t.axis(y), colors: t.numeric(value),
 	}
 }

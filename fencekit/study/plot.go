@@ -24,7 +24,7 @@ import (
 // parameters and says so in the caption. It never follows a column that only numbers the rows, such as run or id.
 func (t Table) Plot(x, y string) Figure {
 	f := t.xy(x, y)
-	f.kind, f.make = "a plot", curves
+	f.kind, f.chart = "a plot", curveChart
 	f.can = hasAxes | hasSeries | hasFacets | hasIntervals | hasPoints
 	return f
 }

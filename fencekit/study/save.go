@@ -40,7 +40,7 @@ func (t Table) Bytes(format string) ([]byte, error) {
 // t.tex is tab:t. A table that cannot fit one column of the page spans both, and a long one continues in further
 // floats. To get every column under its own name, use t.Frame().WriteFile.
 func (t Table) Save(path string, more ...string) {
-	checkWhole()
+	checkWhole(t.interrupted)
 	paths := append([]string{path}, more...)
 	for _, path := range paths {
 		content, meta := t.fileContent(path)

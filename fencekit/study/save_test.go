@@ -155,9 +155,10 @@ func TestPanelsRecordEachOriginOnce(t *testing.T) {
 
 func TestEachPanelIsBuiltOnce(t *testing.T) {
 	panel, built := grid(t).Plot("x", "y"), 0
-	panel.make = func(f Figure) (*plots.Figure, error) {
+	panel.sliders = []string{}
+	panel.cachedStates = func(f Figure) (*stateChart, error) {
 		built++
-		return curves(f)
+		return f.buildStates()
 	}
 	Row(Stack(panel, panel), panel).Figure()
 	if built != 3 {

@@ -16,9 +16,10 @@ import (
 
 // source holds what is needed to repeat a run that a row of a sweep counted.
 type source struct {
-	words []string
-	files []sweepcache.File
-	model Model
+	words   []string
+	files   []sweepcache.File
+	model   Model `notebook:"optional"`
+	options int   // of the model, when it was swept
 	// grid has the combinations as they were swept, so that a later change to an input file has no effect.
 	grid    sweepspec.Grid
 	whole   frame.Frame // the result of the sweep
@@ -46,7 +47,7 @@ func (s *source) stored() *storedSource {
 	if s.decoded != nil {
 		return s.decoded
 	}
-	stored := &storedSource{Words: s.words, Files: s.files, Functions: len(s.model.options) > 0, Columns: s.columns}
+	stored := &storedSource{Words: s.words, Files: s.files, Functions: s.options > 0, Columns: s.columns}
 	stored.Finished, stored.Note = s.horizon.End == lease.EndFinish, s.horizon.Note
 	for _, name := range s.columns { // the values first appear in the order of the axis
 		c := nb.Must(s.whole.Column(name))

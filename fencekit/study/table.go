@@ -6,13 +6,13 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 
 	"gonum.org/v1/plot/plotter"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/notebook/cellhooks"
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
@@ -31,6 +31,9 @@ type Table struct {
 
 	family   *familySource       // the sweep of a family that the rows come from; nil for any other table
 	promised map[string][]string // the rules that each algorithm of a family promises
+
+	interrupted bool               // the sweep was interrupted, so the table cannot be saved
+	versions    cellhooks.Versions // see sweepResult
 }
 
 // From returns a table with the data of f, and marks the named columns as its parameters. A frame that Fence made
@@ -111,7 +114,7 @@ func (t Table) forText() frame.Frame {
 
 // All returns a view for displaying every column, like [frame.Frame.All]: it has one row per column of t, and one
 // column per row. Use [Table.Where] first if there are many rows.
-func (t Table) All() Table { return Table{f: t.f.All(), origin: t.origin} }
+func (t Table) All() Table { return Table{f: t.f.All(), origin: t.origin, interrupted: t.interrupted} }
 
 // XYs returns two columns as points for gonum's plotters. Durations are in milliseconds, as on the axes of a plot.
 func (t Table) XYs(x, y string) plotter.XYs {
@@ -245,16 +248,6 @@ func must[T any](v T, err error) T {
 		fail("%w", err)
 	}
 	return v
-}
-
-// stopped says that a sweep of this cell was interrupted.
-var stopped atomic.Bool
-
-// checkWhole keeps a part of a sweep from replacing the files of a whole one.
-func checkWhole() {
-	if stopped.Load() {
-		fail("nothing is saved, since a sweep was interrupted")
-	}
 }
 
 func sayWrote(paths []string) {
