@@ -20,25 +20,22 @@ import (
 func TestCellsAreCompleted(t *testing.T) {
 	packages := []string{module + "/fencekit/nb", module + "/fencekit/clock", module + "/plots"}
 	for name, c := range map[string]struct {
-		code        string
-		adds, stays bool
+		code string
+		adds bool
 	}{
-		"ours":               {"func main() { nb.Say(\"\") }", true, true},
-		"imported":           {"import \"" + module + "/fencekit/nb\"\nfunc main() { nb.Say(\"\") }", false, true},
-		"imported, unused":   {"import \"" + module + "/fencekit/nb\"\nfunc main() {}", false, false},
-		"another's name":     {"import \"example.org/clock/v2\"\nfunc main() { clock.New() }", false, false},
-		"in a text":          {"func main() { println(\" nb.Say\") }", false, false},
-		"cannot be parsed":   {"func main() { nb.Say(", false, false},
-		"nothing of Fence's": {"func main() { fmt.Println() }", false, false},
+		"ours":               {"func main() { nb.Say(\"\") }", true},
+		"imported":           {"import \"" + module + "/fencekit/nb\"\nfunc main() { nb.Say(\"\") }", false},
+		"imported, unused":   {"import \"" + module + "/fencekit/nb\"\nfunc main() {}", false},
+		"another's name":     {"import \"example.org/clock/v2\"\nfunc main() { clock.New() }", false},
+		"in a text":          {"func main() { println(\" nb.Say\") }", false},
+		"cannot be parsed":   {"func main() { nb.Say(", false},
+		"nothing of Fence's": {"func main() { fmt.Println() }", false},
 	} {
 		code := "package main\n" + c.code
-		got := complete(code, packages, true)
+		got := complete(code, packages)
 		first, rest, _ := strings.Cut(got, "\n")
-		if strings.Contains(first, `import "`) != c.adds || strings.Contains(rest, "init_zz") != c.stays || !strings.HasPrefix(rest, c.code) {
+		if strings.Contains(first, `import "`) != c.adds || !strings.HasPrefix(rest, c.code) {
 			t.Errorf("%s: got\n%s", name, got)
-		}
-		if strings.Contains(complete(code, packages, false), "init_zz") {
-			t.Errorf("%s: a test is made to stay", name)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func (l *library) Paths() []string {
 }
 
 func (l *library) Importer(files *token.FileSet, paths []string) types.Importer {
-	return exportImporter(l.command, l.files, files, paths, false)
+	return exportImporter(files, findExports(l.command, l.files, paths, false))
 }
 
 func (l *library) Dir(path string) string {

@@ -14,7 +14,7 @@ import (
 
 // session is a running kernel, behind Jupyter's own client library.
 type session struct {
-	t        *testing.T
+	t        testing.TB
 	requests *json.Encoder
 	answers  *json.Decoder
 }
@@ -25,7 +25,7 @@ type answer struct {
 }
 
 // jupyterPython returns the interpreter of the jupyter command, which has jupyter_client.
-func jupyterPython(t *testing.T) []string {
+func jupyterPython(t testing.TB) []string {
 	path, err := exec.LookPath("jupyter")
 	script, _ := os.ReadFile(path)
 	line, _, _ := strings.Cut(string(script), "\n")
@@ -35,9 +35,13 @@ func jupyterPython(t *testing.T) []string {
 	return strings.Fields(line[2:])
 }
 
-func startSession(t *testing.T) *session {
+const checkoutKernel = checkout + "/.jupyter"
+
+func startSession(t testing.TB) *session { return startKernel(t, checkoutKernel) }
+
+func startKernel(t testing.TB, jupyterPath string) *session {
 	script, err1 := filepath.Abs("testdata/client.py")
-	home, err2 := filepath.Abs(filepath.Join(checkout, ".jupyter"))
+	home, err2 := filepath.Abs(jupyterPath)
 	command := append(jupyterPython(t), script)
 	cmd := exec.Command(command[0], command[1:]...)
 	var log strings.Builder
@@ -63,6 +67,9 @@ func (s *session) ask(control bool, kind string, content map[string]any) (a answ
 	if err := cmp.Or(err, s.answers.Decode(&a)); err != nil {
 		s.t.Fatal(err)
 	}
+	if a.Kind == "no reply" {
+		s.t.Fatalf("the kernel does not answer %v", content)
+	}
 	return a
 }
 
@@ -73,16 +80,13 @@ type cellCase struct {
 	shows, not string
 }
 
-const recomputed = "was computed again"
-
-// run runs cells in order. Unless a cell is to show the warning about a recomputed value, it must not.
+// run runs cells in order.
 func (s *session) run(cases ...cellCase) {
 	s.t.Helper()
 	for _, c := range cases {
 		a := s.ask(false, "execute_request", map[string]any{"code": c.code})
 		if (a.Content["status"] != "ok") != c.fails || !strings.Contains(a.Text, c.shows) ||
-			c.not != "" && strings.Contains(a.Text, c.not) ||
-			strings.Contains(a.Text, recomputed) && !strings.Contains(c.shows, recomputed) {
+			c.not != "" && strings.Contains(a.Text, c.not) {
 			s.t.Errorf("%s\nends with %v, and shows %q\nwant %+v", c.code, a.Content["status"], a.Text, c)
 		}
 	}
@@ -137,55 +141,19 @@ func TestBareCellsKeepVariables(t *testing.T) {
 			a := "x"`},
 		{code: "fmt.Println(a, b, p+q, n, sum, xs, sb.String(), m, get(), counter(), squares, getG())",
 			shows: "x 20 3 2 6 [1 2 3] text map[a:1] 3 2 [0 1 4] 71\n", not: "step"},
-		{code: "%%\nfmt.Println(n, now > 0)", shows: "now " + recomputed},
+		{code: "%%\nfmt.Println(n, now > 0)", shows: "2 true"},
 		{code: "var n = 9\n%rm a\n%%\nnow := 5\nfmt.Println(n, b, now)", shows: "9 20 5", not: "not found"},
-		{code: "func f() int { return sum }", fails: true, shows: "pass it as an argument"},
-		{code: "func pick(i int) int {\n\treturn []int{1}[i]\n}\nz := 1\npick(z)", fails: true,
-			shows: "line 2: return []int{1}[i]\n  line 5: pick(z)"},
-		{code: "x := sum\n\nfunc h() {}\ny := z", fails: true, not: "func main",
-			shows: "undefined: z\n  line 4: y := z\n               ^\nCell [8] did not run to its end"},
+		{code: "func f() int { return sum }\nf()", shows: "6"},
+		{code: "func pick(i int) int {\n\treturn []int{1}[i]\n}\nz := 1\nw := pick(z)", fails: true,
+			shows: "line 2: return []int{1}[i]\n  line 5: w := pick(z)"},
+		{code: "x := sum\n\nfunc h() {}\ny := w + z", fails: true, not: "func main",
+			shows: "undefined: w\n  line 4: y := w + z\n               ^\nCell [8] did not run to its end"},
 	}...)
 }
 
-func TestBareCellsRepeatNoEffect(t *testing.T) {
+func TestCompileErrorsGetAdvice(t *testing.T) {
 	t.Parallel()
 	startSession(t).run([]cellCase{
-		{code: `name := "once.txt"
-			os.WriteFile(name, []byte("first"), 0o600)
-			data, _ := os.ReadFile(name)
-			must := func() string { _, err := os.Stat(name); if err != nil { log.Fatal(err) }; return name }()
-			f, err := os.Create("notes.txt")
-			f.WriteString("hello")
-			var out bytes.Buffer
-			touch := func(w io.Writer) { io.WriteString(w, "x"); os.WriteFile("touched", nil, 0o600) }
-			touch(&out)`},
-		{code: "!rm once.txt touched\nf.Name()", fails: true, shows: "would repeat os.Create"},
-		{code: "out.String()", fails: true, shows: "would repeat os.WriteFile"},
-		{code: `os.WriteFile("notes.txt", data, 0o600)`, fails: true, shows: "data " + recomputed},
-		{code: "fmt.Println(must)", fails: true,
-			shows: "no such file or directory\nexit status 1\nThe cell failed while repeating cell [1], line 4"},
-		{code: "!ls; cat notes.txt", shows: "notes.txt\nhello", not: "once"},
-	}...)
-}
-
-func TestBareCellsKeepLargeValuesAndQuietLogs(t *testing.T) {
-	t.Parallel()
-	startSession(t).run([]cellCase{
-		{code: `type point struct{ x, y int }
-			func fill(ps []point) int { ps[0].x = 7; return 1 }
-			func note(ps []point) { fill(ps); os.WriteFile("note", nil, 0o600) }
-			func init() {
-				f, _ := os.OpenFile("run.log", os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-				log.SetOutput(f)
-			}
-			ps, noted := make([]point, 200000), make([]int, 1)
-			qs := make([]point, 200000)
-			n := fill(ps)
-			note(qs)
-			for range 3 { noted[0]++; log.Print("step") }`},
-		{code: "text, _ := os.ReadFile(`run.log`)\nfmt.Println(ps[0].x, noted, bytes.Count(text, []byte(`step`)))",
-			shows: "7 [3] 3"},
-		{code: "qs[0].x", fails: true, shows: "would repeat os.WriteFile"},
 		{code: "strings.Repeat(`a`)", fails: true, shows: "Call it as Repeat(s string, count int)"},
 		{code: "var b strings.Builder\nb.write_string(`a`)", fails: true, shows: "Write b.WriteString(s string)."},
 	}...)

@@ -42,19 +42,16 @@ func transcript(c Cell) string {
 
 func TestASweepFailsOnlyWhereItIsUsed(t *testing.T) {
 	t.Parallel()
-	const failed = "error: The cell failed while computing var big."
 	steps := []struct {
 		source, want string
 		exact        bool
 	}{
-		{`var big = study.Sweep("leese=3s,5s")`, failed, false},
-		{"var all = big.Where(\"lease\", \"3s\")\nfunc rows() int { return all.Frame().Rows() }", failed, false},
+		{`var big = study.Sweep("leese=3s,5s")`, `"leese"`, false},
 		{"%%\nbig := 2\nfmt.Print(big)", "2", true},
-		{"%%\nfmt.Print(rows())", `"leese"`, false},
+		{"var big = study.Sweep(\"leese=3s\")\nfunc rows() int { return big.Frame().Rows() }", `"leese"`, false},
+		{"%%\nfmt.Print(rows())", "cannot use big, because the line that defines it has not run", false},
+		{"var big = study.Sweep(\"lease=3s\", \"trials=10\")\n%%\nfmt.Print(rows())", "3", true},
 		{"func unused() int {\n\treturn big\n}", "line 2: return big\n                 ^", false},
-		{`var runs = study.SweepFamily(&election.Family, "algorithm=bully", "n=2", "runs=1000")`,
-			"1000 of 1000", false},
-		{"var big = study.Sweep(\"lease=3s,5s\", \"trials=10\")\n%%\nfmt.Print(rows())", "3", true},
 	}
 	var cells []Cell
 	for _, s := range steps {

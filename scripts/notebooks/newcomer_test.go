@@ -119,4 +119,26 @@ func TestBrowserFirstTwoCells(t *testing.T) {
 	if n := ask[int](p, `document.querySelectorAll(".jp-OutputArea-output").length`); n != 1 {
 		t.Errorf("the cells have %d outputs, want only the figure", n)
 	}
+	p.editAndSweepAgain()
+}
+
+// editAndSweepAgain goes on in the third cell. It changes a parameter of a posture, and runs only that cell and the
+// sweep again.
+func (p *page) editAndSweepAgain() {
+	count := 2
+	run := func(cell int, keys string) {
+		p.do(`editor(%d).focus()`, cell)
+		p.press(kb.End + keys)
+		p.press(kb.Enter, chromedp.KeyModifiers(8))
+		count++
+		p.until(`editor(%d) && shown(".jp-InputPrompt", "[%d]")`, cell+1, count)
+	}
+	run(2, `slack := -time.Hour`)
+	run(3, `wary := study.Posture("wary", func(c study.Client) bool { return c.Left > slack })`)
+	run(4, `fmt.Println(frame.Col[float64](study.With(wary).Sweep("postures=wary").Frame(), "abort_pct"))`)
+	p.until(`shown(".jp-OutputArea-output", "[0] <nil>")`)
+	run(2, ` * -1`)
+	run(4, ``)
+	p.until(`shown(".jp-OutputArea-output", "[100] <nil>")`)
+	p.photograph("edited-parameter")
 }

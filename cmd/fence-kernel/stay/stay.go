@@ -1,9 +1,9 @@
 // Package stay keeps the program of a notebook cell running after the cell ends, so that its controls keep working.
 // Fence's kernel adds this to the program:
 //
-//	func init_zz() { stay.Main(main) }
+//	func init() { stay.Main(main) }
 //
-// GoNB makes it the program's last init function. The package is not for use by other programs. It is outside internal/
+// It is the program's last init function. The package is not for use by other programs. It is outside internal/
 // only because each cell is a separate module.
 package stay
 

@@ -34,13 +34,6 @@ class Protocol(jupyter_kernel_test.KernelTests):
     def execute_helper(self, code: str, **options: bool) -> tuple[dict, list[dict]]:
         return super().execute_helper(code, timeout=TIMEOUT, **options)
 
-    def test_execute_result(self) -> None:
-        """The last value is display_data, like everything that nb.Show shows, and not an execute_result."""
-        self.flush_channels()
-        _, outputs = self.execute_helper('1+2+3')
-        shown = [(m['msg_type'], m['content']['data']['text/plain']) for m in outputs]
-        self.assertEqual(shown, [('display_data', '6')])
-
     def test_interrupt_request(self) -> None:
         """The delays fall into goimports, the build and the program."""
         for delay in 0.02, 0.1, 0.3, 3:

@@ -10,11 +10,12 @@ import (
 // module is the path of this module, which whoever publishes it changes.
 var module = strings.TrimSuffix(reflect.TypeFor[Step]().PkgPath(), "/cmd/fence-kernel/internal/cells")
 
-// The lists in this file name the library code that may run again. Anything else counts as a side effect.
+// The lists in this file name the library code that may run again to rebuild a value. Anything else counts as a side
+// effect.
 //
 // A listed function must not change anything outside the program, unless its caller passes it a value that does, such
-// as an open file. Nor may it return such a value. Printing is allowed: package replay mutes os.Stdout, os.Stderr and
-// package log while statements are repeated, even if an init function has redirected them.
+// as an open file. Nor may it return such a value. Printing and showing are allowed, because they are muted while
+// statements are repeated.
 
 // purePackages are harmless, except for the names in [impureNames]. A path that ends in /... includes subpackages.
 var purePackages = strings.Fields(`
@@ -35,11 +36,9 @@ var pureFencePackages = strings.Fields(`
 	fencekit/txn/history fencekit/txn/locktable fencekit/txn/workload fencekit/workflow
 	plots/internal/... fencekit/internal/... internal/...`)
 
-// displayNames are the functions that show something in the notebook.
-var displayNames = strings.Fields(`nb.Show nb.Say nb.Tweak nb.Interact picker.Show picker.Lease picker.Margin`)
-
-// impureNames are the exceptions in pure packages, besides [displayNames] and those for which [isWriter] is true.
-var impureNames = strings.Fields(`fmt.Scan fmt.Scanf fmt.Scanln`)
+// impureNames are the exceptions in pure packages, besides those for which [isWriter] is true.
+var impureNames = strings.Fields(`fmt.Scan fmt.Scanf fmt.Scanln nb.Tweak nb.Interact picker.Show picker.Lease
+	picker.Margin`)
 
 // pureNames are the harmless functions, methods and variables of other packages. The types of these packages are
 // harmless too. An os.File can only come from os.Open, which cannot write, or be one of the muted streams.
@@ -47,10 +46,12 @@ var pureNames = map[string][]string{
 	"os": strings.Fields(`Open ReadFile ReadDir Readlink Stat Lstat DirFS Getenv LookupEnv Environ ExpandEnv Getwd
 		Expand Getpid Hostname TempDir UserHomeDir UserCacheDir UserConfigDir IsExist IsNotExist IsPermission Exit Args
 		Stdout Stderr ErrExist ErrNotExist ErrPermission Read ReadAt Seek Name Close Write WriteString`),
-	"io/ioutil": strings.Fields(`ReadFile ReadDir ReadAll`),
-	"log":       strings.Fields(`Print Printf Println Fatal Fatalf Fatalln Panic Panicf Panicln`),
-	"reflect":   strings.Fields(`DeepEqual TypeOf TypeFor Kind Name String`),
-	"runtime":   strings.Fields(`NumCPU Gosched Version`),
+	"database/sql":  {"Open"}, // it only checks its arguments, and connects on first use
+	"text/template": strings.Fields(`New Must Parse ParseFiles ParseGlob Funcs Delims Option`),
+	"io/ioutil":     strings.Fields(`ReadFile ReadDir ReadAll`),
+	"log":           strings.Fields(`Print Printf Println Fatal Fatalf Fatalln Panic Panicf Panicln`),
+	"reflect":       strings.Fields(`DeepEqual TypeOf TypeFor Kind Name String`),
+	"runtime":       strings.Fields(`NumCPU Gosched Version`),
 }
 
 // inMemoryPackages have a Save or a Truncate that touches no file. A simulated process saves to a simulated disk.
@@ -73,6 +74,11 @@ func matches(patterns []string, path string) bool {
 	})
 }
 
+func isPurePackage(path string) bool {
+	inner, isFence := strings.CutPrefix(path, module+"/")
+	return matches(purePackages, path) || isFence && matches(pureFencePackages, inner)
+}
+
 // isHarmless reports whether code that is run again may refer to an object of another package.
 func isHarmless(object types.Object) bool {
 	if _, isConstant := object.(*types.Const); isConstant || object.Pkg() == nil {
@@ -84,18 +90,13 @@ func isHarmless(object types.Object) bool {
 	if names, ok := pureNames[path]; ok {
 		return isType || isVariable && v.IsField() || slices.Contains(names, object.Name())
 	}
-	inner, isFence := strings.CutPrefix(path, module+"/")
-	if !matches(purePackages, path) && !(isFence && matches(pureFencePackages, inner)) {
+	if !isPurePackage(path) {
 		return false
 	}
 	if _, isFunction := object.(*types.Func); !isFunction {
 		return true
 	}
-	return !isWriter(object) && !isDisplay(object) && !slices.Contains(impureNames, nameOf(object))
-}
-
-func isDisplay(object types.Object) bool {
-	return isFence(object) && slices.Contains(displayNames, nameOf(object))
+	return !isWriter(object) && !slices.Contains(impureNames, nameOf(object))
 }
 
 func isFence(object types.Object) bool {
@@ -137,62 +138,18 @@ func isNamed(t types.Type, names ...string) bool {
 	return slices.Contains(names, path+"."+named.Obj().Name())
 }
 
-// isImmutable reports whether the values of a type share memory only in ways that cannot be observed.
-func isImmutable(t types.Type) bool {
-	return isError(t) || isNamed(t, "study.Table", "study.Figure", "frame.Frame", "time.Time")
-}
-
 func isError(t types.Type) bool { return types.Identical(t, types.Universe.Lookup("error").Type()) }
 
-// contains reports whether a type or one of its parts satisfies is. It does not look into immutable types.
-func contains(t types.Type, is func(types.Type) bool) bool {
-	seen := map[types.Type]bool{}
-	for todo := []types.Type{t}; len(todo) > 0; todo = todo[1:] {
-		t := types.Unalias(todo[0])
-		if t == nil || seen[t] || isImmutable(t) {
-			continue
-		}
-		seen[t] = true
-		if is(t) {
-			return true
-		}
-		switch t := t.(type) {
-		case *types.Named:
-			todo = append(todo, t.Underlying())
-		case *types.Map:
-			todo = append(todo, t.Key(), t.Elem())
-		case interface{ Elem() types.Type }:
-			todo = append(todo, t.Elem())
-		case *types.Signature:
-			todo = append(todo, t.Params(), t.Results())
-		case *types.Tuple:
-			for v := range t.Variables() {
-				todo = append(todo, v.Type())
-			}
-		case *types.Struct:
-			for field := range t.Fields() {
-				todo = append(todo, field.Type())
-			}
-		}
-	}
-	return false
-}
+// varyingNames are the harmless functions whose results depend on more than their arguments, besides those of the
+// packages for random numbers and of package os.
+var varyingNames = strings.Fields(`time.Now time.Since time.Until ioutil.ReadFile ioutil.ReadDir filepath.Glob
+	filepath.Walk filepath.WalkDir study.Read frame.ReadFile`)
 
-// sharesMemory reports whether two values of a type can refer to the same mutable memory.
-func sharesMemory(t types.Type) bool {
-	return contains(t, func(part types.Type) bool {
-		switch part.(type) {
-		case *types.Pointer, *types.Slice, *types.Map, *types.Chan, *types.Signature, *types.Interface:
-			return true
-		}
+// varies reports whether a harmless function may return another result when it is called again.
+func varies(object types.Object) bool {
+	if _, isFunction := object.(*types.Func); !isFunction || !isTopLevel(object) {
 		return false
-	})
-}
-
-// synchronizes reports whether t is a channel or a type of package sync. To leave out an operation on such a value
-// could block the program for ever.
-func synchronizes(t types.Type) bool {
-	_, isChannel := t.Underlying().(*types.Chan)
-	name := namedType(t)
-	return isChannel || name != nil && name.Pkg() != nil && name.Pkg().Path() == "sync"
+	}
+	isRandom := object.Pkg().Name() == "rand" && !strings.HasPrefix(object.Name(), "New")
+	return isRandom || object.Pkg().Path() == "os" || slices.Contains(varyingNames, nameOf(object))
 }

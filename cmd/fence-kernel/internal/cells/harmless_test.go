@@ -23,7 +23,7 @@ var outsidePackages = []string{"os", "os/exec", "syscall", "net", "net/http", "d
 var tolerated = []string{
 	"sweepcache.Entry.Load", "sweepcache.Entry.Store", // they keep the cache
 	"nb.Check", "nb.Must", "nb.Progress", // they show how far the work has come
-	"study.Read", // it shows its remarks about the file
+	"nb.Show", "nb.Say", // a notebook mutes them
 }
 
 // callGraph maps the full name of a function of this module to the functions that its body refers to.
@@ -78,7 +78,7 @@ func (g callGraph) pathToEffect(f *types.Func, seen map[string]bool) string {
 	seen[f.FullName()] = true
 	reads := f.Pkg().Path() == "os" && slices.Contains([]string{"SameFile", "Executable", "Fd", "Error"}, f.Name())
 	isOutside := slices.Contains(outsidePackages, f.Pkg().Path()) && !isFence(f) && !reads
-	if !isHarmless(f) && (isOutside || isDisplay(f) || isWriter(f)) {
+	if !isHarmless(f) && (isOutside || slices.Contains(impureNames, nameOf(f)) || isWriter(f)) {
 		return nameOf(f)
 	}
 	for _, callee := range g[f.FullName()] {

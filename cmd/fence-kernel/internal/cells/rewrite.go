@@ -1,0 +1,227 @@
+package cells
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+)
+
+// scope is the context in which a node is rewritten.
+type scope struct {
+	// captured holds the variables that the copy of a closure gets as pointers.
+	captured []*types.Var
+	// pinned is true in the copy of a statement, which must keep calling today's functions after they are edited. It is
+	// false inside closures, which see later definitions.
+	pinned bool
+}
+
+// rewrite returns the instrumented text of a node. It adds no line breaks, so stacks keep their line numbers.
+func (in *instrumenter) rewrite(node ast.Node, s scope) string {
+	switch n := node.(type) {
+	case *ast.FuncDecl:
+		if n.Body == nil {
+			return in.sourceOf(n)
+		}
+		return in.between(n.Pos(), n.Body.Pos()) + in.functionBody(n.Body, s, nameOf(in.info.Defs[n.Name]))
+	case *ast.FuncLit:
+		return in.closure(n, s)
+	case *ast.Ident:
+		return in.funcValue(n, n, in.identifier(n, s))
+	case *ast.SelectorExpr:
+		return in.funcValue(n, n.Sel, in.operand(n, s))
+	case *ast.UnaryExpr:
+		if id := in.variableOf(n.X); id != "" && n.Op == token.AND {
+			return id + ".Address()"
+		}
+	case *ast.CallExpr:
+		if value := in.info.Types[n].Value; value != nil && strings.Contains(in.sourceOf(n), variablePrefix) {
+			return fmt.Sprintf("%s(%s)", in.typeText(in.info.TypeOf(n)), constantText(value)) // such as len(array)
+		}
+	}
+	return in.splice(node, func(child ast.Node) string { return in.child(node, child, s) })
+}
+
+// splice returns the text of a node, with each child replaced.
+func (in *instrumenter) splice(node ast.Node, replace func(child ast.Node) string) string {
+	var text strings.Builder
+	done := node.Pos()
+	ast.Inspect(node, func(child ast.Node) bool {
+		if child != node && child != nil {
+			text.WriteString(in.between(done, child.Pos()) + replace(child))
+			done = child.End()
+		}
+		return child == node
+	})
+	return text.String() + in.between(done, node.End())
+}
+
+var yieldCall = keepName + ".Yield();"
+
+// child rewrites a node whose role depends on its parent.
+func (in *instrumenter) child(parent, child ast.Node, s scope) string {
+	statement, isStatement := child.(ast.Stmt)
+	switch child.(type) {
+	case *ast.CaseClause, *ast.CommClause:
+		return in.rewrite(child, s)
+	}
+	switch p := parent.(type) {
+	case *ast.BlockStmt:
+		text := in.statement(statement, s)
+		if _, mayWait := child.(*ast.ExprStmt); mayWait && statement != p.List[len(p.List)-1] {
+			text += ";" + yieldCall
+		}
+		return text
+	case *ast.CaseClause:
+		if isStatement {
+			return in.statement(statement, s)
+		}
+	case *ast.CommClause:
+		if statement != p.Comm {
+			return in.statement(statement, s)
+		}
+	case *ast.ForStmt, *ast.RangeStmt:
+		if _, isBody := child.(*ast.BlockStmt); isBody {
+			return "{" + yieldCall + in.rewrite(child, s)[1:]
+		}
+	case *ast.IfStmt:
+		if calls := in.completions(p.Init); calls != nil && child == p.Cond {
+			return strings.Join(calls, " && ") + " && bool(" + in.rewrite(child, s) + ")"
+		} else if child == p.Init {
+			return in.assignment(statement, s)
+		}
+	case *ast.GoStmt:
+		if literal, ok := p.Call.Fun.(*ast.FuncLit); ok {
+			return in.splice(child, func(part ast.Node) string {
+				if part == literal {
+					return in.literal(literal, s, "defer "+keepName+".StoreOnPanic();")
+				}
+				return in.rewrite(part, s)
+			})
+		}
+	case *ast.CallExpr:
+		if child == p.Fun || in.onlyCallsArguments(p) {
+			return in.operand(child, s)
+		}
+	}
+	return in.rewrite(child, s)
+}
+
+// onlyCallsArguments reports whether a call is known not to keep the functions that it gets. They then need no
+// instrumentation, which would slow down a sort.
+func (in *instrumenter) onlyCallsArguments(call *ast.CallExpr) bool {
+	f, ok := in.info.Uses[calleeName(call)].(*types.Func)
+	return ok && isTopLevel(f) && (f.Pkg().Path() == "sort" ||
+		f.Pkg().Path() == "slices" && strings.HasSuffix(f.Name(), "Func"))
+}
+
+// exitNames are the functions that package keep replaces, so that it can store the variables first.
+var exitNames = []string{"os.Exit", "log.Fatal", "log.Fatalf", "log.Fatalln"}
+
+// operand is like rewrite, for an expression that cannot end up in a variable if it is a function.
+func (in *instrumenter) operand(node ast.Node, s scope) string {
+	switch n := node.(type) {
+	case *ast.FuncLit:
+		return in.literal(n, s, "")
+	case *ast.Ident:
+		return in.identifier(n, s)
+	case *ast.SelectorExpr:
+		if f := in.info.Uses[n.Sel]; isTopLevel(f) && slices.Contains(exitNames, f.Pkg().Path()+"."+f.Name()) {
+			return keepName + "." + f.Name()
+		}
+		return in.rewrite(n.X, s) + in.between(n.X.End(), n.End())
+	}
+	return in.rewrite(node, s)
+}
+
+// variableOf returns the ID of the notebook's variable that a node names, or "".
+func (in *instrumenter) variableOf(node ast.Node) string {
+	if id, ok := node.(*ast.Ident); ok && in.state.Variables[id.Name].Name != "" {
+		return id.Name
+	}
+	return ""
+}
+
+func (in *instrumenter) identifier(name *ast.Ident, s scope) string {
+	if id := in.variableOf(name); id != "" {
+		return "(*" + id + ".Get())"
+	}
+	switch object := in.info.Uses[name].(type) {
+	case *types.Var:
+		if slices.Contains(s.captured, object) {
+			return "(*" + name.Name + ")"
+		}
+	case *types.Func:
+		if f := in.functions[object]; f != nil && s.pinned {
+			return in.copyFunction(f, true)
+		}
+	case *types.Const:
+		if object.Parent() == in.pkg.Scope() && s.pinned {
+			return in.copyConstant(object)
+		}
+	}
+	return name.Name
+}
+
+// statement rewrites an element of a statement list.
+func (in *instrumenter) statement(node ast.Stmt, s scope) string {
+	text := in.guards(node) + in.assignment(node, s)
+	for _, call := range in.completions(node) {
+		text += ";" + call
+	}
+	return text
+}
+
+// targets returns the variables of the notebook that a statement replaces with =.
+func (in *instrumenter) targets(node ast.Stmt) (all []ast.Node) {
+	if a, ok := node.(*ast.AssignStmt); ok && a.Tok == token.ASSIGN {
+		for _, target := range a.Lhs {
+			if in.variableOf(target) != "" {
+				all = append(all, target)
+			}
+		}
+	}
+	return all
+}
+
+// assignment rewrites a statement so that it can assign to variables whose values are lost.
+func (in *instrumenter) assignment(node ast.Stmt, s scope) string {
+	targets := in.targets(node)
+	return in.splice(node, func(child ast.Node) string {
+		if slices.Contains(targets, child) {
+			return "*" + in.variableOf(child) + ".Set()"
+		}
+		return in.child(node, child, s)
+	})
+}
+
+// completions returns the calls that must follow the result of [instrumenter.assignment].
+func (in *instrumenter) completions(node ast.Stmt) (calls []string) {
+	for _, target := range in.targets(node) {
+		calls = append(calls, in.variableOf(target)+".Assigned()")
+	}
+	return calls
+}
+
+// literal returns a function literal whose body starts with prologue.
+func (in *instrumenter) literal(f *ast.FuncLit, s scope, prologue string) string {
+	return in.rewrite(f.Type, s) + in.between(f.Type.End(), f.Body.Pos()) + "{" + prologue + in.rewrite(f.Body, s)[1:]
+}
+
+// functionBody returns the body of a declared function. Its calls count as uses of the given names.
+func (in *instrumenter) functionBody(body *ast.BlockStmt, s scope, names ...string) string {
+	return "{" + in.site(body, names...) + ".Enter();" + in.rewrite(body, s)[1:]
+}
+
+// site returns a keep.Site for the given names, and for the notebook's constants in a function.
+func (in *instrumenter) site(body *ast.BlockStmt, names ...string) string {
+	for node := range ast.Preorder(body) {
+		id, _ := node.(*ast.Ident)
+		if constant, ok := in.info.Uses[id].(*types.Const); ok && constant.Parent() == in.pkg.Scope() {
+			names = append(names, id.Name)
+		}
+	}
+	return in.state.addCode(Code{Text: fmt.Sprintf("var $ = %s.Site{Names: %#v}", keepName, distinct(names))})
+}

@@ -1,0 +1,117 @@
+package cells
+
+import (
+	"fmt"
+	"go/token"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// State is what later programs need from earlier cells, besides the stored values.
+type State struct {
+	Names     map[string]string   // the ID of the variable that each name means
+	InFuncs   map[string]string   // the same for the top-level functions, which may still use a retired variable
+	Variables map[string]Variable // by ID
+	Code      map[string]Code     // by generated name
+	Removals  map[string]int      // how often each name has been removed, or declared at the top level
+	Setup     []string            // the variables that GoNB initializes in every program; see [topLevel]
+	Stubs     []string            // the variables that goimports would take for missing packages
+}
+
+// Variable is a variable of the notebook. Its ID stays the same as long as its name and its type do.
+type Variable struct {
+	Name    string
+	Pointer string // an expression without side effects, whose type is a pointer to the variable's
+	DocName string // its type, as go doc names it
+	// Initializer is what follows its name in its var declaration, for %wasm cells.
+	Initializer string `json:",omitempty"`
+}
+
+// Code is a generated top-level declaration.
+type Code struct {
+	Kind   codeKind
+	Text   string
+	Label  string   `json:",omitempty"` // the user's name for a setting
+	Effect string   `json:",omitempty"` // the side effect that using its value may have
+	Inputs []string `json:",omitempty"` // the variables of which a statement needs only the values from its own time
+}
+
+type codeKind int
+
+const (
+	helperCode    codeKind = iota // is used only by other code
+	funcCode                      // makes a func value from the variables that it captures
+	statementCode                 // repeats a statement
+	globalCode                    // returns the address of a library's variable
+	settingCode                   // returns the address of a keep.Setting
+)
+
+// clone returns a copy whose maps are not nil.
+func (s State) clone() State {
+	s.Names, s.InFuncs = maps.Collect(maps.All(s.Names)), maps.Collect(maps.All(s.InFuncs))
+	s.Variables, s.Code = maps.Collect(maps.All(s.Variables)), maps.Collect(maps.All(s.Code))
+	s.Removals = maps.Collect(maps.All(s.Removals))
+	return s
+}
+
+// without returns a copy in which the names are free, because they were removed or declared at the top level.
+func (s State) without(names []string) State {
+	s = s.clone()
+	for _, name := range names {
+		if s.Names[name] != "" || slices.Contains(s.Setup, name) {
+			delete(s.Names, name)
+			s.Removals[name]++
+		}
+	}
+	isFreed := func(name string) bool { return slices.Contains(names, name) }
+	s.Setup = slices.DeleteFunc(slices.Clone(s.Setup), isFreed)
+	s.Stubs = slices.DeleteFunc(slices.Clone(s.Stubs), isFreed)
+	return s
+}
+
+// addCode records a declaration, and returns its name. The name replaces the first $ in the text.
+func (s State) addCode(code Code) string {
+	name := codeName(fmt.Sprint(code.Kind, code.Text))
+	code.Text = strings.Replace(code.Text, "$", name, 1)
+	s.Code[name] = code
+	return name
+}
+
+// mentionedBy returns the variables whose names occur in statements, in alphabetical order.
+func (s State) mentionedBy(steps []Step) (names []string) {
+	for _, step := range steps {
+		for _, t := range scan(step.Text, 0) {
+			if t.kind == token.IDENT && s.Names[t.text] != "" {
+				names = append(names, t.text)
+			}
+		}
+	}
+	return distinct(names)
+}
+
+// locals returns statements that declare variables under their own names, for the type checker.
+func (s State) locals(names []string) (lines []string) {
+	for _, name := range names {
+		lines = append(lines, name+" := "+s.Names[name])
+	}
+	return lines
+}
+
+// plainDeclarations returns the variables that code uses as ordinary Go variables, for the type checker.
+func (s State) plainDeclarations(code string) string {
+	var text strings.Builder
+	for _, id := range identifiersOf(code) {
+		if v, ok := s.Variables[id]; ok {
+			fmt.Fprintf(&text, "%svar %s = *%s\n", generated, id, v.Pointer)
+		}
+	}
+	for _, name := range identifiersOf(text.String()) {
+		if helper, ok := s.Code[name]; ok {
+			text.WriteString(helper.Text + "\n")
+		}
+	}
+	return text.String()
+}
+
+func distinct(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }

@@ -1,0 +1,136 @@
+//go:build unix
+
+package keep
+
+import (
+	"flag"
+	"log"
+	"maps"
+	"os"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"fence/cmd/fence-kernel/internal/codec"
+	"fence/cmd/fence-kernel/internal/store"
+)
+
+// A Setting is a package-level Go variable, or a field of one, which every program initializes anew. It belongs to a
+// library or to the notebook's init functions. Once a cell has changed it, it is stored like a variable.
+type Setting struct {
+	ID, Name string
+	Pointer  func() any
+}
+
+// target returns the address of the setting, or the zero Value if a pointer on the way to it is nil.
+func (s Setting) target() (pointer reflect.Value) {
+	defer func() { _ = recover() }()
+	return reflect.ValueOf(s.Pointer())
+}
+
+var (
+	settingDigests = map[string]uint64{} // before the first statement, by ID
+	flagsGiven     int
+)
+
+func restoreSettings() {
+	resume, _ := pause(endPatience)
+	defer resume()
+	mu.Lock()
+	defer mu.Unlock()
+	flagsGiven = flag.NFlag()
+	for _, s := range program.Settings { // all of them first, since they may share a file
+		if target := s.target(); target.IsValid() {
+			declare(s.ID, s.Name, target.Interface())
+		}
+	}
+	for _, s := range program.Settings {
+		target, v := s.target(), variables[s.ID]
+		if v == nil || !target.IsValid() {
+			continue
+		}
+		if stored, err := v.current(); err == nil {
+			target.Elem().Set(stored.Elem())
+		} else if v.err != nil {
+			Warn(s.Name + " has its initial value again: " + v.err.Error() + ".")
+			delete(index().Entries, s.ID)
+		}
+		settingDigests[s.ID] = registry().Digest(target)
+	}
+}
+
+// collectSettings gives the variables of the changed settings their values. The caller holds mu.
+func collectSettings() {
+	if flag.NFlag() != flagsGiven {
+		return // the cell's own main has parsed flags, which apply only to this cell
+	}
+	for _, s := range program.Settings {
+		target, v := s.target(), variables[s.ID]
+		if v == nil || !target.IsValid() || !v.value.IsValid() && registry().Digest(target) == settingDigests[s.ID] {
+			continue
+		}
+		copied := reflect.New(v.typ)
+		copied.Elem().Set(target.Elem())
+		if obstacle := registry().Scan(copied, codec.Mode{}).Obstacle; obstacle != "" {
+			Warn("Later cells will not see the change to " + s.Name + ", because it holds " + obstacle + ".")
+			continue
+		}
+		v.value = copied
+	}
+}
+
+// The other keys of the process state are environment variables, whose names cannot contain "=".
+const dirKey, logPrefixKey, logFlagsKey = "=dir", "=log prefix", "=log flags"
+
+// processState returns the settings of the process. The value of an environment variable begins with "=", so that an
+// empty one differs from a missing one.
+func processState() map[string]string {
+	dir, _ := os.Getwd() // it is "" if the directory has been removed
+	state := map[string]string{dirKey: dir, logPrefixKey: log.Prefix(), logFlagsKey: strconv.Itoa(log.Flags())}
+	for _, entry := range os.Environ() {
+		name, _, _ := strings.Cut(entry, "=")
+		state[name] = entry[len(name):]
+	}
+	return state
+}
+
+var initialProcess, restoredProcess map[string]string
+
+// restoreProcess applies the changes of earlier cells, unless %env or %cd has overridden them since.
+func restoreProcess() {
+	initialProcess = processState()
+	for key, change := range index().Process {
+		var err error
+		switch {
+		case key == logPrefixKey:
+			log.SetPrefix(change.To)
+		case key == logFlagsKey:
+			flags, _ := strconv.Atoi(change.To) // processState has written it
+			log.SetFlags(flags)
+		case initialProcess[key] != change.From:
+			delete(index().Process, key)
+		case key == dirKey:
+			err = os.Chdir(change.To)
+		case change.To == "":
+			err = os.Unsetenv(key)
+		default:
+			err = os.Setenv(key, change.To[1:])
+		}
+		if err != nil {
+			Warn("A setting of an earlier cell no longer applies: " + err.Error())
+			delete(index().Process, key)
+		}
+	}
+	restoredProcess = processState()
+}
+
+// collectProcess records the cell's changes to the process.
+func collectProcess() {
+	now, keys := processState(), maps.Clone(restoredProcess)
+	maps.Copy(keys, now)
+	for key := range keys {
+		if now[key] != restoredProcess[key] {
+			index().Process[key] = store.Change{From: initialProcess[key], To: now[key]}
+		}
+	}
+}

@@ -1,0 +1,87 @@
+//go:build unix
+
+package keep
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+	"sync/atomic"
+
+	"fence/internal/notebook/cellhooks"
+)
+
+var (
+	// watchEpoch counts the calls of watch. Each makes every function report its next call.
+	watchEpoch atomic.Uint32
+	// watches holds the names that each running call of watch has collected.
+	watches = map[uint32]cellhooks.Versions{}
+)
+
+// capturedKey is the name of the version that covers captured variables.
+const capturedKey = "a variable that your function uses"
+
+// noteUse records the use of a variable or a declaration. The caller holds mu.
+func noteUse(name string) {
+	for _, versions := range watches {
+		versions[name] = 0
+	}
+}
+
+// watch implements [cellhooks.Watch].
+func watch(functions any, run func()) cellhooks.Versions {
+	versions := cellhooks.Versions{capturedKey: 0}
+	mu.Lock()
+	epoch := watchEpoch.Add(1)
+	watches[epoch] = versions
+	resetCaches()
+	mu.Unlock()
+	defer func() {
+		resume, others := pause(0)
+		defer resume()
+		mu.Lock()
+		defer mu.Unlock()
+		delete(watches, epoch)
+		for name := range versions {
+			// Goroutines that run sweeps side by side also use variables, for example to collect the tables.
+			if v := variables[name]; v != nil && others != othersDone && !isScalar(v.typ) {
+				delete(versions, name)
+				continue
+			}
+			versions[name], _ = versionOf(name, functions)
+		}
+	}()
+	run()
+	return versions
+}
+
+// changed implements [cellhooks.Changed].
+func changed(functions any, versions cellhooks.Versions) string {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, name := range slices.Sorted(maps.Keys(versions)) {
+		if now, ok := versionOf(name, functions); ok && now != versions[name] {
+			if v := variables[name]; v != nil {
+				return v.name
+			}
+			return name
+		}
+	}
+	return ""
+}
+
+// versionOf returns the hash of a variable or a declaration. ok is false if this program cannot use it.
+func versionOf(name string, functions any) (version uint64, ok bool) {
+	if name == capturedKey {
+		return registry().Digest(reflect.ValueOf(&functions)), true
+	}
+	if v := variables[name]; v != nil {
+		pointer, err := v.resolve(true)
+		if err != nil {
+			return 0, false
+		}
+		return registry().Digest(pointer), true
+	}
+	version, ok = program.Versions[name]
+	return version, ok
+}

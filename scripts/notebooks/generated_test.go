@@ -1,0 +1,134 @@
+//go:build notebook
+
+package notebooks
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+const generatedDeclarations = `
+type node struct {
+	v    [2]int
+	next *node
+}
+func (n *node) bump() int { n.v[0]++; return n.v[0] }
+func counter(n int) func() int { return func() int { n++; return n } }
+func cycle[T any](all []T) func() T { i := 0; return func() T { i++; return all[i%len(all)] } }
+func seven() int { return 7 }
+`
+
+// In a template, $x is a variable of the kind x, @x is a new one, and # is a digit. The first templates define one
+// variable of each kind.
+var templates = []string{
+	"@i := #", "@k := #", "@s := []int{#, #, #}", "@p := &$i", "@m := map[int][]int{}", "@n := &node{}",
+	"@f := counter(#)", "var @a any = #", "@c := make(chan int, 2)", "var @b strings.Builder",
+
+	"var @i = $i + $k", "$i += #", "@i, @p := $f(), new(int)", "*$p += $i % 10", "$k ?= $k + #",
+	"@s := $s[:1]", "@s := $n.v[:]", "$s = append($s[:1:1], #)", "$s[0] += #", "slices.Reverse($s)",
+	"@p := &$s[0]", "$p = &$n.v[1]", "$m[#%2] = $s", "@m := $m", "for _, s := range $m { s[0]++ }",
+	"@n := &node{next: $n}", "$n.next = $n", "if n := $n.next; n != nil { n.bump() }",
+	"@f := func() int { $i++; return $k }", "$f = $f", "$f = seven", "$i = $f()",
+	"{ s, p := $s, $p; $f = func() int { s[0]++; return *p } }",
+	"for j := range 3 { if j == 1 { $f = func() int { j += 2; return j } } }",
+	"$a = $s", "$a = struct{ s []int }{$s}", "if s, ok := $a.([]int); ok { s[0]++ }",
+	"select { case $c <- #: default: }", "select { case $i = <-$c: default: }", "fmt.Fprint(&$b, #)",
+	// These values cannot be stored, so they are rebuilt.
+	"@f := $n.bump", "@f := cycle($s)", "@f := sync.OnceValue(counter($i))",
+}
+
+const kinds = 10
+
+// shownAs has the expression that shows a variable of each kind.
+var shownAs = map[byte]string{'i': "%s", 'k': "%s", 's': "%s", 'p': "*%s", 'm': "%s", 'n': "%s.v", 'f': "%s()",
+	'a': "%s", 'c': "len(%s)", 'b': "%s.String()"}
+
+var placeholder = regexp.MustCompile(`[$@][a-z]|#`)
+
+// generate returns random cells, and the same statements as the body of one function.
+func generate(seed uint64, length int) (cells []string, body string) {
+	r := rand.New(rand.NewPCG(seed, 0))
+	byKind := map[byte][]string{}
+	var all []string
+	cell := generatedDeclarations
+	add := func(statement string) {
+		// Defining a name again is like an assignment, since no template takes the address of such a variable.
+		cell += strings.Replace(statement, "?=", ":=", 1) + "\n"
+		body += strings.Replace(statement, "?=", "=", 1) + "\n"
+	}
+	show := func(name string) { add(fmt.Sprintf("fmt.Println(%q, "+shownAs[name[0]]+")", name, name)) }
+	cut := func() {
+		show(all[r.IntN(len(all))])
+		cells = append(cells, cell)
+		cell = ""
+	}
+	for i := range length {
+		template := templates[r.IntN(len(templates))]
+		if i < kinds {
+			template = templates[i]
+		} else if strings.Contains(template, "?=") || r.IntN(10) == 0 {
+			cut()
+		}
+		known := len(all)
+		add(placeholder.ReplaceAllStringFunc(template, func(p string) string {
+			switch p[0] {
+			case '#':
+				return fmt.Sprint(r.IntN(10))
+			case '$':
+				return byKind[p[1]][r.IntN(len(byKind[p[1]]))]
+			}
+			all = append(all, fmt.Sprint(p[1:], len(all)))
+			return all[len(all)-1]
+		}))
+		for _, name := range all[known:] {
+			byKind[name[0]] = append(byKind[name[0]], name)
+		}
+	}
+	cut()
+	for _, name := range all {
+		show(name)
+	}
+	return append(cells, cell), body
+}
+
+func compareWithOneProgram(t *testing.T, from, to uint64) {
+	s := startSession(t)
+	for seed := from; seed < to; seed++ {
+		cells, body := generate(seed, 80)
+		path := filepath.Join(t.TempDir(), "main.go")
+		source := `package main; import ("fmt"; "slices"; "strings"; "sync")
+			var _, _ = sync.OnceFunc, slices.Max[[]int]` +
+			generatedDeclarations + "func main() {\n" + body + "}\n"
+		if err := os.WriteFile(path, []byte(source), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		want, err := exec.Command("go", "run", path).CombinedOutput()
+		if err != nil {
+			t.Fatalf("seed %d: %v\n%s", seed, err, want)
+		}
+		s.run(cellCase{code: "%reset"})
+		got := ""
+		for i, code := range cells {
+			got += s.ask(false, "execute_request", map[string]any{"code": code}).Text
+			if !strings.HasPrefix(string(want), got) || i == len(cells)-1 && got != string(want) {
+				t.Fatalf("seed %d:\n%s\nshows\n%s\nwant\n%s", seed, strings.Join(cells[:i+1], "---\n"), got, want)
+			}
+		}
+	}
+}
+
+func TestCellsEqualOneProgram(t *testing.T) {
+	t.Parallel()
+	compareWithOneProgram(t, 0, 3)
+}
+
+func TestLongCellsEqualOneProgram(t *testing.T) {
+	t.Parallel()
+	compareWithOneProgram(t, 3, 40)
+}
