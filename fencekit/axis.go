@@ -33,7 +33,7 @@ func (x Axis) parameter() Parameter {
 	a, err := LookupParameter(x.Name)
 	if err == nil {
 		if a.Kind != kindDist && slices.ContainsFunc(x.Values, a.isComputed) {
-			return Parameter{Name: a.Name, Kind: kindText, Meaning: a.Meaning}
+			return Parameter{Name: a.Name, label: a.label, Kind: kindText, Meaning: a.Meaning}
 		}
 		return a
 	}
@@ -76,7 +76,7 @@ func (x Axis) column(experiments []Experiment, of []rowID) frame.Column {
 	default:
 		c = axisColumn(x, experiments, of, func(cell string) (string, error) { return cell, nil })
 	}
-	return c.WithMeta(meta)
+	return c.WithMeta(meta).WithLabel(a.label)
 }
 
 // axisColumn returns a column with the parsed cell of each row's experiment. It parses once for consecutive rows of the

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 )
 
 // Level is the confidence level of every interval.
@@ -49,32 +50,14 @@ func (c column) as(role frame.Role) column {
 	return c
 }
 
-// meanings says what each counter counts, in sums over the trials.
-var meanings = [lease.NumCounters]frame.Meta{
-	lease.Grants: {Unit: "grants", Meaning: "grants of the lock before the horizon"},
-	lease.Attempts: {Unit: "attempts",
-		Meaning: "holds that ended before the horizon, or with end finish began before it"},
-	lease.Sent:            {Unit: "writes", Meaning: "writes sent"},
-	lease.Aborted:         {Unit: "writes", Meaning: "writes that the expiry check stopped"},
-	lease.UnlockedArrived: {Unit: "writes", Meaning: "writes that arrived without a live lease"},
-	lease.UnlockedApplied: {Unit: "writes", Meaning: "writes that arrived without a live lease and were applied"},
-	lease.WorkDestroyed: {Unit: "writes",
-		Meaning: "writes that overwrote another client's value with a higher token"},
-	lease.NewerOverwritten: {Unit: "writes",
-		Meaning: "writes that overwrote what another client wrote under a newer grant; differs from work_destroyed " +
-			"when tokens are granted twice"},
-	lease.Refused:          {Unit: "writes", Meaning: "writes that the resource refused"},
-	lease.RefusedLive:      {Unit: "writes", Meaning: "writes refused before the promised end of their lease"},
-	lease.SameToken:        {Unit: "writes", Meaning: "writes that overwrote another client's value with the same token"},
-	lease.ReleasedStranger: {Unit: "releases", Meaning: "releases that freed a lease granted to another client"},
-	lease.MarginsCancelled: {Unit: "writes",
-		Meaning: "writes sent although by a correct clock no more than the margin was left of the lease"},
-	lease.BothHeld: {Unit: "moments",
-		Meaning: "moments at which a client began to act as holder of the lock while another still did"},
-	lease.BothHeldTime: {Unit: "ms", Meaning: "time in which two or more clients acted as holder"},
-	lease.LostUpdates: {Unit: "writes",
-		Meaning: "read-modify-write: writes that overwrote what another client wrote after this client's read"},
+// documented returns the Meta of a column that package colname declares.
+func documented(name, method string) frame.Meta {
+	c := colname.Lease[name]
+	return frame.Meta{Unit: c.Unit, Meaning: c.Meaning, Method: method}
 }
+
+// meaningOf says what a counter counts.
+func meaningOf(k lease.Counter) frame.Meta { return documented(k.String(), "") }
 
 // damage are the counters that have a rate a trial and a difference to the first posture.
 var damage = []lease.Counter{
@@ -112,14 +95,10 @@ func sumColumns() []column {
 
 func milliseconds(nanoseconds float64) float64 { return nanoseconds / 1e6 }
 
-func summed(k lease.Counter) frame.Meta {
-	m := meanings[k]
-	m.Method = "sum over trials"
-	return m
-}
+func summed(k lease.Counter) frame.Meta { return documented(k.String(), "sum over trials") }
 
 func trialsWith(k lease.Counter) column {
-	meta := frame.Meta{Unit: "trials", Meaning: "trials with at least one of " + k.String(), Method: "count of trials"}
+	meta := documented("trials_"+k.String(), "count of trials")
 	return newColumn("trials_"+k.String(), meta, func(r row) int64 { return r.sums.Nonzero[k] }).
 		as(totalRole).whereMeasured(k)
 }
@@ -184,10 +163,9 @@ const (
 func builtInRates(baseline string) []*rate {
 	list := []*rate{
 		{name: "abort_pct", kind: frame.RoleShare, base: true, of: abortRate,
-			meta: frame.Meta{Unit: "%", Meaning: "writes aborted, of those sent and aborted", Method: ofWritesMethod}},
+			meta: documented("abort_pct", ofWritesMethod)},
 		{name: "applied_pct", kind: frame.RoleShare, of: appliedRate,
-			meta: frame.Meta{Unit: "%", Meaning: "unlocked writes applied, of those that arrived",
-				Method: ofWritesMethod}},
+			meta: documented("applied_pct", ofWritesMethod)},
 	}
 	for _, k := range []lease.Counter{lease.UnlockedArrived, lease.UnlockedApplied} {
 		list = append(list, &rate{name: "trials_" + k.String() + "_pct", kind: frame.RoleShare,
@@ -200,7 +178,7 @@ func builtInRates(baseline string) []*rate {
 	}
 	for _, k := range damage {
 		list = append(list, &rate{name: k.String() + "_per_trial", kind: frame.RoleRate,
-			meta: frame.Meta{Unit: meanings[k].Unit + " per trial",
+			meta: frame.Meta{Unit: meaningOf(k).Unit + " per trial",
 				Meaning: "mean of " + k.String() + " over the trials",
 				Method:  perTrialMethod},
 			of: func(r *row) interval.Interval {
@@ -209,7 +187,7 @@ func builtInRates(baseline string) []*rate {
 	}
 	for _, k := range damage {
 		list = append(list, &rate{name: k.String() + "_diff", kind: frame.RoleDifference,
-			meta: frame.Meta{Unit: meanings[k].Unit + " per trial",
+			meta: frame.Meta{Unit: meaningOf(k).Unit + " per trial",
 				Meaning: differenceMeaning(k.String(), baseline),
 				Method:  differenceMethod},
 			of: func(r *row) interval.Interval { return difference(r, k) }})

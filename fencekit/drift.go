@@ -189,8 +189,7 @@ func (r *driftRow) count(t *lease.Timeline, counts []lease.Counts) {
 
 // sentOver are the columns of what a check let through.
 var sentOver = []column{
-	newColumn("sent_over", frame.Meta{Unit: "writes",
-		Meaning: "writes sent although the lease had expired before their check", Method: "sum over trials"},
+	newColumn("sent_over", documented("sent_over", "sum over trials"),
 		func(r row) int64 { return r.sums.Total(lease.MarginsCancelled) }).as(totalRole),
 	overRate("sent_over_per_trial", "mean of sent_over over the trials", false,
 		func(v interval.Interval) float64 { return v.Estimate }),

@@ -31,6 +31,7 @@ type Parameter struct {
 	Name    string
 	Kind    string // duration, distribution, number, whole number, true or false, or the allowed values
 	Meaning string
+	label   string // of its column
 	set     func(p *lease.Params, text string, open Opener) error
 	get     func(p *lease.Params) string
 	length  func(p *lease.Params) *time.Duration // of a duration, else nil
@@ -186,7 +187,8 @@ func LookupParameter(name string) (Parameter, error) {
 
 // endSetting sets Params.End. It is not among the [Parameters], because it says how runs are counted and not what
 // happens in them, and a table never varies it.
-var endSetting = nameParameter("end", "auto, cut or finish", "what happens to the holds in progress at the horizon",
+var endSetting = nameParameter("end", "end", "auto, cut or finish",
+	"what happens to the holds in progress at the horizon",
 	func(p *lease.Params) named { return &p.End })
 
 // lookupSetting is like [LookupParameter], but also knows end.
@@ -204,55 +206,60 @@ func unknown(what, plural, name string, known []string) error {
 }
 
 var parameters = []Parameter{
-	wholeParameter("clients", "clients that compete for the lock",
+	wholeParameter("clients", "clients", "clients that compete for the lock",
 		func(p *lease.Params) *int { return &p.Clients }),
-	durationParameter("lease", "how long the lock service keeps a lease that is not released",
+	durationParameter("lease", "lease", "how long the lock service keeps a lease that is not released",
 		func(p *lease.Params) *time.Duration { return &p.Lease }),
-	durationParameter("horizon", "end of a run; attempts that end later are not counted",
+	durationParameter("horizon", "horizon", "end of a run; attempts that end later are not counted",
 		func(p *lease.Params) *time.Duration { return &p.Horizon }),
-	durationParameter("margin",
+	durationParameter("margin", "margin",
 		"safety margin of the expiry check: a client sends a write only if it believes that more than this is left of its lease",
 		func(p *lease.Params) *time.Duration { return &p.Margin }),
-	distParameter("think", "time between a client's release and its next request",
+	distParameter("think", "think time", "time between a client's release and its next request",
 		func(p *lease.Params) *dist.Dist { return &p.Think }),
-	distParameter("work", "running time of the critical section; without units, a share of the lease",
+	distParameter("work", "work time", "running time of the critical section; without units, a share of the lease",
 		func(p *lease.Params) *dist.Dist { return &p.Work }),
-	durationParameter("gap", "running time from the expiry check to the send",
+	durationParameter("gap", "gap from check to send", "running time from the expiry check to the send",
 		func(p *lease.Params) *time.Duration { return &p.Gap }),
-	wholeParameter("writes", "writes per hold of the lock", func(p *lease.Params) *int { return &p.Writes }),
-	numberParameter("pause-p", "probability that an attempt has one pause",
+	wholeParameter("writes", "writes per hold", "writes per hold of the lock",
+		func(p *lease.Params) *int { return &p.Writes }),
+	numberParameter("pause-p", "pause probability", "probability that an attempt has one pause",
 		func(p *lease.Params) *float64 { return &p.PauseP }),
-	numberParameter("pause-rate", "pauses per second of running time; above 0 it replaces pause-p",
+	numberParameter("pause-rate", "pauses per second", "pauses per second of running time; above 0 it replaces pause-p",
 		func(p *lease.Params) *float64 { return &p.PauseRate }),
-	distParameter("pause", "how long a pause lasts", func(p *lease.Params) *dist.Dist { return &p.Pause }),
-	distParameter("wire-off", "network delay of a write while the delay source is off",
+	distParameter("pause", "pause", "how long a pause lasts", func(p *lease.Params) *dist.Dist { return &p.Pause }),
+	distParameter("wire-off", "base network delay", "network delay of a write while the delay source is off",
 		func(p *lease.Params) *dist.Dist { return &p.WireOff }),
-	distParameter("wire", "network delay of a write while the delay source is on",
+	distParameter("wire", "network delay", "network delay of a write while the delay source is on",
 		func(p *lease.Params) *dist.Dist { return &p.Wire }),
-	distParameter("step", "size of a backward clock step", func(p *lease.Params) *dist.Dist { return &p.Step }),
-	distParameter("step-every", "time between two steps of one clock",
+	distParameter("step", "clock step", "size of a backward clock step",
+		func(p *lease.Params) *dist.Dist { return &p.Step }),
+	distParameter("step-every", "time between clock steps", "time between two steps of one clock",
 		func(p *lease.Params) *dist.Dist { return &p.StepEvery }),
-	withUnit("ppm", numberParameter("drift",
+	withUnit("ppm", numberParameter("drift", "drift",
 		"drift of the clients' clocks in ppm while the drift source is on; positive is fast",
 		func(p *lease.Params) *float64 { return &p.Drift })),
-	joined(nameParameter("sources",
+	joined(nameParameter("sources", "sources",
 		"list of "+strings.Join(faultsource.Names(), ",")+", or all (the first three), or none",
 		"which faults happen", func(p *lease.Params) named { return &p.Sources })),
-	nameParameter("failover", "none, lossy or consensus", "what a failover does to the token counter of the lock service",
+	nameParameter("failover", "failover", "none, lossy or consensus",
+		"what a failover does to the token counter of the lock service",
 		func(p *lease.Params) named { return &p.Failover }),
-	distParameter("failover-every", "time between two failovers",
+	distParameter("failover-every", "time between failovers", "time between two failovers",
 		func(p *lease.Params) *dist.Dist { return &p.FailoverEvery }),
-	{Name: "failover-loses", Kind: "range, such as 1-2", Meaning: "how many tokens a lossy failover loses",
-		set: setLoses, get: getLoses},
-	nameParameter("release", "token, owner+token or uncompared", "what a release must match to free the lock",
+	{Name: "failover-loses", label: "tokens lost per failover", Kind: "range, such as 1-2",
+		Meaning: "how many tokens a lossy failover loses",
+		set:     setLoses, get: getLoses},
+	nameParameter("release", "release", "token, owner+token or uncompared",
+		"what a release must match to free the lock",
 		func(p *lease.Params) named { return &p.Release }),
-	yesNoParameter("early-release", "a client that aborts a write releases the lock at once",
+	yesNoParameter("early-release", "early release", "a client that aborts a write releases the lock at once",
 		func(p *lease.Params) *bool { return &p.EarlyRelease }),
-	nameParameter("clock", "wall or monotonic", "the clock with which clients measure their leases",
+	nameParameter("clock", "clock", "wall or monotonic", "the clock with which clients measure their leases",
 		func(p *lease.Params) named { return &p.Clock }),
-	yesNoParameter("rmw", "every hold reads when the lock is granted, and overwrites what it read",
+	yesNoParameter("rmw", "read-modify-write", "every hold reads when the lock is granted, and overwrites what it read",
 		func(p *lease.Params) *bool { return &p.ReadModifyWrite }),
-	nameParameter("fence", "writes or reads+writes", "with rmw, the operations that a fence checks",
+	nameParameter("fence", "fence", "writes or reads+writes", "with rmw, the operations that a fence checks",
 		func(p *lease.Params) named { return &p.Fence }),
 }
 
@@ -270,8 +277,8 @@ func joined(a Parameter) Parameter {
 	return a
 }
 
-func durationParameter(name, meaning string, at func(*lease.Params) *time.Duration) Parameter {
-	return Parameter{Name: name, Kind: kindDuration, Meaning: meaning, length: at,
+func durationParameter(name, label, meaning string, at func(*lease.Params) *time.Duration) Parameter {
+	return Parameter{Name: name, label: label, Kind: kindDuration, Meaning: meaning, length: at,
 		set: func(p *lease.Params, text string, _ Opener) (err error) {
 			*at(p), err = parseDuration(text)
 			return err
@@ -291,12 +298,12 @@ func parseDuration(text string) (time.Duration, error) {
 	return 0, errors.New("must be a duration with its unit, such as 250ms or 2.5s")
 }
 
-func distParameter(name, meaning string, at func(*lease.Params) *dist.Dist) Parameter {
+func distParameter(name, label, meaning string, at func(*lease.Params) *dist.Dist) Parameter {
 	parse := recordings.ParseWith
 	if name == "step" {
 		parse = recordings.ParseSteps
 	}
-	return Parameter{Name: name, Kind: kindDist, Meaning: meaning, law: at,
+	return Parameter{Name: name, label: label, Kind: kindDist, Meaning: meaning, law: at,
 		set: func(p *lease.Params, text string, open Opener) error {
 			d, err := parse(text, open)
 			if err == nil {
@@ -307,8 +314,8 @@ func distParameter(name, meaning string, at func(*lease.Params) *dist.Dist) Para
 		get: func(p *lease.Params) string { return at(p).String() }}
 }
 
-func wholeParameter(name, meaning string, at func(*lease.Params) *int) Parameter {
-	return Parameter{Name: name, Kind: kindWhole, Meaning: meaning,
+func wholeParameter(name, label, meaning string, at func(*lease.Params) *int) Parameter {
+	return Parameter{Name: name, label: label, Kind: kindWhole, Meaning: meaning,
 		set: func(p *lease.Params, text string, _ Opener) error {
 			n, err := strconv.Atoi(text)
 			if err != nil {
@@ -320,8 +327,8 @@ func wholeParameter(name, meaning string, at func(*lease.Params) *int) Parameter
 		get: func(p *lease.Params) string { return strconv.Itoa(*at(p)) }}
 }
 
-func numberParameter(name, meaning string, at func(*lease.Params) *float64) Parameter {
-	return Parameter{Name: name, Kind: kindNumber, Meaning: meaning,
+func numberParameter(name, label, meaning string, at func(*lease.Params) *float64) Parameter {
+	return Parameter{Name: name, label: label, Kind: kindNumber, Meaning: meaning,
 		set: func(p *lease.Params, text string, _ Opener) error {
 			x, err := strconv.ParseFloat(text, 64)
 			if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
@@ -333,8 +340,8 @@ func numberParameter(name, meaning string, at func(*lease.Params) *float64) Para
 		get: func(p *lease.Params) string { return strconv.FormatFloat(*at(p), 'g', -1, 64) }}
 }
 
-func yesNoParameter(name, meaning string, at func(*lease.Params) *bool) Parameter {
-	return Parameter{Name: name, Kind: kindYesNo, Meaning: meaning,
+func yesNoParameter(name, label, meaning string, at func(*lease.Params) *bool) Parameter {
+	return Parameter{Name: name, label: label, Kind: kindYesNo, Meaning: meaning,
 		set: func(p *lease.Params, text string, _ Opener) error {
 			b, err := strconv.ParseBool(text)
 			if err != nil {
@@ -352,8 +359,8 @@ type named interface {
 	UnmarshalText(text []byte) error
 }
 
-func nameParameter(name, kind, meaning string, at func(*lease.Params) named) Parameter {
-	return Parameter{Name: name, Kind: kind, Meaning: meaning,
+func nameParameter(name, label, kind, meaning string, at func(*lease.Params) named) Parameter {
+	return Parameter{Name: name, label: label, Kind: kind, Meaning: meaning,
 		set: func(p *lease.Params, text string, _ Opener) error {
 			try := *p // a word that is not known leaves the parameter as it is
 			if err := at(&try).UnmarshalText([]byte(text)); err != nil {

@@ -144,11 +144,7 @@ func (p precision) String() string {
 }
 
 // trialsPairedMeta documents the column that [trialsPaired] returns.
-var trialsPairedMeta = frame.Meta{
-	Unit:    "trials",
-	Meaning: "with a precision: seeds that both the row and its baseline ran, on which its _diff columns rest",
-	Method:  "count of trials",
-}
+var trialsPairedMeta = documented("trials_paired", "count of trials")
 
 // trialsPaired returns the column with the number of seeds behind each row's differences. It is missing for a baseline.
 func trialsPaired(rows []row) frame.Column {

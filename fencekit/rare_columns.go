@@ -57,7 +57,7 @@ func (u rateUnit) rate(k lease.Counter) *rate {
 		}
 		return v
 	}
-	return &rate{name: k.String() + u.suffix, kind: frame.RoleRate, meta: u.meta(k.String(), meanings[k].Unit), of: of,
+	return &rate{name: k.String() + u.suffix, kind: frame.RoleRate, meta: u.meta(k.String(), meaningOf(k).Unit), of: of,
 		hits: func(r *weightedRow) int { return r.events[k].hits }}
 }
 
@@ -69,7 +69,7 @@ func (u rateUnit) meta(counter, events string) frame.Meta {
 // differences are taken to.
 func weightedRates(metrics []string, baseline string) []*rate {
 	list := []*rate{{name: "abort_pct", kind: frame.RoleShare,
-		meta: frame.Meta{Unit: "%", Meaning: "writes aborted, of those sent and aborted", Method: weightedMethod},
+		meta: documented("abort_pct", weightedMethod),
 		of:   func(r *row) interval.Interval { return r.weighted.abortShare().times(100).interval() },
 		hits: func(r *weightedRow) int { return r.events[lease.Aborted].hits }}}
 	for _, unit := range []rateUnit{perWrite, perYear, perTrial} {
@@ -79,7 +79,7 @@ func weightedRates(metrics []string, baseline string) []*rate {
 	}
 	for _, k := range damage {
 		list = append(list, &rate{name: k.String() + "_diff", kind: frame.RoleDifference,
-			meta: frame.Meta{Unit: meanings[k].Unit + " per trial", Meaning: differenceMeaning(k.String(), baseline),
+			meta: frame.Meta{Unit: meaningOf(k).Unit + " per trial", Meaning: differenceMeaning(k.String(), baseline),
 				Method: weightedPaired},
 			of:   func(r *row) interval.Interval { return r.weighted.difference(k).interval() },
 			hits: func(r *weightedRow) int { return r.events[k].hits + r.baseline.events[k].hits }})

@@ -116,7 +116,7 @@ func counterColumns[E any](elements []E, counts func(E) *lease.Counts) []frame.C
 		} else {
 			col = frame.ColumnOf(k.String(), elements, func(e E) int64 { return counts(e)[k] })
 		}
-		cols = append(cols, col.WithMeta(meanings[k]).WithRole(sampleRole))
+		cols = append(cols, col.WithMeta(meaningOf(k)).WithRole(sampleRole))
 	}
 	return cols
 }

@@ -14,20 +14,29 @@ import (
 )
 
 var measures = []protocol.Measure{
-	{Name: "error_ms_p50", Meaning: "the median error of a run's estimates; in berkeley of the daemon's, of other clocks", Of: errorQuantile(0.5)},
-	{Name: "error_ms_p90", Meaning: "the error that nine in ten of them do not exceed", Of: errorQuantile(0.9)},
-	{Name: "error_ms_p99", Meaning: "the same for 99 in 100; the largest in a run of fewer", Of: errorQuantile(0.99)},
-	{Name: "bound_ms_p50", Meaning: "the median bound promised for them", Of: func(l *trace.Log) float64 {
-		return arith.NearestRank(sliceutil.Map(claimsOf(l, trace.KindCheck), claim.boundMS), 0.5)
-	}},
-	{Name: "bound_violations", Trouble: true, Meaning: "estimates and clocks that are further from the truth than promised",
+	{Name: "error_ms_p50", Label: "median error",
+		Meaning: "the median error of a run's estimates; in berkeley of the daemon's, of other clocks",
+		Of:      errorQuantile(0.5)},
+	{Name: "error_ms_p90", Label: "90th percentile of error",
+		Meaning: "the error that nine in ten of them do not exceed", Of: errorQuantile(0.9)},
+	{Name: "error_ms_p99", Label: "99th percentile of error",
+		Meaning: "the same for 99 in 100; the largest in a run of fewer", Of: errorQuantile(0.99)},
+	{Name: "bound_ms_p50", Label: "median error bound", Meaning: "the median bound promised for them",
+		Of: func(l *trace.Log) float64 {
+			return arith.NearestRank(sliceutil.Map(claimsOf(l, trace.KindCheck), claim.boundMS), 0.5)
+		}},
+	{Name: "bound_violations", Label: "bound violations per run", Trouble: true,
+		Meaning: "estimates and clocks that are further from the truth than promised",
 		Of: func(l *trace.Log) float64 {
 			return float64(sliceutil.Count(promises(l), claim.broken))
 		}},
-	{Name: "skew_ms", Meaning: "the largest difference between two clients' clocks at their last corrections", Of: skew},
-	{Name: "skipped", Trouble: true, Meaning: "answers that were late, impossible or from an unsynchronised server, and rounds without a majority",
-		Of: protocol.Count(protocol.Is(trace.KindDiscard))},
-	{Name: "messages", Meaning: "all messages of a run", Of: protocol.Count(protocol.Is(trace.KindSend))},
+	{Name: "skew_ms", Label: "largest skew",
+		Meaning: "the largest difference between two clients' clocks at their last corrections", Of: skew},
+	{Name: "skipped", Label: "replies and rounds skipped per run", Trouble: true,
+		Meaning: "answers that were late, impossible or from an unsynchronised server, and rounds without a majority",
+		Of:      protocol.Count(protocol.Is(trace.KindDiscard))},
+	{Name: "messages", Label: "messages per run", Meaning: "all messages of a run",
+		Of: protocol.Count(protocol.Is(trace.KindSend))},
 }
 
 func ms(d time.Duration) float64 { return float64(d) / 1e6 }

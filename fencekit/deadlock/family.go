@@ -21,14 +21,14 @@ var Family = protocol.Family{
 	Knobs: sliceutil.Where(workload.Knobs(
 		protocol.Knob{Name: "sites", Explored: "3"},
 		protocol.Knob{Name: "programs", Explored: ring},
-		protocol.Knob{Name: "patience", Default: "20ms", Explored: "0s",
+		protocol.Knob{Name: "patience", Label: "patience", Default: "20ms", Explored: "0s",
 			Meaning: "how long a transaction waits before a deadlock detector examines it"},
-		protocol.Knob{Name: "victim", Default: "highest",
+		protocol.Knob{Name: "victim", Label: "victim", Default: "highest",
 			Meaning: "which transaction a detector aborts: initiator, highest, lowest or cheapest"},
-		protocol.Knob{Name: "timestamp", Default: "kept",
+		protocol.Knob{Name: "timestamp", Label: "timestamp", Default: "kept",
 			Meaning: "the timestamp of a restarted transaction: kept or new"},
-		protocol.Knob{Name: "backoff", Default: "20ms", Meaning: "the mean pause before a restart"},
-		protocol.Knob{Name: "attempts", Default: "0", Explored: "1",
+		protocol.Knob{Name: "backoff", Label: "backoff", Default: "20ms", Meaning: "the mean pause before a restart"},
+		protocol.Knob{Name: "attempts", Label: "attempts", Default: "0", Explored: "1",
 			Meaning: "how many times a transaction is tried; 0 means until it commits"},
 	), func(k protocol.Knob) bool { return k.Name != "writes" }), // random transactions only write
 

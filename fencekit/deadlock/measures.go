@@ -51,18 +51,25 @@ func victims(l *trace.Log) []audit.Verdict {
 func toldAsPhantoms(*trace.Log) []audit.Verdict { return nil }
 
 var measures = workload.Measures(
-	protocol.Measure{Name: "deadlocks", Trouble: true, Meaning: "cycles that form in the wait-for graph in a run",
-		Of: counted(func(o *oracle) int { return len(o.cycles) })},
-	protocol.Measure{Name: "phantoms", Trouble: true, Meaning: "declared deadlocks that do not exist",
-		Of: counted(func(o *oracle) int { return len(o.declared(phantoms...)) })},
-	protocol.Measure{Name: "redundant_aborts", Trouble: true, Meaning: "victims whose cycle another victim had already broken",
-		Of: counted(func(o *oracle) int { return len(o.aborted(redundant)) })},
-	protocol.Measure{Name: "left_waiting", Trouble: true, Meaning: "transactions that wait for ever",
-		Of: counted(func(o *oracle) int { return o.waits.count })},
-	protocol.Measure{Name: "two_cycle_share", Trouble: true, Meaning: "the share of cycles that have two transactions",
-		Of: twoCycleShare, Share: true},
-	protocol.Measure{Name: "ops_per_abort", Meaning: "operations that an abort undoes", Of: opsPerAbort},
-	protocol.Measure{Name: "slowest_ms", Meaning: "the longest time that a transaction takes to commit, with its restarts", Of: slowest},
+	protocol.Measure{Name: "deadlocks", Label: "deadlocks per run", Trouble: true,
+		Meaning: "cycles that form in the wait-for graph in a run",
+		Of:      counted(func(o *oracle) int { return len(o.cycles) })},
+	protocol.Measure{Name: "phantoms", Label: "phantom deadlocks per run", Trouble: true,
+		Meaning: "declared deadlocks that do not exist",
+		Of:      counted(func(o *oracle) int { return len(o.declared(phantoms...)) })},
+	protocol.Measure{Name: "redundant_aborts", Label: "redundant aborts per run", Trouble: true,
+		Meaning: "victims whose cycle another victim had already broken",
+		Of:      counted(func(o *oracle) int { return len(o.aborted(redundant)) })},
+	protocol.Measure{Name: "left_waiting", Label: "transactions left waiting per run", Trouble: true,
+		Meaning: "transactions that wait for ever",
+		Of:      counted(func(o *oracle) int { return o.waits.count })},
+	protocol.Measure{Name: "two_cycle_share", Label: "cycles of two (share of cycles)", Trouble: true,
+		Meaning: "the share of cycles that have two transactions",
+		Of:      twoCycleShare, Share: true},
+	protocol.Measure{Name: "ops_per_abort", Label: "operations undone per abort",
+		Meaning: "operations that an abort undoes", Of: opsPerAbort},
+	protocol.Measure{Name: "slowest_ms", Label: "slowest commit",
+		Meaning: "the longest time that a transaction takes to commit, with its restarts", Of: slowest},
 )
 
 func counted(count func(*oracle) int) func(*trace.Log) float64 {

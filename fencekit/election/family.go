@@ -52,26 +52,35 @@ var Family = protocol.Family{
 		{Name: OneWriter, Judge: oneWriter, Compares: []trace.Kind{trace.KindBegin, trace.KindApplied}},
 	},
 	Measures: []protocol.Measure{
-		{Name: perElection, Meaning: "messages of elections, without those of the detector and of the store", Of: protocol.Count(ofElections)},
-		{Name: "detector_messages", Meaning: "acknowledgements, heartbeats and pings, which tell who is up", Of: protocol.Count(protocol.Sends(ofDetectors...))},
-		{Name: "leaderless_ms", Meaning: "how long nobody leads: from the start, or from the last crash of a leader", Of: leaderless},
+		{Name: perElection, Label: "election messages per run",
+			Meaning: "messages of elections, without those of the detector and of the store",
+			Of:      protocol.Count(ofElections)},
+		{Name: "detector_messages", Label: "detector messages per run",
+			Meaning: "acknowledgements, heartbeats and pings, which tell who is up",
+			Of:      protocol.Count(protocol.Sends(ofDetectors...))},
+		{Name: "leaderless_ms", Label: "time without a leader",
+			Meaning: "how long nobody leads: from the start, or from the last crash of a leader", Of: leaderless},
 	},
 	Checked: []map[string]string{{"starters": "4"}, {"writes": "3"}},
 	Knobs: []protocol.Knob{
-		{Name: "starters", Default: "1", Meaning: "how many processes notice at the start that there is no leader; " +
-			"in raft, all wait for a random timeout"},
-		{Name: "first", Default: "1", Meaning: "the lowest id among the starters"},
-		{Name: "ring", Meaning: "the order of the ring, such as P1,P3,P2, or random; empty means by id"},
-		{Name: "watch", Default: "0ms", Meaning: "the time until which processes monitor the leader to detect a crash"},
-		{Name: "beat", Default: "20ms", Meaning: "the time between two heartbeats or pings, and between two writes"},
-		{Name: "detector", Default: "heartbeats", Meaning: "how a crash is detected: " +
+		{Name: "starters", Label: "starters", Default: "1",
+			Meaning: "how many processes notice at the start that there is no leader; " +
+				"in raft, all wait for a random timeout"},
+		{Name: "first", Label: "first starter", Default: "1", Meaning: "the lowest id among the starters"},
+		{Name: "ring", Label: "ring", Meaning: "the order of the ring, such as P1,P3,P2, or random; empty means by id"},
+		{Name: "watch", Label: "monitoring time", Default: "0ms",
+			Meaning: "the time until which processes monitor the leader to detect a crash"},
+		{Name: "beat", Label: "heartbeat period", Default: "20ms",
+			Meaning: "the time between two heartbeats or pings, and between two writes"},
+		{Name: "detector", Label: "detector", Default: "heartbeats", Meaning: "how a crash is detected: " +
 			"heartbeats sent by the leader, or pings that it answers; raft always uses heartbeats"},
-		{Name: "patience", Default: "1.0", Meaning: "scales the timeouts: " +
+		{Name: "patience", Label: "patience", Default: "1.0", Meaning: "scales the timeouts: " +
 			"1 allows for the longest message delay, and less than 1 can time out too early"},
-		{Name: "timeout", Default: "uniform(150ms,300ms)", Meaning: "the election timeout of raft, a distribution"},
-		{Name: "behind", Default: "0",
+		{Name: "timeout", Label: "election timeout", Default: "uniform(150ms,300ms)",
+			Meaning: "the election timeout of raft, a distribution"},
+		{Name: "behind", Label: "processes behind", Default: "0",
 			Meaning: "in raft, how many entries each process's log is behind the next process's"},
-		{Name: "writes", Default: "0",
+		{Name: "writes", Label: "writes", Default: "0",
 			Meaning: "how many times a leader writes to a store S, which gives it a token and refuses older ones"},
 	},
 

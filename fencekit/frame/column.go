@@ -48,6 +48,7 @@ type Column struct {
 	Meta Meta
 
 	role    Role
+	label   string
 	data    any    // one of []float64, []int64, []string, []bool, []time.Duration
 	missing []bool // nil when no cell is missing
 	right   bool   // text is aligned to the right although the kind is String

@@ -183,6 +183,7 @@ type csvColumn struct {
 	kind  Kind // 0 to be inferred
 	meta  Meta
 	role  Role
+	label string
 	cells gatherer
 }
 
@@ -276,6 +277,7 @@ func (t *csvTable) match(schema *Schema, taken map[string]int) (errs []string) {
 		known[c.Name] = true
 		if n := taken[c.Name]; n > 0 {
 			t.columns[n-1].kind, t.columns[n-1].meta, t.columns[n-1].role = c.Kind, c.Meta, c.Role
+			t.columns[n-1].label = c.Label
 		} else {
 			errs = append(errs, "the header lacks column "+quoted(c.Name)+" of the schema"+nearest(c.Name, t.text.Names))
 		}
@@ -383,6 +385,7 @@ func (t *csvTable) frame(schema *Schema) Frame {
 	for i, c := range t.columns {
 		f.cols[i] = t.column(i)
 		f.cols[i].Name, f.cols[i].Meta, f.cols[i].role = c.name, c.meta, c.role
+		f.cols[i].label = c.label
 		if kind := f.cols[i].Kind(); t.text.Foreign && schema == nil && (kind == Int || kind == Float) {
 			f.cols[i].Meta.Unit = cmp.Or(c.meta.Unit, unitIn(c.name))
 		}

@@ -238,6 +238,7 @@ func (f Frame) Rename(old, new string) (Frame, error) {
 	}
 	cols := slices.Clone(f.cols)
 	cols[i].Name = new
+	cols[i].label = ""
 	for k := range cols {
 		if cols[k].role.BaselineColumn == old {
 			cols[k].role.BaselineColumn = new

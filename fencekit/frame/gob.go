@@ -8,8 +8,8 @@ import (
 	"fence/internal/arith"
 )
 
-// gobForm begins the bytes of a frame, and changes when their form does. The first form has no roles.
-const gobForm, gobFormWithoutRoles = "fence frame 2", "fence frame 1"
+// gobForm begins the bytes of a frame, and changes when their form does. Earlier forms are still read.
+const gobForm, gobFormWithoutLabels, gobFormWithoutRoles = "fence frame 3", "fence frame 2", "fence frame 1"
 
 // GobEncode encodes the whole frame for package encoding/gob, so that it can be stored in GoNB's cache. The encoding is
 // meant only for caches, and another version of Fence may reject it. It does not use gob internally, because importing
@@ -43,15 +43,18 @@ type coder struct {
 func (c *coder) frame(f *Frame) {
 	form := gobForm
 	c.text(&form)
-	c.bad = c.bad || form != gobForm && form != gobFormWithoutRoles
+	c.bad = c.bad || form != gobForm && form != gobFormWithoutLabels && form != gobFormWithoutRoles
 	c.text(&f.caption)
 	codeList(c, &f.front, c.text)
 	codeList(c, &f.remarks, c.text)
 	c.flag(&f.whole)
 	codeList(c, &f.cols, c.column)
-	if form == gobForm {
+	if form != gobFormWithoutRoles {
 		for i := range f.cols {
 			c.role(&f.cols[i].role)
+			if form == gobForm {
+				c.text(&f.cols[i].label)
+			}
 		}
 		return
 	}

@@ -80,6 +80,7 @@ type jsonColumn struct {
 	kind  Kind // 0 to be inferred
 	meta  Meta
 	role  Role
+	label string
 	form  jsonForm // of the values so far, 0 before the first
 	line  int      // of the first value
 	cells gatherer // of the rows up to the last with a value
@@ -92,7 +93,7 @@ func (t *jsonTable) settle() error {
 			return fmt.Errorf("schema: %w", err)
 		}
 		for _, c := range t.options.Schema.Columns {
-			t.add(jsonColumn{name: c.Name, kind: c.Kind, meta: c.Meta, role: c.Role})
+			t.add(jsonColumn{name: c.Name, kind: c.Kind, meta: c.Meta, role: c.Role, label: c.Label})
 		}
 	}
 	var errs []error
@@ -204,6 +205,7 @@ func (t *jsonTable) frame() (Frame, error) {
 		}
 		col := c.column()
 		col.Name, col.Meta, col.role = c.name, c.meta, c.role
+		col.label = c.label
 		f.cols = append(f.cols, col)
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.options.Kinds)) {

@@ -59,6 +59,7 @@ func (f Frame) pivot(p Pivot) (Frame, error) {
 	for _, c := range values {
 		for k, label := range names {
 			wide := c.gather(at[k*len(keyFirst) : (k+1)*len(keyFirst)])
+			wide.label = c.labelAround("", ", "+labels.describeCell(label))
 			cols = append(cols, wide.pivoted(labels.Name, label, len(values) > 1))
 		}
 	}

@@ -25,17 +25,18 @@ type Schema struct {
 
 // ColumnSchema is a column without its cells.
 type ColumnSchema struct {
-	Name string
-	Kind Kind
-	Meta Meta
-	Role Role
+	Name  string
+	Kind  Kind
+	Meta  Meta
+	Role  Role
+	Label string // as given to [Column.WithLabel]
 }
 
 // Schema returns the caption of the frame and the name, kind, Meta and Role of each column.
 func (f Frame) Schema() Schema {
 	s := Schema{Caption: f.caption, Columns: make([]ColumnSchema, len(f.cols))}
 	for i, c := range f.cols {
-		s.Columns[i] = ColumnSchema{Name: c.Name, Kind: c.Kind(), Meta: c.Meta, Role: c.role}
+		s.Columns[i] = ColumnSchema{Name: c.Name, Kind: c.Kind(), Meta: c.Meta, Role: c.role, Label: c.label}
 	}
 	return s
 }
@@ -111,6 +112,7 @@ type columnForm struct {
 	Meaning string `json:"meaning,omitempty"`
 	Method  string `json:"method,omitempty"`
 	Role    Role   `json:"role,omitzero"`
+	Label   string `json:"label,omitempty"`
 }
 
 // MarshalJSON encodes the schema as JSON. It returns an error if [Schema.Validate] does.
@@ -120,7 +122,7 @@ func (s Schema) MarshalJSON() ([]byte, error) {
 	}
 	form := schemaForm{Version: schemaVersion, Caption: s.Caption, Columns: make([]columnForm, len(s.Columns))}
 	for i, c := range s.Columns {
-		form.Columns[i] = columnForm{c.Name, c.Kind, c.Meta.Unit, c.Meta.Meaning, c.Meta.Method, c.Role}
+		form.Columns[i] = columnForm{c.Name, c.Kind, c.Meta.Unit, c.Meta.Meaning, c.Meta.Method, c.Role, c.Label}
 	}
 	return marshal(form, "")
 }
@@ -150,7 +152,8 @@ func (s *Schema) UnmarshalJSON(text []byte) error {
 	}
 	read := Schema{Caption: form.Caption, Columns: make([]ColumnSchema, len(*form.Columns))}
 	for i, c := range *form.Columns {
-		read.Columns[i] = ColumnSchema{Name: c.Name, Meta: Meta{c.Unit, c.Meaning, c.Method}, Role: c.Role}
+		read.Columns[i] = ColumnSchema{Name: c.Name, Meta: Meta{c.Unit, c.Meaning, c.Method}, Role: c.Role,
+			Label: c.Label}
 		kind, err := kindNamed(c.Kind)
 		if err != nil {
 			return pkg.In("schema").Errorf("column %d, %s: %w", i, quoted(c.Name), err)

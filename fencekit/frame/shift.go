@@ -28,6 +28,7 @@ func (f Frame) Shift(name, as string, by int) (Frame, error) {
 	c := f.cols[i].gather(rows)
 	c.Name, c.Meta.Meaning = as, shifted(f.cols[i], by)
 	c.role = c.role.moved()
+	c.label = ""
 	out, err := f.with(c)
 	return out, wrap("shift", err)
 }

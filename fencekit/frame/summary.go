@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/interval"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -32,6 +33,7 @@ type Summary struct {
 	method   func(level float64) string // of the interval; nil when there is none to be had
 	unit     func(cols []Column) string // of the figure; nil when it has none
 
+	renamed   bool     // As has set the name
 	keepsRole bool     // the summary of a statistic is the same kind of statistic
 	ofSample  RoleKind // what it makes of the values of single trials; "" if it only counts them
 
@@ -54,6 +56,7 @@ var (
 // As returns a copy of the summary whose result column has the given name.
 func (s Summary) As(name string) Summary {
 	s.name = name
+	s.renamed = true
 	return s
 }
 
@@ -208,6 +211,9 @@ func (s Summary) make(w *work) ([]Column, error) {
 	}
 	sources := picked(w.frame.cols, at)
 	meta, role := s.meta(sources), s.role(sources)
+	made.estimate.label = s.label(sources)
+	made.low.label = colname.Suffixed(made.estimate.label, "_low")
+	made.high.label = colname.Suffixed(made.estimate.label, "_high")
 	if !s.interval {
 		made.estimate.Name, made.estimate.Meta, made.estimate.role = s.name, meta, role
 		return []Column{made.estimate}, nil

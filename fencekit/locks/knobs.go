@@ -29,7 +29,7 @@ func knobs() []protocol.Knob {
 	for i := range all {
 		all[i].Each = true
 	}
-	until := protocol.Knob{Name: "until", Default: "48h",
+	until := protocol.Knob{Name: "until", Label: "time limit", Default: "48h",
 		Meaning: "the time limit of the run"} // leases can last for hours
 	return append(append(all, sliceutil.Map(o.ofServers(), option.knob)...), until)
 }
@@ -39,7 +39,7 @@ var leadKnobs = []string{"lead", "write-every", "pause-every", "crash-every", "d
 
 func (x option) knob() protocol.Knob {
 	choices := strings.Split(x.values, "|")
-	k := protocol.Knob{Name: x.name, Default: choices[0], Meaning: x.meaning}
+	k := protocol.Knob{Name: x.name, Label: x.label, Default: choices[0], Meaning: x.meaning}
 	if len(choices) > 1 {
 		k.Meaning = textutil.Join(choices, "or") + ": " + k.Meaning
 	}

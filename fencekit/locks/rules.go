@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/colname"
 )
 
 // The rules of the family, which are the verdicts of [audit.Lease].
@@ -53,8 +54,11 @@ func beginsLate(l *trace.Log, write int) bool {
 
 // measure returns a counter of the audit.
 func measure(name, meaning string) protocol.Measure {
-	return protocol.Measure{Name: name, Meaning: meaning, Of: counter(name)}
+	return protocol.Measure{Name: name, Label: perRun(name), Meaning: meaning, Of: counter(name)}
 }
+
+// perRun returns the label of a counter that the lease model has too.
+func perRun(counter string) string { return colname.InLease(counter) + " per run" }
 
 // counter returns a function that gives a counter of the audit for the measured time of a log.
 func counter(name string) func(*trace.Log) float64 {

@@ -56,19 +56,24 @@ var Family = protocol.Family{
 		{Name: Replicas, Judge: replicasEqual, Compares: []trace.Kind{}, Final: true},
 	},
 	Measures: []protocol.Measure{
-		{Name: perMulticast, Of: sendsPerMulticast(true),
+		{Name: perMulticast, Label: "messages per multicast", Of: sendsPerMulticast(true),
 			Meaning: "messages for each multicast, with those of a process to itself, as the sources count"},
-		{Name: onNetwork, Meaning: "messages to other processes for each multicast", Of: sendsPerMulticast(false)},
-		{Name: untilAll, Meaning: "from a multicast until the last process has delivered it; the formula is for a constant delay and one sender", Of: deliveryTime},
+		{Name: onNetwork, Label: "network messages per multicast",
+			Meaning: "messages to other processes for each multicast", Of: sendsPerMulticast(false)},
+		{Name: untilAll, Label: "delivery time",
+			Meaning: "from a multicast until the last process has delivered it; the formula is for a constant delay and one sender", Of: deliveryTime},
 	},
 	Knobs: []protocol.Knob{
-		{Name: "senders", Default: "1000", Explored: "1",
+		{Name: "senders", Label: "senders", Default: "1000", Explored: "1",
 			Meaning: "how many processes multicast on their own initiative (at most all of them)"},
-		{Name: "posts", Default: "3", Explored: "2", Meaning: "how many messages each sender multicasts"},
-		{Name: "answers", Default: "1", Meaning: "how many processes reply to P1's last message"},
-		{Name: "every", Default: "50ms", Meaning: "the mean time between two messages of one sender"},
-		{Name: "apart", Default: "0ms", Meaning: "the time between sending a message to one receiver and to the " +
-			"next; the sender may crash in between"},
+		{Name: "posts", Label: "multicasts per sender", Default: "3", Explored: "2",
+			Meaning: "how many messages each sender multicasts"},
+		{Name: "answers", Label: "answers", Default: "1", Meaning: "how many processes reply to P1's last message"},
+		{Name: "every", Label: "time between multicasts", Default: "50ms",
+			Meaning: "the mean time between two messages of one sender"},
+		{Name: "apart", Label: "time between copies", Default: "0ms",
+			Meaning: "the time between sending a message to one receiver and to the " +
+				"next; the sender may crash in between"},
 	},
 
 	Question: costQuestion, Teaching: teaching,

@@ -15,9 +15,9 @@ import (
 // DensityKnob and GraphKnob are the knobs of a family whose processes communicate over a graph of channels. See
 // [Setting.Channels].
 var (
-	DensityKnob = Knob{Name: "density", Default: "0.5",
+	DensityKnob = Knob{Name: "density", Label: "density", Default: "0.5",
 		Meaning: "the share of all possible channels that a random graph has; it always has at least a ring"}
-	GraphKnob = Knob{Name: "graph", Default: "random",
+	GraphKnob = Knob{Name: "graph", Label: "graph", Default: "random",
 		Meaning: "the channel topology: random, ring, complete, or a list of channels such as P1>P2,P2>P1"}
 )
 

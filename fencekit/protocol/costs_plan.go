@@ -192,8 +192,13 @@ func (f *Family) labels(rows []cost, varied []string) []frame.Column {
 // label returns the column of a parameter. It holds numbers if the knob does, unless some value is an expression or
 // the name of a function.
 func (f *Family) label(name string, rows []cost) frame.Column {
-	is := text
+	is, label := text, ""
 	for _, k := range f.AllKnobs() {
+		if k.Name == name {
+			label = k.Label
+		} else if process, ok := strings.CutSuffix(name, "."+k.Name); ok && k.Label != "" {
+			label = process + " " + k.Label
+		}
 		if k.Name == name && !slices.ContainsFunc(rows, func(r cost) bool { return k.Check(r.text(name)) != nil }) {
 			is = k.kind()
 		}
@@ -201,6 +206,7 @@ func (f *Family) label(name string, rows []cost) frame.Column {
 	var c frame.Column
 	switch {
 	case name == sizeParameter:
+		label = "processes"
 		c = frame.ColumnOf(name, rows, func(r cost) int64 { return int64(r.setting.N) })
 	case is == whole:
 		c = frame.ColumnOf(name, rows, func(r cost) int64 { return int64(r.setting.Int(name)) })
@@ -212,7 +218,7 @@ func (f *Family) label(name string, rows []cost) frame.Column {
 	default:
 		c = frame.ColumnOf(name, rows, func(r cost) string { return r.text(name) })
 	}
-	return c.WithRole(frame.Role{Kind: frame.RoleParameter})
+	return c.WithLabel(label).WithRole(frame.Role{Kind: frame.RoleParameter})
 }
 
 // keyWithout returns a text that is equal for the rows that differ at most in one parameter.

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/means"
 	"fence/fencekit/interval"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
@@ -142,7 +143,7 @@ func (f *Family) differences(rows []cost, b baseline) (columns []frame.Column) {
 				Method: "paired difference over the seeds for which both rows have a value, 95 %"})
 		}
 		meaning := m.Name + " minus " + m.Name + " of the matching row with " + b.String()
-		columns = append(columns, withIntervalRoles(frame.RoleDifference,
+		columns = append(columns, withIntervalRoles(frame.RoleDifference, colname.Suffixed(m.Label, "_diff"),
 			of("", meaning, func(v interval.Interval) float64 { return v.Estimate }),
 			of("_low", "lower 95 % limit of "+name, func(v interval.Interval) float64 { return v.Low }),
 			of("_high", "upper 95 % limit of "+name, func(v interval.Interval) float64 { return v.High }))...)

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/trace"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -67,16 +68,18 @@ func violation(broken, held bool) float64 {
 
 // verdictColumn is one of the values of violations, with its place among those of an outcome.
 type verdictColumn struct {
-	name, rule string
-	at         int
+	name, label, rule string
+	at                int
 }
 
 // verdictColumns lists that of all promises, and then those of the rules.
 func (f *Family) verdictColumns() []verdictColumn {
-	all := []verdictColumn{{"violated", "a rule which the algorithm promises", len(f.Measures) + len(f.Rules)}}
+	all := []verdictColumn{
+		{"violated", "promise violated", "a rule which the algorithm promises", len(f.Measures) + len(f.Rules)},
+	}
 	for i, r := range f.Rules {
 		name := "violated_" + textutil.Identifier(r.Name)
-		all = append(all, verdictColumn{name, "the rule: " + r.Name, len(f.Measures) + i})
+		all = append(all, verdictColumn{name, "“" + r.Name + "” violated", "the rule: " + r.Name, len(f.Measures) + i})
 	}
 	return all
 }
@@ -102,7 +105,7 @@ func (f *Family) shares(rows []cost, runs int) []frame.Column {
 			}).WithMeta(frame.Meta{Unit: "%", Meaning: meaning,
 				Method: "share of the decided runs, 95 %: Wilson, or Clopper-Pearson for few events; 3/n where none"})
 		}
-		columns = append(columns, withIntervalRoles(frame.RoleShare,
+		columns = append(columns, withIntervalRoles(frame.RoleShare, colname.Join(v.label, "% of runs"),
 			of("", "runs that violate "+v.rule, func(i interval.Interval) float64 { return i.Estimate }),
 			of("_low", "lower 95 % limit of "+name, func(i interval.Interval) float64 { return i.Low }),
 			of("_high", "upper 95 % limit of "+name, func(i interval.Interval) float64 { return i.High }))...)
@@ -119,12 +122,13 @@ func (f *Family) ofRuns(runs []cost) []frame.Column {
 			frame.Meta{Meaning: "the run came to its end; one that did not has no measures"}),
 	}
 	for i, m := range f.Measures {
-		column := frame.ColumnOf(m.Name, runs, func(r cost) float64 { return r.values[i] })
+		column := frame.ColumnOf(m.Name, runs, func(r cost) float64 { return r.values[i] }).WithLabel(m.Label)
 		columns = append(columns, column.WithMeta(frame.Meta{Unit: m.columnUnit(), Meaning: m.Meaning}))
 	}
 	for _, v := range f.verdictColumns() {
 		unknown := sliceutil.Map(runs, func(r cost) bool { return math.IsNaN(r.values[v.at]) })
 		column := frame.ColumnOf(v.name, runs, func(r cost) bool { return r.values[v.at] == 1 }).WithMissing(unknown)
+		column = column.WithLabel(v.label)
 		columns = append(columns, column.WithMeta(frame.Meta{Meaning: "the run violates " + v.rule + "; missing if it does not tell"}))
 	}
 	for i := 1; i < len(columns); i++ {

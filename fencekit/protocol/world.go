@@ -16,14 +16,15 @@ import (
 )
 
 // delayKnob is there where the family has no network of its own.
-var delayKnob = Knob{Name: "delay", Default: "uniform(1ms,9ms)", Meaning: "how long a message takes, a distribution"}
+var delayKnob = Knob{Name: "delay", Label: "delay", Default: "uniform(1ms,9ms)",
+	Meaning: "how long a message takes, a distribution"}
 
 // worldKnobs are what every family has.
 var worldKnobs = []Knob{
-	{Name: "loss", Default: "0.0", Meaning: "the share of messages that are lost"},
-	{Name: "fault",
+	{Name: "loss", Label: "loss probability", Default: "0.0", Meaning: "the share of messages that are lost"},
+	{Name: "fault", Label: "fault",
 		Meaning: "faults to inject, such as: at 50ms crash P2; at 90ms restart P2; at 5ms lose 0.3 for 40ms"},
-	{Name: "until", Default: "10m", Meaning: "the time limit of the run"},
+	{Name: "until", Label: "time limit", Default: "10m", Meaning: "the time limit of the run"},
 }
 
 // Dist returns the value of a knob that is a distribution of durations.

@@ -8,25 +8,26 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/internal/colname"
 )
 
 // Frame returns the options as rows. Figures on what was not looked at are missing.
 func (a *Advice) Frame() (frame.Frame, error) {
 	stale, steps := a.KnowsStale(), a.KnowsStepDowns()
-	column := func(name, unit, meaning string, known bool, value func(Option) float64) frame.Column {
+	column := func(name, label, unit, meaning string, known bool, value func(Option) float64) frame.Column {
 		return frame.ColumnOf(name, a.Options, func(o Option) float64 {
 			if !known {
 				return math.NaN()
 			}
 			return value(o)
-		}).WithMeta(frame.Meta{Unit: unit, Meaning: meaning})
+		}).WithMeta(frame.Meta{Unit: unit, Meaning: meaning}).WithLabel(label)
 	}
-	rate := func(name, meaning string, known bool, of func(Option) interval.Interval) []frame.Column {
+	rate := func(name, label, meaning string, known bool, of func(Option) interval.Interval) []frame.Column {
 		const unit = "times a year"
-		estimate := column(name, unit, meaning, known, func(o Option) float64 { return of(o).Estimate })
-		low := column(name+"_low", unit, "lower limit of "+name+", 95 %", known,
+		estimate := column(name, label, unit, meaning, known, func(o Option) float64 { return of(o).Estimate })
+		low := column(name+"_low", colname.Suffixed(label, "_low"), unit, "lower limit of "+name+", 95 %", known,
 			func(o Option) float64 { return of(o).Low })
-		high := column(name+"_high", unit, "upper limit of "+name+", 95 %", known,
+		high := column(name+"_high", colname.Suffixed(label, "_high"), unit, "upper limit of "+name+", 95 %", known,
 			func(o Option) float64 { return of(o).High })
 		limit := frame.Role{Kind: frame.RoleEstimate, Level: 0.95, Limit: true}
 		return []frame.Column{estimate.WithRole(frame.Role{Kind: frame.RoleEstimate, Level: 0.95}), low.WithRole(limit),
@@ -34,21 +35,25 @@ func (a *Advice) Frame() (frame.Frame, error) {
 	}
 	return frame.New(slices.Concat(
 		[]frame.Column{frame.ColumnOf("option", a.Options, func(o Option) string { return o.Name }),
-			column("takeovers_per_year", "a year", "times that another replica takes the lease from a holder that is paused or at work",
+			column("takeovers_per_year", "takeovers per year", "a year",
+				"times that another replica takes the lease from a holder that is paused or at work",
 				stale, func(o Option) float64 { return o.Takeovers })},
-		rate("stale_writes_per_year", "times that stale writes reach the store", stale,
+		rate("stale_writes_per_year", "stale-write incidents per year", "times that stale writes reach the store", stale,
 			func(o Option) interval.Interval { return o.Stale }),
-		[]frame.Column{column("writes_each", "writes", "stale writes each time", stale, func(o Option) float64 { return o.Each }),
-			column("leaderless_s", "s", "time without a holder after a crash, median", true,
+		[]frame.Column{column("writes_each", "writes per incident", "writes", "stale writes each time", stale,
+			func(o Option) float64 { return o.Each }),
+			column("leaderless_s", "median takeover", "s", "time without a holder after a crash, median", true,
 				func(o Option) float64 { return o.Leaderless.Seconds() })},
-		rate("step_downs_per_year", "times that the holder loses the lease and stops before another has it", steps,
+		rate("step_downs_per_year", "step-downs per year",
+			"times that the holder loses the lease and stops before another has it", steps,
 			func(o Option) interval.Interval { return o.StepDowns }),
-		[]frame.Column{column("without_leader_s_per_year", "s a year",
+		[]frame.Column{column("without_leader_s_per_year", "no leader (s per year)", "s a year",
 			"time without a holder after step-downs; missing if it is unbounded",
 			steps, func(o Option) float64 { return o.Without })},
-		rate("lost_per_year", "takeovers, step-downs, and sections that outlast the lease", true,
+		rate("lost_per_year", "leases lost per year",
+			"takeovers, step-downs, and sections that outlast the lease", true,
 			func(o Option) interval.Interval { return o.Lost }),
-		[]frame.Column{column("lost_per_year_least", "times a year",
+		[]frame.Column{column("lost_per_year_least", "fewest leases lost per year", "times a year",
 			"lost_per_year if all stops were as short as their recording allows", true,
 			func(o Option) float64 { return o.Least }),
 		}, a.textColumns())...)

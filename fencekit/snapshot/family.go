@@ -53,14 +53,18 @@ var Family = protocol.Family{
 	Checked: []map[string]string{{"graph": "complete", "snapshots": "3", "every": "3ms", "starters": "2"}},
 	Knobs: []protocol.Knob{
 		protocol.DensityKnob, protocol.GraphKnob,
-		{Name: "money", Default: "120", Meaning: "the total money in all branches"},
-		{Name: "transfers", Default: "4", Explored: "1", Meaning: "how many times each branch sends money"},
-		{Name: "gap", Default: "6ms", Meaning: "the mean time between two transfers of a branch"},
-		{Name: "snapshots", Default: "0", Meaning: "how many snapshots are taken; " +
+		{Name: "money", Label: "money", Default: "120", Meaning: "the total money in all branches"},
+		{Name: "transfers", Label: "transfers", Default: "4", Explored: "1",
+			Meaning: "how many times each branch sends money"},
+		{Name: "gap", Label: "time between transfers", Default: "6ms",
+			Meaning: "the mean time between two transfers of a branch"},
+		{Name: "snapshots", Label: "snapshots", Default: "0", Meaning: "how many snapshots are taken; " +
 			"0 means one, or three for the algorithms incremental and concurrent"},
-		{Name: "every", Default: "8ms", Meaning: "the time of the first snapshot, and between two snapshots"},
-		{Name: "starters", Default: "1", Meaning: "how many branches start each snapshot"},
-		{Name: "fifo", Default: "true", Meaning: "whether channels are FIFO, for the algorithms that need it"},
+		{Name: "every", Label: "time between snapshots", Default: "8ms",
+			Meaning: "the time of the first snapshot, and between two snapshots"},
+		{Name: "starters", Label: "starters", Default: "1", Meaning: "how many branches start each snapshot"},
+		{Name: "fifo", Label: "FIFO", Default: "true",
+			Meaning: "whether channels are FIFO, for the algorithms that need it"},
 	},
 
 	Question: costQuestion, Teaching: teaching, Retell: silenceCrashed,

@@ -10,14 +10,21 @@ import (
 )
 
 var measures = []protocol.Measure{
-	{Name: "markers", Meaning: "markers for each snapshot", Of: perSnapshot(protocol.Count(protocol.Sends("marker")))},
-	{Name: "reports", Meaning: "messages that bring the parts of a snapshot to P1", Of: perSnapshot(protocol.Count(protocol.Sends("report")))},
-	{Name: "accounts_saved", Meaning: "accounts written for each snapshot", Of: perSnapshot(listed("accounts"))},
-	{Name: "in_transit", Meaning: "transfers recorded in the channels of a snapshot", Of: perSnapshot(listed("msgs"))},
-	{Name: "duration_ms", Meaning: "from the first save of a snapshot to its last record", Of: perSnapshot(durations)},
-	{Name: "halted_ms", Meaning: "how long branches stand still for a snapshot, added up", Of: perSnapshot(haltedTime)},
-	{Name: "wrong_totals", Trouble: true, Meaning: "the share of snapshots that have too much or too little money",
-		Of: perSnapshot(wrongTotals), Share: true},
+	{Name: "markers", Label: "markers per snapshot", Meaning: "markers for each snapshot",
+		Of: perSnapshot(protocol.Count(protocol.Sends("marker")))},
+	{Name: "reports", Label: "reports per snapshot", Meaning: "messages that bring the parts of a snapshot to P1",
+		Of: perSnapshot(protocol.Count(protocol.Sends("report")))},
+	{Name: "accounts_saved", Label: "accounts saved per snapshot", Meaning: "accounts written for each snapshot",
+		Of: perSnapshot(listed("accounts"))},
+	{Name: "in_transit", Label: "transfers in transit per snapshot",
+		Meaning: "transfers recorded in the channels of a snapshot", Of: perSnapshot(listed("msgs"))},
+	{Name: "duration_ms", Label: "snapshot duration", Meaning: "from the first save of a snapshot to its last record",
+		Of: perSnapshot(durations)},
+	{Name: "halted_ms", Label: "total halt per snapshot",
+		Meaning: "how long branches stand still for a snapshot, added up", Of: perSnapshot(haltedTime)},
+	{Name: "wrong_totals", Label: "wrong totals (share of snapshots)", Trouble: true,
+		Meaning: "the share of snapshots that have too much or too little money",
+		Of:      perSnapshot(wrongTotals), Share: true},
 }
 
 func perSnapshot(of func(*trace.Log) float64) func(*trace.Log) float64 {

@@ -78,7 +78,8 @@ func columnOf(field arrow.Field, chunks []arrow.Array, b *budget) (c frame.Colum
 	if !utf8.ValidString(field.Name) {
 		errs[3] = errors.New("its name is not UTF-8")
 	}
-	return c, errors.Join(errs[:]...)
+	label, err := text(field.Metadata, labelKey)
+	return c.WithLabel(label), errors.Join(append(errs[:], err)...)
 }
 
 // text returns the value of a key, or "".

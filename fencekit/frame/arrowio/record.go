@@ -71,7 +71,7 @@ func metadata(pairs ...string) arrow.Metadata {
 }
 
 func fieldOf(c frame.Column) (arrow.Field, error) {
-	for _, text := range []string{c.Name, c.Meta.Unit, c.Meta.Meaning, c.Meta.Method} {
+	for _, text := range []string{c.Name, c.Meta.Unit, c.Meta.Meaning, c.Meta.Method, c.Label()} {
 		if !utf8.ValidString(text) {
 			return arrow.Field{}, fmt.Errorf("its name or Meta %q is not UTF-8", text)
 		}
@@ -80,7 +80,8 @@ func fieldOf(c frame.Column) (arrow.Field, error) {
 	if err != nil {
 		return arrow.Field{}, err
 	}
-	meta := metadata(UnitKey, c.Meta.Unit, MeaningKey, c.Meta.Meaning, MethodKey, c.Meta.Method, roleKey, role)
+	meta := metadata(UnitKey, c.Meta.Unit, MeaningKey, c.Meta.Meaning, MethodKey, c.Meta.Method, roleKey, role,
+		labelKey, c.Label())
 	return arrow.Field{Name: c.Name, Type: typeOf(c.Kind()), Nullable: true, Metadata: meta}, nil
 }
 

@@ -12,6 +12,9 @@ import (
 // roleKey is the key of a column's role in its field metadata. The value is JSON, as in a [frame.Schema].
 const roleKey = "fence.role"
 
+// labelKey is the key of a column's label in its field metadata.
+const labelKey = "fence.label"
+
 // encodeRole returns the value for roleKey, which is empty for the zero role.
 func encodeRole(r frame.Role) (string, error) {
 	if r == (frame.Role{}) {

@@ -146,5 +146,5 @@ func (f *file) column(l leaf, unit time.Duration, said *frame.ColumnSchema) (fra
 	if c.Kind() != said.Kind {
 		return frame.Column{}, fmt.Errorf("holds %s, but the schema in %s says %v", l.what, SchemaKey, said.Kind)
 	}
-	return c.WithMeta(said.Meta).WithRole(said.Role), nil
+	return c.WithMeta(said.Meta).WithRole(said.Role).WithLabel(said.Label), nil
 }

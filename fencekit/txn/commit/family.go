@@ -18,18 +18,24 @@ var Family = protocol.Family{
 		{Name: Validity, Judge: validity, Compares: []trace.Kind{}, Final: true}, // final, since it needs the whole log
 	},
 	Measures: []protocol.Measure{
-		{Name: "messages", Meaning: "all messages for one transaction", Of: protocol.Count(protocol.Is(trace.KindSend))},
-		{Name: "in_doubt_ms", Meaning: "the longest time from a site's yes to its decision, if all decide", Of: longestDoubt},
-		{Name: "blocked", Trouble: true, Meaning: "sites that are still in doubt at the end",
-			Of: func(l *trace.Log) float64 { return float64(len(blocked(l))) }},
+		{Name: "messages", Label: "messages per transaction", Meaning: "all messages for one transaction",
+			Of: protocol.Count(protocol.Is(trace.KindSend))},
+		{Name: "in_doubt_ms", Label: "longest time in doubt",
+			Meaning: "the longest time from a site's yes to its decision, if all decide", Of: longestDoubt},
+		{Name: "blocked", Label: "blocked sites per run", Trouble: true,
+			Meaning: "sites that are still in doubt at the end",
+			Of:      func(l *trace.Log) float64 { return float64(len(blocked(l))) }},
 	},
 	Checked: []map[string]string{{"refusing": "1"}},
 	Knobs: []protocol.Knob{
-		{Name: "refusing", Default: "0", Meaning: "how many sites vote no, counted from the last site"},
-		{Name: "timeout", Default: "40ms", Meaning: "how long the coordinator C waits for votes or acknowledgements, " +
-			"and an impatient site for the decision"},
-		{Name: "impatient", Default: "100", Meaning: "how many sites, counted from the first, act when their timeout " +
-			"expires; ignored by two-phase and two-phase-resend"},
+		{Name: "refusing", Label: "sites that vote no", Default: "0",
+			Meaning: "how many sites vote no, counted from the last site"},
+		{Name: "timeout", Label: "timeout", Default: "40ms",
+			Meaning: "how long the coordinator C waits for votes or acknowledgements, " +
+				"and an impatient site for the decision"},
+		{Name: "impatient", Label: "impatient sites", Default: "100",
+			Meaning: "how many sites, counted from the first, act when their timeout " +
+				"expires; ignored by two-phase and two-phase-resend"},
 	},
 	Sketch: func(l *trace.Log) *trace.Log {
 		return protocol.Part(l, func(e *trace.Event) bool { return e.Kind != trace.KindIntent })

@@ -23,12 +23,16 @@ func isForced(abort *trace.Event) bool { return abort.First("reason") != "rollba
 //	send    every message
 func Measures(own ...protocol.Measure) []protocol.Measure {
 	return append([]protocol.Measure{
-		{Name: "commits_per_s", Meaning: "throughput, up to the last commit", Of: throughput},
-		{Name: "aborts_per_commit", Meaning: "attempts that the scheme aborts, deadlock victims included",
-			Of: perCommit(countAborts)},
-		{Name: "wasted_ops_per_commit", Meaning: "reads and writes of those attempts", Of: perCommit(countWasted)},
-		{Name: "waits_per_commit", Meaning: "requests that wait for another transaction", Of: perCommit(countWaits)},
-		{Name: "messages_per_commit", Meaning: "all messages", Of: perCommit(countSends)},
+		{Name: "commits_per_s", Label: "commits per second", Meaning: "throughput, up to the last commit",
+			Of: throughput},
+		{Name: "aborts_per_commit", Label: "aborts per commit",
+			Meaning: "attempts that the scheme aborts, deadlock victims included",
+			Of:      perCommit(countAborts)},
+		{Name: "wasted_ops_per_commit", Label: "wasted operations per commit",
+			Meaning: "reads and writes of those attempts", Of: perCommit(countWasted)},
+		{Name: "waits_per_commit", Label: "waits per commit", Meaning: "requests that wait for another transaction",
+			Of: perCommit(countWaits)},
+		{Name: "messages_per_commit", Label: "messages per commit", Meaning: "all messages", Of: perCommit(countSends)},
 	}, own...)
 }
 

@@ -72,19 +72,24 @@ type Workload struct {
 func (w *Workload) Site(item int) int { return item % w.Sites }
 
 var knobs = []protocol.Knob{
-	{Name: "contention", Default: "0.5",
+	{Name: "contention", Label: "contention", Default: "0.5",
 		Meaning: "operations per transaction divided by items in the database; at 0 no item is used twice"},
-	{Name: "length", Default: "4", Explored: "2", Meaning: "the number of operations in a transaction"},
-	{Name: "writes", Default: "0.5", Meaning: "the share of operations that write"},
-	{Name: "think", Default: "2ms", Explored: "0s", Meaning: "the mean time that a client works before each operation"},
-	{Name: "sites", Default: "3", Explored: "2", Meaning: "how many sites keep the data"},
-	{Name: "transactions", Default: "3", Explored: "1", Meaning: "how many transactions each client runs"},
-	{Name: "programs", Meaning: "transactions to run instead of random ones, assigned to the clients in turn, such " +
-		"as r(x) w(y); r(y) w(x)"},
+	{Name: "length", Label: "operations per transaction", Default: "4", Explored: "2",
+		Meaning: "the number of operations in a transaction"},
+	{Name: "writes", Label: "writes (share of operations)", Default: "0.5",
+		Meaning: "the share of operations that write"},
+	{Name: "think", Label: "think time", Default: "2ms", Explored: "0s",
+		Meaning: "the mean time that a client works before each operation"},
+	{Name: "sites", Label: "sites", Default: "3", Explored: "2", Meaning: "how many sites keep the data"},
+	{Name: "transactions", Label: "transactions", Default: "3", Explored: "1",
+		Meaning: "how many transactions each client runs"},
+	{Name: "programs", Label: "programs",
+		Meaning: "transactions to run instead of random ones, assigned to the clients in turn, such " +
+			"as r(x) w(y); r(y) w(x)"},
 }
 
 // RollbacksKnob is for a family whose clients heed [Transaction.RollsBack]. With it, a written program may end in "abort".
-var RollbacksKnob = protocol.Knob{Name: "rollbacks", Default: "0.0",
+var RollbacksKnob = protocol.Knob{Name: "rollbacks", Label: "rollback probability", Default: "0.0",
 	Meaning: "the share of transactions that abort voluntarily"}
 
 // Knobs returns the knobs that [Draw] reads, and a family's own. An own knob with the name of a common one changes that one's defaults.

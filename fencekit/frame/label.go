@@ -1,0 +1,65 @@
+package frame
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"fence/internal/colname"
+)
+
+// WithLabel returns a copy of the column with a label, which names it in figures and in the tables of a study. A label
+// may end in a unit, as in "two leaders (s per hour)". Omit the unit of a duration, so that a readable one is chosen.
+//
+// A column keeps its label wherever it keeps its [Role], except that [Frame.Rename] removes it. [Equal] ignores labels.
+func (c Column) WithLabel(label string) Column {
+	c.label = label
+	return c
+}
+
+// Label returns the label of the column, or "" if it has none. The results of the lease model are recognised by their
+// names, so they have labels in any file.
+func (c Column) Label() string {
+	label, source := colname.OfLease(c.Name)
+	// Other data may well have a column with a simple name such as sent.
+	isForeign := !strings.Contains(source, "_") &&
+		(c.Meta.Meaning == "" || c.role.Kind == RoleEstimate && c.Meta.Unit == "")
+	if c.label != "" || isForeign {
+		return c.label
+	}
+	return label
+}
+
+// labelAround returns the label of a column that is computed from c and has the same unit.
+func (c Column) labelAround(before, after string) string {
+	words, unit := colname.Split(cmp.Or(c.Label(), colname.Derived(c.Name)))
+	if unit == c.Meta.Unit {
+		unit = ""
+	}
+	return colname.Join(before+words+after, unit)
+}
+
+// label returns the label of the summary's result. A name that the user has chosen needs none.
+func (s Summary) label(cols []Column) string {
+	switch {
+	case len(cols) != 1 || s.unit == nil:
+		return ""
+	case s.name == cols[0].Name:
+		return cols[0].label
+	case s.renamed:
+		return ""
+	}
+	return cols[0].labelAround(s.figure+" of ", "")
+}
+
+// describeCell names a cell of a key column, as in "check" or "lease 3 s".
+func (c Column) describeCell(text string) string {
+	if c.Kind() == String {
+		return text
+	}
+	words, unit := colname.Split(colname.Derived(c.Name))
+	if ms, err := strconv.ParseFloat(text, 64); err == nil && unit == "ms" && (ms >= 1000 || ms == 0) {
+		text, unit = strconv.FormatFloat(ms/1000, 'g', 12, 64), "s"
+	}
+	return strings.TrimSpace(cmp.Or(c.Label(), words) + " " + text + " " + unit)
+}

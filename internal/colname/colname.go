@@ -1,0 +1,89 @@
+// Package colname labels the columns of results. It declares the columns of the lease model, which charts must name
+// without linking the model, and derives a label from the name of a column that declares none.
+//
+// A label is a noun phrase in lower case. It may end in a unit in parentheses, as in "two leaders (s per hour)".
+package colname
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// units holds the units that may be a word of a name.
+var units = map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%", "ppm": "ppm"}
+
+// CutUnit returns a name without its unit, and that unit. It finds one in wait_ms, error_ms_p99 and down_s_per_hour,
+// but not in commits_per_s.
+func CutUnit(name string) (bare, unit string) {
+	words := strings.Split(name, "_")
+	for i := len(words) - 1; i > 0; i-- {
+		unit, rest := units[words[i]], words[i+1:]
+		if unit == "" || words[i-1] == "per" || words[0] == "" {
+			continue
+		}
+		if len(rest) > 1 && rest[0] == "per" {
+			unit += " per " + rest[1]
+			rest = rest[2:]
+		}
+		return strings.Join(slices.Concat(words[:i], rest), "_"), unit
+	}
+	return name, ""
+}
+
+// Derived returns the label of a column that declares none. A name with a space is already a label.
+func Derived(name string) string {
+	if strings.Contains(name, " ") {
+		return name
+	}
+	bare, unit := CutUnit(name)
+	return Join(cmp.Or(strings.TrimSpace(strings.ReplaceAll(bare, "_", " ")), name), unit)
+}
+
+// Split splits a label such as "margin [ms]" or "Margin (s)" into its words and its unit.
+func Split(label string) (words, unit string) {
+	for _, brackets := range []string{"[]", "()"} {
+		inner, closed := strings.CutSuffix(label, brackets[1:])
+		if i := strings.LastIndex(inner, " "+brackets[:1]); closed && i > 0 {
+			return inner[:i], inner[i+2:]
+		}
+	}
+	return label, ""
+}
+
+// Join is the reverse of Split. It lists the units that are not empty.
+func Join(words string, units ...string) string {
+	units = slices.DeleteFunc(slices.Clone(units), func(unit string) bool { return unit == "" })
+	if len(units) == 0 {
+		return words
+	}
+	return words + " (" + strings.Join(units, ", ") + ")"
+}
+
+// suffixes holds the endings that make the name of one column from another, and the formats of their labels.
+var suffixes = [][2]string{
+	{"_low", "%s, lower limit"},
+	{"_high", "%s, upper limit"},
+	{"_diff", "difference in %s"},
+	{"_formula", "%s, by formula"},
+	{"_per_trial", "%s per trial"},
+	{"_per_hour", "%s per hour"},
+	{"_per_year", "%s per year"},
+	{"_per_write", "%s per write"},
+	{"_per_million", "%s per million writes sent"},
+	{"_effective", "%s, effective hits"},
+	{"_basis", "%s, basis"},
+	{"_seed", "%s, example seed"},
+}
+
+// Suffixed returns the label of the column NAME+suffix, given the label of NAME. An empty label stays empty.
+func Suffixed(label, suffix string) string {
+	words, unit := Split(label)
+	for _, s := range suffixes {
+		if s[0] == suffix && label != "" {
+			return Join(fmt.Sprintf(s[1], words), unit)
+		}
+	}
+	return label
+}
