@@ -146,6 +146,11 @@ func (o *Output) lookup(m mark) (value float64, there bool, err error) {
 		return 0, false, err
 	}
 	c, err := f.Column(m.column)
+	per := 1.0
+	if bare, ok := strings.CutSuffix(m.column, "_s"); ok && err != nil { // a table shows long durations in seconds
+		c, err = f.Column(bare + "_ms")
+		per = 1000
+	}
 	if err != nil {
 		return 0, false, nil
 	}
@@ -166,7 +171,7 @@ func (o *Output) lookup(m mark) (value float64, there bool, err error) {
 		return 0, false, fmt.Errorf("%s is marked %s: that cell of the table is missing", m.text, m.where())
 	}
 	value, err = number(f, c, row)
-	return value, err == nil, err
+	return value / per, err == nil, err
 }
 
 // keyed says whether the first cells of a row are the keys.
@@ -204,6 +209,9 @@ func (m mark) compare(value float64) error {
 	}
 	_, decimals, _ := strings.Cut(digits, ".")
 	half := 0.5 * math.Pow(10, -float64(len(decimals)))
+	if strings.HasSuffix(m.column, "_high") && value <= stands && stands < value+2*half {
+		return nil // a table rounds an upper limit up
+	}
 	if !(math.Abs(value-stands) <= half*(1+1e-9)) { // nor is it a value that is no number
 		return fmt.Errorf("%s is marked %s, which is %v", m.text, m.where(), value)
 	}
