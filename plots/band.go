@@ -42,7 +42,7 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 		return nil, t.err()
 	}
 	xs, ys, lows, highs := t.numbers(o.X), t.sparse(o.Y), t.sparse(o.Low), t.sparse(o.High)
-	by := slices.Repeat([]string{inWords(o.Y)}, f.Rows())
+	by := slices.Repeat([]string{inWords(f, o.Y)}, f.Rows())
 	if o.By != "" {
 		by = t.texts(o.By)
 	}

@@ -67,7 +67,7 @@ func (o Bars) Figure(f frame.Frame) (*Figure, error) {
 		d.findNumbered()
 	}
 	if o.X == postureColumn && len(o.By) == 0 && t.errs == nil {
-		d.postures = t.texts(o.X)
+		d.postures = t.postures()
 	}
 	if err := t.err(); err != nil {
 		return nil, err
@@ -314,7 +314,7 @@ func (d *barsData) numbers(pl *chart.Plot, c draw.Canvas) (texts []chart.Text) {
 	var prefixes []string
 	width := c.Size().X // available to each number
 	d.eachSlot(pl, c, func(_ series, i int, r vg.Rectangle) {
-		if _, ok := slices.BinarySearch(d.numbered, i); !ok || d.kind(i, axis.Log) == gap {
+		if _, ok := slices.BinarySearch(d.numbered, i); !ok || d.kind(i, axis.Log) == gap || d.unseen(i) {
 			return
 		}
 		prefix := ""
@@ -388,7 +388,7 @@ func sliverNumbers(texts []chart.Text, values []float64, width, baseline vg.Leng
 const mostInCaption = 6
 
 func (d *barsData) describe(c *chart.Chart) (caption, alt string) {
-	what := c.Y.Label + " by " + inWords(d.o.X)
+	what := c.Y.Label + " by " + inWords(d.f, d.o.X)
 	names := d.rowNames(len(d.ys))
 	place := func(row int) string { return placeName(positionName(c.X, d.xs[row]), names[row]) }
 	values := listValues(c, d.xs, d.valueTexts(c.Y), names)
@@ -404,7 +404,7 @@ func (d *barsData) describe(c *chart.Chart) (caption, alt string) {
 		flagged = omissions
 	}
 	lead = canvas.PlainText(textutil.Capitalize(lead))
-	caption = sentences(lead, flagged, facetSentence(d.o.Facets), d.sourceSentences(), remark)
+	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.sourceSentences(), remark)
 	return caption, sentences(kind+" of "+what, values, omissions, d.baseline.Sentence())
 }
 

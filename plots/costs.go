@@ -88,7 +88,7 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		lead, alt := d.words(c)
 		return sentences(append([]string{lead, sourceOf(f), d.key(c.Y.Log)}, notes...)...), alt
 	}
-	fig, err := t.figure(body, cmp.Or(o.Title, textutil.Capitalize(inWords(o.Measure))), Finish{})
+	fig, err := t.figure(body, cmp.Or(o.Title, textutil.Capitalize(inWords(t.f, o.Measure))), Finish{})
 	if err != nil {
 		return nil, err
 	}
@@ -149,10 +149,10 @@ func costNotes(t *table, measure string, measures []string) (notes []string) {
 			why = append(why, numfmt.Prose(sum(unfinished))+" of "+numfmt.Prose(sum(runs))+" runs do not end")
 		}
 		if why == nil && !has(rows, ys) {
-			why = append(why, "no run has "+inWords(measure))
+			why = append(why, "no run has "+inWords(t.f, measure))
 			own := sliceutil.Where(measures, func(m string) bool { return has(rows, t.raw(m)) && !has(drawn, t.raw(m)) })
 			if own != nil {
-				why = append(why, "see "+inWords(own[0]))
+				why = append(why, "see "+inWords(t.f, own[0]))
 			}
 		}
 		if why != nil && !has(rows, ys) {

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -201,9 +202,11 @@ func (s costSeries) formula(p *canvas.Renderer, style Style) chart.Painter {
 
 // label returns the lines of the text at a series: its names, and from line formulaAt on its formulas.
 func (d costsData) label(p *canvas.Renderer, s costSeries) (lines []string, formulaAt int) {
+	_, unit := colname.Split(Label(d.f, d.o.X)) // the axis may show another
+	unit = strings.TrimRight(" "+unit, " ")
 	lines = packed(p, strings.SplitAfter(s.name(), ", "))
 	if d.endsEarly(s) {
-		lines = append(lines, "(no value beyond "+numfmt.Prose(s.points[len(s.points)-1].x)+")")
+		lines = append(lines, "(no value beyond "+numfmt.Prose(s.points[len(s.points)-1].x)+unit+")")
 	}
 	if s.written == nil {
 		return lines, len(lines)
@@ -211,7 +214,7 @@ func (d costsData) label(p *canvas.Renderer, s costSeries) (lines []string, form
 	pieces := strings.SplitAfter(strings.Join(s.written, " or "), "+")
 	known := sliceutil.Where(s.points, func(q costPoint) bool { return !math.IsNaN(q.formula) })
 	if len(known) < len(s.points) {
-		pieces = append(pieces, " at "+inWords(d.o.X)+" "+rangeText(known[0].x, known[len(known)-1].x, ""))
+		pieces = append(pieces, " at "+inWords(d.f, d.o.X)+" "+rangeText(known[0].x, known[len(known)-1].x, "")+unit)
 	}
 	return append(lines, packed(p, pieces)...), len(lines)
 }

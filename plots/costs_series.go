@@ -30,6 +30,7 @@ type costSeries struct {
 // costsData is what a chart of costs was validated to show.
 type costsData struct {
 	o      Costs
+	f      frame.Frame
 	series []costSeries
 	limits string // what the intervals are; "" if none has a length
 }
@@ -39,7 +40,10 @@ func (o Costs) read(t *table, others []string) costsData {
 	xs, ys, formulas := make([]float64, t.f.Rows()), t.raw(o.Measure), t.raw(o.Measure+formulaOf)
 	if o.X != "" {
 		xs = t.numbers(o.X)
-		o.XLabel = t.label(cmp.Or(o.XLabel, map[bool]string{true: "processes (n)"}[o.X == "n"]), o.X)
+		if o.X == "n" { // the formulas use the symbol
+			o.XLabel = cmp.Or(o.XLabel, "processes (n)")
+		}
+		o.XLabel = t.label(o.XLabel, o.X)
 	}
 	o.YLabel = t.label(o.YLabel, o.Measure)
 	lows, highs := t.limits(o.Measure, "", "", ys)
@@ -47,7 +51,7 @@ func (o Costs) read(t *table, others []string) costsData {
 		lows, highs = ys, ys
 	}
 	t.loggable(o.Measure, o.LogY, ys)
-	names, hung, d := costNames(t, others), t.optional("hung_runs"), costsData{o: o}
+	names, hung, d := costNames(t, others), t.optional("hung_runs"), costsData{o: o, f: t.f}
 	unfinished := t.optional("unfinished_runs")
 	if i := slices.IndexFunc(ys, func(y float64) bool { return math.Abs(y) > chart.MaxValue }); i >= 0 {
 		t.fail("column %q, row %d: is %v; must be within ±%v", o.Measure, i, ys[i], chart.MaxValue)
@@ -95,8 +99,8 @@ func costNames(t *table, others []string) []string {
 	for _, other := range others {
 		values := t.valueNames(other)
 		for i := range names {
-			if !t.isNumber(other) && !strings.HasPrefix(values[i], inWords(other)+" ") {
-				values[i] = inWords(other) + " " + values[i]
+			if !t.isNumber(other) && !strings.HasPrefix(values[i], inWords(t.f, other)+" ") {
+				values[i] = inWords(t.f, other) + " " + values[i]
 			}
 			names[i] += " at " + values[i]
 		}

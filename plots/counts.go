@@ -34,7 +34,7 @@ func wordsOfCounter(column string) counterWords {
 	if i := slices.IndexFunc(countersInWords, func(w counterWords) bool { return w.name == name }); i >= 0 {
 		return countersInWords[i]
 	}
-	return counterWords{name: name, what: inWords(column)}
+	return counterWords{name: name, what: inLease(column)}
 }
 
 // hasCounts reports whether the frame has columns of whole numbers with these names.

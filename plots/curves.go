@@ -225,11 +225,12 @@ func (d *curvesData) refine(t *table, asked groupOptions) groupOptions {
 			finer, options = g, tried
 		}
 	}
-	varied := textutil.Join(sliceutil.Map(options.by[len(asked.by):], inWords), "and")
+	words := func(column string) string { return inWords(t.f, column) }
+	varied := textutil.Join(sliceutil.Map(options.by[len(asked.by):], words), "and")
 	styles := max(len(finer.colours)+len(d.o.Formulas), len(finer.dashes))
 	switch {
 	case varied == "": // no other column explains it; a step function, for example, has two points at each step
-		d.remark = "Several rows have the same " + inWords(cmp.Or(d.o.Along, d.o.X))
+		d.remark = "Several rows have the same " + inWords(t.f, cmp.Or(d.o.Along, d.o.X))
 	case d.repeats(finer) > 0, styles > mostSeries(), len(finer.series) == len(d.xs):
 		d.o.Joined = false
 		d.remark = "The rows also differ in " + varied + ", so the points are not joined"

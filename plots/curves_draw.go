@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"slices"
 	"unicode"
 	"unicode/utf8"
@@ -45,8 +46,9 @@ func (d *curvesData) marks(pl *chart.Plot) {
 	if d.labels != nil {
 		d.addLabels(pl, own, styles)
 	}
-	if !d.unnamed || d.o.Formulas != nil {
+	if !d.unnamed || d.o.Formulas != nil || pl.DataName != "" {
 		d.addLegend(pl, colours, d.o.Joined, d.marked(d.series[0]))
+		d.showFlagsInLegend(pl, colours, y.Log)
 	}
 	for i, formula := range d.o.Formulas {
 		pl.Legend.AddLine(formula.Name, colours[len(d.colours)+i], true, false)
@@ -55,6 +57,23 @@ func (d *curvesData) marks(pl *chart.Plot) {
 		pl.Legend.AddRemark("labels: " + d.labelName)
 	}
 	d.addKey(pl, y.Log, keyColor(p, colours[:len(d.colours)]))
+}
+
+// showFlagsInLegend gives a colour that has no line or marker the sample of the flags that it has instead.
+func (d *curvesData) showFlagsInLegend(pl *chart.Plot, colours []Style, log bool) {
+	rows := make([][]int, len(d.colours))
+	for _, s := range d.series {
+		rows[s.colour] = append(rows[s.colour], s.rows...)
+	}
+	for i, own := range rows {
+		switch unseen := sliceutil.Count(own, d.unseen); {
+		case len(d.rowsOf(measured, log, own)) > unseen:
+		case d.rowsOf(upperLimit, log, own) != nil:
+			pl.Legend.SetSymbol(i, chart.LimitThumb(colours[i].Color))
+		case unseen > 0:
+			pl.Legend.SetSymbol(i, chart.UnseenThumb(colours[i].Color))
+		}
+	}
 }
 
 // addSeries adds the line and the markers of one series.
@@ -70,6 +89,7 @@ func (d *curvesData) addSeries(pl *chart.Plot, s series, style Style) {
 		if d.o.Joined {
 			pl.Mark(chart.Line(points, line))
 		}
+		points = pointsAt(d.xs, d.ys, slices.DeleteFunc(slices.Clone(piece), d.unseen))
 		if d.marked(s) || len(piece) == 1 {
 			pl.Mark(chart.Markers(p, points, style))
 		} else if d.dashes != nil {
@@ -78,7 +98,11 @@ func (d *curvesData) addSeries(pl *chart.Plot, s series, style Style) {
 	}
 	drawn := sliceutil.Where(s.rows, func(row int) bool { return d.kind(row, y.Log) != gap })
 	pl.Mark(chart.Rings(p, d.positions(d.partial(y.Log, s.rows), y.Log)))
-	pl.NameLine(d.legendName(s), d.positions(drawn, y.Log), style)
+	name := d.legendName(s)
+	if d.unnamed {
+		name = cmp.Or(pl.DataName, name)
+	}
+	pl.NameLine(name, d.positions(drawn, y.Log), style)
 	d.addTips(pl, s)
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -26,8 +27,8 @@ func (d *curvesData) describe(c *chart.Chart) (caption, alt string) {
 	}
 	lead = canvas.PlainText(textutil.Capitalize(c.Y.Label) + ": " + lead)
 	flagged := d.flagSentences(c.Y.Log, d.placer(c))
-	caption = sentences(lead, flagged, facetSentence(d.o.Facets), d.alongSentence(), d.remark, d.sourceSentences(),
-		d.intervalSentence(c))
+	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.alongSentence(), d.remark,
+		d.sourceSentences(), d.intervalSentence(c))
 
 	xs := inUnit(c.X, chart.Finite(d.xs))
 	alt = fmt.Sprintf("%s against %s %s: %s; %s", c.Y.Label, c.X.Label,
@@ -43,7 +44,7 @@ func (d *curvesData) placer(c *chart.Chart) func(row int) string {
 	names := d.rowNames(len(d.xs))
 	return func(row int) string {
 		if d.o.Along != "" {
-			return placeName(inWords(d.o.Along)+" "+d.along[row], names[row])
+			return placeName(inWords(d.f, d.o.Along)+" "+d.along[row], names[row])
 		}
 		return placeName(positionName(c.X, d.xs[row]), names[row])
 	}
@@ -59,9 +60,9 @@ func placeName(position, series string) string {
 
 // describeByName describes points over names, which have no trend from left to right.
 func (d *curvesData) describeByName(c *chart.Chart) (caption, alt string) {
-	lead := canvas.PlainText(c.Y.Label + " by " + inWords(d.o.X))
+	lead := canvas.PlainText(c.Y.Label + " by " + inWords(d.f, d.o.X))
 	flagged := d.flagSentences(c.Y.Log, d.placer(c))
-	caption = sentences(lead, flagged, facetSentence(d.o.Facets), d.sourceSentences(), d.intervalSentence(c))
+	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.sourceSentences(), d.intervalSentence(c))
 	values := listValues(c, d.xs, d.valueTexts(c.Y), d.rowNames(len(d.ys)))
 	return caption, sentences(c.Y.Label, values, d.omissionSentence(d.partial(c.Y.Log, d.all()), d.placer(c)),
 		d.baseline.Sentence())
@@ -92,7 +93,7 @@ func positionName(a chart.Axis, at float64) string {
 
 // labelledValue puts a value between the name and the unit of a label.
 func labelledValue(label, value string) string {
-	name, unit := splitLabel(label)
+	name, unit := colname.Split(label)
 	return strings.TrimSpace(uncapitalized(name) + " " + value + " " + unit)
 }
 
@@ -123,14 +124,14 @@ func (d *curvesData) trend(c *chart.Chart, s series) string {
 func (d *curvesData) alongSentence() (text string) {
 	if d.o.Along != "" {
 		first, last := slices.Index(d.order, slices.Min(d.order)), slices.Index(d.order, slices.Max(d.order))
-		text = fmt.Sprintf("The points of a curve differ in %s, from %s to %s", inWords(d.o.Along), d.along[first],
+		text = fmt.Sprintf("The points of a curve differ in %s, from %s to %s", inWords(d.f, d.o.Along), d.along[first],
 			d.along[last])
 		if d.o.Joined {
 			text += ", and are joined in that order"
 		}
 	}
 	if d.labels != nil {
-		return sentences(text, "Labels give the value of "+cmp.Or(d.labelName, inWords(d.o.Labels)))
+		return sentences(text, "Labels give the value of "+cmp.Or(d.labelName, inWords(d.f, d.o.Labels)))
 	}
 	return text
 }

@@ -6,10 +6,9 @@ import (
 	"fmt"
 	"math"
 	"strings"
-	"time"
 
 	"fence/fencekit/frame"
-	"fence/internal/input/duration"
+	"fence/internal/colname"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -93,30 +92,10 @@ func (t *table) raw(name string) []float64 {
 
 // numbersOf returns the cells of a column as numbers.
 func numbersOf(c frame.Column) ([]float64, error) {
-	out := make([]float64, c.Len())
-	switch c.Kind() {
-	case frame.Float:
-		values, _ := frame.Values[float64](c)
-		copy(out, values)
-	case frame.Int:
-		values, _ := frame.Values[int64](c)
-		for i, v := range values {
-			out[i] = float64(v)
-		}
-	case frame.Duration:
-		values, _ := frame.Values[time.Duration](c)
-		for i, v := range values {
-			out[i] = float64(v) / float64(time.Millisecond)
-		}
-	default:
+	if c.Kind() == frame.String || c.Kind() == frame.Bool || c.Kind() == 0 {
 		return nil, fmt.Errorf("has type %v; must hold numbers or durations", c.Kind())
 	}
-	for i := range out {
-		if c.Missing(i) {
-			out[i] = math.NaN()
-		}
-	}
-	return out, nil
+	return rowinfo.Numbers(c), nil
 }
 
 // numbers returns the numbers of a column, none of which may be missing, NaN or infinite.
@@ -196,71 +175,34 @@ func (t *table) loggable(name string, log bool, values []float64) {
 	}
 }
 
-// readersWords are what counters are called where people read them who do not know the columns.
-var readersWords = map[string]string{
-	"aborted":           "stopped by the check",
-	"unlocked_arrived":  "arrived without the lock",
-	"unlocked_applied":  "written without the lock",
-	"work_destroyed":    "newer work destroyed",
-	"newer_overwritten": "newer value overwritten",
-	"same_token":        "overwritten with the same token",
-	"refused_live":      "refused although it has the lock",
-	"released_stranger": "lock of another released",
-	"both_held":         "two holders at once",
-	"abort":             "writes aborted",
-	"beat":              "heartbeat period",
-	"pause_p":           "pause probability",
+// inWords returns the label of a column without its unit. One that f lacks is taken for a column of the lease model.
+func inWords(f frame.Frame, column string) string {
+	words, _ := colname.Split(colname.InLease(column))
+	if c, err := f.Column(column); err == nil {
+		words = rowinfo.LabelOf(c).Words
+	}
+	return canvas.Literal(words)
 }
 
-// inWords writes the name of a column as words, without its unit.
-func inWords(column string) string {
-	if counter, per, ok := cutWeightedUnit(column); ok {
-		return inWords(counter) + " per " + per
-	}
-	for _, ending := range []string{perTrial, "_ms", "_pct", "_ppm"} {
-		column = strings.TrimSuffix(column, ending)
-	}
-	return canvas.Literal(cmp.Or(readersWords[column], strings.ReplaceAll(column, "_", " ")))
-}
-
-// cutWeightedUnit splits a name such as work_destroyed_per_year into the counter and "year" or "write".
-func cutWeightedUnit(column string) (counter, per string, ok bool) {
-	counter, per, _ = strings.Cut(column, "_per_")
-	return counter, per, per == "year" || per == "write"
-}
+// inLease is like inWords, for a column of the lease model.
+func inLease(column string) string { return inWords(frame.Frame{}, column) }
 
 // label returns the given label, or that of the column if it is empty.
 func (t *table) label(given, column string) string { return cmp.Or(given, Label(t.f, column)) }
 
-// Label returns the default axis label of a column: its name in words, followed by its unit.
+// Label returns the default axis label of a column: its [frame.Column.Label] or else its name in words, followed by
+// its unit.
 func Label(f frame.Frame, column string) string {
 	c, err := f.Column(column)
 	if err != nil {
 		return canvas.Literal(column)
 	}
-	unit := c.Meta.Unit
-	if c.Kind() == frame.Duration { // numbersOf has it in milliseconds
-		unit = "ms"
+	l := rowinfo.LabelOf(c).Over(f)
+	unit := joinNames(l.Unit, l.Sum)
+	if unit == "" || l.String() == column {
+		return canvas.Literal(l.String())
 	}
-	if full, ok := rowinfo.PerMillionSent(c); ok {
-		counter, per, _ := strings.Cut(full, "_per_")
-		return inWords(counter) + " per " + inWords(per)
-	}
-	name := inWords(strings.TrimSuffix(column, "_"+unit))
-	bare, small := duration.CutSmallUnit(column)
-	if small != "" && c.Kind() != frame.Duration && c.Kind() != frame.String {
-		name, unit = inWords(bare), small
-	}
-	if strings.HasSuffix(column, "("+unit+")") || strings.HasSuffix(column, "["+unit+"]") {
-		return name
-	}
-	if _, per, ok := cutWeightedUnit(column); ok && strings.HasSuffix(unit, " per "+per) { // the name has the unit
-		return name
-	}
-	if unit == "" || name == "" {
-		return cmp.Or(name, canvas.Literal(column))
-	}
-	return name + " [" + canvas.Literal(unit) + "]"
+	return canvas.Literal(l.Words + " [" + unit + "]")
 }
 
 // distinct returns the different values in order of first appearance.

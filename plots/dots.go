@@ -25,7 +25,8 @@ func (o groupChart) dots(groups, series []string, rows map[[2]string]int) (*Figu
 	if err := t.err(); err != nil {
 		return nil, err
 	}
-	by, dots := inWords(o.group), dotChart{series: series, panels: panelsOf(counters, groups, series, rows), unit: unit}
+	by := inWords(t.f, o.group)
+	dots := dotChart{series: series, panels: panelsOf(counters, groups, series, rows), unit: unit}
 	if o.group == "" {
 		by, groups = "counter", dots.turn()
 	}

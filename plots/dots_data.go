@@ -30,7 +30,8 @@ func (t *table) counter(name string) dotCounter {
 	if t.has(name + perTrial) {
 		column = name + perTrial
 	}
-	c := dotCounter{name: name, label: inWords(name), values: sliceutil.Map(t.raw(column), func(v float64) dotValue {
+	label := inWords(t.f, strings.TrimSuffix(name, perTrial))
+	c := dotCounter{name: name, label: label, values: sliceutil.Map(t.raw(column), func(v float64) dotValue {
 		return dotValue{v, math.NaN(), math.NaN(), true}
 	})}
 	if c.values == nil {
@@ -181,11 +182,11 @@ func (b dotChart) lead() string {
 			g = panel.groups[0]
 		}
 		for _, other := range panel.groups {
-			if other.label == readersWords["work_destroyed"] {
+			if other.label == inLease("work_destroyed") {
 				g = other
 			}
 		}
-		if text != "" && panel.title != readersWords["work_destroyed"] {
+		if text != "" && panel.title != inLease("work_destroyed") {
 			continue
 		}
 		var values []string

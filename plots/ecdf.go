@@ -283,7 +283,7 @@ func (d ecdfData) marks(pl *chart.Plot) {
 		for i, g := range own {
 			d.addQuantileEntries(pl, g, styles[i])
 		}
-	case !d.unnamed:
+	case !d.unnamed || pl.DataName != "":
 		d.addLegend(pl, colours, true, len(d.o.Quantiles) > 0)
 	}
 	if text := omissionKey(d.omissions()); text != "" {
@@ -422,7 +422,7 @@ func (d ecdfData) describe(c *chart.Chart) (caption, alt string) {
 	if d.o.Tail {
 		lead, maxima = "Tail of the "+uncapitalized(lead), d.maxima(c.X)
 	}
-	caption = sentences(lead, medians(d.groups, c.X), maxima, d.endSentence(), facetSentence(d.o.Facets),
+	caption = sentences(lead, medians(d.groups, c.X), maxima, d.endSentence(), d.column.facetSentence(d.o.Facets),
 		d.column.sourceSentences(), sizes(d.groups), band)
 	return caption, sentences(alt, d.endSentence())
 }

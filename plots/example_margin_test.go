@@ -80,7 +80,7 @@ func ExampleMargin_postures() {
 	// Output:
 	// As the margin grows: writes stopped from 26 % to 94 % with expiry check,
 	// from 26 % to 94 % with check and fencing;
-	// written without the lock (per trial) from 0.425 to 0.025 with expiry check,
+	// unlocked writes applied (per trial) from 0.425 to 0.025 with expiry check,
 	// from 0.4 to 0.025 with check and fencing;
 	// lost updates (per trial) from 0.1 to 0 with expiry check,
 	// from 0.05 to 0 with check and fencing.

@@ -8,7 +8,9 @@ import (
 	"gonum.org/v1/plot"
 
 	"fence/fencekit/frame"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 )
@@ -27,6 +29,11 @@ type Finish struct {
 	Notes      []Note
 	// Over is drawn on top of the data. An axis without limits is extended to show it.
 	Over []Overlay
+	// DataName is the legend entry of a single curve, which tells it from what is drawn over it.
+	DataName string
+	// PaperLabels rewrites the default labels as package study writes them: "lease [ms]" becomes "Lease (s)", and the
+	// ticks follow.
+	PaperLabels bool
 
 	_ struct{}
 }
@@ -101,6 +108,9 @@ func (f *Figure) With(finish Finish) (*Figure, error) {
 			"for panels, set those of each chart before combining them")
 	}
 	b, t := old, &table{chart: old.name}
+	if finish.PaperLabels {
+		finish = b.withPaperLabels(finish)
+	}
 	b.Chart = t.finished(*old.Chart, finish)
 	if b.Y.Log && b.logPoints != nil {
 		b.points = b.logPoints
@@ -137,6 +147,47 @@ func (f *Figure) With(finish Finish) (*Figure, error) {
 	return &out, nil
 }
 
+// withPaperLabels adds a label and a unit for each axis that has its default label and gets no other.
+func (b chartBody) withPaperLabels(f Finish) Finish {
+	axes, settings := []chart.Axis{b.X, b.Y}, []*Axis{&f.X, &f.Y, &f.Color}
+	if b.Colors != nil {
+		axes = append(axes, b.Colors.Axis)
+	}
+	for i, c := range b.columns {
+		switch to := settings[i]; {
+		case to.Label != "":
+		case axes[i].Label == Label(b.f, c.Name):
+			l := rowinfo.Readable(c).Over(b.f)
+			to.Label, to.Unit = canvas.Literal(l.Title()), l.Per
+		case c.Len() == 0: // the chart computes the values, and has named them
+			to.Label = textutil.Capitalize(axes[i].Label)
+		}
+	}
+	return f
+}
+
+// Overlay returns a copy of the chart with the marks of top drawn over it, under a name in the legend. top must be a
+// figure of [Curves] or [ECDF], with the same units and facets. Its own settings are ignored.
+func (f *Figure) Overlay(name string, top *Figure) (*Figure, error) {
+	b, ok := f.body.(chartBody)
+	upper, _ := top.body.(chartBody)
+	if !ok || upper.name != "curves" && upper.name != "ecdf" || name == "" {
+		return nil, pkg.In("overlay").Errorf("needs a single chart below, curves or a CDF on top, and a name")
+	}
+	b.Chart = new(*b.Chart)
+	if err := b.AddLayer(name, upper.Chart); err != nil {
+		return nil, pkg.In("overlay").Errorf("%w", err)
+	}
+	b.points = slices.Concat(b.points, upper.points)
+	if b.logPoints != nil {
+		b.logPoints = slices.Concat(b.logPoints, upper.logPoints)
+	}
+	b.layers = sentences(b.layers, "Drawn over the data: "+canvas.PlainText(name), top.Caption)
+	out := *f
+	out.body = b
+	return out.With(Finish{})
+}
+
 // Columns returns the columns on the x and y axes of the figure and, for a heat map, the column of its colours. An axis
 // of computed values, such as counts, has an empty column. Columns returns nil if [Figure.With] does not apply.
 func (f *Figure) Columns() []frame.Column {
@@ -153,7 +204,9 @@ func (f *Figure) Columns() []frame.Column {
 // chartBody is the body of a figure that the chart core draws.
 type chartBody struct {
 	*chart.Chart
-	name    string         // of the chart type, for errors
+	name    string // of the chart type, for errors
+	f       frame.Frame
+	layers  string         // describes the charts that are drawn over this one
 	columns []frame.Column // see Figure.Columns
 	// points are counted in the caption if limits cut them off. pointNoun is what they are called; "" means "point".
 	points    []chart.XY
@@ -170,6 +223,7 @@ type chartBody struct {
 // figure returns the figure of a chart whose data were read from the table.
 func (t *table) figure(b chartBody, title string, finish Finish) (*Figure, error) {
 	b.name = t.chart
+	b.f = t.f
 	f := newFigure(b)
 	f.Title = title
 	return f.With(finish)
@@ -190,6 +244,13 @@ func (b chartBody) noun() string { return cmp.Or(b.pointNoun, "point") }
 
 func (b chartBody) words() (caption, alt string) {
 	caption, alt = b.describe(b.Chart)
+	over := b.layers
+	if names := b.OverlayNames(); names != nil {
+		over = sentences(canvas.PlainText("Drawn over the data: "+textutil.Join(names, "and")), over)
+	}
+	if over != "" {
+		caption, alt = sentences(caption, over), sentences(alt, over)
+	}
 	alt = strings.Join(append([]string{strings.TrimSuffix(alt, ".")}, b.Annotations()...), "; ")
 	return sentences(caption, b.cutSentence()), canvas.PlainText(alt) + "."
 }
@@ -224,6 +285,7 @@ func (t *table) finished(c chart.Chart, f Finish) *chart.Chart {
 		t.fail("Color is set, but only a heat map has a colour scale")
 	}
 	c.Legend = cmp.Or(chart.LegendPlace(f.Legend), c.Legend)
+	c.DataName = cmp.Or(f.DataName, c.DataName)
 	for _, r := range f.References {
 		c.AddReference(chart.Reference(r))
 	}

@@ -13,6 +13,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -30,7 +31,8 @@ type Heatmap struct {
 	// frame does. A cell that has only an upper limit is hatched too, and shows it as "< 0.02". The baseline of a
 	// difference is 0. A ring marks a mean that leaves out runs.
 	Value string
-	// Log makes the colour scale logarithmic. A zero is then drawn as an empty cell, and a negative value is an error.
+	// Log makes the colour scale logarithmic. A cell without events then shows its upper limit, an exact zero is an
+	// empty cell, and a negative value is an error.
 	Log bool
 	// Shared are the values of other heat maps. The colour scale covers them too, so that a colour means the same in
 	// all. Values that are not finite, or not positive with Log, are ignored.
@@ -71,6 +73,9 @@ func (o Heatmap) Figure(f frame.Frame) (*Figure, error) {
 		h.lows, h.highs = lows, highs
 	}
 	h.readRows(t, o.Value)
+	if o.Log {
+		h.blankEventless()
+	}
 	h.values = chart.Finite(h.ys)
 	h.limits = valuesAt(h.highs, h.rowsOf(upperLimit, false, h.all()))
 	facets, panels := t.facets(o.Facets)
@@ -218,7 +223,8 @@ func (h *heatmap) marks(pl *chart.Plot) {
 	h.addEmptyPanelText(pl)
 	pl.Write(func(c draw.Canvas) (texts []chart.Text) {
 		size := numberSize(c)
-		eachCell(pl, c, field, func(v float64, r vg.Rectangle) {
+		h.eachRow(pl, c, func(row int, r vg.Rectangle) {
+			v := h.ys[row]
 			if size == 0 || math.IsNaN(v) {
 				return
 			}
@@ -226,8 +232,12 @@ func (h *heatmap) marks(pl *chart.Plot) {
 			if scale.Log && v == 0 {
 				ground = p.Background
 			}
+			text := format(scale.InUnit(v))
+			if h.isEventless(row) {
+				text = noneInCell
+			}
 			texts = append(texts, chart.Text{
-				Text: format(scale.InUnit(v)), Style: p.TextStyle(size, p.TextColorOn(ground)),
+				Text: text, Style: p.TextStyle(size, p.TextColorOn(ground)),
 				At: canvas.Toward(r.Min, r.Max, 0.5), Align: canvas.Center, Ground: ground,
 			})
 		})
@@ -241,6 +251,9 @@ func (h *heatmap) marks(pl *chart.Plot) {
 	}
 	if scale.Log && slices.Contains(h.values, 0) {
 		pl.Legend.Add("0", zeroCell)
+	}
+	if !h.o.HideNumbers && slices.ContainsFunc(h.all(), h.isEventless) {
+		pl.Legend.AddRemark(noneInCell + ": no event in the trials")
 	}
 	h.addFlagKey(pl)
 }
@@ -279,6 +292,9 @@ func (h *heatmap) numbersIn(colors chart.Axis) cellNumbers {
 	shapes := sliceutil.Map(values, func(v float64) string { return strings.Map(zeroed, format(v)) })
 	for _, limit := range inUnit(colors, h.limits) {
 		shapes = append(shapes, strings.Map(zeroed, limitText(limit)))
+	}
+	if slices.ContainsFunc(h.all(), h.isEventless) {
+		shapes = append(shapes, noneInCell)
 	}
 	numbers := cellNumbers{format, distinct(shapes)}
 	h.numbers.Store(colors.Unit, numbers)
@@ -338,7 +354,7 @@ func cellFormat(values []float64) func(float64) string {
 // levelName returns the label of a contour line: its level, with the unit of the colour scale if that is short.
 func levelName(colors chart.Axis, level float64) string {
 	text := numfmt.Tick(colors.InUnit(level))
-	if _, unit := splitLabel(colors.Label); unit != "" && !strings.Contains(unit, " ") {
+	if _, unit := colname.Split(colors.Label); unit != "" && !strings.Contains(unit, " ") {
 		return text + " " + unit
 	}
 	return text

@@ -17,7 +17,7 @@ func (h *heatmap) describe(c *chart.Chart) (caption, alt string) {
 	lead := canvas.PlainText(h.lead(c))
 	contours := canvas.PlainText(h.contourSentence(c.Colors.Axis))
 	flagged := canvas.PlainText(h.flagSentence(c))
-	caption = sentences(lead, flagged, facetSentence(h.o.Facets), contours, h.clippedSentence(c.Colors),
+	caption = sentences(lead, flagged, h.facetSentence(h.o.Facets), contours, h.clippedSentence(c.Colors),
 		h.sourceSentences())
 
 	span := func(a chart.Axis) string {

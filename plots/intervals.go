@@ -91,7 +91,7 @@ func (d intervalRows) build(p *canvas.Renderer, width vg.Length) (*plot.Plot, ch
 	pl.X.Min, pl.X.Max, pl.Y.Min, pl.Y.Max = pl.X.Min-room, pl.X.Max+room, 0.5-float64(len(d.names)), 0.5
 	var l chart.Legend
 	for i, name := range d.series {
-		l.Add(inWords(name), chart.MarkThumb(styles[i]))
+		l.Add(inLease(name), chart.MarkThumb(styles[i]))
 	}
 	return pl, l
 }

@@ -226,6 +226,7 @@ type sceneBody interface {
 	chart.Body
 	hasTags(p *canvas.Renderer) bool
 	columns() []frame.Column
+	stacked(p *canvas.Renderer, bodies []chart.Body) []chart.Body
 	with(f *Figure, finish Finish) (*Figure, error)
 }
 

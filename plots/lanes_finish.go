@@ -9,6 +9,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
+	"fence/plots/internal/canvas"
+	"fence/plots/internal/chart"
 	"fence/plots/internal/scene"
 )
 
@@ -22,6 +24,25 @@ func (b lanesBody) columns() []frame.Column {
 		frame.Floats("time_ms", []float64{milliseconds(events[0].At), milliseconds(events[len(events)-1].At)}),
 		frame.Strings("lane", b.lanes.laneNames()),
 	}
+}
+
+// stacked returns the bodies of a column of panels with one time axis and one key, or nil unless all are lanes over the
+// same time as b.
+func (b lanesBody) stacked(p *canvas.Renderer, bodies []chart.Body) (shared []chart.Body) {
+	for i, body := range bodies {
+		lanes, ok := body.(lanesBody)
+		if !ok || lanes.columns() == nil || !lanes.scene(p).CanShareAxis(b.scene(p)) {
+			return nil
+		}
+		panel := newLanesBody(func(p *canvas.Renderer) *scene.Chart {
+			c := *lanes.scene(p)
+			c.Upper = i < len(bodies)-1
+			return &c
+		})
+		panel.Aligned = true
+		shared = append(shared, panel)
+	}
+	return shared
 }
 
 // instant converts milliseconds to a duration. It reports false if they are not a time that a log can have.

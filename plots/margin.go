@@ -260,7 +260,7 @@ func (d *marginData) percentages(counts []float64) []float64 {
 
 // column returns the quantity of a column of the frame.
 func (d *marginData) column(title, name string) *quantity {
-	q := &quantity{title: title, what: inWords(name), interval: d.t.intervalName(name)}
+	q := &quantity{title: title, what: inWords(d.t.f, name), interval: d.t.intervalName(name)}
 	if d.weighted {
 		d.readWeighted(q, name)
 	} else {
@@ -269,7 +269,7 @@ func (d *marginData) column(title, name string) *quantity {
 	}
 	for _, per := range []string{"trial", "hour", "million", "write", "year"} {
 		if counter, ok := strings.CutSuffix(name, "_per_"+per); ok {
-			q.what = cmp.Or(d.overwriteWords(counter), inWords(counter))
+			q.what = cmp.Or(d.overwriteWords(counter), inWords(d.t.f, counter))
 			q.unit = "per " + strings.Replace(per, "million", "million sent", 1)
 			return q
 		}

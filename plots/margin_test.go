@@ -140,7 +140,7 @@ func TestMarginWordsFollowTheCounts(t *testing.T) {
 			frame.Ints("aborted", []int64{250, 999, 0, 0})), []string{"99.9 %"}, []string{"100 %"}},
 		{"lost updates", countedFrame(frame.Ints("lost_updates", []int64{30, 2, 260, 44})),
 			[]string{"writes that lose an update", "fencing 4.4 %"}, nil},
-		{"no counts", sweepFrame(t), []string{"writes aborted, %", "newer work destroyed, per trial"}, nil},
+		{"no counts", sweepFrame(t), []string{"writes aborted, %", "work destroyed, per trial"}, nil},
 	} {
 		figure := marginOf(t, plots.Margin{}, test.f)
 		figure.Width = plots.DoubleColumn
@@ -255,7 +255,7 @@ func TestMarginChosen(t *testing.T) {
 		chosen          time.Duration
 		text, note, alt string
 	}{
-		{500 * time.Millisecond, "30 % at 500 ms", "", "At the chosen margin of 500 ms: writes aborted 30 %; newer"},
+		{500 * time.Millisecond, "30 % at 500 ms", "", "At the chosen margin of 500 ms: writes aborted 30 %; work"},
 		{0, "0.04 at 0 ms", "", "margin of 0 ms"},
 		{750 * time.Millisecond, "≈ 38 % at 750 ms", "the values at it are interpolated", "≈ 38 %"},
 		{400 * time.Millisecond, "≈ 28 % at 400 ms", "the nearest measured is 500 ms", "≈ 28 %"},

@@ -170,7 +170,7 @@ func TestChartsOfWeightedRates(t *testing.T) {
 		{"heat map", heatmap.Figure, mixed, "< 4·10^{−4}", "exactly 0 (prevented)"},
 		{"heat map of limits", heatmap.Figure, onlyLimits("rough", 1e-6).Head(2), "< 9.1", "no cell has an estimate"},
 		{"curves", plots.Curves{X: "margin_ms", Y: rate, By: "posture", LogY: true}.Figure, mixed,
-			"newer work destroyed per year", "no estimate (rough)"},
+			"work destroyed per year", "no estimate (rough)"},
 	} {
 		figure := frame.Must(test.draw(test.f))
 		if got := joinedTexts(t, figure); !strings.Contains(got, test.text) {

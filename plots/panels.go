@@ -56,6 +56,11 @@ func (o Layout) Figure(figures ...*Figure) (*Figure, error) {
 		return nil, pkg.Errorf("panels: figure %s cannot share the horizontal axis: %s", panelLabel(i), reason)
 	}
 	grid.ShareX = o.ShareX || grid.SameX()
+	if lanes, ok := grid.Bodies[0].(sceneBody); ok && grid.Columns == 1 {
+		if shared := lanes.stacked(figures[0].renderer(), grid.Bodies); shared != nil {
+			grid.Bodies = shared
+		}
+	}
 	whole := newFigure(grid)
 	whole.Theme, whole.Origin = figures[0].Theme, figures[0].Origin
 	whole.Caption, whole.Alt = captionOf(captions, labels), strings.Join(alts, " ")

@@ -83,12 +83,6 @@ func (o Pareto) withDefaults(t *table) Pareto {
 	if o.By == "" && t.has(postureColumn) {
 		o.By = postureColumn
 	}
-	if o.CostLabel == "" && o.Cost == abortColumn {
-		o.CostLabel = "writes aborted [%]"
-	}
-	if o.RiskLabel == "" && strings.HasSuffix(o.Risk, "_per_trial") {
-		o.RiskLabel = inWords(o.Risk) + ", per trial"
-	}
 	o.CostLabel, o.RiskLabel = t.label(o.CostLabel, o.Cost), t.label(o.RiskLabel, o.Risk)
 	return o
 }

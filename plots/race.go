@@ -182,9 +182,9 @@ func (t *raceTeller) holders() []raceRow {
 			if x.Token != "" {
 				token = ", token " + canvas.Literal(x.Token)
 			}
-			words := []string{who + " has the lock" + token, who + token, who}
-			if token != "" { // the token matters more than the name, because the colour shows the client
-				words = slices.Insert(words, 2, strings.TrimPrefix(token, ", "))
+			words := []string{who + " has the lock" + token, who + token}
+			if token != "" { // the verdict speaks of the tokens, and the colour shows the client
+				words = append(words, strings.TrimPrefix(token, ", "), canvas.Literal(x.Token))
 			}
 			rows[0].add(t.held.From, t.late.At, raceBox{x.Span, t.look(x.Holder), words})
 		}

@@ -146,14 +146,7 @@ func (b raceBody) Draw(p *canvas.Renderer, c draw.Canvas) {
 	}
 	for i, row := range b.rows {
 		l.name(i)
-		for j, box := range row.boxes {
-			r := canvas.Rect(l.x(box.From), l.tops[i]-l.bar, l.x(box.To)-p.Thin, l.tops[i])
-			labelled := l.box(r, box.look.style(p), box.words)
-			// No arrow crosses the rows of the service and the late client, so they are free after the expiry line.
-			if !labelled && i <= 1 && j == len(row.boxes)-1 && box.To >= b.expired && b.steps == nil {
-				l.labelBeside(r, box.words)
-			}
-		}
+		l.boxes(i)
 		if row.says != "" && b.steps != nil {
 			l.plainVerdict(i)
 		} else if row.says != "" {
@@ -185,7 +178,28 @@ func (l *raceLayout) name(row int) {
 	l.p.Write(l.c, style, at, canvas.Left, name)
 }
 
-// box draws a box with the first of its words that have room, and reports whether any had.
+// boxes draws the boxes of a row. If the start of a pause is too short for its name, the rest of the pause takes it.
+func (l *raceLayout) boxes(row int) {
+	pending := ""
+	for i, box := range l.rows[row].boxes {
+		words := box.words
+		if pending != "" && box.look == lookStopped && l.steps == nil {
+			words = append(sliceutil.Map(words, func(w string) string { return pending + "; " + w }), pending)
+		}
+		r := canvas.Rect(l.x(box.From), l.tops[row]-l.bar, l.x(box.To)-l.p.Thin, l.tops[row])
+		named := l.box(r, box.look.style(l.p), words)
+		// No arrow crosses the rows of the service and the late client, so they are free after the expiry line.
+		if !named && row <= 1 && i == len(l.rows[row].boxes)-1 && box.To >= l.expired && l.steps == nil {
+			l.labelBeside(r, words)
+		}
+		pending = ""
+		if !named && box.look == lookStopped {
+			pending = box.words[0]
+		}
+	}
+}
+
+// box draws a box with the first of its words that fits, and reports whether one does.
 func (l *raceLayout) box(r vg.Rectangle, s Style, words []string) bool {
 	p, pad := l.p, 0.3*l.p.LabelSize
 	canvas.FillRect(l.c, r, s, p.Gap, p.Hair)

@@ -15,6 +15,8 @@ import (
 // results is a column of estimates, with what the frame says about each of its rows. Charts draw their values through
 // it, so that all of them treat gaps, upper limits, baselines and omitted runs alike.
 type results struct {
+	f           frame.Frame
+	events      bool      // an estimate of 0 means that the trials saw no event
 	ys          []float64 // NaN without a value; 0 in the rows of a baseline
 	lows, highs []float64 // nil without intervals
 	interval    string    // what the limits are
@@ -46,6 +48,8 @@ func (r *results) readRows(t *table, column string) {
 	if len(r.lows) != len(r.ys) || len(r.highs) != len(r.ys) {
 		r.lows, r.highs = nil, nil
 	}
+	r.f = t.f
+	r.events = rowinfo.CountsEvents(c)
 	r.source = sourceOf(t.f)
 	r.searched = c.Role().Kind == frame.RoleFound
 	r.reasons, r.omissions = rowinfo.Reasons(t.f, column), rowinfo.Omissions(t.f, column)
@@ -111,6 +115,11 @@ func (r *results) kind(row int, log bool) rowKind {
 	return measured
 }
 
+// unseen reports whether a row saw no event and has no upper limit, so that its 0 says nothing about the true value.
+func (r *results) unseen(row int) bool {
+	return r.events && r.highs != nil && r.ys[row] == 0 && math.IsNaN(r.highs[row])
+}
+
 func (r *results) all() []int { return sliceutil.UpTo(len(r.ys)) }
 
 // rowsOf returns those of the rows that are of one kind.
@@ -130,7 +139,7 @@ func (r *results) pieces(rows []int, log bool) (pieces [][]int) {
 	open := false
 	for k, row := range rows {
 		switch {
-		case r.kind(row, log) != measured:
+		case r.kind(row, log) != measured, log && r.unseen(row):
 			open = false
 		case open && (!log || (r.ys[row] == 0) == (r.ys[rows[k-1]] == 0)):
 			pieces[len(pieces)-1] = append(pieces[len(pieces)-1], row)

@@ -17,11 +17,12 @@ type flagKey struct {
 	limits    string   // what the triangles mean; empty if there are none
 	reasons   []string // why marked rows have no value; sorted, so that figures agree in their marks
 	omissions string
+	unseen    bool // some row saw no event and has no upper limit
 }
 
 // Legend labels of upper limits. noEvent is used if all of them belong to an estimate of 0.
 const (
-	noEvent   = "no event: upper limit"
+	noEvent   = rowinfo.NoneSeen + ": upper limit"
 	limitOnly = "upper limit only"
 )
 
@@ -35,12 +36,14 @@ func (r *results) makeKey(log bool) (k flagKey) {
 			k.limits = limitOnly
 		case kind == upperLimit:
 			k.limits = cmp.Or(k.limits, noEvent)
+		case r.unseen(row):
+			k.unseen = true
 		case kind == gap && !unplaced:
 			k.reasons = append(k.reasons, r.reasons[row])
 		}
 	}
 	slices.Sort(k.reasons)
-	return flagKey{k.limits, distinct(k.reasons), omissionKey(r.omissionsIn(r.partial(log, r.all())))}
+	return flagKey{k.limits, distinct(k.reasons), omissionKey(r.omissionsIn(r.partial(log, r.all()))), k.unseen}
 }
 
 func (r *results) key(log bool) flagKey {
@@ -67,6 +70,11 @@ func (all *flags) add(r *results, row int, log bool, f chart.Flag) {
 	case upperLimit:
 		f.At.Y = r.highs[row]
 		all.limits = append(all.limits, f)
+	case measured:
+		if r.unseen(row) {
+			f.Shape = chart.Unseen
+			all.limits = append(all.limits, f)
+		}
 	}
 }
 
@@ -75,6 +83,9 @@ func (r *results) addKey(pl *chart.Plot, log bool, col color.NRGBA) {
 	key := r.key(log)
 	if key.limits != "" {
 		pl.Legend.AddSymbol(key.limits, chart.LimitThumb(col))
+	}
+	if key.unseen {
+		pl.Legend.AddSymbol(rowinfo.NoneSeen, chart.UnseenThumb(col))
 	}
 	for i, reason := range key.reasons {
 		pl.Legend.AddSymbol(reason, chart.MarkThumb(Style{Color: col, Shape: gapShapes[i%len(gapShapes)]}))

@@ -188,7 +188,7 @@ func TestFiguresSayWhatWasNotMeasured(t *testing.T) {
 		texts, caption []string
 	}{
 		{gapCurve, []string{"not reached", "undecided"},
-			[]string{"Not reached at lease s 3", "Undecided at lease s 5", "smaller values that are not ruled out"}},
+			[]string{"Not reached at lease 3 s", "Undecided at lease 5 s", "smaller values that are not ruled out"}},
 		{gapBars, []string{"narrow", "all runs unfinished", "45 of 60 runs unfinished"},
 			[]string{"45 of 60 runs unfinished at medium"}},
 		{limitCurve, []string{"upper limit only", "10^{−18}"}, []string{"Bands and whiskers"}},

@@ -23,6 +23,9 @@ func (r *results) valueTexts(a chart.Axis) []string {
 		case upperLimit:
 			return "at most " + limitProse(a, r.highs[row])
 		}
+		if r.unseen(row) {
+			return rowinfo.NoneSeen
+		}
 		return a.Prose(r.ys[row])
 	})
 }
@@ -43,6 +46,8 @@ func (r *results) tip(a chart.Axis, row int) string {
 		text = tipLine(a, r.reasons[row])
 	case r.kind(row, false) == upperLimit:
 		text = tipLine(a, "at most "+tipNumber(numfmt.RoundUp(a.InUnit(e.high), estimateDigits), estimateDigits))
+	case r.unseen(row):
+		text = tipLine(a, rowinfo.NoneSeen)
 	case r.searched:
 		text = e.tip(a, "not ruled out")
 	}
@@ -75,6 +80,9 @@ func (r *results) flagSentences(log bool, place func(row int) string) string {
 			why = "nothing more is known"
 		}
 		parts = append(parts, "Open triangles are upper limits: "+why+" "+places(limits, place, len(r.ys)))
+	}
+	if rows := sliceutil.Where(r.all(), r.unseen); rows != nil {
+		parts = append(parts, "Open diamonds: none seen, and no upper limit is known, "+places(rows, place, len(r.ys)))
 	}
 	parts = append(parts, r.zeroSentences(place), r.omissionSentence(r.partial(log, r.all()), place))
 	return canvas.PlainText(sentences(parts...))
@@ -136,6 +144,9 @@ func sourceOf(f frame.Frame) string { return textutil.Capitalize(f.Caption()) }
 
 // valueTrend is like trend, for rows of which some may have no value.
 func (r *results) valueTrend(a chart.Axis, rows []int, scattered bool) string {
+	if len(rows) > 0 && sliceutil.Count(rows, r.unseen) == len(rows) {
+		return rowinfo.NoneSeen
+	}
 	values := valuesAt(r.ys, r.rowsOf(measured, a.Log, rows))
 	if len(values) > 0 {
 		return trend(inUnit(a, values), scattered)

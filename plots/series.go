@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -50,7 +52,7 @@ func (t *table) facets(f Facets) (grid chart.Facets, panels []int) {
 	grid.ColumnsInWords = !t.isNames(f.Columns) || t.needsName(f.Columns)
 	grid.RowsInWords = !t.isNames(f.Rows) || t.needsName(f.Rows)
 	if t.needsName(f.Rows) {
-		grid.RowName = inWords(f.Rows)
+		grid.RowName = inWords(t.f, f.Rows)
 	}
 	if grid.Len() > mostFacets {
 		t.fail("%d facets: at most %d can be drawn; select rows with Where", grid.Len(), mostFacets)
@@ -59,12 +61,12 @@ func (t *table) facets(f Facets) (grid chart.Facets, panels []int) {
 }
 
 // facetSentence says what the panels of a grid differ in.
-func facetSentence(f Facets) string {
+func (r *results) facetSentence(f Facets) string {
 	switch {
 	case f.Columns != "" && f.Rows != "":
-		return "Columns differ in " + inWords(f.Columns) + ", and rows in " + inWords(f.Rows)
+		return "Columns differ in " + inWords(r.f, f.Columns) + ", and rows in " + inWords(r.f, f.Rows)
 	case f != Facets{}:
-		return "Panels differ in " + inWords(f.Columns+f.Rows)
+		return "Panels differ in " + inWords(r.f, f.Columns+f.Rows)
 	}
 	return ""
 }
@@ -95,9 +97,11 @@ type grouping struct {
 	series []series
 	// colours and dashes are the names in the legend. dashes is nil unless several columns distinguish the series.
 	colours, dashes []string
-	unnamed         bool   // there is one colour, which needs no legend
-	posture         string // the built-in posture of all rows, if no column selects the colour
-	facets          chart.Facets
+	// colourKeys and dashKeys select the styles. They are those names, except that a posture keeps its original one.
+	colourKeys, dashKeys []string
+	unnamed              bool   // there is one colour, which needs no legend
+	posture              string // the built-in posture of all rows, if no column selects the colour
+	facets               chart.Facets
 }
 
 // groupOptions says how to divide rows into series.
@@ -133,6 +137,16 @@ func (t *table) group(o groupOptions) grouping {
 	if len(o.names) == len(g.colours) {
 		g.colours, g.unnamed = o.names, false
 	}
+	g.colourKeys, g.dashKeys = slices.Clone(g.colours), slices.Clone(g.dashes)
+	for row, posture := range t.postures() {
+		switch _, builtIn := lookOfPosture(posture); {
+		case !builtIn || len(o.by) == 0 || o.flat && len(o.by) > 1:
+		case o.by[0] == postureColumn:
+			g.colourKeys[colour[colours[row]]] = posture
+		case len(o.by) == 2 && o.by[1] == postureColumn:
+			g.dashKeys[dash[dashes[row]]] = posture
+		}
+	}
 	var panels []int
 	g.facets, panels = t.facets(o.facets)
 	known := map[[3]int]int{}
@@ -153,12 +167,19 @@ func (t *table) group(o groupOptions) grouping {
 	return g
 }
 
+// postures returns the posture of each row under its original name, or nil if the frame has none.
+func (t *table) postures() []string {
+	for _, column := range []string{rowinfo.OriginalPosture, postureColumn} {
+		if t.has(column) {
+			return tableOf(t.chart, t.f).texts(column) // a flaw in a column that is not drawn is no error
+		}
+	}
+	return nil
+}
+
 // onlyPosture returns the built-in posture that all rows have, or "".
 func (t *table) onlyPosture() string {
-	if !t.has(postureColumn) {
-		return ""
-	}
-	names := distinct(tableOf(t.chart, t.f).texts(postureColumn)) // a flaw in a column that is not drawn is no error
+	names := distinct(t.postures())
 	if len(names) != 1 {
 		return ""
 	}
@@ -170,10 +191,13 @@ func (t *table) onlyPosture() string {
 
 // colourStyles returns the styles of the colours, followed by those of further series.
 func (g grouping) colourStyles(pl *chart.Plot, more ...string) []Style {
-	styles := sharedStyles(pl, slices.Concat(g.colours, more))
-	if g.unnamed && g.posture != "" && len(more) == 0 { // a further series could have the posture's hue
+	styles := sharedStyles(pl, slices.Concat(g.colourKeys, more))
+	if g.posture != "" && len(more) == 0 { // a further series could have the posture's hue
 		own := seriesStyles(pl.P, []string{g.posture})[0]
 		styles[0].Color, styles[0].Fill = own.Color, own.Fill
+	}
+	for i := range styles {
+		styles[i] = pl.LayerStyle(styles[i], g.unnamed)
 	}
 	return styles
 }
@@ -212,7 +236,7 @@ func (g grouping) named() []string {
 	if g.unnamed {
 		return nil
 	}
-	return g.colours
+	return g.colourKeys
 }
 
 // rowNames returns the name of the series of each of n rows. The name is empty if there is only one, unnamed series.
@@ -242,7 +266,7 @@ func (g grouping) legendName(s series) string {
 func (g grouping) style(p *canvas.Renderer, colours []Style, s series, joined bool) Style {
 	style := colours[s.colour]
 	if g.dashes != nil {
-		second := seriesStyles(p, g.dashes)[s.dash]
+		second := seriesStyles(p, g.dashKeys)[s.dash]
 		style.Dash = second.Dash
 		if !joined {
 			style.Shape = second.Shape
@@ -254,13 +278,16 @@ func (g grouping) style(p *canvas.Renderer, colours []Style, s series, joined bo
 // addLegend adds the entries for the colours and the dashes.
 func (g grouping) addLegend(pl *chart.Plot, colours []Style, joined, marked bool) {
 	for i, name := range g.colours {
+		if g.unnamed {
+			name = cmp.Or(pl.DataName, name)
+		}
 		if g.dashes == nil {
 			pl.Legend.AddLine(name, colours[i], joined, marked)
 		} else {
 			pl.Legend.AddLine(name, Style{Color: colours[i].Color, Shape: colours[i].Shape}, true, joined)
 		}
 	}
-	for i, style := range seriesStyles(pl.P, g.dashes) {
+	for i, style := range seriesStyles(pl.P, g.dashKeys) {
 		style.Color = pl.P.Muted
 		pl.Legend.AddLine(g.dashes[i], style, joined, false)
 	}
@@ -298,13 +325,16 @@ func (t *table) valueNames(column string) []string {
 }
 
 // countNouns are names of columns that count things. They read better after the number.
-var countNouns = []string{"clients", "cores", "nodes", "replicas", "servers", "shards", "threads", "workers"}
+var countNouns = []string{"clients", "cores", "nodes", "processes", "replicas", "servers", "shards", "threads",
+	"workers"}
 
 // namedValue combines the name of a column with a value, as in "lease 3 s" or "4 clients".
 func namedValue(name, value string) string {
 	switch {
 	case !slices.Contains(countNouns, name):
 		return name + " " + value
+	case value == "1" && name == "processes":
+		return "1 process"
 	case value == "1":
 		return "1 " + strings.TrimSuffix(name, "s")
 	}
@@ -319,17 +349,17 @@ func (t *table) valueTexts(column string) (name string, texts []string) {
 	c, err := t.f.Column(column)
 	switch {
 	case t.needsName(column):
-		return inWords(column), texts
+		return inWords(t.f, column), texts
 	case err != nil || c.Kind() == frame.String:
 		return "", texts
 	}
-	name, unit := splitLabel(Label(t.f, column))
+	name, unit := colname.Split(Label(t.f, column))
 	numbers, _ := numbersOf(c) // nil for truth values
 	var each float64           // the nanoseconds in a value of 1, if the column holds durations
 	if unit == "ms" || strings.HasSuffix(column, "_ms") {
 		each = 1e6
 	} else if unit == "s" || strings.HasSuffix(column, "_s") && !strings.HasSuffix(column, "_per_s") {
-		each, name = 1e9, strings.TrimSuffix(name, " s")
+		each = 1e9
 	}
 	// One unit is easier to compare: 0 s, 0.5 s and 2 s. Values such as 5 ms keep their own.
 	inSeconds := slices.ContainsFunc(numbers, func(v float64) bool { return each*v >= 1e9 }) &&
@@ -360,17 +390,6 @@ func (t *table) needsName(column string) bool {
 }
 
 var settingText = regexp.MustCompile(`^([a-z]+\(.*\)|on|off|yes|no)$`)
-
-// splitLabel splits a label such as "margin [ms]" or "Margin (s)" into its name and its unit.
-func splitLabel(label string) (name, unit string) {
-	for _, brackets := range []string{"[]", "()"} {
-		inner, closed := strings.CutSuffix(label, brackets[1:])
-		if i := strings.LastIndex(inner, " "+brackets[:1]); closed && i > 0 {
-			return inner[:i], inner[i+2:]
-		}
-	}
-	return label, ""
-}
 
 // isNames reports whether a column holds names or truth values instead of numbers.
 func (t *table) isNames(column string) bool {

@@ -90,7 +90,7 @@ func (d *curvesData) addTips(pl *chart.Plot, s series) {
 	text := func(row int) string {
 		along, across := "", positionTip(x, d.xs[row])
 		if d.o.Along != "" { // x is a result
-			along = inWords(d.o.Along) + ": " + d.along[row]
+			along = inWords(d.f, d.o.Along) + ": " + d.along[row]
 			across = estimateAt(d.xs, d.xLows, d.xHighs, row).tip(x, d.interval)
 		}
 		return tipText(d.tipName(s), along, across, d.tip(y, row))

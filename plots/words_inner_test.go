@@ -108,7 +108,7 @@ func TestCurvesNamesColumnsThatAreNotSet(t *testing.T) {
 
 // Elsewhere "stopped" means aborted or refused. abort_pct leaves out the refused writes, so it is 0 under fencing.
 func TestAbortRateIsLabelledAborted(t *testing.T) {
-	if got, want := inWords(abortColumn), "writes aborted"; got != want {
+	if got, want := inLease(abortColumn), "writes aborted"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

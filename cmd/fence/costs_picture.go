@@ -87,19 +87,22 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	}
 	varied := variedKnobs(p.options.Settings)
 	overKnob := p.oneSize() && slices.Equal(varied, []string{q.Knob})
+	if !p.oneSize() {
+		chart.XLabel = "Processes (n)"
+	}
 	if overKnob {
-		chart.XLabel = q.Axis
+		chart.XLabel = textutil.Capitalize(q.Axis)
 	}
 	notes := []string{p.setting(varied)}
 	if chart.Measure == q.Measure {
-		chart.YLabel, chart.LogY = q.Label, q.Log
+		chart.YLabel, chart.LogY = textutil.Capitalize(q.Label), q.Log
 		if q.Knob == "" && varied == nil || overKnob {
 			chart.Title = q.Title
 		}
 	}
 	for _, m := range p.family.Measures {
 		if m.Name == chart.Measure && m.Name != q.Measure { // some have their unit only here
-			notes = append(notes, textutil.Capitalize(plots.Label(rows, m.Name))+": "+m.Meaning)
+			notes = append(notes, textutil.Capitalize(v.Label(m.Name))+": "+m.Meaning)
 		}
 	}
 	notes = append(notes, p.unsafe())
@@ -107,7 +110,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 		notes = append(notes, "Broken on purpose, and not run: "+strings.Join(p.leftOut, ", "))
 	}
 	chart.Note = strings.Join(notes, "\n")
-	return chart.Figure(rows)
+	return views.ForPaper(chart.Figure(rows))
 }
 
 // setting says what is the same for all points. Algorithms that are cheap under full load may be dear without.

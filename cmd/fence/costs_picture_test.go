@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/families"
+	"fence/internal/textutil"
 )
 
 // drawnTexts returns the texts that are drawn in a picture of costs, without its caption and description.
@@ -24,7 +25,7 @@ func drawnTexts(t *testing.T, args string) string {
 func TestEachChartOfCostsHasItsQuestionAndEveryAlgorithm(t *testing.T) {
 	for _, f := range families.All {
 		texts, q := drawnTexts(t, f.Name), f.Question
-		for _, want := range []string{q.Title, q.Label, q.Axis} {
+		for _, want := range []string{q.Title, textutil.Capitalize(q.Label), textutil.Capitalize(q.Axis)} {
 			if !strings.HasSuffix(q.Title, "?") || !strings.Contains(strings.ReplaceAll(texts, "\n", " "), want) {
 				t.Errorf("%s: want the question and %q in\n%s", f.Name, want, texts)
 			}
@@ -49,9 +50,9 @@ func TestFlagsReplaceTheQuestionOfAChartOfCosts(t *testing.T) {
 		{"mutex -n 2,3 --algorithms bakery", "Accesses per entry", "?"},
 		{"mutex -n 2,3 --measure handover_delay", "in the time of a message", "?"},
 		{"election -n 3,4 --algorithms bully --set first=2", "\nformula\n", "n²−1"},
-		{txn + " -n 2,3", "processes (n)", "contention"},
-		{txn + " -n 2", "contention grows?", "processes"},
-		{txn + " --set length=2 --set length=3", "\nlength\n", "contention"},
+		{txn + " -n 2,3", "Processes (n)", "contention"},
+		{txn + " -n 2", "contention grows?", "Processes"},
+		{txn + " --set length=2 --set length=3", "\nOperations per transaction\n", "contention"},
 		{txn + " --set contention=0.1", "n = 4 and contention = 0.1", "?"},
 		{"deadlock --algorithms central --set victim=lowest --set victim=highest", "central at victim lowest", "?"},
 		{"locks --algorithms plain --set pause=1s", "pause = 1s", "45s"},

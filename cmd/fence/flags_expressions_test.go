@@ -1,6 +1,7 @@
 package main
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -40,11 +41,19 @@ func TestMistakesWithExpressionsAndLeadersAreRefused(t *testing.T) {
 func TestCostsOfALeaderAnswerWithTheTakeover(t *testing.T) {
 	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 "+
 		"--algorithms etcd,kubernetes --versus algorithm:etcd")...)
-	for _, want := range []string{`too few runs to tell whether "takeover, s" changes. The baseline is etcd.`,
+	for _, want := range []string{`too few runs to tell whether "takeover (s)" changes. The baseline is etcd.`,
 		"differences are to algorithm etcd",
-		"takeover s diff"} {
+		"difference in"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("got\n%s\nwant %q in it", got, want)
 		}
+	}
+}
+
+func TestBriefCostsKeepTheOrderOfASweep(t *testing.T) {
+	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 --algorithms etcd "+
+		"--set lease=40s --set lease=5s --brief")...)
+	if !regexp.MustCompile(`etcd +40 s.*\netcd +5 s`).MatchString(got) {
+		t.Errorf("got\n%s", got)
 	}
 }

@@ -17,10 +17,10 @@ func TestAGridIsDrawn(t *testing.T) {
 		args      string
 		want, not []string
 	}{
-		{grid + "--vary gap=0s,10ms", []string{"\nlease  gap", headline,
+		{grid + "--vary gap=0s,10ms", []string{"\nlease   gap", headline,
 			"\nposture check\n          gap_ms\nlease_ms ", "\nkey:   "}, nil},
-		{grid + "--vary gap=0s,10ms -f heat", []string{headline, "\nkey:   "}, []string{"\nlease  gap", "In brackets"}},
-		{grid + "--vary gap=0s,10ms --heat none", []string{"\nlease  gap"}, []string{"key:"}},
+		{grid + "--vary gap=0s,10ms -f heat", []string{headline, "\nkey:   "}, []string{"\nlease   gap", "In brackets"}},
+		{grid + "--vary gap=0s,10ms --heat none", []string{"\nlease   gap"}, []string{"key:"}},
 		{grid + "--vary gap=0s,10ms --heat sent", []string{"sent, writes: writes sent\n"}, []string{headline}},
 		{grid + "--vary gap=0s,10ms --heat work_destroyed_diff_low", []string{"work_destroyed_diff_low, "}, nil},
 		{grid + "--vary gap=0s,10ms --heat-log", []string{"\nkey, logarithmic:   "}, nil},
@@ -30,7 +30,7 @@ func TestAGridIsDrawn(t *testing.T) {
 		{grid + "--vary gap=0s,10ms -f json", []string{`"lease_ms":2000`}, []string{"key:"}},
 		{grid + "--vary gap=0s,10ms --vary writes=1,2", []string{"\nlease_ms 2000, posture check\n        writes\ngap_ms "}, nil},
 		{"grid --trials 3 --sources all,drift --vary lease=2s,3s --vary drift=-200..200/200", []string{"\n          drift_ppm\nlease_ms ",
-			"\n   ms    ppm  posture "}, nil},
+			"\n (ms)  (ppm)  posture "}, nil},
 		{"grid --trials 3 --vary lease=2s,3s --vary work=0.1..0.3/0.1", []string{"varied: lease (2s, 3s), work (0.1, 0.2, 0.3)"}, nil},
 		{grid + "--vary margin=0s..4s/1s --ascii", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
 		{grid + "--vary margin=0s..4s/1s --ascii -f heat", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
@@ -60,10 +60,10 @@ func TestAGridIsDrawn(t *testing.T) {
 // A picture of a grid says which figure it maps, and over what.
 func TestTitlesOfMaps(t *testing.T) {
 	for args, want := range map[string]string{
-		"--vary lease=2s,3s --vary margin=0s,500ms":                                             "Writes aborted [%] by margin and lease",
-		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes aborted [%] by margin and lease; check",
-		"--vary rmw=false,true --vary lease=2s,3s --vary margin=0s,500ms --heat work_destroyed": "Newer work destroyed [writes] by margin and lease",
-		"--vary clock=wall,monotonic":                                                           "Writes aborted [%] by clock and posture",
+		"--vary lease=2s,3s --vary margin=0s,500ms":                                             "Writes aborted (%) by margin and lease",
+		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes aborted (%) by margin and lease; check",
+		"--vary rmw=false,true --vary lease=2s,3s --vary margin=0s,500ms --heat work_destroyed": "Work destroyed (total of 2 trials) by margin and lease",
+		"--vary clock=wall,monotonic":                                                           "Writes aborted (%) by clock and posture",
 
 		"--vary lease=2s,3s": "Writes aborted by lease",
 	} {

@@ -95,7 +95,7 @@ func TestRunsThatShowNothingSaySo(t *testing.T) {
 func TestGridShowsTheDamageOfALossyFailover(t *testing.T) {
 	r := fence(words("grid --vary lease=3s,5s --failover lossy --postures fencing --heat none")...)
 	out := strings.ReplaceAll(r.out, "\n", " ")
-	if !strings.Contains(out, "Same-token overwrites:") || !strings.Contains(out, "Newer overwritten:") {
+	if !strings.Contains(out, "Same-token overwrites:") || !strings.Contains(out, "Newer work overwritten:") {
 		t.Errorf("got\n%s", r.out)
 	}
 }

@@ -34,6 +34,7 @@ type look struct {
 	flags         *pflag.FlagSet
 	only          []string // the flags that mean nothing without a picture
 	name, title   string
+	untitled      bool              // --title is set to the empty text
 	names         map[string]string // of lanes
 	legend        bool              // of lanes
 	ownClocks     bool              // of lanes
@@ -55,7 +56,7 @@ func addLook(o *output, cmd *cobra.Command, others ...string) {
 		fs.StringVar(&l.across, "width", "",
 			"pictures: the width: single or double (one or two columns of a paper), or a `length` such as 5in or 12cm")
 	}
-	fs.StringVar(&l.title, "title", "", "pictures: a title to replace the default one")
+	fs.StringVar(&l.title, "title", "", "pictures: a title to replace the default one; '' for none")
 	fs.StringVar(&l.down, "height", "", "pictures: the height, a `length` such as 4in (default: fit the content)")
 	fs.StringVar(&l.resolution, "dpi", "300", "PNG: `pixels` per inch")
 	complete(cmd, "theme", themes()...)
@@ -87,6 +88,7 @@ func (l *look) settle(format string) error {
 	if !isPicture(format) {
 		return l.refused(format)
 	}
+	l.untitled = l.title == "" && l.flags.Changed("title")
 	var errs [4]error
 	l.theme, errs[0] = themeNamed(l.name)
 	l.width, errs[1] = l.length("width", l.across, 1)
@@ -164,6 +166,9 @@ func (l *look) length(name, text string, least float64) (vg.Length, error) {
 // on gives a figure the look that the flags ask for.
 func (l *look) on(f *plots.Figure) {
 	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
+	if l.untitled {
+		f.Title = ""
+	}
 	if l.width != 0 {
 		f.Width = l.width
 	}

@@ -473,3 +473,11 @@ func TestFlagsLeftOutOfACommand(t *testing.T) {
 		}
 	}
 }
+
+func TestANarrowStoryKeepsThePauseAndTheTokens(t *testing.T) {
+	svg := fine(t, "lanes", "--seed", "7", "--story", "--width", "single", "--title", "", "-f", "svg")
+	mentions(t, svg, ">paused", ">18<", ">20<")
+	if strings.Contains(svg, ">Client 1 wakes up") {
+		t.Error("an empty title leaves the headline")
+	}
+}

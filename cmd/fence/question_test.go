@@ -13,7 +13,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 		out, errors string
 	}{
 		{args: "--versus margin:1000ms --trials 20", out: "differences are to margin 1s"},
-		{args: "--versus posture:check --trials 20", out: "Diff: the change per trial"},
+		{args: "--versus posture:check --trials 20", out: "Difference: the change per trial"},
 		{args: "--precision unlocked_applied:20% --postures unprotected --trials 5000 -f csv",
 			out: ",unprotected,1024,"},
 		{args: "--precision work_destroyed:20% --postures fencing --trials 1500", out: "up to 1,500 trials",
@@ -22,7 +22,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 			errors: "the precision was not reached"},
 		{args: "--precision refused:10% --precision unlocked-applied:5% --trials 9",
 			out: "refused_per_trial within ±10 % and unlocked_applied_per_trial within ±5 %"},
-		{args: "--precision refused_diff:10% --postures check,fencing --trials 9", out: "paired  precise",
+		{args: "--precision refused_diff:10% --postures check,fencing --trials 9", out: "trials  trials  precise",
 			errors: "not reached in 2 of 4 rows"},
 		{args: "--precision work_destroyed_diff:10% --postures check", fails: true, errors: "no row has a baseline"},
 		{args: "--precision refused:10% --precision=", fails: true, errors: "such as work_destroyed:10%"},

@@ -24,7 +24,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		want   []string
 		absent string
 	}{
-		{margin + lossy, []string{"up to 1 s, damage may happen more than once a year", "same token per write",
+		{margin + lossy, []string{"up to 1 s, damage may happen more than once a year", "same-token overwrites",
 			"Work destroyed:"},
 			"already rarer"},
 		{"compare" + lossy, []string{"in which work with the same token is overwritten"},

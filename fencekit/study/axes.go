@@ -59,6 +59,8 @@ func (f Figure) with(method string, needs feature, change func(*Figure)) Figure 
 // settings returns the settings of the axes and the annotations.
 func (f Figure) settings() plots.Finish {
 	finish := f.finish
+	finish.PaperLabels = f.wrapped != nil
+	finish.DataName = f.dataName()
 	f.x.addLabel(&finish.X)
 	f.y.addLabel(&finish.Y)
 	if f.can&hasColors != 0 {
@@ -202,6 +204,7 @@ func (f Figure) Note(x, y any, text string) Figure {
 // Over draws a gonum plotter on top of the data. The name is its legend label and may be empty. The plotter's
 // coordinates are in the units of the table's columns, such as milliseconds for margin_ms, even if the ticks show
 // another unit. A plotter.Function is drawn over the range of the data, unless its XMin and XMax say otherwise.
+// The y axis is extended to show it, and it gets a dash pattern unless it has a style. See also [Figure.Overlay].
 func (f Figure) Over(name string, p plot.Plotter) Figure {
 	return f.with("Over", hasAxes, func(f *Figure) {
 		f.finish.Over = add(f.finish.Over, plots.Overlay{Name: name, Plotter: p})

@@ -32,16 +32,16 @@ var captionCounts = [...]captionCount{
 func (t Table) narrowedTo(f frame.Frame) Table {
 	narrowed := t
 	narrowed.f = f
-	narrowed.f = f.WithCaption(t.captionFor(narrowed))
+	narrowed.f = f.WithCaption(t.recounted(t.f.Caption(), narrowed))
+	narrowed.look.Summary = t.recounted(t.look.Summary, narrowed)
 	return narrowed
 }
 
 // captionWithoutCounts returns the caption for a table whose rows are computed from those of t.
-func (t Table) captionWithoutCounts() string { return t.captionFor(Table{}) }
+func (t Table) captionWithoutCounts() string { return t.recounted(t.f.Caption(), Table{}) }
 
-// captionFor returns the caption of t with the counts of another table.
-func (t Table) captionFor(other Table) string {
-	caption := t.f.Caption()
+// recounted returns a caption of t with the counts of another table.
+func (t Table) recounted(caption string, other Table) string {
 	for _, count := range captionCounts {
 		before, _ := count.text(t)
 		if before == "" {

@@ -32,11 +32,12 @@ func (t Table) Derive(name string, value func(Record) float64) Table {
 	if c, err := sweepspec.Column(t.f, name); err == nil && !(c.Name == name && c.Role().Limit) {
 		fail("Derive: the table already has a column %s; choose another name", c.Name)
 	}
-	d := &derivation{t: t, value: value, inputs: map[string]*input{}}
+	d := &derivation{t: t, value: value, inputs: map[string]*input{}, checked: map[string]bool{}}
 	values := sliceutil.Map(sliceutil.UpTo(t.f.Rows()), func(row int) float64 { return value(Record{d: d, row: row}) })
 	for _, c := range d.columns(name, values) {
 		t.f = nb.Must(t.f.With(c))
 	}
+	t.look.Selected = add(t.look.Selected, name)
 	return t
 }
 
@@ -47,10 +48,16 @@ type Record struct {
 	row int
 }
 
-// Float returns the number in a column, or NaN if the cell is missing. The number is in the column's unit, which is
-// milliseconds for the durations of a sweep. True is 1 and false is 0.
+// Float returns the number in a column, or NaN if the cell is missing. True is 1 and false is 0.
+//
+// A name with a unit of time, such as takeover_ms or lease_s, converts a duration to that unit. A name without one
+// gives the number as it is stored, and warns once if that is not in milliseconds.
 func (r Record) Float(column string) float64 {
 	in := r.d.input(column)
+	if !r.d.checked[column] {
+		r.d.checked[column] = true
+		warnOfUnit(column, in.column)
+	}
 	if x, ok := r.d.assumed[in]; ok {
 		return x
 	}

@@ -17,6 +17,7 @@ type derivation struct {
 	value func(Record) float64
 
 	inputs  map[string]*input  // by the name that the function used
+	checked map[string]bool    // the names whose units Record.Float has checked
 	read    []*input           // each column once, in the order of the first use
 	assumed map[*input]float64 // the values that Record.Float returns in place of the cells
 }

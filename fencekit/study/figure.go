@@ -35,6 +35,7 @@ type Figure struct {
 	t            Table
 	x, y, colors axis
 	finish       plots.Finish
+	layers       []layer
 	by, names    []string
 	facets       plots.Facets
 	intervals    string
@@ -50,7 +51,7 @@ type Figure struct {
 	setting      setting  // the values of the sliders, as far as they are chosen
 	cachedStates func(Figure) (*stateChart, error)
 
-	title         string
+	title         *string // nil keeps the default
 	venue         venue
 	columns       int // the number of page columns to span; 0 if not chosen
 	width, height vg.Length
@@ -58,9 +59,9 @@ type Figure struct {
 	typeSize      float64
 }
 
-// Title writes a title above the figure.
+// Title writes a title above the figure. An empty text removes the title that the figure has by default.
 func (f Figure) Title(text string) Figure {
-	f.title = text
+	f.title = &text
 	return f
 }
 
@@ -171,17 +172,19 @@ func (f Figure) built() (*plots.Figure, error) {
 		return nil, errors.New("study: there is nothing to draw; make a figure with Plot, Bars, CDF or Heatmap")
 	}
 	f.t = f.t.notingUnequalSums(f.x.column, f.y.column, f.colors.column)
-	f.t = f.t.notingPosture()
+	f.t = f.t.notingPosture().withOriginalPostures()
 	f.t = f.t.notingViolations(f.x.column, f.y.column, f.colors.column)
 	made, err := f.buildChart()
 	if err == nil && f.can&hasAxes != 0 {
-		made, err = made.With(f.settings())
+		made, err = f.finished(made)
 	}
 	if err != nil {
 		return nil, err
 	}
 	made.Origin = f.origin()
-	made.Title = cmp.Or(f.title, made.Title)
+	if f.title != nil {
+		made.Title = *f.title
+	}
 	made.Width, made.Height = f.widthOf(made), cmp.Or(f.height, made.Height)
 	made.Theme.Serif = made.Theme.Serif || f.serif || f.venue.serif
 	if size := cmp.Or(f.typeSize, f.venue.typeSize); size != 0 {
@@ -248,9 +251,11 @@ func arranged(f Figure) (*plots.Figure, error) {
 	made := make([]*plots.Figure, len(f.panels))
 	for i, panel := range f.panels {
 		// Panels with the same x column show it in the same unit.
-		panel.x.seconds = slices.ContainsFunc(f.panels, func(p Figure) bool {
-			return p.x.seconds && p.x.column.Name == panel.x.column.Name
-		})
+		for _, p := range f.panels {
+			if p.x.column.Name == panel.x.column.Name && p.x.own.Per > panel.x.own.Per {
+				panel.x.own = p.x.own
+			}
+		}
 		var err error
 		panel = panel.coloredLike(f.panels)
 		if made[i], err = panel.made(); err != nil {
@@ -287,6 +292,9 @@ func (f Figure) Save(path string, more ...string) {
 	}
 	if gonbui.IsNotebook {
 		nb.Show(f)
+	}
+	if f.hasLooseLimit() {
+		nb.Say("Some rows have only an upper limit, which lies above other estimates; they need more trials.")
 	}
 	sayWrote(paths)
 }

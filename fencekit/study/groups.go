@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/colname"
 	"fence/internal/notebook/sweepspec"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
@@ -69,7 +70,15 @@ func (g Groups) Mean(columns ...string) Table {
 		}
 	}
 	t := g.Summarise(all...)
+	t.look.Selected = names
 	for _, name := range names {
+		if c := g.t.column(name); c.Role().Kind == frame.RoleSample && c.Label() != "" {
+			label := "mean " + c.Label()
+			if c.Kind() == frame.Bool {
+				label = colname.Join(c.Label(), "share of "+rowinfo.RowNoun(g.t.f))
+			}
+			t = t.withColumn(t.column(name).WithLabel(label))
+		}
 		t = g.withPooledLimits(t, g.t.column(name))
 	}
 	return t
@@ -128,6 +137,10 @@ func (g Groups) Summarise(summaries ...frame.Summary) Table {
 	f = g.withRunCounts(f)
 	t := g.t
 	t.f = f.WithCaption(g.t.captionWithoutCounts())
+	t.look = g.t.computedLook()
+	t.look.Selected = sliceutil.Where(f.Columns()[len(g.by):], func(name string) bool {
+		return !t.column(name).Role().Limit
+	})
 	t.source, t.family = nil, nil
 	t = t.withParameters(g.by)
 	over := g.over()
@@ -153,7 +166,7 @@ func (g Groups) withZeroBaselines() Table {
 				values[row] = 0
 			}
 		}
-		t = t.withColumn(frame.Floats(c.Name, values).WithMeta(c.Meta).WithRole(c.Role()))
+		t = t.withColumn(frame.Floats(c.Name, values).WithMeta(c.Meta).WithRole(c.Role()).WithLabel(c.Label()))
 	}
 	return t
 }

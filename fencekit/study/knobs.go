@@ -21,7 +21,7 @@ func withNumericKnobs(f frame.Frame, knobs []string) frame.Frame {
 		}
 		if err == nil {
 			c := nb.Must(f.Column(name))
-			f = Table{f: f}.replacing(c, frame.Floats(name, numbers).WithMeta(c.Meta)).f
+			f = Table{f: f}.replacing(c, frame.Floats(name, numbers).WithMeta(c.Meta).WithLabel(c.Label())).f
 		}
 	}
 	return f

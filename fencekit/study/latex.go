@@ -4,14 +4,12 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"fence/internal/present/papertable"
-	"fence/internal/sliceutil"
 )
 
-// PlusMinus makes LaTeX output show intervals as 25.3 ± 1.3 instead of 25.3 [24.0, 26.6]. Other formats keep the
+// PlusMinus makes the table show intervals as 25.3 ± 1.3 instead of 25.3 [24.0, 26.6]. Data files keep the
 // columns of limits.
 //
 // The number after ± is the wider side of the interval. An interval whose sides differ by more than a tenth stays in
@@ -24,18 +22,13 @@ func (t Table) PlusMinus() Table {
 
 // latex returns the table as LaTeX for a paper, and what its author should know about the result.
 func (t Table) latex(label string) (content []byte, advice []string, err error) {
-	shown := t.f.Shown()
-	table := papertable.FromFrame(t.f, papertable.Options{
-		Parameters: sliceutil.Where(t.parameters, func(name string) bool { return slices.Contains(shown, name) }),
-		Columns:    shown,
-		PlusMinus:  t.plusMinus,
-	})
+	table := t.layout(false)
 	table.Label = label
 	text, fitAdvice, err := table.FittedLaTeX()
 	if err != nil {
 		return nil, nil, fmt.Errorf("study: %w", err)
 	}
-	if len(shown) < len(t.f.Columns()) {
+	if len(t.f.Shown()) < len(t.f.Columns()) {
 		advice = append(advice, "it has only the columns that a notebook displays; choose others with Select")
 	}
 	if fitAdvice != "" {
@@ -48,6 +41,9 @@ func (t Table) latex(label string) (content []byte, advice []string, err error) 
 	comments := []string{"Made by " + o.Program, o.Command}
 	if o.Seed != "" {
 		comments = append(comments, "Seed: "+o.Seed)
+	}
+	if t.look.Summary != "" {
+		comments = append(comments, t.f.Caption())
 	}
 	head := papertable.Comment(comments...)
 	if o.Params != "" {

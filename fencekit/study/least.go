@@ -52,6 +52,10 @@ func (t Table) Least(parameter, condition string) Table {
 	t = t.asking(sweepspec.ColumnOfCondition(condition))
 	s := t.newSearch(parameter, condition)
 	answers := sliceutil.Map(s.combinations(), s.answer)
+	t.look = t.computedLook()
+	if t.look.Summary != "" {
+		t.look.Summary = s.summary() + ", in " + t.look.Summary
+	}
 	t.f = s.frame(answers)
 	return t.withParameters(s.others)
 }
@@ -358,6 +362,14 @@ func (s *search) deciding() frame.Column {
 		return s.high
 	}
 	return s.low
+}
+
+// summary says in words what was searched for.
+func (s *search) summary() string {
+	c, measure := s.condition, rowinfo.Readable(s.condition.Column)
+	operator := strings.NewReplacer("<=", "at most", ">=", "at least", "<", "below", ">", "above").Replace(c.Operator)
+	return fmt.Sprintf("The smallest %s with %v %s %.6g", rowinfo.LabelOf(s.parameter).Words, measure, operator,
+		c.Target/measure.Per)
 }
 
 // caption says what was searched for and how often it was not found, before the caption of the table.

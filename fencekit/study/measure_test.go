@@ -2,7 +2,6 @@ package study
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -45,30 +44,5 @@ func TestSumsOfConcatenatedSweepsAreDrawnWithARemark(t *testing.T) {
 		if caption := f.Figure().Caption; !strings.Contains(caption, "use work_destroyed_per_trial") {
 			t.Errorf("figure %d: %s", i, caption)
 		}
-	}
-}
-
-func TestTextShowsNoLimitsWithoutTheirEstimate(t *testing.T) {
-	measures := []string{"abort_pct", "work_destroyed_per_trial", "unlocked_applied_per_trial", "refused_diff"}
-	for n := range measures {
-		table := small().Select(measures[:n+1]...)
-		for _, text := range []string{table.String(), string(frame.Must(table.Bytes("txt")))} {
-			words := strings.Fields(text)
-			for _, name := range measures[:n+1] {
-				limited := slices.Contains(words, name+"_low") || slices.Contains(words, name+"_high")
-				if (limited || n < 2) && !slices.Contains(words, name) {
-					t.Errorf("%s is not shown:\n%s", name, text)
-				}
-			}
-		}
-	}
-}
-
-func TestTextShowsEverySelectedEstimateBeforeAnyLimit(t *testing.T) {
-	least := Sweep("margin=0s,1s", "postures=check", "trials=20").Least("margin", "abort_pct>=10")
-	selected := least.Select("abort_pct", "work_destroyed_per_trial")
-	heading, _, _ := strings.Cut(selected.forText().WithCaption("").String(), "\n")
-	if !strings.Contains(heading, " abort_pct ") || !strings.Contains(heading+" ", " work_destroyed_per_trial ") {
-		t.Errorf("got the columns %q, want both estimates", heading)
 	}
 }

@@ -62,5 +62,6 @@ func checkWhole(interrupted bool) {
 }
 
 func (f Figure) isInterrupted() bool {
-	return f.t.interrupted || slices.ContainsFunc(f.panels, Figure.isInterrupted)
+	return f.t.interrupted || slices.ContainsFunc(f.panels, Figure.isInterrupted) ||
+		slices.ContainsFunc(f.layers, func(l layer) bool { return l.figure.isInterrupted() })
 }

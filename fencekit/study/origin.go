@@ -207,5 +207,9 @@ func (f Figure) origins() (all []plots.Origin) {
 		o = f.wrapped.Origin
 		o.Program = cmp.Or(o.Program, trace.Program)
 	}
-	return []plots.Origin{o}
+	all = append(all, o)
+	for _, l := range f.layers {
+		all = append(all, l.figure.origins()...)
+	}
+	return all
 }

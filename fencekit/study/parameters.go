@@ -104,6 +104,7 @@ func sweptTable(f frame.Frame, parameters, axes []string) Table {
 		t = t.replacing(old, frame.Floats(name, ms).WithMeta(frame.Meta{Unit: "ms", Meaning: old.Meta.Meaning}))
 		parameters[i] = name + "_ms"
 		t.f = nb.Must(t.f.Rename(name, parameters[i]))
+		t = t.withColumn(t.column(parameters[i]).WithLabel(old.Label()))
 	}
 	return t.withParameters(parameters)
 }

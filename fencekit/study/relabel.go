@@ -1,8 +1,12 @@
 package study
 
 import (
+	"cmp"
+
 	"fence/fencekit/frame"
+	"fence/fencekit/nb"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 )
 
@@ -12,7 +16,7 @@ import (
 //	t.Relabel("posture", "unprotected", "No protection", "check", "Expiry check")
 //
 // It is an error if an old value matches no row, or if two different values would get the same text. Call it last:
-// methods such as [Table.Lanes] need the original values.
+// methods such as [Table.Lanes] need the original values. A posture keeps its colour.
 func (t Table) Relabel(column string, oldNew ...string) Table {
 	c := t.column(column)
 	if c.Kind() != frame.String {
@@ -38,5 +42,22 @@ func (t Table) Relabel(column string, oldNew ...string) Table {
 		}
 		t.promised = promised
 	}
-	return t.replacing(c, frame.Strings(c.Name, texts).WithMissing(missingCells(c)).WithMeta(c.Meta))
+	if c.Name == "posture" {
+		originals := map[string]string{}
+		for row, text := range texts {
+			originals[text] = cmp.Or(t.look.Postures[c.Text(row)], c.Text(row))
+		}
+		t.look.Postures = originals
+	}
+	relabelled := frame.Strings(c.Name, texts).WithMissing(missingCells(c))
+	return t.replacing(c, relabelled.WithMeta(c.Meta).WithLabel(c.Label()))
+}
+
+// withOriginalPostures adds the column by which charts choose the styles of relabelled postures.
+func (t Table) withOriginalPostures() Table {
+	if c, err := t.f.Column("posture"); err == nil && t.look.Postures != nil {
+		original := func(row int) string { return t.look.Postures[c.Text(row)] }
+		t.f = nb.Must(t.f.With(frame.ColumnOf(rowinfo.OriginalPosture, sliceutil.UpTo(c.Len()), original)))
+	}
+	return t
 }

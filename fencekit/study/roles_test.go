@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
@@ -45,7 +46,7 @@ func randomOperation(r *rand.Rand, t Table) operation {
 	others := sliceutil.Where(t.parameters, func(name string) bool { return name != parameter })
 	derived := fmt.Sprintf("d%d", r.IntN(1e6))
 	condition := measure + pick(r, []string{"<=0", "<=0.05", "<=2", ">=1", ">=100"})
-	if sweepspec.TimeIn(t.column(measure)) != 0 {
+	if rowinfo.TimeIn(t.column(measure)) != 0 {
 		condition += "ms"
 	}
 	all := []operation{

@@ -16,15 +16,15 @@ import (
 	"fence/internal/input/jsonobject"
 )
 
-// Bytes encodes the table in the given format; see [frame.Frame.Bytes]. LaTeX is as [Table.Save] writes it. nb.Show
+// Bytes encodes the table in the given format; see [frame.Frame.Bytes]. [Table.Save] describes the layout. nb.Show
 // uses Bytes to display a table.
 func (t Table) Bytes(format string) ([]byte, error) {
 	if format == "tex" || format == "latex" {
 		content, _, err := t.latex("")
 		return content, err
 	}
-	if format == "txt" {
-		return t.forText().Bytes(format)
+	if text, ok := t.forPeople(format, true); ok {
+		return []byte(text), nil
 	}
 	return t.f.Bytes(format)
 }
@@ -34,11 +34,14 @@ func (t Table) Bytes(format string) ([]byte, error) {
 // For CSV and JSON they are in path + ".meta.json", from which [Read] restores them. Formats for people also
 // get the note on the bias of the horizon (see [Table.Remarks]); in LaTeX it is a comment.
 //
-// A .tex file is ready for \input in a paper with one or two columns, and needs the package booktabs. It has the
-// columns that nb.Show displays, so use [Table.Select] to choose others. Headings are in words, numbers are rounded,
-// and an interval follows its estimate as [low, high]; see also [Table.PlusMinus] and [Table.Caption]. The label of
+// Text, Markdown, HTML and LaTeX have the layout of a notebook, so use [Table.Select] to choose other columns. Headings
+// are the columns' labels, an interval follows its estimate as [low, high], and a parameter that is the same in all
+// rows moves to the caption; see also [Table.PlusMinus] and [Table.Caption]. To get every column under its own name,
+// use t.Frame().WriteFile.
+//
+// A .tex file is ready for \input in a paper with one or two columns, and needs the package booktabs. The label of
 // t.tex is tab:t. A table that cannot fit one column of the page spans both, and a long one continues in further
-// floats. To get every column under its own name, use t.Frame().WriteFile.
+// floats.
 func (t Table) Save(path string, more ...string) {
 	checkWhole(t.interrupted)
 	paths := append([]string{path}, more...)
@@ -62,10 +65,9 @@ func (t Table) fileContent(path string) (content, meta []byte) {
 		}
 		return content, nil
 	}
-	content, schema, err := t.f.FileContent(path)
-	nb.Check(err)
+	content, schema := t.encoded(path)
 	if schema != nil {
-		return content, t.origin.metaFile(schema)
+		return content, t.metaFile(schema)
 	}
 	switch strings.ToLower(filepath.Ext(path)) {
 	case ".md":
@@ -79,6 +81,24 @@ func (t Table) fileContent(path string) (content, meta []byte) {
 		return append(content, t.footer("\n%s\n", plain, plain)...), nil
 	}
 	return content, nil
+}
+
+// page is a web page, given its title and its body.
+const page = "<!DOCTYPE html>\n<html>\n<head>\n<meta charset=\"utf-8\">\n<title>%s</title>\n</head>\n" +
+	"<body>\n%s</body>\n</html>\n"
+
+// encoded is like [frame.Frame.FileContent], but gives the formats for people their layout.
+func (t Table) encoded(path string) (content, schema []byte) {
+	format := strings.ToLower(strings.TrimPrefix(filepath.Ext(path), "."))
+	switch text, ok := t.forPeople(format, false); {
+	case ok && format == "html":
+		return fmt.Appendf(nil, page, html.EscapeString(filepath.Base(path)), text), nil
+	case ok:
+		return []byte(text), nil
+	}
+	content, schema, err := t.f.FileContent(path)
+	nb.Check(err)
+	return content, schema
 }
 
 // footer returns the paragraphs below a saved table: the note on the horizon, if there is one, and the origin.
@@ -103,9 +123,13 @@ func (o origin) footer(prose, code func(string) string) string {
 	return line
 }
 
-// metaFile adds the origin to a .meta.json file that package frame made, which has only the schema.
-func (o origin) metaFile(schemaFile []byte) []byte {
-	members := append(o.without(), origin(jsonobject.Compact(schemaFile)).without()...)
+// metaFile adds the origin and the short caption to a .meta.json file that has only the schema.
+func (t Table) metaFile(schemaFile []byte) []byte {
+	members := t.origin.without()
+	if t.look.Summary != "" {
+		members = append(members, member("summary", t.look.Summary))
+	}
+	members = append(members, origin(jsonobject.Compact(schemaFile)).without()...)
 	var b bytes.Buffer
 	nb.Check(json.Indent(&b, []byte(jsonobject.Join(members)), "", "  "))
 	return append(b.Bytes(), '\n')

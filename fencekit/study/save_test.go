@@ -169,19 +169,19 @@ func TestEachPanelIsBuiltOnce(t *testing.T) {
 func TestLaTeXIsPrintable(t *testing.T) {
 	selected := seeded().Select("abort_pct", "work_destroyed_per_trial")
 	latex := string(frame.Must(selected.Bytes("tex")))
-	wantAll(t, "the table", latex, `\begin{table}`, `aborted (\%)`, `In brackets: 95 \% confidence intervals.`)
+	wantAll(t, "the table", latex, `\begin{table}`, `(\%)`, `In brackets: 95 \% confidence intervals;`)
 	if strings.Contains(latex, `\_`) {
 		t.Errorf("a heading is a column name:\n%s", latex)
 	}
 	wantAll(t, "with PlusMinus", string(frame.Must(selected.PlusMinus().Where("lease", "3s").Bytes("tex"))),
-		` $\pm$ `, `0 {[}0, `, "in brackets where they are asymmetric", "Only lease 3s")
+		` $\pm$ `, `\textless{} 0.15`, "in brackets where they are asymmetric", "Only lease 3s")
 }
 
 func TestOwnCaption(t *testing.T) {
 	table := seeded().Select("abort").Caption("Aborts in % by lease")
 	latex := string(frame.Must(table.Bytes("tex")))
-	wantAll(t, "the table", latex, `\caption{Aborts in \% by lease. In brackets: 95 \% confidence intervals.`,
-		`aborted (\%)`, "% Seed: ", "Sweep(")
+	wantAll(t, "the table", latex, `\caption{Aborts in \% by lease. In brackets: 95 \% confidence intervals;`,
+		`(\%)`, "% Seed: ", "Sweep(")
 	_, caption, _ := table.Plot("lease", "abort").Words()
 	wantAll(t, "the figure's caption", caption, "Aborts in % by lease")
 	if strings.Contains(caption, "trials") {

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -202,4 +203,22 @@ func (t Table) describe(columns []string, row int) string {
 		}
 		return sweepspec.Bare(name) + " " + sweepspec.Typed(c, row)
 	}), ", ")
+}
+
+// hasLooseLimit reports whether a row without an estimate has an upper limit above the estimate of another row. The
+// figure may then suggest the wrong order.
+func (f Figure) hasLooseLimit() bool {
+	c := f.y.column
+	if f.can&hasColors != 0 {
+		c = f.colors.column
+	}
+	if _, high, ok := f.t.limitsOf(c); ok && rowinfo.CountsEvents(c) {
+		values := rowinfo.Numbers(c)
+		for row, limit := range rowinfo.Numbers(high) {
+			if c.Missing(row) && slices.ContainsFunc(values, func(v float64) bool { return 0 < v && v < limit }) {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(f.panels, Figure.hasLooseLimit)
 }

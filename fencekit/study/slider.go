@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -183,7 +184,7 @@ func sliderValues(columns []frame.Column) (values []string) {
 		for row := range c.Len() {
 			text := sweepspec.Typed(c, row)
 			if _, seen := numbers[text]; !seen {
-				numbers[text] = sweepspec.Number(c, row) * float64(max(1, sweepspec.TimeIn(c)))
+				numbers[text] = sweepspec.Number(c, row) * float64(max(1, rowinfo.TimeIn(c)))
 				values = append(values, text)
 			}
 		}

@@ -34,7 +34,7 @@ func ownCache(t *testing.T) func() []string {
 
 // exactly has every field of a table but its origin, and takes NaN for equal to itself.
 func exactly(t Table) string {
-	t.origin = ""
+	t.origin, t.look = "", look{}
 	t = t.withParameters(t.parameters)
 	t.source, t.family = nil, nil // pointers
 	return fmt.Sprintf("%#v", t)

@@ -12,8 +12,10 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/display"
 	"fence/internal/notebook/cellhooks"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/present/papertable"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -27,7 +29,8 @@ type Table struct {
 	source     *source  // the sweep of the lease model that the rows come from; nil for any other table
 	origin     origin   // what saved files record about the making of the table
 	plusMinus  bool     // see PlusMinus
-	incomplete bool     // the sweep was interrupted before it began some rows
+	look       look
+	incomplete bool // the sweep was interrupted before it began some rows
 
 	family   *familySource       // the sweep of a family that the rows come from; nil for any other table
 	promised map[string][]string // the rules that each algorithm of a family promises
@@ -62,7 +65,9 @@ func Read(path string, parameters ...string) Table {
 		return slices.ContainsFunc(f.Columns(), func(name string) bool { return !r.Missing(name) })
 	}
 	t := From(nb.Must(f.Filter(filled)), parameters...) // a spreadsheet leaves rows of empty cells
-	t.origin = fileOrigin(path, parameters, t.f)
+	recorded := fileOrigin(path, parameters, t.f)
+	t.look.Summary = recorded.text("summary")
+	t.origin = originOf(recorded.without("summary")...)
 	return t
 }
 
@@ -73,52 +78,30 @@ func (t Table) Frame() frame.Frame { return t.f }
 // notebook.
 func (t Table) WriteTypedCSV(w io.Writer) error { return t.f.WriteTypedCSV(w) }
 
-// String returns the table as text, followed by its [Table.Remarks]. If not all columns fit, it omits the limits of a
-// measure before its estimate.
+// String returns the table as text of 80 columns, followed by its [Table.Remarks]. [Table.Save] describes the layout.
+// Of more than 60 rows, it shows the first and the last 10.
 func (t Table) String() string {
-	text := t.forText().String()
+	text := string(nb.Must(t.Bytes("txt")))
+	if all := len(t.f.Columns()); len(t.f.Shown()) < all {
+		text += fmt.Sprintf("All() lists all %d columns under their names.\n", all)
+	}
 	for _, remark := range t.Remarks() {
-		text += remark + "\n"
+		text += display.Hang(papertable.TextWidth, "", remark)
 	}
 	return text
 }
 
-// forText returns the frame to display as text. A frame that is too wide omits the columns in its middle, which can
-// leave limits in view while an estimate is omitted. forText hides limits, from the last measure to the first, until
-// that is no longer so.
-func (t Table) forText() frame.Frame {
-	f := t.f
-	hasLimits := map[string]bool{}
-	for _, name := range f.Columns() {
-		if measure, ok := strings.CutSuffix(name, "_low"); ok {
-			hasLimits[measure] = true
-		}
-	}
-	for {
-		shown := f.Shown()
-		heading, _, _ := strings.Cut(f.WithCaption("").String(), "\n")
-		fits := func(name string) bool { return strings.Contains(" "+heading+" ", " "+name+" ") }
-		measures := sliceutil.Where(shown, func(name string) bool { return hasLimits[name] })
-		inView := sliceutil.Where(measures, func(name string) bool { return fits(name+"_low") || fits(name+"_high") })
-		if len(inView) == 0 || sliceutil.Count(measures, fits) == len(measures) {
-			return f
-		}
-		last := inView[len(inView)-1]
-		rest := sliceutil.Where(shown, func(name string) bool { return name != last+"_low" && name != last+"_high" })
-		if len(rest) == len(shown) { // the match was a part of another name
-			return f
-		}
-		f = nb.Must(f.Front(rest...))
-	}
-}
-
 // All returns a view for displaying every column, like [frame.Frame.All]: it has one row per column of t, and one
 // column per row. Use [Table.Where] first if there are many rows.
-func (t Table) All() Table { return Table{f: t.f.All(), origin: t.origin, interrupted: t.interrupted} }
+func (t Table) All() Table {
+	return Table{f: t.f.All(), origin: t.origin, interrupted: t.interrupted, look: look{Raw: true}}
+}
 
-// XYs returns two columns as points for gonum's plotters. Durations are in milliseconds, as on the axes of a plot.
+// XYs returns two columns as points for gonum's plotters. Their units are as in [Record.Float].
 func (t Table) XYs(x, y string) plotter.XYs {
 	t = t.asking(x, y)
+	warnOfUnit(x, t.column(x))
+	warnOfUnit(y, t.column(y))
 	return nb.Must(plots.XYs(t.f, t.column(x).Name, t.column(y).Name))
 }
 
@@ -129,6 +112,7 @@ func (t Table) XYs(x, y string) plotter.XYs {
 func (t Table) Select(columns ...string) Table {
 	t = t.asking(columns...)
 	named := t.names(columns)
+	t.look.Selected = named
 	keep := slices.Clone(t.parameters)
 	keep = append(keep, sliceutil.Where(t.f.Columns(), func(name string) bool {
 		return t.column(name).Role().Kind == frame.RoleFound && !slices.Contains(named, name)
@@ -163,7 +147,8 @@ func (t Table) weightsOf(name string) []string {
 // Where keeps the rows in which the column has one of the given values. A value is a Go value or a string in
 // command-line syntax, such as "check" or "3s". It is an error if a value matches no row.
 func (t Table) Where(column string, value any, more ...any) Table {
-	c, wanted := t.column(column), sliceutil.Map(append([]any{value}, more...), func(v any) string { return fmt.Sprint(v) })
+	c := t.converting(column).column(column)
+	wanted := sliceutil.Map(append([]any{value}, more...), func(v any) string { return fmt.Sprint(v) })
 	keep := make([]bool, c.Len())
 	for _, text := range wanted {
 		rows, err := sweepspec.Rows(c, column, text)
@@ -176,7 +161,13 @@ func (t Table) Where(column string, value any, more ...any) Table {
 		}
 	}
 	t = t.narrowedTo(nb.Must(t.f.Mask(keep)))
-	return t.noting("only " + column + " " + strings.Join(wanted, ", "))
+	remark := "only " + column + " " + strings.Join(wanted, ", ")
+	noted := t.noting(remark)
+	if isParameter(c) { // the table shows which values are left
+		noted.look.Summary = t.look.Summary
+		noted.look.Filters = add(t.look.Filters, remark)
+	}
+	return noted
 }
 
 // Caption replaces the table's caption, which by default describes the sweep. A figure of the table puts the text
@@ -187,6 +178,7 @@ func (t Table) Where(column string, value any, more ...any) Table {
 // A table of rare sampling keeps the remark that it rests on the assumed tails.
 func (t Table) Caption(text string) Table {
 	t.f = t.f.WithCaption(text)
+	t.look.Summary = ""
 	if t.origin.text("sampling") == fencekit.RareSampling.String() {
 		return t.noting("the rates hold only if the assumed distributions hold far into their tails")
 	}
@@ -196,6 +188,9 @@ func (t Table) Caption(text string) Table {
 // noting adds a remark to the caption.
 func (t Table) noting(remark string) Table {
 	t.f = t.f.WithCaption(strings.TrimPrefix(strings.TrimSuffix(t.f.Caption(), ".")+". "+textutil.Capitalize(remark), ". "))
+	if t.look.Summary != "" {
+		t.look.Summary += ". " + textutil.Capitalize(remark)
+	}
 	return t
 }
 
@@ -220,10 +215,11 @@ func (t Table) combinations(columns ...string) int {
 
 func (t Table) has(name string) bool { return slices.Contains(t.f.Columns(), name) }
 
-// asking returns the table with those of the named columns that a plain sweep gets only on request.
+// asking returns the table with those of the named columns that it gets only on request: some rates of a plain sweep,
+// and durations in other units.
 func (t Table) asking(names ...string) Table {
 	t.f = sweepspec.WithRates(t.f, names...)
-	return t
+	return t.converting(names...)
 }
 
 // unusedName returns a name for a new column. It adds the prefix until the table has no column of that name.
@@ -234,7 +230,16 @@ func (t Table) unusedName(name, prefix string) string {
 	return name
 }
 
-func (t Table) column(word string) frame.Column { return must(sweepspec.Column(t.f, word)) }
+// column returns the column that a word names, in the unit in which it is stored.
+func (t Table) column(word string) frame.Column {
+	c, err := sweepspec.Column(t.f, word)
+	if err != nil {
+		if stored, ok := t.inOtherUnit(word); ok {
+			return stored
+		}
+	}
+	return must(c, err)
+}
 
 func (t Table) names(words []string) []string {
 	return sliceutil.Map(words, func(word string) string { return t.column(word).Name })

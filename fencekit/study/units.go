@@ -6,14 +6,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/nb"
-	"fence/internal/input/duration"
 	"fence/internal/notebook/sweepspec"
-	"fence/internal/sliceutil"
-	"fence/internal/textutil"
+	"fence/internal/rowinfo"
 	"fence/plots"
 )
 
@@ -45,9 +41,9 @@ func named(c frame.Column) bool { return c.Kind() == frame.String || c.Kind() ==
 // axis is the column on an axis of a figure, and how it is labelled.
 type axis struct {
 	column  frame.Column
-	label   string // the user's
-	seconds bool   // a time axis is in seconds, and not in milliseconds
-	wrapped bool   // the chart already has a label and a unit
+	label   string        // the user's
+	own     rowinfo.Label // the column's
+	wrapped bool          // the chart already has a label and a unit
 }
 
 func (t Table) axis(word string) axis {
@@ -57,18 +53,12 @@ func (t Table) axis(word string) axis {
 			insteadOfSum(c.Name))
 	}
 	a := axisOf(c)
-	if c.Name == "n" && t.has("twin") { // the table is a sweep of a family
-		a.label = "Number of processes"
-	}
+	a.own = a.own.Over(t.f)
 	return a
 }
 
 // axisOf returns the axis of a column. A time axis is in seconds if it reaches one second.
-func axisOf(c frame.Column) axis {
-	unit := float64(sweepspec.TimeIn(c))
-	long := func(i int) bool { return math.Abs(sweepspec.Number(c, i))*unit >= float64(time.Second) }
-	return axis{column: c, seconds: unit != 0 && slices.ContainsFunc(sliceutil.UpTo(c.Len()), long)}
-}
+func axisOf(c frame.Column) axis { return axis{column: c, own: rowinfo.Readable(c)} }
 
 func wrappedAxis(c frame.Column) axis {
 	a := axisOf(c)
@@ -84,13 +74,10 @@ func (a axis) addLabel(to *plots.Axis) {
 	}
 	label, unit := a.labelled()
 	to.Label = label
-	if sweepspec.TimeIn(a.column) != 0 {
+	if rowinfo.TimeIn(a.column) != 0 {
 		to.Unit = unit
 	}
 }
-
-// percentile matches a name such as p99, which is written in lower case.
-var percentile = regexp.MustCompile(`^p\d`)
 
 var endsInUnit = regexp.MustCompile(`[(\[]([^()\[\]]*)[)\]]$`)
 
@@ -98,38 +85,16 @@ var endsInUnit = regexp.MustCompile(`[(\[]([^()\[\]]*)[)\]]$`)
 // as 1000 for milliseconds shown as seconds. On a time axis, the user's label selects the unit if it ends in one, and
 // gets the unit appended otherwise.
 func (a axis) labelled() (label string, per float64) {
-	c, given := a.column, a.label
-	name, unit, _ := strings.Cut(strings.TrimSuffix(plots.Label(nb.Must(frame.New(c)), c.Name), "]"), " [")
-	own, per := sweepspec.TimeIn(c), 1.0
-	if own != 0 {
-		name, unit = strings.TrimSuffix(name, " s"), "ms"
-		if _, small := duration.CutSmallUnit(c.Name); small != "" && own < time.Millisecond {
-			unit = small
-		}
-		if a.seconds {
-			unit = "s"
-		}
-		if m := endsInUnit.FindStringSubmatch(given); m != nil && sweepspec.UnitOfTime(m[1]) != 0 {
-			return given, float64(sweepspec.UnitOfTime(m[1])) / float64(own)
-		}
-		per = float64(sweepspec.UnitOfTime(unit)) / float64(own)
+	switch m := endsInUnit.FindStringSubmatch(a.label); {
+	case a.label == "":
+		return literal(a.own.Title()), a.own.Per
+	case rowinfo.TimeIn(a.column) == 0:
+		return a.label, 1
+	case m != nil && rowinfo.UnitOfTime(m[1]) != 0:
+		return a.label, a.own.In(rowinfo.UnitOfTime(m[1])).Per
 	}
-	switch {
-	case given != "" && own != 0:
-		return given + " (" + unit + ")", per
-	case given != "":
-		return given, per
-	case strings.HasSuffix(c.Name, "_per_trial"):
-		name, unit = name+" per trial", ""
-	case strings.HasSuffix(c.Name, "_pct"):
-		unit = "%"
-	}
-	if !percentile.MatchString(name) {
-		name = textutil.Capitalize(name)
-	}
-	if unit == "" || strings.EqualFold(unit, name) || endsInUnit.MatchString(name) ||
-		strings.Contains(name, " per ") && own == 0 {
-		return name, per
-	}
-	return name + " (" + unit + ")", per
+	return a.label + " (" + a.own.Unit + ")", a.own.Per
 }
+
+// literal escapes the markup of figures in a text, as plots.Label does with a name that is no column.
+func literal(text string) string { return plots.Label(frame.Frame{}, text) }

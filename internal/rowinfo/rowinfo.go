@@ -47,18 +47,19 @@ func (b Baseline) Sentence() string {
 	return "The baseline is " + b.Name
 }
 
-// PerMillionSent reports whether a column is a rate per million writes sent, or a limit of one. It returns the name
-// with that said in full, since a rate per write also counts the writes that were aborted.
-func PerMillionSent(c frame.Column) (name string, ok bool) {
-	before, after, found := strings.Cut(c.Name, "_per_million")
-	if !found || c.Role().Kind != frame.RoleRate {
-		return c.Name, false
-	}
-	return before + "_per_million_writes_sent" + after, true
-}
-
 // NoValue is the reason for a missing cell if the table gives no other.
 const NoValue = "no value"
+
+// NoneSeen replaces an estimate of 0 that has no upper limit.
+const NoneSeen = "none seen"
+
+// CountsEvents reports whether a 0 in a column, with a lower limit of 0, means only that the trials saw no event.
+func CountsEvents(c frame.Column) bool {
+	return c.Role().Level > 0 && c.Role().Kind != frame.RoleDifference
+}
+
+// OriginalPosture is the column that tells a chart the original names of relabelled postures.
+const OriginalPosture = "original posture"
 
 // Reasons returns, for each row in which a column is missing, a few words that say why. It returns "" for the others.
 func Reasons(f frame.Frame, column string) []string {

@@ -1,7 +1,6 @@
 package sweepspec
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -13,35 +12,9 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/input/duration"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 )
-
-// UnitOfTime returns the unit of time that a label names, or 0. In a label, m may be metres and S siemens, and a
-// column of days is not converted.
-func UnitOfTime(word string) time.Duration {
-	unit := duration.Unit(word)
-	if word == "m" || word != strings.ToLower(word) || unit > time.Hour {
-		return 0
-	}
-	return unit
-}
-
-// TimeIn returns what a 1 in a column of durations stands for, and 0 for any other column. A heading such as "took (ms)" has said the
-// unit of its numbers, which are taken as they are.
-func TimeIn(c frame.Column) time.Duration {
-	switch {
-	case c.Kind() == frame.Duration:
-		return time.Millisecond
-	case c.Kind() == frame.String, c.Kind() == frame.Bool, strings.HasSuffix(c.Name, ")"), strings.HasSuffix(c.Name, "]"):
-		return 0
-	case strings.HasSuffix(c.Name, "_ms"):
-		return time.Millisecond
-	case strings.HasSuffix(c.Name, "_s") && !strings.HasSuffix(c.Name, "_per_s"):
-		return time.Second
-	}
-	_, small := duration.CutSmallUnit(c.Name)
-	return UnitOfTime(cmp.Or(small, c.Meta.Unit))
-}
 
 // takesPlainNumbers reports whether a column of durations also accepts numbers without a unit. A name such as late_us
 // cannot be shortened, so whoever names the column has said the unit.
@@ -50,7 +23,7 @@ func takesPlainNumbers(c frame.Column) bool {
 	return small != "" && c.Kind() != frame.Duration
 }
 
-// Number returns a cell as a number, a duration in the unit of [TimeIn], and NaN for one that is no number.
+// Number returns a cell as a number, a duration in the unit of [rowinfo.TimeIn], and NaN for one that is no number.
 func Number(c frame.Column, row int) float64 {
 	text := c.Text(row)
 	if c.Kind() == frame.Duration {
@@ -66,8 +39,8 @@ func Number(c frame.Column, row int) float64 {
 
 // Typed returns a cell as one would type it on the command line.
 func Typed(c frame.Column, row int) string {
-	plain := takesPlainNumbers(c) && UnitOfTime(c.Meta.Unit) == 0
-	if unit := TimeIn(c); unit != 0 && !plain && !math.IsNaN(Number(c, row)) {
+	plain := takesPlainNumbers(c) && rowinfo.UnitOfTime(c.Meta.Unit) == 0
+	if unit := rowinfo.TimeIn(c); unit != 0 && !plain && !math.IsNaN(Number(c, row)) {
 		return time.Duration(math.Round(Number(c, row) * float64(unit))).String()
 	}
 	return c.Text(row)
@@ -85,7 +58,7 @@ func Bare(name string) string { return strings.TrimSuffix(strings.TrimSuffix(nam
 func Value(c frame.Column, text string) (float64, error) {
 	text = strings.ReplaceAll(text, " ", "")
 	x, err := strconv.ParseFloat(text, 64)
-	if unit := TimeIn(c); unit != 0 && (err != nil || !takesPlainNumbers(c)) {
+	if unit := rowinfo.TimeIn(c); unit != 0 && (err != nil || !takesPlainNumbers(c)) {
 		d, err := duration.Parse(text)
 		if err != nil {
 			return 0, fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, Bare(c.Name), text)

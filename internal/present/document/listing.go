@@ -12,8 +12,9 @@ import (
 
 // A Listing is the table of a [Brief]. A row is always one line.
 //
-// A Listing that is too wide loses, in this order: the length of its bars, its optional columns from the right, the
-// ends of long left-aligned cells, and its last columns. It says how many columns of text are missing.
+// A Listing that is too wide loses, in this order: the length of its bars, the optional columns that are the same in
+// all rows, the other optional columns from the right, the ends of long left-aligned cells, and its last columns.
+// It says how many columns of text are missing.
 type Listing struct {
 	Columns []Column
 	Rows    [][]Cell // each has a cell for every column
@@ -139,6 +140,9 @@ func (l *Listing) place(screen Screen) (columns []placedColumn, dropped int) {
 			columns[i].Bar--
 		} else if i := last(func(c placedColumn) bool { return c.Bar > 0 }); i >= 0 {
 			columns = slices.Delete(columns, i, i+1)
+		} else if i := last(func(c placedColumn) bool { return c.Optional && l.isConstant(c.index) }); i >= 0 {
+			columns = slices.Delete(columns, i, i+1)
+			dropped++
 		} else if i := last(func(c placedColumn) bool { return c.Optional }); i >= 0 {
 			columns = slices.Delete(columns, i, i+1)
 			dropped++
@@ -148,6 +152,11 @@ func (l *Listing) place(screen Screen) (columns []placedColumn, dropped int) {
 		}
 	}
 	return columns, dropped
+}
+
+// isConstant reports whether a column has the same text in all rows.
+func (l *Listing) isConstant(column int) bool {
+	return !slices.ContainsFunc(l.Rows, func(row []Cell) bool { return row[column].Text != l.Rows[0][column].Text })
 }
 
 // narrow limits the widest left-aligned column, and reports whether there was one that could be narrower.

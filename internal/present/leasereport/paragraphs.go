@@ -148,7 +148,7 @@ func saysFailover(v *views.View) string {
 		"When the service replicated its tokens by consensus, fencing "+effects("consensus", "fencing"),
 		`After a lossy failover, the column "work destroyed" misses some of the damage.`,
 		"That column uses tokens to decide which work is newer.",
-		`Read the column "newer overwritten" instead.`)
+		`Read the column "newer work overwritten" instead.`)
 }
 
 func saysStrict(v *views.View) string {

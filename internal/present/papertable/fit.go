@@ -73,7 +73,7 @@ func flushBefore(float int) string {
 // fitWidth returns the environment for the table and its first form that fits. If none does, it returns several tables
 // with some of the columns each.
 func (t *Table) fitWidth() (environment string, blocks []*Table) {
-	varying := t.withoutConstantLabels()
+	varying := t.WithoutConstants(func(column int) bool { return column < t.Labels })
 	forms := []*Table{t, varying, varying.narrowed()}
 	widths := sliceutil.Map(forms, (*Table).width)
 	if i := slices.IndexFunc(widths, func(w float64) bool { return w <= columnWidth }); i >= 0 {
@@ -82,7 +82,7 @@ func (t *Table) fitWidth() (environment string, blocks []*Table) {
 	if i := slices.IndexFunc(widths, func(w float64) bool { return w <= pageWidth }); i >= 0 {
 		return "table*", forms[i : i+1]
 	}
-	return "table*", forms[len(forms)-1].splitColumns()
+	return "table*", forms[len(forms)-1].splitColumns(pageWidth, (*Table).columnWidth)
 }
 
 // pick returns a table with some of the columns.
@@ -90,6 +90,10 @@ func (t *Table) pick(columns []int) *Table {
 	picked := *t
 	picked.Head = sliceutil.Map(columns, func(i int) string { return t.Head[i] })
 	picked.Right = sliceutil.Map(columns, func(i int) bool { return t.Right[i] })
+	if t.Names != nil {
+		picked.Names = sliceutil.Map(columns, func(i int) string { return t.Names[i] })
+		picked.Meanings = sliceutil.Map(columns, func(i int) string { return t.Meanings[i] })
+	}
 	picked.Labels = sliceutil.Count(columns, func(i int) bool { return i < t.Labels })
 	picked.Rows = sliceutil.Map(t.Rows, func(row []string) []string {
 		return sliceutil.Map(columns, func(i int) string { return row[i] })
@@ -97,8 +101,8 @@ func (t *Table) pick(columns []int) *Table {
 	return &picked
 }
 
-// withoutConstantLabels moves the labels that are the same in all rows to the caption.
-func (t *Table) withoutConstantLabels() *Table {
+// WithoutConstants moves those of the movable columns that are the same in all rows to the caption.
+func (t *Table) WithoutConstants(movable func(column int) bool) *Table {
 	if len(t.Rows) < 2 || t.Labels == len(t.Head) {
 		return t
 	}
@@ -106,13 +110,13 @@ func (t *Table) withoutConstantLabels() *Table {
 	var constants []string
 	for i, name := range t.Head {
 		first := t.Rows[0][i]
-		if i >= t.Labels || slices.ContainsFunc(t.Rows, func(row []string) bool { return row[i] != first }) {
+		if !movable(i) || slices.ContainsFunc(t.Rows, func(row []string) bool { return row[i] != first }) {
 			kept = append(kept, i)
 		} else {
 			constants = append(constants, name+" "+first)
 		}
 	}
-	if constants == nil {
+	if constants == nil || kept == nil {
 		return t
 	}
 	varying := t.pick(kept)
@@ -138,12 +142,12 @@ func (t *Table) narrowed() *Table {
 
 // splitColumns divides the columns among tables that fit a page. Each repeats the labels, or as many of them
 // as leave room for another column.
-func (t *Table) splitColumns() (blocks []*Table) {
-	const mostForLabels = pageWidth * 2 / 3
+func (t *Table) splitColumns(page float64, widthOf func(*Table, int) float64) (blocks []*Table) {
+	mostForLabels := page * 2 / 3
 	var labels []int
 	labelsWidth := 0.0
 	for i := range t.Labels {
-		w := t.columnWidth(i)
+		w := widthOf(t, i)
 		if labelsWidth+w > mostForLabels {
 			break
 		}
@@ -152,8 +156,8 @@ func (t *Table) splitColumns() (blocks []*Table) {
 	}
 	columns, width := slices.Clone(labels), labelsWidth
 	for i := len(labels); i < len(t.Head); i++ {
-		w := t.columnWidth(i)
-		if width+w > pageWidth && len(columns) > len(labels) {
+		w := widthOf(t, i)
+		if width+w > page && len(columns) > len(labels) {
 			blocks = append(blocks, t.pick(columns))
 			columns = slices.Clone(labels)
 			width = labelsWidth

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -34,13 +34,12 @@ func FromFrame(f frame.Frame, o Options) *Table {
 	}
 	for _, name := range names {
 		c := b.columns[name]
-		t.Head = append(t.Head, b.uniqueHeading(c, t.Head))
-		t.Right = append(t.Right, isNumeric(c))
-		for row, cell := range b.cells(c) {
-			t.Rows[row] = append(t.Rows[row], cell)
+		b.add(t, c)
+		if c.Role().Kind == frame.RoleFound && b.hasLimits(name) && b.hasSmallerCandidates(name) {
+			b.add(t, b.columns[name+"_low"].WithLabel("may be enough"))
 		}
 	}
-	t.Caption = sentences(append([]string{f.Caption()}, b.notes()...)...)
+	t.Caption = sentences(f.Caption(), b.note())
 	return t
 }
 
@@ -50,8 +49,8 @@ type builder struct {
 	o       Options
 	columns map[string]frame.Column
 
-	intervals           []intervalKind // of the columns that show any
-	brackets, plusMinus bool           // whether any cell has that form
+	intervals                   []intervalKind // of the columns that show any
+	brackets, plusMinus, limits bool           // whether any cell has that form
 }
 
 // An intervalKind says what the limits in the column with a heading are.
@@ -77,44 +76,89 @@ func (b *builder) measureOf(name string) string {
 	return name
 }
 
-// uniqueHeading numbers a heading that an earlier column has, as "a_b" and "a b" would.
-func (b *builder) uniqueHeading(c frame.Column, earlier []string) string {
-	words := strings.Join(strings.Fields(heading(c)), " ")
-	unique := words
-	for n := 2; slices.Contains(earlier, unique); n++ {
-		unique = fmt.Sprintf("%s (%d)", words, n)
-	}
-	return unique
+// hasSmallerCandidates reports whether a search could not rule out some value that it did not find.
+func (b *builder) hasSmallerCandidates(name string) bool {
+	found, low := b.columns[name], b.columns[name+"_low"]
+	differs := func(row int) bool { return low.Text(row) != found.Text(row) }
+	return slices.ContainsFunc(sliceutil.UpTo(low.Len()), differs)
 }
 
-// numbers returns the cells of a numeric column, with durations in milliseconds and NaN for missing cells.
-func (b *builder) numbers(name string) []float64 {
-	var values []float64
-	switch b.columns[name].Kind() {
-	case frame.Float:
-		values = frame.Must(frame.Col[float64](b.f, name))
-	case frame.Int:
-		values = sliceutil.Map(frame.Must(frame.Col[int64](b.f, name)), func(n int64) float64 { return float64(n) })
-	default:
-		milliseconds := func(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
-		values = sliceutil.Map(frame.Must(frame.Col[time.Duration](b.f, name)), milliseconds)
+// add adds a column to the table. It numbers a heading that an earlier column has, as "a_b" and "a b" would.
+func (b *builder) add(t *Table, c frame.Column) {
+	label := rowinfo.Readable(c)
+	cells := b.cells(c, label)
+	if b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
+		label.Unit = "" // the cells have it
 	}
-	for row := range values {
-		if b.columns[name].Missing(row) {
-			values[row] = math.NaN()
+	words := strings.Join(strings.Fields(label.String()), " ")
+	head := words
+	for n := 2; slices.Contains(t.Head, head); n++ {
+		head = fmt.Sprintf("%s (%d)", words, n)
+	}
+	t.Head = append(t.Head, head)
+	t.Names = append(t.Names, c.Name)
+	t.Meanings = append(t.Meanings, c.Meta.Meaning)
+	t.Right = append(t.Right, isNumeric(c))
+	for row, isBaseline := range rowinfo.BaselineOf(b.f, c.Name).Rows {
+		if isBaseline {
+			cells[row] = "baseline"
+		}
+		t.Rows[row] = append(t.Rows[row], cells[row])
+	}
+}
+
+// isSetting reports whether a column holds values of a parameter, which are never rounded.
+func (b *builder) isSetting(c frame.Column) bool {
+	isMean := func(x float64) bool { return digitsIn(x) > 2*typedDigits }
+	isFound := c.Role().Kind == frame.RoleFound && !slices.ContainsFunc(rowinfo.Numbers(c), isMean)
+	return isFound || slices.Contains(b.o.Parameters, c.Name)
+}
+
+// numbers returns the cells of a numeric column divided by per, with NaN for missing cells.
+func (b *builder) numbers(name string, per float64) []float64 {
+	return sliceutil.Map(rowinfo.Numbers(b.columns[name]), func(x float64) float64 { return x / per })
+}
+
+// settingCells writes the values of a parameter. Where a search found none, it writes the verdict.
+func (b *builder) settingCells(c frame.Column, label rowinfo.Label) []string {
+	values := b.numbers(c.Name, label.Per)
+	cells := sliceutil.Map(values, plainFormat(values, b.isSetting(c)))
+	for row, reason := range rowinfo.Reasons(b.f, c.Name) {
+		switch {
+		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0:
+			cells[row] = withUnit(values[row], label.Unit)
+		case reason != "" && reason != rowinfo.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
+			cells[row] = reason
 		}
 	}
-	return values
+	return cells
 }
 
-func (b *builder) cells(c frame.Column) []string {
+// withUnit writes a duration. Seconds become another unit where that is shorter and still exact.
+func withUnit(x float64, unit string) string {
 	switch {
+	case unit != "s" || x <= 0:
+	case math.Mod(x, 3600) == 0:
+		x, unit = x/3600, "h"
+	case math.Mod(x, 60) == 0 && x >= 300:
+		x, unit = x/60, "min"
+	case x < 0.1:
+		x, unit = x*1000, "ms"
+	}
+	return exact(x) + " " + unit
+}
+
+func (b *builder) cells(c frame.Column, label rowinfo.Label) []string {
+	isTime := rowinfo.TimeIn(c) != 0
+	switch {
+	case isTime && b.isSetting(c), isNumeric(c) && c.Role().Kind == frame.RoleFound:
+		return b.settingCells(c, label)
 	case b.hasLimits(c.Name):
-		return b.intervalCells(c, c.Name, nil)
+		return b.intervalCells(c, label, c.Name, nil)
 	case b.isTotal(c):
-		return b.intervalCells(c, c.Name+"_per_trial", b.numbers("trials"))
-	case isNumeric(c) && c.Kind() != frame.Int:
-		values := b.numbers(c.Name)
+		return b.intervalCells(c, label, c.Name+"_per_trial", b.numbers("trials", 1))
+	case isTime, c.Kind() == frame.Float:
+		values := b.numbers(c.Name, label.Per)
 		return sliceutil.Map(values, plainFormat(values, slices.Contains(b.o.Parameters, c.Name)))
 	}
 	return sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) string {
@@ -166,10 +210,11 @@ func plainFormat(values []float64, isParameter bool) func(float64) string {
 
 // intervalCells writes a column with the limits of the column measure. If trials is not nil, those are per trial and
 // the column is a total.
-func (b *builder) intervalCells(c frame.Column, measure string, trials []float64) []string {
-	values, lows, highs := b.numbers(c.Name), b.numbers(measure+"_low"), b.numbers(measure+"_high")
+func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure string, trials []float64) []string {
+	values := b.numbers(c.Name, label.Per)
+	lows, highs := b.numbers(measure+"_low", label.Per), b.numbers(measure+"_high", label.Per)
 	plain := plainFormat(values, false)
-	typed := isTyped(slices.Concat(values, lows, highs))
+	typed := c.Role().Level == 0 && isTyped(slices.Concat(values, lows, highs))
 	cells, shown := make([]string, len(values)), false
 	for row := range cells {
 		e := estimate{values[row], lows[row], highs[row]}
@@ -177,10 +222,19 @@ func (b *builder) intervalCells(c frame.Column, measure string, trials []float64
 			e.low *= trials[row]
 			e.high *= trials[row]
 		}
+		noEvent := rowinfo.CountsEvents(c) && e.value == 0 && !(e.low < 0)
 		switch {
+		case noEvent && math.IsNaN(e.high):
+			cells[row] = rowinfo.NoneSeen
+			continue
 		case !e.hasInterval():
 			cells[row] = plain(e.value)
 			continue
+		case e.high > 0 && isFinite(e.high) && (noEvent || math.IsNaN(e.value) && (e.low == 0 || math.IsNaN(e.low))):
+			cells[row] = upperLimit(e.high)
+			b.limits = true
+		case math.IsNaN(e.value):
+			cells[row] = strings.TrimSpace(brackets(e.low, e.high, func(x float64) string { return significant(x, 2) }))
 		case b.o.PlusMinus && e.isSymmetric() && trials != nil:
 			cells[row] = Whole(e.value) + " ± " + Whole(max(e.value-e.low, e.high-e.value))
 		case b.o.PlusMinus && e.isSymmetric():
@@ -197,7 +251,7 @@ func (b *builder) intervalCells(c frame.Column, measure string, trials []float64
 		b.plusMinus = b.plusMinus || strings.Contains(cells[row], "±")
 	}
 	if shown {
-		b.intervals = append(b.intervals, intervalKind{heading(c), b.meaningOfLimits(measure)})
+		b.intervals = append(b.intervals, intervalKind{label.String(), b.meaningOfLimits(measure)})
 	}
 	return cells
 }
@@ -205,18 +259,14 @@ func (b *builder) intervalCells(c frame.Column, measure string, trials []float64
 // meaningOfLimits says what the limits of a column are. It calls them a confidence interval only if their role has a
 // level.
 func (b *builder) meaningOfLimits(measure string) string {
-	low, high := b.columns[measure+"_low"], b.columns[measure+"_high"]
-	switch role := low.Role(); {
-	case role.Level > 0:
-		return textutil.Percent(role.Level) + " confidence intervals"
-	case role.Kind == frame.RoleFound && low.Meta.Meaning != "" && high.Meta.Meaning != "":
-		return low.Meta.Meaning + ", and " + high.Meta.Meaning
+	if level := b.columns[measure+"_low"].Role().Level; level > 0 {
+		return textutil.Percent(level) + " confidence intervals"
 	}
 	return "lower and upper limits"
 }
 
-// notes explains the intervals that the table shows.
-func (b *builder) notes() []string {
+// note explains the intervals that the table shows.
+func (b *builder) note() string {
 	meanings := sliceutil.Distinct(sliceutil.Map(b.intervals, func(k intervalKind) string { return k.meaning }))
 	explained := strings.Join(meanings, "")
 	if len(meanings) > 1 {
@@ -226,15 +276,21 @@ func (b *builder) notes() []string {
 			return "for " + textutil.Join(headings, "and") + ", " + meaning
 		}), "; ")
 	}
+	if b.limits && !b.brackets && !b.plusMinus {
+		return "After <: upper limits of " + explained
+	}
+	if b.limits {
+		explained += "; <: upper limit only"
+	}
 	switch {
 	case b.plusMinus && b.brackets:
-		return []string{"After ±, or in brackets where they are asymmetric: " + explained}
+		return "After ±, or in brackets where they are asymmetric: " + explained
 	case b.plusMinus:
-		return []string{"After ±: " + explained}
+		return "After ±: " + explained
 	case b.brackets:
-		return []string{"In brackets: " + explained}
+		return "In brackets: " + explained
 	}
-	return nil
+	return ""
 }
 
 // sentences joins the texts that are not empty, and ends each with a full stop.
@@ -247,5 +303,5 @@ func sentences(texts ...string) string {
 		}
 		all = append(all, text)
 	}
-	return strings.TrimSpace(strings.Join(all, " "))
+	return strings.Join(sliceutil.Where(all, func(text string) bool { return text != "" }), " ")
 }

@@ -28,7 +28,7 @@ func TestColumns(t *testing.T) {
 		{frame.Floats("ops_per_s", []float64{1234567.8, 3.14159e-9}), "ops per s|1,234,568|3.14 × 10⁻⁹"},
 		{frame.Ints("year", []int64{2024, math.MaxInt64}), "year|2024|9223372036854775807"},
 		{frame.Ints("size", []int64{2024, 1}).WithMeta(frame.Meta{Unit: "bytes"}), "size (bytes)|2,024|1"},
-		{frame.Durations("took", []time.Duration{time.Second, 1500 * time.Microsecond}), "took (ms)|1,000|1.5"},
+		{frame.Durations("took", []time.Duration{time.Second, 1500 * time.Microsecond}), "took (s)|1|0.0015"},
 		{frame.Bools("precise", []bool{true, false}), "precise|yes|no"},
 		{frame.Strings("my_tag (s)", []string{"-1", "a [b]"}), "my_tag (s)|-1|a [b]"},
 	} {
@@ -36,6 +36,17 @@ func TestColumns(t *testing.T) {
 		if got := table.Head[0] + "|" + table.Rows[0][0] + "|" + table.Rows[1][0]; got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
+	}
+}
+
+func TestLimitsNeverLookLikeMeasurements(t *testing.T) {
+	nan, rate := math.NaN(), frame.Role{Kind: frame.RoleRate, Level: 0.95}
+	table := tableOf(nil, frame.Floats("x", []float64{nan, 0, 0, 0, 0.1, 1.3055}).WithRole(rate),
+		frame.Floats("x_low", []float64{0, 0, 0, 0, 0.088, 1.01}).WithRole(rate),
+		frame.Floats("x_high", []float64{9.96e-7, 161, nan, 0, 0.12, 64.2}).WithRole(rate))
+	want := []string{"< 1.0 × 10⁻⁶", "< 170", "none seen", "0", "0.10 [0.09, 0.12]", "1.3 [1.0, 64]"}
+	if got := slices.Concat(table.Rows...); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -12,12 +12,13 @@ import (
 
 // A Table holds the text of a table. All of it is plain text, which is escaped when it is written.
 type Table struct {
-	Caption string
-	Label   string // the key for \ref; none if empty
-	Head    []string
-	Rows    [][]string
-	Right   []bool // by column: whether it holds numbers, which are right-aligned
-	Labels  int    // the number of leading columns that identify a row
+	Caption         string
+	Label           string // the key for \ref; none if empty
+	Head            []string
+	Names, Meanings []string // of the columns in the frame; nil unless FromFrame made the table
+	Rows            [][]string
+	Right           []bool // by column: whether it holds numbers, which are right-aligned
+	Labels          int    // the number of leading columns that identify a row
 }
 
 // writeTabular writes a comment that names the required packages, and then the tabular environment.
@@ -68,7 +69,7 @@ func (t *Table) typeset(column int) []string {
 	if t.Right[column] { // letters are wider than digits and commas
 		width = width * 4 / 5
 	}
-	texts[0] = strings.Join(display.Wrap(t.Head[column], width), "\n")
+	texts[0] = strings.Join(wrapHead(t.Head[column], width), "\n")
 	return texts
 }
 

@@ -52,8 +52,8 @@ func (e estimate) hasInterval() bool {
 	return !unknown && !(math.Abs(e.low-e.value) <= noise && math.Abs(e.high-e.value) <= noise)
 }
 
-// inBrackets writes "value [low, high]". The numbers are those of Short, with more digits where Short would hide the
-// width of the interval or the size of a rare event.
+// inBrackets writes "value [low, high]". It rounds to the first digit of the half-width, or to the second if the first
+// is before the point. The value keeps at least two significant digits, and no limit is rounded to 0.
 func (e estimate) inBrackets() string {
 	if e.low < 0 && e.high > 0 && math.Abs(e.value) < 1e-12*(e.high-e.low) { // the rounding error of a zero
 		e.value = 0
@@ -62,22 +62,32 @@ func (e estimate) inBrackets() string {
 	if scaled, common := e.scaled(); !scaled.hasSmall() { // otherwise each number has a power of its own
 		e, power = scaled, common
 	}
-	decimals := 0
-	if half := (e.high - e.low) / 2; half > 0 && isFinite(half) {
-		decimals = -exponent(half)
+	supported := 0
+	if half := (e.high - e.low) / 2; half >= 1 && isFinite(half) {
+		supported = 1 - exponent(half)
+	} else if half > 0 && half < 1 {
+		supported = -exponent(half)
 	}
 	write := func(x float64) string {
-		switch size := math.Abs(x); {
-		case !isFinite(x) || x == 0:
+		if !isFinite(x) || x == 0 {
 			return fixed(x, 0)
-		case size < smallest || size >= 1e15:
-			return significant(x, min(digitsIn(x), max(2, decimals+exponent(x)+1)))
-		case decimals > shortDecimals(x):
-			return fixed(x, decimals)
 		}
-		return Short(x)
+		decimals := max(supported, 1-exponent(max(math.Abs(x), math.Abs(e.value))), -exponent(x))
+		if size := math.Abs(x); size < smallest || size >= 1e15 {
+			return significant(x, min(digitsIn(x), max(2, decimals+exponent(x)+1)))
+		}
+		if step := math.Pow10(-decimals); step > 1 {
+			x = math.Round(x/step) * step
+		}
+		return fixed(x, decimals)
 	}
 	return write(e.value) + brackets(e.low, e.high, write) + power
+}
+
+// upperLimit writes a limit with two significant digits. It rounds up, so that the number stays a limit.
+func upperLimit(high float64) string {
+	step := math.Pow10(max(exponent(high)-1, -300))
+	return "< " + significant(math.Ceil(high/step-1e-9)*step, 2)
 }
 
 // hasSmall reports whether one of the numbers needs a power of ten because it is so small.
@@ -117,6 +127,9 @@ func (e estimate) scaled() (scaled estimate, power string) {
 	}
 	if size == 0 || size >= smallest && size < 1e15 {
 		return e, ""
+	}
+	if math.Abs(e.value) > size/100 { // the value then has one digit before the point
+		size = math.Abs(e.value)
 	}
 	n := max(exponent(size), -300) // a smaller power of ten is not a normal float
 	factor := math.Pow10(n)
@@ -165,17 +178,6 @@ func fixed(x float64, decimals int) string {
 		return "-" + text
 	}
 	return text
-}
-
-// shortDecimals returns the decimal place to which Short rounds x.
-func shortDecimals(x float64) int {
-	switch size := math.Abs(x); {
-	case size >= 1000:
-		return 0
-	case size >= 1:
-		return 1
-	}
-	return 1 - exponent(x)
 }
 
 // exponent returns the power of ten of the first significant digit of a finite number.

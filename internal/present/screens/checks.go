@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
@@ -18,12 +19,12 @@ func Control(f frame.Frame, _ Setup) *document.Brief {
 	t := table{View: views.Of(f)}
 	listing := t.labelled(nil)
 	for _, column := range []string{"seeds_differing", "schedules_differing", "both_held", "identical"} {
-		addColumn(listing, document.Column{Head: twoLines(measureName(column))}, t.Having(),
+		addColumn(listing, document.Column{Head: twoLines(colname.InLease(column))}, t.Having(),
 			func(i int) document.Cell { return t.cell(column, i) })
 	}
 	b := &document.Brief{Answer: "Every posture faces the same races, so the comparison is fair.",
 		More: "--all shows how long two clients held the lock.", Body: []document.Block{listing, document.Glossary(
-			`"Both held" counts the races: two clients believe that they hold the lock.`)}}
+			`In a race there are two holders at once: each believes that it has the lock.`)}}
 	if slices.Contains(frame.Must(frame.Col[bool](f, "identical")), false) {
 		b.Answer = "The postures do not all face the same races."
 	}

@@ -35,8 +35,12 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 	b := &document.Brief{Ran: "Means of " + frame.Counted(options.Runs, "run") + "; " + trace.Program,
 		More: "--all shows the 95 % intervals, and the other measures."}
 	b.Answer, b.Detail = t.answer()
+	lowest, highest := t.largest[0], t.largest[max(0, sliceutil.Count(t.largest, t.isMeasured)-1)]
+	if len(t.knobs) > 0 { // a ranking by noisy means would shuffle the values of a sweep
+		slices.Sort(t.largest)
+	}
 	listing := t.labels(t.largest)
-	listing.Keep = []int{max(0, sliceutil.Count(t.largest, t.isMeasured)-1)} // the upper end of the range
+	listing.Keep = []int{slices.Index(t.largest, lowest), slices.Index(t.largest, highest)}
 	var notes document.Prose
 	switch {
 	case options.Versus != "":
@@ -80,7 +84,7 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) co
 	return t
 }
 
-func (t costTable) name() string { return measureName(t.measure.Name) }
+func (t costTable) name() string { return t.Label(t.measure.Name) }
 
 func (t costTable) meaning() string {
 	return sentence("measured: %s.", views.MeasureLabel(t.family.Name, t.measure))

@@ -1,7 +1,6 @@
 package screens
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -135,19 +134,19 @@ func (t costTable) addPromises(l *document.Listing) document.Prose {
 // addLeadMeasures adds the measures of a long-running leader, and returns the notes on them.
 func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
 	for _, m := range views.MeasuresIn(t.family, t.Frame) {
-		if m.Needs == "" {
+		if m.Needs == "" || !slices.ContainsFunc(t.Numbers(m.Name), func(x float64) bool { return !math.IsNaN(x) }) {
 			continue
 		}
 		style := display.Style(0)
 		if m.Name == t.measure.Name {
 			style = display.Bold
 		}
-		head := cmp.Or(leadHeads[m.Name], twoLines(measureName(m.Name)))
+		const headWidth = 8
+		head := strings.Join(display.Wrap(t.Label(m.Name), headWidth), "\n")
 		addColumn(l, document.Column{Head: head, Optional: style == 0}, t.largest,
 			func(i int) document.Cell { return t.countCell(m.Name, i, style) })
 	}
 	return document.Glossary("A takeover lasts from the crash of a leader until a new leader starts work.",
-		"In an overlap, two clients work as the leader.",
 		"A write is called stale if it is applied after another leader has taken over.")
 }
 

@@ -40,7 +40,3 @@ var costWordsByFamily = map[string]costWords{
 
 // leadWords replaces the words of locks for a long-running leader.
 var leadWords = costWords{answer: "replacing a crashed leader takes %s s"}
-
-// leadHeads has short headings for the measures of a long-running leader.
-var leadHeads = map[string]string{"leaderless_pct": "no\nleader, %", "lost_per_hour": "leases\nlost/h",
-	"overlap_s_per_hour": "overlap,\ns/h", "stale_per_hour": "stale\nwrites/h", "renewals_per_hour": "renewals\n/h"}

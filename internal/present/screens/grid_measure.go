@@ -31,20 +31,7 @@ func measureOf(t table, setup Setup) measure {
 }
 
 // name returns the measure in words, with its unit.
-func (m measure) name() string { return measureName(m.column) }
-
-// measureName turns a column such as abort_pct or takeover_s into words with a unit.
-func measureName(column string) string {
-	if column == "abort_pct" {
-		return "aborted, %"
-	}
-	for _, unit := range [][2]string{{"_pct", "%"}, {"_ms", "ms"}, {"_s", "s"}} {
-		if name, ok := strings.CutSuffix(column, unit[0]); ok && !strings.HasSuffix(name, "_per") {
-			column = name + ", " + unit[1]
-		}
-	}
-	return strings.ReplaceAll(column, "_", " ")
-}
+func (m measure) name() string { return m.Label(m.column) }
 
 // estimate returns the value of a row with its 95 % interval. Missing parts are NaN.
 func (m measure) estimate(row int) rarerun.Limits {
@@ -172,7 +159,7 @@ func (m measure) versusScreen() *document.Brief {
 	listing := m.labelled(m.axes)
 	addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
 		func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
-	addColumn(listing, document.Column{Head: measureName(counter) + "\nper trial", Optional: true}, m.Having(),
+	addColumn(listing, document.Column{Head: m.Label(counter) + "\nper trial", Optional: true}, m.Having(),
 		func(i int) document.Cell { return document.Cell{Text: threeDigits(m.Number(counter+"_per_trial", i))} })
 	d.addColumns(listing, m.Having())
 	baseline := m.posture(d.baseline).Phrase
@@ -181,6 +168,6 @@ func (m measure) versusScreen() *document.Brief {
 	}
 	b := &document.Brief{More: moreRows, Body: []document.Block{listing, document.Glossary(
 		fmt.Sprintf("Each row is compared with %s, on the same seeds.", baseline))}}
-	b.Answer, b.Detail = d.answer(m.Having(), measureName(counter), baseline, "trials")
+	b.Answer, b.Detail = d.answer(m.Having(), m.Label(counter), baseline, "trials")
 	return b
 }

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/ratetext"
@@ -53,7 +54,7 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 	var meanings []string
 	for n, k := range answer.Harms {
 		listing.Columns = append(listing.Columns,
-			document.Column{Head: twoLines(measureName(k.String())) + "\nper year"})
+			document.Column{Head: twoLines(colname.InLease(k.String())) + "\nper year"})
 		if n == 0 {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
 		}

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/postures"
@@ -34,7 +35,7 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 		if column == counter {
 			style = display.Bold
 		}
-		addColumn(listing, document.Column{Head: twoLines(measureName(column)), Optional: column != counter},
+		addColumn(listing, document.Column{Head: twoLines(colname.InLease(column)), Optional: column != counter},
 			t.Having(),
 			func(i int) document.Cell { return t.countCell(column, i, style) })
 	}
@@ -42,12 +43,12 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 		More: "--all shows more. To draw a trial, give its seed and these flags to fence lanes."}
 	counts := t.Numbers(counter)
 	if len(counts) == 0 || slices.Max(counts) == 0 {
-		b.Answer = sentence("in %s, %q is always 0.", scope, measureName(counter))
+		b.Answer = sentence("in %s, %q is always 0.", scope, colname.InLease(counter))
 		return b
 	}
 	worst := slices.Index(counts, slices.Max(counts))
 	listing.Keep = []int{worst}
-	b.Answer = sentence("in %s, %q reaches %s, at seed %s.", scope, measureName(counter), t.Plain(counter, worst),
+	b.Answer = sentence("in %s, %q reaches %s, at seed %s.", scope, colname.InLease(counter), t.Plain(counter, worst),
 		seeds.Text(worst))
 	return b
 }

@@ -23,12 +23,12 @@ func Distribution(counter string, ecdf bool) func(frame.Frame) (*plots.Figure, e
 		words, _, _ := strings.Cut(plots.Label(f, column), " [") // without its unit
 		title := textutil.Capitalize(words) + ", trial by trial"
 		if ecdf {
-			return plots.ECDF{Column: column, By: "posture", Title: title}.Figure(f)
+			return ForPaper(plots.ECDF{Column: column, By: "posture", Title: title}.Figure(f))
 		}
 		if c, err := f.Column(column); err == nil && c.Kind() == frame.Int {
 			return plots.Trials{Counter: column}.Figure(f)
 		}
-		return plots.Histogram{Column: column, By: "posture", YLabel: "trials", Title: title}.Figure(f)
+		return ForPaper(plots.Histogram{Column: column, By: "posture", YLabel: "trials", Title: title}.Figure(f))
 	}
 }
 

@@ -45,7 +45,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		measures = leading
 	}
 	for _, m := range measures {
-		label := strings.ReplaceAll(m.Name, "_", " ") // with its unit, which no cell has
+		label := v.Label(m.Name) // with its unit, which no cell has
 		if !v.some(m.Name) {
 			if slices.Contains(v.floats[m.Name], 0) {
 				zeros = append(zeros, m)
@@ -55,7 +55,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		figures = append(figures, figureOf(m.Name, (*View).mean).as(label),
 			exact(m.Name+"_formula").as("formula").where(m.Name+"_formula"))
 		if differences {
-			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(label+" diff"))
+			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(v.Label(m.Name+"_diff")))
 		}
 		if meaning := MeasureLabel(f.Name, m); meaning != label {
 			meanings = append(meanings, strconv.Quote(textutil.Capitalize(label))+" means "+meaning)
@@ -65,7 +65,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		figures = slices.Concat(figures[troubles:], figures[:troubles])
 	}
 	if differences {
-		meanings = append(meanings, `"Diff" means the change from the baseline, measured on the same seeds`)
+		meanings = append(meanings, "A difference is the change from the baseline, measured on the same seeds")
 	}
 	labels := sliceutil.Map(SettingsOf(f, rows), exact)
 	if hangs { // as a label, so that each part of a wide table has it

@@ -42,7 +42,7 @@ func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	s.Legend = legend([]figure{plainly("work_destroyed")})
 	note := "In brackets: 95 % confidence intervals."
 	if slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, "_diff") }) {
-		note += " Diff: the change per trial, compared with the baseline."
+		note += " Difference: the change per trial, compared with the baseline."
 	}
 	if s.Notes != nil { // a single trial has no intervals
 		s.Notes = []string{note}

@@ -9,7 +9,6 @@ import (
 	"fence/internal/rarerun"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -59,7 +58,7 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	for _, g := range groups.All() {
 		one := h.over(h.Axes[n-1], h.Axes[n-2], facetTitle(g, facets))
 		one.Shared = shared
-		figure, err := one.Figure(g)
+		figure, err := ForPaper(one.Figure(g))
 		if err != nil {
 			return nil, err
 		}
@@ -92,12 +91,13 @@ func (h Heat) single(f frame.Frame) (*plots.Figure, error) {
 	if c.Kind() == frame.Float || c.Kind() == frame.Int {
 		return h.curve(f)
 	}
-	return h.over(h.Axes[0], "posture", h.title(f, h.Axes[0], "posture")).Figure(f)
+	return ForPaper(h.over(h.Axes[0], "posture", h.title(f, h.Axes[0], "posture")).Figure(f))
 }
 
 // title says which figure is mapped, and over what.
 func (h Heat) title(f frame.Frame, x, y string) string {
-	return textutil.Capitalize(plots.Label(f, h.Column)) + " by " + inWords(x) + " and " + inWords(y)
+	c, _ := f.Column(h.Column) // the chart reports an unknown column
+	return rowinfo.Readable(c).Over(f).Title() + " by " + inWords(f, x) + " and " + inWords(f, y)
 }
 
 // over is a map of the figure over two columns.
@@ -112,10 +112,15 @@ func facetTitle(f frame.Frame, facets []string) string {
 	}), ", ")
 }
 
-// inWords is the name of a column in words, without its unit.
-func inWords(column string) string {
-	for _, ending := range []string{"_ms", "_pct", "_ppm"} {
-		column = strings.TrimSuffix(column, ending)
+// inWords returns the label of a column without its unit.
+func inWords(f frame.Frame, column string) string {
+	return rowinfo.LabelOf(frame.Must(f.Column(column))).Words
+}
+
+// ForPaper gives a chart the labels and units that a study would give it. It passes an error on.
+func ForPaper(chart *plots.Figure, err error) (*plots.Figure, error) {
+	if err != nil {
+		return nil, err
 	}
-	return strings.ReplaceAll(column, "_", " ")
+	return chart.With(plots.Finish{PaperLabels: true})
 }

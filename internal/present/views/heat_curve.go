@@ -29,10 +29,7 @@ func (h Heat) curve(f frame.Frame) (*plots.Figure, error) {
 		slices.ContainsFunc(values, func(y float64) bool { return y > 0 }) {
 		chart.Finish.Y = plots.Axis{From: 0, To: math.NaN()} // so that a fall looks as large as it is
 	}
-	if strings.HasSuffix(axis, "_ms") && slices.Max(v.Numbers(axis)) >= 2000 {
-		chart.Finish.X = plots.Axis{Label: inWords(axis) + " [s]", Unit: 1000}
-	}
-	return chart.Figure(f)
+	return ForPaper(chart.Figure(f))
 }
 
 // floatsOf is like Numbers, but returns nil if there is no such column of numbers.
@@ -72,15 +69,15 @@ func withLimitsOfTotal(f frame.Frame, column string) (frame.Frame, error) {
 // curveTitle names what is drawn, and adds the trend of the first posture that has one.
 func (h Heat) curveTitle(v *View) string {
 	what, unit, _ := strings.Cut(strings.TrimSuffix(plots.Label(v.Frame, h.Column), "]"), " [")
-	title := textutil.Capitalize(what) + " by " + inWords(h.Axes[0])
+	title := textutil.Capitalize(what) + " by " + inWords(v.Frame, h.Axes[0])
 	names, withoutTrend := sliceutil.Distinct(v.texts["posture"]), title
 	if len(names) == 1 {
 		withoutTrend += " with " + posturePhrase(names[0])
 	}
 	switch {
 	case strings.HasSuffix(h.Column, "_per_trial"):
-		unit = " per trial"
-	case unit == "%":
+		unit = ""
+	case strings.HasPrefix(unit, "%"):
 		unit = " %"
 	case v.ints[h.Column] != nil && slices.Min(v.Numbers("trials")) == slices.Max(v.Numbers("trials")):
 		unit = ""

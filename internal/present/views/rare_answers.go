@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/present/postures"
 	"fence/internal/present/tails"
 	"fence/internal/rarerun"
@@ -148,7 +149,7 @@ func RareGridAnswer(f frame.Frame, axes []string, params ...*lease.Params) RareA
 	}
 	worst := mostDamaged(measured, v.worstRate)
 	where := sliceutil.Map(axes, func(axis string) string {
-		return inWords(axis) + " " + ParameterText(f, axis, worst)
+		return colname.InLease(axis) + " " + ParameterText(f, axis, worst)
 	})
 	k, rate := v.worstHarm(worst)
 	return v.answer(append(sentences,

@@ -8,7 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/papertable"
+	"fence/internal/colname"
 	"fence/internal/present/ratetext"
 	"fence/internal/rarerun"
 	"fence/plots"
@@ -61,7 +61,7 @@ func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
 			continue
 		}
 		for row, posture := range v.texts["posture"] {
-			d := dot{papertable.Words(k.String()), posture, rarerun.LimitsOf(f, column, row)}
+			d := dot{colname.InLease(k.String()), posture, rarerun.LimitsOf(f, column, row)}
 			name := d.counter + " with " + v.phrase(row)
 			switch {
 			case v.rate(k, row).IsImpossible() && !v.rate(k, row).IsBeyondRecording():

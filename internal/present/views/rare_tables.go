@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/present/document"
 	"fence/internal/present/papertable"
 	"fence/internal/present/ratetext"
@@ -63,7 +64,7 @@ func perWrite(k lease.Counter) figure {
 			return v.Plain(k.String()+"_basis", i)
 		}
 		return v.weighted(name, i)
-	}).as(inWords(k.String()) + " per write")
+	}).as(colname.InLease(k.String()) + " per write")
 }
 
 // perYear shows the rate of a counter per year. It follows perWrite, which gives the reason for a dash.
@@ -83,7 +84,7 @@ func onlyPerYear(k lease.Counter) figure {
 			return r.Basis
 		}
 		return v.weighted(name, i)
-	}).as(inWords(k.String()) + " per year")
+	}).as(colname.InLease(k.String()) + " per year")
 }
 
 // exampleSeed shows the seed of a run with the event, without commas so that it can be copied.
@@ -134,7 +135,7 @@ func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 	worst := counters[0]
 	figures := []figure{abortShare, perWrite(worst), perYear(worst), exampleSeed(worst)}
 	if differences {
-		figures = append(figures, figureOf(worst.String()+"_diff", (*View).weighted).as("diff per trial"))
+		figures = append(figures, figureOf(worst.String()+"_diff", (*View).weighted).as("difference per trial"))
 	}
 	figures = append(figures, sliceutil.Map(counters[1:], onlyPerYear)...)
 	if slices.Contains(f.Columns(), "precise") {
@@ -149,7 +150,7 @@ func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 	s := list(strings.Join(axes, " ")+" posture", figures...)(f)
 	s.Notes, s.Legend = []string{weightedNote}, rareLegend(counters)
 	if differences {
-		s.Notes[0] += " Diff: the change per trial, compared with the baseline."
+		s.Notes[0] += " Difference: the change per trial, compared with the baseline."
 	}
 	return s
 }

@@ -16,8 +16,8 @@ import (
 var scores = []figure{
 	plainly("grants"),
 	plainly("attempts"),
-	plainly("sent").as("writes sent"),
-	plainly("aborted").as("writes aborted"),
+	plainly("sent"),
+	plainly("aborted"),
 	shared("abort_pct").as("  % of writes"),
 	counted("unlocked_arrived").as("unlocked writes arrived"),
 	counted("unlocked_applied").as("unlocked writes applied"),
@@ -48,15 +48,15 @@ const bracketNote = "In brackets: 95 % confidence intervals. " +
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "Unlocked: the write arrived after its lease had ended."},
 	{"work_destroyed", "Work destroyed: a client with an older token overwrote the work of one with a newer token."},
-	{"newer_overwritten", `Newer overwritten: an earlier holder overwrote a later holder's work. ` +
+	{"newer_overwritten", `Newer work overwritten: an earlier holder overwrote a later holder's work. ` +
 		`This count stays correct even if a failover reuses tokens.`},
 	{"refused_live", `"Refused within promise" counts writes that were refused while their lease had time left.`},
 	{"same_token", "Same-token overwrites: two clients had the same token, and one overwrote the other's work."},
 	{"released_stranger", `"Strangers released" counts how often a client released another client's lock.`},
 	{"margins_cancelled", `"Margins cancelled" counts writes that passed the expiry check only ` +
 		`because the clock was wrong.`},
-	{"sent_over", `"Sent though over" counts writes that passed the check although the lease was over.`},
-	{"both_held", `"Both held" counts how often two clients believed at once that they held the lock.`},
+	{"sent_over", `"Sent after expiry" counts writes that passed the check although the lease was over.`},
+	{"both_held", `"Two holders at once" counts how often two clients believed that they held the lock.`},
 }
 
 // legend says what the names of some figures mean.
@@ -84,7 +84,7 @@ func Compare(f frame.Frame) *document.Table {
 // Damage is the four lines of a comparison that say most.
 func Damage(f frame.Frame) *document.Table {
 	v := Of(f)
-	s := v.byPosture([]figure{plainly("sent").as("writes sent"), plainly("aborted").as("writes aborted"),
+	s := v.byPosture([]figure{plainly("sent"), plainly("aborted"),
 		counted("work_destroyed"), counted("refused")})
 	s.Notes = v.notes()
 	return s
@@ -160,7 +160,7 @@ func Trials(f frame.Frame) *document.Table {
 	s := list("seed posture", plainly("attempts"), plainly("sent"), plainly("aborted"), plainly("unlocked_arrived"),
 		plainly("unlocked_applied"), plainly("work_destroyed"), plainly("refused"),
 		plainly("same_token").as("same token"), plainly("margins_cancelled"),
-		plainly("lost_updates").where("lost_updates"), plainly("both_held").as("both held"),
+		plainly("lost_updates").where("lost_updates"), plainly("both_held"),
 		plainly("both_held_ms"))(f)
 	s.Notes, s.Legend = nil, ""
 	return s

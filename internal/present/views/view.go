@@ -8,8 +8,10 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/present/document"
 	"fence/internal/present/papertable"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 )
 
@@ -134,6 +136,16 @@ func (v *View) share(name string, i int) string {
 // Short writes a number with the digits that people need; see [papertable.Short].
 func Short(x float64) string { return papertable.Short(x) }
 
+// Label returns the label of a column, with the unit of its values.
+func (v *View) Label(name string) string {
+	c, err := v.Column(name)
+	if err != nil {
+		return colname.InLease(name)
+	}
+	l := rowinfo.LabelOf(c)
+	return colname.Join(l.Words, l.Unit)
+}
+
 // figure is one line of a scoreboard, or one column of a list.
 type figure struct {
 	label string
@@ -144,7 +156,7 @@ type figure struct {
 
 // figureOf shows a column under its name in words.
 func figureOf(name string, cell func(*View, string, int) string) figure {
-	return figure{label: papertable.Words(name), name: name, cell: cell}
+	return figure{label: colname.InLease(name), name: name, cell: cell}
 }
 
 func plainly(name string) figure { return figureOf(name, (*View).Plain) }

@@ -32,6 +32,8 @@ type Renderer struct {
 	Omitted *Omissions
 	// Tips collects the texts that appear when the reader points at a mark. It is nil unless the format has them.
 	Tips *[]Tip
+	// SharedKey holds the key entries that a panel of lanes leaves to the panel below it.
+	SharedKey any
 }
 
 // Release drops the renderer's references to the pixels, because a chart may cache the renderer after drawing.

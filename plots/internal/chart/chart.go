@@ -30,7 +30,9 @@ type Chart struct {
 	Marks func(pl *Plot)
 	// Series names the series that differ by colour. Panels use it to give a name the same colour everywhere.
 	Series []string
-	Facets Facets
+	// DataName is the legend entry of a single series, which otherwise has none.
+	DataName string
+	Facets   Facets
 	// State selects the panels that are drawn; see Facets.States.
 	State int
 
@@ -52,6 +54,7 @@ type Chart struct {
 	references []Reference
 	notes      []Note
 	overlays   []Overlay
+	layers     []layer
 }
 
 // Reference is a horizontal or vertical line across the data.
@@ -88,16 +91,6 @@ func (c *Chart) AddNote(n Note) {
 	c.notes = append(slices.Clip(c.notes), n)
 	c.X.pin(n.X)
 	c.Y.pin(n.Y)
-}
-
-// AddOverlay adds an overlay. If it has a data range, axes without limits are extended to show it.
-func (c *Chart) AddOverlay(o Overlay) {
-	c.overlays = append(slices.Clip(c.overlays), o)
-	if r, ok := o.Plotter.(plot.DataRanger); ok {
-		left, right, low, high := r.DataRange()
-		c.X.Include = slices.Concat(c.X.Include, []float64{left, right})
-		c.Y.Include = slices.Concat(c.Y.Include, []float64{low, high})
-	}
 }
 
 // Check returns an error for each setting that cannot be drawn.
@@ -182,6 +175,8 @@ type Custom struct {
 	LegendBelow bool
 	// Foreign marks a plot made by the user. Its ticks are left alone, and its text is typeset again.
 	Foreign bool
+	// Aligned lines up the data area with those of the panels above and below.
+	Aligned bool
 }
 
 // Plot returns the plot for one drawing.
@@ -189,6 +184,7 @@ func (c *Custom) Plot(p *canvas.Renderer, width vg.Length) *Plot {
 	inner, legend := c.Build(p, width)
 	pl := Wrap(p, inner)
 	pl.Legend, pl.foreign, pl.legendBelow = legend, c.Foreign, c.LegendBelow
+	pl.aligned = c.Aligned
 	return pl
 }
 

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"image/color"
 	"math"
 	"slices"
@@ -53,27 +54,36 @@ func gapHeight(p *canvas.Renderer, c draw.Canvas) vg.Length { return c.Max.Y - 1
 // LimitRadius is the radius of the mark of an upper limit, in marker radii.
 const LimitRadius = 1.35
 
-// UpperLimits draws an open arrowhead that points down at each upper limit.
+// UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one.
 func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 	return func(c draw.Canvas, pl *plot.Plot) {
 		eachPile(c, pl, flags, LimitRadius*p.Mark, false, func(at vg.Point, pile []Flag) {
 			for k, f := range pile {
-				drawLimit(p, c, at.Add(vg.Point{X: spread(k, len(pile), 1.2*p.Mark)}), f.Color)
+				drawOpen(p, c, cmp.Or(f.Shape, canvas.Caret), at.Add(vg.Point{X: spread(k, len(pile), 1.2*p.Mark)}),
+					f.Color)
 			}
 		})
 	}
 }
 
 // LimitThumb draws the mark of an upper limit for the legend.
-func LimitThumb(col color.NRGBA) Thumb {
+func LimitThumb(col color.NRGBA) Thumb { return openThumb(canvas.Caret, col) }
+
+// Unseen is the shape of a row that saw no event and has no upper limit.
+const Unseen = canvas.Diamond
+
+// UnseenThumb draws the mark of such a row for the legend.
+func UnseenThumb(col color.NRGBA) Thumb { return openThumb(Unseen, col) }
+
+func openThumb(shape canvas.Shape, col color.NRGBA) Thumb {
 	return func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
-		drawLimit(p, c, canvas.Toward(r.Min, r.Max, 0.5), col)
+		drawOpen(p, c, shape, canvas.Toward(r.Min, r.Max, 0.5), col)
 	}
 }
 
-func drawLimit(p *canvas.Renderer, c vg.Canvas, at vg.Point, col color.NRGBA) {
-	canvas.DrawShape(canvas.Caret, c, at, LimitRadius*p.Mark, p.Thin, p.Background)
-	canvas.StrokeShape(canvas.Caret, c, at, LimitRadius*p.Mark, 1.2*p.Thin, col)
+func drawOpen(p *canvas.Renderer, c vg.Canvas, shape canvas.Shape, at vg.Point, col color.NRGBA) {
+	canvas.DrawShape(shape, c, at, LimitRadius*p.Mark, p.Thin, p.Background)
+	canvas.StrokeShape(shape, c, at, LimitRadius*p.Mark, 1.2*p.Thin, col)
 }
 
 // RingRadius is the radius of the ring around a partial value, in marker radii.

@@ -71,6 +71,11 @@ func (l *Legend) AddSymbol(text string, thumb Thumb) {
 	*l = append(*l, Entry{Text: text, Thumb: thumb, kind: markerEntry, short: amongBars})
 }
 
+// SetSymbol replaces the sample of the i-th entry, which is that of a series, with a symbol.
+func (l Legend) SetSymbol(i int, thumb Thumb) {
+	l[i] = Entry{Text: l[i].Text, Thumb: thumb, kind: pointsEntry, style: canvas.Style{Color: l[i].style.Color}}
+}
+
 // AddBar adds an entry for a series of bars.
 func (l *Legend) AddBar(text string, style canvas.Style) {
 	thumb := func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) { DrawBar(p, c, r, style) }

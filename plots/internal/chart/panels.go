@@ -173,6 +173,9 @@ func (g Panels) sheet(p *canvas.Renderer, width vg.Length) *sheet {
 		}
 	}
 	s.shareLegend()
+	if s.plots[0] != nil && s.plots[0].aligned {
+		s.tiling.gap = p.LabelSize / 2
+	}
 	if g.ShareX && len(g.Bodies) > g.Columns {
 		s.shareAxis(s.tiling.tileWidth(width))
 	}
@@ -304,7 +307,7 @@ func (s *sheet) align(tiles []draw.Canvas) []draw.Canvas {
 		}
 		pl.Fit(tiles[i])
 		rows[i/s.Columns] = append(rows[i/s.Columns], i)
-		if pl.chart != nil || pl.foreign { // other plots have laid out their labels for the whole width
+		if pl.chart != nil || pl.foreign || pl.aligned { // other plots have laid out their labels for the whole width
 			columns[i%s.Columns] = append(columns[i%s.Columns], i)
 		}
 	}

@@ -20,9 +20,13 @@ type Plot struct {
 	// Series lists the series of all panels of the figure, in the order of their colours.
 	Series []string
 	Legend Legend
+	// DataName is that of the chart, or the name of the layer whose marks are being added.
+	DataName string
 
+	layer       int    // the number of that layer, from 1
 	chart       *Chart // nil for a Custom plot
 	foreign     bool
+	aligned     bool
 	legendBelow bool
 
 	marks, backdrops []plot.Plotter // what labels and the legend avoid
@@ -92,7 +96,9 @@ func (c *Chart) facetPlot(p *canvas.Renderer, width vg.Length, facet int) *Plot 
 	if c.Colors == nil {
 		pl.Add(Painter(pl.drawAxisLines))
 	}
+	pl.DataName = c.DataName
 	c.Marks(pl)
+	pl.addLayers()
 	if c.Colors != nil { // on top, or the cells would cover half of their width
 		pl.Add(Painter(pl.drawAxisLines))
 	}
@@ -138,7 +144,7 @@ func (pl *Plot) Backdrop(marks ...plot.Plotter) {
 
 // NameLine records the name of a line, for the legend position OnLines.
 func (pl *Plot) NameLine(name string, points []XY, style canvas.Style) {
-	pl.lines = append(pl.lines, namedLine{name, points, style})
+	pl.lines = append(pl.lines, namedLine{pl.lineName(name), points, style})
 }
 
 // Write adds texts at fixed positions, such as the values of bars. The function receives the data area.
@@ -263,7 +269,12 @@ func (pl *Plot) addAnnotations() {
 	for _, o := range pl.chart.overlays {
 		drawn := o.Plotter
 		if f, ok := drawn.(*plotter.Function); ok {
-			drawn = Function(pl.sample(f), f.LineStyle)
+			inked := *f
+			if f.Color == nil {
+				inked.Color = pl.P.Ink
+			}
+			o.Plotter = &inked
+			drawn = Function(pl.sample(f), inked.LineStyle)
 		}
 		pl.Add(Painter(func(c draw.Canvas, inner *plot.Plot) { drawn.Plot(pl.P.Typeset(c), inner) }))
 		pl.marks = append(pl.marks, drawn)

@@ -27,17 +27,22 @@ func Sample(f func(x float64) float64, low, high float64, steps int, logX, logY 
 	return points
 }
 
-// sample returns the points of an overlaid function. Unless it has a range of its own, it is evaluated only over the
-// range of the data, because a formula may have a pole or no meaning in the padding beyond them.
+// domainOf returns where an overlaid function is evaluated. Unless it has a range of its own, that is the range of the
+// data, because a formula may have a pole or no meaning in the padding beyond them.
+func (a Axis) domainOf(f *plotter.Function) (low, high float64) {
+	if f.XMin != 0 || f.XMax != 0 {
+		return f.XMin, f.XMax
+	}
+	if data := Finite(slices.Concat(a.Values, a.Cells)); len(data) > 0 {
+		return slices.Min(data), slices.Max(data)
+	}
+	return a.Range(false)
+}
+
+// sample returns the points of an overlaid function.
 func (pl *Plot) sample(f *plotter.Function) []XY {
 	x := pl.chart.X
-	low, high := f.XMin, f.XMax
-	if low == 0 && high == 0 {
-		low, high = pl.X.Min, pl.X.Max
-		if data := Finite(slices.Concat(x.Values, x.Cells)); len(data) > 0 {
-			low, high = slices.Min(data), slices.Max(data)
-		}
-	}
+	low, high := x.domainOf(f)
 	low, high = max(low, pl.X.Min), min(high, pl.X.Max)
 	if scale, ok := pl.X.Scale.(zeroLog); ok {
 		low = max(low, scale.Floor)

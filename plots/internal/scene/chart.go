@@ -23,6 +23,8 @@ type Chart struct {
 	bottoms []float64 // the lower edges of the lanes, from 0 up to Units
 	// names are the names of the lanes if the chart draws them itself, and nil if they are the ticks of an axis.
 	names []string
+	// Upper is set if another chart below this one shows the time axis and the key for both.
+	Upper bool
 }
 
 // NewChart builds the scene of a window.
@@ -72,6 +74,9 @@ func (c *Chart) LanesHeight(p *canvas.Renderer) vg.Length { return vg.Length(c.U
 
 // AxisHeight returns the height of the axis below the lanes.
 func (c *Chart) AxisHeight(p *canvas.Renderer) vg.Length {
+	if c.Upper {
+		return 1.6 * p.LabelSize
+	}
 	height := 1.2*p.TickSize + p.TickSize/2 + 1.6*p.LabelSize
 	if c.scene.inPlace && c.w.ByOrder { // the footer is below the label
 		height += 1.2 * p.LabelSize
@@ -252,6 +257,12 @@ func spread(ticks []laneTick, distance vg.Length) []laneTick {
 		}
 	}
 	return kept
+}
+
+// CanShareAxis reports whether two charts are lease lanes over the same time.
+func (c *Chart) CanShareAxis(other *Chart) bool {
+	return c.scene.inPlace && other.scene.inPlace && c.w.From == other.w.From && c.w.To == other.w.To &&
+		c.o.NoLegend == other.o.NoLegend
 }
 
 // LaneCount returns the number of lanes.

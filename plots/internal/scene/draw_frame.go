@@ -88,7 +88,11 @@ func (d *sceneDrawer) drawUnit(lane int, at vg.Point) {
 func footerY(dc draw.Canvas, pl *plot.Plot) vg.Length {
 	x := &pl.X
 	label := x.Label.TextStyle.Height(x.Label.Text)
-	return dc.Min.Y - x.Tick.Length - x.Tick.Label.Height("0") - x.Label.Padding - label + x.Label.TextStyle.Font.Size/3
+	ticks := x.Tick.Length + x.Tick.Label.Height("0")
+	if len(x.Tick.Marker.Ticks(x.Min, x.Max)) == 0 {
+		ticks = 0
+	}
+	return dc.Min.Y - ticks - x.Label.Padding - label + x.Label.TextStyle.Font.Size/3
 }
 
 // key explains the marks that are not named in place, in one line.
@@ -100,11 +104,16 @@ type key struct {
 	missing []string  // the entries that did not fit
 }
 
-// newKey returns an empty key.
+// newKey returns a key with the entries of the panels above, if there are any.
 func (c *Chart) newKey(d *sceneDrawer) *key {
 	k := &key{style: c.p.TextStyle(c.p.TickSize, c.p.Ink), off: c.names == nil || c.o.NoLegend}
 	if !k.off {
 		k.free = d.c.Max.X - d.left + k.gap()
+	}
+	shared, _ := c.p.SharedKey.([]explained)
+	c.p.SharedKey = nil
+	for _, e := range shared {
+		k.require(e)
 	}
 	return k
 }
@@ -166,6 +175,10 @@ func (c *Chart) drawFooter(d *sceneDrawer, y vg.Length) {
 	p, k := c.p, d.key
 	at, grey := vg.Point{X: d.left, Y: y}, p.TextStyle(p.TickSize, p.Muted)
 	more := k.overflow()
+	if c.Upper {
+		p.SharedKey = k.entries
+		k.entries = nil
+	}
 	for _, text := range k.missing {
 		p.Omitted.Note(text)
 	}
@@ -206,6 +219,9 @@ func (c *Chart) frame(pl *plot.Plot, width vg.Length) {
 		return
 	}
 	pl.X.Label.Text = " "
+	if c.Upper {
+		pl.X.Tick.Marker = plot.ConstantTicks{}
+	}
 	if ticks, ok := pl.X.Tick.Marker.(TimeTicks); ok {
 		if width < wideFigure {
 			ticks.Parts = 6

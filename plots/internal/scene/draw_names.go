@@ -289,8 +289,14 @@ func (d *sceneDrawer) boundsOf(a *anchor) vg.Rectangle {
 	return canvas.Rect(low, d.y(a.lane, a.low), high, d.y(a.lane, a.high))
 }
 
-// labelInside writes a block into a bar: at the left of a plain bar, and in the middle of a hatched one.
+// labelInside writes a block into a bar: at the left of a plain bar, and in the middle of a hatched one. In a
+// thin bar it uses smaller type.
 func (d *sceneDrawer) labelInside(style canvas.Style, bar vg.Rectangle, b block) bool {
+	const smallestType = 5 // points
+	if fit := bar.Size().Y / (b.size.Y - 0.19*b.style.Font.Size); fit < 1 && fit*b.style.Font.Size >= smallestType {
+		b.style.Font.Size *= fit
+		b.size = b.size.Scale(fit)
+	}
 	free := bar.Size().Sub(b.size)
 	if free.X < -b.pad() || free.Y < -0.2*b.style.Font.Size {
 		return false

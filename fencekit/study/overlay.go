@@ -1,0 +1,92 @@
+package study
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/colname"
+	"fence/internal/rowinfo"
+	"fence/plots"
+)
+
+// A layer is a figure that is drawn over another.
+type layer struct {
+	name   string
+	figure Figure
+}
+
+// Overlay draws a [Table.Plot] or a [Table.CDF] over the figure, under a name in the legend:
+//
+//	t.Plot("margin", "abort_pct").Overlay("measured", measured.Plot("margin", "abort_pct").Points())
+//
+// Durations are converted to the units of the figure below, and any other difference in units is an error. The upper
+// figure gets open markers and whiskers. Its labels, ranges and annotations are ignored.
+func (f Figure) Overlay(name string, top Figure) Figure {
+	if top.can&(hasPoints|canShowTail) == 0 || top.sliders != nil || top.layers != nil {
+		fail("Overlay: the upper figure must be a Plot or a CDF, without sliders or overlays")
+	}
+	top.intervals = cmp.Or(top.intervals, "whiskers")
+	return f.with("Overlay", hasAxes, func(f *Figure) {
+		if f.wrapped == nil && (f.can&canShowTail != top.can&canShowTail || f.tail != top.tail) {
+			fail("Overlay: a CDF can share its axes only with a CDF, and a tail only with a tail")
+		}
+		upper := top
+		upper.t, upper.x = upper.t.onAxis(upper.x, f.x)
+		upper.t, upper.y = upper.t.onAxis(upper.y, f.y)
+		f.layers = add(f.layers, layer{name, upper})
+	})
+}
+
+// onAxis converts the column of an axis to the unit of the column on another.
+func (t Table) onAxis(a, other axis) (Table, axis) {
+	from, to := rowinfo.TimeIn(a.column), rowinfo.TimeIn(other.column)
+	unit := rowinfo.LabelOf(other.column).Unit
+	switch {
+	case (from == 0) != (to == 0) || from == 0 && !sameScale(a.column, other.column):
+		fail("Overlay: %s and %s have different units; end the name of a column in its unit, such as _s or _pct",
+			a.column.Name, other.column.Name)
+	case from != to:
+		bare, _ := colname.CutUnit(a.column.Name)
+		name := t.unusedName(bare+"_"+unit, "_")
+		t = t.converted(a.column, name, unit)
+		a.column = t.column(name)
+		a.own = rowinfo.Readable(a.column)
+	}
+	return t, a
+}
+
+// sameScale reports whether two columns agree in being percentages, and in what they are rates of if both say so.
+func sameScale(a, b frame.Column) bool {
+	isPercent := func(c frame.Column) bool { return strings.HasPrefix(rowinfo.LabelOf(c).Unit, "%") }
+	_, perA, _ := strings.Cut(a.Name, "_per_")
+	_, perB, _ := strings.Cut(b.Name, "_per_")
+	return isPercent(a) == isPercent(b) && (perA == perB || perA == "" || perB == "")
+}
+
+// finished adds the layers and the settings to the figure's chart.
+func (f Figure) finished(made *plots.Figure) (*plots.Figure, error) {
+	for _, l := range f.layers {
+		l.figure.finish = plots.Finish{X: plots.Axis{Log: f.finish.X.Log}, Y: plots.Axis{Log: f.finish.Y.Log}}
+		top, err := l.figure.built()
+		if err == nil {
+			made, err = made.Overlay(l.name, top)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return made.With(f.settings())
+}
+
+// dataName returns the legend entry of a single curve, which needs one only beside those of overlays.
+func (f Figure) dataName() string {
+	switch {
+	case f.layers == nil && !slices.ContainsFunc(f.finish.Over, func(o plots.Overlay) bool { return o.Name != "" }):
+		return ""
+	case f.t.origin.text("seed") != "":
+		return "simulated"
+	}
+	return "data"
+}

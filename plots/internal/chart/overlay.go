@@ -1,0 +1,134 @@
+package chart
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"reflect"
+	"slices"
+
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/plotter"
+	"gonum.org/v1/plot/vg"
+
+	"fence/internal/sliceutil"
+	"fence/plots/internal/canvas"
+)
+
+// AddOverlay adds an overlay. Axes without limits are extended to show it.
+func (c *Chart) AddOverlay(o Overlay) {
+	if f, ok := o.Plotter.(*plotter.Function); ok && f != nil && f.F != nil {
+		c.cover(f)
+		if reflect.DeepEqual(f.LineStyle, plotter.DefaultLineStyle) {
+			styled := *f
+			styled.Color = nil // the theme's ink, once it is known
+			styled.Dashes = overlayDashes[len(c.overlays)%len(overlayDashes)]
+			o.Plotter = &styled
+		}
+	}
+	c.overlays = append(slices.Clip(c.overlays), o)
+	if r, ok := o.Plotter.(plot.DataRanger); ok {
+		left, right, low, high := r.DataRange()
+		c.X.Include = slices.Concat(c.X.Include, []float64{left, right})
+		c.Y.Include = slices.Concat(c.Y.Include, []float64{low, high})
+	}
+}
+
+// overlayDashes tell apart the functions and layers that have no style of their own.
+var overlayDashes = [][]vg.Length{{4, 2}, {1, 1.5}, {6, 2, 1, 2}, {9, 3}, {4, 1.5, 1, 1.5, 1, 1.5}}
+
+// cover extends the y axis to the values of a function. It ignores those far beyond both the data and the function's
+// median, so that a pole does not flatten the data.
+func (c *Chart) cover(f *plotter.Function) {
+	low, high := c.X.domainOf(f)
+	left, right := c.X.Range(false)
+	points := Sample(f.F, max(low, left), min(high, right), 100, c.X.Log, c.Y.Log)
+	ys := Finite(sliceutil.Map(points, func(q XY) float64 { return q.Y }))
+	if len(ys) == 0 || c.Y.hasCells() {
+		return
+	}
+	sizes := slices.Sorted(slices.Values(sliceutil.Map(ys, math.Abs)))
+	usual := slices.Max(append(sliceutil.Map(Finite(c.Y.Values), math.Abs), sizes[len(sizes)/2]))
+	ys = sliceutil.Where(ys, func(y float64) bool { return c.Y.Log || math.Abs(y) <= 10*usual })
+	c.Y.Auxiliary = slices.Concat(c.Y.Auxiliary, ys)
+	if c.Y.Log && slices.Max(ys) < LeastPositive(c.Y.Values) { // Auxiliary would leave all of it below the axis
+		c.Y.Include = append(slices.Clip(c.Y.Include), sizes[len(sizes)/2])
+	}
+}
+
+// A layer holds the marks of another chart.
+type layer struct {
+	name  string
+	marks func(*Plot)
+}
+
+// AddLayer draws the marks of another chart on top, and extends the axes to show them.
+func (c *Chart) AddLayer(name string, top *Chart) error {
+	switch {
+	case c.Colors != nil:
+		return errors.New("a chart cannot be drawn over a heat map")
+	case !slices.Equal(c.X.Names, top.X.Names) || !slices.Equal(c.Y.Names, top.Y.Names):
+		return fmt.Errorf("the axes must have the same names in the same order, but have %q and %q",
+			c.X.Names, top.X.Names)
+	case !slices.Equal(c.Facets.Columns, top.Facets.Columns) || !slices.Equal(c.Facets.Rows, top.Facets.Rows):
+		return errors.New("both charts must have the same facets")
+	}
+	c.X.Share(top.X)
+	c.Y.Share(top.Y)
+	c.Series = sliceutil.Distinct(slices.Concat(c.Series, top.Series))
+	c.layers = append(slices.Clip(c.layers), layer{name, top.Marks})
+	return nil
+}
+
+// OverlayNames returns the names of the overlays that have one.
+func (c *Chart) OverlayNames() []string {
+	names := sliceutil.Map(c.overlays, func(o Overlay) string { return o.Name })
+	return sliceutil.Where(names, func(name string) bool { return name != "" })
+}
+
+// addLayers adds the marks of the layers, and their series to the legend.
+func (pl *Plot) addLayers() {
+	facet, legend := pl.Facet, pl.Legend
+	pl.Facet %= pl.chart.Facets.Len() // a layer is the same in all states
+	for i, l := range pl.chart.layers {
+		pl.layer = i + 1
+		pl.DataName = l.name
+		pl.Legend = nil
+		l.marks(pl)
+		for _, e := range pl.Legend {
+			if e.isLine() {
+				e.Text = pl.lineName(e.Text)
+			}
+			if e.isLine() || !slices.ContainsFunc(legend, func(known Entry) bool { return known.Text == e.Text }) {
+				legend = append(legend, e)
+			}
+		}
+	}
+	pl.Facet, pl.Legend = facet, legend
+}
+
+// LayerStyle returns the style of a series in the layer that is being added. Its colour stays, so that it matches the
+// same series below, unless it is the layer's only series.
+func (pl *Plot) LayerStyle(s canvas.Style, only bool) canvas.Style {
+	if pl.layer == 0 {
+		if pl.chart.layers != nil { // dashes are left to the layers
+			s.Dash = nil
+		}
+		return s
+	}
+	shapes := []canvas.Shape{canvas.Ring, canvas.Box, canvas.Times, canvas.Plus}
+	s.Shape = shapes[(pl.layer-1)%len(shapes)]
+	s.Dash = overlayDashes[(len(pl.chart.overlays)+pl.layer-1)%len(overlayDashes)]
+	if only {
+		s.Color = pl.P.Ink
+	}
+	return s
+}
+
+// lineName returns the name of a series, followed by that of its layer.
+func (pl *Plot) lineName(name string) string {
+	if pl.layer == 0 || name == pl.DataName {
+		return name
+	}
+	return name + ", " + pl.DataName
+}
