@@ -22,7 +22,8 @@ type sweepResult struct {
 	versions   cellhooks.Versions // of what the user's functions have used
 }
 
-// sweepOnce calls sweep, unless a notebook is rebuilding a value and has the result. functions holds the user's.
+// sweepOnce calls sweep, unless a notebook is rebuilding a value and has the result.
+// functions holds the user's functions.
 func sweepOnce(arguments []string, functions any, sweep func(*sweepResult)) *sweepResult {
 	result := new(sweepResult)
 	cellhooks.Once(fmt.Sprintf("%q", arguments), result, func() {
@@ -53,8 +54,8 @@ func (t Table) requireSameFunctions() {
 // stopped is true if a sweep of this cell was interrupted.
 var stopped atomic.Bool
 
-// checkWhole keeps a part of a sweep from replacing the files of a whole one. interrupted is true if the rows come
-// from an interrupted sweep, perhaps of an earlier cell.
+// checkWhole fails after an interrupted sweep, so that partial results do not overwrite complete ones. interrupted is
+// true if the rows come from such a sweep, perhaps of an earlier cell.
 func checkWhole(interrupted bool) {
 	if interrupted || stopped.Load() {
 		fail("nothing is saved, since a sweep was interrupted")

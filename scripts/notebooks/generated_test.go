@@ -39,8 +39,9 @@ var templates = []string{
 	"for j := range 3 { if j == 1 { $f = func() int { j += 2; return j } } }",
 	"$a = $s", "$a = struct{ s []int }{$s}", "if s, ok := $a.([]int); ok { s[0]++ }",
 	"select { case $c <- #: default: }", "select { case $i = <-$c: default: }", "fmt.Fprint(&$b, #)",
+	"@f := $n.bump",
 	// These values cannot be stored, so they are rebuilt.
-	"@f := $n.bump", "@f := cycle($s)", "@f := sync.OnceValue(counter($i))",
+	"@f := struct{ *node }{$n}.bump", "@f := cycle($s)", "@f := sync.OnceValue(counter($i))",
 }
 
 const kinds = 10

@@ -75,6 +75,45 @@ func TestRebuildingRepeatsNoEffect(t *testing.T) {
 	}...)
 }
 
+func TestValuesWithHiddenState(t *testing.T) {
+	t.Parallel()
+	startSession(t).run([]cellCase{
+		{code: valueHelpers + `
+			var (
+				size = flag.Int("size", 1, "")
+				first = tick()
+			)
+			type config struct{ n int }
+			func (c *config) get() int { return c.n }
+			func keyed(n int) any { return map[string]time.Duration{key: v.(time.Duration) * time.Duration(n)} }
+			func splitter[T any](p *T) bufio.SplitFunc {
+				return func([]byte, bool) (int, []byte, error) { return 0, fmt.Append(nil, *p), nil }
+			}
+			key, n, v := "a", 1, any(time.Second)
+			c := config{1}
+			get := c.get
+			held := hold((&config{5}).get())
+			once := sync.OnceFunc(func() { tick() })
+			s := bufio.NewScanner(strings.NewReader("text"))
+			s.Split(splitter(new(0)))`},
+		{code: "s.Split(splitter(&c))\nonce()"},
+		{code: "c.n = 2"},
+		{code: "s.Scan()\nfmt.Println(get(), s.Text(), keyed(7), ticks())", shows: "2 {2} map[a:7s] 2\n"},
+		{code: "once()", fails: true, shows: "would repeat os.MkdirTemp"},
+		{code: "func (c *config) get() int { return 0 }\nheld()", shows: "config.get has been edited"},
+	}...)
+}
+
+func TestAGoroutineThatOutlivesItsCell(t *testing.T) {
+	t.Parallel()
+	startSession(t).run([]cellCase{
+		{code: "out := []int{0}\nstart := make(chan bool)\ngo func() { <-start; out[0] = 1; start <- true }()",
+			shows: "A goroutine is still running"},
+		{code: "out", shows: "have been started again"},
+		{code: "start <- true\n<-start\nfmt.Println(out)", shows: "[1]"},
+	}...)
+}
+
 func TestACellThatEndsEarly(t *testing.T) {
 	t.Parallel()
 	const undone = "all variables have the values from before it"

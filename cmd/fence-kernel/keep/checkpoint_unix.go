@@ -80,6 +80,8 @@ func checkpoint(changed []*variable, mode codec.Mode) {
 	current = step{}
 	hasEffect.Store(false)
 	hasVariation.Store(false)
+	hasEffectInFunc.Store(false)
+	hasUnregistered.Store(false)
 }
 
 // groupsOf partitions variables, so that no two groups share memory.
@@ -98,7 +100,7 @@ func groupsOf(all []*scanned, mode codec.Mode) map[int][]*scanned {
 	codec.FindSharing(graphs, join)
 	for i, holder := range all {
 		for j, v := range all {
-			if holder.Opaque && holder.mayHold(v, mode) {
+			if holder.Obstacle != "" && holder.mayHold(v, mode) {
 				join(i, j)
 			}
 		}
@@ -110,12 +112,12 @@ func groupsOf(all []*scanned, mode codec.Mode) map[int][]*scanned {
 	return groups
 }
 
-// mayHold reports whether an opaque value, such as a library's closure, may refer to the memory of v.
+// mayHold reports whether a value with an obstacle, such as a library's closure, may refer to the memory of v.
 func (holder *scanned) mayHold(v *scanned, mode codec.Mode) bool {
 	switch {
 	case holder.recipe != nil && holder.recipe == v.recipe && !holder.defined && !v.defined:
 		return true
-	case !holder.used || !v.used:
+	case !holder.used || !v.used && !v.escaped || !holder.Opaque && !hasUnregistered.Load():
 		return false
 	case v.escaped || v.Opaque:
 		return true
@@ -180,10 +182,14 @@ func assignRecipe(group []*scanned, mode codec.Mode) {
 	for _, v := range group {
 		old, digest := index().Entries[v.id], registry().Digest(v.value)
 		isNew := v.defined || v.used && !v.read || v.recipe == nil && old.Effect == ""
-		differs[v] = isNew || digest != v.digest && !isOutput
+		differs[v] = isNew || (digest != v.digest || v.Identity != v.identity) && !isOutput
+		v.entry.Cell = old.Cell
+		if differs[v] {
+			v.entry.Cell = index().Cell
+		}
 		isChanged = isChanged || differs[v] || v.Opaque && v.used && !isOutput
 		isOpaque = isOpaque || v.Opaque
-		v.digest = digest
+		v.digest, v.identity = digest, v.Identity
 		v.entry.Recipe, v.entry.Digest, v.entry.Effect, v.entry.Doubt = v.recipe, old.Digest, old.Effect, old.Doubt
 	}
 	if !isChanged {
@@ -201,11 +207,16 @@ func assignRecipe(group []*scanned, mode codec.Mode) {
 		dropRecipe(group, differs, effect)
 		return
 	}
-	if isOpaque && current.varies != "" {
+	isHidden := isOpaque || hasUnregistered.Load()
+	if isHidden && current.varies != "" {
 		doubt = "it depends on " + current.varies
 	}
 	recipe := current.recipe(inputs)
+	if isHidden {
+		recipe.Versions = program.Versions
+	}
 	recipe.Unfinished = mode.Unfinished && isOpaque
+	recipe.Varies = current.varies
 	for _, v := range group {
 		v.entry.Recipe, v.entry.Digest, v.entry.Effect, v.entry.Doubt = recipe, v.digest, "", doubt
 	}
@@ -218,10 +229,10 @@ func dropRecipe(group []*scanned, differs map[*scanned]bool, effect string) {
 		switch {
 		case v.Obstacle == "":
 			v.entry = store.Entry{File: v.entry.File}
-		case differs[v]:
+		case differs[v], v.Opaque && v.used && hasEffectInFunc.Load(): // a rebuilt sync.OnceFunc would run again
 			v.entry.Recipe, v.entry.Effect = nil, effect
 		default:
-			v.entry.Doubt = cmp.Or(v.entry.Doubt, "it lacks any changes made along with "+effect)
+			v.entry.Doubt = cmp.Or(v.entry.Doubt, "it may have been changed by "+effect+", which was not repeated")
 		}
 	}
 }

@@ -29,6 +29,14 @@ func Named[F any](name string, f F) F {
 	return f
 }
 
+// Unregistered returns f, a closure of the notebook that cannot be probed.
+func Unregistered[F any](f F) F {
+	if !hasUnregistered.Load() {
+		hasUnregistered.Store(true)
+	}
+	return f
+}
+
 func noteFunc(name string, f any) {
 	code := reflect.ValueOf(f).Pointer()
 	if _, ok := funcNames.Load(code); !ok {
@@ -38,7 +46,7 @@ func noteFunc(name string, f any) {
 
 // A Site belongs to one function of the notebook.
 type Site struct {
-	Names []string      // the keys in [Program.Versions] of the function and of the constants in it
+	Names []string      // of the function, and of the top-level constants and variables in it
 	epoch atomic.Uint32 // the value of watchEpoch when the names were last recorded
 }
 
@@ -59,6 +67,9 @@ func (s *Site) enter() bool {
 	defer mu.Unlock()
 	for _, name := range s.Names {
 		noteUse(name)
+		if replay != nil && replay.versions != nil && replay.versions[name] != program.Versions[name] {
+			edited = name
+		}
 	}
 	s.epoch.Store(watchEpoch.Load())
 	return false

@@ -13,20 +13,24 @@ import (
 	"slices"
 	"strings"
 
+	"fence/cmd/fence-kernel/internal/codec"
 	"fence/cmd/fence-kernel/internal/store"
 	"fence/internal/notebook/cellhooks"
 )
 
 // replayState is a recipe that is running. Its statements see its values in place of the notebook's.
 type replayState struct {
-	values  map[string]reflect.Value // by ID
-	results []store.Result           // those that have not been used yet
-	done    chan error
+	values   map[string]reflect.Value // by ID
+	results  []store.Result           // those that have not been used yet
+	versions map[string]uint64
+	inputs   map[string]store.Entry
+	done     chan error
 }
 
 var (
 	replay         *replayState
 	rebuildStarted bool
+	edited         string // a declaration that a recipe has used, and that has changed since its first run
 )
 
 // mutedFile receives what recipes print.
@@ -67,11 +71,14 @@ func setReplay(state *replayState) {
 	mu.Lock()
 	defer mu.Unlock()
 	replay = state
+	watchEpoch.Add(1)
 	resetCaches()
 }
 
 // adopt gives the variables of a recipe their rebuilt values, or the error.
 func adopt(recipe *store.Recipe, values map[string]reflect.Value, err error) {
+	resume, _ := pause(endPatience)
+	defer resume()
 	mu.Lock()
 	defer mu.Unlock()
 	for id, v := range variables {
@@ -84,14 +91,20 @@ func adopt(recipe *store.Recipe, values map[string]reflect.Value, err error) {
 			continue
 		}
 		v.value, v.recipe, v.digest = values[id], recipe, entry.Digest
+		v.identity = registry().Scan(v.value, codec.Mode{Unfinished: true}).Identity
+		if edited != "" {
+			entry.Doubt = edited + " has been edited"
+		}
 		if recipe.Unfinished {
 			v.usage = usage{used: true, read: true, escaped: true}
-			v.warning = fmt.Sprintf("%s was rebuilt by starting the goroutines of %s again.", v.name, recipe.Place)
+			v.warning = "The goroutines that an earlier cell left running have been started again."
 		} else if entry.Doubt != "" && entry.Obstacle != "" {
 			v.warning = fmt.Sprintf("%s cannot be stored, so it was rebuilt from %s. Its value may differ, because %s.",
 				v.name, recipe.Place, entry.Doubt)
 		}
 	}
+	edited = ""
+	hasUnregistered.Store(false)
 }
 
 // rebuild runs a recipe, and returns the values of those entries that have it.
@@ -100,7 +113,8 @@ func rebuild(recipe *store.Recipe, entries map[string]store.Entry) (map[string]r
 	if err != nil {
 		return nil, err
 	}
-	state := &replayState{values: inputs, results: slices.Clone(recipe.Results), done: make(chan error, 1)}
+	state := &replayState{values: inputs, results: slices.Clone(recipe.Results), versions: recipe.Versions,
+		inputs: recipe.Inputs, done: make(chan error, 1)}
 	setReplay(state)
 	_ = os.Chdir(recipe.Dir) // if it is gone, only statements that read files fail
 	go state.run(recipe.Statements)
@@ -118,7 +132,8 @@ func rebuild(recipe *store.Recipe, entries map[string]store.Entry) (map[string]r
 		}
 		values[id] = state.values[id]
 		if !values[id].IsValid() || !recipe.Unfinished && registry().Digest(values[id]) != entry.Digest {
-			return nil, errors.New("the result differs, perhaps because of chance, the time, a file or an edited func")
+			cause := cmp.Or(recipe.Varies, "an edited func or the order of a map")
+			return nil, errors.New("the result differs, probably because of " + cause)
 		}
 	}
 	return values, nil

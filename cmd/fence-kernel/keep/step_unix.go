@@ -44,8 +44,10 @@ type result struct {
 
 var (
 	current step
-	// These spare a loop the lock, once current has its effect or its source of variation.
+	// These let Effect and Varies skip mu after their first call in a step.
 	hasEffect, hasVariation atomic.Bool
+	// These record that the step has called EffectInFunc and Unregistered.
+	hasEffectInFunc, hasUnregistered atomic.Bool
 
 	started, finished atomic.Bool
 	storing           sync.Mutex // held for a checkpoint, and taken before mu
@@ -120,6 +122,14 @@ func Effect(name string) {
 	hasEffect.Store(true)
 }
 
+// EffectInFunc is like Effect, inside a function. A library's closure or a goroutine may have called that function.
+func EffectInFunc(name string) {
+	Effect(name)
+	if !hasEffectInFunc.Load() {
+		hasEffectInFunc.Store(true)
+	}
+}
+
 func (s *step) addEffect(name string) {
 	if n := len(s.statements); n > 0 {
 		name += " (" + placeOf(s.statements[n-1]) + ")"
@@ -169,8 +179,8 @@ func finish(early bool) bool {
 		all = withoutBusy(all)
 	}
 	checkpoint(all, codec.Mode{Final: true, Unfinished: others != othersDone, Unlock: early || others != othersDone})
-	if leavesWork && !slices.ContainsFunc(all, func(v *variable) bool { return hasRecipe(v) && v.recipe.Unfinished }) {
-		Warn("A goroutine is still running. It ends with this cell, so later cells see only what it has done so far.")
+	if leavesWork {
+		Warn("A goroutine is still running, and ends with this cell. To get all its results, wait for it here.")
 	}
 	if storeErr == nil {
 		storeErr = index().Write(filepath.Join(folder, store.ResultFile))
@@ -181,7 +191,7 @@ func finish(early bool) bool {
 	return storeErr == nil
 }
 
-// withoutBusy leaves out the variables that a running library call may have changed by half, as a sort does.
+// withoutBusy leaves out the variables that a running library call may have left partly modified, as a sort does.
 func withoutBusy(all []*variable) []*variable {
 	busy := related(func(v *variable) bool {
 		return v.recent && !v.defined && (v.escaped || !isScalar(v.typ))

@@ -28,12 +28,13 @@ type variable struct {
 	columns  func() []string
 
 	// mu guards the rest.
-	value   reflect.Value // a pointer, once the variable is loaded or defined
-	scratch reflect.Value // the target of an assignment, if there is no value
-	err     error         // why it cannot be loaded
-	digest  uint64        // at the last checkpoint, if it has a recipe
-	recipe  *store.Recipe // the one that its value in this program follows from
-	warning string        // for its first use
+	value    reflect.Value // a pointer, once the variable is loaded or defined
+	scratch  reflect.Value // the target of an assignment, if there is no value
+	err      error         // why it cannot be loaded
+	digest   uint64        // at the last checkpoint, if it has a recipe
+	identity uintptr       // likewise; see codec.Graph
+	recipe   *store.Recipe // rebuilds the current value
+	warning  string        // for its first use
 	usage
 }
 
@@ -48,6 +49,9 @@ type usage struct {
 
 // variables holds the declared variables by ID.
 var variables = map[string]*variable{}
+
+// warned holds the warnings of variables that the cell has printed.
+var warned = map[string]bool{}
 
 // Declare returns the variable with an ID. The last argument only gives its type, which may have no exported name.
 func Declare[T any](id, name string, typed *T) Var[T] { return Var[T]{declare(id, name, typed)} }
@@ -164,9 +168,9 @@ func (v *variable) resolve(reads bool) (reflect.Value, error) {
 			return pointer, nil
 		}
 		v.read = v.read || !v.defined
-		if v.warning != "" {
+		if v.warning != "" && !warned[v.warning] {
 			Warn(v.warning)
-			v.warning = ""
+			warned[v.warning] = true
 		}
 		noteUse(v.id)
 	}
@@ -247,11 +251,12 @@ func (v *variable) refusal(entry store.Entry) error {
 	}
 	switch {
 	case entry.Effect != "":
-		text += fmt.Sprintf("rebuilding it would repeat %s.\nCreate %s in the cell that uses it, "+
-			"or copy the data that you need into another variable in its own cell.", entry.Effect, v.name)
+		text += fmt.Sprintf("rebuilding it would repeat %s.\nCreate %s in the cell that uses it, or move that side "+
+			"effect to another statement (a loop is one statement). If you need only part of %[2]s, "+
+			"copy that part to another variable in the cell that creates it.", entry.Effect, v.name)
 	case entry.Obstacle != "":
 		text += fmt.Sprintf("rebuilding it from %s failed: %v.\nRun that cell again, or create %s in the cell "+
-			"that uses it.", entry.Recipe.Place, cmp.Or(v.err, errors.New("it is needed too early")), v.name)
+			"that uses it.", entry.Recipe.Place, cmp.Or(v.err, errors.New("it was used before it could be rebuilt")), v.name)
 	case v.err != nil:
 		text += fmt.Sprintf(": %v.\nRun the cell that defines %s again.", v.err, v.name)
 	default:

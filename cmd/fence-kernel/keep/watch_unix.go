@@ -12,7 +12,7 @@ import (
 )
 
 var (
-	// watchEpoch counts the calls of watch. Each makes every function report its next call.
+	// Each increment of watchEpoch makes every function report its next call.
 	watchEpoch atomic.Uint32
 	// watches holds the names that each running call of watch has collected.
 	watches = map[uint32]cellhooks.Versions{}
@@ -44,7 +44,8 @@ func watch(functions any, run func()) cellhooks.Versions {
 		delete(watches, epoch)
 		for name := range versions {
 			// Goroutines that run sweeps side by side also use variables, for example to collect the tables.
-			if v := variables[name]; v != nil && others != othersDone && !isScalar(v.typ) {
+			v := variables[name]
+			if v != nil && others != othersDone && v.typ.Kind() != reflect.Func && !registry().IsPlain(v.typ) {
 				delete(versions, name)
 				continue
 			}
@@ -80,7 +81,20 @@ func versionOf(name string, functions any) (version uint64, ok bool) {
 		if err != nil {
 			return 0, false
 		}
-		return registry().Digest(pointer), true
+		version = registry().Digest(pointer)
+		entry := index().Entries[name]
+		if replay != nil {
+			entry = replay.inputs[name]
+		}
+		if entry.Obstacle != "" { // the closures of libraries all have the same digest
+			version += uint64(entry.Cell)
+		}
+		return version, true
+	}
+	for _, s := range program.Settings {
+		if s.Name == name {
+			return registry().Digest(s.target()), true
+		}
 	}
 	version, ok = program.Versions[name]
 	return version, ok

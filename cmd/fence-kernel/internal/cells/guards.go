@@ -14,7 +14,7 @@ func effectCall(name string) string { return fmt.Sprintf("%s.Effect(%q);", keepN
 
 // guards returns the statements that precede one in a list. They report its side effect, and mention the generated code
 // for the variables of libraries that it uses, so that the program registers these. Nested lists have their own guards.
-func (in *instrumenter) guards(statement ast.Stmt) string {
+func (in *instrumenter) guards(statement ast.Stmt, s scope) string {
 	var effect, variation string
 	var mentions []string
 	assigns := func(target ast.Expr) {
@@ -58,7 +58,9 @@ func (in *instrumenter) guards(statement ast.Stmt) string {
 			text.WriteString("_ = " + name + ";")
 		}
 	}
-	if effect != "" {
+	if effect != "" && s.inFunc {
+		fmt.Fprintf(&text, "%s.EffectInFunc(%q);", keepName, effect)
+	} else if effect != "" {
 		text.WriteString(effectCall(effect))
 	} else if variation != "" {
 		fmt.Fprintf(&text, "%s.Varies(%q);", keepName, variation)
@@ -97,7 +99,8 @@ func (in *instrumenter) effectOf(object types.Object) string {
 	case *types.Func:
 		// Files that the user has added have no guards, and any library's type may implement an interface.
 		receiver := o.Signature().Recv()
-		if !encloses(in.file, o.Pos()) || receiver != nil && types.IsInterface(receiver.Type()) && isWriter(o) {
+		isAbstract := receiver != nil && types.IsInterface(receiver.Type())
+		if !encloses(in.file, o.Pos()) || isAbstract && (isWriter(o) || databaseMethod.MatchString(o.Name())) {
 			return nameOf(o)
 		}
 	case *types.TypeName:

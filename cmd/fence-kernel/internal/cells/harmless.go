@@ -3,6 +3,7 @@ package cells
 import (
 	"go/types"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -53,6 +54,9 @@ var pureNames = map[string][]string{
 	"reflect":       strings.Fields(`DeepEqual TypeOf TypeFor Kind Name String`),
 	"runtime":       strings.Fields(`NumCPU Gosched Version`),
 }
+
+// databaseMethod matches the methods through which an interface of the notebook could use the result of sql.Open.
+var databaseMethod = regexp.MustCompile(`^(Exec|Query|QueryRow|Prepare|Begin|BeginTx|Conn|Driver)(Context)?$`)
 
 // inMemoryPackages have a Save or a Truncate that touches no file. A simulated process saves to a simulated disk.
 var inMemoryPackages = []string{"time", "bytes", module + "/fencekit/sim", module + "/fencekit/txn/commit"}

@@ -26,6 +26,7 @@ type resolver struct {
 	ids      map[types.Object]string // of the variables that main declares
 	fallback map[string]string       // overrides state.Names in declarations
 	packages map[string]bool         // the names that have been resolved to packages
+	standIns []string                // the variables that the draft declares at the top level, under their own names
 
 	plain  *program
 	own    []*statement
@@ -34,27 +35,74 @@ type resolver struct {
 }
 
 func (p *Plan) resolve(draft string, env Environment, fresh bool) (*resolver, error) {
-	checked, err := check(draft, env, fresh)
+	r, err := p.newResolver(draft, env, fresh, nil)
 	if err != nil {
 		return nil, err
 	}
-	r := &resolver{program: checked, plan: p, state: p.State.clone(), ids: map[types.Object]string{},
-		packages: map[string]bool{}}
-	if len(p.Own) > 0 {
-		r.findStatements()
+	// The type checker skips parts of an expression with an undefined name, so declare those of variables.
+	if names, declarations := r.missingVariables(); names != nil {
+		_, rest, _ := strings.Cut(draft, "\n")
+		if r, err = p.newResolver(asFile(rest+declarations), env, false, names); err != nil {
+			return nil, err
+		}
 	}
 	r.state.Setup = slices.DeleteFunc(r.pkg.Scope().Names(), func(name string) bool {
 		_, isVariable := r.pkg.Scope().Lookup(name).(*types.Var)
-		return !isVariable || isGenerated(name)
+		return !isVariable || isGenerated(name) || slices.Contains(r.standIns, name)
 	})
 	if err := r.writePlain(env, nil); err != nil || len(r.plain.errors) == 0 {
 		return r, err
 	}
 	// If a variable has got a type with which a function does not compile, the functions keep the old variable.
-	if err := r.writePlain(env, p.State.InFuncs); err != nil || len(r.plain.errors) == 0 {
+	errorsWithNew := len(r.plain.errors)
+	if err := r.writePlain(env, p.State.InFuncs); err != nil || len(r.plain.errors) < errorsWithNew {
 		return r, err
 	}
 	return r, r.writePlain(env, nil)
+}
+
+func (p *Plan) newResolver(draft string, env Environment, fresh bool, standIns []string) (*resolver, error) {
+	checked, err := check(draft, env, fresh)
+	if err != nil {
+		return nil, err
+	}
+	r := &resolver{program: checked, plan: p, state: p.State.clone(), ids: map[types.Object]string{},
+		packages: map[string]bool{}, standIns: standIns}
+	if len(p.Own) > 0 {
+		r.findStatements()
+	}
+	return r, nil
+}
+
+// missingVariables returns the variables whose names are undefined in the draft, and declarations for them.
+func (r *resolver) missingVariables() (names []string, declarations string) {
+	for node := range ast.Preorder(r.file) {
+		name, ok := node.(*ast.Ident)
+		if !ok || r.info.Defs[name] != nil || r.objectOf(name) != nil || slices.Contains(names, name.Name) {
+			continue
+		}
+		if id := cmp.Or(r.state.Names[name.Name], r.state.InFuncs[name.Name]); id != "" {
+			names = append(names, name.Name)
+			// The second name marks the declaration as generated.
+			declarations += fmt.Sprintf("var %s, %s_%[1]s = %[3]s, 0\n", name.Name, codePrefix, id)
+			if r.pkg.Scope().Lookup(id) == nil {
+				declarations += r.state.plainDeclarations(id)
+			}
+		}
+	}
+	return names, declarations
+}
+
+// objectOf returns what a name refers to, even if the type checker has skipped it. It returns nil for a stand-in.
+func (r *resolver) objectOf(name *ast.Ident) types.Object {
+	object := r.info.Uses[name]
+	if scope := r.pkg.Scope().Innermost(name.Pos()); object == nil && scope != nil {
+		_, object = scope.LookupParent(name.Name, name.Pos())
+	}
+	if object != nil && object.Parent() == r.pkg.Scope() && slices.Contains(r.standIns, name.Name) {
+		return nil
+	}
+	return object
 }
 
 // findStatements reads the main function of [Plan.draft], and adds the variables that it defines to the state.
@@ -91,7 +139,7 @@ func (r *resolver) findStatements() {
 
 func (r *resolver) define(object types.Object, s *statement) {
 	name := object.Name()
-	if _, isSetup := r.pkg.Scope().Lookup(name).(*types.Var); isSetup {
+	if _, isSetup := r.pkg.Scope().Lookup(name).(*types.Var); isSetup && !slices.Contains(r.standIns, name) {
 		s.warnings = append(s.warnings, fmt.Sprintf("Funcs still use the top-level %s, which is initialized "+
 			"before every cell. To change that one, write %[1]s = ….", name))
 	}
@@ -222,7 +270,7 @@ func (r *resolver) otherFiles(env Environment, format string) map[string]string 
 	for name, file := range r.others {
 		var edits []edit
 		ast.PreorderStack(file, nil, func(node ast.Node, stack []ast.Node) bool {
-			if id, ok := node.(*ast.Ident); ok && r.info.Uses[id] == nil {
+			if id, ok := node.(*ast.Ident); ok && r.objectOf(id) == nil {
 				if text := r.rename(id, stack[len(stack)-1], true); text != "" {
 					edits = append(edits, edit{spanOf(file, id), fmt.Sprintf(format, text)})
 				}
@@ -251,13 +299,16 @@ func (r *resolver) render(root ast.Node, inDeclaration bool) string {
 
 // rename returns the new name of an identifier, or "" if it keeps its own.
 func (r *resolver) rename(name *ast.Ident, parent ast.Node, inDeclaration bool) string {
-	object := r.info.Uses[name]
+	object := r.objectOf(name)
 	selector, _ := parent.(*ast.SelectorExpr)
 	assignment, _ := parent.(*ast.AssignStmt)
 	_, defines := r.info.Defs[name]
-	if defines && object == nil || selector != nil && selector.Sel == name ||
+	if defines && r.info.Uses[name] == nil || selector != nil && selector.Sel == name ||
 		assignment != nil && slices.Contains(definedBy(assignment), name) {
 		return ""
+	}
+	if pair, ok := parent.(*ast.KeyValueExpr); ok && pair.Key == name && r.info.Uses[name] == nil && object != nil {
+		return "" // a misspelt field
 	}
 	id := cmp.Or(r.fallback[name.Name], r.state.Names[name.Name])
 	if inDeclaration && id != "" && r.meansVariable(name, parent, id) {
@@ -277,7 +328,7 @@ func (r *resolver) rename(name *ast.Ident, parent ast.Node, inDeclaration bool) 
 // meansVariable reports whether a name in a declaration means the variable with that name. A variable such as max or
 // lease must not break the functions that use the built-in function or the package.
 func (r *resolver) meansVariable(name *ast.Ident, parent ast.Node, id string) bool {
-	switch object := r.info.Uses[name].(type) {
+	switch object := r.objectOf(name).(type) {
 	case nil:
 		return true
 	case *types.Builtin:

@@ -16,6 +16,8 @@ type scope struct {
 	// pinned is true in the copy of a statement, which must keep calling today's functions after they are edited. It is
 	// false inside closures, which see later definitions.
 	pinned bool
+	// inFunc is true inside any function of the notebook.
+	inFunc bool
 }
 
 // rewrite returns the instrumented text of a node. It adds no line breaks, so stacks keep their line numbers.
@@ -31,6 +33,9 @@ func (in *instrumenter) rewrite(node ast.Node, s scope) string {
 	case *ast.Ident:
 		return in.funcValue(n, n, in.identifier(n, s))
 	case *ast.SelectorExpr:
+		if selection := in.info.Selections[n]; selection != nil && selection.Kind() == types.MethodVal {
+			return in.methodValue(n, selection, s)
+		}
 		return in.funcValue(n, n.Sel, in.operand(n, s))
 	case *ast.UnaryExpr:
 		if id := in.variableOf(n.X); id != "" && n.Op == token.AND {
@@ -167,7 +172,7 @@ func (in *instrumenter) identifier(name *ast.Ident, s scope) string {
 
 // statement rewrites an element of a statement list.
 func (in *instrumenter) statement(node ast.Stmt, s scope) string {
-	text := in.guards(node) + in.assignment(node, s)
+	text := in.guards(node, s) + in.assignment(node, s)
 	for _, call := range in.completions(node) {
 		text += ";" + call
 	}
@@ -207,21 +212,34 @@ func (in *instrumenter) completions(node ast.Stmt) (calls []string) {
 
 // literal returns a function literal whose body starts with prologue.
 func (in *instrumenter) literal(f *ast.FuncLit, s scope, prologue string) string {
+	s.inFunc = true
 	return in.rewrite(f.Type, s) + in.between(f.Type.End(), f.Body.Pos()) + "{" + prologue + in.rewrite(f.Body, s)[1:]
 }
 
 // functionBody returns the body of a declared function. Its calls count as uses of the given names.
 func (in *instrumenter) functionBody(body *ast.BlockStmt, s scope, names ...string) string {
-	return "{" + in.site(body, names...) + ".Enter();" + in.rewrite(body, s)[1:]
+	s.inFunc = true
+	if !s.pinned {
+		names = append(names, in.globalsIn(body)...)
+	}
+	return "{" + in.site(names) + ".Enter();" + in.rewrite(body, s)[1:]
 }
 
-// site returns a keep.Site for the given names, and for the notebook's constants in a function.
-func (in *instrumenter) site(body *ast.BlockStmt, names ...string) string {
+// globalsIn returns the notebook's top-level constants and the variables of the setup that a function uses.
+func (in *instrumenter) globalsIn(body *ast.BlockStmt) (names []string) {
 	for node := range ast.Preorder(body) {
 		id, _ := node.(*ast.Ident)
-		if constant, ok := in.info.Uses[id].(*types.Const); ok && constant.Parent() == in.pkg.Scope() {
-			names = append(names, id.Name)
+		switch object := in.info.Uses[id].(type) {
+		case *types.Const, *types.Var:
+			if object.Parent() == in.pkg.Scope() && !isGenerated(id.Name) {
+				names = append(names, id.Name)
+			}
 		}
 	}
+	return names
+}
+
+// site returns the name of a keep.Site.
+func (in *instrumenter) site(names []string) string {
 	return in.state.addCode(Code{Text: fmt.Sprintf("var $ = %s.Site{Names: %#v}", keepName, distinct(names))})
 }

@@ -9,6 +9,6 @@
 //
 // A struct field with the tag `notebook:"optional"` is one that its value can do without; see [Mode].
 //
-// Beyond what package reflect documents, the codec assumes only that a map, a channel and an atomic.Pointer are each
-// one pointer, and that all slices have the same header.
+// Beyond what package reflect documents, the codec assumes only that a map, a channel, a func and an atomic.Pointer
+// are each one pointer, and that all slices have the same header.
 package codec

@@ -26,6 +26,8 @@ type Graph struct {
 	Obstacle string
 	// Opaque is true if such a part may have state that [Registry.Digest] cannot see, or may refer to other memory.
 	Opaque bool
+	// Identity changes if such a part is replaced by another. It is valid only within this process.
+	Identity uintptr
 
 	root   reflect.Value
 	blocks []block
@@ -99,6 +101,9 @@ func (s *scanner) add(b block, in within) {
 	s.seen[key] = b.n
 	b.n -= max(0, known-1) // one shared element joins it to the known part
 	b.within = in
+	if b.shape.kind == kindHandle {
+		s.Identity += b.start()
+	}
 	s.blocks = append(s.blocks, b)
 }
 
@@ -159,7 +164,7 @@ func (s *scanner) value(p unsafe.Pointer, t *shape, in within) {
 			}
 		}
 	case reflect.Func:
-		s.function(t.at(p), in)
+		s.function(p, t, in)
 	case reflect.Slice:
 		data, _, capacity := sliceAt(p)
 		s.add(arrayBlock(data, t.elem, capacity), in)
@@ -170,13 +175,15 @@ func (s *scanner) value(p unsafe.Pointer, t *shape, in within) {
 	}
 }
 
-func (s *scanner) function(f reflect.Value, in within) {
+func (s *scanner) function(p unsafe.Pointer, t *shape, in within) {
+	f := t.at(p)
 	if f.IsNil() {
 		return
 	}
 	name, captures := s.Describe(f)
 	if name == "" {
-		s.obstruct("a func made by a library, a method or generic code", !in.stateless)
+		s.Identity += *(*uintptr)(p)
+		s.obstruct("a func from a library or from generic code", !in.stateless)
 	}
 	for _, capture := range captures {
 		p, t := s.copyOf(reflect.ValueOf(capture))

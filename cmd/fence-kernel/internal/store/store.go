@@ -54,6 +54,7 @@ type Entry struct {
 	Effect string
 	// Doubt says why the rebuilt value may be wrong although it has the right Digest.
 	Doubt   string
+	Cell    int      // the last one that has visibly changed a value with an Obstacle
 	Columns []string // of a table, for completion
 }
 
@@ -71,8 +72,10 @@ type Recipe struct {
 	Statements []string // the names of their generated functions
 	Inputs     map[string]Entry
 	Results    []Result
-	Dir        string // the working directory
-	Unfinished bool   // the statements leave goroutines running
+	Dir        string            // the working directory
+	Versions   map[string]uint64 // of the notebook's declarations, if no digest can show the effect of an edit
+	Unfinished bool              // the statements leave goroutines running
+	Varies     string            // a call whose result may differ when it is repeated
 }
 
 // Result is the result of a sweep, which a recipe loads instead of running the sweep again.
