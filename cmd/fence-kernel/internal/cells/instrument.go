@@ -113,6 +113,7 @@ func (in *instrumenter) setupSettings() (names string) {
 func (in *instrumenter) cell(r *resolver) string {
 	var text strings.Builder
 	list, line, onlyReleases := in.main().Body.List, 1, true
+	var deferred []string // the variables that deferred calls may change
 	for i := 0; i < len(list); i += 2 {
 		node, isOutput := list[i], false
 		if i/2 < len(r.own) {
@@ -136,9 +137,13 @@ func (in *instrumenter) cell(r *resolver) string {
 		}
 		text.WriteString(in.directiveAt(node.Pos()) + in.statement(node, scope{}) + ";" + generated + binds + "\n")
 		onlyReleases = onlyReleases && !defersWork(node)
+		if contains[*ast.DeferStmt](node) {
+			deferred = append(deferred, mentions...)
+		}
 	}
 	// Deferred calls belong to this last statement. A rebuilt value is still open after defer f.Close().
-	fmt.Fprintf(&text, "%s.Begin(%[1]s.Statement{Line: %d, Output: %t})\n", keepName, line, onlyReleases)
+	fmt.Fprintf(&text, "%s.Begin(%[1]s.Statement{Line: %d, Mentions: %#v, Output: %t})\n",
+		keepName, line, deferred, onlyReleases)
 	if !onlyReleases {
 		text.WriteString(effectCall("a deferred call"))
 	}
