@@ -99,7 +99,7 @@ func (v Var[T]) Columns(list func(T) []string) {
 // Retire marks a variable that only functions still use, because its name was removed or got another type.
 func (v *variable) Retire() {
 	v.warning = fmt.Sprintf("A func of an earlier cell uses the old %s, which has since been removed, "+
-		"or defined with another type. Run the cell of that func again.", v.name)
+		"or defined with another type. Edit that func to fit, and run its cell again.", v.name)
 }
 
 // Assigned completes an assignment. It returns true, so that it can be part of a condition.
@@ -251,9 +251,9 @@ func (v *variable) refusal(entry store.Entry) error {
 	}
 	switch {
 	case entry.Effect != "":
-		text += fmt.Sprintf("rebuilding it would repeat %s.\nCreate %s in the cell that uses it, or move that side "+
-			"effect to another statement (a loop is one statement). If you need only part of %[2]s, "+
-			"copy that part to another variable in the cell that creates it.", entry.Effect, v.name)
+		text += fmt.Sprintf("rebuilding it would repeat %s.\nCreate, use and close %s in one cell, and copy any data "+
+			"that you need later to another variable. If that side effect only shares a loop with %[2]s, "+
+			"split the loop.", entry.Effect, v.name)
 	case entry.Obstacle != "":
 		text += fmt.Sprintf("rebuilding it from %s failed: %v.\nRun that cell again, or create %s in the cell "+
 			"that uses it.", entry.Recipe.Place, cmp.Or(v.err, errors.New("it was used before it could be rebuilt")), v.name)
