@@ -3,6 +3,7 @@
 package rowinfo
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,6 +57,26 @@ const NoneSeen = "none seen"
 // CountsEvents reports whether a 0 in a column, with a lower limit of 0, means only that the trials saw no event.
 func CountsEvents(c frame.Column) bool {
 	return c.Role().Level > 0 && c.Role().Kind != frame.RoleDifference
+}
+
+// SawNoEvent reports whether an estimate in a column is 0 only because the trials saw no event. Either limit may be
+// NaN. An upper limit of 0 means that the value is exact.
+func SawNoEvent(c frame.Column, value, low, high float64) bool {
+	return CountsEvents(c) && value == 0 && !(low < 0) && high != 0
+}
+
+// Decimals returns the number of decimals that an interval supports: up to the first digit of its half-width, or the
+// second if the first is before the point. The result is negative for a wide interval, and 0 for an unknown one.
+func Decimals(low, high float64) int {
+	half := (high - low) / 2
+	if !(half > 0) || math.IsInf(half, 0) {
+		return 0
+	}
+	decimals := -int(math.Floor(math.Log10(half) + 1e-12))
+	if half >= 1 {
+		decimals++
+	}
+	return decimals
 }
 
 // OriginalPosture is the column that tells a chart the original names of relabelled postures.

@@ -192,19 +192,34 @@ func isTyped(values []float64) bool {
 }
 
 // plainFormat returns the format for a column without intervals. Parameters and typed numbers are exact. Others get
-// three significant digits, or up to six if the values are close together.
+// three significant digits, or up to six if the values are close together. Results of similar size all get the same
+// number of decimals.
 func plainFormat(values []float64, isParameter bool) func(float64) string {
-	if isParameter || isTyped(values) {
+	finite := sliceutil.Where(values, isFinite)
+	sizes := sliceutil.Where(sliceutil.Map(finite, math.Abs), func(x float64) bool { return x > 0 })
+	if isParameter || len(sizes) == 0 {
 		return exact
 	}
-	finite := sliceutil.Where(values, isFinite)
-	spread := slices.Max(finite) - slices.Min(finite)
-	return func(x float64) string {
-		digits := 3
-		if isFinite(x) && spread > 0 && isFinite(spread) {
-			digits = min(max(digits, exponent(x)-exponent(spread)+2), 6)
+	typed, spread := isTyped(values), slices.Max(finite)-slices.Min(finite)
+	digits := func(x float64) int {
+		switch {
+		case typed:
+			return digitsIn(x)
+		case spread > 0 && isFinite(spread):
+			return min(max(3, exponent(x)-exponent(spread)+2), 6)
 		}
-		return significant(x, digits)
+		return 3
+	}
+	least, most := slices.Min(sizes), slices.Max(sizes)
+	if least < smallest || most >= 1e15 || exponent(most) > exponent(least)+1 {
+		return func(x float64) string { return significant(x, digits(x)) }
+	}
+	decimals := slices.Max(sliceutil.Map(sizes, func(x float64) int { return digits(x) - 1 - exponent(x) }))
+	return func(x float64) string {
+		if x == 0 {
+			return "0"
+		}
+		return fixed(x, decimals)
 	}
 }
 
@@ -222,7 +237,7 @@ func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure str
 			e.low *= trials[row]
 			e.high *= trials[row]
 		}
-		noEvent := rowinfo.CountsEvents(c) && e.value == 0 && !(e.low < 0)
+		noEvent := rowinfo.SawNoEvent(c, e.value, e.low, e.high)
 		switch {
 		case noEvent && math.IsNaN(e.high):
 			cells[row] = rowinfo.NoneSeen
@@ -231,7 +246,7 @@ func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure str
 			cells[row] = plain(e.value)
 			continue
 		case e.high > 0 && isFinite(e.high) && (noEvent || math.IsNaN(e.value) && (e.low == 0 || math.IsNaN(e.low))):
-			cells[row] = upperLimit(e.high)
+			cells[row] = UpperLimit(e.high)
 			b.limits = true
 		case math.IsNaN(e.value):
 			cells[row] = strings.TrimSpace(brackets(e.low, e.high, func(x float64) string { return significant(x, 2) }))

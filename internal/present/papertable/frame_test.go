@@ -22,7 +22,7 @@ func TestColumns(t *testing.T) {
 		column frame.Column
 		want   string
 	}{
-		{frame.Floats("p99_ms", []float64{2.125, 40}), "p99 (ms)|2.125|40"},
+		{frame.Floats("p99_ms", []float64{2.125, 40}), "p99 (ms)|2.125|40.000"},
 		{frame.Floats("share", []float64{1. / 3, math.NaN()}), "share|0.333|-"},
 		{frame.Floats("up_pct", []float64{99.95123, 99.99456}), "up (%)|99.951|99.995"},
 		{frame.Floats("ops_per_s", []float64{1234567.8, 3.14159e-9}), "ops per s|1,234,568|3.14 × 10⁻⁹"},

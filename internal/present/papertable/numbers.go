@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/rowinfo"
 )
 
 // missing is the cell of a number that is not known.
@@ -52,8 +53,8 @@ func (e estimate) hasInterval() bool {
 	return !unknown && !(math.Abs(e.low-e.value) <= noise && math.Abs(e.high-e.value) <= noise)
 }
 
-// inBrackets writes "value [low, high]". It rounds to the first digit of the half-width, or to the second if the first
-// is before the point. The value keeps at least two significant digits, and no limit is rounded to 0.
+// inBrackets writes "value [low, high]" with the decimals that the interval supports.
+// The value keeps at least two significant digits, and no limit is rounded to 0.
 func (e estimate) inBrackets() string {
 	if e.low < 0 && e.high > 0 && math.Abs(e.value) < 1e-12*(e.high-e.low) { // the rounding error of a zero
 		e.value = 0
@@ -62,12 +63,7 @@ func (e estimate) inBrackets() string {
 	if scaled, common := e.scaled(); !scaled.hasSmall() { // otherwise each number has a power of its own
 		e, power = scaled, common
 	}
-	supported := 0
-	if half := (e.high - e.low) / 2; half >= 1 && isFinite(half) {
-		supported = 1 - exponent(half)
-	} else if half > 0 && half < 1 {
-		supported = -exponent(half)
-	}
+	supported := rowinfo.Decimals(e.low, e.high)
 	write := func(x float64) string {
 		if !isFinite(x) || x == 0 {
 			return fixed(x, 0)
@@ -84,8 +80,12 @@ func (e estimate) inBrackets() string {
 	return write(e.value) + brackets(e.low, e.high, write) + power
 }
 
-// upperLimit writes a limit with two significant digits. It rounds up, so that the number stays a limit.
-func upperLimit(high float64) string {
+// UpperLimit writes a limit with two significant digits, or "none seen" if there is no finite limit. It rounds up, so
+// that the number stays a limit.
+func UpperLimit(high float64) string {
+	if !isFinite(high) {
+		return rowinfo.NoneSeen
+	}
 	step := math.Pow10(max(exponent(high)-1, -300))
 	return "< " + significant(math.Ceil(high/step-1e-9)*step, 2)
 }
