@@ -27,7 +27,7 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 		marks = append(marks, Reference{At: l.Lasts.Seconds(), Upright: true, Label: "proposed, " + renewal.Seconds(l.Lasts)})
 		prices = append(prices, Note{X: l.Lasts.Seconds(), Y: failover.Seconds(), Text: renewal.Span(failover)})
 	}
-	losses := Curves{X: "lease_s", Y: "lost_per_year", Joined: true, Bands: true, LogY: true, XLabel: "lease [s]",
+	losses := Curves{X: "lease_s", Y: "lost_per_year", Joined: true, Bands: true, LogY: true, XLabel: "lease (s)",
 		YLabel: "lease lost, times a year", Finish: Finish{References: marks}}
 	series, err := frame.Col[string](f, "series")
 	if err != nil {
@@ -43,7 +43,7 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if a.Target > 0 {
 		losses.Finish.References = append(marks[:len(marks):len(marks)], Reference{At: a.Target, Label: "target"})
 	}
-	failover := Curves{X: "lease_s", Y: "leaderless_s", Joined: true, XLabel: "lease [s]", YLabel: "failover after a crash [s]",
+	failover := Curves{X: "lease_s", Y: "leaderless_s", Joined: true, XLabel: "lease (s)", YLabel: "failover after a crash (s)",
 		Finish: Finish{Notes: prices}}
 	for _, m := range marks {
 		failover.Finish.References = append(failover.Finish.References, Reference{At: m.At, Upright: true})

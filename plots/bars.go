@@ -227,7 +227,7 @@ func (d *barsData) marks(pl *chart.Plot) {
 			flag := chart.Flag{At: chart.XY{X: d.xs[i]}, Color: style.Color}
 			flag.Shift = middle - c.X(inner.X.Norm(d.xs[i]))
 			flagged.add(&d.results, i, y.Log, flag)
-			if d.kind(i, y.Log) == measured {
+			if kind := d.kind(i, y.Log); kind == measured || kind == noneSeen {
 				d.drawBar(pl, c, i, r, style)
 			}
 			if d.omissions[i].Omitted > 0 && d.kind(i, y.Log) != gap {
@@ -247,8 +247,8 @@ func (d *barsData) marks(pl *chart.Plot) {
 	if !d.o.HideNumbers {
 		pl.Write(func(c draw.Canvas) []chart.Text { return d.numbers(pl, c) })
 	}
-	for i, name := range d.named() {
-		pl.Legend.AddBar(name, styles[i])
+	for i := range d.named() {
+		pl.Legend.AddBar(d.colours[i], styles[i])
 	}
 	d.addKey(pl, y.Log, keyColor(p, styles))
 }
@@ -314,12 +314,13 @@ func (d *barsData) numbers(pl *chart.Plot, c draw.Canvas) (texts []chart.Text) {
 	var prefixes []string
 	width := c.Size().X // available to each number
 	d.eachSlot(pl, c, func(_ series, i int, r vg.Rectangle) {
-		if _, ok := slices.BinarySearch(d.numbered, i); !ok || d.kind(i, axis.Log) == gap || d.unseen(i) {
+		kind := d.kind(i, axis.Log)
+		if _, ok := slices.BinarySearch(d.numbered, i); !ok || kind == gap || kind == noneSeen {
 			return
 		}
 		prefix := ""
-		if d.kind(i, axis.Log) == upperLimit {
-			prefix = "≤ "
+		if kind == upperLimit {
+			prefix = "< "
 		}
 		if prefix != "" || d.omissions[i].Omitted > 0 { // clear of the triangle or the ring
 			r = canvas.Rect(r.Min.X, r.Min.Y-chart.RingRadius*p.Mark, r.Max.X, r.Max.Y+chart.RingRadius*p.Mark)

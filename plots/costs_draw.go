@@ -44,7 +44,10 @@ func (d costsData) legend(pl *chart.Plot) (l chart.Legend) {
 		})
 	}
 	if d.hasLimits(y.Log) {
-		l.Add("always 0: upper limit", chart.LimitThumb(p.Muted))
+		l.Add(noEvent, chart.LimitThumb(p.Muted))
+	}
+	if d.hasDiamonds(y.Log) {
+		l.Add(rowinfo.NoneSeen, chart.UnseenThumb(p.Muted))
 	}
 	if d.gaps() != nil {
 		l.Add(rowinfo.NoValue, chart.MarkThumb(Style{Color: p.Muted, Shape: gapShapes[0]}))
@@ -90,10 +93,10 @@ func (d costsData) lines(pl *chart.Plot) {
 	for i, s := range d.series {
 		s.addIntervals(pl, styles[i])
 	}
+	addCostFlags(pl, d.series, styles)
 	for i, s := range d.series {
 		s.addMeans(pl, styles[i], 0.7*p.Line)
 	}
-	addCostFlags(pl, d.series, styles)
 	d.addLabels(pl, styles)
 	pl.Legend = d.legend(pl)
 }
@@ -107,7 +110,7 @@ func (s costSeries) addIntervals(pl *chart.Plot, style Style) {
 
 func (s costSeries) addMeans(pl *chart.Plot, style Style, width vg.Length) {
 	_, y := pl.Axes()
-	means := s.where(func(q costPoint) bool { return !q.isLimit(y.Log) }).drawn(y.Log)
+	means := s.where(func(q costPoint) bool { return !q.isFlag(y.Log) }).drawn(y.Log)
 	pl.Mark(chart.Line(s.line(y.Log), canvas.LineStyle(style, width)), chart.Markers(pl.P, means, style))
 	pl.Mark(chart.Rings(pl.P, s.where(costPoint.partial).drawn(y.Log)))
 }
@@ -123,6 +126,9 @@ func addCostFlags(pl *chart.Plot, all []costSeries, styles []Style) {
 		}
 		for _, at := range s.where(func(q costPoint) bool { return q.isLimit(y.Log) }).drawn(y.Log) {
 			flagged.limits = append(flagged.limits, chart.Flag{At: at, Color: styles[i].Color})
+		}
+		for _, at := range s.where(func(q costPoint) bool { return q.unseen && !q.isLimit(y.Log) }).drawn(y.Log) {
+			flagged.limits = append(flagged.limits, chart.Flag{At: at, Color: styles[i].Color, Shape: chart.Unseen})
 		}
 	}
 	pl.Mark(chart.Gaps(pl.P, flagged.gaps), chart.UpperLimits(pl.P, flagged.limits))
@@ -279,6 +285,7 @@ func (d costsData) dotsBody(t *table) chartBody {
 // dots adds a dot for each row, with its value to the right of the data.
 func (d costsData) dots(pl *chart.Plot, rows []costSeries) {
 	p, style := pl.P, Style{Color: pl.P.Series[0].Color, Shape: Disc}
+	x, _ := pl.Axes()
 	for i, s := range rows {
 		q := s.points[0]
 		at := func(x float64) []chart.XY { return []chart.XY{{X: x, Y: float64(i)}} }
@@ -290,12 +297,16 @@ func (d costsData) dots(pl *chart.Plot, rows []costSeries) {
 		if q.low < q.high {
 			pl.Mark(chart.Whiskers(p, at(q.low), at(q.high), style.Color))
 		}
-		pl.Mark(chart.Markers(p, at(q.y), style))
+		if q.unseen {
+			pl.Mark(chart.UpperLimits(p, []chart.Flag{{At: at(0)[0], Color: style.Color, Shape: chart.Unseen}}))
+		} else {
+			pl.Mark(chart.Markers(p, at(q.y), style))
+		}
 		if q.partial() {
 			pl.Mark(chart.Rings(p, at(q.y)))
 		}
 		text := p.TextStyle(p.TickSize, p.Ink)
-		value := canvas.Elide(text, s.value(), 0.3*pl.Width)
+		value := canvas.Elide(text, s.value(x), 0.3*pl.Width)
 		pl.ReserveRight(p.TickSize + text.Width(value))
 		pl.Write(func(c draw.Canvas) []chart.Text {
 			at := vg.Point{X: c.Max.X + p.TickSize, Y: c.Y(pl.Y.Norm(float64(i)))}
@@ -308,15 +319,15 @@ func (d costsData) dots(pl *chart.Plot, rows []costSeries) {
 	pl.Legend = d.legend(pl)
 }
 
-// value is what stands beside a dot.
-func (s costSeries) value() string {
+// value returns the text beside a dot, in the unit of the axis.
+func (s costSeries) value(a chart.Axis) string {
 	q := s.points[0]
-	mean := numfmt.Prose(q.y)
+	mean, formula := s.trend(a), a.Prose(q.formula)
 	switch {
 	case math.IsNaN(q.formula):
 		return mean
-	case s.written == nil || s.written[0] == numfmt.Prose(q.formula):
-		return mean + "; formula " + numfmt.Prose(q.formula)
+	case s.written == nil || s.written[0] == formula:
+		return mean + "; formula " + formula
 	}
-	return mean + "; formula " + s.written[0] + " = " + numfmt.Prose(q.formula)
+	return mean + "; formula " + s.written[0] + " = " + formula
 }

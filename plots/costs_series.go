@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -17,6 +18,7 @@ import (
 type costPoint struct {
 	x, y, low, high, formula float64
 	hangs, unfinished        bool // some of the runs
+	unseen                   bool // no run had an event, and no formula says that none can
 }
 
 // costSeries is what has one line, or one row of a chart of dots.
@@ -59,6 +61,7 @@ func (o Costs) read(t *table, others []string) costsData {
 	if t.errs != nil {
 		return d
 	}
+	measure, _ := t.column(o.Measure)
 	written, noTexts := t.f.Column(o.Measure + writtenOf)
 	for _, name := range distinct(names) {
 		s := costSeries{names: []string{name}}
@@ -70,7 +73,8 @@ func (o Costs) read(t *table, others []string) costsData {
 				s.gaps = append(s.gaps, xs[i])
 				continue
 			}
-			q := costPoint{xs[i], ys[i], lows[i], highs[i], formulas[i], hung[i] > 0, unfinished[i] > 0}
+			unseen := rowinfo.SawNoEvent(measure, ys[i], lows[i], highs[i]) && formulas[i] != 0
+			q := costPoint{xs[i], ys[i], lows[i], highs[i], formulas[i], hung[i] > 0, unfinished[i] > 0, unseen}
 			s.points = append(s.points, q)
 			if noTexts == nil && !math.IsNaN(formulas[i]) {
 				s.written = append(s.written, canvas.Literal(written.Text(i)))
@@ -152,6 +156,14 @@ func (q costPoint) partial() bool { return q.hangs || q.unfinished }
 // isLimit reports whether a point is drawn as its upper limit; see results.kind.
 func (q costPoint) isLimit(log bool) bool { return log && q.y == 0 && q.high > 0 }
 
+// isFlag reports whether a point is drawn as an open triangle or diamond, which no line joins.
+func (q costPoint) isFlag(log bool) bool { return q.unseen || q.isLimit(log) }
+
+// hasDiamonds reports whether some points without events are drawn at 0.
+func (d costsData) hasDiamonds(log bool) bool {
+	return slices.ContainsFunc(d.points(), func(q costPoint) bool { return q.unseen && !q.isLimit(log && d.o.X != "") })
+}
+
 // drawn returns where the points are drawn.
 func (s costSeries) drawn(log bool) []chart.XY {
 	return s.along(func(q costPoint) float64 {
@@ -173,7 +185,7 @@ func (s costSeries) line(log bool) (line []chart.XY) {
 	for i, q := range s.points {
 		before := s.points[max(i-1, 0)]
 		skips := slices.ContainsFunc(s.gaps, func(x float64) bool { return before.x < x && x < q.x })
-		if skips || q.isLimit(log) || before.isLimit(log) || log && (q.y == 0) != (before.y == 0) {
+		if skips || q.isFlag(log) || before.isFlag(log) || log && (q.y == 0) != (before.y == 0) {
 			line = append(line, chart.XY{X: q.x, Y: math.NaN()})
 		}
 		line = append(line, chart.XY{X: q.x, Y: q.y})
@@ -248,6 +260,9 @@ func (d costsData) key(log bool) string {
 	if d.hasLimits(log) {
 		parts = append(parts, "Open triangles are upper limits, where every run gave 0")
 	}
+	if d.hasDiamonds(log) {
+		parts = append(parts, "Open diamonds: none seen")
+	}
 	if d.gaps() != nil {
 		parts = append(parts, "A cross at the top marks where a line has no value")
 	}
@@ -268,8 +283,7 @@ func (d costsData) words(c *chart.Chart) (lead, alt string) {
 		measure, against = c.Y, " against "+c.X.Label+" "+rangeText(xs[0], xs[len(xs)-1], "at ")
 	}
 	trends := strings.Join(sliceutil.Map(d.series, func(s costSeries) string {
-		means := inUnit(measure, sliceutil.Map(s.points, costPoint.mean))
-		text := textutil.Join(s.names, "and") + " " + trend(means, false)
+		text := textutil.Join(s.names, "and") + " " + s.trend(measure)
 		if s.written != nil {
 			text += " (formula " + strings.Join(s.written, " or ") + ")"
 		}
@@ -277,4 +291,17 @@ func (d costsData) words(c *chart.Chart) (lead, alt string) {
 	}), "; ")
 	lead = canvas.PlainText(textutil.Capitalize(measure.Label) + ": " + trends)
 	return lead, measure.Label + against + ": " + trends
+}
+
+// trend describes the means of a series in the unit of an axis.
+func (s costSeries) trend(a chart.Axis) string {
+	seen := sliceutil.Where(s.points, func(q costPoint) bool { return !q.unseen })
+	means := sliceutil.Map(seen, func(q costPoint) float64 { return roundedWithin(a, q.y, q.low, q.high) })
+	switch len(seen) {
+	case 0:
+		return rowinfo.NoneSeen
+	case len(s.points):
+		return trend(means, false)
+	}
+	return trend(means, false) + ", otherwise " + rowinfo.NoneSeen
 }

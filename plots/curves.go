@@ -16,8 +16,9 @@ import (
 // Curves draws measured points, joined or not, with their intervals and the lines of formulas.
 //
 // A line breaks at a row whose Y is missing, and a mark above the data shows where. A row that has only an upper limit
-// is an open triangle that no line joins. On a logarithmic axis, so is a 0 with a positive upper limit. The baseline of
-// a difference is drawn as 0. A ring marks a mean that leaves out runs.
+// is an open triangle that no line joins. On a logarithmic axis, so is a 0 with a positive upper limit. Any other
+// estimate without events is an open diamond at 0. The baseline of a difference is drawn as 0. A ring marks a mean that
+// leaves out runs.
 type Curves struct {
 	// X and Y are columns of numbers. Durations are in milliseconds. X may also hold names; then the points of
 	// different series are side by side, and not joined.

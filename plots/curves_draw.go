@@ -36,12 +36,14 @@ func (d *curvesData) marks(pl *chart.Plot) {
 	}
 	var flagged flags
 	for i, s := range own {
-		d.addSeries(pl, s, styles[i])
 		for _, row := range s.rows {
 			flagged.add(&d.results, row, y.Log, chart.Flag{At: chart.XY{X: d.xs[row]}, Color: styles[i].Color})
 		}
 	}
 	pl.Mark(chart.Gaps(p, flagged.gaps), chart.UpperLimits(p, flagged.limits))
+	for i, s := range own { // after the flags, which would hide a small measured value
+		d.addSeries(pl, s, styles[i])
+	}
 	d.nameHiddenLines(pl)
 	if d.labels != nil {
 		d.addLabels(pl, own, styles)
@@ -59,19 +61,26 @@ func (d *curvesData) marks(pl *chart.Plot) {
 	d.addKey(pl, y.Log, keyColor(p, colours[:len(d.colours)]))
 }
 
-// showFlagsInLegend gives a colour that has no line or marker the sample of the flags that it has instead.
+// showFlagsInLegend replaces the legend's line with a flag for each colour or dash pattern that has no measurement.
 func (d *curvesData) showFlagsInLegend(pl *chart.Plot, colours []Style, log bool) {
-	rows := make([][]int, len(d.colours))
+	rows := make([][]int, len(d.colours)+len(d.dashes)) // by legend entry
 	for _, s := range d.series {
 		rows[s.colour] = append(rows[s.colour], s.rows...)
+		if i := len(d.colours) + s.dash; d.dashes != nil {
+			rows[i] = append(rows[i], s.rows...)
+		}
 	}
 	for i, own := range rows {
-		switch unseen := sliceutil.Count(own, d.unseen); {
-		case len(d.rowsOf(measured, log, own)) > unseen:
+		ink := pl.P.Muted
+		if i < len(d.colours) {
+			ink = colours[i].Color
+		}
+		switch {
+		case d.rowsOf(measured, log, own) != nil:
 		case d.rowsOf(upperLimit, log, own) != nil:
-			pl.Legend.SetSymbol(i, chart.LimitThumb(colours[i].Color))
-		case unseen > 0:
-			pl.Legend.SetSymbol(i, chart.UnseenThumb(colours[i].Color))
+			pl.Legend.SetSymbol(i, chart.LimitThumb(ink))
+		case d.rowsOf(noneSeen, log, own) != nil:
+			pl.Legend.SetSymbol(i, chart.UnseenThumb(ink))
 		}
 	}
 }
@@ -89,7 +98,6 @@ func (d *curvesData) addSeries(pl *chart.Plot, s series, style Style) {
 		if d.o.Joined {
 			pl.Mark(chart.Line(points, line))
 		}
-		points = pointsAt(d.xs, d.ys, slices.DeleteFunc(slices.Clone(piece), d.unseen))
 		if d.marked(s) || len(piece) == 1 {
 			pl.Mark(chart.Markers(p, points, style))
 		} else if d.dashes != nil {
@@ -136,7 +144,7 @@ func (d *curvesData) addIntervals(pl *chart.Plot, own []series, styles []Style) 
 	_, y := pl.Axes()
 	var edges []plot.Plotter
 	for i, s := range own {
-		var whiskered []int
+		whiskered := d.rowsOf(noneSeen, y.Log, s.rows)
 		for _, piece := range d.pieces(s.rows, y.Log) {
 			if !banded || len(piece) == 1 {
 				whiskered = append(whiskered, piece...)

@@ -111,8 +111,10 @@ func inUnit(a chart.Axis, values []float64) []float64 { return sliceutil.Map(val
 func (d *curvesData) trend(c *chart.Chart, s series) string {
 	scattered := d.repeatsIn(s) > 0
 	text := d.valueTrend(c.Y, s.rows, scattered)
-	if xs := chart.Finite(valuesAt(d.xs, s.rows)); d.o.Along != "" && len(xs) > 0 {
-		text += ", with " + uncapitalized(c.X.Label) + " " + trend(inUnit(c.X, xs), scattered)
+	x := results{ys: d.xs, lows: d.xLows, highs: d.xHighs}
+	xs := chart.Finite(sliceutil.Map(s.rows, func(row int) float64 { return x.rounded(c.X, row) }))
+	if d.o.Along != "" && len(xs) > 0 {
+		text += ", with " + uncapitalized(c.X.Label) + " " + trend(xs, scattered)
 	}
 	if d.unnamed && d.facets.Len() == 1 {
 		return text
@@ -158,10 +160,11 @@ func (d *curvesData) intervalSentence(c *chart.Chart) string {
 
 // intervalMarks names the marks that the intervals of a chart with bands have.
 func (d *curvesData) intervalMarks(log bool) string {
-	bands, whiskers := false, false
+	hasInterval := func(row int) bool { return d.hasInterval(row, log) }
+	bands, whiskers := false, slices.ContainsFunc(d.rowsOf(noneSeen, log, d.all()), hasInterval)
 	for _, s := range d.series {
 		for _, piece := range d.pieces(s.rows, log) {
-			drawn := slices.ContainsFunc(piece, func(row int) bool { return d.hasInterval(row, log) })
+			drawn := slices.ContainsFunc(piece, hasInterval)
 			bands = bands || drawn && len(piece) > 1
 			whiskers = whiskers || drawn && len(piece) == 1
 		}

@@ -191,18 +191,13 @@ func inLease(column string) string { return inWords(frame.Frame{}, column) }
 func (t *table) label(given, column string) string { return cmp.Or(given, Label(t.f, column)) }
 
 // Label returns the default axis label of a column: its [frame.Column.Label] or else its name in words, followed by
-// its unit.
+// its unit in parentheses.
 func Label(f frame.Frame, column string) string {
 	c, err := f.Column(column)
 	if err != nil {
 		return canvas.Literal(column)
 	}
-	l := rowinfo.LabelOf(c).Over(f)
-	unit := joinNames(l.Unit, l.Sum)
-	if unit == "" || l.String() == column {
-		return canvas.Literal(l.String())
-	}
-	return canvas.Literal(l.Words + " [" + unit + "]")
+	return canvas.Literal(rowinfo.LabelOf(c).Over(f).String())
 }
 
 // distinct returns the different values in order of first appearance.

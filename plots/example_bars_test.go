@@ -36,7 +36,7 @@ func ExampleBars() {
 	}
 	fmt.Println(strings.ReplaceAll(figure.Alt, "; ", "\n"))
 	// Output:
-	// Bars of took [ms] by operation. 4 for acquire, near
+	// Bars of took (ms) by operation. 4 for acquire, near
 	// 2.5 for renew, near
 	// 0 for release, near
 	// 21 for acquire, far

@@ -33,7 +33,7 @@ func ExampleMargin() {
 	}
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n", ", ", ",\n").Replace(figure.Alt))
 	// Output:
-	// Cost and damage against safety margin of the check [s],
+	// Cost and damage against safety margin of the check (s),
 	// on a lease of 3 s,
 	// from 0 to 2.5.
 	// As the margin grows: writes stopped from 26 % to 94 %;

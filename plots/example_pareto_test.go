@@ -28,5 +28,5 @@ func ExamplePareto() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// unlocked writes applied per trial against writes aborted [%], 8 points. The frontier, each point with its cost and risk: 0 s (26, 0.425), 0.25 s (28.7, 0.225), 0.5 s (35.7, 0.175), 1 s (48.8, 0.125), 1.5 s (62.8, 0.1), 2 s (79.9, 0.05) and 2.5 s (94.1, 0.025). Dominated: 2.25 s.
+	// unlocked writes applied per trial against writes aborted (%), 8 points. The frontier, each point with its cost and risk: 0 s (26, 0.425), 0.25 s (28.7, 0.225), 0.5 s (35.7, 0.175), 1 s (48.8, 0.125), 1.5 s (62.8, 0.1), 2 s (79.9, 0.05) and 2.5 s (94.1, 0.025). Dominated: 2.25 s.
 }

@@ -29,9 +29,9 @@ type Finish struct {
 	Notes      []Note
 	// Over is drawn on top of the data. An axis without limits is extended to show it.
 	Over []Overlay
-	// DataName is the legend entry of a single curve, which tells it from what is drawn over it.
+	// DataName is the legend entry of a single curve, to distinguish it from overlays.
 	DataName string
-	// PaperLabels rewrites the default labels as package study writes them: "lease [ms]" becomes "Lease (s)", and the
+	// PaperLabels rewrites the default labels as package study writes them: "lease (ms)" becomes "Lease (s)", and the
 	// ticks follow.
 	PaperLabels bool
 
@@ -224,6 +224,9 @@ type chartBody struct {
 func (t *table) figure(b chartBody, title string, finish Finish) (*Figure, error) {
 	b.name = t.chart
 	b.f = t.f
+	for i, a := range []*chart.Axis{&b.X, &b.Y} {
+		a.Percent = i < len(b.columns) && strings.HasPrefix(rowinfo.LabelOf(b.columns[i]).Unit, "%")
+	}
 	f := newFigure(b)
 	f.Title = title
 	return f.With(finish)

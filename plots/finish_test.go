@@ -73,7 +73,7 @@ func TestStackedCurvesShareAxisAndLegend(t *testing.T) {
 	below := frame.Must(lower.Figure(shorter))
 	figure := frame.Must(plots.Layout{Columns: 1, ShareX: true, Unlettered: true}.Figure(above, below))
 	figure.Width, figure.Height = 3.5*vg.Inch, 3.2*vg.Inch
-	for _, text := range []string{"lease 3 s", "margin [ms]", "2000"} {
+	for _, text := range []string{"lease 3 s", "margin (ms)", "2000"} {
 		if n := timesWritten(t, figure, text); n != 1 {
 			t.Errorf("%q stands %d times", text, n)
 		}
@@ -84,7 +84,7 @@ func TestStackedCurvesShareAxisAndLegend(t *testing.T) {
 	if share := (a.data.Size().Y + b.data.Size().Y) / figure.Height; share < 0.7 {
 		t.Errorf("the data have %.2f of the height", share)
 	}
-	if n := timesWritten(t, frame.Must(plots.Panels(1, above, below)), "margin [ms]"); n != 2 {
+	if n := timesWritten(t, frame.Must(plots.Panels(1, above, below)), "margin (ms)"); n != 2 {
 		t.Errorf("axes of different ranges are shared unasked: the label stands %d times", n)
 	}
 	lower.LogX = true
@@ -176,7 +176,7 @@ func TestEveryPlaceOfALegendLeavesAllTextsLegible(t *testing.T) {
 func TestLimitsAreExactAndWhatTheyCutIsSaid(t *testing.T) {
 	var s spy
 	chart := byLease(plots.Finish{Over: s.over(), X: plots.Axis{From: 0, To: 1000, Unit: 1000, Ticks: []plot.Tick{{Value: 250}}}})
-	chart.XLabel = "margin [s]"
+	chart.XLabel = "margin (s)"
 	chart.Y, chart.LogY, chart.Finish.Y = "lost", true, plots.Axis{From: 0.01, To: math.NaN()}
 	figure := frame.Must(chart.Figure(leases()))
 	_, paints := recorded(t, figure)

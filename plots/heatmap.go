@@ -233,7 +233,7 @@ func (h *heatmap) marks(pl *chart.Plot) {
 				ground = p.Background
 			}
 			text := format(scale.InUnit(v))
-			if h.isEventless(row) {
+			if h.unseen(row) {
 				text = noneInCell
 			}
 			texts = append(texts, chart.Text{
@@ -252,7 +252,7 @@ func (h *heatmap) marks(pl *chart.Plot) {
 	if scale.Log && slices.Contains(h.values, 0) {
 		pl.Legend.Add("0", zeroCell)
 	}
-	if !h.o.HideNumbers && slices.ContainsFunc(h.all(), h.isEventless) {
+	if !h.o.HideNumbers && slices.ContainsFunc(h.all(), h.unseen) {
 		pl.Legend.AddRemark(noneInCell + ": no event in the trials")
 	}
 	h.addFlagKey(pl)
@@ -293,7 +293,7 @@ func (h *heatmap) numbersIn(colors chart.Axis) cellNumbers {
 	for _, limit := range inUnit(colors, h.limits) {
 		shapes = append(shapes, strings.Map(zeroed, limitText(limit)))
 	}
-	if slices.ContainsFunc(h.all(), h.isEventless) {
+	if slices.ContainsFunc(h.all(), h.unseen) {
 		shapes = append(shapes, noneInCell)
 	}
 	numbers := cellNumbers{format, distinct(shapes)}

@@ -30,14 +30,9 @@ func (h *heatmap) eachRow(pl *chart.Plot, c draw.Canvas, visit func(row int, r v
 // noneInCell replaces the 0 of a cell without events on a linear scale.
 const noneInCell = "none"
 
-// isEventless reports whether a row is 0 only because the trials saw no event.
-func (h *heatmap) isEventless(row int) bool {
-	return h.unseen(row) || h.events && h.ys[row] == 0 && h.kind(row, true) == upperLimit
-}
-
 // blankEventless removes the estimates of the rows without events, for which a logarithmic scale has no colour.
 func (h *heatmap) blankEventless() {
-	for _, row := range sliceutil.Where(h.all(), h.isEventless) {
+	for _, row := range sliceutil.Where(h.all(), h.unseen) {
 		h.ys[row] = math.NaN()
 		h.reasons[row] = rowinfo.NoneSeen
 	}

@@ -10,6 +10,7 @@ import (
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
+	"fence/plots/internal/numfmt"
 )
 
 // describe returns the caption and the alternative text.
@@ -29,8 +30,9 @@ func (h *heatmap) describe(c *chart.Chart) (caption, alt string) {
 		what += ", coloured by the logarithm"
 	}
 	parts := []string{what, lead, flagged, h.baseline.Sentence(), contours}
+	unseen := sliceutil.Count(h.all(), h.unseen)
 	of := " of " + counted(h.cellCount(), "cell")
-	if n := sliceutil.Count(h.values, func(v float64) bool { return v == 0 }); n > 0 {
+	if n := sliceutil.Count(h.values, func(v float64) bool { return v == 0 }) - unseen; n > 0 {
 		parts = append(parts, strconv.Itoa(n)+of+verb(n, " is", " are")+" 0")
 	}
 	if n := h.cellCount() - len(h.values); n > 0 {
@@ -43,6 +45,10 @@ func (h *heatmap) describe(c *chart.Chart) (caption, alt string) {
 func (h *heatmap) flagSentence(c *chart.Chart) string {
 	place := func(row int) string { return h.cellName(c, h.at[row], h.panels[row]) }
 	var parts []string
+	if rows := sliceutil.Where(h.all(), h.unseen); rows != nil {
+		cells := strconv.Itoa(len(rows)) + " of " + counted(h.cellCount(), "cell")
+		parts = append(parts, textutil.Capitalize(h.unseenText(c.Colors.Axis, rows...))+" in "+cells)
+	}
 	for _, reason := range h.blanks {
 		if reason != rowinfo.NoValue {
 			n := sliceutil.Count(h.all(), func(row int) bool { return h.blank(row) == reason })
@@ -60,21 +66,23 @@ func (h *heatmap) lead(c *chart.Chart) string {
 		return label + ": no cell has an estimate; the largest upper limit is " +
 			limitProse(c.Colors.Axis, slices.Max(h.limits))
 	}
-	if len(h.values) == 0 {
-		return label + ": no cell has a value"
+	rows := h.rowsOf(measured, false, h.all())
+	if rows == nil {
+		return label + ": no cell has a measured value"
 	}
-	if len(h.limits) > 0 {
+	if len(h.limits) > 0 || len(rows) < len(h.values) {
 		label += ", where there is an estimate"
 	}
-	least, most := slices.Min(h.values), slices.Max(h.values)
+	least, most := slices.Min(valuesAt(h.ys, rows)), slices.Max(valuesAt(h.ys, rows))
+	prose := func(v float64) string { return numfmt.Prose(h.rounded(c.Colors.Axis, slices.Index(h.ys, v))) }
 	switch {
 	case least < most:
 		return fmt.Sprintf("%s: from %s at %s to %s at %s", label,
-			c.Colors.Prose(least), h.cellOf(c, least), c.Colors.Prose(most), h.cellOf(c, most))
-	case len(h.values) < h.cellCount():
-		return label + ": " + c.Colors.Prose(least) + " in every cell that has a value"
+			prose(least), h.cellOf(c, least), prose(most), h.cellOf(c, most))
+	case len(rows) < h.cellCount():
+		return label + ": " + prose(least) + " in every cell that has a value"
 	}
-	return label + ": " + c.Colors.Prose(least) + " in every cell"
+	return label + ": " + prose(least) + " in every cell"
 }
 
 // cellOf names the first cell that has a value.

@@ -43,7 +43,7 @@ type Histogram struct {
 	// Rug marks every value at the lower edge.
 	Rug    bool
 	XLabel string // default the column's name and unit
-	YLabel string // default values, or share [%], per unit where the bins differ in width
+	YLabel string // default values, or share (%), per unit where the bins differ in width
 	Title  string
 }
 
@@ -316,7 +316,7 @@ func (h histogram) chart(label string) *chart.Chart {
 	y := chart.Axis{Label: "values" + h.perUnit(), Exact: true, Unsigned: true, Grid: true}
 	y.Whole = !h.o.Share && !h.uneven()
 	if h.o.Share {
-		y.Label = "share [%]" + h.perUnit()
+		y.Label = "share (%)" + h.perUnit()
 	}
 	for i := range h.groups {
 		y.Values = append(y.Values, sliceutil.Where(h.heights(i), func(v float64) bool { return v > 0 })...)

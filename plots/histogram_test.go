@@ -30,7 +30,7 @@ func heldByTrial() (*plots.Figure, error) {
 		return nil, err
 	}
 	return plots.Histogram{Column: "both_held_s", By: "lease", Share: true, Apart: true, Rug: true,
-		XLabel: "both held [s] in a trial"}.Figure(held)
+		XLabel: "both held (s) in a trial"}.Figure(held)
 }
 
 // heldTimes returns, for two lengths of the lease, a row a trial with the time that two clients believed at once.
@@ -141,7 +141,7 @@ func TestRulesOfBins(t *testing.T) {
 		{"no middle half", floats(1, 1, 1, 1, 1, 1, 1, 9), "by Sturges"},
 		{"capped", floats(append(many[:100:100], 1e6)...), "bins of 20,000, by Freedman and Diaconis"},
 		{"durations", frame.Must(frame.New(frame.Durations("x", []time.Duration{time.Second, 3 * time.Second}))),
-			"Histogram of x [ms] in"},
+			"Histogram of x (ms) in"},
 	} {
 		figure, err := plots.Histogram{Column: "x"}.Figure(c.f)
 		if err != nil {
@@ -228,7 +228,7 @@ func TestCountsAreMarkedFromZeroUp(t *testing.T) {
 func TestDensitiesAreSaid(t *testing.T) {
 	f := frame.Must(frame.New(frame.Durations("x", []time.Duration{time.Millisecond, 20 * time.Millisecond})))
 	edges := []float64{0, 10, 100}
-	for share, want := range map[bool]string{false: "values per ms", true: "share [%] per ms"} {
+	for share, want := range map[bool]string{false: "values per ms", true: "share (%) per ms"} {
 		figure, err := plots.Histogram{Column: "x", Edges: edges, Share: share}.Figure(f)
 		if err != nil {
 			t.Fatal(err)

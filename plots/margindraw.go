@@ -84,9 +84,9 @@ func (d *marginData) xAxis() chart.Axis {
 	if d.X != marginColumn || d.XLabel != "" || d.Lower.X.Label != "" {
 		return a
 	}
-	a.Label = "safety margin of the check [ms]"
+	a.Label = "safety margin of the check (ms)"
 	if last >= 1000 {
-		a.Label, a.Unit = "safety margin of the check [s]", 1000
+		a.Label, a.Unit = "safety margin of the check (s)", 1000
 	}
 	if d.Lease > 0 {
 		a.Label += ", on a lease of " + lasting(d.Lease)

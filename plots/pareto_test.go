@@ -93,7 +93,7 @@ func TestParetoTexts(t *testing.T) {
 	for _, box := range boxes {
 		texts = append(texts, box.Text)
 	}
-	for _, want := range []string{"0 s", "0.5 s", "1 s", "2 s", "0", "unlocked writes applied per trial", "writes aborted [%]"} {
+	for _, want := range []string{"0 s", "0.5 s", "1 s", "2 s", "0", "unlocked writes applied per trial", "writes aborted (%)"} {
 		if !slices.Contains(texts, want) {
 			t.Errorf("got %q, want %q among them", texts, want)
 		}

@@ -16,7 +16,7 @@ import (
 // it, so that all of them treat gaps, upper limits, baselines and omitted runs alike.
 type results struct {
 	f           frame.Frame
-	events      bool      // an estimate of 0 means that the trials saw no event
+	column      frame.Column
 	ys          []float64 // NaN without a value; 0 in the rows of a baseline
 	lows, highs []float64 // nil without intervals
 	interval    string    // what the limits are
@@ -49,7 +49,7 @@ func (r *results) readRows(t *table, column string) {
 		r.lows, r.highs = nil, nil
 	}
 	r.f = t.f
-	r.events = rowinfo.CountsEvents(c)
+	r.column = c
 	r.source = sourceOf(t.f)
 	r.searched = c.Role().Kind == frame.RoleFound
 	r.reasons, r.omissions = rowinfo.Reasons(t.f, column), rowinfo.Omissions(t.f, column)
@@ -99,10 +99,11 @@ type rowKind uint8
 const (
 	measured   rowKind = iota
 	upperLimit         // an arrow that no line joins
+	noneSeen           // an open diamond at 0 that no line joins
 	gap                // nothing is known
 )
 
-// kind returns how a row is drawn. An estimate of 0 with a positive upper limit is a point on a linear axis. On a
+// kind returns how a row is drawn. An estimate of 0 with a positive upper limit stays at 0 on a linear axis. On a
 // logarithmic one it would be infinitely far below what the trials can show, so only its limit is drawn.
 func (r *results) kind(row int, log bool) rowKind {
 	y, bounded := r.ys[row], r.highs != nil && !r.searched && !math.IsNaN(r.highs[row])
@@ -111,13 +112,15 @@ func (r *results) kind(row int, log bool) rowKind {
 		return upperLimit
 	case math.IsNaN(y):
 		return gap
+	case r.unseen(row):
+		return noneSeen
 	}
 	return measured
 }
 
-// unseen reports whether a row saw no event and has no upper limit, so that its 0 says nothing about the true value.
+// unseen reports whether a row is 0 only because the trials saw no event.
 func (r *results) unseen(row int) bool {
-	return r.events && r.highs != nil && r.ys[row] == 0 && math.IsNaN(r.highs[row])
+	return r.highs != nil && rowinfo.SawNoEvent(r.column, r.ys[row], r.lows[row], r.highs[row])
 }
 
 func (r *results) all() []int { return sliceutil.UpTo(len(r.ys)) }
@@ -139,7 +142,7 @@ func (r *results) pieces(rows []int, log bool) (pieces [][]int) {
 	open := false
 	for k, row := range rows {
 		switch {
-		case r.kind(row, log) != measured, log && r.unseen(row):
+		case r.kind(row, log) != measured:
 			open = false
 		case open && (!log || (r.ys[row] == 0) == (r.ys[rows[k-1]] == 0)):
 			pieces[len(pieces)-1] = append(pieces[len(pieces)-1], row)
@@ -164,7 +167,8 @@ func (r *results) heights(log bool) []float64 {
 
 // hasInterval reports whether a row is drawn with a band or a whisker.
 func (r *results) hasInterval(row int, log bool) bool {
-	return r.lows != nil && r.kind(row, log) == measured && r.lows[row] < r.highs[row]
+	kind := r.kind(row, log)
+	return r.lows != nil && (kind == measured || kind == noneSeen) && r.lows[row] < r.highs[row]
 }
 
 // drawnLows returns the lower limits of the intervals that are drawn, or nil if none is.

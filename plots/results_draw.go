@@ -17,7 +17,7 @@ type flagKey struct {
 	limits    string   // what the triangles mean; empty if there are none
 	reasons   []string // why marked rows have no value; sorted, so that figures agree in their marks
 	omissions string
-	unseen    bool // some row saw no event and has no upper limit
+	unseen    bool // some row is drawn as a diamond
 }
 
 // Legend labels of upper limits. noEvent is used if all of them belong to an estimate of 0.
@@ -36,7 +36,7 @@ func (r *results) makeKey(log bool) (k flagKey) {
 			k.limits = limitOnly
 		case kind == upperLimit:
 			k.limits = cmp.Or(k.limits, noEvent)
-		case r.unseen(row):
+		case kind == noneSeen:
 			k.unseen = true
 		case kind == gap && !unplaced:
 			k.reasons = append(k.reasons, r.reasons[row])
@@ -70,11 +70,9 @@ func (all *flags) add(r *results, row int, log bool, f chart.Flag) {
 	case upperLimit:
 		f.At.Y = r.highs[row]
 		all.limits = append(all.limits, f)
-	case measured:
-		if r.unseen(row) {
-			f.Shape = chart.Unseen
-			all.limits = append(all.limits, f)
-		}
+	case noneSeen:
+		f.Shape = chart.Unseen
+		all.limits = append(all.limits, f)
 	}
 }
 

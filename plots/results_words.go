@@ -22,17 +22,43 @@ func (r *results) valueTexts(a chart.Axis) []string {
 			return r.reasons[row]
 		case upperLimit:
 			return "at most " + limitProse(a, r.highs[row])
+		case noneSeen:
+			return r.unseenText(a, row)
 		}
-		if r.unseen(row) {
-			return rowinfo.NoneSeen
-		}
-		return a.Prose(r.ys[row])
+		return numfmt.Prose(r.rounded(a, row))
 	})
+}
+
+// unseenText describes rows without events. It adds their largest upper limit, if all have one.
+func (r *results) unseenText(a chart.Axis, rows ...int) string {
+	if limit := slices.Max(valuesAt(r.highs, rows)); limit > 0 {
+		return rowinfo.NoneSeen + " (at most " + limitProse(a, limit) + ")"
+	}
+	return rowinfo.NoneSeen
+}
+
+// rounded returns the value of a row for a sentence, in the unit of an axis.
+func (r *results) rounded(a chart.Axis, row int) float64 {
+	if r.lows == nil || r.searched {
+		return a.InUnit(r.ys[row])
+	}
+	return roundedWithin(a, r.ys[row], r.lows[row], r.highs[row])
+}
+
+// roundedWithin converts a value to the unit of an axis, and rounds it to the digits that its interval supports. Like a
+// table, it keeps at least two.
+func roundedWithin(a chart.Axis, value, low, high float64) float64 {
+	value = a.InUnit(value)
+	if value == 0 || math.IsNaN(value) || !(low < high) {
+		return value
+	}
+	whole := int(math.Floor(math.Log10(math.Abs(value)))) + 1
+	return numfmt.Round(value, max(2, whole+rowinfo.Decimals(a.InUnit(low), a.InUnit(high))))
 }
 
 // limitProse formats an upper limit for a sentence. It rounds up, so that the number stays a limit.
 func limitProse(a chart.Axis, limit float64) string {
-	return numfmt.Prose(numfmt.RoundUp(a.InUnit(limit), 3))
+	return numfmt.Prose(numfmt.RoundUp(a.InUnit(limit), 2))
 }
 
 // tip describes a row for the reader who points at it.
@@ -47,7 +73,7 @@ func (r *results) tip(a chart.Axis, row int) string {
 	case r.kind(row, false) == upperLimit:
 		text = tipLine(a, "at most "+tipNumber(numfmt.RoundUp(a.InUnit(e.high), estimateDigits), estimateDigits))
 	case r.unseen(row):
-		text = tipLine(a, rowinfo.NoneSeen)
+		text = tipLine(a, r.unseenText(a, row))
 	case r.searched:
 		text = e.tip(a, "not ruled out")
 	}
@@ -81,8 +107,8 @@ func (r *results) flagSentences(log bool, place func(row int) string) string {
 		}
 		parts = append(parts, "Open triangles are upper limits: "+why+" "+places(limits, place, len(r.ys)))
 	}
-	if rows := sliceutil.Where(r.all(), r.unseen); rows != nil {
-		parts = append(parts, "Open diamonds: none seen, and no upper limit is known, "+places(rows, place, len(r.ys)))
+	if rows := r.rowsOf(noneSeen, log, r.all()); rows != nil {
+		parts = append(parts, "Open diamonds: none seen "+places(rows, place, len(r.ys)))
 	}
 	parts = append(parts, r.zeroSentences(place), r.omissionSentence(r.partial(log, r.all()), place))
 	return canvas.PlainText(sentences(parts...))
@@ -144,14 +170,16 @@ func sourceOf(f frame.Frame) string { return textutil.Capitalize(f.Caption()) }
 
 // valueTrend is like trend, for rows of which some may have no value.
 func (r *results) valueTrend(a chart.Axis, rows []int, scattered bool) string {
-	if len(rows) > 0 && sliceutil.Count(rows, r.unseen) == len(rows) {
-		return rowinfo.NoneSeen
-	}
-	values := valuesAt(r.ys, r.rowsOf(measured, a.Log, rows))
-	if len(values) > 0 {
-		return trend(inUnit(a, values), scattered)
-	}
-	if limits := r.rowsOf(upperLimit, a.Log, rows); limits != nil {
+	values := sliceutil.Map(r.rowsOf(measured, a.Log, rows), func(row int) float64 { return r.rounded(a, row) })
+	unseen, limits := sliceutil.Where(rows, r.unseen), r.rowsOf(upperLimit, a.Log, rows)
+	switch {
+	case len(values) > 0 && unseen != nil:
+		return trend(values, scattered) + ", otherwise " + rowinfo.NoneSeen
+	case len(values) > 0:
+		return trend(values, scattered)
+	case unseen != nil:
+		return r.unseenText(a, slices.Concat(unseen, limits)...)
+	case limits != nil:
 		return "at most " + limitProse(a, slices.Max(valuesAt(r.highs, limits)))
 	}
 	return "without a value"

@@ -231,7 +231,7 @@ func (g grouping) in(pl *chart.Plot) []series {
 	return sliceutil.Where(g.series, func(s series) bool { return s.facet == pl.Facet })
 }
 
-// named returns the names of the colours, or nil if the only one has no name.
+// named returns the keys of the colours, or nil if the only one has no name. A legend must show g.colours instead.
 func (g grouping) named() []string {
 	if g.unnamed {
 		return nil

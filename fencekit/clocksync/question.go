@@ -4,7 +4,7 @@ import "fence/fencekit/protocol"
 
 var costQuestion = protocol.Question{
 	Title:   "How far off is each method's estimate of the time?",
-	Measure: "error_ms_p50", Label: "median error of an estimate [ms]", Log: true,
+	Measure: "error_ms_p50", Label: "median error of an estimate (ms)", Log: true,
 	Sizes: []int{4},
 }
 

@@ -4,7 +4,7 @@ import "fence/fencekit/protocol"
 
 var costQuestion = protocol.Question{
 	Title:   "How late is a version applied when messages are lost?",
-	Measure: "age_ms", Label: "from first sending to applying [ms]",
+	Measure: "age_ms", Label: "from first sending to applying (ms)",
 	Sizes: []int{3}, Knob: "loss", Values: []string{"0", "0.1", "0.2", "0.3"}, Axis: "share of messages lost",
 }
 

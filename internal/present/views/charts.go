@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/colname"
 	"fence/internal/rarerun"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -20,7 +21,7 @@ import (
 func Distribution(counter string, ecdf bool) func(frame.Frame) (*plots.Figure, error) {
 	return func(f frame.Frame) (*plots.Figure, error) {
 		column := cmp.Or(counter, DamageColumns(f)[0])
-		words, _, _ := strings.Cut(plots.Label(f, column), " [") // without its unit
+		words, _ := colname.Split(plots.Label(f, column))
 		title := textutil.Capitalize(words) + ", trial by trial"
 		if ecdf {
 			return ForPaper(plots.ECDF{Column: column, By: "posture", Title: title}.Figure(f))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/present/postures"
 	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
@@ -68,7 +69,7 @@ func withLimitsOfTotal(f frame.Frame, column string) (frame.Frame, error) {
 
 // curveTitle names what is drawn, and adds the trend of the first posture that has one.
 func (h Heat) curveTitle(v *View) string {
-	what, unit, _ := strings.Cut(strings.TrimSuffix(plots.Label(v.Frame, h.Column), "]"), " [")
+	what, unit := colname.Split(plots.Label(v.Frame, h.Column))
 	title := textutil.Capitalize(what) + " by " + inWords(v.Frame, h.Axes[0])
 	names, withoutTrend := sliceutil.Distinct(v.texts["posture"]), title
 	if len(names) == 1 {

@@ -54,6 +54,7 @@ type Axis struct {
 	FromZero      bool // a horizontal axis starts exactly at zero if the values are near it, as a vertical one does
 	Whole         bool // ticks are at whole numbers
 	Unsigned      bool // there are no ticks below zero
+	Percent       bool // there are no ticks above 100, unless the axis must cover such a value
 	TicksAtValues bool // ticks are at the Values, if those are few and far enough apart
 	Grid          bool // a faint line crosses the data at each labelled tick
 
@@ -201,6 +202,7 @@ func (a Axis) configure(axis *plot.Axis, vertical bool) {
 			axis.Min = 0
 			axis.Max = a.toNextTick(axis.Max)
 		}
+		axis.Max = min(axis.Max, a.ceiling()*(1+padding))
 	}
 	if a.Log {
 		floor, _ := logFloor(values)
@@ -228,6 +230,14 @@ func (a Axis) configure(axis *plot.Axis, vertical bool) {
 	} else {
 		axis.Min = axis.Max - width
 	}
+}
+
+// ceiling returns the largest position that may have a tick.
+func (a Axis) ceiling() float64 {
+	if a.Percent && !slices.ContainsFunc(a.covered(), func(v float64) bool { return v > 100 }) {
+		return 100
+	}
+	return math.Inf(1)
 }
 
 // padding is the space beyond the outermost values, as a fraction of their range.

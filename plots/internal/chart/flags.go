@@ -54,13 +54,16 @@ func gapHeight(p *canvas.Renderer, c draw.Canvas) vg.Length { return c.Max.Y - 1
 // LimitRadius is the radius of the mark of an upper limit, in marker radii.
 const LimitRadius = 1.35
 
-// UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one.
+// UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one. Marks
+// that would hide one another are nested, because moving them would misstate their values.
 func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 	return func(c draw.Canvas, pl *plot.Plot) {
-		eachPile(c, pl, flags, LimitRadius*p.Mark, false, func(at vg.Point, pile []Flag) {
+		x, y := pl.Transforms(&c)
+		eachPile(c, pl, flags, LimitRadius*p.Mark, false, func(_ vg.Point, pile []Flag) {
 			for k, f := range pile {
-				drawOpen(p, c, cmp.Or(f.Shape, canvas.Caret), at.Add(vg.Point{X: spread(k, len(pile), 1.2*p.Mark)}),
-					f.Color)
+				radius := (LimitRadius - spread(k, len(pile), 1.5/vg.Length(len(pile)))) * p.Mark
+				at := vg.Point{X: x(f.At.X) + f.Shift, Y: y(f.At.Y)}
+				drawOpen(p, c, cmp.Or(f.Shape, canvas.Caret), at, radius, f.Color)
 			}
 		})
 	}
@@ -69,7 +72,7 @@ func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 // LimitThumb draws the mark of an upper limit for the legend.
 func LimitThumb(col color.NRGBA) Thumb { return openThumb(canvas.Caret, col) }
 
-// Unseen is the shape of a row that saw no event and has no upper limit.
+// Unseen is the shape of a row that saw no event.
 const Unseen = canvas.Diamond
 
 // UnseenThumb draws the mark of such a row for the legend.
@@ -77,13 +80,13 @@ func UnseenThumb(col color.NRGBA) Thumb { return openThumb(Unseen, col) }
 
 func openThumb(shape canvas.Shape, col color.NRGBA) Thumb {
 	return func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
-		drawOpen(p, c, shape, canvas.Toward(r.Min, r.Max, 0.5), col)
+		drawOpen(p, c, shape, canvas.Toward(r.Min, r.Max, 0.5), LimitRadius*p.Mark, col)
 	}
 }
 
-func drawOpen(p *canvas.Renderer, c vg.Canvas, shape canvas.Shape, at vg.Point, col color.NRGBA) {
-	canvas.DrawShape(shape, c, at, LimitRadius*p.Mark, p.Thin, p.Background)
-	canvas.StrokeShape(shape, c, at, LimitRadius*p.Mark, 1.2*p.Thin, col)
+func drawOpen(p *canvas.Renderer, c vg.Canvas, shape canvas.Shape, at vg.Point, radius vg.Length, col color.NRGBA) {
+	canvas.DrawShape(shape, c, at, radius, p.Thin, p.Background)
+	canvas.StrokeShape(shape, c, at, radius, 1.2*p.Thin, col)
 }
 
 // RingRadius is the radius of the ring around a partial value, in marker radii.

@@ -244,10 +244,7 @@ func (a Axis) tickers(axis *plot.Axis, vertical bool) []plot.Ticker {
 		if a.Whole {
 			ticker = WholeTicks{parts}
 		}
-		if a.Unsigned {
-			ticker = unsigned{ticker}
-		}
-		tickers = append(tickers, inUnits{ticker, a.unit()})
+		tickers = append(tickers, bounded{inUnits{ticker, a.unit()}, a.Unsigned, a.ceiling()})
 	}
 	return tickers
 }
@@ -342,11 +339,20 @@ func betweenPowers(x float64) bool {
 	return x > 0 && math.Abs(exponent-math.Round(exponent)) > 1e-9
 }
 
-// unsigned ignores the part of an axis that is below zero.
-type unsigned struct{ plot.Ticker }
+// bounded ignores the parts of an axis that are above a ceiling or, if it is unsigned, below zero.
+type bounded struct {
+	plot.Ticker
+	unsigned bool
+	ceiling  float64
+}
 
 // Ticks implements plot.Ticker.
-func (u unsigned) Ticks(low, high float64) []plot.Tick { return u.Ticker.Ticks(max(low, 0), high) }
+func (b bounded) Ticks(low, high float64) []plot.Tick {
+	if b.unsigned {
+		low = max(low, 0)
+	}
+	return b.Ticker.Ticks(low, min(high, b.ceiling))
+}
 
 // labelled returns the ticks that have a label and lie on the axis.
 func labelled(axis *plot.Axis, ticker plot.Ticker) []plot.Tick {
