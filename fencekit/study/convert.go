@@ -27,8 +27,8 @@ func (t Table) inOtherUnit(word string) (frame.Column, bool) {
 	return frame.Column{}, false
 }
 
-// converting returns the table with the durations that the words name in other units. Each replaces the stored column,
-// unless the words name that too.
+// converting converts each duration that is requested in another unit, such as takeover_ms for takeover_s. The result
+// replaces the stored column, unless both are requested.
 func (t Table) converting(words ...string) Table {
 	for _, word := range words {
 		if _, err := sweepspec.Column(t.f, word); err == nil {
@@ -51,8 +51,8 @@ func (t Table) converting(words ...string) Table {
 	return t
 }
 
-// converted returns the table with a column of durations and its limits in a unit, under a new name. The columns that
-// count its repetitions follow the name.
+// converted converts a duration column and its limits to a unit, and renames them. Related columns such as NAME_count
+// are renamed too.
 func (t Table) converted(c frame.Column, name, unit string) Table {
 	from, to := float64(rowinfo.TimeIn(c)), float64(rowinfo.UnitOfTime(unit))
 	for _, suffix := range []string{"", "_low", "_high", "_trials", "_count", "_missing", "_basis"} {

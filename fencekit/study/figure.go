@@ -174,6 +174,9 @@ func (f Figure) built() (*plots.Figure, error) {
 	f.t = f.t.notingUnequalSums(f.x.column, f.y.column, f.colors.column)
 	f.t = f.t.notingPosture().withOriginalPostures()
 	f.t = f.t.notingViolations(f.x.column, f.y.column, f.colors.column)
+	if f.t.look.Horizon != "" {
+		f.t = f.t.noting(f.t.look.Horizon)
+	}
 	made, err := f.buildChart()
 	if err == nil && f.can&hasAxes != 0 {
 		made, err = f.finished(made)

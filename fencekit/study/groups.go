@@ -79,6 +79,11 @@ func (g Groups) Mean(columns ...string) Table {
 			}
 			t = t.withColumn(t.column(name).WithLabel(label))
 		}
+		for _, count := range [][2]string{{"_count", "sample size of "}, {"_missing", "missing values of "}} {
+			if c, err := t.f.Column(name + count[0]); err == nil && !slices.Contains(names, c.Name) {
+				t = t.withColumn(c.WithLabel(count[1] + rowinfo.LabelOf(g.t.column(name)).Words))
+			}
+		}
 		t = g.withPooledLimits(t, g.t.column(name))
 	}
 	return t

@@ -14,12 +14,13 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// A look holds what a table knows about its presentation. Its fields are exported for gob.
+// A look holds the display settings of a table. Its fields are exported for gob.
 type look struct {
 	Summary  string            // the short caption; if it is empty, the frame's caption is shown
 	Selected []string          // the columns that the user has asked for, which are never hidden
-	Filters  []string          // the remarks of Where that the summary omits while the rows show them
+	Filters  []string          // the remarks of Where; they join the summary when rows are aggregated
 	Postures map[string]string // the original names of relabelled postures
+	Horizon  string            // says how much the horizon lowers the rates, unless that is negligible
 	Raw      bool              // the frame is shown as it is
 }
 
@@ -61,7 +62,7 @@ func (t Table) withSummary() Table {
 
 // computedLook returns the look of a table whose rows are computed from those of t.
 func (t Table) computedLook() look {
-	l := look{Postures: t.look.Postures}
+	l := look{Postures: t.look.Postures, Horizon: t.look.Horizon}
 	if t.look.Summary != "" {
 		l.Summary = strings.Join(append([]string{t.recounted(t.look.Summary, Table{})}, t.look.Filters...), "; ")
 	}

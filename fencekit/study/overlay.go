@@ -57,12 +57,16 @@ func (t Table) onAxis(a, other axis) (Table, axis) {
 	return t, a
 }
 
-// sameScale reports whether two columns agree in being percentages, and in what they are rates of if both say so.
+// sameScale reports whether two columns can share an axis. Both or neither must be percentages, and their names must
+// not give different units or different denominators.
 func sameScale(a, b frame.Column) bool {
 	isPercent := func(c frame.Column) bool { return strings.HasPrefix(rowinfo.LabelOf(c).Unit, "%") }
 	_, perA, _ := strings.Cut(a.Name, "_per_")
 	_, perB, _ := strings.Cut(b.Name, "_per_")
-	return isPercent(a) == isPercent(b) && (perA == perB || perA == "" || perB == "")
+	_, unitA := colname.CutUnit(a.Name)
+	_, unitB := colname.CutUnit(b.Name)
+	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
+	return isPercent(a) == isPercent(b) && agree(perA, perB) && agree(unitA, unitB)
 }
 
 // finished adds the layers and the settings to the figure's chart.
@@ -80,7 +84,7 @@ func (f Figure) finished(made *plots.Figure) (*plots.Figure, error) {
 	return made.With(f.settings())
 }
 
-// dataName returns the legend entry of a single curve, which needs one only beside those of overlays.
+// dataName returns the legend entry of a single curve, or "" if no overlay makes a legend necessary.
 func (f Figure) dataName() string {
 	switch {
 	case f.layers == nil && !slices.ContainsFunc(f.finish.Over, func(o plots.Overlay) bool { return o.Name != "" }):

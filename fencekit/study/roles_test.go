@@ -160,6 +160,9 @@ func TestChainsDoNotDependOnStorageOrProse(t *testing.T) {
 			want := refusal + observe(table, measure)
 			for i, way := range ways {
 				copies[i] = way.apply(copies[i])
+				if way.name == "frame" || way.name == "no prose" { // a frame cannot hold the note
+					copies[i].look.Horizon = table.look.Horizon
+				}
 				got := mistake(func() { copies[i] = op.apply(copies[i]) }) + observe(copies[i], measure)
 				if got != want {
 					t.Fatalf("seed %d, %q, through %s: got\n%s\nwant\n%s", seed, chain, way.name, got, want)

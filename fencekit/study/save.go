@@ -123,11 +123,14 @@ func (o origin) footer(prose, code func(string) string) string {
 	return line
 }
 
-// metaFile adds the origin and the short caption to a .meta.json file that has only the schema.
+// metaFile adds the origin, the short caption and the horizon note to a .meta.json file that has only the schema.
 func (t Table) metaFile(schemaFile []byte) []byte {
 	members := t.origin.without()
 	if t.look.Summary != "" {
 		members = append(members, member("summary", t.look.Summary))
+	}
+	if t.look.Horizon != "" {
+		members = append(members, member("horizon_note", t.look.Horizon))
 	}
 	members = append(members, origin(jsonobject.Compact(schemaFile)).without()...)
 	var b bytes.Buffer

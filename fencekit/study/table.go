@@ -67,7 +67,8 @@ func Read(path string, parameters ...string) Table {
 	t := From(nb.Must(f.Filter(filled)), parameters...) // a spreadsheet leaves rows of empty cells
 	recorded := fileOrigin(path, parameters, t.f)
 	t.look.Summary = recorded.text("summary")
-	t.origin = originOf(recorded.without("summary")...)
+	t.look.Horizon = recorded.text("horizon_note")
+	t.origin = originOf(recorded.without("summary", "horizon_note")...)
 	return t
 }
 
@@ -215,7 +216,7 @@ func (t Table) combinations(columns ...string) int {
 
 func (t Table) has(name string) bool { return slices.Contains(t.f.Columns(), name) }
 
-// asking returns the table with those of the named columns that it gets only on request: some rates of a plain sweep,
+// asking adds the named columns that are computed only on request: some rates of a plain sweep,
 // and durations in other units.
 func (t Table) asking(names ...string) Table {
 	t.f = sweepspec.WithRates(t.f, names...)

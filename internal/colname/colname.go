@@ -14,10 +14,16 @@ import (
 // units holds the units that may be a word of a name.
 var units = map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%", "ppm": "ppm"}
 
+// unitless holds the last words of columns that describe the sample of another column, and so lack its unit.
+var unitless = []string{"count", "missing", "present", "distinct", "n", "runs", "trials", "basis", "effective", "seed"}
+
 // CutUnit returns a name without its unit, and that unit. It finds one in wait_ms, error_ms_p99 and down_s_per_hour,
-// but not in commits_per_s.
+// but not in commits_per_s or wait_ms_count.
 func CutUnit(name string) (bare, unit string) {
 	words := strings.Split(name, "_")
+	if slices.Contains(unitless, words[len(words)-1]) {
+		return name, ""
+	}
 	for i := len(words) - 1; i > 0; i-- {
 		unit, rest := units[words[i]], words[i+1:]
 		if unit == "" || words[i-1] == "per" || words[0] == "" {
@@ -70,7 +76,7 @@ var suffixes = [][2]string{
 	{"_per_trial", "%s per trial"},
 	{"_per_hour", "%s per hour"},
 	{"_per_year", "%s per year"},
-	{"_per_write", "%s per write"},
+	{"_per_write", "%s per attempted write"},
 	{"_per_million", "%s per million writes sent"},
 	{"_effective", "%s, effective hits"},
 	{"_basis", "%s, basis"},

@@ -1,0 +1,90 @@
+package study
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/locks"
+	"fence/fencekit/nb"
+	"fence/internal/rowinfo"
+)
+
+func TestASampleSizeHasNoUnit(t *testing.T) {
+	means := readText(t, "x,loss_pct\n0,20\n0,22\n1,44\n1,47\n1,\n", "x").GroupBy("x").Mean("loss_pct")
+	for want, c := range map[string]frame.Column{
+		"sample size of loss":    means.column("loss_pct_count"),
+		"missing values of loss": means.column("loss_pct_missing"),
+		"wait ms count":          frame.Ints("wait_ms_count", nil),
+	} {
+		if got := rowinfo.LabelOf(c).String(); got != want {
+			t.Errorf("got the label %q, want %q", got, want)
+		}
+	}
+}
+
+func TestNoneSeenIsNoMeasurementOnALinearScale(t *testing.T) {
+	const y = "work_destroyed_per_trial"
+	fenced := small().Where("posture", "fencing")
+	figures := []Figure{fenced.Plot("margin", y), fenced.Bars("margin", y), fenced.Heatmap("margin", "lease", y)}
+	for _, f := range figures {
+		wantAll(t, f.kind, strings.ToLower(f.Figure().Caption), "none seen (at most 0.15)")
+	}
+	table := Sweep("pause=100ms,3s,10s", "postures=unprotected", "trials=20")
+	d, ys := drawn(table.Plot("pause", y)), floats(table, y)
+	if p := d.panels[0]; ys[0] != 0 || !d.hasLine(p.at(3000, ys[1]), p.at(10000, ys[2])) {
+		t.Errorf("the line of %v does not join just the last two values", ys)
+	}
+}
+
+func TestCaptionsSayWhatTheRowsHide(t *testing.T) {
+	presets := SweepFamily(&locks.Family, "algorithm=etcd,kubernetes", "runs=2")
+	wantAll(t, "table", presets.layout(true).Caption, "leases differ", "kubernetes 15s")
+	wantAll(t, "figure", presets.Bars("algorithm", "sent").Figure().Caption, "leases differ")
+	same := SweepFamily(&locks.Family, "algorithm=etcd,kubernetes", "lease=15s", "runs=2")
+	if strings.Contains(same.f.Caption(), "leases differ") {
+		t.Errorf("got the caption %q", same.f.Caption())
+	}
+	biased := Sweep("lease=5s,10s", "trials=200").Plot("lease", "work_destroyed_per_write")
+	wantAll(t, "figure", biased.Figure().Caption, "Up to about", "per attempted write")
+}
+
+func TestACaptionHasTheDigitsThatTheIntervalsSupport(t *testing.T) {
+	table := readText(t, "x,y,y_low,y_high\n1,1.3055,1,64\n2,66.6125,66.5,66.8\n", "x")
+	wantAll(t, "caption", table.Plot("x", "y").Figure().Caption, "from 1.3 to 66.6")
+}
+
+func TestAPercentageAxisEndsAt100(t *testing.T) {
+	for rows, want := range map[string]bool{"1,100\n2,100\n": false, "1,10\n2,120\n": true} {
+		texts := textsIn(readText(t, "x,y_pct\n"+rows, "x").Plot("x", "y_pct"))
+		if slices.Contains(texts, "120") != want {
+			t.Errorf("%q: got the texts %q", rows, texts)
+		}
+	}
+}
+
+func TestAColumnHasEvenDecimals(t *testing.T) {
+	table := readText(t, "x,typed,mean\n1,20.1,9.45123\n2,22,15.8612\n", "x")
+	wantAll(t, "table", table.String(), "22.0", "9.45", "15.86")
+}
+
+func TestTheLegendOfBarsHasTheNewNames(t *testing.T) {
+	table := small().Where("lease", "3s").Relabel("posture", "check", "Expiry check")
+	wantTexts(t, table.Bars("margin", "abort_pct").By("posture"), "Expiry check")
+}
+
+func TestRatesInDifferentUnitsShareNoAxis(t *testing.T) {
+	if sameScale(frame.Floats("down_s_per_hour", nil), frame.Floats("down_ms_per_hour", nil)) {
+		t.Error("seconds per hour and milliseconds per hour have the same scale")
+	}
+}
+
+func TestTheLegendHasNoLineThatIsNotDrawn(t *testing.T) {
+	// Only the second value of k would be dashed, and it has nothing but upper limits.
+	rows := "x,c,k,y,y_low,y_high\n1,a,p,2,1,3\n2,a,p,2,1,3\n1,a,q,,0,1\n2,a,q,,0,1\n"
+	f := readText(t, rows, "x", "c", "k").Plot("x", "y").By("c", "k")
+	if strings.Contains(string(nb.Must(f.Bytes("svg"))), "dasharray") {
+		t.Error("the legend has a dashed line")
+	}
+}
