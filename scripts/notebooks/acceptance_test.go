@@ -15,7 +15,7 @@ import (
 var habits = []cellCase{
 	{code: `t := study.Sweep("margin=0s..2s/250ms")`},
 	{code: `t.Plot("margin","abort_pct")`, shows: "[png]"},
-	{code: "t", shows: "margin_ms"},
+	{code: "t", shows: "aborted"},
 	{code: "1+1", shows: "2"},
 	{code: `fmt.Println("hi")`, shows: "hi", not: "3"},
 	{code: `t.Plot("margin","abort_pct");`, not: "png"},
