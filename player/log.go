@@ -137,7 +137,7 @@ func (s *scene) places(l *trace.Log, all []moment, n int) []time.Duration {
 }
 
 // gravest are the findings that a reader has to see first, and what the page calls them. Others have the names of their counters.
-var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked_applied", "written without the lock"},
+var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked_applied", "unlocked write applied"},
 	{"both_held", "two act as holders"}, {"outlived", "its lease was over"}, {"both_held_ms", "two acted as holders"}}
 
 // judge audits a log. For each event that completes a finding it returns the gravest one's name, and up to two sentences.

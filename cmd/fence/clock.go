@@ -139,7 +139,7 @@ func (o *output) clockReport(r ownclock.Report, err error) error {
 		if err != nil {
 			return err
 		}
-		chart := plots.Band{X: "at_s", Y: "offset_ms", By: "series", XLabel: "time [s]", YLabel: "clock ahead by [ms]", Title: r.Title}
+		chart := plots.Band{X: "at_s", Y: "offset_ms", By: "series", XLabel: "time (s)", YLabel: "clock ahead by (ms)", Title: r.Title}
 		if r.Bound != "" {
 			chart.Low, chart.High, chart.BandName = "low_ms", "high_ms", r.Bound
 		}

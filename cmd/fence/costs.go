@@ -188,6 +188,7 @@ func (a *app) drawCosts(o *output, p costPicture) error {
 	if slices.ContainsFunc(views.Of(rows).Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
 		a.remark("some runs violate a rule; to see how many, write a table with the same settings")
 	}
+	rows = rows.WithCaption(rows.Caption() + sweepspec.PresetLeases(p.family, p.options.Settings, rows))
 	figure, err := p.figure(rows)
 	return o.pictureOf(views.OriginOfCosts(p.family, p.options, rows), figure, err)
 }
@@ -203,6 +204,9 @@ func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions)
 			"--set 'pause-every=exp(5m)' --set pause=20s, and make lead much longer than the lease")
 	}
 	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options)
+	leases := sweepspec.PresetLeases(f, options.Settings, rows)
+	screen.Ran += leases
+	rows = rows.WithCaption(rows.Caption() + leases)
 	if o.wantsBrief() {
 		return o.writeBrief(screen)
 	}

@@ -48,7 +48,7 @@ func TestNumbersSayWhatTheyCount(t *testing.T) {
 	wantTexts(t, map[string][]string{
 		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"Snapshot duration (ms)",
 			"Total halt per snapshot (ms)",
-			"states-only 4 5 of 5 6 - 32 0 19.4"},
+			"states-only 4 5 of 5 6 - 32 < 0.60 19.4"},
 		"run election/bully": {"the run finished after "},
 	})
 }
@@ -76,4 +76,12 @@ func TestOwnProgramsAndSatellites(t *testing.T) {
 			t.Errorf("fence %s: got exit code %d and %q, want 2 and %q", line, r.code, r.errors, want)
 		}
 	}
+}
+
+func TestChartsOfCostsMarkNoneSeen(t *testing.T) {
+	const costs = "costs locks --algorithms etcd,consul --runs 2 --set pause=1ms --measure both_held -f svg"
+	wantTexts(t, map[string][]string{
+		costs + " -n 3":   {">none seen<", "leases differ"},
+		costs + " -n 2,3": {">none seen<", "Open diamonds"},
+	})
 }

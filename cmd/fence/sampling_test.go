@@ -91,7 +91,7 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 
 func TestARoughRateHasNoEstimate(t *testing.T) {
 	out := rarely(t, "compare --postures check --trials 100")
-	mentions(t, out, "newer work is destroyed at most ", "work destroyed per write at most ")
+	mentions(t, out, "newer work is destroyed at most ", "work destroyed per attempted write at most ")
 	mentions(t, rarely(t, "grid --vary margin=0s,1s --vary gap=1ms,9ms --postures check --trials 100 -f heat"),
 		"only an upper limit, and no estimate, in 4 rows")
 }

@@ -18,10 +18,10 @@ func timeCommand(a *app) *cobra.Command {
 		bandCommand(a, "offsets", "Show each clock's offset from true time during a run, and its promised error bound",
 			clocksync.Offsets, plots.Band{X: "time_s",
 				Y: "offset_ms", By: "clock", Joined: true, BandName: "promised bound",
-				XLabel: "time [s]", YLabel: "ahead of true time [ms]"}),
+				XLabel: "time (s)", YLabel: "ahead of true time (ms)"}),
 		bandCommand(a, "wedge", "Show the offset error of each time exchange in a run against its round-trip time",
 			clocksync.Samples, plots.Band{X: "delay_ms",
-				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d [ms]", YLabel: "θ − true offset [ms]"}),
+				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d (ms)", YLabel: "θ − true offset (ms)"}),
 		errorsCommand(a),
 	}
 	lesson := func(name, question string, run func(context.Context) (frame.Frame, error)) *cobra.Command {
@@ -79,7 +79,7 @@ func errorsCommand(a *app) *cobra.Command {
 		f, err := clocksync.Errors(a.ctx)
 		if err == nil && isPicture(o.format) {
 			return o.picture(plots.ECDF{Title: "The errors of all methods",
-				Column: "error_ms", By: "method", LogX: true, Quantiles: []float64{}, XLabel: "error [ms]"}.Figure(f))
+				Column: "error_ms", By: "method", LogX: true, Quantiles: []float64{}, XLabel: "error (ms)"}.Figure(f))
 		}
 		if err == nil && o.wantsBrief() {
 			return o.writeBrief(screens.ClockErrors(f))

@@ -88,7 +88,7 @@ func drawnPauses(_ context.Context, r *Report, e *fencekit.Experiment, _ frame.F
 	}
 	n := frame.Grouped(int64(f.Rows()))
 	f = f.WithCaption(n + " pauses of 4 ms or more of one busy machine, data/pauses.csv")
-	figure, err := plots.ECDF{Column: "pause_ms", LogX: true, Survival: true, XLabel: "pause [ms]",
+	figure, err := plots.ECDF{Column: "pause_ms", LogX: true, Survival: true, XLabel: "pause (ms)",
 		Title: "Pauses of a busy machine"}.Figure(f)
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ func (r *Report) scoreboard() scoreboard {
 	in := &r.intro
 	checked := in.atMargin(in.nearest(r.base.Margin))
 	outcomes := []outcome{under(in.sweep, lease.Unprotected), checked, under(in.sweep, lease.Fencing)}
-	s := scoreboard{Columns: []string{in.harm().column, "Writes stopped", "Late writes applied"}, Rows: []scoreRow{
+	s := scoreboard{Columns: []string{in.harm().column, "Writes stopped", "Unlocked writes applied"}, Rows: []scoreRow{
 		{Name: "No protection", Meaning: "The store takes every write."},
 		{Name: "Expiry check", Meaning: "The client aborts if its time is up."},
 		{Name: "Fencing", Meaning: "The store refuses older tokens."},

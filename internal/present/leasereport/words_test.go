@@ -95,7 +95,7 @@ func (c claimChecker) checkAnswer() {
 	score := c.r.scoreboard()
 	columns := map[string]string{
 		"Newer work destroyed": "work_destroyed", "Newer work overwritten": "newer_overwritten",
-		"Late writes applied": "unlocked_applied", "Lost updates": "lost_updates",
+		"Unlocked writes applied": "unlocked_applied", "Lost updates": "lost_updates",
 	}
 	for i, posture := range []string{"unprotected", "check", "fencing"} {
 		for k, name := range score.Columns {

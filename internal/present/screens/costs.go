@@ -125,6 +125,10 @@ func (t costTable) answer() (answer, detail string) {
 	if known == nil {
 		return "With " + textutil.Count(int(t.Number("n", t.largest[0])), "process") + ", no run has a cost.", ""
 	}
+	if t.NoneSeen(t.measure.Name, known[len(known)-1]) != "" {
+		processes := textutil.Count(int(t.Number("n", known[0])), "process")
+		return sentence("with %s, no run had an event for %q.", processes, t.name()), ""
+	}
 	least, most := t.Plain(t.measure.Name, known[0]), t.Plain(t.measure.Name, known[len(known)-1])
 	span := strings.Join(sliceutil.Distinct([]string{least, most}), " to ")
 	if t.tie != "" {

@@ -53,7 +53,7 @@ func (t costTable) addSizes(l *document.Listing) {
 	for k, n := range sizes {
 		values, style, head := map[string]string{}, display.Style(0), views.Short(n)
 		for _, i := range t.Having("n", int(n)) {
-			values[key(i)] = t.Plain(t.columnOf(i), i)
+			values[key(i)] = t.text(t.columnOf(i), i)
 		}
 		if k == 0 {
 			head = "n=" + head

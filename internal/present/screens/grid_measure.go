@@ -13,6 +13,7 @@ import (
 	"fence/internal/present/ratetext"
 	"fence/internal/present/views"
 	"fence/internal/rarerun"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 )
 
@@ -96,8 +97,11 @@ func (m measure) screen() *document.Brief {
 	listing.Columns = append(listing.Columns, answerColumns(twoLines(m.name()), 14)...)
 	for i := range listing.Rows {
 		bar := document.Bar(m.Number(m.column, i), most, colorOf(m.posture(i)))
-		listing.Rows[i] = slices.Concat(listing.Rows[i], estimateCells(m.estimate(i), threeDigits),
-			[]document.Cell{bar})
+		cells := estimateCells(m.estimate(i), threeDigits)
+		if m.NoneSeen(m.column, i) != "" {
+			cells[0].Text = rowinfo.NoneSeen
+		}
+		listing.Rows[i] = slices.Concat(listing.Rows[i], cells, []document.Cell{bar})
 	}
 	b := &document.Brief{Body: []document.Block{listing}, More: moreRows}
 	b.Answer, b.Detail, listing.Keep = m.answer(known)
@@ -112,6 +116,9 @@ func (m measure) answer(known []int) (answer, detail string, ends []int) {
 	}
 	value := func(i int) float64 { return m.Number(m.column, i) }
 	first := slices.IndexFunc(known, func(i int) bool { return value(i) != 0 })
+	if first < 0 && m.NoneSeen(m.column, known[0]) != "" {
+		return sentence("%s: none seen in any row.", m.name()), "", nil
+	}
 	if first < 0 {
 		return sentence("%q is 0 in every row that has an estimate.", m.name()), "", nil
 	}
@@ -142,7 +149,9 @@ func (m measure) statement(value string) string {
 		case d.column != counter:
 		case !isRate:
 			return d.happens() + " " + value + " times"
-		case slices.Contains([]string{"trial", "hour", "year", "write"}, unit):
+		case unit == "write":
+			return d.happens() + " " + value + " times per attempted write"
+		case slices.Contains([]string{"trial", "hour", "year"}, unit):
 			return d.happens() + " " + value + " times per " + unit
 		}
 	}
@@ -160,7 +169,10 @@ func (m measure) versusScreen() *document.Brief {
 	addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
 		func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
 	addColumn(listing, document.Column{Head: m.Label(counter) + "\nper trial", Optional: true}, m.Having(),
-		func(i int) document.Cell { return document.Cell{Text: threeDigits(m.Number(counter+"_per_trial", i))} })
+		func(i int) document.Cell {
+			rate := counter + "_per_trial"
+			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), threeDigits(m.Number(rate, i)))}
+		})
 	d.addColumns(listing, m.Having())
 	baseline := m.posture(d.baseline).Phrase
 	if d.axis != "posture" {

@@ -20,6 +20,7 @@ import (
 	"fence/internal/present/papertable"
 	"fence/internal/present/postures"
 	"fence/internal/present/views"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -189,7 +190,7 @@ func (t table) postureCell(row int) document.Cell {
 }
 
 func (t table) cell(column string, row int) document.Cell {
-	return document.Cell{Text: t.Plain(column, row)}
+	return document.Cell{Text: t.text(column, row)}
 }
 
 func (t table) intervalCell(column string, row int) document.Cell {
@@ -229,7 +230,7 @@ func (t table) countCell(column string, row int, style display.Style) document.C
 	if t.Number(column, row) == 0 {
 		style = display.Dim
 	}
-	return document.Cell{Text: t.Plain(column, row), Style: style}
+	return document.Cell{Text: t.text(column, row), Style: style}
 }
 
 const unlockedMeans = "An unlocked write is one that arrives after its lease has ended."
@@ -281,4 +282,12 @@ func instant(d time.Duration) string {
 // duration returns a cell of a column of milliseconds.
 func (t table) duration(column string, row int) time.Duration {
 	return time.Duration(math.Round(t.Number(column, row) * 1e6))
+}
+
+// text is like Plain, but does not show an estimate without events as 0.
+func (t table) text(column string, row int) string {
+	if t.NoneSeen(column, row) != "" {
+		return rowinfo.NoneSeen
+	}
+	return t.Plain(column, row)
 }

@@ -72,7 +72,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		labels = append(labels, figureOf("hung", (*View).hung))
 	}
 	s := v.table(labels, figures)
-	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree."}
+	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree. After <: an upper limit."}
 	if zeros != nil {
 		s.Notes = append(s.Notes, zeroColumnsNote(f, zeros))
 	}

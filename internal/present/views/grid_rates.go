@@ -1,6 +1,7 @@
 package views
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -73,5 +74,6 @@ func (v *View) rate(name string, i int) string {
 	if math.IsNaN(x) {
 		return "-"
 	}
-	return write(x) + papertable.Limits(v.floats[name+"_low"][i], v.floats[name+"_high"][i], write)
+	limits := papertable.Limits(v.floats[name+"_low"][i], v.floats[name+"_high"][i], write)
+	return cmp.Or(v.NoneSeen(name, i), write(x)+limits)
 }

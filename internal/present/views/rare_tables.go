@@ -64,7 +64,7 @@ func perWrite(k lease.Counter) figure {
 			return v.Plain(k.String()+"_basis", i)
 		}
 		return v.weighted(name, i)
-	}).as(colname.InLease(k.String()) + " per write")
+	}).as(colname.InLease(k.String() + "_per_write"))
 }
 
 // perYear shows the rate of a counter per year. It follows perWrite, which gives the reason for a dash.

@@ -3,6 +3,7 @@
 package views
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -124,13 +125,28 @@ func (v *View) against(name string, i int) string {
 	return whole(x*n) + papertable.Limits(v.floats[name+"_diff_low"][i]*n, v.floats[name+"_diff_high"][i]*n, whole)
 }
 
+// NoneSeen returns the text that replaces an estimate of 0 if the trials saw no event: the upper limit, or "none seen".
+// It returns "" for any other cell.
+func (v *View) NoneSeen(name string, i int) string {
+	c, err := v.Column(name)
+	lows, highs := v.floats[name+"_low"], v.floats[name+"_high"]
+	if err != nil || lows == nil || highs == nil || !rowinfo.SawNoEvent(c, v.Number(name, i), lows[i], highs[i]) {
+		return ""
+	}
+	if formula := v.floats[name+"_formula"]; formula != nil && formula[i] == 0 { // the 0 is known to be exact
+		return ""
+	}
+	return papertable.UpperLimit(highs[i])
+}
+
 // share is a rate in percent with its interval.
 func (v *View) share(name string, i int) string {
 	x := v.floats[name][i]
 	if math.IsNaN(x) {
 		return "-"
 	}
-	return Short(x) + papertable.Limits(v.floats[name+"_low"][i], v.floats[name+"_high"][i], Short)
+	limits := papertable.Limits(v.floats[name+"_low"][i], v.floats[name+"_high"][i], Short)
+	return cmp.Or(v.NoneSeen(name, i), Short(x)+limits)
 }
 
 // Short writes a number with the digits that people need; see [papertable.Short].
@@ -273,7 +289,7 @@ func EveryColumn(f frame.Frame) *document.Table {
 func (v *View) mean(name string, i int) string {
 	x, low, high := v.floats[name][i], v.floats[name+"_low"][i], v.floats[name+"_high"][i]
 	if high-low < 1e-9 || x == 0 || x == high { // a share that is 1 in every run equals its upper limit
-		return v.Plain(name, i)
+		return cmp.Or(v.NoneSeen(name, i), v.Plain(name, i))
 	}
 	return v.share(name, i)
 }
