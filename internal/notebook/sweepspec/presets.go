@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
+	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
 )
 
@@ -25,7 +25,7 @@ func PresetLeases(f *protocol.Family, settings []protocol.Setting, costs frame.F
 	for _, name := range sliceutil.Distinct(names) {
 		if a, err := f.Algorithm(name); err == nil {
 			lease := cmp.Or(a.Preset[knob], f.Knobs[i].Default)
-			if d, err := time.ParseDuration(lease); err == nil {
+			if d, err := duration.Parse(lease); err == nil {
 				lease = fmt.Sprintf("%gs", d.Seconds())
 			}
 			leases = append(leases, lease)
