@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"fence/fencekit/frame"
 	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -27,6 +28,10 @@ func (d *curvesData) describe(c *chart.Chart) (caption, alt string) {
 	}
 	lead = canvas.PlainText(textutil.Capitalize(c.Y.Label) + ": " + lead)
 	flagged := d.flagSentences(c.Y.Log, d.placer(c))
+	x := results{column: frame.Must(d.f.Column(d.o.X)), ys: d.xs, lows: d.xLows, highs: d.xHighs}
+	if rows := sliceutil.Where(x.all(), x.unseen); rows != nil {
+		flagged = sentences(flagged, "On the x axis, 0 means none seen "+places(rows, d.placer(c), len(d.xs)))
+	}
 	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.alongSentence(), d.remark,
 		d.sourceSentences(), d.intervalSentence(c))
 
@@ -94,6 +99,7 @@ func positionName(a chart.Axis, at float64) string {
 // labelledValue puts a value between the name and the unit of a label.
 func labelledValue(label, value string) string {
 	name, unit := colname.Split(label)
+	unit, _, _ = strings.Cut(unit, ", ") // a remark may follow the unit
 	return strings.TrimSpace(uncapitalized(name) + " " + value + " " + unit)
 }
 

@@ -359,8 +359,9 @@ func (f *Figure) Words() (title, caption, alt string) {
 func (f *Figure) said() string {
 	var missing canvas.Omissions
 	g, err := f.paint(false, func(p *canvas.Renderer, w, h vg.Length) (vg.Canvas, error) {
+		missing, p.OmittedPoints = canvas.Omissions{}, &missing
 		if s, ok := f.body.(sceneBody); ok && s.hasTags(p) {
-			missing, p.Omitted = canvas.Omissions{}, &missing
+			p.Omitted = &missing
 		}
 		return nowhere(p, w, h)
 	})

@@ -354,8 +354,9 @@ func (t *table) valueTexts(column string) (name string, texts []string) {
 		return "", texts
 	}
 	name, unit := colname.Split(Label(t.f, column))
-	numbers, _ := numbersOf(c) // nil for truth values
-	var each float64           // the nanoseconds in a value of 1, if the column holds durations
+	unit, _, _ = strings.Cut(unit, ", ") // a remark may follow the unit
+	numbers, _ := numbersOf(c)           // nil for truth values
+	var each float64                     // the nanoseconds in a value of 1, if the column holds durations
 	if unit == "ms" || strings.HasSuffix(column, "_ms") {
 		each = 1e6
 	} else if unit == "s" || strings.HasSuffix(column, "_s") && !strings.HasSuffix(column, "_per_s") {

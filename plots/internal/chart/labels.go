@@ -73,6 +73,7 @@ type labelLayout struct {
 	named  map[string][]vg.Point // the points that have been labelled, by the text of the label
 
 	callouts []placedCallout
+	omitted  []string // the labels of curves that did not fit
 }
 
 type placedLabel struct {
@@ -210,6 +211,9 @@ func (l *labelLayout) placeOnLine(label Label) {
 
 func (l *labelLayout) draw() {
 	p := l.pl.P
+	for _, text := range l.omitted {
+		p.OmittedPoints.Note(text)
+	}
 	l.drawContours()
 	for _, t := range l.fixed {
 		if t.Ground != nil && l.pl.hasLabels() {

@@ -121,5 +121,7 @@ func (l *labelLayout) placeAtPoint(label Label, at vg.Point, others []vg.Point, 
 	if s, cost := l.placer().Best(spots); cost < MarkCost {
 		l.take(s, style, label.Text)
 		l.named[label.Text] = append(l.named[label.Text], at)
+	} else if label.Curve != 0 {
+		l.omitted = append(l.omitted, label.Text)
 	}
 }
