@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -36,7 +37,9 @@ func FromFrame(f frame.Frame, o Options) *Table {
 		c := b.columns[name]
 		b.add(t, c)
 		if c.Role().Kind == frame.RoleFound && b.hasLimits(name) && b.hasSmallerCandidates(name) {
-			b.add(t, b.columns[name+"_low"].WithLabel("may be enough"))
+			low := b.columns[name+"_low"]
+			low.Meta.Unit = rowinfo.LabelOf(c).Unit
+			b.add(t, low.WithLabel(colname.Join("may be enough", rowinfo.Readable(c).Unit)))
 		}
 	}
 	t.Caption = sentences(f.Caption(), b.note())
@@ -125,6 +128,8 @@ func (b *builder) settingCells(c frame.Column, label rowinfo.Label) []string {
 	cells := sliceutil.Map(values, plainFormat(values, b.isSetting(c)))
 	for row, reason := range rowinfo.Reasons(b.f, c.Name) {
 		switch {
+		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0 && c.Role().Kind == frame.RoleFound:
+			cells[row] += " " + label.Unit // results are compared with each other, so they share a unit
 		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0:
 			cells[row] = withUnit(values[row], label.Unit)
 		case reason != "" && reason != rowinfo.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
