@@ -236,7 +236,7 @@ var parameters = []Parameter{
 		func(p *lease.Params) *dist.Dist { return &p.Step }),
 	distParameter("step-every", "time between clock steps", "time between two steps of one clock",
 		func(p *lease.Params) *dist.Dist { return &p.StepEvery }),
-	withUnit("ppm", numberParameter("drift", "drift",
+	withUnit("ppm", numberParameter("drift", "drift (ppm, positive is fast)",
 		"drift of the clients' clocks in ppm while the drift source is on; positive is fast",
 		func(p *lease.Params) *float64 { return &p.Drift })),
 	joined(nameParameter("sources", "sources",

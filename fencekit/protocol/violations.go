@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/interval"
 	"fence/fencekit/trace"
 	"fence/internal/colname"
+	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -122,6 +123,10 @@ func (f *Family) ofRuns(runs []cost) []frame.Column {
 			frame.Meta{Meaning: "the run came to its end; one that did not has no measures"}),
 	}
 	for i, m := range f.Measures {
+		if m.Ratio != nil && m.Label != "" && rowinfo.UnitOfTime(m.columnUnit()) != 0 { // a time per event
+			words, unit := colname.Split(m.Label)
+			m.Label = colname.Join("per-run mean "+words, unit)
+		}
 		column := frame.ColumnOf(m.Name, runs, func(r cost) float64 { return r.values[i] }).WithLabel(m.Label)
 		columns = append(columns, column.WithMeta(frame.Meta{Unit: m.columnUnit(), Meaning: m.Meaning}))
 	}

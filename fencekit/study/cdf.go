@@ -1,6 +1,7 @@
 package study
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,7 +16,8 @@ import (
 // CDF returns a figure of the cumulative distribution of a column: for each x, the fraction of rows whose value is at
 // most x. Use it on a table with a row for each trial or run, such as that of a sweep with rows=trials or rows=runs.
 //
-// A row without a value, such as an unfinished run, is unknown and may lie anywhere. The curve then ends at the share
+// A finished run or trial in which the column is undefined, such as a run without a takeover, is left out. Any other
+// row without a value, such as an unfinished run, is unknown and may lie anywhere. The curve then ends at the share
 // of rows that have a value, and is a lower bound of the distribution. The caption gives the median as a range.
 //
 // Each combination of the varied parameters gets its own curve; [Figure.By] chooses which parameter selects the colour.
@@ -62,6 +64,7 @@ func distribution(f Figure) (*plots.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
+	t = t.withoutUndefined(column, slices.Concat(by, f.facetColumns()))
 	chart := plots.ECDF{Column: column, Names: f.names, Facets: f.facets, Tail: f.tail, Quantiles: []float64{}}
 	chart.LogX = f.finish.X.Log
 	if len(by) > 0 {
@@ -73,6 +76,28 @@ func distribution(f Figure) (*plots.Figure, error) {
 		return nil, err
 	}
 	return made.With(plots.Finish{Y: plots.Axis{Label: t.fractionLabel(column, f.tail)}})
+}
+
+// withoutUndefined leaves out the runs or trials that finished without a value in a column. A series without any value
+// keeps its rows, so that the figure still names it.
+func (t Table) withoutUndefined(column string, series []string) Table {
+	c, causes, rows := t.column(column), rowinfo.RunCauses(t.f), sliceutil.UpTo(t.f.Rows())
+	if c.Role().Kind != frame.RoleSample || !slices.ContainsFunc(rows, c.Missing) {
+		return t
+	}
+	hasValue := map[string]bool{}
+	for _, row := range sliceutil.Where(rows, func(row int) bool { return !c.Missing(row) }) {
+		hasValue[t.describe(series, row)] = true
+	}
+	kept := sliceutil.Where(rows, func(row int) bool {
+		isCensored := rowinfo.Omission{Omitted: 1, Why: causes[row]}.Unknown()
+		return !c.Missing(row) || isCensored || !hasValue[t.describe(series, row)]
+	})
+	if t.f = nb.Must(t.f.Take(kept...)); len(kept) == len(rows) {
+		return t
+	}
+	return t.noting(fmt.Sprintf("left out: %d of %d %s, in which %s is undefined", len(rows)-len(kept), len(rows),
+		rowinfo.RowNoun(t.f), rowinfo.LabelOf(c).Words))
 }
 
 // fractionLabel returns the label of the y axis of a CDF or its tail.

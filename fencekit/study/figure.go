@@ -174,6 +174,7 @@ func (f Figure) built() (*plots.Figure, error) {
 	f.t = f.t.notingUnequalSums(f.x.column, f.y.column, f.colors.column)
 	f.t = f.t.notingPosture().withOriginalPostures()
 	f.t = f.t.notingViolations(f.x.column, f.y.column, f.colors.column)
+	f.t = f.t.notingNoWrites(f.x.column.Name, f.y.column.Name, f.colors.column.Name)
 	if f.t.look.Horizon != "" {
 		f.t = f.t.noting(f.t.look.Horizon)
 	}
@@ -298,6 +299,12 @@ func (f Figure) Save(path string, more ...string) {
 	}
 	if f.hasLooseLimit() {
 		nb.Say("Some rows have only an upper limit, which lies above other estimates; they need more trials.")
+	}
+	if f.labelPoints || slices.ContainsFunc(f.panels, func(p Figure) bool { return p.labelPoints }) {
+		made.Caption = "" // Words then returns only its remarks on what did not fit
+		if _, remarks, _ := made.Words(); remarks != "" {
+			warn([]string{"LabelPoints: " + remarks + " Enlarge the figure, or name fewer points."})
+		}
 	}
 	sayWrote(paths)
 }

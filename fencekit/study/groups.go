@@ -2,6 +2,7 @@ package study
 
 import (
 	"slices"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
@@ -148,12 +149,33 @@ func (g Groups) Summarise(summaries ...frame.Summary) Table {
 	})
 	t.source, t.family = nil, nil
 	t = t.withParameters(g.by)
+	t = g.notingSampleSizes(t, summaries)
 	over := g.over()
 	if over != nil {
 		t = t.takenOver(over)
 	}
 	if g.sharesSeeds() || over != nil && slices.ContainsFunc(g.t.columns(), isStatistic) {
 		return t.withoutIntervals()
+	}
+	return t
+}
+
+// notingSampleSizes adds a remark to t for each column that the summaries read, and that some runs or trials lack.
+func (g Groups) notingSampleSizes(t Table, summaries []frame.Summary) Table {
+	for _, c := range g.t.columns() {
+		if c.Role().Kind != frame.RoleSample || slices.Contains(g.by, c.Name) ||
+			!slices.Contains(missingCells(c), true) {
+			continue
+		}
+		// A Summary does not expose its columns, but it fails without them.
+		if _, err := nb.Must(g.t.f.Head(1).Drop(c.Name)).Summarise(summaries...); err == nil {
+			continue
+		}
+		sizes := nb.Must(nb.Must(g.t.f.GroupBy(g.by...)).Summarise(frame.Present(c.Name).As(c.Name)))
+		n := nb.Must(frame.Col[int64](sizes, c.Name))
+		ends := sliceutil.Map(slices.Compact([]int64{slices.Min(n), slices.Max(n)}), frame.Grouped)
+		t = t.noting(rowinfo.LabelOf(c).Words + " has a value in " + strings.Join(ends, " to ") + " of the " +
+			rowinfo.RowNoun(g.t.f) + " of each group")
 	}
 	return t
 }

@@ -1,10 +1,18 @@
 package study
 
 import (
+	"cmp"
+	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/colname"
+	"fence/internal/notebook/sweepspec"
+	"fence/internal/rowinfo"
+	"fence/internal/sliceutil"
 )
 
 // withNumericKnobs converts the columns of knobs that have no type, such as P2.holds, from text to numbers if all their
@@ -25,4 +33,51 @@ func withNumericKnobs(f frame.Frame, knobs []string) frame.Frame {
 		}
 	}
 	return f
+}
+
+// settingValues returns each row's value of a parameter or knob that has no column, or nil if it is unknown.
+func (t Table) settingValues(name string) []string {
+	shared := origin(cmp.Or(t.origin.text("params"), t.origin.text("knobs")))
+	if value := cmp.Or(shared.text(name), shared.text(strings.ReplaceAll(name, "-", "_"))); value != "" {
+		return slices.Repeat([]string{value}, t.f.Rows())
+	}
+	if t.family == nil || t.family.family == nil || origin(t.origin.text("varied")).text(name) == "" {
+		return nil
+	}
+	f := must(t.family.model.extend(t.family.family))
+	return sliceutil.Map(sliceutil.UpTo(t.f.Rows()), func(row int) string {
+		algorithm, setting, err := t.family.runOf(nb.Must(t.f.Take(row)))
+		checkArguments(err)
+		_, setting, _ = f.Logged(must(f.Config(algorithm, setting)).Header)
+		return setting.Knobs[name]
+	})
+}
+
+// withSettings adds a column for each word that names a setting which the sweep did not vary.
+func (t Table) withSettings(words []string) Table {
+	for _, word := range words {
+		bare, _ := colname.CutUnit(word)
+		name := strings.ReplaceAll(bare, "_", "-")
+		if _, err := sweepspec.Column(t.f, bare); err == nil || t.has(word) || t.settingValues(name) == nil {
+			continue
+		}
+		t.f = withNumericKnobs(nb.Must(t.f.With(frame.Strings(name, t.settingValues(name)))), []string{name})
+		if ms, ok := milliseconds(t.column(name)); ok {
+			t.f = nb.Must(nb.Must(t.f.Drop(name)).With(frame.Floats(name+"_ms", ms).WithMeta(frame.Meta{Unit: "ms"})))
+		}
+	}
+	return t
+}
+
+// writeColumns matches the measures of locks that count writes, and their summaries.
+var writeColumns = regexp.MustCompile(
+	`(^|_)(stale|sent|unlocked_applied|newer_overwritten|lost_updates|aborted|refused|work_destroyed)($|_)`)
+
+// notingNoWrites adds a remark to the caption if a shown column counts writes, and some row has no writer.
+func (t Table) notingNoWrites(shown ...string) Table {
+	c, _ := Table{f: t.f, origin: t.origin}.withSettings([]string{"write-every"}).f.Column("write-every_ms")
+	if slices.Contains(rowinfo.Numbers(c), 0) && slices.ContainsFunc(shown, writeColumns.MatchString) {
+		return t.noting("with write-every 0s nobody writes, so counts of writes say nothing about safety")
+	}
+	return t
 }

@@ -97,6 +97,7 @@ func (t Table) isSelected(name string) bool { return slices.Contains(t.look.Sele
 func (t Table) layout(onScreen bool) *papertable.Table {
 	parameters := sliceutil.Where(t.parameters, func(name string) bool { return slices.Contains(t.f.Shown(), name) })
 	results := t.shownResults()
+	t = t.notingNoWrites(results...)
 	short := Table{f: t.f.WithCaption(cmp.Or(t.look.Summary, t.f.Caption()))}
 	if room := max(mostColumns-len(parameters), 1); onScreen && len(results) > room {
 		kept := slices.Concat(results[:room], sliceutil.Where(results[room:], t.isSelected))

@@ -40,7 +40,8 @@ func (f Figure) Along(column string) Figure {
 }
 
 // LabelPoints writes next to each point its value of the column that the curve follows; see [Figure.Along]. If values
-// are given, such as "0s" and "1s", it labels only those points. A label that would hide something is left out.
+// are given, such as "0s" and "1s", it labels only those points. A label that would hide something is left out;
+// the caption lists it, and [Figure.Save] warns.
 func (f Figure) LabelPoints(values ...any) Figure {
 	return f.with("LabelPoints", hasPoints, func(f *Figure) { f.labelPoints, f.labelsAt = true, values })
 }

@@ -110,8 +110,10 @@ func (t Table) XYs(x, y string) plotter.XYs {
 // columns). In a result of [Table.Least], it also keeps the value found, its limits and the verdict. With a sum over
 // the trials, it also keeps the columns trials and precise if the rows differ in their number of trials. It
 // keeps precise if a row missed the precision, and the columns that count the runs which a named column leaves out.
+//
+// A parameter or knob that is constant, or that comes from the algorithm's preset, gets a column if you name it.
 func (t Table) Select(columns ...string) Table {
-	t = t.asking(columns...)
+	t = t.withSettings(columns).asking(columns...)
 	named := t.names(columns)
 	t.look.Selected = named
 	keep := slices.Clone(t.parameters)

@@ -1,0 +1,85 @@
+package study
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/locks"
+)
+
+func crashingLeaders(words ...string) Table {
+	return SweepFamily(&locks.Family,
+		append(words, "algorithm=etcd,kubernetes", "lead=30m", "crash-every=exp(20m)", "write-every=0s")...)
+}
+
+func wantWithout(t *testing.T, text, unwanted string) {
+	t.Helper()
+	if strings.Contains(unwrapped(text), unwanted) {
+		t.Errorf("%q should not contain %q", text, unwanted)
+	}
+}
+
+func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+func TestRunsWithoutATakeoverAreLeftOut(t *testing.T) {
+	runs := crashingLeaders("rows=runs", "runs=40")
+	caption := runs.CDF("takeover_s").Figure().Caption
+	wantAll(t, "the CDF", caption, "per-run mean takeover", "Left out: 22 of 80 runs")
+	wantWithout(t, caption, "lower bound")
+
+	groups := runs.GroupBy("algorithm")
+	median := groups.Summarise(frame.Quantile("takeover_s", 0.5).As("median"))
+	wantAll(t, "the summary", unwrapped(median.String()), "has a value in 29 of the runs")
+	wantWithout(t, groups.Mean("lost_per_hour").String(), "has a value")
+}
+
+func TestCaptionsSayThatNobodyWrites(t *testing.T) {
+	const remark = "nobody writes"
+	varied := SweepFamily(&locks.Family, "algorithm=etcd", "lead=10m", "write-every=0s,1s", "runs=2")
+	for _, s := range []Table{crashingLeaders("runs=2"), varied} {
+		wantAll(t, "the table", unwrapped(s.Select("stale_per_hour").String()), remark)
+		wantAll(t, "the figure", s.Bars("algorithm", "stale_per_hour").Figure().Caption, remark)
+		wantWithout(t, s.Select("lost_per_hour").String(), remark)
+	}
+	wantWithout(t, varied.Where("write-every", "1s").String(), remark)
+}
+
+func TestSelectAddsSettingsThatAreNotVaried(t *testing.T) {
+	s := crashingLeaders("runs=2").Select("lease", "renew_s", "crash_every")
+	if got := csvOf(s, "lease_ms", "renew_s", "crash-every"); got != "60000,20,exp(20m)\n15000,2,exp(20m)\n" {
+		t.Errorf("knobs: got %q", got)
+	}
+	s = Sweep("lease=3s", "pause-p=0.5", "postures=check", "trials=2").Select("lease", "pause-p")
+	if got := csvOf(s, "lease_ms", "pause-p"); got != "3000,0.5\n" {
+		t.Errorf("parameters: got %q", got)
+	}
+}
+
+func TestCaptionsNameAVariedParameterWithoutEffect(t *testing.T) {
+	var s Table
+	warning := logged(func() { s = Sweep("drift=0,300000", "trials=2") })
+	wantAll(t, "the warning", warning, "as in sources=")
+	wantAll(t, "the table", unwrapped(s.String()), "Varying drift had no effect")
+	wantAll(t, "the figure", s.Plot("drift", "abort_pct").Figure().Text(), "drift had no effect", "positive is fast")
+	_, remedy, _ := strings.Cut(strings.TrimSpace(warning), "as in ")
+	wantWithout(t, Sweep("drift=0,300000", "trials=2", remedy).String(), "no effect")
+}
+
+func TestSaveWarnsOfOmittedLabels(t *testing.T) {
+	f := Sweep("margin=0s..2s/50ms", "postures=check", "trials=20").Plot("margin", "abort_pct")
+	path := filepath.Join(t.TempDir(), "f.svg")
+	wantAll(t, "the warning", logged(func() { f.LabelPoints().Save(path) }), "LabelPoints: ")
+	wantWithout(t, logged(func() { f.LabelPoints("0s").Save(path) }), "LabelPoints")
+}
+
+func TestLeastShowsOneUnit(t *testing.T) {
+	s := readText(t, "k,margin_ms,y,y_low,y_high\n1,500,2,1,3\n1,1500,0.5,0,1\n2,50,0.5,0,1\n", "k", "margin_ms")
+	wantAll(t, "the table", unwrapped(s.Least("margin", "y<=2").String()), "1.5 s 0.5 s", "0.05 s")
+}
+
+func TestATradeOffSaysWhereXSawNoEvent(t *testing.T) {
+	f := crashingLeaders("runs=4", "lease=30s,60s").Plot("lost_per_hour", "leaderless_pct")
+	wantAll(t, "the caption", f.Figure().Caption, "On the x axis, 0 means none seen")
+}
