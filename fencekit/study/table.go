@@ -80,9 +80,13 @@ func (t Table) Frame() frame.Frame { return t.f }
 func (t Table) WriteTypedCSV(w io.Writer) error { return t.f.WriteTypedCSV(w) }
 
 // String returns the table as text of 80 columns, followed by its [Table.Remarks]. [Table.Save] describes the layout.
-// Of more than 60 rows, it shows the first and the last 10.
+// Of more than 60 rows, it shows the first and the last 10. In a notebook, it also names the columns,
+// because text has no headings to hover over.
 func (t Table) String() string {
 	text := string(nb.Must(t.Bytes("txt")))
+	if cellhooks.InCell.Load() && !t.look.Raw && len(t.f.Columns()) > 0 {
+		text += display.Hang(papertable.TextWidth, "", "Columns: "+strings.Join(t.layout(true).Names, ", ")+".")
+	}
 	if all := len(t.f.Columns()); len(t.f.Shown()) < all {
 		text += fmt.Sprintf("All() lists all %d columns under their names.\n", all)
 	}

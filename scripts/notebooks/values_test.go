@@ -104,6 +104,12 @@ func TestValuesWithHiddenState(t *testing.T) {
 	}...)
 }
 
+func TestAPrintedTableNamesItsColumns(t *testing.T) {
+	t.Parallel()
+	startSession(t).run(cellCase{code: `fmt.Println(study.Sweep("trials=10").Select("abort_pct"))`,
+		shows: "Columns: posture, abort_pct."})
+}
+
 func TestAGoroutineThatOutlivesItsCell(t *testing.T) {
 	t.Parallel()
 	startSession(t).run([]cellCase{

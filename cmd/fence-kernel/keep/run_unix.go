@@ -97,6 +97,7 @@ func Start(p Program) {
 			openFiles[file], _ = os.Open(file.Path(folder)) // reading the file reports the error
 		}
 	}
+	cellhooks.InCell.Store(true)
 	cellhooks.Exit, cellhooks.Once, cellhooks.Watch, cellhooks.Changed = Exit, once, watch, changed
 }
 

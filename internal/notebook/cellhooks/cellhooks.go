@@ -31,6 +31,8 @@ var (
 type Versions map[string]uint64
 
 var (
+	// InCell is true in the program of a cell.
+	InCell atomic.Bool
 	// HandlesInterrupts is true if the program ends its work by itself after an interrupt.
 	HandlesInterrupts atomic.Bool
 	// Rebuilding is true while statements of earlier cells are repeated. They must not show anything.
