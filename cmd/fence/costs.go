@@ -57,6 +57,7 @@ func costsCommand(a *app) *cobra.Command {
 	markList(fs, "n")
 	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
 	runs := fs.Int("runs", sweepspec.Runs, "number of runs for each algorithm and setting")
+	seed := fs.String("seed", "1", "the `number` of the first seed; the runs have consecutive seeds")
 	versus := fs.String("versus", "", "the baseline of paired differences: `name:value`, such as algorithm:raft or n:4")
 	measure := fs.String("measure", "", "pictures: the `column` to draw (default: depends on the family)")
 	o := addOutput(a, cmd, withPictures(tableForms)...)
@@ -74,6 +75,9 @@ func costsCommand(a *app) *cobra.Command {
 		}
 		if *runs > fencekit.MaxTrials {
 			return fmt.Errorf("runs = %d: must be at most %d", *runs, fencekit.MaxTrials)
+		}
+		if options.Seed, err = sweepspec.FirstSeed(*seed); err != nil {
+			return err
 		}
 		options.Settings, err = costSettings(*n, *set)
 		if err == nil && !fs.Changed("n") && leads(f, options.Settings) {

@@ -79,8 +79,8 @@ func (r cost) interval(m Measure, i int, level float64) (v interval.Interval) {
 }
 
 // seeded returns the row's setting for one run.
-func (r cost) seeded(seed int) Setting {
-	return Setting{N: r.setting.N, Seed: uint64(seed), Knobs: r.setting.Knobs}
+func (r cost) seeded(seed uint64) Setting {
+	return Setting{N: r.setting.N, Seed: seed, Knobs: r.setting.Knobs}
 }
 
 // A measurement simulates the runs of rows, and adds them up.
@@ -88,6 +88,7 @@ type measurement struct {
 	family *Family
 	runner *runner
 	runs   int        // of each row
+	seed   uint64     // of the first run
 	varied []string   // the parameters that name a row in an error
 	each   func(cost) // if not nil, receives every run, in order
 }
@@ -127,7 +128,7 @@ func (m measurement) measure(ctx context.Context, group []*cost, options sweep.O
 	for i, row := range group {
 		planned[i] = *row
 	}
-	seedOf := func(i int) int { return i/len(group) + 1 }
+	seedOf := func(i int) uint64 { return m.seed + uint64(i/len(group)) }
 	run := func(i int) outcome { return m.run(ctx, &planned[i%len(group)], seedOf(i)) }
 	var failed error
 	var baseline outcome
@@ -151,14 +152,14 @@ func (m measurement) measure(ctx context.Context, group []*cost, options sweep.O
 	_, err := sweep.Each(ctx, m.runs*len(group), options, func() func(int) outcome { return run }, add)
 	if p, ok := errors.AsType[*sweep.PanicError](err); ok {
 		if failure, ok := p.Value.(design.Failure); ok {
-			err = failure.In(uint64(seedOf(p.Trial)), group[p.Trial%len(group)].describe(m.varied))
+			err = failure.In(seedOf(p.Trial), group[p.Trial%len(group)].describe(m.varied))
 		}
 	}
 	return cmp.Or(failed, err)
 }
 
 // run simulates and measures one run of a row.
-func (m measurement) run(ctx context.Context, row *cost, seed int) outcome {
+func (m measurement) run(ctx context.Context, row *cost, seed uint64) outcome {
 	f := m.family
 	r, release, err := m.runner.run(ctx, row.algorithm.Name, row.seeded(seed))
 	defer release()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,10 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 	o.Runs = cmp.Or(o.Runs, defaultRuns)
 	if o.Runs < 0 {
 		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
+	}
+	o.Seed = cmp.Or(o.Seed, 1)
+	if most := math.MaxInt64 - uint64(o.Runs); o.Seed > most { // the column seed is signed
+		return nil, pkg.Errorf("%s: seed = %d: must be at most %d", f.Name, o.Seed, most)
 	}
 	if len(o.Settings) == 0 {
 		return nil, pkg.Errorf("%s: no settings given: need at least one", f.Name)

@@ -47,7 +47,7 @@ func (m Model) familyOrigin(f *protocol.Family, builtIn bool, args []string, o p
 		receiver = goCall("study.With", m.arguments(), nil)
 	}
 	command := goCall(receiver+".SweepFamily", []string{f.Name}, args)
-	members := sweepOrigin(command, provenance.FamilySeed, provenance.OfCosts(f, o, rows), files).without()
+	members := sweepOrigin(command, provenance.FamilySeed(o), provenance.OfCosts(f, o, rows), files).without()
 	return originOf(append(members, member("builtin", builtIn))...)
 }
 

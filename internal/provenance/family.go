@@ -9,8 +9,8 @@ import (
 	"fence/fencekit/protocol"
 )
 
-// FamilySeed is the first seed of [protocol.Family.Costs], whose runs always have the seeds 1, 2, 3 and so on.
-const FamilySeed = 1
+// FamilySeed returns the first seed of [protocol.Family.Costs].
+func FamilySeed(o protocol.CostOptions) uint64 { return max(o.Seed, 1) }
 
 // OfCosts returns the record of [protocol.Family.Costs], whose result is rows. It has every knob, so one that the
 // algorithms' presets set differently counts as varied. A knob of one process that some rows lack has null among its

@@ -83,7 +83,7 @@ func InSweep(ctx context.Context, f *protocol.Family, o protocol.CostOptions) (l
 	if checks[f.Name] == nil {
 		return nil
 	}
-	s := sweep{f: f, runs: o.Runs, reasons: map[string][]string{}, chosen: map[string]bool{}}
+	s := sweep{f: f, runs: o.Runs, seed: max(o.Seed, 1), reasons: map[string][]string{}, chosen: map[string]bool{}}
 	for _, setting := range o.Settings {
 		for _, knob := range slices.Sorted(maps.Keys(setting.Knobs)) {
 			s.reasons[knob] = nil
@@ -118,6 +118,7 @@ func InSweep(ctx context.Context, f *protocol.Family, o protocol.CostOptions) (l
 type sweep struct {
 	f       *protocol.Family
 	runs    int
+	seed    uint64              // of the first run
 	reasons map[string][]string // by knob; a knob is deleted when a run uses it
 	chosen  map[string]bool     // the knobs that differ from their default and preset in some row
 }
@@ -132,8 +133,8 @@ func (s *sweep) addRow(ctx context.Context, algorithm string, setting protocol.S
 	for _, knob := range run.chosen {
 		s.chosen[knob] = true
 	}
-	for seed := 1; seed <= max(s.runs, 1); seed++ {
-		setting.Seed = uint64(seed)
+	for i := range max(s.runs, 1) {
+		setting.Seed = s.seed + uint64(i)
 		simulated := false
 		run.Log = sync.OnceValue(func() *trace.Log {
 			simulated = true

@@ -32,7 +32,11 @@ type costTable struct {
 // for each number of processes. With a baseline, it shows the differences instead.
 func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options protocol.CostOptions) *document.Brief {
 	t := costTableOf(family, q, f)
-	b := &document.Brief{Ran: "Means of " + frame.Counted(options.Runs, "run") + "; " + trace.Program,
+	runs := frame.Counted(options.Runs, "run")
+	if options.Seed > 1 {
+		runs += fmt.Sprintf(" from seed %d", options.Seed)
+	}
+	b := &document.Brief{Ran: "Means of " + runs + "; " + trace.Program,
 		More: "--all shows the 95 % intervals, and the other measures."}
 	b.Answer, b.Detail = t.answer()
 	lowest, highest := t.largest[0], t.largest[max(0, sliceutil.Count(t.largest, t.isMeasured)-1)]

@@ -45,7 +45,7 @@ func OriginOf(e *fencekit.Experiment, rows frame.Frame) Origin {
 
 // OriginOfCosts returns the origin of the rows of [protocol.Family.Costs].
 func OriginOfCosts(f *protocol.Family, o protocol.CostOptions, rows frame.Frame) Origin {
-	return Origin{Seed: new(uint64(provenance.FamilySeed)), Record: provenance.OfCosts(f, o, rows)}
+	return Origin{Seed: new(provenance.FamilySeed(o)), Record: provenance.OfCosts(f, o, rows)}
 }
 
 // PostureNames returns the names of some postures.
