@@ -49,6 +49,7 @@ func run(ctx context.Context, groups []group) (rows []row, of []rowID, err error
 	}
 	groups[0].e.warnUnfinished(unfinishedIn(rows))
 	groups[0].e.warnOfEndlessHolds(rows)
+	groups[0].e.warnOfUnreached(rows)
 	return rows, of, err
 }
 

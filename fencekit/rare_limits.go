@@ -40,7 +40,9 @@ type weightedRow struct {
 	lateBound float64 // see [lease.Sampler.LateBound]
 	// widerLate is the smallest firm upper limit of the late writes per write among the rows that send every write
 	// that this row sends. It is 1 if there is no such row.
-	widerLate float64
+	widerLate   float64
+	unreached   []unreachedCause
+	hasOwnRules bool // the experiment has functions of the user's
 
 	baseline *weightedRow // nil for a baseline
 	// paired is true if the baseline has the same trials. Any parameter but the margin changes the boosts, and so the
@@ -83,13 +85,7 @@ func (r *weightedRow) isFirm(k lease.Counter) bool { return r.events[k].effectiv
 // event could have been a hit, so their weights count too. That bound is often ten times too high, so from 100
 // effective hits it is capped at 5 % of the sum.
 func (r *weightedRow) largestHit(k lease.Counter) float64 {
-	e, possible := &r.events[k], 0.0
-	switch {
-	case k == lease.WorkDestroyed || k == lease.NewerOverwritten:
-		possible = r.exposedToRival
-	case needsLateWrite(k):
-		possible = r.exposed
-	}
+	e, possible := &r.events[k], r.exposed.of(k)
 	if e.effective() >= enoughHits {
 		possible = min(possible, e.sum/20)
 	}
@@ -107,28 +103,34 @@ func (r *weightedRow) observed(k lease.Counter) limits {
 	return gammaLimits(&e.hitSums, variance, r.largestHit(k)).times(1 / r.writes)
 }
 
-// perWrite returns the rate of a counter per attempted write. Without an estimate, its upper limit includes the faults
-// that are longer than any in a recording, so that a recording without a long fault gives no all-clear.
+// perWrite returns the rate of a counter per attempted write. Its upper limit includes the causes that the sampler does
+// not reach, and the faults that are longer than any in a recording.
 func (r *weightedRow) perWrite(k lease.Counter) weightedRate {
-	v := r.inModel(k)
-	needsRival := needsLateWrite(k) && k != lease.UnlockedArrived && k != lease.UnlockedApplied
-	if needsRival && r.params.Clients == 1 && v.basis != basisPrevented {
-		return weightedRate{limits{}, basisImpossible}
-	}
-	if v.basis == basisEstimate || v.basis == basisPrevented {
+	v, _ := r.withUnreached(r.sampled(k), k)
+	if v.basis == basisPrevented || r.lacksRival(k) {
 		return v
 	}
 	if unseen := tails.BeyondRecordings(r.params); unseen > 0 {
-		v.Estimate, v.High = math.NaN(), v.High+unseen
+		v.High += unseen
+		if v.basis != basisEstimate {
+			v.Estimate = math.NaN()
+		}
 	}
 	return v
 }
 
-// inModel is like perWrite, but assumes that no fault is longer than the recorded ones.
-func (r *weightedRow) inModel(k lease.Counter) weightedRate {
+// lacksRival reports whether an event needs a second client, and there is none.
+func (r *weightedRow) lacksRival(k lease.Counter) bool {
+	return r.params.Clients == 1 && needsLateWrite(k) && k != lease.UnlockedArrived && k != lease.UnlockedApplied
+}
+
+// sampled is like perWrite, but counts only the causes that the trials can show.
+func (r *weightedRow) sampled(k lease.Counter) weightedRate {
 	switch {
 	case postures.Prevents(r.posture, r.params, k):
 		return weightedRate{limits{}, basisPrevented}
+	case r.lacksRival(k):
+		return weightedRate{limits{}, basisImpossible}
 	case r.writes == 0 || r.trials < 2:
 		return weightedRate{noLimits, basisNoneSeen}
 	case needsLateWrite(k) && r.lateBound == 0:
@@ -159,7 +161,7 @@ func (r *weightedRow) bound(k lease.Counter) float64 {
 		return bound
 	}
 	if r.isFirm(lease.UnlockedArrived) {
-		bound = min(bound, (sum+float64(3*r.exposed))/r.writes)
+		bound = min(bound, (sum+float64(3*r.exposed.late))/r.writes)
 	}
 	return min(bound, r.lateBound, r.widerLate)
 }
@@ -187,14 +189,20 @@ func (r *weightedRow) abortShare() limits {
 }
 
 // metric returns the mean of the k-th metric.
-func (r *weightedRow) metric(k int) weightedRate { return r.metrics[k].all.mean(r.usual[k]) }
+func (r *weightedRow) metric(k int) weightedRate {
+	v := r.metrics[k].all.mean(r.usual[k])
+	if r.lacksFaults() {
+		v.Low, v.High = math.NaN(), math.NaN()
+	}
+	return v
+}
 
 // metricDifference returns the difference of the k-th metric to the baseline.
 func (r *weightedRow) metricDifference(k int) limits {
 	switch {
 	case r.baseline == nil:
 		return noLimits
-	case r.paired:
+	case r.paired && !r.lacksFaults() && !r.baseline.lacksFaults():
 		return r.metrics[k].paired.mean(0).limits
 	}
 	return subtract(r.metric(k).limits, r.baseline.metric(k).limits)
@@ -206,7 +214,7 @@ func (r *weightedRow) difference(k lease.Counter) limits {
 	if r.baseline == nil {
 		return noLimits
 	}
-	if !r.paired || r.pairedWeights == 0 {
+	if !r.paired || r.pairedWeights == 0 || r.isUnreached(k) || r.baseline.isUnreached(k) {
 		return subtract(r.perTrial(k), r.baseline.perTrial(k))
 	}
 	d := &r.differences[k]

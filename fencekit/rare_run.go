@@ -35,6 +35,7 @@ func (r *runner) prepareWeights() {
 		w := &weightedSeries{timeline: r.positions[s.id.combination].timeline}
 		w.weightedRow = weightedRow{weightedSums: new(weightedSums), posture: e.Postures[s.id.index], params: &e.Params,
 			lateBound: r.timelines[w.timeline].lateBound, widerLate: 1,
+			unreached: r.timelines[w.timeline].unreached, hasOwnRules: e.user != nil,
 			metrics: make([]weightedMetric, len(s.metrics)), usual: make([]float64, len(s.metrics))}
 		if s.baseline != nil {
 			w.baseline = &s.baseline.weighted.weightedRow
@@ -128,7 +129,7 @@ func (s *series) mergeWeighted(from *partial) {
 func (r *runner) hasEnoughHits() bool {
 	for _, s := range r.series {
 		for _, k := range harm {
-			switch s.weighted.perWrite(k).basis {
+			switch s.weighted.sampled(k).basis {
 			case basisEstimate, basisRough:
 				if s.weighted.events[k].effective() < enoughHits {
 					return false

@@ -15,7 +15,9 @@ type weightedTrial struct {
 	keyFactor  float64 // the inverse of an exponential draw; see eventSums.example
 	failedOver bool    // a failover lost tokens
 	// overtaken is true if a write was so late that the next holder could have written first.
-	overtaken bool
+	overtaken   bool
+	late        bool    // a write is late, unless a check aborts it
+	lateSeconds float64 // the sum over those writes of the time from the grant to the arrival
 }
 
 var exampleLabel = dist.LabelHash("example")
@@ -35,8 +37,11 @@ func newWeightedTrial(seed uint64, t *lease.Timeline, weight float64, race time.
 	trial := weightedTrial{seed: seed, weight: weight, keyFactor: 1 / max(stream.Exponential(), 0x1p-60),
 		failedOver: t.Schedule.Params.Failover == lease.Lossy && len(t.Schedule.Failovers) > 0}
 	for i := range t.Writes {
-		if w := &t.Writes[i]; !w.Live && w.Arrive-t.Grants[w.Grant].Until >= race {
-			trial.overtaken = true
+		if w := &t.Writes[i]; !w.Live {
+			g := &t.Grants[w.Grant]
+			trial.late = true
+			trial.lateSeconds += (w.Arrive - g.At).Seconds()
+			trial.overtaken = trial.overtaken || w.Arrive-g.Until >= race
 		}
 	}
 	return trial
@@ -109,14 +114,44 @@ func (e *eventSums) addTrial(t *weightedTrial, y, writes float64) {
 	}
 }
 
+// lateWeights holds the largest weights of the trials that have the preconditions of damage.
+type lateWeights struct {
+	late    float64 // with a late write or a lossy failover
+	toRival float64 // the same, if a write was also late enough to be overtaken
+}
+
+func (l *lateWeights) add(t *weightedTrial) {
+	l.late = max(l.late, t.weight)
+	if t.overtaken || t.failedOver {
+		l.toRival = max(l.toRival, t.weight)
+	}
+}
+
+func (l *lateWeights) merge(o lateWeights) {
+	l.late = max(l.late, o.late)
+	l.toRival = max(l.toRival, o.toRival)
+}
+
+// of returns the largest weight of a trial that could have had an event of a counter.
+func (l *lateWeights) of(k lease.Counter) float64 {
+	switch {
+	case needsOvertaking(k):
+		return l.toRival
+	case needsLateWrite(k):
+		return l.late
+	}
+	return 0
+}
+
 // weightedSums accumulates the weighted trials of one series.
 type weightedSums struct {
 	trials                int
 	weights, heaviest     float64
-	writes, writesSquares float64 // of the attempted writes
-	attempts, unfinished  float64 // holds that are counted, and holds that outlast even a finished run
-	exposed               float64 // the largest weight of a trial with a late write or a lossy failover
-	exposedToRival        float64 // the same, if a write was also late enough to be overtaken
+	writes, writesSquares float64     // of the attempted writes
+	attempts, unfinished  float64     // holds that are counted, and holds that outlast even a finished run
+	exposed, attempted    lateWeights // of the late writes that are sent, and of all
+	lateSeconds           float64     // see weightedTrial
+	overtakable           float64     // the unlocked writes applied in trials in which one could be overtaken
 	events                [lease.NumCounters]eventSums
 
 	// The differences to the baseline cover the trials that both series ran.
@@ -145,10 +180,14 @@ func (s *weightedSums) add(t *weightedTrial, c, baseline *lease.Counts) {
 	s.attempts += float64(w * float64(c[lease.Attempts]))
 	s.unfinished += float64(w * float64(c[lease.Grants]-c[lease.Attempts]))
 	if c[lease.UnlockedArrived] > 0 || t.failedOver {
-		s.exposed = max(s.exposed, w)
-		if t.overtaken || t.failedOver {
-			s.exposedToRival = max(s.exposedToRival, w)
-		}
+		s.exposed.add(t)
+	}
+	if t.late {
+		s.attempted.add(t)
+		s.lateSeconds += float64(w * t.lateSeconds)
+	}
+	if t.overtaken {
+		s.overtakable += float64(w * float64(c[lease.UnlockedApplied]))
 	}
 	for _, k := range weightedCounters {
 		if c[k] != 0 {
@@ -174,8 +213,10 @@ func (s *weightedSums) merge(o *weightedSums, paired bool) {
 	s.writesSquares += o.writesSquares
 	s.attempts += o.attempts
 	s.unfinished += o.unfinished
-	s.exposed = max(s.exposed, o.exposed)
-	s.exposedToRival = max(s.exposedToRival, o.exposedToRival)
+	s.exposed.merge(o.exposed)
+	s.attempted.merge(o.attempted)
+	s.lateSeconds += o.lateSeconds
+	s.overtakable += o.overtakable
 	if paired {
 		s.pairedWeights += o.pairedWeights
 	}

@@ -35,6 +35,7 @@ type timeline struct {
 	// plain trials.
 	newTrials func() func(seed uint64) (*lease.Timeline, float64)
 	lateBound float64 // see [lease.Sampler.LateBound]
+	unreached []unreachedCause
 }
 
 // marginsOf returns the margins at which a posture has to be judged. Without the check, the margin has no effect.
@@ -133,6 +134,7 @@ func newLayout(d *design, combinations []int) *layout {
 			sampler := frame.Must(lease.NewSampler(&t.e.Params)) // Validate refuses what NewSampler does
 			t.newTrials = func() func(uint64) (*lease.Timeline, float64) { return sampler.Clone().Trial }
 			t.lateBound = sampler.LateBound()
+			t.unreached = unreachedCauses(&t.e.Params)
 		}
 		for _, p := range t.e.Postures {
 			t.sources = append(t.sources, l.sources)

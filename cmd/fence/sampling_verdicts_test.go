@@ -36,7 +36,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		// 3/2,000 of one hold in 1,000, at about 8 million holds a year.
 		{margin + recorded + "file(short.csv)", []string{"happens at most 13 times a year", "as often as 13 times"},
 			"once a year"},
-		{"compare" + recorded + "file(long.csv)", []string{"This counts only the recorded pauses",
+		{"compare" + recorded + "file(long.csv)", []string{"The estimate counts only the recorded pauses",
 			"as often as 13 times"},
 			"impossible"},
 		{"margin --margins 0s,8s --sources delay --wire pareto(50ms,2) --trials 2000",

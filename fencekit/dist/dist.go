@@ -288,8 +288,24 @@ func (d Dist) IsShare() bool { return d.kind&share != 0 }
 // IsZero reports whether d is the constant 0.
 func (d Dist) IsZero() bool { return d.kind == constant && d.lo == 0 }
 
-// IsExponential reports whether d is an exponential distribution. Events with such intervals form a Poisson process.
-func (d Dist) IsExponential() bool { return d.kind&^share == exponential }
+// IsExponential reports whether d is an exponential distribution, also if it is written as a Weibull distribution of
+// shape 1 or as a mixture of equal parts. Events with such intervals form a Poisson process.
+func (d Dist) IsExponential() bool { return !math.IsNaN(d.exponentialMean()) }
+
+// exponentialMean returns the mean of an exponential distribution, and NaN for any other.
+func (d Dist) exponentialMean() float64 {
+	switch k := d.kind &^ share; {
+	case k == exponential, k == weibull && d.y == 1:
+		return d.x
+	case k == mixture:
+		mean := d.mix.parts[d.mix.last].of.exponentialMean()
+		differs := func(c choice) bool { return c.weight > 0 && c.of.exponentialMean() != mean }
+		if !slices.ContainsFunc(d.mix.parts, differs) {
+			return mean
+		}
+	}
+	return math.NaN()
+}
 
 // Of resolves shares to durations: bounds, means and medians become that part of unit, rounded to the nanosecond and
 // no longer than the largest duration. A distribution of durations is returned as it is. It panics on a negative

@@ -28,6 +28,21 @@ func (d Dist) HasDirections() bool {
 	return d.forward || d.kind == empirical && d.rec.Steps != nil
 }
 
+// BackwardTail returns the probability that a clock step goes back by more than x. For a recording with signs it is an
+// upper limit, which includes the forward steps.
+func (d Dist) BackwardTail(x time.Duration) (p float64) {
+	if d.forward {
+		return 0
+	}
+	if d.mix == nil {
+		return d.Tail()(x)
+	}
+	for _, c := range d.mix.parts {
+		p += float64(c.weight * c.of.BackwardTail(x))
+	}
+	return p
+}
+
 func (p *parser) forward() (Dist, error) {
 	if !p.Steps {
 		return Dist{}, errors.New("forward applies only to clock steps, " +

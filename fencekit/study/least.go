@@ -30,7 +30,8 @@ import (
 // decides only if the answer is the same whether or not its undecided runs break a rule. A metric that has no value in
 // some trials is judged on the others, and the remark says so.
 //
-// The target of a counter may be a rate, as in "work_destroyed<=1/year". Least then judges its _per_year column.
+// The target of a counter may be a rate, as in "work_destroyed<=1/year". Least then judges its _per_year column, or
+// else its _per_hour column. A row is undecided if faults longer than any in its recording could exceed that rate.
 //
 // The difference of a baseline to itself counts as 0. Least refuses a sum over the trials, which has no interval, and
 // a target that no number of trials can prove, such as a rate of 0.
@@ -221,7 +222,7 @@ func (s *search) judge(row int) verdict {
 		best, worst = worst, best
 	}
 	switch {
-	case s.condition.Holds(worst):
+	case s.condition.Holds(worst) && s.doubt(row) == "":
 		return reached
 	case !math.IsNaN(best) && !s.condition.Holds(best):
 		return notReached
@@ -252,6 +253,8 @@ func (s *search) answer(rows []int) leastAnswer {
 	case slices.ContainsFunc(open, func(row int) bool { return s.low.Missing(row) || s.high.Missing(row) }):
 		remarks = append(remarks, "a limit of the interval is missing")
 	}
+	doubts := sliceutil.Where(sliceutil.Map(open, s.doubt), func(doubt string) bool { return doubt != "" })
+	remarks = append(remarks, sliceutil.Distinct(doubts)...)
 	remarks = append(remarks, s.omissionRemarks(rows[:len(rows)-len(larger)])...)
 	if a.verdict == reached && s.t.isBaselineOf(s.condition.Column, a.row) {
 		remarks = append(remarks, "this is the baseline, whose difference is 0")

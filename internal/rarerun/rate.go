@@ -66,6 +66,9 @@ func (r Rate) IsImpossible() bool { return r.Basis == tails.Impossible }
 // IsBeyondRecording reports whether the event needs a fault that is longer than any in a recording.
 func (r Rate) IsBeyondRecording() bool { return r.IsImpossible() && r.PerWrite.High > 0 }
 
+// IsUnreached reports whether the upper limit is mostly that of a cause which the trials lack. Basis names the cause.
+func (r Rate) IsUnreached() bool { return tails.IsUnreached(r.Basis) }
+
 // IsKnown reports whether the rate has at least an upper limit.
 func (r Rate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
 
@@ -75,6 +78,8 @@ func (r Rate) Often() string {
 	switch {
 	case !r.IsKnown():
 		return "at an unknown rate"
+	case r.IsFirm() && r.PerYear.High > 20*r.PerYear.Estimate: // the trials lack what may be the main cause
+		return "between " + ratetext.Often(r.PerYear.Estimate) + " and " + ratetext.OftenAtMost(r.PerYear.High)
 	case r.IsFirm():
 		return ratetext.Often(r.PerYear.Estimate)
 	case r.PerWrite.High == 0:

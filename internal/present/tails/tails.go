@@ -18,6 +18,18 @@ const (
 	Prevented  = "prevented"               // the posture rules the event out by construction
 )
 
+// The values of a _basis column for a rate whose main cause may be one that rare sampling does not boost.
+const (
+	FewFailovers = "too few failovers"
+	FewSteps     = "too few clock steps"
+	FewRivals    = "too few fast rivals"
+)
+
+// IsUnreached reports whether a basis is one of those.
+func IsUnreached(basis string) bool {
+	return basis == FewFailovers || basis == FewSteps || basis == FewRivals
+}
+
 // Caveat returns the sentences that qualify a result for some parameters. subject begins them, as "The rate holds"
 // does.
 func Caveat(subject string, params ...*lease.Params) string {

@@ -36,7 +36,7 @@ func (a RareAnswer) Text() string {
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
 func (v harmView) answer(sentences []string, row int) RareAnswer {
 	worst, _ := v.worstHarm(row)
-	sentences = slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
+	sentences = slices.DeleteFunc(append(sentences, v.unreached()), func(s string) bool { return s == "" })
 	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Unrecorded: v.beyondRecordings(),
 		Row: row, Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
 }
@@ -118,12 +118,14 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
 	})
 	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rarerun.Rate.IsBeyondRecording)
-	subject, total := v.forRecorded()+"damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
+	unreached := count(measured, rarerun.Rate.IsUnreached)
+	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
 		verdict string
 	}{
-		{len(measured) - rare, "may happen more than once a year"}, {rare, "is rarer than once a year"},
+		{len(measured) - rare - unreached, "may happen more than once a year"}, {unreached, "cannot be estimated"},
+		{rare, "is rarer than once a year"},
 		{unrecorded, "needs a fault longer than any recorded"},
 		{count(sending, rarerun.Rate.IsImpossible) - unrecorded, "is " + tails.Impossible},
 		{count(sending, rarerun.Rate.IsPrevented), "is prevented"},

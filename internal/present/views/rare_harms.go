@@ -62,8 +62,10 @@ func RareEvent(f frame.Frame, k lease.Counter) string { return harmsOf(f).words(
 func (v harmView) rate(k lease.Counter, row int) rarerun.Rate { return rarerun.RateOf(v.Frame, k, row) }
 
 // rarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
-// recording rules out, however long that is.
-func rarerThanYearly(r rarerun.Rate) bool { return r.PerYear.High <= 1 && !r.IsBeyondRecording() }
+// recording rules out, however long that is, and if the trials lack a cause.
+func rarerThanYearly(r rarerun.Rate) bool {
+	return r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
+}
 
 // compareHarm orders rates from the least to the most alarming. The order is: prevented, rarer than once a year,
 // undecided, estimated above once a year. So if the greatest rate is rarer than once a year, all are.
@@ -125,22 +127,29 @@ func mostDamaged(rows []int, rate func(row int) rarerun.Rate) int {
 	})
 }
 
+// unreached returns the sentence that names the causes which the trials lack, or "" if there are none.
+func (v harmView) unreached() string {
+	var causes []string
+	for row := range v.Rows() {
+		for _, k := range v.harms {
+			if r := v.rate(k, row); r.IsUnreached() {
+				causes = append(causes, r.Basis)
+			}
+		}
+	}
+	if causes == nil {
+		return ""
+	}
+	return "The trials have " + textutil.Join(sliceutil.Distinct(causes), "and") + " to estimate every rate."
+}
+
 // onlyRecorded returns the sentence that follows a rate which rests on recordings, or "" if there are none.
 func (v harmView) onlyRecorded() string {
 	recorded := tails.Recorded(v.params...)
 	if recorded == nil {
 		return ""
 	}
-	return "This counts only the recorded " + textutil.Join(recorded, "and") + "."
-}
-
-// forRecorded returns the condition that begins a verdict which rests on recordings, or "" if there are none.
-func (v harmView) forRecorded() string {
-	recorded := tails.Recorded(v.params...)
-	if recorded == nil {
-		return ""
-	}
-	return "for the recorded " + textutil.Join(recorded, "and") + ", "
+	return "The estimate counts only the recorded " + textutil.Join(recorded, "and") + "."
 }
 
 // recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.

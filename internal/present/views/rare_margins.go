@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fence/fencekit/frame"
@@ -86,16 +87,19 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 		best := slices.MinFunc(rows, func(i, j int) int {
 			return cmp.Or(cmp.Compare(v.worstRate(i).PerYear.High, v.worstRate(j).PerYear.High), j-i)
 		})
+		if v.worstRate(best).IsUnreached() {
+			return []string{"these trials cannot show which margin is enough.", v.atMargin(best), v.aborts(best)}, best
+		}
 		return []string{"at every margin up to " + v.marginText(last) + ", damage may happen more than once a year.",
 			v.atMargin(best), v.aborts(best), v.moreTrials(rows)}, best
 	}
 	found := rows[enough]
 	if enough == 0 {
-		return []string{v.forRecorded() + "damage is already rarer than once a year with a margin of " +
+		return []string{"damage is already rarer than once a year with a margin of " +
 			v.marginText(found) + ".",
 			v.atMargin(found), v.aborts(found)}, found
 	}
-	return []string{v.forRecorded() + "a margin of " + v.marginText(found) + " makes damage rarer than once a year.",
+	return []string{"a margin of " + v.marginText(found) + " makes damage rarer than once a year.",
 		v.aborts(found), v.atMargin(rows[enough-1]), v.moreTrials(rows[:enough])}, found
 }
 
@@ -105,18 +109,24 @@ func (v harmView) atMargin(row int) string {
 	if r.IsPrevented() || r.IsImpossible() && !r.IsBeyondRecording() {
 		return fmt.Sprintf("With a margin of %s, it is %s.", v.marginText(row), r.Basis)
 	}
-	return fmt.Sprintf("With a margin of %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
+	text := fmt.Sprintf("With a margin of %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
+	if r.IsFirm() {
+		return strings.TrimSpace(text + " " + v.onlyRecorded())
+	}
+	return text
 }
 
 // moreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise "".
 func (v harmView) moreTrials(rows []int) string {
+	if v.onlyRecorded() != "" || v.unreached() != "" { // more trials do not lower these parts of a limit
+		return ""
+	}
 	for _, i := range rows {
 		if r := v.worstRate(i); r.IsFirm() && r.PerYear.Estimate <= 1 {
 			return "More trials may show that " + v.marginText(i) + " is enough."
 		}
 	}
-	// No number of trials lowers the part of a limit that comes from a recording.
-	if !v.worstRate(rows[len(rows)-1]).IsFirm() && v.forRecorded() == "" {
+	if !v.worstRate(rows[len(rows)-1]).IsFirm() {
 		return "More trials may lower this bound."
 	}
 	return ""
