@@ -87,7 +87,19 @@ func faultWarnings(combinations []*Experiment) (warnings []string) {
 	if slices.ContainsFunc(combinations, func(e *Experiment) bool { return hasInfiniteMean(&e.Params) }) {
 		warnings = append(warnings, infiniteMeanNote+"; compare the rates per write")
 	}
+	if slices.ContainsFunc(combinations, func(e *Experiment) bool { return losesMostTokens(&e.Params) }) {
+		warnings = append(warnings, "failovers lose tokens about as fast as they are granted, or faster, so the rates "+
+			"with a fence depend on the horizon; lower failover-loses or lengthen failover-every")
+	}
 	return warnings
+}
+
+// losesMostTokens reports whether the token counter hardly grows. A fence then refuses ever more writes.
+func losesMostTokens(p *lease.Params) bool {
+	hold := p.Work.Of(p.Lease).MeanUpTo(p.Lease).Seconds()
+	betweenGrants := max(hold, meanTurn(p, p.Horizon)/float64(p.Clients))
+	lost := float64(p.FailoverLoses[0]+p.FailoverLoses[1]) / 2
+	return p.Failover == lease.Lossy && float64(lost*betweenGrants) > p.FailoverEvery.Mean().Seconds()/2
 }
 
 const infiniteMeanNote = "a duration has an infinite mean, so rates per hour or year fall with the length of the run " +

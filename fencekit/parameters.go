@@ -156,13 +156,36 @@ func (a Parameter) Idle(p *lease.Params) (why, by string) {
 		if p.Clock == lease.Monotonic {
 			return "clock = monotonic, which no step moves", "clock"
 		}
+		if a.Name == "step-every" && p.Step.Of(time.Hour).Max() == 0 {
+			return "step = 0s", "step"
+		}
+	case "clock":
+		if p.Sources&lease.Steps == 0 {
+			return fmt.Sprintf("sources = %v is without steps", p.Sources), "sources"
+		}
+		if p.Step.Of(time.Hour).Max() == 0 {
+			return "step = 0s", "step"
+		}
+	case "pause":
+		if p.PauseP == 0 && p.PauseRate == 0 {
+			return "pause-p = 0", "pause-p"
+		}
+	case "pause-p", "pause-rate":
+		if p.Pause.Of(time.Hour).Max() == 0 {
+			return "pause = 0s", "pause"
+		}
 	case "wire-off":
 		if p.Sources&lease.Delay != 0 {
 			return fmt.Sprintf("sources = %v has delay, and wire in its place", p.Sources), "sources"
 		}
 	case "failover-every", "failover-loses":
-		if p.Failover == lease.NoFailover || a.Name == "failover-loses" && p.Failover != lease.Lossy {
+		if p.Failover != lease.Lossy { // the others change no counter
 			return fmt.Sprintf("failover = %v", p.Failover), "failover"
+		}
+		fallthrough
+	case "failover":
+		if a.Name != "failover-loses" && p.FailoverLoses[1] == 0 {
+			return "failover-loses = 0", "failover-loses"
 		}
 	case "fence":
 		if !p.ReadModifyWrite {
@@ -201,7 +224,7 @@ func lookupSetting(name string) (Parameter, error) {
 
 // unknown is the error for a name that is none of the known ones. It suggests the nearest.
 func unknown(what, plural, name string, known []string) error {
-	hint := usererr.Hint("did you mean %q? ", name, known)
+	hint := usererr.NameHint(name, known)
 	return pkg.Errorf("unknown %s %q; %sthe %s are %s", what, name, hint, plural, strings.Join(known, ", "))
 }
 

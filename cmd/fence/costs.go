@@ -49,6 +49,7 @@ many runs hung.`,
 
 func costsCommand(a *app) *cobra.Command {
 	cmd := costsUsage()
+	cmd.SetFlagErrorFunc(pointToKnob)
 	fs := cmd.Flags()
 	algorithms := fs.String("algorithms", "", "algorithm `names` separated by commas, or all, which includes those "+
 		"broken on purpose (default: the correct ones)")

@@ -1,10 +1,19 @@
 package main
 
 import (
+	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
 	"fence/internal/input/duration"
+	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 // leadQuestion replaces the question of locks when lead is set. Its faults apply only to pictures.
@@ -30,4 +39,21 @@ func questionOf(f *protocol.Family, settings []protocol.Setting) protocol.Questi
 		return leadQuestion
 	}
 	return f.Question
+}
+
+// pointToKnob answers a flag of the lease model or of advise with the knob that locks has for it.
+func pointToKnob(cmd *cobra.Command, err error) error {
+	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if family, _, _ := strings.Cut(cmd.Flags().Arg(0), "/"); ok && family == locks.Family.Name {
+		name := unknown.GetSpecifiedName()
+		knobs := sliceutil.Map(locks.Family.Knobs, func(k protocol.Knob) string { return k.Name })
+		knob := usererr.Counterpart(name, knobs)
+		if slices.Contains(knobs, name) && name != "retry" { // in advise, that is the renewal period
+			knob = name
+		}
+		if knob != "" {
+			return fmt.Errorf("unknown flag --%s; its counterpart here is --set %s=VALUE", name, knob)
+		}
+	}
+	return cmd.Root().FlagErrorFunc()(cmd, err)
 }

@@ -101,6 +101,7 @@ explored.`,
 		}
 		return r.run(args[0])
 	}
+	r.cmd.SetFlagErrorFunc(pointToKnob)
 	return r.cmd
 }
 

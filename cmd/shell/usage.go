@@ -120,7 +120,7 @@ func isFormat(cmd *cobra.Command, word string) bool {
 // unknownFlag adds the nearest flag to the error for one that is not there.
 func unknownFlag(cmd *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
-	if !errors.As(err, &unknown) || unknown.GetSpecifiedShortnames() != "" {
+	if !errors.As(err, &unknown) {
 		return err
 	}
 	name := unknown.GetSpecifiedName()
@@ -129,6 +129,12 @@ func unknownFlag(cmd *cobra.Command, err error) error {
 	}
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	if other := usererr.Counterpart(name, names); other != "" {
+		return fmt.Errorf("%v; its counterpart here is --%s", err, other)
+	}
+	if unknown.GetSpecifiedShortnames() != "" {
+		return err
+	}
 	hint := usererr.Hint("did you mean --%s? ", name, names)
 	if other := onlyCommandWith(cmd.Root(), name); hint == "" && other != nil {
 		hint = other.CommandPath() + " has it; "

@@ -23,7 +23,7 @@ var conditionSyntax = regexp.MustCompile(`^(.*[^<>=!\s])\s*(<=|>=|<|>)\s*([^<>=\
 
 // ParseCondition parses a condition on a column of f. The target of a duration needs a unit, unless the column is named
 // with its unit. The target of a percentage may have a percent sign. A target such as 1/year applies to the rate per
-// year of the named counter; see [ColumnOfCondition].
+// year of the named counter, or else to its rate per hour; see [ColumnOfCondition].
 func ParseCondition(f frame.Frame, text string) (Condition, error) {
 	m := splitCondition(text)
 	if m == nil || strings.ContainsAny(m[1], "<>") && !hasColumn(f, m[1]) {
@@ -74,10 +74,13 @@ func parseRateCondition(f frame.Frame, text, operator, written string) (Conditio
 			"2/month or 1/30d", text)
 	}
 	name := ColumnOfCondition(text)
+	if hourly := strings.TrimSuffix(name, perYear) + "_per_hour"; !hasColumn(f, name) && hasColumn(f, hourly) {
+		name, target = hourly, target/duration.Year.Hours()
+	}
 	c, err := f.Column(name)
 	if err != nil {
 		return Condition{}, fmt.Errorf("condition %q: a target such as %s needs the column %s, which the table lacks; "+
-			"name a counter of the lease model, such as work_destroyed, before Select drops its rates",
+			"name a rate per hour, or a counter such as work_destroyed before Select drops its rates",
 			text, written, name)
 	}
 	return Condition{Column: c, Operator: operator, Target: target, Written: written}, nil

@@ -45,14 +45,11 @@ func Warned(warnings []string) (lines []string) {
 // Idle says why a parameter decides nothing in any of the experiments, or nothing. One that depends on what a command
 // sets by itself is taken to count.
 func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
-	if a.Name == "margin" && !slices.ContainsFunc(experiments, mayCheck) {
-		return ": no posture checks the lease before a write; add one that does, such as check"
-	}
 	var reasons, deciding []string
 	for i := range experiments {
 		why, by := a.Idle(&experiments[i].Params)
 		if by == "" || slices.Contains(sets, by) {
-			return ""
+			return unchecked(a, experiments)
 		}
 		reasons, deciding = append(reasons, why), append(deciding, by)
 	}
@@ -60,6 +57,15 @@ func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string
 		return ": " + reasons[0]
 	}
 	return " at any of the values of " + strings.Join(sliceutil.Distinct(deciding), " and ")
+}
+
+// unchecked is like [Idle], for the parameters that act only through the expiry check.
+func unchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
+	onlyForChecks := []string{"margin", "step", "step-every", "drift", "clock"}
+	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, mayCheck) {
+		return ""
+	}
+	return ": no posture checks the lease before a write; add one that does, such as check"
 }
 
 // Overridden returns a remark that pause-p has no effect if all experiments have a pause rate, and otherwise nothing.
