@@ -45,6 +45,8 @@ type Advice struct {
 	// Doubts names what the recordings hold that was not counted and could change the answer, and how to settle each.
 	// While there are any, no figure is an all-clear and Proposed is nil.
 	Doubts []string
+	// LongestPause is the longest single pause. Longest also counts stalls, and pauses that came back to back.
+	LongestPause time.Duration
 
 	pauses, outages, work evidence
 	lengths               []length
@@ -147,6 +149,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a.today = a.try(l, samples)
 	seen := a.pauses.summary
 	a.Pauses, a.Over, a.Longest, a.Deciding = int(seen.stops), seen.over, seen.longest.lasts, a.today.deciding(&a.today.pauses)
+	a.LongestPause = seen.top.Most
 	a.LostFrom = a.today.pauses.lost.quantile(0)
 	a.remedies()
 	var proposed *trial
