@@ -41,7 +41,7 @@ func TestMistakesWithExpressionsAndLeadersAreRefused(t *testing.T) {
 func TestCostsOfALeaderAnswerWithTheTakeover(t *testing.T) {
 	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 "+
 		"--algorithms etcd,kubernetes --versus algorithm:etcd")...)
-	for _, want := range []string{`too few runs to tell whether "takeover (s)" changes. The baseline is etcd.`,
+	for _, want := range []string{`Against etcd, "takeover (s)" is lower in 1 row.`,
 		"differences are to algorithm etcd",
 		"difference in"} {
 		if !strings.Contains(got, want) {

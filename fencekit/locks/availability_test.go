@@ -53,7 +53,11 @@ func TestLeadMeasuresOfScriptedRuns(t *testing.T) {
 		{"a holder that aborts its writes", "check=clock margin=4s|at 21s partition P1 <-> svc",
 			values{"leaderless_pct": 4.5, "lost_per_hour": 36, "overlap_s_per_hour": 0, "stale_per_hour": 0}},
 		{"the same without a check", "|at 21s partition P1 <-> svc",
-			values{"leaderless_pct": 0, "overlap_s_per_hour": 74.5 * 36, "stale_per_hour": 74 * 36}},
+			values{"leaderless_pct": 0.5, "overlap_s_per_hour": 74.5 * 36, "stale_per_hour": 74 * 36}},
+		{"a loss without a successor", "deadline=5s|at 1s crash P2; at 21s partition P1 <-> svc",
+			values{"lost_per_hour": 36, "leaderless_pct": 80}},
+		{"work on an expired lease", "|at 1s crash P2; at 21s partition P1 <-> svc",
+			values{"lost_per_hour": 36, "leaderless_pct": 75}},
 		// P2 gets the lock at 30 s, although it has died. P3 gets it when P2's session ends, at 35.5 s.
 		{"a grant to a dead waiter", "queue=session P3.start=700ms P2.lease=15s|at 21s crash P1; at 21s crash P2",
 			values{"lost_per_hour": 0, "takeover_s": 14.5}},
@@ -99,6 +103,8 @@ func workersAt(l *trace.Log, at time.Duration) (workers int, led bool) {
 		switch e.Kind {
 		case trace.KindGrant:
 			newest = e.First("token")
+		case trace.KindExpire:
+			newest = ""
 		case trace.KindBegin:
 			c.token, c.aborts = e.First("token"), false
 		case trace.KindEnd:
@@ -123,7 +129,7 @@ func workersAt(l *trace.Log, at time.Duration) (workers int, led bool) {
 
 func TestLeadTimesAgreeWithSampling(t *testing.T) {
 	const step, lead = 20 * time.Millisecond, time.Minute
-	const knobs = "lead=1m lease=3s renew=1s stop-delay=2s crash-every=exp(40s) downtime=5s pause-every=exp(15s) " +
+	const knobs = "lead=1m lease=3s renew=1s stop-delay=4s crash-every=exp(40s) downtime=5s pause-every=exp(15s) " +
 		"pause=exp(3s) outage-every=exp(20s) outage=5s outage-hits=1 "
 	var overlaps float64
 	for seed := range seeds(6) {

@@ -34,7 +34,7 @@ func replay(t *testing.T, s *lease.Schedule, posture lease.Posture, knobs string
 		case *service:
 			var last time.Duration
 			for _, f := range s.Failovers {
-				process.coming, last = append(process.coming, failover{f.At - last, f.Lost}), f.At
+				process.coming, last = append(process.coming, failover{f.At - last, 0, f.Lost}), f.At
 			}
 		}
 		c.Nodes[i].New = func() sim.Process { return process }

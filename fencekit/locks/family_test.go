@@ -184,7 +184,9 @@ func TestRandomKnobs(t *testing.T) {
 		// Knobs that are said to have no effect can be left out.
 		s := setting(3, seed, knobs)
 		for _, warning := range summary(r.Log)[3:] {
-			if strings.Contains(warning, "it needs") {
+			// Opening a store without a fence protects nothing, but its messages shift the times of the others.
+			opens := s.Knobs["raise"] == "open" && strings.Fields(warning)[1] == "raise"
+			if strings.Contains(warning, "it needs") && !opens {
 				delete(s.Knobs, strings.Fields(warning)[1])
 			}
 		}

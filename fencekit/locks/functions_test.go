@@ -1,6 +1,7 @@
 package locks
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +18,9 @@ func withTiming(f func(*design.Seen) time.Duration) *protocol.Family {
 	return model{design.Functions{Timings: map[string]func(*design.Seen) time.Duration{"f": f}}}.family()
 }
 
+// decidedField matches the values of functions, which a constant has in the header instead.
+var decidedField = regexp.MustCompile(` (term|lock-delay)=\S+`)
+
 // eventsOf returns the log of a run of the preset plain without its header, which names the knobs.
 func eventsOf(t *testing.T, f *protocol.Family, n int, knobs string) string {
 	t.Helper()
@@ -24,7 +28,7 @@ func eventsOf(t *testing.T, f *protocol.Family, n int, knobs string) string {
 	if err != nil {
 		t.Fatalf("%s: %v", knobs, err)
 	}
-	return text(&trace.Log{Events: r.Log.Events})
+	return decidedField.ReplaceAllString(text(&trace.Log{Events: r.Log.Events}), "")
 }
 
 func TestAConstantFunctionEqualsItsConstant(t *testing.T) {

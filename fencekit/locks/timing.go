@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/design"
 	"fence/fencekit/sim"
+	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 )
 
@@ -70,6 +71,14 @@ func (s *service) valueOf(env *sim.Env, t timing, e *entry, least time.Duration)
 		seen.Held = now - e.granted
 	}
 	return min(max(t.decide(seen), least), longest)
+}
+
+// decided returns a field for the log with the value of a function. [readLead] finds fixed values in the header.
+func (s *service) decided(key string, t timing, value time.Duration) []trace.Field {
+	if t.decide == nil || s.lead == 0 {
+		return nil
+	}
+	return []trace.Field{trace.D(key, value)}
 }
 
 // remember adds a request for a grant or a renewal to the service's history of its client.

@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
@@ -30,12 +31,26 @@ func reviewRun(f *protocol.Family, h trace.Header) (lines []string) {
 	return lines
 }
 
-// reviewSweep returns, for each algorithm, the warnings about the first setting that has any. It skips the settings
-// that are invalid, since Costs reports them.
-func reviewSweep(f *protocol.Family, algorithms []string, settings []protocol.Setting) (lines []string) {
-	if reviews[f.Name] == nil {
+// rateReviews is written only during initialization.
+var rateReviews = map[string]func(protocol.Setting) []string{}
+
+// RegisterRateReview is like [RegisterReview], for warnings about the rates of a sweep. A single run does not get them.
+func RegisterRateReview(family string, review func(protocol.Setting) []string) {
+	rateReviews[family] = review
+}
+
+func reviewRates(f *protocol.Family, h trace.Header) []string {
+	_, s, err := f.Logged(h)
+	if err != nil || rateReviews[f.Name] == nil {
 		return nil
 	}
+	return sliceutil.Map(rateReviews[f.Name](s), func(text string) string { return "warning: " + text })
+}
+
+// reviewSweep returns, for each algorithm, the warnings about the first setting that has any. It skips the settings
+// that are invalid, since Costs reports them.
+func reviewSweep(f *protocol.Family, algorithms []string, settings []protocol.Setting,
+	review func(*protocol.Family, trace.Header) []string) (lines []string) {
 	for _, algorithm := range algorithms {
 		var first []string
 		more := 0
@@ -44,7 +59,7 @@ func reviewSweep(f *protocol.Family, algorithms []string, settings []protocol.Se
 			if err != nil {
 				continue
 			}
-			warnings := reviewRun(f, config.Header)
+			warnings := review(f, config.Header)
 			if first == nil {
 				first = warnings
 			} else if warnings != nil {

@@ -27,6 +27,8 @@ func Register(family string, check Check) { checks[family] = check }
 
 // A Run is one run of an algorithm.
 type Run struct {
+	// Setting holds the evaluated values of all knobs.
+	Setting protocol.Setting
 	// Changed holds the knobs that differ from the family's defaults, whether the user or a preset changed them.
 	Changed map[string]string
 	// Log returns the run's log, or nil if the run failed. It may have to simulate the run, so call it last.
@@ -40,12 +42,13 @@ type Run struct {
 // NewRun returns the run that a log header describes. It has no knobs if the header is not one of the family's.
 func NewRun(f *protocol.Family, h trace.Header, log func() *trace.Log) *Run {
 	name, s, _ := f.Logged(h)
+	changed := maps.Clone(s.Knobs)
 	for _, k := range f.AllKnobs() {
 		if s.Knobs[k.Name] == k.Default {
-			delete(s.Knobs, k.Name)
+			delete(changed, k.Name)
 		}
 	}
-	r := &Run{Changed: s.Knobs, Log: log, check: checks[f.Name]}
+	r := &Run{Setting: s, Changed: changed, Log: log, check: checks[f.Name]}
 	r.review = func() []string { return reviewRun(f, h) }
 	a, err := f.Algorithm(name)
 	if err != nil || r.check == nil {
@@ -95,7 +98,8 @@ func InSweep(ctx context.Context, f *protocol.Family, o protocol.CostOptions) (l
 			algorithms = append(algorithms, a.Name)
 		}
 	}
-	lines = reviewSweep(f, algorithms, o.Settings)
+	lines = append(reviewSweep(f, algorithms, o.Settings, reviewRun),
+		reviewSweep(f, algorithms, o.Settings, reviewRates)...)
 	for _, algorithm := range algorithms {
 		for _, setting := range o.Settings {
 			if len(s.reasons) == 0 {

@@ -107,6 +107,9 @@ func (p *RatioPairs) Difference(kind Kind, level float64) interval.Interval {
 	return v
 }
 
+// Exposure returns the sum of the denominators.
+func (s *Ratios) Exposure() float64 { return s.exposures.Sum }
+
 func (s *Ratios) ratio() float64 { return s.amounts.Sum / s.exposures.Sum }
 
 // variance returns the variance of the difference by the delta method, as in [interval.Ratio]. A run contributes its

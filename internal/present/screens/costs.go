@@ -56,6 +56,7 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 		notes = t.addCosts(listing, options.Settings[0])
 		notes = append(notes, t.addPromises(listing)...)
 	}
+	b.Detail = strings.TrimSpace(b.Detail + " " + t.sampleSize())
 	b.Detail = strings.TrimSpace(b.Detail + " " + t.troubles())
 	b.Body = []document.Block{listing, notes}
 	return b
@@ -164,6 +165,20 @@ func (t costTable) unit() string {
 		return ""
 	}
 	return t.words.unit
+}
+
+// sampleSize says how many events the measure is the mean of, or returns "" if it is a mean of runs.
+func (t costTable) sampleSize() string {
+	measured := sliceutil.Where(t.largest, t.isMeasured)
+	if t.measure.Over == "" || measured == nil {
+		return ""
+	}
+	counts := sliceutil.Map(measured, func(i int) int64 { return int64(t.Number(t.measure.Over, i)) })
+	events := frame.Counted(slices.Min(counts), strings.TrimSuffix(t.measure.Over, "s"))
+	if len(counts) == 1 {
+		return "This rests on " + events + "."
+	}
+	return "Each mean rests on at least " + events + "."
 }
 
 // troubles names the algorithms with runs that went wrong.

@@ -133,8 +133,8 @@ func (t costTable) addPromises(l *document.Listing) document.Prose {
 
 // addLeadMeasures adds the measures of a long-running leader, and returns the notes on them.
 func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
-	for _, m := range views.MeasuresIn(t.family, t.Frame) {
-		if m.Needs == "" || !slices.ContainsFunc(t.Numbers(m.Name), func(x float64) bool { return !math.IsNaN(x) }) {
+	for _, m := range views.LeadMeasures(t.family, t.Frame) {
+		if !slices.ContainsFunc(t.Numbers(m.Name), func(x float64) bool { return !math.IsNaN(x) }) {
 			continue
 		}
 		style := display.Style(0)
@@ -143,7 +143,7 @@ func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
 		}
 		const headWidth = 8
 		head := strings.Join(display.Wrap(t.Label(m.Name), headWidth), "\n")
-		addColumn(l, document.Column{Head: head, Optional: style == 0}, t.largest,
+		addColumn(l, document.Column{Head: head, Optional: style == 0 && m.Needs != ""}, t.largest,
 			func(i int) document.Cell { return t.countCell(m.Name, i, style) })
 	}
 	return document.Glossary("A takeover lasts from the crash of a leader until a new leader starts work.",

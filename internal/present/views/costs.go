@@ -40,7 +40,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
-	leading := sliceutil.Where(measures, func(m protocol.Measure) bool { return m.Needs != "" })
+	leading := LeadMeasures(f, rows)
 	if leading != nil {
 		measures = leading
 	}
@@ -54,6 +54,9 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		}
 		figures = append(figures, figureOf(m.Name, (*View).mean).as(label),
 			exact(m.Name+"_formula").as("formula").where(m.Name+"_formula"))
+		if m.Over != "" {
+			figures = append(figures, plainly(m.Over))
+		}
 		if differences {
 			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(v.Label(m.Name+"_diff")))
 		}
@@ -72,17 +75,24 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		labels = append(labels, figureOf("hung", (*View).hung))
 	}
 	s := v.table(labels, figures)
-	s.Notes = []string{"In brackets: 95 % confidence intervals, left out if all runs agree. After <: an upper limit."}
-	if zeros != nil {
-		s.Notes = append(s.Notes, zeroColumnsNote(f, zeros))
-	}
-	if leading != nil {
-		s.Notes = append(s.Notes, "For more columns, use --wide, CSV or JSON.")
-	}
+	s.Notes = costNotes(f, zeros, leading != nil)
 	if meanings != nil {
 		s.Legend = strings.Join(meanings, ". ") + "."
 	}
 	return s
+}
+
+// costNotes returns the notes below a table of costs. leads is true if it measures a long-running leader.
+func costNotes(f *protocol.Family, zeros []protocol.Measure, leads bool) []string {
+	notes := []string{"In brackets: 95 % confidence intervals, left out if all runs agree. After <: an upper limit."}
+	if zeros != nil {
+		notes = append(notes, zeroColumnsNote(f, zeros))
+	}
+	if leads {
+		notes[0] = "In brackets: 95 % confidence intervals, left out if all runs agree or only one has a value."
+		notes = append(notes, "For more columns, use --wide, CSV or JSON.")
+	}
+	return notes
 }
 
 // zeroColumnsNote lists the measures that the table omits. It describes them, since the legend does not.
@@ -97,6 +107,15 @@ func MeasuresIn(f *protocol.Family, rows frame.Frame) []protocol.Measure {
 	leads := func(m protocol.Measure) bool { return m.Needs != "" && slices.Contains(names, m.Name) }
 	always := func(m protocol.Measure) bool { return m.Needs == "" }
 	return append(sliceutil.Where(f.Measures, leads), sliceutil.Where(f.Measures, always)...)
+}
+
+// LeadMeasures returns the measures to show for a long-running leader, or nil if the table has none. Refused writes are
+// among them if there are any, since a store that refuses every write is perfect by all the others.
+func LeadMeasures(f *protocol.Family, rows frame.Frame) []protocol.Measure {
+	measures := MeasuresIn(f, rows)
+	return sliceutil.Where(measures, func(m protocol.Measure) bool {
+		return m.Needs != "" || measures[0].Needs != "" && m.Name == "refused" && Of(rows).some(m.Name)
+	})
 }
 
 func (v *View) hung(_ string, i int) string {

@@ -1,0 +1,80 @@
+package locks
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"fence/fencekit/protocol"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/unusedknobs"
+)
+
+func init() { unusedknobs.RegisterRateReview(familyName, reviewLead) }
+
+// reviewLead warns if the measures of runs with lead are not those of a long run, or hide what a knob is for.
+func reviewLead(s protocol.Setting) (warnings []string) {
+	clients := clientsOf(s)
+	lead := clients[0].mean("lead")
+	if lead == 0 {
+		return nil
+	}
+	if needed := slices.Max(sliceutil.Map(clients, shortestLead)); lead < needed {
+		warnings = append(warnings, fmt.Sprintf("the measures depend on lead = %v, which is short beside a takeover "+
+			"or a fault; use at least %v", lead, needed.Truncate(time.Second)+time.Second))
+	}
+	if knobs := unsteadyKnobs(s); knobs != nil {
+		warnings = append(warnings, "the rates depend on lead, because the effect of "+textutil.Join(knobs, "and")+
+			" does not recur evenly throughout a run")
+	}
+	writesAtOnce := func(c nodeKnobs) bool {
+		return c.has("write-every") && !slices.ContainsFunc([]string{"start-delay", "gap", "write-delay"}, c.has)
+	}
+	if c := clients[0]; c.has("fence") && !c.has("raise=write") && slices.ContainsFunc(clients, writesAtOnce) {
+		warnings = append(warnings, "raise hardly matters, because a new leader writes at once and so raises the "+
+			"fence; set start-delay, and compare unlocked_applied")
+	}
+	return warnings
+}
+
+// shortestLead returns the lead whose warm-up lets a client begin, and of which its takeover is at most a tenth.
+// A fault may take a third: one that is under way at the start has no leader to depose.
+func shortestLead(c nodeKnobs) time.Duration {
+	takeover := c.mean("lease") + c.mean("lock-delay") + c.mean("tick")
+	if !c.has("queue") {
+		takeover += c.mean("look")
+	}
+	lead := max(20*(c.mean("start")+c.mean("start-delay")), 10*takeover)
+	for _, fault := range []struct{ enabledBy, length string }{
+		{"pause-every", "pause"}, {"crash-every", "downtime"}, {"outages", "outage"}, {"failovers", "failover-takes"},
+	} {
+		if c.has(fault.enabledBy) {
+			lead = max(lead, 3*c.mean(fault.length))
+		}
+	}
+	return lead
+}
+
+// unsteadyKnobs returns the knobs whose faults come a fixed number of times, or grow as a run goes on.
+func unsteadyKnobs(s protocol.Setting) []string {
+	nodes := append(clientsOf(s), nodeKnobs{serviceName, s.Knobs})
+	knobs := []string{"quit", "suspend", "step", "stall", "fault", "outages", "failovers"}
+	if s.Knobs["expiry"] == "stamp" { // the clocks move ever further apart
+		knobs = append(knobs, "drift")
+	}
+	if slices.ContainsFunc(clientsOf(s), neverLearns) {
+		knobs = append(knobs, "lose")
+	}
+	return sliceutil.Where(knobs, func(knob string) bool {
+		return s.Knobs[knob] != strconv.Itoa(mostFaults) &&
+			slices.ContainsFunc(nodes, func(n nodeKnobs) bool { return n.has(knob) })
+	})
+}
+
+// neverLearns reports whether a client that has lost its lease works on for ever, and so never competes again.
+func neverLearns(c nodeKnobs) bool {
+	lost, _ := strconv.ParseFloat(c.value("lose-p"), 64)
+	return lost == 1 && (c.has("lose=renew") || c.has("lose=renew-reply")) && !c.has("deadline")
+}
