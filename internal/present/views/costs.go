@@ -89,7 +89,8 @@ func costNotes(f *protocol.Family, zeros []protocol.Measure, leads bool) []strin
 		notes = append(notes, zeroColumnsNote(f, zeros))
 	}
 	if leads {
-		notes[0] = "In brackets: 95 % confidence intervals, left out if all runs agree or only one has a value."
+		notes[0] = "In brackets: 95 % confidence intervals, left out if all runs agree or only one has a value. " +
+			"After <: an upper limit."
 		notes = append(notes, "For more columns, use --wide, CSV or JSON.")
 	}
 	return notes
