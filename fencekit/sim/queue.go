@@ -76,9 +76,11 @@ const fanOut = 4
 func (q *queue) push(at time.Duration, it item) { q.reserve(at).set(&it) }
 
 // reserve is like push, but returns the item for the caller to set.
-func (q *queue) reserve(at time.Duration) *item {
+func (q *queue) reserve(at time.Duration) *item { return q.add(at, q.nextSerial()) }
+
+func (q *queue) nextSerial() uint64 {
 	q.serial++
-	return q.add(at, behind|(q.serial-1))
+	return behind | (q.serial - 1)
 }
 
 // pushFirst adds an item before all others of its instant but those that were added so.
