@@ -27,15 +27,16 @@ import (
 
 // advise holds the flags of the command.
 type advise struct {
-	a               *app
-	o               *output
-	preset          string
-	pauses, outages []string
-	target          string
-	replicas        int
-	recorded        time.Duration
-	warnings        []string // about the flags themselves
-	checks          []string // remarks on a file of sections, which come before the answer
+	a                        *app
+	o                        *output
+	preset                   string
+	pauses, outages          []string
+	target                   string
+	outageKind, clientOption string
+	replicas                 int
+	recorded                 time.Duration
+	warnings                 []string // about the flags themselves
+	checks                   []string // remarks on a file of sections, which come before the answer
 }
 
 // adviseLength is a flag that is a length of time, and where it goes.
@@ -60,7 +61,7 @@ a file cannot be counted and could change the answer, the first lines say so, an
 
 --preset selects the defaults and rules of a real system:
 ` + strings.Join(presetNames(), ", ") + `.
-Without a recording, advise shows what the preset's settings guarantee.
+Without a recording, advise shows how long a takeover takes, and which pauses and outages the lease survives.
 
 With -o it writes a page for a design review (.html, .md), or plots lease losses and failover time against lease
 length.`,
@@ -90,6 +91,11 @@ length.`,
 		"`file` of recorded pauses: a name, file(X,COLUMN), or 'gc.log*' for rotated logs; repeat for each replica")
 	fs.StringArrayVar(&c.outages, "outages", nil,
 		"`file` of recorded lock service outages, in the same forms as --pauses; repeat for each server")
+	fs.StringVar(&c.outageKind, "outage-kind", "hold", "what requests do in an outage: they wait (hold), "+
+		"fail at once (lose), or fail at once while the service restarts (failover)")
+	complete(cmd, "outage-kind", "hold", "lose", "failover")
+	fs.StringVar(&c.clientOption, "client-option", "",
+		"an `option` of your client: monitor-retries for consul, several-addresses for zookeeper")
 	fs.Var(&text{"", "duration"}, "section", "how long the lock is held, in systems that do not stop a holder that "+
 		"has lost it: a duration, a distribution, or file(X) with job durations")
 	fs.StringVar(&c.target, "target", "",
@@ -216,7 +222,14 @@ func (c *advise) question(fs *pflag.FlagSet, preset renewal.Lease) (q renewal.Qu
 	if given("replicas") {
 		l.Replicas = c.replicas
 	}
+	q.OutageKind, l.ClientOption = c.outageKind, c.clientOption
+	if c.clientOption == "none" { // as in the family locks
+		l.ClientOption = ""
+	}
 	var errs []error
+	if given("outage-kind") && c.outages == nil {
+		errs = append(errs, errors.New("--outage-kind needs --outages"))
+	}
 	for _, f := range c.lengths(&q) {
 		errs = append(errs, c.set(fs, f))
 	}
@@ -329,18 +342,16 @@ func (c *advise) promises(p *renewal.Preset) error {
 	l, warnings := p.InForce()
 	wording.Set(&l, c.o.style())
 	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
-	brief := screens.Guarantees(p, &l, warnings)
 	if c.o.wantsBrief() {
-		return c.o.writeBrief(brief)
+		return c.o.writeBrief(screens.Guarantees(p, &l, warnings))
 	}
-	s := &document.Table{Answer: screens.Opening(brief), Caption: p.Title + ". " + p.Note, Labels: 2, Fit: true,
+	s := &document.Table{Answer: strings.Join(slices.Concat(warnings, l.Overview()), " "),
+		Caption: p.Title + ". " + p.Note, Labels: 2, Fit: true,
 		Head: []string{"settings", "what they promise"}, Rows: l.Promises(),
 		Notes: []string{p.Token, "Defaults from " + p.Source}}
-	if warnings != nil {
-		s.Answer, s.Notes = strings.Join(warnings, " "), append(s.Notes, brief.Detail)
-	}
+	s.Notes = append(s.Notes, screens.Assumptions(&l))
 	if c.o.isData() {
-		c.a.remarkEach(warnings)
+		c.a.remarkEach(append(warnings, l.Overview()...))
 	}
 	return c.o.cells(s)
 }

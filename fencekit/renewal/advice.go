@@ -28,7 +28,14 @@ type Question struct {
 	Stops   []recordings.Stops // the pauses of processes like the holder, one recording for each
 	Outages []recordings.Stops // the stalls of the lock service, one recording for each of its servers
 	Target  float64            // how many times a year the lease may be lost, for settings to be proposed; 0 for none
+
+	// OutageKind says what happens to requests in the Outages. With "hold" or "", they wait. With "lose", they fail at
+	// once. With "failover", they fail at once, and a service such as etcd then restarts its leases. Proposed settings
+	// meet the target with every kind.
+	OutageKind string
 }
+
+func (q *Question) outageKind() outageKind { return cmp.Or(outageKind(q.OutageKind), stalled) }
 
 // Advice is the answer. Its Lease is the one in force: see [Lease.InForce].
 type Advice struct {
@@ -66,7 +73,7 @@ type Option struct {
 	// Leaderless is how long there is no holder after a crash, in half of all cases.
 	Leaderless time.Duration
 	// StepDowns is how many times a year the holder loses the lease and has stopped before another gets it. Without is for how
-	// many seconds a year there is then no holder.
+	// many seconds a year there is then no holder. Both include the suspensions of a ZooKeeper holder; Lost does not.
 	StepDowns interval.Interval
 	Without   float64
 	// Lost is all losses: takeovers, step-downs, and sections that outlast the lease while nobody asks for it.
@@ -107,6 +114,8 @@ func (q *Question) Validate() error {
 	f.add(len(q.Recordings)+len(q.Stops)+len(q.Outages) == 0 && !l.LimitsWork(),
 		"pauses: no recording given; need at least one recording of pauses or outages, "+
 			"because this lease is renewed and long work alone cannot lose it")
+	f.add(!slices.Contains([]outageKind{stalled, unreachable, restarting}, q.outageKind()),
+		"outage-kind = %q: must be hold (requests wait), lose (they fail at once) or failover", q.OutageKind)
 	const timeless = `%s = %q: does not say over which time it was recorded; ` +
 		`add a line such as "# recorded: 24h", or give --recorded`
 	for _, r := range q.Recordings {

@@ -37,6 +37,9 @@ func (a *Advice) verdictOnCounted() string {
 	lost, all := a.Options[0].Lost, a.today.allLosses()
 	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
+	case enough && a.today.outages.canStop && a.today.withOutages(unreachable).allLosses().estimate() > lost.Estimate:
+		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, it is lost at most %s "+
+			"times a year (95 %%).", a.outageKind().condition(), Yearly(lost.High))
 	case lost.High == 0:
 		return "The lease holds for such sections, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():
@@ -110,7 +113,33 @@ func (a *Advice) notConsidered() string {
 		all = append(all, "work that takes more than "+Span(a.Lease.Section)+" (--section)")
 	}
 	all = append(all, "clock steps", "and a network that cuts off only the leader")
-	return strings.TrimSpace("Not counted: " + strings.Join(all, ", ") + ". " + a.Lease.rules().unseen)
+	sentences := []string{a.assumedOutages(), "Not counted: " + strings.Join(all, ", ") + ".", a.Lease.rules().unseen}
+	if a.today.outages.canStop || a.today.suspends() {
+		sentences = append(sentences, a.Lease.behavior().Assumes)
+	}
+	if worker, over := a.Lease.rules().worker, a.Longest-a.LostFrom; worker != "" && over > 0 && a.Longest != never {
+		sentences = append(sentences, fmt.Sprintf("If %s keeps running during the longest pause, "+
+			"two leaders accept writes for up to %s.", worker, Span(over)))
+	}
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// assumedOutages says which kind of outage the figures assume, and what the opposite kind gives.
+func (a *Advice) assumedOutages() string {
+	if !a.today.outages.canStop {
+		return ""
+	}
+	if len(a.today.outages.lost) == 0 && a.Lease.Section > 0 && !a.Lease.Served {
+		return "An outage can take the lock only from work that outlasts the lease. If you hold it for longer than " +
+			Span(a.Lease.Section) + ", give --section."
+	}
+	other := a.outageKind().opposite()
+	result := "nothing recorded loses the lease"
+	if lost := a.today.withOutages(other).allLosses().estimate(); lost > 0 {
+		result = "the lease is lost about " + ratetext.Often(lost)
+	}
+	return fmt.Sprintf("This assumes that %s in an outage. If %s (--outage-kind %s), %s.",
+		a.outageKind().condition(), other.condition(), other, result)
 }
 
 // whyUntimed names the recordings that have no timestamps.
@@ -144,9 +173,16 @@ func (a *Advice) Proposal() (text, price string) {
 	if same {
 		text = "Your current settings"
 	}
+	if a.today.outages.canStop && then.Lost.High > 0 {
+		worst := a.try(a.Proposed, a.samples).withOutages(unreachable).allLosses().interval()
+		figure = "With either kind of outage, they lose the lease at most " + ratetext.Often(worst.High) +
+			" (95 % confidence)."
+	}
 	switch {
 	case !a.canShow():
 		text += " survive " + a.unproven()
+	case a.Proposed.ClientOption != a.Lease.ClientOption:
+		text += " meet the target, but only with the added client option. " + figure
 	case same && !a.mayShorten():
 		text += " meet the target. " + figure
 	case !same && a.Lease.reserve() > 0:

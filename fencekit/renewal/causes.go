@@ -1,20 +1,16 @@
 package renewal
 
-import (
-	"math"
-	"time"
-
-	"fence/internal/arith"
-)
+import "time"
 
 // A cause is one way to lose a lease: what is known of it, and the chances that follow, by the length of a stretch.
 type cause struct {
 	*evidence
-	lost    chances                           // the holder loses the lease
-	both    chances                           // and is paused or at work when another gets it; the rest are step-downs
-	canStop bool                              // there can be step-downs
-	often   *rate                             // what losses has found
-	without func(time.Duration) time.Duration // a holder, after a step-down
+	lost    chances                     // the holder loses the lease
+	both    chances                     // and is paused or at work when another gets it; the rest are step-downs
+	canStop bool                        // there can be step-downs
+	often   *rate                       // what losses has found
+	stopped chances                     // the holder loses the lease or is suspended; nil if it is never suspended
+	without func(time.Duration) float64 // the mean seconds without a holder after a step-down
 }
 
 // A trial holds a lease against the evidence.
@@ -31,7 +27,7 @@ func (a *Advice) try(l *Lease, n int) *trial {
 	t.pauses.evidence, t.outages.evidence, t.work.evidence = &a.pauses, &a.outages, &a.work
 	t.byPauses()
 	if a.outages.records != nil && l.Retry > 0 {
-		t.byOutages()
+		t.outages = t.byOutages(a.outageKind())
 	}
 	if a.work.records != nil {
 		// A section that outlasts the lease has lost it, whether or not another replica comes in time to take it.
@@ -42,40 +38,32 @@ func (a *Advice) try(l *Lease, n int) *trial {
 
 func (t *trial) causes() []*cause { return []*cause{&t.pauses, &t.outages, &t.work} }
 
-// byPauses knows one kind of step-down: the lease has ended, and the holder wakes up and stops before another has it.
+// suspends reports whether the holder can stop working without losing its lease.
+func (t *trial) suspends() bool { return t.behavior().Suspends() && t.Section == 0 }
+
+// byPauses knows two kinds of step-down. The holder wakes up after its lease has ended but before another has it, or it
+// is suspended.
 func (t *trial) byPauses() {
 	c := &t.pauses
 	c.both = from(t.moments, t.needs)
-	c.lost, c.canStop = c.both, t.Section == 0 && !t.Seen && (!t.Served || t.Delay > 0)
-	if c.canStop {
-		failover := t.failover()
-		c.lost, c.without = from(t.moments, t.ends), func(time.Duration) time.Duration { return failover }
+	c.lost = c.both
+	endsEarlier := !t.Served || t.Delay > 0 || t.behavior().RefusesOverdue || t.suspends()
+	c.canStop = t.Section == 0 && !t.Seen && endsEarlier
+	if !c.canStop {
+		return
 	}
-}
-
-// byOutages lets the holder give up. One that is not stopped by that has the lease beside another, if its work goes on for longer
-// than the outage.
-func (t *trial) byOutages() {
-	c, givesUp := &t.outages, t.givesUp()
-	c.canStop = true
-	c.lost = from(t.moments, func(m *moment) time.Duration {
-		if m.section > 0 && !t.Served && m.rest < givesUp-m.phase { // it is done by then
-			return never
-		}
-		return givesUp - m.phase
-	})
-	c.both = chancesOf(t.moments, func(m *moment) (from, to time.Duration) {
-		if m.rest <= m.taken {
-			return 0, 0
-		}
-		return givesUp - m.phase, m.rest
-	})
-	// A renewal that was held up arrives when the service is back, and the others wait for that lease too.
-	back := t.failover()
-	if t.rules().resumes {
-		back = t.Look.Mean()
+	c.lost = from(t.moments, t.outlives)
+	stops := t.outlives
+	if t.suspends() {
+		stops = func(m *moment) time.Duration { return min(t.givesUp()-m.phase, t.outlives(m)) }
+		c.stopped = from(t.moments, stops)
 	}
-	c.without = func(outage time.Duration) time.Duration { return arith.Plus(max(0, outage-(givesUp-t.Retry/2)), back) }
+	c.without = t.meanByLength(stops, func(m *moment, pause time.Duration) time.Duration {
+		if pause < t.outlives(m) {
+			return pause + m.reconnect
+		}
+		return m.taken
+	})
 }
 
 // failover is how long there is no holder after a crash, in half of all cases.
@@ -104,6 +92,15 @@ func (t *trial) allLosses() (r rate) {
 	return r
 }
 
+// withOutages returns the trial for another kind of outage.
+func (t *trial) withOutages(kind outageKind) *trial {
+	other := *t
+	if t.outages.canStop {
+		other.outages = t.byOutages(kind)
+	}
+	return &other
+}
+
 // share is that of the losses by stretches of some length which also do another harm.
 func (c *cause) share(harm chances, lasts time.Duration) float64 {
 	if len(harm) > 0 && len(c.lost) > 0 && &harm[0] == &c.lost[0] {
@@ -129,21 +126,24 @@ func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) r
 // is then none.
 func (t *trial) stepDowns() (r rate, seconds float64) {
 	for _, c := range t.causes() {
-		if c.canStop {
-			alone := func(d time.Duration) float64 { return 1 - c.share(c.both, d) }
-			r = r.plus(c.count(c.lost, byIncidents, alone))
-			seconds += c.count(c.lost, byStretches, func(d time.Duration) float64 { return alone(d) * boundedSeconds(c.without(d)) }).estimate()
+		if !c.canStop {
+			continue
 		}
+		stops := *c
+		if c.stopped != nil {
+			stops.lost = c.stopped
+		}
+		alone := func(d time.Duration) float64 { return 1 - stops.share(c.both, d) }
+		without := func(d time.Duration) float64 {
+			if alone(d) == 0 { // even if the stretch is unbounded
+				return 0
+			}
+			return alone(d) * c.without(d)
+		}
+		r = r.plus(c.count(stops.lost, byIncidents, alone))
+		seconds += c.count(stops.lost, byStretches, without).estimate()
 	}
 	return r, seconds
-}
-
-// boundedSeconds is NaN for a time without a bound.
-func boundedSeconds(d time.Duration) float64 {
-	if d > never/2 {
-		return math.NaN()
-	}
-	return d.Seconds()
 }
 
 // lingers is how long a holder writes on that has lost its lease, after a pause of some length.

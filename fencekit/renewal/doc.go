@@ -26,10 +26,10 @@
 // observe the same period, so several of their recordings give no more confidence than one.
 // The interval is Fay and Feuer's for weighted counts.
 //
-// In an outage, a holder steps down when the retry period plus the renewal deadline have passed since its last renewal.
-// A Consul holder steps down after one TTL, a ZooKeeper holder after two thirds of its session timeout, and a holder
-// without a deadline when its lease expires. A new holder takes over one failover time after the outage, except that
-// Patroni's old primary returns at once.
+// During an outage, requests either wait or fail at once; see [Question.OutageKind]. If they wait, the lease is lost
+// when the holder gives up or the lease expires. A renewal that has waited can still extend the lease of a holder that
+// has given up, which delays the next holder. If requests fail, the lease is lost once the outage covers the holder's
+// last attempt. The files system_NAME.go say what each client does, and where its source says so.
 //
 // A loss is a takeover if another replica gets the lease while the holder is paused or still at work: stale writes follow, and a
 // fence stops them. It is a step-down if the holder has stopped by then: there is no leader for a while, and no fence helps.
@@ -47,8 +47,8 @@
 //
 // # Assumptions
 //
-// The holder pauses as the recorded processes did, independently of its renewals, its work and the outages. During an
-// outage all requests wait, and they are answered when it ends. Clocks are right, and the lock is always held.
+// The holder pauses as the recorded processes did, independently of its renewals, its work and the outages. Clocks
+// are right, and the lock is always held.
 //
 // If no recorded stretch is long enough to lose the lease, nothing is extrapolated from the shorter ones. [Advice] then
 // says which rates the recording rules out, and how long to record.

@@ -21,7 +21,7 @@ const maxDoubts = 3
 func (a *Advice) doubts(proposed *trial) []string {
 	pauses, outages, work := a.today.harmlessBelow()
 	if proposed != nil {
-		p, o, w := proposed.harmlessBelow()
+		p, o, w := proposed.withOutages(unreachable).harmlessBelow()
 		pauses, outages, work = min(pauses, p), min(outages, o), min(work, w)
 	}
 	ofPauses := describeOmissions(a.pauses.omitted(), pauses, "a pause")

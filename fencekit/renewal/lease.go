@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/lockspec"
 	"fence/internal/usererr"
 	"fence/internal/wording"
 )
@@ -45,15 +46,22 @@ type Lease struct {
 	// MaxSection is a second lease, which no renewal extends: after so much of one section the lock is gone. It is Kafka's
 	// max.poll.interval.ms; 0 where there is none.
 	MaxSection time.Duration
+	// ClientOption is "", or an option of the system's client that changes the results: "monitor-retries" for Consul,
+	// and "several-addresses" for ZooKeeper.
+	ClientOption string
 
 	system  *system // nil for a lease that comes from no preset
 	lenient bool    // a section that outlasts the lease is answered, and not refused
 
 	//lint:ignore U1000 package wording reads it through a promoted method
-	wordingMark // how Promises are worded
+	wordingMark  // how Promises are worded
+	behaviorMark // for package locks
 }
 
-type wordingMark = wording.Mark
+type (
+	wordingMark  = wording.Mark
+	behaviorMark = lockspec.Mark
+)
 
 // jitter is by how much client-go draws out the time between two attempts, and what a deadline must leave room for.
 const jitter = 1.2
@@ -83,6 +91,8 @@ func (l *Lease) Validate() error {
 	f.add(l.Lasts <= 0 || l.Lasts > longest, "lease = %v: must be above 0 and at most %v", l.Lasts, longest)
 	f.add(l.Replicas < 2 || l.Replicas > 1000,
 		"replicas = %d: must be within [2, 1000], counting the leader and its standbys", l.Replicas)
+	f.add(l.ClientOption != "" && l.ClientOption != l.behavior().Option, "client-option = %q: must be %s",
+		l.ClientOption, cmp.Or(l.behavior().Option, "left out, since this system has none"))
 	if f == nil && !l.rules().mends {
 		l.checkRelations(&f)
 	}
@@ -134,12 +144,12 @@ func (l *Lease) recordedWork() (dist.Recording, bool) {
 	return l.Work.Recordings()[0], true
 }
 
-// givesUp is how long after its last renewal a holder has lost the lease whose requests get no answer.
+// givesUp is how long after its last renewal a holder stops if it cannot renew. It may be never.
 func (l *Lease) givesUp() time.Duration {
 	if l.Deadline > 0 {
 		return l.Retry + l.Deadline + l.Timeout
 	}
-	return time.Duration(float64(l.Lasts) * cmp.Or(l.rules().patience, 1))
+	return cmp.Or(l.behavior().Patience.Of(l.Lasts), never)
 }
 
 // overlaps reports whether a holder that is cut off may lead until its lease is over, or longer.
@@ -159,10 +169,10 @@ func (l *Lease) valid() time.Duration {
 // longest keeps sums of lengths of time within their type.
 const longest = 1000 * time.Hour
 
-// Seconds writes a length of time in seconds, however long it is; above a second to the millisecond.
+// Seconds writes a length of time in seconds, however long it is; above 0.1 s to the millisecond.
 func Seconds(d time.Duration) string {
 	x := d.Seconds()
-	if d > time.Second {
+	if d > time.Second/10 {
 		x = float64(d.Round(time.Millisecond).Milliseconds()) / 1000 // exact, as Seconds is not
 	}
 	return strconv.FormatFloat(x, 'f', -1, 64) + " s"

@@ -37,7 +37,7 @@ func TestCurveOfClientGo(t *testing.T) {
 func TestRelationsOfOpenShift(t *testing.T) {
 	l := preset(t, "openshift")
 	text := strings.Join(l.Relations(), "\n")
-	for _, want := range []string{"clocks may run apart by 30 s", "may be away for 78 s", "= 163 s: another leads about so long after a crash", "26 s after a release"} {
+	for _, want := range []string{"clocks may run apart by 30 s", "may be away for 104 s", "= 163 s: another leads about so long after a crash", "26 s after a release"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("got\n%s\nwant it to say %q", text, want)
 		}
@@ -87,7 +87,7 @@ func TestWrongSettings(t *testing.T) {
 			t.Errorf("got %v, want it to say %q", err, want)
 		}
 	}
-	l := preset(t, "etcd")
+	l := preset(t, "redisson")
 	if got := l.Relations()[0]; !strings.HasSuffix(got, ": 1 renewal in a row may fail") {
 		t.Errorf("got %s", got)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/lockspec"
 )
 
 const never time.Duration = 1<<63 - 1
@@ -19,6 +20,11 @@ type moment struct {
 	section time.Duration // how long the section takes that is under way; 0 where a holder stops that has lost its lease
 	rest    time.Duration // what is left of it
 	limit   time.Duration // after so much of a section another has the lease, renewed or not
+
+	due       time.Duration // until the next renewal
+	reconnect time.Duration // how long a suspended holder needs to connect again
+	// informed is like taken, for the replicas that have already seen the last renewal. It may be never.
+	informed time.Duration
 }
 
 // A length is one that sections have, and their share that has it.
@@ -51,12 +57,17 @@ func (l *Lease) lengths() (all []length) {
 	return all
 }
 
+// look returns the time between two attempts of a waiting replica.
+func (l *Lease) look() dist.Dist {
+	if l.Look.IsZero() {
+		return dist.Must(dist.Uniform(l.Retry, l.Retry+l.Retry*6/5))
+	}
+	return l.Look
+}
+
 // moments draws about n of them. A section that takes twice as long is hit twice as often.
 func (l *Lease) moments(n int, lengths []length) []moment {
-	look := l.Look
-	if look.IsZero() {
-		look = dist.Must(dist.Uniform(l.Retry, l.Retry+l.Retry*6/5))
-	}
+	look := l.look()
 	s, all := dist.NewStream(1, "renewal"), make([]moment, 0, n+len(lengths))
 	for len(all) < n {
 		for _, c := range lengths {
@@ -72,7 +83,16 @@ func (l *Lease) moments(n int, lengths []length) []moment {
 
 func (l *Lease) moment(s *dist.Stream, look *dist.Dist, section time.Duration) moment {
 	upTo := func(d time.Duration) time.Duration { return time.Duration(s.Float64() * float64(d)) }
-	m := moment{section: section, limit: never}
+	m, b, period := moment{section: section, limit: never}, l.behavior(), l.Retry
+	if b.Lag > 0 {
+		period += upTo(b.Lag)
+		for upTo(l.Retry+b.Lag) > period { // a longer period is hit more often
+			period = l.Retry + upTo(b.Lag)
+		}
+	}
+	if b.Suspends() {
+		m.reconnect = b.Reconnect.At(s.Float64())
+	}
 	if section > 0 {
 		m.rest = section - upTo(section)
 	}
@@ -82,10 +102,10 @@ func (l *Lease) moment(s *dist.Stream, look *dist.Dist, section time.Duration) m
 	case section > 0 && !l.Served: // each section begins with a whole lease, while a session goes on across them
 		m.phase = done % l.Retry
 	default:
-		m.phase = upTo(l.Retry)
+		m.phase = upTo(period)
 	}
-	taken := l.takeover(s, look)
-	m.taken = taken - m.phase
+	taken, informed := l.takeover(s, look, m.phase)
+	m.due, m.taken, m.informed = period-m.phase, taken-m.phase, informed-m.phase
 	if l.Retry == 0 {
 		m.limit = taken
 	}
@@ -95,15 +115,20 @@ func (l *Lease) moment(s *dist.Stream, look *dist.Dist, section time.Duration) m
 	return m
 }
 
-// takeover draws the time from the last renewal until another replica has the lease.
-func (l *Lease) takeover(s *dist.Stream, look *dist.Dist) time.Duration {
-	taken, waiting, mean := never, l.Replicas-1, look.Mean()
+// takeover draws the time from the last renewal until another replica has the lease. The second result counts only
+// the replicas that know of that renewal by the time phase.
+func (l *Lease) takeover(s *dist.Stream, look *dist.Dist, phase time.Duration) (taken, informed time.Duration) {
+	if l.wakesWaiters() {
+		return l.Lasts + l.delayOfWoken(), l.Lasts + l.delayOfWoken()
+	}
+	taken, informed = never, never
+	waiting, mean := l.Replicas-1, look.Mean()
 	if l.Served {
 		waiting = 1
 	}
 	for range waiting {
 		at := next(s, look, 0, mean)
-		free := l.Lasts + l.Delay
+		free, knows := l.Lasts+l.Delay, !l.Seen || at < phase
 		if l.Seen {
 			free += at
 		}
@@ -114,8 +139,24 @@ func (l *Lease) takeover(s *dist.Stream, look *dist.Dist) time.Duration {
 			at += look.Draw(s)
 		}
 		taken = min(taken, at)
+		if knows {
+			informed = min(informed, at)
+		}
 	}
-	return taken
+	return taken, informed
+}
+
+// wakesWaiters reports whether the waiting replicas make an attempt at the instant when the lease ends.
+func (l *Lease) wakesWaiters() bool {
+	return l.behavior().Waiting == lockspec.Woken && !l.Served && !l.Seen
+}
+
+// delayOfWoken returns how long a lock-delay holds up a replica that is woken when the lease ends.
+func (l *Lease) delayOfWoken() time.Duration {
+	if l.Delay <= time.Millisecond { // it is over before the first attempt arrives
+		return l.Delay
+	}
+	return roundUp(l.Delay, l.look().Mean())
 }
 
 // next draws the first look after an instant of one who has been looking for long.
@@ -132,16 +173,25 @@ func (l *Lease) ends(m *moment) time.Duration {
 	switch {
 	case l.Seen:
 		return m.taken
-	case l.Served:
+	case l.Served && !l.behavior().RefusesOverdue:
 		return m.taken - l.Delay
 	}
 	return l.Lasts - m.phase
 }
 
+// outlives is how long a pause must be for the holder's next renewal to come too late.
+func (l *Lease) outlives(m *moment) time.Duration {
+	if m.reconnect == 0 {
+		return l.ends(m)
+	}
+	connected := min(l.givesUp()-m.phase, l.ends(m)) // after a shorter pause it need not reconnect
+	return max(l.ends(m)-m.reconnect, connected)
+}
+
 // needs is how long a pause must be for another replica to get the lease while the holder is paused or still at work. It is not
 // above 0 where the section is too long by itself.
 func (l *Lease) needs(m *moment) time.Duration {
-	return min(max(l.ends(m), m.taken-m.rest), m.limit-m.section)
+	return min(max(l.outlives(m), m.taken-m.rest), m.limit-m.section)
 }
 
 // meanwhile is how long a pause must be for another replica to get the lease before it is over.

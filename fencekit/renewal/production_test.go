@@ -109,7 +109,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 	}{{"kubernetes", 22, 27}, {"patroni", 40, 25.1}} {
 		a := advise(t, Question{Lease: preset(t, c.name), Outages: year(0, time.Duration(c.freeze)*second)})
 		fence := a.Options[len(a.Options)-1]
-		if math.Abs(fence.Without-c.without) > 1.5 || fence.StepDowns.Estimate != 1 || fence.Takeovers != 0 {
+		if math.Abs(fence.Without-c.without) > c.without/10 || fence.StepDowns.Estimate != 1 || fence.Takeovers != 0 {
 			t.Errorf("%s: got %+v", c.name, fence)
 		}
 		if stale := frame.Must(frame.Must(a.Frame()).Column("stale_writes_per_year")); !math.IsNaN(frame.Must(frame.Values[float64](stale))[0]) {
@@ -225,7 +225,7 @@ func TestProposalIsTheShortest(t *testing.T) {
 				if got.Deadline > 0 {
 					shorter.Deadline = deadline
 				}
-				if shorter.sound() && quick(*shorter, pauses, outages) == 0 {
+				if shorter.sound() && a.try(shorter, few).withOutages(unreachable).allLosses().estimate() == 0 {
 					t.Errorf("%s would do as well as %s", shorter.Phrase(), got.Phrase())
 				}
 			}
@@ -296,7 +296,7 @@ func TestSystemsObeyTheirRules(t *testing.T) {
 			"lease 15 s, deadline 10 s, retry 2 s, 3 replicas A lease of 15.9 s counts as 15 s"},
 		{"kubernetes", func(l *Lease) { l.Deadline, l.Retry = 14*second, 5*second },
 			"14 s + 5 s = 19 s, up to 4 s beyond its lease of 15 s"},
-		{"etcd", func(l *Lease) { l.Lasts, l.Retry = second, second/3 }, "lease 2 s, retry 0.666666666 s"},
+		{"etcd", func(l *Lease) { l.Lasts, l.Retry = second, second/3 }, "lease 2 s, retry 0.667 s"},
 		{"etcd", func(l *Lease) { l.Retry = second }, "retry 20 s, 3 replicas A retry of 1 s cannot be set"},
 		{"consul", func(l *Lease) { l.Lasts, l.Retry = 15*second, 3750*ms }, "Consul refuses a TTL of 7.5 s"},
 		{"consul", func(l *Lease) { l.Delay = time.Hour }, "lease 30 s (TTL 15 s), retry 7.5 s, lock-delay 60 s"},

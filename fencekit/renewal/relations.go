@@ -74,6 +74,8 @@ func (l *Lease) Promises() [][]string {
 		own(l, &out)
 	case l.Deadline > 0:
 		l.electorRelations(&out)
+	case l.Retry > 0 && l.behavior().Retry > 0:
+		out.add("lease %v > retry %v\ta failed renewal is repeated after about %v", l.Lasts, l.Retry, l.behavior().Retry)
 	case l.Retry > 0:
 		// A millisecond, because a third of 10 s is rounded down.
 		out.add("lease %v > retry %v\t%s in a row may fail", l.Lasts, l.Retry,
@@ -118,9 +120,9 @@ func (l *Lease) electorRelations(out *lines) {
 	}
 	out.add("deadline %v > %v × retry %v\t"+wording.Of(l).Pick(
 		"the lock service may be away for %v",
-		"the leader survives a lock service outage of %v"),
+		"if requests fail at once, the leader survives an outage of %v"),
 		l.Deadline, jitter, l.Retry,
-		l.Deadline/l.Retry*l.Retry-l.Retry)
+		l.survivedOutage(unreachable))
 	out.add("lease + retry = %v\t"+wording.Of(l).Pick(
 		"another leads about so long after a crash, and about %v after a release",
 		"a takeover takes about this long after a crash, and about %v after a release"),
@@ -135,7 +137,7 @@ func (l *Lease) Phrase() string {
 			parts.add("%s %v", name, value)
 		}
 	}
-	if named("lease", l.Lasts); l.system == consul {
+	if named("lease", l.Lasts); l.rules().preset.Name == "consul" {
 		parts[0] += " (TTL " + Seconds(l.Lasts/2) + ")"
 	}
 	named("deadline", l.Deadline)
@@ -146,6 +148,9 @@ func (l *Lease) Phrase() string {
 	}
 	named("max.poll.interval.ms", l.MaxSection)
 	named("lock-delay", l.Delay)
+	if l.ClientOption != "" {
+		parts = append(parts, l.ClientOption)
+	}
 	return fmt.Sprintf("%s, %d replicas", strings.Join(parts, ", "), l.Replicas)
 }
 

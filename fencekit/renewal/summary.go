@@ -112,6 +112,9 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 		return fmt.Sprintf(" These %s add no loss.", noun)
 	}
 	text := fmt.Sprintf(" The lease is at risk from %s of %s or longer", noun, Span(c.lost.least()))
+	if c.lost.least() == 1 {
+		text = fmt.Sprintf(" The lease is at risk from %s of any length", noun)
+	}
 	if c == &t.pauses && t.losses(&t.work).estimate() > 0 {
 		return " Any of them can carry a section over the end of its lease."
 	}

@@ -52,12 +52,15 @@ func (l *Lease) reserve() time.Duration {
 // The time between two renewals stays, unless the system derives it, since it is the load on the lock service. A deadline keeps its
 // share of the lease, and a limit on sections its length, unless the target needs more.
 func (a *Advice) propose() *trial {
-	today, step, canShow := &a.Lease, a.Lease.step(), a.canShow()
+	today, step, canShow := new(a.Lease), a.Lease.step(), a.canShow()
+	if b := today.behavior(); a.outages.records != nil && b.StopsAtError && !b.Suspends() {
+		today.ClientOption = b.Option // without it, no lease survives a failed request
+	}
 	meets := func(l *Lease, n int) bool {
 		if !l.sound() {
 			return false
 		}
-		lost := a.try(l, n).allLosses()
+		lost := a.try(l, n).withOutages(unreachable).allLosses() // no other kind of outage loses more leases
 		if !canShow {
 			return lost.most.sum == 0 && lost.exact <= a.Target
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
@@ -11,6 +12,7 @@ import (
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/lockspec"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 )
@@ -185,20 +187,25 @@ func rateCells(v interval.Interval) []document.Cell {
 
 // Guarantees says what the settings in force guarantee, for advice without a recording. A warning comes first.
 func Guarantees(p *renewal.Preset, l *renewal.Lease, warnings []string) *document.Brief {
+	opening := slices.Concat(warnings, l.Overview())
 	b := &document.Brief{
-		Answer: "Only a recording can show how often the lease of " + leaseLength(l.Lasts) + " is lost.",
-		Detail: "Add --pauses FILE or --outages FILE to estimate the losses per year.",
+		Answer: opening[0],
+		Detail: strings.Join(opening[1:], " "),
 		Ran:    p.Name + ", " + l.Phrase() + "; " + trace.Program,
 		More:   "--all shows notes on the system, and the source of its defaults.",
-	}
-	if len(warnings) > 0 {
-		b.Answer, warnings = warnings[0], warnings[1:]
 	}
 	promises := document.Sentences("If no process pauses:")
 	for _, row := range l.Promises() {
 		promises = append(promises, document.Line{Prefix: document.Styled("- ", 0),
 			Text: document.Styled(row[0]+": "+row[1]+".", 0)})
 	}
-	b.Body = []document.Block{document.Sentences(warnings...), promises, document.Glossary(p.Token)}
+	b.Body = []document.Block{promises, document.Sentences(Assumptions(l)), document.Glossary(p.Token)}
 	return b
+}
+
+// Assumptions says what advice without a recording is based on, and what a recording would add.
+func Assumptions(l *renewal.Lease) string {
+	b := lockspec.Of(l).With(l.ClientOption)
+	return strings.TrimSpace(b.Assumes + " The preset was " + b.Evidence() + ". " +
+		"Add --pauses FILE or --outages FILE to estimate the losses per year.")
 }

@@ -31,6 +31,9 @@ func AdviceAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 		answer, doubt = lossAnswer(p, a)
 	} else {
 		answer, doubt = noLossAnswer(a)
+		if suspensions := a.Options[0].StepDowns.Estimate; suspensions > 0 {
+			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
+		}
 	}
 	if l := &a.Lease; l.Deadline > 0 && l.Deadline+l.Timeout+l.Retry >= l.Lasts {
 		return "Unsafe: these settings let two replicas lead at once, even without a pause.",
@@ -93,6 +96,9 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 		what = "No recorded outage"
 	}
 	answer = what + " is long enough to lose " + lease + "."
+	if a.Outages != nil && a.Lease.Retry > 0 && cmp.Or(a.OutageKind, "hold") == "hold" { // the other kind may lose it
+		answer = what + " loses " + lease + ", if requests wait in an outage."
+	}
 	if high <= cmp.Or(a.Target, 1) {
 		return answer, "The recorded causes lose it at most " + ratetext.Often(high) + " (95 % confidence)."
 	}

@@ -1,0 +1,76 @@
+package renewal
+
+import (
+	"fmt"
+	"time"
+)
+
+// Overview returns sentences on what valid settings give without a recording: how long a takeover takes, and which
+// pause and which outage the lease always survives.
+func (l *Lease) Overview() []string {
+	t := &trial{Lease: l, moments: l.moments(samples, l.lengths())}
+	worst := "and " + Span(l.longestTakeover()) + " at worst"
+	if l.look().Max() > longest {
+		worst = "with no upper limit"
+	}
+	all := []string{fmt.Sprintf("After a crash, a takeover typically takes %s, %s.", Span(t.failover()), worst)}
+	if l.Retry == 0 {
+		return append(all, fmt.Sprintf("The lease survives %s, if the work takes %s. An outage does not end it.",
+			upTo("pause", l.valid()-l.Section), Span(l.Section)))
+	}
+	pauses := upTo("pause", l.outlives(l.worstMoment()))
+	if spare := l.MaxSection - l.Section; l.MaxSection > 0 && spare < l.outlives(l.worstMoment()) {
+		pauses = upTo("pause", spare) + ", if the work takes " + Span(l.Section)
+	}
+	all = append(all, "The lease survives "+pauses+".",
+		fmt.Sprintf("It survives %s if %s, and %s if %s.", upTo("outage", l.survivedOutage(stalled)),
+			stalled.condition(), upTo("outage", l.survivedOutage(unreachable)), unreachable.condition()))
+	if t.suspends() {
+		all = append(all, "A failed request, or a pause or outage of "+Span(l.givesUp()-l.Retry)+
+			", can suspend the holder.")
+	}
+	return all
+}
+
+// upTo names the faults up to a length. It rounds down, since it states a guarantee.
+func upTo(fault string, length time.Duration) string {
+	unit := 100 * time.Millisecond
+	if length < time.Second {
+		unit = time.Millisecond
+	}
+	if length < unit {
+		return "no " + fault
+	}
+	if length >= 10*time.Minute || length > time.Minute && length%time.Minute == 0 {
+		return fmt.Sprintf("%ss below %d min", fault, length/time.Minute)
+	}
+	return fault + "s below " + Seconds(length.Truncate(unit))
+}
+
+// worstMoment returns the instant just before the latest possible renewal, with rivals that lose no time.
+func (l *Lease) worstMoment() *moment {
+	b := l.behavior()
+	phase := l.Retry + b.Lag
+	return &moment{phase: phase, taken: l.Lasts + l.Delay - phase, reconnect: b.Reconnect.Max}
+}
+
+// survivedOutage returns the length below which no outage of a kind loses a lease that is renewed.
+func (l *Lease) survivedOutage(kind outageKind) time.Duration {
+	o := l.outage(kind, l.worstMoment())
+	if kind != stalled && (o.reconnect > 0 || o.behavior.Lag > 0) { // its attempts come at random times
+		return l.survivedOutage(stalled) - max(o.reconnect, o.retry())
+	}
+	return o.fatal()
+}
+
+// longestTakeover returns the time until another replica has the lease, if the holder crashes just after a renewal.
+func (l *Lease) longestTakeover() time.Duration {
+	if l.wakesWaiters() {
+		return l.Lasts + l.delayOfWoken()
+	}
+	late := min(l.look().Max(), longest)
+	if l.Seen { // a replica can be late to see the renewal, and again to see the expiry
+		late *= 2
+	}
+	return l.Lasts + l.Delay + late
+}

@@ -1,0 +1,89 @@
+package renewal
+
+import (
+	"fmt"
+	"time"
+
+	"fence/internal/lockspec"
+	"fence/internal/wording"
+)
+
+// consul follows api/lock.go and api/session.go of version 1.32.1, and agent/consul/session_ttl.go, which keeps a
+// session for twice its TTL.
+func consul() *system {
+	return &system{
+		preset: Preset{
+			Name: "consul", Title: "Consul, a lock of package api",
+			Lease:  Lease{Lasts: 30 * second, Retry: 7500 * time.Millisecond, Delay: 15 * second, Look: every("5s")},
+			Source: github + "hashicorp/consul/blob/api/v1.32.1/api/session.go",
+			Note: "The servers wait for two TTLs: --lease is twice the TTL. By default a session also ends with its " +
+				"health check, serfHealth, " +
+				"within seconds. Without MonitorRetries, the lock is given up at the first error of the servers.",
+			Token: "Use the key's LockIndex as the fencing token: it rises with each holder, unless the key is " +
+				"deleted.",
+		},
+		behavior: lockspec.Behavior{
+			// RenewPeriodic has no timeout, and gives up at the first failure after one TTL. monitorLock reports the
+			// first error as a loss.
+			Requests: lockspec.Requests{Retry: second},
+			Loss: lockspec.Loss{Patience: lockspec.Fraction{Numerator: 1, Denominator: 2}, BetweenTries: true,
+				StopsAtError: true, Watches: true},
+			Waiting:  lockspec.Woken,                         // and then every DefaultLockRetryTime
+			Service:  lockspec.Service{RestartsLeases: true}, // initializeSessionTimers
+			Measured: true,
+			Assumes: "By default, the holder gives up at the first failed request. " +
+				"For a client with MonitorRetries, set client-option=monitor-retries.",
+			Option: "monitor-retries",
+			Apply: func(b *lockspec.Behavior) {
+				b.StopsAtError = false
+				b.Assumes = "MonitorRetries is assumed to cover one TTL."
+			},
+		},
+		renewals: 4, longest: 48 * time.Hour, step: 2 * time.Second,
+		refuse: func(l *Lease, f *faults) {
+			f.add(l.Lasts < 20*time.Second, "lease = %v: must be at least 20s. It is twice the TTL, and Consul "+
+				"refuses a TTL of %s, below "+
+				"session_ttl_min = 10 s; a TTL of %s is a lease of %v", l.Lasts, Seconds(l.Lasts/2),
+				Seconds(l.Lasts), 2*l.Lasts)
+		},
+		grant: func(l *Lease, changed *lines) {
+			if l.Delay > time.Minute {
+				changed.add("A lock-delay of %v counts as 60 s: Consul cuts it to that.", l.Delay)
+				l.Delay = time.Minute
+			}
+		},
+		paste: pasteConsul,
+		destination: "These are fields of api.LockOptions. If you create the session yourself, " +
+			"set TTL and LockDelay of its api.SessionEntry.",
+		rejects: func(l *Lease) string {
+			if l.Lasts > 48*time.Hour {
+				return "Consul refuses a TTL of " + Seconds(l.Lasts/2) + ": the longest is 24 hours."
+			}
+			return ""
+		},
+		relations: consulRelations,
+		unseen: "If the whole machine freezes or is cut off, its health check (serfHealth) ends the session within " +
+			"seconds, whatever the TTL.",
+	}
+}
+
+func pasteConsul(l *Lease) []string {
+	ttl := l.Lasts / 2
+	delay := max(l.Delay, time.Millisecond) // the client does not send 0, which leaves the default of 15 s
+	fields := []string{`SessionTTL: "` + inSeconds(ttl) + `s",`,
+		"LockDelay:  " + inMillis(delay) + " * time.Millisecond,"}
+	if !l.behavior().StopsAtError {
+		const monitorRetryTime = 2 * second
+		fields = append(fields, fmt.Sprintf("MonitorRetries: %d,", ttl/monitorRetryTime+1))
+	}
+	return fields
+}
+
+func consulRelations(l *Lease, out *lines) {
+	out.add("lease %v = 2 × TTL %v\t"+wording.Of(l).Pick(
+		"the servers end a session so long after its last renewal",
+		"the servers end a session this long after its last renewal"),
+		l.Lasts, l.Lasts/2)
+	out.add("TTL %v > retry %v\tif requests fail, the client tries every second, and stops renewing one TTL after "+
+		"its last success", l.Lasts/2, l.Retry)
+}

@@ -1,0 +1,43 @@
+package renewal
+
+import (
+	"time"
+
+	"fence/internal/lockspec"
+)
+
+// etcd follows client/v3/lease.go and server/lease/lessor.go of version 3.6.4.
+func etcd() *system {
+	return &system{
+		preset: Preset{
+			Name: "etcd", Title: "etcd with Go's concurrency.Session",
+			Lease: Lease{Lasts: 60 * second, Retry: 20 * second, Look: every("500ms"), Served: true},
+			Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/" +
+				"session.go",
+			Note: "The client renews after a third of the TTL. Your program must stop its work when " +
+				"Session.Done() fires.",
+			Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
+		},
+		behavior: lockspec.Behavior{
+			// sendKeepAliveLoop wakes every retryConnWait, and deadlineLoop every second.
+			Requests: lockspec.Requests{Retry: 500 * time.Millisecond, Lag: 500 * time.Millisecond},
+			Loss:     lockspec.Loss{Patience: wholeLease, Notice: lockspec.Range{Max: second}},
+			Waiting:  lockspec.Queued, // concurrency.Mutex
+			// Renew refuses an expired lease before runLoop revokes it, and Promote adds the election timeout.
+			Service: lockspec.Service{UnlocksByOwner: true, RefusesOverdue: true, RestartsLeases: true,
+				RestartExtra: second},
+			Measured: true,
+			Assumes:  "If all servers are down, gRPC's backoff also delays the client. That is not counted.",
+		},
+		renewals: 3, // recvKeepAlive
+		grant: func(l *Lease, changed *lines) {
+			if ttl := max(2*time.Second, l.Lasts.Truncate(time.Second)); ttl != l.Lasts {
+				changed.add("A lease of %v counts as %v: etcd grants whole seconds, and by default at least 2.",
+					l.Lasts, ttl)
+				l.Lasts = ttl
+			}
+		},
+		paste:       one("concurrency.WithTTL(LEASE)", inSeconds),
+		destination: "Pass this option to concurrency.NewSession.",
+	}
+}

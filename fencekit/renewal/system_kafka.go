@@ -1,0 +1,54 @@
+package renewal
+
+import (
+	"time"
+
+	"fence/internal/lockspec"
+)
+
+// kafka follows HeartbeatThread in AbstractCoordinator.java, which never stops a consumer that is cut off.
+func kafka() *system {
+	return &system{
+		preset: Preset{
+			Name: "kafka", Title: "Kafka, a consumer of a group",
+			Lease: Lease{Lasts: 45 * second, Retry: 3 * second, Section: 10 * second, MaxSection: 300 * second,
+				Look: every("3s"), Served: true},
+			Source: github + "apache/kafka/blob/0025adef0001fec3522a0e6ee12dc1601fc8eb4f/clients/src/main/java/org/" +
+				"apache/kafka/clients/consumer/" +
+				"ConsumerConfig.java",
+			Note: "With group.protocol=consumer the brokers set session and heartbeat. " +
+				"--section is how long a batch takes; the preset's 10 s is only an example.",
+			Token: "The group's generation fences only offset commits. Send it as the fencing token with other writes.",
+		},
+		behavior: lockspec.Behavior{
+			// These are request.timeout.ms and retry.backoff.max.ms in ConsumerConfig.
+			Requests: lockspec.Requests{Timeout: 30 * second, Retry: second},
+			// The others learn of an expiry with their next heartbeat. onGroupLoaded restarts all sessions.
+			Waiting: lockspec.Woken,
+			Service: lockspec.Service{RefusesOverdue: true, RestartsLeases: true},
+		},
+		longest: 30 * time.Minute, maxSection: longestIntSetting,
+		destination: "These are properties of the consumer. With group.protocol=consumer only the last is allowed, " +
+			"and the brokers set the others.",
+		describes: func(l *Lease) bool { return isRenewed(l) && l.MaxSection >= time.Millisecond },
+		rejects: func(l *Lease) string {
+			if max(l.Lasts, l.MaxSection) > longestIntSetting {
+				return "Kafka refuses times above " + inMillis(longestIntSetting) + " ms: its settings are of the " +
+					"type int."
+			}
+			return ""
+		},
+		// three heartbeats, as its manual asks
+		shortest: func(l *Lease) time.Duration { return max(6*time.Second, 3*l.Retry) },
+		grant: func(l *Lease, changed *lines) {
+			if l.Lasts < 6*time.Second || l.Lasts > 30*time.Minute {
+				changed.add("By default the brokers refuse a session of %v: group.min.session.timeout.ms is 6 s, "+
+					"group.max.session.timeout.ms 30 min.", l.Lasts)
+			}
+		},
+		paste: func(l *Lease) []string {
+			return []string{"session.timeout.ms=" + inMillis(l.Lasts), "heartbeat.interval.ms=" + inMillis(l.Retry),
+				"max.poll.interval.ms=" + inMillis(l.MaxSection)}
+		},
+	}
+}

@@ -1,0 +1,60 @@
+package renewal
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"fence/internal/lockspec"
+)
+
+func kubernetes() *system {
+	s := clientGo(
+		"--leader-elect-lease-duration=%ss\n--leader-elect-renew-deadline=%ss\n--leader-elect-retry-period=%ss",
+		"These are flags of kube-controller-manager and kube-scheduler. An operator built with controller-runtime "+
+			"has no such flags: set LeaseDuration, RenewDeadline and RetryPeriod in the options of its manager, or in "+
+			"client-go's LeaderElectionConfig.")
+	s.preset = Preset{
+		Name: "kubernetes", Title: "Kubernetes, client-go",
+		Lease:  Lease{Lasts: 15 * second, Deadline: 10 * second, Retry: 2 * second, Seen: true},
+		Source: github + "kubernetes/client-go/blob/v0.34.1/tools/leaderelection/leaderelection.go",
+		Note:   "After a pause, client-go lets the old leader keep working for up to renewDeadline.",
+		Token:  noLeaseToken,
+	}
+	s.behavior.Measured = true
+	return s
+}
+
+// leaseTransitions rises with each new holder, but not if the old one gets the lease again.
+// It also restarts with a new Lease.
+const noLeaseToken = "client-go provides no fencing token. Do not use the field leaseTransitions as a token." + ownToken
+
+// clientGo follows tools/leaderelection/leaderelection.go of version 0.34. It writes the lease into its record in whole
+// seconds, but checks the settings before it rounds.
+func clientGo(format, destination string) *system {
+	return &system{
+		behavior: lockspec.Behavior{
+			Requests: lockspec.Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
+			Loss:     lockspec.Loss{Patience: wholeLease},
+		},
+		destination: destination,
+		describes:   func(l *Lease) bool { return l.Deadline > 0 && l.Retry > 0 }, // NewLeaderElector refuses 0
+		refuse: func(l *Lease, f *faults) {
+			counted := l.Lasts.Truncate(time.Second)
+			f.add(counted < l.Deadline, "lease = %v: rounded down to whole seconds, it is below deadline = %v: "+
+				"the other replicas wait only %s, so one of them leads before the holder stops",
+				l.Lasts, l.Deadline, Seconds(counted))
+		},
+		grant: func(l *Lease, changed *lines) {
+			if counted := l.Lasts.Truncate(time.Second); counted != l.Lasts && counted > l.Retry {
+				changed.add("A lease of %v counts as %v: its record has whole seconds (LeaseDurationSeconds).",
+					l.Lasts, counted)
+				l.Lasts = counted
+			}
+		},
+		paste: func(l *Lease) []string {
+			return strings.Split(fmt.Sprintf(format, inSeconds(l.Lasts), inSeconds(l.Deadline), inSeconds(l.Retry)),
+				"\n")
+		},
+	}
+}

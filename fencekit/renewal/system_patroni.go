@@ -1,0 +1,81 @@
+package renewal
+
+import (
+	"time"
+
+	"fence/internal/lockspec"
+	"fence/internal/wording"
+)
+
+// patroni follows ha.py and dcs/etcd.py of version 4.0.6. In runs of 3.0.2, it stopped its primary 0.4 s after waking.
+func patroni() *system {
+	return &system{
+		preset: Preset{
+			Name: "patroni", Title: "Patroni, a primary of PostgreSQL",
+			Lease: Lease{Lasts: 30 * second, Deadline: 10 * second, Retry: 10 * second, Look: every("1s"),
+				Served: true},
+			Source: github + "patroni/patroni/blob/de6b22c800a4e5edb351482f0bf64415271003f6/patroni/config.py",
+			Note: "--lease is ttl, --retry is loop_wait, --deadline is retry_timeout. " +
+				"If only Patroni pauses, PostgreSQL keeps accepting writes. " +
+				"With failsafe_mode, a primary survives an outage as long as it reaches all members.",
+			Token: "There is no token, since the primary is itself the store. Its fence is a watchdog that resets " +
+				"the machine (watchdog.mode: " +
+				"required), or synchronous_mode_strict, under which an old primary can acknowledge no commit.",
+		},
+		behavior: lockspec.Behavior{
+			// _calculate_timeouts makes three tries, and api_execute sleeps 1.4 s on average after an error.
+			Requests: lockspec.Requests{TimeoutOf: "deadline", TimeoutDivisor: 3, Retry: 1400 * time.Millisecond,
+				Reserve: second},
+			// A demoted primary keeps its key and restarts PostgreSQL. A later cycle of the loop promotes it again.
+			Loss:     lockspec.Loss{Patience: wholeLease, StopsAtRefusal: true, Reenters: true},
+			Waiting:  lockspec.Woken,
+			Measured: true,
+			Assumes:  "The preset assumes that failsafe_mode is off, and that a pause also stops PostgreSQL.",
+		},
+		mends: true, notices: 400 * time.Millisecond, worker: "PostgreSQL",
+		grant: grantPatroni,
+		destination: "Set them with patronictl edit-config. " +
+			"A running cluster ignores these keys in patroni.yml, also under bootstrap.dcs.",
+		longestDeadline: func(l *Lease) time.Duration { return ((l.Lasts - l.Retry) / 2).Truncate(time.Second) },
+		paste: func(l *Lease) []string {
+			return []string{"ttl: " + inSeconds(l.Lasts), "loop_wait: " + inSeconds(l.Retry),
+				"retry_timeout: " + inSeconds(l.Deadline)}
+		},
+		relations: func(l *Lease, out *lines) {
+			out.add("loop_wait + 2 × retry_timeout = %v ≤ ttl %v\tvalid; a primary that is cut off is demoted "+
+				"before another is promoted",
+				l.Retry+2*l.Deadline, l.Lasts)
+			out.add("retry_timeout %v\t"+wording.Of(l).Pick(
+				"the lock service may be away for so long; after %v the primary is always demoted",
+				"if requests wait, the primary survives an outage of this length; after %v it is always demoted"),
+				l.Deadline, l.givesUp())
+			out.add("ttl %v\t"+wording.Of(l).Pick(
+				"another is promoted at most about so long after a crash",
+				"after a crash, a replica is promoted within about this time"),
+				l.Lasts)
+		},
+	}
+}
+
+// grantPatroni follows _validate_and_adjust_timeouts.
+func grantPatroni(l *Lease, changed *lines) {
+	const s = time.Second
+	asked := *l
+	l.Lasts = max(20*s, l.Lasts.Truncate(s))
+	l.Retry = max(s, l.Retry.Truncate(s))
+	l.Deadline = max(3*s, l.Deadline.Truncate(s))
+	needed := l.Retry + 2*l.Deadline
+	l.Deadline = min(l.Deadline, ((l.Lasts - s) / 2).Truncate(s))
+	if needed > l.Lasts {
+		changed.add("Unsafe: loop_wait + 2 × retry_timeout = %v is above ttl = %v. Before 3.2 Patroni runs with "+
+			"that, and a primary that is cut "+
+			"off may outlast its lease.", needed, l.Lasts)
+		if l.Retry = l.Lasts - 2*l.Deadline; l.Deadline < asked.Deadline.Truncate(s) {
+			l.Retry = s
+		}
+	}
+	if l.Lasts != asked.Lasts || l.Retry != asked.Retry || l.Deadline != asked.Deadline {
+		changed.add("From 3.2 on Patroni makes these settings ttl %v, loop_wait %v and retry_timeout %v.",
+			l.Lasts, l.Retry, l.Deadline)
+	}
+}

@@ -1,0 +1,32 @@
+package renewal
+
+import (
+	"fence/internal/lockspec"
+)
+
+// redisson follows version 3.52.0. RenewalTask.run waits a third of the lease after a success and after a failure.
+func redisson() *system {
+	return &system{
+		preset: Preset{
+			Name: "redisson", Title: "Redisson, a lock with its watchdog",
+			Lease: Lease{Lasts: 30 * second, Retry: 10 * second, Section: 10 * second, Look: every("10ms")},
+			Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/" +
+				"java/org/redisson/config/Config.java",
+			Note: "If the lock is lost, the watchdog stops renewing it, but your code keeps running. " +
+				"--section is how long the lock is held; the preset's 10 s is only an example.",
+			Token: "RLock provides no fencing token. RFencedLock does, from 3.19 on, " +
+				"unless Redis loses its counter in a failover.",
+		},
+		behavior: lockspec.Behavior{
+			Requests: lockspec.Requests{Timeout: 3 * second}, // BaseConfig
+			Waiting:  lockspec.Woken,                         // RedissonLock.lock waits for a message or the key's TTL
+			Service:  lockspec.Service{WallClock: true, RenewsByOwner: true, UnlocksByOwner: true},
+			Assumes: "Each renewal is assumed to be sent once. " +
+				"With retryAttempts, Redisson repeats it for a few seconds, and may survive a longer outage.",
+		},
+		renewals: 3, paste: one("config.setLockWatchdogTimeout(LEASE);", javaLong),
+		destination: "Call this on the Config before Redisson.create. It applies only to locks taken without a " +
+			"leaseTime.",
+		unseen: "A Redis failover can also lose the lock, and before Redisson 3.44 so can one failed renewal.",
+	}
+}

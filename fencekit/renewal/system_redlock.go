@@ -1,0 +1,34 @@
+package renewal
+
+import (
+	"time"
+
+	"fence/internal/lockspec"
+)
+
+// redlock follows NewMutex in redsync.go of redsync 4.13.0.
+func redlock() *system {
+	return &system{
+		preset: Preset{
+			Name: "redlock", Title: "Redlock, redsync",
+			Lease:  Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true},
+			Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
+			Note: "Nothing is renewed unless the program extends the lock. --section is how long the lock is held; " +
+				"the preset's 2 s is only an example.",
+			Token: noToken,
+		},
+		behavior: lockspec.Behavior{
+			Requests: lockspec.Requests{TimeoutOf: "lease", TimeoutDivisor: 20}, // timeoutFactor
+			// Until, if the program extends the lock
+			Loss:     lockspec.Loss{Patience: wholeLease},
+			Tries:    32,
+			Service:  lockspec.Service{Servers: 5, WallClock: true},
+			Measured: true,
+			Assumes:  "Lock gives up after 32 tries, about 5 s. A takeover needs a program that calls it again.",
+		},
+		paste:       one("redsync.WithExpiry(LEASE * time.Millisecond)", inMillis),
+		destination: "Pass this option to NewMutex.",
+		shortest:    func(*Lease) time.Duration { return 3 * time.Millisecond }, // a shorter lock is never valid
+		unseen:      "The lock is also lost if Redis restarts without its keys.",
+	}
+}

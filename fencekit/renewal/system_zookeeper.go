@@ -1,0 +1,81 @@
+package renewal
+
+import (
+	"math"
+	"time"
+
+	"fence/internal/lockspec"
+)
+
+// zooKeeper follows SendThread in ClientCnxn.java, and ConnectionStateManager of Curator 5.4.0. It has the limits of a
+// server with the sample configuration. They can be changed, so the lease counts as it is asked for.
+func zooKeeper() *system {
+	return &system{
+		preset: Preset{
+			Name: "zookeeper", Title: "ZooKeeper, a lock of Curator",
+			Lease: Lease{Lasts: 40 * second, Retry: 40 * second / 3, Look: every("2s"), Served: true},
+			Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/" +
+				"main/java/org/apache/curator/" +
+				"framework/CuratorFrameworkFactory.java",
+			Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). " +
+				"To stop work when the lock is lost, add a ConnectionStateListener; without one, set --section. " +
+				"An expiry check must track the lease's age itself, because isAcquiredInThisProcess() stays true.",
+			Token: "Use the czxid of the lock's node as the fencing token: it rises with each holder.",
+		},
+		behavior: lockspec.Behavior{
+			Requests: lockspec.Requests{Retry: second},
+			// readTimeout is two thirds of the session. To reconnect, the client sleeps 100 ms in cleanup, up to 1 s in
+			// startConnect, and 1 s in StaticHostProvider.next once it has tried all addresses. The program is told
+			// after the first of these.
+			Loss: lockspec.Loss{Patience: lockspec.Fraction{Numerator: 2, Denominator: 3}, StopsAtError: true,
+				Notice:    lockspec.Range{Min: 100 * time.Millisecond, Max: 100 * time.Millisecond},
+				Reconnect: lockspec.Range{Min: 1100 * time.Millisecond, Max: 2100 * time.Millisecond}},
+			Waiting:  lockspec.Queued,
+			Service:  lockspec.Service{RestartsLeases: true},
+			Measured: true,
+			Assumes: "The holder stops at SUSPENDED and goes on at RECONNECTED; that does not count as a lost lease. " +
+				"For a client that knows several servers, set client-option=several-addresses.",
+			Option: "several-addresses",
+			Apply: func(b *lockspec.Behavior) {
+				b.Reconnect = lockspec.Range{Min: b.Reconnect.Min - second, Max: b.Reconnect.Max - second}
+				b.Assumes = "The holder stops at SUSPENDED and goes on at RECONNECTED; that does not count as a " +
+					"lost lease."
+			},
+		},
+		renewals: 3, longest: longestSession,
+		destination: "The session timeout goes into the code that creates the client.",
+		rejects: func(l *Lease) string {
+			if l.Lasts > longestSession {
+				return "ZooKeeper cannot keep a session of " + Seconds(l.Lasts) + ": its client doubles the " +
+					"milliseconds in an int."
+			}
+			return ""
+		},
+		shortest: func(*Lease) time.Duration { return 4 * time.Second },
+		grant: func(l *Lease, changed *lines) {
+			switch {
+			case l.Lasts > mostSession:
+				changed.add("A session of %v needs maxSessionTimeout=%s on the servers. By default they cut it to "+
+					"%v, without an error; "+
+					"the figures are for servers that do not.",
+					l.Lasts, inMillis(l.Lasts), mostSession)
+			case l.Lasts < 4*time.Second:
+				changed.add("A session of %v needs minSessionTimeout=%s on the servers. By default they raise it to "+
+					"4 s.",
+					l.Lasts, inMillis(l.Lasts))
+			}
+		},
+		paste: func(l *Lease) []string {
+			out := []string{"CuratorFrameworkFactory.builder().sessionTimeoutMs(" + inMillis(l.Lasts) + ")"}
+			if l.Lasts > mostSession {
+				out = append(out, "# and in zoo.cfg of every server:", "maxSessionTimeout="+inMillis(l.Lasts))
+			}
+			return out
+		},
+	}
+}
+
+const (
+	mostSession    = 40 * time.Second
+	longestSession = math.MaxInt32 / 2000 * time.Second // ClientCnxn computes sessionTimeout * 2 / 3
+)
