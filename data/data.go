@@ -48,6 +48,11 @@ var Schedules embed.FS
 //go:embed live/*.ndjson
 var Live embed.FS
 
+// Presets is presets/compared.csv: measurements of real lock systems, beside what their presets predict.
+//
+//go:embed presets/compared.csv
+var Presets []byte
+
 // Exam is exam-13-5.yaml: a snapshot that is under way, as package snapshot reads it.
 //
 //go:embed exam-13-5.yaml

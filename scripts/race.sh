@@ -17,8 +17,8 @@ sim     ping-pong       messages/s  simpy               20
 sim     ping-pong       messages/s  ns3                 1.7
 sim     mm1             customers/s simpy               20
 sim     mm1             customers/s ns3                 1
-sim     idle-leader     hours/s     simpy               8
-sim     writing-leader  hours/s     simpy               8
+sim     idle-leader     hours/s     simpy               10
+sim     writing-leader  hours/s     simpy               10
 sim     total-order     states/s    spin                1
 plots   lease-lanes     ms          matplotlib-plain    0
 plots   lease-lanes     ms          matplotlib-fastest  2

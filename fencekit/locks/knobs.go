@@ -46,6 +46,9 @@ func (x option) knob() protocol.Knob {
 	if slices.Contains(leadKnobs, x.name) {
 		k.Needs = "lead"
 	}
+	if x.name == "system" || x.name == "client-option" { // older logs have neither
+		k.Needs = x.name
+	}
 	switch x.field.(type) {
 	case *dist.Dist, *instant, *timeout:
 		k.Free, k.Meaning = true, k.Meaning+" (a distribution)"

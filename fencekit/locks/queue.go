@@ -5,7 +5,24 @@ import (
 
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lockspec"
 )
+
+// subscribe notes a client that has found the lock taken, if its library waits to be woken.
+func (s *service) subscribe(r *request) {
+	if s.behavior.Waiting != lockspec.Woken {
+		return
+	}
+	s.subscribed = slices.DeleteFunc(s.subscribed, func(old request) bool { return old.client == r.client })
+	s.subscribed = append(s.subscribed, request{op: opFree, hold: r.hold, client: r.client})
+}
+
+func (s *service) wakeWaiters(env *sim.Env) {
+	for _, r := range s.subscribed {
+		s.answer(env, reply{to: &r})
+	}
+	s.subscribed = nil
+}
 
 // place returns where the sender of a request stands in the queue, or -1.
 func (s *service) place(r *request) int {
@@ -41,10 +58,10 @@ func (s *service) dropAbandoned(env *sim.Env, client sim.NodeID) {
 // isAlive reports whether the service believes that a waiter still waits. Without sessions, it must have asked lately.
 func (s *service) isAlive(env *sim.Env, e *entry) bool {
 	if s.queue == "session" {
-		return !s.isOver(env, e)
+		return !s.isOver(env, e) && !s.isOverdue(env, e)
 	}
 	o := s.of[e.client]
-	return s.now(env)-e.heard <= 2*o.look.Mean()+o.timeout.Mean()
+	return s.now(env)-e.heard <= 2*o.look.Mean()+o.meanTimeout()
 }
 
 func (s *service) liveWaiters(env *sim.Env) (n int) {
@@ -68,7 +85,7 @@ func (s *service) serveQueue(env *sim.Env) {
 		switch {
 		case s.queue == "fifo":
 			s.grant(env, s.issue(env, e))
-		case !s.isOver(env, &e):
+		case s.isAlive(env, &e):
 			s.grant(env, e)
 		case s.wakeDead: // its key is gone, so the next waiter gets the lock too
 			env.Say("the session of %v has expired, yet tells it that it has the lock", e.client)

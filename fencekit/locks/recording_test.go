@@ -179,7 +179,7 @@ func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 				seed = 3*seed + uint64(i)
 				d := dice{dist.NewStream(seed, "start")}
 				start := d.upTo(look)
-				l := run(t, p.Name, 3, seed, fmt.Sprintf("delay=10us on-loss=continue writes=0 P1.work=%v P1.pause=%v P1.start=%v "+
+				l := run(t, p.Name, 3, seed, fmt.Sprintf("delay=10us tries=0 on-loss=continue writes=0 P1.work=%v P1.pause=%v P1.start=%v "+
 					"start=uniform(%v,%v) until=%v", p.Section, pause, start, start+time.Millisecond, start+look, p.Section+pause+2*look))
 				if w.add(curve.Loses(pause), twoHolders(l)); i == 1 {
 					between.add(curve.Loses(pause), twoHolders(l))
@@ -201,7 +201,7 @@ func TestAdviceOnLongWorkIsWhatRunsFind(t *testing.T) {
 	chance := asItIs(renewal.Question{Lease: p.Lease}).Takeovers * float64(p.Work.Mean()) / float64(renewal.Year)
 	var w wager
 	for seed := range seeds(60) {
-		w.add(chance, twoHolders(run(t, p.Name, 3, seed, "delay=10us writes=0 P1.start=0s start=uniform(1ms,250ms) until=9s P1.work="+p.Work.String())))
+		w.add(chance, twoHolders(run(t, p.Name, 3, seed, "delay=10us tries=0 writes=0 P1.start=0s start=uniform(1ms,250ms) until=9s P1.work="+p.Work.String())))
 	}
 	if t.Log(w); !w.holds() || w.came == 0 {
 		t.Errorf("got %+v", w)

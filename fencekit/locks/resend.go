@@ -35,14 +35,18 @@ func (c *client) call(env *sim.Env, to sim.NodeID, r *request) {
 
 func (c *client) transmit(env *sim.Env, x *call) {
 	env.Send(x.to, x.request)
-	env.SetTimer(x.timer, c.timeout.Draw(env.Rand()))
+	wait := c.timeout.Draw(env.Rand())
+	if wait == 0 && c.timeout.Mean() == 0 {
+		wait = c.retransmission()
+	}
+	env.SetTimer(x.timer, wait)
 }
 
 // hangUp closes the call that a reply answers, and reports whether there was one.
 func (c *client) hangUp(env *sim.Env, from sim.NodeID, r *reply) bool {
 	for i := range c.calls {
 		if x := &c.calls[i]; x.open && x.number == r.to.number && x.to == from && x.hold == r.to.hold {
-			x.open = false
+			x.open, x.request = false, nil
 			c.cancel(env, x.timer)
 			return true
 		}

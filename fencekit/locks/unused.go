@@ -124,6 +124,9 @@ func (n nodeKnobs) whyUnused(knob string, asked ...string) string {
 	if slices.Contains(asked, knob) || slices.Contains(seenByFunctions, knob) && n.callsFunctions() {
 		return ""
 	}
+	if knob == "client-option" && behaviorOf(n.value("system"), "").Option != n.value(knob) {
+		return "this system has no such option"
+	}
 	concerns := func(d dependency) bool { return slices.Contains(strings.Fields(d.knobs), knob) }
 	for _, d := range sliceutil.Where(ignored, concerns) {
 		if all := strings.Fields(d.conditions); sliceutil.Count(all, n.has) == len(all) {

@@ -49,7 +49,7 @@ func NewRun(f *protocol.Family, h trace.Header, log func() *trace.Log) *Run {
 		}
 	}
 	r := &Run{Setting: s, Changed: changed, Log: log, check: checks[f.Name]}
-	r.review = func() []string { return reviewRun(f, h) }
+	r.review = func() []string { return append(reviewRun(f, h), assumedInRun(f, h)...) }
 	a, err := f.Algorithm(name)
 	if err != nil || r.check == nil {
 		return r
@@ -100,6 +100,7 @@ func InSweep(ctx context.Context, f *protocol.Family, o protocol.CostOptions) (l
 	}
 	lines = append(reviewSweep(f, algorithms, o.Settings, reviewRun),
 		reviewSweep(f, algorithms, o.Settings, reviewRates)...)
+	lines = append(lines, assumedInSweep(f, algorithms, o.Settings)...)
 	for _, algorithm := range algorithms {
 		for _, setting := range o.Settings {
 			if len(s.reasons) == 0 {

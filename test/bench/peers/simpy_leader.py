@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 
 import simpy
 
-LEASE, RENEW, TIMEOUT, WRITE_EVERY = 15.0, 2.0, 1.0, 1.0
+LEASE, RENEW, TIMEOUT, WRITE_EVERY = 15.0, 2.0, 5.0, 1.0
 CLIENTS = 3
 
 Result = TypeVar("Result")

@@ -44,8 +44,8 @@ func TestTiedKnobs(t *testing.T) {
 		{"etcd", "lease=5s renew=1s", "renew", "1s"},
 		{"etcd", "lease=6s P2.lease=3s", "P2.renew", "1s"},
 		{"etcd", "lease=6s P2.lease=3s", "renew", "2s"},
-		{"zookeeper", "", "deadline", "26.666s"},
-		{"zookeeper", "lease=20s", "deadline", "13.333s"},
+		{"zookeeper", "", "deadline", "26.666666667s"},
+		{"zookeeper", "lease=20s", "deadline", "13.333333333s"},
 		{"kubernetes", "lease=1m", "deadline", "10s"},
 		{"kubernetes", "renew=0s", "look", "uniform(2s,4.4s)"},
 	} {
@@ -84,20 +84,31 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 		}
 	}
 	for _, c := range []struct{ name, knobs, want string }{
-		{"kubernetes", "lease=10s", "client-go refuses lease = 10s, which is not above deadline = 10s"},
-		{"kubernetes", "lease=12s", "client-go accepts lease = 12s"},
+		{"kubernetes", "lease=10s", "lease = 10s: must be above deadline = 10s"},
+		{"kubernetes", "lease=12s", "Unsafe"},
 		{"kubernetes", "lease=13s", ""},
-		{"kubernetes", "deadline=2.4s", "client-go refuses deadline = 2.4s"},
+		{"kubernetes", "lease=15.9s", "counts as 15 s"},
+		{"kubernetes", "deadline=2.4s", "deadline = 2.4s: must be above 1.2"},
+		{"kubernetes", "lease=137s deadline=107s retry=26s", "retry is the wait after a failed renewal"},
+		{"consul", "lease=15s", "It is twice the TTL"},
+		{"consul", "lock-delay=5m", "counts as 60 s"},
+		{"etcd", "lease=1s", "counts as 2 s"},
+		{"zookeeper", "lease=60s", "maxSessionTimeout"},
+		{"kafka", "lease=4s", "the brokers refuse"},
+		{"kafka", "work=400s", "max.poll.interval.ms"},
+		{"redlock", "delay=250ms", "longer than timeout = 400ms"},
+		{"etcd", "system=none", ""},
+		{"sqs", "lease=13h", "up to 12 hours"},
 		{"kubernetes", "renew=1s", "client-go's candidates"},
 		{"kubernetes", "lease=3s deadline=lease*2/3 renew=lease*2/15 look=uniform(renew,2.2*renew)", ""},
 		{"kubernetes", "renew=0s", ""},
-		{"openshift", "P2.lease=1m", "P2: client-go refuses lease = 1m0s"},
-		{"dynamodb", "lease=9s", "the DynamoDB lock client refuses"},
+		{"openshift", "P2.lease=1m", "P2: "},
+		{"dynamodb", "lease=9s", "the lock client throws"},
 		{"dynamodb", "lease=10s", ""},
-		{"kafka", "lease=3s", "Kafka's consumer refuses"},
+		{"kafka", "lease=3s", "must be below lease"},
 		{"kafka", "lease=6s", ""},
-		{"patroni", "lease=25s", "run with lease=25s, renew=5s and deadline=10s"},
-		{"patroni", "lease=5s", "run with lease=20s, renew=1s and deadline=9s"},
+		{"patroni", "lease=25s", "ttl 25 s, loop_wait 5 s and retry_timeout 10 s"},
+		{"patroni", "lease=5s", "ttl 20 s, loop_wait 1 s and retry_timeout 9 s"},
 		{"redisson-watchdog-starved", "lease=5s", "lease = 5s ends before the preset's renew = 10s"},
 		{"etcd", "lease=2s", ""},
 		{"plain", "lease=2s renew=3s", ""},
@@ -110,7 +121,7 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 }
 
 func TestTimingWarningsReachRunsAndSweeps(t *testing.T) {
-	const want = "warning: client-go refuses lease = 5s"
+	const want = `warning: this run uses your values, but fence advise --lease 5s --retry 2s says: "lease = 5s`
 	if got := strings.Join(summary(run(t, "kubernetes", 3, 1, "lease=5s")), "\n"); !strings.Contains(got, want) {
 		t.Errorf("the summary lacks %q:\n%s", want, got)
 	}

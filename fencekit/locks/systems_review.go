@@ -1,0 +1,119 @@
+package locks
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"fence/fencekit/protocol"
+	"fence/fencekit/renewal"
+	"fence/internal/sliceutil"
+	"fence/internal/unusedknobs"
+)
+
+// Settings that a real system would refuse or change get a warning. They still run, since that shows why it does so.
+
+func init() {
+	unusedknobs.RegisterReview(familyName, reviewTimings)
+	unusedknobs.RegisterAssumptions(familyName, assumptions)
+}
+
+// reviewTimings returns the warnings about the evaluated knobs of a run, for all clients and then for those that have
+// knobs of their own.
+func reviewTimings(a *protocol.Algorithm, knobs map[string]string) []string {
+	common := nodeKnobs{"", knobs}.review(a)
+	warnings := slices.Clone(common)
+	for _, key := range slices.Sorted(maps.Keys(knobs)) {
+		node, _, isOwn := strings.Cut(key, ".")
+		if !isOwn {
+			continue
+		}
+		for _, text := range (nodeKnobs{node, knobs}).review(a) {
+			if !slices.Contains(common, text) {
+				warnings = append(warnings, node+": "+text)
+			}
+		}
+	}
+	return sliceutil.Distinct(warnings)
+}
+
+// review returns the warnings about one client.
+func (n nodeKnobs) review(a *protocol.Algorithm) (warnings []string) {
+	isPreset := func(knob string) bool {
+		return n.value(knob) == cmp.Or(nodeKnobs{n.name, a.Preset}.value(knob), "0s")
+	}
+	p, lease, renew := systemNamed(n.value("system")), n.mean("lease"), n.mean("renew")
+	switch {
+	case lease == 0: // a function decides it
+		return nil
+	case p == nil && isPreset("renew") && lease <= renew:
+		return []string{fmt.Sprintf("lease = %v ends before the preset's renew = %v; set both, as in renew=lease/3",
+			lease, renew)}
+	case p == nil, p.Retry > 0 && renew == 0, p.Deadline > 0 && n.mean("deadline") == 0:
+		return nil
+	}
+	warnings = n.objections(p)
+	if timeout := n.mean("timeout"); timeout > 0 && timeout <= 2*n.mean("delay") {
+		warnings = append(warnings, fmt.Sprintf("a request and its reply take longer than timeout = %v", timeout))
+	}
+	if p.Renewals == 0 && isPreset("renew") && !isPreset("retry") && n.mean("retry") > 0 {
+		warnings = append(warnings, "retry is the wait after a failed renewal; "+
+			"the renewal period, which fence advise calls --retry, is renew")
+	}
+	// The preset cannot tie look to renew, since it must also run with renew=0s and with a function as renew.
+	if p.Look.IsZero() && isPreset("look") && !isPreset("renew") {
+		warnings = append(warnings, "client-go's candidates also wait by renew, but look still has the preset's "+
+			"value; set look=uniform(renew,2.2*renew)")
+	}
+	return warnings
+}
+
+// objections applies the rules of package renewal to the client's knobs.
+func (n nodeKnobs) objections(p *renewal.Preset) []string {
+	l := p.Lease
+	l.Lasts, l.Retry, l.Delay = n.mean("lease"), n.mean("renew"), n.mean("lock-delay")
+	if l.Deadline > 0 {
+		l.Deadline = n.mean("deadline")
+	}
+	l.Section = min(l.Section, 1) // the run itself shows whether the work outlasts the lease
+	if l.MaxSection > 0 {         // but it does not simulate this limit
+		l.Section = n.mean("work")
+	}
+	var reasons []string
+	if err := l.Validate(); err != nil {
+		reasons = []string{strings.NewReplacer("renewal: ", "", "\n", "; ").Replace(err.Error())}
+	} else {
+		_, reasons = l.InForce()
+	}
+	if reasons == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("this run uses your values, but fence advise --lease %v --retry %v says: %q",
+		l.Lasts, l.Retry.Round(time.Millisecond), strings.Join(reasons, " "))}
+}
+
+// assumptions says what the results of a real system assume about the faults of a run.
+func assumptions(s protocol.Setting) (notes []string) {
+	n := nodeKnobs{"", s.Knobs}
+	if !n.has("system") {
+		return nil
+	}
+	switch {
+	case n.has("outages") && n.has("outage-kind=hold"):
+		notes = append(notes, "with outage-kind=hold, requests wait through an outage; with lose, they fail at once")
+	case n.has("outages"):
+		notes = append(notes, "with outage-kind=lose, requests fail at once in an outage; with hold, they wait")
+	}
+	if n.has("failovers") {
+		notes = append(notes, "requests fail at once during a failover")
+	}
+	b := behaviorOf(n.value("system"), n.value("client-option"))
+	isPaused := slices.ContainsFunc(clientsOf(s), func(c nodeKnobs) bool { return c.has("pause") })
+	if b.Assumes != "" && (notes != nil || isPaused && (b.Suspends() || b.Reenters)) {
+		notes = append(notes, n.value("system")+": "+b.Assumes)
+	}
+	return notes
+}
