@@ -14,7 +14,8 @@ func TestASuspendedHolderFinishesItsWork(t *testing.T) {
 		count(l, "grants") != 1 || count(l, "sent") != 2 {
 		t.Errorf("want 1m of work and 5s to 8s of suspension under one grant:\n%s", text(l))
 	}
-	if begin := first(run(t, "zookeeper", 1, 1, outage+"start-delay=5m"), trace.KindBegin, "P1"); begin < 5*time.Minute {
+	l = run(t, "zookeeper", 1, 1, outage+"start-delay=5m")
+	if begin := first(l, trace.KindBegin, "P1"); begin < 5*time.Minute {
 		t.Errorf("the work begins at %v, within the start-delay", begin)
 	}
 }

@@ -178,14 +178,18 @@ func TestPresetsAgreeWithMeasurements(t *testing.T) {
 				predictions[key] = predict()
 			}
 			c[model] = fmt.Sprintf("%.2f", predictions[key][c["measure"]])
-			c[model+"_agrees"] = map[bool]string{true: "yes", false: "no"}[c.agrees(model)]
+			c[model+"_agrees"] = "no"
+			if c.agrees(model) {
+				c[model+"_agrees"] = "yes"
+			}
 			counts[model+c[model+"_agrees"]]++
 		}
 		records[i+1] = sliceutil.Map(header, func(column string) string { return c[column] })
 	}
 	for _, model := range []string{"locks", "advise"} {
 		yes, all := counts[model+"yes"], counts[model+"yes"]+counts[model+"no"]
-		if t.Logf("%s agrees in %d of %d rows", model, yes, all); 10*yes < 9*all {
+		t.Logf("%s agrees in %d of %d rows", model, yes, all)
+		if 10*yes < 9*all {
 			t.Error("want at least 90 %")
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
+	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/unusedknobs"
 )
@@ -47,6 +48,8 @@ func (n nodeKnobs) review(a *protocol.Algorithm) (warnings []string) {
 	}
 	p, lease, renew := systemNamed(n.value("system")), n.mean("lease"), n.mean("renew")
 	switch {
+	case p != nil && isPreset("timeout") && lockspec.Of(p).TimeoutOf != "": // it has not been evaluated
+		return []string{"timeout = " + n.value("timeout") + " cannot follow a Timing; give timeout a fixed value"}
 	case lease == 0: // a function decides it
 		return nil
 	case p == nil && isPreset("renew") && lease <= renew:

@@ -21,7 +21,7 @@ type dependency struct{ knobs, conditions string }
 var needs = []dependency{
 	{"retry jitter renew-by stall", "renew"},
 	{"deadline-from", "deadline"},
-	{"notice stop-delay on-loss", "renew deadline watch"},
+	{"notice stop-delay on-loss", "renew deadline watch system"},
 	{"stop-delay", "on-loss=stop"},
 	{"identity", "reenter unlock=owner renew-by=owner"},
 	{"count-from", "check=clock servers"},

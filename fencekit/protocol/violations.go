@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/interval"
 	"fence/fencekit/trace"
 	"fence/internal/colname"
-	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -123,7 +122,7 @@ func (f *Family) ofRuns(runs []cost) []frame.Column {
 			frame.Meta{Meaning: "the run came to its end; one that did not has no measures"}),
 	}
 	for i, m := range f.Measures {
-		if m.Ratio != nil && m.Label != "" && rowinfo.UnitOfTime(m.columnUnit()) != 0 { // a time per event
+		if m.Over != "" && m.Label != "" { // a mean over events
 			words, unit := colname.Split(m.Label)
 			m.Label = colname.Join("per-run mean "+words, unit)
 		}

@@ -70,7 +70,8 @@ func grantPatroni(l *Lease, changed *lines) {
 		changed.add("Unsafe: loop_wait + 2 × retry_timeout = %v is above ttl = %v. Before 3.2 Patroni runs with "+
 			"that, and a primary that is cut "+
 			"off may outlast its lease.", needed, l.Lasts)
-		if l.Retry = l.Lasts - 2*l.Deadline; l.Deadline < asked.Deadline.Truncate(s) {
+		l.Retry = l.Lasts - 2*l.Deadline
+		if l.Deadline < asked.Deadline.Truncate(s) {
 			l.Retry = s
 		}
 	}

@@ -93,7 +93,8 @@ func (t Table) withoutUndefined(column string, series []string) Table {
 		isCensored := rowinfo.Omission{Omitted: 1, Why: causes[row]}.Unknown()
 		return !c.Missing(row) || isCensored || !hasValue[t.describe(series, row)]
 	})
-	if t.f = nb.Must(t.f.Take(kept...)); len(kept) == len(rows) {
+	t.f = nb.Must(t.f.Take(kept...))
+	if len(kept) == len(rows) {
 		return t
 	}
 	return t.noting(fmt.Sprintf("left out: %d of %d %s, in which %s is undefined", len(rows)-len(kept), len(rows),

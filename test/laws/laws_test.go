@@ -80,6 +80,7 @@ func TestEqualFunctions(t *testing.T) {
 		if !q.isValid() || q["expiry"] == "seen-own" { // which refuses a function
 			return nil
 		}
+		q = q.with("timeout", q.resolved()["timeout"]) // a preset's timeout cannot follow a function for all requests
 		return comparison{exact: true}.of(q, q.with(name, function).with(function, value))
 	}).check(t, turns, crashes)
 }
@@ -100,6 +101,12 @@ func TestEqualForAllAndForEach(t *testing.T) {
 func TestScaling(t *testing.T) {
 	law(func(q question, r *rand.Rand) []violation {
 		factor := pick(r, 0.125, 3, 20)
+		if q.isLocks() { // the constants in a real client's source are no knobs, so they cannot be scaled
+			q = q.with("system", "none")
+			if q.resolved()["timeout"] == "0s" {
+				q = q.with("timeout", "1s")
+			}
+		}
 		other := q.resolved()
 		for name, value := range other {
 			other[name] = scaled(value, factor)

@@ -256,7 +256,8 @@ func (v *variable) refusal(entry store.Entry) error {
 			"split the loop.", entry.Effect, v.name)
 	case entry.Obstacle != "":
 		text += fmt.Sprintf("rebuilding it from %s failed: %v.\nRun that cell again, or create %s in the cell "+
-			"that uses it.", entry.Recipe.Place, cmp.Or(v.err, errors.New("it was used before it could be rebuilt")), v.name)
+			"that uses it.", entry.Recipe.Place, cmp.Or(v.err, errors.New("it was used before it could be "+
+			"rebuilt")), v.name)
 	case v.err != nil:
 		text += fmt.Sprintf(": %v.\nRun the cell that defines %s again.", v.err, v.name)
 	default:
