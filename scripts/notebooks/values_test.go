@@ -99,6 +99,9 @@ func TestValuesWithHiddenState(t *testing.T) {
 		{code: "s.Split(splitter(&c))\nonce()"},
 		{code: "c.n = 2"},
 		{code: "s.Scan()\nfmt.Println(get(), s.Text(), keyed(7), ticks())", shows: "2 {2} map[a:7s] 2\n"},
+		{code: "a := []int{0}\nb := a\nalias := hold(a)"},
+		{code: "b = slices.Clone(b)"},
+		{code: "alias()[0] = 1\nfmt.Println(a, b)", shows: "[1] [0]"},
 		{code: "once()", fails: true, shows: "would repeat os.MkdirTemp"},
 		{code: "func (c *config) get() int { return 0 }\nheld()", shows: "config.get has been edited"},
 	}...)

@@ -187,7 +187,9 @@ func assignRecipe(group []*scanned, mode codec.Mode) {
 		if differs[v] {
 			v.entry.Cell = index().Cell
 		}
-		isChanged = isChanged || differs[v] || v.Opaque && v.used && !isOutput
+		// A digest does not show that a reference now points to an equal value elsewhere.
+		mayHaveMoved := v.Obstacle == "" && v.HasReferences() && current.effect == ""
+		isChanged = isChanged || differs[v] || (v.Opaque || mayHaveMoved) && v.used && !isOutput
 		isOpaque = isOpaque || v.Opaque
 		v.digest, v.identity = digest, v.Identity
 		v.entry.Recipe, v.entry.Digest, v.entry.Effect, v.entry.Doubt = v.recipe, old.Digest, old.Effect, old.Doubt
