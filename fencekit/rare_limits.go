@@ -110,7 +110,7 @@ func (r *weightedRow) perWrite(k lease.Counter) weightedRate {
 	if v.basis == basisPrevented || r.lacksRival(k) {
 		return v
 	}
-	if unseen := tails.BeyondRecordings(r.params); unseen > 0 {
+	if unseen := r.beyondRecordings(k); unseen > 0 {
 		v.High += unseen
 		if v.basis != basisEstimate {
 			v.Estimate = math.NaN()

@@ -46,7 +46,13 @@ func unreachedCauses(p *lease.Params) []unreachedCause {
 		causes = append(causes, unreachedCause{failoverBound(p), tails.FewFailovers,
 			fmt.Sprintf(irregular, "failover", every, every.Mean().Round(time.Millisecond))})
 	}
-	if p.Sources&lease.Steps == 0 || p.Clock != lease.Wall || p.Step.BackwardTail(0) == 0 {
+	if p.Sources&lease.Steps == 0 || p.Clock != lease.Wall {
+		return causes
+	}
+	if p.Step.HasDirections() && !p.StepEvery.IsExponential() {
+		causes = append(causes, unreachedCause{bound: forwardStepBound(p)}) // only damage gets a warning
+	}
+	if p.Step.BackwardTail(0) == 0 {
 		return causes
 	}
 	if every := p.StepEvery; !every.IsExponential() {
@@ -112,6 +118,29 @@ func (r *weightedRow) exposedToSteps(k lease.Counter, perTrial float64) float64 
 		return 0
 	}
 	return float64(samplingError*perTrial*exposure) / r.params.Horizon.Seconds() / r.writes
+}
+
+// beyondRecordings bounds the events per write from faults that are longer than any in their recording.
+func (r *weightedRow) beyondRecordings(k lease.Counter) float64 {
+	withoutSteps := *r.params
+	withoutSteps.Sources &^= lease.Steps
+	all, others := tails.BeyondRecordings(r.params), tails.BeyondRecordings(&withoutSteps)
+	if all == others || !needsLateWrite(k) {
+		return all
+	}
+	stepsPerTrial := float64((all-others)*float64(r.params.Horizon)) / float64(r.params.Lease)
+	return min(all, others+r.exposedToSteps(k, stepsPerTrial))
+}
+
+// forwardStepBound allows for the aborts of each hold with a forward step, if the trials have too few.
+func forwardStepBound(p *lease.Params) func(*weightedRow, lease.Counter, float64) float64 {
+	drawn := float64(meanEvents(p.StepEvery, p.Horizon)*float64(p.Lease)) / float64(p.Horizon)
+	return func(r *weightedRow, k lease.Counter, _ float64) float64 {
+		if k != lease.Aborted || !r.posture.Check || float64(drawn*float64(r.trials)) >= enoughFaults {
+			return 0
+		}
+		return min(1, float64(p.Lease)/float64(p.StepEvery.Mean()))
+	}
 }
 
 func needsOvertaking(k lease.Counter) bool {

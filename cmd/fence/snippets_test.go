@@ -23,7 +23,8 @@ func (p manualPage) snippets() [][]string {
 	inReference := filepath.Dir(p.name) == "docs"
 	var found [][]string
 	for _, m := range goBlock.FindAllStringSubmatch(p.text, -1) {
-		if !inReference || strings.Contains(m[2], "study.Sweep") && strings.Contains(m[2], ".Save(") {
+		hasData := strings.Contains(m[2], "study.Sweep") || strings.Contains(m[2], `study.Read("data/`)
+		if !inReference || hasData && strings.Contains(m[2], ".Save(") {
 			found = append(found, m)
 		}
 	}
@@ -112,6 +113,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"gonum.org/v1/plot/plotter"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"

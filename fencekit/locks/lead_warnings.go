@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/protocol"
+	"fence/fencekit/recordings"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/unusedknobs"
@@ -22,8 +23,8 @@ func reviewLead(s protocol.Setting) (warnings []string) {
 		return nil
 	}
 	if needed := slices.Max(sliceutil.Map(clients, shortestLead)); lead < needed {
-		warnings = append(warnings, fmt.Sprintf("the measures depend on lead = %v, which is short beside a takeover "+
-			"or a fault; use at least %v", lead, needed.Truncate(time.Second)+time.Second))
+		warnings = append(warnings, fmt.Sprintf("the measures depend on lead = %v, which is too short for these "+
+			"timings and faults; use at least %v", lead, (needed+time.Second-1).Truncate(time.Second)))
 	}
 	if knobs := unsteadyKnobs(s); knobs != nil {
 		warnings = append(warnings, "the rates depend on lead, because the effect of "+textutil.Join(knobs, "and")+
@@ -52,6 +53,13 @@ func shortestLead(c nodeKnobs) time.Duration {
 	} {
 		if c.has(fault.enabledBy) {
 			lead = max(lead, 3*c.mean(fault.length))
+		}
+	}
+	// Unless a client's faults are memoryless, the time to a leader's next one depends on how it came to lead.
+	// The first leader is untypical, and the effect takes many cycles to fade.
+	for _, knob := range []string{"pause-every", "crash-every"} {
+		if every, err := recordings.Parse(c.value(knob)); err == nil && !every.IsExponential() {
+			lead = max(lead, 10*c.mean(knob))
 		}
 	}
 	return lead

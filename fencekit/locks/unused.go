@@ -61,6 +61,7 @@ var needsWithLead = []dependency{
 // needsAtServer is like needs, for the clock of a server.
 var needsAtServer = []dependency{
 	{"offset step", "service-clock=wall"},
+	{"offset", "tick"},
 	{"step-at", "step"},
 	{"suspend-at", "suspend"},
 }

@@ -32,7 +32,7 @@ func consul() *system {
 			Service:  lockspec.Service{RestartsLeases: true}, // initializeSessionTimers
 			Measured: true,
 			Assumes: "By default, the holder gives up at the first failed request. " +
-				"For a client with MonitorRetries, set client-option=monitor-retries.",
+				"For a client with MonitorRetries, set client-option to monitor-retries.",
 			Option: "monitor-retries",
 			Apply: func(b *lockspec.Behavior) {
 				b.StopsAtError = false

@@ -34,7 +34,7 @@ func zooKeeper() *system {
 			Service:  lockspec.Service{RestartsLeases: true},
 			Measured: true,
 			Assumes: "The holder stops at SUSPENDED and goes on at RECONNECTED; that does not count as a lost lease. " +
-				"For a client that knows several servers, set client-option=several-addresses.",
+				"For a client that knows several servers, set client-option to several-addresses.",
 			Option: "several-addresses",
 			Apply: func(b *lockspec.Behavior) {
 				b.Reconnect = lockspec.Range{Min: b.Reconnect.Min - second, Max: b.Reconnect.Max - second}

@@ -74,6 +74,7 @@ func (s *familySource) unrecordedPerHour(f frame.Frame) (rate float64) {
 			continue
 		}
 		period, common := time.Second, knob[strings.IndexByte(knob, '.')+1:]
+		common = strings.Replace(common, "downtime", "crash", 1)
 		every, err := recordings.Parse(cmp.Or(setting.Knobs[knob+"-every"], setting.Knobs[common+"-every"]))
 		if err == nil && !every.IsShare() && every.Mean() > 0 {
 			period = every.Mean()

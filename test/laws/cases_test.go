@@ -125,3 +125,31 @@ func TestANameOfAnotherModelGetsItsCounterpart(t *testing.T) {
 		}
 	}
 }
+
+func TestRegularCrashesNeedALongRun(t *testing.T) {
+	for every, want := range map[string]bool{"2h": true, "uniform(0s,4h)": true, "exp(2h)": false} {
+		q := parse("algorithm=etcd n=3 runs=1 lead=1h write-every=0s crash-every=" + every)
+		if got := frame.Must(q.ask()).warnings; mentions(got, "depend on lead") != want {
+			t.Errorf("%v: got the warnings %q", q, got)
+		}
+	}
+}
+
+func TestLimitsAllowForWhatStepsCanDo(t *testing.T) {
+	testenv.Slow(t)
+	limits := func(knobs, column string) rarerun.Limits {
+		q := parse(rarePauses + "trials=2048 sources=pauses+steps " + knobs)
+		return rarerun.LimitsOf(frame.Must(q.ask()).Frame, column, 0)
+	}
+	const forward = "postures=check step=forward(1m) step-every="
+	if got, want := limits(forward+"20h", "abort_pct"), limits(forward+"exp(20h)", "abort_pct"); got.High < want.Low {
+		t.Errorf("regular steps abort %v %%, and exponential ones %v %%", got, want)
+	}
+	path := filepath.Join(t.TempDir(), "steps.csv")
+	if err := os.WriteFile(path, []byte("step_ms\n1\n2\n3\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := limits("postures=unprotected step=file("+path+")", "unlocked_applied_per_write"); !(got.High < 1e-6) {
+		t.Errorf("a posture that reads no clock has the limits %v", got)
+	}
+}
