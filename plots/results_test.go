@@ -195,7 +195,8 @@ func TestFiguresSayWhatWasNotMeasured(t *testing.T) {
 		{unfinishedCDF, []string{"up to 2 of 2 runs unfinished"},
 			[]string{"half at most 8, none unknown", "each of those curves is a lower bound"}},
 		{emptyPanel, []string{"undefined: 0 of 0"}, []string{"Undefined: 0 of 0 in 2 of 4 cells"}},
-		{costsWithGaps, []string{"no value", "some runs do not end", "always 0: upper limit"}, []string{"Rings mark"}},
+		{costsWithGaps, []string{"no value", "some runs do not end", "none seen: upper limit"},
+			[]string{"Rings mark"}},
 	} {
 		figure := frame.Must(c.make())
 		boxes := frame.Must(figure.Texts())

@@ -94,7 +94,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 	for line, want := range map[string]string{
 		"run partition --explore":                      "Over all orders of events, 2 of 5 expectations are violated",
 		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
-		"advise":                                       "Only a recording can show how often",
+		"advise":                                       "After a crash, a takeover typically",
 		"clock data/traces/checkout.otlp.json":         "The clock of inventory is behind by about 3 s",
 		"history snapshot-isolation --seed 2":          "The history is not serialisable.",
 		"history strict-2pl":                           "The history is serialisable.",

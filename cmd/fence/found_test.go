@@ -79,7 +79,7 @@ func TestCounterexampleIsCalledOne(t *testing.T) {
 
 func TestOnlyTextHasThePlainWording(t *testing.T) {
 	for _, c := range []struct{ args, plain, released string }{
-		{"advise", "survives a lock service outage of 8 s", "the lock service may be away for 8 s"},
+		{"advise", "survives an outage of 8 s", "the lock service may be away for 8 s"},
 		{"history strict-2pl", "equivalent to the serial order", "as if in the order"},
 		{"run partition --explore", "moves: the events are ordered by", "moves: by the path"},
 	} {

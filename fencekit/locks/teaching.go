@@ -31,6 +31,10 @@ func isCued(in *protocol.Instance) bool {
 }
 
 func stage(in *protocol.Instance) error {
+	// Stored lessons rely on a waiter that asks again after its library has given up.
+	if behaviorOf(in.Algorithm, "").Tries > 0 && in.Knobs["tries"] == "" {
+		in.Knobs["tries"] = "0"
+	}
 	if !isCued(in) {
 		return nil
 	}

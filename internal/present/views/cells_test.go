@@ -29,7 +29,7 @@ func TestCellsRecordTheOriginAsCommandsDo(t *testing.T) {
 	table := sweepInACell(t).Select("abort_pct")
 	table.Save("t.csv")
 	meta := frame.Must(os.ReadFile("t.csv.meta.json"))
-	meta = bytes.Replace(meta, []byte(`  "summary": "20 trials",`+"\n"), nil, 1) // only a study has a short caption
+	meta = regexp.MustCompile(`  "(summary|horizon_note)": .*\n`).ReplaceAll(meta, nil) // only a study has these
 	var o views.Origin
 	if err := json.Unmarshal(meta, &o); err != nil || !strings.Contains(o.Command, `"seed=77"`) || *o.Seed != 77 {
 		t.Fatalf("got %+v, %v", o, err)
