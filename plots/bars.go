@@ -402,7 +402,7 @@ func (d *barsData) describe(c *chart.Chart) (caption, alt string) {
 	case len(d.ys) > mostInCaption:
 		lead = what + ": " + d.valueTrend(c.Y, d.all(), true)
 	case d.key(c.Y.Log).limits == "": // the list has the gaps
-		flagged = omissions
+		flagged = sentences(canvas.PlainText(d.oneSidedSentences(c.Y.Log, place)), omissions)
 	}
 	lead = canvas.PlainText(textutil.Capitalize(lead))
 	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.sourceSentences(), remark)

@@ -110,8 +110,23 @@ func (r *results) flagSentences(log bool, place func(row int) string) string {
 	if rows := r.rowsOf(noneSeen, log, r.all()); rows != nil {
 		parts = append(parts, "Open diamonds: none seen "+places(rows, place, len(r.ys)))
 	}
+	parts = append(parts, r.oneSidedSentences(log, place))
 	parts = append(parts, r.zeroSentences(place), r.omissionSentence(r.partial(log, r.all()), place))
 	return canvas.PlainText(sentences(parts...))
+}
+
+// oneSidedSentences says where an estimate has only one limit.
+func (r *results) oneSidedSentences(log bool, place func(row int) string) string {
+	lacking := func(side string, limits, opposite []float64) string {
+		rows := sliceutil.Where(r.rowsOf(measured, log, r.all()), func(row int) bool {
+			return limits != nil && !r.searched && math.IsNaN(limits[row]) && !math.IsNaN(opposite[row])
+		})
+		if rows == nil {
+			return ""
+		}
+		return "The interval has no " + side + " limit and is not drawn " + places(rows, place, len(r.ys))
+	}
+	return sentences(lacking("upper", r.highs, r.lows), lacking("lower", r.lows, r.highs))
 }
 
 func (r *results) basesOf(rows []int) []string {
