@@ -122,7 +122,8 @@ func (f *Family) ofRuns(runs []cost) []frame.Column {
 			frame.Meta{Meaning: "the run came to its end; one that did not has no measures"}),
 	}
 	for i, m := range f.Measures {
-		if m.Over != "" && m.Label != "" { // a mean over events
+		hasSeveralEvents := func(r cost) bool { return r.parts[i].Exposure > 1 }
+		if m.Over != "" && m.Label != "" && slices.ContainsFunc(runs, hasSeveralEvents) {
 			words, unit := colname.Split(m.Label)
 			m.Label = colname.Join("per-run mean "+words, unit)
 		}
