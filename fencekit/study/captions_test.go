@@ -83,3 +83,47 @@ func TestATradeOffSaysWhereXSawNoEvent(t *testing.T) {
 	f := crashingLeaders("runs=4", "lease=30s,60s").Plot("lost_per_hour", "leaderless_pct")
 	wantAll(t, "the caption", f.Figure().Caption, "On the x axis, 0 means none seen")
 }
+
+func TestCaptionsExplainSpecialZeros(t *testing.T) {
+	s := crashingLeaders("runs=2")
+	for _, name := range []string{"retry", "retry_s"} {
+		wantAll(t, name, unwrapped(s.Select(name).String()), "0 means the same as renew")
+	}
+	wantWithout(t, s.Where("algorithm", "etcd").Select("retry", "lock-delay").String(), "0 means")
+	varied := SweepFamily(&locks.Family, "algorithm=plain", "P1.tries=0,2", "runs=2")
+	wantAll(t, "the figure", varied.Plot("P1.tries", "messages").Figure().Caption, "0 means no limit")
+	for _, k := range locks.Family.Knobs {
+		isSpecial := strings.Contains(k.Meaning, " 0s") || strings.Contains(k.Meaning, " 0 means")
+		if isSpecial != (zeroMeanings[k.Name] != "") {
+			t.Errorf("zeroMeanings disagrees with the knob %s: %s", k.Name, k.Meaning)
+		}
+	}
+}
+
+func TestAShortCaptionSaysThatWorkGrowsWithTheLease(t *testing.T) {
+	const remark = "grows with the lease"
+	wantAll(t, "the table", unwrapped(Sweep("lease=3s,10s", "trials=2").String()), remark)
+	wantWithout(t, Sweep("lease=3s,10s", "work=1s", "trials=2").String(), remark)
+	wantWithout(t, Sweep("margin=0s,1s", "trials=2").String(), remark)
+}
+
+func TestAFigureSaysThatTheHorizonLowersAllDamage(t *testing.T) {
+	f := Sweep("pause=8s,16s", "trials=20").Plot("pause", "work_destroyed_per_trial")
+	wantAll(t, "the caption", f.Figure().Caption, "Other damage counts", "longer pauses", "end=finish")
+	if notes := Stack(f, f).horizonNotes(); len(notes) != 1 {
+		t.Errorf("Save would print %q, want one note", notes)
+	}
+}
+
+func TestCaptionsNameIntervalsWithOneLimit(t *testing.T) {
+	s := readText(t, "x,y,y_low,y_high\n1,5,4,\n2,6,,7\n3,7,6,8\n", "x")
+	for _, f := range []Figure{s.Plot("x", "y"), s.Bars("x", "y")} {
+		wantAll(t, f.kind, f.Figure().Caption, "no upper limit and is not drawn at", "no lower limit")
+	}
+}
+
+func TestSingleTakeoversAreNotLabelledAsMeans(t *testing.T) {
+	runs := SweepFamily(&locks.Family, "algorithm=etcd", "rows=runs", "runs=20", "lead=15m", "write-every=0s",
+		"P1.start=0s", "start=uniform(1s,30s)", "P1.crash-every=exp(5m)")
+	wantTexts(t, runs.CDF("takeover_s"), "Takeover (s)")
+}

@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/nb"
 	"fence/internal/notebook/sweepspec"
+	"fence/internal/sliceutil"
 	"fence/internal/swap"
 	"fence/plots"
 )
@@ -175,8 +176,12 @@ func (f Figure) built() (*plots.Figure, error) {
 	f.t = f.t.notingPosture().withOriginalPostures()
 	f.t = f.t.notingViolations(f.x.column, f.y.column, f.colors.column)
 	f.t = f.t.notingNoWrites(f.x.column.Name, f.y.column.Name, f.colors.column.Name)
-	if f.t.look.Horizon != "" {
-		f.t = f.t.noting(f.t.look.Horizon)
+	f.t = f.t.notingZeros(append([]string{f.x.column.Name, f.y.column.Name}, f.t.parameters...)...)
+	if note := f.t.horizonNote(); note != "" {
+		f.t = f.t.noting(note)
+	}
+	if measures := f.measures(); len(measures) > 1 {
+		f.t = f.t.noting("the values above are for " + measures[0])
 	}
 	made, err := f.buildChart()
 	if err == nil && f.can&hasAxes != 0 {
@@ -275,7 +280,8 @@ func arranged(f Figure) (*plots.Figure, error) {
 }
 
 // Save writes the figure to each path, in the format given by the extension: .png, .pdf, .svg or .eps. The caption is
-// written to a .txt file next to it. In a notebook, Save also shows the figure.
+// written to a .txt file next to it. In a notebook, Save also shows the figure. If the horizon lowers the results, Save
+// prints a note.
 //
 // A path that ends in .html gets a self-contained web page, with the caption and any sliders. For the other formats, a
 // figure with sliders needs a value for each; see [Figure.At].
@@ -306,7 +312,19 @@ func (f Figure) Save(path string, more ...string) {
 			warn([]string{"LabelPoints: " + remarks + " Enlarge the figure, or name fewer points."})
 		}
 	}
+	for _, note := range f.horizonNotes() {
+		nb.Say("%s.", note)
+	}
 	sayWrote(paths)
+}
+
+// horizonNotes returns the distinct horizon notes of the figure, its panels and its overlays.
+func (f Figure) horizonNotes() []string {
+	notes := []string{f.t.horizonNote()}
+	for _, part := range slices.Concat(f.panels, sliceutil.Map(f.layers, func(l layer) Figure { return l.figure })) {
+		notes = append(notes, part.horizonNotes()...)
+	}
+	return sliceutil.Where(sliceutil.Distinct(notes), func(note string) bool { return note != "" })
 }
 
 // SaveForPaper writes the figure to one file. It is called by nb.Save.

@@ -81,3 +81,26 @@ func (t Table) notingNoWrites(shown ...string) Table {
 	}
 	return t
 }
+
+// zeroMeanings lists the knobs of locks for which 0 is a special value.
+var zeroMeanings = map[string]string{
+	"retry": "the same as renew", "renew": "no renewals", "deadline": "none", "timeout": "none for renewals",
+	"tries": "no limit", "outage-hits": "all clients", "lead": "that clients take turns", "write-every": "never",
+	"pause-every": "never", "crash-every": "never", "revoke-after": "never", "quit": "never", "forget": "never",
+	"rollback-at": "never",
+}
+
+// notingZeros explains in the caption each special 0 in the given columns.
+func (t Table) notingZeros(shown ...string) Table {
+	for _, name := range sliceutil.Distinct(sliceutil.Where(shown, t.has)) {
+		c := t.column(name)
+		bare, _ := colname.CutUnit(name)
+		knob := strings.ReplaceAll(bare[strings.LastIndex(bare, ".")+1:], "_", "-")
+		isZero := func(row int) bool { return c.Text(row) == "0" || c.Text(row) == "0s" }
+		if zeroMeanings[knob] != "" && t.origin.text("family") == "locks" &&
+			slices.ContainsFunc(sliceutil.UpTo(c.Len()), isZero) {
+			t = t.noting("for " + rowinfo.LabelOf(c).Words + ", 0 means " + zeroMeanings[knob])
+		}
+	}
+	return t
+}

@@ -56,8 +56,18 @@ func (t Table) withSummary() Table {
 		counted, _ := count.text(t)
 		text += counted
 	}
+	if t.source != nil && t.source.scalesWork() {
+		text += "; work time grows with the lease"
+	}
 	t.look.Summary = text
 	return t
+}
+
+// scalesWork reports whether the sweep varies the lease, and the work is a share of it.
+func (s *source) scalesWork() bool {
+	return slices.ContainsFunc(s.grid.Combinations, func(e fencekit.Experiment) bool {
+		return e.Params.Work.IsShare() && e.Params.Lease != s.grid.Combinations[0].Params.Lease
+	})
 }
 
 // computedLook returns the look of a table whose rows are computed from those of t.
@@ -97,7 +107,7 @@ func (t Table) isSelected(name string) bool { return slices.Contains(t.look.Sele
 func (t Table) layout(onScreen bool) *papertable.Table {
 	parameters := sliceutil.Where(t.parameters, func(name string) bool { return slices.Contains(t.f.Shown(), name) })
 	results := t.shownResults()
-	t = t.notingNoWrites(results...)
+	t = t.notingNoWrites(results...).notingZeros(slices.Concat(parameters, results)...)
 	short := Table{f: t.f.WithCaption(cmp.Or(t.look.Summary, t.f.Caption()))}
 	if room := max(mostColumns-len(parameters), 1); onScreen && len(results) > room {
 		kept := slices.Concat(results[:room], sliceutil.Where(results[room:], t.isSelected))

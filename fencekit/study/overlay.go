@@ -8,6 +8,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/colname"
 	"fence/internal/rowinfo"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -22,7 +24,8 @@ type layer struct {
 //	t.Plot("margin", "abort_pct").Overlay("measured", measured.Plot("margin", "abort_pct").Points())
 //
 // Durations are converted to the units of the figure below, and any other difference in units is an error. The upper
-// figure gets open markers and whiskers. Its labels, ranges and annotations are ignored.
+// figure gets open markers and whiskers. Its labels, ranges and annotations are ignored. If two simulations, or two
+// tables of data, show different measures, the axis names both, and a single curve below is named by its measure.
 func (f Figure) Overlay(name string, top Figure) Figure {
 	if top.can&(hasPoints|canShowTail) == 0 || top.sliders != nil || top.layers != nil {
 		fail("Overlay: the upper figure must be a Plot or a CDF, without sliders or overlays")
@@ -81,15 +84,43 @@ func (f Figure) finished(made *plots.Figure) (*plots.Figure, error) {
 			return nil, err
 		}
 	}
-	return made.With(f.settings())
+	measures := f.measures()
+	f.measureAxis().own.Words = textutil.Join(measures, "and")
+	settings := f.settings()
+	if len(measures) > 1 {
+		settings.DataName = measures[0]
+	}
+	return made.With(settings)
 }
+
+// measureAxis returns the axis that shows the figure's measure.
+func (f *Figure) measureAxis() *axis {
+	if f.chart == cdfChart {
+		return &f.x
+	}
+	return &f.y
+}
+
+// measures returns the distinct labels of the measures of the figure and its overlays. Data that is compared with a
+// simulation counts as the same measure, whatever its column is called.
+func (f Figure) measures() []string {
+	labels := []string{f.measureAxis().own.Words}
+	for _, l := range f.layers {
+		if f.wrapped == nil && l.figure.t.isSimulated() == f.t.isSimulated() {
+			labels = append(labels, l.figure.measureAxis().own.Words)
+		}
+	}
+	return sliceutil.Distinct(labels)
+}
+
+func (t Table) isSimulated() bool { return t.origin.text("seed") != "" }
 
 // dataName returns the legend entry of a single curve, or "" if no overlay makes a legend necessary.
 func (f Figure) dataName() string {
 	switch {
 	case f.layers == nil && !slices.ContainsFunc(f.finish.Over, func(o plots.Overlay) bool { return o.Name != "" }):
 		return ""
-	case f.t.origin.text("seed") != "":
+	case f.t.isSimulated():
 		return "simulated"
 	}
 	return "data"

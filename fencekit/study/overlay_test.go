@@ -79,3 +79,14 @@ func TestAWrappedChartGetsReadableLabelsAndKeepsItsOwn(t *testing.T) {
 	own := plots.Histogram{Column: "pause_ms", XLabel: "stop, ms"}
 	wantTexts(t, Wrap(nb.Must(own.Figure(pauses))), "stop, ms", "4,000")
 }
+
+func TestAnOverlayOfAnotherMeasureNamesBoth(t *testing.T) {
+	s := readText(t, "x,wait_s,hold_ms\n1,2,3000\n2,3,5000\n", "x")
+	for _, f := range []Figure{
+		s.Plot("x", "wait_s").Overlay("held", s.Plot("x", "hold_ms")),
+		s.CDF("wait_s").Overlay("held", s.CDF("hold_ms")),
+	} {
+		wantTexts(t, f, "Wait and hold (s)", "wait", "held")
+		wantAll(t, f.kind, f.Figure().Caption, "are for wait")
+	}
+}
