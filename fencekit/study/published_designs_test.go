@@ -97,6 +97,7 @@ func TestTakeoversAgreeWithAdvise(t *testing.T) {
 	testenv.Slow(t)
 	for _, name := range strings.Fields("kubernetes etcd zookeeper consul patroni dynamodb redisson kafka") {
 		preset := presetNamed(name)
+		preset.Section = 0 // a crash also ends the work
 		var sum time.Duration
 		for _, needed := range preset.Curve(1000) {
 			sum += needed
