@@ -75,10 +75,15 @@ func (h *heatmap) lead(c *chart.Chart) string {
 	}
 	least, most := slices.Min(valuesAt(h.ys, rows)), slices.Max(valuesAt(h.ys, rows))
 	prose := func(v float64) string { return numfmt.Prose(h.rounded(c.Colors.Axis, slices.Index(h.ys, v))) }
+	place := func(v float64) string {
+		if ties := sliceutil.Count(rows, func(row int) bool { return h.ys[row] == v }); ties > 1 {
+			return "in " + counted(ties, "cell")
+		}
+		return "at " + h.cellOf(c, v)
+	}
 	switch {
 	case least < most:
-		return fmt.Sprintf("%s: from %s at %s to %s at %s", label,
-			prose(least), h.cellOf(c, least), prose(most), h.cellOf(c, most))
+		return fmt.Sprintf("%s: from %s %s to %s %s", label, prose(least), place(least), prose(most), place(most))
 	case len(rows) < h.cellCount():
 		return label + ": " + prose(least) + " in every cell that has a value"
 	}

@@ -127,3 +127,19 @@ func TestSingleTakeoversAreNotLabelledAsMeans(t *testing.T) {
 		"P1.start=0s", "start=uniform(1s,30s)", "P1.crash-every=exp(5m)")
 	wantTexts(t, runs.CDF("takeover_s"), "Takeover (s)")
 }
+
+func TestCaptionsRepeatTheWarningsOfAFamily(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=consul", "lease=5s,30s", "outages=1", "runs=2")
+	_, caption, _ := table.Plot("lease", "sent").Words()
+	if !strings.Contains(caption, "Consul refuses") || !strings.Contains(caption, "requests fail at once") ||
+		!strings.Contains(table.String(), "Warning") {
+		t.Errorf("the figure says %q, and the table\n%v", caption, table)
+	}
+}
+
+func TestAHeatMapCountsTiedCells(t *testing.T) {
+	f := frame.Must(frame.ReadCSV(strings.NewReader("x,y,z\n1,1,2\n1,2,2\n2,1,2\n2,2,5\n")))
+	if _, caption, _ := From(f, "x", "y").Heatmap("x", "y", "z").Words(); !strings.Contains(caption, "2 in 3 cells") {
+		t.Errorf("got %q", caption)
+	}
+}

@@ -19,6 +19,7 @@ type sweepResult struct {
 	rows       frame.Frame
 	horizon    fencekit.HorizonCheck
 	incomplete bool
+	remarks    []string           // of a family, about its knobs
 	versions   cellhooks.Versions // of what the user's functions have used
 }
 

@@ -82,14 +82,14 @@ func presetNamed(name string) renewal.Preset {
 	return all[slices.IndexFunc(all, func(p renewal.Preset) bool { return p.Name == name })]
 }
 
-// Each run of ten minutes has one pause of its first leader.
+// The first leader pauses five times an hour, so at most once in a run.
 func TestLostLeasesAgreeWithAdvise(t *testing.T) {
 	testenv.Slow(t)
 	table := SweepFamily(&locks.Family, "algorithm=kubernetes", "lead=10m", "write-every=0s", "delay=10us",
-		"P1.start=0s", "start=uniform(1s,5s)", "P1.pause-every=uniform(330s,400s)", "pause=15.1s,16s", "runs=1500")
+		"P1.start=0s", "start=uniform(1s,5s)", "P1.pause-every=705s", "pause=15.1s,16s", "runs=1500")
 	preset := presetNamed("kubernetes")
 	curve := preset.Curve(4000)
-	wantEstimates(t, table, "lost_per_hour", 0.2, 6*curve.Loses(15100*time.Millisecond), 6*curve.Loses(16*time.Second))
+	wantEstimates(t, table, "lost_per_hour", 0.2, 5*curve.Loses(15100*time.Millisecond), 5*curve.Loses(16*time.Second))
 }
 
 // A takeover after a crash takes as long as the shortest pause that would have lost the lease.

@@ -6,6 +6,9 @@ import (
 	"fence/internal/sliceutil"
 )
 
+// NotePrefix begins a line that states an assumption, and is no warning.
+const NotePrefix = "note: "
+
 // assumptions is written only during initialization.
 var assumptions = map[string]func(protocol.Setting) []string{}
 
@@ -20,7 +23,7 @@ func assumedInRun(f *protocol.Family, h trace.Header) []string {
 	if err != nil || assumptions[f.Name] == nil {
 		return nil
 	}
-	return sliceutil.Map(assumptions[f.Name](s), func(text string) string { return "note: " + text })
+	return sliceutil.Map(assumptions[f.Name](s), func(text string) string { return NotePrefix + text })
 }
 
 func assumedInSweep(f *protocol.Family, algorithms []string, settings []protocol.Setting) (notes []string) {
