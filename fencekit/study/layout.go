@@ -17,6 +17,7 @@ import (
 // A look holds the display settings of a table. Its fields are exported for gob.
 type look struct {
 	Summary  string            // the short caption; if it is empty, the frame's caption is shown
+	Notes    []string          // what the results of a family assume
 	Selected []string          // the columns that the user has asked for, which are never hidden
 	Filters  []string          // the remarks of Where; they join the summary when rows are aggregated
 	Postures map[string]string // the original names of relabelled postures

@@ -1,13 +1,17 @@
 package unusedknobs
 
 import (
+	"strings"
+
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 )
 
-// NotePrefix begins a line that states an assumption, and is no warning.
-const NotePrefix = "note: "
+const notePrefix = "note: "
+
+// IsNote reports whether a line states an assumption, and is no warning.
+func IsNote(line string) bool { return strings.HasPrefix(line, notePrefix) }
 
 // assumptions is written only during initialization.
 var assumptions = map[string]func(protocol.Setting) []string{}
@@ -23,7 +27,7 @@ func assumedInRun(f *protocol.Family, h trace.Header) []string {
 	if err != nil || assumptions[f.Name] == nil {
 		return nil
 	}
-	return sliceutil.Map(assumptions[f.Name](s), func(text string) string { return NotePrefix + text })
+	return sliceutil.Map(assumptions[f.Name](s), func(text string) string { return notePrefix + text })
 }
 
 func assumedInSweep(f *protocol.Family, algorithms []string, settings []protocol.Setting) (notes []string) {
