@@ -68,7 +68,7 @@ func checkpoint(changed []*variable, mode codec.Mode) {
 	}
 	for _, v := range all { // only now, since recipes start from the old entries
 		if v.columns != nil {
-			v.entry.Columns = v.columns()
+			v.entry.Columns = v.columns(v.value.UnsafePointer())
 		}
 		v.recipe = v.entry.Recipe
 		index().Entries[v.id] = v.entry

@@ -22,8 +22,9 @@ type Setting struct {
 	Pointer  func() any
 }
 
-// target returns the address of the setting, or the zero Value if a pointer on the way to it is nil.
-func (s Setting) target() (pointer reflect.Value) {
+// targetOf returns the address of the setting, or the zero Value if a pointer on the way to it is nil.
+// As a method, it would slow down the compilation of every cell; see [slot].
+func targetOf(s Setting) (pointer reflect.Value) {
 	defer func() { _ = recover() }()
 	return reflect.ValueOf(s.Pointer())
 }
@@ -40,12 +41,12 @@ func restoreSettings() {
 	defer mu.Unlock()
 	flagsGiven = flag.NFlag()
 	for _, s := range program.Settings { // all of them first, since they may share a file
-		if target := s.target(); target.IsValid() {
+		if target := targetOf(s); target.IsValid() {
 			declare(s.ID, s.Name, target.Interface())
 		}
 	}
 	for _, s := range program.Settings {
-		target, v := s.target(), variables[s.ID]
+		target, v := targetOf(s), variables[s.ID]
 		if v == nil || !target.IsValid() {
 			continue
 		}
@@ -65,7 +66,7 @@ func collectSettings() {
 		return // the cell's own main has parsed flags, which apply only to this cell
 	}
 	for _, s := range program.Settings {
-		target, v := s.target(), variables[s.ID]
+		target, v := targetOf(s), variables[s.ID]
 		if v == nil || !target.IsValid() || !v.value.IsValid() && registry().Digest(target) == settingDigests[s.ID] {
 			continue
 		}

@@ -15,17 +15,13 @@ import (
 	"fence/cmd/fence-kernel/internal/store"
 )
 
-// Var is a variable of the notebook. Each := binds it to a new Go variable, so pointers to the old one keep their
-// value.
-type Var[T any] struct{ *variable }
-
+// A variable is the state behind a [Var].
 type variable struct {
-	// cached is the address of the value. It is reset to nil whenever the next use must be recorded.
-	cached unsafe.Pointer
+	slot
 
 	id, name string
 	typ      reflect.Type
-	columns  func() []string
+	columns  func(value unsafe.Pointer) []string
 
 	// mu guards the rest.
 	value    reflect.Value // a pointer, once the variable is loaded or defined
@@ -53,60 +49,26 @@ var variables = map[string]*variable{}
 // warned holds the warnings of variables that the cell has printed.
 var warned = map[string]bool{}
 
-// Declare returns the variable with an ID. The last argument only gives its type, which may have no exported name.
-func Declare[T any](id, name string, typed *T) Var[T] { return Var[T]{declare(id, name, typed)} }
-
-func declare(id, name string, typed any) *variable {
-	variables[id] = &variable{id: id, name: name, typ: reflect.TypeOf(typed).Elem()}
-	return variables[id]
+// declare is not inlined, for the reason given at [slot].
+//
+//go:noinline
+func declare(id, name string, typed any) *slot {
+	v := &variable{id: id, name: name, typ: reflect.TypeOf(typed).Elem()}
+	v.owner = v
+	variables[id] = v
+	return &v.slot
 }
 
-// Get returns the address of the variable. It fails the cell if the variable has no value.
-func (v Var[T]) Get() *T {
-	p := atomic.LoadPointer(&v.cached)
-	if p == nil {
-		p = v.use(true)
-	}
-	return (*T)(p)
-}
+func (v *variable) setColumns(list func(unsafe.Pointer) []string) { v.columns = list }
 
-// Address is like Get, for the operand of &.
-func (v Var[T]) Address() *T {
-	v.escape()
-	return v.Get()
-}
+func (v *variable) define(pointer any) { v.bind(reflect.ValueOf(pointer)) }
 
-// Set is like Get, for the left side of an assignment, which needs no old value. Assigned must follow it.
-func (v Var[T]) Set() *T {
-	p := atomic.LoadPointer(&v.cached)
-	if p == nil {
-		p = v.use(false)
-	}
-	return (*T)(p)
-}
-
-// Bind follows the statement that defines the variable.
-func (v Var[T]) Bind(p *T) { v.bind(reflect.ValueOf(p)) }
-
-// Zero returns the zero value of the variable's type.
-func (v Var[T]) Zero() (zero T) { return zero }
-
-// Columns sets the function that lists the columns of a table, for completion.
-func (v Var[T]) Columns(list func(T) []string) {
-	v.columns = func() []string { return list(*(*T)(v.value.UnsafePointer())) }
-}
-
-// Retire marks a variable that only functions still use, because its name was removed or got another type.
-func (v *variable) Retire() {
+func (v *variable) retire() {
 	v.warning = fmt.Sprintf("A func of an earlier cell uses the old %s, which has since been removed, "+
 		"or defined with another type. Edit that func to fit, and run its cell again.", v.name)
 }
 
-// Assigned completes an assignment. It returns true, so that it can be part of a condition.
-func (v *variable) Assigned() bool {
-	if atomic.LoadPointer(&v.cached) != nil {
-		return true
-	}
+func (v *variable) assigned() bool {
 	mu.Lock()
 	scratch := v.scratch
 	mu.Unlock()

@@ -93,7 +93,7 @@ func versionOf(name string, functions any) (version uint64, ok bool) {
 	}
 	for _, s := range program.Settings {
 		if s.Name == name {
-			return registry().Digest(s.target()), true
+			return registry().Digest(targetOf(s)), true
 		}
 	}
 	version, ok = program.Versions[name]
