@@ -35,6 +35,10 @@ func (d *dice) randomSettings(p renewal.Preset) experiment {
 		if p.Retry == 0 {
 			x.knobs += " deadline=lease"
 		}
+		if p.Look.Mean() >= usual { // the poll period shrinks with the lease
+			x.Look = dist.Must(dist.Constant(p.Look.Mean() / (p.Lasts / usual)))
+			x.knobs += " look=" + x.Look.String()
+		}
 		x.setLease(lasts)
 		if _, warnings := x.InForce(); warnings == nil && x.Validate() == nil {
 			return x

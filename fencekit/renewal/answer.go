@@ -113,7 +113,7 @@ func (a *Advice) notConsidered() string {
 		all = append(all, "work that takes more than "+Span(a.Lease.Section)+" (--section)")
 	}
 	all = append(all, "clock steps", "and a network that cuts off only the leader")
-	sentences := []string{a.assumedOutages(), "Not counted: " + strings.Join(all, ", ") + ".", a.Lease.rules().unseen}
+	sentences := []string{"Not counted: " + strings.Join(all, ", ") + ".", a.Lease.rules().unseen, a.assumedOutages()}
 	if a.today.outages.canStop || a.today.suspends() {
 		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
@@ -138,7 +138,7 @@ func (a *Advice) assumedOutages() string {
 	if lost := a.today.withOutages(other).allLosses().estimate(); lost > 0 {
 		result = "the lease is lost about " + ratetext.Often(lost)
 	}
-	return fmt.Sprintf("This assumes that %s in an outage. If %s (--outage-kind %s), %s.",
+	return fmt.Sprintf("The figures assume that %s in an outage. If %s (--outage-kind %s), %s.",
 		a.outageKind().condition(), other.condition(), other, result)
 }
 
