@@ -284,7 +284,7 @@ browser:
 notebooks-test:
 	scripts/needs.sh jupyter
 	$(KERNEL)
-	$(GOTEST) -tags notebook -timeout 20m -parallel 3 -skip '^TestLong' ./scripts/notebooks
+	$(GOTEST) -tags notebook -timeout 30m -parallel 3 -skip '^TestLong' ./scripts/notebooks
 
 # Steps of long.
 

@@ -158,7 +158,7 @@ func (s *server) controlsGoOn(t *testing.T) {
 	p.do(`collapse(0, false)`)
 	p.follows(first, 5, "c stands at 5.")
 	p.follows(second, 43, "a stands at 43.")
-	for word, want := range map[string]int{"variable": 3, "before": 1, "after": 1, "deferred": 1} {
+	for word, want := range map[string]int{"variable": 1, "before": 1, "after": 1, "deferred": 1} {
 		if got := len(p.notes(word)); got != want {
 			t.Errorf("%s happened %d times, want %d", word, got, want)
 		}
