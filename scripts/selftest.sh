@@ -46,9 +46,9 @@ expect 1 "pandas 49.0 1.0 1 no" "lost to pandas" judged pandas {100,10^5}-groups
 expect 2 "10^5-groups, ours: got 0 figures" "a task missing" judged pandas 100-groups\ {ours,pandas}\ 50
 rates() { # SIMPY SPIN [NS3 [LEADER]]
   judged sim {ping-pong,mm1}\ {'ours 2e6',"simpy $1","ns3 ${3:-1e6}"} total-order\ {'ours 2e6',"spin $2"} \
-    {idle,writing}-leader\ {'ours 160',"simpy ${4:-20}"}
+    {idle,writing}-leader\ {'ours 200',"simpy ${4:-20}"}
 }
-expect 1 "simpy 21.0 7.6 8 no" "a slow leader" rates 1e5 2e6 1e6 21
+expect 1 "simpy 21.0 9.5 10 no" "a slow leader" rates 1e5 2e6 1e6 21
 expect 1 "ns3 1250000.0 1.6 1.7 no" "too little ahead of ns-3" rates 1e5 2e6 1.25e6
 expect 0 "simpy 100000.0 20.0 20 yes" "rates at the ratios" rates 1e5 2e6
 expect 1 "simpy 100500.0 19.9 20 no" "a rate below the ratio" rates 100500 2e6
