@@ -10,7 +10,7 @@ import (
 	"fence/fencekit/internal/usermodel"
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 )
 
 // Experiment specifies what to simulate: the model's parameters, the postures to compare, and the seeds. [New] returns
@@ -81,7 +81,7 @@ func (e *Experiment) Validate() error {
 		errs = append(errs, pkg.Errorf("postures: must name at least one"))
 	}
 	for _, p := range e.Postures {
-		if err := postures.Validate(p); err != nil && p.Rule != usermodel.OwnRule {
+		if err := postureinfo.Validate(p); err != nil && p.Rule != usermodel.OwnRule {
 			errs = append(errs, pkg.Errorf("%w", err))
 		}
 	}
@@ -154,7 +154,7 @@ func (e Experiment) MarginTallies(ctx context.Context, posture lease.Posture, ma
 	if err := errors.Join(e.requirePlain("tallies"), e.Validate(), validMargins(margins)); err != nil {
 		return nil, 0, err
 	}
-	if err := postures.Validate(posture); err != nil {
+	if err := postureinfo.Validate(posture); err != nil {
 		return nil, 0, pkg.Errorf("%w", err)
 	}
 	if err := e.settle(ctx, &e); err != nil {

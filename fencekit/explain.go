@@ -9,7 +9,7 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -389,7 +389,7 @@ func (n *narrator) arrives(e trace.Event, hold string) {
 
 // reason says why the resource refuses a write.
 func (n *narrator) reason(f *fate) string {
-	rule, err := postures.RuleOf(n.posture.Rule)
+	rule, err := postureinfo.RuleOf(n.posture.Rule)
 	if err != nil || f.admitted {
 		return "the changed model does not apply it"
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/internal/countcaption"
 	"fence/fencekit/lease"
-	"fence/internal/present/rowcount"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
@@ -178,7 +178,7 @@ func (p precision) note(rows []row) string {
 	}
 	missed := len(rows) - sliceutil.Count(rows, p.reached)
 	return fmt.Sprintf("each row runs batches of %s trials until it has %v", grouped(batchTrials), p) +
-		rowcount.Imprecise(missed, len(rows))
+		countcaption.Imprecise(missed, len(rows))
 }
 
 // shown returns the columns of the targets, followed by precise.

@@ -7,7 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/tails"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 )
 
@@ -132,7 +132,7 @@ func (e *Experiment) rareNote() string {
 		return ""
 	}
 	const note = "rare sampling: the rates hold only if the assumed distributions hold far into their tails"
-	return joinNotes(append([]string{note}, tails.Notes(&e.Params)...))
+	return joinNotes(append([]string{note}, tailcaveat.Notes(&e.Params)...))
 }
 
 // variedRecordingNotes returns the notes on the recordings that only some combinations of e use.
@@ -140,9 +140,9 @@ func (e *Experiment) variedRecordingNotes(combinations []Experiment) (notes []st
 	if !e.isRare() {
 		return nil
 	}
-	known := tails.Notes(&e.Params)
+	known := tailcaveat.Notes(&e.Params)
 	for i := range combinations {
-		for _, note := range tails.Notes(&combinations[i].Params) {
+		for _, note := range tailcaveat.Notes(&combinations[i].Params) {
 			if !slices.Contains(known, note) {
 				known = append(known, note)
 				notes = append(notes, note)

@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/input/duration"
-	"fence/internal/present/postures"
 )
 
 // The methods of weighted intervals, as the columns' metadata names them.
@@ -146,7 +146,7 @@ func diagnostics(rows []row, metrics []string) (columns []frame.Column) {
 func weightedAnswers(rows []row) []string {
 	names := []string{"abort_pct"}
 	for _, k := range harm {
-		possible := func(r row) bool { return !postures.Prevents(r.weighted.posture, r.weighted.params, k) }
+		possible := func(r row) bool { return !postureinfo.Prevents(r.weighted.posture, r.weighted.params, k) }
 		if k == lease.WorkDestroyed || k != lease.UnlockedApplied && slices.ContainsFunc(rows, possible) {
 			name := k.String()
 			names = append(names, name+"_per_write", name+"_per_year", name+"_per_year_high", name+"_basis",

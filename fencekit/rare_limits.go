@@ -5,8 +5,8 @@ import (
 
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
-	"fence/internal/present/postures"
-	"fence/internal/present/tails"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/tailcaveat"
 )
 
 // A basis says what the limits of a weighted rate rest on. It is the text of a _basis column.
@@ -17,8 +17,8 @@ const (
 	basisRough      basis = "rough"           // too few effective hits: only an upper limit
 	basisNoneSeen   basis = "none seen"       // no hit: only an upper limit
 	basisBelowRange basis = "below the range" // the upper limit is below leastRate
-	basisImpossible basis = tails.Impossible
-	basisPrevented  basis = tails.Prevented
+	basisImpossible basis = tailcaveat.Impossible
+	basisPrevented  basis = tailcaveat.Prevented
 )
 
 const (
@@ -127,7 +127,7 @@ func (r *weightedRow) lacksRival(k lease.Counter) bool {
 // sampled is like perWrite, but counts only the causes that the trials can show.
 func (r *weightedRow) sampled(k lease.Counter) weightedRate {
 	switch {
-	case postures.Prevents(r.posture, r.params, k):
+	case postureinfo.Prevents(r.posture, r.params, k):
 		return weightedRate{limits{}, basisPrevented}
 	case r.lacksRival(k):
 		return weightedRate{limits{}, basisImpossible}

@@ -10,7 +10,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/usermodel"
 	"fence/fencekit/lease"
-	"fence/internal/present/tails"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 )
 
@@ -38,12 +38,12 @@ const (
 // unreachedCauses returns the causes that the sampler does not boost for the parameters.
 func unreachedCauses(p *lease.Params) []unreachedCause {
 	causes := []unreachedCause{
-		{fastRivalBound, tails.FewRivals, "a rival whose work is extremely short"},
+		{fastRivalBound, tailcaveat.FewRivals, "a rival whose work is extremely short"},
 		{ownRuleBound, "", "a rare decision of your own posture or store to let an unlocked write through"},
 	}
 	const irregular = "%s-every = %v, since it boosts only exponential intervals such as exp(%v)"
 	if every := p.FailoverEvery; p.Failover == lease.Lossy && !every.IsExponential() {
-		causes = append(causes, unreachedCause{failoverBound(p), tails.FewFailovers,
+		causes = append(causes, unreachedCause{failoverBound(p), tailcaveat.FewFailovers,
 			fmt.Sprintf(irregular, "failover", every, every.Mean().Round(time.Millisecond))})
 	}
 	if p.Sources&lease.Steps == 0 || p.Clock != lease.Wall {
@@ -56,11 +56,11 @@ func unreachedCauses(p *lease.Params) []unreachedCause {
 		return causes
 	}
 	if every := p.StepEvery; !every.IsExponential() {
-		causes = append(causes, unreachedCause{stepBound(p), tails.FewSteps,
+		causes = append(causes, unreachedCause{stepBound(p), tailcaveat.FewSteps,
 			fmt.Sprintf(irregular, "step", every, every.Mean().Round(time.Millisecond))})
 	}
 	if p.Step.HasDirections() {
-		causes = append(causes, unreachedCause{largeStepBound(p), tails.FewSteps,
+		causes = append(causes, unreachedCause{largeStepBound(p), tailcaveat.FewSteps,
 			fmt.Sprintf("the largest values of step = %v, since it does not boost sizes with a direction", p.Step)})
 	}
 	return causes
@@ -124,7 +124,7 @@ func (r *weightedRow) exposedToSteps(k lease.Counter, perTrial float64) float64 
 func (r *weightedRow) beyondRecordings(k lease.Counter) float64 {
 	withoutSteps := *r.params
 	withoutSteps.Sources &^= lease.Steps
-	all, others := tails.BeyondRecordings(r.params), tails.BeyondRecordings(&withoutSteps)
+	all, others := tailcaveat.BeyondRecordings(r.params), tailcaveat.BeyondRecordings(&withoutSteps)
 	if all == others || !needsLateWrite(k) {
 		return all
 	}
@@ -192,14 +192,14 @@ func (r *weightedRow) withUnreached(v weightedRate, k lease.Counter) (_ weighted
 
 // isUnreached reports whether a cause that the trials lack has cost a rate its estimate.
 func (r *weightedRow) isUnreached(k lease.Counter) bool {
-	return tails.IsUnreached(string(r.perWrite(k).basis))
+	return tailcaveat.IsUnreached(string(r.perWrite(k).basis))
 }
 
 // lacksFaults reports whether failovers or clock steps may dominate some rate. Nothing bounds their effect on a metric.
 func (r *weightedRow) lacksFaults() bool {
 	return slices.ContainsFunc(harm, func(k lease.Counter) bool {
 		b := r.perWrite(k).basis
-		return b == tails.FewFailovers || b == tails.FewSteps
+		return b == tailcaveat.FewFailovers || b == tailcaveat.FewSteps
 	})
 }
 

@@ -19,7 +19,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/steps"
 	"fence/internal/display"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 	"fence/plots"
 	"fence/report"
 )
@@ -257,7 +257,7 @@ func (p *Page) controls(b *strings.Builder) {
 	}
 	fmt.Fprintf(b, `</section><table><caption>In %s, %s writes</caption><thead><tr><th scope=col>protection<th scope=col>newer work destroyed<th scope=col>writes stopped</thead><tbody>`,
 		p.board.runs, frame.Grouped(p.board.Writes))
-	for _, r := range postures.Table {
+	for _, r := range postureinfo.Table {
 		counts := p.board.Rows[r.Posture.Name][0]
 		fmt.Fprintf(b, "<tr data-posture=%s><th scope=row>%s<td>%s<td>%s\n", r.Posture.Name, r.Label,
 			frame.Grouped(counts[0]), frame.Grouped(counts[1]))

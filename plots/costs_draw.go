@@ -12,7 +12,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"

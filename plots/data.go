@@ -9,7 +9,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"

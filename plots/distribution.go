@@ -7,7 +7,7 @@ import (
 	"sort"
 	"strings"
 
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"

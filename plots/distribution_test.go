@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 )
 
 // The oracle fills in the missing values, all below or all above the known ones, and sorts.

@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/plot"
 
 	"fence/fencekit/frame"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"

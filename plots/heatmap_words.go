@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"

@@ -8,8 +8,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/input/duration"
-	"fence/internal/present/tails"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/chart"
@@ -83,7 +83,7 @@ func (d *marginData) noRateWords(q *quantity) []chart.Phrase {
 // weightedFootnote returns the text below the panels. runs describes the experiment. It is included only if the panels
 // cannot be understood without it: if a failover repeats tokens, or a limit comes from the length of a recording.
 func (d *marginData) weightedFootnote(runs string) string {
-	if d.destroying() == lease.NewerOverwritten || slices.Contains(d.limitBases(), tails.Impossible) {
+	if d.destroying() == lease.NewerOverwritten || slices.Contains(d.limitBases(), tailcaveat.Impossible) {
 		return sentences(d.bandNote(), d.yearNote(), runs)
 	}
 	trials := ""

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -228,8 +228,8 @@ func phaseBox(p trace.Phase, working raceLook) raceBox {
 // storage makes the row of what the storage holds in a run, the writes that arrive there, and what becomes of the late one.
 func (t *raceTeller) storage(run *trace.Log, end time.Duration) raceRow {
 	row, s := raceRow{name: t.Name(t.late.Actor)}, trace.ReadStory(run)
-	refusal := postures.UsedOrOlderToken
-	if rule := postures.RuleNamed(run.Header.Posture); rule != nil {
+	refusal := postureinfo.UsedOrOlderToken
+	if rule := postureinfo.RuleNamed(run.Header.Posture); rule != nil {
 		row.name += ", " + rule.Storage
 		if rule.Refusal != nil {
 			refusal = rule.Refusal
@@ -272,7 +272,7 @@ var destroysNewer = raceFate{says: "newer work destroyed here", verdict: lookWro
 
 // fateOf says what becomes of the late write at a storage whose value came with an earlier one.
 func fateOf(s *trace.Story, a *trace.Arrival, before int,
-	refusal func(token, highest int64) postures.Reason) raceFate {
+	refusal func(token, highest int64) postureinfo.Reason) raceFate {
 	newer := before >= 0 && leaseOf(s, &s.Arrivals[before]) > leaseOf(s, a)
 	switch {
 	case a.Fate == trace.Refused:

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"

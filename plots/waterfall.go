@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/experiment/spantree"
 	"fence/internal/sliceutil"
-	"fence/internal/spantree"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/numfmt"

@@ -7,7 +7,7 @@ import (
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 
-	"fence/internal/spantree"
+	"fence/internal/experiment/spantree"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"

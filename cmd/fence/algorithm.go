@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
@@ -17,8 +18,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/present/causalview"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/screens"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

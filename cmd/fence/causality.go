@@ -13,13 +13,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/export"
 	"fence/fencekit/frame"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
-	"fence/internal/present/causalview"
+	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
-	"fence/internal/provenance"
 	"fence/plots"
 )
 

@@ -8,13 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 
+	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/frame"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
-	"fence/internal/worksheet"
 )
 
 // wantsClass reports whether the arguments or the format ask for a table of marks.

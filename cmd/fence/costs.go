@@ -12,11 +12,11 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/knobcheck"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
-	"fence/internal/unusedknobs"
 )
 
 func costsUsage() *cobra.Command {
@@ -172,7 +172,7 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 
 // measureCosts runs the algorithms, and remarks on runs that did not end.
 func (a *app) measureCosts(f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
-	a.remarkEach(unusedknobs.InSweep(a.ctx, f, options))
+	a.remarkEach(knobcheck.InSweep(a.ctx, f, options))
 	options.Progress = a.progress("runs")
 	rows, err := f.Costs(a.ctx, options)
 	a.finished()

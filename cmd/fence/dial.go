@@ -14,10 +14,10 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/duration"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -158,7 +158,7 @@ func (d *dial) chart(f frame.Frame) (*plots.Figure, error) {
 		m.Wild = plots.WildMargins()
 	}
 	figure, err := m.Figure(f)
-	if err == nil && d.per.given && rarerun.HasRates(f) {
+	if err == nil && d.per.given && rareresult.HasRates(f) {
 		figure.Caption = views.RareNotDrawn(f, m.Corruption) + figure.Caption
 	}
 	return figure, err
@@ -263,7 +263,7 @@ func (c *comparison) run(ctx context.Context, m *model, e fencekit.Experiment) (
 }
 
 func (c *comparison) chart(f frame.Frame) (*plots.Figure, error) {
-	rare, chart := rarerun.HasRates(f), plots.Postures{Unprotected: c.unprotected}
+	rare, chart := rareresult.HasRates(f), plots.Postures{Unprotected: c.unprotected}
 	switch {
 	case rare && c.per.given:
 		return views.RarePostures(f, c.per.unit)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/audit"
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
@@ -16,7 +17,6 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
-	"fence/internal/present/causalview"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

@@ -13,16 +13,16 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/cmd/fence/internal/causalview"
+	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
 	"fence/fencekit/lease"
 	"fence/fencekit/lesson"
 	"fence/fencekit/logfile"
 	"fence/fencekit/steps"
-	"fence/internal/present/causalview"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
-	"fence/internal/worksheet"
 	"fence/player"
 	"fence/plots"
 )

@@ -16,9 +16,9 @@ import (
 	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/duration"
 	"fence/internal/input/infile"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"fence/fencekit"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/expr"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/sliceutil"
 )
 

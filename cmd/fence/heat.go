@@ -12,9 +12,9 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 	"fence/internal/usererr"
 )
 
@@ -103,7 +103,7 @@ func (h *heat) ready(fs *pflag.FlagSet, o *output, rare bool) error {
 
 // followAnswer makes the default map of rare sampling show the kind of harm that the answer above it names.
 func (h *heat) followAnswer(fs *pflag.FlagSet, f frame.Frame) {
-	if !fs.Changed("heat") && rarerun.HasRates(f) && f.Rows() > 0 {
+	if !fs.Changed("heat") && rareresult.HasRates(f) && f.Rows() > 0 {
 		h.Column = views.RareGridAnswer(f, h.Axes).Harms[0].String() + "_per_year"
 	}
 }

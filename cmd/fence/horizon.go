@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"fence/fencekit"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 )
 
 // This file has the flag --end, and reports what the horizon hides.

@@ -19,10 +19,10 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -283,11 +283,11 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 		if err != nil {
 			return err
 		}
-		rarerun.Annotate(runs[0], l.rare.about)
+		rareresult.Annotate(runs[0], l.rare.about)
 		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.look.names}.Figure(runs...)
 		return l.o.pictureOf(views.OriginOf(e, frame.Frame{}), f, err)
 	}
-	rarerun.Annotate(log, l.rare.about)
+	rareresult.Annotate(log, l.rare.about)
 	drawing, err := plots.NewLanes(log)
 	if err != nil {
 		return err

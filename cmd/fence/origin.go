@@ -5,9 +5,9 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/internal/present/papertable"
+	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/provenance"
 	"fence/internal/present/views"
-	"fence/internal/provenance"
 )
 
 // complete adds the program, the command and its input files to an origin.

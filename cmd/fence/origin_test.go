@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/provenance"
+	"fence/internal/experiment/provenance"
 )
 
 const slowPauses, fastPauses = "# recorded: 100s\npause_ms\n4000\n5000\n", "# recorded: 10s\npause_ms\n4000\n6000\n"

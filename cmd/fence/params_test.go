@@ -10,7 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 )
 
 // FuzzParams reads any text as a parameter file. What is accepted must come back the same from what is then written.

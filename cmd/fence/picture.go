@@ -15,7 +15,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/outfile"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"

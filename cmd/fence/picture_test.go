@@ -20,7 +20,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/plots"
 )
 

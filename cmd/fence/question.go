@@ -9,10 +9,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 )
 
 // question holds the flags --versus and --precision of a grid.
@@ -90,7 +90,7 @@ func (q *question) preciseColumn(f frame.Frame) string {
 	if _, err := fencekit.ParseCounter(name); err != nil {
 		return name
 	}
-	if rarerun.HasRates(f) {
+	if rareresult.HasRates(f) {
 		return name + "_per_year"
 	}
 	return name + "_per_trial"

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/shell"
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
@@ -17,11 +18,10 @@ import (
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/display"
-	"fence/internal/present/causalview"
 	"fence/internal/present/document"
-	"fence/internal/present/ratetext"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
@@ -20,7 +21,6 @@ import (
 	"fence/internal/lint/released"
 	"fence/internal/signature"
 	"fence/internal/testenv"
-	"fence/internal/worksheet"
 )
 
 // What the releases had, and what they wrote, is in testdata/released: scripts and stored files of those days work in every

@@ -12,9 +12,9 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/present/leasereport"
-	"fence/internal/provenance"
 )
 
 func reportCommand(a *app) *cobra.Command {

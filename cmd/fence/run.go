@@ -10,13 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/outfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/internal/input/infile"
-	"fence/internal/present/causalview"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 )

@@ -14,11 +14,11 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 )
 
 // This file has the flag --sampling, and what it adds to the tables of compare, margin and grid.
@@ -145,12 +145,12 @@ func (m *model) example(f frame.Frame, answer views.RareAnswer, first uint64) []
 		event := views.RareEvent(f, k)
 		for back := range f.Rows() {
 			i := (answer.Row - back + f.Rows()) % f.Rows()
-			r := rarerun.RateOf(f, k, i)
+			r := rareresult.RateOf(f, k, i)
 			if !r.HasSeed {
 				continue
 			}
 			intro := "To see one of the few trials in which " + event + ":"
-			if rarerun.IsTypical(f, k, i, first) {
+			if rareresult.IsTypical(f, k, i, first) {
 				intro = "To see a typical trial in which " + event + ":"
 			} else if r.IsFirm() {
 				intro = "To see a trial in which " + event + ":"

@@ -7,8 +7,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/tails"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
 )
 
 // This file chooses and describes the run that lanes, explain and schedule show with rare sampling.
@@ -19,7 +19,7 @@ of its event. Without --seed it finds a typical run that destroys work, or else 
 
 // A rareRun is the weighted trial that a command shows. The zero value stands for plain sampling.
 type rareRun struct {
-	rarerun.Run
+	rareresult.Run
 	about string // says what the run shows, and how often that happens
 }
 
@@ -39,18 +39,18 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 	measured := *e
 	measured.Seed, measured.Trials = fencekit.New().Seed, 0
 	measured.Progress = m.a.trialProgress(&measured)
-	rates, err := rarerun.Measure(m.a.ctx, measured)
+	rates, err := rareresult.Measure(m.a.ctx, measured)
 	if err != nil {
 		return run, err
 	}
 	if !given {
-		seed, found := rarerun.Example(rates)
+		seed, found := rareresult.Example(rates)
 		if !found {
 			return run, noRareRun(e, rates)
 		}
 		e.Seed = seed
 	}
-	if run.Run, err = rarerun.Look(*e, e.Seed); err != nil {
+	if run.Run, err = rareresult.Look(*e, e.Seed); err != nil {
 		return run, err
 	}
 	if run.about, err = run.Describe(m.a.ctx, measured, rates); err == nil && forPrograms {
@@ -62,11 +62,11 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 
 // noRareRun returns the error for rates without any late write.
 func noRareRun(e *fencekit.Experiment, rates frame.Frame) error {
-	late := rarerun.RateOf(rates, lease.UnlockedArrived, 0)
+	late := rareresult.RateOf(rates, lease.UnlockedArrived, 0)
 	why := "it happens " + late.Often()
 	if late.IsImpossible() {
 		why = "it is " + late.Basis
 	}
 	return fmt.Errorf("rare sampling found no late write under %s: %s. %s Change the parameters, or choose any run "+
-		"with --seed", e.Postures[0].Name, why, tails.Caveat("That holds", &e.Params))
+		"with --seed", e.Postures[0].Name, why, tailcaveat.Caveat("That holds", &e.Params))
 }

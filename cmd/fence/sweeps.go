@@ -12,7 +12,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"

@@ -5,8 +5,8 @@ import (
 	"io"
 	"os"
 
+	"fence/cmd/fence/internal/worksheet"
 	"fence/internal/present/document"
-	"fence/internal/worksheet"
 )
 
 // wantsYAML reports whether -f or the name of the output file asks for YAML.

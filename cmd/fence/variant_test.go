@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"fence/internal/worksheet"
+	"fence/cmd/fence/internal/worksheet"
 )
 
 // asNotepadUnicode encodes text as UTF-16 with a byte order mark and CRLF.

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/frame"
-	"fence/internal/worksheet"
 )
 
 // outputIsFolder reports whether -o names a folder for many variants, rather than a pattern for their names.

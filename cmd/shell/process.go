@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"fence/internal/memlimit"
+	"fence/cmd/shell/internal/memlimit"
 )
 
 // patience is how long an interrupted program may take to stop in good order: a trial, or a library, cannot be cut short.

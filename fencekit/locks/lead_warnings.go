@@ -8,12 +8,12 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/recordings"
+	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
-	"fence/internal/unusedknobs"
 )
 
-func init() { unusedknobs.RegisterRateReview(familyName, reviewLead) }
+func init() { knobcheck.RegisterRateReview(familyName, reviewLead) }
 
 // reviewLead warns if the measures of runs with lead are not those of a long run, or hide what a knob is for.
 func reviewLead(s protocol.Setting) (warnings []string) {

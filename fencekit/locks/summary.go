@@ -11,8 +11,8 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
-	"fence/internal/unusedknobs"
 )
 
 // totals are the counters that say how much happened, not what went wrong.
@@ -31,7 +31,7 @@ func summary(l *trace.Log) []string {
 		return cmp.Or(strings.Join(words, " "), "all 0")
 	}
 	f := &protocol.Family{Name: familyName, Logs: l.Header.Family, Knobs: knobs(), Algorithms: presets}
-	run := unusedknobs.NewRun(f, l.Header, func() *trace.Log { return l })
+	run := knobcheck.NewRun(f, l.Header, func() *trace.Log { return l })
 	var words []string
 	for _, knob := range slices.Sorted(maps.Keys(run.Changed)) {
 		words = append(words, knob+"="+run.Changed[knob])

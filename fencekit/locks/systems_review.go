@@ -10,16 +10,16 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
+	"fence/internal/experiment/knobcheck"
 	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
-	"fence/internal/unusedknobs"
 )
 
 // Settings that a real system would refuse or change get a warning. They still run, since that shows why it does so.
 
 func init() {
-	unusedknobs.RegisterReview(familyName, reviewTimings)
-	unusedknobs.RegisterAssumptions(familyName, assumptions)
+	knobcheck.RegisterReview(familyName, reviewTimings)
+	knobcheck.RegisterAssumptions(familyName, assumptions)
 }
 
 // reviewTimings returns the warnings about the evaluated knobs of a run, for all clients and then for those that have

@@ -8,7 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
-	"fence/internal/unusedknobs"
+	"fence/internal/experiment/knobcheck"
 )
 
 // evaluated returns the knobs that the log header of a run records.
@@ -79,7 +79,7 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 	}
 	for _, a := range Family.Algorithms {
 		c := frame.Must(Family.Config(a.Name, protocol.Setting{}))
-		if got := unusedknobs.NewRun(&Family, c.Header, nil).Warnings(); got != nil {
+		if got := knobcheck.NewRun(&Family, c.Header, nil).Warnings(); got != nil {
 			t.Errorf("%s without overrides: %s", a.Name, got)
 		}
 	}
@@ -127,7 +127,7 @@ func TestTimingWarningsReachRunsAndSweeps(t *testing.T) {
 	}
 	o := protocol.CostOptions{Algorithms: []string{"etcd", "kubernetes"},
 		Settings: protocol.Vary(protocol.Sizes(3), "lease", "15s", "5s", "8s")}
-	got := unusedknobs.InSweep(t.Context(), &Family, o)
+	got := knobcheck.InSweep(t.Context(), &Family, o)
 	if len(got) != 1 || !strings.HasPrefix(got[0], want) || !strings.HasSuffix(got[0], "about 1 more row)") {
 		t.Errorf("the sweep warns %q", got)
 	}

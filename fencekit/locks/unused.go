@@ -8,9 +8,9 @@ import (
 
 	"fence/fencekit/internal/design"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
-	"fence/internal/unusedknobs"
 )
 
 // A dependency names some knobs, and conditions on others; see [nodeKnobs.has].
@@ -85,10 +85,10 @@ var ignored = []dependency{
 // seenByFunctions lists the knobs that a user's function can observe, whatever the others are.
 var seenByFunctions = []string{"offset", "step", "clock", "service-clock", "count-from"}
 
-func init() { unusedknobs.Register(familyName, whyUnused) }
+func init() { knobcheck.Register(familyName, whyUnused) }
 
 // whyUnused says why a knob did nothing in a run, or returns "" if it may have done something.
-func whyUnused(name string, run *unusedknobs.Run) string {
+func whyUnused(name string, run *knobcheck.Run) string {
 	node, knob, isOwn := strings.Cut(name, ".")
 	if !isOwn {
 		knob = name

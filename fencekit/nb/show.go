@@ -15,7 +15,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/display"
-	"fence/internal/swap"
+	"fence/internal/htmlslider"
 )
 
 // Byter is implemented by values that can encode themselves in a named format. [Show] asks for "txt", and for "html",
@@ -211,10 +211,10 @@ func (b *bundle) addSliders(v Byter) error {
 		return nil
 	}
 	page, err := v.Bytes("html")
-	if errors.Is(err, swap.ErrStates) {
+	if errors.Is(err, htmlslider.ErrStates) {
 		return err
 	}
-	if err == nil && swap.IsWrapped(page) {
+	if err == nil && htmlslider.IsWrapped(page) {
 		b.data[htmlText] = string(page)
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"fence/internal/input/infile"
-	"fence/internal/leftovers"
+	"fence/internal/tempfiles"
 )
 
 // Tracker keeps what is under way, so that a program that is told to stop can throw it away. The zero value is ready,
@@ -81,7 +81,7 @@ func (t *Tracker) beside(folder, path string, make func(temp string) error) (str
 		}
 		if err == nil && t != nil {
 			t.keep(temp)
-			leftovers.Announce(temp)
+			tempfiles.Announce(temp)
 		}
 		return temp, err
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"fence/internal/present/ratetext"
+	"fence/internal/ratetext"
 	"fence/internal/textutil"
 )
 

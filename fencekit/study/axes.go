@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/plot"
 
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/internal/countcaption"
 	"fence/fencekit/nb"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/present/rowcount"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
 
@@ -58,17 +58,17 @@ func (t Table) recounted(caption string, other Table) string {
 
 func countImprecise(t Table) (string, bool) {
 	missed, ok := t.countCells("precise", "false")
-	return rowcount.Imprecise(missed, t.f.Rows()), ok
+	return countcaption.Imprecise(missed, t.f.Rows()), ok
 }
 
 func countHung(t Table) (string, bool) {
 	hung, runs, ok := t.countRuns("hung_runs", "hung", "true")
-	return rowcount.Hung(hung, runs), ok
+	return countcaption.Hung(hung, runs), ok
 }
 
 func countUnfinished(t Table) (string, bool) {
 	unfinished, runs, ok := t.countRuns("unfinished_runs", "ended", "false")
-	return rowcount.Unfinished(unfinished, runs), ok
+	return countcaption.Unfinished(unfinished, runs), ok
 }
 
 // countCells counts the cells of a Boolean column that have the given text.

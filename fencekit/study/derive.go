@@ -6,7 +6,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/arith"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
 

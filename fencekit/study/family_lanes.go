@@ -9,8 +9,8 @@ import (
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/jsonobject"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

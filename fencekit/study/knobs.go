@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/colname"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
 

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"fence/internal/present/papertable"
+	"fence/internal/experiment/papertable"
 )
 
 // PlusMinus makes the table show intervals as 25.3 ± 1.3 instead of 25.3 [24.0, 26.6]. Data files keep the

@@ -9,8 +9,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/internal/present/papertable"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 )
 

@@ -11,15 +11,15 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/fencekit/recordings"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/input/duration"
-	"fence/internal/present/postures"
-	"fence/internal/present/tails"
 )
 
 // doubt returns why a row cannot meet the target whatever its limits are, or "".
 func (s *search) doubt(row int) string {
 	counter, _, _ := strings.Cut(s.condition.Column.Name, "_per_")
-	if basis, err := frame.Cell[string](s.t.f, counter+"_basis", row); err == nil && tails.IsUnreached(basis) {
+	if basis, err := frame.Cell[string](s.t.f, counter+"_basis", row); err == nil && tailcaveat.IsUnreached(basis) {
 		return "the trials have " + basis
 	}
 	if s.exceedsRecording(row) {
@@ -55,13 +55,13 @@ func (s *source) unrecordedPerHour(f frame.Frame, row int, counter string) float
 		return 0
 	}
 	e, err := s.experimentOf(nb.Must(f.Take(row)))
-	if err != nil || postures.Prevents(e.Postures[0], &e.Params, k) {
+	if err != nil || postureinfo.Prevents(e.Postures[0], &e.Params, k) {
 		return 0
 	}
 	p := &e.Params
 	hold := p.Work.Of(p.Lease).MeanUpTo(p.Lease) + p.Gap
 	betweenGrants := max(1, hold, (hold+p.Think.MeanUpTo(p.Horizon))/time.Duration(p.Clients))
-	return tails.BeyondRecordings(p) / betweenGrants.Hours()
+	return tailcaveat.BeyondRecordings(p) / betweenGrants.Hours()
 }
 
 // unrecordedPerHour is the same for the first row of f. A knob X is drawn once in X-every. Without such a knob, it is

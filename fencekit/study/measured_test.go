@@ -12,7 +12,7 @@ import (
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 )
 
 // wantShown checks that a text is in the picture, and another in the caption.

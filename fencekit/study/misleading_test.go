@@ -8,7 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/nb"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
 )
 
 func TestASampleSizeHasNoUnit(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/plot/plotter"
 
 	"fence/fencekit/nb"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

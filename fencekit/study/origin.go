@@ -11,11 +11,11 @@ import (
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/provenance"
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
 	"fence/internal/notebook/sweepcache"
-	"fence/internal/provenance"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

@@ -11,9 +11,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/design"
 	"fence/fencekit/nb"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/expr"
 	"fence/internal/input/duration"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/sliceutil"
 )
 

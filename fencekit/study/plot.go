@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/plots"
 )
 

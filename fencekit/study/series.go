@@ -8,8 +8,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"

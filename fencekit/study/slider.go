@@ -11,8 +11,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )

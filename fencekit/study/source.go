@@ -9,8 +9,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/notebook/sweepcache"
-	"fence/internal/notebook/sweepspec"
 	"fence/internal/sliceutil"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/tails"
+	"fence/internal/experiment/tailcaveat"
 )
 
 // These rules restate the built-in ones.
@@ -135,10 +135,11 @@ func TestRareSamplingAssumesNothingAboutAStore(t *testing.T) {
 	basis := func(column, posture string) string {
 		return swept.Where("posture", posture).column(column + "_basis").Text(0)
 	}
-	if basis("work_destroyed", "fencing") != tails.Prevented || basis("refused", "unprotected") != tails.Prevented {
+	if basis("work_destroyed", "fencing") != tailcaveat.Prevented ||
+		basis("refused", "unprotected") != tailcaveat.Prevented {
 		t.Error("the built-in postures prevent nothing")
 	}
-	if basis("work_destroyed", "not-below") == tails.Prevented || basis("refused", "any") == tails.Prevented {
+	if basis("work_destroyed", "not-below") == tailcaveat.Prevented || basis("refused", "any") == tailcaveat.Prevented {
 		t.Error("a user's rule counts as a proof")
 	}
 	if rates := floats(swept, "unlocked_applied_per_write"); !(rates[0] > 0) || !slices.Equal(rates[:2], rates[2:]) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
 	"fence/plots"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )

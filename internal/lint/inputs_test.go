@@ -27,7 +27,7 @@ var readNoInputs = []string{
 	"cmd/fence textOfFile",                                        // it detects saved marks and filled sheets
 	"cmd/fence/step.go",                                           // the terminal
 	"internal/notebook/sweepcache Load", "fencekit/txn/atomicity", // Fence's own cache and stores
-	"internal/memlimit", // the kernel's files
+	"cmd/shell/internal/memlimit", // the kernel's files
 	// Jupyter's and the notebooks' files.
 	"cmd/fence/internal/lab", "cmd/fence-kernel/...", "internal/notebook/cellserver", "fencekit/nb",
 	"backend", "drill", "servers", "worker", // module live: its own stores, servers and processes

@@ -14,7 +14,7 @@ import (
 // its subfolders, in the top layer.
 var layers = [][]string{
 	0: {"internal/...", "."},
-	1: {"internal/expr", "internal/input/...", "internal/memlimit", "internal/swap"},
+	1: {"internal/expr", "internal/input/...", "cmd/shell/internal/memlimit", "internal/htmlslider"},
 	2: {
 		"data", "fencekit/clock", "fencekit/clocksync/ntplog", "fencekit/dist", "fencekit/frame", "fencekit/graph",
 		"fencekit/internal/sheet", "fencekit/interval", "fencekit/logical", "fencekit/outfile", "fencekit/trace",
@@ -25,8 +25,8 @@ var layers = [][]string{
 		"fencekit/frame/frametest", "fencekit/frame/internal/columnar", "fencekit/frame/parquetio",
 		"fencekit/frame/sqlio", "fencekit/lease", "fencekit/protocol", "fencekit/recordings", "fencekit/sim",
 		"fencekit/spans", "fencekit/steps", "fencekit/sweep",
-		"internal/present/ratetext", "internal/present/rowcount", "internal/rowinfo",
-		"internal/spantree", "internal/unusedknobs",
+		"internal/ratetext", "fencekit/internal/countcaption", "internal/experiment/rowinfo",
+		"internal/experiment/spantree", "internal/experiment/knobcheck",
 	},
 	4: {
 		"fencekit/clocksync", "fencekit/clocksync/ownclock", "fencekit/consensus", "fencekit/coordination",
@@ -34,19 +34,19 @@ var layers = [][]string{
 		"fencekit/multicast", "fencekit/mutex", "fencekit/ordering", "fencekit/renewal", "fencekit/scenario",
 		"fencekit/snapshot", "fencekit/termination", "fencekit/txn", "fencekit/txn/atomicity", "fencekit/txn/commit",
 		"fencekit/txn/history", "fencekit/txn/workload", "fencekit/workflow",
-		"fencekit/internal/usermodel", "internal/present/papertable", "internal/present/postures",
-		"internal/present/tails",
+		"fencekit/internal/usermodel", "internal/experiment/papertable", "internal/experiment/postureinfo",
+		"internal/experiment/tailcaveat",
 	},
 	5: {
 		"fencekit", "fencekit/claims", "fencekit/families", "fencekit/lesson", "fencekit/ordering/sqlitestore",
 		"fencekit/workflow/sqlitestore",
 		"test/bench/lanelogs", // the benchmarks of package plots use it
 	},
-	6:  {"internal/notebook/...", "internal/provenance", "internal/rarerun"},
+	6:  {"internal/notebook/...", "internal/experiment/provenance", "internal/experiment/rareresult"},
 	7:  {"plots/...", "fencekit/nb", "fencekit/logfile"},
 	8:  {"fencekit/picker", "fencekit/study", "cmd/shell"},
 	9:  {"internal/present/..."},
-	10: {"report", "internal/worksheet"},
+	10: {"report", "cmd/fence/internal/worksheet"},
 	11: {"player"},
 	12: {"cmd/...", "data/...", "notebooks/...", "scripts/...", "test/..."},
 }
@@ -72,7 +72,7 @@ var sameLayer = []string{
 	"fencekit/internal/simlog imports fencekit/trace",   // it holds a log
 	"fencekit/internal/design imports fencekit/dist",    // a user's function draws from a stream
 
-	"fencekit/protocol imports internal/present/rowcount", // its captions count runs
+	"fencekit/protocol imports fencekit/internal/countcaption", // its captions count runs
 
 	"fencekit/sim imports fencekit/audit",           // runs and explorations end in verdicts
 	"fencekit/protocol imports fencekit/sim",        // families run on the simulator
@@ -83,7 +83,7 @@ var sameLayer = []string{
 	"fencekit/lease imports fencekit/recordings",    // and so may stored parameters
 	"fencekit/applog imports fencekit/audit",        // for suggestions about a misspelt event
 
-	"internal/unusedknobs imports fencekit/protocol", // it examines the runs of a family
+	"internal/experiment/knobcheck imports fencekit/protocol", // it examines the runs of a family
 
 	// Both formats are read by the same rules.
 	"fencekit/frame/arrowio imports fencekit/frame/internal/columnar",

@@ -21,7 +21,7 @@ var mayReadPhrases = []string{
 	"fencekit/election/teaching.go", "fencekit/leaders/programs.go", "fencekit/lesson/expect.go",
 	"fencekit/nb/save.go", "fencekit/lesson/expect_parts.go",
 	// The files of earlier releases.
-	"fencekit/frame/role_old.go", "fencekit/logfile/reports_released.go", "internal/present/causalview/notes.go",
+	"fencekit/frame/role_old.go", "fencekit/logfile/reports_released.go", "cmd/fence/internal/causalview/notes.go",
 }
 
 // releasedValues are values of exported fields, Parameter.Kind and ntplog's Format, and so are never reworded.

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"fence/fencekit/lease"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 )
 
 // Services and Stores are the kinds of [Backend] that have a lock, and those that have a store.
@@ -77,7 +77,7 @@ func (w Write) Limit() int64 {
 }
 
 func (w Write) limit() (int64, error) {
-	rule, err := postures.RuleOf(w.Rule)
+	rule, err := postureinfo.RuleOf(w.Rule)
 	if err != nil {
 		return -1, err
 	}

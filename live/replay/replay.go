@@ -32,7 +32,7 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 	"fence/live/backend"
 	"fence/live/worker"
 )
@@ -90,7 +90,7 @@ func fault(rule, format string, args ...any) error { return &Fault{rule, fmt.Spr
 
 // Supported says what of a schedule or a posture cannot be replayed.
 func Supported(s *lease.Schedule, posture lease.Posture) error {
-	rule, err := postures.RuleOf(posture.Rule)
+	rule, err := postureinfo.RuleOf(posture.Rule)
 	if err != nil {
 		return fmt.Errorf("the posture %s: %w", posture.Name, err)
 	}

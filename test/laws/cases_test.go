@@ -9,7 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -33,8 +33,8 @@ func TestKnownRatesOfALeader(t *testing.T) {
 		{"crash-every=30m", "takeover_s", 13.2},
 	} {
 		q := parse(leader + c.knobs)
-		got := rarerun.LimitsOf(frame.Must(q.ask()).Frame, c.column, 0)
-		if (comparison{tolerance: 0.05}).differ(got, rarerun.Limits{Estimate: c.want, Low: c.want, High: c.want}) {
+		got := rareresult.LimitsOf(frame.Must(q.ask()).Frame, c.column, 0)
+		if (comparison{tolerance: 0.05}).differ(got, rareresult.Limits{Estimate: c.want, Low: c.want, High: c.want}) {
 			t.Errorf("%v: %s = %v, want %v", q, c.column, got, c.want)
 		}
 	}
@@ -69,8 +69,8 @@ func TestALimitAllowsForARareDecision(t *testing.T) {
 	for range 5 {
 		q = q.reseeded()
 		f := study.With(sloppy).Sweep(q.words()...).Frame()
-		all := rarerun.LimitsOf(f, "work_destroyed_per_write", 0)
-		got := rarerun.LimitsOf(f, "work_destroyed_per_write", 1)
+		all := rareresult.LimitsOf(f, "work_destroyed_per_write", 0)
+		got := rareresult.LimitsOf(f, "work_destroyed_per_write", 1)
 		if !(got.High >= all.Low*1e-4) {
 			t.Errorf("seed %s: got %v, which is below a 10,000th of %v", q["seed"], got, all)
 		}
@@ -80,8 +80,8 @@ func TestALimitAllowsForARareDecision(t *testing.T) {
 func TestALimitAllowsForAnUnlikelyRival(t *testing.T) {
 	q := parse(rarePauses + "sources=pauses postures=unprotected pause=exp(300ms) work=mix(0.00001:1ms,0.99999:5s)")
 	a := frame.Must(q.ask())
-	late := rarerun.LimitsOf(a.Frame, "unlocked_applied_per_write", 0)
-	got := rarerun.LimitsOf(a.Frame, "work_destroyed_per_write", 0)
+	late := rareresult.LimitsOf(a.Frame, "unlocked_applied_per_write", 0)
+	got := rareresult.LimitsOf(a.Frame, "work_destroyed_per_write", 0)
 	if !(got.High >= late.Low*1e-5) || !mentions(a.warnings, "rival") {
 		t.Errorf("got %v and %q, but one in 100,000 of %v meets a fast rival", got, a.warnings, late)
 	}
@@ -137,9 +137,9 @@ func TestRegularCrashesNeedALongRun(t *testing.T) {
 
 func TestLimitsAllowForWhatStepsCanDo(t *testing.T) {
 	testenv.Slow(t)
-	limits := func(knobs, column string) rarerun.Limits {
+	limits := func(knobs, column string) rareresult.Limits {
 		q := parse(rarePauses + "trials=2048 sources=pauses+steps " + knobs)
-		return rarerun.LimitsOf(frame.Must(q.ask()).Frame, column, 0)
+		return rareresult.LimitsOf(frame.Must(q.ask()).Frame, column, 0)
 	}
 	const forward = "postures=check step=forward(1m) step-every="
 	if got, want := limits(forward+"20h", "abort_pct"), limits(forward+"exp(20h)", "abort_pct"); got.High < want.Low {

@@ -12,9 +12,9 @@ import (
 	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/knobcheck"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/testenv"
-	"fence/internal/unusedknobs"
 )
 
 // outcome returns what happens in a few runs of a valid question.
@@ -64,7 +64,7 @@ func (c change) isWarnedOf() bool {
 	}
 	o := protocol.CostOptions{Algorithms: []string{q["algorithm"]}, Settings: []protocol.Setting{q.setting()},
 		Runs: q.number("runs"), Seed: q.setting().Seed}
-	return mentions(unusedknobs.InSweep(context.Background(), &locks.Family, o), " "+c.name+" had no effect")
+	return mentions(knobcheck.InSweep(context.Background(), &locks.Family, o), " "+c.name+" had no effect")
 }
 
 // switches returns the values of a knob that may switch another knob off.

@@ -15,8 +15,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/notebook/sweepspec"
-	"fence/internal/unusedknobs"
+	"fence/internal/experiment/knobcheck"
+	"fence/internal/experiment/sweepspec"
 )
 
 // A question holds the arguments of a sweep by name. It is about locks if it names an algorithm.
@@ -155,7 +155,7 @@ func (q question) askLocks() (a answer, err error) {
 		return a, err
 	}
 	c.Options.Judged = false
-	a.warnings = unusedknobs.InSweep(context.Background(), &locks.Family, c.Options)
+	a.warnings = knobcheck.InSweep(context.Background(), &locks.Family, c.Options)
 	a.Frame, err = locks.Family.Costs(context.Background(), c.Options)
 	return a, err
 }

@@ -12,7 +12,7 @@ import (
 
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
-	"fence/internal/notebook/sweepspec"
+	"fence/internal/experiment/sweepspec"
 )
 
 func main() {

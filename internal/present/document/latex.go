@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"fence/internal/display"
-	"fence/internal/present/papertable"
+	"fence/internal/experiment/papertable"
 	"fence/internal/sliceutil"
 )
 

@@ -13,9 +13,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
-	"fence/internal/provenance"
 	"fence/internal/textutil"
 )
 

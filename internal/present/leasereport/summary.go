@@ -11,8 +11,8 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/internal/textutil"
@@ -59,7 +59,7 @@ func (r *Report) summary(ctx context.Context) error {
 
 // phraseOf returns the name that a row's posture has in a sentence.
 func phraseOf(v *views.View, row int) string {
-	return postures.Named(v.Plain("posture", row)).Phrase
+	return postureinfo.Named(v.Plain("posture", row)).Phrase
 }
 
 // otherDamage names the damage that the count of destroyed work leaves out, if there is any.

@@ -8,7 +8,7 @@ import (
 
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
-	"fence/internal/present/ratetext"
+	"fence/internal/ratetext"
 	"fence/internal/textutil"
 )
 

@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/sliceutil"
 )
 
@@ -41,7 +41,7 @@ type writeOutcome struct {
 type story struct {
 	params       *lease.Params
 	timeline     *lease.Timeline
-	posture      postures.Row
+	posture      postureinfo.Row
 	grant        lease.Grant
 	index        int32 // of the grant
 	client, hold string
@@ -99,7 +99,7 @@ func tell(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*sto
 	if err != nil {
 		return nil, err
 	}
-	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: postures.Named(posture.Name),
+	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: postureinfo.Named(posture.Name),
 		client: lease.ClientName(client), hold: lease.HoldID(client, attempt), writes: map[string]lease.Write{}}
 	grants := st.timeline.Grants
 	at := slices.IndexFunc(grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })

@@ -6,9 +6,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -31,7 +31,9 @@ func differencesOf(v *views.View, column string) differences {
 	return d
 }
 
-func (d differences) of(row int) rarerun.Limits { return rarerun.LimitsOf(d.Frame, d.column, row) }
+func (d differences) of(row int) rareresult.Limits {
+	return rareresult.LimitsOf(d.Frame, d.column, row)
+}
 
 // addColumns adds the difference and its interval to a listing of some rows.
 func (d differences) addColumns(l *document.Listing, rows []int) {

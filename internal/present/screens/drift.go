@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
+	"fence/internal/experiment/papertable"
 	"fence/internal/present/document"
-	"fence/internal/present/papertable"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )

@@ -6,8 +6,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/present/views"
 )
 
@@ -25,7 +25,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	b := &document.Brief{More: "--all shows more counters."}
 	names, strict := t.postureNames(), ""
 	if slices.Contains(names, lease.Strict.Name) {
-		strict = postures.Named(lease.Strict.Name).Meaning
+		strict = postureinfo.Named(lease.Strict.Name).Meaning
 		if setup.Params.Writes == 1 {
 			b.More += " To see what strict fencing costs, add --writes 2."
 		}
@@ -33,7 +33,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	b.Body = []document.Block{listing, document.Glossary("After a lossy failover the lock service grants the same "+
 		"tokens again, so the store can no longer tell which holder is the newer one.", strict,
 		"\"Refused while live\" counts writes refused before their lease was due to end.")}
-	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postures.Named(name)) })
+	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postureinfo.Named(name)) })
 	b.Answer, b.Detail = t.failoverAnswer(names[max(0, fenced)])
 	if t.has(lost.column) && t.Sum(lost.column) > 0 {
 		b.Detail = strings.TrimSpace(b.Detail + " Updates are lost too; fence compare --rmw counts them.")
@@ -44,7 +44,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 func (t table) failoverAnswer(posture string) (answer, detail string) {
 	row := func(kind string) int { return t.Find("failover", kind, "posture", posture) }
 	none, lossy, consensus := row("none"), row("lossy"), row("consensus")
-	p := postures.Named(posture)
+	p := postureinfo.Named(posture)
 	if isFenced(p) && t.isClean(consensus) && !t.exceeds("refused_live", consensus, none) {
 		detail = sentence("%s still works if the lock service replicates its tokens by consensus.", p.Phrase)
 	}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -109,7 +109,7 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 	}
 	for p, name := range names {
 		listing.Columns = append(listing.Columns,
-			document.Column{Head: name, Group: group, Style: colorOf(postures.Named(name)), Optional: p != lead})
+			document.Column{Head: name, Group: group, Style: colorOf(postureinfo.Named(name)), Optional: p != lead})
 		if p == lead {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Group: group, Optional: true})
 		}

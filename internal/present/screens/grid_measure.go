@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"fence/internal/display"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/ratetext"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
-	"fence/internal/rowinfo"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 )
 
@@ -35,8 +35,8 @@ func measureOf(t table, setup Setup) measure {
 func (m measure) name() string { return m.Label(m.column) }
 
 // estimate returns the value of a row with its 95 % interval. Missing parts are NaN.
-func (m measure) estimate(row int) rarerun.Limits {
-	x := rarerun.LimitsOf(m.Frame, m.column, row)
+func (m measure) estimate(row int) rareresult.Limits {
+	x := rareresult.LimitsOf(m.Frame, m.column, row)
 	x.Estimate = m.Number(m.column, row)
 	if m.has(m.column + "_per_trial_low") {
 		low, high := m.limits(m.column, row)
@@ -46,7 +46,7 @@ func (m measure) estimate(row int) rarerun.Limits {
 }
 
 // estimateCells returns the cells of a value and of its interval.
-func estimateCells(x rarerun.Limits, write func(float64) string) []document.Cell {
+func estimateCells(x rareresult.Limits, write func(float64) string) []document.Cell {
 	value, interval := "-", ""
 	if !math.IsNaN(x.Estimate) {
 		value = write(x.Estimate)

@@ -9,11 +9,11 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/display"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/present/document"
-	"fence/internal/present/ratetext"
-	"fence/internal/present/tails"
 	"fence/internal/present/views"
-	"fence/internal/rarerun"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -34,7 +34,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 	}
 	doubts := document.Prose{document.Doubt("Assumed:",
 		"there is one lock, and your pause and delay distributions are accurate.")}
-	if recorded := tails.Recorded(params...); recorded != nil {
+	if recorded := tailcaveat.Recorded(params...); recorded != nil {
 		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
 			textutil.Join(recorded, "and")+" longer than any recorded, except in the upper limits. "+
 				answer.Unrecorded)))
@@ -58,9 +58,9 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 		if n == 0 {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
 		}
-		rates := sliceutil.Map(t.Having(), func(i int) rarerun.Rate { return rarerun.RateOf(t.Frame, k, i) })
+		rates := sliceutil.Map(t.Having(), func(i int) rareresult.Rate { return rareresult.RateOf(t.Frame, k, i) })
 		write := ratetext.Number
-		isTiny := func(r rarerun.Rate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
+		isTiny := func(r rareresult.Rate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
 		if slices.ContainsFunc(rates, isTiny) {
 			write = ratetext.Scientific
 		}
@@ -77,7 +77,7 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 }
 
 // yearlyCells returns a yearly rate and its interval. If a word takes their place, it also explains the word.
-func yearlyCells(r rarerun.Rate, write func(float64) string) (cells []document.Cell, meaning string) {
+func yearlyCells(r rareresult.Rate, write func(float64) string) (cells []document.Cell, meaning string) {
 	text := "-"
 	switch {
 	case r.IsPrevented():

@@ -16,11 +16,11 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
+	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/papertable"
-	"fence/internal/present/postures"
 	"fence/internal/present/views"
-	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -162,7 +162,7 @@ func (t table) tooFew(purpose string) string {
 }
 
 // posture returns the description of a row's posture.
-func (t table) posture(row int) postures.Row { return postures.Named(t.Plain("posture", row)) }
+func (t table) posture(row int) postureinfo.Row { return postureinfo.Named(t.Plain("posture", row)) }
 
 // postureNames returns the postures in the order of their first rows.
 func (t table) postureNames() []string {
@@ -170,10 +170,10 @@ func (t table) postureNames() []string {
 }
 
 // isFenced reports whether a posture's store refuses any write.
-func isFenced(p postures.Row) bool { return p.Posture.Rule != lease.Always }
+func isFenced(p postureinfo.Row) bool { return p.Posture.Rule != lease.Always }
 
 // colorOf returns the colour of a posture.
-func colorOf(p postures.Row) display.Style {
+func colorOf(p postureinfo.Row) display.Style {
 	switch {
 	case p.Posture == lease.Validated:
 		return display.Cyan // the nearest to the blue of pictures

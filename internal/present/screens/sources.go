@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -36,7 +36,7 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 	for _, group := range groups {
 		for _, name := range names {
 			listing.Columns = append(listing.Columns,
-				document.Column{Head: name, Group: group, Style: colorOf(postures.Named(name))})
+				document.Column{Head: name, Group: group, Style: colorOf(postureinfo.Named(name))})
 		}
 	}
 	for _, i := range slices.Concat(alone, []int{none, all}) {

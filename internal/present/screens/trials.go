@@ -9,8 +9,8 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/display"
+	"fence/internal/experiment/postureinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/postures"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )
@@ -55,7 +55,7 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 
 // TrialAnswer says what the worst event of one trial is.
 func TrialAnswer(counts lease.Counts, posture lease.Posture) string {
-	with := "In this trial, with " + postures.Named(posture.Name).Phrase + ", "
+	with := "In this trial, with " + postureinfo.Named(posture.Name).Phrase + ", "
 	for _, event := range []struct {
 		counter lease.Counter
 		happens string

@@ -11,7 +11,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/colname"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/textutil"
 	"fence/plots"
 )
@@ -61,7 +61,7 @@ func Attempt(s *lease.Schedule, p lease.Posture, client, attempt int32, about st
 	if err != nil {
 		return nil, err
 	}
-	rarerun.Annotate(runs[0], about)
+	rareresult.Annotate(runs[0], about)
 	hold, timeline := lease.HoldID(client, attempt), lease.Serve(s, p.Check)
 	at := slices.IndexFunc(timeline.Grants, func(g lease.Grant) bool {
 		return g.Client == client && g.Attempt == attempt

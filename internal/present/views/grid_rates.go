@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/papertable"
 	"fence/internal/present/document"
-	"fence/internal/present/papertable"
 	"fence/internal/sliceutil"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/rarerun"
-	"fence/internal/rowinfo"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -23,7 +23,7 @@ type Heat struct {
 // axis alone a curve, or a map over it and the postures where it is not one of numbers.
 func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 	figure, err := h.figure(f)
-	if err == nil && rarerun.HasRates(f) {
+	if err == nil && rareresult.HasRates(f) {
 		figure.Title += ifTailsHold
 		figure.Caption = strings.TrimSpace(h.LimitsNote(f) + " " + figure.Caption)
 	}
@@ -33,10 +33,10 @@ func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 // LimitsNote returns a sentence about the rows of rare sampling that have no estimate to draw, or "" if there are none.
 func (h Heat) LimitsNote(f frame.Frame) string {
 	n := sliceutil.Count(sliceutil.UpTo(f.Rows()), func(row int) bool {
-		x := rarerun.LimitsOf(f, h.Column, row)
+		x := rareresult.LimitsOf(f, h.Column, row)
 		return math.IsNaN(x.Estimate) && !math.IsNaN(x.High)
 	})
-	if n == 0 || !rarerun.HasRates(f) {
+	if n == 0 || !rareresult.HasRates(f) {
 		return ""
 	}
 	return fmt.Sprintf("There is only an upper limit, and no estimate, in %s; --heat %s_high draws the limits.",

@@ -8,8 +8,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
-	"fence/internal/present/postures"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/rareresult"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -87,7 +87,7 @@ func (h Heat) curveTitle(v *View) string {
 	}
 	for _, posture := range names {
 		rows := v.Having("posture", posture)
-		if trend := h.trend(v, rows); trend != "" && !rarerun.HasRates(v.Frame) {
+		if trend := h.trend(v, rows); trend != "" && !rareresult.HasRates(v.Frame) {
 			return title + ": " + trend + unit + " with " + posturePhrase(posture)
 		}
 	}
@@ -96,7 +96,7 @@ func (h Heat) curveTitle(v *View) string {
 
 // posturePhrase returns what a sentence calls a posture.
 func posturePhrase(name string) string {
-	for _, row := range postures.Table {
+	for _, row := range postureinfo.Table {
 		if row.Posture.Name == name {
 			return row.Phrase
 		}

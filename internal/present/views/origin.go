@@ -9,7 +9,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/provenance"
+	"fence/internal/experiment/provenance"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

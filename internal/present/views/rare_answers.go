@@ -9,9 +9,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/colname"
-	"fence/internal/present/postures"
-	"fence/internal/present/tails"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -42,7 +42,7 @@ func (v harmView) answer(sentences []string, row int) RareAnswer {
 }
 
 // phrase returns the name that a row's posture has in a sentence.
-func (v harmView) phrase(row int) string { return postures.Named(v.Plain("posture", row)).Phrase }
+func (v harmView) phrase(row int) string { return postureinfo.Named(v.Plain("posture", row)).Phrase }
 
 // whyImpossible returns the reason why the model rules harm out, for rows that have the same number of clients.
 func (v harmView) whyImpossible() string {
@@ -88,7 +88,7 @@ const trySmallerMargin = "Try a smaller margin or a longer lease."
 func RareCompareAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
 	harms := v.worstFirst()
-	row := mostDamaged(v.Having(), func(i int) rarerun.Rate { return v.rate(harms[0], i) })
+	row := mostDamaged(v.Having(), func(i int) rareresult.Rate { return v.rate(harms[0], i) })
 	sentences := v.byPostures(harms[0])
 	if v.rate(harms[0], row).IsFirm() {
 		sentences = append(sentences, v.onlyRecorded())
@@ -111,14 +111,14 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		return []string{aborts + "every row.", trySmallerMargin}, nil
 	}
 	sending := slices.DeleteFunc(v.Having(), v.abortsAll)
-	count := func(rows []int, is func(rarerun.Rate) bool) int {
+	count := func(rows []int, is func(rareresult.Rate) bool) int {
 		return sliceutil.Count(rows, func(i int) bool { return is(v.worstRate(i)) })
 	}
 	measured = sliceutil.Where(sending, func(i int) bool {
 		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
 	})
-	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rarerun.Rate.IsBeyondRecording)
-	unreached := count(measured, rarerun.Rate.IsUnreached)
+	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rareresult.Rate.IsBeyondRecording)
+	unreached := count(measured, rareresult.Rate.IsUnreached)
 	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
@@ -127,8 +127,8 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		{len(measured) - rare - unreached, "may happen more than once a year"}, {unreached, "cannot be estimated"},
 		{rare, "is rarer than once a year"},
 		{unrecorded, "needs a fault longer than any recorded"},
-		{count(sending, rarerun.Rate.IsImpossible) - unrecorded, "is " + tails.Impossible},
-		{count(sending, rarerun.Rate.IsPrevented), "is prevented"},
+		{count(sending, rareresult.Rate.IsImpossible) - unrecorded, "is " + tailcaveat.Impossible},
+		{count(sending, rareresult.Rate.IsPrevented), "is prevented"},
 	} {
 		if part.rows > 0 {
 			sentences = append(sentences, fmt.Sprintf("%s %s in %d%s", subject, part.verdict, part.rows, total))
@@ -181,11 +181,11 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	return advice + "The rates are for one lock. " +
 		"The simulation added extra pauses and delays, so that rare damage shows up in " + runs + ". " +
 		"The rates are corrected for this. " +
-		tails.Caveat("The rates hold", params...)
+		tailcaveat.Caveat("The rates hold", params...)
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.
 func RareTrialsAnswer(p *lease.Params) string {
 	return "These trials have far more faults than a real system. Multiply each count by its weight before you " +
-		"add them up, as fence compare --sampling rare does. " + tails.Caveat("The weights hold", p)
+		"add them up, as fence compare --sampling rare does. " + tailcaveat.Caveat("The weights hold", p)
 }

@@ -7,9 +7,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/ratetext"
-	"fence/internal/present/tails"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -59,18 +59,20 @@ func (v harmView) words(k lease.Counter) harmName {
 // RareEvent returns a clause such as "newer work is destroyed", for a kind of damage or for an unlocked write.
 func RareEvent(f frame.Frame, k lease.Counter) string { return harmsOf(f).words(k).happens }
 
-func (v harmView) rate(k lease.Counter, row int) rarerun.Rate { return rarerun.RateOf(v.Frame, k, row) }
+func (v harmView) rate(k lease.Counter, row int) rareresult.Rate {
+	return rareresult.RateOf(v.Frame, k, row)
+}
 
 // rarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
 // recording rules out, however long that is, and if the trials lack a cause.
-func rarerThanYearly(r rarerun.Rate) bool {
+func rarerThanYearly(r rareresult.Rate) bool {
 	return r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
 }
 
 // compareHarm orders rates from the least to the most alarming. The order is: prevented, rarer than once a year,
 // undecided, estimated above once a year. So if the greatest rate is rarer than once a year, all are.
-func compareHarm(a, b rarerun.Rate) int {
-	key := func(r rarerun.Rate) []float64 {
+func compareHarm(a, b rareresult.Rate) int {
+	key := func(r rareresult.Rate) []float64 {
 		switch {
 		case r.IsPrevented():
 			return []float64{0}
@@ -87,21 +89,21 @@ func compareHarm(a, b rarerun.Rate) int {
 }
 
 // worstHarm returns the worst kind of harm in a row, and its rate.
-func (v harmView) worstHarm(row int) (lease.Counter, rarerun.Rate) {
+func (v harmView) worstHarm(row int) (lease.Counter, rareresult.Rate) {
 	k := slices.MaxFunc(v.harms, func(a, b lease.Counter) int { return compareHarm(v.rate(a, row), v.rate(b, row)) })
 	return k, v.rate(k, row)
 }
 
-func (v harmView) worstRate(row int) rarerun.Rate {
+func (v harmView) worstRate(row int) rareresult.Rate {
 	_, r := v.worstHarm(row)
 	return r
 }
 
 // worstFirst returns the kinds of harm, ordered by their worst rows.
 func (v harmView) worstFirst() []lease.Counter {
-	worst := map[lease.Counter]rarerun.Rate{}
+	worst := map[lease.Counter]rareresult.Rate{}
 	for _, k := range v.harms {
-		rates := sliceutil.Map(v.Having(), func(i int) rarerun.Rate { return v.rate(k, i) })
+		rates := sliceutil.Map(v.Having(), func(i int) rareresult.Rate { return v.rate(k, i) })
 		if len(rates) > 0 {
 			worst[k] = slices.MaxFunc(rates, compareHarm)
 		}
@@ -112,7 +114,7 @@ func (v harmView) worstFirst() []lease.Counter {
 }
 
 // mostDamaged returns the row with the highest rate. Estimates come before upper limits.
-func mostDamaged(rows []int, rate func(row int) rarerun.Rate) int {
+func mostDamaged(rows []int, rate func(row int) rareresult.Rate) int {
 	size := func(i int) (estimate, limit float64) {
 		r := rate(i)
 		if r.IsFirm() {
@@ -145,7 +147,7 @@ func (v harmView) unreached() string {
 
 // onlyRecorded returns the sentence that follows a rate which rests on recordings, or "" if there are none.
 func (v harmView) onlyRecorded() string {
-	recorded := tails.Recorded(v.params...)
+	recorded := tailcaveat.Recorded(v.params...)
 	if recorded == nil {
 		return ""
 	}
@@ -154,7 +156,7 @@ func (v harmView) onlyRecorded() string {
 
 // recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.
 func (v harmView) recordedAreHarmless() string {
-	return "The recorded " + cmp.Or(textutil.Join(tails.Recorded(v.params...), "and"), "faults") +
+	return "The recorded " + cmp.Or(textutil.Join(tailcaveat.Recorded(v.params...), "and"), "faults") +
 		" are all too short to cause it."
 }
 
@@ -163,7 +165,7 @@ func (v harmView) recordedAreHarmless() string {
 func (v harmView) beyondRecordings() string {
 	var perWrite, writesPerYear float64
 	for _, p := range v.params {
-		perWrite = max(perWrite, tails.BeyondRecordings(p)/float64(p.Writes))
+		perWrite = max(perWrite, tailcaveat.BeyondRecordings(p)/float64(p.Writes))
 	}
 	for row := range v.Rows() {
 		if r := v.rate(lease.UnlockedArrived, row); r.PerWrite.High > 0 {

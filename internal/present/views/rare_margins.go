@@ -10,10 +10,10 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/postures"
-	"fence/internal/present/ratetext"
-	"fence/internal/present/tails"
-	"fence/internal/rarerun"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 )
 
@@ -28,7 +28,7 @@ func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 		slices.SortFunc(rows, func(i, j int) int { return cmp.Compare(v.margin(i), v.margin(j)) })
 		return rows
 	})
-	checks := func(rows []int) bool { return postures.Named(v.Plain("posture", rows[0])).Posture.Check }
+	checks := func(rows []int) bool { return postureinfo.Named(v.Plain("posture", rows[0])).Posture.Check }
 	if slices.ContainsFunc(curves, checks) { // the margin does not affect the other postures
 		curves = sliceutil.Where(curves, checks)
 	}
@@ -48,19 +48,19 @@ func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 // marginVerdict returns the sentences about one posture, whose rows are in the order of their margins, and the row
 // that they are about. The first sentence is not capitalized.
 func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
-	all := func(is func(rarerun.Rate) bool) bool {
+	all := func(is func(rareresult.Rate) bool) bool {
 		return !slices.ContainsFunc(rows, func(i int) bool { return !is(v.worstRate(i)) })
 	}
 	first := rows[0]
 	switch r := v.worstRate(first); {
-	case all(rarerun.Rate.IsPrevented):
+	case all(rareresult.Rate.IsPrevented):
 		return []string{"damage is prevented at every margin."}, first
 	case !r.IsKnown():
 		return []string{"there are too few trials or writes to give a rate."}, first
-	case all(rarerun.Rate.IsImpossible) && r.IsBeyondRecording():
+	case all(rareresult.Rate.IsImpossible) && r.IsBeyondRecording():
 		return []string{"at any margin, damage happens " + r.Often() + ".", v.recordedAreHarmless()}, first
-	case all(rarerun.Rate.IsImpossible):
-		return []string{"at any margin, damage is " + tails.Impossible + ".",
+	case all(rareresult.Rate.IsImpossible):
+		return []string{"at any margin, damage is " + tailcaveat.Impossible + ".",
 			"The reason is that " + v.whyImpossible() + "."}, first
 	}
 	// A margin at which nothing is sent does no damage, but is no answer either.
@@ -140,7 +140,9 @@ func (v *View) margin(row int) time.Duration {
 	return time.Duration(float64(v.Number("margin_ms", row)*1e6) + 0.5)
 }
 
-func (v *View) aborted(row int) rarerun.Limits { return rarerun.LimitsOf(v.Frame, "abort_pct", row) }
+func (v *View) aborted(row int) rareresult.Limits {
+	return rareresult.LimitsOf(v.Frame, "abort_pct", row)
+}
 
 // abortsAll reports whether a row aborts every write, or almost every write.
 func (v *View) abortsAll(row int) bool {

@@ -7,8 +7,8 @@ import (
 
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
+	"fence/internal/experiment/papertable"
 	"fence/internal/present/document"
-	"fence/internal/present/papertable"
 	"fence/internal/sliceutil"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
+	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/present/document"
-	"fence/internal/present/papertable"
-	"fence/internal/rowinfo"
 	"fence/internal/sliceutil"
 )
 

@@ -21,7 +21,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
-	"fence/internal/present/papertable"
+	"fence/internal/experiment/papertable"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 	"fence/live/backend"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"fence/fencekit/trace"
-	"fence/internal/present/postures"
+	"fence/internal/experiment/postureinfo"
 	"fence/plots/internal/canvas"
 )
 
@@ -48,7 +48,7 @@ func refusal(x *trace.Arrival, posture string) string {
 	if x.Fate != trace.Refused {
 		return ""
 	}
-	rule := postures.RuleNamed(posture)
+	rule := postureinfo.RuleNamed(posture)
 	comparesTokens := x.HasToken && (rule == nil || rule.Limit != nil)
 	equal := comparesTokens && x.TokenNumber == x.Highest
 	switch {

@@ -1,0 +1,327 @@
+package papertable
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/colname"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// Options control how [FromFrame] presents a frame.
+type Options struct {
+	Parameters []string // the columns that identify a row; they come first, and are never rounded
+	Columns    []string // the other columns to show
+	PlusMinus  bool     // write symmetric intervals as "value ± half-width"
+}
+
+// FromFrame converts a frame to a table with headings in words and rounded numbers. The columns NAME_low and NAME_high
+// become the interval in the column NAME. The caption is the frame's, followed by an explanation of the intervals.
+func FromFrame(f frame.Frame, o Options) *Table {
+	b := &builder{f: f, o: o, columns: map[string]frame.Column{}}
+	for _, name := range f.Columns() {
+		b.columns[name] = frame.Must(f.Column(name))
+	}
+	names := sliceutil.Distinct(slices.Concat(o.Parameters, sliceutil.Map(o.Columns, b.measureOf)))
+	t := &Table{Labels: len(o.Parameters), Rows: make([][]string, f.Rows())}
+	if t.Labels == 0 && len(names) > 0 && !isNumeric(b.columns[names[0]]) {
+		t.Labels = 1
+	}
+	for _, name := range names {
+		c := b.columns[name]
+		b.add(t, c)
+		if c.Role().Kind == frame.RoleFound && b.hasLimits(name) && b.hasSmallerCandidates(name) {
+			low := b.columns[name+"_low"]
+			low.Meta.Unit = rowinfo.LabelOf(c).Unit
+			b.add(t, low.WithLabel(colname.Join("may be enough", rowinfo.Readable(c).Unit)))
+		}
+	}
+	t.Caption = sentences(f.Caption(), b.note())
+	return t
+}
+
+// A builder holds the state of FromFrame.
+type builder struct {
+	f       frame.Frame
+	o       Options
+	columns map[string]frame.Column
+
+	intervals                   []intervalKind // of the columns that show any
+	brackets, plusMinus, limits bool           // whether any cell has that form
+}
+
+// An intervalKind says what the limits in the column with a heading are.
+type intervalKind struct{ heading, meaning string }
+
+func isNumeric(c frame.Column) bool { return c.Kind() != frame.String && c.Kind() != frame.Bool }
+
+// hasLimits reports whether a column and its two limits exist and hold numbers.
+func (b *builder) hasLimits(name string) bool {
+	return !slices.ContainsFunc([]string{name, name + "_low", name + "_high"}, func(name string) bool {
+		c, ok := b.columns[name]
+		return !ok || !isNumeric(c)
+	})
+}
+
+// measureOf returns the column in which a column is shown: the estimate for a limit, and otherwise the column itself.
+func (b *builder) measureOf(name string) string {
+	for _, suffix := range []string{"_low", "_high"} {
+		if measure, ok := strings.CutSuffix(name, suffix); ok && b.hasLimits(measure) {
+			return measure
+		}
+	}
+	return name
+}
+
+// hasSmallerCandidates reports whether a search could not rule out some value that it did not find.
+func (b *builder) hasSmallerCandidates(name string) bool {
+	found, low := b.columns[name], b.columns[name+"_low"]
+	differs := func(row int) bool { return low.Text(row) != found.Text(row) }
+	return slices.ContainsFunc(sliceutil.UpTo(low.Len()), differs)
+}
+
+// add adds a column to the table. It numbers a heading that an earlier column has, as "a_b" and "a b" would.
+func (b *builder) add(t *Table, c frame.Column) {
+	label := rowinfo.Readable(c)
+	cells := b.cells(c, label)
+	if b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
+		label.Unit = "" // the cells have it
+	}
+	words := strings.Join(strings.Fields(label.String()), " ")
+	head := words
+	for n := 2; slices.Contains(t.Head, head); n++ {
+		head = fmt.Sprintf("%s (%d)", words, n)
+	}
+	t.Head = append(t.Head, head)
+	t.Names = append(t.Names, c.Name)
+	t.Meanings = append(t.Meanings, c.Meta.Meaning)
+	t.Right = append(t.Right, isNumeric(c))
+	for row, isBaseline := range rowinfo.BaselineOf(b.f, c.Name).Rows {
+		if isBaseline {
+			cells[row] = "baseline"
+		}
+		t.Rows[row] = append(t.Rows[row], cells[row])
+	}
+}
+
+// isSetting reports whether a column holds values of a parameter, which are never rounded.
+func (b *builder) isSetting(c frame.Column) bool {
+	isMean := func(x float64) bool { return digitsIn(x) > 2*typedDigits }
+	isFound := c.Role().Kind == frame.RoleFound && !slices.ContainsFunc(rowinfo.Numbers(c), isMean)
+	return isFound || slices.Contains(b.o.Parameters, c.Name)
+}
+
+// numbers returns the cells of a numeric column divided by per, with NaN for missing cells.
+func (b *builder) numbers(name string, per float64) []float64 {
+	return sliceutil.Map(rowinfo.Numbers(b.columns[name]), func(x float64) float64 { return x / per })
+}
+
+// settingCells writes the values of a parameter. Where a search found none, it writes the verdict.
+func (b *builder) settingCells(c frame.Column, label rowinfo.Label) []string {
+	values := b.numbers(c.Name, label.Per)
+	cells := sliceutil.Map(values, plainFormat(values, b.isSetting(c)))
+	for row, reason := range rowinfo.Reasons(b.f, c.Name) {
+		switch {
+		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0 && c.Role().Kind == frame.RoleFound:
+			cells[row] += " " + label.Unit // results are compared with each other, so they share a unit
+		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0:
+			cells[row] = withUnit(values[row], label.Unit)
+		case reason != "" && reason != rowinfo.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
+			cells[row] = reason
+		}
+	}
+	return cells
+}
+
+// withUnit writes a duration. Seconds become another unit where that is shorter and still exact.
+func withUnit(x float64, unit string) string {
+	switch {
+	case unit != "s" || x <= 0:
+	case math.Mod(x, 3600) == 0:
+		x, unit = x/3600, "h"
+	case math.Mod(x, 60) == 0 && x >= 300:
+		x, unit = x/60, "min"
+	case x < 0.1:
+		x, unit = x*1000, "ms"
+	}
+	return exact(x) + " " + unit
+}
+
+func (b *builder) cells(c frame.Column, label rowinfo.Label) []string {
+	isTime := rowinfo.TimeIn(c) != 0
+	switch {
+	case isTime && b.isSetting(c), isNumeric(c) && c.Role().Kind == frame.RoleFound:
+		return b.settingCells(c, label)
+	case b.hasLimits(c.Name):
+		return b.intervalCells(c, label, c.Name, nil)
+	case b.isTotal(c):
+		return b.intervalCells(c, label, c.Name+"_per_trial", b.numbers("trials", 1))
+	case isTime, c.Kind() == frame.Float:
+		values := b.numbers(c.Name, label.Per)
+		return sliceutil.Map(values, plainFormat(values, slices.Contains(b.o.Parameters, c.Name)))
+	}
+	return sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) string {
+		text := c.Text(row)
+		switch {
+		case c.Missing(row):
+			return "–"
+		case c.Kind() == frame.Bool && text == "true":
+			return "yes"
+		case c.Kind() == frame.Bool:
+			return "no"
+		case c.Kind() == frame.Int && c.Meta.Unit != "": // without a unit it may be a seed, a year or a port
+			n, _ := strconv.ParseInt(text, 10, 64)
+			return frame.Grouped(n)
+		}
+		return text
+	})
+}
+
+// isTotal reports whether a column counts events over all trials, and the frame has the limits of their rate.
+func (b *builder) isTotal(c frame.Column) bool {
+	trials, ok := b.columns["trials"]
+	return ok && trials.Kind() == frame.Int && c.Kind() == frame.Int && b.hasLimits(c.Name+"_per_trial")
+}
+
+// typedDigits is the most significant digits of a number that is taken as typed rather than computed.
+const typedDigits = 4
+
+func isTyped(values []float64) bool {
+	return !slices.ContainsFunc(values, func(x float64) bool { return digitsIn(x) > typedDigits })
+}
+
+// plainFormat returns the format for a column without intervals. Parameters and typed numbers are exact. Others get
+// three significant digits, or up to six if the values are close together. Results of similar size all get the same
+// number of decimals.
+func plainFormat(values []float64, isParameter bool) func(float64) string {
+	finite := sliceutil.Where(values, isFinite)
+	sizes := sliceutil.Where(sliceutil.Map(finite, math.Abs), func(x float64) bool { return x > 0 })
+	if isParameter || len(sizes) == 0 {
+		return exact
+	}
+	typed, spread := isTyped(values), slices.Max(finite)-slices.Min(finite)
+	digits := func(x float64) int {
+		switch {
+		case typed:
+			return digitsIn(x)
+		case spread > 0 && isFinite(spread):
+			return min(max(3, exponent(x)-exponent(spread)+2), 6)
+		}
+		return 3
+	}
+	least, most := slices.Min(sizes), slices.Max(sizes)
+	if least < smallest || most >= 1e15 || exponent(most) > exponent(least)+1 {
+		return func(x float64) string { return significant(x, digits(x)) }
+	}
+	decimals := slices.Max(sliceutil.Map(sizes, func(x float64) int { return digits(x) - 1 - exponent(x) }))
+	return func(x float64) string {
+		if x == 0 {
+			return "0"
+		}
+		return fixed(x, decimals)
+	}
+}
+
+// intervalCells writes a column with the limits of the column measure. If trials is not nil, those are per trial and
+// the column is a total.
+func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure string, trials []float64) []string {
+	values := b.numbers(c.Name, label.Per)
+	lows, highs := b.numbers(measure+"_low", label.Per), b.numbers(measure+"_high", label.Per)
+	plain := plainFormat(values, false)
+	typed := c.Role().Level == 0 && isTyped(slices.Concat(values, lows, highs))
+	cells, shown := make([]string, len(values)), false
+	for row := range cells {
+		e := estimate{values[row], lows[row], highs[row]}
+		if trials != nil {
+			e.low *= trials[row]
+			e.high *= trials[row]
+		}
+		noEvent := rowinfo.SawNoEvent(c, e.value, e.low, e.high)
+		switch {
+		case noEvent && math.IsNaN(e.high):
+			cells[row] = rowinfo.NoneSeen
+			continue
+		case !e.hasInterval():
+			cells[row] = plain(e.value)
+			continue
+		case e.high > 0 && isFinite(e.high) && (noEvent || math.IsNaN(e.value) && (e.low == 0 || math.IsNaN(e.low))):
+			cells[row] = UpperLimit(e.high)
+			b.limits = true
+		case math.IsNaN(e.value):
+			cells[row] = strings.TrimSpace(brackets(e.low, e.high, func(x float64) string { return significant(x, 2) }))
+		case b.o.PlusMinus && e.isSymmetric() && trials != nil:
+			cells[row] = Whole(e.value) + " ± " + Whole(max(e.value-e.low, e.high-e.value))
+		case b.o.PlusMinus && e.isSymmetric():
+			cells[row] = e.plusMinus()
+		case trials != nil:
+			cells[row] = plain(e.value) + Limits(e.low, e.high, Whole)
+		case typed:
+			cells[row] = exact(e.value) + brackets(e.low, e.high, exact)
+		default:
+			cells[row] = e.inBrackets()
+		}
+		shown = true
+		b.brackets = b.brackets || strings.Contains(cells[row], "[")
+		b.plusMinus = b.plusMinus || strings.Contains(cells[row], "±")
+	}
+	if shown {
+		b.intervals = append(b.intervals, intervalKind{label.String(), b.meaningOfLimits(measure)})
+	}
+	return cells
+}
+
+// meaningOfLimits says what the limits of a column are. It calls them a confidence interval only if their role has a
+// level.
+func (b *builder) meaningOfLimits(measure string) string {
+	if level := b.columns[measure+"_low"].Role().Level; level > 0 {
+		return textutil.Percent(level) + " confidence intervals"
+	}
+	return "lower and upper limits"
+}
+
+// note explains the intervals that the table shows.
+func (b *builder) note() string {
+	meanings := sliceutil.Distinct(sliceutil.Map(b.intervals, func(k intervalKind) string { return k.meaning }))
+	explained := strings.Join(meanings, "")
+	if len(meanings) > 1 {
+		explained = strings.Join(sliceutil.Map(meanings, func(meaning string) string {
+			kinds := sliceutil.Where(b.intervals, func(k intervalKind) bool { return k.meaning == meaning })
+			headings := sliceutil.Map(kinds, func(k intervalKind) string { return k.heading })
+			return "for " + textutil.Join(headings, "and") + ", " + meaning
+		}), "; ")
+	}
+	if b.limits && !b.brackets && !b.plusMinus {
+		return "After <: upper limits of " + explained
+	}
+	if b.limits {
+		explained += "; <: upper limit only"
+	}
+	switch {
+	case b.plusMinus && b.brackets:
+		return "After ±, or in brackets where they are asymmetric: " + explained
+	case b.plusMinus:
+		return "After ±: " + explained
+	case b.brackets:
+		return "In brackets: " + explained
+	}
+	return ""
+}
+
+// sentences joins the texts that are not empty, and ends each with a full stop.
+func sentences(texts ...string) string {
+	var all []string
+	for _, text := range texts {
+		text = strings.TrimSpace(text)
+		if text != "" && !strings.ContainsAny(text[len(text)-1:], ".?!") {
+			text += "."
+		}
+		all = append(all, text)
+	}
+	return strings.Join(sliceutil.Where(all, func(text string) bool { return text != "" }), " ")
+}

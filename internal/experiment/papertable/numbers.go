@@ -1,0 +1,190 @@
+package papertable
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/experiment/rowinfo"
+)
+
+// missing is the cell of a number that is not known.
+const missing = "-"
+
+// smallest is the smallest size that is written without a power of ten.
+const smallest = 0.0001
+
+// Short writes a number with one decimal, with two significant digits below 1, and without decimals from 1000. A
+// number below 0.0001 has an exponent.
+func Short(x float64) string {
+	switch size := math.Abs(x); {
+	case math.IsNaN(x):
+		return missing
+	case size >= 1000 || x == math.Trunc(x) && size < 1e15:
+		return Whole(x)
+	case size >= 1:
+		return strconv.FormatFloat(x, 'f', 1, 64)
+	}
+	return strconv.FormatFloat(x, 'g', 2, 64)
+}
+
+// Whole rounds a number to a whole one, and writes it with commas.
+func Whole(x float64) string { return frame.Grouped(int64(math.Round(x))) }
+
+// Limits writes an interval to follow its estimate, or nothing if a limit is unknown.
+func Limits(low, high float64, write func(float64) string) string {
+	if math.IsNaN(low) || math.IsNaN(high) {
+		return ""
+	}
+	return brackets(low, high, write)
+}
+
+func brackets(low, high float64, write func(float64) string) string {
+	return " [" + write(low) + ", " + write(high) + "]"
+}
+
+// An estimate is a number with its limits. Any of them may be NaN.
+type estimate struct{ value, low, high float64 }
+
+func (e estimate) hasInterval() bool {
+	unknown := math.IsNaN(e.low) && math.IsNaN(e.high)
+	noise := 1e-12 * math.Abs(e.value)
+	return !unknown && !(math.Abs(e.low-e.value) <= noise && math.Abs(e.high-e.value) <= noise)
+}
+
+// inBrackets writes "value [low, high]" with the decimals that the interval supports.
+// The value keeps at least two significant digits, and no limit is rounded to 0.
+func (e estimate) inBrackets() string {
+	if e.low < 0 && e.high > 0 && math.Abs(e.value) < 1e-12*(e.high-e.low) { // the rounding error of a zero
+		e.value = 0
+	}
+	power := ""
+	if scaled, common := e.scaled(); !scaled.hasSmall() { // otherwise each number has a power of its own
+		e, power = scaled, common
+	}
+	supported := rowinfo.Decimals(e.low, e.high)
+	write := func(x float64) string {
+		if !isFinite(x) || x == 0 {
+			return fixed(x, 0)
+		}
+		decimals := max(supported, 1-exponent(max(math.Abs(x), math.Abs(e.value))), -exponent(x))
+		if size := math.Abs(x); size < smallest || size >= 1e15 {
+			return significant(x, min(digitsIn(x), max(2, decimals+exponent(x)+1)))
+		}
+		if step := math.Pow10(-decimals); step > 1 {
+			x = math.Round(x/step) * step
+		}
+		return fixed(x, decimals)
+	}
+	return write(e.value) + brackets(e.low, e.high, write) + power
+}
+
+// UpperLimit writes a limit with two significant digits, or "none seen" if there is no finite limit. It rounds up, so
+// that the number stays a limit.
+func UpperLimit(high float64) string {
+	if !isFinite(high) {
+		return rowinfo.NoneSeen
+	}
+	step := math.Pow10(max(exponent(high)-1, -300))
+	return "< " + significant(math.Ceil(high/step-1e-9)*step, 2)
+}
+
+// hasSmall reports whether one of the numbers needs a power of ten because it is so small.
+func (e estimate) hasSmall() bool {
+	isSmall := func(x float64) bool { return x != 0 && math.Abs(x) < smallest }
+	return isSmall(e.value) || isSmall(e.low) || isSmall(e.high)
+}
+
+// isSymmetric reports whether "value ± half-width" describes the interval: the two sides differ by at most a tenth, and
+// the wider one does not reach across zero unless the interval does.
+func (e estimate) isSymmetric() bool {
+	below, above := e.value-e.low, e.high-e.value
+	half := max(below, above)
+	crossesZero := e.low > 0 && e.value-half <= 0 || e.low == 0 && e.value-half < 0 || e.high < 0 && e.value+half >= 0
+	return isFinite(half) && half > 0 && min(below, above) >= 0.9*half && !crossesZero
+}
+
+// plusMinus writes the wider side of the interval with two significant digits, and the value with as many decimals.
+func (e estimate) plusMinus() string {
+	e, power := e.scaled()
+	half := max(e.value-e.low, e.high-e.value)
+	decimals := 1 - exponent(half)
+	text := fixed(e.value, decimals) + " ± " + fixed(half, decimals)
+	if power != "" {
+		return "(" + text + ")" + power
+	}
+	return text
+}
+
+// scaled factors a power of ten out of very small or very large numbers. It returns that factor as text, or "".
+func (e estimate) scaled() (scaled estimate, power string) {
+	size := 0.0
+	for _, x := range []float64{e.value, e.low, e.high} {
+		if isFinite(x) {
+			size = max(size, math.Abs(x))
+		}
+	}
+	if size == 0 || size >= smallest && size < 1e15 {
+		return e, ""
+	}
+	if math.Abs(e.value) > size/100 { // the value then has one digit before the point
+		size = math.Abs(e.value)
+	}
+	n := max(exponent(size), -300) // a smaller power of ten is not a normal float
+	factor := math.Pow10(n)
+	return estimate{e.value / factor, e.low / factor, e.high / factor}, " × 10" + raised.Replace(strconv.Itoa(n))
+}
+
+var raised = strings.NewReplacer("-", "⁻", "0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶",
+	"7", "⁷", "8", "⁸", "9", "⁹")
+
+// significant writes a number with the given number of significant digits, and with all digits before the point.
+func significant(x float64, digits int) string {
+	if !isFinite(x) || x == 0 {
+		return fixed(x, 0)
+	}
+	e, power := estimate{value: x}.scaled()
+	return fixed(e.value, digits-1-exponent(e.value)) + power
+}
+
+// exact writes a number as somebody would have typed it, without the errors of binary arithmetic.
+func exact(x float64) string { return significant(x, digitsIn(x)) }
+
+// digitsIn returns the number of significant digits that x needs, up to 12.
+func digitsIn(x float64) int {
+	if !isFinite(x) {
+		return 0
+	}
+	mantissa, _, _ := strings.Cut(strconv.FormatFloat(math.Abs(x), 'e', 11, 64), "e")
+	return len(strings.TrimRight(mantissa, "0")) - len(".")
+}
+
+// fixed writes a number with commas and the given number of decimals.
+func fixed(x float64, decimals int) string {
+	switch {
+	case math.IsNaN(x):
+		return missing
+	case math.IsInf(x, 1):
+		return "∞"
+	case math.IsInf(x, -1):
+		return "-∞"
+	}
+	digits := strconv.FormatFloat(math.Abs(x), 'f', max(decimals, 0), 64)
+	whole, fraction, _ := strings.Cut(digits, ".")
+	n, _ := strconv.ParseInt(whole, 10, 64) // scaled keeps it below 1e15
+	text := strings.TrimSuffix(frame.Grouped(n)+"."+fraction, ".")
+	if x < 0 && strings.Trim(digits, "0.") != "" {
+		return "-" + text
+	}
+	return text
+}
+
+// exponent returns the power of ten of the first significant digit of a finite number.
+func exponent(x float64) int {
+	_, power, _ := strings.Cut(strconv.FormatFloat(x, 'e', 11, 64), "e")
+	n, _ := strconv.Atoi(power)
+	return n
+}
+
+func isFinite(x float64) bool { return !math.IsNaN(x) && !math.IsInf(x, 0) }

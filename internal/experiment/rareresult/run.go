@@ -1,0 +1,215 @@
+package rareresult
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/fencekit/trace"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/experiment/tailcaveat"
+	"fence/internal/input/jsonobject"
+	"fence/internal/ratetext"
+)
+
+// An event is a counter whose runs are worth seeing.
+type event struct {
+	counter lease.Counter
+	words   string
+}
+
+// damage lists the events that a run is chosen for, the worst first.
+var damage = []event{
+	{lease.WorkDestroyed, "a write destroys newer work"},
+	{lease.NewerOverwritten, "a write overwrites newer work"},
+	{lease.LostUpdates, "an update is lost"},
+	{lease.SameToken, "a write overwrites a value with the same token"},
+	{lease.UnlockedApplied, "an unlocked write is applied"},
+	{lease.UnlockedArrived, "a write arrives after its lease has ended"},
+}
+
+// events adds the other counters that have a _seed column.
+var events = append(slices.Clone(damage),
+	event{lease.RefusedLive, "a write is refused before the promised end of its lease"},
+	event{lease.Refused, "a write is refused"},
+	event{lease.ReleasedStranger, "a client releases another's lease"},
+	event{lease.MarginsCancelled, "a wrong clock cancels the margin"},
+	event{lease.BothHeld, "two clients believe that they hold the lock"})
+
+// Measure returns the rates of an experiment with rare sampling and one posture, from an automatic number of trials.
+func Measure(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
+	e.Trials = 0
+	return fencekit.GridWith(ctx, e, fencekit.GridOptions{})
+}
+
+// HasExamples reports whether a table has all columns that [Run.Describe] reads.
+func HasExamples(f frame.Frame) bool {
+	columns := f.Columns()
+	for _, x := range events {
+		for _, suffix := range []string{"_seed", "_basis", "_per_write", "_per_write_low", "_per_write_high",
+			"_per_year", "_per_year_high"} {
+			if !slices.Contains(columns, x.counter.String()+suffix) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// Example returns the seed of a run with the worst damage that the first row of rates has seen.
+func Example(rates frame.Frame) (seed uint64, ok bool) {
+	for _, x := range damage {
+		if r := RateOf(rates, x.counter, 0); r.HasSeed {
+			return r.Seed, true
+		}
+	}
+	return 0, false
+}
+
+// A Run describes one weighted trial under one posture.
+type Run struct {
+	Seed   uint64
+	Counts lease.Counts
+	// From and To enclose the most damaging hold. Both are 0 if the run has no event.
+	From, To time.Duration
+}
+
+// Look runs one seed of an experiment under its first posture.
+func Look(e fencekit.Experiment, seed uint64) (Run, error) {
+	s, err := e.Schedule(seed)
+	if err != nil {
+		return Run{}, err
+	}
+	t, counts := e.Runner().Run(seed, e.Postures[0], nil)
+	run := Run{Seed: seed, Counts: counts}
+	if len(run.events()) == 0 {
+		return run, nil
+	}
+	client, attempt, _, err := fencekit.MostDamaging(s, e.Postures[0])
+	if err != nil {
+		return run, err
+	}
+	hold := slices.IndexFunc(t.Grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })
+	run.From, run.To = window(t, hold)
+	return run, nil
+}
+
+// window returns the time from the grant of a hold to the arrival of its last write, with some space on both sides.
+func window(t *lease.Timeline, hold int) (from, to time.Duration) {
+	from, to = t.Grants[hold].At, t.Grants[hold].LetGo
+	for _, w := range t.Writes {
+		if int(w.Grant) == hold {
+			to = max(to, w.Arrive)
+		}
+	}
+	space := (to - from) / 8
+	unit := time.Duration(1) // the ends are round numbers
+	for unit*10 <= space {
+		unit *= 10
+	}
+	return max(0, from-space).Truncate(unit), min(t.End(), (to + space + unit).Truncate(unit))
+}
+
+// events returns the events that the run has.
+func (r *Run) events() []event {
+	return slices.DeleteFunc(slices.Clone(events), func(x event) bool { return r.Counts[x.counter] == 0 })
+}
+
+// Describe says in sentences which event the run shows, how often that happens, and how the run was drawn. The first
+// row of rates holds the rates of e, which has rare sampling and one posture. If that row does not name the run as an
+// example, Describe runs further trials of e to check whether it is the example of a table with fewer or more
+// trials.
+func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.Frame) (string, error) {
+	posture, had := e.Postures[0].Name, r.events()
+	if len(had) == 0 {
+		return fmt.Sprintf("With %s, this trial has no unlocked write and no damage. "+
+			"The table of rates has the seed of one that does.", postureinfo.Named(posture).Phrase), nil
+	}
+	x, chosen := r.chosenFor(rates)
+	if n := r.trialsToChoose(e.Seed); !chosen && n > 0 {
+		e.Trials = n
+		first, err := fencekit.GridWith(ctx, e, fencekit.GridOptions{})
+		if err != nil {
+			return "", err
+		}
+		x, chosen = r.chosenFor(first)
+		chosen = chosen && RateOf(first, x.counter, 0).IsFirm()
+	}
+	text := fmt.Sprintf("With %s, %s in this trial. %s", postureinfo.Named(posture).Phrase, x.words,
+		rarity(RateOf(rates, x.counter, 0), chosen))
+	text += " To find an example, the simulation added extra faults. The rate above is corrected for this. "
+	return text + tailcaveat.Caveat("The rate holds", &e.Params), nil
+}
+
+// Annotate stores the result of [Run.Describe] in the header of the run's log, where package plots reads it. It does
+// nothing if about is empty.
+func Annotate(log *trace.Log, about string) {
+	if about != "" {
+		log.Header.Extra = jsonobject.WithText(log.Header.Extra, "about", about)
+	}
+}
+
+// chosenFor returns the worst event for which the first row of rates names the run as its example. If there is none,
+// it returns the run's worst event and false.
+func (r *Run) chosenFor(rates frame.Frame) (_ event, chosen bool) {
+	had := r.events()
+	for _, x := range had {
+		if rate := RateOf(rates, x.counter, 0); rate.HasSeed && rate.Seed == r.Seed {
+			return x, true
+		}
+	}
+	return had[0], false
+}
+
+// leastTrials is the number of trials that an automatic table has at least.
+const leastTrials = 10_240
+
+// trialsToChoose returns the size of the smallest automatic table that contains the run, or 0 if none does. An example
+// is the trial with the largest key, so the example of any larger table is also the example of this one.
+func (r *Run) trialsToChoose(first uint64) int {
+	if r.Seed < first || r.Seed-first >= fencekit.MaxAutomaticTrials {
+		return 0
+	}
+	return max(leastTrials, int(r.Seed-first)+1)
+}
+
+// ampleHits is twice the number of effective hits from which a rate is firm.
+const ampleHits = 60
+
+// IsTypical reports whether [Run.Describe], for an experiment with the default seed, can be expected to call the
+// example of a counter in one row typical. The trials of f begin at the seed first. It runs no trials, and returns
+// false if in doubt.
+func IsTypical(f frame.Frame, k lease.Counter, row int, first uint64) bool {
+	rate := RateOf(f, k, row)
+	trials, err := frame.Cell[int64](f, "trials", row)
+	if err != nil || !rate.IsFirm() || first != fencekit.New().Seed {
+		return false
+	}
+	run := Run{Seed: rate.Seed}
+	share := float64(run.trialsToChoose(first)) / float64(trials) // of this row's trials, those that Describe repeats
+	hits := LimitsOf(f, k.String()+"_effective", row).Estimate
+	return share == 1 || share < 1 && share*hits >= ampleHits
+}
+
+// rarity says how often the event of a run happens. A run is typical only if it was chosen as the example of a firm
+// rate: most other runs with the event have tiny weights, and show unlikely ways for it to happen.
+func rarity(r Rate, chosen bool) string {
+	switch {
+	case !(r.PerWrite.High > 0):
+		return "Its rate is unknown."
+	case !r.IsFirm():
+		return fmt.Sprintf("Such an event happens at most %s, or at most %s (95 %%); too few trials have it to say "+
+			"whether this one is typical.", inWrites(ratetext.RoundUp(r.PerWrite.High)),
+			ratetext.OftenAtMost(r.PerYear.High))
+	}
+	often := fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
+		inWritesWithLimits(r.PerWrite))
+	if chosen {
+		return often + " The trial shown is typical of those in which it happens."
+	}
+	return fmt.Sprintf("%s This trial may not be typical, but seed %d is.", often, r.Seed)
+}

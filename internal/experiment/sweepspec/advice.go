@@ -1,0 +1,112 @@
+package sweepspec
+
+import (
+	"slices"
+	"strings"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/sliceutil"
+)
+
+// This file decides when a table of plain trials suggests rare sampling.
+
+// mostTried limits the combinations that CanBeRare looks at, since each takes milliseconds.
+const mostTried = 8
+
+// CanBeRare reports whether rare sampling could find events that the plain trials of some experiments miss.
+func CanBeRare(experiments []fencekit.Experiment) bool {
+	step := max(1, len(experiments)/mostTried)
+	for i := 0; i < len(experiments); i += step {
+		e := experiments[i]
+		if e.Sampling == fencekit.RareSampling {
+			return false
+		}
+		e.Sampling, e.Params.End = fencekit.RareSampling, lease.EndFinish
+		if e.Validate() != nil {
+			continue
+		}
+		if sampler, err := lease.NewSampler(&e.Params); err == nil && sampler.LateBound() > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// RareAdvice returns the first part of a sentence that suggests rare sampling for a table of plain trials, or "" if
+// there is no cause. A cause is a row without destroyed work, or one that missed its precision for a rare event, unless
+// its posture prevents the event. e gives the postures and the parameters. The caller asks [CanBeRare], and adds how to
+// select the sampling.
+func RareAdvice(f frame.Frame, e *fencekit.Experiment, precision string) string {
+	names, err := frame.Col[string](f, "posture")
+	if err != nil || hasColumn(f, "seed") {
+		return ""
+	}
+	possible := func(row int, k lease.Counter) bool {
+		i := slices.IndexFunc(e.Postures, func(p lease.Posture) bool { return p.Name == names[row] })
+		return i >= 0 && !postureinfo.Prevents(e.Postures[i], &e.Params, k)
+	}
+	if n := rowsWithoutDamage(f, possible); n > 0 && (e.Params.Clients > 1 || hasColumn(f, "clients")) {
+		return "No work was destroyed in " + frame.Counted(n, "row") + ", but it may only be too rare for these trials"
+	}
+	if n := rareMisses(f, countersOf(precision), possible); n > 0 {
+		return "The precision was missed in " + frame.Counted(n, "row") + " with rare events"
+	}
+	return ""
+}
+
+// rowsWithoutDamage counts the rows in which work could have been destroyed, but was not.
+func rowsWithoutDamage(f frame.Frame, possible func(row int, k lease.Counter) bool) (rows int) {
+	measures := sliceutil.Where([]string{"work_destroyed", "work_destroyed_per_trial", "work_destroyed" + perWrite,
+		"work_destroyed" + perYear, "work_destroyed_per_hour"}, func(name string) bool { return hasColumn(f, name) })
+	if measures == nil {
+		return 0
+	}
+	destroyed, sent := cellsOf(f, measures[0])[0], cellsOf(f, "sent")
+	for row, x := range destroyed {
+		allAborted := sent != nil && sent[0][row] == 0
+		if x == 0 && !allAborted && possible(row, lease.WorkDestroyed) {
+			rows++
+		}
+	}
+	return rows
+}
+
+// breakEven is the rate per write below which rare sampling is faster than plain sampling.
+const breakEven = 1e-4
+
+// rareMisses counts the rows that missed their precision, and in which one of the counters is rare but possible.
+func rareMisses(f frame.Frame, counters []lease.Counter, possible func(row int, k lease.Counter) bool) (rows int) {
+	precise, err := f.Column("precise")
+	writes := cellsOf(f, "sent", "aborted")
+	if err != nil || writes == nil {
+		return 0
+	}
+	for row := range f.Rows() {
+		isRare := func(k lease.Counter) bool {
+			c, err := f.Column(k.String())
+			return err == nil && Number(c, row) < breakEven*(writes[0][row]+writes[1][row]) && possible(row, k)
+		}
+		if precise.Text(row) == "false" && slices.ContainsFunc(counters, isRare) {
+			rows++
+		}
+	}
+	return rows
+}
+
+// countersOf returns the counters that the measures of a precision are derived from.
+func countersOf(precision string) (counters []lease.Counter) {
+	for target := range strings.SplitSeq(precision, ",") {
+		measure, _, _ := strings.Cut(strings.ReplaceAll(target, "-", "_"), ":")
+		measure, _, _ = strings.Cut(strings.TrimSuffix(strings.TrimSpace(measure), "_diff"), "_per_")
+		if measure == "abort" || measure == "abort_pct" {
+			measure = lease.Aborted.String()
+		}
+		if k, err := fencekit.ParseCounter(measure); err == nil {
+			counters = append(counters, k)
+		}
+	}
+	return counters
+}

@@ -1,0 +1,166 @@
+package sweepspec
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/input/duration"
+	"fence/internal/sliceutil"
+)
+
+// takesPlainNumbers reports whether a column of durations also accepts numbers without a unit. A name such as late_us
+// cannot be shortened, so whoever names the column has said the unit.
+func takesPlainNumbers(c frame.Column) bool {
+	_, small := duration.CutSmallUnit(c.Name)
+	return small != "" && c.Kind() != frame.Duration
+}
+
+// Number returns a cell as a number, a duration in the unit of [rowinfo.TimeIn], and NaN for one that is no number.
+func Number(c frame.Column, row int) float64 {
+	text := c.Text(row)
+	if c.Kind() == frame.Duration {
+		if d, err := duration.Parse(text); err == nil {
+			return float64(d) / float64(time.Millisecond)
+		}
+	}
+	if x, err := strconv.ParseFloat(text, 64); err == nil {
+		return x
+	}
+	return math.NaN()
+}
+
+// Typed returns a cell as one would type it on the command line.
+func Typed(c frame.Column, row int) string {
+	plain := takesPlainNumbers(c) && rowinfo.UnitOfTime(c.Meta.Unit) == 0
+	if unit := rowinfo.TimeIn(c); unit != 0 && !plain && !math.IsNaN(Number(c, row)) {
+		return time.Duration(math.Round(Number(c, row) * float64(unit))).String()
+	}
+	return c.Text(row)
+}
+
+// AllTyped returns the different values of a column as one would type them.
+func AllTyped(c frame.Column) []string {
+	return sliceutil.Distinct(sliceutil.Map(sliceutil.UpTo(c.Len()), func(i int) string { return Typed(c, i) }))
+}
+
+// Bare returns the name of a column without its unit of time.
+func Bare(name string) string { return strings.TrimSuffix(strings.TrimSuffix(name, "_ms"), "_s") }
+
+// Value reads a number in the unit of a column. A duration needs its unit, since 2 could be seconds or milliseconds.
+func Value(c frame.Column, text string) (float64, error) {
+	text = strings.ReplaceAll(text, " ", "")
+	x, err := strconv.ParseFloat(text, 64)
+	if unit := rowinfo.TimeIn(c); unit != 0 && (err != nil || !takesPlainNumbers(c)) {
+		d, err := duration.Parse(text)
+		if err != nil {
+			return 0, fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, Bare(c.Name), text)
+		}
+		return float64(d) / float64(unit), nil
+	}
+	if err != nil {
+		return 0, fmt.Errorf("%s = %s: must be a number", c.Name, text)
+	}
+	return x, nil
+}
+
+// Rows returns the rows of a column that have a value, of which there must be one. If the column was named with its unit, a duration
+// may be a bare number.
+func Rows(c frame.Column, named, text string) ([]int, error) {
+	has := func(i int) bool { return !c.Missing(i) && c.Text(i) == text }
+	if c.Kind() != frame.String && c.Kind() != frame.Bool {
+		wanted, err := strconv.ParseFloat(text, 64)
+		if err != nil || !sameName(named, c.Name) {
+			if wanted, err = Value(c, text); err != nil {
+				return nil, err
+			}
+		}
+		has = func(i int) bool { return math.Abs(Number(c, i)-wanted) <= 1e-12*math.Abs(wanted) }
+	}
+	if rows := sliceutil.Where(sliceutil.UpTo(c.Len()), has); rows != nil {
+		return rows, nil
+	}
+	return nil, notAmong("where "+named+": no row has", text, AllTyped(c))
+}
+
+// unitSuffixes are the endings that the name of a column may omit, in order of preference.
+var unitSuffixes = []string{"", "_ms", "_s", "_ppm", "_pct"}
+
+// Column returns the column that a word names. The word may omit the column's unit, and may have hyphens for
+// underscores or the reverse, so lock-delay and lock_delay both name lock-delay_ms. An exact spelling takes precedence.
+func Column(f frame.Frame, word string) (frame.Column, error) {
+	columns := f.Columns()
+	for _, suffix := range unitSuffixes {
+		if slices.Contains(columns, word+suffix) {
+			return f.Column(word + suffix)
+		}
+		for _, name := range columns {
+			if sameName(name, word+suffix) {
+				return f.Column(name)
+			}
+		}
+	}
+	return frame.Column{}, noColumn(columns, word)
+}
+
+// sameName reports whether two names are equal if hyphens and underscores are not distinguished.
+func sameName(a, b string) bool { return len(a) == len(b) && underscored(a) == underscored(b) }
+
+func underscored(name string) string { return strings.ReplaceAll(name, "-", "_") }
+
+// noColumn returns the error for a word that names none of the columns.
+func noColumn(columns []string, word string) error {
+	isParameter := func(a fencekit.Parameter) bool {
+		isColumn := func(name string) bool { return name == a.Column() || name == a.Name+"_ms" }
+		return (sameName(word, a.Name) || sameName(word, a.Column())) && !slices.ContainsFunc(columns, isColumn)
+	}
+	if slices.Contains(columns, "posture") && slices.ContainsFunc(fencekit.Parameters(), isParameter) {
+		return fmt.Errorf("there is no column %q: a sweep has columns only for the parameters that it varies", word)
+	}
+	if err := notWeighted(columns, word); err != nil {
+		return err
+	}
+	isDifference := func(name string) bool { return strings.HasSuffix(name, "_diff") }
+	differences := sliceutil.Where(columns, isDifference)
+	if measure, ok := strings.CutSuffix(word, "_diff"); ok && differences != nil && slices.Contains(columns, measure) {
+		return fmt.Errorf("there is no column %q; the paired differences are %s", word, strings.Join(differences, ", "))
+	}
+	if measure, ok := strings.CutSuffix(word, "_diff"); ok && slices.Contains(columns, measure+"_formula") {
+		return fmt.Errorf("there is no column %q; name a baseline in the sweep, as in versus=algorithm:NAME", word)
+	}
+	var choices []string
+	for _, name := range columns {
+		if strings.HasSuffix(name, "_low") || strings.HasSuffix(name, "_high") {
+			continue
+		}
+		if !slices.Contains(columns, Bare(name)) { // both_held_ms needs its unit, because both_held is a column too
+			name = Bare(name)
+		}
+		choices = append(choices, name)
+	}
+	return notAmong("there is no column", word, choices)
+}
+
+// notAmong returns the error of a wrong word, which names the nearest right one, or else what there is.
+func notAmong(what, word string, right []string) error {
+	near := frame.Nearest(word, sliceutil.Where(right, func(r string) bool { return r != word }))
+	isLonger := func(r string) bool { return r != word && strings.HasPrefix(r, word) }
+	if i := slices.IndexFunc(right, isLonger); near == "" && word != "" && i >= 0 {
+		near = right[i]
+	}
+	if near != "" {
+		return errors.New(fmt.Sprintf("%s %q; did you mean %q", what, word, near) + "?")
+	}
+	const most = 60
+	if len(right) > most {
+		right = append(right[:most:most], "…")
+	}
+	return fmt.Errorf("%s %q; the choices are: %s", what, word, strings.Join(right, ", "))
+}
