@@ -4,10 +4,10 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 
 	"fence/internal/display"
+	"fence/internal/textutil"
 )
 
 const (
@@ -178,14 +178,4 @@ func Printable(s string, lines bool) string {
 var _ fmt.Stringer = Frame{}
 
 // Grouped formats an integer with commas as thousands separators, as in "1,234,567".
-func Grouped(n int64) string {
-	text := strconv.FormatInt(n, 10)
-	sign := ""
-	if n < 0 {
-		sign, text = "-", text[1:]
-	}
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return sign + text
-}
+func Grouped(n int64) string { return textutil.Grouped(n) }

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"fence/fencekit/frame"
 	"fence/internal/input/duration"
+	"fence/internal/textutil"
 )
 
 // Scientific writes a rate with two digits and an exponent, such as 3.0e-11. Zero is 0.
@@ -73,7 +73,7 @@ func twoDigits(x float64, round func(float64) float64) float64 {
 func Number(x float64) string {
 	if x >= 9.95 && x < 1e18 {
 		unit := math.Pow(10, max(0, math.Floor(math.Log10(x))-1))
-		return frame.Grouped(int64(math.Round(x/unit) * unit))
+		return textutil.Grouped(int64(math.Round(x/unit) * unit))
 	}
 	if x > 0 && x < 0.0001 {
 		return fmt.Sprintf("%.1g", x)

@@ -94,3 +94,16 @@ func Identifier(name string) string {
 	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) }
 	return strings.Join(strings.FieldsFunc(strings.ReplaceAll(strings.ToLower(name), "'", ""), isSeparator), "_")
 }
+
+// Grouped formats n with commas between groups of three digits.
+func Grouped(n int64) string {
+	text := strconv.FormatInt(n, 10)
+	sign := ""
+	if n < 0 {
+		sign, text = "-", text[1:]
+	}
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return sign + text
+}
