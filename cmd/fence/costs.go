@@ -172,7 +172,7 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 
 // measureCosts runs the algorithms, and remarks on runs that did not end.
 func (a *app) measureCosts(f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
-	a.remarkEach(knobcheck.InSweep(a.ctx, f, options))
+	a.remarkEach(knobcheck.InSweep(a.ctx, f, options).All())
 	options.Progress = a.progress("runs")
 	rows, err := f.Costs(a.ctx, options)
 	a.finished()

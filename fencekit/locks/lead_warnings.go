@@ -8,12 +8,9 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/recordings"
-	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
-
-func init() { knobcheck.RegisterRateReview(familyName, reviewLead) }
 
 // reviewLead warns if the measures of runs with lead are not those of a long run, or hide what a knob is for.
 func reviewLead(s protocol.Setting) (warnings []string) {

@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
 )
 
@@ -30,16 +29,42 @@ func summary(l *trace.Log) []string {
 		slices.Sort(words)
 		return cmp.Or(strings.Join(words, " "), "all 0")
 	}
-	f := &protocol.Family{Name: familyName, Logs: l.Header.Family, Knobs: knobs(), Algorithms: presets}
-	run := knobcheck.NewRun(f, l.Header, func() *trace.Log { return l })
-	var words []string
-	for _, knob := range slices.Sorted(maps.Keys(run.Changed)) {
-		words = append(words, knob+"="+run.Changed[knob])
-	}
-	changed := cmp.Or(strings.Join(words, " "), "the defaults")
-	lines := []string{"knobs: " + changed, "totals: " + line(true), "counters: " + line(false)}
+	changed, remarks := reviewLog(l)
+	lines := []string{"knobs: " + cmp.Or(strings.Join(changed, " "), "the defaults"),
+		"totals: " + line(true), "counters: " + line(false)}
 	if leadOf(l) > 0 {
 		lines = append(lines, leadSummary(l))
 	}
-	return append(lines, run.Warnings()...)
+	return append(lines, remarks...)
+}
+
+// reviewLog returns the knobs of a run that differ from the defaults, as NAME=VALUE, and the remarks on them.
+func reviewLog(l *trace.Log) (changed, remarks []string) {
+	f := &protocol.Family{Name: familyName, Logs: l.Header.Family, Knobs: knobs(), Algorithms: presets}
+	name, s, _ := f.Logged(l.Header)
+	preset, notFound := f.Algorithm(name)
+	values := maps.Clone(s.Knobs)
+	for _, k := range f.AllKnobs() {
+		if values[k.Name] == k.Default {
+			delete(values, k.Name)
+		}
+	}
+	for _, knob := range slices.Sorted(maps.Keys(values)) {
+		changed = append(changed, knob+"="+values[knob])
+		if notFound != nil || preset.Preset[knob] == values[knob] {
+			continue
+		}
+		if why := whyUnused(knob, s, func() *trace.Log { return l }); why != "" {
+			remarks = append(remarks, "warning: "+knob+" had no effect: "+why)
+		}
+	}
+	if notFound == nil {
+		for _, text := range reviewTimings(preset, s.Knobs) {
+			remarks = append(remarks, "warning: "+text)
+		}
+	}
+	for _, text := range assumptions(s) {
+		remarks = append(remarks, "note: "+text)
+	}
+	return changed, remarks
 }

@@ -10,16 +10,14 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
-	"fence/internal/experiment/knobcheck"
 	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 )
 
 // Settings that a real system would refuse or change get a warning. They still run, since that shows why it does so.
 
-func init() {
-	knobcheck.RegisterReview(familyName, reviewTimings)
-	knobcheck.RegisterAssumptions(familyName, assumptions)
+func reviewSetting(a *protocol.Algorithm, s protocol.Setting) (conflicts, biases, assumed []string) {
+	return reviewTimings(a, s.Knobs), reviewLead(s), assumptions(s)
 }
 
 // reviewTimings returns the warnings about the evaluated knobs of a run, for all clients and then for those that have

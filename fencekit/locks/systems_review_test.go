@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
+	"fence/fencekit/trace"
 	"fence/internal/experiment/knobcheck"
 )
 
@@ -79,7 +80,7 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 	}
 	for _, a := range Family.Algorithms {
 		c := frame.Must(Family.Config(a.Name, protocol.Setting{}))
-		if got := knobcheck.NewRun(&Family, c.Header, nil).Warnings(); got != nil {
+		if _, got := reviewLog(&trace.Log{Header: c.Header}); got != nil {
 			t.Errorf("%s without overrides: %s", a.Name, got)
 		}
 	}
@@ -127,7 +128,7 @@ func TestTimingWarningsReachRunsAndSweeps(t *testing.T) {
 	}
 	o := protocol.CostOptions{Algorithms: []string{"etcd", "kubernetes"},
 		Settings: protocol.Vary(protocol.Sizes(3), "lease", "15s", "5s", "8s")}
-	got := knobcheck.InSweep(t.Context(), &Family, o)
+	got := knobcheck.InSweep(t.Context(), &Family, o).All()
 	if len(got) != 1 || !strings.HasPrefix(got[0], want) || !strings.HasSuffix(got[0], "about 1 more row)") {
 		t.Errorf("the sweep warns %q", got)
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"fence/fencekit/internal/design"
+	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/knobcheck"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -85,19 +85,17 @@ var ignored = []dependency{
 // seenByFunctions lists the knobs that a user's function can observe, whatever the others are.
 var seenByFunctions = []string{"offset", "step", "clock", "service-clock", "count-from"}
 
-func init() { knobcheck.Register(familyName, whyUnused) }
-
 // whyUnused says why a knob did nothing in a run, or returns "" if it may have done something.
-func whyUnused(name string, run *knobcheck.Run) string {
+func whyUnused(name string, s protocol.Setting, log func() *trace.Log) string {
 	node, knob, isOwn := strings.Cut(name, ".")
 	if !isOwn {
 		knob = name
 	}
-	nodes := clientsOf(run.Setting)
+	nodes := clientsOf(s)
 	switch {
 	case knob == "identity": // it also decides whose lock the others take for theirs
 	case isOwn:
-		nodes = []nodeKnobs{{node, run.Setting.Knobs}}
+		nodes = []nodeKnobs{{node, s.Knobs}}
 	default:
 		nodes = sliceutil.Where(nodes, func(n nodeKnobs) bool { return n.own(knob) == "" })
 	}
@@ -113,7 +111,7 @@ func whyUnused(name string, run *knobcheck.Run) string {
 	}
 	isPause := func(e trace.Event) bool { return e.Kind == trace.KindPause }
 	if knob == "pause-at" {
-		if l := run.Log(); l != nil && !slices.ContainsFunc(l.Events, isPause) {
+		if l := log(); l != nil && !slices.ContainsFunc(l.Events, isPause) {
 			return "no client paused; it must lie within the work of a hold"
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/frame"
 	"fence/fencekit/graph"
+	"fence/fencekit/internal/design"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
@@ -72,6 +73,16 @@ type Family struct {
 	// Teaching defines how lessons for the family are written and explained. If it is nil, lessons have only knobs and
 	// messages.
 	Teaching *Teaching
+	// Unused returns why a knob had no effect in a run, or "" if it may have had one. A sweep warns about a knob that
+	// no run uses. The setting has the values of all knobs. Calling log may simulate the run, and returns nil if that
+	// fails. Unused may be nil.
+	Unused func(knob string, s Setting, log func() *trace.Log) string
+	// Review returns the sentences that a sweep prints about a setting: which knobs conflict, what biases its rates,
+	// and what its results assume. The setting has the values of all knobs. Review may be nil.
+	Review func(*Algorithm, Setting) (conflicts, biases, assumptions []string)
+	// Bind returns a copy of a built-in family whose knobs accept the functions of study.With. Other families leave it
+	// nil.
+	Bind func(design.Functions) *Family
 }
 
 // Algorithm is one way to solve the problem.

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/experiment/knobcheck"
 	"fence/internal/notebook/cellhooks"
 )
 
@@ -19,7 +20,7 @@ type sweepResult struct {
 	rows       frame.Frame
 	horizon    fencekit.HorizonCheck
 	incomplete bool
-	remarks    []string           // of a family, about its knobs
+	remarks    knobcheck.Remarks  // of a family, about its knobs
 	versions   cellhooks.Versions // of what the user's functions have used
 }
 

@@ -64,7 +64,7 @@ func (c change) isWarnedOf() bool {
 	}
 	o := protocol.CostOptions{Algorithms: []string{q["algorithm"]}, Settings: []protocol.Setting{q.setting()},
 		Runs: q.number("runs"), Seed: q.setting().Seed}
-	return mentions(knobcheck.InSweep(context.Background(), &locks.Family, o), " "+c.name+" had no effect")
+	return mentions(knobcheck.InSweep(context.Background(), &locks.Family, o).Unused, " "+c.name+" had no effect")
 }
 
 // switches returns the values of a knob that may switch another knob off.

@@ -155,7 +155,7 @@ func (q question) askLocks() (a answer, err error) {
 		return a, err
 	}
 	c.Options.Judged = false
-	a.warnings = knobcheck.InSweep(context.Background(), &locks.Family, c.Options)
+	a.warnings = knobcheck.InSweep(context.Background(), &locks.Family, c.Options).All()
 	a.Frame, err = locks.Family.Costs(context.Background(), c.Options)
 	return a, err
 }
