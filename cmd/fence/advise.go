@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -13,9 +14,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/cmd/shell"
+	"fence/fencekit/leaders"
+	"fence/fencekit/logfile"
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
 	"fence/internal/input/duration"
+	"fence/internal/input/infile"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
@@ -387,4 +391,19 @@ func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
 		return err
 	}
 	return c.o.commit(views.Origin{}, rows.Schema())
+}
+
+// isElectionLog reports whether a regular file begins with the lines of an election.
+func isElectionLog(name string) bool {
+	const mostSearched = 8 << 20
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	file, err := infile.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	logs, err := logfile.Options{}.Open(io.LimitReader(file, mostSearched), name).Logs()
+	return err == nil && leaders.Is(logs[0])
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,43 +11,20 @@ import (
 	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
-	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
+	"fence/fencekit/recordings"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/screens"
-	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/wording"
 )
 
 // defaultProcesses is how many processes an algorithm has if nobody says.
 const defaultProcesses = sweepspec.Processes
-
-// familyNamed returns the family of an argument such as mutex/token-ring, unless there is a file of that name, and the algorithm.
-func familyNamed(name string) (*protocol.Family, string) {
-	name = withFamily(name)
-	family, algorithm, _ := strings.Cut(name, "/")
-	if _, err := os.Stat(name); err == nil {
-		return nil, ""
-	}
-	return families.Named(family), algorithm
-}
-
-// findFamily returns the family of that name, or an error that names the nearest.
-func findFamily(name string) (*protocol.Family, error) {
-	if f := families.Named(name); f != nil {
-		return f, nil
-	}
-	names := sliceutil.Map(families.All, func(f *protocol.Family) string { return f.Name })
-	if near := frame.Nearest(name, names); near != "" {
-		return nil, fmt.Errorf("unknown family %q; did you mean %q?", name, near)
-	}
-	return nil, fmt.Errorf("unknown family %q; must be one of %s", name, strings.Join(names, ", "))
-}
 
 // ofAlgorithm reports whether a log is that of a run of one of the families' algorithms.
 func ofAlgorithm(l *trace.Log) bool {
@@ -249,4 +225,13 @@ func (c *counterexample) reason(found audit.Verdict) string {
 		}
 	}
 	return found.Sentence
+}
+
+// knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
+func (o *output) knobRemarks(set []string) {
+	for _, text := range set {
+		_, value, _ := strings.Cut(text, "=")
+		d, _ := recordings.Parse(value)
+		o.a.remarkEach(d.Remarks())
+	}
 }

@@ -8,9 +8,6 @@ import (
 	"fence/fencekit/families"
 )
 
-// rowsAudit is the manual's audit of four rows.
-const rowsAudit = "audit data/incident.csv --map time=ts,actor=worker,event=action,token=fence --words acquired=grant,saved=applied"
-
 func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	t.Chdir("../..")
 	if !strings.Contains(stored(t, "docs/logs.md"), rowsAudit) {

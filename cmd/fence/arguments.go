@@ -7,9 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/cmd/shell"
-	"fence/fencekit/families"
-	"fence/fencekit/scenario"
-	"fence/internal/textutil"
+	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
@@ -63,25 +61,27 @@ func needs(cmd *cobra.Command, what string) error {
 	return err
 }
 
-// unknownName returns the error for an argument that names no file, scenario or algorithm.
-func unknownName(cmd *cobra.Command, name string) error {
-	if full := algorithmsNamed(name); len(full) > 1 {
-		return fmt.Errorf("%q is an algorithm of several families; name one of them: %s", name,
-			textutil.Join(full, "or"))
+// group makes a command of several.
+func group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
+	cmd.Args = unknownCommand
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+	for _, c := range commands {
+		c.Flags().SortFlags = false
+		cmd.AddCommand(c)
 	}
-	known := scenario.Shipped()
-	for _, f := range families.All {
-		known = append(known, f.AlgorithmNames()...)
+	return cmd
+}
+
+func unknownCommand(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
 	}
-	hint := usererr.Hint(" (did you mean %q?)", name, known)
-	switch {
-	case cmd.Name() == "history" && strings.ContainsAny(name, "(["):
-		return fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input:\n"+
-			"echo %s | fence history -", name, shell.Quoted(name))
-	case cmd.Name() == "explain":
-		return fmt.Errorf("%q is neither a file nor a lesson%s; every algorithm has a lesson: "+
-			"fence run --list lists the families, and fence run --list mutex the algorithms of one", name, hint)
+	names := sliceutil.Map(cmd.Commands(), func(c *cobra.Command) string { return c.Name() })
+	hint := usererr.Hint(" did you mean %q?", args[0], names)
+	for _, c := range cmd.Commands() {
+		if below, _, _ := c.Find(args[:1]); below != c {
+			hint = fmt.Sprintf(" did you mean %q?", c.Name()+" "+below.Name())
+		}
 	}
-	return fmt.Errorf("%q is neither a file nor a built-in scenario or algorithm%s; fence run --list lists them",
-		name, hint)
+	return fmt.Errorf("unknown command %q;%s %s -h lists them", args[0], hint, cmd.CommandPath())
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -13,7 +12,6 @@ import (
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
 	"fence/internal/input/duration"
-	"fence/internal/input/infile"
 	"fence/internal/present/screens"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -85,19 +83,4 @@ func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew
 		return o.found(shown, 1, []string{s.Answer})
 	}
 	return o.decided(shown, s.Audit.Report.Verdicts[0])
-}
-
-// isElectionLog reports whether a regular file begins with the lines of an election.
-func isElectionLog(name string) bool {
-	const mostSearched = 8 << 20
-	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
-		return false
-	}
-	file, err := infile.Open(name)
-	if err != nil {
-		return false
-	}
-	defer file.Close()
-	logs, err := logfile.Options{}.Open(io.LimitReader(file, mostSearched), name).Logs()
-	return err == nil && leaders.Is(logs[0])
 }

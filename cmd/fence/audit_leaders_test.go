@@ -28,13 +28,6 @@ func frozenLogs(t testing.TB) (a, b string) {
 	return a, b
 }
 
-func eachLine(text string, wrap func(line string) string) (wrapped string) {
-	for line := range strings.Lines(text) {
-		wrapped += wrap(line)
-	}
-	return wrapped
-}
-
 func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 	a, b := frozenLogs(t)
 	behind := func(prefix, text string) string {

@@ -1,11 +1,17 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/lease"
 )
 
 // auditRow is what a script reads of an audit in JSON.
@@ -238,5 +244,103 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 				t.Errorf("as %s: got\n%s\nwant %q", format, r.out, nothingJudged)
 			}
 		}
+	}
+}
+
+func TestAudit(t *testing.T) {
+	t.Chdir(t.TempDir())
+	fine(t, "lanes", "--seed", "7", "-o", "run.log")
+	fine(t, "lanes", "--seed", "7", "-o", "run.ndjson")
+	fine(t, "lanes", "--seed", "7", "--sources", "none", "-o", "quiet.log")
+	fine(t, "lanes", "--seed", "7", "-o", "lanes.md")
+	log, ndjson := fence("audit", "run.log", "--all"), fence("audit", "run.ndjson", "--all")
+	if log.code != exitFound || tale(log.out) != tale(ndjson.out) || !strings.Contains(log.out, "work_destroyed") {
+		t.Errorf("got %d and %d:\n%s\n%s", log.code, ndjson.code, log.out, ndjson.out)
+	}
+	if r := fenceWith(context.Background(), files(t)["run.ndjson"], "audit",
+		"-", "--all"); r.code != exitFound || tale(r.out) != tale(log.out) {
+		t.Errorf("standard input: got %d", r.code)
+	}
+	quiet := fence("audit", "quiet.log")
+	if quiet.code != exitFine || !strings.Contains(quiet.out, "findings: none") {
+		t.Errorf("a run without accidents: got %d:\n%s", quiet.code, quiet.out)
+	}
+	// The counters are those that the engine counts for the same run.
+	var audited []struct {
+		Timeline int
+		Counters map[string]float64
+		Found    int
+	}
+	if err := json.Unmarshal([]byte(fence("audit", "run.log", "-f", "json").out),
+		&audited); err != nil || len(audited) != 1 {
+		t.Fatalf("JSON: %v, %d objects", err, len(audited))
+	}
+	var engine []map[string]any
+	if err := json.Unmarshal([]byte(fine(t, "trials", "--seed", "7", "--trials", "1", "--postures", "unprotected",
+		"-f", "json")), &engine); err != nil {
+		t.Fatal(err)
+	}
+	for k := range lease.NumCounters {
+		if got, want := audited[0].Counters[k.String()], engine[0][k.String()].(float64); got != want {
+			t.Errorf("%s: the audit counts %v, the engine %v", k, got, want)
+		}
+	}
+	write(t, "story.md", "# Two stories\n\n```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n1000 | svc | expire | lock=L of=A token=1\n"+
+		"2000 | S | applied | id=w by=A obj=x token=1\n```\n\nand\n\n```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
+	r := fence("audit", "story.md")
+	if r.code != exitFound || !strings.Contains(r.out, "story.md, timeline 1: 3 events") || !strings.Contains(r.out,
+		"story.md, timeline 2: 1 event;") {
+		t.Errorf("Markdown: got %d:\n%s", r.code, r.out)
+	}
+	if err := json.Unmarshal([]byte(fence("audit", "story.md", "-f", "json").out),
+		&audited); err != nil || len(audited) != 2 || audited[0].Found == 0 || audited[1].Found != 0 {
+		t.Errorf("Markdown as JSON: got %+v, %v", audited, err)
+	}
+	if r := fence("audit", "story.md", "-o", "a.md"); r.code != exitFound || !strings.Contains(files(t)["a.md"],
+		"## story.md, timeline 2") || !strings.Contains(files(t)["a.md"], "| unlocked_applied |") {
+		t.Errorf("as Markdown: got %v\n%s", r, files(t)["a.md"])
+	}
+	if !strings.Contains(files(t)["run.log"], `"command":"fence lanes --seed 7 -o run.log"`) {
+		t.Error("the log does not carry its command")
+	}
+}
+
+// The logs of docs/logs.md, with which people begin their own, have the findings that stand below each.
+func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
+	t.Chdir("../..")
+	text, err := os.ReadFile("docs/logs.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	stated := regexp.MustCompile("(?m)^Counters: (?:none|`([^`]*)`)").FindAllStringSubmatch(string(text), -1)
+	var rows []auditRow
+	if err := json.Unmarshal([]byte(fence("audit", "docs/logs.md", "-f", "json").out), &rows); err != nil {
+		t.Fatal(err)
+	}
+	if len(rows) != len(stated) || len(rows) < 8 {
+		t.Fatalf("%d logs and %d lists of counters, want as many of each, and 8 at least", len(rows), len(stated))
+	}
+	for i, row := range rows {
+		var counters map[string]float64
+		if err := json.Unmarshal(row.Counters, &counters); err != nil {
+			t.Fatal(err)
+		}
+		var got []string // every counter that has a finding, and those that the page names
+		for _, f := range row.Findings {
+			got = append(got, fmt.Sprintf("%s=%v", f.Counter, counters[f.Counter]))
+		}
+		want := strings.Fields(stated[i][1])
+		for _, c := range want {
+			name, _, _ := strings.Cut(c, "=")
+			got = append(got, fmt.Sprintf("%s=%v", name, counters[name]))
+		}
+		slices.Sort(got)
+		slices.Sort(want)
+		if got = slices.Compact(got); !slices.Equal(got, want) {
+			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
+		}
+	}
+	if out := fine(t, "causality", "docs/logs.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }

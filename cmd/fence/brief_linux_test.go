@@ -1,32 +1,15 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"fence/fencekit/families"
 	"fence/fencekit/scenario"
 	"fence/internal/testenv"
 )
-
-// shows runs a command with both streams on the terminal, and returns its text, its exit code and the lines it takes.
-func (p *pty) shows(columns int, args ...string) (out string, code, lines int) {
-	p.t.Helper()
-	p.resize(uint16(columns), 24)
-	code = (&app{ctx: context.Background(), args: args, stdout: p.term, stderr: p.term}).run()
-	if _, err := p.term.WriteString(leaveScreen); err != nil {
-		p.t.Fatal(err)
-	}
-	out = strings.ReplaceAll(strings.TrimSuffix(p.waits(leaveScreen), leaveScreen), "\r\n", "\n")
-	for line := range strings.Lines(out) {
-		lines += max(1, (utf8.RuneCountInString(line)-1+columns-1)/columns)
-	}
-	return out, code, lines
-}
 
 func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")

@@ -1,24 +1,18 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"io"
-	"maps"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"fence/cmd/fence/internal/causalview"
-	"fence/fencekit/export"
 	"fence/fencekit/frame"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/plots"
 )
@@ -167,12 +161,6 @@ func (c *causality) question() (string, error) {
 	return asked[0], nil
 }
 
-// causes finds out what happened before what, for the form in which it is written.
-func (in *input) causes(l *trace.Log, name, stamps string) (*causalview.Log, error) {
-	return causalview.Of(l, causalview.Options{Name: name, Stamps: stamps, Data: in.o.isData(), Screen: in.o.tells(), Run: ofAlgorithm(l),
-		Trusted: in.options.TrustStatus})
-}
-
 // answer returns the table that answers a question, or nil where the log itself is written.
 func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (*document.Table, error) {
 	switch question {
@@ -243,21 +231,4 @@ func (c *causality) table(h *causalview.Log, t *document.Table) error {
 	}
 	t.Caption, t.Fit = h.About(), true
 	return c.o.cells(t)
-}
-
-// logWriters are the forms in which a log is written for another program.
-var logWriters = map[string]func(io.Writer, *trace.Log) error{
-	"log": trace.Write, "ndjson": trace.WriteNDJSON,
-	"shiviz": export.ShiViz, "chrome": export.Chrome, "mermaid": export.Mermaid,
-}
-
-// eventForms are the forms of a log's events: tables first, then logs; pictures come besides.
-func eventForms() []string {
-	return withPictures(append(tableForms[:len(tableForms):len(tableForms)], slices.Sorted(maps.Keys(logWriters))...))
-}
-
-// fromLog says what a picture of a log was made from.
-func fromLog(a *app, l *trace.Log) plots.Origin {
-	return plots.Origin{Program: trace.Program, Command: a.command(), Seed: strconv.FormatUint(l.Header.Seed, 10),
-		Params: cmp.Or(provenance.WithInputs(string(l.Header.Params), provenance.Inputs(a.inputs)), "{}")}
 }

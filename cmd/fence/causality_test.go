@@ -1,7 +1,9 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 )
@@ -158,5 +160,70 @@ func TestAuditShowsControlCharactersAsText(t *testing.T) {
 		if strings.Contains(r.out+r.errors, "\x1b") {
 			t.Errorf("%s: writes an escape sequence of the file:\n%q\n%q", args, r.out, r.errors)
 		}
+	}
+}
+
+func TestCausalityTells(t *testing.T) {
+	home, err := os.Getwd()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	fine(t, words("run checkout -o c.log")...)
+	golden(t, home, "causality-checkout.txt", fine(t, "causality", "c.log"))
+	write(t, "hand.txt", clocked)
+	r := fence("causality", "hand.txt")
+	golden(t, home, "causality-hand.txt", r.out)
+	if r.code != exitFound {
+		t.Errorf("a wrong stamp: got exit code %d", r.code)
+	}
+	write(t, "right.txt", strings.Replace(clocked, "[1,1]", "[2,1]", 1))
+	if r := fence("causality", "right.txt"); r.code != exitFine || !strings.Contains(r.out, "least 3000 ms apart, and causality is intact") ||
+		!strings.Contains(r.out, "the stamps that the log states are those of its events") {
+		t.Errorf("right stamps: got %d\n%s", r.code, r.out)
+	}
+	write(t, "turned.txt", "0 | P2 | local\n0 | P1 | send | msg=m to=P2 vc=[0,1]\n")
+	if r := fence("causality", "turned.txt", "--participants", "P2,P1"); r.code != exitFine {
+		t.Errorf("vectors in another order: got %d\n%s%s", r.code, r.out, r.errors)
+	}
+}
+
+// Each question has its answer.
+func TestCausalityAnswers(t *testing.T) {
+	t.Chdir(t.TempDir())
+	fine(t, words("run checkout -o c.log")...)
+	fine(t, words("run phone-call -o p.log")...)
+	write(t, "two.md", "```timeline\n0 | A | local\n```\n\n```timeline\n0 | B | local | id=x\n1 | B | local | id=y\n```\n")
+	for _, c := range []struct{ args, want string }{
+		{"c.log --from a --to f", "a happened before f, in 2 steps:\n"},
+		{"c.log --from b --to e", "Inventory: recv c request (line 4), which Checkout had sent\n"},
+		{"c.log --from #0 --to 8", "a happened before f, in 2 steps:\n"},
+		{"c.log --from f --to a", "f did not happen before a: it is the other way round, and --from a --to f shows the path"},
+		{"c.log --from a --to x", "a and x are concurrent: no path leads from one to the other"},
+		{"c.log --from a --to a", "a is one event; there is no path from it to itself"},
+		{"c.log --of d", "of d (Inventory): 3 events in its past, 2 in its future, 1 concurrent with it"},
+		{"c.log --of d", "it may have caused     8  30  Checkout   recv   f"},
+		{"c.log --why e", "e happened since a did, in 4 steps:"},
+		{"c.log --why x", "x has no cause in the log: it is the first event of Analytics"},
+		{"c.log --concurrent", "6 pairs of concurrent events, of 21"},
+		{"c.log --concurrent -f csv", "a,Checkout,x,Analytics\n"},
+		{"c.log --from x --to f -f json", `{"answer":"x and f are concurrent: `},
+		{"c.log --edges", "b     Checkout   c   Inventory  message"},
+		{"p.log --from decided --to left", "decided and left are concurrent"},
+		{"two.md", "two.md: 1 event, 1 of them steps of 1 sequential process: A"},
+		{"two.md --timeline 2 --from x --to y", "x happened before y, in 1 step:"},
+	} {
+		r := fence(append([]string{"causality"}, words(c.args)...)...)
+		if r.code != exitFine || !strings.Contains(r.out, c.want) {
+			t.Errorf("%s: got %d\n%s%s\nwant it to have %q", c.args, r.code, r.out, r.errors, c.want)
+		}
+	}
+	var rows []struct{ ID, Vector string }
+	if err := json.Unmarshal([]byte(fine(t, words("causality c.log -f json")...)), &rows); err != nil || len(rows) != 7 || rows[6].Vector != "[3,3,0]" {
+		t.Errorf("got %v and %+v", err, rows)
+	}
+	if r := fence(words("causality two.md")...); !strings.Contains(r.errors,
+		"two.md has 2 timelines; using the first; choose another with --timeline") {
+		t.Errorf("got %q", r.errors)
 	}
 }

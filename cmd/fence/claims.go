@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"fence/fencekit"
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
@@ -204,25 +203,4 @@ func (o *output) firstClaims(results []claims.Result) *document.Table {
 		s.Rows, s.Notes = s.Rows[:mostSaid], append(s.Notes, fmt.Sprintf("and %d more; --all shows every claim", more))
 	}
 	return s
-}
-
-// columnsCommand writes what every column means; docs/results.md is made by it.
-func columnsCommand(a *app) *cobra.Command {
-	cmd := &cobra.Command{Use: "columns", Short: "Explain every column of the experiments' results", Args: noArgs,
-		Hidden: true,
-		Long: `Columns explains every column in the results of the lease experiments. With -f md it writes the page
-docs/results.md.`,
-		Example: "  fence columns -f md -o docs/results.md"}
-	o := addOutput(a, cmd, tableForms...)
-	cmd.RunE = o.running(func([]string) error {
-		f := fencekit.Columns()
-		switch o.format {
-		case "md":
-			return o.verbatim(resultsPage())
-		case "table":
-			return o.whole(f.WriteText)
-		}
-		return o.rows(views.Origin{}, f, views.Wide(len(f.Columns())))
-	})
-	return cmd
 }

@@ -3,12 +3,20 @@ package main
 import (
 	"bytes"
 	"context"
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"os"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
 
+	"fence/data"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // TestRecomputeIsOnTheSeedsOfTheStoredIntervals looks at the seeds that the first blocks draw, under the engine itself.
@@ -60,5 +68,108 @@ func TestClaimsSayWhichTheyAre(t *testing.T) {
 	r := fence("claims", "--only", "all.arrived", "-f", "csv")
 	if want := "fence: 1 " + last + "fence: claims: 1 hold, 0 fail\n"; r.errors != want || strings.Contains(r.out, "118") {
 		t.Errorf("as CSV: got %q, want %q", r.errors, want)
+	}
+}
+
+func TestClaims(t *testing.T) {
+	t.Chdir(t.TempDir())
+	out := fine(t, "claims", "--all")
+	if got := strings.Count(out, "\nholds "); got < 105 || !strings.HasSuffix(out,
+		fmt.Sprintf("\nclaims: %d hold, 0 fail\n", got)) {
+		t.Errorf("got %d that hold, and at the end %q", got, out[max(0, len(out)-100):])
+	}
+	out = fine(t, "claims", "--only", "all.arrived, pause.destroyed")
+	if !strings.Contains(out, "all.arrived") || !strings.Contains(out, "claims: 2 hold, 0 fail") {
+		t.Errorf("got\n%s", out)
+	}
+	r := fence("claims", "-o", "c.json")
+	var rows []map[string]any
+	if err := json.Unmarshal([]byte(files(t)["c.json"]),
+		&rows); err != nil || len(rows) < 105 || r.code != 0 || !strings.Contains(r.errors, "hold, 0 fail") {
+		t.Errorf("JSON: got %v, %d rows, %v", r, len(rows), err)
+	}
+	if rows[0]["verdict"] != "holds" || rows[0]["id"] == "" {
+		t.Errorf("got %v", rows[0])
+	}
+}
+
+func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
+	testenv.Slow(t)
+	t.Chdir(t.TempDir())
+	for _, args := range []string{"claims", "report -o out", "claims -o c.csv"} {
+		var out, errs bytes.Buffer
+		a := &app{ctx: context.Background(), args: strings.Fields(args), stdout: &out, stderr: &errs,
+			parts: brokenParts, most: fewTrials(), dpi: coarse()}
+		code := a.run()
+		all := out.String() + errs.String()
+		if code != exitFound || !regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail\n$`).MatchString(all) {
+			t.Errorf("%s: got %d and at the end %q", args, code, all[max(0, len(all)-100):])
+		}
+		if args == "claims" && !strings.Contains(out.String(), "all.fencing.destroyed fails: ") {
+			t.Errorf("%s: does not say why a claim fails", args)
+		}
+	}
+	if _, err := os.Stat("out/report.md"); err != nil {
+		t.Errorf("a report with a failing claim was not written: %v", err)
+	}
+}
+
+// TestRowsLieInsideTheClaims holds the JSON rows of a report to the intervals of the published claims, read from both
+// files and not through the package that checks them.
+func TestRowsLieInsideTheClaims(t *testing.T) {
+	written := reported(t)
+	claimed, err := csv.NewReader(bytes.NewReader(data.Claims)).ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ id, table, where, column string }{
+		{"all.arrived", "compare", "posture=fencing", "unlocked_arrived"}, {"all.fencing.applied", "compare",
+			"posture=fencing", "unlocked_applied"},
+		{"all.fencing.applied_pct", "compare", "posture=fencing", "applied_pct"}, {"all.fencing.refused", "compare",
+			"posture=fencing", "refused"},
+		{"all.fencing.trials", "compare", "posture=fencing", "trials_unlocked_applied"}, {"all.check.aborts",
+			"compare", "posture=check", "aborted"},
+		{"all.check.abort_pct", "compare", "posture=check", "abort_pct"}, {"all.attempts", "compare",
+			"posture=unprotected", "attempts"},
+		{"all.check.cancelled", "compare", "posture=check", "margins_cancelled"}, {"pause.unlocked", "sources",
+			"sources=pauses posture=unprotected", "unlocked_applied"},
+		{"pause.destroyed", "sources", "sources=pauses posture=unprotected",
+			"work_destroyed"}, {"pause.check.unlocked", "sources", "sources=pauses posture=check", "unlocked_applied"},
+		{"pause.check.abort_pct", "sources", "sources=pauses posture=check", "abort_pct"}, {"delay.unlocked",
+			"sources", "sources=delay posture=fencing", "unlocked_applied"},
+		{"delay.trials", "sources", "sources=delay posture=fencing", "trials_unlocked_applied"}, {"delay.races",
+			"sources", "sources=delay posture=fencing", "both_held"},
+		{"margin.2500.abort_pct", "margin", "margin_ms=2500", "abort_pct"}, {"margin.2500.destroyed", "margin",
+			"margin_ms=2500", "work_destroyed"},
+		{"failover.refused_live", "failover", "failover=lossy posture=fencing",
+			"refused_live"}, {"failover.same_token", "failover", "failover=lossy posture=fencing", "same_token"},
+	} {
+		var rows []map[string]any
+		if err := json.Unmarshal([]byte(written[c.table+".json"]), &rows); err != nil {
+			t.Fatal(err)
+		}
+		got := cell(t, rows, c.where, c.column)
+		at := slices.IndexFunc(claimed, func(row []string) bool { return row[0] == c.id })
+		if at < 0 {
+			t.Fatalf("%s: no such claim", c.id)
+		}
+		low, err1 := strconv.ParseFloat(claimed[at][7], 64)
+		high, err2 := strconv.ParseFloat(claimed[at][8], 64)
+		if err1 != nil || err2 != nil || got < low || got > high {
+			t.Errorf("%s: got %v, want it within [%s, %s]", c.id, got, claimed[at][7], claimed[at][8])
+		}
+	}
+}
+
+// The long cells of the claims are cut on a screen alone.
+func TestClaimsInAFileAreWhole(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const long = "control.schedule.identical"
+	fine(t, "claims", "--only", long, "-o", "c.md")
+	if text := files(t)["c.md"]; strings.Contains(text, "…") || !strings.Contains(text, " alike") {
+		t.Errorf("got\n%s", text)
+	}
+	if text := fine(t, "claims", "--only", long); !strings.Contains(text, "…") {
+		t.Errorf("on a screen no cell is cut:\n%s", text)
 	}
 }

@@ -116,3 +116,25 @@ func TestThePictureOfAScenarioHasTheChosenStamps(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainFindsTheAttempt(t *testing.T) {
+	byPlace, byName, byClient := fine(t, "explain", "--seed", "7", "--attempt", "18"), fine(t, "explain", "--seed",
+		"7", "--attempt", "C1.4"),
+		fine(t, "explain", "--seed", "7", "--client", "C1", "--attempt", "4")
+	if tale(byPlace) != tale(byName) || tale(byName) != tale(byClient) {
+		t.Errorf("three names of one attempt:\n%s\n%s\n%s", byPlace, byName, byClient)
+	}
+	worst := fine(t, "explain", "--seed", "7")
+	if !strings.Contains(worst, "Attempt C1.4 ") || !strings.Contains(worst, "This is the worst attempt") {
+		t.Errorf("got\n%s", worst)
+	}
+	for args, want := range map[string]string{
+		"--attempt 0": "within [1, 26]", "--attempt 27": "within [1, 26]", "--attempt C9.1": "one of C1 … C3", "--attempt x": "C2.3", "--client C1": "needs --attempt",
+		"--client C2 --attempt C1.0": "does not belong to", "--client C1 --attempt 99": "C1 is granted the lease in 7 attempts", "--attempt C1.-1": "C2.3", "--client 0 --attempt 1": "one of C1",
+	} {
+		if r := fence(append([]string{"explain", "--seed", "7"},
+			strings.Fields(args)...)...); r.code != exitBadInput || !strings.Contains(r.errors, want) || r.out != "" {
+			t.Errorf("%s: got %v, want it to say %q", args, r, want)
+		}
+	}
+}

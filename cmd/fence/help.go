@@ -247,9 +247,6 @@ func describeFlag(f *pflag.Flag) [2]string {
 	return flagRow(f, usage)
 }
 
-// defaultAnnotation holds the default that the help shows, if the flag's own value is not the whole truth.
-const defaultAnnotation = "default"
-
 // flagRow returns a flag with its argument, and a usage with the flag's default.
 func flagRow(f *pflag.Flag, usage string) [2]string {
 	argument, _ := pflag.UnquoteUsage(f)

@@ -4,11 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -92,21 +90,6 @@ func (in *input) open(name string, use func() error) error {
 	options.TrustStatus = options.TrustStatus || in.trusts && !in.given("trust-status")
 	in.file = options.Open(file, name)
 	return use()
-}
-
-// shipped opens a scenario that comes with the program.
-func shipped(cmd *cobra.Command, name string) (io.ReadCloser, error) {
-	if text, err := scenario.Source(name); err == nil {
-		return io.NopCloser(bytes.NewReader(text)), nil
-	}
-	if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
-		_, err := findFamily(family)
-		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
-	}
-	if strings.ContainsAny(name, `./\`) {
-		return nil, fmt.Errorf("%s: there is no such file", name)
-	}
-	return nil, unknownName(cmd, name)
 }
 
 func (in *input) is(kind logfile.Kind) bool { return in.file != nil && in.file.Kind == kind }
@@ -302,4 +285,22 @@ func misplaced(command, name string, err error) error {
 	}
 	defer file.Close()
 	return logfile.Options{}.Open(file, name).Refuse(command, err)
+}
+
+// onLog completes a command that makes a table or a picture of one log, which is read or comes from a run.
+func onLog(a *app, cmd *cobra.Command, show func(*output, *trace.Log) error, moreForms ...string) *cobra.Command {
+	cmd.Args = oneFile
+	o := addOutput(a, cmd, append(withPictures(tableForms), moreForms...)...)
+	in := addInput(o, cmd)
+	addAll(o, cmd, "show every row")
+	addBrief(o, cmd)
+	addLook(o, cmd)
+	cmd.RunE = o.running(func(args []string) error {
+		logs, err := in.read(args[0], false)
+		if err != nil {
+			return err
+		}
+		return in.elsewhere(show(o, logs[0]))
+	})
+	return cmd
 }

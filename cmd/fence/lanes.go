@@ -7,14 +7,11 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"gonum.org/v1/plot/vg"
 
-	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
@@ -228,12 +225,6 @@ func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 	return l.o.cells(t)
 }
 
-// columns is the width of the terminal that standard output is, or 100.
-func (a *app) columns() int { return shell.Columns(a.stdout, 100) }
-
-// The widths of a drawing in text.
-const narrowest, widest = shell.Narrowest, shell.Widest
-
 // laneWindow reads a window of a run, and the width of a drawing in text.
 func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, error) {
 	var window trace.Lanes
@@ -249,23 +240,6 @@ func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, err
 	window.Width, errs[2] = textWidth(width)
 	return window, errors.Join(errs[:]...)
 }
-
-const laneWidthHelp = "text: the width in `columns`, or 0 for the terminal's width (100 without a terminal); " +
-	"pictures: single or double (one or two columns of a paper), or a length such as 5in or 12cm"
-
-// textWidth reads the width of a drawing in text.
-func textWidth(text string) (int, error) {
-	n, err := strconv.Atoi(text)
-	if err != nil || n != 0 && (n < narrowest || n > widest) {
-		return 0, fmt.Errorf("width = %s: must be 0 or within [%d, %d] columns for text; "+
-			"lengths such as 5in apply only to pictures", text, narrowest, widest)
-	}
-	return n, nil
-}
-
-// pageHeight is how high lanes are drawn before they go on on another page, if nothing else is asked for: what a page
-// of a journal takes.
-const pageHeight = 9 * vg.Inch
 
 // picture draws the lanes as a picture, in pages where they do not fit.
 func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
@@ -305,30 +279,4 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 		return err
 	}
 	return l.o.lanes(from, drawing)
-}
-
-// lanes writes lanes as a picture, in pages where they do not fit.
-func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
-	drawing.Theme, drawing.Names, drawing.NoLegend = o.look.theme, o.look.names, !o.look.legend
-	drawing.Title, drawing.ByOwnClocks = cmp.Or(o.look.title, drawing.Title), o.look.ownClocks
-	if o.look.width != 0 {
-		drawing.Theme.Width = o.look.width // the pages are as high as legend and caption need at it
-	}
-	high := cmp.Or(o.look.height, pageHeight)
-	pages, err := drawing.Pages(high)
-	if err != nil {
-		return err
-	}
-	if len(pages) == 1 {
-		return o.figureFrom(from, pages[0])
-	}
-	o.look.height, o.look.title = 0, "" // each page has what its lanes need, and the title with its number
-	if err := o.pages(from, pages); err != nil {
-		return err
-	}
-	fit, of, err := drawing.Fit(high)
-	o.a.remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
-		float64(high/vg.Inch),
-		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
-	return err
 }

@@ -5,19 +5,6 @@ import (
 	"testing"
 )
 
-// wantTexts runs command lines, and looks in each output for texts. Runs of blanks count as one.
-func wantTexts(t *testing.T, all map[string][]string) {
-	t.Helper()
-	for line, wants := range all {
-		got := fine(t, words(line)...)
-		for _, want := range wants {
-			if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
-				t.Errorf("fence %s: got %.2000s\nwant %q in it", line, got, want)
-			}
-		}
-	}
-}
-
 func TestLessonsShowTheirSentences(t *testing.T) {
 	nested := []string{"child of T1 commit x=1 y=2 x=0 y=0 T1 abort x=0 y=0 x=0 y=0",
 		"child of T2 abort x=3 y=0 x=0 y=0 T2 commit x=3 y=0 x=3 y=0"}

@@ -1,26 +1,20 @@
 package main
 
 import (
+	"cmp"
 	"io"
+	"strconv"
 
-	"fence/fencekit"
-	"fence/fencekit/frame"
+	"fence/fencekit/trace"
 	"fence/internal/experiment/papertable"
 	"fence/internal/experiment/provenance"
 	"fence/internal/present/views"
+	"fence/plots"
 )
 
 // complete adds the program, the command and its input files to an origin.
 func (a *app) complete(from views.Origin) views.Origin {
 	return from.By(a.command(), provenance.Inputs(a.inputs))
-}
-
-// originOf returns the origin of an experiment's rows.
-func (o *output) originOf(e *fencekit.Experiment, rows frame.Frame) views.Origin {
-	if o.grid != nil {
-		return views.Origin{Seed: &e.Seed, Record: provenance.OfGrid(o.grid, rows)}
-	}
-	return views.OriginOf(e, rows)
 }
 
 // commentOrigin ends a LaTeX table with its parameters and input files, if it has any. The comments above the table
@@ -32,4 +26,10 @@ func (o *output) commentOrigin(from views.Origin) error {
 	}
 	_, err = io.WriteString(o.w, papertable.Parameters(recorded.Params))
 	return err
+}
+
+// fromLog says what a picture of a log was made from.
+func fromLog(a *app, l *trace.Log) plots.Origin {
+	return plots.Origin{Program: trace.Program, Command: a.command(), Seed: strconv.FormatUint(l.Header.Seed, 10),
+		Params: cmp.Or(provenance.WithInputs(string(l.Header.Params), provenance.Inputs(a.inputs)), "{}")}
 }

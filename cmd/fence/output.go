@@ -1,15 +1,12 @@
 package main
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -18,7 +15,6 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/outfile"
-	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
@@ -55,24 +51,6 @@ type output struct {
 	closing  []document.Part // follow a table, except in LaTeX, where they would become part of the paper
 }
 
-// extensions are the forms that a file's name tells.
-var extensions = map[string]string{".txt": "table", ".csv": "csv", ".json": "json", ".md": "md", ".markdown": "md",
-	".html": "html", ".htm": "html", ".tex": "tex", ".log": "log", ".ndjson": "ndjson", ".edn": "edn", ".jsonl": "jsonl",
-	".png": "png", ".svg": "svg", ".pdf": "pdf", ".eps": "eps", ".mmd": "mermaid", ".yaml": "yaml", ".trace.json": "chrome"}
-
-// sameEnding are the forms whose extensions a form may have too: text as well, or JSON as well.
-var sameEnding = map[string][]string{"heat": {"table"}, "shiviz": {"table", "log"}, "mermaid": {"table"}, "chrome": {"json"},
-	"json": {"chrome"}}
-
-// ending is the extension of a file that tells the form. One of two parts counts where a command writes its form.
-func ending(name string, formats []string) string {
-	name = strings.ToLower(filepath.Base(name))
-	if long := ".trace.json"; strings.HasSuffix(name, long) && name != long && slices.Contains(formats, extensions[long]) {
-		return long
-	}
-	return filepath.Ext(name)
-}
-
 func addOutput(a *app, cmd *cobra.Command, formats ...string) *output {
 	o := &output{a: a, forms: formats}
 	fs := cmd.Flags()
@@ -85,17 +63,6 @@ func addOutput(a *app, cmd *cobra.Command, formats ...string) *output {
 	fs.BoolVarP(&a.quiet, "quiet", "q", false, "print only errors to standard error")
 	complete(cmd, "format", formats...)
 	return o
-}
-
-// endings are the extensions that tell one of some forms.
-func endings(formats []string) (out []string) {
-	for ext, form := range extensions {
-		if slices.Contains(formats, form) {
-			out = append(out, ext)
-		}
-	}
-	slices.Sort(out)
-	return out
 }
 
 func addWide(o *output, cmd *cobra.Command) {
@@ -157,54 +124,8 @@ func (p printer) Write(b []byte) (int, error) {
 // controls act on a terminal. Forms for programs, such as CSV, keep them in a file or a pipe.
 var controls = regexp.MustCompile(`[^\P{Cc}\n\t]|[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
 
-// textLanes draws a log as text. LaTeX sets only ASCII verbatim.
-func (o *output) textLanes(l *trace.Log, width int) string {
-	return trace.ASCII(l, trace.Lanes{Width: width, Unicode: o.format != "tex"})
-}
-
 // isFile says whether the output goes to a file that is named.
 func (o *output) isFile() bool { return o.file != "" && o.file != "-" }
-
-// settle finds the form: the one asked for, or that of the file's name, which must agree.
-func (o *output) settle() error {
-	formats := o.forms
-	if o.format == "latex" && slices.Contains(formats, "tex") {
-		o.format = "tex"
-	}
-	if o.format != "" && !slices.Contains(formats, o.format) {
-		return fmt.Errorf("format = %q: must be one of %s", o.format, strings.Join(formats, ", "))
-	}
-	if o.file == "" && o.named() {
-		return errNoName
-	}
-	if !o.isFile() {
-		o.format = cmp.Or(o.format, formats[0])
-		return nil
-	}
-	byName := extensions[ending(o.file, formats)]
-	if slices.Contains([]string{"yaml", "edn", "jsonl"}, byName) && !slices.Contains(formats, byName) {
-		byName = "" // to other commands it is a name like any other: JSON is YAML too
-	}
-	switch {
-	case byName != "" && filepath.Ext(o.file) == filepath.Base(o.file):
-		return fmt.Errorf("output = %q: the file name is only an extension; add a name before it", o.file)
-	case byName != "" && !slices.Contains(formats, byName):
-		return fmt.Errorf("output = %q: its extension means %s, which this command does not write; it writes %s",
-			o.file, byName, strings.Join(formats, ", "))
-	case o.format == "" && slices.Contains(formats, o.file):
-		return fmt.Errorf("output = %q: -o takes a file name; to choose the format, use -f %[1]s", o.file)
-	case o.format == "" && byName == "":
-		return fmt.Errorf("output = %q: cannot infer the format from the file name; "+
-			"end the name in %s, or choose a format with -f %s",
-			o.file, strings.Join(endings(formats), ", "), strings.Join(formats, "|"))
-	case o.format == "":
-		o.format = byName
-	case slices.Contains(sameEnding[o.format], byName):
-	case byName != "" && byName != o.format:
-		return fmt.Errorf("output = %q: its extension means %s, but the format is %s", o.file, byName, o.format)
-	}
-	return nil
-}
 
 // aim begins the file, and the one beside it where the form has one.
 func (o *output) aim() (err error) {
@@ -237,30 +158,10 @@ func (w fileWriter) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// errNoName refuses a name such as that of a variable of a shell which is not set.
-var errNoName = errors.New(`output = "": must be a file name, or - for standard output`)
-
 // close throws away what has not been committed.
 func (o *output) close() {
 	o.main.Abort()
 	o.meta.Abort()
-}
-
-// unwritten puts an error of a file or folder to be written into the words of the command line.
-func unwritten(err error) error {
-	if conflict, ok := errors.AsType[*infile.Conflict](err); ok {
-		return conflict
-	}
-	var e *outfile.Error
-	switch {
-	case !errors.As(err, &e):
-		return err
-	case errors.Is(e, outfile.ErrFolder):
-		return fmt.Errorf("output = %q: %w", e.Name, e.Err)
-	case errors.Is(e, outfile.ErrFile):
-		return fmt.Errorf("output = %q: %s %w", e.Name, cmp.Or(e.Path, e.Name), e.Err)
-	}
-	return fmt.Errorf("output = %q: cannot be written: %w", e.Name, e.Err)
 }
 
 // commit writes the origin and moves both files to their places.
@@ -317,4 +218,65 @@ func isOurs(name string) bool {
 	b, err := textfile.ReadAll(file, frame.DefaultMaxRow)
 	var o struct{ Program string }
 	return err == nil && json.Unmarshal(b, &o) == nil && strings.HasPrefix(o.Program, "fence ")
+}
+
+// running returns the body of a command, which runs once the output is known to be writable.
+func (o *output) running(run func(args []string) error) func(*cobra.Command, []string) error {
+	return func(_ *cobra.Command, args []string) error {
+		if err := o.ready(); err != nil {
+			return err
+		}
+		defer o.close()
+		return o.aborted(run(args))
+	}
+}
+
+// aborted says that nothing was written, if an interruption is why a command has failed.
+func (o *output) aborted(err error) error {
+	if err == nil || o.a.ctx.Err() == nil {
+		return err
+	}
+	o.a.say("interrupted; nothing was written%s", o.toFile())
+	return o.a.ctx.Err()
+}
+
+// toFile is the end of a sentence about the file that is named, if one is.
+func (o *output) toFile() string {
+	if !o.isFile() {
+		return ""
+	}
+	return " to " + o.file
+}
+
+// nothingShown says of a command that was interrupted after something that it has nothing to show for it.
+func (o *output) nothingShown(after string) {
+	if o.main != nil {
+		o.a.say("interrupted%s; nothing was written to %s", after, o.file)
+	} else {
+		o.a.say("interrupted%s; there is nothing to show", after)
+	}
+}
+
+// screen is where text goes.
+func (o *output) screen() document.Screen {
+	if o.main != nil {
+		return document.Screen{Width: document.Wide}
+	}
+	return o.a.screen()
+}
+
+// whole writes what a function writes, or nothing if that fails, and commits it. It must say itself what made it.
+func (o *output) whole(write func(w io.Writer) error) error {
+	var b strings.Builder
+	if err := write(&b); err != nil {
+		return err
+	}
+	return o.verbatim(b.String())
+}
+
+func (o *output) verbatim(text string) error {
+	if _, err := io.WriteString(o.w, text); err != nil {
+		return err
+	}
+	return o.commitAlone()
 }

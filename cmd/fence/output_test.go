@@ -1,9 +1,12 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"strings"
 	"testing"
+
+	"fence/fencekit"
 )
 
 // What a result and the file beside it replace keeps its permissions, whatever the process takes from new files.
@@ -48,4 +51,145 @@ func TestWhatCannotBeWrittenIsSaidInTheWordsOfTheProgram(t *testing.T) {
 			t.Errorf("%s: files were written: %v", c.args, names(t))
 		}
 	}
+}
+
+func TestFormatsAndExtensions(t *testing.T) {
+	for _, c := range []struct {
+		format, file string
+		want         string // the form, or what the error says
+		fails        bool
+	}{
+		{"", "", "table", false}, {"csv", "", "csv", false}, {"json", "", "json", false}, {"md", "", "md",
+			false}, {"table", "", "table", false},
+		{"", "-", "table", false}, {"csv", "-", "csv", false},
+		{"", "x.csv", "csv", false}, {"", "x.json", "json", false}, {"", "x.md", "md", false}, {"", "x.markdown", "md",
+			false}, {"", "x.txt", "table", false},
+		{"", "X.CSV", "csv", false}, {"csv", "x.csv", "csv", false}, {"table", "x.txt", "table", false}, {"csv",
+			"x.dat", "csv", false}, {"json", "x", "json", false},
+		{"html", "", "html", false}, {"tex", "", "tex", false}, {"latex", "", "tex", false}, {"", "x.html", "html", false},
+		{"", "x.htm", "html", false}, {"", "x.tex", "tex", false}, {"latex", "x.tex", "tex", false},
+		{"html", "x.tex", "its extension means tex, but the format is html", true},
+		{"csv", "x.json", "its extension means json, but the format is csv", true}, {"table", "x.csv",
+			"its extension means csv", true},
+		{"json", "x.md", "its extension means md", true}, {"md", "x.txt", "its extension means table", true},
+		{"", "x.dat", "cannot infer the format", true}, {"", "x", "cannot infer the format", true},
+		{"xml", "", `format = "xml"`, true}, {"log", "", `format = "log"`, true}, {"", "x.log",
+			"its extension means log", true},
+		{"", "missing/x.csv", "cannot be written", true}, {"csv", "folder", "is a directory", true}, {"",
+			"plain/x.csv", "cannot be written", true},
+	} {
+		t.Chdir(t.TempDir())
+		if err := os.Mkdir("folder", 0o777); err != nil {
+			t.Fatal(err)
+		}
+		write(t, "plain", "not a folder")
+		before := files(t)
+		args := []string{"compare", "--trials", "3"}
+		if c.format != "" {
+			args = append(args, "-f", c.format)
+		}
+		if c.file != "" {
+			args = append(args, "-o", c.file)
+		}
+		r := fence(args...)
+		if c.fails {
+			if r.code != exitBadInput || !strings.Contains(r.errors, c.want) || r.out != "" {
+				t.Errorf("%v: got code %d, %q on standard error and %q on standard output; want 2 and %q", args,
+					r.code, r.errors, r.out, c.want)
+			}
+			if after := files(t); !equal(before, after) {
+				t.Errorf("%v: files were written: %v", args, names(t))
+			}
+			continue
+		}
+		text := r.out
+		if c.file != "" && c.file != "-" {
+			if r.out != "" {
+				t.Errorf("%v: standard output: got %q, want nothing", args, r.out)
+			}
+			text = files(t)[c.file]
+		}
+		if got := formOf(text); r.code != 0 || got != c.want {
+			t.Errorf("%v: got code %d and the form %q, want 0 and %q: %s", args, r.code, got, c.want, r.errors)
+		}
+		_, meta := files(t)[c.file+".meta.json"]
+		if want := c.file != "" && c.file != "-" && (c.want == "csv" || c.want == "json"); meta != want {
+			t.Errorf("%v: a file that says what made it: got %v, want %v", args, meta, want)
+		}
+		for _, name := range names(t) {
+			if strings.Contains(name, ".part") {
+				t.Errorf("%v: left %s behind", args, name)
+			}
+		}
+	}
+}
+
+func TestMetaSaysWhatMadeTheFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	fine(t, "compare", "--trials", "4", "--seed", "9", "--lease", "2s", "-o", "x.csv")
+	var meta struct {
+		Program, Command string
+		Seed, Trials     uint64
+		Postures         []string
+		Params           map[string]any
+	}
+	if err := json.Unmarshal([]byte(files(t)["x.csv.meta.json"]), &meta); err != nil {
+		t.Fatal(err)
+	}
+	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != "fence 0.4.0" || meta.Seed != 9 || meta.Trials != 4 ||
+		len(meta.Postures) != 3 || meta.Params["lease"] != "2s" || len(meta.Params) != len(fencekit.Parameters()) {
+		t.Errorf("got %+v", meta)
+	}
+	out := fine(t, "compare", "--trials", "4", "--pause", "uniform(1s, 2s)")
+	if want := "\nfence compare --trials 4 --pause 'uniform(1s, 2s)'\n"; !strings.Contains(out, want) {
+		t.Errorf("table: got\n%s\nwant it to hold %q", out, want)
+	}
+}
+
+func TestASecondRunTakesThePlaceOfTheFirst(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "x.csv", "old")
+	if err := os.Chmod("x.csv", 0o640); err != nil {
+		t.Fatal(err)
+	}
+	fine(t, "compare", "--trials", "3", "-o", "x.csv")
+	first := files(t)["x.csv"]
+	info, err := os.Stat("x.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if formOf(first) != "csv" || info.Mode().Perm() != 0o640 {
+		t.Errorf("got mode %v and\n%s", info.Mode(), first)
+	}
+	if err := os.Symlink("x.csv", "link.csv"); err != nil {
+		t.Fatal(err)
+	}
+	fine(t, "compare", "--trials", "4", "-o", "link.csv")
+	if got := files(t)["x.csv"]; got == first {
+		t.Error("a link was replaced and not the file that it names")
+	}
+	r := fence("compare", "--trials", "0", "-o", "x.csv")
+	if got := files(t)["x.csv"]; r.code != exitBadInput || formOf(got) != "csv" {
+		t.Errorf("bad input over an earlier file: got code %d and\n%s", r.code, got)
+	}
+}
+
+// formOf tells the form of a comparison from its text.
+func formOf(text string) string {
+	switch {
+	case json.Valid([]byte(text)):
+		return "json"
+	case strings.HasPrefix(text, "posture,trials,"):
+		return "csv"
+	case strings.HasPrefix(text, "<!DOCTYPE html>") && strings.HasSuffix(text, "</html>\n"):
+		return "html"
+	case strings.HasPrefix(text, "% ") && strings.Contains(text, "\n% The document needs ") &&
+		strings.Contains(text, "\n\\begin{table") && strings.Contains(text, "\n\\end{table"):
+		return "tex"
+	case strings.Contains(text, "| :--- | ---: |"):
+		return "md"
+	case strings.Contains(text, "unlocked writes applied"):
+		return "table"
+	}
+	return "none"
 }

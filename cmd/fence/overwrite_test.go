@@ -18,17 +18,6 @@ import (
 	"fence/internal/testenv"
 )
 
-// put writes a file, and the folders above it.
-func put(t *testing.T, name, text string) {
-	t.Helper()
-	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-		t.Fatal(err)
-	}
-}
-
 // refusesToOverwrite checks that a command exits with 2, says why, and changes no file.
 func refusesToOverwrite(t *testing.T, args string) {
 	t.Helper()

@@ -12,17 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/fencekit/recordings"
 )
-
-// knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
-func (o *output) knobRemarks(set []string) {
-	for _, text := range set {
-		_, value, _ := strings.Cut(text, "=")
-		d, _ := recordings.Parse(value)
-		o.a.remarkEach(d.Remarks())
-	}
-}
 
 // moved returns the text of the parameters whose recordings are named otherwise in a parameter file of a folder, since
 // such a file names them from its own: by their way from there, or whole where there is none, as on another volume.

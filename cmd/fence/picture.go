@@ -6,176 +6,15 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/outfile"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/views"
-	"fence/internal/sliceutil"
-	"fence/internal/usererr"
 	"fence/plots"
 )
-
-// isPicture says whether a form is one of a picture.
-func isPicture(format string) bool { return slices.Contains(plots.Formats(), format) }
-
-// withPictures are some forms and those of pictures.
-func withPictures(forms []string) []string { return append(slices.Clone(forms), plots.Formats()...) }
-
-// look holds the flags that say how a picture looks, and what they mean.
-type look struct {
-	a             *app
-	flags         *pflag.FlagSet
-	only          []string // the flags that mean nothing without a picture
-	name, title   string
-	untitled      bool              // --title is set to the empty text
-	names         map[string]string // of lanes
-	legend        bool              // of lanes
-	ownClocks     bool              // of lanes
-	across, down  string            // width and height
-	resolution    string
-	dpi           int // what it says
-	theme         plots.Theme
-	width, height vg.Length // 0 where not given
-}
-
-// addLook gives a command the flags of pictures, and names others of its flags that are of pictures alone.
-func addLook(o *output, cmd *cobra.Command, others ...string) {
-	l := &look{a: o.a, flags: cmd.Flags(), only: append([]string{"theme", "height", "dpi", "title"}, others...)}
-	fs := l.flags
-	fs.StringVar(&l.name, "theme", plots.Paper().Name,
-		"pictures: the colour theme, one of "+strings.Join(themes(), ", "))
-	if fs.Lookup("width") == nil {
-		l.only = append(l.only, "width")
-		fs.StringVar(&l.across, "width", "",
-			"pictures: the width: single or double (one or two columns of a paper), or a `length` such as 5in or 12cm")
-	}
-	fs.StringVar(&l.title, "title", "", "pictures: a title to replace the default one; '' for none")
-	fs.StringVar(&l.down, "height", "", "pictures: the height, a `length` such as 4in (default: fit the content)")
-	fs.StringVar(&l.resolution, "dpi", "300", "PNG: `pixels` per inch")
-	complete(cmd, "theme", themes()...)
-	complete(cmd, "width", "single", "double")
-	o.look = l
-}
-
-// addLaneLook gives a command the flags of pictures with lanes.
-func addLaneLook(o *output, cmd *cobra.Command, others ...string) {
-	addLook(o, cmd, append(others, "by-order", "legend", "lane-names")...)
-	cmd.Flags().BoolVar(&o.look.legend, "legend", true, "pictures: show a legend")
-	cmd.Flags().StringToStringVar(&o.look.names, "lane-names", nil, "pictures: rename lanes, such as `C1=billing,S=orders`")
-}
-
-// addMessageLook gives a command the flags of pictures with lanes of messages.
-func addMessageLook(o *output, cmd *cobra.Command) {
-	addLaneLook(o, cmd, "own-clocks")
-	cmd.Flags().BoolVar(&o.look.ownClocks, "own-clocks", false,
-		"pictures: place each event at the time shown by its own process's clock")
-}
-
-// themes are the names of the themes.
-func themes() (names []string) {
-	return sliceutil.Map(plots.Themes(), func(t plots.Theme) string { return t.Name })
-}
-
-// settle reads the flags for a form. Those of pictures are refused where none is made.
-func (l *look) settle(format string) error {
-	if !isPicture(format) {
-		return l.refused(format)
-	}
-	l.untitled = l.title == "" && l.flags.Changed("title")
-	var errs [4]error
-	l.theme, errs[0] = themeNamed(l.name)
-	l.width, errs[1] = l.length("width", l.across, 1)
-	l.height, errs[2] = l.length("height", l.down, 0.5)
-	var err error
-	l.dpi, err = strconv.Atoi(l.resolution)
-	switch given := l.flags.Changed("dpi"); {
-	case given && format != "png" && !l.a.outputs.include(func(other string) bool { return other == "png" }):
-		errs[3] = fmt.Errorf("dpi = %s: applies only to PNG, but the format is %s", l.resolution, format)
-	case err != nil:
-		errs[3] = fmt.Errorf("dpi = %q: must be a whole number within [%d, %d]", l.resolution, leastDPI, mostDPI)
-	case l.dpi < leastDPI || l.dpi > mostDPI:
-		errs[3] = fmt.Errorf("dpi = %d: must be within [%d, %d]", l.dpi, leastDPI, mostDPI)
-	}
-	return errors.Join(errs[:]...)
-}
-
-// The resolutions of PNG.
-const leastDPI, mostDPI = 20, 2400
-
-// refused says which flags of pictures were given though no picture is made.
-func (l *look) refused(format string) error {
-	given := givenOf(l.flags, l.only...)
-	if given == nil || l.a.outputs.include(isPicture) {
-		return nil
-	}
-	return fmt.Errorf("--%s: applies only to pictures, but the format is %s; "+
-		"add -o %s.png, or another name that ends in .%s",
-		strings.Join(given, ", --"), format, l.flags.Name(), strings.Join(plots.Formats(), ", ."))
-}
-
-func themeNamed(name string) (plots.Theme, error) {
-	for _, t := range plots.Themes() {
-		if t.Name == name {
-			return t, nil
-		}
-	}
-	return plots.Theme{}, noneOf("theme", name, themes())
-}
-
-// noneOf is the error about a flag whose value is none of some names.
-func noneOf(flag, value string, names []string) error {
-	hint := usererr.Hint("did you mean %q? ", value, names)
-	return fmt.Errorf("%s = %q: %smust be one of %s", flag, value, hint, strings.Join(names, ", "))
-}
-
-// longest is the longest side of a picture, in inches.
-const longest = 100
-
-// length reads the width or height of a picture, which is at least so many inches. Nothing given is 0.
-func (l *look) length(name, text string, least float64) (vg.Length, error) {
-	switch {
-	case !l.flags.Changed(name):
-		return 0, nil
-	case name == "width" && text == "single":
-		return plots.SingleColumn, nil
-	case name == "width" && text == "double":
-		return plots.DoubleColumn, nil
-	}
-	words := ""
-	if name == "width" {
-		words = "single, double or "
-	}
-	d, err := sweepspec.Length(text)
-	if err != nil {
-		return 0, fmt.Errorf("%s = %q: must be %sa length with its unit, such as 5in, 12cm, 120mm or 360pt", name, text,
-			words)
-	}
-	if in := float64(d / vg.Inch); in < least || in > longest {
-		return 0, fmt.Errorf("%s = %s: must be within [%gin, %din]", name, text, least, longest)
-	}
-	return d, nil
-}
-
-// on gives a figure the look that the flags ask for.
-func (l *look) on(f *plots.Figure) {
-	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
-	if l.untitled {
-		f.Title = ""
-	}
-	if l.width != 0 {
-		f.Width = l.width
-	}
-	if l.height != 0 {
-		f.Height = l.height
-	}
-}
 
 // picture writes a picture that no experiment has made.
 func (o *output) picture(f *plots.Figure, err error) error {
@@ -266,4 +105,34 @@ func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
 func numbered(name string, n int) string {
 	ext := filepath.Ext(name)
 	return strings.TrimSuffix(name, ext) + "-" + strconv.Itoa(n) + ext
+}
+
+// pageHeight is how high lanes are drawn before they go on on another page, if nothing else is asked for: what a page
+// of a journal takes.
+const pageHeight = 9 * vg.Inch
+
+// lanes writes lanes as a picture, in pages where they do not fit.
+func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
+	drawing.Theme, drawing.Names, drawing.NoLegend = o.look.theme, o.look.names, !o.look.legend
+	drawing.Title, drawing.ByOwnClocks = cmp.Or(o.look.title, drawing.Title), o.look.ownClocks
+	if o.look.width != 0 {
+		drawing.Theme.Width = o.look.width // the pages are as high as legend and caption need at it
+	}
+	high := cmp.Or(o.look.height, pageHeight)
+	pages, err := drawing.Pages(high)
+	if err != nil {
+		return err
+	}
+	if len(pages) == 1 {
+		return o.figureFrom(from, pages[0])
+	}
+	o.look.height, o.look.title = 0, "" // each page has what its lanes need, and the title with its number
+	if err := o.pages(from, pages); err != nil {
+		return err
+	}
+	fit, of, err := drawing.Fit(high)
+	o.a.remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
+		float64(high/vg.Inch),
+		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
+	return err
 }

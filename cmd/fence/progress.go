@@ -109,3 +109,6 @@ func (m *meter) wipe() {
 		m.width = 0
 	}
 }
+
+// after says how far something came before it was interrupted.
+func after(done, total int, what string) string { return " after " + outOf(done, total) + " " + what }

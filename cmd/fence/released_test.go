@@ -67,14 +67,6 @@ func TestReleasedValuesStay(t *testing.T) {
 	released.Check(t, "testdata/released/values.txt", lines, *update)
 }
 
-// eachCommand calls visit for c and every command below it.
-func eachCommand(c *cobra.Command, visit func(*cobra.Command)) {
-	visit(c)
-	for _, sub := range c.Commands() {
-		eachCommand(sub, visit)
-	}
-}
-
 // TestReleasedExitCodesStay uses numbers and not the constants, since scripts do.
 func TestReleasedExitCodesStay(t *testing.T) {
 	t.Chdir("testdata/released")
@@ -416,14 +408,4 @@ func TestReleasedFramesOpenWhole(t *testing.T) {
 			t.Errorf("%s, its columns: got\n%v\nwant\n%v", name, got, want)
 		}
 	}
-}
-
-// stored returns the text of a file.
-func stored(t *testing.T, name string) string {
-	t.Helper()
-	text, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(text)
 }

@@ -16,15 +16,6 @@ import (
 
 // This file decides what it means to give a flag several times.
 
-// listAnnotation marks a flag whose value is a comma-separated list. It holds the words that include every other one.
-const listAnnotation = "list"
-
-// markList makes a list flag accumulate when it is repeated. The optional last argument is a value, such as "all",
-// that includes every other value.
-func markList(fs *pflag.FlagSet, name string, everything ...string) {
-	_ = fs.SetAnnotation(name, listAnnotation, everything) // the caller has just added the flag
-}
-
 // mergeRepeated runs before every command. It joins the values of a repeated list flag, selects the current one of
 // several outputs, and warns about any other flag that has lost a value.
 func (a *app) mergeRepeated(cmd *cobra.Command, _ []string) error {

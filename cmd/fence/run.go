@@ -5,19 +5,16 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"fence/cmd/fence/internal/causalview"
 	"fence/fencekit/audit"
-	"fence/fencekit/families"
 	"fence/fencekit/outfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/internal/input/infile"
-	"fence/internal/present/document"
 	"fence/internal/present/views"
 )
 
@@ -128,27 +125,6 @@ func (r *scenarioRun) addFlags() (source *bool) {
 	return source
 }
 
-// lists writes the names and titles of the scenarios that come with the program, or what a family has.
-func (r *scenarioRun) lists(args []string) error {
-	if len(args) > 0 {
-		return r.listFamily(args[0])
-	}
-	s := &document.Table{Caption: "scenarios and families that come with the program", Fit: true, Labels: 2,
-		Head: []string{"name", "title"}}
-	for _, name := range scenario.Shipped() {
-		loaded, err := scenario.Load(name)
-		if err != nil {
-			return err
-		}
-		s.Rows = append(s.Rows, []string{name, loaded.Title()})
-	}
-	for _, f := range families.All {
-		s.Rows = append(s.Rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title,
-			len(f.Algorithms), f.Name)})
-	}
-	return r.o.cells(s)
-}
-
 // source writes the file of a scenario.
 func (r *scenarioRun) source(name string) error {
 	if f, _ := familyNamed(name); f != nil {
@@ -166,47 +142,6 @@ func (r *scenarioRun) source(name string) error {
 	}
 	_, err := r.a.stdout.Write(text)
 	return err
-}
-
-// changed sets what flags change about the scenario.
-func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
-	type change struct{ name, value string }
-	var changes []change
-	var errs []error
-	for _, text := range in.delays {
-		of, delay, ok := strings.Cut(text, "=")
-		switch {
-		case !ok || delay == "":
-			errs = append(errs, fmt.Errorf("delay = %q: must be MESSAGE=DELAY, such as m1=80ms", text))
-		case !slices.Contains(s.Messages(), of):
-			errs = append(errs, fmt.Errorf("delay = %q: the scenario has no message %q; must be one of %s", text, of,
-				views.Few(s.Messages(), 10)))
-		default:
-			changes = append(changes, change{of + ".delay", delay})
-		}
-	}
-	for _, text := range in.set {
-		name, value, ok := strings.Cut(text, "=")
-		if !ok {
-			errs = append(errs, fmt.Errorf("set = %q: must be NAME=VALUE, such as P2.offset=-3s", text))
-			continue
-		}
-		changes = append(changes, change{name, value})
-	}
-	for _, flag := range []change{{"seed", in.seed}, {"until", in.until}} {
-		if in.cmd.Flags().Changed(flag.name) {
-			changes = append(changes, flag)
-		}
-	}
-	for _, c := range changes {
-		next, err := s.Set(c.name, c.value)
-		if err != nil {
-			errs = append(errs, err)
-			continue
-		}
-		s = next
-	}
-	return s, errors.Join(errs...)
 }
 
 // run checks the flags, settles the form, reads the subject, and runs or explores it.
@@ -276,20 +211,6 @@ func (r *scenarioRun) decided(all []scenario.Expected, stopped string) error {
 		return nil
 	}
 	return r.o.decided(r.o.tells(), all[0].Verdict)
-}
-
-// settleEvents settles the form of a log's events and reads --width. It returns the columns of a drawing in text; the width
-// of a picture is a length, which its look reads.
-func (o *output) settleEvents(width string) (int, error) {
-	o.look.across = width
-	if err := o.settle(); err != nil || isPicture(o.format) {
-		return 0, err
-	}
-	n, err := textWidth(width)
-	if n == 0 && o.format == "table" && !o.isFile() {
-		n = o.a.columns()
-	}
-	return n, err
 }
 
 // replayed reads the script, if there is one.

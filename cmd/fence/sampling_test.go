@@ -11,31 +11,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"fence/fencekit/frame"
 )
-
-// oneLongPause has 2.050e-11 destroyed writes per write without protection and 2.531e-13 with the check, by quadrature.
-const oneLongPause = " --lease 10s --work 2s --pause-p 0.05 --sources pauses --think 0s --horizon 30s " +
-	"--pause lognormal(100ms,0.75) "
 
 // rarely runs a command with rare sampling and the parameters oneLongPause.
 func rarely(t *testing.T, line string) string {
 	t.Helper()
 	return fine(t, words(line+oneLongPause+"--sampling rare")...)
-}
-
-func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
-
-// mentions checks that a text has some phrases, wherever its lines are broken.
-func mentions(t *testing.T, text string, phrases ...string) {
-	t.Helper()
-	for _, phrase := range phrases {
-		if !strings.Contains(unwrapped(text), phrase) {
-			t.Errorf("want %q in\n%.2000s", phrase, text)
-		}
-	}
 }
 
 func csvOf(t *testing.T, text string) frame.Frame {
@@ -120,16 +103,6 @@ func TestRareMarginNamesTheFirstThatIsRarerThanYearly(t *testing.T) {
 	}
 	mentions(t, fine(t, words(line)...), fmt.Sprintf("A margin of %g s makes damage rarer", first/1000))
 	mentions(t, fine(t, words("margin --sampling rare --trials 300")...), "may happen more than once a year")
-}
-
-func TestRareMargins(t *testing.T) {
-	for length, want := range map[time.Duration]time.Duration{3 * time.Second: 250 * time.Millisecond,
-		5 * time.Second: 500 * time.Millisecond, 10 * time.Second: time.Second, time.Minute: 5 * time.Second} {
-		got := rareMargins(length)
-		if last := got[len(got)-1]; got[0] != 0 || got[1] != want || last > length*4/5 || last+want <= length*4/5 {
-			t.Errorf("lease %v: got %v, want steps of %v", length, got, want)
-		}
-	}
 }
 
 func TestWeightedTrialsAddUpToTheRateOfCompare(t *testing.T) {

@@ -3,30 +3,15 @@ package main
 import (
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
 	"fence/fencekit/frame"
 	"fence/internal/display"
-	"fence/internal/sliceutil"
 )
 
 // ownColors matches the escape codes that the brief form may write.
 var ownColors = regexp.MustCompile("\x1b\\[(?:[012]|3[1-6])(?:;3[1-6])?m")
-
-// screen returns what a terminal of 80 columns shows of a command, and checks that it fits.
-func (p *pty) screen(args ...string) (out string, code int) {
-	p.t.Helper()
-	out, code, lines := p.shows(80, args...)
-	tooWide := strings.Count(out, "\n") != lines
-	if code == exitBadInput || lines > 23 || tooWide {
-		p.t.Errorf("%v: exit code %d and %d lines:\n%s", args, code, lines, out)
-	}
-	return out, code
-}
 
 func TestScreens(t *testing.T) {
 	home := here(t)
@@ -89,23 +74,6 @@ func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 	}
 }
 
-func TestFullHelpDescribesEveryFlagIn80Columns(t *testing.T) {
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
-		if strings.Contains(c.CommandPath(), "completion") {
-			return
-		}
-		out := fine(t, append(strings.Fields(c.CommandPath())[1:], "-h", "--all")...)
-		for _, f := range visibleFlags(c) {
-			if !regexp.MustCompile(`(?m)^  (-., )?` + flagName(f) + " ").MatchString(out) {
-				t.Errorf("%s: %s is not described", c.CommandPath(), flagName(f))
-			}
-		}
-		if widest := slices.Max(sliceutil.Map(strings.Split(out, "\n"), display.Width)); widest > 80 {
-			t.Errorf("%s: a line has %d columns", c.CommandPath(), widest)
-		}
-	})
-}
-
 func TestAllGivesATerminalTheFullForm(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
 	p := openPTY(t)
@@ -162,38 +130,6 @@ func TestScreensLetNoEscapeCodeThrough(t *testing.T) {
 			!strings.Contains(rest, `b\x1b[31mc`) {
 			t.Errorf("%q: got %q", args, out)
 		}
-	}
-}
-
-func TestShortHelpFitsAndNamesEverything(t *testing.T) {
-	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
-		if strings.Contains(c.CommandPath(), "completion") {
-			return
-		}
-		out, _ := p.screen(append(strings.Fields(c.CommandPath())[1:], "-h")...)
-		named := strings.Fields(out)
-		want := []string{}
-		for _, sub := range c.Commands() {
-			if !sub.Hidden {
-				want = append(want, sub.Name())
-			}
-		}
-		for _, name := range flagNames(c.Flags()) {
-			if f := c.Flags().Lookup(name); !f.Hidden && c.HasParent() {
-				want = append(want, flagName(f))
-			}
-		}
-		for _, word := range want {
-			if !slices.Contains(named, word) {
-				t.Errorf("the help of %s lacks %s:\n%s", c.CommandPath(), word, out)
-			}
-		}
-	})
-	for name, args := range map[string][]string{"help": nil, "compare-help": {"compare", "-h"}} {
-		out, _ := p.screen(args...)
-		golden(t, here(t), "screen-"+name+".txt", out)
 	}
 }
 

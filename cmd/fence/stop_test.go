@@ -9,7 +9,6 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"syscall"
@@ -18,46 +17,6 @@ import (
 
 	"fence/internal/testenv"
 )
-
-// TestMain lets the test binary stand in for the program where a test needs a process of its own.
-func TestMain(m *testing.M) {
-	if os.Getenv("FENCE_TEST_MAIN") == "1" {
-		runProcess(&app{most: 1000, dpi: 30})
-	}
-	debug.SetGCPercent(400) // the heap is small, and collecting it took a fifth of the time
-	os.Exit(m.Run())
-}
-
-// stopped runs the program and interrupts it when it has done something.
-func stopped(t *testing.T, args ...string) result {
-	t.Helper()
-	ctx, cancel := context.WithCancel(context.Background())
-	var told time.Time
-	var out, errs bytes.Buffer
-	a := &app{ctx: ctx, args: args, stdout: &out, stderr: &errs, observe: func(done, total int) {
-		if (done > 300 || done > 0 && total < 10_000) && told.IsZero() {
-			told = time.Now()
-			cancel()
-		}
-	}}
-	r := result{a.run(), "", ""}
-	r.out, r.errors = out.String(), errs.String()
-	soon(t, args, time.Since(told))
-	if r.code != exitInterrupted {
-		t.Errorf("%v: exit code: got %d, want 130; it says %s", args, r.code, r.errors)
-	}
-	return r
-}
-
-// soon reports how long a program took to stop. It should be a second; the bound is far above, so that a loaded machine
-// does not break it, and far below the hours that the runs would take to their end.
-func soon(t *testing.T, args any, took time.Duration) {
-	t.Helper()
-	t.Logf("%v: stopped after %v", args, took)
-	if took > 10*time.Second {
-		t.Errorf("%v: took %v to stop, want a second on a machine with nothing else to do, and 10 s on any", args, took)
-	}
-}
 
 //testenv:race
 func TestAnInterruptedRunSaysWhatItHadFinished(t *testing.T) {
@@ -287,68 +246,5 @@ func TestAReportIsWrittenThoughNobodyReadsIt(t *testing.T) {
 	left, err := os.ReadDir(p.cmd.Dir)
 	if err != nil || len(left) != 1 {
 		t.Errorf("left behind %v, %v", left, err)
-	}
-}
-
-// What is said of a program that does not stop depends on whether trials run: they do while their progress is shown.
-func TestTrialsAreKnownToRun(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for _, c := range []struct {
-		args string
-		want bool
-	}{{"compare --trials 3", true}, {"lanes --clients 40 --horizon 3m -o x.svg", false}} {
-		told := 0
-		var out bytes.Buffer
-		a := &app{ctx: t.Context(), args: words(c.args), stdout: &out, stderr: &out}
-		a.observe = func(int, int) {
-			if told++; a.running.Load() != c.want {
-				t.Errorf("%s, report %d: trials run: got %v", c.args, told, !c.want)
-			}
-		}
-		if code := a.run(); code != exitFine || told == 0 || a.running.Load() {
-			t.Errorf("%s: got %d after %d reports, and trials run at the end: %v", c.args, code, told, a.running.Load())
-		}
-	}
-}
-
-func TestMeter(t *testing.T) {
-	var b bytes.Buffer
-	at := time.Unix(0, 0)
-	m := &meter{w: &b, now: func() time.Time { return at }, start: at, what: "trials"}
-	step := func(d time.Duration, done int) string {
-		b.Reset()
-		at = at.Add(d)
-		m.report(done, 1000)
-		return b.String()
-	}
-	for i, c := range []struct {
-		after time.Duration
-		done  int
-		want  string
-	}{
-		{500 * time.Millisecond, 10, ""}, // nothing within the first second
-		{500 * time.Millisecond, 0, ""},  // nothing is known yet
-		{time.Second, 200, "\r200 of 1,000 trials, 8s left"},
-		{100 * time.Millisecond, 210, ""}, // not more than five times a second
-		{1900 * time.Millisecond, 800, "\r800 of 1,000 trials, 1s left"},
-		{time.Second, 1000, "\r1,000 of 1,000 trials, 0s left"},
-	} {
-		if got := step(c.after, c.done); got != c.want {
-			t.Errorf("report %d: got %q, want %q", i, got, c.want)
-		}
-	}
-	m.what = pageByPage
-	if got, want := step(time.Second, 500), "\rpage 500 of 1,000, 6s left"; strings.TrimRight(got, " ") != want {
-		t.Errorf("pages: got %q, want %q", got, want)
-	}
-	m.width, m.what = len("1,000 of 1,000 trials, 0s left"), "trials"
-	b.Reset()
-	m.wipe()
-	m.wipe()
-	if got, want := b.String(), "\r"+strings.Repeat(" ", len("1,000 of 1,000 trials, 0s left"))+"\r"; got != want {
-		t.Errorf("wipe: got %q, want %q", got, want)
-	}
-	if (&app{stderr: &b}).progress("trials") != nil {
-		t.Error("progress where standard error is not a terminal")
 	}
 }

@@ -1,0 +1,183 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image/png"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"fence/fencekit"
+)
+
+func TestAWholeRunIsTwoColumnsWide(t *testing.T) {
+	for args, want := range map[string]int{"": 700, "--width single": 330, "--to 20s": 330} {
+		c, err := png.DecodeConfig(strings.NewReader(fine(t, words("lanes --seed 7 -f png --dpi 100 "+args)...)))
+		if err != nil || c.Width != want {
+			t.Errorf("%q: %d pixels wide, %v; want %d", args, c.Width, err, want)
+		}
+	}
+}
+
+// A story and lanes have the title and the names that are asked for, and lanes no legend if none is wanted.
+func TestStoriesAndLanesInOnesOwnWords(t *testing.T) {
+	t.Chdir(t.TempDir())
+	own := []string{"--title", "Monday", "--lane-names", "C1=billing,S=orders"}
+	fine(t, append([]string{"lanes", "--seed", "543", "--story", "-o", "story.svg"}, own...)...)
+	fine(t, append([]string{"lanes", "--seed", "543", "--legend=false", "-o", "lanes.svg"}, own...)...)
+	all := files(t)
+	for name, svg := range map[string]string{"story": all["story.svg"], "lanes": all["lanes.svg"]} {
+		if !strings.Contains(svg, ">billing<") || !strings.Contains(svg, ">Monday<") || strings.Contains(svg, ">written without the lock<") {
+			t.Errorf("%s: has not the words that were asked for", name)
+		}
+	}
+	fine(t, "lanes", "--story", "-o", "any.svg")
+	for _, word := range []string{"paused", "expired", "no lock!", "works"} {
+		if !strings.Contains(files(t)["any.svg"], ">"+word+"<") {
+			t.Errorf("without a seed the story has no room for %q", word)
+		}
+	}
+	if text := all["story.svg.txt"]; !strings.Contains(text, "refused: token 2 is older than 3") {
+		t.Errorf("the story does not say what a fence does: %s", text)
+	}
+	for _, c := range [][2]string{
+		{"lanes --story", "applies only to pictures"},
+		{"lanes --seed 543 --story --by-order -o bad.svg", "always uses a time axis"},
+		{"lanes --seed 543 --story --to 1s -o bad.svg", "no write arrives after its lock expired"},
+	} {
+		if r := fence(strings.Fields(c[0])...); r.code != exitBadInput || !strings.Contains(r.errors, c[1]) {
+			t.Errorf("%s: got %+v, want %q", c[0], r, c[1])
+		}
+	}
+	if len(files(t)) != 6 {
+		t.Errorf("bad input leaves files: %v", names(t))
+	}
+}
+
+// Lanes that do not fit are divided among pages, which are all written or none.
+func TestLanesInPages(t *testing.T) {
+	t.Chdir(t.TempDir())
+	args := strings.Fields("lanes --clients 40 --horizon 3m -o many.svg")
+	r := fence(args...)
+	said := regexp.MustCompile(`^fence: only ([0-9]+) of 42 lanes fit into a height of 9 in; writing ` +
+		`3 pages, many-1.svg to many-3.svg\n$`)
+	m := said.FindStringSubmatch(r.errors)
+	if r.code != exitFine || m == nil || r.out != "" {
+		t.Fatalf("got %+v", r)
+	}
+	want := []string{"many-1.svg", "many-1.svg.txt", "many-2.svg", "many-2.svg.txt", "many-3.svg", "many-3.svg.txt"}
+	all := files(t)
+	if got := names(t); !slices.Equal(got, want) {
+		t.Fatalf("files: got %v, want %v", got, want)
+	}
+	lanes := regexp.MustCompile(`>(C[0-9]+|C[0-9]+ waiting|Leases|Store)</text>`)
+	seen := map[string]int{}
+	for i := range 3 {
+		svg := all[numbered("many.svg", i+1)]
+		if err := whole("svg", svg); err != nil {
+			t.Errorf("page %d: %v", i+1, err)
+		}
+		n := lanes.FindAllStringSubmatch(svg, -1)
+		for _, lane := range n {
+			seen[lane[1]]++
+		}
+		if i == 0 && fmt.Sprint(len(n)) != m[1] {
+			t.Errorf("page 1 has %d lanes, and is said to have %s", len(n), m[1])
+		}
+	}
+	if len(seen) != 42 || seen["Leases"] != 3 || seen["Store"] != 3 || seen["C40"] != 1 {
+		t.Errorf("lanes on the pages: got %v", seen)
+	}
+	fine(t, args...)
+	if !equal(all, files(t)) {
+		t.Error("a second run has other bytes")
+	}
+	// A higher figure takes them all.
+	fine(t, strings.Fields("lanes --clients 40 --horizon 3m --height 30in -o one.pdf")...)
+	if all := files(t); whole("pdf", all["one.pdf"]) != nil || len(all) != 8 {
+		t.Errorf("one page: got %v", names(t))
+	}
+}
+
+// TestEveryPhenomenonIsPicked runs what --pick says, and wants the same picture of it.
+func TestEveryPhenomenonIsPicked(t *testing.T) {
+	for _, p := range fencekit.Phenomena() {
+		name := p.String()
+		r := fence("lanes", "--pick", name, "-f", "svg")
+		lines := strings.Split(strings.TrimSuffix(r.errors, "\n"), "\n")
+		last := lines[len(lines)-1]
+		command, ok := strings.CutPrefix(last, "fence: to get the same run without searching: fence ")
+		best := regexp.MustCompile(`^fence: seed [0-9]+ shows ` + name + ` best: `)
+		if r.code != exitFine || !ok || !best.MatchString(lines[0]) {
+			t.Errorf("%s: got %d and\n%s", name, r.code, r.errors)
+			continue
+		}
+		lossy := strings.Contains(command, "--failover lossy")
+		if lossy != (name == "same-token") || strings.Contains(command, "pick") {
+			t.Errorf("%s: the command is %s", name, command)
+		}
+		again := fence(words(command)...)
+		same := func(text string) string { return strings.ReplaceAll(text, command, "lanes --pick "+name+" -f svg") }
+		if again.errors != "" || same(again.out) != r.out {
+			t.Errorf("%s: %s draws another picture: %q", name, command, again.errors)
+		}
+		if !strings.Contains(r.out, "posture: "+p.Posture().Name) && !strings.Contains(r.out, p.Posture().Name) {
+			t.Errorf("%s: is not drawn under %s", name, p.Posture().Name)
+		}
+	}
+}
+
+// What is given along with --pick stays as it is given.
+func TestPickLeavesWhatIsGiven(t *testing.T) {
+	r := fence(words("lanes --pick destroyed --posture fencing --from 1s --to 9s --within 20 --lease=4s")...)
+	if r.code != exitFine || strings.Contains(r.errors, "--within") || holds(r.errors, "--lease=4s --seed ",
+		" --posture fencing --from 1s --to 9s\n",
+		"the phenomenon does not occur under the posture fencing; it does under unprotected") != nil {
+		t.Errorf("got %d and\n%s", r.code, r.errors)
+	}
+	r = fence(words("lanes --pick destroyed --quiet -f log")...)
+	if r.errors != "" || !strings.Contains(r.out, `"seed":707`) {
+		t.Errorf("a log: got %q and %.100s", r.errors, r.out)
+	}
+	r = fence(words("lanes --pick overlap --seed 5000 --within 3")...)
+	if !regexp.MustCompile(`: seed 500[012] shows overlap`).MatchString(r.errors) {
+		t.Errorf("from another seed on: got\n%s", r.errors)
+	}
+}
+
+//testenv:race
+func TestAPickThatIsInterrupted(t *testing.T) {
+	t.Chdir(t.TempDir())
+	ctx, cancel := context.WithCancel(context.Background())
+	cancel()
+	for _, args := range []string{"lanes --pick window -o x.svg", "lanes --seed 7 -o x.png", "trials --trials 9 -o x.png",
+		"lanes --clients 40 --horizon 3m -o x.svg"} {
+		var out, errs bytes.Buffer
+		a := &app{ctx: ctx, args: words(args), stdout: &out, stderr: &errs}
+		if code := a.run(); code != exitInterrupted || !strings.Contains(errs.String(), "interrupted") ||
+			!strings.Contains(errs.String(), "nothing was ") || len(files(t)) != 0 {
+			t.Errorf("%s: got %d, %q and the files %v", args, code, errs.String(), names(t))
+		}
+	}
+}
+
+func TestANarrowStoryKeepsThePauseAndTheTokens(t *testing.T) {
+	svg := fine(t, "lanes", "--seed", "7", "--story", "--width", "single", "--title", "", "-f", "svg")
+	mentions(t, svg, ">paused", ">18<", ">20<")
+	if strings.Contains(svg, ">Client 1 wakes up") {
+		t.Error("an empty title leaves the headline")
+	}
+}
+
+func TestLanesOfAWindowCountTheWholeRun(t *testing.T) {
+	says(t, "lanes --seed 7 --from 20s --to 40s", "; in the whole run under unprotected: grants ")
+	if r := says(t, "lanes --seed 7"); strings.Contains(r.out, "whole run") {
+		t.Errorf("got\n%s", r.out)
+	}
+	if got := (&app{stdout: &strings.Builder{}}).columns(); got != 100 {
+		t.Errorf("columns where standard output is no terminal: got %d, want 100", got)
+	}
+}

@@ -1,0 +1,46 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"fence/fencekit/clocksync/ownclock"
+)
+
+func measureCommand(a *app) *cobra.Command {
+	return group(&cobra.Command{
+		Use: "measure", Short: "Measure this machine's pauses or clock",
+		Long:    "These commands watch the machine on which they run. They change nothing and use no network.",
+		Example: "  fence measure clock -d 200ms",
+	}, measureClockCommand(a), measurePausesCommand(a))
+}
+
+func measureClockCommand(a *app) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "clock", Short: "Watch this machine's clock for steps and drift", Args: noArgs,
+		Long: `This command watches the machine's clocks. A step appears as a jump of the wall clock against the
+monotonic clock. Drift is visible only if a time daemon corrects it: if the oscillator is slow, the corrected wall
+clock gains on it at the same rate. The comparison is with the raw oscillator on Linux, and with the monotonic clock
+elsewhere. The offset from true time cannot be measured without a reference; "fence clock" reads it from the daemon's
+log.
+
+Ten minutes (-d 10m) cover several corrections. Ctrl-C ends the measurement and keeps what was measured.`,
+		Example: "  fence measure clock -d 200ms -o clock.csv",
+	}
+	d := cmd.Flags().DurationP("duration", "d", 10*time.Second, "how long to measure")
+	o := addDrawable(a, cmd, everySample)
+	cmd.RunE = o.running(func([]string) error {
+		ctx := a.ctx
+		r, err := ownclock.Measure(ctx, ownclock.System(), *d, a.progress("seconds"))
+		a.finished()
+		if ctx.Err() != nil {
+			a.say("interrupted; the result covers the time until then")
+		}
+		a.ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
+		return cmp.Or(o.clockReport(r, err), ctx.Err())
+	})
+	return cmd
+}

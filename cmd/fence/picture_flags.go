@@ -1,0 +1,169 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"gonum.org/v1/plot/vg"
+
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/sliceutil"
+	"fence/plots"
+)
+
+// look holds the flags that say how a picture looks, and what they mean.
+type look struct {
+	a             *app
+	flags         *pflag.FlagSet
+	only          []string // the flags that mean nothing without a picture
+	name, title   string
+	untitled      bool              // --title is set to the empty text
+	names         map[string]string // of lanes
+	legend        bool              // of lanes
+	ownClocks     bool              // of lanes
+	across, down  string            // width and height
+	resolution    string
+	dpi           int // what it says
+	theme         plots.Theme
+	width, height vg.Length // 0 where not given
+}
+
+// addLook gives a command the flags of pictures, and names others of its flags that are of pictures alone.
+func addLook(o *output, cmd *cobra.Command, others ...string) {
+	l := &look{a: o.a, flags: cmd.Flags(), only: append([]string{"theme", "height", "dpi", "title"}, others...)}
+	fs := l.flags
+	fs.StringVar(&l.name, "theme", plots.Paper().Name,
+		"pictures: the colour theme, one of "+strings.Join(themes(), ", "))
+	if fs.Lookup("width") == nil {
+		l.only = append(l.only, "width")
+		fs.StringVar(&l.across, "width", "",
+			"pictures: the width: single or double (one or two columns of a paper), or a `length` such as 5in or 12cm")
+	}
+	fs.StringVar(&l.title, "title", "", "pictures: a title to replace the default one; '' for none")
+	fs.StringVar(&l.down, "height", "", "pictures: the height, a `length` such as 4in (default: fit the content)")
+	fs.StringVar(&l.resolution, "dpi", "300", "PNG: `pixels` per inch")
+	complete(cmd, "theme", themes()...)
+	complete(cmd, "width", "single", "double")
+	o.look = l
+}
+
+// addLaneLook gives a command the flags of pictures with lanes.
+func addLaneLook(o *output, cmd *cobra.Command, others ...string) {
+	addLook(o, cmd, append(others, "by-order", "legend", "lane-names")...)
+	cmd.Flags().BoolVar(&o.look.legend, "legend", true, "pictures: show a legend")
+	cmd.Flags().StringToStringVar(&o.look.names, "lane-names", nil, "pictures: rename lanes, such as `C1=billing,S=orders`")
+}
+
+// addMessageLook gives a command the flags of pictures with lanes of messages.
+func addMessageLook(o *output, cmd *cobra.Command) {
+	addLaneLook(o, cmd, "own-clocks")
+	cmd.Flags().BoolVar(&o.look.ownClocks, "own-clocks", false,
+		"pictures: place each event at the time shown by its own process's clock")
+}
+
+// addDrawable adds the output of a command whose result is a table or a picture. All is what --all shows.
+func addDrawable(a *app, cmd *cobra.Command, all string) *output {
+	o := addOutput(a, cmd, withPictures(tableForms)...)
+	addAll(o, cmd, all)
+	addBrief(o, cmd)
+	addLook(o, cmd)
+	return o
+}
+
+// themes are the names of the themes.
+func themes() (names []string) {
+	return sliceutil.Map(plots.Themes(), func(t plots.Theme) string { return t.Name })
+}
+
+// settle reads the flags for a form. Those of pictures are refused where none is made.
+func (l *look) settle(format string) error {
+	if !isPicture(format) {
+		return l.refused(format)
+	}
+	l.untitled = l.title == "" && l.flags.Changed("title")
+	var errs [4]error
+	l.theme, errs[0] = themeNamed(l.name)
+	l.width, errs[1] = l.length("width", l.across, 1)
+	l.height, errs[2] = l.length("height", l.down, 0.5)
+	var err error
+	l.dpi, err = strconv.Atoi(l.resolution)
+	switch given := l.flags.Changed("dpi"); {
+	case given && format != "png" && !l.a.outputs.include(func(other string) bool { return other == "png" }):
+		errs[3] = fmt.Errorf("dpi = %s: applies only to PNG, but the format is %s", l.resolution, format)
+	case err != nil:
+		errs[3] = fmt.Errorf("dpi = %q: must be a whole number within [%d, %d]", l.resolution, leastDPI, mostDPI)
+	case l.dpi < leastDPI || l.dpi > mostDPI:
+		errs[3] = fmt.Errorf("dpi = %d: must be within [%d, %d]", l.dpi, leastDPI, mostDPI)
+	}
+	return errors.Join(errs[:]...)
+}
+
+// The resolutions of PNG.
+const leastDPI, mostDPI = 20, 2400
+
+// refused says which flags of pictures were given though no picture is made.
+func (l *look) refused(format string) error {
+	given := givenOf(l.flags, l.only...)
+	if given == nil || l.a.outputs.include(isPicture) {
+		return nil
+	}
+	return fmt.Errorf("--%s: applies only to pictures, but the format is %s; "+
+		"add -o %s.png, or another name that ends in .%s",
+		strings.Join(given, ", --"), format, l.flags.Name(), strings.Join(plots.Formats(), ", ."))
+}
+
+func themeNamed(name string) (plots.Theme, error) {
+	for _, t := range plots.Themes() {
+		if t.Name == name {
+			return t, nil
+		}
+	}
+	return plots.Theme{}, noneOf("theme", name, themes())
+}
+
+// longest is the longest side of a picture, in inches.
+const longest = 100
+
+// length reads the width or height of a picture, which is at least so many inches. Nothing given is 0.
+func (l *look) length(name, text string, least float64) (vg.Length, error) {
+	switch {
+	case !l.flags.Changed(name):
+		return 0, nil
+	case name == "width" && text == "single":
+		return plots.SingleColumn, nil
+	case name == "width" && text == "double":
+		return plots.DoubleColumn, nil
+	}
+	words := ""
+	if name == "width" {
+		words = "single, double or "
+	}
+	d, err := sweepspec.Length(text)
+	if err != nil {
+		return 0, fmt.Errorf("%s = %q: must be %sa length with its unit, such as 5in, 12cm, 120mm or 360pt", name, text,
+			words)
+	}
+	if in := float64(d / vg.Inch); in < least || in > longest {
+		return 0, fmt.Errorf("%s = %s: must be within [%gin, %din]", name, text, least, longest)
+	}
+	return d, nil
+}
+
+// on gives a figure the look that the flags ask for.
+func (l *look) on(f *plots.Figure) {
+	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
+	if l.untitled {
+		f.Title = ""
+	}
+	if l.width != 0 {
+		f.Width = l.width
+	}
+	if l.height != 0 {
+		f.Height = l.height
+	}
+}

@@ -1,0 +1,161 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/cmd/shell"
+)
+
+const about = `Fence shows what goes wrong with locks, leases and messages in distributed systems. It simulates what
+an expired lock does to data, runs and explores protocols, and finds errors and causes in your own logs and traces.
+
+Lease experiments draw a random schedule of faults from a seed: paused threads, clock steps, delayed writes. Every way
+of protecting the resource (a "posture") is then run on the same schedule, so differences between postures are not due
+to chance.
+
+Durations are written as 250ms, 2min or 30d. Distributions are written as 5ms, uniform(1s,17s), exp(18s),
+lognormal(20ms,1.2), pareto(20ms,2.5), weibull(20ms,0.7), mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms)) or
+file(pauses.csv), which reads the column of durations from a CSV file; file(pauses.csv,pause_ms) names the column.
+Logs of the JVM, Go, jHiccup and ping can be read directly: file(gc.log). Clock steps set the clock back, unless the
+distribution is wrapped in forward(...). Steps read from a chrony or ntpd log, as in file(chrony.log), keep the
+direction that was logged.`
+
+func init() { cobra.EnableCommandSorting = false } // help lists the commands in the order in which they are added
+
+func newRoot(a *app) *cobra.Command {
+	root := &cobra.Command{
+		Use:   "fence",
+		Short: "A workbench for time, ordering and coordination",
+		Long:  about,
+		Example: `  fence compare --trials 1000        compare how much damage each protection prevents
+  fence lanes --seed 7               draw one run as a timeline, with a lane per client
+  fence explain --seed 7             explain that run's most damaging write, step by step
+  fence audit postmortem.md          find what went wrong in your own log
+  fence run checkout                 run a message-passing scenario and check its expectations
+  fence run checkout -o run.log      save its log for the next two commands
+  fence causality run.log            show which events happened before which, and why
+  fence step run.log                 step through the same log event by event
+  fence report                       run the whole published lease experiment`,
+		Args: unknownCommand,
+	}
+	version := root.Flags().Bool("version", false, "print the version of the program and of its log format")
+	root.RunE = func(cmd *cobra.Command, _ []string) error {
+		if *version {
+			return a.version()
+		}
+		return cmd.Help()
+	}
+	root.PersistentPreRunE = a.mergeRepeated
+	addCommands(a, root)
+	acceptSynonyms(root)
+	args, help := a.helpArguments()
+	shell.Prepare(root, args, a.stdout, a.stderr)
+	if help != nil {
+		a.setHelp(root, help)
+	}
+	root.SetHelpCommand(helpCommand(root))
+	refuseShells(root)
+	return root
+}
+
+// addCommands adds every command, under what a person wants to do with it.
+func addCommands(a *app, root *cobra.Command) {
+	add := func(wish string, commands ...func(*app) *cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: wish, Title: wish})
+		for _, command := range commands {
+			c := command(a)
+			c.GroupID, c.Flags().SortFlags = wish, false
+			root.AddCommand(c)
+		}
+	}
+	add("Find out what happened in your system", auditCommand, causalityCommand, historyCommand, clockCommand, graphCommand,
+		stepCommand)
+	add("Choose a lease, and how to protect the data", adviseCommand, measureCommand, compareCommand, sourcesCommand,
+		marginCommand, driftCommand, failoverCommand, gridCommand)
+	add("Look into single runs of a lease", lanesCommand, explainCommand, trialsCommand, scheduleCommand)
+	add("Learn or teach an algorithm", runCommand, costsCommand, snapshotCommand, timeCommand, gpsCommand, atomicityCommand,
+		promisesCommand)
+	add("Show it to others, or work in a notebook", playerCommand, reportCommand, labCommand)
+	add("Check Fence itself", claimsCommand, controlCommand, versionCommand, columnsCommand)
+}
+
+// helpCommand is help that knows when it is asked about something that is not there.
+func helpCommand(root *cobra.Command) *cobra.Command {
+	return &cobra.Command{
+		Use: "help [COMMAND]", Short: "Show the help for a command",
+		RunE: func(_ *cobra.Command, args []string) error {
+			c, rest, err := root.Find(args)
+			switch {
+			case err != nil:
+				return err
+			case len(rest) > 0 && c == root:
+				return unknownCommand(root, rest)
+			case len(rest) > 0:
+				return fmt.Errorf("%s has no command %q; %s -h lists its commands", c.CommandPath(), rest[0],
+					c.CommandPath())
+			}
+			c.InitDefaultHelpFlag() // as running it would
+			return c.Help()
+		},
+	}
+}
+
+// refuseShells makes the completion command refuse a shell that it does not know, where it would show its help.
+func refuseShells(root *cobra.Command) {
+	root.InitDefaultCompletionCmd()
+	c, _, _ := root.Find([]string{"completion"}) // it was just added
+	c.Args = func(c *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			return fmt.Errorf("%s does not support the shell %q; %s -h lists the supported shells", c.CommandPath(),
+				args[0], c.CommandPath())
+		}
+		return nil
+	}
+	c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
+}
+
+// offerWords hands those words to cobra, when a shell asks. Cobra keeps them, and with them all commands, until the process ends:
+// in the tests, which run thousands of command lines, that was half of the time.
+func (a *app) offerWords(cmd *cobra.Command) {
+	if len(a.args) == 0 || !strings.HasPrefix(a.args[0], cobra.ShellCompRequestCmd) {
+		return
+	}
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if words, ok := f.Annotations["words"]; ok {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)) // it is new
+		}
+	})
+	for _, sub := range cmd.Commands() {
+		a.offerWords(sub)
+	}
+}
+
+// runProcess runs the program as the whole of a process, and ends it.
+func runProcess(a *app) {
+	a.args, a.stdin, a.stdout, a.stderr = os.Args[1:], os.Stdin, os.Stdout, os.Stderr
+	run := shell.Run
+	if isMeasurement(a.args) {
+		run = shell.Record
+	}
+	run(func(ctx context.Context) int {
+		a.ctx = ctx
+		return a.run()
+	}, a.giveUp, hangUp) // a lost connection must not cost a day's recording
+}
+
+// isMeasurement reports whether the arguments name the command measure. Flags may come before it.
+func isMeasurement(args []string) bool {
+	at := slices.Index(args, "measure")
+	return at == 0 || at > 0 && strings.HasPrefix(args[0], "-")
+}
+
+// hangUp is SIGHUP by its number, since package syscall has no such name for WebAssembly.
+const hangUp = syscall.Signal(1)
