@@ -31,8 +31,8 @@ import (
 
 // advise holds the flags of the command.
 type advise struct {
-	a                        *app
-	o                        *output
+	a                        *App
+	o                        *Output
 	preset                   string
 	pauses, outages          []string
 	target                   string
@@ -49,7 +49,7 @@ type adviseLength struct {
 	to                   *time.Duration
 }
 
-func adviseCommand(a *app) *cobra.Command {
+func AdviseCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "advise",
 		Short: "Estimate how often your lease is lost, from recorded pauses, outages and jobs, and propose settings",
@@ -90,30 +90,30 @@ length.`,
 	}
 	fs := cmd.Flags()
 	fs.StringVar(&c.preset, "preset", "kubernetes", "the system whose lease defaults and rules to use")
-	complete(cmd, "preset", presetNames()...)
+	Complete(cmd, "preset", presetNames()...)
 	fs.StringArrayVar(&c.pauses, "pauses", nil,
 		"`file` of recorded pauses: a name, file(X,COLUMN), or 'gc.log*' for rotated logs; repeat for each replica")
 	fs.StringArrayVar(&c.outages, "outages", nil,
 		"`file` of recorded lock service outages, in the same forms as --pauses; repeat for each server")
 	fs.StringVar(&c.outageKind, "outage-kind", "hold", "what requests do in an outage: they wait (hold), "+
 		"fail at once (lose), or fail at once while the service restarts (failover)")
-	complete(cmd, "outage-kind", "hold", "lose", "failover")
+	Complete(cmd, "outage-kind", "hold", "lose", "failover")
 	fs.StringVar(&c.clientOption, "client-option", "",
 		"an `option` of your client: monitor-retries for consul, several-addresses for zookeeper")
-	fs.Var(&text{"", "duration"}, "section", "how long the lock is held, in systems that do not stop a holder that "+
+	fs.Var(&Text{Value: "", Kind: "duration"}, "section", "how long the lock is held, in systems that do not stop a holder that "+
 		"has lost it: a duration, a distribution, or file(X) with job durations")
 	fs.StringVar(&c.target, "target", "",
 		"find the shortest settings that lose the lease no more often than this `rate`, such as 1/year")
 	fs.IntVar(&c.replicas, "replicas", 3,
 		"number of processes that compete for the lease: one leads and the others wait")
 	for _, f := range c.lengths(&renewal.Question{}) {
-		fs.Var(&text{f.value, "duration"}, f.name, f.meaning)
+		fs.Var(&Text{Value: f.value, Kind: "duration"}, f.name, f.meaning)
 	}
-	markList(fs, "lease")
-	c.o = addOutput(a, cmd, withPictures(tableForms)...)
-	c.o.marked = true
-	addBrief(c.o, cmd)
-	addLook(c.o, cmd)
+	MarkList(fs, "lease")
+	c.o = NewOutput(a, cmd, WithPictures(TableFormats)...)
+	c.o.MarkAsReport()
+	c.o.AddBrief()
+	c.o.AddPictureFlags()
 	cmd.RunE = func(*cobra.Command, []string) error { return c.run(fs) }
 	return cmd
 }
@@ -148,7 +148,7 @@ func presetNames() []string {
 func (c *advise) run(fs *pflag.FlagSet) error {
 	i := slices.Index(presetNames(), c.preset)
 	if i < 0 {
-		return noneOf("preset", c.preset, presetNames())
+		return NoneOf("preset", c.preset, presetNames())
 	}
 	p := renewal.Presets()[i]
 	q, err := c.question(fs, p.Lease)
@@ -174,10 +174,10 @@ func (c *advise) run(fs *pflag.FlagSet) error {
 	if err := unread.Validate(); err != nil {
 		return err
 	}
-	if err := c.o.ready(); err != nil {
+	if err := c.o.Open(); err != nil {
 		return err
 	}
-	defer c.o.close()
+	defer c.o.Close()
 	if q.Stops, err = c.load("pauses", c.pauses, recordings.LoadPauses); err != nil {
 		return err
 	}
@@ -205,14 +205,14 @@ func (c *advise) checkLines() []string {
 func (c *advise) load(flag string, names []string,
 	read func(string, recordings.Opener, time.Duration) (recordings.Stops, error)) (all []recordings.Stops, err error) {
 	for _, name := range names {
-		s, err := read(name, c.a.open, c.recorded)
+		s, err := read(name, c.a.Open, c.recorded)
 		if err != nil && isElectionLog(name) {
 			return nil, fmt.Errorf("%s = %q: is the log of an election, which `fence audit FILE` reads; it does not "+
 				"record how long the %[1]s lasted. Write their lengths into a file; for one of 12 s in 30 days: "+
 				`printf '# recorded: 720h\nduration_s\n12\n' > %[1]s.csv`, flag, name)
 		}
 		if err != nil {
-			return nil, misplaced("advise", name, fmt.Errorf("%s = %q: %w", flag, name, err))
+			return nil, Misplaced("advise", name, fmt.Errorf("%s = %q: %w", flag, name, err))
 		}
 		all = append(all, s)
 	}
@@ -307,10 +307,10 @@ func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
 	_, missing := os.Stat(value)
 	switch {
 	case strings.HasPrefix(value, "file(") || missing == nil || value == "-":
-		l.Work, err = recordings.LoadSections(value, c.a.open, c.recorded)
+		l.Work, err = recordings.LoadSections(value, c.a.Open, c.recorded)
 		c.checks = l.Work.Remarks()
 	case strings.Contains(value, "("):
-		l.Work, err = recordings.ParseWith(value, c.a.open)
+		l.Work, err = recordings.ParseWith(value, c.a.Open)
 	default:
 		if err := c.set(fs, adviseLength{name: "section", to: &l.Section}); err != nil {
 			return fmt.Errorf("%w, a distribution such as lognormal(2m,0.5), or an existing file", err)
@@ -336,37 +336,37 @@ func (c *advise) promises(p *renewal.Preset) error {
 	if err := p.Validate(); err != nil {
 		return err
 	}
-	if err := c.o.ready(); err != nil {
+	if err := c.o.Open(); err != nil {
 		return err
 	}
-	defer c.o.close()
-	if isPicture(c.o.format) {
+	defer c.o.Close()
+	if IsPicture(c.o.Format()) {
 		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
 	}
 	l, warnings := p.InForce()
-	wording.Set(&l, c.o.style())
+	wording.Set(&l, c.o.Style())
 	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
-	if c.o.wantsBrief() {
-		return c.o.writeBrief(screens.Guarantees(p, &l, warnings))
+	if c.o.WantsBrief() {
+		return c.o.WriteBrief(screens.Guarantees(p, &l, warnings))
 	}
 	s := &document.Table{Answer: strings.Join(slices.Concat(warnings, l.Overview()), " "),
 		Caption: p.Title + ". " + p.Note, Labels: 2, Fit: true,
 		Head: []string{"settings", "what they promise"}, Rows: l.Promises(),
 		Notes: []string{p.Token, "Defaults from " + p.Source}}
 	s.Notes = append(s.Notes, screens.Assumptions(&l))
-	if c.o.isData() {
-		c.a.remarkEach(append(warnings, l.Overview()...))
+	if c.o.IsData() {
+		c.a.RemarkEach(append(warnings, l.Overview()...))
 	}
-	return c.o.cells(s)
+	return Cells(c.o, s)
 }
 
 // write gives the advice in the form that is asked for. What a form has no place for goes to standard error.
 func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
-	if c.o.wantsBrief() {
-		return c.o.writeBrief(screens.Advice(p, a))
+	if c.o.WantsBrief() {
+		return c.o.WriteBrief(screens.Advice(p, a))
 	}
-	defer c.a.remarkEach(a.Remarks) // below the answer
-	if isPicture(c.o.format) || c.o.isData() {
+	defer c.a.RemarkEach(a.Remarks) // below the answer
+	if IsPicture(c.o.Format()) || c.o.IsData() {
 		proposal, price := a.Proposal()
 		if price != "" {
 			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
@@ -374,23 +374,23 @@ func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
 		paragraphs := a.Answer()
 		notCounted := paragraphs[len(paragraphs)-1]
 		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price, notCounted})
-		c.a.remarkEach(sliceutil.Where(remarks, func(text string) bool { return text != "" }))
+		c.a.RemarkEach(sliceutil.Where(remarks, func(text string) bool { return text != "" }))
 	}
-	if isPicture(c.o.format) {
-		return c.o.picture(plots.Advice(a))
+	if IsPicture(c.o.Format()) {
+		return c.o.WritePicture(plots.Advice(a))
 	}
-	if !c.o.isData() {
-		c.o.all = false // here --all only turns the brief form off; the longer review is for Markdown and HTML
-		return c.o.report(report.Advice(*p, a))
+	if !c.o.IsData() {
+		// Here --all only turns the brief form off. The longer review is for Markdown and HTML.
+		return c.o.WriteReport(report.Advice(*p, a))
 	}
 	rows, err := a.Frame()
 	if err != nil {
 		return err
 	}
-	if err := rows.WithCaption(p.Title+", "+p.Phrase()+". "+a.Summary()).WriteAs(c.o.w, c.o.format); err != nil {
+	if err := rows.WithCaption(p.Title+", "+p.Phrase()+". "+a.Summary()).WriteAs(c.o, c.o.Format()); err != nil {
 		return err
 	}
-	return c.o.commit(views.Origin{}, rows.Schema())
+	return c.o.Commit(views.Origin{}, rows.Schema())
 }
 
 // isElectionLog reports whether a regular file begins with the lines of an election.

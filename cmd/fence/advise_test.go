@@ -10,7 +10,7 @@ import (
 )
 
 func TestAdvise(t *testing.T) {
-	home := here(t)
+	home := Getwd(t)
 	t.Chdir("../..")
 	for name, args := range map[string]string{
 		"advise.txt":       "advise --pauses data/drawn-pauses.csv",
@@ -20,15 +20,15 @@ func TestAdvise(t *testing.T) {
 		"advise-jobs.md":   "advise --preset sqs --section lognormal(5m,0.6) --target 1/month -f md",
 		"advise-preset.md": "advise --preset openshift -f md",
 	} {
-		golden(t, home, name, fine(t, words(args)...))
+		Golden(t, home, name, MustRun(t, Words(args)...))
 	}
 	var rows []map[string]any
-	out := fine(t, "advise", "--pauses", "data/drawn-pauses.csv", "--pauses", "data/pauses.csv", "-f", "json")
+	out := MustRun(t, "advise", "--pauses", "data/drawn-pauses.csv", "--pauses", "data/pauses.csv", "-f", "json")
 	if err := json.Unmarshal([]byte(out), &rows); err != nil || len(rows) != 6 || rows[0]["option"] != "as it is" || rows[0]["writes_each"] != 10.0 {
 		t.Fatalf("got %v\n%s", err, out)
 	}
 	at := 0
-	for _, name := range words("option takeovers_per_year stale_writes_per_year stale_writes_per_year_low stale_writes_per_year_high writes_each leaderless_s") {
+	for _, name := range Words("option takeovers_per_year stale_writes_per_year stale_writes_per_year_low stale_writes_per_year_high writes_each leaderless_s") {
 		i := strings.Index(out, `"`+name+`":`)
 		if i <= at {
 			t.Errorf("%s does not come after what should precede it", name)
@@ -40,16 +40,16 @@ func TestAdvise(t *testing.T) {
 // The page for a review is one file, with its picture within.
 func TestAdviseWritesAPage(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "gc.log", "# recorded: 240h\n[9.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
-	fine(t, "advise", "--pauses", "gc.log", "-o", "review.html")
-	fine(t, "advise", "--pauses", "gc.log", "--target", "1/year", "-o", "review.svg")
-	all := files(t)
+	WriteFile(t, "gc.log", "# recorded: 240h\n[9.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
+	MustRun(t, "advise", "--pauses", "gc.log", "-o", "review.html")
+	MustRun(t, "advise", "--pauses", "gc.log", "--target", "1/year", "-o", "review.svg")
+	all := Files(t)
 	if page := all["review.html"]; strings.Count(page, `src="data:image/svg+xml;base64,`) != 1 || !strings.Contains(page, "You need a fence, unless") {
 		t.Errorf("got\n%.2000s", page)
 	}
-	write(t, "short.csv", "# recorded: 1h\npause_ms\n1600\n")
-	fine(t, "advise", "--pauses", "short.csv", "-o", "short.svg")
-	if text := files(t)["short.svg.txt"]; !strings.Contains(text, "Too short a recording for a lease of 15 s") || !strings.Contains(text, "upper limit") {
+	WriteFile(t, "short.csv", "# recorded: 1h\npause_ms\n1600\n")
+	MustRun(t, "advise", "--pauses", "short.csv", "-o", "short.svg")
+	if text := Files(t)["short.svg.txt"]; !strings.Contains(text, "Too short a recording for a lease of 15 s") || !strings.Contains(text, "upper limit") {
 		t.Errorf("got %s", text)
 	}
 	for _, want := range []string{"the longest 17 s", "today, 15 s", "proposed, 19 s", "note: 20.5 s", "The band"} {
@@ -64,9 +64,9 @@ func TestAdviseWritesAPage(t *testing.T) {
 
 func TestAdviseRefuses(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "bare.csv", "pause_ms\n16000\n")
-	write(t, "rated.csv", "# recorded: 24h\npause_ms\n16000\n")
-	write(t, "other.csv", "# recorded: 24h\npause_s\n16000\n16000\n16000\n16000\n16000\n16000\n")
+	WriteFile(t, "bare.csv", "pause_ms\n16000\n")
+	WriteFile(t, "rated.csv", "# recorded: 24h\npause_ms\n16000\n")
+	WriteFile(t, "other.csv", "# recorded: 24h\npause_s\n16000\n16000\n16000\n16000\n16000\n16000\n")
 	for args, want := range map[string]string{
 		"advise --preset k8s":                        `preset = "k8s": must be one of kubernetes, `,
 		"advise --preset kubernets":                  `did you mean "kubernetes"?`,
@@ -92,15 +92,15 @@ func TestAdviseRefuses(t *testing.T) {
 		"advise --pauses rated.csv --lease 20s --deadline 25s": "lease = 20s: must be above deadline = 25s, " +
 			"or another replica leads before",
 	} {
-		if r := fence(words(args)...); r.code != exitBadInput || r.out != "" || !strings.Contains(r.errors, want) {
-			t.Errorf("%s: got exit code %d and %q, want %q", args, r.code, r.errors, want)
+		if r := Fence(Words(args)...); r.Code != ExitBadInput || r.Out != "" || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
 		}
 	}
-	write(t, "gc.log", "[90.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
+	WriteFile(t, "gc.log", "[90.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
 	for _, name := range []string{"bare.csv", "rated.csv", "gc.log"} {
-		r := fence(words("advise --recorded 240h --pauses " + name)...)
-		if r.code != exitFine || strings.Contains(r.errors, "recorded") || !strings.Contains(r.out, "1 pause in 10 days, the longest 1") {
-			t.Errorf("%s, with the time recorded: %s\n%s", name, r.errors, r.out)
+		r := Fence(Words("advise --recorded 240h --pauses " + name)...)
+		if r.Code != ExitFine || strings.Contains(r.Errors, "recorded") || !strings.Contains(r.Out, "1 pause in 10 days, the longest 1") {
+			t.Errorf("%s, with the time recorded: %s\n%s", name, r.Errors, r.Out)
 		}
 	}
 }
@@ -114,7 +114,7 @@ func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 		"--preset etcd":                        "lease 60 s, retry 20 s",
 		"--preset kafka --lease 9s --retry 1s": "lease 9 s, retry 1 s",
 	} {
-		out := fine(t, words("advise --pauses data/drawn-pauses.csv "+args)...)
+		out := MustRun(t, Words("advise --pauses data/drawn-pauses.csv "+args)...)
 		if !strings.Contains(out, want) || strings.Contains(args, "--preset") && strings.Contains(out, "gate") {
 			t.Errorf("%s: got\n%s\nwant %q", args, out, want)
 		}
@@ -124,9 +124,9 @@ func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 // The answer comes first, then what is unsafe, then the verdict; the command goes on.
 func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "calm.csv", "# recorded: 35040h\npause_ms\n120\n")
-	write(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
-	write(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
+	WriteFile(t, "calm.csv", "# recorded: 35040h\npause_ms\n120\n")
+	WriteFile(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
+	WriteFile(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
 	for args, want := range map[string]string{
 		"--lease 11s --pauses calm.csv": "Unsafe: these settings let two replicas lead at once",
 		"--lease 11s":                   "Unsafe: two can lead at once, with perfect clocks.",
@@ -148,7 +148,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"The estimate is rough: the lease may be lost 5.6 times a year. " +
 			"The lease does not hold: it is lost to job overruns, about once a year",
 	} {
-		out := strings.Join(strings.Fields(fine(t, words("advise "+args)...)), " ")
+		out := strings.Join(strings.Fields(MustRun(t, Words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to begin with %q", args, out, want)
 		}
@@ -159,11 +159,11 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 func TestAdviseSaysWhatItPassedOver(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
-	write(t, "a.csv", "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
+	WriteFile(t, "a.csv", "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
 	for _, args := range []string{"--pauses a.csv", "--outages file(a.csv)", "--preset shedlock --section a.csv",
 		"--preset shedlock --section mix(0.5:1s,0.5:file(a.csv))"} {
-		for _, format := range words("table json csv md html tex") {
-			out := strings.ReplaceAll(fine(t, words("advise --target 1/year -f "+format+" "+args)...), `\_`, "_")
+		for _, format := range Words("table json csv md html tex") {
+			out := strings.ReplaceAll(MustRun(t, Words("advise --target 1/year -f "+format+" "+args)...), `\_`, "_")
 			allClear := strings.Contains(out, "The lease holds") || strings.Contains(out, "--leader-elect") ||
 				strings.Contains(out, "lockAtMostFor =")
 			if allClear || !strings.Contains(out, "file(a.csv,duration_min)") {
@@ -171,8 +171,8 @@ func TestAdviseSaysWhatItPassedOver(t *testing.T) {
 			}
 		}
 	}
-	fine(t, words("advise --pauses a.csv --target 1/year -o a.svg")...)
-	if text := files(t)["a.svg.txt"]; !strings.Contains(text, "In doubt") || strings.Contains(text, "proposed") {
+	MustRun(t, Words("advise --pauses a.csv --target 1/year -o a.svg")...)
+	if text := Files(t)["a.svg.txt"]; !strings.Contains(text, "In doubt") || strings.Contains(text, "proposed") {
 		t.Errorf("got %s", text)
 	}
 }
@@ -183,10 +183,10 @@ func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
 	for hour := range 241 {
 		rows += fmt.Sprintf("2026-12-%02dT%02d:00:00Z,%d\n", 1+hour/24, hour%24, 100+hour*37%90)
 	}
-	write(t, "p.csv", rows)
-	mentions(t, fence("advise", "--pauses", "p.csv").errors, "--recorded 240h0m0s")
+	WriteFile(t, "p.csv", rows)
+	Mentions(t, Fence("advise", "--pauses", "p.csv").Errors, "--recorded 240h0m0s")
 	for recorded, want := range map[string]bool{"24h": true, "240h0m0s": false, "365d": true} {
-		out := fine(t, "advise", "--pauses", "p.csv", "--recorded", recorded, "--brief")
+		out := MustRun(t, "advise", "--pauses", "p.csv", "--recorded", recorded, "--brief")
 		if strings.Contains(out, "its rows span") != want {
 			t.Errorf("--recorded %s: got\n%s", recorded, out)
 		}

@@ -23,11 +23,8 @@ import (
 	"fence/internal/wording"
 )
 
-// defaultProcesses is how many processes an algorithm has if nobody says.
-const defaultProcesses = sweepspec.Processes
-
-// ofAlgorithm reports whether a log is that of a run of one of the families' algorithms.
-func ofAlgorithm(l *trace.Log) bool {
+// OfAlgorithm reports whether a log is that of a run of one of the families' algorithms.
+func OfAlgorithm(l *trace.Log) bool {
 	return slices.ContainsFunc(families.All, func(f *protocol.Family) bool { _, _, err := f.Logged(l.Header); return err == nil })
 }
 
@@ -41,7 +38,7 @@ type algorithm struct {
 }
 
 // algorithm returns the subject with what flags say about it.
-func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) (subject, error) {
+func (in *Input) algorithm(f *protocol.Family, name string, s protocol.Setting) (Subject, error) {
 	if name == "" {
 		return nil, fmt.Errorf("%s is a family of algorithms; name one of them, such as %s/%s; "+
 			"fence run --list %s lists them",
@@ -56,11 +53,11 @@ func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 		return nil, err
 	}
 	if flags.Changed("n") {
-		s.N = in.n
+		s.N = in.flags.N
 	} else if a.N > 0 && in.file == nil {
 		s.N = a.N
 	}
-	for _, text := range in.set {
+	for _, text := range in.flags.Set {
 		knob, value, ok := strings.Cut(text, "=")
 		if !ok {
 			return nil, fmt.Errorf("set = %q: must be KNOB=VALUE, such as %s=%s", text, f.AllKnobs()[0].Name, f.AllKnobs()[0].Default)
@@ -71,13 +68,13 @@ func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 		}
 		s = s.With(knob, value)
 	}
-	in.o.knobRemarks(in.set)
-	if in.until != "" {
-		s = s.With("until", in.until)
+	KnobRemarks(in.o, in.flags.Set)
+	if in.flags.Until != "" {
+		s = s.With("until", in.flags.Until)
 	}
 	if flags.Changed("seed") {
-		if s.Seed, err = strconv.ParseUint(in.seed, 10, 64); err != nil {
-			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", in.seed)
+		if s.Seed, err = strconv.ParseUint(in.seed(), 10, 64); err != nil {
+			return nil, fmt.Errorf("seed = %q: must be a whole number from 0", in.seed())
 		}
 	}
 	if s.N > sweepspec.MostProcesses {
@@ -86,17 +83,17 @@ func (in *input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 	if s.N == 0 { // which a setting would take for the algorithm's own number
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
 	}
-	x := &algorithm{f: f, name: a.Name, setting: s, style: in.o.style()}
-	if !in.explores { // whose knobs have other defaults
+	x := &algorithm{f: f, name: a.Name, setting: s, style: in.o.Style()}
+	if !in.flags.Explore { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
 	}
 	return x, err
 }
 
-func (x *algorithm) config() sim.Config { return x.once }
+func (x *algorithm) Config() sim.Config { return x.once }
 
-func (x *algorithm) about() subjectIs {
-	return subjectIs{x.f.Title + ": " + x.name, textutil.Count(x.setting.N, "process"), x.once.Header.Params}
+func (x *algorithm) about() About {
+	return About{x.f.Title + ": " + x.name, textutil.Count(x.setting.N, "process"), x.once.Header.Params}
 }
 
 // refuseLongLog refuses a run of many processes whose messages alone would exceed the simulator's limit on a log. It
@@ -126,7 +123,7 @@ func refuseLongLog(ctx context.Context, c sim.Config) error {
 	return nil
 }
 
-func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {
+func (x *algorithm) Run(ctx context.Context, script *sim.Script) (*Run, error) {
 	c := x.once
 	if script == nil {
 		if err := refuseLongLog(ctx, c); err != nil {
@@ -142,96 +139,96 @@ func (x *algorithm) run(ctx context.Context, script *sim.Script) (*ran, error) {
 		return nil, err
 	}
 	run := x.ran(result.Log, result)
-	run.episode = func() (*steps.Diagram, error) { return x.episode(ctx, c, run) }
+	run.Episode = func() (*steps.Diagram, error) { return x.episode(ctx, c, run) }
 	return run, nil
 }
 
 // ran judges and measures a log.
-func (x *algorithm) ran(l *trace.Log, result *sim.Result) *ran {
-	r := &ran{subjectIs: x.about(), log: l, algorithm: x.f.Name + "/" + x.name, sketch: x.f.Drawn, result: result}
+func (x *algorithm) ran(l *trace.Log, result *sim.Result) *Run {
+	r := &Run{About: x.about(), Log: l, Algorithm: x.f.Name + "/" + x.name, Sketch: x.f.Drawn, Result: result}
 	if result != nil {
-		r.messages, r.verdict = result.Messages, result.Verdict
+		r.Messages, r.Verdict = result.Messages, result.Verdict
 	}
 	l = l.Frozen() // its rules and measures share their passes
 	wording.Set(&l.Header, x.style)
 	l.Header.InSeconds = x.style == wording.Plain && x.f.Name == "locks" // their leases last seconds
 	verdicts := x.f.Judge(l, protocol.Ended(l))
-	r.excuses = x.f.Excuses(x.name, l, verdicts)
+	r.Excuses = x.f.Excuses(x.name, l, verdicts)
 	for _, v := range verdicts {
-		r.expected = append(r.expected, scenario.Expected{Text: v.Property, Verdict: v})
+		r.Expected = append(r.Expected, scenario.Expected{Text: v.Property, Verdict: v})
 		if v.Outcome == audit.Violated {
-			r.wrong = append(r.wrong, v.String())
+			r.Findings = append(r.Findings, v.String())
 		}
 	}
 	if x.f.Summary != nil {
-		r.summary = x.f.Summary(l)
+		r.Summary = x.f.Summary(l)
 		return r
 	}
 	hangs := x.f.Hangs(verdicts)
 	if hangs {
-		r.summary = []string{"the run hangs, so its cost and speed are not measured"}
+		r.Summary = []string{"the run hangs, so its cost and speed are not measured"}
 	}
 	for _, m := range x.f.Measures {
 		if is := m.Of(l); is == is && (!hangs || m.Trouble) {
-			r.measures = append(r.measures, screens.MeasureOf(x.f.Name, m, is))
+			r.Measures = append(r.Measures, screens.MeasureOf(x.f.Name, m, is))
 		}
 	}
 	return r
 }
 
-func (x *algorithm) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
+func (x *algorithm) Explore(ctx context.Context, o scenario.ExploreOptions) (*Exploration, error) {
 	// Whoever chooses a workload or faults gets just that.
-	twins := len(x.setting.Knobs) == 0 && o.Crashes+o.Losses == 0 && x.setting.N <= defaultProcesses
+	twins := len(x.setting.Knobs) == 0 && o.Crashes+o.Losses == 0 && x.setting.N <= sweepspec.Processes
 	found, err := x.f.Explore(ctx, x.name, x.setting, protocol.ExploreOptions{Crashes: o.Crashes, Losses: o.Losses,
 		MaxStates: o.MaxStates, Progress: o.Progress, Twins: twins})
 	if err != nil {
 		return nil, err
 	}
-	all := &explored{subjectIs: x.about(), executions: found.Executions, states: found.States, deepest: found.Deepest,
-		stopped: found.Stopped, rows: found.Frame}
+	all := &Exploration{About: x.about(), Executions: found.Executions, States: found.States, Deepest: found.Deepest,
+		Stopped: found.Stopped, Rows: found.Frame}
 	for i, w := range found.Workloads {
 		if i == 0 {
-			all.workloads = append(all.workloads, "explored: "+w.String())
+			all.Workloads = append(all.Workloads, "explored: "+w.String())
 		} else {
-			all.workloads = append(all.workloads, "also explored: "+w.String())
+			all.Workloads = append(all.Workloads, "also explored: "+w.String())
 		}
 	}
 	small := found.ShownBy[max(0, slices.IndexFunc(found.Counterexamples, func(c *sim.Counterexample) bool { return c != nil }))]
 	for _, k := range x.f.Knobs {
 		if _, given := x.setting.Knobs[k.Name]; !given && small.Knobs[k.Name] != "" {
-			all.with += " and with --set " + k.Name + "=" + small.Knobs[k.Name]
+			all.ReplayFlags += " and with --set " + k.Name + "=" + small.Knobs[k.Name]
 		}
 	}
 	for i, v := range found.Verdicts {
-		var c *counterexample
+		var c *Counterexample
 		if e := found.Counterexamples[i]; e != nil {
-			c = &counterexample{e.Moves, e.Config.Script, x.ran(e.Log, nil)}
-			c.run.steps = func(*causalview.Log) (*steps.Diagram, error) { return x.f.Steps(ctx, e.Config, v.Property) }
+			c = &Counterexample{e.Moves, e.Config.Script, x.ran(e.Log, nil)}
+			c.Run.Steps = func(*causalview.Log) (*steps.Diagram, error) { return x.f.Steps(ctx, e.Config, v.Property) }
 			if x.style == wording.Plain {
 				v.Sentence = c.reason(v)
 			}
 		}
-		all.expected = append(all.expected, scenario.Expected{Text: v.Property, Verdict: v})
-		all.counterexamples = append(all.counterexamples, c)
+		all.Expected = append(all.Expected, scenario.Expected{Text: v.Property, Verdict: v})
+		all.Counterexamples = append(all.Counterexamples, c)
 	}
 	return all, nil
 }
 
 // reason words a violation as the counterexample's own run does. The search only knows the released wording.
-func (c *counterexample) reason(found audit.Verdict) string {
-	for _, e := range c.run.expected {
+func (c *Counterexample) reason(found audit.Verdict) string {
+	for _, e := range c.Run.Expected {
 		if e.Verdict.Property == found.Property && e.Verdict.Outcome == audit.Violated {
-			return fmt.Sprintf("after %d moves %s", len(c.moves), e.Verdict.Sentence)
+			return fmt.Sprintf("after %d moves %s", len(c.Moves), e.Verdict.Sentence)
 		}
 	}
 	return found.Sentence
 }
 
-// knobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
-func (o *output) knobRemarks(set []string) {
+// KnobRemarks says what was assumed in reading the files of --set KNOB=file(…). Errors are for the knob's family to report.
+func KnobRemarks(o *Output, set []string) {
 	for _, text := range set {
 		_, value, _ := strings.Cut(text, "=")
 		d, _ := recordings.Parse(value)
-		o.a.remarkEach(d.Remarks())
+		o.App.RemarkEach(d.Remarks())
 	}
 }

@@ -10,9 +10,9 @@ import (
 func TestPageOfYourAlgorithmCopiesExamples(t *testing.T) {
 	t.Chdir("../..")
 	oneLine := func(code string) string { return strings.Join(strings.Fields(code), " ") }
-	examples := stored(t, "fencekit/mutex/polite_example_test.go") + stored(t, "fencekit/sim/relay_example_test.go")
+	examples := ReadFile(t, "fencekit/mutex/polite_example_test.go") + ReadFile(t, "fencekit/sim/relay_example_test.go")
 	examples = strings.ReplaceAll(oneLine(examples), "if err != nil { fmt.Println(err) return } ", "")
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(stored(t, "docs/protocols.md"), -1)
+	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(ReadFile(t, "docs/protocols.md"), -1)
 	if len(blocks) < 2 {
 		t.Errorf("%d blocks of Go, want the calls of both examples", len(blocks))
 	}

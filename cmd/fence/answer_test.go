@@ -10,26 +10,26 @@ import (
 
 func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	t.Chdir("../..")
-	if !strings.Contains(stored(t, "docs/logs.md"), rowsAudit) {
+	if !strings.Contains(ReadFile(t, "docs/logs.md"), RowsAudit) {
 		t.Fatal("the manual has another command")
 	}
-	r := fence(words(rowsAudit)...)
-	first, _, _ := strings.Cut(r.out, "\n")
-	if n := strings.Count(r.out+r.errors, "\n"); n > 40 || r.code != exitFound || !strings.HasSuffix(first,
+	r := Fence(Words(RowsAudit)...)
+	first, _, _ := strings.Cut(r.Out, "\n")
+	if n := strings.Count(r.Out+r.Errors, "\n"); n > 40 || r.Code != ExitFound || !strings.HasSuffix(first,
 		"destroyed w2's work.") {
-		t.Errorf("exit code %d and %d lines:\n%s%s", r.code, n, r.out, r.errors)
+		t.Errorf("exit code %d and %d lines:\n%s%s", r.Code, n, r.Out, r.Errors)
 	}
-	said, at := strings.Join(strings.Fields(r.out+r.errors), " "), 0
+	said, at := strings.Join(strings.Fields(r.Out+r.Errors), " "), 0
 	for _, once := range []string{"destroyed w2's", "clocks differ by no more than",
 		"5 12:00:40.250 The store applies", "used fencing or",
 		"findings: 10 ", "no work destroyed Violated", "no lost update Unknown", "counters: grants=2",
 		"each row names the worker"} {
 		if strings.Count(said, once) != 1 || strings.Index(said, once) < at {
-			t.Errorf("%q is not said once and in its place:\n%s%s", once, r.out, r.errors)
+			t.Errorf("%q is not said once and in its place:\n%s%s", once, r.Out, r.Errors)
 		}
 		at = strings.Index(said, once)
 	}
-	all := fence(words(rowsAudit + " --all")...).out
+	all := Fence(Words(RowsAudit + " --all")...).Out
 	for _, rest := range []string{"Who held what", "What each guard would have done", "stale_token_applied: ",
 		"unless the clocks"} {
 		if !strings.Contains(all, rest) {
@@ -41,7 +41,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 // Who tries a margin wants to see what it does.
 func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
 	for args, want := range map[string]string{"": "more than 3 s left", " --margin 2s": "\nmargin 2 s  "} {
-		if out := fence(words("audit ../../docs/incidents.md" + args)...).out; !strings.Contains(out, want) {
+		if out := Fence(Words("audit ../../docs/incidents.md" + args)...).Out; !strings.Contains(out, want) {
 			t.Errorf("%q: want %q in\n%s", args, want, out)
 		}
 	}
@@ -82,12 +82,12 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"run partition --explore":               "Over all orders of events, 2 of 5 expectations are violated",
 		"run checkout --explore --max-states 3": "Over the orders that were reached, ",
 	} {
-		if r := fence(words(args)...); !strings.HasPrefix(r.out, want) {
-			t.Errorf("%s: want %q first, got\n%.300s%s", args, want, r.out, r.errors)
+		if r := Fence(Words(args)...); !strings.HasPrefix(r.Out, want) {
+			t.Errorf("%s: want %q first, got\n%.300s%s", args, want, r.Out, r.Errors)
 		}
 	}
 	for _, f := range families.All { // their frames have different columns
-		out := fine(t, "costs", f.Name, "-n", "3", "--runs", "1", "--algorithms", f.Algorithms[0].Name, "--quiet")
+		out := MustRun(t, "costs", f.Name, "-n", "3", "--runs", "1", "--algorithms", f.Algorithms[0].Name, "--quiet")
 		if !strings.HasPrefix(out, "With 3 processes, ") {
 			t.Errorf("costs %s: got\n%.300s", f.Name, out)
 		}
@@ -95,11 +95,11 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 }
 
 func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
-	blamed := fine(t, words("sources --trials 3 --failover lossy --failover-every exp(3s) --brief")...)
+	blamed := MustRun(t, Words("sources --trials 3 --failover lossy --failover-every exp(3s) --brief")...)
 	if strings.Contains(blamed, "clock drift alone") {
 		t.Errorf("the failovers cause these unlocked writes, but got\n%s", blamed)
 	}
-	lost := fine(t, words("failover --trials 20 --rmw --brief")...)
+	lost := MustRun(t, Words("failover --trials 20 --rmw --brief")...)
 	if !strings.Contains(strings.Join(strings.Fields(lost), " "), "Updates are lost too") {
 		t.Errorf("want a word on lost updates, got\n%s", lost)
 	}
@@ -123,7 +123,7 @@ func TestScreensHideNoDamage(t *testing.T) {
 		"control --early-release":                             "do not all face the same races",
 		"compare --pauses ../../data/drawn-pauses.csv":        "drawn-pauses.csv",
 	} {
-		mentions(t, fine(t, words(line+" --brief")...), want)
+		Mentions(t, MustRun(t, Words(line+" --brief")...), want)
 	}
 }
 
@@ -132,19 +132,19 @@ func TestQuietIsQuiet(t *testing.T) {
 	t.Chdir("../..")
 	out := " -o " + filepath.Join(t.TempDir(), "x")
 	for _, args := range []string{
-		rowsAudit + " -f json", rowsAudit + out + ".html", rowsAudit + out + ".svg", "run mutex/block-nothing -f csv",
+		RowsAudit + " -f json", RowsAudit + out + ".html", RowsAudit + out + ".svg", "run mutex/block-nothing -f csv",
 		"run three-processes --explore -f log", "claims --only pause.destroyed -f csv", "compare --trials 2 --margin 9s",
 		"advise --pauses data/drawn-pauses.csv -f csv", "history txn/snapshot-isolation --seed 2 -f csv",
 		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv", "run checkout --explore --max-states 3 --strict -f csv",
 	} {
-		loud, quiet := fence(words(args)...), fence(words(args+" --quiet")...)
-		if loud.code == exitBadInput || quiet.code != loud.code || quiet.errors != "" {
-			t.Errorf("%s: exit codes %d and %d, and with --quiet\n%s", args, loud.code, quiet.code, quiet.errors)
+		loud, quiet := Fence(Words(args)...), Fence(Words(args+" --quiet")...)
+		if loud.Code == ExitBadInput || quiet.Code != loud.Code || quiet.Errors != "" {
+			t.Errorf("%s: exit codes %d and %d, and with --quiet\n%s", args, loud.Code, quiet.Code, quiet.Errors)
 		}
 	}
 }
 
 func TestGridShowsTheAbortsOfThePostureInItsAnswer(t *testing.T) {
-	r := fence("grid", "--vary", "margin=0s,1s", "--postures", "check+fencing,check", "--brief")
-	mentions(t, r.out, "With an expiry check,", "check aborts")
+	r := Fence("grid", "--vary", "margin=0s,1s", "--postures", "check+fencing,check", "--brief")
+	Mentions(t, r.Out, "With an expiry check,", "check aborts")
 }

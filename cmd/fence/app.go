@@ -7,86 +7,85 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/spf13/cobra"
+
 	"fence/cmd/shell"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
+	"fence/internal/experiment/provenance"
 	"fence/internal/input/infile"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 )
 
-// app is what a command runs in.
-type app struct {
-	ctx            context.Context
-	args           []string
-	stdin          io.Reader
-	stdout, stderr io.Writer
-	meter          *meter                // of the progress shown last
-	running        atomic.Bool           // trials are
-	printed        atomic.Bool           // something went to standard output
-	unfinished     outfile.Tracker       // of what is half written
-	observe        func(done, total int) // is told of progress in place of a terminal
-	parts          func() lease.Parts    // of the engine that claims are checked on; nil is the engine's own
-	most           int                   // trials of what is not asked for a number; 0 is as many as it takes
-	dpi            int                   // of the report's figures as PNG; 0 is what plots has
-	quiet          bool                  // no remarks and no progress
-	strict         bool                  // an Unknown verdict has an exit code of its own
+// An App is one run of the program. Set its fields, and call [App.Run] once.
+type App struct {
+	Ctx            context.Context // is cancelled by an interrupt
+	Args           []string        // without the name of the program
+	Stdin          io.Reader
+	Stdout, Stderr io.Writer
 
-	inputs  *infile.Guard // records the files that the command reads
-	outputs *outputs      // nil unless -o is given several times
+	// Only tests set these fields.
+	OnProgress func(done, total int) // receives the progress instead of a terminal
+	Engine     func() lease.Parts    // replaces the engine on which claims are checked
+	MaxTrials  int                   // limits the default numbers of trials
+	DPI        int                   // replaces the resolution of the report's figures
+
+	meter      *meter          // of the progress shown last
+	running    atomic.Bool     // trials are running
+	printed    atomic.Bool     // something went to standard output
+	unfinished outfile.Tracker // of what is half written
+	quiet      bool            // no remarks and no progress
+	strict     bool            // an Unknown verdict has an exit code of its own
+	inputs     *infile.Guard   // records the files that the command reads
+	outputs    *outputs        // nil unless -o is given several times
 }
 
-// atMost bounds trials that nobody has asked for.
-func (a *app) atMost(trials int) int {
-	if a.most > 0 {
-		return min(trials, a.most)
-	}
-	return trials
-}
-
-// say writes a line to standard error.
-func (a *app) say(format string, args ...any) {
+// Say writes a line to standard error.
+func (a *App) Say(format string, args ...any) {
 	line := shell.Brief(fmt.Sprintf(format, args...))
 	if !a.outputs.isRepeat(line) {
-		fmt.Fprintln(a.stderr, "fence:", line)
+		fmt.Fprintln(a.Stderr, "fence:", line)
 	}
 }
 
-// remark says something unless --quiet is given.
-func (a *app) remark(format string, args ...any) {
+// Remark says something unless --quiet is given.
+func (a *App) Remark(format string, args ...any) {
 	if !a.quiet {
-		a.say(format, args...)
+		a.meter.wipe()
+		a.Say(format, args...)
 	}
 }
 
-// remarkEach makes a remark of each text.
-func (a *app) remarkEach(texts []string) {
+// RemarkEach makes a remark of each text.
+func (a *App) RemarkEach(texts []string) {
 	for _, text := range texts {
-		a.remark("%s", text)
+		a.Remark("%s", text)
 	}
 }
 
-// command returns the command line as it was given.
-func (a *app) command() string { return quotedCommand(a.args) }
+// CommandLine returns the command line as it was given.
+func (a *App) CommandLine() string { return QuotedCommand(a.Args) }
 
-// quotedCommand writes a command line, quoted for a shell.
-func quotedCommand(args []string) string {
+// QuotedCommand writes a command line, quoted for a shell.
+func QuotedCommand(args []string) string {
 	return strings.Join(sliceutil.Map(append([]string{"fence"}, args...), shell.Quoted), " ")
 }
 
-// run is the whole program, apart from the process that it runs in. It returns the exit code.
-func (a *app) run() int {
+// Run executes the command line, and returns the exit code. It calls newRoot for a fresh tree of commands, once for
+// each -o.
+func (a *App) Run(newRoot func(*App) *cobra.Command) int {
 	defer a.unfinished.ProtectInputs()()
 	a.inputs = infile.NewGuard()
 	defer a.inputs.Close()
-	infile.RecordStdin(a.stdin)
-	return a.exit(a.execute())
+	infile.RecordStdin(a.Stdin)
+	return a.exit(a.execute(newRoot))
 }
 
-// open opens a file to read, or standard input for "-".
-func (a *app) open(name string) (io.ReadCloser, error) {
+// Open opens a file to read, or standard input for "-".
+func (a *App) Open(name string) (io.ReadCloser, error) {
 	if name == "-" {
-		return io.NopCloser(a.stdin), nil
+		return io.NopCloser(a.Stdin), nil
 	}
 	f, err := infile.Open(name)
 	if err != nil {
@@ -99,13 +98,14 @@ func (a *app) open(name string) (io.ReadCloser, error) {
 	return f, nil
 }
 
-// screen describes standard output.
-func (a *app) screen() document.Screen {
-	return document.Screen{Width: a.width(), Terminal: shell.IsTerminal(a.stdout), Color: shell.HasColor(a.stdout)}
+// Screen describes standard output.
+func (a *App) Screen() document.Screen {
+	return document.Screen{Width: shell.Columns(a.Stdout, document.Wide), Terminal: shell.IsTerminal(a.Stdout), Color: shell.HasColor(a.Stdout)}
 }
 
-// width is how wide a map on standard output may be: as wide as the terminal, if it is one.
-func (a *app) width() int { return shell.Columns(a.stdout, document.Wide) }
+// InputFiles returns the files that the command has read so far, with their digests.
+func (a *App) InputFiles() []provenance.Input { return provenance.Inputs(a.inputs) }
 
-// columns is the width of the terminal that standard output is, or 100.
-func (a *app) columns() int { return shell.Columns(a.stdout, 100) }
+// Files returns the tracker for files other than the [Output]. It refuses to replace an input, and removes unfinished
+// files after an interrupt.
+func (a *App) Files() *outfile.Tracker { return &a.unfinished }

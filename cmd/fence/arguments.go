@@ -13,32 +13,24 @@ import (
 
 // This file has the checks of positional arguments, and their errors.
 
-// noArgs refuses arguments of a command that takes flags alone.
-func noArgs(cmd *cobra.Command, args []string) error {
+// NoArgs refuses arguments of a command that takes flags alone.
+func NoArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return fmt.Errorf("%s takes no argument, got %q", commandName(cmd), args[0])
 	}
 	return nil
 }
 
-// oneFile refuses anything but one argument, of a command that reads a log.
-func oneFile(cmd *cobra.Command, args []string) error {
+// OneFile refuses anything but one argument, of a command that reads a log.
+func OneFile(cmd *cobra.Command, args []string) error {
 	if len(args) != 1 {
-		return needs(cmd, fmt.Sprintf("one file, got %d; use - for standard input", len(args)))
+		return Needs(cmd, fmt.Sprintf("one file, got %d; use - for standard input", len(args)))
 	}
 	return nil
 }
 
-// oneFamily refuses anything but one argument, which names a family.
-func oneFamily(cmd *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return needs(cmd, fmt.Sprintf("one family, got %d; fence run --list lists the families", len(args)))
-	}
-	return nil
-}
-
-// optionalFile refuses more than one argument.
-func optionalFile(cmd *cobra.Command, args []string) error {
+// OptionalFile refuses more than one argument.
+func OptionalFile(cmd *cobra.Command, args []string) error {
 	if len(args) > 1 {
 		return fmt.Errorf("%s takes at most one file, got %d", commandName(cmd), len(args))
 	}
@@ -50,8 +42,8 @@ func commandName(cmd *cobra.Command) string {
 	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ")
 }
 
-// needs returns the error for a missing argument. It ends with the first example in the command's help that has one.
-func needs(cmd *cobra.Command, what string) error {
+// Needs returns the error for a missing argument. It ends with the first example in the command's help that has one.
+func Needs(cmd *cobra.Command, what string) error {
 	err := fmt.Errorf("%s needs %s", commandName(cmd), what)
 	for _, example := range shell.Examples(cmd) {
 		if !strings.HasPrefix(example, cmd.CommandPath()+" -") {
@@ -61,9 +53,9 @@ func needs(cmd *cobra.Command, what string) error {
 	return err
 }
 
-// group makes a command of several.
-func group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
-	cmd.Args = unknownCommand
+// Group makes a command of several.
+func Group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
+	cmd.Args = UnknownCommand
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	for _, c := range commands {
 		c.Flags().SortFlags = false
@@ -72,7 +64,7 @@ func group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
-func unknownCommand(cmd *cobra.Command, args []string) error {
+func UnknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}

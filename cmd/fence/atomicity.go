@@ -8,7 +8,7 @@ import (
 	"fence/internal/present/screens"
 )
 
-func atomicityCommand(a *app) *cobra.Command {
+func AtomicityCommand(a *App) *cobra.Command {
 	var method string
 	var aborts bool
 	var items, writes int
@@ -32,7 +32,7 @@ func atomicityCommand(a *app) *cobra.Command {
 		func() (frame.Frame, error) { return atomicity.Costs(items, writes) })
 	costs.Flags().IntVar(&items, "items", 50, "number of items in the store")
 	costs.Flags().IntVar(&writes, "writes", 4, "number of writes in each transaction")
-	return group(&cobra.Command{
+	return Group(&cobra.Command{
 		Use: "atomicity", Short: "Compare how a private workspace and a write-ahead log survive crashes",
 		Long: `These commands show how a transaction is made atomic on real files. "nested FILE" and "crashes FILE" run
 your own program, whose subtransactions may be on different hosts. For lost messages and blocking between hosts, use
@@ -50,17 +50,16 @@ const programHelp = `FILE has your own program, or is - for standard input. Newl
   crash [HOST]             crash a host and recover it`
 
 // programCommand returns a command that makes a table from the program in a file, or else from a built-in program.
-func programCommand(a *app, name, short string, answer screens.TableAnswer, builtIn func() (frame.Frame, error),
+func programCommand(a *App, name, short string, answer screens.TableAnswer, builtIn func() (frame.Frame, error),
 	own func(*atomicity.Program) (frame.Frame, error)) *cobra.Command {
-	cmd := &cobra.Command{Use: name + " [FILE]", Short: short, Long: short + ".\n\n" + programHelp, Args: optionalFile}
-	o := addOutput(a, cmd, tableForms...)
-	addBrief(o, cmd)
-	o.everyRow = true
-	cmd.RunE = o.running(func(args []string) error {
+	cmd := &cobra.Command{Use: name + " [FILE]", Short: short, Long: short + ".\n\n" + programHelp, Args: OptionalFile}
+	o := NewOutput(a, cmd, TableFormats...)
+	o.AddBrief()
+	cmd.RunE = o.RunE(func(args []string) error {
 		if len(args) == 0 {
-			return o.answered(answer)(builtIn())
+			return WithAnswer(o, answer)(builtIn())
 		}
-		file, err := a.open(args[0])
+		file, err := a.Open(args[0])
 		if err != nil {
 			return err
 		}
@@ -69,7 +68,7 @@ func programCommand(a *app, name, short string, answer screens.TableAnswer, buil
 		if err != nil {
 			return err
 		}
-		return o.answered(answer)(own(p))
+		return WithAnswer(o, answer)(own(p))
 	})
 	return cmd
 }

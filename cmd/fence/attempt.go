@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
@@ -15,12 +17,23 @@ import (
 	"fence/internal/present/views"
 )
 
-// explainAttempt is explain without an argument.
-func (x *explainer) explainAttempt(m *model) error {
-	if given := givenOf(x.cmd.Flags(), "variant", "print", "question"); given != nil {
-		return fmt.Errorf("--%s needs a lesson as an argument, such as mutex/ricart-agrawala", given[0])
-	}
-	x.o.forms = withPictures([]string{"table", "md"})
+// attemptExplainer holds the flags of fence explain without an argument.
+type attemptExplainer struct {
+	o               *Output
+	attempt, client string
+}
+
+// AddAttemptFlags adds the flags that choose one attempt of a lease run. It returns the function that explains it.
+func AddAttemptFlags(o *Output, cmd *cobra.Command) (explain func() error) {
+	x, fs := &attemptExplainer{o: o}, cmd.Flags()
+	fs.StringVar(&x.attempt, "attempt", "", "the attempt to explain: a name such as C2.3, or a `number`")
+	fs.StringVar(&x.client, "client", "", "the client that made the attempt: `C1`, C2, …")
+	m := addModel(o.App, cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
+	return func() error { return x.explain(m) }
+}
+
+func (x *attemptExplainer) explain(m *model) error {
+	x.o.SetFormats(WithPictures([]string{"table", "md"})...)
 	return m.running(x.o, func(e *fencekit.Experiment) error {
 		e.Trials = 1
 		if err := m.chooseEnd(e); err != nil {
@@ -43,25 +56,25 @@ func (x *explainer) explainAttempt(m *model) error {
 		if err != nil {
 			return err
 		}
-		if isPicture(x.o.format) {
+		if IsPicture(x.o.Format()) {
 			figure, err := views.Attempt(s, e.Postures[0], c, n, rare.about)
 			if err == nil {
 				figure.Title = strings.TrimSuffix(screen.Answer, ".")
 			}
-			return x.o.pictureOf(views.OriginOf(e, frame.Frame{}), figure, err)
+			return x.o.WritePictureOf(FromResult(views.OriginOf(e, frame.Frame{})), figure, err)
 		}
-		if x.o.wantsBrief() {
+		if x.o.WantsBrief() {
 			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
 			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, briefCaption(*e))
 			if m.hasUsualParams() && !isRare(e) && e.Postures[0] == lease.Unprotected {
 				screen.More += fmt.Sprintf(" To see the whole trial: fence lanes --seed %d", e.Seed)
 			}
-			return x.o.writeBrief(screen)
+			return x.o.WriteBrief(screen)
 		}
 		if rare.about != "" {
 			why = strings.TrimSpace(rare.about + " " + why)
 		}
-		return x.o.verbatim(screen.Answer + "\n\n" + told(x.a, e, story, why, x.o.format))
+		return x.o.WriteText(screen.Answer + "\n\n" + told(m.a, e, story, why, x.o.Format()))
 	})
 }
 
@@ -109,13 +122,13 @@ func chosen(hold, did string) string {
 	return fmt.Sprintf("This is the worst attempt in the trial: %s.", did)
 }
 
-func told(a *app, e *fencekit.Experiment, story fencekit.Story, why, format string) string {
+func told(a *App, e *fencekit.Experiment, story fencekit.Story, why, format string) string {
 	var b strings.Builder
 	if format == "md" {
 		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()),
-			display.Code(a.command()))
+			display.Code(a.CommandLine()))
 	} else {
-		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, display.Hang(document.Wide, "", e.Describe()), a.command())
+		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, display.Hang(document.Wide, "", e.Describe()), a.CommandLine())
 	}
 	if why != "" {
 		b.WriteString(display.Hang(document.Wide, "", why) + "\n")

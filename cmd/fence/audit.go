@@ -28,7 +28,7 @@ import (
 	"fence/report"
 )
 
-func auditCommand(a *app) *cobra.Command {
+func AuditCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "audit FILE...",
 		Short: "Report what went wrong in a log, and what would have prevented it",
@@ -41,30 +41,30 @@ func auditCommand(a *app) *cobra.Command {
   fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return needs(cmd, "log files, a folder of logs, or - for standard input")
+				return Needs(cmd, "log files, a folder of logs, or - for standard input")
 			}
 			return nil
 		},
 	}
-	o := addOutput(a, cmd, withPictures([]string{"table", "json", "md", "html", "tex"})...)
-	addAll(o, cmd, "show every incident, guard, hold, write, finding and reason, and what the counters mean")
-	addBrief(o, cmd)
+	o := NewOutput(a, cmd, WithPictures([]string{"table", "json", "md", "html", "tex"})...)
+	o.AddAll("show every incident, guard, hold, write, finding and reason, and what the counters mean")
+	o.AddBrief()
 	margin := cmd.Flags().Duration("margin", 0, "leases: evaluate a safety margin: "+
 		"the holder writes only while it believes that more than this is left of its lease")
 	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
-	a.addStrict(cmd, "the first verdict")
-	in := addInput(o, cmd)
-	cmd.Flags().StringArrayVar(&in.options.Patterns, "patterns", nil,
+	a.AddStrict(cmd, "the first verdict")
+	in := Add(o, cmd)
+	cmd.Flags().StringArrayVar(&in.Options.Patterns, "patterns", nil,
 		"text logs: a YAML `file` of patterns that recognise the lines about leadership")
 	offsets := cmd.Flags().StringSlice("offset", nil,
 		"`HOST=DURATION`: add this duration to a host's timestamps, such as pod-b=-2h")
 	cmd.Flags().Int("case", 0, "pictures and HTML: the `number` of the incident to draw (default: the worst)")
-	addLook(o, cmd)
-	cmd.RunE = o.running(func(args []string) (err error) {
-		if in.options.Offsets, err = parseOffsets(*offsets); err != nil {
+	o.AddPictureFlags()
+	cmd.RunE = o.RunE(func(args []string) (err error) {
+		if in.Options.Offsets, err = parseOffsets(*offsets); err != nil {
 			return err
 		}
-		return a.audit(in, args, *margin, *skew)
+		return auditFiles(cmd, o, in, args, *margin, *skew)
 	})
 	return cmd
 }
@@ -122,89 +122,91 @@ func familiesHelp() string {
 	return b.String()
 }
 
-// audit judges the logs of a file, or the one that several files make.
-func (a *app) audit(in *input, names []string, margin, skew time.Duration) error {
-	cmd, o, name := in.cmd, in.o, views.Few(names, 3)
+// auditFiles judges the logs of a file, or the one that several files make.
+func auditFiles(cmd *cobra.Command, o *Output, in *Input, names []string, margin, skew time.Duration) error {
+	name := views.Few(names, 3)
 	if margin < 0 {
 		return fmt.Errorf("margin = %v: must be 0 or more", margin)
 	}
 	if skew < 0 {
 		return fmt.Errorf("skew = %v: must be 0 or more", skew)
 	}
-	isDrawn := func(format string) bool { return isPicture(format) || format == "html" }
-	drawn := isDrawn(o.format)
-	if !drawn && in.given("case") && !a.outputs.include(isDrawn) {
+	isDrawn := func(format string) bool { return IsPicture(format) || format == "html" }
+	drawn := isDrawn(o.Format())
+	if !drawn && in.Given("case") && !o.AlsoWrites(isDrawn) {
 		return fmt.Errorf("--case applies only to pictures and HTML, but the format is %s; "+
-			"add -o incident.svg or -o incident.html", o.format)
+			"add -o incident.svg or -o incident.html", o.Format())
 	}
 	defer limitMemory()()
-	in.shown = o.tells()
-	logs, err := in.readAll(names, !drawn)
+	in.RemarksShown = o.ShowsNotes()
+	logs, err := in.ReadAll(names, !drawn)
 	if unmapped, is := errors.AsType[*table.UnmappedError](err); is {
-		return &hintedError{fmt.Errorf("%s: cannot tell what the columns mean", name),
-			views.MappingHint(a.command(), unmapped)}
+		return WithHint(fmt.Errorf("%s: cannot tell what the columns mean", name),
+			views.MappingHint(o.App.CommandLine(), unmapped))
 	}
 	if err != nil {
-		return o.offerPatterns(err)
+		return offerPatterns(o, err)
 	}
-	if o.format != "json" {
+	if o.Format() != "json" {
 		for _, l := range logs {
 			wording.Set(&l.Header, wording.Plain)
 		}
 	}
 	if leaders.Is(logs[0]) {
-		return o.tellLeaders(cmd, name, logs[0], skew)
+		return tellLeaders(o, cmd, name, logs[0], skew)
 	}
 	if family := logs[0].Header.Family; len(logs) == 1 && (family == spans.Family || family == scenario.Family) {
-		return in.file.Refuse("audit", nil)
+		return in.File().Refuse("audit", nil)
 	}
 	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
 	stories := make([]*audit.Story, len(logs))
+	several := in.File() == nil && in.LastRun() == nil
 	for i, l := range logs {
-		if stories[i], err = o.tell(l, margin, skew, in.several || in.is(logfile.Application)); err != nil {
-			if in.shown { // by an answer that there will not be
-				in.remarks(name, logs)
+		if stories[i], err = tell(o, l, margin, skew, several || in.Is(logfile.Application)); err != nil {
+			if in.RemarksShown { // by an answer that there will not be
+				in.PrintRemarks(name, logs)
 			}
 			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	r := report.Audit(name, append(make([]*audit.Story, in.timeline-1), stories...)...)
+	timeline, _ := cmd.Flags().GetInt("timeline")
+	r := report.Audit(name, append(make([]*audit.Story, timeline-1), stories...)...)
 	r.Case, _ = cmd.Flags().GetInt("case")
 	switch {
-	case isPicture(o.format):
-		err = o.picture(plots.Incident(logs[0], stories[0], r.Case))
-	case o.wantsBrief() && len(stories) > 1:
-		err = o.writeBrief(screens.Timelines(name, o.shownCommand(), stories))
-	case o.wantsBrief():
-		err = o.writeBrief(screens.Audit(name, o.shownCommand(), stories[0]))
+	case IsPicture(o.Format()):
+		err = o.WritePicture(plots.Incident(logs[0], stories[0], r.Case))
+	case o.WantsBrief() && len(stories) > 1:
+		err = o.WriteBrief(screens.Timelines(name, shownCommand(o), stories))
+	case o.WantsBrief():
+		err = o.WriteBrief(screens.Audit(name, shownCommand(o), stories[0]))
 	default:
-		o.all = o.full()
-		err = o.report(r)
+		r.All = o.WantsAllRows()
+		err = o.WriteReport(r)
 	}
 	if err != nil {
 		return err
 	}
-	return o.audited(!drawn && !o.isFile(), stories)
+	return audited(o, !drawn && !o.IsFile(), stories)
 }
 
 // shownCommand returns the command with which a brief form ends, or "" on a terminal.
-func (o *output) shownCommand() string {
-	if o.screen().Terminal {
+func shownCommand(o *Output) string {
+	if o.Screen().Terminal {
 		return ""
 	}
-	return o.a.command()
+	return o.App.CommandLine()
 }
 
 // tell audits one log.
-func (o *output) tell(l *trace.Log, margin, skew time.Duration, mapped bool) (*audit.Story, error) {
+func tell(o *Output, l *trace.Log, margin, skew time.Duration, mapped bool) (*audit.Story, error) {
 	if skew > 0 {
 		l.Header.Doubt.Skew = skew
 		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
-			o.a.remark("--skew affects only the lease rules, and this log is%s", views.OfFamily(l))
+			o.App.Remark("--skew affects only the lease rules, and this log is%s", views.OfFamily(l))
 		}
 	}
 	// JSON keeps the exact times.
-	l.Header.InSeconds = o.format != "json" && l.IsLease() && lastsSeconds(l)
+	l.Header.InSeconds = o.Format() != "json" && l.IsLease() && lastsSeconds(l)
 	s, err := audit.Tell(l, margin)
 	switch {
 	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
@@ -221,16 +223,16 @@ func lastsSeconds(l *trace.Log) bool {
 }
 
 // audited returns the error that stands for the exit code of an audit.
-func (o *output) audited(shown bool, stories []*audit.Story) error {
+func audited(o *Output, shown bool, stories []*audit.Story) error {
 	cases, worst := 0, []string{}
 	for _, s := range stories {
 		cases += len(s.Cases)
-		worst = append(worst, sliceutil.Map(s.Worst(mostSaid+1), func(c audit.Case) string { return c.Headline })...)
+		worst = append(worst, sliceutil.Map(s.Worst(MaxListed+1), func(c audit.Case) string { return c.Headline })...)
 	}
-	err := o.found(shown, cases, worst)
+	err := o.Found(shown, cases, worst)
 	for _, s := range stories {
 		if err == nil && len(s.Report.Verdicts) > 0 {
-			err = o.decided(shown, s.Report.Verdicts[0])
+			err = o.CheckStrict(shown, s.Report.Verdicts[0])
 		}
 	}
 	return err
@@ -245,7 +247,7 @@ func saysNothing(r *audit.Report) bool {
 // notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
 func notUnderstood(words []audit.Ignored) error {
 	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })
-	quoted := sliceutil.Map(words[:min(len(words), mostSaid)], func(x audit.Ignored) string {
+	quoted := sliceutil.Map(words[:min(len(words), MaxListed)], func(x audit.Ignored) string {
 		return strconv.Quote(textfile.Clip(string(x.Kind)))
 	})
 	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events with "+

@@ -53,11 +53,11 @@ func BenchmarkAudit(b *testing.B) {
 					forgetOwnPeak(b)
 					var most float64
 					for b.Loop() {
-						cmd := exec.Command(program, words("audit big.log "+flags)...)
+						cmd := exec.Command(program, Words("audit big.log "+flags)...)
 						cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
 						var said strings.Builder
 						cmd.Stderr = &said
-						if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != exitFound {
+						if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != ExitFound {
 							b.Fatalf("%v: %s", err, &said)
 						}
 						most = max(most, peakMegabytes(cmd))

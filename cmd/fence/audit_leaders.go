@@ -40,21 +40,21 @@ func parseOffsets(entries []string) (map[string]time.Duration, error) {
 }
 
 // offerPatterns prints a file of patterns to start from, if the error is for a log that needs one.
-func (o *output) offerPatterns(err error) error {
+func offerPatterns(o *Output, err error) error {
 	unknown, is := errors.AsType[*logfile.UnknownText](err)
 	if !is || unknown.Starter == "" {
 		return err
 	}
-	if o.form() != "txt" || o.isFile() {
+	if o.Format() != "table" || o.IsFile() {
 		return fmt.Errorf("%w\nrun the command without -f and -o to print a starter pattern file", err)
 	}
-	io.WriteString(o.a.stdout, unknown.Starter)
+	io.WriteString(o.App.Stdout, unknown.Starter)
 	return fmt.Errorf("%w\na starter pattern file was written to standard output: "+
 		"save it with > mine.yaml, and check its guesses", err)
 }
 
 // tellLeaders tells who led when.
-func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew time.Duration) error {
+func tellLeaders(o *Output, cmd *cobra.Command, name string, l *trace.Log, skew time.Duration) error {
 	if cmd.Flags().Changed("margin") {
 		return errors.New("--margin does not apply to leader election logs: " +
 			"it evaluates a check before each write, and these logs have no writes")
@@ -67,20 +67,20 @@ func (o *output) tellLeaders(cmd *cobra.Command, name string, l *trace.Log, skew
 	r := report.Leaders(name, s)
 	r.Case, _ = cmd.Flags().GetInt("case")
 	switch {
-	case isPicture(o.format):
-		err = o.picture(plots.Leaders(s, r.Case))
-	case o.wantsBrief():
-		err = o.writeBrief(screens.Leaders(o.shownCommand(), s))
+	case IsPicture(o.Format()):
+		err = o.WritePicture(plots.Leaders(s, r.Case))
+	case o.WantsBrief():
+		err = o.WriteBrief(screens.Leaders(shownCommand(o), s))
 	default:
-		o.all = o.full()
-		err = o.report(r)
+		r.All = o.WantsAllRows()
+		err = o.WriteReport(r)
 	}
 	if err != nil {
 		return err
 	}
-	shown := !o.isFile() && !isPicture(o.format) && o.format != "html"
+	shown := !o.IsFile() && !IsPicture(o.Format()) && o.Format() != "html"
 	if s.Audit.Report.Found > 0 {
-		return o.found(shown, 1, []string{s.Answer})
+		return o.Found(shown, 1, []string{s.Answer})
 	}
-	return o.decided(shown, s.Audit.Report.Verdicts[0])
+	return o.CheckStrict(shown, s.Audit.Report.Verdicts[0])
 }

@@ -31,7 +31,7 @@ func frozenLogs(t testing.TB) (a, b string) {
 func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 	a, b := frozenLogs(t)
 	behind := func(prefix, text string) string {
-		return eachLine(text, func(line string) string { return prefix + line })
+		return MapLines(text, func(line string) string { return prefix + line })
 	}
 	docker := func(line string) string {
 		text, _ := json.Marshal(map[string]string{"log": line, "stream": "stderr", "time": "2026-12-25T" + line[6:21] + "Z"})
@@ -54,7 +54,7 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 	noise := strings.Repeat(`{"ts":"2026-12-25T12:14:00Z","host":"cp-a","msg":"synced 12 orders"}`+"\n", 60_000)
 	os.MkdirAll("pods/cp-a", 0o777)
 	os.MkdirAll("pods/cp-b", 0o777)
-	for name, text := range map[string]string{"cp-a.log": a, "cp-b.log.gz": packed.String(), "cp-a.json": eachLine(a, docker),
+	for name, text := range map[string]string{"cp-a.log": a, "cp-b.log.gz": packed.String(), "cp-a.json": MapLines(a, docker),
 		"pods/cp-a/0.log": a, "pods/cp-b/0.log": b, "pods/notes.md": "We restarted it.\n", "pods/core": "\x00\x01\x02",
 		"kubectl.txt": behind("[pod/cp-a/app] ", a) + behind("[pod/cp-b/app] ", b),
 		"compose.txt": behind("\x1b[36mcp-a  | \x1b[0m", a) + behind("cp-b  | ", b),
@@ -62,18 +62,18 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 		"loki.json": `{"status":"success","data":{"resultType":"streams","result":[` + stream("cp-a", a) + "," +
 			stream("cp-b", b) + "]}}",
 		"east.log": strings.ReplaceAll(b, "1225 12:", "1225 14:")} {
-		write(t, name, text)
+		WriteFile(t, name, text)
 	}
 	for args, cited := range map[string]string{"cp-b.log.gz cp-a.log": "cp-b.log.gz:10",
 		"cp-a.json cp-b.log.gz": "cp-a.json:11",
 		"pods":                  "cp-a/0.log:11", "kubectl.txt": "kubectl.txt:25", "compose.txt": "compose.txt:25",
 		"late.txt": "late.txt:60025", "loki.json": "loki.json:",
 		"cp-a.log east.log --offset east=-2h": "east.log:10"} {
-		r := fence(words("audit " + args)...)
-		first, _, _ := strings.Cut(r.out, "\n")
-		if r.code != exitFound || !strings.HasPrefix(first, "cp-a and ") || !strings.Contains(first, frozenAnswer) ||
-			!strings.Contains(r.out, cited) || strings.Count(r.out+r.errors, "\n") > 40 {
-			t.Errorf("%s: exit code %d\n%s%s", args, r.code, r.out, r.errors)
+		r := Fence(Words("audit " + args)...)
+		first, _, _ := strings.Cut(r.Out, "\n")
+		if r.Code != ExitFound || !strings.HasPrefix(first, "cp-a and ") || !strings.Contains(first, frozenAnswer) ||
+			!strings.Contains(r.Out, cited) || strings.Count(r.Out+r.Errors, "\n") > 40 {
+			t.Errorf("%s: exit code %d\n%s%s", args, r.Code, r.Out, r.Errors)
 		}
 	}
 	var rows []struct {
@@ -82,44 +82,44 @@ func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
 			Changes []struct{ Cause, Advise string }
 		}
 	}
-	if err := json.Unmarshal([]byte(fence("audit", "pods", "-f", "json").out), &rows); err != nil || rows[0].Found == 0 ||
+	if err := json.Unmarshal([]byte(Fence("audit", "pods", "-f", "json").Out), &rows); err != nil || rows[0].Found == 0 ||
 		rows[0].Leaders.Changes[0].Cause != "holder silent" {
 		t.Fatalf("%v: %+v", err, rows)
 	}
-	write(t, "FILE", "# recorded: 100h\npause_s\n25\n")
-	fine(t, words(rows[0].Leaders.Changes[0].Advise)[1:]...)
+	WriteFile(t, "FILE", "# recorded: 100h\npause_s\n25\n")
+	MustRun(t, Words(rows[0].Leaders.Changes[0].Advise)[1:]...)
 }
 
 func TestAnUnknownLogGetsPatternsToStartFrom(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "a.log", "2026-03-02 10:00:00,100 INFO Became leader\n2026-03-02 10:00:30,100 WARN Lost leadership\n")
-	write(t, "b.log", "2026-03-02 10:00:25,100 INFO Became leader\n")
+	WriteFile(t, "a.log", "2026-03-02 10:00:00,100 INFO Became leader\n2026-03-02 10:00:30,100 WARN Lost leadership\n")
+	WriteFile(t, "b.log", "2026-03-02 10:00:25,100 INFO Became leader\n")
 	for _, files := range []string{"a.log", "a.log b.log"} {
-		r := fence(words("audit " + files)...)
-		if write(t, "mine.yaml", r.out); r.code != exitBadInput || !strings.Contains(r.errors, "--patterns") {
-			t.Fatalf("exit code %d\n%s%s", r.code, r.out, r.errors)
+		r := Fence(Words("audit " + files)...)
+		if WriteFile(t, "mine.yaml", r.Out); r.Code != ExitBadInput || !strings.Contains(r.Errors, "--patterns") {
+			t.Fatalf("exit code %d\n%s%s", r.Code, r.Out, r.Errors)
 		}
 	}
-	if r := fence(words("audit a.log b.log --patterns mine.yaml")...); r.code != exitFound ||
-		!strings.Contains(r.out, "for 5 s") {
-		t.Errorf("exit code %d\n%s%s", r.code, r.out, r.errors)
+	if r := Fence(Words("audit a.log b.log --patterns mine.yaml")...); r.Code != ExitFound ||
+		!strings.Contains(r.Out, "for 5 s") {
+		t.Errorf("exit code %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
 }
 
 func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
 	a, _ := frozenLogs(t)
-	write(t, "cp-a.log", a)
-	write(t, "a.csv", "time,event,lock\n08:00:00,grant,L\n08:10:00,release,L\n")
-	write(t, "b.csv", "time,event,lock\n08:05:00,grant,L\n08:15:00,release,L\n")
-	write(t, "run.log", "0 | a | begin | lock=L\n")
+	WriteFile(t, "cp-a.log", a)
+	WriteFile(t, "a.csv", "time,event,lock\n08:00:00,grant,L\n08:10:00,release,L\n")
+	WriteFile(t, "b.csv", "time,event,lock\n08:05:00,grant,L\n08:15:00,release,L\n")
+	WriteFile(t, "run.log", "0 | a | begin | lock=L\n")
 	for args, want := range map[string]string{"a.csv b.csv": "both_held_ms=300,000",
 		"a.csv b.csv --offset b=10m": "findings: none",
 		"a.csv cp-a.log":             "audit them separately", "a.csv run.log": "must be given alone", "a.csv c.csv": "no such file",
 		"cp-a.log --offset b": "HOST=DURATION", "cp-a.log --offset b=1s": "must be cp-a",
 		"run.log --offset a=1s": "--offset applies only to",
 		"cp-a.log --margin 1s":  "no writes", "cp-a.log --case 7 -o x.svg": "have 1 change"} {
-		if r := fence(words("audit " + args)...); !strings.Contains(r.out+r.errors, want) {
-			t.Errorf("%s: want %q in\n%s%s", args, want, r.out, r.errors)
+		if r := Fence(Words("audit " + args)...); !strings.Contains(r.Out+r.Errors, want) {
+			t.Errorf("%s: want %q in\n%s%s", args, want, r.Out, r.Errors)
 		}
 	}
 }
@@ -127,10 +127,10 @@ func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
 // A system's log is that of a time daemon too, wherever its lines stand.
 func TestASystemLogServesTheAuditAndTheClock(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "syslog", "Dec 24 10:00:00 db patroni[1]: no action. I am (db), the leader with the lock\n"+
+	WriteFile(t, "syslog", "Dec 24 10:00:00 db patroni[1]: no action. I am (db), the leader with the lock\n"+
 		strings.Repeat("Dec 24 11:00:00 db cron[2]: nothing to do\n", 60_000)+
 		"Dec 24 12:15:00 db chronyd[3]: System clock wrong by 1.999308 seconds\n")
-	if clock, audit := fine(t, "clock", "syslog"), fine(t, "audit", "syslog"); !strings.Contains(clock, "-1,999") ||
+	if clock, audit := MustRun(t, "clock", "syslog"), MustRun(t, "audit", "syslog"); !strings.Contains(clock, "-1,999") ||
 		!strings.Contains(audit, "db has held") {
 		t.Errorf("got\n%s%s", clock, audit)
 	}
@@ -139,13 +139,13 @@ func TestASystemLogServesTheAuditAndTheClock(t *testing.T) {
 func TestTextOfAnElectionStaysText(t *testing.T) {
 	a, b := frozenLogs(t)
 	hostile := strings.NewReplacer("kube-system/kube-scheduler", "<script>alert(1)</script>\x1b]0;x\x07\u202e")
-	write(t, "<b>a.log", hostile.Replace(a))
-	write(t, "b.log", hostile.Replace(b))
+	WriteFile(t, "<b>a.log", hostile.Replace(a))
+	WriteFile(t, "b.log", hostile.Replace(b))
 	for _, format := range []string{"table", "md", "html", "svg", "tex"} {
-		r := fence("audit", "<b>a.log", "b.log", "-f", format)
-		markup := format != "table" && format != "tex" && strings.Contains(r.out, "<script>")
-		if r.code != exitFound || markup || strings.ContainsAny(r.out+r.errors, "\x1b\x07\u202e") {
-			t.Errorf("%s: exit code %d\n%.2000q%q", format, r.code, r.out, r.errors)
+		r := Fence("audit", "<b>a.log", "b.log", "-f", format)
+		markup := format != "table" && format != "tex" && strings.Contains(r.Out, "<script>")
+		if r.Code != ExitFound || markup || strings.ContainsAny(r.Out+r.Errors, "\x1b\x07\u202e") {
+			t.Errorf("%s: exit code %d\n%.2000q%q", format, r.Code, r.Out, r.Errors)
 		}
 	}
 }
@@ -153,39 +153,39 @@ func TestTextOfAnElectionStaysText(t *testing.T) {
 func TestADoubtComesFirstAndNamesItsFlag(t *testing.T) {
 	a, b := frozenLogs(t)
 	rows := func(host, text string) string {
-		return eachLine(text, func(line string) string {
+		return MapLines(text, func(line string) string {
 			_, message, _ := strings.Cut(strings.TrimSpace(line), "] ")
 			return fmt.Sprintf("2026-12-25 %s;%s;%s\n", line[6:21], host, strings.ReplaceAll(message, `"`, ""))
 		})
 	}
 	sorted := slices.Sorted(strings.Lines(rows("cp-a", a) + rows("cp-b", b)))
-	write(t, "export.csv", "Zeit;Knoten;Text\n"+strings.Join(sorted, ""))
-	write(t, "cp-a.log", a)
-	write(t, "cut.log", b[:strings.LastIndex(b, "I1225")])
-	write(t, "logs (1).txt", strings.ReplaceAll(b, "1225 12:", "1225 13:"))
+	WriteFile(t, "export.csv", "Zeit;Knoten;Text\n"+strings.Join(sorted, ""))
+	WriteFile(t, "cp-a.log", a)
+	WriteFile(t, "cut.log", b[:strings.LastIndex(b, "I1225")])
+	WriteFile(t, "logs (1).txt", strings.ReplaceAll(b, "1225 12:", "1225 13:"))
 	for _, c := range []struct {
 		args []string
 		code int
 		says string
 	}{
-		{words("export.csv"), exitBadInput,
+		{Words("export.csv"), ExitBadInput,
 			`columns are "Zeit", "Knoten" and "Text"; name the time column with --map time=`},
-		{words("export.csv --map time=Zeit"), exitUnknown, "add --map host=COLUMN"},
-		{words("export.csv --map time=Zeit,host=Node"), exitBadInput, `there is no column "Node"`},
-		{words("export.csv --map time=Zeit,host=Knoten,message=Text"), exitFound, frozenAnswer},
-		{words("cp-a.log cut.log"), exitUnknown, "Add the rest of the log of cut"},
-		{words("cp-a.log cut.log -f md"), exitUnknown, "Add the rest of the log of cut"},
-		{[]string{"cp-a.log", "logs (1).txt"}, exitUnknown, "--offset 'logs (1)=-1h'"},
-		{[]string{"cp-a.log", "logs (1).txt", "--offset", "logs (1)=-1h"}, exitFound, frozenAnswer},
-		{words("cp-a.log"), exitUnknown, "cp-a lost kube-system/kube-scheduler at 12:14:57.520. These logs show no " +
+		{Words("export.csv --map time=Zeit"), ExitUnknown, "add --map host=COLUMN"},
+		{Words("export.csv --map time=Zeit,host=Node"), ExitBadInput, `there is no column "Node"`},
+		{Words("export.csv --map time=Zeit,host=Knoten,message=Text"), ExitFound, frozenAnswer},
+		{Words("cp-a.log cut.log"), ExitUnknown, "Add the rest of the log of cut"},
+		{Words("cp-a.log cut.log -f md"), ExitUnknown, "Add the rest of the log of cut"},
+		{[]string{"cp-a.log", "logs (1).txt"}, ExitUnknown, "--offset 'logs (1)=-1h'"},
+		{[]string{"cp-a.log", "logs (1).txt", "--offset", "logs (1)=-1h"}, ExitFound, frozenAnswer},
+		{Words("cp-a.log"), ExitUnknown, "cp-a lost kube-system/kube-scheduler at 12:14:57.520. These logs show no " +
 			"later leader. Cause:"},
 	} {
-		r := fence(append([]string{"audit", "--strict"}, c.args...)...)
-		lines := strings.SplitN(r.out+r.errors, "\n", 8)
+		r := Fence(append([]string{"audit", "--strict"}, c.args...)...)
+		lines := strings.SplitN(r.Out+r.Errors, "\n", 8)
 		first := strings.Join(lines[:max(1, len(lines)-1)], " ")
-		if r.code != c.code || !strings.Contains(first, c.says) || strings.Contains(r.out, "after a gap") {
-			t.Errorf("%q: want %q in the first lines and exit code %d, got %d\n%s%s", c.args, c.says, c.code, r.code,
-				r.out, r.errors)
+		if r.Code != c.code || !strings.Contains(first, c.says) || strings.Contains(r.Out, "after a gap") {
+			t.Errorf("%q: want %q in the first lines and exit code %d, got %d\n%s%s", c.args, c.says, c.code, r.Code,
+				r.Out, r.Errors)
 		}
 	}
 }
@@ -204,22 +204,22 @@ func TestLinesOfJSONAreNotTakenForTracesOrClocks(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{"prefixed.log": prefixed.String(), "jq.json": indented.String()} {
-		write(t, name, text)
-		if r := fence("audit", name); r.code != exitFound || !strings.Contains(r.out, "cp-a and cp-b both held") {
-			t.Errorf("%s: exit code %d\n%s%s", name, r.code, r.out, r.errors)
+		WriteFile(t, name, text)
+		if r := Fence("audit", name); r.Code != ExitFound || !strings.Contains(r.Out, "cp-a and cp-b both held") {
+			t.Errorf("%s: exit code %d\n%s%s", name, r.Code, r.Out, r.Errors)
 		}
 	}
 }
 
 func TestTheFullReportBeginsWithTheIncident(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "p.yaml", "acquires: got the lock\nreleases: freed the lock\nloses: lost the lock\n")
+	WriteFile(t, "p.yaml", "acquires: got the lock\nreleases: freed the lock\nloses: lost the lock\n")
 	const at = "2026-03-02 10:00:"
-	write(t, "a.log", at+"00.000 got the lock\n"+at+"01.000 freed the lock\n"+at+"04.000 got the lock\n"+
+	WriteFile(t, "a.log", at+"00.000 got the lock\n"+at+"01.000 freed the lock\n"+at+"04.000 got the lock\n"+
 		at+"20.000 lost the lock\n")
-	write(t, "b.log", at+"02.000 got the lock\n"+at+"03.000 freed the lock\n"+at+"15.000 got the lock\n")
+	WriteFile(t, "b.log", at+"02.000 got the lock\n"+at+"03.000 freed the lock\n"+at+"15.000 got the lock\n")
 	var order string
-	for line := range strings.Lines(fence(words("audit a.log b.log --patterns p.yaml -f md")...).out) {
+	for line := range strings.Lines(Fence(Words("audit a.log b.log --patterns p.yaml -f md")...).Out) {
 		if rest, found := strings.CutPrefix(line, "### Change "); found {
 			order += rest[:1]
 		}
@@ -231,15 +231,15 @@ func TestTheFullReportBeginsWithTheIncident(t *testing.T) {
 
 func TestRefusalsNameTheWayOut(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "quiet.log", "2026-03-02 10:00:00.100 WARN This instance was recovered by another\n")
-	write(t, "context.log", "2026-03-02 10:00:00.100 WARN [Consumer id=a, group=b] the poll timeout has expired\n")
-	write(t, "unix.log", "%4|1772470001.520|MAXPOLL|consumer| the poll interval is exceeded\n")
-	write(t, "db.log", "2026-03-02 10:00:00,100 INFO: no action. I am (a), the leader with the lock\n")
+	WriteFile(t, "quiet.log", "2026-03-02 10:00:00.100 WARN This instance was recovered by another\n")
+	WriteFile(t, "context.log", "2026-03-02 10:00:00.100 WARN [Consumer id=a, group=b] the poll timeout has expired\n")
+	WriteFile(t, "unix.log", "%4|1772470001.520|MAXPOLL|consumer| the poll interval is exceeded\n")
+	WriteFile(t, "db.log", "2026-03-02 10:00:00,100 INFO: no action. I am (a), the leader with the lock\n")
 	for args, want := range map[string]string{"audit quiet.log": "--patterns", "audit context.log": "--patterns",
 		"audit unix.log": "--patterns", "advise --outages db.log": "is the log of an election"} {
-		r := fence(words(args)...)
-		if r.code != exitBadInput || !strings.Contains(r.errors, want) || strings.Contains(r.errors, "--map") {
-			t.Errorf("%s: exit code %d, want %q in\n%s", args, r.code, want, r.errors)
+		r := Fence(Words(args)...)
+		if r.Code != ExitBadInput || !strings.Contains(r.Errors, want) || strings.Contains(r.Errors, "--map") {
+			t.Errorf("%s: exit code %d, want %q in\n%s", args, r.Code, want, r.Errors)
 		}
 	}
 }
@@ -248,9 +248,9 @@ func TestLossesComeBeforeTheOpenQuestion(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const loss = "Mar  2 TIME HOST consul[1]: raft: Failed to contact 192.0.2.9:8300 in 810ms\n" +
 		"Mar  2 TIME HOST consul[1]: raft: Failed to contact quorum of nodes, stepping down\n"
-	write(t, "consul.log", strings.NewReplacer("TIME", "01:00:00", "HOST", "a").Replace(loss)+
+	WriteFile(t, "consul.log", strings.NewReplacer("TIME", "01:00:00", "HOST", "a").Replace(loss)+
 		strings.NewReplacer("TIME", "02:00:00", "HOST", "b").Replace(loss))
-	out := fence("audit", "consul.log").out
+	out := Fence("audit", "consul.log").Out
 	rest := out
 	for _, want := range []string{"b lost the", "Cause:", "a lost the", "not known", "What to do"} {
 		_, after, found := strings.Cut(rest, want)

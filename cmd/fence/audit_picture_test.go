@@ -18,10 +18,10 @@ func TestAuditDrawsACase(t *testing.T) {
 12:00:33|S|applied|obj=x by=B token=2
 12:00:47|S|applied|obj=x by=<i> token=1
 `
-	write(t, "x.log", log)
-	write(t, "healthy.log", "0|svc|grant|to=A token=1 until=9\n5|S|applied|by=A token=1\n10|svc|grant|to=B token=2\n12|S|applied|by=B token=2\n")
-	write(t, "versions.log", "0|S|event-applied|obj=x ver=2\n7|S|event-applied|obj=x ver=1\n")
-	write(t, "app.csv", "time,actor,event\n12:00:00,A,grant\n")
+	WriteFile(t, "x.log", log)
+	WriteFile(t, "healthy.log", "0|svc|grant|to=A token=1 until=9\n5|S|applied|by=A token=1\n10|svc|grant|to=B token=2\n12|S|applied|by=B token=2\n")
+	WriteFile(t, "versions.log", "0|S|event-applied|obj=x ver=2\n7|S|event-applied|obj=x ver=1\n")
+	WriteFile(t, "app.csv", "time,actor,event\n12:00:00,A,grant\n")
 	for _, c := range []struct {
 		command   string
 		code      int
@@ -40,16 +40,16 @@ func TestAuditDrawsACase(t *testing.T) {
 		{"player x.log", 0, "until 11:00:02.|>11:00:01<", "000 ms<"},
 		{"causality x.log -f mermaid", 0, "until=11#58;00#58;02, 11#58;00#58;01", " ms"},
 	} {
-		r := fence(strings.Fields(c.command)...)
-		if r.code == 2 {
-			r.out += r.errors
+		r := Fence(strings.Fields(c.command)...)
+		if r.Code == 2 {
+			r.Out += r.Errors
 		}
-		if r.code != c.code || strings.Contains(r.out, c.not) {
-			t.Errorf("%s: got code %d, want %d and no %q; %s", c.command, r.code, c.code, c.not, r.errors)
+		if r.Code != c.code || strings.Contains(r.Out, c.not) {
+			t.Errorf("%s: got code %d, want %d and no %q; %s", c.command, r.Code, c.code, c.not, r.Errors)
 		}
 		for want := range strings.SplitSeq(c.want, "|") {
-			if !strings.Contains(r.out, want) {
-				t.Errorf("%s: want %q in %.600s", c.command, want, r.out)
+			if !strings.Contains(r.Out, want) {
+				t.Errorf("%s: want %q in %.600s", c.command, want, r.Out)
 			}
 		}
 	}

@@ -31,7 +31,7 @@ func TestKnownProgramsAreInTheManual(t *testing.T) {
 		table += programRow(t, name)
 	}
 	want := before + begin + table + "\n" + end + after
-	if *update {
+	if *Update {
 		if err := os.WriteFile(page, []byte(want), 0o666); err != nil {
 			t.Fatal(err)
 		}
@@ -66,7 +66,7 @@ func TestLossOfOneHostFitsOnAScreen(t *testing.T) {
 		files, _ := filepath.Glob(folder + "/*")
 		host, _, _ := strings.Cut(filepath.Base(files[0]), ".")
 		files, _ = filepath.Glob(folder + "/" + host + ".*")
-		out := fine(t, append([]string{"audit"}, files...)...)
+		out := MustRun(t, append([]string{"audit"}, files...)...)
 		n := strings.Count(out, "\n")
 		if n > 30 || strings.Contains(out, "kubectl") || strings.Contains(out, "skipped,") {
 			t.Errorf("%s: %d lines; want at most 30, no kubectl and no skipped file:\n%s", folder, n, out)

@@ -25,36 +25,36 @@ a,2026-04-12 08:00:41.000,w1,release,billing,ok
 		code       int
 		says       string
 	}{
-		{"undamaged", change(), exitFound, "Violated"},
-		{"a job's number", change("\nb,", "\n#77,"), exitUnknown, "line 3"},
-		{"a job's number and time", change("\nb,", "\n#77 08:00,"), exitUnknown, "line 3"},
+		{"undamaged", change(), ExitFound, "Violated"},
+		{"a job's number", change("\nb,", "\n#77,"), ExitUnknown, "line 3"},
+		{"a job's number and time", change("\nb,", "\n#77 08:00,"), ExitUnknown, "line 3"},
 		{"a job's number in a short row", change("\nb,", "\n#77,", "LOCK,ok", "billing", "LOCK,last", "billing"),
-			exitUnknown, "line 3"},
-		{"shifted rows", change("\nb,", "\nb,,", "LOCK,ok", "billing,", "LOCK,last", "billing,"), exitUnknown,
+			ExitUnknown, "line 3"},
+		{"shifted rows", change("\nb,", "\nb,,", "LOCK,ok", "billing,", "LOCK,last", "billing,"), ExitUnknown,
 			"a separator too many"},
-		{"an untranslated grant", change("w2,grant", "w2,obtained", "w2,release", "w2,freed"), exitUnknown, "w2"},
-		{"two prefixes", change("LOCK", "lock:billing", "billing", "/locks/billing"), exitUnknown, "means"},
-		{"a longer path", change("LOCK", "/app/eu/billing", "billing", "eu/billing"), exitUnknown, "means"},
-		{"a leading zero", change("LOCK", "shard-01", "billing", "shard-1"), exitUnknown, "means"},
-		{"a trailing zero", change("LOCK", "shard-10", "billing", "shard-1"), exitFine, "OK"},
-		{"a suffix", change("LOCK", "billing.lock"), exitUnknown, "means"},
-		{"stray quotes", change("first", `"first`, "last", `last"`), exitUnknown, "quoted cell of line 2"},
-		{"upper case", change("LOCK", "Billing"), exitUnknown, `Violated if the lock "Billing" means "billing"`},
-		{"a slash", change("LOCK", "/billing"), exitUnknown, `"/billing"`},
-		{"a path", change("LOCK", "locks/billing"), exitUnknown, `"locks/billing"`},
-		{"no lock", change("LOCK", ""), exitUnknown, "rows with no lock name belong to"},
-		{"no lock, of several", change("LOCK", "") + other, exitUnknown, "name no lock"},
-		{"another lock", change("LOCK", "billing2"), exitFine, "OK"},
-		{"two paths", change("LOCK", "eu/billing", "billing", "us/billing"), exitFine, "OK"},
-		{"two shards", change("LOCK", "s-1-2", "billing", "s-12"), exitFine, "OK"},
-		{"two spellings in turn", change("LOCK", "Billing", "00:3", "01:3"), exitFine, `"Billing" is not "billing"`},
-		{"a handover within a minute", strings.Replace(minutes, "N", "1", 1), exitUnknown, "may be off by 60 s"},
-		{"a handover in the next minute", strings.Replace(minutes, "N", "2", 1), exitFine, "OK"},
+		{"an untranslated grant", change("w2,grant", "w2,obtained", "w2,release", "w2,freed"), ExitUnknown, "w2"},
+		{"two prefixes", change("LOCK", "lock:billing", "billing", "/locks/billing"), ExitUnknown, "means"},
+		{"a longer path", change("LOCK", "/app/eu/billing", "billing", "eu/billing"), ExitUnknown, "means"},
+		{"a leading zero", change("LOCK", "shard-01", "billing", "shard-1"), ExitUnknown, "means"},
+		{"a trailing zero", change("LOCK", "shard-10", "billing", "shard-1"), ExitFine, "OK"},
+		{"a suffix", change("LOCK", "billing.lock"), ExitUnknown, "means"},
+		{"stray quotes", change("first", `"first`, "last", `last"`), ExitUnknown, "quoted cell of line 2"},
+		{"upper case", change("LOCK", "Billing"), ExitUnknown, `Violated if the lock "Billing" means "billing"`},
+		{"a slash", change("LOCK", "/billing"), ExitUnknown, `"/billing"`},
+		{"a path", change("LOCK", "locks/billing"), ExitUnknown, `"locks/billing"`},
+		{"no lock", change("LOCK", ""), ExitUnknown, "rows with no lock name belong to"},
+		{"no lock, of several", change("LOCK", "") + other, ExitUnknown, "name no lock"},
+		{"another lock", change("LOCK", "billing2"), ExitFine, "OK"},
+		{"two paths", change("LOCK", "eu/billing", "billing", "us/billing"), ExitFine, "OK"},
+		{"two shards", change("LOCK", "s-1-2", "billing", "s-12"), ExitFine, "OK"},
+		{"two spellings in turn", change("LOCK", "Billing", "00:3", "01:3"), ExitFine, `"Billing" is not "billing"`},
+		{"a handover within a minute", strings.Replace(minutes, "N", "1", 1), ExitUnknown, "may be off by 60 s"},
+		{"a handover in the next minute", strings.Replace(minutes, "N", "2", 1), ExitFine, "OK"},
 	} {
-		write(t, "log.csv", c.text)
-		r := fence("audit", "log.csv", "--strict")
-		if text := strings.Join(strings.Fields(r.out), " "); r.code != c.code || !strings.Contains(text, c.says) {
-			t.Errorf("%s: exit code %d, want %d and %q\n%v", c.name, r.code, c.code, c.says, r)
+		WriteFile(t, "log.csv", c.text)
+		r := Fence("audit", "log.csv", "--strict")
+		if text := strings.Join(strings.Fields(r.Out), " "); r.Code != c.code || !strings.Contains(text, c.says) {
+			t.Errorf("%s: exit code %d, want %d and %q\n%v", c.name, r.Code, c.code, c.says, r)
 		}
 	}
 }

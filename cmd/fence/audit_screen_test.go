@@ -11,13 +11,13 @@ func TestEveryTextOfAnAuditBeginsWithTheSameAnswer(t *testing.T) {
 	t.Chdir("../..")
 	const paused = "audit data/elections/k8s-sigstop/"
 	for line, want := range map[string]string{
-		rowsAudit + " --margin 2s": "w1 wrote 9.25 s after w2 got the lock, and destroyed w2's work.",
+		RowsAudit + " --margin 2s": "w1 wrote 9.25 s after w2 got the lock, and destroyed w2's work.",
 		paused + "cp-a.log":        "cp-a lost its lease, perhaps because it was paused or because one request hung.",
 		paused + "cp-b.log":        "cp-b took over the lease at 12:14:39.977, and its log does not show why.",
 		"audit docs/incidents.md":  "Something went wrong in 1 of the 2 timelines.",
 	} {
 		for _, flag := range []string{"", " --all", " --brief"} {
-			out := fence(words(line + flag)...).out
+			out := Fence(Words(line + flag)...).Out
 			if !strings.HasPrefix(out, want+"\n") || flag == " --brief" && strings.Count(out, "\n") > 24 {
 				t.Errorf("%s%s: want the answer %q, got\n%s", line, flag, want, out)
 			}
@@ -27,10 +27,10 @@ func TestEveryTextOfAnAuditBeginsWithTheSameAnswer(t *testing.T) {
 
 func TestDoubtfulLockNamesGetNoAllClear(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "names.csv", "time,actor,event,lock\n10:00:00,a,grant,billing\n10:00:05,b,grant,Billing\n"+
+	WriteFile(t, "names.csv", "time,actor,event,lock\n10:00:00,a,grant,billing\n10:00:05,b,grant,Billing\n"+
 		"10:00:10,a,release,billing\n10:00:15,b,release,Billing\n")
 	for _, flag := range []string{"", " --all", " --brief"} {
-		out := unwrapped(fence(words("audit names.csv" + flag)...).out)
+		out := Unwrapped(Fence(Words("audit names.csv" + flag)...).Out)
 		if !strings.HasPrefix(out, "This log cannot show") || strings.Contains(out, "no work without") ||
 			!strings.Contains(out, `changes if the lock "Billing" means "billing"`) {
 			t.Errorf("%q: got %s", flag, out)
@@ -40,10 +40,10 @@ func TestDoubtfulLockNamesGetNoAllClear(t *testing.T) {
 
 func TestUnmappedColumnsGetACommandThatRuns(t *testing.T) {
 	t.Chdir("../..")
-	r := fence("audit", "data/incident.csv")
-	_, command, _ := strings.Cut(r.errors, "\n  fence ")
-	if r.code != exitBadInput || fence(strings.Fields(strings.ReplaceAll(command, "\\\n", ""))...).code != exitFound {
-		t.Errorf("got exit code %d and\n%s", r.code, r.errors)
+	r := Fence("audit", "data/incident.csv")
+	_, command, _ := strings.Cut(r.Errors, "\n  fence ")
+	if r.Code != ExitBadInput || Fence(strings.Fields(strings.ReplaceAll(command, "\\\n", ""))...).Code != ExitFound {
+		t.Errorf("got exit code %d and\n%s", r.Code, r.Errors)
 	}
 }
 
@@ -64,7 +64,7 @@ func TestAGuessedMapSaysWhatItLeavesOut(t *testing.T) {
 		if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		hint := strings.ReplaceAll(fence("audit", path).errors, "\n", " ")
+		hint := strings.ReplaceAll(Fence("audit", path).Errors, "\n", " ")
 		named := [2]bool{strings.Contains(hint, action), strings.Contains(hint, column)}
 		warned := [2]bool{strings.Contains(hint, "ACTION=applied"), strings.Contains(hint, "lock=COLUMN")}
 		if named != c.want || warned != c.want || !strings.Contains(hint, "lock_acquired=grant") {

@@ -11,7 +11,7 @@ import (
 
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
-		out := strings.Join(strings.Fields(fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).out), " ")
+		out := strings.Join(strings.Fields(Fence("audit", "../../docs/incidents.md", "--margin", "2s", "--all", "-f", format).Out), " ")
 		wants := []string{"noticed the loss after 4 s", "more than 3 s left", "only 180 ms before"}
 		if format == "json" {
 			wants = []string{"noticed 4 s after", "unlocked writes is 3 s", "180 ms more at 12:03:07, and A's write 18"}
@@ -22,8 +22,8 @@ func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 			}
 		}
 	}
-	if r := fence("audit", "-", "--margin", "-1s"); r.code != 2 || !strings.Contains(r.errors, "must be 0 or more") {
-		t.Errorf("a negative margin: got %d, %s", r.code, r.errors)
+	if r := Fence("audit", "-", "--margin", "-1s"); r.Code != 2 || !strings.Contains(r.Errors, "must be 0 or more") {
+		t.Errorf("a negative margin: got %d, %s", r.Code, r.Errors)
 	}
 }
 
@@ -35,8 +35,8 @@ func TestAuditOfManyCases(t *testing.T) {
 		log += fmt.Sprintf("%d0|svc|grant|to=WHO token=%[1]d until=%[1]d1\n%[1]d5|S|applied|id=w%[1]d by=WHO token=%[1]d\n", i)
 	}
 	log += "600|svc|grant|to=B token=51\n601|S|applied|id=b by=B token=51\n602|S|applied|id=last by=WHO token=50\n"
-	write(t, "x.log", strings.ReplaceAll(log, "WHO", `"# <b>\x1b[2J"`))
-	brief, all, md := fence("audit", "x.log").out, fence("audit", "x.log", "--all").out, fence("audit", "x.log", "-f", "md").out
+	WriteFile(t, "x.log", strings.ReplaceAll(log, "WHO", `"# <b>\x1b[2J"`))
+	brief, all, md := Fence("audit", "x.log").Out, Fence("audit", "x.log", "--all").Out, Fence("audit", "x.log", "-f", "md").Out
 	if strings.Count(brief, "\nCase ") != 3 || !strings.Contains(brief, "Case 50 of 50") || strings.Count(all, "\nCase ") != 50 {
 		t.Errorf("want the worst cases, and 50 with --all; got\n%s", brief)
 	}
@@ -47,7 +47,7 @@ func TestAuditOfManyCases(t *testing.T) {
 		Holds  []audit.Hold
 		Writes []audit.Write
 	}
-	err := json.Unmarshal([]byte(fence("audit", "x.log", "-f", "json").out), &rows)
+	err := json.Unmarshal([]byte(Fence("audit", "x.log", "-f", "json").Out), &rows)
 	if err != nil || len(rows[0].Holds) != 51 || len(rows[0].Writes) != 52 {
 		t.Errorf("JSON: got %+v, %v", rows, err)
 	}
@@ -55,13 +55,13 @@ func TestAuditOfManyCases(t *testing.T) {
 
 func TestAuditOfASimulatedRunWritesSeconds(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, words("lanes --seed 7 -o run.log")...)
-	out := fence("audit", "run.log").out
+	MustRun(t, Words("lanes --seed 7 -o run.log")...)
+	out := Fence("audit", "run.log").Out
 	if !strings.HasPrefix(out, "C1 wrote 5.752 s after") || !strings.Contains(out, " 96.337 s ") ||
 		!strings.Contains(out, "C1 is paused for 15.818 s") {
 		t.Errorf("got\n%s", out)
 	}
-	if !strings.Contains(fence("audit", "run.log", "-f", "json").out, "At 96336.556256 ms") {
+	if !strings.Contains(Fence("audit", "run.log", "-f", "json").Out, "At 96336.556256 ms") {
 		t.Error("JSON must keep the exact times")
 	}
 }

@@ -45,25 +45,25 @@ const postmortem = "# What happened\n\n```timeline family=lease\n" +
 // What the audit did not read is named, with its lines, and so is what it assumed.
 func TestAuditNamesWhatItPassesOver(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "p.md", postmortem)
+	WriteFile(t, "p.md", postmortem)
 	for _, args := range [][]string{{"audit", "p.md"}, {"audit", "p.md", "-f", "md"}} {
-		r := fence(args...)
-		text := strings.Join(strings.Fields(r.out), " ")
+		r := Fence(args...)
+		text := strings.Join(strings.Fields(r.Out), " ")
 		for _, want := range []string{
 			"ignored: 4 events of unknown kinds: watchdog-starved (line 6), " +
 				"gRant (line 7; perhaps grant), aplied (2 events, the first in line 9; perhaps applied)",
 			"assumed: a lease with no logged end time lasts until an event ends it (line 4)",
 		} {
-			if r.code != exitFound || !strings.Contains(text, want) {
-				t.Errorf("%v: got %d and\n%s\nwant %q", args, r.code, r.out, want)
+			if r.Code != ExitFound || !strings.Contains(text, want) {
+				t.Errorf("%v: got %d and\n%s\nwant %q", args, r.Code, r.Out, want)
 			}
 		}
 	}
-	if out := fence("audit", "p.md", "--all").out; !strings.Contains(out,
+	if out := Fence("audit", "p.md", "--all").Out; !strings.Contains(out,
 		"\n          120 ms  both_held: B started to use the lock L, which A had been using since 0 ms (lines 5, 8)\n") {
 		t.Errorf("a finding does not name its lines:\n%s", out)
 	}
-	if out := fence("audit", "p.md", "-f", "md").out; !strings.Contains(out, "| 120 ms | both_held |") ||
+	if out := Fence("audit", "p.md", "-f", "md").Out; !strings.Contains(out, "| 120 ms | both_held |") ||
 		!strings.Contains(out, "| lines 5, 8 |") {
 		t.Errorf("a finding in Markdown does not name its lines:\n%s", out)
 	}
@@ -71,9 +71,9 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 
 func TestAuditAsJSONHasLines(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "p.md", postmortem)
+	WriteFile(t, "p.md", postmortem)
 	var rows []auditRow
-	if err := json.Unmarshal([]byte(fence("audit", "p.md", "-f", "json").out), &rows); err != nil || len(rows) != 1 {
+	if err := json.Unmarshal([]byte(Fence("audit", "p.md", "-f", "json").Out), &rows); err != nil || len(rows) != 1 {
 		t.Fatalf("got %v, %d rows", err, len(rows))
 	}
 	want := []ignoredRow{{"watchdog-starved", 1, 2, 6, ""}, {"gRant", 1, 3, 7, "grant"}, {"aplied", 2, 5, 9, "applied"}}
@@ -104,14 +104,14 @@ func TestAuditExitCode(t *testing.T) {
 	}{
 		{"a hold as it should be", held, 0},
 		{"an unknown word", held + "6 | A | wrote\n", 0},
-		{"a refused write in time", held + "6 | S | refused | id=a by=A obj=x token=1\n", exitFound}, // refused_live
-		{"a refused write, late", held + "11 | S | refused | id=a by=A obj=x token=1\n", exitFound},
+		{"a refused write in time", held + "6 | S | refused | id=a by=A obj=x token=1\n", ExitFound}, // refused_live
+		{"a refused write, late", held + "11 | S | refused | id=a by=A obj=x token=1\n", ExitFound},
 		{"an aborted write", held + "6 | A | abort | id=a\n", 0},
-		{"a refused release", held + "6 | svc | release-refused | lock=L of=A\n", exitFound},
+		{"a refused release", held + "6 | svc | release-refused | lock=L of=A\n", ExitFound},
 	} {
-		write(t, "h.txt", c.text)
-		if r := fence("audit", "h.txt"); r.code != c.want {
-			t.Errorf("%s: got %d, want %d:\n%s", c.name, r.code, c.want, r.out)
+		WriteFile(t, "h.txt", c.text)
+		if r := Fence("audit", "h.txt"); r.Code != c.want {
+			t.Errorf("%s: got %d, want %d:\n%s", c.name, r.Code, c.want, r.Out)
 		}
 	}
 }
@@ -119,15 +119,15 @@ func TestAuditExitCode(t *testing.T) {
 // An error in a field names the line of the file, once, and the file.
 func TestAuditErrorsNameTheLine(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.md", strings.Replace(postmortem, "token=1\n0", "token=x\n0", 1))
-	write(t, "prose.md", "# What happened\n\nIt broke.\n")
+	WriteFile(t, "x.md", strings.Replace(postmortem, "token=1\n0", "token=x\n0", 1))
+	WriteFile(t, "prose.md", "# What happened\n\nIt broke.\n")
 	for _, c := range []struct{ file, want string }{
 		{"x.md", `fence: x.md: line 4 (svc grant): field token is "x", not a 64-bit integer`},
 		{"prose.md", `fence: prose.md: line 3: "It broke." is not "time | actor | event | key=value …"; ` +
 			`read as Markdown, the text has no fenced block with the info string "timeline"`},
 	} {
-		if r := fence("audit", c.file); r.code != 2 || strings.TrimSpace(r.errors) != c.want {
-			t.Errorf("got %d and %s, want %s", r.code, r.errors, c.want)
+		if r := Fence("audit", c.file); r.Code != 2 || strings.TrimSpace(r.Errors) != c.want {
+			t.Errorf("got %d and %s, want %s", r.Code, r.Errors, c.want)
 		}
 	}
 }
@@ -139,37 +139,37 @@ const early = "# A chat\n\n```timeline family=causal\n0 | A | create | msg=q\n1 
 // A log of another family is judged by its own audit, in every form; the family is named, and the exit code is the same.
 func TestAuditOfAnotherFamily(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "early.md", early)
-	write(t, "fine.txt", "0 | A | stamp | hlc=5.0 wall=5\n1 | A | stamp | hlc=5.1 wall=5\n")
-	write(t, "talk.txt", "0 | A | send | msg=q\n1 | B | recv | msg=q\n")
+	WriteFile(t, "early.md", early)
+	WriteFile(t, "fine.txt", "0 | A | stamp | hlc=5.0 wall=5\n1 | A | stamp | hlc=5.1 wall=5\n")
+	WriteFile(t, "talk.txt", "0 | A | send | msg=q\n1 | B | recv | msg=q\n")
 	for _, c := range []struct {
 		args []string
 		code int
 		want []string
 	}{
-		{[]string{"audit", "early.md"}, exitFound, []string{"early.md: 5 events of family causal; ",
+		{[]string{"audit", "early.md"}, ExitFound, []string{"early.md: 5 events of family causal; ",
 			"\ncounters: deliveries=2 causal_violation=1 ", "\nfindings: 1\ncausal delivery                    Violated  lines "}},
-		{[]string{"audit", "early.md", "--all"}, exitFound,
+		{[]string{"audit", "early.md", "--all"}, ExitFound,
 			[]string{"\ncausal delivery                    Violated  at 5 ms R delivered a too early",
 				"\n            5 ms  causal_violation: R delivered a too early. It depends on q, which came 4 ms late, at 9 ms (lines",
 				"\nignored: 1 event of unknown kinds: typng (line 8"}},
-		{[]string{"audit", "early.md", "-f", "md"}, exitFound, []string{"## early.md: 5 events of family causal; ",
+		{[]string{"audit", "early.md", "-f", "md"}, ExitFound, []string{"## early.md: 5 events of family causal; ",
 			"| 5 ms | causal_violation | R delivered a too early", "| causal delivery | Violated |"}},
-		{[]string{"audit", "early.md", "-f", "json"}, exitFound, []string{`"family": "causal"`, `"causal_violation": 1`,
+		{[]string{"audit", "early.md", "-f", "json"}, ExitFound, []string{`"family": "causal"`, `"causal_violation": 1`,
 			`"max_late_ms": 4`}},
-		{[]string{"audit", "fine.txt"}, exitFine, []string{"fine.txt: 2 events of family hlc; ", "findings: none",
+		{[]string{"audit", "fine.txt"}, ExitFine, []string{"fine.txt: 2 events of family hlc; ", "findings: none",
 			"stamps within the bound Unknown   the log has no bound that holds at a stamp"}},
-		{[]string{"audit", "talk.txt"}, exitFine, []string{"this log has messages but no lease events, and names no family; fence causality says"}},
+		{[]string{"audit", "talk.txt"}, ExitFine, []string{"this log has messages but no lease events, and names no family; fence causality says"}},
 	} {
-		r := fence(c.args...)
+		r := Fence(c.args...)
 		for _, want := range c.want {
-			if r.code != c.code || !strings.Contains(r.out, want) {
-				t.Errorf("%v: got %d and\n%s\nwant %d and %q", c.args, r.code, r.out, c.code, want)
+			if r.Code != c.code || !strings.Contains(r.Out, want) {
+				t.Errorf("%v: got %d and\n%s\nwant %d and %q", c.args, r.Code, r.Out, c.code, want)
 			}
 		}
 	}
 	var rows []auditRow
-	if err := json.Unmarshal([]byte(fence("audit", "early.md", "-f", "json").out), &rows); err != nil || len(rows) != 1 ||
+	if err := json.Unmarshal([]byte(Fence("audit", "early.md", "-f", "json").Out), &rows); err != nil || len(rows) != 1 ||
 		rows[0].Family != "causal" || rows[0].Found != 1 || len(rows[0].Findings[0].Lines) != 4 {
 		t.Errorf("JSON: got %+v, %v", rows, err)
 	}
@@ -178,14 +178,14 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 // A family that there is no audit for is refused, and those that there are are listed; the help names each of them.
 func TestAuditRefusesUnknownFamilies(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "weather.md", strings.Replace(early, "family=causal", "family=weather", 1))
-	r := fence("audit", "weather.md")
+	WriteFile(t, "weather.md", strings.Replace(early, "family=causal", "family=weather", 1))
+	r := Fence("audit", "weather.md")
 	want := `fence: weather.md: header: cannot audit the family "weather"; must be one of ` +
 		strings.Join(audit.Families(), ", ") + "; fence causality says what happened before what"
-	if r.code != 2 || strings.TrimSpace(r.errors) != want {
-		t.Errorf("got %d and %s, want %s", r.code, r.errors, want)
+	if r.Code != 2 || strings.TrimSpace(r.Errors) != want {
+		t.Errorf("got %d and %s, want %s", r.Code, r.Errors, want)
 	}
-	help := fence("audit", "-h").out
+	help := Fence("audit", "-h").Out
 	for _, family := range audit.Families() {
 		if !strings.Contains(help, "\n  "+family+" ") {
 			t.Errorf("the help does not tell of the family %s", family)
@@ -196,8 +196,8 @@ func TestAuditRefusesUnknownFamilies(t *testing.T) {
 // A log in which nothing is counted has no table of counters, in any form.
 func TestAuditWithoutCounters(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "chat.md", "```timeline family=causal\n1 | A | local\n```\n")
-	out := fine(t, words("audit chat.md -f md")...)
+	WriteFile(t, "chat.md", "```timeline family=causal\n1 | A | local\n```\n")
+	out := MustRun(t, Words("audit chat.md -f md")...)
 	if !strings.Contains(out, "\ncounters: all 0\n") || strings.Contains(out, "| counter |") {
 		t.Errorf("got\n%s", out)
 	}
@@ -212,36 +212,36 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 		code  int
 		wants []string // in every form
 	}{
-		{overlap, exitFound, []string{"both_held", "B began to act as holder of lead while A still did; A had begun at 0 ms", "send"}},
-		{strings.ReplaceAll(overlap, "span=lead", ""), exitFound, []string{"B began to act as holder of the lock while A still did"}},
+		{overlap, ExitFound, []string{"both_held", "B began to act as holder of lead while A still did; A had begun at 0 ms", "send"}},
+		{strings.ReplaceAll(overlap, "span=lead", ""), ExitFound, []string{"B began to act as holder of the lock while A still did"}},
 		{"0 | A | begin | span=cs\n1 | A | end | span=cs\n1 | A | send | msg=m\n2 | B | recv | msg=m\n3 | B | begin | span=cs\n4 | B | end | span=cs\n",
-			exitFine, []string{"mutual exclusion", "OK", "recv"}},
-		{"0 | shop | event-applied | obj=order-9 ver=7\n40 | shop | event-applied | obj=order-9 ver=5\n", exitFound,
+			ExitFine, []string{"mutual exclusion", "OK", "recv"}},
+		{"0 | shop | event-applied | obj=order-9 ver=7\n40 | shop | event-applied | obj=order-9 ver=5\n", ExitFound,
 			[]string{"stale_applied", "version 5 replaced version 7 of order-9 at shop"}},
-		{"0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2 dense=0\n2 | shop | event-applied | obj=x ver=1\n", exitFound,
+		{"0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2 dense=0\n2 | shop | event-applied | obj=x ver=1\n", ExitFound,
 			[]string{"version 1 replaced version 2 of x at shop", "tokens monotone"}},
-		{"```timeline family=lease\n0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2\n```\n", exitFine,
+		{"```timeline family=lease\n0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2\n```\n", ExitFine,
 			[]string{"event-applied", "versions"}},
-		{"0 | A | wait | lock=L\n", exitFine, []string{"wait"}},
-		{"0 | A | begin | lock=L\n1 | S | event-applied | obj=x version=7\n2 | B | begn | lock=L\n", exitFine, []string{"event-applied", "ver",
+		{"0 | A | wait | lock=L\n", ExitFine, []string{"wait"}},
+		{"0 | A | begin | lock=L\n1 | S | event-applied | obj=x version=7\n2 | B | begn | lock=L\n", ExitFine, []string{"event-applied", "ver",
 			"is not ver misspelt", "Violated if begn means begin: at 2 ms"}},
 	} {
-		write(t, "x.md", c.log)
+		WriteFile(t, "x.md", c.log)
 		for _, format := range []string{"table", "md", "json"} {
-			r := fence("audit", "x.md", "-f", format)
-			out := strings.Join(strings.Fields(r.out), " ")
+			r := Fence("audit", "x.md", "-f", format)
+			out := strings.Join(strings.Fields(r.Out), " ")
 			for _, want := range c.wants {
 				if format != "json" {
 					want = strings.NewReplacer("began to act as holder of lead", "started to use the lock lead",
 						"began to act as holder of", "started to use",
 						" while A still did", ", which A had been using", "; A had begun at", " since").Replace(want)
 				}
-				if r.code != c.code || !strings.Contains(out, want) {
-					t.Errorf("%s as %s: got %d and\n%s\nwant %d and %q", c.log, format, r.code, r.out, c.code, want)
+				if r.Code != c.code || !strings.Contains(out, want) {
+					t.Errorf("%s as %s: got %d and\n%s\nwant %d and %q", c.log, format, r.Code, r.Out, c.code, want)
 				}
 			}
 			if c.log == "0 | A | wait | lock=L\n" && format != "json" && !strings.Contains(out, nothingJudged) {
-				t.Errorf("as %s: got\n%s\nwant %q", format, r.out, nothingJudged)
+				t.Errorf("as %s: got\n%s\nwant %q", format, r.Out, nothingJudged)
 			}
 		}
 	}
@@ -249,21 +249,21 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 
 func TestAudit(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "lanes", "--seed", "7", "-o", "run.log")
-	fine(t, "lanes", "--seed", "7", "-o", "run.ndjson")
-	fine(t, "lanes", "--seed", "7", "--sources", "none", "-o", "quiet.log")
-	fine(t, "lanes", "--seed", "7", "-o", "lanes.md")
-	log, ndjson := fence("audit", "run.log", "--all"), fence("audit", "run.ndjson", "--all")
-	if log.code != exitFound || tale(log.out) != tale(ndjson.out) || !strings.Contains(log.out, "work_destroyed") {
-		t.Errorf("got %d and %d:\n%s\n%s", log.code, ndjson.code, log.out, ndjson.out)
+	MustRun(t, "lanes", "--seed", "7", "-o", "run.log")
+	MustRun(t, "lanes", "--seed", "7", "-o", "run.ndjson")
+	MustRun(t, "lanes", "--seed", "7", "--sources", "none", "-o", "quiet.log")
+	MustRun(t, "lanes", "--seed", "7", "-o", "lanes.md")
+	log, ndjson := Fence("audit", "run.log", "--all"), Fence("audit", "run.ndjson", "--all")
+	if log.Code != ExitFound || AfterCaption(log.Out) != AfterCaption(ndjson.Out) || !strings.Contains(log.Out, "work_destroyed") {
+		t.Errorf("got %d and %d:\n%s\n%s", log.Code, ndjson.Code, log.Out, ndjson.Out)
 	}
-	if r := fenceWith(context.Background(), files(t)["run.ndjson"], "audit",
-		"-", "--all"); r.code != exitFound || tale(r.out) != tale(log.out) {
-		t.Errorf("standard input: got %d", r.code)
+	if r := FenceWith(context.Background(), Files(t)["run.ndjson"], "audit",
+		"-", "--all"); r.Code != ExitFound || AfterCaption(r.Out) != AfterCaption(log.Out) {
+		t.Errorf("standard input: got %d", r.Code)
 	}
-	quiet := fence("audit", "quiet.log")
-	if quiet.code != exitFine || !strings.Contains(quiet.out, "findings: none") {
-		t.Errorf("a run without accidents: got %d:\n%s", quiet.code, quiet.out)
+	quiet := Fence("audit", "quiet.log")
+	if quiet.Code != ExitFine || !strings.Contains(quiet.Out, "findings: none") {
+		t.Errorf("a run without accidents: got %d:\n%s", quiet.Code, quiet.Out)
 	}
 	// The counters are those that the engine counts for the same run.
 	var audited []struct {
@@ -271,12 +271,12 @@ func TestAudit(t *testing.T) {
 		Counters map[string]float64
 		Found    int
 	}
-	if err := json.Unmarshal([]byte(fence("audit", "run.log", "-f", "json").out),
+	if err := json.Unmarshal([]byte(Fence("audit", "run.log", "-f", "json").Out),
 		&audited); err != nil || len(audited) != 1 {
 		t.Fatalf("JSON: %v, %d objects", err, len(audited))
 	}
 	var engine []map[string]any
-	if err := json.Unmarshal([]byte(fine(t, "trials", "--seed", "7", "--trials", "1", "--postures", "unprotected",
+	if err := json.Unmarshal([]byte(MustRun(t, "trials", "--seed", "7", "--trials", "1", "--postures", "unprotected",
 		"-f", "json")), &engine); err != nil {
 		t.Fatal(err)
 	}
@@ -285,22 +285,22 @@ func TestAudit(t *testing.T) {
 			t.Errorf("%s: the audit counts %v, the engine %v", k, got, want)
 		}
 	}
-	write(t, "story.md", "# Two stories\n\n```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n1000 | svc | expire | lock=L of=A token=1\n"+
+	WriteFile(t, "story.md", "# Two stories\n\n```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n1000 | svc | expire | lock=L of=A token=1\n"+
 		"2000 | S | applied | id=w by=A obj=x token=1\n```\n\nand\n\n```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
-	r := fence("audit", "story.md")
-	if r.code != exitFound || !strings.Contains(r.out, "story.md, timeline 1: 3 events") || !strings.Contains(r.out,
+	r := Fence("audit", "story.md")
+	if r.Code != ExitFound || !strings.Contains(r.Out, "story.md, timeline 1: 3 events") || !strings.Contains(r.Out,
 		"story.md, timeline 2: 1 event;") {
-		t.Errorf("Markdown: got %d:\n%s", r.code, r.out)
+		t.Errorf("Markdown: got %d:\n%s", r.Code, r.Out)
 	}
-	if err := json.Unmarshal([]byte(fence("audit", "story.md", "-f", "json").out),
+	if err := json.Unmarshal([]byte(Fence("audit", "story.md", "-f", "json").Out),
 		&audited); err != nil || len(audited) != 2 || audited[0].Found == 0 || audited[1].Found != 0 {
 		t.Errorf("Markdown as JSON: got %+v, %v", audited, err)
 	}
-	if r := fence("audit", "story.md", "-o", "a.md"); r.code != exitFound || !strings.Contains(files(t)["a.md"],
-		"## story.md, timeline 2") || !strings.Contains(files(t)["a.md"], "| unlocked_applied |") {
-		t.Errorf("as Markdown: got %v\n%s", r, files(t)["a.md"])
+	if r := Fence("audit", "story.md", "-o", "a.md"); r.Code != ExitFound || !strings.Contains(Files(t)["a.md"],
+		"## story.md, timeline 2") || !strings.Contains(Files(t)["a.md"], "| unlocked_applied |") {
+		t.Errorf("as Markdown: got %v\n%s", r, Files(t)["a.md"])
 	}
-	if !strings.Contains(files(t)["run.log"], `"command":"fence lanes --seed 7 -o run.log"`) {
+	if !strings.Contains(Files(t)["run.log"], `"command":"fence lanes --seed 7 -o run.log"`) {
 		t.Error("the log does not carry its command")
 	}
 }
@@ -314,7 +314,7 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	}
 	stated := regexp.MustCompile("(?m)^Counters: (?:none|`([^`]*)`)").FindAllStringSubmatch(string(text), -1)
 	var rows []auditRow
-	if err := json.Unmarshal([]byte(fence("audit", "docs/logs.md", "-f", "json").out), &rows); err != nil {
+	if err := json.Unmarshal([]byte(Fence("audit", "docs/logs.md", "-f", "json").Out), &rows); err != nil {
 		t.Fatal(err)
 	}
 	if len(rows) != len(stated) || len(rows) < 8 {
@@ -340,7 +340,7 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
 		}
 	}
-	if out := fine(t, "causality", "docs/logs.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+	if out := MustRun(t, "causality", "docs/logs.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
 		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }

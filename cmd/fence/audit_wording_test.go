@@ -45,7 +45,7 @@ func writeWordingInputs(t *testing.T) {
 		"txn.edn": "{:type :invoke, :process 0, :f :txn, :value [[:append :x 5]]}\n" +
 			"{:type :ok, :process 0, :f :txn, :value [[:append :x 5]]}\n",
 	} {
-		write(t, name, text)
+		WriteFile(t, name, text)
 	}
 }
 
@@ -78,9 +78,9 @@ func TestAuditsSayWhatTheLogsShowAndNoMore(t *testing.T) {
 		{pair + "app.csv --map time=timestamp,actor=pod,event=msg", apart, ""},
 		{"explain locks/redlock", "at 12.015 s A's write was applied", "A.0.0"},
 	} {
-		r := fence(words(c.line)...)
-		out := r.out + r.errors
-		if strings.Count(unwrapped(out), c.once) != 1 || c.never != "" && strings.Contains(out, c.never) {
+		r := Fence(Words(c.line)...)
+		out := r.Out + r.Errors
+		if strings.Count(Unwrapped(out), c.once) != 1 || c.never != "" && strings.Contains(out, c.never) {
 			t.Errorf("%s: want %q once and no %q, got\n%s", c.line, c.once, c.never, out)
 		}
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"maps"
 	"strings"
 	"testing"
 )
@@ -9,26 +10,26 @@ import (
 // standard output and no file written.
 func TestBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "empty.csv", "")
-	write(t, "words.csv", "pause_ms\n12\nlong\n")
-	write(t, "negative.csv", "pause_ms\n12\n-3\n")
-	write(t, "empty.yaml", "")
-	write(t, "list.yaml", "- lease\n- 3s\n")
-	write(t, "twice.yaml", "lease: 3s\nlease: 4s\n")
-	write(t, "typo.yaml", "clients: 3\nleese: 3s\nmargin: soon\n")
-	write(t, "broken.yaml", "lease: [3s\n")
-	write(t, "two.yaml", "lease: 3s\n---\nlease: 4s\n")
-	write(t, "nested.yaml", "lease:\n  of: 3s\n")
-	write(t, "empty.json", "")
-	write(t, "broken.json", "{\n\"format\": \"fence-schedule\",\n}")
-	write(t, "version.json", `{"format":"fence-schedule","version":9,"clients":[]}`)
-	write(t, "truncated.log", "# fence-log 1 {\"family\":\"lease\"}\n0 | svc | grant | lock=L to=C1 token=1 until=3000\n")
-	write(t, "future.log", "# fence-log 99 {}\n# end 0\n")
-	write(t, "garbled.log", "# fence-log 1 {\"family\":\"lease\"}\nnothing here\n# end 1\n")
-	write(t, "empty.log", "")
-	write(t, "plain.md", "no timeline here\n")
-	write(t, "half.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n5 | what\n```\n")
-	before := files(t)
+	WriteFile(t, "empty.csv", "")
+	WriteFile(t, "words.csv", "pause_ms\n12\nlong\n")
+	WriteFile(t, "negative.csv", "pause_ms\n12\n-3\n")
+	WriteFile(t, "empty.yaml", "")
+	WriteFile(t, "list.yaml", "- lease\n- 3s\n")
+	WriteFile(t, "twice.yaml", "lease: 3s\nlease: 4s\n")
+	WriteFile(t, "typo.yaml", "clients: 3\nleese: 3s\nmargin: soon\n")
+	WriteFile(t, "broken.yaml", "lease: [3s\n")
+	WriteFile(t, "two.yaml", "lease: 3s\n---\nlease: 4s\n")
+	WriteFile(t, "nested.yaml", "lease:\n  of: 3s\n")
+	WriteFile(t, "empty.json", "")
+	WriteFile(t, "broken.json", "{\n\"format\": \"fence-schedule\",\n}")
+	WriteFile(t, "version.json", `{"format":"fence-schedule","version":9,"clients":[]}`)
+	WriteFile(t, "truncated.log", "# fence-log 1 {\"family\":\"lease\"}\n0 | svc | grant | lock=L to=C1 token=1 until=3000\n")
+	WriteFile(t, "future.log", "# fence-log 99 {}\n# end 0\n")
+	WriteFile(t, "garbled.log", "# fence-log 1 {\"family\":\"lease\"}\nnothing here\n# end 1\n")
+	WriteFile(t, "empty.log", "")
+	WriteFile(t, "plain.md", "no timeline here\n")
+	WriteFile(t, "half.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n5 | what\n```\n")
+	before := Files(t)
 	for _, c := range []struct{ args, want string }{
 		// Lease, horizon and the other durations.
 		{"compare --lease 0s", "lease = 0s: must be above 0"},
@@ -263,51 +264,51 @@ func TestBadInput(t *testing.T) {
 		{"schedule --trials 3", "unknown flag --trials"},
 		{"lanes --postur check", "did you mean --posture"},
 	} {
-		r := fence(strings.Fields(c.args)...)
-		if r.code != exitBadInput || r.out != "" {
-			t.Errorf("%s: got exit code %d and %d bytes on standard output, want 2 and none", c.args, r.code, len(r.out))
+		r := Fence(strings.Fields(c.args)...)
+		if r.Code != ExitBadInput || r.Out != "" {
+			t.Errorf("%s: got exit code %d and %d bytes on standard output, want 2 and none", c.args, r.Code, len(r.Out))
 		}
-		if !strings.Contains(r.errors, c.want) {
-			t.Errorf("%s: got %q, want it to say %q", c.args, r.errors, c.want)
+		if !strings.Contains(r.Errors, c.want) {
+			t.Errorf("%s: got %q, want it to say %q", c.args, r.Errors, c.want)
 		}
-		for line := range strings.Lines(r.errors) {
-			if room := leaked(t, c.args, line); room != "" {
+		for line := range strings.Lines(r.Errors) {
+			if room := LeakedPackage(t, c.args, line); room != "" {
 				t.Errorf("%s: names a package, %q: %s", c.args, room, line)
 			}
 			if !strings.HasPrefix(line, "fence: ") {
 				t.Errorf("%s: a line of standard error does not begin with the program's name: %q", c.args, line)
 			}
 		}
-		if after := files(t); !equal(before, after) {
-			t.Fatalf("%s: files were written: %v", c.args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Fatalf("%s: files were written: %v", c.args, FileNames(t))
 		}
 	}
 }
 
 func TestEverythingWrongIsSaidAtOnce(t *testing.T) {
-	r := fence("compare", "--trials", "x", "--postures", "magic", "--lease", "0s", "--pause-p", "7")
+	r := Fence("compare", "--trials", "x", "--postures", "magic", "--lease", "0s", "--pause-p", "7")
 	for _, want := range []string{`trials = "x"`, `unknown posture "magic"`, "lease = 0s", "pause-p = 7"} {
-		if !strings.Contains(r.errors, want) {
-			t.Errorf("got %q, want it to say %q", r.errors, want)
+		if !strings.Contains(r.Errors, want) {
+			t.Errorf("got %q, want it to say %q", r.Errors, want)
 		}
 	}
 }
 
 // A grid of which everything is beyond what is sensible says so three times.
 func TestManyWarningsAreFew(t *testing.T) {
-	r := fence("grid", "--trials", "1", "--postures", "check", "--vary", "margin=3s..4001ms/1ms", "-f", "csv")
-	lines := strings.Split(strings.TrimSpace(r.errors), "\n")
-	if r.code != exitFine || len(lines) != 4 || lines[3] != "fence: warning: and 999 more like these" ||
+	r := Fence("grid", "--trials", "1", "--postures", "check", "--vary", "margin=3s..4001ms/1ms", "-f", "csv")
+	lines := strings.Split(strings.TrimSpace(r.Errors), "\n")
+	if r.Code != ExitFine || len(lines) != 4 || lines[3] != "fence: warning: and 999 more like these" ||
 		!strings.HasPrefix(lines[0], "fence: warning: margin 3s is not below") || !strings.HasPrefix(lines[2], "fence: warning: margin 3.002s is") {
-		t.Errorf("got %d and\n%s", r.code, r.errors)
+		t.Errorf("got %d and\n%s", r.Code, r.Errors)
 	}
 	// Four are written out, since a line that says that there is one more is no shorter.
-	if r := fence("grid", "--trials", "1", "--vary", "margin=3s,4s,5s,6s", "-f", "csv"); strings.Count(r.errors, "warning: margin") != 4 ||
-		strings.Contains(r.errors, "more") {
-		t.Errorf("four: got\n%s", r.errors)
+	if r := Fence("grid", "--trials", "1", "--vary", "margin=3s,4s,5s,6s", "-f", "csv"); strings.Count(r.Errors, "warning: margin") != 4 ||
+		strings.Contains(r.Errors, "more") {
+		t.Errorf("four: got\n%s", r.Errors)
 	}
-	if r := fence("margin", "--trials", "1", "--margins", "3s,4s,5s,6s,7s", "-f", "csv"); !strings.HasSuffix(r.errors, "warning: and 2 more like these\n") {
-		t.Errorf("margins: got\n%s", r.errors)
+	if r := Fence("margin", "--trials", "1", "--margins", "3s,4s,5s,6s,7s", "-f", "csv"); !strings.HasSuffix(r.Errors, "warning: and 2 more like these\n") {
+		t.Errorf("margins: got\n%s", r.Errors)
 	}
 }
 
@@ -321,9 +322,9 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		{"grid --trials 3 --vary margin=0s,3s", 1}, {"compare --trials 3 --margin 3s --quiet", 0},
 		{"lanes --margin 5s", 1},
 	} {
-		r := fence(strings.Fields(c.args)...)
-		if got := strings.Count(r.errors, "warning: margin"); r.code != 0 || got != c.want {
-			t.Errorf("%s: got code %d and %d warnings, want 0 and %d: %s", c.args, r.code, got, c.want, r.errors)
+		r := Fence(strings.Fields(c.args)...)
+		if got := strings.Count(r.Errors, "warning: margin"); r.Code != 0 || got != c.want {
+			t.Errorf("%s: got code %d and %d warnings, want 0 and %d: %s", c.args, r.Code, got, c.want, r.Errors)
 		}
 	}
 	// What the warning excepts is so: steps let some writes through, and without them none goes.
@@ -331,11 +332,11 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		"":                  "fence: warning: margin 4s is not below the lease 3s: every check aborts, unless a backward clock step",
 		"--clock monotonic": "fence: warning: margin 4s is not below the lease 3s: every check aborts\n",
 	} {
-		r := fence(append(strings.Fields("compare --margin 4s --postures check -f csv"), strings.Fields(args)...)...)
-		if !strings.Contains(r.errors, want) {
-			t.Errorf("%s: got %q, want it to say %q", args, r.errors, want)
+		r := Fence(append(strings.Fields("compare --margin 4s --postures check -f csv"), strings.Fields(args)...)...)
+		if !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got %q, want it to say %q", args, r.Errors, want)
 		}
-		sent := strings.Split(strings.Split(r.out, "\n")[1], ",")[4]
+		sent := strings.Split(strings.Split(r.Out, "\n")[1], ",")[4]
 		if (sent == "0") != (args != "") {
 			t.Errorf("%s: %s writes are sent", args, sent)
 		}

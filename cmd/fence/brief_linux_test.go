@@ -13,13 +13,13 @@ import (
 
 func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, f := range families.All {
 		for _, a := range f.Algorithms {
 			name := f.Name + "/" + a.Name
-			out, code, lines := p.shows(80, "run", name)
-			text := unwrapped(out)
-			if lines > 23 || code > exitFound || !strings.HasPrefix(text, "In this run") ||
+			out, code, lines := p.Shows(80, "run", name)
+			text := Unwrapped(out)
+			if lines > 23 || code > ExitFound || !strings.HasPrefix(text, "In this run") ||
 				!strings.Contains(text, "fence explain "+name+" ") || !strings.Contains(text, "--all shows ") ||
 				strings.Contains(text, " more line") || strings.Contains(text, "ectors count") {
 				t.Errorf("%s: exit code %d and %d lines:\n%s", name, code, lines, out)
@@ -31,19 +31,19 @@ func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 func TestAllAndPipesKeepEveryEvent(t *testing.T) {
 	const name = "multicast/causal"
 	const whose = "the Lamport and vector stamps are computed from the log; they are not the algorithm's own"
-	p, piped := openPTY(t), fence("run", name)
-	brief, code, _ := p.shows(80, "run", name)
-	all, allCode, _ := p.shows(120, "run", name, "--all")
-	if code != exitFound || allCode != code || piped.code != code {
-		t.Errorf("exit codes %d, %d with --all and %d in a pipe, want 1", code, allCode, piped.code)
+	p, piped := OpenPTY(t), Fence("run", name)
+	brief, code, _ := p.Shows(80, "run", name)
+	all, allCode, _ := p.Shows(120, "run", name, "--all")
+	if code != ExitFound || allCode != code || piped.Code != code {
+		t.Errorf("exit codes %d, %d with --all and %d in a pipe, want 1", code, allCode, piped.Code)
 	}
-	events := strings.Count(piped.out, "  #")
+	events := strings.Count(piped.Out, "  #")
 	if events < 100 || strings.Count(all, "  #") != events || strings.Contains(brief, "  #") ||
-		!strings.Contains(unwrapped(brief), fmt.Sprintf("--all shows the %d events", events)) {
+		!strings.Contains(Unwrapped(brief), fmt.Sprintf("--all shows the %d events", events)) {
 		t.Errorf("a pipe has %d events; the terminal\n%s\nand with --all\n%s", events, brief, all)
 	}
-	if !strings.Contains(piped.out, whose) || !strings.Contains(all, whose) ||
-		strings.Contains(fine(t, "run", "three-processes"), "computed from the log") {
+	if !strings.Contains(piped.Out, whose) || !strings.Contains(all, whose) ||
+		strings.Contains(MustRun(t, "run", "three-processes"), "computed from the log") {
 		t.Error("the stamps of an algorithm, and no others, must be said to be the log's")
 	}
 }
@@ -51,19 +51,19 @@ func TestAllAndPipesKeepEveryEvent(t *testing.T) {
 func TestScenariosOnATerminal(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
 	t.Chdir(t.TempDir())
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, name := range scenario.Shipped() {
-		out, _, lines := p.shows(80, "run", name)
+		out, _, lines := p.Shows(80, "run", name)
 		if lines > 23 || !strings.Contains(out, "  actor  ") ||
-			!strings.Contains(unwrapped(out), "fence explain "+name) {
+			!strings.Contains(Unwrapped(out), "fence explain "+name) {
 			t.Errorf("%s: %d lines, want its events and the hint within 23:\n%s", name, lines, out)
 		}
 	}
-	write(t, "many.yaml", "nodes: [P1]\nprocesses:\n  P1: [{local: A}, {local: B}]\nexpect:\n"+
+	WriteFile(t, "many.yaml", "nodes: [P1]\nprocesses:\n  P1: [{local: A}, {local: B}]\nexpect:\n"+
 		strings.Repeat("  - A -> B\n", 80)+"  - B -> A\n")
 	for _, columns := range []int{40, 80} {
-		out, code, lines := p.shows(columns, "run", "many.yaml")
-		if text := unwrapped(out); lines > 23 || code != exitFound || !strings.Contains(text, `"B -> A" (line 85)`) ||
+		out, code, lines := p.Shows(columns, "run", "many.yaml")
+		if text := Unwrapped(out); lines > 23 || code != ExitFound || !strings.Contains(text, `"B -> A" (line 85)`) ||
 			!strings.Contains(text, " and 75 more") {
 			t.Errorf("exit code %d and %d lines, want what fails within 23:\n%s", code, lines, out)
 		}
@@ -73,7 +73,7 @@ func TestScenariosOnATerminal(t *testing.T) {
 func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 	t.Chdir("../..")
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for line, want := range map[string]string{
 		"run partition --explore":                      "Over all orders of events, 2 of 5 expectations are violated",
 		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
@@ -98,11 +98,11 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 		"promises":                                     "Ordering messages by timestamp keeps none of the 3",
 		"graph chandy-lamport":                         "The graph has 3 edges.",
 	} {
-		if out, _ := p.screen(words(line + " -q")...); !strings.HasPrefix(out, want) {
+		if out, _ := p.Screen(Words(line + " -q")...); !strings.HasPrefix(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to begin with %q", line, out, want)
 		}
 	}
-	if out, _ := p.screen("run", "partition", "--explore"); !strings.Contains(out, "14  news from B arrives at C") {
+	if out, _ := p.Screen("run", "partition", "--explore"); !strings.Contains(out, "14  news from B arrives at C") {
 		t.Errorf("a shortened counterexample lacks its last move:\n%s", out)
 	}
 }
@@ -112,15 +112,15 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 	t.Chdir("../..")
 	t.Setenv("NO_COLOR", "1")
 	doubtful := filepath.Join(t.TempDir(), "a.csv")
-	put(t, doubtful, "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
+	WriteFile(t, doubtful, "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
 	const drawn = "--pauses data/drawn-pauses.csv"
 	lines := []string{"--pauses " + doubtful, drawn + " --lease 11s,30s", "--outages data/drawn-outages.csv"}
-	for _, preset := range presetNames() {
+	for _, preset := range AllPresets() {
 		lines = append(lines, drawn+" --outages data/drawn-outages.csv --preset "+preset)
 	}
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, line := range lines {
-		out, _ := p.screen(words("advise --target 1/year " + line)...)
+		out, _ := p.Screen(Words("advise --target 1/year " + line)...)
 		first, _, _ := strings.Cut(out, "\n")
 		isCut := strings.Contains(out, " more line") || strings.Contains(out, " more row")
 		if !strings.HasSuffix(first, ".") || !strings.Contains(out, "Not counted: ") || isCut {
@@ -132,14 +132,14 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 func TestPicturesOfAlgorithmsHaveStampsOnRequest(t *testing.T) {
 	for args, want := range map[string]bool{"election/bully": false, "election/bully --stamps vector": true,
 		"three-processes": true} {
-		if got := strings.Contains(fine(t, words("run -f svg "+args)...), "a vector clock"); got != want {
+		if got := strings.Contains(MustRun(t, Words("run -f svg "+args)...), "a vector clock"); got != want {
 			t.Errorf("%s: has vectors is %v, want %v", args, got, want)
 		}
 	}
 	for name, want := range map[string]bool{"ricart-agrawala": false, "token-ring --explore": true} {
-		r := fence(words("run -f svg mutex/" + name)...)
-		if got := strings.Contains(r.out, ">I have asked"); got != want || (r.code == exitFound) != want {
-			t.Errorf("%s: exit code %d, and shows told is %v; want it only in an unfair run", name, r.code, got)
+		r := Fence(Words("run -f svg mutex/" + name)...)
+		if got := strings.Contains(r.Out, ">I have asked"); got != want || (r.Code == ExitFound) != want {
+			t.Errorf("%s: exit code %d, and shows told is %v; want it only in an unfair run", name, r.Code, got)
 		}
 	}
 }

@@ -165,18 +165,18 @@ func TestBrowserFindsWhatIsWrong(t *testing.T) {
 		"console: ":         `<script>console.log("x")</script>`,
 		"request: http://x": `<img src="http://x.invalid/x.png" alt="">`,
 	} {
-		write(t, "x.html", "<!DOCTYPE html><meta charset=\"utf-8\"><title>x</title>"+page)
+		WriteFile(t, "x.html", "<!DOCTYPE html><meta charset=\"utf-8\"><title>x</title>"+page)
 		found := b.open(t, "x.html", 400, "light")
 		if !slices.ContainsFunc(found, func(f string) bool { return strings.HasPrefix(f, what) }) {
 			t.Errorf("%s: got %v", page, found)
 		}
 	}
-	write(t, "x.html", `<!DOCTYPE html><meta charset="utf-8"><title>x</title><body style="width:200px"><div class="table"
+	WriteFile(t, "x.html", `<!DOCTYPE html><meta charset="utf-8"><title>x</title><body style="width:200px"><div class="table"
 		style="overflow-x:auto"><table><tr><td>x<td><div style="width:300px">y</div></table></div>`)
 	if b.open(t, "x.html", 400, "light"); len(evaluated[[]string](t, b, cutOff)) != 1 {
 		t.Error("a table that is cut off is not found")
 	}
-	write(t, "x.html", `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,"><title>x</title><body
+	WriteFile(t, "x.html", `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,"><title>x</title><body
 		style="background:#fff"><p style="font-size:9px">x<p style="color:#aaa">y`)
 	if found := b.open(t, "x.html", 400, "light"); len(found) > 0 {
 		t.Errorf("a page with nothing wrong on its console: got %v", found)

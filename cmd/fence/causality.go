@@ -19,19 +19,19 @@ import (
 
 // causality holds the flags of questions about what happened before what.
 type causality struct {
-	o            *output
+	o            *Output
 	cmd          *cobra.Command
 	of, why      string
 	from, to     string
 	pairs, edges bool
 	stamps, wide string
 	participants string
-	in           *input
+	in           *Input
 	byOrder      bool
 	width        int
 }
 
-func causalityCommand(a *app) *cobra.Command {
+func CausalityCommand(a *App) *cobra.Command {
 	c := new(causality)
 	c.cmd = &cobra.Command{
 		Use:   "causality FILE",
@@ -59,7 +59,7 @@ A picture of a trace is a waterfall, with a row for each span. With a flag for l
   fence causality data/traces/checkout.otlp.json
   fence causality data/traces/checkout.otlp.json --why 'ask bank starts'
   fence causality postmortem.md --why '#0'`,
-		Args: oneFile,
+		Args: OneFile,
 	}
 	fs := c.cmd.Flags()
 	fs.StringVar(&c.of, "of", "", "show what may have caused an `event`, what it may have caused, and what was concurrent")
@@ -74,14 +74,14 @@ A picture of a trace is a waterfall, with a row for each span. With a flag for l
 		"; pictures of traces and lease logs show none by default")
 	fs.StringVar(&c.participants, "participants", "",
 		"process `names`, in the order that the log's vector clocks use")
-	markList(fs, "participants")
-	fs.StringVar(&c.wide, "width", "0", laneWidthHelp)
+	MarkList(fs, "participants")
+	fs.StringVar(&c.wide, "width", "0", LaneWidthHelp)
 	fs.BoolVar(&c.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
-	complete(c.cmd, "stamps", causalview.StampModes...)
-	c.o = addOutput(a, c.cmd, eventForms()...)
-	addBrief(c.o, c.cmd)
-	c.in = addInput(c.o, c.cmd)
-	addMessageLook(c.o, c.cmd)
+	Complete(c.cmd, "stamps", causalview.StampModes...)
+	c.o = NewOutput(a, c.cmd, EventFormats()...)
+	c.o.AddBrief()
+	c.in = Add(c.o, c.cmd)
+	c.o.AddLaneFlags("own-clocks")
 	c.cmd.RunE = func(_ *cobra.Command, args []string) error { return c.run(args[0]) }
 	return c.cmd
 }
@@ -91,19 +91,19 @@ const largeLog = 600_000
 
 func (c *causality) run(name string) error {
 	var err error
-	if c.width, err = c.o.settleEvents(c.wide); err != nil {
+	if c.width, err = ResolveWidth(c.o, c.wide); err != nil {
 		return err
 	}
 	question, err := c.question()
 	if err != nil {
 		return err
 	}
-	if err := c.o.begin(); err != nil {
+	if err := c.o.Open(); err != nil {
 		return err
 	}
-	defer c.o.close()
-	c.in.shown = question == "" && c.o.tells()
-	logs, err := c.in.read(name, false)
+	defer c.o.Close()
+	c.in.RemarksShown = question == "" && c.o.ShowsNotes()
+	logs, err := c.in.Read(name, false)
 	if err != nil {
 		return err
 	}
@@ -111,25 +111,25 @@ func (c *causality) run(name string) error {
 	if len(l.Events) > largeLog {
 		defer debug.SetGCPercent(debug.SetGCPercent(25)) // by default the heap grows to twice what is in use
 	}
-	h, err := c.in.causes(l, name, c.stamps)
+	h, err := c.in.Causes(l, name, c.stamps)
 	if err == nil {
 		err = h.Check(c.participants)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	if question == "" && c.o.wantsBrief() && !c.in.given("stamps", "width") && h.WrongStamps() == nil {
-		return c.o.writeBrief(h.Brief())
+	if question == "" && c.o.WantsBrief() && !c.in.Given("stamps", "width") && h.WrongStamps() == nil {
+		return c.o.WriteBrief(h.Brief())
 	}
 	t, err := c.answer(h, l, question)
 	if err != nil {
 		return err
 	}
-	switch write := logWriters[c.o.format]; {
-	case isPicture(c.o.format):
+	switch write := LogWriters[c.o.Format()]; {
+	case IsPicture(c.o.Format()):
 		err = c.picture(h, l)
 	case write != nil:
-		err = c.o.log(write, l)
+		err = Log(c.o, write, l)
 	default:
 		err = c.table(h, t)
 	}
@@ -137,12 +137,12 @@ func (c *causality) run(name string) error {
 		return err
 	}
 	wrong := h.WrongStamps()
-	return c.o.found(c.in.shown, len(wrong), wrong)
+	return c.o.Found(c.in.RemarksShown, len(wrong), wrong)
 }
 
 // question returns the flag that asks something, "" for none, and refuses several.
 func (c *causality) question() (string, error) {
-	asked := givenOf(c.cmd.Flags(), "of", "from", "to", "concurrent", "edges", "why")
+	asked := Given(c.cmd.Flags(), "of", "from", "to", "concurrent", "edges", "why")
 	if len(asked) == 2 && asked[0] == "from" && asked[1] == "to" {
 		asked = asked[:1]
 	} else if slices.Contains(asked, "from") != slices.Contains(asked, "to") {
@@ -154,8 +154,8 @@ func (c *causality) question() (string, error) {
 	if len(asked) == 0 {
 		return "", nil
 	}
-	if !c.o.isTable() {
-		return "", fmt.Errorf("format = %s: this format shows the whole log; --%s needs a table format", c.o.format,
+	if !c.o.IsTable() {
+		return "", fmt.Errorf("format = %s: this format shows the whole log; --%s needs a table format", c.o.Format(),
 			asked[0])
 	}
 	return asked[0], nil
@@ -175,8 +175,8 @@ func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (*d
 	case "edges":
 		return h.Steps(), nil
 	}
-	if c.o.isTable() && !c.o.isData() {
-		t := h.Whole(c.o.textLanes(l, c.width))
+	if c.o.IsTable() && !c.o.IsData() {
+		t := h.Whole(TextLanes(c.o, l, c.width))
 		t.Answer = h.Answer()
 		return t, nil
 	}
@@ -188,47 +188,45 @@ const mostPictured = 25_000
 
 func (c *causality) picture(h *causalview.Log, l *trace.Log) error {
 	ofSpans := l.Header.Family == spans.Family
-	if ofSpans && !c.in.given(lanesFlags...) {
+	if ofSpans && !c.in.Given(LanesFlags...) {
 		figure, err := plots.Waterfall(l)
-		if err != nil {
-			return err
-		}
-		return c.o.figureFrom(fromLog(c.o.a, l), figure)
+		return c.o.WritePictureOf(FromLog(l), figure, err)
 	}
 	if n := len(l.Events); ofSpans && n > mostPictured {
 		return fmt.Errorf("format = %s: %s has %s events, but a picture of traces can show at most %s; "+
 			"use --trace ID to draw one trace",
-			c.o.format, h.Name, frame.Grouped(int64(n)), frame.Grouped(mostPictured))
+			c.o.Format(), h.Name, frame.Grouped(int64(n)), frame.Grouped(mostPictured))
 	}
 	// Pictures of spans and of large logs have no room for stamps, and leases are drawn by time.
-	if (ofSpans || len(l.Events) > largeLog || l.IsLease()) && !c.in.given("stamps") {
+	if (ofSpans || len(l.Events) > largeLog || l.IsLease()) && !c.in.Given("stamps") {
 		h.Stamps = "none"
 	}
 	drawing, err := h.Picture(strings.TrimSuffix(h.Answer(), "."), c.byOrder)
 	if err != nil {
 		return err
 	}
-	return c.o.lanes(fromLog(c.o.a, l), drawing)
+	return c.o.WriteLanes(FromLog(l), drawing, 0)
 }
 
 // table writes an answer, or without one all events as data.
 func (c *causality) table(h *causalview.Log, t *document.Table) error {
 	if left := h.LeftOut(); left != "" && (t == nil || slices.Contains(t.Head, "Lamport")) {
-		if c.o.isData() {
-			c.o.a.remark("%s", left)
+		if c.o.IsData() {
+			c.o.App.Remark("%s", left)
 		} else {
 			t.Notes = append(t.Notes, left)
 		}
 	}
 	if t == nil {
-		return c.o.table(h.Rows())
+		rows, err := h.Rows()
+		return Frame(c.o, rows, err)
 	}
-	if t.Head == nil && (c.o.isData() || c.o.format == "tex") { // these forms have nothing but rows
+	if t.Head == nil && (c.o.IsData() || c.o.Format() == "tex") { // these forms have nothing but rows
 		t = &document.Table{Head: []string{"answer"}, Labels: 1, Rows: [][]string{t.Notes}}
 	}
 	if t.Head == nil && t.Answer == "" && len(t.Notes) > 0 {
 		t.Answer, t.Notes = t.Notes[0], t.Notes[1:]
 	}
 	t.Caption, t.Fit = h.About(), true
-	return c.o.cells(t)
+	return Cells(c.o, t)
 }

@@ -11,9 +11,9 @@ import (
 // What is said besides the table of a log: what was assumed, whose clock is wrong, and the way that messages took.
 func TestCausalitySaysMore(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "unknown.log", "1 | A | send | id=a msg=m to=B\n2 | B | recvd | id=b msg=m\n")
-	write(t, "fell.log", "1 | A | local | id=a\n100 | A | local | clock=-5 id=b\n")
-	write(t, "ask.log", "0 | A | send | id=a msg=q to=B\n1 | B | recv | id=b msg=q from=A\n2 | B | send | id=c msg=r to=A\n"+
+	WriteFile(t, "unknown.log", "1 | A | send | id=a msg=m to=B\n2 | B | recvd | id=b msg=m\n")
+	WriteFile(t, "fell.log", "1 | A | local | id=a\n100 | A | local | clock=-5 id=b\n")
+	WriteFile(t, "ask.log", "0 | A | send | id=a msg=q to=B\n1 | B | recv | id=b msg=q from=A\n2 | B | send | id=c msg=r to=A\n"+
 		"3 | A | recv | id=d msg=r from=B\n")
 	for args, want := range map[string]string{
 		"causality unknown.log": "assumed: 1 event of kinds that this program does not know, taken as steps of whoever did them: " +
@@ -23,14 +23,14 @@ func TestCausalitySaysMore(t *testing.T) {
 		"causality ask.log --why d":               "d happened since a did, in 3 steps:",
 		"causality ask.log --from a --to d -f md": "also through B",
 	} {
-		if out := strings.Join(strings.Fields(fine(t, words(args)...)), " "); !strings.Contains(out, want) {
+		if out := strings.Join(strings.Fields(MustRun(t, Words(args)...)), " "); !strings.Contains(out, want) {
 			t.Errorf("%s: got\n%s\nwant %q in it", args, out, want)
 		}
 	}
-	if out := fine(t, words("causality unknown.log")...); strings.Contains(out, "nothing had to be assumed") {
+	if out := MustRun(t, Words("causality unknown.log")...); strings.Contains(out, "nothing had to be assumed") {
 		t.Errorf("an unknown kind is no assumption: got\n%s", out)
 	}
-	if out := fine(t, words("causality ask.log --from a --to c")...); strings.Contains(out, "also through") {
+	if out := MustRun(t, Words("causality ask.log --from a --to c")...); strings.Contains(out, "also through") {
 		t.Errorf("a way between two actors has another: got\n%s", out)
 	}
 }
@@ -38,10 +38,10 @@ func TestCausalitySaysMore(t *testing.T) {
 // The vectors of a log of causal delivery number its messages: that they are not those of events is nothing wrong.
 func TestCausalityLeavesVectorsOfMessages(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "chat.md", "```timeline family=causal\n0 | P1 | send | msg=a vc=[1,0]\n1 | P2 | deliver | msg=a vc=[1,0]\n"+
+	WriteFile(t, "chat.md", "```timeline family=causal\n0 | P1 | send | msg=a vc=[1,0]\n1 | P2 | deliver | msg=a vc=[1,0]\n"+
 		"2 | P2 | send | msg=b vc=P1:1,P2:1\n3 | P1 | deliver | msg=b\n```\n")
 	for _, command := range []string{"causality", "audit"} {
-		out := fine(t, command, "chat.md")
+		out := MustRun(t, command, "chat.md")
 		if command == "causality" && !strings.Contains(out, "number its messages, and not its events; fence audit judges them") {
 			t.Errorf("got\n%s", out)
 		}
@@ -51,23 +51,23 @@ func TestCausalityLeavesVectorsOfMessages(t *testing.T) {
 // A result does not take the place of what it was made from.
 func TestOutputIsNotTheInput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "pm.md", "# What happened\n\n```timeline\n0 | A | send | msg=q\n```\n")
+	WriteFile(t, "pm.md", "# What happened\n\n```timeline\n0 | A | send | msg=q\n```\n")
 	for _, command := range []string{"causality pm.md -o pm.md", "audit ./pm.md --output=pm.md", "run pm.md -o pm.md"} {
-		if r := fence(words(command)...); r.code != exitBadInput || !strings.Contains(files(t)["pm.md"], "What happened") {
-			t.Errorf("%s: got %d and %q, the file has %q", command, r.code, r.errors, files(t)["pm.md"])
+		if r := Fence(Words(command)...); r.Code != ExitBadInput || !strings.Contains(Files(t)["pm.md"], "What happened") {
+			t.Errorf("%s: got %d and %q, the file has %q", command, r.Code, r.Errors, Files(t)["pm.md"])
 		}
 	}
-	write(t, "seats.yaml", mine)
-	if r := fence("run", "seats.yaml", "-f", "table", "-o", "seats.yaml"); !strings.Contains(r.errors, "is a file that this command reads") {
-		t.Errorf("got %d and %q", r.code, r.errors)
+	WriteFile(t, "seats.yaml", LossyScenario)
+	if r := Fence("run", "seats.yaml", "-f", "table", "-o", "seats.yaml"); !strings.Contains(r.Errors, "is a file that this command reads") {
+		t.Errorf("got %d and %q", r.Code, r.Errors)
 	}
 }
 
 // A name from a file moves no cursor and breaks no table.
 func TestTablesShowControlCharactersAsText(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "odd.log", "1 | A | local | id=\"\\x1b[31mred\" text=\"two\\nlines\"\n")
-	out := fine(t, "causality", "odd.log")
+	WriteFile(t, "odd.log", "1 | A | local | id=\"\\x1b[31mred\" text=\"two\\nlines\"\n")
+	out := MustRun(t, "causality", "odd.log")
 	if strings.Contains(out, "\x1b") || !strings.Contains(out, `\x1b[31mred`) || !strings.Contains(out, `two\nlines`) {
 		t.Errorf("got %q", out)
 	}
@@ -80,7 +80,7 @@ func TestStampsAreShownByClock(t *testing.T) {
 		"hybrid": {" hybrid\n", " 5000+1\n", "hybrid stamps are the largest wall time known, in ms, and a counter"},
 		"none":   {" about\n", " request from Checkout\n"},
 	} {
-		out := fine(t, "run", "skewed-logs", "--stamps", clock)
+		out := MustRun(t, "run", "skewed-logs", "--stamps", clock)
 		for _, w := range want {
 			if !strings.Contains(out, w) {
 				t.Errorf("%s: got\n%s\nwant %q in it", clock, out, w)
@@ -97,22 +97,22 @@ func TestConcurrentPairsAreWholeAsData(t *testing.T) {
 	for i := range each {
 		fmt.Fprintf(&b, "%d | A | local | id=a%d\n%d | B | local | id=b%d\n", i, i, i, i)
 	}
-	write(t, "apart.log", b.String())
-	if n := strings.Count(fine(t, words("causality apart.log --concurrent -f csv")...), "\n"); n != each*each+1 {
+	WriteFile(t, "apart.log", b.String())
+	if n := strings.Count(MustRun(t, Words("causality apart.log --concurrent -f csv")...), "\n"); n != each*each+1 {
 		t.Errorf("csv: got %d lines, want %d", n, each*each+1)
 	}
-	if n := strings.Count(fine(t, words("causality apart.log --concurrent -f json")...), `"concurrent with"`); n < each*each {
+	if n := strings.Count(MustRun(t, Words("causality apart.log --concurrent -f json")...), `"concurrent with"`); n < each*each {
 		t.Errorf("json: got %d pairs, want %d", n, each*each)
 	}
 	var many strings.Builder
 	for i := range 1500 {
 		fmt.Fprintf(&many, "%d | A | local\n%d | B | local\n", i, i)
 	}
-	write(t, "many.log", many.String())
-	if r := fence(words("causality many.log --concurrent -f csv")...); r.code != exitBadInput || !strings.Contains(r.errors, "2,250,000 pairs") {
-		t.Errorf("too many pairs for a file: got %d and %s", r.code, r.errors)
+	WriteFile(t, "many.log", many.String())
+	if r := Fence(Words("causality many.log --concurrent -f csv")...); r.Code != ExitBadInput || !strings.Contains(r.Errors, "2,250,000 pairs") {
+		t.Errorf("too many pairs for a file: got %d and %s", r.Code, r.Errors)
 	}
-	if out := fine(t, words("causality apart.log --concurrent")...); !strings.Contains(out, "the first 10,000 are listed") {
+	if out := MustRun(t, Words("causality apart.log --concurrent")...); !strings.Contains(out, "the first 10,000 are listed") {
 		t.Error("a table does not say that it is cut")
 	}
 }
@@ -120,13 +120,13 @@ func TestConcurrentPairsAreWholeAsData(t *testing.T) {
 // Data have fixed names of columns, and all that a message says.
 func TestEventsAsData(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, words("run reservation -o r.log")...)
+	MustRun(t, Words("run reservation -o r.log")...)
 	for args, want := range map[string]string{
 		"run reservation -f csv": "seq,at_ms,clock_ms,actor,thread,event,id,msg,from,to,type,label,text,lamport,vector\n" +
 			`0,3000,3000,Checkout,"",send,creates,create,"","Eager,Patient","","",create order O-17,1,"[1,0,0,0]"` + "\n",
 		"causality r.log --of asks -f csv": "relation,line,at ms,",
 	} {
-		if out := fine(t, words(args)...); !strings.HasPrefix(out, want) {
+		if out := MustRun(t, Words(args)...); !strings.HasPrefix(out, want) {
 			t.Errorf("%s: got\n%s\nwant\n%s", args, out, want)
 		}
 	}
@@ -135,16 +135,16 @@ func TestEventsAsData(t *testing.T) {
 // The names of spans are completed, a flag that would change what was taken is named, and words are not said twice.
 func TestTracesInWords(t *testing.T) {
 	const file = "causality ../../data/traces/checkout.otlp.json"
-	r := fence(append(words(file), "--of", "ask bank")...)
-	if want := `there is no event of that name (did you mean "ask bank starts"?)`; r.code != exitBadInput || !strings.Contains(r.errors, want) {
-		t.Errorf("got %d and %s, want %q", r.code, r.errors, want)
+	r := Fence(append(Words(file), "--of", "ask bank")...)
+	if want := `there is no event of that name (did you mean "ask bank starts"?)`; r.Code != ExitBadInput || !strings.Contains(r.Errors, want) {
+		t.Errorf("got %d and %s, want %q", r.Code, r.Errors, want)
 	}
-	whole := strings.Join(strings.Fields(fine(t, words(file)...)), " ")
+	whole := strings.Join(strings.Fields(MustRun(t, Words(file)...)), " ")
 	if want := "by the timestamps it did; --trust-status decides by the status of the call instead"; strings.Count(whole, want) != 1 ||
 		strings.Count(whole, "--trust-status") != 1 {
 		t.Errorf("got\n%s\nwant %q once", whole, want)
 	}
-	path := fine(t, append(words(file), "--why", "reserve stock ends")...)
+	path := MustRun(t, append(Words(file), "--why", "reserve stock ends")...)
 	if !strings.Contains(path, "send reply to POST /reserve (line") {
 		t.Errorf("got\n%s", path)
 	}
@@ -153,12 +153,12 @@ func TestTracesInWords(t *testing.T) {
 // What a file names moves no cursor of a terminal, whatever the command and the stream.
 func TestAuditShowsControlCharactersAsText(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.md", "```timeline family=causal\n0 | A | create | msg=\"u\\x1b[2J\"\n6 | A | create | msg=u2 deps=\"u\\x1b[2J\"\n"+
+	WriteFile(t, "x.md", "```timeline family=causal\n0 | A | create | msg=\"u\\x1b[2J\"\n6 | A | create | msg=u2 deps=\"u\\x1b[2J\"\n"+
 		"11 | R1 | deliver | msg=u2\n```\n")
 	for _, args := range []string{"audit x.md", "audit x.md -o x.json"} {
-		r := fence(words(args)...)
-		if strings.Contains(r.out+r.errors, "\x1b") {
-			t.Errorf("%s: writes an escape sequence of the file:\n%q\n%q", args, r.out, r.errors)
+		r := Fence(Words(args)...)
+		if strings.Contains(r.Out+r.Errors, "\x1b") {
+			t.Errorf("%s: writes an escape sequence of the file:\n%q\n%q", args, r.Out, r.Errors)
 		}
 	}
 }
@@ -169,31 +169,31 @@ func TestCausalityTells(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
-	fine(t, words("run checkout -o c.log")...)
-	golden(t, home, "causality-checkout.txt", fine(t, "causality", "c.log"))
-	write(t, "hand.txt", clocked)
-	r := fence("causality", "hand.txt")
-	golden(t, home, "causality-hand.txt", r.out)
-	if r.code != exitFound {
-		t.Errorf("a wrong stamp: got exit code %d", r.code)
+	MustRun(t, Words("run checkout -o c.log")...)
+	Golden(t, home, "causality-checkout.txt", MustRun(t, "causality", "c.log"))
+	WriteFile(t, "hand.txt", WrongStampLog)
+	r := Fence("causality", "hand.txt")
+	Golden(t, home, "causality-hand.txt", r.Out)
+	if r.Code != ExitFound {
+		t.Errorf("a wrong stamp: got exit code %d", r.Code)
 	}
-	write(t, "right.txt", strings.Replace(clocked, "[1,1]", "[2,1]", 1))
-	if r := fence("causality", "right.txt"); r.code != exitFine || !strings.Contains(r.out, "least 3000 ms apart, and causality is intact") ||
-		!strings.Contains(r.out, "the stamps that the log states are those of its events") {
-		t.Errorf("right stamps: got %d\n%s", r.code, r.out)
+	WriteFile(t, "right.txt", strings.Replace(WrongStampLog, "[1,1]", "[2,1]", 1))
+	if r := Fence("causality", "right.txt"); r.Code != ExitFine || !strings.Contains(r.Out, "least 3000 ms apart, and causality is intact") ||
+		!strings.Contains(r.Out, "the stamps that the log states are those of its events") {
+		t.Errorf("right stamps: got %d\n%s", r.Code, r.Out)
 	}
-	write(t, "turned.txt", "0 | P2 | local\n0 | P1 | send | msg=m to=P2 vc=[0,1]\n")
-	if r := fence("causality", "turned.txt", "--participants", "P2,P1"); r.code != exitFine {
-		t.Errorf("vectors in another order: got %d\n%s%s", r.code, r.out, r.errors)
+	WriteFile(t, "turned.txt", "0 | P2 | local\n0 | P1 | send | msg=m to=P2 vc=[0,1]\n")
+	if r := Fence("causality", "turned.txt", "--participants", "P2,P1"); r.Code != ExitFine {
+		t.Errorf("vectors in another order: got %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
 }
 
 // Each question has its answer.
 func TestCausalityAnswers(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, words("run checkout -o c.log")...)
-	fine(t, words("run phone-call -o p.log")...)
-	write(t, "two.md", "```timeline\n0 | A | local\n```\n\n```timeline\n0 | B | local | id=x\n1 | B | local | id=y\n```\n")
+	MustRun(t, Words("run checkout -o c.log")...)
+	MustRun(t, Words("run phone-call -o p.log")...)
+	WriteFile(t, "two.md", "```timeline\n0 | A | local\n```\n\n```timeline\n0 | B | local | id=x\n1 | B | local | id=y\n```\n")
 	for _, c := range []struct{ args, want string }{
 		{"c.log --from a --to f", "a happened before f, in 2 steps:\n"},
 		{"c.log --from b --to e", "Inventory: recv c request (line 4), which Checkout had sent\n"},
@@ -213,17 +213,17 @@ func TestCausalityAnswers(t *testing.T) {
 		{"two.md", "two.md: 1 event, 1 of them steps of 1 sequential process: A"},
 		{"two.md --timeline 2 --from x --to y", "x happened before y, in 1 step:"},
 	} {
-		r := fence(append([]string{"causality"}, words(c.args)...)...)
-		if r.code != exitFine || !strings.Contains(r.out, c.want) {
-			t.Errorf("%s: got %d\n%s%s\nwant it to have %q", c.args, r.code, r.out, r.errors, c.want)
+		r := Fence(append([]string{"causality"}, Words(c.args)...)...)
+		if r.Code != ExitFine || !strings.Contains(r.Out, c.want) {
+			t.Errorf("%s: got %d\n%s%s\nwant it to have %q", c.args, r.Code, r.Out, r.Errors, c.want)
 		}
 	}
 	var rows []struct{ ID, Vector string }
-	if err := json.Unmarshal([]byte(fine(t, words("causality c.log -f json")...)), &rows); err != nil || len(rows) != 7 || rows[6].Vector != "[3,3,0]" {
+	if err := json.Unmarshal([]byte(MustRun(t, Words("causality c.log -f json")...)), &rows); err != nil || len(rows) != 7 || rows[6].Vector != "[3,3,0]" {
 		t.Errorf("got %v and %+v", err, rows)
 	}
-	if r := fence(words("causality two.md")...); !strings.Contains(r.errors,
+	if r := Fence(Words("causality two.md")...); !strings.Contains(r.Errors,
 		"two.md has 2 timelines; using the first; choose another with --timeline") {
-		t.Errorf("got %q", r.errors)
+		t.Errorf("got %q", r.Errors)
 	}
 }

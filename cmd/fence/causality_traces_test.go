@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -10,20 +11,20 @@ import (
 
 // Both samples, whole and event by event, as a person sees them.
 func TestTracesShown(t *testing.T) {
-	home := tracesHere(t)
+	home := CopyTraces(t)
 	for _, name := range []string{"otlp", "jaeger"} {
-		golden(t, home, "causality-"+name+".txt", fine(t, "causality", "checkout."+name+".json"))
-		r := fenceWith(t.Context(), "g m3\n/ ask bank\nq\n", "step", "checkout."+name+".json")
-		if r.code != exitFine || r.errors != "" {
-			t.Errorf("step: got %d and %s", r.code, r.errors)
+		Golden(t, home, "causality-"+name+".txt", MustRun(t, "causality", "checkout."+name+".json"))
+		r := FenceWith(t.Context(), "g m3\n/ ask bank\nq\n", "step", "checkout."+name+".json")
+		if r.Code != ExitFine || r.Errors != "" {
+			t.Errorf("step: got %d and %s", r.Code, r.Errors)
 		}
-		golden(t, home, "step-"+name+".txt", r.out)
+		Golden(t, home, "step-"+name+".txt", r.Out)
 	}
 }
 
 // Events of traces are named by their spans, in questions as in answers; the ids of the file go too.
 func TestTracesAnswer(t *testing.T) {
-	tracesHere(t)
+	CopyTraces(t)
 	for args, want := range map[string]string{
 		"--why|ask bank starts":                            "ask bank starts happened since POST /orders starts did, in 5 steps:\n",
 		"--why|daafc5727329793f.start":                     "ask bank starts happened since POST /orders starts did, in 5 steps:\n",
@@ -35,7 +36,7 @@ func TestTracesAnswer(t *testing.T) {
 		"--trust-status|-f|csv":                            "checkout,POST /orders,begin,0a781715b0031a0f.start,",
 		"--concurrent|-f|csv":                              "charge card starts,checkout/charge card,",
 	} {
-		if out := fine(t, append([]string{"causality", "checkout.otlp.json"}, strings.Split(args, "|")...)...); !strings.Contains(out, want) {
+		if out := MustRun(t, append([]string{"causality", "checkout.otlp.json"}, strings.Split(args, "|")...)...); !strings.Contains(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to have %q", args, out, want)
 		}
 	}
@@ -43,16 +44,16 @@ func TestTracesAnswer(t *testing.T) {
 
 // A file of the Collector whose first line is of another signal, and the same traces as other query APIs wrap them.
 func TestTracesWrapped(t *testing.T) {
-	tracesHere(t)
-	text := files(t)["checkout.otlp.json"]
-	want := fine(t, "causality", "checkout.otlp.json", "-f", "csv")
+	CopyTraces(t)
+	text := Files(t)["checkout.otlp.json"]
+	want := MustRun(t, "causality", "checkout.otlp.json", "-f", "csv")
 	for name, content := range map[string]string{
 		"logs.json":  `{"resourceLogs": []}` + "\n" + text,
 		"tempo.json": strings.Replace(text, "resourceSpans", "batches", 1),
 		"v3.json":    `{"result": ` + text + "}",
 	} {
-		write(t, name, content)
-		got := fine(t, "causality", name, "-f", "csv")
+		WriteFile(t, name, content)
+		got := MustRun(t, "causality", name, "-f", "csv")
 		if strings.Count(got, "\n") != strings.Count(want, "\n") {
 			t.Errorf("%s: got\n%s\nwant as many lines as\n%s", name, got, want)
 		}
@@ -61,22 +62,22 @@ func TestTracesWrapped(t *testing.T) {
 
 // Spans of one name in two services are told apart by their services; spans of one name in one, by their numbers.
 func TestTracesOfOneName(t *testing.T) {
-	tracesHere(t)
-	text := files(t)["checkout.otlp.json"]
-	write(t, "same.json", strings.NewReplacer(`"ask bank"`, `"work"`, `"update stock"`, `"work"`, `"print label"`, `"work"`).Replace(text))
-	out := fine(t, "causality", "same.json", "--edges")
+	CopyTraces(t)
+	text := Files(t)["checkout.otlp.json"]
+	WriteFile(t, "same.json", strings.NewReplacer(`"ask bank"`, `"work"`, `"update stock"`, `"work"`, `"print label"`, `"work"`).Replace(text))
+	out := MustRun(t, "causality", "same.json", "--edges")
 	for _, want := range []string{"work of inventory starts", "work of payment starts", "work #2 of inventory ends", "POST /orders of checkout ends"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is not in\n%s", want, out)
 		}
 	}
-	fine(t, "causality", "same.json", "--why", "work #2 of inventory ends")
+	MustRun(t, "causality", "same.json", "--why", "work #2 of inventory ends")
 }
 
 // What is wrong with a file of traces, word by word; both commands say the same.
 func TestTracesBadInput(t *testing.T) {
-	tracesHere(t)
-	text := files(t)["checkout.otlp.json"]
+	CopyTraces(t)
+	text := Files(t)["checkout.otlp.json"]
 	replaced := func(old, with string) string {
 		if !strings.Contains(text, old) {
 			t.Fatalf("%s is not in the sample", old)
@@ -90,9 +91,9 @@ func TestTracesBadInput(t *testing.T) {
 		"none.json": `{"resourceSpans": []}` + "\n", "failed.json": `{"data": null, "errors": [{"code": 404, "msg": "trace not found"}]}`,
 		"plain.txt": "0 | A | local\n", "lines.json": "{\n \"a\": 1\n}\n", "metrics.json": `{"resourceMetrics": []}` + "\n",
 	} {
-		write(t, name, content)
+		WriteFile(t, name, content)
 	}
-	before := files(t)
+	before := Files(t)
 	for args, want := range map[string]string{
 		"cut.json":   "cut.json: line 169: JSON: is cut off in the middle of a value, so lines 1 to 169 are not read; must be whole JSON",
 		"empty.json": "empty.json: the input is empty",
@@ -112,27 +113,27 @@ func TestTracesBadInput(t *testing.T) {
 			"and plain.txt is not one",
 	} {
 		for _, command := range []string{"causality ", "step "} {
-			r := fence(words(command + args)...)
-			if r.code != exitBadInput || r.out != "" || r.errors != "fence: "+want+"\n" {
-				t.Errorf("%s%s: got %d, %d bytes and\n%swant 2, none and\nfence: %s", command, args, r.code, len(r.out), r.errors, want)
+			r := Fence(Words(command + args)...)
+			if r.Code != ExitBadInput || r.Out != "" || r.Errors != "fence: "+want+"\n" {
+				t.Errorf("%s%s: got %d, %d bytes and\n%swant 2, none and\nfence: %s", command, args, r.Code, len(r.Out), r.Errors, want)
 			}
 		}
-		if after := files(t); !equal(before, after) {
-			t.Fatalf("%s: files were written: %v", args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Fatalf("%s: files were written: %v", args, FileNames(t))
 		}
 	}
 	for _, args := range []string{"", " -f md", " -f csv", " -f json", " -f shiviz -o back.txt", " -f chrome -o back.json", " --edges"} {
-		if r := fence(words("causality circle.json" + args)...); r.code != 0 || !strings.Contains(r.out+r.errors, "it is its own parent") {
-			t.Errorf("circle.json%s: got %d and no note: %s", args, r.code, r.errors)
+		if r := Fence(Words("causality circle.json" + args)...); r.Code != 0 || !strings.Contains(r.Out+r.Errors, "it is its own parent") {
+			t.Errorf("circle.json%s: got %d and no note: %s", args, r.Code, r.Errors)
 		}
 	}
 	for _, name := range []string{"back.txt", "back.json"} {
-		got, want := fence("causality", name, "-f", "shiviz"), fence("causality", "circle.json", "-f", "shiviz")
-		if got.out != want.out {
-			t.Errorf("%s: got\n%s%s\nwant\n%s", name, got.errors, got.out, want.out)
+		got, want := Fence("causality", name, "-f", "shiviz"), Fence("causality", "circle.json", "-f", "shiviz")
+		if got.Out != want.Out {
+			t.Errorf("%s: got\n%s%s\nwant\n%s", name, got.Errors, got.Out, want.Out)
 		}
 	}
-	out := fine(t, words("causality missing.json --allow-missing-parents")...)
+	out := MustRun(t, Words("causality missing.json --allow-missing-parents")...)
 	if !strings.Contains(out, "note: reserve stock of checkout: its parent 5fb397be34d26b51 is not in the file") {
 		t.Errorf("a missing parent that is allowed: got\n%s", out)
 	}
@@ -141,16 +142,16 @@ func TestTracesBadInput(t *testing.T) {
 // The ending of a file tells the form that another program reads; a form that is named goes with endings like its own.
 func TestEndingsOfLogForms(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, words("run checkout -o c.log")...)
+	MustRun(t, Words("run checkout -o c.log")...)
 	for _, command := range []string{"run checkout", "causality c.log"} {
 		for args, want := range map[string]string{
 			"-o x.mmd": "sequenceDiagram", "-o x.trace.json": `"traceEvents"`, "-o X.TRACE.JSON": `"traceEvents"`,
 			"-f chrome -o x.json": `"traceEvents"`, "-f json -o y.trace.json": `"vector":`, "-f mermaid -o x.txt": "sequenceDiagram",
 			"-f shiviz -o x.log": `(?<`, "-f shiviz -o x.txt": `(?<`,
 		} {
-			fine(t, words(command+" "+args)...)
+			MustRun(t, Words(command+" "+args)...)
 			name := args[strings.LastIndex(args, " ")+1:]
-			if text := files(t)[name]; !strings.Contains(text, want) {
+			if text := Files(t)[name]; !strings.Contains(text, want) {
 				t.Errorf("%s %s: got\n%s\nwant it to have %q", command, args, text, want)
 			}
 		}
@@ -160,13 +161,13 @@ func TestEndingsOfLogForms(t *testing.T) {
 			"-f mermaid -o x.csv":    `its extension means csv, but the format is mermaid`,
 			"-o .mmd":                `the file name is only an extension`,
 		} {
-			if r := fence(words(command + " " + args)...); r.code != exitBadInput || !strings.Contains(r.errors, want) {
-				t.Errorf("%s %s: got %d and %s", command, args, r.code, r.errors)
+			if r := Fence(Words(command + " " + args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, want) {
+				t.Errorf("%s %s: got %d and %s", command, args, r.Code, r.Errors)
 			}
 		}
 	}
-	fine(t, words("trials --trials 3 -o x.trace.json")...)
-	if text := files(t)["x.trace.json"]; !strings.HasPrefix(text, "[") {
+	MustRun(t, Words("trials --trials 3 -o x.trace.json")...)
+	if text := Files(t)["x.trace.json"]; !strings.HasPrefix(text, "[") {
 		t.Errorf("trials writes JSON to it: got\n%s", text)
 	}
 }
@@ -185,7 +186,7 @@ func TestManySpansAreAnswered(t *testing.T) {
 		list = append(list, fmt.Sprintf(`{"traceId":"%032x","spanId":"%016x","parentSpanId":"%s","name":"op %d","startTimeUnixNano":%d,`+
 			`"endTimeUnixNano":%d}`, i/10+1, i+1, parent, i, 1e18+1000*i, 1e18+1e9-1000*i))
 	}
-	write(t, "many.json", `{"resourceSpans":[{"scopeSpans":[{"spans":[`+strings.Join(list, ",")+`]}]}]}`)
+	WriteFile(t, "many.json", `{"resourceSpans":[{"scopeSpans":[{"spans":[`+strings.Join(list, ",")+`]}]}]}`)
 	const left = "left out: the vectors of 6000 events would have a component for each of 2,000 sequential processes: -f shiviz writes"
 	for args, want := range map[string]string{
 		"":                     left,
@@ -199,14 +200,14 @@ func TestManySpansAreAnswered(t *testing.T) {
 		"|--from|#0|--to|#0":   "there is no path from it to itself",
 		"|--edges|-f|csv|-o|-": "op 8 starts",
 	} {
-		out := strings.Join(strings.Fields(fine(t, strings.Split("causality|many.json"+args, "|")...)), " ")
+		out := strings.Join(strings.Fields(MustRun(t, strings.Split("causality|many.json"+args, "|")...)), " ")
 		stamped := want == left || strings.Contains(args, "--why") || strings.Contains(args, "md")
 		if !strings.Contains(out, want) || strings.Contains(out, "left out") != stamped {
 			t.Errorf("%s: want %q, got\n%.2000s", args, want, out)
 		}
 	}
 	for _, args := range []string{"-f csv", "-f md --stamps vector"} {
-		if out := fine(t, words("causality many.json --from #0 --to #2 "+args)...); !strings.Contains(out, strings.Repeat(",0", spans-2)+"]") {
+		if out := MustRun(t, Words("causality many.json --from #0 --to #2 "+args)...); !strings.Contains(out, strings.Repeat(",0", spans-2)+"]") {
 			t.Errorf("%s: got no vector in %.500s", args, out)
 		}
 	}
@@ -220,57 +221,57 @@ func TestVectorsOfManyProcesses(t *testing.T) {
 		for i := range n {
 			fmt.Fprintf(&text, "%d | P%d | local\n", i, i)
 		}
-		write(t, "wide.log", text.String())
-		r := fence(words("causality wide.log -f csv")...)
-		if has := strings.HasSuffix(r.out, ",0,1]\"\n"); has != (n == 4100) || has == strings.Contains(r.errors, "left out: the vectors") {
-			t.Errorf("%d processes: has vectors: %v; %s", n, has, r.errors)
+		WriteFile(t, "wide.log", text.String())
+		r := Fence(Words("causality wide.log -f csv")...)
+		if has := strings.HasSuffix(r.Out, ",0,1]\"\n"); has != (n == 4100) || has == strings.Contains(r.Errors, "left out: the vectors") {
+			t.Errorf("%d processes: has vectors: %v; %s", n, has, r.Errors)
 		}
 	}
-	if r := fence(words("causality wide.log --stamps vector")...); r.code != exitBadInput || !strings.Contains(r.errors, "-f shiviz writes") {
-		t.Errorf("vectors that are asked for: got %d and %s", r.code, r.errors)
+	if r := Fence(Words("causality wide.log --stamps vector")...); r.Code != ExitBadInput || !strings.Contains(r.Errors, "-f shiviz writes") {
+		t.Errorf("vectors that are asked for: got %d and %s", r.Code, r.Errors)
 	}
 }
 
 // Answers speak in the times of the file, never rest on made-up ones, and say each thing once.
 func TestTimesOfOtherFiles(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "day.log", "23:59:59.900 | A | send | msg=m to=B until=00:00:03\n00:00:00.100 | B | recv | msg=m clock=23:59:59.800\n")
-	write(t, "untimed.log", "a {\"a\" : 1}\nping\nb {\"a\" : 1, \"b\" : 1}\ngot it\n")
-	write(t, "dated.log", `(?<date>.*) (?<host>\w) "(?<clock>.*)" (?<event>.*)
+	WriteFile(t, "day.log", "23:59:59.900 | A | send | msg=m to=B until=00:00:03\n00:00:00.100 | B | recv | msg=m clock=23:59:59.800\n")
+	WriteFile(t, "untimed.log", "a {\"a\" : 1}\nping\nb {\"a\" : 1, \"b\" : 1}\ngot it\n")
+	WriteFile(t, "dated.log", `(?<date>.*) (?<host>\w) "(?<clock>.*)" (?<event>.*)
 
 2026-12-24 12:00:00,250 b "{\"a\":1,\"b\":1}" got it
 2026-12-24 12:00:00,100 a "{\"a\":1}" ping`)
 	const client = `[{"traceId":"a","id":"1","kind":"CLIENT","timestamp":1700000000100000,"duration":9000,"localEndpoint":{"serviceName":"a"}},`
 	const server = `{"traceId":"a","id":"1","kind":"SERVER","shared":true,"localEndpoint":{"serviceName":"b"}`
-	write(t, "untimed.json", client+server+"}]")
-	write(t, "behind.json", client+server+`,"timestamp":1700000000050000,"duration":7000}]`)
-	write(t, "app.json", `{"ts":1798113600,"worker":"w1","action":"saved","result":"ok"}`+"\n")
+	WriteFile(t, "untimed.json", client+server+"}]")
+	WriteFile(t, "behind.json", client+server+`,"timestamp":1700000000050000,"duration":7000}]`)
+	WriteFile(t, "app.json", `{"ts":1798113600,"worker":"w1","action":"saved","result":"ok"}`+"\n")
 	for _, c := range []struct {
 		args string
 		code int
 		want string
 	}{
-		{"causality day.log", exitFine, "2 00:00:00.100 23:59:59.800 B"},
-		{"causality day.log", exitFine, "has the timestamp 23:59:59.900 and"},
-		{"causality day.log --of 1", exitFine, "until=00:00:03"},
-		{"causality day.log --of 1 -f csv", exitFine, "at ms,own clock ms"},
-		{"causality dated.log", exitFine, "3 2026-12-24 12:00:00.250 b recv"},
-		{"causality untimed.log", exitFine, "times are made up"},
-		{"causality untimed.log -o back.log", exitFine, "times are made up"},
-		{"causality untimed.json --edges", exitFine, "it has no start time"},
-		{"clock untimed.log", exitBadInput, "the log has no timestamps"},
-		{"clock back.log", exitBadInput, "the log has no timestamps"},
-		{"clock untimed.json", exitBadInput, "no message goes from one actor to another"},
-		{"causality behind.json", exitFine, "by 50ms, the smallest shift that makes every message arrive after it was sent; more than 52ms"},
-		{"causality app.json", exitBadInput, "time=ts"},
+		{"causality day.log", ExitFine, "2 00:00:00.100 23:59:59.800 B"},
+		{"causality day.log", ExitFine, "has the timestamp 23:59:59.900 and"},
+		{"causality day.log --of 1", ExitFine, "until=00:00:03"},
+		{"causality day.log --of 1 -f csv", ExitFine, "at ms,own clock ms"},
+		{"causality dated.log", ExitFine, "3 2026-12-24 12:00:00.250 b recv"},
+		{"causality untimed.log", ExitFine, "times are made up"},
+		{"causality untimed.log -o back.log", ExitFine, "times are made up"},
+		{"causality untimed.json --edges", ExitFine, "it has no start time"},
+		{"clock untimed.log", ExitBadInput, "the log has no timestamps"},
+		{"clock back.log", ExitBadInput, "the log has no timestamps"},
+		{"clock untimed.json", ExitBadInput, "no message goes from one actor to another"},
+		{"causality behind.json", ExitFine, "by 50ms, the smallest shift that makes every message arrive after it was sent; more than 52ms"},
+		{"causality app.json", ExitBadInput, "time=ts"},
 	} {
-		r := fence(words(c.args)...)
-		if said := strings.Join(strings.Fields(r.out+r.errors), " "); r.code != c.code || strings.Count(said, c.want) != 1 {
-			t.Errorf("%s: got %d and\n%s%s\nwant %d and once %q", c.args, r.code, r.out, r.errors, c.code, c.want)
+		r := Fence(Words(c.args)...)
+		if said := strings.Join(strings.Fields(r.Out+r.Errors), " "); r.Code != c.code || strings.Count(said, c.want) != 1 {
+			t.Errorf("%s: got %d and\n%s%s\nwant %d and once %q", c.args, r.Code, r.Out, r.Errors, c.code, c.want)
 		}
 	}
 	for name, want := range map[string]bool{"untimed.log": false, "behind.json": true} {
-		if got := strings.Contains(fine(t, "causality", name, "-f", "svg"), "time ["); got != want {
+		if got := strings.Contains(MustRun(t, "causality", name, "-f", "svg"), "time ["); got != want {
 			t.Errorf("%s: has an axis of time: got %v, want %v", name, got, want)
 		}
 	}
@@ -280,12 +281,12 @@ func TestTimesOfOtherFiles(t *testing.T) {
 func TestPicturesOfTracesHaveALimit(t *testing.T) {
 	t.Chdir(t.TempDir())
 	events := strings.Repeat(`{"timeUnixNano":1000000000000000000,"name":"x"},`, mostPictured)
-	write(t, "many.json", `{"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"000000000000000000000000000000aa","spanId":"00000000000000aa",`+
+	WriteFile(t, "many.json", `{"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"000000000000000000000000000000aa","spanId":"00000000000000aa",`+
 		`"startTimeUnixNano":1000000000000000000,"endTimeUnixNano":1000000000000000000,"events":[`+strings.TrimSuffix(events, ",")+`]}]}]}]}`)
-	r := fence(words("causality many.json --by-order -o many.svg")...)
+	r := Fence(Words("causality many.json --by-order -o many.svg")...)
 	if want := "has 25,003 events, but a picture of traces can show at most 25,000; " +
-		"use --trace ID to draw one trace"; r.code != exitBadInput ||
-		!strings.Contains(r.errors, want) {
-		t.Errorf("got %d and %s, want %q", r.code, r.errors, want)
+		"use --trace ID to draw one trace"; r.Code != ExitBadInput ||
+		!strings.Contains(r.Errors, want) {
+		t.Errorf("got %d and %s, want %q", r.Code, r.Errors, want)
 	}
 }

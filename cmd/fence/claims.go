@@ -21,9 +21,9 @@ import (
 	"fence/internal/sliceutil"
 )
 
-func claimsCommand(a *app) *cobra.Command {
+func ClaimsCommand(a *App) *cobra.Command {
 	only, recompute := "", false
-	seed, workers, blocks := text{"1", "int"}, text{"0", "int"}, text{"4000", "int"}
+	seed, workers, blocks := Text{Value: "1", Kind: "int"}, Text{Value: "0", Kind: "int"}, Text{Value: "4000", Kind: "int"}
 	cmd := &cobra.Command{
 		Use:   "claims",
 		Short: "Check that this simulator reproduces every claim of the published experiment",
@@ -38,14 +38,14 @@ nothing: it computes the prediction intervals again, from trials with other seed
   fence claims --only all.arrived,pause.destroyed
   fence claims -o claims.json
   fence claims --recompute -o intervals.csv`,
-		Args: noArgs,
+		Args: NoArgs,
 	}
-	o := addOutput(a, cmd, tableForms...)
-	addAll(o, cmd, "show every claim")
-	addBrief(o, cmd)
+	o := NewOutput(a, cmd, TableFormats...)
+	o.AddAll("show every claim")
+	o.AddBrief()
 	fs := cmd.Flags()
 	fs.StringVar(&only, "only", "", "check only the claims with these `ids`, separated by commas")
-	markList(fs, "only")
+	MarkList(fs, "only")
 	fs.Var(&seed, "seed", "the first seed of every experiment; "+consecutiveSeeds)
 	fs.Var(&workers, "workers",
 		"number of trials to run in parallel; 0 means one per core; results do not depend on it")
@@ -53,12 +53,12 @@ nothing: it computes the prediction intervals again, from trials with other seed
 		"recompute the prediction intervals of the sampled claims and write them as CSV")
 	fs.Var(&blocks, "blocks", "with --recompute: the number of blocks of trials, 1,999 or more")
 	cmd.RunE = func(*cobra.Command, []string) error {
-		opt, err := claimOptions(seed.value, workers.value, only)
+		opt, err := claimOptions(seed.Value, workers.Value, only)
 		if err != nil {
 			return err
 		}
-		if opt.Blocks, err = strconv.Atoi(blocks.value); err != nil || opt.Blocks < 1 {
-			return fmt.Errorf("blocks = %q: must be a whole number, 1,999 or more", blocks.value)
+		if opt.Blocks, err = strconv.Atoi(blocks.Value); err != nil || opt.Blocks < 1 {
+			return fmt.Errorf("blocks = %q: must be a whole number, 1,999 or more", blocks.Value)
 		}
 		if !recompute && fs.Changed("blocks") {
 			return errors.New("--blocks needs --recompute: " +
@@ -70,17 +70,17 @@ nothing: it computes the prediction intervals again, from trials with other seed
 					"it recomputes the intervals of all claims, with its own seeds")
 			}
 			opt.Seed = 0 // the intervals' own
-			o.forms = []string{"csv"}
+			o.SetFormats("csv")
 		}
-		if err := o.ready(); err != nil {
+		if err := o.Open(); err != nil {
 			return err
 		}
-		defer o.close()
-		opt.Parts = a.parts
+		defer o.Close()
+		opt.Parts = a.Engine
 		if recompute {
-			return o.recompute(opt)
+			return recomputeIntervals(o, opt)
 		}
-		return o.claims(opt)
+		return checkClaims(o, opt)
 	}
 	return cmd
 }
@@ -102,20 +102,20 @@ func claimOptions(seed, workers, only string) (claims.Options, error) {
 	return opt, errors.Join(errs[:]...)
 }
 
-func (o *output) recompute(opt claims.Options) error {
-	far := o.a.counting(&opt, "blocks")
-	intervals, err := claims.Intervals(o.a.ctx, opt)
-	o.a.finished()
+func recomputeIntervals(o *Output, opt claims.Options) error {
+	far := counting(o.App, &opt, "blocks")
+	intervals, err := claims.Intervals(o.App.Ctx, opt)
+	o.App.EndProgress()
 	if err != nil {
-		return o.stopped(err, *far)
+		return reportStopped(o, err, *far)
 	}
-	return o.whole(func(w io.Writer) error { return claims.WriteIntervals(w, intervals) })
+	return o.WriteFunc(func(w io.Writer) error { return claims.WriteIntervals(w, intervals) })
 }
 
 // counting shows the progress of claims or blocks, and keeps how far they have come: " after 3 of 118 claims", or
 // nothing before the first is done.
-func (a *app) counting(opt *claims.Options, what string) *string {
-	report, far := a.progress(what), new(string)
+func counting(a *App, opt *claims.Options, what string) *string {
+	report, far := a.Progress(what), new(string)
 	opt.Progress = func(done, total int) {
 		if done > 0 {
 			*far = after(done, total, what)
@@ -127,23 +127,23 @@ func (a *app) counting(opt *claims.Options, what string) *string {
 	return far
 }
 
-// stopped says how far a command had come that was interrupted and has nothing to show for it.
-func (o *output) stopped(err error, after string) error {
-	if o.a.ctx.Err() == nil {
+// reportStopped says how far a command had come that was interrupted and has nothing to show for it.
+func reportStopped(o *Output, err error, after string) error {
+	if o.App.Ctx.Err() == nil {
 		return err
 	}
-	o.nothingShown(after)
-	return o.a.ctx.Err()
+	nothingShown(o, after)
+	return o.App.Ctx.Err()
 }
 
-func (o *output) claims(opt claims.Options) error {
-	far := o.a.counting(&opt, "claims")
-	results, err := claims.Check(o.a.ctx, opt)
-	o.a.finished()
-	if err != nil && o.a.ctx.Err() != nil && o.main == nil && len(results) > 0 {
-		o.a.say("interrupted%s; the claims below were checked", *far)
+func checkClaims(o *Output, opt claims.Options) error {
+	far := counting(o.App, &opt, "claims")
+	results, err := claims.Check(o.App.Ctx, opt)
+	o.App.EndProgress()
+	if err != nil && o.App.Ctx.Err() != nil && !o.IsFile() && len(results) > 0 {
+		o.App.Say("interrupted%s; the claims below were checked", *far)
 	} else if err != nil {
-		return o.stopped(err, *far)
+		return reportStopped(o, err, *far)
 	}
 	f, bad := claims.Frame(results)
 	if bad != nil {
@@ -151,40 +151,40 @@ func (o *output) claims(opt claims.Options) error {
 	}
 	f = f.WithCaption(fmt.Sprintf("seed %d; %s", opt.Seed, trace.Program))
 	screen := screens.Claims(results)
-	if err == nil && o.wantsBrief() {
+	if err == nil && o.WantsBrief() {
 		screen.Ran = f.Caption()
-		return cmp.Or(o.writeBrief(screen), foundFailures(results))
+		return cmp.Or(o.WriteBrief(screen), foundFailures(results))
 	}
 	show := func(frame.Frame) *document.Table {
-		t := o.firstClaims(results)
+		t := firstClaims(o, results)
 		t.Answer = screen.Answer
 		return t
 	}
-	if err := cmp.Or(o.rows(views.Origin{Seed: &opt.Seed}, f, show), err); err != nil {
+	if err := cmp.Or(o.WriteRows(views.Origin{Seed: &opt.Seed}, f, show), err); err != nil {
 		return err
 	}
-	return o.summary(results)
+	return writeSummary(o, results)
 }
 
-// summary says last which of the published statements were checked and what became of them.
-func (o *output) summary(results []claims.Result) error {
+// writeSummary says last which of the published statements were checked and what became of them.
+func writeSummary(o *Output, results []claims.Result) error {
 	scope, err := claims.Scope(results)
 	if err != nil {
 		return err
 	}
-	if o.isData() || o.file != "" {
-		o.a.remark("%s", scope)
-		o.a.remark("%s", claims.Summary(results))
+	if o.IsData() || o.File() != "" {
+		o.App.Remark("%s", scope)
+		o.App.Remark("%s", claims.Summary(results))
 	} else {
-		fmt.Fprintf(o.a.stdout, "\n%s\n%s\n", scope, claims.Summary(results))
+		fmt.Fprintf(o.App.Stdout, "\n%s\n%s\n", scope, claims.Summary(results))
 	}
 	return foundFailures(results)
 }
 
-// foundFailures returns errFound if a claim fails.
+// foundFailures returns ErrFound if a claim fails.
 func foundFailures(results []claims.Result) error {
 	if failed(results) > 0 {
-		return errFound
+		return ErrFound
 	}
 	return nil
 }
@@ -194,13 +194,13 @@ func failed(results []claims.Result) int {
 }
 
 // firstClaims is the sheet of the claims: for a terminal of the first ones, those that fail before those that hold.
-func (o *output) firstClaims(results []claims.Result) *document.Table {
-	if !o.full() {
+func firstClaims(o *Output, results []claims.Result) *document.Table {
+	if !o.WantsAllRows() {
 		slices.SortStableFunc(results, func(a, b claims.Result) int { return cmp.Compare(a.Verdict, b.Verdict) })
 	}
 	s := views.Claims(results)
-	if more := len(s.Rows) - mostSaid; more > 1 && !o.full() {
-		s.Rows, s.Notes = s.Rows[:mostSaid], append(s.Notes, fmt.Sprintf("and %d more; --all shows every claim", more))
+	if more := len(s.Rows) - MaxListed; more > 1 && !o.WantsAllRows() {
+		s.Rows, s.Notes = s.Rows[:MaxListed], append(s.Notes, fmt.Sprintf("and %d more; --all shows every claim", more))
 	}
 	return s
 }

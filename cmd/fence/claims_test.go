@@ -24,17 +24,17 @@ func TestRecomputeIsOnTheSeedsOfTheStoredIntervals(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var first atomic.Uint64
 	var errs bytes.Buffer
-	a := &app{ctx: ctx, args: []string{"claims", "--recompute"}, stdout: &errs, stderr: &errs,
-		observe: func(_, _ int) { cancel() },
-		parts: func() lease.Parts {
+	a := &App{Ctx: ctx, Args: []string{"claims", "--recompute"}, Stdout: &errs, Stderr: &errs,
+		OnProgress: func(_, _ int) { cancel() },
+		Engine: func() lease.Parts {
 			return lease.Parts{Draw: func(p *lease.Params, seed uint64) *lease.Schedule {
 				for old := first.Load(); (old == 0 || seed < old) && !first.CompareAndSwap(old, seed); old = first.Load() {
 				}
 				return lease.Draw(p, seed)
 			}}
 		}}
-	if code := a.run(); code != exitInterrupted {
-		t.Errorf("exit code: got %d, want %d; it says %s", code, exitInterrupted, errs.String())
+	if code := a.Run(NewRoot); code != ExitInterrupted {
+		t.Errorf("exit code: got %d, want %d; it says %s", code, ExitInterrupted, errs.String())
 	}
 	if got := first.Load(); got != 1_000_001 {
 		t.Errorf("first seed: got %d, want 1000001", got)
@@ -53,7 +53,7 @@ func TestRecomputeRefuses(t *testing.T) {
 		{"claims --recompute --blocks 1998", "blocks = 1998: must be within [1999, 1000000]"},
 		{"claims --recompute --seed 1", "--recompute cannot be given with --only or --seed"},
 	} {
-		if r := fence(strings.Fields(c.args)...); r.code != exitBadInput || !strings.Contains(r.errors, c.want) || r.out != "" {
+		if r := Fence(strings.Fields(c.args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, c.want) || r.Out != "" {
 			t.Errorf("%s: got %v, want %q", c.args, r, c.want)
 		}
 	}
@@ -62,30 +62,30 @@ func TestRecomputeRefuses(t *testing.T) {
 // TestClaimsSayWhichTheyAre holds the two last lines: on the screen, or beside a table for a machine.
 func TestClaimsSayWhichTheyAre(t *testing.T) {
 	const last = "of the 118 published statements\n"
-	if out := fine(t, "claims"); !strings.HasSuffix(out, "\n\n118 "+last+"claims: 118 hold, 0 fail\n") {
+	if out := MustRun(t, "claims"); !strings.HasSuffix(out, "\n\n118 "+last+"claims: 118 hold, 0 fail\n") {
 		t.Errorf("at the end: got %q", out[max(0, len(out)-200):])
 	}
-	r := fence("claims", "--only", "all.arrived", "-f", "csv")
-	if want := "fence: 1 " + last + "fence: claims: 1 hold, 0 fail\n"; r.errors != want || strings.Contains(r.out, "118") {
-		t.Errorf("as CSV: got %q, want %q", r.errors, want)
+	r := Fence("claims", "--only", "all.arrived", "-f", "csv")
+	if want := "fence: 1 " + last + "fence: claims: 1 hold, 0 fail\n"; r.Errors != want || strings.Contains(r.Out, "118") {
+		t.Errorf("as CSV: got %q, want %q", r.Errors, want)
 	}
 }
 
 func TestClaims(t *testing.T) {
 	t.Chdir(t.TempDir())
-	out := fine(t, "claims", "--all")
+	out := MustRun(t, "claims", "--all")
 	if got := strings.Count(out, "\nholds "); got < 105 || !strings.HasSuffix(out,
 		fmt.Sprintf("\nclaims: %d hold, 0 fail\n", got)) {
 		t.Errorf("got %d that hold, and at the end %q", got, out[max(0, len(out)-100):])
 	}
-	out = fine(t, "claims", "--only", "all.arrived, pause.destroyed")
+	out = MustRun(t, "claims", "--only", "all.arrived, pause.destroyed")
 	if !strings.Contains(out, "all.arrived") || !strings.Contains(out, "claims: 2 hold, 0 fail") {
 		t.Errorf("got\n%s", out)
 	}
-	r := fence("claims", "-o", "c.json")
+	r := Fence("claims", "-o", "c.json")
 	var rows []map[string]any
-	if err := json.Unmarshal([]byte(files(t)["c.json"]),
-		&rows); err != nil || len(rows) < 105 || r.code != 0 || !strings.Contains(r.errors, "hold, 0 fail") {
+	if err := json.Unmarshal([]byte(Files(t)["c.json"]),
+		&rows); err != nil || len(rows) < 105 || r.Code != 0 || !strings.Contains(r.Errors, "hold, 0 fail") {
 		t.Errorf("JSON: got %v, %d rows, %v", r, len(rows), err)
 	}
 	if rows[0]["verdict"] != "holds" || rows[0]["id"] == "" {
@@ -98,11 +98,11 @@ func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, args := range []string{"claims", "report -o out", "claims -o c.csv"} {
 		var out, errs bytes.Buffer
-		a := &app{ctx: context.Background(), args: strings.Fields(args), stdout: &out, stderr: &errs,
-			parts: brokenParts, most: fewTrials(), dpi: coarse()}
-		code := a.run()
+		a := &App{Ctx: context.Background(), Args: strings.Fields(args), Stdout: &out, Stderr: &errs,
+			Engine: BrokenParts, MaxTrials: FewTrials(), DPI: CoarseDPI()}
+		code := a.Run(NewRoot)
 		all := out.String() + errs.String()
-		if code != exitFound || !regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail\n$`).MatchString(all) {
+		if code != ExitFound || !regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail\n$`).MatchString(all) {
 			t.Errorf("%s: got %d and at the end %q", args, code, all[max(0, len(all)-100):])
 		}
 		if args == "claims" && !strings.Contains(out.String(), "all.fencing.destroyed fails: ") {
@@ -117,7 +117,7 @@ func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
 // TestRowsLieInsideTheClaims holds the JSON rows of a report to the intervals of the published claims, read from both
 // files and not through the package that checks them.
 func TestRowsLieInsideTheClaims(t *testing.T) {
-	written := reported(t)
+	written := ReportFiles(t)
 	claimed, err := csv.NewReader(bytes.NewReader(data.Claims)).ReadAll()
 	if err != nil {
 		t.Fatal(err)
@@ -165,11 +165,11 @@ func TestRowsLieInsideTheClaims(t *testing.T) {
 func TestClaimsInAFileAreWhole(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const long = "control.schedule.identical"
-	fine(t, "claims", "--only", long, "-o", "c.md")
-	if text := files(t)["c.md"]; strings.Contains(text, "…") || !strings.Contains(text, " alike") {
+	MustRun(t, "claims", "--only", long, "-o", "c.md")
+	if text := Files(t)["c.md"]; strings.Contains(text, "…") || !strings.Contains(text, " alike") {
 		t.Errorf("got\n%s", text)
 	}
-	if text := fine(t, "claims", "--only", long); !strings.Contains(text, "…") {
+	if text := MustRun(t, "claims", "--only", long); !strings.Contains(text, "…") {
 		t.Errorf("on a screen no cell is cut:\n%s", text)
 	}
 }

@@ -17,10 +17,10 @@ import (
 
 const everySample = "show every sample instead of the summary"
 
-func clockCommand(a *app) *cobra.Command {
+func ClockCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "clock FILE", Short: "Show clock offsets, from chrony or ntpd logs or from message timestamps",
-		Args: oneFile,
+		Args: OneFile,
 		Long: `Clock shows how far clocks were off. FILE is chrony's tracking, measurements or statistics log, the
 output of chronyc tracking, ntpd's loopstats or peerstats, or a log of clock steps from chrony, ntpd, NTPsec or
 ntpdate. A positive offset always means that the clock is ahead.
@@ -43,24 +43,27 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 		"message logs: how far a clock may drift from the reference, in `ppm`")
 	flags.DurationVar(&assumed.Resolution, "resolution", 0,
 		"message logs: the resolution of the timestamps (default: the unit of their last digit, at most 1ms)")
-	o := addDrawable(a, cmd, everySample)
-	in := addInput(o, cmd)
-	in.trusts = true // else the very timestamps that are in doubt decide which calls had a reply
-	cmd.RunE = o.running(func(args []string) error {
-		return in.open(args[0], func() error { return o.clockReport(in.clocks(args[0], assumed)) })
+	o := NewDrawableOutput(a, cmd, everySample)
+	in := Add(o, cmd)
+	in.TrustsStatus = true // else the very timestamps that are in doubt decide which calls had a reply
+	cmd.RunE = o.RunE(func(args []string) error {
+		return in.Open(args[0], func() error {
+			r, err := readClocks(in, args[0], assumed)
+			return clockReport(o, r, err)
+		})
 	})
 	return cmd
 }
 
-// clocks reads what is open as the log of a time daemon, or of messages.
-func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.Report, err error) {
-	if in.is(logfile.Other) { // a daemon may speak late in the log of a system
-		if _, err := in.file.Text(); err != nil {
+// readClocks reads what is open as the log of a time daemon, or of messages.
+func readClocks(in *Input, name string, assumed ownclock.Assumptions) (r ownclock.Report, err error) {
+	if in.Is(logfile.Other) { // a daemon may speak late in the log of a system
+		if _, err := in.File().Text(); err != nil {
 			return r, err
 		}
 	}
-	if !in.is(logfile.ClockLog) {
-		logs, err := in.logs(name, false)
+	if !in.Is(logfile.ClockLog) {
+		logs, err := in.Logs(name, false)
 		if errors.Is(err, trace.ErrNotLog) {
 			return r, fmt.Errorf("%w\nif the file is not a trace or a log of messages, it %w", err, ntplog.ErrUnknown)
 		} else if err != nil {
@@ -68,18 +71,18 @@ func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.R
 		}
 		if r, err = ownclock.OfMessages(logs[0], assumed); err != nil {
 			err = fmt.Errorf("%s: %w", name, err)
-			if in.is(logfile.Jepsen) {
-				err = in.elsewhere(misfit{err})
+			if in.Is(logfile.Jepsen) {
+				err = in.SuggestCommand(WrongLog(err))
 			}
 		}
 		return r, err
 	}
-	if in.given("reference", "drift", "resolution", "trace", "trust-status", "allow-missing-parents",
+	if in.Given("reference", "drift", "resolution", "trace", "trust-status", "allow-missing-parents",
 		"timeline", "n", "set", "seed") {
 		return r, fmt.Errorf("%s is a time daemon's log; "+
 			"flags for message logs and traces, such as --reference, do not apply to it", name)
 	}
-	text, err := in.file.Text()
+	text, err := in.File().Text()
 	if err != nil {
 		return r, err
 	}
@@ -90,13 +93,13 @@ func (in *input) clocks(name string, assumed ownclock.Assumptions) (r ownclock.R
 	return ownclock.OfDaemon(l)
 }
 
-func (o *output) clockReport(r ownclock.Report, err error) error {
+func clockReport(o *Output, r ownclock.Report, err error) error {
 	if err != nil {
 		return err
 	}
-	o.a.remarkEach(r.Remarks)
+	o.App.RemarkEach(r.Remarks)
 	switch {
-	case isPicture(o.format):
+	case IsPicture(o.Format()):
 		drawn, err := r.Drawable(len(plots.Paper().Series))
 		if err != nil {
 			return err
@@ -105,13 +108,13 @@ func (o *output) clockReport(r ownclock.Report, err error) error {
 		if r.Bound != "" {
 			chart.Low, chart.High, chart.BandName = "low_ms", "high_ms", r.Bound
 		}
-		return o.picture(chart.Figure(drawn))
-	case o.isData():
-		return o.table(r.Samples, nil)
+		return o.WritePicture(chart.Figure(drawn))
+	case o.IsData():
+		return Frame(o, r.Samples, nil)
 	}
 	shown := r.Summary
-	if o.all {
+	if o.All() {
 		shown = r.Samples
 	}
-	return o.answered(func(*views.View) string { return screens.ClockAnswer(views.Of(r.Summary)) })(shown, nil)
+	return WithAnswer(o, func(*views.View) string { return screens.ClockAnswer(views.Of(r.Summary)) })(shown, nil)
 }

@@ -16,23 +16,23 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// columnsCommand writes what every column means; docs/results.md is made by it.
-func columnsCommand(a *app) *cobra.Command {
-	cmd := &cobra.Command{Use: "columns", Short: "Explain every column of the experiments' results", Args: noArgs,
+// ColumnsCommand writes what every column means; docs/results.md is made by it.
+func ColumnsCommand(a *App) *cobra.Command {
+	cmd := &cobra.Command{Use: "columns", Short: "Explain every column of the experiments' results", Args: NoArgs,
 		Hidden: true,
 		Long: `Columns explains every column in the results of the lease experiments. With -f md it writes the page
 docs/results.md.`,
 		Example: "  fence columns -f md -o docs/results.md"}
-	o := addOutput(a, cmd, tableForms...)
-	cmd.RunE = o.running(func([]string) error {
+	o := NewOutput(a, cmd, TableFormats...)
+	cmd.RunE = o.RunE(func([]string) error {
 		f := fencekit.Columns()
-		switch o.format {
+		switch o.Format() {
 		case "md":
-			return o.verbatim(resultsPage())
+			return o.WriteText(resultsPage())
 		case "table":
-			return o.whole(f.WriteText)
+			return o.WriteFunc(f.WriteText)
 		}
-		return o.rows(views.Origin{}, f, views.Wide(len(f.Columns())))
+		return o.WriteRows(views.Origin{}, f, views.Wide(len(f.Columns())))
 	})
 	return cmd
 }

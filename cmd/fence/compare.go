@@ -15,7 +15,7 @@ import (
 	"fence/plots"
 )
 
-func compareCommand(a *app) *cobra.Command {
+func CompareCommand(a *App) *cobra.Command {
 	var c comparison
 	cmd := &cobra.Command{
 		Use:   "compare",
@@ -46,7 +46,7 @@ type comparison struct {
 
 // run compares the postures. The picture of totals also needs to know what happens without protection.
 func (c *comparison) run(ctx context.Context, m *model, e fencekit.Experiment) (frame.Frame, error) {
-	if !isPicture(m.out.format) || isRare(&e) || c.per.given || slices.Contains(e.Postures, lease.Unprotected) {
+	if !IsPicture(m.out.Format()) || isRare(&e) || c.per.given || slices.Contains(e.Postures, lease.Unprotected) {
 		return fencekit.Compare(ctx, e)
 	}
 	e.Postures = append(slices.Clone(e.Postures), lease.Unprotected)

@@ -8,7 +8,7 @@ import (
 	"fence/internal/present/views"
 )
 
-func controlCommand(a *app) *cobra.Command {
+func ControlCommand(a *App) *cobra.Command {
 	return sweep(a, &cobra.Command{
 		Use:   "control",
 		Short: "Check that every posture is tested on the same races",

@@ -43,30 +43,35 @@ many runs hung.`,
   fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
   fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1
   fence costs locks --set lead=1h --set 'crash-every=exp(30m)' --versus algorithm:etcd`,
-		Args: oneFamily,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return Needs(cmd, fmt.Sprintf("one family, got %d; fence run --list lists the families", len(args)))
+			}
+			return nil
+		},
 	}
 }
 
-func costsCommand(a *app) *cobra.Command {
+func CostsCommand(a *App) *cobra.Command {
 	cmd := costsUsage()
 	cmd.SetFlagErrorFunc(pointToKnob)
 	fs := cmd.Flags()
 	algorithms := fs.String("algorithms", "", "algorithm `names` separated by commas, or all, which includes those "+
 		"broken on purpose (default: the correct ones)")
 	n := fs.StringP("n", "n", "2,4,8,16", "numbers of `processes` to measure: a list, or a range from..to")
-	markList(fs, "algorithms", "all")
-	markList(fs, "n")
+	MarkList(fs, "algorithms", "all")
+	MarkList(fs, "n")
 	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
 	runs := fs.Int("runs", sweepspec.Runs, "number of runs for each algorithm and setting")
 	seed := fs.String("seed", "1", "the `number` of the first seed; the runs have consecutive seeds")
 	versus := fs.String("versus", "", "the baseline of paired differences: `name:value`, such as algorithm:raft or n:4")
 	measure := fs.String("measure", "", "pictures: the `column` to draw (default: depends on the family)")
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addWide(o, cmd)
-	addBrief(o, cmd)
-	addLook(o, cmd, "measure")
-	cmd.RunE = o.running(func(args []string) error {
-		f, err := findFamily(args[0])
+	o := NewOutput(a, cmd, WithPictures(TableFormats)...)
+	o.AddWide()
+	o.AddBrief()
+	o.AddPictureFlags("measure")
+	cmd.RunE = o.RunE(func(args []string) error {
+		f, err := FindFamily(args[0])
 		if err != nil {
 			return err
 		}
@@ -90,19 +95,19 @@ func costsCommand(a *app) *cobra.Command {
 		if err := refuseLists(f, *set); err != nil {
 			return err
 		}
-		options.Algorithms = a.costAlgorithms(f, *algorithms, options.Settings)
-		o.knobRemarks(*set)
-		if isPicture(o.format) {
-			return a.drawCosts(o, newCostPicture(f, options, fs.Changed("n"), *measure))
+		options.Algorithms = costAlgorithms(a, f, *algorithms, options.Settings)
+		KnobRemarks(o, *set)
+		if IsPicture(o.Format()) {
+			return drawCosts(a, o, newCostPicture(f, options, fs.Changed("n"), *measure))
 		}
-		return a.costs(o, f, options)
+		return writeCosts(a, o, f, options)
 	})
 	return cmd
 }
 
 // costAlgorithms returns the algorithms that the flag selects, or nil for the family's default. Unless the flag names
 // them, it skips those that cannot run the workload.
-func (a *app) costAlgorithms(f *protocol.Family, flag string, settings []protocol.Setting) (names []string) {
+func costAlgorithms(a *App, f *protocol.Family, flag string, settings []protocol.Setting) (names []string) {
 	switch flag {
 	case "":
 	case "all":
@@ -111,7 +116,7 @@ func (a *app) costAlgorithms(f *protocol.Family, flag string, settings []protoco
 		return strings.Split(flag, ",")
 	}
 	if suited, remark := f.Suited(names, settings); remark != "" {
-		a.remark("%s", remark)
+		a.Remark("%s", remark)
 		return suited
 	}
 	return names
@@ -171,53 +176,53 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 }
 
 // measureCosts runs the algorithms, and remarks on runs that did not end.
-func (a *app) measureCosts(f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
-	a.remarkEach(knobcheck.InSweep(a.ctx, f, options).All())
-	options.Progress = a.progress("runs")
-	rows, err := f.Costs(a.ctx, options)
-	a.finished()
-	if err := cmp.Or(a.ctx.Err(), err); err != nil {
+func measureCosts(a *App, f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
+	a.RemarkEach(knobcheck.InSweep(a.Ctx, f, options).All())
+	options.Progress = a.Progress("runs")
+	rows, err := f.Costs(a.Ctx, options)
+	a.EndProgress()
+	if err := cmp.Or(a.Ctx.Err(), err); err != nil {
 		return rows, err
 	}
 	if n := views.Of(rows).Sum("unfinished_runs"); n > 0 {
-		a.remark("%.0f runs did not finish and are left out of the means; fence run shows why", n)
+		a.Remark("%.0f runs did not finish and are left out of the means; fence run shows why", n)
 	}
 	return rows, nil
 }
 
-func (a *app) drawCosts(o *output, p costPicture) error {
-	rows, err := a.measureCosts(p.family, p.options)
+func drawCosts(a *App, o *Output, p costPicture) error {
+	rows, err := measureCosts(a, p.family, p.options)
 	if err != nil {
 		return err
 	}
 	if slices.ContainsFunc(views.Of(rows).Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
-		a.remark("some runs violate a rule; to see how many, write a table with the same settings")
+		a.Remark("some runs violate a rule; to see how many, write a table with the same settings")
 	}
 	rows = rows.WithCaption(rows.Caption() + sweepspec.PresetLeases(p.family, p.options.Settings, rows))
 	figure, err := p.figure(rows)
-	return o.pictureOf(views.OriginOfCosts(p.family, p.options, rows), figure, err)
+	return o.WritePictureOf(FromResult(views.OriginOfCosts(p.family, p.options, rows)), figure, err)
 }
 
-func (a *app) costs(o *output, f *protocol.Family, options protocol.CostOptions) error {
-	rows, err := a.measureCosts(f, options)
+func writeCosts(a *App, o *Output, f *protocol.Family, options protocol.CostOptions) error {
+	rows, err := measureCosts(a, f, options)
 	if err != nil {
 		return err
 	}
 	isNumber := func(x float64) bool { return !math.IsNaN(x) }
 	if leads(f, options.Settings) && !slices.ContainsFunc(views.Of(rows).Numbers(leadQuestion.Measure), isNumber) {
-		a.remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' " +
+		a.Remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' " +
 			"--set 'pause-every=exp(5m)' --set pause=20s, and make lead much longer than the lease")
 	}
 	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options)
 	leases := sweepspec.PresetLeases(f, options.Settings, rows)
 	screen.Ran += leases
 	rows = rows.WithCaption(rows.Caption() + leases)
-	if o.wantsBrief() {
-		return o.writeBrief(screen)
+	if o.WantsBrief() {
+		return o.WriteBrief(screen)
 	}
-	return o.rows(views.OriginOfCosts(f, options, rows), rows, func(rows frame.Frame) *document.Table {
+	return o.WriteRows(views.OriginOfCosts(f, options, rows), rows, func(rows frame.Frame) *document.Table {
 		t := views.Costs(f, rows, options.Versus != "")
-		if o.wide {
+		if o.Wide() {
 			t = views.Wide(3)(rows)
 		}
 		t.Answer = screens.Opening(screen)

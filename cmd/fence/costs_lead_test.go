@@ -22,8 +22,8 @@ func TestCostsOfALeaderSayWhatTheyRestOn(t *testing.T) {
 		"--set trials=3":                        "is runs",
 	} {
 		for _, form := range []string{" --brief", " --all"} {
-			if r := fence(words(costs + args + form)...); !strings.Contains(r.out+r.errors, want) {
-				t.Errorf("%s: got %q, want %q", args+form, r.out+r.errors, want)
+			if r := Fence(Words(costs + args + form)...); !strings.Contains(r.Out+r.Errors, want) {
+				t.Errorf("%s: got %q, want %q", args+form, r.Out+r.Errors, want)
 			}
 		}
 	}

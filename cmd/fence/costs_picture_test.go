@@ -15,7 +15,7 @@ import (
 func drawnTexts(t *testing.T, args string) string {
 	t.Helper()
 	var texts []string
-	svg := fine(t, words("costs "+args+" --runs 1 --quiet -f svg")...)
+	svg := MustRun(t, Words("costs "+args+" --runs 1 --quiet -f svg")...)
 	for _, found := range regexp.MustCompile(`<text[^>]*>(.*?)</text>`).FindAllStringSubmatch(svg, -1) {
 		texts = append(texts, html.UnescapeString(found[1]))
 	}

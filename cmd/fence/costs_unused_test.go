@@ -17,10 +17,10 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 		grid + "--vary lease=10s,15s --margin 5s":                   "", // no row has the default lease of 3 s
 		grid + "--vary lease=3s,10s --margin 5s":                    "margin 5s is not below the lease 3s",
 	} {
-		r := fence(words(args)...)
-		n := strings.Count(r.errors, "no effect") + strings.Count(r.errors, "not below")
-		if r.code != exitFine || !strings.Contains(r.errors, want) || n != min(len(want), 1) {
-			t.Errorf("%s: exit code %d and %q, want %q", args, r.code, r.errors, want)
+		r := Fence(Words(args)...)
+		n := strings.Count(r.Errors, "no effect") + strings.Count(r.Errors, "not below")
+		if r.Code != ExitFine || !strings.Contains(r.Errors, want) || n != min(len(want), 1) {
+			t.Errorf("%s: exit code %d and %q, want %q", args, r.Code, r.Errors, want)
 		}
 	}
 }

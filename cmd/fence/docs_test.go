@@ -18,7 +18,7 @@ func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
 		"CITATION.cff": "\nversion: " + version + "\n",
 		"CHANGELOG.md": "\n## " + version + ", ",
 	} {
-		if !strings.Contains(stored(t, name), want) {
+		if !strings.Contains(ReadFile(t, name), want) {
 			t.Errorf("%s has no line %q", name, strings.TrimSpace(want))
 		}
 	}

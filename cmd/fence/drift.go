@@ -14,7 +14,7 @@ import (
 	"fence/plots"
 )
 
-func driftCommand(a *app) *cobra.Command {
+func DriftCommand(a *App) *cobra.Command {
 	var params lease.Params
 	chart := func(f frame.Frame) (*plots.Figure, error) {
 		return plots.Drift{Lease: params.Lease, Step: params.Step}.Figure(f)

@@ -22,26 +22,26 @@ import (
 	"fence/internal/textutil"
 )
 
-// verdictTitle returns the title of a picture of an algorithm's run.
-func (run *ran) verdictTitle() string {
-	where := "In this run of " + run.algorithm + ", "
-	if run.verdict.Outcome != audit.OK {
-		where = "In this unfinished run of " + run.algorithm + ", "
+// VerdictTitle returns the title of a picture of an algorithm's run.
+func (run *Run) VerdictTitle() string {
+	where := "In this run of " + run.Algorithm + ", "
+	if run.Verdict.Outcome != audit.OK {
+		where = "In this unfinished run of " + run.Algorithm + ", "
 	}
 	if v := run.firstViolation(); v != nil {
 		return where + `the rule "` + v.Property + `" is violated`
 	}
-	unknown := sliceutil.Count(run.expected, func(e scenario.Expected) bool { return e.Verdict.Outcome != audit.OK })
+	unknown := sliceutil.Count(run.Expected, func(e scenario.Expected) bool { return e.Verdict.Outcome != audit.OK })
 	if unknown > 0 {
-		return where + fmt.Sprintf("no rule is violated; %d of %d cannot be judged", unknown, len(run.expected))
+		return where + fmt.Sprintf("no rule is violated; %d of %d cannot be judged", unknown, len(run.Expected))
 	}
 	return where + "every rule holds"
 }
 
 // firstViolation returns the verdict on the first rule that is violated, or nil.
-func (run *ran) firstViolation() *audit.Verdict {
-	for i := range run.expected {
-		if v := &run.expected[i].Verdict; v.Outcome == audit.Violated {
+func (run *Run) firstViolation() *audit.Verdict {
+	for i := range run.Expected {
+		if v := &run.Expected[i].Verdict; v.Outcome == audit.Violated {
 			return v
 		}
 	}
@@ -50,15 +50,15 @@ func (run *ran) firstViolation() *audit.Verdict {
 
 // episodeOf returns the part of a run that its picture shows, or nil. Without a violation, only mutual exclusion and
 // short elections have episodes.
-func (x *algorithm) episodeOf(run *ran) *causalview.Episode {
+func (x *algorithm) episodeOf(run *Run) *causalview.Episode {
 	switch v := run.firstViolation(); {
 	case v != nil && len(v.Witness) > 0:
 		final := slices.ContainsFunc(x.f.Rules, func(r protocol.Rule) bool { return r.Name == v.Property && r.Final })
-		return causalview.Violation(run.log, v.Witness, final)
+		return causalview.Violation(run.Log, v.Witness, final)
 	case v == nil && x.f.Name == mutex.Family.Name:
-		return causalview.Contention(run.log)
+		return causalview.Contention(run.Log)
 	case v == nil && x.f.Name == election.Family.Name:
-		return causalview.Whole(run.log)
+		return causalview.Whole(run.Log)
 	}
 	return nil
 }
@@ -75,7 +75,7 @@ func messageTypes(l *trace.Log) (types []string) {
 
 // episode repeats a run with the processes' explanations, and returns one episode as steps. It returns nil if the run
 // has none that fits into a picture.
-func (x *algorithm) episode(ctx context.Context, c sim.Config, run *ran) (*steps.Diagram, error) {
+func (x *algorithm) episode(ctx context.Context, c sim.Config, run *Run) (*steps.Diagram, error) {
 	if x.f.Retell != nil { // the witnesses would refer to other events than those of the repeated run
 		return nil, nil
 	}
@@ -83,10 +83,10 @@ func (x *algorithm) episode(ctx context.Context, c sim.Config, run *ran) (*steps
 	if ep == nil {
 		return nil, nil
 	}
-	drawn := messageTypes(x.f.Drawn(run.log))
-	ep.Hidden = sliceutil.Where(messageTypes(run.log), func(kind string) bool { return !slices.Contains(drawn, kind) })
+	drawn := messageTypes(x.f.Drawn(run.Log))
+	ep.Hidden = sliceutil.Where(messageTypes(run.Log), func(kind string) bool { return !slices.Contains(drawn, kind) })
 	c.Log, c.Explain, c.Record = true, true, false
-	c.Until = run.log.Events[ep.To].At + time.Nanosecond
+	c.Until = run.Log.Events[ep.To].At + time.Nanosecond
 	c.MaxEvents = 4 * cmp.Or(c.MaxEvents, sim.DefaultMaxEvents) // explanations are events too
 	result, err := sim.RunContext(ctx, c)
 	if err != nil {
@@ -96,7 +96,7 @@ func (x *algorithm) episode(ctx context.Context, c sim.Config, run *ran) (*steps
 	if d == nil {
 		return nil, nil
 	}
-	d.Title = run.verdictTitle()
+	d.Title = run.VerdictTitle()
 	if v := run.firstViolation(); v != nil {
 		d.Outcome = textutil.Capitalize(v.Sentence) + ".\n"
 	}
@@ -106,6 +106,6 @@ func (x *algorithm) episode(ctx context.Context, c sim.Config, run *ran) (*steps
 	if omitted > 0 {
 		d.Outcome += ", without " + frame.Counted(omitted, "other message")
 	}
-	d.Outcome += fmt.Sprintf(". %s, seed %d; --all draws the whole run by time.", run.size, run.log.Header.Seed)
+	d.Outcome += fmt.Sprintf(". %s, seed %d; --all draws the whole run by time.", run.Size, run.Log.Header.Seed)
 	return d, nil
 }

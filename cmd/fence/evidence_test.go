@@ -100,7 +100,7 @@ func checkSystems(page, phrases, scratch string) error {
 	for _, m := range generated.FindAllStringSubmatch(families, -1) {
 		var want evidence // a lesson has its own expectations, and a chart claims nothing
 		if m[1] != "" {
-			want.code = exitFound
+			want.code = ExitFound
 			for rule := range strings.SplitSeq(m[1], ", ") {
 				want.phrases = append(want.phrases, rule+": Violated")
 			}
@@ -135,10 +135,10 @@ func readEvidence(text string) (map[string][]evidence, error) {
 
 // shownBy runs a command line and reports what it does not show. A picture is read by its description.
 func (e evidence) shownBy(line, scratch string) error {
-	args := inScratch(words(line), scratch)
-	r := fence(args...)
-	output := r.out + r.errors
-	if i := slices.Index(args, "-o"); i >= 0 && r.code <= exitFound {
+	args := inScratch(Words(line), scratch)
+	r := Fence(args...)
+	output := r.Out + r.Errors
+	if i := slices.Index(args, "-o"); i >= 0 && r.Code <= ExitFound {
 		described, err := os.ReadFile(args[i+1] + ".txt")
 		if err != nil {
 			return err
@@ -146,8 +146,8 @@ func (e evidence) shownBy(line, scratch string) error {
 		output += string(described)
 	}
 	var wrong []string
-	if r.code != e.code {
-		wrong = append(wrong, fmt.Sprintf("exit code %d, want %d", r.code, e.code))
+	if r.Code != e.code {
+		wrong = append(wrong, fmt.Sprintf("exit code %d, want %d", r.Code, e.code))
 	}
 	text := " " + strings.Join(strings.Fields(output), " ") + " "
 	for _, phrase := range e.phrases {

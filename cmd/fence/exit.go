@@ -20,41 +20,41 @@ import (
 
 // The exit codes.
 const (
-	exitFine        = 0
-	exitFound       = 1 // a claim fails, or an audit finds something
-	exitBadInput    = 2
-	exitUnknown     = 3 // only with --strict
-	exitInterrupted = 130
+	ExitFine        = 0
+	ExitFound       = 1 // a claim fails, or an audit finds something
+	ExitBadInput    = 2
+	ExitUnknown     = 3 // only with --strict
+	ExitInterrupted = 130
 )
 
-// errFound ends a command that worked and found something: a claim that fails, an event that should not be.
-var errFound = errors.New("found something")
+// ErrFound ends a command that worked and found something: a claim that fails, an event that should not be.
+var ErrFound = errors.New("found something")
 
 // errUnknown ends a command that found nothing, and was asked not to pass what it could not decide.
 var errUnknown = errors.New("a verdict is unknown")
 
 // exit says what went wrong and returns the exit code.
-func (a *app) exit(err error) int {
+func (a *App) exit(err error) int {
 	var stopped *fencekit.Interrupted
 	switch {
 	case err == nil:
-		return exitFine
-	case errors.Is(err, errFound):
-		return exitFound
+		return ExitFine
+	case errors.Is(err, ErrFound):
+		return ExitFound
 	case errors.Is(err, errUnknown):
-		return exitUnknown
+		return ExitUnknown
 	case errors.As(err, &stopped), errors.Is(err, context.Canceled), errors.Is(err, outfile.ErrStopped):
-		return exitInterrupted // the command has said how far it came
+		return ExitInterrupted // the command has said how far it came
 	}
 	for _, line := range shell.Messages(unwritten(err)) {
-		a.say("%s", spellings.Replace(line))
+		a.Say("%s", spellings.Replace(line))
 	}
 	if hinted, is := errors.AsType[*hintedError](err); is {
 		for _, line := range hinted.hint {
-			fmt.Fprintln(a.stderr, display.Line(line))
+			fmt.Fprintln(a.Stderr, display.Line(line))
 		}
 	}
-	return exitBadInput
+	return ExitBadInput
 }
 
 // A hintedError is followed by lines without the prefix "fence:", so that a command in them can be copied.
@@ -84,8 +84,8 @@ func unwritten(err error) error {
 	return fmt.Errorf("output = %q: cannot be written: %w", e.Name, e.Err)
 }
 
-// giveUp ends a program that does not stop, and leaves nothing half written behind.
-func (a *app) giveUp() {
+// Abort ends a program that does not stop, and leaves nothing half written behind.
+func (a *App) Abort() {
 	a.unfinished.Abort()
 	within := ""
 	if a.running.Load() {
@@ -95,6 +95,9 @@ func (a *app) giveUp() {
 	if a.printed.Load() {
 		written = "the printed output is incomplete"
 	}
-	a.say("interrupted%s; %s", within, written)
-	os.Exit(exitInterrupted)
+	a.Say("interrupted%s; %s", within, written)
+	os.Exit(ExitInterrupted)
 }
+
+// WithHint returns an error that is printed with further lines, such as a command to copy.
+func WithHint(err error, lines []string) error { return &hintedError{err, lines} }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path"
 	"slices"
@@ -16,7 +15,6 @@ import (
 	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
-	"fence/fencekit/lease"
 	"fence/fencekit/lesson"
 	"fence/fencekit/logfile"
 	"fence/fencekit/steps"
@@ -47,14 +45,16 @@ request, grant, pauses, expiry check, write and release. By default it takes the
 with --client, or by its position among all grants, counted from 1. The flags of the lease experiment, such as --lease
 and --seed, apply only when there is no argument. -o with the name of a picture draws the attempt.
 
-` + rareRunHelp
+` + RareRunHelp
 
 // explainer holds the flags of explain.
 type explainer struct {
-	input
+	*Input
+	a               *App
+	o               *Output
+	cmd             *cobra.Command
 	print, question bool
 	variant         string
-	attempt, client string
 	stamps          string
 }
 
@@ -67,8 +67,8 @@ var errBlanksNeedVariant = errors.New("a sheet with blanks needs an algorithm an
 	"`fence explain election/bully --variant 17 --question -o sheet.yaml`; " +
 	"write any other question to a file such as .txt, .md, .html or .png")
 
-func explainCommand(a *app) *cobra.Command {
-	x := &explainer{input: input{a: a, n: defaultProcesses}}
+func ExplainCommand(a *App) *cobra.Command {
+	x := &explainer{a: a}
 	x.cmd = &cobra.Command{
 		Use:   "explain [FAMILY/ALGORITHM | FILE | SHEET... | FOLDER]",
 		Short: "Explain an algorithm or a lease run step by step, or solve an exercise",
@@ -88,35 +88,37 @@ func explainCommand(a *app) *cobra.Command {
 	fs.BoolVar(&x.question, "question", false, "show only the question, without the solution")
 	fs.StringVar(&x.variant, "variant", "",
 		"generate the exercise with this `number`, such as a student's id, or one for each of 1..200 or 17,23")
-	markList(fs, "variant")
-	x.o = addOutput(a, x.cmd, withPictures([]string{"table", "md", "html", "csv", "json"})...)
-	addBrief(x.o, x.cmd)
-	addLook(x.o, x.cmd)
+	MarkList(fs, "variant")
+	x.o = NewOutput(a, x.cmd, WithPictures([]string{"table", "md", "html", "csv", "json"})...)
+	x.Input = New(x.o, x.cmd, new(Flags))
+	x.o.AddBrief()
+	x.o.AddPictureFlags()
 	fs.StringVar(&x.stamps, "stamps", "both",
 		"logical clocks to show for a scenario: "+strings.Join(explainStamps, ", "))
-	complete(x.cmd, "stamps", explainStamps...)
+	Complete(x.cmd, "stamps", explainStamps...)
 	ofLessons := flagNames(fs)
-	fs.StringVar(&x.attempt, "attempt", "", "the attempt to explain: a name such as C2.3, or a `number`")
-	fs.StringVar(&x.client, "client", "", "the client that made the attempt: `C1`, C2, …")
-	m := addModel(a, x.cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
+	explainAttempt := AddAttemptFlags(x.o, x.cmd)
 	ofLeases := sliceutil.Where(flagNames(fs), func(name string) bool { return !slices.Contains(ofLessons, name) })
 	x.cmd.SetFlagErrorFunc(explainFlagError)
 	x.cmd.RunE = func(_ *cobra.Command, args []string) error {
 		if !slices.Contains(explainStamps, x.stamps) {
 			return fmt.Errorf("stamps = %q: must be one of %s", x.stamps, strings.Join(explainStamps, ", "))
 		}
-		if len(args) == 0 && x.given("stamps") {
+		if len(args) == 0 && x.Given("stamps") {
 			return errStampsUnused
 		}
 		if len(args) == 0 {
-			return x.explainAttempt(m)
+			if given := Given(fs, "variant", "print", "question"); given != nil {
+				return fmt.Errorf("--%s needs a lesson as an argument, such as mutex/ricart-agrawala", given[0])
+			}
+			return explainAttempt()
 		}
-		if given := givenOf(fs, ofLeases...); given != nil {
+		if given := Given(fs, ofLeases...); given != nil {
 			return fmt.Errorf("--%s applies only to the lease experiment, not to %s; "+
 				"to change a lesson, edit its file (--print writes it)", given[0], args[0])
 		}
 		if len(args) == 1 && args[0] != worksheet.VectorClocks {
-			args = []string{withFamily(args[0])}
+			args = []string{WithFamily(args[0])}
 		}
 		return x.explainArguments(args)
 	}
@@ -126,26 +128,26 @@ func explainCommand(a *app) *cobra.Command {
 // explainArguments chooses the output formats that suit the arguments, and explains or marks them.
 func (x *explainer) explainArguments(args []string) error {
 	if x.wantsClass(args) {
-		x.o.forms = []string{"table", "md", "html", "csv", "json"}
-		return x.o.running(x.markClass)(x.cmd, args)
+		x.o.SetFormats("table", "md", "html", "csv", "json")
+		return x.o.RunE(x.markClass)(x.cmd, args)
 	}
 	if len(args) > 1 {
 		return fmt.Errorf("--variant takes one algorithm, got %d arguments", len(args))
 	}
-	x.o.forms = withPictures([]string{"table", "md", "html"})
+	x.o.SetFormats(WithPictures([]string{"table", "md", "html"})...)
 	isMany := strings.Contains(x.variant, "..") || strings.Contains(x.variant, ",")
-	wantsBlanks := isMany && x.question && x.o.format == "" && x.outputIsFolder()
-	if x.given("variant") && x.wantsYAML() || wantsBlanks {
+	wantsBlanks := isMany && x.question && x.o.Format() == "" && x.outputIsFolder()
+	if x.Given("variant") && x.wantsYAML() || wantsBlanks {
 		x.print = true
 	}
 	if x.question && x.wantsYAML() && !x.print {
 		return errBlanksNeedVariant
 	}
 	if x.print {
-		x.o.forms = []string{"yaml"}
+		x.o.SetFormats("yaml")
 	}
-	if !x.given("variant") {
-		return x.o.running(x.explain)(x.cmd, args)
+	if !x.Given("variant") {
+		return x.o.RunE(x.explain)(x.cmd, args)
 	}
 	numbers, err := worksheet.ParseNumbers(x.variant)
 	if err != nil {
@@ -154,10 +156,10 @@ func (x *explainer) explainArguments(args []string) error {
 	if isMany {
 		return x.explainVariants(args[0], numbers)
 	}
-	if err := refuseFilledSheet(x.o.file); err != nil {
+	if err := refuseFilledSheet(x.o.File()); err != nil {
 		return err
 	}
-	return x.o.running(x.explain)(x.cmd, args)
+	return x.o.RunE(x.explain)(x.cmd, args)
 }
 
 func flagNames(fs *pflag.FlagSet) (names []string) {
@@ -194,14 +196,14 @@ func (x *explainer) explain(args []string) error {
 			return fmt.Errorf("%s: no such file; the lesson on this algorithm is %s", name, known)
 		}
 	}
-	if x.given("variant") {
+	if x.Given("variant") {
 		return x.explainVariant(name)
 	}
 	if x.print && x.question {
 		return errors.New("--print cannot be given with --question unless --variant is: " +
 			"the printed file contains the solution")
 	}
-	if f, algorithm := familyNamed(name); f != nil {
+	if f, algorithm := FamilyNamed(name); f != nil {
 		if algorithm == "" {
 			return fmt.Errorf("%s is a family of algorithms; name one of them: %s", f.Name,
 				strings.Join(sliceutil.Map(f.AlgorithmNames(), func(a string) string { return f.Name + "/" + a }), ", "))
@@ -215,15 +217,15 @@ func (x *explainer) explain(args []string) error {
 	if _, missing := os.Stat(name); missing != nil && name == worksheet.VectorClocks {
 		return fmt.Errorf("%s needs --variant N; for a fixed example, explain three-processes", name)
 	}
-	return x.open(name, func() error {
-		text, err := x.file.TextUpTo(maxDocument)
+	return x.Open(name, func() error {
+		text, err := x.File().TextUpTo(MaxDocument)
 		if err != nil {
-			return x.file.Refuse("explain FILE", err)
+			return x.File().Refuse("explain FILE", err)
 		}
 		if worksheet.IsFile(text) {
 			return x.markSheet(text, name)
 		}
-		if x.is(logfile.Scenario) && bytes.Contains(text, []byte("nodes")) { // any damaged YAML is taken for a scenario
+		if x.Is(logfile.Scenario) && bytes.Contains(text, []byte("nodes")) { // any damaged YAML is taken for a scenario
 			return x.explainScenario(name)
 		}
 		return x.lesson(text, name)
@@ -233,16 +235,16 @@ func (x *explainer) explain(args []string) error {
 func (x *explainer) lesson(text []byte, name string) error {
 	l, err := lesson.Read(bytes.NewReader(text), name, families.All...)
 	switch {
-	case err != nil && x.file != nil:
-		return x.file.Refuse("explain FILE", err)
+	case err != nil && x.File() != nil:
+		return x.File().Refuse("explain FILE", err)
 	case err != nil:
 		return err
-	case x.given("stamps"):
+	case x.Given("stamps"):
 		return errStampsUnused
 	case x.print:
-		return x.o.verbatim(string(text))
+		return x.o.WriteText(string(text))
 	}
-	s, err := l.Run(x.a.ctx)
+	s, err := l.Run(x.a.Ctx)
 	if err != nil {
 		return err
 	}
@@ -252,65 +254,62 @@ func (x *explainer) lesson(text []byte, name string) error {
 	if err := x.show(s.Diagram, views.Lesson(s), slices.Concat(views.LessonGiven(s), views.LessonResults(s))); err != nil {
 		return err
 	}
-	if isPicture(x.o.format) {
-		x.a.remarkEach(s.Remarks)
+	if IsPicture(x.o.Format()) {
+		x.a.RemarkEach(s.Remarks)
 	}
-	return x.o.found(x.o.tells() && x.o.format != "html", len(s.Unexpected), s.Unexpected)
+	return x.o.Found(x.o.ShowsNotes() && x.o.Format() != "html", len(s.Unexpected), s.Unexpected)
 }
 
 // explainScenario tells the events of a scenario with their stamps.
 func (x *explainer) explainScenario(name string) error {
-	s, text, err := x.scenario(name)
+	s, text, err := x.Scenario(name)
 	switch {
 	case err != nil:
 		return err
 	case x.print:
-		return x.o.verbatim(string(text))
+		return x.o.WriteText(string(text))
 	}
-	run, err := scenarioSubject{s}.run(x.a.ctx, nil)
+	run, err := OfScenario(s).Run(x.a.Ctx, nil)
 	if err != nil {
 		return err
 	}
 	options := causalview.Options{Stamps: x.stamps}
 	if x.question {
 		asked := map[string]string{"both": "Lamport and vector", "lamport": "Lamport", "vector": "vector"}[x.stamps]
-		options.Stamps, run.title, run.expected, run.wrong = "none",
+		options.Stamps, run.Title, run.Expected, run.Findings = "none",
 			"Give the "+asked+" timestamps of each event.", nil, nil
 	}
 	if s.Title() == "" && !x.question {
-		run.title = "Each event counts itself, and a receipt takes the maximum with the stamp that the message carries."
+		run.Title = "Each event counts itself, and a receipt takes the maximum with the stamp that the message carries."
 	}
-	h, err := causalview.Of(run.log, options)
+	h, err := causalview.Of(run.Log, options)
 	if err != nil {
 		return err
 	}
 	detail := causalview.AllClocks
-	if x.o.format == "table" || x.o.format == "md" {
+	if x.o.Format() == "table" || x.o.Format() == "md" {
 		detail = causalview.Reasons
 	}
-	d, notes := h.Diagram(run.title, detail), sliceutil.Map(run.expected, judged)
+	d, notes := h.Diagram(run.Title, detail), sliceutil.Map(run.Expected, ExpectationText)
 	parts := slices.Concat([]document.Part{document.Heading(d.Title), views.InitialStates(d)}, views.StepRows(d),
 		[]document.Part{document.Paragraph(d.Outcome), document.Lines(notes)})
 	if err := x.show(d, document.Of(parts...), notes); err != nil {
 		return err
 	}
-	return x.o.found(x.o.tells(), len(run.wrong), run.wrong)
+	return x.o.Found(x.o.ShowsNotes(), len(run.Findings), run.Findings)
 }
 
 // show writes steps in the form that is asked for: as a picture, as a page with notes, or as a text.
 func (x *explainer) show(d *steps.Diagram, text *document.Document, notes []string) error {
-	if isPicture(x.o.format) {
-		return x.o.picture(plots.Steps(d))
+	if IsPicture(x.o.Format()) {
+		return x.o.WritePicture(plots.Steps(d))
 	}
-	return x.o.whole(func(w io.Writer) error {
-		if x.o.format != "html" {
-			return text.Write(w, x.o.form(), x.o.screen())
-		}
-		page, err := player.Steps(d, notes...)
-		if err != nil {
-			return err
-		}
-		page.Command = x.a.command()
-		return page.Write(w)
-	})
+	if x.o.Format() != "html" {
+		return x.o.WriteDocument(text)
+	}
+	page, err := player.Steps(d, notes...)
+	if err != nil {
+		return err
+	}
+	return writePage(x.o, page)
 }

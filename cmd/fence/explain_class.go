@@ -19,13 +19,13 @@ import (
 
 // wantsClass reports whether the arguments or the format ask for a table of marks.
 func (x *explainer) wantsClass(args []string) bool {
-	if x.given("variant") {
+	if x.Given("variant") {
 		return false
 	}
-	family, _ := familyNamed(args[0])
-	format := x.o.format
+	family, _ := FamilyNamed(args[0])
+	format := x.o.Format()
 	if format == "" {
-		format = extensions[ending(x.o.file, nil)]
+		format = FormatOf(x.o.File())
 	}
 	return len(args) > 1 || family == nil && (isFolder(args[0]) || format == "csv" || format == "json")
 }
@@ -37,7 +37,7 @@ func isFolder(name string) bool {
 
 // markClass marks the sheets in some files and folders, and writes a row for each.
 func (x *explainer) markClass(args []string) error {
-	if given := givenOf(x.cmd.Flags(), "print", "question", "stamps"); given != nil {
+	if given := Given(x.cmd.Flags(), "print", "question", "stamps"); given != nil {
 		return fmt.Errorf("--%s applies to one algorithm or file, not to a table of marks", given[0])
 	}
 	files, err := x.submissions(args)
@@ -47,8 +47,8 @@ func (x *explainer) markClass(args []string) error {
 	var class worksheet.Class
 	for _, file := range files {
 		marks, err := x.markFile(file)
-		if x.a.ctx.Err() != nil {
-			return x.a.ctx.Err()
+		if x.a.Ctx.Err() != nil {
+			return x.a.Ctx.Err()
 		}
 		class = append(class, worksheet.Submission{File: file, Marks: marks, Err: err})
 	}
@@ -60,13 +60,13 @@ func (x *explainer) markClass(args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := x.o.rows(views.Origin{}, f, func(frame.Frame) *document.Table { return class.Table() }); err != nil {
+	if err := x.o.WriteRows(views.Origin{}, f, func(frame.Frame) *document.Table { return class.Table() }); err != nil {
 		return err
 	}
-	if !x.o.tells() {
-		x.a.remarkEach(append([]string{class.Summary()}, class.Notes()...))
+	if !x.o.ShowsNotes() {
+		x.a.RemarkEach(append([]string{class.Summary()}, class.Notes()...))
 	}
-	return x.o.found(true, len(class)-class.AllRight(), nil)
+	return x.o.Found(true, len(class)-class.AllRight(), nil)
 }
 
 // submissions returns the named files, and those in and below the named folders.
@@ -110,9 +110,9 @@ func (x *explainer) isSubmission(path string) bool {
 	if err != nil {
 		return true // its row says why it cannot be read
 	}
-	output, err := os.Stat(x.o.file)
+	output, err := os.Stat(x.o.File())
 	isOutput := err == nil && os.SameFile(info, output)
-	return info.Mode().IsRegular() && !isOutput && !isOurs(strings.TrimSuffix(path, views.Beside)+views.Beside) &&
+	return info.Mode().IsRegular() && !isOutput && !IsMetaFile(strings.TrimSuffix(path, views.Beside)+views.Beside) &&
 		!worksheet.IsMarks(textOfFile(path))
 }
 
@@ -126,17 +126,17 @@ func textOfFile(name string) []byte {
 		return nil
 	}
 	defer file.Close()
-	text, _ := textfile.ReadAll(file, maxDocument)
+	text, _ := textfile.ReadAll(file, MaxDocument)
 	return text
 }
 
 func (x *explainer) markFile(name string) (*worksheet.Marks, error) {
-	file, err := x.a.open(name)
+	file, err := x.a.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := textfile.ReadAll(file, maxDocument)
+	text, err := textfile.ReadAll(file, MaxDocument)
 	if _, ok := errors.AsType[textfile.NotText](err); ok {
 		return nil, errors.New("it is not plain text; a sheet must be saved as text in UTF-8, not as a document or PDF")
 	}
@@ -146,5 +146,5 @@ func (x *explainer) markFile(name string) (*worksheet.Marks, error) {
 	if !worksheet.IsFile(text) {
 		return nil, errors.New(`it is not a sheet, which has the lines "variant:" and "answers:"`)
 	}
-	return worksheet.Mark(x.a.ctx, text)
+	return worksheet.Mark(x.a.Ctx, text)
 }

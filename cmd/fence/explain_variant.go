@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"os"
 
 	"fence/cmd/fence/internal/worksheet"
@@ -11,7 +10,7 @@ import (
 
 // wantsYAML reports whether -f or the name of the output file asks for YAML.
 func (x *explainer) wantsYAML() bool {
-	return x.o.format == "yaml" || x.o.format == "" && extensions[ending(x.o.file, nil)] == "yaml"
+	return x.o.Format() == "yaml" || x.o.Format() == "" && FormatOf(x.o.File()) == "yaml"
 }
 
 // explainVariant shows the generated exercise that --variant selects.
@@ -37,7 +36,7 @@ func refuseFilledSheet(name string) error {
 
 // newSheet is like worksheet.New, but explains the error if the topic is a file.
 func (x *explainer) newSheet(topic string, number uint64) (*worksheet.Sheet, error) {
-	sheet, err := worksheet.New(x.a.ctx, topic, number)
+	sheet, err := worksheet.New(x.a.Ctx, topic, number)
 	if info, statErr := os.Stat(topic); err != nil && statErr == nil && !info.IsDir() {
 		return nil, fmt.Errorf("--variant applies to an algorithm, such as mutex/ricart-agrawala, not to the file "+
 			"%s; only generated exercises have sheets that Fence can mark", topic)
@@ -48,9 +47,9 @@ func (x *explainer) newSheet(topic string, number uint64) (*worksheet.Sheet, err
 func (x *explainer) showSheet(sheet *worksheet.Sheet) error {
 	switch {
 	case x.print && x.question:
-		return x.o.verbatim(sheet.BlankFile())
+		return x.o.WriteText(sheet.BlankFile())
 	case x.print:
-		return x.o.verbatim(sheet.LessonFile())
+		return x.o.WriteText(sheet.LessonFile())
 	case x.question:
 		return x.showPage(sheet.Question())
 	}
@@ -59,7 +58,7 @@ func (x *explainer) showSheet(sheet *worksheet.Sheet) error {
 
 // markSheet marks the answers in a file that --variant and --question have written.
 func (x *explainer) markSheet(text []byte, name string) error {
-	marks, err := worksheet.Mark(x.a.ctx, text)
+	marks, err := worksheet.Mark(x.a.Ctx, text)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
@@ -70,13 +69,12 @@ func (x *explainer) markSheet(text []byte, name string) error {
 		return err
 	}
 	faults := marks.Faults()
-	return x.o.found(x.o.tells(), len(faults), faults)
+	return x.o.Found(x.o.ShowsNotes(), len(faults), faults)
 }
 
 func (x *explainer) showPage(p worksheet.Page) error {
-	if x.o.format != "html" || p.Notes != nil {
+	if x.o.Format() != "html" || p.Notes != nil {
 		return x.show(p.Diagram, p.Text(), p.Notes)
 	}
-	page := document.Document{Title: p.Diagram.Title, Parts: p.Body}
-	return x.o.whole(func(w io.Writer) error { return page.Write(w, "html", x.o.screen()) })
+	return x.o.WriteDocument(&document.Document{Title: p.Diagram.Title, Parts: p.Body})
 }

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -16,7 +14,7 @@ import (
 
 // outputIsFolder reports whether -o names a folder for many variants, rather than a pattern for their names.
 func (x *explainer) outputIsFolder() bool {
-	return x.o.isFile() && (isFolder(x.o.file) || filepath.Ext(x.o.file) == "")
+	return x.o.IsFile() && (isFolder(x.o.File()) || filepath.Ext(x.o.File()) == "")
 }
 
 // explainVariants writes a file for each of several variants, or prints them one after the other.
@@ -24,16 +22,19 @@ func (x *explainer) explainVariants(topic string, numbers []uint64) error {
 	if _, err := x.newSheet(topic, numbers[0]); err != nil {
 		return err
 	}
-	if !x.o.isFile() {
-		return x.o.running(func([]string) error { return x.printVariants(topic, numbers) })(x.cmd, nil)
+	if !x.o.IsFile() {
+		return x.o.RunE(func([]string) error { return x.printVariants(topic, numbers) })(x.cmd, nil)
 	}
-	folder, pattern := filepath.Split(x.o.file)
+	folder, pattern := filepath.Split(x.o.File())
 	if x.outputIsFolder() {
-		folder = x.o.file
-		format := cmp.Or(x.o.format, x.o.forms[0])
+		folder = x.o.File()
+		format := cmp.Or(x.o.Format(), "table")
+		if x.print {
+			format = cmp.Or(x.o.Format(), "yaml")
+		}
 		pattern = filepath.Base(topic) + "." + strings.Replace(format, "table", "txt", 1)
 	}
-	files, err := x.a.unfinished.CreateFolder(cmp.Or(folder, "."))
+	files, err := x.a.Files().CreateFolder(cmp.Or(folder, "."))
 	if err != nil {
 		return err
 	}
@@ -43,11 +44,8 @@ func (x *explainer) explainVariants(topic string, numbers []uint64) error {
 	nameOf := func(number uint64) string {
 		return fmt.Sprintf("%s-%0*d%s", strings.TrimSuffix(pattern, extension), width, number, extension)
 	}
-	x.o.file = filepath.Join(folder, pattern)
-	if err := x.o.settle(); err != nil {
-		return err
-	}
-	if err := x.o.look.settle(x.o.format); err != nil {
+	_ = x.cmd.Flags().Set("output", filepath.Join(folder, pattern)) // it accepts any text
+	if err := x.o.ResolveFormat(); err != nil {
 		return err
 	}
 	for _, number := range numbers {
@@ -56,7 +54,7 @@ func (x *explainer) explainVariants(topic string, numbers []uint64) error {
 		}
 		content, err := x.renderVariant(topic, number)
 		if err != nil {
-			return x.o.aborted(err)
+			return x.o.Interrupted(err)
 		}
 		if err := files.WriteFile(nameOf(number), content); err != nil {
 			return err
@@ -65,18 +63,18 @@ func (x *explainer) explainVariants(topic string, numbers []uint64) error {
 	if err := files.Commit(); err != nil {
 		return err
 	}
-	x.a.remark("wrote %s, %s to %s", frame.Counted(len(numbers), "file"), filepath.Join(folder, nameOf(numbers[0])),
+	x.a.Remark("wrote %s, %s to %s", frame.Counted(len(numbers), "file"), filepath.Join(folder, nameOf(numbers[0])),
 		nameOf(numbers[len(numbers)-1]))
 	return nil
 }
 
 // printVariants prints variants one after the other. In a file or a pipe, a form feed starts each on a new page.
 func (x *explainer) printVariants(topic string, numbers []uint64) error {
-	separator, ok := map[string]string{"table": "\f\n", "md": "\n---\n\n", "yaml": "\n---\n"}[x.o.format]
+	separator, ok := map[string]string{"table": "\f\n", "md": "\n---\n\n", "yaml": "\n---\n"}[x.o.Format()]
 	if !ok {
-		return fmt.Errorf("format = %s: each variant needs a file of its own; name a folder with -o", x.o.format)
+		return fmt.Errorf("format = %s: each variant needs a file of its own; name a folder with -o", x.o.Format())
 	}
-	if x.o.screen().Terminal && x.o.format == "table" {
+	if x.o.Screen().Terminal && x.o.Format() == "table" {
 		separator = "\n"
 	}
 	for i, number := range numbers {
@@ -87,7 +85,7 @@ func (x *explainer) printVariants(topic string, numbers []uint64) error {
 		if i > 0 {
 			content = append([]byte(separator), content...)
 		}
-		if _, err := x.o.w.Write(content); err != nil {
+		if _, err := x.o.Write(content); err != nil {
 			return err
 		}
 	}
@@ -96,15 +94,10 @@ func (x *explainer) printVariants(topic string, numbers []uint64) error {
 
 // renderVariant returns what explain writes for one variant.
 func (x *explainer) renderVariant(topic string, number uint64) ([]byte, error) {
-	sheet, err := worksheet.New(x.a.ctx, topic, number)
+	sheet, err := worksheet.New(x.a.Ctx, topic, number)
 	if err != nil {
 		return nil, err
 	}
-	var content bytes.Buffer
-	defer func(w io.Writer) { x.o.w = w }(x.o.w)
-	x.o.w = &content
-	if err := x.showSheet(sheet); err != nil {
-		return nil, err
-	}
-	return content.Bytes(), x.a.ctx.Err()
+	content, err := x.o.Capture(func() error { return x.showSheet(sheet) })
+	return content, cmp.Or(err, x.a.Ctx.Err())
 }

@@ -9,7 +9,7 @@ import (
 	"fence/plots"
 )
 
-func failoverCommand(a *app) *cobra.Command {
+func FailoverCommand(a *App) *cobra.Command {
 	cmd := sweep(a, &cobra.Command{
 		Use:   "failover",
 		Short: "Show what happens when a lock service loses its latest tokens in a failover",

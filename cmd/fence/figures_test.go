@@ -69,9 +69,9 @@ func checkStoredFigure(t *testing.T, root, picture string) {
 	t.Helper()
 	for _, name := range []string{picture, picture + ".txt"} {
 		path := filepath.Join(root, "docs", "figures", name)
-		if *update {
-			write(t, path, stored(t, name))
-		} else if diff := differ(stored(t, name), stored(t, path)); diff != "" {
+		if *Update {
+			WriteFile(t, path, ReadFile(t, name))
+		} else if diff := differ(ReadFile(t, name), ReadFile(t, path)); diff != "" {
 			t.Errorf("docs/figures/%s: %s; run make figures", name, diff)
 		}
 	}

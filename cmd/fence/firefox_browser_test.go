@@ -31,7 +31,7 @@ func newFirefox(t *testing.T) *firefox {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { os.RemoveAll(profile) }) // its helpers may still write there, which would fail t.TempDir
-	write(t, filepath.Join(profile, "user.js"), `user_pref("marionette.port", 0);
+	WriteFile(t, filepath.Join(profile, "user.js"), `user_pref("marionette.port", 0);
 user_pref("network.proxy.type", 1);
 user_pref("network.proxy.http", "127.0.0.1");
 user_pref("network.proxy.http_port", 9);

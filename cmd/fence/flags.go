@@ -11,37 +11,37 @@ import (
 	"fence/internal/usererr"
 )
 
-// text is a flag that keeps what it was given; it is read when all flags are known, since a parameter file comes first.
-type text struct{ value, kind string }
+// Text is a flag that keeps what it was given; it is read when all flags are known, since a parameter file comes first.
+type Text struct{ Value, Kind string }
 
-func (t *text) String() string { return t.value }
+func (t *Text) String() string { return t.Value }
 
-func (t *text) Set(s string) error { t.value = s; return nil }
+func (t *Text) Set(s string) error { t.Value = s; return nil }
 
-func (t *text) Type() string { return t.kind }
+func (t *Text) Type() string { return t.Kind }
 
-// givenOf returns those of some flags that are given.
-func givenOf(fs *pflag.FlagSet, names ...string) []string { return sliceutil.Where(names, fs.Changed) }
+// Given returns those of some flags that are given.
+func Given(fs *pflag.FlagSet, names ...string) []string { return sliceutil.Where(names, fs.Changed) }
 
-// complete offers words for a flag to the shell, if the command has it.
-func complete(cmd *cobra.Command, name string, words ...string) {
+// Complete offers words for a flag to the shell, if the command has it.
+func Complete(cmd *cobra.Command, name string, words ...string) {
 	_ = cmd.Flags().SetAnnotation(name, "words", words)
 }
 
-// listAnnotation marks a flag whose value is a comma-separated list. It holds the words that include every other one.
-const listAnnotation = "list"
+// ListAnnotation marks a flag whose value is a comma-separated list. It holds the words that include every other one.
+const ListAnnotation = "list"
 
-// markList makes a list flag accumulate when it is repeated. The optional last argument is a value, such as "all",
+// MarkList makes a list flag accumulate when it is repeated. The optional last argument is a value, such as "all",
 // that includes every other value.
-func markList(fs *pflag.FlagSet, name string, everything ...string) {
-	_ = fs.SetAnnotation(name, listAnnotation, everything) // the caller has just added the flag
+func MarkList(fs *pflag.FlagSet, name string, everything ...string) {
+	_ = fs.SetAnnotation(name, ListAnnotation, everything) // the caller has just added the flag
 }
 
-// defaultAnnotation holds the default that the help shows, if the flag's own value is not the whole truth.
-const defaultAnnotation = "default"
+// DefaultAnnotation holds the default that the help shows, if the flag's own value is not the whole truth.
+const DefaultAnnotation = "default"
 
-// noneOf is the error about a flag whose value is none of some names.
-func noneOf(flag, value string, names []string) error {
+// NoneOf is the error about a flag whose value is none of some names.
+func NoneOf(flag, value string, names []string) error {
 	hint := usererr.Hint("did you mean %q? ", value, names)
 	return fmt.Errorf("%s = %q: %smust be one of %s", flag, value, hint, strings.Join(names, ", "))
 }

@@ -11,7 +11,7 @@ import (
 	"fence/plots"
 )
 
-var tableForms = []string{"table", "csv", "json", "md", "html", "tex"}
+var TableFormats = []string{"table", "csv", "json", "md", "html", "tex"}
 
 // extensions are the forms that a file's name tells.
 var extensions = map[string]string{".txt": "table", ".csv": "csv", ".json": "json", ".md": "md", ".markdown": "md",
@@ -42,25 +42,28 @@ func endings(formats []string) (out []string) {
 	return out
 }
 
-// isPicture says whether a form is one of a picture.
-func isPicture(format string) bool { return slices.Contains(plots.Formats(), format) }
+// IsPicture says whether a form is one of a picture.
+func IsPicture(format string) bool { return slices.Contains(plots.Formats(), format) }
 
-// withPictures are some forms and those of pictures.
-func withPictures(forms []string) []string { return append(slices.Clone(forms), plots.Formats()...) }
+// WithPictures are some forms and those of pictures.
+func WithPictures(forms []string) []string { return append(slices.Clone(forms), plots.Formats()...) }
 
-// settle finds the form: the one asked for, or that of the file's name, which must agree.
-func (o *output) settle() error {
+// ResolveFormat finds the form: the one asked for, or that of the file's name, which must agree.
+func (o *Output) ResolveFormat() error {
 	formats := o.forms
+	if formats == nil { // the output comes from NewStdout
+		return nil
+	}
 	if o.format == "latex" && slices.Contains(formats, "tex") {
 		o.format = "tex"
 	}
 	if o.format != "" && !slices.Contains(formats, o.format) {
 		return fmt.Errorf("format = %q: must be one of %s", o.format, strings.Join(formats, ", "))
 	}
-	if o.file == "" && o.named() {
+	if o.file == "" && o.cmd.Flags().Changed("output") {
 		return errNoName
 	}
-	if !o.isFile() {
+	if !o.IsFile() {
 		o.format = cmp.Or(o.format, formats[0])
 		return nil
 	}
@@ -93,15 +96,24 @@ func (o *output) settle() error {
 var errNoName = errors.New(`output = "": must be a file name, or - for standard output`)
 
 // form is the format as the library calls it.
-func (o *output) form() string {
+func (o *Output) form() string {
 	if o.format == "table" || o.format == "heat" {
 		return "txt"
 	}
 	return o.format
 }
 
-// isTable says whether the form is one of a table, for people or for programs.
-func (o *output) isTable() bool { return slices.Contains(tableForms, o.format) }
+// IsTable says whether the form is one of a table, for people or for programs.
+func (o *Output) IsTable() bool { return slices.Contains(TableFormats, o.format) }
 
-// isData says whether the form is one of rows for programs.
-func (o *output) isData() bool { return o.format == "csv" || o.format == "json" }
+// IsData says whether the form is one of rows for programs.
+func (o *Output) IsData() bool { return o.format == "csv" || o.format == "json" }
+
+// FormatOf returns the format that the extension of a file implies, or "".
+func FormatOf(name string) string { return extensions[ending(name, nil)] }
+
+// Format returns the format of the result. Before [Output.ResolveFormat] or [Output.Open], that is the value of -f, or "".
+func (o *Output) Format() string { return o.format }
+
+// SetFormats replaces the allowed formats, for a command whose arguments decide what it writes.
+func (o *Output) SetFormats(formats ...string) { o.forms = formats }

@@ -13,10 +13,10 @@ import (
 	"fence/plots"
 )
 
-func gpsCommand(a *app) *cobra.Command {
+func GpsCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "gps [FILE]", Short: "Compute a GPS receiver's position and clock offset from satellite ranges",
-		Args: optionalFile,
+		Args: OptionalFile,
 		Long: `This command simulates a GPS receiver that computes many position fixes from the same satellites. The
 table compares the errors of the fixes with the predicted error: the range noise times the dilution of precision
 (dop). A picture shows the satellites' positions in the sky next to the fixes and their predicted 95 % ellipse.
@@ -48,9 +48,9 @@ and "travel time [ms]". Only --speed and --trust-clock apply to a file.`,
 	each := fs.Bool("each", false, "show a row for each fix instead of the summary")
 	speed := fs.Float64("speed", 0, "with a FILE: the signal's `speed` in m/s, or in the file's own units if it "+
 		"names none (default: the speed of light)")
-	complete(cmd, "geometry", gps.Geometries()...)
-	o := addDrawable(a, cmd, "with --each, show every row")
-	cmd.RunE = o.running(func(args []string) error {
+	Complete(cmd, "geometry", gps.Geometries()...)
+	o := NewDrawableOutput(a, cmd, "with --each, show every row")
+	cmd.RunE = o.RunE(func(args []string) error {
 		if len(args) == 1 {
 			return solveGPS(o, cmd, args[0], *speed, e.TrustClock)
 		}
@@ -60,12 +60,12 @@ and "travel time [ms]". Only --speed and --trust-clock apply to a file.`,
 		switch r, err := e.Run(); {
 		case err != nil:
 			return err
-		case isPicture(o.format):
-			return o.picture(plots.Sky{}.Figure(r.Sky, r.Errors, r.Ellipse))
+		case IsPicture(o.Format()):
+			return o.WritePicture(plots.Sky{}.Figure(r.Sky, r.Errors, r.Ellipse))
 		case *each:
-			return o.answered(nil)(r.Errors, nil)
+			return WithAnswer(o, nil)(r.Errors, nil)
 		default:
-			return o.answered(nil)(r.Summary, nil)
+			return WithAnswer(o, nil)(r.Summary, nil)
 		}
 	})
 	cmd.AddCommand(tableCommand(a, "mirror",
@@ -75,8 +75,8 @@ and "travel time [ms]". Only --speed and --trust-clock apply to a file.`,
 }
 
 // solveGPS solves the exercise in a file.
-func solveGPS(o *output, cmd *cobra.Command, name string, speed float64, trustClock bool) error {
-	file, err := o.a.open(name)
+func solveGPS(o *Output, cmd *cobra.Command, name string, speed float64, trustClock bool) error {
+	file, err := o.App.Open(name)
 	if os.IsNotExist(err) {
 		hint := usererr.Hint(" (did you mean %q?)", name, []string{"mirror"})
 		return fmt.Errorf("%s: there is no such file%s", name, hint)
@@ -91,8 +91,8 @@ func solveGPS(o *output, cmd *cobra.Command, name string, speed float64, trustCl
 		}
 	}
 	switch {
-	case isPicture(o.format):
-		return fmt.Errorf("format = %s: the solution of a file is a table, not a picture", o.format)
+	case IsPicture(o.Format()):
+		return fmt.Errorf("format = %s: the solution of a file is a table, not a picture", o.Format())
 	case cmd.Flags().Changed("speed") && speed == 0:
 		return errors.New("speed = 0: must be positive")
 	}
@@ -101,12 +101,12 @@ func solveGPS(o *output, cmd *cobra.Command, name string, speed float64, trustCl
 		return err
 	}
 	for _, remark := range x.Remarks {
-		o.a.remark("%s: %s", name, remark)
+		o.App.Remark("%s: %s", name, remark)
 	}
 	x.Speed, x.TrustClock = speed, trustClock
 	solutions, err := x.Solve()
 	if errors.Is(err, gps.ErrTooFew) && !trustClock {
 		return fmt.Errorf("%w; if the receiver's clock is right, --trust-clock needs one fewer", err)
 	}
-	return o.answered(nil)(solutions, err)
+	return WithAnswer(o, nil)(solutions, err)
 }

@@ -7,7 +7,7 @@ import (
 
 func TestGPSAndOwnClocks(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "run", "skewed-logs", "-o", "skewed.log")
+	MustRun(t, "run", "skewed-logs", "-o", "skewed.log")
 	for line, want := range map[string]string{
 		"gps --satellites 4 --lie 300":                  "0 of 500 fixes lie inside",
 		"gps --satellites 5 --lie 300":                  "rejects 500",
@@ -17,7 +17,7 @@ func TestGPSAndOwnClocks(t *testing.T) {
 		"run skewed-logs --own-clocks -f svg":           "3 s back in time",
 		"causality skewed.log --own-clocks -f svg":      "3 s back in time",
 	} {
-		if got := fine(t, words(line)...); !strings.Contains(got, want) {
+		if got := MustRun(t, Words(line)...); !strings.Contains(got, want) {
 			t.Errorf("fence %s: got %.500q, want %q in it", line, got, want)
 		}
 	}
@@ -28,8 +28,8 @@ func TestGPSAndOwnClocks(t *testing.T) {
 		"run skewed-logs --own-clocks":                   "applies only to pictures",
 		"run skewed-logs --own-clocks --by-order -f svg": "choose one",
 	} {
-		if r := fence(words(line)...); r.code != 2 || !strings.Contains(r.errors, want) {
-			t.Errorf("fence %s: got exit code %d and %q, want 2 and %q", line, r.code, r.errors, want)
+		if r := Fence(Words(line)...); r.Code != 2 || !strings.Contains(r.Errors, want) {
+			t.Errorf("fence %s: got exit code %d and %q, want 2 and %q", line, r.Code, r.Errors, want)
 		}
 	}
 }

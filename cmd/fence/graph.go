@@ -15,8 +15,8 @@ import (
 	"fence/plots"
 )
 
-func graphCommand(a *app) *cobra.Command {
-	return onLog(a, &cobra.Command{
+func GraphCommand(a *App) *cobra.Command {
+	return OnLog(a, &cobra.Command{
 		Use: "graph LOG", Short: "Draw a log's channel graph, activation tree or wait-for graph, or list its edges",
 		Long: `Graph draws a graph from a log. For a snapshot log, it shows the channels of each snapshot with the
 messages recorded in them. For termination/dijkstra-scholten, it shows the activation tree at several moments. For a
@@ -25,18 +25,18 @@ true one; if there is none, the first cycles.`,
 		Example: `  fence graph snapshot/chandy-lamport -n 4 -o channels.png
   fence graph termination/dijkstra-scholten -n 7 -o tree.png
   fence graph deadlock/ignore -n 5 -o waits.png`,
-	}, func(o *output, l *trace.Log) error {
+	}, func(o *Output, l *trace.Log) error {
 		var graphs []*graph.Graph
 		if f := families.Named(audit.FamilyOf(l)); f != nil && f.Graphs != nil {
 			graphs = f.Graphs(l)
 		}
 		if graphs == nil {
-			return misfit{fmt.Errorf("cannot draw a graph from this log of the family %s; "+
-				"fence graph -h lists the logs that have one", audit.FamilyOf(l))}
+			return WrongLog(fmt.Errorf("cannot draw a graph from this log of the family %s; "+
+				"fence graph -h lists the logs that have one", audit.FamilyOf(l)))
 		}
 		remarkOnReading(o, l)
-		if isPicture(o.format) {
-			return o.picture(plots.Graph(graphs...))
+		if IsPicture(o.Format()) {
+			return o.WritePicture(plots.Graph(graphs...))
 		}
 		var titles, from, to, labels []string
 		for _, g := range graphs {
@@ -46,17 +46,17 @@ true one; if there is none, the first cycles.`,
 			}
 		}
 		f, err := frame.New(frame.Strings("graph", titles), frame.Strings("from", from), frame.Strings("to", to), frame.Strings("label", labels))
-		return o.answered(screens.GraphAnswer)(f.WithCaption("A row for each edge; -o FILE.png draws them"), err)
+		return WithAnswer(o, screens.GraphAnswer)(f.WithCaption("A row for each edge; -o FILE.png draws them"), err)
 	})
 }
 
 // remarkOnReading says why a graph may lack an edge: events that were not read, and what was assumed.
-func remarkOnReading(o *output, l *trace.Log) {
+func remarkOnReading(o *Output, l *trace.Log) {
 	r, err := audit.Of(l)
 	r.Unjudged = nil
 	notes := views.AuditNotes(l, &r)
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}
-	o.a.remarkEach(notes)
+	o.App.RemarkEach(notes)
 }

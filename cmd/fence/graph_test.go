@@ -8,8 +8,8 @@ import (
 func TestGraphNamesWhatItCannotRead(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for event, want := range map[string]string{"waits|lock=x": "perhaps wait", "wait|lock=X": "nobody", "wait|lock=x mode=IX": "may be wrong"} {
-		write(t, "w.log", "0|A|hold|lock=x\n1|B|"+event+"\n")
-		if r := fence("graph", "w.log"); r.code != 0 || !strings.Contains(r.errors, want) {
+		WriteFile(t, "w.log", "0|A|hold|lock=x\n1|B|"+event+"\n")
+		if r := Fence("graph", "w.log"); r.Code != 0 || !strings.Contains(r.Errors, want) {
 			t.Errorf("%s: got %+v, want %s", event, r, want)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // gridForms are those of a grid: heat is the heat map without the table.
-var gridForms = append(tableForms[:len(tableForms):len(tableForms)], "heat")
+var gridForms = append(TableFormats[:len(TableFormats):len(TableFormats)], "heat")
 
 func gridUsage() *cobra.Command {
 	return &cobra.Command{
@@ -48,7 +48,7 @@ The heat map then shows the worst kind of damage per year by default, such as wo
 	}
 }
 
-func gridCommand(a *app) *cobra.Command {
+func GridCommand(a *App) *cobra.Command {
 	var vary []string
 	var axes []fencekit.Axis
 	var h heat
@@ -62,7 +62,7 @@ func gridCommand(a *app) *cobra.Command {
 		table: func(f frame.Frame) *document.Table { return q.table(f, h.Axes) },
 		wide:  func(f frame.Frame) *document.Table { return views.Wide(len(axes) + 1)(f) },
 		chart: func(f frame.Frame) (*plots.Figure, error) { return h.Figure(f) }, question: &q,
-		screen: screens.Grid,
+		screen: screens.Grid, heat: &h,
 		rare: &rareShown{
 			table: func(f frame.Frame) *document.Table { return views.RareGrid(f, h.Axes, len(q.versus) > 0) },
 			answer: func(f frame.Frame, params ...*lease.Params) views.RareAnswer {
@@ -82,8 +82,8 @@ func gridCommand(a *app) *cobra.Command {
 			}
 			f, err = fencekit.GridWith(ctx, e, q.options(), axes...)
 			if err == nil {
-				a.finished()
-				a.remarkEach(sweepspec.Imprecise(f))
+				a.EndProgress()
+				a.RemarkEach(sweepspec.Imprecise(f))
 			}
 			h.followAnswer(m.flags, f)
 			return sweepspec.WithRates(f, h.Column), err
@@ -108,12 +108,12 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 			return nil, fmt.Errorf("--%s cannot be given with --vary %s", x.Name, x.Name)
 		}
 	}
-	m.out.grid = combinations
+	m.grid = combinations
 	m.columns(combinations)
 	m.recordings(combinations)
-	m.a.remarkEach(sweepspec.Warned(sweepspec.NewWarnings(combinations, nil)))
+	m.a.RemarkEach(sweepspec.Warned(sweepspec.NewWarnings(combinations, nil)))
 	if m.varied()["pause-rate"] && m.given("pause-p") {
-		m.a.remarkEach(sweepspec.Overridden(combinations))
+		m.a.RemarkEach(sweepspec.Overridden(combinations))
 	}
 	m.idle(combinations)
 	return axes, nil

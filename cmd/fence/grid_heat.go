@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
+	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
@@ -21,7 +23,9 @@ import (
 type heat struct {
 	views.Heat
 	ascii  bool
-	varies string // the first of the parameters
+	varies string                            // the first of the parameters
+	alone  bool                              // the maps are shown without the table
+	maps   func(frame.Frame) (string, error) // nil if there are none
 }
 
 // noHeat is the column of no map.
@@ -35,7 +39,7 @@ func (h *heat) add(cmd *cobra.Command) {
 	fs.StringVar(&h.Column, "heat", "abort_pct", "the result `column` to draw as a heat map, or "+noHeat)
 	fs.BoolVar(&h.Log, "heat-log", false, "heat map: use a logarithmic scale for the shading")
 	fs.BoolVar(&h.ascii, "ascii", false, "heat map: use ASCII only")
-	complete(cmd, "heat", append(figuresOf(false), noHeat)...)
+	Complete(cmd, "heat", append(figuresOf(false), noHeat)...)
 }
 
 // figures are the columns of a grid that a map can show.
@@ -63,24 +67,24 @@ func figuresOf(rare bool) (all []string) {
 	return all
 }
 
-// ready checks what is asked for before anything runs, and hands the drawing to the output. It says so when a map is
+// ready checks what is asked for before anything runs, and prepares the drawing. It says so when a map is
 // asked for and cannot be.
-func (h *heat) ready(fs *pflag.FlagSet, o *output, rare bool) error {
+func (h *heat) ready(fs *pflag.FlagSet, o *Output, rare bool) error {
 	if rare && !fs.Changed("heat") {
 		h.Column, h.Log = rareHeat, h.Log || !fs.Changed("heat-log")
 	}
-	alone, varies := o.format == "heat", h.varies
-	o.ascii = h.ascii
-	asked := givenOf(fs, "heat", "heat-log", "ascii") != nil
+	alone, varies := o.Format() == "heat", h.varies
+	h.alone = alone
+	asked := Given(fs, "heat", "heat-log", "ascii") != nil
 	if err := h.known(rare); err != nil {
 		return err
 	}
 	switch {
-	case isPicture(o.format) && h.Column == noHeat:
+	case IsPicture(o.Format()) && h.Column == noHeat:
 		return fmt.Errorf("heat = none: a picture needs a column to draw; name one with --heat")
-	case isPicture(o.format) && h.ascii:
-		return fmt.Errorf("--ascii applies only to text heat maps, but the format is %s", o.format)
-	case isPicture(o.format):
+	case IsPicture(o.Format()) && h.ascii:
+		return fmt.Errorf("--ascii applies only to text heat maps, but the format is %s", o.Format())
+	case IsPicture(o.Format()):
 		return nil
 	case alone && h.Column == noHeat:
 		return fmt.Errorf("heat = none: -f heat writes only the heat map, so --heat must name a column")
@@ -90,13 +94,13 @@ func (h *heat) ready(fs *pflag.FlagSet, o *output, rare bool) error {
 		return nil
 	case len(h.Axes) < 2:
 		if asked {
-			o.a.remark("no heat map: it needs two or more parameters, but --vary names only %s", varies)
+			o.App.Remark("no heat map: it needs two or more parameters, but --vary names only %s", varies)
 		}
 		return nil
-	case asked && o.isData():
-		o.a.remark("no heat map: the format %s holds only the table's rows", o.format)
+	case asked && o.IsData():
+		o.App.Remark("no heat map: the format %s holds only the table's rows", o.Format())
 	}
-	o.draw = h.draw(o)
+	h.maps = h.draw(o)
 	return nil
 }
 
@@ -140,15 +144,15 @@ var usualFigures = []string{"abort_pct", "unlocked_applied", "work_destroyed", "
 
 // draw returns what draws the maps of a frame: the last axis across, the one before it down, and a map for each
 // combination of the others and each posture. LaTeX's typewriter face has no shades, and gets those of ASCII.
-func (h *heat) draw(o *output) func(f frame.Frame) (string, error) {
+func (h *heat) draw(o *Output) func(f frame.Frame) (string, error) {
 	n := len(h.Axes)
 	drawing := frame.Heat{Across: h.Axes[n-1], Down: h.Axes[n-2], Facets: append(h.Axes[:n-2:n-2], "posture"),
 		Log: h.Log, ASCII: h.ascii, Width: document.Wide}
 	switch {
-	case o.format == "tex":
+	case o.Format() == "tex":
 		drawing.ASCII, drawing.Width = true, document.Typewritten
-	case (o.format == "table" || o.format == "heat") && o.main == nil:
-		drawing.Width = o.a.width()
+	case (o.Format() == "table" || o.Format() == "heat") && !o.IsFile():
+		drawing.Width = o.App.Screen().Width
 	}
 	return func(f frame.Frame) (string, error) {
 		drawing.Value = h.Column // the results may have changed it
@@ -162,3 +166,22 @@ func (h *heat) draw(o *output) func(f frame.Frame) (string, error) {
 
 // spelled are signs of captions and cells in ASCII. Go reads us as it does µs.
 var spelled = strings.NewReplacer("…", "...", "µ", "u")
+
+// addTo adds the maps of a frame to its table, and applies --ascii.
+func (h *heat) addTo(t *document.Table, f frame.Frame) (err error) {
+	if h.maps != nil {
+		if t.Drawing, err = h.maps(f); err != nil {
+			return err
+		}
+	}
+	if h.ascii {
+		t.Answer = spelled.Replace(t.Answer)
+		t.Caption = spelled.Replace(cmp.Or(t.Caption, f.Caption()))
+		t.Drawing = strings.ReplaceAll(t.Drawing, "µ", "u") // so that nothing moves
+		t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, spelled.Replace) })
+	}
+	if h.alone {
+		*t = document.Table{Answer: t.Answer, Caption: t.Caption, Drawing: t.Drawing}
+	}
+	return nil
+}

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"maps"
 	"os"
 	"regexp"
 	"strings"
@@ -42,15 +43,15 @@ func TestAGridIsDrawn(t *testing.T) {
 		{grid + "--vary margin=0s..1s/250ms,3s -f heat", []string{"varied: lease (2s, 3s), margin (0s … 3s, 6 values)",
 			"lease_ms         0       250       500       750      1000      3000\n"}, nil},
 	} {
-		r := fence(words(c.args)...)
+		r := Fence(Words(c.args)...)
 		for _, want := range c.want {
-			if r.code != exitFine || !strings.Contains(r.out, want) {
-				t.Errorf("%s: got exit code %d and\n%s%s\nwant it to hold %q", c.args, r.code, r.errors, r.out, want)
+			if r.Code != ExitFine || !strings.Contains(r.Out, want) {
+				t.Errorf("%s: got exit code %d and\n%s%s\nwant it to hold %q", c.args, r.Code, r.Errors, r.Out, want)
 			}
 		}
 		for _, not := range c.not {
-			if strings.Contains(r.out+r.errors, not) {
-				t.Errorf("%s: got\n%s%s\nwant it not to hold %q", c.args, r.errors, r.out, not)
+			if strings.Contains(r.Out+r.Errors, not) {
+				t.Errorf("%s: got\n%s%s\nwant it not to hold %q", c.args, r.Errors, r.Out, not)
 			}
 		}
 	}
@@ -66,7 +67,7 @@ func TestTitlesOfMaps(t *testing.T) {
 
 		"--vary lease=2s,3s": "Writes aborted by lease",
 	} {
-		if out := fine(t, words("grid --trials 2 -f svg "+args)...); !strings.Contains(out, ">"+want+"</text>") {
+		if out := MustRun(t, Words("grid --trials 2 -f svg "+args)...); !strings.Contains(out, ">"+want+"</text>") {
 			t.Errorf("%s: want the title %q, got\n%.600s", args, want, out)
 		}
 	}
@@ -80,7 +81,7 @@ func TestMapsWithEmptyPanels(t *testing.T) {
 		"--vary lease=3s,5s --vary sources=none,all --heat applied_pct": "undefined: 0 of 0",
 		"--vary sources=none,all --vary lease=3s,5s --heat applied_pct": "undefined: 0 of 0",
 	} {
-		if out := fine(t, words(grid+args)...); !strings.Contains(out, ">"+want+"</text>") {
+		if out := MustRun(t, Words(grid+args)...); !strings.Contains(out, ">"+want+"</text>") {
 			t.Errorf("%s: want the text %q, got\n%.600s", args, want, out)
 		}
 	}
@@ -88,52 +89,52 @@ func TestMapsWithEmptyPanels(t *testing.T) {
 
 func TestAHeatMapThatCannotBe(t *testing.T) {
 	t.Chdir(t.TempDir())
-	before := files(t)
+	before := Files(t)
 	for _, c := range []struct {
 		args string
 		code int
 		want string
 	}{
-		{"grid --vary lease=2s,3s --heat sent", exitFine,
+		{"grid --vary lease=2s,3s --heat sent", ExitFine,
 			"no heat map: it needs two or more parameters, but --vary names only lease"},
-		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat sent -f csv", exitFine,
+		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat sent -f csv", ExitFine,
 			"no heat map: the format csv holds only the table's rows"},
-		{"grid --vary lease=2s,3s --heat sent --quiet", exitFine, ""},
-		{"grid --vary lease=2s,3s --heat none", exitFine, ""},
-		{"grid --vary lease=2s,3s -f heat", exitBadInput, "format = heat: a heat map needs two or more parameters"},
-		{"grid --vary lease=2s,3s --vary gap=0s,1s -f heat --heat none", exitBadInput,
+		{"grid --vary lease=2s,3s --heat sent --quiet", ExitFine, ""},
+		{"grid --vary lease=2s,3s --heat none", ExitFine, ""},
+		{"grid --vary lease=2s,3s -f heat", ExitBadInput, "format = heat: a heat map needs two or more parameters"},
+		{"grid --vary lease=2s,3s --vary gap=0s,1s -f heat --heat none", ExitBadInput,
 			"heat = none: -f heat writes only the heat map, so --heat must name a column"},
-		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat abort_pc", exitBadInput,
+		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat abort_pc", ExitBadInput,
 			`heat = "abort_pc": unknown result column; did you mean "abort_pct"? the result columns are ` +
 				`abort_pct, unlocked_applied, work_destroyed, refused, ` +
 				"both_held_ms and 170 more; docs/results.md lists them all\n"},
-		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat posture", exitBadInput,
+		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat posture", ExitBadInput,
 			`heat = "posture": this column labels the rows and is not a result; the result columns are abort_pct, `},
-		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat lease_ms -o x.txt", exitBadInput,
+		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat lease_ms -o x.txt", ExitBadInput,
 			`heat = "lease_ms": this column labels the rows`},
-		{"compare -f heat", exitBadInput, `format = "heat": must be one of table, csv, json, md`},
-		{"compare --heat sent", exitBadInput, "unknown flag --heat"},
-		{"grid --vary lease=2s..3s", exitBadInput, `lease = "2s..3s": a range must be from..to/step, such as 0s..2s/250ms`},
-		{"grid --vary lease=2s..3s/0s", exitBadInput, "lease = 2s..3s/0s: the step must be above 0"},
-		{"grid --vary lease=2s..3s/300ms", exitBadInput, "lease = 2s..3s/300ms: " +
+		{"compare -f heat", ExitBadInput, `format = "heat": must be one of table, csv, json, md`},
+		{"compare --heat sent", ExitBadInput, "unknown flag --heat"},
+		{"grid --vary lease=2s..3s", ExitBadInput, `lease = "2s..3s": a range must be from..to/step, such as 0s..2s/250ms`},
+		{"grid --vary lease=2s..3s/0s", ExitBadInput, "lease = 2s..3s/0s: the step must be above 0"},
+		{"grid --vary lease=2s..3s/300ms", ExitBadInput, "lease = 2s..3s/300ms: " +
 			"the steps reach 2.9s and miss the end of the range, 3s"},
-		{"grid --vary lease=2s,3s,2s..3s/1s", exitBadInput, "lease 2s is named twice"},
-		{"grid --vary lease=1ns..1s/1ns", exitBadInput, "must have at most 100000 values"},
-		{"grid --vary lease=1s...3s/1s", exitBadInput, `lease = "1s...3s/1s": a range must be from..to/step, such as 0s..2s/250ms`},
-		{"grid --vary pause-p=0...5/0.1", exitBadInput, "a range must be from..to/step"},
-		{"grid --vary work=0.1..300ms/0.1", exitBadInput, "or give start, end and step all as shares of the lease"},
-		{"grid --vary failover=none..lossy/1", exitBadInput, "failover does not accept a range: its values are none, " +
+		{"grid --vary lease=2s,3s,2s..3s/1s", ExitBadInput, "lease 2s is named twice"},
+		{"grid --vary lease=1ns..1s/1ns", ExitBadInput, "must have at most 100000 values"},
+		{"grid --vary lease=1s...3s/1s", ExitBadInput, `lease = "1s...3s/1s": a range must be from..to/step, such as 0s..2s/250ms`},
+		{"grid --vary pause-p=0...5/0.1", ExitBadInput, "a range must be from..to/step"},
+		{"grid --vary work=0.1..300ms/0.1", ExitBadInput, "or give start, end and step all as shares of the lease"},
+		{"grid --vary failover=none..lossy/1", ExitBadInput, "failover does not accept a range: its values are none, " +
 			"lossy or consensus"},
-		{"grid --vary sources=pauses..steps/1", exitBadInput, "sources does not accept a range"},
-		{"grid --vary leese=1s..2s/1s", exitBadInput, `did you mean "lease"`},
-		{"grid --vary pause=file(../p.csv)", exitBadInput, "../p.csv: no such file"},
+		{"grid --vary sources=pauses..steps/1", ExitBadInput, "sources does not accept a range"},
+		{"grid --vary leese=1s..2s/1s", ExitBadInput, `did you mean "lease"`},
+		{"grid --vary pause=file(../p.csv)", ExitBadInput, "../p.csv: no such file"},
 	} {
-		r := fence(words(c.args + " --trials 2")...)
-		if r.code != c.code || !strings.Contains(r.errors, c.want) || c.want == "" && r.errors != "" {
-			t.Errorf("%s: got exit code %d and %q, want %d and %q", c.args, r.code, r.errors, c.code, c.want)
+		r := Fence(Words(c.args + " --trials 2")...)
+		if r.Code != c.code || !strings.Contains(r.Errors, c.want) || c.want == "" && r.Errors != "" {
+			t.Errorf("%s: got exit code %d and %q, want %d and %q", c.args, r.Code, r.Errors, c.code, c.want)
 		}
-		if after := files(t); !equal(before, after) {
-			t.Errorf("%s: files were written: %v", c.args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Errorf("%s: files were written: %v", c.args, FileNames(t))
 		}
 	}
 }
@@ -145,12 +146,12 @@ func TestAnInterruptedGridIsDrawn(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var out, errs bytes.Buffer
 	const args = "grid --vary lease=2s,3s --vary gap=0s,1s --postures check -f heat --trials 30000"
-	a := &app{ctx: ctx, args: words(args), stdout: &out, stderr: &errs, observe: func(done, _ int) {
+	a := &App{Ctx: ctx, Args: Words(args), Stdout: &out, Stderr: &errs, OnProgress: func(done, _ int) {
 		if done > 61_000 { // within the third of four combinations
 			cancel()
 		}
 	}}
-	if code := a.run(); code != exitInterrupted {
+	if code := a.Run(NewRoot); code != ExitInterrupted {
 		t.Errorf("exit code: got %d, want 130: %s", code, errs.String())
 	}
 	const cell = `  \S+ [0-9.]+`
@@ -164,16 +165,16 @@ func TestAnInterruptedGridIsDrawn(t *testing.T) {
 func TestAHeatMapInATextFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, args := range []string{"-o x.txt", "-o x.txt -f heat", "-o x -f heat"} {
-		fine(t, words("grid --trials 2 --vary lease=2s,3s --vary gap=0s,1s "+args)...)
+		MustRun(t, Words("grid --trials 2 --vary lease=2s,3s --vary gap=0s,1s "+args)...)
 		name := strings.Fields(args)[1]
-		if text := files(t)[name]; !strings.Contains(text, "\nkey:   ") {
+		if text := Files(t)[name]; !strings.Contains(text, "\nkey:   ") {
 			t.Errorf("%s: got\n%s\nwant a map", args, text)
 		}
 		if err := os.Remove(name); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if r := fence(words("grid --trials 2 --vary lease=2s,3s --vary gap=0s,1s -f heat -o x.csv")...); r.code != exitBadInput {
+	if r := Fence(Words("grid --trials 2 --vary lease=2s,3s --vary gap=0s,1s -f heat -o x.csv")...); r.Code != ExitBadInput {
 		t.Errorf("-f heat -o x.csv: got %v, want an error", r)
 	}
 }

@@ -33,23 +33,23 @@ func TestGridAnswersQuestions(t *testing.T) {
 		{args: "--precision work_destroyed:10", fails: true, errors: "such as work_destroyed:10%"},
 		{args: "--precision refused:10% --vary lease=2s,3s --heat refused", fails: true, errors: "refused_per_trial"},
 	} {
-		r := fence(words(grid + c.args)...)
-		out := strings.ReplaceAll(r.out, "\n", " ") + r.out // a caption may be wrapped
-		if (r.code != exitFine) != c.fails || !strings.Contains(out, c.out) || !strings.Contains(r.errors, c.errors) {
-			t.Errorf("%s: got exit code %d and\n%s%s\nwant %q and %q", c.args, r.code, r.errors, r.out, c.out, c.errors)
+		r := Fence(Words(grid + c.args)...)
+		out := strings.ReplaceAll(r.Out, "\n", " ") + r.Out // a caption may be wrapped
+		if (r.Code != ExitFine) != c.fails || !strings.Contains(out, c.out) || !strings.Contains(r.Errors, c.errors) {
+			t.Errorf("%s: got exit code %d and\n%s%s\nwant %q and %q", c.args, r.Code, r.Errors, r.Out, c.out, c.errors)
 		}
 	}
 }
 
 // A margin as long as the lease aborts nearly every write, so it does no damage. That is no good setting.
 func TestGridGivesTheCostOfItsBestSetting(t *testing.T) {
-	r := fence(words("grid --vary margin=0s,3s --postures unprotected,check --brief")...)
-	out := strings.Join(strings.Fields(r.out), " ")
+	r := Fence(Words("grid --vary margin=0s,3s --postures unprotected,check --brief")...)
+	out := strings.Join(strings.Fields(r.Out), " ")
 	for _, want := range []string{"falls to 0. The check then aborts 98 % of the writes.",
 		"0 s 25 % 586 11 ",
 		"3 s 98 % 586 0 "} {
 		if !strings.Contains(out, want) {
-			t.Errorf("want %q in\n%s%s", want, r.out, r.errors)
+			t.Errorf("want %q in\n%s%s", want, r.Out, r.Errors)
 		}
 	}
 }

@@ -10,8 +10,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/cmd/shell"
+	"fence/fencekit/lease"
 	"fence/internal/display"
 	"fence/internal/present/document"
+	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -23,32 +25,32 @@ type helpScreen func(*cobra.Command) *document.Brief
 
 // helpArguments removes --all and --brief from a request for help, since not every command has these flags. It also
 // returns the help to show, or nil for the plain one that a pipe gets and that the man pages are made from.
-func (a *app) helpArguments() ([]string, helpScreen) {
+func helpArguments(a *App) ([]string, helpScreen) {
 	isForm := func(arg string) bool { return arg == "--all" || arg == "--brief" }
-	args := slices.DeleteFunc(slices.Clone(a.args), isForm)
+	args := slices.DeleteFunc(slices.Clone(a.Args), isForm)
 	switch {
 	case len(args) > 0 && args[0] != "help" && !slices.Contains(args, "-h") && !slices.Contains(args, "--help"):
-		args = a.args // a group of commands may still show its help
-	case slices.Contains(a.args, "--all"):
+		args = a.Args // a group of commands may still show its help
+	case slices.Contains(a.Args, "--all"):
 		return args, fullHelpScreen
-	case slices.Contains(a.args, "--brief"):
+	case slices.Contains(a.Args, "--brief"):
 		return args, shortHelpScreen
 	}
-	if shell.IsTerminal(a.stdout) {
+	if shell.IsTerminal(a.Stdout) {
 		return args, shortHelpScreen
 	}
 	return args, nil
 }
 
 // setHelp makes the program and its commands show a help screen.
-func (a *app) setHelp(root *cobra.Command, screen helpScreen) {
+func setHelp(a *App, root *cobra.Command, screen helpScreen) {
 	plain := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		if cmd != root && (cmd.GroupID == "" && cmd.Parent() == root || cmd.Parent().Name() == "completion") {
 			plain(cmd, args) // cobra's own commands
 			return
 		}
-		_ = screen(cmd).Write(a.stdout, a.screen()) // cobra has no way to report an error of the help
+		_ = screen(cmd).Write(a.Stdout, a.Screen()) // cobra has no way to report an error of the help
 	})
 }
 
@@ -135,7 +137,7 @@ func groupOf(cmd *cobra.Command, f *pflag.Flag) string {
 
 // commonModelFlags returns the flags of the lease model that the short help describes, each with a short usage.
 func commonModelFlags() [][2]string {
-	names := strings.ReplaceAll(postureNames(), ",", ", ")
+	names := strings.Join(views.PostureNames(lease.Postures()), ", ")
 	return [][2]string{{"postures", "a list of " + names + ", or all"}, {"posture", "one of " + names},
 		{"trials", "number of trials, each with its own seed"}, {"lease", "length of the lease"},
 		{"margin", "the check aborts unless more than this is left"}, {"pause", "length of a pause"}}
@@ -221,7 +223,7 @@ func outputRow(cmd *cobra.Command) [][2]string {
 	}
 	usual := strings.Fields(".csv .json .md .html .tex .log .png .svg .pdf .eps")
 	written := sliceutil.Where(usual, func(ending string) bool {
-		return slices.Contains(format.Annotations["words"], extensions[ending])
+		return slices.Contains(format.Annotations["words"], FormatOf(ending))
 	})
 	if written == nil {
 		return nil
@@ -253,7 +255,7 @@ func flagRow(f *pflag.Flag, usage string) [2]string {
 	placeholders := map[string]string{"int": "N", "float": "X", "string": "TEXT", "duration": "TIME", "bool": " "}
 	argument = cmp.Or(placeholders[argument], strings.ToUpper(argument))
 	usage = textutil.Capitalize(usage)
-	if shown := f.Annotations[defaultAnnotation]; shown != nil {
+	if shown := f.Annotations[DefaultAnnotation]; shown != nil {
 		usage += " [" + shown[0] + "]"
 	} else if !slices.Contains([]string{"", "[]", "false", "0"}, f.DefValue) {
 		usage += " [" + f.DefValue + "]"

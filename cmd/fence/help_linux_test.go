@@ -7,17 +7,18 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 )
 
 func TestFullHelpDescribesEveryFlagIn80Columns(t *testing.T) {
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		if strings.Contains(c.CommandPath(), "completion") {
 			return
 		}
-		out := fine(t, append(strings.Fields(c.CommandPath())[1:], "-h", "--all")...)
+		out := MustRun(t, append(strings.Fields(c.CommandPath())[1:], "-h", "--all")...)
 		for _, f := range visibleFlags(c) {
 			if !regexp.MustCompile(`(?m)^  (-., )?` + flagName(f) + " ").MatchString(out) {
 				t.Errorf("%s: %s is not described", c.CommandPath(), flagName(f))
@@ -31,12 +32,12 @@ func TestFullHelpDescribesEveryFlagIn80Columns(t *testing.T) {
 
 func TestShortHelpFitsAndNamesEverything(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	p := OpenPTY(t)
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		if strings.Contains(c.CommandPath(), "completion") {
 			return
 		}
-		out, _ := p.screen(append(strings.Fields(c.CommandPath())[1:], "-h")...)
+		out, _ := p.Screen(append(strings.Fields(c.CommandPath())[1:], "-h")...)
 		named := strings.Fields(out)
 		want := []string{}
 		for _, sub := range c.Commands() {
@@ -44,11 +45,11 @@ func TestShortHelpFitsAndNamesEverything(t *testing.T) {
 				want = append(want, sub.Name())
 			}
 		}
-		for _, name := range flagNames(c.Flags()) {
-			if f := c.Flags().Lookup(name); !f.Hidden && c.HasParent() {
+		c.Flags().VisitAll(func(f *pflag.Flag) {
+			if !f.Hidden && c.HasParent() {
 				want = append(want, flagName(f))
 			}
-		}
+		})
 		for _, word := range want {
 			if !slices.Contains(named, word) {
 				t.Errorf("the help of %s lacks %s:\n%s", c.CommandPath(), word, out)
@@ -56,7 +57,7 @@ func TestShortHelpFitsAndNamesEverything(t *testing.T) {
 		}
 	})
 	for name, args := range map[string][]string{"help": nil, "compare-help": {"compare", "-h"}} {
-		out, _ := p.screen(args...)
-		golden(t, here(t), "screen-"+name+".txt", out)
+		out, _ := p.Screen(args...)
+		Golden(t, Getwd(t), "screen-"+name+".txt", out)
 	}
 }

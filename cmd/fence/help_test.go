@@ -12,7 +12,7 @@ import (
 // TestTablesFitAScreen holds every table and page of help to the width of a screen.
 func TestTablesFitAScreen(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "run.log", fine(t, "lanes", "-f", "log", "--seed", "3"))
+	WriteFile(t, "run.log", MustRun(t, "lanes", "-f", "log", "--seed", "3"))
 	for _, args := range []string{
 		"compare --postures all", "compare --postures all --wide", "sources --wide", "sources --trials 2000 --postures unprotected", "margin --wide",
 		"failover --postures all", "control", "grid --vary lease=2s --vary pause=uniform(1s,17s) --rmw",
@@ -20,11 +20,11 @@ func TestTablesFitAScreen(t *testing.T) {
 		"explain --seed 1", "claims", "audit run.log", "lanes", "compare --think mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms))",
 		"-h", "compare -h", "report -h", "audit -h", "claims -h", "grid -h", "lanes -h", "trials -h", "explain -h",
 	} {
-		r := fence(strings.Fields(args)...)
-		if r.code > exitFound || r.out == "" {
-			t.Errorf("%s: got exit code %d and %d bytes", args, r.code, len(r.out))
+		r := Fence(strings.Fields(args)...)
+		if r.Code > ExitFound || r.Out == "" {
+			t.Errorf("%s: got exit code %d and %d bytes", args, r.Code, len(r.Out))
 		}
-		for line := range strings.Lines(r.out) {
+		for line := range strings.Lines(r.Out) {
 			if n := utf8.RuneCountInString(strings.TrimRight(line, "\n")); n > document.Wide && !strings.HasPrefix(line,
 				"fence ") {
 				t.Errorf("%s: a line of %d columns: %s", args, n, line)
@@ -35,13 +35,13 @@ func TestTablesFitAScreen(t *testing.T) {
 
 func TestShellsAreCompleted(t *testing.T) {
 	for _, shell := range []string{"bash", "zsh", "fish", "powershell"} {
-		if out := fine(t, "completion", shell); len(out) < 1000 || !strings.Contains(out, "fence") {
+		if out := MustRun(t, "completion", shell); len(out) < 1000 || !strings.Contains(out, "fence") {
 			t.Errorf("%s: got %d bytes", shell, len(out))
 		}
 	}
 	for args, want := range map[string]string{"compare --postures ": "check+fencing\n", "lanes -f ": "ndjson\n",
 		"trials --top ": "work_destroyed\n", "grid --sources ": "drift\n"} {
-		if out := fine(t, append([]string{"__complete"}, strings.Split(args, " ")...)...); !strings.Contains(out,
+		if out := MustRun(t, append([]string{"__complete"}, strings.Split(args, " ")...)...); !strings.Contains(out,
 			want) {
 			t.Errorf("%s: got %q, want it to offer %q", args, out, want)
 		}
@@ -49,12 +49,12 @@ func TestShellsAreCompleted(t *testing.T) {
 }
 
 func TestEveryCommandHasHelpWithExamples(t *testing.T) {
-	a := &app{}
-	for _, c := range newRoot(a).Commands() {
+	a := &App{}
+	for _, c := range NewRoot(a).Commands() {
 		if c.Name() == "completion" || c.Name() == "help" {
 			continue
 		}
-		out := fine(t, c.Name(), "-h")
+		out := MustRun(t, c.Name(), "-h")
 		if !strings.Contains(out, "Examples:\n  fence ") || !strings.Contains(out, "Usage:") {
 			t.Errorf("%s -h: got\n%s", c.Name(), out)
 		}
@@ -65,10 +65,10 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 			}
 		}
 	}
-	if got, want := fine(t, "version"), "fence 0.4.0, log format 1\n"; got != want {
+	if got, want := MustRun(t, "version"), "fence 0.4.0, log format 1\n"; got != want {
 		t.Errorf("version: got %q, want %q", got, want)
 	}
-	if got := fine(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {
+	if got := MustRun(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {
 		t.Errorf("no argument: got\n%s", got)
 	}
 }
@@ -76,9 +76,9 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 // The descriptions of the flags stand below one another.
 func TestHelpIsAligned(t *testing.T) {
 	flag := regexp.MustCompile(`^ +(?:-[a-z], )?--[a-z-]+(?: [^ ]+)?   +`)
-	for _, c := range newRoot(new(app)).Commands() {
+	for _, c := range NewRoot(new(App)).Commands() {
 		at := map[int]bool{}
-		for line := range strings.Lines(fine(t, c.Name(), "-h")) {
+		for line := range strings.Lines(MustRun(t, c.Name(), "-h")) {
 			if m := flag.FindString(line); m != "" {
 				at[utf8.RuneCountInString(m)] = true
 			}
@@ -90,27 +90,27 @@ func TestHelpIsAligned(t *testing.T) {
 }
 
 func TestVersionAndHelp(t *testing.T) {
-	if got, want := fine(t, "--version"), fine(t, "version"); got != want {
+	if got, want := MustRun(t, "--version"), MustRun(t, "version"); got != want {
 		t.Errorf("--version: got %q, want %q", got, want)
 	}
 	for _, args := range []string{"compare", "completion bash"} {
-		asked := fine(t, append([]string{"help"}, strings.Fields(args)...)...)
-		if got := fine(t, append(strings.Fields(args), "-h")...); got != asked {
+		asked := MustRun(t, append([]string{"help"}, strings.Fields(args)...)...)
+		if got := MustRun(t, append(strings.Fields(args), "-h")...); got != asked {
 			t.Errorf("help %s: got\n%s\nwant\n%s", args, asked, got)
 		}
 	}
-	if got := fine(t, "help"); got != fine(t, "-h") {
+	if got := MustRun(t, "help"); got != MustRun(t, "-h") {
 		t.Errorf("help: got\n%s", got)
 	}
 }
 
 func TestCompletionOfAnUnknownShell(t *testing.T) {
-	if r := fence("completion", "foo"); r.code != exitBadInput || r.out != "" ||
-		r.errors != "fence: fence completion does not support the shell \"foo\"; "+
+	if r := Fence("completion", "foo"); r.Code != ExitBadInput || r.Out != "" ||
+		r.Errors != "fence: fence completion does not support the shell \"foo\"; "+
 			"fence completion -h lists the supported shells\n" {
 		t.Errorf("got %v", r)
 	}
-	if !strings.Contains(fine(t, "completion"), "powershell") {
+	if !strings.Contains(MustRun(t, "completion"), "powershell") {
 		t.Error("completion alone does not list the shells")
 	}
 }

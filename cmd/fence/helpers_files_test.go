@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// files returns the names and contents of everything below the working directory.
-func files(t *testing.T) map[string]string {
+// Files returns the names and contents of everything below the working directory.
+func Files(t *testing.T) map[string]string {
 	t.Helper()
 	all := map[string]string{}
 	err := filepath.WalkDir(".", func(path string, d os.DirEntry, err error) error {
@@ -28,29 +28,17 @@ func files(t *testing.T) map[string]string {
 	return all
 }
 
-func names(t *testing.T) (out []string) {
+func FileNames(t *testing.T) (out []string) {
 	t.Helper()
-	for name := range files(t) {
+	for name := range Files(t) {
 		out = append(out, name)
 	}
 	slices.Sort(out)
 	return out
 }
 
-func equal(a, b map[string]string) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for k, v := range a {
-		if w, ok := b[k]; !ok || v != w {
-			return false
-		}
-	}
-	return true
-}
-
-// write writes a file into the working directory, or into a folder of it, which is made.
-func write(t *testing.T, name, text string) {
+// WriteFile writes a file into the working directory, or into a folder of it, which is made.
+func WriteFile(t *testing.T, name, text string) {
 	t.Helper()
 	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		t.Fatal(err)
@@ -60,19 +48,8 @@ func write(t *testing.T, name, text string) {
 	}
 }
 
-// put writes a file, and the folders above it.
-func put(t *testing.T, name, text string) {
-	t.Helper()
-	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// stored returns the text of a file.
-func stored(t *testing.T, name string) string {
+// ReadFile returns the text of a file.
+func ReadFile(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -81,11 +58,11 @@ func stored(t *testing.T, name string) string {
 	return string(text)
 }
 
-// golden compares a text with a file of testdata, found from where the package is.
-func golden(t *testing.T, home, name, got string) {
+// Golden compares a text with a file of testdata, found from where the package is.
+func Golden(t *testing.T, home, name, got string) {
 	t.Helper()
 	path := filepath.Join(home, "testdata", name)
-	if *update {
+	if *Update {
 		if err := os.WriteFile(path, []byte(got), 0o666); err != nil {
 			t.Fatal(err)
 		}
@@ -99,7 +76,7 @@ func golden(t *testing.T, home, name, got string) {
 	}
 }
 
-func here(t *testing.T) string {
+func Getwd(t *testing.T) string {
 	t.Helper()
 	dir, err := os.Getwd()
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// whole says what is wrong with a picture.
-func whole(format, content string) error {
+// CheckPicture says what is wrong with a picture.
+func CheckPicture(format, content string) error {
 	switch format {
 	case "png":
 		p, err := png.Decode(strings.NewReader(content))
@@ -22,7 +22,7 @@ func whole(format, content string) error {
 		if colours(p) < 3 {
 			return fmt.Errorf("has %d colours", colours(p))
 		}
-		return holds(content, "iTXtSoftware\x00", "iTXtParameters\x00", "iTXtSeed\x00", "iTXtCommand\x00")
+		return ContainsAll(content, "iTXtSoftware\x00", "iTXtParameters\x00", "iTXtSeed\x00", "iTXtCommand\x00")
 	case "svg":
 		if !strings.HasPrefix(content, "<?xml ") {
 			return fmt.Errorf("begins with %.20q", content)
@@ -30,16 +30,16 @@ func whole(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return holds(content, "<svg ", "<text ", "key=\"Software\">fence 0.4.0<", "key=\"Parameters\">{",
+				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">fence 0.4.0<", "key=\"Parameters\">{",
 					"key=\"Seed\">")
 			} else if err != nil {
 				return err
 			}
 		}
 	case "pdf":
-		return holds(content, "%PDF-1.", "startxref", "%%EOF")
+		return ContainsAll(content, "%PDF-1.", "startxref", "%%EOF")
 	}
-	return holds(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.4.0", "\nshowpage\n")
+	return ContainsAll(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.4.0", "\nshowpage\n")
 }
 
 // colours counts the colours of a picture, to ten.
@@ -53,7 +53,7 @@ func colours(p image.Image) int {
 	return len(seen)
 }
 
-func holds(content string, want ...string) error {
+func ContainsAll(content string, want ...string) error {
 	for _, w := range want {
 		if !strings.Contains(content, w) {
 			return fmt.Errorf("%d bytes do not hold %q", len(content), w)
@@ -62,8 +62,8 @@ func holds(content string, want ...string) error {
 	return nil
 }
 
-// checkPictures checks that the words of each command's picture contain a text, or lack it if it begins with "!".
-func checkPictures(t *testing.T, cases map[string][]string) {
+// CheckPictures checks that the words of each command's picture contain a text, or lack it if it begins with "!".
+func CheckPictures(t *testing.T, cases map[string][]string) {
 	t.Chdir(t.TempDir())
 	for line, texts := range cases {
 		got := wordsOfPicture(t, line)
@@ -78,8 +78,8 @@ func checkPictures(t *testing.T, cases map[string][]string) {
 // wordsOfPicture draws a picture, and returns its title, caption and description.
 func wordsOfPicture(t *testing.T, line string) string {
 	t.Helper()
-	if r := fence(words(line + " -o x.svg")...); r.code != exitFine && r.code != exitFound {
-		t.Fatalf("%s: exit code %d: %s", line, r.code, r.errors)
+	if r := Fence(Words(line + " -o x.svg")...); r.Code != ExitFine && r.Code != ExitFound {
+		t.Fatalf("%s: exit code %d: %s", line, r.Code, r.Errors)
 	}
 	text, err := os.ReadFile("x.svg.txt")
 	if err != nil {

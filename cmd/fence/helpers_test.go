@@ -5,8 +5,10 @@ import (
 	"context"
 	"flag"
 	"io/fs"
+	"os"
 	"path"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -14,54 +16,56 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	root "fence"
 )
 
-var update = flag.Bool("update", false, "write the golden files of testdata anew; commit only differences that you can explain")
+var Update = flag.Bool("update", false, "write the golden files of testdata anew; commit only differences that you can explain")
 
-// result is what a run of the program came to.
-type result struct {
-	code        int
-	out, errors string
+// Result is what a run of the program came to.
+type Result struct {
+	Code        int
+	Out, Errors string
 }
 
-// fence runs the program in this process.
-func fence(args ...string) result { return fenceWith(context.Background(), "", args...) }
+// Fence runs the program in this process.
+func Fence(args ...string) Result { return FenceWith(context.Background(), "", args...) }
 
-// fewTrials bounds the tables that take many trials in short mode, in which no test looks at their figures.
-func fewTrials() int {
+// FewTrials bounds the tables that take many trials in short mode, in which no test looks at their figures.
+func FewTrials() int {
 	if testing.Short() {
 		return 1000
 	}
 	return 0
 }
 
-// coarse is the resolution of the report's figures in short mode, in which no test looks at their pixels.
-func coarse() int {
+// CoarseDPI is the resolution of the report's figures in short mode, in which no test looks at their pixels.
+func CoarseDPI() int {
 	if testing.Short() {
 		return 30
 	}
 	return 0
 }
 
-func fenceWith(ctx context.Context, stdin string, args ...string) result {
+func FenceWith(ctx context.Context, stdin string, args ...string) Result {
 	var out, errs bytes.Buffer
-	a := &app{ctx: ctx, args: args, stdin: strings.NewReader(stdin), stdout: &out, stderr: &errs, most: fewTrials(), dpi: coarse()}
-	code := a.run()
-	return result{code, out.String(), errs.String()}
+	a := &App{Ctx: ctx, Args: args, Stdin: strings.NewReader(stdin), Stdout: &out, Stderr: &errs, MaxTrials: FewTrials(), DPI: CoarseDPI()}
+	code := a.Run(NewRoot)
+	return Result{code, out.String(), errs.String()}
 }
 
-// fine runs the program and fails the test unless it exits with 0.
-func fine(t *testing.T, args ...string) string {
+// MustRun runs the program and fails the test unless it exits with 0.
+func MustRun(t *testing.T, args ...string) string {
 	t.Helper()
-	r := fence(args...)
-	if r.code != exitFine {
-		t.Fatalf("fence %s: exit code: got %d, want 0; it says\n%s", strings.Join(args, " "), r.code, r.errors)
+	r := Fence(args...)
+	if r.Code != ExitFine {
+		t.Fatalf("fence %s: exit code: got %d, want 0; it says\n%s", strings.Join(args, " "), r.Code, r.Errors)
 	}
-	return r.out
+	return r.Out
 }
 
-// words splits a command line at its blanks, outside single quotes.
-func words(line string) []string {
+// Words splits a command line at its blanks, outside single quotes.
+func Words(line string) []string {
 	out := regexp.MustCompile(`(?:'[^']*'|[^'\s])+`).FindAllString(line, -1)
 	for i, word := range out {
 		out[i] = strings.ReplaceAll(word, "'", "")
@@ -69,30 +73,30 @@ func words(line string) []string {
 	return out
 }
 
-// stopped runs the program and interrupts it when it has done something.
-func stopped(t *testing.T, args ...string) result {
+// Interrupt runs the program and interrupts it when it has done something.
+func Interrupt(t *testing.T, args ...string) Result {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
 	var told time.Time
 	var out, errs bytes.Buffer
-	a := &app{ctx: ctx, args: args, stdout: &out, stderr: &errs, observe: func(done, total int) {
+	a := &App{Ctx: ctx, Args: args, Stdout: &out, Stderr: &errs, OnProgress: func(done, total int) {
 		if (done > 300 || done > 0 && total < 10_000) && told.IsZero() {
 			told = time.Now()
 			cancel()
 		}
 	}}
-	r := result{a.run(), "", ""}
-	r.out, r.errors = out.String(), errs.String()
-	soon(t, args, time.Since(told))
-	if r.code != exitInterrupted {
-		t.Errorf("%v: exit code: got %d, want 130; it says %s", args, r.code, r.errors)
+	r := Result{a.Run(NewRoot), "", ""}
+	r.Out, r.Errors = out.String(), errs.String()
+	CheckStopTime(t, args, time.Since(told))
+	if r.Code != ExitInterrupted {
+		t.Errorf("%v: exit code: got %d, want 130; it says %s", args, r.Code, r.Errors)
 	}
 	return r
 }
 
-// soon reports how long a program took to stop. It should be a second; the bound is far above, so that a loaded machine
+// CheckStopTime reports how long a program took to stop. It should be a second; the bound is far above, so that a loaded machine
 // does not break it, and far below the hours that the runs would take to their end.
-func soon(t *testing.T, args any, took time.Duration) {
+func CheckStopTime(t *testing.T, args any, took time.Duration) {
 	t.Helper()
 	t.Logf("%v: stopped after %v", args, took)
 	if took > 10*time.Second {
@@ -100,21 +104,21 @@ func soon(t *testing.T, args any, took time.Duration) {
 	}
 }
 
-// says runs the program, which must be fine, and looks for words in what it writes to both outputs.
-func says(t *testing.T, args string, want ...string) result {
+// Says runs the program, which must be fine, and looks for words in what it writes to both outputs.
+func Says(t *testing.T, args string, want ...string) Result {
 	t.Helper()
-	r := fence(words(args)...)
-	all := strings.ReplaceAll(r.errors+r.out, "\n", " ")
+	r := Fence(Words(args)...)
+	all := strings.ReplaceAll(r.Errors+r.Out, "\n", " ")
 	for _, w := range want {
-		if r.code != exitFine || !strings.Contains(all, w) {
-			t.Errorf("%s: got exit code %d and\n%s%s\nwant it to say %q", args, r.code, r.errors, r.out, w)
+		if r.Code != ExitFine || !strings.Contains(all, w) {
+			t.Errorf("%s: got exit code %d and\n%s%s\nwant it to say %q", args, r.Code, r.Errors, r.Out, w)
 		}
 	}
 	return r
 }
 
-// leaked returns the name of a package of the tree that stands before a colon in an error, unless it was typed.
-func leaked(t *testing.T, args, line string) string {
+// LeakedPackage returns the name of a package of the tree that stands before a colon in an error, unless it was typed.
+func LeakedPackage(t *testing.T, args, line string) string {
 	t.Helper()
 	packages, err := packageNames()
 	if err != nil || !packages["protocol"] {
@@ -130,23 +134,23 @@ func leaked(t *testing.T, args, line string) string {
 	return ""
 }
 
-// mentions checks that a text has some phrases, wherever its lines are broken.
-func mentions(t *testing.T, text string, phrases ...string) {
+// Mentions checks that a text has some phrases, wherever its lines are broken.
+func Mentions(t *testing.T, text string, phrases ...string) {
 	t.Helper()
 	for _, phrase := range phrases {
-		if !strings.Contains(unwrapped(text), phrase) {
+		if !strings.Contains(Unwrapped(text), phrase) {
 			t.Errorf("want %q in\n%.2000s", phrase, text)
 		}
 	}
 }
 
-func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
+func Unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// wantTexts runs command lines, and looks in each output for texts. Runs of blanks count as one.
-func wantTexts(t *testing.T, all map[string][]string) {
+// WantTexts runs command lines, and looks in each output for texts. Runs of blanks count as one.
+func WantTexts(t *testing.T, all map[string][]string) {
 	t.Helper()
 	for line, wants := range all {
-		got := fine(t, words(line)...)
+		got := MustRun(t, Words(line)...)
 		for _, want := range wants {
 			if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 				t.Errorf("fence %s: got %.2000s\nwant %q in it", line, got, want)
@@ -155,11 +159,11 @@ func wantTexts(t *testing.T, all map[string][]string) {
 	}
 }
 
-// eachCommand calls visit for c and every command below it.
-func eachCommand(c *cobra.Command, visit func(*cobra.Command)) {
+// EachCommand calls visit for c and every command below it.
+func EachCommand(c *cobra.Command, visit func(*cobra.Command)) {
 	visit(c)
 	for _, sub := range c.Commands() {
-		eachCommand(sub, visit)
+		EachCommand(sub, visit)
 	}
 }
 
@@ -173,13 +177,22 @@ var packageNames = sync.OnceValues(func() (map[string]bool, error) {
 	})
 })
 
-func eachLine(text string, wrap func(line string) string) (wrapped string) {
+func MapLines(text string, wrap func(line string) string) (wrapped string) {
 	for line := range strings.Lines(text) {
 		wrapped += wrap(line)
 	}
 	return wrapped
 }
 
-func tale(text string) string {
+func AfterCaption(text string) string {
 	return strings.SplitN(text, "\n\n", 3)[2] // after the answer and the caption
+}
+
+// RunTests lets the test binary stand in for the program where a test needs a process of its own.
+func RunTests(m *testing.M) {
+	if os.Getenv("FENCE_TEST_MAIN") == "1" {
+		Main(&App{MaxTrials: 1000, DPI: 30})
+	}
+	debug.SetGCPercent(400) // the heap is small, and collecting it took a fifth of the time
+	os.Exit(m.Run())
 }

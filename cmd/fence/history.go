@@ -23,8 +23,8 @@ var historyWriters = map[string]func(io.Writer, *trace.Log) error{
 	"edn": history.WriteEDN, "jsonl": history.WriteJSONLines, "log": trace.Write,
 }
 
-func historyCommand(a *app) *cobra.Command {
-	cmd := onLog(a, &cobra.Command{
+func HistoryCommand(a *App) *cobra.Command {
+	cmd := OnLog(a, &cobra.Command{
 		Use: "history LOG", Short: "Check whether transactions are serialisable, and show a serial order or a cycle",
 		Long: `History checks whether transactions are serialisable. It reads operations such as r1(x) w2(x) c1, a
 Jepsen history of list-append or rw-register transactions in EDN or JSON, or a transaction log. A picture shows the
@@ -40,16 +40,16 @@ levels or other workloads, use Elle.`,
   fence history txn/strict-2pl -f edn
   echo 'r1(x) r2(x) w1(x) w2(x) c1 c2' | fence history -`,
 	}, showHistory, "edn", "jsonl", "log")
-	a.addStrict(cmd, "the first verdict")
+	a.AddStrict(cmd, "the first verdict")
 	return cmd
 }
 
-func showHistory(o *output, l *trace.Log) error {
-	wording.Set(&l.Header, o.style())
+func showHistory(o *Output, l *trace.Log) error {
+	wording.Set(&l.Header, o.Style())
 	c := history.Of(l).Conflicts()
 	if len(c.Ops) == 0 {
-		return misfit{errors.New("this log has no read or write with both a transaction (field txn) and an " +
-			"item (field obj)")}
+		return WrongLog(errors.New("this log has no read or write with both a transaction (field txn) and an " +
+			"item (field obj)"))
 	}
 	err := history.Reject(l)
 	if err == nil {
@@ -59,35 +59,36 @@ func showHistory(o *output, l *trace.Log) error {
 		return err
 	}
 	v, _ := c.Verdict()
-	switch write := historyWriters[o.format]; {
+	switch write := historyWriters[o.Format()]; {
 	case write != nil:
-		err = o.log(write, l)
-	case isPicture(o.format):
+		err = Log(o, write, l)
+	case IsPicture(o.Format()):
 		graphs := c.Graphs()
 		if graphs == nil {
 			return errors.New("no transaction commits, so there is no conflict graph to draw")
 		}
-		err = o.picture(plots.Graph(graphs...))
-	case o.wantsBrief():
-		err = o.writeBrief(screens.History(c))
-	case o.format == "table":
-		err = o.verbatim(strings.Join(sliceutil.Map(c.Lines(o.full()), display.Line), "\n") + "\n")
+		err = o.WritePicture(plots.Graph(graphs...))
+	case o.WantsBrief():
+		err = o.WriteBrief(screens.History(c))
+	case o.Format() == "table":
+		err = o.WriteText(strings.Join(sliceutil.Map(c.Lines(o.WantsAllRows()), display.Line), "\n") + "\n")
 	default:
-		err = o.table(c.Frame())
+		rows, failure := c.Frame()
+		err = Frame(o, rows, failure)
 	}
 	if err != nil {
 		return err
 	}
 	if v.Outcome == audit.Violated {
-		return o.found(o.tells(), 1, []string{"not serialisable: " + v.Sentence})
+		return o.Found(o.ShowsNotes(), 1, []string{"not serialisable: " + v.Sentence})
 	}
 	v.Property = history.RuleSerialisable
-	return o.decided(o.tells(), v)
+	return o.CheckStrict(o.ShowsNotes(), v)
 }
 
 // doubtHistory lets the audit weigh misspelt words, and says what it passed over. That takes longer than all the rest, so a log with
 // only the usual words is spared it.
-func doubtHistory(o *output, c *history.Conflicts) error {
+func doubtHistory(o *Output, c *history.Conflicts) error {
 	kinds := []trace.Kind{trace.KindRead, trace.KindWrite, trace.KindOutcome, trace.KindAbort, trace.KindState, "commit"}
 	keys := []string{"txn", "obj", "value", "from", "ver", "is", "when", "id", "items", "onto", "assumes", "invoked", "answered"}
 	unusual := func(e trace.Event) bool {
@@ -103,6 +104,6 @@ func doubtHistory(o *output, c *history.Conflicts) error {
 		return err
 	}
 	c.Doubt(report)
-	o.a.remarkEach(views.AuditNotes(asTxn, &report))
+	o.App.RemarkEach(views.AuditNotes(asTxn, &report))
 	return nil
 }

@@ -23,14 +23,14 @@ func (m *model) end(e *fencekit.Experiment) error {
 
 // followHorizon makes the library report its check of the horizon. The rule is stored in the experiments that origins
 // describe, and the note goes below the output's table.
-func (m *model) followHorizon(e *fencekit.Experiment, o *output) {
+func (m *model) followHorizon(e *fencekit.Experiment) {
 	e.OnHorizon = func(check fencekit.HorizonCheck) {
 		e.Params.End = check.End
-		for i := range o.grid {
-			o.grid[i].Params.End = check.End
+		for i := range m.grid {
+			m.grid[i].Params.End = check.End
 		}
 		if check.Note != "" {
-			o.note = check.Note + ". To count them, add --end finish."
+			m.horizonNote = check.Note + ". To count them, add --end finish."
 		}
 		m.warnOfHorizon(check)
 	}
@@ -40,19 +40,16 @@ func (m *model) followHorizon(e *fencekit.Experiment, o *output) {
 func (m *model) warnOfHorizon(check fencekit.HorizonCheck) {
 	known := func(text string) bool { return slices.Contains(m.warned, text) }
 	warnings := slices.DeleteFunc(slices.Clone(check.Warnings), known)
-	if len(warnings) > 0 {
-		m.a.meter.wipe()
-	}
-	m.a.remarkEach(sweepspec.Warned(warnings))
+	m.a.RemarkEach(sweepspec.Warned(warnings))
 	m.warned = append(m.warned, warnings...)
 }
 
 // chooseEnd fixes the rule for a command that shows single runs, so that they are the runs that compare counts.
 func (m *model) chooseEnd(e *fencekit.Experiment) error {
 	e.OnHorizon = m.warnOfHorizon
-	err := e.ChooseEnd(m.a.ctx)
+	err := e.ChooseEnd(m.a.Ctx)
 	if _, ok := errors.AsType[*fencekit.Interrupted](err); ok {
-		m.a.say("interrupted; nothing was shown or written")
+		m.a.Say("interrupted; nothing was shown or written")
 	}
 	return err
 }

@@ -12,23 +12,23 @@ import (
 
 func TestCommandsTakeAMap(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "a.csv", "ts,who,did,msg\n23:59:59,A,sent,m\n00:00:01,B,recv,m\n")
+	WriteFile(t, "a.csv", "ts,who,did,msg\n23:59:59,A,sent,m\n00:00:01,B,recv,m\n")
 	const flags = " --map time=ts,actor=who,event=did --words sent=send"
 	for _, c := range []struct {
 		args string
 		code int
 		want string
 	}{
-		{"audit a.csv", exitBadInput, "--map time=ts,actor=who"},
-		{"audit a.csv --map time=tz", exitBadInput, `no column "tz"`},
-		{"audit a.csv" + flags, exitFine, flags},
-		{"causality a.csv" + flags, exitFine, "line 3: midnight"},
-		{"snapshot cut a.csv --at 00:00:00" + flags, exitFine, "transit"},
-		{"snapshot cut a.csv --at A=23:59:58,B=00:00:02" + flags, exitFound, "m"},
-		{"snapshot cut checkout" + flags, exitBadInput, "apply only to log files"},
+		{"audit a.csv", ExitBadInput, "--map time=ts,actor=who"},
+		{"audit a.csv --map time=tz", ExitBadInput, `no column "tz"`},
+		{"audit a.csv" + flags, ExitFine, flags},
+		{"causality a.csv" + flags, ExitFine, "line 3: midnight"},
+		{"snapshot cut a.csv --at 00:00:00" + flags, ExitFine, "transit"},
+		{"snapshot cut a.csv --at A=23:59:58,B=00:00:02" + flags, ExitFound, "m"},
+		{"snapshot cut checkout" + flags, ExitBadInput, "apply only to log files"},
 	} {
-		if r := fence(words(c.args)...); r.code != c.code || !strings.Contains(r.out+r.errors, c.want) {
-			t.Errorf("%s: got exit code %d and\n%s%s\nwant %d and %q", c.args, r.code, r.out, r.errors, c.code, c.want)
+		if r := Fence(Words(c.args)...); r.Code != c.code || !strings.Contains(r.Out+r.Errors, c.want) {
+			t.Errorf("%s: got exit code %d and\n%s%s\nwant %d and %q", c.args, r.Code, r.Out, r.Errors, c.code, c.want)
 		}
 	}
 }
@@ -54,11 +54,11 @@ func writeFormats(t *testing.T) (logs []string, others map[string]string) {
 		"txn.edn":     "{:process 0 :type :ok :f :txn :value [[:append 1 2]]}",
 		"lock.edn":    "{:process 0 :type :invoke :f :acquire}\n{:process 0 :type :ok :f :acquire}",
 	} {
-		write(t, name, text)
+		WriteFile(t, name, text)
 		logs = append(logs, name)
 	}
 	for _, form := range []string{"ndjson", "shiviz", "chrome"} {
-		write(t, "run."+form, fine(t, "run", "checkout", "-f", form))
+		WriteFile(t, "run."+form, MustRun(t, "run", "checkout", "-f", form))
 		logs = append(logs, "run."+form)
 	}
 	others = map[string]string{}
@@ -69,15 +69,15 @@ func writeFormats(t *testing.T) (logs []string, others map[string]string) {
 		{"pauses.csv", "# recorded: 1h\npause_ms\n12\n40\n", "advise --pauses"},
 		{"etcd.log", `{"ts":"2026-12-24T12:00:00.000Z","msg":"slow fdatasync","took":"2.5s"}` + "\n" +
 			`{"ts":"2026-12-24T13:00:00.000Z","msg":"slow fdatasync","took":"1.5s"}` + "\n", "advise --outages"},
-		{"scenario.yaml", fine(t, "run", "checkout", "--source"), "run"},
+		{"scenario.yaml", MustRun(t, "run", "checkout", "--source"), "run"},
 		{"scenario.json", "{\n \"nodes\": [\"A\"],\n \"processes\": {\"A\": [{\"local\": \"a\"}]}\n}", "run"},
-		{"exercise.yaml", fine(t, "snapshot", "solve", "exam", "-f", "yaml"), "snapshot solve"},
+		{"exercise.yaml", MustRun(t, "snapshot", "solve", "exam", "-f", "yaml"), "snapshot solve"},
 		{"params.yaml", "lease: 3s\n", "compare --params"},
-		{"params.json", fine(t, "compare", "--print-params", "-f", "json"), "compare --params"},
-		{"schedule.json", fine(t, "schedule", "-f", "json"), "lanes --schedule"},
+		{"params.json", MustRun(t, "compare", "--print-params", "-f", "json"), "compare --params"},
+		{"schedule.json", MustRun(t, "schedule", "-f", "json"), "lanes --schedule"},
 		{"script.txt", "# fence-script 1\n", "run SCENARIO --script"},
 	} {
-		write(t, c[0], c[1])
+		WriteFile(t, c[0], c[1])
 		others[c[0]] = c[2]
 	}
 	return logs, others
@@ -87,16 +87,16 @@ func writeFormats(t *testing.T) (logs []string, others map[string]string) {
 type adviser map[string]bool
 
 // follow returns the command that a refusal names, and fails unless that accepts the file.
-func (tried adviser) follow(t *testing.T, r result, file string) string {
+func (tried adviser) follow(t *testing.T, r Result, file string) string {
 	t.Helper()
-	m := regexp.MustCompile("`fence ([^`]*) FILE` reads it").FindStringSubmatch(r.errors)
+	m := regexp.MustCompile("`fence ([^`]*) FILE` reads it").FindStringSubmatch(r.Errors)
 	if m == nil {
 		return ""
 	}
 	line := strings.NewReplacer("SCENARIO", "checkout", "compare", "compare --trials 2").Replace(m[1]) + " " + file
 	if !tried[line] {
-		if next := fence(words(line)...); next.code > exitFound {
-			t.Errorf("%s leads to %s, which says %s", r.errors, line, next.errors)
+		if next := Fence(Words(line)...); next.Code > ExitFound {
+			t.Errorf("%s leads to %s, which says %s", r.Errors, line, next.Errors)
 		}
 	}
 	tried[line] = true
@@ -112,9 +112,9 @@ func TestEveryCommandAgainstEveryFormat(t *testing.T) {
 		`no message goes|no samples of this kind`)
 	for _, command := range logCommands {
 		for _, file := range slices.Concat(logs, []string{"scenario.yaml", "scenario.json", "checkout", "mutex/token-ring"}) {
-			r := fence(words(command + " " + file)...)
-			if r.code > exitFound && tried.follow(t, r, file) == "" && !lacks.MatchString(r.errors) {
-				t.Errorf("%s %s: %s", command, file, r.errors)
+			r := Fence(Words(command + " " + file)...)
+			if r.Code > ExitFound && tried.follow(t, r, file) == "" && !lacks.MatchString(r.Errors) {
+				t.Errorf("%s %s: %s", command, file, r.Errors)
 			}
 		}
 	}
@@ -122,22 +122,22 @@ func TestEveryCommandAgainstEveryFormat(t *testing.T) {
 		"run checkout --script"}
 	for _, command := range slices.Concat(logCommands, readers) {
 		for file, want := range others {
-			r := fence(words(command + " " + file)...)
-			own := words(command)[0] == words(want)[0] && strings.Contains(command, "--") == strings.Contains(want, "--")
+			r := Fence(Words(command + " " + file)...)
+			own := Words(command)[0] == Words(want)[0] && strings.Contains(command, "--") == strings.Contains(want, "--")
 			if own && command != "snapshot lattice" && !strings.Contains(command, "cut") ||
 				want == "run" && slices.Contains(logCommands, command) {
 				continue
 			}
-			if got := tried.follow(t, r, file); r.code != exitBadInput || got != want {
-				t.Errorf("%s %s: exit code %d, %s; want the name of %s", command, file, r.code, r.errors, want)
+			if got := tried.follow(t, r, file); r.Code != ExitBadInput || got != want {
+				t.Errorf("%s %s: exit code %d, %s; want the name of %s", command, file, r.Code, r.Errors, want)
 			}
 		}
 	}
 	for _, command := range readers {
 		for _, file := range logs {
-			r := fence(words(command + " " + file)...)
+			r := Fence(Words(command + " " + file)...)
 			if tried.follow(t, r, file) == "" && command+" "+file != "run run.ndjson" {
-				t.Errorf("%s %s names no command: %s", command, file, r.errors)
+				t.Errorf("%s %s names no command: %s", command, file, r.Errors)
 			}
 		}
 	}
@@ -145,26 +145,26 @@ func TestEveryCommandAgainstEveryFormat(t *testing.T) {
 
 func TestSeveralTimelinesAndRemarks(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "two.md", strings.Repeat("```timeline\n"+twoMessages+"```\n", 2))
-	write(t, "late.csv", "time,actor,event,msg\n23:59:59,A,send,m\n00:00:01,B,recv,m\n00:00:02,B,commit,\n")
-	write(t, "lease.csv", "time,actor,event\n23:59:59,A,grant\n00:00:01,A,release\n")
-	if r := fence("audit", "lease.csv"); r.errors != "" || strings.Count(r.out, "midnight") != 1 {
-		t.Errorf("audit: want the remark on midnight in the answer alone, got\n%s%s", r.out, r.errors)
+	WriteFile(t, "two.md", strings.Repeat("```timeline\n"+twoMessages+"```\n", 2))
+	WriteFile(t, "late.csv", "time,actor,event,msg\n23:59:59,A,send,m\n00:00:01,B,recv,m\n00:00:02,B,commit,\n")
+	WriteFile(t, "lease.csv", "time,actor,event\n23:59:59,A,grant\n00:00:01,A,release\n")
+	if r := Fence("audit", "lease.csv"); r.Errors != "" || strings.Count(r.Out, "midnight") != 1 {
+		t.Errorf("audit: want the remark on midnight in the answer alone, got\n%s%s", r.Out, r.Errors)
 	}
 	for _, command := range logCommands {
-		r := fence(words(command + " two.md")...)
-		if takesAll := command == "audit" || command == "step"; strings.Contains(r.errors,
+		r := Fence(Words(command + " two.md")...)
+		if takesAll := command == "audit" || command == "step"; strings.Contains(r.Errors,
 			"using the first") == takesAll {
-			t.Errorf("%s of two timelines says %q", command, r.errors)
+			t.Errorf("%s of two timelines says %q", command, r.Errors)
 		}
-		if r := fence(words(command + " two.md --timeline 3")...); !strings.Contains(r.errors, "within [1, 2]") {
-			t.Errorf("%s --timeline 3 says %q", command, r.errors)
+		if r := Fence(Words(command + " two.md --timeline 3")...); !strings.Contains(r.Errors, "within [1, 2]") {
+			t.Errorf("%s --timeline 3 says %q", command, r.Errors)
 		}
-		if r := fence(words(command + " late.csv")...); strings.Count(r.out+r.errors, "midnight") != 1 {
-			t.Errorf("%s: want the remark on midnight once, got\n%s%s", command, r.out, r.errors)
+		if r := Fence(Words(command + " late.csv")...); strings.Count(r.Out+r.Errors, "midnight") != 1 {
+			t.Errorf("%s: want the remark on midnight once, got\n%s%s", command, r.Out, r.Errors)
 		}
-		if r := fence(words(command + " late.csv --quiet")...); strings.Contains(r.errors, "midnight") {
-			t.Errorf("%s --quiet says %q", command, r.errors)
+		if r := Fence(Words(command + " late.csv --quiet")...); strings.Contains(r.Errors, "midnight") {
+			t.Errorf("%s --quiet says %q", command, r.Errors)
 		}
 	}
 }
@@ -180,29 +180,29 @@ func TestFilesThatWereTakenForOthers(t *testing.T) {
 		code          int
 		want          string
 	}{
-		{"history", "[\n" + fmt.Sprintf(entry, 0, 1, 2) + ",\n" + fmt.Sprintf(entry, 1, 2, 1) + "\n]", exitFound, "Violated"},
-		{"history", "T1:R(A), T2:W(A), T2:Commit, T1:W(A), T1:Commit", exitFound, "T1 → T2 → T1"},
-		{"history", "T1: read(A)\nT2: write(A)\nT2: abort\nT1: write(A)\nT1: commit", exitFine, "serialisable: OK"},
-		{"history", "H = <r1(a), w2(a), w1(a)>", exitFound, "T1 → T2 → T1"},
-		{"history", "[r1[a], w2[a], w1[a]]", exitFound, "T1 → T2 → T1"},
-		{"history", "{:process 0 :type :ok :f :transfer :value {:from 1}}", exitBadInput, "no checker (:f :transfer)"},
-		{"run", "{:process 0 :type :ok :f :add :value 1}", exitBadInput, "no checker (:f :add)"},
-		{"history", "3\t:invoke\t:cas\t[1 2]\n3\t:info\t:cas\t[1 2]\ttimed out\n", exitBadInput, "fence-live linear"},
-		{"audit", "1\t:invoke\t:acquire\tnil\n1\t:ok\t:acquire\tnil\n2\t:invoke\t:acquire\tnil\n2\t:ok\t:acquire\tnil\n", exitFound, "client2 starts"},
-		{"causality", "INFO a {\"a\":1} starts\nINFO b {\"a\":1, \"b\":1} hears\n", exitBadInput, "regular expression in line 1"},
-		{mapped, "at,who,did,n,note (0=no)\n" + strings.ReplaceAll(rows, "NOTE", "a | b | c"), exitFound, "work_destroyed=1"},
-		{mapped, "at,who,did,n,note\n" + strings.ReplaceAll(rows, "PUT", "\x1b[1mput\x1b[m"), exitFound, "work_destroyed=1"},
-		{mapped, twoMessages, exitBadInput, "a timeline, which needs no --map"},
-		{"player", late, exitFine, "overwrote"},
-		{"player", late, exitFine, "shows only 500 of 702 events"},
-		{"audit", "# r1(x) w2(x)\n0 | A | note\n1 | B\n", exitBadInput, "line 3"},
-		{"causality", strings.Repeat("[0.1s][info][gc] Using G1\n", 1000) + "time=1 actor=A event=note\n", exitFine, "1 event"},
-		{"audit", "%PDF-1.7", exitBadInput, "a PDF"},
-		{"audit", "PAR1\x15\x00", exitBadInput, "fence-parquet"},
+		{"history", "[\n" + fmt.Sprintf(entry, 0, 1, 2) + ",\n" + fmt.Sprintf(entry, 1, 2, 1) + "\n]", ExitFound, "Violated"},
+		{"history", "T1:R(A), T2:W(A), T2:Commit, T1:W(A), T1:Commit", ExitFound, "T1 → T2 → T1"},
+		{"history", "T1: read(A)\nT2: write(A)\nT2: abort\nT1: write(A)\nT1: commit", ExitFine, "serialisable: OK"},
+		{"history", "H = <r1(a), w2(a), w1(a)>", ExitFound, "T1 → T2 → T1"},
+		{"history", "[r1[a], w2[a], w1[a]]", ExitFound, "T1 → T2 → T1"},
+		{"history", "{:process 0 :type :ok :f :transfer :value {:from 1}}", ExitBadInput, "no checker (:f :transfer)"},
+		{"run", "{:process 0 :type :ok :f :add :value 1}", ExitBadInput, "no checker (:f :add)"},
+		{"history", "3\t:invoke\t:cas\t[1 2]\n3\t:info\t:cas\t[1 2]\ttimed out\n", ExitBadInput, "fence-live linear"},
+		{"audit", "1\t:invoke\t:acquire\tnil\n1\t:ok\t:acquire\tnil\n2\t:invoke\t:acquire\tnil\n2\t:ok\t:acquire\tnil\n", ExitFound, "client2 starts"},
+		{"causality", "INFO a {\"a\":1} starts\nINFO b {\"a\":1, \"b\":1} hears\n", ExitBadInput, "regular expression in line 1"},
+		{mapped, "at,who,did,n,note (0=no)\n" + strings.ReplaceAll(rows, "NOTE", "a | b | c"), ExitFound, "work_destroyed=1"},
+		{mapped, "at,who,did,n,note\n" + strings.ReplaceAll(rows, "PUT", "\x1b[1mput\x1b[m"), ExitFound, "work_destroyed=1"},
+		{mapped, twoMessages, ExitBadInput, "a timeline, which needs no --map"},
+		{"player", late, ExitFine, "overwrote"},
+		{"player", late, ExitFine, "shows only 500 of 702 events"},
+		{"audit", "# r1(x) w2(x)\n0 | A | note\n1 | B\n", ExitBadInput, "line 3"},
+		{"causality", strings.Repeat("[0.1s][info][gc] Using G1\n", 1000) + "time=1 actor=A event=note\n", ExitFine, "1 event"},
+		{"audit", "%PDF-1.7", ExitBadInput, "a PDF"},
+		{"audit", "PAR1\x15\x00", ExitBadInput, "fence-parquet"},
 	} {
-		write(t, "file", c.text)
-		if r := fence(words(c.command + " file")...); r.code != c.code || !strings.Contains(r.out+r.errors, c.want) {
-			t.Errorf("%s of %.60q: got exit code %d and\n%.500s%s\nwant %d and %q", c.command, c.text, r.code, r.out, r.errors, c.code, c.want)
+		WriteFile(t, "file", c.text)
+		if r := Fence(Words(c.command + " file")...); r.Code != c.code || !strings.Contains(r.Out+r.Errors, c.want) {
+			t.Errorf("%s of %.60q: got exit code %d and\n%.500s%s\nwant %d and %q", c.command, c.text, r.Code, r.Out, r.Errors, c.code, c.want)
 		}
 	}
 }
@@ -210,15 +210,15 @@ func TestFilesThatWereTakenForOthers(t *testing.T) {
 // The log of a run gets that run's title in the player, but one that followed a script is not replaced by another run.
 func TestPlayerPlaysTheLogItself(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fence("run", "mutex/token-ring", "--explore", "-o", "unfair.log")
-	if out := fine(t, "player", "unfair.log"); !strings.Contains(out, "P2 enters before P1") {
+	Fence("run", "mutex/token-ring", "--explore", "-o", "unfair.log")
+	if out := MustRun(t, "player", "unfair.log"); !strings.Contains(out, "P2 enters before P1") {
 		t.Error("the page lacks the violation that the log has")
 	}
 }
 
 // A mistake in a file is named. It does not make the file one for another command, which would refuse it too.
 func TestAMistakeDoesNotChangeWhatAFileIs(t *testing.T) {
-	exam, checkout := fine(t, words("snapshot solve exam -f yaml")...), fine(t, words("run checkout --source")...)
+	exam, checkout := MustRun(t, Words("snapshot solve exam -f yaml")...), MustRun(t, Words("run checkout --source")...)
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ args, text, want string }{
 		{"snapshot solve x", strings.Replace(exam, "initiator:", "initator:", 1), "initator"},
@@ -227,13 +227,13 @@ func TestAMistakeDoesNotChangeWhatAFileIs(t *testing.T) {
 		{"advise --pauses x", "time,actor,event,pause_ms\n1,a,grant,5\n2,a,release,x\n", `"x" is not a number`},
 		{"audit x", "ts;who;what\n1;a;w(x)\n", "--map"},
 		{"audit x", "<!DOCTYPE html>\n<p>a, b\n", "looks like a web page"},
-		{"audit x", fence(words("audit mutex/coordinator -f json")...).out, "the result of an audit"},
-		{"audit x", fine(t, words("run checkout -f log")...), "the log of a scenario; `fence causality"},
-		{"history x", fine(t, words("lanes -f log")...), "`fence audit"},
+		{"audit x", Fence(Words("audit mutex/coordinator -f json")...).Out, "the result of an audit"},
+		{"audit x", MustRun(t, Words("run checkout -f log")...), "the log of a scenario; `fence causality"},
+		{"history x", MustRun(t, Words("lanes -f log")...), "`fence audit"},
 	} {
-		write(t, "x", c.text)
-		if r := fence(words(c.args)...); r.code != exitBadInput || !strings.Contains(r.errors, c.want) {
-			t.Errorf("%s on %.40q: got %d and %q, want %q", c.args, c.text, r.code, r.errors, c.want)
+		WriteFile(t, "x", c.text)
+		if r := Fence(Words(c.args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, c.want) {
+			t.Errorf("%s on %.40q: got %d and %q, want %q", c.args, c.text, r.Code, r.Errors, c.want)
 		}
 	}
 }
@@ -241,13 +241,13 @@ func TestAMistakeDoesNotChangeWhatAFileIs(t *testing.T) {
 // Flags that change nothing have always passed here.
 func TestIdleFlagsOfReadingPass(t *testing.T) {
 	for _, args := range []string{"player --seed 3 -n 3", "causality --trust-status=false --trace="} {
-		fine(t, words(args+" testdata/released/lease.log")...)
+		MustRun(t, Words(args+" testdata/released/lease.log")...)
 	}
 }
 
 func TestAChosenTimelineKeepsItsNumber(t *testing.T) {
 	for format, want := range map[string]string{"json": `"timeline": 2,`, "table": "incidents.md, timeline 2: "} {
-		out := fine(t, words("audit ../../docs/incidents.md --timeline 2 -f "+format)...)
+		out := MustRun(t, Words("audit ../../docs/incidents.md --timeline 2 -f "+format)...)
 		if !strings.Contains(out, want) || strings.Contains(out, "Violated") {
 			t.Errorf("%s: got\n%s", format, out)
 		}

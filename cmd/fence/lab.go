@@ -11,7 +11,7 @@ import (
 	"fence/cmd/shell"
 )
 
-func labCommand(a *app) *cobra.Command {
+func LabCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lab [FOLDER|NOTEBOOK]",
 		Short: "Open notebooks in Jupyter, with a Go kernel and examples",
@@ -55,11 +55,11 @@ code, and lab opens the checkout's notebooks.`,
 		case len(args) > 0:
 			o.Target = args[0]
 		}
-		o.Messages, o.Terminal = a.stderr, shell.IsTerminal(a.stderr)
-		if in, ok := a.stdin.(*os.File); ok && shell.IsTerminal(in) {
+		o.Messages, o.Terminal = a.Stderr, shell.IsTerminal(a.Stderr)
+		if in, ok := a.Stdin.(*os.File); ok && shell.IsTerminal(in) {
 			o.Answers = in
 		}
-		return lab.Run(a.ctx, o)
+		return lab.Run(a.Ctx, o)
 	}
 	return cmd
 }

@@ -4,14 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"gonum.org/v1/plot/vg"
 
+	"fence/cmd/shell"
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
@@ -29,9 +30,9 @@ var laneForms = []string{"table", "log", "ndjson", "md"}
 
 // lanes holds the flags of a drawing of lanes.
 type lanes struct {
-	a              *app
+	a              *App
 	m              *model
-	o              *output
+	o              *Output
 	cmd            *cobra.Command
 	from, to, wide string
 	byOrder, story bool
@@ -41,7 +42,7 @@ type lanes struct {
 	window         trace.Lanes
 }
 
-func lanesCommand(a *app) *cobra.Command {
+func LanesCommand(a *App) *cobra.Command {
 	l := &lanes{a: a}
 	l.cmd = &cobra.Command{
 		Use:   "lanes",
@@ -57,7 +58,7 @@ into pages, NAME-1.svg and so on.
 Without --seed or --pick, it chooses the race in the first 1,000 seeds that leaves the most space for the annotations.
 -f log or -f ndjson writes the run's log, which fence audit reads.
 
-` + rareRunHelp + `
+` + RareRunHelp + `
 The drawing shows the time around that event, unless --from or --to is given.`,
 		Example: `  fence lanes --seed 7
   fence lanes --seed 7 --posture fencing --from 20s --to 60s --width 120
@@ -65,12 +66,12 @@ The drawing shows the time around that event, unless --from or --to is given.`,
   fence lanes --pick destroyed --story -o race.svg
   fence lanes --seed 7 -o run.log
   fence lanes --sampling rare --lease 10s --work 2s --sources pauses --pause 'lognormal(100ms,0.75)' -o rare.png`,
-		Args: noArgs,
+		Args: NoArgs,
 	}
 	fs := l.cmd.Flags()
 	fs.StringVar(&l.from, "from", "0s", "show events from this time on, a `duration`")
 	fs.StringVar(&l.to, "to", "0s", "show events up to this time, a `duration`; 0s means the end of the run")
-	fs.StringVar(&l.wide, "width", "0", laneWidthHelp)
+	fs.StringVar(&l.wide, "width", "0", LaneWidthHelp)
 	l.seek.add(l.cmd)
 	fs.BoolVar(&l.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
 	fs.BoolVar(&l.tight, "tight", false,
@@ -78,9 +79,9 @@ The drawing shows the time around that event, unless --from or --to is given.`,
 	fs.BoolVar(&l.story, "story", false,
 		"pictures: draw one annotated race, with and without fencing, instead of every event")
 	l.m = addModel(a, l.cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
-	l.o = addOutput(a, l.cmd, withPictures(laneForms)...)
-	addBrief(l.o, l.cmd)
-	addLaneLook(l.o, l.cmd, "story")
+	l.o = NewOutput(a, l.cmd, WithPictures(laneForms)...)
+	l.o.AddBrief()
+	l.o.AddLaneFlags("story")
 	l.cmd.RunE = func(*cobra.Command, []string) error { return l.run() }
 	return l.cmd
 }
@@ -107,32 +108,31 @@ func (l *lanes) run() error {
 	}
 	if l.m.print {
 		e.Params.End = end
-		return l.o.params(l.m, &e)
+		return l.o.WriteRaw(l.m.paramsFile(l.o, &e))
 	}
-	if err := l.o.settle(); err != nil {
+	if err := l.o.ResolveFormat(); err != nil {
 		return err
 	}
 	if err := l.choose(&e); err != nil {
 		return err
 	}
-	l.o.look.across = l.wide // of pictures; what it means to a drawing in text is another thing
 	s := scheduleOf(&e)
 	if err := l.read(lease.Serve(s, e.Postures[0].Check).End()); err != nil {
 		return err
 	}
 	l.seek.say(l, &e)
-	if err := l.o.begin(); err != nil {
+	if err := l.o.Open(); err != nil {
 		return err
 	}
-	defer l.o.close()
-	l.a.running.Store(true)
+	defer l.o.Close()
+	l.a.Progress("trials") // so that an interrupt is reported as within a trial
 	log, err := lease.Log(s, e.Postures[0])
-	l.a.running.Store(false)
+	l.a.EndProgress()
 	if err != nil {
 		return err
 	}
-	log.Header.Command = l.a.command()
-	if isPicture(l.o.format) {
+	log.Header.Command = l.a.CommandLine()
+	if IsPicture(l.o.Format()) {
 		return l.picture(&e, log)
 	}
 	return l.write(&e, log)
@@ -142,8 +142,8 @@ func (l *lanes) run() error {
 func (l *lanes) choose(e *fencekit.Experiment) (err error) {
 	switch {
 	case isRare(e):
-		l.rare, err = l.m.chooseRare(e, logWriters[l.o.format] != nil)
-	case l.story && givenOf(l.cmd.Flags(), "seed", "pick", "schedule", "from", "to") == nil:
+		l.rare, err = l.m.chooseRare(e, LogWriters[l.o.Format()] != nil)
+	case l.story && Given(l.cmd.Flags(), "seed", "pick", "schedule", "from", "to") == nil:
 		err = l.legible(e)
 	}
 	return err
@@ -154,7 +154,7 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 	most, seed := 0.0, e.Seed
 	for range 1000 {
 		log, err := lease.Log(scheduleOf(e), e.Postures[0])
-		if err = cmp.Or(err, l.a.ctx.Err()); err != nil {
+		if err = cmp.Or(err, l.a.Ctx.Err()); err != nil {
 			return err
 		}
 		if room := (plots.Race{}).Room(log); room > most {
@@ -163,7 +163,7 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 		e.Seed++
 	}
 	if e.Seed = seed; most > 0 {
-		l.a.remark("using seed %d, which of the first 1,000 leaves the most space for annotations; "+
+		l.a.Remark("using seed %d, which of the first 1,000 leaves the most space for annotations; "+
 			"choose another with --seed or --pick", seed)
 	}
 	return nil
@@ -172,14 +172,14 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 // read reads the window and the width. A log is whole, and a picture's width is a length.
 func (l *lanes) read(horizon time.Duration) error {
 	fs := l.cmd.Flags()
-	format := l.o.format
+	format := l.o.Format()
 	windowed := fs.Changed("from") || fs.Changed("to")
 	if log := format == "log" || format == "ndjson"; log && (windowed || fs.Changed("width")) {
 		return fmt.Errorf("format = %s: --from, --to and --width apply only to drawings; "+
 			"a log always covers the whole run", format)
 	}
 	width := "0"
-	if !isPicture(format) {
+	if !IsPicture(format) {
 		width = l.wide
 	}
 	var err error
@@ -188,33 +188,31 @@ func (l *lanes) read(horizon time.Duration) error {
 	}
 	if p := l.seek.picked; p != nil && !windowed {
 		l.window.From, l.window.To = p.From, p.To
-		l.tight = isPicture(format) && !l.story
+		l.tight = IsPicture(format) && !l.story
 	}
 	if l.rare.To > 0 && !windowed {
 		l.window.From, l.window.To = l.rare.From, l.rare.To
 	}
-	if isPicture(format) && l.window.To > horizon {
+	if IsPicture(format) && l.window.To > horizon {
 		return fmt.Errorf("to = %s: is after the end of the run, which is %v long", l.to, horizon)
 	}
-	if l.window.Width == 0 && format == "table" && l.o.file == "" {
-		l.window.Width = l.a.columns()
+	if l.window.Width == 0 && format == "table" && l.o.File() == "" {
+		l.window.Width = shell.Columns(l.a.Stdout, DefaultColumns)
 	}
 	return nil
 }
 
 // write writes the drawing in text, or the log.
 func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
-	if write := logWriters[l.o.format]; write != nil {
-		return l.o.log(write, log)
+	if write := LogWriters[l.o.Format()]; write != nil {
+		return Log(l.o, write, log)
 	}
 	counts := e.Runner().Trial(e.Seed)[0]
 	answer := cmp.Or(l.rare.about, screens.TrialAnswer(counts, e.Postures[0]))
-	if l.o.wantsBrief() { // the drawing is the result, so it is never cut; only the counters are left out
-		l.o.briefed = true
-		return l.o.whole(func(w io.Writer) error {
-			drawing := document.Code(trace.ASCII(log, l.window) + e.Describe() + "\n")
-			return document.Of(document.Lines{answer}, drawing).Write(w, "txt", l.o.screen())
-		})
+	if l.o.WantsBrief() { // the drawing is the result, so it is never cut; only the counters are left out
+		l.o.MarkAsBrief()
+		drawing := document.Code(trace.ASCII(log, l.window) + e.Describe() + "\n")
+		return l.o.WriteDocument(document.Of(document.Lines{answer}, drawing))
 	}
 	about := outcome(counts, e.Postures[0])
 	if l.window.From > 0 || l.window.To > 0 {
@@ -222,7 +220,7 @@ func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 	}
 	t := &document.Table{Answer: answer, Caption: e.Describe() + "; " + about,
 		Drawing: trace.ASCII(log, l.window)}
-	return l.o.cells(t)
+	return Cells(l.o, t)
 }
 
 // laneWindow reads a window of a run, and the width of a drawing in text.
@@ -237,16 +235,16 @@ func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, err
 	if window.To > 0 && window.To <= window.From && errs[0] == nil && errs[1] == nil {
 		errs[1] = fmt.Errorf("to = %s: must be after from = %s", to, from)
 	}
-	window.Width, errs[2] = textWidth(width)
+	window.Width, errs[2] = TextWidth(width)
 	return window, errors.Join(errs[:]...)
 }
 
 // picture draws the lanes as a picture, in pages where they do not fit.
 func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	actors := sliceutil.Map(log.Actors(), func(a trace.Actor) string { return a.Name })
-	for _, name := range slices.Sorted(maps.Keys(l.o.look.names)) {
+	for _, name := range slices.Sorted(maps.Keys(l.o.LaneNames())) {
 		if !slices.Contains(actors, name) {
-			l.a.remark("--lane-names: there is no lane %q; the lanes are %s", name, strings.Join(actors, ", "))
+			l.a.Remark("--lane-names: there is no lane %q; the lanes are %s", name, strings.Join(actors, ", "))
 		}
 	}
 	switch {
@@ -258,8 +256,8 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 			return err
 		}
 		rareresult.Annotate(runs[0], l.rare.about)
-		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.look.names}.Figure(runs...)
-		return l.o.pictureOf(views.OriginOf(e, frame.Frame{}), f, err)
+		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.LaneNames()}.Figure(runs...)
+		return l.o.WritePictureOf(FromResult(views.OriginOf(e, frame.Frame{})), f, err)
 	}
 	rareresult.Annotate(log, l.rare.about)
 	drawing, err := plots.NewLanes(log)
@@ -268,15 +266,12 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	}
 	drawing.From, drawing.To, drawing.ByOrder = l.window.From, l.window.To, l.byOrder
 	drawing.Tight = l.tight
+	var width vg.Length
 	if drawing.From == 0 && drawing.To == 0 || isRare(e) { // two minutes, or a long fault, do not fit into a column
-		l.o.look.theme.Width = plots.DoubleColumn
+		width = plots.DoubleColumn
 	}
 	if drawing.From == 0 && l.cmd.Flags().Changed("from") {
 		drawing.From = -1 // 0 would start at the first hold
 	}
-	from, err := l.a.complete(views.OriginOf(e, frame.Frame{})).Picture()
-	if err != nil {
-		return err
-	}
-	return l.o.lanes(from, drawing)
+	return l.o.WriteLanes(FromResult(views.OriginOf(e, frame.Frame{})), drawing, width)
 }

@@ -32,7 +32,7 @@ func (s *seeker) add(cmd *cobra.Command) {
 		"phenomenon, a `word` from: "+strings.Join(names, ", ")+
 		"; also chooses the time window and posture, unless they are given")
 	cmd.Flags().IntVar(&s.within, "within", 1000, "how many seeds --pick searches")
-	complete(cmd, "pick", names...)
+	Complete(cmd, "pick", names...)
 }
 
 // find looks for the run and gives it to the experiment, to the posture and to the window, as far as those are not
@@ -46,11 +46,11 @@ func (s *seeker) find(m *model, e *fencekit.Experiment) error {
 	if err := looked.Validate(); err != nil {
 		return err
 	}
-	looked.Progress = m.a.progress("trials")
-	found, err := fencekit.Pick(m.a.ctx, looked, s.sought)
-	m.a.finished()
+	looked.Progress = m.a.Progress("trials")
+	found, err := fencekit.Pick(m.a.Ctx, looked, s.sought)
+	m.a.EndProgress()
 	if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
-		m.a.say("interrupted%s; nothing was drawn", after(stopped.Done, stopped.Total, "seeds"))
+		m.a.Say("interrupted%s; nothing was drawn", after(stopped.Done, stopped.Total, "seeds"))
 	}
 	if err != nil {
 		return err
@@ -88,20 +88,20 @@ func (s *seeker) say(l *lanes, e *fencekit.Experiment) {
 		return
 	}
 	posture := e.Postures[0]
-	l.a.remark("seed %d shows %s best: %s", s.picked.Seed, s.picked.Phenomenon, s.picked.Why)
+	l.a.Remark("seed %d shows %s best: %s", s.picked.Seed, s.picked.Phenomenon, s.picked.Why)
 	if s.picked.Note != "" {
-		l.a.remark("%s", s.picked.Note)
+		l.a.Remark("%s", s.picked.Note)
 	}
 	if !slices.ContainsFunc(s.picked.Postures, func(p lease.Posture) bool { return p.Name == posture.Name }) {
-		l.a.remark("the phenomenon does not occur under the posture %s; it does under %s", posture.Name,
+		l.a.Remark("the phenomenon does not occur under the posture %s; it does under %s", posture.Name,
 			textutil.Join(views.PostureNames(s.picked.Postures), "and"))
 	}
-	l.a.remark("to get the same run without searching: %s", quotedCommand(s.direct(l, e)))
+	l.a.Remark("to get the same run without searching: %s", QuotedCommand(s.direct(l, e)))
 }
 
 // direct is the command line that draws what was found.
 func (s *seeker) direct(l *lanes, e *fencekit.Experiment) []string {
-	args := without(l.a.args, "pick", "within", "seed", "posture", "from", "to")
+	args := without(l.a.Args, "pick", "within", "seed", "posture", "from", "to")
 	if s.picked.Note != "" { // it is about failovers
 		args = append(without(args, "failover"), "--failover", e.Params.Failover.String())
 	}

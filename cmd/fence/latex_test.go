@@ -12,7 +12,7 @@ func TestLaTeXTablesAreFittedFloats(t *testing.T) {
 		"costs multicast --runs 1 -n 3", // several columns are headed "formula"
 		"trials --trials 50", "run checkout", "advise", "grid --vary lease=2s,3s --vary margin=0s,1s --trials 2",
 	} {
-		text := fine(t, append(words(args), "-f", "tex")...)
+		text := MustRun(t, append(Words(args), "-f", "tex")...)
 		tables := strings.Count(text, `\toprule`)
 		if tables == 0 || strings.Contains(text, "longtable") || strings.Count(text, `\usebox0`) != tables ||
 			strings.Count(text, `\begin{table`) < tables {

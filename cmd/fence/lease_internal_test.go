@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/lease"
 )
 
@@ -59,5 +60,18 @@ func TestRareMargins(t *testing.T) {
 		if last := got[len(got)-1]; got[0] != 0 || got[1] != want || last > length*4/5 || last+want <= length*4/5 {
 			t.Errorf("lease %v: got %v, want steps of %v", length, got, want)
 		}
+	}
+}
+
+func TestTheChosenMarginTakesItsPlace(t *testing.T) {
+	e, d := fencekit.New(), &marginFlags{list: "0s..2s/1s", text: "1500ms"}
+	cmd := MarginCommand(&App{Ctx: t.Context()})
+	if err := cmd.Flags().Set("chosen", d.text); err != nil {
+		t.Fatal(err)
+	}
+	got, err := d.margins(&model{flags: cmd.Flags(), out: NewStdout(nil, cmd, "svg")}, &e)
+	want := []time.Duration{0, time.Second, 1500 * time.Millisecond, 2 * time.Second}
+	if err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %v, %v, want %v", got, err, want)
 	}
 }

@@ -33,7 +33,7 @@ func TestRunningOutOfMemoryIsARefusal(t *testing.T) {
 	cmd, said := limited(t, "run ordering/arrival-order --set entities=100000000 -o run.log")
 	cmd.Run()
 	const want = "needs more memory than the limit of 4096 MiB"
-	if code := cmd.ProcessState.ExitCode(); code != exitBadInput || !strings.Contains(said.String(), want) ||
+	if code := cmd.ProcessState.ExitCode(); code != ExitBadInput || !strings.Contains(said.String(), want) ||
 		strings.Count(said.String(), "\n") != 1 {
 		t.Errorf("exit code %d, want 2 and one line with %q\n%s", code, want, said)
 	}
@@ -43,12 +43,12 @@ func TestRunningOutOfMemoryIsARefusal(t *testing.T) {
 }
 
 func TestAMemoryLimitChangesNoResult(t *testing.T) {
-	log := filepath.Join(here(t), "testdata/released/lease.log")
+	log := filepath.Join(Getwd(t), "testdata/released/lease.log")
 	cmd, said := limited(t, "audit /dev/fd/3 -f json --quiet 3<"+log)
 	cmd.Run()
-	want := fence("audit", log, "-f", "json", "--quiet")
-	if code := cmd.ProcessState.ExitCode(); code != want.code || said.String() != want.out {
-		t.Errorf("exit code %d, want %d\n%s", code, want.code, said)
+	want := Fence("audit", log, "-f", "json", "--quiet")
+	if code := cmd.ProcessState.ExitCode(); code != want.Code || said.String() != want.Out {
+		t.Errorf("exit code %d, want %d\n%s", code, want.Code, said)
 	}
 }
 
@@ -68,7 +68,7 @@ func TestAnInterruptUnderAMemoryLimit(t *testing.T) {
 		syscall.Kill(sign*cmd.Process.Pid, syscall.SIGINT)
 		cmd.Wait()
 		left := frame.Must(os.ReadDir(cmd.Dir))
-		if code := cmd.ProcessState.ExitCode(); code != exitInterrupted || len(left) > 0 {
+		if code := cmd.ProcessState.ExitCode(); code != ExitInterrupted || len(left) > 0 {
 			t.Errorf("exit code %d, want 130; files left: %v\n%s", code, left, said)
 		}
 	}

@@ -49,9 +49,9 @@ func TestReadingStopsAtTheLimit(t *testing.T) {
 	} {
 		var said bytes.Buffer
 		stdin := &endless{text: c.text}
-		a := &app{ctx: t.Context(), args: words(c.args), stdin: stdin, stdout: &said, stderr: &said}
-		code := a.run()
-		if code != exitBadInput || !strings.Contains(said.String(), c.want) || stdin.read > c.most<<20 {
+		a := &App{Ctx: t.Context(), Args: Words(c.args), Stdin: stdin, Stdout: &said, Stderr: &said}
+		code := a.Run(NewRoot)
+		if code != ExitBadInput || !strings.Contains(said.String(), c.want) || stdin.read > c.most<<20 {
 			t.Errorf("fence %s on %q: exit code %d after %d bytes, want 2 and %q within %d MiB\n%s",
 				c.args, c.text, code, stdin.read, c.want, c.most, &said)
 		}
@@ -66,8 +66,8 @@ func TestHugeSizesAreRefused(t *testing.T) {
 		"run ordering/gap-buffer --set entities=1000000000000":                 "must be at most",
 		"run mutex/ricart-agrawala -n 1000":                                    "limit of 10000000 events",
 	} {
-		if r := fence(words(args)...); r.code != exitBadInput || !strings.Contains(r.errors, want) {
-			t.Errorf("fence %s: exit code %d, want 2 and %q\n%s", args, r.code, want, r.errors)
+		if r := Fence(Words(args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, want) {
+			t.Errorf("fence %s: exit code %d, want 2 and %q\n%s", args, r.Code, want, r.Errors)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func checkLinkTarget(t *testing.T, source, target string) {
 	file, anchor, hasAnchor := strings.Cut(target, "#")
 	if _, err := os.Stat(file); err != nil {
 		t.Errorf("%s refers to %s, which does not exist", source, file)
-	} else if hasAnchor && !slices.Contains(headingAnchors(stored(t, file)), anchor) {
+	} else if hasAnchor && !slices.Contains(headingAnchors(ReadFile(t, file)), anchor) {
 		t.Errorf("%s refers to %s, but that page has no such heading", source, target)
 	}
 }
@@ -71,7 +71,7 @@ func TestLinksOfPagesLead(t *testing.T) {
 
 // Users of an older release follow these paths into today's manual. A merged page must leave a pointer page behind.
 func TestPagesNamedByReleasesExist(t *testing.T) {
-	paths := strings.Fields(stored(t, "testdata/released-pages.txt"))
+	paths := strings.Fields(ReadFile(t, "testdata/released-pages.txt"))
 	t.Chdir(checkoutRoot(t))
 	for _, path := range paths {
 		checkLinkTarget(t, "a released program or notebook", path)
@@ -90,7 +90,7 @@ func TestPagesNamedBySourcesExist(t *testing.T) {
 		case d.IsDir() && (slices.Contains(skipped, d.Name()) || name == "examples"):
 			return fs.SkipDir
 		case slices.Contains(extensions, filepath.Ext(name)), name == "Makefile", name == "Dockerfile":
-			for _, path := range manualPathsIn(stored(t, name)) {
+			for _, path := range manualPathsIn(ReadFile(t, name)) {
 				sources[path] = name
 			}
 		}

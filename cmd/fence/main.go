@@ -17,4 +17,4 @@
 //	130  interrupted
 package main
 
-func main() { runProcess(new(app)) }
+func main() { Main(new(App)) }

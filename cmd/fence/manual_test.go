@@ -31,7 +31,7 @@ func (p manualPage) commands() [][]string {
 	for _, m := range shellText.FindAllStringSubmatch(p.text, -1) {
 		lines := joinContinued(m[1]) + strings.ReplaceAll(m[2], "\n", " ")
 		for _, call := range fenceCall.FindAllStringSubmatch(lines, -1) {
-			commands = append(commands, words(call[1]))
+			commands = append(commands, Words(call[1]))
 		}
 	}
 	return commands
@@ -40,8 +40,8 @@ func (p manualPage) commands() [][]string {
 // run runs a command of the page and checks its exit code.
 func (p manualPage) run(t *testing.T, args []string) {
 	t.Helper()
-	if r, want := fence(args...), manualExitCode(args); r.code != want {
-		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", p.name, strings.Join(args, " "), r.code, want, r.errors)
+	if r, want := Fence(args...), manualExitCode(args); r.Code != want {
+		t.Errorf("%s: fence %s: exit code %d, want %d\n%s", p.name, strings.Join(args, " "), r.Code, want, r.Errors)
 	}
 }
 
@@ -57,7 +57,7 @@ func TestPagesCommandsRun(t *testing.T) {
 		}
 		enterScratch(t, root)
 		if m := yamlBlock.FindStringSubmatch(page.text); m != nil {
-			write(t, "mine.yaml", m[1])
+			WriteFile(t, "mine.yaml", m[1])
 		}
 		for _, args := range page.commands() {
 			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's file.
@@ -83,20 +83,20 @@ func isReadersFile(arg string) bool { return strings.HasPrefix(arg, "my-") }
 // TestExamplesRun runs what help shows, apart from those that need a file of the user's.
 func TestExamplesRun(t *testing.T) {
 	testenv.Slow(t)
-	tracesHere(t)
+	CopyTraces(t)
 	if err := os.MkdirAll("data/traces", 0o777); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.Rename("checkout.otlp.json", "data/traces/checkout.otlp.json"); err != nil {
 		t.Fatal(err)
 	}
-	write(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n")
-	write(t, "postmortem.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
-	write(t, "checkout.log", fine(t, "run", "checkout", "-f", "log"))
-	write(t, "pod-a.log", "I0302 10:00:00.120000 1 l.go:1] successfully acquired lease n/l\n")
-	write(t, "pod-b.log", "I0302 10:20:17.000000 1 l.go:1] successfully acquired lease n/l\n")
-	fine(t, "lanes", "--seed", "7", "-o", "run.log")
-	all := newRoot(&app{}).Commands()
+	WriteFile(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n")
+	WriteFile(t, "postmortem.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
+	WriteFile(t, "checkout.log", MustRun(t, "run", "checkout", "-f", "log"))
+	WriteFile(t, "pod-a.log", "I0302 10:00:00.120000 1 l.go:1] successfully acquired lease n/l\n")
+	WriteFile(t, "pod-b.log", "I0302 10:20:17.000000 1 l.go:1] successfully acquired lease n/l\n")
+	MustRun(t, "lanes", "--seed", "7", "-o", "run.log")
+	all := NewRoot(&App{}).Commands()
 	for _, c := range all {
 		all = append(all, c.Commands()...)
 	}
@@ -111,15 +111,15 @@ func TestExamplesRun(t *testing.T) {
 				continue // other tests run them
 			}
 			line, _, _ = strings.Cut(line, "    ") // what it is about
-			args := words(line)[1:]
+			args := Words(line)[1:]
 			if c.Name() == "costs" {
 				args = append(args, "--runs", "2") // how precise they are is not the question here
 			}
 			if c.Name() == "lab" {
 				args = append(args, "-h") // it would become Jupyter
 			}
-			if r := fence(args...); r.code > exitFound {
-				t.Errorf("%s: got %d: %s", line, r.code, r.errors)
+			if r := Fence(args...); r.Code > ExitFound {
+				t.Errorf("%s: got %d: %s", line, r.Code, r.Errors)
 			}
 		}
 	}
@@ -129,8 +129,8 @@ func TestExamplesRun(t *testing.T) {
 func TestRecomputeWritesTheStoredIntervals(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
-	fine(t, "claims", "--recompute", "-o", "i.csv")
-	computed, err := claims.ReadIntervals([]byte(files(t)["i.csv"]))
+	MustRun(t, "claims", "--recompute", "-o", "i.csv")
+	computed, err := claims.ReadIntervals([]byte(Files(t)["i.csv"]))
 	if err != nil {
 		t.Fatal(err)
 	}

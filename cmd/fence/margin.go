@@ -23,8 +23,8 @@ import (
 	"fence/plots"
 )
 
-func marginCommand(a *app) *cobra.Command {
-	var d dial
+func MarginCommand(a *App) *cobra.Command {
+	var d marginFlags
 	cmd := &cobra.Command{
 		Use:   "margin",
 		Short: "Show what a safety margin before the end of a lease prevents, and what it costs",
@@ -64,13 +64,13 @@ fifths of the lease.`,
 					warnings = append(warnings, one.Warnings()...)
 				}
 			}
-			a.remarkEach(sweepspec.Warned(warnings))
+			a.RemarkEach(sweepspec.Warned(warnings))
 			return d.sweep(ctx, m, e, list)
 		})
 }
 
-// dial holds the flags of the picture of a sweep over margins.
-type dial struct {
+// marginFlags holds the flags of the picture of a sweep over margins.
+type marginFlags struct {
 	list   string // of margins
 	text   string // of the chosen one
 	wild   bool
@@ -80,12 +80,12 @@ type dial struct {
 	params lease.Params // of the experiment
 }
 
-func (d *dial) add(cmd *cobra.Command) {
+func (d *marginFlags) add(cmd *cobra.Command) {
 	fs := cmd.Flags()
 	defaults := sliceutil.Map(fencekit.DefaultMargins(), time.Duration.String)
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
 		"the margins to try: a list of `durations` and ranges, such as 0s..2s/250ms")
-	markList(fs, "margins")
+	MarkList(fs, "margins")
 	fs.StringVar(&d.text, "chosen", "",
 		"pictures: mark this margin, a `duration` such as 500ms, and label the values there")
 	fs.BoolVar(&d.wild, "wild", false,
@@ -97,7 +97,7 @@ func (d *dial) add(cmd *cobra.Command) {
 }
 
 // ready reads the flags.
-func (d *dial) ready(fs *pflag.FlagSet) error {
+func (d *marginFlags) ready(fs *pflag.FlagSet) error {
 	chosen := fs.Changed("chosen")
 	if d.pareto && (chosen || fs.Changed("wild")) {
 		return errors.New("--pareto cannot be given with --chosen or --wild: " +
@@ -112,7 +112,7 @@ func (d *dial) ready(fs *pflag.FlagSet) error {
 }
 
 // refuseRarePareto runs before the check that a picture has a file, whose advice would not help.
-func (d *dial) refuseRarePareto(cmd *cobra.Command, _ []string) error {
+func (d *marginFlags) refuseRarePareto(cmd *cobra.Command, _ []string) error {
 	if d.pareto && asksForRare(cmd.Flags()) {
 		return errors.New("--pareto cannot be given with --sampling rare: it cannot draw a rate that has only " +
 			"an upper limit; leave it out to draw the rates against the margin")
@@ -122,7 +122,7 @@ func (d *dial) refuseRarePareto(cmd *cobra.Command, _ []string) error {
 
 // margins returns the margins to measure. For a picture they include the chosen one, so that its values are measured.
 // It warns if the default margins are short compared with the lease.
-func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error) {
+func (d *marginFlags) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error) {
 	list, err := durations("margins", d.list)
 	if err := errors.Join(err, d.ready(m.flags)); err != nil {
 		return nil, err
@@ -130,7 +130,7 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 	if isRare(e) && !m.flags.Changed("margins") {
 		list = rareMargins(e.Params.Lease)
 	}
-	if c := d.chosen; c != nil && isPicture(m.out.format) && !slices.Contains(list, *c) {
+	if c := d.chosen; c != nil && IsPicture(m.out.Format()) && !slices.Contains(list, *c) {
 		at := slices.IndexFunc(list, func(other time.Duration) bool { return other > *c })
 		if at < 0 {
 			at = len(list)
@@ -139,7 +139,7 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 	}
 	if last := slices.Max(list); !m.flags.Changed("margins") && last < e.Params.Lease/3 {
 		step := (e.Params.Lease / 7).Truncate(time.Second)
-		m.a.remark("the largest margin tried is %v, but the lease is %v; "+
+		m.a.Remark("the largest margin tried is %v, but the lease is %v; "+
 			"choose other margins with --margins, such as 0s..%v/%v",
 			last, e.Params.Lease, 5*step, step)
 	}
@@ -148,8 +148,8 @@ func (d *dial) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error
 
 // sweep runs the experiment at the margins. For the margin chart and the brief form, it adds the postures that they
 // compare with.
-func (d *dial) sweep(ctx context.Context, m *model, e fencekit.Experiment, list []time.Duration) (frame.Frame, error) {
-	if isPicture(m.out.format) && !d.pareto || m.out.wantsBrief() && !isRare(&e) {
+func (d *marginFlags) sweep(ctx context.Context, m *model, e fencekit.Experiment, list []time.Duration) (frame.Frame, error) {
+	if IsPicture(m.out.Format()) && !d.pareto || m.out.WantsBrief() && !isRare(&e) {
 		if err := e.ChooseEnd(ctx); err != nil {
 			return frame.Frame{}, err
 		}
@@ -159,7 +159,7 @@ func (d *dial) sweep(ctx context.Context, m *model, e fencekit.Experiment, list 
 	idle := views.PostureNames(sliceutil.Where(e.Postures, func(p lease.Posture) bool { return !p.Check }))
 	f, err := fencekit.MarginSweep(ctx, e, list)
 	if err == nil && len(idle) > 0 {
-		m.a.remark("skipping postures without an expiry check, on which a margin has no effect: %s",
+		m.a.Remark("skipping postures without an expiry check, on which a margin has no effect: %s",
 			strings.Join(idle, ", "))
 	}
 	return f, err
@@ -184,7 +184,7 @@ func durations(name, list string) (out []time.Duration, err error) {
 }
 
 // chart draws the margin chart, or the Pareto plot.
-func (d *dial) chart(f frame.Frame) (*plots.Figure, error) {
+func (d *marginFlags) chart(f frame.Frame) (*plots.Figure, error) {
 	if d.pareto {
 		return views.Pareto(f)
 	}
@@ -217,7 +217,7 @@ func overwriteRatesDiffer(f frame.Frame) bool {
 }
 
 // withOverwriteRate adds newer_overwritten in the unit of --per, with its limits. A sweep has it only per trial.
-func (d *dial) withOverwriteRate(f frame.Frame) (_ frame.Frame, err error) {
+func (d *marginFlags) withOverwriteRate(f frame.Frame) (_ frame.Frame, err error) {
 	if d.per.unit == "trial" {
 		return f, nil
 	}
@@ -252,7 +252,7 @@ func trialsPerMillion(f frame.Frame, v *views.View, row int) float64 {
 
 // trialHours returns the time that one trial of a row stands for. That is the horizon, unless holds are finished; the
 // library's rates then give it.
-func (d *dial) trialHours(v *views.View, row int) float64 {
+func (d *marginFlags) trialHours(v *views.View, row int) float64 {
 	for _, limit := range []string{"", "_high"} {
 		if hourly := v.Number("unlocked_applied_per_hour"+limit, row); d.params.End == lease.EndFinish && hourly > 0 {
 			return v.Number("unlocked_applied_per_trial"+limit, row) / hourly

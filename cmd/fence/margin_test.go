@@ -1,29 +1,25 @@
 package main
 
 import (
-	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"fence/fencekit"
 )
 
 // After a lossy failover, the panel of work_destroyed alone would say that fencing loses nothing.
 func TestRareMarginChartShowsWritesOverANewerGrant(t *testing.T) {
 	const command = "margin --sampling rare --trials 300 --margins 0s,1s --failover lossy -f svg --per "
 	for _, unit := range []string{"trial", "hour", "million"} {
-		r := fence(words(command + unit)...)
+		r := Fence(Words(command + unit)...)
 		want := "writes that overwrite newer work, per " + unit
-		if r.code != exitFine || !strings.Contains(r.out, want) {
-			t.Errorf("--per %s: exit code %d, %s; want %q in the picture", unit, r.code, r.errors, want)
+		if r.Code != ExitFine || !strings.Contains(r.Out, want) {
+			t.Errorf("--per %s: exit code %d, %s; want %q in the picture", unit, r.Code, r.Errors, want)
 		}
 	}
 }
 
 func TestOtherSystemsAreMarkedOnRequest(t *testing.T) {
 	for args, want := range map[string]bool{"": false, "--wild": true, "--wild=false": false} {
-		if got := strings.Contains(fine(t, words("margin --trials 5 -f svg "+args)...), "TiKV"); got != want {
+		if got := strings.Contains(MustRun(t, Words("margin --trials 5 -f svg "+args)...), "TiKV"); got != want {
 			t.Errorf("%q: marked %v, want %v", args, got, want)
 		}
 	}
@@ -37,30 +33,22 @@ func TestTheChosenMarginIsMeasured(t *testing.T) {
 		{"--margins 0s,1s --chosen 500ms", ""}, {"--margins 1s,2s --chosen 0s", ""}, {"--margins 0s,1s --chosen 2s", ""},
 		{"--margins 0s..2s/500ms --chosen 1s", ""}, {"--lease 30s --chosen 12s", ""}, {"--lease 30s --chosen 1s", told},
 	} {
-		r := fence(words("margin --trials 3 -f svg " + c.args)...)
-		if r.code != exitFine || r.errors != c.errors || strings.Contains(r.out, "not measured") ||
-			!strings.Contains(r.out, "chosen ") {
-			t.Errorf("%s: got %d and %q", c.args, r.code, r.errors)
+		r := Fence(Words("margin --trials 3 -f svg " + c.args)...)
+		if r.Code != ExitFine || r.Errors != c.errors || strings.Contains(r.Out, "not measured") ||
+			!strings.Contains(r.Out, "chosen ") {
+			t.Errorf("%s: got %d and %q", c.args, r.Code, r.Errors)
 		}
 	}
 	for args, want := range map[string]string{"--lease 30s": told, "--lease 30s --quiet": "", "--lease 7s": "",
 		"--lease 30s --margins 0s,1s": ""} {
-		if r := fence(words("margin --trials 3 " + args)...); r.code != exitFine || r.errors != want {
-			t.Errorf("%s: got %d and %q, want %q", args, r.code, r.errors, want)
+		if r := Fence(Words("margin --trials 3 " + args)...); r.Code != ExitFine || r.Errors != want {
+			t.Errorf("%s: got %d and %q, want %q", args, r.Code, r.Errors, want)
 		}
 	}
-	rows := func(margins string) string { return fine(t, words("margin --trials 3 -f csv --margins "+margins)...) }
+	rows := func(margins string) string {
+		return MustRun(t, Words("margin --trials 3 -f csv --margins "+margins)...)
+	}
 	if got, want := rows("0s..1s/500ms,2s"), rows("0s,500ms,1s,2s"); got != want {
 		t.Errorf("a range: got\n%s\nwant\n%s", got, want)
-	}
-	e, d := fencekit.New(), &dial{list: "0s..2s/1s", text: "1500ms"}
-	cmd := marginCommand(&app{ctx: t.Context()})
-	if err := cmd.Flags().Set("chosen", d.text); err != nil {
-		t.Fatal(err)
-	}
-	got, err := d.margins(&model{flags: cmd.Flags(), out: &output{format: "svg"}}, &e)
-	want := []time.Duration{0, time.Second, 1500 * time.Millisecond, 2 * time.Second}
-	if err != nil || !slices.Equal(got, want) {
-		t.Errorf("got %v, %v, want %v", got, err, want)
 	}
 }

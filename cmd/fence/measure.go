@@ -10,17 +10,17 @@ import (
 	"fence/fencekit/clocksync/ownclock"
 )
 
-func measureCommand(a *app) *cobra.Command {
-	return group(&cobra.Command{
+func MeasureCommand(a *App) *cobra.Command {
+	return Group(&cobra.Command{
 		Use: "measure", Short: "Measure this machine's pauses or clock",
 		Long:    "These commands watch the machine on which they run. They change nothing and use no network.",
 		Example: "  fence measure clock -d 200ms",
 	}, measureClockCommand(a), measurePausesCommand(a))
 }
 
-func measureClockCommand(a *app) *cobra.Command {
+func measureClockCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "clock", Short: "Watch this machine's clock for steps and drift", Args: noArgs,
+		Use: "clock", Short: "Watch this machine's clock for steps and drift", Args: NoArgs,
 		Long: `This command watches the machine's clocks. A step appears as a jump of the wall clock against the
 monotonic clock. Drift is visible only if a time daemon corrects it: if the oscillator is slow, the corrected wall
 clock gains on it at the same rate. The comparison is with the raw oscillator on Linux, and with the monotonic clock
@@ -31,16 +31,16 @@ Ten minutes (-d 10m) cover several corrections. Ctrl-C ends the measurement and 
 		Example: "  fence measure clock -d 200ms -o clock.csv",
 	}
 	d := cmd.Flags().DurationP("duration", "d", 10*time.Second, "how long to measure")
-	o := addDrawable(a, cmd, everySample)
-	cmd.RunE = o.running(func([]string) error {
-		ctx := a.ctx
-		r, err := ownclock.Measure(ctx, ownclock.System(), *d, a.progress("seconds"))
-		a.finished()
+	o := NewDrawableOutput(a, cmd, everySample)
+	cmd.RunE = o.RunE(func([]string) error {
+		ctx := a.Ctx
+		r, err := ownclock.Measure(ctx, ownclock.System(), *d, a.Progress("seconds"))
+		a.EndProgress()
 		if ctx.Err() != nil {
-			a.say("interrupted; the result covers the time until then")
+			a.Say("interrupted; the result covers the time until then")
 		}
-		a.ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
-		return cmp.Or(o.clockReport(r, err), ctx.Err())
+		a.Ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
+		return cmp.Or(clockReport(o, r, err), ctx.Err())
 	})
 	return cmd
 }

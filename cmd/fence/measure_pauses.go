@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -11,9 +10,9 @@ import (
 	"fence/fencekit/measure"
 )
 
-func measurePausesCommand(a *app) *cobra.Command {
+func measurePausesCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "pauses", Short: "Record how long threads are paused on this machine", Args: noArgs,
+		Use: "pauses", Short: "Record how long threads are paused on this machine", Args: NoArgs,
 		Long: `One thread repeatedly sleeps for a millisecond and records how late it wakes up. This detects pauses
 caused by the scheduler, a container's CPU limit or a virtual machine, but not by another process's garbage collector.
 Run it where your service runs, under its usual load, for an hour (-d 1h) or a day.
@@ -29,38 +28,38 @@ or, if that is a terminal, to pauses-DATE-TIME.csv. Ctrl-C ends the recording an
 	fs.DurationVar(&s.Interval, "interval", time.Millisecond, "how long the thread sleeps between measurements")
 	fs.StringVar(&s.Load, "load", "not stated",
 		"a one-line note on what else the machine is doing, to be stored in the file")
-	o := addOutput(a, cmd, "csv")
+	o := NewOutput(a, cmd, "csv")
 	fs.Lookup("output").Usage = "write to this `file`"
 	cmd.PreRun = func(*cobra.Command, []string) {
-		if !o.named() && shell.IsTerminal(a.stdout) { // an hour's recording must not scroll away
-			o.file = time.Now().Format("pauses-20060102-150405.csv")
+		if !fs.Changed("output") && shell.IsTerminal(a.Stdout) { // an hour's recording must not scroll away
+			_ = fs.Set("output", time.Now().Format("pauses-20060102-150405.csv")) // it accepts any text
 		}
 	}
-	cmd.RunE = o.running(func([]string) error { return o.recordPauses(s) })
+	cmd.RunE = o.RunE(func([]string) error { return recordPauses(o, s) })
 	return cmd
 }
 
-func (o *output) recordPauses(s measure.Settings) error {
-	ctx := o.a.ctx
-	s.Progress = o.a.progress("seconds")
+func recordPauses(o *Output, s measure.Settings) error {
+	ctx := o.App.Ctx
+	s.Progress = o.App.Progress("seconds")
 	r, err := measure.Pauses(ctx, s)
-	if o.a.finished(); err != nil {
+	if o.App.EndProgress(); err != nil {
 		return err
 	}
-	o.a.ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
-	if err := errors.Join(r.WriteCSV(o.w), o.commitAlone()); err != nil {
+	o.App.Ctx = context.WithoutCancel(ctx) // a measurement cannot be repeated, so it is written all the same
+	if err := o.WriteFunc(r.WriteCSV); err != nil {
 		return err
 	}
 	if ctx.Err() != nil {
-		o.a.say("interrupted; the recording covers the time until then")
+		o.App.Say("interrupted; the recording covers the time until then")
 	}
-	o.a.remark("%v", r)
+	o.App.Remark("%v", r)
 	name := "FILE"
-	if o.isFile() {
-		name = o.file
+	if o.IsFile() {
+		name = o.File()
 	}
 	if r.Pauses != nil {
-		o.a.remark("to see whether your lease holds: fence advise --pauses %q", name)
+		o.App.Remark("to see whether your lease holds: fence advise --pauses %q", name)
 	}
 	return ctx.Err()
 }

@@ -23,21 +23,23 @@ import (
 
 // model holds the flags that say what to run.
 type model struct {
-	a           *app
+	a           *App
 	flags       *pflag.FlagSet
-	trials      text
-	seed        text
-	workers     text
-	postures    text
-	posture     text
+	trials      Text
+	seed        Text
+	workers     Text
+	postures    Text
+	posture     Text
 	file        string
 	schedule    string
 	print       bool
-	filed       map[string]bool // the parameters that the parameter file sets
-	sets        []string        // the parameters that the command sets by itself
-	out         *output         // where the command writes to, of commands that ask it
-	gridColumns []string        // the columns of the parameters that a grid varies
-	warned      []string        // the warnings about the horizon so far
+	filed       map[string]bool       // the parameters that the parameter file sets
+	sets        []string              // the parameters that the command sets by itself
+	out         *Output               // where the command writes to, of commands that ask it
+	gridColumns []string              // the columns of the parameters that a grid varies
+	grid        []fencekit.Experiment // the combinations of a grid; nil for other commands
+	horizonNote string                // shown below a table
+	warned      []string              // the warnings about the horizon so far
 }
 
 // wants says which of the flags a command has.
@@ -52,29 +54,29 @@ const (
 )
 
 // addModel gives a command the flags of the model, with its defaults.
-func addModel(a *app, cmd *cobra.Command, w wants, trials int, postures string) *model {
+func addModel(a *App, cmd *cobra.Command, w wants, trials int, postures string) *model {
 	m := &model{a: a, flags: cmd.Flags()}
 	fs := m.flags
 	if w&wantsTrials != 0 {
-		m.trials = text{strconv.Itoa(trials), "int"}
+		m.trials = Text{Value: strconv.Itoa(trials), Kind: "int"}
 		fs.Var(&m.trials, "trials", "number of runs, each with its own seed")
-		m.workers = text{"0", "int"}
+		m.workers = Text{Value: "0", Kind: "int"}
 		fs.Var(&m.workers, "workers",
 			"number of trials to run in parallel; 0 means one per core; results do not depend on it")
 	}
-	m.seed = text{"1", "int"}
+	m.seed = Text{Value: "1", Kind: "int"}
 	seedHelp := "the seed of the run"
 	if w&wantsTrials != 0 {
 		seedHelp = "the seed of the first trial; " + consecutiveSeeds
 	}
 	fs.Var(&m.seed, "seed", seedHelp)
 	if w&wantsPostures != 0 {
-		m.postures = text{postures, "list"}
+		m.postures = Text{Value: postures, Kind: "list"}
 		fs.Var(&m.postures, "postures", "how the resource is protected: a list of "+postureNames()+", or all")
-		markList(fs, "postures", "all")
+		MarkList(fs, "postures", "all")
 	}
 	if w&wantsPosture != 0 {
-		m.posture = text{postures, "word"}
+		m.posture = Text{Value: postures, Kind: "word"}
 		fs.Var(&m.posture, "posture", "how the resource is protected: "+postureNames())
 	}
 	published := lease.Default()
@@ -84,13 +86,13 @@ func addModel(a *app, cmd *cobra.Command, w wants, trials int, postures string) 
 		if !ok {
 			kind, meaning = "word", meaning+": "+p.Kind
 		}
-		fs.Var(&text{p.Get(&published), kind}, p.Name, meaning)
+		fs.Var(&Text{Value: p.Get(&published), Kind: kind}, p.Name, meaning)
 		if kind == "bool" {
 			fs.Lookup(p.Name).NoOptDefVal = "true"
 		}
 	}
-	markList(fs, "sources")
-	fs.Var(&text{lease.EndAuto.String(), "word"}, "end", endHelp)
+	MarkList(fs, "sources")
+	fs.Var(&Text{Value: lease.EndAuto.String(), Kind: "word"}, "end", endHelp)
 	fs.StringVar(&m.file, "params", "", "read parameters from this YAML or JSON `file`; flags override it; "+
 		"paths of recordings in it are relative to its folder")
 	fs.BoolVar(&m.print, "print-params", false, "print the parameters as a file for --params (YAML, or JSON with -f json), and run nothing")
@@ -99,17 +101,26 @@ func addModel(a *app, cmd *cobra.Command, w wants, trials int, postures string) 
 		"release": "token,owner+token,uncompared", "clock": "wall,monotonic", "fence": "writes,reads+writes",
 		"end": "auto,cut,finish"}
 	for name, list := range words {
-		complete(cmd, name, strings.Split(list, ",")...)
+		Complete(cmd, name, strings.Split(list, ",")...)
 	}
 	if w&wantsSampling != 0 {
-		fs.Var(&text{fencekit.PlainSampling.String(), "word"}, "sampling", samplingHelp)
-		complete(cmd, "sampling", "plain", "rare")
+		fs.Var(&Text{Value: fencekit.PlainSampling.String(), Kind: "word"}, "sampling", samplingHelp)
+		Complete(cmd, "sampling", "plain", "rare")
 	}
 	if w&wantsSchedule != 0 {
 		fs.StringVar(&m.schedule, "schedule", "",
 			"replay the fault schedule in this `file` instead of generating a random one")
 	}
 	return m
+}
+
+// AddPlayerFlags adds the flags of the lease model to fence player. The function that it returns opens the output and
+// calls play with the experiment of the flags.
+func AddPlayerFlags(a *App, cmd *cobra.Command) func(o *Output, play func(*fencekit.Experiment) error) error {
+	m := addModel(a, cmd, wantsTrials|wantsSchedule, 1000, "")
+	m.sets = []string{"margin"} // the page has them all
+	m.flags.Lookup("margin").Hidden = true
+	return m.running
 }
 
 // consecutiveSeeds is part of the help of --seed. Without it, users would confirm a result with --seed 2.
@@ -144,19 +155,19 @@ var kinds = map[string]string{"duration": "duration", "distribution": "dist", "w
 func postureNames() string { return strings.Join(views.PostureNames(lease.Postures()), ",") }
 
 // running runs the experiment of the flags, once the output is known to be writable, or prints its parameters.
-func (m *model) running(o *output, run func(e *fencekit.Experiment) error) error {
+func (m *model) running(o *Output, run func(e *fencekit.Experiment) error) error {
 	e, err := m.experiment()
 	if err != nil {
 		return err
 	}
 	if m.print {
-		return o.params(m, &e)
+		return o.WriteRaw(m.paramsFile(o, &e))
 	}
-	if err := o.ready(); err != nil {
+	if err := o.Open(); err != nil {
 		return err
 	}
-	defer o.close()
-	m.followHorizon(&e, o)
+	defer o.Close()
+	m.followHorizon(&e)
 	return run(&e)
 }
 
@@ -174,7 +185,7 @@ func (m *model) experiment() (fencekit.Experiment, error) {
 		return e, err
 	}
 	if len(m.varied()) == 0 { // else no row may have these parameters, and the combinations are checked instead
-		m.a.remarkEach(sweepspec.Warned(e.Params.Warnings()))
+		m.a.RemarkEach(sweepspec.Warned(e.Params.Warnings()))
 		m.idle([]fencekit.Experiment{e})
 	}
 	return e, nil
@@ -199,29 +210,29 @@ func (m *model) idle(experiments []fencekit.Experiment) {
 			continue
 		}
 		if why := sweepspec.Idle(a, experiments, m.sets); why != "" {
-			m.a.remark("%s has no effect%s", a.Name, why)
+			m.a.Remark("%s has no effect%s", a.Name, why)
 		}
 	}
 }
 
 func (m *model) numbers(e *fencekit.Experiment) error {
 	var errs []error
-	seed, err := strconv.ParseUint(m.seed.value, 10, 64)
+	seed, err := strconv.ParseUint(m.seed.Value, 10, 64)
 	if err != nil {
-		errs = append(errs, fmt.Errorf("seed = %q: must be a whole number within [0, %d]", m.seed.value,
+		errs = append(errs, fmt.Errorf("seed = %q: must be a whole number within [0, %d]", m.seed.Value,
 			uint64(1<<64-1)))
 	}
 	e.Seed = seed
-	if m.trials.kind != "" {
-		if e.Trials, err = strconv.Atoi(m.trials.value); err != nil {
-			errs = append(errs, fmt.Errorf("trials = %q: must be a whole number within [1, %d]", m.trials.value,
+	if m.trials.Kind != "" {
+		if e.Trials, err = strconv.Atoi(m.trials.Value); err != nil {
+			errs = append(errs, fmt.Errorf("trials = %q: must be a whole number within [1, %d]", m.trials.Value,
 				fencekit.MaxTrials))
 		}
 		if !m.flags.Changed("trials") {
-			e.Trials = m.a.atMost(e.Trials)
+			e.Trials = m.defaultTrials(e.Trials)
 		}
-		if e.Workers, err = strconv.Atoi(m.workers.value); err != nil || e.Workers < 0 || e.Workers > 10_000 {
-			errs = append(errs, fmt.Errorf("workers = %q: must be a whole number within [0, 10000]", m.workers.value))
+		if e.Workers, err = strconv.Atoi(m.workers.Value); err != nil || e.Workers < 0 || e.Workers > 10_000 {
+			errs = append(errs, fmt.Errorf("workers = %q: must be a whole number within [0, 10000]", m.workers.Value))
 		}
 	}
 	return errors.Join(errs...)
@@ -229,14 +240,14 @@ func (m *model) numbers(e *fencekit.Experiment) error {
 
 func (m *model) names(e *fencekit.Experiment) (err error) {
 	switch {
-	case m.postures.kind != "":
-		e.Postures, err = lease.ParsePostures(m.postures.value)
-		return ofFlag("postures", m.postures.value, err)
-	case m.posture.kind != "":
+	case m.postures.Kind != "":
+		e.Postures, err = lease.ParsePostures(m.postures.Value)
+		return ofFlag("postures", m.postures.Value, err)
+	case m.posture.Kind != "":
 		var p lease.Posture
-		p, err = lease.ParsePosture(m.posture.value)
+		p, err = lease.ParsePosture(m.posture.Value)
 		e.Postures = []lease.Posture{p}
-		return ofFlag("posture", m.posture.value, err)
+		return ofFlag("posture", m.posture.Value, err)
 	}
 	return nil
 }
@@ -281,8 +292,8 @@ func (m *model) parameters(p *lease.Params) error {
 	var errs []error
 	m.filed = map[string]bool{}
 	if m.file != "" {
-		filed, err := sweepspec.BelowFlags(p, m.file, m.a.open)
-		m.filed, errs = filed, append(errs, misplaced("--params", m.file, err))
+		filed, err := sweepspec.BelowFlags(p, m.file, m.a.Open)
+		m.filed, errs = filed, append(errs, Misplaced("--params", m.file, err))
 	}
 	expressions := m.expressions()
 	for _, a := range fencekit.Parameters() {
@@ -316,7 +327,7 @@ func (m *model) columns(experiments []fencekit.Experiment) {
 			remarks = append(remarks, a.Remarks(&experiments[i].Params)...)
 		}
 	}
-	m.a.remarkEach(sliceutil.Distinct(remarks))
+	m.a.RemarkEach(sliceutil.Distinct(remarks))
 }
 
 // overruled says that a pause-p is given and has no effect, since there is a pause-rate.
@@ -328,7 +339,7 @@ func (m *model) overruled(p *lease.Params) {
 	if !m.flags.Changed("pause-rate") {
 		from = "set in " + m.file
 	}
-	m.a.remark("pause-p has no effect: pause-rate = %.4g, %s, overrides it; add --pause-rate 0 to use pause-p",
+	m.a.Remark("pause-p has no effect: pause-rate = %.4g, %s, overrides it; add --pause-rate 0 to use pause-p",
 		p.PauseRate, from)
 }
 
@@ -337,7 +348,7 @@ func (m *model) overruled(p *lease.Params) {
 func (m *model) inherited(p *lease.Params) {
 	other := m.varied()["pause"] || m.flags.Changed("pause") && p.Pause.Recordings() == nil
 	if other && p.PauseRate > 0 && m.filed["pause"] && m.filed["pause-rate"] && !m.asked() {
-		m.a.remark("pause-rate = %.4g from %s still applies to pauses that have no recorded rate; "+
+		m.a.Remark("pause-rate = %.4g from %s still applies to pauses that have no recorded rate; "+
 			"override it with --pause-p or --pause-rate", p.PauseRate, m.file)
 	}
 }
@@ -370,12 +381,20 @@ func (m *model) recorded(p *lease.Params) {
 	switch inForce, which := fencekit.RateOf(p); {
 	case which == "" || m.asked():
 	case rate > 0 && m.rated():
-		m.a.remark("using pause-rate = %.4g a second, from the recording %s; "+
+		m.a.Remark("using pause-rate = %.4g a second, from the recording %s; "+
 			"override it with --pause-p or --pause-rate", rate, text)
 	case rate > 0 && rate != p.PauseRate && m.given("pause"):
-		m.a.remark("%s from %s still applies; the recording %s has a pause-rate of %.4g a second, which you can set "+
+		m.a.Remark("%s from %s still applies; the recording %s has a pause-rate of %.4g a second, which you can set "+
 			"with --pause-rate", inForce, m.file, text, rate)
 	case rate == 0 && m.rated():
-		m.a.remark("%s", fencekit.Unrated(p))
+		m.a.Remark("%s", fencekit.Unrated(p))
 	}
+}
+
+// defaultTrials returns a command's default number of trials, which tests may limit.
+func (m *model) defaultTrials(trials int) int {
+	if m.a.MaxTrials > 0 {
+		return min(trials, m.a.MaxTrials)
+	}
+	return trials
 }

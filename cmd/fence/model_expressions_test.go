@@ -14,7 +14,7 @@ func TestAFlagWithAnExpressionEqualsItsValue(t *testing.T) {
 		"compare --margin 1s+500ms":              "compare --margin 1.5s",
 		"grid --margin lease-4s --vary lease=5s": "grid --margin 1s --vary lease=5s",
 	} {
-		got, want := fine(t, strings.Fields(args+common)...), fine(t, strings.Fields(same+common)...)
+		got, want := MustRun(t, strings.Fields(args+common)...), MustRun(t, strings.Fields(same+common)...)
 		if got != want {
 			t.Errorf("fence %s: got\n%s\nwant\n%s", args, got, want)
 		}
@@ -32,14 +32,14 @@ func TestMistakesWithExpressionsAndLeadersAreRefused(t *testing.T) {
 		"costs locks --set lead=1m --versus algorithm:nobody":                 "nobody",
 		"run locks/etcd --set lead=1m --set check=clock --set write-every=0s": "checks only before a write",
 	} {
-		if r := fence(strings.Fields(args)...); r.code == exitFine || !strings.Contains(r.errors, want) {
-			t.Errorf("fence %s: got the code %d and %q, want an error with %q", args, r.code, r.errors, want)
+		if r := Fence(strings.Fields(args)...); r.Code == ExitFine || !strings.Contains(r.Errors, want) {
+			t.Errorf("fence %s: got the code %d and %q, want an error with %q", args, r.Code, r.Errors, want)
 		}
 	}
 }
 
 func TestCostsOfALeaderAnswerWithTheTakeover(t *testing.T) {
-	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 "+
+	got := MustRun(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 "+
 		"--algorithms etcd,kubernetes --versus algorithm:etcd")...)
 	for _, want := range []string{`Against etcd, "takeover (s)" is lower in 1 row.`,
 		"differences are to algorithm etcd",
@@ -51,7 +51,7 @@ func TestCostsOfALeaderAnswerWithTheTakeover(t *testing.T) {
 }
 
 func TestBriefCostsKeepTheOrderOfASweep(t *testing.T) {
-	got := fine(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 --algorithms etcd "+
+	got := MustRun(t, strings.Fields("costs locks --set lead=5m --set crash-every=exp(2m) --runs 4 --algorithms etcd "+
 		"--set lease=40s --set lease=5s --brief")...)
 	if !regexp.MustCompile(`etcd +40 s.*\netcd +5 s`).MatchString(got) {
 		t.Errorf("got\n%s", got)

@@ -21,18 +21,18 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 	if err := m.numbers(&e); err != nil {
 		return e, err
 	}
-	if given := givenOf(m.flags, "seed", "trials", "params"); given != nil {
+	if given := Given(m.flags, "seed", "trials", "params"); given != nil {
 		return e, fmt.Errorf("--%s cannot be given with --schedule: "+
 			"the file already holds one schedule and its parameters", given[0])
 	}
-	file, err := m.a.open(m.schedule)
+	file, err := m.a.Open(m.schedule)
 	if err != nil {
 		return e, err
 	}
 	defer file.Close()
 	s, err := lease.ReadSchedule(file)
 	if err != nil {
-		return e, misplaced("--schedule", m.schedule, fmt.Errorf("%s: %w", m.schedule, err))
+		return e, Misplaced("--schedule", m.schedule, fmt.Errorf("%s: %w", m.schedule, err))
 	}
 	workers := e.Workers
 	e = fencekit.Replay(s)
@@ -49,7 +49,7 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 		if s.Params.End == lease.EndFinish {
 			end = "its holds have finished"
 		}
-		m.a.remark("the schedule runs out of attempts before %s: %s", end, out)
+		m.a.Remark("the schedule runs out of attempts before %s: %s", end, out)
 	}
 	return e, nil
 }

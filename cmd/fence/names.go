@@ -20,9 +20,9 @@ import (
 	"fence/internal/usererr"
 )
 
-// familyNamed returns the family of an argument such as mutex/token-ring, unless there is a file of that name, and the algorithm.
-func familyNamed(name string) (*protocol.Family, string) {
-	name = withFamily(name)
+// FamilyNamed returns the family of an argument such as mutex/token-ring, unless there is a file of that name, and the algorithm.
+func FamilyNamed(name string) (*protocol.Family, string) {
+	name = WithFamily(name)
 	family, algorithm, _ := strings.Cut(name, "/")
 	if _, err := os.Stat(name); err == nil {
 		return nil, ""
@@ -30,8 +30,8 @@ func familyNamed(name string) (*protocol.Family, string) {
 	return families.Named(family), algorithm
 }
 
-// findFamily returns the family of that name, or an error that names the nearest.
-func findFamily(name string) (*protocol.Family, error) {
+// FindFamily returns the family of that name, or an error that names the nearest.
+func FindFamily(name string) (*protocol.Family, error) {
 	if f := families.Named(name); f != nil {
 		return f, nil
 	}
@@ -52,9 +52,9 @@ func algorithmsNamed(name string) (full []string) {
 	return full
 }
 
-// withFamily completes the bare name of an algorithm that only one family has. A file, a family or a built-in scenario
+// WithFamily completes the bare name of an algorithm that only one family has. A file, a family or a built-in scenario
 // of the same name takes precedence.
-func withFamily(name string) string {
+func WithFamily(name string) string {
 	if strings.Contains(name, "/") || families.Named(name) != nil || slices.Contains(scenario.Shipped(), name) {
 		return name
 	}
@@ -94,7 +94,7 @@ func shipped(cmd *cobra.Command, name string) (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(text)), nil
 	}
 	if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
-		_, err := findFamily(family)
+		_, err := FindFamily(family)
 		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
 	}
 	if strings.ContainsAny(name, `./\`) {

@@ -13,14 +13,14 @@ import (
 )
 
 // complete adds the program, the command and its input files to an origin.
-func (a *app) complete(from views.Origin) views.Origin {
-	return from.By(a.command(), provenance.Inputs(a.inputs))
+func (a *App) complete(from views.Origin) views.Origin {
+	return from.By(a.CommandLine(), a.InputFiles())
 }
 
 // commentOrigin ends a LaTeX table with its parameters and input files, if it has any. The comments above the table
 // have the command and the seed.
-func (o *output) commentOrigin(from views.Origin) error {
-	recorded, err := o.a.complete(from).Picture()
+func (o *Output) commentOrigin(from views.Origin) error {
+	recorded, err := o.App.complete(from).Picture()
 	if err != nil || recorded.Params == "{}" {
 		return err
 	}
@@ -28,8 +28,18 @@ func (o *output) commentOrigin(from views.Origin) error {
 	return err
 }
 
-// fromLog says what a picture of a log was made from.
-func fromLog(a *app, l *trace.Log) plots.Origin {
-	return plots.Origin{Program: trace.Program, Command: a.command(), Seed: strconv.FormatUint(l.Header.Seed, 10),
-		Params: cmp.Or(provenance.WithInputs(string(l.Header.Params), provenance.Inputs(a.inputs)), "{}")}
+// A PictureOrigin returns the metadata that a picture stores about how it was made.
+type PictureOrigin func(*App) (plots.Origin, error)
+
+// FromResult returns the origin of a picture of an experiment's result.
+func FromResult(from views.Origin) PictureOrigin {
+	return func(a *App) (plots.Origin, error) { return a.complete(from).Picture() }
+}
+
+// FromLog returns the origin of a picture of a log.
+func FromLog(l *trace.Log) PictureOrigin {
+	return func(a *App) (plots.Origin, error) {
+		return plots.Origin{Program: trace.Program, Command: a.CommandLine(), Seed: strconv.FormatUint(l.Header.Seed, 10),
+			Params: cmp.Or(provenance.WithInputs(string(l.Header.Params), a.InputFiles()), "{}")}, nil
+	}
 }

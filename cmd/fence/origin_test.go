@@ -18,7 +18,7 @@ const slowPauses, fastPauses = "# recorded: 100s\npause_ms\n4000\n5000\n", "# re
 // recordOf runs a command and returns the record in its .meta.json file.
 func recordOf(t *testing.T, args string) (r provenance.Record) {
 	t.Helper()
-	fine(t, append(words(args), "-o", "z.csv")...)
+	MustRun(t, append(Words(args), "-o", "z.csv")...)
 	if err := json.Unmarshal(frame.Must(os.ReadFile("z.csv.meta.json")), &r); err != nil {
 		t.Fatal(err)
 	}
@@ -29,8 +29,8 @@ func compact(text json.RawMessage) string { return string(frame.Must(json.Marsha
 
 func TestTheOriginListsTheValuesThatRan(t *testing.T) {
 	t.Chdir(t.TempDir())
-	put(t, "slow.csv", slowPauses)
-	put(t, "fast.csv", fastPauses)
+	WriteFile(t, "slow.csv", slowPauses)
+	WriteFile(t, "fast.csv", fastPauses)
 	for _, c := range []struct{ args, varied, fixed string }{
 		{"compare --lease 5s", "null", `"lease":"5s"`},
 		{"grid --vary lease=5s,10s", `{"lease":["5s","10s"]}`, `"work":"uniform(0.13,0.95)"`},
@@ -56,8 +56,8 @@ func TestTheOriginListsTheValuesThatRan(t *testing.T) {
 				t.Errorf("%s: %s is also recorded with one value", c.args, name)
 			}
 		}
-		put(t, "params.json", string(r.Params))
-		fine(t, "compare", "--params", "params.json", "--trials", "1")
+		WriteFile(t, "params.json", string(r.Params))
+		MustRun(t, "compare", "--params", "params.json", "--trials", "1")
 	}
 }
 
@@ -86,11 +86,11 @@ func TestResultsHaveTheDigestsOfTheirInputs(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	const params = "pause: file(slow.csv)\n"
-	put(t, "in/slow.csv", slowPauses)
-	put(t, "in/p.yaml", params)
+	WriteFile(t, "in/slow.csv", slowPauses)
+	WriteFile(t, "in/p.yaml", params)
 	digest := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
 	for folder, want := range map[string]string{"in": "in/", filepath.Join(dir, "in"): ""} {
-		fine(t, "compare", "--trials", "2", "--params", filepath.Join(folder, "p.yaml"), "-o", "z.csv")
+		MustRun(t, "compare", "--trials", "2", "--params", filepath.Join(folder, "p.yaml"), "-o", "z.csv")
 		var r provenance.Record
 		err := json.Unmarshal(frame.Must(os.ReadFile("z.csv.meta.json")), &r)
 		want = fmt.Sprintf("[{%sp.yaml %s} {%[1]sslow.csv %[3]s}]", want, digest(params), digest(slowPauses))
@@ -105,7 +105,7 @@ func TestResultsHaveTheDigestsOfTheirInputs(t *testing.T) {
 		"costs locks --algorithms plain -n 2 --runs 1 --set pause=file(in/slow.csv) -o d.json": "d.json.meta.json",
 		"run locks/plain -n 1 --set pause=file(in/slow.csv) -o e.svg":                          "e.svg",
 	} {
-		fence(words(args)...)
+		Fence(Words(args)...)
 		if text, _ := os.ReadFile(file); !strings.Contains(string(text), digest(slowPauses)) {
 			t.Errorf("%s: %s has no digest", args, file)
 		}

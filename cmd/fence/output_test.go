@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -13,28 +14,28 @@ import (
 func TestPermissionsAreKept(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, mode := range map[string]os.FileMode{"x.csv": 0o666, "x.csv.meta.json": 0o602, "p.yaml": 0o622} {
-		write(t, name, "old")
+		WriteFile(t, name, "old")
 		if err := os.Chmod(name, mode); err != nil {
 			t.Fatal(err)
 		}
 		defer func() {
-			if info, err := os.Stat(name); err != nil || info.Mode().Perm() != mode || files(t)[name] == "old" {
+			if info, err := os.Stat(name); err != nil || info.Mode().Perm() != mode || Files(t)[name] == "old" {
 				t.Errorf("%s: got %v, %v, want it written with %v", name, info.Mode(), err, mode)
 			}
 		}()
 	}
-	fine(t, "compare", "--trials", "2", "-o", "x.csv")
-	fine(t, "compare", "--print-params", "-o", "p.yaml")
+	MustRun(t, "compare", "--trials", "2", "-o", "x.csv")
+	MustRun(t, "compare", "--print-params", "-o", "p.yaml")
 }
 
 // A result whose file beside it has no place is not written, and what a device refuses is said with its name.
 func TestWhatCannotBeWrittenIsSaidInTheWordsOfTheProgram(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.csv", "old")
+	WriteFile(t, "x.csv", "old")
 	if err := os.Mkdir("x.csv.meta.json", 0o777); err != nil {
 		t.Fatal(err)
 	}
-	before := files(t)
+	before := Files(t)
 	const full = "fence: output = \"/dev/full\": cannot be written: no space left on device\n"
 	for _, c := range []struct{ args, want string }{
 		{"compare --trials 2 -o x.csv", "fence: output = \"x.csv.meta.json\": is a directory\n"},
@@ -43,12 +44,12 @@ func TestWhatCannotBeWrittenIsSaidInTheWordsOfTheProgram(t *testing.T) {
 		{"compare --trials 2 -o no/x.csv", "fence: output = \"no/x.csv\": cannot be written: no such file or directory\n"},
 		{"report -o x.csv/out", "fence: output = \"x.csv/out\": cannot be written: not a directory\n"},
 	} {
-		r := fence(strings.Fields(c.args)...)
-		if r.code != exitBadInput || r.errors != c.want || r.out != "" {
+		r := Fence(strings.Fields(c.args)...)
+		if r.Code != ExitBadInput || r.Errors != c.want || r.Out != "" {
 			t.Errorf("%s: got %+v, want %q", c.args, r, c.want)
 		}
-		if after := files(t); !equal(before, after) {
-			t.Errorf("%s: files were written: %v", c.args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Errorf("%s: files were written: %v", c.args, FileNames(t))
 		}
 	}
 }
@@ -82,8 +83,8 @@ func TestFormatsAndExtensions(t *testing.T) {
 		if err := os.Mkdir("folder", 0o777); err != nil {
 			t.Fatal(err)
 		}
-		write(t, "plain", "not a folder")
-		before := files(t)
+		WriteFile(t, "plain", "not a folder")
+		before := Files(t)
 		args := []string{"compare", "--trials", "3"}
 		if c.format != "" {
 			args = append(args, "-f", c.format)
@@ -91,32 +92,32 @@ func TestFormatsAndExtensions(t *testing.T) {
 		if c.file != "" {
 			args = append(args, "-o", c.file)
 		}
-		r := fence(args...)
+		r := Fence(args...)
 		if c.fails {
-			if r.code != exitBadInput || !strings.Contains(r.errors, c.want) || r.out != "" {
+			if r.Code != ExitBadInput || !strings.Contains(r.Errors, c.want) || r.Out != "" {
 				t.Errorf("%v: got code %d, %q on standard error and %q on standard output; want 2 and %q", args,
-					r.code, r.errors, r.out, c.want)
+					r.Code, r.Errors, r.Out, c.want)
 			}
-			if after := files(t); !equal(before, after) {
-				t.Errorf("%v: files were written: %v", args, names(t))
+			if after := Files(t); !maps.Equal(before, after) {
+				t.Errorf("%v: files were written: %v", args, FileNames(t))
 			}
 			continue
 		}
-		text := r.out
+		text := r.Out
 		if c.file != "" && c.file != "-" {
-			if r.out != "" {
-				t.Errorf("%v: standard output: got %q, want nothing", args, r.out)
+			if r.Out != "" {
+				t.Errorf("%v: standard output: got %q, want nothing", args, r.Out)
 			}
-			text = files(t)[c.file]
+			text = Files(t)[c.file]
 		}
-		if got := formOf(text); r.code != 0 || got != c.want {
-			t.Errorf("%v: got code %d and the form %q, want 0 and %q: %s", args, r.code, got, c.want, r.errors)
+		if got := formOf(text); r.Code != 0 || got != c.want {
+			t.Errorf("%v: got code %d and the form %q, want 0 and %q: %s", args, r.Code, got, c.want, r.Errors)
 		}
-		_, meta := files(t)[c.file+".meta.json"]
+		_, meta := Files(t)[c.file+".meta.json"]
 		if want := c.file != "" && c.file != "-" && (c.want == "csv" || c.want == "json"); meta != want {
 			t.Errorf("%v: a file that says what made it: got %v, want %v", args, meta, want)
 		}
-		for _, name := range names(t) {
+		for _, name := range FileNames(t) {
 			if strings.Contains(name, ".part") {
 				t.Errorf("%v: left %s behind", args, name)
 			}
@@ -126,21 +127,21 @@ func TestFormatsAndExtensions(t *testing.T) {
 
 func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "compare", "--trials", "4", "--seed", "9", "--lease", "2s", "-o", "x.csv")
+	MustRun(t, "compare", "--trials", "4", "--seed", "9", "--lease", "2s", "-o", "x.csv")
 	var meta struct {
 		Program, Command string
 		Seed, Trials     uint64
 		Postures         []string
 		Params           map[string]any
 	}
-	if err := json.Unmarshal([]byte(files(t)["x.csv.meta.json"]), &meta); err != nil {
+	if err := json.Unmarshal([]byte(Files(t)["x.csv.meta.json"]), &meta); err != nil {
 		t.Fatal(err)
 	}
 	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != "fence 0.4.0" || meta.Seed != 9 || meta.Trials != 4 ||
 		len(meta.Postures) != 3 || meta.Params["lease"] != "2s" || len(meta.Params) != len(fencekit.Parameters()) {
 		t.Errorf("got %+v", meta)
 	}
-	out := fine(t, "compare", "--trials", "4", "--pause", "uniform(1s, 2s)")
+	out := MustRun(t, "compare", "--trials", "4", "--pause", "uniform(1s, 2s)")
 	if want := "\nfence compare --trials 4 --pause 'uniform(1s, 2s)'\n"; !strings.Contains(out, want) {
 		t.Errorf("table: got\n%s\nwant it to hold %q", out, want)
 	}
@@ -148,12 +149,12 @@ func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 
 func TestASecondRunTakesThePlaceOfTheFirst(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.csv", "old")
+	WriteFile(t, "x.csv", "old")
 	if err := os.Chmod("x.csv", 0o640); err != nil {
 		t.Fatal(err)
 	}
-	fine(t, "compare", "--trials", "3", "-o", "x.csv")
-	first := files(t)["x.csv"]
+	MustRun(t, "compare", "--trials", "3", "-o", "x.csv")
+	first := Files(t)["x.csv"]
 	info, err := os.Stat("x.csv")
 	if err != nil {
 		t.Fatal(err)
@@ -164,13 +165,13 @@ func TestASecondRunTakesThePlaceOfTheFirst(t *testing.T) {
 	if err := os.Symlink("x.csv", "link.csv"); err != nil {
 		t.Fatal(err)
 	}
-	fine(t, "compare", "--trials", "4", "-o", "link.csv")
-	if got := files(t)["x.csv"]; got == first {
+	MustRun(t, "compare", "--trials", "4", "-o", "link.csv")
+	if got := Files(t)["x.csv"]; got == first {
 		t.Error("a link was replaced and not the file that it names")
 	}
-	r := fence("compare", "--trials", "0", "-o", "x.csv")
-	if got := files(t)["x.csv"]; r.code != exitBadInput || formOf(got) != "csv" {
-		t.Errorf("bad input over an earlier file: got code %d and\n%s", r.code, got)
+	r := Fence("compare", "--trials", "0", "-o", "x.csv")
+	if got := Files(t)["x.csv"]; r.Code != ExitBadInput || formOf(got) != "csv" {
+		t.Errorf("bad input over an earlier file: got code %d and\n%s", r.Code, got)
 	}
 }
 

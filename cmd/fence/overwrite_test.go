@@ -21,12 +21,12 @@ import (
 // refusesToOverwrite checks that a command exits with 2, says why, and changes no file.
 func refusesToOverwrite(t *testing.T, args string) {
 	t.Helper()
-	before := files(t)
-	r := fence(words(args)...)
-	if r.code != exitBadInput || !strings.Contains(r.errors, "is a file that this command reads") {
-		t.Errorf("fence %s: exit code %d, want 2 and a refusal to overwrite; it says\n%s", args, r.code, r.errors)
+	before := Files(t)
+	r := Fence(Words(args)...)
+	if r.Code != ExitBadInput || !strings.Contains(r.Errors, "is a file that this command reads") {
+		t.Errorf("fence %s: exit code %d, want 2 and a refusal to overwrite; it says\n%s", args, r.Code, r.Errors)
 	}
-	if !maps.Equal(files(t), before) {
+	if !maps.Equal(Files(t), before) {
 		t.Fatalf("fence %s: changed the files", args)
 	}
 }
@@ -37,16 +37,16 @@ const somePauses = "# recorded: 3600s\npause_ms\n20\n4000\n"
 // covers those that are added later.
 func TestNoCommandOverwritesItsInput(t *testing.T) {
 	content := map[string]string{
-		"":         stored(t, "testdata/released/messages.log"),
-		"params":   stored(t, "testdata/released/params.yaml"),
-		"schedule": stored(t, "testdata/released/schedule.json"),
-		"script":   stored(t, "testdata/released/messages.script"),
+		"":         ReadFile(t, "testdata/released/messages.log"),
+		"params":   ReadFile(t, "testdata/released/params.yaml"),
+		"schedule": ReadFile(t, "testdata/released/schedule.json"),
+		"script":   ReadFile(t, "testdata/released/messages.script"),
 	}
 	t.Chdir(t.TempDir())
 	needs := map[string]string{"fence audit": "in2", "fence run": "pause", "fence grid": "--vary lease=2s,3s"}
-	put(t, "in2", somePauses)
+	WriteFile(t, "in2", somePauses)
 	tried := 0
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		if c.Flag("output") == nil || c.Name() == "report" {
 			return
 		}
@@ -56,7 +56,7 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 			command += " -f " + format
 		}
 		try := func(way, content string) {
-			put(t, "in", content)
+			WriteFile(t, "in", content)
 			refusesToOverwrite(t, command+" "+way)
 			tried++
 		}
@@ -78,21 +78,21 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 }
 
 func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
-	lesson := stored(t, "testdata/released/lessons/locks.yaml")
-	logA := stored(t, "../../data/elections/k8sjson-sigstop/cp-a.log")
-	logB := stored(t, "../../data/elections/k8sjson-sigstop/cp-b.log")
+	lesson := ReadFile(t, "testdata/released/lessons/locks.yaml")
+	logA := ReadFile(t, "../../data/elections/k8sjson-sigstop/cp-a.log")
+	logB := ReadFile(t, "../../data/elections/k8sjson-sigstop/cp-b.log")
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"year.csv", "x.csv.meta.json", "x.svg.txt", "out/report.md", "sub/rec.csv"} {
-		put(t, name, somePauses)
+		WriteFile(t, name, somePauses)
 	}
-	put(t, "gc.log", "[1.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 5.000ms\n")
-	put(t, "gc.log.1", "[9.000s][info][gc] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 7.000ms\n")
-	put(t, "sub/p.yaml", "pause: file(rec.csv)\n")
-	put(t, "lesson.yaml", lesson)
-	put(t, "logs/cp-a.json", logA)
-	put(t, "logs/cp-b.json", logB)
-	put(t, "logs/notes.md", "Monday. I ran\n\nfence audit logs\n\nand called Ann.\n")
-	fine(t, "run", "mutex/coordinator", "--set", "delay=file(year.csv)", "-o", "run.log")
+	WriteFile(t, "gc.log", "[1.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 5.000ms\n")
+	WriteFile(t, "gc.log.1", "[9.000s][info][gc] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 7.000ms\n")
+	WriteFile(t, "sub/p.yaml", "pause: file(rec.csv)\n")
+	WriteFile(t, "lesson.yaml", lesson)
+	WriteFile(t, "logs/cp-a.json", logA)
+	WriteFile(t, "logs/cp-b.json", logB)
+	WriteFile(t, "logs/notes.md", "Monday. I ran\n\nfence audit logs\n\nand called Ann.\n")
+	MustRun(t, "run", "mutex/coordinator", "--set", "delay=file(year.csv)", "-o", "run.log")
 	if err := os.Link("year.csv", "hard.csv"); err != nil {
 		t.Fatal(err)
 	}
@@ -128,16 +128,16 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 	stdin := frame.Must(os.Open("year.csv"))
 	defer stdin.Close()
 	var said bytes.Buffer
-	a := &app{ctx: t.Context(), args: words("advise --pauses - -o hard.csv"), stdin: stdin, stdout: &said,
-		stderr: &said}
-	if code := a.run(); code != exitBadInput || stored(t, "hard.csv") != somePauses {
+	a := &App{Ctx: t.Context(), Args: Words("advise --pauses - -o hard.csv"), Stdin: stdin, Stdout: &said,
+		Stderr: &said}
+	if code := a.Run(NewRoot); code != ExitBadInput || ReadFile(t, "hard.csv") != somePauses {
 		t.Errorf("standard input from the output: exit code %d\n%s", code, &said)
 	}
 }
 
 func TestALibraryMaySaveOverWhatItHasRead(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "compare", "--trials", "2", "-o", "x.csv")
+	MustRun(t, "compare", "--trials", "2", "-o", "x.csv")
 	if err := frame.Must(frame.ReadFile("x.csv")).WriteFile("x.csv"); err != nil {
 		t.Error(err)
 	}
@@ -147,82 +147,82 @@ func TestALibraryMaySaveOverWhatItHasRead(t *testing.T) {
 // logs.
 func TestAuditSkipsItsOwnReports(t *testing.T) {
 	testenv.Slow(t)
-	released := filepath.Join(here(t), "testdata/released")
+	released := filepath.Join(Getwd(t), "testdata/released")
 	for _, source := range []string{"../../../../data/elections/patroni-clean", "workers"} {
 		t.Chdir(t.TempDir())
 		if err := os.CopyFS("logs", os.DirFS(filepath.Join(released, source))); err != nil {
 			t.Fatal(err)
 		}
-		want := fence("audit", "logs")
-		put(t, "logs/saved.out", want.out)
+		want := Fence("audit", "logs")
+		WriteFile(t, "logs/saved.out", want.Out)
 		for _, args := range []string{"compare --trials 2 -o logs/c.csv", "compare --trials 2 -o logs/c.json",
 			"advise -o logs/advice.txt", "run pause -o logs/events.csv", "player -o logs/player.html"} {
-			fine(t, words(args)...)
+			MustRun(t, Words(args)...)
 		}
 		for _, file := range frame.Must(os.ReadDir(filepath.Join(released, "reports"))) {
-			put(t, "logs/old-"+file.Name(), stored(t, filepath.Join(released, "reports", file.Name())))
+			WriteFile(t, "logs/old-"+file.Name(), ReadFile(t, filepath.Join(released, "reports", file.Name())))
 		}
 		for _, ending := range slices.Repeat(strings.Fields("txt md html tex json svg pdf eps png"), 2) {
-			if r := fence("audit", "logs", "-o", "logs/incident."+ending); r.code != want.code {
-				t.Errorf("%s, -o incident.%s: exit code %d, want %d\n%s", source, ending, r.code, want.code, r.errors)
+			if r := Fence("audit", "logs", "-o", "logs/incident."+ending); r.Code != want.Code {
+				t.Errorf("%s, -o incident.%s: exit code %d, want %d\n%s", source, ending, r.Code, want.Code, r.Errors)
 			}
 		}
-		got := fence("audit", "logs")
-		answer := func(r result) string { return strings.SplitN(r.out, "\n\n", 2)[0] }
-		said := got.out + got.errors
+		got := Fence("audit", "logs")
+		answer := func(r Result) string { return strings.SplitN(r.Out, "\n\n", 2)[0] }
+		said := got.Out + got.Errors
 		if answer(got) != answer(want) || !strings.Contains(said, "skipped as Fence's own output") ||
 			strings.Contains(said, "for lack of a line") {
-			t.Errorf("%s with reports: got\n%s\nwant\n%s", source, said, want.out)
+			t.Errorf("%s with reports: got\n%s\nwant\n%s", source, said, want.Out)
 		}
-		if r := fence("audit", "logs/incident.txt"); r.code != exitBadInput ||
-			!strings.Contains(r.errors, "is a report") {
-			t.Errorf("%s, the report alone: exit code %d\n%s", source, r.code, r.errors)
+		if r := Fence("audit", "logs/incident.txt"); r.Code != ExitBadInput ||
+			!strings.Contains(r.Errors, "is a report") {
+			t.Errorf("%s, the report alone: exit code %d\n%s", source, r.Code, r.Errors)
 		}
 	}
 }
 
 func TestALogWithAReportAppendedIsStillALog(t *testing.T) {
-	source := os.DirFS(filepath.Join(here(t), "../../data/elections/k8s-sigstop"))
+	source := os.DirFS(filepath.Join(Getwd(t), "../../data/elections/k8s-sigstop"))
 	t.Chdir(t.TempDir())
 	if err := os.CopyFS("logs", source); err != nil {
 		t.Fatal(err)
 	}
-	log, report := stored(t, "logs/cp-b.log"), fence("audit", "logs").out
+	log, report := ReadFile(t, "logs/cp-b.log"), Fence("audit", "logs").Out
 	for _, text := range []string{log, strings.ReplaceAll(log, "I1225 ", "25.12.2026 "),
-		eachLine(log, func(line string) string { return "cp-b  | " + line })} {
-		put(t, "logs/cp-b.log", text+report)
-		if r := fence("audit", "logs"); r.code != exitFound || strings.Contains(r.out, "own output") {
-			t.Errorf("%.40q: exit code %d, want 1\n%s%s", text, r.code, r.out, r.errors)
+		MapLines(log, func(line string) string { return "cp-b  | " + line })} {
+		WriteFile(t, "logs/cp-b.log", text+report)
+		if r := Fence("audit", "logs"); r.Code != ExitFound || strings.Contains(r.Out, "own output") {
+			t.Errorf("%.40q: exit code %d, want 1\n%s%s", text, r.Code, r.Out, r.Errors)
 		}
 	}
 }
 
 func TestNotesAndNamedReportsAreNotReplaced(t *testing.T) {
-	source := os.DirFS(filepath.Join(here(t), "../../data/elections/k8s-sigstop"))
+	source := os.DirFS(filepath.Join(Getwd(t), "../../data/elections/k8s-sigstop"))
 	t.Chdir(t.TempDir())
 	if err := os.CopyFS("logs", source); err != nil {
 		t.Fatal(err)
 	}
-	put(t, "logs/report.txt", fence("audit", "logs").out)
-	put(t, "logs/notes.md", "We ran\n\nfence audit logs --offset cp-b=1s -o report-with-notes.md\n\nand went home.\n")
+	WriteFile(t, "logs/report.txt", Fence("audit", "logs").Out)
+	WriteFile(t, "logs/notes.md", "We ran\n\nfence audit logs --offset cp-b=1s -o report-with-notes.md\n\nand went home.\n")
 	for _, args := range []string{"logs -o logs/notes.md", "logs logs/report.txt -o logs/report.txt"} {
-		if r := fence(words("audit " + args)...); r.code != exitBadInput ||
-			!strings.Contains(r.errors, "not overwritten") {
-			t.Errorf("%s: exit code %d\n%s", args, r.code, r.errors)
+		if r := Fence(Words("audit " + args)...); r.Code != ExitBadInput ||
+			!strings.Contains(r.Errors, "not overwritten") {
+			t.Errorf("%s: exit code %d\n%s", args, r.Code, r.Errors)
 		}
 	}
 }
 
 func TestAFileNameWithBracketsGetsAHint(t *testing.T) {
 	t.Chdir(t.TempDir())
-	put(t, "pauses (1).csv", somePauses)
+	WriteFile(t, "pauses (1).csv", somePauses)
 	hints := map[string]bool{"file(pauses (1).csv)": true, "file(a, b.csv)": true, "file(x.csv,ms)": false}
 	for text, hinted := range hints {
-		if r := fence("compare", "--pause", text); strings.Contains(r.errors, `file("pauses (1).csv")`) != hinted {
-			t.Errorf("%s: hint wanted: %v; got %s", text, hinted, r.errors)
+		if r := Fence("compare", "--pause", text); strings.Contains(r.Errors, `file("pauses (1).csv")`) != hinted {
+			t.Errorf("%s: hint wanted: %v; got %s", text, hinted, r.Errors)
 		}
 	}
-	fine(t, "compare", "--trials", "2", "--pause", `file("pauses (1).csv")`)
+	MustRun(t, "compare", "--trials", "2", "--pause", `file("pauses (1).csv")`)
 }
 
 func TestAJepsenTextLogIsNamed(t *testing.T) {
@@ -234,10 +234,10 @@ func TestAJepsenTextLogIsNamed(t *testing.T) {
 		"2024-05-06 07:08:09,100{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test\n",
 	} {
 		for _, command := range []string{"history", "audit"} {
-			r := fenceWith(t.Context(), text, command, "-")
-			if r.code != exitBadInput || !strings.Contains(r.errors, "Jepsen text log") ||
-				strings.Contains(r.errors, "--map") {
-				t.Errorf("fence %s on %q: exit code %d\n%s", command, text, r.code, r.errors)
+			r := FenceWith(t.Context(), text, command, "-")
+			if r.Code != ExitBadInput || !strings.Contains(r.Errors, "Jepsen text log") ||
+				strings.Contains(r.Errors, "--map") {
+				t.Errorf("fence %s on %q: exit code %d\n%s", command, text, r.Code, r.Errors)
 			}
 		}
 	}
@@ -245,8 +245,8 @@ func TestAJepsenTextLogIsNamed(t *testing.T) {
 
 // TestReportsAreRecognisedWhateverTheySay replaces every letter before the marker by "x".
 func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
-	log := stored(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
-	history := filepath.Join(here(t), "testdata/released/history.edn")
+	log := ReadFile(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
+	history := filepath.Join(Getwd(t), "testdata/released/history.edn")
 	letter := regexp.MustCompile(`[A-Za-z]`)
 	for _, args := range []string{"audit logs -o r.txt", "audit logs -o r.md", "audit logs -o r.tex",
 		"audit logs -o r.html", "advise -o r.txt", "history " + history + " -o r.txt"} {
@@ -254,19 +254,19 @@ func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
 		if err := os.Mkdir("logs", 0o777); err != nil {
 			t.Fatal(err)
 		}
-		put(t, "logs/lb-1.log", log)
-		fine(t, words(args)...)
+		WriteFile(t, "logs/lb-1.log", log)
+		MustRun(t, Words(args)...)
 		name := args[strings.LastIndex(args, " ")+1:]
-		report := stored(t, name)
+		report := ReadFile(t, name)
 		last := strings.LastIndex(strings.TrimSpace(report), "\n")
 		reworded := letter.ReplaceAllString(report[:last], "x") + report[last:]
 		for text, mayReplace := range map[string]bool{reworded: true, "My notes.\n" + reworded: false} {
-			put(t, "logs/"+name, text)
-			if r := fence("audit", "logs"); !strings.Contains(r.out+r.errors, "skipped as Fence's own output") {
-				t.Errorf("fence %s: the report was not skipped:\n%s%s", args, r.out, r.errors)
+			WriteFile(t, "logs/"+name, text)
+			if r := Fence("audit", "logs"); !strings.Contains(r.Out+r.Errors, "skipped as Fence's own output") {
+				t.Errorf("fence %s: the report was not skipped:\n%s%s", args, r.Out, r.Errors)
 			}
-			if r := fence("audit", "logs", "-o", "logs/"+name); (r.code == 0) != mayReplace {
-				t.Errorf("fence %s: replacing %.20q gives exit code %d\n%s", args, text, r.code, r.errors)
+			if r := Fence("audit", "logs", "-o", "logs/"+name); (r.Code == 0) != mayReplace {
+				t.Errorf("fence %s: replacing %.20q gives exit code %d\n%s", args, text, r.Code, r.Errors)
 			}
 		}
 	}
@@ -274,8 +274,8 @@ func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
 
 func TestExperimentsAndStandardOutputHaveNoMarker(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "compare", "--trials", "2", "-o", "compare.txt")
-	for _, text := range []string{stored(t, "compare.txt"), fine(t, "advise")} {
+	MustRun(t, "compare", "--trials", "2", "-o", "compare.txt")
+	for _, text := range []string{ReadFile(t, "compare.txt"), MustRun(t, "advise")} {
 		if strings.Contains(text, "fence-report") {
 			t.Errorf("got a marker in\n%s", text)
 		}

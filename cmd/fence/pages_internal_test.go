@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"fence/fencekit"
@@ -16,7 +17,7 @@ import (
 func TestPagesAreLetGo(t *testing.T) {
 	t.Chdir(t.TempDir())
 	e := fencekit.New()
-	log, err := lease.Log(scheduleOf(&e), lease.Unprotected)
+	log, err := lease.Log(e.Runner().Schedule(e.Seed), lease.Unprotected)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,9 +32,9 @@ func TestPagesAreLetGo(t *testing.T) {
 	two := *one
 	figures := []*plots.Figure{one, &two}
 	var told []string
-	a := &app{ctx: t.Context(), args: words("lanes -o x.svg")}
-	o := &output{a: a, format: "svg", file: "x.svg", look: &look{theme: plots.Paper()}}
-	a.observe = func(done, total int) {
+	a := &App{Ctx: t.Context(), Args: strings.Fields("lanes -o x.svg")}
+	o := &Output{App: a, format: "svg", file: "x.svg", look: &look{theme: plots.Paper()}}
+	a.OnProgress = func(done, total int) {
 		told = append(told, fmt.Sprintf("%d of %d, gone: %v", done, total, figures[done-1] == nil))
 	}
 	if err := errors.Join(o.aim(), o.pages(plots.Origin{}, figures)); err != nil {
@@ -42,7 +43,8 @@ func TestPagesAreLetGo(t *testing.T) {
 	if want := []string{"1 of 2, gone: true", "2 of 2, gone: true"}; !slices.Equal(told, want) {
 		t.Errorf("got %q, want %q", told, want)
 	}
-	if got, want := names(t), []string{"x-1.svg", "x-1.svg.txt", "x-2.svg", "x-2.svg.txt"}; !slices.Equal(got, want) {
+	got, _ := filepath.Glob("*")
+	if want := []string{"x-1.svg", "x-1.svg.txt", "x-2.svg", "x-2.svg.txt"}; !slices.Equal(got, want) {
 		t.Errorf("files: got %v, want %v", got, want)
 	}
 }

@@ -26,7 +26,7 @@ func checkConsoleBlocks(t *testing.T, least int, patterns ...string) {
 	root := checkoutRoot(t)
 	enterScratch(t, root)
 	t.Setenv("NO_COLOR", "1")
-	terminal := openPTY(t)
+	terminal := OpenPTY(t)
 	count := 0
 	for _, page := range readPages(t, root, patterns...) {
 		blocks := consoleBlock.FindAllStringSubmatch(page.text, -1)
@@ -35,8 +35,8 @@ func checkConsoleBlocks(t *testing.T, least int, patterns ...string) {
 		}
 		count += len(blocks)
 		for _, block := range blocks {
-			args := words(joinContinued(block[2]))
-			out, code, _ := terminal.shows(80, args...)
+			args := Words(joinContinued(block[2]))
+			out, code, _ := terminal.Shows(80, args...)
 			if want := manualExitCode(args); code != want {
 				t.Errorf("%s: fence %s: exit code %d, want %d\n%s", page.name, block[2], code, want, out)
 				continue

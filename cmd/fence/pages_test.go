@@ -19,7 +19,7 @@ type manualPage struct {
 }
 
 // checkoutRoot returns the absolute path of the checkout. Call it before changing the directory.
-func checkoutRoot(t *testing.T) string { return filepath.Join(here(t), "..", "..") }
+func checkoutRoot(t *testing.T) string { return filepath.Join(Getwd(t), "..", "..") }
 
 // readPages returns the pages that match the patterns. Each pattern must match at least one.
 func readPages(t *testing.T, root string, patterns ...string) []manualPage {
@@ -32,7 +32,7 @@ func readPages(t *testing.T, root string, patterns ...string) []manualPage {
 		}
 		for _, path := range paths {
 			name := filepath.ToSlash(path[len(root)+1:])
-			pages = append(pages, manualPage{name: name, path: path, text: stored(t, path)})
+			pages = append(pages, manualPage{name: name, path: path, text: ReadFile(t, path)})
 		}
 	}
 	return pages
@@ -59,9 +59,9 @@ func (p *manualPage) checkQuote(t *testing.T, head, quoted, got string) {
 	t.Helper()
 	switch {
 	case got == quoted:
-	case *update:
+	case *Update:
 		p.text = strings.Replace(p.text, head+quoted+"```", head+got+"```", 1)
-		write(t, p.path, p.text)
+		WriteFile(t, p.path, p.text)
 	default:
 		t.Errorf("%s is out of date; run make figures\n%sgot\n%swant\n%s", p.name, head, got, quoted)
 	}
@@ -81,9 +81,9 @@ func manualExitCode(args []string) int {
 	line := strings.Join(args, " ")
 	switch {
 	case slices.Contains(args, "-h"):
-		return exitFine
+		return ExitFine
 	case showsViolation.MatchString(line), args[0] == "audit" && !auditsCleanLog.MatchString(line):
-		return exitFound
+		return ExitFound
 	}
-	return exitFine
+	return ExitFine
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -136,45 +137,36 @@ func quoted(value string) string {
 	return value
 }
 
-// params writes the parameters instead of running anything.
-func (o *output) params(m *model, e *fencekit.Experiment) error {
-	if o.file == "" && o.named() {
-		return errNoName
-	}
-	write, err := o.paramsForm()
+// paramsFile returns the text that --print-params writes.
+func (m *model) paramsFile(o *Output, e *fencekit.Experiment) ([]byte, error) {
+	write, err := paramsForm(o)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if !o.isFile() {
-		return write(o.a.stdout, &e.Params, nil)
+	var moved map[string]string
+	if o.IsFile() {
+		if moved, err = m.moved(&e.Params, filepath.Dir(o.File())); err != nil {
+			return nil, err
+		}
 	}
-	moved, err := m.moved(&e.Params, filepath.Dir(o.file))
-	if err != nil {
-		return err
-	}
-	if o.main, err = o.a.unfinished.Create(o.file); err != nil {
-		return err
-	}
-	defer o.close()
-	if err := write(o.main, &e.Params, moved); err != nil {
-		return err
-	}
-	return o.commitAlone()
+	var b bytes.Buffer
+	err = write(&b, &e.Params, moved)
+	return b.Bytes(), err
 }
 
 // paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
-func (o *output) paramsForm() (func(io.Writer, *lease.Params, map[string]string) error, error) {
-	ext := strings.ToLower(filepath.Ext(o.file))
-	named := o.isFile()
+func paramsForm(o *Output) (func(io.Writer, *lease.Params, map[string]string) error, error) {
+	ext := strings.ToLower(filepath.Ext(o.File()))
+	named := o.IsFile()
 	switch yaml := ext == ".yaml" || ext == ".yml"; {
-	case o.format == "json" && (!named || !yaml && extensions[ext] == "" || ext == ".json"), o.format == "" && ext == ".json":
+	case o.Format() == "json" && (!named || !yaml && FormatOf(ext) == "" || ext == ".json"), o.Format() == "" && ext == ".json":
 		return writeParamsJSON, nil
-	case (o.format == "" || o.format == "yaml") && (!named || yaml):
+	case (o.Format() == "" || o.Format() == "yaml") && (!named || yaml):
 		return writeParams, nil
 	case named:
 		return nil, fmt.Errorf("output = %q: parameters can be written only as YAML (.yaml or .yml) or JSON (.json)",
-			o.file)
+			o.File())
 	}
 	return nil, fmt.Errorf("format = %s: parameters can be written only as YAML (the default) or JSON (-f json)",
-		o.format)
+		o.Format())
 }

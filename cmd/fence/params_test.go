@@ -25,63 +25,13 @@ func paramsOf(text string, p *lease.Params) error {
 	return err
 }
 
-func FuzzParams(f *testing.F) {
-	for _, text := range []string{
-		"lease: 3s\n", "sources: [pauses, delay]\n", `{"lease": "3s", "failover-loses": [1, 2]}`, "think: 'uniform(1s,2s)'\nrmw: true\n", "- 1\n", "a: &a b\nc: *a\n",
-		"lease: 3s\nlease: 4s\n", "---\n", "# nothing\n", "lease:\n", "{", "clients: 0x10\n", "pause-p: .inf\n",
-	} {
-		f.Add(text)
-	}
-	published := lease.Default()
-	var whole strings.Builder
-	if err := writeParams(&whole, &published, nil); err != nil {
-		f.Fatal(err)
-	}
-	f.Add(whole.String())
-	f.Fuzz(func(t *testing.T, text string) {
-		p := lease.Default()
-		if paramsOf(text, &p) != nil {
-			return
-		}
-		var first, second strings.Builder
-		if err := writeParams(&first, &p, nil); err != nil {
-			t.Fatal(err)
-		}
-		q := lease.Default()
-		if err := paramsOf(first.String(), &q); err != nil {
-			t.Fatalf("%q was read, and what was then written is not: %v\n%s", text, err, first.String())
-		}
-		if err := writeParams(&second, &q, nil); err != nil {
-			t.Fatal(err)
-		}
-		if first.String() != second.String() {
-			t.Errorf("%q: got\n%s\nwant\n%s", text, second.String(), first.String())
-		}
-		var js strings.Builder
-		if err := writeParamsJSON(&js, &p, nil); err != nil {
-			t.Fatal(err)
-		}
-		r := lease.Default()
-		if err := paramsOf(js.String(), &r); err != nil {
-			t.Fatalf("%q was read, and what was then written as JSON is not: %v\n%s", text, err, js.String())
-		}
-		second.Reset()
-		if err := writeParams(&second, &r, nil); err != nil {
-			t.Fatal(err)
-		}
-		if first.String() != second.String() {
-			t.Errorf("%q as JSON: got\n%s\nwant\n%s", text, second.String(), first.String())
-		}
-	})
-}
-
 // The words of a study mean what the flags do: also for how often recorded pauses come.
 func TestWordsAreFlags(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "p.csv", "# recorded: 60s\npause_ms\n4000\n900\n")
-	write(t, "rate.yaml", "pause-rate: 0.5\nlease: 2s\n")
-	write(t, "pause.yaml", "pause: file(p.csv)\n")
-	write(t, "both.yaml", "pause: 2s\npause-rate: 0.5\n")
+	WriteFile(t, "p.csv", "# recorded: 60s\npause_ms\n4000\n900\n")
+	WriteFile(t, "rate.yaml", "pause-rate: 0.5\nlease: 2s\n")
+	WriteFile(t, "pause.yaml", "pause: file(p.csv)\n")
+	WriteFile(t, "both.yaml", "pause: 2s\npause-rate: 0.5\n")
 	for _, text := range []string{
 		"pause=file(p.csv)", "pause=file(p.csv) pause-p=0.9", "pause-rate=0.3 pause=file(p.csv)", "pause=file(p.csv),2s", "params=pause.yaml",
 		"params=pause.yaml pause=file(p.csv),2s", "params=pause.yaml pause-p=0.1,0.2", "pause=file(p.csv) params=rate.yaml",
@@ -96,7 +46,7 @@ func TestWordsAreFlags(t *testing.T) {
 		}
 		g := frame.Must(sweepspec.ReadGrid(words, recordings.Open))
 		got := frame.Must(frame.Must(fencekit.Grid(t.Context(), g.Experiment, g.Axes...)).Bytes("csv"))
-		if want := fence(args...).out; string(got) != want {
+		if want := Fence(args...).Out; string(got) != want {
 			t.Errorf("%s: got\n%s\nwant\n%s", text, got, want)
 		}
 	}

@@ -31,5 +31,5 @@ func (p *per) add(cmd *cobra.Command) {
 	p.unit = "trial"
 	cmd.Flags().Var(p, "per",
 		"pictures: count unlocked and destroyed writes per trial, per hour, or per million writes sent")
-	complete(cmd, "per", "trial", "hour", "million")
+	Complete(cmd, "per", "trial", "hour", "million")
 }

@@ -16,22 +16,18 @@ import (
 	"fence/plots"
 )
 
-// picture writes a picture that no experiment has made.
-func (o *output) picture(f *plots.Figure, err error) error {
-	return o.pictureOf(views.Origin{}, f, err)
+// WritePicture writes a picture that no experiment has made.
+func (o *Output) WritePicture(f *plots.Figure, err error) error {
+	return o.WritePictureOf(FromResult(views.Origin{}), f, err)
 }
 
-// pictureOf writes a picture with its origin, unless making it has failed.
-func (o *output) pictureOf(origin views.Origin, f *plots.Figure, failure error) error {
-	from, err := o.a.complete(origin).Picture()
+// WritePictureOf writes a picture with its origin, unless making it has failed. Beside a file it writes the title, the
+// caption and the alternative text: both or none.
+func (o *Output) WritePictureOf(source PictureOrigin, f *plots.Figure, failure error) error {
+	from, err := source(o.App)
 	if err := cmp.Or(failure, err); err != nil {
 		return err
 	}
-	return o.figureFrom(from, f)
-}
-
-// figureFrom writes a picture, and beside its file the title, the caption and the alternative text: both or none.
-func (o *output) figureFrom(from plots.Origin, f *plots.Figure) error {
 	b, err := o.drawn(from, f)
 	if err != nil {
 		return err
@@ -46,32 +42,32 @@ func (o *output) figureFrom(from plots.Origin, f *plots.Figure) error {
 }
 
 // drawn draws a picture in the look that is asked for. What is interrupted meanwhile is not written.
-func (o *output) drawn(from plots.Origin, f *plots.Figure) ([]byte, error) {
+func (o *Output) drawn(from plots.Origin, f *plots.Figure) ([]byte, error) {
 	o.look.on(f)
 	f.Origin = from
 	b, err := f.Bytes(o.format)
-	if o.a.ctx.Err() != nil {
-		o.a.finished()
-		return nil, o.aborted(o.a.ctx.Err())
+	if o.App.Ctx.Err() != nil {
+		o.App.EndProgress()
+		return nil, o.Interrupted(o.App.Ctx.Err())
 	}
 	return b, err
 }
 
 // pages writes the pages of a picture, each to a file of its own with its number before the extension, and with its
 // text beside it: all or none. It lets go of each when it is written.
-func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
+func (o *Output) pages(from plots.Origin, figures []*plots.Figure) error {
 	if o.main == nil || o.main.Direct() {
 		return fmt.Errorf("output: cannot write %d pages to one stream; "+
 			"name a file with -o, or give a --height that fits all lanes", len(figures))
 	}
-	o.close()
+	o.Close()
 	var files []*outfile.File
 	defer func() {
 		for _, f := range files {
 			f.Abort()
 		}
 	}()
-	report := o.a.progress(pageByPage)
+	report := o.App.Progress(pageByPage)
 	for i, f := range figures {
 		b, err := o.drawn(from, f)
 		if err != nil {
@@ -84,7 +80,7 @@ func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
 			name    string
 			content []byte
 		}{{name + plots.Beside, []byte(text)}, {name, b}} {
-			file, err := o.a.unfinished.Create(part.name)
+			file, err := o.App.unfinished.Create(part.name)
 			if err != nil {
 				return err
 			}
@@ -97,7 +93,7 @@ func (o *output) pages(from plots.Origin, figures []*plots.Figure) error {
 			report(i+1, len(figures))
 		}
 	}
-	o.a.finished()
+	o.App.EndProgress()
 	return outfile.Commit(files...)
 }
 
@@ -111,8 +107,9 @@ func numbered(name string, n int) string {
 // of a journal takes.
 const pageHeight = 9 * vg.Inch
 
-// lanes writes lanes as a picture, in pages where they do not fit.
-func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
+// WriteLanes writes lanes as a picture, in pages where they do not fit. A default width of 0 is that of the theme.
+func (o *Output) WriteLanes(source PictureOrigin, drawing *plots.Lanes, defaultWidth vg.Length) error {
+	o.look.theme.Width = cmp.Or(defaultWidth, o.look.theme.Width)
 	drawing.Theme, drawing.Names, drawing.NoLegend = o.look.theme, o.look.names, !o.look.legend
 	drawing.Title, drawing.ByOwnClocks = cmp.Or(o.look.title, drawing.Title), o.look.ownClocks
 	if o.look.width != 0 {
@@ -124,14 +121,18 @@ func (o *output) lanes(from plots.Origin, drawing *plots.Lanes) error {
 		return err
 	}
 	if len(pages) == 1 {
-		return o.figureFrom(from, pages[0])
+		return o.WritePictureOf(source, pages[0], nil)
+	}
+	from, err := source(o.App)
+	if err != nil {
+		return err
 	}
 	o.look.height, o.look.title = 0, "" // each page has what its lanes need, and the title with its number
 	if err := o.pages(from, pages); err != nil {
 		return err
 	}
 	fit, of, err := drawing.Fit(high)
-	o.a.remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
+	o.App.Remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
 		float64(high/vg.Inch),
 		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
 	return err

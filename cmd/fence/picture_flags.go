@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"gonum.org/v1/plot/vg"
 
@@ -18,7 +18,7 @@ import (
 
 // look holds the flags that say how a picture looks, and what they mean.
 type look struct {
-	a             *app
+	a             *App
 	flags         *pflag.FlagSet
 	only          []string // the flags that mean nothing without a picture
 	name, title   string
@@ -26,54 +26,45 @@ type look struct {
 	names         map[string]string // of lanes
 	legend        bool              // of lanes
 	ownClocks     bool              // of lanes
-	across, down  string            // width and height
 	resolution    string
 	dpi           int // what it says
 	theme         plots.Theme
 	width, height vg.Length // 0 where not given
 }
 
-// addLook gives a command the flags of pictures, and names others of its flags that are of pictures alone.
-func addLook(o *output, cmd *cobra.Command, others ...string) {
-	l := &look{a: o.a, flags: cmd.Flags(), only: append([]string{"theme", "height", "dpi", "title"}, others...)}
+// AddPictureFlags gives a command the flags of pictures, and names others of its flags that are of pictures alone.
+func (o *Output) AddPictureFlags(others ...string) {
+	l := &look{a: o.App, flags: o.cmd.Flags(), only: append([]string{"theme", "height", "dpi", "title"}, others...)}
 	fs := l.flags
 	fs.StringVar(&l.name, "theme", plots.Paper().Name,
 		"pictures: the colour theme, one of "+strings.Join(themes(), ", "))
 	if fs.Lookup("width") == nil {
 		l.only = append(l.only, "width")
-		fs.StringVar(&l.across, "width", "",
+		fs.String("width", "",
 			"pictures: the width: single or double (one or two columns of a paper), or a `length` such as 5in or 12cm")
 	}
 	fs.StringVar(&l.title, "title", "", "pictures: a title to replace the default one; '' for none")
-	fs.StringVar(&l.down, "height", "", "pictures: the height, a `length` such as 4in (default: fit the content)")
+	fs.String("height", "", "pictures: the height, a `length` such as 4in (default: fit the content)")
 	fs.StringVar(&l.resolution, "dpi", "300", "PNG: `pixels` per inch")
-	complete(cmd, "theme", themes()...)
-	complete(cmd, "width", "single", "double")
+	Complete(o.cmd, "theme", themes()...)
+	Complete(o.cmd, "width", "single", "double")
 	o.look = l
 }
 
-// addLaneLook gives a command the flags of pictures with lanes.
-func addLaneLook(o *output, cmd *cobra.Command, others ...string) {
-	addLook(o, cmd, append(others, "by-order", "legend", "lane-names")...)
-	cmd.Flags().BoolVar(&o.look.legend, "legend", true, "pictures: show a legend")
-	cmd.Flags().StringToStringVar(&o.look.names, "lane-names", nil, "pictures: rename lanes, such as `C1=billing,S=orders`")
+// AddLaneFlags is like [Output.AddPictureFlags], for pictures with lanes. If the other flags include own-clocks, it adds that too.
+func (o *Output) AddLaneFlags(others ...string) {
+	o.AddPictureFlags(append(others, "by-order", "legend", "lane-names")...)
+	fs := o.cmd.Flags()
+	fs.BoolVar(&o.look.legend, "legend", true, "pictures: show a legend")
+	fs.StringToStringVar(&o.look.names, "lane-names", nil, "pictures: rename lanes, such as `C1=billing,S=orders`")
+	if slices.Contains(others, "own-clocks") {
+		fs.BoolVar(&o.look.ownClocks, "own-clocks", false,
+			"pictures: place each event at the time shown by its own process's clock")
+	}
 }
 
-// addMessageLook gives a command the flags of pictures with lanes of messages.
-func addMessageLook(o *output, cmd *cobra.Command) {
-	addLaneLook(o, cmd, "own-clocks")
-	cmd.Flags().BoolVar(&o.look.ownClocks, "own-clocks", false,
-		"pictures: place each event at the time shown by its own process's clock")
-}
-
-// addDrawable adds the output of a command whose result is a table or a picture. All is what --all shows.
-func addDrawable(a *app, cmd *cobra.Command, all string) *output {
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addAll(o, cmd, all)
-	addBrief(o, cmd)
-	addLook(o, cmd)
-	return o
-}
+// LaneNames returns the value of --lane-names.
+func (o *Output) LaneNames() map[string]string { return o.look.names }
 
 // themes are the names of the themes.
 func themes() (names []string) {
@@ -82,14 +73,14 @@ func themes() (names []string) {
 
 // settle reads the flags for a form. Those of pictures are refused where none is made.
 func (l *look) settle(format string) error {
-	if !isPicture(format) {
+	if !IsPicture(format) {
 		return l.refused(format)
 	}
 	l.untitled = l.title == "" && l.flags.Changed("title")
 	var errs [4]error
 	l.theme, errs[0] = themeNamed(l.name)
-	l.width, errs[1] = l.length("width", l.across, 1)
-	l.height, errs[2] = l.length("height", l.down, 0.5)
+	l.width, errs[1] = l.length("width", 1)
+	l.height, errs[2] = l.length("height", 0.5)
 	var err error
 	l.dpi, err = strconv.Atoi(l.resolution)
 	switch given := l.flags.Changed("dpi"); {
@@ -108,8 +99,8 @@ const leastDPI, mostDPI = 20, 2400
 
 // refused says which flags of pictures were given though no picture is made.
 func (l *look) refused(format string) error {
-	given := givenOf(l.flags, l.only...)
-	if given == nil || l.a.outputs.include(isPicture) {
+	given := Given(l.flags, l.only...)
+	if given == nil || l.a.outputs.include(IsPicture) {
 		return nil
 	}
 	return fmt.Errorf("--%s: applies only to pictures, but the format is %s; "+
@@ -123,14 +114,15 @@ func themeNamed(name string) (plots.Theme, error) {
 			return t, nil
 		}
 	}
-	return plots.Theme{}, noneOf("theme", name, themes())
+	return plots.Theme{}, NoneOf("theme", name, themes())
 }
 
 // longest is the longest side of a picture, in inches.
 const longest = 100
 
 // length reads the width or height of a picture, which is at least so many inches. Nothing given is 0.
-func (l *look) length(name, text string, least float64) (vg.Length, error) {
+func (l *look) length(name string, least float64) (vg.Length, error) {
+	text := l.flags.Lookup(name).Value.String()
 	switch {
 	case !l.flags.Changed(name):
 		return 0, nil

@@ -2,6 +2,7 @@ package main
 
 import (
 	"image/png"
+	"maps"
 	"strings"
 	"testing"
 
@@ -35,24 +36,24 @@ func TestPicturesAreWritten(t *testing.T) {
 				args += " --dpi 60"
 			}
 			command := append(strings.Fields(args), "-o", "x."+format)
-			out := fine(t, command...)
-			first := files(t)
-			if err := whole(format, first["x."+format]); err != nil || out != "" || len(first) != 2 {
-				t.Errorf("%s, %s: %v; on standard output %q; files %v", args, format, err, out, names(t))
+			out := MustRun(t, command...)
+			first := Files(t)
+			if err := CheckPicture(format, first["x."+format]); err != nil || out != "" || len(first) != 2 {
+				t.Errorf("%s, %s: %v; on standard output %q; files %v", args, format, err, out, FileNames(t))
 			}
 			text := first["x."+format+".txt"]
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
 				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.4.0") {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
 			}
-			fine(t, command...)
-			if !equal(first, files(t)) {
+			MustRun(t, command...)
+			if !maps.Equal(first, Files(t)) {
 				t.Errorf("%s, %s: a second run has other bytes", args, format)
 			}
 			args = strings.TrimSuffix(args, " --dpi 60")
-			streamed := fine(t, append(strings.Fields(args), "-f", format)...)
-			if err := whole(format, streamed); err != nil || len(files(t)) != 2 {
-				t.Errorf("%s -f %s: %v; files %v", args, format, err, names(t))
+			streamed := MustRun(t, append(strings.Fields(args), "-f", format)...)
+			if err := CheckPicture(format, streamed); err != nil || len(Files(t)) != 2 {
+				t.Errorf("%s -f %s: %v; files %v", args, format, err, FileNames(t))
 			}
 			t.Chdir(t.TempDir())
 		}
@@ -62,28 +63,28 @@ func TestPicturesAreWritten(t *testing.T) {
 // A picture and its text are written together, over those of an earlier run, or neither is.
 func TestAPictureAndItsTextAreWrittenTogether(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.svg", "old")
-	write(t, "x.svg.txt", "old text")
-	fine(t, "compare", "--trials", "3", "-o", "x.svg")
-	all := files(t)
-	if whole("svg", all["x.svg"]) != nil || !strings.Contains(all["x.svg.txt"], "3 trials are too few") {
+	WriteFile(t, "x.svg", "old")
+	WriteFile(t, "x.svg.txt", "old text")
+	MustRun(t, "compare", "--trials", "3", "-o", "x.svg")
+	all := Files(t)
+	if CheckPicture("svg", all["x.svg"]) != nil || !strings.Contains(all["x.svg.txt"], "3 trials are too few") {
 		t.Errorf("over an earlier one: got\n%s", all["x.svg.txt"])
 	}
-	write(t, "y.png", "old")
-	write(t, "y.png.txt/in-the-way", "")
-	before := files(t)
+	WriteFile(t, "y.png", "old")
+	WriteFile(t, "y.png.txt/in-the-way", "")
+	before := Files(t)
 	for _, args := range []string{"compare --trials 3 -o y.png", "lanes --seed 7 --to 20s -o y.png"} {
-		r := fence(words(args)...)
+		r := Fence(Words(args)...)
 		want := "fence: output = \"y.png.txt\": is a directory\n"
-		if r.code != exitBadInput || r.errors != want || !equal(files(t), before) {
-			t.Errorf("%s: got %+v and the files %v", args, r, names(t))
+		if r.Code != ExitBadInput || r.Errors != want || !maps.Equal(Files(t), before) {
+			t.Errorf("%s: got %+v and the files %v", args, r, FileNames(t))
 		}
 	}
-	write(t, "many-2.svg/in-the-way", "")
-	before = files(t)
-	if r := fence(words("lanes --clients 40 --horizon 3m -o many.svg")...); r.code != exitBadInput ||
-		!strings.Contains(r.errors, "many-2.svg\": is a directory") || !equal(files(t), before) {
-		t.Errorf("pages: got %+v and the files %v", r, names(t))
+	WriteFile(t, "many-2.svg/in-the-way", "")
+	before = Files(t)
+	if r := Fence(Words("lanes --clients 40 --horizon 3m -o many.svg")...); r.Code != ExitBadInput ||
+		!strings.Contains(r.Errors, "many-2.svg\": is a directory") || !maps.Equal(Files(t), before) {
+		t.Errorf("pages: got %+v and the files %v", r, FileNames(t))
 	}
 }
 
@@ -91,9 +92,9 @@ func TestAPictureAndItsTextAreWrittenTogether(t *testing.T) {
 func TestWholeTellsWhatIsNot(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, format := range plots.Formats() {
-		good := fine(t, "compare", "--trials", "5", "-f", format)
+		good := MustRun(t, "compare", "--trials", "5", "-f", format)
 		for _, bad := range []string{"", good[:len(good)/2], strings.Replace(good, good[:9], "", 1)} {
-			if whole(format, bad) == nil {
+			if CheckPicture(format, bad) == nil {
 				t.Errorf("%s: %d of %d bytes are taken for a whole picture", format, len(bad), len(good))
 			}
 		}
@@ -117,7 +118,7 @@ func TestTheLookOfPictures(t *testing.T) {
 			if strings.HasPrefix(command, "lanes") && (c.args == "" || strings.Contains(c.args, "height")) {
 				continue // lanes are as wide as they need, and may need pages
 			}
-			p, err := png.Decode(strings.NewReader(fine(t, words(command+" -f png "+c.args)...)))
+			p, err := png.Decode(strings.NewReader(MustRun(t, Words(command+" -f png "+c.args)...)))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -14,7 +14,7 @@ import (
 	"fence/player"
 )
 
-func playerCommand(a *app) *cobra.Command {
+func PlayerCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "player [SCENARIO | FAMILY/ALGORITHM | LOG]",
 		Short: "Write a web page that animates a race for the lock, or any log",
@@ -37,33 +37,36 @@ the incident.`,
 			return nil
 		},
 	}
-	m := addModel(a, cmd, wantsTrials|wantsSchedule, 1000, "")
-	m.sets = []string{"margin"} // the page has them all
-	m.flags.Lookup("margin").Hidden = true
-	o := addOutput(a, cmd, "html")
-	in := addInput(o, cmd)
-	in.small, in.reruns = true, true
-	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		if err := playable(m.flags, args); err != nil {
+	fs := cmd.Flags()
+	withExperiment := AddPlayerFlags(a, cmd)
+	o := NewOutput(a, cmd, "html")
+	in := Add(o, cmd)
+	in.Reruns = true
+	write := func(p *player.Page, err error) error {
+		if err != nil {
 			return err
 		}
-		if !o.named() && o.format == "" && !m.print && shell.IsTerminal(a.stdout) {
+		return writePage(o, p)
+	}
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		if err := playable(fs, args); err != nil {
+			return err
+		}
+		printsParams, _ := fs.GetBool("print-params")
+		if !fs.Changed("output") && o.Format() == "" && !printsParams && shell.IsTerminal(a.Stdout) {
 			return errors.New("player writes a web page; name a file, as in -o race.html, or use a pipe")
 		}
-		if in.seed = m.seed.value; len(args) > 0 {
-			return o.running(func([]string) error { return o.page(in.plays(args[0])) })(cmd, args)
+		if len(args) > 0 {
+			return o.RunE(func([]string) error { return write(plays(a, in, args[0])) })(cmd, args)
 		}
-		return m.running(o, func(e *fencekit.Experiment) error { return o.aborted(o.page(player.Lease(a.ctx, *e))) })
+		return withExperiment(o, func(e *fencekit.Experiment) error { return o.Interrupted(write(player.Lease(a.Ctx, *e))) })
 	}
 	return cmd
 }
 
-func (o *output) page(p *player.Page, err error) error {
-	if err != nil {
-		return err
-	}
-	p.Command = o.a.command()
-	return o.whole(p.Write)
+func writePage(o *Output, p *player.Page) error {
+	p.Command = o.App.CommandLine()
+	return o.WriteFunc(p.Write)
 }
 
 // playable refuses flags that would mean nothing.
@@ -93,16 +96,16 @@ func playable(flags *pflag.FlagSet, args []string) error {
 }
 
 // plays is the page of a scenario or an algorithm, which is run, or of a log.
-func (in *input) plays(name string) (*player.Page, error) {
-	logs, err := in.read(name, false)
+func plays(a *App, in *Input, name string) (*player.Page, error) {
+	logs, err := in.Read(name, false)
 	if err != nil {
 		return nil, err
 	}
 	if n := len(logs[0].Events); n > player.MostEvents {
-		in.a.remark("the page shows only %d of %d events; fence step shows them all", player.MostEvents, n)
+		a.Remark("the page shows only %d of %d events; fence step shows them all", player.MostEvents, n)
 	}
-	if in.ran == nil {
+	if in.LastRun() == nil {
 		return player.Log(logs[0], filepath.Base(name))
 	}
-	return player.Log(logs[0], in.ran.title, sliceutil.Map(in.ran.expected, judged)...)
+	return player.Log(logs[0], in.LastRun().Title, sliceutil.Map(in.LastRun().Expected, ExpectationText)...)
 }

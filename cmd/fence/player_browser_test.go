@@ -24,9 +24,9 @@ const toEnd = `document.getElementById("back").click();
 // The page can be read on every screen: nothing is said on the console, nothing asked for, nothing wider than the screen.
 func TestBrowserPlays(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "player", "-o", "race.html")
-	fine(t, "player", "checkout", "-o", "checkout.html")
-	fine(t, "player", "mutex/ricart-agrawala", "-o", "mutex.html")
+	MustRun(t, "player", "-o", "race.html")
+	MustRun(t, "player", "checkout", "-o", "checkout.html")
+	MustRun(t, "player", "mutex/ricart-agrawala", "-o", "mutex.html")
 	b := newTab(t)
 	for _, page := range []string{"race", "checkout", "mutex"} {
 		for _, width := range []int64{360, 1280} {
@@ -68,11 +68,11 @@ func TestBrowserCountsAsTheCommandLine(t *testing.T) {
 		{3000, "--sources pauses --pause-p 0.6"},
 	} {
 		args := append(strings.Fields(c.flags), "--trials", "200")
-		fine(t, append([]string{"player", "-o", "race.html"}, args...)...)
+		MustRun(t, append([]string{"player", "-o", "race.html"}, args...)...)
 		var want [][]string
 		for k := 0; k < 40; k += 10 {
 			var rows []map[string]any
-			out := fine(t, append([]string{"compare", "--postures", "all", "--margin", fmt.Sprintf("%dms", c.lease*k/40), "-f", "json"}, args...)...)
+			out := MustRun(t, append([]string{"compare", "--postures", "all", "--margin", fmt.Sprintf("%dms", c.lease*k/40), "-f", "json"}, args...)...)
 			if err := json.Unmarshal([]byte(out), &rows); err != nil {
 				t.Fatal(err)
 			}
@@ -148,7 +148,7 @@ func answers(t *testing.T, browser string, step float64, frames []float64) {
 // The slider answers within two frames. This is for make latency, on a quiet machine.
 func TestLatencyOfThePlayer(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "player", "--trials", "200", "-o", "race.html")
+	MustRun(t, "player", "--trials", "200", "-o", "race.html")
 	b, f := newTab(t), newFirefox(t)
 	b.open(t, "race.html", 1280, "light")
 	answers(t, "Chromium", evaluated[float64](t, b, sliderStep), awaited[[]float64](t, b, frameTimes))
@@ -167,9 +167,9 @@ func comesTrue(expression string) string {
 // Nothing outruns the playhead, it moves while playing, and an address that asks for what is not there is told.
 func TestBrowserFollowsTheReader(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "player", "--trials", "200", "-o", "race.html")
-	write(t, "bad.log", "0 | A | local | id=<img/src=x/onerror=alert(1)>\n")
-	fine(t, "player", "bad.log", "-o", "bad.html")
+	MustRun(t, "player", "--trials", "200", "-o", "race.html")
+	WriteFile(t, "bad.log", "0 | A | local | id=<img/src=x/onerror=alert(1)>\n")
+	MustRun(t, "player", "bad.log", "-o", "bad.html")
 	b := newTab(t)
 	b.open(t, "race.html", 1280, "light")
 	if early := evaluated[[]string](t, b, `[...Array(40).keys()].flatMap(i => {
@@ -202,7 +202,7 @@ func TestBrowserFollowsTheReader(t *testing.T) {
 // The band of a lease is as wide as the margin, and the points on the curves are the counts of the table.
 func TestBrowserShowsTheMargin(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "player", "-o", "race.html")
+	MustRun(t, "player", "-o", "race.html")
 	b := newTab(t)
 	for _, width := range []int64{360, 1280} {
 		b.open(t, "race.html", width, "light")
@@ -240,7 +240,7 @@ func TestBrowserShowsAllOfThePageInANotebook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write(t, "cell.html", "<!doctype html>"+string(frame))
+	WriteFile(t, "cell.html", "<!doctype html>"+string(frame))
 	b := newTab(t)
 	for _, width := range []int64{360, 1000} {
 		b.open(t, "cell.html", width, "light")
@@ -258,7 +258,7 @@ func TestBrowserShowsAllOfThePageInANotebook(t *testing.T) {
 // Without scripts the page shows the whole picture, the story in sentences and the counts, and no dead controls.
 func TestBrowserPlaysWithoutScripts(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "player", "--trials", "200", "-o", "race.html")
+	MustRun(t, "player", "--trials", "200", "-o", "race.html")
 	b := newTab(t)
 	if _, err := chromedp.Call(b.ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}); err != nil {
 		t.Fatal(err)

@@ -8,13 +8,13 @@ import (
 // A page is of races, of whatever run runs, and of any log, from standard input too.
 func TestPlayerPlays(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "mine.log", "0 | A | send | msg=m to=B\n5 | B | recv | msg=m\n")
-	write(t, "incident.log", "0 | svc | grant | lock=L to=A token=41 until=3000\n0 | A | begin | lock=L token=41\n3100 | svc | grant | lock=L to=B token=42 until=6100\n"+
+	WriteFile(t, "mine.log", "0 | A | send | msg=m to=B\n5 | B | recv | msg=m\n")
+	WriteFile(t, "incident.log", "0 | svc | grant | lock=L to=A token=41 until=3000\n0 | A | begin | lock=L token=41\n3100 | svc | grant | lock=L to=B token=42 until=6100\n"+
 		"3500 | S | applied | id=w2 by=B obj=order token=42\n4000 | S | applied | id=w1 by=A obj=order token=41\n")
-	write(t, "replicas.log", "0 | Ann | create | msg=m\n1 | Bob | create | msg=n deps=m\n2 | Cy | deliver | msg=n\n3 | Cy | deliver | msg=m\n")
-	fine(t, "lanes", "--seed", "7", "-o", "run.log")
-	fine(t, "run", "checkout", "-o", "checkout.log")
-	fine(t, "run", "mutex/token-ring", "-o", "mutex.log")
+	WriteFile(t, "replicas.log", "0 | Ann | create | msg=m\n1 | Bob | create | msg=n deps=m\n2 | Cy | deliver | msg=n\n3 | Cy | deliver | msg=m\n")
+	MustRun(t, "lanes", "--seed", "7", "-o", "run.log")
+	MustRun(t, "run", "checkout", "-o", "checkout.log")
+	MustRun(t, "run", "mutex/token-ring", "-o", "mutex.log")
 	for _, c := range []struct{ args, want string }{
 		{"--trials 20", "In 20 runs"},
 		{"--seed 707 --trials 1", `"707/C1.0"`},
@@ -31,7 +31,7 @@ func TestPlayerPlays(t *testing.T) {
 		{"checkout.log", "<h1 id=title>An order is created"},
 		{"mutex.log", "mutual exclusion: token-ring"},
 	} {
-		if out := fine(t, append([]string{"player"}, strings.Fields(c.args)...)...); !strings.Contains(out, c.want) || !strings.HasSuffix(out, "</html>\n") {
+		if out := MustRun(t, append([]string{"player"}, strings.Fields(c.args)...)...); !strings.Contains(out, c.want) || !strings.HasSuffix(out, "</html>\n") {
 			t.Errorf("player %s: %d bytes without %q", c.args, len(out), c.want)
 		}
 	}
@@ -46,8 +46,8 @@ func TestPlayerPlays(t *testing.T) {
 		{"--trials 20 --sources none", "there is no race to show"},
 		{"--trials 0", "trials = 0"},
 	} {
-		if r := fence(append([]string{"player"}, strings.Fields(c.args)...)...); r.code != exitBadInput || !strings.Contains(r.errors, c.want) {
-			t.Errorf("player %s: exit code %d, %s, want %q", c.args, r.code, r.errors, c.want)
+		if r := Fence(append([]string{"player"}, strings.Fields(c.args)...)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, c.want) {
+			t.Errorf("player %s: exit code %d, %s, want %q", c.args, r.Code, r.Errors, c.want)
 		}
 	}
 }

@@ -10,21 +10,21 @@ import (
 	"fence/fencekit/frame"
 )
 
-// progress returns a function that shows how many of something are done and how long the rest will take, until
+// Progress returns a function that shows how many of something are done and how long the rest will take, until
 // finished is called. It is nil where nobody watches.
-func (a *app) progress(what string) func(done, total int) {
-	a.running.Store(what != pageByPage)
-	if a.observe != nil || !a.metered(what) {
-		return a.observe
+func (a *App) Progress(what string) func(done, total int) {
+	a.running.Store(what != pageByPage && what != Megabytes)
+	if a.OnProgress != nil || !a.metered(what) {
+		return a.OnProgress
 	}
 	return a.meter.report
 }
 
-// covering is progress of an exploration.
-func (a *app) covering(most int64) func(executions, states int64) {
+// ExploreProgress is progress of an exploration.
+func (a *App) ExploreProgress(most int64) func(executions, states int64) {
 	switch {
-	case a.observe != nil:
-		return func(_, states int64) { a.observe(int(states), int(most)) }
+	case a.OnProgress != nil:
+		return func(_, states int64) { a.OnProgress(int(states), int(most)) }
 	case a.metered("states"):
 		return a.meter.covered
 	}
@@ -32,19 +32,22 @@ func (a *app) covering(most int64) func(executions, states int64) {
 }
 
 // metered begins a meter if standard error is a terminal, and reports whether it has.
-func (a *app) metered(what string) bool {
+func (a *App) metered(what string) bool {
 	a.meter = nil
-	if !a.quiet && shell.IsTerminal(a.stderr) {
-		a.meter = &meter{w: a.stderr, now: time.Now, start: time.Now(), what: what}
+	if !a.quiet && shell.IsTerminal(a.Stderr) {
+		a.meter = &meter{w: a.Stderr, now: time.Now, start: time.Now(), what: what}
 	}
 	return a.meter != nil
 }
 
-// finished ends the progress that is shown.
-func (a *app) finished() {
+// EndProgress ends the progress that is shown.
+func (a *App) EndProgress() {
 	a.running.Store(false)
 	a.meter.wipe()
 }
+
+// Megabytes is the unit of progress while logs are read.
+const Megabytes = "MB"
 
 // pageByPage is what a meter counts whose line says which page is drawn.
 const pageByPage = "page"
@@ -80,10 +83,11 @@ func outOf(done, total int) string {
 	return frame.Grouped(int64(done)) + " of " + frame.Grouped(int64(total))
 }
 
-// count wipes the line, and names what is counted next. No meter counts nothing.
-func (m *meter) count(what string) {
-	if m.wipe(); m != nil {
-		m.what = what
+// SetProgressUnit names what the current progress counts next.
+func (a *App) SetProgressUnit(what string) {
+	a.meter.wipe()
+	if a.meter != nil {
+		a.meter.what = what
 	}
 }
 
@@ -109,6 +113,3 @@ func (m *meter) wipe() {
 		m.width = 0
 	}
 }
-
-// after says how far something came before it was interrupted.
-func after(done, total int, what string) string { return " after " + outOf(done, total) + " " + what }

@@ -44,7 +44,10 @@ func TestMeter(t *testing.T) {
 	if got, want := b.String(), "\r"+strings.Repeat(" ", len("1,000 of 1,000 trials, 0s left"))+"\r"; got != want {
 		t.Errorf("wipe: got %q, want %q", got, want)
 	}
-	if (&app{stderr: &b}).progress("trials") != nil {
+	if (&App{Stderr: &b}).Progress("trials") != nil {
 		t.Error("progress where standard error is not a terminal")
 	}
 }
+
+// TrialsRunning is exported for the tests that run whole commands.
+func TrialsRunning(a *App) bool { return a.running.Load() }

@@ -14,14 +14,14 @@ func TestTrialsAreKnownToRun(t *testing.T) {
 	}{{"compare --trials 3", true}, {"lanes --clients 40 --horizon 3m -o x.svg", false}} {
 		told := 0
 		var out bytes.Buffer
-		a := &app{ctx: t.Context(), args: words(c.args), stdout: &out, stderr: &out}
-		a.observe = func(int, int) {
-			if told++; a.running.Load() != c.want {
+		a := &App{Ctx: t.Context(), Args: Words(c.args), Stdout: &out, Stderr: &out}
+		a.OnProgress = func(int, int) {
+			if told++; TrialsRunning(a) != c.want {
 				t.Errorf("%s, report %d: trials run: got %v", c.args, told, !c.want)
 			}
 		}
-		if code := a.run(); code != exitFine || told == 0 || a.running.Load() {
-			t.Errorf("%s: got %d after %d reports, and trials run at the end: %v", c.args, code, told, a.running.Load())
+		if code := a.Run(NewRoot); code != ExitFine || told == 0 || TrialsRunning(a) {
+			t.Errorf("%s: got %d after %d reports, and trials run at the end: %v", c.args, code, told, TrialsRunning(a))
 		}
 	}
 }

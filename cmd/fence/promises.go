@@ -21,10 +21,10 @@ import (
 	"fence/internal/sliceutil"
 )
 
-func promisesCommand(a *app) *cobra.Command {
+func PromisesCommand(a *App) *cobra.Command {
 	cmd := tableCommand(a, "promises",
 		"Show three guarantees of an order-processing system, and the mechanism that each needs",
-		screens.PromisesAnswer, func() (frame.Frame, error) { return promises(a.ctx) })
+		screens.PromisesAnswer, func() (frame.Frame, error) { return promises(a.Ctx) })
 	cmd.Long = `Checkout creates order O-17, Inventory reserves stock, and a worker updates shipping.
 The system makes three promises: a reservation refers to an order that exists, the shipping status never moves back,
 and an old worker never overwrites a newer one. Each promise is tested three times: applying messages in order of

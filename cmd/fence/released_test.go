@@ -15,10 +15,12 @@ import (
 	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/fencekit/renewal"
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/lint/released"
+	"fence/internal/present/views"
 	"fence/internal/signature"
 	"fence/internal/testenv"
 )
@@ -27,20 +29,20 @@ import (
 // later version. Lists may only grow (go test -update adds to them). The files are never written anew.
 
 func TestReleasedCommandsAndFlagsStay(t *testing.T) {
-	lines := released.Commands(newRoot(new(app)))
+	lines := released.Commands(NewRoot(new(App)))
 	for _, family := range families.All {
 		for _, algorithm := range family.Algorithms {
 			lines = append(lines, "fence run "+family.Name+"/"+algorithm.Name)
 		}
 	}
-	released.Check(t, "testdata/released/commands.txt", lines, *update)
+	released.Check(t, "testdata/released/commands.txt", lines, *Update)
 }
 
 // TestReleasedValuesStay covers the names that scripts pass as arguments and as values of flags.
 func TestReleasedValuesStay(t *testing.T) {
 	var lines []string
 	formats := regexp.MustCompile(`^output format: (\S+)`)
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		if f := c.Flag("format"); f != nil && formats.MatchString(f.Usage) {
 			for format := range strings.SplitSeq(formats.FindStringSubmatch(f.Usage)[1], "|") {
 				lines = append(lines, c.CommandPath()+" -f "+format)
@@ -58,13 +60,13 @@ func TestReleasedValuesStay(t *testing.T) {
 	for _, preset := range renewal.Presets() {
 		lines = append(lines, "fence advise --preset "+preset.Name)
 	}
-	for name := range strings.SplitSeq(postureNames(), ",") {
+	for name := range strings.SplitSeq(strings.Join(views.PostureNames(lease.Postures()), ","), ",") {
 		lines = append(lines, "fence compare --postures "+name)
 	}
 	for _, topic := range worksheet.Topics() {
 		lines = append(lines, "fence explain "+topic+" --variant")
 	}
-	released.Check(t, "testdata/released/values.txt", lines, *update)
+	released.Check(t, "testdata/released/values.txt", lines, *Update)
 }
 
 // TestReleasedExitCodesStay uses numbers and not the constants, since scripts do.
@@ -89,12 +91,12 @@ func TestReleasedExitCodesStay(t *testing.T) {
 		"explain sheet.yaml":                                      1,
 		"audit scheduler-a.log --patterns patterns.yaml --strict": 3,
 	} {
-		if r := fence(words(args)...); r.code != want {
-			t.Errorf("fence %s: exit code %d, want %d\n%s", args, r.code, want, r.errors)
+		if r := Fence(Words(args)...); r.Code != want {
+			t.Errorf("fence %s: exit code %d, want %d\n%s", args, r.Code, want, r.Errors)
 		}
 	}
-	if exitInterrupted != 130 {
-		t.Errorf("exit code after an interrupt: got %d, want 130", exitInterrupted)
+	if ExitInterrupted != 130 {
+		t.Errorf("exit code after an interrupt: got %d, want 130", ExitInterrupted)
 	}
 }
 
@@ -152,7 +154,7 @@ func dataRuns() []dataRun {
 
 func TestReleasedFieldsCoverEveryCommand(t *testing.T) {
 	runs, data := dataRuns(), regexp.MustCompile(`\b(csv|json)\b`)
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		isRun := func(r dataRun) bool { return strings.HasPrefix("fence "+r.args+" ", c.CommandPath()+" ") }
 		if f := c.Flag("format"); f != nil && data.MatchString(f.Usage) && !slices.ContainsFunc(runs, isRun) {
 			t.Errorf("%s writes CSV or JSON: add it to dataRuns, then run go test -run Released -update", c.CommandPath())
@@ -164,15 +166,15 @@ func TestReleasedFieldsCoverEveryCommand(t *testing.T) {
 // and types.
 func TestReleasedFieldsStay(t *testing.T) {
 	testenv.Slow(t)
-	home := here(t)
+	home := Getwd(t)
 	var lines []string
 	for _, c := range dataRuns() {
 		for form := range strings.FieldsSeq(c.forms) {
 			file := filepath.Join(t.TempDir(), "x."+form)
-			r := fence(append(words(c.args), "--quiet", "-f", form, "-o", file)...)
+			r := Fence(append(Words(c.args), "--quiet", "-f", form, "-o", file)...)
 			text, err := os.ReadFile(file)
 			if err != nil {
-				t.Fatalf("fence %s -f %s: %v; it says\n%s", c.args, form, err, r.errors)
+				t.Fatalf("fence %s -f %s: %v; it says\n%s", c.args, form, err, r.Errors)
 			}
 			lines = append(lines, released.Fields(t, c.args+" "+form, text)...)
 			if beside, err := os.ReadFile(file + ".meta.json"); err == nil {
@@ -180,10 +182,10 @@ func TestReleasedFieldsStay(t *testing.T) {
 			}
 		}
 	}
-	for name := range reported(t) {
+	for name := range ReportFiles(t) {
 		lines = append(lines, "report: file "+name)
 	}
-	released.Check(t, filepath.Join(home, "testdata/released/fields.txt"), lines, *update)
+	released.Check(t, filepath.Join(home, "testdata/released/fields.txt"), lines, *Update)
 }
 
 // TestReleasedFilesOpenWhole reads each kind of file that people keep. What is written again after reading is the same file,
@@ -204,7 +206,7 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"lanes --schedule 0.4.0/finish.json -f log", "0.4.0/finish.log"},
 		{"lanes --schedule 0.4.0/rare.json -f log", "0.4.0/rare.log"},
 	} {
-		got, want := fine(t, append(words(c.args), "--quiet")...), stored(t, c.want)
+		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
 		if strings.HasSuffix(c.want, "log") || strings.HasSuffix(c.want, "ndjson") { // whose first line has the command
 			_, got, _ = strings.Cut(got, "\n")
 			_, want, _ = strings.Cut(want, "\n")
@@ -234,18 +236,18 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 			write = trace.WriteNDJSON
 		}
 		if strings.HasPrefix(name, "families/") {
-			fine(t, "audit", name)
+			MustRun(t, "audit", name)
 		} else if strings.HasPrefix(name, "application") {
-			if r := fence("audit", name); r.code != 1 || !strings.Contains(r.out, "destroyed b's work") {
-				t.Errorf("fence audit %s: exit code %d\n%s%s", name, r.code, r.out, r.errors)
+			if r := Fence("audit", name); r.Code != 1 || !strings.Contains(r.Out, "destroyed b's work") {
+				t.Errorf("fence audit %s: exit code %d\n%s%s", name, r.Code, r.Out, r.Errors)
 			}
 		}
 		var again strings.Builder
-		l, err := trace.Read(strings.NewReader(stored(t, name)))
+		l, err := trace.Read(strings.NewReader(ReadFile(t, name)))
 		if err == nil {
 			err = write(&again, l)
 		}
-		if err != nil || again.String() != stored(t, name) {
+		if err != nil || again.String() != ReadFile(t, name) {
 			t.Errorf("%s, read and written: %v; got\n%s", name, err, again.String())
 		}
 	}
@@ -262,19 +264,19 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 	}{
 		{"explain lesson.yaml", 0, []string{"between the two phases", "Boss  crashes", "In doubt: A, B"}},
 		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
-		{audit, exitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
+		{audit, ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
 			"our scheduler never logs its renewals"}},
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
-		{"audit election.log", exitFound, []string{"both held kube-system/kube-scheduler for 17.5 s", "holder silent"}},
-		{"audit election.ndjson", exitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
-		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", exitFound,
+		{"audit election.log", ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s", "holder silent"}},
+		{"audit election.ndjson", ExitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
+		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", ExitFound,
 			[]string{"both held the leader lock for 16.2 s"}},
-		{"audit ../../../../data/elections/k8s-sigstop --patterns patterns/client-go.yaml", exitFound,
+		{"audit ../../../../data/elections/k8s-sigstop --patterns patterns/client-go.yaml", ExitFound,
 			[]string{"both held kube-system/kube-scheduler for 17.5 s"}},
 	} {
-		r := fence(words(c.args)...)
-		if r.code != c.code || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(r.out, s) }) {
-			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.code, r.out, r.errors)
+		r := Fence(Words(c.args)...)
+		if r.Code != c.code || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(r.Out, s) }) {
+			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.Code, r.Out, r.Errors)
 		}
 	}
 }
@@ -283,14 +285,14 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 // Explain exits with 0 only if the outcome is the one that the lesson expects.
 func TestReleasedLessonsOfEachFamilyHold(t *testing.T) {
 	for _, name := range samples(t, "lessons*/*") {
-		fine(t, "explain", name)
+		MustRun(t, "explain", name)
 	}
 }
 
 // samples returns the paths of the released files that match a pattern.
 func samples(t *testing.T, pattern string) []string {
 	t.Helper()
-	names := frame.Must(filepath.Glob(filepath.Join(here(t), "testdata/released", pattern)))
+	names := frame.Must(filepath.Glob(filepath.Join(Getwd(t), "testdata/released", pattern)))
 	if len(names) == 0 {
 		t.Fatalf("no released file matches %s", pattern)
 	}
@@ -301,12 +303,12 @@ func samples(t *testing.T, pattern string) []string {
 // exits with 0 only if the variant still has the same question, and every answer is right.
 func TestReleasedSheetsKeepTheirMarks(t *testing.T) {
 	for _, name := range samples(t, "sheets/*") {
-		fine(t, "explain", name)
+		MustRun(t, "explain", name)
 	}
-	r := fence("explain", "testdata/released/sheet.yaml")
+	r := Fence("explain", "testdata/released/sheet.yaml")
 	for _, want := range []string{"variant 17", "6 of 8 right", "1 wrong", "1 blank", "Ann"} {
-		if !strings.Contains(r.out, want) {
-			t.Errorf("the marks of sheet.yaml lack %q:\n%s%s", want, r.out, r.errors)
+		if !strings.Contains(r.Out, want) {
+			t.Errorf("the marks of sheet.yaml lack %q:\n%s%s", want, r.Out, r.Errors)
 		}
 	}
 }
@@ -316,7 +318,7 @@ func TestReleasedSheetsKeepTheirMarks(t *testing.T) {
 func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 	const losses, elections = "../../fencekit/leaders/testdata/losses/", "../../data/elections/"
 	shedlock := filepath.Join(t.TempDir(), "jobs-1.log")
-	put(t, shedlock, "2026-03-02 10:00:00.000 DEBUG Locked 'nightly', lock will be held at most until "+
+	WriteFile(t, shedlock, "2026-03-02 10:00:00.000 DEBUG Locked 'nightly', lock will be held at most until "+
 		"2026-03-02T10:00:30Z\n2026-03-02 10:00:15.000 WARN Can't extend lock nightly\n"+
 		"2026-03-02 10:01:00.000 DEBUG Task finished, lock 'nightly' released\n")
 	for _, c := range []struct{ patterns, logs, want string }{
@@ -330,9 +332,9 @@ func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 		{"shedlock", shedlock, `"nightly"`},
 	} {
 		for _, file := range samples(t, "patterns-*/"+c.patterns+".yaml") {
-			r := fence("audit", c.logs, "--patterns", file, "-f", "json")
-			if r.code == exitBadInput || !strings.Contains(r.out, c.want) {
-				t.Errorf("%s: exit code %d, want %s in\n%s%s", file, r.code, c.want, r.out, r.errors)
+			r := Fence("audit", c.logs, "--patterns", file, "-f", "json")
+			if r.Code == ExitBadInput || !strings.Contains(r.Out, c.want) {
+				t.Errorf("%s: exit code %d, want %s in\n%s%s", file, r.Code, c.want, r.Out, r.Errors)
 			}
 		}
 	}
@@ -340,13 +342,13 @@ func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 
 // TestReleasedReportsAreNotLogs puts each stored report beside the logs of an election.
 func TestReleasedReportsAreNotLogs(t *testing.T) {
-	log := stored(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
+	log := ReadFile(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
 	for _, name := range samples(t, "reports*/*") {
 		folder := t.TempDir()
-		put(t, filepath.Join(folder, "lb-1.log"), log)
-		put(t, filepath.Join(folder, filepath.Base(name)), stored(t, name))
-		if r := fence("audit", folder); !strings.Contains(r.out+r.errors, "skipped as Fence's own output") {
-			t.Errorf("%s was not skipped:\n%s%s", name, r.out, r.errors)
+		WriteFile(t, filepath.Join(folder, "lb-1.log"), log)
+		WriteFile(t, filepath.Join(folder, filepath.Base(name)), ReadFile(t, name))
+		if r := Fence("audit", folder); !strings.Contains(r.Out+r.Errors, "skipped as Fence's own output") {
+			t.Errorf("%s was not skipped:\n%s%s", name, r.Out, r.Errors)
 		}
 	}
 }
@@ -354,7 +356,7 @@ func TestReleasedReportsAreNotLogs(t *testing.T) {
 // The wording of a report can also identify it, so TestReleasedReportsAreNotLogs would miss a change to the marker.
 func TestReleasedMarkersAreIntact(t *testing.T) {
 	for _, name := range samples(t, "reports-0.4.0/*") {
-		text := stored(t, name)
+		text := ReadFile(t, name)
 		if _, intact := signature.FindMarker([]byte(text), int64(len(text))); !intact {
 			t.Errorf("%s has no intact marker", name)
 		}
@@ -369,9 +371,9 @@ func TestReleasedHistoriesOpenWhole(t *testing.T) {
 	operations := func(text string) []string {
 		return slices.Sorted(slices.Values(committed.FindAllString(numbers.ReplaceAllString(text, "N"), -1)))
 	}
-	want := operations(stored(t, "history.jsonl"))
+	want := operations(ReadFile(t, "history.jsonl"))
 	for _, name := range []string{"history.log", "history.edn", "history.jsonl"} {
-		if got := operations(fine(t, "history", name, "-f", "jsonl")); len(got) != 6 || !slices.Equal(got, want) {
+		if got := operations(MustRun(t, "history", name, "-f", "jsonl")); len(got) != 6 || !slices.Equal(got, want) {
 			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
 		}
 	}
@@ -388,7 +390,7 @@ func TestReleasedFramesOpenWhole(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := stored(t, again), stored(t, name); got != want {
+		if got, want := ReadFile(t, again), ReadFile(t, name); got != want {
 			t.Errorf("%s, read and written: got\n%s\nwant\n%s", name, got, want)
 		}
 		// The columns of an old file get their roles when it is read. Everything else must be as it was.
@@ -400,7 +402,7 @@ func TestReleasedFramesOpenWhole(t *testing.T) {
 			}
 		}
 		for file, into := range map[string]any{again: &got, name: &want} {
-			if err := json.Unmarshal([]byte(stored(t, file+".meta.json")), into); err != nil {
+			if err := json.Unmarshal([]byte(ReadFile(t, file+".meta.json")), into); err != nil {
 				t.Fatal(err)
 			}
 		}

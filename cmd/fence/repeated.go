@@ -18,11 +18,11 @@ import (
 
 // mergeRepeated runs before every command. It joins the values of a repeated list flag, selects the current one of
 // several outputs, and warns about any other flag that has lost a value.
-func (a *app) mergeRepeated(cmd *cobra.Command, _ []string) error {
+func (a *App) mergeRepeated(cmd *cobra.Command, _ []string) error {
 	if cmd.DisableFlagParsing {
 		return nil
 	}
-	given := givenValues(cmd, a.args)
+	given := givenValues(cmd, a.Args)
 	var errs []error
 	output := cmd.Flags().Lookup("output")
 	if names := sliceutil.Distinct(given[output]); len(names) > 1 { // first, so that no run repeats a warning
@@ -30,13 +30,13 @@ func (a *app) mergeRepeated(cmd *cobra.Command, _ []string) error {
 	}
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		values := given[f]
-		everything, isList := f.Annotations[listAnnotation]
+		everything, isList := f.Annotations[ListAnnotation]
 		switch {
 		case len(sliceutil.Distinct(values)) < 2 || accumulates(f) || f == output:
 		case isList:
 			errs = append(errs, f.Value.Set(joinLists(values, everything)))
 		default:
-			a.remark("--%s is given %d times; using the last value, %s", f.Name, len(values), values[len(values)-1])
+			a.Remark("--%s is given %d times; using the last value, %s", f.Name, len(values), values[len(values)-1])
 		}
 	})
 	return errors.Join(errs...)
@@ -83,27 +83,27 @@ type outputs struct {
 }
 
 // selectOutput sets -o to the name that this run writes.
-func (a *app) selectOutput(cmd *cobra.Command, f *pflag.Flag, names []string) error {
+func (a *App) selectOutput(cmd *cobra.Command, f *pflag.Flag, names []string) error {
 	if cmd.Parent().Name() == "measure" {
 		return fmt.Errorf("-o is given %d times, but %s writes one file", len(names), cmd.CommandPath())
 	}
 	if a.outputs == nil {
-		a.outputs = &outputs{names: names, stdin: infile.NewReplay(a.stdin), said: map[string]bool{}}
+		a.outputs = &outputs{names: names, stdin: infile.NewReplay(a.Stdin), said: map[string]bool{}}
 		a.inputs.ReplayPipes()
 	}
 	o := a.outputs
-	a.stdin = o.stdin.Reader()
+	a.Stdin = o.stdin.Reader()
 	return f.Value.Set(names[o.current])
 }
 
 // execute runs the command line, once for each output. A finding does not stop it, but a failure does.
-func (a *app) execute() error {
+func (a *App) execute(newRoot func(*App) *cobra.Command) error {
 	var outcome error
 	for {
 		root := newRoot(a)
-		a.offerWords(root)
-		err := root.ExecuteContext(a.ctx)
-		if err != nil && !errors.Is(err, errFound) && !errors.Is(err, errUnknown) {
+		root.PersistentPreRunE = a.mergeRepeated
+		err := root.ExecuteContext(a.Ctx)
+		if err != nil && !errors.Is(err, ErrFound) && !errors.Is(err, errUnknown) {
 			return err
 		}
 		outcome = cmp.Or(outcome, err)
@@ -138,6 +138,9 @@ func (o *outputs) isRepeat(line string) bool {
 // is then no mistake in the other runs.
 func (o *outputs) include(match func(format string) bool) bool {
 	return o != nil && slices.ContainsFunc(o.names, func(name string) bool {
-		return match(extensions[ending(name, nil)])
+		return match(FormatOf(name))
 	})
 }
+
+// AlsoWrites reports whether -o is given several times, and one of its files has a format that matches.
+func (o *Output) AlsoWrites(match func(format string) bool) bool { return o.App.outputs.include(match) }

@@ -11,7 +11,7 @@ import (
 func TestRepeatedOutputRereadsAPipe(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for command, input := range map[string]string{
-		"audit %s":           fine(t, words("lanes --seed 7 -f log")...),
+		"audit %s":           MustRun(t, Words("lanes --seed 7 -f log")...),
 		"advise --pauses %s": "# recorded: 100d\npause_ms\n" + strings.Repeat("100\n", 30_000) + "20000\n",
 	} {
 		r, w, err := os.Pipe()
@@ -22,11 +22,11 @@ func TestRepeatedOutputRereadsAPipe(t *testing.T) {
 			defer w.Close()
 			w.WriteString(input)
 		}()
-		got := fence(words(fmt.Sprintf(command, fmt.Sprint("/dev/fd/", r.Fd())) + " -o a.json -o b.json")...)
+		got := Fence(Words(fmt.Sprintf(command, fmt.Sprint("/dev/fd/", r.Fd())) + " -o a.json -o b.json")...)
 		r.Close()
-		written := files(t)
-		if got.code > exitFound || written["a.json"] == "" || written["a.json"] != written["b.json"] {
-			t.Errorf("%s: exit code %d, or the files differ:\n%s", command, got.code, got.errors)
+		written := Files(t)
+		if got.Code > ExitFound || written["a.json"] == "" || written["a.json"] != written["b.json"] {
+			t.Errorf("%s: exit code %d, or the files differ:\n%s", command, got.Code, got.Errors)
 		}
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-
-	"fence/fencekit/families"
 )
 
 func TestRepeatedListFlagsAccumulate(t *testing.T) {
@@ -22,71 +20,51 @@ func TestRepeatedListFlagsAccumulate(t *testing.T) {
 		"costs mutex --trials 1 -n2 --processes 3":            "costs mutex --runs 1 -n 2,3",
 		"grid --trials 2 --vary lease=2s --vary margin=0s -q": "grid --trials 2 --vary lease=2s --vary margin=0s",
 	} {
-		got := fence(words(repeated + " -f csv")...)
-		if got.out != fine(t, words(joined+" -f csv")...) || strings.Contains(got.errors, "last value") {
-			t.Errorf("%s differs from %s:\n%s%s", repeated, joined, got.out, got.errors)
+		got := Fence(Words(repeated + " -f csv")...)
+		if got.Out != MustRun(t, Words(joined+" -f csv")...) || strings.Contains(got.Errors, "last value") {
+			t.Errorf("%s differs from %s:\n%s%s", repeated, joined, got.Out, got.Errors)
 		}
 	}
 }
 
 func TestOtherRepeatedFlagsWarn(t *testing.T) {
-	r := fence(words("compare --trials 2 --lease 9s --lease 5s --lease 9s --seed 3 --seed 3 -f csv")...)
-	if r.out != fine(t, words("compare --trials 2 --lease 9s --seed 3 -f csv")...) ||
-		strings.Count(r.errors, "last value") != 1 ||
-		!strings.Contains(r.errors, "--lease is given 3 times; using the last value, 9s") {
-		t.Errorf("got\n%s%s", r.out, r.errors)
+	r := Fence(Words("compare --trials 2 --lease 9s --lease 5s --lease 9s --seed 3 --seed 3 -f csv")...)
+	if r.Out != MustRun(t, Words("compare --trials 2 --lease 9s --seed 3 -f csv")...) ||
+		strings.Count(r.Errors, "last value") != 1 ||
+		!strings.Contains(r.Errors, "--lease is given 3 times; using the last value, 9s") {
+		t.Errorf("got\n%s%s", r.Out, r.Errors)
 	}
 }
 
 func TestRepeatedOutputWritesEachFile(t *testing.T) {
 	t.Chdir(t.TempDir())
-	r := fence(words("compare --trials 1 --trials 2 -o a.csv -o a.svg --output=a.md --theme dark --wide")...)
-	written := files(t)
-	if r.code != exitFine || strings.Count(r.errors, "last value") != 1 ||
+	r := Fence(Words("compare --trials 1 --trials 2 -o a.csv -o a.svg --output=a.md --theme dark --wide")...)
+	written := Files(t)
+	if r.Code != ExitFine || strings.Count(r.Errors, "last value") != 1 ||
 		!strings.Contains(written["a.svg"], "<svg") ||
-		written["a.csv"] != fine(t, words("compare --trials 2 -f csv")...) || written["a.md"] == "" {
-		t.Errorf("exit code %d, files %v:\n%s", r.code, names(t), r.errors)
+		written["a.csv"] != MustRun(t, Words("compare --trials 2 -f csv")...) || written["a.md"] == "" {
+		t.Errorf("exit code %d, files %v:\n%s", r.Code, FileNames(t), r.Errors)
 	}
-	log := fine(t, words("lanes --seed 7 -f log")...)
-	r = fenceWith(context.Background(), log, words("audit - -o b.json -o b.md")...)
-	if written = files(t); r.code != exitFound || written["b.json"] == "" || !strings.Contains(written["b.md"], "C1") {
-		t.Errorf("standard input: exit code %d, files %v:\n%s", r.code, names(t), r.errors)
+	log := MustRun(t, Words("lanes --seed 7 -f log")...)
+	r = FenceWith(context.Background(), log, Words("audit - -o b.json -o b.md")...)
+	if written = Files(t); r.Code != ExitFound || written["b.json"] == "" || !strings.Contains(written["b.md"], "C1") {
+		t.Errorf("standard input: exit code %d, files %v:\n%s", r.Code, FileNames(t), r.Errors)
 	}
-	write(t, "run.txt", log)
-	if r = fence(words("audit run.txt -o c.md -o run.txt")...); r.code != exitBadInput || files(t)["run.txt"] != log {
-		t.Errorf("an input as the second output: exit code %d:\n%s", r.code, r.errors)
-	}
-}
-
-func TestBareAlgorithmNames(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for _, command := range []string{"run -f csv ", "causality -f csv ", "explain ", "explain --variant 3 --print "} {
-		if fine(t, words(command+"ricart-agrawala")...) != fine(t, words(command+"mutex/ricart-agrawala")...) {
-			t.Errorf("%s: the bare name gives another result", command)
-		}
-	}
-	for _, f := range families.All {
-		for _, name := range f.AlgorithmNames() {
-			if len(algorithmsNamed(name)) > 1 && withFamily(name) != name {
-				t.Errorf("%s is ambiguous, but was taken for %s", name, withFamily(name))
-			}
-		}
-	}
-	write(t, "ricart-agrawala", "")
-	if got := withFamily("ricart-agrawala"); got != "ricart-agrawala" {
-		t.Errorf("a file of that name was taken for %s", got)
+	WriteFile(t, "run.txt", log)
+	if r = Fence(Words("audit run.txt -o c.md -o run.txt")...); r.Code != ExitBadInput || Files(t)["run.txt"] != log {
+		t.Errorf("an input as the second output: exit code %d:\n%s", r.Code, r.Errors)
 	}
 }
 
 func TestMissingArgumentsShowAnExample(t *testing.T) {
-	eachCommand(newRoot(new(app)), func(c *cobra.Command) {
+	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
 		if c.Args == nil || c.Args(c, nil) == nil {
 			return
 		}
-		r := fence(words(commandName(c))...)
-		_, example, _ := strings.Cut(r.errors, "for example: ")
-		if r.code != exitBadInput || !strings.Contains(example, c.CommandPath()+" ") {
-			t.Errorf("%s: exit code %d:\n%s", c.CommandPath(), r.code, r.errors)
+		r := Fence(Words(strings.TrimPrefix(c.CommandPath(), "fence "))...)
+		_, example, _ := strings.Cut(r.Errors, "for example: ")
+		if r.Code != ExitBadInput || !strings.Contains(example, c.CommandPath()+" ") {
+			t.Errorf("%s: exit code %d:\n%s", c.CommandPath(), r.Code, r.Errors)
 		}
 	})
 }
@@ -104,15 +82,15 @@ func TestSlipsNameTheRemedy(t *testing.T) {
 		"history 'r1[x] w2[x] c1 c2'":      "echo 'r1[x] w2[x] c1 c2' | fence history -",
 		"measure pauses -o a.csv -o b.csv": "writes one file",
 	} {
-		if r := fence(words(args)...); r.code != exitBadInput || !strings.Contains(r.errors, want) {
-			t.Errorf("%s: exit code %d, want %q in\n%s", args, r.code, want, r.errors)
+		if r := Fence(Words(args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: exit code %d, want %q in\n%s", args, r.Code, want, r.Errors)
 		}
 	}
 }
 
 func TestExplainDrawsItsAttempt(t *testing.T) {
 	for args, want := range map[string]string{"": "token 18", "--posture check --attempt C1.4": "aborts its"} {
-		if out := fine(t, words("explain --seed 7 -f svg "+args)...); !strings.Contains(out, want) {
+		if out := MustRun(t, Words("explain --seed 7 -f svg "+args)...); !strings.Contains(out, want) {
 			t.Errorf("%q: the picture lacks %q", args, want)
 		}
 	}

@@ -12,14 +12,13 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/present/leasereport"
 )
 
-func reportCommand(a *app) *cobra.Command {
+func ReportCommand(a *App) *cobra.Command {
 	dir := "fence-report"
-	workers := text{"0", "int"}
+	workers := Text{Value: "0", Kind: "int"}
 	cmd := &cobra.Command{
 		Use:   "report",
 		Short: "Run the whole published experiment: tables, figures, a web page and the claims",
@@ -38,7 +37,7 @@ about the published parameters.`,
 		Example: `  fence report
   fence report -o out --seed 1000
   fence report -o ours --lease 10s --work 'uniform(1s,4s)' --pause 'file(pauses.csv)'`,
-		Args: noArgs,
+		Args: NoArgs,
 	}
 	fs := cmd.Flags()
 	fs.StringVarP(&dir, "output", "o", dir, "the `folder` to write to; other files in it are left unchanged")
@@ -47,14 +46,14 @@ about the published parameters.`,
 	fs.Lookup("print-params").Hidden = true // compare writes them
 	fs.Var(&workers, "workers",
 		"number of trials to run in parallel; 0 means one per core; results do not depend on it")
-	fs.BoolVarP(&a.quiet, "quiet", "q", false, "do not print progress to standard error")
-	o := &output{a: a, format: "table"}
-	addBrief(o, cmd)
+	o := NewStdout(a, cmd, "table")
+	o.AddQuiet("do not print progress to standard error")
+	o.AddBrief()
 	cmd.RunE = func(*cobra.Command, []string) error {
-		if err := o.checkBrief(); err != nil {
+		if err := o.Open(); err != nil {
 			return err
 		}
-		opt, err := claimOptions(m.seed.value, workers.value, "")
+		opt, err := claimOptions(m.seed.Value, workers.Value, "")
 		if err != nil {
 			return err
 		}
@@ -69,58 +68,58 @@ about the published parameters.`,
 		if dir == "" {
 			return errors.New(`output = "": must be the name of a folder`)
 		}
-		opt.Parts = a.parts
-		return a.report(o, dir, e.Params, leasereport.Options{Options: opt, Command: a.command(), Trials: a.most,
-			DPI: a.dpi, OnHorizon: m.warnOfHorizon})
+		opt.Parts = a.Engine
+		return writeReport(a, o, dir, e.Params, leasereport.Options{Options: opt, Command: a.CommandLine(), Trials: a.MaxTrials,
+			DPI: a.DPI, OnHorizon: m.warnOfHorizon})
 	}
 	return cmd
 }
 
-// report writes a report and then prints it, so that whoever reads the first lines and no more has the files all the same.
-func (a *app) report(o *output, dir string, p lease.Params, opt leasereport.Options) error {
-	folder, err := a.unfinished.CreateFolder(dir)
+// writeReport writes a report and then prints it, so that whoever reads the first lines and no more has the files all the same.
+func writeReport(a *App, o *Output, dir string, p lease.Params, opt leasereport.Options) error {
+	folder, err := a.Files().CreateFolder(dir)
 	if err != nil {
 		return err
 	}
 	defer folder.Abort()
-	opt.Inputs = provenance.Inputs(a.inputs)
-	opt.Progress = a.progress("trials")
-	opt.Counting = a.meter.count
-	r, err := leasereport.Run(a.ctx, p, opt)
-	if a.finished(); err == nil {
-		err = r.Save(a.ctx, folder)
+	opt.Inputs = a.InputFiles()
+	opt.Progress = a.Progress("trials")
+	opt.Counting = a.SetProgressUnit
+	r, err := leasereport.Run(a.Ctx, p, opt)
+	if a.EndProgress(); err == nil {
+		err = r.Save(a.Ctx, folder)
 	}
-	screen := document.Screen{Width: a.width(), Terminal: true}
-	if err != nil && a.ctx.Err() != nil {
+	screen := document.Screen{Width: a.Screen().Width, Terminal: true}
+	if err != nil && a.Ctx.Err() != nil {
 		done, all := r.Tables()
-		err = cmp.Or(r.Page.Write(a.stdout, "txt", screen), a.ctx.Err())
-		a.say("interrupted after %d of %d tables; those printed are complete, and nothing was written to %s", done, all, dir)
+		err = cmp.Or(r.Page.Write(a.Stdout, "txt", screen), a.Ctx.Err())
+		a.Say("interrupted after %d of %d tables; those printed are complete, and nothing was written to %s", done, all, dir)
 	}
 	if err != nil {
 		return err
 	}
-	if err := a.printReport(o, r, dir); err != nil {
+	if err := printReport(a, o, r, dir); err != nil {
 		return fmt.Errorf("the report was written to %s, but printing it failed: %w", dir, err)
 	}
 	return foundFailures(r.Claims)
 }
 
 // printReport prints a report that has been saved in dir.
-func (a *app) printReport(o *output, r *leasereport.Report, dir string) error {
+func printReport(a *App, o *Output, r *leasereport.Report, dir string) error {
 	open, summary := "Every table, figure and claim: open "+filepath.Join(dir, "index.html"), ""
 	if r.Claims != nil {
 		summary = claims.Summary(r.Claims)
 	}
-	if o.wantsBrief() {
+	if o.WantsBrief() {
 		r.Screen.Ran = strings.TrimSuffix(r.Screen.Ran+"; "+summary, "; ")
 		r.Screen.More = open
 		if n := failed(r.Claims); n > 0 {
 			r.Screen.Answer = "Fence does not reproduce " + frame.Counted(n, "published claim") + "."
 			r.Screen.Detail = "--all lists them, with every table."
 		}
-		return o.writeBrief(r.Screen)
+		return o.WriteBrief(r.Screen)
 	}
 	last := document.Code(strings.TrimSuffix(open+"\nwritten to "+dir+"\n"+summary, "\n") + "\n")
-	screen := document.Screen{Width: a.width(), Terminal: true}
-	return document.Of(append(r.Page.Parts, last)...).Write(a.stdout, "txt", screen)
+	screen := document.Screen{Width: a.Screen().Width, Terminal: true}
+	return document.Of(append(r.Page.Parts, last)...).Write(a.Stdout, "txt", screen)
 }

@@ -59,11 +59,11 @@ func checkDragging(t *testing.T, read func(step int) string) {
 
 func TestBrowserShowsTheReport(t *testing.T) {
 	if shots := os.Getenv("FENCE_SCREENSHOTS"); shots != "" && !filepath.IsAbs(shots) {
-		t.Setenv("FENCE_SCREENSHOTS", filepath.Join(here(t), "..", "..", shots))
+		t.Setenv("FENCE_SCREENSHOTS", filepath.Join(Getwd(t), "..", "..", shots))
 	}
 	t.Chdir(t.TempDir())
-	if code := (&app{ctx: t.Context(), args: words("report -o out"), stdout: new(strings.Builder), stderr: os.Stderr,
-		dpi: 20}).run(); code != exitFine {
+	if code := (&App{Ctx: t.Context(), Args: Words("report -o out"), Stdout: new(strings.Builder), Stderr: os.Stderr,
+		DPI: 20}).Run(NewRoot); code != ExitFine {
 		t.Fatalf("exit code %d", code)
 	}
 	b := newTab(t)
@@ -76,7 +76,7 @@ func TestBrowserShowsTheReport(t *testing.T) {
 	t.Run("slider", func(t *testing.T) { checkReportSlider(t, b) })
 	t.Run("print", func(t *testing.T) {
 		pdf, err := chromedp.Run(b.ctx, chromedp.PrintToPDF())
-		if err != nil || whole("pdf", string(pdf)) != nil {
+		if err != nil || CheckPicture("pdf", string(pdf)) != nil {
 			t.Errorf("got %v, %d bytes", err, len(pdf))
 		}
 	})
@@ -110,8 +110,8 @@ func checkReportLayout(t *testing.T, b *tab, width int64, scheme string) {
 		t.Errorf("the scoreboard ends at %v pixels, below the first screen", bottom)
 	}
 	evaluated[bool](t, b, openFolds)
-	if n := evaluated[int](t, b, `document.querySelectorAll("figure img").length`); n != len(illustrations) {
-		t.Errorf("got %d figures in the folds, want %d", n, len(illustrations))
+	if n := evaluated[int](t, b, `document.querySelectorAll("figure img").length`); n != len(ReportFigures) {
+		t.Errorf("got %d figures in the folds, want %d", n, len(ReportFigures))
 	}
 	if wide := evaluated[int64](t, b, `document.documentElement.scrollWidth`); wide > width {
 		t.Errorf("the page is %d pixels wide", wide)

@@ -4,6 +4,7 @@ import (
 	"encoding/xml"
 	"html"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,11 +17,11 @@ import (
 
 // The figures of the report are whole, carry what made them, and have their words beside them.
 func TestFiguresOfAReport(t *testing.T) {
-	written := reported(t)
-	for _, name := range illustrations {
+	written := ReportFiles(t)
+	for _, name := range ReportFigures {
 		for _, format := range []string{"png", "svg"} {
 			content := written[filepath.Join("figures", name+"."+format)]
-			if err := whole(format, content); err != nil || !strings.Contains(content, "fence report -o out") {
+			if err := CheckPicture(format, content); err != nil || !strings.Contains(content, "fence report -o out") {
 				t.Errorf("%s.%s: %v", name, format, err)
 			}
 		}
@@ -96,7 +97,7 @@ func unclosed(page string) []string {
 var empty = regexp.MustCompile(`<((?:meta|link|img)\b[^>]*)>`)
 
 func TestThePageOfAReport(t *testing.T) {
-	written := reported(t)
+	written := ReportFiles(t)
 	page := written["index.html"]
 	for _, finding := range findings(page, written) {
 		t.Error(finding)
@@ -117,20 +118,20 @@ func TestThePageOfAReport(t *testing.T) {
 	page = embedded.ReplaceAllString(page, "")
 	md := written["report.md"]
 	images := regexp.MustCompile(`(?m)^!\[.*\]\((figures/[^)]+\.svg)\)$`).FindAllStringSubmatch(md, -1)
-	if len(images) != len(illustrations) || strings.Count(page, "<img") != len(illustrations) {
+	if len(images) != len(ReportFigures) || strings.Count(page, "<img") != len(ReportFigures) {
 		t.Errorf("got %d images in Markdown and %d in HTML, want %d", len(images), strings.Count(page, "<img"),
-			len(illustrations))
+			len(ReportFigures))
 	}
 	for i, m := range images {
-		if m[1] != "figures/"+illustrations[i]+".svg" {
-			t.Errorf("image %d: got %s, want %s", i, m[1], illustrations[i])
+		if m[1] != "figures/"+ReportFigures[i]+".svg" {
+			t.Errorf("image %d: got %s, want %s", i, m[1], ReportFigures[i])
 		}
 	}
 }
 
 // Broken pages are found.
 func TestFindingsOfAPage(t *testing.T) {
-	written := reported(t)
+	written := ReportFiles(t)
 	page := written["index.html"]
 	image := imageTag.FindString(page)
 	for what, broken := range map[string]string{
@@ -158,10 +159,10 @@ func TestAReportWhoseFiguresHaveNoPlace(t *testing.T) {
 	if err := os.MkdirAll("out/index.html", 0o777); err != nil {
 		t.Fatal(err)
 	}
-	before := files(t)
-	r := fence("report", "-o", "out")
-	if r.code != exitBadInput || !strings.Contains(r.errors, "index.html\": is a directory") || !equal(files(t), before) {
-		t.Errorf("got %d, %s and the files %v", r.code, r.errors, names(t))
+	before := Files(t)
+	r := Fence("report", "-o", "out")
+	if r.Code != ExitBadInput || !strings.Contains(r.Errors, "index.html\": is a directory") || !maps.Equal(Files(t), before) {
+		t.Errorf("got %d, %s and the files %v", r.Code, r.Errors, FileNames(t))
 	}
 }
 
@@ -169,8 +170,8 @@ func TestAReportWhoseFiguresHaveNoPlace(t *testing.T) {
 // what no run shows.
 func TestAReportOnYourLease(t *testing.T) {
 	t.Chdir(t.TempDir())
-	out := fine(t, "report", "-o", "ours", "--lease", "10s", "--sources", "pauses", "--clients", "1")
-	page := files(t)["ours/report.md"]
+	out := MustRun(t, "report", "-o", "ours", "--lease", "10s", "--sources", "pauses", "--clients", "1")
+	page := Files(t)["ours/report.md"]
 	if !strings.HasPrefix(page, "# Your lease\n") || strings.Contains(page, "published text") || strings.Contains(out, "claims:") {
 		t.Errorf("got\n%.3000s", page)
 	}
@@ -178,8 +179,8 @@ func TestAReportOnYourLease(t *testing.T) {
 	if !strings.Contains(strings.ReplaceAll(page, "\n", " "), assumed) {
 		t.Errorf("the page does not say what is assumed:\n%.2000s", page)
 	}
-	fine(t, "report", "-o", "rated", "--pause-rate", "0.1", "--sources", "pauses", "--clients", "1", "--early-release")
-	if page := files(t)["rated/report.md"]; !strings.Contains(page, "| pause-rate | 0.1 |") || strings.Contains(page, "| pause-p |") {
+	MustRun(t, "report", "-o", "rated", "--pause-rate", "0.1", "--sources", "pauses", "--clients", "1", "--early-release")
+	if page := Files(t)["rated/report.md"]; !strings.Contains(page, "| pause-rate | 0.1 |") || strings.Contains(page, "| pause-p |") {
 		t.Errorf("pause-p is assumed, though a rate replaces it:\n%.3000s", page)
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -43,14 +44,14 @@ func sections() []section {
 
 //testenv:race
 func TestReportIsWhole(t *testing.T) {
-	home := here(t)
+	home := Getwd(t)
 	t.Chdir(t.TempDir())
-	r := fence("report", "-o", "deep/out")
-	if r.code != exitFine || r.errors != "" {
-		t.Fatalf("got %d: %s", r.code, r.errors)
+	r := Fence("report", "-o", "deep/out")
+	if r.Code != ExitFine || r.Errors != "" {
+		t.Fatalf("got %d: %s", r.Code, r.Errors)
 	}
-	if !regexp.MustCompile(`\nclaims: 1[0-9][0-9] hold, 0 fail\n$`).MatchString(r.out) {
-		t.Errorf("last line: got %q", r.out[max(0, len(r.out)-100):])
+	if !regexp.MustCompile(`\nclaims: 1[0-9][0-9] hold, 0 fail\n$`).MatchString(r.Out) {
+		t.Errorf("last line: got %q", r.Out[max(0, len(r.Out)-100):])
 	}
 	var want []string
 	for _, s := range append(sections(), section{name: "claims"}) {
@@ -58,7 +59,7 @@ func TestReportIsWhole(t *testing.T) {
 			want = append(want, filepath.Join("deep/out", s.name+"."+form))
 		}
 	}
-	for _, name := range illustrations {
+	for _, name := range ReportFigures {
 		for _, form := range plots.Formats()[:2] {
 			want = append(want, filepath.Join("deep/out/figures", name+"."+form))
 		}
@@ -67,19 +68,19 @@ func TestReportIsWhole(t *testing.T) {
 	want = append(want, "deep/", "deep/out/", "deep/out/figures/", "deep/out/index.html", "deep/out/report.md",
 		"deep/out/report.meta.json")
 	slices.Sort(want)
-	if got := names(t); !slices.Equal(got, want) {
+	if got := FileNames(t); !slices.Equal(got, want) {
 		t.Errorf("files:\ngot  %v\nwant %v", got, want)
 	}
-	page := files(t)["deep/out/report.md"]
+	page := Files(t)["deep/out/report.md"]
 	if !testing.Short() { // the figures are those of all trials
-		golden(t, home, "report.md", page)
+		Golden(t, home, "report.md", page)
 	}
 	var origins []struct {
 		Table, Figure, Command string
 		Trials                 int
 		Params                 map[string]any
 	}
-	if err := json.Unmarshal([]byte(files(t)["deep/out/report.meta.json"]), &origins); err != nil {
+	if err := json.Unmarshal([]byte(Files(t)["deep/out/report.meta.json"]), &origins); err != nil {
 		t.Fatal(err)
 	}
 	var drawn []string
@@ -91,8 +92,8 @@ func TestReportIsWhole(t *testing.T) {
 			t.Errorf("%s%s: has no parameters", o.Table, o.Figure)
 		}
 	}
-	if !slices.Equal(drawn, illustrations) {
-		t.Errorf("figures: got %v, want %v", drawn, illustrations)
+	if !slices.Equal(drawn, ReportFigures) {
+		t.Errorf("figures: got %v, want %v", drawn, ReportFigures)
 	}
 	origins = slices.DeleteFunc(origins, func(o struct {
 		Table, Figure, Command string
@@ -106,11 +107,11 @@ func TestReportIsWhole(t *testing.T) {
 	}
 	for i, s := range sections() {
 		o := origins[i]
-		if o.Table != s.name || o.Trials != (&app{most: fewTrials()}).atMost(s.trials) || o.Command != "fence report -o deep/out" ||
+		if o.Table != s.name || o.Trials != min(s.trials, cmp.Or(FewTrials(), s.trials)) || o.Command != "fence report -o deep/out" ||
 			(o.Params["writes"] == 2.0) != (s.name == "failover-two-writes") {
 			t.Errorf("%s: origin: got %+v", s.name, o)
 		}
-		if !strings.Contains(page, "## "+s.title) || !strings.Contains(r.out, s.title) {
+		if !strings.Contains(page, "## "+s.title) || !strings.Contains(r.Out, s.title) {
 			t.Errorf("%s: not on the page, or not printed", s.title)
 		}
 	}
@@ -118,11 +119,11 @@ func TestReportIsWhole(t *testing.T) {
 
 // The tables of a report read back with their kinds, units and captions, the same from both forms.
 func TestTablesOfAReportReadBack(t *testing.T) {
-	first := reported(t)
+	first := ReportFiles(t)
 	t.Chdir(t.TempDir())
 	for name, text := range first {
 		if name != "" && !strings.HasSuffix(name, "/") {
-			write(t, name, text)
+			WriteFile(t, name, text)
 		}
 	}
 	units := map[string]string{"compare": "abort_pct %", "margin": "margin_ms ms", "drift": "drift_ppm ppm", "control": "seeds_differing seeds"}
@@ -153,20 +154,20 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 
 func TestReportOverAnEarlierOne(t *testing.T) {
 	testenv.Slow(t)
-	first := reported(t)
+	first := ReportFiles(t)
 	t.Chdir(t.TempDir())
 	if err := os.Mkdir("out", 0o777); err != nil {
 		t.Fatal(err)
 	}
 	for name, text := range first {
 		if name != "" && !strings.HasSuffix(name, "/") {
-			write(t, filepath.Join("out", name), text)
+			WriteFile(t, filepath.Join("out", name), text)
 		}
 	}
-	write(t, "out/notes.txt", "mine")
-	write(t, "out/report.md", "old")
-	fine(t, "report", "-o", "out")
-	after := files(t)
+	WriteFile(t, "out/notes.txt", "mine")
+	WriteFile(t, "out/report.md", "old")
+	MustRun(t, "report", "-o", "out")
+	after := Files(t)
 	if after["out/notes.txt"] != "mine" {
 		t.Error("a file of the user's was touched")
 	}
@@ -181,14 +182,14 @@ func TestParagraphsFollowTheFigures(t *testing.T) {
 	if testing.Short() {
 		return // the figures are those of all trials
 	}
-	first := reported(t)
+	first := ReportFiles(t)
 	t.Chdir(t.TempDir())
 	// At another seed a sampled claim may fail now and then: that is an exit code of 1 and no reason not to report.
-	if r := fence("report", "-o", "two", "--seed", "5000"); r.code > exitFound {
-		t.Fatalf("got %d: %s", r.code, r.errors)
+	if r := Fence("report", "-o", "two", "--seed", "5000"); r.Code > ExitFound {
+		t.Fatalf("got %d: %s", r.Code, r.Errors)
 	}
-	a, b := first["report.md"], files(t)["two/report.md"]
-	for _, page := range []struct{ text, csv string }{{a, first["compare.csv"]}, {b, files(t)["two/compare.csv"]}} {
+	a, b := first["report.md"], Files(t)["two/report.md"]
+	for _, page := range []struct{ text, csv string }{{a, first["compare.csv"]}, {b, Files(t)["two/compare.csv"]}} {
 		check := strings.Split(strings.Split(page.csv, "\n")[2], ",")
 		if want := fmt.Sprintf("and %s of them destroyed",
 			check[11]); !strings.Contains(strings.ReplaceAll(page.text, "\n", " "), want) {
@@ -202,7 +203,7 @@ func TestParagraphsFollowTheFigures(t *testing.T) {
 
 // What the page says about margins and about the published text is counted here again, from the rows of the JSON.
 func TestParagraphsAboutMargins(t *testing.T) {
-	written := reported(t)
+	written := ReportFiles(t)
 	if testing.Short() {
 		return // the figures are those of all trials
 	}
@@ -246,11 +247,11 @@ func TestThePageOfColumnsIsCurrent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := fine(t, "columns", "-f", "md"); got != string(page) {
+	if got := MustRun(t, "columns", "-f", "md"); got != string(page) {
 		t.Error("docs/results.md is out of date: go run ./cmd/fence columns -f md -o docs/results.md")
 	}
 	for _, form := range []string{"table", "csv", "json"} {
-		if out := fine(t, "columns", "-f", form); !strings.Contains(out, "work_destroyed_diff_low") {
+		if out := MustRun(t, "columns", "-f", form); !strings.Contains(out, "work_destroyed_diff_low") {
 			t.Errorf("%s: got\n%s", form, out)
 		}
 	}
@@ -289,10 +290,10 @@ func TestTheLibraryWritesTheSameReport(t *testing.T) {
 	if err := r.Save("go"); err != nil {
 		t.Fatal(err)
 	}
-	if code := (&app{ctx: t.Context(), args: words("report -o cmd --horizon 10s"), stdout: io.Discard, stderr: os.Stderr, dpi: 20}).run(); code != 0 {
+	if code := (&App{Ctx: t.Context(), Args: Words("report -o cmd --horizon 10s"), Stdout: io.Discard, Stderr: os.Stderr, DPI: 20}).Run(NewRoot); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
-	all, compared := files(t), 0
+	all, compared := Files(t), 0
 	for name, want := range all {
 		name, ofCommand := strings.CutPrefix(name, "cmd/")
 		got, there := all["go/"+name]

@@ -30,7 +30,7 @@ direction that was logged.`
 
 func init() { cobra.EnableCommandSorting = false } // help lists the commands in the order in which they are added
 
-func newRoot(a *app) *cobra.Command {
+func NewRoot(a *App) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "fence",
 		Short: "A workbench for time, ordering and coordination",
@@ -44,31 +44,31 @@ func newRoot(a *app) *cobra.Command {
   fence causality run.log            show which events happened before which, and why
   fence step run.log                 step through the same log event by event
   fence report                       run the whole published lease experiment`,
-		Args: unknownCommand,
+		Args: UnknownCommand,
 	}
 	version := root.Flags().Bool("version", false, "print the version of the program and of its log format")
 	root.RunE = func(cmd *cobra.Command, _ []string) error {
 		if *version {
-			return a.version()
+			return printVersion(a)
 		}
 		return cmd.Help()
 	}
-	root.PersistentPreRunE = a.mergeRepeated
 	addCommands(a, root)
 	acceptSynonyms(root)
-	args, help := a.helpArguments()
-	shell.Prepare(root, args, a.stdout, a.stderr)
+	args, help := helpArguments(a)
+	shell.Prepare(root, args, a.Stdout, a.Stderr)
 	if help != nil {
-		a.setHelp(root, help)
+		setHelp(a, root, help)
 	}
 	root.SetHelpCommand(helpCommand(root))
 	refuseShells(root)
+	offerWords(a, root)
 	return root
 }
 
 // addCommands adds every command, under what a person wants to do with it.
-func addCommands(a *app, root *cobra.Command) {
-	add := func(wish string, commands ...func(*app) *cobra.Command) {
+func addCommands(a *App, root *cobra.Command) {
+	add := func(wish string, commands ...func(*App) *cobra.Command) {
 		root.AddGroup(&cobra.Group{ID: wish, Title: wish})
 		for _, command := range commands {
 			c := command(a)
@@ -76,15 +76,15 @@ func addCommands(a *app, root *cobra.Command) {
 			root.AddCommand(c)
 		}
 	}
-	add("Find out what happened in your system", auditCommand, causalityCommand, historyCommand, clockCommand, graphCommand,
-		stepCommand)
-	add("Choose a lease, and how to protect the data", adviseCommand, measureCommand, compareCommand, sourcesCommand,
-		marginCommand, driftCommand, failoverCommand, gridCommand)
-	add("Look into single runs of a lease", lanesCommand, explainCommand, trialsCommand, scheduleCommand)
-	add("Learn or teach an algorithm", runCommand, costsCommand, snapshotCommand, timeCommand, gpsCommand, atomicityCommand,
-		promisesCommand)
-	add("Show it to others, or work in a notebook", playerCommand, reportCommand, labCommand)
-	add("Check Fence itself", claimsCommand, controlCommand, versionCommand, columnsCommand)
+	add("Find out what happened in your system", AuditCommand, CausalityCommand, HistoryCommand, ClockCommand, GraphCommand,
+		StepCommand)
+	add("Choose a lease, and how to protect the data", AdviseCommand, MeasureCommand, CompareCommand, SourcesCommand,
+		MarginCommand, DriftCommand, FailoverCommand, GridCommand)
+	add("Look into single runs of a lease", LanesCommand, ExplainCommand, TrialsCommand, ScheduleCommand)
+	add("Learn or teach an algorithm", RunCommand, CostsCommand, SnapshotCommand, TimeCommand, GpsCommand, AtomicityCommand,
+		PromisesCommand)
+	add("Show it to others, or work in a notebook", PlayerCommand, ReportCommand, LabCommand)
+	add("Check Fence itself", ClaimsCommand, ControlCommand, versionCommand, ColumnsCommand)
 }
 
 // helpCommand is help that knows when it is asked about something that is not there.
@@ -97,7 +97,7 @@ func helpCommand(root *cobra.Command) *cobra.Command {
 			case err != nil:
 				return err
 			case len(rest) > 0 && c == root:
-				return unknownCommand(root, rest)
+				return UnknownCommand(root, rest)
 			case len(rest) > 0:
 				return fmt.Errorf("%s has no command %q; %s -h lists its commands", c.CommandPath(), rest[0],
 					c.CommandPath())
@@ -124,8 +124,8 @@ func refuseShells(root *cobra.Command) {
 
 // offerWords hands those words to cobra, when a shell asks. Cobra keeps them, and with them all commands, until the process ends:
 // in the tests, which run thousands of command lines, that was half of the time.
-func (a *app) offerWords(cmd *cobra.Command) {
-	if len(a.args) == 0 || !strings.HasPrefix(a.args[0], cobra.ShellCompRequestCmd) {
+func offerWords(a *App, cmd *cobra.Command) {
+	if len(a.Args) == 0 || !strings.HasPrefix(a.Args[0], cobra.ShellCompRequestCmd) {
 		return
 	}
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
@@ -134,21 +134,21 @@ func (a *app) offerWords(cmd *cobra.Command) {
 		}
 	})
 	for _, sub := range cmd.Commands() {
-		a.offerWords(sub)
+		offerWords(a, sub)
 	}
 }
 
-// runProcess runs the program as the whole of a process, and ends it.
-func runProcess(a *app) {
-	a.args, a.stdin, a.stdout, a.stderr = os.Args[1:], os.Stdin, os.Stdout, os.Stderr
+// Main runs the program as the whole of a process, and ends it.
+func Main(a *App) {
+	a.Args, a.Stdin, a.Stdout, a.Stderr = os.Args[1:], os.Stdin, os.Stdout, os.Stderr
 	run := shell.Run
-	if isMeasurement(a.args) {
+	if isMeasurement(a.Args) {
 		run = shell.Record
 	}
 	run(func(ctx context.Context) int {
-		a.ctx = ctx
-		return a.run()
-	}, a.giveUp, hangUp) // a lost connection must not cost a day's recording
+		a.Ctx = ctx
+		return a.Run(NewRoot)
+	}, a.Abort, hangUp) // a lost connection must not cost a day's recording
 }
 
 // isMeasurement reports whether the arguments name the command measure. Flags may come before it.

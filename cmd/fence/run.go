@@ -14,13 +14,18 @@ import (
 	"fence/fencekit/outfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/infile"
 	"fence/internal/present/views"
 )
 
-// scenarioRun holds the flags of a run of a scenario.
-type scenarioRun struct {
-	input
+// runner holds the flags of a run of a scenario.
+type runner struct {
+	*Input
+	a             *App
+	o             *Output
+	cmd           *cobra.Command
+	flags         Flags
 	list, twice   bool
 	stamps, wide  string
 	byOrder       bool
@@ -31,8 +36,8 @@ type scenarioRun struct {
 	violated      []string // what the counterexample violates that is written, nil for a run
 }
 
-func runCommand(a *app) *cobra.Command {
-	r := &scenarioRun{input: input{a: a}}
+func RunCommand(a *App) *cobra.Command {
+	r := &runner{a: a}
 	r.cmd = &cobra.Command{
 		Use:   "run SCENARIO | FAMILY/ALGORITHM",
 		Short: "Run a scenario or an algorithm, and check its expectations",
@@ -76,23 +81,24 @@ explored.`,
 			case r.list && len(args) > 1:
 				return errors.New("run --list takes at most one family")
 			case !r.list && len(args) != 1:
-				return needs(cmd,
+				return Needs(cmd,
 					fmt.Sprintf("one scenario or algorithm, got %d; fence run --list lists them", len(args)))
 			}
 			return nil
 		},
 	}
 	source := r.addFlags()
-	complete(r.cmd, "stamps", causalview.StampModes...)
-	r.o = addOutput(a, r.cmd, eventForms()...)
-	addAll(r.o, r.cmd, "show every event and stamp on a terminal too")
-	addBrief(r.o, r.cmd)
-	addMessageLook(r.o, r.cmd)
+	Complete(r.cmd, "stamps", causalview.StampModes...)
+	r.o = NewOutput(a, r.cmd, EventFormats()...)
+	r.Input = New(r.o, r.cmd, &r.flags)
+	r.o.AddAll("show every event and stamp on a terminal too")
+	r.o.AddBrief()
+	r.o.AddLaneFlags("own-clocks")
 	r.cmd.RunE = func(_ *cobra.Command, args []string) error {
 		switch {
 		case r.list:
-			r.o.forms = tableForms
-			return r.o.running(r.lists)(r.cmd, args)
+			r.o.SetFormats(TableFormats...)
+			return r.o.RunE(r.lists)(r.cmd, args)
 		case *source:
 			return r.source(args[0])
 		}
@@ -103,83 +109,83 @@ explored.`,
 }
 
 // addFlags adds the flags that are not of the output.
-func (r *scenarioRun) addFlags() (source *bool) {
+func (r *runner) addFlags() (source *bool) {
 	fs := r.cmd.Flags()
 	fs.BoolVar(&r.list, "list", false, "list the built-in scenarios and families, or the algorithms of a family")
 	source = fs.Bool("source", false, "print the file of the scenario, with its comments, and run nothing")
-	fs.IntVarP(&r.n, "n", "n", defaultProcesses, "algorithms: the number of `processes`")
-	fs.StringVar(&r.seed, "seed", "", "override the scenario's `seed`")
-	fs.StringArrayVar(&r.delays, "delay", nil, "`MESSAGE=DELAY`: how long a message takes, such as m1=80ms; may be repeated")
-	fs.StringArrayVar(&r.set, "set", nil,
+	fs.IntVarP(&r.flags.N, "n", "n", sweepspec.Processes, "algorithms: the number of `processes`")
+	fs.String("seed", "", "override the scenario's `seed`")
+	fs.StringArrayVar(&r.flags.Delays, "delay", nil, "`MESSAGE=DELAY`: how long a message takes, such as m1=80ms; may be repeated")
+	fs.StringArrayVar(&r.flags.Set, "set", nil,
 		"`NAME=VALUE`: NODE.offset, NODE.drift, NODE.start, EVENT.after or EVENT.at, or a knob of an algorithm; may be repeated")
-	fs.StringVar(&r.until, "until", "", "stop the run at this time, a `duration`")
+	fs.StringVar(&r.flags.Until, "until", "", "stop the run at this time, a `duration`")
 	fs.StringVar(&r.stamps, "stamps", "both", "logical clocks to show: "+strings.Join(causalview.StampModes, ", "))
-	fs.StringVar(&r.wide, "width", "0", laneWidthHelp)
+	fs.StringVar(&r.wide, "width", "0", LaneWidthHelp)
 	fs.BoolVar(&r.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
 	fs.StringVar(&r.script, "script", "",
 		"a `file` of the run's random choices and faults: replayed if it exists, otherwise written")
 	fs.BoolVar(&r.twice, "twice", false,
 		"check determinism: run twice, on one processor and on eight, and compare the logs byte by byte")
 	r.addExplore(fs)
-	r.a.addStrict(r.cmd, "the run is cut short or the first verdict")
+	r.a.AddStrict(r.cmd, "the run is cut short or the first verdict")
 	return source
 }
 
 // source writes the file of a scenario.
-func (r *scenarioRun) source(name string) error {
-	if f, _ := familyNamed(name); f != nil {
+func (r *runner) source(name string) error {
+	if f, _ := FamilyNamed(name); f != nil {
 		return errors.New("--source applies only to scenarios; " +
 			"an algorithm's source is Go code, in its family's package")
 	}
 	var text []byte
-	if err := r.open(name, func() (err error) { _, text, err = r.scenario(name); return err }); err != nil {
-		return misplaced("run FILE", name, err)
+	if err := r.Open(name, func() (err error) { _, text, err = r.Scenario(name); return err }); err != nil {
+		return Misplaced("run FILE", name, err)
 	}
-	if given := givenOf(r.cmd.Flags(), "format", "output"); given != nil {
+	if given := Given(r.cmd.Flags(), "format", "output"); given != nil {
 		return fmt.Errorf("--%s cannot be given with --source, which prints the scenario's file unchanged to "+
 			"standard output",
 			given[0])
 	}
-	_, err := r.a.stdout.Write(text)
+	_, err := r.a.Stdout.Write(text)
 	return err
 }
 
 // run checks the flags, settles the form, reads the subject, and runs or explores it.
-func (r *scenarioRun) run(name string) (err error) {
+func (r *runner) run(name string) (err error) {
 	if err := r.fitting(); err != nil {
 		return err
 	}
-	if r.width, err = r.o.settleEvents(r.wide); err != nil {
+	if r.width, err = ResolveWidth(r.o, r.wide); err != nil {
 		return err
 	}
-	var s subject
-	if err := r.open(name, func() error { s, err = r.subject(name); return err }); err != nil {
+	var s Subject
+	if err := r.Open(name, func() error { s, err = r.Subject(name); return err }); err != nil {
 		return err
 	}
 	script, err := r.replayed()
 	if err != nil {
 		return err
 	}
-	if err := r.o.begin(); err != nil {
+	if err := r.o.Open(); err != nil {
 		return err
 	}
-	defer r.o.close()
-	if r.explores {
+	defer r.o.Close()
+	if r.flags.Explore {
 		return r.explore(s)
 	}
 	return r.once(s, script)
 }
 
 // once makes a single run. Its script is written where one is named and none was there.
-func (r *scenarioRun) once(s subject, script *sim.Script) error {
-	run, err := s.run(r.a.ctx, script)
+func (r *runner) once(s Subject, script *sim.Script) error {
+	run, err := s.Run(r.a.Ctx, script)
 	if err != nil {
 		return err
 	}
-	if unmet := run.result.Unmet; len(unmet) > 0 {
-		r.a.remark("%s has entries for events that did not occur in this run: %s", r.script, views.Few(unmet, 5))
+	if unmet := run.Result.Unmet; len(unmet) > 0 {
+		r.a.Remark("%s has entries for events that did not occur in this run: %s", r.script, views.Few(unmet, 5))
 	}
-	run.log.Header.Command = r.a.command()
+	run.Log.Header.Command = r.a.CommandLine()
 	if err := r.again(s); err != nil {
 		return err
 	}
@@ -188,34 +194,34 @@ func (r *scenarioRun) once(s subject, script *sim.Script) error {
 	}
 	if r.script != "" && script == nil {
 		const remark = "wrote the delay or loss of each message to %s; pass it to --script again to replay the run"
-		if err := r.keep(run.result.Script, remark); err != nil {
+		if err := r.keep(run.Result.Script, remark); err != nil {
 			return err
 		}
 	}
-	if len(run.wrong) > 0 {
-		return r.o.found(r.o.tells(), len(run.wrong), run.wrong)
+	if len(run.Findings) > 0 {
+		return r.o.Found(r.o.ShowsNotes(), len(run.Findings), run.Findings)
 	}
-	if run.verdict.Outcome == audit.Unknown {
-		return r.decided(run.expected, run.verdict.Sentence)
+	if run.Verdict.Outcome == audit.Unknown {
+		return r.decided(run.Expected, run.Verdict.Sentence)
 	}
-	return r.decided(run.expected, "")
+	return r.decided(run.Expected, "")
 }
 
 // decided applies --strict to a run or an exploration that found nothing. Stopped says why it was cut short, if it was: then the
 // first verdict may be settled while others are not.
-func (r *scenarioRun) decided(all []scenario.Expected, stopped string) error {
+func (r *runner) decided(all []scenario.Expected, stopped string) error {
 	switch {
 	case stopped != "":
-		return r.o.decided(r.o.tells(), audit.Verdict{Property: "the rest of the run", Outcome: audit.Unknown, Sentence: stopped})
+		return r.o.CheckStrict(r.o.ShowsNotes(), audit.Verdict{Property: "the rest of the run", Outcome: audit.Unknown, Sentence: stopped})
 	case len(all) == 0:
 		return nil
 	}
-	return r.o.decided(r.o.tells(), all[0].Verdict)
+	return r.o.CheckStrict(r.o.ShowsNotes(), all[0].Verdict)
 }
 
 // replayed reads the script, if there is one.
-func (r *scenarioRun) replayed() (*sim.Script, error) {
-	if r.explores || !r.given("script") {
+func (r *runner) replayed() (*sim.Script, error) {
+	if r.flags.Explore || !r.Given("script") {
 		return nil, nil
 	}
 	if r.script == "" {
@@ -230,12 +236,12 @@ func (r *scenarioRun) replayed() (*sim.Script, error) {
 	}
 	defer file.Close()
 	script, err := sim.ReadScript(file, r.script)
-	return script, misplaced("--script", r.script, err)
+	return script, Misplaced("--script", r.script, err)
 }
 
 // keep writes a script to the file that is named for it.
-func (r *scenarioRun) keep(script *sim.Script, remark string) error {
-	file, err := r.a.unfinished.Create(r.script)
+func (r *runner) keep(script *sim.Script, remark string) error {
+	file, err := r.a.Files().Create(r.script)
 	if err != nil {
 		return err
 	}
@@ -243,16 +249,16 @@ func (r *scenarioRun) keep(script *sim.Script, remark string) error {
 	if _, err := io.WriteString(file, script.String()); err != nil {
 		return err
 	}
-	r.a.remark(remark, r.script)
+	r.a.Remark(remark, r.script)
 	return outfile.Commit(file)
 }
 
 // again runs the scenario twice, if that is asked for.
-func (r *scenarioRun) again(s subject) error {
+func (r *runner) again(s Subject) error {
 	if !r.twice {
 		return nil
 	}
-	hash, _, err := sim.RunTwice(s.config())
+	hash, _, err := sim.RunTwice(s.Config())
 	r.twiceSentence = "run twice, on one processor and on eight: the simulator's log is the same, byte for byte, SHA-256 " +
 		hash
 	return err

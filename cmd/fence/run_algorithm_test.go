@@ -74,9 +74,9 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "2 runs with load = 1.0"},
 		{"costs mutex --algorithms bakery -n 2,4 --runs 2 -o bakery.png", 0, ""},
 	} {
-		r := fence(words(c.args)...)
-		if r.code != c.code || !strings.Contains(r.out+r.errors, c.want) {
-			t.Errorf("fence %s: got exit code %d and\n%s%s\nwant %d and %q", c.args, r.code, r.out, r.errors, c.code, c.want)
+		r := Fence(Words(c.args)...)
+		if r.Code != c.code || !strings.Contains(r.Out+r.Errors, c.want) {
+			t.Errorf("fence %s: got exit code %d and\n%s%s\nwant %d and %q", c.args, r.Code, r.Out, r.Errors, c.code, c.want)
 		}
 	}
 	for _, name := range []string{"lanes.svg", "costs.png"} {
@@ -109,8 +109,8 @@ func TestAlgorithmCommandsBadInput(t *testing.T) {
 		"costs mutex -n 2 --measure messages -o x.png":      `measure "messages"`,
 		"costs mutex --algorithms block-everything -f svg":  "no row has it",
 	} {
-		if r := fence(words(args)...); r.code != exitBadInput || r.out != "" || !strings.Contains(r.errors, want) {
-			t.Errorf("fence %s: got exit code %d and\n%s%s\nwant %q", args, r.code, r.out, r.errors, want)
+		if r := Fence(Words(args)...); r.Code != ExitBadInput || r.Out != "" || !strings.Contains(r.Errors, want) {
+			t.Errorf("fence %s: got exit code %d and\n%s%s\nwant %q", args, r.Code, r.Out, r.Errors, want)
 		}
 	}
 }

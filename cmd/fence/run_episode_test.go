@@ -3,7 +3,7 @@ package main
 import "testing"
 
 func TestPictureOfARunShowsOneEpisode(t *testing.T) {
-	checkPictures(t, map[string][]string{
+	CheckPictures(t, map[string][]string{
 		"run mutex/ricart-agrawala": {"every rule holds", "entries 1 and 2 of 15", "defers P2", "!I have asked"},
 		"run mutex/ricart-agrawala-no-tie-break": {`"mutual exclusion" is violated`, "P2 enters while P3 is inside",
 			"no tie-break"},

@@ -22,8 +22,8 @@ import (
 const exploredStates = 1_000_000
 
 // addExplore adds the flags of an exploration.
-func (r *scenarioRun) addExplore(fs *pflag.FlagSet) {
-	fs.BoolVar(&r.explores, "explore", false, "check every interleaving of the scenario instead of one run")
+func (r *runner) addExplore(fs *pflag.FlagSet) {
+	fs.BoolVar(&r.flags.Explore, "explore", false, "check every interleaving of the scenario instead of one run")
 	fs.IntVar(&r.space.Losses, "losses", 0,
 		"with --explore: the maximum number of messages lost in one execution; 0 uses the scenario's setting")
 	fs.IntVar(&r.space.Crashes, "crashes", 0,
@@ -33,16 +33,16 @@ func (r *scenarioRun) addExplore(fs *pflag.FlagSet) {
 }
 
 // fitting refuses flags that would mean nothing.
-func (r *scenarioRun) fitting() error {
-	ofExploring := givenOf(r.cmd.Flags(), "losses", "crashes", "max-states")
-	ofOneRun := givenOf(r.cmd.Flags(), "seed", "delay", "until", "twice")
+func (r *runner) fitting() error {
+	ofExploring := Given(r.cmd.Flags(), "losses", "crashes", "max-states")
+	ofOneRun := Given(r.cmd.Flags(), "seed", "delay", "until", "twice")
 	switch {
-	case !r.explores && ofExploring != nil:
+	case !r.flags.Explore && ofExploring != nil:
 		return fmt.Errorf("--%s needs --explore", ofExploring[0])
-	case !r.explores:
+	case !r.flags.Explore:
 		return nil
 	case ofOneRun != nil:
-		return notExploring(ofOneRun[0])
+		return NotExploring(ofOneRun[0])
 	case r.space.MaxStates < 1:
 		return fmt.Errorf("max-states = %d: must be 1 or more", r.space.MaxStates)
 	}
@@ -54,27 +54,27 @@ func (r *scenarioRun) fitting() error {
 }
 
 // explore goes through every order of a scenario.
-func (r *scenarioRun) explore(s subject) error {
-	r.space.Count, r.space.Progress = true, r.a.covering(r.space.MaxStates)
-	x, err := s.explore(r.a.ctx, r.space)
-	r.a.finished()
+func (r *runner) explore(s Subject) error {
+	r.space.Count, r.space.Progress = true, r.a.ExploreProgress(r.space.MaxStates)
+	x, err := s.Explore(r.a.Ctx, r.space)
+	r.a.EndProgress()
 	if err != nil {
 		return err
 	}
-	if r.a.ctx.Err() != nil && x.stopped != "" {
+	if r.a.Ctx.Err() != nil && x.Stopped != "" {
 		return r.interrupted(x)
 	}
 	return r.explored(x)
 }
 
 // interrupted shows what an exploration has come to that was interrupted, on the screen alone.
-func (r *scenarioRun) interrupted(x *explored) error {
-	states := frame.Counted(x.states, "state")
-	if !r.o.isTable() || r.o.isFile() {
-		r.a.say("interrupted after %s; nothing was written%s", states, r.o.toFile())
+func (r *runner) interrupted(x *Exploration) error {
+	states := frame.Counted(x.States, "state")
+	if !r.o.IsTable() || r.o.IsFile() {
+		r.a.Say("interrupted after %s; nothing was written%s", states, toFile(r.o))
 		return context.Canceled
 	}
-	r.a.say("interrupted after %s; the verdicts below cover only the states explored so far", states)
+	r.a.Say("interrupted after %s; the verdicts below cover only the states explored so far", states)
 	if err := r.table(x); err != nil {
 		return err
 	}
@@ -82,118 +82,118 @@ func (r *scenarioRun) interrupted(x *explored) error {
 }
 
 // explored writes what an exploration came to, and its exit code.
-func (r *scenarioRun) explored(x *explored) error {
+func (r *runner) explored(x *Exploration) error {
 	write := r.table
-	if !r.o.isTable() {
+	if !r.o.IsTable() {
 		write = r.counterexample
 	}
 	if err := write(x); err != nil {
 		return err
 	}
-	first := x.violation()
+	first := firstCounterexample(x)
 	if first == nil {
-		return r.decided(x.expected, x.stopped)
+		return r.decided(x.Expected, x.Stopped)
 	}
 	if r.script != "" {
-		if err := r.keep(first.script,
+		if err := r.keep(first.Script,
 			"wrote the counterexample's script to %s; to replay it, pass it to --script without --explore"+
-				x.with); err != nil {
+				x.ReplayFlags); err != nil {
 			return err
 		}
 	}
 	var wrong []string
-	for i, e := range x.expected {
-		if x.counterexamples[i] != nil {
-			wrong = append(wrong, judged(e))
+	for i, e := range x.Expected {
+		if x.Counterexamples[i] != nil {
+			wrong = append(wrong, ExpectationText(e))
 		}
 	}
-	return r.o.found(r.o.tells(), len(wrong), wrong)
+	return r.o.Found(r.o.ShowsNotes(), len(wrong), wrong)
 }
 
-// violation returns the first counterexample, or nil.
-func (x *explored) violation() *counterexample { return cmp.Or(x.counterexamples...) }
+// firstCounterexample returns the first counterexample, or nil.
+func firstCounterexample(x *Exploration) *Counterexample { return cmp.Or(x.Counterexamples...) }
 
 // counterexample draws the first counterexample, or writes its log.
-func (r *scenarioRun) counterexample(x *explored) error {
-	first := x.violation()
+func (r *runner) counterexample(x *Exploration) error {
+	first := firstCounterexample(x)
 	if first == nil {
-		r.a.remark("no explored order violates an expectation, so there is no counterexample; nothing was written%s",
-			r.o.toFile())
+		r.a.Remark("no explored order violates an expectation, so there is no counterexample; nothing was written%s",
+			toFile(r.o))
 		return nil
 	}
-	first.run.log.Header.Command = r.a.command()
-	first.run.log.Header.Seed = 0 // nothing was drawn
-	r.violated = x.violatedBy(first)
-	return r.write(first.run)
+	first.Run.Log.Header.Command = r.a.CommandLine()
+	first.Run.Log.Header.Seed = 0 // nothing was drawn
+	r.violated = violatedBy(x, first)
+	return r.write(first.Run)
 }
 
 // violatedBy lists the expectations that have the same counterexample.
-func (x *explored) violatedBy(c *counterexample) (texts []string) {
-	for i, o := range x.counterexamples {
-		if o != nil && o.script.String() == c.script.String() {
-			texts = append(texts, x.expected[i].Text)
+func violatedBy(x *Exploration, c *Counterexample) (texts []string) {
+	for i, o := range x.Counterexamples {
+		if o != nil && o.Script.String() == c.Script.String() {
+			texts = append(texts, x.Expected[i].Text)
 		}
 	}
 	return texts
 }
 
 // table writes the verdicts as a table.
-func (r *scenarioRun) table(x *explored) error {
-	if r.o.wantsBrief() {
-		return r.o.writeBrief(x.brief())
+func (r *runner) table(x *Exploration) error {
+	if r.o.WantsBrief() {
+		return r.o.WriteBrief(exploredBrief(x))
 	}
-	rows, err := x.rows()
+	rows, err := x.Rows()
 	if err != nil {
 		return err
 	}
-	return r.o.rows(views.Origin{Scenario: x.params}, rows, func(frame.Frame) *document.Table { return r.exploredSheet(x) })
+	return r.o.WriteRows(views.Origin{Scenario: x.Params}, rows, func(frame.Frame) *document.Table { return r.exploredSheet(x) })
 }
 
-// verdicts returns the verdicts of an exploration with its caption.
-func (x *explored) verdicts() screens.Verdicts {
-	v := screens.Verdicts{Where: "Over all orders of events", Expected: x.expected, Unfinished: x.stopped,
-		Ran: fmt.Sprintf("%s; %s; every order; %s", x.title, x.size, trace.Program)}
-	if x.stopped != "" {
+// exploredVerdicts returns the verdicts of an exploration with its caption.
+func exploredVerdicts(x *Exploration) screens.Verdicts {
+	v := screens.Verdicts{Where: "Over all orders of events", Expected: x.Expected, Unfinished: x.Stopped,
+		Ran: fmt.Sprintf("%s; %s; every order; %s", x.Title, x.Size, trace.Program)}
+	if x.Stopped != "" {
 		v.Where = "Over the orders that were reached"
 	}
 	return v
 }
 
-// brief returns the brief form of an exploration.
-func (x *explored) brief() *document.Brief {
-	s := screens.Exploration{Verdicts: x.verdicts(), Workloads: x.workloads, Executions: x.executions, States: x.states}
-	if c := x.violation(); c != nil {
-		s.Moves, s.Violated = c.moves, x.violatedBy(c)[0]
+// exploredBrief returns the brief form of an exploration.
+func exploredBrief(x *Exploration) *document.Brief {
+	s := screens.Exploration{Verdicts: exploredVerdicts(x), Workloads: x.Workloads, Executions: x.Executions, States: x.States}
+	if c := firstCounterexample(x); c != nil {
+		s.Moves, s.Violated = c.Moves, violatedBy(x, c)[0]
 	}
 	return s.Brief()
 }
 
 // exploredSheet returns the full form of an exploration. Rules have no line number.
-func (r *scenarioRun) exploredSheet(x *explored) *document.Table {
-	verdicts := x.verdicts()
+func (r *runner) exploredSheet(x *Exploration) *document.Table {
+	verdicts := exploredVerdicts(x)
 	s := &document.Table{Answer: verdicts.Answer(), Caption: verdicts.Ran, Fit: true}
-	if len(x.expected) > 0 {
+	if len(x.Expected) > 0 {
 		s.Head, s.Labels = []string{"expected", "outcome", "why"}, 3
 	}
-	for _, e := range x.expected {
+	for _, e := range x.Expected {
 		s.Rows = append(s.Rows, []string{e.Text, e.Verdict.Outcome.String(), e.Verdict.Sentence})
 	}
-	if len(x.expected) > 0 && x.expected[0].Line > 0 {
-		s.Lead("line", func(row int) string { return strconv.Itoa(x.expected[row].Line) })
+	if len(x.Expected) > 0 && x.Expected[0].Line > 0 {
+		s.Lead("line", func(row int) string { return strconv.Itoa(x.Expected[row].Line) })
 	}
 	s.Drawing = r.counterexamples(x)
-	s.Notes = slices.Insert(slices.Clone(x.workloads), min(1, len(x.workloads)), covered(x))
+	s.Notes = slices.Insert(slices.Clone(x.Workloads), min(1, len(x.Workloads)), covered(x))
 	return s
 }
 
 // covered says how much an exploration went through.
-func covered(x *explored) string {
+func covered(x *Exploration) string {
 	text := fmt.Sprintf("covered: %s, %s, at most %s in an execution",
-		frame.Counted(x.executions, "different execution"),
-		frame.Counted(x.states, "state"), frame.Counted(x.deepest, "move"))
-	switch n := x.interleavings; {
-	case x.stopped != "":
-		text += "; " + x.stopped
+		frame.Counted(x.Executions, "different execution"),
+		frame.Counted(x.States, "state"), frame.Counted(x.Deepest, "move"))
+	switch n := x.Interleavings; {
+	case x.Stopped != "":
+		text += "; " + x.Stopped
 	case n > 0 && n < 1<<53:
 		text += "; the search is complete and covers " + frame.Counted(int64(n), "interleaving")
 	case n == 0:
@@ -205,24 +205,32 @@ func covered(x *explored) string {
 }
 
 // counterexamples are the counterexamples in text. One that violates several expectations is shown once.
-func (r *scenarioRun) counterexamples(x *explored) string {
+func (r *runner) counterexamples(x *Exploration) string {
 	var scripts, all []string
-	for _, c := range x.counterexamples {
-		if c == nil || slices.Contains(scripts, c.script.String()) {
+	for _, c := range x.Counterexamples {
+		if c == nil || slices.Contains(scripts, c.Script.String()) {
 			continue
 		}
-		scripts = append(scripts, c.script.String())
-		all = append(all, "violated by these moves: "+strings.Join(x.violatedBy(c), ", ")+"\n"+r.drawn(c))
+		scripts = append(scripts, c.Script.String())
+		all = append(all, "violated by these moves: "+strings.Join(violatedBy(x, c), ", ")+"\n"+r.drawn(c))
 	}
 	return strings.Join(all, "\n")
 }
 
 // drawn is a counterexample in text: its moves, the script, the lanes.
-func (r *scenarioRun) drawn(c *counterexample) string {
+func (r *runner) drawn(c *Counterexample) string {
 	var b strings.Builder
-	for i, m := range c.moves {
+	for i, m := range c.Moves {
 		fmt.Fprintf(&b, "%4d  %s\n", i+1, m)
 	}
-	return b.String() + "\nthe same moves as a file for --script, 1 ms apart:\n" + c.script.String() + "\n" +
-		r.o.textLanes(c.run.log, r.width)
+	return b.String() + "\nthe same moves as a file for --script, 1 ms apart:\n" + c.Script.String() + "\n" +
+		TextLanes(r.o, c.Run.Log, r.width)
+}
+
+// toFile is the end of a sentence about the file that is named, if one is.
+func toFile(o *Output) string {
+	if !o.IsFile() {
+		return ""
+	}
+	return " to " + o.File()
 }

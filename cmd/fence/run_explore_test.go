@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -28,34 +29,34 @@ func TestExploreShows(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
-	write(t, "rumour.yaml", rumour)
-	golden(t, home, "explore-three-processes.txt", fine(t, words("run three-processes --explore")...))
+	WriteFile(t, "rumour.yaml", rumour)
+	Golden(t, home, "explore-three-processes.txt", MustRun(t, Words("run three-processes --explore")...))
 	for form, name := range map[string]string{"table": "explore-rumour.txt", "md": "explore-rumour.md"} {
-		r := fence("run", "rumour.yaml", "--explore", "-f", form)
-		if r.code != exitFound || r.errors != "" {
-			t.Errorf("%s: got exit code %d and %s", form, r.code, r.errors)
+		r := Fence("run", "rumour.yaml", "--explore", "-f", form)
+		if r.Code != ExitFound || r.Errors != "" {
+			t.Errorf("%s: got exit code %d and %s", form, r.Code, r.Errors)
 		}
-		golden(t, home, name, r.out)
+		Golden(t, home, name, r.Out)
 	}
-	fine(t, "run", "rumour.yaml", "--until", "1ms") // the run alone has nothing against it
+	MustRun(t, "run", "rumour.yaml", "--until", "1ms") // the run alone has nothing against it
 }
 
 // Every form can be written: tables of the verdicts, pictures and logs of the first counterexample.
 func TestExploreInEveryForm(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "rumour.yaml", rumour)
-	for _, form := range eventForms() {
+	WriteFile(t, "rumour.yaml", rumour)
+	for _, form := range EventFormats() {
 		args := []string{"run", "rumour.yaml", "--explore", "-f", form, "-o", "x"}
 		if form == "png" {
 			args = append(args, "--dpi", "40")
 		}
-		if r := fence(args...); r.code != exitFound || r.out != "" {
-			t.Errorf("%s: got %d, %s and %s", form, r.code, r.out, r.errors)
+		if r := Fence(args...); r.Code != ExitFound || r.Out != "" {
+			t.Errorf("%s: got %d, %s and %s", form, r.Code, r.Out, r.Errors)
 		}
-		all := files(t)
+		all := Files(t)
 		switch text := all["x"]; {
-		case isPicture(form):
-			if err := whole(form, text); err != nil || !strings.Contains(all["x"+plots.Beside], "Made by: fence run rumour.yaml --explore") {
+		case IsPicture(form):
+			if err := CheckPicture(form, text); err != nil || !strings.Contains(all["x"+plots.Beside], "Made by: fence run rumour.yaml --explore") {
 				t.Errorf("%s: %v; beside it\n%s", form, err, all["x"+plots.Beside])
 			}
 		case !strings.Contains(text, "rumour") || strings.Contains(text, "%!"):
@@ -73,41 +74,41 @@ func TestExploreInEveryForm(t *testing.T) {
 		}
 	}
 	var rows []struct{ Expected, Outcome, Why, Moves, Script string }
-	r := fence(words("run rumour.yaml --explore -f json")...)
-	if err := json.Unmarshal([]byte(r.out), &rows); err != nil || len(rows) != 4 || rows[0].Outcome != "Violated" || rows[2].Outcome != "OK" ||
+	r := Fence(Words("run rumour.yaml --explore -f json")...)
+	if err := json.Unmarshal([]byte(r.Out), &rows); err != nil || len(rows) != 4 || rows[0].Outcome != "Violated" || rows[2].Outcome != "OK" ||
 		!strings.Contains(rows[0].Moves, "rumour from A arrives at B; ") || !strings.HasPrefix(rows[0].Script, "# fence-script 1\n") {
 		t.Errorf("got %v and %+v", err, rows)
 	}
-	if r := fence(words("run rumour.yaml --explore -f log")...); !strings.Contains(r.out, "recv | msg=rumour from=A") {
-		t.Errorf("the log of the counterexample: got\n%s", r.out)
-	} else if l, err := trace.Read(strings.NewReader(r.out)); err != nil || l.Header.Command != "fence run rumour.yaml --explore -f log" {
+	if r := Fence(Words("run rumour.yaml --explore -f log")...); !strings.Contains(r.Out, "recv | msg=rumour from=A") {
+		t.Errorf("the log of the counterexample: got\n%s", r.Out)
+	} else if l, err := trace.Read(strings.NewReader(r.Out)); err != nil || l.Header.Command != "fence run rumour.yaml --explore -f log" {
 		t.Errorf("got %v", err)
 	}
-	if r := fence(words("run checkout --explore -o x.svg")...); r.code != exitFine || len(names(t)) != 1 ||
-		r.errors != "fence: no explored order violates an expectation, so there is no counterexample; "+
+	if r := Fence(Words("run checkout --explore -o x.svg")...); r.Code != ExitFine || len(FileNames(t)) != 1 ||
+		r.Errors != "fence: no explored order violates an expectation, so there is no counterexample; "+
 			"nothing was written to x.svg\n" {
-		t.Errorf("no counterexample: got %d, %s and %v", r.code, r.errors, names(t))
+		t.Errorf("no counterexample: got %d, %s and %v", r.Code, r.Errors, FileNames(t))
 	}
 }
 
 // The script of a counterexample, without --explore, comes to the violation.
 func TestExploresScriptRuns(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "rumour.yaml", rumour)
-	r := fence(words("run rumour.yaml --explore --script s.txt")...)
-	if r.code != exitFound || r.errors != "fence: wrote the counterexample's script to s.txt; "+
+	WriteFile(t, "rumour.yaml", rumour)
+	r := Fence(Words("run rumour.yaml --explore --script s.txt")...)
+	if r.Code != ExitFound || r.Errors != "fence: wrote the counterexample's script to s.txt; "+
 		"to replay it, pass it to --script without --explore\n" {
-		t.Fatalf("got %d and %s", r.code, r.errors)
+		t.Fatalf("got %d and %s", r.Code, r.Errors)
 	}
-	if r := fence(words("run rumour.yaml --script s.txt")...); r.code != exitFound || !strings.Contains(r.out,
+	if r := Fence(Words("run rumour.yaml --script s.txt")...); r.Code != ExitFound || !strings.Contains(r.Out,
 		"expected (line 7): a || b1: Violated: the events are ordered by the path a ->") {
-		t.Errorf("got %d\n%s%s", r.code, r.out, r.errors)
+		t.Errorf("got %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
-	if r := fence(words("run rumour.yaml --explore --script s.txt")...); r.code != exitBadInput ||
-		!strings.Contains(r.errors, `script = "s.txt": the file already exists; --explore needs a new file`) {
-		t.Errorf("got %d and %s", r.code, r.errors)
+	if r := Fence(Words("run rumour.yaml --explore --script s.txt")...); r.Code != ExitBadInput ||
+		!strings.Contains(r.Errors, `script = "s.txt": the file already exists; --explore needs a new file`) {
+		t.Errorf("got %d and %s", r.Code, r.Errors)
 	}
-	fine(t, words("run checkout --explore --script none.txt")...)
+	MustRun(t, Words("run checkout --explore --script none.txt")...)
 	if _, err := os.Stat("none.txt"); err == nil {
 		t.Error("a script of no counterexample was written")
 	}
@@ -124,7 +125,7 @@ func TestExploresFlags(t *testing.T) {
 		"run skewed-logs --explore":                 "Unknown  depends on times, which an exploration leaves open",
 		"run phone-call --explore --losses 1 -f md": "| goodbye -> shown | OK | it holds in 1 of 2 different executions",
 	} {
-		if out := fine(t, words(args)...); !strings.Contains(out, want) {
+		if out := MustRun(t, Words(args)...); !strings.Contains(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to have %q", args, out, want)
 		}
 	}
@@ -133,8 +134,8 @@ func TestExploresFlags(t *testing.T) {
 // What must be refused is: flags without a meaning, and rules that cannot be explored.
 func TestExploreBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "fifo.yaml", strings.Replace(rumour, "{rule: delay, delay: 10ms}", "{rule: fifo, from: A}", 1))
-	before := files(t)
+	WriteFile(t, "fifo.yaml", strings.Replace(rumour, "{rule: delay, delay: 10ms}", "{rule: fifo, from: A}", 1))
+	before := Files(t)
 	for args, want := range map[string]string{
 		"run checkout --losses 1":                 "fence: --losses needs --explore\n",
 		"run checkout --max-states 1":             "fence: --max-states needs --explore\n",
@@ -147,12 +148,12 @@ func TestExploreBadInput(t *testing.T) {
 		"run fifo.yaml --explore -o x.svg":        "line 3: to be explored, a fifo rule must apply to all messages and come before any rule that delays them\n",
 		"run checkout --explore --by-order -f md": "--by-order: applies only to pictures",
 	} {
-		r := fence(words(args)...)
-		if r.code != exitBadInput || r.out != "" || !strings.Contains(r.errors, want) {
-			t.Errorf("%s: got %d, %q and\n%s\nwant %q", args, r.code, r.out, r.errors, want)
+		r := Fence(Words(args)...)
+		if r.Code != ExitBadInput || r.Out != "" || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got %d, %q and\n%s\nwant %q", args, r.Code, r.Out, r.Errors, want)
 		}
-		if after := files(t); !equal(before, after) {
-			t.Fatalf("%s: files were written: %v", args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Fatalf("%s: files were written: %v", args, FileNames(t))
 		}
 	}
 }
@@ -176,19 +177,19 @@ func vast() string {
 //testenv:race
 func TestExploreInterrupted(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "vast.yaml", vast())
-	args := words("run vast.yaml --explore --max-states 1000000000")
-	r := stopped(t, args...)
-	if !strings.HasPrefix(r.errors, "fence: interrupted after ") || !strings.HasSuffix(r.errors,
+	WriteFile(t, "vast.yaml", vast())
+	args := Words("run vast.yaml --explore --max-states 1000000000")
+	r := Interrupt(t, args...)
+	if !strings.HasPrefix(r.Errors, "fence: interrupted after ") || !strings.HasSuffix(r.Errors,
 		" states; the verdicts below cover only the states explored so far\n") ||
-		!strings.Contains(r.out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.out,
+		!strings.Contains(r.Out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.Out,
 		" in an execution; interrupted\n") {
-		t.Errorf("got %s and\n%s", r.errors, r.out)
+		t.Errorf("got %s and\n%s", r.Errors, r.Out)
 	}
 	for _, to := range []string{"x.csv", "x.svg"} {
-		r := stopped(t, append(args, "-o", to)...)
-		if !strings.HasSuffix(r.errors, " states; nothing was written to "+to+"\n") || r.out != "" || len(names(t)) != 1 {
-			t.Errorf("%s: got %s and %v", to, r.errors, names(t))
+		r := Interrupt(t, append(args, "-o", to)...)
+		if !strings.HasSuffix(r.Errors, " states; nothing was written to "+to+"\n") || r.Out != "" || len(FileNames(t)) != 1 {
+			t.Errorf("%s: got %s and %v", to, r.Errors, FileNames(t))
 		}
 	}
 }

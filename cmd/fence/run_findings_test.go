@@ -12,10 +12,10 @@ import (
 // An exit code of 1 never comes without a word: what the output does not show is said, a line each.
 func TestWhatIsFoundIsSaid(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "mine.yaml", mine)
-	write(t, "rumour.yaml", rumour)
-	write(t, "hand.txt", clocked)
-	fine(t, words("lanes --seed 7 -o lease.log")...)
+	WriteFile(t, "mine.yaml", LossyScenario)
+	WriteFile(t, "rumour.yaml", rumour)
+	WriteFile(t, "hand.txt", WrongStampLog)
+	MustRun(t, Words("lanes --seed 7 -o lease.log")...)
 	const (
 		runs     = "fence: expected (line 6): b -> end: Violated: b and end are concurrent"
 		explores = "fence: expected (line 7): a || b1: Violated: after "
@@ -31,28 +31,28 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 		"causality hand.txt -o x.md": stamp,
 		"audit lease.log":            "", "audit lease.log -f json": "", "audit lease.log -o x.txt": finding,
 	} {
-		r := fence(words(args)...)
-		if r.code != exitFound || want == "" && r.errors != "" || !strings.HasPrefix(r.errors, want) {
-			t.Errorf("%s: got exit code %d and\n%s\nwant 1 and %q", args, r.code, r.errors, want)
+		r := Fence(Words(args)...)
+		if r.Code != ExitFound || want == "" && r.Errors != "" || !strings.HasPrefix(r.Errors, want) {
+			t.Errorf("%s: got exit code %d and\n%s\nwant 1 and %q", args, r.Code, r.Errors, want)
 		}
-		if want == "" && r.out == "" {
+		if want == "" && r.Out == "" {
 			t.Errorf("%s: says nothing at all", args)
 		}
 	}
-	fine(t, words("lanes --seed 7 --horizon 10m -o lease.log")...)
-	r := fence(words("audit lease.log -o x.txt")...)
-	if lines := strings.Split(strings.TrimSpace(r.errors), "\n"); len(lines) != mostSaid+1 || !strings.HasSuffix(lines[mostSaid], " more") {
-		t.Errorf("many findings: got\n%s", r.errors)
+	MustRun(t, Words("lanes --seed 7 --horizon 10m -o lease.log")...)
+	r := Fence(Words("audit lease.log -o x.txt")...)
+	if lines := strings.Split(strings.TrimSpace(r.Errors), "\n"); len(lines) != MaxListed+1 || !strings.HasSuffix(lines[MaxListed], " more") {
+		t.Errorf("many findings: got\n%s", r.Errors)
 	}
 }
 
 // The file beside data of a run says what became of the expectations.
 func TestOutcomesStandBesideData(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "mine.yaml", mine)
-	fence(words("run mine.yaml -o x.csv")...)
+	WriteFile(t, "mine.yaml", LossyScenario)
+	Fence(Words("run mine.yaml -o x.csv")...)
 	var beside struct{ Expected []views.Outcome }
-	if err := json.Unmarshal([]byte(files(t)["x.csv"+views.Beside]), &beside); err != nil {
+	if err := json.Unmarshal([]byte(Files(t)["x.csv"+views.Beside]), &beside); err != nil {
 		t.Fatal(err)
 	}
 	want := views.Outcome{Line: 6, Expected: "b -> end", Outcome: "Violated", Why: "b and end are concurrent: neither could have influenced the other"}
@@ -64,15 +64,15 @@ func TestOutcomesStandBesideData(t *testing.T) {
 // The picture of a counterexample says what it violates, and that it is no run of a seed.
 func TestCounterexampleIsCalledOne(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "rumour.yaml", rumour)
-	fence(words("run rumour.yaml --explore -o x.svg")...)
-	beside := files(t)["x.svg"+plots.Beside]
+	WriteFile(t, "rumour.yaml", rumour)
+	Fence(Words("run rumour.yaml --explore -o x.svg")...)
+	beside := Files(t)["x.svg"+plots.Beside]
 	if !strings.HasPrefix(beside, "Violated: a || b1") || strings.Contains(beside, "seed") ||
 		!strings.Contains(beside, "A rumour: one order of all.") {
 		t.Errorf("got\n%s", beside)
 	}
-	fine(t, words("run two-edits -o x.svg")...) // a run is called one
-	if beside := files(t)["x.svg"+plots.Beside]; !strings.Contains(beside, "One run, seed 1") || strings.Contains(beside, "Violated") {
+	MustRun(t, Words("run two-edits -o x.svg")...) // a run is called one
+	if beside := Files(t)["x.svg"+plots.Beside]; !strings.Contains(beside, "One run, seed 1") || strings.Contains(beside, "Violated") {
 		t.Errorf("got\n%s", beside)
 	}
 }
@@ -84,7 +84,7 @@ func TestOnlyTextHasThePlainWording(t *testing.T) {
 		{"run partition --explore", "moves: the events are ordered by", "moves: by the path"},
 	} {
 		for format, want := range map[string]string{"table": c.plain, "json": c.released, "csv": c.released} {
-			if out := fence(words(c.args + " -f " + format)...).out; !strings.Contains(out, want) {
+			if out := Fence(Words(c.args + " -f " + format)...).Out; !strings.Contains(out, want) {
 				t.Errorf("%s as %s: got\n%s\nwant %q", c.args, format, out, want)
 			}
 		}

@@ -5,22 +5,20 @@ import (
 	"strings"
 
 	"fence/fencekit/families"
-	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/internal/expr"
 	"fence/internal/present/document"
-	"fence/internal/present/views"
 )
 
 // listFamily writes a family's algorithms, and the knobs that --set changes.
-func (r *scenarioRun) listFamily(name string) error {
-	f, err := findFamily(name)
+func (r *runner) listFamily(name string) error {
+	f, err := FindFamily(name)
 	if err != nil {
 		return err
 	}
-	if r.o.form() == "txt" {
-		return r.o.familyText(f)
+	if r.o.Format() == "table" {
+		return familyText(r.o, f)
 	}
 	s := &document.Table{Caption: f.Title, Labels: 2, Head: []string{"name", "is", "does not keep", "survives"}}
 	for _, a := range f.Algorithms {
@@ -30,12 +28,12 @@ func (r *scenarioRun) listFamily(name string) error {
 	for _, k := range f.AllKnobs() {
 		s.Rows = append(s.Rows, []string{knobFlag(k), k.Meaning, "", ""})
 	}
-	return r.o.cells(s)
+	return Cells(r.o, s)
 }
 
 // familyText writes the algorithms and the knobs as two lists with wrapped descriptions. A single table of them is too
 // wide for text.
-func (o *output) familyText(f *protocol.Family) error {
+func familyText(o *Output, f *protocol.Family) error {
 	var algorithms, knobs [][]string
 	for _, a := range f.Algorithms {
 		about := sourceOf(a) + tiesOf(f, a)
@@ -50,21 +48,15 @@ func (o *output) familyText(f *protocol.Family) error {
 	for _, k := range f.AllKnobs() {
 		knobs = append(knobs, []string{knobFlag(k), k.Meaning})
 	}
-	d := document.Of(document.Caption{Text: f.Title, Command: o.a.command()},
-		o.described("algorithm", algorithms), o.described("knob and its default", knobs))
-	if err := d.Write(o.w, o.form(), o.screen()); err != nil {
-		return err
-	}
-	return o.commit(views.Origin{}, frame.Frame{}.Schema())
+	d := document.Of(document.Caption{Text: f.Title, Command: o.App.CommandLine()},
+		described("algorithm", algorithms), described("knob and its default", knobs))
+	return o.WriteDocument(d)
 }
 
 // described returns a list whose rows are a name and its description.
-func (o *output) described(heading string, rows [][]string) document.Rows {
+func described(heading string, rows [][]string) document.Rows {
 	return document.Rows{Head: []string{heading, "description"}, All: func(yield func([]string, bool) bool) {
 		for _, row := range rows {
-			if o.ascii {
-				row = []string{spelled.Replace(row[0]), spelled.Replace(row[1])}
-			}
 			if !yield(row, false) {
 				return
 			}
@@ -116,7 +108,7 @@ func knobFlag(k protocol.Knob) string {
 }
 
 // lists writes the names and titles of the scenarios that come with the program, or what a family has.
-func (r *scenarioRun) lists(args []string) error {
+func (r *runner) lists(args []string) error {
 	if len(args) > 0 {
 		return r.listFamily(args[0])
 	}
@@ -133,5 +125,5 @@ func (r *scenarioRun) lists(args []string) error {
 		s.Rows = append(s.Rows, []string{f.Name, fmt.Sprintf("%s: %d algorithms, which run --list %s names", f.Title,
 			len(f.Algorithms), f.Name)})
 	}
-	return r.o.cells(s)
+	return Cells(r.o, s)
 }

@@ -11,7 +11,7 @@ import (
 
 func TestListFamilyNamesEverythingOnce(t *testing.T) {
 	for _, f := range families.All {
-		out := fine(t, "run", "--list", f.Name)
+		out := MustRun(t, "run", "--list", f.Name)
 		var names []string
 		for _, a := range f.Algorithms {
 			names = append(names, f.Name+"/"+a.Name)
@@ -30,11 +30,11 @@ func TestListFamilyNamesEverythingOnce(t *testing.T) {
 			}
 		}
 	}
-	locks := strings.Join(strings.Fields(fine(t, "run", "--list", "locks")), " ")
+	locks := strings.Join(strings.Fields(MustRun(t, "run", "--list", "locks")), " ")
 	if want := ". Sets renew=lease/3, deadline=lease. "; !strings.Contains(locks, want) {
 		t.Errorf("got %s\nwant %q in it", locks, want)
 	}
-	out := strings.Join(strings.Fields(fine(t, "run", "--list", "mutex")), " ")
+	out := strings.Join(strings.Fields(MustRun(t, "run", "--list", "mutex")), " ")
 	if want := "Does not keep: fair by happens-before. Survives: a crash"; !strings.Contains(out, want) {
 		t.Errorf("got %s\nwant %q in it", out, want)
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gonum.org/v1/plot/vg"
+
 	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/shell"
 	"fence/fencekit/audit"
@@ -28,47 +30,47 @@ import (
 const mostInAColumn = 30
 
 // write writes the run in the form that is asked for.
-func (r *scenarioRun) write(run *ran) error {
-	if isPicture(r.o.format) && run.episode != nil && !r.o.all && !r.given(lanesFlags...) {
+func (r *runner) write(run *Run) error {
+	if IsPicture(r.o.Format()) && run.Episode != nil && !r.o.All() && !r.Given(LanesFlags...) {
 		if drawn, err := r.drawEpisode(run); drawn || err != nil {
 			return err
 		}
 	}
-	shown, stamps := run.log, r.stamps
-	if isPicture(r.o.format) && run.sketch != nil && !r.given("stamps") {
-		shown, stamps = run.sketch(shown), "none"
-	} else if shown.IsLease() && !r.given("stamps") { // leases are about time, not causes
+	shown, stamps := run.Log, r.stamps
+	if IsPicture(r.o.Format()) && run.Sketch != nil && !r.Given("stamps") {
+		shown, stamps = run.Sketch(shown), "none"
+	} else if shown.IsLease() && !r.Given("stamps") { // leases are about time, not causes
 		stamps = "none"
-	} else if r.o.wantsBrief() && run.algorithm != "" && !r.given("stamps") { // they would be taken for the algorithm's
+	} else if r.o.WantsBrief() && run.Algorithm != "" && !r.Given("stamps") { // they would be taken for the algorithm's
 		stamps = "none"
 	}
-	h, err := r.causes(shown, "", stamps)
+	h, err := r.Causes(shown, "", stamps)
 	if err != nil {
 		return err
 	}
-	if isPicture(r.o.format) {
+	if IsPicture(r.o.Format()) {
 		return r.draw(h, run, len(shown.Events))
 	}
-	if write := logWriters[r.o.format]; write != nil {
-		return r.o.log(write, run.log)
+	if write := LogWriters[r.o.Format()]; write != nil {
+		return Log(r.o, write, run.Log)
 	}
-	if r.o.wantsBrief() {
-		return r.o.writeBrief(r.brief(h, run))
+	if r.o.WantsBrief() {
+		return r.o.WriteBrief(r.brief(h, run))
 	}
 	rows, err := h.Rows()
 	if err != nil {
 		return err
 	}
-	from := views.Origin{Seed: &run.log.Header.Seed, Scenario: run.params, Expected: sliceutil.Map(run.expected, outcomeOf)}
-	return r.o.rows(from, rows, func(frame.Frame) *document.Table { return r.sheet(h, run) })
+	from := views.Origin{Seed: &run.Log.Header.Seed, Scenario: run.Params, Expected: sliceutil.Map(run.Expected, outcomeOf)}
+	return r.o.WriteRows(from, rows, func(frame.Frame) *document.Table { return r.sheet(h, run) })
 }
 
 // drawEpisode draws one episode of a run, and reports whether there was one.
-func (r *scenarioRun) drawEpisode(run *ran) (bool, error) {
-	if run.log.IsLease() || r.given("height") {
+func (r *runner) drawEpisode(run *Run) (bool, error) {
+	if run.Log.IsLease() || r.Given("height") {
 		return false, nil
 	}
-	d, err := run.episode()
+	d, err := run.Episode()
 	if d == nil || len(d.Lanes) > mostStepLanes {
 		return false, err
 	}
@@ -76,22 +78,22 @@ func (r *scenarioRun) drawEpisode(run *ran) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return true, r.o.figureFrom(fromLog(r.a, run.log), figure)
+	return true, r.o.WritePictureOf(FromLog(run.Log), figure, nil)
 }
 
 // mostStepLanes is the number of lanes beyond which a run is not drawn as steps.
 const mostStepLanes = 12
 
 // draw draws a run: as steps if its times mean nothing, unless that is too large or a flag asks for what only lanes by time have.
-func (r *scenarioRun) draw(h *causalview.Log, run *ran, events int) error {
-	title := run.title
+func (r *runner) draw(h *causalview.Log, run *Run, events int) error {
+	title := run.Title
 	if r.violated != nil {
 		title = "Violated: " + views.Few(r.violated, 3)
-	} else if run.algorithm != "" {
-		title = run.verdictTitle()
+	} else if run.Algorithm != "" {
+		title = run.VerdictTitle()
 	}
-	if run.steps != nil && !r.given("own-clocks", "lane-names", "height") && (run.algorithm == "" || !r.given("stamps")) {
-		d, err := run.steps(h)
+	if run.Steps != nil && !r.Given("own-clocks", "lane-names", "height") && (run.Algorithm == "" || !r.Given("stamps")) {
+		d, err := run.Steps(h)
 		if err != nil {
 			return err
 		}
@@ -101,76 +103,77 @@ func (r *scenarioRun) draw(h *causalview.Log, run *ran, events int) error {
 			if err != nil {
 				return err
 			}
-			figure.Caption = fmt.Sprintf("One run, seed %d.", run.log.Header.Seed)
+			figure.Caption = fmt.Sprintf("One run, seed %d.", run.Log.Header.Seed)
 			if r.violated != nil {
-				figure.Caption = run.title + ": one order of all."
+				figure.Caption = run.Title + ": one order of all."
 			}
-			return r.o.figureFrom(fromLog(r.a, run.log), figure)
+			return r.o.WritePictureOf(FromLog(run.Log), figure, nil)
 		}
 	}
-	if r.violated == nil && run.algorithm != "" && run.log.IsLease() {
+	if r.violated == nil && run.Algorithm != "" && run.Log.IsLease() {
 		title = "" // lease lanes state their finding, and name the algorithm below the axis
 	}
 	drawing, err := h.Picture(title, r.byOrder)
 	if err != nil {
 		return err
 	}
+	var width vg.Length
 	if r.violated != nil {
-		drawing.Legend = strings.TrimSuffix(run.title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
-	} else if run.algorithm != "" && events > mostInAColumn {
-		r.o.look.theme.Width, drawing.LegendBelow = plots.DoubleColumn, r.o.look.height == 0
+		drawing.Legend = strings.TrimSuffix(run.Title+": one order of all, a move a millisecond; "+drawing.Legend, "; ")
+	} else if run.Algorithm != "" && events > mostInAColumn {
+		width, drawing.LegendBelow = plots.DoubleColumn, !r.Given("height")
 	}
-	return r.o.lanes(fromLog(r.a, run.log), drawing)
+	return r.o.WriteLanes(FromLog(run.Log), drawing, width)
 }
 
-// ending says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.
-func (run *ran) ending() audit.Verdict {
-	v := run.verdict
-	if r := run.result; r != nil && v.Outcome == audit.OK && v.Property == r.Verdict.Property {
+// runEnding says how a run ended, without the simulator's count of its own steps: a reader would take it for that of the events listed.
+func runEnding(run *Run) audit.Verdict {
+	v := run.Verdict
+	if r := run.Result; r != nil && v.Outcome == audit.OK && v.Property == r.Verdict.Property {
 		v.Sentence = "the run finished after " + ratetext.Span(r.End) + " of simulated time"
 	}
 	return v
 }
 
-// verdicts returns the verdicts of a run with its caption.
-func (run *ran) verdicts() screens.Verdicts {
-	v := screens.Verdicts{Where: "In this run", Expected: run.expected,
-		Ran: fmt.Sprintf("%s; %s, seed %d; %s", run.title, run.size, run.log.Header.Seed, trace.Program)}
-	if run.verdict.Outcome != audit.OK {
-		v.Where, v.Unfinished = "In this unfinished run", run.verdict.Sentence
+// runVerdicts returns the verdicts of a run with its caption.
+func runVerdicts(run *Run) screens.Verdicts {
+	v := screens.Verdicts{Where: "In this run", Expected: run.Expected,
+		Ran: fmt.Sprintf("%s; %s, seed %d; %s", run.Title, run.Size, run.Log.Header.Seed, trace.Program)}
+	if run.Verdict.Outcome != audit.OK {
+		v.Where, v.Unfinished = "In this unfinished run", run.Verdict.Sentence
 	}
 	return v
 }
 
 // brief returns the brief form of a run.
-func (r *scenarioRun) brief(h *causalview.Log, run *ran) *document.Brief {
-	s := screens.Run{Verdicts: run.verdicts(), Excuses: run.excuses, Measures: run.measures,
-		Notes: slices.Concat(run.summary, []string{r.twiceSentence}), Events: len(run.log.Events)}
+func (r *runner) brief(h *causalview.Log, run *Run) *document.Brief {
+	s := screens.Run{Verdicts: runVerdicts(run), Excuses: run.Excuses, Measures: run.Measures,
+		Notes: slices.Concat(run.Summary, []string{r.twiceSentence}), Events: len(run.Log.Events)}
 	const listLines = 3 // a summary of locks lists knobs, totals and counters before its warnings
-	if run.log.IsLease() && len(run.summary) >= listLines {
-		if report, err := audit.Lease(run.log); err == nil {
+	if run.Log.IsLease() && len(run.Summary) >= listLines {
+		if report, err := audit.Lease(run.Log); err == nil {
 			s.Measures, s.Notes = screens.LeaseMeasures(report.Counters), s.Notes[listLines:]
 		}
 	}
-	s.Next = "fence explain " + run.algorithm + " shows a small example step by step."
-	if run.algorithm == "" {
+	s.Next = "fence explain " + run.Algorithm + " shows a small example step by step."
+	if run.Algorithm == "" {
 		name := r.cmd.Flags().Arg(0)
-		if name == "-" || r.file != nil && !r.is(logfile.Scenario) {
+		if name == "-" || r.File() != nil && !r.Is(logfile.Scenario) {
 			name = "SCENARIO" // neither standard input nor a log is a scenario's file
 		}
 		s.Next = "fence explain " + shell.Quoted(name) + " shows it step by step."
 	}
 	const mostEvents = 1000 // the first rows of a longer table say too little to be worth building it
-	if (run.algorithm == "" || r.given("stamps")) && s.Events <= mostEvents {
-		s.Table = run.events(h)
+	if (run.Algorithm == "" || r.Given("stamps")) && s.Events <= mostEvents {
+		s.Table = eventTable(run, h)
 	}
 	return s.Brief()
 }
 
-// events is the table of all events, with how their stamps are read.
-func (run *ran) events(h *causalview.Log) *document.Table {
+// eventTable is the table of all events, with how their stamps are read.
+func eventTable(run *Run, h *causalview.Log) *document.Table {
 	s := h.Events()
-	if run.algorithm != "" && h.Stamps != "none" {
+	if run.Algorithm != "" && h.Stamps != "none" {
 		which := map[string]string{"both": "Lamport and vector", "lamport": "Lamport"}[h.Stamps]
 		s.Notes = append(s.Notes, "the "+cmp.Or(which, h.Stamps)+
 			" stamps are computed from the log; they are not the algorithm's own")
@@ -191,9 +194,9 @@ func counted(c sim.Count) string {
 }
 
 // afterVerdicts returns the notes that follow the verdicts.
-func (r *scenarioRun) afterVerdicts(run *ran) []string {
-	notes := slices.Concat(run.excuses, run.summary, sliceutil.Map(run.measures, screens.Measure.String),
-		[]string{run.ending().String()})
+func (r *runner) afterVerdicts(run *Run) []string {
+	notes := slices.Concat(run.Excuses, run.Summary, sliceutil.Map(run.Measures, screens.Measure.String),
+		[]string{runEnding(run).String()})
 	if r.twiceSentence != "" {
 		notes = append(notes, r.twiceSentence)
 	}
@@ -201,14 +204,14 @@ func (r *scenarioRun) afterVerdicts(run *ran) []string {
 }
 
 // sheet is all that a person is shown of a run.
-func (r *scenarioRun) sheet(h *causalview.Log, run *ran) *document.Table {
-	s := run.events(h)
-	verdicts := run.verdicts()
+func (r *runner) sheet(h *causalview.Log, run *Run) *document.Table {
+	s := eventTable(run, h)
+	verdicts := runVerdicts(run)
 	s.Answer, s.Caption = verdicts.Answer(), verdicts.Ran
-	s.Notes = append(s.Notes, sliceutil.Map(run.messages, counted)...)
-	for _, e := range run.expected {
-		text := judged(e)
-		if r.o.format == "tex" { // a caption is no place for a list
+	s.Notes = append(s.Notes, sliceutil.Map(run.Messages, counted)...)
+	for _, e := range run.Expected {
+		text := ExpectationText(e)
+		if r.o.Format() == "tex" { // a caption is no place for a list
 			s.Drawing += display.Hang(document.Typewritten, "", text)
 			continue
 		}
@@ -218,7 +221,7 @@ func (r *scenarioRun) sheet(h *causalview.Log, run *ran) *document.Table {
 		s.Drawing += "\n"
 	}
 	s.Notes = append(s.Notes, r.afterVerdicts(run)...)
-	s.Drawing += r.o.textLanes(run.log, r.width)
+	s.Drawing += TextLanes(r.o, run.Log, r.width)
 	return s
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,23 +21,23 @@ func TestRunShowsEventsStampsAndExpectations(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden(t, home, "run-three-processes.txt", fine(t, "run", "three-processes"))
-	golden(t, home, "run-threads.md", fine(t, "run", "threads", "-f", "md"))
+	Golden(t, home, "run-three-processes.txt", MustRun(t, "run", "three-processes"))
+	Golden(t, home, "run-threads.md", MustRun(t, "run", "threads", "-f", "md"))
 }
 
 // Every scenario that comes with the program runs, and its log is enough for causality to come to the same stamps.
 func TestShippedScenariosRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range scenario.Shipped() {
-		if out := fine(t, "run", name); !strings.Contains(out, ": OK: ") || strings.Contains(out, "Violated") {
+		if out := MustRun(t, "run", name); !strings.Contains(out, ": OK: ") || strings.Contains(out, "Violated") {
 			t.Errorf("%s: got\n%s", name, out)
 		}
-		fine(t, "run", name, "-o", name+".log")
-		rows := fine(t, "run", name, "-f", "csv")
-		if got := fine(t, "causality", name+".log", "-f", "csv"); got != rows {
+		MustRun(t, "run", name, "-o", name+".log")
+		rows := MustRun(t, "run", name, "-f", "csv")
+		if got := MustRun(t, "causality", name+".log", "-f", "csv"); got != rows {
 			t.Errorf("%s: the log alone has\n%s\nwant\n%s", name, got, rows)
 		}
-		if got := fine(t, "run", name+".log", "-f", "csv"); got != rows {
+		if got := MustRun(t, "run", name+".log", "-f", "csv"); got != rows {
 			t.Errorf("%s: the log runs again as\n%s\nwant\n%s", name, got, rows)
 		}
 	}
@@ -45,18 +46,18 @@ func TestShippedScenariosRun(t *testing.T) {
 // Every form is written, to a file and with what made it.
 func TestRunsForms(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, form := range eventForms() {
+	for _, form := range EventFormats() {
 		for _, command := range []string{"run checkout", "causality c.log"} {
-			fine(t, "run", "checkout", "-o", "c.log")
-			args := append(words(command), "-f", form, "-o", "x")
+			MustRun(t, "run", "checkout", "-o", "c.log")
+			args := append(Words(command), "-f", form, "-o", "x")
 			if form == "png" {
 				args = append(args, "--dpi", "40")
 			}
-			fine(t, args...)
-			all := files(t)
+			MustRun(t, args...)
+			all := Files(t)
 			text := all["x"]
-			if isPicture(form) {
-				if err := whole(form, text); err != nil || !strings.Contains(all["x"+plots.Beside], "Made by: fence "+command) {
+			if IsPicture(form) {
+				if err := CheckPicture(form, text); err != nil || !strings.Contains(all["x"+plots.Beside], "Made by: fence "+command) {
 					t.Errorf("%s, %s: %v; beside it\n%s", command, form, err, all["x"+plots.Beside])
 				}
 			} else if !strings.Contains(text, "Checkout") || strings.Contains(text, "%!") {
@@ -94,12 +95,12 @@ func TestRunsFlags(t *testing.T) {
 		{"run phone-call", "note   ringing    to Bob call=phone"},
 		{"run --list", "skewed-logs         A request is received three seconds before it was sent"},
 	} {
-		if out := fine(t, words(c.args)...); !strings.Contains(out, c.want) {
+		if out := MustRun(t, Words(c.args)...); !strings.Contains(out, c.want) {
 			t.Errorf("%s: got\n%s\nwant it to have %q", c.args, out, c.want)
 		}
 	}
-	fine(t, words("run three-processes --delay m1=80ms -o late.log")...)
-	l, err := trace.Read(strings.NewReader(files(t)["late.log"]))
+	MustRun(t, Words("run three-processes --delay m1=80ms -o late.log")...)
+	l, err := trace.Read(strings.NewReader(Files(t)["late.log"]))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +108,7 @@ func TestRunsFlags(t *testing.T) {
 		l.Header.Command != "fence run three-processes --delay m1=80ms -o late.log" {
 		t.Errorf("got the header %+v with %s", l.Header, l.Header.Params)
 	}
-	if source := fine(t, words("run two-edits --source")...); !strings.HasPrefix(source, "# Two people edit") {
+	if source := MustRun(t, Words("run two-edits --source")...); !strings.HasPrefix(source, "# Two people edit") {
 		t.Errorf("got\n%s", source)
 	}
 }
@@ -115,60 +116,60 @@ func TestRunsFlags(t *testing.T) {
 // An expectation that does not hold is shown, and is what the exit code says.
 func TestRunExitsWithOneWhenAnExpectationDoesNotHold(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "mine.yaml", mine)
-	r := fence("run", "mine.yaml")
-	if r.code != exitFound || !strings.Contains(r.out, "expected (line 6): b -> end: Violated: b and end are concurrent") || r.errors != "" {
-		t.Errorf("got %d\n%s%s", r.code, r.out, r.errors)
+	WriteFile(t, "mine.yaml", LossyScenario)
+	r := Fence("run", "mine.yaml")
+	if r.Code != ExitFound || !strings.Contains(r.Out, "expected (line 6): b -> end: Violated: b and end are concurrent") || r.Errors != "" {
+		t.Errorf("got %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
-	if r := fence("run", "mine.yaml", "-o", "x.svg"); r.code != exitFound || files(t)["x.svg"] == "" {
-		t.Errorf("a picture: got %d and files %v", r.code, names(t))
+	if r := Fence("run", "mine.yaml", "-o", "x.svg"); r.Code != ExitFound || Files(t)["x.svg"] == "" {
+		t.Errorf("a picture: got %d and files %v", r.Code, FileNames(t))
 	}
-	if r := fenceWith(context.Background(), strings.Replace(mine, "b -> end", "b || end", 1), "run", "-"); r.code != exitFine {
-		t.Errorf("from standard input: got %d\n%s", r.code, r.errors)
+	if r := FenceWith(context.Background(), strings.Replace(LossyScenario, "b -> end", "b || end", 1), "run", "-"); r.Code != ExitFine {
+		t.Errorf("from standard input: got %d\n%s", r.Code, r.Errors)
 	}
 }
 
 // A script is written where there is none, and decides where there is one.
 func TestRunsScript(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "mine.yaml", strings.Replace(mine, "expect: [b -> end]", "", 1))
-	first := fence("run", "mine.yaml", "--script", "s.txt", "-f", "csv")
-	script := files(t)["s.txt"]
-	if first.code != exitFine || !strings.Contains(script, "message A -> B #4 ") ||
-		!strings.Contains(first.errors, "wrote the delay or loss of each message to s.txt") {
-		t.Fatalf("got %d, %s and the script\n%s", first.code, first.errors, script)
+	WriteFile(t, "mine.yaml", strings.Replace(LossyScenario, "expect: [b -> end]", "", 1))
+	first := Fence("run", "mine.yaml", "--script", "s.txt", "-f", "csv")
+	script := Files(t)["s.txt"]
+	if first.Code != ExitFine || !strings.Contains(script, "message A -> B #4 ") ||
+		!strings.Contains(first.Errors, "wrote the delay or loss of each message to s.txt") {
+		t.Fatalf("got %d, %s and the script\n%s", first.Code, first.Errors, script)
 	}
-	if again := fence("run", "mine.yaml", "--script", "s.txt", "--seed", "99", "-f", "csv"); again.out != first.out || again.errors != "" {
-		t.Errorf("with another seed and the script: got\n%s%s\nwant\n%s", again.out, again.errors, first.out)
+	if again := Fence("run", "mine.yaml", "--script", "s.txt", "--seed", "99", "-f", "csv"); again.Out != first.Out || again.Errors != "" {
+		t.Errorf("with another seed and the script: got\n%s%s\nwant\n%s", again.Out, again.Errors, first.Out)
 	}
-	if other := fence("run", "mine.yaml", "--seed", "99", "-f", "csv"); other.out == first.out {
+	if other := Fence("run", "mine.yaml", "--seed", "99", "-f", "csv"); other.Out == first.Out {
 		t.Error("another seed has the same run, so that the script has not been put to a test")
 	}
-	write(t, "s.txt", "# fence-script 1\nmessage A -> B #4 after 5ms\n")
-	if edited := fine(t, "run", "mine.yaml", "--script", "s.txt"); !strings.Contains(edited, "5  B      recv   #7   a4 from A") {
+	WriteFile(t, "s.txt", "# fence-script 1\nmessage A -> B #4 after 5ms\n")
+	if edited := MustRun(t, "run", "mine.yaml", "--script", "s.txt"); !strings.Contains(edited, "5  B      recv   #7   a4 from A") {
 		t.Errorf("an edited script: got\n%s", edited)
 	}
-	write(t, "s.txt", "# fence-script 1\nmessage A -> B #77 after 5ms\n")
-	if r := fence("run", "mine.yaml", "--script", "s.txt"); !strings.Contains(r.errors,
+	WriteFile(t, "s.txt", "# fence-script 1\nmessage A -> B #77 after 5ms\n")
+	if r := Fence("run", "mine.yaml", "--script", "s.txt"); !strings.Contains(r.Errors,
 		"s.txt has entries for events that did not occur in this run: message A -> B #77") {
-		t.Errorf("a script about a message that never was: got %q", r.errors)
+		t.Errorf("a script about a message that never was: got %q", r.Errors)
 	}
 }
 
 // What must be refused is: with exit code 2, words that name field, value and relation, and no file written.
 func TestScenarioCommandsBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "bad.yaml", "nodes: [P1]\nprocesses:\n  P1:\n    - {locl: A}\n    - {local: B, after: soon}\n")
-	write(t, "empty.yaml", "")
-	write(t, "lease.log", "# fence-log 1 {\"family\":\"lease\"}\n# end 0\n")
-	write(t, "twice.txt", "0 | A | local | id=x\n1 | A | local | id=x\n")
-	write(t, "after.txt", "0 | A | local | id=x after=y\n")
-	write(t, "circle.txt", "0 | A | local | id=x after=y\n1 | A | local | id=y\n")
-	write(t, "good.txt", "0 | A | local | id=x\n1 | B | local | id=why\n2 | B | note | text=hm\n")
-	write(t, "vector.txt", "0 | A | local | vc=[1,0]\n1 | A | local | vc=x\n")
-	write(t, "script.txt", "# fence-script 1\nmessage A to B\n")
-	write(t, "nothing.txt", "")
-	before := files(t)
+	WriteFile(t, "bad.yaml", "nodes: [P1]\nprocesses:\n  P1:\n    - {locl: A}\n    - {local: B, after: soon}\n")
+	WriteFile(t, "empty.yaml", "")
+	WriteFile(t, "lease.log", "# fence-log 1 {\"family\":\"lease\"}\n# end 0\n")
+	WriteFile(t, "twice.txt", "0 | A | local | id=x\n1 | A | local | id=x\n")
+	WriteFile(t, "after.txt", "0 | A | local | id=x after=y\n")
+	WriteFile(t, "circle.txt", "0 | A | local | id=x after=y\n1 | A | local | id=y\n")
+	WriteFile(t, "good.txt", "0 | A | local | id=x\n1 | B | local | id=why\n2 | B | note | text=hm\n")
+	WriteFile(t, "vector.txt", "0 | A | local | vc=[1,0]\n1 | A | local | vc=x\n")
+	WriteFile(t, "script.txt", "# fence-script 1\nmessage A to B\n")
+	WriteFile(t, "nothing.txt", "")
+	before := Files(t)
 	for _, c := range []struct{ args, want string }{
 		{"run", "run needs one scenario or algorithm, got 0; fence run --list lists them"},
 		{"run a b", "run needs one scenario or algorithm, got 2"},
@@ -225,17 +226,17 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"causality lease.log", "lease.log: the log has no events; must have at least one"},
 		{"causality good.txt --participants A,C", "process B in the log is not a participant; must be one of A, C"},
 	} {
-		r := fence(words(c.args)...)
-		if r.code != exitBadInput || r.out != "" || !strings.Contains(r.errors, c.want) {
-			t.Errorf("%s: got exit code %d, %d bytes and\n%s\nwant 2, none and %q", c.args, r.code, len(r.out), r.errors, c.want)
+		r := Fence(Words(c.args)...)
+		if r.Code != ExitBadInput || r.Out != "" || !strings.Contains(r.Errors, c.want) {
+			t.Errorf("%s: got exit code %d, %d bytes and\n%s\nwant 2, none and %q", c.args, r.Code, len(r.Out), r.Errors, c.want)
 		}
-		for line := range strings.Lines(r.errors) {
-			if room := leaked(t, c.args, line); room != "" || !strings.HasPrefix(line, "fence: ") {
+		for line := range strings.Lines(r.Errors) {
+			if room := LeakedPackage(t, c.args, line); room != "" || !strings.HasPrefix(line, "fence: ") {
 				t.Errorf("%s: names a package, or does not begin with the program's name: %q", c.args, line)
 			}
 		}
-		if after := files(t); !equal(before, after) {
-			t.Fatalf("%s: files were written: %v", c.args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Fatalf("%s: files were written: %v", c.args, FileNames(t))
 		}
 	}
 }
@@ -243,12 +244,12 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 // A script that cannot be written leaves nothing, and a run that fails its expectation writes it all the same.
 func TestScriptsFileIsWhole(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if r := fence(words("run checkout --script missing/s.txt")...); r.code != exitBadInput || !strings.Contains(r.errors, "cannot be written") {
-		t.Errorf("got %d, %s", r.code, r.errors)
+	if r := Fence(Words("run checkout --script missing/s.txt")...); r.Code != ExitBadInput || !strings.Contains(r.Errors, "cannot be written") {
+		t.Errorf("got %d, %s", r.Code, r.Errors)
 	}
-	write(t, "mine.yaml", mine)
-	if r := fence(words("run mine.yaml --script s.txt --quiet")...); r.code != exitFound || r.errors != "" || !slices.Contains(names(t), "s.txt") {
-		t.Errorf("got %d, %q and %v", r.code, r.errors, names(t))
+	WriteFile(t, "mine.yaml", LossyScenario)
+	if r := Fence(Words("run mine.yaml --script s.txt --quiet")...); r.Code != ExitFound || r.Errors != "" || !slices.Contains(FileNames(t), "s.txt") {
+		t.Errorf("got %d, %q and %v", r.Code, r.Errors, FileNames(t))
 	}
 	if matches, err := filepath.Glob(".*"); err != nil || len(matches) > 0 {
 		t.Errorf("left behind: %v, %v", matches, err)

@@ -43,7 +43,7 @@ func (m *model) sampling(e *fencekit.Experiment) error {
 		e.Trials = sweepspec.DefaultTrials(e, fencekit.GridOptions{})
 	}
 	if m.print && isRare(e) {
-		m.a.remark("--print-params does not write --sampling; pass it again when you use the file with --params")
+		m.a.Remark("--print-params does not write --sampling; pass it again when you use the file with --params")
 	}
 	return nil
 }
@@ -70,11 +70,11 @@ func pointToRareGrid(cmd *cobra.Command, vary string) *cobra.Command {
 }
 
 // trialProgress returns the function that shows the progress of an experiment.
-func (a *app) trialProgress(e *fencekit.Experiment) func(done, total int) {
+func trialProgress(a *App, e *fencekit.Experiment) func(done, total int) {
 	if e.Trials == 0 {
-		return a.progress("trials at most")
+		return a.Progress("trials at most")
 	}
-	return a.progress("trials")
+	return a.Progress("trials")
 }
 
 // rareShown holds the functions that format the results of a command with rare sampling.
@@ -86,38 +86,40 @@ type rareShown struct {
 // writeRare writes the result of weighted trials, or returns its error.
 func (s shown) writeRare(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
 	o, opening := m.out, ""
-	m.a.finished()
+	p := presentation{chart: s.chart, heat: s.heat}
+	m.a.EndProgress()
 	switch {
-	case err != nil || isPicture(o.format): // only a whole experiment has an answer
-	case o.isData():
-		m.a.remark("%s", m.caveat(e, f))
+	case err != nil || IsPicture(o.Format()): // only a whole experiment has an answer
+	case o.IsData():
+		m.a.Remark("%s", m.caveat(e, f))
 	default:
 		answer, setup := s.rare.answer(f, m.paramsOf(e)...), s.setup(m, e, f)
 		screen := screens.Rare(f, answer, setup, m.paramsOf(e))
-		if m.chooseBrief() {
-			return o.writeBrief(screen)
+		if m.chooseBrief(s.heat) {
+			return o.WriteBrief(screen)
 		}
 		opening = answer.Text()
 		if setup.Versus || setup.Measure != "" {
 			opening = screens.Opening(screen) + " " + opening
 		}
-		o.closing = m.example(f, answer, e.Seed)
+		p.closing = m.example(f, answer, e.Seed)
 	}
-	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
+	p.table = func(f frame.Frame) *document.Table {
 		show := s.rare.table
-		if o.wide {
+		if o.Wide() {
 			show = s.wide
 		}
 		t := show(f)
 		t.Answer = strings.TrimSpace(opening + " " + m.caveat(e, f))
 		return t
-	})
+	}
+	return m.writeResult(e, f, err, p)
 }
 
 // combinations returns the experiments of a command's rows.
 func (m *model) combinations(e *fencekit.Experiment) []fencekit.Experiment {
-	if m.out.grid != nil {
-		return m.out.grid
+	if m.grid != nil {
+		return m.grid
 	}
 	return []fencekit.Experiment{*e}
 }
@@ -182,7 +184,7 @@ func (m *model) lanesCommand(f frame.Frame, row int, seed uint64) string {
 		}
 	}
 	posture := frame.Must(frame.Cell[string](f, "posture", row))
-	return quotedCommand(append(args, "--posture", posture, "--seed", strconv.FormatUint(seed, 10)))
+	return QuotedCommand(append(args, "--posture", posture, "--seed", strconv.FormatUint(seed, 10)))
 }
 
 // rareMargins returns the default margins of rare sampling: round steps up to four fifths of the lease.

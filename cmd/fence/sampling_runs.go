@@ -13,8 +13,8 @@ import (
 
 // This file chooses and describes the run that lanes, explain and schedule show with rare sampling.
 
-// rareRunHelp is part of the help of these commands.
-const rareRunHelp = `--sampling rare shows the weighted run of a seed from a table of that sampling, with the rate
+// RareRunHelp is part of the help of these commands.
+const RareRunHelp = `--sampling rare shows the weighted run of a seed from a table of that sampling, with the rate
 of its event. Without --seed it finds a typical run that destroys work, or else one with a late write.`
 
 // A rareRun is the weighted trial that a command shows. The zero value stands for plain sampling.
@@ -31,15 +31,15 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 		return run, nil
 	}
 	defer func() {
-		m.a.finished()
+		m.a.EndProgress()
 		if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
-			m.a.say("interrupted%s; there is nothing to show", after(stopped.Done, stopped.Total, "trials"))
+			m.a.Say("interrupted%s; there is nothing to show", after(stopped.Done, stopped.Total, "trials"))
 		}
 	}()
 	measured := *e
 	measured.Seed, measured.Trials = fencekit.New().Seed, 0
-	measured.Progress = m.a.trialProgress(&measured)
-	rates, err := rareresult.Measure(m.a.ctx, measured)
+	measured.Progress = trialProgress(m.a, &measured)
+	rates, err := rareresult.Measure(m.a.Ctx, measured)
 	if err != nil {
 		return run, err
 	}
@@ -53,9 +53,9 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 	if run.Run, err = rareresult.Look(*e, e.Seed); err != nil {
 		return run, err
 	}
-	if run.about, err = run.Describe(m.a.ctx, measured, rates); err == nil && forPrograms {
-		m.a.finished()
-		m.a.remark("using seed %d. %s", e.Seed, run.about)
+	if run.about, err = run.Describe(m.a.Ctx, measured, rates); err == nil && forPrograms {
+		m.a.EndProgress()
+		m.a.Remark("using seed %d. %s", e.Seed, run.about)
 	}
 	return run, err
 }

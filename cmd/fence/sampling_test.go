@@ -18,7 +18,7 @@ import (
 // rarely runs a command with rare sampling and the parameters oneLongPause.
 func rarely(t *testing.T, line string) string {
 	t.Helper()
-	return fine(t, words(line+oneLongPause+"--sampling rare")...)
+	return MustRun(t, Words(line+OneLongPause+"--sampling rare")...)
 }
 
 func csvOf(t *testing.T, text string) frame.Frame {
@@ -41,50 +41,50 @@ func numberIn(t *testing.T, f frame.Frame, column string, row int) float64 {
 
 func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 	out := rarely(t, "compare")
-	mentions(t, out, "With no protection, newer work is destroyed once in ", "e-11 [",
+	Mentions(t, out, "With no protection, newer work is destroyed once in ", "e-11 [",
 		"With an expiry check, this happens once in ", "e-13 [", "Fencing prevents it",
 		"only if the assumed distributions",
 		"10,240 trials, seeds 1 to 10240")
 	lines := strings.Split(strings.TrimSpace(out), "\n")
-	command := words(lines[len(lines)-1])[1:]
-	shown := fine(t, command...)
-	mentions(t, shown, "a write destroys newer work in this trial. This happens", "is typical of those",
+	command := Words(lines[len(lines)-1])[1:]
+	shown := MustRun(t, command...)
+	Mentions(t, shown, "a write destroys newer work in this trial. This happens", "is typical of those",
 		"in 10^11 writes (95 % interval: ", "added extra faults", "work_destroyed 1")
 	for _, name := range []string{"lanes", "explain", "schedule"} {
-		mentions(t, rarely(t, name), "is typical of those", "1 trial, seed "+command[len(command)-1]+";")
+		Mentions(t, rarely(t, name), "is typical of those", "1 trial, seed "+command[len(command)-1]+";")
 	}
 }
 
 func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 	for _, line := range []string{"compare", "compare --wide", "margin", "trials",
 		"grid --vary margin=0s,1s --vary gap=1ms,9ms --versus margin:0s --precision unlocked_applied:10%"} {
-		formats := tableForms
+		formats := TableFormats
 		if strings.HasPrefix(line, "grid") {
 			formats = gridForms
 		}
 		for _, format := range formats {
-			r := fence(words(line + oneLongPause + "--sampling rare --trials 200 -f " + format)...)
-			if r.code != exitFine || strings.Contains(r.out, "NaN") {
-				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.code, r.out, r.errors)
+			r := Fence(Words(line + OneLongPause + "--sampling rare --trials 200 -f " + format)...)
+			if r.Code != ExitFine || strings.Contains(r.Out, "NaN") {
+				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.Code, r.Out, r.Errors)
 			}
-			mentions(t, strings.ReplaceAll(r.out, "\n% ", " ")+r.errors, "only if your pause and delay distributions")
+			Mentions(t, strings.ReplaceAll(r.Out, "\n% ", " ")+r.Errors, "only if your pause and delay distributions")
 		}
 	}
 }
 
 func TestARoughRateHasNoEstimate(t *testing.T) {
 	out := rarely(t, "compare --postures check --trials 100")
-	mentions(t, out, "newer work is destroyed at most ", "work destroyed per attempted write at most ")
-	mentions(t, rarely(t, "grid --vary margin=0s,1s --vary gap=1ms,9ms --postures check --trials 100 -f heat"),
+	Mentions(t, out, "newer work is destroyed at most ", "work destroyed per attempted write at most ")
+	Mentions(t, rarely(t, "grid --vary margin=0s,1s --vary gap=1ms,9ms --postures check --trials 100 -f heat"),
 		"only an upper limit, and no estimate, in 4 rows")
 }
 
 func TestARecordingIsNoAllClear(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
-		out := fine(t, words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
+		out := MustRun(t, Words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
 			"--pause file(../../fencekit/testdata/rare-pauses.csv)")...)
 		answer, _, _ := strings.Cut(out, "\n\n")
-		mentions(t, answer, "A longer fault could still come", "cannot prove", "no pause above 1.037s", "3 in 1,000")
+		Mentions(t, answer, "A longer fault could still come", "cannot prove", "no pause above 1.037s", "3 in 1,000")
 		if strings.Contains(answer, "once a year") {
 			t.Errorf("%s: got %s", line, answer)
 		}
@@ -95,14 +95,14 @@ func TestRareMarginNamesTheFirstThatIsRarerThanYearly(t *testing.T) {
 	const line = "margin --sampling rare --trials 4000 --lease 10s --work uniform(0.05,0.99) --pause-p 0.3 " +
 		"--think 0s --horizon 30s --pause lognormal(100ms,0.8) --wire lognormal(20ms,0.9) " +
 		"--sources pauses+delay --margins 6s,0s,4s,2s"
-	f, first := csvOf(t, fine(t, words(line+" -f csv")...)), math.Inf(1)
+	f, first := csvOf(t, MustRun(t, Words(line+" -f csv")...)), math.Inf(1)
 	for row := range f.Rows() {
 		if numberIn(t, f, "work_destroyed_per_year_high", row) <= 1 {
 			first = min(first, numberIn(t, f, "margin_ms", row))
 		}
 	}
-	mentions(t, fine(t, words(line)...), fmt.Sprintf("A margin of %g s makes damage rarer", first/1000))
-	mentions(t, fine(t, words("margin --sampling rare --trials 300")...), "may happen more than once a year")
+	Mentions(t, MustRun(t, Words(line)...), fmt.Sprintf("A margin of %g s makes damage rarer", first/1000))
+	Mentions(t, MustRun(t, Words("margin --sampling rare --trials 300")...), "may happen more than once a year")
 }
 
 func TestWeightedTrialsAddUpToTheRateOfCompare(t *testing.T) {
@@ -123,9 +123,9 @@ func TestWeightedTrialsAddUpToTheRateOfCompare(t *testing.T) {
 		seed := strconv.Itoa(row + 1)
 		switch {
 		case row == 0 && numberIn(t, trials, "both_held", 0) == 0:
-			mentions(t, rarely(t, "lanes --seed 1"), "has no unlocked write and no damage")
+			Mentions(t, rarely(t, "lanes --seed 1"), "has no unlocked write and no damage")
 		case numberIn(t, trials, "work_destroyed", row) > 0 && numberIn(t, trials, "weight", row) < 1e-13:
-			mentions(t, rarely(t, "lanes --seed "+seed), "may not be typical, but seed ")
+			Mentions(t, rarely(t, "lanes --seed "+seed), "may not be typical, but seed ")
 			return
 		}
 	}
@@ -148,13 +148,13 @@ func TestWhatIgnoresTheWeightsIsRefused(t *testing.T) {
 		"compare --end cut":                                           "leave out end",
 		"lanes --work 1s --sources none":                              "impossible in the model",
 	} {
-		r := fence(words(line + " --sampling rare")...)
-		if r.code != 2 || r.out != "" {
-			t.Errorf("%s: exit code %d, output %q", line, r.code, r.out)
+		r := Fence(Words(line + " --sampling rare")...)
+		if r.Code != 2 || r.Out != "" {
+			t.Errorf("%s: exit code %d, output %q", line, r.Code, r.Out)
 		}
-		mentions(t, r.errors, want)
+		Mentions(t, r.Errors, want)
 	}
-	mentions(t, fence("compare", "--sampling", "rar").errors, "rare")
+	Mentions(t, Fence("compare", "--sampling", "rar").Errors, "rare")
 }
 
 func TestHeatOffersTheColumnsOfRareSampling(t *testing.T) {
@@ -167,8 +167,8 @@ func TestHeatOffersTheColumnsOfRareSampling(t *testing.T) {
 
 func TestAPlainGridDrawsRatesPerYear(t *testing.T) {
 	const line = "grid --vary lease=2s,3s --vary margin=0s,1s --trials 20 --heat work_destroyed_per_year"
-	mentions(t, fine(t, words(line)...), "work_destroyed in a year")
-	f := csvOf(t, fine(t, words(line+" -f csv")...))
+	Mentions(t, MustRun(t, Words(line)...), "work_destroyed in a year")
+	f := csvOf(t, MustRun(t, Words(line+" -f csv")...))
 	hourly, yearly := numberIn(t, f, "work_destroyed_per_hour", 0), numberIn(t, f, "work_destroyed_per_year", 0)
 	if math.Abs(yearly/hourly/8766-1) > 1e-6 {
 		t.Errorf("got %g a year and %g an hour", yearly, hourly)
@@ -203,38 +203,38 @@ func TestARareScheduleAndLogReplay(t *testing.T) {
 	dir := t.TempDir()
 	schedule, log := filepath.Join(dir, "s.json"), filepath.Join(dir, "run.log")
 	rarely(t, "schedule -o "+schedule)
-	mentions(t, string(frame.Must(os.ReadFile(schedule))), `"sampling": "rare"`)
-	mentions(t, fine(t, "lanes", "--schedule", schedule), "of rare sampling draws it", "work_destroyed 1")
-	mentions(t, fine(t, "explain", "--schedule", schedule), "of rare sampling: token")
-	mentions(t, fence("compare", "--schedule", schedule, "--sampling", "rare").errors, "a replayed schedule")
+	Mentions(t, string(frame.Must(os.ReadFile(schedule))), `"sampling": "rare"`)
+	Mentions(t, MustRun(t, "lanes", "--schedule", schedule), "of rare sampling draws it", "work_destroyed 1")
+	Mentions(t, MustRun(t, "explain", "--schedule", schedule), "of rare sampling: token")
+	Mentions(t, Fence("compare", "--schedule", schedule, "--sampling", "rare").Errors, "a replayed schedule")
 	rarely(t, "lanes -o "+log)
-	mentions(t, string(frame.Must(os.ReadFile(log))), `"sampling":"rare"`)
-	mentions(t, fence("audit", log, "-f", "json").out, `"work_destroyed"`)
+	Mentions(t, string(frame.Must(os.ReadFile(log))), `"sampling":"rare"`)
+	Mentions(t, Fence("audit", log, "-f", "json").Out, `"work_destroyed"`)
 }
 
 func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 	const zeros = "; try --sampling rare.\n"
 	for line, want := range map[string]bool{
-		"compare" + oneLongPause:                      true,
-		"margin -f md" + oneLongPause:                 true,
-		"grid --vary margin=0s,1s" + oneLongPause:     true,
-		"compare --postures fencing" + oneLongPause:   false,
-		"compare -f csv" + oneLongPause:               false,
-		"compare -f json" + oneLongPause:              false,
-		"compare --early-release" + oneLongPause:      false,
-		"failover" + oneLongPause:                     false,
+		"compare" + OneLongPause:                      true,
+		"margin -f md" + OneLongPause:                 true,
+		"grid --vary margin=0s,1s" + OneLongPause:     true,
+		"compare --postures fencing" + OneLongPause:   false,
+		"compare -f csv" + OneLongPause:               false,
+		"compare -f json" + OneLongPause:              false,
+		"compare --early-release" + OneLongPause:      false,
+		"failover" + OneLongPause:                     false,
 		"compare --sources none --work 1s --lease 9s": false,
 		"compare": false,
 	} {
-		out := fine(t, words(line)...)
+		out := MustRun(t, Words(line)...)
 		if strings.HasSuffix(out, zeros) != want || !want && strings.Contains(out, "rare") {
 			t.Errorf("%s: got\n%s", line, out)
 		}
 	}
 	const missed = "grid --vary margin=0s,1s --postures fencing --trials 100 --precision "
-	mentions(t, fine(t, words(missed+"unlocked_applied:10%"+oneLongPause)...), "missed in 2 rows with rare events")
-	for _, line := range []string{missed + "work_destroyed:10%" + oneLongPause, missed + "unlocked_applied:1%"} {
-		if out := fine(t, words(line)...); strings.Contains(out, "--sampling") {
+	Mentions(t, MustRun(t, Words(missed+"unlocked_applied:10%"+OneLongPause)...), "missed in 2 rows with rare events")
+	for _, line := range []string{missed + "work_destroyed:10%" + OneLongPause, missed + "unlocked_applied:1%"} {
+		if out := MustRun(t, Words(line)...); strings.Contains(out, "--sampling") {
 			t.Errorf("%s: got\n%s", line, out)
 		}
 	}
@@ -242,12 +242,12 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 
 func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
-		r := stopped(t, words(line+oneLongPause+"--sampling rare")...)
-		mentions(t, r.out, "interrupted after", "corrected for this. The rates hold only if", "work destroyed")
+		r := Interrupt(t, Words(line+OneLongPause+"--sampling rare")...)
+		Mentions(t, r.Out, "interrupted after", "corrected for this. The rates hold only if", "work destroyed")
 	}
-	r := stopped(t, words("trials --trials 1000000 -f json"+oneLongPause+"--sampling rare")...)
-	if !json.Valid([]byte(r.out)) {
-		t.Errorf("the rows are not valid JSON: %.200s", r.out)
+	r := Interrupt(t, Words("trials --trials 1000000 -f json"+OneLongPause+"--sampling rare")...)
+	if !json.Valid([]byte(r.Out)) {
+		t.Errorf("the rows are not valid JSON: %.200s", r.Out)
 	}
-	mentions(t, stopped(t, words("lanes"+oneLongPause+"--sampling rare")...).errors, "nothing to show")
+	Mentions(t, Interrupt(t, Words("lanes"+OneLongPause+"--sampling rare")...).Errors, "nothing to show")
 }

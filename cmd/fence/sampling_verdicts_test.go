@@ -54,8 +54,8 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		{"compare --trials 1", []string{"or an expiry check, newer work is destroyed at an unknown rate",
 			"leave out --trials"}, "NaN"},
 	} {
-		out := fine(t, words(test.line+" --sampling rare --lease 10s --work 2s --gap 100ms")...)
-		mentions(t, out, test.want...)
+		out := MustRun(t, Words(test.line+" --sampling rare --lease 10s --work 2s --gap 100ms")...)
+		Mentions(t, out, test.want...)
 		if strings.Contains(strings.Join(strings.Fields(out), " "), test.absent) {
 			t.Errorf("%s: want no %q in\n%s", test.line, test.absent, out)
 		}

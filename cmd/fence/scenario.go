@@ -20,14 +20,17 @@ import (
 // scenarioSubject is a scenario as a subject.
 type scenarioSubject struct{ s *scenario.Scenario }
 
-func (t scenarioSubject) config() sim.Config { return t.s.Config() }
+// OfScenario returns a scenario as a subject.
+func OfScenario(s *scenario.Scenario) Subject { return scenarioSubject{s} }
 
-func (t scenarioSubject) about() subjectIs {
-	return subjectIs{cmp.Or(t.s.Title(), t.s.Name()),
+func (t scenarioSubject) Config() sim.Config { return t.s.Config() }
+
+func (t scenarioSubject) about() About {
+	return About{cmp.Or(t.s.Title(), t.s.Name()),
 		frame.Counted(len(t.s.Nodes()), "node") + ", " + frame.Counted(len(t.s.Events()), "step"), t.s.Params()}
 }
 
-func (t scenarioSubject) run(_ context.Context, script *sim.Script) (*ran, error) {
+func (t scenarioSubject) Run(_ context.Context, script *sim.Script) (*Run, error) {
 	run, err := t.s.Replay(script)
 	if err != nil {
 		return nil, err
@@ -35,41 +38,41 @@ func (t scenarioSubject) run(_ context.Context, script *sim.Script) (*ran, error
 	return t.ran(run, script != nil || t.s.IsTimed()), nil
 }
 
-func (t scenarioSubject) ran(run *scenario.Run, timed bool) *ran {
-	r := &ran{subjectIs: t.about(), log: run.Log, result: run.Result, messages: run.Messages(), expected: run.Expected,
-		wrong: sliceutil.Map(sliceutil.Where(run.Expected, fails), judged), verdict: run.Verdict}
+func (t scenarioSubject) ran(run *scenario.Run, timed bool) *Run {
+	r := &Run{About: t.about(), Log: run.Log, Result: run.Result, Messages: run.Messages(), Expected: run.Expected,
+		Findings: sliceutil.Map(sliceutil.Where(run.Expected, fails), ExpectationText), Verdict: run.Verdict}
 	if !timed {
-		r.steps = func(h *causalview.Log) (*steps.Diagram, error) {
-			return h.Diagram(r.title, causalview.OneClock), nil
+		r.Steps = func(h *causalview.Log) (*steps.Diagram, error) {
+			return h.Diagram(r.Title, causalview.OneClock), nil
 		}
 	}
 	return r
 }
 
-func (t scenarioSubject) explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error) {
+func (t scenarioSubject) Explore(ctx context.Context, o scenario.ExploreOptions) (*Exploration, error) {
 	x, err := t.s.Explore(ctx, o)
 	if err != nil {
 		return nil, err
 	}
-	all := &explored{subjectIs: t.about(), executions: x.Executions, states: x.States, deepest: x.Deepest,
-		interleavings: x.Interleavings, stopped: x.Stopped, rows: x.Frame}
+	all := &Exploration{About: t.about(), Executions: x.Executions, States: x.States, Deepest: x.Deepest,
+		Interleavings: x.Interleavings, Stopped: x.Stopped, Rows: x.Frame}
 	for _, e := range x.Expected {
-		all.expected = append(all.expected, e.Expected)
-		var c *counterexample
+		all.Expected = append(all.Expected, e.Expected)
+		var c *Counterexample
 		if e.Counterexample != nil {
-			c = &counterexample{e.Counterexample.Moves, e.Counterexample.Script, t.ran(e.Counterexample.Run, false)}
+			c = &Counterexample{e.Counterexample.Moves, e.Counterexample.Script, t.ran(e.Counterexample.Run, false)}
 		}
-		all.counterexamples = append(all.counterexamples, c)
+		all.Counterexamples = append(all.Counterexamples, c)
 	}
 	return all, nil
 }
 
 // changed sets what flags change about the scenario.
-func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
+func (in *Input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 	type change struct{ name, value string }
 	var changes []change
 	var errs []error
-	for _, text := range in.delays {
+	for _, text := range in.flags.Delays {
 		of, delay, ok := strings.Cut(text, "=")
 		switch {
 		case !ok || delay == "":
@@ -81,7 +84,7 @@ func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 			changes = append(changes, change{of + ".delay", delay})
 		}
 	}
-	for _, text := range in.set {
+	for _, text := range in.flags.Set {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok {
 			errs = append(errs, fmt.Errorf("set = %q: must be NAME=VALUE, such as P2.offset=-3s", text))
@@ -89,7 +92,7 @@ func (in *input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 		}
 		changes = append(changes, change{name, value})
 	}
-	for _, flag := range []change{{"seed", in.seed}, {"until", in.until}} {
+	for _, flag := range []change{{"seed", in.seed()}, {"until", in.flags.Until}} {
 		if in.cmd.Flags().Changed(flag.name) {
 			changes = append(changes, flag)
 		}

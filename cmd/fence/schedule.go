@@ -15,7 +15,7 @@ import (
 	"fence/internal/present/views"
 )
 
-func scheduleCommand(a *app) *cobra.Command {
+func ScheduleCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "schedule",
 		Short: "Print a run's random schedule of faults, to read, edit and replay",
@@ -23,39 +23,39 @@ func scheduleCommand(a *app) *cobra.Command {
 and failovers. The JSON output is a file that you can edit and replay with --schedule. With --posture, the last line
 gives the outcome under that posture.
 
-` + rareRunHelp,
+` + RareRunHelp,
 		Example: `  fence schedule --seed 7
   fence schedule --seed 7 -o seven.json
   fence lanes --schedule seven.json --posture fencing`,
 	}
 	m := addModel(a, cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
-	o := addOutput(a, cmd, "table", "json")
+	o := NewOutput(a, cmd, "table", "json")
 	write := func(w io.Writer, e *fencekit.Experiment, about string) error {
 		s := scheduleOf(e)
-		if o.format == "json" {
+		if o.Format() == "json" {
 			return lease.WriteSchedule(w, s)
 		}
 		if about != "" {
 			fmt.Fprintln(w, display.Hang(document.Wide, "", about))
 		}
-		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.command(), s)
+		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.CommandLine(), s)
 		if cmd.Flags().Changed("posture") {
 			fmt.Fprintf(w, "\n%s\n", outcome(e.Runner().Trial(e.Seed)[0], e.Postures[0]))
 		}
 		return nil
 	}
-	cmd.Args = noArgs
+	cmd.Args = NoArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
 		return m.running(o, func(e *fencekit.Experiment) error {
 			e.Trials = 1
 			if err := m.chooseEnd(e); err != nil {
 				return err
 			}
-			rare, err := m.chooseRare(e, o.isData())
+			rare, err := m.chooseRare(e, o.IsData())
 			if err != nil {
 				return err
 			}
-			return o.whole(func(w io.Writer) error { return write(w, e, rare.about) })
+			return o.WriteFunc(func(w io.Writer) error { return write(w, e, rare.about) })
 		})
 	}
 	return cmd

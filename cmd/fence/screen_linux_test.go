@@ -14,16 +14,16 @@ import (
 var ownColors = regexp.MustCompile("\x1b\\[(?:[012]|3[1-6])(?:;3[1-6])?m")
 
 func TestScreens(t *testing.T) {
-	home := here(t)
+	home := Getwd(t)
 	t.Chdir("../..")
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for name, line := range map[string]string{
 		"compare": "compare", "sources": "sources", "failover": "failover", "margin": "margin --trials 2000",
 		"drift": "drift --trials 3000", "explain": "explain --seed 7", "costs": "costs mutex -n 2,4 --runs 3",
 		"grid-versus":     "grid --vary margin=0s,1s --postures check --versus margin:0s --trials 1000",
 		"grid-precision":  "grid --vary margin=0s,1s --postures check --precision work_destroyed:20% --trials 5000",
-		"rare":            "compare --sampling rare --trials 2000" + oneLongPause,
+		"rare":            "compare --sampling rare --trials 2000" + OneLongPause,
 		"costs-lead":      "costs locks --set lead=10m --set crash-every=exp(3m) --runs 2 --algorithms etcd,kubernetes",
 		"trials":          "trials",
 		"control":         "control",
@@ -32,20 +32,20 @@ func TestScreens(t *testing.T) {
 		"advise":          "advise --pauses data/drawn-pauses.csv --target 1/year",
 		"audit-two-hosts": "audit data/elections/k8s-sigstop",
 		"audit-one-host":  "audit data/elections/k8s-etcd-long/cp-a.log",
-		"audit-csv":       rowsAudit,
+		"audit-csv":       RowsAudit,
 		"causality":       "causality data/traces/checkout.otlp.json",
 	} {
-		args := words(line + " -q")
-		out, code := p.screen(args...)
-		golden(t, home, "screen-"+name+".txt", out)
-		piped := fence(args...)
+		args := Words(line + " -q")
+		out, code := p.Screen(args...)
+		Golden(t, home, "screen-"+name+".txt", out)
+		piped := Fence(args...)
 		first, _, _ := strings.Cut(out, "\n")
-		if code != piped.code || !strings.HasPrefix(unwrapped(piped.out), strings.TrimSuffix(first, ".")) {
-			t.Errorf("%s: a pipe has exit code %d, and does not begin with %q:\n%s", name, piped.code, first, piped.out)
+		if code != piped.Code || !strings.HasPrefix(Unwrapped(piped.Out), strings.TrimSuffix(first, ".")) {
+			t.Errorf("%s: a pipe has exit code %d, and does not begin with %q:\n%s", name, piped.Code, first, piped.Out)
 		}
-		brief := fence(append(args, "--brief")...).out
+		brief := Fence(append(args, "--brief")...).Out
 		if !strings.HasPrefix(brief, first) || strings.ContainsAny(brief, "━█\x1b") ||
-			!strings.Contains(brief, "\nMade by: fence "+args[0]) || brief == piped.out {
+			!strings.Contains(brief, "\nMade by: fence "+args[0]) || brief == piped.Out {
 			t.Errorf("%s --brief in a pipe:\n%s", name, brief)
 		}
 	}
@@ -53,7 +53,7 @@ func TestScreens(t *testing.T) {
 
 func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, model := range []string{"", "--rmw --failover lossy --postures all", "--sources none", "--clients 1"} {
 		for _, trials := range []string{"--trials 1", "--trials 20", "--trials 20 --sampling rare"} {
 			for _, line := range []string{"compare", "margin", "grid --vary gap=1ms..9ms/1ms",
@@ -63,10 +63,10 @@ func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 					line += " --margins 0s,1s,9s"
 					model = strings.ReplaceAll(model, " all", " check+fencing,check")
 				}
-				args := words(line + " " + model + " " + trials + " -q")
-				out, _ := p.screen(args...)
+				args := Words(line + " " + model + " " + trials + " -q")
+				out, _ := p.Screen(args...)
 				first, _, _ := strings.Cut(out, "\n")
-				if strings.Contains(out, "NaN") || !strings.HasPrefix(unwrapped(fine(t, args...)), first) {
+				if strings.Contains(out, "NaN") || !strings.HasPrefix(Unwrapped(MustRun(t, args...)), first) {
 					t.Errorf("%v: has NaN, or a pipe begins with another answer:\n%s", args, out)
 				}
 			}
@@ -76,10 +76,10 @@ func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 
 func TestAllGivesATerminalTheFullForm(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, line := range []string{"compare --trials 5 --all", "compare --trials 5 --wide", "explain --seed 7 --all",
 		"grid --trials 2 --vary lease=2s,3s --vary margin=0s,1s --heat refused --all", "compare -h --all", "--all"} {
-		if out, _, _ := p.shows(120, words(line)...); out != fine(t, words(line)...) {
+		if out, _, _ := p.Shows(120, Words(line)...); out != MustRun(t, Words(line)...) {
 			t.Errorf("%s: the terminal differs from a pipe:\n%s", line, out)
 		}
 	}
@@ -87,13 +87,13 @@ func TestAllGivesATerminalTheFullForm(t *testing.T) {
 
 func TestEveryRecordedElectionFitsAScreen(t *testing.T) {
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, pattern := range []string{"../../data/elections/*/*.log", "../../fencekit/leaders/testdata/losses/*",
 		"testdata/released/families/*.log"} {
 		for _, name := range frame.Must(filepath.Glob(pattern)) {
-			if piped := fence("audit", name, "-q"); piped.code != exitBadInput {
-				if _, code := p.screen("audit", name, "-q"); code != piped.code {
-					t.Errorf("%s: exit code %d, but %d in a pipe", name, code, piped.code)
+			if piped := Fence("audit", name, "-q"); piped.Code != ExitBadInput {
+				if _, code := p.Screen("audit", name, "-q"); code != piped.Code {
+					t.Errorf("%s: exit code %d, but %d in a pipe", name, code, piped.Code)
 				}
 			}
 		}
@@ -101,11 +101,11 @@ func TestEveryRecordedElectionFitsAScreen(t *testing.T) {
 }
 
 func TestColorOnlyRepeatsTheText(t *testing.T) {
-	p := openPTY(t)
+	p := OpenPTY(t)
 	show := func(term, noColor string) string {
 		t.Setenv("TERM", term)
 		t.Setenv("NO_COLOR", noColor)
-		out, _, _ := p.shows(80, "compare")
+		out, _, _ := p.Shows(80, "compare")
 		return out
 	}
 	colored, plain := show("xterm", ""), show("xterm", "1")
@@ -116,16 +116,16 @@ func TestColorOnlyRepeatsTheText(t *testing.T) {
 }
 
 func TestScreensLetNoEscapeCodeThrough(t *testing.T) {
-	trace := stored(t, "../../data/traces/checkout.otlp.json")
+	trace := ReadFile(t, "../../data/traces/checkout.otlp.json")
 	t.Chdir(t.TempDir())
 	t.Setenv("TERM", "xterm")
 	t.Setenv("NO_COLOR", "")
 	const name = "a\x1b[2Jb\x1b[31mc"
 	writeOddFiles(t, name)
-	write(t, "trace.json", strings.ReplaceAll(trace, "look up points", `a\u001b[2Jb\u001b[31mc`))
-	p := openPTY(t)
+	WriteFile(t, "trace.json", strings.ReplaceAll(trace, "look up points", `a\u001b[2Jb\u001b[31mc`))
+	p := OpenPTY(t)
 	for _, args := range [][]string{{"audit", name + "lease.log"}, {"causality", "trace.json"}} {
-		out, _, _ := p.shows(80, args...)
+		out, _, _ := p.Shows(80, args...)
 		if rest := ownColors.ReplaceAllString(out, ""); rest == out || strings.Contains(rest, "\x1b") ||
 			!strings.Contains(rest, `b\x1b[31mc`) {
 			t.Errorf("%q: got %q", args, out)
@@ -135,18 +135,18 @@ func TestScreensLetNoEscapeCodeThrough(t *testing.T) {
 
 func TestBriefRefusesOtherForms(t *testing.T) {
 	for _, flags := range []string{"--all", "--wide", "-f csv"} {
-		r := fence(words("compare --brief " + flags)...)
-		if r.code != exitBadInput || !strings.Contains(r.errors, "--brief") {
-			t.Errorf("%s: exit code %d: %s", flags, r.code, r.errors)
+		r := Fence(Words("compare --brief " + flags)...)
+		if r.Code != ExitBadInput || !strings.Contains(r.Errors, "--brief") {
+			t.Errorf("%s: exit code %d: %s", flags, r.Code, r.Errors)
 		}
 	}
-	if r := fence(words("explain bully --brief")...); !strings.Contains(r.errors, "no brief form") || r.out == "" {
-		t.Errorf("a result without a brief form: got %q", r.errors)
+	if r := Fence(Words("explain bully --brief")...); !strings.Contains(r.Errors, "no brief form") || r.Out == "" {
+		t.Errorf("a result without a brief form: got %q", r.Errors)
 	}
 }
 
 func TestPlayerAsksForAFileOnATerminal(t *testing.T) {
-	if out, code, _ := openPTY(t).shows(80, "player"); code != exitBadInput || !strings.Contains(out, "-o race.html") {
+	if out, code, _ := OpenPTY(t).Shows(80, "player"); code != ExitBadInput || !strings.Contains(out, "-o race.html") {
 		t.Errorf("exit code %d: %.200s", code, out)
 	}
 }

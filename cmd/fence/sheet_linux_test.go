@@ -21,22 +21,22 @@ func TestTablesFitTheTerminal(t *testing.T) {
 		all = append(all, "run "+name)
 	}
 	lease := filepath.Join(t.TempDir(), "lease.log")
-	fine(t, "lanes", "--seed", "7", "-o", lease)
+	MustRun(t, "lanes", "--seed", "7", "-o", lease)
 	all = append(all, "causality "+lease, "audit "+lease, "causality "+traces+" --all")
 	t.Setenv("NO_COLOR", "1")
-	p := openPTY(t)
+	p := OpenPTY(t)
 	for _, columns := range []int{80, 97, 120, 200} {
-		p.resize(uint16(columns), 50)
+		p.Resize(uint16(columns), 50)
 		for _, args := range all {
 			var errs bytes.Buffer
-			a := &app{ctx: context.Background(), args: words(args), stdout: p.term, stderr: &errs}
-			if code := a.run(); code > exitFound {
+			a := &App{Ctx: context.Background(), Args: Words(args), Stdout: p.Term, Stderr: &errs}
+			if code := a.Run(NewRoot); code > ExitFound {
 				t.Fatalf("%s: got exit code %d and %s", args, code, errs.String())
 			}
-			if _, err := p.term.WriteString(leaveScreen); err != nil {
+			if _, err := p.Term.WriteString(LeaveScreen); err != nil {
 				t.Fatal(err)
 			}
-			out := strings.ReplaceAll(strings.TrimSuffix(p.waits(leaveScreen), leaveScreen), "\r\n", "\n")
+			out := strings.ReplaceAll(strings.TrimSuffix(p.Waits(LeaveScreen), LeaveScreen), "\r\n", "\n")
 			for line := range strings.Lines(out) {
 				if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > columns && !strings.HasPrefix(line, "fence ") {
 					t.Errorf("%s: a line of %d columns on a terminal of %d: %s", args, n, columns, line)
@@ -54,19 +54,19 @@ func TestReportIsBriefOnATerminal(t *testing.T) {
 	testenv.Slow(t)
 	t.Setenv("NO_COLOR", "1")
 	t.Chdir(t.TempDir())
-	p := openPTY(t)
+	p := OpenPTY(t)
 	var errs bytes.Buffer
-	a := &app{ctx: context.Background(), args: words("report -o out --quiet"), stdout: p.term, stderr: &errs,
-		parts: brokenParts, most: fewTrials(), dpi: coarse()}
-	if code := a.run(); code != exitFound {
+	a := &App{Ctx: context.Background(), Args: Words("report -o out --quiet"), Stdout: p.Term, Stderr: &errs,
+		Engine: BrokenParts, MaxTrials: FewTrials(), DPI: CoarseDPI()}
+	if code := a.Run(NewRoot); code != ExitFound {
 		t.Fatalf("got exit code %d and %s", code, errs.String())
 	}
-	if _, err := p.term.WriteString(leaveScreen); err != nil {
+	if _, err := p.Term.WriteString(LeaveScreen); err != nil {
 		t.Fatal(err)
 	}
-	out := strings.ReplaceAll(strings.TrimSuffix(p.waits(leaveScreen), leaveScreen), "\r\n", "\n")
-	mentions(t, out, "Fence does not reproduce ", "all.fencing.destroyed fails: ", "open out/index.html")
-	hasSummary := regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail`).MatchString(unwrapped(out))
+	out := strings.ReplaceAll(strings.TrimSuffix(p.Waits(LeaveScreen), LeaveScreen), "\r\n", "\n")
+	Mentions(t, out, "Fence does not reproduce ", "all.fencing.destroyed fails: ", "open out/index.html")
+	hasSummary := regexp.MustCompile(`claims: [0-9]+ hold, [1-9][0-9]* fail`).MatchString(Unwrapped(out))
 	if strings.Count(out, "\n") > 23 || !hasSummary {
 		t.Errorf("want one screen with the number of claims that fail, got\n%s", out)
 	}

@@ -44,7 +44,7 @@ func TestResultsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 		}
 		for _, name := range []string{"x.csv", "x.json"} {
 			t.Chdir(t.TempDir())
-			fine(t, words(c.args+" --trials 5 --quiet -o "+name)...)
+			MustRun(t, Words(c.args+" --trials 5 --quiet -o "+name)...)
 			got, err := frame.ReadFile(name)
 			if err != nil || !frame.Equal(got, want) {
 				t.Errorf("%s -o %s: %v; got\n%v\nwant\n%v", c.args, name, err, got, want)
@@ -70,12 +70,12 @@ func TestNoFileBesideTellsOfAnEarlierResult(t *testing.T) {
 		{"s.json", "compare --print-params -o s.json"},
 	} {
 		t.Chdir(t.TempDir())
-		fine(t, "lanes", "--seed", "7", "--posture", "fencing", "-f", "log", "-o", "run.log")
-		fine(t, "compare", "--trials", "2", "-o", c.name)
-		if r := fence(words(c.args)...); r.code > exitFound {
+		MustRun(t, "lanes", "--seed", "7", "--posture", "fencing", "-f", "log", "-o", "run.log")
+		MustRun(t, "compare", "--trials", "2", "-o", c.name)
+		if r := Fence(Words(c.args)...); r.Code > ExitFound {
 			t.Fatalf("%s: got %+v", c.args, r)
 		}
-		beside, there := files(t)[c.name+".meta.json"]
+		beside, there := Files(t)[c.name+".meta.json"]
 		if strings.HasPrefix(c.args, "columns") {
 			f, err := frame.ReadFile(c.name)
 			if err != nil || !frame.Equal(f, fencekit.Columns()) || !strings.Contains(beside, `"command": "fence `+c.args+`"`) ||
@@ -87,12 +87,12 @@ func TestNoFileBesideTellsOfAnEarlierResult(t *testing.T) {
 		}
 		// The twin: what another program has put there stays.
 		const theirs = `{"program": "another"}`
-		write(t, c.name+".meta.json", theirs)
+		WriteFile(t, c.name+".meta.json", theirs)
 		if c.name != "s.json" {
 			continue // there is nothing but tables of rows in CSV that is made at once
 		}
-		fine(t, "schedule", "--seed", "7", "-o", c.name)
-		if got := files(t)[c.name+".meta.json"]; got != theirs {
+		MustRun(t, "schedule", "--seed", "7", "-o", c.name)
+		if got := Files(t)[c.name+".meta.json"]; got != theirs {
 			t.Errorf("%s: a file of another program's: got %q", c.args, got)
 		}
 	}
@@ -101,7 +101,7 @@ func TestNoFileBesideTellsOfAnEarlierResult(t *testing.T) {
 func TestClaimsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const only = "all.arrived,pause.destroyed"
-	fine(t, "claims", "--only", only, "--quiet", "-o", "x.csv")
+	MustRun(t, "claims", "--only", only, "--quiet", "-o", "x.csv")
 	results, err := claims.Check(context.Background(), claims.Options{Seed: 1, Only: strings.Split(only, ",")})
 	if err != nil {
 		t.Fatal(err)
@@ -115,7 +115,7 @@ func TestClaimsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 		t.Errorf("%v; got\n%v\nwant\n%v", err, got, want)
 	}
 	var meta map[string]any
-	if err := json.Unmarshal([]byte(files(t)["x.csv.meta.json"]), &meta); err != nil || meta["params"] != nil || meta["seed"] != 1.0 {
+	if err := json.Unmarshal([]byte(Files(t)["x.csv.meta.json"]), &meta); err != nil || meta["params"] != nil || meta["seed"] != 1.0 {
 		t.Errorf("got %v, %v, want a seed and no parameters, since each claim has its own", meta, err)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"fence/plots"
 )
 
-func snapshotCommand(a *app) *cobra.Command {
-	return group(&cobra.Command{
+func SnapshotCommand(a *App) *cobra.Command {
+	return Group(&cobra.Command{
 		Use: "snapshot", Short: "Check cuts through a log; solve and generate snapshot exercises",
 		Long: `These commands examine the global states of a run. To run a snapshot algorithm, use "fence run
 snapshot/chandy-lamport". To check every snapshot in a log, use "fence audit".`,
@@ -27,12 +27,12 @@ snapshot/chandy-lamport". To check every snapshot in a log, use "fence audit".`,
 	}, solveCommand(a), exerciseCommand(a), cutCommand(a), latticeCommand(a))
 }
 
-var exerciseForms = withPictures([]string{"table", "md", "csv", "json", "yaml"})
+var exerciseForms = WithPictures([]string{"table", "md", "csv", "json", "yaml"})
 
-func solveCommand(a *app) *cobra.Command {
+func solveCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "solve FILE", Short: "Solve an exercise: complete a Chandy-Lamport snapshot that is in progress",
-		Args: oneFile,
+		Args: OneFile,
 		Long: `Solve completes a Chandy-Lamport snapshot that is in progress. It finds spurious tokens (markers that
 no node can have sent) and counts the possible outcomes. It prints the outcome that a model answer would give, and the
 assumption behind it: one line per node, with the state that it saved and the messages that it recorded. CSV and JSON
@@ -46,13 +46,13 @@ The file is YAML. "exam" names the built-in exercise; "fence snapshot solve exam
 	speeds := cmd.Flags().StringArray("speed", nil,
 		"set channel speeds: `NODE=SPEED` for all channels from a node, or 'A->B=SPEED' for one; "+
 			"SPEED is very-fast, fast, normal, slow or very-slow")
-	o := addOutput(a, cmd, exerciseForms...)
+	o := NewOutput(a, cmd, exerciseForms...)
 	question := cmd.Flags().Bool("question", false, "pictures: draw the question, without marking spurious tokens")
-	addAll(o, cmd, "show every outcome")
-	addBrief(o, cmd)
-	addLook(o, cmd, "question")
-	cmd.RunE = o.running(func(args []string) error {
-		file, err := a.open(args[0])
+	o.AddAll("show every outcome")
+	o.AddBrief()
+	o.AddPictureFlags("question")
+	cmd.RunE = o.RunE(func(args []string) error {
+		file, err := a.Open(args[0])
 		if err != nil && args[0] == "exam" {
 			file, err = io.NopCloser(bytes.NewReader(data.Exam)), nil
 		}
@@ -61,7 +61,7 @@ The file is YAML. "exam" names the built-in exercise; "fence snapshot solve exam
 		}
 		defer file.Close()
 		x, err := snapshot.ReadExercise(file, args[0])
-		err = misplaced("solve", args[0], err)
+		err = Misplaced("solve", args[0], err)
 		for i := 0; i < len(*speeds) && err == nil; i++ {
 			of, speed, _ := strings.Cut((*speeds)[i], "=")
 			err = x.SetSpeed(of, speed)
@@ -69,17 +69,17 @@ The file is YAML. "exam" names the built-in exercise; "fence snapshot solve exam
 		if err != nil {
 			return err
 		}
-		if isPicture(o.format) && !*question {
-			return o.picture(plots.Graph(x.AnswerGraph()))
+		if IsPicture(o.Format()) && !*question {
+			return o.WritePicture(plots.Graph(x.AnswerGraph()))
 		}
-		return o.exercise(x)
+		return writeExercise(o, x)
 	})
 	return cmd
 }
 
-func exerciseCommand(a *app) *cobra.Command {
+func exerciseCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "exercise", Short: "Generate a snapshot exercise with its solution", Args: noArgs,
+		Use: "exercise", Short: "Generate a snapshot exercise with its solution", Args: NoArgs,
 		Long: `Exercise generates a random Chandy-Lamport snapshot that is in progress. It writes Markdown: the
 question, its graph as a Mermaid diagram, and the solution. With the same seed, you can get the same exercise as a
 picture to print, or as YAML to edit and solve.`,
@@ -90,42 +90,43 @@ picture to print, or as YAML to edit and solve.`,
 	seed := cmd.Flags().Uint64("seed", 1, "which exercise")
 	n := cmd.Flags().IntP("n", "n", 6, "the number of `nodes`, from 3 to 8")
 	spurious := cmd.Flags().Bool("spurious", true, "add a spurious token: a marker that no node can have sent")
-	o := addOutput(a, cmd, exerciseForms[1:]...)
-	addLook(o, cmd)
-	cmd.RunE = o.running(func([]string) error {
+	o := NewOutput(a, cmd, exerciseForms[1:]...)
+	o.AddPictureFlags()
+	cmd.RunE = o.RunE(func([]string) error {
 		x, err := snapshot.Generate(*seed, *n, *spurious)
 		if err != nil {
 			return err
 		}
-		return o.exercise(x)
+		return writeExercise(o, x)
 	})
 	return cmd
 }
 
-func (o *output) exercise(x *snapshot.Exercise) error {
+func writeExercise(o *Output, x *snapshot.Exercise) error {
 	switch {
-	case isPicture(o.format):
-		return o.picture(plots.Graph(x.Graph()))
-	case o.format == "yaml":
-		return o.verbatim(x.YAML())
+	case IsPicture(o.Format()):
+		return o.WritePicture(plots.Graph(x.Graph()))
+	case o.Format() == "yaml":
+		return o.WriteText(x.YAML())
 	}
 	s, err := x.Solve()
 	switch {
 	case err != nil:
 		return err
-	case o.format == "md":
-		return o.verbatim(s.Markdown() + "\nMade by " + display.Code(o.a.command()) + ".\n")
-	case o.format != "table":
-		return o.table(s.Frame())
+	case o.Format() == "md":
+		return o.WriteText(s.Markdown() + "\nMade by " + display.Code(o.App.CommandLine()) + ".\n")
+	case o.Format() != "table":
+		rows, err := s.Frame()
+		return Frame(o, rows, err)
 	}
 	var b strings.Builder
 	for _, step := range append(s.Steps(), x.Graph().Title) {
-		b.WriteString(display.Hang(min(document.Wide, o.screen().Width), "", step) + "\n")
+		b.WriteString(display.Hang(min(document.Wide, o.Screen().Width), "", step) + "\n")
 	}
 	b.WriteString("Each row has a node, its saved state, and the messages that it recorded:\n")
 	b.WriteString(s.Table(s.Outcomes[0]))
-	for i := 1; i < len(s.Outcomes) && o.all; i++ {
+	for i := 1; i < len(s.Outcomes) && o.All(); i++ {
 		fmt.Fprintf(&b, "\nOutcome %d:\n%s", i+1, s.Table(s.Outcomes[i]))
 	}
-	return o.verbatim(b.String())
+	return o.WriteText(b.String())
 }

@@ -18,7 +18,7 @@ import (
 	"fence/plots"
 )
 
-func cutCommand(a *app) *cobra.Command {
+func cutCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "cut LOG", Short: "Check whether a cut is consistent, and list the messages in transit across it",
 		Long: `A cut divides the events of each process into past and future, at a separate time for each process. It
@@ -31,8 +31,8 @@ not consistent.`,
 	at := cmd.Flags().StringSlice("at", nil,
 		"where to cut: `PROCESS=TIME`, separated by commas; a time without a name applies to all other processes")
 	name := cmd.Flags().String("snapshot", "", "the `name` of the snapshot (default: the first)")
-	return onLog(a, cmd, func(o *output, l *trace.Log) error {
-		cuts, err := o.cutsOf(l)
+	return OnLog(a, cmd, func(o *Output, l *trace.Log) error {
+		cuts, err := cutsOf(o, l)
 		if err != nil {
 			return err
 		}
@@ -41,28 +41,28 @@ not consistent.`,
 			return err
 		}
 		if all := snapshot.Taken(l); len(all) > 1 && *at == nil && *name == "" {
-			o.a.remark("the log has %d snapshots; using %q; choose another with --snapshot", len(all), all[0].Name)
+			o.App.Remark("the log has %d snapshots; using %q; choose another with --snapshot", len(all), all[0].Name)
 		}
 		across := cuts.Across(cut)
-		if isPicture(o.format) {
-			err = o.picture(cutFigure(l, times, across))
+		if IsPicture(o.Format()) {
+			err = o.WritePicture(cutFigure(l, times, across))
 		} else {
-			err = o.answered(nil)(across.Frame())
+			err = WithAnswer(o, nil)(across.Frame())
 		}
 		if err == nil && !across.Consistent() {
-			return o.found(o.format == "table" && !o.isFile(), 1, []string{across.String()})
+			return o.Found(o.Format() == "table" && !o.IsFile(), 1, []string{across.String()})
 		}
 		return err
 	})
 }
 
-func (o *output) cutsOf(l *trace.Log) (*snapshot.Cuts, error) {
+func cutsOf(o *Output, l *trace.Log) (*snapshot.Cuts, error) {
 	cuts, err := snapshot.CutsOf(l)
 	if err == nil && len(cuts.Remarks()) > 0 {
-		o.a.remark("%s", views.Few(sliceutil.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence }), 3))
+		o.App.Remark("%s", views.Few(sliceutil.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence }), 3))
 	}
 	if i := slices.IndexFunc(l.Events, func(e trace.Event) bool { return !e.Kind.Known() && e.First("msg") != "" }); i >= 0 {
-		o.a.remark("%s: the event %q does not count as receiving a message; use the events send and recv for messages",
+		o.App.Remark("%s: the event %q does not count as receiving a message; use the events send and recv for messages",
 			l.Places(i), l.Events[i].Kind)
 	}
 	return cuts, err
@@ -110,7 +110,7 @@ func askedCut(l *trace.Log, cuts *snapshot.Cuts, at []string, name string) (snap
 }
 
 func cutFigure(l *trace.Log, times map[string]time.Duration, across snapshot.Crossing) (*plots.Figure, error) {
-	if ofAlgorithm(l) {
+	if OfAlgorithm(l) {
 		l = families.Named(l.Header.Family).Drawn(l)
 	}
 	lanes, err := plots.NewLanes(l)

@@ -9,7 +9,7 @@ import (
 	"fence/plots"
 )
 
-func latticeCommand(a *app) *cobra.Command {
+func latticeCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lattice LOG",
 		Short: "Find all consistent cuts, and check whether a predicate possibly or definitely held",
@@ -28,8 +28,8 @@ has none. The log must be small: up to 2,000 events, 32 processes and 100,000 co
   fence snapshot lattice snapshot/chandy-lamport --holds 'sum(balance) < 100'`,
 	}
 	text := cmd.Flags().String("holds", "", "a `predicate`")
-	return onLog(a, cmd, func(o *output, l *trace.Log) error {
-		cuts, err := o.cutsOf(l)
+	return OnLog(a, cmd, func(o *Output, l *trace.Log) error {
+		cuts, err := cutsOf(o, l)
 		if err != nil {
 			return err
 		}
@@ -41,13 +41,13 @@ has none. The log must be small: up to 2,000 events, 32 processes and 100,000 co
 		switch {
 		case err != nil:
 			return err
-		case isPicture(o.format):
+		case IsPicture(o.Format()):
 			g := lattice.Graph(holds)
 			if holds != nil {
 				g.Title += "; filled: " + *text
 			}
-			return o.picture(plots.Graph(g))
+			return o.WritePicture(plots.Graph(g))
 		}
-		return o.answered(screens.LatticeAnswer)(lattice.Frame(holds))
+		return WithAnswer(o, screens.LatticeAnswer)(lattice.Frame(holds))
 	})
 }

@@ -7,7 +7,7 @@ import (
 
 func TestOnlyASolutionMarksTheSpuriousToken(t *testing.T) {
 	for line, solved := range map[string]bool{"solve exam": true, "solve exam --question": false, "exercise": false} {
-		svg := fine(t, words("snapshot "+line+" -f svg")...)
+		svg := MustRun(t, Words("snapshot "+line+" -f svg")...)
 		marked := strings.Contains(strings.ToLower(svg), "#d55e00")
 		if named := strings.Contains(svg, "The token on D→F is spurious"); marked != solved || named != solved {
 			t.Errorf("%s: marked is %v and named is %v, want %v", line, marked, named, solved)

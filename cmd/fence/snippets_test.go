@@ -71,7 +71,7 @@ func TestSnippetsOfTheManualAreCurrent(t *testing.T) {
 // runInScratch builds a program in the checkout's module, runs it in a new current folder, and returns its output.
 func runInScratch(t *testing.T, root, source string) string {
 	program := filepath.Join(t.TempDir(), "snippets")
-	write(t, program+".go", source)
+	WriteFile(t, program+".go", source)
 	if out, err := exec.Command("go", "build", "-C", root, "-o", program, program+".go").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

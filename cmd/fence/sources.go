@@ -9,7 +9,7 @@ import (
 	"fence/plots"
 )
 
-func sourcesCommand(a *app) *cobra.Command {
+func SourcesCommand(a *App) *cobra.Command {
 	cmd := sweep(a, &cobra.Command{
 		Use:   "sources",
 		Short: "Show which faults cause the damage: pauses, clock steps, delay or drift",

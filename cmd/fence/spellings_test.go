@@ -54,7 +54,7 @@ func eventTimes(read func(io.Reader) (*trace.Log, error)) func(*testing.T, strin
 
 // pauseTimes returns no first time, since stops count from the start of their recording.
 func pauseTimes(t *testing.T, text string) (time.Time, time.Duration, error) {
-	write(t, "pauses.csv", text)
+	WriteFile(t, "pauses.csv", text)
 	s, err := recordings.LoadPauses("pauses.csv", recordings.Open, 0)
 	if err != nil || !s.Timed {
 		return time.Time{}, 0, fmt.Errorf("no times: %v %q", err, s.Remarks)
@@ -115,7 +115,7 @@ func TestEveryFormatNamesAnAmbiguousDate(t *testing.T) {
 }
 
 func TestHelpOmitsADefaultDurationOfZero(t *testing.T) {
-	if help := fine(t, "audit", "-h"); !strings.Contains(help, "--skew duration") ||
+	if help := MustRun(t, "audit", "-h"); !strings.Contains(help, "--skew duration") ||
 		strings.Contains(help, "(default 0") {
 		t.Errorf("got\n%s", help)
 	}
@@ -144,19 +144,19 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 		{"p.csv", "pause\n1s\n", []string{"advise", "--pauses", "p.csv", "--lease", "15s", "--recorded", mark}},
 	}
 	echoes := regexp.MustCompile(`(?m)^fence .*$`) // of the command line
-	answer := func(r result) string { return echoes.ReplaceAllString(r.out, "") }
+	answer := func(r Result) string { return echoes.ReplaceAllString(r.Out, "") }
 	for _, in := range inputs {
-		run := func(spelling string) result {
+		run := func(spelling string) Result {
 			if in.file != "" {
-				write(t, in.file, strings.ReplaceAll(in.text, mark, spelling))
+				WriteFile(t, in.file, strings.ReplaceAll(in.text, mark, spelling))
 			}
-			return fence(sliceutil.Map(in.args, func(arg string) string {
+			return Fence(sliceutil.Map(in.args, func(arg string) string {
 				return strings.ReplaceAll(arg, mark, spelling)
 			})...)
 		}
 		want := run("3m36s")
-		if want.code == exitBadInput {
-			t.Errorf("%q: %s", in.args, want.errors)
+		if want.Code == ExitBadInput {
+			t.Errorf("%q: %s", in.args, want.Errors)
 			continue
 		}
 		spellings := []string{"3.6min", "216 seconds", "3 min 36 s", "0.0025d", "PT3M36S"}
@@ -165,9 +165,9 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 		}
 		for _, spelling := range spellings {
 			got := run(spelling)
-			if got.code != want.code || answer(got) != answer(want) {
+			if got.Code != want.Code || answer(got) != answer(want) {
 				t.Errorf("%q %q with %s: got\n%s%swant\n%s", in.args, in.text, spelling,
-					answer(got), got.errors, answer(want))
+					answer(got), got.Errors, answer(want))
 			}
 		}
 	}

@@ -24,7 +24,7 @@ If standard input is not a terminal, each of its lines is a command, and the scr
 the letters above and next, back, up, down, home and end; an empty line is n, and # starts a comment. With FILE = - the
 log comes from standard input and the keys from the terminal.`
 
-func stepCommand(a *app) *cobra.Command {
+func StepCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "step FILE",
 		Short: "Step through a log event by event in the terminal",
@@ -33,23 +33,24 @@ func stepCommand(a *app) *cobra.Command {
   fence step postmortem.md --at '#0' --width 80
   fence step data/traces/checkout.otlp.json --at m3
   printf 'g 12\nn\nn\nq\n' | fence step run.log --width 80`,
-		Args: oneFile,
+		Args: OneFile,
 	}
 	fs := cmd.Flags()
 	at := fs.String("at", "#0", "start at this `event`: its number, its id, or the name of a message")
 	actor := fs.String("actor", "", "show only the events of one `actor`")
 	width := fs.Int("width", 0, "screen width in `columns`; 0 means the terminal's width, or 100 without a terminal")
-	in := addInput(&output{a: a}, cmd)
-	fs.BoolVarP(&a.quiet, "quiet", "q", false, "do not print remarks to standard error")
-	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.step(in, args[0], *at, *actor, *width) }
+	o := NewStdout(a, cmd, "")
+	in := Add(o, cmd)
+	o.AddQuiet("do not print remarks to standard error")
+	cmd.RunE = func(_ *cobra.Command, args []string) error { return stepThrough(a, in, args[0], *at, *actor, *width) }
 	return cmd
 }
 
-func (a *app) step(in *input, name, at, actor string, width int) error {
-	if width != 0 && (width < narrowest || width > widest) {
-		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", width, narrowest, widest)
+func stepThrough(a *App, in *Input, name, at, actor string, width int) error {
+	if width != 0 && (width < shell.Narrowest || width > shell.Widest) {
+		return fmt.Errorf("width = %d: must be 0 or within [%d, %d]", width, shell.Narrowest, shell.Widest)
 	}
-	logs, err := in.read(name, true)
+	logs, err := in.Read(name, true)
 	if err != nil {
 		return err
 	}
@@ -57,24 +58,24 @@ func (a *app) step(in *input, name, at, actor string, width int) error {
 	if err := v.Begin(at, actor); err != nil {
 		return err
 	}
-	keys, err := a.keyboard(name)
+	keys, err := keyboard(a, name)
 	if err != nil {
 		return err
 	}
 	if keys != nil {
-		if keys != a.stdin {
+		if keys != a.Stdin {
 			defer keys.Close()
 		}
-		return v.Terminal(a.ctx, keys, a.stdout.(*os.File), width)
+		return v.Terminal(a.Ctx, keys, a.Stdout.(*os.File), width)
 	}
-	return v.Lines(a.ctx, a.stdin, a.stdout, cmp.Or(width, 100))
+	return v.Lines(a.Ctx, a.Stdin, a.Stdout, cmp.Or(width, 100))
 }
 
 // keyboard returns the terminal whose keys are read, or nil where lines are.
-func (a *app) keyboard(name string) (*os.File, error) {
-	in, file := a.stdin.(*os.File)
+func keyboard(a *App, name string) (*os.File, error) {
+	in, file := a.Stdin.(*os.File)
 	switch {
-	case name == "-" && !shell.IsTerminal(a.stdout):
+	case name == "-" && !shell.IsTerminal(a.Stdout):
 		return nil, errors.New("step: cannot read both the log and the commands from standard input; " +
 			"name a log file, or run step in a terminal")
 	case name == "-":
@@ -83,7 +84,7 @@ func (a *app) keyboard(name string) (*os.File, error) {
 			return nil, fmt.Errorf("step: the log is on standard input, so keys must come from a terminal: %w", err)
 		}
 		return keys, nil
-	case file && shell.IsTerminal(in) && shell.IsTerminal(a.stdout):
+	case file && shell.IsTerminal(in) && shell.IsTerminal(a.Stdout):
 		return in, nil
 	}
 	return nil, nil

@@ -14,38 +14,38 @@ import (
 //testenv:race
 func TestStepOnATerminal(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ring.log")
-	write(t, file, ring)
+	WriteFile(t, file, ring)
 	for _, c := range []struct {
 		name  string
-		leave func(*pty, *exec.Cmd)
+		leave func(*PTY, *exec.Cmd)
 		code  int
 	}{
-		{"q", func(p *pty, _ *exec.Cmd) { p.press("q") }, exitFine},
-		{"Ctrl-C", func(p *pty, _ *exec.Cmd) { p.press("\x03") }, exitInterrupted},
-		{"a signal", func(_ *pty, cmd *exec.Cmd) { cmd.Process.Signal(syscall.SIGTERM) }, exitInterrupted},
+		{"q", func(p *PTY, _ *exec.Cmd) { p.Press("q") }, ExitFine},
+		{"Ctrl-C", func(p *PTY, _ *exec.Cmd) { p.Press("\x03") }, ExitInterrupted},
+		{"a signal", func(_ *PTY, cmd *exec.Cmd) { cmd.Process.Signal(syscall.SIGTERM) }, ExitInterrupted},
 	} {
-		p := openPTY(t)
-		before := p.mode()
-		cmd := p.start("step", file)
-		if first := p.waits("q quit"); !strings.HasPrefix(first, enterScreen+toTop+"event #0, the 1st of 13") {
+		p := OpenPTY(t)
+		before := p.Mode()
+		cmd := p.Start("step", file)
+		if first := p.Waits("q quit"); !strings.HasPrefix(first, EnterScreen+ToTop+"event #0, the 1st of 13") {
 			t.Errorf("%s: the first screen is %q", c.name, first)
 		}
-		if raw := p.mode(); raw.Lflag&(syscall.ECHO|syscall.ICANON|syscall.ISIG) != 0 {
+		if raw := p.Mode(); raw.Lflag&(syscall.ECHO|syscall.ICANON|syscall.ISIG) != 0 {
 			t.Errorf("%s: keys are echoed, kept until a line ends, or signals: %#x", c.name, raw.Lflag)
 		}
-		p.press("\x1b[C")
-		p.waits("event #1, the 2nd of 13")
-		p.press("g11")
-		p.waits("go to event (number, id, message): 11")
-		p.press("\r")
-		if screen := p.waits("q quit"); !strings.Contains(screen, "event #11, the 12th of 13") || !strings.Contains(screen, `P3/w: \x1b[31mred\a.`) {
+		p.Press("\x1b[C")
+		p.Waits("event #1, the 2nd of 13")
+		p.Press("g11")
+		p.Waits("go to event (number, id, message): 11")
+		p.Press("\r")
+		if screen := p.Waits("q quit"); !strings.Contains(screen, "event #11, the 12th of 13") || !strings.Contains(screen, `P3/w: \x1b[31mred\a.`) {
 			t.Errorf("%s: event 12 is shown as %q", c.name, screen)
 		}
-		p.resize(44, 24) // of which the kernel tells by SIGWINCH
-		screen := p.waits("event #11, the 12th of 13")
+		p.Resize(44, 24) // of which the kernel tells by SIGWINCH
+		screen := p.Waits("event #11, the 12th of 13")
 		for line := range strings.SplitSeq(screen, "\r\n") {
-			line = strings.TrimSuffix(strings.TrimPrefix(line, toTop), endOfLine)
-			if len(line) > 44+len("…") && !strings.Contains(line, endOfScreen) {
+			line = strings.TrimSuffix(strings.TrimPrefix(line, ToTop), EndOfLine)
+			if len(line) > 44+len("…") && !strings.Contains(line, EndOfScreen) {
 				t.Errorf("%s: after it was made narrower: %q", c.name, line)
 			}
 		}
@@ -54,10 +54,10 @@ func TestStepOnATerminal(t *testing.T) {
 		if code := cmd.ProcessState.ExitCode(); code != c.code {
 			t.Errorf("%s: got exit code %d, want %d: %v", c.name, code, c.code, err)
 		}
-		if last := p.waits(leaveScreen); !strings.HasSuffix(strings.TrimRight(last, "\r\n"), leaveScreen) {
+		if last := p.Waits(LeaveScreen); !strings.HasSuffix(strings.TrimRight(last, "\r\n"), LeaveScreen) {
 			t.Errorf("%s: the last that it wrote is %q", c.name, last)
 		}
-		if after := p.mode(); after != before {
+		if after := p.Mode(); after != before {
 			t.Errorf("%s: the terminal was %+v, is %+v", c.name, before, after)
 		}
 	}
@@ -67,19 +67,19 @@ func TestStepOnATerminal(t *testing.T) {
 //
 //testenv:race
 func TestStepThroughAPipe(t *testing.T) {
-	p := openPTY(t)
+	p := OpenPTY(t)
 	cmd := exec.Command(os.Args[0], "step", "-")
 	cmd.Env = append(os.Environ(), "FENCE_TEST_MAIN=1")
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(ring), p.term, p.term
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(ring), p.Term, p.Term
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Ctty: 1}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { cmd.Process.Kill() })
-	p.waits("q quit")
-	p.press("\x1b[F")
-	p.waits("event #12, the 13th of 13")
-	p.press("q")
+	p.Waits("q quit")
+	p.Press("\x1b[F")
+	p.Waits("event #12, the 13th of 13")
+	p.Press("q")
 	if err := cmd.Wait(); err != nil {
 		t.Error(err)
 	}

@@ -25,10 +25,10 @@ const ring = `0 | P1 | send | msg=m1 to=P2 type=request label=request(1)
 // Read line by line, as from a pipe.
 func TestStepReadsCommands(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "ring.log", ring)
-	write(t, "two.md", "# Two\n\n```timeline\n0 | A | note | text=one\n```\n\n```timeline\n0 | B | note | text=two\n```\n")
-	write(t, "empty.log", "# fence-log 1 {}\n# end 0\n")
-	write(t, "one-empty.md", "```timeline\n0 | A | note | text=one\n```\n\n```timeline\n```\n")
+	WriteFile(t, "ring.log", ring)
+	WriteFile(t, "two.md", "# Two\n\n```timeline\n0 | A | note | text=one\n```\n\n```timeline\n0 | B | note | text=two\n```\n")
+	WriteFile(t, "empty.log", "# fence-log 1 {}\n# end 0\n")
+	WriteFile(t, "one-empty.md", "```timeline\n0 | A | note | text=one\n```\n\n```timeline\n```\n")
 	for _, c := range []struct {
 		args, in string
 		code     int
@@ -54,21 +54,21 @@ func TestStepReadsCommands(t *testing.T) {
 		{"step -", ring, 2, nil, "fence: step: cannot read both the log and the commands from standard input; " +
 			"name a log file, or run step in a terminal"},
 	} {
-		r := fenceWith(context.Background(), c.in, strings.Fields(c.args)...)
-		if r.code != c.code || strings.TrimSpace(r.errors) != c.errors {
-			t.Errorf("%s: got %d and %q, want %d and %q", c.args, r.code, r.errors, c.code, c.errors)
+		r := FenceWith(context.Background(), c.in, strings.Fields(c.args)...)
+		if r.Code != c.code || strings.TrimSpace(r.Errors) != c.errors {
+			t.Errorf("%s: got %d and %q, want %d and %q", c.args, r.Code, r.Errors, c.code, c.errors)
 		}
-		rest := r.out
+		rest := r.Out
 		for _, want := range c.want {
 			at := strings.Index(rest, want)
 			if at < 0 {
-				t.Errorf("%s: %q is not there, or not in its place:\n%s", c.args, want, r.out)
+				t.Errorf("%s: %q is not there, or not in its place:\n%s", c.args, want, r.Out)
 				break
 			}
 			rest = rest[at+len(want):]
 		}
-		if len(c.want) == 0 && r.out != "" {
-			t.Errorf("%s: printed %q", c.args, r.out)
+		if len(c.want) == 0 && r.Out != "" {
+			t.Errorf("%s: printed %q", c.args, r.Out)
 		}
 	}
 }

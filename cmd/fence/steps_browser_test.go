@@ -13,7 +13,7 @@ import (
 // A class can predict the next step: the page shows neither later steps nor the outcome before their time.
 func TestBrowserHidesTheStepsToCome(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "explain", "mutex/ricart-agrawala", "-o", "steps.html")
+	MustRun(t, "explain", "mutex/ricart-agrawala", "-o", "steps.html")
 	b := newTab(t)
 	for _, finding := range b.open(t, "steps.html", 1280, "light") {
 		t.Error(finding)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -33,22 +34,22 @@ func TestAnInterruptedRunSaysWhatItHadFinished(t *testing.T) {
 		"failover --trials 100000000", "control --trials 100000000", "grid --vary lease=2s,3s --trials 100000000",
 		"trials --trials 100000000 -f csv", "trials --top refused --trials 100000000",
 	} {
-		r := stopped(t, strings.Fields(args)...)
-		if want := rows[args]; want != "" && !(strings.HasSuffix(r.errors, "; not begun: "+want+"\n") &&
-			strings.Contains(strings.ReplaceAll(r.out, "\n", " "), "not begun: "+want+"; ")) {
-			t.Errorf("%s: got %q and\n%s\nwant both to name what was not begun: %s", args, r.errors, r.out, want)
+		r := Interrupt(t, strings.Fields(args)...)
+		if want := rows[args]; want != "" && !(strings.HasSuffix(r.Errors, "; not begun: "+want+"\n") &&
+			strings.Contains(strings.ReplaceAll(r.Out, "\n", " "), "not begun: "+want+"; ")) {
+			t.Errorf("%s: got %q and\n%s\nwant both to name what was not begun: %s", args, r.Errors, r.Out, want)
 		}
-		m := covers.FindStringSubmatch(r.errors)
+		m := covers.FindStringSubmatch(r.Errors)
 		if m == nil {
-			t.Errorf("%s: got %q, want how far it came", args, r.errors)
+			t.Errorf("%s: got %q, want how far it came", args, r.Errors)
 			continue
 		}
-		if r.out == "" {
+		if r.Out == "" {
 			t.Errorf("%s: printed nothing of what it had finished", args)
 		}
-		if args == "compare --trials 1000000000" && !strings.Contains(strings.ReplaceAll(r.out, "\n", " "),
+		if args == "compare --trials 1000000000" && !strings.Contains(strings.ReplaceAll(r.Out, "\n", " "),
 			"interrupted after "+m[1]+" of 1,000,000,000 trials") {
-			t.Errorf("%s: the caption does not say that it covers %s trials:\n%s", args, m[1], r.out)
+			t.Errorf("%s: the caption does not say that it covers %s trials:\n%s", args, m[1], r.Out)
 		}
 	}
 }
@@ -56,33 +57,33 @@ func TestAnInterruptedRunSaysWhatItHadFinished(t *testing.T) {
 //testenv:race
 func TestAnInterruptedRunWritesNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "x.csv", "old")
-	before := files(t)
+	WriteFile(t, "x.csv", "old")
+	before := Files(t)
 	for _, args := range []string{
 		"compare --trials 1000000000 -o x.csv", "trials --trials 100000000 -o x.csv",
 		"trials --trials 100000000 --top refused -o x.csv", "control --trials 100000000 -o x.csv",
 		"claims --recompute -o x.csv", "compare --trials 1000000000 -o x.png", "trials --trials 1000000 --horizon 30m -o x.svg",
 	} {
-		r := stopped(t, strings.Fields(args)...)
-		if !strings.Contains(r.errors, "nothing was written to x.") || r.out != "" {
-			t.Errorf("%s: got %q and %d bytes on standard output", args, r.errors, len(r.out))
+		r := Interrupt(t, strings.Fields(args)...)
+		if !strings.Contains(r.Errors, "nothing was written to x.") || r.Out != "" {
+			t.Errorf("%s: got %q and %d bytes on standard output", args, r.Errors, len(r.Out))
 		}
-		if after := files(t); !equal(before, after) {
-			t.Errorf("%s: files were written: %v", args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Errorf("%s: files were written: %v", args, FileNames(t))
 		}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	for _, args := range []string{"report -o out", "claims -o x.csv", "compare -o x.csv"} {
-		r := fenceWith(ctx, "", strings.Fields(args)...)
-		if r.code != exitInterrupted || !strings.Contains(r.errors, "nothing was written to ") {
+		r := FenceWith(ctx, "", strings.Fields(args)...)
+		if r.Code != ExitInterrupted || !strings.Contains(r.Errors, "nothing was written to ") {
 			t.Errorf("%s: got %v", args, r)
 		}
-		if after := files(t); !equal(before, after) {
-			t.Errorf("%s: files were written: %v", args, names(t))
+		if after := Files(t); !maps.Equal(before, after) {
+			t.Errorf("%s: files were written: %v", args, FileNames(t))
 		}
 	}
-	if r := fenceWith(ctx, "", "compare"); r.code != exitInterrupted || r.out != "" || !strings.Contains(r.errors,
+	if r := FenceWith(ctx, "", "compare"); r.Code != ExitInterrupted || r.Out != "" || !strings.Contains(r.Errors,
 		"there is nothing to show") {
 		t.Errorf("compare: got %v", r)
 	}
@@ -93,7 +94,7 @@ func TestAnInterruptedRunWritesNoFile(t *testing.T) {
 //testenv:race
 func TestSignalsStopTheProcess(t *testing.T) {
 	testenv.Slow(t)
-	_, stop := signal.NotifyContext(t.Context(), hangUp) // under nohup, the process would inherit that it is ignored
+	_, stop := signal.NotifyContext(t.Context(), syscall.Signal(1)) // under nohup, the process would inherit that it is ignored
 	defer stop()
 	for _, c := range []struct {
 		args   string
@@ -102,7 +103,7 @@ func TestSignalsStopTheProcess(t *testing.T) {
 	}{
 		{"trials --trials 1000000000 -f csv", os.Interrupt, "the rows cover only the completed trials"},
 		{"compare --trials 1000000000 -o x.csv", syscall.SIGTERM, "nothing was written to x.csv"},
-		{"compare --trials 1000000000 -o x.csv", hangUp, "nothing was written to x.csv"},
+		{"compare --trials 1000000000 -o x.csv", syscall.Signal(1), "nothing was written to x.csv"},
 		{"compare --trials 1000000000 -o x.png", os.Interrupt, "nothing was written to x.png"},
 		{"lanes --seed 7 --width 7in --height 9in --dpi 1200 -o x.png", os.Interrupt, "fence: interrupted; nothing was written"},
 		{"compare --trials 2 --clients 100000 --horizon 20m -o x.csv", os.Interrupt, "nothing was written"},
@@ -114,8 +115,8 @@ func TestSignalsStopTheProcess(t *testing.T) {
 			t.Fatal(err)
 		}
 		p.ended(t)
-		soon(t, c.args, time.Since(begun))
-		if code := p.cmd.ProcessState.ExitCode(); code != exitInterrupted || !strings.Contains(p.errors.String(), c.says) {
+		CheckStopTime(t, c.args, time.Since(begun))
+		if code := p.cmd.ProcessState.ExitCode(); code != ExitInterrupted || !strings.Contains(p.errors.String(), c.says) {
 			t.Errorf("%s: got exit code %d and %q, want 130 and %q", c.args, code, p.errors.String(), c.says)
 		}
 		left, err := os.ReadDir(p.cmd.Dir)
@@ -146,7 +147,7 @@ func TestInterruptedWhilePrinting(t *testing.T) {
 	}()
 	p.ended(t)
 	const want = "fence: interrupted; the printed output is incomplete\n"
-	if code := p.cmd.ProcessState.ExitCode(); code != exitInterrupted || p.errors.String() != want {
+	if code := p.cmd.ProcessState.ExitCode(); code != ExitInterrupted || p.errors.String() != want {
 		t.Errorf("got %d and %q, want 130 and %q", code, p.errors.String(), want)
 	}
 }

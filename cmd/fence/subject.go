@@ -16,67 +16,67 @@ import (
 	"fence/internal/present/screens"
 )
 
-// subject is what run runs: a scenario, or an algorithm of a family.
-type subject interface {
-	// run runs it once. A script, if there is one, decides in place of chance.
-	run(ctx context.Context, script *sim.Script) (*ran, error)
-	// explore goes through every order.
-	explore(ctx context.Context, o scenario.ExploreOptions) (*explored, error)
-	// config is what the simulator runs.
-	config() sim.Config
+// Subject is what run runs: a scenario, or an algorithm of a family.
+type Subject interface {
+	// Run runs it once. A script, if there is one, decides in place of chance.
+	Run(ctx context.Context, script *sim.Script) (*Run, error)
+	// Explore goes through every order.
+	Explore(ctx context.Context, o scenario.ExploreOptions) (*Exploration, error)
+	// Config is what the simulator runs.
+	Config() sim.Config
 }
 
-// subjectIs is what is said of a subject above its results.
-type subjectIs struct {
-	title, size string          // such as "3 nodes, 5 steps"
-	params      json.RawMessage // with which it can be had again
+// About is what is said of a subject above its results.
+type About struct {
+	Title, Size string          // such as "3 nodes, 5 steps"
+	Params      json.RawMessage // with which it can be had again
 }
 
-// ran is a run of a subject.
-type ran struct {
-	subjectIs
-	log       *trace.Log
-	algorithm string                                        // FAMILY/ALGORITHM, "" for a scenario
-	sketch    func(*trace.Log) *trace.Log                   // for pictures; nil draws the whole log with its stamps
-	steps     func(*causalview.Log) (*steps.Diagram, error) // for pictures of a run whose times mean nothing; else nil
-	episode   func() (*steps.Diagram, error)                // for pictures of a single run of an algorithm; else nil
-	result    *sim.Result
-	messages  []sim.Count
-	expected  []scenario.Expected // or rules, which have no line
-	wrong     []string            // what ends the command with 1
-	excuses   []string            // what was never promised, a note each
-	summary   []string            // the family's own account of the run, a note each
-	measures  []screens.Measure
-	verdict   audit.Verdict // on how the run ended
+// Run is a run of a subject.
+type Run struct {
+	About
+	Log       *trace.Log
+	Algorithm string                                        // FAMILY/ALGORITHM, "" for a scenario
+	Sketch    func(*trace.Log) *trace.Log                   // for pictures; nil draws the whole log with its stamps
+	Steps     func(*causalview.Log) (*steps.Diagram, error) // for pictures of a run whose times mean nothing; else nil
+	Episode   func() (*steps.Diagram, error)                // for pictures of a single run of an algorithm; else nil
+	Result    *sim.Result
+	Messages  []sim.Count
+	Expected  []scenario.Expected // or rules, which have no line
+	Findings  []string            // what ends the command with 1
+	Excuses   []string            // what was never promised, a note each
+	Summary   []string            // the family's own account of the run, a note each
+	Measures  []screens.Measure
+	Verdict   audit.Verdict // on how the run ended
 }
 
-// explored is what all orders of a subject came to.
-type explored struct {
-	subjectIs
-	expected           []scenario.Expected
-	counterexamples    []*counterexample // by expectation; nil where it is not violated
-	executions, states int64
-	deepest            int
-	interleavings      float64
-	stopped            string
-	rows               func() (frame.Frame, error)
-	workloads          []string // what was explored, a note each
-	with               string   // further flags with which the script of a counterexample is replayed
+// Exploration is what all orders of a subject came to.
+type Exploration struct {
+	About
+	Expected           []scenario.Expected
+	Counterexamples    []*Counterexample // by expectation; nil where it is not violated
+	Executions, States int64
+	Deepest            int
+	Interleavings      float64
+	Stopped            string
+	Rows               func() (frame.Frame, error)
+	Workloads          []string // what was explored, a note each
+	ReplayFlags        string   // further flags with which the script of a counterexample is replayed
 }
 
-// counterexample is an execution that violates an expectation.
-type counterexample struct {
-	moves  []string
-	script *sim.Script
-	run    *ran
+// Counterexample is an execution that violates an expectation.
+type Counterexample struct {
+	Moves  []string
+	Script *sim.Script
+	Run    *Run
 }
 
-func notExploring(flag string) error {
+func NotExploring(flag string) error {
 	return fmt.Errorf("--%s applies only to a single run, not to --explore, which ignores timing and randomness", flag)
 }
 
-// judged says what became of an expectation, or of a rule, which stands in no file.
-func judged(e scenario.Expected) string {
+// ExpectationText says what became of an expectation, or of a rule, which stands in no file.
+func ExpectationText(e scenario.Expected) string {
 	if e.Line == 0 {
 		return e.Verdict.String()
 	}

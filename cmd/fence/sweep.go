@@ -35,6 +35,7 @@ type shown struct {
 	pictured []string                                 // flags of the command that are of its picture alone
 	rare     *rareShown                               // nil for a command without --sampling
 	question *question                                // nil for a command without --precision
+	heat     *heat                                    // nil for a command without --heat
 }
 
 // of returns the table of a frame.
@@ -46,7 +47,7 @@ func (s shown) of(f frame.Frame, wide bool) *document.Table {
 }
 
 // sweep makes a command of an experiment that returns a frame.
-func sweep(a *app, cmd *cobra.Command, w wants, s shown,
+func sweep(a *App, cmd *cobra.Command, w wants, s shown,
 	experiment func(context.Context, fencekit.Experiment) (frame.Frame, error)) *cobra.Command {
 	return sweepOf(a, cmd, w, s, func(ctx context.Context, _ *model, e fencekit.Experiment) (frame.Frame, error) {
 		return experiment(ctx, e)
@@ -54,7 +55,7 @@ func sweep(a *app, cmd *cobra.Command, w wants, s shown,
 }
 
 // sweepOf is sweep for an experiment that has something to say about the model.
-func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
+func sweepOf(a *App, cmd *cobra.Command, w wants, s shown,
 	experiment func(context.Context, *model, fencekit.Experiment) (frame.Frame, error)) *cobra.Command {
 	if s.rare != nil {
 		w |= wantsSampling
@@ -66,27 +67,27 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 	}
 	if s.drawn > 0 {
 		shownDefault := fmt.Sprintf("%d; CSV and JSON: %d", s.drawn, s.trials)
-		_ = m.flags.SetAnnotation("trials", defaultAnnotation, []string{shownDefault}) // addModel has added the flag
+		_ = m.flags.SetAnnotation("trials", DefaultAnnotation, []string{shownDefault}) // addModel has added the flag
 	}
-	forms := tableForms
+	forms := TableFormats
 	if cmd.Name() == "grid" {
 		forms = gridForms
 	}
 	if s.chart != nil {
-		forms = withPictures(forms)
+		forms = WithPictures(forms)
 	}
-	o := addOutput(a, cmd, forms...)
-	m.out, o.chart = o, s.chart
-	addWide(o, cmd)
+	o := NewOutput(a, cmd, forms...)
+	m.out = o
+	o.AddWide()
 	if s.screen != nil {
-		addBrief(o, cmd)
+		o.AddBrief()
 	}
 	if s.chart != nil {
-		addLook(o, cmd, s.pictured...)
+		o.AddPictureFlags(s.pictured...)
 	}
-	cmd.Args = noArgs
+	cmd.Args = NoArgs
 	cmd.RunE = func(*cobra.Command, []string) error {
-		if given := givenOf(m.flags, m.sets...); given != nil {
+		if given := Given(m.flags, m.sets...); given != nil {
 			instead := ""
 			if m.flags.Lookup(given[0]+"s") != nil {
 				instead = "; list the values with --" + given[0] + "s"
@@ -99,29 +100,29 @@ func sweepOf(a *app, cmd *cobra.Command, w wants, s shown,
 				"leave it out, and pass it again with --params", names[0])
 		}
 		if m.print && len(m.varied()) > 0 {
-			m.a.remark("--print-params does not write --vary; pass --vary again when you use the file with --params")
+			m.a.Remark("--print-params does not write --vary; pass --vary again when you use the file with --params")
 		}
 		return m.running(o, func(e *fencekit.Experiment) error {
-			s.defaultTrials(m, e)
-			e.Progress = a.trialProgress(e)
-			f, err := experiment(a.ctx, m, *e)
+			s.raiseTrials(m, e)
+			e.Progress = trialProgress(a, e)
+			f, err := experiment(a.Ctx, m, *e)
 			return s.write(m, e, f, err)
 		})
 	}
 	return cmd
 }
 
-// defaultTrials raises the default number of plain trials for a precision, or for a result that people read.
-func (s shown) defaultTrials(m *model, e *fencekit.Experiment) {
+// raiseTrials raises the default number of plain trials for a precision, or for a result that people read.
+func (s shown) raiseTrials(m *model, e *fencekit.Experiment) {
 	switch {
 	case m.flags.Changed("trials") || isRare(e):
 	case m.flags.Changed("precision"):
-		e.Trials = m.a.atMost(sweepspec.PreciseTrials)
-	case s.drawn > 0 && m.out.isData():
-		m.a.remark("CSV and JSON use %s by default, and the other formats %s; choose the number with --trials",
+		e.Trials = m.defaultTrials(sweepspec.PreciseTrials)
+	case s.drawn > 0 && m.out.IsData():
+		m.a.Remark("CSV and JSON use %s by default, and the other formats %s; choose the number with --trials",
 			frame.Counted(s.trials, "trial"), frame.Grouped(int64(s.drawn)))
 	case s.drawn > 0:
-		e.Trials = m.a.atMost(s.drawn)
+		e.Trials = m.defaultTrials(s.drawn)
 	}
 }
 
@@ -131,8 +132,9 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 	if isRare(e) {
 		return s.writeRare(m, e, f, err)
 	}
+	p := presentation{chart: s.chart, heat: s.heat}
 	if s.titled {
-		o.chart = func(f frame.Frame) (*plots.Figure, error) {
+		p.chart = func(f frame.Frame) (*plots.Figure, error) {
 			figure, err := s.chart(f)
 			if err == nil {
 				figure.Title = screens.Title(s.screen, f, &e.Params)
@@ -141,24 +143,25 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 		}
 	}
 	var screen *document.Brief // only a whole experiment has an answer
-	if whole && s.screen != nil && o.isTable() && !o.isData() {
+	if whole && s.screen != nil && o.IsTable() && !o.IsData() {
 		screen = screens.Of(s.screen, f, s.setup(m, e, f))
 	}
-	if screen != nil && m.chooseBrief() {
-		m.a.finished()
-		screen.Body = append(screen.Body, document.Prose{document.Doubt("Note:", o.note)})
-		return o.writeBrief(screen)
+	if screen != nil && m.chooseBrief(s.heat) {
+		m.a.EndProgress()
+		screen.Body = append(screen.Body, document.Prose{document.Doubt("Note:", m.horizonNote)})
+		return o.WriteBrief(screen)
 	}
-	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
-		if s.rare != nil && whole {
-			o.closing = []document.Part{document.Notes{m.rareAdvice(e, f, s.question.targets())}}
-		}
-		t := s.of(f, o.wide)
+	if s.rare != nil && whole && !o.IsData() && !IsPicture(o.Format()) {
+		p.closing = []document.Part{document.Notes{m.rareAdvice(e, f, s.question.targets())}}
+	}
+	p.table = func(f frame.Frame) *document.Table {
+		t := s.of(f, o.Wide())
 		if screen != nil {
 			t.Answer = screens.Opening(screen)
 		}
 		return t
-	})
+	}
+	return m.writeResult(e, f, err, p)
 }
 
 // hasUsualParams reports whether the parameters are the published ones, so that a suggested command needs no flags.
@@ -208,12 +211,14 @@ func (m *model) heatColumn() string {
 }
 
 // chooseBrief reports whether to write the screen of an experiment. If a flag asks for heat maps, they are the brief
-// form, so it selects their format instead: a map that is cut to fit would be useless.
-func (m *model) chooseBrief() bool {
+// form, so it selects them instead: a map that is cut to fit would be useless.
+func (m *model) chooseBrief(h *heat) bool {
 	o := m.out
-	asksForMaps := o.draw != nil && (m.heatColumn() != "" || givenOf(m.flags, "heat-log", "ascii") != nil)
-	if o.wantsBrief() && asksForMaps {
-		o.format = "heat"
+	asksForMaps := h != nil && h.maps != nil && (m.heatColumn() != "" || Given(m.flags, "heat-log", "ascii") != nil)
+	if o.WantsBrief() && asksForMaps {
+		h.alone = true
+		o.MarkAsBrief()
+		return false
 	}
-	return o.wantsBrief()
+	return o.WantsBrief()
 }

@@ -3,7 +3,7 @@ package main
 import "testing"
 
 func TestPicturesOfExperimentsStateTheirFindings(t *testing.T) {
-	checkPictures(t, map[string][]string{
+	CheckPictures(t, map[string][]string{
 		"compare --trials 150":                                 {"Only fencing stops all the damage", "586 destroy"},
 		"compare --trials 150 --per trial":                     {"no protection: 3.91"},
 		"compare --trials 150 --postures check --margin 500ms": {"338 good", "!With no protection"},

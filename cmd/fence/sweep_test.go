@@ -12,7 +12,7 @@ import (
 )
 
 func TestGoldenOutputs(t *testing.T) {
-	home := here(t)
+	home := Getwd(t)
 	for _, c := range []struct{ name, args string }{
 		{"compare.txt", "compare"},
 		{"compare.md", "compare -f md"},
@@ -36,7 +36,7 @@ func TestGoldenOutputs(t *testing.T) {
 		{"explain.txt", "explain --seed 7 --posture check --attempt 3"},
 		{"explain.md", "explain --seed 7 -f md"},
 	} {
-		golden(t, home, c.name, fine(t, strings.Fields(c.args)...))
+		Golden(t, home, c.name, MustRun(t, strings.Fields(c.args)...))
 	}
 }
 
@@ -49,7 +49,7 @@ func TestJSONRowsCarryTheseNames(t *testing.T) {
 			"sources"},
 		{"failover --trials 3 -f json", "failover"}, {"grid --trials 3 --vary lease=2s -f json", "lease_ms"},
 	} {
-		out := fine(t, strings.Fields(c.args)...)
+		out := MustRun(t, strings.Fields(c.args)...)
 		var rows []map[string]any
 		if err := json.Unmarshal([]byte(out), &rows); err != nil || len(rows) == 0 {
 			t.Fatalf("%s: %v, %d rows", c.args, err, len(rows))
@@ -82,62 +82,62 @@ func TestFlagsOverrideTheParameterFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	flags := strings.Fields(`--clients 5 --lease 4s --margin 100ms --think exp(3s) --work uniform(0.1,0.4) --pause-p 0.5 --sources pauses,drift
 		--failover lossy --failover-loses 0-3 --release owner+token --early-release --clock monotonic --rmw --fence reads+writes --drift -50`)
-	fine(t, append([]string{"compare", "--print-params", "-o", "p.yaml"}, flags...)...)
-	if got, want := files(t)["p.yaml"], fine(t, append([]string{"lanes", "--print-params"}, flags...)...); got != want {
+	MustRun(t, append([]string{"compare", "--print-params", "-o", "p.yaml"}, flags...)...)
+	if got, want := Files(t)["p.yaml"], MustRun(t, append([]string{"lanes", "--print-params"}, flags...)...); got != want {
 		t.Errorf("two commands print the same parameters differently:\n%s\n%s", got, want)
 	}
-	again := fine(t, "compare", "--params", "p.yaml", "--print-params")
-	if again != files(t)["p.yaml"] {
-		t.Errorf("round trip:\ngot\n%s\nwant\n%s", again, files(t)["p.yaml"])
+	again := MustRun(t, "compare", "--params", "p.yaml", "--print-params")
+	if again != Files(t)["p.yaml"] {
+		t.Errorf("round trip:\ngot\n%s\nwant\n%s", again, Files(t)["p.yaml"])
 	}
-	withFlags, withFile := fine(t, append([]string{"compare", "--trials", "5", "-f", "csv"}, flags...)...), fine(t,
+	withFlags, withFile := MustRun(t, append([]string{"compare", "--trials", "5", "-f", "csv"}, flags...)...), MustRun(t,
 		"compare", "--trials", "5", "-f", "csv", "--params", "p.yaml")
 	if withFlags != withFile {
 		t.Errorf("file and flags differ:\n%s\n%s", withFile, withFlags)
 	}
-	if got := fine(t, "compare", "--params", "p.yaml", "--lease", "6s", "--print-params"); !strings.Contains(got,
+	if got := MustRun(t, "compare", "--params", "p.yaml", "--lease", "6s", "--print-params"); !strings.Contains(got,
 		"lease: 6s ") || !strings.Contains(got, "clients: 5 ") {
 		t.Errorf("a flag over a file: got\n%s", got)
 	}
 	// JSON is read as well: that of the parameters themselves, with its list.
 	var meta struct{ Params json.RawMessage }
-	fine(t, "compare", "--params", "p.yaml", "--trials", "2", "-o", "x.json")
-	if err := json.Unmarshal([]byte(files(t)["x.json.meta.json"]), &meta); err != nil {
+	MustRun(t, "compare", "--params", "p.yaml", "--trials", "2", "-o", "x.json")
+	if err := json.Unmarshal([]byte(Files(t)["x.json.meta.json"]), &meta); err != nil {
 		t.Fatal(err)
 	}
-	write(t, "p.json", string(meta.Params))
-	if got := fine(t, "compare", "--params", "p.json", "--print-params"); got != again {
+	WriteFile(t, "p.json", string(meta.Params))
+	if got := MustRun(t, "compare", "--params", "p.json", "--print-params"); got != again {
 		t.Errorf("JSON: got\n%s\nwant\n%s", got, again)
 	}
-	write(t, "part.yaml", "# only one\nlease: 5s\nsources: [pauses, delay]\n")
-	got := fine(t, "compare", "--params", "part.yaml", "--print-params")
+	WriteFile(t, "part.yaml", "# only one\nlease: 5s\nsources: [pauses, delay]\n")
+	got := MustRun(t, "compare", "--params", "part.yaml", "--print-params")
 	if !strings.Contains(got, "lease: 5s ") || !strings.Contains(got,
 		"sources: 'pauses,delay' ") || !strings.Contains(got, "clients: 3 ") {
 		t.Errorf("a file with some parameters: got\n%s", got)
 	}
-	if r := fenceWith(context.Background(), "lease: 7s", "compare", "--params", "-",
-		"--print-params"); !strings.Contains(r.out, "lease: 7s ") {
+	if r := FenceWith(context.Background(), "lease: 7s", "compare", "--params", "-",
+		"--print-params"); !strings.Contains(r.Out, "lease: 7s ") {
 		t.Errorf("standard input: got %v", r)
 	}
 }
 
 func TestARecordingCarriesItsRate(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n9000\n12000\n2500\n7000\n")
+	WriteFile(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n9000\n12000\n2500\n7000\n")
 	for _, c := range []struct{ args, rate, says string }{
 		{"", "0.05", "pause-rate = 0.05 a second, from the recording file(pauses.csv,pause_ms);"},
 		{"--pause-p 0.4", "0", ""}, {"--pause-rate 2", "2", ""}, {"--quiet", "0.05", ""},
 	} {
-		r := fence(append([]string{"compare", "--print-params", "--pause", "file(pauses.csv)"},
+		r := Fence(append([]string{"compare", "--print-params", "--pause", "file(pauses.csv)"},
 			strings.Fields(c.args)...)...)
-		if r.code != 0 || !strings.Contains(r.out, "pause-rate: "+c.rate+" ") {
+		if r.Code != 0 || !strings.Contains(r.Out, "pause-rate: "+c.rate+" ") {
 			t.Errorf("%q: got %v, want the rate %s", c.args, r, c.rate)
 		}
-		if c.says == "" && r.errors != "" || !strings.Contains(r.errors, c.says) {
-			t.Errorf("%q: standard error: got %q, want %q", c.args, r.errors, c.says)
+		if c.says == "" && r.Errors != "" || !strings.Contains(r.Errors, c.says) {
+			t.Errorf("%q: standard error: got %q, want %q", c.args, r.Errors, c.says)
 		}
 	}
-	out := fine(t, "compare", "--quiet", "--pause", "file(pauses.csv)", "--trials", "40")
+	out := MustRun(t, "compare", "--quiet", "--pause", "file(pauses.csv)", "--trials", "40")
 	if !strings.Contains(out, "pause-rate 0.05") || !strings.Contains(out, "file(pauses.csv,pause_ms)") {
 		t.Errorf("the caption does not name the recording and its rate:\n%s", out)
 	}
@@ -145,39 +145,39 @@ func TestARecordingCarriesItsRate(t *testing.T) {
 
 func TestASchedulesFileReplays(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fine(t, "schedule", "--seed", "7", "--horizon", "60s", "-o", "s.json")
-	if got, want := fine(t, "compare", "--schedule", "s.json", "-f", "csv"), fine(t, "compare", "--seed", "7",
+	MustRun(t, "schedule", "--seed", "7", "--horizon", "60s", "-o", "s.json")
+	if got, want := MustRun(t, "compare", "--schedule", "s.json", "-f", "csv"), MustRun(t, "compare", "--seed", "7",
 		"--horizon", "60s", "--trials", "1", "-f", "csv"); got != want {
 		t.Errorf("compare:\ngot\n%s\nwant\n%s", got, want)
 	}
 	log := func(args ...string) string {
-		lines := strings.SplitN(fine(t, append([]string{"lanes", "-f", "log", "--posture", "check"}, args...)...),
+		lines := strings.SplitN(MustRun(t, append([]string{"lanes", "-f", "log", "--posture", "check"}, args...)...),
 			"\n", 2)
 		return lines[1] // without the header, which names the command
 	}
 	if log("--schedule", "s.json") != log("--seed", "7", "--horizon", "60s") {
 		t.Error("lanes: the replay is another run")
 	}
-	if got, want := fine(t, "schedule", "--schedule", "s.json", "-f", "json"), files(t)["s.json"]; got != want {
+	if got, want := MustRun(t, "schedule", "--schedule", "s.json", "-f", "json"), Files(t)["s.json"]; got != want {
 		t.Error("schedule: the replay is another schedule")
 	}
 	if log("--schedule", "s.json", "--margin", "2s") == log("--schedule", "s.json") {
 		t.Error("a margin changes nothing in a replay")
 	}
-	if a, b := fine(t, "explain", "--schedule", "s.json", "--attempt", "2"), fine(t, "explain", "--seed", "7",
-		"--horizon", "60s", "--attempt", "2"); tale(a) != tale(b) {
+	if a, b := MustRun(t, "explain", "--schedule", "s.json", "--attempt", "2"), MustRun(t, "explain", "--seed", "7",
+		"--horizon", "60s", "--attempt", "2"); AfterCaption(a) != AfterCaption(b) {
 		t.Errorf("explain:\ngot\n%s\nwant\n%s", a, b)
 	}
-	params, clients, _ := strings.Cut(files(t)["s.json"], `"attempts": [`)
-	write(t, "edited.json", params+`"attempts": [`+strings.Replace(clients, `"think": "`, `"think": "1h`, 1))
+	params, clients, _ := strings.Cut(Files(t)["s.json"], `"attempts": [`)
+	WriteFile(t, "edited.json", params+`"attempts": [`+strings.Replace(clients, `"think": "`, `"think": "1h`, 1))
 	if log("--schedule", "edited.json") == log("--schedule", "s.json") {
 		t.Error("an edit changes nothing")
 	}
 	for _, args := range []string{"--seed 3", "--trials 4", "--params p.yaml", "--think 1s", "--clients 2",
 		"--pause-p 0"} {
 		name, _, _ := strings.Cut(args, " ")
-		r := fence(append([]string{"compare", "--schedule", "s.json"}, strings.Fields(args)...)...)
-		if r.code != exitBadInput || !strings.Contains(r.errors, name+" cannot be given with --schedule") {
+		r := Fence(append([]string{"compare", "--schedule", "s.json"}, strings.Fields(args)...)...)
+		if r.Code != ExitBadInput || !strings.Contains(r.Errors, name+" cannot be given with --schedule") {
 			t.Errorf("%s: got %v, want an error that names it", args, r)
 		}
 	}
@@ -187,8 +187,8 @@ func TestTrialsStreamIsOneTable(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const trials = 3000 // rows of several batches
 	args := []string{"trials", "--trials", "3000", "--horizon", "20s"}
-	fine(t, append(args, "-o", "t.csv")...)
-	rows, err := csv.NewReader(strings.NewReader(files(t)["t.csv"])).ReadAll()
+	MustRun(t, append(args, "-o", "t.csv")...)
+	rows, err := csv.NewReader(strings.NewReader(Files(t)["t.csv"])).ReadAll()
 	if err != nil || len(rows) != 3*trials+1 || rows[0][0] != "seed" {
 		t.Fatalf("CSV: got %d rows, %v; want %d", len(rows), err, 3*trials+1)
 	}
@@ -198,7 +198,7 @@ func TestTrialsStreamIsOneTable(t *testing.T) {
 		}
 	}
 	var objects []map[string]any
-	if err := json.Unmarshal([]byte(fine(t, append(args, "-f", "json")...)),
+	if err := json.Unmarshal([]byte(MustRun(t, append(args, "-f", "json")...)),
 		&objects); err != nil || len(objects) != 3*trials {
 		t.Fatalf("JSON: got %d rows, %v", len(objects), err)
 	}
@@ -213,11 +213,11 @@ func TestTrialsStreamIsOneTable(t *testing.T) {
 	if err := f.WriteCSV(&want); err != nil {
 		t.Fatal(err)
 	}
-	if files(t)["t.csv"] != want.String() {
+	if Files(t)["t.csv"] != want.String() {
 		t.Error("the rows streamed are not those of one frame")
 	}
-	r := fence(append(args, "--quiet=false")...)
-	if !strings.Contains(r.out, "the first 5 of 3,000 seeds; --all shows more") {
-		t.Errorf("got %q", r.out)
+	r := Fence(append(args, "--quiet=false")...)
+	if !strings.Contains(r.Out, "the first 5 of 3,000 seeds; --all shows more") {
+		t.Errorf("got %q", r.Out)
 	}
 }

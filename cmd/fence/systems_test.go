@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
 
@@ -63,7 +64,7 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 			b.WriteString("\n- " + strings.Join(broken, "\n- ") + "\n")
 		}
 	}
-	if *update {
+	if *Update {
 		if err := os.WriteFile(page, []byte(b.String()), 0o666); err != nil {
 			t.Fatal(err)
 		}
@@ -88,7 +89,7 @@ func violatingRuns(ctx context.Context, f *protocol.Family, a protocol.Algorithm
 			return f.JudgeBy(rule, r.Log, protocol.Ended(r.Log)).Outcome == audit.Violated
 		})
 		if len(shown) > 0 {
-			flags := strings.Replace(" "+s.Flags()+" ", fmt.Sprintf(" -n %d ", defaultProcesses), " ", 1)
+			flags := strings.Replace(" "+s.Flags()+" ", fmt.Sprintf(" -n %d ", sweepspec.Processes), " ", 1)
 			flags = strings.TrimRight(strings.Replace(flags, " --seed 1 ", " ", 1), " ")
 			found = append(found, strings.Join(shown, ", ")+": `fence run "+f.Name+"/"+a.Name+flags+"`")
 			left = sliceutil.Where(left, func(rule string) bool { return !slices.Contains(shown, rule) })
@@ -111,15 +112,15 @@ func settingsToSearch(f *protocol.Family, a protocol.Algorithm) []protocol.Setti
 			}
 		}
 	}
-	add(defaultProcesses, nil)
+	add(sweepspec.Processes, nil)
 	add(4, append([]map[string]string{nil}, f.Checked...)...) // as Family.Check does
-	add(defaultProcesses, a.Explored)
-	add(defaultProcesses, map[string]string{"fault": "at 5ms crash P1"})
+	add(sweepspec.Processes, a.Explored)
+	add(sweepspec.Processes, map[string]string{"fault": "at 5ms crash P1"})
 	return all
 }
 
 func TestARuleThatNoRunViolatesStopsThePage(t *testing.T) {
-	f, name := familyNamed("commit/two-phase")
+	f, name := FamilyNamed("commit/two-phase")
 	a, err := f.Algorithm(name)
 	if err != nil {
 		t.Fatal(err)

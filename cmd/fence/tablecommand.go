@@ -8,12 +8,11 @@ import (
 )
 
 // tableCommand returns a command without arguments whose result is a short table.
-func tableCommand(a *app, name, short string, answer screens.TableAnswer,
+func tableCommand(a *App, name, short string, answer screens.TableAnswer,
 	run func() (frame.Frame, error)) *cobra.Command {
-	cmd := &cobra.Command{Use: name, Short: short, Args: noArgs}
-	o := addOutput(a, cmd, tableForms...)
-	o.everyRow = true
-	addBrief(o, cmd)
-	cmd.RunE = o.running(func([]string) error { return o.answered(answer)(run()) })
+	cmd := &cobra.Command{Use: name, Short: short, Args: NoArgs}
+	o := NewOutput(a, cmd, TableFormats...)
+	o.AddBrief()
+	cmd.RunE = o.RunE(func([]string) error { return WithAnswer(o, answer)(run()) })
 	return cmd
 }

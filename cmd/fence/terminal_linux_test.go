@@ -18,9 +18,9 @@ func TestNoPictureGoesToATerminal(t *testing.T) {
 	for _, format := range []string{"png", "pdf"} {
 		var errs bytes.Buffer
 		args := strings.Fields("compare --trials 2 --quiet -f " + format)
-		a := &app{ctx: context.Background(), args: args, stdout: terminal, stderr: &errs}
+		a := &App{Ctx: context.Background(), Args: args, Stdout: terminal, Stderr: &errs}
 		want := "fence: format = " + format + ": cannot be written to a terminal; name a file with -o, or use a pipe\n"
-		if code := a.run(); code != exitBadInput || errs.String() != want {
+		if code := a.Run(NewRoot); code != ExitBadInput || errs.String() != want {
 			t.Errorf("%s: got %d and %q, want %q", format, code, errs.String(), want)
 		}
 	}

@@ -26,7 +26,7 @@ func writeOddFiles(t *testing.T, name string) {
 		"pauses.csv":    "# recorded: 60s\npause_ms\n12\n",
 	} {
 		line := strings.NewReplacer("\x1b", "", "\n", "", "\u202e", "").Replace(name) + " 👨\u200d🔬"
-		write(t, name+file, strings.NewReplacer("NAME", fmt.Sprintf("%q", name), "LINE", fmt.Sprintf("%q", line)).Replace(text))
+		WriteFile(t, name+file, strings.NewReplacer("NAME", fmt.Sprintf("%q", name), "LINE", fmt.Sprintf("%q", line)).Replace(text))
 	}
 }
 
@@ -63,9 +63,9 @@ func TestTextStaysText(t *testing.T) {
 			if format != "" {
 				args = append(slices.Clone(args), "-f", format)
 			}
-			r := fence(args...)
-			if found := notText(format, r.out) + notText("", r.errors); found != "" || r.out == "" {
-				t.Errorf("%s -f %s: exit code %d, and not as text: %q\n%s", command, format, r.code, found, r.errors)
+			r := Fence(args...)
+			if found := notText(format, r.Out) + notText("", r.Errors); found != "" || r.Out == "" {
+				t.Errorf("%s -f %s: exit code %d, and not as text: %q\n%s", command, format, r.Code, found, r.Errors)
 			}
 		}
 	}
@@ -109,8 +109,8 @@ func TestNoMessageFloods(t *testing.T) {
 	for _, huge := range []string{"x", "x ", "\x1b\n", "\u0301"} {
 		huge = strings.Repeat(huge, 20_000)
 		for _, args := range [][]string{{huge}, {"audit", huge}, {"compare", "--lease", huge}, {"compare", "--" + huge}} {
-			if r := fence(args...); r.code != exitBadInput || len(r.errors) > 2000 || notText("", r.errors) != "" {
-				t.Errorf("%.10q: exit code %d and %d bytes: %.200q", args, r.code, len(r.errors), r.errors)
+			if r := Fence(args...); r.Code != ExitBadInput || len(r.Errors) > 2000 || notText("", r.Errors) != "" {
+				t.Errorf("%.10q: exit code %d and %d bytes: %.200q", args, r.Code, len(r.Errors), r.Errors)
 			}
 		}
 	}

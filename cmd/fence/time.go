@@ -13,7 +13,7 @@ import (
 	"fence/plots"
 )
 
-func timeCommand(a *app) *cobra.Command {
+func TimeCommand(a *App) *cobra.Command {
 	all := []*cobra.Command{
 		bandCommand(a, "offsets", "Show each clock's offset from true time during a run, and its promised error bound",
 			clocksync.Offsets, plots.Band{X: "time_s",
@@ -26,7 +26,7 @@ func timeCommand(a *app) *cobra.Command {
 	}
 	lesson := func(name, question string, run func(context.Context) (frame.Frame, error)) *cobra.Command {
 		cmd := tableCommand(a, name, question, screens.TimeAnswer(name),
-			func() (frame.Frame, error) { return run(a.ctx) })
+			func() (frame.Frame, error) { return run(a.Ctx) })
 		all = append(all, cmd)
 		return cmd
 	}
@@ -46,7 +46,7 @@ func timeCommand(a *app) *cobra.Command {
 	for _, l := range clocksync.Lessons {
 		lesson(l.Name, l.Question, l.Run)
 	}
-	return group(&cobra.Command{
+	return Group(&cobra.Command{
 		Use: "time", Short: "Answer classic questions about physical clocks by simulation",
 		Long: `Each of these commands answers one question about clocks. "fence run --list clocksync" names the algorithms that
 synchronise them, and "fence costs clocksync" compares their errors.`,
@@ -56,35 +56,35 @@ synchronise them, and "fence costs clocksync" compares their errors.`,
 	}, all...)
 }
 
-func bandCommand(a *app, name, question string, rows func(*trace.Log) (frame.Frame, error), chart plots.Band) *cobra.Command {
+func bandCommand(a *App, name, question string, rows func(*trace.Log) (frame.Frame, error), chart plots.Band) *cobra.Command {
 	chart.Low, chart.High = "low_ms", "high_ms"
 	cmd := &cobra.Command{Use: name + " LOG", Short: question,
 		Long:    question + ".\nA picture is clearest with -n 1, and can show up to 7 clocks.",
 		Example: "  fence time " + name + " clocksync/ntp -n 1 -o ntp.png"}
-	return onLog(a, cmd, func(o *output, l *trace.Log) error {
+	return OnLog(a, cmd, func(o *Output, l *trace.Log) error {
 		f, err := rows(l)
-		if err == nil && isPicture(o.format) {
+		if err == nil && IsPicture(o.Format()) {
 			chart.Title, _, _ = clocksync.Family.Logged(l.Header) // another log has no algorithm to name
-			return o.picture(chart.Figure(f))
+			return o.WritePicture(chart.Figure(f))
 		}
-		return o.answered(screens.TimeAnswer(cmd.Name()))(f, err)
+		return WithAnswer(o, screens.TimeAnswer(cmd.Name()))(f, err)
 	})
 }
 
-func errorsCommand(a *app) *cobra.Command {
+func errorsCommand(a *App) *cobra.Command {
 	cmd := &cobra.Command{Use: "errors",
-		Short: "Show the error distribution of each synchronisation method (best as a picture)", Args: noArgs}
-	o := addDrawable(a, cmd, "show every machine")
-	cmd.RunE = o.running(func([]string) error {
-		f, err := clocksync.Errors(a.ctx)
-		if err == nil && isPicture(o.format) {
-			return o.picture(plots.ECDF{Title: "The errors of all methods",
+		Short: "Show the error distribution of each synchronisation method (best as a picture)", Args: NoArgs}
+	o := NewDrawableOutput(a, cmd, "show every machine")
+	cmd.RunE = o.RunE(func([]string) error {
+		f, err := clocksync.Errors(a.Ctx)
+		if err == nil && IsPicture(o.Format()) {
+			return o.WritePicture(plots.ECDF{Title: "The errors of all methods",
 				Column: "error_ms", By: "method", LogX: true, Quantiles: []float64{}, XLabel: "error (ms)"}.Figure(f))
 		}
-		if err == nil && o.wantsBrief() {
-			return o.writeBrief(screens.ClockErrors(f))
+		if err == nil && o.WantsBrief() {
+			return o.WriteBrief(screens.ClockErrors(f))
 		}
-		return o.answered(screens.TimeAnswer(cmd.Name()))(f, err)
+		return WithAnswer(o, screens.TimeAnswer(cmd.Name()))(f, err)
 	})
 	return cmd
 }

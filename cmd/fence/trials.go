@@ -30,7 +30,7 @@ type ranking struct {
 	by      lease.Counter // what top names
 }
 
-func trialsCommand(a *app) *cobra.Command {
+func TrialsCommand(a *App) *cobra.Command {
 	r := ranking{}
 	cmd := &cobra.Command{
 		Use:   "trials",
@@ -47,22 +47,23 @@ column weight before you add them up.`,
   fence trials --top work_destroyed -n 5 --trials 10000
   fence trials --counter unlocked_applied -o unlocked.svg
   fence trials --trials 1000000 -o trials.csv`,
-		Args: noArgs,
+		Args: NoArgs,
 	}
 	m := addModel(a, cmd, wantsTrials|wantsPostures|wantsSampling, 150, "unprotected,check,fencing")
-	o := addOutput(a, cmd, withPictures(tableForms)...)
-	addWide(o, cmd)
-	addAll(o, cmd, "show up to 1,000 seeds instead of only the first few")
-	addBrief(o, cmd)
+	o := NewOutput(a, cmd, WithPictures(TableFormats)...)
+	m.out = o
+	o.AddWide()
+	o.AddAll("show up to 1,000 seeds instead of only the first few")
+	o.AddBrief()
 	r.add(cmd)
-	addLook(o, cmd, "counter", "ecdf")
+	o.AddPictureFlags("counter", "ecdf")
 	cmd.RunE = func(*cobra.Command, []string) error {
 		return m.running(o, func(e *fencekit.Experiment) error { return r.run(m, o, e) })
 	}
 	return cmd
 }
 
-func (r *ranking) run(m *model, o *output, e *fencekit.Experiment) error {
+func (r *ranking) run(m *model, o *Output, e *fencekit.Experiment) error {
 	if isRare(e) {
 		if err := r.checkRare(o); err != nil {
 			return err
@@ -71,22 +72,22 @@ func (r *ranking) run(m *model, o *output, e *fencekit.Experiment) error {
 	if err := r.check(m, o, e); err != nil {
 		return err
 	}
-	if err := o.countTrials(e); err != nil {
+	if err := m.countTrials(e); err != nil {
 		return err
 	}
-	e.Progress = o.a.progress("trials")
+	e.Progress = o.App.Progress("trials")
 	switch {
-	case isPicture(o.format):
-		o.chart = views.Distribution(cmp.Or(r.counter, r.top), r.ecdf)
-		f, err := fencekit.Trials(o.a.ctx, *e)
-		return o.frame(e, f, err, nil)
+	case IsPicture(o.Format()):
+		chart := views.Distribution(cmp.Or(r.counter, r.top), r.ecdf)
+		f, err := fencekit.Trials(o.App.Ctx, *e)
+		return m.writeResult(e, f, err, presentation{chart: chart})
 	case r.top != "":
-		f, err := fencekit.Top(o.a.ctx, *e, r.by, r.n)
-		return o.listTrials(e, f, err, r.by.String(), nil)
-	case o.isData():
-		return o.stream(e)
+		f, err := fencekit.Top(o.App.Ctx, *e, r.by, r.n)
+		return m.listTrials(e, f, err, r.by.String(), nil)
+	case o.IsData():
+		return streamTrials(o, e)
 	}
-	return o.trials(e)
+	return m.firstTrials(e)
 }
 
 func (r *ranking) add(cmd *cobra.Command) {
@@ -100,16 +101,16 @@ func (r *ranking) add(cmd *cobra.Command) {
 	for k := range lease.NumCounters {
 		counters = append(counters, k.String())
 	}
-	complete(cmd, "top", counters...)
-	complete(cmd, "counter", counters...)
+	Complete(cmd, "top", counters...)
+	Complete(cmd, "counter", counters...)
 }
 
 // mostDrawn is the most trials whose distribution is drawn: a picture holds them all.
 const mostDrawn = 1_000_000
 
 // check checks the flags against each other and against the form.
-func (r *ranking) check(m *model, o *output, e *fencekit.Experiment) (err error) {
-	picture, numbered := isPicture(o.format), m.flags.Changed("number")
+func (r *ranking) check(m *model, o *Output, e *fencekit.Experiment) (err error) {
+	picture, numbered := IsPicture(o.Format()), m.flags.Changed("number")
 	switch {
 	case r.top == "" && numbered:
 		return fmt.Errorf("number = %d: needs --top, the counter to rank by", r.n)
@@ -132,9 +133,9 @@ func (r *ranking) check(m *model, o *output, e *fencekit.Experiment) (err error)
 	return ofFlag("top", r.top, err)
 }
 
-func (o *output) trialView(e *fencekit.Experiment) func(frame.Frame) *document.Table {
+func trialView(o *Output, e *fencekit.Experiment) func(frame.Frame) *document.Table {
 	switch {
-	case o.wide:
+	case o.Wide():
 		return views.Wide(2)
 	case isRare(e):
 		return views.RareTrials
@@ -142,76 +143,77 @@ func (o *output) trialView(e *fencekit.Experiment) func(frame.Frame) *document.T
 	return views.Trials
 }
 
-// trials shows the first seeds as a table.
-func (o *output) trials(e *fencekit.Experiment) error {
+// firstTrials shows the first seeds as a table.
+func (m *model) firstTrials(e *fencekit.Experiment) error {
+	o := m.out
 	shown := *e
 	shown.Trials = min(e.Trials, shownSeeds)
 	rest := "-f csv or json writes all"
-	if !o.full() {
-		shown.Trials, rest = min(e.Trials, mostSaid), "--all shows more, and "+rest
+	if !o.WantsAllRows() {
+		shown.Trials, rest = min(e.Trials, MaxListed), "--all shows more, and "+rest
 	}
 	run := fencekit.Trials
 	if isRare(e) {
 		run = weightedTrials
 	}
-	f, err := run(o.a.ctx, shown)
+	f, err := run(o.App.Ctx, shown)
 	var notes []string
 	if shown.Trials < e.Trials {
 		notes = []string{fmt.Sprintf("the first %d of %s seeds; %s", shown.Trials, frame.Grouped(int64(e.Trials)),
 			rest)}
 	}
-	return o.listTrials(e, f, err, "", notes)
+	return m.listTrials(e, f, err, "", notes)
 }
 
 // listTrials writes a table of single trials, or returns its error. Counter is the one that ranks them, if any.
-func (o *output) listTrials(e *fencekit.Experiment, f frame.Frame, err error, counter string, notes []string) error {
-	answer := ""
+func (m *model) listTrials(e *fencekit.Experiment, f frame.Frame, err error, counter string, notes []string) error {
+	o, answer := m.out, ""
 	switch {
 	case isRare(e):
 		answer = views.RareTrialsAnswer(&e.Params)
-	case err == nil && !o.isData():
+	case err == nil && !o.IsData():
 		screen := screens.Trials(f, counter, e.Trials)
-		if o.wantsBrief() {
-			o.a.finished()
-			return o.writeBrief(screen)
+		if o.WantsBrief() {
+			o.App.EndProgress()
+			return o.WriteBrief(screen)
 		}
 		answer = screen.Answer
 	}
-	return o.frame(e, f, err, func(f frame.Frame) *document.Table {
-		t := o.trialView(e)(f)
+	return m.writeResult(e, f, err, presentation{table: func(f frame.Frame) *document.Table {
+		t := trialView(o, e)(f)
 		t.Answer = answer
 		if notes != nil {
 			t.Notes = notes
 		}
 		return t
-	})
+	}})
 }
 
-// stream writes rows as they come, so that memory does not grow with them.
-func (o *output) stream(e *fencekit.Experiment) error {
-	w := bufio.NewWriterSize(o.w, 1<<16)
-	s := &rowStream{w: w, format: o.format}
+// streamTrials writes rows as they come, so that memory does not grow with them.
+func streamTrials(o *Output, e *fencekit.Experiment) error {
+	w := bufio.NewWriterSize(o, 1<<16)
+	s := &rowStream{w: w, format: o.Format()}
 	fill := streamPlain
 	if isRare(e) {
 		fill = streamWeighted
-		o.a.remark("%s", views.RareTrialsAnswer(&e.Params))
+		o.App.Remark("%s", views.RareTrialsAnswer(&e.Params))
 	}
-	columns, err := fill(o.a.ctx, e, s)
-	o.a.finished()
+	columns, err := fill(o.App.Ctx, e, s)
+	o.App.EndProgress()
 	if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
 		far := after(stopped.Done, stopped.Total, "trials")
-		if o.main != nil {
-			o.nothingShown(far)
+		if o.IsFile() {
+			nothingShown(o, far)
 			return err
 		}
-		o.a.say("interrupted%s; the rows cover only the completed trials", far)
+		o.App.Say("interrupted%s; the rows cover only the completed trials", far)
 	} else if err != nil {
 		return err
 	}
 	if err := cmp.Or(errors.Join(s.finish(), w.Flush()), err); err != nil {
 		return err
 	}
-	return o.commit(views.OriginOf(e, frame.Frame{}), columns.WithCaption(e.Describe()).Schema())
+	return o.Commit(views.OriginOf(e, frame.Frame{}), columns.WithCaption(e.Describe()).Schema())
 }
 
 // batchSize is the number of plain rows, or of weighted trials, that a stream keeps in memory.

@@ -13,29 +13,29 @@ import (
 // This file has fence trials with rare sampling.
 
 // checkRare refuses the flags and formats that would ignore the weights.
-func (r *ranking) checkRare(o *output) error {
+func (r *ranking) checkRare(o *Output) error {
 	switch {
 	case r.top != "":
 		return errors.New("--top cannot be given with --sampling rare: the runs with the highest counts have the " +
 			"smallest weights, and say little about real ones; fence lanes --sampling rare shows a typical run")
-	case isPicture(o.format):
+	case IsPicture(o.Format()):
 		return fmt.Errorf("format = %s: a picture of trials would ignore the weights of --sampling rare; "+
-			"write them with -f csv, or draw the rates with fence compare --sampling rare", o.format)
+			"write them with -f csv, or draw the rates with fence compare --sampling rare", o.Format())
 	}
 	return nil
 }
 
 // countTrials replaces an automatic number of trials by the number that compare runs.
-func (o *output) countTrials(e *fencekit.Experiment) error {
+func (m *model) countTrials(e *fencekit.Experiment) error {
 	if e.Trials != 0 {
 		return nil
 	}
-	e.Progress = o.a.trialProgress(e)
-	f, err := fencekit.Compare(o.a.ctx, *e)
+	e.Progress = trialProgress(m.a, e)
+	f, err := fencekit.Compare(m.a.Ctx, *e)
 	if err != nil {
-		return o.frame(e, frame.Frame{}, err, nil)
+		return m.writeResult(e, frame.Frame{}, err, presentation{})
 	}
-	o.a.finished()
+	m.a.EndProgress()
 	e.Trials = int(views.Of(f).Number("trials", 0))
 	return nil
 }

@@ -8,15 +8,15 @@ import (
 	"fence/fencekit/trace"
 )
 
-func versionCommand(a *app) *cobra.Command {
+func versionCommand(a *App) *cobra.Command {
 	return &cobra.Command{
-		Use: "version", Short: "Print the version of the program and of its log format", Args: noArgs,
+		Use: "version", Short: "Print the version of the program and of its log format", Args: NoArgs,
 		Example: "  fence version",
-		RunE:    func(*cobra.Command, []string) error { return a.version() },
+		RunE:    func(*cobra.Command, []string) error { return printVersion(a) },
 	}
 }
 
-func (a *app) version() error {
-	_, err := fmt.Fprintf(a.stdout, "%s, log format %d\n", trace.Program, trace.Version)
+func printVersion(a *App) error {
+	_, err := fmt.Fprintf(a.Stdout, "%s, log format %d\n", trace.Program, trace.Version)
 	return err
 }
