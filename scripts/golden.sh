@@ -4,7 +4,8 @@
 # usage: scripts/golden.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
-packages=$(grep -rlE --include='*_test.go' --exclude=released_test.go 'flag\.Bool(Var)?\(.*"update"' . | xargs -r -n 1 dirname | sort -u)
+packages=$(grep -rlE --include='*_test.go' --exclude=released_test.go -e 'flag\.Bool(Var)?\(.*"update"' \
+  -e '\bGolden\(t|\*Update\b' . | xargs -r -n 1 dirname | sort -u)
 for package in $packages; do
   echo "golden: $package"
   go test -count=1 "$package" -skip '^TestReleased' -update

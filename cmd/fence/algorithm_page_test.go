@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // The Go code of docs/protocols.md is copied from two examples, which compile and have their output checked.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/families"
 )
 
@@ -15,7 +17,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	}
 	r := Fence(Words(RowsAudit)...)
 	first, _, _ := strings.Cut(r.Out, "\n")
-	if n := strings.Count(r.Out+r.Errors, "\n"); n > 40 || r.Code != ExitFound || !strings.HasSuffix(first,
+	if n := strings.Count(r.Out+r.Errors, "\n"); n > 40 || r.Code != cli.ExitFound || !strings.HasSuffix(first,
 		"destroyed w2's work.") {
 		t.Errorf("exit code %d and %d lines:\n%s%s", r.Code, n, r.Out, r.Errors)
 	}
@@ -138,7 +140,7 @@ func TestQuietIsQuiet(t *testing.T) {
 		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv", "run checkout --explore --max-states 3 --strict -f csv",
 	} {
 		loud, quiet := Fence(Words(args)...), Fence(Words(args+" --quiet")...)
-		if loud.Code == ExitBadInput || quiet.Code != loud.Code || quiet.Errors != "" {
+		if loud.Code == cli.ExitBadInput || quiet.Code != loud.Code || quiet.Errors != "" {
 			t.Errorf("%s: exit codes %d and %d, and with --quiet\n%s", args, loud.Code, quiet.Code, quiet.Errors)
 		}
 	}

@@ -4,6 +4,9 @@ import (
 	"maps"
 	"strings"
 	"testing"
+
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // TestBadInput runs what must be refused: exit code 2, an error that names field, value and relation, nothing on
@@ -23,7 +26,8 @@ func TestBadInput(t *testing.T) {
 	WriteFile(t, "empty.json", "")
 	WriteFile(t, "broken.json", "{\n\"format\": \"fence-schedule\",\n}")
 	WriteFile(t, "version.json", `{"format":"fence-schedule","version":9,"clients":[]}`)
-	WriteFile(t, "truncated.log", "# fence-log 1 {\"family\":\"lease\"}\n0 | svc | grant | lock=L to=C1 token=1 until=3000\n")
+	WriteFile(t, "truncated.log",
+		"# fence-log 1 {\"family\":\"lease\"}\n0 | svc | grant | lock=L to=C1 token=1 until=3000\n")
 	WriteFile(t, "future.log", "# fence-log 99 {}\n# end 0\n")
 	WriteFile(t, "garbled.log", "# fence-log 1 {\"family\":\"lease\"}\nnothing here\n# end 1\n")
 	WriteFile(t, "empty.log", "")
@@ -265,8 +269,9 @@ func TestBadInput(t *testing.T) {
 		{"lanes --postur check", "did you mean --posture"},
 	} {
 		r := Fence(strings.Fields(c.args)...)
-		if r.Code != ExitBadInput || r.Out != "" {
-			t.Errorf("%s: got exit code %d and %d bytes on standard output, want 2 and none", c.args, r.Code, len(r.Out))
+		if r.Code != cli.ExitBadInput || r.Out != "" {
+			t.Errorf("%s: got exit code %d and %d bytes on standard output, want 2 and none", c.args, r.Code,
+				len(r.Out))
 		}
 		if !strings.Contains(r.Errors, c.want) {
 			t.Errorf("%s: got %q, want it to say %q", c.args, r.Errors, c.want)
@@ -298,16 +303,18 @@ func TestEverythingWrongIsSaidAtOnce(t *testing.T) {
 func TestManyWarningsAreFew(t *testing.T) {
 	r := Fence("grid", "--trials", "1", "--postures", "check", "--vary", "margin=3s..4001ms/1ms", "-f", "csv")
 	lines := strings.Split(strings.TrimSpace(r.Errors), "\n")
-	if r.Code != ExitFine || len(lines) != 4 || lines[3] != "fence: warning: and 999 more like these" ||
+	if r.Code != cli.ExitFine || len(lines) != 4 || lines[3] != "fence: warning: and 999 more like these" ||
 		!strings.HasPrefix(lines[0], "fence: warning: margin 3s is not below") || !strings.HasPrefix(lines[2], "fence: warning: margin 3.002s is") {
 		t.Errorf("got %d and\n%s", r.Code, r.Errors)
 	}
 	// Four are written out, since a line that says that there is one more is no shorter.
-	if r := Fence("grid", "--trials", "1", "--vary", "margin=3s,4s,5s,6s", "-f", "csv"); strings.Count(r.Errors, "warning: margin") != 4 ||
+	if r := Fence("grid", "--trials", "1", "--vary", "margin=3s,4s,5s,6s", "-f", "csv"); strings.Count(r.Errors,
+		"warning: margin") != 4 ||
 		strings.Contains(r.Errors, "more") {
 		t.Errorf("four: got\n%s", r.Errors)
 	}
-	if r := Fence("margin", "--trials", "1", "--margins", "3s,4s,5s,6s,7s", "-f", "csv"); !strings.HasSuffix(r.Errors, "warning: and 2 more like these\n") {
+	if r := Fence("margin", "--trials", "1", "--margins", "3s,4s,5s,6s,7s", "-f", "csv"); !strings.HasSuffix(r.Errors,
+		"warning: and 2 more like these\n") {
 		t.Errorf("margins: got\n%s", r.Errors)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/families"
 	"fence/fencekit/scenario"
 	"fence/internal/testenv"
@@ -19,7 +21,7 @@ func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 			name := f.Name + "/" + a.Name
 			out, code, lines := p.Shows(80, "run", name)
 			text := Unwrapped(out)
-			if lines > 23 || code > ExitFound || !strings.HasPrefix(text, "In this run") ||
+			if lines > 23 || code > cli.ExitFound || !strings.HasPrefix(text, "In this run") ||
 				!strings.Contains(text, "fence explain "+name+" ") || !strings.Contains(text, "--all shows ") ||
 				strings.Contains(text, " more line") || strings.Contains(text, "ectors count") {
 				t.Errorf("%s: exit code %d and %d lines:\n%s", name, code, lines, out)
@@ -34,7 +36,7 @@ func TestAllAndPipesKeepEveryEvent(t *testing.T) {
 	p, piped := OpenPTY(t), Fence("run", name)
 	brief, code, _ := p.Shows(80, "run", name)
 	all, allCode, _ := p.Shows(120, "run", name, "--all")
-	if code != ExitFound || allCode != code || piped.Code != code {
+	if code != cli.ExitFound || allCode != code || piped.Code != code {
 		t.Errorf("exit codes %d, %d with --all and %d in a pipe, want 1", code, allCode, piped.Code)
 	}
 	events := strings.Count(piped.Out, "  #")
@@ -63,7 +65,8 @@ func TestScenariosOnATerminal(t *testing.T) {
 		strings.Repeat("  - A -> B\n", 80)+"  - B -> A\n")
 	for _, columns := range []int{40, 80} {
 		out, code, lines := p.Shows(columns, "run", "many.yaml")
-		if text := Unwrapped(out); lines > 23 || code != ExitFound || !strings.Contains(text, `"B -> A" (line 85)`) ||
+		if text := Unwrapped(out); lines > 23 || code != cli.ExitFound ||
+			!strings.Contains(text, `"B -> A" (line 85)`) ||
 			!strings.Contains(text, " and 75 more") {
 			t.Errorf("exit code %d and %d lines, want what fails within 23:\n%s", code, lines, out)
 		}
@@ -138,7 +141,7 @@ func TestPicturesOfAlgorithmsHaveStampsOnRequest(t *testing.T) {
 	}
 	for name, want := range map[string]bool{"ricart-agrawala": false, "token-ring --explore": true} {
 		r := Fence(Words("run -f svg mutex/" + name)...)
-		if got := strings.Contains(r.Out, ">I have asked"); got != want || (r.Code == ExitFound) != want {
+		if got := strings.Contains(r.Out, ">I have asked"); got != want || (r.Code == cli.ExitFound) != want {
 			t.Errorf("%s: exit code %d, and shows told is %v; want it only in an unfair run", name, r.Code, got)
 		}
 	}

@@ -19,6 +19,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // The page of the report in a real browser, which has no network: nothing is said on the console, every picture is

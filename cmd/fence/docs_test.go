@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/trace"
 )
 
@@ -34,7 +35,7 @@ func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	var sources strings.Builder
 	tests := []string{"data/claims.csv"}
 	for _, pattern := range []string{"fencekit/*_test.go", "fencekit/*/*_test.go", "fencekit/*/*/*_test.go", "cmd/fence/*_test.go",
-		"scripts/notebooks/*_test.go"} {
+		"cmd/fence/internal/*/*_test.go", "scripts/notebooks/*_test.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/testenv"
 )
 
@@ -100,7 +102,7 @@ func checkSystems(page, phrases, scratch string) error {
 	for _, m := range generated.FindAllStringSubmatch(families, -1) {
 		var want evidence // a lesson has its own expectations, and a chart claims nothing
 		if m[1] != "" {
-			want.code = ExitFound
+			want.code = cli.ExitFound
 			for rule := range strings.SplitSeq(m[1], ", ") {
 				want.phrases = append(want.phrases, rule+": Violated")
 			}
@@ -138,7 +140,7 @@ func (e evidence) shownBy(line, scratch string) error {
 	args := inScratch(Words(line), scratch)
 	r := Fence(args...)
 	output := r.Out + r.Errors
-	if i := slices.Index(args, "-o"); i >= 0 && r.Code <= ExitFound {
+	if i := slices.Index(args, "-o"); i >= 0 && r.Code <= cli.ExitFound {
 		described, err := os.ReadFile(args[i+1] + ".txt")
 		if err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/testenv"
 )
 

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // firefox is a Firefox that is spoken to by its own protocol, Marionette: each message is its length, a colon, and JSON.

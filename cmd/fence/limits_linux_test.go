@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
 )
 
@@ -33,7 +35,7 @@ func TestRunningOutOfMemoryIsARefusal(t *testing.T) {
 	cmd, said := limited(t, "run ordering/arrival-order --set entities=100000000 -o run.log")
 	cmd.Run()
 	const want = "needs more memory than the limit of 4096 MiB"
-	if code := cmd.ProcessState.ExitCode(); code != ExitBadInput || !strings.Contains(said.String(), want) ||
+	if code := cmd.ProcessState.ExitCode(); code != cli.ExitBadInput || !strings.Contains(said.String(), want) ||
 		strings.Count(said.String(), "\n") != 1 {
 		t.Errorf("exit code %d, want 2 and one line with %q\n%s", code, want, said)
 	}
@@ -68,7 +70,7 @@ func TestAnInterruptUnderAMemoryLimit(t *testing.T) {
 		syscall.Kill(sign*cmd.Process.Pid, syscall.SIGINT)
 		cmd.Wait()
 		left := frame.Must(os.ReadDir(cmd.Dir))
-		if code := cmd.ProcessState.ExitCode(); code != ExitInterrupted || len(left) > 0 {
+		if code := cmd.ProcessState.ExitCode(); code != cli.ExitInterrupted || len(left) > 0 {
 			t.Errorf("exit code %d, want 130; files left: %v\n%s", code, left, said)
 		}
 	}

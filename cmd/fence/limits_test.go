@@ -5,6 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 	"fence/internal/testenv"
 )
 
@@ -49,9 +52,9 @@ func TestReadingStopsAtTheLimit(t *testing.T) {
 	} {
 		var said bytes.Buffer
 		stdin := &endless{text: c.text}
-		a := &App{Ctx: t.Context(), Args: Words(c.args), Stdin: stdin, Stdout: &said, Stderr: &said}
-		code := a.Run(NewRoot)
-		if code != ExitBadInput || !strings.Contains(said.String(), c.want) || stdin.read > c.most<<20 {
+		a := &cli.App{Ctx: t.Context(), Args: Words(c.args), Stdin: stdin, Stdout: &said, Stderr: &said}
+		code := a.Run(rootcmd.NewRoot)
+		if code != cli.ExitBadInput || !strings.Contains(said.String(), c.want) || stdin.read > c.most<<20 {
 			t.Errorf("fence %s on %q: exit code %d after %d bytes, want 2 and %q within %d MiB\n%s",
 				c.args, c.text, code, stdin.read, c.want, c.most, &said)
 		}
@@ -66,7 +69,7 @@ func TestHugeSizesAreRefused(t *testing.T) {
 		"run ordering/gap-buffer --set entities=1000000000000":                 "must be at most",
 		"run mutex/ricart-agrawala -n 1000":                                    "limit of 10000000 events",
 	} {
-		if r := Fence(Words(args)...); r.Code != ExitBadInput || !strings.Contains(r.Errors, want) {
+		if r := Fence(Words(args)...); r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, want) {
 			t.Errorf("fence %s: exit code %d, want 2 and %q\n%s", args, r.Code, want, r.Errors)
 		}
 	}

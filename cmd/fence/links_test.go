@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 var (

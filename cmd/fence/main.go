@@ -17,4 +17,9 @@
 //	130  interrupted
 package main
 
-func main() { Main(new(App)) }
+import (
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/rootcmd"
+)
+
+func main() { rootcmd.Main(new(cli.App)) }

@@ -1,5 +1,9 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
+)
 
 func TestMain(m *testing.M) { RunTests(m) }

@@ -11,6 +11,9 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 	"fence/data"
 	"fence/fencekit/claims"
 	"fence/fencekit/trace"
@@ -96,7 +99,7 @@ func TestExamplesRun(t *testing.T) {
 	WriteFile(t, "pod-a.log", "I0302 10:00:00.120000 1 l.go:1] successfully acquired lease n/l\n")
 	WriteFile(t, "pod-b.log", "I0302 10:20:17.000000 1 l.go:1] successfully acquired lease n/l\n")
 	MustRun(t, "lanes", "--seed", "7", "-o", "run.log")
-	all := NewRoot(&App{}).Commands()
+	all := rootcmd.NewRoot(&cli.App{}).Commands()
 	for _, c := range all {
 		all = append(all, c.Commands()...)
 	}
@@ -118,7 +121,7 @@ func TestExamplesRun(t *testing.T) {
 			if c.Name() == "lab" {
 				args = append(args, "-h") // it would become Jupyter
 			}
-			if r := Fence(args...); r.Code > ExitFound {
+			if r := Fence(args...); r.Code > cli.ExitFound {
 				t.Errorf("%s: got %d: %s", line, r.Code, r.Errors)
 			}
 		}

@@ -14,6 +14,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 	"fence/fencekit/frame"
 	"fence/internal/testenv"
 )
@@ -23,7 +26,7 @@ func refusesToOverwrite(t *testing.T, args string) {
 	t.Helper()
 	before := Files(t)
 	r := Fence(Words(args)...)
-	if r.Code != ExitBadInput || !strings.Contains(r.Errors, "is a file that this command reads") {
+	if r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, "is a file that this command reads") {
 		t.Errorf("fence %s: exit code %d, want 2 and a refusal to overwrite; it says\n%s", args, r.Code, r.Errors)
 	}
 	if !maps.Equal(Files(t), before) {
@@ -46,7 +49,7 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 	needs := map[string]string{"fence audit": "in2", "fence run": "pause", "fence grid": "--vary lease=2s,3s"}
 	WriteFile(t, "in2", somePauses)
 	tried := 0
-	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
+	EachCommand(rootcmd.NewRoot(new(cli.App)), func(c *cobra.Command) {
 		if c.Flag("output") == nil || c.Name() == "report" {
 			return
 		}
@@ -86,7 +89,8 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 		WriteFile(t, name, somePauses)
 	}
 	WriteFile(t, "gc.log", "[1.000s][info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 5.000ms\n")
-	WriteFile(t, "gc.log.1", "[9.000s][info][gc] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 7.000ms\n")
+	WriteFile(t, "gc.log.1",
+		"[9.000s][info][gc] GC(1) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 7.000ms\n")
 	WriteFile(t, "sub/p.yaml", "pause: file(rec.csv)\n")
 	WriteFile(t, "lesson.yaml", lesson)
 	WriteFile(t, "logs/cp-a.json", logA)
@@ -128,9 +132,9 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 	stdin := frame.Must(os.Open("year.csv"))
 	defer stdin.Close()
 	var said bytes.Buffer
-	a := &App{Ctx: t.Context(), Args: Words("advise --pauses - -o hard.csv"), Stdin: stdin, Stdout: &said,
+	a := &cli.App{Ctx: t.Context(), Args: Words("advise --pauses - -o hard.csv"), Stdin: stdin, Stdout: &said,
 		Stderr: &said}
-	if code := a.Run(NewRoot); code != ExitBadInput || ReadFile(t, "hard.csv") != somePauses {
+	if code := a.Run(rootcmd.NewRoot); code != cli.ExitBadInput || ReadFile(t, "hard.csv") != somePauses {
 		t.Errorf("standard input from the output: exit code %d\n%s", code, &said)
 	}
 }
@@ -174,7 +178,7 @@ func TestAuditSkipsItsOwnReports(t *testing.T) {
 			strings.Contains(said, "for lack of a line") {
 			t.Errorf("%s with reports: got\n%s\nwant\n%s", source, said, want.Out)
 		}
-		if r := Fence("audit", "logs/incident.txt"); r.Code != ExitBadInput ||
+		if r := Fence("audit", "logs/incident.txt"); r.Code != cli.ExitBadInput ||
 			!strings.Contains(r.Errors, "is a report") {
 			t.Errorf("%s, the report alone: exit code %d\n%s", source, r.Code, r.Errors)
 		}
@@ -191,7 +195,7 @@ func TestALogWithAReportAppendedIsStillALog(t *testing.T) {
 	for _, text := range []string{log, strings.ReplaceAll(log, "I1225 ", "25.12.2026 "),
 		MapLines(log, func(line string) string { return "cp-b  | " + line })} {
 		WriteFile(t, "logs/cp-b.log", text+report)
-		if r := Fence("audit", "logs"); r.Code != ExitFound || strings.Contains(r.Out, "own output") {
+		if r := Fence("audit", "logs"); r.Code != cli.ExitFound || strings.Contains(r.Out, "own output") {
 			t.Errorf("%.40q: exit code %d, want 1\n%s%s", text, r.Code, r.Out, r.Errors)
 		}
 	}
@@ -204,9 +208,10 @@ func TestNotesAndNamedReportsAreNotReplaced(t *testing.T) {
 		t.Fatal(err)
 	}
 	WriteFile(t, "logs/report.txt", Fence("audit", "logs").Out)
-	WriteFile(t, "logs/notes.md", "We ran\n\nfence audit logs --offset cp-b=1s -o report-with-notes.md\n\nand went home.\n")
+	WriteFile(t, "logs/notes.md",
+		"We ran\n\nfence audit logs --offset cp-b=1s -o report-with-notes.md\n\nand went home.\n")
 	for _, args := range []string{"logs -o logs/notes.md", "logs logs/report.txt -o logs/report.txt"} {
-		if r := Fence(Words("audit " + args)...); r.Code != ExitBadInput ||
+		if r := Fence(Words("audit " + args)...); r.Code != cli.ExitBadInput ||
 			!strings.Contains(r.Errors, "not overwritten") {
 			t.Errorf("%s: exit code %d\n%s", args, r.Code, r.Errors)
 		}
@@ -235,7 +240,7 @@ func TestAJepsenTextLogIsNamed(t *testing.T) {
 	} {
 		for _, command := range []string{"history", "audit"} {
 			r := FenceWith(t.Context(), text, command, "-")
-			if r.Code != ExitBadInput || !strings.Contains(r.Errors, "Jepsen text log") ||
+			if r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, "Jepsen text log") ||
 				strings.Contains(r.Errors, "--map") {
 				t.Errorf("fence %s on %q: exit code %d\n%s", command, text, r.Code, r.Errors)
 			}

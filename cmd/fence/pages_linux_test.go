@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/testenv"
 )
 

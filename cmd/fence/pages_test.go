@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // This file reads the README and the manual for the tests that check them.
@@ -81,9 +84,9 @@ func manualExitCode(args []string) int {
 	line := strings.Join(args, " ")
 	switch {
 	case slices.Contains(args, "-h"):
-		return ExitFine
+		return cli.ExitFine
 	case showsViolation.MatchString(line), args[0] == "audit" && !auditsCleanLog.MatchString(line):
-		return ExitFound
+		return cli.ExitFound
 	}
-	return ExitFine
+	return cli.ExitFine
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit"
 	"fence/player"
 )
@@ -72,7 +73,8 @@ func TestBrowserCountsAsTheCommandLine(t *testing.T) {
 		var want [][]string
 		for k := 0; k < 40; k += 10 {
 			var rows []map[string]any
-			out := MustRun(t, append([]string{"compare", "--postures", "all", "--margin", fmt.Sprintf("%dms", c.lease*k/40), "-f", "json"}, args...)...)
+			out := MustRun(t, append([]string{"compare", "--postures", "all", "--margin",
+				fmt.Sprintf("%dms", c.lease*k/40), "-f", "json"}, args...)...)
 			if err := json.Unmarshal([]byte(out), &rows); err != nil {
 				t.Fatal(err)
 			}

@@ -12,6 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
@@ -29,7 +32,7 @@ import (
 // later version. Lists may only grow (go test -update adds to them). The files are never written anew.
 
 func TestReleasedCommandsAndFlagsStay(t *testing.T) {
-	lines := released.Commands(NewRoot(new(App)))
+	lines := released.Commands(rootcmd.NewRoot(new(cli.App)))
 	for _, family := range families.All {
 		for _, algorithm := range family.Algorithms {
 			lines = append(lines, "fence run "+family.Name+"/"+algorithm.Name)
@@ -42,7 +45,7 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 func TestReleasedValuesStay(t *testing.T) {
 	var lines []string
 	formats := regexp.MustCompile(`^output format: (\S+)`)
-	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
+	EachCommand(rootcmd.NewRoot(new(cli.App)), func(c *cobra.Command) {
 		if f := c.Flag("format"); f != nil && formats.MatchString(f.Usage) {
 			for format := range strings.SplitSeq(formats.FindStringSubmatch(f.Usage)[1], "|") {
 				lines = append(lines, c.CommandPath()+" -f "+format)
@@ -95,8 +98,8 @@ func TestReleasedExitCodesStay(t *testing.T) {
 			t.Errorf("fence %s: exit code %d, want %d\n%s", args, r.Code, want, r.Errors)
 		}
 	}
-	if ExitInterrupted != 130 {
-		t.Errorf("exit code after an interrupt: got %d, want 130", ExitInterrupted)
+	if cli.ExitInterrupted != 130 {
+		t.Errorf("exit code after an interrupt: got %d, want 130", cli.ExitInterrupted)
 	}
 }
 
@@ -154,7 +157,7 @@ func dataRuns() []dataRun {
 
 func TestReleasedFieldsCoverEveryCommand(t *testing.T) {
 	runs, data := dataRuns(), regexp.MustCompile(`\b(csv|json)\b`)
-	EachCommand(NewRoot(new(App)), func(c *cobra.Command) {
+	EachCommand(rootcmd.NewRoot(new(cli.App)), func(c *cobra.Command) {
 		isRun := func(r dataRun) bool { return strings.HasPrefix("fence "+r.args+" ", c.CommandPath()+" ") }
 		if f := c.Flag("format"); f != nil && data.MatchString(f.Usage) && !slices.ContainsFunc(runs, isRun) {
 			t.Errorf("%s writes CSV or JSON: add it to dataRuns, then run go test -run Released -update", c.CommandPath())
@@ -264,19 +267,21 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 	}{
 		{"explain lesson.yaml", 0, []string{"between the two phases", "Boss  crashes", "In doubt: A, B"}},
 		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
-		{audit, ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
+		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
 			"our scheduler never logs its renewals"}},
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
-		{"audit election.log", ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s", "holder silent"}},
-		{"audit election.ndjson", ExitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
-		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", ExitFound,
+		{"audit election.log", cli.ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s",
+			"holder silent"}},
+		{"audit election.ndjson", cli.ExitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
+		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", cli.ExitFound,
 			[]string{"both held the leader lock for 16.2 s"}},
-		{"audit ../../../../data/elections/k8s-sigstop --patterns patterns/client-go.yaml", ExitFound,
+		{"audit ../../../../data/elections/k8s-sigstop --patterns patterns/client-go.yaml", cli.ExitFound,
 			[]string{"both held kube-system/kube-scheduler for 17.5 s"}},
 	} {
 		r := Fence(Words(c.args)...)
 		if r.Code != c.code || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(r.Out, s) }) {
-			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.Code, r.Out, r.Errors)
+			t.Errorf("fence %s: want exit code %d and %q; got %d\n%s%s", c.args, c.code, c.want, r.Code, r.Out,
+				r.Errors)
 		}
 	}
 }
@@ -333,7 +338,7 @@ func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 	} {
 		for _, file := range samples(t, "patterns-*/"+c.patterns+".yaml") {
 			r := Fence("audit", c.logs, "--patterns", file, "-f", "json")
-			if r.Code == ExitBadInput || !strings.Contains(r.Out, c.want) {
+			if r.Code == cli.ExitBadInput || !strings.Contains(r.Out, c.want) {
 				t.Errorf("%s: exit code %d, want %s in\n%s%s", file, r.Code, c.want, r.Out, r.Errors)
 			}
 		}

@@ -13,6 +13,10 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 )
 
 // Expressions that work in both browsers.
@@ -62,8 +66,9 @@ func TestBrowserShowsTheReport(t *testing.T) {
 		t.Setenv("FENCE_SCREENSHOTS", filepath.Join(Getwd(t), "..", "..", shots))
 	}
 	t.Chdir(t.TempDir())
-	if code := (&App{Ctx: t.Context(), Args: Words("report -o out"), Stdout: new(strings.Builder), Stderr: os.Stderr,
-		DPI: 20}).Run(NewRoot); code != ExitFine {
+	if code := (&cli.App{Ctx: t.Context(), Args: Words("report -o out"), Stdout: new(strings.Builder),
+		Stderr: os.Stderr,
+		DPI:    20}).Run(rootcmd.NewRoot); code != cli.ExitFine {
 		t.Fatalf("exit code %d", code)
 	}
 	b := newTab(t)

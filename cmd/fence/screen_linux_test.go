@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
 	"fence/internal/display"
 )
@@ -91,7 +93,7 @@ func TestEveryRecordedElectionFitsAScreen(t *testing.T) {
 	for _, pattern := range []string{"../../data/elections/*/*.log", "../../fencekit/leaders/testdata/losses/*",
 		"testdata/released/families/*.log"} {
 		for _, name := range frame.Must(filepath.Glob(pattern)) {
-			if piped := Fence("audit", name, "-q"); piped.Code != ExitBadInput {
+			if piped := Fence("audit", name, "-q"); piped.Code != cli.ExitBadInput {
 				if _, code := p.Screen("audit", name, "-q"); code != piped.Code {
 					t.Errorf("%s: exit code %d, but %d in a pipe", name, code, piped.Code)
 				}
@@ -136,7 +138,7 @@ func TestScreensLetNoEscapeCodeThrough(t *testing.T) {
 func TestBriefRefusesOtherForms(t *testing.T) {
 	for _, flags := range []string{"--all", "--wide", "-f csv"} {
 		r := Fence(Words("compare --brief " + flags)...)
-		if r.Code != ExitBadInput || !strings.Contains(r.Errors, "--brief") {
+		if r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, "--brief") {
 			t.Errorf("%s: exit code %d: %s", flags, r.Code, r.Errors)
 		}
 	}
@@ -146,7 +148,8 @@ func TestBriefRefusesOtherForms(t *testing.T) {
 }
 
 func TestPlayerAsksForAFileOnATerminal(t *testing.T) {
-	if out, code, _ := OpenPTY(t).Shows(80, "player"); code != ExitBadInput || !strings.Contains(out, "-o race.html") {
+	if out, code, _ := OpenPTY(t).Shows(80, "player"); code != cli.ExitBadInput ||
+		!strings.Contains(out, "-o race.html") {
 		t.Errorf("exit code %d: %.200s", code, out)
 	}
 }

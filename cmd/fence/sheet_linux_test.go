@@ -9,6 +9,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/rootcmd"
 	"fence/fencekit/scenario"
 	"fence/internal/testenv"
 )
@@ -29,8 +32,8 @@ func TestTablesFitTheTerminal(t *testing.T) {
 		p.Resize(uint16(columns), 50)
 		for _, args := range all {
 			var errs bytes.Buffer
-			a := &App{Ctx: context.Background(), Args: Words(args), Stdout: p.Term, Stderr: &errs}
-			if code := a.Run(NewRoot); code > ExitFound {
+			a := &cli.App{Ctx: context.Background(), Args: Words(args), Stdout: p.Term, Stderr: &errs}
+			if code := a.Run(rootcmd.NewRoot); code > cli.ExitFound {
 				t.Fatalf("%s: got exit code %d and %s", args, code, errs.String())
 			}
 			if _, err := p.Term.WriteString(LeaveScreen); err != nil {
@@ -56,9 +59,9 @@ func TestReportIsBriefOnATerminal(t *testing.T) {
 	t.Chdir(t.TempDir())
 	p := OpenPTY(t)
 	var errs bytes.Buffer
-	a := &App{Ctx: context.Background(), Args: Words("report -o out --quiet"), Stdout: p.Term, Stderr: &errs,
+	a := &cli.App{Ctx: context.Background(), Args: Words("report -o out --quiet"), Stdout: p.Term, Stderr: &errs,
 		Engine: BrokenParts, MaxTrials: FewTrials(), DPI: CoarseDPI()}
-	if code := a.Run(NewRoot); code != ExitFound {
+	if code := a.Run(rootcmd.NewRoot); code != cli.ExitFound {
 		t.Fatalf("got exit code %d and %s", code, errs.String())
 	}
 	if _, err := p.Term.WriteString(LeaveScreen); err != nil {

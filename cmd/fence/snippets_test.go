@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/testenv"
 )
 

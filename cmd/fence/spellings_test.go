@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/applog"
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/recordings"
@@ -155,7 +157,7 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 			})...)
 		}
 		want := run("3m36s")
-		if want.Code == ExitBadInput {
+		if want.Code == cli.ExitBadInput {
 			t.Errorf("%q: %s", in.args, want.Errors)
 			continue
 		}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // A class can predict the next step: the page shows neither later steps nor the outcome before their time.

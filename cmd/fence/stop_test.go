@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/testenv"
 )
 
@@ -76,14 +78,14 @@ func TestAnInterruptedRunWritesNoFile(t *testing.T) {
 	cancel()
 	for _, args := range []string{"report -o out", "claims -o x.csv", "compare -o x.csv"} {
 		r := FenceWith(ctx, "", strings.Fields(args)...)
-		if r.Code != ExitInterrupted || !strings.Contains(r.Errors, "nothing was written to ") {
+		if r.Code != cli.ExitInterrupted || !strings.Contains(r.Errors, "nothing was written to ") {
 			t.Errorf("%s: got %v", args, r)
 		}
 		if after := Files(t); !maps.Equal(before, after) {
 			t.Errorf("%s: files were written: %v", args, FileNames(t))
 		}
 	}
-	if r := FenceWith(ctx, "", "compare"); r.Code != ExitInterrupted || r.Out != "" || !strings.Contains(r.Errors,
+	if r := FenceWith(ctx, "", "compare"); r.Code != cli.ExitInterrupted || r.Out != "" || !strings.Contains(r.Errors,
 		"there is nothing to show") {
 		t.Errorf("compare: got %v", r)
 	}
@@ -94,7 +96,8 @@ func TestAnInterruptedRunWritesNoFile(t *testing.T) {
 //testenv:race
 func TestSignalsStopTheProcess(t *testing.T) {
 	testenv.Slow(t)
-	_, stop := signal.NotifyContext(t.Context(), syscall.Signal(1)) // under nohup, the process would inherit that it is ignored
+	// Under nohup, the process would inherit that it is ignored.
+	_, stop := signal.NotifyContext(t.Context(), syscall.Signal(1))
 	defer stop()
 	for _, c := range []struct {
 		args   string
@@ -116,7 +119,8 @@ func TestSignalsStopTheProcess(t *testing.T) {
 		}
 		p.ended(t)
 		CheckStopTime(t, c.args, time.Since(begun))
-		if code := p.cmd.ProcessState.ExitCode(); code != ExitInterrupted || !strings.Contains(p.errors.String(), c.says) {
+		if code := p.cmd.ProcessState.ExitCode(); code != cli.ExitInterrupted ||
+			!strings.Contains(p.errors.String(), c.says) {
 			t.Errorf("%s: got exit code %d and %q, want 130 and %q", c.args, code, p.errors.String(), c.says)
 		}
 		left, err := os.ReadDir(p.cmd.Dir)
@@ -147,7 +151,7 @@ func TestInterruptedWhilePrinting(t *testing.T) {
 	}()
 	p.ended(t)
 	const want = "fence: interrupted; the printed output is incomplete\n"
-	if code := p.cmd.ProcessState.ExitCode(); code != ExitInterrupted || p.errors.String() != want {
+	if code := p.cmd.ProcessState.ExitCode(); code != cli.ExitInterrupted || p.errors.String() != want {
 		t.Errorf("got %d and %q, want 130 and %q", code, p.errors.String(), want)
 	}
 }

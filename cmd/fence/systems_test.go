@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
@@ -120,7 +122,7 @@ func settingsToSearch(f *protocol.Family, a protocol.Algorithm) []protocol.Setti
 }
 
 func TestARuleThatNoRunViolatesStopsThePage(t *testing.T) {
-	f, name := FamilyNamed("commit/two-phase")
+	f, name := runinput.FamilyNamed("commit/two-phase")
 	a, err := f.Algorithm(name)
 	if err != nil {
 		t.Fatal(err)

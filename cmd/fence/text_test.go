@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // oddName is markup in every format, and acts on a terminal.
@@ -26,7 +29,8 @@ func writeOddFiles(t *testing.T, name string) {
 		"pauses.csv":    "# recorded: 60s\npause_ms\n12\n",
 	} {
 		line := strings.NewReplacer("\x1b", "", "\n", "", "\u202e", "").Replace(name) + " 👨\u200d🔬"
-		WriteFile(t, name+file, strings.NewReplacer("NAME", fmt.Sprintf("%q", name), "LINE", fmt.Sprintf("%q", line)).Replace(text))
+		WriteFile(t, name+file, strings.NewReplacer("NAME", fmt.Sprintf("%q", name), "LINE",
+			fmt.Sprintf("%q", line)).Replace(text))
 	}
 }
 
@@ -109,7 +113,7 @@ func TestNoMessageFloods(t *testing.T) {
 	for _, huge := range []string{"x", "x ", "\x1b\n", "\u0301"} {
 		huge = strings.Repeat(huge, 20_000)
 		for _, args := range [][]string{{huge}, {"audit", huge}, {"compare", "--lease", huge}, {"compare", "--" + huge}} {
-			if r := Fence(args...); r.Code != ExitBadInput || len(r.Errors) > 2000 || notText("", r.Errors) != "" {
+			if r := Fence(args...); r.Code != cli.ExitBadInput || len(r.Errors) > 2000 || notText("", r.Errors) != "" {
 				t.Errorf("%.10q: exit code %d and %d bytes: %.200q", args, r.Code, len(r.Errors), r.Errors)
 			}
 		}

@@ -23,20 +23,21 @@ var (
 // readNoInputs are the folders, files and functions that open files which no user has named as a command's input.
 var readNoInputs = []string{
 	"internal/input/infile", "fencekit/outfile", // they implement the rule
-	"fencekit/logfile readEnds", "cmd/fence isOurs", // they find out whether Fence wrote a file
-	"cmd/fence textOfFile",                                        // it detects saved marks and filled sheets
-	"cmd/fence/step.go",                                           // the terminal
+	// These find out whether Fence wrote a file, and whether a sheet is filled in.
+	"fencekit/logfile readEnds", "cmd/fence/internal/cli IsMetaFile", "cmd/fence/internal/teachcmd textOfFile",
+	"cmd/fence/internal/logcmd/step.go",                           // the terminal
 	"internal/notebook/sweepcache Load", "fencekit/txn/atomicity", // Fence's own cache and stores
 	"cmd/shell/internal/memlimit", // the kernel's files
 	// Jupyter's and the notebooks' files.
 	"cmd/fence/internal/lab", "cmd/fence-kernel/...", "internal/notebook/cellserver", "fencekit/nb",
 	"backend", "drill", "servers", "worker", // module live: its own stores, servers and processes
-	"internal/lint/released", "scripts/...", "test/bench/...", "test/interop/...", // not part of any command
+	// These are not part of any command.
+	"cmd/fence/internal/clitest", "internal/lint/released", "scripts/...", "test/bench/...", "test/interop/...",
 }
 
 // checkInputs finds files that are read or written past the guard of the inputs.
 func checkInputs(p *pkg) []string {
-	isCommand := anyMatch([]string{"cmd/fence", "cmd/fence-parquet", "cmd/fence-live", "cmd/shell"}, p.dir)
+	isCommand := anyMatch([]string{"cmd/fence/...", "cmd/fence-parquet", "cmd/fence-live", "cmd/shell"}, p.dir)
 	var findings []string
 	for _, s := range p.sources {
 		if s.test || anyMatch(readNoInputs, p.dir) || slices.Contains(readNoInputs, s.name) {

@@ -1,25 +1,66 @@
-// Package lab sets up Fence's notebook kernel and starts Jupyter with it.
-//
-// A cell is a Go program that imports this module, so notebooks need the module's sources, Go, GoNB, goimports and
-// Jupyter. An installed fence unpacks the sources into the user's cache and builds the rest there. In a checkout, it
-// uses the checkout's sources and puts the rest into the folder .jupyter. The user's own Jupyter settings are neither
-// read nor changed.
-//
-// The first start needs a network connection.
 package lab
 
-import "io"
+import (
+	"errors"
+	"fmt"
+	"os"
 
-// Options say what to do.
-type Options struct {
-	Target        string // a folder or a notebook; "" is the working folder
-	Port          int    // 0 is 8888, or the next that is free
-	Jupyter       string // lab or notebook; "" is JupyterLab if it is there
-	SetupOnly     bool
-	InstallKernel bool
-	NoCompletion  bool
+	"github.com/spf13/cobra"
 
-	Answers  io.Reader // of a person at a terminal, or nil
-	Messages io.Writer
-	Terminal bool // a line of Messages can be written over
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/shell"
+)
+
+// Command returns the command fence lab.
+func Command(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "lab [FOLDER|NOTEBOOK]",
+		Short: "Open notebooks in Jupyter, with a Go kernel and examples",
+		Long: `Lab starts Jupyter in a folder, with a Go kernel whose cells can import every Fence package. It copies
+the example notebooks and their data into examples/ in that folder, and never overwrites a file. Jupyter listens on
+this machine only, and requires the token in the printed URL. Ctrl-C stops it.
+
+Lab needs Go and Jupyter, and says how to install them if they are missing. The first start builds the kernel in your
+cache folder, which takes a few minutes and needs network access. Inside a checkout of Fence, cells use the checkout's
+code, and lab opens the checkout's notebooks.`,
+		Example: `  fence lab                      open the current folder
+  fence lab 03-margin.ipynb      open an example with a slider for the safety margin
+  fence lab paper/study.ipynb    open your own notebook
+  fence lab --install-kernel     add "Go (Fence)" to an existing Jupyter or JupyterHub`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return fmt.Errorf("lab takes one folder or notebook, got %d", len(args))
+			}
+			return nil
+		},
+	}
+	var o Options
+	flags := cmd.Flags()
+	flags.BoolVar(&o.SetupOnly, "setup-only", false, "build the kernel and write the examples, but do not start Jupyter")
+	flags.BoolVar(&o.InstallKernel, "install-kernel", false,
+		`only register the kernel "Go (Fence)" with your existing Jupyter`)
+	flags.IntVar(&o.Port, "port", 0, "Jupyter's `port` (default: 8888, or the next free port)")
+	flags.StringVar(&o.Jupyter, "jupyter", "",
+		"the `kind` of Jupyter to start: lab or notebook (default: JupyterLab if it is installed)")
+	flags.BoolVar(&o.NoCompletion, "no-completion", false,
+		"do not build gopls, which completes the libraries that a cell has not imported")
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		switch {
+		case flags.Changed("port") && (o.Port < 1 || o.Port > 65535):
+			return fmt.Errorf("port = %d: must lie within [1, 65535]", o.Port)
+		case o.Jupyter != "" && o.Jupyter != "lab" && o.Jupyter != "notebook":
+			return fmt.Errorf("jupyter = %q: must be lab or notebook", o.Jupyter)
+		case o.InstallKernel && len(args) > 0:
+			return errors.New("--install-kernel takes no folder or notebook; " +
+				"to copy the examples into a folder, use --setup-only")
+		case len(args) > 0:
+			o.Target = args[0]
+		}
+		o.Messages, o.Terminal = a.Stderr, shell.IsTerminal(a.Stderr)
+		if in, ok := a.Stdin.(*os.File); ok && shell.IsTerminal(in) {
+			o.Answers = in
+		}
+		return Run(a.Ctx, o)
+	}
+	return cmd
 }

@@ -1,0 +1,415 @@
+package advisecmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
+	"fence/cmd/fence/internal/runinput"
+	"fence/cmd/shell"
+	"fence/fencekit/leaders"
+	"fence/fencekit/logfile"
+	"fence/fencekit/recordings"
+	"fence/fencekit/renewal"
+	"fence/internal/input/duration"
+	"fence/internal/input/infile"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/internal/wording"
+	"fence/plots"
+	"fence/report"
+)
+
+// advise holds the flags of the command.
+type advise struct {
+	a                        *cli.App
+	o                        *cli.Output
+	preset                   string
+	pauses, outages          []string
+	target                   string
+	outageKind, clientOption string
+	replicas                 int
+	recorded                 time.Duration
+	warnings                 []string // about the flags themselves
+	checks                   []string // remarks on a file of sections, which come before the answer
+}
+
+// adviseLength is a flag that is a length of time, and where it goes.
+type adviseLength struct {
+	name, value, meaning string
+	to                   *time.Duration
+}
+
+// Advise returns the command fence advise.
+func Advise(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "advise",
+		Short: "Estimate how often your lease is lost, from recorded pauses, outages and jobs, and propose settings",
+		Long: `Advise estimates how often a lease is lost: through pauses of its holder (including several in a row),
+outages of the lock service, and work that outlasts the lease. It also estimates how many stale writes then reach the
+store, and what would help: checking the lease before each write (the output calls this a "look"), a safety margin, a
+longer lease, or fencing. With --target it finds the shortest settings that meet the target, ready to paste into your
+configuration.
+
+Pauses are read from a CSV file, a Prometheus histogram, or a log of the JVM, Go, jHiccup or a pause monitor. "fence
+measure pauses" records them on this machine. Outages are read from a CSV file, a histogram or etcd's log. If part of
+a file cannot be counted and could change the answer, the first lines say so, and no settings are proposed.
+
+--preset selects the defaults and rules of a real system:
+` + strings.Join(presetNames(), ", ") + `.
+Without a recording, advise shows how long a takeover takes, and which pauses and outages the lease survives.
+
+With -o it writes a page for a design review (.html, .md), or plots lease losses and failover time against lease
+length.`,
+		Example: `  fence advise --pauses pauses.csv --target 1/year
+  fence advise --preset openshift
+  journalctl -u etcd -o cat | fence advise --preset patroni --outages -
+  fence advise --preset shedlock --section 'lognormal(2m,0.5)' --target 1/year
+  fence advise --preset etcd --lease 10s --pauses pauses.csv -o review.html
+  fence advise --pauses pauses.csv -o leases.svg`,
+	}
+	c := &advise{a: a}
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 0 && c.pauses != nil {
+			return fmt.Errorf("unexpected argument %q: pass each replica's file with its own --pauses, and several "+
+				"files of one process as a quoted pattern, as in --pauses 'gc.log*'", args[0])
+		}
+		if len(args) > 0 {
+			return fmt.Errorf("advise takes no argument; to read pauses from that file, run: fence advise --pauses %s",
+				shell.Quoted(args[0]))
+		}
+		return nil
+	}
+	fs := cmd.Flags()
+	fs.StringVar(&c.preset, "preset", "kubernetes", "the system whose lease defaults and rules to use")
+	cmdline.Complete(cmd, "preset", presetNames()...)
+	fs.StringArrayVar(&c.pauses, "pauses", nil,
+		"`file` of recorded pauses: a name, file(X,COLUMN), or 'gc.log*' for rotated logs; repeat for each replica")
+	fs.StringArrayVar(&c.outages, "outages", nil,
+		"`file` of recorded lock service outages, in the same forms as --pauses; repeat for each server")
+	fs.StringVar(&c.outageKind, "outage-kind", "hold", "what requests do in an outage: they wait (hold), "+
+		"fail at once (lose), or fail at once while the service restarts (failover)")
+	cmdline.Complete(cmd, "outage-kind", "hold", "lose", "failover")
+	fs.StringVar(&c.clientOption, "client-option", "",
+		"an `option` of your client: monitor-retries for consul, several-addresses for zookeeper")
+	fs.Var(&cmdline.Text{Value: "", Kind: "duration"}, "section",
+		"how long the lock is held, in systems that do not stop a holder that "+
+			"has lost it: a duration, a distribution, or file(X) with job durations")
+	fs.StringVar(&c.target, "target", "",
+		"find the shortest settings that lose the lease no more often than this `rate`, such as 1/year")
+	fs.IntVar(&c.replicas, "replicas", 3,
+		"number of processes that compete for the lease: one leads and the others wait")
+	for _, f := range c.lengths(&renewal.Question{}) {
+		fs.Var(&cmdline.Text{Value: f.value, Kind: "duration"}, f.name, f.meaning)
+	}
+	cmdline.MarkList(fs, "lease")
+	c.o = cli.NewOutput(a, cmd, cli.WithPictures(cli.TableFormats)...)
+	c.o.MarkAsReport()
+	c.o.AddBrief()
+	c.o.AddPictureFlags()
+	cmd.RunE = func(*cobra.Command, []string) error { return c.run(fs) }
+	return cmd
+}
+
+func (c *advise) lengths(q *renewal.Question) []adviseLength {
+	l := &q.Lease
+	return []adviseLength{
+		{"write-every", "1s", "time between two writes of the lease holder", &q.WriteEvery},
+		{"write-takes", "40ms", "time from the holder's lease check until its write arrives at the store",
+			&q.WriteTakes},
+		{"lease", "", "how long the lease stays valid after a renewal: leaseDuration, ttl or visibility timeout; " +
+			"for Consul, twice the TTL (default: from the preset, as for the next five flags)", &l.Lasts},
+		{"deadline", "", "how long a holder tries to renew before it gives up: renewDeadline, retry_timeout",
+			&l.Deadline},
+		{"retry", "", "time between two renewals: retryPeriod, loop_wait, heartbeat", &l.Retry},
+		{"request-timeout", "", "how long a renewal request may continue after the deadline", &l.Timeout},
+		{"lock-delay", "", "how long after a lease is lost nobody can acquire it", &l.Delay},
+		{"max-poll-interval", "", "kafka: the longest time a batch may take before the consumer loses its " +
+			"partitions: max.poll.interval.ms", &l.MaxSection},
+		{"margin", "", "safety margin to evaluate: the lease time that must remain before a write (default: " +
+			"a third of the lease, at most 5s)", &q.Margin},
+		{"longer", "", "alternative lease length to evaluate (default: twice the lease)", &q.Longer},
+		{"recorded", "", "time span that each recording covers; " +
+			"overrides the file for pauses and outages, and applies to job files that do not state it", &c.recorded},
+	}
+}
+
+func presetNames() []string {
+	return sliceutil.Map(renewal.Presets(), func(p renewal.Preset) string { return p.Name })
+}
+
+func (c *advise) run(fs *pflag.FlagSet) error {
+	i := slices.Index(presetNames(), c.preset)
+	if i < 0 {
+		return cmdline.NoneOf("preset", c.preset, presetNames())
+	}
+	p := renewal.Presets()[i]
+	q, err := c.question(fs, p.Lease)
+	if err != nil {
+		return err
+	}
+	p.Lease = q.Lease
+	if c.pauses == nil && c.outages == nil && q.Target == 0 && (p.Work.IsZero() || !p.LimitsWork()) {
+		return c.promises(&p)
+	}
+	if example := renewal.Presets()[i].Section; example > 0 && !fs.Changed("section") && q.Target > 0 {
+		if c.pauses == nil && c.outages == nil {
+			return errors.New("--target needs data: add --section, --pauses or --outages")
+		}
+		c.warnings = append(c.warnings, "The section length of "+renewal.Span(example)+
+			" is only the preset's example: give your own with --section before you use these settings.")
+	}
+	// The settings and the output are checked before any large file is read.
+	unread := q
+	if c.pauses != nil || c.outages != nil {
+		unread.Stops = []recordings.Stops{{Over: 1}}
+	}
+	if err := unread.Validate(); err != nil {
+		return err
+	}
+	if err := c.o.Open(); err != nil {
+		return err
+	}
+	defer c.o.Close()
+	if q.Stops, err = c.load("pauses", c.pauses, recordings.LoadPauses); err != nil {
+		return err
+	}
+	if q.Outages, err = c.load("outages", c.outages, recordings.LoadOutages); err != nil {
+		return err
+	}
+	advice, err := renewal.Advise(q)
+	if err != nil {
+		return err
+	}
+	advice.Warnings = append(advice.Warnings, c.warnings...)
+	if advice.Doubts == nil { // otherwise the doubts come first, and say more
+		advice.Warnings = append(advice.Warnings, c.checkLines()...)
+		advice.Remarks = slices.DeleteFunc(advice.Remarks, func(r string) bool { return slices.Contains(c.checks, r) })
+	}
+	p.Lease = advice.Lease
+	return c.write(&p, advice)
+}
+
+func (c *advise) checkLines() []string {
+	return sliceutil.Map(c.checks, func(remark string) string { return "Check: " + remark + "." })
+}
+
+// load reads the recordings that a flag names.
+func (c *advise) load(flag string, names []string,
+	read func(string, recordings.Opener, time.Duration) (recordings.Stops, error)) (all []recordings.Stops, err error) {
+	for _, name := range names {
+		s, err := read(name, c.a.Open, c.recorded)
+		if err != nil && isElectionLog(name) {
+			return nil, fmt.Errorf("%s = %q: is the log of an election, which `fence audit FILE` reads; it does not "+
+				"record how long the %[1]s lasted. Write their lengths into a file; for one of 12 s in 30 days: "+
+				`printf '# recorded: 720h\nduration_s\n12\n' > %[1]s.csv`, flag, name)
+		}
+		if err != nil {
+			return nil, runinput.Misplaced("advise", name, fmt.Errorf("%s = %q: %w", flag, name, err))
+		}
+		all = append(all, s)
+	}
+	return all, nil
+}
+
+// question is that of the flags, without its recordings. What nobody set follows from what was set.
+func (c *advise) question(fs *pflag.FlagSet, preset renewal.Lease) (q renewal.Question, err error) {
+	q = renewal.Question{Lease: preset, WriteEvery: time.Second, WriteTakes: 40 * time.Millisecond}
+	l, given := &q.Lease, fs.Changed
+	if given("replicas") {
+		l.Replicas = c.replicas
+	}
+	q.OutageKind, l.ClientOption = c.outageKind, c.clientOption
+	if c.clientOption == "none" { // as in the family locks
+		l.ClientOption = ""
+	}
+	var errs []error
+	if given("outage-kind") && c.outages == nil {
+		errs = append(errs, errors.New("--outage-kind needs --outages"))
+	}
+	for _, f := range c.lengths(&q) {
+		errs = append(errs, c.set(fs, f))
+	}
+	if given("target") {
+		q.Target, err = parseRate(c.target)
+	}
+	if given("max-poll-interval") && (preset.MaxSection == 0 || l.MaxSection == 0) {
+		errs = append(errs,
+			fmt.Errorf("max-poll-interval = %v: must be above 0, and applies only to --preset kafka", l.MaxSection))
+	}
+	if err := errors.Join(append(errs, err, c.setSection(fs, l))...); err != nil {
+		return q, err
+	}
+	if given("retry") {
+		l.Renewals = 0
+	} else if l.Renewals > 0 {
+		l.Retry = l.Lasts / time.Duration(l.Renewals)
+	}
+	if l.Deadline > 0 && l.Retry > 0 {
+		if given("section") {
+			return q, fmt.Errorf("section = %v: does not apply with deadline = %v, because the holder is stopped at "+
+				"the deadline; omit --section, or choose your system's --preset",
+				fs.Lookup("section").Value, l.Deadline)
+		}
+		l.Section = 0
+	}
+	if third := l.Lasts / 3; !given("margin") {
+		q.Margin = min(5*time.Second, cmp.Or(third.Truncate(time.Second), third.Truncate(time.Millisecond)))
+	}
+	return q, nil
+}
+
+// set reads a length of time, if it is given. It may be given for each replica, with commas between.
+func (c *advise) set(fs *pflag.FlagSet, f adviseLength) error {
+	value := fs.Lookup(f.name).Value.String()
+	if value == "" || !fs.Changed(f.name) {
+		return nil
+	}
+	if d, err := duration.Parse(value); err == nil { // 1,500 ms is one value
+		value = d.String()
+	} else if errors.Is(err, duration.ErrAmbiguous) || errors.Is(err, duration.ErrRange) {
+		return fmt.Errorf("%s: %w", f.name, err)
+	}
+	var all []time.Duration
+	for part := range strings.SplitSeq(value, ",") {
+		d, err := duration.Parse(strings.TrimSpace(part))
+		if err != nil {
+			return fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms, 15s or 720h", f.name, part)
+		}
+		all = append(all, d)
+	}
+	switch *f.to = slices.Min(all); {
+	case *f.to == slices.Max(all):
+	case f.name != "lease":
+		return fmt.Errorf("%s = %q: must be the same for every replica; run advise once for each value", f.name, value)
+	default:
+		warning := "The replicas have different leases. The holder's lease is the one that counts, so all figures " +
+			"are for the shortest, " + renewal.Seconds(*f.to) + "."
+		if q := c.preset; q == "kubernetes" || q == "openshift" {
+			warning += " Only before client-go 0.27 does each replica use its own lease duration, so that two can " +
+				"lead at once."
+		}
+		c.warnings = append(c.warnings, warning)
+	}
+	return nil
+}
+
+// setSection reads --section: a length of time, a file, or a distribution.
+func (c *advise) setSection(fs *pflag.FlagSet, l *renewal.Lease) (err error) {
+	value := fs.Lookup("section").Value.String()
+	_, missing := os.Stat(value)
+	switch {
+	case strings.HasPrefix(value, "file(") || missing == nil || value == "-":
+		l.Work, err = recordings.LoadSections(value, c.a.Open, c.recorded)
+		c.checks = l.Work.Remarks()
+	case strings.Contains(value, "("):
+		l.Work, err = recordings.ParseWith(value, c.a.Open)
+	default:
+		if err := c.set(fs, adviseLength{name: "section", to: &l.Section}); err != nil {
+			return fmt.Errorf("%w, a distribution such as lognormal(2m,0.5), or an existing file", err)
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("section = %q: %w", value, err)
+	}
+	return nil
+}
+
+// parseRate reads the flag --target, and returns how many times a year that is.
+func parseRate(text string) (float64, error) {
+	if perYear, ok := duration.ParseRate(text); ok {
+		return perYear, nil
+	}
+	return 0, fmt.Errorf("target = %q: must be a rate above 0, such as 1/year, 2/month or 1/30d; "+
+		"no recording can show that a lease is never lost", text)
+}
+
+// promises writes what the settings of a preset come to while nothing is paused.
+func (c *advise) promises(p *renewal.Preset) error {
+	if err := p.Validate(); err != nil {
+		return err
+	}
+	if err := c.o.Open(); err != nil {
+		return err
+	}
+	defer c.o.Close()
+	if cli.IsPicture(c.o.Format()) {
+		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
+	}
+	l, warnings := p.InForce()
+	wording.Set(&l, c.o.Style())
+	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
+	if c.o.WantsBrief() {
+		return c.o.WriteBrief(screens.Guarantees(p, &l, warnings))
+	}
+	s := &document.Table{Answer: strings.Join(slices.Concat(warnings, l.Overview()), " "),
+		Caption: p.Title + ". " + p.Note, Labels: 2, Fit: true,
+		Head: []string{"settings", "what they promise"}, Rows: l.Promises(),
+		Notes: []string{p.Token, "Defaults from " + p.Source}}
+	s.Notes = append(s.Notes, screens.Assumptions(&l))
+	if c.o.IsData() {
+		c.a.RemarkEach(append(warnings, l.Overview()...))
+	}
+	return render.Cells(c.o, s)
+}
+
+// write gives the advice in the form that is asked for. What a form has no place for goes to standard error.
+func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
+	if c.o.WantsBrief() {
+		return c.o.WriteBrief(screens.Advice(p, a))
+	}
+	defer c.a.RemarkEach(a.Remarks) // below the answer
+	if cli.IsPicture(c.o.Format()) || c.o.IsData() {
+		proposal, price := a.Proposal()
+		if price != "" {
+			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
+		}
+		paragraphs := a.Answer()
+		notCounted := paragraphs[len(paragraphs)-1]
+		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price, notCounted})
+		c.a.RemarkEach(sliceutil.Where(remarks, func(text string) bool { return text != "" }))
+	}
+	if cli.IsPicture(c.o.Format()) {
+		return c.o.WritePicture(plots.Advice(a))
+	}
+	if !c.o.IsData() {
+		// Here --all only turns the brief form off. The longer review is for Markdown and HTML.
+		return c.o.WriteReport(report.Advice(*p, a))
+	}
+	rows, err := a.Frame()
+	if err != nil {
+		return err
+	}
+	if err := rows.WithCaption(p.Title+", "+p.Phrase()+". "+a.Summary()).WriteAs(c.o, c.o.Format()); err != nil {
+		return err
+	}
+	return c.o.Commit(views.Origin{}, rows.Schema())
+}
+
+// isElectionLog reports whether a regular file begins with the lines of an election.
+func isElectionLog(name string) bool {
+	const mostSearched = 8 << 20
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	file, err := infile.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	logs, err := logfile.Options{}.Open(io.LimitReader(file, mostSearched), name).Logs()
+	return err == nil && leaders.Is(logs[0])
+}

@@ -1,0 +1,2 @@
+// Package advisecmd has the commands about a user's own pauses and clocks: advise, clock and measure.
+package advisecmd

@@ -1,0 +1,139 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+
+	"fence/fencekit/outfile"
+	"fence/internal/present/views"
+	"fence/plots"
+)
+
+// WritePicture writes a picture that no experiment has made.
+func (o *Output) WritePicture(f *plots.Figure, err error) error {
+	return o.WritePictureOf(FromResult(views.Origin{}), f, err)
+}
+
+// WritePictureOf writes a picture with its origin, unless making it has failed. Beside a file it writes the title, the
+// caption and the alternative text: both or none.
+func (o *Output) WritePictureOf(source PictureOrigin, f *plots.Figure, failure error) error {
+	from, err := source(o.App)
+	if err := cmp.Or(failure, err); err != nil {
+		return err
+	}
+	b, err := o.drawn(from, f)
+	if err != nil {
+		return err
+	}
+	if _, err := o.w.Write(b); err != nil || o.meta == nil {
+		return errors.Join(err, o.commitAlone())
+	}
+	if _, err := io.WriteString(o.meta, f.Text()); err != nil {
+		return err
+	}
+	return outfile.Commit(o.meta, o.main)
+}
+
+// drawn draws a picture in the look that is asked for. What is interrupted meanwhile is not written.
+func (o *Output) drawn(from plots.Origin, f *plots.Figure) ([]byte, error) {
+	o.look.on(f)
+	f.Origin = from
+	b, err := f.Bytes(o.format)
+	if o.App.Ctx.Err() != nil {
+		o.App.EndProgress()
+		return nil, o.Interrupted(o.App.Ctx.Err())
+	}
+	return b, err
+}
+
+// pages writes the pages of a picture, each to a file of its own with its number before the extension, and with its
+// text beside it: all or none. It lets go of each when it is written.
+func (o *Output) pages(from plots.Origin, figures []*plots.Figure) error {
+	if o.main == nil || o.main.Direct() {
+		return fmt.Errorf("output: cannot write %d pages to one stream; "+
+			"name a file with -o, or give a --height that fits all lanes", len(figures))
+	}
+	o.Close()
+	var files []*outfile.File
+	defer func() {
+		for _, f := range files {
+			f.Abort()
+		}
+	}()
+	report := o.App.Progress(pageByPage)
+	for i, f := range figures {
+		b, err := o.drawn(from, f)
+		if err != nil {
+			return err
+		}
+		text := f.Text()
+		figures[i] = nil // it holds its pixels
+		name := numbered(o.file, i+1)
+		for _, part := range []struct {
+			name    string
+			content []byte
+		}{{name + plots.Beside, []byte(text)}, {name, b}} {
+			file, err := o.App.unfinished.Create(part.name)
+			if err != nil {
+				return err
+			}
+			files = append(files, file)
+			if _, err := file.Write(part.content); err != nil {
+				return err
+			}
+		}
+		if report != nil {
+			report(i+1, len(figures))
+		}
+	}
+	o.App.EndProgress()
+	return outfile.Commit(files...)
+}
+
+// numbered adds a number to the name of a file, before its extension.
+func numbered(name string, n int) string {
+	ext := filepath.Ext(name)
+	return strings.TrimSuffix(name, ext) + "-" + strconv.Itoa(n) + ext
+}
+
+// pageHeight is how high lanes are drawn before they go on on another page, if nothing else is asked for: what a page
+// of a journal takes.
+const pageHeight = 9 * vg.Inch
+
+// WriteLanes writes lanes as a picture, in pages where they do not fit. A default width of 0 is that of the theme.
+func (o *Output) WriteLanes(source PictureOrigin, drawing *plots.Lanes, defaultWidth vg.Length) error {
+	o.look.theme.Width = cmp.Or(defaultWidth, o.look.theme.Width)
+	drawing.Theme, drawing.Names, drawing.NoLegend = o.look.theme, o.look.names, !o.look.legend
+	drawing.Title, drawing.ByOwnClocks = cmp.Or(o.look.title, drawing.Title), o.look.ownClocks
+	if o.look.width != 0 {
+		drawing.Theme.Width = o.look.width // the pages are as high as legend and caption need at it
+	}
+	high := cmp.Or(o.look.height, pageHeight)
+	pages, err := drawing.Pages(high)
+	if err != nil {
+		return err
+	}
+	if len(pages) == 1 {
+		return o.WritePictureOf(source, pages[0], nil)
+	}
+	from, err := source(o.App)
+	if err != nil {
+		return err
+	}
+	o.look.height, o.look.title = 0, "" // each page has what its lanes need, and the title with its number
+	if err := o.pages(from, pages); err != nil {
+		return err
+	}
+	fit, of, err := drawing.Fit(high)
+	o.App.Remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
+		float64(high/vg.Inch),
+		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
+	return err
+}

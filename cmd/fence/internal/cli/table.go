@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"cmp"
+	"io"
+
+	"fence/fencekit/frame"
+	"fence/internal/present/document"
+	"fence/internal/present/views"
+	"fence/report"
+)
+
+// WriteRows writes a frame for programs, or the table that people are shown of it, and commits it. The closing parts
+// follow the table, except in LaTeX, where they would become part of the paper.
+func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Frame) *document.Table,
+	closing ...document.Part) error {
+	var err error
+	if o.IsData() {
+		err = f.WriteAs(o.w, o.format)
+	} else {
+		t := show(f)
+		t.Caption, t.Command = cmp.Or(t.Caption, f.Caption()), o.App.CommandLine()
+		d := document.Of(t)
+		if o.format != "tex" {
+			d.Add(closing...)
+		}
+		err = d.Write(o.w, o.form(), o.Screen())
+	}
+	if err == nil && o.format == "tex" {
+		err = o.commentOrigin(from)
+	}
+	if err != nil {
+		return err
+	}
+	return o.Commit(from, f.Schema())
+}
+
+// WriteReport writes a report and commits it. It says itself what made it.
+func (o *Output) WriteReport(r *report.Report) error {
+	r.Command, r.Width = o.App.CommandLine(), o.Screen().Width
+	if err := r.Write(o.w, o.form()); err != nil {
+		return err
+	}
+	return o.commitAlone()
+}
+
+// WriteDocument writes a document and commits it.
+func (o *Output) WriteDocument(d *document.Document) error {
+	return o.WriteFunc(func(w io.Writer) error { return d.Write(w, o.form(), o.Screen()) })
+}

@@ -1,0 +1,79 @@
+package cmdline
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/shell"
+	"fence/internal/sliceutil"
+	"fence/internal/usererr"
+)
+
+// This file has the checks of positional arguments, and their errors.
+
+// NoArgs refuses arguments of a command that takes flags alone.
+func NoArgs(cmd *cobra.Command, args []string) error {
+	if len(args) > 0 {
+		return fmt.Errorf("%s takes no argument, got %q", commandName(cmd), args[0])
+	}
+	return nil
+}
+
+// OneFile refuses anything but one argument, of a command that reads a log.
+func OneFile(cmd *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return Needs(cmd, fmt.Sprintf("one file, got %d; use - for standard input", len(args)))
+	}
+	return nil
+}
+
+// OptionalFile refuses more than one argument.
+func OptionalFile(cmd *cobra.Command, args []string) error {
+	if len(args) > 1 {
+		return fmt.Errorf("%s takes at most one file, got %d", commandName(cmd), len(args))
+	}
+	return nil
+}
+
+// commandName returns the words that name a command, without the program's name, which begins every error.
+func commandName(cmd *cobra.Command) string {
+	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().Name()+" ")
+}
+
+// Needs returns the error for a missing argument. It ends with the first example in the command's help that has one.
+func Needs(cmd *cobra.Command, what string) error {
+	err := fmt.Errorf("%s needs %s", commandName(cmd), what)
+	for _, example := range shell.Examples(cmd) {
+		if !strings.HasPrefix(example, cmd.CommandPath()+" -") {
+			return fmt.Errorf("%w\nfor example: %s", err, example)
+		}
+	}
+	return err
+}
+
+// Group makes a command of several.
+func Group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
+	cmd.Args = UnknownCommand
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+	for _, c := range commands {
+		c.Flags().SortFlags = false
+		cmd.AddCommand(c)
+	}
+	return cmd
+}
+
+func UnknownCommand(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	names := sliceutil.Map(cmd.Commands(), func(c *cobra.Command) string { return c.Name() })
+	hint := usererr.Hint(" did you mean %q?", args[0], names)
+	for _, c := range cmd.Commands() {
+		if below, _, _ := c.Find(args[:1]); below != c {
+			hint = fmt.Sprintf(" did you mean %q?", c.Name()+" "+below.Name())
+		}
+	}
+	return fmt.Errorf("unknown command %q;%s %s -h lists them", args[0], hint, cmd.CommandPath())
+}

@@ -1,0 +1,2 @@
+// Package cmdline checks positional arguments, and declares the kinds of flag that cobra lacks.
+package cmdline

@@ -1,0 +1,43 @@
+package leasecmd
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/fencekit"
+	"fence/fencekit/dist"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/plots"
+)
+
+// Drift returns the command fence drift.
+func Drift(a *cli.App) *cobra.Command {
+	var params lease.Params
+	chart := func(f frame.Frame) (*plots.Figure, error) {
+		return plots.Drift{Lease: params.Lease, Step: params.Step}.Figure(f)
+	}
+	return sweep(a, &cobra.Command{
+		Use:   "drift",
+		Short: "Show which clock errors a safety margin absorbs: drift, but not steps",
+		Long: `Drift shows which clock errors a safety margin absorbs. It simulates clocks that drift by 200, 1,000
+and 10,000 ppm, and clocks that do not drift but step backward. For each, it counts the writes sent after the lease
+has expired: once with no margin, and once with a margin just larger than the time that the slowest clock loses during
+one lease.`,
+		Example: `  fence drift
+  fence drift --lease 30s
+  fence drift --step 5ms`,
+	}, 0, shown{trials: fencekit.DriftTrials, postures: "check", table: views.Drift, wide: views.Wide(3),
+		screen: screens.Drift, chart: chart, titled: true},
+		func(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
+			params = e.Params
+			if params.Clock != lease.Wall {
+				params.Step = dist.Dist{} // such a clock never steps
+			}
+			return fencekit.Drift(ctx, e, fencekit.DefaultRates())
+		})
+}

@@ -1,0 +1,7 @@
+package leasecmd
+
+// These names are for the tests that run whole commands.
+var (
+	FiguresOf = figuresOf
+	GridForms = gridForms
+)

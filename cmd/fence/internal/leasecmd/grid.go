@@ -1,0 +1,153 @@
+package leasecmd
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/plots"
+)
+
+// gridForms are those of a grid: heat is the heat map without the table.
+var gridForms = append(cli.TableFormats[:len(cli.TableFormats):len(cli.TableFormats)], "heat")
+
+func gridUsage() *cobra.Command {
+	return &cobra.Command{
+		Use:   "grid",
+		Short: "Run every combination of the given parameter values, and draw a heat map",
+		Long: `Grid shows how the results depend on several parameters at once. It runs the experiment for every
+combination of the values given with --vary. Separate values with commas, and join several fault sources with a plus
+sign; from..to/step gives a range that includes both ends.
+
+The table is followed by heat maps of one result column, chosen with --heat. The last parameter is on the x axis and
+the one before it on the y axis. There is one map for each posture and each combination of the other parameters.
+Darker cells have higher values. -f heat writes only the maps; -o with a .png, .svg, .pdf or .eps file draws them as a
+picture.
+
+--versus compares each row with the one that has the given value and is otherwise the same, seed by seed. --precision
+adds trials to each row, in batches of 1,024, until half the width of the measure's 95 % interval is at most the given
+percentage of its estimate. --trials is then the upper limit, 100,000 by default. Zero events are never precise.
+
+` + rareTableHelp + `
+The heat map then shows the worst kind of damage per year by default, such as work_destroyed_per_year.`,
+		Example: `  fence grid --vary lease=2s,3s,5s --vary margin=0s,500ms
+  fence grid --vary lease=2s,3s,5s,10s --vary margin=0s..2s/250ms --heat work_destroyed -f heat
+  fence grid --vary 'pause=uniform(1s,5s),exp(2s)' --vary sources=pauses,pauses+delay -f json
+  fence grid --vary margin=0s..1s/250ms --postures check --versus margin:0s --trials 2000
+  fence grid --vary margin=0s,500ms --postures check --precision work_destroyed:10%`,
+	}
+}
+
+// Grid returns the command fence grid.
+func Grid(a *cli.App) *cobra.Command {
+	var vary []string
+	var axes []fencekit.Axis
+	var h heat
+	var q question
+	cmd := gridUsage()
+	cmd.Flags().StringArrayVar(&vary, "vary", nil,
+		"a parameter and its values: `name=value,...`, or name=from..to/step; may be given several times")
+	q.add(cmd)
+	h.add(cmd)
+	return sweepOf(a, cmd, 0, shown{trials: 150, postures: "unprotected,check,fencing",
+		table: func(f frame.Frame) *document.Table { return q.table(f, h.Axes) },
+		wide:  func(f frame.Frame) *document.Table { return views.Wide(len(axes) + 1)(f) },
+		chart: func(f frame.Frame) (*plots.Figure, error) { return h.Figure(f) }, question: &q,
+		screen: screens.Grid, heat: &h,
+		rare: &rareShown{
+			table: func(f frame.Frame) *document.Table { return views.RareGrid(f, h.Axes, len(q.versus) > 0) },
+			answer: func(f frame.Frame, params ...*lease.Params) views.RareAnswer {
+				return views.RareGridAnswer(f, h.Axes, params...)
+			}}},
+		func(ctx context.Context, m *model, e fencekit.Experiment) (f frame.Frame, err error) {
+			if axes, err = m.axes(vary, e); err != nil {
+				return f, err
+			}
+			h.Axes, h.varies = sliceutil.Map(axes, fencekit.Axis.Column), axes[0].Name
+			m.gridColumns = h.Axes
+			if err := h.ready(m.flags, m.out, isRare(&e)); err != nil {
+				return f, err
+			}
+			if err := q.check(h.Column); err != nil {
+				return f, err
+			}
+			f, err = fencekit.GridWith(ctx, e, q.options(), axes...)
+			if err == nil {
+				a.EndProgress()
+				a.RemarkEach(sweepspec.Imprecise(f))
+			}
+			h.followAnswer(m.flags, f)
+			return sweepspec.WithRates(f, h.Column), err
+		})
+}
+
+// axes reads the axes of a grid, checks them, and says what is to be said about what they vary.
+func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, error) {
+	axes, err := readAxes(vary)
+	if err != nil {
+		return nil, err
+	}
+	for i := range axes {
+		axes[i].Rated = axes[i].Name == "pause" && m.rated()
+	}
+	combinations, err := fencekit.Combinations(e, axes)
+	if err != nil {
+		return nil, err
+	}
+	for _, x := range axes {
+		if m.flags.Changed(x.Name) {
+			return nil, fmt.Errorf("--%s cannot be given with --vary %s", x.Name, x.Name)
+		}
+	}
+	m.grid = combinations
+	m.columns(combinations)
+	m.recordings(combinations)
+	m.a.RemarkEach(sweepspec.Warned(sweepspec.NewWarnings(combinations, nil)))
+	if m.varied()["pause-rate"] && m.given("pause-p") {
+		m.a.RemarkEach(sweepspec.Overridden(combinations))
+	}
+	m.idle(combinations)
+	return axes, nil
+}
+
+// recordings says once of each recording of pauses that is varied what it does to how often they come.
+func (m *model) recordings(combinations []fencekit.Experiment) {
+	varied, said := m.varied(), map[string]bool{}
+	for i := range combinations {
+		p := &combinations[i].Params
+		if text := p.Pause.String(); varied["pause"] && !said[text] {
+			said[text] = true
+			m.recorded(p)
+		}
+	}
+}
+
+func readAxes(vary []string) ([]fencekit.Axis, error) {
+	var axes []fencekit.Axis
+	for _, text := range vary {
+		name, list, ok := strings.Cut(text, "=")
+		if !ok || name == "" || list == "" {
+			return nil, fmt.Errorf("vary = %q: must be a parameter and its values, such as lease=2s,3s", text)
+		}
+		x, err := sweepspec.Axis(strings.TrimSpace(name), list)
+		if err != nil {
+			return nil, err
+		}
+		axes = append(axes, x)
+	}
+	if axes == nil {
+		return nil, fmt.Errorf("vary: must name at least one parameter, such as --vary lease=2s,3s")
+	}
+	return axes, nil
+}

@@ -1,0 +1,55 @@
+package leasecmd
+
+import (
+	"errors"
+	"slices"
+
+	"fence/fencekit"
+	"fence/internal/experiment/sweepspec"
+)
+
+// This file has the flag --end, and reports what the horizon hides.
+
+const endHelp = "what happens to holds in progress at the horizon: cut (they are not counted), finish (the run goes " +
+	"on until they end), or auto (finish if cutting would change the results by more than 10 %)"
+
+// end reads the flag --end.
+func (m *model) end(e *fencekit.Experiment) error {
+	if !m.flags.Changed("end") {
+		return nil
+	}
+	return e.Set("end", m.flags.Lookup("end").Value.String())
+}
+
+// followHorizon makes the library report its check of the horizon. The rule is stored in the experiments that origins
+// describe, and the note goes below the output's table.
+func (m *model) followHorizon(e *fencekit.Experiment) {
+	e.OnHorizon = func(check fencekit.HorizonCheck) {
+		e.Params.End = check.End
+		for i := range m.grid {
+			m.grid[i].Params.End = check.End
+		}
+		if check.Note != "" {
+			m.horizonNote = check.Note + ". To count them, add --end finish."
+		}
+		m.warnOfHorizon(check)
+	}
+}
+
+// warnOfHorizon prints the warnings of a check that are new.
+func (m *model) warnOfHorizon(check fencekit.HorizonCheck) {
+	known := func(text string) bool { return slices.Contains(m.warned, text) }
+	warnings := slices.DeleteFunc(slices.Clone(check.Warnings), known)
+	m.a.RemarkEach(sweepspec.Warned(warnings))
+	m.warned = append(m.warned, warnings...)
+}
+
+// chooseEnd fixes the rule for a command that shows single runs, so that they are the runs that compare counts.
+func (m *model) chooseEnd(e *fencekit.Experiment) error {
+	e.OnHorizon = m.warnOfHorizon
+	err := e.ChooseEnd(m.a.Ctx)
+	if _, ok := errors.AsType[*fencekit.Interrupted](err); ok {
+		m.a.Say("interrupted; nothing was shown or written")
+	}
+	return err
+}

@@ -1,0 +1,104 @@
+package leasecmd_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
+)
+
+// withLongPauses runs a command with pauses that are longer than the horizon.
+func withLongPauses(t *testing.T, args ...string) Result {
+	t.Helper()
+	r := Fence(append(args, "--lease", "10s", "--pause", "3m")...)
+	if r.Code != 0 {
+		t.Fatalf("%v: exit code %d: %s", args, r.Code, r.Errors)
+	}
+	return r
+}
+
+func TestEveryLeaseCommandFinishesLongHolds(t *testing.T) {
+	for _, line := range []string{"compare", "sources", "margin", "failover", "control", "drift --trials 20", "trials",
+		"trials --top work_destroyed", "grid --vary margin=0s,1s", "lanes", "lanes --pick destroyed --within 20",
+		"explain", "schedule", "player --trials 12"} {
+		r := withLongPauses(t, strings.Fields(line)...)
+		if !strings.Contains(strings.Join(strings.Fields(r.Out), " "), "end finish") {
+			t.Errorf("%s: no caption names the rule", line)
+		}
+		// With so few grants, failovers lose most tokens. Finishing the holds does not repair that.
+		if strings.Count(r.Errors, "horizon") > strings.Count(r.Errors, "failovers lose tokens") {
+			t.Errorf("%s: %s", line, r.Errors)
+		}
+	}
+}
+
+func TestFilesRecordThatHoldsWereFinished(t *testing.T) {
+	for _, line := range []string{"compare", "trials", "grid --vary margin=0s,1s"} {
+		for end, want := range map[string]bool{"auto": true, "cut": false} {
+			path := filepath.Join(t.TempDir(), "t.csv")
+			r := withLongPauses(t, append(strings.Fields(line), "--trials", "5", "--end", end, "-o", path)...)
+			meta, err := os.ReadFile(path + ".meta.json")
+			if err != nil || strings.Contains(string(meta), `"end": "finish"`) != want {
+				t.Errorf("%s --end %s: %v, %.600s", line, end, err, meta)
+			}
+			if strings.Contains(r.Errors, "100 % of the unlocked") == want {
+				t.Errorf("%s --end %s: the warnings are %q", line, end, r.Errors)
+			}
+		}
+	}
+}
+
+func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "s.json")
+	withLongPauses(t, "schedule", "--seed", "7", "-o", path)
+	want := withLongPauses(t, "compare", "--seed", "7", "--trials", "1", "-f", "csv").Out
+	got := Fence("compare", "--schedule", path, "-f", "csv")
+	counters := func(csv string) []string { return strings.Split(strings.Split(csv, "\n")[1], ",")[:20] }
+	if a, b := counters(got.Out), counters(want); strings.Join(a, ",") != strings.Join(b, ",") || got.Errors != "" {
+		t.Errorf("got %v and %q, want %v", a, got.Errors, b)
+	}
+}
+
+func TestTheNoteOnTheHorizon(t *testing.T) {
+	const note = "8 % of the unlocked writes are not counted, because each trial stops at a time limit. " +
+		"To count them, add --end finish."
+	r := Fence("compare", "--lease", "10s", "--trials", "5")
+	Mentions(t, r.Out, note)
+	if r.Errors != "" {
+		t.Errorf("got %s%s", r.Out, r.Errors)
+	}
+	if r := Fence("compare"); strings.Contains(r.Out, "--end") || r.Errors != "" {
+		t.Errorf("the published experiment prints %s%s", r.Out, r.Errors)
+	}
+}
+
+func TestTheRuleSurvivesAParameterFile(t *testing.T) {
+	for _, name := range []string{"p.yaml", "p.json"} {
+		path := filepath.Join(t.TempDir(), name)
+		Fence("compare", "--end", "finish", "--print-params", "-o", path)
+		if r := Fence("schedule", "--params", path, "-f", "json"); !strings.Contains(r.Out, `"end": "finish"`) {
+			t.Errorf("%s: got %.200s%s", name, r.Out, r.Errors)
+		}
+	}
+}
+
+func TestRunsThatShowNothingSaySo(t *testing.T) {
+	args := Words("compare --pause 720h --lease 10s --work 2s --pause-p 0.1 --sources pauses --trials 20")
+	const want = "These runs cannot show how often work is destroyed"
+	if r := Fence(args...); !strings.HasPrefix(r.Out, want) || strings.Contains(r.Out, "--sampling") {
+		t.Errorf("got\n%s", r.Out)
+	}
+	if r := Fence(append(args, "-o", t.TempDir()+"/c.png")...); !strings.Contains(r.Errors, want) {
+		t.Errorf("a picture gives %q", r.Errors)
+	}
+}
+
+func TestGridShowsTheDamageOfALossyFailover(t *testing.T) {
+	r := Fence(Words("grid --vary lease=3s,5s --failover lossy --postures fencing --heat none")...)
+	out := strings.ReplaceAll(r.Out, "\n", " ")
+	if !strings.Contains(out, "Same-token overwrites:") || !strings.Contains(out, "Newer work overwritten:") {
+		t.Errorf("got\n%s", r.Out)
+	}
+}

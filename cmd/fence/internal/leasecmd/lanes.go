@@ -1,0 +1,281 @@
+package leasecmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"gonum.org/v1/plot/vg"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
+	"fence/cmd/shell"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/fencekit/trace"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/plots"
+)
+
+// laneForms are the forms of lanes and logs; pictures come besides.
+var laneForms = []string{"table", "log", "ndjson", "md"}
+
+// lanes holds the flags of a drawing of lanes.
+type lanes struct {
+	a              *cli.App
+	m              *model
+	o              *cli.Output
+	cmd            *cobra.Command
+	from, to, wide string
+	byOrder, story bool
+	tight          bool
+	seek           seeker
+	rare           rareRun
+	window         trace.Lanes
+}
+
+// Lanes returns the command fence lanes.
+func Lanes(a *cli.App) *cobra.Command {
+	l := &lanes{a: a}
+	l.cmd = &cobra.Command{
+		Use:   "lanes",
+		Short: "Draw one run as a timeline with a lane per client, or write its log",
+		Long: `Lanes shows who held the lock, and when, in one run: the leases at the lock service, the periods in
+which each client believes that it holds the lock, and the writes that reach the resource.
+
+-o with a .png, .svg, .pdf or .eps file draws a picture, and writes its caption and description to a text file next to
+it. A picture of a whole run is as wide as two columns of a paper, unless --width is given. A long picture is split
+into pages, NAME-1.svg and so on.
+
+--story draws one race with annotations: how a write arrives after its lease has expired, and what fencing does to it.
+Without --seed or --pick, it chooses the race in the first 1,000 seeds that leaves the most space for the annotations.
+-f log or -f ndjson writes the run's log, which fence audit reads.
+
+` + RareRunHelp + `
+The drawing shows the time around that event, unless --from or --to is given.`,
+		Example: `  fence lanes --seed 7
+  fence lanes --seed 7 --posture fencing --from 20s --to 60s --width 120
+  fence lanes --seed 7 --from 20s --to 60s --width double -o lanes.svg
+  fence lanes --pick destroyed --story -o race.svg
+  fence lanes --seed 7 -o run.log
+  fence lanes --sampling rare --lease 10s --work 2s --sources pauses --pause 'lognormal(100ms,0.75)' -o rare.png`,
+		Args: cmdline.NoArgs,
+	}
+	fs := l.cmd.Flags()
+	fs.StringVar(&l.from, "from", "0s", "show events from this time on, a `duration`")
+	fs.StringVar(&l.to, "to", "0s", "show events up to this time, a `duration`; 0s means the end of the run")
+	fs.StringVar(&l.wide, "width", "0", render.LaneWidthHelp)
+	l.seek.add(l.cmd)
+	fs.BoolVar(&l.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
+	fs.BoolVar(&l.tight, "tight", false,
+		"pictures: narrow the time from --from to --to to the holds in it, as --pick does")
+	fs.BoolVar(&l.story, "story", false,
+		"pictures: draw one annotated race, with and without fencing, instead of every event")
+	l.m = addModel(a, l.cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
+	l.o = cli.NewOutput(a, l.cmd, cli.WithPictures(laneForms)...)
+	l.o.AddBrief()
+	l.o.AddLaneFlags("story")
+	l.cmd.RunE = func(*cobra.Command, []string) error { return l.run() }
+	return l.cmd
+}
+
+func (l *lanes) run() error {
+	if l.seek.name != "" && asksForRare(l.m.flags) {
+		return errors.New("--pick cannot be given with --sampling rare: it ignores the weights, so its run may be " +
+			"far rarer than a typical one; leave out --pick to get a typical run")
+	}
+	if err := l.seek.asked(l.m); err != nil {
+		return err
+	}
+	e, err := l.m.experiment()
+	if err != nil {
+		return err
+	}
+	e.Trials = 1
+	end := e.Params.End
+	if err := l.m.chooseEnd(&e); err != nil {
+		return err
+	}
+	if err := l.seek.find(l.m, &e); err != nil {
+		return err
+	}
+	if l.m.print {
+		e.Params.End = end
+		return l.o.WriteRaw(l.m.paramsFile(l.o, &e))
+	}
+	if err := l.o.ResolveFormat(); err != nil {
+		return err
+	}
+	if err := l.choose(&e); err != nil {
+		return err
+	}
+	s := scheduleOf(&e)
+	if err := l.read(lease.Serve(s, e.Postures[0].Check).End()); err != nil {
+		return err
+	}
+	l.seek.say(l, &e)
+	if err := l.o.Open(); err != nil {
+		return err
+	}
+	defer l.o.Close()
+	l.a.Progress("trials") // so that an interrupt is reported as within a trial
+	log, err := lease.Log(s, e.Postures[0])
+	l.a.EndProgress()
+	if err != nil {
+		return err
+	}
+	log.Header.Command = l.a.CommandLine()
+	if cli.IsPicture(l.o.Format()) {
+		return l.picture(&e, log)
+	}
+	return l.write(&e, log)
+}
+
+// choose finds the run of rare sampling, or that of a story for which no flag names one.
+func (l *lanes) choose(e *fencekit.Experiment) (err error) {
+	switch {
+	case isRare(e):
+		l.rare, err = l.m.chooseRare(e, render.LogWriters[l.o.Format()] != nil)
+	case l.story && cmdline.Given(l.cmd.Flags(), "seed", "pick", "schedule", "from", "to") == nil:
+		err = l.legible(e)
+	}
+	return err
+}
+
+// legible takes the seed whose race has most room for its words.
+func (l *lanes) legible(e *fencekit.Experiment) error {
+	most, seed := 0.0, e.Seed
+	for range 1000 {
+		log, err := lease.Log(scheduleOf(e), e.Postures[0])
+		if err = cmp.Or(err, l.a.Ctx.Err()); err != nil {
+			return err
+		}
+		if room := (plots.Race{}).Room(log); room > most {
+			most, seed = room, e.Seed
+		}
+		e.Seed++
+	}
+	if e.Seed = seed; most > 0 {
+		l.a.Remark("using seed %d, which of the first 1,000 leaves the most space for annotations; "+
+			"choose another with --seed or --pick", seed)
+	}
+	return nil
+}
+
+// read reads the window and the width. A log is whole, and a picture's width is a length.
+func (l *lanes) read(horizon time.Duration) error {
+	fs := l.cmd.Flags()
+	format := l.o.Format()
+	windowed := fs.Changed("from") || fs.Changed("to")
+	if log := format == "log" || format == "ndjson"; log && (windowed || fs.Changed("width")) {
+		return fmt.Errorf("format = %s: --from, --to and --width apply only to drawings; "+
+			"a log always covers the whole run", format)
+	}
+	width := "0"
+	if !cli.IsPicture(format) {
+		width = l.wide
+	}
+	var err error
+	if l.window, err = laneWindow(l.from, l.to, width, horizon); err != nil {
+		return err
+	}
+	if p := l.seek.picked; p != nil && !windowed {
+		l.window.From, l.window.To = p.From, p.To
+		l.tight = cli.IsPicture(format) && !l.story
+	}
+	if l.rare.To > 0 && !windowed {
+		l.window.From, l.window.To = l.rare.From, l.rare.To
+	}
+	if cli.IsPicture(format) && l.window.To > horizon {
+		return fmt.Errorf("to = %s: is after the end of the run, which is %v long", l.to, horizon)
+	}
+	if l.window.Width == 0 && format == "table" && l.o.File() == "" {
+		l.window.Width = shell.Columns(l.a.Stdout, render.DefaultColumns)
+	}
+	return nil
+}
+
+// write writes the drawing in text, or the log.
+func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
+	if write := render.LogWriters[l.o.Format()]; write != nil {
+		return render.Log(l.o, write, log)
+	}
+	counts := e.Runner().Trial(e.Seed)[0]
+	answer := cmp.Or(l.rare.about, screens.TrialAnswer(counts, e.Postures[0]))
+	if l.o.WantsBrief() { // the drawing is the result, so it is never cut; only the counters are left out
+		l.o.MarkAsBrief()
+		drawing := document.Code(trace.ASCII(log, l.window) + e.Describe() + "\n")
+		return l.o.WriteDocument(document.Of(document.Lines{answer}, drawing))
+	}
+	about := outcome(counts, e.Postures[0])
+	if l.window.From > 0 || l.window.To > 0 {
+		about = "in the whole run " + about
+	}
+	t := &document.Table{Answer: answer, Caption: e.Describe() + "; " + about,
+		Drawing: trace.ASCII(log, l.window)}
+	return render.Cells(l.o, t)
+}
+
+// laneWindow reads a window of a run, and the width of a drawing in text.
+func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, error) {
+	var window trace.Lanes
+	var errs [3]error
+	window.From, errs[0] = notNegative("from", from, "20s")
+	window.To, errs[1] = notNegative("to", to, "60s")
+	if window.From >= horizon && errs[0] == nil {
+		errs[0] = fmt.Errorf("from = %s: must be before the horizon %v", from, horizon)
+	}
+	if window.To > 0 && window.To <= window.From && errs[0] == nil && errs[1] == nil {
+		errs[1] = fmt.Errorf("to = %s: must be after from = %s", to, from)
+	}
+	window.Width, errs[2] = render.TextWidth(width)
+	return window, errors.Join(errs[:]...)
+}
+
+// picture draws the lanes as a picture, in pages where they do not fit.
+func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
+	actors := sliceutil.Map(log.Actors(), func(a trace.Actor) string { return a.Name })
+	for _, name := range slices.Sorted(maps.Keys(l.o.LaneNames())) {
+		if !slices.Contains(actors, name) {
+			l.a.Remark("--lane-names: there is no lane %q; the lanes are %s", name, strings.Join(actors, ", "))
+		}
+	}
+	switch {
+	case l.story && l.byOrder:
+		return errors.New("--by-order cannot be given with --story, which always uses a time axis")
+	case l.story:
+		runs, err := views.RaceLogs(scheduleOf(e), e.Postures[0])
+		if err != nil {
+			return err
+		}
+		rareresult.Annotate(runs[0], l.rare.about)
+		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.LaneNames()}.Figure(runs...)
+		return l.o.WritePictureOf(cli.FromResult(views.OriginOf(e, frame.Frame{})), f, err)
+	}
+	rareresult.Annotate(log, l.rare.about)
+	drawing, err := plots.NewLanes(log)
+	if err != nil {
+		return err
+	}
+	drawing.From, drawing.To, drawing.ByOrder = l.window.From, l.window.To, l.byOrder
+	drawing.Tight = l.tight
+	var width vg.Length
+	if drawing.From == 0 && drawing.To == 0 || isRare(e) { // two minutes, or a long fault, do not fit into a column
+		width = plots.DoubleColumn
+	}
+	if drawing.From == 0 && l.cmd.Flags().Changed("from") {
+		drawing.From = -1 // 0 would start at the first hold
+	}
+	return l.o.WriteLanes(cli.FromResult(views.OriginOf(e, frame.Frame{})), drawing, width)
+}

@@ -1,0 +1,266 @@
+package leasecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/input/duration"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/plots"
+)
+
+// Margin returns the command fence margin.
+func Margin(a *cli.App) *cobra.Command {
+	var d marginFlags
+	cmd := &cobra.Command{
+		Use:   "margin",
+		Short: "Show what a safety margin before the end of a lease prevents, and what it costs",
+		Long: `Margin shows what a safety margin before the end of a lease prevents, and how many writes it aborts.
+Every margin is run on the same random schedules, under the postures that check the lease's expiry. Differences are
+relative to the first margin.
+
+A picture compares the check with no protection and with fencing, in percent of all attempted writes unless --per is
+given. The default is 20,000 trials, but 80 for CSV and JSON.
+
+` + rareTableHelp + `
+It finds the first margin that makes every kind of damage rarer than once a year. The default margins then go up to four
+fifths of the lease.`,
+		Example: `  fence margin
+  fence margin --margins 0s,500ms,1s --trials 1000
+  fence margin --margins 0s..10s/2s --lease 30s
+  fence margin --postures check,check+fencing -o dial.csv
+  fence margin --chosen 1s -o dial.svg
+  fence margin --sampling rare --lease 5s --work 'lognormal(1s,1)' --sources steps --step 'exp(200ms)' --margins 0s,2s`,
+	}
+	d.add(cmd)
+	cmd.PreRunE = d.refuseRarePareto
+	return sweepOf(a, cmd, 0, shown{trials: 80, drawn: views.DialTrials, postures: "check", table: views.Margins,
+		wide: views.Wide(2), screen: screens.Margin, chart: d.chart,
+		pictured: []string{"chosen", "wild", "pareto", "per"},
+		rare:     &rareShown{views.RareMargins, views.RareMarginAnswer}},
+		func(ctx context.Context, m *model, e fencekit.Experiment) (frame.Frame, error) {
+			m.gridColumns = []string{"margin_ms"}
+			list, err := d.margins(m, &e)
+			if err != nil {
+				return frame.Frame{}, err
+			}
+			var warnings []string
+			for _, d := range list {
+				one := e.Params
+				if one.Margin = d; d >= e.Params.Lease {
+					warnings = append(warnings, one.Warnings()...)
+				}
+			}
+			a.RemarkEach(sweepspec.Warned(warnings))
+			return d.sweep(ctx, m, e, list)
+		})
+}
+
+// marginFlags holds the flags of the picture of a sweep over margins.
+type marginFlags struct {
+	list   string // of margins
+	text   string // of the chosen one
+	wild   bool
+	pareto bool
+	chosen *time.Duration // nil where no margin is chosen
+	per    per
+	params lease.Params // of the experiment
+}
+
+func (d *marginFlags) add(cmd *cobra.Command) {
+	fs := cmd.Flags()
+	defaults := sliceutil.Map(fencekit.DefaultMargins(), time.Duration.String)
+	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
+		"the margins to try: a list of `durations` and ranges, such as 0s..2s/250ms")
+	cmdline.MarkList(fs, "margins")
+	fs.StringVar(&d.text, "chosen", "",
+		"pictures: mark this margin, a `duration` such as 500ms, and label the values there")
+	fs.BoolVar(&d.wild, "wild", false,
+		"pictures: also mark the margins that real systems use (their leases differ from the one simulated)")
+	fs.BoolVar(&d.pareto, "pareto", false,
+		"pictures: plot cost against remaining damage, instead of both against the margin")
+	d.per.add(cmd)
+	fs.Lookup("per").Usage += ", in a panel each; used only if given, otherwise the chart is in percent of attempts"
+}
+
+// ready reads the flags.
+func (d *marginFlags) ready(fs *pflag.FlagSet) error {
+	chosen := fs.Changed("chosen")
+	if d.pareto && (chosen || fs.Changed("wild")) {
+		return errors.New("--pareto cannot be given with --chosen or --wild: " +
+			"they mark the margin axis, which a Pareto plot does not have")
+	}
+	if !chosen {
+		return nil
+	}
+	margin, err := notNegative("chosen", d.text, "500ms")
+	d.chosen = &margin
+	return err
+}
+
+// refuseRarePareto runs before the check that a picture has a file, whose advice would not help.
+func (d *marginFlags) refuseRarePareto(cmd *cobra.Command, _ []string) error {
+	if d.pareto && asksForRare(cmd.Flags()) {
+		return errors.New("--pareto cannot be given with --sampling rare: it cannot draw a rate that has only " +
+			"an upper limit; leave it out to draw the rates against the margin")
+	}
+	return nil
+}
+
+// margins returns the margins to measure. For a picture they include the chosen one, so that its values are measured.
+// It warns if the default margins are short compared with the lease.
+func (d *marginFlags) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error) {
+	list, err := durations("margins", d.list)
+	if err := errors.Join(err, d.ready(m.flags)); err != nil {
+		return nil, err
+	}
+	if isRare(e) && !m.flags.Changed("margins") {
+		list = rareMargins(e.Params.Lease)
+	}
+	if c := d.chosen; c != nil && cli.IsPicture(m.out.Format()) && !slices.Contains(list, *c) {
+		at := slices.IndexFunc(list, func(other time.Duration) bool { return other > *c })
+		if at < 0 {
+			at = len(list)
+		}
+		list = slices.Insert(list, at, *c)
+	}
+	if last := slices.Max(list); !m.flags.Changed("margins") && last < e.Params.Lease/3 {
+		step := (e.Params.Lease / 7).Truncate(time.Second)
+		m.a.Remark("the largest margin tried is %v, but the lease is %v; "+
+			"choose other margins with --margins, such as 0s..%v/%v",
+			last, e.Params.Lease, 5*step, step)
+	}
+	return list, nil
+}
+
+// sweep runs the experiment at the margins. For the margin chart and the brief form, it adds the postures that they
+// compare with.
+func (d *marginFlags) sweep(ctx context.Context, m *model, e fencekit.Experiment, list []time.Duration) (frame.Frame,
+	error) {
+	if cli.IsPicture(m.out.Format()) && !d.pareto || m.out.WantsBrief() && !isRare(&e) {
+		if err := e.ChooseEnd(ctx); err != nil {
+			return frame.Frame{}, err
+		}
+		d.params = e.Params
+		return fencekit.CompareMargins(ctx, e, list)
+	}
+	idle := views.PostureNames(sliceutil.Where(e.Postures, func(p lease.Posture) bool { return !p.Check }))
+	f, err := fencekit.MarginSweep(ctx, e, list)
+	if err == nil && len(idle) > 0 {
+		m.a.Remark("skipping postures without an expiry check, on which a margin has no effect: %s",
+			strings.Join(idle, ", "))
+	}
+	return f, err
+}
+
+// durations reads a list of durations, and of ranges of margins.
+func durations(name, list string) (out []time.Duration, err error) {
+	for part := range strings.SplitSeq(list, ",") {
+		texts, err := sweepspec.Like("margin", name, strings.TrimSpace(part))
+		if err != nil {
+			return nil, err
+		}
+		for _, text := range texts {
+			d, err := duration.Parse(text)
+			if err != nil {
+				return nil, fmt.Errorf("%s = %q: must be a duration with its unit, such as 250ms", name, part)
+			}
+			out = append(out, d)
+		}
+	}
+	return out, nil
+}
+
+// chart draws the margin chart, or the Pareto plot.
+func (d *marginFlags) chart(f frame.Frame) (*plots.Figure, error) {
+	if d.pareto {
+		return views.Pareto(f)
+	}
+	m := plots.Margin{Chosen: d.chosen, Lease: d.params.Lease}
+	if d.per.given {
+		m.Corruption = []string{"unlocked_applied_per_" + d.per.unit, "work_destroyed_per_" + d.per.unit}
+		if v := views.Of(f); v.RepeatsTokens() || overwriteRatesDiffer(f) {
+			m.Corruption = slices.Insert(m.Corruption, 1, "newer_overwritten_per_"+d.per.unit)
+			var err error
+			if f, err = d.withOverwriteRate(f); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if d.wild {
+		m.Wild = plots.WildMargins()
+	}
+	figure, err := m.Figure(f)
+	if err == nil && d.per.given && rareresult.HasRates(f) {
+		figure.Caption = views.RareNotDrawn(f, m.Corruption) + figure.Caption
+	}
+	return figure, err
+}
+
+// overwriteRatesDiffer reports whether a table of weighted trials shows that a failover has repeated tokens.
+func overwriteRatesDiffer(f frame.Frame) bool {
+	byGrant, errGrant := frame.Col[float64](f, "newer_overwritten_per_write_high")
+	byToken, errToken := frame.Col[float64](f, "work_destroyed_per_write_high")
+	return errGrant == nil && errToken == nil && slices.Compare(byGrant, byToken) != 0
+}
+
+// withOverwriteRate adds newer_overwritten in the unit of --per, with its limits. A sweep has it only per trial.
+func (d *marginFlags) withOverwriteRate(f frame.Frame) (_ frame.Frame, err error) {
+	if d.per.unit == "trial" {
+		return f, nil
+	}
+	v := views.Of(f)
+	for _, limit := range []string{"", "_low", "_high"} {
+		rates := slices.Clone(v.Numbers("newer_overwritten_per_trial" + limit))
+		for row := range rates {
+			if d.per.unit == "hour" {
+				rates[row] /= d.trialHours(v, row)
+			} else {
+				rates[row] *= trialsPerMillion(f, v, row)
+			}
+		}
+		if f, err = f.With(frame.Floats("newer_overwritten_per_"+d.per.unit+limit, rates)); err != nil {
+			return f, err
+		}
+	}
+	return f, nil
+}
+
+// trialsPerMillion returns the number of trials in which a row sends a million writes. A table of weighted trials has
+// no totals, so the library's rates give it.
+func trialsPerMillion(f frame.Frame, v *views.View, row int) float64 {
+	if slices.Contains(f.Columns(), "sent") {
+		return 1e6 * v.Number("trials", row) / max(v.Number("sent", row), 1)
+	}
+	if perTrial := v.Number("unlocked_applied_per_trial_high", row); perTrial > 0 {
+		return v.Number("unlocked_applied_per_million_high", row) / perTrial
+	}
+	return 0 // without a late write that is applied, nothing is overwritten
+}
+
+// trialHours returns the time that one trial of a row stands for. That is the horizon, unless holds are finished; the
+// library's rates then give it.
+func (d *marginFlags) trialHours(v *views.View, row int) float64 {
+	for _, limit := range []string{"", "_high"} {
+		if hourly := v.Number("unlocked_applied_per_hour"+limit, row); d.params.End == lease.EndFinish && hourly > 0 {
+			return v.Number("unlocked_applied_per_trial"+limit, row) / hourly
+		}
+	}
+	return d.params.Horizon.Hours()
+}

@@ -1,0 +1,403 @@
+package leasecmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/runinput"
+	"fence/cmd/shell"
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/input/duration"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+)
+
+// model holds the flags that say what to run.
+type model struct {
+	a           *cli.App
+	flags       *pflag.FlagSet
+	trials      cmdline.Text
+	seed        cmdline.Text
+	workers     cmdline.Text
+	postures    cmdline.Text
+	posture     cmdline.Text
+	file        string
+	schedule    string
+	print       bool
+	filed       map[string]bool       // the parameters that the parameter file sets
+	sets        []string              // the parameters that the command sets by itself
+	out         *cli.Output           // where the command writes to, of commands that ask it
+	gridColumns []string              // the columns of the parameters that a grid varies
+	grid        []fencekit.Experiment // the combinations of a grid; nil for other commands
+	horizonNote string                // shown below a table
+	warned      []string              // the warnings about the horizon so far
+}
+
+// wants says which of the flags a command has.
+type wants int
+
+const (
+	wantsTrials wants = 1 << iota
+	wantsPostures
+	wantsPosture
+	wantsSchedule
+	wantsSampling
+)
+
+// addModel gives a command the flags of the model, with its defaults.
+func addModel(a *cli.App, cmd *cobra.Command, w wants, trials int, postures string) *model {
+	m := &model{a: a, flags: cmd.Flags()}
+	fs := m.flags
+	if w&wantsTrials != 0 {
+		m.trials = cmdline.Text{Value: strconv.Itoa(trials), Kind: "int"}
+		fs.Var(&m.trials, "trials", "number of runs, each with its own seed")
+		m.workers = cmdline.Text{Value: "0", Kind: "int"}
+		fs.Var(&m.workers, "workers",
+			"number of trials to run in parallel; 0 means one per core; results do not depend on it")
+	}
+	m.seed = cmdline.Text{Value: "1", Kind: "int"}
+	seedHelp := "the seed of the run"
+	if w&wantsTrials != 0 {
+		seedHelp = "the seed of the first trial; " + consecutiveSeeds
+	}
+	fs.Var(&m.seed, "seed", seedHelp)
+	if w&wantsPostures != 0 {
+		m.postures = cmdline.Text{Value: postures, Kind: "list"}
+		fs.Var(&m.postures, "postures", "how the resource is protected: a list of "+postureNames()+", or all")
+		cmdline.MarkList(fs, "postures", "all")
+	}
+	if w&wantsPosture != 0 {
+		m.posture = cmdline.Text{Value: postures, Kind: "word"}
+		fs.Var(&m.posture, "posture", "how the resource is protected: "+postureNames())
+	}
+	published := lease.Default()
+	for _, p := range fencekit.Parameters() {
+		kind, ok := kinds[p.Kind]
+		meaning := cmp.Or(parameterHelp[p.Name], p.Meaning)
+		if !ok {
+			kind, meaning = "word", meaning+": "+p.Kind
+		}
+		fs.Var(&cmdline.Text{Value: p.Get(&published), Kind: kind}, p.Name, meaning)
+		if kind == "bool" {
+			fs.Lookup(p.Name).NoOptDefVal = "true"
+		}
+	}
+	cmdline.MarkList(fs, "sources")
+	fs.Var(&cmdline.Text{Value: lease.EndAuto.String(), Kind: "word"}, "end", endHelp)
+	fs.StringVar(&m.file, "params", "", "read parameters from this YAML or JSON `file`; flags override it; "+
+		"paths of recordings in it are relative to its folder")
+	fs.BoolVar(&m.print, "print-params", false, "print the parameters as a file for --params (YAML, or JSON with -f json), and run nothing")
+	words := map[string]string{"postures": postureNames() + ",all", "posture": postureNames(),
+		"sources": "pauses,steps,delay,drift,all,none", "failover": "none,lossy,consensus",
+		"release": "token,owner+token,uncompared", "clock": "wall,monotonic", "fence": "writes,reads+writes",
+		"end": "auto,cut,finish"}
+	for name, list := range words {
+		cmdline.Complete(cmd, name, strings.Split(list, ",")...)
+	}
+	if w&wantsSampling != 0 {
+		fs.Var(&cmdline.Text{Value: fencekit.PlainSampling.String(), Kind: "word"}, "sampling", samplingHelp)
+		cmdline.Complete(cmd, "sampling", "plain", "rare")
+	}
+	if w&wantsSchedule != 0 {
+		fs.StringVar(&m.schedule, "schedule", "",
+			"replay the fault schedule in this `file` instead of generating a random one")
+	}
+	return m
+}
+
+// AddPlayerFlags adds the flags of the lease model to fence player. The function that it returns opens the output and
+// calls play with the experiment of the flags.
+func AddPlayerFlags(a *cli.App, cmd *cobra.Command) func(o *cli.Output, play func(*fencekit.Experiment) error) error {
+	m := addModel(a, cmd, wantsTrials|wantsSchedule, 1000, "")
+	m.sets = []string{"margin"} // the page has them all
+	m.flags.Lookup("margin").Hidden = true
+	return m.running
+}
+
+// consecutiveSeeds is part of the help of --seed. Without it, users would confirm a result with --seed 2.
+const consecutiveSeeds = "seeds are consecutive, so add at least the number of trials for an independent result"
+
+// parameterHelp holds the flag usage of the parameters whose Meaning is too terse for help. Meaning itself is stored
+// in result files, so it cannot change.
+var parameterHelp = map[string]string{
+	"clients": "number of clients that compete for the lock",
+	"horizon": "simulated length of a run; see --end for attempts that end later",
+	"margin": "safety margin of the expiry check: a client sends a write only if it believes that more than this " +
+		"much of its lease is left",
+	"work":     "running time of the critical section; numbers without a unit are fractions of the lease",
+	"gap":      "running time between a client's expiry check and the sending of its write",
+	"writes":   "number of writes each time a client holds the lock",
+	"pause-p":  "probability that a client is paused once during an attempt (one turn at the lock)",
+	"wire-off": "network delay of a write when --sources does not include delay",
+	"wire":     "network delay of a write when --sources includes delay",
+	"step": "size of a backward clock step; use forward(1s) for forward steps, or file(LOG) for the steps in a " +
+		"chrony or ntpd log",
+	"drift":    "drift of the clients' clocks in ppm when --sources includes drift; positive is fast",
+	"failover": "how a failover affects the lock service's token counter",
+	"release":  "what the lock service compares before it accepts a release",
+	"rmw":      "read-modify-write: a client reads the value when it gets the lock, and later overwrites it",
+	"fence":    "with --rmw, the operations whose fencing token is checked",
+}
+
+// kinds are the names of the parameters' kinds in help. The others say which words they are.
+var kinds = map[string]string{"duration": "duration", "distribution": "dist", "whole number": "int", "number": "float",
+	"true or false": "bool"}
+
+func postureNames() string { return strings.Join(views.PostureNames(lease.Postures()), ",") }
+
+// running runs the experiment of the flags, once the output is known to be writable, or prints its parameters.
+func (m *model) running(o *cli.Output, run func(e *fencekit.Experiment) error) error {
+	e, err := m.experiment()
+	if err != nil {
+		return err
+	}
+	if m.print {
+		return o.WriteRaw(m.paramsFile(o, &e))
+	}
+	if err := o.Open(); err != nil {
+		return err
+	}
+	defer o.Close()
+	m.followHorizon(&e)
+	return run(&e)
+}
+
+// experiment reads the flags, the parameter file first. All that is wrong is reported at once.
+func (m *model) experiment() (fencekit.Experiment, error) {
+	read := m.drawn
+	if m.schedule != "" {
+		read = m.replayed
+	}
+	e, err := read()
+	if err := errors.Join(err, m.names(&e), m.sampling(&e)); err != nil {
+		return e, err
+	}
+	if err := m.evaluate(&e); err != nil {
+		return e, err
+	}
+	if len(m.varied()) == 0 { // else no row may have these parameters, and the combinations are checked instead
+		m.a.RemarkEach(sweepspec.Warned(e.Params.Warnings()))
+		m.idle([]fencekit.Experiment{e})
+	}
+	return e, nil
+}
+
+// drawn is an experiment on schedules that are drawn.
+func (m *model) drawn() (fencekit.Experiment, error) {
+	e := fencekit.New()
+	errs := []error{m.numbers(&e)}
+	if err := m.parameters(&e.Params); err != nil {
+		errs = append(errs, err)
+	} else if len(m.expressions()) == 0 { // otherwise some values are still to come
+		errs = append(errs, e.Params.Validate())
+	}
+	return e, errors.Join(append(errs, m.end(&e))...)
+}
+
+// idle says which parameters are given, or vary, and decide nothing in any of the experiments.
+func (m *model) idle(experiments []fencekit.Experiment) {
+	for _, a := range fencekit.Parameters() {
+		if !m.given(a.Name) {
+			continue
+		}
+		if why := sweepspec.Idle(a, experiments, m.sets); why != "" {
+			m.a.Remark("%s has no effect%s", a.Name, why)
+		}
+	}
+}
+
+func (m *model) numbers(e *fencekit.Experiment) error {
+	var errs []error
+	seed, err := strconv.ParseUint(m.seed.Value, 10, 64)
+	if err != nil {
+		errs = append(errs, fmt.Errorf("seed = %q: must be a whole number within [0, %d]", m.seed.Value,
+			uint64(1<<64-1)))
+	}
+	e.Seed = seed
+	if m.trials.Kind != "" {
+		if e.Trials, err = strconv.Atoi(m.trials.Value); err != nil {
+			errs = append(errs, fmt.Errorf("trials = %q: must be a whole number within [1, %d]", m.trials.Value,
+				fencekit.MaxTrials))
+		}
+		if !m.flags.Changed("trials") {
+			e.Trials = m.defaultTrials(e.Trials)
+		}
+		if e.Workers, err = strconv.Atoi(m.workers.Value); err != nil || e.Workers < 0 || e.Workers > 10_000 {
+			errs = append(errs, fmt.Errorf("workers = %q: must be a whole number within [0, 10000]", m.workers.Value))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (m *model) names(e *fencekit.Experiment) (err error) {
+	switch {
+	case m.postures.Kind != "":
+		e.Postures, err = lease.ParsePostures(m.postures.Value)
+		return ofFlag("postures", m.postures.Value, err)
+	case m.posture.Kind != "":
+		var p lease.Posture
+		p, err = lease.ParsePosture(m.posture.Value)
+		e.Postures = []lease.Posture{p}
+		return ofFlag("posture", m.posture.Value, err)
+	}
+	return nil
+}
+
+// notNegative reads a flag that is a length of time.
+func notNegative(flag, value, example string) (time.Duration, error) {
+	d, err := duration.Parse(value)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%s = %q: must be a duration that is not negative, such as %s", flag, value, example)
+	}
+	return d, nil
+}
+
+// ofFlag adds to an error the flag that it is about, and its value.
+func ofFlag(flag, value string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s = %q: %w", flag, value, err)
+}
+
+// setParameter sets a parameter from its flag. If the flag holds a list of valid values, the error points to --vary.
+func setParameter(p *lease.Params, a fencekit.Parameter, text string) error {
+	err := a.Set(p, text)
+	if err == nil {
+		return nil
+	}
+	scratch := fencekit.New()
+	invalid := func(value string) bool { return a.Set(&scratch.Params, value) != nil }
+	list, listErr := sweepspec.Axis(a.Name, text)
+	if listErr != nil || len(list.Values) < 2 || slices.ContainsFunc(list.Values, invalid) {
+		if sweepspec.MayBeExpression(text) { // Set can say what is wrong with it
+			return cmp.Or(scratch.Set(a.Name, text), err)
+		}
+		return err
+	}
+	return fmt.Errorf("%w; to try several values, use fence grid --vary %s", err, shell.Quoted(a.Name+"="+text))
+}
+
+// parameters reads the parameter file, then the flags that were given.
+func (m *model) parameters(p *lease.Params) error {
+	var errs []error
+	m.filed = map[string]bool{}
+	if m.file != "" {
+		filed, err := sweepspec.BelowFlags(p, m.file, m.a.Open)
+		m.filed, errs = filed, append(errs, runinput.Misplaced("--params", m.file, err))
+	}
+	expressions := m.expressions()
+	for _, a := range fencekit.Parameters() {
+		if m.flags.Changed(a.Name) && !slices.Contains(expressions, a.Name) {
+			errs = append(errs, setParameter(p, a, m.flags.Lookup(a.Name).Value.String()))
+		}
+	}
+	if err := errors.Join(errs...); err != nil {
+		return err
+	}
+	varied := m.varied()
+	if len(varied) == 0 { // else what varies is looked at too
+		m.columns([]fencekit.Experiment{{Params: *p}})
+	}
+	m.overruled(p)
+	m.inherited(p)
+	if !varied["pause"] && (m.filed["pause"] || m.flags.Changed("pause")) {
+		if rate := p.Pause.Rate(); rate > 0 && m.rated() {
+			p.PauseRate = rate
+		}
+		m.recorded(p)
+	}
+	return nil
+}
+
+// columns says once which columns were read of recordings that have several with durations.
+func (m *model) columns(experiments []fencekit.Experiment) {
+	var remarks []string
+	for i := range experiments {
+		for _, a := range fencekit.Parameters() {
+			remarks = append(remarks, a.Remarks(&experiments[i].Params)...)
+		}
+	}
+	m.a.RemarkEach(sliceutil.Distinct(remarks))
+}
+
+// overruled says that a pause-p is given and has no effect, since there is a pause-rate.
+func (m *model) overruled(p *lease.Params) {
+	if p.PauseRate <= 0 || m.varied()["pause-rate"] || !m.given("pause-p") {
+		return
+	}
+	from := "which is also given"
+	if !m.flags.Changed("pause-rate") {
+		from = "set in " + m.file
+	}
+	m.a.Remark("pause-p has no effect: pause-rate = %.4g, %s, overrides it; add --pause-rate 0 to use pause-p",
+		p.PauseRate, from)
+}
+
+// inherited says that the parameter file's rate of pauses stays in force for other pauses than the file's. Recordings without a
+// rate say so themselves.
+func (m *model) inherited(p *lease.Params) {
+	other := m.varied()["pause"] || m.flags.Changed("pause") && p.Pause.Recordings() == nil
+	if other && p.PauseRate > 0 && m.filed["pause"] && m.filed["pause-rate"] && !m.asked() {
+		m.a.Remark("pause-rate = %.4g from %s still applies to pauses that have no recorded rate; "+
+			"override it with --pause-p or --pause-rate", p.PauseRate, m.file)
+	}
+}
+
+// varied names the parameters that --vary sets.
+func (m *model) varied() map[string]bool {
+	names := map[string]bool{}
+	if vary, err := m.flags.GetStringArray("vary"); err == nil {
+		for _, text := range vary {
+			name, _, _ := strings.Cut(text, "=")
+			names[strings.TrimSpace(name)] = true
+		}
+	}
+	return names
+}
+
+// given says whether a flag sets or varies a parameter.
+func (m *model) given(name string) bool { return m.flags.Changed(name) || m.varied()[name] }
+
+// asked says whether a flag says how often pauses come.
+func (m *model) asked() bool { return m.given("pause-p") || m.given("pause-rate") }
+
+// rated says whether a recording of pauses brings its rate along.
+func (m *model) rated() bool { return sweepspec.Rated(m.given, m.filed) }
+
+// recorded says what a recording of pauses does to how often they come: it brings its rate along, or has none, or the
+// parameter file's stays in force.
+func (m *model) recorded(p *lease.Params) {
+	rate, text := p.Pause.Rate(), p.Pause.String()
+	switch inForce, which := fencekit.RateOf(p); {
+	case which == "" || m.asked():
+	case rate > 0 && m.rated():
+		m.a.Remark("using pause-rate = %.4g a second, from the recording %s; "+
+			"override it with --pause-p or --pause-rate", rate, text)
+	case rate > 0 && rate != p.PauseRate && m.given("pause"):
+		m.a.Remark("%s from %s still applies; the recording %s has a pause-rate of %.4g a second, which you can set "+
+			"with --pause-rate", inForce, m.file, text, rate)
+	case rate == 0 && m.rated():
+		m.a.Remark("%s", fencekit.Unrated(p))
+	}
+}
+
+// defaultTrials returns a command's default number of trials, which tests may limit.
+func (m *model) defaultTrials(trials int) int {
+	if m.a.MaxTrials > 0 {
+		return min(trials, m.a.MaxTrials)
+	}
+	return trials
+}

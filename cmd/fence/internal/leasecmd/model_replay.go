@@ -1,0 +1,92 @@
+package leasecmd
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/internal/present/views"
+)
+
+// replays are the parameters that a replay may change: all that is not drawn.
+var replays = []string{"lease", "horizon", "margin", "gap", "failover", "release", "early-release", "clock", "rmw",
+	"fence"}
+
+// replayed is the experiment of the schedule to replay. Flags change what is not drawn.
+func (m *model) replayed() (fencekit.Experiment, error) {
+	e := fencekit.New()
+	if err := m.numbers(&e); err != nil {
+		return e, err
+	}
+	if given := cmdline.Given(m.flags, "seed", "trials", "params"); given != nil {
+		return e, fmt.Errorf("--%s cannot be given with --schedule: "+
+			"the file already holds one schedule and its parameters", given[0])
+	}
+	file, err := m.a.Open(m.schedule)
+	if err != nil {
+		return e, err
+	}
+	defer file.Close()
+	s, err := lease.ReadSchedule(file)
+	if err != nil {
+		return e, runinput.Misplaced("--schedule", m.schedule, fmt.Errorf("%s: %w", m.schedule, err))
+	}
+	workers := e.Workers
+	e = fencekit.Replay(s)
+	e.Workers = workers
+	s.Params = &e.Params
+	ownHorizon := e.Params.Horizon
+	if err := errors.Join(m.turned(&e.Params), m.end(&e), s.Validate()); err != nil {
+		return e, err
+	}
+	// A schedule without a seed is written by hand: its clients are meant to stop after the attempts that it lists.
+	asWritten := s.Seed == 0 && s.Params.Horizon <= ownHorizon
+	if out := runOut(s); out != "" && !asWritten {
+		end := fmt.Sprint("the horizon ", s.Params.Horizon)
+		if s.Params.End == lease.EndFinish {
+			end = "its holds have finished"
+		}
+		m.a.Remark("the schedule runs out of attempts before %s: %s", end, out)
+	}
+	return e, nil
+}
+
+// turned sets what flags may change about a replay.
+func (m *model) turned(p *lease.Params) error {
+	var errs []error
+	for _, a := range fencekit.Parameters() {
+		switch {
+		case !m.flags.Changed(a.Name):
+		case !slices.Contains(replays, a.Name):
+			errs = append(errs, fmt.Errorf("--%s cannot be given with --schedule: "+
+				"the random values that it controls are already in the file; edit the file instead", a.Name))
+		default:
+			errs = append(errs, a.Set(p, m.flags.Lookup(a.Name).Value.String()))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// runOut names the clients of a schedule that have let go of their last attempt when the run ends, and are idle since:
+// none of a schedule that is drawn for its horizon.
+func runOut(s *lease.Schedule) string {
+	granted, idle := make([]int, len(s.Clients)), make([]time.Duration, len(s.Clients))
+	run := lease.Serve(s, false)
+	end := run.End()
+	for _, g := range run.Grants {
+		granted[g.Client]++
+		idle[g.Client] = g.LetGo
+	}
+	var out []string
+	for i := range s.Clients {
+		if granted[i] == len(s.Clients[i].Attempts) && idle[i] < end {
+			out = append(out, fmt.Sprintf("%s is idle from %s", lease.ClientName(int32(i)), idle[i].Round(time.Millisecond)))
+		}
+	}
+	return views.Few(out, 5)
+}

@@ -1,0 +1,374 @@
+package leasecmd_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"fence/cmd/fence/internal/cli"
+	. "fence/cmd/fence/internal/clitest"
+)
+
+func TestPlainWords(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "trace", "0 | A | begin\nsoon | A | end\n")
+	for args, want := range map[string]string{
+		"audit trace":                 "trace: line 2: ",
+		"run mutex/nope":              `mutex has no algorithm "nope"`,
+		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": at character 1: unknown distribution "gamma", want one of `,
+		"compare --pause expo(1s)":    `pause = "expo(1s)": at character 1: unknown distribution "expo"; did you mean "exp"?`,
+		"compare --clock walll":       `clock = "walll": unknown clock "walll"; did you mean "wall"? must be one of wall,`,
+		"compare --sources al":        `sources = "al": unknown source "al"; did you mean "all"? must be a list of`,
+		"margin --margins 0s..1s/0s":  `margins = 0s..1s/0s: `,
+	} {
+		if r := Fence(strings.Fields(args)...); r.Code != cli.ExitBadInput ||
+			!strings.HasPrefix(r.Errors, "fence: "+want) {
+			t.Errorf("%s: got %d and %q, want it to begin with %q", args, r.Code, r.Errors, want)
+		}
+	}
+}
+
+func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
+	const share = "work is a share of the lease: "
+	Says(t, "compare --trials 2 --lease 10s", share+"1.3s … 9.5s at 10s")
+	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s … 9.5s at 10s")
+	Says(t, "grid --trials 2 --vary lease=2s,3s --postures check", share+"260ms … 1.9s at 2s, 390ms … 2.85s at 3s")
+	for _, args := range []string{"compare --trials 2", "compare --trials 2 --lease 10s --work 'uniform(0.4s,2.85s)'",
+		"grid --trials 2 --vary lease=2s,3s --work 'uniform(0.4s,1s)'", "grid --trials 2 --vary margin=0s,1s"} {
+		if r := Says(t, args); strings.Contains(r.Out, "a share of the lease") {
+			t.Errorf("%s: got\n%s", args, r.Out)
+		}
+	}
+}
+
+func TestPosturesThatAMarginLeavesOutAreSaid(t *testing.T) {
+	r := Says(t, "margin --trials 3 --margins 0s,1s --postures unprotected,check,strict",
+		"fence: skipping postures without an expiry check, on which a margin has no effect: unprotected, strict")
+	if strings.Contains(r.Out, "strict  ") || !strings.Contains(r.Out, "check ") {
+		t.Errorf("got\n%s", r.Out)
+	}
+	if r := Says(t, "margin --trials 3 --margins 0s --postures check"); r.Errors != "" {
+		t.Errorf("got %q", r.Errors)
+	}
+}
+
+func TestParameterFilesAsJSON(t *testing.T) {
+	t.Chdir(t.TempDir())
+	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover-loses", "2-5", "-o", "p.json")
+	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover-loses", "2-5", "-o", "p.yaml")
+	written := Files(t)["p.json"]
+	for _, want := range []string{"\n  \"lease\": \"5s\",", "\n  \"rmw\": true,", "\n  \"clients\": 3,",
+		"\n  \"failover-loses\": \"2-5\","} {
+		if !strings.Contains("\n"+written, want) {
+			t.Errorf("got\n%s\nwant it to hold %s", written, want)
+		}
+	}
+	if got := MustRun(t, "compare", "--print-params", "-f", "json", "--params", "p.yaml"); got != written {
+		t.Errorf("on standard output: got\n%s\nwant\n%s", got, written)
+	}
+	if got := MustRun(t, "compare", "--print-params", "--params", "p.json"); got != Files(t)["p.yaml"] {
+		t.Errorf("read back: got\n%s\nwant\n%s", got, Files(t)["p.yaml"])
+	}
+}
+
+// A recording that a parameter file names is found beside that file, and is written as it was named.
+func TestRecordingsOfParameterFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.Mkdir("set-up", 0o777); err != nil {
+		t.Fatal(err)
+	}
+	WriteFile(t, filepath.Join("set-up", "pauses.csv"), "# recorded: 100s\npause_ms\n4000\n5000\n")
+	WriteFile(t, filepath.Join("set-up", "p.yaml"), "pause: file(pauses.csv)\n")
+	Says(t, "compare --trials 2 --params set-up/p.yaml",
+		"pause-rate = 0.02 a second, from the recording file(pauses.csv,pause_ms)")
+	if got := MustRun(t, "compare", "--print-params", "--params", "set-up/p.yaml"); !strings.Contains(got,
+		"pause: 'file(pauses.csv,pause_ms)' #") {
+		t.Errorf("got\n%s", got)
+	}
+	absolute, err := filepath.Abs(filepath.Join("set-up", "pauses.csv"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	WriteFile(t, "q.yaml", "pause: 'file("+absolute+")'\n")
+	Says(t, "compare --trials 2 --params q.yaml", "pause-rate 0.02")
+	if r := Fence("compare", "--pause", "file(pauses.csv)"); r.Code != cli.ExitBadInput ||
+		!strings.Contains(r.Errors, "pauses.csv") {
+		t.Errorf("a flag names files from where the program runs: got %v", r)
+	}
+}
+
+func TestPausesWithoutARateAreSaid(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "rated.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")
+	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
+	const stays = "fence: pause-p = 0.29 stays in force: "
+	Says(t, "compare --trials 2 --pause file(bare.csv)",
+		stays+"file(bare.csv,pause_ms) does not say over which time", "# recorded:")
+	Says(t, "compare --trials 2 --pause mix(0.5:file(rated.csv),0.5:1s)",
+		stays+"a recording inside a mixture brings no rate")
+	for _, args := range []string{"--pause file(bare.csv) --pause-p 0.5", "--pause file(bare.csv) --pause-rate 0.1",
+		"--pause uniform(1s,2s)", "--pause file(bare.csv) --quiet"} {
+		if r := Says(t, "compare --trials 2 "+args); r.Errors != "" {
+			t.Errorf("%s: got %q", args, r.Errors)
+		}
+	}
+	// A parameter file keeps the rate of its recording when another pause takes the place of that.
+	MustRun(t, "compare", "--pause", "file(rated.csv)", "--print-params", "-o", "p.yaml")
+	const kept = "fence: pause-rate = 0.02 from p.yaml still applies to pauses that have no recorded rate; "
+	Says(t, "compare --trials 2 --params p.yaml --pause 5ms", kept)
+	Says(t, "grid --trials 2 --params p.yaml --postures check --vary pause=5ms,6ms", kept)
+	for _, args := range []string{"", " --pause 500ms --pause-rate 1", " --pause 500ms --vary pause-rate=1,2"} {
+		if r := Says(t, "grid --trials 2 --postures check --vary lease=2s,3s --params p.yaml"+args); r.Errors != "" {
+			t.Errorf("%s: got %q", args, r.Errors)
+		}
+	}
+	// The rate that the recording brings and the one that is asked for in its place are both to be seen.
+	Says(t, "compare --trials 2 --pause file(rated.csv)", "; pause-rate 0.02, pause file(rated.csv,pause_ms); ")
+	Says(t, "compare --trials 2 --pause file(rated.csv) --pause-p 0.29",
+		"; pause-p 0.29, pause file(rated.csv,pause_ms); ")
+}
+
+// Time stamps are never taken for pauses, and what else may be meant is named, by whatever way the recording comes in.
+func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "stamps.csv", "timestamp_ms,pause_ms\n1603962477508,37559.6741\n1603962492697,14188.5502\n")
+	WriteFile(t, "two.csv", "# recorded: 100s\npause_ms,gc_ms\n4000,40\n5000,30\n")
+	WriteFile(t, "unclear.csv", "a_s,b_ms\n1.5,12\n3600.2,13\n")
+	WriteFile(t, "p.yaml", "think: file(two.csv)\n")
+	const two = "fence: two.csv has several columns that may hold durations: pause_ms is used, not gc_ms; for the other write file(two.csv,gc_ms)"
+	for args, want := range map[string]string{
+		"compare --pause file(stamps.csv)":                               "pause file(stamps.csv,pause_ms); the rate of pauses is the published one; ",
+		"compare --pause file(two.csv)":                                  two,
+		"compare --params p.yaml":                                        two,
+		"grid --postures check --vary pause=file(two.csv),1s":            two,
+		"grid --postures check --think file(two.csv) --vary lease=2s,3s": two,
+	} {
+		if r := Says(t, args+" --trials 2", want); strings.Count(r.Errors, "several columns") > 1 {
+			t.Errorf("%s: said more than once: %s", args, r.Errors)
+		}
+	}
+	if r := Says(t, "compare --trials 2 --pause file(two.csv,pause_ms)"); strings.Contains(r.Errors,
+		"several columns") {
+		t.Errorf("a column that is named: got %q", r.Errors)
+	}
+	Says(t, "compare --trials 2 --wire file(stamps.csv,timestamp_ms)",
+		"fence: column timestamp_ms of stamps.csv looks like points in time")
+	if r := Fence("compare", "--pause", "file(unclear.csv)"); r.Code != cli.ExitBadInput ||
+		!strings.Contains(r.Errors,
+			"cannot tell which column holds the durations: a_s, b_ms; name it, as in file(unclear.csv,b_ms)") {
+		t.Errorf("got %v", r)
+	}
+}
+
+func TestAReplayThatRunsOutIsSaid(t *testing.T) {
+	t.Chdir(t.TempDir())
+	MustRun(t, "schedule", "--seed", "7", "-o", "seven.json")
+	if r := Says(t, "compare --schedule seven.json", "a replayed schedule, as seed 7 draws it; fence"); r.Errors != "" {
+		t.Errorf("as drawn: got %q", r.Errors)
+	}
+	r := Says(t, "compare --schedule seven.json --horizon 300s",
+		"the schedule runs out of attempts before the horizon 5m0s: C1 is idle from ")
+	if strings.Contains(r.Out, "published parameters") || !strings.Contains(r.Out, "horizon 5m0s") {
+		t.Errorf("got\n%s", r.Out)
+	}
+	params, clients, _ := strings.Cut(Files(t)["seven.json"], `"attempts": [`)
+	WriteFile(t, "edited.json", params+`"attempts": [`+strings.Replace(clients, `"think": "`, `"think": "1m`, 1))
+	Says(t, "lanes --schedule edited.json", "a replayed schedule, edited or made by hand, with the number 7; fence")
+}
+
+func TestAHandWrittenScheduleMayRunOut(t *testing.T) {
+	const replay = "compare --schedule ../../../../data/schedules/stale-write.json"
+	if r := Says(t, replay, "made by hand"); r.Errors != "" {
+		t.Errorf("as written: got %q", r.Errors)
+	}
+	Says(t, replay+" --horizon 60s", "the schedule runs out of attempts before the horizon 1m0s")
+}
+
+func TestTopSaysWhatItFound(t *testing.T) {
+	Says(t, "trials --top lost_updates -n 2 --trials 20", "no seed had any lost_updates: nothing is read without rmw")
+	Says(t, "trials --top same_token --trials 20", "no seed had any same_token; ")
+	Says(t, "trials --top work_destroyed -n 1 --trials 20", "the seed with most of work_destroyed; ")
+	Says(t, "trials --top lost_updates -n 2 --trials 20 --rmw", "the 2 seeds with most of lost_updates; ")
+}
+
+// A parameter that is given, or varies, and decides nothing is said to, and why; one that counts is not.
+func TestParametersThatDecideNothingAreNamed(t *testing.T) {
+	for args, want := range map[string]string{
+		"compare --drift 500":                                       "drift has no effect: sources = all is without drift",
+		"compare --drift 500 --sources all,drift":                   "",
+		"lanes --drift 500":                                         "drift has no effect: sources = all is without drift",
+		"compare --failover-every 9s":                               "failover-every has no effect: failover = none",
+		"compare --failover-every 17s --failover lossy":             "",
+		"compare --failover consensus --failover-loses 3":           "failover-loses has no effect: failover = consensus",
+		"grid --vary drift=1,2":                                     "drift has no effect: sources = all is without drift",
+		"grid --vary drift=1,2 --sources drift":                     "",
+		"grid --vary failover-every=1s,2s":                          "failover-every has no effect: failover = none",
+		"grid --vary failover-every=17s --vary failover=none,lossy": "",
+		"grid --sources none --vary pause=1s,2s":                    "pause has no effect: sources = none is without pauses",
+		"grid --vary sources=none,delay --vary pause=1s,2s":         "pause has no effect at any of the values of sources",
+		"grid --vary sources=none,pauses --vary pause=1s,2s":        "",
+		"grid --vary sources=none,pauses --drift 5":                 "drift has no effect at any of the values of sources",
+		"compare --step 2s --clock monotonic":                       "step has no effect: clock = monotonic, which no step moves",
+		"compare --step 2s --sources pauses":                        "step has no effect: sources = pauses is without steps",
+		"sources --drift 500":                                       "", // which the command turns on
+		"failover --failover-every 17s":                             "",
+		"drift --step 2s":                                           "",
+		"compare --drift 500 --quiet":                               "",
+		"grid --trials 2 --vary lease=2s,3s --print-params --quiet": "",
+		"grid --trials 2 --vary lease=2s,3s --print-params":         "--print-params does not write --vary; pass --vary again when you use the file with --params",
+		"compare --print-params":                                    "",
+	} {
+		if !strings.HasPrefix(args, "lanes") {
+			args += " --trials 2"
+		}
+		if want != "" {
+			want = "fence: " + want + "\n"
+		}
+		if r := Fence(Words(args)...); r.Code != cli.ExitFine || r.Errors != want {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		}
+	}
+}
+
+// A recording among the values of --vary brings its rate along as one of --pause does, and what is run is the same.
+func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "rated.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")
+	WriteFile(t, "often.csv", "# recorded: 10s\npause_ms\n4000\n5000\n")
+	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
+	const one = "fence: using pause-rate = 0.02 a second, from the recording file(rated.csv,pause_ms);"
+	r := Says(t, "grid --trials 20 --postures check --wide --vary pause=file(rated.csv),file(often.csv),uniform(4s,5s) -f csv",
+		one, "pause-rate = 0.2 a second, from the recording file(often.csv,pause_ms)")
+	lines := strings.Split(r.Out, "\n")
+	for i, args := range []string{"--pause file(rated.csv)", "--pause file(often.csv)", "--pause uniform(4s,5s)"} {
+		alone := Says(t, "compare --trials 20 --postures check -f csv "+args)
+		_, want, _ := strings.Cut(strings.Split(alone.Out, "\n")[1], "check,")
+		if _, got, _ := strings.Cut(lines[1+i], "check,"); got != want || want == "" {
+			t.Errorf("%s: got %s, want %s", args, got, want)
+		}
+	}
+	Says(t, "grid --trials 2 --postures check --vary pause=file(rated.csv),file(often.csv)",
+		"; pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms); fence")
+	Says(t, "grid --trials 2 --vary pause=file(bare.csv)",
+		"pause-p = 0.29 stays in force: file(bare.csv,pause_ms) does not say")
+	for _, args := range []string{"--vary pause=file(rated.csv) --pause-p 0.5", "--vary pause=file(rated.csv) --vary pause-rate=0.1,1",
+		"--pause file(rated.csv) --vary pause-p=0.1,0.9"} {
+		if r := Says(t, "grid --trials 5 --postures check "+args); r.Errors != "" ||
+			strings.Contains(r.Out, "pause-rate 0.02") {
+			t.Errorf("%s: the recording's rate takes effect: got %q and\n%s", args, r.Errors, r.Out)
+		}
+	}
+	r = Says(t, "grid --trials 20 --postures unprotected -f csv --pause file(rated.csv) --vary pause-p=0,0.9")
+	lines = strings.Split(r.Out, "\n")
+	if _, of0, _ := strings.Cut(lines[1], "unprotected,"); strings.Contains(lines[2], of0) {
+		t.Errorf("pause-p changes nothing: got\n%s", r.Out)
+	}
+}
+
+// What a parameter file says about how often pauses come goes with the pause that it names, and stays without one.
+func TestALaterRecordingOverAParameterFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "first.csv", "# recorded: 40s\npause_ms\n4000\n5000\n")
+	WriteFile(t, "second.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")
+	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
+	WriteFile(t, "rate.yaml", "pause-rate: 0.5\n")
+	WriteFile(t, "often.yaml", "pause: file(first.csv)\npause-p: 0.5\n")
+	MustRun(t, "compare", "--quiet", "--pause", "file(first.csv)", "--print-params", "-o", "first.yaml")
+	MustRun(t, "compare", "--print-params", "-o", "published.yaml")
+	const second = "fence: using pause-rate = 0.02 a second, from the recording file(second.csv,pause_ms);"
+	const stays = "pause-rate = 0.5 from rate.yaml still applies; the recording file(second.csv,pause_ms) has a " +
+		"pause-rate of 0.02 a second"
+	for _, c := range [][2]string{
+		{"compare --params first.yaml --pause file(second.csv)", second},
+		{"compare --params first.yaml --pause file(second.csv)", "; pause-rate 0.02, pause"},
+		{"compare --params published.yaml --pause file(second.csv)", second},
+		{"grid --params first.yaml --vary pause=file(second.csv)", second},
+		{"compare --params rate.yaml --pause file(second.csv)", stays},
+		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
+		{"compare --params rate.yaml --pause file(second.csv)", "; pause-rate 0.5, pause"},
+		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
+			"fence: pause-p has no effect: pause-rate = 0.05, set in first.yaml, overrides it; " +
+				"add --pause-rate 0 to use pause-p"},
+		{"compare --params first.yaml --pause file(bare.csv)", "fence: pause-rate = 0.05 stays in force: file(bare.csv,pause_ms)"},
+	} {
+		Says(t, c[0]+" --trials 2", c[1])
+	}
+	for _, args := range []string{"--params first.yaml", "--params often.yaml",
+		"--params first.yaml --pause file(second.csv) --pause-rate 3"} {
+		if r := Says(t, "compare --trials 2 "+args); r.Errors != "" {
+			t.Errorf("%s: got %q", args, r.Errors)
+		}
+	}
+}
+
+// A parameter file names recordings from its own folder, wherever the program that wrote it ran.
+func TestParameterFilesInAnotherFolderLoad(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, dir := range []string{"data", "runs", "else"} {
+		if err := os.Mkdir(dir, 0o777); err != nil {
+			t.Fatal(err)
+		}
+	}
+	WriteFile(t, filepath.Join("data", "p.csv"), "# recorded: 100s\npause_ms\n4000\n5000\n")
+	WriteFile(t, filepath.Join("data", "a, b.csv"), "think_s\n4\n5\n")
+	args := []string{"--quiet", "--pause", "file(data/p.csv)", "--think", `mix(0.5:file("data/a, b.csv"),0.5:1s)`}
+	want := MustRun(t, append([]string{"compare", "--trials", "5", "-f", "csv"}, args...)...)
+	for _, name := range []string{"runs/p.yaml", "runs/p.json"} {
+		MustRun(t, append([]string{"compare", "--print-params", "-o", name}, args...)...)
+	}
+	written, err := os.ReadFile(filepath.Join("runs", "p.yaml"))
+	for _, line := range []string{"\npause: 'file(../data/p.csv,pause_ms)' #",
+		"\nthink: 'mix(0.5:file(\"../data/a, b.csv\",think_s),0.5:1s)' #"} {
+		if err != nil || !strings.Contains(string(written), line) {
+			t.Errorf("got %v\n%s\nwant it to hold %s", err, written, line)
+		}
+	}
+	// From the file in one folder to a file in another, where a flag names a file from here.
+	MustRun(t, "compare", "--quiet", "--params", "runs/p.yaml", "--pause", "file(data/p.csv)", "--print-params", "-o",
+		"else/q.yaml")
+	t.Chdir("else")
+	for _, name := range []string{"../runs/p.yaml", "../runs/p.json", "q.yaml"} {
+		if got := MustRun(t, "compare", "--trials", "5", "-f", "csv", "--quiet", "--params", name); got != want {
+			t.Errorf("%s: got\n%s\nwant\n%s", name, got, want)
+		}
+	}
+}
+
+func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
+	t.Chdir(t.TempDir())
+	MustRun(t, "schedule", "--seed", "7", "--horizon", "20s", "--end", "cut", "--clients", "2", "-o", "s.json")
+	const other, same = "a replayed schedule, drawn from seed 7 with other parameters; ", "a replayed schedule, as seed 7 draws it; "
+	for _, c := range [][2]string{{"", same}, {"--margin 1s", same}, {"--release uncompared", same}, {"--lease 1s", other},
+		{"--horizon 60s", other}} {
+		if r := Says(t, "lanes --schedule s.json "+c[0], c[1]); strings.Contains(r.Out, "share of the lease") {
+			t.Errorf("%s: the work that is replayed stays as it is: got\n%s", c[0], r.Out)
+		}
+	}
+	Says(t, "explain --schedule s.json", "under unprotected, seed 7: ")
+	Says(t, "explain --schedule s.json --lease 10s", "under unprotected, not as seed 7 draws it: ",
+		"Nothing went wrong in this run; C2.0 is the attempt that came closest to the end of its lease.")
+	WriteFile(t, "hand.json", strings.Replace(Files(t)["s.json"], `"seed": 7`, `"seed": 0`, 1))
+	Says(t, "explain --schedule hand.json", "under unprotected, a schedule made by hand: ")
+}
+
+// A pause-p that is given and has no effect is said to have none, and one that has is not.
+func TestAPausePThatARateOverrulesIsSaid(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "rate.yaml", "pause-rate: 0.25\n")
+	const none = "fence: pause-p has no effect: pause-rate = 0.25, "
+	for args, want := range map[string]string{
+		"compare --params rate.yaml --pause-p 0.5":                                  none + "set in rate.yaml",
+		"compare --pause-rate 0.25 --pause-p 0.5":                                   none + "which is also given",
+		"grid --params rate.yaml --vary pause-p=0,0.5":                              none + "set in rate.yaml",
+		"compare --params rate.yaml --pause-p 0.5 --pause-rate 0":                   "",
+		"grid --params rate.yaml --vary pause-p=0,0.5 --vary pause-rate=0,1 -f csv": "",
+		"compare --params rate.yaml":                                                "",
+		"compare --pause-p 0.5":                                                     "",
+	} {
+		r := Fence(Words(args + " --trials 2")...)
+		if r.Code != cli.ExitFine || want == "" && r.Errors != "" || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		}
+	}
+}

@@ -1,0 +1,174 @@
+package leasecmd
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/fencekit"
+	"fence/fencekit/lease"
+)
+
+// moved returns the text of the parameters whose recordings are named otherwise in a parameter file of a folder, since
+// such a file names them from its own: by their way from there, or whole where there is none, as on another volume.
+func (m *model) moved(p *lease.Params, folder string) (map[string]string, error) {
+	out := map[string]string{}
+	for _, a := range fencekit.Parameters() {
+		from := "."
+		if m.filed[a.Name] && !m.flags.Changed(a.Name) && m.file != "-" {
+			from = filepath.Dir(m.file)
+		}
+		text, err := renamed(a.Get(p), func(name string) (string, error) {
+			if filepath.IsAbs(name) {
+				return name, nil
+			}
+			return wayFrom(folder, filepath.Join(from, name))
+		})
+		if err != nil {
+			return nil, fmt.Errorf("parameter %s: %w", a.Name, err)
+		}
+		out[a.Name] = text
+	}
+	return out, nil
+}
+
+// wayFrom names a file from a folder, with slashes; both are named from where the program runs.
+func wayFrom(folder, file string) (string, error) {
+	at, err1 := filepath.Abs(folder)
+	to, err2 := filepath.Abs(file)
+	if err := errors.Join(err1, err2); err != nil {
+		return "", err
+	}
+	if way, err := filepath.Rel(at, to); err == nil {
+		to = way
+	}
+	return filepath.ToSlash(to), nil
+}
+
+// renamed gives other names to the files of a distribution's text, as Get writes it.
+func renamed(text string, name func(string) (string, error)) (string, error) {
+	var b strings.Builder
+	for {
+		before, rest, ok := strings.Cut(text, "file(")
+		b.WriteString(before)
+		if !ok {
+			return b.String(), nil
+		}
+		file, rest := word(rest)
+		if quoted, err := strconv.Unquote(file); err == nil {
+			file = quoted
+		}
+		to, err := name(file)
+		if err != nil {
+			return "", err
+		}
+		if strings.ContainsAny(to, `,)"`) || strconv.Quote(to) != `"`+to+`"` || strings.TrimSpace(to) != to {
+			to = strconv.Quote(to)
+		}
+		b.WriteString("file(" + to)
+		if strings.HasPrefix(rest, ",") { // a column may be called anything, file( too
+			var column string
+			column, rest = word(rest[1:])
+			b.WriteString("," + column)
+		}
+		text = rest
+	}
+}
+
+// word cuts a name off a distribution's text: in quotes, or up to a comma or bracket.
+func word(text string) (name, rest string) {
+	if quoted, err := strconv.QuotedPrefix(text); err == nil {
+		return quoted, text[len(quoted):]
+	}
+	end := strings.IndexAny(text, ",)")
+	if end < 0 {
+		end = len(text)
+	}
+	return text[:end], text[end:]
+}
+
+// writeParams writes every parameter as YAML that fencekit.ReadParams reads back, with its meaning.
+// What is in moved stands for the value in p.
+func writeParams(w io.Writer, p *lease.Params, moved map[string]string) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# Parameters of the lease model; a line left out means the published value.\n")
+	for _, a := range fencekit.Parameters() {
+		fmt.Fprintf(&b, "%s: %s # %s\n", a.Name, quoted(cmp.Or(moved[a.Name], a.Get(p))), a.Meaning)
+	}
+	if p.End != lease.EndAuto {
+		fmt.Fprintf(&b, "end: %v # what happens to the holds in progress at the horizon\n", p.End)
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// writeParamsJSON writes every parameter as JSON that fencekit.ReadParams reads back.
+func writeParamsJSON(w io.Writer, p *lease.Params, moved map[string]string) error {
+	var b strings.Builder
+	for i, a := range fencekit.Parameters() {
+		value := cmp.Or(moved[a.Name], a.Get(p))
+		if kind := kinds[a.Kind]; kind != "int" && kind != "float" && kind != "bool" {
+			text, err := json.Marshal(value)
+			if err != nil {
+				return err
+			}
+			value = string(text)
+		}
+		fmt.Fprintf(&b, "%s  %q: %s", map[bool]string{true: "{\n", false: ",\n"}[i == 0], a.Name, value)
+	}
+	if p.End != lease.EndAuto {
+		fmt.Fprintf(&b, ",\n  \"end\": %q", p.End)
+	}
+	_, err := io.WriteString(w, b.String()+"\n}\n")
+	return err
+}
+
+// quoted quotes a value that YAML would not read as the text it is.
+func quoted(value string) string {
+	if strings.ContainsAny(value, ":#,'\"[]{}") {
+		return "'" + strings.ReplaceAll(value, "'", "''") + "'"
+	}
+	return value
+}
+
+// paramsFile returns the text that --print-params writes.
+func (m *model) paramsFile(o *cli.Output, e *fencekit.Experiment) ([]byte, error) {
+	write, err := paramsForm(o)
+	if err != nil {
+		return nil, err
+	}
+	var moved map[string]string
+	if o.IsFile() {
+		if moved, err = m.moved(&e.Params, filepath.Dir(o.File())); err != nil {
+			return nil, err
+		}
+	}
+	var b bytes.Buffer
+	err = write(&b, &e.Params, moved)
+	return b.Bytes(), err
+}
+
+// paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
+func paramsForm(o *cli.Output) (func(io.Writer, *lease.Params, map[string]string) error, error) {
+	ext := strings.ToLower(filepath.Ext(o.File()))
+	named := o.IsFile()
+	switch yaml := ext == ".yaml" || ext == ".yml"; {
+	case o.Format() == "json" && (!named || !yaml && cli.FormatOf(ext) == "" || ext == ".json"), o.Format() == "" &&
+		ext == ".json":
+		return writeParamsJSON, nil
+	case (o.Format() == "" || o.Format() == "yaml") && (!named || yaml):
+		return writeParams, nil
+	case named:
+		return nil, fmt.Errorf("output = %q: parameters can be written only as YAML (.yaml or .yml) or JSON (.json)",
+			o.File())
+	}
+	return nil, fmt.Errorf("format = %s: parameters can be written only as YAML (the default) or JSON (-f json)",
+		o.Format())
+}

@@ -1,0 +1,72 @@
+package leasecmd
+
+import (
+	"errors"
+	"fmt"
+
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
+)
+
+// This file chooses and describes the run that lanes, explain and schedule show with rare sampling.
+
+// RareRunHelp is part of the help of these commands.
+const RareRunHelp = `--sampling rare shows the weighted run of a seed from a table of that sampling, with the rate
+of its event. Without --seed it finds a typical run that destroys work, or else one with a late write.`
+
+// A rareRun is the weighted trial that a command shows. The zero value stands for plain sampling.
+type rareRun struct {
+	rareresult.Run
+	about string // says what the run shows, and how often that happens
+}
+
+// chooseRare finds the run to show with rare sampling, and stores its seed in e. For a format that programs read, the
+// description goes to standard error, and is omitted if --seed is given.
+func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRun, err error) {
+	given := m.flags.Changed("seed")
+	if !isRare(e) || given && forPrograms {
+		return run, nil
+	}
+	defer func() {
+		m.a.EndProgress()
+		if stopped, ok := errors.AsType[*fencekit.Interrupted](err); ok {
+			m.a.Say("interrupted%s; there is nothing to show", after(stopped.Done, stopped.Total, "trials"))
+		}
+	}()
+	measured := *e
+	measured.Seed, measured.Trials = fencekit.New().Seed, 0
+	measured.Progress = trialProgress(m.a, &measured)
+	rates, err := rareresult.Measure(m.a.Ctx, measured)
+	if err != nil {
+		return run, err
+	}
+	if !given {
+		seed, found := rareresult.Example(rates)
+		if !found {
+			return run, noRareRun(e, rates)
+		}
+		e.Seed = seed
+	}
+	if run.Run, err = rareresult.Look(*e, e.Seed); err != nil {
+		return run, err
+	}
+	if run.about, err = run.Describe(m.a.Ctx, measured, rates); err == nil && forPrograms {
+		m.a.EndProgress()
+		m.a.Remark("using seed %d. %s", e.Seed, run.about)
+	}
+	return run, err
+}
+
+// noRareRun returns the error for rates without any late write.
+func noRareRun(e *fencekit.Experiment, rates frame.Frame) error {
+	late := rareresult.RateOf(rates, lease.UnlockedArrived, 0)
+	why := "it happens " + late.Often()
+	if late.IsImpossible() {
+		why = "it is " + late.Basis
+	}
+	return fmt.Errorf("rare sampling found no late write under %s: %s. %s Change the parameters, or choose any run "+
+		"with --seed", e.Postures[0].Name, why, tailcaveat.Caveat("That holds", &e.Params))
+}

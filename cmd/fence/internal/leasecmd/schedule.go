@@ -1,0 +1,83 @@
+package leasecmd
+
+import (
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/internal/display"
+	"fence/internal/present/document"
+	"fence/internal/present/views"
+)
+
+// Schedule returns the command fence schedule.
+func Schedule(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "schedule",
+		Short: "Print a run's random schedule of faults, to read, edit and replay",
+		Long: `Schedule shows the random choices of a run: think and work times, pauses, network delays, clock steps
+and failovers. The JSON output is a file that you can edit and replay with --schedule. With --posture, the last line
+gives the outcome under that posture.
+
+` + RareRunHelp,
+		Example: `  fence schedule --seed 7
+  fence schedule --seed 7 -o seven.json
+  fence lanes --schedule seven.json --posture fencing`,
+	}
+	m := addModel(a, cmd, wantsPosture|wantsSchedule|wantsSampling, 1, lease.Unprotected.Name)
+	o := cli.NewOutput(a, cmd, "table", "json")
+	write := func(w io.Writer, e *fencekit.Experiment, about string) error {
+		s := scheduleOf(e)
+		if o.Format() == "json" {
+			return lease.WriteSchedule(w, s)
+		}
+		if about != "" {
+			fmt.Fprintln(w, display.Hang(document.Wide, "", about))
+		}
+		fmt.Fprintf(w, "%s\n%s\n\n%s", e.Describe(), a.CommandLine(), s)
+		if cmd.Flags().Changed("posture") {
+			fmt.Fprintf(w, "\n%s\n", outcome(e.Runner().Trial(e.Seed)[0], e.Postures[0]))
+		}
+		return nil
+	}
+	cmd.Args = cmdline.NoArgs
+	cmd.RunE = func(*cobra.Command, []string) error {
+		return m.running(o, func(e *fencekit.Experiment) error {
+			e.Trials = 1
+			if err := m.chooseEnd(e); err != nil {
+				return err
+			}
+			rare, err := m.chooseRare(e, o.IsData())
+			if err != nil {
+				return err
+			}
+			return o.WriteFunc(func(w io.Writer) error { return write(w, e, rare.about) })
+		})
+	}
+	return cmd
+}
+
+// scheduleOf draws the schedule of an experiment's first seed, or returns the one to replay.
+func scheduleOf(e *fencekit.Experiment) *lease.Schedule { return e.Runner().Schedule(e.Seed) }
+
+// outcome says in a line what a run comes to under its posture: the counters that are not 0.
+func outcome(counts lease.Counts, posture lease.Posture) string {
+	var parts []string
+	for k, n := range counts {
+		switch {
+		case n == 0:
+		case lease.Counter(k) == lease.BothHeldTime:
+			parts = append(parts, lease.Counter(k).String()+" "+views.Short(float64(n)/1e6))
+		default:
+			parts = append(parts, lease.Counter(k).String()+" "+strconv.FormatInt(n, 10))
+		}
+	}
+	return "under " + posture.Name + ": " + strings.Join(parts, ", ")
+}

@@ -1,0 +1,25 @@
+package leasecmd
+
+import (
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/fencekit"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/plots"
+)
+
+// Sources returns the command fence sources.
+func Sources(a *cli.App) *cobra.Command {
+	cmd := sweep(a, &cobra.Command{
+		Use:   "sources",
+		Short: "Show which faults cause the damage: pauses, clock steps, delay or drift",
+		Long: `Sources shows which faults cause the damage. It runs the lease experiment without faults, with each
+kind of fault alone, and with pauses, clock steps and network delay together, as in the published experiment.`,
+		Example: `  fence sources
+  fence sources --postures unprotected --drift 1000 -f csv`,
+	}, 0, shown{trials: 150, postures: "unprotected,check,fencing", table: views.Sources, wide: views.Wide(2),
+		screen: screens.Sources, chart: plots.Sources{}.Figure, titled: true}, fencekit.Sources)
+	return pointToRareGrid(cmd, "sources=none,pauses,steps,delay")
+}

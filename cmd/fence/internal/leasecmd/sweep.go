@@ -1,0 +1,228 @@
+package leasecmd
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/textutil"
+	"fence/plots"
+)
+
+// varied are the flags that a command has no use for, since what they set is what it varies.
+var varied = map[string][]string{"sources": {"sources"}, "margin": {"margin"}, "failover": {"failover"},
+	"drift": {"postures", "sources", "drift", "margin", "early-release"}}
+
+// shown is what a command shows of an experiment.
+type shown struct {
+	trials   int
+	drawn    int // default trials of everything but CSV and JSON; 0 is the same
+	postures string
+	table    func(frame.Frame) *document.Table
+	wide     func(frame.Frame) *document.Table
+	screen   screens.Screen                           // nil for a command that has no one question
+	chart    func(frame.Frame) (*plots.Figure, error) // nil for a command that draws no picture
+	titled   bool                                     // the answer of the screen is the title of the picture
+	pictured []string                                 // flags of the command that are of its picture alone
+	rare     *rareShown                               // nil for a command without --sampling
+	question *question                                // nil for a command without --precision
+	heat     *heat                                    // nil for a command without --heat
+}
+
+// of returns the table of a frame.
+func (s shown) of(f frame.Frame, wide bool) *document.Table {
+	if wide {
+		return s.wide(f)
+	}
+	return s.table(f)
+}
+
+// sweep makes a command of an experiment that returns a frame.
+func sweep(a *cli.App, cmd *cobra.Command, w wants, s shown,
+	experiment func(context.Context, fencekit.Experiment) (frame.Frame, error)) *cobra.Command {
+	return sweepOf(a, cmd, w, s, func(ctx context.Context, _ *model, e fencekit.Experiment) (frame.Frame, error) {
+		return experiment(ctx, e)
+	})
+}
+
+// sweepOf is sweep for an experiment that has something to say about the model.
+func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
+	experiment func(context.Context, *model, fencekit.Experiment) (frame.Frame, error)) *cobra.Command {
+	if s.rare != nil {
+		w |= wantsSampling
+	}
+	m := addModel(a, cmd, w|wantsTrials|wantsPostures, s.trials, s.postures)
+	m.sets = varied[cmd.Name()]
+	for _, name := range m.sets {
+		m.flags.Lookup(name).Hidden = true
+	}
+	if s.drawn > 0 {
+		shownDefault := fmt.Sprintf("%d; CSV and JSON: %d", s.drawn, s.trials)
+		// AddModel has added the flag.
+		_ = m.flags.SetAnnotation("trials", cmdline.DefaultAnnotation, []string{shownDefault})
+	}
+	forms := cli.TableFormats
+	if cmd.Name() == "grid" {
+		forms = gridForms
+	}
+	if s.chart != nil {
+		forms = cli.WithPictures(forms)
+	}
+	o := cli.NewOutput(a, cmd, forms...)
+	m.out = o
+	o.AddWide()
+	if s.screen != nil {
+		o.AddBrief()
+	}
+	if s.chart != nil {
+		o.AddPictureFlags(s.pictured...)
+	}
+	cmd.Args = cmdline.NoArgs
+	cmd.RunE = func(*cobra.Command, []string) error {
+		if given := cmdline.Given(m.flags, m.sets...); given != nil {
+			instead := ""
+			if m.flags.Lookup(given[0]+"s") != nil {
+				instead = "; list the values with --" + given[0] + "s"
+			}
+			return fmt.Errorf("--%s cannot be given to %s, which sets that parameter itself%s", given[0],
+				cmd.CommandPath(), instead)
+		}
+		if names := m.expressions(); m.print && len(m.varied()) > 0 && names != nil {
+			return fmt.Errorf("--print-params cannot write the expression of --%s, which depends on the row; "+
+				"leave it out, and pass it again with --params", names[0])
+		}
+		if m.print && len(m.varied()) > 0 {
+			m.a.Remark("--print-params does not write --vary; pass --vary again when you use the file with --params")
+		}
+		return m.running(o, func(e *fencekit.Experiment) error {
+			s.raiseTrials(m, e)
+			e.Progress = trialProgress(a, e)
+			f, err := experiment(a.Ctx, m, *e)
+			return s.write(m, e, f, err)
+		})
+	}
+	return cmd
+}
+
+// raiseTrials raises the default number of plain trials for a precision, or for a result that people read.
+func (s shown) raiseTrials(m *model, e *fencekit.Experiment) {
+	switch {
+	case m.flags.Changed("trials") || isRare(e):
+	case m.flags.Changed("precision"):
+		e.Trials = m.defaultTrials(sweepspec.PreciseTrials)
+	case s.drawn > 0 && m.out.IsData():
+		m.a.Remark("CSV and JSON use %s by default, and the other formats %s; choose the number with --trials",
+			frame.Counted(s.trials, "trial"), frame.Grouped(int64(s.drawn)))
+	case s.drawn > 0:
+		e.Trials = m.defaultTrials(s.drawn)
+	}
+}
+
+// write writes the result of an experiment, or returns its error.
+func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
+	o, whole := m.out, err == nil
+	if isRare(e) {
+		return s.writeRare(m, e, f, err)
+	}
+	p := presentation{chart: s.chart, heat: s.heat}
+	if s.titled {
+		p.chart = func(f frame.Frame) (*plots.Figure, error) {
+			figure, err := s.chart(f)
+			if err == nil {
+				figure.Title = screens.Title(s.screen, f, &e.Params)
+			}
+			return figure, err
+		}
+	}
+	var screen *document.Brief // only a whole experiment has an answer
+	if whole && s.screen != nil && o.IsTable() && !o.IsData() {
+		screen = screens.Of(s.screen, f, s.setup(m, e, f))
+	}
+	if screen != nil && m.chooseBrief(s.heat) {
+		m.a.EndProgress()
+		screen.Body = append(screen.Body, document.Prose{document.Doubt("Note:", m.horizonNote)})
+		return o.WriteBrief(screen)
+	}
+	if s.rare != nil && whole && !o.IsData() && !cli.IsPicture(o.Format()) {
+		p.closing = []document.Part{document.Notes{m.rareAdvice(e, f, s.question.targets())}}
+	}
+	p.table = func(f frame.Frame) *document.Table {
+		t := s.of(f, o.Wide())
+		if screen != nil {
+			t.Answer = screens.Opening(screen)
+		}
+		return t
+	}
+	return m.writeResult(e, f, err, p)
+}
+
+// hasUsualParams reports whether the parameters are the published ones, so that a suggested command needs no flags.
+func (m *model) hasUsualParams() bool {
+	isGiven := func(p fencekit.Parameter) bool { return m.given(p.Name) }
+	return m.file == "" && m.schedule == "" && !slices.ContainsFunc(fencekit.Parameters(), isGiven)
+}
+
+// setup returns what a screen needs to know about an experiment and its result.
+func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Setup {
+	setup := screens.Setup{Params: &e.Params, Axes: m.gridColumns, Replay: m.schedule != "",
+		Usual: m.hasUsualParams() && !m.flags.Changed("margins")}
+	switch {
+	case s.question != nil: // only the caption of a grid says what varies
+		setup.Versus = len(s.question.versus) > 0
+		for _, column := range []string{s.question.preciseColumn(f), m.heatColumn()} {
+			if slices.Contains(f.Columns(), column) {
+				setup.Measure = column
+			}
+		}
+	case isRare(e):
+		ran := *e
+		ran.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
+		setup.Ran = textutil.Capitalize(briefCaption(ran))
+	default:
+		setup.Ran = e.Describe()
+	}
+	return setup
+}
+
+// briefCaption describes an experiment for the foot of a screen. It leaves out the assumptions of rare sampling, which
+// the screen states itself.
+func briefCaption(e fencekit.Experiment) string {
+	if !isRare(&e) {
+		return e.Describe()
+	}
+	e.Sampling, e.Params.End = fencekit.PlainSampling, lease.Default().End
+	return "rare sampling; " + e.Describe()
+}
+
+// heatColumn returns the column that --heat names, or "".
+func (m *model) heatColumn() string {
+	if f := m.flags.Lookup("heat"); f != nil && f.Changed && f.Value.String() != noHeat {
+		return f.Value.String()
+	}
+	return ""
+}
+
+// chooseBrief reports whether to write the screen of an experiment. If a flag asks for heat maps, they are the brief
+// form, so it selects them instead: a map that is cut to fit would be useless.
+func (m *model) chooseBrief(h *heat) bool {
+	o := m.out
+	asksForMaps := h != nil && h.maps != nil &&
+		(m.heatColumn() != "" || cmdline.Given(m.flags, "heat-log", "ascii") != nil)
+	if o.WantsBrief() && asksForMaps {
+		h.alone = true
+		o.MarkAsBrief()
+		return false
+	}
+	return o.WantsBrief()
+}

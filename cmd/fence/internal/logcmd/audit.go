@@ -1,0 +1,262 @@
+package logcmd
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit/audit"
+	"fence/fencekit/leaders"
+	"fence/fencekit/logfile"
+	"fence/fencekit/scenario"
+	"fence/fencekit/spans"
+	"fence/fencekit/trace"
+	"fence/internal/input/table"
+	"fence/internal/input/textfile"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/wording"
+	"fence/plots"
+	"fence/report"
+)
+
+// Audit returns the command fence audit.
+func Audit(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "audit FILE...",
+		Short: "Report what went wrong in a log, and what would have prevented it",
+		Long:  auditHelp(),
+		Example: `  fence audit pod-a.log pod-b.log
+  fence lanes --seed 7 -o run.log && fence audit run.log
+  fence audit postmortem.md
+  fence audit run.log --margin 2s --all
+  fence audit run.log -o incident.html
+  fence lanes --seed 7 --posture fencing -f ndjson | fence audit - -f json`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return cmdline.Needs(cmd, "log files, a folder of logs, or - for standard input")
+			}
+			return nil
+		},
+	}
+	o := cli.NewOutput(a, cmd, cli.WithPictures([]string{"table", "json", "md", "html", "tex"})...)
+	o.AddAll("show every incident, guard, hold, write, finding and reason, and what the counters mean")
+	o.AddBrief()
+	margin := cmd.Flags().Duration("margin", 0, "leases: evaluate a safety margin: "+
+		"the holder writes only while it believes that more than this is left of its lease")
+	skew := cmd.Flags().Duration("skew", 0, "leases: how far the clocks of two hosts may differ")
+	a.AddStrict(cmd, "the first verdict")
+	in := runinput.Add(o, cmd)
+	cmd.Flags().StringArrayVar(&in.Options.Patterns, "patterns", nil,
+		"text logs: a YAML `file` of patterns that recognise the lines about leadership")
+	offsets := cmd.Flags().StringSlice("offset", nil,
+		"`HOST=DURATION`: add this duration to a host's timestamps, such as pod-b=-2h")
+	cmd.Flags().Int("case", 0, "pictures and HTML: the `number` of the incident to draw (default: the worst)")
+	o.AddPictureFlags()
+	cmd.RunE = o.RunE(func(args []string) (err error) {
+		if in.Options.Offsets, err = parseOffsets(*offsets); err != nil {
+			return err
+		}
+		return auditFiles(cmd, o, in, args, *margin, *skew)
+	})
+	return cmd
+}
+
+func auditHelp() string {
+	return `Audit reports what went wrong in a log: the worst incident, the rows that show it, what would have
+prevented it, a verdict on each property, the counters, and what was assumed. For a lease log without incidents, it
+reports the closest call. --all, Markdown and file output add every incident and finding, and for leases every guard,
+hold and write (docs/incidents.md). -o incident.svg (or png, pdf) draws the worst incident; -o incident.html writes a
+page to share.
+
+The logs of these programs need no preparation:
+
+  ` + strings.Join(leaders.Programs(), "\n  ") + `
+
+Give one file per host, a folder, gzip files, or the output of kubectl logs --prefix. The report shows who was leader
+when, and each leader change with its gap or overlap, cause and remedy. The log of one host is enough to ask why it lost
+its lease; give its GC log, its Sentinel's log or etcd's log beside it (docs/elections.md).
+
+CSV and JSON exports are read too; if their columns are not recognised, name them with --map
+time=COLUMN,message=COLUMN,host=COLUMN. If the logs are incomplete or contradict each other, the verdict is Unknown and
+the first lines say why. For another program, describe its log lines with --patterns (docs/elections.md).
+
+Any other file must be text, NDJSON, or Markdown with one or more timeline blocks. docs/logs.md shows how to write a
+log for each family (kind of protocol). A text log has lines like these:
+
+  0  | Ann | create  | msg=question
+  10 | Bob | create  | msg=answer deps=question
+  20 | Cy  | deliver | msg=answer
+
+A log's family decides which rules are checked. Name it in the header, or with family= after the word timeline that
+opens a Markdown block. A log that names no family is checked by every family that has rules for its events.
+Each line below lists the events that a family reads, and then what its rules find:
+
+` + familiesHelp() + `
+The lease rules also apply to spans and to locks without grant events: they find clients that hold the lock at once,
+and old tokens written over newer ones. A verdict that depends on the meaning of a misspelt word is Unknown.
+
+An application log (CSV, logfmt, JSON lines) is incomplete, and its times come from several clocks. Its verdict is
+Violated or OK only if the log proves it. Otherwise it is Unknown, and the report names the line that would decide it.
+--skew sets how far the hosts' clocks may differ (docs/incidents.md).
+
+The exit code is 1 if there is any finding, which includes every violated verdict. Volume counters (grants, attempts,
+sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except a max_holders of
+2 or more. A write that arrived without a lease is a finding even if the store refused it. The exit code is 2 if no
+row of an application log is understood. With --strict it is 3 if nothing is found but the first verdict is Unknown.`
+}
+
+// familiesHelp has a line for each family.
+func familiesHelp() string {
+	var b strings.Builder
+	for _, family := range audit.Families() {
+		fmt.Fprintf(&b, "  %-9s %s\n", family, audit.About(family))
+	}
+	return b.String()
+}
+
+// auditFiles judges the logs of a file, or the one that several files make.
+func auditFiles(cmd *cobra.Command, o *cli.Output, in *runinput.Input, names []string, margin,
+	skew time.Duration) error {
+	name := views.Few(names, 3)
+	if margin < 0 {
+		return fmt.Errorf("margin = %v: must be 0 or more", margin)
+	}
+	if skew < 0 {
+		return fmt.Errorf("skew = %v: must be 0 or more", skew)
+	}
+	isDrawn := func(format string) bool { return cli.IsPicture(format) || format == "html" }
+	drawn := isDrawn(o.Format())
+	if !drawn && in.Given("case") && !o.AlsoWrites(isDrawn) {
+		return fmt.Errorf("--case applies only to pictures and HTML, but the format is %s; "+
+			"add -o incident.svg or -o incident.html", o.Format())
+	}
+	defer limitMemory()()
+	in.RemarksShown = o.ShowsNotes()
+	logs, err := in.ReadAll(names, !drawn)
+	if unmapped, is := errors.AsType[*table.UnmappedError](err); is {
+		return cli.WithHint(fmt.Errorf("%s: cannot tell what the columns mean", name),
+			views.MappingHint(o.App.CommandLine(), unmapped))
+	}
+	if err != nil {
+		return offerPatterns(o, err)
+	}
+	if o.Format() != "json" {
+		for _, l := range logs {
+			wording.Set(&l.Header, wording.Plain)
+		}
+	}
+	if leaders.Is(logs[0]) {
+		return tellLeaders(o, cmd, name, logs[0], skew)
+	}
+	if family := logs[0].Header.Family; len(logs) == 1 && (family == spans.Family || family == scenario.Family) {
+		return in.File().Refuse("audit", nil)
+	}
+	runtime.GC() // what reading has left is cheap to collect now, and makes room for the story
+	stories := make([]*audit.Story, len(logs))
+	several := in.File() == nil && in.LastRun() == nil
+	for i, l := range logs {
+		if stories[i], err = tell(o, l, margin, skew, several || in.Is(logfile.Application)); err != nil {
+			if in.RemarksShown { // by an answer that there will not be
+				in.PrintRemarks(name, logs)
+			}
+			return fmt.Errorf("%s: %w", name, err)
+		}
+	}
+	timeline, _ := cmd.Flags().GetInt("timeline")
+	r := report.Audit(name, append(make([]*audit.Story, timeline-1), stories...)...)
+	r.Case, _ = cmd.Flags().GetInt("case")
+	switch {
+	case cli.IsPicture(o.Format()):
+		err = o.WritePicture(plots.Incident(logs[0], stories[0], r.Case))
+	case o.WantsBrief() && len(stories) > 1:
+		err = o.WriteBrief(screens.Timelines(name, shownCommand(o), stories))
+	case o.WantsBrief():
+		err = o.WriteBrief(screens.Audit(name, shownCommand(o), stories[0]))
+	default:
+		r.All = o.WantsAllRows()
+		err = o.WriteReport(r)
+	}
+	if err != nil {
+		return err
+	}
+	return audited(o, !drawn && !o.IsFile(), stories)
+}
+
+// shownCommand returns the command with which a brief form ends, or "" on a terminal.
+func shownCommand(o *cli.Output) string {
+	if o.Screen().Terminal {
+		return ""
+	}
+	return o.App.CommandLine()
+}
+
+// tell audits one log.
+func tell(o *cli.Output, l *trace.Log, margin, skew time.Duration, mapped bool) (*audit.Story, error) {
+	if skew > 0 {
+		l.Header.Doubt.Skew = skew
+		if families := audit.FamiliesOf(l); !slices.Equal(families, audit.Families()[:1]) {
+			o.App.Remark("--skew affects only the lease rules, and this log is%s", views.OfFamily(l))
+		}
+	}
+	// JSON keeps the exact times.
+	l.Header.InSeconds = o.Format() != "json" && l.IsLease() && lastsSeconds(l)
+	s, err := audit.Tell(l, margin)
+	switch {
+	case err != nil && !slices.Contains(audit.Families(), audit.FamilyOf(l)):
+		return nil, fmt.Errorf("%w; %s", err, views.WhatCausalityDoes)
+	case err == nil && mapped && len(s.Report.Ignored) > 0 && saysNothing(&s.Report):
+		return nil, notUnderstood(s.Report.Ignored)
+	}
+	return s, err
+}
+
+// lastsSeconds reports whether a log is so long that fractions of a millisecond would only distract.
+func lastsSeconds(l *trace.Log) bool {
+	return len(l.Events) > 0 && l.Events[len(l.Events)-1].At >= 10*time.Second
+}
+
+// audited returns the error that stands for the exit code of an audit.
+func audited(o *cli.Output, shown bool, stories []*audit.Story) error {
+	cases, worst := 0, []string{}
+	for _, s := range stories {
+		cases += len(s.Cases)
+		worst = append(worst, sliceutil.Map(s.Worst(cli.MaxListed+1),
+			func(c audit.Case) string { return c.Headline })...)
+	}
+	err := o.Found(shown, cases, worst)
+	for _, s := range stories {
+		if err == nil && len(s.Report.Verdicts) > 0 {
+			err = o.CheckStrict(shown, s.Report.Verdicts[0])
+		}
+	}
+	return err
+}
+
+// saysNothing reports whether a report has neither a count nor a verdict.
+func saysNothing(r *audit.Report) bool {
+	return !slices.ContainsFunc(r.Counters, func(c audit.Counter) bool { return c.Value != 0 }) &&
+		!slices.ContainsFunc(r.Verdicts, func(v audit.Verdict) bool { return v.Outcome != audit.Unknown })
+}
+
+// notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
+func notUnderstood(words []audit.Ignored) error {
+	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })
+	quoted := sliceutil.Map(words[:min(len(words), cli.MaxListed)], func(x audit.Ignored) string {
+		return strconv.Quote(textfile.Clip(string(x.Kind)))
+	})
+	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events with "+
+		"--words (docs/logs.md), or match part of the text with --patterns (docs/elections.md)",
+		textutil.Join(quoted, "and"))
+}

@@ -1,0 +1,67 @@
+package logcmd
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/render"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit/audit"
+	"fence/fencekit/families"
+	"fence/fencekit/frame"
+	"fence/fencekit/graph"
+	"fence/fencekit/trace"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+	"fence/plots"
+)
+
+// Graph returns the command fence graph.
+func Graph(a *cli.App) *cobra.Command {
+	return runinput.OnLog(a, &cobra.Command{
+		Use: "graph LOG", Short: "Draw a log's channel graph, activation tree or wait-for graph, or list its edges",
+		Long: `Graph draws a graph from a log. For a snapshot log, it shows the channels of each snapshot with the
+messages recorded in them. For termination/dijkstra-scholten, it shows the activation tree at several moments. For a
+log with lock waits, it shows the wait-for graph: for each phantom deadlock, the graph that the detector saw and the
+true one; if there is none, the first cycles.`,
+		Example: `  fence graph snapshot/chandy-lamport -n 4 -o channels.png
+  fence graph termination/dijkstra-scholten -n 7 -o tree.png
+  fence graph deadlock/ignore -n 5 -o waits.png`,
+	}, func(o *cli.Output, l *trace.Log) error {
+		var graphs []*graph.Graph
+		if f := families.Named(audit.FamilyOf(l)); f != nil && f.Graphs != nil {
+			graphs = f.Graphs(l)
+		}
+		if graphs == nil {
+			return runinput.WrongLog(fmt.Errorf("cannot draw a graph from this log of the family %s; "+
+				"fence graph -h lists the logs that have one", audit.FamilyOf(l)))
+		}
+		remarkOnReading(o, l)
+		if cli.IsPicture(o.Format()) {
+			return o.WritePicture(plots.Graph(graphs...))
+		}
+		var titles, from, to, labels []string
+		for _, g := range graphs {
+			for _, e := range g.Edges {
+				titles, labels = append(titles, g.Title), append(labels, e.Label)
+				from, to = append(from, g.Nodes[e.From].Name), append(to, g.Nodes[e.To].Name)
+			}
+		}
+		f, err := frame.New(frame.Strings("graph", titles), frame.Strings("from", from), frame.Strings("to", to), frame.Strings("label", labels))
+		return render.WithAnswer(o, screens.GraphAnswer)(f.WithCaption("A row for each edge; -o FILE.png draws them"),
+			err)
+	})
+}
+
+// remarkOnReading says why a graph may lack an edge: events that were not read, and what was assumed.
+func remarkOnReading(o *cli.Output, l *trace.Log) {
+	r, err := audit.Of(l)
+	r.Unjudged = nil
+	notes := views.AuditNotes(l, &r)
+	if err != nil {
+		notes = []string{"the graph may be wrong: " + err.Error()}
+	}
+	o.App.RemarkEach(notes)
+}

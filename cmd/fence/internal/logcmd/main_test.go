@@ -1,0 +1,9 @@
+package logcmd_test
+
+import (
+	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
+)
+
+func TestMain(m *testing.M) { RunTests(m) }

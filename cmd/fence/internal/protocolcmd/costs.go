@@ -1,0 +1,236 @@
+package protocolcmd
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit"
+	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
+	"fence/internal/experiment/knobcheck"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/present/document"
+	"fence/internal/present/screens"
+	"fence/internal/present/views"
+)
+
+func costsUsage() *cobra.Command {
+	return &cobra.Command{
+		Use:   "costs FAMILY",
+		Short: "Count the messages that algorithms need, and compare with their published formulas",
+		Long: `Costs shows how the message count and other costs of a family's algorithms grow with the number of
+processes. It runs each algorithm several times and shows the mean next to the formula from the algorithm's source.
+"fence run --list FAMILY" lists the algorithms and their knobs (settings). If --set gives a knob several values, or a
+range from..to/step, each value is measured.
+
+The table shows the means and the formulas, and notes runs that violated a rule or did not finish. --wide, CSV and
+JSON have all columns, with 95 % intervals and the share of runs that violate each rule.
+
+Each family has a default picture, such as throughput against contention, with its own process counts and knobs. -n,
+--set, --algorithms and --measure override these defaults; the setting that you vary becomes the x axis.
+
+--versus compares each row with the one that has the given value and is otherwise the same, seed by seed. With
+"--set lead=1h", the family locks measures a long-running leader among 3 clients.
+
+A run hangs if it ends with a process waiting forever. Such a run has no cost or speed; tables and pictures show how
+many runs hung.`,
+		Example: `  fence costs mutex
+  fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
+  fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1
+  fence costs locks --set lead=1h --set 'crash-every=exp(30m)' --versus algorithm:etcd`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return cmdline.Needs(cmd, fmt.Sprintf("one family, got %d; fence run --list lists the families",
+					len(args)))
+			}
+			return nil
+		},
+	}
+}
+
+// Costs returns the command fence costs.
+func Costs(a *cli.App) *cobra.Command {
+	cmd := costsUsage()
+	cmd.SetFlagErrorFunc(pointToKnob)
+	fs := cmd.Flags()
+	algorithms := fs.String("algorithms", "", "algorithm `names` separated by commas, or all, which includes those "+
+		"broken on purpose (default: the correct ones)")
+	n := fs.StringP("n", "n", "2,4,8,16", "numbers of `processes` to measure: a list, or a range from..to")
+	cmdline.MarkList(fs, "algorithms", "all")
+	cmdline.MarkList(fs, "n")
+	set := fs.StringArray("set", nil, "set a knob of the algorithms, `KNOB=VALUE`; may be repeated")
+	runs := fs.Int("runs", sweepspec.Runs, "number of runs for each algorithm and setting")
+	seed := fs.String("seed", "1", "the `number` of the first seed; the runs have consecutive seeds")
+	versus := fs.String("versus", "", "the baseline of paired differences: `name:value`, such as algorithm:raft or n:4")
+	measure := fs.String("measure", "", "pictures: the `column` to draw (default: depends on the family)")
+	o := cli.NewOutput(a, cmd, cli.WithPictures(cli.TableFormats)...)
+	o.AddWide()
+	o.AddBrief()
+	o.AddPictureFlags("measure")
+	cmd.RunE = o.RunE(func(args []string) error {
+		f, err := runinput.FindFamily(args[0])
+		if err != nil {
+			return err
+		}
+		options := protocol.CostOptions{Runs: *runs, Judged: true, Versus: *versus}
+		if *runs < 1 {
+			return fmt.Errorf("runs = %d: must be 1 or more", *runs)
+		}
+		if *runs > fencekit.MaxTrials {
+			return fmt.Errorf("runs = %d: must be at most %d", *runs, fencekit.MaxTrials)
+		}
+		if options.Seed, err = sweepspec.FirstSeed(*seed); err != nil {
+			return err
+		}
+		options.Settings, err = costSettings(*n, *set)
+		if err == nil && !fs.Changed("n") && leads(f, options.Settings) {
+			options.Settings, err = costSettings(fmt.Sprint(leadQuestion.Sizes[0]), *set)
+		}
+		if err != nil {
+			return err
+		}
+		if err := refuseLists(f, *set); err != nil {
+			return err
+		}
+		options.Algorithms = costAlgorithms(a, f, *algorithms, options.Settings)
+		runinput.KnobRemarks(o, *set)
+		if cli.IsPicture(o.Format()) {
+			return drawCosts(a, o, newCostPicture(f, options, fs.Changed("n"), *measure))
+		}
+		return writeCosts(a, o, f, options)
+	})
+	return cmd
+}
+
+// costAlgorithms returns the algorithms that the flag selects, or nil for the family's default. Unless the flag names
+// them, it skips those that cannot run the workload.
+func costAlgorithms(a *cli.App, f *protocol.Family, flag string, settings []protocol.Setting) (names []string) {
+	switch flag {
+	case "":
+	case "all":
+		names = f.AlgorithmNames()
+	default:
+		return strings.Split(flag, ",")
+	}
+	if suited, remark := f.Suited(names, settings); remark != "" {
+		a.Remark("%s", remark)
+		return suited
+	}
+	return names
+}
+
+// refuseLists returns an error if --set gives a list to a knob that takes one number or duration. A comma does not
+// separate values here, because it is part of the values of other knobs.
+func refuseLists(f *protocol.Family, set []string) error {
+	for _, text := range set {
+		name, value, _ := strings.Cut(text, "=")
+		first, rest, isList := strings.Cut(value, ",")
+		refuses := func(k protocol.Knob) bool { return k.Name == name && k.Check(value) != nil }
+		if isList && !strings.Contains(value, "(") && slices.ContainsFunc(f.AllKnobs(), refuses) {
+			second, _, _ := strings.Cut(rest, ",")
+			return fmt.Errorf("%s = %q: to compare several values, repeat --set, as in --set %s --set %s",
+				name, value, name+"="+first, name+"="+second)
+		}
+	}
+	return nil
+}
+
+// maxSettings is the most combinations that costs measures. More of them would not even fit into 4 GB as a list.
+const maxSettings = 10_000_000
+
+// costSettings returns every combination of the sizes and the values of the knobs.
+func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
+	all, err := sweepspec.Sizes(sizes)
+	if err != nil {
+		return nil, err
+	}
+	values := map[string][]string{}
+	var knobs []string
+	for _, text := range set {
+		knob, value, ok := strings.Cut(text, "=")
+		if !ok {
+			return nil, fmt.Errorf("set = %q: must be KNOB=VALUE, such as delay=5ms", text)
+		}
+		some, err := sweepspec.Steps(knob, value)
+		if err != nil {
+			return nil, err
+		}
+		if values[knob] = append(values[knob], some...); !slices.Contains(knobs, knob) {
+			knobs = append(knobs, knob)
+		}
+	}
+	combinations := float64(len(all))
+	for _, knob := range knobs {
+		combinations *= float64(len(values[knob]))
+	}
+	if combinations > maxSettings {
+		return nil, fmt.Errorf("-n and --set make %.0f combinations; must be at most %d", combinations, maxSettings)
+	}
+	for _, knob := range knobs {
+		all = protocol.Vary(all, knob, values[knob]...)
+	}
+	return all, nil
+}
+
+// measureCosts runs the algorithms, and remarks on runs that did not end.
+func measureCosts(a *cli.App, f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
+	a.RemarkEach(knobcheck.InSweep(a.Ctx, f, options).All())
+	options.Progress = a.Progress("runs")
+	rows, err := f.Costs(a.Ctx, options)
+	a.EndProgress()
+	if err := cmp.Or(a.Ctx.Err(), err); err != nil {
+		return rows, err
+	}
+	if n := views.Of(rows).Sum("unfinished_runs"); n > 0 {
+		a.Remark("%.0f runs did not finish and are left out of the means; fence run shows why", n)
+	}
+	return rows, nil
+}
+
+func drawCosts(a *cli.App, o *cli.Output, p costPicture) error {
+	rows, err := measureCosts(a, p.family, p.options)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(views.Of(rows).Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
+		a.Remark("some runs violate a rule; to see how many, write a table with the same settings")
+	}
+	rows = rows.WithCaption(rows.Caption() + sweepspec.PresetLeases(p.family, p.options.Settings, rows))
+	figure, err := p.figure(rows)
+	return o.WritePictureOf(cli.FromResult(views.OriginOfCosts(p.family, p.options, rows)), figure, err)
+}
+
+func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.CostOptions) error {
+	rows, err := measureCosts(a, f, options)
+	if err != nil {
+		return err
+	}
+	isNumber := func(x float64) bool { return !math.IsNaN(x) }
+	if leads(f, options.Settings) && !slices.ContainsFunc(views.Of(rows).Numbers(leadQuestion.Measure), isNumber) {
+		a.Remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' " +
+			"--set 'pause-every=exp(5m)' --set pause=20s, and make lead much longer than the lease")
+	}
+	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options)
+	leases := sweepspec.PresetLeases(f, options.Settings, rows)
+	screen.Ran += leases
+	rows = rows.WithCaption(rows.Caption() + leases)
+	if o.WantsBrief() {
+		return o.WriteBrief(screen)
+	}
+	return o.WriteRows(views.OriginOfCosts(f, options, rows), rows, func(rows frame.Frame) *document.Table {
+		t := views.Costs(f, rows, options.Versus != "")
+		if o.Wide() {
+			t = views.Wide(3)(rows)
+		}
+		t.Answer = screens.Opening(screen)
+		return t
+	})
+}

@@ -1,0 +1,147 @@
+package protocolcmd
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/plots"
+)
+
+// costPicture is the picture of a family's costs: the answer to its question, as far as no flag asks for another.
+type costPicture struct {
+	family  *protocol.Family
+	options protocol.CostOptions
+	measure string   // that the user asks for
+	leftOut []string // twins that nobody asked for
+}
+
+// newCostPicture fills in from the family's question what the flags leave open. The settings of the options are those
+// of the flags; sized says whether their sizes were given.
+func newCostPicture(f *protocol.Family, o protocol.CostOptions, sized bool, measure string) costPicture {
+	q, given := questionOf(f, o.Settings), o.Settings
+	if !sized && q.Sizes != nil {
+		sizes := q.Sizes
+		if len(variedKnobs(given)) > 0 { // the user's knob is the axis
+			sizes = sizes[(len(sizes)-1)/2:][:1]
+		}
+		o.Settings = nil
+		for _, s := range sliceutil.Where(given, func(s protocol.Setting) bool { return s.N == given[0].N }) {
+			for _, s.N = range sizes {
+				o.Settings = append(o.Settings, s)
+			}
+		}
+	}
+	isSet := func(knob string) bool { _, ok := given[0].Knobs[knob]; return ok }
+	if q.Knob != "" && len(o.Settings) == 1 && !isSet(q.Knob) {
+		o.Settings = protocol.Vary(o.Settings, q.Knob, q.Values...)
+	}
+	for _, knob := range slices.Sorted(maps.Keys(q.Fixed)) {
+		if !isSet(knob) && (measure == "" || measure == q.Measure) {
+			o.Settings = protocol.Vary(o.Settings, knob, q.Fixed[knob])
+		}
+	}
+	p := costPicture{family: f, measure: measure}
+	if o.Algorithms == nil && q.Twins {
+		o.Algorithms = f.AlgorithmNames()
+	}
+	for _, a := range f.Algorithms {
+		if o.Algorithms == nil && a.Twin {
+			p.leftOut = append(p.leftOut, a.Name)
+		}
+	}
+	o.Written = true
+	p.options = o
+	return p
+}
+
+// variedKnobs returns the knobs that differ between settings.
+func variedKnobs(settings []protocol.Setting) []string {
+	return sliceutil.Where(slices.Sorted(maps.Keys(settings[0].Knobs)), func(knob string) bool {
+		first := settings[0].Knobs[knob]
+		return slices.ContainsFunc(settings, func(s protocol.Setting) bool { return s.Knobs[knob] != first })
+	})
+}
+
+func (p costPicture) oneSize() bool {
+	all := p.options.Settings
+	return !slices.ContainsFunc(all, func(s protocol.Setting) bool { return s.N != all[0].N })
+}
+
+// figure draws the rows. The question is the title only of a picture that answers it.
+func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
+	q, v := questionOf(p.family, p.options.Settings), views.Of(rows)
+	chart := plots.Costs{Measure: p.measure}
+	has := func(m string) bool {
+		return slices.ContainsFunc(v.Numbers(m), func(x float64) bool { return !math.IsNaN(x) })
+	}
+	if chart.Measure == "" && has(q.Measure) {
+		chart.Measure = q.Measure
+	}
+	varied := variedKnobs(p.options.Settings)
+	overKnob := p.oneSize() && slices.Equal(varied, []string{q.Knob})
+	if !p.oneSize() {
+		chart.XLabel = "Processes (n)"
+	}
+	if overKnob {
+		chart.XLabel = textutil.Capitalize(q.Axis)
+	}
+	notes := []string{p.setting(varied)}
+	if chart.Measure == q.Measure {
+		chart.YLabel, chart.LogY = textutil.Capitalize(q.Label), q.Log
+		if q.Knob == "" && varied == nil || overKnob {
+			chart.Title = q.Title
+		}
+	}
+	for _, m := range p.family.Measures {
+		if m.Name == chart.Measure && m.Name != q.Measure { // some have their unit only here
+			notes = append(notes, textutil.Capitalize(v.Label(m.Name))+": "+m.Meaning)
+		}
+	}
+	notes = append(notes, p.unsafe())
+	if p.leftOut != nil {
+		notes = append(notes, "Broken on purpose, and not run: "+strings.Join(p.leftOut, ", "))
+	}
+	chart.Note = strings.Join(notes, "\n")
+	return views.ForPaper(chart.Figure(rows))
+}
+
+// setting says what is the same for all points. Algorithms that are cheap under full load may be dear without.
+func (p costPicture) setting(varied []string) string {
+	s, with := p.options.Settings[0], []string(nil)
+	if p.oneSize() {
+		with = append(with, fmt.Sprint("n = ", s.N))
+	}
+	for _, knob := range slices.Sorted(maps.Keys(s.Knobs)) {
+		if !slices.Contains(varied, knob) {
+			with = append(with, knob+" = "+s.Knobs[knob])
+		}
+	}
+	said := "Means of " + textutil.Count(p.options.Runs, "run")
+	if with == nil {
+		return said
+	}
+	return said + " with " + textutil.Join(with, "and")
+}
+
+// unsafe names the algorithms that do not promise what the family is for, which may be why they are cheap.
+func (p costPicture) unsafe() string {
+	rule, names := p.family.Rules[0].Name, []string(nil)
+	for _, a := range p.family.Algorithms {
+		drawn := p.options.Algorithms == nil || slices.Contains(p.options.Algorithms, a.Name)
+		if drawn && !a.Twin && slices.Contains(a.Breaks, rule) {
+			names = append(names, a.Name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return fmt.Sprintf("The rule %q can be broken by: %s", rule, strings.Join(names, ", "))
+}

@@ -1,0 +1,272 @@
+package protocolcmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/causalview"
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit/audit"
+	"fence/fencekit/outfile"
+	"fence/fencekit/scenario"
+	"fence/fencekit/sim"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/input/infile"
+	"fence/internal/present/views"
+)
+
+// runner holds the flags of a run of a scenario.
+type runner struct {
+	*runinput.Input
+	a             *cli.App
+	o             *cli.Output
+	cmd           *cobra.Command
+	flags         runinput.Flags
+	list, twice   bool
+	stamps, wide  string
+	byOrder       bool
+	script        string
+	width         int
+	twiceSentence string
+	space         scenario.ExploreOptions
+	violated      []string // what the counterexample violates that is written, nil for a run
+}
+
+// Run returns the command fence run.
+func Run(a *cli.App) *cobra.Command {
+	r := &runner{a: a}
+	r.cmd = &cobra.Command{
+		Use:   "run SCENARIO | FAMILY/ALGORITHM",
+		Short: "Run a scenario or an algorithm, and check its expectations",
+		Long: `Run shows what happens when a few processes send each other messages, and checks your expectations
+about the outcome. It runs in virtual time and lists the events with their Lamport and vector stamps.
+
+A single run of a scenario exits with 1 if an expectation is violated or Unknown. A run of an algorithm, and any run
+with --explore, exits with 1 only for a violation. Otherwise, with --strict, the exit code is 3 if the first verdict
+is Unknown or a limit cuts the run or exploration short.
+
+A terminal shows one screen: the verdicts, then the measurements or a scenario's first events. With --all,
+a pipe or a file, it has every event. The stamps are computed from the log and are not the algorithm's own, so
+pictures of an algorithm show them only with --stamps. A picture shows one episode if the algorithm violates a rule
+or is one of mutual exclusion, and the steps of a short election; --all draws the whole run.
+
+SCENARIO is a file in YAML or JSON, the log of an earlier run, - for standard input, or the name of a built-in
+scenario: --list lists these, and --source prints a scenario's file. docs/scenarios.md explains how to write your own.
+
+--explore checks every interleaving: each order in which nodes can start, do their steps and receive messages. Times
+then only order the steps of one node. Where the scenario allows a loss, a duplicate, a partition or a crash, the
+interleavings with and without it are checked. For a violated expectation you get the moves that lead to it, a script
+to replay with --script, and a timeline of the processes. If a limit is reached first, the verdict is Unknown.
+
+An algorithm runs with -n processes and is checked against the rules of its family, such as mutual exclusion. --set
+changes its knobs, such as load, message delay, losses and crashes; --list FAMILY lists them. With --explore there are
+no losses or crashes unless --losses and --crashes allow them, and an algorithm that depends on durations cannot be
+explored.`,
+		Example: `  fence run --list
+  fence run three-processes
+  fence run three-processes --delay m1=80ms --stamps vector -o late.svg
+  fence run checkout -o checkout.log && fence causality checkout.log --from a --to f
+  fence run reservation --source > mine.yaml && fence run mine.yaml
+  fence run partition --explore
+  fence run checkout --explore --losses 1
+  fence run --list mutex
+  fence run mutex/ricart-agrawala -n 5 --seed 7 --set load=0.5
+  fence run locks/kubernetes --set P2.lease=20s
+  fence run mutex/token-ring --explore -o unfair.svg`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case r.list && len(args) > 1:
+				return errors.New("run --list takes at most one family")
+			case !r.list && len(args) != 1:
+				return cmdline.Needs(cmd,
+					fmt.Sprintf("one scenario or algorithm, got %d; fence run --list lists them", len(args)))
+			}
+			return nil
+		},
+	}
+	source := r.addFlags()
+	cmdline.Complete(r.cmd, "stamps", causalview.StampModes...)
+	r.o = cli.NewOutput(a, r.cmd, render.EventFormats()...)
+	r.Input = runinput.New(r.o, r.cmd, &r.flags)
+	r.o.AddAll("show every event and stamp on a terminal too")
+	r.o.AddBrief()
+	r.o.AddLaneFlags("own-clocks")
+	r.cmd.RunE = func(_ *cobra.Command, args []string) error {
+		switch {
+		case r.list:
+			r.o.SetFormats(cli.TableFormats...)
+			return r.o.RunE(r.lists)(r.cmd, args)
+		case *source:
+			return r.source(args[0])
+		}
+		return r.run(args[0])
+	}
+	r.cmd.SetFlagErrorFunc(pointToKnob)
+	return r.cmd
+}
+
+// addFlags adds the flags that are not of the output.
+func (r *runner) addFlags() (source *bool) {
+	fs := r.cmd.Flags()
+	fs.BoolVar(&r.list, "list", false, "list the built-in scenarios and families, or the algorithms of a family")
+	source = fs.Bool("source", false, "print the file of the scenario, with its comments, and run nothing")
+	fs.IntVarP(&r.flags.N, "n", "n", sweepspec.Processes, "algorithms: the number of `processes`")
+	fs.String("seed", "", "override the scenario's `seed`")
+	fs.StringArrayVar(&r.flags.Delays, "delay", nil,
+		"`MESSAGE=DELAY`: how long a message takes, such as m1=80ms; may be repeated")
+	fs.StringArrayVar(&r.flags.Set, "set", nil,
+		"`NAME=VALUE`: NODE.offset, NODE.drift, NODE.start, EVENT.after or EVENT.at, or a knob of an algorithm; may be repeated")
+	fs.StringVar(&r.flags.Until, "until", "", "stop the run at this time, a `duration`")
+	fs.StringVar(&r.stamps, "stamps", "both", "logical clocks to show: "+strings.Join(causalview.StampModes, ", "))
+	fs.StringVar(&r.wide, "width", "0", render.LaneWidthHelp)
+	fs.BoolVar(&r.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
+	fs.StringVar(&r.script, "script", "",
+		"a `file` of the run's random choices and faults: replayed if it exists, otherwise written")
+	fs.BoolVar(&r.twice, "twice", false,
+		"check determinism: run twice, on one processor and on eight, and compare the logs byte by byte")
+	r.addExplore(fs)
+	r.a.AddStrict(r.cmd, "the run is cut short or the first verdict")
+	return source
+}
+
+// source writes the file of a scenario.
+func (r *runner) source(name string) error {
+	if f, _ := runinput.FamilyNamed(name); f != nil {
+		return errors.New("--source applies only to scenarios; " +
+			"an algorithm's source is Go code, in its family's package")
+	}
+	var text []byte
+	if err := r.Open(name, func() (err error) { _, text, err = r.Scenario(name); return err }); err != nil {
+		return runinput.Misplaced("run FILE", name, err)
+	}
+	if given := cmdline.Given(r.cmd.Flags(), "format", "output"); given != nil {
+		return fmt.Errorf("--%s cannot be given with --source, which prints the scenario's file unchanged to "+
+			"standard output",
+			given[0])
+	}
+	_, err := r.a.Stdout.Write(text)
+	return err
+}
+
+// run checks the flags, settles the form, reads the subject, and runs or explores it.
+func (r *runner) run(name string) (err error) {
+	if err := r.fitting(); err != nil {
+		return err
+	}
+	if r.width, err = render.ResolveWidth(r.o, r.wide); err != nil {
+		return err
+	}
+	var s runinput.Subject
+	if err := r.Open(name, func() error { s, err = r.Subject(name); return err }); err != nil {
+		return err
+	}
+	script, err := r.replayed()
+	if err != nil {
+		return err
+	}
+	if err := r.o.Open(); err != nil {
+		return err
+	}
+	defer r.o.Close()
+	if r.flags.Explore {
+		return r.explore(s)
+	}
+	return r.once(s, script)
+}
+
+// once makes a single run. Its script is written where one is named and none was there.
+func (r *runner) once(s runinput.Subject, script *sim.Script) error {
+	run, err := s.Run(r.a.Ctx, script)
+	if err != nil {
+		return err
+	}
+	if unmet := run.Result.Unmet; len(unmet) > 0 {
+		r.a.Remark("%s has entries for events that did not occur in this run: %s", r.script, views.Few(unmet, 5))
+	}
+	run.Log.Header.Command = r.a.CommandLine()
+	if err := r.again(s); err != nil {
+		return err
+	}
+	if err := r.write(run); err != nil {
+		return err
+	}
+	if r.script != "" && script == nil {
+		const remark = "wrote the delay or loss of each message to %s; pass it to --script again to replay the run"
+		if err := r.keep(run.Result.Script, remark); err != nil {
+			return err
+		}
+	}
+	if len(run.Findings) > 0 {
+		return r.o.Found(r.o.ShowsNotes(), len(run.Findings), run.Findings)
+	}
+	if run.Verdict.Outcome == audit.Unknown {
+		return r.decided(run.Expected, run.Verdict.Sentence)
+	}
+	return r.decided(run.Expected, "")
+}
+
+// decided applies --strict to a run or an exploration that found nothing. Stopped says why it was cut short, if it was: then the
+// first verdict may be settled while others are not.
+func (r *runner) decided(all []scenario.Expected, stopped string) error {
+	switch {
+	case stopped != "":
+		return r.o.CheckStrict(r.o.ShowsNotes(), audit.Verdict{Property: "the rest of the run", Outcome: audit.Unknown,
+			Sentence: stopped})
+	case len(all) == 0:
+		return nil
+	}
+	return r.o.CheckStrict(r.o.ShowsNotes(), all[0].Verdict)
+}
+
+// replayed reads the script, if there is one.
+func (r *runner) replayed() (*sim.Script, error) {
+	if r.flags.Explore || !r.Given("script") {
+		return nil, nil
+	}
+	if r.script == "" {
+		return nil, errors.New(`script = "": must be a file name`)
+	}
+	file, err := infile.Open(r.script)
+	if os.IsNotExist(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	script, err := sim.ReadScript(file, r.script)
+	return script, runinput.Misplaced("--script", r.script, err)
+}
+
+// keep writes a script to the file that is named for it.
+func (r *runner) keep(script *sim.Script, remark string) error {
+	file, err := r.a.Files().Create(r.script)
+	if err != nil {
+		return err
+	}
+	defer file.Abort()
+	if _, err := io.WriteString(file, script.String()); err != nil {
+		return err
+	}
+	r.a.Remark(remark, r.script)
+	return outfile.Commit(file)
+}
+
+// again runs the scenario twice, if that is asked for.
+func (r *runner) again(s runinput.Subject) error {
+	if !r.twice {
+		return nil
+	}
+	hash, _, err := sim.RunTwice(s.Config())
+	r.twiceSentence = "run twice, on one processor and on eight: the simulator's log is the same, byte for byte, SHA-256 " +
+		hash
+	return err
+}

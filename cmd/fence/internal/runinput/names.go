@@ -1,0 +1,105 @@
+package runinput
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/shell"
+	"fence/fencekit/families"
+	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
+	"fence/fencekit/scenario"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/usererr"
+)
+
+// FamilyNamed returns the family of an argument such as mutex/token-ring, unless there is a file of that name, and the
+// algorithm.
+func FamilyNamed(name string) (*protocol.Family, string) {
+	name = WithFamily(name)
+	family, algorithm, _ := strings.Cut(name, "/")
+	if _, err := os.Stat(name); err == nil {
+		return nil, ""
+	}
+	return families.Named(family), algorithm
+}
+
+// FindFamily returns the family of that name, or an error that names the nearest.
+func FindFamily(name string) (*protocol.Family, error) {
+	if f := families.Named(name); f != nil {
+		return f, nil
+	}
+	names := sliceutil.Map(families.All, func(f *protocol.Family) string { return f.Name })
+	if near := frame.Nearest(name, names); near != "" {
+		return nil, fmt.Errorf("unknown family %q; did you mean %q?", name, near)
+	}
+	return nil, fmt.Errorf("unknown family %q; must be one of %s", name, strings.Join(names, ", "))
+}
+
+// algorithmsNamed returns FAMILY/ALGORITHM for each family that has an algorithm of that name.
+func algorithmsNamed(name string) (full []string) {
+	for _, f := range families.All {
+		if a, err := f.Algorithm(name); err == nil {
+			full = append(full, f.Name+"/"+a.Name)
+		}
+	}
+	return full
+}
+
+// WithFamily completes the bare name of an algorithm that only one family has. A file, a family or a built-in scenario
+// of the same name takes precedence.
+func WithFamily(name string) string {
+	if strings.Contains(name, "/") || families.Named(name) != nil || slices.Contains(scenario.Shipped(), name) {
+		return name
+	}
+	full := algorithmsNamed(name)
+	if _, missing := os.Stat(name); missing == nil || len(full) != 1 {
+		return name
+	}
+	return full[0]
+}
+
+// unknownName returns the error for an argument that names no file, scenario or algorithm.
+func unknownName(cmd *cobra.Command, name string) error {
+	if full := algorithmsNamed(name); len(full) > 1 {
+		return fmt.Errorf("%q is an algorithm of several families; name one of them: %s", name,
+			textutil.Join(full, "or"))
+	}
+	known := scenario.Shipped()
+	for _, f := range families.All {
+		known = append(known, f.AlgorithmNames()...)
+	}
+	hint := usererr.Hint(" (did you mean %q?)", name, known)
+	switch {
+	case cmd.Name() == "history" && strings.ContainsAny(name, "(["):
+		return fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input:\n"+
+			"echo %s | fence history -", name, shell.Quoted(name))
+	case cmd.Name() == "explain":
+		return fmt.Errorf("%q is neither a file nor a lesson%s; every algorithm has a lesson: "+
+			"fence run --list lists the families, and fence run --list mutex the algorithms of one", name, hint)
+	}
+	return fmt.Errorf("%q is neither a file nor a built-in scenario or algorithm%s; fence run --list lists them",
+		name, hint)
+}
+
+// shipped opens a scenario that comes with the program.
+func shipped(cmd *cobra.Command, name string) (io.ReadCloser, error) {
+	if text, err := scenario.Source(name); err == nil {
+		return io.NopCloser(bytes.NewReader(text)), nil
+	}
+	if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
+		_, err := FindFamily(family)
+		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
+	}
+	if strings.ContainsAny(name, `./\`) {
+		return nil, fmt.Errorf("%s: there is no such file", name)
+	}
+	return nil, unknownName(cmd, name)
+}

@@ -1,0 +1,87 @@
+package runinput
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strconv"
+
+	"fence/cmd/fence/internal/causalview"
+	"fence/fencekit/audit"
+	"fence/fencekit/frame"
+	"fence/fencekit/scenario"
+	"fence/fencekit/sim"
+	"fence/fencekit/steps"
+	"fence/fencekit/trace"
+	"fence/internal/present/screens"
+)
+
+// Subject is what run runs: a scenario, or an algorithm of a family.
+type Subject interface {
+	// Run runs it once. A script, if there is one, decides in place of chance.
+	Run(ctx context.Context, script *sim.Script) (*Run, error)
+	// Explore goes through every order.
+	Explore(ctx context.Context, o scenario.ExploreOptions) (*Exploration, error)
+	// Config is what the simulator runs.
+	Config() sim.Config
+}
+
+// About is what is said of a subject above its results.
+type About struct {
+	Title, Size string          // such as "3 nodes, 5 steps"
+	Params      json.RawMessage // with which it can be had again
+}
+
+// Run is a run of a subject.
+type Run struct {
+	About
+	Log       *trace.Log
+	Algorithm string                                        // FAMILY/ALGORITHM, "" for a scenario
+	Sketch    func(*trace.Log) *trace.Log                   // for pictures; nil draws the whole log with its stamps
+	Steps     func(*causalview.Log) (*steps.Diagram, error) // for pictures of a run whose times mean nothing; else nil
+	Episode   func() (*steps.Diagram, error)                // for pictures of a single run of an algorithm; else nil
+	Result    *sim.Result
+	Messages  []sim.Count
+	Expected  []scenario.Expected // or rules, which have no line
+	Findings  []string            // what ends the command with 1
+	Excuses   []string            // what was never promised, a note each
+	Summary   []string            // the family's own account of the run, a note each
+	Measures  []screens.Measure
+	Verdict   audit.Verdict // on how the run ended
+}
+
+// Exploration is what all orders of a subject came to.
+type Exploration struct {
+	About
+	Expected           []scenario.Expected
+	Counterexamples    []*Counterexample // by expectation; nil where it is not violated
+	Executions, States int64
+	Deepest            int
+	Interleavings      float64
+	Stopped            string
+	Rows               func() (frame.Frame, error)
+	Workloads          []string // what was explored, a note each
+	ReplayFlags        string   // further flags with which the script of a counterexample is replayed
+}
+
+// Counterexample is an execution that violates an expectation.
+type Counterexample struct {
+	Moves  []string
+	Script *sim.Script
+	Run    *Run
+}
+
+func NotExploring(flag string) error {
+	return fmt.Errorf("--%s applies only to a single run, not to --explore, which ignores timing and randomness", flag)
+}
+
+// ExpectationText says what became of an expectation, or of a rule, which stands in no file.
+func ExpectationText(e scenario.Expected) string {
+	if e.Line == 0 {
+		return e.Verdict.String()
+	}
+	return "expected (line " + strconv.Itoa(e.Line) + "): " + e.Verdict.String()
+}
+
+// fails reports whether an expectation is not known to hold.
+func fails(e scenario.Expected) bool { return e.Verdict.Outcome != audit.OK }

@@ -1,0 +1,320 @@
+package teachcmd
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"fence/cmd/fence/internal/causalview"
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/leasecmd"
+	"fence/cmd/fence/internal/runinput"
+	"fence/cmd/fence/internal/worksheet"
+	"fence/fencekit/families"
+	"fence/fencekit/lesson"
+	"fence/fencekit/logfile"
+	"fence/fencekit/steps"
+	"fence/internal/present/document"
+	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/player"
+	"fence/plots"
+)
+
+const explainHelp = `Explain runs an algorithm on a small example (a lesson) and gives the reason for each step. Every
+algorithm that "fence run --list FAMILY" lists comes with a lesson. To solve an exercise of your own, write the
+lesson's file with --print, edit it, and give it to explain. docs/lessons.md describes the format. The exit code is 1
+if the outcome differs from the one that the file expects.
+
+--variant N generates an exercise from the number N, so that each student can get a different one. With --question it
+shows only the question, and with --question -o FILE.yaml it writes a file with blanks for the answers. Given the
+filled-in file, explain marks it, and exits with 1 unless every answer is right. "vector-clocks" has variants too.
+--variant 1..200 gives an exercise for each number; -o then names a folder, or a file to whose name the number is added.
+Several sheets or a folder give one table of marks, also as CSV or JSON.
+
+-o draws the steps for a slide (.png, .svg, .pdf) or writes a page that steps through them (.html). For a scenario,
+explain shows the vector and Lamport clocks at each step; --stamps selects one of them.
+
+Without an argument, explain describes one client's attempt to write under the lock in a run of the lease experiment:
+request, grant, pauses, expiry check, write and release. By default it takes the attempt that did the most damage.
+--attempt selects another: by its name in the log (C2.3 is the fourth attempt of client C2), by its number together
+with --client, or by its position among all grants, counted from 1. The flags of the lease experiment, such as --lease
+and --seed, apply only when there is no argument. -o with the name of a picture draws the attempt.
+
+` + leasecmd.RareRunHelp
+
+// explainer holds the flags of explain.
+type explainer struct {
+	*runinput.Input
+	a               *cli.App
+	o               *cli.Output
+	cmd             *cobra.Command
+	print, question bool
+	variant         string
+	stamps          string
+}
+
+// explainStamps are the values of --stamps.
+var explainStamps = []string{"both", "lamport", "vector"}
+
+var errStampsUnused = errors.New("--stamps applies only to a scenario, which is a file with nodes and processes")
+
+var errBlanksNeedVariant = errors.New("a sheet with blanks needs an algorithm and --variant, as in " +
+	"`fence explain election/bully --variant 17 --question -o sheet.yaml`; " +
+	"write any other question to a file such as .txt, .md, .html or .png")
+
+// Explain returns the command fence explain.
+func Explain(a *cli.App) *cobra.Command {
+	x := &explainer{a: a}
+	x.cmd = &cobra.Command{
+		Use:   "explain [FAMILY/ALGORITHM | FILE | SHEET... | FOLDER]",
+		Short: "Explain an algorithm or a lease run step by step, or solve an exercise",
+		Long:  explainHelp,
+		Example: `  fence explain mutex/ricart-agrawala
+  fence explain mutex/ricart-agrawala -o slide.png
+  fence explain mutex/ricart-agrawala --print > mine.yaml && fence explain mine.yaml
+  fence explain mutex/ricart-agrawala --question
+  fence explain mutex/ricart-agrawala --variant 17 --question -o sheet.yaml
+  fence explain mutex/ricart-agrawala --variant 1..20 --question -o sheets
+  fence explain --seed 7 --posture check --attempt 12
+  fence explain --seed 7 --client C2 --attempt 3`,
+		Args: cobra.ArbitraryArgs,
+	}
+	fs := x.cmd.Flags()
+	fs.BoolVar(&x.print, "print", false, "print the lesson's file for editing, and run nothing")
+	fs.BoolVar(&x.question, "question", false, "show only the question, without the solution")
+	fs.StringVar(&x.variant, "variant", "",
+		"generate the exercise with this `number`, such as a student's id, or one for each of 1..200 or 17,23")
+	cmdline.MarkList(fs, "variant")
+	x.o = cli.NewOutput(a, x.cmd, cli.WithPictures([]string{"table", "md", "html", "csv", "json"})...)
+	x.Input = runinput.New(x.o, x.cmd, new(runinput.Flags))
+	x.o.AddBrief()
+	x.o.AddPictureFlags()
+	fs.StringVar(&x.stamps, "stamps", "both",
+		"logical clocks to show for a scenario: "+strings.Join(explainStamps, ", "))
+	cmdline.Complete(x.cmd, "stamps", explainStamps...)
+	ofLessons := flagNames(fs)
+	explainAttempt := leasecmd.AddAttemptFlags(x.o, x.cmd)
+	ofLeases := sliceutil.Where(flagNames(fs), func(name string) bool { return !slices.Contains(ofLessons, name) })
+	x.cmd.SetFlagErrorFunc(explainFlagError)
+	x.cmd.RunE = func(_ *cobra.Command, args []string) error {
+		if !slices.Contains(explainStamps, x.stamps) {
+			return fmt.Errorf("stamps = %q: must be one of %s", x.stamps, strings.Join(explainStamps, ", "))
+		}
+		if len(args) == 0 && x.Given("stamps") {
+			return errStampsUnused
+		}
+		if len(args) == 0 {
+			if given := cmdline.Given(fs, "variant", "print", "question"); given != nil {
+				return fmt.Errorf("--%s needs a lesson as an argument, such as mutex/ricart-agrawala", given[0])
+			}
+			return explainAttempt()
+		}
+		if given := cmdline.Given(fs, ofLeases...); given != nil {
+			return fmt.Errorf("--%s applies only to the lease experiment, not to %s; "+
+				"to change a lesson, edit its file (--print writes it)", given[0], args[0])
+		}
+		if len(args) == 1 && args[0] != worksheet.VectorClocks {
+			args = []string{runinput.WithFamily(args[0])}
+		}
+		return x.explainArguments(args)
+	}
+	return x.cmd
+}
+
+// explainArguments chooses the output formats that suit the arguments, and explains or marks them.
+func (x *explainer) explainArguments(args []string) error {
+	if x.wantsClass(args) {
+		x.o.SetFormats("table", "md", "html", "csv", "json")
+		return x.o.RunE(x.markClass)(x.cmd, args)
+	}
+	if len(args) > 1 {
+		return fmt.Errorf("--variant takes one algorithm, got %d arguments", len(args))
+	}
+	x.o.SetFormats(cli.WithPictures([]string{"table", "md", "html"})...)
+	isMany := strings.Contains(x.variant, "..") || strings.Contains(x.variant, ",")
+	wantsBlanks := isMany && x.question && x.o.Format() == "" && x.outputIsFolder()
+	if x.Given("variant") && x.wantsYAML() || wantsBlanks {
+		x.print = true
+	}
+	if x.question && x.wantsYAML() && !x.print {
+		return errBlanksNeedVariant
+	}
+	if x.print {
+		x.o.SetFormats("yaml")
+	}
+	if !x.Given("variant") {
+		return x.o.RunE(x.explain)(x.cmd, args)
+	}
+	numbers, err := worksheet.ParseNumbers(x.variant)
+	if err != nil {
+		return err
+	}
+	if isMany {
+		return x.explainVariants(args[0], numbers)
+	}
+	if err := refuseFilledSheet(x.o.File()); err != nil {
+		return err
+	}
+	return x.o.RunE(x.explain)(x.cmd, args)
+}
+
+func flagNames(fs *pflag.FlagSet) (names []string) {
+	fs.VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
+	return names
+}
+
+// explainFlagError says what to use instead of -n, which run takes.
+func explainFlagError(cmd *cobra.Command, err error) error {
+	unknown, ok := errors.AsType[*pflag.NotExistError](err)
+	if ok && strings.HasPrefix(unknown.GetSpecifiedShortnames(), "n") {
+		return errors.New("explain has no -n; to change the number of processes, " +
+			"write the lesson's file with --print and edit its key processes")
+	}
+	return cmd.Root().FlagErrorFunc()(cmd, err)
+}
+
+// textbookNames maps the names that courses use for algorithms to their lessons.
+var textbookNames = map[string]string{
+	"two-phase-locking":        "txn/2pl",
+	"strict-two-phase-locking": "txn/strict-2pl",
+	"timestamp-ordering":       "txn/timestamp-basic",
+	"thomas":                   "txn/timestamp-thomas",
+	"thomas-write-rule":        "txn/timestamp-thomas",
+	"two-phase-commit":         "commit/two-phase",
+	"2pc":                      "commit/two-phase",
+}
+
+// explain tells the lesson of an algorithm, or what a file holds.
+func (x *explainer) explain(args []string) error {
+	name := args[0]
+	if known, ok := textbookNames[strings.ToLower(path.Base(name))]; ok {
+		if _, missing := os.Stat(name); missing != nil {
+			return fmt.Errorf("%s: no such file; the lesson on this algorithm is %s", name, known)
+		}
+	}
+	if x.Given("variant") {
+		return x.explainVariant(name)
+	}
+	if x.print && x.question {
+		return errors.New("--print cannot be given with --question unless --variant is: " +
+			"the printed file contains the solution")
+	}
+	if f, algorithm := runinput.FamilyNamed(name); f != nil {
+		if algorithm == "" {
+			return fmt.Errorf("%s is a family of algorithms; name one of them: %s", f.Name,
+				strings.Join(sliceutil.Map(f.AlgorithmNames(), func(a string) string { return f.Name + "/" + a }), ", "))
+		}
+		text, err := lesson.Source(f, algorithm)
+		if err != nil {
+			return err
+		}
+		return x.lesson(text, name)
+	}
+	if _, missing := os.Stat(name); missing != nil && name == worksheet.VectorClocks {
+		return fmt.Errorf("%s needs --variant N; for a fixed example, explain three-processes", name)
+	}
+	return x.Open(name, func() error {
+		text, err := x.File().TextUpTo(runinput.MaxDocument)
+		if err != nil {
+			return x.File().Refuse("explain FILE", err)
+		}
+		if worksheet.IsFile(text) {
+			return x.markSheet(text, name)
+		}
+		if x.Is(logfile.Scenario) && bytes.Contains(text, []byte("nodes")) { // any damaged YAML is taken for a scenario
+			return x.explainScenario(name)
+		}
+		return x.lesson(text, name)
+	})
+}
+
+func (x *explainer) lesson(text []byte, name string) error {
+	l, err := lesson.Read(bytes.NewReader(text), name, families.All...)
+	switch {
+	case err != nil && x.File() != nil:
+		return x.File().Refuse("explain FILE", err)
+	case err != nil:
+		return err
+	case x.Given("stamps"):
+		return errStampsUnused
+	case x.print:
+		return x.o.WriteText(string(text))
+	}
+	s, err := l.Run(x.a.Ctx)
+	if err != nil {
+		return err
+	}
+	if x.question {
+		return x.show(s.Exercise, views.Exercise(s), views.LessonGiven(s))
+	}
+	if err := x.show(s.Diagram, views.Lesson(s), slices.Concat(views.LessonGiven(s), views.LessonResults(s))); err != nil {
+		return err
+	}
+	if cli.IsPicture(x.o.Format()) {
+		x.a.RemarkEach(s.Remarks)
+	}
+	return x.o.Found(x.o.ShowsNotes() && x.o.Format() != "html", len(s.Unexpected), s.Unexpected)
+}
+
+// explainScenario tells the events of a scenario with their stamps.
+func (x *explainer) explainScenario(name string) error {
+	s, text, err := x.Scenario(name)
+	switch {
+	case err != nil:
+		return err
+	case x.print:
+		return x.o.WriteText(string(text))
+	}
+	run, err := runinput.OfScenario(s).Run(x.a.Ctx, nil)
+	if err != nil {
+		return err
+	}
+	options := causalview.Options{Stamps: x.stamps}
+	if x.question {
+		asked := map[string]string{"both": "Lamport and vector", "lamport": "Lamport", "vector": "vector"}[x.stamps]
+		options.Stamps, run.Title, run.Expected, run.Findings = "none",
+			"Give the "+asked+" timestamps of each event.", nil, nil
+	}
+	if s.Title() == "" && !x.question {
+		run.Title = "Each event counts itself, and a receipt takes the maximum with the stamp that the message carries."
+	}
+	h, err := causalview.Of(run.Log, options)
+	if err != nil {
+		return err
+	}
+	detail := causalview.AllClocks
+	if x.o.Format() == "table" || x.o.Format() == "md" {
+		detail = causalview.Reasons
+	}
+	d, notes := h.Diagram(run.Title, detail), sliceutil.Map(run.Expected, runinput.ExpectationText)
+	parts := slices.Concat([]document.Part{document.Heading(d.Title), views.InitialStates(d)}, views.StepRows(d),
+		[]document.Part{document.Paragraph(d.Outcome), document.Lines(notes)})
+	if err := x.show(d, document.Of(parts...), notes); err != nil {
+		return err
+	}
+	return x.o.Found(x.o.ShowsNotes(), len(run.Findings), run.Findings)
+}
+
+// show writes steps in the form that is asked for: as a picture, as a page with notes, or as a text.
+func (x *explainer) show(d *steps.Diagram, text *document.Document, notes []string) error {
+	if cli.IsPicture(x.o.Format()) {
+		return x.o.WritePicture(plots.Steps(d))
+	}
+	if x.o.Format() != "html" {
+		return x.o.WriteDocument(text)
+	}
+	page, err := player.Steps(d, notes...)
+	if err != nil {
+		return err
+	}
+	return writePage(x.o, page)
+}

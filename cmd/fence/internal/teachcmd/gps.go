@@ -1,0 +1,116 @@
+package teachcmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
+	"fence/fencekit/clocksync/gps"
+	"fence/internal/usererr"
+	"fence/plots"
+)
+
+// GPS returns the command fence gps.
+func GPS(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "gps [FILE]", Short: "Compute a GPS receiver's position and clock offset from satellite ranges",
+		Args: cmdline.OptionalFile,
+		Long: `This command simulates a GPS receiver that computes many position fixes from the same satellites. The
+table compares the errors of the fixes with the predicted error: the range noise times the dilution of precision
+(dop). A picture shows the satellites' positions in the sky next to the fixes and their predicted 95 % ellipse.
+
+Four satellites determine position and clock offset. Five can detect a satellite with a false range, and six can
+exclude it.
+
+With a FILE, it solves an exercise instead. The file is CSV with a row for each satellite. Its columns are x, y, z
+(omit z for a plane), and "range", "travel time", or "sent" and "received". Write units in the header, as in "x [km]"
+and "travel time [ms]". Only --speed and --trust-clock apply to a file.`,
+		Example: `  fence gps
+  fence gps --geometry street -o sky.png
+  fence gps --satellites 5 --lie 300
+  fence gps --satellites 3 --trust-clock --offset 1us
+  fence gps --delay 2us --each -o fixes.csv
+  fence gps mirror`,
+	}
+	e, fs := gps.Default(), cmd.Flags()
+	fs.IntVar(&e.Satellites, "satellites", e.Satellites, "the `number` of satellites in view")
+	fs.StringVar(&e.Geometry, "geometry", e.Geometry,
+		"how the satellites are placed in the sky: one of "+strings.Join(gps.Geometries(), ", "))
+	fs.Float64Var(&e.Noise, "noise", e.Noise, "the standard deviation of a measured range, in `metres`")
+	fs.Float64Var(&e.Lie, "lie", e.Lie, "make satellite 1 report a range that is too long by this many `metres`")
+	fs.DurationVar(&e.Offset, "offset", e.Offset, "how far the receiver's clock is ahead")
+	fs.DurationVar(&e.Delay, "delay", e.Delay, "the delay inside the receiver, from the antenna to the clock")
+	fs.BoolVar(&e.TrustClock, "trust-clock", false, "solve for the position only; three satellites are then enough")
+	fs.IntVar(&e.Fixes, "fixes", e.Fixes, "the `number` of position fixes to compute")
+	fs.Uint64Var(&e.Seed, "seed", e.Seed, "the `seed` for the satellite positions and the noise")
+	each := fs.Bool("each", false, "show a row for each fix instead of the summary")
+	speed := fs.Float64("speed", 0, "with a FILE: the signal's `speed` in m/s, or in the file's own units if it "+
+		"names none (default: the speed of light)")
+	cmdline.Complete(cmd, "geometry", gps.Geometries()...)
+	o := render.NewDrawableOutput(a, cmd, "with --each, show every row")
+	cmd.RunE = o.RunE(func(args []string) error {
+		if len(args) == 1 {
+			return solveGPS(o, cmd, args[0], *speed, e.TrustClock)
+		}
+		if fs.Changed("speed") {
+			return errors.New("--speed applies only to a file of satellites")
+		}
+		switch r, err := e.Run(); {
+		case err != nil:
+			return err
+		case cli.IsPicture(o.Format()):
+			return o.WritePicture(plots.Sky{}.Figure(r.Sky, r.Errors, r.Ellipse))
+		case *each:
+			return render.WithAnswer(o, nil)(r.Errors, nil)
+		default:
+			return render.WithAnswer(o, nil)(r.Summary, nil)
+		}
+	})
+	cmd.AddCommand(tableCommand(a, "mirror",
+		"Show the two positions that fit the measured ranges when the receiver's clock is perfect", nil,
+		gps.Mirror))
+	return cmd
+}
+
+// solveGPS solves the exercise in a file.
+func solveGPS(o *cli.Output, cmd *cobra.Command, name string, speed float64, trustClock bool) error {
+	file, err := o.App.Open(name)
+	if os.IsNotExist(err) {
+		hint := usererr.Hint(" (did you mean %q?)", name, []string{"mirror"})
+		return fmt.Errorf("%s: there is no such file%s", name, hint)
+	}
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	for _, flag := range []string{"satellites", "geometry", "noise", "lie", "offset", "delay", "fixes", "seed", "each"} {
+		if cmd.Flags().Changed(flag) {
+			return fmt.Errorf("--%s applies only to the simulation, not to a file of satellites", flag)
+		}
+	}
+	switch {
+	case cli.IsPicture(o.Format()):
+		return fmt.Errorf("format = %s: the solution of a file is a table, not a picture", o.Format())
+	case cmd.Flags().Changed("speed") && speed == 0:
+		return errors.New("speed = 0: must be positive")
+	}
+	x, err := gps.ReadExercise(file, name)
+	if err != nil {
+		return err
+	}
+	for _, remark := range x.Remarks {
+		o.App.Remark("%s: %s", name, remark)
+	}
+	x.Speed, x.TrustClock = speed, trustClock
+	solutions, err := x.Solve()
+	if errors.Is(err, gps.ErrTooFew) && !trustClock {
+		return fmt.Errorf("%w; if the receiver's clock is right, --trust-clock needs one fewer", err)
+	}
+	return render.WithAnswer(o, nil)(solutions, err)
+}

@@ -1,0 +1,56 @@
+package teachcmd
+
+import (
+	"github.com/spf13/cobra"
+
+	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/render"
+	"fence/cmd/fence/internal/runinput"
+	"fence/fencekit/snapshot"
+	"fence/fencekit/trace"
+	"fence/internal/present/screens"
+	"fence/plots"
+)
+
+func latticeCommand(a *cli.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "lattice LOG",
+		Short: "Find all consistent cuts, and check whether a predicate possibly or definitely held",
+		Long: `A predicate possibly held if it holds in some consistent cut, and definitely if every order in which
+the events could have happened passes through such a cut. A predicate consists of comparisons joined by "and" and
+"or":
+
+  P1.x = 3         the last field x among the events of P1; also != < <= > >=, and P1.x > P2.y
+  sum(x) != 120    x added up over the processes
+  transit = 0      the number of messages in transit
+  P1 in cs         P1 has begun the span or lock cs and not ended it
+
+A comparison is false while one of its fields has no value yet, and so is a comparison of a sum while one of its terms
+has none. The log must be small: up to 2,000 events, 32 processes and 100,000 consistent cuts.`,
+		Example: `  fence snapshot lattice two-edits -o lattice.png
+  fence snapshot lattice snapshot/chandy-lamport --holds 'sum(balance) < 100'`,
+	}
+	text := cmd.Flags().String("holds", "", "a `predicate`")
+	return runinput.OnLog(a, cmd, func(o *cli.Output, l *trace.Log) error {
+		cuts, err := cutsOf(o, l)
+		if err != nil {
+			return err
+		}
+		lattice, err := cuts.Lattice()
+		var holds snapshot.Predicate
+		if err == nil && *text != "" {
+			holds, err = cuts.Predicate(*text)
+		}
+		switch {
+		case err != nil:
+			return err
+		case cli.IsPicture(o.Format()):
+			g := lattice.Graph(holds)
+			if holds != nil {
+				g.Title += "; filled: " + *text
+			}
+			return o.WritePicture(plots.Graph(g))
+		}
+		return render.WithAnswer(o, screens.LatticeAnswer)(lattice.Frame(holds))
+	})
+}
