@@ -49,7 +49,7 @@ func (a *App) Say(format string, args ...any) {
 	}
 }
 
-// Remark says something unless --quiet is given.
+// Remark is like [App.Say], but does nothing with --quiet.
 func (a *App) Remark(format string, args ...any) {
 	if !a.quiet {
 		a.meter.wipe()
@@ -57,7 +57,7 @@ func (a *App) Remark(format string, args ...any) {
 	}
 }
 
-// RemarkEach makes a remark of each text.
+// RemarkEach calls [App.Remark] for each text.
 func (a *App) RemarkEach(texts []string) {
 	for _, text := range texts {
 		a.Remark("%s", text)
@@ -67,7 +67,7 @@ func (a *App) RemarkEach(texts []string) {
 // CommandLine returns the command line as it was given.
 func (a *App) CommandLine() string { return QuotedCommand(a.Args) }
 
-// QuotedCommand writes a command line, quoted for a shell.
+// QuotedCommand returns a command line of fence, quoted for a shell.
 func QuotedCommand(args []string) string {
 	return strings.Join(sliceutil.Map(append([]string{"fence"}, args...), shell.Quoted), " ")
 }

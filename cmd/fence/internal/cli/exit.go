@@ -27,7 +27,7 @@ const (
 	ExitInterrupted = 130
 )
 
-// ErrFound ends a command that worked and found something: a claim that fails, an event that should not be.
+// ErrFound gives exit code 1. A command returns it if it has worked, and has found a violation or a failed claim.
 var ErrFound = errors.New("found something")
 
 // errUnknown ends a command that found nothing, and was asked not to pass what it could not decide.

@@ -10,7 +10,7 @@ import (
 	"fence/internal/wording"
 )
 
-// MaxListed is how many findings are said one by one.
+// MaxListed is the number of findings or rows that a short list shows.
 const MaxListed = 5
 
 // Found returns ErrFound if there are findings. Unless the output has shown them it remarks on them: an exit code
@@ -51,8 +51,8 @@ func (a *App) AddStrict(cmd *cobra.Command, which string) {
 		"exit with code 3 if there is no finding but "+which+" is Unknown")
 }
 
-// CheckStrict returns errUnknown if --strict is given and a verdict is Unknown. Call it once nothing is found, since a
-// finding comes first. Like found, it gives the reason unless the output has shown it.
+// CheckStrict returns the error for exit code 3 if --strict is given and the verdict is Unknown. Call it only if there
+// are no findings. It prints the verdict unless the output has shown it.
 func (o *Output) CheckStrict(shown bool, v audit.Verdict) error {
 	if !o.App.strict || v.Outcome != audit.Unknown {
 		return nil

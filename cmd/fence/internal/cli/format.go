@@ -11,6 +11,7 @@ import (
 	"fence/plots"
 )
 
+// TableFormats lists the formats in which any table can be written.
 var TableFormats = []string{"table", "csv", "json", "md", "html", "tex"}
 
 // extensions are the forms that a file's name tells.
@@ -42,13 +43,13 @@ func endings(formats []string) (out []string) {
 	return out
 }
 
-// IsPicture says whether a form is one of a picture.
+// IsPicture reports whether a format is an image format, such as png.
 func IsPicture(format string) bool { return slices.Contains(plots.Formats(), format) }
 
-// WithPictures are some forms and those of pictures.
+// WithPictures returns the given formats followed by the image formats.
 func WithPictures(forms []string) []string { return append(slices.Clone(forms), plots.Formats()...) }
 
-// ResolveFormat finds the form: the one asked for, or that of the file's name, which must agree.
+// ResolveFormat chooses the format from -f and the extension of -o, which must agree. [Output.Open] calls it too.
 func (o *Output) ResolveFormat() error {
 	formats := o.forms
 	if formats == nil { // the output comes from NewStdout
@@ -103,10 +104,10 @@ func (o *Output) form() string {
 	return o.format
 }
 
-// IsTable says whether the form is one of a table, for people or for programs.
+// IsTable reports whether the format is one of [TableFormats].
 func (o *Output) IsTable() bool { return slices.Contains(TableFormats, o.format) }
 
-// IsData says whether the form is one of rows for programs.
+// IsData reports whether the format is CSV or JSON.
 func (o *Output) IsData() bool { return o.format == "csv" || o.format == "json" }
 
 // FormatOf returns the format that the extension of a file implies, or "".

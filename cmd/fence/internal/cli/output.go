@@ -94,12 +94,13 @@ func (o *Output) Wide() bool { return o.wide }
 // File returns the value of -o.
 func (o *Output) File() string { return o.file }
 
-// WantsAllRows reports whether a table has every row: one for a terminal has the first ones unless --all is given.
+// WantsAllRows reports whether to write every row of a table; see [Output.AddAll].
 func (o *Output) WantsAllRows() bool {
 	return o.all || !o.abridges || o.IsFile() || o.format != "table"
 }
 
-// Open settles the form and makes sure that the file can be written, before anything runs. The caller closes.
+// Open resolves the format, checks the output's flags and creates a temporary file. The caller must call
+// [Output.Close].
 func (o *Output) Open() error {
 	if err := o.ResolveFormat(); err != nil {
 		return err
@@ -142,7 +143,7 @@ func (p printer) Write(b []byte) (int, error) {
 // controls act on a terminal. Forms for programs, such as CSV, keep them in a file or a pipe.
 var controls = regexp.MustCompile(`[^\P{Cc}\n\t]|[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
 
-// IsFile says whether the output goes to a file that is named.
+// IsFile reports whether the result goes to a file, and not to standard output.
 func (o *Output) IsFile() bool { return o.file != "" && o.file != "-" }
 
 // aim begins the file, and the one beside it where the form has one.
@@ -182,7 +183,7 @@ func (o *Output) Close() {
 	o.meta.Abort()
 }
 
-// Commit writes the origin and moves both files to their places.
+// Commit writes the .meta.json file if the format has one, and moves the files into place.
 func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
 	if o.meta == nil {
 		return o.commitAlone()
@@ -226,7 +227,7 @@ func (o *Output) commitAlone() error {
 	return nil
 }
 
-// IsMetaFile says whether a file beside another is one that this program has written.
+// IsMetaFile reports whether a file is a .meta.json that Fence has written.
 func IsMetaFile(name string) bool {
 	file, err := infile.Inspect(name)
 	if err != nil {
@@ -249,7 +250,8 @@ func (o *Output) RunE(run func(args []string) error) func(*cobra.Command, []stri
 	}
 }
 
-// Interrupted says that nothing was written, if an interruption is why a command has failed.
+// Interrupted returns err, unless an interrupt has caused it. Then it prints that nothing was written, and returns the
+// context's error.
 func (o *Output) Interrupted(err error) error {
 	if err == nil || o.App.Ctx.Err() == nil {
 		return err
@@ -262,7 +264,7 @@ func (o *Output) Interrupted(err error) error {
 	return o.App.Ctx.Err()
 }
 
-// Screen is where text goes.
+// Screen returns the width and the abilities of the terminal, pipe or file that the result goes to.
 func (o *Output) Screen() document.Screen {
 	if o.main != nil {
 		return document.Screen{Width: document.Wide}
@@ -270,7 +272,8 @@ func (o *Output) Screen() document.Screen {
 	return o.App.Screen()
 }
 
-// WriteFunc writes what a function writes, or nothing if that fails, and commits it. It must say itself what made it.
+// WriteFunc calls write, and commits its text unless it fails. There is no .meta.json file, so the text should name its
+// origin.
 func (o *Output) WriteFunc(write func(w io.Writer) error) error {
 	var b strings.Builder
 	if err := write(&b); err != nil {

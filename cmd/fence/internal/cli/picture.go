@@ -16,7 +16,7 @@ import (
 	"fence/plots"
 )
 
-// WritePicture writes a picture that no experiment has made.
+// WritePicture is like [Output.WritePictureOf], with only the command line and its input files as the origin.
 func (o *Output) WritePicture(f *plots.Figure, err error) error {
 	return o.WritePictureOf(FromResult(views.Origin{}), f, err)
 }

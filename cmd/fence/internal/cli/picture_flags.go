@@ -33,7 +33,8 @@ type look struct {
 	width, height vg.Length // 0 where not given
 }
 
-// AddPictureFlags gives a command the flags of pictures, and names others of its flags that are of pictures alone.
+// AddPictureFlags adds --theme, --title and the flags for a picture's size. Others names the command's own flags that
+// are an error without a picture.
 func (o *Output) AddPictureFlags(others ...string) {
 	l := &look{a: o.App, flags: o.cmd.Flags(), only: append([]string{"theme", "height", "dpi", "title"}, others...)}
 	fs := l.flags

@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/frame"
 )
 
-// Progress returns a function that shows how many of something are done and how long the rest will take, until
-// finished is called. It is nil where nobody watches.
+// Progress returns a function that shows the count of finished units and the time left, until [App.EndProgress] is
+// called. It returns nil with --quiet, or if standard error is not a terminal.
 func (a *App) Progress(what string) func(done, total int) {
 	a.running.Store(what != pageByPage && what != Megabytes)
 	if a.OnProgress != nil || !a.metered(what) {
@@ -20,7 +20,7 @@ func (a *App) Progress(what string) func(done, total int) {
 	return a.meter.report
 }
 
-// ExploreProgress is progress of an exploration.
+// ExploreProgress is like [App.Progress], for an exploration of at most so many states.
 func (a *App) ExploreProgress(most int64) func(executions, states int64) {
 	switch {
 	case a.OnProgress != nil:

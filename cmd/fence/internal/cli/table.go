@@ -10,7 +10,7 @@ import (
 	"fence/report"
 )
 
-// WriteRows writes a frame for programs, or the table that people are shown of it, and commits it. The closing parts
+// WriteRows writes a frame as CSV or JSON, or else the table that show makes of it, and commits it. The closing parts
 // follow the table, except in LaTeX, where they would become part of the paper.
 func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Frame) *document.Table,
 	closing ...document.Part) error {
@@ -35,7 +35,7 @@ func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Fra
 	return o.Commit(from, f.Schema())
 }
 
-// WriteReport writes a report and commits it. It says itself what made it.
+// WriteReport writes a report with the command line that made it, and commits it.
 func (o *Output) WriteReport(r *report.Report) error {
 	r.Command, r.Width = o.App.CommandLine(), o.Screen().Width
 	if err := r.Write(o.w, o.form()); err != nil {

@@ -53,7 +53,7 @@ func Needs(cmd *cobra.Command, what string) error {
 	return err
 }
 
-// Group makes a command of several.
+// Group adds subcommands to cmd, which then only shows its help.
 func Group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
 	cmd.Args = UnknownCommand
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
@@ -64,6 +64,7 @@ func Group(cmd *cobra.Command, commands ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
+// UnknownCommand refuses any argument of a group of commands, and suggests the nearest subcommand.
 func UnknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil

@@ -20,7 +20,7 @@ func (t *Text) Set(s string) error { t.Value = s; return nil }
 
 func (t *Text) Type() string { return t.Kind }
 
-// Given returns those of some flags that are given.
+// Given returns those of the named flags that the command line sets.
 func Given(fs *pflag.FlagSet, names ...string) []string { return sliceutil.Where(names, fs.Changed) }
 
 // Complete offers words for a flag to the shell, if the command has it.

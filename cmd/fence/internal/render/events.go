@@ -19,7 +19,7 @@ var LogWriters = map[string]func(io.Writer, *trace.Log) error{
 	"shiviz": export.ShiViz, "chrome": export.Chrome, "mermaid": export.Mermaid,
 }
 
-// EventFormats are the forms of a log's events: tables first, then logs; pictures come besides.
+// EventFormats returns the formats for the events of a log: tables, logs and pictures.
 func EventFormats() []string {
 	return cli.WithPictures(append(cli.TableFormats[:len(cli.TableFormats):len(cli.TableFormats)],
 		slices.Sorted(maps.Keys(LogWriters))...))
@@ -28,6 +28,7 @@ func EventFormats() []string {
 // LanesFlags ask for something that only a picture with lanes of events has.
 var LanesFlags = []string{"stamps", "by-order", "own-clocks", "lane-names", "legend"}
 
+// LaneWidthHelp is the usage of --width in a command that draws lanes as text or as a picture.
 const LaneWidthHelp = "text: the width in `columns`, or 0 for the terminal's width (100 without a terminal); " +
 	"pictures: single or double (one or two columns of a paper), or a length such as 5in or 12cm"
 
@@ -44,8 +45,8 @@ func TextWidth(text string) (int, error) {
 	return n, nil
 }
 
-// ResolveWidth settles the form of a log's events and reads --width. It returns the columns of a drawing in text; the
-// width of a picture is a length, which its look reads.
+// ResolveWidth resolves the format, and returns the columns that --width gives a drawing in text. For a picture it
+// returns 0, since the output reads that width itself.
 func ResolveWidth(o *cli.Output, width string) (int, error) {
 	if err := o.ResolveFormat(); err != nil || cli.IsPicture(o.Format()) {
 		return 0, err
@@ -62,6 +63,7 @@ func TextLanes(o *cli.Output, l *trace.Log, width int) string {
 	return trace.ASCII(l, trace.Lanes{Width: width, Unicode: o.Format() != "tex"})
 }
 
+// Log writes a log with one of [LogWriters] or a similar function.
 func Log(o *cli.Output, write func(io.Writer, *trace.Log) error, l *trace.Log) error {
 	return o.WriteFunc(func(w io.Writer) error { return write(w, l) })
 }

@@ -21,7 +21,7 @@ func NewDrawableOutput(a *cli.App, cmd *cobra.Command, all string) *cli.Output {
 	return o
 }
 
-// Cells is rows for a table that has no frame behind it: programs get its cells as text.
+// Cells writes a table that has no frame. CSV and JSON get its cells as text.
 func Cells(o *cli.Output, t *document.Table) error {
 	var f frame.Frame
 	if o.IsData() { // otherwise a table of a million events need not be copied

@@ -89,7 +89,7 @@ func Add(o *cli.Output, cmd *cobra.Command) *Input {
 	return in
 }
 
-// Given reports whether one of some flags is.
+// Given reports whether the command line sets any of the flags.
 func (in *Input) Given(flags ...string) bool {
 	return slices.ContainsFunc(flags, in.cmd.Flags().Changed)
 }
@@ -113,6 +113,7 @@ func (in *Input) Open(name string, use func() error) error {
 	return use()
 }
 
+// Is reports whether the opened file is of the given kind.
 func (in *Input) Is(kind logfile.Kind) bool { return in.file != nil && in.file.Kind == kind }
 
 // Read returns the logs that an argument stands for: the one that --timeline chooses, or else all, or else the first.
@@ -121,7 +122,7 @@ func (in *Input) Read(name string, all bool) (logs []*trace.Log, err error) {
 	return logs, err
 }
 
-// ReadAll is read for one file, several or a folder. It shows its progress.
+// ReadAll is like [Input.Read], for one file, several files or a folder. It shows its progress.
 func (in *Input) ReadAll(names []string, all bool) (logs []*trace.Log, err error) {
 	in.Options.Progress = in.a.Progress(cli.Megabytes)
 	defer in.a.EndProgress()
@@ -147,7 +148,7 @@ func (in *Input) ReadAll(names []string, all bool) (logs []*trace.Log, err error
 	return []*trace.Log{l}, err
 }
 
-// Logs is read for what is open.
+// Logs is like [Input.Read], for use inside [Input.Open].
 func (in *Input) Logs(name string, all bool) ([]*trace.Log, error) {
 	switch o := in.Options; {
 	case !regexp.MustCompile(`^[0-9a-fA-F]{0,32}$`).MatchString(o.Trace):
@@ -227,7 +228,7 @@ func (in *Input) readOrRun(name string) (logs []*trace.Log, err error) {
 	return []*trace.Log{in.ran.Log}, in.a.Ctx.Err()
 }
 
-// Subject returns what is open as something to run, with what flags change about it.
+// Subject returns the named algorithm or the opened scenario, with the changes that the flags ask for.
 func (in *Input) Subject(name string) (Subject, error) {
 	if f, algorithm := FamilyNamed(name); f != nil {
 		s := protocol.Setting{N: in.flags.N, Seed: 1}
@@ -274,7 +275,7 @@ func (in *Input) Subject(name string) (Subject, error) {
 // MaxDocument is the size limit of a scenario, which is the largest of the YAML files that run and explain read.
 const MaxDocument = 256 << 10
 
-// Scenario reads what is open as a scenario.
+// Scenario reads the opened file as a scenario.
 func (in *Input) Scenario(name string) (s *scenario.Scenario, text []byte, err error) {
 	if text, err = in.file.TextUpTo(MaxDocument); err == nil {
 		s, err = scenario.ReadFile(bytes.NewReader(text), name)
@@ -285,10 +286,10 @@ func (in *Input) Scenario(name string) (s *scenario.Scenario, text []byte, err e
 // misfit is the error of a command that has read a log, and finds nothing of its subject there.
 type misfit struct{ error }
 
-// WrongLog marks an error as a misfit; see [Input.SuggestCommand].
+// WrongLog marks the error of a command that has read a log of the wrong kind; see [Input.SuggestCommand].
 func WrongLog(err error) error { return misfit{err} }
 
-// SuggestCommand adds to a misfit which command is for the file.
+// SuggestCommand adds the command that suits the file to an error from [WrongLog]. It returns other errors unchanged.
 func (in *Input) SuggestCommand(err error) error {
 	if _, is := errors.AsType[misfit](err); !is || in.file == nil {
 		return err
@@ -329,7 +330,7 @@ func OnLog(a *cli.App, cmd *cobra.Command, show func(*cli.Output, *trace.Log) er
 	return cmd
 }
 
-// Causes finds out what happened before what, for the form in which it is written.
+// Causes returns the causal order of a log, prepared for the output's format.
 func (in *Input) Causes(l *trace.Log, name, stamps string) (*causalview.Log, error) {
 	return causalview.Of(l, causalview.Options{Name: name, Stamps: stamps, Data: in.o.IsData(),
 		Screen: in.o.ShowsNotes(), Run: OfAlgorithm(l),

@@ -16,7 +16,7 @@ import (
 	"fence/internal/present/screens"
 )
 
-// Subject is what run runs: a scenario, or an algorithm of a family.
+// Subject is something to run: a scenario, or an algorithm of a family.
 type Subject interface {
 	// Run runs it once. A script, if there is one, decides in place of chance.
 	Run(ctx context.Context, script *sim.Script) (*Run, error)
@@ -26,7 +26,7 @@ type Subject interface {
 	Config() sim.Config
 }
 
-// About is what is said of a subject above its results.
+// About describes a subject in captions.
 type About struct {
 	Title, Size string          // such as "3 nodes, 5 steps"
 	Params      json.RawMessage // with which it can be had again
@@ -50,7 +50,7 @@ type Run struct {
 	Verdict   audit.Verdict // on how the run ended
 }
 
-// Exploration is what all orders of a subject came to.
+// Exploration is the result of running a subject in every order of events.
 type Exploration struct {
 	About
 	Expected           []scenario.Expected
@@ -71,11 +71,12 @@ type Counterexample struct {
 	Run    *Run
 }
 
+// NotExploring returns the error for a flag that cannot be combined with --explore.
 func NotExploring(flag string) error {
 	return fmt.Errorf("--%s applies only to a single run, not to --explore, which ignores timing and randomness", flag)
 }
 
-// ExpectationText says what became of an expectation, or of a rule, which stands in no file.
+// ExpectationText returns the verdict on an expectation with its line in the scenario. A family's rule has no line.
 func ExpectationText(e scenario.Expected) string {
 	if e.Line == 0 {
 		return e.Verdict.String()
