@@ -51,27 +51,31 @@ var mutants = []mutant{
 	{name: "downwards", dir: "fencekit/lease", code: `import _ "MODULE/fencekit/dist"`},
 	{name: "from the top", dir: "cmd/fence", code: `import _ "MODULE/fencekit/claims"`},
 	{name: "upwards", dir: "fencekit/dist", code: `import _ "MODULE/fencekit/lease"`,
-		want: "layer 2, imports fencekit/lease, layer 3"},
+		want: "(basics) imports fencekit/lease (engines)"},
 	{name: "sideways", dir: "fencekit/audit", code: `import _ "MODULE/fencekit/lease"`,
-		want: "layer 3, imports fencekit/lease, layer 3"},
+		want: "(engines) imports fencekit/lease (engines)"},
 	{name: "sideways in a test", dir: "fencekit/audit", test: "import _ \"MODULE/fencekit/lease\"\n\n" + properExample},
 	{name: "upwards in a test", dir: "fencekit/lease", test: "import _ \"MODULE/fencekit\"\n\n" + properExample,
-		want: "layer 3, imports fencekit, layer 5"},
+		want: "(engines) imports fencekit (experiments)"},
 	{name: "to the command", dir: "plots", code: `import _ "MODULE/cmd/fence"`,
-		want: "layer 7, imports cmd/fence, layer 12"},
+		want: "(figures) imports cmd/fence (programs)"},
 	{name: "a named one", dir: "fencekit/claims", code: `import _ "MODULE/fencekit"`},
 	{name: "a named one backwards", dir: "fencekit", code: `import _ "MODULE/fencekit/claims"`,
-		want: "layer 5, imports fencekit/claims, layer 5"},
+		want: "(experiments) imports fencekit/claims (experiments)"},
 	{name: "within a group", dir: "internal/input/table", code: `import _ "MODULE/internal/input/textfile"`},
-	{name: "between small helpers", dir: "internal/usererr", code: `import _ "MODULE/internal/sliceutil"`,
-		want: "layer 0, imports internal/sliceutil, layer 0"},
+	{name: "the library in a helper", dir: "internal/usererr", code: `import _ "MODULE/fencekit/trace"`,
+		want: "(helpers) imports fencekit/trace (basics)"},
+	{name: "documents in the library", dir: "fencekit/study", code: `import _ "MODULE/internal/present/views"`,
+		want: "(studies) imports internal/present/views (documents)"},
+	{name: "between families", dir: "fencekit/mutex", code: `import _ "MODULE/fencekit/election"`,
+		want: "(families) imports fencekit/election (families)"},
+	{name: "between subjects", dir: "cmd/fence/internal/logcmd",
+		code: `import _ "MODULE/cmd/fence/internal/leasecmd"`, want: "(commands) imports"},
 	{name: "embedded files", dir: "fencekit/claims", code: `import _ "MODULE/data"`},
 	{name: "the program beside them", dir: "fencekit/claims", code: `import _ "MODULE/data/record"`,
-		want: "layer 5, imports data/record, layer 12"},
-	{name: "no layer", dir: "fencekit/util", want: "fencekit/util: name its layer"},
-	{name: "no layer below a package", dir: "fencekit/lease/internal", want: "fencekit/lease/internal: name its layer"},
-	{name: "to no layer", dir: "fencekit", code: `import _ "MODULE/fencekit/util"`,
-		want: "imports fencekit/util, which has no layer"},
+		want: "(experiments) imports data/record (programs)"},
+	{name: "no layer", dir: "util", want: "util: name its layer"},
+	{name: "to no layer", dir: "fencekit", code: `import _ "MODULE/util"`, want: "imports util, which has no layer"},
 
 	// The wall clock.
 	{name: "now", dir: "fencekit/trace", code: "import \"time\"\n\nfunc f() any { return time.Now() }",
@@ -210,12 +214,12 @@ func TestBuildConstraintsOfTheEngineAreFound(t *testing.T) {
 
 // TestSameLayerNeedsItsName shows that naming an import is what allows it, in the direction named and no other.
 func TestSameLayerNeedsItsName(t *testing.T) {
-	defer func(old []string) { sameLayer = old }(sameLayer)
-	sameLayer = []string{"fencekit/termination imports fencekit/snapshot"}
+	defer func(old []string) { exceptions = old }(exceptions)
+	exceptions = []string{"fencekit/termination imports fencekit/snapshot"}
 	there := mutant{dir: "fencekit/termination", code: `import _ "MODULE/fencekit/snapshot"`}
 	back := mutant{dir: "fencekit/snapshot", code: `import _ "MODULE/fencekit/termination"`}
 	onlyFinding(t, checkLayers(there.load(t, modulePath(t), "")), "")
-	onlyFinding(t, checkLayers(back.load(t, modulePath(t), "")), "layer 4, imports fencekit/termination, layer 4")
+	onlyFinding(t, checkLayers(back.load(t, modulePath(t), "")), "(families) imports fencekit/termination (families)")
 }
 
 func TestMachinesAreFound(t *testing.T) {
@@ -242,8 +246,8 @@ func TestMachinesAreFound(t *testing.T) {
 
 func TestLayerTableIsConsistent(t *testing.T) {
 	seen := map[string]int{}
-	for _, packages := range layers {
-		for _, dir := range packages {
+	for _, layer := range layers {
+		for dir := range strings.FieldsSeq(layer.folders) {
 			seen[dir]++
 		}
 	}

@@ -7,9 +7,10 @@ import (
 	"testing"
 
 	"fence/internal/lint/released"
+	"fence/internal/testenv"
 )
 
-var update = flag.Bool("update", false, "add new names to the released list, and record the current style counts")
+var update = flag.Bool("update", false, "add new names to the released list")
 
 // isPublic reports whether users may import the package in a folder and rely on its exported names.
 func isPublic(dir string) bool {
@@ -22,9 +23,17 @@ func isPublic(dir string) bool {
 func TestReleasedNamesStay(t *testing.T) {
 	var folders []string
 	for _, p := range loadPackages(t, modulePath(t)) {
-		if isPublic(p.dir) {
+		if isPublic(p.dir) && !slices.Contains(arrowPackages, "./"+p.dir) {
 			folders = append(folders, "./"+p.dir)
 		}
 	}
 	released.Check(t, "internal/lint/testdata/released.txt", released.Names(t, folders...), *update)
+}
+
+// arrowPackages have a list of their own, because their dependencies take minutes to compile.
+var arrowPackages = []string{"./fencekit/frame/arrowio", "./fencekit/frame/parquetio"}
+
+func TestReleasedArrowNamesStay(t *testing.T) {
+	testenv.Slow(t)
+	released.Check(t, "internal/lint/testdata/released-arrow.txt", released.Names(t, arrowPackages...), *update)
 }

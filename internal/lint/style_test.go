@@ -5,130 +5,78 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"maps"
 	"os"
 	"path"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 )
 
-// Older code breaks the style rules in thousands of places. The file styleCounts records how often each file does so,
-// and no count may rise. New code therefore keeps the rules, and old code need not be rewritten.
-const styleCounts = "internal/lint/testdata/style.txt"
-
 const maxColumns, tabWidth = 120, 4
 
-// styleRules are the counted rules. Each returns the numbers of the offending lines.
+// styleRules are the rules that older code breaks in thousands of places. No total may rise, so new code keeps the
+// rules, and old code need not be rewritten. Lower a total when "go test -v" says that it has fallen.
 var styleRules = []struct {
 	name, advice string
-	find         func(*token.FileSet, source) []int
+	find         func(*token.FileSet, source) []int // returns the numbers of the offending lines
+	total        int
 }{
-	{"long-line", fmt.Sprintf("break lines that exceed %d columns", maxColumns), findLongLines},
-	{"hidden-effect", "move an effect that the condition does not use out of the if header", findHiddenEffects},
-	{"map-ternary", "use if and else instead of a map[bool] literal", findMapTernaries},
+	{"long-line", fmt.Sprintf("break lines that exceed %d columns", maxColumns), findLongLines, 4409},
+	{"hidden-effect", "move an effect that the condition does not use out of the if header", findHiddenEffects, 287},
+	{"map-ternary", "use if and else instead of a map[bool] literal", findMapTernaries, 22},
 }
 
-// fileRule identifies a count.
-type fileRule struct{ file, rule string }
-
-func TestStyleCountsDoNotRise(t *testing.T) {
-	found := styleFindings(t, ".")
-	maps.Copy(found, styleFindings(t, "live"))
-	allowed := readStyleCounts(t)
-	if !*update {
-		for _, problem := range risenInFiles(found, allowed) {
-			t.Error(problem)
+func TestStyleTotalsDoNotRise(t *testing.T) {
+	found := map[string][]offender{}
+	addOffenders(t, found, ".")
+	addOffenders(t, found, "live")
+	for _, rule := range styleRules {
+		files, total := found[rule.name], 0
+		for _, f := range files {
+			total += len(f.lines)
 		}
-		return
-	}
-	// Code may move between files, so an update compares only the totals.
-	for _, problem := range risenInTotal(found, allowed) {
-		t.Error(problem)
-	}
-	if !t.Failed() {
-		writeStyleCounts(t, found)
+		switch {
+		case total < rule.total:
+			t.Logf("%s has fallen from %d to %d", rule.name, rule.total, total)
+		case total > rule.total:
+			t.Errorf("%s rose from %d to %d: %s. These files were edited last:",
+				rule.name, rule.total, total, rule.advice)
+			slices.SortFunc(files, func(a, b offender) int { return b.edited.Compare(a.edited) })
+			for _, f := range files[:min(5, len(files))] {
+				t.Logf("%s, lines %v", f.name, f.lines)
+			}
+		}
 	}
 }
 
-// styleFindings returns the offending lines in the module at dir.
-func styleFindings(t *testing.T, dir string) map[fileRule][]int {
-	found := map[fileRule][]int{}
+// An offender is a file that breaks a style rule.
+type offender struct {
+	name   string
+	edited time.Time
+	lines  []int
+}
+
+// addOffenders adds the files of the module at dir to found, by the name of the rule.
+func addOffenders(t *testing.T, found map[string][]offender, dir string) {
 	t.Run("module "+dir, func(t *testing.T) {
 		t.Chdir(dir)
 		for _, p := range loadPackages(t, modulePath(t)) {
 			for _, s := range p.sources {
+				info, err := os.Stat(s.name)
+				if err != nil {
+					t.Fatal(err)
+				}
 				for _, rule := range styleRules {
 					if lines := rule.find(p.fset, s); lines != nil {
-						found[fileRule{path.Join(dir, s.name), rule.name}] = lines
+						file := offender{path.Join(dir, s.name), info.ModTime(), lines}
+						found[rule.name] = append(found[rule.name], file)
 					}
 				}
 			}
 		}
 	})
-	return found
-}
-
-func risenInFiles(found map[fileRule][]int, allowed map[fileRule]int) []string {
-	var problems []string
-	for _, rule := range styleRules {
-		for key, lines := range found {
-			if key.rule == rule.name && len(lines) > allowed[key] {
-				problems = append(problems, fmt.Sprintf("%s: %s rose from %d to %d, on lines %v: %s. "+
-					"If the code only moved here, run go test ./internal/lint -run Style -update",
-					key.file, rule.name, allowed[key], len(lines), lines, rule.advice))
-			}
-		}
-	}
-	slices.Sort(problems)
-	return problems
-}
-
-func risenInTotal(found map[fileRule][]int, allowed map[fileRule]int) []string {
-	before, after := map[string]int{}, map[string]int{}
-	for key, n := range allowed {
-		before[key.rule] += n
-	}
-	for key, lines := range found {
-		after[key.rule] += len(lines)
-	}
-	var problems []string
-	for _, rule := range styleRules {
-		if after[rule.name] > before[rule.name] {
-			problems = append(problems, fmt.Sprintf("%s rose from %d to %d in total: %s",
-				rule.name, before[rule.name], after[rule.name], rule.advice))
-		}
-	}
-	return problems
-}
-
-func readStyleCounts(t *testing.T) map[fileRule]int {
-	text, err := os.ReadFile(styleCounts)
-	if err != nil {
-		t.Fatal(err)
-	}
-	counts := map[fileRule]int{}
-	for line := range strings.Lines(string(text)) {
-		var key fileRule
-		var n int
-		if _, err := fmt.Sscan(line, &key.file, &key.rule, &n); err != nil {
-			t.Fatalf("%s: %q: %v", styleCounts, line, err)
-		}
-		counts[key] = n
-	}
-	return counts
-}
-
-func writeStyleCounts(t *testing.T, found map[fileRule][]int) {
-	var rows []string
-	for key, lines := range found {
-		rows = append(rows, fmt.Sprintln(key.file, key.rule, len(lines)))
-	}
-	slices.Sort(rows)
-	if err := os.WriteFile(styleCounts, []byte(strings.Join(rows, "")), 0o666); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // findLongLines skips the expected output of examples, which cannot be broken.
@@ -237,16 +185,4 @@ func TestStyleRulesCatchMutants(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", c.code, got, c.want)
 		}
 	}
-}
-
-func TestUpdateAcceptsOnlyMovedCode(t *testing.T) {
-	from, to := fileRule{"a.go", "long-line"}, fileRule{"b.go", "long-line"}
-	allowed := map[fileRule]int{from: 2}
-
-	moved := map[fileRule][]int{from: {1}, to: {7}}
-	onlyFinding(t, risenInFiles(moved, allowed), "b.go: long-line rose from 0 to 1, on lines [7]")
-	onlyFinding(t, risenInTotal(moved, allowed), "")
-
-	added := map[fileRule][]int{from: {1, 2}, to: {7}}
-	onlyFinding(t, risenInTotal(added, allowed), "long-line rose from 2 to 3 in total")
 }
