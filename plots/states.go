@@ -8,8 +8,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
-	"fence/internal/htmlslider"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 )
@@ -19,10 +19,10 @@ import (
 
 // addStates moves each row to the panels of its state, if the frame has states.
 func (t *table) addStates(grid *chart.Facets, panels []int) {
-	if !t.has(htmlslider.StateColumn) {
+	if !t.has(swap.StateColumn) {
 		return
 	}
-	for i, state := range t.numbers(htmlslider.StateColumn) {
+	for i, state := range t.numbers(swap.StateColumn) {
 		panels[i] += int(state) * grid.Len()
 		grid.States = max(grid.States, int(state)+1)
 	}
@@ -49,21 +49,21 @@ func (f *Figure) InState(state int) *Figure {
 
 // SliderPicture draws the figure with its tips, as one state of a slider. It is for packages study and picker; other
 // programs use [Figure.Bytes].
-func (f *Figure) SliderPicture() (htmlslider.Picture, error) {
+func (f *Figure) SliderPicture() (swap.Picture, error) {
 	page, dpi := f.forScreen()
 	encoder := &canvas.SVG{Interactive: true}
 	var svg bytes.Buffer
 	if err := page.encode(&svg, encoder); err != nil {
-		return htmlslider.Picture{}, err
+		return swap.Picture{}, err
 	}
-	tips := sliceutil.Map(encoder.Tips, func(t canvas.Tip) htmlslider.Tip {
-		return htmlslider.Tip{
+	tips := sliceutil.Map(encoder.Tips, func(t canvas.Tip) swap.Tip {
+		return swap.Tip{
 			X: t.Min.X.Points(), Y: t.Min.Y.Points(), Width: t.Size().X.Points(), Height: t.Size().Y.Points(),
 			Text: canvas.Clean(canvas.PlainText(t.Text)),
 		}
 	})
 	width := float64(cmp.Or(page.Width, page.renderer().Width)/vg.Inch) * float64(dpi)
-	return htmlslider.Picture{SVG: svg.Bytes(), Alt: f.Alt, Tips: tips, Width: int(math.Round(width))}, nil
+	return swap.Picture{SVG: svg.Bytes(), Alt: f.Alt, Tips: tips, Width: int(math.Round(width))}, nil
 }
 
 // nameHiddenLines reserves space for the names of the lines that only other states have. Without it, the data area

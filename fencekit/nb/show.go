@@ -15,7 +15,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/display"
-	"fence/internal/htmlslider"
+	"fence/internal/swap"
 )
 
 // Byter is implemented by values that can encode themselves in a named format. [Show] asks for "txt", and for "html",
@@ -211,10 +211,10 @@ func (b *bundle) addSliders(v Byter) error {
 		return nil
 	}
 	page, err := v.Bytes("html")
-	if errors.Is(err, htmlslider.ErrStates) {
+	if errors.Is(err, swap.ErrStates) {
 		return err
 	}
-	if err == nil && htmlslider.IsWrapped(page) {
+	if err == nil && swap.IsWrapped(page) {
 		b.data[htmlText] = string(page)
 	}
 	return nil

@@ -14,9 +14,9 @@ import (
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
-	"fence/internal/htmlslider"
 	"fence/internal/notebook/cellserver"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 )
 
 //go:embed tweak.js
@@ -74,7 +74,7 @@ var tweaks []*tweak
 // embedStates adds sliders that need no kernel to the output of a figure that has them, and reports whether one has.
 func embedStates(values []any, bundles []bundle) (embedded bool, err error) {
 	for i, v := range values {
-		if figure, ok := v.(htmlslider.Embedder); ok {
+		if figure, ok := v.(swap.Embedder); ok {
 			if bundles[i].data[htmlText], err = figure.EmbedStates(); err != nil {
 				return false, err
 			}

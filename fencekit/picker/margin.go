@@ -12,8 +12,8 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/fencekit/sweep"
-	"fence/internal/htmlslider"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 	"fence/plots"
 )
 
@@ -47,15 +47,15 @@ type marginFigure struct {
 
 func lastFigure(values []any) *plots.Figure { return values[len(values)-1].(*plots.Figure) }
 
-// EmbedStates implements htmlslider.Embedder.
+// EmbedStates implements swap.Embedder.
 func (f marginFigure) EmbedStates() (string, error) {
 	figures := sliceutil.Map(f.margins, func(margin time.Duration) *plots.Figure { return lastFigure(f.draw(margin)) })
-	states, err := htmlslider.Draw(figures)
+	states, err := swap.Draw(figures)
 	if err != nil {
 		return "", err
 	}
-	slider := htmlslider.Slider{Name: "margin", Values: sliceutil.Map(f.margins, time.Duration.String)}
-	set := htmlslider.Set{Sliders: []htmlslider.Slider{slider}, States: states, Pin: true, Download: "expiry check"}
+	slider := swap.Slider{Name: "margin", Values: sliceutil.Map(f.margins, time.Duration.String)}
+	set := swap.Set{Sliders: []swap.Slider{slider}, States: states, Pin: true, Download: "expiry check"}
 	return set.Figure()
 }
 

@@ -14,8 +14,8 @@ import (
 
 	"fence/fencekit/nb"
 	"fence/internal/experiment/sweepspec"
-	"fence/internal/htmlslider"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 	"fence/plots"
 )
 
@@ -351,7 +351,7 @@ func (f Figure) Bytes(format string) ([]byte, error) {
 	if format = strings.ToLower(format); format == "html" && f.movingSliders() != nil {
 		fragment, err := f.sliderHTML(false)
 		if err != nil {
-			return nil, fmt.Errorf("study: %w: %w", htmlslider.ErrStates, err)
+			return nil, fmt.Errorf("study: %w: %w", swap.ErrStates, err)
 		}
 		return []byte(fragment), nil
 	}

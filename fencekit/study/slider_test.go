@@ -14,8 +14,8 @@ import (
 	"gonum.org/v1/plot/vg/recorder"
 
 	"fence/fencekit/nb"
-	"fence/internal/htmlslider"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 	"fence/internal/testenv"
 )
 
@@ -34,10 +34,10 @@ func ragged(t *testing.T) Table {
 `, "n", "disk", "store", "load")
 }
 
-func pictureOf(f Figure) htmlslider.Picture { return nb.Must(nb.Must(f.sized()).SliderPicture()) }
+func pictureOf(f Figure) swap.Picture { return nb.Must(nb.Must(f.sized()).SliderPicture()) }
 
 func tipTexts(f Figure) []string {
-	return sliceutil.Map(pictureOf(f).Tips, func(tip htmlslider.Tip) string { return tip.Text })
+	return sliceutil.Map(pictureOf(f).Tips, func(tip swap.Tip) string { return tip.Text })
 }
 
 // scalesOf describes the data area and the axes of each panel.

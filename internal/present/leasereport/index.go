@@ -14,9 +14,9 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/htmlslider"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/internal/swap"
 )
 
 var (
@@ -76,7 +76,7 @@ func (r *Report) index(ctx context.Context, whole *document.Document) ([]byte, e
 	p := indexPage{
 		Title: whole.Title, Program: trace.Program, Command: whole.Command, Custom: r.custom,
 		Policy: "default-src 'none'; img-src 'self' file: data:; style-src 'unsafe-inline'; script-src " +
-			htmlslider.ScriptHash(),
+			swap.ScriptHash(),
 		Style:  template.CSS(document.Style() + indexStyle),
 		Answer: r.answer(), Score: r.scoreboard(), Limit: r.marginLimit(), Margins: r.marginRows(),
 		FaultsLead: r.faultsLead(), FaultsNote: r.faultsNote(),

@@ -1,4 +1,4 @@
-package htmlslider
+package swap
 
 import (
 	"bytes"
