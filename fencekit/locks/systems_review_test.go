@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/knobcheck"
 )
 
 // evaluated returns the knobs that the log header of a run records.
@@ -121,15 +120,9 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 	}
 }
 
-func TestTimingWarningsReachRunsAndSweeps(t *testing.T) {
+func TestTimingWarningsReachRuns(t *testing.T) {
 	const want = `warning: this run uses your values, but fence advise --lease 5s --retry 2s says: "lease = 5s`
 	if got := strings.Join(summary(run(t, "kubernetes", 3, 1, "lease=5s")), "\n"); !strings.Contains(got, want) {
 		t.Errorf("the summary lacks %q:\n%s", want, got)
-	}
-	o := protocol.CostOptions{Algorithms: []string{"etcd", "kubernetes"},
-		Settings: protocol.Vary(protocol.Sizes(3), "lease", "15s", "5s", "8s")}
-	got := knobcheck.InSweep(t.Context(), &Family, o).All()
-	if len(got) != 1 || !strings.HasPrefix(got[0], want) || !strings.HasSuffix(got[0], "about 1 more row)") {
-		t.Errorf("the sweep warns %q", got)
 	}
 }

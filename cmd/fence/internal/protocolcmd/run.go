@@ -93,7 +93,6 @@ explored.`,
 		},
 	}
 	source := r.addFlags()
-	cmdline.Complete(r.cmd, "stamps", causalview.StampModes...)
 	r.o = cli.NewOutput(a, r.cmd, render.EventFormats()...)
 	r.Input = runinput.New(r.o, r.cmd, &r.flags)
 	r.o.AddAll("show every event and stamp on a terminal too")
@@ -126,6 +125,7 @@ func (r *runner) addFlags() (source *bool) {
 		"`NAME=VALUE`: NODE.offset, NODE.drift, NODE.start, EVENT.after or EVENT.at, or a knob of an algorithm; may be repeated")
 	fs.StringVar(&r.flags.Until, "until", "", "stop the run at this time, a `duration`")
 	fs.StringVar(&r.stamps, "stamps", "both", "logical clocks to show: "+strings.Join(causalview.StampModes, ", "))
+	cmdline.Complete(r.cmd, "stamps", causalview.StampModes...)
 	fs.StringVar(&r.wide, "width", "0", render.LaneWidthHelp)
 	fs.BoolVar(&r.byOrder, "by-order", false, "pictures: space events evenly in their order instead of by time")
 	fs.StringVar(&r.script, "script", "",
