@@ -64,6 +64,10 @@
 // [Panels] combines figures into one, labelled (a), (b), (c), and [Layout] does the same with more options. [FromGonum]
 // turns a gonum plot into a figure.
 //
+// In Steps, an unlabelled arrow shares the label of its broadcast, or else that of the first arrow in the same style.
+// Margin omits its shading with early release, where each margin has its own races. For weighted trials it interpolates
+// a chosen margin on the logarithmic axis; next to an upper limit, the result is an upper limit.
+//
 // # Output
 //
 // A Figure has a title, a caption, alternative text and an [Origin]: the program, command, seed and parameters that

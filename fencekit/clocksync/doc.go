@@ -26,6 +26,13 @@
 //	gps                1                        range error times geometry     honest satellites
 //	atomic             1                        the delay inside the machine
 //
+// # Measures
+//
+//   - Errors are measured when a client adopts an estimate. Its clock follows later: slewing by 10 ms takes 20 s.
+//   - Quantiles are computed within each run, and then averaged.
+//   - skipped counts answers that were late, impossible or from an unsynchronised server, and rounds without a
+//     majority.
+//
 // # Differences from the standards
 //
 // The course notes that this package follows call the machine attached to the atomic clock stratum 0. This package

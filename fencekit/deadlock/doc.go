@@ -23,6 +23,11 @@
 //	snapshot           prevent   whoever would close a cycle     2n + 2 for each conflict
 //	banker             avoid     nobody                          none; one site, and all items known in advance
 //
+// Requests are served in arrival order, so readers do not overtake a waiting writer, but upgrades go first. A writer
+// thus waits for all holders, and a reader for an exclusive holder, earlier writers and upgrading holders. wound-wait
+// instead serves the oldest transaction and wounds every younger holder. banker has no queue and grants any safe
+// request. A run of ignore that deadlocks counts as hung, and has no throughput.
+//
 // None of them survives a crash or a lost message. A transaction can starve, unless age decides which one aborts and a
 // restarted transaction keeps its age.
 //

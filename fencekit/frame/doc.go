@@ -70,6 +70,14 @@
 // Besides the table itself, a reader uses at most a few times [DefaultMaxRow] bytes of memory, however long a line is.
 // Malformed input gives a [ParseError] with the line and column.
 //
+// A file with a schema or a matching sidecar is read without assumptions. A plain file with commas is read literally,
+// since Fence may have written it: every row stays, and "1,024.5" and 12 ms are text. With CRLF line ends, as from
+// Excel, totals and units are recognised. Any other file is read as a spreadsheet export, by the rules in
+// docs/reference/file-formats.md#tables, and [Frame.Remarks] lists the assumptions. CSV.Sheet, or --sheet of
+// fence-parquet, forces that. If a file has changed since its sidecar was written, it is read as an export, and columns
+// that kept their names keep their kinds and units. Results that were saved without a [Role] get theirs when they are
+// read.
+//
 // # Limits
 //
 // Only CSV and JSON are exact; the other formats round. Plain CSV and JSON do not store the caption, Meta or kinds.

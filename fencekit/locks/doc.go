@@ -18,6 +18,38 @@
 // With the knob lead, the clients compete for the lock for that long, and the family measures availability and damage.
 // A knob's value may be an expression such as lease/3, or the name of a function; see study.Timing.
 //
+// # Errors in real systems
+//
+// The presets of real systems set the knob system, which selects the client's handling of errors; system=none leaves
+// only the knobs. The files system_NAME.go of package renewal give the source of each fact.
+//
+//   - With outage-kind=lose, and during a failover, requests fail at once. With hold, they wait; if all clients are
+//     hit, the service itself stalls. A partition or crash in fault gives no error, only silence.
+//   - retry counts from the start of the failed renewal. timeout=0s means that the client has no timeout.
+//   - A suspended ZooKeeper holder does not work, but has not lost its lease. A demoted or restarted Patroni primary
+//     takes its own key back.
+//   - A pause stops the whole client. To pause Patroni while PostgreSQL goes on, use stall.
+//
+// # Runs with lead
+//
+// Each recurring fault starts at a random point of its cycle, so pause-every=10m pauses the clients at different times,
+// and a run may begin during an outage. An interval of 0s means never. A fixed number of outages or failovers counts
+// its intervals from time 0. An incident's preset keeps that number unless you set it.
+//
+//   - Each measure is a ratio of sums over the runs, so takeover_s weighs every takeover equally.
+//   - A time or share of time that is 0 in every run has no upper limit.
+//   - A sweep with lead always has paired differences. The default baseline is the first of several algorithms, or else
+//     the first value of a varied parameter.
+//   - Tables add refused if the store refused any write, since the measures ignore such writes.
+//   - A sweep warns if its rates depend on lead. It should be at least ten times the takeover time, three times the
+//     length of a fault, and twenty times start + start-delay. It should also be ten times crash-every and pause-every,
+//     unless they are exponential. Faults that do not recur, such as suspend or outages=1, get a warning too. The
+//     warning cannot know the value of a function.
+//   - A run has a warm-up and a cool-down of lead/20. Only messages and the rules include them.
+//   - takeover_s omits crashes in the last 2 × (lease + lock-delay), whose takeover the run might miss, so make lead
+//     much longer. If lease or lock-delay varies, the longest counts. An unfinished takeover counts with its time so
+//     far.
+//
 // # Limits
 //
 // There is one lock and one object. A preset reproduces a system's timing and the comparisons that it makes, not its

@@ -40,6 +40,34 @@
 // and records in .fence-saved.json which cell wrote which file. A cell is identified by its code below %%, and a
 // program by its source file.
 //
+// # Variables in Fence's kernel
+//
+// The kernel stores a cell's variables when the cell ends, in a private temporary folder that is removed with the
+// kernel. It rebuilds a value that cannot be stored by repeating the statements that made it.
+//
+//   - Only Fence, gonum, pure standard packages, file reads and sql.Open may run again, with their output muted. Saving
+//     a figure is a side effect, and a loop is one statement, so make figures in one loop and save them in another. The
+//     kernel cannot look inside a library's closure, so it warns if one depends on chance, the time, a file or an
+//     edited function.
+//   - After you change a type's fields, its stored values cannot be used. Run their cells again.
+//   - If you give a variable another type or remove it, older closures keep the old variable, with a warning. A named
+//     function gets the new one, unless it needs the old type.
+//   - study.Posture("p", rule) and x.Method keep the rule or x that they were given. Run the line again after an edit.
+//   - Init functions, flags and go:embed run before every cell, as in GoNB. So does a var of the same cell that they
+//     use, and a var in a %test, %exec or %wasm cell. Use init to open a connection for all cells.
+//   - os.Setenv, os.Chdir, log.SetFlags, log.SetPrefix and assignments to a library's variables apply to later Go
+//     cells. Other calls, such as log.SetOutput, apply only to their cell.
+//   - If the cell is killed, the disk is full, or "go worker()" panics, all variables keep their earlier values.
+//   - After an interrupt, os.Exit, or an error from study or nb, variables are stored, but deferred calls do not run. A
+//     deadlocked cell waits until you interrupt it.
+//   - A goroutine that outlives its cell gets a warning. A later cell that uses its channel or WaitGroup repeats its
+//     work so far and continues. If that work had a side effect, the later cell fails.
+//   - %test and %wasm cells store nothing. A %wasm cell sees only vars, and computes them again.
+//
+// A cell that is meant to fail needs the tag raises-exception, or raises-line for exit status 1. Most clients do not
+// send tags, so the kernel looks up the cell's text in the notebooks of its folder. Every match must have one of the
+// two tags.
+//
 // # Limits
 //
 // The package is written for GoNB v0.11.3. It assumes that one cell program runs at a time and displays output from its

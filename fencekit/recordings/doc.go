@@ -21,6 +21,18 @@
 // "have not heard from server" is not counted: it shows the same pause, or the network. It is an omission if no pause
 // explains it.
 //
+// JVM decorators, decimal commas, colours, envelopes, wrapped lines and the program's own lines are accepted. ZGC's
+// allocation stalls stop single threads; only fence advise counts them, as pauses between 0 and their length. Lost and
+// duplicate pings are skipped with a remark, and time<1ms counts as 1 ms.
+//
+// A program's own warnings are not counted. They raise a doubt if they show a pause of 1 s or more that is longer than
+// any counted. Fence knows those of HBase, Cassandra, Ignite, Elasticsearch, Neo4j, HikariCP and ZooKeeper's client,
+// and phrases such as "pause of", "Full GC took" or "thread was blocked for" before a duration. Settings, totals and
+// concurrent cycles raise no doubt.
+//
+// etcd's other delays raise a doubt if no slow sync explains them: requests that "took too long", warnings such as late
+// heartbeats, traces, and defragmentations. Compactions and snapshots run in the background and raise none.
+//
 // The running time is the first of these that the log has:
 //
 //  1. A line "# recorded: 24h".
@@ -39,6 +51,12 @@
 // gives the shortest running time. Otherwise a fall is a restart, or the lines are dealt to processes by the numbers of
 // their collections. A collection of JDK 8 that spans several lines is read only oldest first.
 //
+//   - Lines are sorted by their timestamps, if they have any. A duplicate counts once.
+//   - Each pod, host or program that a log names is a separate recording, as is each pod or host in a table with dates.
+//     The recording length that you give applies to each. If one pod or host replaced another, the two share that time.
+//   - Unnamed processes are separated by uptimes, dates and collection numbers, and their running times are added. If
+//     concurrent processes cannot be separated, advise reports that, and does not say that the lease holds.
+//
 // # Times of pauses
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
@@ -50,6 +68,11 @@
 // the file cover a year more than another does. Of the rest, the one that puts the most stops close together is used.
 // If they disagree on the time that a log covers, that time must be stated.
 //
+// A table's time is a date, a time since 1970, or a number with a unit. Rows may be in any order, but a decrease in
+// uptime is a restart. Timestamps in whole seconds hide short gaps, so pauses count as back to back wherever they allow
+// it. A table whose rows span more than twice the stated time gets a remark. One with 100 pauses or more that span less
+// than a quarter of it raises a doubt. Histograms, counts and gauges have no times.
+//
 // # Histograms
 //
 // Each value of an HdrHistogram is the top of its bucket, and the longest come first. The running time is the sum of
@@ -60,6 +83,16 @@
 //
 // The bucket +Inf of Prometheus has no upper limit.
 //
+// For a pause of 500 ms, jHiccup also records 499 ms, 498 ms and so on, to correct for coordinated omission. These are
+// removed. From other tools, give uncorrected histograms.
+//
+// Prometheus series are summed over their labels, except for the verbs WATCH and CONNECT, gRPC streams, and the
+// concurrent cycles of ZGC and Shenandoah. Unless the histogram is named, a related metric raises a doubt if it shows a
+// longer time: in a bucket, a maximum, a quantile, or a mean of 1 s or more. For pauses, these are names with pause,
+// safepoint, gc_duration or gc_collection, and loosely sched_latenc or hiccup. For outages, they are fsyncs and
+// requests, and loosely etcd's backend_commit, backend_defrag, wal_write and apply. In a loosely related metric, a +Inf
+// bucket that begins below 1 s raises no doubt, since Go's scheduler latencies usually have one.
+//
 // # Tables
 //
 // A column looks like points in time or a running total by its name (timestamp, uptime, start, end), by its values
@@ -67,6 +100,14 @@
 // durations in another column. If there is no other column, a name such as pause, duration or gc counts more than
 // growth. A column with an empty cell, or one that is no duration, is left out if another has none. If no name decides,
 // the first remaining column is used.
+//
+// CPU times and intervals between pauses are skipped, and a name such as duration is preferred. duration_min is in
+// minutes, unless a column such as duration_max shows that it is a minimum. The time from start to end is the default
+// if both columns hold dates and no other holds durations, apart from settings such as timeout_s.
+//
+// A column such as count or frequency gives that many pauses per row, and at most ten million for a distribution. With
+// upper edges in le, bucket, upper or to, the rows are ranges, which only fence advise reads. A column such as max or
+// p99 with even steps or repeated values is a sampled gauge: each run of equal values, except zeros, is one pause.
 //
 // The columns n and samples are counts only if the durations are sorted. A column that numbers the rows is no count,
 // nor is thread_count. The counts of buckets are cumulative if they never fall and the table has no lower edges (from,

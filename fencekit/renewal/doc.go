@@ -45,6 +45,33 @@
 // such a stop would lose the current lease or the proposed one, [Advice.Doubts] names it, and the advice has no
 // all-clear and no proposal. Recordings that are copies of each other, even with a few lines missing, count once.
 //
+// These parts are not counted. Each item gives the longest stop that is assumed, and the remedy.
+//
+//   - Another column of durations, or the time from start to end: its values, or the increments of a running total.
+//     Name the column with file(X,COLUMN).
+//   - Averages, medians or percentiles without maxima: any length. Export each pause, or the maximum of each period.
+//   - Numbers such as 18,000 that may be thousands, or that CSV splits in two: the whole number. Remove the separators.
+//   - Skipped lines that look like rows: the sum of their durations. Repair or delete them.
+//   - Unreadable times: the sum of the stops that may be back to back. Write them like 2026-12-24 12:03:04.
+//   - A column named unit that contradicts the header: the value in that unit. Write the unit in each cell.
+//   - A damaged line: the time between the timestamps around it, or else any length. Restore or remove it.
+//   - A gap in the collection numbers or between safepoints: its length. Give the whole log, or the recorded time.
+//   - Lines of a second source, tag or related metric: the stops that no counted stop explains. Use file(X,NAME).
+//   - A warning, or a collection's real time, that exceeds every counted stop: its length. Add the stop to a table.
+//   - etcd's other delays: their length. Pings without a reply: any length. Give the outages as a table.
+//
+// Read files with LoadPauses, LoadOutages and LoadSections, because a dist.Recording does not record what was skipped.
+//
+// # Proposed settings
+//
+//   - The renewal period is unchanged, unless the system derives it from the lease.
+//   - The renewal deadline remains the same fraction of the lease, unless outages require more. Deadline plus retry
+//     period stays a second below the lease.
+//   - A lease shorter than the current one is proposed only from a recording of pauses that is long enough and free of
+//     doubts. For a lease that is never renewed, the job durations decide instead.
+//   - If --section is one duration and is too long, the proposed limit is at least twice that, where the system allows
+//     it.
+//
 // # Assumptions
 //
 // The holder pauses as the recorded processes did, independently of its renewals, its work and the outages. Clocks

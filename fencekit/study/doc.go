@@ -24,6 +24,18 @@
 //	t := study.With(wary).Sweep("margin=0s..2s/250ms", "postures=check,wary,wary+fencing")
 //	t.Plot("abort_pct", "work_destroyed_per_trial").By("posture").Save("wary.png")
 //
+// For state such as a moving average, loop over [Client.RecentWrites] or [Client.RecentPauses]. A posture is slower
+// than the built-in check, and with early release each posture and margin needs its own simulation. Least("margin",
+// "abort_pct>=35") matches abort rates only roughly: steps of 50 ms can leave them 2 percentage points apart. Finer
+// steps add little run time.
+//
+//   - A store rule cannot read margin. The service's and the store's clocks are correct, so "a.Left > 0" equals
+//     validated unless a lease ends early. Rare sampling gives your rule an upper limit, never "prevented".
+//   - Faults can edit each attempt's Think, Work, Pauses and Wires, each client's Steps and Drift, and with
+//     failover=lossy or consensus the Failovers. A pause's At is running time since the grant. With one write per hold,
+//     a pause whose At is less than Work comes before the check, so the client can notice it. A pause in the gap comes
+//     after the check.
+//
 // # Your own lease design
 //
 // [Model.SweepFamily] runs renewed leases in the family locks. A [Timing] decides a duration during the run, a [Store]
@@ -33,6 +45,23 @@
 //	t := study.With(aged).SweepFamily(&locks.Family, "algorithm=plain", "lead=1h", "lease=aged,3s,15s",
 //		"renew=lease/3", "crash-every=exp(1h)", "pause-every=exp(2m)", "pause=lognormal(1s,1.2)")
 //	t.Plot("takeover_s", "lost_per_hour").Save("aged.png")
+//
+// # Precision
+//
+// The measure in "precision=" is any column with an interval, and a counter's name means its _per_trial column. A _diff
+// measure needs a second posture or versus. The baseline runs as many trials as the rows compared with it; if all
+// measures are differences, its cell in the column precise is empty. A plot of sums over unequal numbers of trials is
+// refused.
+//
+// # Columns and plots
+//
+// A column in _us or _ns must be named with a unit, and takes durations or numbers: late_us<=1ms is late_us<=1000.
+// Headings and axes show a column's label, which frame.Column.WithLabel sets, or the Label of a protocol.Measure or
+// protocol.Knob. If the presets of a sweep have different leases, the caption says so; set lease to compare them at the
+// same one. [Read] records the name and digest of a file that has no .meta.json.
+//
+// Stacked bars sum positive and negative values separately, and have no sum if a value is missing. A contour at a heat
+// map's minimum is drawn where the values start to exceed it.
 //
 // # Errors
 //

@@ -53,4 +53,19 @@
 //
 // Comments and spacing in a text file are not preserved. Each event remembers its line number for error messages, but
 // that number is not written out.
+//
+// # Dates and times of day in a timeline
+//
+//   - Dates need a year. Either all have a zone, or none.
+//   - Among times of day, a step back of 12 hours or more means that midnight has passed.
+//   - A time of day in until is its next occurrence, unless it is at most an hour before the line's time. In clock it
+//     is the nearest occurrence.
+//   - Among times of day, a bare number is ms since the first event in until, and since midnight in clock. until=never
+//     means no expiry. Among dates, both are errors.
+//   - Each of the fields ts and ver has only times or only numbers.
+//   - hlc may be a time and a counter, as in 12:03:04.100/2. If only one of hlc and wall is a time, the other is Unix
+//     time in ms.
+//
+// Findings and --at use the file's notation, and the zone of its first line. Logs that Fence writes count from
+// time_origin in the header.
 package trace

@@ -38,6 +38,25 @@
 // the commit and resends a request after the time set by the knob patience. A site that restarts aborts its unprepared
 // transactions, and takes the locks of the prepared ones again.
 //
+// # The model
+//
+//   - Each client runs its transactions in turn, and retries an aborted one after a random pause. T7r2 is the second
+//     retry of T7. Deadlock victims count as aborts; voluntary rollbacks do not.
+//   - The database has length / contention items.
+//   - optimistic validates writes as well as reads. So it aborts one of two concurrent transactions that only write x,
+//     where Kung and Robinson's algorithm commits both.
+//   - Locking and timestamp ordering spend the time check at every access. The optimistic schemes spend it once, at the
+//     commit. This assumes that a call to the scheduler costs more than the comparison of timestamps in it.
+//   - Throughput is counted up to the last commit. Raise transactions to approach a steady state.
+//
+// The usual rules for tentative versions leave four points open. timestamp-literal follows them word for word, so a
+// transaction that reads its own write waits for ever. timestamp settles them, and each twin omits one rule:
+//
+//   - A write needs ts ≥ ts_read and ts > ts_write (timestamp-unchecked-write).
+//   - A transaction reads its own tentative version at once (timestamp-skips-own).
+//   - A read that waited chooses its version again (timestamp-keeps-choice).
+//   - An older version that commits later never replaces a newer one (timestamp-last-commit-wins).
+//
 // # Limits
 //
 // Only partitioned-2pl recovers from crashes and from lost or duplicated messages, and it blocks while a node that it

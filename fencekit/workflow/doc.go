@@ -15,6 +15,11 @@
 // [Book] is an agent that you can use in your own program, and [Trip.Apply] enforces the store's rules. The simulated
 // agents run the same code. Package sqlitestore stores trips on disk. [Causes] returns the causal path to each call.
 //
+// Retry Book after a crash or any error but these three. After [ErrReplaced], stop. After [ErrNotApproved], ask the
+// traveller to approve the current proposal. After [ErrUnresolved], find out by hand whether the provider has booked,
+// and record the result with a Reconcile change. Reconcile without a booking reopens the trip. That is safe only when
+// the old agent is gone and its request can no longer arrive.
+//
 // Without keys, a trip is booked at most once, and possibly not at all. A provider that forgets its keys must be
 // treated as one without keys. The caller decides which agent takes over and when; safety does not depend on that
 // choice.

@@ -39,6 +39,14 @@
 // A span or message that lasts across a jump, and more than twice as long as any before it, can add a pair of false
 // jumps.
 //
+// In a trace, a call that did not fail is assumed to have received its reply. In a daemon's log, damaged lines, failed
+// measurements and unsynchronised samples are skipped and counted.
+//
+// Measure finds steps by comparing the wall clock with the monotonic clock. Steps below 2 ms count towards the rate,
+// and a suspended machine looks like a step forward. rate_ppm compares the wall clock with the raw oscillator on Linux,
+// and elsewhere with the monotonic clock, so it misses drift that no daemon corrects. If a daemon keeps the clock
+// right, +12 ppm means that the oscillator is 12 ppm slow.
+//
 // Measure reads the clocks ten times a second. It keeps about 1,000 readings, plus those around each step.
 package ownclock
 

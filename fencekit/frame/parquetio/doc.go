@@ -32,8 +32,14 @@
 // Columns may be required or optional, and may span several row groups. The supported compressions are Snappy, GZIP,
 // ZSTD, Brotli and LZ4_RAW, and the supported encodings are PLAIN, dictionary, RLE, BYTE_STREAM_SPLIT and the three
 // DELTA encodings. Any other type, such as a list, a map or a group of columns, is an error that names the column and
-// the type. Encrypted files, indexes, Bloom filters and statistics are not read. docs/frames.md covers time zones and
-// the pandas index.
+// the type. Encrypted files, indexes, Bloom filters and statistics are not read.
+//
+// A timestamp with a zone becomes text in UTC with the digits of its unit, such as 2026-03-01T10:00:00.000Z. Without a
+// zone it has no Z. In a duration a day has 24 hours, and more than 292 years are refused. A categorical column gives
+// its values. The pandas index becomes a column under its name in the file, such as __index_level_0__, but an unnamed
+// range is left out. A pandas period gives its ordinal number; call to_timestamp first to get times. Cast
+// datetime64[s], timedelta64[s] and timedelta64[ms] to microseconds before writing with fastparquet, whose version
+// 2025.12 stores wrong numbers for them.
 //
 // If another program has changed a file but kept the frame's metadata, columns are matched by name, and the metadata of
 // removed columns is ignored.

@@ -15,6 +15,11 @@
 // [ReadProgram] reads your own transactions. Their children may run on other hosts, each with its own store. Such a
 // child commits provisionally, and the top-level transaction ends in two-phase commit among the hosts.
 //
+// An item is stored at the host that writes it, and any host may read it. If a host crashes after a provisional commit,
+// it votes no and the whole transaction aborts. Only hosts whose subtransactions committed and have no aborted ancestor
+// take part in the commit. The coordinator's record "decide NAME" makes it durable. Undos are logged too, so a crash
+// during recovery is safe.
+//
 // The package is for teaching. A store runs one transaction at a time in one process, never truncates its journal, and
 // does not sync its folder. It must be reopened after a disk error. Hosts are folders: no message between them is lost,
 // a crashed host recovers at once, and subtransactions run one after the other.

@@ -68,6 +68,15 @@
 // their order. Keys and values are compared as text, and the nemesis is ignored. Every verdict respects the order of a
 // list's elements. The search for an order of register writes has a limit that grows with the history.
 //
+//   - A transaction is named by the :index of its completion. Its real time runs from the invocation to :ok.
+//   - One that ended in :info, or never, counts as committed if a read saw one of its writes.
+//   - Clients do not see the moment of a commit, so "no cascading aborts" and "recoverable" are often Unknown.
+//   - In list-append, reads show the version order. In rw-register, Fence searches for one, and says Unknown at its
+//     limit.
+//   - A read of a value with several writers is Violated if none of them explains it, and otherwise Unknown.
+//   - A read of a value without a writer is Violated if no initial state explains the history, and otherwise Unknown.
+//     So write the initial values in a first transaction.
+//
 // If a history has invocations but some :ok lacks one, the recording began late and any write may be missing. A value
 // that nobody wrote is then compared only within a transaction.
 //
@@ -75,4 +84,7 @@
 // list. If a version of unknown order was read, the export is an rw-register history instead. Elle would count a
 // transaction without an outcome as committed, and would miss a violation if only some versions have a known order, so
 // such exports are refused.
+//
+// An export ends with a transaction that reads everything, and has at most 50 million elements. A drawn conflict graph
+// omits conflicts that others on the same item imply. Above 12 transactions, it shows the cycle, or else the first 12.
 package history
