@@ -2,7 +2,8 @@
 #
 #   docker build -t fence . && docker run -p 8888:8888 fence
 #
-# Then open the address with the token that the log prints. docs/install.md has the rest. Where the network needs a Go
+# Then open the address with the token that the log prints.
+# docs/reference/installing.md has the rest. Where the network needs a Go
 # proxy of its own, give it as a build argument: --build-arg GOPROXY=...
 FROM golang:1.26-trixie
 

@@ -86,7 +86,7 @@ cover: ## run all tests and print the coverage of each package
 	$(GOTEST) -tags manual ./... -timeout 30m -coverprofile=out/cover.out
 	scripts/cover.sh out/cover.out $(FLOOR) $(COVERED)
 
-bench: ## run the benchmarks that docs/performance.md quotes
+bench: ## run the benchmarks that docs/contributing/benchmarks.md quotes
 	go test -run=NONE -bench=. -benchmem ./...
 
 golden: ## rewrite the golden files; commit only differences that you can explain
@@ -138,7 +138,7 @@ container-test:
 	scripts/container-test.sh
 
 # Runs the tests of module live at full size under the race detector, then twenty schedules on four pairs of servers,
-# then the drills of docs/live.md.
+# then the drills of docs/reference/validation.md.
 live-long:
 	scripts/needs.sh $(LIVE_NEEDS) gcc node npm etcdctl
 	cd live && FENCE_LONG=1 $(GOTEST) -race -timeout 60m ./...
@@ -148,7 +148,7 @@ live-long:
 	cd live/examples/goholders && go mod tidy -diff && go vet ./...
 	scripts/live-table.sh
 
-# Speed checks. Each fails if it misses its limit in docs/performance.md, so run them on a quiet machine.
+# Speed checks. Each fails if it misses its limit in the manual, so run them on a quiet machine.
 
 # Compares the engine, the frames and the simulator with the programs in test/bench/peers, on one core.
 race-peers:
@@ -254,8 +254,8 @@ live: page
 	NODE_PATH=out/_page/node_modules out/_page/node_modules/.bin/eslint --config player/eslint.config.cjs live/examples/redlock/holder.mjs
 	cd live && $(GOTEST) ./...
 
-# Installs the archive, the package and the module as docs/install.md says, and runs a notebook from them. Checks that
-# two builds give the same bytes.
+# Installs the archive, the package and the module as docs/reference/installing.md says, and runs a notebook from them.
+# Checks that two builds give the same bytes.
 dist-test:
 	scripts/dist-test.sh
 

@@ -18,13 +18,13 @@ import (
 
 func init() {
 	gallery = append(gallery, drawn{"margin-rare", func() (*plots.Figure, error) {
-		// Some columns of the result of the command in docs/figures.md.
+		// Some columns of the result of the command in docs/reference/figures.md.
 		return plots.Margin{Lease: 5 * time.Second}.Figure(frame.Must(frame.ReadFile("testdata/margin-rare.csv")))
 	}})
 }
 
-// storedRates returns some columns of a table of weighted trials with the parameters in docs/figures.md. The check has
-// rows 0 to 16, of which row 11 is rough; unprotected and fencing follow.
+// storedRates returns some columns of a table of weighted trials with the parameters in docs/reference/figures.md. The
+// check has rows 0 to 16, of which row 11 is rough; unprotected and fencing follow.
 func storedRates() frame.Frame { return frame.Must(frame.ReadFile("testdata/margin-rough.csv")) }
 
 // withCheckRates returns storedRates with other damage in the rows of the check.

@@ -253,9 +253,9 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 	}
 	if c.Advise != "" && !strings.Contains(c.Advise, "--target") {
 		remedy = append(remedy, "This estimates how often such a lease is lost, by the rules of client-go; FILE "+
-			"is a recording of the "+faults+" (docs/recordings.md):")
+			"is a recording of the "+faults+" (docs/reference/choosing-a-lease.md):")
 	} else if strings.Contains(c.Advise, "FILE") {
-		remedy = append(remedy, "Record your "+faults+" in a file, as docs/recordings.md describes. "+
+		remedy = append(remedy, "Record your "+faults+" in a file, as docs/reference/choosing-a-lease.md describes. "+
 			"This command then finds settings that lose the lease at most once a year:")
 	} else if c.Advise != "" {
 		remedy = append(remedy, "This command finds a long enough lease. To use recorded run times, "+

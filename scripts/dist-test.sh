@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the archive, the Debian package and the renamed module, writes a program that imports the checkout, each as
-# docs/install.md says, and tries them in empty folders. Two builds must give the same bytes.
+# docs/reference/installing.md says, and tries them in empty folders. Two builds must give the same bytes.
 # usage: scripts/dist-test.sh
 set -Eeuo pipefail
 trap 'echo "dist-test: line $LINENO: failed: $BASH_COMMAND" >&2' ERR
@@ -16,7 +16,7 @@ new=git.invalid/fence.git # the ending tells go that this is a git address, so t
 mkdir "$work"/{local,package,empty}
 
 # The page's blocks of commands become files, block1 and so on, with the folders of this test.
-sed "s,sudo ,,; s,/usr/local,$work/local,; s,/path/to/fence,$here,; s,linux-amd64,linux-$arch,; s,MODULE=.*,MODULE=$new," docs/install.md |
+sed "s,sudo ,,; s,/usr/local,$work/local,; s,/path/to/fence,$here,; s,linux-amd64,linux-$arch,; s,MODULE=.*,MODULE=$new," docs/reference/installing.md |
   awk -v name="$work/block" '/^```/ { on = $0 == "```sh"; n += on; next } on { print >(name n) }'
 block() { bash -euo pipefail "$work/block$1"; }
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the table of docs/live.md: builds the holders of live/examples and drills each, which takes six minutes.
+# Prints the table of docs/reference/validation.md.
+# It builds the holders of live/examples and drills each, which takes six minutes.
 # Two holders are a result; any other trouble fails. The whole report and the logs of each drill stay in out/drills.
 # usage: scripts/live-table.sh
 set -euo pipefail

@@ -12,7 +12,7 @@ import (
 
 func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 	t.Chdir("../..")
-	if !strings.Contains(ReadFile(t, "docs/logs.md"), RowsAudit) {
+	if !strings.Contains(ReadFile(t, "docs/reference/file-formats.md"), RowsAudit) {
 		t.Fatal("the manual has another command")
 	}
 	r := Fence(Words(RowsAudit)...)
@@ -43,7 +43,7 @@ func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
 // Who tries a margin wants to see what it does.
 func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
 	for args, want := range map[string]string{"": "more than 3 s left", " --margin 2s": "\nmargin 2 s  "} {
-		if out := Fence(Words("audit ../../docs/incidents.md" + args)...).Out; !strings.Contains(out, want) {
+		if out := Fence(Words("audit ../../docs/reference/audits.md" + args)...).Out; !strings.Contains(out, want) {
 			t.Errorf("%q: want %q in\n%s", args, want, out)
 		}
 	}

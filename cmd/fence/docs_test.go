@@ -25,7 +25,8 @@ func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
 	}
 }
 
-// What is said to hold the rows of docs/systems.md exists: every test, and at least one claim for every pattern.
+// What is said to hold the rows of docs/contributing/what-is-tested.md exists: every test, and at least one claim for
+// every pattern.
 func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	t.Chdir("../..")
 	text, err := os.ReadFile("cmd/fence/testdata/systems.txt")

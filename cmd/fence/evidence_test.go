@@ -24,12 +24,12 @@ type evidence struct {
 	phrases []string
 }
 
-// Every command of docs/systems.md shows what stands beside it.
+// Every command of docs/contributing/what-is-tested.md shows what stands beside it.
 func TestSystemsShowTheirClaims(t *testing.T) {
 	testenv.Slow(t)
 	scratch := t.TempDir()
 	t.Chdir("../..")
-	page, err := os.ReadFile("docs/systems.md")
+	page, err := os.ReadFile("docs/contributing/what-is-tested.md")
 	if err != nil {
 		t.Fatal(err)
 	}

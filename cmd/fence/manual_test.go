@@ -55,7 +55,7 @@ func TestPagesCommandsRun(t *testing.T) {
 	root := checkoutRoot(t)
 	done := map[string]bool{}
 	for _, page := range readManual(t, root) {
-		if page.name == "docs/systems.md" {
+		if page.name == "docs/contributing/what-is-tested.md" {
 			continue // it has a stricter test
 		}
 		enterScratch(t, root)
@@ -64,7 +64,7 @@ func TestPagesCommandsRun(t *testing.T) {
 		}
 		for _, args := range page.commands() {
 			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's file.
-			if args[0] == "lab" || page.name == "docs/performance.md" || slices.ContainsFunc(args, isReadersFile) {
+			if args[0] == "lab" || page.name == "docs/reference/performance.md" || slices.ContainsFunc(args, isReadersFile) {
 				args = append(args, "-h")
 			}
 			line := strings.Join(args, " ")

@@ -77,7 +77,7 @@ func joinContinued(lines string) string { return strings.ReplaceAll(lines, "\\\n
 var showsViolation = regexp.MustCompile(`no-tie-break|guide/ann\.yaml|^run locks/(kubernetes|etcd-stale|plain --set)`)
 
 // auditsCleanLog matches the manual's audits of logs that have no violation.
-var auditsCleanLog = regexp.MustCompile(`incidents\.md --timeline 2|k8s-etcd-long|data/losses/`)
+var auditsCleanLog = regexp.MustCompile(`audits\.md --timeline 2|k8s-etcd-long|data/losses/`)
 
 // manualExitCode returns the exit code that a command of the manual must have.
 func manualExitCode(args []string) int {

@@ -31,7 +31,7 @@ durations, they also explore every order of messages among three processes.
 
 // TestSystemsPageHasTheFamilies holds the page's algorithms to the list of families; -update writes them.
 func TestSystemsPageHasTheFamilies(t *testing.T) {
-	const page = "../../docs/systems.md"
+	const page = "../../docs/contributing/what-is-tested.md"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

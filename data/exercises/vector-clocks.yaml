@@ -1,4 +1,5 @@
-# Vector clocks: the example of the lectures of CS 425, University of Illinois (I. Gupta). This is a scenario: docs/scenarios.md.
+# Vector clocks: the example of the lectures of CS 425, University of Illinois (I. Gupta).
+# This is a scenario: docs/reference/lessons-and-scenarios.md.
 nodes: [P1, P2, P3]
 processes:
   P1: [{local: A}, {send: B, to: P2}, {local: C}, {recv: D, message: G}, {send: E, to: P3}]

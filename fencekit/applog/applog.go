@@ -13,7 +13,7 @@
 //
 // # Unusual rows
 //
-// docs/logs.md has the common rules. In addition:
+// docs/reference/file-formats.md has the common rules. In addition:
 //
 //   - A column named date is combined with a time of day. A column named replica is renamed to instance, unless
 //     Options.Map names it.
@@ -33,7 +33,7 @@
 //   - A row without a lock refers to the worker's most recent lock. A renewal without until or ttl lasts as long as the
 //     previous lease.
 //
-// docs/incidents.md explains how holds are derived from a worker's rows. These are the rarer cases:
+// docs/contributing/audit-methods.md explains how holds are derived from a worker's rows. These are the rarer cases:
 //
 //   - Any event name in a row with the hold's token counts as work, unless it describes failing, waiting or stopping,
 //     or is longer than 40 bytes. If the log names locks, a row of work must name the lock or the token.

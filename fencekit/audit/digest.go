@@ -172,5 +172,5 @@ func (s *Story) fencingAdvice(w *write) string {
 		cost = "also " + frame.Counted(n, "good write")
 	}
 	return fmt.Sprintf("Fence the data. The store would have refused token %d, and %s. "+
-		"docs/fence-your-table.md has the SQL.", w.token, cost)
+		"docs/guide/fence-your-table.md has the SQL.", w.token, cost)
 }

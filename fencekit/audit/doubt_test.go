@@ -13,8 +13,9 @@ import (
 	"fence/fencekit/trace"
 )
 
-// The answers in this file follow from the rules in docs/incidents.md. The times of a timeline are exact. Those of
-// workers are in doubt by their last digit, so two stamps 300 ms apart prove a distance of more than 299 ms.
+// The answers in this file follow from the rules in docs/contributing/audit-methods.md. The times of a timeline are
+// exact. Those of workers are in doubt by their last digit, so two stamps 300 ms apart prove a distance of more than
+// 299 ms.
 
 const (
 	exclusion = "mutual exclusion"

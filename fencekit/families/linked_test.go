@@ -42,7 +42,7 @@ func main() {
 func TestOneJudgeWhateverIsLinked(t *testing.T) {
 	const fence = "```"
 	var logs []string
-	page := frame.Must(os.ReadFile("../../docs/logs.md"))
+	page := frame.Must(os.ReadFile("../../docs/reference/file-formats.md"))
 	for _, m := range regexp.MustCompile("(?ms)^"+fence+"timeline[^\n]*(\n.*?)^"+fence).FindAllSubmatch(page, -1) {
 		logs = append(logs, string(m[0]), fence+"timeline"+string(m[1])+fence) // with its family, and without
 	}

@@ -442,7 +442,8 @@ func (q inquiry) withoutFailure() {
 			"No pattern shows a failed request, so nothing tells a silent holder from a lock service "+
 				"that was unreachable.",
 			"No pattern shows a failed request, so a pause and an outage of the lock service look the same.")
-		q.Remedy = append(q.Remedy, "Add the keys lease, fails and stalls to the pattern file (docs/losses.md).")
+		q.Remedy = append(q.Remedy,
+			"Add the keys lease, fails and stalls to the pattern file (docs/reference/file-formats.md).")
 	default:
 		q.hasNoClue = true
 		q.Because = q.a.Host + q.pick(

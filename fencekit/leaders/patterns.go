@@ -85,7 +85,8 @@ func (r role) decides() bool { return r.stance() != 0 }
 var roles = []role{asks, acquires, leads, renews, lapses, follows, loses, resigns, releases, exits, fails, other,
 	holds, acts, demoted, shutsDown, starts, stops, rivals, unreachable, answered}
 
-// Patterns say how one program words what happens to its leases. docs/elections.md has the form of their file.
+// Patterns say how one program words what happens to its leases. docs/reference/file-formats.md has the form of their
+// file.
 type Patterns struct {
 	program
 	lock    string        // its name where no line gives one

@@ -19,7 +19,8 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// program is what a story needs to know about the writer of a log. docs/elections.md describes the keys that set it.
+// program is what a story needs to know about the writer of a log. docs/reference/file-formats.md describes the keys
+// that set it.
 type program struct {
 	Name      string        `json:"name"`
 	Preset    string        `json:"preset,omitempty"`

@@ -179,7 +179,7 @@ program: my program
 	}
 	b.WriteString(`# Set lease to the lock's TTL. Without it, a pause in a GC log cannot prove why a lock was lost.
 # lease: 30s
-# If the program logs its own pauses, mark those lines too; docs/elections.md has more keys.
+# If the program logs its own pauses, mark those lines too; docs/reference/file-formats.md has more keys.
 # stalls:
 #   holder silent: event loop blocked for {took}
 `)

@@ -16,7 +16,7 @@
 //
 // A lesson runs the real algorithm in the simulator. Its steps are cues (see [sim.ParseCue]), and each family adds its
 // own keys and actions (see [protocol.Teaching]). The explanations come from the algorithm at each decision, never from
-// the file, so they are correct for any instance. docs/lessons.md describes the format.
+// the file, so they are correct for any instance. docs/reference/lessons-and-scenarios.md describes the format.
 //
 // # Limits
 //

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	ownWaits = ". Fence does not read it; docs/transactions.md shows how to write waits for Fence"
+	ownWaits = ". Fence does not read it; docs/reference/file-formats.md shows how to write waits for Fence"
 
 	postgresDeadlock = `a deadlock report of PostgreSQL, which prints its cycle itself: see the lines ` +
 		`"Process N waits for …; blocked by process M". The first of these processes was aborted, and in the ` +

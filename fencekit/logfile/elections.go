@@ -139,7 +139,8 @@ func (o Options) unknownText(name string, text io.Reader, other error) error {
 		name += ":"
 	}
 	err = fmt.Errorf("%s no line matches the log messages of %s; for another program, give fence audit --patterns "+
-		"FILE to describe the lines that show a leader, and to find why a lease was lost (docs/elections.md)",
+		"FILE to describe the lines that show a leader, and to find why a lease was lost "+
+		"(docs/reference/file-formats.md)",
 		name, tried)
 	return &UnknownText{errors.Join(other, err), starter}
 }

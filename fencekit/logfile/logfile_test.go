@@ -66,7 +66,7 @@ func FuzzOpen(f *testing.F) {
 }
 
 func TestReadSaysThatThereAreMoreTimelines(t *testing.T) {
-	l, err := logfile.Read("../../docs/incidents.md")
+	l, err := logfile.Read("../../docs/reference/audits.md")
 	if err != nil || len(l.Header.Remarks) != 1 || !strings.Contains(l.Header.Remarks[0], "first of 2 timelines") {
 		t.Errorf("got %+v, %v", l, err)
 	}

@@ -217,7 +217,7 @@ func (g *gathering) readTables() (*trace.Log, error) {
 		return l, err
 	}
 	unused := "the pauses in " + fewNames(g.withPauses) + " are not used with --map or --words; to see whether one " +
-		"caused a lost lease, audit the same files with --patterns instead (docs/elections.md)"
+		"caused a lost lease, audit the same files with --patterns instead (docs/reference/file-formats.md)"
 	if err != nil {
 		return nil, fmt.Errorf("%w\n%s", err, unused)
 	}

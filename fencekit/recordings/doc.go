@@ -11,7 +11,7 @@
 // A runtime logs only the pauses that it causes, so its log misses those of the machine. If a line or a column suggests
 // a stop that was not counted, [Stops.Omitted] and [dist.Dist.Omitted] list it.
 //
-// docs/recordings.md lists the formats. The sections below give the detailed rules.
+// docs/reference/choosing-a-lease.md lists the formats. The sections below give the detailed rules.
 //
 // # Logs of runtimes
 //
@@ -61,7 +61,7 @@
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd
-// have dates (docs/your-data.md). In GCViewer's export, and in a column with a name such as time,
+// have dates (docs/reference/file-formats.md). In GCViewer's export, and in a column with a name such as time,
 // the stamp is the start or the end, whichever makes fewer pauses overlap.
 //
 // Numeric dates such as 03/04/26 may fit several orders. In a table or a service's log, an order is dropped if it makes

@@ -91,5 +91,5 @@
 // in Go, with package sim.
 //
 // A file is limited to 256 KiB, 64 nodes, 10,000 steps, 20,000 messages (counted per receiver) and times of 1,000 h;
-// see docs/scenarios.md.
+// see docs/reference/lessons-and-scenarios.md.
 package scenario

@@ -8,7 +8,7 @@ import (
 
 // The examples of the page about scenarios run as they stand, and what they expect holds.
 func TestPageExamplesHold(t *testing.T) {
-	page, err := os.ReadFile("../../docs/scenarios.md")
+	page, err := os.ReadFile("../../docs/reference/lessons-and-scenarios.md")
 	if err != nil {
 		t.Fatal(err)
 	}

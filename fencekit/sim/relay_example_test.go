@@ -33,7 +33,8 @@ func (relay) Timeout(env *sim.Env, _ string) {
 	}
 }
 
-// P1 works and passes a baton to P2: once under faults, then in every order. docs/protocols.md shows this example.
+// P1 works and passes a baton to P2: once under faults, then in every order. docs/reference/algorithms.md shows this
+// example.
 func Example_relay() {
 	ctx := context.Background()
 	create := func() sim.Process { return relay{} }

@@ -27,7 +27,7 @@ import (
 //go:embed sql
 var recipes embed.FS
 
-// recipe returns a block of docs/fence-your-table.md. A test keeps the two equal.
+// recipe returns a block of docs/guide/fence-your-table.md. A test keeps the two equal.
 func recipe(name string) string { return string(frame.Must(recipes.ReadFile("sql/" + name + ".sql"))) }
 
 // The SQLSTATEs that experiments expect.

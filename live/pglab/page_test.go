@@ -15,7 +15,8 @@ import (
 	"fence/live/servers"
 )
 
-// These tests check what docs/fence-your-table.md says about its blocks. The broken twins use the text of release 0.1.0.
+// These tests check what docs/guide/fence-your-table.md says about its blocks. The broken twins use the text of release
+// 0.1.0.
 const (
 	oldToken     = "SELECT set_config('fencing.token', $1, true);"
 	enableAlways = "ALTER TABLE reports ENABLE ALWAYS TRIGGER fence;"

@@ -53,7 +53,7 @@ func sqlBlocks(markdown string) (blocks []string) {
 }
 
 func TestPageHasTheSQLThatRuns(t *testing.T) {
-	blocks := sqlBlocks(string(frame.Must(os.ReadFile("../../docs/fence-your-table.md"))))
+	blocks := sqlBlocks(string(frame.Must(os.ReadFile("../../docs/guide/fence-your-table.md"))))
 	names := strings.Fields("table update upsert function trigger token raise claim seats sell look overwrite")
 	if len(blocks) != len(names) {
 		t.Fatalf("the page has %d blocks of SQL, want %d", len(blocks), len(names))

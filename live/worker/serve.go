@@ -9,7 +9,8 @@
 //	write        send [TOKEN] | abort
 //	release      released | lost
 //
-// docs/live.md defines the requests and answers. A client runs with the user's permissions and is not sandboxed.
+// docs/reference/real-servers.md defines the requests and answers. A client runs with the user's permissions and is not
+// sandboxed.
 package worker
 
 import (

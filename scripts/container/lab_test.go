@@ -187,12 +187,12 @@ func TestLabFollowsTheControls(t *testing.T) {
 
 // Notebooks link to ../docs.
 func TestTheManualIsServed(t *testing.T) {
-	r, err := http.Get(address + "/api/contents/docs/logs.md?token=" + token)
+	r, err := http.Get(address + "/api/contents/docs/reference/file-formats.md?token=" + token)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer r.Body.Close()
 	if r.StatusCode != http.StatusOK {
-		t.Errorf("docs/logs.md: %s", r.Status)
+		t.Errorf("docs/reference/file-formats.md: %s", r.Status)
 	}
 }

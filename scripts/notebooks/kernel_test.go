@@ -129,10 +129,10 @@ func TestExecuteLeavesNothingBehind(t *testing.T) {
 // bareLines returns the lines that the manual gives for a plain GoNB.
 func bareLines(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(checkout, "docs", "notebooks.md"))
+	text, err := os.ReadFile(filepath.Join(checkout, "docs", "reference", "notebooks.md"))
 	m := regexp.MustCompile("(?s)```\n(!\\*[^`]*?%goworkfix[^`]*?)```").FindSubmatch(text)
 	if m == nil {
-		t.Fatalf("docs/notebooks.md has no lines for a plain GoNB; %v", err)
+		t.Fatalf("docs/reference/notebooks.md has no lines for a plain GoNB; %v", err)
 	}
 	return strings.TrimSpace(string(m[1]))
 }

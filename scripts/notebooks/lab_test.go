@@ -55,9 +55,9 @@ func TestBrowserLab(t *testing.T) {
 			for address, want := range map[string]int{
 				printed.String():          http.StatusOK,
 				server + "/api/contents/": http.StatusForbidden,
-				server + "/api/contents/examples/docs/logs.md?" + printed.RawQuery: http.StatusOK,
-				server + "/api/kernelspecs/fence?" + printed.RawQuery:              http.StatusOK,
-				server + "/api/kernelspecs/gonb?" + printed.RawQuery:               http.StatusOK,
+				server + "/api/contents/examples/docs/reference/file-formats.md?" + printed.RawQuery: http.StatusOK,
+				server + "/api/kernelspecs/fence?" + printed.RawQuery:                                http.StatusOK,
+				server + "/api/kernelspecs/gonb?" + printed.RawQuery:                                 http.StatusOK,
 			} {
 				r, err := http.Get(address)
 				if err != nil {

@@ -134,7 +134,7 @@ func TestPhraseBook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	phrases := slices.Concat(phrasesOf(t, root, "docs/frames.md"), phrasesOf(t, root, "test/interop/testdata/phrases.md"))
+	phrases := slices.Concat(phrasesOf(t, root, "docs/reference/sweeps-and-tables.md"), phrasesOf(t, root, "test/interop/testdata/phrases.md"))
 	ours := runOurs(t, root, dataDir(t, root, string(book)), phrases)
 	theirs := runTheirs(t, dataDir(t, root, string(book)), phrases)
 	for i, p := range phrases {
@@ -287,7 +287,7 @@ func dataDir(t *testing.T, root, book string) string {
 	t.Helper()
 	line := dataLine.FindStringSubmatch(book)
 	if line == nil {
-		t.Fatal("docs/frames.md: the command that makes trials.csv is not there")
+		t.Fatal("docs/reference/sweeps-and-tables.md: the command that makes trials.csv is not there")
 	}
 	dir := t.TempDir()
 	args := strings.Fields(strings.ReplaceAll(line[1], "trials.csv", filepath.Join(dir, "trials.csv")))

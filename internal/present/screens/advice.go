@@ -78,11 +78,11 @@ func adviceGlossary(p *renewal.Preset, a *renewal.Advice) document.Prose {
 	if a.KnowsStale() {
 		token := "See"
 		if usesClientGo(p) {
-			token = "client-go has no token; see"
+			token = "client-go has none; see"
 		}
 		texts = append(texts, "A write is stale if it arrives after another leader has taken over. With a fence, "+
 			"each new leader first increments a token in the store, and the store refuses older tokens. "+
-			token+" docs/fence-your-table.md.")
+			token+" docs/guide/fence-your-table.md.")
 	}
 	if a.KnowsStepDowns() {
 		texts = append(texts, "In a step-down, the leader loses its lease and stops before another takes over.")

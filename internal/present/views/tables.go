@@ -70,7 +70,7 @@ func legend(figures []figure) string {
 	if text.Len() == 0 {
 		return ""
 	}
-	return text.String() + "docs/results.md has every column."
+	return text.String() + "fence columns lists every column."
 }
 
 // Compare is a comparison for people: a line a figure, a column a posture.

@@ -55,7 +55,7 @@ and what would help.
 
 COMMAND must acquire the lock named in $LOCK_NAME from the service at $LOCK_ADDRESS; {name} and {address} in its
 arguments are replaced by the same values. It must keep the lock until the file named in $LOCK_STOP appears. It prints
-the lines below, or else a log that --patterns can read (see docs/live.md):
+the lines below, or else a log that --patterns can read (see docs/reference/real-servers.md):
 
   acquired [TOKEN]   it has the lock
   write              it would write now; every 50 ms is enough

@@ -20,7 +20,7 @@ import (
 	"fence/live/servers"
 )
 
-// experiments are the commands of docs/live.md.
+// experiments are the commands of docs/reference/validation.md.
 func experiments() []*cobra.Command {
 	return []*cobra.Command{
 		newLinear(),

@@ -29,12 +29,12 @@ func TestLinearPrintsAndSaves(t *testing.T) {
 
 func TestExperimentsRefuseBadInput(t *testing.T) {
 	for args, want := range map[string]string{
-		"linear":                                    "needs one file",
-		"linear missing.edn":                        "missing.edn",
-		"linear x --limit 0s":                       "must be above 0",
-		"linear ../../../docs/logs.md":              "choose one with --timeline",
-		"linear ../../../docs/logs.md --timeline 3": "not a lease log",
-		"last-seat -f xml":                          "must be one of txt",
+		"linear":              "needs one file",
+		"linear missing.edn":  "missing.edn",
+		"linear x --limit 0s": "must be above 0",
+		"linear ../../../docs/reference/file-formats.md":              "choose one with --timeline",
+		"linear ../../../docs/reference/file-formats.md --timeline 3": "not a lease log",
+		"last-seat -f xml": "must be one of txt",
 	} {
 		var out, errs strings.Builder
 		code := run(t.Context(), new(backend.Ledger), strings.Fields(args), &out, &errs)

@@ -11,7 +11,7 @@ import (
 	"fence/plots/internal/canvas"
 )
 
-// assumed reports whether there is such an event, and the reader of the log has added it: see docs/incidents.md.
+// assumed reports whether there is such an event, and the reader of the log has added it: see docs/reference/audits.md.
 func (b *leaseBuilder) assumed(seq int) bool {
 	return seq >= 0 && b.w.log.Events[seq].First("assumed") == "1"
 }

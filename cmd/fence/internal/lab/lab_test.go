@@ -127,8 +127,8 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 
 func TestRelinkedFollowsTheDepthOfThePage(t *testing.T) {
 	for _, c := range []struct{ page, link, want string }{
-		{"docs/studies.md", "[a](../notebooks/a.ipynb)", "[a](../a.ipynb)"},
-		{"docs/studies.md", "![a](../plots/a.svg)", "a (`plots/a.svg` in Fence's repository)"},
+		{"docs/reference/sweeps-and-tables.md", "[a](../notebooks/a.ipynb)", "[a](../a.ipynb)"},
+		{"docs/reference/sweeps-and-tables.md", "![a](../plots/a.svg)", "a (`plots/a.svg` in Fence's repository)"},
 		{"docs/guide/study.md", "[a](../../notebooks/a.ipynb)", "[a](../../a.ipynb)"},
 		{"docs/guide/study.md", "[a](../studies.md#sweeps)", "[a](../studies.md#sweeps)"},
 		{"docs/guide/study.md", "![a](../figures/a.svg)", "![a](../figures/a.svg)"},

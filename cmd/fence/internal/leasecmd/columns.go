@@ -24,8 +24,8 @@ func Columns(a *cli.App) *cobra.Command {
 		Args:   cmdline.NoArgs,
 		Hidden: true,
 		Long: `Columns explains every column in the results of the lease experiments. With -f md it writes the page
-docs/results.md.`,
-		Example: "  fence columns -f md -o docs/results.md"}
+docs/reference/sweeps-and-tables.md.`,
+		Example: "  fence columns -f md -o docs/reference/sweeps-and-tables.md"}
 	o := cli.NewOutput(a, cmd, cli.TableFormats...)
 	cmd.RunE = o.RunE(func([]string) error {
 		f := fencekit.Columns()
@@ -118,7 +118,7 @@ blocks of trials, from the seed on, lies within six standard errors of the mean 
 
 `
 
-// resultsPage is docs/results.md.
+// resultsPage is docs/reference/sweeps-and-tables.md.
 func resultsPage() string {
 	var b strings.Builder
 	columns := fencekit.Columns()

@@ -252,7 +252,7 @@ func TestThePageOfColumnsIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := MustRun(t, "columns", "-f", "md"); got != string(page) {
-		t.Error("docs/results.md is out of date: go run ./cmd/fence columns -f md -o docs/results.md")
+		t.Error("docs/reference/sweeps-and-tables.md is out of date: go run ./cmd/fence columns -f md -o docs/reference/sweeps-and-tables.md")
 	}
 	for _, form := range []string{"table", "csv", "json"} {
 		if out := MustRun(t, "columns", "-f", form); !strings.Contains(out, "work_destroyed_diff_low") {

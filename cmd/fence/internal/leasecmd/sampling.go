@@ -30,7 +30,8 @@ const samplingHelp = "plain, or rare for events down to once in 10^18 writes: it
 // rareTableHelp is part of the help of the commands that measure rates.
 const rareTableHelp = `--sampling rare measures events that plain trials never see, and gives their rates per write and
 per year. Without --trials it runs until each rate is known to about 20 %, from 10,240 to 1,000,000 trials. A rate with
-too few hits has only an upper limit. All rates rest on the tails of the assumed distributions; see docs/leases.md.`
+too few hits has only an upper limit. All rates rest on the tails of the assumed distributions; see
+docs/reference/leases-without-renewal.md.`
 
 // sampling reads the flag --sampling, if the command has it. Rare sampling has an automatic number of trials.
 func (m *model) sampling(e *fencekit.Experiment) error {

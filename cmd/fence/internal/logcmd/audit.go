@@ -77,8 +77,8 @@ func auditHelp() string {
 	return `Audit reports what went wrong in a log: the worst incident, the rows that show it, what would have
 prevented it, a verdict on each property, the counters, and what was assumed. For a lease log without incidents, it
 reports the closest call. --all, Markdown and file output add every incident and finding, and for leases every guard,
-hold and write (docs/incidents.md). -o incident.svg (or png, pdf) draws the worst incident; -o incident.html writes a
-page to share.
+hold and write (docs/reference/audits.md). -o incident.svg (or png, pdf) draws the worst incident; -o incident.html
+writes a page to share.
 
 The logs of these programs need no preparation:
 
@@ -86,14 +86,14 @@ The logs of these programs need no preparation:
 
 Give one file per host, a folder, gzip files, or the output of kubectl logs --prefix. The report shows who was leader
 when, and each leader change with its gap or overlap, cause and remedy. The log of one host is enough to ask why it lost
-its lease; give its GC log, its Sentinel's log or etcd's log beside it (docs/elections.md).
+its lease; give its GC log, its Sentinel's log or etcd's log beside it (docs/reference/audits.md).
 
 CSV and JSON exports are read too; if their columns are not recognised, name them with --map
 time=COLUMN,message=COLUMN,host=COLUMN. If the logs are incomplete or contradict each other, the verdict is Unknown and
-the first lines say why. For another program, describe its log lines with --patterns (docs/elections.md).
+the first lines say why. For another program, describe its log lines with --patterns (docs/reference/file-formats.md).
 
-Any other file must be text, NDJSON, or Markdown with one or more timeline blocks. docs/logs.md shows how to write a
-log for each family (kind of protocol). A text log has lines like these:
+Any other file must be text, NDJSON, or Markdown with one or more timeline blocks. docs/reference/file-formats.md
+shows how to write a log for each family (kind of protocol). A text log has lines like these:
 
   0  | Ann | create  | msg=question
   10 | Bob | create  | msg=answer deps=question
@@ -109,7 +109,7 @@ and old tokens written over newer ones. A verdict that depends on the meaning of
 
 An application log (CSV, logfmt, JSON lines) is incomplete, and its times come from several clocks. Its verdict is
 Violated or OK only if the log proves it. Otherwise it is Unknown, and the report names the line that would decide it.
---skew sets how far the hosts' clocks may differ (docs/incidents.md).
+--skew sets how far the hosts' clocks may differ (docs/reference/audits.md).
 
 The exit code is 1 if there is any finding, which includes every violated verdict. Volume counters (grants, attempts,
 sent, aborted, refused, deliveries, stamps, puts, acked) and maxima (max_…) are not findings, except a max_holders of
@@ -257,6 +257,6 @@ func notUnderstood(words []audit.Ignored) error {
 		return strconv.Quote(textfile.Clip(string(x.Kind)))
 	})
 	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events with "+
-		"--words (docs/logs.md), or match part of the text with --patterns (docs/elections.md)",
+		"--words, or match part of the text with --patterns (docs/reference/file-formats.md)",
 		textutil.Join(quoted, "and"))
 }

@@ -16,7 +16,7 @@ import (
 
 // The table of known programs is generated from the pattern files; -update writes it.
 func TestKnownProgramsAreInTheManual(t *testing.T) {
-	const page, begin, end = "../../../../docs/elections.md", "-run KnownPrograms -update -->\n", "<!-- end -->"
+	const page, begin, end = "../../../../docs/reference/audits.md", "-run KnownPrograms -update -->\n", "<!-- end -->"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

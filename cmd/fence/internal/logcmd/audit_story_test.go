@@ -12,7 +12,7 @@ import (
 
 func TestAuditTellsTheStoryInEveryForm(t *testing.T) {
 	for _, format := range []string{"table", "md", "json"} {
-		out := strings.Join(strings.Fields(Fence("audit", "../../../../docs/incidents.md", "--margin", "2s", "--all",
+		out := strings.Join(strings.Fields(Fence("audit", "../../../../docs/reference/audits.md", "--margin", "2s", "--all",
 			"-f", format).Out), " ")
 		wants := []string{"noticed the loss after 4 s", "more than 3 s left", "only 180 ms before"}
 		if format == "json" {

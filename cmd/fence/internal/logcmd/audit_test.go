@@ -317,16 +317,17 @@ func TestAudit(t *testing.T) {
 	}
 }
 
-// The logs of docs/logs.md, with which people begin their own, have the findings that stand below each.
+// The logs of docs/reference/file-formats.md, with which people begin their own, have the findings that stand below
+// each.
 func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	t.Chdir(Checkout)
-	text, err := os.ReadFile("docs/logs.md")
+	text, err := os.ReadFile("docs/reference/file-formats.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	stated := regexp.MustCompile("(?m)^Counters: (?:none|`([^`]*)`)").FindAllStringSubmatch(string(text), -1)
 	var rows []auditRow
-	if err := json.Unmarshal([]byte(Fence("audit", "docs/logs.md", "-f", "json").Out), &rows); err != nil {
+	if err := json.Unmarshal([]byte(Fence("audit", "docs/reference/file-formats.md", "-f", "json").Out), &rows); err != nil {
 		t.Fatal(err)
 	}
 	if len(rows) != len(stated) || len(rows) < 8 {
@@ -352,7 +353,7 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
 		}
 	}
-	if out := MustRun(t, "causality", "docs/logs.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+	if out := MustRun(t, "causality", "docs/reference/file-formats.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
 		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }

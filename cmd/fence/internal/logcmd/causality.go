@@ -46,7 +46,7 @@ order, a send comes before its receive, and the log can declare more with after=
 and vector stamps and its direct causes. Notes below the table say where timestamps contradict this order, and what
 had to be assumed.
 
-FILE is a log (text, NDJSON, or Markdown with timeline blocks; docs/logs.md shows how to write one), traces (JSON of
+FILE is a log (text, NDJSON, or Markdown with timeline blocks; see docs/reference/file-formats.md), traces (JSON of
 OTLP, Jaeger, Zipkin v2 or Go's stdouttrace), a ShiViz log, or a file written with -f chrome.
 
 Name an event by its id, by its line number in the file (12), or by its index from 0 ('#12', quoted for the shell). In

@@ -59,7 +59,7 @@ pictures of an algorithm show them only with --stamps. A picture shows one episo
 or is one of mutual exclusion, and the steps of a short election; --all draws the whole run.
 
 SCENARIO is a file in YAML or JSON, the log of an earlier run, - for standard input, or the name of a built-in
-scenario: --list lists these, and --source prints a scenario's file. docs/scenarios.md explains how to write your own.
+scenario: --list lists these, and --source prints a scenario's file. See docs/reference/lessons-and-scenarios.md.
 
 --explore checks every interleaving: each order in which nodes can start, do their steps and receive messages. Times
 then only order the steps of one node. Where the scenario allows a loss, a duplicate, a partition or a crash, the

@@ -257,8 +257,8 @@ func TestIdleFlagsOfReadingPass(t *testing.T) {
 }
 
 func TestAChosenTimelineKeepsItsNumber(t *testing.T) {
-	for format, want := range map[string]string{"json": `"timeline": 2,`, "table": "incidents.md, timeline 2: "} {
-		out := MustRun(t, Words("audit ../../../../docs/incidents.md --timeline 2 -f "+format)...)
+	for format, want := range map[string]string{"json": `"timeline": 2,`, "table": "audits.md, timeline 2: "} {
+		out := MustRun(t, Words("audit ../../../../docs/reference/audits.md --timeline 2 -f "+format)...)
 		if !strings.Contains(out, want) || strings.Contains(out, "Violated") {
 			t.Errorf("%s: got\n%s", format, out)
 		}

@@ -31,8 +31,8 @@ import (
 
 const explainHelp = `Explain runs an algorithm on a small example (a lesson) and gives the reason for each step. Every
 algorithm that "fence run --list FAMILY" lists comes with a lesson. To solve an exercise of your own, write the
-lesson's file with --print, edit it, and give it to explain. docs/lessons.md describes the format. The exit code is 1
-if the outcome differs from the one that the file expects.
+lesson's file with --print, edit it, and give it to explain. docs/reference/lessons-and-scenarios.md describes the
+format. The exit code is 1 if the outcome differs from the one that the file expects.
 
 --variant N generates an exercise from the number N, so that each student can get a different one. With --question it
 shows only the question, and with --question -o FILE.yaml it writes a file with blanks for the answers. Given the
