@@ -107,7 +107,7 @@ func TestExamplesRun(t *testing.T) {
 		for line := range strings.Lines(c.Example) {
 			line = strings.TrimSpace(line)
 			if strings.ContainsAny(line, "|&") || strings.Contains(line, "1000000") || strings.Contains(line,
-				"--recompute") || strings.Contains(line, "columns") {
+				"--recompute") {
 				continue
 			}
 			if testing.Short() && (c.Name() == "report" || c.Name() == "claims") {

@@ -22,10 +22,9 @@ import (
 func Columns(a *cli.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "columns", Short: "Explain every column of the experiments' results",
 		Args:   cmdline.NoArgs,
-		Hidden: true,
-		Long: `Columns explains every column in the results of the lease experiments. With -f md it writes the page
-docs/reference/sweeps-and-tables.md.`,
-		Example: "  fence columns -f md -o docs/reference/sweeps-and-tables.md"}
+		Long: `Columns explains every column in the results of the lease experiments. With -f md it also lists the
+rules and counters of the audit, and the events of a log.`,
+		Example: "  fence columns -f md -o columns.md"}
 	o := cli.NewOutput(a, cmd, cli.TableFormats...)
 	cmd.RunE = o.RunE(func([]string) error {
 		f := fencekit.Columns()
@@ -44,7 +43,7 @@ const pageHead = `# Results: columns, counters and events
 
 This page explains the columns of the lease experiments, what the audit counts and judges, and the events of a log.
 "fence columns" prints every column with its unit and method, and "fence columns -f md" generates this page.
-[Studies](studies.md#the-columns-of-a-family) has the columns of protocol families.
+docs/reference/sweeps-and-tables.md has the columns of protocol families.
 
 ## Columns of the experiments
 
@@ -54,7 +53,7 @@ value is an empty field in CSV and null in JSON.
 
 With --versus, the _diff columns of a grid or of "fence costs" are relative to the chosen baseline. With --precision,
 rows differ in their number of trials, and the column precise says which reached it; see
-[Questions](studies.md#questions-to-a-sweep).
+docs/reference/sweeps-and-tables.md#questions-to-a-sweep.
 
 `
 
@@ -118,7 +117,7 @@ blocks of trials, from the seed on, lies within six standard errors of the mean 
 
 `
 
-// resultsPage is docs/reference/sweeps-and-tables.md.
+// resultsPage returns the output of fence columns -f md.
 func resultsPage() string {
 	var b strings.Builder
 	columns := fencekit.Columns()
@@ -150,7 +149,7 @@ func eventWords(b *strings.Builder) {
 	table := markdownOf(frame.New(frame.ColumnOf("event", trace.Kinds(), func(k trace.Kind) string { return string(k) }),
 		frame.ColumnOf("sign", trace.Kinds(), func(k trace.Kind) string { return string(k.Glyph()) }),
 		frame.ColumnOf("meaning and fields", trace.Kinds(), trace.Kind.Doc)))
-	b.WriteString("\n## Events of a log\n\n[logs.md](logs.md) shows how to write a log. " +
+	b.WriteString("\n## Events of a log\n\ndocs/reference/file-formats.md shows how to write a log. " +
 		"The sign is the character that marks the event in lanes drawn as text.\n\n")
 	b.WriteString(table)
 }

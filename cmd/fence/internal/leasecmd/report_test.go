@@ -247,13 +247,7 @@ func TestParagraphsAboutMargins(t *testing.T) {
 }
 
 func TestThePageOfColumnsIsCurrent(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join(Checkout, "docs", "results.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := MustRun(t, "columns", "-f", "md"); got != string(page) {
-		t.Error("docs/reference/sweeps-and-tables.md is out of date: go run ./cmd/fence columns -f md -o docs/reference/sweeps-and-tables.md")
-	}
+	Golden(t, ".", "columns.md", MustRun(t, "columns", "-f", "md"))
 	for _, form := range []string{"table", "csv", "json"} {
 		if out := MustRun(t, "columns", "-f", form); !strings.Contains(out, "work_destroyed_diff_low") {
 			t.Errorf("%s: got\n%s", form, out)

@@ -75,7 +75,7 @@ var firstSteps = [][2]string{
 
 // moreCommands groups the other commands. A test checks that none is missing.
 var moreCommands = [][2]string{
-	{"Lease experiments", "margin sources drift failover grid"},
+	{"Lease experiments", "margin sources drift failover grid columns"},
 	{"Single trials", "lanes trials schedule"},
 	{"Your own system", "causality history clock graph step measure"},
 	{"Algorithms", "costs snapshot time gps atomicity promises"},
