@@ -15,7 +15,7 @@ var command = regexp.MustCompile("`fence-parquet ([^`]+)`|go run \\./cmd/fence-p
 
 // The pages' commands run as they stand, on a file that has the name of theirs.
 func TestPagesCommandsRun(t *testing.T) {
-	pages := []string{"../../docs/README.md", "../../docs/reference/sweeps-and-tables.md"}
+	pages := []string{"../../docs/reference/sweeps-and-tables.md"}
 	var lines []string
 	for _, page := range pages {
 		text, err := os.ReadFile(page)

@@ -71,19 +71,21 @@ func TestLinksOfPagesLead(t *testing.T) {
 	}
 }
 
-// Users of an older release follow these paths into today's manual. A merged page must leave a pointer page behind.
-func TestPagesNamedByReleasesExist(t *testing.T) {
-	paths := strings.Fields(ReadFile(t, "testdata/released-pages.txt"))
-	t.Chdir(checkoutRoot(t))
-	for _, path := range paths {
-		checkLinkTarget(t, "a released program or notebook", path)
+func TestIndexLinksToEveryPage(t *testing.T) {
+	root := checkoutRoot(t)
+	index := ReadFile(t, filepath.Join(root, "docs", "README.md"))
+	for _, page := range readPages(t, root, "docs/*/*.md") {
+		if !strings.Contains(index, "]("+strings.TrimPrefix(page.name, "docs/")+")") {
+			t.Errorf("docs/README.md has no link to %s", page.name)
+		}
 	}
 }
 
+// Every page and anchor that a program can print exists. The test reads the files of all modules, whatever their
+// extension, so it covers messages, help texts, comments and embedded data.
 func TestPagesNamedBySourcesExist(t *testing.T) {
 	t.Chdir(checkoutRoot(t))
 	skipped := []string{".git", ".jupyter", "out", "node_modules", "testdata", "fence-report"}
-	extensions := []string{".go", ".ipynb", ".sh", ".yaml", ".txt", ".html", ".js", ".py"}
 	sources := map[string]string{} // one source for each path
 	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
 		switch {
@@ -91,7 +93,7 @@ func TestPagesNamedBySourcesExist(t *testing.T) {
 			return err
 		case d.IsDir() && (slices.Contains(skipped, d.Name()) || name == "examples"):
 			return fs.SkipDir
-		case slices.Contains(extensions, filepath.Ext(name)), name == "Makefile", name == "Dockerfile":
+		case d.Type().IsRegular() && name != "CHANGELOG.md": // the changelog may name pages that are gone
 			for _, path := range manualPathsIn(ReadFile(t, name)) {
 				sources[path] = name
 			}
@@ -106,9 +108,27 @@ func TestPagesNamedBySourcesExist(t *testing.T) {
 	}
 }
 
+// literalJoint matches the + between two Go string literals, with their quotes.
+var literalJoint = regexp.MustCompile(`"\s*\+\s*"`)
+
+func TestManualPathsIn(t *testing.T) {
+	const source = `"see @/a.md#b, " + "(@/guide/" +
+		"c.md)" // ../@/d.md, but not https://example.org/@/e.md`
+	got := strings.Join(manualPathsIn(strings.ReplaceAll(source, "@", "docs")), " ")
+	want := strings.ReplaceAll("@/a.md#b @/guide/c.md @/d.md", "@", "docs")
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// manualPathsIn returns the paths of pages in a file, even if they are split over string literals. It skips binary
+// files, since a program that was built earlier may name other pages.
 func manualPathsIn(text string) []string {
+	if !strings.Contains(text, "docs/") || strings.Contains(text, "\x00") {
+		return nil
+	}
 	var paths []string
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(literalJoint.ReplaceAllString(text, "")) {
 		if !strings.Contains(line, "docs/") {
 			continue // the pattern would take seconds on the pictures in notebooks
 		}

@@ -26,6 +26,7 @@ var (
 	// fenceCall matches a call of the program, up to a comment or the next command.
 	fenceCall = regexp.MustCompile(`(?m)(?:^|; |&& )(?:go run \./cmd/)?fence ((?:'[^']*'|[^'#;&\n])+)`)
 	yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
+	namedYAML = regexp.MustCompile("(?s)```yaml\n# (\\w+\\.yaml)\n(.*?)```")
 )
 
 // commands returns the arguments of each command in the page's shell blocks and code spans.
@@ -49,7 +50,7 @@ func (p manualPage) run(t *testing.T, args []string) {
 }
 
 // The commands of every page run as they are written. A file whose name begins with "my-" is one of the reader's,
-// and mine.yaml is the page's first YAML block.
+// and mine.yaml is the page's first YAML block. A block that begins with a comment such as "# a.yaml" is that file.
 func TestPagesCommandsRun(t *testing.T) {
 	testenv.Slow(t)
 	root := checkoutRoot(t)
@@ -62,9 +63,13 @@ func TestPagesCommandsRun(t *testing.T) {
 		if m := yamlBlock.FindStringSubmatch(page.text); m != nil {
 			WriteFile(t, "mine.yaml", m[1])
 		}
+		for _, m := range namedYAML.FindAllStringSubmatch(page.text, -1) {
+			WriteFile(t, m[1], m[2])
+		}
+		isBenchmark := page.name == "docs/reference/performance.md" || page.name == "docs/contributing/benchmarks.md"
 		for _, args := range page.commands() {
 			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's file.
-			if args[0] == "lab" || page.name == "docs/reference/performance.md" || slices.ContainsFunc(args, isReadersFile) {
+			if args[0] == "lab" || isBenchmark || slices.ContainsFunc(args, isReadersFile) {
 				args = append(args, "-h")
 			}
 			line := strings.Join(args, " ")

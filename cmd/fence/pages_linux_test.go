@@ -13,13 +13,13 @@ import (
 // arguments, and the output.
 var consoleBlock = regexp.MustCompile("(```console\n\\$ fence ((?:.*\\\\\n)*.*)\n)((?s).*?)```")
 
-func TestScreensOfTheReadmeAreCurrent(t *testing.T) {
-	checkConsoleBlocks(t, 1, "README.md")
+func TestScreensOfFirstStepsAreCurrent(t *testing.T) {
+	checkConsoleBlocks(t, 2, "docs/guide/first-steps.md")
 }
 
 func TestScreensOfTheManualAreCurrent(t *testing.T) {
 	testenv.Slow(t)
-	checkConsoleBlocks(t, 12, "docs/guide/*.md", "docs/*.md")
+	checkConsoleBlocks(t, 12, "README.md", "docs/*.md", "docs/*/*.md")
 }
 
 // checkConsoleBlocks checks that each console block has all that its command shows on a terminal of 80 columns.

@@ -41,9 +41,9 @@ func readPages(t *testing.T, root string, patterns ...string) []manualPage {
 	return pages
 }
 
-// readManual returns the README, the guide and the reference.
+// readManual returns the README and every page in docs.
 func readManual(t *testing.T, root string) []manualPage {
-	return readPages(t, root, "README.md", "docs/guide/*.md", "docs/*.md")
+	return readPages(t, root, "README.md", "docs/*.md", "docs/*/*.md")
 }
 
 // enterScratch changes to a new folder, in which the commands of a page find the sample files.

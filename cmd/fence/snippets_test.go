@@ -18,14 +18,14 @@ import (
 // precedes the output, the code, and the output.
 var goBlock = regexp.MustCompile("(?s)(```go\n(.*?)```\n)(?:```text\n(.*?)```)?")
 
-// snippets returns the matches of goBlock that must run: all in the README and the guide, and in the reference those
-// that save a study. The reference's other snippets are fragments, or have tests of their own.
+// snippets returns the matches of goBlock that must run: all in the README and the guide, and elsewhere those
+// that save a study. The other snippets are fragments, or have tests of their own.
 func (p manualPage) snippets() [][]string {
-	inReference := filepath.Dir(p.name) == "docs"
+	runsAll := p.name == "README.md" || strings.HasPrefix(p.name, "docs/guide/")
 	var found [][]string
 	for _, m := range goBlock.FindAllStringSubmatch(p.text, -1) {
 		hasData := strings.Contains(m[2], "study.Sweep") || strings.Contains(m[2], `study.Read("data/`)
-		if !inReference || hasData && strings.Contains(m[2], ".Save(") {
+		if runsAll || hasData && strings.Contains(m[2], ".Save(") {
 			found = append(found, m)
 		}
 	}

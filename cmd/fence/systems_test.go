@@ -14,9 +14,36 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
+	"fence/fencekit/trace"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 )
+
+func TestReferenceListsEveryAlgorithm(t *testing.T) {
+	const page = "../../docs/reference/algorithms.md"
+	text := ReadFile(t, page)
+	for _, f := range families.All {
+		algorithms := sliceutil.Where(f.Algorithms, func(a protocol.Algorithm) bool { return !a.Twin })
+		names := sliceutil.Map(algorithms, func(a protocol.Algorithm) string { return a.Name })
+		row := fmt.Sprintf("| `%s` | %s | %s |\n", f.Name, f.Title, strings.Join(names, ", "))
+		if !strings.Contains(text, row) {
+			t.Errorf("%s lacks this row:\n%s", page, row)
+		}
+	}
+}
+
+func TestReferenceExplainsEveryLeaseCounter(t *testing.T) {
+	text := ReadFile(t, "../../docs/reference/sweeps-and-tables.md") + ReadFile(t, "../../docs/reference/audits.md")
+	r, err := audit.Of(trace.New(trace.Header{Family: "lease"}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range r.Counters {
+		if !strings.Contains(text, "`"+c.Name+"`") {
+			t.Errorf("the reference does not explain the counter %s", c.Name)
+		}
+	}
+}
 
 // The page of systems is written by hand up to this title, and generated from it on.
 const familiesTitle = "## Protocol families\n"
@@ -47,7 +74,7 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 			strings.Join(names, ", "), f.Name, names[0])
 		fmt.Fprintf(&b, "`fence costs %s --runs 5 -o %[1]s.png`", f.Name)
 		if f.Notebook != "" {
-			fmt.Fprintf(&b, ", notebook [%s](../notebooks/%[1]s.ipynb)", f.Notebook)
+			fmt.Fprintf(&b, ", notebook [%s](../../notebooks/%[1]s.ipynb)", f.Notebook)
 			if _, err := os.Stat(filepath.Join("../../notebooks", f.Notebook+".ipynb")); err != nil {
 				t.Errorf("%s: %v", f.Name, err)
 			}

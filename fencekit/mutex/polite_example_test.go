@@ -45,7 +45,7 @@ func (p *polite) Leave(env *sim.Env, _ *mutex.Client) {
 	p.inside, p.later = false, nil
 }
 
-// A process asks all others, and they agree unless they are inside. docs/reference/algorithms.md shows this example.
+// A process asks all others, and they agree unless they are inside. docs/guide/algorithm.md shows this example.
 func ExampleOwn_wrong() {
 	ctx := context.Background()
 	mine := mutex.Own("polite", func(i, n int) mutex.Algorithm { return &polite{} })

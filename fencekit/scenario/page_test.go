@@ -1,6 +1,7 @@
 package scenario_test
 
 import (
+	"bytes"
 	"os"
 	"regexp"
 	"testing"
@@ -12,7 +13,8 @@ func TestPageExamplesHold(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	examples := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(page, -1)
+	_, section, _ := bytes.Cut(page, []byte("\n## Scenarios\n"))
+	examples := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(section, -1)
 	if len(examples) < 5 {
 		t.Errorf("%d examples, want one for each part at least", len(examples))
 	}

@@ -27,7 +27,7 @@ import (
 //go:embed sql
 var recipes embed.FS
 
-// recipe returns a block of docs/guide/fence-your-table.md. A test keeps the two equal.
+// recipe returns a block of SQL. A test compares those that docs/guide/fence-your-table.md shows with that page.
 func recipe(name string) string { return string(frame.Must(recipes.ReadFile("sql/" + name + ".sql"))) }
 
 // The SQLSTATEs that experiments expect.

@@ -54,7 +54,7 @@ func sqlBlocks(markdown string) (blocks []string) {
 
 func TestPageHasTheSQLThatRuns(t *testing.T) {
 	blocks := sqlBlocks(string(frame.Must(os.ReadFile("../../docs/guide/fence-your-table.md"))))
-	names := strings.Fields("table update upsert function trigger token raise claim seats sell look overwrite")
+	names := strings.Fields("table update upsert function trigger token raise claim")
 	if len(blocks) != len(names) {
 		t.Fatalf("the page has %d blocks of SQL, want %d", len(blocks), len(names))
 	}

@@ -108,14 +108,18 @@ type result struct {
 	Cells [][]any  `json:"cells"` // by column
 }
 
-// phrasesOf reads the phrases of a file below root.
-func phrasesOf(t *testing.T, root, file string) []phrase {
+const framesPage = "docs/reference/sweeps-and-tables.md"
+
+// phrasesOf reads the phrases of a file below root, from a heading to the end.
+func phrasesOf(t *testing.T, root, file, heading string) []phrase {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root, file))
 	if err != nil {
 		t.Fatal(err)
 	}
-	phrases, err := readPhrases(string(text))
+	before, section, _ := strings.Cut(string(text), heading)
+	blank := strings.Repeat("\n", strings.Count(before, "\n")) // keeps the line numbers
+	phrases, err := readPhrases(blank + section)
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}
@@ -130,11 +134,12 @@ func TestPhraseBook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	book, err := os.ReadFile(filepath.Join(root, "docs", "frames.md"))
+	book, err := os.ReadFile(filepath.Join(root, framesPage))
 	if err != nil {
 		t.Fatal(err)
 	}
-	phrases := slices.Concat(phrasesOf(t, root, "docs/reference/sweeps-and-tables.md"), phrasesOf(t, root, "test/interop/testdata/phrases.md"))
+	phrases := slices.Concat(phrasesOf(t, root, framesPage, "## Frames"),
+		phrasesOf(t, root, "test/interop/testdata/phrases.md", "# More pairs"))
 	ours := runOurs(t, root, dataDir(t, root, string(book)), phrases)
 	theirs := runTheirs(t, dataDir(t, root, string(book)), phrases)
 	for i, p := range phrases {

@@ -1,4 +1,4 @@
-"""Runs the pandas blocks of docs/reference/sweeps-and-tables.md, given as JSON on standard input, and writes what each gives as JSON."""
+"""Runs the pandas blocks of the phrases, given as JSON on standard input, and writes what each gives as JSON."""
 import ast
 import contextlib
 import io

@@ -109,8 +109,8 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 	}
 	named, found := regexp.MustCompile(`\]\(([./\w-]+\.\w+)[)#]|\\"((?:\.\./)?data/[./\w-]+)\\"`), 0
 	pages, _ := fs.Glob(os.DirFS(dir), "docs/*.md")
-	guide, _ := fs.Glob(os.DirFS(dir), "docs/guide/*.md")
-	pages = append(pages, guide...)
+	nested, _ := fs.Glob(os.DirFS(dir), "docs/*/*.md")
+	pages = append(pages, nested...)
 	for _, name := range append(pages, exampleNames()...) {
 		text, _ := os.ReadFile(filepath.Join(dir, name))
 		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
@@ -127,10 +127,10 @@ func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 
 func TestRelinkedFollowsTheDepthOfThePage(t *testing.T) {
 	for _, c := range []struct{ page, link, want string }{
-		{"docs/reference/sweeps-and-tables.md", "[a](../notebooks/a.ipynb)", "[a](../a.ipynb)"},
-		{"docs/reference/sweeps-and-tables.md", "![a](../plots/a.svg)", "a (`plots/a.svg` in Fence's repository)"},
+		{"docs/README.md", "[a](../notebooks/a.ipynb)", "[a](../a.ipynb)"},
+		{"docs/README.md", "![a](../plots/a.svg)", "a (`plots/a.svg` in Fence's repository)"},
 		{"docs/guide/study.md", "[a](../../notebooks/a.ipynb)", "[a](../../a.ipynb)"},
-		{"docs/guide/study.md", "[a](../studies.md#sweeps)", "[a](../studies.md#sweeps)"},
+		{"docs/guide/study.md", "[a](../README.md#guide)", "[a](../README.md#guide)"},
 		{"docs/guide/study.md", "![a](../figures/a.svg)", "![a](../figures/a.svg)"},
 		{"docs/guide/study.md", "[a](../../LICENSE)", "a (`LICENSE` in Fence's repository)"},
 	} {

@@ -54,7 +54,7 @@ func programRow(t *testing.T, name string) string {
 	}
 	comment, _, _ := strings.Cut(string(text), "\nprogram: ")
 	comment = strings.Join(strings.Fields(strings.ReplaceAll(comment, "# ", "")), " ")
-	program := fmt.Sprintf("[%s](../data/%s)", p.Program, name)
+	program := fmt.Sprintf("[%s](../../data/%s)", p.Program, name)
 	if p.Secondary {
 		program += ", secondary"
 	}

@@ -14,9 +14,10 @@ func TestEveryTextOfAnAuditBeginsWithTheSameAnswer(t *testing.T) {
 	t.Chdir(Checkout)
 	const paused = "audit data/elections/k8s-sigstop/"
 	for line, want := range map[string]string{
-		RowsAudit + " --margin 2s":       "w1 wrote 9.25 s after w2 got the lock, and destroyed w2's work.",
-		paused + "cp-a.log":              "cp-a lost its lease, perhaps because it was paused or because one request hung.",
-		paused + "cp-b.log":              "cp-b took over the lease at 12:14:39.977, and its log does not show why.",
+		RowsAudit + " --margin 2s": "w1 wrote 9.25 s after w2 got the lock, and destroyed w2's work.",
+		paused + "cp-a.log":        "cp-a lost its lease, perhaps because it was paused or because one request hung.",
+		paused + "cp-b.log":        "cp-b took over the lease at 12:14:39.977, and its log does not show why.",
+
 		"audit docs/reference/audits.md": "Something went wrong in 1 of the 2 timelines.",
 	} {
 		for _, flag := range []string{"", " --all", " --brief"} {

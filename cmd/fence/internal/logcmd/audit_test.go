@@ -321,13 +321,14 @@ func TestAudit(t *testing.T) {
 // each.
 func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	t.Chdir(Checkout)
-	text, err := os.ReadFile("docs/reference/file-formats.md")
+	const page = "docs/reference/file-formats.md"
+	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
 	stated := regexp.MustCompile("(?m)^Counters: (?:none|`([^`]*)`)").FindAllStringSubmatch(string(text), -1)
 	var rows []auditRow
-	if err := json.Unmarshal([]byte(Fence("audit", "docs/reference/file-formats.md", "-f", "json").Out), &rows); err != nil {
+	if err := json.Unmarshal([]byte(Fence("audit", page, "-f", "json").Out), &rows); err != nil {
 		t.Fatal(err)
 	}
 	if len(rows) != len(stated) || len(rows) < 8 {
@@ -353,7 +354,7 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
 		}
 	}
-	if out := MustRun(t, "causality", "docs/reference/file-formats.md", "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+	if out := MustRun(t, "causality", page, "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
 		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }
