@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the archive, the Debian package and the renamed module, writes a program that imports the checkout, each as
-# docs/reference/installing.md says, and tries them in empty folders. Two builds must give the same bytes.
+# the manual says, and tries them in empty folders. Two builds must give the same bytes.
 # usage: scripts/dist-test.sh
 set -Eeuo pipefail
 trap 'echo "dist-test: line $LINENO: failed: $BASH_COMMAND" >&2' ERR
@@ -15,8 +15,9 @@ old=$(go list -m)
 new=git.invalid/fence.git # the ending tells go that this is a git address, so that it asks no server
 mkdir "$work"/{local,package,empty}
 
-# The page's blocks of commands become files, block1 and so on, with the folders of this test.
-sed "s,sudo ,,; s,/usr/local,$work/local,; s,/path/to/fence,$here,; s,linux-amd64,linux-$arch,; s,MODULE=.*,MODULE=$new," docs/reference/installing.md |
+# The pages' blocks of commands become files, block1 and so on, with the folders of this test.
+sed "s,sudo ,,; s,/usr/local,$work/local,; s,/path/to/fence,$here,; s,linux-amd64,linux-$arch,; s,MODULE=.*,MODULE=$new," \
+  docs/reference/installing.md docs/contributing/publishing.md |
   awk -v name="$work/block" '/^```/ { on = $0 == "```sh"; n += on; next } on { print >(name n) }'
 block() { bash -euo pipefail "$work/block$1"; }
 
@@ -67,6 +68,7 @@ cd "$work/dist"
 block 1
 "$work/local/bin/fence" version
 grep -q 'fence lanes' "$work/local/share/man/man1/fence-lanes.1"
+diff -r "$here/docs" "$work/local/share/doc/fence/docs"
 live local
 notebook local/bin/fence
 block 2

@@ -39,6 +39,7 @@ mkdir -p "$share"/{bash-completion/completions,zsh/site-functions,fish/vendor_co
 "$work/fence" completion fish >"$share/fish/vendor_completions.d/fence.fish"
 scripts/man.sh "$work/fence" "$share/man/man1"
 cp LICENSE "$share/doc/fence/"
+cp -r --no-preserve=mode docs "$share/doc/fence/" # messages and help texts name its pages
 
 # modules MODULE PROGRAM: the path and the folder of each module of others that is in a program.
 modules() {
