@@ -1,5 +1,6 @@
 # `make` lists the main targets, which are those with a ## comment. The others follow them here, each with a comment,
-# and CONTRIBUTING.md has a table of them. CI runs `make install-tools`, then `make test test-all`.
+# and docs/contributing/testing.md has a table of them.
+# CI runs `make install-tools`, then `make test test-all`.
 #
 # No test is named here. Tests declare that they are slow, long or concurrent: see package internal/testenv.
 
@@ -50,7 +51,7 @@ $(SHARED_BUILD): export GOGC := 400
 
 help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-	@echo "CONTRIBUTING.md lists the other targets."
+	@echo "docs/contributing/testing.md lists the other targets."
 
 # The build comes first. Otherwise both steps, and the tests that call go, would compile the same packages at once.
 test: ## run the short tests; needs only Go, git and make

@@ -15,7 +15,8 @@ import (
 	"fence/internal/faultsource"
 )
 
-// The tests in this file follow the recipe for a new fault in CONTRIBUTING.md. Each failure names the place to change.
+// The tests in this file follow the recipe for a new fault in docs/contributing/recipes.md. Each failure names the
+// place to change.
 
 func TestEverySourceHasItsRow(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "names.go", nil, 0)

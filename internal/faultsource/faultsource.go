@@ -1,5 +1,6 @@
 // Package faultsource describes the sources of faults in the lease model. Package lease reads their names here,
-// package fencekit their parameters, and the report its words. CONTRIBUTING.md has the recipe for a new one.
+// package fencekit their parameters, and the report its words. docs/contributing/recipes.md has the recipe for a new
+// one.
 package faultsource
 
 // A Source describes one source of faults.
