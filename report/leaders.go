@@ -33,10 +33,13 @@ func Leaders(name string, s *leaders.Story) *Report {
 				r.Case, textutil.Count(len(s.Changes), "change"))
 		}
 		from := s.Day(0)
+		if from != "" {
+			from = " from " + from
+		}
 		if s.Zone != "" {
 			from += ", times in " + s.Zone
 		}
-		source := fmt.Sprintf("%s: %s from %s; %s", name, textutil.Count(len(s.Hosts), "host"), from, trace.Program)
+		source := fmt.Sprintf("%s: %s%s; %s", name, textutil.Count(len(s.Hosts), "host"), from, trace.Program)
 		switch {
 		case format == "html":
 			parts, err := t.postMortem(r.Case)

@@ -522,3 +522,15 @@ func TestAnOverlapThatOneLineShowsHasNoLength(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestALogWithoutADateGetsNone(t *testing.T) {
+	for log, want := range map[string]string{
+		unheard(50000): "",
+		"23:59:00" + acquires + "00:01:00" + loses: "day 1",
+		"Mar  2 10:00:00" + loses:                  "Mar 2",
+	} {
+		if got := (files{"a": log}).tell(t, leaders.Reader{}).Day(0); got != want {
+			t.Errorf("%s: got the day %q, want %q", log, got, want)
+		}
+	}
+}

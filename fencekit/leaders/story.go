@@ -11,7 +11,6 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -557,20 +556,28 @@ func (s *Story) When(at time.Duration) string {
 	if s.about.Converted {
 		text += " UTC"
 	}
-	if origin.OfDay()+s.log.Events[len(s.log.Events)-1].At < day {
+	if s.isOneDay() {
 		return text
 	}
 	return s.Day(at) + " " + text
 }
 
-// Day writes the date of an instant as far as the files have it: 2026-12-24, Dec 24, or day 1.
+func (s *Story) isOneDay() bool {
+	return s.log.Header.Origin.OfDay()+s.log.Events[len(s.log.Events)-1].At < day
+}
+
+// Day writes the date of an instant as far as the files have it: 2026-12-24, Dec 24, or day 1. It returns "" if
+// they have no date and do not pass midnight.
 func (s *Story) Day(at time.Duration) string {
 	origin := s.log.Header.Origin
 	if origin.HasDate() {
 		return origin.Add(at).String()[:len(time.DateOnly)]
 	}
-	if start, err := timestamp.Parse(s.about.Day + " 00:00:00"); err == nil {
-		return start.Wall.Add(origin.OfDay() + at).Format("Jan 2")
+	if start, err := time.Parse(time.DateOnly, s.about.Day); err == nil {
+		return start.Add(origin.OfDay() + at).Format("Jan 2")
+	}
+	if s.isOneDay() {
+		return ""
 	}
 	return "day " + strconv.Itoa(1+int((origin.OfDay()+at)/day))
 }

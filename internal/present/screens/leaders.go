@@ -57,7 +57,7 @@ func electionSize(s *leaders.Story) string {
 	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 && !wording.DigestOf(s).NamesLock {
 		size = cmp.Or(worst[0].From, worst[0].To).Lock + "; "
 	}
-	size += strings.TrimSpace(s.Day(0) + " " + s.Zone)
+	size = strings.TrimRight(size+strings.TrimSpace(s.Day(0)+" "+s.Zone), ",; ")
 	header := &s.Audit.Log().Header
 	for _, remark := range header.Remarks {
 		if count := wording.RemarkOf(header, remark).Size; count != "" {

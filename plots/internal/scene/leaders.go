@@ -36,7 +36,7 @@ func (h *Handover) Terms() []*leaders.Term {
 // NewHandoverChart builds the scene of a change of leader.
 func NewHandoverChart(p *canvas.Renderer, h *Handover) *Chart {
 	w := &Window{From: h.From, To: h.To, Last: len(h.Log.Events) - 1, log: h.Log, playhead: math.MaxInt64}
-	source := strings.TrimSpace("Time: " + h.Story.Day(max(0, h.From)) + " " + h.Story.Zone)
+	source := strings.TrimSuffix("Time: "+strings.TrimSpace(h.Story.Day(max(0, h.From))+" "+h.Story.Zone), ": ")
 	if h.Lock != "" {
 		source += "; " + canvas.Clip(h.Lock, 60)
 	}
