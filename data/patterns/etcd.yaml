@@ -30,7 +30,7 @@ settings:
   - 'etcdserver: election = {lease}'
   - starting an etcd server * election-timeout={lease}
 stalls: # slow fdatasyncs need no pattern: package recordings reads them
-  holder silent: # "likely from slow disk" is only a guess; a slow disk logs a slow fdatasync
+  holder silent: # "likely from slow disk" is only a guess; a sync above 1 s is logged as a slow fdatasync
     - failed to send out heartbeat on time (exceeded the * timeout for {took}
     - failed to send out heartbeat on time (deadline exceeded for {took}
     - failed to send out heartbeat on time* exceeded-duration={took}

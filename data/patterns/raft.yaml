@@ -25,6 +25,8 @@ loses:
   - new leader elected, stepping down
   - cluster leadership lost
   - leadership lost, stopping active operation
+  - setup failed*leadership lost while committing log # the loss made the setup fail, and not the reverse
+  - setup failed*node is not the leader
 demoted:
   - entering follower state
 releases:
@@ -88,6 +90,10 @@ hints:
         first logs "failed to contact" with a time for each peer, so look for such lines just before.
     - line: has newer term, stopping replication
       means: A peer had begun a newer term. No line says why; a transfer of the leadership looks the same.
+    - line: setup failed*leadership lost while committing log
+      means: Vault's setup failed because it had lost the Raft leadership.
+    - line: setup failed*node is not the leader
+      means: Vault's setup failed because it had lost the Raft leadership.
 
 news:
   - line: New leader elected* payload={leader}

@@ -270,6 +270,10 @@ func (d diagnosis) byLines(kind signKind, causes ...Cause) bool {
 			because = means
 		}
 		proven := kind == reasonSign && cause != Unknown && (d.isRecent(f) || d.end-f.At <= lastWords)
+		if proven && cause == Unreachable && !d.about.programOf(f.Event).Custom && d.mayHavePaused() {
+			proven = false // a process that wakes up may also fail to reach its peers
+			because += " Other lines fit a pause just before."
+		}
 		d.conclude(cause, proven, d.introduce(f, proven)+citing(because, f), f.Event)
 		if f.First("peer") != "" {
 			d.Evidence = append(d.Evidence, found[len(found)-1].Seq)

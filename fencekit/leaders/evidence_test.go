@@ -215,6 +215,10 @@ var excerpts = []struct{ name, want, log, beside string }{
 	{"ZooKeeper late", "holder silent", dated(connected, unheard(26668), suspended), ""},
 	{"ZooKeeper, a usual lease", "lock service unreachable?", dated(unheard(26668), suspended), ""},
 	{"ZooKeeper, no usual lease", "unknown", dated(unheard(31234), suspended), ""},
+	{"ZooKeeper, far above every usual lease", "holder silent?", dated(unheard(420000)), ""},
+	{"ZooKeeper, 4/3 of the longest usual lease", "unknown", dated(unheard(240001)), ""},
+	{"ZooKeeper may wake up to a dead server", "lock service unreachable?", dated(unheard(31234), suspended,
+		"10:30:01,000 INFO Socket error occurred: zk:2181: Connection refused"), ""},
 	{"ZooKeeper, only the timeout", "holder silent", dated(connected, unheard(50000)), ""},
 	{"ZooKeeper expires at once", "holder silent?", dated(connected, suspended, "10:30:01,500"+expired), ""},
 	{"ZooKeeper, only the expiry", "unknown", dated(connected, "10:30:01,500"+expired), ""},
@@ -268,6 +272,9 @@ var excerpts = []struct{ name, want, log, beside string }{
 		"09:00:00.000000 I | embed: election = 5000ms",
 		"10:00:00.000000 W | etcdserver: failed to send out heartbeat on time (exceeded the 500ms timeout for 1.1s)",
 		"10:00:00.100000 W | raft: a1 stepped down to follower since quorum is not active"), ""},
+	{"etcd, a stall that an unlogged sync explains", "holder silent?", dated(
+		"10:00:00.100 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 810ms)",
+		"10:00:00.900"+deposed), ""},
 	{"etcd, a peer comes back", "outvoted?", dated("10:00:00.100"+noVote, "10:00:00.900"+newerTerm,
 		"10:00:00.900"+deposed), ""},
 	{"etcd wakes up to a vote", "unknown", dated("10:00:00.899"+noVote, "10:00:00.900"+newerTerm,
@@ -280,6 +287,8 @@ var excerpts = []struct{ name, want, log, beside string }{
 		"10:30:01.501 [INFO] raft: entering follower state"), ""},
 	{"Vault's setup fails", "health check failed", dated("10:00:00 core: acquired lock, enabling active operation",
 		"10:00:01 core: leader advertisement setup failed: error=x"), ""},
+	{"Vault is deposed during its setup", "unknown", dated("10:00:00 core: acquired lock, enabling active operation",
+		`10:00:01 core: leader advertisement setup failed: error="node is not the leader"`), ""},
 	{"a follower of etcd", "none", dated("10:00:00.100000 I | raft: a1 became follower at term 3",
 		"10:00:00.100100 I | raft: raft.node: a1 changed leader from ba1 to c3 at term 3"), ""},
 
@@ -313,6 +322,9 @@ var excerpts = []struct{ name, want, log, beside string }{
 
 	{"Redis alone", "unknown", ready + replica, ""},
 	{"one Sentinel is down", "unknown", ready + replica, sentinel("10:29:45", "+sdown sentinel s1 b 1 @ m a 2")},
+	{"two Sentinels are down, and a tilt", "lock service unreachable?", ready + replica,
+		sentinel("10:29:20", "+sdown sentinel s1 b 1 @ m a 2") +
+			sentinel("10:29:20", "+sdown sentinel s2 c 1 @ m a 2") + sentinel("10:29:50", "+tilt #tilt mode entered")},
 	{"two Sentinels are long down", "unknown", ready + replica,
 		sentinel("10:05:00", "+sdown sentinel s1 b 1 @ m a 2") +
 			sentinel("10:05:00", "+sdown sentinel s2 c 1 @ m a 2")},

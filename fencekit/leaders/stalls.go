@@ -103,7 +103,14 @@ func (d diagnosis) byStall(mustSuffice bool) bool {
 			because += " A frozen process would have timed it the same."
 		}
 		d.conclude(SlowDisk, diskSuffices && ran, because, disk.Event)
-	case pauseSuffices || pauseMatters && !mustSuffice:
+	case !pauseSuffices && (!pauseMatters || mustSuffice):
+		return !mustSuffice && d.byThrottling()
+	case d.mayBeDisk(pause):
+		d.conclude(Silent, false, "", pause.Event)
+		d.Because = fmt.Sprintf("%s was held up for %s (%s)%s. A pause and a slow disk both fit, since only syncs "+
+			"above %s are logged.", d.a.Host, spoken(pause.length), pause.Place(), d.against(), spoken(unloggedSync))
+		d.gist = gist{d.Because, ", probably because it was paused or its disk was slow", d.Because}
+	default:
 		because := d.describe(pause, Silent)
 		if silence, found := d.silence(); found && silence.length >= pause.length {
 			because = fmt.Sprintf("%s heard nothing for %s (%s)%s. %s", d.a.Host, spoken(silence.length),
@@ -111,10 +118,27 @@ func (d diagnosis) byStall(mustSuffice bool) bool {
 			d.Evidence = append(d.Evidence, silence.Seq)
 		}
 		d.conclude(Silent, pauseSuffices, because, pause.Event)
-	default:
-		return !mustSuffice && d.byThrottling()
 	}
 	return true
+}
+
+// unloggedSync is the longest fdatasync that etcd does not log.
+const unloggedSync = time.Second
+
+// mayBeDisk reports whether a stall was logged by a known program that waits for its disk, and is so short that two
+// unlogged syncs explain it.
+func (d diagnosis) mayBeDisk(stall fact) bool {
+	p := d.about.programOf(stall.Event)
+	return !p.Custom && p.Remedies[SlowDisk] != nil && stall.length <= 2*unloggedSync
+}
+
+// mayHavePaused reports whether there is evidence of a pause that was too weak to decide the cause.
+func (d diagnosis) mayHavePaused() bool {
+	_, _, stalled := d.weigh(d.stallsOf(Silent))
+	_, timedOut := d.silence()
+	return stalled || timedOut || slices.ContainsFunc(d.facts, func(f fact) bool {
+		return f.kind == hintSign && f.cause == Silent && d.isRecent(f)
+	})
 }
 
 // describe returns a sentence on the longest stall of a cause.
@@ -250,6 +274,9 @@ func (d diagnosis) deadlineOf(silence fact) (deadline, bool) {
 	if byDefault := of(p.Lease, "the default", true); p.Lease > 0 && byDefault.isMet(silence.length) &&
 		silence.length >= byDefault.due {
 		return byDefault, true
+	}
+	if n := len(p.UsualLeases); n > 0 && p.Lease == 0 && silence.length > 2*p.UsualLeases[n-1] {
+		return of(p.UsualLeases[n-1], "the longest usual", false), true
 	}
 	for _, lease := range slices.Backward(p.UsualLeases) {
 		if usual := of(lease, "a usual", false); usual.due <= silence.length+time.Millisecond {
