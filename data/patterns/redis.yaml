@@ -59,6 +59,8 @@ hints:
         It was told to become a replica. The master's log cannot tell a freeze from a partition or a planned failover.
 
 news: # of a Sentinel
+  - line: Executing user requested FAILOVER of {check}
+    means: a user asked for a failover of {check}
   - line: +sdown master {check} {leader} {peer}
     means: the master {leader}:{peer} of {check} was found down
   - line: -sdown master {check} {leader} {peer}

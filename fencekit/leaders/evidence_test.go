@@ -400,6 +400,8 @@ func TestAnswersClaimNoMoreThanTheLinesShow(t *testing.T) {
 			"10:30:09,500"+expired),
 		"At 10:00:02.000, h1 was replaced by h2:6379 as the master of m (a.log:2)": sentinel("10:00:00",
 			"+sdown master m h1 6379") + sentinel("10:00:02", "+switch-master m h1 6379 h2 6379"),
+		"At 10:00:00.000, a user asked for a failover of m (a.log:1)": sentinel("10:00:00",
+			"Executing user requested FAILOVER of 'm'"),
 		"At 10:00:02, c3 was elected (a.log:1)": dated("10:00:02 I | raft: raft.node: b2 elected leader c3 at term 4"),
 		"At 10:00:20.100, c held the leader lock (a.log:3)": patroni("10:00:00", follows("a", "b"), "10:00:10",
 			follows("a", "b"), "10:00:20", follows("a", "c")),
