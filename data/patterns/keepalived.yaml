@@ -78,6 +78,23 @@ recovers:
     - Quorum gained for tracked process
     - '({lock}): tracked file {check} leaving FAULT state'
 hints:
+  leader unheard: # these adverts may also come from another cluster with the same virtual_router_id
+    - line: ({lock})* received an invalid passwd
+      means: An advert arrived, and was rejected for its password (auth_pass).
+    - line: receive an invalid passwd # 1.2
+      means: An advert arrived, and was rejected for its password (auth_pass).
+    - line: ({lock})* received a * auth*, expecting
+      means: An advert arrived, and was rejected for its auth_type.
+    - line: ({lock})* advertisement interval mismatch*mine=
+      means: An advert arrived, and was rejected for its interval.
+    - line: ({lock})* Invalid VRRPv* checksum
+      means: An advert arrived, and was rejected for its checksum.
+    - line: ({lock})* invalid TTL
+      means: An advert arrived, and was rejected for its TTL.
+    - line: ({lock}) wrong VRRP version
+      means: An advert arrived, and was rejected for its VRRP version.
+    - line: ({lock}) unicast source address * not a unicast peer
+      means: An advert arrived, and was rejected for its sender, which unicast_peer does not list.
   outvoted:
     - line: ({lock}) Master received advert from
       means: A peer with a higher priority or address sent an advert. Preemption and a healed partition look the same.

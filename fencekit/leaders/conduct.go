@@ -134,7 +134,10 @@ func (d diagnosis) byIntrusion() bool {
 	hasJustStarted := slices.ContainsFunc(earlier, func(e trace.Event) bool {
 		return roleOf(e) == starts && t.From-e.At <= 2*d.lease+d.slack
 	})
-	if !t.Acquired || t.Ending != Lost || last.First("rival") == "" || t.To-t.From > 4*d.lease || hasJustStarted {
+	isBrief := t.Acquired && t.Ending == Lost && last.First("rival") != "" && t.To-t.From <= 4*d.lease
+	rejection, rejected := d.rejection(t)
+	fits := isBrief && (rejected || !hasJustStarted) || rejected && d.Between == Overlap
+	if !fits {
 		return false
 	}
 	if n := len(earlier); n > 0 && roleOf(earlier[n-1]) == other && t.From-earlier[n-1].At <= d.lease {
@@ -144,10 +147,32 @@ func (d diagnosis) byIntrusion() bool {
 		d.setHeadline(fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
 			last.First("rival"), d.When(t.To)))
 	}
+	if rejected {
+		d.conclude(Unheard, false, citing(rejection.First("means"), rejection), rejection.Event, first, last)
+		d.Remedy = []string{"Compare the configurations of the hosts, and check that no other cluster sends to them."}
+		d.keepsRemedy = true
+		return true
+	}
 	d.conclude(Unheard, false, fmt.Sprintf("%s took over because it had not heard the leader for a lease or more%s. "+
 		"It gave way %s later, when it heard the leader again (%s). Unless that host had stopped meanwhile, both led.",
 		t.Host, d.against(), spoken(t.To-t.From), last.Place()), first, last)
 	return true
+}
+
+// isRejection reports whether a line of a known program shows that its host discarded a message of the leader. That
+// explains a takeover, and never a loss.
+func (s *Story) isRejection(f fact) bool {
+	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
+}
+
+// rejection returns the last such line shortly before a term began.
+func (s *Story) rejection(t *Term) (fact, bool) {
+	for _, f := range slices.Backward(factsWithin(s.facts[t.Host], t.From-4*s.leaseOf(t), t.From)) {
+		if s.isRejection(f) && f.First("program") == s.programOf(t).Name && cmp.Or(f.First("about"), t.Lock) == t.Lock {
+			return f, true
+		}
+	}
+	return fact{}, false
 }
 
 // byThrottling explains a loss by waits in the client's own rate limiter. They prove nothing, since a process that is

@@ -125,7 +125,7 @@ func (d diagnosis) applies(f fact) bool {
 	if lock := f.First("about"); lock != "" && lock != d.a.Lock {
 		return false
 	}
-	if f.kind == reasonSign && d.affectsOnlyOthers(f) {
+	if f.kind == reasonSign && d.affectsOnlyOthers(f) || d.isRejection(f) {
 		return false
 	}
 	name, own := f.First("program"), d.program()

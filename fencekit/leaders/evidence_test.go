@@ -548,3 +548,28 @@ func TestALogWithoutADateGetsNone(t *testing.T) {
 		}
 	}
 }
+
+func TestARejectedAdvertExplainsATakeover(t *testing.T) {
+	const rejected, takeover = "10:29:57 (VI_1) received an invalid passwd!", "10:29:58 (VI_1) Entering MASTER STATE"
+	for name, c := range map[string]struct {
+		files
+		cited bool
+	}{
+		"a brief term": {files{"a": dated(rejected, takeover, outranked)}, true},
+		"version 1.3":  {files{"a": dated(strings.Replace(rejected, ")", "):", 1), takeover, outranked)}, true},
+		"no loss":      {files{"a": dated(rejected, takeover)}, true},
+		"two masters": {files{"a": dated("10:00:00 (VI_1) Entering BACKUP STATE", rejected, takeover, "10:40:00 x"),
+			"b": dated("09:59:00 (VI_1) Entering BACKUP STATE", master, "10:40:00 x")}, true},
+		"another instance": {files{"a": dated(strings.Replace(rejected, "_1", "_2", 1), takeover, outranked)}, false},
+		"an old master":    {files{"a": dated(master, rejected, outranked)}, false},
+	} {
+		s := c.tell(t, leaders.Reader{})
+		text := s.Answer
+		for _, worst := range s.Worst(1) {
+			text += fmt.Sprint(worst.Because, worst.Remedy)
+		}
+		if strings.Contains(text, "its password") != c.cited || c.cited && strings.Contains(text, "advert_int") {
+			t.Errorf("%s: got %s", name, text)
+		}
+	}
+}

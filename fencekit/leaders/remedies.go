@@ -58,7 +58,7 @@ func (q inquiry) useOwnRemedy() {
 		own = apiServerRemedies
 	}
 	switch {
-	case own == nil:
+	case own == nil || q.keepsRemedy:
 	case slices.Contains(q.Remedy, stepDownSooner) && !q.program().Secondary && !q.program().Custom:
 		// The later remedies advise a longer deadline, which would add to the overlap.
 		q.Remedy = []string{own[0], stepDownSooner}

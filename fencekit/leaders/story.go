@@ -69,14 +69,15 @@ type Change struct {
 	// PartOf is the number of the change that heads the incident, if the host lost another lease first. Else it is 0.
 	PartOf int `json:"part_of,omitempty"`
 
-	doubt      *doubt // that has made it unsure
-	wasOverlap bool   // by the times alone
-	isTooClose bool   // both ends are logged, but the times do not order them
-	hasNoClue  bool   // Because says only that the lines with a role show nothing
-	gist       gist
-	sentences  paragraph     // of Headline
-	nextStep   string        // recommends Advise on a screen
-	bound      time.Duration // of a gap that is too short for the timestamps to measure, in the plain style
+	doubt       *doubt // that has made it unsure
+	wasOverlap  bool   // by the times alone
+	isTooClose  bool   // both ends are logged, but the times do not order them
+	hasNoClue   bool   // Because says only that the lines with a role show nothing
+	keepsRemedy bool   // Remedy fits the evidence better than the program's remedy for the cause
+	gist        gist
+	sentences   paragraph     // of Headline
+	nextStep    string        // recommends Advise on a screen
+	bound       time.Duration // of a gap that is too short for the timestamps to measure, in the plain style
 }
 
 // Between is what lay between two terms.
@@ -499,7 +500,8 @@ func (s *Story) holdings() string {
 	return strings.Join(held, "; ") + "."
 }
 
-// closeCall returns a sentence on a trouble that a term survived: failed requests, a long stall or a demotion.
+// closeCall returns a sentence on a trouble that a term survived: failed requests, a long stall, a demotion or a
+// rejected message.
 func (s *Story) closeCall() string {
 	for _, t := range s.Terms {
 		if t.lapse != 0 {
@@ -522,6 +524,9 @@ func (s *Story) closeCall() string {
 		}
 		if sentence := s.survivedDemotion(t); sentence != "" {
 			return sentence
+		}
+		if f, found := s.rejection(t); found {
+			return " " + citing(f.First("means"), f)
 		}
 	}
 	return ""
