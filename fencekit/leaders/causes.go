@@ -3,8 +3,10 @@ package leaders
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"fence/fencekit/trace"
@@ -115,6 +117,32 @@ func (q inquiry) findCause() {
 		q.unknown()
 	}
 	d.byLateEvidence()
+	if e, reason := q.statedReason(); q.Cause == Unknown && reason != "" {
+		q.Because += fmt.Sprintf(" With the loss, %s logged %q (%s).", a.Host, display.Cut(reason, 160), e.Place())
+		q.Evidence = append(q.Evidence, e.Seq)
+	}
+}
+
+// reasonClause finds a reason in a program's message: after a conjunction, in a field, or after a clause and a colon.
+var reasonClause = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?i)\b((?:because |due to |(?:reason|cause|err|error)[=:]).+)|\w [^\s:]+: (\w+ .+)`)
+})
+
+// statedReason returns the reason that a line of the loss gives, or "". Go's words for a passed deadline are no reason,
+// since they follow every cause.
+func (q inquiry) statedReason() (trace.Event, string) {
+	for _, e := range q.between(q.a, max(q.a.From, q.a.To-settling), q.a.To+settling) {
+		if e.Seq > q.a.Last && roleOf(e).stance() == leader {
+			break
+		}
+		found := reasonClause().FindStringSubmatch(e.First("said"))
+		if found != nil && (roleOf(e) == loses || roleOf(e) == demoted && e.Seq == q.a.Last) &&
+			!strings.Contains(found[0], "context deadline exceeded") &&
+			!strings.Contains(found[0], "timed out waiting for the condition") {
+			return e, found[1] + found[2]
+		}
+	}
+	return trace.Event{}, ""
 }
 
 // leaseOf returns the length of a term's lease: as its host has logged it, or its program's default, or 0.
@@ -431,7 +459,10 @@ func (q inquiry) unknown() {
 
 // withoutFailure explains a loss that no failed request precedes.
 func (q inquiry) withoutFailure() {
-	switch {
+	switch _, reason := q.statedReason(); {
+	case reason != "":
+		q.hasNoClue = true
+		q.Because = "No line shows a known cause."
 	case q.program().Secondary:
 		q.Because = q.pick(
 			"No line near the loss gives a reason or a stall.",

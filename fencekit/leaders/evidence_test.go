@@ -573,3 +573,21 @@ func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 		}
 	}
 }
+
+func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
+	for line, want := range map[string]string{
+		"INFO: demoting self because I do not have the lock": `"because I do not have the lock" (a.log:1)`,
+		"failed to renew lease n/l: leases is forbidden":     `"leases is forbidden"`,
+		"consul: cluster leadership lost: reason=evicted":    `"reason=evicted"`,
+		"lost the crown due to a full disk":                  `"due to a full disk"`,
+		"lost the crown: session was revoked":                `"session was revoked"`,
+		"INFO State change: LOST":                            "",
+		deposed:                                              "",
+		loses:                                                "",
+	} {
+		got := files{"a": dated("10:00:00 " + line)}.tell(t, withPatterns(t, "loses: lost the crown")).Changes[0]
+		if !strings.Contains(got.Because, want) || strings.Contains(got.Because, "With the loss") != (want != "") {
+			t.Errorf("%s: got %q, want %s", line, got.Because, want)
+		}
+	}
+}
