@@ -65,6 +65,10 @@ func (s *Story) explain(c *Change) {
 		return
 	}
 	a := c.From
+	if d := c.demotion(); d != nil {
+		a = &d.term
+		c.Evidence = append(c.Evidence, d.renewal)
+	}
 	q := inquiry{Story: s, Change: c, a: a, lease: s.leaseOf(a)}
 	q.lines = q.lastLines()
 	if c.To != nil && c.To.Host == a.Host && q.program().Secondary { // how it came back says nothing about the loss
@@ -91,6 +95,15 @@ func (s *Story) explain(c *Change) {
 		}
 	}
 	c.Evidence = s.withoutDoubles(c.Evidence)
+}
+
+// demotion returns the demotion that has the cause of a change, or nil.
+func (c *Change) demotion() *demotion {
+	all := c.From.demotions
+	if n := len(all); c.kept == nil && c.Between != Overlap && n > 0 && all[n-1].renewal == c.From.Last {
+		return &all[n-1]
+	}
+	return c.kept
 }
 
 // findCause tries the explanations in the order of their weight.
@@ -188,7 +201,11 @@ func (q inquiry) lastLines() []trace.Event {
 	if q.a.Ending == Unlogged {
 		end = min(q.a.Latest, max(q.At, q.a.To))
 	}
-	lines, from := q.between(q.a, q.a.From, end), min(q.a.To, q.At)-reach
+	start := q.a.From
+	if n := len(q.a.demotions); n > 0 { // the lines before it belong to that incident
+		start = q.log.Events[q.a.demotions[n-1].renewal].At
+	}
+	lines, from := q.between(q.a, start, end), min(q.a.To, q.At)-reach
 	i := len(lines)
 	for ; i > 0 && lines[i-1].At >= from; i-- {
 		if isFailure(lines[i-1]) {

@@ -19,11 +19,16 @@ type seatState struct {
 	replaced  *Term         // an earlier one that was still open when the newest began
 	demoted   bool          // a line has demoted it, whether it led or not
 	logsEnds  bool          // its host logs its starts or demotions
+	owns      bool          // the previous line named its host as the owner
 	idle      bool          // it has been seen without the lease, since the newest began
 }
 
 // take takes a line, and returns the term that it begins, if any. First is its host's first line.
 func (s *seatState) take(e, first trace.Event) (begun *Term) {
+	if s.refutesLoss(e) {
+		s.keep(e)
+	}
+	s.owns = e.First("leader") == e.Actor
 	e, matters := s.withPlainRole(e)
 	if !matters {
 		return nil
@@ -77,6 +82,28 @@ func (s *seatState) begin(e, from trace.Event) *Term {
 	return s.term
 }
 
+// refutesLoss reports whether a line shows that a host still has the lease whose loss it has logged.
+func (s *seatState) refutesLoss(e trace.Event) bool {
+	return s.term != nil && s.term.Ending == Lost && !s.idle && e.At-s.term.To < longestRenewal &&
+		(roleOf(e) == renews || roleOf(e) == holds && (s.owns || s.resigning))
+}
+
+// keep takes such a line. The host has only stepped down, so its term goes on as after a resignation.
+func (s *seatState) keep(e trace.Event) {
+	t := s.term
+	if !s.resigning {
+		t.demotions = append(t.demotions, demotion{term: *t})
+		s.resigning, s.announced = true, t.To-1 // the renewal may have the same timestamp
+	}
+	t.demotions[len(t.demotions)-1].renewal = e.Seq
+	if roleOf(e) == holds {
+		s.reopen()
+	}
+}
+
+// isRenewing reports whether a host has stepped down, and has renewed its lease since.
+func (s *seatState) isRenewing() bool { return s.resigning && !s.idle && s.term.resigned > s.announced }
+
 // revokesEnd reports whether a line shows that a term goes on although an earlier line seemed to end it: the host
 // changed its role without releasing the lease, or it said at once after a loss that it leads anyway.
 func (s *seatState) revokesEnd(e trace.Event) bool {
@@ -85,8 +112,8 @@ func (s *seatState) revokesEnd(e trace.Event) bool {
 	}
 	since := e.At - s.term.To
 	if s.resigning {
-		hasRenewed := s.term.resigned > s.announced // or else an acquisition may follow a release that was not logged
-		return since < longestRenewal && (roleOf(e) == leads || hasRenewed)
+		// Otherwise an acquisition may follow an expiry, or a release that was not logged.
+		return since < longestRenewal && (roleOf(e) == leads || s.isRenewing() && s.term.Ending == Released)
 	}
 	return s.term.Ending == Lost && roleOf(e) == leads && since <= jitter
 }
@@ -132,7 +159,7 @@ func (s *seatState) stepDown(e trace.Event) {
 	t := s.term
 	switch shows := roleOf(e); {
 	case shows == renews:
-		s.end(e, Released)
+		s.end(e, t.Ending)
 		s.resigning, t.resigned, t.renews = true, e.At, true
 	case shows == releases:
 		s.end(e, Released)

@@ -188,3 +188,39 @@ func TestWhyPatroniGaveUpItsLock(t *testing.T) {
 		}
 	}
 }
+
+func TestAHostThatRenewsHasNotLostItsLock(t *testing.T) {
+	const (
+		demote = " demoting self because DCS is not accessible and I was a leader"
+		renew  = " updated leader lock during" + demote
+		resume = " promoted self to leader because I had the session lock"
+		kept   = "a began to step down at 10:00:20.000, but kept the leader lock"
+	)
+	for name, c := range map[string]struct {
+		a, b           string
+		terms, changes int
+		ending         leaders.Ending
+		answer         string
+	}{
+		"to the end of its log": {logOf("21"+renew, "31"+renew), "", 1, 1, leaders.Leading, kept},
+		"until it leads again":  {logOf("21"+renew, "31"+resume), "", 1, 1, leaders.Leading, kept},
+		"as it leads again":     {logOf("25"+aOwns, "25.1"+resume), "", 1, 1, leaders.Leading, kept},
+		"until a later loss": {logOf("21"+renew, "31"+resume, "41"+aLeads, "55"+demote), "", 1, 2, leaders.Lost,
+			"lost the leader lock at 10:00:55"},
+		"until it expires": {logOf("21"+renew, "70"+bPromotes), "", 2, 1, leaders.Lost, "a lost"},
+		"until a takeover": {logOf("21"+renew, "31"+renew), logOf("5"+bFollows, "61"+bPromotes), 2, 1, leaders.Lost,
+			"after a gap of 30 s"},
+		"after another owner": {logOf("25 Lock owner: b; I am a", "31"+renew), "", 1, 1, leaders.Lost, "a lost"},
+	} {
+		s := files{"a": logOf("0"+aLeads, "10"+aLeads, "20"+demote) + c.a, "b": c.b}.tell(t, leaders.Reader{})
+		if len(s.Terms) != c.terms || len(s.Changes) != c.changes || s.Terms[0].Ending != c.ending ||
+			finding(s) != "lock service unreachable" || !strings.Contains(s.Answer, c.answer) {
+			t.Errorf("%s: got %d terms, %d changes, %s, %s: %s", name, len(s.Terms), len(s.Changes),
+				s.Terms[0].Ending, finding(s), s.Answer)
+		}
+	}
+	log := logOf("0"+aLeads, "10 Demoting self (graceful)", "20 updated leader lock during switchover: demote")
+	if s := (files{"a": log}).tell(t, leaders.Reader{}); !strings.Contains(s.Answer, "kept the lease") {
+		t.Errorf("during a switchover: %s", s.Answer)
+	}
+}

@@ -49,7 +49,7 @@ type Story struct {
 	attachment
 }
 
-// A Change is the end of one term and the beginning of the next.
+// A Change is the end of one term and the beginning of the next, or a demotion that a term survived.
 type Change struct {
 	Number int           `json:"number"` // from 1
 	At     time.Duration `json:"at_ns"`
@@ -69,11 +69,12 @@ type Change struct {
 	// PartOf is the number of the change that heads the incident, if the host lost another lease first. Else it is 0.
 	PartOf int `json:"part_of,omitempty"`
 
-	doubt       *doubt // that has made it unsure
-	wasOverlap  bool   // by the times alone
-	isTooClose  bool   // both ends are logged, but the times do not order them
-	hasNoClue   bool   // Because says only that the lines with a role show nothing
-	keepsRemedy bool   // Remedy fits the evidence better than the program's remedy for the cause
+	doubt       *doubt    // that has made it unsure
+	kept        *demotion // if the host only stepped down, and From went on
+	wasOverlap  bool      // by the times alone
+	isTooClose  bool      // both ends are logged, but the times do not order them
+	hasNoClue   bool      // Because says only that the lines with a role show nothing
+	keepsRemedy bool      // Remedy fits the evidence better than the program's remedy for the cause
 	gist        gist
 	sentences   paragraph     // of Headline
 	nextStep    string        // recommends Advise on a screen
@@ -135,6 +136,11 @@ func (s *Story) findChanges() {
 		}
 	}
 	for _, t := range s.Terms {
+		for i, d := range t.demotions {
+			if t.Ending != Lost || d.renewal != t.Last { // otherwise the end of the term reports it
+				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, kept: &t.demotions[i]})
+			}
+		}
 		switch {
 		case paired[t]:
 		case t.restart != 0:
@@ -237,6 +243,10 @@ func (s *Story) measure(c *Change) {
 	case a == nil:
 		c.setHeadline(s.continued(fmt.Sprintf("%s took over %s at %s", b.Host, b.Lock, s.When(b.From)),
 			"who had it before is not in these logs.", "These logs do not show the previous leader.")...)
+		return
+	case c.kept != nil:
+		c.setHeadline(fmt.Sprintf("%s began to step down at %s, but kept %s.", a.Host, s.When(c.At), s.ownLock(a)),
+			"It still renewed it at "+s.When(s.log.Events[c.kept.renewal].At)+", so no other host could take over.")
 		return
 	case b == nil && a.overran() > 0:
 		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no "+
@@ -407,6 +417,8 @@ func (c *Change) gravity() int {
 		return 0
 	case c.From == nil:
 		return 6
+	case c.kept != nil:
+		return 4
 	case c.Cause == RanTwice || c.Cause == Outvoted:
 		return 2
 	case c.Cause == Unknown:
@@ -464,7 +476,8 @@ func (s *Story) provesOwnTrouble() bool {
 		return false
 	}
 	c := worst[0]
-	hasEnded := c.From.Ending == Lost || c.From.restart != 0 || s.isStepDown(c.From) || s.isDisconnected(c.From)
+	hasEnded := c.From.Ending == Lost || c.From.restart != 0 || s.isStepDown(c.From) || s.isDisconnected(c.From) ||
+		c.kept != nil
 	p := s.programOf(c.From)
 	isOwn := len(s.Hosts) == 1 || p.Session || p.Harmless != "" && c.doubt == nil
 	return c.Cause == Outlasted && c.doubt == nil || isOwn && hasEnded && (c.Cause != Unknown || !s.isScrambled())

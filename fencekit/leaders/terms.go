@@ -49,6 +49,13 @@ type Term struct {
 	sinceFirstLine bool          // of its host
 	extended       bool          // no line says so, but a rival found the lock taken after the end of the lease
 	second         bool          // its host had the lock already
+	demotions      []demotion
+}
+
+// A demotion is a logged loss after which the host still had its lease.
+type demotion struct {
+	term    Term // as it was at that line
+	renewal int  // the last event that shows the lease before the host led again
 }
 
 // lastWords is how long after a loss the exit of a process is taken to belong to it.
@@ -97,8 +104,12 @@ func termsOf(l *trace.Log) []*Term {
 		}
 	}
 	for _, t := range terms {
+		s := seats[seat{t.Lock, t.Host}]
+		if newest[t.Lock] == t && s.isRenewing() && lasts[t.Host]-t.To < longestRenewal {
+			s.reopen()
+		}
 		// A process that logs every way to end a term, and has logged none, led for as long as it logged anything.
-		if s := seats[seat{t.Lock, t.Host}]; s.term == t && s.open && s.logsEnds {
+		if s.term == t && s.open && s.logsEnds {
 			t.To = max(t.To, lasts[t.Host])
 		}
 	}
