@@ -109,6 +109,35 @@ func (s *slip) mend(events []trace.Event) []trace.Event {
 	return events
 }
 
+// joinHolds removes what a reader assumed because two spellings of a lock split one hold: a second grant of its token,
+// events before the logged grant, and all but the outermost begin and end. It changes its argument.
+func joinHolds(events []trace.Event) []trace.Event {
+	type step struct {
+		kind                trace.Kind
+		holder, lock, token string
+	}
+	stepOf := func(kind trace.Kind, e trace.Event) step {
+		return step{kind, cmp.Or(e.First("to"), e.First("of"), e.Actor), e.First("lock"), e.First("token")}
+	}
+	kept, grants := map[step]int{}, map[step]int{}
+	for i, e := range events {
+		grant, own := stepOf(trace.KindGrant, e), stepOf(e.Kind, e)
+		if e.Kind == trace.KindGrant && !isAssumed(e) && own.token != "" {
+			grants[grant]++
+		}
+		if _, seen := kept[own]; grants[grant] > 0 && (!seen || e.Kind == trace.KindEnd) {
+			kept[own] = i
+		}
+	}
+	for i, e := range events {
+		at, ok := kept[stepOf(e.Kind, e)]
+		if isAssumed(e) && grants[stepOf(trace.KindGrant, e)] == 1 && (!ok || at != i) {
+			events[i].Kind = trace.KindNote // the other events keep their numbers
+		}
+	}
+	return events
+}
+
 // doubt reads a log again with what misspelt words may mean. A verdict that comes out otherwise then is Unknown. A word that
 // cannot mean that, as the rules refuse the log then, is left as it is. Lines that were not read leave no verdict OK.
 func (r *Report) doubt(l *trace.Log) {
@@ -137,7 +166,7 @@ func (r *Report) doubt(l *trace.Log) {
 	if names.count > 0 {
 		does, may, doesNot := names.example(l)
 		r.Remarks = append(r.Remarks, Remark{doesNot, names.count, names.first})
-		if !reread(names.mend(read), does) {
+		if !reread(joinHolds(names.mend(read)), does) {
 			r.withdraw(does, may+"; give each lock one name")
 		}
 	}
