@@ -28,7 +28,7 @@ func (s *seatState) take(e, first trace.Event) (begun *Term) {
 	if s.refutesLoss(e) {
 		s.keep(e)
 	}
-	s.owns = e.First("leader") == e.Actor
+	s.owns = roleOf(e) == other && e.First("leader") == e.Actor
 	e, matters := s.withPlainRole(e)
 	if !matters {
 		return nil
