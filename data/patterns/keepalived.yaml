@@ -80,9 +80,9 @@ recovers:
 hints:
   leader unheard: # these adverts may also come from another cluster with the same virtual_router_id
     - line: ({lock})* received an invalid passwd
-      means: An advert arrived, and was rejected for its password (auth_pass).
+      means: An advert arrived, and was rejected for its password.
     - line: receive an invalid passwd # 1.2
-      means: An advert arrived, and was rejected for its password (auth_pass).
+      means: An advert arrived, and was rejected for its password.
     - line: ({lock})* received a * auth*, expecting
       means: An advert arrived, and was rejected for its auth_type.
     - line: ({lock})* advertisement interval mismatch*mine=

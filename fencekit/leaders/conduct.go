@@ -148,7 +148,8 @@ func (d diagnosis) byIntrusion() bool {
 			last.First("rival"), d.When(t.To)))
 	}
 	if rejected {
-		d.conclude(Unheard, false, citing(rejection.First("means"), rejection), rejection.Event, first, last)
+		d.conclude(Unheard, false, "", rejection.Event, first, last)
+		d.Because = citing(rejection.First("means"), rejection) + " That is probably why " + t.Host + " took over."
 		d.Remedy = []string{"Compare the configurations of the hosts, and check that no other cluster sends to them."}
 		d.keepsRemedy = true
 		return true
