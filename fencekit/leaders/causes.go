@@ -99,9 +99,8 @@ func (s *Story) explain(c *Change) {
 
 // demotion returns the demotion that has the cause of a change, or nil.
 func (c *Change) demotion() *demotion {
-	all := c.From.demotions
-	if n := len(all); c.kept == nil && c.Between != Overlap && n > 0 && all[n-1].renewal == c.From.Last {
-		return &all[n-1]
+	if d := c.From.demotion; c.kept == nil && c.Between != Overlap && d != nil && d.renewal == c.From.Last {
+		return d
 	}
 	return c.kept
 }
@@ -202,8 +201,8 @@ func (q inquiry) lastLines() []trace.Event {
 		end = min(q.a.Latest, max(q.At, q.a.To))
 	}
 	start := q.a.From
-	if n := len(q.a.demotions); n > 0 { // the lines before it belong to that incident
-		start = q.log.Events[q.a.demotions[n-1].renewal].At
+	if d := q.a.demotion; d != nil { // the lines before it belong to that incident
+		start = q.log.Events[d.renewal].At
 	}
 	lines, from := q.between(q.a, start, end), min(q.a.To, q.At)-reach
 	i := len(lines)

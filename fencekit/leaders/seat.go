@@ -92,10 +92,10 @@ func (s *seatState) refutesLoss(e trace.Event) bool {
 func (s *seatState) keep(e trace.Event) {
 	t := s.term
 	if !s.resigning {
-		t.demotions = append(t.demotions, demotion{term: *t})
+		t.demotion = &demotion{term: *t}
 		s.resigning, s.announced = true, t.To-1 // the renewal may have the same timestamp
 	}
-	t.demotions[len(t.demotions)-1].renewal = e.Seq
+	t.demotion.renewal = e.Seq
 	if roleOf(e) == holds {
 		s.reopen()
 	}

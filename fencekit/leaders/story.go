@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -136,9 +137,9 @@ func (s *Story) findChanges() {
 		}
 	}
 	for _, t := range s.Terms {
-		for i, d := range t.demotions {
+		for d := t.demotion; d != nil; d = d.term.demotion {
 			if t.Ending != Lost || d.renewal != t.Last { // otherwise the end of the term reports it
-				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, kept: &t.demotions[i]})
+				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, kept: d})
 			}
 		}
 		switch {
@@ -244,18 +245,14 @@ func (s *Story) measure(c *Change) {
 		c.setHeadline(s.continued(fmt.Sprintf("%s took over %s at %s", b.Host, b.Lock, s.When(b.From)),
 			"who had it before is not in these logs.", "These logs do not show the previous leader.")...)
 		return
-	case c.kept != nil:
-		c.setHeadline(fmt.Sprintf("%s began to step down at %s, but kept %s.", a.Host, s.When(c.At), s.ownLock(a)),
-			"It still renewed it at "+s.When(s.log.Events[c.kept.renewal].At)+", so no other host could take over.")
-		return
-	case b == nil && a.overran() > 0:
+	case b == nil && c.kept == nil && a.overran() > 0:
 		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no "+
 			"second holder.",
 			a.Host,
 			spoken(a.overran()), a.Lock))
 		return
 	case b == nil:
-		c.setHeadline(s.lossHeadline(a)...)
+		c.setHeadline(s.lossHeadline(c)...)
 		return
 	}
 	doubt := s.log.Header.Doubt.Skew + s.log.Header.Doubt.Resolution
@@ -328,8 +325,13 @@ func (s *Story) regainedHeadline(t, next *Term) paragraph {
 		"%s lost %s %s, and got it back at %s."), t.Host, s.ownLock(t), s.ended(t), s.When(next.From))}
 }
 
-// lossHeadline is the headline for a term without a successor.
-func (s *Story) lossHeadline(t *Term) paragraph {
+// lossHeadline is the headline for a change without a successor.
+func (s *Story) lossHeadline(c *Change) paragraph {
+	t := c.From
+	if c.kept != nil {
+		return paragraph{fmt.Sprintf("%s began to step down at %s, but kept %s.", t.Host, s.When(c.At), s.ownLock(t)),
+			"It still renewed it at " + s.When(s.log.Events[c.kept.renewal].At) + ", so no other host could take over."}
+	}
 	if s.isDisconnected(t) {
 		return paragraph{fmt.Sprintf(
 			"%s lost contact with the lock service at %s; the client does not say whether %s has ended.",
@@ -591,8 +593,8 @@ func (s *Story) Day(at time.Duration) string {
 	if origin.HasDate() {
 		return origin.Add(at).String()[:len(time.DateOnly)]
 	}
-	if start, err := time.Parse(time.DateOnly, s.about.Day); err == nil {
-		return start.Add(origin.OfDay() + at).Format("Jan 2")
+	if start, err := timestamp.Parse(s.about.Day + " 00:00:00"); err == nil && s.about.Day != "" {
+		return start.Wall.Add(origin.OfDay() + at).Format("Jan 2")
 	}
 	if s.isOneDay() {
 		return ""

@@ -49,12 +49,12 @@ type Term struct {
 	sinceFirstLine bool          // of its host
 	extended       bool          // no line says so, but a rival found the lock taken after the end of the lease
 	second         bool          // its host had the lock already
-	demotions      []demotion
+	demotion       *demotion     // the latest, or nil
 }
 
 // A demotion is a logged loss after which the host still had its lease.
 type demotion struct {
-	term    Term // as it was at that line
+	term    Term // as it was at that line, and so with the previous demotion
 	renewal int  // the last event that shows the lease before the host led again
 }
 
