@@ -3,10 +3,8 @@ package leaders
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"fence/fencekit/trace"
@@ -135,23 +133,17 @@ func (q inquiry) findCause() {
 	}
 }
 
-// reasonClause finds a reason in a program's message: after a conjunction, in a field, or after a clause and a colon.
-var reasonClause = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?i)\b((?:because |due to |(?:reason|cause|err|error)[=:]).+)|\w [^\s:]+: (\w+ .+)`)
-})
-
-// statedReason returns the reason that a line of the loss gives, or "". Go's words for a passed deadline are no reason,
-// since they follow every cause.
+// statedReason returns the reason that a line of the loss gives. It returns "" if a pattern explains that line.
 func (q inquiry) statedReason() (trace.Event, string) {
 	for _, e := range q.between(q.a, max(q.a.From, q.a.To-settling), q.a.To+settling) {
-		if e.Seq > q.a.Last && roleOf(e).stance() == leader {
+		isLoss := roleOf(e) == loses || roleOf(e) == demoted && e.Seq == q.a.Last
+		isExplained := isLoss && slices.ContainsFunc(factsWithin(q.facts[e.Actor], e.At, e.At),
+			func(f fact) bool { return f.Place() == e.Place() })
+		if isExplained || e.Seq > q.a.Last && roleOf(e).stance() == leader {
 			break
 		}
-		found := reasonClause().FindStringSubmatch(e.First("said"))
-		if found != nil && (roleOf(e) == loses || roleOf(e) == demoted && e.Seq == q.a.Last) &&
-			!strings.Contains(found[0], "context deadline exceeded") &&
-			!strings.Contains(found[0], "timed out waiting for the condition") {
-			return e, found[1] + found[2]
+		if isLoss && reasonIn(e.First("said")) != "" {
+			return e, reasonIn(e.First("said"))
 		}
 	}
 	return trace.Event{}, ""

@@ -581,6 +581,7 @@ func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
 		"consul: cluster leadership lost: reason=evicted":    `"reason=evicted"`,
 		"lost the crown due to a full disk":                  `"due to a full disk"`,
 		"lost the crown: session was revoked":                `"session was revoked"`,
+		"Before turning into a replica: I may be able to":    "",
 		"INFO State change: LOST":                            "",
 		deposed:                                              "",
 		loses:                                                "",

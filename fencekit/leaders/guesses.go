@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"fence/internal/input/envelope"
@@ -46,6 +47,21 @@ const firstPerson = `\b(I|Im|we|me|myself|self|this (node|instance|server|host|m
 
 // negation matches the end of a text that negates the verb after it.
 const negation = `\b(not|never|no|without|didnt|doesnt|wont|cant|couldnt|isnt|refus\w+ to|declin\w+ to) (\w+ ){0,2}$`
+
+// reasonClause matches a reason after a conjunction, in a field, or after a clause and a colon.
+var reasonClause = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?i)\b((?:because |due to |(?:reason|cause|err|error)[=:]).+)|\w [^\s:]+: (\w+ .+)`)
+})
+
+// reasonIn returns the reason in a program's message, or "". Go's words for a passed deadline follow every cause.
+func reasonIn(message string) string {
+	found := reasonClause().FindStringSubmatch(message)
+	if found == nil || strings.Contains(found[0], "context deadline exceeded") ||
+		strings.Contains(found[0], "timed out waiting for the condition") {
+		return ""
+	}
+	return found[1] + found[2]
+}
 
 // A guesser proposes keys for the lines of an unknown program.
 type guesser struct {
