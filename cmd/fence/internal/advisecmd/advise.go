@@ -374,12 +374,14 @@ func (c *advise) write(p *renewal.Preset, a *renewal.Advice) error {
 	defer c.a.RemarkEach(a.Remarks) // below the answer
 	if cli.IsPicture(c.o.Format()) || c.o.IsData() {
 		proposal, price := a.Proposal()
+		c.a.RemarkEach(slices.Concat(a.Warnings, a.Doubts))
 		if price != "" {
-			proposal += " " + strings.Join(a.Proposed.Settings(), " ")
+			c.a.RemarkWithCode(proposal, a.Proposed.Settings())
+			proposal = ""
 		}
 		paragraphs := a.Answer()
 		notCounted := paragraphs[len(paragraphs)-1]
-		remarks := slices.Concat(a.Warnings, a.Doubts, []string{proposal, price, notCounted})
+		remarks := []string{proposal, price, notCounted}
 		c.a.RemarkEach(sliceutil.Where(remarks, func(text string) bool { return text != "" }))
 	}
 	if cli.IsPicture(c.o.Format()) {

@@ -39,14 +39,19 @@ type App struct {
 	strict     bool            // an Unknown verdict has an exit code of its own
 	inputs     *infile.Guard   // records the files that the command reads
 	outputs    *outputs        // nil unless -o is given several times
+	commands   []string        // such as "fence run"
 }
 
-// Say writes a line to standard error.
+// Say writes a line to standard error. On a terminal it is wrapped.
 func (a *App) Say(format string, args ...any) {
-	line := shell.Brief(fmt.Sprintf(format, args...))
-	if !a.outputs.isRepeat(line) {
-		fmt.Fprintln(a.Stderr, "fence:", line)
+	line := "fence: " + shell.Brief(fmt.Sprintf(format, args...))
+	if a.outputs.isRepeat(line) {
+		return
 	}
+	if shell.IsTerminal(a.Stderr) {
+		line = wrap(line, shell.Columns(a.Stderr, document.BriefWidth), a.commands)
+	}
+	fmt.Fprintln(a.Stderr, line)
 }
 
 // Remark is like [App.Say], but does nothing with --quiet.
@@ -61,6 +66,20 @@ func (a *App) Remark(format string, args ...any) {
 func (a *App) RemarkEach(texts []string) {
 	for _, text := range texts {
 		a.Remark("%s", text)
+	}
+}
+
+// RemarkWithCode is like [App.Remark], for a text that ends with settings to paste. A terminal gets a line for each.
+func (a *App) RemarkWithCode(text string, code []string) {
+	if a.quiet || !shell.IsTerminal(a.Stderr) {
+		a.Remark("%s %s", text, strings.Join(code, " "))
+		return
+	}
+	a.Remark("%s", text)
+	for _, line := range code {
+		if !a.outputs.isRepeat(line) {
+			fmt.Fprintln(a.Stderr, "    "+shell.Brief(line))
+		}
 	}
 }
 

@@ -102,6 +102,7 @@ func (a *App) execute(newRoot func(*App) *cobra.Command) error {
 	var outcome error
 	for {
 		root := newRoot(a)
+		a.commands = sliceutil.Map(root.Commands(), (*cobra.Command).CommandPath)
 		root.PersistentPreRunE = a.mergeRepeated
 		err := root.ExecuteContext(a.Ctx)
 		if err != nil && !errors.Is(err, ErrFound) && !errors.Is(err, errUnknown) {
