@@ -195,7 +195,16 @@ func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
 	if _, err := o.meta.Write(b); err != nil {
 		return err
 	}
-	return outfile.Commit(o.meta, o.main)
+	return o.commitFiles(o.meta, o.main)
+}
+
+// commitFiles moves the files into place, and names the main one on a terminal.
+func (o *Output) commitFiles(files ...*outfile.File) error {
+	err := outfile.Commit(files...)
+	if err == nil && o.main != nil && !o.main.Direct() && shell.IsTerminal(o.App.Stderr) {
+		o.App.Remark("wrote %s", o.file)
+	}
+	return err
 }
 
 // commitAlone moves a file to its place that is no table of rows, or says itself what made it. The file that an earlier
@@ -207,7 +216,7 @@ func (o *Output) commitAlone() error {
 	if o.marked && o.main != nil && !o.main.Direct() {
 		io.WriteString(o.main, signature.Marker(o.form(), o.length)) // Commit reports a failed write
 	}
-	if err := outfile.Commit(o.main); err != nil || o.main == nil || o.main.Direct() {
+	if err := o.commitFiles(o.main); err != nil || o.main == nil || o.main.Direct() {
 		return err
 	}
 	beside := o.file + views.Beside

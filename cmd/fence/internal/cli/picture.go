@@ -38,7 +38,7 @@ func (o *Output) WritePictureOf(source PictureOrigin, f *plots.Figure, failure e
 	if _, err := io.WriteString(o.meta, f.Text()); err != nil {
 		return err
 	}
-	return outfile.Commit(o.meta, o.main)
+	return o.commitFiles(o.meta, o.main)
 }
 
 // drawn draws a picture in the look that is asked for. What is interrupted meanwhile is not written.
@@ -132,7 +132,7 @@ func (o *Output) WriteLanes(source PictureOrigin, drawing *plots.Lanes, defaultW
 		return err
 	}
 	fit, of, err := drawing.Fit(high)
-	o.App.Remark("only %d of %d lanes fit into a height of %.3g in; writing %d pages, %s to %s", fit, of,
+	o.App.Remark("only %d of %d lanes fit into a height of %.3g in; wrote %d pages, %s to %s", fit, of,
 		float64(high/vg.Inch),
 		len(pages), numbered(o.file, 1), numbered(o.file, len(pages)))
 	return err

@@ -68,7 +68,7 @@ func TestLanesInPages(t *testing.T) {
 	t.Chdir(t.TempDir())
 	args := strings.Fields("lanes --clients 40 --horizon 3m -o many.svg")
 	r := Fence(args...)
-	said := regexp.MustCompile(`^fence: only ([0-9]+) of 42 lanes fit into a height of 9 in; writing ` +
+	said := regexp.MustCompile(`^fence: only ([0-9]+) of 42 lanes fit into a height of 9 in; wrote ` +
 		`3 pages, many-1.svg to many-3.svg\n$`)
 	m := said.FindStringSubmatch(r.Errors)
 	if r.Code != cli.ExitFine || m == nil || r.Out != "" {
