@@ -349,3 +349,16 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestAMissingLogIsReportedAsAPath(t *testing.T) {
+	for _, command := range []string{"audit", "causality", "history", "graph", "clock", "step"} {
+		for name, hint := range map[string]string{"my-logs": "", "my-logs/": "", "/no-such/logs": "", "logs/app": "",
+			"chekout": ` (did you mean "checkout"?)`} {
+			want := "fence: " + name + ": there is no such file or folder" + hint + "\n"
+			if got := Fence(command, name); got.Errors != want || got.Code != cli.ExitBadInput {
+				t.Errorf("%s %s: got %q and exit code %d", command, name, got.Errors, got.Code)
+			}
+		}
+		Mentions(t, Fence(command, "mutx/token-ring").Errors, `did you mean "mutex`)
+	}
+}

@@ -73,7 +73,7 @@ func expand(names []string) (files []string, size int64, err error) {
 		}
 		info, err := os.Stat(name)
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, 0, fmt.Errorf("%s: there is no such file", name)
+			return nil, 0, fmt.Errorf("%s: there is no such file or folder", name)
 		} else if err != nil {
 			return nil, 0, err
 		} else if !info.IsDir() {

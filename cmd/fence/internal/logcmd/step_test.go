@@ -46,7 +46,7 @@ func TestStepReadsCommands(t *testing.T) {
 		{"step ring.log", "n\nfoo\n", 2, []string{"event #1"}, `fence: step: line 2: unknown command "foo"; fence step -h lists them`},
 		{"step", "", 2, nil, "fence: step needs one file, got 0; use - for standard input\n" +
 			"fence: for example: fence lanes --seed 7 -o run.log && fence step run.log"},
-		{"step nothing.log", "", 2, nil, "fence: nothing.log: there is no such file"},
+		{"step nothing.log", "", 2, nil, "fence: nothing.log: there is no such file or folder"},
 		{"step empty.log", "", 2, nil, "fence: empty.log: the log has no events; must have at least one"},
 		{"step one-empty.md", "", 2, nil, "fence: one-empty.md: timeline 2 has no events; must have at least one"},
 		{"step ring.log --at 13", "", 2, nil, `fence: at = "13": there is no event #13; must be within [#0, #12]`},

@@ -33,14 +33,15 @@ type Input struct {
 	TrustsStatus bool // --trust-status is on unless it is given
 	RemarksShown bool // the answer has the reader's remarks, so standard error need not
 
-	a        *cli.App
-	o        *cli.Output
-	cmd      *cobra.Command
-	flags    *Flags
-	timeline int
-	lenient  bool          // --allow-missing-parents, which every file of traces is read with
-	file     *logfile.File // that was opened; nil for an algorithm
-	ran      *Run          // nil for a log that was read
+	a         *cli.App
+	o         *cli.Output
+	cmd       *cobra.Command
+	flags     *Flags
+	timeline  int
+	readsLogs bool          // the argument is usually a path, and only rarely a scenario
+	lenient   bool          // --allow-missing-parents, which every file of traces is read with
+	file      *logfile.File // that was opened; nil for an algorithm
+	ran       *Run          // nil for a log that was read
 }
 
 // Flags holds the flags that change a scenario or an algorithm. An input looks up --seed itself.
@@ -68,6 +69,7 @@ func (in *Input) seed() string { return in.cmd.Flags().Lookup("seed").Value.Stri
 func Add(o *cli.Output, cmd *cobra.Command) *Input {
 	o.MarkAsReport() // a report about a log quotes its lines, and is often kept beside it
 	in, fs := New(o, cmd, new(Flags)), cmd.Flags()
+	in.readsLogs = true
 	cmd.Long += "\n\nInstead of a file, you can give a scenario or algorithm name as in \"fence run\", or - for " +
 		"standard input."
 	fs.StringSliceVar(&in.Options.Map, "map", nil, "CSV, logfmt, JSON lines: "+
@@ -101,7 +103,7 @@ func (in *Input) Open(name string, use func() error) error {
 	}
 	file, err := in.a.Open(name)
 	if os.IsNotExist(err) {
-		file, err = shipped(in.cmd, name)
+		file, err = in.shipped(name)
 	}
 	if err != nil {
 		return err

@@ -8,8 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
+	"fence/cmd/fence/internal/cli"
 	"fence/cmd/shell"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
@@ -67,7 +66,7 @@ func WithFamily(name string) string {
 }
 
 // unknownName returns the error for an argument that names no file, scenario or algorithm.
-func unknownName(cmd *cobra.Command, name string) error {
+func (in *Input) unknownName(name string) error {
 	if full := algorithmsNamed(name); len(full) > 1 {
 		return fmt.Errorf("%q is an algorithm of several families; name one of them: %s", name,
 			textutil.Join(full, "or"))
@@ -78,10 +77,12 @@ func unknownName(cmd *cobra.Command, name string) error {
 	}
 	hint := usererr.Hint(" (did you mean %q?)", name, known)
 	switch {
-	case cmd.Name() == "history" && strings.ContainsAny(name, "(["):
-		return fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input:\n"+
-			"echo %s | fence history -", name, shell.Quoted(name))
-	case cmd.Name() == "explain":
+	case in.cmd.Name() == "history" && strings.ContainsAny(name, "(["):
+		return cli.WithHint(fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input:", name),
+			[]string{"  echo " + shell.Quoted(name) + " | fence history -"})
+	case in.readsLogs:
+		return fmt.Errorf("%s: there is no such file or folder%s", name, hint)
+	case in.cmd.Name() == "explain":
 		return fmt.Errorf("%q is neither a file nor a lesson%s; every algorithm has a lesson: "+
 			"fence run --list lists the families, and fence run --list mutex the algorithms of one", name, hint)
 	}
@@ -90,16 +91,18 @@ func unknownName(cmd *cobra.Command, name string) error {
 }
 
 // shipped opens a scenario that comes with the program.
-func shipped(cmd *cobra.Command, name string) (io.ReadCloser, error) {
+func (in *Input) shipped(name string) (io.ReadCloser, error) {
 	if text, err := scenario.Source(name); err == nil {
 		return io.NopCloser(bytes.NewReader(text)), nil
 	}
-	if family, _, ok := strings.Cut(name, "/"); ok && !strings.Contains(name, ".") {
+	family, algorithm, hasSlash := strings.Cut(name, "/")
+	isPath := strings.Contains(name, ".") || in.readsLogs && algorithmsNamed(algorithm) == nil
+	if hasSlash && !isPath {
 		_, err := FindFamily(family)
 		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)
 	}
-	if strings.ContainsAny(name, `./\`) {
+	if !in.readsLogs && strings.ContainsAny(name, `./\`) {
 		return nil, fmt.Errorf("%s: there is no such file", name)
 	}
-	return nil, unknownName(cmd, name)
+	return nil, in.unknownName(name)
 }

@@ -42,7 +42,7 @@ func TestPlayerPlays(t *testing.T) {
 		}
 	}
 	for _, c := range []struct{ args, want string }{
-		{"nothing", `"nothing" is neither a file nor a built-in scenario`},
+		{"nothing", "nothing: there is no such file or folder"},
 		{"checkout -n 4", "-n applies only to algorithms"},
 		{"checkout --lease 5s", "--lease applies only to the lease experiment"},
 		{"--set delay=5ms", "--set applies only to a scenario or an algorithm"},
