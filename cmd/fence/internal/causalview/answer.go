@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/logical"
+	"fence/fencekit/trace"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 )
@@ -61,6 +63,35 @@ func (h *Log) Brief() *document.Brief {
 		More: "--all adds details and a timeline. --why EVENT shows the causes of an event."}
 	if doubts := h.doubts(); len(doubts) > 0 {
 		b.Body = append(b.Body, document.Prose{firstNote(doubts)})
+	}
+	return b
+}
+
+// BriefPath returns the brief form of a causal path, with a line for each event. A long path loses its middle.
+func (h *Log) BriefPath(answer string, path []int) *document.Brief {
+	const atEachEnd = 7
+	listing := &document.Listing{Columns: []document.Column{{Head: "step"}, {Head: "event", Left: true},
+		{Head: "follows by", Left: true}}}
+	edges := h.order.Edges()
+	for i := 0; i < len(path); i++ {
+		row := []document.Cell{{Text: strconv.Itoa(i)}, {Text: h.order.Words(path[i : i+1])[0]}, {}}
+		isStep := func(e logical.Edge) bool { return i > 0 && e.From == path[i-1] && e.To == path[i] }
+		if omitted := len(path) - 2*atEachEnd; i == atEachEnd && omitted > 1 {
+			row = []document.Cell{{Text: "…"}, {Text: frame.Counted(omitted, "more step")}, {}}
+			i += omitted - 1
+		} else if k := slices.IndexFunc(edges, isStep); k >= 0 {
+			row[2].Text = edges[k].Why.String()
+			if edges[k].Why == logical.ByProgram {
+				row[2].Text = "program order"
+			}
+		}
+		listing.Rows = append(listing.Rows, row)
+	}
+	b := &document.Brief{Answer: answer, Body: []document.Block{listing}, Ran: h.Name + "; " + trace.Program,
+		More: "--all shows every step, with times and logical clocks."}
+	from, to := path[0], path[len(path)-1]
+	if slices.Equal(path, h.order.Path(from, to)) && h.also(from, to) != nil {
+		b.Detail = "Another chain leads through messages."
 	}
 	return b
 }

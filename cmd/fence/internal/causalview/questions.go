@@ -94,26 +94,27 @@ func (h *Log) Cone(of string) (*document.Table, error) {
 	return s, nil
 }
 
-// Path is the shortest causal path between two events.
-func (h *Log) Path(from, to string) (*document.Table, error) {
+// Path returns the shortest causal path between two events, as a table and as its events, which are nil without a path.
+func (h *Log) Path(from, to string) (*document.Table, []int, error) {
 	a, err1 := h.event("from", from)
 	b, err2 := h.event("to", to)
 	if err := errors.Join(err1, err2); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	switch {
 	case a == b:
-		return none("%s is one event; there is no path from it to itself", h.called(a)), nil
+		return none("%s is one event; there is no path from it to itself", h.called(a)), nil, nil
 	case h.order.HappenedBefore(b, a):
 		return none("%s did not happen before %s: it is the other way round, and --from %s --to %s shows the path",
-			h.called(a), h.called(b), h.called(b), h.called(a)), nil
+			h.called(a), h.called(b), h.called(b), h.called(a)), nil, nil
 	case h.order.Concurrent(a, b):
 		return none("%s and %s are concurrent: no path leads from one to the other, so that neither could have influenced the "+
-			"other through anything that the log shows", h.called(a), h.called(b)), nil
+			"other through anything that the log shows", h.called(a), h.called(b)), nil, nil
 	}
-	s := h.along(h.order.Path(a, b), fmt.Sprintf("%s happened before %s", h.called(a), h.called(b)))
+	path := h.order.Path(a, b)
+	s := h.along(path)
 	s.Notes = append(s.Notes, h.also(a, b)...)
-	return s, nil
+	return s, path, nil
 }
 
 // also tells the way through messages from an event to a later one of the same process, where the shortest is by the order
@@ -139,26 +140,27 @@ func none(format string, args ...any) *document.Table {
 }
 
 // along is the events of a path, and the path in words.
-func (h *Log) along(path []int, why string) *document.Table {
+func (h *Log) along(path []int) *document.Table {
 	s := h.table(path, false)
 	s.Answer = fmt.Sprintf(`A chain of %s leads from "%s" to "%s".`, textutil.Count(len(path)-1, "step"),
 		h.called(path[0]), h.called(path[len(path)-1]))
+	why := h.called(path[0]) + " happened before " + h.called(path[len(path)-1])
 	s.Notes = append([]string{why + ", in " + textutil.Count(len(path)-1, "step") + ":"}, h.order.Words(path)...)
 	return s
 }
 
-// Reasons is the path to an event from the earliest that led to it.
-func (h *Log) Reasons(why string) (*document.Table, error) {
+// Reasons is like [Log.Path], for the path to an event from the earliest that led to it.
+func (h *Log) Reasons(why string) (*document.Table, []int, error) {
 	e, err := h.event("why", why)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	path := h.order.Why(e)
 	if len(path) == 1 {
 		return none("%s has no cause in the log: it is the first event of %s, and no message came before it", h.called(e),
-			h.on(e)), nil
+			h.on(e)), nil, nil
 	}
-	return h.along(path, fmt.Sprintf("%s happened since %s did", h.called(e), h.called(path[0]))), nil
+	return h.along(path), path, nil
 }
 
 // ofTwo is how a table of two events a row fits a terminal: who did them gives way.

@@ -33,6 +33,7 @@ type causality struct {
 	in           *runinput.Input
 	byOrder      bool
 	width        int
+	path         []int // the events that answer --why or --from
 }
 
 // Causality returns the command fence causality.
@@ -135,6 +136,8 @@ func (c *causality) run(name string) error {
 		err = c.picture(h, l)
 	case write != nil:
 		err = render.Log(c.o, write, l)
+	case c.path != nil && c.o.WantsBrief() && !c.in.Given("stamps"):
+		err = c.o.WriteBrief(h.BriefPath(t.Answer, c.path))
 	default:
 		err = c.table(h, t)
 	}
@@ -167,14 +170,16 @@ func (c *causality) question() (string, error) {
 }
 
 // answer returns the table that answers a question, or nil where the log itself is written.
-func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (*document.Table, error) {
+func (c *causality) answer(h *causalview.Log, l *trace.Log, question string) (t *document.Table, err error) {
 	switch question {
 	case "of":
 		return h.Cone(c.of)
 	case "from":
-		return h.Path(c.from, c.to)
+		t, c.path, err = h.Path(c.from, c.to)
+		return t, err
 	case "why":
-		return h.Reasons(c.why)
+		t, c.path, err = h.Reasons(c.why)
+		return t, err
 	case "concurrent":
 		return h.Concurrent()
 	case "edges":

@@ -23,7 +23,7 @@ func TestCausalitySaysMore(t *testing.T) {
 			"recvd (line 2; perhaps recv)",
 		"causality fell.log":                      "A's own clock fell back by at least 6 ms between a and b",
 		"causality ask.log --from a --to d":       "also through B, in 3 steps:",
-		"causality ask.log --why d":               "d happened since a did, in 3 steps:",
+		"causality ask.log --why d":               "a happened before d, in 3 steps:",
 		"causality ask.log --from a --to d -f md": "also through B",
 	} {
 		if out := strings.Join(strings.Fields(MustRun(t, Words(args)...)), " "); !strings.Contains(out, want) {
@@ -213,7 +213,7 @@ func TestCausalityAnswers(t *testing.T) {
 		{"c.log --from a --to a", "a is one event; there is no path from it to itself"},
 		{"c.log --of d", "of d (Inventory): 3 events in its past, 2 in its future, 1 concurrent with it"},
 		{"c.log --of d", "it may have caused     8  30  Checkout   recv   f"},
-		{"c.log --why e", "e happened since a did, in 4 steps:"},
+		{"c.log --why e", "a happened before e, in 4 steps:"},
 		{"c.log --why x", "x has no cause in the log: it is the first event of Analytics"},
 		{"c.log --concurrent", "6 pairs of concurrent events, of 21"},
 		{"c.log --concurrent -f csv", "a,Checkout,x,Analytics\n"},

@@ -29,8 +29,8 @@ func TestTracesShown(t *testing.T) {
 func TestTracesAnswer(t *testing.T) {
 	CopyTraces(t)
 	for args, want := range map[string]string{
-		"--why|ask bank starts":                            "ask bank starts happened since POST /orders starts did, in 5 steps:\n",
-		"--why|daafc5727329793f.start":                     "ask bank starts happened since POST /orders starts did, in 5 steps:\n",
+		"--why|ask bank starts":                            "POST /orders starts happened before ask bank starts, in 5 steps:\n",
+		"--why|daafc5727329793f.start":                     "POST /orders starts happened before ask bank starts, in 5 steps:\n",
 		"--from|POST /reserve ends|--to|POST /charge ends": "POST /reserve ends and POST /charge ends are concurrent: no path leads",
 		"--from|#9|--to|POST /orders ends":                 "update stock ends happened before POST /orders ends, in",
 		"--edges":                                          "POST /orders starts    checkout/POST /orders    reserve stock starts",
@@ -199,7 +199,7 @@ func TestManySpansAreAnswered(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                     left,
 		"|--of|op 9 ends":      left,
-		"|--why|op 9 starts":   "op 9 starts happened since op 0 starts did, in 9 steps:",
+		"|--why|op 9 starts":   "op 0 starts happened before op 9 starts, in 9 steps:",
 		"|--concurrent":        "the first 10,000 are listed",
 		"|-f|shiviz":           `"unknown_service/op_8":1, "unknown_service/op_9":1}`,
 		"|-f|md":               "unknown_service/op 9 and 1,990 more, which -f csv lists",
