@@ -122,27 +122,34 @@ func (r *Run) events() []event {
 // Describe says in sentences which event the run shows, how often that happens, and how the run was drawn. The first
 // row of rates holds the rates of e, which has rare sampling and one posture. If that row does not name the run as an
 // example, Describe runs further trials of e to check whether it is the example of a table with fewer or more
-// trials.
-func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.Frame) (string, error) {
+// trials. The summary omits the method and the rate per write, but keeps every doubt.
+func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.Frame) (full, summary string, _ error) {
 	posture, had := e.Postures[0].Name, r.events()
 	if len(had) == 0 {
-		return fmt.Sprintf("With %s, this trial has no unlocked write and no damage. "+
-			"The table of rates has the seed of one that does.", postureinfo.Named(posture).Phrase), nil
+		full = fmt.Sprintf("With %s, this trial has no unlocked write and no damage. "+
+			"The table of rates has the seed of one that does.", postureinfo.Named(posture).Phrase)
+		return full, full, nil
 	}
 	x, chosen := r.chosenFor(rates)
 	if n := r.trialsToChoose(e.Seed); !chosen && n > 0 {
 		e.Trials = n
 		first, err := fencekit.GridWith(ctx, e, fencekit.GridOptions{})
 		if err != nil {
-			return "", err
+			return "", "", err
 		}
 		x, chosen = r.chosenFor(first)
 		chosen = chosen && RateOf(first, x.counter, 0).IsFirm()
 	}
-	text := fmt.Sprintf("With %s, %s in this trial. %s", postureinfo.Named(posture).Phrase, x.words,
-		rarity(RateOf(rates, x.counter, 0), chosen))
-	text += " To find an example, the simulation added extra faults. The rate above is corrected for this. "
-	return text + tailcaveat.Caveat("The rate holds", &e.Params), nil
+	const method = " To find an example, the simulation added extra faults. The rate above is corrected for this."
+	what := fmt.Sprintf("With %s, %s in this trial. ", postureinfo.Named(posture).Phrase, x.words)
+	caveat := " " + tailcaveat.Caveat("The rate holds", &e.Params)
+	rate := RateOf(rates, x.counter, 0)
+	summary = rarity(rate, chosen)
+	full = what + summary + method + caveat
+	if chosen && rate.IsFirm() {
+		summary = "This happens about " + ratetext.Often(rate.PerYear.Estimate) + "."
+	}
+	return full, what + summary + caveat, nil
 }
 
 // Annotate stores the result of [Run.Describe] in the header of the run's log, where package plots reads it. It does

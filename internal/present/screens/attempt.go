@@ -31,10 +31,11 @@ const (
 
 // A writeOutcome describes one write of an attempt.
 type writeOutcome struct {
-	id     string
-	fate   writeFate
-	victim string // the client whose value it replaced
-	text   string
+	id       string
+	fate     writeFate
+	victim   string   // the client whose value it replaced
+	replaced []string // the ids of the victim's hold and write
+	text     string
 }
 
 // A story follows one attempt through the log of a trial.
@@ -59,6 +60,7 @@ type storyLine struct {
 	text    string
 	style   display.Style
 	byOther bool
+	subject string // the id of the other client's hold or write
 }
 
 // Attempt tells the story of a client's attempt, which must exist, and what other postures do with the same write.
@@ -73,7 +75,8 @@ func Attempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*
 			worst = o
 		}
 	}
-	b := &document.Brief{Answer: st.answer(worst), Body: []document.Block{st.prose()}, More: "--all shows every step."}
+	b := &document.Brief{Answer: st.answer(worst), Body: []document.Block{st.prose(worst.replaced)},
+		More: "--all shows every step."}
 	if worst.fate <= appliedInTime || s.Params.EarlyRelease { // an early release changes the whole trial
 		return b, nil
 	}
@@ -134,8 +137,8 @@ func (st *story) say(at time.Duration, style display.Style, format string, args 
 	st.lines = append(st.lines, storyLine{at: at, text: fmt.Sprintf(format, args...), style: style})
 }
 
-func (st *story) sayOfOther(at time.Duration, format string, args ...any) {
-	st.lines = append(st.lines, storyLine{at: at, text: fmt.Sprintf(format, args...), byOther: true})
+func (st *story) sayOfOther(at time.Duration, subject, format string, args ...any) {
+	st.lines = append(st.lines, storyLine{at: at, text: fmt.Sprintf(format, args...), byOther: true, subject: subject})
 }
 
 // event adds the line for an event, if it matters to the attempt.
@@ -148,7 +151,7 @@ func (st *story) event(e trace.Event) {
 		st.say(e.At, display.Cyan, "%s gets the lock with token %d, until %s.", name, g.Token, instant(g.Until))
 		st.leaseEnd()
 	case e.Kind == trace.KindGrant && e.At < g.LetGo:
-		st.sayOfOther(e.At, "%s gets the lock with token %s.", e.First("to"), e.First("token"))
+		st.sayOfOther(e.At, e.First("hold"), "%s gets the lock with token %s.", e.First("to"), e.First("token"))
 	case e.Kind == trace.KindPause && holding:
 		pause, _ := e.Duration("for")
 		st.say(e.At, display.Yellow, "%s is paused for %s.", name, length(pause))
@@ -173,7 +176,8 @@ func (st *story) event(e trace.Event) {
 	case ownWrite && (e.Kind == trace.KindAbort || e.Kind == trace.KindRefused || e.Kind == trace.KindApplied):
 		st.conclude(e)
 	case e.Kind == trace.KindApplied:
-		st.sayOfOther(e.At, "The store applies %s's write.", lease.ClientName(st.writes[e.First("id")].Client))
+		id := e.First("id")
+		st.sayOfOther(e.At, id, "The store applies %s's write.", lease.ClientName(st.writes[id].Client))
 	}
 }
 
@@ -207,6 +211,10 @@ func (st *story) conclude(e trace.Event) {
 		}
 	default:
 		o.fate, o.victim, o.text = st.applied(w)
+		if o.victim != "" {
+			g := &st.timeline.Grants[st.stored.Grant]
+			o.replaced = []string{lease.HoldID(g.Client, g.Attempt), lease.WriteID(g, st.stored.Index)}
+		}
 		style = 0
 		if o.fate > appliedInTime {
 			style = display.Red
@@ -268,8 +276,9 @@ func (st *story) answer(worst writeOutcome) string {
 	return late + then + "destroys " + worst.victim + "'s work."
 }
 
-// prose returns the lines in order of time. Those about other clients are indented, and are the first to be left out.
-func (st *story) prose() (prose document.Prose) {
+// prose returns the lines in order of time. Those about other clients are indented, and are the first to be left out,
+// unless keep has their subject.
+func (st *story) prose(keep []string) (prose document.Prose) {
 	slices.SortStableFunc(st.lines, func(a, b storyLine) int { return cmp.Compare(a.at, b.at) })
 	width := len(instant(st.lines[len(st.lines)-1].at))
 	for _, l := range st.lines {
@@ -278,7 +287,7 @@ func (st *story) prose() (prose document.Prose) {
 			prefix += "    "
 		}
 		prose = append(prose, document.Line{Prefix: document.Styled(prefix, display.Dim),
-			Text: document.Styled(l.text, l.style), Optional: l.byOther})
+			Text: document.Styled(l.text, l.style), Optional: l.byOther && !slices.Contains(keep, l.subject)})
 	}
 	return prose
 }

@@ -67,15 +67,16 @@ func (x *attemptExplainer) explain(m *model) error {
 		if x.o.WantsBrief() {
 			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
 			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, briefCaption(*e))
-			if m.hasUsualParams() && !isRare(e) && e.Postures[0] == lease.Unprotected {
-				screen.More += fmt.Sprintf(" To see the whole trial: fence lanes --seed %d", e.Seed)
+			screen.More += " For a picture, add -o attempt.svg"
+			if !screen.Fits() { // the story matters more than the method
+				screen.Body[0] = document.Sentences(rare.summary)
 			}
 			return x.o.WriteBrief(screen)
 		}
 		if rare.about != "" {
 			why = strings.TrimSpace(rare.about + " " + why)
 		}
-		return x.o.WriteText(screen.Answer + "\n\n" + told(m.a, e, story, why, x.o.Format()))
+		return x.o.WriteText(screen.Answer + "\n\n" + told(x.o, e, story, why))
 	})
 }
 
@@ -123,23 +124,25 @@ func chosen(hold, did string) string {
 	return fmt.Sprintf("This is the worst attempt in the trial: %s.", did)
 }
 
-func told(a *cli.App, e *fencekit.Experiment, story fencekit.Story, why, format string) string {
+func told(o *cli.Output, e *fencekit.Experiment, story fencekit.Story, why string) string {
+	a, format, width := o.App, o.Format(), o.Screen().Width
 	var b strings.Builder
 	if format == "md" {
 		fmt.Fprintf(&b, "%s\n\n%s; %s\n\n", display.Heading(2, story.Title), display.Paragraphs(e.Describe()),
 			display.Code(a.CommandLine()))
 	} else {
-		fmt.Fprintf(&b, "%s\n%s%s\n\n", story.Title, display.Hang(document.Wide, "", e.Describe()), a.CommandLine())
+		fmt.Fprintf(&b, "%s%s%s\n\n", display.Hang(width, "", story.Title), display.Hang(width, "", e.Describe()),
+			a.CommandLine())
 	}
 	if why != "" {
-		b.WriteString(display.Hang(document.Wide, "", why) + "\n")
+		b.WriteString(display.Hang(width, "", why) + "\n")
 	}
 	for _, sentence := range story.Sentences {
 		if format == "md" {
 			b.WriteString("- " + display.Paragraphs(sentence) + "\n")
 			continue
 		}
-		b.WriteString(display.Hang(document.Wide, sentence[:14], sentence[14:]))
+		b.WriteString(display.Hang(width, sentence[:14], sentence[14:]))
 	}
 	return b.String()
 }

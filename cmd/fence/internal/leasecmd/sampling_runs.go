@@ -20,7 +20,8 @@ of its event. Without --seed it finds a typical run that destroys work, or else 
 // A rareRun is the weighted trial that a command shows. The zero value stands for plain sampling.
 type rareRun struct {
 	rareresult.Run
-	about string // says what the run shows, and how often that happens
+	about   string // says what the run shows, and how often that happens
+	summary string // is like about, without the method
 }
 
 // chooseRare finds the run to show with rare sampling, and stores its seed in e. For a format that programs read, the
@@ -53,7 +54,8 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 	if run.Run, err = rareresult.Look(*e, e.Seed); err != nil {
 		return run, err
 	}
-	if run.about, err = run.Describe(m.a.Ctx, measured, rates); err == nil && forPrograms {
+	run.about, run.summary, err = run.Describe(m.a.Ctx, measured, rates)
+	if err == nil && forPrograms {
 		m.a.EndProgress()
 		m.a.Remark("using seed %d. %s", e.Seed, run.about)
 	}
