@@ -90,8 +90,12 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 		if v.worstRate(best).IsUnreached() {
 			return []string{"these trials cannot show which margin is enough.", v.atMargin(best), v.aborts(best)}, best
 		}
-		return []string{"at every margin up to " + v.marginText(last) + ", damage may happen more than once a year.",
-			v.atMargin(best), v.aborts(best), v.moreTrials(rows)}, best
+		verdict := "no margin up to " + v.marginText(last) + " is enough to make damage rarer than once a year."
+		isUndecided := func(i int) bool { return !(v.worstRate(i).IsFirm() && v.worstRate(i).PerYear.Low > 1) }
+		if slices.ContainsFunc(rows, isUndecided) {
+			verdict = "at every margin up to " + v.marginText(last) + ", damage may happen more than once a year."
+		}
+		return []string{verdict, v.atMargin(best), v.aborts(best), v.moreTrials(rows)}, best
 	}
 	found := rows[enough]
 	if enough == 0 {

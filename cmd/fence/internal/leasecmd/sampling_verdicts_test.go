@@ -26,7 +26,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		want   []string
 		absent string
 	}{
-		{margin + lossy, []string{"up to 1 s, damage may happen more than once a year", "same-token overwrites",
+		{margin + lossy, []string{"No margin up to 1 s is enough", "same-token overwrites",
 			"Work destroyed:"},
 			"already rarer"},
 		{"compare" + lossy, []string{"in which work with the same token is overwritten"},
@@ -34,7 +34,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		{"grid --vary margin=0s,1s" + lossy, []string{"may happen more than once a year in 6 of 6 rows"},
 			"unlocked_arrived"},
 		{margin + " --sources pauses --pause pareto(200ms,3) --rmw --trials 4000",
-			[]string{"may happen more than once a year. With a margin of 1 s, an update is lost"}, "already rarer"},
+			[]string{"No margin up to 1 s is enough", "With a margin of 1 s, an update is lost"}, "already rarer"},
 		// 3/2,000 of one hold in 1,000, at about 8 million holds a year.
 		{margin + recorded + "file(short.csv)", []string{"happens at most 13 times a year", "as often as 13 times"},
 			"once a year"},
