@@ -23,12 +23,12 @@ var scores = []figure{
 	counted("unlocked_applied").as("unlocked writes applied"),
 	shared("applied_pct").as("  % of those arrived"),
 	shared("trials_unlocked_applied_pct").as("  % of trials with any"),
-	shared("unlocked_applied_per_hour").as("  an hour"),
-	shared("unlocked_applied_per_million").as("  of a million sent"),
+	shared("unlocked_applied_per_hour").as("  per hour"),
+	shared("unlocked_applied_per_million").as("  per million sent"),
 	against("unlocked_applied"),
 	counted("work_destroyed"),
-	shared("work_destroyed_per_hour").as("  an hour"),
-	shared("work_destroyed_per_million").as("  of a million sent"),
+	shared("work_destroyed_per_hour").as("  per hour"),
+	shared("work_destroyed_per_million").as("  per million sent"),
 	against("work_destroyed"),
 	counted("newer_overwritten"),
 	counted("refused"),
@@ -105,8 +105,9 @@ func Margins(f frame.Frame) *document.Table {
 	if Of(f).RepeatsTokens() {
 		figures = append(figures, counted("newer_overwritten"))
 	}
-	figures = append(figures, counted("work_destroyed"), plainly("work_destroyed_per_hour").as("an hour"),
-		plainly("work_destroyed_per_million").as("of a million sent"), counted("margins_cancelled"),
+	figures = append(figures, counted("work_destroyed"),
+		plainly("work_destroyed_per_hour").as("destroyed per hour"),
+		plainly("work_destroyed_per_million").as("destroyed per million sent"), counted("margins_cancelled"),
 		plainly("both_held_ms"))
 	return list("margin_ms posture", figures...)(f)
 }
