@@ -93,13 +93,13 @@ func needFence(p *renewal.Preset, a *renewal.Advice) string {
 func adviceTables(a *renewal.Advice) (all []*document.Table) {
 	legend := []string{`"Leaderless" is the median time without a leader after a crash.`}
 	if a.KnowsStale() {
-		all = append(all, staleTable(a))
+		all = append(all, dropEmptyColumns(staleTable(a)))
 		legend = append(legend, "A write is called stale if it reaches the store after another leader has taken over.",
 			`"Writes each" is the number of stale writes each time the lease is lost. A "look" is an expiry check.`,
 			"For the fence to work, each new leader must save its token in the store before it starts work.")
 	}
 	if a.KnowsStepDowns() {
-		all = append(all, stepDownTable(a))
+		all = append(all, dropEmptyColumns(stepDownTable(a)))
 	}
 	for _, o := range a.Options {
 		if o.Name == renewal.Gate && a.KnowsStale() {
@@ -117,6 +117,17 @@ func adviceTables(a *renewal.Advice) (all []*document.Table) {
 	}
 	all[len(all)-1].Legend = strings.Join(legend, " ")
 	return all
+}
+
+// dropEmptyColumns removes the columns without any text, such as the intervals of exact rates, and returns t.
+func dropEmptyColumns(t *document.Table) *document.Table {
+	for k := len(t.Head) - 1; k >= t.Labels; k-- {
+		if !slices.ContainsFunc(t.Rows, func(row []string) bool { return row[k] != "" }) {
+			t.Head = slices.Delete(t.Head, k, k+1)
+			t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return slices.Delete(row, k, k+1) })
+		}
+	}
+	return t
 }
 
 func staleTable(a *renewal.Advice) *document.Table {

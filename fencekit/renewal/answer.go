@@ -296,7 +296,7 @@ func (a *Advice) withoutLongPauses() string {
 	case years < 1:
 		more = " If you record 3 years and still see no such pause, that bound falls to once a year."
 	}
-	opening := "This recording cannot show whether a lease of " + Span(a.Lease.Lasts) + " needs a fence"
+	opening := "This recording cannot show whether a lease of " + Seconds(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}

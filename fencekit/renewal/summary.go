@@ -200,15 +200,15 @@ func (t *trial) tooLong(limit time.Duration, name string) string {
 	}
 	switch {
 	case share == 0:
-		return fmt.Sprintf("No section is longer than %s, %s.", name, Span(limit))
+		return fmt.Sprintf("No section is longer than %s, %s.", name, Seconds(limit))
 	case share == 1:
-		return fmt.Sprintf("Every section outlasts %s, %s.", name, Span(limit))
+		return fmt.Sprintf("Every section outlasts %s, %s.", name, Seconds(limit))
 	case share < 1e-9:
-		return fmt.Sprintf("Hardly any section is longer than %s, %s.", name, Span(limit))
+		return fmt.Sprintf("Hardly any section is longer than %s, %s.", name, Seconds(limit))
 	case share < 0.01:
-		return fmt.Sprintf("One job in %s is longer than %s, %s.", Yearly(1/share), name, Span(limit))
+		return fmt.Sprintf("One job in %s is longer than %s, %s.", Yearly(1/share), name, Seconds(limit))
 	}
-	return fmt.Sprintf("Of all sections %s %% are longer than %s, %s.", Yearly(100*share), name, Span(limit))
+	return fmt.Sprintf("Of all sections %s %% are longer than %s, %s.", Yearly(100*share), name, Seconds(limit))
 }
 
 // remarks says what was assumed of the recordings, beyond what their readers say.

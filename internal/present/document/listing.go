@@ -10,7 +10,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// A Listing is the table of a [Brief]. A row is always one line.
+// A Listing is the table of a [Brief]. A row is always one line. A column without any text is left out.
 //
 // A Listing that is too wide loses, in this order: the length of its bars, the optional columns that are the same in
 // all rows, the other optional columns from the right, the ends of long left-aligned cells, and its last columns.
@@ -118,7 +118,8 @@ func spanOf(columns []placedColumn) int {
 // place returns the columns that fit the screen, and the number of text columns that do not.
 func (l *Listing) place(screen Screen) (columns []placedColumn, dropped int) {
 	for i, c := range l.Columns {
-		if c.Bar == 0 || screen.Terminal {
+		hasText := slices.ContainsFunc(l.Rows, func(row []Cell) bool { return row[i].Text != "" })
+		if c.Bar == 0 && hasText || c.Bar > 0 && screen.Terminal {
 			head := strings.Split(display.Lines(c.Head), "\n")
 			columns = append(columns, placedColumn{Column: c, index: i, head: head})
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
@@ -16,14 +15,6 @@ import (
 var leaseOwners = map[string]string{"kubernetes": "Kubernetes'", "openshift": "OpenShift's", "etcd": "etcd's",
 	"redlock": "Redlock's", "redisson": "Redisson's", "consul": "Consul's", "zookeeper": "ZooKeeper's",
 	"dynamodb": "DynamoDB's", "shedlock": "ShedLock's", "kafka": "Kafka's", "patroni": "Patroni's"}
-
-// leaseLength writes a setting without rounding it, so that its owner recognises it.
-func leaseLength(d time.Duration) string {
-	if d%time.Minute == 0 && d <= 2*time.Hour {
-		return renewal.Span(d)
-	}
-	return renewal.Seconds(d)
-}
 
 // AdviceAnswer returns the first line of every form of advice, and the main doubt about it if there is one.
 func AdviceAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
@@ -68,7 +59,7 @@ func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 	if a.Target >= 0.5 && now.Lost.Estimate >= 0.5 { // both are rates per year
 		target = "; your target is " + ratetext.Times(a.Target)
 	}
-	lease := " lease of " + leaseLength(a.Lease.Lasts)
+	lease := " lease of " + renewal.Seconds(a.Lease.Lasts)
 	if a.Lease.MaxSection > 0 { // either of two limits may be the one that is exceeded
 		lease = " lease"
 	}
@@ -78,7 +69,7 @@ func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 
 // noLossAnswer says what a recording without a loss shows.
 func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
-	lease, high := "the lease of "+leaseLength(a.Lease.Lasts), a.Options[0].Lost.High
+	lease, high := "the lease of "+renewal.Seconds(a.Lease.Lasts), a.Options[0].Lost.High
 	switch {
 	case a.Doubts != nil || recordingDoubts(a) != nil:
 		return "The recording cannot show whether " + lease + " holds.",

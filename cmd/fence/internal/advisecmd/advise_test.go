@@ -148,7 +148,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"Nothing that was counted loses the lease, but the recording may be incomplete. " +
 			"The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
 			"but the recording may be incomplete",
-		"--preset sqs --section jobs.csv": "The lease of 30 min is lost about once a year. " +
+		"--preset sqs --section jobs.csv": "The lease of 1800 s is lost about once a year. " +
 			"The estimate is rough: the lease may be lost 5.6 times a year. " +
 			"The lease does not hold: it is lost to job overruns, about once a year",
 	} {
