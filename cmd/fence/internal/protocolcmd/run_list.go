@@ -10,8 +10,10 @@ import (
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
+	"fence/internal/display"
 	"fence/internal/expr"
 	"fence/internal/present/document"
+	"fence/internal/sliceutil"
 )
 
 // listFamily writes a family's algorithms, and the knobs that --set changes.
@@ -19,6 +21,9 @@ func (r *runner) listFamily(name string) error {
 	f, err := runinput.FindFamily(name)
 	if err != nil {
 		return err
+	}
+	if r.o.WantsBrief() {
+		return r.o.WriteBrief(familyBrief(f))
 	}
 	if r.o.Format() == "table" {
 		return familyText(r.o, f)
@@ -32,6 +37,40 @@ func (r *runner) listFamily(name string) error {
 		s.Rows = append(s.Rows, []string{knobFlag(k), k.Meaning, "", ""})
 	}
 	return render.Cells(r.o, s)
+}
+
+// familyBrief names the algorithms and the knobs, with their defaults if these fit.
+func familyBrief(f *protocol.Family) *document.Brief {
+	var sound, broken []string
+	for _, a := range f.Algorithms {
+		if a.Twin {
+			broken = append(broken, a.Name)
+		} else {
+			sound = append(sound, a.Name)
+		}
+	}
+	defaults := sliceutil.Map(f.AllKnobs(), func(k protocol.Knob) string { return k.Name + "=" + k.Default })
+	b := &document.Brief{
+		Answer: fmt.Sprintf("The family %s (%s) has %d algorithms.", f.Name, f.Title, len(f.Algorithms)),
+		Body: []document.Block{append(nameList("Algorithms:", sound), nameList("Broken on purpose:", broken)...),
+			nameList("Knobs for --set:", defaults)},
+		More: "--all describes each. To run one: fence run " + f.Name + "/" + f.Algorithms[0].Name,
+	}
+	if !b.Fits() {
+		b.Body[1] = nameList("Knobs for --set:", sliceutil.Map(f.AllKnobs(), func(k protocol.Knob) string {
+			return k.Name
+		}))
+	}
+	return b
+}
+
+// nameList returns a bold label followed by the names, or nothing if there are none.
+func nameList(label string, names []string) document.Prose {
+	if len(names) == 0 {
+		return nil
+	}
+	return document.Prose{{Text: document.Text{{Text: label, Style: display.Bold},
+		{Text: " " + strings.Join(names, ", ")}}}}
 }
 
 // familyText writes the algorithms and the knobs as two lists with wrapped descriptions. A single table of them is too
@@ -114,6 +153,16 @@ func knobFlag(k protocol.Knob) string {
 func (r *runner) lists(args []string) error {
 	if len(args) > 0 {
 		return r.listFamily(args[0])
+	}
+	if r.o.WantsBrief() {
+		list := &document.Listing{Indent: 2, Columns: []document.Column{{Left: true}, {Left: true}}}
+		for _, f := range families.All {
+			list.Rows = append(list.Rows, []document.Cell{{Text: f.Name}, {Text: f.Title}})
+		}
+		return r.o.WriteBrief(&document.Brief{
+			Answer: fmt.Sprintf("Fence has %d families of algorithms.", len(families.All)),
+			Body:   []document.Block{list, nameList("Scenarios:", scenario.Shipped())},
+			More:   "--all describes the scenarios. fence run --list FAMILY names the algorithms."})
 	}
 	s := &document.Table{Caption: "scenarios and families that come with the program", Fit: true, Labels: 2,
 		Head: []string{"name", "title"}}
