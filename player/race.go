@@ -9,6 +9,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -204,7 +205,7 @@ func roundTimes(length time.Duration) (out []tick) {
 		every = every * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
 	}
 	for at := time.Duration(0); at < length; at += every {
-		out = append(out, tick{at, fmt.Sprintf("%g s", at.Seconds())})
+		out = append(out, tick{at, seconds(at)})
 	}
 	return out
 }
@@ -445,4 +446,4 @@ func (r *race) check(c *trace.Check) []mark {
 }
 
 // seconds is a length of time for a sentence.
-func seconds(d time.Duration) string { return fmt.Sprintf("%.3g s", d.Seconds()) }
+func seconds(d time.Duration) string { return textutil.ThreeDigits(d.Seconds()) + " s" }

@@ -1,13 +1,13 @@
 package plots
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/scene"
 )
@@ -102,7 +102,7 @@ func (b marginBody) layout(p *canvas.Renderer, c draw.Canvas) *leaseLayout {
 		if w.left <= 0 {
 			left = "lease over: "
 		} else if w.left >= time.Second && w.left < 10*time.Second { // tenths are coarser than a slider's steps
-			left = fmt.Sprintf("%.3g s left: ", w.left.Seconds())
+			left = textutil.ThreeDigits(w.left.Seconds()) + " s left: "
 		}
 		l.rows[i].says = left + words[0]
 		if p.Bold(p.LabelSize, p.Ink).Width(l.rows[i].says) > 0.6*c.Size().X {

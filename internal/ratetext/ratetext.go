@@ -106,5 +106,5 @@ func Span(d time.Duration) string {
 			return strings.TrimSuffix(fmt.Sprintf("%.*f", digits, x), ".0") + " " + u.name
 		}
 	}
-	return fmt.Sprintf("%.3g ms", float64(d)/float64(time.Millisecond))
+	return textutil.ThreeDigits(float64(d)/float64(time.Millisecond)) + " ms"
 }

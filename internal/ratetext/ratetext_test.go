@@ -28,3 +28,9 @@ func TestScientific(t *testing.T) {
 		}
 	}
 }
+
+func TestSpanHasNoExponent(t *testing.T) {
+	if got := Span(999_900_000); got != "1000 ms" {
+		t.Errorf("got %q, want 1000 ms", got)
+	}
+}

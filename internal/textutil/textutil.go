@@ -3,6 +3,7 @@
 package textutil
 
 import (
+	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -84,6 +85,15 @@ func NotUTF8(text string) int {
 		}
 	}
 	return -1
+}
+
+// ThreeDigits formats x with three significant digits. Unlike %.3g, it keeps the whole part and has no exponent.
+func ThreeDigits(x float64) string {
+	if math.Abs(x) >= 100 {
+		return strconv.FormatFloat(x, 'f', 0, 64)
+	}
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 3, 64), 64)
+	return strconv.FormatFloat(rounded, 'f', -1, 64)
 }
 
 // Percent formats a fraction as a percentage without trailing zeros: "95 %", "99.9 %".

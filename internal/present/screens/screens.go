@@ -267,7 +267,7 @@ func percent(x float64) string {
 func length(d time.Duration) string {
 	switch {
 	case d != 0 && d.Abs() < time.Millisecond:
-		return strconv.FormatFloat(d.Seconds()*1000, 'g', 3, 64) + " ms"
+		return textutil.ThreeDigits(d.Seconds()*1000) + " ms"
 	case d != 0 && d.Abs() < time.Second:
 		return strconv.FormatFloat(float64(d.Round(100*time.Microsecond))/1e6, 'f', -1, 64) + " ms"
 	}

@@ -57,7 +57,7 @@ func Prose(x float64) string {
 		return fmt.Sprint(x)
 	case size >= 1e9 || size < 1e-4:
 		return canvas.PlainText(Scientific(x, int(math.Floor(math.Log10(size)+1e-9))-2))
-	case size >= 1000:
+	case size >= 999.5: // %.3g would round it to 1e+03
 		return Fixed(x, 0)
 	}
 	return strings.Replace(fmt.Sprintf("%.3g", x), "-", Minus, 1)

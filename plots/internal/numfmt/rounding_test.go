@@ -8,6 +8,9 @@ func TestRoundingReachesTheNextPowerOfTen(t *testing.T) {
 			t.Errorf("%v: got %s, want %s", x, got, Compact(want))
 		}
 	}
+	if got := Prose(999.7); got != Prose(1000) {
+		t.Errorf("got %s, want %s", got, Prose(1000))
+	}
 	if got := Prose(9.996e-6); got != Prose(1e-5) {
 		t.Errorf("got %s, want %s", got, Prose(1e-5))
 	}
