@@ -179,9 +179,8 @@ latency:
 
 # Steps of test.
 
-# The longest package starts first, so that no core is idle at the end.
 unit:
-	@go test $(SUITE_FLAGS) -short -timeout 30m ./cmd/fence $(filter-out $(COVERED:%=./%),$(call except,$(HEAVY)))
+	@go test $(SUITE_FLAGS) -short -timeout 30m $(filter-out $(COVERED:%=./%),$(call except,$(HEAVY)))
 
 floor:
 	@mkdir -p out

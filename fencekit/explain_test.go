@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "write the golden files of testdata/explain anew; commit only differences that you can explain")
@@ -205,6 +206,7 @@ func TestFatesAddUpToTheCounters(t *testing.T) {
 
 // TestEveryAttemptCanBeTold tells every attempt of some runs: each begins with its request and names its token.
 func TestEveryAttemptCanBeTold(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range told {
 		p := lease.Default()
 		if c.change != nil {

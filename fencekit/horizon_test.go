@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // withSettings returns the default experiment with some settings such as "lease=10s", separated by blanks. Its checks
@@ -111,6 +112,7 @@ func TestTheCaptionNamesTheBiasOfTheStart(t *testing.T) {
 }
 
 func TestFinishedRatesAgreeWithALongHorizon(t *testing.T) {
+	testenv.Slow(t)
 	for _, settings := range []string{longPause, longPause + "writes=3 early-release=true margin=4s",
 		"pause-rate=0.05 pause=3m", "lease=5m pause=uniform(1s,10m)", "wire=uniform(0s,5m)"} {
 		e, _ := withSettings(t, settings)
@@ -213,6 +215,7 @@ func TestASeedShowsTheRunThatWasCounted(t *testing.T) {
 }
 
 func TestWarningsAboutTheHorizon(t *testing.T) {
+	testenv.Slow(t)
 	for settings, want := range map[string]string{
 		"failover=lossy failover-every=10m":                          "gives 0 failovers",
 		"failover=lossy failover-every=uniform(1m,20m)":              "gives 0.05",
@@ -351,6 +354,7 @@ func TestFinishedRatesPerWriteCoverTheTruth(t *testing.T) {
 
 // A third of the late writes come from pauses that outlast 1,000 horizons. The upper limit must include them.
 func TestUpperLimitIncludesUnfinishedHolds(t *testing.T) {
+	testenv.Slow(t)
 	e := rareExperiment(t, "lease=10000s work=1s gap=0s pause=pareto(100ms,0.5) pause-p=0.1 sources=pauses")
 	e.Postures = []lease.Posture{lease.Unprotected}
 	want := 1e6 * 0.1 * math.Sqrt(0.1/9999)

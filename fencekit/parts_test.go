@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // judgeAt is a Judge that counts with a margin of its own.
@@ -92,6 +93,7 @@ func variants(t *testing.T, parts lease.Parts) (all []fencekit.Experiment) {
 }
 
 func TestLogsOfChangedModelsAgreeWithTheCounts(t *testing.T) {
+	testenv.Slow(t)
 	for name, parts := range changedModels {
 		for _, e := range variants(t, parts) {
 			_, err := fencekit.EachTrial(t.Context(), e, func(trial fencekit.Trial) error {

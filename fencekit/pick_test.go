@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // evidence is the log of a pick under one posture, its story and its audit. It knows nothing of timelines.
@@ -160,6 +161,7 @@ func settings() map[string]fencekit.Experiment {
 // TestAPickShowsItsPhenomenon asks the log of every posture: those that are named show the phenomenon in the window, at
 // the instant and by the hold that were picked, and no other posture does.
 func TestAPickShowsItsPhenomenon(t *testing.T) {
+	testenv.Slow(t)
 	for name, e := range settings() {
 		for _, p := range fencekit.Phenomena() {
 			picked, err := fencekit.Pick(t.Context(), e, p)

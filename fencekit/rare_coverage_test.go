@@ -193,6 +193,7 @@ func TestRareCoverage(t *testing.T) {
 
 // The same cases must tell right weights from wrong ones.
 func TestRareMutantsFail(t *testing.T) {
+	testenv.Slow(t)
 	c := &rareCases[2]
 	passes := func(mutate func(float64) float64) bool {
 		s := c.scores(t, 6, 4096, mutate)[0]

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/experiment/postureinfo"
+	"fence/internal/testenv"
 )
 
 func numbers(f frame.Frame, column string) []float64 {
@@ -18,6 +19,7 @@ func numbers(f frame.Frame, column string) []float64 {
 
 // Where events are common, plain trials are an oracle for every weighted column.
 func TestRareAgreesWithPlain(t *testing.T) {
+	testenv.Slow(t)
 	for _, settings := range []string{"", "writes=3 rmw=true", "failover=lossy failover-every=exp(5m) release=token"} {
 		rare := rareExperiment(t, settings+" horizon=30s")
 		rare.Trials, rare.Postures = 12_000, lease.Postures()
@@ -50,6 +52,7 @@ func TestRareAgreesWithPlain(t *testing.T) {
 }
 
 func TestRareDoesNotDependOnCores(t *testing.T) {
+	testenv.Slow(t)
 	e := rareExperiment(t, rareCases[2].settings)
 	for _, opt := range []GridOptions{{}, {Precision: "work_destroyed_per_year:15%", Versus: "margin:0s"}} {
 		var first frame.Frame
@@ -69,6 +72,7 @@ func TestRareDoesNotDependOnCores(t *testing.T) {
 }
 
 func TestRareBases(t *testing.T) {
+	testenv.Slow(t)
 	const bounded = "lease=10s work=2s sources=pauses pause-p=0.5 "
 	for _, c := range []struct {
 		settings string

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 func axis(name, values string) fencekit.Axis {
@@ -50,6 +51,7 @@ func randomGrid(r *rand.Rand) (fencekit.Experiment, []fencekit.Axis) {
 
 // A grid must equal separate runs of its combinations, which judge each margin on a timeline of its own.
 func TestGridEqualsSeparateRuns(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for i := range 40 {
 		e, axes := randomGrid(r)
@@ -70,6 +72,7 @@ func TestGridEqualsSeparateRuns(t *testing.T) {
 
 // The rows of single trials must be what a plain lease.Runner counts.
 func TestGridOfTrialsEqualsPlainRunners(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(3, 4))
 	for i := range 30 {
 		e, axes := randomGrid(r)

@@ -68,6 +68,7 @@ func checkDifferences(t *testing.T, f frame.Frame, e fencekit.Experiment, axes [
 }
 
 func TestVersusEqualsDifferencesOfSingleTrials(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(5, 6))
 	for range 40 {
 		e, axes := randomGrid(r)
@@ -136,6 +137,7 @@ func preciseGrid() (fencekit.Experiment, []fencekit.Axis) {
 }
 
 func TestPrecisionStopsEachRowAtItsFirstPreciseBatch(t *testing.T) {
+	testenv.Slow(t)
 	e, axes := preciseGrid()
 	last := 0
 	e.Progress = func(done, total int) {
@@ -202,6 +204,7 @@ func TestPrecisionPairsCommonSeedsOnAnyNumberOfCores(t *testing.T) {
 }
 
 func TestBaselineRunsUntilItsDifferencesArePrecise(t *testing.T) {
+	testenv.Slow(t)
 	e, _ := preciseGrid()
 	e.Postures, e.Trials = e.Postures[:1], fencekit.MaxTrials
 	last := 0

@@ -21,6 +21,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -159,6 +160,7 @@ func TestALegendInsideHidesNoCurve(t *testing.T) {
 }
 
 func TestEveryPlaceOfALegendLeavesAllTextsLegible(t *testing.T) {
+	testenv.Slow(t)
 	for _, place := range []plots.LegendPlace{"outside", "inside", "lines", "none", "top left", "top right", "bottom left", "bottom right"} {
 		one := frame.Must(byLease(plots.Finish{Legend: place}).Figure(leases()))
 		margin := frame.Must(plots.Margin{By: "lease_ms", Corruption: []string{"lost"}, Lower: plots.Finish{Legend: place}}.Figure(leases()))

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -47,6 +48,7 @@ func TestTheLegendOfBarsIsAboveThem(t *testing.T) {
 }
 
 func TestALargeLegendDoesNotTakeTheSpaceOfTheData(t *testing.T) {
+	testenv.Slow(t)
 	var xs, ys []float64
 	var colours, dashes []string
 	for i := range 7 * 7 * 2 {

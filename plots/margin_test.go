@@ -10,12 +10,14 @@ import (
 	"testing"
 	"time"
 
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/recorder"
+
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 	"fence/plots"
-	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/recorder"
 )
 
 func init() {
@@ -224,6 +226,7 @@ func randomSweep(t *testing.T, seed uint64) (plots.Margin, frame.Frame) {
 }
 
 func TestMarginLabelsAreLegibleForAnyParameters(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(fewer(200, 10)) {
 		o, f := randomSweep(t, seed)
 		figure := marginOf(t, o, f)

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -67,6 +68,7 @@ func weightedSweep(t *testing.T, change func(*fencekit.Experiment)) frame.Frame 
 }
 
 func TestWeightedMarginSaysWhatIsKnown(t *testing.T) {
+	testenv.Slow(t)
 	for _, test := range []struct {
 		name         string
 		f            frame.Frame

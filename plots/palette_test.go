@@ -10,6 +10,7 @@ import (
 
 	"gonum.org/v1/plot/vg/recorder"
 
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -280,6 +281,7 @@ func translucent(t *testing.T, figure *plots.Figure) (found []color.Color) {
 
 // EPS has no translucent colours.
 func TestNoChartPaintsTranslucent(t *testing.T) {
+	testenv.Slow(t)
 	for _, d := range gallery {
 		figure, err := d.make()
 		if err != nil {

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // The structure of the file is tested in package canvas, and against other readers in pdf_interop_test.go.
 func TestPDFEmbedsSubsetsAndStaysSmall(t *testing.T) {
+	testenv.Slow(t)
 	if !bytes.Contains(bytesOf(t, annotated(t), "pdf"), []byte("/Title <FEFF0043006F00730074002022640020")) {
 		t.Error("the document information lacks the title")
 	}

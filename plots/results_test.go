@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -87,6 +88,7 @@ func costsWithGaps() (*plots.Figure, error) {
 // Whatever is missing or zero, a line joins only neighbouring rows that are both measured and on the same side of an
 // axis break.
 func TestLinesJoinOnlyMeasuredNeighbours(t *testing.T) {
+	testenv.Slow(t)
 	nan := math.NaN()
 	kinds := []struct{ y, low, high float64 }{{5, 4, 6}, {nan, nan, nan}, {nan, nan, 2}, {0, 0, 2}, {0, 0, 0}}
 	const positive, eventless, zero = 0, 3, 4
@@ -135,6 +137,7 @@ func joinedSegments(t *testing.T, figure *plots.Figure) (n int) {
 
 // Every chart is drawn and described, or refused, whichever of its cells are missing or zero.
 func TestAnyCellMayBeMissing(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(60, 60))
 	nan := math.NaN()
 	kinds := [][3]float64{{5, 4, 6}, {1e-18, 0, 1e-17}, {nan, nan, nan}, {nan, nan, nan}, {nan, nan, 2}, {0, 0, 2}, {}}

@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"sync"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // One figure may be drawn by several goroutines at once, and is the same for each.
 //
 //testenv:race
 func TestFiguresAreDrawnSideBySide(t *testing.T) {
+	testenv.Slow(t)
 	for _, d := range gallery[:min(6, len(gallery))] {
 		figure, err := d.make()
 		if err != nil {

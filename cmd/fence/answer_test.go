@@ -8,6 +8,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/families"
+	"fence/internal/testenv"
 )
 
 func TestAnAuditAnswersFirstAndOnce(t *testing.T) {
@@ -108,6 +109,7 @@ func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
 }
 
 func TestScreensHideNoDamage(t *testing.T) {
+	testenv.Slow(t)
 	for line, want := range map[string]string{
 		"grid --vary rmw=false,true":                          "with fencing and rmw true, an update is lost 163 times",
 		"margin --postures check+fencing,check --trials 2000": "No margin stops all the damage",
@@ -131,6 +133,7 @@ func TestScreensHideNoDamage(t *testing.T) {
 
 // With --quiet only an error is said on standard error. The exit code is the same.
 func TestQuietIsQuiet(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir("../..")
 	out := " -o " + filepath.Join(t.TempDir(), "x")
 	for _, args := range []string{

@@ -14,6 +14,7 @@ import (
 )
 
 func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
+	testenv.Slow(t)
 	t.Setenv("NO_COLOR", "1")
 	p := OpenPTY(t)
 	for _, f := range families.All {
@@ -74,6 +75,7 @@ func TestScenariosOnATerminal(t *testing.T) {
 }
 
 func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir("../..")
 	t.Setenv("NO_COLOR", "1")
 	p := OpenPTY(t)

@@ -81,6 +81,7 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 }
 
 func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
+	testenv.Slow(t)
 	lesson := ReadFile(t, "testdata/released/lessons/locks.yaml")
 	logA := ReadFile(t, "../../data/elections/k8sjson-sigstop/cp-a.log")
 	logB := ReadFile(t, "../../data/elections/k8sjson-sigstop/cp-b.log")
@@ -250,6 +251,7 @@ func TestAJepsenTextLogIsNamed(t *testing.T) {
 
 // TestReportsAreRecognisedWhateverTheySay replaces every letter before the marker by "x".
 func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
+	testenv.Slow(t)
 	log := ReadFile(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
 	history := filepath.Join(Getwd(t), "testdata/released/history.edn")
 	letter := regexp.MustCompile(`[A-Za-z]`)

@@ -10,6 +10,7 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/testenv"
 )
 
 // ownColors matches the escape codes that the brief form may write.
@@ -54,6 +55,7 @@ func TestScreens(t *testing.T) {
 }
 
 func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
+	testenv.Slow(t)
 	t.Setenv("NO_COLOR", "1")
 	p := OpenPTY(t)
 	for _, model := range []string{"", "--rmw --failover lossy --postures all", "--sources none", "--clients 1"} {
@@ -88,6 +90,7 @@ func TestAllGivesATerminalTheFullForm(t *testing.T) {
 }
 
 func TestEveryRecordedElectionFitsAScreen(t *testing.T) {
+	testenv.Slow(t)
 	t.Setenv("NO_COLOR", "1")
 	p := OpenPTY(t)
 	for _, pattern := range []string{"../../data/elections/*/*.log", "../../fencekit/leaders/testdata/losses/*",

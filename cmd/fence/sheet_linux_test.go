@@ -18,6 +18,7 @@ import (
 
 // What a command writes to a terminal fits it, and no table comes twice.
 func TestTablesFitTheTerminal(t *testing.T) {
+	testenv.Slow(t)
 	const traces = "../../data/traces/checkout.otlp.json"
 	all := []string{"causality " + traces, "causality " + traces + " --edges", "run --list", "run three-processes --explore"}
 	for _, name := range scenario.Shipped() {

@@ -233,6 +233,7 @@ func (p *process) ended(t *testing.T) {
 
 // TestAReportIsWrittenThoughNobodyReadsIt closes standard output after the first line, as head -1 does.
 func TestAReportIsWrittenThoughNobodyReadsIt(t *testing.T) {
+	testenv.Slow(t)
 	p := started(t, "report", "-o", "out")
 	if _, err := p.out.Read(make([]byte, 1)); err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // oddName is markup in every format, and acts on a terminal.
@@ -35,6 +36,7 @@ func writeOddFiles(t *testing.T, name string) {
 }
 
 func TestTextStaysText(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	writeOddFiles(t, oddName)
 	const tables = "table md html tex csv"
@@ -110,6 +112,7 @@ func notText(format, out string) string {
 }
 
 func TestNoMessageFloods(t *testing.T) {
+	testenv.Slow(t)
 	for _, huge := range []string{"x", "x ", "\x1b\n", "\u0301"} {
 		huge = strings.Repeat(huge, 20_000)
 		for _, args := range [][]string{{huge}, {"audit", huge}, {"compare", "--lease", huge}, {"compare", "--" + huge}} {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/applog"
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 var options = applog.Options{
@@ -141,6 +142,7 @@ func TestTheStorySaysWhatIsAssumed(t *testing.T) {
 
 // TestWorkersThatTakeTurns cuts a healthy log at any row, and joins the workers' own files, whose times have only seconds.
 func TestWorkersThatTakeTurns(t *testing.T) {
+	testenv.Slow(t)
 	o := applog.Options{Map: options.Map}
 	for seed := range uint64(300) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -422,6 +422,7 @@ func TestUnbrokenTwinHolds(t *testing.T) {
 // TestIdleEngineFailsTheZeros checks that an engine in which nothing happens fails every claim that a run of its own
 // could make fail: a zero in an idle run says nothing.
 func TestIdleEngineFailsTheZeros(t *testing.T) {
+	testenv.Slow(t)
 	idle := drawn(nil, func(s *lease.Schedule) {
 		for i := range s.Clients {
 			s.Clients[i].Attempts = nil

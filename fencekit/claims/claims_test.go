@@ -105,6 +105,7 @@ func TestTheEngineHoldsEveryClaim(t *testing.T) {
 
 // TestStructuralClaimsHoldForOtherSeeds checks the claims that must not depend on the seed at seeds of their own.
 func TestStructuralClaimsHoldForOtherSeeds(t *testing.T) {
+	testenv.Slow(t)
 	var ids []string
 	for _, r := range published118(t) {
 		if r.Relation != inside {
@@ -133,6 +134,7 @@ func TestStructuralClaimsHoldForOtherSeeds(t *testing.T) {
 
 // TestOneRunSuffices checks the claim that looks at a single run, where chance has most room.
 func TestOneRunSuffices(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(300) {
 		results, err := Check(t.Context(), Options{Seed: seed + 1, Only: []string{"screen.frontier"}})
 		if err != nil || results[0].Verdict != Holds {
@@ -161,6 +163,7 @@ func TestResultsDoNotDependOnWorkers(t *testing.T) {
 // TestAlteredFiguresAreCaught alters one cell of the file at a time: each claim depends on the figure that it is
 // about, even where the engine is right.
 func TestAlteredFiguresAreCaught(t *testing.T) {
+	testenv.Slow(t)
 	rows, err := Rows()
 	if err != nil {
 		t.Fatal(err)
@@ -307,6 +310,7 @@ func TestStoredIntervals(t *testing.T) {
 //
 //testenv:race
 func TestBlocksAreWhatChecksMeasure(t *testing.T) {
+	testenv.Slow(t)
 	const n = 10
 	var first [][]float64
 	for _, workers := range []int{1, 3} {

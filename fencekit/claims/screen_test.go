@@ -109,6 +109,7 @@ func TestBrokenStoriesAreCaught(t *testing.T) {
 // TestStoryOfTheEngineAtEveryMillisecond holds the hatching and the washes of whole runs to their timelines,
 // millisecond by millisecond.
 func TestStoryOfTheEngineAtEveryMillisecond(t *testing.T) {
+	testenv.Slow(t)
 	in := func(all []trace.Span, at time.Duration) bool {
 		return slices.ContainsFunc(all, func(s trace.Span) bool { return s.Contains(at) })
 	}
@@ -152,6 +153,7 @@ func TestStoryOfTheEngineAtEveryMillisecond(t *testing.T) {
 
 // TestScreenSaysWhatItFound holds the figures that people read beside the claims.
 func TestScreenSaysWhatItFound(t *testing.T) {
+	testenv.Slow(t)
 	want := map[string]string{
 		"screen.bars": " bars alike", "screen.hatch.baseline": "0 ms of ", "screen.hatch.nonzero": " ms of ",
 		"screen.wash": "all ", "screen.frontier": "0", "screen.scoreboard": "960 counters alike",

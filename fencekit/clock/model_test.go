@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
+	"fence/internal/testenv"
 )
 
 func ExampleReading_Sub() {
@@ -37,6 +38,7 @@ func ExampleModel() {
 
 // Nanosecond by nanosecond, with rates so large that every rounding matters.
 func TestOnlyAStepTakesAModelBack(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(300) {
 		s := dist.NewStream(seed, "model")
 		below := func(n uint64) time.Duration { return time.Duration(s.Uint64n(n)) }

@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // setting reads knobs of the form "a=1; b=2".
@@ -142,6 +143,7 @@ func TestStrataCountFromTheReferenceClock(t *testing.T) {
 
 // Paths that are all in one direction use up the whole bound, so that any term missing from it shows.
 func TestBoundsHoldAndClocksGoForwardInHardWorlds(t *testing.T) {
+	testenv.Slow(t)
 	for _, knobs := range []string{
 		"there=0s; back=90ms; drift=50000; rho=50000; slew=1000000; offset=3s", "there=90ms; back=0s; tick=4ms", "there=0s; back=0s; tick=3ms",
 		"drift=100; walk=100; swing=100; rho=301; there=1us; back=1us", "loss=0.2; poll=30ms",

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func TestLessonsHaveTheQuotedNumbers(t *testing.T) {
+	testenv.Slow(t)
 	var all strings.Builder
 	add := func(f frame.Frame, err error) {
 		if all.WriteString(f.Caption()); err != nil || f.WriteCSV(&all) != nil {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 func TestReadersNeverWaitForReaders(t *testing.T) {
@@ -53,6 +54,7 @@ func TestSharedLocksByHand(t *testing.T) {
 }
 
 func TestEveryOrderWithSharedLocks(t *testing.T) {
+	testenv.Slow(t)
 	for _, programs := range []string{"r(x) w(x); r(x) w(x); r(x)", "r(x) r(y); w(x); w(y) r(x)"} {
 		for _, a := range append(slices.Clip(correct), Family.Algorithms[0]) {
 			s := protocol.Setting{N: 3}.With("programs", programs)

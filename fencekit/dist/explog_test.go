@@ -4,6 +4,8 @@ import (
 	"math"
 	"math/big"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // ulps is how many float64 lie from a up to b; 0 for two NaN.
@@ -147,6 +149,7 @@ func TestExpAgainstTheExactOne(t *testing.T) {
 
 // With y = Log(x), the error y − log x is 1 − x·e^−y to first order.
 func TestLogAgainstTheExactOne(t *testing.T) {
+	testenv.Slow(t)
 	s := NewStream(24, "log")
 	worst := 0.0
 	for i := range 6000 {

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // TestMessagesAreThoseOfTheFormulas counts where some or all start, on rings with rising and with falling ids.
@@ -52,6 +53,7 @@ func falling(n int) string {
 
 // Chang and Roberts give the average over all orders of the ids: n(1 + 1/2 + … + 1/n).
 func TestChangRobertsAverage(t *testing.T) {
+	testenv.Slow(t)
 	const n = 16
 	f, err := Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"chang-roberts"}, Runs: 2000,
 		Settings: protocol.Vary(protocol.Vary(protocol.Sizes(n), "starters", "16"), "ring", "random")})
@@ -90,6 +92,7 @@ func broken(t *testing.T, algorithm string, set map[string]string) map[string]in
 
 // TestCrashesDuringAnElection crashes the initiator, the winner during its announcement, and others, at any moment.
 func TestCrashesDuringAnElection(t *testing.T) {
+	testenv.Slow(t)
 	for _, algorithm := range []string{"bully", "ring"} {
 		for _, who := range []string{"P1", "P4", "P5"} {
 			for i := range 20 {

@@ -7,12 +7,14 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
+	"fence/internal/testenv"
 )
 
 // TestDowntimes repeats figure 16 of the paper: five servers with logs of different lengths, whose leader crashes at any moment of half the
 // shortest timeout after a heartbeat. The paper says that a broadcast takes about 15 ms. Its figures come out with messages of 1 to 5 ms;
 // with 7.5 ms each way, timeouts that differ by 5 ms give a median above 1 s.
 func TestDowntimes(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		timeout          string
 		shortest         float64

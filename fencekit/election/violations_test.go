@@ -11,10 +11,12 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/protocol"
+	"fence/internal/testenv"
 )
 
 // The shares of Costs, and its rows of single runs, are what a plain loop counts: also where a limit ends some runs.
 func TestViolationsAgainstALoop(t *testing.T) {
+	testenv.Slow(t)
 	const runs = 100
 	all := []string{OneLeader, OneATerm, Agreed, Highest, NoCircle, OneWriter}
 	for _, c := range []struct {

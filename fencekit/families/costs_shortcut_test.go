@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // drawFaults returns knobs with a random selection of faults.
@@ -52,6 +53,7 @@ func judgement(f *protocol.Family, l *trace.Log) string {
 
 // A log in reused memory equals one in new memory, and the shortcuts judge it as the general path does.
 func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
+	testenv.Slow(t)
 	seeds := uint64(60)
 	if testing.Short() {
 		seeds = 8

@@ -41,6 +41,7 @@ func TestFamilies(t *testing.T) {
 //
 //testenv:race
 func TestRunsSideBySide(t *testing.T) {
+	testenv.Slow(t)
 	for _, f := range families.All {
 		options := protocol.CostOptions{Algorithms: f.AlgorithmNames(), Settings: protocol.Sizes(3), Runs: 4, Judged: true}
 		first, err := f.Costs(t.Context(), options)

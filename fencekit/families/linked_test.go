@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // judge is a program that audits the logs that are its arguments, a line for each.
@@ -40,6 +41,7 @@ func main() {
 
 // A program judges the logs of the manual as one with all families does, or names the import that it lacks.
 func TestOneJudgeWhateverIsLinked(t *testing.T) {
+	testenv.Slow(t)
 	const fence = "```"
 	var logs []string
 	page := frame.Must(os.ReadFile("../../docs/reference/file-formats.md"))

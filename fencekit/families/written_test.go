@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
+	"fence/internal/testenv"
 )
 
 // asGo rewrites a formula as a book has it into an expression of Go.
@@ -88,6 +89,7 @@ func settingsOf(f *protocol.Family) (all []protocol.Setting) {
 }
 
 func TestEveryFormulaHasATextThatAgreesWithIt(t *testing.T) {
+	testenv.Slow(t)
 	for _, f := range families.All {
 		for _, a := range f.Algorithms {
 			for _, m := range f.Measures {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 // raced is the frame that test/bench/peers/pandas_groupby.py makes too: 10^6 rows of integers mixed by the finaliser of
@@ -60,6 +62,7 @@ func summariseRaced(f Frame, keys []string) (Frame, error) {
 
 // TestRacedFigures: what is raced is right. The mean over all groups of each figure is that of pandas to nine digits.
 func TestRacedFigures(t *testing.T) {
+	testenv.Slow(t)
 	f := raced()
 	for _, race := range races {
 		out, err := summariseRaced(f, race.keys)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // converted returns the cells of a column after a conversion, "-" for a missing one, or the error.
@@ -91,6 +92,7 @@ func TestConvert(t *testing.T) {
 
 // TestConvertReadsAsTheCSVReaderDoes gives texts to both.
 func TestConvertReadsAsTheCSVReaderDoes(t *testing.T) {
+	testenv.Slow(t)
 	words := []string{"1", "-2", "1.5", "NA", "nan", "NaN", "", "x", "true", "False", "1s", "0", "-0", "1e3", "Inf", "-",
 		"N/A", "1_0", "0x1", "+7", "99999999999999999999"}
 	r := rand.New(rand.NewPCG(30, 1))

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // columnsOf shows names, kinds and exact cells, a missing one as a dot.
@@ -401,6 +402,7 @@ func anyFrame(t *testing.T, r *rand.Rand, infinities bool) frame.Frame {
 }
 
 func TestTypedCSVReadsBackEqual(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(6, 6))
 	for range 3000 {
 		f := anyFrame(t, r, true)
@@ -538,6 +540,7 @@ func knownStricter(rows [][]string, text string) bool {
 }
 
 func TestCSVAgainstTheStandardLibrary(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(7, 7))
 	parts := []string{"a", "b", ",", ",", ";", "\n", "\n", "\r\n", `"`, `"`, `""`, " ", "1", "é", "\r", "\x00",
 		"\xff", "NA"}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func TestGroupByRefuses(t *testing.T) {
@@ -171,6 +172,7 @@ frame 1 has column "y", which frame 0 lacks; use Rename, With or Drop to make th
 // TestApplyOfManyGroups: a hundred thousand results are put together in one go, which joining them one by one would
 // not.
 func TestApplyOfManyGroups(t *testing.T) {
+	testenv.Slow(t)
 	const n = 100_000
 	keys := make([]int64, n)
 	for i := range keys {

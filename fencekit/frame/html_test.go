@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // allowed lists the tags of the HTML form and the attributes that each may have. Whatever else appears came from a
@@ -266,6 +267,7 @@ func (p *pieces) Write(b []byte) (int, error) {
 }
 
 func TestLongFramesAreWrittenInPieces(t *testing.T) {
+	testenv.Slow(t)
 	f := counting(t, 100_000, 3)
 	for name, write := range map[string]func(p *pieces) error{
 		"text": func(p *pieces) error { return f.WriteText(p) }, "html": func(p *pieces) error { return f.WriteHTML(p) },

@@ -12,6 +12,7 @@ import (
 	"testing/iotest"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func TestJSONInfersKinds(t *testing.T) {
@@ -318,6 +319,7 @@ func knownStricterJSON(reason string) bool {
 }
 
 func TestJSONAgainstTheStandardLibrary(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(9, 9))
 	parts := []string{"{", "}", "[", "]", ",", ":", `"a"`, `"b"`, "1", "-0.5", "null", "true", `"\u00e9"`, " ",
 		"\n", "é",

@@ -36,6 +36,7 @@ func (e *endless) Read(b []byte) (int, error) {
 }
 
 func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
+	testenv.Slow(t)
 	const size = 2 << 30
 	csv := func(r io.Reader) error { _, err := frame.ReadCSV(r); return err }
 	rows := func(r io.Reader) error { _, err := frame.ReadJSON(r); return err }
@@ -117,6 +118,7 @@ func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 }
 
 func TestColumnsAreBounded(t *testing.T) {
+	testenv.Slow(t)
 	var names, row strings.Builder
 	row.WriteString("{")
 	for i := range frame.MaxColumns {
@@ -147,6 +149,7 @@ func TestColumnsAreBounded(t *testing.T) {
 }
 
 func TestKeysThatAreDataAreRefused(t *testing.T) {
+	testenv.Slow(t)
 	var b strings.Builder
 	for i := range 20_000 {
 		b.WriteString(`{"` + string(rune('a'+i%26)) + string(rune(0x4e00+i/26)) + "\":1}\n")

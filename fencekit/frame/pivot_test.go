@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // longSweep is a long table as a sweep over two parameters returns it, with a gap.
@@ -157,6 +158,7 @@ func slowPivot(t *testing.T, f frame.Frame, keys []string, label, value string) 
 }
 
 func TestPivotAgainstALookAtAllRows(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(7, 1))
 	for range 300 {
 		f := must(t)(randomRows(t, r, r.IntN(40), "").DropMissing("s"))

@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"fence/fencekit/interval"
+	"fence/internal/testenv"
 )
 
 // TestRankedAgainstSorting selects several places in a row of the same values, as quantiles do, among values of which
 // few, some or all are equal, in any order.
 func TestRankedAgainstSorting(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for round := range 4000 {
 		values := make([]float64, 1+r.IntN([]int{5, 40, 3000}[round%3]))

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // sameFigures holds row i of out against the only row of want: floats to twelve digits, durations to a nanosecond, all
@@ -122,6 +123,7 @@ func subtracting(values []float64, window int) (sums, variances []float64) {
 // TestRollAndCumulateKeepTheirDigits holds sum, mean and variance of hard columns against arithmetic of 300 bits. The
 // form that subtracts fails the same check.
 func TestRollAndCumulateKeepTheirDigits(t *testing.T) {
+	testenv.Slow(t)
 	const rows = 160
 	columns := hardColumns(rand.New(rand.NewPCG(24, 1)), rows)
 	for _, name := range slices.Sorted(maps.Keys(columns)) {
@@ -189,6 +191,7 @@ func TestWhatLeftTheWindowLeavesNoTrace(t *testing.T) {
 
 // TestRollTakesNoLongerForLargeWindows would take minutes if every window were made anew.
 func TestRollTakesNoLongerForLargeWindows(t *testing.T) {
+	testenv.Slow(t)
 	const rows, window = 400_000, 200_000
 	x, marks := make([]float64, rows), make([]bool, rows)
 	for i := range x {

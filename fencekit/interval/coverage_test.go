@@ -145,6 +145,7 @@ func TestCoverageCatchesStudentsT(t *testing.T) {
 
 // An amount has no upper limit if it was never seen, so such samples do not count against it.
 func TestRareAmountsCover(t *testing.T) {
+	testenv.Slow(t)
 	const n = 1000
 	for _, events := range trueEvents {
 		got := coverage(func(r *rand.Rand) (interval.Interval, float64) {

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/mathext"
 
 	"fence/fencekit/interval"
+	"fence/internal/testenv"
 )
 
 func within(got, want, relative float64) bool { return near(got, want, relative*math.Abs(want)) }
@@ -212,6 +213,7 @@ func TestLimitsEncloseTheEstimate(t *testing.T) {
 }
 
 func TestSameBitsOnEveryArchitecture(t *testing.T) {
+	testenv.Slow(t)
 	hash := fnv.New64a()
 	eachRandomInterval(func(v interval.Interval, _, _ float64) {
 		hash.Write(binary.LittleEndian.AppendUint64(nil, math.Float64bits(v.Low)))

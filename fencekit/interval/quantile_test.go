@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"fence/fencekit/interval"
+	"fence/internal/testenv"
 )
 
 // exact computes with 256 bits what the quantiles must invert, by the plainest formula there is.
@@ -101,6 +102,7 @@ func studentMistakes(quantile func(level, freedom float64) float64, freedoms ...
 }
 
 func TestStudentInvertsTheDistribution(t *testing.T) {
+	testenv.Slow(t)
 	for _, m := range studentMistakes(interval.StudentUnrounded, freedoms...) {
 		t.Error(m)
 	}

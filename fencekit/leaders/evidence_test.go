@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/leaders"
+	"fence/internal/testenv"
 )
 
 // finding returns the cause of the gravest change, with a question mark if the lines only suggest it, or "none".
@@ -121,6 +122,7 @@ func TestNoHostAloneGivesAFalseCause(t *testing.T) {
 
 // Whatever part of a recording is pasted into a bug report, the answer is the true cause or none.
 func TestNoExcerptGivesAFalseCause(t *testing.T) {
+	testenv.Slow(t)
 	for name, truth := range map[string][]leaders.Cause{
 		"consul-partition/consul-2":       {leaders.Unreachable},
 		"etcd-json-sigstop/cp-1":          {leaders.Silent},

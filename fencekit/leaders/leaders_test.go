@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // files are the texts of hosts.
@@ -225,6 +226,7 @@ func drawn(random *rand.Rand) (f files, overlap, witnessed bool) {
 }
 
 func TestNoVerdictIsTheOppositeOfTheTruth(t *testing.T) {
+	testenv.Slow(t)
 	seen := map[audit.Outcome]int{}
 	for seed := range uint64(150) {
 		f, overlap, witnessed := drawn(rand.New(rand.NewPCG(seed, 35)))
@@ -245,6 +247,7 @@ func TestNoVerdictIsTheOppositeOfTheTruth(t *testing.T) {
 
 // The story and the rules of leases find overlaps in different ways, and must agree on any jumble of lines.
 func TestStoryAndAuditAgree(t *testing.T) {
+	testenv.Slow(t)
 	said := []string{asks, acquires, acquires, loses, releases, noise, " successfully renewed lease n/l\n", " stopped leading\n",
 		" error retrieving resource lock n/l: dial tcp\n"}
 	for seed := range uint64(150) {

@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // reworded returns a copy of a family in which every phrase of a step, a message or a state is "x" and a number.
@@ -58,6 +59,7 @@ func shape(d *steps.Diagram) string {
 // TestLessonsDoNotDependOnWording solves every built-in lesson with and without its words. It removes the key hide,
 // in which the author of a lesson quotes them.
 func TestLessonsDoNotDependOnWording(t *testing.T) {
+	testenv.Slow(t)
 	hide := regexp.MustCompile(`(?m)^hide:.*\n(?: .*\n)*`)
 	for _, family := range families.All {
 		files, _ := fs.Glob(data.Lessons, "lessons/"+family.Name+"/*")

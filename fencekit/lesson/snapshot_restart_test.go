@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/dist"
 	"fence/fencekit/snapshot"
+	"fence/internal/testenv"
 )
 
 func TestSnapshotRestart(t *testing.T) {
@@ -56,6 +57,7 @@ func TestCrashedProcessesRestoreOnlyWhenTheyRestart(t *testing.T) {
 
 // Whatever is under way at a restart, both the restored state and a later snapshot must have all the money.
 func TestRestartsConserveMoney(t *testing.T) {
+	testenv.Slow(t)
 	r := dist.NewStream(1, "restarts")
 	algorithms := []string{"chandy-lamport", "blocking", "collected", "incremental", "concurrent", "lai-yang"}
 	replays, discards := 0, 0

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/protocol"
 	"fence/fencekit/txn"
+	"fence/internal/testenv"
 )
 
 func txnSolve(t *testing.T, algorithm, schedule, more string) (*lesson.Solution, error) {
@@ -147,6 +148,7 @@ func TestCounterexamplesCallTransactionsByTheirOwnNames(t *testing.T) {
 }
 
 func TestTxnLessonsKeepTheirPromisesOnAnyScheduleAndSeed(t *testing.T) {
+	testenv.Slow(t)
 	random := dist.NewStream(1, "schedules")
 	for range 5 {
 		var ops []string

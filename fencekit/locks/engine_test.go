@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // replay runs a schedule of the published engine, whose messages to the service take no time.
@@ -51,6 +52,7 @@ func replay(t *testing.T, s *lease.Schedule, posture lease.Posture, knobs string
 }
 
 func TestThePublishedEngineAgrees(t *testing.T) {
+	testenv.Slow(t)
 	variants := []struct {
 		knobs  string
 		change func(*lease.Params)

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
+	"fence/internal/testenv"
 )
 
 // randomKnobs returns a setting in which about a fifth of the knobs differ from their defaults.
@@ -49,6 +50,7 @@ func runsAsCSV(t *testing.T, f *protocol.Family, algorithm string, s protocol.Se
 }
 
 func TestAbridgedLogsGiveTheSameTables(t *testing.T) {
+	testenv.Slow(t)
 	logged := Family
 	logged.Title = "a modified family, which gets no shortcuts"
 	compared := 0

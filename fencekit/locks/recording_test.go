@@ -17,6 +17,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // These tests play recordings in their own order, each stop at its own time, and let the audit say what came of it. The runs know
@@ -137,6 +138,7 @@ func daily(n, storms int, lease, gap time.Duration) (whole recordings.Stops, eac
 }
 
 func TestAdviceOnStormsIsWhatRunsFind(t *testing.T) {
+	testenv.Slow(t)
 	for _, name := range []string{"kubernetes", "patroni", "etcd"} {
 		p, n := system(name), int(seeds(100))
 		whole, each := daily(n, 2, p.Lasts, 15*time.Millisecond)
@@ -158,6 +160,7 @@ func TestAdviceOnStormsIsWhatRunsFind(t *testing.T) {
 
 // The lease may be lost after the pause, while the work goes on.
 func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
+	testenv.Slow(t)
 	const s = time.Second
 	all := sliceutil.Where(renewal.Presets(), func(p renewal.Preset) bool { return p.Section > 0 })
 	for _, c := range []struct {
@@ -196,6 +199,7 @@ func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 }
 
 func TestAdviceOnLongWorkIsWhatRunsFind(t *testing.T) {
+	testenv.Slow(t)
 	p := system("redlock")
 	p.Work = dist.Must(dist.Parse("lognormal(6s,0.6)"))
 	chance := asItIs(renewal.Question{Lease: p.Lease}).Takeovers * float64(p.Work.Mean()) / float64(renewal.Year)
@@ -210,6 +214,7 @@ func TestAdviceOnLongWorkIsWhatRunsFind(t *testing.T) {
 
 // A service that stands still answers every request when it goes on, so the clients wait for as long as they have.
 func TestAdviceOnOutagesIsWhatRunsFind(t *testing.T) {
+	testenv.Slow(t)
 	for _, name := range []string{"kubernetes", "patroni", "zookeeper"} {
 		p, n := system(name), int(seeds(100))
 		whole, each := daily(n, 1, p.Lasts, -time.Second)

@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/internal/simlog"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // keepsRecycled reports whether the state of a node refers to a message that has been cleared.
@@ -46,6 +47,7 @@ func (p inspected) Receive(env *sim.Env, from sim.NodeID, m sim.Message) {
 }
 
 func TestNoNodeKeepsARecycledMessage(t *testing.T) {
+	testenv.Slow(t)
 	recycled := 0
 	for seed := range seeds(100) {
 		knobs := randomKnobs(seed)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/logfile"
+	"fence/internal/testenv"
 )
 
 func ExampleRead() {
@@ -28,6 +29,7 @@ func ExampleOptions_Open() {
 }
 
 func TestALongLineIsNotReadToItsEnd(t *testing.T) {
+	testenv.Slow(t)
 	for _, before := range []string{"", "0 | A | note\n", "time,actor,event\n1,A,note\n", strings.Repeat("words\n", 300_000)} {
 		line := strings.NewReader(strings.Repeat("x", 40<<20))
 		_, err := logfile.Options{}.Open(io.MultiReader(strings.NewReader(before), line), "long").Logs()

@@ -43,6 +43,7 @@ func TestCostsAreThoseOfTheFormulas(t *testing.T) {
 }
 
 func TestQuorumsMeet(t *testing.T) {
+	testenv.Slow(t)
 	for n := 2; n <= 70; n++ {
 		for i := range n {
 			for j := range n {
@@ -56,6 +57,7 @@ func TestQuorumsMeet(t *testing.T) {
 
 // TestUnfairRuns counts how often a request is granted before one that happened before it.
 func TestUnfairRuns(t *testing.T) {
+	testenv.Slow(t)
 	for name, want := range map[string]int{"ricart-agrawala": 0, "ricart-agrawala-1981": 19} {
 		unfair := 0
 		for seed := range uint64(1000) {

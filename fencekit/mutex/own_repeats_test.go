@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/testenv"
 )
 
 type (
@@ -85,6 +86,7 @@ func (p *suzukiKasami) pass(env *sim.Env) {
 }
 
 func TestMarkFindsStarvationByAnOutdatedRequest(t *testing.T) {
+	testenv.Slow(t)
 	marks := frame.Must(mutex.Family.Mark(t.Context(), newSuzukiKasami(true), protocol.MarkOptions{Seeds: 1}))
 	text := marks.String()
 	if !strings.HasPrefix(text, "FAIL  "+mutex.Liveness) || !strings.Contains(text, "3 processes with entries=2") {

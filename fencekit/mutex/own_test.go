@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/mutex"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/testenv"
 )
 
 type note struct {
@@ -83,6 +84,7 @@ func (o odd) Ask(env *sim.Env, _ *mutex.Client) {
 func (odd) Receive(env *sim.Env, _ *mutex.Client, from sim.NodeID, m sim.Message) { env.Send(from, m) }
 
 func TestWrongAlgorithmsFail(t *testing.T) {
+	testenv.Slow(t)
 	for want, create := range map[string]func(int, int) mutex.Algorithm{
 		mutex.Fairness:    func(int, int) mutex.Algorithm { return &asking{timeless: true} }, // as published in 1981
 		mutex.Exclusion:   func(int, int) mutex.Algorithm { return &asking{deaf: true} },

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // told returns what the consumer P2 does in a run with two processes: "apply 1 paid".
@@ -66,6 +67,7 @@ func TestDroppedRepeatsAreJudged(t *testing.T) {
 
 // Whatever is sent in whatever order, and lost, the buffers are accused of nothing but what they may do.
 func TestBuffersOnRandomDeliveries(t *testing.T) {
+	testenv.Slow(t)
 	r := dist.NewStream(1, "sent")
 	for seed := range uint64(300) {
 		var sent []string

@@ -9,11 +9,13 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/nb"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
 // Whatever the parameters, dragging tells the same story: damage, then rescue for free, then a price.
 func TestDraggingSavesAndThenCosts(t *testing.T) {
+	testenv.Slow(t)
 	for _, set := range [][]string{{}, {"lease", "10s"}, {"writes", "2"}, {"clients", "8"}, {"sources", "pauses"}} {
 		e := fencekit.New()
 		e.Trials = 5000

@@ -6,10 +6,12 @@ import (
 
 	"fence/fencekit/mutex"
 	"fence/fencekit/nb"
+	"fence/internal/testenv"
 )
 
 // Whatever the reader chooses is drawn, also where nobody enters or a run has no end.
 func TestEveryChoiceIsDrawn(t *testing.T) {
+	testenv.Slow(t)
 	for _, algorithm := range mutex.Family.AlgorithmNames() {
 		for _, fault := range faults {
 			nb.Interact(func(in nb.Values) []any {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "draw the recording anew")
@@ -65,6 +66,7 @@ func ask(l Lease, recordings ...dist.Recording) Question {
 
 // Each replica leads for a third of the time, however long its recording is.
 func TestReplicasCountAlike(t *testing.T) {
+	testenv.Slow(t)
 	const day = 24 * time.Hour
 	quiet := dist.Recording{Recorded: 90 * day}
 	bad := dist.Recording{Recorded: 10*day - 300*time.Second, Durations: slices.Repeat([]time.Duration{30 * time.Second}, 10)}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/recordings"
+	"fence/internal/testenv"
 )
 
 func holding(text string) recordings.Opener {
@@ -29,6 +30,7 @@ func collections(step int, fourth string) string {
 
 // Each kind of omission has a case that could change the answer, and one that could not.
 func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		years   = "# recorded: 35040h\n"
 		monitor = "2026-03-02 10:00:00,000" + monitorText

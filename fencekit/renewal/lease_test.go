@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/testenv"
 )
 
 func preset(t *testing.T, name string) Lease {
@@ -136,6 +137,7 @@ func TestRedlock(t *testing.T) {
 }
 
 func TestAdviceWithoutALongPause(t *testing.T) {
+	testenv.Slow(t)
 	r := recording(t, "../../data/pauses.csv")
 	a, err := Advise(ask(preset(t, "kubernetes"), r))
 	if err != nil {
@@ -158,6 +160,7 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 
 // Processes that were never stopped are a recording too.
 func TestAdviceWithoutAnyPause(t *testing.T) {
+	testenv.Slow(t)
 	a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Name: "a.log", Recorded: 90 * 24 * time.Hour}))
 	const summary = "No pause in 90 days. The lease is at risk from pauses of 13 s or longer."
 	if err != nil || !strings.HasPrefix(a.Summary(), summary) {

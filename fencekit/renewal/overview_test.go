@@ -3,9 +3,12 @@ package renewal
 import (
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 func TestOverview(t *testing.T) {
+	testenv.Slow(t)
 	defaults := func(*Lease) {}
 	for _, c := range []struct {
 		name   string
@@ -29,6 +32,7 @@ func TestOverview(t *testing.T) {
 }
 
 func TestAdviceNamesTheKindOfOutage(t *testing.T) {
+	testenv.Slow(t)
 	a := advise(t, Question{Lease: preset(t, "consul"), Outages: year(0, 4*second), Target: 3})
 	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), " "), "depends on the kind of outage",
 		"(--outage-kind lose), the lease is lost about once a year", "MonitorRetries: 8")

@@ -52,6 +52,7 @@ func quick(l Lease, pauses, outages []recordings.Stops) float64 {
 }
 
 func TestStretchesAndIncidents(t *testing.T) {
+	testenv.Slow(t)
 	const ms = time.Millisecond
 	for _, c := range []struct {
 		gap, each time.Duration
@@ -103,6 +104,7 @@ func TestStepDownsAreThoseOfRealSystems(t *testing.T) {
 
 // In the same runs nobody led for 24.5 s and 27 s after freezes of 20 s and 22 s, and there was no primary for 25.1 s after one of 40 s.
 func TestTimeWithoutALeader(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		name            string
 		freeze, without float64
@@ -121,6 +123,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 }
 
 func TestSections(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		name            string
 		section, pause  time.Duration
@@ -171,6 +174,7 @@ func TestLongWork(t *testing.T) {
 }
 
 func TestRanges(t *testing.T) {
+	testenv.Slow(t)
 	buckets := func(stops ...recordings.Stop) []recordings.Stops {
 		return []recordings.Stops{{Over: Year, Stops: stops}}
 	}
@@ -234,6 +238,7 @@ func TestProposalIsTheShortest(t *testing.T) {
 }
 
 func TestProposalFromAShortRecording(t *testing.T) {
+	testenv.Slow(t)
 	const unproven = " survive every recorded pause. But the recording covers only 12 months. " +
 		"To confirm your target, you need 6 years with no lost lease.\n"
 	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
@@ -247,6 +252,7 @@ func TestProposalFromAShortRecording(t *testing.T) {
 
 // Nothing speaks for a shorter lease where its first enemy was not recorded, or a recording is in doubt.
 func TestProposalShortensOnlyOnEvidence(t *testing.T) {
+	testenv.Slow(t)
 	calm, doubted := year(0, second), year(0, second)
 	doubted[0].Doubt = "it is made up"
 	l := preset(t, "kubernetes")

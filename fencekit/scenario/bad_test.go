@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // head is a scenario that is right, up to what a case adds in line 9.
@@ -285,6 +287,7 @@ func TestReadBoundsWhatItSays(t *testing.T) {
 
 // Aliases that multiply are refused before they fill memory.
 func TestReadBoundsAliases(t *testing.T) {
+	testenv.Slow(t)
 	bomb := "nodes: [P1]\nprocesses:\n  P1: &a [{local: A}]\n" // the lists below name each other many times over
 	for i := range 20 {
 		c := string(rune('a' + i))

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
+	"fence/internal/testenv"
 )
 
 func explore(t testing.TB, s *scenario.Scenario, o scenario.ExploreOptions) *scenario.Exploration {
@@ -231,6 +232,7 @@ expect: [created -> reserved, created -> ships]
 // The slow oracle: very many runs with times drawn at random. What some run violates, the exploration finds, and the
 // other way round.
 func TestExploreAgreesWithManyRuns(t *testing.T) {
+	testenv.Slow(t)
 	const text = `nodes: [A, B, C]
 network: [{rule: delay, delay: "uniform(0ms,40ms)"}]
 processes:

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 func must[T any](v T, err error) T {
@@ -28,6 +29,7 @@ func Example() {
 }
 
 func TestBankOverTenThousandSeeds(t *testing.T) {
+	testenv.Slow(t)
 	inflated := 0
 	for seed := range uint64(10_000) {
 		s := protocol.Setting{N: 3, Seed: seed}

@@ -11,6 +11,7 @@ import (
 	"fence/data"
 	"fence/fencekit/dist"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 func ExampleExercise_Solve() {
@@ -82,6 +83,7 @@ func everyOrder(x *Exercise) []string {
 }
 
 func TestSolverAgainstEveryOrder(t *testing.T) {
+	testenv.Slow(t)
 	several := 0
 	for seed := range uint64(60) {
 		x, stream := must(Generate(seed, 3+int(seed%3), false)), dist.NewStream(seed, "speeds")

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
+	"fence/internal/testenv"
 )
 
 func crashingLeaders(words ...string) Table {
@@ -24,6 +25,7 @@ func wantWithout(t *testing.T, text, unwanted string) {
 func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 func TestRunsWithoutATakeoverAreLeftOut(t *testing.T) {
+	testenv.Slow(t)
 	runs := crashingLeaders("rows=runs", "runs=40")
 	caption := runs.CDF("takeover_s").Figure().Caption
 	wantAll(t, "the CDF", caption, "per-run mean takeover", "Left out: 22 of 80 runs")
@@ -68,6 +70,7 @@ func TestCaptionsNameAVariedParameterWithoutEffect(t *testing.T) {
 }
 
 func TestSaveWarnsOfOmittedLabels(t *testing.T) {
+	testenv.Slow(t)
 	f := Sweep("margin=0s..2s/50ms", "postures=check", "trials=20").Plot("margin", "abort_pct")
 	path := filepath.Join(t.TempDir(), "f.svg")
 	wantAll(t, "the warning", logged(func() { f.LabelPoints().Save(path) }), "LabelPoints: ")

@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -28,6 +29,7 @@ func TestACDFNeverPoolsPostures(t *testing.T) {
 }
 
 func TestBothTailsAreSmoothOnALogarithmicAxis(t *testing.T) {
+	testenv.Slow(t)
 	const n = 100_000
 	f := From(frame.Must(frame.New(frame.ColumnOf("x", sliceutil.UpTo(n), func(i int) float64 { return float64(i) }))))
 	for _, tail := range []bool{false, true} {

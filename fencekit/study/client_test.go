@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // view is everything that a client knows at a check.
@@ -125,6 +126,7 @@ func wantCounts(t *testing.T, log *trace.Log, row Table) {
 // The posture records what it is shown while a run is logged. The log must bear that out, and agree with the sweep, in
 // which the same decider went through other margins, postures and seeds before.
 func TestAClientKnowsWhatTheLogShowsBeforeItsCheck(t *testing.T) {
+	testenv.Slow(t)
 	var seen map[string][]view
 	fussy := Posture("fussy", func(c Client) bool {
 		v := viewOf(c)

@@ -11,10 +11,12 @@ import (
 	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // The log behind the lanes must be the run that the row counted, with the user's functions.
 func TestLanesOfAFamilyRepeatTheRunOfTheirRow(t *testing.T) {
+	testenv.Slow(t)
 	never := Store("never", func(Arrival) bool { return false })
 	table := With(constantTiming("two", 2*time.Second), never).SweepFamily(&locks.Family,
 		leading("n=2,3 lease=two,6s renew=lease/3,1s fence=none,never rows=runs")...)

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // leading returns the arguments of a short sweep of a leader that crashes and pauses, followed by more.
@@ -171,6 +172,7 @@ func TestACopyOfLocksKeepsItsMeasuresAndCallsFunctions(t *testing.T) {
 }
 
 func TestPairedDifferencesOfAFamily(t *testing.T) {
+	testenv.Slow(t)
 	// A lock-delay lengthens each takeover by its own length. The tolerance is for the rivals' polling.
 	words := strings.Fields("algorithm=plain lead=20m renew=3s look=250ms write-every=0s crash-every=exp(5m) " +
 		"downtime=10s lock-delay=0s,2s lease=5s,10s runs=20")
@@ -261,6 +263,7 @@ func TestMistakesInASweepOfAFamily(t *testing.T) {
 }
 
 func TestMemoryDoesNotGrowWithTheRuns(t *testing.T) {
+	testenv.Slow(t)
 	const runs = 1500
 	var early, late uint64
 	live := func() uint64 {

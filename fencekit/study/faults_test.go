@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // eachAttempt returns faults that edit every attempt.
@@ -88,6 +89,7 @@ func TestFaultsThatChangeNothingGetAWarning(t *testing.T) {
 }
 
 func TestInvalidEditsAreRefused(t *testing.T) {
+	testenv.Slow(t)
 	for want, edit := range map[string]func(*lease.Schedule){
 		"client 1 attempt 1: think -1s": func(s *lease.Schedule) { s.Clients[1].Attempts[1].Think = -time.Second },
 		"client 0 attempt 0: 0 wire":    func(s *lease.Schedule) { s.Clients[0].Attempts[0].Wires = nil },

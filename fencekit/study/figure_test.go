@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/election"
 	"fence/fencekit/nb"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -484,6 +485,7 @@ func TestChartMistakesSayWhatIsRight(t *testing.T) {
 }
 
 func TestAwkwardDataStaysLegible(t *testing.T) {
+	testenv.Slow(t)
 	const long = "a name that is far too long to fit under a bar or above a panel"
 	one, zeros := readText(t, "x,k,y\n1,1,2\n", "x", "k"), readText(t, "x,k,y\n1,1,0\n2,1,0\n1,2,0\n2,2,0\n", "x", "k")
 	wide := readText(t, "x,k,y\n1,1,-3e12\n2,1,4e-9\n1,2,\n2,2,7e12\n", "x", "k")

@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func TestLanesOfRareSamplingGiveTheRate(t *testing.T) {
+	testenv.Slow(t)
 	mine := Posture("mine", func(c Client) bool { return c.Left > c.Margin })
 	swept := With(mine).Sweep(oneFault("postures=unprotected,mine")...)
 	if got := swept.origin.text("sampling") + " " + swept.origin.text("trials"); got != "rare 10240" {

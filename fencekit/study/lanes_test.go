@@ -10,9 +10,11 @@ import (
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 func TestLanesShowTheRunThatARowCounted(t *testing.T) {
+	testenv.Slow(t)
 	ownCache(t)
 	words := []string{"pause=2s,4s", "margin=1s,0s", "think=exp(2s),exp(5s)", "early-release=true,false", "writes=2",
 		"horizon=30s", "seed=5", "trials=2", "rows=trials"}

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func csvOf(t Table, columns ...string) string {
@@ -112,6 +113,7 @@ func TestLeastOfASweep(t *testing.T) {
 }
 
 func TestLeastOfAFamily(t *testing.T) {
+	testenv.Slow(t)
 	sweep := SweepFamily(&election.Family, "algorithm=ring", "loss=0,0.3", "n=5", "runs=12")
 	if got := csvOf(sweep.Least("loss", "violated_pct>=5%"), "algorithm", "loss"); got != "ring,0.3\n" {
 		t.Errorf("got %q, want the loss 0.3", got)

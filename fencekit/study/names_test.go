@@ -81,6 +81,7 @@ func otherValues(value string) []string {
 }
 
 func TestEveryParameterCanBeNamedInEveryWay(t *testing.T) {
+	testenv.Slow(t)
 	for _, a := range fencekit.Parameters() {
 		published := lease.Default()
 		first, second := a.Get(&published), ""

@@ -40,6 +40,7 @@ func wantEstimates(t *testing.T, table Table, column string, relativeError float
 // In the design of Gray and Cheriton (1989), a cache extends its lease at the first read after the term t. Reads are a
 // Poisson process of rate R, so that read comes 1/R after the term on average. There is one extension per t + 1/R.
 func TestGrayAndCheriton(t *testing.T) {
+	testenv.Slow(t)
 	const reads = 0.864
 	onDemand := Timing("on-demand", func(s Seen) time.Duration {
 		return s.Left + time.Duration(-math.Log(1-s.Random())/s.Float("reads")*1e9)
@@ -109,6 +110,7 @@ func TestTakeoversAgreeWithAdvise(t *testing.T) {
 
 // CockroachDB's holder stops the largest clock offset before its lease ends. P2's clock is 400 ms ahead.
 func TestStasisCoversAClockOffset(t *testing.T) {
+	testenv.Slow(t)
 	table := With(Param("max-offset", "500ms")).SweepFamily(&locks.Family, "algorithm=plain", "n=2", "lead=1h",
 		"lease=6s", "renew=lease/2", "deadline=lease", "expiry=stamp", "look=100ms", "P2.offset=400ms",
 		"write-every=100ms", "check=clock", "margin=max-offset", "max-offset=0s,200ms,400ms,500ms",
@@ -120,6 +122,7 @@ func TestStasisCoversAClockOffset(t *testing.T) {
 
 // Chubby's holder sends no writes once its lease is over, but waits for a grace period before it gives up.
 func TestChubbyGraceOutlastsAFailover(t *testing.T) {
+	testenv.Slow(t)
 	table := With(Param("grace", "45s")).SweepFamily(&locks.Family, "algorithm=plain", "lead=1h", "lease=12s",
 		"renew=lease-2s", "retry=500ms", "check=clock", "deadline=lease+grace", "grace=0s,15s,45s", "restart-ttl=yes",
 		"failover-every=exp(10m)", "failover-takes=20s")
@@ -135,6 +138,7 @@ func TestChubbyGraceOutlastsAFailover(t *testing.T) {
 
 // After a failover, etcd restarts a lease from the time that was left at its last checkpoint.
 func TestCheckpointsLieBetweenKeepingAndRestartingALease(t *testing.T) {
+	testenv.Slow(t)
 	saved := Timing("saved", func(s Seen) time.Duration {
 		return s.Lease - (s.Lease - s.Left).Truncate(s.Duration("checkpoint"))
 	})
@@ -147,6 +151,7 @@ func TestCheckpointsLieBetweenKeepingAndRestartingALease(t *testing.T) {
 }
 
 func TestAStoreWithALongGraceEqualsTheFence(t *testing.T) {
+	testenv.Slow(t)
 	table := With(timelyRule, Param("grace", "0s")).SweepFamily(&locks.Family,
 		harshFaults("algorithm=etcd", "lease=5s", "fence=lower,timely", "grace=0s,1h", "runs=5")...)
 	fence, timely := table.Where("fence", "lower").Where("grace", "1h"), table.Where("fence", "timely")

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // oneFault has 1.323e-10 late writes per write without a check and 5.505e-12 with one, by quadrature.
@@ -76,6 +77,7 @@ func TestRareDifferenceBetweenTimelines(t *testing.T) {
 }
 
 func TestLeastTakesARatePerYear(t *testing.T) {
+	testenv.Slow(t)
 	args := []string{"lease=4s,6s,8s,10s", "work=2s", "pause-p=0.05", "sources=pauses", "pause=lognormal(100ms,0.75)",
 		"think=0s", "horizon=30s", "postures=unprotected"}
 	// A year has 15.5 million writes. Work is destroyed by 0.05 P(pause > lease) of them: 0.34, 0.019, 0.0020 and

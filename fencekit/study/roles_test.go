@@ -111,6 +111,7 @@ func smallSweeps() []Table {
 // TestChainsDoNotDependOnStorageOrProse applies random chains of operations to a table. After every step, copies of it
 // are stored and read again, or lose their prose. All copies must give the same answers and refusals.
 func TestChainsDoNotDependOnStorageOrProse(t *testing.T) {
+	testenv.Slow(t)
 	log.SetOutput(io.Discard)
 	defer log.SetOutput(os.Stderr)
 	dir := t.TempDir()

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/experiment/tailcaveat"
+	"fence/internal/testenv"
 )
 
 // These rules restate the built-in ones.
@@ -28,6 +29,7 @@ var wary = Posture("wary", func(c Client) bool {
 })
 
 func TestStoresThatRestateABuiltInRuleEqualIt(t *testing.T) {
+	testenv.Slow(t)
 	for _, set := range settings {
 		own := "postures=any,not-below,check+any,check+not-below,wary+any,wary+not-below"
 		builtIn := "postures=unprotected,fencing,check,check+fencing,wary,wary+fencing"

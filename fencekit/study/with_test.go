@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 var (
@@ -57,6 +58,7 @@ func wantCells(t *testing.T, what any, got, want Table, without ...string) {
 }
 
 func TestTheCheckAsAPostureOfOnesOwnEqualsTheCheck(t *testing.T) {
+	testenv.Slow(t)
 	for _, set := range settings {
 		words := append([]string{"margin=1s,0s,250ms,300ms,4s", "trials=40", "rows=trials"}, set...)
 		want := Sweep(append(words, "postures=fencing,check,check+fencing")...)
@@ -88,6 +90,7 @@ var chancy = With(
 
 //testenv:race
 func TestOwnFunctionsGiveTheSameOnAnyNumberOfCores(t *testing.T) {
+	testenv.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	var want string
 	for _, cores := range []int{1, 5} {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 func ms(n int) time.Duration { return time.Duration(n) * time.Millisecond }
@@ -257,6 +259,7 @@ func (m moment) live(client, lock, hold string, at time.Duration) bool {
 
 // TestStoryIsWhatTheLogSaysAtEveryMillisecond compares a story, at every millisecond, with the log read from its start.
 func TestStoryIsWhatTheLogSaysAtEveryMillisecond(t *testing.T) {
+	testenv.Slow(t)
 	in := func(all []Span, at time.Duration) bool {
 		return slices.ContainsFunc(all, func(s Span) bool { return s.Contains(at) })
 	}

@@ -7,6 +7,7 @@ import (
 	"go/doc"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -114,14 +115,18 @@ func checkMachine(name string, text []byte) []string {
 		}
 		text = bytes.Join(lines, []byte("\n"))
 	}
-	return append(matches(name, text, machinePath, "a path of one machine"),
-		matches(name, text, registryHosts, "the host of a registry")...)
+	return append(matches(name, text, machinePath, "a path of one machine", "/wo", "/ro", "/ho", "/Us", "/tm"),
+		matches(name, text, registryHosts, "the host of a registry", "http")...)
 }
 
-// matches returns a finding for each line of text that matches pattern.
-func matches(name string, text []byte, pattern *regexp.Regexp, what string) []string {
+// matches returns a finding for each line of text that matches pattern. If literals are given, every match contains
+// one of them, which is much faster to search for.
+func matches(name string, text []byte, pattern *regexp.Regexp, what string, literals ...string) []string {
 	var findings []string
 	for i, line := range strings.Split(string(text), "\n") {
+		if literals != nil && !slices.ContainsFunc(literals, func(s string) bool { return strings.Contains(line, s) }) {
+			continue
+		}
 		if m := pattern.FindString(line); m != "" {
 			findings = append(findings, fmt.Sprintf("%s:%d: %s: %q", name, i+1, what, m))
 		}

@@ -39,10 +39,16 @@ type pkg struct {
 	info    *types.Info // types of the non-test files; nil outside the engine
 }
 
+// parsed caches the result of loadPackages by module.
+var parsed = map[string][]*pkg{}
+
 // loadPackages parses every Go file outside testdata, and groups the files by folder.
 func loadPackages(t *testing.T, module string) []*pkg {
 	t.Helper()
-	var packages []*pkg
+	packages := parsed[module]
+	if packages != nil {
+		return packages
+	}
 	byDir := map[string]*pkg{}
 	walk(t, func(name string) {
 		dir := path.Dir(name)
@@ -63,6 +69,7 @@ func loadPackages(t *testing.T, module string) []*pkg {
 			t.Fatal(err)
 		}
 	})
+	parsed[module] = packages
 	return packages
 }
 

@@ -22,7 +22,8 @@ import (
 	"testing"
 )
 
-// Slow skips the test under -short. A test that takes more than about two seconds calls it first.
+// Slow skips the test under -short. A test that takes more than about half a second calls it first, unless it guards
+// against a common mistake, as the golden files and the lists of released names do.
 //
 // If FENCE_SLOW is set, the test runs even under -short. The race detector needs this: it is affordable only at the
 // short sizes, but must not miss a concurrent test for being slow.

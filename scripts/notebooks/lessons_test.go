@@ -9,10 +9,12 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/protocol"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // A notebook that serves two families shows a lesson of each, and opens with one of them.
 func TestAFamilysNotebookOpensWithItsLesson(t *testing.T) {
+	testenv.Slow(t)
 	firstLesson := map[string][]int{} // by notebook, which picture it is for each family
 	for _, f := range families.All {
 		if f.Notebook == "" {

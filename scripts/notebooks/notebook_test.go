@@ -32,6 +32,7 @@ const checkout = "../.."
 func pathOf(name string) string { return filepath.Join(checkout, "notebooks", name+".ipynb") }
 
 func TestEveryNotebookKeepsItsForm(t *testing.T) {
+	testenv.Slow(t)
 	paths, err := filepath.Glob(pathOf("*"))
 	if err != nil {
 		t.Fatal(err)

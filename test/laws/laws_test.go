@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/internal/input/duration"
+	"fence/internal/testenv"
 )
 
 // respelt returns another text for the same distribution.
@@ -189,6 +190,7 @@ func TestRareAgreesWithPlain(t *testing.T) {
 
 // The easier cause is a long network delay. It is boosted, so it has many hits, and it is too rare to prevent anything.
 func TestAnEasierCauseHidesNothing(t *testing.T) {
+	testenv.Slow(t)
 	law(func(q question, r *rand.Rand) []violation {
 		other, chance := q, pick(r, 1e-7, 1e-11, 1e-15)
 		for _, name := range []string{"wire", "wire-off"} {

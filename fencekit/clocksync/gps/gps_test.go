@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 func must[T any](v T, err error) T {
@@ -147,6 +148,7 @@ func TestInternalDelayGoesIntoTheClockUnnoticed(t *testing.T) {
 }
 
 func TestEllipseHolds95Percent(t *testing.T) {
+	testenv.Slow(t)
 	for geometry, lie := range map[string]float64{"spread": 3000, "random": 0, "street": 0, "cluster": 0} {
 		r := must(run(func(e *Experiment) { e.Geometry, e.Lie, e.Fixes = geometry, lie, 4000 }))
 		xs, ys := must(frame.Col[float64](r.Errors, "east_m")), must(frame.Col[float64](r.Errors, "north_m"))

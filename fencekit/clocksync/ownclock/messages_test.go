@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 const ms = time.Millisecond
@@ -159,6 +160,7 @@ func TestBoundsAgainstEveryPair(t *testing.T) {
 }
 
 func TestJumpsAreFound(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(60) {
 		s, every := dist.NewStream(seed, "jump"), []time.Duration{4 * ms, 30 * ms, time.Second}[seed%3]
 		w, who := newWorld(seed, 50, every), route[1+s.Uint64n(2)]

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func mustRead(t *testing.T, text string) *Program {
@@ -130,6 +131,7 @@ func randomProgram(r *dist.Stream) (text, want string) {
 }
 
 func TestRandomProgramsAgainstCopies(t *testing.T) {
+	testenv.Slow(t)
 	programs, crashed := 300, 6
 	if testing.Short() {
 		programs, crashed = 100, 1
@@ -166,6 +168,7 @@ func wantAtomic(t *testing.T, f frame.Frame, final string) {
 }
 
 func TestCrashesAcrossHosts(t *testing.T) {
+	testenv.Slow(t)
 	p := mustRead(t, "x = 5; y = 7; begin; begin at A; x -= 2; commit; begin at B; y += 2; commit; commit; crash A")
 	for _, m := range []Method{Log, Workspace} {
 		wantAtomic(t, frame.Must(p.Crashes(m, true)), "x=3 y=9")

@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 var xy = []string{"x", "y"}
@@ -49,6 +50,7 @@ func TestACrashAtEveryStep(t *testing.T) {
 
 // Random nested transactions with one crash after the other, also during recovery, against a stack of copies.
 func TestAgainstCopiesThroughManyCrashes(t *testing.T) {
+	testenv.Slow(t)
 	for _, m := range []Method{Workspace, Log} {
 		dir, r := t.TempDir(), dist.NewStream(1, string(m))
 		var durable, inDoubt [2]int64

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func classesOf(schedule string) string {
@@ -86,6 +87,7 @@ func isStrict(ops []scheduled) bool {
 }
 
 func TestStrictAndTwoPhaseAgreeWithASearch(t *testing.T) {
+	testenv.Slow(t)
 	random, met := dist.NewStream(1, "schedules"), map[string]bool{}
 	outcome := map[bool]audit.Outcome{true: audit.OK, false: audit.Violated}
 	for range 300 {

@@ -148,6 +148,7 @@ func TestObservedHistoriesAgainstEverySerialRun(t *testing.T) {
 
 // Naming a version by its value must give what naming it by its writer gives. The order of the commits decides recoverability.
 func TestValuesNameVersions(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(2000) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		byValue, byWriter := "r9(x=0) r9(y=0) c9 ", "r9(x) r9(y) c9 "
@@ -181,6 +182,7 @@ func initials(t *testing.T, text string) (got string) {
 }
 
 func TestLongHistoriesOfRegistersAreDecided(t *testing.T) {
+	testenv.Slow(t)
 	for _, keys := range []int{3, 20, 200} {
 		w := world{txns: 3000, keys: keys, overlap: 5}
 		all := w.requests(1)

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // logOf reads a history in any form, or events like "S write txn=A obj=x" between slashes.
@@ -190,6 +191,7 @@ func TestVerdictsAgainstTheDefinitions(t *testing.T) {
 }
 
 func TestExportKeepsTheVerdict(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(1500) {
 		text := randomHistory(seed) + []string{"", "c1 a2 c3 c4", "c4 c3 c2 c1", "c2 c3", "a1 c4 c2"}[seed%5]
 		l := logOf(t, text)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 func judge(q Question, given, right string) string {
@@ -151,6 +153,7 @@ func spellList(r *rand.Rand, ids []int) string {
 
 // The verdict on a list depends on its items and not on their spelling, and a doubt makes any answer unclear.
 func TestListsAreJudgedByTheirItems(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	draw := func() []int { return r.Perm(4)[:1+r.IntN(3)] }
 	for range 3000 {

@@ -10,6 +10,7 @@ import (
 	"testing/fstest"
 
 	"fence"
+	"fence/internal/testenv"
 )
 
 // engineFiles returns the files that the go command compiles or embeds for a sweep, relative to the module root.
@@ -41,6 +42,7 @@ func (e editedEngine) Open(name string) (fs.File, error) {
 }
 
 func TestAnyEditOfTheEngineInvalidatesTheCache(t *testing.T) {
+	testenv.Slow(t)
 	t.Setenv(Env, t.TempDir())
 	original := engine
 	defer func() { engine = original }()

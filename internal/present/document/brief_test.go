@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"fence/internal/display"
+	"fence/internal/testenv"
 )
 
 func briefText(t *testing.T, b *Brief, screen Screen) string {
@@ -82,6 +83,7 @@ func randomBrief(r *rand.Rand) *Brief {
 }
 
 func TestEveryBriefFitsAndLetsNoEscapeCodeThrough(t *testing.T) {
+	testenv.Slow(t)
 	ours := regexp.MustCompile("\x1b\\[[0-9;]+m")
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/present/views"
+	"fence/internal/testenv"
 )
 
 // setFlags applies flags of the form "name=value name=value".
@@ -63,6 +64,7 @@ func (c claimChecker) counts(text, pattern string, want int64) {
 }
 
 func TestClaimsAgreeWithTheTables(t *testing.T) {
+	testenv.Slow(t)
 	for _, flags := range []string{
 		"", "rmw=true", "rmw=true fence=reads+writes", "rmw=true sources=delay", "rmw=true failover=lossy",
 		"lease=300ms horizon=20s", "lease=100ms work=200ms horizon=20s", "lease=10s", "sources=none", "sources=steps",

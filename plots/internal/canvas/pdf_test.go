@@ -20,6 +20,8 @@ import (
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/font/liberation"
 	"gonum.org/v1/plot/vg"
+
+	"fence/internal/testenv"
 )
 
 func must[T any](v T, err error) T {
@@ -167,6 +169,7 @@ func TestPDFKeepsUnsupportedCharactersAsReplacementText(t *testing.T) {
 // Every character of every font is put in a random subset, so composite glyphs mostly come without the characters of
 // their components.
 func TestSubsetsKeepEveryGlyph(t *testing.T) {
+	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	faces := liberation.Collection()
 	if testing.Short() {

@@ -13,6 +13,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/recorder"
 
+	"fence/internal/testenv"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/numfmt"
 )
@@ -172,6 +173,7 @@ func FuzzLinearTicks(f *testing.F) {
 
 // Every pair of ends from a list that is dense on a logarithmic axis is marked as it should be.
 func TestAnyAxisHasLabels(t *testing.T) {
+	testenv.Slow(t)
 	var ends []float64
 	for exponent := -12; exponent <= 12; exponent++ {
 		for _, n := range []float64{1, 1.5, 2, 3.3, 4.99, 5, 5.01, 7, 9.99} {

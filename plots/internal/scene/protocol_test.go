@@ -13,6 +13,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 	"fence/plots/internal/canvas"
 )
 
@@ -289,6 +290,7 @@ func randomLog(seed uint64, n int) *trace.Log {
 
 // TestProtocolSceneNamesEveryEvent is the property that no event of a log is passed over, whatever the log.
 func TestProtocolSceneNamesEveryEvent(t *testing.T) {
+	testenv.Slow(t)
 	o := sceneOptions{p: &canvas.Renderer{Theme: canvas.Paper()}}
 	caught := 0
 	for seed := range uint64(300) {

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg/recorder"
 
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 	"fence/plots/internal/canvas"
 )
 
@@ -70,6 +71,7 @@ func drawnLabels(t *testing.T, log *trace.Log, width vg.Length) *sceneDrawer {
 // A label that stands beside the mark of another event says something wrong of it: it is nearest to its own, or a line
 // leads to it, which meets no other label and no other line.
 func TestLabelsBelongToTheirMarks(t *testing.T) {
+	testenv.Slow(t)
 	written, led := 0, 0
 	for seed := range 30 {
 		for _, width := range []vg.Length{canvas.SingleColumn, canvas.DoubleColumn} {

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/steps"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 )
@@ -112,6 +113,7 @@ steps: [P3 sends 20 to P1, P2 starts a snapshot, P1 sends 10 to P2, P3 sends 5 t
 `
 
 func TestOnlyMessagesInTransitCrossTheCut(t *testing.T) {
+	testenv.Slow(t)
 	exercise, err := lesson.Read(strings.NewReader(threeBranches), "exercise", families.All...)
 	if err != nil {
 		t.Fatal(err)

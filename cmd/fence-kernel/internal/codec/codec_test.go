@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 type node struct {
@@ -127,6 +129,7 @@ func roundTrip[T any](t *testing.T, originals ...*T) (copies []*T) {
 
 // If the copy lost or gained an alias, or any capacity, the same later changes give it other contents.
 func TestACopyBehavesLikeTheOriginal(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(500) {
 		originals := []*node{{}, {}, {}}
 		mutate(rand.New(rand.NewPCG(seed, 0)), originals, 80)

@@ -41,6 +41,7 @@ func TestAdvise(t *testing.T) {
 
 // The page for a review is one file, with its picture within.
 func TestAdviseWritesAPage(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "gc.log", "# recorded: 240h\n[9.1s][info][gc] GC(1) Pause Full (Ergonomics) 24M->4M(256M) 17000.000ms\n")
 	MustRun(t, "advise", "--pauses", "gc.log", "-o", "review.html")
@@ -66,6 +67,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 }
 
 func TestAdviseRefuses(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "bare.csv", "pause_ms\n16000\n")
 	WriteFile(t, "rated.csv", "# recorded: 24h\npause_ms\n16000\n")
@@ -111,6 +113,7 @@ func TestAdviseRefuses(t *testing.T) {
 
 // What nobody set follows from what was set.
 func TestAdviseDefaultsFollowTheLease(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(Checkout)
 	for args, want := range map[string]string{
 		"--lease 4s --deadline 3s --retry 1s":  "look, with a margin of 1 s",
@@ -127,6 +130,7 @@ func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 
 // The answer comes first, then what is unsafe, then the verdict; the command goes on.
 func TestAdviseBeginsWithWhatMatters(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "calm.csv", "# recorded: 35040h\npause_ms\n120\n")
 	WriteFile(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
@@ -182,6 +186,7 @@ func TestAdviseSaysWhatItPassedOver(t *testing.T) {
 }
 
 func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	rows := "start,pause_ms\n"
 	for hour := range 241 {

@@ -9,6 +9,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 //testenv:race
@@ -26,6 +27,7 @@ func TestMeasurePausesKeepsAnInterruptedRecording(t *testing.T) {
 }
 
 func TestLogsComeInEveryWay(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "gc.log", "[100.004s][info][gc] GC(0) Pause Young (Normal) 24M->4M(256M) 4.000ms\n")
 	WriteFile(t, "ping.txt", "64 bytes from 192.0.2.1: icmp_seq=1 ttl=64 time=12.0 ms\n")

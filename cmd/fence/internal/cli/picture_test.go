@@ -11,6 +11,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -27,6 +28,7 @@ var pictured = []string{
 // TestPicturesAreWritten holds every command that draws, in every format, to a whole picture with what made it within,
 // its text beside it, and the same bytes when it is drawn again.
 func TestPicturesAreWritten(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	commands := pictured
 	if testing.Short() {
@@ -105,6 +107,7 @@ func TestWholeTellsWhatIsNot(t *testing.T) {
 
 // The flags of pictures do what they say: the size in pixels, the ground of the theme.
 func TestTheLookOfPictures(t *testing.T) {
+	testenv.Slow(t)
 	dark := plots.Dark().Background
 	for _, c := range []struct {
 		args          string

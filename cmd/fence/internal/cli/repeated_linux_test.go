@@ -8,10 +8,12 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 //testenv:race
 func TestRepeatedOutputRereadsAPipe(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for command, input := range map[string]string{
 		"audit %s":           MustRun(t, Words("lanes --seed 7 -f log")...),

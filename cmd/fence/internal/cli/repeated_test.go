@@ -10,9 +10,11 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 func TestRepeatedListFlagsAccumulate(t *testing.T) {
+	testenv.Slow(t)
 	const compare, advise = "compare --trials 5 ", "advise --pauses ../../../../data/drawn-pauses.csv "
 	for repeated, joined := range map[string]string{
 		compare + "--sources pauses --sources delay":          compare + "--sources pauses,delay",

@@ -65,6 +65,7 @@ func TestRecomputeRefuses(t *testing.T) {
 
 // TestClaimsSayWhichTheyAre holds the two last lines: on the screen, or beside a table for a machine.
 func TestClaimsSayWhichTheyAre(t *testing.T) {
+	testenv.Slow(t)
 	const last = "of the 118 published statements\n"
 	if out := MustRun(t, "claims"); !strings.HasSuffix(out, "\n\n118 "+last+"claims: 118 hold, 0 fail\n") {
 		t.Errorf("at the end: got %q", out[max(0, len(out)-200):])
@@ -77,6 +78,7 @@ func TestClaimsSayWhichTheyAre(t *testing.T) {
 }
 
 func TestClaims(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	out := MustRun(t, "claims", "--all")
 	if got := strings.Count(out, "\nholds "); got < 105 || !strings.HasSuffix(out,
@@ -122,6 +124,7 @@ func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
 // TestRowsLieInsideTheClaims holds the JSON rows of a report to the intervals of the published claims, read from both
 // files and not through the package that checks them.
 func TestRowsLieInsideTheClaims(t *testing.T) {
+	testenv.Slow(t)
 	written := ReportFiles(t)
 	claimed, err := csv.NewReader(bytes.NewReader(data.Claims)).ReadAll()
 	if err != nil {

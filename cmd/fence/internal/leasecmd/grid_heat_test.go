@@ -12,9 +12,11 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 func TestAGridIsDrawn(t *testing.T) {
+	testenv.Slow(t)
 	const grid = "grid --trials 3 --postures check,fencing --vary lease=2s,3s "
 	const headline = "abort_pct, %: writes aborted, of those sent and aborted\n"
 	for _, c := range []struct {
@@ -150,6 +152,7 @@ func TestAHeatMapThatCannotBe(t *testing.T) {
 //
 //testenv:race
 func TestAnInterruptedGridIsDrawn(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	var out, errs bytes.Buffer
 	const args = "grid --vary lease=2s,3s --vary gap=0s,1s --postures check -f heat --trials 30000"

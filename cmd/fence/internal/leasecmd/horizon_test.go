@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // withLongPauses runs a command with pauses that are longer than the horizon.
@@ -20,6 +21,7 @@ func withLongPauses(t *testing.T, args ...string) Result {
 }
 
 func TestEveryLeaseCommandFinishesLongHolds(t *testing.T) {
+	testenv.Slow(t)
 	for _, line := range []string{"compare", "sources", "margin", "failover", "control", "drift --trials 20", "trials",
 		"trials --top work_destroyed", "grid --vary margin=0s,1s", "lanes", "lanes --pick destroyed --within 20",
 		"explain", "schedule", "player --trials 12"} {

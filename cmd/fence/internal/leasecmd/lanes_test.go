@@ -17,6 +17,7 @@ import (
 	"fence/cmd/fence/internal/rootcmd"
 	"fence/cmd/shell"
 	"fence/fencekit"
+	"fence/internal/testenv"
 )
 
 func TestAWholeRunIsTwoColumnsWide(t *testing.T) {
@@ -30,6 +31,7 @@ func TestAWholeRunIsTwoColumnsWide(t *testing.T) {
 
 // A story and lanes have the title and the names that are asked for, and lanes no legend if none is wanted.
 func TestStoriesAndLanesInOnesOwnWords(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	own := []string{"--title", "Monday", "--lane-names", "C1=billing,S=orders"}
 	MustRun(t, append([]string{"lanes", "--seed", "543", "--story", "-o", "story.svg"}, own...)...)

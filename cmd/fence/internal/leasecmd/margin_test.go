@@ -6,6 +6,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // After a lossy failover, the panel of work_destroyed alone would say that fencing loses nothing.
@@ -30,6 +31,7 @@ func TestOtherSystemsAreMarkedOnRequest(t *testing.T) {
 
 // A margin that is chosen is measured in its place among the others, and nothing is said of it.
 func TestTheChosenMarginIsMeasured(t *testing.T) {
+	testenv.Slow(t)
 	const told = "fence: the largest margin tried is 2.5s, but the lease is 30s; " +
 		"choose other margins with --margins, such as 0s..20s/4s\n"
 	for _, c := range []struct{ args, errors string }{

@@ -133,6 +133,7 @@ func TestThePageOfAReport(t *testing.T) {
 
 // Broken pages are found.
 func TestFindingsOfAPage(t *testing.T) {
+	testenv.Slow(t)
 	written := ReportFiles(t)
 	page := written["index.html"]
 	image := imageTag.FindString(page)
@@ -172,6 +173,7 @@ func TestAReportWhoseFiguresHaveNoPlace(t *testing.T) {
 // With parameters of the reader's the report is about those: no claims, no paragraphs about the published figures, and no picture of
 // what no run shows.
 func TestAReportOnYourLease(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	out := MustRun(t, "report", "-o", "ours", "--lease", "10s", "--sources", "pauses", "--clients", "1")
 	page := Files(t)["ours/report.md"]

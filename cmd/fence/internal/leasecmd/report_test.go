@@ -47,6 +47,7 @@ func sections() []section {
 
 //testenv:race
 func TestReportIsWhole(t *testing.T) {
+	testenv.Slow(t)
 	home := Getwd(t)
 	t.Chdir(t.TempDir())
 	r := Fence("report", "-o", "deep/out")
@@ -281,6 +282,7 @@ func cell(t *testing.T, rows []map[string]any, where, column string) float64 {
 
 // A program gets the tables and figures that the command writes.
 func TestTheLibraryWritesTheSameReport(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	e := fencekit.New()
 	e.Params.Horizon = 10 * time.Second

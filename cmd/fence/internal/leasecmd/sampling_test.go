@@ -16,6 +16,7 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/leasecmd"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // rarely runs a command with rare sampling and the parameters oneLongPause.
@@ -43,6 +44,7 @@ func numberIn(t *testing.T, f frame.Frame, column string, row int) float64 {
 }
 
 func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
+	testenv.Slow(t)
 	out := rarely(t, "compare")
 	Mentions(t, out, "With no protection, newer work is destroyed once in ", "e-11 [",
 		"With an expiry check, this happens once in ", "e-13 [", "Fencing prevents it",
@@ -59,6 +61,7 @@ func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 }
 
 func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
+	testenv.Slow(t)
 	for _, line := range []string{"compare", "compare --wide", "margin", "trials",
 		"grid --vary margin=0s,1s --vary gap=1ms,9ms --versus margin:0s --precision unlocked_applied:10%"} {
 		formats := cli.TableFormats
@@ -109,6 +112,7 @@ func TestRareMarginNamesTheFirstThatIsRarerThanYearly(t *testing.T) {
 }
 
 func TestWeightedTrialsAddUpToTheRateOfCompare(t *testing.T) {
+	testenv.Slow(t)
 	trials := csvOf(t, rarely(t, "trials --postures unprotected -f csv"))
 	rates := csvOf(t, rarely(t, "compare --postures unprotected -f csv"))
 	destroyed, writes := 0.0, 0.0
@@ -180,6 +184,7 @@ func TestAPlainGridDrawsRatesPerYear(t *testing.T) {
 }
 
 func TestFilesRecordTheSamplingAndTheTrialsThatRan(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, line := range []string{"compare", "margin --margins 0s", "grid --vary margin=0s,1s"} {
 		rarely(t, line+" -o t.csv")
@@ -245,6 +250,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 }
 
 func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
+	testenv.Slow(t)
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		r := Interrupt(t, Words(line+OneLongPause+"--sampling rare")...)
 		Mentions(t, r.Out, "interrupted after", "corrected for this. The rates hold only if", "work destroyed")

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	short := "pause_ms\n" + strings.Repeat("100\n", 2000)
 	for name, text := range map[string]string{"short.csv": short, "long.csv": short + "14000\n"} {

@@ -13,6 +13,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 const frozenAnswer = "both held kube-system/kube-scheduler for 17.5 s"
@@ -32,6 +33,7 @@ func frozenLogs(t testing.TB) (a, b string) {
 }
 
 func TestLogsOfAnElectionAreReadAsTheyWereLeft(t *testing.T) {
+	testenv.Slow(t)
 	a, b := frozenLogs(t)
 	behind := func(prefix, text string) string {
 		return MapLines(text, func(line string) string { return prefix + line })
@@ -132,6 +134,7 @@ func TestRowsOfSeveralHostsMakeOneLog(t *testing.T) {
 
 // A system's log is that of a time daemon too, wherever its lines stand.
 func TestASystemLogServesTheAuditAndTheClock(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "syslog", "Dec 24 10:00:00 db patroni[1]: no action. I am (db), the leader with the lock\n"+
 		strings.Repeat("Dec 24 11:00:00 db cron[2]: nothing to do\n", 60_000)+

@@ -12,6 +12,7 @@ import (
 
 	. "fence/cmd/fence/internal/clitest"
 	"fence/data"
+	"fence/internal/testenv"
 )
 
 // The table of known programs is generated from the pattern files; -update writes it.
@@ -62,6 +63,7 @@ func programRow(t *testing.T, name string) string {
 }
 
 func TestLossOfOneHostFitsOnAScreen(t *testing.T) {
+	testenv.Slow(t)
 	folders, _ := filepath.Glob("../../../../fencekit/leaders/testdata/losses/*")
 	for _, folder := range append(folders, "../../../../data/losses/zookeeper-gc") {
 		files, _ := filepath.Glob(folder + "/*")

@@ -6,10 +6,12 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // TestAuditAccountsForEveryRow hides w2's hold, which lies within w1's, in several ways.
 func TestAuditAccountsForEveryRow(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	const overlap = `job,time,actor,event,lock,note
 a,2026-04-12 08:00:00.000,w1,grant,billing,first

@@ -17,6 +17,7 @@ func suggested(pattern, command string) string {
 }
 
 func TestTheSuggestedAdviseCommandRuns(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "FILE", "# recorded: 24h\npause_ms\n16000\n")
 	WriteFile(t, "paused.log", "2026-03-02 10:00:00.000 got the lock\n2026-03-02 10:30:00.000 blocked for 20m\n"+

@@ -224,6 +224,7 @@ func TestManySpansAreAnswered(t *testing.T) {
 
 // Data have vectors up to logical.MaxComponents, and say so where they have none.
 func TestVectorsOfManyProcesses(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, n := range []int{4100, 12_000} {
 		var text strings.Builder

@@ -9,6 +9,7 @@ import (
 
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/families"
+	"fence/internal/testenv"
 	"fence/internal/textutil"
 )
 
@@ -24,6 +25,7 @@ func drawnTexts(t *testing.T, args string) string {
 }
 
 func TestEachChartOfCostsHasItsQuestionAndEveryAlgorithm(t *testing.T) {
+	testenv.Slow(t)
 	for _, f := range families.All {
 		texts, q := drawnTexts(t, f.Name), f.Question
 		for _, want := range []string{q.Title, textutil.Capitalize(q.Label), textutil.Capitalize(q.Axis)} {

@@ -12,6 +12,7 @@ import (
 	"fence/cmd/fence/internal/render"
 	"fence/fencekit/trace"
 	"fence/internal/present/views"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -182,6 +183,7 @@ func vast() string {
 //
 //testenv:race
 func TestExploreInterrupted(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "vast.yaml", vast())
 	args := Words("run vast.yaml --explore --max-states 1000000000")

@@ -8,6 +8,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/present/views"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -82,6 +83,7 @@ func TestCounterexampleIsCalledOne(t *testing.T) {
 }
 
 func TestOnlyTextHasThePlainWording(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct{ args, plain, released string }{
 		{"advise", "survives an outage of 8 s", "the lock service may be away for 8 s"},
 		{"history strict-2pl", "equivalent to the serial order", "as if in the order"},

@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/present/views"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -48,6 +49,7 @@ func TestShippedScenariosRun(t *testing.T) {
 
 // Every form is written, to a file and with what made it.
 func TestRunsForms(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, form := range render.EventFormats() {
 		for _, command := range []string{"run checkout", "causality c.log"} {

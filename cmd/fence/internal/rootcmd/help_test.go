@@ -10,10 +10,12 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
 	"fence/internal/present/document"
+	"fence/internal/testenv"
 )
 
 // TestTablesFitAScreen holds every table and page of help to the width of a screen.
 func TestTablesFitAScreen(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "run.log", MustRun(t, "lanes", "-f", "log", "--seed", "3"))
 	for _, args := range []string{

@@ -9,6 +9,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/worksheet"
+	"fence/internal/testenv"
 )
 
 // asNotepadUnicode encodes text as UTF-16 with a byte order mark and CRLF.
@@ -54,6 +55,7 @@ func TestASheetIsPrintedFilledInAndMarked(t *testing.T) {
 }
 
 func TestEveryTopicHasAQuestionAndALessonFile(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, topic := range worksheet.Topics() {
 		variant := "explain " + topic + " --variant 1 "

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestLessonsShowTheirSentences(t *testing.T) {
@@ -43,6 +44,7 @@ func TestNumbersSayWhatTheyCount(t *testing.T) {
 }
 
 func TestOwnProgramsAndSatellites(t *testing.T) {
+	testenv.Slow(t)
 	const dir = "../../../../data/exercises/"
 	WantTexts(t, map[string][]string{
 		"atomicity nested " + dir + "write-ahead-log.txt": {"x = y * y [x:1/4] x=4 y=2 x=0 y=0"},

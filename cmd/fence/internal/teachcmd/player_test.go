@@ -6,10 +6,12 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // A page is of races, of whatever run runs, and of any log, from standard input too.
 func TestPlayerPlays(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "mine.log", "0 | A | send | msg=m to=B\n5 | B | recv | msg=m\n")
 	WriteFile(t, "incident.log",

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 func TestFilesAsStudentsSaveThem(t *testing.T) {
@@ -87,6 +89,7 @@ func TestLinesAfterTheAnswers(t *testing.T) {
 
 // Each answer of each topic stays right with a remark, and becomes unclear with a doubt.
 func TestRemarksAndDoubtsOnEveryQuestion(t *testing.T) {
+	testenv.Slow(t)
 	eachSheet(t, func(t *testing.T, s *Sheet) {
 		for _, q := range s.questions {
 			for text, want := range map[string]verdict{
