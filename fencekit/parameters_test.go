@@ -149,12 +149,12 @@ func TestRangesOfOne(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Seed = 12000, 5
-	if got, want := e.Describe(), "12,000 trials, seeds 5 to 12004; published parameters; fence 0.4.0"; got != want {
+	if got, want := e.Describe(), "12,000 trials, seeds 5 to 12004; published parameters; fence 0.5.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(), "1 trial, seed 5; lease 2s, rmw true; work is a share of the lease: 260ms … 1.9s at 2s; "+
-		"fence 0.4.0"; got != want {
+		"fence 0.5.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
@@ -175,22 +175,22 @@ func TestDescribe(t *testing.T) {
 func TestDescribeSaysWhatIsReplayed(t *testing.T) {
 	p := lease.Default()
 	drawn := lease.Draw(&p, 7)
-	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, as seed 7 draws it; fence 0.4.0" {
+	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, as seed 7 draws it; fence 0.5.0" {
 		t.Errorf("as drawn: got %q", e.Describe())
 	}
 	turned := fencekit.Replay(drawn)
 	for _, c := range []struct {
 		lease, margin time.Duration
 		want          string
-	}{{3 * time.Second, time.Second, "as seed 7 draws it; margin 1s; fence 0.4.0"},
-		{time.Second, 0, "drawn from seed 7 with other parameters; lease 1s; fence 0.4.0"}} {
+	}{{3 * time.Second, time.Second, "as seed 7 draws it; margin 1s; fence 0.5.0"},
+		{time.Second, 0, "drawn from seed 7 with other parameters; lease 1s; fence 0.5.0"}} {
 		turned.Params.Lease, turned.Params.Margin = c.lease, c.margin
 		if got, want := turned.Describe(), "a replayed schedule, "+c.want; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 	drawn.Clients[0].Attempts[0].Think++
-	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, edited or made by hand, with the number 7; fence 0.4.0" {
+	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, edited or made by hand, with the number 7; fence 0.5.0" {
 		t.Errorf("edited: got %q", e.Describe())
 	}
 	drawn.Params.Lease = 0 // nothing can be drawn under these

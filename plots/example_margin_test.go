@@ -87,7 +87,7 @@ func ExampleMargin_postures() {
 	// 40 trials,
 	// seeds 1 to 40;
 	// rmw true;
-	// fence 0.4.0.
+	// fence 0.5.0.
 	// Bands are 95 % intervals,
 	// and open triangles the upper limits where no event was seen.
 	// The chosen margin of 600 ms was not measured;
