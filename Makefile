@@ -12,7 +12,7 @@ MAKEFLAGS += --no-print-directory
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # The other systems that Fence must build for.
 SYSTEMS := windows/amd64 darwin/arm64 js/wasm
-# The packages whose short tests must cover FLOOR per cent of their statements.
+# The packages whose tests must cover FLOOR per cent of their statements.
 COVERED := fencekit/lease fencekit/audit fencekit/sim fencekit/logical
 FLOOR := 95
 FUZZTIME := 10s
@@ -20,8 +20,9 @@ SCREENSHOTS := $(CURDIR)/out/screenshots
 TIMES := out/times.txt
 
 # Arrow, Parquet and SQLite take about a minute each to compile, so `make test` leaves out the packages that need them.
+# It also leaves out the kernel's analysis of cells and the laws, whose tests compile further programs.
 ARROW := arrowio|parquetio|fence-parquet
-HEAVY := $(ARROW)|sqlio|sqlitestore
+HEAVY := $(ARROW)|sqlio|sqlitestore|cells|laws
 PACKAGES := go list -find ./... | sed "s,^$$(go list -m),.,"
 # $(call only,a|b) lists the packages in folders named a or b, and $(call except,a|b) all others.
 only = $(shell $(PACKAGES) | grep -E '/($(1))$$')
@@ -45,6 +46,8 @@ SHARED_BUILD := test test-all install-tools long-parallel long-browser long-kern
 $(SHARED_BUILD): export GOFLAGS := $(shell go env GOFLAGS) $(RELEASE_FLAGS)
 $(SHARED_BUILD): export CGO_ENABLED := 0
 $(SHARED_BUILD): export GOGC := 400
+# Most of a first `make test` is spent compiling Fence, which takes a third less without inlining.
+unit: export GOFLAGS := $(shell go env GOFLAGS) '-gcflags=$(shell go list -m)/...=-l -dwarf=false'
 
 # No target is a file, though some have the name of a folder.
 .PHONY: $(shell sed -nE 's/^([a-z-]+):.*/\1/p' Makefile)
@@ -53,10 +56,8 @@ help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo "docs/contributing/testing.md lists the other targets."
 
-# The build comes first. Otherwise both steps, and the tests that call go, would compile the same packages at once.
 test: ## run the short tests; needs only Go, git and make
-	go build -o /dev/null ./cmd/fence
-	$(MAKE) -j2 unit floor
+	$(MAKE) unit
 	@echo "make test: passed"
 
 lint: ## check formatting, vet for this and other systems, staticcheck and go.mod
@@ -65,8 +66,9 @@ lint: ## check formatting, vet for this and other systems, staticcheck and go.mo
 # Two steps run at a time. Steps that download run alongside slow, and the shortest run last. The browsers run alone.
 test-all: needs test ## run what CI runs: all tests, linters, the race detector, browsers, notebooks, servers, packages
 	@rm -f $(TIMES)
+	go build -o /dev/null ./cmd/fence
 	$(MAKE) timed/lint
-	$(MAKE) -j2 -O $(addprefix timed/,slow interop traces live heavy dist-test race site wasm report scripts)
+	$(MAKE) -j2 -O $(addprefix timed/,slow interop traces live heavy dist-test race floor site wasm report scripts)
 	$(MAKE) -j1 timed/browser timed/notebooks-test SCREENSHOTS=
 	@cat $(TIMES)
 	@echo "make test-all: all steps passed"
@@ -179,13 +181,10 @@ latency:
 
 # Steps of test.
 
+# The build comes first. Otherwise the tests that call go would compile the same packages at once.
 unit:
-	@go test $(SUITE_FLAGS) -short -timeout 30m $(filter-out $(COVERED:%=./%),$(call except,$(HEAVY)))
-
-floor:
-	@mkdir -p out
-	go test $(SUITE_FLAGS) -short -coverprofile=out/floor.out $(COVERED:%=./%)
-	scripts/cover.sh out/floor.out $(FLOOR) $(COVERED)
+	go build -o /dev/null ./cmd/fence
+	@go test $(SUITE_FLAGS) -short -timeout 30m $(call except,$(HEAVY))
 
 # Steps of lint.
 
@@ -216,6 +215,12 @@ needs:
 # Runs the tests that `make test` skipped or shrank.
 slow:
 	EXCEPT='/($(HEAVY))$$' scripts/run-marked.sh slow $(SUITE_FLAGS) -timeout 30m
+
+# Checks the coverage floor, with the slow tests at their short sizes.
+floor:
+	@mkdir -p out
+	FENCE_SLOW=1 go test $(SUITE_FLAGS) -short -coverprofile=out/floor.out $(COVERED:%=./%)
+	scripts/cover.sh out/floor.out $(FLOOR) $(COVERED)
 
 # Tests the packages that `make test` left out.
 heavy:

@@ -17,6 +17,7 @@ import (
 
 // A counter has one definition: what the engine counts while it runs is what the audit recomputes from the log.
 func TestEqualsTheEngine(t *testing.T) {
+	testenv.Slow(t)
 	sets := 500 // the engine's own oracle has its sets audited too
 	switch {
 	case testing.Short():

@@ -122,6 +122,7 @@ func seeds(n uint64) uint64 {
 
 // What a guard would have done with an unprotected run is what the engine does with that schedule under the guard.
 func TestGuardsEqualTheEngine(t *testing.T) {
+	testenv.Slow(t)
 	helped := 0
 	for seed := range seeds(200) {
 		p := randomParams(seed)
@@ -223,6 +224,7 @@ func TestClosestCallByDelayingEveryWrite(t *testing.T) {
 
 // Events in any order, with any fields left out: the story agrees with the counters, and loses no finding.
 func TestStoryAgreesWithTheReport(t *testing.T) {
+	testenv.Slow(t)
 	kinds := strings.Fields("grant grant begin begin end renew extend expire release revoke failover release-refused check send abort " +
 		"applied applied refused read discard fence-raised crash lease-expired")
 	for seed := range seeds(500) {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "write testdata/golden.txt anew; a change of it changes every experiment")
@@ -246,6 +248,7 @@ func TestDrawsTakeOnlyWhatTheyNeed(t *testing.T) {
 }
 
 func TestDrawsAllocateNothing(t *testing.T) {
+	testenv.Slow(t)
 	for _, text := range goldenDists {
 		d := must(t, text)
 		s := NewStream(36, "allocate")

@@ -5,6 +5,8 @@ import (
 	"math"
 	"math/rand/v2"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 func TestStreamIsPCGOfTheStandardLibrary(t *testing.T) {
@@ -227,6 +229,7 @@ func TestZigguratStripsHaveTheSameArea(t *testing.T) {
 }
 
 func TestStreamsAllocateNothing(t *testing.T) {
+	testenv.Slow(t)
 	sum := 0.0
 	allocs := testing.AllocsPerRun(1000, func() {
 		s := NewStream(1, "allocate")

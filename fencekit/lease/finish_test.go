@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 // paramsOf returns the default parameters with some changed, which are given as the members of a JSON object. Single
@@ -75,6 +77,7 @@ func countedInLongRun(p Params, seed uint64, posture Posture) Counts {
 }
 
 func TestFinishingCountsTheFirstHoldsOfALongRun(t *testing.T) {
+	testenv.Slow(t)
 	ranOn := 0
 	for i := range uint64(150) {
 		p := randomParams(rand.New(rand.NewPCG(i, 80)))
@@ -105,6 +108,7 @@ func TestFinishingCountsTheFirstHoldsOfALongRun(t *testing.T) {
 }
 
 func TestEveryLoopFinishesAlike(t *testing.T) {
+	testenv.Slow(t)
 	var quick, other Server
 	other.plain = true
 	var got, want Timeline
@@ -142,6 +146,7 @@ func perWrite(p Params, trials uint64) (rates [NumCounters]float64) {
 }
 
 func TestFinishedRatesAreThoseOfALongHorizon(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		params    string
 		late, cut float64 // the exact rate of late writes, and the share of them that cutting leaves

@@ -298,6 +298,7 @@ func (g *generator) published() lease.Params {
 // TestEngineEqualsOracle holds the engine's counts, timelines and fates equal to the oracle's on every case, under
 // every posture, and the dial equal to judging margin by margin.
 func TestEngineEqualsOracle(t *testing.T) {
+	testenv.Slow(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(1000)) // the heap is tiny, and collecting it took a third of the time
 	seen := &sights{}
 	n := oracleCases()
@@ -956,6 +957,7 @@ func thirtySeconds(pauseOfA time.Duration, writes int) *lease.Schedule {
 
 // TestTokens41And42 is the same case on the engine.
 func TestTokens41And42(t *testing.T) {
+	testenv.Slow(t)
 	const a, b = 0, 1
 	refusedA := []string{"C2 42 applied", "C1 41 refused"}
 	tests := []struct {

@@ -85,6 +85,7 @@ var exactRates = []struct {
 }
 
 func TestWeightedTrialsGiveExactRates(t *testing.T) {
+	testenv.Slow(t)
 	trials := 10_000
 	if testenv.Long() {
 		trials = 100_000
@@ -154,6 +155,7 @@ func TestWeightedTrialsAgreeWithPlainOnes(t *testing.T) {
 }
 
 func TestTheScheduleOfAWeightedSeedReplaysIt(t *testing.T) {
+	testenv.Slow(t)
 	for i := range uint64(120) {
 		p := randomParams(rand.New(rand.NewPCG(i, 82)))
 		p.EarlyRelease, p.Horizon = false, p.Horizon/4

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
+	"fence/internal/testenv"
 )
 
 func TestDrawIsOfItsSeed(t *testing.T) {
@@ -119,6 +120,7 @@ func TestPausesAtARate(t *testing.T) {
 }
 
 func TestScheduleRoundTrip(t *testing.T) {
+	testenv.Slow(t)
 	for i := range uint64(200) {
 		p := randomParams(rand.New(rand.NewPCG(i, 6)))
 		s := Draw(&p, i)

@@ -6,10 +6,13 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 // A decision that compares with the margin must give the timeline of Serve, and be asked in the order of the checks.
 func TestServeDecidingEqualsServe(t *testing.T) {
+	testenv.Slow(t)
 	var sv Server
 	var got Timeline
 	late, aborts := 0, 0

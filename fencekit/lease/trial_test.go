@@ -7,9 +7,11 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 func TestNothingIsAllocatedOnceWarm(t *testing.T) {
+	testenv.Slow(t)
 	p := Default()
 	r := NewRunner(&p, Postures(), Parts{})
 	d, counts := NewDial(Check, []time.Duration{0, time.Second}), make([]Counts, 2)

@@ -78,6 +78,7 @@ func TestAbridgedLogsGiveTheSameTables(t *testing.T) {
 
 // Without this, the test above could compare two full logs.
 func TestSweepsAbridgeTheirLogs(t *testing.T) {
+	testenv.Slow(t)
 	allocations := func(f *protocol.Family) float64 {
 		return testing.AllocsPerRun(1, func() { frame.Must(runsAsCSV(t, f, "kubernetes", setting(3, 0, "lead=20m"))) })
 	}

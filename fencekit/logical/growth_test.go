@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
+	"fence/internal/testenv"
 )
 
 // What a message has to carry. Only who speaks with few has small stamps.
@@ -58,6 +59,7 @@ func TestGrowthOfARing(t *testing.T) {
 
 // Teams bound what their stamps hold, whatever the number of participants, also where the last team is a team of one.
 func TestGrowthOfTeams(t *testing.T) {
+	testenv.Slow(t)
 	var numbers []int
 	for n := 2; n <= 40; n++ {
 		numbers = append(numbers, n)

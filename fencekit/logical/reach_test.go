@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // severalLogs is a log of runs that have nothing to do with one another, like traces in one file. Their events are mixed, or stand
@@ -44,6 +45,7 @@ func severalLogs(r *rand.Rand, runs, events int, byProcess bool) *trace.Log {
 // All answers are those of the transitive closure, for runs that are connected and for those that are not, whether the order keeps
 // components or searches.
 func TestAnswersAgainstClosure(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(5, 5))
 	back := 0
 	for i := range 8 {

@@ -1,7 +1,5 @@
 package sim_test
 
-// What is part of a state, and which moves there are: an exploration that leaves something out says that all is well.
-
 import (
 	"fmt"
 	"math/rand/v2"
@@ -304,6 +302,7 @@ type boxed struct{ P *[64]int }
 func (boxed) Type() string { return "boxed" }
 
 func TestExploreKeepsNoMessages(t *testing.T) {
+	testenv.Slow(t)
 	size := func(make func() sim.Message) (int64, int64) {
 		before := testenv.LiveHeap()
 		most := int64(0)

@@ -211,6 +211,7 @@ func slept(t *testing.T, s *Space, path, asleep []move, known map[string]map[str
 }
 
 func TestExploreAgainstPlainStates(t *testing.T) {
+	testenv.Slow(t)
 	spaces := uint64(120)
 	switch {
 	case testenv.Long():

@@ -1,7 +1,5 @@
 package sim_test
 
-// Timers on wrong clocks, faults, scripts, and what RunTwice finds.
-
 import (
 	"fmt"
 	"io"
@@ -16,6 +14,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // A timer that is set for ever does not run out.
@@ -162,6 +161,7 @@ func (numbered) Type() string { return "numbered" }
 // FIFO holds over holds, releases, partitions, copies, reorderings and pauses; what a run adds up to, and its replay,
 // with timers on wrong clocks.
 func TestFIFOUnderFaults(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(400) {
 		r := rand.New(rand.NewPCG(seed, 7))
 		names := []string{"P1", "P2", "P3"}

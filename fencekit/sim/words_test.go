@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 type speaker struct {
@@ -44,6 +45,7 @@ func TestSayPrintsItsArguments(t *testing.T) {
 }
 
 func TestWordsThatNobodyAsksForAllocateNothing(t *testing.T) {
+	testenv.Slow(t)
 	said := speak(t, false, func(env *sim.Env) {
 		n, name, ids := uint64(1000+env.Nodes()), env.Name(0), make([]sim.NodeID, env.Nodes())
 		if allocations := testing.AllocsPerRun(10, func() {

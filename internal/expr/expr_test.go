@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 var values = map[string]string{
@@ -76,6 +78,7 @@ func TestErrors(t *testing.T) {
 }
 
 func TestEvalDoesNotAllocate(t *testing.T) {
+	testenv.Slow(t)
 	e, _ := Parse("lease*2/3-1s", names)
 	lease := Duration(9e9)
 	eval := func() { e.Eval(func(string) (Value, error) { return lease, nil }) }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 func ExampleFind() {
@@ -195,6 +197,7 @@ func TestNearAndBefore(t *testing.T) {
 }
 
 func TestFindDoesNotAllocate(t *testing.T) {
+	testenv.Slow(t)
 	for text := range spellings {
 		line := "db1 " + text + " elected"
 		if n := testing.AllocsPerRun(5, func() { Find(line) }); n != 0 {
