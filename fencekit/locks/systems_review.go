@@ -16,8 +16,8 @@ import (
 
 // Settings that a real system would refuse or change get a warning. They still run, since that shows why it does so.
 
-func reviewSetting(a *protocol.Algorithm, s protocol.Setting) (conflicts, biases, assumed []string) {
-	return reviewTimings(a, s.Knobs), reviewLead(s), assumptions(s)
+func reviewSetting(a *protocol.Algorithm, s protocol.Setting) protocol.Remarks {
+	return protocol.Remarks{Conflicts: reviewTimings(a, s.Knobs), Biases: reviewLead(s), Assumptions: assumptions(s)}
 }
 
 // reviewTimings returns the warnings about the evaluated knobs of a run, for all clients and then for those that have

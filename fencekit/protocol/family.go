@@ -77,12 +77,20 @@ type Family struct {
 	// no run uses. The setting has the values of all knobs. Calling log may simulate the run, and returns nil if that
 	// fails. Unused may be nil.
 	Unused func(knob string, s Setting, log func() *trace.Log) string
-	// Review returns the sentences that a sweep prints about a setting: which knobs conflict, what biases its rates,
-	// and what its results assume. The setting has the values of all knobs. Review may be nil.
-	Review func(*Algorithm, Setting) (conflicts, biases, assumptions []string)
-	// Bind returns a copy of a built-in family whose knobs accept the functions of study.With. Other families leave it
-	// nil.
+	// Review returns what a sweep prints about a setting, which has the values of all knobs. It may be nil.
+	Review func(*Algorithm, Setting) Remarks
+	// Bind returns a copy of a built-in family whose knobs accept the functions of study.With. It is for Fence's
+	// own use, and other families leave it nil.
 	Bind func(design.Functions) *Family
+}
+
+// Remarks holds the sentences that the function Review of a [Family] returns.
+type Remarks struct {
+	Conflicts   []string // knobs that do not fit each other
+	Biases      []string // reasons why the measured rates are not those of a long run
+	Assumptions []string // what the results assume
+
+	_ struct{}
 }
 
 // Algorithm is one way to solve the problem.

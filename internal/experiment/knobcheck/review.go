@@ -22,10 +22,10 @@ func review(f *protocol.Family, algorithms []string, settings []protocol.Setting
 			if err != nil {
 				continue
 			}
-			conflicts, biases, assumptions := f.Review(a, evaluated)
-			ofKnobs.add(conflicts)
-			ofRates.add(biases)
-			for _, text := range assumptions {
+			remarks := f.Review(a, evaluated)
+			ofKnobs.add(remarks.Conflicts)
+			ofRates.add(remarks.Biases)
+			for _, text := range remarks.Assumptions {
 				notes = append(notes, "note: "+text)
 			}
 		}
