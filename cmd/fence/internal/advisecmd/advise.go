@@ -350,7 +350,7 @@ func (c *advise) promises(p *renewal.Preset) error {
 		return errors.New("a picture needs a recording: --pauses, --outages, or a file or distribution for --section")
 	}
 	l, warnings := p.InForce()
-	wording.Set(&l, c.o.Style())
+	wording.Set(&l, render.Style(c.o))
 	warnings = slices.Concat(warnings, c.warnings, c.checkLines())
 	if c.o.WantsBrief() {
 		return c.o.WriteBrief(screens.Guarantees(p, &l, warnings))

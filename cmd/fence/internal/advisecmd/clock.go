@@ -118,7 +118,7 @@ func clockReport(o *cli.Output, r ownclock.Report, err error) error {
 		return render.Frame(o, r.Samples, nil)
 	}
 	shown := r.Summary
-	if o.All() {
+	if o.Flags().All {
 		shown = r.Samples
 	}
 	return render.WithAnswer(o, func(*views.View) string { return screens.ClockAnswer(views.Of(r.Summary)) })(shown,

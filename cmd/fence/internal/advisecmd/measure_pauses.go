@@ -58,7 +58,7 @@ func recordPauses(o *cli.Output, s measure.Settings) error {
 	o.App.Remark("%v", r)
 	name := "FILE"
 	if o.IsFile() {
-		name = o.File()
+		name = o.Flags().File
 	}
 	if r.Pauses != nil {
 		o.App.Remark("to see whether your lease holds: fence advise --pauses %q", name)

@@ -62,6 +62,3 @@ func (o *Output) remarkUnlessBrief() {
 		o.App.Remark("this result has no brief form, so it is shown in full")
 	}
 }
-
-// BriefGiven reports whether --brief is given.
-func (o *Output) BriefGiven() bool { return o.brief }

@@ -19,7 +19,8 @@
 //   - The Add methods declare further flags.
 //   - [Output.RunE] checks the flags and opens the file before anything runs. A command that must do something else
 //     first calls [Output.Open] and [Output.Close] itself.
-//   - [Output.Format] and the Is and Wants methods say which form to compute.
+//   - [Output.Format], [Output.Flags] and the Is and Wants methods say which form to compute.
 //   - One Write method writes the result, and moves the file into place.
-//   - [Output.Found] and [Output.CheckStrict] return the error that stands for the exit code.
+//
+// The command's error decides the exit code; see [ErrFound] and [Output.CheckStrict].
 package cli

@@ -10,8 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"fence/cmd/shell"
 	"fence/fencekit"
+	"fence/fencekit/audit"
 	"fence/fencekit/lease"
 	"fence/fencekit/outfile"
 	"fence/internal/display"
@@ -101,3 +104,21 @@ func (a *App) Abort() {
 
 // WithHint returns an error that is printed with further lines, such as a command to copy.
 func WithHint(err error, lines []string) error { return &hintedError{err, lines} }
+
+// AddStrict adds the flag --strict. Which names the verdict that must be known, as in "the first verdict".
+func (a *App) AddStrict(cmd *cobra.Command, which string) {
+	cmd.Flags().BoolVar(&a.strict, "strict", false,
+		"exit with code 3 if there is no finding but "+which+" is Unknown")
+}
+
+// CheckStrict returns the error for exit code 3 if --strict is given and the verdict is Unknown. Call it only if there
+// are no findings. It prints the verdict unless the output has shown it.
+func (o *Output) CheckStrict(shown bool, v audit.Verdict) error {
+	if !o.App.strict || v.Outcome != audit.Unknown {
+		return nil
+	}
+	if !shown {
+		o.App.Remark("%s", v)
+	}
+	return errUnknown
+}

@@ -85,14 +85,21 @@ func (o *Output) AddAll(usage string) {
 // MarkAsReport makes a file end with a marker, so that no audit reads it as a log.
 func (o *Output) MarkAsReport() { o.marked = true }
 
-// All reports whether --all is given.
-func (o *Output) All() bool { return o.all }
+// Flags holds the values of an output's flags.
+type Flags struct {
+	File             string // -o
+	All, Brief, Wide bool
+	LaneNames        map[string]string
+}
 
-// Wide reports whether --wide is given.
-func (o *Output) Wide() bool { return o.wide }
-
-// File returns the value of -o.
-func (o *Output) File() string { return o.file }
+// Flags returns the values of the output's flags.
+func (o *Output) Flags() Flags {
+	flags := Flags{File: o.file, All: o.all, Brief: o.brief, Wide: o.wide}
+	if o.look != nil {
+		flags.LaneNames = o.look.names
+	}
+	return flags
+}
 
 // WantsAllRows reports whether to write every row of a table; see [Output.AddAll].
 func (o *Output) WantsAllRows() bool {

@@ -66,9 +66,6 @@ func (o *Output) AddLaneFlags(others ...string) {
 	}
 }
 
-// LaneNames returns the value of --lane-names.
-func (o *Output) LaneNames() map[string]string { return o.look.names }
-
 // themes are the names of the themes.
 func themes() (names []string) {
 	return sliceutil.Map(plots.Themes(), func(t plots.Theme) string { return t.Name })

@@ -14,6 +14,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
@@ -176,7 +177,7 @@ func writeSummary(o *cli.Output, results []claims.Result) error {
 	if err != nil {
 		return err
 	}
-	if o.IsData() || o.File() != "" {
+	if o.IsData() || o.Flags().File != "" {
 		o.App.Remark("%s", scope)
 		o.App.Remark("%s", claims.Summary(results))
 	} else {
@@ -203,8 +204,8 @@ func firstClaims(o *cli.Output, results []claims.Result) *document.Table {
 		slices.SortStableFunc(results, func(a, b claims.Result) int { return cmp.Compare(a.Verdict, b.Verdict) })
 	}
 	s := views.Claims(results)
-	if more := len(s.Rows) - cli.MaxListed; more > 1 && !o.WantsAllRows() {
-		s.Rows, s.Notes = s.Rows[:cli.MaxListed],
+	if more := len(s.Rows) - render.MaxListed; more > 1 && !o.WantsAllRows() {
+		s.Rows, s.Notes = s.Rows[:render.MaxListed],
 			append(s.Notes, fmt.Sprintf("and %d more; --all shows every claim", more))
 	}
 	return s

@@ -200,7 +200,7 @@ func (l *lanes) read(horizon time.Duration) error {
 	if cli.IsPicture(format) && l.window.To > horizon {
 		return fmt.Errorf("to = %s: is after the end of the run, which is %v long", l.to, horizon)
 	}
-	if l.window.Width == 0 && format == "table" && l.o.File() == "" {
+	if l.window.Width == 0 && format == "table" && l.o.Flags().File == "" {
 		l.window.Width = shell.Columns(l.a.Stdout, render.DefaultColumns)
 	}
 	return nil
@@ -246,7 +246,7 @@ func laneWindow(from, to, width string, horizon time.Duration) (trace.Lanes, err
 // picture draws the lanes as a picture, in pages where they do not fit.
 func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	actors := sliceutil.Map(log.Actors(), func(a trace.Actor) string { return a.Name })
-	for _, name := range slices.Sorted(maps.Keys(l.o.LaneNames())) {
+	for _, name := range slices.Sorted(maps.Keys(l.o.Flags().LaneNames)) {
 		if !slices.Contains(actors, name) {
 			l.a.Remark("--lane-names: there is no lane %q; the lanes are %s", name, strings.Join(actors, ", "))
 		}
@@ -260,7 +260,7 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 			return err
 		}
 		rareresult.Annotate(runs[0], l.rare.about)
-		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.LaneNames()}.Figure(runs...)
+		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.Flags().LaneNames}.Figure(runs...)
 		return l.o.WritePictureOf(cli.FromResult(views.OriginOf(e, frame.Frame{})), f, err)
 	}
 	rareresult.Annotate(log, l.rare.about)

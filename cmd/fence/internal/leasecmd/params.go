@@ -146,7 +146,7 @@ func (m *model) paramsFile(o *cli.Output, e *fencekit.Experiment) ([]byte, error
 	}
 	var moved map[string]string
 	if o.IsFile() {
-		if moved, err = m.moved(&e.Params, filepath.Dir(o.File())); err != nil {
+		if moved, err = m.moved(&e.Params, filepath.Dir(o.Flags().File)); err != nil {
 			return nil, err
 		}
 	}
@@ -157,7 +157,7 @@ func (m *model) paramsFile(o *cli.Output, e *fencekit.Experiment) ([]byte, error
 
 // paramsForm settles the form of a parameter file: YAML, unless the format or the file's name says JSON.
 func paramsForm(o *cli.Output) (func(io.Writer, *lease.Params, map[string]string) error, error) {
-	ext := strings.ToLower(filepath.Ext(o.File()))
+	ext := strings.ToLower(filepath.Ext(o.Flags().File))
 	named := o.IsFile()
 	switch yaml := ext == ".yaml" || ext == ".yml"; {
 	case o.Format() == "json" && (!named || !yaml && cli.FormatOf(ext) == "" || ext == ".json"), o.Format() == "" &&
@@ -167,7 +167,7 @@ func paramsForm(o *cli.Output) (func(io.Writer, *lease.Params, map[string]string
 		return writeParams, nil
 	case named:
 		return nil, fmt.Errorf("output = %q: parameters can be written only as YAML (.yaml or .yml) or JSON (.json)",
-			o.File())
+			o.Flags().File)
 	}
 	return nil, fmt.Errorf("format = %s: parameters can be written only as YAML (the default) or JSON (-f json)",
 		o.Format())

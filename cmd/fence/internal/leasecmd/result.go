@@ -83,7 +83,7 @@ func after(done, total int, what string) string {
 // nothingShown says of a command that was interrupted after something that it has nothing to show for it.
 func nothingShown(o *cli.Output, after string) {
 	if o.IsFile() {
-		o.App.Say("interrupted%s; nothing was written to %s", after, o.File())
+		o.App.Say("interrupted%s; nothing was written to %s", after, o.Flags().File)
 	} else {
 		o.App.Say("interrupted%s; there is nothing to show", after)
 	}

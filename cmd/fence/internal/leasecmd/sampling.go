@@ -108,7 +108,7 @@ func (s shown) writeRare(m *model, e *fencekit.Experiment, f frame.Frame, err er
 	}
 	p.table = func(f frame.Frame) *document.Table {
 		show := s.rare.table
-		if o.Wide() {
+		if o.Flags().Wide {
 			show = s.wide
 		}
 		t := show(f)

@@ -158,7 +158,7 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 		p.closing = []document.Part{document.Notes{m.rareAdvice(e, f, s.question.targets())}}
 	}
 	p.table = func(f frame.Frame) *document.Table {
-		t := s.of(f, o.Wide())
+		t := s.of(f, o.Flags().Wide)
 		if screen != nil {
 			t.Answer = screens.Opening(screen)
 		}

@@ -12,6 +12,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
@@ -138,7 +139,7 @@ func (r *ranking) check(m *model, o *cli.Output, e *fencekit.Experiment) (err er
 
 func trialView(o *cli.Output, e *fencekit.Experiment) func(frame.Frame) *document.Table {
 	switch {
-	case o.Wide():
+	case o.Flags().Wide:
 		return views.Wide(2)
 	case isRare(e):
 		return views.RareTrials
@@ -153,7 +154,7 @@ func (m *model) firstTrials(e *fencekit.Experiment) error {
 	shown.Trials = min(e.Trials, shownSeeds)
 	rest := "-f csv or json writes all"
 	if !o.WantsAllRows() {
-		shown.Trials, rest = min(e.Trials, cli.MaxListed), "--all shows more, and "+rest
+		shown.Trials, rest = min(e.Trials, render.MaxListed), "--all shows more, and "+rest
 	}
 	run := fencekit.Trials
 	if isRare(e) {

@@ -13,6 +13,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit/audit"
 	"fence/fencekit/leaders"
@@ -143,7 +144,7 @@ func auditFiles(cmd *cobra.Command, o *cli.Output, in *runinput.Input, names []s
 			"add -o incident.svg or -o incident.html", o.Format())
 	}
 	defer limitMemory()()
-	in.RemarksShown = o.ShowsNotes()
+	in.RemarksShown = render.ShowsNotes(o)
 	logs, err := in.ReadAll(names, !drawn)
 	if unmapped, is := errors.AsType[*table.UnmappedError](err); is {
 		return cli.WithHint(fmt.Errorf("%s: cannot tell what the columns mean", name),
@@ -232,10 +233,10 @@ func audited(o *cli.Output, shown bool, stories []*audit.Story) error {
 	cases, worst := 0, []string{}
 	for _, s := range stories {
 		cases += len(s.Cases)
-		worst = append(worst, sliceutil.Map(s.Worst(cli.MaxListed+1),
+		worst = append(worst, sliceutil.Map(s.Worst(render.MaxListed+1),
 			func(c audit.Case) string { return c.Headline })...)
 	}
-	err := o.Found(shown, cases, worst)
+	err := render.Found(o, shown, cases, worst)
 	for _, s := range stories {
 		if err == nil && len(s.Report.Verdicts) > 0 {
 			err = o.CheckStrict(shown, s.Report.Verdicts[0])
@@ -253,7 +254,7 @@ func saysNothing(r *audit.Report) bool {
 // notUnderstood refuses the log of an application in which no rule judges any row, and names its commonest words.
 func notUnderstood(words []audit.Ignored) error {
 	slices.SortStableFunc(words, func(a, b audit.Ignored) int { return b.Count - a.Count })
-	quoted := sliceutil.Map(words[:min(len(words), cli.MaxListed)], func(x audit.Ignored) string {
+	quoted := sliceutil.Map(words[:min(len(words), render.MaxListed)], func(x audit.Ignored) string {
 		return strconv.Quote(textfile.Clip(string(x.Kind)))
 	})
 	return fmt.Errorf("no row was understood; the most common events are %s; map their full text to events with "+

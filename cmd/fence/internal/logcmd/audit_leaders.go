@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/render"
 	"fence/fencekit/leaders"
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
@@ -81,7 +82,7 @@ func tellLeaders(o *cli.Output, cmd *cobra.Command, name string, l *trace.Log, s
 	}
 	shown := !o.IsFile() && !cli.IsPicture(o.Format()) && o.Format() != "html"
 	if s.Audit.Report.Found > 0 {
-		return o.Found(shown, 1, []string{s.Answer})
+		return render.Found(o, shown, 1, []string{s.Answer})
 	}
 	return o.CheckStrict(shown, s.Audit.Report.Verdicts[0])
 }

@@ -108,7 +108,7 @@ func (c *causality) run(name string) error {
 		return err
 	}
 	defer c.o.Close()
-	c.in.RemarksShown = question == "" && c.o.ShowsNotes()
+	c.in.RemarksShown = question == "" && render.ShowsNotes(c.o)
 	logs, err := c.in.Read(name, false)
 	if err != nil {
 		return err
@@ -145,7 +145,7 @@ func (c *causality) run(name string) error {
 		return err
 	}
 	wrong := h.WrongStamps()
-	return c.o.Found(c.in.RemarksShown, len(wrong), wrong)
+	return render.Found(c.o, c.in.RemarksShown, len(wrong), wrong)
 }
 
 // question returns the flag that asks something, "" for none, and refuses several.

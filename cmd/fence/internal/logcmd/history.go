@@ -49,7 +49,7 @@ levels or other workloads, use Elle.`,
 }
 
 func showHistory(o *cli.Output, l *trace.Log) error {
-	wording.Set(&l.Header, o.Style())
+	wording.Set(&l.Header, render.Style(o))
 	c := history.Of(l).Conflicts()
 	if len(c.Ops) == 0 {
 		return runinput.WrongLog(errors.New("this log has no read or write with both a transaction (field txn) and an " +
@@ -84,10 +84,10 @@ func showHistory(o *cli.Output, l *trace.Log) error {
 		return err
 	}
 	if v.Outcome == audit.Violated {
-		return o.Found(o.ShowsNotes(), 1, []string{"not serialisable: " + v.Sentence})
+		return render.Found(o, render.ShowsNotes(o), 1, []string{"not serialisable: " + v.Sentence})
 	}
 	v.Property = history.RuleSerialisable
-	return o.CheckStrict(o.ShowsNotes(), v)
+	return o.CheckStrict(render.ShowsNotes(o), v)
 }
 
 // doubtHistory lets the audit weigh misspelt words, and says what it passed over. That takes longer than all the rest, so a log with

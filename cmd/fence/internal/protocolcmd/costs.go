@@ -227,7 +227,7 @@ func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.
 	}
 	return o.WriteRows(views.OriginOfCosts(f, options, rows), rows, func(rows frame.Frame) *document.Table {
 		t := views.Costs(f, rows, options.Versus != "")
-		if o.Wide() {
+		if o.Flags().Wide {
 			t = views.Wide(3)(rows)
 		}
 		t.Answer = screens.Opening(screen)

@@ -205,7 +205,7 @@ func (r *runner) once(s runinput.Subject, script *sim.Script) error {
 		}
 	}
 	if len(run.Findings) > 0 {
-		return r.o.Found(r.o.ShowsNotes(), len(run.Findings), run.Findings)
+		return render.Found(r.o, render.ShowsNotes(r.o), len(run.Findings), run.Findings)
 	}
 	if run.Verdict.Outcome == audit.Unknown {
 		return r.decided(run.Expected, run.Verdict.Sentence)
@@ -218,12 +218,13 @@ func (r *runner) once(s runinput.Subject, script *sim.Script) error {
 func (r *runner) decided(all []scenario.Expected, stopped string) error {
 	switch {
 	case stopped != "":
-		return r.o.CheckStrict(r.o.ShowsNotes(), audit.Verdict{Property: "the rest of the run", Outcome: audit.Unknown,
+		return r.o.CheckStrict(render.ShowsNotes(r.o), audit.Verdict{Property: "the rest of the run",
+			Outcome:  audit.Unknown,
 			Sentence: stopped})
 	case len(all) == 0:
 		return nil
 	}
-	return r.o.CheckStrict(r.o.ShowsNotes(), all[0].Verdict)
+	return r.o.CheckStrict(render.ShowsNotes(r.o), all[0].Verdict)
 }
 
 // replayed reads the script, if there is one.

@@ -111,7 +111,7 @@ func (r *runner) explored(x *runinput.Exploration) error {
 			wrong = append(wrong, runinput.ExpectationText(e))
 		}
 	}
-	return r.o.Found(r.o.ShowsNotes(), len(wrong), wrong)
+	return render.Found(r.o, render.ShowsNotes(r.o), len(wrong), wrong)
 }
 
 // firstCounterexample returns the first counterexample, or nil.
@@ -240,5 +240,5 @@ func toFile(o *cli.Output) string {
 	if !o.IsFile() {
 		return ""
 	}
-	return " to " + o.File()
+	return " to " + o.Flags().File
 }

@@ -7,6 +7,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/cmd/fence/internal/render"
 	"fence/internal/present/views"
 	"fence/internal/testenv"
 	"fence/plots"
@@ -44,8 +45,8 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 	}
 	MustRun(t, Words("lanes --seed 7 --horizon 10m -o lease.log")...)
 	r := Fence(Words("audit lease.log -o x.txt")...)
-	if lines := strings.Split(strings.TrimSpace(r.Errors), "\n"); len(lines) != cli.MaxListed+1 ||
-		!strings.HasSuffix(lines[cli.MaxListed], " more") {
+	if lines := strings.Split(strings.TrimSpace(r.Errors), "\n"); len(lines) != render.MaxListed+1 ||
+		!strings.HasSuffix(lines[render.MaxListed], " more") {
 		t.Errorf("many findings: got\n%s", r.Errors)
 	}
 }

@@ -34,7 +34,7 @@ const mostInAColumn = 30
 
 // write writes the run in the form that is asked for.
 func (r *runner) write(run *runinput.Run) error {
-	if cli.IsPicture(r.o.Format()) && run.Episode != nil && !r.o.All() && !r.Given(render.LanesFlags...) {
+	if cli.IsPicture(r.o.Format()) && run.Episode != nil && !r.o.Flags().All && !r.Given(render.LanesFlags...) {
 		if drawn, err := r.drawEpisode(run); drawn || err != nil {
 			return err
 		}

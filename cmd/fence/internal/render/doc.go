@@ -1,2 +1,3 @@
-// Package render writes the results that commands of several subjects have: plain frames, and the events of a log.
+// Package render writes the results that commands of several subjects have: findings, plain frames and the events of a
+// log.
 package render

@@ -45,7 +45,7 @@ func WithAnswer(o *cli.Output, answer screens.TableAnswer) func(frame.Frame, err
 		if answer != nil {
 			text = answer(views.Of(f))
 		}
-		if o.WantsBrief() && (o.BriefGiven() || f.Rows() > mostRows) {
+		if o.WantsBrief() && (o.Flags().Brief || f.Rows() > mostRows) {
 			return o.WriteBrief(screens.Table(text, f))
 		}
 		return o.WriteRows(views.Origin{}, f, func(f frame.Frame) *document.Table {

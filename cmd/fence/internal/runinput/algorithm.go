@@ -10,6 +10,7 @@ import (
 
 	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/render"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
@@ -84,7 +85,7 @@ func (in *Input) algorithm(f *protocol.Family, name string, s protocol.Setting) 
 	if s.N == 0 { // which a setting would take for the algorithm's own number
 		return nil, fmt.Errorf("%s: n = 0: must be 1 or more", f.Name)
 	}
-	x := &algorithm{f: f, name: a.Name, setting: s, style: in.o.Style()}
+	x := &algorithm{f: f, name: a.Name, setting: s, style: render.Style(in.o)}
 	if !in.flags.Explore { // whose knobs have other defaults
 		x.once, err = f.Config(name, s)
 	}

@@ -13,6 +13,7 @@ import (
 	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
 	"fence/fencekit/audit"
 	"fence/fencekit/families"
 	"fence/fencekit/frame"
@@ -269,7 +270,7 @@ func (in *Input) Subject(name string) (Subject, error) {
 	}
 	s, err = in.changed(s)
 	if err == nil {
-		wording.Set(s, in.o.Style())
+		wording.Set(s, render.Style(in.o))
 	}
 	return scenarioSubject{s}, err
 }
@@ -335,6 +336,6 @@ func OnLog(a *cli.App, cmd *cobra.Command, show func(*cli.Output, *trace.Log) er
 // Causes returns the causal order of a log, prepared for the output's format.
 func (in *Input) Causes(l *trace.Log, name, stamps string) (*causalview.Log, error) {
 	return causalview.Of(l, causalview.Options{Name: name, Stamps: stamps, Data: in.o.IsData(),
-		Screen: in.o.ShowsNotes(), Run: OfAlgorithm(l),
+		Screen: render.ShowsNotes(in.o), Run: OfAlgorithm(l),
 		Trusted: in.Options.TrustStatus})
 }

@@ -16,6 +16,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
 	"fence/cmd/fence/internal/leasecmd"
+	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/runinput"
 	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/families"
@@ -161,7 +162,7 @@ func (x *explainer) explainArguments(args []string) error {
 	if isMany {
 		return x.explainVariants(args[0], numbers)
 	}
-	if err := refuseFilledSheet(x.o.File()); err != nil {
+	if err := refuseFilledSheet(x.o.Flags().File); err != nil {
 		return err
 	}
 	return x.o.RunE(x.explain)(x.cmd, args)
@@ -262,7 +263,7 @@ func (x *explainer) lesson(text []byte, name string) error {
 	if cli.IsPicture(x.o.Format()) {
 		x.a.RemarkEach(s.Remarks)
 	}
-	return x.o.Found(x.o.ShowsNotes() && x.o.Format() != "html", len(s.Unexpected), s.Unexpected)
+	return render.Found(x.o, render.ShowsNotes(x.o) && x.o.Format() != "html", len(s.Unexpected), s.Unexpected)
 }
 
 // explainScenario tells the events of a scenario with their stamps.
@@ -301,7 +302,7 @@ func (x *explainer) explainScenario(name string) error {
 	if err := x.show(d, document.Of(parts...), notes); err != nil {
 		return err
 	}
-	return x.o.Found(x.o.ShowsNotes(), len(run.Findings), run.Findings)
+	return render.Found(x.o, render.ShowsNotes(x.o), len(run.Findings), run.Findings)
 }
 
 // show writes steps in the form that is asked for: as a picture, as a page with notes, or as a text.

@@ -10,6 +10,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
+	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/runinput"
 	"fence/cmd/fence/internal/worksheet"
 	"fence/fencekit/frame"
@@ -28,7 +29,7 @@ func (x *explainer) wantsClass(args []string) bool {
 	family, _ := runinput.FamilyNamed(args[0])
 	format := x.o.Format()
 	if format == "" {
-		format = cli.FormatOf(x.o.File())
+		format = cli.FormatOf(x.o.Flags().File)
 	}
 	return len(args) > 1 || family == nil && (isFolder(args[0]) || format == "csv" || format == "json")
 }
@@ -66,10 +67,10 @@ func (x *explainer) markClass(args []string) error {
 	if err := x.o.WriteRows(views.Origin{}, f, func(frame.Frame) *document.Table { return class.Table() }); err != nil {
 		return err
 	}
-	if !x.o.ShowsNotes() {
+	if !render.ShowsNotes(x.o) {
 		x.a.RemarkEach(append([]string{class.Summary()}, class.Notes()...))
 	}
-	return x.o.Found(true, len(class)-class.AllRight(), nil)
+	return render.Found(x.o, true, len(class)-class.AllRight(), nil)
 }
 
 // submissions returns the named files, and those in and below the named folders.
@@ -113,7 +114,7 @@ func (x *explainer) isSubmission(path string) bool {
 	if err != nil {
 		return true // its row says why it cannot be read
 	}
-	output, err := os.Stat(x.o.File())
+	output, err := os.Stat(x.o.Flags().File)
 	isOutput := err == nil && os.SameFile(info, output)
 	return info.Mode().IsRegular() && !isOutput &&
 		!cli.IsMetaFile(strings.TrimSuffix(path, views.Beside)+views.Beside) &&

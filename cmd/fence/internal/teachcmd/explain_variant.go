@@ -5,13 +5,14 @@ import (
 	"os"
 
 	"fence/cmd/fence/internal/cli"
+	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/worksheet"
 	"fence/internal/present/document"
 )
 
 // wantsYAML reports whether -f or the name of the output file asks for YAML.
 func (x *explainer) wantsYAML() bool {
-	return x.o.Format() == "yaml" || x.o.Format() == "" && cli.FormatOf(x.o.File()) == "yaml"
+	return x.o.Format() == "yaml" || x.o.Format() == "" && cli.FormatOf(x.o.Flags().File) == "yaml"
 }
 
 // explainVariant shows the generated exercise that --variant selects.
@@ -70,7 +71,7 @@ func (x *explainer) markSheet(text []byte, name string) error {
 		return err
 	}
 	faults := marks.Faults()
-	return x.o.Found(x.o.ShowsNotes(), len(faults), faults)
+	return render.Found(x.o, render.ShowsNotes(x.o), len(faults), faults)
 }
 
 func (x *explainer) showPage(p worksheet.Page) error {

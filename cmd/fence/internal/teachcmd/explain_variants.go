@@ -14,7 +14,7 @@ import (
 
 // outputIsFolder reports whether -o names a folder for many variants, rather than a pattern for their names.
 func (x *explainer) outputIsFolder() bool {
-	return x.o.IsFile() && (isFolder(x.o.File()) || filepath.Ext(x.o.File()) == "")
+	return x.o.IsFile() && (isFolder(x.o.Flags().File) || filepath.Ext(x.o.Flags().File) == "")
 }
 
 // explainVariants writes a file for each of several variants, or prints them one after the other.
@@ -25,9 +25,9 @@ func (x *explainer) explainVariants(topic string, numbers []uint64) error {
 	if !x.o.IsFile() {
 		return x.o.RunE(func([]string) error { return x.printVariants(topic, numbers) })(x.cmd, nil)
 	}
-	folder, pattern := filepath.Split(x.o.File())
+	folder, pattern := filepath.Split(x.o.Flags().File)
 	if x.outputIsFolder() {
-		folder = x.o.File()
+		folder = x.o.Flags().File
 		format := cmp.Or(x.o.Format(), "table")
 		if x.print {
 			format = cmp.Or(x.o.Format(), "yaml")

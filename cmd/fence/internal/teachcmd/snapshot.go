@@ -130,7 +130,7 @@ func writeExercise(o *cli.Output, x *snapshot.Exercise) error {
 	}
 	b.WriteString("Each row has a node, its saved state, and the messages that it recorded:\n")
 	b.WriteString(s.Table(s.Outcomes[0]))
-	for i := 1; i < len(s.Outcomes) && o.All(); i++ {
+	for i := 1; i < len(s.Outcomes) && o.Flags().All; i++ {
 		fmt.Fprintf(&b, "\nOutcome %d:\n%s", i+1, s.Table(s.Outcomes[i]))
 	}
 	return o.WriteText(b.String())

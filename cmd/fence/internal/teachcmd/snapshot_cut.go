@@ -53,7 +53,7 @@ not consistent.`,
 			err = render.WithAnswer(o, nil)(across.Frame())
 		}
 		if err == nil && !across.Consistent() {
-			return o.Found(o.Format() == "table" && !o.IsFile(), 1, []string{across.String()})
+			return render.Found(o, o.Format() == "table" && !o.IsFile(), 1, []string{across.String()})
 		}
 		return err
 	})
