@@ -277,7 +277,7 @@ func (st *story) answer(worst writeOutcome) string {
 }
 
 // prose returns the lines in order of time. Those about other clients are indented, and are the first to be left out,
-// unless keep has their subject.
+// except those about a hold or write listed in keep.
 func (st *story) prose(keep []string) (prose document.Prose) {
 	slices.SortStableFunc(st.lines, func(a, b storyLine) int { return cmp.Compare(a.at, b.at) })
 	width := len(instant(st.lines[len(st.lines)-1].at))

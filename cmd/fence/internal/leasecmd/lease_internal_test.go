@@ -43,7 +43,7 @@ func TestRenamedFilesOfADistribution(t *testing.T) {
 	}
 }
 
-func TestFlagsLeftOutOfA(t *testing.T) {
+func TestFlagsLeftOutOfACommand(t *testing.T) {
 	for _, c := range [][2]string{
 		{"lanes --seed 7 --pick window -o x.svg", "lanes -o x.svg"}, {"lanes --seed=7 --pick=window", "lanes"},
 		{"lanes --seeds 7 seed", "lanes --seeds 7 seed"}, {"lanes --pick", "lanes"},

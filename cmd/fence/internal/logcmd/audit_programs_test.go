@@ -38,7 +38,7 @@ func TestKnownProgramsAreInTheManual(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if want != string(text) {
-		t.Errorf("%s is out of date; run go test ./cmd/fence -run KnownPrograms -update", page)
+		t.Errorf("%s is out of date; run go test ./cmd/fence/internal/logcmd -run KnownPrograms -update", page)
 	}
 }
 

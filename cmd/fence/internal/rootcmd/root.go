@@ -45,7 +45,7 @@ func NewRoot(a *cli.App) *cobra.Command {
 		Short: "A workbench for time, ordering and coordination",
 		Long:  about,
 		Example: `  fence compare --trials 1000        compare how much damage each protection prevents
-  fence lanes --seed 7               draw one run as a timeline, with a lane per client
+  fence lanes --seed 7 -o run.svg    draw one run as a timeline, with a lane per client
   fence explain --seed 7             explain that run's most damaging write, step by step
   fence audit postmortem.md          find what went wrong in your own log
   fence run checkout                 run a message-passing scenario and check its expectations
