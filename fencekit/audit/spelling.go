@@ -109,8 +109,8 @@ func (s *slip) mend(events []trace.Event) []trace.Event {
 	return events
 }
 
-// joinHolds removes what a reader assumed because two spellings of a lock split one hold: a second grant of its token,
-// events before the logged grant, and all but the outermost begin and end. It changes its argument.
+// joinHolds turns into notes the events that the parser inferred only because a lock had two spellings: a second grant
+// of a token, events before the logged grant, and all but the outermost begin and end. It changes its argument.
 func joinHolds(events []trace.Event) []trace.Event {
 	type step struct {
 		kind                trace.Kind

@@ -78,6 +78,9 @@ func (s *Story) explain(c *Change) {
 	}
 	q.findCause()
 	q.useOwnRemedy()
+	if d := c.demotion(); d != nil && c.kept == nil {
+		c.Because += " " + s.lastRenewal(d)
+	}
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) && !q.program().Secondary {
 		c.Remedy = append(c.Remedy, s.pick(
 			"No setting keeps a holder from acting after its lease has ended. To keep two holders from "+
@@ -95,12 +98,18 @@ func (s *Story) explain(c *Change) {
 	c.Evidence = s.withoutDoubles(c.Evidence)
 }
 
-// demotion returns the demotion that has the cause of a change, or nil.
+// demotion returns the demotion that explains c, or nil.
 func (c *Change) demotion() *demotion {
 	if d := c.From.demotion; c.kept == nil && c.Between != Overlap && d != nil && d.renewal == c.From.Last {
 		return d
 	}
 	return c.kept
+}
+
+// lastRenewal returns a sentence on the last renewal after a demotion.
+func (s *Story) lastRenewal(d *demotion) string {
+	return fmt.Sprintf("%s still renewed the lock at %s, so no other host could take over until then.",
+		d.term.Host, s.When(s.log.Events[d.renewal].At))
 }
 
 // findCause tries the explanations in the order of their weight.

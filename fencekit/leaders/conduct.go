@@ -166,7 +166,7 @@ func (s *Story) isRejection(f fact) bool {
 	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
 }
 
-// rejection returns the last such line shortly before a term began.
+// rejection returns the last line, shortly before t began, in which t's host discarded a message of the leader.
 func (s *Story) rejection(t *Term) (fact, bool) {
 	for _, f := range slices.Backward(factsWithin(s.facts[t.Host], t.From-4*s.leaseOf(t), t.From)) {
 		if s.isRejection(f) && f.First("program") == s.programOf(t).Name && cmp.Or(f.First("about"), t.Lock) == t.Lock {

@@ -53,7 +53,8 @@ var reasonClause = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)\b((?:because |due to |(?:reason|cause|err|error)[=:]).+)|\w [^\s:]+: (\w+ .+)`)
 })
 
-// reasonIn returns the reason in a program's message, or "". Go's words for a passed deadline follow every cause.
+// reasonIn returns the reason in a program's message, or "". It ignores Go's timeout messages, which appear whatever
+// the cause.
 func reasonIn(message string) string {
 	found := reasonClause().FindStringSubmatch(message)
 	if found == nil || strings.Contains(found[0], "context deadline exceeded") ||

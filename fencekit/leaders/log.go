@@ -102,7 +102,7 @@ func (r *Reader) log() (*trace.Log, error) {
 		wording.Annotate(&l.Header, remark, wording.Remark{Plain: remark, Size: size})
 	}
 	l.Header.Remarks = r.remarks
-	addTerms(l, a, termsOf(l))
+	addTerms(l, a, termsOf(l, a))
 	return l, nil
 }
 

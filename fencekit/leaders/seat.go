@@ -1,6 +1,7 @@
 package leaders
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,9 @@ type seatState struct {
 	logsEnds  bool          // its host logs its starts or demotions
 	owns      bool          // the previous line named its host as the owner
 	idle      bool          // it has been seen without the lease, since the newest began
+	overtaken bool          // a rival's term has begun since then
+	doubted   bool          // since its last renewal, its host has logged a failure, or the logged owner has changed
+	lease     time.Duration // the default of its program, or else longestRenewal
 }
 
 // take takes a line, and returns the term that it begins, if any. First is its host's first line.
@@ -82,13 +86,30 @@ func (s *seatState) begin(e, from trace.Event) *Term {
 	return s.term
 }
 
+// mayStillHold reports whether a host that has stepped down may have kept its lease until the given time.
+func (s *seatState) mayStillHold(at time.Duration) bool {
+	return !s.idle && !s.overtaken && (s.term.Ending == Released || at-s.term.To < s.lease)
+}
+
+// watch updates doubted from a line of any host.
+func (s *seatState) watch(e trace.Event) {
+	host := s.term.Host
+	switch {
+	case e.Actor == host && isRenewal(e):
+		s.doubted = false
+	case e.Actor == host && isFailure(e), cmp.Or(e.First("leader"), host) != host:
+		s.doubted = true
+	}
+}
+
 // refutesLoss reports whether a line shows that a host still has the lease whose loss it has logged.
 func (s *seatState) refutesLoss(e trace.Event) bool {
-	return s.term != nil && s.term.Ending == Lost && !s.idle && e.At-s.term.To < longestRenewal &&
+	return s.term != nil && s.term.Ending == Lost && s.mayStillHold(e.At) &&
 		(roleOf(e) == renews || roleOf(e) == holds && (s.owns || s.resigning))
 }
 
-// keep takes such a line. The host has only stepped down, so its term goes on as after a resignation.
+// keep handles a renewal that refutes a loss. The host has only stepped down, so its term continues as after a
+// resignation.
 func (s *seatState) keep(e trace.Event) {
 	t := s.term
 	if !s.resigning {
@@ -113,7 +134,8 @@ func (s *seatState) revokesEnd(e trace.Event) bool {
 	since := e.At - s.term.To
 	if s.resigning {
 		// Otherwise an acquisition may follow an expiry, or a release that was not logged.
-		return since < longestRenewal && (roleOf(e) == leads || s.isRenewing() && s.term.Ending == Released)
+		return since < longestRenewal && s.mayStillHold(e.At) &&
+			(roleOf(e) == leads || s.isRenewing() && s.term.Ending == Released)
 	}
 	return s.term.Ending == Lost && roleOf(e) == leads && since <= jitter
 }
@@ -158,6 +180,7 @@ func (s *seatState) end(e trace.Event, how Ending) {
 func (s *seatState) stepDown(e trace.Event) {
 	t := s.term
 	switch shows := roleOf(e); {
+	case !s.mayStillHold(e.At) && (shows == renews || t.Ending == Lost): // too late to extend the term
 	case shows == renews:
 		s.end(e, t.Ending)
 		s.resigning, t.resigned, t.renews = true, e.At, true

@@ -224,3 +224,61 @@ func TestAHostThatRenewsHasNotLostItsLock(t *testing.T) {
 		t.Errorf("during a switchover: %s", s.Answer)
 	}
 }
+
+func TestATermAfterAStepDownEndsAtTheLastRenewal(t *testing.T) {
+	const (
+		demote   = "20 demoting self because DCS is not accessible and I was a leader"
+		resign   = "20 Demoting self (graceful)"
+		renew    = " updated leader lock during demoting self"
+		readOnly = " starting as readonly because i had the session lock"
+		resume   = " promoted self to leader because I had the session lock"
+		fail     = " Error communicating with DCS"
+		lose     = " failed to update leader lock"
+		release  = " Leader key released"
+
+		lost, released, open = leaders.Lost, leaders.Released, leaders.Leading
+	)
+	takeover := func(at string) string {
+		return logOf(at+bPromotes, "76 no action. I am (b), the leader with the lock")
+	}
+	demoted, resigned := logOf(demote, "21"+renew), logOf(resign, "21"+renew)
+	for name, c := range map[string]struct {
+		a, b    string
+		ending  leaders.Ending
+		seconds time.Duration // the end of a's first term
+	}{
+		"a renewal after a stall":      {logOf(demote, "21"+aOwns, "65"+renew), takeover("55"), lost, 20},
+		"a start after a stall":        {logOf(demote, "21"+aOwns, "65"+readOnly), takeover("55"), lost, 20},
+		"a rival within the lease":     {logOf(demote, "40"+renew), takeover("35"), lost, 20},
+		"a rival between renewals":     {demoted + logOf("40"+renew), takeover("35"), lost, 21},
+		"a rival after a resignation":  {resigned + logOf("65"+renew), takeover("55"), released, 21},
+		"a second loss after a rival":  {demoted + logOf("65"+lose), takeover("55"), lost, 21},
+		"a release after a rival":      {demoted + logOf("65"+release), takeover("55"), lost, 21},
+		"a rival's whole term":         {demoted + logOf("45"+aLeads), logOf("30"+bPromotes, "40"+release), lost, 21},
+		"a renewal just in time":       {logOf(demote, "49"+renew), "", open, 49},
+		"a renewal one lease late":     {logOf(demote, "50"+renew), "", lost, 20},
+		"a late second renewal":        {demoted + logOf("60"+renew), "", lost, 21},
+		"a late promotion":             {demoted + logOf("70"+aOwns, "70"+resume), "", lost, 21},
+		"renewals for several leases":  {demoted + logOf("45"+renew, "70"+renew, "95"+renew), "", open, 95},
+		"failures after a demotion":    {demoted + logOf("35"+fail, "75"+fail), "", lost, 21},
+		"failures after a resignation": {resigned + logOf("35"+fail, "75"+fail), "", released, 21},
+		"a failure within the lease":   {demoted + logOf("25"+fail), "", lost, 21},
+		"a renewal after a failure":    {demoted + logOf("25"+fail, "31"+renew), "", open, 31},
+		"a follower's failure":         {demoted, logOf("25"+fail, "30"+bFollows), open, 21},
+		"no owner":                     {resigned, logOf("30 Lock owner: None; I am b"), released, 21},
+		"another owner":                {demoted, logOf("30 Lock owner: c; I am b"), lost, 21},
+		"another log goes on":          {demoted, logOf("60 reloading"), lost, 21},
+	} {
+		logs := files{"a": logOf("0"+aLeads, "10"+aLeads) + c.a, "b": logOf("5"+bFollows) + c.b}
+		s := logs.tell(t, leaders.Reader{})
+		if got := s.Terms[0]; got.Ending != c.ending || got.To != c.seconds*time.Second {
+			t.Errorf("%s: got %s at %s, want %s at %d s", name, got.Ending, got.To, c.ending, c.seconds)
+		}
+		wantsRenewal := c.ending != released && c.seconds > 20
+		text := s.Changes[0].Headline + " " + s.Changes[0].Because
+		if strings.Contains(s.Answer, "both held") ||
+			strings.Contains(text, "no other host could take over until then") != wantsRenewal {
+			t.Errorf("%s: %s\n%s", name, s.Answer, text)
+		}
+	}
+}

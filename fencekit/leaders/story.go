@@ -103,7 +103,7 @@ func Tell(l *trace.Log) (*Story, error) {
 		return nil, errors.New("leaders: the log must come from a leaders.Reader; for any other log, use audit.Tell")
 	}
 	s.Zone = s.about.Zone
-	s.Terms = append([]*Term{}, termsOf(l)...)
+	s.Terms = append([]*Term{}, termsOf(l, s.about)...)
 	s.index()
 	s.indexNames()
 	s.indexFacts()
@@ -330,7 +330,7 @@ func (s *Story) lossHeadline(c *Change) paragraph {
 	t := c.From
 	if c.kept != nil {
 		return paragraph{fmt.Sprintf("%s began to step down at %s, but kept %s.", t.Host, s.When(c.At), s.ownLock(t)),
-			"It still renewed it at " + s.When(s.log.Events[c.kept.renewal].At) + ", so no other host could take over."}
+			s.lastRenewal(c.kept)}
 	}
 	if s.isDisconnected(t) {
 		return paragraph{fmt.Sprintf(
@@ -342,6 +342,9 @@ func (s *Story) lossHeadline(c *Change) paragraph {
 		verb = "gave up"
 	}
 	loss := fmt.Sprintf("%s %s %s %s", t.Host, verb, s.ownLock(t), s.ended(t))
+	if c.demotion() != nil {
+		loss = fmt.Sprintf("%s stepped down, and held %s until at least %s", t.Host, s.ownLock(t), s.When(t.To))
+	}
 	terms := s.lockOf[t.Lock].terms
 	if i := firstAfter(terms, t.From) - 2; s.programOf(t).Session || i >= 0 && terms[i].To > t.To {
 		return paragraph{loss + "."}

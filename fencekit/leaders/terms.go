@@ -54,7 +54,7 @@ type Term struct {
 
 // A demotion is a logged loss after which the host still had its lease.
 type demotion struct {
-	term    Term // as it was at that line, and so with the previous demotion
+	term    Term // a copy of the term at the logged loss; its demotion field links to the previous demotion
 	renewal int  // the last event that shows the lease before the host led again
 }
 
@@ -76,10 +76,11 @@ func (t *Term) mayBeExtended() bool { return t.Ending == Leading && !t.renews &&
 type seat struct{ lock, host string }
 
 // termsOf follows the lines of a log, and returns the terms in the order in which they began.
-func termsOf(l *trace.Log) []*Term {
+func termsOf(l *trace.Log, a *about) []*Term {
 	var terms []*Term
 	seats, firsts, newest := map[seat]*seatState{}, map[string]trace.Event{}, map[string]*Term{}
 	lasts := map[string]time.Duration{}
+	var end time.Duration // of all logs
 	for _, e := range l.Events {
 		at := seat{e.First("lock"), e.Actor}
 		if roleOf(e) == logBegins {
@@ -87,6 +88,7 @@ func termsOf(l *trace.Log) []*Term {
 		}
 		if roleOf(e) == logEnds {
 			lasts[e.Actor] = e.At
+			end = max(end, e.At)
 		}
 		if at.lock == "" || roleOf(e) == "" {
 			continue
@@ -94,18 +96,26 @@ func termsOf(l *trace.Log) []*Term {
 		if seats[at] == nil {
 			seats[at] = new(seatState)
 		}
+		seats[at].overtaken = seats[at].term != newest[at.lock]
 		if t := seats[at].take(e, firsts[e.Actor]); t != nil {
-			terms, newest[at.lock] = append(terms, t), t
+			terms = append(terms, t)
+			seats[at].lease = cmp.Or(a.programOf(e).Lease, longestRenewal)
+			newest[at.lock] = t
 		}
+		t := newest[at.lock]
+		if t == nil {
+			continue
+		}
+		seats[seat{t.Lock, t.Host}].watch(e)
 		// A host that finds the lock taken after the end of the newest lease shows that this was extended.
-		if t := newest[at.lock]; t != nil && roleOf(e) == other && t.mayBeExtended() && e.At-time.Second > t.Expires {
+		if roleOf(e) == other && t.mayBeExtended() && e.At-time.Second > t.Expires {
 			t.Expires = Never
 			t.extended = true
 		}
 	}
 	for _, t := range terms {
 		s := seats[seat{t.Lock, t.Host}]
-		if newest[t.Lock] == t && s.isRenewing() && lasts[t.Host]-t.To < longestRenewal {
+		if newest[t.Lock] == t && s.isRenewing() && !s.doubted && end-t.To < s.lease {
 			s.reopen()
 		}
 		// A process that logs every way to end a term, and has logged none, led for as long as it logged anything.
