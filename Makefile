@@ -20,9 +20,9 @@ SCREENSHOTS := $(CURDIR)/out/screenshots
 TIMES := out/times.txt
 
 # Arrow, Parquet and SQLite take about a minute each to compile, so `make test` leaves out the packages that need them.
-# It also leaves out the kernel's analysis of cells and the laws, whose tests compile further programs.
+# It also leaves out the notebook kernel and the folder test, which the command fence does not import.
 ARROW := arrowio|parquetio|fence-parquet
-HEAVY := $(ARROW)|sqlio|sqlitestore|cells|laws
+HEAVY := $(ARROW)|sqlio|sqlitestore|fence-kernel.*|notebooks.*|test/.*
 PACKAGES := go list -find ./... | sed "s,^$$(go list -m),.,"
 # $(call only,a|b) lists the packages in folders named a or b, and $(call except,a|b) all others.
 only = $(shell $(PACKAGES) | grep -E '/($(1))$$')
@@ -47,6 +47,7 @@ $(SHARED_BUILD): export GOFLAGS := $(shell go env GOFLAGS) $(RELEASE_FLAGS)
 $(SHARED_BUILD): export CGO_ENABLED := 0
 $(SHARED_BUILD): export GOGC := 400
 # Most of a first `make test` is spent compiling Fence, which takes a third less without inlining.
+unit: export GOGC := 800
 unit: export GOFLAGS := $(shell go env GOFLAGS) '-gcflags=$(shell go list -m)/...=-l -dwarf=false'
 
 # No target is a file, though some have the name of a folder.

@@ -51,6 +51,7 @@ func TestABriefAuditShowsTheMarginThatIsTried(t *testing.T) {
 }
 
 func TestCommandsBeginWithTheirAnswer(t *testing.T) {
+	testenv.Slow(t)
 	for args, want := range map[string]string{
 		"compare --postures all": "Four postures stop all the damage: " +
 			"fencing, strict, check+fencing, validated.",

@@ -15,6 +15,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // limited returns the program as a process with 4 GiB of address space, in a folder of its own.
@@ -80,6 +81,7 @@ func TestAnInterruptUnderAMemoryLimit(t *testing.T) {
 //
 //testenv:race
 func TestMeasuringUnderAMemoryLimit(t *testing.T) {
+	testenv.Slow(t)
 	cmd, said := limited(t, "measure pauses -d 60s --threshold 250ms -o mine.csv")
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)

@@ -134,6 +134,7 @@ func TestSignalsStopTheProcess(t *testing.T) {
 //
 //testenv:race
 func TestInterruptedWhilePrinting(t *testing.T) {
+	testenv.Slow(t)
 	log := filepath.Join(t.TempDir(), "long.log")
 	if err := os.WriteFile(log, bytes.Repeat([]byte("0 | A | local\n"), 5000), 0o666); err != nil {
 		t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/families"
+	"fence/internal/testenv"
 )
 
 // plainTerminal returns a function that runs a command, checks that it fits 80 × 24, and returns the screen.
@@ -34,6 +35,7 @@ func TestTerminalWrapsRemarksButNotCommands(t *testing.T) {
 }
 
 func TestTerminalShowsProposedSettingsOnTheirOwnLines(t *testing.T) {
+	testenv.Slow(t)
 	out := plainTerminal(t)("advise --preset shedlock --section lognormal(2m,0.5) --target 1/year -f csv -o /dev/null")
 	if !strings.Contains(out, "\n    lockAtMostFor = \"1110s\"\n") {
 		t.Errorf("got\n%s", out)
@@ -80,6 +82,7 @@ func TestTerminalShowsACausalPathOnce(t *testing.T) {
 }
 
 func TestTerminalKeepsTheVictimOfAnAttempt(t *testing.T) {
+	testenv.Slow(t)
 	out := plainTerminal(t)("explain --sampling rare --lease 5s --sources pauses --pause lognormal(300ms,0.6) " +
 		"--posture check --seed 12167 -q")
 	Mentions(t, Unwrapped(out), "C1 gets the lock", "applies C1's write", "C1's work is destroyed", "accurate tails",
@@ -90,6 +93,7 @@ func TestTerminalKeepsTheVictimOfAnAttempt(t *testing.T) {
 }
 
 func TestTerminalAdviceHasOneUnitAndNoEmptyColumn(t *testing.T) {
+	testenv.Slow(t)
 	const line = "advise --preset shedlock --section lognormal(2m,0.5)"
 	for _, out := range []string{plainTerminal(t)(line), MustRun(t, Words(line+" -f md")...)} {
 		Mentions(t, out, "lease of 600 s", "lease of 1200 s")

@@ -1,5 +1,7 @@
 package sim_test
 
+// What is part of a state, and which moves there are: an exploration that leaves something out says that all is well.
+
 import (
 	"fmt"
 	"math/rand/v2"

@@ -1,5 +1,7 @@
 package sim_test
 
+// Timers on wrong clocks, faults, scripts, and what RunTwice finds.
+
 import (
 	"fmt"
 	"io"

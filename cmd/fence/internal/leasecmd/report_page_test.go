@@ -19,6 +19,7 @@ import (
 
 // The figures of the report are whole, carry what made them, and have their words beside them.
 func TestFiguresOfAReport(t *testing.T) {
+	testenv.Slow(t)
 	written := ReportFiles(t)
 	for _, name := range ReportFigures {
 		for _, format := range []string{"png", "svg"} {
@@ -99,6 +100,7 @@ func unclosed(page string) []string {
 var empty = regexp.MustCompile(`<((?:meta|link|img)\b[^>]*)>`)
 
 func TestThePageOfAReport(t *testing.T) {
+	testenv.Slow(t)
 	written := ReportFiles(t)
 	page := written["index.html"]
 	for _, finding := range findings(page, written) {

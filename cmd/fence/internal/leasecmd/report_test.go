@@ -124,6 +124,7 @@ func TestReportIsWhole(t *testing.T) {
 
 // The tables of a report read back with their kinds, units and captions, the same from both forms.
 func TestTablesOfAReportReadBack(t *testing.T) {
+	testenv.Slow(t)
 	first := ReportFiles(t)
 	t.Chdir(t.TempDir())
 	for name, text := range first {
@@ -184,6 +185,7 @@ func TestReportOverAnEarlierOne(t *testing.T) {
 }
 
 func TestParagraphsFollowTheFigures(t *testing.T) {
+	testenv.Slow(t)
 	if testing.Short() {
 		return // the figures are those of all trials
 	}
@@ -208,6 +210,7 @@ func TestParagraphsFollowTheFigures(t *testing.T) {
 
 // What the page says about margins and about the published text is counted here again, from the rows of the JSON.
 func TestParagraphsAboutMargins(t *testing.T) {
+	testenv.Slow(t)
 	written := ReportFiles(t)
 	if testing.Short() {
 		return // the figures are those of all trials

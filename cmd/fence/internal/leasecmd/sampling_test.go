@@ -209,6 +209,7 @@ func TestFilesRecordTheSamplingAndTheTrialsThatRan(t *testing.T) {
 }
 
 func TestARareScheduleAndLogReplay(t *testing.T) {
+	testenv.Slow(t)
 	dir := t.TempDir()
 	schedule, log := filepath.Join(dir, "s.json"), filepath.Join(dir, "run.log")
 	rarely(t, "schedule -o "+schedule)
@@ -222,6 +223,7 @@ func TestARareScheduleAndLogReplay(t *testing.T) {
 }
 
 func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
+	testenv.Slow(t)
 	const zeros = "; try --sampling rare.\n"
 	for line, want := range map[string]bool{
 		"compare" + OneLongPause:                      true,
