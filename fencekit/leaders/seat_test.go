@@ -282,3 +282,12 @@ func TestATermAfterAStepDownEndsAtTheLastRenewal(t *testing.T) {
 		}
 	}
 }
+
+func TestAVacantLockNamesNoRival(t *testing.T) {
+	logs := files{"a": logOf("0"+aLeads, "10"+aLeads, "20 Demoting self (graceful)",
+		"21 updated leader lock during demoting self", "65 Lock owner: None; I am a")}
+	s := logs.tell(t, leaders.Reader{})
+	if text := s.Answer + s.Changes[0].Headline + s.Changes[0].Because; strings.Contains(text, "None") {
+		t.Errorf("None counts as a host: %s", text)
+	}
+}

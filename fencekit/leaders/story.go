@@ -194,7 +194,8 @@ func (s *Story) suspension(t, next *Term) (fact, bool) {
 // namedRival returns the first other host that a term's host names as the leader from some time on, or "".
 func (s *Story) namedRival(t *Term, from time.Duration) string {
 	for _, e := range s.between(t, from, from+longestCondition) {
-		if name := e.First("leader"); name != "" && name != t.Host && s.hostByName[name] != t.Host {
+		name := e.First("leader")
+		if name != "" && name != nobody && name != t.Host && s.hostByName[name] != t.Host {
 			return name
 		}
 	}
