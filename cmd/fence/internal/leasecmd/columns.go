@@ -21,7 +21,7 @@ import (
 // Columns returns the command fence columns.
 func Columns(a *cli.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "columns", Short: "Explain every column of the experiments' results",
-		Args:   cmdline.NoArgs,
+		Args: cmdline.NoArgs,
 		Long: `Columns explains every column in the results of the lease experiments. With -f md it also lists the
 rules and counters of the audit, and the events of a log.`,
 		Example: "  fence columns -f md -o columns.md"}
