@@ -78,7 +78,7 @@ func (in *Input) unknownName(name string) error {
 	hint := usererr.Hint(" (did you mean %q?)", name, known)
 	switch {
 	case in.cmd.Name() == "history" && strings.ContainsAny(name, "(["):
-		return cli.WithHint(fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input:", name),
+		return cli.WithHint(fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input", name),
 			[]string{"  echo " + shell.Quoted(name) + " | fence history -"})
 	case in.readsLogs:
 		return fmt.Errorf("%s: there is no such file or folder%s", name, hint)
