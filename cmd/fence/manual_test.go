@@ -67,9 +67,10 @@ func TestPagesCommandsRun(t *testing.T) {
 			WriteFile(t, m[1], m[2])
 		}
 		isBenchmark := page.name == "docs/reference/performance.md" || page.name == "docs/contributing/benchmarks.md"
+		isRecipe := page.name == "docs/contributing/recipes.md"
 		for _, args := range page.commands() {
-			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's file.
-			if args[0] == "lab" || isBenchmark || slices.ContainsFunc(args, isReadersFile) {
+			// Only the flags are checked if the command starts Jupyter, is a benchmark, or needs the reader's files.
+			if args[0] == "lab" || isBenchmark || isRecipe || slices.ContainsFunc(args, isReadersFile) {
 				args = append(args, "-h")
 			}
 			line := strings.Join(args, " ")
