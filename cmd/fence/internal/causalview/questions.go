@@ -54,7 +54,7 @@ func (h *Log) named(text string) (int, error) {
 			}
 		}
 		return 0, fmt.Errorf("there is no event on line %d of %s; "+
-			"give an event's id, its number such as #12, or its line number", n,
+			"give an event's id, its number such as '#12', or its line number", n,
 			h.Name)
 	}
 	if e := slices.Index(h.names, text); e >= 0 && text != "" {
@@ -75,7 +75,7 @@ func (h *Log) named(text string) (int, error) {
 		hint = fmt.Sprintf(" (did you mean %q?)", near)
 	}
 	return 0, fmt.Errorf("there is no event of that name%s; "+
-		"give an event's id, its number such as #12, or its line number", hint)
+		"give an event's id, its number such as '#12', or its line number", hint)
 }
 
 // Cone is every other event, and how it stands to one.

@@ -49,7 +49,9 @@ func familyBrief(f *protocol.Family) *document.Brief {
 			sound = append(sound, a.Name)
 		}
 	}
-	defaults := sliceutil.Map(f.AllKnobs(), func(k protocol.Knob) string { return k.Name + "=" + k.Default })
+	defaults := sliceutil.Map(f.AllKnobs(), func(k protocol.Knob) string {
+		return strings.TrimSuffix(k.Name+"="+k.Default, "=")
+	})
 	b := &document.Brief{
 		Answer: fmt.Sprintf("The family %s (%s) has %d algorithms.", f.Name, f.Title, len(f.Algorithms)),
 		Body: []document.Block{append(nameList("Algorithms:", sound), nameList("Broken on purpose:", broken)...),

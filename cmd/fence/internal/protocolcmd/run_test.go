@@ -221,7 +221,8 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"causality circle.txt", "must not have a cycle"},
 		{"causality vector.txt", "vector.txt: line 1: field vc: [1,0] has 2 components; must have 1"},
 		{"causality good.txt --of z",
-			`of = "z": there is no event of that name; give an event's id, its number such as #12, or its line number`},
+			`of = "z": there is no event of that name; ` +
+				"give an event's id, its number such as '#12', or its line number"},
 		{"causality good.txt --of wy",
 			`of = "wy": there is no event of that name (did you mean "why"?); give an event's id`},
 		{"causality good.txt --of 9", `of = "9": there is no event on line 9 of good.txt; give an event's id`},
