@@ -78,7 +78,7 @@ func (s *Story) explain(c *Change) {
 	}
 	q.findCause()
 	q.useOwnRemedy()
-	if d := c.demotion(); d != nil && c.kept == nil {
+	if d := c.demotion(); d != nil && !c.Kept {
 		c.Because += " " + s.lastRenewal(d)
 	}
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) && !q.program().Secondary {
@@ -100,10 +100,10 @@ func (s *Story) explain(c *Change) {
 
 // demotion returns the demotion that explains c, or nil.
 func (c *Change) demotion() *demotion {
-	if d := c.From.demotion; c.kept == nil && c.Between != Overlap && d != nil && d.renewal == c.From.Last {
+	if d := c.From.demotion; !c.Kept && c.Between != Overlap && d != nil && d.renewal == c.From.Last {
 		return d
 	}
-	return c.kept
+	return c.stepDown
 }
 
 // lastRenewal returns a sentence on the last renewal after a demotion.
@@ -297,7 +297,7 @@ func (q inquiry) isAtTheLoss(e trace.Event) bool {
 func (q inquiry) adviseOnOutage() {
 	q.Remedy = []string{"Find out why the lock service did not answer: its own log and the latency of its disk are " +
 		"the place to begin.",
-		"A longer deadline for renewals rides out longer outages, and makes every failover slower. A fence does not help."}
+		"A longer deadline for renewals rides out longer outages, and makes every takeover slower. A fence does not help."}
 	if q.Between == Overlap {
 		q.Remedy[1] = stepDownSooner
 	}

@@ -54,6 +54,9 @@ func (s *Story) checkChange(c *Change) *doubt {
 	if d := s.checkWait(c); d != nil {
 		return d
 	}
+	if d := s.checkRenewalAfterTakeover(c); d != nil {
+		return d
+	}
 	return s.checkZonesOfOneHost(c)
 }
 
@@ -153,6 +156,27 @@ func (s *Story) checkRenewals(c *Change) *doubt {
 		fmt.Sprintf("%s renews %s at %s (%s) and later releases it, although %s took over at %s", a.Host, a.Lock,
 			s.When(renewals[0].At), renewals[0].Place(), b.Host, s.When(b.From)),
 		compareClocks}})
+}
+
+// checkRenewalAfterTakeover doubts a gap if the first host renews the lease after the second has taken over. The lock
+// service would have refused that, so the logs contradict each other.
+func (s *Story) checkRenewalAfterTakeover(c *Change) *doubt {
+	a, b := c.From, c.To
+	if a.Host == b.Host {
+		return nil
+	}
+	for i, e := range s.between(a, b.From+s.tolerance(), Never) {
+		switch shows := roleOf(e); {
+		case shows == renews && i == 0: // after a pause, a host may log a renewal that it made before
+		case shows == renews:
+			reason := fmt.Sprintf("%s renews %s at %s (%s), although %s took over at %s", a.Host, a.Lock, s.When(e.At),
+				e.Place(), b.Host, s.When(b.From))
+			return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkClocks, reason, compareClocks}})
+		case shows.decides():
+			return nil
+		}
+	}
+	return nil
 }
 
 // askedAt returns when a term's host began to ask for the lock, if it logs that.

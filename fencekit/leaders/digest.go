@@ -117,7 +117,7 @@ func (s *Story) digestChange(d *wording.Digest, c *Change) {
 	setAnswer(d, slices.Concat(c.sentences, paragraph{skew, c.Because}))
 	d.Opening = []string{paragraph{c.Headline, skew}.String()}
 	d.NamesLock = a == nil || !s.programOf(a).Session
-	if a == nil || c.kept != nil {
+	if a == nil || c.Kept {
 		return
 	}
 	p, short := s.programOf(a), gist{detail: c.Because}

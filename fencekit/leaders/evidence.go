@@ -272,7 +272,7 @@ func (d diagnosis) byLines(kind signKind, causes ...Cause) bool {
 		proven := kind == reasonSign && cause != Unknown && (d.isRecent(f) || d.end-f.At <= lastWords)
 		if proven && cause == Unreachable && !d.about.programOf(f.Event).Custom && d.mayHavePaused() {
 			proven = false // a process that wakes up may also fail to reach its peers
-			because += " Other lines fit a pause just before."
+			because += " Other lines suggest that it was paused just before, which would explain this too."
 		}
 		d.conclude(cause, proven, d.introduce(f, proven)+citing(because, f), f.Event)
 		if f.First("peer") != "" {

@@ -32,7 +32,7 @@ func (s *Story) joinIncidents() {
 	}
 	byHost, seen := map[string][]loss{}, map[*Term]bool{}
 	for _, c := range s.Changes {
-		if t := c.From; t != nil && c.kept == nil && !seen[t] && t.Ending != Released && t.Expires == Never {
+		if t := c.From; t != nil && !c.Kept && !seen[t] && t.Ending != Released && t.Expires == Never {
 			seen[t] = true
 			byHost[t.Host] = append(byHost[t.Host], s.lossOf(c))
 		}

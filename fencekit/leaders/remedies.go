@@ -48,7 +48,7 @@ const stepDownSooner = "It stepped down too late: its deadline for renewals must
 var apiServerRemedies = []string{
 	"Look at the log of the API server, and at the latency of etcd's disk.",
 	"A longer --leader-elect-renew-deadline survives longer outages. You may then need a longer lease too, since " +
-		"the deadline must be shorter than the lease. A longer lease slows every failover.",
+		"the deadline must be shorter than the lease. A longer lease slows every takeover.",
 }
 
 // useOwnRemedy replaces the general remedy by the program's own, if its patterns have one.

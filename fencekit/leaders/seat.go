@@ -21,6 +21,7 @@ type seatState struct {
 	demoted   bool          // a line has demoted it, whether it led or not
 	logsEnds  bool          // its host logs its starts or demotions
 	owns      bool          // the previous line named its host as the owner
+	ownedAt   time.Duration // the last time that its host logged itself as the owner
 	idle      bool          // it has been seen without the lease, since the newest began
 	overtaken bool          // a rival's term has begun since then
 	doubted   bool          // since its last renewal, its host has logged a failure, or the logged owner has changed
@@ -33,6 +34,9 @@ func (s *seatState) take(e, first trace.Event) (begun *Term) {
 		s.keep(e)
 	}
 	s.owns = roleOf(e) == other && e.First("leader") == e.Actor
+	if s.owns {
+		s.ownedAt = e.At
+	}
 	e, matters := s.withPlainRole(e)
 	if !matters {
 		return nil
@@ -86,9 +90,14 @@ func (s *seatState) begin(e, from trace.Event) *Term {
 	return s.term
 }
 
-// mayStillHold reports whether a host that has stepped down may have kept its lease until the given time.
-func (s *seatState) mayStillHold(at time.Duration) bool {
-	return !s.idle && !s.overtaken && (s.term.Ending == Released || at-s.term.To < s.lease)
+// mayStillHold reports whether a host that has stepped down may have kept its lease until it logged e.
+func (s *seatState) mayStillHold(e trace.Event) bool {
+	lastHeld := s.term.To
+	if roleOf(e) == renews {
+		// The lease may be longer than the default. It has not expired while the service names the host as the owner.
+		lastHeld = max(lastHeld, s.ownedAt)
+	}
+	return !s.idle && !s.overtaken && (s.term.Ending == Released || e.At-lastHeld < s.lease)
 }
 
 // watch updates doubted from a line of any host.
@@ -104,7 +113,7 @@ func (s *seatState) watch(e trace.Event) {
 
 // refutesLoss reports whether a line shows that a host still has the lease whose loss it has logged.
 func (s *seatState) refutesLoss(e trace.Event) bool {
-	return s.term != nil && s.term.Ending == Lost && s.mayStillHold(e.At) &&
+	return s.term != nil && s.term.Ending == Lost && s.mayStillHold(e) &&
 		(roleOf(e) == renews || roleOf(e) == holds && (s.owns || s.resigning))
 }
 
@@ -134,7 +143,7 @@ func (s *seatState) revokesEnd(e trace.Event) bool {
 	since := e.At - s.term.To
 	if s.resigning {
 		// Otherwise an acquisition may follow an expiry, or a release that was not logged.
-		return since < longestRenewal && s.mayStillHold(e.At) &&
+		return since < longestRenewal && s.mayStillHold(e) &&
 			(roleOf(e) == leads || s.isRenewing() && s.term.Ending == Released)
 	}
 	return s.term.Ending == Lost && roleOf(e) == leads && since <= jitter
@@ -180,7 +189,7 @@ func (s *seatState) end(e trace.Event, how Ending) {
 func (s *seatState) stepDown(e trace.Event) {
 	t := s.term
 	switch shows := roleOf(e); {
-	case !s.mayStillHold(e.At) && (shows == renews || t.Ending == Lost): // too late to extend the term
+	case !s.mayStillHold(e) && (shows == renews || t.Ending == Lost): // too late to extend the term
 	case shows == renews:
 		s.end(e, t.Ending)
 		s.resigning, t.resigned, t.renews = true, e.At, true

@@ -214,6 +214,7 @@ func TestAHostThatRenewsHasNotLostItsLock(t *testing.T) {
 	} {
 		s := files{"a": logOf("0"+aLeads, "10"+aLeads, "20"+demote) + c.a, "b": c.b}.tell(t, leaders.Reader{})
 		if len(s.Terms) != c.terms || len(s.Changes) != c.changes || s.Terms[0].Ending != c.ending ||
+			s.Changes[0].Kept != (c.answer == kept || c.changes > 1) ||
 			finding(s) != "lock service unreachable" || !strings.Contains(s.Answer, c.answer) {
 			t.Errorf("%s: got %d terms, %d changes, %s, %s: %s", name, len(s.Terms), len(s.Changes),
 				s.Terms[0].Ending, finding(s), s.Answer)
@@ -259,6 +260,7 @@ func TestATermAfterAStepDownEndsAtTheLastRenewal(t *testing.T) {
 		"a renewal one lease late":     {logOf(demote, "50"+renew), "", lost, 20},
 		"a late second renewal":        {demoted + logOf("60"+renew), "", lost, 21},
 		"a late promotion":             {demoted + logOf("70"+aOwns, "70"+resume), "", lost, 21},
+		"a lease above the default":    {logOf(demote, "55"+aOwns, "55.1"+renew, "65"+renew), "", open, 65},
 		"renewals for several leases":  {demoted + logOf("45"+renew, "70"+renew, "95"+renew), "", open, 95},
 		"failures after a demotion":    {demoted + logOf("35"+fail, "75"+fail), "", lost, 21},
 		"failures after a resignation": {resigned + logOf("35"+fail, "75"+fail), "", released, 21},
@@ -279,6 +281,33 @@ func TestATermAfterAStepDownEndsAtTheLastRenewal(t *testing.T) {
 		if strings.Contains(s.Answer, "both held") ||
 			strings.Contains(text, "no other host could take over until then") != wantsRenewal {
 			t.Errorf("%s: %s\n%s", name, s.Answer, text)
+		}
+	}
+}
+
+func TestARenewalAfterATakeoverIsADoubt(t *testing.T) {
+	const (
+		demote = "20 demoting self because DCS is not accessible and I was a leader"
+		renew  = " updated leader lock during demoting self"
+		bLeads = " no action. I am (b), the leader with the lock"
+		bQuits = " Leader key released"
+	)
+	for name, c := range map[string]struct {
+		a, b    string
+		doubted bool
+	}{
+		"after reading the owner": {logOf("31"+aOwns, "31.1"+renew), logOf("35" + bLeads), true},
+		"twice":                   {logOf("31"+renew, "41"+renew), logOf("35" + bLeads), true},
+		"once, after a pause":     {logOf("31" + renew), logOf("35" + bLeads), false},
+		"in its next term":        {logOf("31"+bPromotes, "41"+aOwns, "41.1"+renew), logOf("30" + bQuits), false},
+	} {
+		s := files{
+			"a": logOf("0"+aLeads, "10"+aLeads, demote, "21"+renew) + c.a,
+			"b": logOf("5"+bFollows, "25"+bPromotes) + c.b,
+		}.tell(t, leaders.Reader{})
+		doubted := len(s.Doubts) > 0 && strings.Contains(s.Doubts[0].Reason, "although b took over at 10:00:25")
+		if doubted != c.doubted || doubted && s.Changes[0].Between != leaders.Unsure {
+			t.Errorf("%s: got doubts %v, and the answer %q", name, s.Doubts, s.Answer)
 		}
 	}
 }

@@ -69,9 +69,11 @@ type Change struct {
 	Silence  [2]int        `json:"silence,omitzero"` // the events between which the first host said nothing, if it did
 	// PartOf is the number of the change that heads the incident, if the host lost another lease first. Else it is 0.
 	PartOf int `json:"part_of,omitempty"`
+	// Kept reports that the host stepped down but kept its lease. From then goes on, and To is nil.
+	Kept bool `json:"kept,omitempty"`
 
 	doubt       *doubt    // that has made it unsure
-	kept        *demotion // if the host only stepped down, and From went on
+	stepDown    *demotion // is set if Kept is
 	wasOverlap  bool      // by the times alone
 	isTooClose  bool      // both ends are logged, but the times do not order them
 	hasNoClue   bool      // Because says only that the lines with a role show nothing
@@ -139,7 +141,7 @@ func (s *Story) findChanges() {
 	for _, t := range s.Terms {
 		for d := t.demotion; d != nil; d = d.term.demotion {
 			if t.Ending != Lost || d.renewal != t.Last { // otherwise the end of the term reports it
-				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, kept: d})
+				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, Kept: true, stepDown: d})
 			}
 		}
 		switch {
@@ -246,7 +248,7 @@ func (s *Story) measure(c *Change) {
 		c.setHeadline(s.continued(fmt.Sprintf("%s took over %s at %s", b.Host, b.Lock, s.When(b.From)),
 			"who had it before is not in these logs.", "These logs do not show the previous leader.")...)
 		return
-	case b == nil && c.kept == nil && a.overran() > 0:
+	case b == nil && !c.Kept && a.overran() > 0:
 		c.setHeadline(fmt.Sprintf("%s went on for %s after its lease on %s had ended; these logs show no "+
 			"second holder.",
 			a.Host,
@@ -329,9 +331,9 @@ func (s *Story) regainedHeadline(t, next *Term) paragraph {
 // lossHeadline is the headline for a change without a successor.
 func (s *Story) lossHeadline(c *Change) paragraph {
 	t := c.From
-	if c.kept != nil {
+	if c.Kept {
 		return paragraph{fmt.Sprintf("%s began to step down at %s, but kept %s.", t.Host, s.When(c.At), s.ownLock(t)),
-			s.lastRenewal(c.kept)}
+			s.lastRenewal(c.stepDown)}
 	}
 	if s.isDisconnected(t) {
 		return paragraph{fmt.Sprintf(
@@ -423,7 +425,7 @@ func (c *Change) gravity() int {
 		return 0
 	case c.From == nil:
 		return 6
-	case c.kept != nil:
+	case c.Kept:
 		return 4
 	case c.Cause == RanTwice || c.Cause == Outvoted:
 		return 2
@@ -483,7 +485,7 @@ func (s *Story) provesOwnTrouble() bool {
 	}
 	c := worst[0]
 	hasEnded := c.From.Ending == Lost || c.From.restart != 0 || s.isStepDown(c.From) || s.isDisconnected(c.From) ||
-		c.kept != nil
+		c.Kept
 	p := s.programOf(c.From)
 	isOwn := len(s.Hosts) == 1 || p.Session || p.Harmless != "" && c.doubt == nil
 	return c.Cause == Outlasted && c.doubt == nil || isOwn && hasEnded && (c.Cause != Unknown || !s.isScrambled())
