@@ -74,11 +74,11 @@ hints:
         pause of the process as well as throttling, and no line shows a long wait for the limiter.
     - line: leader election lost
       means: >-
-        This is the last line of a process that has lost its lease, and it gives no reason. Add the lines of
+        This is the last line of a process that has lost its lease. To find the cause, add the lines of
         leaderelection.go just before it; they may be in standard error.
     - line: leaderelection lost
       means: >-
-        This is the last line of a process that has lost its lease, and it gives no reason. Add the lines of
+        This is the last line of a process that has lost its lease. To find the cause, add the lines of
         leaderelection.go just before it.
 stalls:
   client throttled:
@@ -90,5 +90,5 @@ stalls:
 remedies:
   lock service unreachable:
     - Find out why the API server did not answer. Begin with its log and the latency of etcd's disk.
-    - A longer --leader-elect-renew-deadline (in code, RenewDeadline) rides out longer outages. It must stay below the lease, and a longer lease slows every failover.
+    - A longer --leader-elect-renew-deadline (in code, RenewDeadline) rides out longer outages. It must stay below the lease, and a longer lease slows every takeover.
   client throttled: Give the leader election a client of its own, or raise QPS and Burst in the client's rest.Config.

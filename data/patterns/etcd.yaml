@@ -71,10 +71,10 @@ remedies:
   holder silent:
     - 'Find out what held etcd up: throttled CPU, swapping, or a frozen or migrating machine.'
     - A slow disk delays heartbeats too. Look for "slow fdatasync" or "sync duration" just after the loss.
-    - A longer --election-timeout rides out longer pauses, and makes every failover slower.
+    - A longer --election-timeout rides out longer pauses, and makes every takeover slower.
   lock service unreachable:
     - Check that the other members were running, and the network to their peer port (2380).
-    - A longer --election-timeout rides out longer outages, and makes every failover slower.
+    - A longer --election-timeout rides out longer outages, and makes every takeover slower.
   slow disk:
     - Give --data-dir or --wal-dir a fast disk of its own. Keep the 99th percentile of etcd_disk_wal_fsync_duration_seconds below 10 ms.
   unknown:

@@ -83,6 +83,8 @@ hints:
       means: An advert arrived, and was rejected for its password.
     - line: receive an invalid passwd # 1.2
       means: An advert arrived, and was rejected for its password.
+    - line: ({lock}) IPSEC-AH * invalid IPSEC HMAC-MD5 value
+      means: An advert arrived, and was rejected for its AH password or a changed header.
     - line: ({lock})* received a * auth*, expecting
       means: An advert arrived, and was rejected for its auth_type.
     - line: ({lock})* advertisement interval mismatch*mine=
@@ -95,6 +97,16 @@ hints:
       means: An advert arrived, and was rejected for its VRRP version.
     - line: ({lock}) unicast source address * not a unicast peer
       means: An advert arrived, and was rejected for its sender, which unicast_peer does not list.
+    - line: ({lock})* ip address associated with VRID * not present in MASTER advert
+      means: An advert arrived, and was rejected for its list of virtual addresses.
+    - line: ({lock})* received an * ip number count
+      means: An advert arrived, and was rejected for its number of virtual addresses.
+    - line: ({lock}) Expected *cast packet but received *cast packet
+      means: An advert arrived, and was rejected because one host uses unicast and the other multicast.
+    - line: ({lock}) ignoring received advertisment # 1.x logs one of these two after every reason
+      means: An advert arrived, and was rejected. The line before may say why.
+    - line: ({lock}) Dropping received VRRP packet
+      means: An advert arrived, and was rejected. The line before may say why.
   outvoted:
     - line: ({lock}) Master received advert from
       means: A peer with a higher priority or address sent an advert. Preemption and a healed partition look the same.
@@ -106,14 +118,14 @@ hints:
 remedies:
   holder silent:
     - Find out what held keepalived up. Against a busy machine, set vrrp_rt_priority and vrrp_no_swap in global_defs.
-    - A longer advert_int rides out longer pauses, and makes every failover slower.
+    - A longer advert_int rides out longer pauses, and makes every takeover slower.
   lock service unreachable:
     - Check the link, its switch port, and what restarts the network on this host.
   health check failed:
     - Find out why the tracked script, process or file failed. If a script fails by mistake, raise fall or timeout in its vrrp_script block.
   leader unheard:
     - Read the master's log for a stall at that time, and check that VRRP (IP protocol 112) passes between the hosts.
-    - A longer advert_int rides out longer gaps, and makes every failover slower. nopreempt does not prevent such a takeover.
+    - A longer advert_int rides out longer gaps, and makes every takeover slower. nopreempt does not prevent such a takeover.
   outvoted:
     - The peer's log shows whether it was master before. If so, check that VRRP (IP protocol 112) passes between the hosts.
     - To keep a peer that comes back from taking over, set nopreempt or preempt_delay on it. Both work only with state BACKUP.

@@ -113,7 +113,7 @@ hints:
 remedies:
   lock service unreachable:
     - Find out why the DCS did not answer. Begin with its log and the latency of its disk.
-    - A longer retry_timeout and ttl ride out longer outages, and slow every failover. Keep loop_wait + 2 × retry_timeout at or below ttl. With failsafe_mode, a primary that reaches all members stays up.
+    - A longer retry_timeout and ttl ride out longer outages, and slow every takeover. Keep loop_wait + 2 × retry_timeout at or below ttl. With failsafe_mode, a primary that reaches all members stays up.
   health check failed:
     - Read PostgreSQL's log and the kernel's on that host, and check the volume of its data directory.
     - A longer ttl does not help. primary_start_timeout sets how long Patroni tries a restart before it fails over.

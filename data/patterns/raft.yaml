@@ -110,10 +110,10 @@ remedies:
     - Read the error in that line, and check Vault's storage and audit devices. A longer lease does not help.
   holder silent:
     - 'Find out what held the server up: throttled CPU, swapping, a frozen or migrating machine, or a slow disk under its Raft log.'
-    - A higher raft_multiplier (in Vault, performance_multiplier) rides out longer pauses, and makes every failover slower.
+    - A higher raft_multiplier (in Vault, performance_multiplier) rides out longer pauses, and makes every takeover slower.
   lock service unreachable:
     - Check that the other servers were running, and the network to their Raft port (Consul 8300, Vault 8201, Nomad 4647).
-    - A higher raft_multiplier (in Vault, performance_multiplier) rides out longer outages, and makes every failover slower.
+    - A higher raft_multiplier (in Vault, performance_multiplier) rides out longer outages, and makes every takeover slower.
   unknown:
     - Add the logs of the other servers. If Vault keeps its lock in Consul, read Consul's log for that time too.
     - Raft's lease is 500 ms times raft_multiplier (in Vault, performance_multiplier). A higher one rides out longer pauses and outages.

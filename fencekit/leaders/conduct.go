@@ -166,9 +166,10 @@ func (s *Story) isRejection(f fact) bool {
 	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
 }
 
-// rejection returns the last line, shortly before t began, in which t's host discarded a message of the leader.
+// rejection returns the first line, shortly before t began, in which t's host discarded a message of the leader. The
+// first has the reason, which a program may follow with a more general line.
 func (s *Story) rejection(t *Term) (fact, bool) {
-	for _, f := range slices.Backward(factsWithin(s.facts[t.Host], t.From-4*s.leaseOf(t), t.From)) {
+	for _, f := range factsWithin(s.facts[t.Host], t.From-4*s.leaseOf(t), t.From) {
 		if s.isRejection(f) && f.First("program") == s.programOf(t).Name && cmp.Or(f.First("about"), t.Lock) == t.Lock {
 			return f, true
 		}

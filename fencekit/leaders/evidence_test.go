@@ -576,6 +576,23 @@ func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 	}
 }
 
+func TestEveryKindOfRejectedAdvertIsCited(t *testing.T) {
+	const ignored = "10:29:57 VRRP_Instance(VI_1) ignoring received advertisment..."
+	for line, want := range map[string]string{
+		"(VI_1) ip address associated with VRID 51 not present in MASTER advert : 192.0.2.10": "list of virtual",
+		"(VI_1): received an invalid ip number count 1, expected 2!":                          "number of virtual",
+		"(VI_1) received an unexpected ip number count 1, expected 2!":                        "number of virtual",
+		"(VI_1) IPSEC-AH : invalid IPSEC HMAC-MD5 value. Due to fields mutation":              "AH password",
+		"(VI_1) Expected unicast packet but received multicast packet from 192.0.2.1":         "uses unicast",
+		"bogus VRRP packet received on eth0 !!!":                                              "may say why",
+	} {
+		log := dated("10:29:57 "+line, ignored, "10:29:58 (VI_1) Entering MASTER STATE", outranked)
+		if got := (files{"a": log}).tell(t, leaders.Reader{}).Worst(1)[0]; !strings.Contains(got.Because, want) {
+			t.Errorf("%s: got %q, want %q", line, got.Because, want)
+		}
+	}
+}
+
 func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
 	for line, want := range map[string]string{
 		"INFO: demoting self because I do not have the lock": `"because I do not have the lock" (a.log:1)`,
@@ -583,6 +600,11 @@ func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
 		"consul: cluster leadership lost: reason=evicted":    `"reason=evicted"`,
 		"lost the crown due to a full disk":                  `"due to a full disk"`,
 		"lost the crown: session was revoked":                `"session was revoked"`,
+		"lost the crown (session revoked by operator)":       `"session revoked by operator"`,
+		"lost the crown - disk full":                         `"disk full"`,
+		"lost the crown: ECONNRESET":                         `"ECONNRESET"`,
+		"lost the crown (term 5)":                            "",
+		"lost the crown err=<nil>":                           "",
 		"Before turning into a replica: I may be able to":    "",
 		"INFO State change: LOST":                            "",
 		deposed:                                              "",

@@ -48,20 +48,29 @@ const firstPerson = `\b(I|Im|we|me|myself|self|this (node|instance|server|host|m
 // negation matches the end of a text that negates the verb after it.
 const negation = `\b(not|never|no|without|didnt|doesnt|wont|cant|couldnt|isnt|refus\w+ to|declin\w+ to) (\w+ ){0,2}$`
 
-// reasonClause matches a reason after a conjunction, in a field, or after a clause and a colon.
+// reasonClause matches the usual forms of a reason. Each form has one group.
 var reasonClause = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?i)\b((?:because |due to |(?:reason|cause|err|error)[=:]).+)|\w [^\s:]+: (\w+ .+)`)
+	forms := []string{
+		`(?i:\b((?:because |due to |(?:reason|cause|err|error)[=:]).+))`,
+		`\w [^\s:]+: (\w+ .+|E[A-Z]{4,}$)`,   // after a colon: a phrase, or the name of an errno
+		`\w \((\pL+ \pL[^()]*)\)$`,           // a phrase in brackets
+		`(?i:lost|losing) .* - (\pL+ \pL.*)`, // after a dash, which may also end a logger's prefix
+	}
+	return regexp.MustCompile(strings.Join(forms, "|"))
 })
 
-// reasonIn returns the reason in a program's message, or "". It ignores Go's timeout messages, which appear whatever
-// the cause.
+// noReason matches an empty error, and Go's timeout messages, which appear whatever the cause.
+var noReason = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^\w+[=:] ?(<nil>|null\b)|context deadline exceeded|timed out waiting for the condition`)
+})
+
+// reasonIn returns the reason in a program's message, or "".
 func reasonIn(message string) string {
 	found := reasonClause().FindStringSubmatch(message)
-	if found == nil || strings.Contains(found[0], "context deadline exceeded") ||
-		strings.Contains(found[0], "timed out waiting for the condition") {
+	if found == nil || noReason().MatchString(found[0]) {
 		return ""
 	}
-	return found[1] + found[2]
+	return cmp.Or(found[1:]...)
 }
 
 // A guesser proposes keys for the lines of an unknown program.
