@@ -250,7 +250,9 @@ func happenedInSeconds(l *trace.Log, e trace.Event) string {
 // happened says what happened in an event. Fields that the words leave out follow in brackets.
 func happened(l *trace.Log, e trace.Event) string {
 	if isAssumed(e) {
-		e.Fields = sliceutil.Where(e.Fields, func(f trace.Field) bool { return f.Key != "assumed" })
+		// The bounds are raw milliseconds, which only the rules use.
+		hidden := []string{"assumed", "earliest", "latest"}
+		e.Fields = sliceutil.Where(e.Fields, func(f trace.Field) bool { return !slices.Contains(hidden, f.Key) })
 		return "assumed: " + happened(l, e)
 	}
 	if said := happenedInSeconds(l, e); said != "" {
