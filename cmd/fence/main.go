@@ -4,7 +4,7 @@
 //
 // In the lease experiment, a lock service grants a lease, a client works, and its write reaches the resource some time
 // later, possibly after the lease has expired. The program draws schedules from seeds, replays each under several ways
-// of protecting the resource, and reports counts with confidence intervals. It reads and writes schedules, parameter
+// of protecting the store, and reports counts with confidence intervals. It reads and writes schedules, parameter
 // files and event logs, and checks the published figures. These results come from a model; see package lease for its
 // assumptions.
 //

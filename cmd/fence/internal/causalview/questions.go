@@ -149,7 +149,7 @@ func (h *Log) along(path []int) *document.Table {
 	return s
 }
 
-// Reasons is like [Log.Path], for the path to an event from the earliest that led to it.
+// Reasons is like [Log.Path], but starts at the earliest event that happened before the given one.
 func (h *Log) Reasons(why string) (*document.Table, []int, error) {
 	e, err := h.event("why", why)
 	if err != nil {

@@ -87,7 +87,7 @@ func unwritten(err error) error {
 	return fmt.Errorf("output = %q: cannot be written: %w", e.Name, e.Err)
 }
 
-// Abort ends a program that does not stop, and leaves nothing half written behind.
+// Abort removes unfinished files and exits. It is for a command that has not returned after an interrupt.
 func (a *App) Abort() {
 	a.unfinished.Abort()
 	within := ""
@@ -105,7 +105,7 @@ func (a *App) Abort() {
 // WithHint returns an error that is printed with further lines, such as a command to copy.
 func WithHint(err error, lines []string) error { return &hintedError{err, lines} }
 
-// AddStrict adds the flag --strict. Which names the verdict that must be known, as in "the first verdict".
+// AddStrict adds the flag --strict. The argument which completes its help, as in "the first verdict".
 func (a *App) AddStrict(cmd *cobra.Command, which string) {
 	cmd.Flags().BoolVar(&a.strict, "strict", false,
 		"exit with code 3 if there is no finding but "+which+" is Unknown")

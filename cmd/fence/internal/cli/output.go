@@ -309,8 +309,7 @@ func (o *Output) WriteText(text string) error {
 // Write writes a part of a result that is too large for memory. Call [Output.Commit] after the last one.
 func (o *Output) Write(b []byte) (int, error) { return o.w.Write(b) }
 
-// WriteRaw writes a result whose format the command has chosen itself, unless making it has failed. It needs no
-// [Output.Open].
+// WriteRaw writes content as it is, or returns failure if that is not nil. It needs no [Output.Open].
 func (o *Output) WriteRaw(content []byte, failure error) (err error) {
 	switch {
 	case o.file == "" && o.cmd.Flags().Changed("output"):

@@ -21,8 +21,8 @@ func (o *Output) WritePicture(f *plots.Figure, err error) error {
 	return o.WritePictureOf(FromResult(views.Origin{}), f, err)
 }
 
-// WritePictureOf writes a picture with its origin, unless making it has failed. Beside a file it writes the title, the
-// caption and the alternative text: both or none.
+// WritePictureOf writes a picture with its origin, or returns failure if that is not nil. If the output is a file, a
+// second file gets the title, the caption and the alternative text. Either both files are written or neither.
 func (o *Output) WritePictureOf(source PictureOrigin, f *plots.Figure, failure error) error {
 	from, err := source(o.App)
 	if err := cmp.Or(failure, err); err != nil {

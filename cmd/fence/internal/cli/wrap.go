@@ -11,7 +11,8 @@ import (
 const shellWord = `(?:(?:'[^']*'|\\')+\S*|\S+)`
 
 // wrap breaks a message between words, and indents the continuation lines. A newline would end a pasted command, so
-// wrap never breaks a quoted argument, or the text from one of the commands up to the next punctuation mark.
+// wrap never breaks a quoted argument or a command line. A command line starts with one of commands, and ends at the
+// next punctuation mark.
 func wrap(message string, width int, commands []string) string {
 	const argument = `(?:(?:'[^']*'|\\')+|"[^"]*"|\S*[^\s,;.` + "`])"
 	command := `\S?(?:` + strings.Join(commands, "|") + `)\b(?: +` + argument + `)*\S*`

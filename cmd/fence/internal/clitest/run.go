@@ -25,7 +25,7 @@ import (
 var Update = flag.Bool("update", false,
 	"write the golden files of testdata anew; commit only differences that you can explain")
 
-// Result is what a run of the program came to.
+// A Result holds the exit code and the output of one run of the program.
 type Result struct {
 	Code        int
 	Out, Errors string

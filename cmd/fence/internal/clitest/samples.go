@@ -15,7 +15,7 @@ import (
 // RowsAudit is the manual's audit of four rows.
 const RowsAudit = "audit data/incident.csv --map time=ts,actor=worker,event=action,token=fence --words acquired=grant,saved=applied"
 
-// LossyScenario is a scenario in which things come by chance and one expectation does not hold.
+// LossyScenario is a scenario with random losses and delays, in which one expectation does not hold.
 const LossyScenario = `nodes: [A, B]
 network: [{rule: loss, p: 0.5}, {rule: delay, delay: "exp(20ms)"}]
 processes:

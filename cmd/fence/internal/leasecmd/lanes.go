@@ -52,7 +52,7 @@ func Lanes(a *cli.App) *cobra.Command {
 		Use:   "lanes",
 		Short: "Draw one run as a timeline with a lane per client, or write its log",
 		Long: `Lanes shows who held the lock, and when, in one run: the leases at the lock service, the periods in
-which each client believes that it holds the lock, and the writes that reach the resource.
+which each client believes that it holds the lock, and the writes that reach the store.
 
 -o with a .png, .svg, .pdf or .eps file draws a picture, and writes its caption and description to a text file next to
 it. A picture of a whole run is as wide as two columns of a paper, unless --width is given. A long picture is split

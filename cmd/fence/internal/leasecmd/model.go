@@ -75,12 +75,12 @@ func addModel(a *cli.App, cmd *cobra.Command, w wants, trials int, postures stri
 	fs.Var(&m.seed, "seed", seedHelp)
 	if w&wantsPostures != 0 {
 		m.postures = cmdline.Text{Value: postures, Kind: "list"}
-		fs.Var(&m.postures, "postures", "how the resource is protected: a list of "+postureNames()+", or all")
+		fs.Var(&m.postures, "postures", "how the store is protected: a list of "+postureNames()+", or all")
 		cmdline.MarkList(fs, "postures", "all")
 	}
 	if w&wantsPosture != 0 {
 		m.posture = cmdline.Text{Value: postures, Kind: "word"}
-		fs.Var(&m.posture, "posture", "how the resource is protected: "+postureNames())
+		fs.Var(&m.posture, "posture", "how the store is protected: "+postureNames())
 	}
 	published := lease.Default()
 	for _, p := range fencekit.Parameters() {

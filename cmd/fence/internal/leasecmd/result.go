@@ -21,8 +21,8 @@ type presentation struct {
 	closing []document.Part // follow the table
 }
 
-// writeResult ends an experiment's progress, and writes its frame in the form asked for; an interrupted one to the
-// screen alone.
+// writeResult ends an experiment's progress, and writes its frame in the requested format. The partial result of an
+// interrupted experiment is written only as a table on standard output.
 func (m *model) writeResult(e *fencekit.Experiment, f frame.Frame, err error, p presentation) error {
 	o := m.out
 	o.App.EndProgress()

@@ -25,7 +25,7 @@ func EventFormats() []string {
 		slices.Sorted(maps.Keys(LogWriters))...))
 }
 
-// LanesFlags ask for something that only a picture with lanes of events has.
+// LanesFlags lists the flags that apply only to a picture with lanes.
 var LanesFlags = []string{"stamps", "by-order", "own-clocks", "lane-names", "legend"}
 
 // LaneWidthHelp is the usage of --width in a command that draws lanes as text or as a picture.

@@ -11,8 +11,8 @@ import (
 // MaxListed is the number of findings or rows that a short list shows.
 const MaxListed = 5
 
-// Found returns cli.ErrFound if there are findings. Unless the output has shown them it remarks on them: an exit code
-// alone explains nothing. Total counts all findings; the list may hold only the first ones.
+// Found returns cli.ErrFound if there are findings. If shown is false, it also prints them to standard error, to
+// explain the exit code. Total counts all findings; the list may hold only the first ones.
 func Found(o *cli.Output, shown bool, total int, findings []string) error {
 	if total == 0 {
 		return nil

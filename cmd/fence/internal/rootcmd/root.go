@@ -26,7 +26,7 @@ const about = `Fence shows what goes wrong with locks, leases and messages in di
 an expired lock does to data, runs and explores protocols, and finds errors and causes in your own logs and traces.
 
 Lease experiments draw a random schedule of faults from a seed: paused threads, clock steps, delayed writes. Every way
-of protecting the resource (a "posture") is then run on the same schedule, so differences between postures are not due
+of protecting the store (a "posture") is then run on the same schedule, so differences between postures are not due
 to chance.
 
 Durations are written as 250ms, 2min or 30d. Distributions are written as 5ms, uniform(1s,17s), exp(18s),

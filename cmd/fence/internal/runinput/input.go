@@ -119,7 +119,8 @@ func (in *Input) Open(name string, use func() error) error {
 // Is reports whether the opened file is of the given kind.
 func (in *Input) Is(kind logfile.Kind) bool { return in.file != nil && in.file.Kind == kind }
 
-// Read returns the logs that an argument stands for: the one that --timeline chooses, or else all, or else the first.
+// Read returns the logs that an argument names. If --timeline is given, it returns only that log. Otherwise it returns
+// every log if all is set, and the first if not.
 func (in *Input) Read(name string, all bool) (logs []*trace.Log, err error) {
 	err = in.Open(name, func() error { logs, err = in.Logs(name, all); return err })
 	return logs, err
