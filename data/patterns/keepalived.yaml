@@ -93,6 +93,8 @@ hints:
       means: An advert arrived, and was rejected for its checksum.
     - line: ({lock})* invalid TTL
       means: An advert arrived, and was rejected for its TTL.
+    - line: ({lock}) TTL/HL * not in range
+      means: An advert arrived, and was rejected for its TTL.
     - line: ({lock}) wrong VRRP version
       means: An advert arrived, and was rejected for its VRRP version.
     - line: ({lock}) unicast source address * not a unicast peer

@@ -78,7 +78,7 @@ func (s *Story) explain(c *Change) {
 	}
 	q.findCause()
 	q.useOwnRemedy()
-	if d := c.demotion(); d != nil && !c.Kept {
+	if d := c.demotion(); d != nil && !c.Kept && c.doubt == nil {
 		c.Because += " " + s.lastRenewal(d)
 	}
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) && !q.program().Secondary {
@@ -136,14 +136,16 @@ func (q inquiry) findCause() {
 		q.unknown()
 	}
 	d.byLateEvidence()
-	if e, reason := q.statedReason(); q.Cause == Unknown && reason != "" {
-		q.Because += fmt.Sprintf(" With the loss, %s logged %q (%s).", a.Host, display.Cut(reason, 160), e.Place())
+	if e, found := q.lossWithReason(); found && q.Cause == Unknown {
+		// Programs mark the start and end of a reason in too many ways, so the whole message is quoted.
+		message := display.CutMiddle(e.First("said"), 160, " … ")
+		q.Because += fmt.Sprintf(" With the loss, %s logged %q (%s).", a.Host, message, e.Place())
 		q.Evidence = append(q.Evidence, e.Seq)
 	}
 }
 
-// statedReason returns the reason that a line of the loss gives. It returns "" if a pattern explains that line.
-func (q inquiry) statedReason() (trace.Event, string) {
+// lossWithReason returns a line of the loss that seems to give a reason, unless a pattern explains that line.
+func (q inquiry) lossWithReason() (trace.Event, bool) {
 	for _, e := range q.between(q.a, max(q.a.From, q.a.To-settling), q.a.To+settling) {
 		isLoss := roleOf(e) == loses || roleOf(e) == demoted && e.Seq == q.a.Last
 		isExplained := isLoss && slices.ContainsFunc(factsWithin(q.facts[e.Actor], e.At, e.At),
@@ -151,11 +153,11 @@ func (q inquiry) statedReason() (trace.Event, string) {
 		if isExplained || e.Seq > q.a.Last && roleOf(e).stance() == leader {
 			break
 		}
-		if isLoss && reasonIn(e.First("said")) != "" {
-			return e, reasonIn(e.First("said"))
+		if isLoss && givesReason(e.First("said")) {
+			return e, true
 		}
 	}
-	return trace.Event{}, ""
+	return trace.Event{}, false
 }
 
 // leaseOf returns the length of a term's lease: as its host has logged it, or its program's default, or 0.
@@ -476,8 +478,8 @@ func (q inquiry) unknown() {
 
 // withoutFailure explains a loss that no failed request precedes.
 func (q inquiry) withoutFailure() {
-	switch _, reason := q.statedReason(); {
-	case reason != "":
+	switch _, hasReason := q.lossWithReason(); {
+	case hasReason:
 		q.hasNoClue = true
 		q.Because = "No line shows a known cause."
 	case q.program().Secondary:

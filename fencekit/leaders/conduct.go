@@ -120,13 +120,13 @@ func (d diagnosis) byChallenge() bool {
 	return true
 }
 
-// byIntrusion explains a brief term of a host that took over because it did not hear the leader, and gave way when it
-// heard it again. The change either ends that term, or begins it beside the leader's.
+// byIntrusion explains the term of a host that took over because it did not hear the leader, or rejected its messages.
+// The change either ends that term, or begins it before the leader has logged an end.
 func (d diagnosis) byIntrusion() bool {
-	t := d.a
-	if d.Between == Overlap {
-		t = d.To
-	} else if d.To != nil {
+	t := cmp.Or(d.To, d.a)
+	rejection, rejected := d.rejection(t)
+	isBesideLeader := d.Between == Overlap || rejected && d.To != nil && d.a.Ending == Unlogged
+	if d.To != nil && !isBesideLeader {
 		return false
 	}
 	first, last := d.log.Events[t.First], d.log.Events[t.Last]
@@ -134,9 +134,9 @@ func (d diagnosis) byIntrusion() bool {
 	hasJustStarted := slices.ContainsFunc(earlier, func(e trace.Event) bool {
 		return roleOf(e) == starts && t.From-e.At <= 2*d.lease+d.slack
 	})
-	isBrief := t.Acquired && t.Ending == Lost && last.First("rival") != "" && t.To-t.From <= 4*d.lease
-	rejection, rejected := d.rejection(t)
-	fits := isBrief && (rejected || !hasJustStarted) || rejected && d.Between == Overlap
+	gaveWay := t.Acquired && t.Ending == Lost && last.First("rival") != ""
+	isBrief := gaveWay && t.To-t.From <= 4*d.lease
+	fits := isBrief && !hasJustStarted || rejected && (gaveWay || isBesideLeader)
 	if !fits {
 		return false
 	}

@@ -562,8 +562,10 @@ func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 		"no loss":      {files{"a": dated(rejected, takeover)}, true},
 		"two masters": {files{"a": dated("10:00:00 (VI_1) Entering BACKUP STATE", rejected, takeover, "10:40:00 x"),
 			"b": dated("09:59:00 (VI_1) Entering BACKUP STATE", master, "10:40:00 x")}, true},
-		"another instance": {files{"a": dated(strings.Replace(rejected, "_1", "_2", 1), takeover, outranked)}, false},
-		"an old master":    {files{"a": dated(master, rejected, outranked)}, false},
+		"a long term":                     {files{"a": dated(rejected, takeover, "10:35:00"+outranked[len("10:35:00"):])}, true},
+		"a master without a logged start": {files{"a": dated(rejected, takeover), "b": dated(master, "10:40:00 x")}, true},
+		"another instance":                {files{"a": dated(strings.Replace(rejected, "_1", "_2", 1), takeover, outranked)}, false},
+		"an old master":                   {files{"a": dated(master, rejected, outranked)}, false},
 	} {
 		s := c.tell(t, leaders.Reader{})
 		text := s.Answer
@@ -584,6 +586,7 @@ func TestEveryKindOfRejectedAdvertIsCited(t *testing.T) {
 		"(VI_1) received an unexpected ip number count 1, expected 2!":                        "number of virtual",
 		"(VI_1) IPSEC-AH : invalid IPSEC HMAC-MD5 value. Due to fields mutation":              "AH password",
 		"(VI_1) Expected unicast packet but received multicast packet from 192.0.2.1":         "uses unicast",
+		"(VI_1) TTL/HL 254 not in range 255 - 255":                                            "its TTL",
 		"bogus VRRP packet received on eth0 !!!":                                              "may say why",
 	} {
 		log := dated("10:29:57 "+line, ignored, "10:29:58 (VI_1) Entering MASTER STATE", outranked)
@@ -595,14 +598,16 @@ func TestEveryKindOfRejectedAdvertIsCited(t *testing.T) {
 
 func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
 	for line, want := range map[string]string{
-		"INFO: demoting self because I do not have the lock": `"because I do not have the lock" (a.log:1)`,
-		"failed to renew lease n/l: leases is forbidden":     `"leases is forbidden"`,
-		"consul: cluster leadership lost: reason=evicted":    `"reason=evicted"`,
-		"lost the crown due to a full disk":                  `"due to a full disk"`,
-		"lost the crown: session was revoked":                `"session was revoked"`,
-		"lost the crown (session revoked by operator)":       `"session revoked by operator"`,
-		"lost the crown - disk full":                         `"disk full"`,
-		"lost the crown: ECONNRESET":                         `"ECONNRESET"`,
+		"INFO: demoting self because I do not have the lock": `because I do not have the lock" (a.log:1)`,
+		"failed to renew lease n/l: leases is forbidden":     `leases is forbidden"`,
+		"consul: cluster leadership lost: reason=evicted":    `reason=evicted"`,
+		"lost the crown due to a full disk":                  `"lost the crown due to a full disk"`,
+		"lost the crown: session was revoked":                `"lost the crown: session was revoked"`,
+		"lost the crown (session revoked by operator)":       `(session revoked by operator)"`,
+		"lost the crown - disk full":                         `disk full"`,
+		"lost the crown: ECONNRESET":                         `ECONNRESET"`,
+		"session expired: lost the crown":                    `"session expired: lost the crown"`,
+		`lost the crown reason="" node=a`:                    "",
 		"lost the crown (term 5)":                            "",
 		"lost the crown err=<nil>":                           "",
 		"Before turning into a replica: I may be able to":    "",

@@ -48,29 +48,27 @@ const firstPerson = `\b(I|Im|we|me|myself|self|this (node|instance|server|host|m
 // negation matches the end of a text that negates the verb after it.
 const negation = `\b(not|never|no|without|didnt|doesnt|wont|cant|couldnt|isnt|refus\w+ to|declin\w+ to) (\w+ ){0,2}$`
 
-// reasonClause matches the usual forms of a reason. Each form has one group.
+// reasonClause matches the usual forms of a reason.
 var reasonClause = sync.OnceValue(func() *regexp.Regexp {
 	forms := []string{
-		`(?i:\b((?:because |due to |(?:reason|cause|err|error)[=:]).+))`,
-		`\w [^\s:]+: (\w+ .+|E[A-Z]{4,}$)`,   // after a colon: a phrase, or the name of an errno
-		`\w \((\pL+ \pL[^()]*)\)$`,           // a phrase in brackets
-		`(?i:lost|losing) .* - (\pL+ \pL.*)`, // after a dash, which may also end a logger's prefix
+		`(?i:\b(because |due to |(reason|cause|err|error)[=:]).+)`,
+		`\w [^\s:]+: (\w+ .+|E[A-Z]{4,}$)`, // after a colon: a phrase, or the name of an errno
+		`\w \(\pL+ \pL[^()]*\)$`,           // a phrase in brackets
+		`(?i:lost|losing) .* - \pL+ \pL.*`, // after a dash, unless that only ends a logger's prefix
 	}
 	return regexp.MustCompile(strings.Join(forms, "|"))
 })
 
 // noReason matches an empty error, and Go's timeout messages, which appear whatever the cause.
 var noReason = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`^\w+[=:] ?(<nil>|null\b)|context deadline exceeded|timed out waiting for the condition`)
+	const empty = `^\w+(= |[=:] ?(<nil>|null\b|false\b))`
+	return regexp.MustCompile(empty + `|context deadline exceeded|timed out waiting for the condition`)
 })
 
-// reasonIn returns the reason in a program's message, or "".
-func reasonIn(message string) string {
-	found := reasonClause().FindStringSubmatch(message)
-	if found == nil || noReason().MatchString(found[0]) {
-		return ""
-	}
-	return cmp.Or(found[1:]...)
+// givesReason reports whether a program's message seems to say why something happened.
+func givesReason(message string) bool {
+	clause := reasonClause().FindString(message)
+	return clause != "" && !noReason().MatchString(clause)
 }
 
 // A guesser proposes keys for the lines of an unknown program.
