@@ -77,6 +77,8 @@ recovers:
     - VRRP_Script({check}) succeeded
     - Quorum gained for tracked process
     - '({lock}): tracked file {check} leaving FAULT state'
+  leader unheard:
+    - ({lock}) Backup received priority 0 advertisement
 hints:
   leader unheard: # these adverts may also come from another cluster with the same virtual_router_id
     - line: ({lock})* received an invalid passwd

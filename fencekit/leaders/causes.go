@@ -103,7 +103,7 @@ func (c *Change) demotion() *demotion {
 	if d := c.From.demotion; !c.Kept && c.Between != Overlap && d != nil && d.renewal == c.From.Last {
 		return d
 	}
-	return c.stepDown
+	return c.keptAfter
 }
 
 // lastRenewal returns a sentence on the last renewal after a demotion.
@@ -299,7 +299,8 @@ func (q inquiry) isAtTheLoss(e trace.Event) bool {
 func (q inquiry) adviseOnOutage() {
 	q.Remedy = []string{"Find out why the lock service did not answer: its own log and the latency of its disk are " +
 		"the place to begin.",
-		"A longer deadline for renewals rides out longer outages, and makes every takeover slower. A fence does not help."}
+		"A longer deadline for renewals rides out longer outages, and makes every takeover slower. " +
+			"A fence does not help."}
 	if q.Between == Overlap {
 		q.Remedy[1] = stepDownSooner
 	}

@@ -135,8 +135,12 @@ func (d diagnosis) byIntrusion() bool {
 		return roleOf(e) == starts && t.From-e.At <= 2*d.lease+d.slack
 	})
 	gaveWay := t.Acquired && t.Ending == Lost && last.First("rival") != ""
-	isBrief := gaveWay && t.To-t.From <= 4*d.lease
-	fits := isBrief && !hasJustStarted || rejected && (gaveWay || isBesideLeader)
+	longest := 4 * d.lease
+	if rejected { // somebody must first correct the configuration, which takes minutes
+		longest = evidenceReach
+	}
+	isBrief := gaveWay && t.To-t.From <= longest
+	fits := isBrief && !hasJustStarted || rejected && (isBrief || isBesideLeader)
 	if !fits {
 		return false
 	}
@@ -166,15 +170,21 @@ func (s *Story) isRejection(f fact) bool {
 	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
 }
 
-// rejection returns the first line, shortly before t began, in which t's host discarded a message of the leader. The
-// first has the reason, which a program may follow with a more general line.
-func (s *Story) rejection(t *Term) (fact, bool) {
+// rejection returns the last line, shortly before t began, in which t's host discarded a message of the leader. It
+// reports false if the host accepted a message after that.
+func (s *Story) rejection(t *Term) (last fact, found bool) {
 	for _, f := range factsWithin(s.facts[t.Host], t.From-4*s.leaseOf(t), t.From) {
-		if s.isRejection(f) && f.First("program") == s.programOf(t).Name && cmp.Or(f.First("about"), t.Lock) == t.Lock {
-			return f, true
+		isAboutTerm := f.First("program") == s.programOf(t).Name && cmp.Or(f.First("about"), t.Lock) == t.Lock
+		switch {
+		case f.cause != Unheard || !isAboutTerm:
+		case f.kind == recoverySign:
+			found = false
+		case found && f.At-last.At < handover: // a more general line about the same message
+		case f.kind == hintSign:
+			last, found = f, true
 		}
 	}
-	return fact{}, false
+	return last, found
 }
 
 // byThrottling explains a loss by waits in the client's own rate limiter. They prove nothing, since a process that is

@@ -553,6 +553,9 @@ func TestALogWithoutADateGetsNone(t *testing.T) {
 
 func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 	const rejected, takeover = "10:29:57 (VI_1) received an invalid passwd!", "10:29:58 (VI_1) Entering MASTER STATE"
+	const resignation = "10:29:58 (VI_1) Backup received priority 0 advertisement"
+	const damaged = "10:29:50 (VI_1) Invalid VRRPv2 checksum"
+	gaveWay := strings.TrimPrefix(outranked, "10:30:00")
 	for name, c := range map[string]struct {
 		files
 		cited bool
@@ -562,10 +565,13 @@ func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 		"no loss":      {files{"a": dated(rejected, takeover)}, true},
 		"two masters": {files{"a": dated("10:00:00 (VI_1) Entering BACKUP STATE", rejected, takeover, "10:40:00 x"),
 			"b": dated("09:59:00 (VI_1) Entering BACKUP STATE", master, "10:40:00 x")}, true},
-		"a long term":                     {files{"a": dated(rejected, takeover, "10:35:00"+outranked[len("10:35:00"):])}, true},
-		"a master without a logged start": {files{"a": dated(rejected, takeover), "b": dated(master, "10:40:00 x")}, true},
-		"another instance":                {files{"a": dated(strings.Replace(rejected, "_1", "_2", 1), takeover, outranked)}, false},
-		"an old master":                   {files{"a": dated(master, rejected, outranked)}, false},
+		"a long term":      {files{"a": dated(rejected, takeover, "10:35:00"+gaveWay)}, true},
+		"no end logged":    {files{"a": dated(rejected, takeover), "b": dated(master, "10:40:00 x")}, true},
+		"a term of hours":  {files{"a": dated(rejected, takeover, "15:00:00"+gaveWay)}, false},
+		"a resignation":    {files{"a": dated(rejected, resignation, takeover, outranked)}, false},
+		"two reasons":      {files{"a": dated(damaged, rejected, takeover)}, true},
+		"another instance": {files{"a": dated(strings.Replace(rejected, "_1", "_2", 1), takeover, outranked)}, false},
+		"an old master":    {files{"a": dated(master, rejected, outranked)}, false},
 	} {
 		s := c.tell(t, leaders.Reader{})
 		text := s.Answer
@@ -575,6 +581,15 @@ func TestARejectedAdvertExplainsATakeover(t *testing.T) {
 		if strings.Contains(text, "its password") != c.cited || c.cited && strings.Contains(text, "advert_int") {
 			t.Errorf("%s: got %s", name, text)
 		}
+	}
+}
+
+func TestYourOwnPatternsCanCiteARejection(t *testing.T) {
+	reader := withPatterns(t, "lease: 6s\nacquires: took the crown\nloses: bowed to {rival}\nrivals: bowed to {rival}\n"+
+		"hints: {leader unheard: [{line: bad seal, means: The seal was wrong.}]}")
+	log := dated("10:00:00 bad seal", "10:00:01 took the crown", "10:01:00 bowed to b")
+	if got := (files{"a": log}).tell(t, reader).Worst(1)[0]; !strings.Contains(got.Because, "why a took over") {
+		t.Errorf("got %q", got.Because)
 	}
 }
 
@@ -608,6 +623,8 @@ func TestTheReasonInTheLineOfALossIsQuoted(t *testing.T) {
 		"lost the crown: ECONNRESET":                         `ECONNRESET"`,
 		"session expired: lost the crown":                    `"session expired: lost the crown"`,
 		`lost the crown reason="" node=a`:                    "",
+		"lost the crown (lease expired).":                    "(lease expired)",
+		"lost the crown error=None":                          "",
 		"lost the crown (term 5)":                            "",
 		"lost the crown err=<nil>":                           "",
 		"Before turning into a replica: I may be able to":    "",

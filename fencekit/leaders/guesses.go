@@ -53,7 +53,7 @@ var reasonClause = sync.OnceValue(func() *regexp.Regexp {
 	forms := []string{
 		`(?i:\b(because |due to |(reason|cause|err|error)[=:]).+)`,
 		`\w [^\s:]+: (\w+ .+|E[A-Z]{4,}$)`, // after a colon: a phrase, or the name of an errno
-		`\w \(\pL+ \pL[^()]*\)$`,           // a phrase in brackets
+		`\w \(\pL+ \pL[^()]*\)\.?$`,        // a phrase in brackets
 		`(?i:lost|losing) .* - \pL+ \pL.*`, // after a dash, unless that only ends a logger's prefix
 	}
 	return regexp.MustCompile(strings.Join(forms, "|"))
@@ -61,7 +61,7 @@ var reasonClause = sync.OnceValue(func() *regexp.Regexp {
 
 // noReason matches an empty error, and Go's timeout messages, which appear whatever the cause.
 var noReason = sync.OnceValue(func() *regexp.Regexp {
-	const empty = `^\w+(= |[=:] ?(<nil>|null\b|false\b))`
+	const empty = `^\w+(= |[=:] ?(<nil>|(nil|null|None|false)\b))`
 	return regexp.MustCompile(empty + `|context deadline exceeded|timed out waiting for the condition`)
 })
 

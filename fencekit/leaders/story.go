@@ -69,11 +69,11 @@ type Change struct {
 	Silence  [2]int        `json:"silence,omitzero"` // the events between which the first host said nothing, if it did
 	// PartOf is the number of the change that heads the incident, if the host lost another lease first. Else it is 0.
 	PartOf int `json:"part_of,omitempty"`
-	// Kept reports that the host stepped down but kept its lease. From then goes on, and To is nil.
+	// Kept reports that the host stepped down but kept its lease. The term in From continues, and To is nil.
 	Kept bool `json:"kept,omitempty"`
 
 	doubt       *doubt    // that has made it unsure
-	stepDown    *demotion // is set if Kept is
+	keptAfter   *demotion // the logged loss, if Kept is true
 	wasOverlap  bool      // by the times alone
 	isTooClose  bool      // both ends are logged, but the times do not order them
 	hasNoClue   bool      // Because says only that the lines with a role show nothing
@@ -141,7 +141,7 @@ func (s *Story) findChanges() {
 	for _, t := range s.Terms {
 		for d := t.demotion; d != nil; d = d.term.demotion {
 			if t.Ending != Lost || d.renewal != t.Last { // otherwise the end of the term reports it
-				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, Kept: true, stepDown: d})
+				s.Changes = append(s.Changes, &Change{At: d.term.To, From: t, Kept: true, keptAfter: d})
 			}
 		}
 		switch {
@@ -333,7 +333,7 @@ func (s *Story) lossHeadline(c *Change) paragraph {
 	t := c.From
 	if c.Kept {
 		return paragraph{fmt.Sprintf("%s began to step down at %s, but kept %s.", t.Host, s.When(c.At), s.ownLock(t)),
-			s.lastRenewal(c.stepDown)}
+			s.lastRenewal(c.keptAfter)}
 	}
 	if s.isDisconnected(t) {
 		return paragraph{fmt.Sprintf(
