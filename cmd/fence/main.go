@@ -2,7 +2,7 @@
 // and protocols, reports what happened before what in a log or a trace, and shows what an expired lock does to the data
 // that it protects. Run "fence help" for the list of commands.
 //
-// In the lease experiment, a lock service grants a lease, a client works, and its write reaches the resource some time
+// In the lease experiment, a lock service grants a lease, a client works, and its write reaches the store some time
 // later, possibly after the lease has expired. The program draws schedules from seeds, replays each under several ways
 // of protecting the store, and reports counts with confidence intervals. It reads and writes schedules, parameter
 // files and event logs, and checks the published figures. These results come from a model; see package lease for its

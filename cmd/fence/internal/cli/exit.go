@@ -105,10 +105,10 @@ func (a *App) Abort() {
 // WithHint returns an error that is printed with further lines, such as a command to copy.
 func WithHint(err error, lines []string) error { return &hintedError{err, lines} }
 
-// AddStrict adds the flag --strict. The argument which completes its help, as in "the first verdict".
-func (a *App) AddStrict(cmd *cobra.Command, which string) {
+// AddStrict adds the flag --strict. Its help names the given verdict, such as "the first verdict".
+func (a *App) AddStrict(cmd *cobra.Command, verdict string) {
 	cmd.Flags().BoolVar(&a.strict, "strict", false,
-		"exit with code 3 if there is no finding but "+which+" is Unknown")
+		"exit with code 3 if there is no finding but "+verdict+" is Unknown")
 }
 
 // CheckStrict returns the error for exit code 3 if --strict is given and the verdict is Unknown. Call it only if there
