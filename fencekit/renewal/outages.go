@@ -119,8 +119,8 @@ func (o outage) recovers(length time.Duration) time.Duration {
 		return max(length, o.stops()+lockspec.Rejoin) + l.Retry
 	case o.kind == stalled && length < o.expires(): // the renewal that has waited arrives
 		return afterWholeLease
-	case o.kind != unreachable && l.wakesWaiters(): // the service ends the lease only now
-		return length + l.delayOfWoken()
+	case o.kind != unreachable && l.wakesWaiters(): // the service ends the lease once it is back and the lease is due
+		return max(length, l.ends(o.moment)) + l.delayOfWoken()
 	case o.kind == stalled && o.behavior.Waiting == lockspec.Queued: // the waiters need new sessions
 		return length + l.Delay + lockspec.Rejoin
 	case o.kind == stalled:

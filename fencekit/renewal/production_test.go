@@ -343,3 +343,13 @@ func BenchmarkAdvise(b *testing.B) {
 		})
 	}
 }
+
+// An outage that covers the last renewal can end before the lease does. The waiters must still wait for the expiry.
+func TestTimeWithoutALeaderIsNotNegative(t *testing.T) {
+	l := preset(t, "redisson")
+	l.Section = 0
+	a := advise(t, Question{Lease: l, Outages: year(0, 21*second), OutageKind: "failover"})
+	if got := a.Options[0]; got.Lost.Estimate == 0 || got.Without < 0 {
+		t.Errorf("got %v losses and %v s without a leader", got.Lost.Estimate, got.Without)
+	}
+}
