@@ -48,7 +48,7 @@ func (t *trial) byPauses() {
 	c.both = from(t.moments, t.needs)
 	c.lost = c.both
 	endsEarlier := !t.Served || t.Delay > 0 || t.behavior().RefusesOverdue || t.suspends()
-	c.canStop = t.Section == 0 && !t.Seen && endsEarlier
+	c.canStop = t.Section == 0 && !t.lastsUntilTaken() && endsEarlier
 	if !c.canStop {
 		return
 	}

@@ -28,8 +28,9 @@
 //
 // During an outage, requests either wait or fail at once; see [Question.OutageKind]. If they wait, the lease is lost
 // when the holder gives up or the lease expires. A renewal that has waited can still extend the lease of a holder that
-// has given up, which delays the next holder. If requests fail, the lease is lost once the outage covers the holder's
-// last attempt. The files system_NAME.go say what each client does, and where its source says so.
+// has given up, which delays the next holder. If requests fail, or time out long before the next attempt as Redlock's
+// do, the lease is lost once the outage covers the holder's last attempt. The files system_NAME.go say what each client
+// does, and where its source says so.
 //
 // A loss is a takeover if another replica gets the lease while the holder is paused or still at work: stale writes follow, and a
 // fence stops them. It is a step-down if the holder has stopped by then: there is no leader for a while, and no fence helps.

@@ -75,6 +75,17 @@ func (o outage) expires() time.Duration {
 	return o.lease.ends(o.moment)
 }
 
+// waits returns for how long after it was sent a renewal can still save the lease, or never.
+func (o outage) waits() time.Duration {
+	switch {
+	case o.kind != stalled:
+		return 0
+	case o.behavior.TimeoutOf == "lease":
+		return o.lease.Lasts / time.Duration(o.behavior.TimeoutDivisor)
+	}
+	return never // the other clients keep a request under way until they stop, or do not stop without an answer
+}
+
 // fatal returns the length from which the outage loses the lease, or never.
 func (o outage) fatal() time.Duration {
 	limit := min(o.stops(), o.expires())
@@ -83,17 +94,20 @@ func (o outage) fatal() time.Duration {
 		limit = min(o.stops()+o.lease.Lasts, o.expires())
 		first, retry = 0, o.reconnect
 	}
-	if o.kind == stalled || limit == never {
+	waits := o.waits()
+	if waits >= retry || limit == never {
 		return limit
 	}
 	if limit <= first {
 		return 1
 	}
 	// The outage need only cover the last attempt. The millisecond allows for a third of 10 s being rounded down.
+	latest := limit
 	if !o.behavior.BetweenTries {
-		limit -= max(time.Millisecond, o.behavior.Reserve)
+		latest -= max(time.Millisecond, o.behavior.Reserve)
 	}
-	return max(1, first+(limit-first).Truncate(retry))
+	lastAttempt := first + (latest - first).Truncate(retry)
+	return max(1, min(lastAttempt+waits, limit))
 }
 
 // leaderless returns for how long no holder works under a live lease, if an outage of that length stops the holder.
@@ -119,6 +133,8 @@ func (o outage) recovers(length time.Duration) time.Duration {
 		return max(length, o.stops()+lockspec.Rejoin) + l.Retry
 	case o.kind == stalled && length < o.expires(): // the renewal that has waited arrives
 		return afterWholeLease
+	case o.kind == stalled && o.behavior.Stamps: // the renewal that has waited counts from when it was sent
+		return max(length, o.due+o.phase+o.taken)
 	case o.kind != unreachable && l.wakesWaiters(): // the service ends the lease once it is back and the lease is due
 		return max(length, l.ends(o.moment)) + l.delayOfWoken()
 	case o.kind == stalled && o.behavior.Waiting == lockspec.Queued: // the waiters need new sessions
