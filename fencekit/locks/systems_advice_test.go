@@ -66,27 +66,53 @@ func forRandomFaults(t *testing.T, faults []string, check func(*testing.T, exper
 	}
 }
 
-func TestRunsAgreeWithAdvice(t *testing.T) {
+func compareWithAdvice(t *testing.T, x experiment) {
 	const runs = 40
-	forRandomFaults(t, []string{"kill", "pause", "freeze", "refuse", "restart"}, func(t *testing.T, x experiment) {
-		simulated, advised := x.simulate(t, runs), x.advise()
-		compare := func(measure string, tolerance float64) {
-			if got, want := simulated[measure], advised[measure]; math.Abs(got-want) > tolerance {
-				t.Errorf("%s, %s of %v: %s is %.2f in runs, and %.2f in the advice", x.Phrase(), x.fault, x.length,
-					measure, got, want)
-			}
+	simulated, advised := x.simulate(t, runs), x.advise()
+	compare := func(measure string, tolerance float64) {
+		if got, want := simulated[measure], advised[measure]; math.Abs(got-want) > tolerance {
+			t.Errorf("%s, %s of %v: %s is %.2f in runs, and %.2f in the advice", x.Phrase(), x.fault, x.length,
+				measure, got, want)
 		}
-		if x.fault == "kill" {
-			compare("takeover_s", advised["takeover_s"]/10)
-			return
-		}
-		lost := advised["losses"]
-		noise := 3.5*math.Sqrt(lost*(1-lost)/runs) + 1.5/runs
-		compare("losses", noise)
-		if x.fault != "pause" && lost == 1 { // the advice gives no time without a leader for a takeover
-			compare("without_s", 1+advised["without_s"]/5)
-		}
-	})
+	}
+	if x.fault == "kill" {
+		compare("takeover_s", advised["takeover_s"]/10)
+		return
+	}
+	lost := advised["losses"]
+	noise := 3.5*math.Sqrt(lost*(1-lost)/runs) + 1.5/runs
+	compare("losses", noise)
+	if x.fault != "pause" && lost == 1 { // the advice gives no time without a leader for a takeover
+		compare("without_s", 1+advised["without_s"]/5)
+	}
+}
+
+func TestRunsAgreeWithAdvice(t *testing.T) {
+	forRandomFaults(t, []string{"kill", "pause", "freeze", "refuse", "restart"}, compareWithAdvice)
+}
+
+// Each of these faults ends in a narrow window near the end of the lease, which few random lengths hit.
+func TestRunsAgreeWithAdviceNearTheEndOfALease(t *testing.T) {
+	testenv.Slow(t)
+	const s, ms = time.Second, time.Millisecond
+	for _, c := range []struct {
+		name, system, fault  string
+		lease, retry, length time.Duration
+	}{
+		{"the last renewal times out", "redlock", "freeze", 11 * s, 2200 * ms, 8400 * ms},
+		{"attempts that timed out arrive", "redlock", "freeze", 6 * s, 1400 * ms, 7200 * ms},
+		{"a renewal with an old stamp arrives", "shedlock", "freeze", 74 * s, 9700 * ms, 74500 * ms},
+		{"the lease expires on the holder's clock", "dynamodb", "pause", 6 * s, 900 * ms, 5500 * ms},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			x := experiment{Preset: system(c.system), fault: c.fault, length: c.length}
+			x.Retry, x.Section = c.retry, 0
+			x.Look = dist.Must(dist.Constant(min(x.Look.Mean(), c.lease/5)))
+			x.knobs = "on-loss=stop deadline=lease look=" + x.Look.String()
+			x.setLease(c.lease)
+			compareWithAdvice(t, x)
+		})
+	}
 }
 
 func TestProposalsHoldInRuns(t *testing.T) {
