@@ -199,6 +199,15 @@ func TestRandomKnobs(t *testing.T) {
 	}
 }
 
+// After a pause, the service approves a write and handles the unlock behind it in one instant.
+func TestAVerdictDoesNotOutliveItsLease(t *testing.T) {
+	const knobs = "fence=validated holds=1 writes=1 work=2s timeout=1s resends=0 start=0s|at 1s pause svc for 4s"
+	l := run(t, "plain", 1, 1, knobs)
+	if count(l, "unlocked_applied") > 0 || first(l, trace.KindRefused, storeName) < 0 {
+		t.Errorf("the store did not refuse the write:\n%s", text(l))
+	}
+}
+
 // seeds returns how many seeds a test runs.
 func seeds(few uint64) uint64 {
 	if testenv.Long() {
