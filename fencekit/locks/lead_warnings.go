@@ -27,6 +27,10 @@ func reviewLead(s protocol.Setting) (warnings []string) {
 		warnings = append(warnings, "the rates depend on lead, because the effect of "+textutil.Join(knobs, "and")+
 			" does not recur evenly throughout a run")
 	}
+	if sliceutil.Count(clients, neverTakesOver) == len(clients) {
+		warnings = append(warnings, "the rates depend on lead, because with clock=frozen no client sees a lease "+
+			"expire, so there is no leader after the first loss")
+	}
 	writesAtOnce := func(c nodeKnobs) bool {
 		return c.has("write-every") && !slices.ContainsFunc([]string{"start-delay", "gap", "write-delay"}, c.has)
 	}
@@ -82,4 +86,9 @@ func unsteadyKnobs(s protocol.Setting) []string {
 func neverLearns(c nodeKnobs) bool {
 	lost, _ := strconv.ParseFloat(c.value("lose-p"), 64)
 	return lost == 1 && (c.has("lose=renew") || c.has("lose=renew-reply")) && !c.has("deadline")
+}
+
+// neverTakesOver reports whether a client measures the holder's lease with a clock that stands still.
+func neverTakesOver(c nodeKnobs) bool {
+	return c.has("clock=frozen") && (c.has("expiry=seen") || c.has("expiry=seen-own"))
 }
