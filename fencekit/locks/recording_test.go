@@ -176,7 +176,10 @@ func TestAdviceOnSectionsIsWhatRunsFind(t *testing.T) {
 	var between wager // of all systems, since few runs of one prove nothing
 	for _, p := range all {
 		curve, look := p.Curve(4000), p.Look.Max()
-		for i, pause := range []time.Duration{curve[0] * 97 / 100, curve[2000], curve[3999] * 105 / 100} {
+		// The curve may have a step at its median, as Consul's has at 30 s. There the work ends just as the rival starts,
+		// and the delays of messages decide.
+		median := curve[2000] + time.Millisecond
+		for i, pause := range []time.Duration{curve[0] * 97 / 100, median, curve[3999] * 105 / 100} {
 			var w wager
 			for seed := range seeds(8) {
 				seed = 3*seed + uint64(i)
