@@ -120,52 +120,65 @@ func (d diagnosis) byChallenge() bool {
 	return true
 }
 
-// byIntrusion explains the term of a host that took over because it did not hear the leader, or rejected its messages.
-// The change either ends that term, or begins it before the leader has logged an end.
+// byRejection explains the term of a host that took over because it rejected the leader's messages. The change either
+// ends that term, or begins it before the leader has logged an end.
+func (d diagnosis) byRejection() bool {
+	t := cmp.Or(d.To, d.a)
+	rejection, found := d.rejection(t)
+	isBesideLeader := d.Between == Overlap || d.To != nil && d.a.Ending == Unlogged
+	// The term may last minutes, since somebody must first correct the configuration.
+	isOver := d.To == nil && d.gaveWayWithin(t, evidenceReach)
+	if !found || !isBesideLeader && !isOver {
+		return false
+	}
+	d.describeIntrusion(t)
+	d.conclude(Unheard, false, "", rejection.Event, d.log.Events[t.First], d.log.Events[t.Last])
+	d.Because = citing(rejection.First("means"), rejection) + " That is probably why " + t.Host + " took over."
+	d.Remedy = []string{"Compare the configurations of the hosts, and check that no other cluster sends to them."}
+	d.keepsRemedy = true
+	return true
+}
+
+// byIntrusion explains a brief term of a host that took over because it did not hear the leader. The change either ends
+// that term, or begins it while the leader still leads.
 func (d diagnosis) byIntrusion() bool {
 	t := cmp.Or(d.To, d.a)
-	rejection, rejected := d.rejection(t)
-	isBesideLeader := d.Between == Overlap || rejected && d.To != nil && d.a.Ending == Unlogged
-	if d.To != nil && !isBesideLeader {
+	if d.To != nil && d.Between != Overlap || !d.gaveWayWithin(t, 4*d.lease) {
 		return false
 	}
 	first, last := d.log.Events[t.First], d.log.Events[t.Last]
-	earlier := d.leadingUpTo(t, first, lastWords)
-	hasJustStarted := slices.ContainsFunc(earlier, func(e trace.Event) bool {
+	hasJustStarted := slices.ContainsFunc(d.leadingUpTo(t, first, lastWords), func(e trace.Event) bool {
 		return roleOf(e) == starts && t.From-e.At <= 2*d.lease+d.slack
 	})
-	gaveWay := t.Acquired && t.Ending == Lost && last.First("rival") != ""
-	longest := 4 * d.lease
-	if rejected { // somebody must first correct the configuration, which takes minutes
-		longest = evidenceReach
-	}
-	isBrief := gaveWay && t.To-t.From <= longest
-	fits := isBrief && !hasJustStarted || rejected && (isBrief || isBesideLeader)
-	if !fits {
+	if hasJustStarted {
 		return false
 	}
-	if n := len(earlier); n > 0 && roleOf(earlier[n-1]) == other && t.From-earlier[n-1].At <= d.lease {
-		d.Evidence = append(d.Evidence, earlier[n-1].Seq)
-	}
-	if d.To == nil {
-		d.setHeadline(fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
-			last.First("rival"), d.When(t.To)))
-	}
-	if rejected {
-		d.conclude(Unheard, false, "", rejection.Event, first, last)
-		d.Because = citing(rejection.First("means"), rejection) + " That is probably why " + t.Host + " took over."
-		d.Remedy = []string{"Compare the configurations of the hosts, and check that no other cluster sends to them."}
-		d.keepsRemedy = true
-		return true
-	}
+	d.describeIntrusion(t)
 	d.conclude(Unheard, false, fmt.Sprintf("%s took over because it had not heard the leader for a lease or more%s. "+
 		"It gave way %s later, when it heard the leader again (%s). Unless that host had stopped meanwhile, both led.",
 		t.Host, d.against(), spoken(t.To-t.From), last.Place()), first, last)
 	return true
 }
 
+// gaveWayWithin reports whether t's host took over, and yielded to a named rival within the given time.
+func (s *Story) gaveWayWithin(t *Term, longest time.Duration) bool {
+	return t.Acquired && t.Ending == Lost && s.log.Events[t.Last].First("rival") != "" && t.To-t.From <= longest
+}
+
+// describeIntrusion cites the line that led to the takeover, and sets the headline if the change ends the term.
+func (d diagnosis) describeIntrusion(t *Term) {
+	earlier := d.leadingUpTo(t, d.log.Events[t.First], lastWords)
+	if n := len(earlier); n > 0 && roleOf(earlier[n-1]) == other && t.From-earlier[n-1].At <= d.lease {
+		d.Evidence = append(d.Evidence, earlier[n-1].Seq)
+	}
+	if d.To == nil {
+		d.setHeadline(fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
+			d.log.Events[t.Last].First("rival"), d.When(t.To)))
+	}
+}
+
 // isRejection reports whether a line of a known program shows that its host discarded a message of the leader. That
-// explains a takeover, and never a loss.
+// explains a takeover, and never a loss. A hint in a user's patterns may mean either.
 func (s *Story) isRejection(f fact) bool {
 	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
 }

@@ -231,7 +231,7 @@ func (d diagnosis) byLateEvidence() {
 func (d diagnosis) byAnyEvidence() bool {
 	causes := []Cause{Unreachable, Unhealthy, SlowDisk, Silent, Throttled, TakenAway, Killed, Clean, Unheard, Outvoted}
 	return d.byLines(reasonSign, causes...) || d.byStall(false) || d.byServiceStall() || d.byRival() ||
-		d.byAttempts() || d.byWait() || d.byChallenge() || d.byIntrusion() ||
+		d.byAttempts() || d.byWait() || d.byChallenge() || d.byRejection() || d.byIntrusion() ||
 		d.byLines(hintSign, causes...) || d.byComeback() || d.byUnmeasuredSilence() ||
 		d.byInconclusiveLines()
 }
