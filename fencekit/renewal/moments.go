@@ -169,11 +169,7 @@ func next(s *dist.Stream, look *dist.Dist, after, mean time.Duration) time.Durat
 }
 
 // lastsUntilTaken reports whether a late renewal succeeds as long as no other replica has taken the lease.
-func (l *Lease) lastsUntilTaken() bool {
-	// Only a preset says that its client drops a lease that has expired on the client's own clock.
-	dropsExpired := l.system != nil && l.Deadline == 0 && l.behavior().Patience == wholeLease
-	return l.Seen && !dropsExpired
-}
+func (l *Lease) lastsUntilTaken() bool { return l.Seen && !l.behavior().DropsExpired }
 
 // ends is how long after a moment a renewal comes too late, whether or not another has the lease by then.
 func (l *Lease) ends(m *moment) time.Duration {

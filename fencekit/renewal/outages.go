@@ -83,7 +83,7 @@ func (o outage) waits() time.Duration {
 	case o.behavior.TimeoutOf == "lease":
 		return o.lease.Lasts / time.Duration(o.behavior.TimeoutDivisor)
 	}
-	return never // the other clients keep a request under way until they stop, or do not stop without an answer
+	return never // other clients wait or retry until they give up, so their timeouts do not matter
 }
 
 // fatal returns the length from which the outage loses the lease, or never.
@@ -131,10 +131,10 @@ func (o outage) recovers(length time.Duration) time.Duration {
 		return afterWholeLease + o.behavior.RestartExtra
 	case o.behavior.Reenters && length < o.expires():
 		return max(length, o.stops()+lockspec.Rejoin) + l.Retry
+	case o.kind == stalled && o.behavior.Stamps: // the delayed renewal extends the lease from the time it was sent
+		return max(length, o.due+o.phase+o.taken)
 	case o.kind == stalled && length < o.expires(): // the renewal that has waited arrives
 		return afterWholeLease
-	case o.kind == stalled && o.behavior.Stamps: // the renewal that has waited counts from when it was sent
-		return max(length, o.due+o.phase+o.taken)
 	case o.kind != unreachable && l.wakesWaiters(): // the service ends the lease once it is back and the lease is due
 		return max(length, l.ends(o.moment)) + l.delayOfWoken()
 	case o.kind == stalled && o.behavior.Waiting == lockspec.Queued: // the waiters need new sessions

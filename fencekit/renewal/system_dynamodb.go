@@ -18,7 +18,7 @@ func dynamoDB() *system {
 			Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 		},
 		behavior: lockspec.Behavior{
-			Loss:    lockspec.Loss{Patience: wholeLease}, // sendHeartbeat drops a lock that isExpired
+			Loss:    lockspec.Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
 			Assumes: "holdLockOnServiceUnavailable is assumed to be off, and the SDK's own retries are not counted.",
 		},
 		destination: "Call these on the builder of AmazonDynamoDBLockClientOptions.",

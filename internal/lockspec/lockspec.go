@@ -40,6 +40,7 @@ type Loss struct {
 
 	StopsAtError   bool // it stops as soon as its connection fails
 	StopsAtRefusal bool // it does not wait for its renewal deadline once the service has refused a renewal
+	DropsExpired   bool // it does not renew a lease that has expired on its own clock, even if nobody has taken it
 	Watches        bool // the service tells it when the lease ends
 
 	// A holder with a Reconnect time is only suspended when it stops. It tries to connect at such intervals for the
