@@ -43,8 +43,8 @@
 //   - Tables add refused if the store refused any write, since the measures ignore such writes.
 //   - A sweep warns if its rates depend on lead. It should be at least ten times the takeover time, three times the
 //     length of a fault, and twenty times start + start-delay. It should also be ten times crash-every and pause-every,
-//     unless they are exponential. Faults that do not recur, such as suspend or outages=1, get a warning too. The
-//     warning cannot know the value of a function.
+//     unless they are exponential. Faults that do not recur, such as suspend or outages=1, get a warning too. So do
+//     frozen clocks that prevent every takeover. The warning cannot know the value of a function.
 //   - A run has a warm-up and a cool-down of lead/20. Only messages and the rules include them.
 //   - takeover_s omits crashes in the last 2 × (lease + lock-delay), whose takeover the run might miss, so make lead
 //     much longer. If lease or lock-delay varies, the longest counts. An unfinished takeover counts with its time so

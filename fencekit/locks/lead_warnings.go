@@ -27,9 +27,9 @@ func reviewLead(s protocol.Setting) (warnings []string) {
 		warnings = append(warnings, "the rates depend on lead, because the effect of "+textutil.Join(knobs, "and")+
 			" does not recur evenly throughout a run")
 	}
-	if sliceutil.Count(clients, neverTakesOver) == len(clients) {
-		warnings = append(warnings, "the rates depend on lead, because with clock=frozen no client sees a lease "+
-			"expire, so there is no leader after the first loss")
+	if sliceutil.Count(clients, waitsForEver) == len(clients) {
+		warnings = append(warnings, "with clock=frozen no client sees a lease expire, so a lost lease is never taken "+
+			"over, and the rates depend on lead")
 	}
 	writesAtOnce := func(c nodeKnobs) bool {
 		return c.has("write-every") && !slices.ContainsFunc([]string{"start-delay", "gap", "write-delay"}, c.has)
@@ -88,7 +88,9 @@ func neverLearns(c nodeKnobs) bool {
 	return lost == 1 && (c.has("lose=renew") || c.has("lose=renew-reply")) && !c.has("deadline")
 }
 
-// neverTakesOver reports whether a client measures the holder's lease with a clock that stands still.
-func neverTakesOver(c nodeKnobs) bool {
-	return c.has("clock=frozen") && (c.has("expiry=seen") || c.has("expiry=seen-own"))
+// waitsForEver reports whether a client times the holder's lease with a frozen clock, and nothing else ends that lease.
+func waitsForEver(c nodeKnobs) bool {
+	timesLease := c.has("expiry=seen") || c.has("expiry=seen-own")
+	serviceEndsLease := c.has("revoke-after") || c.has("failovers") && c.has("failover-loses")
+	return c.has("clock=frozen") && timesLease && !serviceEndsLease
 }

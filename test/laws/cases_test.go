@@ -138,9 +138,10 @@ func TestRegularCrashesNeedALongRun(t *testing.T) {
 // Once the holder has given up, only a client that sees its lease expire can end the time without a leader.
 func TestFrozenClocksPreventEveryTakeover(t *testing.T) {
 	for knobs, want := range map[string]bool{
-		"algorithm=dynamodb clock=frozen":    true,
-		"algorithm=dynamodb P1.clock=frozen": false,
-		"algorithm=etcd clock=frozen":        false,
+		"algorithm=dynamodb clock=frozen":                 true,
+		"algorithm=dynamodb P1.clock=frozen":              false,
+		"algorithm=dynamodb clock=frozen revoke-after=1m": false,
+		"algorithm=etcd clock=frozen":                     false,
 	} {
 		q := parse("n=3 runs=1 lead=1h write-every=0s outage=1m outage-every=exp(10m) " + knobs)
 		if got := frame.Must(q.ask()).warnings; mentions(got, "depend on lead") != want {
