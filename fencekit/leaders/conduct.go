@@ -150,7 +150,7 @@ func (d diagnosis) byIntrusion() bool {
 	hasJustStarted := slices.ContainsFunc(d.leadingUpTo(t, first, lastWords), func(e trace.Event) bool {
 		return roleOf(e) == starts && t.From-e.At <= 2*d.lease+d.slack
 	})
-	if hasJustStarted {
+	if _, hasRejected := d.rejection(t); hasRejected || hasJustStarted {
 		return false
 	}
 	d.describeIntrusion(t)
@@ -178,7 +178,7 @@ func (d diagnosis) describeIntrusion(t *Term) {
 }
 
 // isRejection reports whether a line of a known program shows that its host discarded a message of the leader. That
-// explains a takeover, and never a loss. A hint in a user's patterns may mean either.
+// explains a takeover, and never a loss. A hint from a user's pattern file may explain either, so it does not count.
 func (s *Story) isRejection(f fact) bool {
 	return f.kind == hintSign && f.cause == Unheard && !s.about.programOf(f.Event).Custom
 }
