@@ -79,7 +79,7 @@ func (s *Story) explain(c *Change) {
 	q.findCause()
 	q.useOwnRemedy()
 	if d := c.demotion(); d != nil && !c.Kept && c.doubt == nil {
-		c.Because += " " + s.lastRenewal(d)
+		c.Because += fmt.Sprintf(" %s began to step down at %s. %s", a.Host, s.When(d.term.To), s.lastRenewal(d))
 	}
 	if c.Between == Overlap && (c.Cause == Silent || c.Cause == Unreachable) && !q.program().Secondary {
 		c.Remedy = append(c.Remedy, s.pick(
@@ -106,10 +106,14 @@ func (c *Change) demotion() *demotion {
 	return c.keptAfter
 }
 
-// lastRenewal returns a sentence on the last renewal after a demotion.
+// lastRenewal returns a sentence on the last renewal after a demotion, or on the return as the leader.
 func (s *Story) lastRenewal(d *demotion) string {
+	renewal := s.log.Events[d.renewal]
+	if roleOf(renewal) == holds {
+		return fmt.Sprintf("%s led again at %s.", d.term.Host, s.When(renewal.At))
+	}
 	return fmt.Sprintf("%s still renewed the lock at %s, so no other host could take over until then.",
-		d.term.Host, s.When(s.log.Events[d.renewal].At))
+		d.term.Host, s.When(renewal.At))
 }
 
 // findCause tries the explanations in the order of their weight.

@@ -220,6 +220,17 @@ func TestAHostThatRenewsHasNotLostItsLock(t *testing.T) {
 				s.Terms[0].Ending, finding(s), s.Answer)
 		}
 	}
+	demoted := logOf("0"+aLeads, "10"+aLeads, "20"+demote, "21"+renew)
+	for want, logs := range map[string]files{
+		"a still renewed the lock at 10:00:21": {"a": demoted},
+		"a led again at 10:00:31":              {"a": demoted + logOf("31"+resume)},
+		"a began to step down at 10:00:20":     {"a": demoted, "b": logOf("5"+bFollows, "51"+bPromotes)},
+	} {
+		s := logs.tell(t, leaders.Reader{})
+		if got := s.Answer + " " + s.Changes[0].Because; !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
 	log := logOf("0"+aLeads, "10 Demoting self (graceful)", "20 updated leader lock during switchover: demote")
 	if s := (files{"a": log}).tell(t, leaders.Reader{}); !strings.Contains(s.Answer, "kept the lease") {
 		t.Errorf("during a switchover: %s", s.Answer)
