@@ -353,3 +353,13 @@ func TestTimeWithoutALeaderIsNotNegative(t *testing.T) {
 		t.Errorf("got %v losses and %v s without a leader", got.Lost.Estimate, got.Without)
 	}
 }
+
+func TestSettingsNameARenewalPeriodThatTheyCannotSet(t *testing.T) {
+	for name, want := range map[string]bool{"shedlock": true, "redlock": true, "dynamodb": false} {
+		l := preset(t, name)
+		l.Retry = 2 * second
+		if got := l.destination(); strings.Contains(got, "extended every 2 s") != want {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}

@@ -20,7 +20,7 @@ func shedLock() *system {
 		behavior: lockspec.Behavior{Loss: lockspec.Loss{Patience: wholeLease}, Service: lockspec.Service{Stamps: true}},
 		destination: "This is an attribute of the task's @SchedulerLock. Keep it well above the longest run. " +
 			"If a task has no known upper bound, wrap its lock provider in KeepAliveLockProvider, " +
-			"which extends the lock while the task runs.",
+			"which extends the lock whenever half of lockAtMostFor has passed.",
 		paste: one(`lockAtMostFor = "LEASE"`, func(d time.Duration) string {
 			if d%time.Second != 0 {
 				return inMillis(d) + "ms"
