@@ -190,6 +190,9 @@ func (a *Advice) Proposal() (text, price string) {
 	default:
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
+	if l := a.Proposed; l.canPaste() && l.Retry > 0 && l.rules().preset.Retry == 0 { // the library has no such setting
+		text += " Your program must extend the lock at least every " + Seconds(l.Retry) + "."
+	}
 	return text, strings.TrimSpace(a.Proposed.destination() + " " + a.price(then))
 }
 

@@ -354,11 +354,12 @@ func TestTimeWithoutALeaderIsNotNegative(t *testing.T) {
 	}
 }
 
-func TestSettingsNameARenewalPeriodThatTheyCannotSet(t *testing.T) {
+func TestAProposalNamesARenewalPeriodThatItCannotSet(t *testing.T) {
 	for name, want := range map[string]bool{"shedlock": true, "redlock": true, "dynamodb": false} {
 		l := preset(t, name)
 		l.Retry = 2 * second
-		if got := l.destination(); strings.Contains(got, "extended every 2 s") != want {
+		a := advise(t, Question{Lease: l, Outages: year(0, 30*second), Target: 10})
+		if got, _ := a.Proposal(); strings.Contains(got, "extend the lock at least every 2 s") != want {
 			t.Errorf("%s: got %q", name, got)
 		}
 	}

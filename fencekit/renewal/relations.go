@@ -173,11 +173,7 @@ func (l *Lease) destination() string {
 	if !l.canPaste() {
 		return ""
 	}
-	rules := l.rules()
-	if l.Retry > 0 && rules.preset.Retry == 0 { // the library has no setting for this
-		return rules.destination + " The figures hold only if the lock is extended every " + Seconds(l.Retry) + "."
-	}
-	return rules.destination
+	return l.rules().destination
 }
 
 // rejection says why the system would not take the values of the lease. It is empty if it would.
