@@ -180,8 +180,7 @@ func (d *director) heldAhead(it *item) *pending {
 
 // isQueued reports whether the queue has a message of some sort.
 func (d *director) isQueued(sort func(*item) bool) bool {
-	q := &d.w.queue
-	return slices.ContainsFunc(q.heap, func(e entry) bool { return q.slots[e.slot].what == toReceive && sort(&q.slots[e.slot]) })
+	return d.w.queue.contains(func(it *item) bool { return it.what == toReceive && sort(it) })
 }
 
 // perform lets a cue happen that lacks nothing.

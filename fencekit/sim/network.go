@@ -25,10 +25,8 @@ type Packet struct {
 // Rand returns a stream of random numbers for this packet alone, named by a label that [Begin.Label] gave. What is drawn
 // for one packet disturbs no other, so that a rule added or a message lost changes nothing else.
 func (p *Packet) Rand(label uint64) dist.Stream {
-	h := label
-	for _, part := range [...]uint64{uint64(p.From)<<32 | uint64(p.To), uint64(p.Nth)<<16 | uint64(p.Copy)} {
-		h = scramble(h ^ part)
-	}
+	h := scramble(label ^ (uint64(p.From)<<32 | uint64(p.To)))
+	h = scramble(h ^ (uint64(p.Nth)<<16 | uint64(p.Copy)))
 	var s dist.Stream
 	s.Reset(p.seed, h)
 	return s

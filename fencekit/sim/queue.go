@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math/bits"
+	"slices"
 	"time"
 
 	"fence/fencekit/internal/simlog"
@@ -11,6 +12,11 @@ import (
 // with four children a node, which touches fewer lines of memory than one with two. What is to happen stands apart, in
 // slots, so that only 24 bytes move.
 type queue struct {
+	// front, if hasFront is set, comes before all of heap. A new message is usually the next event, because timers are
+	// far longer than delays, and then it never enters the heap.
+	front    entry
+	hasFront bool
+
 	heap   []entry
 	slots  []item
 	free   []int32
@@ -107,7 +113,20 @@ func (q *queue) add(at time.Duration, serial uint64) *item {
 		slot = int32(len(q.slots))
 		q.slots = append(q.slots, item{})
 	}
-	e := entry{at, serial, slot}
+	switch e := (entry{at, serial, slot}); {
+	case q.hasFront && e.before(q.front):
+		q.rise(q.front)
+		q.front = e
+	case !q.hasFront && (len(q.heap) == 0 || e.before(q.heap[0])):
+		q.front, q.hasFront = e, true
+	default:
+		q.rise(e)
+	}
+	return &q.slots[slot]
+}
+
+// rise adds an entry to the heap.
+func (q *queue) rise(e entry) {
 	q.heap = append(q.heap, e)
 	i := len(q.heap) - 1
 	for i > 0 {
@@ -119,11 +138,19 @@ func (q *queue) add(at time.Duration, serial uint64) *item {
 		i = parent
 	}
 	q.heap[i] = e
-	return &q.slots[slot]
+}
+
+// contains reports whether some item satisfies f.
+func (q *queue) contains(f func(*item) bool) bool {
+	matches := func(e entry) bool { return f(&q.slots[e.slot]) }
+	return q.hasFront && matches(q.front) || slices.ContainsFunc(q.heap, matches)
 }
 
 // next returns the time of the first item, and whether there is one.
 func (q *queue) next() (time.Duration, bool) {
+	if q.hasFront {
+		return q.front.at, true
+	}
 	if len(q.heap) == 0 {
 		return 0, false
 	}
@@ -132,16 +159,20 @@ func (q *queue) next() (time.Duration, bool) {
 
 // pop takes the first item out of a queue that is not empty.
 func (q *queue) pop(it *item) {
-	first := q.heap[0]
-	last := len(q.heap) - 1
-	e := q.heap[last]
-	q.heap = q.heap[:last]
-	if last > 0 {
-		q.sink(e)
+	slot := q.front.slot
+	if !q.hasFront {
+		slot = q.heap[0].slot
+		last := len(q.heap) - 1
+		e := q.heap[last]
+		q.heap = q.heap[:last]
+		if last > 0 {
+			q.sink(e)
+		}
 	}
-	it.set(&q.slots[first.slot])
-	q.slots[first.slot].message = nil // so that the message can go
-	q.free = append(q.free, first.slot)
+	q.hasFront = false
+	it.set(&q.slots[slot])
+	q.slots[slot].message = nil // so that the message can go
+	q.free = append(q.free, slot)
 }
 
 // sink puts an entry where the first one was and lets it sink to its place.

@@ -29,6 +29,9 @@ func TestQueueAgainstSorting(t *testing.T) {
 			continue
 		}
 		slices.SortStableFunc(list, func(a, b waiting) int { return int(a.at - b.at) })
+		if !q.contains(func(it *item) bool { return it.number == list[0].number }) {
+			t.Fatalf("the queue does not contain its first item, %d", list[0].number)
+		}
 		at, ok := q.next()
 		if q.pop(&it); !ok || at != list[0].at || it.number != list[0].number {
 			t.Fatalf("got %d at %v, want %d at %v", it.number, at, list[0].number, list[0].at)
