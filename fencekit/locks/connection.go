@@ -17,14 +17,14 @@ import (
 func (o *options) hasConnection() bool { return o.behavior != &noBehavior }
 
 // disconnections returns the periods in which each client's requests fail at once, on its monotonic clock.
-func (w *world) disconnections() [][]trace.Span {
+func (w *world) disconnections(outages []outage) [][]trace.Span {
 	byClient := make([][]trace.Span, w.clients)
 	if !w.hasConnection() {
 		return byClient
 	}
 	var all []outage
 	if w.outageKind == "lose" {
-		all = sliceutil.Where(w.drawOutages(), func(o outage) bool { return o.Length() > 0 })
+		all = sliceutil.Where(outages, func(o outage) bool { return o.Length() > 0 })
 	}
 	if w.servers == 1 {
 		all = append(all, w.failoverOutages()...)

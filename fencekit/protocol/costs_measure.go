@@ -146,9 +146,13 @@ func (m measurement) measure(ctx context.Context, group []*cost, options sweep.O
 		}
 	}
 	// The workers read copies, since the rows change meanwhile.
-	planned := make([]cost, len(group))
+	planned := make([]plannedRow, len(group))
 	for i, row := range group {
-		planned[i] = *row
+		simulate, err := m.runner.prepare(*row)
+		if err != nil {
+			return err
+		}
+		planned[i] = plannedRow{*row, simulate}
 	}
 	seedOf := func(i int) uint64 { return m.seed + uint64(i/len(group)) }
 	run := func(i int) outcome { return m.run(ctx, &planned[i%len(group)], seedOf(i)) }
@@ -181,10 +185,16 @@ func (m measurement) measure(ctx context.Context, group []*cost, options sweep.O
 	return cmp.Or(failed, err)
 }
 
+// A plannedRow is a copy of a row, with the function that simulates its runs.
+type plannedRow struct {
+	cost
+	simulate runFunc
+}
+
 // run simulates and measures one run of a row.
-func (m measurement) run(ctx context.Context, row *cost, seed uint64) outcome {
+func (m measurement) run(ctx context.Context, row *plannedRow, seed uint64) outcome {
 	f := m.family
-	r, release, err := m.runner.run(ctx, row.algorithm.Name, row.seeded(seed))
+	r, release, err := row.simulate(ctx, seed)
 	defer release()
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return outcome{err: err}

@@ -89,6 +89,9 @@ type Family struct {
 	// Bind returns a copy of a built-in family whose knobs accept the functions of study.With. It is for Fence's
 	// own use, and other families leave it nil.
 	Bind func(userparams.Functions) *Family
+	// Prepare parses a setting once for all runs of a sweep, and returns a function that replaces World and the
+	// algorithm's Nodes. It is for Fence's own use, and is ignored in any but an unmodified built-in family.
+	Prepare func(Setting) (func(*sim.Config), error)
 	// Leadership lets the knob fault name the leader, and serves [CostOptions.Rows]. It is for Fence's own use.
 	Leadership leadership.Reader
 }

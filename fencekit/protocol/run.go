@@ -66,31 +66,9 @@ func Ended(l *trace.Log) bool { return bytes.Contains(l.Header.Extra, ended[1:le
 // Config returns the simulator config that [Family.Run] would use. Modify it and pass it to [Family.RunConfig] to
 // change things that a Setting cannot express.
 func (f *Family) Config(algorithm string, s Setting) (sim.Config, error) {
-	var none sim.Config
-	a, err := f.Algorithm(algorithm)
+	p, err := f.newPlan(algorithm, s)
 	if err != nil {
-		return none, err
+		return sim.Config{}, err
 	}
-	s, x, err := f.settleExpressions(a, s)
-	if err != nil {
-		return none, err
-	}
-	c, err := f.world(s, a.FIFO)
-	if err == nil {
-		c.Nodes, err = a.Nodes(s)
-	}
-	if err != nil {
-		return none, f.wrap(a, x.explain(err, s.Knobs))
-	}
-	c.Log, c.Endless = true, a.Endless
-	if a.Repeats && a.Endless == nil {
-		c.Endless = f.blocked(s)
-	}
-	set := headerKnobs(x.knobs, s.Knobs)
-	params, _ := json.Marshal(stored{Algorithm: a.Name, N: s.N, Set: set}) // texts and a number cannot fail
-	c.Header = trace.Header{Family: f.LogName(), Params: params}
-	if err := c.Validate(); err != nil {
-		return none, f.wrap(a, err)
-	}
-	return c, nil
+	return p.config(s.Seed)
 }

@@ -40,7 +40,7 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 	return d, nil
 }
 
-// world is a run without its nodes.
+// world returns the network, clocks and faults that every family has.
 func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	if f.Network != nil {
 		c.Network, err = f.Network(s)
@@ -69,9 +69,6 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	c.Faults, spells, err = faults(s.Text("fault"), s.Seed)
 	c.Leader = f.Leadership.Leader
 	c.Network = append(spells, c.Network...)
-	if err == nil && f.World != nil {
-		err = f.World(s, &c)
-	}
 	return c, err
 }
 
