@@ -273,9 +273,10 @@ wasm:
 report:
 	scripts/report.sh
 
-# Tests the shell scripts, and checks the Python programs that have type annotations.
+# Tests the shell scripts and a Windows checkout, and checks the Python programs that have type annotations.
 scripts:
 	scripts/selftest.sh
+	scripts/windows-test.sh
 	flake8 --max-line-length 120 $(TYPED_PYTHON) scripts/notebooks/testdata
 	mypy --strict --ignore-missing-imports --cache-dir out/mypy $(TYPED_PYTHON)
 

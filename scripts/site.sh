@@ -60,7 +60,7 @@ cp -r data/lessons "$site/lessons"
   echo '<p>Time, ordering and coordination in distributed systems.</p><ul>'
   link lessons/ "Every algorithm, step by step: a gallery of lessons"
   link race.html "A lock that expires, and what it does to the data: play it"
-  link report/ "The published experiment: tables and figures"
+  link report/ "The essay's experiment: tables and figures"
   echo '</ul><h2>Messages, event by event</h2><ul>'
   "$fence" run --list -f json | python3 -c 'import json, sys
 for row in json.load(sys.stdin): print(row["name"], row["title"], sep="\t")' | while IFS=$'\t' read -r name title; do
