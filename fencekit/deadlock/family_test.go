@@ -187,3 +187,12 @@ func TestFaults(t *testing.T) {
 		}
 	}
 }
+
+// A duplicate of a request can time out while its client thinks about the next operation.
+func TestWalkAwayGivesUpWhileItThinks(t *testing.T) {
+	l := logOf(t, "walk-away", protocol.Setting{N: 3, Seed: 41177, Knobs: map[string]string{
+		"patience": "1ms", "until": "20s", "fault": "at 15.690769ms duplicate 0.6 for 38.092521ms"}})
+	if !protocol.Ended(l) || !slices.ContainsFunc(l.Events, protocol.Is(trace.KindGiveUp)) {
+		t.Error("want a run that ends, and in which a client gives up")
+	}
+}

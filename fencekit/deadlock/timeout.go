@@ -37,6 +37,7 @@ func (walkAway) receive(env *sim.Env, p *process, m sim.Message) {
 		p.sayHeld(env, "does not release")
 		p.show(env, p.txn, p.done, "gone")
 		env.Record(trace.KindGiveUp, trace.S("txn", p.txn.String()))
+		env.StopTimer(thinkTimer) // a duplicate of a request can time out after the first was granted
 		p.nextTransaction(env)
 	}
 }
