@@ -173,6 +173,7 @@ func TestRareCoverage(t *testing.T) {
 	for _, rule := range rules {
 		for _, c := range rareCases {
 			t.Run(rule+"/"+c.name, func(t *testing.T) {
+				t.Parallel()
 				trials := c.trials
 				if rule == "automatic" {
 					trials = 0
