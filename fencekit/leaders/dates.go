@@ -7,6 +7,7 @@ import (
 
 	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // A dateGuess records that the order of a file's dates was assumed.
@@ -73,6 +74,7 @@ func (r *Reader) checkGuesses() error {
 		}
 	}
 	r.remark("the dates of %s are read as %s; the other order would not change any duration",
-		fewNames(sliceutil.Map(guesses, func(g *dateGuess) string { return g.file })), guesses[0].order.Fields())
+		textutil.Few(sliceutil.Map(guesses, func(g *dateGuess) string { return g.file }), mostNames, "and"),
+		guesses[0].order.Fields())
 	return nil
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 // nameHosts gives each stream the name that its lines, its envelope or its file suggest.
@@ -119,14 +118,8 @@ func (r *Reader) doubtLongSilence(earlier, next *stream) {
 
 func (s *stream) name() string { return s.host }
 
-// fewNames lists the first few of some names.
-func fewNames(names []string) string {
-	const most = 4
-	if len(names) > most {
-		names = append(slices.Clone(names[:most-1]), fmt.Sprintf("%d more", len(names)-most+1))
-	}
-	return textutil.Join(names, "and")
-}
+// mostNames is how many names a sentence lists before it counts the rest.
+const mostNames = 3
 
 // groups returns the cluster that each host's envelopes name, or else the top folder of its file. It returns nil if all
 // hosts are in one group.

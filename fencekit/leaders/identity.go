@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // checkIdentity corrects the names of hosts by the lines of their streams, and records the doubts that remain. The
@@ -34,7 +35,7 @@ func (r *Reader) checkIdentity() {
 		if s.mixedAt != nil {
 			r.doubts = append(r.doubts, doubt{Hosts: s.mixedWith, Scrambled: true, Doubt: Doubt{checkIdentity,
 				fmt.Sprintf("%s has lines of %s, and %s does not say which of them wrote it", s.file,
-					fewNames(s.mixedWith), s.mixedAt.place()), remedy}})
+					textutil.Few(s.mixedWith, mostNames, "and"), s.mixedAt.place()), remedy}})
 		}
 		if s.lacksHost && s.own == "" {
 			r.doubts = append(r.doubts, doubt{Hosts: []string{s.host}, Scrambled: true, Doubt: Doubt{checkIdentity,

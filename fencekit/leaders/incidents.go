@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // A loss is a change whose first term was not released.
@@ -94,7 +95,7 @@ func (s *Story) join(head loss, later []loss) {
 	}
 	if locks != nil {
 		head.Because += fmt.Sprintf(" In the same incident, %s also lost %s.", head.From.Host,
-			fewNames(sliceutil.Distinct(locks)))
+			textutil.Few(sliceutil.Distinct(locks), mostNames, "and"))
 	}
 }
 

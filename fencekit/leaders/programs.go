@@ -17,6 +17,7 @@ import (
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // program is what a story needs to know about the writer of a log. docs/reference/file-formats.md describes the keys
@@ -279,7 +280,7 @@ func (r *Reader) dropSecondary() {
 	}
 	if programs != nil {
 		r.remark("the elections of %s are left out; audit those lines alone to see them",
-			fewNames(sliceutil.Distinct(programs)))
+			textutil.Few(sliceutil.Distinct(programs), mostNames, "and"))
 		r.streams = sliceutil.Where(r.streams, isPrimary)
 	}
 }

@@ -210,11 +210,11 @@ func (r *Reader) remarkOnZones(all []line) {
 		hostsOf(func(l line) bool { return l.stamp.Zoned }) != nil &&
 		len(r.Offsets) == 0 {
 		r.remark("the times of %s have no zone and are taken as UTC; %s corrects one that is an hour ahead",
-			fewNames(open), offsetFlag(open[0], -time.Hour))
+			textutil.Few(open, mostNames, "and"), offsetFlag(open[0], -time.Hour))
 	}
 	if undated := hostsOf(func(l line) bool { return l.stamp.Has == timestamp.ClockOnly }); undated != nil {
 		r.remark("the times of %s have no date; all files are assumed to end on the same day, "+
-			"with less than 22 hours between lines", fewNames(undated))
+			"with less than 22 hours between lines", textutil.Few(undated, mostNames, "and"))
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // evidenceReach is how far outside the time of the elections an exhibit may still matter.
@@ -80,15 +81,15 @@ func (r *Reader) remarkOnWitnesses(a *attribution) map[string][]string {
 		}
 	}
 	for _, host := range slices.Sorted(maps.Keys(assumed)) {
-		r.remark("%s wrote %s", host, fewNames(sliceutil.Distinct(assumed[host])))
+		r.remark("%s wrote %s", host, textutil.Few(sliceutil.Distinct(assumed[host]), mostNames, "and"))
 	}
 	if undated != nil {
 		r.remark("the pauses in %s have no time of day and are not used; -Xlog:gc:FILE:time or -XX:+PrintGCDateStamps "+
-			"adds it", fewNames(sliceutil.Distinct(undated)))
+			"adds it", textutil.Few(sliceutil.Distinct(undated), mostNames, "and"))
 	}
 	if unowned != nil {
 		r.remark("the pauses in %s are not used, since their host is not known; name such a file like HOST.gc.log",
-			fewNames(sliceutil.Distinct(unowned)))
+			textutil.Few(sliceutil.Distinct(unowned), mostNames, "and"))
 	}
 	return gcLogs
 }

@@ -44,7 +44,8 @@ func (r *Reader) alignByLeases(all []line) {
 	}
 	if unsure != nil {
 		r.remark("the times of %s have no zone, so the audit cannot tell whether a job outlasted its lease; "+
-			"add %s if they are an hour ahead of UTC, or =0s for UTC", fewNames(sliceutil.Distinct(unsure)),
+			"add %s if they are an hour ahead of UTC, or =0s for UTC",
+			textutil.Few(sliceutil.Distinct(unsure), mostNames, "and"),
 			offsetFlag(unsure[0], -time.Hour))
 	}
 }

@@ -11,8 +11,12 @@ import (
 	"fence/fencekit/nb"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/internal/usererr"
 )
+
+// mostListed is how many events a list names before it counts the rest.
+const mostListed = 12
 
 // Relate says whether an event happened before each of the others, after it, or neither, and shows the shortest chain
 // of events that orders them. Without others, it lists the events before it, after it and concurrent with it. Events
@@ -35,7 +39,7 @@ func findEvent(o *logical.Order, id string) int {
 		ids := sliceutil.Map(o.Log().Events, func(e trace.Event) string { return e.First("id") })
 		ids = slices.DeleteFunc(ids, func(id string) bool { return id == "" })
 		nb.Check(fmt.Errorf("picker: there is no event %q; %sthe ids are: %s",
-			id, usererr.NameHint(id, ids), shortList(ids)))
+			id, usererr.NameHint(id, ids), cmp.Or(textutil.Few(ids, mostListed, ""), "none")))
 	}
 	return e
 }
@@ -69,13 +73,6 @@ func eventName(o *logical.Order, event int) string {
 }
 
 func listEvents(o *logical.Order, events []int) string {
-	return shortList(sliceutil.Map(events, func(e int) string { return eventName(o, e) }))
-}
-
-func shortList(names []string) string {
-	const most = 12
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return cmp.Or(strings.Join(names, ", "), "none")
+	names := sliceutil.Map(events, func(e int) string { return eventName(o, e) })
+	return cmp.Or(textutil.Few(names, mostListed, ""), "none")
 }

@@ -4,6 +4,7 @@ package textutil
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +19,22 @@ func Join(items []string, conjunction string) string {
 		return strings.Join(items, "")
 	}
 	return strings.Join(items[:last], ", ") + " " + conjunction + " " + items[last]
+}
+
+// Few lists the first n items and counts the rest: "a, b and 3 more". It lists a single further item instead of
+// counting it. A complete list has the conjunction, if any, before its last item. Items with commas get semicolons.
+func Few(items []string, n int, conjunction string) string {
+	between := ", "
+	if slices.ContainsFunc(items, func(item string) bool { return strings.Contains(item, ", ") }) {
+		between = "; "
+	}
+	switch last := len(items) - 1; {
+	case last > n:
+		return strings.Join(items[:n], between) + " and " + Grouped(int64(len(items)-n)) + " more"
+	case last > 0 && conjunction != "":
+		return strings.Join(items[:last], between) + " " + conjunction + " " + items[last]
+	}
+	return strings.Join(items, between)
 }
 
 // Count returns n followed by a regular noun in the singular or plural: "1 lease", "2 processes".

@@ -30,3 +30,21 @@ func TestNotUTF8AcceptsTheReplacementCharacter(t *testing.T) {
 		t.Errorf("got %d and %d, want -1 and 5", valid, invalid)
 	}
 }
+
+func TestFew(t *testing.T) {
+	for _, c := range []struct {
+		items             []string
+		conjunction, want string
+	}{
+		{nil, "and", ""},
+		{[]string{"a"}, "and", "a"},
+		{[]string{"a", "b", "c", "d"}, "", "a, b, c, d"},
+		{[]string{"a", "b", "c", "d"}, "and", "a, b, c and d"},
+		{[]string{"lease 2s, margin 0s", "lease 3s, margin 0s"}, "", "lease 2s, margin 0s; lease 3s, margin 0s"},
+		{[]string{"a, b", "c", "d", "e", "f"}, "", "a, b; c; d and 2 more"},
+	} {
+		if got := Few(c.items, 3, c.conjunction); got != c.want {
+			t.Errorf("%q: got %q, want %q", c.items, got, c.want)
+		}
+	}
+}

@@ -185,7 +185,7 @@ func (t costTable) sampleSize() string {
 func (t costTable) troubles() string {
 	var sentences []string
 	if t.has("violated_pct") && t.with("violated_pct", t.Having()) != nil {
-		names := views.Few(t.algorithms(t.with("violated_pct", t.Having())), 2)
+		names := textutil.Few(t.algorithms(t.with("violated_pct", t.Having())), 2, "")
 		sentences = append(sentences, sentence("Some runs of %s violate %s.", names, t.ViolatedRules()))
 	}
 	for _, trouble := range [][2]string{
@@ -196,7 +196,7 @@ func (t costTable) troubles() string {
 			continue
 		}
 		if rows := t.with(trouble[0], t.Having()); rows != nil {
-			sentences = append(sentences, sentence(trouble[1], views.Few(t.algorithms(rows), 2)))
+			sentences = append(sentences, sentence(trouble[1], textutil.Few(t.algorithms(rows), 2, "")))
 		}
 	}
 	for _, count := range [][3]string{

@@ -76,7 +76,7 @@ func (v Verdicts) lines(explained int) (lines document.Prose) {
 			}
 			texts = append(texts, name+": "+e.Verdict.Sentence+".")
 		}
-		for _, text := range append(texts, views.Few(others, 5)) {
+		for _, text := range append(texts, textutil.Few(others, 5, "")) {
 			lines = append(lines, document.Line{Prefix: document.Styled(kind.label, kind.style),
 				Text: document.Styled(text, 0), Optional: kind.outcome == audit.OK})
 		}

@@ -62,7 +62,7 @@ func verdictCounts(where, noun string, all []audit.Verdict, named bool) string {
 		text := fmt.Sprintf("%d%s %s", len(some), of, map[bool]string{true: group.one, false: group.many}[len(some) == 1])
 		if named && group.outcome != audit.OK {
 			names := sliceutil.Map(some, func(v audit.Verdict) string { return RuleName(v.Property) })
-			text += " (" + Few(names, 3) + ")"
+			text += " (" + textutil.Few(names, 3, "") + ")"
 		}
 		said, of = append(said, text), ""
 	}

@@ -85,12 +85,7 @@ func RuleQuestion(property string) string {
 // MappingHint describes a log with unknown columns, and adds the guessed flags to the user's command.
 func MappingHint(command string, e *table.UnmappedError) []string {
 	const width, mostColumns, mostActions = 80, 12, 4
-	list := func(names []string, most int) string {
-		if len(names) > most {
-			return Few(names, most-1)
-		}
-		return textutil.Join(names, "and")
-	}
+	list := func(names []string, most int) string { return textutil.Few(names, most-1, "and") }
 	columns := func(names []string) string { return list(sliceutil.Map(names, textfile.Clip), mostColumns) }
 	actions := func(names []string) string {
 		return list(sliceutil.Map(names, func(s string) string { return strconv.Quote(textfile.Clip(s)) }), mostActions)

@@ -312,15 +312,3 @@ func (v *View) mean(name string, i int) string {
 	}
 	return v.share(name, i)
 }
-
-// Few lists the first of many names, and says how many more there are. Names with commas stand between semicolons.
-func Few(names []string, n int) string {
-	between := ", "
-	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ", ") }) {
-		between = "; "
-	}
-	if more := len(names) - n; more > 1 {
-		return strings.Join(names[:n], between) + " and " + frame.Grouped(int64(more)) + " more"
-	}
-	return strings.Join(names, between)
-}

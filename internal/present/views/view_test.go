@@ -17,18 +17,3 @@ func TestShortNumbers(t *testing.T) {
 		t.Errorf("NaN: got %s, want -", got)
 	}
 }
-
-func TestFewNames(t *testing.T) {
-	for _, c := range []struct {
-		names []string
-		want  string
-	}{
-		{[]string{"lease 2s", "lease 3s"}, "lease 2s, lease 3s"},
-		{[]string{"lease 2s, margin 0s", "lease 3s, margin 0s"}, "lease 2s, margin 0s; lease 3s, margin 0s"},
-		{[]string{"a, b", "c", "d", "e", "f"}, "a, b; c; d and 2 more"}, {[]string{"a", "b", "c", "d"}, "a, b, c, d"},
-	} {
-		if got := Few(c.names, 3); got != c.want {
-			t.Errorf("%q: got %q, want %q", c.names, got, c.want)
-		}
-	}
-}

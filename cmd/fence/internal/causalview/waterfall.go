@@ -13,7 +13,6 @@ import (
 	"fence/internal/display"
 	"fence/internal/experiment/spantree"
 	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -131,10 +130,7 @@ func (h *Log) waterfallNotes(all []*spantree.Span, contradictions []string) (not
 	case 1:
 		notes = append(notes, document.Sentences(late[0]+" may have ended later than its parent span.")...)
 	default:
-		names := views.Few(late, 2)
-		if len(late) <= 3 {
-			names = textutil.Join(late, "and")
-		}
+		names := textutil.Few(late, 2, "and")
 		notes = append(notes, document.Sentences(names+" may have ended later than their parent spans.")...)
 	}
 	if len(moved(all)) == 0 {

@@ -10,7 +10,7 @@ import (
 	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/present/views"
+	"fence/internal/textutil"
 )
 
 // replays are the parameters that a replay may change: all that is not drawn.
@@ -88,5 +88,5 @@ func runOut(s *lease.Schedule) string {
 			out = append(out, fmt.Sprintf("%s is idle from %s", lease.ClientName(int32(i)), idle[i].Round(time.Millisecond)))
 		}
 	}
-	return views.Few(out, 5)
+	return textutil.Few(out, 5, "")
 }

@@ -10,6 +10,7 @@ import (
 	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -34,7 +35,7 @@ func (m *model) writeResult(e *fencekit.Experiment, f frame.Frame, err error, p 
 		}
 		left := ""
 		if len(stopped.NotBegun) > 0 {
-			left = "; not started: " + views.Few(stopped.NotBegun, 3)
+			left = "; not started: " + textutil.Few(stopped.NotBegun, 3, "")
 		}
 		o.App.Say("interrupted%s; the results below cover only the completed work%s",
 			after(stopped.Done, stopped.Total, "trials"), left)

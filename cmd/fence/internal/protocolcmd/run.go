@@ -20,7 +20,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/infile"
-	"fence/internal/present/views"
+	"fence/internal/textutil"
 )
 
 // runner holds the flags of a run of a scenario.
@@ -195,7 +195,7 @@ func (r *runner) once(s runinput.Subject, script *sim.Script) error {
 		return err
 	}
 	if unmet := run.Result.Unmet; len(unmet) > 0 {
-		r.a.Remark("%s has entries for events that did not occur in this run: %s", r.script, views.Few(unmet, 5))
+		r.a.Remark("%s has entries for events that did not occur in this run: %s", r.script, textutil.Few(unmet, 5, ""))
 	}
 	run.Log.Header.Command = r.a.CommandLine()
 	if err := r.again(s); err != nil {

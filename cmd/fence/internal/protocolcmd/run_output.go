@@ -27,6 +27,7 @@ import (
 	"fence/internal/present/views"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -93,7 +94,7 @@ const mostStepLanes = 12
 func (r *runner) draw(h *causalview.Log, run *runinput.Run, events int) error {
 	title := run.Title
 	if r.violated != nil {
-		title = "Violated: " + views.Few(r.violated, 3)
+		title = "Violated: " + textutil.Few(r.violated, 3, "")
 	} else if run.Algorithm != "" {
 		title = run.VerdictTitle()
 	}

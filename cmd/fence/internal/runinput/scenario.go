@@ -13,8 +13,8 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // scenarioSubject is a scenario as a subject.
@@ -79,7 +79,7 @@ func (in *Input) changed(s *scenario.Scenario) (*scenario.Scenario, error) {
 			errs = append(errs, fmt.Errorf("delay = %q: must be MESSAGE=DELAY, such as m1=80ms", text))
 		case !slices.Contains(s.Messages(), of):
 			errs = append(errs, fmt.Errorf("delay = %q: the scenario has no message %q; must be one of %s", text, of,
-				views.Few(s.Messages(), 10)))
+				textutil.Few(s.Messages(), 10, "")))
 		default:
 			changes = append(changes, change{of + ".delay", delay})
 		}
