@@ -24,12 +24,12 @@ type evidence struct {
 	phrases []string
 }
 
-// Every command of docs/contributing/what-is-tested.md shows what stands beside it.
+// Every command of testdata/systems.md shows what stands beside it.
 func TestSystemsShowTheirClaims(t *testing.T) {
 	testenv.Slow(t)
 	scratch := t.TempDir()
 	t.Chdir("../..")
-	page, err := os.ReadFile("docs/contributing/what-is-tested.md")
+	page, err := os.ReadFile("cmd/fence/testdata/systems.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,6 +39,20 @@ func TestSystemsShowTheirClaims(t *testing.T) {
 	}
 	if err := checkSystems(string(page), string(phrases), scratch); err != nil {
 		t.Error(err)
+	}
+}
+
+// The index of topics quotes only commands whose output TestSystemsShowTheirClaims checks.
+func TestTopicsQuoteCheckedCommands(t *testing.T) {
+	checked := ReadFile(t, "testdata/systems.md")
+	commands := commandSpan.FindAllString(ReadFile(t, "../../docs/guide/topics.md"), -1)
+	if len(commands) < 40 {
+		t.Errorf("found %d commands, want at least 40", len(commands))
+	}
+	for _, command := range commands {
+		if !strings.Contains(checked, command) {
+			t.Errorf("docs/guide/topics.md has %s, which needs a row in testdata/systems.md", command)
+		}
 	}
 }
 

@@ -64,7 +64,7 @@ func TestLinksOfPagesLead(t *testing.T) {
 			count[filepath.Ext(target)]++
 			checkLinkTarget(t, page.name, target)
 		}
-		if page.name == "docs/contributing/what-is-tested.md" && (count[".ipynb"] < 30 || count[".svg"] < 10) {
+		if page.name == "docs/guide/topics.md" && (count[".ipynb"] < 30 || count[".svg"] < 10) {
 			t.Errorf("%s links to %d notebooks and %d figures, want at least 30 and 10",
 				page.name, count[".ipynb"], count[".svg"])
 		}

@@ -56,8 +56,8 @@ func TestPagesCommandsRun(t *testing.T) {
 	root := checkoutRoot(t)
 	done := map[string]bool{}
 	for _, page := range readManual(t, root) {
-		if page.name == "docs/contributing/what-is-tested.md" {
-			continue // it has a stricter test
+		if page.name == "docs/guide/topics.md" {
+			continue // see TestTopicsQuoteCheckedCommands
 		}
 		enterScratch(t, root)
 		if m := yamlBlock.FindStringSubmatch(page.text); m != nil {

@@ -60,11 +60,12 @@ durations, they also explore every order of messages among three processes.
 
 // TestSystemsPageHasTheFamilies holds the page's algorithms to the list of families; -update writes them.
 func TestSystemsPageHasTheFamilies(t *testing.T) {
-	const page = "../../docs/contributing/what-is-tested.md"
+	const page = "testdata/systems.md"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
+	topics := ReadFile(t, "../../docs/guide/topics.md")
 	before, _, _ := strings.Cut(string(text), familiesTitle)
 	var b strings.Builder
 	b.WriteString(strings.TrimSpace(before) + "\n\n" + familiesTitle + familiesText)
@@ -76,7 +77,9 @@ func TestSystemsPageHasTheFamilies(t *testing.T) {
 			strings.Join(names, ", "), f.Name, names[0])
 		fmt.Fprintf(&b, "`fence costs %s --runs 5 -o %[1]s.png`", f.Name)
 		if f.Notebook != "" {
-			fmt.Fprintf(&b, ", notebook [%s](../../notebooks/%[1]s.ipynb)", f.Notebook)
+			if !strings.Contains(topics, "/notebooks/"+f.Notebook+".ipynb)") {
+				t.Errorf("docs/guide/topics.md has no link to the notebook %s", f.Notebook)
+			}
 			if _, err := os.Stat(filepath.Join("../../notebooks", f.Notebook+".ipynb")); err != nil {
 				t.Errorf("%s: %v", f.Name, err)
 			}

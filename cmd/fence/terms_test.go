@@ -63,6 +63,7 @@ func TestRetiredTerms(t *testing.T) {
 	for _, page := range readPages(t, Checkout, "README.md", "docs/*.md", "docs/*/*.md", "docs/figures/*.txt") {
 		texts[page.name] = page.text
 	}
+	texts["testdata/systems.md"] = ReadFile(t, "testdata/systems.md")
 	for _, path := range transcripts() {
 		texts[path] = strings.ReplaceAll(ReadFile(t, path), "\n|", "\n")
 	}
