@@ -9,5 +9,15 @@
 // rewrites the program of a cell, so that its variables are stored for later cells, and builds it by a
 // shortcut if that is safe.
 //
+// GoNB reports no failure itself. So the kernel passes it one cell at a time, and fails the cell if GoNB prints an exit
+// status although main has not returned. The parts exchange files in the kernel's private folder:
+//
+//	relay_unix.go, queue_unix.go          pass Jupyter's messages to GoNB
+//	build_unix.go, tools_unix.go          act as the go and goimports that GoNB calls
+//	internal/cells                        keeps the declarations, rewrites a cell, and explains errors
+//	internal/shortcut                     builds the program; the file "way" says how the last one was built
+//	keep, internal/codec, internal/store  store and load the variables, inside the program
+//	stay                                  keeps the program running for its controls, from an init function
+//
 // Its flags are private to fence lab and may change.
 package main

@@ -8,5 +8,9 @@
 // used. A statement that may involve such a value is a step of its own, unless goroutines are running.
 //
 // Generated code calls [Effect] before anything that is not known to be harmless. A step that does so gets no recipe,
-// and a recipe that does so is stopped. So no side effect is repeated, even after a function has been edited.
+// and a recipe that does so is stopped. So no side effect is repeated, even through an interface or a func value,
+// or after a function has been edited.
+//
+// Generated code registers the notebook's functions and types, and a value that holds others gets a recipe. Finding a
+// library's closures would need the symbol table and the machine code, which differ between systems and versions of Go.
 package keep

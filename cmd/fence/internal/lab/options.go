@@ -5,7 +5,8 @@
 // uses the checkout's sources and puts the rest into the folder .jupyter. The user's own Jupyter settings are neither
 // read nor changed.
 //
-// The first start needs a network connection.
+// The first start needs a network connection. Jupyter is installed in place, because Python's environments cannot be
+// moved. A marker beside it is removed last, so that an interrupted installation is never used.
 package lab
 
 import "io"
