@@ -25,7 +25,27 @@ func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
 	}
 }
 
-// What is said to hold the rows of docs/contributing/what-is-tested.md exists: every test, and at least one claim for
+// The manual stays short enough to read. Words are counted as by wc -w.
+func TestManualStaysWithinItsSize(t *testing.T) {
+	for _, part := range []struct {
+		patterns []string
+		limit    int
+	}{
+		{[]string{"README.md"}, 731},
+		{[]string{"docs/reference/*.md"}, 35_000},
+		{[]string{"CONTRIBUTING.md", "docs/contributing/*.md"}, 12_000},
+	} {
+		count := 0
+		for _, page := range readPages(t, checkoutRoot(t), part.patterns...) {
+			count += len(strings.Fields(page.text))
+		}
+		if count > part.limit {
+			t.Errorf("%s: %d words, want at most %d", strings.Join(part.patterns, " and "), count, part.limit)
+		}
+	}
+}
+
+// What is said to hold the rows of testdata/systems.md exists: every test, and at least one claim for
 // every pattern.
 func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	t.Chdir("../..")
