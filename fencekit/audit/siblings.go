@@ -63,7 +63,8 @@ const (
 // throws a value away. A lost value is looked for at the copy that it was put at. Where no put says at, there is one copy.
 //
 // If every ctx is one number N, the writer had read the first N puts of the copy that it writes to. Such a log need not show what
-// copies hold: false_sibling is then siblings_kept less truly_concurrent.
+// copies hold: false_sibling is then siblings_kept less truly_concurrent. The store is assumed to discard old values
+// only when a writer had read them all.
 //
 // It is an error if a put has no val, or if its ctx gives a copy no number.
 func Siblings(l *trace.Log) (Report, error) {

@@ -47,6 +47,7 @@ var versionsAssumed = []string{
 // The actor of an event-applied is the store, obj the object there and ver its version: a decimal number or, with a comma or
 // colon, a list of whole numbers that are compared from the left. Objects of different stores are different objects. Their
 // versions are whole numbers from 1 without gaps, unless an event of the object has dense=0 or a version is no whole number.
+// Write dense=0 if numbers may be missing, or if the log begins after the first version.
 // event-dropped is a version that the store passed over. One that is older than what is there was rightly dropped if the
 // field reason calls it late, old, stale or the like. One that was applied before was rightly dropped, unless the field id shows
 // another event under the same number. deleted and refused count if they have a ver; without one, refused counts if its object has

@@ -45,6 +45,7 @@ func TestOneJudgeWhateverIsLinked(t *testing.T) {
 	const fence = "```"
 	var logs []string
 	page := frame.Must(os.ReadFile("../../docs/reference/file-formats.md"))
+	page = append(page, frame.Must(os.ReadFile("../../data/timelines.md"))...)
 	for _, m := range regexp.MustCompile("(?ms)^"+fence+"timeline[^\n]*(\n.*?)^"+fence).FindAllSubmatch(page, -1) {
 		logs = append(logs, string(m[0]), fence+"timeline"+string(m[1])+fence) // with its family, and without
 	}

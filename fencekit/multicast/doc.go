@@ -25,4 +25,10 @@
 // If a process crashes while it sends the copies of a message, some members do not get it. Only reliable repairs this.
 // The algorithm acknowledged stops delivering once any process has crashed, and sequencer once its server has. A
 // process that restarts takes no further part.
+//
+// # Logs
+//
+// In a log of the family multicast, create makes the message msg, and its field to names the members. The event deliver
+// hands a message to a member's application. A send with acks=MSG acknowledges that message, and state has a replica's
+// content in val. Missing messages and differing replicas count only if the log is marked as ended.
 package multicast

@@ -27,4 +27,10 @@
 // promises, so two processes may then be in the critical section at once. token-ring-regenerating survives the loss of
 // its token, but ends up with two tokens if a process pauses for longer than a round should take. token-ring-closing
 // survives crashes, but also mistakes a long pause for a failure.
+//
+// # Logs
+//
+// In a log of the family mutex, a process logs request, and then either begin and end, or give-up. The field span or
+// lock names the critical section. If the log has messages or fields after=ID, the audit also checks that requests are
+// granted in causal order.
 package mutex

@@ -25,4 +25,9 @@
 //	gap-buffer-read    yes      asks for the state   an authority that can be queried
 //	snapshots          no       does not need it     the whole state in each change
 //	partitions         no       skips it             one ordered partition for all changes of an entity
+//
+// # Logs
+//
+// A log of the family ordering has the events that audit.Versions reads. It adds the event queue, for a version that
+// waits for earlier ones, and the field val, which holds a version's content.
 package ordering

@@ -29,4 +29,14 @@
 // [CutsOf] checks cuts through any log and builds their [Lattice], which shows whether a predicate possibly or
 // definitely held. [ReadExercise] reads a snapshot in progress, [Exercise.Solve] finds every way in which it can end,
 // and [Generate] creates a random exercise.
+//
+// # Logs
+//
+// A log of the family cut is read by these rules:
+//
+//   - The event snapshot saves a process's state. The field ckpt, or else their order, distinguishes several snapshots.
+//   - The event channel-recorded lists the messages in transit in its field msgs. A message that is neither received
+//     nor recorded makes the verdict Unknown.
+//   - A message enters the receiver's state at its process event, or else at recv.
+//   - Messages with type=marker, type=barrier or control=1 are ignored.
 package snapshot

@@ -22,4 +22,10 @@
 // The algorithm tanenbaum follows textbook accounts of Tanenbaum's proposal. It can deadlock, and [SmallestDeadlock]
 // searches all graphs for the smallest example. The proposal also does not say when a process has to be idle. It must
 // be idle at its first marker: tanenbaum-late-look checks at the last one, and announces termination too early.
+//
+// # Logs
+//
+// In a log of the family termination, the event announce says that all work is done. A message is outstanding until its
+// process or drop event, or until recv in a log without process events. A process is busy between the begin and end of
+// span=active. The detector's own messages have control=1.
 package termination

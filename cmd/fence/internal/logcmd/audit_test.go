@@ -347,11 +347,20 @@ func TestAudit(t *testing.T) {
 	}
 }
 
-// The logs of docs/reference/file-formats.md, with which people begin their own, have the findings that stand below
-// each.
+// The example logs, with which people begin their own, have the findings that are listed below each.
 func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	t.Chdir(Checkout)
 	const page = "docs/reference/file-formats.md"
+	checkListedCounters(t, page, 3)
+	checkListedCounters(t, "data/timelines.md", 13)
+	if out := MustRun(t, "causality", page, "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
+		t.Errorf("the clocks of the second log: got\n%s", out)
+	}
+}
+
+// checkListedCounters audits the timelines of a page, and compares each with the counters listed below it.
+func checkListedCounters(t *testing.T, page string, least int) {
+	t.Helper()
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -361,8 +370,9 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 	if err := json.Unmarshal([]byte(Fence("audit", page, "-f", "json").Out), &rows); err != nil {
 		t.Fatal(err)
 	}
-	if len(rows) != len(stated) || len(rows) < 8 {
-		t.Fatalf("%d logs and %d lists of counters, want as many of each, and 8 at least", len(rows), len(stated))
+	if len(rows) != len(stated) || len(rows) < least {
+		t.Fatalf("%s: %d logs and %d lists of counters, want as many of each, and %d at least",
+			page, len(rows), len(stated), least)
 	}
 	for i, row := range rows {
 		var counters map[string]float64
@@ -381,10 +391,7 @@ func TestLogsOfThePageAreJudgedAsItSays(t *testing.T) {
 		slices.Sort(got)
 		slices.Sort(want)
 		if got = slices.Compact(got); !slices.Equal(got, want) {
-			t.Errorf("log %d, %s: got %v, the page says %v", i+1, row.Family, got, want)
+			t.Errorf("%s, log %d, %s: got %v, the page says %v", page, i+1, row.Family, got, want)
 		}
-	}
-	if out := MustRun(t, "causality", page, "--timeline", "2"); !strings.Contains(out, "2990 ms apart") {
-		t.Errorf("the clocks of the second log: got\n%s", out)
 	}
 }
