@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the table of docs/reference/validation.md.
+# Prints the table of holders in data/live/README.md.
 # It builds the holders of live/examples and drills each, which takes six minutes.
 # Two holders are a result; any other trouble fails. The whole report and the logs of each drill stay in out/drills.
 # usage: scripts/live-table.sh

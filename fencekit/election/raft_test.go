@@ -12,7 +12,8 @@ import (
 
 // TestDowntimes repeats figure 16 of the paper: five servers with logs of different lengths, whose leader crashes at a
 // random moment of its heartbeat period, which is half the shortest timeout. The paper reports a median of 287 ms, a
-// maximum of 513 ms and a mean of 35 ms, with a broadcast time of about 15 ms. The results are those in validation.md.
+// maximum of 513 ms and a mean of 35 ms, with a broadcast time of about 15 ms. The results are those in
+// data/validation/README.md.
 func TestDowntimes(t *testing.T) {
 	testenv.Slow(t)
 	for _, c := range []struct {
