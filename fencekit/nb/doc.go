@@ -55,8 +55,9 @@
 //   - After you change a type's fields or renumber its constants, its stored values cannot be used. Run their cells
 //     again.
 //   - A new variable replaces a constant or a function of its name, but not a type or a package. Constants that were
-//     computed from the old constant keep their values. Functions see the new variable in the whole cell that defines
-//     it, even in the lines above its definition.
+//     computed from the old constant keep their values until you run their cells again, even if the name later becomes
+//     a constant again. Functions see the new variable in the whole cell that defines it, even in the lines above its
+//     definition.
 //   - An imported package that may register something, such as image/gif or a database driver, stays in all later
 //     programs. Remove it with %rm gif.
 //   - time.After, time.NewTimer and context.WithTimeout keep their deadlines. Other timers start again.

@@ -111,4 +111,21 @@
 // In a notebook, a sweep shows its progress if it simulates at least as much time as 200,000 trials of the default
 // horizon, or has at least 1,000 runs of a family. When a cell is interrupted, Sweep returns the rows computed so far
 // and SweepFamily ends the cell. When a program is interrupted, both exit with status 1.
+//
+// # Roles and notes
+//
+// Each column has a role, such as parameter, total or rate. Each cell has notes: its sweep, its trials, the warnings
+// about its row, and whether it is a zero by construction. Captions, warnings and verdicts are computed from the cells
+// that are left, and a remark appears only beside a column that it concerns. Roles and notes survive every operation on
+// tables and frames, Parquet, Arrow, and CSV or JSON with its .meta.json file. They have these limits:
+//
+//   - If the data no longer match their .meta.json file, even by sorting, the caption says so. The origin and exact
+//     zeros are dropped, and every row gets its column's warnings.
+//   - A column from frame.Derive, frame.Map or frame.Sum keeps the warnings, but not the bound that a short recording
+//     gives, so [Table.Least] stays undecided. [Table.Derive] converts the bound.
+//   - A column that is built from plain numbers has no notes.
+//   - If the notes of a file exceed 4 MB, all rows get the warnings of their column, and no exact zeros.
+//   - Changes are not detected in a file from version 0.5.0 or earlier, or from "fence trials" with rare sampling or
+//     more than 300,000 rows. The zeros of such a file are not exact, and it does not say whether a recording was too
+//     short.
 package study
