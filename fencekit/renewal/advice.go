@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/interval"
 	"fence/fencekit/recordings"
 	"fence/internal/arith"
+	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -61,7 +62,10 @@ type Advice struct {
 	samples               int
 	today                 *trial
 	tried                 []*Lease // by option
+	adviceScope
 }
+
+type adviceScope = lockspec.Scope
 
 // Option is one thing to do, and what it comes to. Where a recording gives only a range for a length, estimates are for its top and
 // lower limits for its bottom.
@@ -171,6 +175,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
+	a.adviceScope = lockspec.NewScope(a.notCounted())
 	return a, nil
 }
 

@@ -97,7 +97,8 @@ func aboutStepDowns(o Option) string {
 		about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
 }
 
-func (a *Advice) notConsidered() string {
+// notCounted returns a sentence that lists the faults which the figures leave out.
+func (a *Advice) notCounted() string {
 	var all []string
 	if a.pauses.records == nil {
 		all = append(all, "pauses (--pauses)")
@@ -116,7 +117,11 @@ func (a *Advice) notConsidered() string {
 		all = append(all, "pauses during a renewal request")
 	}
 	all = append(all, "clock steps", "and a network that cuts off only the leader")
-	sentences := []string{"Not counted: " + strings.Join(all, ", ") + ".", a.Lease.client()}
+	return "Not counted: " + strings.Join(all, ", ") + "."
+}
+
+func (a *Advice) notConsidered() string {
+	sentences := []string{a.notCounted(), a.Lease.client()}
 	if a.today.outages.canStop {
 		sentences = append(sentences, a.Lease.behavior().FatalErrors)
 	}

@@ -148,3 +148,14 @@ func (m *Mark) carried() *Behavior { return m.behavior }
 
 // Of returns the Behavior that a value carries, or nil.
 func Of(value interface{ carried() *Behavior }) *Behavior { return value.carried() }
+
+// A Scope lets public advice that embeds it carry the sentence on the faults that it did not count.
+type Scope struct{ notCounted string }
+
+// NewScope returns a Scope that carries a sentence.
+func NewScope(notCounted string) Scope { return Scope{notCounted} }
+
+func (s *Scope) sentence() string { return s.notCounted }
+
+// NotCounted returns the sentence of the Scope that advice embeds.
+func NotCounted(advice interface{ sentence() string }) string { return advice.sentence() }

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/lockspec"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -55,8 +56,7 @@ func Advice(p *renewal.Preset, a *renewal.Advice, command string) *document.Brie
 	b.Body, b.More = []document.Block{doubts, settings, limits}, "--all compares the options."
 	b.Command = command
 	if !b.FitsRequired() && a.Proposed != nil {
-		firstSentence, _, _ := strings.Cut(paragraphs[len(paragraphs)-1], ". ")
-		b.Body[2] = document.Sentences(firstSentence + ". --all lists more risks and assumptions.")
+		b.Body[2] = document.Sentences(lockspec.NotCounted(a) + " --all lists more risks and assumptions.")
 	}
 	b.Scrolls = !b.FitsRequired()
 	replaceIfFits(b, 2, explained)
