@@ -14,6 +14,11 @@ func TestPageExamplesHold(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, section, _ := bytes.Cut(page, []byte("\n## Scenarios\n"))
+	more, err := os.ReadFile("../../data/scenarios/README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	section = append(section, more...)
 	examples := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllSubmatch(section, -1)
 	if len(examples) < 5 {
 		t.Errorf("%d examples, want one for each part at least", len(examples))
