@@ -81,8 +81,10 @@ func TestBadInput(t *testing.T) {
 		// Distributions and their files.
 		{"compare --think uniform(2s,1s)", `think = "uniform(2s,1s)": at character 1: uniform: `},
 		{"compare --think normal(1s)", `think = "normal(1s)"`},
-		{"compare --think unifrom(1s,2s)", `: at character 1: unknown distribution "unifrom"; did you mean "uniform"? want one of`},
-		{"compare --pause uniform", `pause = "uniform": at character 1: unknown distribution "uniform", want one of`},
+		{"compare --think unifrom(1s,2s)",
+			`: at character 1: unknown distribution "unifrom"; did you mean "uniform"? must be one of`},
+		{"compare --pause uniform",
+			`pause = "uniform": at character 1: unknown distribution "uniform"; must be one of`},
 		{"compare --think uniform(0.1,0.2)", "think = uniform(0.1,0.2): needs a time unit"},
 		{"compare --wire mix(0.5:1s,0.2:2s)", "wire = "},
 		{"compare --wire mix(1.5:1s,-0.5:2s)", "wire = "},

@@ -55,7 +55,7 @@ func newWeibullShare(scale, shape float64) (Dist, error) {
 
 func finitePositive(what string, x float64) error {
 	if x <= 0 {
-		return fmt.Errorf("%s is %v, want a number above 0", what, x)
+		return fmt.Errorf("%s is %v, but must be above 0", what, x)
 	}
 	return finiteNotNegative(what, x)
 }

@@ -93,9 +93,9 @@ func TestHeavyText(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
-		"pareto(1s,0)":   "alpha is 0, want a number above 0",
+		"pareto(1s,0)":   "alpha is 0, but must be above 0",
 		"pareto(1s)":     "after the minimum of pareto",
-		"weibull(1s,-1)": "shape is -1, want a number above 0",
+		"weibull(1s,-1)": "shape is -1, but must be above 0",
 		"weibull(1s,2s)": "a number without a unit",
 	} {
 		if _, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) {

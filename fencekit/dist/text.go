@@ -222,8 +222,9 @@ func (p *parser) call(name string) (Dist, error) {
 }
 
 func unknown(name, more string) error {
-	hint := usererr.Words{Go: ",", Plain: cmp.Or(usererr.Hint("; did you mean %q?", name, strings.Split(known, ", ")), ",")}
-	return usererr.Op("").Errorf("unknown distribution %.20q%v want one of %s%s", name, hint, known, more)
+	hint := usererr.Words{Go: ";",
+		Plain: cmp.Or(usererr.Hint("; did you mean %q?", name, strings.Split(known, ", ")), ";")}
+	return usererr.Op("").Errorf("unknown distribution %.20q%v must be one of %s%s", name, hint, known, more)
 }
 
 // An amount is a duration, or a number without a unit.
@@ -280,7 +281,7 @@ func (p *parser) uniform() (Dist, error) {
 	case lo.bare && hi.bare:
 		return newUniformShare(lo.number, hi.number)
 	case lo.bare && lo.number > 0 || hi.bare && hi.number > 0:
-		return Dist{}, fmt.Errorf("uniform: only one of %s and %s has a unit, want a unit on both or on neither",
+		return Dist{}, fmt.Errorf("uniform: only one of %s and %s has a unit; give a unit for both or for neither",
 			lo.text, hi.text)
 	}
 	return newUniform(lo.duration, hi.duration)

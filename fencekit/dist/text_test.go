@@ -69,7 +69,8 @@ func TestTextErrors(t *testing.T) {
 	table := []struct{ text, want string }{
 		// what is not there
 		{"", "at 1: want a duration such as 5ms, a share such as 0.5, or one of " + known},
-		{"uniform", `at 1: unknown distribution "uniform", want one of ` + known + " and then its arguments in brackets"},
+		{"uniform", `at 1: unknown distribution "uniform"; must be one of ` + known +
+			" and then its arguments in brackets"},
 		{"uniform(", "at 9: want a duration such as 5ms or a share such as 0.5"},
 		{"uniform()", "at 9: want a duration such as 5ms or a share such as 0.5"},
 		{"uniform(1s)", `at 11: expected ',' after the low end of uniform, found ")"`},
@@ -88,9 +89,9 @@ func TestTextErrors(t *testing.T) {
 		{"file(pauses.csv", "at 16: missing ')' after the last argument of file"},
 		{"file(pauses.csv,)", "at 17: want the name of a column"},
 		// what is not known
-		{"gauss(1s,2s)", `at 1: unknown distribution "gauss", want one of ` + known},
-		{"mix(1:gauss(1s))", `at 7: unknown distribution "gauss", want one of ` + known},
-		{"Uniform(1s,2s)", `at 1: unknown distribution "Uniform", want one of ` + known},
+		{"gauss(1s,2s)", `at 1: unknown distribution "gauss"; must be one of ` + known},
+		{"mix(1:gauss(1s))", `at 7: unknown distribution "gauss"; must be one of ` + known},
+		{"Uniform(1s,2s)", `at 1: unknown distribution "Uniform"; must be one of ` + known},
 		{"5", ""},
 		{"5 km", `at 3: unexpected "km" after the end of the distribution`},
 		{"5x", `at 1: "5x" is not a duration with its unit, such as 12ms`},
@@ -99,10 +100,10 @@ func TestTextErrors(t *testing.T) {
 		{"lognormal(1s,2s)", `at 14: "2s" is not a number, want sigma, a number without a unit such as 1.2`},
 		{"mix(half:1s)", `at 5: "half" is not a number, want a weight such as 0.15, then a colon and a distribution`},
 		// what is out of range
-		{"uniform(17s,1s)", "at 1: uniform: low 17s is above high 1s"},
-		{"uniform(0.9,0.1)", "at 1: uniform: low 0.9 is above high 0.1"},
-		{"uniform(1s,0)", "at 1: uniform: low 1s is above high 0s"},
-		{"mix(0.5:1s,0.5:uniform(2s,1s))", "at 16: uniform: low 2s is above high 1s"},
+		{"uniform(17s,1s)", "at 1: uniform: the lower limit 17s is above the upper limit 1s"},
+		{"uniform(0.9,0.1)", "at 1: uniform: the lower limit 0.9 is above the upper limit 0.1"},
+		{"uniform(1s,0)", "at 1: uniform: the lower limit 1s is above the upper limit 0s"},
+		{"mix(0.5:1s,0.5:uniform(2s,1s))", "at 16: uniform: the lower limit 2s is above the upper limit 1s"},
 		{"-5ms", "at 1: -5ms is below 0"},
 		{"-0.5", "at 1: -0.5 is below 0"},
 		{"uniform(1s,-2s)", "at 12: -2s is below 0"},
@@ -112,15 +113,15 @@ func TestTextErrors(t *testing.T) {
 		{"lognormal(1s,-1)", "at 1: lognormal: sigma -1 is below 0"},
 		{"1e999", "at 1: 1e999 is larger than the largest supported number, 1.7976931348623157e+308"},
 		{"2562048h", "at 1: 2562048h is longer than the largest duration, 2562047h47m16.854775807s"},
-		{"mix(0.5:1s,0.6:2s)", "at 1: mixture: weights sum to 1.1, want 1"},
+		{"mix(0.5:1s,0.6:2s)", "at 1: mixture: the weights sum to 1.1, but must sum to 1"},
 		{"mix(1.5:1s)", "at 1: mixture: weight 1.5 of part 1 is not a probability in [0,1]"},
 		{"mix(-0.5:1s)", "at 1: mixture: weight -0.5 of part 1 is not a probability in [0,1]"},
 		// what does not go together
-		{"uniform(1,2s)", "at 1: uniform: only one of 1 and 2s has a unit, want a unit on both or on neither"},
-		{"uniform(0s,0.5)", "at 1: uniform: only one of 0s and 0.5 has a unit, want a unit on both or on neither"},
+		{"uniform(1,2s)", "at 1: uniform: only one of 1 and 2s has a unit; give a unit for both or for neither"},
+		{"uniform(0s,0.5)", "at 1: uniform: only one of 0s and 0.5 has a unit; give a unit for both or for neither"},
 		{
 			"mix(0.5:1s,0.5:uniform(0.1,0.2))",
-			"at 1: mixture: some parts are shares and some are durations, want all of one kind",
+			"at 1: mixture: some parts are shares and some are durations; all must be of one kind",
 		},
 		{strings.Repeat("mix(1:", 9) + "1s" + strings.Repeat(")", 9), "at 49: mixture: nested more than 8 deep"},
 		// files

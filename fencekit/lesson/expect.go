@@ -51,12 +51,12 @@ func (s *stage) compare(out *Solution) (unexpected []string, err error) {
 	var errs []error
 	facts := sliceutil.Map(out.Outcome, func(f protocol.Fact) string { return f.Name })
 	for _, e := range s.expected {
-		at := slices.IndexFunc(facts, func(name string) bool { return s.same(e.key, name) })
+		at := slices.IndexFunc(facts, func(name string) bool { return s.namesFact(e.key, name) })
 		switch {
 		case e.key == violates:
 			errs = append(errs, s.checkRules(e))
 		case at < 0:
-			errs = append(errs, e.errorf("is not part of the outcome; must be one of %s",
+			errs = append(errs, e.errorf("this is not part of the outcome; must be one of %s",
 				strings.ToLower(strings.Join(append(facts, violates), ", "))))
 		case bareNumber.MatchString(e.value) && onlyDuration.MatchString(out.Outcome[at].Value):
 			errs = append(errs, e.errorf("%q needs a unit, as in %[1]sms or %[1]ss", e.value))
@@ -77,6 +77,11 @@ func (s *stage) compare(out *Solution) (unexpected []string, err error) {
 		}
 	}
 	return unexpected, errors.Join(errs...)
+}
+
+// namesFact reports whether a key in a lesson is the name of a fact or its label.
+func (s *stage) namesFact(key, name string) bool {
+	return s.same(key, name) || s.same(key, label.Fact(name))
 }
 
 // checkRules returns an error if the key violates has anything but names of rules.

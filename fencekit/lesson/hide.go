@@ -30,7 +30,7 @@ func (s *stage) hide(out *Solution) {
 
 // hideFact hides the part of the outcome with a name, and reports whether there is one.
 func (s *stage) hideFact(out *Solution, name string) bool {
-	at := slices.IndexFunc(out.Outcome, func(f protocol.Fact) bool { return s.same(name, f.Name) })
+	at := slices.IndexFunc(out.Outcome, func(f protocol.Fact) bool { return s.namesFact(name, f.Name) })
 	if at >= 0 {
 		out.Outcome[at].Minor = true
 	}

@@ -123,11 +123,12 @@ func TestMistakesAreRefusedWithTheirLines(t *testing.T) {
 		ricart + "steps:\n- P4 asks":                   `line 3: "P4 asks": there is no process "P4"`,
 		ricart + "processes: [A, B]\nsteps: [P1 asks]": `there is no process "P1"; must be one of A, B`,
 		ricart + "processes: [A, B]\nsteps: [C asks]":  `there is no process "C"; must be one of A, B`,
-		ricart + "expect: {order: P1}":                 "line 2: order: is not part of the outcome; must be one of order of entry",
-		ricart + "expect: {order of entry: P1, P3}":    "a list must be in brackets",
-		ricart + "expect: {violates: safety}":          `"safety" must name rules of mutex`,
-		ricart + "steps: [P1 crashes before P2 asks]":  "list the steps in order",
-		ricart + "steps: [P1 crashes at 10]":           "a time needs its unit",
+		ricart + "expect: {order: P1}": "line 2: order: this is not part of the outcome; " +
+			"must be one of order of entry",
+		ricart + "expect: {order of entry: P1, P3}":   "a list must be in brackets",
+		ricart + "expect: {violates: safety}":         `"safety" must name rules of mutex`,
+		ricart + "steps: [P1 crashes before P2 asks]": "list the steps in order",
+		ricart + "steps: [P1 crashes at 10]":          "a time needs its unit",
 		ricart +
 			"steps: [P1 asks, P2 asks after P1 wins]": `no step of P1 contains "wins", only "asks", "1 of 2 replies"`,
 		ricart + "processes: [A, B]\nsteps:\n- A asks at 9\n- B receives request\n" +

@@ -169,21 +169,21 @@ func (s *stage) lane(node string) steps.Lane {
 
 // cost counts the messages that are drawn, and sets the family's measure beside its formula.
 func (s *stage) cost(out *Solution, setting protocol.Setting) string {
-	text := counted(out.Diagram.Messages)
+	text := counted(out.Diagram.Messages, label.MessagesOf(s.family.Name, out.Log.Header.Params))
 	measures := s.family.Measures
 	at := slices.IndexFunc(measures, func(m protocol.Measure) bool { return m.Name == s.teaching.Cost })
 	if at < 0 || !protocol.Ended(out.Log) || math.IsNaN(measures[at].Of(out.Log)) {
 		return text
 	}
 	short := func(x float64) string { return strconv.FormatFloat(math.Round(100*x)/100, 'f', -1, 64) }
-	text += fmt.Sprintf(" %s: %s", textutil.Capitalize(strings.ReplaceAll(s.teaching.Cost, "_", " ")),
+	text += fmt.Sprintf(" In the whole run, the number of %s is %s", strings.ReplaceAll(s.teaching.Cost, "_", " "),
 		short(measures[at].Of(out.Log)))
 	if formula := s.algorithm.Formulas[s.teaching.Cost]; formula != nil && !math.IsNaN(formula(setting)) {
 		written := s.family.FormulaText(s.algorithm, s.teaching.Cost, setting)
 		if value := short(formula(setting)); written == "" || written == value {
-			text += ". The formula predicts " + value
+			text += ". The algorithm's formula predicts " + value
 		} else {
-			text += ". The formula predicts " + written + " = " + value
+			text += ". The algorithm's formula, " + written + ", predicts " + value
 		}
 	}
 	return strings.TrimSpace(text) + "."
@@ -196,7 +196,7 @@ func firstWord(m steps.Message) string {
 
 // counted says how many messages there are of each type. A type goes by the word with which all its arrows begin, if
 // that is its own.
-func counted(messages []steps.Message) string {
+func counted(messages []steps.Message, labels label.Messages) string {
 	var counts []string
 	for _, kind := range sliceutil.Distinct(sliceutil.Map(messages, func(m steps.Message) string { return m.Type })) {
 		of := sliceutil.Where(messages, func(m steps.Message) bool { return m.Type == kind })
@@ -205,10 +205,14 @@ func counted(messages []steps.Message) string {
 		if len(first) == 1 && others == 0 && len(first[0]) > 3 && strings.Trim(first[0], "abcdefghijklmnopqrstuvwxyz") == "" {
 			kind = first[0]
 		}
-		counts = append(counts, fmt.Sprintf("%d %s", len(of), kind))
+		if len(of) == len(messages) {
+			return fmt.Sprintf("The steps show %s of the type “%s”.",
+				textutil.Count(len(of), "message"), labels.Of(kind))
+		}
+		counts = append(counts, fmt.Sprintf("%s (%d)", labels.Of(kind), len(of)))
 	}
 	if counts == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s shown: %s.", textutil.Count(len(messages), "message"), strings.Join(counts, ", "))
+	return fmt.Sprintf("The steps show %d messages of these types: %s.", len(messages), strings.Join(counts, ", "))
 }

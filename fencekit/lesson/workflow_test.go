@@ -22,7 +22,7 @@ func TestWorkflowSolvesInstancesThatAreNotShipped(t *testing.T) {
 		{`keys
 processes: [Ann, Bob]
 steps: [Ann takes over, Bob takes over after provider makes, Ann receives answer after Bob stops]
-expect: {bookings: 1, trip in the store: booked}`, "token 1 < 2: refuses Ann"},
+expect: {bookings: 1, trip in the store: booked, status of the trip in the store: booked}`, "token 1 < 2: refuses Ann"},
 		{`keys
 steps: [traveller proposes 4, P1 takes over, traveller approves 4 after P1 may not, P2 takes over]
 expect: {bookings: 1}`, "v3 is approved, v4 is not: refuses"},

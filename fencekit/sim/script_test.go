@@ -80,7 +80,7 @@ func TestScriptErrors(t *testing.T) {
 // What is no script is not taken for one that decides nothing.
 func TestScriptHasAFirstLine(t *testing.T) {
 	for _, text := range []string{"", "\n", "start P1 at 1s\n", "title: x\n# fence-script 1\n"} {
-		const want = `s: is empty or does not begin with the line "# fence-script 1"`
+		const want = `s: the file is empty or does not begin with the line "# fence-script 1"`
 		if _, err := sim.ReadScript(strings.NewReader(text), "s"); err == nil || err.Error() != want {
 			t.Errorf("%q: got %v, want %s", text, err, want)
 		}

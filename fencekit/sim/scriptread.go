@@ -50,7 +50,7 @@ func ReadScript(r io.Reader, name string) (*Script, error) {
 }
 
 func noScript(name string) error {
-	return fmt.Errorf("%s: is empty or does not begin with the line %q", name, scriptHeader)
+	return fmt.Errorf("%s: the file is empty or does not begin with the line %q", name, scriptHeader)
 }
 
 // scriptLine reads one line, word by word. After the first thing that is wrong it reads nothing more.

@@ -10,7 +10,7 @@ import (
 )
 
 // noBlock says what a Markdown text lacks.
-const noBlock = `no fenced block with the info string "timeline"`
+const noBlock = `no code block marked "timeline"`
 
 // ReadMarkdown reads every timeline block of a Markdown text, in order. A text without one is an error.
 func ReadMarkdown(r io.Reader) ([]*Log, error) {

@@ -126,7 +126,7 @@ func (p *parser) take(l line) (err error) {
 	case !p.begun && strings.HasPrefix(strings.TrimLeft(l.Text, " \t"), "{"):
 		p.headed, p.json = true, true
 		if noHeader(l.Text) {
-			return notLog{l.errorf(`not a log: the first line is not a header, {"format":%q,"version":%d,…}`,
+			return notLog{l.errorf(`not a log: the first line is not a header such as {"format":%q,"version":%d,…}`,
 				formatName, Version)}
 		}
 		p.log.Header, err = parseHeader([]byte(l.Text), true)

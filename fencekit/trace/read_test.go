@@ -238,7 +238,7 @@ func TestReadErrors(t *testing.T) {
 		{"comments only", "# a\n# b\n", "trace: read: no event in 2 lines"},
 
 		// the line of an event
-		{"prose", "hello world\n", `line 1: "hello world" is not "time | actor | event | key=value …"`},
+		{"prose", "hello world\n", `line 1: "hello world" is not of the form "time | actor | event | key=value …"`},
 		{"no event", "0 | A\n", `line 1: actor "A" is not followed by "|" and an event`},
 		{"empty actor", "0 | | end\n", "line 1: actor is empty"},
 		{"empty event", "0 | A | | k=v\n", "line 1: event is empty"},
@@ -299,7 +299,7 @@ func TestReadErrors(t *testing.T) {
 
 		// NDJSON
 		{"other JSON", "{\"a\":1}\n",
-			`line 1: not a log: the first line is not a header, {"format":"fence-log","version":1,…}`},
+			`line 1: not a log: the first line is not a header such as {"format":"fence-log","version":1,…}`},
 		{"an empty object", "{}", "line 1: not a log: the first line is not a header"},
 		{"NDJSON without a header", `{"at_ns":0,"actor":"A","kind":"send"}` + "\n{\"end\":1}\n", "line 1: not a log"},
 		{"JSON version", "\n{\"format\":\"fence-log\",\"version\":7}\n{\"end\":0}\n",
@@ -339,7 +339,7 @@ func TestReadErrors(t *testing.T) {
 		{"open block", "# Title\n\n```timeline\n0 | A | end\n", "line 3: timeline block is not closed by ```"},
 		{"error inside", "# Title\n\n```timeline\n0 | A | end\nx\n```\n", `line 5: "x" is not`},
 		{"quoted block only", "````\n```timeline\n0 | A | end\n```\n````\n",
-			`no fenced block with the info string "timeline"`},
+			`no code block marked "timeline"`},
 		{"truncated log in a block", "```timeline\n" + head + "0 | A | end\n```\n", "line 3: log is truncated"},
 	} {
 		l, err := Read(strings.NewReader(tc.text))
@@ -356,11 +356,14 @@ func TestReadErrors(t *testing.T) {
 // TestReadErrorsSayItOnce holds whole messages: no name or line twice, and a hint only where it may be the reason.
 func TestReadErrorsSayItOnce(t *testing.T) {
 	for _, tc := range []struct{ text, want string }{
-		{"# Title\n\nProse.\n", `trace: read: line 3: "Prose." is not "time | actor | event | key=value …"; ` +
-			`if the file is Markdown, it has no fenced block with the info string "timeline"`},
-		{"# Title\n", `trace: read: no event in 1 lines, and no fenced block with the info string "timeline"`},
-		{"# x\n0 | A | end\nProse.\n", `trace: read: line 3: "Prose." is not "time | actor | event | key=value …"`},
-		{"```timeline\nProse.\n```\n", `trace: read: line 2: "Prose." is not "time | actor | event | key=value …"`},
+		{"# Title\n\nProse.\n",
+			`trace: read: line 3: "Prose." is not of the form "time | actor | event | key=value …"; ` +
+				`if the file is Markdown, it has no code block marked "timeline"`},
+		{"# Title\n", `trace: read: no event in 1 lines, and no code block marked "timeline"`},
+		{"# x\n0 | A | end\nProse.\n",
+			`trace: read: line 3: "Prose." is not of the form "time | actor | event | key=value …"`},
+		{"```timeline\nProse.\n```\n",
+			`trace: read: line 2: "Prose." is not of the form "time | actor | event | key=value …"`},
 		{head + "5 | A ", `trace: read: line 2: log is truncated: the last line has no line end and cannot be read: ` +
 			`actor "A" is not followed by "|" and an event`},
 		{jhead + "{\"at", `trace: read: line 2: log is truncated: the last line has no line end and cannot be read: ` +
@@ -449,8 +452,8 @@ Prose with | bars | in it.
 
 func TestReadMarkdownErrors(t *testing.T) {
 	for _, tc := range []struct{ text, want string }{
-		{"# no block\n", "no fenced block"},
-		{"", "no fenced block"},
+		{"# no block\n", "no code block"},
+		{"", "no code block"},
 		{"a\x00b", "line 1: NUL byte at column 2"},
 		{"```timeline\n0 | A | end\n```\n```timeline\nx\n```\n", "line 5: \"x\" is not"},
 		{"```timeline\n0 | A | end\n```\n```timeline\n", "line 4: timeline block is not closed"},

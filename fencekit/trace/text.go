@@ -184,7 +184,7 @@ func parseEvent(text string, room []Field) (e Event, at string, err error) {
 	s := scanner{rest: text}
 	at = s.cell()
 	if !s.bar() {
-		return e, "", fmt.Errorf("%q is not \"time | actor | event | key=value …\"", textfile.Clip(text))
+		return e, "", fmt.Errorf("%q is not of the form \"time | actor | event | key=value …\"", textfile.Clip(text))
 	}
 	e.Actor = s.cell()
 	if !s.bar() {

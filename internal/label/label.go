@@ -1,4 +1,4 @@
-// Package label gives obscure names of rules and messages a label for display.
+// Package label gives obscure names of rules, facts and messages a label for display.
 //
 // The names themselves are released: logs, JSON, CSV and users' lessons contain them, so they cannot change.
 package label
@@ -37,6 +37,27 @@ func RuleName(label string) string {
 	}
 	return label
 }
+
+var facts = map[string]string{
+	"Accounts":          "Final balances",
+	"Added at the end":  "Commits added to complete the schedule",
+	"Announcement":      "Announcement of termination",
+	"Applied writes":    "Clients whose writes were applied",
+	"Bound":             "Error bound",
+	"Can win":           "Processes whose initial logs can win an election",
+	"Correction":        "Clock correction",
+	"Error":             "Actual error",
+	"Holders":           "Lock holders in order",
+	"Reading":           "Corrected time",
+	"Refused writes":    "Clients whose writes were refused",
+	"Tokens":            "Tokens that the client got",
+	"Trip in the store": "Status of the trip in the store",
+	"Winners":           "Election winners",
+	"Writes taken":      "Processes whose writes were applied",
+}
+
+// Fact returns the label of a fact in a lesson's outcome, given its capitalised name.
+func Fact(name string) string { return cmp.Or(facts[name], name) }
 
 // messages repeats the messages' Words methods, because a stored log has only their types. The algorithm is a prefix
 // of its name. It keeps a user's own message "done" from being relabelled.

@@ -1,5 +1,5 @@
 algorithm: clocksync/berkeley
-title: The daemon averages all clocks and tells each its correction. A clock that is ahead only slows down.
+title: The daemon averages all clocks and sends each a correction. A clock that is ahead is slowed, not set back.
 processes:
   daemon: {clock: 3:00}
   A: {clock: 2:50}

@@ -1,7 +1,7 @@
 # A member may start with entries, given by their terms: P1: {log: [1, 1, 2]}
 # To add a request, replace the last step by: client asks P1 after P1 commits
 algorithm: consensus/raft
-title: "Raft with one server down: two of three votes elect a leader, and two of three copies commit log entry #1."
+title: Raft works with one of three servers down. The other two elect a leader and commit the first log entry.
 processes: [P1, P2, P3]
 steps:
   - P3 crashes

@@ -1,5 +1,5 @@
 algorithm: deadlock/wound-and-take
-title: T1 takes T2's lock at once. T2 is told to abort too late, and commits without the lock.
+title: T1 takes T2's lock at once. T2 learns too late that it must abort, and commits without the lock.
 schedule: w2(x) w1(x) c2
 processes: {T1: {ts: 10}, T2: {ts: 20}}
 steps:

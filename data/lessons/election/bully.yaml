@@ -1,6 +1,6 @@
 # The number in a name is the id.
 algorithm: election/bully
-title: "Bully election: the leader P4 crashes. P3 hears from nobody higher, and wins."
+title: "Bully election: the leader P4 crashes. P3 gets no answer from a higher id, so it wins."
 processes: [1, 2, 3, 4]
 leader: P4
 steps:

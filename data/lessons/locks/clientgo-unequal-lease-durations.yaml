@@ -1,5 +1,5 @@
 algorithm: locks/clientgo-unequal-lease-durations
-title: A's lease lasts 30 s, but B assumes 10 s like its own, and takes over between A's renewals.
+title: A's lease lasts 30 s, but B assumes that it lasts 10 s. B takes over between two of A's renewals.
 # What the file does not set is as the preset has it.
 processes: [A, B]
 servers: [store, apiserver]

@@ -1,5 +1,5 @@
 algorithm: locks/consul
-title: The holder crashes and its session expires. Consul waits a further lock-delay of 15 s before it lets B in.
+title: The holder crashes and its session expires. Consul waits 15 s more (its lock-delay) before B gets the lock.
 processes: [A, B]
 servers: [store, consul]
 set: {writes: 1, B.work: 10s}

@@ -1,5 +1,5 @@
 algorithm: locks/dynamodb
-title: "The holder crashes. B compares no clocks: it takes over when the record has not changed for a whole lease."
+title: The holder crashes. B takes over once the lock's record has stayed unchanged for a whole lease on B's clock.
 processes: [A, B]
 servers: [store, dynamodb]
 set: {writes: 1, B.work: 5s}

@@ -1,5 +1,5 @@
 algorithm: locks/etcd-stale-unlock-retry
-title: The answer to A's first unlock is lost. Its retry deletes A's next lock, and B gets in.
+title: The reply to A's unlock is lost. A's retry deletes the lock that A has taken since, so B gets the lock too.
 # What the file does not set is as the preset has it.
 processes: [A, B]
 servers: [store, etcd]

@@ -1,5 +1,5 @@
 algorithm: locks/etcd
-title: The holder crashes. Its session expires a lease after its last renewal, and the next in the queue has the lock.
+title: The holder crashes. Its session expires 60 s after the last renewal, and the next waiting client gets the lock.
 processes: [A, B]
 servers: [store, etcd]
 set: {writes: 1, B.work: 15s}

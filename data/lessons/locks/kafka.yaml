@@ -1,5 +1,5 @@
 algorithm: locks/kafka
-title: A consumer pauses for longer than its session. Its partition goes to B, and both write their results.
+title: A's session expires at 48 s, during a pause. The group learns that at its next heartbeat, at 51 s. A and B both write.
 processes: [A, B]
 servers: [store, broker]
 set: {writes: 1, A.pause: 60s, A.pause-at: 5s}

@@ -1,5 +1,5 @@
 algorithm: locks/kubernetes
-title: The leader is cut off. It steps down at its deadline of 10 s, before the candidate has waited out the 15 s.
+title: The leader is cut off, and steps down at its 10 s deadline. The candidate waits 15 s before it takes over.
 processes: [A, B]
 servers: [store, apiserver]
 set: {writes: 1, look: 2s, B.work: 4s}

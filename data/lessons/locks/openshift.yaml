@@ -1,5 +1,5 @@
 algorithm: locks/openshift
-title: The API server is away for a minute. The leader outlasts that within its deadline, and nobody takes over.
+title: The API server is down for a minute. The leader's deadline is longer than that, so it stays the leader.
 processes: [A, B]
 servers: [store, apiserver]
 set: {writes: 1, look: 26s, A.work: 150s, B.work: 20s, timeout: 10s}

@@ -1,5 +1,5 @@
 algorithm: locks/posthog-zombie-fences-the-owner
-title: The store issues the tokens. A wakes without a lease, opens it again, and fences out the real owner.
+title: Client A has lost its lease, but reopens the store and gets the newest token. The store then refuses the holder B.
 # What the file does not set is as the preset has it.
 processes: [A, B]
 servers: [store, service]

@@ -1,5 +1,5 @@
 algorithm: locks/redlock
-title: A gets the lock and then pauses. The lock expires, B gets it, and A's late write succeeds, because Redlock has no fencing token.
+title: Client A pauses until its lock has gone to B. A's write still succeeds, because Redlock has no fencing token.
 processes: [A, B]
 servers: [store]
 set: {writes: 1, look: 200ms, A.pause: 10s, A.pause-at: 1s}

@@ -1,5 +1,5 @@
 algorithm: locks/shedlock-three-minute-skew
-title: B's clock is three minutes ahead. To B a lock of two minutes has expired as soon as it is taken.
+title: B's clock is three minutes ahead, so B sees A's new two-minute lock as already expired.
 # What the file does not set is as the preset has it.
 processes: [A, B]
 servers: [store, database]

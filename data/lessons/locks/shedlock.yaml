@@ -1,5 +1,5 @@
 algorithm: locks/shedlock
-title: Nothing renews the lock. A's job outlasts lockAtMostFor, so B starts it while A is still running.
+title: Nothing renews the lock. A's job runs past the limit lockAtMostFor, so B starts the same job too.
 processes: [A, B]
 servers: [store, database]
 set: {writes: 1, A.work: 14m}

@@ -1,5 +1,5 @@
 algorithm: locks/zookeeper
-title: The holder is cut off. It gives up after two thirds of its session, well before the session expires.
+title: The holder is cut off. It gives up after two thirds of the session timeout, well before the session expires.
 processes: [A, B]
 servers: [store, zookeeper]
 set: {writes: 1, B.work: 10s}

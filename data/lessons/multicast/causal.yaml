@@ -1,5 +1,5 @@
 algorithm: multicast/causal
-title: P2 sends message b after it has seen message a. P3 gets b first, and holds it until a arrives.
+title: P2 sends “b” after it has seen “a”. P3 gets “b” first, and holds it back until “a” arrives.
 processes: [P1, P2, P3]
 steps:
   - P1 multicasts a

@@ -1,5 +1,5 @@
 algorithm: multicast/fifo
-title: Message b overtakes a. P2 sees a gap in the sequence numbers, and holds b until a arrives.
+title: Message “b” overtakes “a”. P2 sees a gap in the sequence numbers, and holds “b” until “a” arrives.
 processes: [P1, P2]
 steps:
   - P1 multicasts a

@@ -1,5 +1,5 @@
 algorithm: mutex/ricart-agrawala
-title: "Ricart-Agrawala: P1 and P3 ask at once. The lower timestamp enters first; the other waits for its reply."
+title: "Ricart-Agrawala: P1 and P3 ask at the same time. The process with the lower timestamp enters first."
 processes: [P1, P2, P3]
 steps:
   - P1 asks at 8

@@ -1,5 +1,5 @@
 algorithm: ordering/snapshots
-title: Each version has the whole state. Version 3 need not wait, and version 2 is skipped.
+title: Each version carries the whole state, so version 3 is applied at once and version 2 is skipped.
 processes: [orders, shipping]
 steps:
   - orders publishes paid

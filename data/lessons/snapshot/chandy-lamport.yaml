@@ -1,5 +1,5 @@
 algorithm: snapshot/chandy-lamport
-title: "Chandy-Lamport snapshot: the 10 crosses the cut, so it is recorded as in transit."
+title: "Chandy-Lamport snapshot: a transfer of 10 crosses the cut, so it is recorded as in transit."
 processes: {P1: {balance: 70}, P2: {balance: 50}}
 steps:
   - P1 starts a snapshot

@@ -1,5 +1,5 @@
 algorithm: snapshot/lai-yang
-title: Messages sent after a save are red. A red transfer overtakes the marker, so P2 saves before taking it.
+title: A transfer is marked red because its sender has saved its state. P2 sees the colour, and saves first.
 processes: {P1: {balance: 70}, P2: {balance: 50}}
 steps:
   - P1 starts a snapshot

@@ -1,5 +1,5 @@
 algorithm: termination/dijkstra-scholten
-title: "Dijkstra-Scholten: a process answers its parent last, so the root P1 is answered only when all work is done."
+title: "Dijkstra-Scholten: each process answers its parent last. Once the root P1 has its answers, all work is done."
 processes: [P1, P2, P3]
 steps:
   - P1 sends a job to P2

@@ -1,5 +1,5 @@
 algorithm: termination/known-children
-title: P1 knows of no child yet, so it announces termination while the job that it sent is in transit.
+title: P1 has not heard from any child yet, so it announces termination. But its job is still in transit.
 processes: [P1, P2]
 steps:
   - P1 sends a job to P2

@@ -1,5 +1,5 @@
 algorithm: termination/safra
-title: The job count is 0 while P2 is still busy. But P1 has received a job, so it starts another round.
+title: The job counts add up to 0 although P2 is busy. P1 has received a job meanwhile, so it checks again.
 processes: [P1, P2]
 steps:
   - P1 sends a job to P2

@@ -1,5 +1,5 @@
 algorithm: termination/two-pass
-title: The first pass misses job 2, which is sent later. The counts match although job 2 is in transit.
+title: P2 sends job 2 after the sent jobs were counted. The counts still match, so P1 announces the end too early.
 processes: [P1, P2]
 steps:
   - P1 sends a job to P2

@@ -14,6 +14,7 @@ import (
 	"fence/internal/label"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Lesson tells a solution: its point, what is given, a line for each step, and what it comes to.
@@ -33,8 +34,8 @@ func Exercise(s *lesson.Solution) *document.Document {
 	d := document.Of(document.Heading(s.Exercise.Title), document.Notes(LessonGiven(s)))
 	d.Add(StepRows(s.Exercise)...)
 	if len(s.Exercise.Steps) > 1 && s.Exercise.Messages == nil && s.Diagram.Messages != nil {
-		d.Add(document.Lines{"Each step happens as early as possible: messages arrive first only if the step " +
-			"waits for them."})
+		d.Add(document.Lines{"Each step happens as early as possible. A message arrives before a step only if " +
+			"the step waits for it."})
 	}
 	return d
 }
@@ -43,43 +44,63 @@ func notAsExpected(sentence string) string { return "Not as expected: " + senten
 
 // LessonGiven names the algorithm and the instance.
 func LessonGiven(s *lesson.Solution) []string {
-	var settings []string
-	notes := ""
+	const manySettings = 6
+	var settings, notes []string
 	for _, part := range s.Given[1:] {
-		if key, value, _ := strings.Cut(part, ": "); key == "assumed" {
-			notes += " We assume that " + value + "."
-		} else {
-			settings = append(settings, key+" = "+value)
+		switch key, value, _ := strings.Cut(part, ": "); {
+		case key == "assumed":
+			notes = append(notes, "We assume that "+value+".")
+		case key == "not shown":
+			notes = append(notes, "For brevity, the lesson hides the parts that mention "+value+".")
+		case key == "schedule":
+			notes = append(notes, "The schedule is "+value+" (r = read, w = write, c = commit, a = abort).")
+		case strings.ContainsAny(value, ", "):
+			settings = append(settings, key+"=“"+value+"”")
+		default:
+			settings = append(settings, key+"="+value)
 		}
 	}
+	instance := "Processes: " + strings.Replace(s.Given[0], " with ", ", ", 1) + "."
 	if settings != nil {
-		notes = " Given: " + strings.Join(settings, "; ") + "." + notes
+		instance += " The lesson sets " + textutil.Join(settings, "and") + "."
 	}
-	return []string{s.About, "Processes: " + strings.Replace(s.Given[0], " with ", ", ", 1) + "." + notes}
+	if len(settings) >= manySettings {
+		instance += " To look up a parameter, use “fence run --list FAMILY”."
+	}
+	return append([]string{s.About, instance}, notes...)
 }
 
 // LessonResults tells the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
-	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return f.Name + ": " + f.Value + "." })
+	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return label.Fact(f.Name) + ": " + f.Value + "." })
 	var kept []string
+	lastReason := ""
 	for _, v := range s.Rules {
+		rule := "“" + label.Rule(v.Property) + "”"
 		if v.Outcome == audit.OK {
-			kept = append(kept, label.Rule(v.Property))
+			kept = append(kept, rule)
 		}
 		if v.Outcome != audit.Violated {
 			continue
 		}
-		where := ""
+		line := "The rule " + rule + " is violated"
 		if v.AtEnd {
-			where = " at the end"
+			line += " at the end"
 		} else if v.Step != steps.None {
-			where = fmt.Sprintf(" at step %d", v.Step+1)
+			line += fmt.Sprintf(" at step %d", v.Step+1)
 		}
-		lines = append(lines, fmt.Sprintf("The rule “%s” is violated%s: %s.",
-			label.Rule(v.Property), where, strings.TrimSuffix(v.Sentence, ".")))
+		if v.Sentence == lastReason {
+			line += " for the same reason."
+		} else {
+			line += ". That is because " + strings.TrimSuffix(v.Sentence, ".") + "."
+		}
+		lastReason = v.Sentence
+		lines = append(lines, line)
 	}
-	if kept != nil {
-		lines = append(lines, "Rules that hold in this run: "+strings.Join(kept, "; ")+".")
+	if len(kept) == 1 {
+		lines = append(lines, "The rule "+kept[0]+" holds in this run.")
+	} else if kept != nil {
+		lines = append(lines, "These rules hold in this run: "+textutil.Join(kept, "and")+".")
 	}
 	if s.Cost != "" {
 		lines = append(lines, s.Cost)

@@ -36,7 +36,7 @@ func (h *Log) named(text string) (int, error) {
 		if n, err := strconv.Atoi(digits); err == nil && n >= 0 && n < len(h.log.Events) {
 			return n, nil
 		}
-		return 0, fmt.Errorf("there is no such event; must be within [#0, #%d]", len(h.log.Events)-1)
+		return 0, fmt.Errorf("there is no such event; the events are numbered #0 to #%d", len(h.log.Events)-1)
 	}
 	cited := func(e trace.Event) bool { return e.File != "" && e.Place() == text }
 	if e := slices.IndexFunc(h.log.Events, cited); e >= 0 {
@@ -89,9 +89,8 @@ func (h *Log) Cone(of string) (*document.Table, error) {
 	relation := slices.Concat(slices.Repeat([]string{"may have caused it"}, len(past)), []string{"itself"},
 		slices.Repeat([]string{"it may have caused"}, len(future)), slices.Repeat([]string{"concurrent"}, len(beside)))
 	s.Lead("relation", func(row int) string { return relation[row] })
-	s.Notes = []string{fmt.Sprintf("%s (%s) has %s in its past, %d in its future, and %d concurrent with it",
-		h.called(e), h.on(e),
-		textutil.Count(len(past), "event"), len(future), len(beside))}
+	s.Notes = []string{fmt.Sprintf(`the event "%s" of %s happened after %s, before %d, and concurrently with %d`,
+		h.called(e), h.on(e), textutil.Count(len(past), "event"), len(future), len(beside))}
 	return s, nil
 }
 
@@ -130,7 +129,7 @@ func (h *Log) also(a, b int) []string {
 	if others == nil {
 		return nil
 	}
-	return append([]string{"", fmt.Sprintf("another path leads through %s, in %s:", strings.Join(others, ", "),
+	return append([]string{"", fmt.Sprintf("another path leads through %s, in %s:", textutil.Join(others, "and"),
 		textutil.Count(len(path)-1, "step"))},
 		h.order.Words(path)...)
 }
@@ -145,7 +144,7 @@ func (h *Log) along(path []int) *document.Table {
 	s := h.table(path, false)
 	s.Answer = fmt.Sprintf(`A chain of %s leads from "%s" to "%s".`, textutil.Count(len(path)-1, "step"),
 		h.called(path[0]), h.called(path[len(path)-1]))
-	why := h.called(path[0]) + " happened before " + h.called(path[len(path)-1])
+	why := fmt.Sprintf(`"%s" happened before "%s"`, h.called(path[0]), h.called(path[len(path)-1]))
 	s.Notes = append([]string{why + ", in " + textutil.Count(len(path)-1, "step") + ":"}, h.order.Words(path)...)
 	return s
 }
@@ -209,6 +208,6 @@ func (h *Log) Steps() *document.Table {
 	for _, e := range h.order.Edges() {
 		s.Rows = append(s.Rows, []string{h.called(e.From), h.on(e.From), h.called(e.To), h.on(e.To), e.Why.String()})
 	}
-	s.Notes = []string{textutil.Count(len(s.Rows), "direct step")}
+	s.Notes = []string{"the log has " + textutil.Count(len(s.Rows), "direct step") + " from one event to another"}
 	return s
 }

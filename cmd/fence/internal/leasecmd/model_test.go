@@ -16,7 +16,7 @@ func TestPlainWords(t *testing.T) {
 	for args, want := range map[string]string{
 		"audit trace":                 "trace: line 2: ",
 		"run mutex/nope":              `mutex has no algorithm "nope"`,
-		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": at character 1: unknown distribution "gamma", want one of `,
+		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": at character 1: unknown distribution "gamma"; must be one of `,
 		"compare --pause expo(1s)":    `pause = "expo(1s)": at character 1: unknown distribution "expo"; did you mean "exp"?`,
 		"compare --clock walll":       `clock = "walll": unknown clock "walll"; did you mean "wall"? must be one of wall,`,
 		"compare --sources al":        `sources = "al": unknown source "al"; did you mean "all"? must be a list of`,

@@ -30,15 +30,18 @@ func TestTracesShown(t *testing.T) {
 func TestTracesAnswer(t *testing.T) {
 	CopyTraces(t)
 	for args, want := range map[string]string{
-		"--why|ask bank starts":                            "POST /orders starts happened before ask bank starts, in 5 steps:\n",
-		"--why|daafc5727329793f.start":                     "POST /orders starts happened before ask bank starts, in 5 steps:\n",
+		"--why|ask bank starts": "\"POST /orders starts\" happened before \"ask bank " +
+			"starts\", in 5 steps:\n",
+		"--why|daafc5727329793f.start": "\"POST /orders starts\" happened before \"ask bank " +
+			"starts\", in 5 steps:\n",
 		"--from|POST /reserve ends|--to|POST /charge ends": "POST /reserve ends and POST /charge ends are concurrent",
-		"--from|#9|--to|POST /orders ends":                 "update stock ends happened before POST /orders ends, in",
-		"--edges":                                          "POST /orders starts    checkout/POST /orders    reserve stock starts",
-		"--trust-status":                                   "charge card of checkout ends 300µs before",
-		"--trace|9e2fb1ae31686d3dcd798129dd9230be":         "checkout.otlp.json: 33 events, 30 of them in 10",
-		"--trust-status|-f|csv":                            "checkout,POST /orders,begin,0a781715b0031a0f.start,",
-		"--concurrent|-f|csv":                              "charge card starts,checkout/charge card,",
+		"--from|#9|--to|POST /orders ends": "\"update stock ends\" happened before \"POST " +
+			"/orders ends\", in",
+		"--edges":        "POST /orders starts    checkout/POST /orders    reserve stock starts",
+		"--trust-status": `"charge card" of checkout ends 300µs before`,
+		"--trace|9e2fb1ae31686d3dcd798129dd9230be": "checkout.otlp.json: 33 events, 30 of them in 10",
+		"--trust-status|-f|csv":                    "checkout,POST /orders,begin,0a781715b0031a0f.start,",
+		"--concurrent|-f|csv":                      "charge card starts,checkout/charge card,",
 	} {
 		if out := MustRun(t, append([]string{"causality", "checkout.otlp.json"},
 			strings.Split(args, "|")...)...); !strings.Contains(out, want) {
@@ -103,10 +106,10 @@ func TestTracesBadInput(t *testing.T) {
 	for args, want := range map[string]string{
 		"cut.json":   "cut.json: line 169: JSON: is cut off in the middle of a value, so lines 1 to 169 are not read; must be whole JSON",
 		"empty.json": "empty.json: the input is empty",
-		"other.json": `other.json: line 1: not a log: the first line is not a header, ` +
+		"other.json": `other.json: line 1: not a log: the first line is not a header such as ` +
 			`{"format":"fence-log","version":1,…}`,
-		"list.json": `list.json: line 1: "[1]" is not "time | actor | event | key=value …"; if the file is Markdown, ` +
-			`it has no fenced block with the info string "timeline"`,
+		"list.json": `list.json: line 1: "[1]" is not of the form "time | actor | event | key=value …"; if the file is Markdown, ` +
+			`it has no code block marked "timeline"`,
 		"lines.json": "lines.json: line 1: document: has no traces in a known format; must be OTLP JSON (resourceSpans), Jaeger's JSON " +
 			"(data, or spans and processes), Zipkin v2 (traceId and id) or the output of Go's stdouttrace",
 		"metrics.json": "metrics.json: line 1: document: has no spans; must have at least one",
@@ -142,7 +145,7 @@ func TestTracesBadInput(t *testing.T) {
 		}
 	}
 	out := MustRun(t, Words("causality missing.json --allow-missing-parents")...)
-	if !strings.Contains(out, "note: reserve stock of checkout: its parent 5fb397be34d26b51 is not in the file") {
+	if !strings.Contains(out, `note on "reserve stock" of checkout: its parent 5fb397be34d26b51 is not in the file`) {
 		t.Errorf("a missing parent that is allowed: got\n%s", out)
 	}
 }
@@ -201,7 +204,7 @@ func TestManySpansAreAnswered(t *testing.T) {
 	for args, want := range map[string]string{
 		"":                     left,
 		"|--of|op 9 ends":      left,
-		"|--why|op 9 starts":   "op 0 starts happened before op 9 starts, in 9 steps:",
+		"|--why|op 9 starts":   "\"op 0 starts\" happened before \"op 9 starts\", in 9 steps:",
 		"|--concurrent":        "the first 10,000 are listed",
 		"|-f|shiviz":           `"unknown_service/op_8":1, "unknown_service/op_9":1}`,
 		"|-f|md":               "unknown_service/op 9 and 1,990 more, which -f csv lists",

@@ -83,7 +83,7 @@ func (in *Input) unknownName(name string) error {
 	case in.readsLogs:
 		return fmt.Errorf("%s: there is no such file or folder%s", name, hint)
 	case in.cmd.Name() == "explain":
-		return fmt.Errorf("%q is neither a file nor a lesson%s; every algorithm has a lesson: "+
+		return fmt.Errorf("%q is neither a file nor a lesson%s\nevery algorithm has a lesson; "+
 			"fence run --list lists the families, and fence run --list mutex lists one family's algorithms", name, hint)
 	}
 	return fmt.Errorf("%q is neither a file nor a built-in scenario or algorithm%s; fence run --list lists them",

@@ -127,7 +127,7 @@ func Explain(a *cli.App) *cobra.Command {
 		}
 		if given := cmdline.Given(fs, ofLeases...); given != nil {
 			return fmt.Errorf("--%s applies only to the lease experiment, not to %s; "+
-				"to change a lesson, edit its file (--print writes it)", given[0], args[0])
+				"to change a lesson, edit the file that --print writes", given[0], args[0])
 		}
 		if len(args) == 1 && args[0] != worksheet.VectorClocks {
 			args = []string{runinput.WithFamily(args[0])}
