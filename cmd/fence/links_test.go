@@ -53,7 +53,7 @@ func checkLinkTarget(t *testing.T, source, target string) {
 func TestLinksOfPagesLead(t *testing.T) {
 	root := checkoutRoot(t)
 	t.Chdir(root)
-	others := readPages(t, root, "CONTRIBUTING.md", "CHANGELOG.md", "data/README.md")
+	others := readPages(t, root, "CONTRIBUTING.md", "CHANGELOG.md", "data/*.md", "data/*/README.md")
 	for _, page := range append(readManual(t, root), others...) {
 		count := map[string]int{}
 		for _, m := range localLink.FindAllStringSubmatch(fencedBlock.ReplaceAllString(page.text, ""), -1) {

@@ -60,7 +60,8 @@ func TestRetiredIn(t *testing.T) {
 
 func TestRetiredTerms(t *testing.T) {
 	texts := map[string]string{}
-	for _, page := range readPages(t, Checkout, "README.md", "docs/*.md", "docs/*/*.md", "docs/figures/*.txt") {
+	pages := []string{"README.md", "docs/*.md", "docs/*/*.md", "docs/figures/*.txt", "data/*.md", "data/*/README.md"}
+	for _, page := range readPages(t, Checkout, pages...) {
 		texts[page.name] = page.text
 	}
 	texts["testdata/systems.md"] = ReadFile(t, "testdata/systems.md")
